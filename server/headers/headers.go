@@ -42,7 +42,8 @@ var common = []Header{
 	{"Cross-Origin-Opener-Policy", "same-origin"},
 	{"Cross-Origin-Resource-Policy", "same-origin"},
 	{"Permissions-Policy", "camera=(), geolocation=(), microphone=(), payment=(), usb=()"},
-	{"Referrer-Policy", "no-referrer"},
+	// With no-referrer, forms send "Origin: null". On plain HTTP, Origin is the only proof that a form is ours.
+	{"Referrer-Policy", "same-origin"},
 	{"X-Content-Type-Options", "nosniff"},
 }
 

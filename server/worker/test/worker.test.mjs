@@ -62,7 +62,7 @@ function ready(child) {
 function secure(response, what, frame = "DENY") {
   assert.match(response.headers.get("content-security-policy") ?? "", /default-src 'none'.*'wasm-unsafe-eval'/, what);
   assert.equal(response.headers.get("x-content-type-options"), "nosniff", what);
-  assert.equal(response.headers.get("referrer-policy"), "no-referrer", what);
+  assert.equal(response.headers.get("referrer-policy"), "same-origin", what);
   assert.equal(response.headers.get("x-frame-options"), frame, what);
 }
 

@@ -33,7 +33,8 @@ export class Visit {
     before(async () => {
       this.browser = await chromium.launch({
         executablePath: process.env["QUORUMLAB_CHROMIUM"] ?? "/usr/bin/chromium",
-        args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", ...args],
+        // room.test is an insecure origin, like a server in a classroom.
+        args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server", "--host-resolver-rules=MAP room.test 127.0.0.1", ...args],
       });
     });
     after(() => this.browser.close());
