@@ -24,12 +24,12 @@ WASM_FLAGS := -buildvcs=false -ldflags="-s -w -buildid="
 LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv sort slices container/... \
            bufio context io math/bits reflect time encoding/binary crypto/sha256 \
            $(addprefix crypto/internal/fips140/,nistec/... sha256 aes/... subtle/... alias bigmod edwards25519/field) \
-           vendor/golang.org/x/crypto/chacha20poly1305 \
-           $(addprefix github.com/hashicorp/,raft go-metrics go-msgpack/...) \
+           vendor/golang.org/x/crypto/... \
+           $(addprefix github.com/hashicorp/,raft go-metrics go-immutable-radix) \
            github.com/google/btree \
-           quorumlab/lab $(addprefix quorumlab/lab/,api client disk event kube/object kube/rest lease member mvcc network rpc secure) \
+           quorumlab/lab $(addprefix quorumlab/lab/,api client disk event internal/raftnet kube/object kube/rest lease member mvcc network rpc secure) \
            crypto/tls
-LAB_FLAGS := -overlay dist/overlay.json -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcflags=%=)
+LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcflags=%=)
 
 STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
@@ -55,15 +55,12 @@ install: build   ## quorumlab, with site and lab in it, to where `go install` pu
 
 lab: dist/lab.wasm dist/probe.wasm  ## dist/lab.wasm: the world, the same bytes for the same commit; dist/probe.wasm: what tests of hosts run
 # The others lack one safeguard each: server/prove has to find that out.
-dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: dist/overlay.json FORCE
+dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: FORCE
 	GOOS=wasip1 GOARCH=wasm $(GO) build $(LAB_FLAGS) $(if $(filter dist/unsafe%,$@),-tags $(basename $(@F))) -o $@ ./wasm
 	$(GO) run ./server/cmd/slim $@
 
-dist/probe.wasm: dist/overlay.json FORCE
+dist/probe.wasm: FORCE
 	@GOOS=wasip1 GOARCH=wasm $(GO) build $(LAB_FLAGS) -o $@ ./wasm/testdata/probe
-
-dist/overlay.json: FORCE
-	@$(GO) run ./server/cmd/overlay "$$($(GO) env GOROOT)" dist
 
 site: dist/lab.wasm $(STATIC_NPM)  ## dist/site: the site as files, for any static host; QUICK=1 compresses the lab less, in minutes less
 	$(GO) run ./server/cmd/buildsite -url $(SITE_URL) $(if $(QUICK),-quick)
@@ -122,7 +119,7 @@ player: $(STATIC_NPM)  ## dist/player.js: plays exercises in Node, in half the t
 native:          ## dist/native.test: plays exercises in machine code, for long searches: --player 'dist/native.test -test.run=TestPlayer'
 	$(GO) test -c -o dist/native.test ./wasm
 
-lint: dist/overlay.json $(STATIC_NPM)  ## gofmt, vet, staticcheck, tsc
+lint: $(STATIC_NPM)  ## gofmt, vet, staticcheck, tsc
 	@test -z "$$(gofmt -l content exercises grader lab server static/bundle wasm | tee /dev/stderr)"
 	$(GO) vet ./...
 	GOOS=wasip1 GOARCH=wasm $(GO) vet $(LAB_FLAGS) ./wasm

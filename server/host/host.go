@@ -53,7 +53,7 @@ func CompileInterruptible(ctx context.Context, wasm []byte, cacheDir string) (*M
 	if err != nil {
 		return nil, fmt.Errorf("host: lab.wasm: %w", err)
 	}
-	return lend(cacheDir, func() (*Module, error) { return compile(ctx, hashOf(wasm), counting, cacheDir, "-counting") })
+	return compile(ctx, hashOf(wasm), counting, cacheDir, "-counting")
 }
 
 func hashOf(wasm []byte) string {

@@ -39,10 +39,8 @@ var programs = []program{
 	{"worker", "./server/worker", "js", "wasm"},
 }
 
-// foreign is the template that prints a package's module, if it is neither
-// ours nor replaced by a folder of ours (wasm/overlay).
-const foreign = `{{if .Standard}}std{{else if .Module.Main}}{{else if and .Module.Replace (not .Module.Replace.Version)}}` +
-	`{{else}}{{.Module.Path}} {{.Module.Version}} {{.Module.Dir}}{{end}}`
+// foreign is the template that prints a package's module, unless it is ours.
+const foreign = `{{if .Standard}}std{{else if not .Module.Main}}{{.Module.Path}} {{.Module.Version}} {{.Module.Dir}}{{end}}`
 
 // Collect reads the notices of every program of the repository at root and of
 // the npm packages named. A work without a licence file is an error: it must

@@ -6,7 +6,7 @@ import (
 	"github.com/olekukonko/tablewriter"
 )
 
-// Tables are measured by wasm/overlay/runewidth.
+// Table cells are measured in terminal columns.
 func TestWidth(t *testing.T) {
 	for text, want := range map[string]int{"": 0, "m1": 2, "é": 1, "e\u0301": 1, "名前": 4, "한": 2, "🚀 up": 5, "a\tb": 2, "…": 1} {
 		if got := tablewriter.DisplayWidth(text); got != want {

@@ -1,3 +1,0 @@
-module github.com/hashicorp/go-msgpack/v2
-
-go 1.26
