@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"strconv"
 	"strings"
 	"sync"
@@ -78,14 +77,13 @@ type Member struct {
 	cfg       Config
 	identity  disk.Identity
 	raft      *raft.Raft
-	trans     *raft.NetworkTransport
-	beats     *transport // trans, as raft has it
+	beats     *transport
 	pulse     pulse
 	announcer announcer
 	machine   *machine
 	handle    *disk.Handle
 	packed    uint64 // up to where the log makes a database that was defragmented since; 0 once that is applied
-	stream    *streamLayer
+	lost      lost
 	peers     peers
 	reads     readIndex
 	backend   backend
@@ -188,10 +186,8 @@ func (m *Member) start() error {
 	if err != nil {
 		return err
 	}
-	m.stream = newStreamLayer(m, peer)
-	m.trans = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: m.stream, MaxPool: 2, Timeout: peerTimeout, Logger: hclog.NewNullLogger(),
-	})
+	m.beats = &transport{Transport: m.newRaftTransport(peer.Addr().String()), m: m}
+	m.beats.streams.trans = m.newRaftTransport(peer.Addr().String())
 	if err := m.startRaft(fresh); err != nil {
 		return err
 	}
@@ -226,10 +222,6 @@ func (m *Member) startRaft(fresh bool) error {
 			return err
 		}
 	}
-	m.beats = &transport{NetworkTransport: m.trans, m: m}
-	m.beats.streams.trans = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: outward{m.stream}, MaxRPCsInFlight: beatsUnderWay + 2, Timeout: peerTimeout, Logger: hclog.NewNullLogger(),
-	})
 	r, err := raft.NewRaft(c, m.machine, m.handle, m.handle, m.handle, m.beats)
 	if err != nil {
 		return err
@@ -246,7 +238,7 @@ func (m *Member) startRaft(fresh bool) error {
 // found begins the log as every founder does: raft's configuration, and the
 // members as etcd knows them.
 func (m *Member) found(c *raft.Config) error {
-	if err := raft.BootstrapCluster(c, m.handle, m.handle, m.handle, m.trans, m.founders()); err != nil {
+	if err := raft.BootstrapCluster(c, m.handle, m.handle, m.handle, m.beats, m.founders()); err != nil {
 		return err
 	}
 	return m.handle.StoreLog(&raft.Log{Index: 2, Term: 1, Type: raft.LogCommand, Data: api.Marshal(founding(m.identity.Members))})
@@ -332,11 +324,8 @@ func (m *Member) Kill() {
 }
 
 func (m *Member) shutdown() {
-	if m.trans != nil {
-		m.trans.Close()
-		m.trans.CloseStreams()
-	}
 	if m.beats != nil {
+		m.beats.Close()
 		m.beats.streams.close()
 	}
 	if m.raft != nil {
@@ -465,45 +454,6 @@ func (m *Member) Leads() bool { return m.raft.State() == raft.Leader }
 // ID is the member's ID.
 func (m *Member) ID() uint64 { return m.identity.MemberID }
 
-// streamLayer is raft's way to the network.
-type streamLayer struct {
-	m        *Member
-	listener *network.Listener
-	inbound  chan net.Conn
-	done     chan struct{}
-	once     sync.Once
-	lost     lost
-}
-
-func newStreamLayer(m *Member, l *network.Listener) *streamLayer {
-	return &streamLayer{m: m, listener: l, inbound: make(chan net.Conn), done: make(chan struct{})}
-}
-
-func (s *streamLayer) Accept() (net.Conn, error) {
-	select {
-	case c := <-s.inbound:
-		return c, nil
-	case <-s.done:
-		return nil, net.ErrClosed
-	}
-}
-
-func (s *streamLayer) Close() error {
-	s.once.Do(func() { close(s.done) })
-	return s.listener.Close()
-}
-
-func (s *streamLayer) Addr() net.Addr { return s.listener.Addr() }
-
-func (s *streamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
-	c, err := s.m.dialPeer(s.m.whereIs(address), timeout)
-	if err != nil {
-		return nil, err
-	}
-	s.lost.add(string(address), c)
-	return &dialed{Conn: c, wire: c, lost: s.m.lostBy(c), intro: s.m.introduction(address), gone: s.m.leave}, nil
-}
-
 func splitAddress(address string) (string, int, error) {
 	ip, digits, found := strings.Cut(address, ":")
 	port, err := strconv.Atoi(digits)
@@ -552,9 +502,5 @@ func (m *Member) routePeer(wire *network.Conn) {
 		c.Close()
 		return
 	}
-	select {
-	case m.stream.inbound <- &accepted{Conn: c, wire: c, lost: m.lostBy(c)}:
-	case <-m.stream.done:
-		c.Close()
-	}
+	m.beats.Serve(&peerConn{c, m.lostBy(c)})
 }

@@ -6,14 +6,16 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"quorumlab/lab/internal/raftnet"
 )
 
 // beatStreams are the connections that carry heartbeats, one to each follower: as
 // on etcd's streams the next is sent while answers to others are under way. They
-// are pipelines of a NetworkTransport of their own, which takes more at once than
+// are streams of a transport of their own, which takes more at once than
 // the one that raft has. Safe for concurrent use.
 type beatStreams struct {
-	trans *raft.NetworkTransport
+	trans *raftnet.Transport
 	mu    sync.Mutex
 	open  map[raft.ServerAddress]*beatStream
 	over  bool
@@ -24,10 +26,9 @@ type beatStream struct {
 	ready   chan struct{} // closed when it is dialed
 	failed  error         // what came of that
 	sending chan struct{} // full while something is sent
-	end     chan struct{} // closed when it is over
 
 	mu   sync.Mutex
-	pipe raft.AppendPipeline
+	pipe *raftnet.Stream
 	sent []sentBeat // without an answer yet
 	over bool
 }
@@ -37,36 +38,32 @@ type sentBeat struct {
 	done func(took time.Duration, followed bool, err error)
 }
 
-// outward is a way to the network on which nobody is waited for.
-type outward struct{ *streamLayer }
-
-func (o outward) Accept() (net.Conn, error) {
-	<-o.done
-	return nil, net.ErrClosed
-}
-
-func (o outward) Close() error { return nil }
-
 // to finds or opens the stream to a follower; fresh tells which.
-func (b *beatStreams) to(id raft.ServerID, target raft.ServerAddress) (s *beatStream, fresh bool, err error) {
+func (b *beatStreams) to(target raft.ServerAddress) (_ *beatStream, fresh bool, err error) {
 	b.mu.Lock()
 	if b.over {
 		b.mu.Unlock()
 		return nil, true, net.ErrClosed
 	}
-	if s = b.open[target]; s != nil {
+	if s := b.open[target]; s != nil {
 		b.mu.Unlock()
 		<-s.ready
 		return s, false, s.failed
 	}
-	s = &beatStream{ready: make(chan struct{}), sending: make(chan struct{}, 1), end: make(chan struct{})}
+	s := &beatStream{ready: make(chan struct{}), sending: make(chan struct{}, 1)}
 	if b.open == nil {
 		b.open = map[raft.ServerAddress]*beatStream{}
 	}
 	b.open[target] = s
 	b.mu.Unlock()
 	defer close(s.ready)
-	pipe, err := b.trans.AppendEntriesPipeline(id, target)
+	pipe, err := b.trans.OpenStream(target, beatsUnderWay+2, func(result *raftnet.Result) {
+		if err := result.Error(); err != nil {
+			b.drop(target, s, err)
+		} else if beat, ok := s.oldest(); ok {
+			beat.done(time.Since(beat.at), result.Response().Success, nil)
+		}
+	})
 	if err != nil {
 		s.failed = err
 		b.drop(target, s, err)
@@ -80,7 +77,6 @@ func (b *beatStreams) to(id raft.ServerID, target raft.ServerAddress) (s *beatSt
 		pipe.Close()
 		return nil, true, net.ErrClosed
 	}
-	go s.read(func(err error) { b.drop(target, s, err) })
 	return s, true, nil
 }
 
@@ -119,26 +115,7 @@ func (s *beatStream) send(args *raft.AppendEntriesRequest, done func(time.Durati
 	}
 	s.sent = append(s.sent, sentBeat{time.Now(), done})
 	s.mu.Unlock()
-	_, err = s.pipe.AppendEntries(args, new(raft.AppendEntriesResponse))
-	return err
-}
-
-// read hands answers on until one fails.
-func (s *beatStream) read(failed func(error)) {
-	for {
-		select {
-		case f := <-s.pipe.Consumer():
-			if err := f.Error(); err != nil {
-				failed(err)
-				return
-			}
-			if b, ok := s.oldest(); ok {
-				b.done(time.Since(b.at), f.Response().Success, nil)
-			}
-		case <-s.end:
-			return
-		}
-	}
+	return s.pipe.Send(args)
 }
 
 func (s *beatStream) oldest() (b sentBeat, ok bool) {
@@ -161,7 +138,6 @@ func (s *beatStream) close(err error) {
 	rest, pipe := s.sent, s.pipe
 	s.sent, s.over = nil, true
 	s.mu.Unlock()
-	close(s.end)
 	if pipe != nil {
 		pipe.Close()
 	}

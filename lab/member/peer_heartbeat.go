@@ -215,7 +215,7 @@ func (t *transport) exchange(id raft.ServerID, target raft.ServerAddress, args *
 		t.m.unheard(string(id), err)
 		done(false)
 	}
-	s, fresh, err := t.streams.to(id, target)
+	s, fresh, err := t.streams.to(target)
 	if err != nil {
 		lost(err)
 		return

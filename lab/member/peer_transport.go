@@ -7,10 +7,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"quorumlab/lab/internal/raftnet"
 	"quorumlab/lab/secure"
 )
 
-// transport is raft's NetworkTransport with two habits of etcd's: an idle leader
+// transport is raftnet's with two habits of etcd's: an idle leader
 // sends heartbeats only (see pipeline), and a stream to a
 // peer that is gone is dialed anew every 100 ms (rafthttp's streamReader),
 // instead of ever more rarely. raft doubles its wait with each failed append,
@@ -18,21 +19,21 @@ import (
 // reached again, or it does not matter any more. Heartbeats have rules of their
 // own (heartbeat.go).
 type transport struct {
-	*raft.NetworkTransport
+	*raftnet.Transport
 	m       *Member
 	streams beatStreams
 }
 
 // AppendEntries implements raft.Transport.
 func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	if heartbeat(args) {
+	if raftnet.IsHeartbeat(args) {
 		return t.beat(id, target, args, resp)
 	}
 	t.m.pulse.leads(args)
 	if t.m.forgotten(args.PrevLogEntry) {
 		return raft.ErrLogNotFound
 	}
-	err := t.NetworkTransport.AppendEntries(id, target, args, resp)
+	err := t.Transport.AppendEntries(id, target, args, resp)
 	switch {
 	case err != nil:
 		t.awaitPeer(string(target))
@@ -54,11 +55,6 @@ func (m *Member) forgotten(has uint64) bool {
 	return err == nil && first > has+1
 }
 
-// heartbeat is how raft itself tells one (net_transport.go).
-func heartbeat(a *raft.AppendEntriesRequest) bool {
-	return a.PrevLogEntry == 0 && a.PrevLogTerm == 0 && len(a.Entries) == 0 && a.LeaderCommitIndex == 0
-}
-
 // awaitPeer returns when a connection to the peer could be made, or when this
 // member does not lead any more.
 func (t *transport) awaitPeer(target string) {
@@ -73,14 +69,20 @@ func (t *transport) awaitPeer(target string) {
 
 // AppendEntriesPipeline implements raft.Transport.
 func (t *transport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
-	p, err := t.NetworkTransport.AppendEntriesPipeline(id, target)
-	if err != nil {
+	p := &pipeline{
+		announcer: &t.m.announcer,
+		lost:      func() uint64 { return t.m.lost.count(string(target)) },
+		matched:   func(term, index uint64) { t.m.pulse.matched(id, term, index) },
+		answers:   make(chan raft.AppendFuture, 1),
+		done:      make(chan struct{}),
+		sending:   make(chan struct{}, 1),
+	}
+	var err error
+	if p.stream, err = t.OpenStream(target, raft.DefaultMaxRPCsInFlight, p.deliver); err != nil {
 		return nil, err
 	}
-	one := &pipeline{AppendPipeline: p, done: make(chan struct{}), sending: make(chan struct{}, 1), announcer: &t.m.announcer, lost: func() uint64 { return t.m.stream.lost.count(string(target)) }}
-	one.matched = func(term, index uint64) { t.m.pulse.matched(id, term, index) }
-	t.m.announcer.add(one)
-	return one, nil
+	t.m.announcer.add(p)
+	return p, nil
 }
 
 // lost counts, for each peer's address, the connections from here to it that
@@ -132,7 +134,8 @@ func (l *lost) look(address string) {
 // append in a pipeline and counts as contact only what comes out of Consumer,
 // where nothing is put for an append that was left out.
 type pipeline struct {
-	raft.AppendPipeline
+	stream    *raftnet.Stream
+	answers   chan raft.AppendFuture
 	announcer *announcer
 	lost      func() uint64 // how many connections to the follower broke
 	matched   func(term, index uint64)
@@ -151,32 +154,25 @@ type pipeline struct {
 func (p *pipeline) Close() error {
 	p.announcer.remove(p)
 	close(p.done)
-	return p.AppendPipeline.Close()
+	go over(p.answers)
+	return p.stream.Close()
 }
 
-// Consumer implements raft.AppendPipeline. What followers have is noted on the way.
-func (p *pipeline) Consumer() <-chan raft.AppendFuture {
-	answers := make(chan raft.AppendFuture)
-	go func() {
-		for {
-			select {
-			case f := <-p.AppendPipeline.Consumer():
-				if a := f.Request(); f.Response().Success {
-					p.matched(a.Term, a.PrevLogEntry+uint64(len(a.Entries)))
-				}
-				select {
-				case answers <- f:
-				case <-p.done:
-					over(answers)
-					return
-				}
-			case <-p.done:
-				over(answers)
-				return
-			}
-		}
-	}()
-	return answers
+// Consumer implements raft.AppendPipeline.
+func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.answers }
+
+// deliver records the follower's progress and passes a result to raft. raft stops reading
+// after a failure, so the stream is closed then: a sender must not wait for its window.
+func (p *pipeline) deliver(result *raftnet.Result) {
+	if a := result.Request(); result.Response().Success {
+		p.matched(a.Term, a.PrevLogEntry+uint64(len(a.Entries)))
+	} else {
+		defer p.stream.Close()
+	}
+	select {
+	case p.answers <- result:
+	case <-p.done:
+	}
 }
 
 // over ends who still waits for answers: raft's sender tells them, unless a dead disk has
@@ -213,7 +209,7 @@ func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.App
 	defer p.sent()
 	if p.last != nil && len(args.Entries) == 0 && args.PrevLogEntry == p.prev && args.LeaderCommitIndex == p.commit && p.seen == p.lost() {
 		p.rest()
-		return leftOut{args, resp}, nil
+		return accepted{args, resp}, nil
 	}
 	if len(args.Entries) == 0 {
 		p.seen = p.lost()
@@ -227,16 +223,16 @@ func (p *pipeline) sent() { <-p.sending }
 func (p *pipeline) send(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	p.at = time.Now()
 	p.last, p.prev, p.commit = args, args.PrevLogEntry+uint64(len(args.Entries)), args.LeaderCommitIndex
-	return p.AppendPipeline.AppendEntries(args, resp)
+	return accepted{args, resp}, p.stream.Send(args)
 }
 
-// leftOut is the future of an append that was not sent.
-type leftOut struct {
+// accepted is the future that AppendEntries returns. raft ignores it and reads results from Consumer.
+type accepted struct {
 	request  *raft.AppendEntriesRequest
 	response *raft.AppendEntriesResponse
 }
 
-func (leftOut) Error() error                            { return nil }
-func (leftOut) Start() time.Time                        { return time.Now() }
-func (f leftOut) Request() *raft.AppendEntriesRequest   { return f.request }
-func (f leftOut) Response() *raft.AppendEntriesResponse { return f.response }
+func (accepted) Error() error                            { return nil }
+func (accepted) Start() time.Time                        { return time.Now() }
+func (f accepted) Request() *raft.AppendEntriesRequest   { return f.request }
+func (f accepted) Response() *raft.AppendEntriesResponse { return f.response }

@@ -86,7 +86,7 @@ func (m *Member) voteAnswered(kind string, id raft.ServerID, term uint64, grante
 
 // RequestVote implements raft.Transport.
 func (t *transport) RequestVote(id raft.ServerID, target raft.ServerAddress, args *raft.RequestVoteRequest, resp *raft.RequestVoteResponse) error {
-	err := t.NetworkTransport.RequestVote(id, target, args, resp)
+	err := t.Transport.RequestVote(id, target, args, resp)
 	if err == nil {
 		t.m.heard(string(id), 0)
 		t.m.voteAnswered(msgVote, id, args.Term, resp.Granted)
@@ -100,7 +100,7 @@ func (t *transport) RequestPreVote(id raft.ServerID, target raft.ServerAddress, 
 	if t.m.ballot.ask(id, msgPreVote, args.Term-1) {
 		t.m.tellStand(args.Term - 1)
 	}
-	err := t.NetworkTransport.RequestPreVote(id, target, args, resp)
+	err := t.Transport.RequestPreVote(id, target, args, resp)
 	if err == nil {
 		t.m.heard(string(id), 0)
 		t.m.voteAnswered(msgPreVote, id, args.Term-1, resp.Granted)
