@@ -4,6 +4,7 @@ package main
 
 import (
 	"crypto/sha256"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -20,42 +21,50 @@ import (
 	"quorumlab/server/site/prelude"
 )
 
+type options struct {
+	kit                    kit.Options
+	out, embed, cache, url string
+	quick, local, limits   bool
+}
+
 func main() {
-	var parts kit.Options
-	var out, embed, cache, url, file string
-	var quick bool
-	flag.StringVar(&parts.Root, "root", ".", "the repository")
-	flag.StringVar(&parts.Lab, "lab", "dist/lab.wasm", "the lab that the pages run")
-	flag.StringVar(&parts.Locale, "locale", "en", "language of the site; en-XA shows what is not in the catalogue")
-	flag.StringVar(&out, "out", "dist/site", "folder for static hosts, replaced whole")
-	flag.StringVar(&embed, "embed", "server/site/dist", "folder that the binary embeds; empty: none")
-	flag.StringVar(&cache, "cache", "dist/cache", "folder of compressed files by hash")
-	flag.BoolVar(&quick, "quick", false, "compress lab.wasm in a second instead of minutes, a fifth larger: while one works on it")
-	flag.StringVar(&url, "url", "http://127.0.0.1:8080", "address of the site, for its sitemap")
-	flag.StringVar(&file, "pack", "", "only compress this lab.wasm into the cache, ahead of a build, and hold it to its budget")
+	var o options
+	var file string
+	flag.StringVar(&o.kit.Root, "root", ".", "the repository")
+	flag.StringVar(&o.kit.Lab, "lab", "dist/lab.wasm", "the lab that the pages run")
+	flag.StringVar(&o.kit.Locale, "locale", "en", "language of the site; en-XA shows what is not in the catalogue")
+	flag.StringVar(&o.out, "out", "dist/site", "directory for static hosts, which is replaced; empty: none")
+	flag.StringVar(&o.embed, "embed", "server/site/dist", "directory that the binary embeds; empty: none")
+	flag.StringVar(&o.cache, "cache", "dist/cache", "directory of compressed files by hash")
+	flag.BoolVar(&o.quick, "quick", false, "compress large files in seconds instead of minutes; they are 20% larger")
+	flag.BoolVar(&o.local, "local", false, "skip what only helps on slow networks: strong compression, recorded startups")
+	flag.BoolVar(&o.limits, "limits", false, "fail instead of warning when a size limit is exceeded")
+	flag.StringVar(&o.url, "url", "http://127.0.0.1:8080", "address of the site, for its sitemap")
+	flag.StringVar(&file, "pack", "", "only compress this lab.wasm into the cache and check its size")
 	flag.Parse()
-	parts.Notices = func(packages []string) ([]licenses.Notice, error) { return licenses.Collect(parts.Root, packages) }
-	parts.Preludes = func(wasm []byte) ([]build.Recorded, error) { return prelude.Record(wasm, cache) }
-	start := time.Now()
-	pack := build.Best(cache, log)
-	if quick {
-		pack = build.Hasty(cache, log)
-	}
+	var err error
 	if file != "" {
-		if err := packFile(file, pack); err != nil {
-			fmt.Fprintln(os.Stderr, "site:", err)
-			os.Exit(1)
-		}
-		return
+		err = packFile(file, o.packer())
+	} else {
+		err = o.makeSite()
 	}
-	if err := makeSite(parts, out, embed, strings.TrimSuffix(url, "/"), pack, quick, cache); err != nil {
-		fmt.Fprintln(os.Stderr, "site:", err)
+	if err != nil {
+		log("%v", err)
 		os.Exit(1)
 	}
-	log("%s in %.1f s", out, time.Since(start).Seconds())
 }
 
 func log(format string, args ...any) { fmt.Fprintf(os.Stderr, "site: "+format+"\n", args...) }
+
+func (o *options) packer() build.Packer {
+	switch {
+	case o.local:
+		return build.Quick
+	case o.quick:
+		return build.Hasty(o.cache, log)
+	}
+	return build.Best(o.cache, log)
+}
 
 func packFile(name string, pack build.Packer) error {
 	data, err := os.ReadFile(name)
@@ -69,33 +78,53 @@ func packFile(name string, pack build.Packer) error {
 	return build.CheckPacked(int64(len(br)), log)
 }
 
-func makeSite(parts kit.Options, out, embed, url string, pack build.Packer, quick bool, cache string) error {
-	k, err := kit.Make(parts)
+func (o *options) makeSite() error {
+	start := time.Now()
+	o.kit.Notices = func(packages []string) ([]licenses.Notice, error) { return licenses.Collect(o.kit.Root, packages) }
+	if !o.local {
+		o.kit.Preludes = func(wasm []byte) ([]build.Recorded, error) { return prelude.Record(wasm, o.cache) }
+	}
+	k, err := kit.Make(o.kit)
 	if err != nil {
 		return err
 	}
 	built, err := build.Site(build.Options{
 		Kit:       k,
-		Lessons:   []content.Folder{{FS: os.DirFS(filepath.Join(parts.Root, "content")), Name: "content"}},
-		Exercises: []exercises.Folder{{FS: os.DirFS(filepath.Join(parts.Root, "exercises")), Name: "exercises"}},
+		Lessons:   []content.Folder{{FS: os.DirFS(filepath.Join(o.kit.Root, "content")), Name: "content"}},
+		Exercises: []exercises.Folder{{FS: os.DirFS(filepath.Join(o.kit.Root, "exercises")), Name: "exercises"}},
 		Earlier:   true,
-		URL:       url,
-		Pack:      pack,
+		URL:       strings.TrimSuffix(o.url, "/"),
+		Pack:      o.packer(),
 	})
 	if err != nil {
 		return err
 	}
-	if err := built.CheckWeight(log); err != nil {
+	if !o.local { // the limits apply to strongly compressed files
+		err := errors.Join(built.CheckWeight(log), built.CheckLab(o.quick && !build.Known(o.cache, k.Lab.SHA256), log))
+		if err != nil && o.limits {
+			return err
+		} else if err != nil {
+			log("warning: %v", err)
+		}
+	}
+	if err := o.write(built); err != nil {
 		return err
 	}
-	if err := built.CheckLab(quick && !build.Known(cache, k.Lab.SHA256), log); err != nil {
-		return err
+	log("built in %.1f s", time.Since(start).Seconds())
+	return nil
+}
+
+func (o *options) write(built *build.Built) error {
+	if o.out != "" {
+		if err := os.RemoveAll(o.out); err != nil {
+			return err
+		}
+		if err := built.Write(o.out); err != nil {
+			return err
+		}
 	}
-	if err := os.RemoveAll(out); err != nil {
-		return err
+	if o.embed == "" {
+		return nil
 	}
-	if err := built.Write(out); err != nil || embed == "" {
-		return err
-	}
-	return built.Embed(embed)
+	return built.Embed(o.embed)
 }

@@ -28,7 +28,7 @@ func TestWeight(t *testing.T) {
 		{"light", map[string]string{template: page}, ""},
 		{"too heavy at once", map[string]string{template: page, "static/src/page/two.ts": heavy(120)}, "over its budget"},
 		{"the same, later", map[string]string{template: page, "static/src/page/two.ts": heavy(120), main: "void import('./two.ts');"}, ""},
-		{"too heavy even later", map[string]string{template: page, "static/src/page/two.ts": heavy(500), main: "void import('./two.ts');"}, "over its budget"},
+		{"too heavy even later", map[string]string{template: page, "static/src/page/two.ts": heavy(700), main: "void import('./two.ts');"}, "over its budget"},
 	} {
 		_, err := makeSite(t, repository(t, test.change))
 		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
