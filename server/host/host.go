@@ -109,6 +109,9 @@ func (m *Module) build(ctx context.Context, wasm []byte) error {
 // SHA256 names the lab version: the hex SHA-256 of lab.wasm.
 func (m *Module) SHA256() string { return m.sha256 }
 
+// Ready returns nil, because a module is already compiled. It lets a Module serve as a judge.Engine.
+func (m *Module) Ready(context.Context, string) error { return nil }
+
 // Close frees the machine code. No run may be in use.
 func (m *Module) Close(ctx context.Context) error {
 	return errors.Join(m.runtime.Close(ctx), m.cache.Close(ctx))

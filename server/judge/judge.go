@@ -55,6 +55,15 @@ type Limits struct {
 	MemoryBytes uint64        // of one world
 	Memory      *host.Budget  // of all worlds together
 	Patience    time.Duration // how long a caller waits for its first turn before CodeBusy
+
+	// Ticks is the maximum length of a recording, in ticks of 10 ms.
+	//
+	// Deprecated: Use Wall. Idle virtual time costs little.
+	Ticks int
+	// Replays is the maximum number of concurrent replays.
+	//
+	// Deprecated: Use [Judge.Queue], which also shares the CPUs fairly between clients.
+	Replays int
 }
 
 // Known gives the exercises that recordings of a lab may be about, and no
@@ -68,11 +77,13 @@ type Judge struct {
 	engine Engine
 	known  Known
 	limits Limits
+
+	replays chan struct{} // semaphore for Limits.Replays
 }
 
 // New makes a judge.
 func New(engine Engine, known Known, limits Limits) *Judge {
-	return &Judge{engine: engine, known: known, limits: limits}
+	return &Judge{engine: engine, known: known, limits: limits, replays: make(chan struct{}, max(limits.Replays, 0))}
 }
 
 // Judge replays a recording and gives its verdict. An error is a
@@ -86,6 +97,11 @@ func (j *Judge) judge(ctx context.Context, rec *recording.Recording, turn host.T
 	if err != nil {
 		return nil, err
 	}
+	release, err := j.admit(ctx, rec)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	return j.replay(ctx, rec, known, turn)
 }
 
@@ -229,7 +245,10 @@ const memoryPause = 30 * time.Second
 func (j *Judge) explain(ctx context.Context, err error) error {
 	var crash *host.Crash
 	var refused *host.Refused
+	var otherLab *host.OtherLab
 	switch {
+	case errors.As(err, &otherLab):
+		return verdict.Refuse(verdict.CodeWrongLab, "%v", err)
 	case errors.Is(err, host.ErrDeadline):
 		return &verdict.Error{Code: verdict.CodeTimeLimit, Message: fmt.Sprintf("the replay took more than %s; a less busy server may manage it, and `quorumlab grade` has no limit", j.limits.Wall)}
 	case errors.Is(err, host.ErrMemory):
