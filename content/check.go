@@ -160,6 +160,9 @@ func broken(url string, from *Lesson, lessons []*Lesson, pages []string) string 
 		}
 		target = lessons[i]
 	}
+	if target.formerAnchors[anchor] != "" {
+		return ""
+	}
 	if anchor != "" && !hasHeading(target.Contents, anchor) && anchor != "exercise-"+target.Exercise {
 		return "there is no such heading"
 	}

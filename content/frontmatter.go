@@ -48,13 +48,18 @@ func (r *rendering) meta(data *frontmatter.Data) Meta {
 		r.problem(1, "expected front matter between two lines of --- at the top: title, order, minutes, summary")
 		return meta
 	}
-	if err := data.Decode(&meta); err != nil {
-		r.problems = append(r.problems, metaProblems(r.file, err, "title, part, order, minutes, members, tls, topology, exercise, summary")...)
+	fields := struct {
+		*Meta   `yaml:",inline"`
+		Anchors map[string]string `yaml:"anchors"` // not in Meta, which must stay comparable
+	}{Meta: &meta}
+	if err := data.Decode(&fields); err != nil {
+		r.problems = append(r.problems, metaProblems(r.file, err, "title, part, order, minutes, members, tls, topology, exercise, summary, anchors")...)
 		return meta
 	}
 	if meta.Topology != "" {
 		meta.Members = Topologies[meta.Topology]
 	}
+	r.page.formerAnchors = fields.Anchors
 	r.checkMeta(&meta)
 	return meta
 }

@@ -26,7 +26,8 @@ type Page struct {
 	Links    []Link    // every link and image, in order
 	Terms    []string  // IDs of the glossary's words that are marked in it
 
-	predictions []asked // for Check
+	predictions   []asked           // for Check
+	formerAnchors map[string]string // the current anchor for each former one
 }
 
 // Heading is one line of a table of contents.
@@ -63,6 +64,7 @@ func render(file string, source []byte, lesson bool, words terms) (Page, Meta, P
 	}
 	run.inspect(doc)
 	run.page.Contents = contents(doc, source)
+	run.redirectAnchors(doc)
 	var out bytes.Buffer
 	if err := md.Renderer().Render(&out, source, doc); err != nil {
 		run.problem(1, "%v", err)
