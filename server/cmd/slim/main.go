@@ -7,6 +7,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 
 	"quorumlab/server/wasmfile"
@@ -17,25 +18,27 @@ func main() {
 		fmt.Fprintln(os.Stderr, "usage: slim FILE.wasm, which is changed in place")
 		os.Exit(2)
 	}
-	if err := file(os.Args[1]); err != nil {
+	if err := file(os.Args[1], os.Stderr); err != nil {
 		fmt.Fprintf(os.Stderr, "slim: %s: %v\n", os.Args[1], err)
 		os.Exit(1)
 	}
 }
 
-func file(name string) error {
+// file rewrites a module in place. The step is optional: an unrecognized module is left unchanged, with a warning.
+func file(name string, warnings io.Writer) error {
 	module, err := os.ReadFile(name)
 	if err != nil {
 		return err
 	}
 	less, err := slim(module)
 	if err != nil {
-		return err
+		fmt.Fprintf(warnings, "slim: warning: %s is left unchanged, so its download is larger: %v\n", name, err)
+		return nil
 	}
 	return os.WriteFile(name, less, 0o644)
 }
 
-var errModule = errors.New("this is no module of WebAssembly as Go links it")
+var errModule = errors.New("not a WebAssembly module produced by the Go linker")
 
 func slim(module []byte) (out []byte, err error) {
 	defer func() { // every length is the module's own word
@@ -47,9 +50,13 @@ func slim(module []byte) (out []byte, err error) {
 	if err != nil {
 		return nil, err
 	}
+	factsBase, err := factsOffset(sections)
+	if err != nil {
+		return nil, err
+	}
 	for i, s := range sections {
 		if s.ID == wasmfile.Data {
-			if sections[i].Content, err = data(s.Content); err != nil {
+			if sections[i].Content, err = data(s.Content, factsBase); err != nil {
 				return nil, err
 			}
 		}
@@ -72,28 +79,10 @@ func (r *reader) unsigned() uint64 {
 	return v
 }
 
-// signed reads a LEB128 number, which is not what encoding/binary calls a Varint.
-func (r *reader) signed() (v int64) {
-	for shift := 0; ; {
-		b := r.take(1)[0]
-		v |= int64(b&0x7f) << shift
-		if shift += 7; b&0x80 == 0 {
-			if b&0x40 != 0 {
-				v |= -1 << shift
-			}
-			return v
-		}
-	}
-}
-
-func appendSigned(b []byte, v int64) []byte {
-	for {
-		low := byte(v & 0x7f)
-		if v >>= 7; v == 0 && low&0x40 == 0 || v == -1 && low&0x40 != 0 {
-			return append(b, low)
-		}
-		b = append(b, low|0x80)
-	}
+func (r *reader) signed() int64 {
+	v, n := wasmfile.Signed(r.rest)
+	r.take(n)
+	return v
 }
 
 // A segment is written as its memory, an address (a constant and the end of the expression) and
@@ -108,7 +97,7 @@ const (
 const gap = 4096
 
 // data writes what memory holds at first anew.
-func data(section []byte) ([]byte, error) {
+func data(section []byte, factsBase int) ([]byte, error) {
 	r := reader{section}
 	var mem []byte
 	for range r.unsigned() {
@@ -123,7 +112,7 @@ func data(section []byte) ([]byte, error) {
 		}
 		copy(mem[at:], bytes)
 	}
-	if err := forgetSymbols(mem); err != nil {
+	if err := forgetSymbols(mem, factsBase); err != nil {
 		return nil, err
 	}
 	var segments []byte
@@ -137,7 +126,7 @@ func data(section []byte) ([]byte, error) {
 			}
 			next = zeros(mem, to)
 		}
-		segments = append(appendSigned(append(segments, memory, constant), int64(from)), end)
+		segments = append(wasmfile.AppendSigned(append(segments, memory, constant), int64(from)), end)
 		segments = append(binary.AppendUvarint(segments, uint64(to-from)), mem[from:to]...)
 		from = next
 	}

@@ -3,7 +3,11 @@ package main
 import (
 	"bytes"
 	"os"
+	"path/filepath"
+	"strings"
 	"testing"
+
+	"quorumlab/server/wasmfile"
 )
 
 func TestSlim(t *testing.T) {
@@ -20,16 +24,41 @@ func TestSlim(t *testing.T) {
 			t.Errorf("%s was taken for a module", name)
 		}
 	}
-	if err := forgetSymbols(make([]byte, 1000)); err != errTable {
+	if err := forgetSymbols(make([]byte, 1000), 0); err != errTable {
 		t.Errorf("memory without a table: %v", err)
 	}
 }
 
 func TestNumbers(t *testing.T) {
 	for _, v := range []int64{0, 1, 63, 64, 127, 128, 8191, 8192, 1 << 31, -1, -64, -65} {
-		r := reader{appendSigned(nil, v)}
+		r := reader{wasmfile.AppendSigned(nil, v)}
 		if got := r.signed(); got != v || len(r.rest) > 0 {
 			t.Errorf("%d became %d", v, got)
 		}
+	}
+}
+
+func TestUnrecognizedModuleIsLeftUnchanged(t *testing.T) {
+	lab, err := os.ReadFile("../../../dist/lab.wasm")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, versions := range map[string]*strings.Replacer{
+		"unknown Go version": strings.NewReplacer("go1.2", "go1.9"),
+		"unexpected layout":  strings.NewReplacer("go1.26", "go1.27", "go1.27", "go1.26"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			module, path := versions.Replace(string(lab)), filepath.Join(t.TempDir(), "lab.wasm")
+			if err := os.WriteFile(path, []byte(module), 0o666); err != nil {
+				t.Fatal(err)
+			}
+			var warnings strings.Builder
+			if err := file(path, &warnings); err != nil || !strings.Contains(warnings.String(), "left unchanged") {
+				t.Errorf("got error %v and warning %q", err, &warnings)
+			}
+			if after, _ := os.ReadFile(path); string(after) != module {
+				t.Error("the module was changed")
+			}
+		})
 	}
 }

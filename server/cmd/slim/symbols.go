@@ -28,9 +28,7 @@ const (
 	factsAt   = 43 // how many facts (one byte),
 	moreAt    = 44 // and where all of these are: first what changes, then the facts
 
-	// The module's record begins with the addresses of header and names. This far behind is where facts begin.
-	factsBase = 8 + 6*24 + 21*8
-	noFact    = 0xffffffff
+	noFact = 0xffffffff
 )
 
 // Of what changes along a function, tracebacks and preemption by signals alone ask for these;
@@ -49,11 +47,11 @@ var factsOfTracebacks = map[int]func(fact []byte, calls int) int{
 // ours begins the names that a traceback still tells: functions without a name are no line of it.
 const ours = "quorumlab/"
 
-var errTable = errors.New("the table of functions is not where Go 1.26 has it: see runtime/symtab.go")
+var errTable = errors.New("the function table has an unknown layout")
 
 // forgetSymbols blanks what only tracebacks tell: files, lines, arguments, inlined calls, and the
 // names of other people's functions. What is asked for it then has the runtime's own value for "none".
-func forgetSymbols(mem []byte) error {
+func forgetSymbols(mem []byte, factsBase int) error {
 	at := bytes.Index(mem, []byte(magic))
 	if at < 0 {
 		return errTable
@@ -66,9 +64,14 @@ func forgetSymbols(mem []byte) error {
 	if module < 0 {
 		return errTable
 	}
+	// Facts follow the function table, and the next field is where they end. Any other address would corrupt the module.
+	facts, factsEnd := word(mem, module+factsBase), word(mem, module+factsBase+8)
+	if facts < at+place(functionTable) || factsEnd <= facts || factsEnd > len(mem) {
+		return errTable
+	}
 	s := symbols{
 		changes: table[place(counters):place(functionTable)],
-		facts:   mem[binary.LittleEndian.Uint64(mem[module+factsBase:]):],
+		facts:   mem[facts:factsEnd:factsEnd],
 		told:    map[int]int{},
 		asked:   map[int]bool{},
 	}

@@ -72,7 +72,7 @@ func difference(from, to []byte) []byte {
 			}
 		}
 		at = end
-		segments = append(appendSigned(append(segments, 0, opI32Const), int32(uint32(begin))), opEnd)
+		segments = append(wasmfile.AppendSigned(append(segments, 0, opI32Const), int64(int32(begin))), opEnd)
 		segments = append(binary.AppendUvarint(segments, uint64(end-begin)), to[begin:end]...)
 		count++
 	}

@@ -34,8 +34,8 @@ func TestSegmentsMakeOneMemoryOfAnother(t *testing.T) {
 
 func TestAddressesAreSigned(t *testing.T) {
 	for _, want := range []int32{0, 1, 63, 64, 127, 128, 8191, 8192, 1 << 20, 1<<31 - 1, -1, -64, -65, -1 << 31} {
-		text := appendSigned(nil, want)
-		if is, n := signed(text); is != want || n != len(text) {
+		text := wasmfile.AppendSigned(nil, int64(want))
+		if is, n := wasmfile.Signed(text); is != int64(want) || n != len(text) {
 			t.Errorf("%d is written %x and read %d", want, text, is)
 		}
 	}

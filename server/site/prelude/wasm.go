@@ -23,14 +23,6 @@ func appendName(to []byte, name string) []byte {
 	return append(binary.AppendUvarint(to, uint64(len(name))), name...)
 }
 
-// appendSigned appends a constant of i32.const, which is signed.
-func appendSigned(to []byte, value int32) []byte {
-	for ; value < -64 || value > 63; value >>= 7 {
-		to = append(to, byte(value)|0x80)
-	}
-	return append(to, byte(value)&0x7f)
-}
-
 // exportGlobals gives a module that exports its globals as global0 and so on:
 // what static/src/core/globals.ts does where the module runs.
 func exportGlobals(wasm []byte) ([]byte, error) {
@@ -84,25 +76,11 @@ func fill(memory, segments []byte) error {
 		if len(rest) < 2 || rest[0] != 0 || rest[1] != opI32Const {
 			return errors.New("a data segment of another kind than Go's")
 		}
-		address, n := signed(rest[2:])
+		address, n := wasmfile.Signed(rest[2:])
 		rest = rest[2+n+1:]
 		length, n := binary.Uvarint(rest)
 		copy(memory[uint32(address):], rest[n:n+int(length)])
 		rest = rest[n+int(length):]
 	}
 	return nil
-}
-
-func signed(from []byte) (value int32, n int) {
-	for shift := 0; ; shift += 7 {
-		b := from[n]
-		n++
-		value |= int32(b&0x7f) << shift
-		if b < 0x80 {
-			if shift < 25 && b&0x40 != 0 {
-				value |= -1 << (shift + 7)
-			}
-			return value, n
-		}
-	}
 }
