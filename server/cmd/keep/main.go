@@ -155,7 +155,6 @@ func checkOne(r *released.Release) error {
 		return err
 	}
 	defer tree.remove()
-	tree.toolchain = r.Go
 	made, err := tree.build()
 	if err != nil {
 		return err

@@ -82,6 +82,9 @@ const compiled = "server/cmd/keep/compiled/main.go"
 // build makes the commit's lab, exercises and command line.
 func (t *tree) build() (*release, error) {
 	say("building %.7s", t.commit)
+	if err := t.selectToolchain(); err != nil {
+		return nil, err
+	}
 	if _, err := t.run("make", "dist/lab.wasm"); err != nil {
 		return nil, err
 	}
