@@ -32,7 +32,7 @@ func TestExercisesOfReleases(t *testing.T) {
 	if err != nil || len(folders) == 0 {
 		t.Fatalf("no release has sources: %v", err)
 	}
-	executor := native(t)
+	executor, covered := native(t), currentAttempts(t)
 	for _, file := range folders {
 		all, err := exercises.Load(exercises.Folder{FS: sources(t, file), Name: filepath.Dir(file)})
 		if err != nil {
@@ -45,8 +45,12 @@ func TestExercisesOfReleases(t *testing.T) {
 				continue
 			}
 			e := e.ForSeed(1)
-			scripts := append([]exercises.Script{{Name: "solution", Text: e.Solution}}, append(e.Alternatives, e.Wrong...)...)
-			for _, s := range scripts {
+			for _, s := range scriptsOf(e) {
+				key := attemptKey{e.SHA256, s.Text, s.StopsAt}
+				if covered[key] {
+					continue
+				}
+				covered[key] = true
 				turns <- true
 				attempts.Go(func() {
 					defer func() { <-turns }()
@@ -58,6 +62,29 @@ func TestExercisesOfReleases(t *testing.T) {
 		}
 		attempts.Wait()
 	}
+}
+
+// attemptKey identifies a script, the compiled exercise that grades it, and the expected result.
+type attemptKey struct{ exercise, script, stopsAt string }
+
+func scriptsOf(e *exercises.Exercise) []exercises.Script {
+	return slices.Concat([]exercises.Script{{Name: "solution", Text: e.Solution}}, e.Alternatives, e.Wrong)
+}
+
+// currentAttempts returns the attempts that `make test-exercises` already plays, with the same player and seed.
+func currentAttempts(t *testing.T) map[attemptKey]bool {
+	all, err := exercises.Load(exercises.Folder{FS: os.DirFS("../exercises"), Name: "exercises"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	attempts := map[attemptKey]bool{}
+	for _, e := range all {
+		e = e.ForSeed(1)
+		for _, s := range scriptsOf(e) {
+			attempts[attemptKey{e.SHA256, s.Text, s.StopsAt}] = true
+		}
+	}
+	return attempts
 }
 
 // departed are exercises whose scripts relied on something that the world does no more,
