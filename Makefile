@@ -22,12 +22,12 @@ WASM_FLAGS := -buildvcs=false -ldflags="-s -w -buildid="
 # everything else in lab.wasm without inlining, which is smaller (RATIONALE,
 # "What does the download weigh?").
 LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv sort slices container/... \
-           bufio context io math/bits reflect time encoding/binary crypto/sha256 \
+           bufio context io math/bits reflect time encoding/binary encoding/json crypto/sha256 \
            $(addprefix crypto/internal/fips140/,nistec/... sha256 aes/... subtle/... alias bigmod edwards25519/field) \
            vendor/golang.org/x/crypto/... \
            $(addprefix github.com/hashicorp/,raft go-metrics go-immutable-radix) \
            github.com/google/btree \
-           quorumlab/lab $(addprefix quorumlab/lab/,api client disk event internal/raftnet kube/object kube/rest lease member mvcc network rpc secure) \
+           quorumlab/lab $(addprefix quorumlab/lab/,api client condition disk event internal/raftnet kube/apiserver kube/object kube/rest lease member mvcc network rpc secure) \
            crypto/tls
 LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcflags=%=)
 

@@ -32,7 +32,7 @@ import (
 const (
 	ElectionTimeout = time.Second
 	longestLease    = 500 * time.Millisecond            // of raft's own; see heartbeat.go
-	commitTimeout   = 40 * time.Millisecond             // raft tells followers of a commit within one to two of these; see announcer
+	commitTimeout   = 75 * time.Millisecond             // raft resends the commit index after one to two of these; announcer is usually sooner
 	peerTimeout     = 5 * time.Second                   // reads and writes between members
 	RequestTimeout  = 5*time.Second + 2*ElectionTimeout // etcd: config.ReqTimeout
 	snapshotCheck   = 10 * time.Second                  // how often the log's length is looked at
@@ -186,7 +186,7 @@ func (m *Member) start() error {
 	if err != nil {
 		return err
 	}
-	m.beats = &transport{Transport: m.newRaftTransport(peer.Addr().String()), m: m}
+	m.beats = &transport{Transport: m.newRaftTransport(peer.Addr().String()), m: m, senders: make(workerPool)}
 	m.beats.streams.trans = m.newRaftTransport(peer.Addr().String())
 	if err := m.startRaft(fresh); err != nil {
 		return err

@@ -194,7 +194,7 @@ func (t *transport) sound(id raft.ServerID, target raft.ServerAddress, interval 
 	if !ok {
 		return
 	}
-	go func() {
+	t.senders.run(t.m.ctx, func() {
 		began := time.Now()
 		t.m.handle.AwaitSync(t.m.ctx) // etcd sends nothing while its log is being written
 		if since += time.Since(began); time.Since(began) > 0 && since > 2*t.m.heartbeatInterval() {
@@ -205,7 +205,7 @@ func (t *transport) sound(id raft.ServerID, target raft.ServerAddress, interval 
 			return
 		}
 		t.exchange(id, target, &args, func(followed bool) { t.m.pulse.end(id, n, args.Term, followed) })
-	}()
+	})
 }
 
 // exchange sends a heartbeat; done hears whether the follower follows. A stream

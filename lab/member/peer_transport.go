@@ -22,6 +22,7 @@ type transport struct {
 	*raftnet.Transport
 	m       *Member
 	streams beatStreams
+	senders workerPool // for heartbeats
 }
 
 // AppendEntries implements raft.Transport.
