@@ -83,23 +83,23 @@ func (p program) collect(root string, found map[string]*Notice) error {
 	lines := strings.Split(strings.TrimSpace(string(out)), "\n")
 	slices.Sort(lines)
 	for _, line := range slices.Compact(lines) {
-		if err := p.add(line, found); err != nil {
+		if err := p.add(root, line, found); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (p program) add(line string, found map[string]*Notice) error {
+func (p program) add(root, line string, found map[string]*Notice) error {
 	notice := &Notice{}
 	dir := ""
 	switch fields := strings.SplitN(line, " ", 3); {
 	case line == "std":
-		version, root, err := goEnv()
+		version, license, err := goLicense(root)
 		if err != nil {
 			return err
 		}
-		notice.Name, notice.Version, dir = "Go's runtime and standard library", version, root
+		notice.Name, notice.Version, dir = "Go's runtime and standard library", version, license
 	case len(fields) == 3:
 		notice.Name, notice.Version, dir = fields[0], fields[1], fields[2]
 	default:
@@ -114,13 +114,22 @@ func (p program) add(line string, found map[string]*Notice) error {
 	return notice.read(dir)
 }
 
-func goEnv() (version, root string, err error) {
-	out, err := exec.Command("go", "env", "GOVERSION", "GOROOT").Output()
-	lines := strings.Fields(string(out))
-	if err != nil || len(lines) != 2 {
+// goLicense returns the toolchain's version and a directory that contains its license. Package managers such as apt
+// and Homebrew move the license out of GOROOT. The golang.org/x modules carry the same text.
+func goLicense(root string) (version, dir string, err error) {
+	cmd := exec.Command("go", "env", "GOVERSION")
+	cmd.Dir = root
+	name, err := cmd.Output()
+	if err != nil {
 		return "", "", fmt.Errorf("licences: go env: %w", err)
 	}
-	return lines[0], lines[1], nil
+	cmd = exec.Command("go", "list", "-f", "{{.Module.Dir}}", "golang.org/x/sync/errgroup")
+	cmd.Dir = root
+	module, err := cmd.Output()
+	if err != nil {
+		return "", "", fmt.Errorf("licences: go list: %w", err)
+	}
+	return strings.TrimSpace(string(name)), strings.TrimSpace(string(module)), nil
 }
 
 func readPackage(dir string) (*Notice, error) {
