@@ -20,8 +20,8 @@ func BenchmarkReplay(b *testing.B) {
 		rec.Inputs = append(rec.Inputs, recording.Input{Tick: tick, Data: json.RawMessage(`{"type":"line","session":1,"text":"etcdctl put name John"}`)})
 	}
 	for name, compile := range map[string]func() (*Module, error){
-		"command line": func() (*Module, error) { return Compile(b.Context(), wasm, "../../dist/cache/wazero") },
-		"server":       func() (*Module, error) { return CompileInterruptible(b.Context(), wasm, "../../dist/cache/wazero") },
+		"command line": func() (*Module, error) { return Compile(b.Context(), wasm, "../../dist/cache/quorumlab") },
+		"server":       func() (*Module, error) { return CompileInterruptible(b.Context(), wasm, "../../dist/cache/quorumlab") },
 	} {
 		m, err := compile()
 		if err != nil {

@@ -91,11 +91,11 @@ func lab(t *testing.T) (*host.Module, *labs.Labs) {
 	if err != nil {
 		t.Fatalf("`make lab` builds it: %v", err)
 	}
-	module, err := host.Compile(t.Context(), wasm, "../../dist/cache/wazero")
+	module, err := host.Compile(t.Context(), wasm, "../../dist/cache/quorumlab")
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = module.Close(context.Background()) })
 	today := labs.Lab{SHA256: module.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
-	return module, labs.New(today, host.CompileInterruptible, "../../dist/cache/wazero")
+	return module, labs.New(today, host.CompileInterruptible, "../../dist/cache/quorumlab")
 }

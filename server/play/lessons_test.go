@@ -23,7 +23,7 @@ func module(t *testing.T) *host.Module {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := host.Compile(context.Background(), wasm, "../../dist/cache/wazero")
+	m, err := host.Compile(context.Background(), wasm, "../../dist/cache/quorumlab")
 	if err != nil {
 		t.Fatal(err)
 	}

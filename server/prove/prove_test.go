@@ -22,7 +22,7 @@ func compile(t *testing.T, file string) *host.Module {
 	if err != nil {
 		t.Fatal("no lab.wasm: `make lab` builds it: ", err)
 	}
-	module, err := host.Compile(context.Background(), wasm, "../../dist/cache/wazero")
+	module, err := host.Compile(context.Background(), wasm, "../../dist/cache/quorumlab")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,7 +38,7 @@ var module = sync.OnceValues(func() (*host.Module, error) {
 	if err != nil {
 		return nil, err
 	}
-	return host.Compile(context.Background(), wasm, "../../dist/cache/wazero")
+	return host.Compile(context.Background(), wasm, "../../dist/cache/quorumlab")
 })
 
 func lab(t *testing.T) *host.Module {
