@@ -30,11 +30,45 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serve(w, r, file, http.StatusOK)
 		return
 	}
+	if s.serveCompressedWasm(w, r) {
+		return
+	}
 	if s.paths[path+"/index.html"] != nil {
 		redirect(w, r, path+"/")
 		return
 	}
 	s.notFound(w, r)
+}
+
+// serveCompressedWasm serves NAME.wasm.gz and NAME.wasm.br, and reports whether the request was for one of them.
+// Pages decompress gzip themselves, but need the browser to decode brotli. Other file types are not available
+// by these names, which would bypass handlers that restrict a file by its path.
+func (s *Site) serveCompressedWasm(w http.ResponseWriter, r *http.Request) bool {
+	for encoding, suffix := range suffixes {
+		name, ok := strings.CutSuffix(r.URL.Path, ".wasm"+suffix)
+		file := s.find(name + ".wasm")
+		if !ok || file == nil || !file.Packed {
+			continue
+		}
+		if encoding == "br" {
+			if negotiate(r.Header.Values("Accept-Encoding")) == "br" {
+				s.serve(w, r, file, http.StatusOK)
+				return true
+			}
+			w.Header().Add("Vary", "Accept-Encoding")
+		}
+		body, err := s.Packed(file.Path, encoding)
+		if err != nil {
+			http.Error(w, "The file cannot be read.", http.StatusInternalServerError)
+			return true
+		}
+		w.Header().Set("Content-Type", "application/octet-stream")
+		w.Header().Set("Cache-Control", headers.CacheControl(r.URL.Path))
+		w.Header().Set("ETag", `"`+file.SHA256[:32]+suffix+`"`)
+		http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(body))
+		return true
+	}
+	return false
 }
 
 // redirect stays on this host: a path that began with two slashes was not

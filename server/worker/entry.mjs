@@ -1,9 +1,9 @@
-// Cloudflare takes no file of more than 25 MiB, which the lab is. It goes out as the site's build has
-// packed it, and unpacked on the way for who cannot do that; everything else is as it was.
+// Serves the lab, which exceeds Cloudflare's 25 MiB file limit, from its compressed files. NAME.wasm uses content
+// negotiation. NAME.wasm.br gets a Content-Encoding header if the client accepts brotli. NAME.wasm.gz is sent unchanged.
 
 import worker from "../../dist/worker/worker.mjs";
 
-const lab = /^\/assets\/lab-[0-9a-f]+\.wasm$/;
+const lab = /^(\/assets\/lab-[0-9a-f]+\.wasm)(\.br|\.gz)?$/;
 
 /** The first of the packed forms that a client reads, with its ending; gzip if it reads none. */
 function form(request) {
@@ -15,13 +15,17 @@ export default {
   ...worker,
   async fetch(request, env, ctx) {
     const url = new URL(request.url);
-    if (!lab.test(url.pathname)) {
+    const [, path, suffix] = lab.exec(url.pathname) ?? [];
+    if (path === undefined) {
       return worker.fetch(request, env, ctx);
     }
     const [encoding, ending] = form(request);
-    url.pathname += ending;
+    if (suffix === ".gz" || (suffix === ".br" && encoding !== "br")) {
+      return env.ASSETS.fetch(request);
+    }
+    url.pathname = path + ending;
     const packed = await env.ASSETS.fetch(new Request(url, request));
-    if (!packed.ok || packed.body === null) {
+    if (!packed.ok) {
       return packed;
     }
     const headers = new Headers(packed.headers);
@@ -29,7 +33,7 @@ export default {
     headers.set("vary", "accept-encoding");
     if (encoding === "") {
       headers.delete("content-length");
-      return new Response(packed.body.pipeThrough(new DecompressionStream("gzip")), { headers });
+      return new Response(packed.body?.pipeThrough(new DecompressionStream("gzip")), { headers });
     }
     headers.set("content-encoding", encoding);
     return new Response(packed.body, { headers, encodeBody: "manual" });

@@ -53,12 +53,19 @@ function run(command, args, options = {}) {
   return done;
 }
 
-/** chromium finds the browser: the shell without windows is the same engine and a third quicker. */
-function chromium(names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]) {
+const NO_CHROMIUM = "Chromium is not installed: `make tools` installs it on systems with apt-get";
+
+/** Prefers the full browser, which is what users run, to the headless shell. QUORUMLAB_CHROMIUM overrides the search. */
+function findChromium() {
+  const names = ["chromium", "chromium-browser", "google-chrome", "chromium-headless-shell"];
   const paths = (process.env.PATH ?? "").split(delimiter);
-  const found = paths.flatMap((path) => names.map((name) => join(path, name))).find(existsSync);
+  return process.env.QUORUMLAB_CHROMIUM || names.flatMap((name) => paths.map((path) => join(path, name))).find(existsSync);
+}
+
+function chromium() {
+  const found = findChromium();
   if (found === undefined) {
-    throw new Error("the browser tests need Chromium: `make tools` installs it where there is apt-get");
+    throw new Error(NO_CHROMIUM);
   }
   return found;
 }
@@ -97,6 +104,10 @@ async function test(files, env, names) {
 }
 
 async function browser(names) {
+  if (findChromium() === undefined) {
+    console.error(`${process.env.CI ? "FAIL" : "SKIP"} browser tests: ${NO_CHROMIUM}`);
+    return process.env.CI ? 1 : 0;
+  }
   const { server, url } = serve();
   try {
     const env = { QUORUMLAB_URL: await url, QUORUMLAB_CHROMIUM: chromium() };

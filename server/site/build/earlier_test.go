@@ -26,7 +26,11 @@ func TestEarlierReleasesStandBesideTheCourse(t *testing.T) {
 	page, worker := read(t, out, "lab/index.html"), read(t, out, "sw.js")
 	for _, f := range site.Earlier() {
 		info, err := os.Stat(filepath.Join(out, f.Path))
-		if err != nil || info.Size() != f.Bytes {
+		if f.Bytes > 25<<20 {
+			if !os.IsNotExist(err) {
+				t.Errorf("%s is over 25 MiB and must be written only in compressed form: %v", f.Path, err)
+			}
+		} else if err != nil || info.Size() != f.Bytes {
 			t.Errorf("%s: %v", f.Path, err)
 		}
 		if strings.Contains(worker, f.Path) {

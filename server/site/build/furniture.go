@@ -18,7 +18,8 @@ var hostingOnly = map[string]bool{"/_headers": true, "/.assetsignore": true}
 // addFurniture adds what machines ask a site for.
 func (b *builder) addFurniture() error {
 	b.files.add("/_headers", []byte(headers.File()))
-	b.files.add("/.assetsignore", []byte("*.br\n*.gz\n")) // Cloudflare compresses by itself
+	// Cloudflare compresses text automatically, but pages request compressed WebAssembly files by name.
+	b.files.add("/.assetsignore", []byte("*.br\n*.gz\n!*.wasm.br\n!*.wasm.gz\n"))
 	robots := "User-agent: *\nAllow: /\n"
 	if b.URL != "" { // the addresses of a sitemap are whole
 		robots += "Sitemap: " + b.URL + "/sitemap.xml\n"

@@ -25,6 +25,10 @@ type offlineManifest struct {
 type offlineFile struct {
 	URL       string `json:"url"`       // as a browser asks for it
 	Integrity string `json:"integrity"` // as fetch checks it
+
+	Lab        bool `json:"lab,omitempty"`
+	Compressed bool `json:"compressed,omitempty"` // the lab must be fetched as .gz or .br
+	Solutions  bool `json:"solutions,omitempty"`  // a workshop server may refuse or redact the file
 }
 
 // neverOffline are files that no page asks for: what machines read, notices
@@ -35,6 +39,12 @@ func neverOffline(name string) bool {
 	return hostingOnly[name] || name == "/robots.txt" || name == "/sitemap.xml" || name == licenses.Address ||
 		strings.HasPrefix(name, "/screenshots/") || strings.HasPrefix(name, headers.EmbedPrefix) ||
 		strings.HasPrefix(name, headers.AssetPrefix+"image-")
+}
+
+// hasSolutions reports whether a file contains the solution of an exercise.
+func hasSolutions(name string) bool {
+	return strings.HasPrefix(name, headers.AssetPrefix+"solution-") ||
+		strings.HasPrefix(name, headers.AssetPrefix+"variants-")
 }
 
 // addOffline adds the service worker. It comes last, since it names all other
@@ -55,7 +65,14 @@ func (b *builder) addOffline() error {
 			return err
 		}
 		url := strings.TrimSuffix(f.Path, "index.html")
-		manifest.Files = append(manifest.Files, offlineFile{url, "sha256-" + base64.StdEncoding.EncodeToString(sum)})
+		isLab := f.Path == b.Kit.Lab.Path
+		manifest.Files = append(manifest.Files, offlineFile{
+			URL:        url,
+			Integrity:  "sha256-" + base64.StdEncoding.EncodeToString(sum),
+			Lab:        isLab,
+			Compressed: isLab && f.Packed,
+			Solutions:  hasSolutions(f.Path),
+		})
 		fmt.Fprintln(version, url, f.SHA256)
 	}
 	manifest.Version = hex.EncodeToString(version.Sum(nil)[:8])

@@ -168,6 +168,9 @@ type ConfigLab struct {
 	// its worlds that name none.
 	Made  string `json:"made,omitempty"`
 	Epoch string `json:"epoch,omitempty"`
+
+	// Compressed is set if URL+".gz" and URL+".br" exist. A static host might not have URL itself.
+	Compressed bool `json:"compressed,omitempty"`
 }
 
 // ConfigExam is what the page of the exam is told of it.
@@ -501,6 +504,9 @@ func (b *builder) config(lesson *content.Lesson) *Config {
 		World:   recording.World{Members: 3},
 		Lessons: b.cards(""),
 	}
+	if lab := b.files[b.Kit.Lab.Path]; lab != nil {
+		config.Lab.Compressed = lab.Packed
+	}
 	if b.Earlier {
 		config.Released = site.ExercisePrefix
 	}
@@ -534,7 +540,7 @@ func (b *builder) earlierLabs() []ConfigLab {
 	var labs []ConfigLab
 	for _, lab := range site.EarlierLabs() {
 		if lab.SHA256 != b.Kit.Lab.SHA256 {
-			labs = append(labs, ConfigLab{lab.Path, lab.SHA256, lab.Bytes, lab.Made, lab.Epoch})
+			labs = append(labs, ConfigLab{lab.Path, lab.SHA256, lab.Bytes, lab.Made, lab.Epoch, true})
 		}
 	}
 	return labs

@@ -9,11 +9,21 @@ import (
 	"quorumlab/server/site"
 )
 
+// maxHostedBytes is Cloudflare's size limit for one file.
+const maxHostedBytes = 25 << 20
+
+// hostedUncompressed reports whether a static host gets the uncompressed form of f.
+// Pages request WebAssembly files in compressed form, so large ones can be left out.
+func hostedUncompressed(f site.File) bool {
+	return f.Bytes <= maxHostedBytes || !f.Packed || filepath.Ext(f.Path) != ".wasm"
+}
+
 // Write puts the site into a folder, as a static host wants it: every file,
-// and its compressed forms beside it. The folder should be empty.
+// and its compressed forms beside it. A lab over 25 MiB is written only in its
+// compressed forms. The folder should be empty.
 func (b *Built) Write(folder string) error {
 	for _, f := range b.files.sorted() {
-		if err := writeFile(folder, f, true); err != nil {
+		if err := writeFile(folder, f, hostedUncompressed(f.File)); err != nil {
 			return err
 		}
 	}
@@ -32,8 +42,10 @@ func (b *Built) writeEarlier(folder string) error {
 		}
 		earlier := &file{File: *f}
 		var err error
-		if earlier.data, err = f.In(""); err != nil {
-			return err
+		if hostedUncompressed(*f) {
+			if earlier.data, err = f.In(""); err != nil {
+				return err
+			}
 		}
 		if f.Packed {
 			if earlier.br, err = f.In("br"); err != nil {
@@ -43,7 +55,7 @@ func (b *Built) writeEarlier(folder string) error {
 				return err
 			}
 		}
-		if err := writeFile(folder, earlier, true); err != nil {
+		if err := writeFile(folder, earlier, hostedUncompressed(*f)); err != nil {
 			return err
 		}
 	}

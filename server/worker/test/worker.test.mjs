@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { gunzipSync } from "node:zlib";
 
 const here = fileURLToPath(new URL("..", import.meta.url));
 const list = JSON.parse(readFileSync(new URL("../../site/dist/site.json", import.meta.url), "utf8"));
@@ -94,6 +95,21 @@ for (const accepts of ["br", "gzip", "identity"]) {
     assert.equal(createHash("sha256").update(wasm).digest("hex"), list.lab.sha256);
   });
 }
+
+test("the lab is available in brotli, and a HEAD request says so", async () => {
+  const url = `${origin}${list.lab.path}.br`;
+  const headers = { "accept-encoding": "br" }; // wrangler dev re-encodes to the first encoding in this list.
+  assert.equal((await fetch(url, { method: "HEAD", headers })).headers.get("content-encoding"), "br");
+  const wasm = Buffer.from(await (await fetch(url, { headers })).arrayBuffer());
+  assert.equal(createHash("sha256").update(wasm).digest("hex"), list.lab.sha256);
+});
+
+test("the lab and the images are available as .gz files", async () => {
+  for (const { path, sha256 } of [list.lab, list.files.find((file) => file.path.startsWith("/assets/image-"))]) {
+    const wasm = gunzipSync(await (await fetch(`${origin}${path}.gz`)).arrayBuffer());
+    assert.equal(createHash("sha256").update(wasm).digest("hex"), sha256, path);
+  }
+});
 
 test("an address without a page", async () => {
   const response = await fetch(`${origin}/none/such`);

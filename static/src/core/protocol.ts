@@ -25,6 +25,8 @@ export interface LabSource {
   readonly sha256: string;
   /** Raw size: with a Content-Encoding the response's own length says less. */
   readonly bytes: number;
+  /** Whether the site has the lab as `url` + ".gz" and ".br". Otherwise `url` itself is fetched. */
+  readonly compressed?: boolean;
   /** The wall clock of its worlds that name none, if it is not today's: that of an earlier release. */
   readonly epoch?: string;
 }
@@ -79,8 +81,8 @@ export type Request =
 export type Phase = "booting" | "replaying" | "running" | "paused" | "hidden" | "over";
 
 export type Reply =
-  /** Bytes of lab.wasm received, decoded, of how many. */
-  | { readonly type: "progress"; readonly loaded: number; readonly total: number }
+  /** Bytes of lab.wasm received, decoded, of how many. `encoding` is its compression on the network. */
+  | { readonly type: "progress"; readonly loaded: number; readonly total: number; readonly encoding?: string }
   /** A new instance begins: forget all events. */
   | {
       readonly type: "started";

@@ -381,6 +381,7 @@ class Bench {
 
   runbookActions(): RunbookActions {
     return {
+      labLoaded: () => labLoaded(this.lab, this.prelude),
       see: (recording, at) => this.openRun(recording, at),
       watch: (exercise, script) => {
         this.list?.choose(exercise.id);
@@ -479,6 +480,18 @@ function actionsOf(bench: Bench): ExamActions {
       bench.playScript(script);
     },
   };
+}
+
+/** Resolves when the download of the lab has finished or failed. */
+function labLoaded(lab: Lab, prelude: PreludeTransport): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = effect(() => {
+      const { is } = lab.health.value;
+      if (is === "failed" || (is !== "loading" && prelude.coming.value === null)) {
+        queueMicrotask(() => resolve(stop()));
+      }
+    });
+  });
 }
 
 /** The site is kept for later once the lab no longer needs the network. */

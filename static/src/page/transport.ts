@@ -9,11 +9,19 @@ export interface Transport {
   listen(reply: (reply: Reply) => void, failed: (text: string) => void): void;
 }
 
+/** The compression of the latest lab download, which depends on the host. */
+export let labEncoding = "gzip";
+
 export class WorkerTransport implements Transport {
   private readonly worker: Worker;
 
   constructor(url: string) {
     this.worker = new Worker(url, { name: "lab" });
+    this.worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => {
+      if (data.type === "progress") {
+        labEncoding = data.encoding || labEncoding;
+      }
+    });
   }
 
   send(request: Request): void {

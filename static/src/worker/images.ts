@@ -6,6 +6,7 @@
  */
 
 import { readImage, type Image } from "../core/image.ts";
+import { downloadWasm } from "../download/wasm.ts";
 
 /** Half of lab.wasm in this time: an image, a tenth of that, comes sooner than its world would boot. */
 const QUICK_MILLIS = 3_000;
@@ -56,9 +57,6 @@ export class Images {
 }
 
 async function fetched(url: string): Promise<Image> {
-  const response = await fetch(url);
-  if (!response.ok) {
-    throw new Error(`the server answered ${response.status}`);
-  }
-  return readImage(await WebAssembly.compile(await response.arrayBuffer()));
+  const { body } = await downloadWasm({ url, compressed: true }).catch(() => downloadWasm({ url }));
+  return readImage(await WebAssembly.compile(await new Response(body).arrayBuffer()));
 }

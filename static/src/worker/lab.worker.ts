@@ -57,8 +57,8 @@ function schedule(): void {
 }
 
 function load(lab: LabSource): Promise<WebAssembly.Module> {
-  return labModule(lab, (loaded) => {
-    post({ type: "progress", loaded, total: lab.bytes });
+  return labModule(lab, (loaded, encoding) => {
+    post({ type: "progress", loaded, total: lab.bytes, encoding });
     images.came(loaded / lab.bytes);
   });
 }

@@ -5,10 +5,15 @@
  */
 
 import type { LabSource } from "../core/protocol.ts";
+import { inHttpCache, loadLab, saveLab } from "../download/store.ts";
+import { type Download, downloadWasm } from "../download/wasm.ts";
 import { Opener } from "./opener.ts";
 
 /** Progress is told this often, not for each of some thousand chunks. */
 const PROGRESS_EVERY_MILLIS = 50;
+
+/** Receives the number of uncompressed bytes so far, and the compression used on the network. */
+type Progress = (loaded: number, encoding: string) => void;
 
 let compiled: { readonly sha256: string; readonly module: Promise<WebAssembly.Module> } | undefined;
 
@@ -16,29 +21,38 @@ let compiled: { readonly sha256: string; readonly module: Promise<WebAssembly.Mo
  * labModule compiles a lab once for the life of the Worker. A download that
  * failed is tried again by the next call.
  */
-export function labModule(lab: LabSource, progress: (loaded: number) => void): Promise<WebAssembly.Module> {
+export function labModule(lab: LabSource, progress: Progress = () => undefined): Promise<WebAssembly.Module> {
   if (compiled?.sha256 !== lab.sha256) {
-    const module = fetchModule(lab, progress);
+    const module = loadModule(lab, progress);
     compiled = { sha256: lab.sha256, module };
     module.catch(() => (compiled = undefined));
   }
   return compiled!.module;
 }
 
-async function fetchModule(lab: LabSource, progress: (loaded: number) => void): Promise<WebAssembly.Module> {
+/** Prefers the local copy of a lab, and downloads it if that is missing or damaged. */
+async function loadModule(lab: LabSource, progress: Progress): Promise<WebAssembly.Module> {
+  const local = await loadLab(lab.url);
+  const module = local && (await compile(local, progress).catch(() => undefined));
+  return module ?? fetchModule(lab, progress);
+}
+
+function compile({ body, encoding }: Download, progress: Progress, patience?: Patience): Promise<WebAssembly.Module> {
+  const counted = body.pipeThrough(counter((loaded) => progress(loaded, encoding), patience));
+  return WebAssembly.compileStreaming(new Response(counted, { headers: { "Content-Type": "application/wasm" } }));
+}
+
+async function fetchModule(lab: LabSource, progress: Progress): Promise<WebAssembly.Module> {
   const patience = new Patience();
   let loaded = 0;
-  const count = (bytes: number): void => progress((loaded = bytes));
   try {
-    const response = await fetch(lab.url, { signal: patience.signal });
-    if (!response.ok || response.body === null) {
-      throw new Error(`the server answered ${response.status} ${response.statusText}`.trim());
+    const download = await downloadWasm(lab, patience.signal);
+    const module = await compile(download, (bytes, encoding) => progress((loaded = bytes), encoding), patience);
+    // Brotli reaches scripts already decoded, which is slow to store. Usually the HTTP cache makes that unnecessary.
+    if (download.encoding !== "br" || !(await inHttpCache(lab.compressed ? `${lab.url}.br` : lab.url))) {
+      await saveLab(lab.url, download.received);
     }
-    if (/^text\/html/.test(response.headers.get("Content-Type") ?? "")) {
-      throw new Error("a web page came in its place: this network may want you to sign in first");
-    }
-    const counted = response.body.pipeThrough(counter(count, patience));
-    return await WebAssembly.compileStreaming(new Response(counted, { headers: { "Content-Type": "application/wasm" } }));
+    return module;
   } catch (error) {
     const why = patience.signal.aborted ? `nothing has come for ${PATIENCE_MILLIS / 1000} seconds` : (error as Error).message;
     throw new Error(`lab.wasm did not arrive${loaded > 0 && loaded < lab.bytes ? ` whole (${Math.floor((100 * loaded) / lab.bytes)}%)` : ""}: ${why}`);
@@ -74,7 +88,7 @@ class Patience {
 // later ones: what V8 keeps of a module's code makes no difference to a boot.
 
 /** counter counts decoded bytes: with a Content-Encoding the response's length is another number. */
-function counter(progress: (loaded: number) => void, patience: Patience): TransformStream<Uint8Array, Uint8Array> {
+function counter(progress: (loaded: number) => void, patience?: Patience): TransformStream<Uint8Array, Uint8Array> {
   let loaded = 0;
   let told = 0;
   let opener: Opener;
@@ -82,7 +96,7 @@ function counter(progress: (loaded: number) => void, patience: Patience): Transf
     start: (controller) => void (opener = new Opener((opened) => controller.enqueue(opened))),
     transform(chunk) {
       loaded += chunk.length;
-      patience.renew();
+      patience?.renew();
       const now = performance.now();
       if (now - told >= PROGRESS_EVERY_MILLIS) {
         told = now;
@@ -92,7 +106,7 @@ function counter(progress: (loaded: number) => void, patience: Patience): Transf
     },
     flush: () => {
       opener.end();
-      patience.end();
+      patience?.end();
       progress(loaded);
     },
   });

@@ -6,8 +6,8 @@ import { createContext, runInContext } from "node:vm";
 import { Host, site, Visit } from "./visit.ts";
 
 // A classroom's own server: a name that is neither localhost nor https, and leads to this machine.
-const classroom = "classroom.example";
-const visit = new Visit(site, [`--host-resolver-rules=MAP ${classroom} 127.0.0.1`]);
+const classroom = "room.test";
+const visit = new Visit();
 const lesson = "/lessons/leader-and-followers/";
 
 /** Chromium complains of a header that means nothing over plain http. */
@@ -142,12 +142,12 @@ before(() => host.start());
 after(() => host.stop());
 
 /** The images of worlds are modules as well, and come with each page. */
-const modules = () => host.asked.filter((file) => file.endsWith(".wasm"));
+const modules = () => host.asked.filter((file) => file.includes(".wasm"));
 const labs = () => modules().filter((file) => /\/lab-[^/]+$/.test(file));
 
 test("the home page fetches the lab ahead, and the lesson finds it", async () => {
   const page = await visit.open({}, host.url);
-  const fetched = page.waitForEvent("requestfinished", (request) => /\/lab-[^/]+\.wasm$/.test(request.url()));
+  const fetched = page.waitForEvent("requestfinished", (request) => /\/lab-[^/]+\.wasm\.gz$/.test(request.url()));
   await page.goto(host.url);
   await fetched;
   await page.goto(host.url + lesson);
@@ -167,13 +167,14 @@ test("where bytes cost something, nothing is fetched ahead", async () => {
 test("a download counts what travels, says when nothing comes, gives up, and is tried again", async () => {
   const page = await visit.open({}, host.url);
   const [lab = ""] = /\/assets\/lab-[^"]+\.wasm/.exec((host.read("/lab/index.html") ?? "").toString()) ?? [];
-  host.stalled.add(lab);
+  host.stalled.add(`${lab}.gz`);
   await page.goto(host.url + lesson);
-  await page.getByText(/[12]\.\d MB of [34]\.\d MB/).waitFor();
+  const megabytes = ((host.read(`${lab}.gz`)?.length ?? 0) / 1e6).toFixed(1);
+  await page.getByText(new RegExp(`[1-4]\\.\\d MB of ${megabytes} MB`)).waitFor();
   await page.getByText("The download has stalled").waitFor();
   await page.getByText("The lab could not load").waitFor({ timeout: 40_000 });
-  assert.match((await page.locator(".overlay pre").textContent()) ?? "", /whole \([2-5]\d%\): nothing has come for 20 seconds/);
-  host.stalled.delete(lab);
+  assert.match((await page.locator(".overlay pre").textContent()) ?? "", /whole \([3-6]\d%\): nothing has come for 20 seconds/);
+  host.stalled.delete(`${lab}.gz`);
   await page.getByRole("button", { name: "Try again" }).click();
   await visit.prompt();
 });

@@ -6,13 +6,14 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { chromium, type Browser, type Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { decodeEvents, type Event } from "../../src/core/event.ts";
 import { Host, Player, replay, type Result } from "../../src/core/host.ts";
 import { SplitMix64 } from "../../src/core/random.ts";
 import type { Recording } from "../../src/core/recording.ts";
 import { realLab, wazero } from "../labs.ts";
 import { readScripts, type Script } from "../scripts.ts";
+import { launchChromium } from "./chromium.ts";
 import { replayInChromium } from "./replay.ts";
 
 const lab = realLab();
@@ -22,9 +23,8 @@ let browser: Browser;
 let page: Page;
 
 before(async () => {
-  const executablePath = process.env["QUORUMLAB_CHROMIUM"] ?? "/usr/bin/chromium";
-  browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
-  page = await browser.newPage();
+  browser = await launchChromium();
+  page = await browser.newPage({ serviceWorkers: "block" });
   await page.goto(`${process.env["QUORUMLAB_URL"]}/licenses/`);
 });
 

@@ -17,7 +17,7 @@ const LAB = "68c0d6fbacbfcd7773133fc61fd0b295b36da128e3c511fff903a11e8b5e3e86";
 const MADE = "Recorded with the lab of December 2026";
 
 interface Config {
-  lab: { url: string; sha256: string; bytes: number };
+  lab: { url: string; sha256: string; bytes: number; compressed?: boolean };
   labs?: { url: string; sha256: string; bytes: number; made: string }[];
 }
 
@@ -45,7 +45,7 @@ after(() => later.stop());
 
 function withLater(config: Config): Config {
   const { lab, labs = [] } = config;
-  return { ...config, lab: { ...lab, url: TODAY, sha256: "ef".repeat(32) }, labs: [{ ...lab, made: "2026-12-17" }, ...labs] };
+  return { ...config, lab: { ...lab, url: TODAY, compressed: false, sha256: "ef".repeat(32) }, labs: [{ ...lab, made: "2026-12-17" }, ...labs] };
 }
 
 /** The events of the run that is shown, from its beginning to its end, as its file has them. */
@@ -72,7 +72,7 @@ test("a profile of the first release has its progress, its best times and its la
   await visit.open({}, later.url);
   const storage = JSON.parse(released("browser-storage.json").toString()) as Record<string, string>;
   const fetched: string[] = [];
-  visit.page.on("request", (request) => /\.wasm$/.test(request.url()) && fetched.push(new URL(request.url()).pathname));
+  visit.page.on("request", (request) => /\.wasm(\.gz)?$/.test(request.url()) && fetched.push(new URL(request.url()).pathname));
   await visit.page.goto(`${later.url}/licenses/`);
   await visit.page.evaluate((all) => Object.entries(all).forEach(([name, text]) => localStorage.setItem(name, text)), storage);
   await visit.page.goto(later.url + lesson);

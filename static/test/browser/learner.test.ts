@@ -5,16 +5,13 @@
  */
 
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { after, afterEach, before, beforeEach, test } from "node:test";
-import type { Browser, BrowserContext, BrowserType, Page } from "playwright-core";
+import type { Browser, BrowserContext, Page } from "playwright-core";
+import { launchChromium } from "./chromium.ts";
 import { inBothThemes } from "./visit.ts";
 
 const site = process.env["QUORUMLAB_URL"] ?? "";
 const lesson = `${site}/lessons/leader-and-followers/`;
-// The bundled test lies outside static/, where the packages are.
-const packages = createRequire(`${process.cwd()}/static/package.json`);
-const { chromium } = packages("playwright-core") as { chromium: BrowserType };
 
 let browser: Browser;
 let context: BrowserContext;
@@ -23,10 +20,7 @@ let page: Page;
 let complaints: string[] = [];
 
 before(async () => {
-  browser = await chromium.launch({
-    executablePath: process.env["QUORUMLAB_CHROMIUM"] ?? "/usr/bin/chromium",
-    args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],
-  });
+  browser = await launchChromium();
 });
 after(() => browser.close());
 beforeEach(() => open());
@@ -197,10 +191,10 @@ test("a crash tells its stack, keeps the recording, and can be left behind", asy
 });
 
 test("a download that fails is told, and tried again", async () => {
-  await page.route("**/*.wasm", (route) => route.abort());
+  await page.route("**/*.wasm*", (route) => route.abort());
   await page.goto(lesson);
   await page.getByText("The lab could not load").waitFor();
-  await page.unroute("**/*.wasm");
+  await page.unroute("**/*.wasm*");
   await page.getByRole("button", { name: "Try again" }).click();
   await prompt();
   complaints = complaints.filter((text) => !text.includes("ERR_FAILED"));

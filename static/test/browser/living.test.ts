@@ -32,13 +32,13 @@ test("a press on the home page's leader makes an election, and one goes on from 
 test("a lesson's cluster lives while the lab is on its way, and says so to whoever asks for something", async () => {
   const page = await visit.open({}, host.url);
   const [lab = ""] = /\/assets\/lab-[^"]+\.wasm/.exec((host.read("/lab/index.html") ?? "").toString()) ?? [];
-  host.stalled.add(lab);
+  host.stalled.add(`${lab}.gz`);
   await page.goto(`${host.url}/lessons/elections/`);
   await visit.prompt();
   await page.locator('.stage-svg .member[data-role="leader"]').waitFor();
   await visit.type("echo $((40 + 2))");
   await page.getByText("That happens as soon as the lab has loaded.").waitFor();
-  host.stalled.delete(lab);
+  host.stalled.delete(`${lab}.gz`);
 });
 
 /** In the page: begun is the tick that the Worker's world first tells of. */
@@ -68,7 +68,7 @@ test("a lesson's world starts from its image, and boots where that does not come
   // A machine with other work may take its line for a slow one.
   await visit.until("a world that need not boot", async () => (await begun()) > 100, 60_000);
   const [image = ""] = /\/assets\/image-5-[^"]+\.wasm/.exec((host.read("/lessons/elections/index.html") ?? "").toString()) ?? [];
-  host.stalled.add(image);
+  host.stalled.add(`${image}.gz`);
   assert.ok((await begun()) < 100);
-  host.stalled.delete(image);
+  host.stalled.delete(`${image}.gz`);
 });

@@ -12,16 +12,11 @@ after(() => host.stop());
 
 const lesson = "/lessons/leader-and-followers/";
 
-/** kept waits until the browser has a version of the site, whole. */
-async function kept(): Promise<void> {
-  await visit.until("the site is kept", () => visit.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated"), 60_000);
-}
-
 test("after one visit everything works without a network: lessons, lab, search", async () => {
   const page = await visit.open({ serviceWorkers: "allow" });
   await page.goto(site + lesson);
   await visit.prompt();
-  await kept();
+  await visit.offlineReady();
   await visit.context.setOffline(true);
   await page.reload();
   await visit.prompt();
@@ -71,19 +66,36 @@ test("a version is taken whole or not at all, and only when the learner says so"
   const page = await visit.open({ serviceWorkers: "allow" }, host.url);
   publish("one", "First");
   await page.goto(host.url);
-  await kept();
+  await visit.offlineReady();
   await page.reload();
   assert.equal(await heading(), "First");
+
+  // Chromium postpones update checks until a page that has just loaded is idle, for up to a minute. The home page
+  // animates its cluster, so updates are requested from a page without one.
+  await page.goto(`${host.url}/licenses/`);
+
+  // A version has no cache until all of its files have arrived.
+  publish("stalled", "Stalled");
+  host.stalled.add("/404.html");
+  host.asked.length = 0;
+  const stalled = update();
+  await visit.until("the update is downloading", async () => host.asked.includes("/404.html"), 90_000);
+  assert.deepEqual(await caches(), ["quorumlab-one"]);
+  host.changed.set("/404.html", null);
+  host.stalled.clear();
+  host.disconnect();
+  assert.equal(await stalled, "redundant");
 
   // One file of the next version is not what its service worker was told.
   publish("two", "Second");
   host.changed.set("/404.html", Buffer.from("torn"));
   assert.equal(await update(), "redundant");
   assert.deepEqual(await caches(), ["quorumlab-one"]);
-  await page.reload();
+  await page.goto(host.url);
   assert.equal(await heading(), "First");
   assert.equal(await page.locator(".update").count(), 0);
 
+  await page.goto(`${host.url}/licenses/`);
   host.changed.delete("/404.html");
   publish("three", "Third");
   assert.equal(await update(), "installed");

@@ -2,17 +2,17 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { chromium, type Browser, type Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { releases } from "../releases.ts";
+import { launchChromium } from "./chromium.ts";
 import { replayInChromium } from "./replay.ts";
 
 let browser: Browser;
 let page: Page;
 
 before(async () => {
-  const executablePath = process.env["QUORUMLAB_CHROMIUM"] ?? "/usr/bin/chromium";
-  browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
-  page = await browser.newPage();
+  browser = await launchChromium();
+  page = await browser.newPage({ serviceWorkers: "block" });
   await page.goto(`${process.env["QUORUMLAB_URL"]}/licenses/`);
 });
 

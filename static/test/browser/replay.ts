@@ -5,8 +5,8 @@ import type { Result } from "../../src/core/host.ts";
 import type { LabSource, Reply, Request } from "../../src/core/protocol.ts";
 import type { Recording } from "../../src/core/recording.ts";
 
-/** What the page tells the Worker; written out because it runs in Chromium. */
-async function replayInWorker([url, text]: readonly [url: string, recording: string]): Promise<Result> {
+/** What the page tells the Worker; written out because it runs in the browser. */
+export async function replayInWorker([url, text]: readonly [url: string, recording: string]): Promise<Result> {
   const recording = JSON.parse(text) as Recording;
   const home = new DOMParser().parseFromString(await (await fetch(url)).text(), "text/html");
   const config = JSON.parse(home.getElementById("lab-config")?.textContent ?? "{}") as { lab: LabSource; labs?: LabSource[]; worker: string };

@@ -6,11 +6,11 @@ import { createServer, type Server } from "node:http";
 import { createRequire } from "node:module";
 import { extname, join } from "node:path";
 import { after, afterEach, before } from "node:test";
-import type { Browser, BrowserContext, BrowserType, Page } from "playwright-core";
+import type { Browser, BrowserContext, Page } from "playwright-core";
+import { launchChromium } from "./chromium.ts";
 
 // The bundled test lies outside static/, where the packages are.
 const packages = createRequire(`${process.cwd()}/static/package.json`);
-const { chromium } = packages("playwright-core") as { chromium: BrowserType };
 const axe = readFileSync(packages.resolve("axe-core/axe.min.js"), "utf8");
 
 export const site = process.env["QUORUMLAB_URL"] ?? "";
@@ -31,11 +31,7 @@ export class Visit {
     args: readonly string[] = [],
   ) {
     before(async () => {
-      this.browser = await chromium.launch({
-        executablePath: process.env["QUORUMLAB_CHROMIUM"] ?? "/usr/bin/chromium",
-        // room.test is an insecure origin, like a server in a classroom.
-        args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server", "--host-resolver-rules=MAP room.test 127.0.0.1", ...args],
-      });
+      this.browser = await launchChromium(args);
     });
     after(() => this.browser.close());
     afterEach(async () => {
@@ -77,6 +73,12 @@ export class Visit {
       assert.ok(Date.now() < end, `${what}: not within ${withinMs} ms`);
       await this.page.waitForTimeout(50);
     }
+  }
+
+  /** Waits until the service worker has cached the whole site. */
+  async offlineReady(): Promise<void> {
+    const state = () => this.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state);
+    await this.until("the site is cached", async () => (await state()) === "activated", 120_000);
   }
 
   /** The terminal's lines that are not empty. */
@@ -167,7 +169,7 @@ export class Host {
   readonly changed = new Map<string, Buffer | null>();
   /** Of these files only the first half arrives, and then nothing more. */
   readonly stalled = new Set<string>();
-  /** All that was asked for. */
+  /** The files of all GET requests. */
   readonly asked: string[] = [];
   url = "";
   private readonly server: Server;
@@ -177,9 +179,10 @@ export class Host {
       const path = new URL(request.url ?? "/", "http://host").pathname;
       const file = path.endsWith("/") ? `${path}index.html` : path;
       const body = this.read(file);
-      this.asked.push(file);
+      if (request.method === "GET") {
+        this.asked.push(file);
+      }
       const caching = file.startsWith("/assets/") ? "public, max-age=31536000, immutable" : "no-cache";
-      // A browser's cache refuses the lab as it is: 22 MB are too much for one entry.
       const packed = this.stalled.has(file) || this.changed.has(file) ? null : this.read(`${file}.gz`);
       const encoding = packed === null ? {} : { "Content-Encoding": "gzip" };
       response.writeHead(body === null ? 404 : 200, { "Content-Type": mediaTypes[extname(file)] ?? "application/octet-stream", "Cache-Control": caching, ...encoding });
@@ -208,6 +211,11 @@ export class Host {
     await new Promise<void>((listening) => this.server.listen(0, "127.0.0.1", listening));
     const address = this.server.address();
     this.url = `http://127.0.0.1:${typeof address === "object" && address !== null ? address.port : 0}`;
+  }
+
+  /** Breaks all open connections. */
+  disconnect(): void {
+    this.server.closeAllConnections();
   }
 
   stop(): void {

@@ -135,7 +135,7 @@ export const scenes: readonly Scene[] = [
     await page.waitForTimeout(4000);
   } },
   { name: "loading", path: LESSON, prepare: async (page) => {
-    await page.route("**/*.wasm", () => new Promise(() => undefined));
+    await page.route("**/*.wasm*", () => new Promise(() => undefined));
     await page.reload();
     await show(page, "lab");
     await page.locator(".overlay").waitFor();

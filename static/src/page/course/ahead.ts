@@ -1,7 +1,7 @@
 /**
  * The lab before it is wanted: the home page fetches it once it has nothing
- * more urgent to do, where that costs the learner nothing. It goes into the
- * browser's own cache, where the lesson's Worker finds it.
+ * more urgent to do, where that costs the learner nothing. The lesson's Worker
+ * finds it in the browser's storage (download/store.ts).
  */
 
 /** What browsers tell of the network, those that do (Chromium's). */

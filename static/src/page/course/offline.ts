@@ -37,10 +37,12 @@ function watch(registration: ServiceWorkerRegistration, loses: boolean): void {
     }
   };
   tell(registration.waiting);
-  registration.addEventListener("updatefound", () => {
+  const follow = (): void => {
     const coming = registration.installing;
     coming?.addEventListener("statechange", () => coming.state === "installed" && tell(coming));
-  });
+  };
+  follow(); // The browser may have found the update before the page started listening.
+  registration.addEventListener("updatefound", follow);
 }
 
 function offer(waiting: ServiceWorker, loses: boolean): void {

@@ -7,6 +7,7 @@ import { readConfig } from "../config.ts";
 import type { Lab } from "../lab.ts";
 import type { Coming } from "../prelude.ts";
 import { strings } from "../strings.ts";
+import { labEncoding } from "../transport.ts";
 
 /** Shown while there is nothing to see on the stage; once there is, only what the learner waits for. */
 export function Overlay({ lab, coming }: { lab: Lab; coming: ReadonlySignal<Coming | null> }) {
@@ -43,7 +44,7 @@ export function Overlay({ lab, coming }: { lab: Lab; coming: ReadonlySignal<Comi
 /** Of a lab's bytes so many pass through the network: the Worker counts what was unpacked. */
 function share(): number {
   const { lab, travels } = readConfig() ?? {};
-  return lab === undefined || travels === undefined ? 1 : (isSecureContext ? travels.br : travels.gzip) / lab.bytes;
+  return lab === undefined || travels === undefined ? 1 : (labEncoding === "br" ? travels.br : travels.gzip) / lab.bytes;
 }
 
 /** Without news for so long the learner is told that the network is to blame. */
@@ -52,7 +53,7 @@ const SLOW_MILLIS = 4000;
 const LATE_MILLIS = 3000;
 
 function Loading({ loaded, total }: { loaded: number; total: number }) {
-  const travelling = useMemo(share, []);
+  const travelling = useMemo(share, [labEncoding]);
   const silent = useSilence(loaded);
   if (total > 0 && loaded >= total) {
     return <Progress title={strings.preparing} part={1} detail="" />;
@@ -63,7 +64,7 @@ function Loading({ loaded, total }: { loaded: number; total: number }) {
 
 /** The beginning of the world is shown, and what comes next needs the lab: that is told to whoever asks for something, and after a while to all. */
 function Awaited({ loaded, total, asked, over }: Coming) {
-  const travelling = useMemo(share, []);
+  const travelling = useMemo(share, [labEncoding]);
   const silent = useSilence(loaded);
   const [late, setLate] = useState(false);
   useEffect(() => {

@@ -5,6 +5,7 @@ import { h, render } from "preact";
 import type { Json } from "../../core/json.ts";
 import type { Recording, World } from "../../core/recording.ts";
 import { type Outcome, PASSING_SEEDS, sum, type Trial } from "../../core/runbook.ts";
+import { labModule } from "../../worker/module.ts";
 import type { ExerciseConfig, LabConfig } from "../config.ts";
 import { variantsOf } from "../course/variants.ts";
 import { keepAttempt, read, write } from "../storage.ts";
@@ -18,6 +19,8 @@ const SHOWN = 10;
 const MAX_SCRIPT_CHARS = 20_000;
 
 export interface RunbookActions {
+  /** Resolves when the page is no longer downloading the lab, so that trials can use the stored copy. */
+  labLoaded(): Promise<void>;
   /** Shows a run, at an instant in microseconds or at its end. */
   see(recording: Recording, at: number | null): void;
   /** Begins the exercise and types a script into it. */
@@ -104,7 +107,7 @@ export function bindRunbooks({ exercises, lab, trials }: LabConfig, actions: Run
   for (const place of document.querySelectorAll<HTMLElement>("[data-runbook]")) {
     const exercise = exercises.find(({ id }) => id === place.dataset["runbook"]);
     if (exercise !== undefined && trials !== undefined) {
-      const runbook = new Runbook(exercise, lab, new Trials(trials, new URL(lab.url, document.baseURI).href), actions);
+      const runbook = new Runbook(exercise, lab, new Trials(trials, () => actions.labLoaded().then(() => labModule(lab))), actions);
       render(h(RunbookView, { runbook }), place);
     }
   }

@@ -7,14 +7,13 @@ import type { RunbookReply, RunbookRequest } from "../../worker/runbook.worker.t
 const MAX_WORKERS = 4;
 
 export class Trials {
-  private module: Promise<WebAssembly.Module> | null = null;
   private working: { readonly worker: Worker; readonly done: () => void }[] = [];
   private turn = 0;
 
   constructor(
-    /** Addresses of the Worker's script and of lab.wasm. */
+    /** The URL of the Worker's script. */
     private readonly script: string,
-    private readonly lab: string,
+    private readonly compiled: () => Promise<WebAssembly.Module>,
   ) {}
 
   /** run tries them all and tells each outcome as it comes; false if it was stopped. Rejects if something does not arrive or boot. */
@@ -46,13 +45,6 @@ export class Trials {
     }
   }
 
-  private compiled(): Promise<WebAssembly.Module> {
-    const module = this.module ?? fetch(this.lab).then(compile);
-    this.module = module;
-    module.catch(() => (this.module = null));
-    return module;
-  }
-
   /** work takes trials off the queue until there are none, or it is stopped. */
   private work(module: WebAssembly.Module, queue: Trial[], told: (outcome: Outcome) => void): Promise<void> {
     const worker = new Worker(this.script, { name: "runbook" });
@@ -81,12 +73,4 @@ export class Trials {
       next();
     });
   }
-}
-
-/** compile takes a host's answer whatever type it says that the file has. */
-function compile({ ok, status, body }: Response): Promise<WebAssembly.Module> {
-  if (!ok) {
-    throw new Error(`lab.wasm: the server answered ${status}`);
-  }
-  return WebAssembly.compileStreaming(new Response(body, { headers: { "Content-Type": "application/wasm" } }));
 }
