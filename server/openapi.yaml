@@ -160,6 +160,36 @@ paths:
         "401": { $ref: "#/components/responses/SignedOut" }
         "404": { $ref: "#/components/responses/NotInWorkshop" }
         default: { $ref: "#/components/responses/Error" }
+  /api/v1/class/labs:
+    get:
+      summary: The lab builds that this server stores for its workshops
+      operationId: labs
+      tags: [workshops]
+      responses:
+        "200":
+          description: No session is required.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [labs, missing]
+                properties:
+                  labs:
+                    type: array
+                    items:
+                      type: object
+                      required: [sha256, url, bytes, epoch, made]
+                      properties:
+                        sha256: { type: string, description: SHA-256 of the uncompressed lab.wasm. }
+                        url: { type: string, description: "Download path, relative to the site's root." }
+                        bytes: { type: integer, description: Uncompressed size. }
+                        epoch: { type: string, description: "Default start time of its simulations, in RFC 3339." }
+                        made: { type: string, description: The date on which this server stored it. }
+                  missing:
+                    type: array
+                    description: SHA-256 of each lab that the learner's workshop uses and the server does not have.
+                    items: { type: string }
+        default: { $ref: "#/components/responses/Error" }
   /api/v1/class/work/{exercise}:
     parameters: [{ $ref: "#/components/parameters/Exercise" }]
     get:

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -42,6 +43,9 @@ type Config struct {
 	// Proxies are the networks whose word counts on who a client is, by
 	// X-Forwarded-For; nil: nobody's.
 	Proxies []*net.IPNet
+
+	// URL is the public URL, without a trailing slash. If nil, the app is at the root of its host.
+	URL *url.URL
 }
 
 // New makes the app.
@@ -50,6 +54,9 @@ func New(config Config) *echo.Echo {
 	app.HideBanner, app.HidePort = true, true
 	app.HTTPErrorHandler = answerError
 	app.IPExtractor = clientOf(config.Proxies)
+	if config.URL != nil {
+		app.Pre(mountAt(config.URL))
+	}
 	app.Use(logRequests(config.Log), recoverPanic, secure)
 	answer(app, []string{http.MethodGet, http.MethodHead}, "/healthz", func(c echo.Context) error { return c.String(http.StatusOK, "ok\n") })
 	answer(app, []string{http.MethodGet, http.MethodHead}, "/readyz", ready(config.Ready))
@@ -169,7 +176,7 @@ func logRequest(log *slog.Logger, c echo.Context, took time.Duration, err error)
 	r, w := c.Request(), c.Response()
 	path := r.URL.EscapedPath() // nothing that a terminal would obey
 	for _, key := range []string{"/join/", "/class/setup/"} {
-		if strings.HasPrefix(r.URL.Path, key) { // whoever reads the link may use it
+		if strings.Contains(r.URL.Path, key) { // whoever reads the link may use it
 			path = key + "…"
 		}
 	}

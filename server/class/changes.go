@@ -19,10 +19,16 @@ type Change struct {
 
 // note writes down what was changed by hand.
 func (s *Store) note(tx *sql.Tx, w *Workshop, who, what string) error {
+	return s.noteAbout(tx, w, who, "", what)
+}
+
+// noteAbout is note for an entry that names a learner. The entry is deleted with the learner.
+func (s *Store) noteAbout(tx *sql.Tx, w *Workshop, who, learner, what string) error {
 	if what == "" {
 		return nil
 	}
-	_, err := tx.Exec("INSERT INTO changes (id, workshop, made, who, what) VALUES (?, ?, ?, ?, ?)", newID(), w.ID, s.micros(), who, what)
+	_, err := tx.Exec("INSERT INTO changes (id, workshop, made, who, learner, what) VALUES (?, ?, ?, ?, ?, ?)",
+		newID(), w.ID, s.micros(), who, learner, what)
 	return err
 }
 

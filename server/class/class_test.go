@@ -60,8 +60,10 @@ func tryScript(_ context.Context, _ string, _ *Edition, script string, first uin
 	return &ScriptVerdict{Points: 2, Of: 6, Holds: 4, Seeds: 10, Why: "safety"}, nil
 }
 
-func newRoom(t *testing.T, judge Judge) *room {
-	store, err := Open(t.Context(), t.TempDir())
+func newRoom(t *testing.T, judge Judge) *room { return newRoomIn(t, t.TempDir(), judge) }
+
+func newRoomIn(t *testing.T, dir string, judge Judge) *room {
+	store, err := Open(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}

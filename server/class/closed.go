@@ -93,6 +93,7 @@ func (s *Store) closedSolutions(ctx context.Context) (map[string]bool, error) {
 		err := scan(&exercise)
 		closed[exercise] = true
 		return err
-	}, "SELECT DISTINCT exercise FROM tasks JOIN workshops ON workshops.id = workshop WHERE solutions = 0 AND archived = 0 AND (closes = 0 OR closes > ?)", s.micros())
+	}, `SELECT DISTINCT exercise FROM tasks WHERE workshop IN
+		(SELECT id FROM workshops WHERE solutions = 0 AND archived = 0 AND (closes = 0 OR `+lastClose+" > ?))", s.micros())
 	return closed, err
 }

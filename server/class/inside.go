@@ -116,6 +116,12 @@ func (s *Store) came(ctx context.Context, l *Learner) error {
 	return err
 }
 
+// markSeen records a learner's activity. It returns ErrNone if they were deleted during the
+// request, so that the transaction stores nothing about them.
+func markSeen(tx *sql.Tx, learner string, now int64) error {
+	return none(tx.QueryRow("UPDATE learners SET seen = ? WHERE id = ? RETURNING id", now, learner).Scan(&learner))
+}
+
 // current finds one learner, and who that is now.
 func (s *Store) current(ctx context.Context, where string, arg any) (*Learner, error) {
 	l, err := scanLearner(s.read.QueryRowContext(ctx, learnerColumns+where, arg).Scan)
@@ -174,7 +180,7 @@ func (s *Store) Extend(ctx context.Context, w *Workshop, learner string, until t
 		if !until.IsZero() {
 			what = l.Name + " has until " + until.UTC().Format(noteTime)
 		}
-		return s.note(tx, w, w.Instructor, what)
+		return s.noteAbout(tx, w, w.Instructor, learner, what)
 	})
 }
 
@@ -214,13 +220,19 @@ func (s *Store) Merge(ctx context.Context, w *Workshop, from, into string) error
 				return err
 			}
 		}
-		return s.note(tx, w, w.Instructor, one.Name+" and "+other.Name+" are one person: "+other.Name)
+		return s.noteAbout(tx, w, w.Instructor, into, one.Name+" and "+other.Name+" are one person: "+other.Name)
 	})
 }
 
 // Delete takes somebody out of a workshop, with all that they did.
 func (s *Store) Delete(ctx context.Context, workshop, learner string) error {
-	return s.change(ctx, func(tx *sql.Tx) error {
+	err := s.change(ctx, func(tx *sql.Tx) error {
+		// An entry marked '?' predates the learner column and may name this person.
+		_, err := tx.Exec(`DELETE FROM changes WHERE workshop = ?1
+			AND (learner = '?' OR learner IN (SELECT id FROM learners WHERE id = ?2 OR merged = ?2))`, workshop, learner)
+		if err != nil {
+			return err
+		}
 		done, err := tx.Exec("DELETE FROM learners WHERE (id = ? OR merged = ?) AND workshop = ?", learner, learner, workshop)
 		if err != nil {
 			return err
@@ -228,8 +240,15 @@ func (s *Store) Delete(ctx context.Context, workshop, learner string) error {
 		if n, err := done.RowsAffected(); err != nil || n == 0 {
 			return errors.Join(ErrNone, err)
 		}
-		return forget(tx, learner)
+		if err := forget(tx, learner); err != nil {
+			return err
+		}
+		return requestErasure(tx)
 	})
+	if err == nil {
+		_ = s.Erase(context.WithoutCancel(ctx)) // stays pending on failure
+	}
+	return err
 }
 
 // forget deletes what somebody did.

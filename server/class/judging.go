@@ -123,6 +123,11 @@ func (j *Judging) one(ctx context.Context) error {
 	}()
 	answer, err := j.ask(ctx, sent, text)
 	var no *verdict.Error
+	if errors.As(err, &no) && no.Code == verdict.CodeWrongLab {
+		if waits, err := j.awaitLab(ctx, sent, labOf(text)); waits || err != nil {
+			return err
+		}
+	}
 	switch {
 	case errors.As(err, &no) && (no.Definite || j.tooSlow(sent.ID, no)):
 		sent.State, sent.Verdict = refused, no.Message
@@ -145,6 +150,21 @@ func (j *Judging) one(ctx context.Context) error {
 	j.mu.Unlock()
 	j.log.Info("judged", "submission", sent.ID, "exercise", sent.Exercise, "state", sent.State, "passed", sent.Passed, "points", sent.Points)
 	return nil
+}
+
+// awaitLab postpones a submission whose lab this server should have, so that it is graded once
+// the operator adds the lab. It reports false for a lab that the workshop never used.
+func (j *Judging) awaitLab(ctx context.Context, sent *Submission, lab string) (bool, error) {
+	if used, err := j.store.usesLab(ctx, sent.Learner, lab); !used || err != nil {
+		return false, err
+	}
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if j.off[sent.ID] == nil {
+		j.log.Error("lab is missing", "lab", lab, "submission", sent.ID)
+	}
+	j.off[sent.ID] = &putOff{until: time.Now().Add(again)}
+	return true, nil
 }
 
 // ask has a recording replayed, or a script tried.

@@ -94,13 +94,20 @@ func (c *call) mine() error {
 	if err != nil {
 		return err
 	}
+	missing, err := c.missingLabs(w.ID)
+	if err != nil {
+		return err
+	}
 	link := ""
 	if word := c.QueryParam("link"); word != "" {
 		if l, err := c.Store.ByLink(c.ctx(), word); err == nil && l.ID == c.who.Learner.ID {
 			link = c.address("/join/" + word)
 		}
 	}
-	return c.show(http.StatusOK, "mine", w.Title, map[string]any{"Learner": c.who.Learner, "Workshop": w, "Cells": cells, "Editions": editions, "Link": link, "Due": w.DueFor(c.who.Learner), "Not": w.Open(time.Now(), c.who.Learner)})
+	return c.show(http.StatusOK, "mine", w.Title, map[string]any{
+		"Learner": c.who.Learner, "Workshop": w, "Cells": cells, "Editions": editions, "Link": link,
+		"Due": w.DueFor(c.who.Learner), "Not": w.Open(time.Now(), c.who.Learner), "MissingLabs": missing,
+	})
 }
 
 // standing answers how the learner stands, for the page of an exercise.

@@ -197,6 +197,8 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"", verdicts, run("x", 4, 1), 503, ""},
 		{"", verdicts, run("x", 5, 1), 501, ""},
 		{"", verdicts, run("x", 6, 1), 500, ""},
+		{"", "GET /api/v1/class/labs", "", 200, ""},
+		{"Bob", "GET /api/v1/class/labs", "", 200, ""},
 		{"", "GET /api/v1/class/runs", "", 401, ""},
 		{"Bob", "GET /api/v1/class/runs", "", 200, ""},
 		{"", "GET /api/v1/class/exercises/kill-the-leader", "", 401, ""},

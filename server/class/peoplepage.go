@@ -119,8 +119,9 @@ func (c *call) links() error {
 		return err
 	}
 	rows := [][]string{{"Name", "Email address", "Link"}}
+	join := c.address("/join/")
 	for i, l := range people {
-		rows = append(rows, []string{l.Name, l.Email, c.address("/join/" + words[i])})
+		rows = append(rows, []string{l.Name, l.Email, join + words[i]})
 	}
 	var text bytes.Buffer
 	if err := sheet.Table(&text, rows); err != nil {

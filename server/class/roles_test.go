@@ -60,6 +60,8 @@ var access = []struct{ route, body, comes string }{
 	{"POST /class/w/{id}/people/{learner}/until", "until=2030-01-01T12:00", "/class/ /class/ /class/ /class/ done 404"},
 	{"POST /class/w/{id}/people/{learner}/merge", "into={other}", "/class/ /class/ /class/ /class/ done 404"},
 	{"POST /class/w/{id}/people/{learner}/delete", "", "/class/ /class/ /class/ /class/ done 404"},
+	{"GET /class/labs/{lab}.wasm", "", "page page page page page page"},
+	{"GET /api/v1/class/labs", "", "page page page page page page"},
 	{"GET /join", "", "page page page page page page"},
 	{"POST /join", "code={code}&name=Hal", "done done done done done done"},
 	{"GET /join/{link}", "", "/my/ /my/ /my/ /my/ /my/ /my/"}, // whoever has Bob's link is Bob
@@ -140,6 +142,7 @@ func newTown(t *testing.T) *town {
 	}
 	c.eves = workshop("Eve", "Dan", "Fay")
 	c.adas = workshop("Ada", "Bob", "Cid")
+	c.adas["{lab}"] = storeLab(t, s, "a lab")
 	text, err := json.Marshal(with(news(0, "a secret"), "take", true))
 	must(err)
 	c.adas["{news}"] = string(text)

@@ -165,6 +165,11 @@ func (c *call) to(page string) error {
 
 // inside answers with a page of the workshop, below its name and tabs.
 func (c *call) inside(status int, name string, data map[string]any) error {
+	missing, err := c.missingLabs(c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	data["MissingLabs"] = missing
 	data["Workshop"], data["Tab"], data["Open"] = c.workshop, name, c.workshop.Open(time.Now(), nil) == nil
 	return c.show(status, name, c.workshop.Title, data)
 }

@@ -52,6 +52,7 @@ var routes = []route{
 	{"POST", "/class/w/:id/people/:learner/until", instructors, (*call).until},
 	{"POST", "/class/w/:id/people/:learner/merge", instructors, (*call).merge},
 	{"POST", "/class/w/:id/people/:learner/delete", instructors, (*call).remove},
+	{"GET", "/class/labs/:file", anybody, (*call).downloadLab},
 	{"GET", "/join", anybody, (*call).joinForm},
 	{"POST", "/join", anybody, (*call).join},
 	{"GET", "/join/:word", anybody, (*call).comeBack},
@@ -65,6 +66,7 @@ var routes = []route{
 	{"POST", "/api/v1/class/runs/:exercise", learners, (*call).handIn},
 	{"POST", "/api/v1/class/scripts/:exercise", learners, (*call).handInScript},
 	{"GET", "/api/v1/class/runs", learners, (*call).standing},
+	{"GET", "/api/v1/class/labs", anybody, (*call).listLabs},
 }
 
 // Mount adds the addresses of workshops to an app.

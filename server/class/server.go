@@ -8,13 +8,17 @@ import (
 	"fmt"
 	"html/template"
 	"log/slog"
+	"net"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/labstack/echo/v4"
 	"rsc.io/qr"
+
+	"quorumlab/server/internal/publicurl"
 )
 
 // Task is an exercise that a workshop may have.
@@ -39,8 +43,9 @@ type Config struct {
 	Lab     string // SHA-256 of the lab that new workshops run in
 	Tasks   []Task
 	Lessons []Reading
-	Frame   []byte // a page of the site; its element class-content is ours
-	Listens string // HOST:PORT, as the operator said
+	Frame   []byte   // a page of the site; its element class-content is ours
+	Listens string   // HOST:PORT, as the operator said
+	URL     *url.URL // the public URL, as in server.Config; if nil, links are derived from the request
 	Log     *slog.Logger
 }
 
@@ -53,6 +58,8 @@ type Server struct {
 	guard  *http.CrossOriginProtection
 	slow   *attempts
 	bodies chan struct{}
+
+	addresses func() []net.IP // of this machine
 }
 
 //go:embed templates/*.html
@@ -67,6 +74,12 @@ const (
 // New makes the server of workshops.
 func New(config Config) (*Server, error) {
 	s := &Server{Config: config, guard: http.NewCrossOriginProtection(), slow: &attempts{failed: map[string][]time.Time{}}, bodies: make(chan struct{}, 16)}
+	s.addresses = publicurl.Addresses
+	if config.URL != nil { // a proxy may send another Host than the browser's
+		if err := s.guard.AddTrustedOrigin(config.URL.Scheme + "://" + config.URL.Host); err != nil {
+			return nil, err
+		}
+	}
 	begin := bytes.Index(config.Frame, []byte(slotBegins))
 	if begin < 0 {
 		return nil, errors.New("the site has no frame for workshops")
@@ -75,7 +88,7 @@ func New(config Config) (*Server, error) {
 	s.before, s.after = config.Frame[:begin], config.Frame[end+len(slotEnds):]
 	var err error
 	s.pages, err = template.New("").Funcs(template.FuncMap{
-		"ago": ago, "archived": archived, "lesson": s.lesson, "qr": code,
+		"ago": ago, "archived": archived, "lesson": s.lesson, "qr": code, "root": s.subpath,
 		"rooms": func() []tab { return tabs }, "minutes": minutes, "sentence": sentence, "figure": figure,
 		"when":   func(t time.Time) string { return stamp(t, "2006-01-02T15:04") },
 		"iso":    func(t time.Time) string { return stamp(t, time.RFC3339) },
@@ -227,7 +240,7 @@ func (c *call) begin(who Person) error {
 	if err != nil {
 		return err
 	}
-	c.SetCookie(&http.Cookie{Name: cookieName, Value: cookie, Path: "/", MaxAge: int(life.Seconds()), HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: c.Scheme() == "https"})
+	c.setSession(cookie, int(life.Seconds()))
 	return nil
 }
 
@@ -237,6 +250,6 @@ func (c *call) end() error {
 			return err
 		}
 	}
-	c.SetCookie(&http.Cookie{Name: cookieName, Path: "/", MaxAge: -1, HttpOnly: true, SameSite: http.SameSiteLaxMode})
+	c.setSession("", -1)
 	return nil
 }

@@ -8,14 +8,13 @@ import (
 	"embed"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net/url"
-	"os"
 	"path/filepath"
 	"time"
 
-	"github.com/pressly/goose/v3"
 	_ "modernc.org/sqlite" // the driver
+
+	"quorumlab/server/internal/datadir"
 )
 
 //go:embed migrations/*.sql
@@ -30,35 +29,48 @@ type Store struct {
 	read     *sql.DB
 	now      func() time.Time
 	editions shelf
+	labs     labCache
+	eraser   eraser
+
+	migrationBackup string
 }
 
 // Open opens the database of a folder, and makes or migrates it.
 func Open(ctx context.Context, folder string) (*Store, error) {
-	if err := os.MkdirAll(folder, 0o700); err != nil {
-		return nil, fmt.Errorf("--data: %w", err)
-	}
 	path, err := filepath.Abs(filepath.Join(folder, file))
 	if err != nil {
 		return nil, err
+	}
+	if err := datadir.Ensure(path); err != nil {
+		return nil, fmt.Errorf("--data: %w", err)
+	}
+	for _, suffix := range databaseSuffixes {
+		if err := datadir.CheckWritable(path + suffix); err != nil {
+			return nil, fmt.Errorf("--data: %w", err)
+		}
 	}
 	write, err := connect(path, 1)
 	if err != nil {
 		return nil, err
 	}
-	if err := migrate(ctx, write); err != nil {
+	backup, err := migrate(ctx, write, path)
+	if isDamaged(err) {
+		err = fmt.Errorf("the database is damaged; replace it with `quorumlab class restore`: %w", err)
+	}
+	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), write.Close())
 	}
 	read, err := connect(path, 4)
 	if err != nil {
 		return nil, errors.Join(err, write.Close())
 	}
-	return &Store{writer: newWriter(write), read: read, now: time.Now}, nil
+	return &Store{writer: newWriter(write), read: read, now: time.Now, migrationBackup: backup}, nil
 }
 
 // connect opens a database whose commits are on the disk when they return.
 func connect(path string, connections int) (*sql.DB, error) {
 	pragmas := url.Values{"_pragma": {"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)"}, "_txlock": {"immediate"}}
-	db, err := sql.Open("sqlite", (&url.URL{Scheme: "file", Path: path, RawQuery: pragmas.Encode()}).String())
+	db, err := sql.Open("sqlite", datadir.SQLiteURI(path, pragmas))
 	if err != nil {
 		return nil, err
 	}
@@ -66,39 +78,8 @@ func connect(path string, connections int) (*sql.DB, error) {
 	return db, nil
 }
 
-func migrate(ctx context.Context, db *sql.DB) error {
-	files, err := fs.Sub(migrations, "migrations")
-	if err != nil {
-		return err
-	}
-	provider, err := goose.NewProvider(goose.DialectSQLite3, db, files)
-	if err != nil {
-		return err
-	}
-	if _, err := provider.Up(ctx); err != nil {
-		return err
-	}
-	version, err := provider.GetDBVersion(ctx)
-	if err != nil {
-		return err
-	}
-	if newest := provider.ListSources()[len(provider.ListSources())-1].Version; version > newest {
-		return fmt.Errorf("it is of a later release (version %d; this one knows %d): start that one, or go back to a backup", version, newest)
-	}
-	return nil
-}
-
 // Close closes the database.
 func (s *Store) Close() error { return errors.Join(s.read.Close(), s.writer.close()) }
-
-// Backup writes a copy of the database as it is now to a file that does not exist yet.
-func (s *Store) Backup(ctx context.Context, path string) error {
-	if _, err := os.Lstat(path); err == nil {
-		return fmt.Errorf("%s exists", path)
-	}
-	_, err := s.read.ExecContext(ctx, "VACUUM INTO ?", path)
-	return err
-}
 
 func (s *Store) micros() int64 { return s.now().UnixMicro() }
 

@@ -39,7 +39,7 @@ func (s *Store) Submit(ctx context.Context, learner, exercise string, text []byt
 	if err != nil {
 		return nil, err
 	}
-	one := &Submission{Learner: learner, Exercise: exercise}
+	one, lab := &Submission{Learner: learner, Exercise: exercise}, labOf(text)
 	return one, s.change(ctx, func(tx *sql.Tx) error {
 		tries := 0
 		if err := tx.QueryRow("SELECT count(*) FROM submissions WHERE learner = ? AND exercise = ?", learner, exercise).Scan(&tries); err != nil {
@@ -48,13 +48,16 @@ func (s *Store) Submit(ctx context.Context, learner, exercise string, text []byt
 		if tries >= maxTries {
 			return ErrTries
 		}
+		if err := useLab(tx, learner, lab); err != nil {
+			return err
+		}
 		_, err := tx.Exec(`INSERT INTO submissions (id, learner, exercise, sent, sha256, recording, state, passed, points, most, verdict, deeds)
 			VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0, 0, '', ?) ON CONFLICT (learner, exercise, sha256) DO NOTHING`,
 			newID(), learner, exercise, s.micros(), hex.EncodeToString(sum[:]), packed, waiting, deeds)
 		if err != nil {
 			return err
 		}
-		if _, err := tx.Exec("UPDATE learners SET seen = ? WHERE id = ?", s.micros(), learner); err != nil {
+		if err := markSeen(tx, learner, s.micros()); err != nil {
 			return err
 		}
 		return tx.QueryRow("SELECT id, state, passed, points, most, verdict FROM submissions WHERE learner = ? AND exercise = ? AND sha256 = ?",

@@ -114,8 +114,7 @@ func (s *Store) Hear(ctx context.Context, learner, exercise, device string, news
 		if _, err := tx.Exec("UPDATE works SET device = ?, ticks = CASE WHEN ticks > ? THEN ticks ELSE ? END, steps = ?, hints = ?, seen = ? WHERE id = ?", device, news.Ticks, news.Ticks, news.Steps, news.Hints, now, news.Run); err != nil {
 			return err
 		}
-		_, err = tx.Exec("UPDATE learners SET seen = ? WHERE id = ?", now, learner)
-		return err
+		return markSeen(tx, learner, now)
 	})
 	return have, err
 }
@@ -132,6 +131,9 @@ func (s *Store) beginWork(tx *sql.Tx, learner, exercise, device string, news *Ne
 		return err
 	} else if works >= maxWorks {
 		return errWorks
+	}
+	if err := useLab(tx, learner, begun.Lab); err != nil {
+		return err
 	}
 	_, err := tx.Exec(`INSERT INTO works (id, learner, exercise, device, begun, ticks, inputs, bytes, typed, passed, steps, moved, hints, began, seen)
 		VALUES (?, ?, ?, ?, ?, 0, 0, 0, ?, 0, 0, ?, 0, ?, ?)`, news.Run, learner, exercise, device, string(news.Begun), now, now, now, now)

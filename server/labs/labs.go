@@ -23,11 +23,15 @@ type Lab struct {
 // [host.CompileInterruptible].
 type Compiler func(ctx context.Context, wasm []byte, cacheDir string) (*host.Module, error)
 
+// Source looks up a lab that is not built into this program. It must be safe for concurrent use.
+type Source func(sha256 string) (lab Lab, found bool)
+
 // Labs are today's lab and all released ones. Safe for concurrent use.
 type Labs struct {
 	today    Lab
 	compile  Compiler
 	cacheDir string
+	fallback Source
 
 	mu       sync.Mutex
 	compiled map[string]*compiled // by SHA-256
@@ -45,6 +49,9 @@ type compiled struct {
 func New(today Lab, compile Compiler, cacheDir string) *Labs {
 	return &Labs{today: today, compile: compile, cacheDir: cacheDir, compiled: map[string]*compiled{}}
 }
+
+// SetFallback adds a source of further labs. Call it before any other method.
+func (l *Labs) SetFallback(source Source) { l.fallback = source }
 
 // Unknown says that nobody here has the lab that made a recording.
 type Unknown struct {
@@ -73,6 +80,11 @@ func (l *Labs) Find(sha256 string) (Lab, error) {
 	}
 	if r := released.ByLab(sha256); r != nil {
 		return Lab{sha256, r.Wasm}, nil
+	}
+	if l.fallback != nil {
+		if lab, found := l.fallback(sha256); found {
+			return lab, nil
+		}
 	}
 	return Lab{}, &Unknown{Lab: sha256, Today: l.today.SHA256}
 }
@@ -106,6 +118,9 @@ func (l *Labs) Module(ctx context.Context, sha256 string) (*host.Module, error) 
 func (l *Labs) make(ctx context.Context, lab Lab) (*host.Module, error) {
 	wasm, err := lab.Wasm()
 	if err != nil {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		delete(l.compiled, lab.SHA256) // a stored lab may be readable next time
 		return nil, err
 	}
 	return l.compile(ctx, wasm, l.cacheDir)

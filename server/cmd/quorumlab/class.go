@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"net/url"
 	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/server/class"
+	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
 )
@@ -27,92 +27,125 @@ const firstInstructor = "instructor"
 
 // rooms is what a server has that keeps workshops.
 type rooms struct {
+	dir           string
+	listens       string   // --addr
+	public        *url.URL // --url; may be nil
+	retentionDays int
+
+	log   *slog.Logger
 	store *class.Store
 	close func()
 	mount func(*echo.Echo)
 	link  string // to choose the first password; empty if somebody has one
 }
 
-// greet tells where the first instructor begins, once the server has an address.
-func (r *rooms) greet(log *slog.Logger) func(base string) {
-	return func(base string) {
-		if r.link != "" {
-			log.Info("set-up", "open", base+r.link)
-		}
+// greet logs the first instructor's setup link, once the server has an address.
+func (r *rooms) greet(base string) {
+	if r.public != nil {
+		base = r.public.String() + "/"
+	}
+	if err := saveURL(r.dir, base); err != nil {
+		r.log.Warn("cannot save the URL for `class link`", "error", err.Error())
+	}
+	if r.link != "" {
+		r.log.Info("set-up", "open", base+r.link)
 	}
 }
 
-// workshops opens the database of a folder, and judges what is handed in until ctx ends.
-func workshops(ctx context.Context, folder, listens string, days int, own *ownCourse, files *site.Site, compiled *compiling, log *slog.Logger) (r *rooms, err error) {
-	release, err := class.Lock(ctx, folder)
+// openRooms locks a data directory and opens its database.
+func openRooms(ctx context.Context, dir string, log *slog.Logger) (*rooms, error) {
+	release, err := class.Lock(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
-	store, err := class.Open(ctx, folder)
+	store, err := class.Open(ctx, dir)
 	if err != nil {
 		release()
 		return nil, err
 	}
-	defer func() {
-		if err != nil {
-			_ = store.Close() // err says more
-			release()
-		}
-	}()
+	if backup := store.MigrationBackup(); backup != "" {
+		log.Info("database migrated", "backup", backup)
+	}
+	return &rooms{dir: dir, log: log, store: store, close: func() {
+		_ = store.Close() // everything that was acknowledged is already on disk
+		release()
+	}}, nil
+}
+
+// start prepares the workshop pages, and grades submissions until ctx ends.
+func (r *rooms) start(
+	ctx context.Context, source *labSource, own *ownCourse, files *site.Site, compiled *compiling,
+) error {
+	current, err := source.today()
+	if err != nil {
+		return err
+	}
+	if err := syncLabs(ctx, r.store, current, files, r.log); err != nil {
+		return err
+	}
 	frame, err := files.Read(build.ClassFrame)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	all, err := exercisesOf(own)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	exam, err := content.ReadExam(lessonsOf(own)...)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	tasks := tasksOf(all, exam)
 	lessons, err := readingsOf(own)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	judging := class.NewJudging(store, compiled.judgeClass, compiled.judgeScript, log)
-	server, err := class.New(class.Config{Store: store, Judging: judging, Lab: files.List.Lab.SHA256, Tasks: tasks, Lessons: lessons, Frame: frame, Listens: listens, Log: log})
+	judging := class.NewJudging(r.store, compiled.judgeClass, compiled.judgeScript, r.log)
+	server, err := class.New(class.Config{
+		Store: r.store, Judging: judging, Lab: current.SHA256, Tasks: tasksOf(all, exam), Lessons: lessons,
+		Frame: frame, Listens: r.listens, URL: r.public, Log: r.log,
+	})
 	if err != nil {
-		return nil, err
+		return err
 	}
-	r = &rooms{store: store, mount: server.Mount, close: func() { _ = store.Close(); release() }} // all that was acknowledged is on the disk
-	if n, err := store.Instructors(ctx); err != nil {
-		return nil, err
+	r.mount = server.Mount
+	if n, err := r.store.Instructors(ctx); err != nil {
+		return err
 	} else if n == 0 {
-		word, err := store.SetupLink(ctx, firstInstructor)
+		word, err := r.store.SetupLink(ctx, firstInstructor)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		r.link = "class/setup/" + word
 	}
 	go judging.Run(ctx)
-	if days > 0 {
-		go expire(ctx, store, time.Duration(days)*24*time.Hour, log)
-	}
-	return r, nil
+	go r.maintain(ctx)
+	return nil
 }
 
-// expire lets old workshops go, now and every hour.
-func expire(ctx context.Context, store *class.Store, after time.Duration, log *slog.Logger) {
+// maintain deletes expired workshops and finishes pending erasures, now and every minute.
+func (r *rooms) maintain(ctx context.Context) {
 	for {
-		if gone, err := store.Expire(ctx, time.Now().Add(-after)); err != nil && ctx.Err() == nil {
-			log.Warn("old workshops stay", "error", err.Error())
-		} else if gone > 0 {
-			log.Info("old workshops are deleted", "workshops", gone)
+		if r.retentionDays > 0 {
+			gone, err := r.store.Expire(ctx, time.Now().AddDate(0, 0, -min(r.retentionDays, maxRetentionDays)))
+			if err != nil && ctx.Err() == nil {
+				r.log.Warn("old workshops stay", "error", err.Error())
+			} else if gone > 0 {
+				r.log.Info("old workshops are deleted", "workshops", gone)
+			}
+		}
+		if err := r.store.Erase(ctx); err != nil && ctx.Err() == nil {
+			r.log.Warn("deleted data is still in the database file", "error", err.Error())
 		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(time.Hour):
+		case <-time.After(time.Minute):
 		}
 	}
 }
+
+// maxRetentionDays prevents a huge --retention from overflowing into a cutoff in the future.
+const maxRetentionDays = 1_000_000
 
 // exercisesOf are those of this binary and of an instructor's folder.
 func exercisesOf(own *ownCourse) ([]*exercises.Exercise, error) {
@@ -194,6 +227,9 @@ func classCommand() *cobra.Command {
 				return err
 			}
 			defer store.Close()
+			if backup := store.MigrationBackup(); backup != "" {
+				fmt.Fprintln(cmd.ErrOrStderr(), "database migrated; backup:", backup)
+			}
 			return run(cmd, store, args)
 		}
 	}
@@ -208,9 +244,9 @@ day; links made for the same name before no longer work. Without a NAME it is fo
 			if len(args) > 0 {
 				name = args[0]
 			}
-			at, err := url.Parse(base)
-			if err != nil || at.Host == "" {
-				return fmt.Errorf("--url: expected an address such as https://lab.example.org, not %q", base)
+			at, err := publicurl.Parse(cmp.Or(base, lastURL(folder)))
+			if err != nil {
+				return fmt.Errorf("--url: %w", err)
 			}
 			word, err := store.SetupLink(cmd.Context(), name)
 			if err != nil {
@@ -220,24 +256,43 @@ day; links made for the same name before no longer work. Without a NAME it is fo
 			return nil
 		}),
 	}
-	link.Flags().StringVar(&base, "url", "http://127.0.0.1:8080", "`ADDRESS` of the server")
+	link.Flags().StringVar(&base, "url", "",
+		"public `URL` of the server (default: its URL when it last started, or http://127.0.0.1:8080)")
 	backup := &cobra.Command{
 		Use: "backup FILE", Short: "Write a copy of everything to a new file, while the server runs", Args: cobra.ExactArgs(1),
-		Long: `backup writes a copy of the database, as it is at one moment, to a FILE that does not
-exist yet. "quorumlab class restore" goes back to it.`,
+		Long: `backup writes a consistent copy of the database, including the labs that its
+workshops use, to a new FILE. Use "quorumlab class restore" to restore it.`,
 		Example: "  quorumlab class backup --data ~/class monday.sqlite",
-		RunE: with(func(cmd *cobra.Command, store *class.Store, args []string) error {
-			path, err := filepath.Abs(args[0])
-			if err != nil {
-				return err
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if folder == "" {
+				return errNoData
 			}
-			return store.Backup(cmd.Context(), path)
+			return class.Backup(cmd.Context(), folder, args[0])
+		},
+	}
+	add := &cobra.Command{
+		Use:   "add-lab FILE",
+		Short: "Add a lab build that the server reports as missing",
+		Long: `add-lab stores a lab build (.wasm, .wasm.gz or .wasm.br) that a workshop uses.
+The server may be running: it then grades the submissions that waited for the lab.
+
+To get the file, run "quorumlab site --out DIR" with the binary that created the
+workshop. The lab is in DIR/assets, named after the start of its SHA-256.`,
+		Example: "  quorumlab class add-lab --data ~/class old-site/assets/lab-0123456789.wasm.gz",
+		Args:    cobra.ExactArgs(1),
+		RunE: with(func(cmd *cobra.Command, store *class.Store, args []string) error {
+			sum, err := addLab(cmd.Context(), store, args[0])
+			if err == nil {
+				fmt.Fprintln(cmd.OutOrStdout(), "added lab", sum)
+			}
+			return err
 		}),
 	}
 	restore := &cobra.Command{
 		Use: "restore FILE", Short: "Go back to a backup; the server must not be running", Args: cobra.ExactArgs(1),
-		Long: `restore makes a backup the database of --data. What was there stays in the folder under
-another name, which it prints: restoring that goes back again.`,
+		Long: `restore verifies a backup and makes it the database of --data, even if the current
+database is damaged. It renames the current database and prints the new name;
+restore that file to undo the restore.`,
 		Example: "  quorumlab class restore --data ~/class monday.sqlite",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if folder == "" {
@@ -251,6 +306,6 @@ another name, which it prints: restoring that goes back again.`,
 		},
 	}
 	cmd.PersistentFlags().StringVar(&folder, "data", "", "`FOLDER` with the workshops")
-	cmd.AddCommand(link, backup, restore)
+	cmd.AddCommand(link, backup, restore, add)
 	return cmd
 }

@@ -46,6 +46,7 @@ func TestUnknownInputSaysWhatWasExpected(t *testing.T) {
 		t.Fatal(err)
 	}
 	for want, args := range map[string][]string{
+		`--url: expected an address such as https://lab.example.org, not "lab.example.org"`:                                                                {"serve", "--url", "lab.example.org"},
 		`there is no command "bogus"; expected one of: bench class exercise grade lesson licenses play prove replay runbook serve site transcript version`: {"bogus"},
 		`there is no command "chek"; expected one of: check new probe schema`:                                                                              {"exercise", "chek"},
 		"unknown flag: --sed; `quorumlab play --help` lists the flags":                                                                                     {"play", "--sed", "1"},

@@ -22,7 +22,7 @@ const ownDir = "testdata/own-course"
 
 // TestOwnCourseIsServed: page, map, search, offline, links from the course.
 func TestOwnCourseIsServed(t *testing.T) {
-	files, _, err := served(ownDir, slog.New(slog.DiscardHandler))
+	files, _, err := served(ownDir, "", slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,11 +71,11 @@ func TestOwnExerciseIsJudged(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, known, err := served(ownDir, slog.New(slog.DiscardHandler))
+	files, known, err := served(ownDir, "", slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	compiled := compileBehind(t.Context(), &labSource{file: labFile}, known, capacity{1, worldsMemory()}, slog.New(slog.DiscardHandler))
+	compiled := compileBehind(t.Context(), &labSource{file: labFile}, nil, known, capacity{1, worldsMemory()}, slog.New(slog.DiscardHandler))
 	app := server.New(server.Config{Static: files, Judge: compiled.judge})
 	for i, variant := range all[0].Variants {
 		record := filepath.Join(t.TempDir(), "run.json")

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/url"
 	"runtime"
 	"runtime/debug"
 	"time"
@@ -19,6 +20,7 @@ import (
 	"quorumlab/server"
 	"quorumlab/server/class"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
@@ -57,7 +59,7 @@ const (
 )
 
 func serveCommand(source *labSource) *cobra.Command {
-	var address, dir, data string
+	var address, dir, data, siteURL string
 	var replays, memory, days int
 	var proxies []net.IPNet
 	cmd := &cobra.Command{
@@ -77,20 +79,32 @@ one of the course takes its place.
 
 With --data the server keeps workshops, in one file of that folder: people join with a
 code, and what they solve is replayed before it counts. The first time, a line of the log
-has a link to choose a password.`,
+has a link to choose a password.
+
+Behind a proxy or in a container, set --url to the address that people open,
+including any port and subpath. Links, the QR code and cookies then use it.
+Configure the proxy to forward the path unchanged.`,
 		Example: `  quorumlab serve
   quorumlab serve --addr 0.0.0.0:8080              for everybody in the room
   quorumlab serve --content ~/my-course            with lessons and exercises of your own
   quorumlab serve --addr 0.0.0.0:8080 --data ~/class   with workshops
-  quorumlab serve --proxy 127.0.0.1/32             behind nginx or Caddy on this machine
+  quorumlab serve --proxy 127.0.0.1/32 --url https://example.org/etcd   behind nginx on this machine
   curl -d @run.json -H 'Content-Type: application/json' http://127.0.0.1:8080/api/v1/verdicts`,
 		Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if days < 0 || days > 0 && data == "" {
 				return fmt.Errorf("--retention %d: expected a number of days, and --data beside it", days)
 			}
+			var public *url.URL
+			if siteURL != "" {
+				var err error
+				if public, err = publicurl.Parse(siteURL); err != nil {
+					return fmt.Errorf("--url: %w", err)
+				}
+				siteURL = public.String()
+			}
 			log := slog.New(slog.NewJSONHandler(cmd.OutOrStdout(), nil))
-			files, known, err := served(dir, log)
+			files, known, err := served(dir, siteURL, log)
 			if err != nil {
 				return err
 			}
@@ -101,8 +115,19 @@ has a link to choose a password.`,
 			// answer need not wait for a replay to pause: the system gives it a core at once.
 			runtime.GOMAXPROCS(2 * runtime.GOMAXPROCS(0))
 			source.warn = func(err error) { log.Warn("compiled lab", "error", err.Error()) }
-			compiled := compileBehind(cmd.Context(), source, known, capacity{replays, cmp.Or(int64(memory)<<20, worldsMemory())}, log)
-			config := server.Config{Static: files, Judge: compiled.judge, Ready: compiled.ready, Log: log}
+			var workshops *rooms
+			var stored labs.Source
+			if data != "" {
+				if workshops, err = openRooms(cmd.Context(), data, log); err != nil {
+					return err
+				}
+				defer workshops.close()
+				workshops.listens, workshops.public, workshops.retentionDays = address, public, days
+				stored = storedLabs(cmd.Context(), workshops.store)
+			}
+			compiled := compileBehind(cmd.Context(), source, stored, known,
+				capacity{replays, cmp.Or(int64(memory)<<20, worldsMemory())}, log)
+			config := server.Config{Static: files, Judge: compiled.judge, Ready: compiled.ready, Log: log, URL: public}
 			for _, proxy := range proxies {
 				config.Proxies = append(config.Proxies, &proxy)
 			}
@@ -112,19 +137,18 @@ has a link to choose a password.`,
 				if err != nil {
 					return err
 				}
-				rooms, err := workshops(cmd.Context(), data, address, days, own, files, compiled, log)
-				if err != nil {
+				if err := workshops.start(cmd.Context(), source, own, files, compiled); err != nil {
 					return err
 				}
-				defer rooms.close()
-				config.Class, greet = rooms.mount, rooms.greet(log)
-				config.Static = class.NewClosing(rooms.store, files, files.Read)
+				config.Class, greet = workshops.mount, workshops.greet
+				config.Static = class.NewClosing(workshops.store, files, files.Read)
 			}
 			app := server.New(config)
 			return serve(cmd.Context(), address, app, log, greet)
 		},
 	}
 	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:8080", "`HOST:PORT` to listen on")
+	cmd.Flags().StringVar(&siteURL, "url", "", "public `URL` of the server, such as https://example.org/etcd")
 	contentFlag(cmd, &dir)
 	cmd.Flags().StringVar(&data, "data", "", "keep workshops in this `FOLDER`: exercises with a code for a room, and a gradebook")
 	cmd.Flags().IntVar(&days, "retention", 0, "delete workshops, with all runs, so many `DAYS` after they were closed or archived (default never)")
@@ -135,9 +159,10 @@ has a link to choose a password.`,
 }
 
 // served gives the site and the exercises that recordings may be about: those
-// of this binary, and of an instructor's folder if there is one.
-func served(dir string, log *slog.Logger) (*site.Site, *known, error) {
-	if dir == "" {
+// of this binary, and of an instructor's folder if there is one. Some pages contain
+// the site's URL, so a siteURL also requires a new build.
+func served(dir, siteURL string, log *slog.Logger) (*site.Site, *known, error) {
+	if dir == "" && siteURL == "" {
 		files, err := site.Embedded()
 		if err != nil {
 			return nil, nil, err
@@ -150,7 +175,7 @@ func served(dir string, log *slog.Logger) (*site.Site, *known, error) {
 		return nil, nil, err
 	}
 	start := time.Now()
-	built, err := own.site("")
+	built, err := own.site(siteURL)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -167,8 +192,10 @@ func serve(ctx context.Context, address string, handler http.Handler, log *slog.
 	if err != nil {
 		return fmt.Errorf("--addr: %w", err)
 	}
-	base := "http://" + listener.Addr().String() + "/"
-	log.Info("listening", "url", base)
+	bound := listener.Addr().String()
+	reachable, _ := publicurl.Reachable(bound, bound, publicurl.Addresses())
+	base := "http://" + reachable + "/"
+	log.Info("listening", "url", base, "addr", bound)
 	greet(base)
 	requests, end := context.WithCancelCause(context.Background())
 	defer end(nil)
@@ -221,12 +248,15 @@ type capacity struct {
 	memory  int64 // bytes, for all of them
 }
 
-func compileBehind(ctx context.Context, source *labSource, known *known, of capacity, log *slog.Logger) *compiling {
+func compileBehind(
+	ctx context.Context, source *labSource, stored labs.Source, known *known, of capacity, log *slog.Logger,
+) *compiling {
 	c := &compiling{done: make(chan struct{})}
 	go func() {
 		defer close(c.done)
 		labs, err := source.strangers()
 		if err == nil {
+			labs.SetFallback(stored)
 			usual := debug.SetGCPercent(thriftily)
 			_, err = labs.Module(ctx, labs.Today())
 			debug.SetGCPercent(min(usual, modestly)) // GOGC may ask for less

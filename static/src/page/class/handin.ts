@@ -10,6 +10,7 @@ import type { Lab } from "../lab.ts";
 import { at } from "../site.ts";
 import { read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
+import { loadLabs } from "./labs.ts";
 import { inRoom } from "./room.ts";
 
 const WAITING = "class.waiting";
@@ -17,10 +18,11 @@ const WAITING = "class.waiting";
 const AGAIN_MS = 10_000;
 const MAX_WAITING = 20;
 
-/** The learner has lost the cookie: the run stays until the personal link is opened. */
-const SIGNED_OUT = "signed out";
-/** The exercise is not among those of the workshop: nobody is told anything. */
-const ELSEWHERE = "elsewhere";
+/** What to tell the learner about a submission, and when to send it again. */
+interface Outcome {
+  readonly note: string;
+  readonly retry: "never" | "soon" | "after reload";
+}
 
 /** What is handed in: a run, or the script of a runbook. */
 type Run = { readonly exercise: string } & ({ readonly recording: Recording } | { readonly script: string });
@@ -29,10 +31,14 @@ export class HandIn {
   /** What is said beside the exercise; empty while there is nothing to say. */
   readonly note = signal("");
   private sending = false;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+  /** Runs that stay queued but that this page does not send again, by their JSON. */
+  private readonly parked = new Map<string, Outcome>();
 
   private constructor() {
     addEventListener("online", () => void this.send());
     void this.send();
+    void loadLabs();
   }
 
   /** forExam gives none to who is in no workshop. */
@@ -59,23 +65,32 @@ export class HandIn {
     void this.send();
   }
 
+  /** send tries each queued run once, so a run that fails never blocks the runs after it. */
   private async send(): Promise<void> {
-    const [run] = waiting();
-    if (run === undefined || this.sending) {
+    const tried = new Map(this.parked);
+    const next = (): Run | undefined => waiting().find((run) => !tried.has(JSON.stringify(run)));
+    if (this.sending || next() === undefined) {
       return;
     }
+    clearTimeout(this.timer);
     this.sending = true;
     this.note.value = strings.handingIn;
-    const answer = await post(run);
-    this.sending = false;
-    if (answer === null || answer === SIGNED_OUT) {
-      this.note.value = answer === null ? strings.handInLater : strings.handInSignedOut;
-      setTimeout(() => void this.send(), AGAIN_MS);
-      return;
+    for (let run = next(); run !== undefined; run = next()) {
+      const key = JSON.stringify(run);
+      const outcome = await post(run);
+      tried.set(key, outcome);
+      if (outcome.retry === "never") {
+        write(WAITING, JSON.stringify(waiting().filter((other) => JSON.stringify(other) !== key)));
+      } else if (outcome.retry === "after reload") {
+        this.parked.set(key, outcome);
+      }
     }
-    write(WAITING, JSON.stringify(waiting().slice(1)));
-    this.note.value = answer === ELSEWHERE ? "" : answer === "" ? strings.handedIn : strings.notHandedIn(answer);
-    void this.send();
+    this.sending = false;
+    const outcomes = [...tried.values()].reverse();
+    this.note.value = [...new Set(outcomes.map(({ note }) => note))].join(" ").trim();
+    if (outcomes.some(({ retry }) => retry === "soon")) {
+      this.timer = setTimeout(() => void this.send(), AGAIN_MS);
+    }
   }
 }
 
@@ -88,23 +103,27 @@ function waiting(): readonly Run[] {
   }
 }
 
-/** post gives why the server does not want a run, nothing if it has it, and null if nobody knows. */
-async function post(run: Run): Promise<string | null> {
+/** post submits a run. Only the server's own JSON response is final: an error page comes from a proxy. */
+async function post(run: Run): Promise<Outcome> {
   const [kind, body] = "script" in run ? ["scripts", { script: run.script }] : ["runs", run.recording];
-  try {
-    const response = await fetch(at(`/api/v1/class/${kind}/${run.exercise}`), { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
-    if (response.ok) {
-      return "";
-    }
-    if (response.status === 401) {
-      return SIGNED_OUT;
-    }
-    if (response.status === 404) {
-      return ELSEWHERE;
-    }
-    const { message } = (await response.json()) as { readonly message?: string };
-    return response.status >= 500 || response.status === 429 ? null : (message ?? response.statusText);
-  } catch {
-    return null;
+  const response = await fetch(at(`/api/v1/class/${kind}/${run.exercise}`), {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: JSON.stringify(body),
+  }).catch(() => null);
+  const reply = (await response?.json().catch(() => null)) as { message?: string; definite?: boolean } | null;
+  if (response?.ok && reply) {
+    return { note: strings.handedIn, retry: "never" };
   }
+  if (response?.status === 401) {
+    return { note: strings.handInSignedOut, retry: "soon" };
+  }
+  if (reply?.definite) {
+    // 404: the exercise is not part of the workshop, so there is nothing to report.
+    return { note: response?.status === 404 ? "" : strings.notHandedIn(reply.message ?? ""), retry: "never" };
+  }
+  if (response?.status === 413) {
+    return { note: strings.runTooLarge(run.exercise), retry: "after reload" };
+  }
+  return { note: strings.handInLater, retry: "soon" };
 }

@@ -9,6 +9,7 @@ import type { Json } from "../../core/json.ts";
 import { parseRecording, type Recording } from "../../core/recording.ts";
 import { at } from "../site.ts";
 import { read, write } from "../storage.ts";
+import { loadLabs } from "./labs.ts";
 
 /** Set by the links of a workshop's list. */
 const INSIDE = "class";
@@ -79,8 +80,11 @@ async function ask<T>(path: string): Promise<T | null> {
     return null;
   }
   try {
+    const labs = loadLabs(); // the response may name a lab that only the server has
     const response = await fetch(at(path), { signal: AbortSignal.timeout(PATIENCE_MS) });
-    return response.status === 200 ? ((await response.json()) as T) : null;
+    const body = response.status === 200 ? ((await response.json()) as T) : null;
+    await labs;
+    return body;
   } catch {
     return null;
   }
@@ -93,7 +97,7 @@ export async function watched(): Promise<Recording | null> {
     return null;
   }
   try {
-    const response = await fetch(at(`/class/w/${workshop}/runs/${run}`));
+    const [response] = await Promise.all([fetch(at(`/class/w/${workshop}/runs/${run}`)), loadLabs()]);
     return response.ok && !response.redirected ? parseRecording(await response.text()) : null;
   } catch {
     return null;

@@ -30,7 +30,7 @@ export class Work {
   private take = false;
   private sending = false;
   private last = 0;
-  /** The exercise that the server does not want to hear of. */
+  /** The run that the server refused. A new run of the same exercise is sent again. */
   private unwanted = "";
 
   constructor(private readonly lab: Lab) {
@@ -67,12 +67,15 @@ export class Work {
     const { lab } = this;
     const recording = lab.journal.recording();
     const id = recording?.exercise?.id;
-    if (this.sending || this.moved.value || recording === null || id === undefined || id === this.unwanted || lab.arriving.value || lab.archive.value !== null) {
+    if (this.sending || this.moved.value || recording === null || id === undefined || lab.arriving.value || lab.archive.value !== null) {
       return;
     }
     const { inputs } = recording;
     const before = this.before(id);
     const { run, have } = before !== null && continues(before, inputs) ? before : { run: newRun(), have: 0 };
+    if (run === this.unwanted) {
+      return;
+    }
     if (inputs.length === 0 || (this.take && have === inputs.length)) {
       return; // looking is not writing
     }
@@ -95,7 +98,7 @@ export class Work {
       this.moved.value = true;
       write(MOVED, id);
     } else if (answer === "unwanted") {
-      this.unwanted = id;
+      this.unwanted = run;
     } else {
       this.take = false;
       this.keep(id, toldOf(run, Math.min(answer, inputs.length), inputs));
@@ -120,6 +123,9 @@ function newRun(): string {
 async function post(id: string, news: unknown): Promise<number | "later" | "moved" | "unwanted"> {
   try {
     const response = await fetch(at(`/api/v1/class/work/${id}`), { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(news) });
+    if (response.status === 413) {
+      return "unwanted"; // a proxy sends this status without JSON
+    }
     const { have, code } = (await response.json()) as { readonly have?: number; readonly code?: string };
     if (response.ok || code === "gap") {
       return have ?? 0;

@@ -39,6 +39,8 @@ export class Runs {
   readonly arriving = signal(true);
   /** The date of the earlier release whose lab runs; null for today's. */
   readonly made = signal<string | null>(null);
+  /** The requested run needs a lab that this page does not have. */
+  readonly labMissing = signal(false);
   readonly replay = new Replay();
   private readonly branches = new Branches();
   /** The runs that were left, oldest first; the one that is shown is not among them. */
@@ -213,10 +215,17 @@ export class Runs {
     return recording;
   }
 
-  /** run is for recordings whose lab this page has; another is refused by whoever takes it in. */
+  /** run replays a recording in the lab that made it, and fails if this page does not have that lab. */
   private run(recording: Recording, after: After): void {
-    const lab = this.labs.of(recording.lab) ?? this.labs.today; // which the Worker then refuses
+    const lab = this.labs.of(recording.lab);
     this.again = () => this.run(recording, after);
+    if (lab === null) {
+      this.pace.pause();
+      this.arriving.value = true; // the previous run must not be saved in place of this one
+      this.labMissing.value = true;
+      this.fail(`lab ${recording.lab} is missing`);
+      return;
+    }
     this.replay.begin(recording.ticks, after);
     this.pace.playing.value = false;
     this.ask({ type: "start", lab, recording, untilTick: recording.ticks });
@@ -226,6 +235,7 @@ export class Runs {
   private ask(request: StartRequest): void {
     batch(() => {
       this.arriving.value = true;
+      this.labMissing.value = false;
       this.pace.returned.value = false;
       this.health.value = this.health.value.is === "loading" ? this.health.value : { is: "booting" };
     });

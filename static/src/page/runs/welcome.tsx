@@ -1,6 +1,7 @@
 /** The lines over the time controls for somebody who comes back: the run is as it was left, or a finished one is kept; and whose lab it is. */
 
 import type { Signal } from "@preact/signals";
+import { workshopLabMissing } from "../class/labs.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import type { Found } from "./keeper.ts";
@@ -17,6 +18,34 @@ export interface Returning {
 }
 
 export function Welcome({ lab, returning }: { lab: Lab; returning: Returning }) {
+  return (
+    <>
+      <MissingLab lab={lab} />
+      <SavedRun lab={lab} returning={returning} />
+    </>
+  );
+}
+
+function MissingLab({ lab }: { lab: Lab }) {
+  const blocked = lab.runs.labMissing.value;
+  if (!blocked && !workshopLabMissing.value) {
+    return null;
+  }
+  return (
+    <div class="lookback">
+      <p class="lookback-words" role="alert">
+        {blocked ? strings.runLabMissing : strings.workshopLabMissing}
+      </p>
+      {blocked ? null : (
+        <button type="button" class="button is-small is-quiet" onClick={() => (workshopLabMissing.value = false)}>
+          {strings.labMissingDismiss}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function SavedRun({ lab, returning }: { lab: Lab; returning: Returning }) {
   const { offered } = returning;
   const failed = lab.health.value.is === "failed";
   if (lab.pace.returned.value && (failed || !lab.arriving.value)) {

@@ -15,4 +15,12 @@ export const runs = {
   startOver: "Start over",
   lastRun: (exercise: string) => (exercise === "" ? "Your last run here is saved." : `Your last run here, “${exercise}”, is saved.`),
   lastRunClose: "Not now",
+  runLabMissing: "This run cannot be opened because its lab build is missing from the server.",
+  workshopLabMissing:
+    "A lab build that this workshop uses is missing from the server, so earlier runs cannot be continued. " +
+    "Tell your instructor, or start the exercise again.",
+  labMissingDismiss: "Dismiss",
+  runTooLarge: (exercise: string) =>
+    `Your run of ${exercise} exceeds the upload limit of the server’s proxy. ` +
+    "It is saved here and sent again when you reload. Tell your instructor.",
 } as const;

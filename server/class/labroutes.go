@@ -1,0 +1,79 @@
+package class
+
+import (
+	"bytes"
+	"compress/gzip"
+	"maps"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"quorumlab/server/headers"
+	"quorumlab/server/released"
+)
+
+// missingLabs returns the labs that a workshop uses and this server does not have.
+func (c *call) missingLabs(workshop string) ([]string, error) {
+	unstored, err := c.Store.words(c.ctx(),
+		"SELECT lab FROM used_labs WHERE workshop = ? AND lab NOT IN (SELECT sha256 FROM labs) ORDER BY lab", workshop)
+	builtIn := func(lab string) bool { return lab == c.Lab || released.ByLab(lab) != nil }
+	return slices.DeleteFunc(unstored, builtIn), err
+}
+
+// listLabs tells a page where the stored labs are, and which labs of the learner's workshop are missing.
+func (c *call) listLabs() error {
+	stored, err := c.Store.Labs(c.ctx())
+	if err != nil {
+		return err
+	}
+	labs, missing := []map[string]any{}, []string{}
+	for _, sum := range slices.Sorted(maps.Keys(stored)) {
+		lab := stored[sum]
+		labs = append(labs, map[string]any{
+			"sha256": sum, "url": "/class/labs/" + sum + ".wasm", "bytes": lab.Bytes,
+			"epoch": lab.Host.Epoch, "made": stamp(lab.Stored, time.DateOnly),
+		})
+	}
+	if c.who.Learner != nil {
+		found, err := c.missingLabs(c.who.Learner.Workshop)
+		if err != nil {
+			return err
+		}
+		missing = append(missing, found...)
+	}
+	return c.JSON(http.StatusOK, map[string]any{"labs": labs, "missing": missing})
+}
+
+// downloadLab serves a stored lab. Like the site's own lab, it is public.
+func (c *call) downloadLab() error {
+	compressed, err := c.Store.labGzip(c.ctx(), strings.TrimSuffix(c.Param("file"), ".wasm"))
+	if err != nil {
+		return err
+	}
+	header := c.Response().Header()
+	header.Set("Cache-Control", headers.Immutable)
+	header.Add("Vary", "Accept-Encoding")
+	if acceptsGzip(c.Request()) {
+		header.Set("Content-Encoding", "gzip")
+		header.Set("Content-Length", strconv.Itoa(len(compressed)))
+		return c.Blob(http.StatusOK, "application/wasm", compressed)
+	}
+	wasm, err := gzip.NewReader(bytes.NewReader(compressed))
+	if err != nil {
+		return err
+	}
+	return c.Stream(http.StatusOK, "application/wasm", wasm)
+}
+
+func acceptsGzip(r *http.Request) bool {
+	accepted := strings.ToLower(strings.Join(r.Header.Values("Accept-Encoding"), ","))
+	for coding := range strings.SplitSeq(strings.ReplaceAll(accepted, " ", ""), ",") {
+		if name, weight, weighted := strings.Cut(coding, ";q="); name == "gzip" {
+			quality, err := strconv.ParseFloat(weight, 64)
+			return !weighted || err == nil && quality > 0
+		}
+	}
+	return false
+}

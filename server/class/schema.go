@@ -1,0 +1,86 @@
+package class
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"github.com/pressly/goose/v3"
+	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
+)
+
+var errForeign = errors.New("not a Quorum Lab database")
+
+// schemaVersion returns the last applied migration, or 0 for an empty database. It changes nothing.
+func schemaVersion(ctx context.Context, db *sql.DB) (version int64, err error) {
+	var tables, ours int
+	err = db.QueryRowContext(ctx, `SELECT
+		count(*) FILTER (WHERE name NOT IN ('goose_db_version', 'sqlite_sequence')),
+		count(*) FILTER (WHERE name IN ('goose_db_version', 'workshops', 'learners', 'submissions', 'works'))
+		FROM sqlite_master WHERE type = 'table'`).Scan(&tables, &ours)
+	if err != nil || tables == 0 {
+		return 0, err
+	}
+	if ours != 5 {
+		return 0, errForeign
+	}
+	err = db.QueryRowContext(ctx, "SELECT max(version_id) FROM goose_db_version").Scan(&version)
+	return version, err
+}
+
+// migrator returns the migrations for db. It fails if a later release wrote the given version.
+func migrator(db *sql.DB, version int64) (provider *goose.Provider, pending bool, err error) {
+	files, err := fs.Sub(migrations, "migrations")
+	if err != nil {
+		return nil, false, err
+	}
+	if provider, err = goose.NewProvider(goose.DialectSQLite3, db, files); err != nil {
+		return nil, false, err
+	}
+	sources := provider.ListSources()
+	newest := sources[len(sources)-1].Version
+	if version > newest {
+		return nil, false, fmt.Errorf("written by a later release (schema %d; this release supports %d): "+
+			"use that release, or restore an older backup", version, newest)
+	}
+	return provider, version < newest, nil
+}
+
+// migrate updates the schema of the database at path. Unless the database is new, it first
+// writes a backup to the same directory, and returns the backup's path.
+func migrate(ctx context.Context, db *sql.DB, path string) (backup string, err error) {
+	version, err := schemaVersion(ctx, db)
+	if err != nil {
+		return "", err
+	}
+	provider, pending, err := migrator(db, version)
+	if err != nil || !pending {
+		return "", err
+	}
+	if version > 0 {
+		backup = timestamped(fmt.Sprintf("%s.schema-%d", path, version))
+		if err := writeBackup(ctx, db, backup); err != nil {
+			return "", fmt.Errorf("not migrated, because the backup failed: %w", err)
+		}
+	}
+	_, err = provider.Up(ctx)
+	return backup, err
+}
+
+// MigrationBackup returns the backup that [Open] wrote before migrating, or "" if it did not migrate.
+func (s *Store) MigrationBackup() string { return s.migrationBackup }
+
+// resultCode returns SQLite's primary result code, or 0 if err is not from SQLite.
+func resultCode(err error) int {
+	if failure, ok := errors.AsType[*sqlite.Error](err); ok {
+		return failure.Code() & 0xff
+	}
+	return 0
+}
+
+func isDamaged(err error) bool {
+	return resultCode(err) == sqlite3.SQLITE_CORRUPT || resultCode(err) == sqlite3.SQLITE_NOTADB
+}
