@@ -22,6 +22,7 @@ func (r *release) image(t target, program []byte) error {
 		{name: "NOTICES.txt", data: r.notices, mode: 0o644},
 		{name: "tmp/", mode: 0o1777},
 		{name: "cache/", mode: 0o755, owner: nobody},
+		{name: "data/", mode: 0o700, owner: nobody}, // a new volume takes this owner
 	}, r.made)
 	if err != nil {
 		return err
@@ -42,6 +43,7 @@ func (r *release) image(t target, program []byte) error {
 	config.Config = v1.Config{
 		Entrypoint: []string{"/quorumlab"}, Cmd: []string{"serve", "--addr", "0.0.0.0:8080"},
 		Env: []string{"XDG_CACHE_HOME=/cache"}, User: "65532:65532", ExposedPorts: map[string]struct{}{"8080/tcp": {}},
+		Volumes: map[string]struct{}{"/data": {}},
 	}
 	if img, err = mutate.ConfigFile(img, config); err != nil {
 		return err
