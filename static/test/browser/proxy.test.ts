@@ -1,0 +1,118 @@
+/** Runs a workshop behind nginx with TLS, using the commands and configurations in docs/proxy.md. */
+
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type { Page } from "playwright-core";
+import { findProgram, freePort, requires, stop, waitUntil } from "./programs.ts";
+import { Visit } from "./visit.ts";
+import {
+  createWorkshop,
+  ignoreComplaints,
+  joinWorkshop,
+  KILL_THE_LEADER,
+  openDevice,
+  startExercise,
+  submitted,
+  typeLines,
+  verified,
+  WorkshopServer,
+} from "./workshop.ts";
+
+const visit = new Visit(undefined, ["--ignore-certificate-errors"]);
+const installed = requires("nginx", "openssl");
+
+const docs = readFileSync("docs/proxy.md", "utf8");
+const documented = (pattern: RegExp) => [...docs.matchAll(pattern)].map((match) => match[1]);
+const [rootConfig = "", subpathLocation = ""] = documented(/```nginx\n(.*?)```/gs);
+const [rootFlags = "", subpathFlags = ""] = documented(/^\$ quorumlab serve --addr \S+ --data \S+ (.*)$/gm);
+
+/** Starts nginx with a server block, changing only its addresses and certificate directory. */
+async function startNginx(t: TestContext, server: WorkshopServer, port: number, block: string) {
+  const { dir } = server;
+  const local = block
+    .replace("listen 443", `listen 127.0.0.1:${port}`)
+    .replaceAll("127.0.0.1:8080", `127.0.0.1:${server.port}`)
+    .replaceAll("/etc/ssl/quorumlab", dir);
+  assert.doesNotMatch(local, /(listen|proxy_pass) (?!(http:\/\/)?127\.0\.0\.1:)/, "nginx must stay on loopback");
+  const temp = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((name) => `${name}_temp_path ${name};`);
+  const main = "daemon off; master_process off; pid nginx.pid; error_log stderr crit; events {}";
+  writeFileSync(join(dir, "nginx.conf"), `${main} http { access_log off; ${temp.join(" ")} ${local} }`);
+  const nginx = spawn(findProgram("nginx") ?? "", ["-p", dir, "-c", "nginx.conf"], { stdio: "inherit" });
+  t.after(() => nginx.kill("SIGKILL")); // a single process, whose directory is already deleted
+  await waitUntil("nginx", () => {
+    assert.equal(nginx.exitCode, null, "nginx exited");
+    return existsSync(join(dir, "nginx.pid")); // written after the port is open
+  });
+  return nginx;
+}
+
+/** Deploys a workshop and lets a learner join it, checking links and cookies. */
+async function deploy(t: TestContext, flags: string, block: string) {
+  const server = new WorkshopServer(t);
+  const key = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout privkey.pem";
+  const request = `req -x509 -subj /CN=room.test -out fullchain.pem ${key}`;
+  execFileSync("openssl", request.split(" "), { cwd: server.dir, stdio: "pipe" });
+  const port = await freePort();
+  const args = flags.replace("lab.example.org", `room.test:${port}`).split(" ");
+  const base = args[args.indexOf("--url") + 1] ?? "";
+  await server.start(...args);
+  const nginx = await startNginx(t, server, port, block);
+
+  const instructor = await visit.open({}, base);
+  const code = await createWorkshop(instructor, server);
+  await instructor.getByRole("link", { name: "Show the code to the room" }).click();
+  await instructor.getByText(`${base}/join`).waitFor();
+  const learner = await openDevice(t, visit, base);
+  const link = await joinWorkshop(learner, base, code, "Bob");
+  assert.ok(link.startsWith(`${base}/join/`), link);
+  const [cookie] = await learner.context().cookies();
+  assert.deepEqual([cookie?.secure, cookie?.path], [true, new URL(`${base}/`).pathname]);
+  return { server, nginx, port, base, instructor, learner };
+}
+
+/** Puts a valid run of 1.5 MB into the browser's submission queue. */
+function queueLargeRun(page: Page, base: string): Promise<void> {
+  return page.evaluate(async (url) => {
+    const { id, lab, seed, sha256, spec } = await (await fetch(url)).json();
+    const comments = Array(1500).fill([1, { type: "line", session: 1, text: "#".repeat(1000) }]);
+    const inputs = [[0, { type: "exercise", id, sha256, spec }], ...comments];
+    const recording = { format: 1, lab, world: spec.world, exercise: { id, sha256 }, seed, inputs, ticks: 1 };
+    localStorage.setItem("quorumlab.class.waiting", JSON.stringify([{ exercise: id, recording }]));
+  }, `${base}/api/v1/class/exercises/kill-the-leader`);
+}
+
+test("behind nginx, a workshop works on its own host name and accepts a large run", installed, async (t) => {
+  const { base, learner } = await deploy(t, rootFlags, rootConfig);
+  await queueLargeRun(learner, base);
+  await learner.getByRole("link", { name: "Kill the leader" }).click();
+  await submitted(learner, base);
+  assert.match((await learner.reload())?.headers()["strict-transport-security"] ?? "", /max-age/);
+});
+
+test("under a subpath, a run that nginx rejects is saved and does not block the next one", installed, async (t) => {
+  const config = rootConfig.replace(/location \/ \{.*?\}/s, () => subpathLocation);
+  const defaultLimit = config.replace(/client_max_body_size.*/, "");
+  const { server, nginx, port, base, instructor, learner } = await deploy(t, subpathFlags, defaultLimit);
+  await instructor.goto(`${base}/reference`);
+  assert.equal(instructor.url(), `${base}/reference/`);
+  assert.equal((await instructor.goto(`${base}/no/such/page`))?.status(), 404);
+  ignoreComplaints(visit, "status of 404");
+
+  await queueLargeRun(learner, base);
+  await startExercise(learner, "kill-the-leader");
+  await typeLines(learner, ...KILL_THE_LEADER);
+  await learner.getByText("exceeds the upload limit").first().waitFor();
+  await submitted(learner, base);
+  await verified(learner);
+
+  await learner.goto("about:blank");
+  await stop(nginx);
+  await startNginx(t, server, port, config);
+  const resent = learner.waitForResponse(`${base}/api/v1/class/runs/kill-the-leader`);
+  await learner.goto(`${base}/lessons/leader-and-followers/`);
+  assert.equal((await resent).status(), 202);
+  ignoreComplaints(visit, "status of 413");
+});

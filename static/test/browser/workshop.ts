@@ -1,0 +1,167 @@
+/** A real workshop server, and the steps that instructors and learners take in a browser. */
+
+import assert from "node:assert/strict";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import type { TestContext } from "node:test";
+import type { BrowserContextOptions, Page } from "playwright-core";
+import { waitUntil } from "./programs.ts";
+import type { Visit } from "./visit.ts";
+
+const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
+
+export const KILL_THE_LEADER = [
+  "lab kill leader",
+  "lab until 'leader and leader != first.leader'",
+  "etcdctl put name Jane",
+] as const;
+
+export class WorkshopServer {
+  /** A temporary directory for the test's files. */
+  readonly dir = mkdtempSync(join(tmpdir(), "workshop-"));
+  readonly data = join(this.dir, "C# course");
+  log: { msg: string; url?: string; open?: string; lab?: string }[] = [];
+  port = "0";
+  private process: ChildProcess | undefined;
+
+  constructor(t: TestContext) {
+    t.after(async () => {
+      await this.kill();
+      rmSync(this.dir, { recursive: true, force: true });
+    });
+  }
+
+  /** An insecure origin, as in a classroom. The browser resolves it to the loopback address. */
+  get url(): string {
+    return `http://room.test:${this.port}`;
+  }
+
+  /** Starts the server. A restart uses the same port. */
+  async start(...flags: string[]): Promise<void> {
+    const args = ["serve", "--addr", `127.0.0.1:${this.port}`, "--data", this.data, ...flags];
+    const child = spawn(QUORUMLAB_BIN, args, { stdio: ["ignore", "pipe", "inherit"] });
+    this.process = child;
+    this.log = [];
+    createInterface(child.stdout).on("line", (line) => this.log.push(JSON.parse(line)));
+    this.port = new URL((await this.logged("listening"))?.url ?? "").port;
+  }
+
+  /** Waits for a log entry. */
+  async logged(message: string) {
+    const find = () => this.log.find(({ msg }) => msg === message);
+    await waitUntil(`the log entry "${message}"`, () => {
+      assert.equal(this.process?.exitCode, null, "the server exited");
+      return find();
+    });
+    return find();
+  }
+
+  async setupLink(): Promise<string> {
+    return (await this.logged("set-up"))?.open?.replace("127.0.0.1", "room.test") ?? "";
+  }
+
+  /** Runs a `quorumlab class` command on the data directory. */
+  admin(...args: string[]): void {
+    execFileSync(QUORUMLAB_BIN, ["class", "--data", this.data, ...args], { stdio: "pipe" });
+  }
+
+  /** Stops the server without letting it clean up. */
+  async kill(): Promise<void> {
+    if (this.process?.kill("SIGKILL")) {
+      await once(this.process, "close");
+    }
+  }
+}
+
+/** Opens a page in a fresh profile. Console errors and requests outside `base` become complaints of the visit. */
+export async function openDevice(t: TestContext, visit: Visit, base: string, options: BrowserContextOptions = {}) {
+  const browser = visit.context.browser();
+  assert.ok(browser);
+  const context = await browser.newContext({
+    viewport: { width: 1280, height: 800 },
+    reducedMotion: "reduce",
+    serviceWorkers: "block",
+    ...options,
+  });
+  t.after(() => context.close());
+  context.setDefaultTimeout(120_000);
+  context.on("weberror", (error) => visit.complaints.push(String(error.error())));
+  context.on("console", (message) => message.type() === "error" && visit.complaints.push(message.text()));
+  context.on("request", (request) => {
+    if (request.url().startsWith("http") && !request.url().startsWith(base)) {
+      visit.complaints.push(request.url());
+    }
+  });
+  return context.newPage();
+}
+
+/** Drops the expected complaints, and Chromium's notice that it ignores a header over plain HTTP. */
+export function ignoreComplaints(visit: Visit, ...expected: string[]): void {
+  const ignored = ["Cross-Origin-Opener-Policy header has been ignored", ...expected];
+  visit.complaints = visit.complaints.filter((text) => !ignored.some((part) => text.includes(part)));
+}
+
+/** Sets up the first instructor, creates a workshop with "Kill the leader", and returns its code. */
+export async function createWorkshop(page: Page, server: WorkshopServer): Promise<string> {
+  await page.goto(await server.setupLink());
+  await page.getByLabel("Password").fill("correct horse");
+  await page.getByRole("button", { name: "Save and sign in" }).click();
+  await page.getByRole("link", { name: "New workshop" }).click();
+  await page.getByLabel("Name").fill("etcd, Tuesday");
+  await page.getByLabel("Kill the leader").check();
+  await page.getByRole("button", { name: "Make it" }).click();
+  return page.locator(".room-code").innerText();
+}
+
+/** Returns the learner's personal link. */
+export async function joinWorkshop(page: Page, base: string, code: string, name: string): Promise<string> {
+  await page.goto(`${base}/join`);
+  await page.getByLabel("Code").fill(code);
+  await page.getByLabel("Your name").fill(name);
+  await page.getByRole("button", { name: "Join" }).click();
+  return page.getByLabel("Your personal link").inputValue();
+}
+
+/** Opens an exercise from the learner's list and starts it. */
+export async function startExercise(page: Page, id: string): Promise<void> {
+  await page.locator(`a[href$="#exercise-${id}"]`).click();
+  await page.locator(`[data-start-exercise="${id}"]`).click();
+  await page.locator(".exercise-row .mark").first().waitFor();
+}
+
+/** Types each line at an empty prompt, and waits until the terminal has taken it. */
+export async function typeLines(page: Page, ...lines: string[]): Promise<void> {
+  const screen = async () => (await page.locator(".xterm-rows > div").allTextContents()).join("\n").trimEnd();
+  const atPrompt = async () => /(^|\n)[$>]$/.test(await screen());
+  for (const line of lines) {
+    await waitUntil(`a prompt for ${line}`, async () => (await page.locator(".overlay").count()) === 0 && atPrompt());
+    await page.locator(".xterm-helper-textarea").focus();
+    await page.keyboard.insertText(line);
+    await waitUntil(`the echo of ${line}`, async () => !(await atPrompt()));
+    await page.keyboard.press("Enter");
+  }
+}
+
+/** Returns the server's copy of the learner's current run. */
+export function savedRun(page: Page, id: string): Promise<{ lab: string; inputs: unknown[] } | undefined> {
+  return page.evaluate(async (path) => {
+    const response = await fetch(path);
+    return response.status === 200 ? (await response.json()).recording : undefined;
+  }, `/api/v1/class/work/${id}`);
+}
+
+/** Waits until the run is submitted, and returns to the learner's list. */
+export async function submitted(page: Page, base: string): Promise<void> {
+  await page.getByText("Handed in. It counts once it has been verified.").first().waitFor();
+  await page.goto(`${base}/my/`);
+}
+
+/** Waits until the learner's list shows this many verified exercises. */
+export function verified(page: Page, count = 1): Promise<void> {
+  const grades = page.getByText("passed and verified");
+  return grades.nth(count - 1).waitFor({ timeout: 240_000 }); // the server may have to compile the lab first
+}
