@@ -64,6 +64,27 @@ test("detects the format when bytes arrive one at a time", async () => {
   }
 });
 
+test("returns to the event loop while a buffered file is processed", async (t) => {
+  let now = 0;
+  t.mock.method(performance, "now", () => now);
+  const file = Buffer.concat([wasm, Buffer.alloc(1 << 20, "abc")]);
+  const input = new ReadableStream<Chunk>({
+    start(stream) {
+      stream.enqueue(file);
+      stream.close();
+    },
+  });
+  const reader = (await decodeWasm(input)).body.getReader();
+  const chunks: Chunk[] = [];
+  const bytesAtFirstTask = new Promise<number>((resolve) => setTimeout(() => resolve(Buffer.concat(chunks).length)));
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    chunks.push(chunk.value);
+    now += 100;
+  }
+  assert.ok((await bytesAtFirstTask) < file.length);
+  assert.ok(Buffer.concat(chunks).equals(file));
+});
+
 test("storage is optional", async () => {
   await saveLab("/lab.wasm", [wasm]);
   assert.equal(await loadLab("/lab.wasm"), undefined);

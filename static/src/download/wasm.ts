@@ -26,6 +26,11 @@ export interface Download {
 const WASM_MAGIC = [0x00, 0x61, 0x73, 0x6d];
 const GZIP_MAGIC = [0x1f, 0x8b];
 
+// Streams process buffered data without returning to the event loop, which can take seconds for a lab. If the user
+// navigates away meanwhile, Chromium terminates the busy worker by force, and that crashes the tab.
+const YIELD_EVERY_MS = 30;
+const SLICE_BYTES = 128 << 10;
+
 /** Starts downloading the smallest form of a file that the host serves correctly. */
 export async function downloadWasm(source: WasmSource, signal: AbortSignal | null = null): Promise<Download> {
   const { url, compressed } = source;
@@ -84,13 +89,20 @@ export async function decodeWasm(input: ReadableStream<Chunk>): Promise<Download
   }
 
   let next = 0;
+  let rest: Chunk | undefined;
+  let lastYield = performance.now();
   const body = new ReadableStream<Chunk>({
     async pull(controller) {
-      const chunk = received[next++] ?? (await read());
-      if (chunk === undefined) {
+      if (performance.now() - lastYield > YIELD_EVERY_MS) {
+        await new Promise((resolve) => setTimeout(resolve));
+        lastYield = performance.now();
+      }
+      rest = rest?.length ? rest : (received[next++] ?? (await read()));
+      if (rest === undefined) {
         controller.close();
       } else {
-        controller.enqueue(chunk);
+        controller.enqueue(rest.subarray(0, SLICE_BYTES));
+        rest = rest.subarray(SLICE_BYTES);
       }
     },
     cancel: (reason) => reader.cancel(reason),

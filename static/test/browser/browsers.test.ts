@@ -147,11 +147,17 @@ const labs = () => modules().filter((file) => /\/lab-[^/]+$/.test(file));
 
 test("the home page fetches the lab ahead, and the lesson finds it", async () => {
   const page = await visit.open({}, host.url);
-  const fetched = page.waitForEvent("requestfinished", (request) => /\/lab-[^/]+\.wasm\.gz$/.test(request.url()));
+  // The home page registers the service worker once its lab is running.
+  await page.addInitScript(() => {
+    navigator.serviceWorker.register = () => new Promise(() => document.documentElement.classList.add("lab-loaded"));
+  });
   await page.goto(host.url);
-  await fetched;
+  await page.locator("html.lab-loaded").waitFor();
+  assert.equal(labs().length, 1);
   await page.goto(host.url + lesson);
   await visit.prompt();
+  await visit.type("echo $((4200 + 42))");
+  await visit.shows("4242");
   assert.equal(labs().length, 1);
 });
 
