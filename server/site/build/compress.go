@@ -107,6 +107,11 @@ func compressible(media string) bool {
 // Best compresses as far as it goes. Level 11 of lab.wasm takes most of a whole
 // build's time, so results are kept by hash in a folder.
 func Best(cache string, log func(format string, args ...any)) Packer {
+	return cachingPacker(cache, 11, gzip.BestCompression, log)
+}
+
+// cachingPacker compresses at the given levels, and stores the results by hash in the directory cache.
+func cachingPacker(cache string, brotliLevel, gzipLevel int, log func(format string, args ...any)) Packer {
 	cached := func(f site.File, data []byte, suffix string, pack func([]byte) ([]byte, error)) ([]byte, error) {
 		name := filepath.Join(cache, f.SHA256+suffix)
 		if packed, err := os.ReadFile(name); err == nil {
@@ -122,10 +127,10 @@ func Best(cache string, log func(format string, args ...any)) Packer {
 		return packed, replaceFile(name, packed)
 	}
 	return func(f site.File, data []byte) (br, gz []byte, err error) {
-		if br, err = cached(f, data, ".br", brotliTo(11)); err != nil {
+		if br, err = cached(f, data, ".br", brotliTo(brotliLevel)); err != nil {
 			return nil, nil, err
 		}
-		gz, err = cached(f, data, ".gz", gzipTo(gzip.BestCompression))
+		gz, err = cached(f, data, ".gz", gzipTo(gzipLevel))
 		return br, gz, err
 	}
 }
@@ -146,9 +151,10 @@ const quickLevel = 6
 // its worlds.
 func Hasty(cache string, log func(format string, args ...any)) Packer {
 	best := Best(cache, log)
+	quick := cachingPacker(filepath.Join(cache, "quick"), quickLevel, quickLevel, func(string, ...any) {})
 	return func(f site.File, data []byte) (br, gz []byte, err error) {
 		if len(data) > 1<<18 && !Known(cache, f.SHA256) {
-			return Quick(f, data)
+			return quick(f, data)
 		}
 		return best(f, data)
 	}

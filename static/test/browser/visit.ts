@@ -145,9 +145,13 @@ async function violationsOf(page: Page, rules?: readonly string[]): Promise<stri
 }
 
 async function look(page: Page, rules?: readonly string[]): Promise<string[]> {
-  await page.evaluate(axe);
+  if (!(await page.evaluate(() => "axe" in window))) {
+    await page.evaluate(axe);
+  }
   return page.evaluate(async (runOnly) => {
-    const found = await (window as unknown as { axe: { run(options: object): Promise<{ violations: { id: string; nodes: { target: string[] }[] }[] }> } }).axe.run(runOnly === null ? {} : { runOnly });
+    // Every rule still runs. This only stops axe from describing each element that passes.
+    const options = { resultTypes: ["violations"], ...(runOnly === null ? {} : { runOnly }) };
+    const found = await (window as unknown as { axe: { run(options: object): Promise<{ violations: { id: string; nodes: { target: string[] }[] }[] }> } }).axe.run(options);
     return found.violations.map((violation) => `${violation.id}: ${violation.nodes.map((node) => node.target.join(" ")).join(", ")}`);
   }, rules === undefined ? null : [...rules]);
 }
