@@ -68,7 +68,7 @@ paths:
         "409": { description: "`wrong-lab`: this server does not have the lab that made it.", $ref: "#/components/responses/Error" }
         "413": { description: "`too-large`", $ref: "#/components/responses/Error" }
         "415": { description: "`not-json`", $ref: "#/components/responses/Error" }
-        "422": { description: "`no-exercise`, `unknown-exercise` or `crash`: there is nothing to judge.", $ref: "#/components/responses/Error" }
+        "422": { description: "`no-exercise`, `unknown-exercise` or `crash`: there is nothing to judge. `too-long`: a custom server limits virtual time.", $ref: "#/components/responses/Error" }
         "429": { description: "`busy`: too many runs wait.", $ref: "#/components/responses/Later" }
         "501": { description: "`not-here`: this server cannot replay.", $ref: "#/components/responses/Error" }
         "503": { description: "`time-limit`, or `stopping`: the server is being stopped, perhaps to start again.", $ref: "#/components/responses/Error" }
