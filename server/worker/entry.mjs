@@ -17,7 +17,7 @@ export default {
     const url = new URL(request.url);
     const [, path, suffix] = lab.exec(url.pathname) ?? [];
     if (path === undefined) {
-      return worker.fetch(request, env, ctx);
+      return url.pathname.startsWith("/assets/") ? env.ASSETS.fetch(request) : worker.fetch(request, env, ctx);
     }
     const [encoding, ending] = form(request);
     if (suffix === ".gz" || (suffix === ".br" && encoding !== "br")) {

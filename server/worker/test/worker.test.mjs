@@ -111,6 +111,13 @@ test("the lab and the images are available as .gz files", async () => {
   }
 });
 
+test("the lab's style sheet is served, although its name matches the lab's route", async () => {
+  const { path } = list.files.find((file) => /^\/assets\/lab-.*\.css$/.test(file.path));
+  const response = await fetch(origin + path);
+  assert.equal(response.status, 200);
+  assert.match(response.headers.get("content-type"), /^text\/css/);
+});
+
 test("an address without a page", async () => {
   const response = await fetch(`${origin}/none/such`);
   assert.equal(response.status, 404);
