@@ -8,6 +8,7 @@ import (
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/direct"
 )
 
 // heard is a client of etcd that remembers when it last had an answer.
@@ -16,8 +17,8 @@ type heard struct {
 	last atomic.Int64 // UnixNano
 }
 
-func (h *heard) note(err error) {
-	if err == nil {
+func (h *heard) note(ctx context.Context, err error) {
+	if err == nil && direct.From(ctx) == nil {
 		h.last.Store(time.Now().UnixNano())
 	}
 }
@@ -25,14 +26,14 @@ func (h *heard) note(err error) {
 // Range implements client.Client.
 func (h *heard) Range(ctx context.Context, r *api.RangeRequest) (*api.RangeResponse, error) {
 	resp, err := h.Client.Range(ctx, r)
-	h.note(err)
+	h.note(ctx, err)
 	return resp, err
 }
 
 // Txn implements client.Client.
 func (h *heard) Txn(ctx context.Context, r *api.TxnRequest) (*api.TxnResponse, error) {
 	resp, err := h.Client.Txn(ctx, r)
-	h.note(err)
+	h.note(ctx, err)
 	return resp, err
 }
 

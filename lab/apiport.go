@@ -30,7 +30,7 @@ func (a *apiServer) listen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	a.clients = x509.NewCertPool()
+	a.tls, a.clients = config, x509.NewCertPool()
 	a.clients.AppendCertsFromPEM(ca)
 	l, err := a.c.host.Listen(apiPort)
 	if err != nil {
@@ -65,7 +65,7 @@ func (a *apiServer) talk(ctx context.Context, conn *secure.Conn) {
 		conn.Close()
 		return
 	}
-	user, accepted := a.whoever(conn.ConnectionState())
+	user, accepted := a.whoever(conn.ConnectionState(), a.log)
 	server := a.server.For(user, accepted)
 	if first[0] == rpc.Magic {
 		rest.Serve(ctx, conn, server)

@@ -35,6 +35,7 @@ type apiServer struct {
 	place   func(string) string
 	log     func(string)
 	server  *apiserver.Server
+	tls     *tls.Config    // of its port
 	clients *x509.CertPool // who may show a certificate
 	tries   atomic.Int64   // to connect to etcd
 }
@@ -225,14 +226,14 @@ func (c *computer) apiAnswers() bool {
 }
 
 // whoever tells who asks on a connection; ok is false for a certificate that is not accepted.
-func (a *apiServer) whoever(state tls.ConnectionState) (u apiserver.User, ok bool) {
+func (a *apiServer) whoever(state tls.ConnectionState, log func(string)) (u apiserver.User, ok bool) {
 	if len(state.PeerCertificates) == 0 {
 		return apiserver.User{Name: apiserver.Anonymous, Groups: []string{"system:unauthenticated"}}, true
 	}
 	cert := state.PeerCertificates[0]
 	_, err := cert.Verify(x509.VerifyOptions{Roots: a.clients, CurrentTime: time.Now(), KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}})
 	if err != nil {
-		klog(a.log, "E", "authentication.go:75", fmt.Sprintf(`"Unable to authenticate the request" err="[%v, verifying certificate SN=%v, SKID=, AKID=%s failed: %v]"`, err, cert.SerialNumber, colons(cert.AuthorityKeyId), err))
+		klog(log, "E", "authentication.go:75", fmt.Sprintf(`"Unable to authenticate the request" err="[%v, verifying certificate SN=%v, SKID=, AKID=%s failed: %v]"`, err, cert.SerialNumber, colons(cert.AuthorityKeyId), err))
 	}
 	sum := sha256.Sum256(cert.Raw)
 	return apiserver.User{Name: cert.Subject.CommonName, Groups: append(cert.Subject.Organization, "system:authenticated"), Credential: "X509SHA256=" + hex.EncodeToString(sum[:])}, err == nil

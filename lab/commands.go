@@ -48,7 +48,7 @@ func (w *World) buildShell() {
 	if w.config.HasComputers() {
 		w.withMachines(&config)
 	}
-	w.shell = shell.New(config)
+	w.shell, w.tools = shell.New(config), config.Commands
 }
 
 // letTickEnd waits for the end of a tick in which a client had an answer. Whoever

@@ -65,7 +65,7 @@ func (w *World) action(in input) (func(), error) {
 	case "lab":
 		return func() { go w.click(in.Text) }, nil
 	}
-	return nil, fmt.Errorf("input: type %q is not known; expected line, interrupt, eof, complete, open, save, lab, exercise, hint or reveal", in.Type)
+	return nil, fmt.Errorf("input: type %q is not known; expected line, interrupt, eof, complete, open, save, lab, exercise, check, hint or reveal", in.Type)
 }
 
 func (w *World) open(in input) error {

@@ -30,7 +30,8 @@ type node struct {
 	starting string    // that of the start that is under way
 	restored *disk.Dir // the last of which an event told that it was made from a snapshot
 	proc     *member.Member
-	command  string // line that started the process
+	lastProc *member.Member // proc, retained after it exits, for the grader
+	command  string         // line that started the process
 	paused   bool
 	stopping bool
 	corrupt  bool
@@ -214,7 +215,7 @@ func (w *World) run(n *node, s *service, dir *disk.Dir, identity disk.Identity, 
 		return err
 	}
 	w.mu.Lock()
-	n.proc, n.command = p, n.commandLine(s, clients, peers)
+	n.proc, n.lastProc, n.command = p, p, n.commandLine(s, clients, peers)
 	w.mu.Unlock()
 	return nil
 }

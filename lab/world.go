@@ -57,9 +57,10 @@ type World struct {
 	net       *network.Network
 	files     *files.FS
 	shell     *shell.Shell
-	desk      *network.Host // the learner's workstation
-	computers []*computer   // of a topology; none in other worlds
-	filled    chan struct{} // closed when etcd holds what the world begins with
+	tools     map[string]shell.Command // those that were added to the shell
+	desk      *network.Host            // the learner's workstation
+	computers []*computer              // of a topology; none in other worlds
+	filled    chan struct{}            // closed when etcd holds what the world begins with
 	requestID uint64
 	objects   objects
 	snapshots snapshots

@@ -18,6 +18,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/direct"
 	"quorumlab/lab/network"
 	"quorumlab/lab/rpc"
 	"quorumlab/lab/secure"
@@ -355,6 +356,9 @@ const (
 // call makes a unary call with the real client's retries.
 func (c *client) call(ctx context.Context, method string, req any, resp any, p policy, w what) error {
 	body := api.Marshal(req)
+	if call := direct.From(ctx); call != nil {
+		return c.callDirect(call, method, body, resp)
+	}
 	id := c.origin.NextID()
 	w.request = req
 	var err error

@@ -25,6 +25,7 @@ type snapshot struct {
 	bytes    int64
 	atMicros int64
 	verified bool // etcdutl snapshot status has read it whole
+	restored bool // etcdutl snapshot restore has made a data directory from it
 }
 
 func absolute(p string) string {
@@ -43,6 +44,10 @@ func (m *Model) observeFile(e *event.Event) {
 		m.verifyFile(p, e)
 	case "copied", "moved":
 		m.copyFile(p, e)
+	case "restored":
+		if s := m.saved(e.From); s != nil {
+			s.restored = true
+		}
 	case "removed":
 		delete(m.files.byPath, p)
 	}
@@ -57,6 +62,7 @@ func (m *Model) copyFile(p string, e *event.Event) {
 	}
 	duplicate := *original
 	duplicate.path, duplicate.verified = p, original.verified && e.What == "moved"
+	duplicate.restored = original.restored && e.What == "moved"
 	m.files.byPath[p] = &duplicate
 }
 

@@ -36,6 +36,7 @@ type member struct {
 	ledMicros           int64 // when it ceased to lead
 	led                 int   // times it became leader since ready
 	starts              int   // times its process was started since ready
+	startedMicros       int64 // when its process was last started
 	truncated           int   // times entries were taken off the end of its log since ready
 	installed           int   // raft snapshots it got from a leader since ready
 	promoted            bool  // it was a learner, and got its vote since ready
@@ -107,6 +108,7 @@ func (m *Model) observeMember(e *event.Event) {
 	mb := m.member(e.Member)
 	if e.Why == "started" && mb.state != e.State && (mb.state == "down" || mb.state == "") {
 		mb.starts++
+		mb.startedMicros = e.T
 	}
 	if e.State == "starting" && e.Why == "started" {
 		mb.flags = e.What

@@ -150,7 +150,7 @@ func (s *snapshot) value() starlark.Value {
 		"keys":     number(s.keys),
 		"bytes":    number(s.bytes),
 		"at":       seconds(s.atMicros),
-		"verified": starlark.Bool(s.verified),
+		"verified": starlark.Bool(s.verified), "restored": starlark.Bool(s.restored),
 	}}
 }
 
@@ -191,6 +191,7 @@ var recordFields = map[string]string{
 	"saved(path).bytes":    "its size",
 	"saved(path).at":       "when it was saved, in seconds of virtual time",
 	"saved(path).verified": "whether etcdutl snapshot status has read it since",
+	"saved(path).restored": "whether etcdutl snapshot restore has restored it since",
 	"request.done":         "whether it was carried out: acknowledged, and no branch of a transaction that was passed over",
 	"request.outcome":      "\"acknowledged\", \"failed\", \"unknown\" or \"pending\"",
 	"request.value":        "what it puts",
@@ -251,6 +252,7 @@ var memberAttributes = sync.OnceValue(func() map[string]attribute {
 		"hash":                 {"the hash of its own key space: equal on members that hold the same", func(_ *Model, mb *member) starlark.Value { return starlark.String(mb.hash) }},
 		"healthy":              {"True if it is up, and is or can talk to the leader", func(m *Model, mb *member) starlark.Value { return starlark.Bool(m.healthy(mb)) }},
 		"starts":               {"how many times its process was started since the prompt appeared", func(_ *Model, mb *member) starlark.Value { return number(mb.starts) }},
+		"started_at":           {"when its process was last started, in seconds of virtual time", func(_ *Model, mb *member) starlark.Value { return seconds(mb.startedMicros) }},
 		"truncated":            {"how many times entries were taken off the end of its log since the prompt appeared", func(_ *Model, mb *member) starlark.Value { return number(mb.truncated) }},
 		"installed":            {"how many raft snapshots it got from a leader since the prompt appeared", func(_ *Model, mb *member) starlark.Value { return number(mb.installed) }},
 		"promoted":             {"True if it was a learner and got its vote since the prompt appeared", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(mb.promoted) }},

@@ -549,7 +549,7 @@ func describeEach(m *Model, asked string) string {
 var figures = map[string]string{
 	"led": "times elected", "starts": "times started", "truncated": "times that its log was cut back", "installed": "snapshots from a leader",
 	"defragmented": "times defragmented", "applied": "log applied up to", "rev": "revision", "hash": "hash of the keys", "leader": "follows",
-	"fsync_ms": "ms for a write to disk",
+	"fsync_ms": "ms for a write to disk", "started_at": "last started at second",
 }
 
 // quality is what a member is if the attribute is true of it.

@@ -113,7 +113,7 @@ func (r *restore) run() error {
 	}
 	r.log("", "snapshot/v3_snapshot.go:333", "restored snapshot", r.fields()...)
 	r.emit(event.Event{
-		Type: event.File, What: "restored", Path: dir, Member: r.name, Bytes: snap.Size,
+		Type: event.File, What: "restored", From: r.Path(r.file), Path: dir, Member: r.name, Bytes: snap.Size,
 		Rev: plan.Revision, Keys: plan.Keys, Hash: strconv.FormatUint(uint64(plan.Hash), 16),
 	})
 	return nil

@@ -178,6 +178,7 @@ const (
 	Exercise   Type = "exercise"
 	StepState  Type = "step"
 	Violation  Type = "violation"
+	Check      Type = "check"
 	Verdict    Type = "verdict"
 	Error      Type = "error"
 	Crash      Type = "crash" // made by the host, not hashed

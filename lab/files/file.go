@@ -66,6 +66,9 @@ func (f *FS) open(name string, mode openMode, perm fs.FileMode) (*File, error) {
 	if name == "" {
 		return nil, ErrNotExist
 	}
+	if f.readOnly && mode&writable != 0 && file.clean != f.global("/dev/null") {
+		return nil, ErrReadOnly
+	}
 	var err error
 	if tree, inside, ok := f.mounted(file.clean); ok {
 		err = file.openMounted(tree, inside)

@@ -30,6 +30,8 @@ const (
 type FS struct {
 	*volume
 	under string // what stands before its paths on the volume: "" or a machine's place
+
+	readOnly bool
 }
 
 // volume is what an FS and its views share.
@@ -279,6 +281,9 @@ func (f *FS) Mkdir(name string, mode fs.FileMode) error {
 }
 
 func (f *FS) mkdir(clean string, mode fs.FileMode) error {
+	if f.readOnly {
+		return ErrReadOnly
+	}
 	if tree, inside, ok := f.mounted(clean); ok {
 		if _, err := tree.Stat(inside); err == nil {
 			return ErrExist

@@ -12,6 +12,9 @@ const maxLinks = 40
 
 // Symlink makes a symbolic link at name; target need not exist.
 func (f *FS) Symlink(target, name string) error {
+	if f.readOnly {
+		return wrap("symlink", name, ErrReadOnly)
+	}
 	clean := f.at(name)
 	if _, _, ok := f.mounted(clean); ok {
 		return wrap("symlink", name, ErrNotPermitted)
@@ -108,6 +111,9 @@ func (f *FS) Chtimes(name string, when time.Time) error {
 
 // Chown sets the owner of a file, "user" or "user:group"; it stops nobody.
 func (f *FS) Chown(name, owner string) error {
+	if f.readOnly {
+		return wrap("chown", name, ErrReadOnly)
+	}
 	if tree, _, ok := f.mounted(f.resolve(name)); ok {
 		if owned, ok := tree.(Owned); ok {
 			owned.Chown(owner)
@@ -123,6 +129,9 @@ func (f *FS) Chmod(name string, mode fs.FileMode) error {
 }
 
 func (f *FS) change(op, name string, do func(*node)) error {
+	if f.readOnly {
+		return wrap(op, name, ErrReadOnly)
+	}
 	clean := f.resolve(name)
 	if _, _, ok := f.mounted(clean); ok {
 		return wrap(op, name, ErrNotPermitted)

@@ -13,6 +13,9 @@ func (f *FS) Remove(name string) error {
 }
 
 func (f *FS) remove(clean string) error {
+	if f.readOnly {
+		return ErrReadOnly
+	}
 	if tree, inside, ok := f.mounted(clean); ok {
 		return removeMounted(tree, inside)
 	}
@@ -60,6 +63,9 @@ func (f *FS) RemoveAll(name string) error {
 }
 
 func (f *FS) removeAll(clean string) error {
+	if f.readOnly {
+		return ErrReadOnly
+	}
 	if tree, inside, ok := f.mounted(clean); ok {
 		return tree.RemoveAll(inside)
 	}
@@ -128,6 +134,9 @@ func (f *FS) Rename(from, to string) error {
 }
 
 func (f *FS) rename(from, to string) error {
+	if f.readOnly {
+		return ErrReadOnly
+	}
 	fromTree, fromInside, fromMounted := f.mounted(from)
 	_, toInside, toMounted := f.mounted(to)
 	if mover, ok := fromTree.(Mover); ok && fromInside == "." && !toMounted {

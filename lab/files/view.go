@@ -16,7 +16,7 @@ func (f *FS) Machine(place string) (*FS, error) {
 }
 
 // Whole is the filesystem that this one is a part of.
-func (f *FS) Whole() *FS { return &FS{volume: f.volume} }
+func (f *FS) Whole() *FS { return &FS{volume: f.volume, readOnly: f.readOnly} }
 
 // Global gives the path on the whole filesystem that a name here has.
 func (f *FS) Global(name string) string { return f.global(name) }

@@ -54,6 +54,9 @@ func (m *Member) guard(ctx context.Context, method string) error {
 // off or without a token. The error is ErrInvalidAuthToken. A token that this
 // member cannot know yet is waited for.
 func (m *Member) caller(ctx context.Context) (auth.Caller, error) {
+	if request := inspectedFrom(ctx); request != nil {
+		return request.caller(m), nil
+	}
 	token := rpc.Token(ctx)
 	if token == "" || !m.machine.auth.Enabled() {
 		return auth.Caller{}, nil

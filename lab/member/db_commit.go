@@ -73,5 +73,8 @@ func (m *Member) readable(ctx context.Context, serializable bool) error {
 			return err
 		}
 	}
+	if inspectedFrom(ctx) != nil {
+		return nil
+	}
 	return m.backend.await(ctx)
 }

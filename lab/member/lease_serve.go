@@ -71,6 +71,11 @@ func (m *Member) timeToLive(ctx context.Context, r *api.LeaseTimeToLiveRequest) 
 	if err := m.asLeader(ctx); err != nil {
 		return nil, err
 	}
+	return m.localTimeToLive(r)
+}
+
+// localTimeToLive is meaningful only on the leader.
+func (m *Member) localTimeToLive(r *api.LeaseTimeToLiveRequest) (*api.LeaseTimeToLiveResponse, error) {
 	remaining, granted, keys, err := m.machine.leases.TTL(r.ID)
 	resp := &api.LeaseTimeToLiveResponse{ID: r.ID, TTL: remaining, GrantedTTL: granted}
 	for _, key := range keys {

@@ -105,6 +105,9 @@ func (m *Member) awaitOwnTerm() error {
 // linearize returns when a read from this member's own store is linearizable.
 // It asks whoever leads, for RequestTimeout, and then waits as long as the client does.
 func (m *Member) linearize(ctx context.Context) error {
+	if request := inspectedFrom(ctx); request != nil {
+		return request.leaderErr
+	}
 	if !quorumCheck {
 		return nil
 	}

@@ -351,7 +351,7 @@ func (r *runner) file127(args []string) int {
 	if !strings.Contains(name, "/") {
 		for dir := range strings.SplitSeq(r.variables.get("PATH").String(), ":") {
 			entry, err := r.files.Stat(absolute(r.dir, dir+"/"+name))
-			if dir != "" && err == nil && entry.Mode.IsRegular() && entry.Mode&0o111 != 0 {
+			if dir != "" && err == nil && entry.Mode.IsRegular() && entry.Mode&0o111 != 0 && !r.shell.config.BuiltinsOnly {
 				return r.runFile(dir+"/"+name, args[1:])
 			}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
+	"quorumlab/lab/internal/direct"
 	"quorumlab/lab/kube/encryption"
 )
 
@@ -206,9 +207,15 @@ func (c *cache) reach(ctx context.Context) error {
 func (c *cache) reached(ctx context.Context, revision int64) error {
 	for {
 		c.mu.Lock()
-		done, advanced := c.synced && c.revision >= revision, c.advanced
+		synced, done, advanced := c.synced, c.synced && c.revision >= revision, c.advanced
 		c.mu.Unlock()
 		if done {
+			return nil
+		}
+		if direct.From(ctx) != nil { // a check cannot wait, and runs again when the cache has caught up
+			if !synced {
+				return errors.New("storage is (re)initializing")
+			}
 			return nil
 		}
 		select {

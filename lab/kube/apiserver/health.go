@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/internal/direct"
 	"quorumlab/lab/kube/rest"
 )
 
@@ -125,7 +126,9 @@ func (s *Server) health(ctx context.Context, path string, r *rest.Request) *rest
 	_, verbose := r.Query["verbose"]
 	switch {
 	case failed:
-		s.Log("I", "healthz.go:280", fmt.Sprintf("etcd check failed: %s\n[-]etcd failed: %v", kind, etcd))
+		if direct.From(ctx) == nil {
+			s.Log("I", "healthz.go:280", fmt.Sprintf("etcd check failed: %s\n[-]etcd failed: %v", kind, etcd))
+		}
 		return plainText(500, b.String()+kind+" check failed\n")
 	case verbose:
 		return plainText(200, b.String()+kind+" check passed\n")

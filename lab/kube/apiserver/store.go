@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
+	"quorumlab/lab/internal/direct"
 	"quorumlab/lab/kube/encryption"
 	"quorumlab/lab/kube/object"
 )
@@ -133,7 +134,9 @@ func (s *stored) places() (metadata, uid int) {
 func (s *Server) read(ctx context.Context, key string) (*stored, error) {
 	began := time.Now()
 	r, err := s.etcd.Range(ctx, &api.RangeRequest{Key: []byte(key)})
-	s.measured.request("get", key, began, err)
+	if direct.From(ctx) == nil {
+		s.measured.request("get", key, began, err)
+	}
 	if err != nil || len(r.Kvs) == 0 {
 		return nil, err
 	}

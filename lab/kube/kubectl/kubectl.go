@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/lab/kube/crash"
 	"quorumlab/lab/kube/kubeconfig"
+	"quorumlab/lab/kube/rest"
 	"quorumlab/lab/network"
 	"quorumlab/lab/shell"
 )
@@ -103,6 +104,15 @@ const direct = " version cluster-info api-resources api-versions whoami can-i ap
 
 // Command is kubectl on a host.
 func Command(from *network.Host) shell.Command { return command(from, dial(from)) }
+
+// CommandVia is kubectl without a network: every request goes to the Asker that connect returns.
+func CommandVia(connect func(*kubeconfig.Context) rest.Asker) shell.Command {
+	return command(nil, func(at *kubeconfig.Context) conn { return nopCloser{connect(at)} })
+}
+
+type nopCloser struct{ rest.Asker }
+
+func (nopCloser) Close() {}
 
 func command(from *network.Host, open func(*kubeconfig.Context) conn) shell.Command {
 	return func(p *shell.Process) (code int) {

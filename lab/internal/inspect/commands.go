@@ -1,0 +1,84 @@
+package inspect
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/event"
+	"quorumlab/lab/shell"
+)
+
+// readOnlyTools lists the machine tools that checks may use, with their allowed subcommands. Nil allows any arguments.
+var readOnlyTools = map[string][]string{
+	"systemctl":  {"is-active", "is-enabled", "is-failed", "status", "show", "cat", "list-units", "list-unit-files"},
+	"crictl":     {"ps", "pods", "inspect", "logs"},
+	"kubeadm":    {"version"},
+	"apt-mark":   {"showhold"},
+	"dpkg":       {"-l", "-s"},
+	"journalctl": nil,
+	"ps":         nil,
+	"pgrep":      nil,
+	"pidof":      nil,
+	"ss":         nil,
+}
+
+func (r *run) commands() map[string]shell.Command {
+	commands := map[string]shell.Command{}
+	for name, tool := range r.cluster.Tools() {
+		if subcommands, ok := readOnlyTools[name]; ok {
+			commands[name] = r.restrict(tool, subcommands)
+		} else {
+			commands[name] = r.refuse
+		}
+	}
+	commands["etcdctl"], commands["kubectl"] = r.etcdctl, r.kubectl
+	commands["etcdutl"] = r.restrict(etcdutl.Command(offline{}, func(event.Event) {}), []string{"snapshot status"})
+	commands["expect"], commands["fail"] = r.expect, r.fail
+	return commands
+}
+
+func (r *run) restrict(tool shell.Command, subcommands []string) shell.Command {
+	return func(p *shell.Process) int {
+		line := strings.Join(p.Args[1:], " ") + " "
+		matches := func(subcommand string) bool { return strings.HasPrefix(line, subcommand+" ") }
+		if subcommands != nil && !slices.ContainsFunc(subcommands, matches) {
+			return r.refuse(p)
+		}
+		return tool(p)
+	}
+}
+
+// refuse fails the whole check, so that a negated command cannot pass by being unavailable.
+func (r *run) refuse(p *shell.Process) int {
+	r.stop(fmt.Errorf("%s is not available in checks", strings.Join(p.Args[:min(2, len(p.Args))], " ")))
+	return 1
+}
+
+// fail is `fail MESSAGE`. It ends the check, even from a pipeline or subshell.
+func (r *run) fail(p *shell.Process) int {
+	r.stop(errors.New(cmp.Or(strings.Join(p.Args[1:], " "), "the check failed")))
+	return 1
+}
+
+// expect is `expect SUBJECT EXPECTED FOUND`. It fails the check unless the last two are equal.
+func (r *run) expect(p *shell.Process) int {
+	if len(p.Args) != 4 {
+		r.stop(errors.New("usage: expect SUBJECT EXPECTED FOUND (quote each argument)"))
+		return 2
+	}
+	expected, found := strings.TrimSpace(p.Args[2]), strings.TrimSpace(p.Args[3])
+	if expected == found {
+		return 0
+	}
+	r.stop(fmt.Errorf("%s: expected %s, found %s", p.Args[1], cmp.Or(expected, "nothing"), cmp.Or(found, "nothing")))
+	return 1
+}
+
+// offline is the etcdutl.Restorer for `snapshot status`, which only asks whether a file is locked.
+type offline struct{ etcdutl.Restorer }
+
+func (offline) Locked(string) bool { return false }

@@ -1,0 +1,84 @@
+package inspect
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+
+	"quorumlab/lab/client"
+	"quorumlab/lab/etcdctl"
+	"quorumlab/lab/internal/direct"
+	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/recording"
+	"quorumlab/lab/shell"
+)
+
+// environment points etcdctl at the running members, the leader first.
+func (r *run) environment() map[string]string {
+	var leaders, others []string
+	for _, m := range r.cluster.Members() {
+		if m.Running && m.Leads() {
+			leaders = append(leaders, m.ClientURL)
+		} else if m.Running {
+			others = append(others, m.ClientURL)
+		}
+	}
+	return map[string]string{"ETCDCTL_ENDPOINTS": strings.Join(append(leaders, others...), ",")}
+}
+
+func (r *run) etcdctl(p *shell.Process) int {
+	call := etcdFrom(r.cluster, p.Host)
+	t := tool.Of(p)
+	t.Preset = r.environment()
+	t.Ctx = direct.With(p.Ctx, func(to direct.Target, method string, request []byte) ([]byte, error) {
+		response, err := call(to, method, request)
+		// Handshakes are too slow to repeat in a probe, and they depend only on files, processes and the clock.
+		before, beforeErr := response, err
+		if to.TLS != nil {
+			to.TLS = nil
+			before, beforeErr = call(to, method, request)
+		}
+		r.watch(func() bool {
+			now, err := call(to, method, request)
+			return (err == nil) != (beforeErr == nil) || !bytes.Equal(withoutHeader(now), withoutHeader(before))
+		})
+		return response, err
+	})
+	return etcdctl.Run(t, client.Unconnected, nil)
+}
+
+// etcdFrom returns the Call with which programs on a host reach etcd members.
+func etcdFrom(cluster Cluster, host string) direct.Call {
+	return func(to direct.Target, method string, request []byte) ([]byte, error) {
+		members := cluster.Members()
+		for _, m := range members {
+			if to.Port != recording.ClientPort || !addresses(to.Host, host, m.Name, m.IP) {
+				continue
+			}
+			if !m.Running || !m.Joined() {
+				return nil, fmt.Errorf("etcd on %s is not serving clients", m.Name)
+			}
+			if to.TLS != nil {
+				if err := m.Inspect().Handshake(to.TLS); err != nil {
+					reason, _, _ := strings.Cut(err.Error(), "\n")
+					return nil, fmt.Errorf("TLS handshake with %s: %s", m.Name, reason)
+				}
+			}
+			return m.Inspect().Call(leaderOf(m, members), to.User, to.Password, method, request)
+		}
+		return nil, fmt.Errorf("no etcd member is running at %s:%d", to.Host, to.Port)
+	}
+}
+
+// addresses reports whether an address, dialed on the host from, means the machine with the given name and IP.
+func addresses(address, from, name, ip string) bool {
+	return address == name || address == ip || from == name && (address == "127.0.0.1" || address == "localhost")
+}
+
+// withoutHeader strips the response header, which is protobuf field 1. Its revision changes with every unrelated write.
+func withoutHeader(response []byte) []byte {
+	if len(response) < 2 || response[0] != 1<<3|2 {
+		return response
+	}
+	return response[min(len(response), 2+int(response[1])):]
+}

@@ -1,0 +1,77 @@
+// Package inspect examines a simulated cluster for the grader. It runs an exercise's check scripts, and compares the
+// cluster with a baseline for the default rules.
+//
+// Everything happens between two ticks, in zero virtual time, through read-only function calls. A check therefore
+// sees one instant, and cannot affect the cluster or appear in its events.
+package inspect
+
+import (
+	"quorumlab/lab/files"
+	"quorumlab/lab/kube/kubeconfig"
+	"quorumlab/lab/kube/rest"
+	"quorumlab/lab/member"
+	"quorumlab/lab/shell"
+)
+
+// Cluster is what an Inspector needs from the simulation.
+type Cluster interface {
+	// Members returns every machine on which etcd has run.
+	Members() []Member
+	// Machines returns the machines of a topology, and nothing in other simulations.
+	Machines() []Machine
+	// Login returns the files and home directory of a host.
+	Login(host string) shell.Login
+	// Tools returns the commands that the learner has, in addition to the shell's own.
+	Tools() map[string]shell.Command
+	// Decrypt returns a stored value as an API server reads it, or unchanged if none can.
+	Decrypt(key, value []byte) []byte
+	// Generation changes whenever a file changes, or a process or machine starts or stops.
+	Generation() uint64
+}
+
+// Member is the most recent etcd process of a machine.
+type Member struct {
+	*member.Member
+	Name, IP, ClientURL string
+	Running             bool // neither exited nor paused
+}
+
+// Machine is a machine of a topology.
+type Machine struct {
+	Name, IP     string
+	On           bool
+	LoadBalancer bool // it runs the load balancer for the API servers
+	Files        *files.FS
+	API          APIServer // nil unless one is serving
+}
+
+// APIServer is a running kube-apiserver.
+type APIServer interface {
+	Flags() map[string]string
+	// Connect authenticates a client that dialed the given host name. Nil credentials get administrator access.
+	Connect(credentials *kubeconfig.Context, host string) (rest.Server, error)
+}
+
+// Inspector examines one cluster. It is not safe for concurrent use.
+type Inspector struct {
+	cluster  Cluster
+	host     string // where checks start
+	baseline baseline
+}
+
+// New returns an Inspector whose checks start on the given host.
+func New(cluster Cluster, host string) *Inspector { return &Inspector{cluster: cluster, host: host} }
+
+// leaderOf returns the running leader that a member follows, or nil.
+func leaderOf(m Member, members []Member) *member.Member {
+	if m.Leads() {
+		return m.Member
+	}
+	id := m.Status().LeaderID
+	for _, other := range members {
+		if other.Running && other.ID() == id && other.Leads() {
+			return other.Member
+		}
+	}
+	return nil
+}

@@ -1,0 +1,116 @@
+package member
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+
+	"quorumlab/lab/api"
+	"quorumlab/lab/auth"
+	"quorumlab/lab/lease"
+	"quorumlab/lab/mvcc"
+	"quorumlab/lab/secure"
+)
+
+// Inspection is a grader's read-only view of a member. Its methods take no virtual time and leave no trace.
+type Inspection struct{ m *Member }
+
+// Inspect returns the member's Inspection. It remains usable after the process exits.
+func (m *Member) Inspect() Inspection { return Inspection{m} }
+
+// Store returns the key space, which the caller must not modify.
+func (i Inspection) Store() *mvcc.Store { return i.m.machine.store }
+
+// Applied returns the index of the last log entry that the store reflects.
+func (i Inspection) Applied() uint64 {
+	index, _ := i.m.machine.applied()
+	return index
+}
+
+// HasMember reports whether the member's own member list contains an ID.
+func (i Inspection) HasMember(id uint64) bool { return i.m.machine.roster.get(id) != nil }
+
+// AuthEnabled reports whether etcd's authentication is on.
+func (i Inspection) AuthEnabled() bool { return i.m.machine.auth.Enabled() }
+
+// TLS returns the settings of the client and peer ports, or nil for a plaintext port.
+func (i Inspection) TLS() (client, peer *secure.Files) { return i.m.cfg.ClientTLS, i.m.cfg.PeerTLS }
+
+// Handshake performs a TLS handshake with the client port in memory.
+func (i Inspection) Handshake(client *tls.Config) error {
+	if i.m.ports.clients == nil {
+		return errors.New("the client port does not use TLS")
+	}
+	return secure.Agree(client, i.m.ports.clients)
+}
+
+// inspected is the context value of a request from Inspection.Call.
+type inspected struct {
+	user      string
+	leaderErr error // the result of a linearizable read's quorum check
+}
+
+type inspectedKey struct{}
+
+func inspectedFrom(ctx context.Context) *inspected {
+	request, _ := ctx.Value(inspectedKey{}).(*inspected)
+	return request
+}
+
+// Call serves a read-only RPC as a user, or as root if user is empty. leader is the member's running leader; if it is
+// nil, linearizable reads fail.
+func (i Inspection) Call(leader *Member, user, password, method string, body []byte) ([]byte, error) {
+	m, request := i.m, &inspected{user: "root"}
+	if leader == nil {
+		request.leaderErr = errNoLeader
+	}
+	if user != "" && i.AuthEnabled() {
+		if _, err := m.machine.auth.CheckPassword(user, password); err != nil {
+			return nil, failure(err)
+		}
+		request.user = user
+	}
+	var response any
+	var err error
+	switch name := shortMethod(method); {
+	case name == "Authenticate":
+		response = &api.AuthenticateResponse{}
+	case name == "LeaseTimeToLive" && leader == nil:
+		err = errNoLeader
+	case name == "LeaseTimeToLive":
+		response, err = serve(body, leader.inspectLease)
+	case isReadOnly(name, body):
+		response, err = m.dispatch(context.WithValue(m.ctx, inspectedKey{}, request), method, body, nil)
+	default:
+		return nil, fmt.Errorf("%s is not allowed: checks are read-only", name)
+	}
+	if err != nil {
+		return nil, failure(err)
+	}
+	return api.Marshal(response), nil
+}
+
+func (m *Member) inspectLease(r *api.LeaseTimeToLiveRequest) (any, error) {
+	response, err := m.localTimeToLive(r)
+	if errors.Is(err, lease.ErrNotFound) {
+		response.TTL, err = -1, nil
+	}
+	return response, err
+}
+
+func (r *inspected) caller(m *Member) auth.Caller {
+	return auth.Caller{Name: r.user, Revision: m.machine.auth.Revision()}
+}
+
+func isReadOnly(method string, body []byte) bool {
+	switch method {
+	case "Range", "Status", "HashKV", "MemberList", "LeaseLeases",
+		"AuthStatus", "UserGet", "UserList", "RoleGet", "RoleList":
+		return true
+	case "Alarm":
+		var r api.AlarmRequest
+		return api.Unmarshal(body, &r) == nil && r.Action == alarmGet
+	}
+	return false
+}
