@@ -176,6 +176,7 @@ var keepEverything = grader.Never{When: "lost", Say: "A write that was acknowled
 
 func (e *Exercise) compile() error {
 	e.Spec.ID, e.Spec.Title, e.Spec.World = e.ID, e.Title, e.World
+	e.Spec.Exam = e.Kind == Exam && e.Spec.Version >= grader.OutcomeVersion
 	if e.Kind == Runbook && !e.MayLose {
 		e.Spec.Never = append(e.Spec.Never, keepEverything)
 	}

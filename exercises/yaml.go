@@ -22,6 +22,8 @@ type yamlReader struct {
 	file  string
 	lines []string
 	hints []*yaml.Node // those of all steps
+
+	version2 []*yaml.Node // values of fields that need version 2
 }
 
 var yamlErrorLine = regexp.MustCompile(`^yaml: line (\d+): `)
@@ -174,6 +176,7 @@ func (y *yamlReader) exercise(n *yaml.Node) {
 	y.fields(n, "an exercise", y.exerciseFields())
 	y.checkMembers()
 	y.checkHints()
+	y.checkVersion()
 }
 
 func (y *yamlReader) exerciseFields() []field {
@@ -183,11 +186,15 @@ func (y *yamlReader) exerciseFields() []field {
 		{"lesson", true, "The lesson it belongs to: the name of a folder below content/.", at(&e.LessonLine, y.id(&e.Lesson))},
 		{"minutes", true, "How long an average learner takes.", y.number(&e.Minutes, 1, 0)},
 		{"level", true, "1 is a first step, 4 an incident.", y.level()},
+		{"version", false, "2 enables the default rules and the final check (1).", y.version()},
 		{"kind", false, "Absent: done at the shell, once. runbook: the learner writes a script, which is run with many seeds. exam: a task of the mock exam, without hints.", y.kind()},
 		{"may_lose", false, "Of a runbook: writes that were acknowledged may be gone in the end.", y.boolean(&e.MayLose)},
 		{"vary", false, "Names, each with the words that {{name}} stands for: every combination is an exercise, and a learner gets one of them.", y.vary()},
 		{"cluster", true, "The world it begins in.", y.cluster()},
 		{"start", false, "Lines of shell that run before the learner has a prompt.", y.text(&e.Spec.Start)},
+		{"fault", false, "A shell script that breaks the cluster after start. The default rules protect the state before it.",
+			y.sinceVersion2(y.script(&e.Spec.Fault))},
+		{"allow", false, "Exceptions to the default rules.", y.sinceVersion2(y.allow())},
 		{"steps", true, "The checklist, passed in this order.", y.list("steps", y.step())},
 		{"any_order", false, "Steps may be passed in any order.", y.boolean(&e.Spec.AnyOrder)},
 		{"never", false, "What must not happen. While it is the case, no step passes.", y.list("never", y.never())},
@@ -301,6 +308,7 @@ func (y *yamlReader) step() value {
 		spec := &y.reader.exercise.Spec
 		step := grader.Step{Points: 1}
 		y.fields(n, "a step", y.stepFields(&step))
+		y.completeStep(n, &step)
 		if step.ID != "" && spec.StepIndex(step.ID) >= 0 {
 			y.mistake(n, "a step before has the id %s", step.ID)
 		}
@@ -312,7 +320,11 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 	return []field{
 		{"id", true, "Names the step; wrong attempts say where they stop by it.", y.id(&step.ID)},
 		{"title", true, "The line of the checklist.", y.text(&step.Title)},
-		{"until", true, "The condition that has to come true. Names and values in it must stand in task.md.", y.condition(&step.Until, true)},
+		{"until", false, "A condition that must become true. Names and values in it must appear in task.md.", y.condition(&step.Until, true)},
+		{"check", false, "A read-only shell script that must succeed. A step needs until, check, or both.",
+			y.script(&step.Script)},
+		{"final", false, "The step describes an end state, and is checked again at the end (true if it has a check).",
+			y.sinceVersion2(y.boolean(&step.Final))},
 		{"while", false, "A condition that has to be true meanwhile. What clients have done since it became true counts, even if it was before the step's turn.", y.condition(&step.While, true)},
 		{"stays", false, "Once passed, the step is open again if its condition ends: for answers, which could be tried one after the other.", y.boolean(&step.Stays)},
 		{"hold", false, "How long it has to stay true (one look is enough).", y.micros(&step.HoldMicros)},

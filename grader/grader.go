@@ -1,7 +1,10 @@
 package grader
 
 import (
+	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
@@ -26,6 +29,8 @@ type Options struct {
 	// Emit hears of the exercise, its steps, violations and the verdict. The
 	// event's time is filled in. It may be nil.
 	Emit func(event.Event)
+	// Inspector is required for check scripts. Without it, the default rules are not enforced.
+	Inspector Inspector
 }
 
 // Grader follows one attempt. It is not safe for concurrent use: give it every
@@ -48,6 +53,9 @@ type Grader struct {
 	lostBy     int   // points
 	broken     []Violation
 	verdict    *Verdict
+	inspector  Inspector
+	activity   activity
+	final      finalCheck
 }
 
 type step struct {
@@ -64,7 +72,10 @@ type step struct {
 	seen        string
 	saidMicros  int64
 	credit      []*credit
-	skipped     bool // the attempt ended before its turn
+	skipped     bool   // the attempt ended before its turn
+	check       *check // nil: none
+	reopened    bool   // it was passed and then failed a recheck, so later steps do not wait for it
+	withheld    bool   // it was passed, and is shown as active because the attempt breaks a rule
 }
 
 // credit is a part of a step's points; like the step, it has to be seen false
@@ -84,7 +95,11 @@ type never struct {
 // New compiles an exercise's conditions and announces the exercise. A mistake
 // in a condition is an error that names the step.
 func New(spec *Spec, o Options) (*Grader, error) {
-	g := &Grader{spec: spec, model: o.Model, emit: o.Emit}
+	g := &Grader{spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector}
+	hasScript := slices.ContainsFunc(spec.Steps, func(s Step) bool { return s.Script != "" })
+	if g.inspector == nil && hasScript {
+		return nil, errors.New("an exercise with check scripts needs Options.Inspector")
+	}
 	if g.model == nil {
 		g.model, g.own = &condition.Model{}, true
 	}
@@ -94,18 +109,28 @@ func New(spec *Spec, o Options) (*Grader, error) {
 	if err := g.compile(); err != nil {
 		return nil, err
 	}
-	g.say(event.Event{Type: event.Exercise, What: spec.ID, Title: spec.Title, Steps: spec.checklist()})
+	g.say(event.Event{
+		Type: event.Exercise, What: spec.ID, Title: spec.Title, Steps: spec.checklist(),
+		Text: strings.Join(spec.Rules(), "\n"),
+	})
 	return g, nil
 }
 
 func (g *Grader) compile() error {
 	for i := range g.spec.Steps {
 		s := &g.spec.Steps[i]
-		until, err := compileAt(s.Until, g.spec.ID, "step "+s.ID)
+		source := s.Until
+		if source == "" && s.Script != "" {
+			source = "True"
+		}
+		until, err := compileAt(source, g.spec.ID, "step "+s.ID)
 		if err != nil {
 			return err
 		}
 		compiled := &step{Step: s, until: until, holdMicros: -1}
+		if s.Script != "" {
+			compiled.check = &check{script: s.Script}
+		}
 		if s.While != "" {
 			if compiled.while, err = compileAt(s.While, g.spec.ID, "step "+s.ID+", while"); err != nil {
 				return err
@@ -152,6 +177,7 @@ func (g *Grader) Done() bool { return g.done }
 // Observe takes in one event. The grader's own are of no interest to it, so it
 // does not matter whether they come back.
 func (g *Grader) Observe(e *event.Event) {
+	g.activity.observe(e)
 	if g.own {
 		g.model.Observe(e)
 	}
@@ -178,13 +204,16 @@ func (g *Grader) Tick(nowMicros int64) {
 		return
 	}
 	now := g.model.NowMicros()
-	due := g.wakes > 0 && now >= g.wakes
+	due := g.wakes > 0 && now >= g.wakes || g.final.requested
 	if g.judged && g.version == g.model.Version() && !g.timed && !due {
 		return
 	}
 	g.judged, g.version = true, g.model.Version()
 	g.begin(now)
 	g.judge(now)
+	if g.final.requested {
+		g.answerRequest()
+	}
 }
 
 // begin looks at the untouched world: a step that is true there is not armed
@@ -209,7 +238,7 @@ func (g *Grader) activate(now int64) {
 			s.sinceMicros, s.deedsMicros = now, g.turnMicros
 			g.setState(s, Active, now)
 		}
-		if !g.spec.AnyOrder && (s.state == Active || s.state == Holding) {
+		if !g.spec.AnyOrder && !s.reopened && (s.state == Active || s.state == Holding) {
 			return
 		}
 	}
@@ -229,8 +258,10 @@ func (g *Grader) judge(now int64) {
 	for g.judgeSteps(now, blocked) {
 		g.activate(now)
 	}
+	if g.spec.Version < OutcomeVersion || g.finish(now) {
+		g.conclude()
+	}
 	g.wakes = g.nextDeadline(now)
-	g.conclude()
 }
 
 // follow notes since when a step's while holds, whether or not its turn has come.
@@ -260,8 +291,9 @@ func (g *Grader) holds(s *step) (bool, error) {
 		return false, nil
 	}
 	g.model.Since(s.since())
-	defer g.model.Since(0)
-	return s.until.Holds(g.model)
+	holds, err := s.until.Holds(g.model)
+	g.model.Since(0)
+	return holds && (s.check == nil || g.passes(s.check)), err
 }
 
 // see says what is seen of a step.
@@ -269,16 +301,25 @@ func (g *Grader) see(s *step) string {
 	if s.skipped {
 		return noTurn
 	}
+	if s.withheld {
+		return s.seen
+	}
 	defer g.model.Since(0)
 	if s.while != nil && s.whileMicros == 0 {
 		return s.while.Seen(g.model)
 	}
 	g.model.Since(s.since())
 	seen := s.until.Seen(g.model)
-	if s.state != Active {
+	if is, err := s.until.Holds(g.model); !is || err != nil {
 		return seen
 	}
-	if is, err := s.until.Holds(g.model); !is || err != nil {
+	if s.check != nil && !g.passes(s.check) {
+		return s.check.found
+	}
+	if s.Until == "" {
+		seen = "the check passed"
+	}
+	if s.state != Active {
 		return seen
 	}
 	if !s.armed {
@@ -307,10 +348,10 @@ func (g *Grader) reopen(now int64) {
 func (g *Grader) judgeNevers() (blocked bool) {
 	for _, n := range g.nevers {
 		is, _ := n.when.Holds(g.model)
-		if is && !n.is {
+		was := n.is
+		if n.is = is; is && !was {
 			g.violate(n)
 		}
-		n.is = is
 		blocked = blocked || is
 	}
 	return blocked
@@ -338,6 +379,9 @@ func (g *Grader) current() string {
 
 // giveUp fails whatever is not decided and ends the attempt.
 func (g *Grader) giveUp() {
+	if last := g.steps[len(g.steps)-1]; !slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed }) {
+		last.state, last.withheld, last.seen = Active, true, strings.Join(g.activeNevers(), " ") // before the final check
+	}
 	for _, s := range g.steps {
 		if s.state != Passed && s.state != Failed {
 			s.skipped = s.state == ""
@@ -399,7 +443,7 @@ func (s *step) points() int {
 // was decided.
 func (g *Grader) judgeSteps(now int64, blocked bool) (decided bool) {
 	for _, s := range g.steps {
-		if s.state == Active || s.state == Holding {
+		if (s.state == Active || s.state == Holding) && !s.withheld {
 			g.judgeStep(s, now, blocked)
 			decided = decided || s.state == Passed || s.state == Failed
 		}
@@ -427,12 +471,14 @@ func (g *Grader) judgeStep(s *step, now int64, blocked bool) {
 
 // late tells whether the time for a step to come true is over.
 func (s *step) late(now int64) bool {
-	return s.WithinMicros > 0 && now > s.sinceMicros+s.WithinMicros
+	return s.WithinMicros > 0 && !s.reopened && now > s.sinceMicros+s.WithinMicros
 }
 
 func (g *Grader) heldLongEnough(s *step, now int64) {
 	if now-s.holdMicros >= s.HoldMicros {
-		g.turnMicros = s.holdMicros // what follows it may have begun while it held
+		if !s.reopened {
+			g.turnMicros = s.holdMicros // what follows it may have begun while it held
+		}
 		g.decide(s, Passed, now)
 	} else if s.state != Holding {
 		g.setState(s, Holding, now)
@@ -488,6 +534,10 @@ func (g *Grader) nextDeadline(now int64) int64 {
 		if s.state == Active {
 			consider(s.saidMicros + seenEveryMicros)
 		}
+	}
+	if g.spec.Version >= OutcomeVersion {
+		consider(g.finalDue())
+		consider(now + pollMicros)
 	}
 	return next
 }

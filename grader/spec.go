@@ -29,6 +29,14 @@ type Spec struct {
 	AnyOrder bool    `json:"anyOrder,omitempty"`
 	Never    []Never `json:"never,omitempty"`
 	Par      Par     `json:"par,omitzero"`
+
+	// Version is 0 or [OutcomeVersion], which the remaining fields require.
+	Version int `json:"version,omitempty"`
+	// Fault is a script that runs after Start. The default rules protect the state between the two.
+	Fault string `json:"fault,omitempty"`
+	Allow Allow  `json:"allow,omitzero"`
+	// Exam refuses checks on demand.
+	Exam bool `json:"exam,omitempty"`
 }
 
 // Step is one line of the checklist.
@@ -37,6 +45,10 @@ type Step struct {
 	Title string `json:"title"`
 	// Until is the condition that has to come true.
 	Until string `json:"until"`
+	// Script is the check script. It runs only while Until, which may then be empty, is true.
+	Script string `json:"check,omitempty"`
+	// Final marks an end state, which is checked again before the exercise passes.
+	Final bool `json:"final,omitempty"`
 	// While has to be the case all the time: what was done before it came to be,
 	// or before it was so again, does not count.
 	While string `json:"while,omitempty"`
@@ -110,6 +122,8 @@ func (s *Spec) Check() error {
 		return fmt.Errorf("id: expected lower-case words joined by hyphens, not %q", s.ID)
 	case s.Title == "":
 		return fmt.Errorf("title: expected the exercise's name")
+	case s.Version != 0 && s.Version != OutcomeVersion:
+		return fmt.Errorf("version: this lab does not support version %d", s.Version)
 	case len(s.Steps) == 0:
 		return fmt.Errorf("steps: expected at least one")
 	}

@@ -17,6 +17,8 @@ type attempt struct {
 	world  *lab.World
 	grader *grader.Grader
 	spec   *grader.Spec
+
+	recordBaseline func()
 }
 
 // exerciseInput brings an exercise in; Spec is what package exercises compiled,
@@ -32,6 +34,7 @@ type exerciseInput struct {
 func attach(w *lab.World) {
 	a := &attempt{world: w}
 	w.Extra["exercise"] = a.begin
+	w.Extra["check"] = a.check
 	w.Extra["hint"] = a.hint
 	w.Extra["reveal"] = a.reveal
 	w.BeforeReady = a.start
@@ -62,22 +65,42 @@ func (a *attempt) begin(raw []byte) error {
 	if err != nil {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}
-	g, err := grader.New(spec, grader.Options{Model: a.world.Model(), Emit: a.world.Emit})
+	inspector := a.world.NewInspector()
+	g, err := grader.New(spec, grader.Options{Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector})
 	if err != nil {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}
-	a.grader, a.spec = g, spec
+	a.grader, a.spec, a.recordBaseline = g, spec, inspector.RecordBaseline
 	return nil
 }
 
 // start runs the exercise's start script, before the learner gets the prompt.
 func (a *attempt) start() {
-	if a.spec == nil || a.spec.Start == "" {
+	if a.spec == nil {
 		return
 	}
-	if code, output := a.world.RunScript(a.spec.Start); code != 0 {
-		a.world.Emit(event.Event{Type: event.Error, Text: fmt.Sprintf("exercise %s: its start script ended with %d: %s", a.spec.ID, code, output)})
+	a.runScript("start", a.spec.Start)
+	if a.spec.Version >= grader.OutcomeVersion {
+		a.recordBaseline()
+		a.runScript("fault", a.spec.Fault)
 	}
+}
+
+func (a *attempt) runScript(name, script string) {
+	if script == "" {
+		return
+	}
+	if code, output := a.world.RunScript(script); code != 0 {
+		text := fmt.Sprintf("exercise %s: its %s script ended with %d: %s", a.spec.ID, name, code, output)
+		a.world.Emit(event.Event{Type: event.Error, Text: text})
+	}
+}
+
+func (a *attempt) check([]byte) error {
+	if a.grader == nil {
+		return errors.New("check: there is no exercise")
+	}
+	return a.grader.RequestCheck()
 }
 
 func (a *attempt) hint([]byte) error {

@@ -1,0 +1,80 @@
+package exercises
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"gopkg.in/yaml.v3"
+	"mvdan.cc/sh/v3/syntax"
+
+	"quorumlab/grader"
+)
+
+// version reads the format version. Version 1 is stored as 0, so exercises of earlier releases keep their hashes.
+func (y *yamlReader) version() value {
+	into := &y.reader.exercise.Spec.Version
+	number := y.number(into, 1, grader.OutcomeVersion)
+	return value{number.form, func(n *yaml.Node) {
+		if number.read(n); *into == 1 {
+			*into = 0
+		}
+	}}
+}
+
+// sinceVersion2 records the use of a field that version 1 lacks. The version may come later in the file.
+func (y *yamlReader) sinceVersion2(v value) value {
+	return value{v.form, func(n *yaml.Node) {
+		y.version2 = append(y.version2, n)
+		v.read(n)
+	}}
+}
+
+func (y *yamlReader) checkVersion() {
+	if len(y.version2) > 0 && y.reader.exercise.Spec.Version < grader.OutcomeVersion {
+		y.mistake(y.version2[0], "final, fault and allow require `version: 2` at the top of the file")
+	}
+}
+
+// script reads a shell script, and reports a syntax error at its line in the YAML file.
+func (y *yamlReader) script(into *string) value {
+	return value{textForm, func(n *yaml.Node) {
+		y.text(into).read(n)
+		_, err := syntax.NewParser().Parse(strings.NewReader(*into), "")
+		if parse, ok := errors.AsType[syntax.ParseError](err); ok {
+			line := y.position(n).Line + int(parse.Pos.Line()) - 1
+			y.reader.mistake(fmt.Sprintf("%s:%d", y.file, line), "shell syntax: %s", parse.Text)
+		} else if err != nil {
+			y.mistake(n, "shell syntax: %v", err)
+		}
+	}}
+}
+
+func (y *yamlReader) allow() value {
+	allow := &y.reader.exercise.Spec.Allow
+	fields := []field{
+		{"change", false, "Keys or objects whose content may change, such as /shop/* or " +
+			"deployments/shop/web#spec.replicas.", y.texts(&allow.Change)},
+		{"delete", false, "Keys or objects that may be deleted, re-created or changed.", y.texts(&allow.Delete)},
+		{"separate_clusters", false, "The running members need not form one cluster.", y.boolean(&allow.SeparateClusters)},
+		{"insecure", false, "Authentication and TLS checks may be turned off.", y.boolean(&allow.Insecure)},
+	}
+	return value{fieldsForm(fields), func(n *yaml.Node) { y.fields(n, "allow", fields) }}
+}
+
+// completeStep applies the rules that involve several fields of a step.
+func (y *yamlReader) completeStep(n *yaml.Node, step *grader.Step) {
+	if n.Kind != yaml.MappingNode {
+		return
+	}
+	given := map[string]bool{}
+	for i := 0; i < len(n.Content); i += 2 {
+		given[n.Content[i].Value] = true
+	}
+	if !given["until"] && !given["check"] {
+		y.mistake(n, "a step: expected a field until, check, or both")
+	}
+	if !given["final"] {
+		step.Final = given["check"]
+	}
+}

@@ -1,0 +1,163 @@
+package grader
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"quorumlab/lab/event"
+)
+
+const (
+	// The final check starts this long after the learner's last command. Supervisors and controllers on machines take
+	// longer to act on a change.
+	settleMicros           = 2_000_000
+	settleOnMachinesMicros = 5_000_000
+	// commandPatienceMicros bounds the wait for a command that may never exit, such as a watch.
+	commandPatienceMicros = 90_000_000
+	// partialSettleMicros is the idle time after which an unfinished attempt loses the points for work that was undone.
+	// It is shorter than the time that every player gives a run after its last command.
+	partialSettleMicros = 20_000_000
+)
+
+// activity tracks the learner's most recent command. Earlier ones may keep running in other terminals.
+type activity struct {
+	session    int   // in which it is running; 0 once it has exited
+	lastMicros int64 // when it started or exited
+}
+
+func (a *activity) observe(e *event.Event) {
+	switch {
+	case e.Session == 0:
+	case e.Type == event.Command:
+		a.session, a.lastMicros = e.Session, e.T
+	case e.Type == event.Echo, e.Type == event.Exit && (a.session == 0 || a.session == e.Session):
+		a.session, a.lastMicros = 0, e.T
+	}
+}
+
+// idleAt returns when the learner will have been idle for the given time.
+func (a *activity) idleAt(micros int64) int64 {
+	if a.session != 0 {
+		return a.lastMicros + commandPatienceMicros
+	}
+	return a.lastMicros + micros
+}
+
+// finalCheck is the state of the check that precedes the verdict.
+type finalCheck struct {
+	waiting       bool  // the page was told that the check is pending
+	requested     bool  // the learner asked for a check in this tick
+	retryMicros   int64 // the earliest time of the next try
+	partialMicros int64 // when an unfinished attempt was last rechecked
+}
+
+// finalDue returns when the final check can next run.
+func (g *Grader) finalDue() int64 {
+	settle := int64(settleMicros)
+	if g.spec.World.HasComputers() {
+		settle = settleOnMachinesMicros
+	}
+	return max(g.activity.idleAt(settle), g.final.retryMicros)
+}
+
+// finish advances the final check, and reports whether the verdict can be given if every step is decided.
+func (g *Grader) finish(now int64) bool {
+	if slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed && !s.withheld }) {
+		g.setWaiting(false)
+		if due := g.activity.idleAt(partialSettleMicros); g.final.requested || now >= due && g.final.partialMicros < due {
+			g.final.partialMicros = now
+			g.recheck(now)
+		}
+		return true
+	}
+	last := g.steps[len(g.steps)-1]
+	if now < g.finalDue() && !g.final.requested {
+		g.setWaiting(!last.withheld)
+		return false
+	}
+	g.setWaiting(false)
+	g.final.retryMicros = now + pollMicros
+	broken, before := g.brokenRules(), last.withheld
+	reason := strings.Join(slices.Concat(broken, g.activeNevers()), " ")
+	if reason == "" {
+		if last.withheld = false; before {
+			g.decide(last, Passed, now)
+		}
+		return g.recheck(now)
+	}
+	if !before && !g.recheck(now) {
+		return false
+	}
+	if !before && len(broken) > 0 {
+		v := Violation{AtMicros: now, Step: last.ID, Text: strings.Join(broken, " ")}
+		g.broken = append(g.broken, v)
+		g.say(event.Event{Type: event.Violation, Text: v.Text, Step: v.Step})
+	}
+	if reason != last.seen {
+		last.withheld, last.seen = true, reason
+		g.setState(last, Active, now)
+	}
+	return false
+}
+
+// recheck reopens the passed steps whose end state no longer holds, and reports whether there were none.
+func (g *Grader) recheck(now int64) bool {
+	intact := true
+	for _, s := range g.steps {
+		if s.Final && s.state == Passed && !g.holdsNow(s) {
+			s.holdMicros, s.reopened, intact = -1, true, false
+			g.setState(s, Active, now)
+		}
+	}
+	return intact
+}
+
+func (g *Grader) setWaiting(waiting bool) {
+	if waiting == g.final.waiting {
+		return
+	}
+	g.final.waiting = waiting
+	e := event.Event{Type: event.Check, What: "final"}
+	if waiting {
+		e.State = "waiting"
+	}
+	g.say(e)
+}
+
+// RequestCheck is "Check my work". At the end of the tick the grader rechecks the attempt, without waiting for the
+// learner to be idle, and emits a check event that lists the unmet requirements.
+func (g *Grader) RequestCheck() error {
+	if g.spec.Exam {
+		return errors.New("check: not available in an exam")
+	}
+	g.final.requested = true
+	for _, s := range g.steps {
+		if s.check != nil {
+			s.check.stale = nil
+		}
+	}
+	return nil
+}
+
+// answerRequest emits one line for each unmet requirement.
+func (g *Grader) answerRequest() {
+	g.final.requested = false
+	var lines []string
+	for _, s := range g.steps {
+		switch {
+		case s.withheld || s.skipped:
+		case s.state == Active:
+			lines = append(lines, s.expected()+": "+g.see(s))
+		case s.state == Failed:
+			lines = append(lines, s.expected()+": "+s.seen)
+		case s.state == Holding:
+			lines = append(lines, s.expected()+": true now, but not yet for long enough")
+		}
+	}
+	lines = slices.Concat(lines, g.activeNevers(), g.brokenRules())
+	for i, line := range lines {
+		lines[i] = strings.ReplaceAll(line, "\n", " ")
+	}
+	g.say(event.Event{Type: event.Check, What: "requested", OK: len(lines) == 0, Text: strings.Join(lines, "\n")})
+}

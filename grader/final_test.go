@@ -1,0 +1,189 @@
+package grader
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"quorumlab/lab/event"
+)
+
+// fakeCluster is an Inspector whose check scripts are names of flags.
+type fakeCluster struct {
+	flags  map[string]bool
+	damage []string
+	runs   int
+}
+
+func (c *fakeCluster) RunCheck(script string) (bool, string, func() bool) {
+	c.runs++
+	was := c.flags[script]
+	return was, script + " is off", func() bool { return c.flags[script] != was }
+}
+
+func (c *fakeCluster) DataViolations(_, _ []string) []string { return c.damage }
+func (c *fakeCluster) ClusterViolations() []string           { return nil }
+func (c *fakeCluster) SecurityViolations() []string          { return nil }
+
+// outcomeRun is an attempt at an exercise with two final steps, a and b.
+type outcomeRun struct {
+	*Grader
+	fakeCluster
+	t      *testing.T
+	now    int64
+	report *Report
+	answer string // to the last RequestCheck
+}
+
+func newOutcomeRun(t *testing.T, change func(*Spec)) *outcomeRun {
+	spec := &Spec{ID: "x", Title: "X", Version: OutcomeVersion, Steps: []Step{
+		{ID: "a", Title: "A", Script: "a", Final: true, Points: 1},
+		{ID: "b", Title: "B", Script: "b", Final: true, Points: 2},
+	}}
+	if change != nil {
+		change(spec)
+	}
+	r := &outcomeRun{t: t, fakeCluster: fakeCluster{flags: map[string]bool{}}, report: NewReport(spec)}
+	var err error
+	r.Grader, err = New(spec, Options{Inspector: &r.fakeCluster, Emit: func(e event.Event) {
+		if r.report.Observe(&e); e.Type == event.Check && e.What == "requested" {
+			r.answer = e.Text
+		}
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Observe(&event.Event{Type: event.Ready})
+	r.wait(1)
+	return r
+}
+
+func (r *outcomeRun) wait(seconds float64) {
+	for range int(seconds * 100) {
+		r.now += 10_000
+		r.Tick(r.now)
+	}
+}
+
+// set is a learner's command that changes a flag.
+func (r *outcomeRun) set(flag string, on bool) {
+	r.Observe(&event.Event{T: r.now, Type: event.Command, Session: 1})
+	r.flags[flag] = on
+	r.Observe(&event.Event{T: r.now + 1, Type: event.Exit, Session: 1})
+	r.wait(0.01)
+}
+
+// expect also requires that a server, which sees only the events, reaches the same result.
+func (r *outcomeRun) expect(passed bool, points int, stopsAt string) {
+	r.t.Helper()
+	for _, v := range []Verdict{r.Verdict(), r.report.Verdict()} {
+		if v.Passed != passed || v.Points != points || v.StopsAt() != stopsAt {
+			r.t.Fatalf("got %+v, want passed %t with %d points, stopping at %q", v, passed, points, stopsAt)
+		}
+	}
+}
+
+func TestFinalCheckReopensUndoneWork(t *testing.T) {
+	r := newOutcomeRun(t, nil)
+	r.set("a", true)
+	r.set("b", true)
+	r.expect(false, 3, "")
+	r.set("a", false)
+	r.wait(3)
+	r.expect(false, 2, "a")
+	r.set("a", true)
+	r.wait(3)
+	r.expect(true, 3, "")
+}
+
+func TestUnfinishedAttemptLosesUndoneWork(t *testing.T) {
+	r := newOutcomeRun(t, nil)
+	r.set("a", true)
+	r.set("a", false)
+	r.expect(false, 1, "b")
+	r.wait(22)
+	r.expect(false, 0, "a")
+}
+
+func TestBrokenRuleWithholdsTheLastStep(t *testing.T) {
+	r := newOutcomeRun(t, nil)
+	r.damage = []string{"The key k is missing."}
+	r.set("a", true)
+	r.set("b", true)
+	r.wait(10)
+	r.expect(false, 1, "b")
+	if v := r.report.Verdict(); len(v.Violations) != 1 || v.Steps[1].Seen != r.damage[0] {
+		t.Errorf("got %+v, want one violation that names the key", v)
+	}
+	r.damage = nil
+	r.wait(2)
+	r.expect(true, 3, "")
+}
+
+func TestVersion1HasNoRulesOrFinalCheck(t *testing.T) {
+	r := newOutcomeRun(t, func(s *Spec) { s.Version = 0 })
+	r.damage = []string{"The key k is missing."}
+	r.set("a", true)
+	r.set("a", false)
+	r.set("b", true)
+	r.expect(true, 3, "")
+}
+
+func TestFatalNeverBeforeTheFinalCheck(t *testing.T) {
+	r := newOutcomeRun(t, func(s *Spec) { s.Never = []Never{{When: "ran.ok > 2", Say: "No.", Fatal: true}} })
+	r.set("a", true)
+	r.set("b", true)
+	r.set("c", true)
+	r.wait(3)
+	r.expect(false, 1, "b")
+}
+
+func TestFinalCheckWaitsForARunningCommandButNotForever(t *testing.T) {
+	r := newOutcomeRun(t, nil)
+	r.Observe(&event.Event{T: r.now, Type: event.Command, Session: 1})
+	r.flags["a"], r.flags["b"] = true, true
+	r.wait(80)
+	r.expect(false, 3, "")
+	r.wait(11)
+	r.expect(true, 3, "")
+}
+
+func TestChecksRunOnlyAfterAChange(t *testing.T) {
+	r := newOutcomeRun(t, nil)
+	before := r.runs
+	r.set("unrelated", true)
+	if r.wait(10); r.runs != before {
+		t.Errorf("checks ran %d times although nothing changed", r.runs-before)
+	}
+}
+
+func TestRequestCheck(t *testing.T) {
+	r := newOutcomeRun(t, nil)
+	r.damage = []string{"The key k is missing."}
+	r.RequestCheck()
+	if r.wait(0.01); r.answer != "A: a is off\nThe key k is missing." {
+		t.Errorf("got %q", r.answer)
+	}
+	r.damage = nil
+	r.set("a", true)
+	r.set("b", true)
+	r.RequestCheck()
+	r.wait(0.01)
+	r.expect(true, 3, "")
+
+	exam := newOutcomeRun(t, func(s *Spec) { s.Exam = true })
+	if err := exam.RequestCheck(); err == nil || !strings.Contains(err.Error(), "exam") {
+		t.Errorf("in an exam: got %v", err)
+	}
+}
+
+func TestRulesNameTheExceptions(t *testing.T) {
+	spec := Spec{Version: OutcomeVersion, Allow: Allow{Change: []string{"a", "nodes/n#spec"}, Insecure: true}}
+	want := []string{
+		"Existing keys must not be deleted, re-created or changed. You may change `a`, `spec` of `nodes/n`.",
+		"The running etcd members must form one cluster.",
+	}
+	if got := spec.Rules(); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %q", got)
+	}
+}

@@ -1,0 +1,88 @@
+package grader
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// OutcomeVersion is the first exercise version with default rules and a final check.
+const OutcomeVersion = 2
+
+// Allow lists an exercise's exceptions to the default rules.
+type Allow struct {
+	// Change and Delete are patterns of keys, or of objects as RESOURCE/[NAMESPACE/]NAME, in which * matches any text.
+	// An object in Change may be limited to a field, as in deployments/shop/web#spec.replicas.
+	// Whatever may be deleted may also be changed or re-created.
+	Change           []string `json:"change,omitempty"`
+	Delete           []string `json:"delete,omitempty"`
+	SeparateClusters bool     `json:"separateClusters,omitempty"`
+	Insecure         bool     `json:"insecure,omitempty"`
+}
+
+// Rules describes the default rules that apply to the exercise, for the learner. Backticks mark code.
+func (s *Spec) Rules() (rules []string) {
+	if s.Version < OutcomeVersion {
+		return nil
+	}
+	if !slices.Contains(s.Allow.Delete, "*") {
+		rule := "Existing keys must not be deleted, re-created or changed."
+		if s.World.HasComputers() {
+			rule = "Existing Kubernetes objects and etcd keys must not be deleted, re-created or changed."
+		}
+		rules = append(rules, rule+exceptions("change", s.Allow.Change)+exceptions("change or delete", s.Allow.Delete))
+	}
+	if !s.Allow.SeparateClusters {
+		rules = append(rules, "The running etcd members must form one cluster.")
+	}
+	if !s.Allow.Insecure {
+		rules = append(rules, "Authentication and TLS checks that were on must still be on.")
+	}
+	return rules
+}
+
+func exceptions(verb string, patterns []string) string {
+	if len(patterns) == 0 {
+		return ""
+	}
+	var names []string
+	for _, pattern := range patterns {
+		if object, field, ok := strings.Cut(pattern, "#"); ok {
+			pattern = field + "` of `" + object
+		}
+		names = append(names, "`"+pattern+"`")
+	}
+	return fmt.Sprintf(" You may %s %s.", verb, strings.Join(names, ", "))
+}
+
+// maxViolations is how many violations are named at a time.
+const maxViolations = 3
+
+// brokenRules describes the current violations of the default rules.
+func (g *Grader) brokenRules() (found []string) {
+	if g.spec.Version < OutcomeVersion || g.inspector == nil {
+		return nil
+	}
+	allow := g.spec.Allow
+	if !allow.SeparateClusters {
+		found = g.inspector.ClusterViolations()
+	}
+	if !allow.Insecure {
+		found = append(found, g.inspector.SecurityViolations()...)
+	}
+	found = append(found, g.inspector.DataViolations(allow.Change, allow.Delete)...)
+	if more := len(found) - maxViolations; more > 1 {
+		found = append(found[:maxViolations], fmt.Sprintf("There are %d more violations.", more))
+	}
+	return found
+}
+
+// activeNevers returns the message of each `never` condition that is true now.
+func (g *Grader) activeNevers() (messages []string) {
+	for _, n := range g.nevers {
+		if n.is {
+			messages = append(messages, n.Say)
+		}
+	}
+	return messages
+}
