@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"errors"
 	"io/fs"
 	"path"
 	"time"
@@ -130,9 +129,14 @@ func (d *dataDir) RemoveAll(name string) error {
 	if name != "." && name != "member" {
 		return d.changed(func(at string) error { return d.w.files.RemoveAll(path.Join(at, name)) })
 	}
-	owner := d.owner()
-	if err := d.w.removeDir(at); err != nil || name == "." {
-		return err
+	if name == "." {
+		return d.w.removeDir(at)
 	}
-	return errors.Join(d.w.files.MkdirAll(at, 0o700), d.w.files.Chown(at, owner))
+	owner := d.owner()
+	d.w.forget(at)
+	d.w.wiped(at)
+	return d.w.files.Chown(at, owner)
 }
+
+// Subdirectory implements files.Partial. Like etcd, it leaves the rest of the directory to others.
+func (d *dataDir) Subdirectory() string { return "member" }

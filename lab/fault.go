@@ -169,11 +169,16 @@ func (w *World) removeDir(dir string) error {
 	if err := w.files.RemoveAll(dir); err != nil {
 		return err
 	}
+	w.wiped(dir)
+	return nil
+}
+
+// wiped reports that a data directory no longer holds its member's data.
+func (w *World) wiped(dir string) {
 	if owner := w.ownerOf(dir); owner != nil {
 		owner.corrupt = false
 		w.emitDisk(owner, true)
 	}
-	return nil
 }
 
 func (w *World) emitDisk(n *node, wiped bool) {

@@ -165,7 +165,7 @@ func (w *World) dirFor(n *node, at string) (*disk.Dir, error) {
 		}
 		dir = disk.NewDir()
 	}
-	if err := w.files.RemoveAll(at); err != nil { // it is mounted from now on
+	if err := w.files.RemoveAll(at + "/member"); err != nil { // it is mounted from now on
 		return nil, err
 	}
 	w.mu.Lock()

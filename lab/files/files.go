@@ -247,7 +247,12 @@ func (f *FS) list(clean string) ([]Entry, error) {
 		if !entry.IsDir() {
 			return nil, ErrNotDirectory
 		}
-		return tree.List(inside)
+		entries, err := tree.List(inside)
+		if _, partial := tree.(Partial); !partial || inside != "." || err != nil {
+			return entries, err
+		}
+		ordinary, err := f.listNodes(clean)
+		return slices.Concat(entries, ordinary, f.mountsIn(clean)), err
 	}
 	entries, err := f.listNodes(clean)
 	if err != nil {

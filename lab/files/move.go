@@ -42,6 +42,9 @@ func (f *FS) moveTree(from, to string, tree Mover) error {
 			}
 		}
 	}
+	if _, partial := tree.(Partial); partial && err == nil {
+		err = f.renameNode(from, to)
+	}
 	f.mu.Unlock()
 	if err != nil {
 		return err

@@ -85,7 +85,7 @@ func (f *FS) removeAll(clean string) error {
 }
 
 // removeEach goes down a directory that holds a mount: the directory itself
-// stays, as the mount keeps it busy.
+// stays if a mount remains.
 func (f *FS) removeEach(clean string) error {
 	entries, err := f.list(clean)
 	if err != nil {
@@ -96,7 +96,10 @@ func (f *FS) removeEach(clean string) error {
 			return err
 		}
 	}
-	return ErrBusy
+	if f.holdsMount(clean) {
+		return ErrBusy
+	}
+	return f.removeAll(clean)
 }
 
 // unlink takes a node and all below it out of dir; f.mu is held.

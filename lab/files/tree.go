@@ -34,6 +34,20 @@ type Tree interface {
 	Rename(from, to string) error
 }
 
+// Partial is a Tree that provides only one entry of its directory. The other entries are ordinary files.
+type Partial interface {
+	Tree
+	// Subdirectory is the name of that entry.
+	Subdirectory() string
+}
+
+// provides reports whether a tree is responsible for a name inside it.
+func provides(tree Tree, inside string) bool {
+	partial, ok := tree.(Partial)
+	first, _, _ := strings.Cut(inside, "/")
+	return !ok || first == partial.Subdirectory()
+}
+
 // Refuse answers every change with "operation not permitted".
 type Refuse struct{}
 
@@ -63,6 +77,11 @@ func (f *FS) Mount(name string, tree Tree) error {
 		return err
 	}
 	f.Unmount(name)
+	if _, ok := tree.(Partial); ok {
+		if err := f.MkdirAll(name, 0o700); err != nil {
+			return err
+		}
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.mounts = append(f.mounts, mountAt(clean, tree))
@@ -91,7 +110,7 @@ func (f *FS) mounted(clean string) (Tree, string, bool) {
 		if clean == m.path {
 			return m.tree, ".", true
 		}
-		if rest, ok := strings.CutPrefix(clean, m.path+"/"); ok {
+		if rest, ok := strings.CutPrefix(clean, m.path+"/"); ok && provides(m.tree, rest) {
 			return m.tree, rest, true
 		}
 	}

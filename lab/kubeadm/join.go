@@ -179,7 +179,11 @@ func join(t *tool, _ []string) error {
 func (j *joining) preflight() error {
 	j.say("[preflight] Running pre-flight checks")
 	if err := j.fileChecks(func() []string {
-		return []string{podsFolder, folder + "/kubelet.conf", folder + "/bootstrap-kubelet.conf", PKI + "/ca.crt"}
+		absent := []string{podsFolder, folder + "/kubelet.conf", folder + "/bootstrap-kubelet.conf"}
+		if j.plane { // its CA files may have been copied by hand
+			return absent
+		}
+		return append(absent, PKI+"/ca.crt")
 	}); err != nil {
 		return err
 	}
