@@ -31,7 +31,16 @@ var yamlErrorLine = regexp.MustCompile(`^yaml: line (\d+): `)
 func (r *reader) readYAML(text []byte) {
 	y := &yamlReader{reader: r, file: r.where("exercise.yaml"), lines: strings.Split(string(text), "\n")}
 	var doc yaml.Node
-	if err := yaml.Unmarshal(text, &doc); err != nil {
+	err := yaml.Unmarshal(text, &doc)
+	defer func(before int) {
+		if len(r.mistakes) == before {
+			return
+		}
+		if cause := explainWhitespace(y.file, string(text), err != nil); cause != nil {
+			r.mistakes = slices.Insert(r.mistakes, before, cause)
+		}
+	}(len(r.mistakes))
+	if err != nil {
 		where, message := y.file+":1", err.Error() // of the first line yaml says no number
 		if m := yamlErrorLine.FindStringSubmatch(message); m != nil {
 			where, message = y.file+":"+m[1], strings.TrimPrefix(message, m[0])

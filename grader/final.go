@@ -94,7 +94,7 @@ func (g *Grader) finish(now int64) bool {
 		g.broken = append(g.broken, v)
 		g.say(event.Event{Type: event.Violation, Text: v.Text, Step: v.Step})
 	}
-	if reason != last.seen {
+	if reason = "a rule is broken: " + reason; reason != last.seen {
 		last.withheld, last.seen = true, reason
 		g.setState(last, Active, now)
 	}

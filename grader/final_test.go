@@ -112,7 +112,7 @@ func TestBrokenRuleWithholdsTheLastStep(t *testing.T) {
 	r.set("b", true)
 	r.wait(10)
 	r.expect(false, 1, "b")
-	if v := r.report.Verdict(); len(v.Violations) != 1 || v.Steps[1].Seen != r.damage[0] {
+	if v := r.report.Verdict(); len(v.Violations) != 1 || !strings.Contains(v.Steps[1].Seen, r.damage[0]) {
 		t.Errorf("got %+v, want one violation that names the key", v)
 	}
 	r.damage = nil

@@ -54,6 +54,11 @@ func Attempts(e *exercises.Exercise, seed uint64, n int) []*Attempt {
 	variant := e.ForSeed(seed)
 	r := rand.New(rand.NewPCG(seed, uint64(len(e.ID))<<32+uint64(e.ID[0])<<8+uint64(e.ID[len(e.ID)-1])))
 	var all []*Attempt
+	for _, a := range sabotage(variant, seed) {
+		if len(all) < n && r.IntN(8) < n { // always in a large sample, and with its share in a small one
+			all = append(all, a)
+		}
+	}
 	seen := map[string]bool{}
 	for range n * 20 {
 		if len(all) == n {
@@ -138,6 +143,9 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 		if was, err := p.problem(ctx, a, a.base); was != "" || err != nil {
 			return nil, err
 		}
+	}
+	if len(a.applied) == 0 { // sabotage, whose last line is the point
+		return &Surprise{a, problem, a.Script()}, nil
 	}
 	units, problem, err := p.shrink(ctx, a, problem)
 	return &Surprise{a, problem, join(units)}, err

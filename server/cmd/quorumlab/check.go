@@ -131,7 +131,7 @@ func exercisesToCheck(folders []string) ([]*exercises.Exercise, error) {
 		}
 		all = append(all, some...)
 	}
-	return all, nil
+	return all, checkLessonsExist(all)
 }
 
 func attempts(e *exercises.Exercise) []attempt {

@@ -1,66 +1,53 @@
 package main
 
 import (
+	"embed"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"quorumlab/exercises"
+	"quorumlab/lab/recording"
 )
 
 // exerciseID is what a folder of an exercise may be called: part of addresses.
 var exerciseID = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
 
-// skeleton is an exercise that passes its check as it stands, so that an author
-// changes something that works.
-var skeleton = map[string]string{
-	"exercise.yaml": `# yaml-language-server: $schema=../exercise.schema.json
-title: TITLE
-lesson: put-and-get
-minutes: 5
-level: 1
-cluster: {members: 3}
-start: etcdctl put name John
+// skeletons are exercises that pass their check unchanged, so that an author starts from something that works.
+//
+//go:embed skeletons
+var skeletons embed.FS
 
-# Steps are passed in this order. What may stand behind until: and when: is listed at /reference/conditions/.
-steps:
-  - id: written
-    title: The key name has the value Jane
-    until: acked("name") == "Jane"
-    hints:
-      - "` + "`etcdctl put KEY VALUE`" + `"
-    explain: >
-      Say why it is so, to those who have just done it.
-
-  - id: survived
-    title: A member is down, and the value is still there
-    until: count([not m.up for m in members]) == 1 and committed("name") == "Jane"
-    points: 2
-
-# What may not happen, whatever the steps say.
-never:
-  - when: quorum_lost
-    say: Two of three are down. Start one of them again.
-
-par: {commands: 2}
-
-explain: >
-  What is to be remembered.
-`,
-	"task.md":                  "Three members know a `name`. Give it the value `Jane`, then take one member away. (The page shows this above the checklist: it says what is the case, and names every key and value that counts.)\n",
-	"solution.sh":              "etcdctl put name Jane\nlab kill follower\n",
-	"wrong/forget-to-write.sh": "# stops at: written\nlab kill follower\n",
-	"wrong/kill-nobody.sh":     "# stops at: survived\netcdctl put name Jane\n",
+// writeSkeleton creates an exercise for a topology, or for a plain etcd cluster if that is empty.
+func writeSkeleton(dir, title, topology string) error {
+	name := "skeletons/etcd"
+	if topology != "" {
+		name = "skeletons/kubernetes"
+	}
+	files, err := fs.Sub(skeletons, name)
+	if err != nil {
+		return err
+	}
+	text, err := fs.ReadFile(files, "exercise.yaml")
+	if err != nil {
+		return err
+	}
+	if err := os.CopyFS(dir, files); err != nil {
+		return err
+	}
+	filled := strings.NewReplacer("TITLE", fmt.Sprintf("%q", title), "TOPOLOGY", topology).Replace(string(text))
+	return os.WriteFile(filepath.Join(dir, "exercise.yaml"), []byte(filled), 0o666)
 }
 
 func newExerciseCommand() *cobra.Command {
-	var title string
+	var title, topology string
 	cmd := &cobra.Command{
 		Use:   "new [flags] DIR",
 		Short: "Begin an exercise: a folder that passes its check, to be changed",
@@ -82,20 +69,18 @@ is left alone.`,
 			if title == "" {
 				title = strings.ToUpper(id[:1]) + strings.ReplaceAll(id[1:], "-", " ")
 			}
-			for name, text := range skeleton {
-				file := filepath.Join(dir, name)
-				if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
-					return err
-				}
-				if err := os.WriteFile(file, []byte(strings.Replace(text, "TITLE", fmt.Sprintf("%q", title), 1)), 0o666); err != nil {
-					return err
-				}
+			if topology != "" && !slices.Contains(recording.Topologies, topology) {
+				return fmt.Errorf("--topology: expected %s, not %q", strings.Join(recording.Topologies, ", "), topology)
 			}
-			fmt.Fprintf(cmd.OutOrStdout(), "%s is begun: change it, then run quorumlab exercise check %s\n", dir, dir)
+			if err := writeSkeleton(dir, title, topology); err != nil {
+				return err
+			}
+			fmt.Fprintf(cmd.OutOrStdout(), "Created %s. Edit it, then run quorumlab exercise check %s\n", dir, dir)
 			return nil
 		},
 	}
 	cmd.Flags().StringVar(&title, "title", "", "its title; the folder's name in words if absent")
+	cmd.Flags().StringVar(&topology, "topology", "", "write a Kubernetes exercise for kubeadm, stacked or external")
 	return cmd
 }
 

@@ -50,7 +50,7 @@ shell, each when the one before has ended, and prints a transcript. Time is the
 world's own: an hour's sleep takes a moment. A line that fails does not end the
 script; the exit status is 0 if the script ran to its end. With --exercise the
 world then goes on for as long as the steps may still need, so that what grade
-says of the recording is final.`,
+says of the recording is final. The task and the result go to standard error.`,
 		Example: `  quorumlab play solution.sh
   echo 'etcdctl put name John && etcdctl get name' | quorumlab play
   quorumlab play --members 5 --seed 7 --json --record run.json script.sh
@@ -142,9 +142,21 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 		exercise = exercise.ForSeed(p.seed) // as in exercise check and runbook, to see what went wrong there
 	}
 	p.fill = exercise.Fill
+	p.showTask(exercise)
 	judged := judgeable(exercise)
 	options.Exercise, options.World = &judged, exercise.World
 	return options, nil
+}
+
+// showTask prints the task and its rules on stderr, so that stdout remains a transcript.
+func (p *playing) showTask(e *exercises.Exercise) {
+	fmt.Fprintf(p.errs, "%s\n\n%s\n\n", e.Title, strings.TrimSpace(e.Task))
+	if rules := e.Spec.Rules(); len(rules) > 0 {
+		fmt.Fprintf(p.errs, "When you finish:\n- %s\n\n", strings.Join(rules, "\n- "))
+	}
+	if p.typed {
+		fmt.Fprint(p.errs, "Press Ctrl-D to finish and see the result.\n\n")
+	}
 }
 
 // showCommand prints a command as a terminal would show it typed.
@@ -166,6 +178,10 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 	defer player.Close()
 	if err == nil {
 		err = p.lines(player, script)
+		if player.Exercise() != nil {
+			fmt.Fprintln(p.errs)
+			_ = (&grading{out: p.errs}).print(&graded{File: "Result", Verdict: player.Verdict()}) // fails only without a result
+		}
 	}
 	return p.finish(player, err)
 }

@@ -38,6 +38,9 @@ everything has to pass; what lacks a deed of the solution must not; the rest is 
 looked at for verdicts that make no sense. Each surprise is printed as the smallest
 script that shows it. The exit status is 0 if there is none.
 
+In version 2 exercises it also follows the solution with collateral damage, or
+undoes the repair. Neither may pass.
+
 Without names it tries the exercises in this binary. The same seeds give the same
 attempts.`,
 		Example: `  quorumlab exercise probe kill-the-leader

@@ -1,0 +1,81 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// newExercise runs `exercise new`, and returns the directory and a function that edits its exercise.yaml.
+func newExercise(t *testing.T, flags ...string) (dir string, edit func(old, replacement string) string) {
+	t.Helper()
+	dir = filepath.Join(t.TempDir(), "exercises", "my-exercise")
+	if _, _, err := quorumlab(t, "", append([]string{"exercise", "new", dir}, flags...)...); err != nil {
+		t.Fatal(err)
+	}
+	return dir, func(old, replacement string) string {
+		file := filepath.Join(dir, "exercise.yaml")
+		text, err := os.ReadFile(file)
+		if err != nil || !strings.Contains(string(text), old) {
+			t.Fatalf("%s lacks %q: %v", file, old, err)
+		}
+		edited := strings.Replace(string(text), old, replacement, 1)
+		if err := os.WriteFile(file, []byte(edited), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		return edited
+	}
+}
+
+func TestNewKubernetesExercise(t *testing.T) {
+	dir, edit := newExercise(t, "--topology", "kubeadm")
+	if out, _, err := quorumlab(t, "", withLab(t, "exercise", "check", "--seeds", "1", dir)...); err != nil {
+		t.Errorf("%v\n%s", err, out)
+	}
+	if guide, _ := os.ReadFile("../../../exercises/README.md"); !strings.Contains(string(guide), edit("", "")) {
+		t.Error("the Kubernetes example in exercises/README.md differs from what `exercise new` writes")
+	}
+	_, _, err := quorumlab(t, "", "exercise", "new", "--topology", "ring", dir+"-2")
+	if err == nil || !strings.Contains(err.Error(), `--topology: expected kubeadm, stacked, external, not "ring"`) {
+		t.Errorf("an unknown topology: %v", err)
+	}
+}
+
+func TestUnknownLessonIsAnError(t *testing.T) {
+	dir, edit := newExercise(t)
+	edit("lesson: put-and-get", "lesson: mine")
+	if _, err := exercisesToCheck([]string{dir}); err == nil || !strings.Contains(err.Error(), `yaml:4: lesson: there is no`) {
+		t.Errorf("got %v", err)
+	}
+	if err := os.CopyFS(filepath.Join(dir, "../../lessons/mine"), os.DirFS("testdata/own-course/lessons/our-backups")); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := exercisesToCheck([]string{dir}); err != nil {
+		t.Errorf("with the lesson in the same course: %v", err)
+	}
+}
+
+func TestPlayShowsTaskAndResultOnStderr(t *testing.T) {
+	dir, _ := newExercise(t)
+	args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir, "-")
+	stdout, stderr, err := quorumlab(t, "etcdctl del city\netcdctl put name Jane\nlab kill follower\n", args...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"Set the key `name`", "You may change `name`", "not passed", "The key city is missing"} {
+		if !strings.Contains(stderr, want) || strings.Contains(stdout, want) {
+			t.Errorf("want %q on stderr only; stdout:\n%s\nstderr:\n%s", want, stdout, stderr)
+		}
+	}
+}
+
+func TestProbeFindsAMissingFinalCheck(t *testing.T) {
+	dir, edit := newExercise(t)
+	edit("change: [name]", "delete: [name]")
+	edit("    hints:", "    final: false\n    hints:")
+	out, _, err := quorumlab(t, "", withLab(t, "exercise", "probe", "--attempts", "8", "--seeds", "1", dir)...)
+	if err == nil || !strings.Contains(out, "the repair undone") || strings.Contains(out, "collateral damage") {
+		t.Errorf("%v\n%s", err, out)
+	}
+}

@@ -1,0 +1,41 @@
+# yaml-language-server: $schema=../exercise.schema.json
+version: 2
+title: TITLE
+lesson: put-and-get
+minutes: 5
+level: 1
+cluster: {members: 3}
+start: |
+  etcdctl put city Oslo
+  etcdctl put name John
+
+# Keys that exist at the start must stay unchanged, except for these.
+allow:
+  change: [name]
+
+# Steps pass in order. /reference/conditions/ lists what until and when can test.
+steps:
+  - id: written
+    title: The key `name` has the value `Jane`
+    until: acked("name") == "Jane"
+    check: expect "The key name" Jane "$(etcdctl get name --print-value-only)"
+    hints:
+      - "`etcdctl put KEY VALUE`"
+    explain: >
+      Explain the result. The learner reads this after passing the step.
+
+  - id: survived
+    title: One member is down, and the cluster has a leader
+    until: count([not m.up for m in members]) == 1 and leader
+    final: true
+    points: 2
+
+# No step passes while one of these is true.
+never:
+  - when: quorum_lost
+    say: Two of the three members are down. Start one of them.
+
+par: {commands: 2}
+
+explain: >
+  Summarize what the learner should remember.

@@ -1,0 +1,2 @@
+etcdctl put name Jane
+lab kill follower

@@ -1,0 +1,2 @@
+# stops at: written
+lab kill follower

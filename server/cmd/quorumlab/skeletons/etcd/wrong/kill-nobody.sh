@@ -1,0 +1,2 @@
+# stops at: survived
+etcdctl put name Jane

@@ -1,0 +1,32 @@
+# yaml-language-server: $schema=../exercise.schema.json
+version: 2
+title: TITLE
+lesson: kube-apiserver
+minutes: 5
+level: 2
+cluster: {topology: TOPOLOGY}
+fault: ssh node01 systemctl disable --now kubelet
+
+# Objects that exist at the start must stay unchanged, except for these.
+allow:
+  change: ["deployments/shop/web#spec.replicas"]
+  delete: [pods/default/toolbox] # evicted if its node stays down for five minutes
+
+steps:
+  - id: kubelet
+    title: The kubelet on `node01` is running and starts at boot
+    check: |
+      expect "The kubelet on node01" active "$(ssh node01 systemctl is-active kubelet)"
+      expect "The kubelet on node01" enabled "$(ssh node01 systemctl is-enabled kubelet)"
+    hints:
+      - "`ssh node01 systemctl status kubelet`"
+
+  - id: scaled
+    title: The Deployment `shop/web` has 4 ready Pods
+    check: |
+      ready=$(kubectl -n shop get deployment web -o json | jq '.status.readyReplicas // 0')
+      expect "Ready Pods of shop/web" 4 "$ready"
+    points: 2
+
+explain: >
+  Summarize what the learner should remember.

@@ -1,0 +1,2 @@
+ssh node01 systemctl enable --now kubelet
+kubectl -n shop scale deployment web --replicas 4

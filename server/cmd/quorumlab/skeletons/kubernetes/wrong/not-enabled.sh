@@ -1,0 +1,2 @@
+# stops at: kubelet
+ssh node01 systemctl start kubelet
