@@ -74,3 +74,15 @@ func TestWordsOfTheVocabularyAreNobodysOwn(t *testing.T) {
 		}
 	}
 }
+
+func TestFeedbackUsesMachineNames(t *testing.T) {
+	var model Model
+	model.Observe(&event.Event{Type: event.World, Members: []string{"etcd-1", "etcd-2"}})
+	c, err := Compile("m2.healthy and m1.starts > 0", Position{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := c.Seen(&model), "etcd-2 is not healthy; etcd-1: times started 0"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

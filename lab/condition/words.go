@@ -195,6 +195,9 @@ func (t *term) describe(m *Model) string {
 		return fmt.Sprintf(said, words1(value))
 	}
 	if of, attribute, ok := strings.Cut(t.source, "."); ok && memberAttributes()[attribute].of != nil {
+		if memberNames[of] && m.numberedMember(of) != nil {
+			of = m.numberedMember(of).name // in a topology, the learner knows only the machine's name
+		}
 		if isYesNo(value) {
 			return of + yesNo(value, " is ", " is not ") + quality(attribute)
 		}
@@ -549,7 +552,7 @@ func describeEach(m *Model, asked string) string {
 var figures = map[string]string{
 	"led": "times elected", "starts": "times started", "truncated": "times that its log was cut back", "installed": "snapshots from a leader",
 	"defragmented": "times defragmented", "applied": "log applied up to", "rev": "revision", "hash": "hash of the keys", "leader": "follows",
-	"fsync_ms": "ms for a write to disk", "started_at": "last started at second",
+	"fsync_ms": "ms for a write to disk", "started_at": "last started at second", "data_dir": "data directory",
 }
 
 // quality is what a member is if the attribute is true of it.
