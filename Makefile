@@ -127,7 +127,7 @@ test-exercises: build native  ## every solution and wrong attempt through the la
 	nice -n 19 dist/quorumlab exercise probe --seeds 1 --attempts 25 --player '$(PLAYER)'
 
 prove: build native  ## a thousand histories under faults, all exercises with 200 seeds, 5,000 attempts that nobody wrote, kept releases built again, 20 mishaps of a tab, a server of a full room killed 50 times, 100 changed runs: PROOFS=1000 EXERCISE_SEEDS=200 ATTEMPTS=5000
-	PROVE=1 $(GO) test -count=1 -timeout 30m -run 'TestUnsafeBuildsAreFound|TestBlocksRunInTheLab|TestRecordings' ./server/prove ./server/play ./server/transcript
+	PROVE=1 $(GO) test -count=1 -timeout 30m -run 'TestUnsafeBuildsAreFound|TestBlocksRunInTheLab|TestRecordings|TestExercisesOfReleases' ./server/prove ./server/play ./server/transcript ./wasm
 	dist/quorumlab prove --seeds $(PROOFS) --keep dist/failures
 	dist/quorumlab exercise check --seeds $(EXERCISE_SEEDS) --player '$(PLAYER)' --keep dist/prove-exercises.jsonl
 	dist/quorumlab exercise probe --seeds 20 --attempts $(ATTEMPTS) --player '$(PLAYER)'

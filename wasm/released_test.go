@@ -45,7 +45,11 @@ func TestExercisesOfReleases(t *testing.T) {
 				continue
 			}
 			e := e.ForSeed(1)
-			for _, s := range scriptsOf(e) {
+			scripts := scriptsOf(e)
+			if os.Getenv("PROVE") == "" && !strings.Contains(file, firstRelease) {
+				scripts = []exercises.Script{scripts[0], e.Wrong[i%len(e.Wrong)]}
+			}
+			for _, s := range scripts {
 				key := attemptKey{e.SHA256, s.Text, s.StopsAt}
 				if covered[key] {
 					continue
@@ -63,6 +67,10 @@ func TestExercisesOfReleases(t *testing.T) {
 		attempts.Wait()
 	}
 }
+
+// firstRelease is always played in full. Later releases have slow Kubernetes exercises, so outside `make prove` only
+// the solution and one wrong attempt of each exercise are played.
+const firstRelease = "9c589c7"
 
 // attemptKey identifies a script, the compiled exercise that grades it, and the expected result.
 type attemptKey struct{ exercise, script, stopsAt string }
