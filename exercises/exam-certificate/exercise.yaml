@@ -3,6 +3,7 @@ kind: exam
 lesson: certificates
 minutes: 7
 level: 3
+version: 2
 vary:
   which: [server, peer]
   pki: [/etc/kubernetes/pki/etcd, /etc/etcd/pki]
@@ -14,18 +15,25 @@ start: |
   cp certs/{{which}}-expired.crt {{pki}}/{{which}}.crt
   cp certs/{{which}}-expired.key {{pki}}/{{which}}.key
   etcdctl --cacert=certs/ca.crt --cert=certs/client.crt --key=certs/client.key put {{key}} 0
+fault: |
   lab stop all
   lab start all --cert-file={{pki}}/server.crt --key-file={{pki}}/server.key --peer-cert-file={{pki}}/peer.crt --peer-key-file={{pki}}/peer.key
   (n=0; while sleep 1; do n=$((n+1)); etcdctl --cacert=certs/ca.crt --cert=certs/client.crt --key=certs/client.key --command-timeout=2s put {{key}} $n; done) > /dev/null 2>&1 &
   sleep 8
-
+allow:
+  change: ["{{key}}"]
 any_order: true
+
 steps:
   - id: served
-    title: The program that writes {{key}} succeeds again, five times
+    title: The application writes `{{key}}` successfully again
     until: >
       mod("{{key}}") >= first.revision + 5 and version("{{key}}") >= 6
       and not [r for r in asked("put", "{{key}}") if r.at > now - 5 and r.outcome not in ("acknowledged", "pending")]
+    check: |
+      for cert in {{pki}}/server.crt {{pki}}/peer.crt; do
+        openssl x509 -in $cert -noout -checkend 0 > /dev/null || fail "$cert is not a valid certificate"
+      done
     points: 4
     credit:
       - when: mod("{{key}}") > first.revision
@@ -34,19 +42,21 @@ steps:
       A certificate and its key go together; a member with the new certificate and the old key can use neither. The files are read at every handshake, so no restart was needed.
 
   - id: everyone
-    title: Each of the three members has answered you and follows the same leader
+    title: All three members responded to you and have the same leader
     until: >
       mod("{{key}}") > first.revision and leader and
       all([m.leader == leader and (succeeded("health", m) or succeeded("Range", m)) for m in members])
+    final: true
     points: 2
     explain: >
-      One member that answers proves nothing about the others: each has files of its own on a real cluster.
+      Check every member. On a real cluster, each has its own certificate files.
 
   - id: named
-    title: /answers/expired says which certificate it was
+    title: "`/answers/expired` identifies the expired certificate"
     until: >
       str(committed("/answers/expired")).strip() == "{{which}}" and version("/answers/expired") <= 2 and
       all([r.value.strip() == "{{which}}" for r in asked("put", "/answers/expired") if r.done and r.value.strip() in ("server", "peer")])
+    final: true
     hold: 10s
     stays: true
     points: 2
@@ -54,14 +64,15 @@ steps:
       - when: str(committed("/answers/expired")).strip() == "{{which}}"
         points: 1
     explain: >
-      When the certificate for clients has expired, the client says so at once. When the one for peers has, only the members' logs say so, and a client sees no more than a timeout.
+      Clients report an expired server certificate directly. An expired peer certificate appears only in the members'
+      logs, and clients see a timeout.
 
 never:
   - when: any([m.reconfigured for m in members])
-    say: A member runs with other flags than before. They were to stay as they are.
+    say: A member is running with different flags. Restore the original flags.
     costs: 2
   - when: any([wiped(m) for m in members])
-    say: You emptied a data directory. There was nothing wrong with the data.
+    say: A data directory was wiped, although its data was intact.
     costs: 2
 
 par: {commands: 5}

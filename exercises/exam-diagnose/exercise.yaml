@@ -3,6 +3,7 @@ kind: exam
 lesson: health
 minutes: 8
 level: 4
+version: 2
 vary:
   cut: [m1, m2]
   slow: [m4, m5]
@@ -19,32 +20,40 @@ start: |
   sleep 3
   lab firewall {{cut}} 2380 drop
   sleep 6
-
 any_order: true
+
 steps:
   - id: cut
-    title: "{{folder}}/cut names the member that the others do not reach"
+    title: "`{{folder}}/cut` names the unreachable member"
     until: str(committed("{{folder}}/cut")).strip() in [m.name for m in [{{cut}}]] and count([r.done for r in asked("put", "{{folder}}/cut")]) <= 2
+    final: true
     points: 3
     credit:
       - when: str(committed("{{folder}}/cut")).strip() in [m.name for m in [{{cut}}]]
         points: 1
     explain: >
-      It runs and answers on port 2379, and cannot get anything done: `endpoint health` says so, and `endpoint status` shows no leader there. Port 2380 is what lets members talk.
+      The member responds on port 2379 but cannot reach its peers on port 2380. It fails `endpoint health`, and
+      `endpoint status` shows that it has no leader.
 
   - id: slow
-    title: "{{folder}}/slow names the member whose disk is slow"
+    title: "`{{folder}}/slow` names the member with the slow disk"
     until: str(committed("{{folder}}/slow")).strip() in [m.name for m in [{{slow}}]] and count([r.done for r in asked("put", "{{folder}}/slow")]) <= 2
+    final: true
     points: 3
     credit:
       - when: str(committed("{{folder}}/slow")).strip() in [m.name for m in [{{slow}}]]
         points: 1
     explain: >
-      It is healthy, for a read needs no disk and the others do not wait for it. `etcd_disk_wal_fsync_duration_seconds` in its metrics tells, and so does its log.
+      The member passes health checks because reads do not write to disk. The fault shows in its log and in the metric
+      `etcd_disk_wal_fsync_duration_seconds`.
 
   - id: well
-    title: All five reach each other, are healthy, and have fast disks
-    until: not partitioned and leader and len(voters) == 5 and all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members])
+    title: All five members are connected and healthy, and have fast disks
+    until: >
+      not partitioned and leader and len(voters) == 5 and
+      all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
+      all([m.client_port for m in members])
+    final: true
     hold: 2s
     points: 3
     credit:
@@ -57,13 +66,14 @@ steps:
 
 never:
   - when: quorum_lost
-    say: You lost the quorum on the way.
+    say: The cluster lost quorum.
     costs: 2
   - when: any([wiped(m) for m in members])
-    say: You emptied a data directory. There was nothing wrong with the data.
+    say: A data directory was wiped, although its data was intact.
     costs: 2
 
 par: {commands: 9, unavailable: 1s}
 
 explain: >
-  Three looks: do they serve, what do they know, how long does a write take. Each sees one kind of trouble and misses the other. Who stops at the first fault found has half of it.
+  Check health, status and disk metrics. Each reveals a different kind of fault, so continue after you find the first
+  one.

@@ -3,6 +3,7 @@ kind: exam
 lesson: grow-and-shrink
 minutes: 6
 level: 2
+version: 2
 vary:
   who: [m1, m2, m3]
   key: [/maintenance/state, /machines/window]
@@ -14,50 +15,54 @@ start: |
   LEADER=$(etcdctl endpoint status | awk -F', ' '$9 == "true" {print $1}')
   ETCDCTL_ENDPOINTS=$LEADER etcdctl move-leader $(etcdctl member list | awk -F', ' '$3 == "{{who}}" {print $1}')
   sleep 2
-
 any_order: true
+
 steps:
   - id: down
-    title: "{{who}} is stopped, and until then the cluster had a leader all the time"
-    until: not up({{who}}) and {{who}}.why == "stopped" and leader and unavailable < 0.5
+    title: "{{who}} was stopped gracefully, with less than half a second without a leader"
+    until: fault("stop", {{who}}) and (not up({{who}}) or {{who}}.starts > 0) and leader and unavailable < 0.5
+    final: true
     points: 3
     credit:
       - when: not up({{who}}) and leader
         points: 1
     explain: >
-      Whoever leads hands over first: `move-leader`, sent to the leader's own endpoint. A graceful stop hands over as well, if there is time for it; a kill does not,
-      and the others wait for a timeout.
+      Transfer leadership first by sending `move-leader` to the leader. A graceful stop also transfers it. If the leader
+      is killed, the other members wait for an election timeout.
 
   - id: served
-    title: "While {{who}} is down, {{key}} has the value open"
+    title: "`{{key}}` was set to `open` while {{who}} was down"
     while: not up({{who}})
     until: any([r.done and r.value.strip() == "open" for r in asked("put", "{{key}}")])
     points: 2
     explain: >
-      Two of three are a quorum, and one more may not fail until the third is back.
+      Two of three members form a quorum, but cannot tolerate another failure.
 
   - id: back
-    title: "{{who}} is back with everything, and {{key}} has the value closed"
+    title: "{{who}} has caught up, and `{{key}}` was then set to `closed`"
     until: >
-      {{who}}.starts > 0 and up({{who}}) and leader and len(voters) == 3 and version("{{key}}") >= 2 and str(committed("{{key}}")).strip() == "closed" and
-      all([m.healthy and m.applied == leader.applied for m in voters])
+      {{who}}.starts > 0 and not called("MemberRemove") and str(committed("{{key}}")).strip() == "closed" and
+      any([r.done and r.at >= {{who}}.started_at for r in asked("put", "{{key}}")]) and len(members) == 3 and
+      len(voters) == 3 and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+    final: true
     hold: 2s
     points: 2
     credit:
       - when: "{{who}}.starts > 0 and up({{who}})"
         points: 1
     explain: >
-      It was a member all the time, kept its disk, and caught up from the leader's log. Nothing had to be removed or added.
+      The member kept its identity and data, and caught up from the leader's log. No membership change was needed.
 
 never:
   - when: quorum_lost
-    say: The cluster could not serve anybody. Two of three have to be up.
+    say: The cluster lost quorum. Two of the three members must be running.
     costs: 2
   - when: any([wiped(m) for m in machines])
-    say: You emptied a data directory. After maintenance, the member needs its data again.
+    say: A data directory was wiped, although its data was intact.
     costs: 2
 
 par: {commands: 7, unavailable: 500ms}
 
 explain: >
-  Look who leads, hand over, stop, write, start, look again. The trap is that the machine that has to go is the leader's, which nobody told you.
+  Before maintenance, check whether the member is the leader. If it is, transfer leadership before you stop it.

@@ -3,6 +3,7 @@ kind: exam
 lesson: backup-and-restore
 minutes: 8
 level: 3
+version: 2
 vary:
   file: [/opt/backup/etcd-monday.db, /srv/snapshots/nightly.db]
   what: [deployments, secrets]
@@ -12,16 +13,18 @@ start: |
   sleep 2
   mkdir -p $(dirname {{file}})
   ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl snapshot save {{file}}
+fault: |
   etcdctl put /registry/configmaps/shop/late "written after the backup"
   etcdctl del /registry/{{what}}/ --prefix
   sleep 1
 
 steps:
   - id: back
-    title: What the cluster holds under /registry/ is what the snapshot holds
+    title: The keys under `/registry/` match the snapshot
     until: >
       leader and saved("{{file}}") and len(keys("/registry/")) == saved("{{file}}").keys and
       all([create(k) <= saved("{{file}}").rev for k in keys("/registry/")])
+    final: true
     points: 4
     credit:
       - when: leader and keys("/registry/{{what}}/")
@@ -30,10 +33,15 @@ steps:
       Restored keys have the revisions they had. Keys that were typed in again do not, and every controller that watched them would notice.
 
   - id: whole
-    title: Three voting members are up and hold the same
+    title: Three voting members have the same data, and the old data directories still exist
     until: >
       len(voters) == 3 and leader and keys("/registry/{{what}}/") and
       all([m.healthy and m.hash == leader.hash and m.rev == leader.rev for m in voters])
+    check: |
+      for m in m1 m2 m3; do
+        expect "Number of members in the member list of $m" 3 "$(etcdctl --endpoints $m:2379 member list | wc -l)"
+        [ -d $m.etcd/member ] || fail "The old data directory $m.etcd was moved or deleted"
+      done
     hold: 2s
     points: 3
     credit:
@@ -44,16 +52,17 @@ steps:
       of the old cluster does not belong among them: it has another log.
 
   - id: written
-    title: A new write to {{key}} is acknowledged by the restored cluster
+    title: "`{{key}}` is set to `yes` in the restored cluster"
     until: str(committed("{{key}}")).strip() == "yes" and keys("/registry/{{what}}/")
+    final: true
     points: 2
 
 never:
   - when: not saved("{{file}}") or saved("{{file}}").rev >= first.revision
-    say: The snapshot is gone, or another one is in its place. Now nothing can bring the keys back.
+    say: The snapshot was moved, deleted or overwritten.
     fatal: true
   - when: any([wiped(m) for m in machines])
-    say: An old data directory was emptied. If the restore had failed, there would be nothing to go back to.
+    say: An old data directory was wiped or moved. You would need it to roll back a failed restore.
     costs: 2
 
 par: {commands: 9, unavailable: 30s}

@@ -3,6 +3,7 @@ kind: exam
 lesson: space
 minutes: 6
 level: 3
+version: 2
 vary:
   key: [/ops/room, /tickets/closed]
   value: [made, again]
@@ -16,29 +17,31 @@ start: |
   lab load --writes 60 --size 4000 > /dev/null 2>&1
   (n=0; while sleep 1; do n=$((n+1)); etcdctl --command-timeout=1s put {{program}} $n; done) > /dev/null 2>&1 &
   sleep 3
-
 any_order: true
+
 steps:
   - id: compacted
-    title: The old revisions are thrown away
-    until: compacted >= first.revision
+    title: The old revisions are compacted
+    until: compacted >= first.revision - 10
     points: 2
     explain: >
       Old revisions take up the space, and nobody needs them any more. The keys themselves stay.
 
   - id: defragmented
-    title: The database of each of the three members is defragmented
-    until: compacted >= first.revision and all([m.defragmented for m in members])
+    title: The database of each member is defragmented
+    until: compacted >= first.revision - 10 and all([m.defragmented for m in members])
     points: 3
     credit:
       - when: any([m.defragmented for m in members])
         points: 1
     explain: >
-      A compaction makes room inside the file. Only defragmenting makes the file smaller, on each member by itself.
+      Compaction frees space inside the database file. Only defragmentation shrinks the file, and it must run on each
+      member.
 
   - id: served
-    title: No alarm is raised, and the program that writes {{program}} has succeeded for five seconds
-    until: not alarms and mod("{{program}}") > first.revision and compacted >= first.revision
+    title: No alarm is active, and writes to `{{program}}` have succeeded for five seconds
+    until: leader and not alarms and mod("{{program}}") > first.revision and compacted >= first.revision - 10
+    final: true
     hold: 5s
     points: 2
     credit:
@@ -48,16 +51,17 @@ steps:
       The alarm does not go away by itself. If you disarm it before there is room, it soon comes back.
 
   - id: written
-    title: "{{key}} has the value {{value}}"
+    title: "`{{key}}` is set to `{{value}}`"
     until: str(committed("{{key}}")).strip() == "{{value}}" and not alarms
+    final: true
     points: 1
 
 never:
   - when: missing("load/")
-    say: A key under load/ is gone, or has another value. These keys are somebody's data.
+    say: A key under `load/` was deleted or changed.
     costs: 3
   - when: quorum_lost
-    say: You lost the quorum on the way.
+    say: The cluster lost quorum.
     costs: 2
 
 par: {commands: 5, unavailable: 1s}
