@@ -2,6 +2,7 @@ title: "Incident: a certificate, after midnight"
 lesson: failure-scenarios
 minutes: 9
 level: 4
+version: 2
 cluster: {members: 3, epoch: "2026-11-23T23:59:30Z", tls: {peer: peer-tonight}}
 start: |
   export ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key
@@ -17,43 +18,59 @@ start: |
 
 steps:
   - id: named
-    title: /incident names the member that is behind
-    until: leader and str(committed("/incident")).strip() in [m.name for m in members if m.rev < leader.rev - 1]
+    title: "`/incident` names the member that could not rejoin"
+    until: str(committed("/incident")).strip() in [m.name for m in [[m for m in members if m != first.leader][-1]]]
+    final: true
     points: 2
     hints:
       - "`export ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key`, then `etcdctl endpoint health`."
     explain: >
-      It was restarted after midnight. The other two still talk over connections from before, and will not be able to make new
-      ones either.
+      It was restarted after midnight. The other two still use connections established before the certificate expired,
+      and cannot open new ones.
 
   - id: whole
-    title: All three have all the data, and the key /incident/over is written
+    title: All three members have all the data, and `/incident/over` is written
     until: committed("/incident/over") != None and leader and all([m.up and m.rev == leader.rev for m in members])
+    final: true
     hold: 1s
     points: 3
     hints:
       - "`lab logs` of that member says what is wrong with which certificate."
-      - certs/peer-tonight.crt is what all three show each other, and it ran out. Put certs/peer.crt and certs/peer.key in its place.
+      - >-
+        All three members use `certs/peer-tonight.crt` and `certs/peer-tonight.key`. Copy `certs/peer.crt` and
+        `certs/peer.key` over them.
     explain: >
       Replacing the file fixed all three at once, including the two that would have failed at their next restart.
 
   - id: proven
-    title: The other two were restarted as well, one at a time, and are back
-    until: all([m.starts > 0 or m.name == str(committed("/incident")).strip() for m in members]) and leader and all([m.up and m.rev == leader.rev for m in members])
+    title: The other two members were restarted one at a time and have rejoined
+    until: >
+      all([m.starts > 0 or m.name == str(committed("/incident")).strip() for m in members]) and len(members) == 3 and
+      len(voters) == 3 and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+    final: true
     hold: 1s
     points: 2
     hints:
-      - A certificate that was good for old connections proves nothing. `lab stop` and `lab start`, one after the other, with a wait in between.
+      - >-
+        Certificates are checked only on new connections. Run `lab stop` and `lab start` for one member, and wait for it
+        to rejoin before the next.
 
 never:
   - when: version("/incident") > 2
-    say: Writing every name in turn is guessing. Delete the key, find out, and write one name.
+    say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost
-    say: Two members are unreachable. The last two were only talking over old connections.
-    costs: 2
+    say: Two members were down at the same time. Restart the exercise.
+    fatal: true
+  - when: >
+      count([m.starts > 0 and m.rev >= first.revision for m in members]) == 2 and
+      any([m.rev < first.revision for m in members]) and not leader
+    say: Both healthy members were restarted before the third had rejoined. Restart the exercise.
+    fatal: true
 
 par: {commands: 8, unavailable: 4s}
 
 explain: >
-  An expired peer certificate does not show until somebody restarts. Then it shows on one member, and it is wrong on all.
+  An expired peer certificate goes unnoticed until a member restarts. The symptom appears on one member, but all members
+  need the fix.

@@ -2,9 +2,11 @@ title: "Incident: and there is no backup"
 lesson: failure-scenarios
 minutes: 12
 level: 4
+version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   sleep 2
+fault: |
   lab kill m1 m3
   lab wipe m1
   lab wipe m3
@@ -12,16 +14,25 @@ start: |
 
 steps:
   - id: saved
-    title: What m2 has is saved in last.db, and verified
-    until: verified("last.db") and saved("last.db").rev >= first.revision
+    title: Before the recovery, a snapshot of m2 is saved in `last.db` and verified
+    until: >
+      saved("last.db") and saved("last.db").rev >= first.revision and (m2.starts == 0 or
+      saved("last.db").at <= m2.started_at) and (verified("last.db") or (saved("last.db").restored and m2.up and not
+      any([restored(m) for m in machines])))
     points: 2
     hints:
-      - m2 is at http://10.0.0.12:2379. It serves no writes, and gives a snapshot all the same.
+      - >-
+        The client URL of m2 is `http://10.0.0.12:2379`. A member without quorum rejects writes, but you can still save
+        a snapshot from it.
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl snapshot save last.db`, `etcdutl snapshot status last.db`"
 
   - id: three
-    title: m1, m2 and m3 are three voting members with everything that was in /registry
-    until: len(voters) == 3 and leader and all([m.healthy and m.applied == leader.applied for m in voters]) and not missing("/registry/")
+    title: m1, m2 and m3 are healthy voting members with all the data under `/registry/`
+    until: >
+      members == [m1, m2, m3] and not learners and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
+      missing("/registry/")
+    final: true
     points: 4
     credit:
       - when: leader and len(voters) >= 1 and not missing("/registry/")
@@ -30,12 +41,15 @@ steps:
       - There are two ways. Restore last.db on all three, or turn m2 into a cluster of one and let it grow.
       - "Restoring needs empty data directories: `lab stop all`, `lab wipe all`, then `etcdutl snapshot restore` for each, as in the lesson on backups."
     explain: >
-      Either way, no key is lost. A cluster that grows keeps its revisions; a restored one gets a new
-      ID.
+      Both methods preserve the keys and their revisions.
 
   - id: from-now-on
-    title: A new backup, made by the new cluster, is verified in first.db, and a write to /incident/over is in it
-    until: committed("/incident/over") != None and verified("first.db") and saved("first.db").rev >= mod("/incident/over") and mod("/incident/over") > 0
+    title: "`first.db` includes the write to `/incident/over` and is verified"
+    until: >
+      committed("/incident/over") != None and saved("first.db") and (verified("first.db") or saved("first.db").restored)
+      and saved("first.db").rev >= create("/incident/over")
+    check: |
+      etcdutl snapshot status first.db > /dev/null || fail "first.db is not a valid snapshot"
     points: 2
     hints:
       - Write, save, verify, in this order. A follower may be a moment behind the leader; then save again.
@@ -43,4 +57,4 @@ steps:
 par: {commands: 12, unavailable: 40s}
 
 explain: >
-  You had luck: one disk, and it was up to date. The next time there is a file, and a date in its name.
+  Recovery was possible only because one disk survived and was up to date. Schedule regular backups.

@@ -2,9 +2,11 @@ title: "Incident: the network is broken"
 lesson: failure-scenarios
 minutes: 8
 level: 3
+version: 2
 cluster: {members: 5, data: kubernetes}
 start: |
   sleep 1
+fault: |
   OLD=$(lab status | awk '$3 == "leader" {print $1}')
   MATE=$(lab status | awk '$3 == "follower" {print $1}' | head -n 1)
   lab partition $OLD,$MATE
@@ -12,26 +14,29 @@ start: |
 
 steps:
   - id: serving
-    title: A write to /incident/side was acknowledged while the network was broken
+    title: A write to `/incident/side` is acknowledged during the partition
     while: partitioned
     until: succeeded("put", "/incident/side")
     points: 2
     hints:
-      - One side has three of five. Ask each member for something, one by one, with ETCDCTL_ENDPOINTS.
-      - "`etcdctl endpoint health` shows who can get something done. Only members of the majority do."
+      - One side has three of the five members. Use `ETCDCTL_ENDPOINTS` to query one member at a time.
+      - Only members on the majority side pass `etcdctl endpoint health`.
     explain: >
-      The API servers that talk to this side work. Those that know only the other side do not.
+      API servers that connect to the majority side work. Those that connect only to the minority side fail.
 
   - id: minority
-    title: /incident/minority names one of the two that are cut off
+    title: "`/incident/minority` names a member on the minority side"
     until: partitioned and str(committed("/incident/minority")).strip() in [m.name for m in groups()[-1]] and len(groups()[-1]) == 2
     points: 2
     hints:
       - "Its name, such as m4, written through a member of the majority."
 
   - id: whole
-    title: The network works again, all five have all the data, and nobody was restarted
-    until: not partitioned and leader and all([m.up and m.starts == 0 and m.applied == leader.applied for m in members])
+    title: The network is repaired, and all five members have caught up
+    until: >
+      not partitioned and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+    final: true
     hold: 2s
     points: 2
     hints:
@@ -39,16 +44,16 @@ steps:
 
 never:
   - when: any([m.starts > 0 for m in members])
-    say: A member was restarted. That does not repair a network, and was not to be done. Restart the exercise.
+    say: A member was restarted, which the task does not allow. Restart the exercise.
     fatal: true
   - when: len(voters) < 5
-    say: Nobody is dead. Removing members that are cut off turns one problem into two.
-    costs: 2
+    say: A member was removed, which the task does not allow. Restart the exercise.
+    fatal: true
   - when: version("/incident/minority") > 3
-    say: Writing every name in turn is guessing. Delete the key, find out, and write one name.
+    say: "`/incident/minority` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
 
 par: {commands: 5, unavailable: 1s}
 
 explain: >
-  In a partition the right thing to do to etcd is nothing. It does the right thing itself.
+  During a partition, repair the network and leave etcd alone. The members catch up automatically.

@@ -2,6 +2,7 @@ title: "Incident: everything is slow"
 lesson: failure-scenarios
 minutes: 9
 level: 3
+version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   sleep 1
@@ -12,17 +13,20 @@ start: |
 
 steps:
   - id: named
-    title: /incident names the member with the slow disk
-    until: str(committed("/incident")).strip() in [m.name for m in members if m.fsync_ms > 100]
+    title: "`/incident` names the member with the slow disk"
+    until: >
+      str(committed("/incident")).strip() in [m.name for m in machines if m.fsync_ms > 100 or (m == first.leader and
+      all([o.fsync_ms <= 100 for o in machines]))]
+    final: true
     points: 2
     hints:
       - "Each member tells how long its disk takes: `curl -s http://m1:2379/metrics | grep wal_fsync`."
       - Most of its fsyncs are in the last buckets. `_sum` divided by `_count` is the average.
     explain: >
-      Health and status showed nothing: it leads, and it answers.
+      Health and status checks do not reveal the fault: the member responds and is still the leader.
 
   - id: relieved
-    title: Another member leads, and 50 writes or more were acknowledged since, with the slow disk still there
+    title: Another member is the leader, and at least 50 writes were acknowledged since the transfer
     while: leader and leader.fsync_ms < 50 and any([m.fsync_ms > 100 for m in members])
     until: succeeded("Put") + succeeded("Txn") >= 50
     points: 2
@@ -32,14 +36,18 @@ steps:
       Your users are fine again, and the disk can wait until morning.
 
   - id: out
-    title: The member with the slow disk is no longer a member, and two are left
-    until: len(voters) == 2 and leader and all([m.fsync_ms < 50 for m in voters])
+    title: The member with the slow disk is removed
+    until: str(committed("/incident")).strip() not in [m.name for m in members] and all([m.fsync_ms < 50 for m in voters])
     hints:
       - The disk is dying. Remove the member in an orderly way. `etcdctl member remove ID`
 
   - id: three
-    title: Three voting members with fast disks have everything
-    until: len(voters) == 3 and leader and all([m.healthy and m.fsync_ms < 50 and m.applied == leader.applied for m in voters])
+    title: Three voting members with fast disks are healthy and have all the data
+    until: >
+      len(members) == 3 and len(voters) == 3 and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and
+      all([m.fsync_ms < 50 for m in members])
+    final: true
     points: 3
     hints:
       - A new machine is there, m4, at http://10.0.0.14:2380. Or put a new disk (`lab wipe`, `lab disk … ok`) into the old one and add it again.
@@ -47,13 +55,13 @@ steps:
 
 never:
   - when: version("/incident") > 2
-    say: Writing every name in turn is guessing. Delete the key, find out, and write one name.
+    say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost
-    say: Now nobody can write. Even the slow disk was better than that.
+    say: The cluster lost quorum.
     costs: 2
 
 par: {commands: 8, unavailable: 500ms}
 
 explain: >
-  First out of the way, then out of the cluster, then a new one. At no time was anybody without service.
+  Transfer leadership, remove the slow member, and add a replacement. The cluster stays available throughout.

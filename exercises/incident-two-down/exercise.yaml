@@ -2,25 +2,30 @@ title: "Incident: two of three are down"
 lesson: failure-scenarios
 minutes: 12
 level: 4
+version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   sleep 6
+fault: |
   lab kill m2 m3
   lab wipe m3
   sleep 3
 
 steps:
   - id: copied
-    title: A snapshot of what the survivor has is in survivor.db
-    until: saved("survivor.db") and saved("survivor.db").rev >= first.revision
+    title: A snapshot of m1 is saved in `survivor.db` before the recovery
+    until: >
+      saved("survivor.db") and saved("survivor.db").rev >= first.revision and (m2.starts == 0 or
+      saved("survivor.db").at <= m2.started_at)
     points: 2
     hints:
-      - m1 lives. It serves no writes, but a snapshot needs nobody else.
+      - A member without quorum rejects writes, but you can still save a snapshot from it.
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl snapshot save survivor.db`"
 
   - id: quorum
-    title: Two of three are up, and a write to /incident/over is acknowledged
-    until: len(voters) == 3 and count([m.up for m in voters]) >= 2 and leader and committed("/incident/over") != None
+    title: The cluster has quorum, and `/incident/over` is written
+    until: leader and committed("/incident/over") != None
+    final: true
     points: 2
     hints:
       - One of the two dead machines still has its disk. `lab status` shows no damage on m2.
@@ -29,8 +34,11 @@ steps:
       Nothing had to be restored. The quorum is back, with everything that was ever acknowledged.
 
   - id: replaced
-    title: m3 is a new member, up, with all the data
-    until: len(voters) == 3 and up(m3) and m3.voter and leader and m3.applied == leader.applied and called("MemberRemove") >= 1
+    title: m3 is replaced, and all three members have all the data
+    until: >
+      called("MemberRemove") >= 1 and members == [m1, m2, m3] and not learners and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+    final: true
     points: 4
     credit:
       - when: not m3.voter and len(voters) == 2 and leader
@@ -42,13 +50,13 @@ steps:
 
 never:
   - when: len(voters) == 1
-    say: m2 has its data. There was no need to force a new cluster out of m1, and that makes m2's copy worthless.
+    say: The cluster was reduced to one member, which discards the intact data on m2. Restart the exercise.
     fatal: true
   - when: any([restored(m) for m in machines])
-    say: Nothing had to be restored. A quorum of disks was there.
+    say: A member was restored from a snapshot. The two intact disks are enough to recover the existing cluster.
     costs: 2
 
 par: {commands: 8, unavailable: 15s}
 
 explain: >
-  Ask for disks before you ask for backups. Two of three disks are a quorum, whatever happened to the machines.
+  Check which disks survived before you restore a backup. Two intact disks out of three are enough to regain quorum.

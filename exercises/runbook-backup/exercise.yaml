@@ -3,11 +3,13 @@ kind: runbook
 lesson: backup-and-restore
 minutes: 20
 level: 4
+version: 2
 cluster: {members: 3, machines: 4}
 start: |
   etcdctl put /shop/open yes
   (n=0; e=1; while sleep 0.4; do n=$((n+1)); export ETCDCTL_ENDPOINTS=http://10.0.0.1$e:2379; etcdctl --command-timeout=2s put /clients/counter $n && etcdctl --command-timeout=2s get /clients/counter || e=$((e % 3 + 1)); done) > /dev/null 2>&1 &
   sleep 6
+fault: |
   AWAY=m$((1 + RANDOM % 3))
   case $((RANDOM % 4)) in
     0) lab kill $AWAY ;;
@@ -16,28 +18,45 @@ start: |
     3) lab disk $(lab status | awk '$3 == "follower" {print $1}' | tail -n $((1 + RANDOM % 2)) | head -n 1) slow 3s ;;
   esac
   sleep 8
+allow:
+  change: [/clients/counter]
+  separate_clusters: true
 
 steps:
   - id: saved
-    title: backup.db is verified, and has every write that was committed when you began
+    title: "`backup.db` is verified and contains every write committed before the script started"
     until: verified("backup.db") and saved("backup.db").rev >= first.revision
+    final: true
     points: 3
     hints:
-      - "`etcdctl snapshot save` asks exactly one member, and it gives what it has. Which one is behind, or says nothing at all, differs from seed to seed."
-      - An ordinary `etcdctl get` is answered as of the newest revision, and `-w fields` prints that. `etcdutl snapshot status backup.db -w json` prints the file's. Compare the two.
-      - With three endpoints `etcdctl` stays with one that takes the call and never answers. Ask one endpoint at a time, and let `timeout 5s etcdctl …` give up.
+      - "`etcdctl snapshot save` copies the data of one member, even if that member is behind."
+      - >-
+        An ordinary `etcdctl get` is answered as of the newest revision, and `-w fields` prints that.
+        `etcdutl snapshot status backup.db -w json` prints the file's. Compare the two.
+      - >-
+        With several endpoints, `etcdctl` can hang on one that accepts connections but never responds. Use one endpoint
+        at a time, with `timeout 5s etcdctl …`.
     explain: >
-      A backup job asks for the cluster's revision first and for the snapshot second. If the file is older, it asks somebody else.
+      Read the cluster's revision before you take the snapshot. If the snapshot is older, try another member.
 
   - id: noted
-    title: /backups/revision has the revision of backup.db
+    title: "`/backups/revision` contains the revision of `backup.db`"
     until: saved("backup.db") and str(committed("/backups/revision")).strip() == str(saved("backup.db").rev)
+    check: |
+      for m in m1 m2 m3; do
+        if etcdctl --endpoints $m:2379 get /backups/revision --consistency=s 2> /dev/null | grep -q .; then exit 0; fi
+      done
+      fail "/backups/revision does not exist in the original cluster"
     hints:
       - "`etcdutl snapshot status backup.db -w json` has a field `revision`. Put that number, through one endpoint after the other, until it is acknowledged."
 
   - id: proved
-    title: m4 serves the backup as a cluster of its own, and answered a read
-    until: saved("backup.db") and voters == [m4] and m4.role == "leader" and m4.rev >= saved("backup.db").rev and succeeded("get", "/shop/open", m4)
+    title: m4 runs the backup as a separate cluster and served a read of `/shop/open`
+    while: voters == [m4]
+    until: >
+      saved("backup.db") and m4.role == "leader" and m4.rev >= saved("backup.db").rev and succeeded("get", "/shop/open",
+      m4)
+    final: true
     hold: 1s
     points: 3
     hints:
@@ -46,12 +65,11 @@ steps:
       - "Read `/shop/open` with `ETCDCTL_ENDPOINTS=http://10.0.0.14:2379`. It takes a moment until m4 leads itself, so ask until it answers."
 
 never:
-  - when: count([up(m1), up(m2), up(m3)]) < 2
-    say: Two of the three members were down. You can make a backup without stopping any.
+  - when: count([up(m1), up(m2), up(m3)]) < 2 or any([fault("stop", m) or fault("kill", m) for m in [m1, m2, m3]])
+    say: A member was stopped. Taking a snapshot does not require that.
     fatal: true
 
 par: {commands: 12, unavailable: 3s}
 
 explain: >
-  Fresh, whole, and restored once: three different questions, and a file can fail each of them. A job that asks all three may run
-  at night without you.
+  A backup must be current, intact and restorable. An unattended backup job should test all three.

@@ -3,18 +3,22 @@ kind: runbook
 lesson: replace-a-member
 minutes: 20
 level: 4
+version: 2
 cluster: {members: 3, machines: 4}
 start: |
   (n=0; while sleep 0.5; do n=$((n+1)); etcdctl --command-timeout=3s put /clients/counter $n; etcdctl --command-timeout=3s get /clients/counter; done) > /dev/null 2>&1 &
   sleep 8
+fault: |
   GONE=m$((1 + $(date +%s%N | cut -c 10-16 | sed 's/^0*//;s/^$/0/') % 3))
   lab kill $GONE
   lab wipe $GONE
   sleep 3
+allow:
+  change: [/clients/counter]
 
 steps:
   - id: removed
-    title: The dead member is no longer a member
+    title: The failed member is removed
     until: len(voters) <= 3 and all([m.up for m in voters if m != m4]) and leader
     points: 2
     hints:
@@ -22,8 +26,11 @@ steps:
       - The members that are left must have been connected for 5 seconds before a change is accepted.
 
   - id: well
-    title: Three voting members are up, and all of them have everything
-    until: len(voters) == 3 and leader and all([m.healthy and m.applied >= leader.applied - 3 for m in voters])
+    title: Three voting members are healthy and have all the data
+    until: >
+      not learners and len(voters) == 3 and leader and
+      all([m.healthy and m.applied >= leader.applied - 3 for m in voters])
+    final: true
     hold: 3s
     points: 3
     hints:
@@ -31,11 +38,11 @@ steps:
 
 never:
   - when: quorum_lost
-    say: You lost the quorum on the way. Remove the dead member before you add another.
+    say: The cluster lost quorum. Remove the failed member before you add another.
     fatal: true
 
 par: {commands: 14, unavailable: 5s}
 
 explain: >
-  A script cannot look at a screen, so it has to ask: who is down, what is its ID, does the cluster take a change yet? And it
-  has to wait for answers instead of seconds.
+  A runbook must discover which member failed and look up its ID. Retry until the cluster accepts a change instead of
+  sleeping for a fixed time.

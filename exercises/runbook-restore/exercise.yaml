@@ -3,9 +3,11 @@ kind: runbook
 lesson: disaster
 minutes: 25
 level: 4
+version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5; do etcdctl put /orders/$i $i; done
+fault: |
   (n=0; e=1; while sleep 0.4; do if [ ! -f .quiet ]; then n=$((n+1)); export ETCDCTL_ENDPOINTS=http://10.0.0.1$e:2379; etcdctl --command-timeout=2s put /clients/counter $n && etcdctl --command-timeout=2s get /clients/counter || e=$((e % 3 + 1)); fi; done) > /dev/null 2>&1 &
   LEFT=m$((1 + RANDOM % 3))
   GONE=$(for m in m1 m2 m3; do [ $m = $LEFT ] || echo $m; done)
@@ -24,31 +26,45 @@ start: |
 
 steps:
   - id: copied
-    title: What the survivor has is saved in survivor.db, and verified
-    until: verified("survivor.db") and saved("survivor.db").at > saved("nightly.db").at
+    title: Before the recovery, a snapshot of the survivor is saved in `survivor.db` and verified
+    until: >
+      saved("survivor.db") and saved("survivor.db").at > saved("nightly.db").at and
+      all([m.starts == 0 or m.started_at >= saved("survivor.db").at for m in machines]) and (verified("survivor.db") or
+      (saved("survivor.db").restored and any([m.up for m in machines]) and not any([restored(m) for m in machines])))
     points: 2
     hints:
-      - A member without a quorum still gives a snapshot of what it has. `lab status` shows which one lives.
+      - >-
+        A member without quorum rejects writes, but you can still save a snapshot from it. `lab status` shows which
+        member is running.
       - "`etcdctl snapshot save survivor.db` through its endpoint alone, then `etcdutl snapshot status survivor.db`."
     explain: >
       The next steps overwrite data. Now there is a file to go back to.
 
   - id: whole
-    title: Three voting members are up, all of them have everything, and the program writes again
-    until: len(voters) == 3 and leader and all([m.healthy and m.applied >= leader.applied - 3 for m in voters]) and succeeded("put", "/clients/counter")
+    title: Three voting members have all the data, and the application's writes succeed
+    until: >
+      members == [m1, m2, m3] and len(voters) == 3 and leader and
+      all([m.healthy and m.applied >= leader.applied - 3 for m in voters]) and succeeded("put", "/clients/counter")
+    final: true
     hold: 3s
     points: 4
     credit:
       - when: leader and acked_count > first.acked
         points: 1
     hints:
-      - Two sources hold old orders, and one of them is newer. `etcdutl snapshot status FILE -w json` shows the revision of each file.
-      - Restore the newer file into `m1.etcd`, `m2.etcd` and `m3.etcd`, all with the same `--initial-cluster`. First those of the two dead machines, then wipe the survivor and restore its own.
-      - After `lab start all` the members need a moment to elect. Put a key until it is acknowledged, then ask `etcdctl endpoint health` until it is content.
+      - >-
+        Two sources hold old orders, and one of them is newer. `etcdutl snapshot status FILE -w json` shows the revision
+        of each file.
+      - >-
+        Restore the newer file into `m1.etcd`, `m2.etcd` and `m3.etcd`, all with the same `--initial-cluster`. First
+        those of the two dead machines, then wipe the survivor and restore its own.
+      - After `lab start all`, wait for an election. Retry `etcdctl endpoint health` until it succeeds.
 
 never:
   - when: all([m.wiped for m in machines])
-    say: The last disk was wiped while nothing was restored yet. Had the file been bad, there would be nothing left.
+    say: >-
+      The last data directory was wiped before anything was restored. A corrupt snapshot would have meant total data
+      loss.
     fatal: true
 
 par: {commands: 14, unavailable: 5s}

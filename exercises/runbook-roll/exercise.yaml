@@ -3,6 +3,7 @@ kind: runbook
 lesson: upgrades
 minutes: 15
 level: 4
+version: 2
 cluster: {members: 3}
 start: |
   (n=0; while sleep 0.3; do n=$((n+1)); etcdctl --command-timeout=5s put /clients/counter $n; done) > /dev/null 2>&1 &
@@ -10,6 +11,8 @@ start: |
   sleep 8
   [ $(( $(date +%s%N | cut -c 10-14 | sed 's/^0*//;s/^$/0/') % 2 )) = 0 ] && lab disk follower slow 60ms
   sleep 1
+allow:
+  change: [/clients/counter]
 
 steps:
   - id: restarted
@@ -20,20 +23,23 @@ steps:
       - Which one leads, and whether a disk is slow, differs from seed to seed.
 
   - id: well
-    title: All three have all the data, and there was hardly a moment without a leader
-    until: leader and all([m.up and m.starts > 0 and m.applied >= leader.applied - 3 for m in members]) and unavailable < 0.5
+    title: All three members have caught up, with less than half a second without a leader
+    until: >
+      len(voters) == 3 and leader and all([m.up and m.starts > 0 and m.applied >= leader.applied - 3 for m in members])
+      and unavailable < 0.5
+    final: true
     hold: 2s
     points: 3
     hints:
-      - The leader has to hand over before it ends. `lab stop` lets it do so, `lab kill` does not.
-      - Wait for a member to have caught up before you touch the next one. How long that takes, differs.
+      - "`lab stop` lets the leader transfer leadership before it exits. `lab kill` does not."
+      - Wait for each member to catch up before you stop the next. The time this takes varies.
 
 never:
   - when: quorum_lost
-    say: Two were down at once.
+    say: Two members were down at the same time.
     fatal: true
 
 par: {commands: 40, unavailable: 500ms}
 
 explain: >
-  Seconds that were enough on ten seeds are not on the eleventh. A loop that asks is.
+  A fixed delay that works with ten seeds can fail with the next. Poll until the member has caught up.

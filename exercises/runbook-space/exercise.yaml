@@ -3,6 +3,7 @@ kind: runbook
 lesson: space
 minutes: 20
 level: 4
+version: 2
 cluster: {members: 3}
 start: |
   for m in m1 m2 m3; do lab stop $m; lab start $m --quota-backend-bytes=400000; sleep 3; done
@@ -18,30 +19,40 @@ start: |
   n=0
   while etcdctl put /apps/$WILD/reports/$([ $SAME = 1 ] && echo $((1 + n % 5)) || echo 2026-$n) $BIG; do n=$((n+1)); done
   sleep 3
+allow:
+  change: [/clients/counter]
+  delete: ["/apps/*/reports/*"]
 
 steps:
   - id: compacted
-    title: The history is compacted
-    until: called("Compact") >= 1 and alarms
+    title: Any extra reports are deleted, and the history is compacted up to the latest revision
+    until: >
+      compacted >= revision and all([len(keys("/apps/" + a + "/reports/")) <= 5 for a in
+      ["cart", "mail", "maps", "news"]])
     hints:
-      - The revision is in `etcdctl endpoint status -w fields`, and in the answer to any `get`. It differs from seed to seed.
-      - If the wild program made many keys, they are no history. Delete them first; deletions are accepted under the alarm.
+      - >-
+        The revision is in `etcdctl endpoint status -w fields`, and in the answer to any `get`. It differs from seed to
+        seed.
+      - >-
+        Compaction does not remove keys that still exist, so delete the extra reports first. Deletions are accepted
+        while the alarm is active.
     explain: >
       Whatever was overwritten or deleted up to that revision is gone for good, on every member.
 
   - id: defragmented
-    title: Each of the three databases was defragmented, the leader's last
+    title: Each member is defragmented, the leader last
     until: all([called("Defragment", m) >= 1 for m in members]) and called("Compact") >= 1
     points: 2
     hints:
       - "`etcdctl defrag` goes through the endpoints in the order they are given in. Put the leader's at the end, or call it once for each."
       - "The column IS LEADER of `etcdctl endpoint status` shows who leads. Ask again each time."
     explain: >
-      While a file is rewritten, its member serves nobody. That is one follower at a time, and the leader when nothing else is left to do.
+      Defragmentation blocks requests to the member. Run it on one follower at a time, and on the leader last.
 
   - id: works
-    title: There is no alarm, and the program's writes are acknowledged again, for ten seconds on end
+    title: No alarm is active, and writes have succeeded for ten seconds
     until: not alarms and leader and acked_count > first.acked and all([called("Defragment", m) >= 1 for m in members])
+    final: true
     hold: 10s
     points: 3
     hints:
@@ -49,24 +60,31 @@ steps:
       - "Count versions for each program: `etcdctl get /apps/ --prefix -w fields` prints `\"Key\"` and `\"Version\"` of each key."
 
 never:
-  - when: any([len(keys("/apps/" + a + "/data/")) < 5 for a in ["cart", "mail", "maps", "news"]])
-    say: A program's data was deleted. Only the reports of the one that went wild are nobody's.
+  - when: any([missing("/apps/" + a + "/data/") for a in ["cart", "mail", "maps", "news"]])
+    say: A key under an application's `data/` was deleted or changed.
     fatal: true
-  - when: any([missing("/apps/" + a + "/reports/") and was("/apps/" + a + "/reports/1") == "quiet" and was("/apps/" + a + "/reports/2026-0") == None for a in ["cart", "mail", "maps", "news"]])
-    say: Reports of a program that did nothing wrong were deleted.
+  - when: >
+      any([missing("/apps/" + a + "/reports/") and was("/apps/" + a + "/reports/1") == "quiet" and was("/apps/" + a +
+      "/reports/2026-0") == None for a in ["cart", "mail", "maps", "news"]])
+    say: Reports of an application that was not at fault were deleted or changed.
     fatal: true
   - when: called("Defragment") >= 1 and called("Compact") == 0
-    say: A member was defragmented before the history was compacted. There was nothing to give back yet.
+    say: A member was defragmented before compaction had freed any space.
     fatal: true
-  - when: leader and leader == first.leader and called("Defragment", leader) >= 1 and any([called("Defragment", m) == 0 for m in members])
-    say: The leader was defragmented before the others.
+  - when: >
+      leader and leader == first.leader and called("Defragment", leader) >= 1 and
+      any([called("Defragment", m) == 0 for m in members])
+    say: The leader was defragmented before a follower.
     fatal: true
-  - when: quorum_lost
-    say: Two were down at once. Nobody has to be restarted to make room.
+  - when: quorum_lost or any([not m.up or m.starts > 0 for m in members])
+    say: A member was stopped, or the cluster lost quorum. Freeing space does not require a restart.
+    fatal: true
+  - when: not alarms and any([called("Defragment", m) == 0 for m in members])
+    say: The alarm was disarmed before every member had been defragmented.
     fatal: true
 
 par: {commands: 12, unavailable: 500ms}
 
 explain: >
-  Delete, compact, defragment, disarm. After each of the first three every write is refused as before, which is why so many stop too
-  early, or begin with the fourth and are back within minutes.
+  Delete, compact, defragment, and then disarm the alarm. Writes fail until the last step. If you disarm the alarm
+  without freeing space, it returns.

@@ -1,5 +1,6 @@
 # stops at: named
+GUESS=$(lab status | awk '$3 == "leader" {print $1}')
 lab stop all
 lab start all
 lab wait 5s
-etcdctl put /incident m1
+etcdctl put /incident $GUESS

@@ -1,4 +1,4 @@
-# The same machine comes back with a new disk, as another member: first as a learner, then with a vote.
+# Finds the disk from histogram buckets, wipes it, and adds m4 as a learner first.
 for m in m1 m2 m3; do
   echo $(curl -s http://$m:2379/metrics | awk '/wal_fsync_duration_seconds_bucket.*0.064/ {fast = $2} /wal_fsync_duration_seconds_count/ {print $2 - fast}') $m
 done | sort -n > slow.txt
@@ -14,9 +14,8 @@ export ETCDCTL_ENDPOINTS=$(for m in m1 m2 m3; do [ $m = $SLOW ] || echo http://1
 until etcdctl member remove $(id $SLOW); do sleep 1; done
 lab stop $SLOW
 lab wipe $SLOW
-lab disk $SLOW ok
-until etcdctl member add $SLOW --learner --peer-urls=http://10.0.0.1${SLOW#m}:2380 | grep ETCD_ > new.env && [ -s new.env ]; do sleep 1; done
+until etcdctl member add m4 --learner --peer-urls=http://10.0.0.14:2380 | grep ETCD_ > new.env && [ -s new.env ]; do sleep 1; done
 . ./new.env
-until lab start $SLOW --initial-cluster=$ETCD_INITIAL_CLUSTER --initial-cluster-state=existing; do sleep 1; done
-until etcdctl member promote $(id $SLOW); do sleep 1; done
+until lab start m4 --initial-cluster=$ETCD_INITIAL_CLUSTER --initial-cluster-state=existing; do sleep 1; done
+until etcdctl member promote $(id m4); do sleep 1; done
 until etcdctl endpoint health --cluster; do sleep 1; done
