@@ -2,6 +2,7 @@ title: Add a learner, then promote it
 lesson: grow-and-shrink
 minutes: 7
 level: 2
+version: 2
 cluster: {members: 3, machines: 4}
 start: |
   etcdctl put kept yes
@@ -9,8 +10,8 @@ start: |
 
 steps:
   - id: learner
-    title: m4 is a learner, up and up to date
-    until: m4.learner and up(m4) and leader and m4.applied == leader.applied
+    title: m4 joined as a learner and has caught up
+    until: (m4.learner or m4.promoted) and up(m4) and leader and m4.applied == leader.applied
     points: 2
     hints:
       - "`etcdctl member add m4 --learner --peer-urls=http://10.0.0.14:2380`, and start m4 with what it prints."
@@ -18,21 +19,23 @@ steps:
       It gets every entry but has no vote, so the quorum is still two of three.
 
   - id: promoted
-    title: m4 was promoted, and has a vote
-    until: m4.promoted and m4.voter and len(voters) == 4 and m4.healthy
+    title: m4 is promoted, and all four voting members are healthy
+    until: >
+      m4.promoted and m4.voter and len(voters) == 4 and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+    final: true
     points: 2
     hints:
       - "`etcdctl member promote ID`, with the ID of m4 in `etcdctl member list`."
     explain: >
-      The leader promotes only a learner that has caught up. From now on the quorum is three of four, and a member that could not keep up
-      would be missed at once.
+      The leader promotes a learner only after it has caught up. Quorum is now three of four.
 
 never:
   - when: len(voters) == 4 and not m4.promoted
-    say: m4 got its vote right away. It should have been a learner first.
+    say: m4 was added as a voting member. Remove it, and add it as a learner.
     costs: 1
 
 par: {commands: 3, unavailable: 1s}
 
 explain: >
-  Four is not a size to stay at: it tolerates one, like three. It is a step on the way to five.
+  Four members tolerate one failure, the same as three. Use four only as a step toward five.

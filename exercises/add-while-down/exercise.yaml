@@ -2,33 +2,39 @@ title: Add a member while one is down
 lesson: replace-a-member
 minutes: 7
 level: 2
+version: 2
 cluster: {members: 3, machines: 4}
 start: |
   etcdctl put name John
   sleep 6
+fault: |
   lab kill m2
   lab until leader
 
 steps:
   - id: refused
-    title: With m2 down, the cluster refused to add a member
+    title: The cluster rejected a new member while m2 was down
     while: not up(m2) and len(members) == 3
     until: failed("MemberAdd")
     hints:
       - "`etcdctl member add m4 --peer-urls=http://10.0.0.14:2380`"
     explain: >
-      `etcdserver: unhealthy cluster`. Four members would need three, and three are exactly what there would be if the new one
-      started well. A slip in its address, and nothing could be undone any more.
+      The error is `etcdserver: unhealthy cluster`. Four voting members need a quorum of three. If m4 failed to start,
+      the cluster would have no quorum, and you could not even remove m4.
 
   - id: whole
-    title: m2 is back
-    until: up(m2) and leader and m2.applied == leader.applied and len(members) == 3
+    title: m2 is running and has caught up
+    until: m2.healthy and leader and m2.applied == leader.applied
+    final: true
     hints:
-      - It was only off. `lab start m2`
+      - Its data is intact. Run `lab start m2`.
 
   - id: learner
-    title: m4 is a member without a vote, up and up to date
-    until: m4.learner and up(m4) and leader and m4.applied == leader.applied
+    title: m4 is a learner, and all four members have caught up
+    until: >
+      m4.learner and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+    final: true
     points: 3
     hints:
       - The flag is `--learner`. If the cluster still refuses, wait. After a start, a member counts only when it has been connected for 5 seconds.
@@ -38,7 +44,7 @@ steps:
 
 never:
   - when: len(voters) != 3
-    say: m4 should join without a vote, and nobody should leave.
+    say: m1, m2 and m3 must remain the only voting members. Add m4 as a learner.
     costs: 1
 
 par: {commands: 5, unavailable: 4s}

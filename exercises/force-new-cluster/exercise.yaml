@@ -2,10 +2,12 @@ title: One survivor, and no backup
 lesson: disaster
 minutes: 12
 level: 4
+version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5; do etcdctl put /orders/$i $i; done
   sleep 2
+fault: |
   lab kill m2 m3
   lab wipe m2
   lab wipe m3
@@ -13,7 +15,7 @@ start: |
 
 steps:
   - id: safe
-    title: A snapshot of the survivor is in survivor.db
+    title: A snapshot of m1 is saved in `survivor.db`
     until: saved("survivor.db") and saved("survivor.db").rev >= first.revision and len(voters) == 3
     points: 2
     hints:
@@ -23,7 +25,7 @@ steps:
       Before anything that cannot be undone, make a copy. If the next step goes wrong, this is what you have.
 
   - id: alone
-    title: m1 is a cluster of one, and acknowledged a write to the key alone
+    title: m1 is a single-member cluster and acknowledged a write to `alone`
     until: voters == [m1] and leader == m1 and acked("alone") != None
     points: 2
     hints:
@@ -34,8 +36,12 @@ steps:
       be two clusters now.
 
   - id: three
-    title: Three voting members are up and have all the data
-    until: len(voters) == 3 and leader and all([m.healthy and m.applied == leader.applied for m in voters]) and committed("/orders/5") == "5"
+    title: Three voting members are healthy and have all the data
+    until: >
+      members == [m1, m2, m3] and not learners and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
+      missing("/orders/")
+    final: true
     points: 4
     credit:
       - when: len(voters) == 2 and leader and all([m.healthy for m in voters])
@@ -46,7 +52,7 @@ steps:
 
 never:
   - when: len(voters) == 1 and not snapshots
-    say: You made m1 a new cluster before you had a copy of its data. If that had gone wrong, nothing would be left. Start over.
+    say: You created a new cluster without a snapshot of the only remaining copy of the data. Restart the exercise.
     fatal: true
 
 par: {commands: 8, unavailable: 30s}

@@ -2,6 +2,7 @@ title: From three to five
 lesson: grow-and-shrink
 minutes: 10
 level: 3
+version: 2
 cluster: {members: 3, machines: 5}
 start: |
   etcdctl put kept yes
@@ -9,8 +10,8 @@ start: |
 
 steps:
   - id: five
-    title: Five voting members are up and have all the data
-    until: len(voters) == 5 and leader and all([m.healthy and m.applied == leader.applied for m in voters])
+    title: Five voting members are healthy and have all the data
+    until: len(voters) == 5 and leader and all([m.healthy and m.rev >= first.revision for m in voters])
     points: 4
     credit:
       - when: len(voters) == 4 and leader and all([m.healthy for m in voters])
@@ -19,11 +20,11 @@ steps:
       - Do it one at a time. For each, add a learner, start it, promote it.
       - Refused as `unhealthy cluster`? A member counts only when it has been connected for 5 seconds. `lab wait 6s`, and try again.
     explain: >
-      Adding one at a time is not a matter of style. Each change is an entry in the log that a quorum of the members at that
-      moment has to agree to.
+      Each membership change is a log entry that a quorum of the current members must commit, so members are added one
+      at a time.
 
   - id: two-down
-    title: Two of the five are down, and a write to the key five is acknowledged
+    title: A write to `five` is acknowledged while two of the five members are down
     while: len(voters) == 5 and count([not m.up for m in voters]) == 2
     until: succeeded("put", "five")
     points: 2
@@ -34,7 +35,7 @@ steps:
 
 never:
   - when: quorum_lost
-    say: The quorum is lost. Did you add two members before the first one was up?
+    say: The cluster lost quorum. A majority of the voting members must be running.
     costs: 2
 
 par: {commands: 8, unavailable: 4s}

@@ -2,6 +2,7 @@ title: Added, but never started
 lesson: start-a-member
 minutes: 7
 level: 2
+version: 2
 cluster: {members: 3, machines: 4}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done
@@ -10,7 +11,7 @@ start: |
 
 steps:
   - id: joined
-    title: m4 is up, belongs to the cluster, and has all the data
+    title: m4 has joined the cluster and has all the data
     until: m4.voter and up(m4) and leader and m4.applied == leader.applied and len(voters) == 4
     points: 3
     hints:
@@ -18,10 +19,11 @@ steps:
       - Its start flags have to say that the cluster exists already. `--initial-cluster-state=existing`, and a list of all four.
       - "`lab start m4 --initial-cluster=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380,m4=http://10.0.0.14:2380 --initial-cluster-state=existing`"
     explain: >
-      It asked the others who belongs to the cluster, found itself in the list by its peer URL, and got all data.
+      m4 fetched the member list from its peers, identified itself by its peer URL, and received the data from the
+      leader.
 
   - id: spare
-    title: One of the four is down, and a write to the key spare is acknowledged
+    title: A write to `spare` is acknowledged while one of the four members is down
     while: len(voters) == 4 and m4.starts > 0 and count([not m.up for m in voters]) == 1
     until: succeeded("put", "spare")
     hints:
@@ -31,7 +33,7 @@ steps:
 
 never:
   - when: quorum_lost
-    say: The quorum of four is three.
+    say: The cluster lost quorum. Three of the four members must be running.
     costs: 2
 
 par: {commands: 4, unavailable: 4s}

@@ -2,6 +2,7 @@ title: The database is full
 lesson: space
 minutes: 9
 level: 3
+version: 2
 cluster: {members: 3}
 start: |
   for m in m1 m2 m3; do lab stop $m; lab start $m --quota-backend-bytes=1000000; lab wait 4s; done
@@ -22,36 +23,39 @@ steps:
       The old values are gone. The file is as large as before, but now there is room in it.
 
   - id: defragmented
-    title: Each of the three databases is defragmented
+    title: The database of each member is defragmented
     until: all([m.defragmented for m in members])
     points: 2
     hints:
       - "`etcdctl defrag` does it for all endpoints, one after the other."
     explain: >
-      Only now are the files smaller. A member answers nobody while it defragments, so they do it one after the other.
+      Defragmentation shrinks the files. It blocks requests to the member, so run it on one member at a time.
 
   - id: disarmed
-    title: No alarm is raised any more
+    title: No alarm is active
     until: not alarms and compacted >= first.revision
+    final: true
     points: 2
     hints:
       - "`etcdctl alarm list`, and `etcdctl alarm disarm`."
     explain: >
-      The alarm does not go away by itself, however much room there is. Somebody has to say that the problem is solved.
+      The alarm does not clear automatically when space is freed. You must disarm it.
 
   - id: written
-    title: A write to the key room is acknowledged
-    until: succeeded("put", "room") and not alarms
+    title: A write to `room` is acknowledged
+    until: succeeded("put", "room") and not alarms and leader and committed("room") != None
+    final: true
     hold: 1s
     hints:
       - "`etcdctl put room yes`"
 
 never:
   - when: missing("load/")
-    say: A key under load/ is gone, or has another value. These keys are somebody's data.
+    say: A key under `load/` was deleted or changed.
     costs: 1
 
 par: {commands: 5, unavailable: 1s}
 
 explain: >
-  Compact, defragment, disarm, in this order. kube-apiserver compacts every five minutes by itself; the rest is yours.
+  Compact, defragment, and then disarm the alarm. kube-apiserver compacts every five minutes, but does not do the other
+  two steps.

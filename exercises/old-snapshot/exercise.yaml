@@ -2,11 +2,13 @@ title: Only an old snapshot
 lesson: disaster
 minutes: 10
 level: 4
+version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done
   sleep 1
   ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl snapshot save nightly.db
+fault: |
   for i in 4 5; do etcdctl put /orders/$i $i; done
   sleep 1
   lab kill all
@@ -14,7 +16,7 @@ start: |
 
 steps:
   - id: looked
-    title: You looked into nightly.db
+    title: You inspected `nightly.db`
     until: verified("nightly.db")
     hints:
       - "`etcdutl snapshot status nightly.db -w table`"
@@ -22,8 +24,12 @@ steps:
       The snapshot has three keys and revision 4, but five orders were acknowledged.
 
   - id: restored
-    title: All three members run on data restored from it
-    until: all([restored(m) and m.healthy for m in machines]) and len(voters) == 3
+    title: All three members run as one cluster restored from the snapshot
+    until: all([restored(m) and m.healthy and m.leader == leader for m in [m1, m2, m3]]) and len(voters) == 3
+    check: |
+      for m in m1 m2 m3; do
+        expect "Number of members in the member list of $m" 3 "$(etcdctl --endpoints $m:2379 member list | wc -l)"
+      done
     points: 3
     credit:
       - when: count([restored(m) for m in machines]) >= 1
@@ -32,11 +38,15 @@ steps:
       - One restore for each member, from the same file, each with its own name and peer URL, all with the same `--initial-cluster`.
       - "m1's directory is m1.etcd: `etcdutl snapshot restore nightly.db --name m1 --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-advertise-peer-urls http://10.0.0.11:2380 --data-dir m1.etcd`"
     explain: >
-      This is a new cluster with old keys, and its log begins again. Never start a data directory of the old cluster beside it.
+      The restore creates a new cluster with a new log. Never start one of its members with a data directory from the
+      old cluster.
 
   - id: told
-    title: The orders of the snapshot are there, and /lost/orders says how many are not
-    until: committed("/orders/3") == "3" and committed("/orders/4") == None and str(committed("/lost/orders")).strip() == "2" and version("/lost/orders") <= 2
+    title: "`/lost/orders` contains the number of lost orders"
+    until: >
+      str(committed("/lost/orders")).strip() == "2" and version("/lost/orders") <= 2 and
+      count([r.done for r in asked("put", "/lost/orders")]) <= 2
+    final: true
     hold: 3s
     points: 2
     hints:

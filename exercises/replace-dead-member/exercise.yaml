@@ -2,10 +2,12 @@ title: Replace a dead member
 lesson: replace-a-member
 minutes: 9
 level: 3
+version: 2
 cluster: {members: 3, machines: 4}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done
   sleep 6
+fault: |
   lab kill m3
   lab wipe m3
   lab until leader
@@ -13,25 +15,30 @@ start: |
 steps:
   - id: removed
     title: m3 is no longer a member
-    until: not m3.voter and len(voters) == 2 and leader
+    until: not m3.voter and leader
     points: 2
     hints:
-      - The dead one goes first. An `add` would be refused while a member is missing, and with four members the quorum would be three.
+      - Remove the failed member first. The cluster rejects `member add` while a member is down.
       - "`etcdctl member list` shows the ID, `etcdctl member remove ID` removes it."
     explain: >
-      A removal needs no answer from the member that is removed. Two members, quorum two: for the moment none may fail.
+      A member can be removed while it is down. Quorum is now two of two, so the cluster cannot tolerate a failure.
 
   - id: added
-    title: A new member is added
+    title: m4 is a member
     until: m4.voter or m4.learner
+    final: true
     hints:
       - "`etcdctl member add m4 --peer-urls=http://10.0.0.14:2380` prints how m4 has to be started. If it is refused as unhealthy, wait: members count as connected after 5 seconds."
     explain: >
-      It counts already, though nothing runs there yet: three members, quorum two, two alive. Until m4 runs, no other member may fail.
+      A voting member counts toward quorum as soon as it is added. Until m4 runs, the cluster cannot tolerate a failure.
 
   - id: well
-    title: Three voting members are up, with everything that was written
-    until: len(voters) == 3 and leader and all([m.healthy and m.applied == leader.applied for m in voters]) and m4.voter and not m3.voter and not missing("/orders/")
+    title: Three voting members are healthy and have all the data
+    until: >
+      members == [m1, m2, m4] and not learners and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
+      missing("/orders/")
+    final: true
     hold: 2s
     points: 3
     hints:
@@ -42,10 +49,10 @@ steps:
 
 never:
   - when: len(voters) > 3
-    say: Four members, one of them dead, need three of three. Remove the dead one first.
+    say: The cluster has more than three voting members. Remove the failed member first.
     costs: 2
   - when: quorum_lost
-    say: The quorum is lost. Start the two that are left, or the new one.
+    say: The cluster lost quorum. Keep m1 and m2 running.
     costs: 2
 
 par: {commands: 5, unavailable: 4s}

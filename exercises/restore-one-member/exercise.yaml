@@ -2,6 +2,7 @@ title: One disk is damaged
 lesson: backup-and-restore
 minutes: 9
 level: 3
+version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done
@@ -15,35 +16,39 @@ start: |
 
 steps:
   - id: out
-    title: m3 is no longer a member, and its disk is empty
-    until: not m3.voter and not m3.learner and wiped(m3) > 0 and len(voters) == 2
+    title: The corrupt member is removed from the cluster
+    until: not m3.voter and not m3.learner and m1.voter and m2.voter
     points: 2
     hints:
       - You cannot trust a damaged log. Everything m3 had, the other two have as well.
-      - "`etcdctl member remove ID`, and `lab wipe m3`. You need both, or m3 comes back as a member that nobody knows."
+      - Run `etcdctl member remove ID`. Then run `lab wipe m3`, because the new member needs an empty data directory.
     explain: >
       Its old identity is gone with its data. A member that has forgotten what it voted for must not come back under the same
       ID.
 
   - id: back
-    title: m3 is a voting member again, up, and has all four orders
-    until: m3.voter and up(m3) and len(voters) == 3 and leader and m3.applied == leader.applied and committed("/orders/4") == "4"
+    title: m3 is a healthy voting member again and has all four orders
+    until: >
+      members == [m1, m2, m3] and not learners and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
+      missing("/orders/")
+    final: true
     points: 3
     hints:
       - "`etcdctl member add m3 --peer-urls=http://10.0.0.13:2380`, and start it as one that joins: `--initial-cluster-state=existing`."
       - "`lab start m3 --initial-cluster=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-cluster-state=existing`"
     explain: >
-      No snapshot file was needed: a quorum was there, and it had everything. Backups are for when it is not.
+      No snapshot was needed, because the cluster still had quorum and all the data.
 
 never:
   - when: any([m.starts > 0 or not m.up for m in [m1, m2]])
-    say: m1 or m2 was taken down. They were well, and were to be left alone. Restart the exercise.
+    say: m1 or m2 was stopped, which the task does not allow. Restart the exercise.
     fatal: true
   - when: quorum_lost
-    say: The quorum is lost. Right now, m1 and m2 are all you have.
+    say: The cluster lost quorum. It needs both m1 and m2.
     costs: 2
   - when: any([restored(m) for m in machines])
-    say: A restored data directory is the beginning of a new cluster, with a log of its own. Do not mix it with members that run.
+    say: Restoring a snapshot creates a new cluster. A restored data directory cannot join the existing one.
     costs: 1
 
 par: {commands: 5, unavailable: 4s}

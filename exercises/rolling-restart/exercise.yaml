@@ -2,6 +2,7 @@ title: Restart everything without a failed write
 lesson: upgrades
 minutes: 10
 level: 3
+version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John
@@ -9,42 +10,58 @@ start: |
 
 steps:
   - id: one
-    title: One member was restarted and has caught up
+    title: One follower was restarted and has caught up
     until: count([m.starts > 0 and m.up for m in members]) >= 1 and leader and all([m.up and m.applied == leader.applied for m in members])
     hints:
       - Begin with a follower. `lab stop follower`, `lab start all`, and wait until it has all the data.
 
   - id: two
-    title: Two members were restarted and have caught up
+    title: Both followers were restarted and have caught up
     until: count([m.starts > 0 and m.up for m in members]) >= 2 and leader and all([m.up and m.applied == leader.applied for m in members])
     hints:
       - The other follower.
 
   - id: three
-    title: All three were restarted, and the cluster was never without a leader for long
+    title: The leader was restarted last, with less than half a second without a leader
     until: all([m.starts > 0 for m in members]) and leader and unavailable < 0.5
+    final: true
     points: 3
     hints:
-      - The leader comes last. `lab stop` lets it hand over before it ends; `lab kill` does not.
+      - "`lab stop` lets the leader transfer leadership before it exits. `lab kill` does not."
     explain: >
-      A leader that is asked to stop hands over first. One that is killed leaves the others waiting for a timer, a second or two.
+      A leader that stops gracefully transfers leadership first. If it is killed, the other members wait for an election
+      timeout.
 
   - id: written
-    title: A write to the key upgraded is acknowledged, on all members
-    until: succeeded("put", "upgraded") and leader and all([m.up and m.applied == leader.applied for m in members])
+    title: A write to `upgraded` is acknowledged and replicated to all members
+    until: >
+      succeeded("put", "upgraded") and committed("upgraded") != None and len(members) == 3 and len(voters) == 3 and
+      leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+    final: true
     hints:
       - "`etcdctl put upgraded yes`"
 
 never:
   - when: count([not m.up for m in members]) > 1
-    say: Two were down at once. The cluster can only spare one at a time.
-    costs: 2
+    say: Two members were down at the same time. Restart the exercise.
+    fatal: true
   - when: writes.failed > 0 or writes.unknown > 0
-    say: A write was not acknowledged. Clients would have seen an error. Restart the exercise.
+    say: A write was not acknowledged, so a client saw an error. Restart the exercise.
+    fatal: true
+  - when: >
+      any([not m.up or m.starts > 0 for m in members if m == first.leader]) and
+      any([m.starts == 0 for m in members if m != first.leader])
+    say: The original leader was stopped before both followers had been restarted. Restart the exercise.
+    fatal: true
+  - when: >
+      leader and leader.starts == 0 and leader == first.leader and any([not m.up for m in members]) and
+      any([m.up and m.starts > 0 and not m.leader for m in members])
+    say: A follower was stopped before the other one had rejoined. Restart the exercise.
     fatal: true
 
 par: {commands: 9, unavailable: 500ms}
 
 explain: >
-  An upgrade of etcd is this, with another binary in between. Wait for the member to have caught up, and only then touch
-  the next.
+  A rolling upgrade follows the same procedure, and replaces the binary while each member is stopped. Always wait for a
+  member to catch up before you stop the next.

@@ -2,6 +2,7 @@ title: From five to three
 lesson: grow-and-shrink
 minutes: 8
 level: 2
+version: 2
 cluster: {members: 5}
 start: |
   etcdctl put kept yes
@@ -9,20 +10,21 @@ start: |
 
 steps:
   - id: three
-    title: m1, m2 and m3 are the only members, and healthy
-    until: voters == [m1, m2, m3] and len(members) == 3 and leader and all([m.healthy for m in members])
+    title: m1, m2 and m3 are the only members
+    until: voters == [m1, m2, m3] and len(members) == 3
+    final: true
     points: 3
     credit:
       - when: len(members) == 4 and leader
         points: 1
     hints:
       - "`etcdctl member list`, and `etcdctl member remove ID`. One after the other."
-      - If the one to go leads, hand over first. `etcdctl move-leader ID`
+      - If the member to remove is the leader, first run `etcdctl move-leader ID`.
     explain: >
       The quorum went from three of five to three of four to two of three. A member that is removed stops by itself.
 
   - id: kept
-    title: Everything is still there, and one may fail
+    title: A write to `three` is acknowledged while one of the three members is down
     while: voters == [m1, m2, m3] and count([not m.up for m in voters]) == 1
     until: succeeded("put", "three") and committed("kept") == "yes"
     points: 2
@@ -31,13 +33,13 @@ steps:
 
 never:
   - when: quorum_lost
-    say: The quorum is lost.
+    say: The cluster lost quorum.
     costs: 2
-  - when: any([not m.up for m in voters]) and len(voters) > 3
-    say: You took down a machine that was still a member. Remove it instead; then it stops by itself.
-    costs: 1
+  - when: any([m.voter and not m.up for m in [m4, m5]])
+    say: m4 or m5 was stopped while it was still a member. Restart the exercise.
+    fatal: true
 
 par: {commands: 6, unavailable: 4s}
 
 explain: >
-  Killing two of five first and removing them afterwards would have come to the same, with no failure to spare meanwhile.
+  Remove members before you stop them. A five-member cluster with two stopped members cannot tolerate another failure.

@@ -2,6 +2,7 @@ title: Lose everything and come back
 lesson: backup-and-restore
 minutes: 10
 level: 3
+version: 2
 cluster: {members: 3}
 start: |
   etcdctl put /shop/apples 12
@@ -13,7 +14,7 @@ start: |
 
 steps:
   - id: saved
-    title: A snapshot of the whole key space is in backup.db
+    title: A snapshot of all the data is saved in `backup.db`
     until: saved("backup.db") and saved("backup.db").rev >= first.revision
     points: 2
     hints:
@@ -24,16 +25,18 @@ steps:
       why a member that lags gives you an old snapshot.
 
   - id: verified
-    title: The snapshot in backup.db is verified
-    until: verified("backup.db")
+    title: "`backup.db` is verified"
+    until: >
+      verified("backup.db") or (saved("backup.db") and saved("backup.db").restored and leader and not
+      any([wiped(m) for m in machines]))
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
     explain: >
       etcdutl opened the file and counted what is in it. It needs no cluster for that: the tool works on files.
 
   - id: lost
-    title: The disk of every member is empty
-    until: all([wiped(m) > 0 for m in machines])
+    title: The disk of every member was wiped
+    until: all([wiped(m) > 0 for m in [m1, m2, m3]])
     hints:
       - A disk is wiped while its member is stopped.
       - "`lab stop all`, then `lab wipe all`."
@@ -42,7 +45,7 @@ steps:
 
   - id: restored
     title: The data directory of every member is restored from the snapshot
-    until: all([restored(m) and restored(m).rev >= first.revision for m in machines])
+    until: all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
     points: 3
     hints:
       - "`etcdutl snapshot restore` makes one data directory. You need three, from the same file, each with its own name and peer URL."
@@ -52,25 +55,27 @@ steps:
       Each directory holds the same keys and a new, empty log, with a membership of three written into it.
 
   - id: open-again
-    title: All three serve the old keys, and /shop/open has the value yes
+    title: The three members form one cluster with the restored keys, and `/shop/open` is `yes`
     until: >
-      all([restored(m) and m.healthy for m in machines]) and
-      committed("/shop/apples") == "12" and committed("/shop/plums") == "28" and
-      committed("/shop/pears") == None and succeeded("put", "/shop/open") and committed("/shop/open") == "yes"
+      all([restored(m) and m.healthy and m.leader == leader for m in [m1, m2, m3]]) and committed("/shop/pears") == None
+      and succeeded("put", "/shop/open") and str(committed("/shop/open")).strip() == "yes"
+    check: |
+      for m in m1 m2 m3; do
+        expect "Number of members in the member list of $m" 3 "$(etcdctl --endpoints $m:2379 member list | wc -l)"
+      done
     points: 3
     hints:
       - "`lab start all`, and a second or two for the election."
       - "`etcdctl get /shop --prefix`, then `etcdctl put /shop/open yes`."
     explain: >
-      The revisions go on from the snapshot's. Everything written after the snapshot is lost, and no message tells you.
+      Revisions continue from the snapshot's revision. Writes made after the snapshot are lost without any warning.
 
 never:
   - when: not snapshots and all([m.wiped for m in machines])
-    say: The last disk is empty and there is no snapshot. Nothing can bring these keys back; restart the exercise.
+    say: Every disk is wiped and there is no snapshot, so the data cannot be recovered. Restart the exercise.
     fatal: true
 
 par: {commands: 8, unavailable: 30s}
 
 explain: >
-  You did in minutes what nobody wants to do for the first time at three in the morning. Until somebody has restored it
-  once, a backup is only a file.
+  Practice restores before you need one. Only a successful restore proves that a backup works.

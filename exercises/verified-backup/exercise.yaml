@@ -2,6 +2,7 @@ title: A backup you can trust
 lesson: backup-and-restore
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   lab until leader
@@ -15,8 +16,10 @@ start: |
 
 steps:
   - id: saved
-    title: backup.db has everything that is committed
+    title: "`backup.db` contains all committed data"
     until: saved("backup.db") and saved("backup.db").rev >= first.revision
+    check: |
+      etcdutl snapshot status backup.db > /dev/null || fail "backup.db is not a valid snapshot"
     points: 3
     hints:
       - A snapshot holds what its member has. One of the three is behind.
@@ -25,26 +28,26 @@ steps:
       A backup job that always asks the first member may ask one that is cut off, and nobody notices.
 
   - id: verified
-    title: It is verified
-    until: verified("backup.db") and saved("backup.db").rev >= first.revision
+    title: "`backup.db` is verified"
+    until: >
+      saved("backup.db") and (verified("backup.db") or saved("backup.db").restored) and
+      saved("backup.db").rev >= first.revision
+    final: true
     hints:
       - "`etcdutl snapshot status backup.db -w table`"
     explain: >
       Compare its revision with the cluster's. That is the check that matters, and most scripts skip it.
 
   - id: copied
-    title: /backups/revision has the revision of the snapshot
+    title: "`/backups/revision` contains the snapshot's revision"
     until: saved("backup.db") and saved("backup.db").rev >= first.revision and str(committed("/backups/revision")).strip() == str(saved("backup.db").rev)
+    final: true
     points: 2
     hints:
       - "`etcdutl snapshot status backup.db -w json` shows it, and so does the column REVISION. `etcdctl put /backups/revision NUMBER`, through a member that is not cut off."
 
-never:
-  - when: missing("/registry/")
-    say: A key under /registry is gone, or has another value. A backup changes nothing.
-    costs: 2
-
 par: {commands: 4, unavailable: 1s}
 
 explain: >
-  Saved, verified, and compared with the cluster's revision. What is still missing is a restore, on another machine.
+  You saved the snapshot, verified it and compared its revision with the cluster's. A complete test also restores it on
+  another machine.

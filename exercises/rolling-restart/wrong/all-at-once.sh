@@ -1,4 +1,4 @@
-# stops at: three
+# stops at: one
 lab stop all
 lab start all
 lab wait 6s

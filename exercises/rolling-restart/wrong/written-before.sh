@@ -1,4 +1,4 @@
 # stops at: written
 etcdctl put upgraded "not yet"
-for m in m1 m2 m3; do lab stop $m; lab start $m; lab wait 5s; done
+for m in $(lab status | awk '$3 == "follower" {print $1}') $(lab status | awk '$3 == "leader" {print $1}'); do lab stop $m; lab start $m; lab wait 5s; done
 etcdctl get upgraded

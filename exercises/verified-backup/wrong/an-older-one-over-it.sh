@@ -1,4 +1,4 @@
-# stops at: copied
+# stops at: saved
 # A good snapshot is saved and verified, and then one of the member that is behind takes its place.
 sleep 3
 LEADER=$(lab status | awk '$3 == "leader" {print $1}')

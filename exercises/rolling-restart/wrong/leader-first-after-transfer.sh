@@ -1,4 +1,5 @@
-# The leader hands over first, and then everybody is a follower in turn.
+# stops at: one
+# Transfers leadership, but restarts the original leader first.
 OLD=$(lab status | awk '$3 == "leader" {print $1}')
 HEIR=$(lab status | awk '$3 == "follower" {print $1}' | head -n 1)
 THIRD=$(lab status | awk '$3 == "follower" {print $1}' | tail -n 1)
