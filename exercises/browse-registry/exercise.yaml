@@ -2,6 +2,7 @@ title: Look around in /registry
 lesson: put-and-get
 minutes: 8
 level: 1
+version: 2
 vary:
   ns: [shop, monitoring, kube-system]
   svc: [orders, cart, payments]
@@ -10,21 +11,23 @@ cluster: {members: 3, data: kubernetes}
 any_order: true
 steps:
   - id: pods
-    title: The number of pods in {{ns}} is in /answers/pods
+    title: "`/answers/pods` contains the number of Pods in `{{ns}}`"
     until: str(committed("/answers/pods")).strip() == str(len(keys("/registry/pods/{{ns}}/")))
     hold: 2s
+    final: true
     hints:
       - A key is /registry, the kind, the namespace and the name, joined by slashes.
       - "`etcdctl get /registry/pods/{{ns}}/ --prefix --keys-only | grep -c .` counts the lines that are not empty."
     explain: >
-      `kubectl get pods -n {{ns}}` asks for this prefix. That is why a list is cheap and a search by label is not: etcd knows
-      prefixes, and nothing else.
+      `kubectl get pods -n {{ns}}` reads this prefix. etcd can select only by key range, so listing a namespace is cheap
+      and searching by label is not.
 
   - id: address
-    title: The cluster IP of the service {{svc}} is in /answers/ip
+    title: "`/answers/ip` contains the cluster IP of the `{{svc}}` Service"
     until: >
       str(committed("/answers/ip")).strip().startswith("10.") and
       ("\"clusterIP\":\"" + str(committed("/answers/ip")).strip() + "\"") in str(was("/registry/services/specs/shop/{{svc}}"))
+    final: true
     points: 2
     hints:
       - "Services are under `/registry/services/specs/`."
@@ -33,9 +36,10 @@ steps:
       The real API server writes this object as protobuf, not as JSON. The key is the same.
 
   - id: biggest
-    title: The deployment in shop with 4 replicas is in /answers/biggest
+    title: "`/answers/biggest` names the Deployment in `shop` that has 4 replicas"
     until: "\"\\\"replicas\\\":4\" in str(was(\"/registry/deployments/shop/\" + str(committed(\"/answers/biggest\")).strip()))"
     hold: 2s
+    final: true
     points: 2
     hints:
       - "`etcdctl get /registry/deployments/shop/ --prefix` shows all four. Each holds `\"replicas\":` and a number."
@@ -44,14 +48,14 @@ steps:
 
 never:
   - when: missing("/registry/")
-    say: A key under /registry is gone, or has another value. In a real cluster that was somebody's pod, or worse.
+    say: A key under /registry was deleted or changed. On a real cluster, this damages a Kubernetes object.
     costs: 2
   - when: len(keys("/registry/")) > 141
-    say: There is a new key under /registry. Only kube-apiserver writes there.
+    say: A key was added under /registry. Only kube-apiserver should write there. Delete the key.
     costs: 1
 
 par: {commands: 6}
 
 explain: >
-  Nobody asked who you are, and no namespace was hidden from you. Whoever reaches port 2379, and need not show a certificate,
-  is the administrator of the Kubernetes cluster.
+  You read every namespace without authenticating. Unless etcd requires client certificates, anyone who can reach port
+  2379 has full control of the Kubernetes cluster.

@@ -2,12 +2,13 @@ title: Away for too long
 lesson: log-replication
 minutes: 8
 level: 3
+version: 2
 cluster: {members: 3, snapshot_count: 500}
 start: etcdctl put name John
 
 steps:
   - id: away
-    title: One member is down, and at least 1500 writes have been acknowledged since
+    title: One member is down and has missed at least 1500 writes
     until: leader and count([not m.up for m in members]) == 1 and any([not m.up and leader.index >= m.index + 1500 for m in members])
     hints:
       - "`lab kill follower`, then `lab load --clients 16 --writes 2000`."
@@ -16,23 +17,26 @@ steps:
       everything that the absent one is missing.
 
   - id: installed
-    title: The member is back, and got a snapshot from the leader instead of the entries
+    title: The member has rejoined and received a snapshot from the leader
     until: any([m.installed > 0 for m in members])
     points: 2
     hints:
       - Give the others time to throw old entries away before you bring it back. `lab wait 25s`
       - "`lab start all`, then wait a few seconds."
     explain: >
-      First the state as a whole, then the entries behind it. This costs the leader a read of its whole database and the
-      network a copy of it.
+      The leader sends its entire database and then the log entries that follow it. This costs disk reads and network
+      bandwidth.
 
   - id: level
-    title: All three have all the data, and a write to the key back is acknowledged
-    until: leader and succeeded("put", "back") and all([m.up and m.applied == leader.applied and m.rev == leader.rev for m in members])
+    title: All three members have caught up, and a write to `back` is acknowledged
+    until: >
+      leader and succeeded("put", "back") and all([m.up and m.applied == leader.applied and m.rev == leader.rev for m in
+      members]) and all([m.healthy for m in members]) and len(voters) == 3 and committed("back") != None
+    final: true
     hints:
       - "`etcdctl put back yes`"
 
 par: {commands: 5, unavailable: 1s}
 
 explain: >
-  A member that was away for a minute catches up in no time. One that was away for a day is copied anew.
+  After a short outage, a member catches up from the log. After a long one, it needs a full copy of the database.

@@ -2,6 +2,7 @@ title: The past is gone
 lesson: watches
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5 6 7 8; do etcdctl put /jobs/$i new; done
@@ -10,7 +11,7 @@ start: |
 
 steps:
   - id: refused
-    title: A watch from revision 3 on was refused
+    title: A watch from revision 3 is rejected
     until: watches.compacted >= 1
     hints:
       - "`timeout 2s etcdctl watch /jobs/ --prefix --rev=3`"
@@ -18,16 +19,21 @@ steps:
       `required revision has been compacted`: etcd can no longer promise that it has every change since revision 3.
 
   - id: listed
-    title: You read what is there now
-    until: all([succeeded("get", k) for k in keys("/jobs/")])
+    title: You read all current keys under `/jobs/`
+    until: >
+      all([any([r.done and (r.asked_rev == 0 or r.asked_rev >= mod(k)) for r in asked("get", k)]) for k in
+      keys("/jobs/")])
     hints:
       - "`etcdctl get /jobs/ --prefix`. Its header, with `-w json` or `-w fields`, has the revision."
     explain: >
       etcd can no longer tell you what changed while you were away. But you can read what there is now.
 
   - id: resumed
-    title: A watch that began right after your read reports a change to /jobs/9
-    until: committed("/jobs/9") != None and any([w.told >= mod("/jobs/9") for w in watches_on("/jobs/9")])
+    title: A watch on `/jobs/` that starts after the revision of your read reports `/jobs/9`
+    until: >
+      committed("/jobs/9") != None and any([w.from_rev > first.revision and w.from_rev <= mod("/jobs/9") and w.told >=
+      create("/jobs/9") for w in watches_on("/jobs/1")])
+    final: true
     points: 2
     hints:
       - Take the revision of your read, and add one.
@@ -39,4 +45,4 @@ steps:
 par: {commands: 4}
 
 explain: >
-  A client that was away too long has to start over. A good one does so by itself.
+  A client that was disconnected for too long must list the keys again. Well-written clients do this automatically.

@@ -2,6 +2,7 @@ title: Throw the history away
 lesson: space
 minutes: 5
 level: 2
+version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5 6 7 8 9 10; do etcdctl put config version-$i; done
@@ -9,7 +10,7 @@ start: |
 
 steps:
   - id: read-old
-    title: You read the key config as it was in the past
+    title: You read `config` at an earlier revision
     until: any([r.done and r.asked_rev > 0 and r.asked_rev < revision for r in asked("get", "config")])
     hints:
       - "`etcdctl get config --rev=4`"
@@ -17,22 +18,23 @@ steps:
       Every revision is still there. Reading at a fixed revision is how a list of many pages stays consistent.
 
   - id: compacted
-    title: The history is compacted
-    until: compacted > 2
+    title: The history is compacted up to the latest revision
+    until: compacted >= first.revision
     hints:
       - "The newest revision is 11: an empty store has revision 1, and ten writes came after it. `etcdctl compaction 11`"
 
   - id: gone
-    title: The same read of the past is refused
+    title: A read of `config` at the earlier revision is rejected
     until: any([r.outcome == "failed" and r.asked_rev > 0 and r.asked_rev < compacted for r in asked("get", "config")])
     points: 2
     hints:
       - Use the same command as before.
     explain: >
-      `required revision has been compacted`. Not an old value, and not the newest one instead: an error.
+      etcd returns the error `required revision has been compacted`. It never substitutes a newer value.
 
   - id: kept
-    title: The newest value is still there, and you read it
+    title: You read the current value of `config`, which is unchanged
+    while: compacted >= first.revision
     until: succeeded("get", "config") and committed("config") == "version-10"
     hints:
       - "`etcdctl get config`"
@@ -42,4 +44,5 @@ steps:
 par: {commands: 4}
 
 explain: >
-  Old versions are there for watches and long lists, not for keeping, because they take up room. To keep the past, save a snapshot.
+  etcd retains old revisions for watches and paginated lists, and they use disk space. To preserve an earlier state,
+  save a snapshot.

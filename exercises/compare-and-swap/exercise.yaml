@@ -2,14 +2,16 @@ title: Who gets the last one
 lesson: transactions
 minutes: 7
 level: 2
+version: 2
 vary:
   item: [lamp, chair, kettle]
 cluster: {members: 3}
 start: etcdctl put /stock/{{item}} 1
+allow: {change: "/stock/{{item}}"}
 
 steps:
   - id: anna
-    title: Anna got it, in a transaction
+    title: A conditional transaction makes Anna the owner
     until: any([r.done and r.compares and r.value == "anna" for r in asked("put", "/owner/{{item}}")])
     points: 2
     hints:
@@ -19,18 +21,20 @@ steps:
       The comparison and the writes were one entry in the log. Nothing could come between them.
 
   - id: same-step
-    title: Stock and owner were written in the same step
+    title: The stock and the owner were written in the same transaction
     until: committed("/stock/{{item}}") == "0" and mod("/stock/{{item}}") == mod("/owner/{{item}}")
+    final: true
     hints:
       - Put both writes into one transaction. Then they share one revision.
     explain: >
-      One transaction, one revision. Nobody can ever see one without the other.
+      A transaction creates one revision, so no client can see one write without the other.
 
   - id: bert
-    title: Bert tried the same in a transaction, and Anna still owns it
+    title: Bert's transaction fails its comparison, and Anna is still the owner
     until: >
       any([r.compares and r.value == "bert" and r.outcome == "acknowledged" and not r.done for r in asked("put", "/owner/{{item}}")]) and
       committed("/owner/{{item}}") == "anna" and version("/owner/{{item}}") == 1
+    final: true
     points: 2
     hints:
       - The same transaction with another name. Its comparison fails, so the other branch is taken.

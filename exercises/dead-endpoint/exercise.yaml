@@ -2,12 +2,15 @@ title: The endpoint you know is dead
 lesson: ask-any-member
 minutes: 5
 level: 1
+version: 2
 cluster: {members: 3}
-start: lab kill m1
+fault: |
+  lab kill m1
+  lab until leader
 
 steps:
   - id: alone
-    title: Through m1 alone, a write to /try is not acknowledged
+    title: A write to `/try` with m1 as the only endpoint fails
     while: not up(m1)
     until: failed("put", "/try", m1)
     hints:
@@ -17,9 +20,10 @@ steps:
       The cluster is fine: two of three are a quorum. This client does not know of the other two.
 
   - id: several
-    title: With several endpoints the write to /try is acknowledged, while m1 is still down
+    title: A write to `/try` through another endpoint is acknowledged, and m1 is still down
     while: not up(m1)
-    until: succeeded("put", "/try")
+    until: succeeded("put", "/try") and committed("/try") != None
+    final: true
     points: 2
     hints:
       - "Use all three, separated by commas: http://10.0.0.11:2379,http://10.0.0.12:2379,http://10.0.0.13:2379."

@@ -2,12 +2,13 @@ title: To the edge, and not over it
 lesson: quorum-table
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 5}
 start: etcdctl put name John
 
 steps:
   - id: edge
-    title: Two followers are down, the leader is the same, and the key edge is written
+    title: A write to `edge` is acknowledged while two followers are down
     while: count([not m.up for m in members]) == 2 and leader == first.leader
     until: succeeded("put", "edge")
     points: 2
@@ -17,8 +18,10 @@ steps:
       A leader that still reaches a majority keeps leading. There was no election, and nothing was interrupted.
 
   - id: exchanged
-    title: The other two followers are down instead, and the key exchanged is written
-    while: count([not m.up for m in members]) == 2 and leader == first.leader and all([m.starts > 0 or fault("resume", m) or not m.up or m == leader for m in members])
+    title: A write to `exchanged` is acknowledged while the other two followers are down
+    while: >
+      count([m.state in ("down", "paused") for m in members]) == 2 and all([m.starts > 0 or fault("resume", m) or not
+      m.up or m == first.leader for m in members])
     until: succeeded("put", "exchanged")
     points: 3
     hints:
@@ -28,22 +31,25 @@ steps:
       The order matters: first back up to five, then down to three.
 
   - id: whole
-    title: All five are up and have all the data
-    until: leader and all([m.up and m.applied == leader.applied for m in members])
+    title: All five members are running and have caught up
+    until: >
+      leader and all([m.healthy for m in members]) and len(voters) == 5 and all([m.applied == leader.applied for m in
+      members]) and committed("exchanged") != None
     hold: 2s
+    final: true
     hints:
       - "`lab start all`, then wait a few seconds."
 
 never:
   - when: leader and leader != first.leader
-    say: Another member leads now. `etcdctl move-leader` gives the office back to the one that had it.
-    costs: 1
-  - when: quorum_lost
-    say: Three of five were down at once, so writes stopped.
-    costs: 2
+    say: The leader changed. Restart the exercise, and take down only followers.
+    fatal: true
+  - when: count([m.state in ("down", "paused") for m in members]) > 2
+    say: Three members were down at the same time, so the cluster lost quorum. Restart the exercise.
+    fatal: true
 
 par: {commands: 8, unavailable: 1s}
 
 explain: >
-  Planned work on a cluster follows the same rule: one member after the other, and the next one only when the cluster is
-  whole again.
+  Follow the same rule during maintenance: take down one member at a time, and wait for the cluster to recover before
+  you continue.

@@ -2,33 +2,36 @@ title: Kill the leader
 lesson: leader-and-followers
 minutes: 5
 level: 1
+version: 2
 cluster: {members: 3}
 start: etcdctl put name John
+allow: {change: name}
 
 steps:
   - id: leader-down
-    title: The member that leads is down
+    title: The leader is down
     until: fallen and not up(fallen)
     hints:
       - "`etcdctl endpoint status -w table` has a column IS LEADER."
       - "`lab kill m2` kills m2, and `lab kill leader` kills whichever member leads."
     explain: >
-      A killed process cannot say goodbye. The followers only notice that its heartbeats have stopped.
+      A killed process cannot notify its peers. The followers only notice that its heartbeats have stopped.
 
   - id: new-leader
     title: The other two elect a leader
     until: fallen and leader and leader != fallen
     within: 10s
     hints:
-      - This happens by itself. The election timeout is between one and two seconds.
-      - "`lab until leader` waits until somebody leads."
+      - The election starts automatically after a timeout of one to two seconds.
+      - "`lab until leader` waits until there is a leader."
     explain: >
-      Two of three are a majority, so two votes elect. The new leader has a higher term: from then on, nobody follows
-      orders from the old term.
+      Two of three members are a majority, so two votes are enough. The new leader has a higher term, and members reject
+      messages from earlier terms.
 
   - id: write
-    title: The key name has the value Jane, written under the new leader
-    until: succeeded("put", "name") and committed("name") == "Jane"
+    title: "`name` is set to `Jane` under the new leader"
+    until: succeeded("put", "name") and str(committed("name")).strip() == "Jane"
+    final: true
     points: 2
     hints:
       - "`etcdctl put name Jane`, once there is a new leader."
@@ -38,10 +41,10 @@ steps:
 
 never:
   - when: quorum_lost
-    say: Two of the three cannot be reached, so nobody can be elected. Start one of them again.
+    say: Two of the three members are unreachable, so no leader can be elected. Bring one of them back.
 
 par: {commands: 2, unavailable: 4s}
 
 explain: >
-  Nobody repaired anything, and still the cluster was writable again after a second or two. That pause is what the loss
-  of a leader costs. But now the cluster has no member to spare: bring the dead one back.
+  The cluster recovered automatically, and writes paused for only a second or two. It cannot tolerate another failure
+  until you bring the failed member back.

@@ -2,6 +2,7 @@ title: One lock, two holders
 lesson: leases-and-locks
 minutes: 10
 level: 4
+version: 2
 cluster: {members: 3}
 start: |
   cat > work.sh <<'EOF'
@@ -13,8 +14,8 @@ start: |
 
 steps:
   - id: held
-    title: The first worker holds the lock job, through m3
-    until: any([succeeded("put", k, m3) for k in keys("job/")])
+    title: The first worker holds the lock `job` through m3, with a TTL of 5 seconds
+    until: any([succeeded("put", k, m3) and ttl_of(k) == 5 for k in keys("job/")])
     hints:
       - "`etcdctl lock NAME COMMAND` runs a command while it holds a lock, and sets ETCD_LOCK_KEY for it. work.sh is ready in your home directory."
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.13:2379 etcdctl lock --ttl=5 job -- sh work.sh first 40 > first.txt &`"
@@ -22,17 +23,17 @@ steps:
       The lock is a key with a lease of five seconds. `etcdctl lock` renews it as long as its command runs.
 
   - id: lost
-    title: m3 is cut off, and the lease of the first holder ran out
-    until: partitioned and leases.expired >= 1
+    title: m3 is partitioned, and the first worker's lease has expired
+    until: partitioned and not connected(m3, m1) and not connected(m3, m2) and leases.expired >= 1
     points: 2
     hints:
-      - "`lab partition m3`, and more than five seconds."
+      - Run `lab partition m3`, and wait for more than five seconds.
     explain: >
       To the cluster, the first holder is gone. It doesn't know that yet, and keeps working.
 
   - id: second
-    title: The second worker got the lock on the other side, and wrote result
-    until: partitioned and committed("result") == "second"
+    title: The second worker writes `result` while it holds the lock
+    until: partitioned and committed("result") == "second" and any([create(k) < mod("result") for k in keys("job/")])
     points: 2
     hints:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.11:2379,http://10.0.0.12:2379 etcdctl lock --ttl=5 job -- sh work.sh second 3`"
@@ -41,19 +42,23 @@ steps:
       cut off, for as long as it likes.
 
   - id: fenced
-    title: The network works again, the first one has finished as well, and result is still the second's
-    until: not partitioned and leader and committed("result") == "second" and len(keys("job/")) == 0
-    hold: 50s
+    title: The network is healed, the first worker's write is rejected, and `result` is still `second`
+    while: not partitioned
+    until: >
+      leader and committed("result") == "second" and len(keys("job/")) == 0 and any([r.value == "first" and r.compares
+      and r.outcome != "pending" for r in asked("put", "result")])
+    final: true
     points: 3
     hints:
-      - "`lab heal`, and wait for a minute. The first one sleeps 40 seconds before it writes."
+      - Run `lab heal` and wait. The first worker writes 40 seconds after it starts.
+      - If the first worker exited before you healed the network, restart the exercise.
     explain: >
       Its transaction first checked whether its lock key still exists. It does not, so nothing was written. Such a check is
       called fencing. Without it, the lock would not protect the result.
 
 never:
   - when: committed("result") == "first"
-    say: The key result is the first worker's. It should have found its lock gone, and the second one's result there.
+    say: The first worker wrote the result. It should have lost the lock before its write. Restart the exercise.
     fatal: true
 
 par: {commands: 6, unavailable: 4s}

@@ -2,6 +2,7 @@ title: Hand over before you leave
 lesson: grow-and-shrink
 minutes: 5
 level: 1
+version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John
@@ -9,24 +10,27 @@ start: |
 
 steps:
   - id: moved
-    title: Another member leads, and the one that led before is up
+    title: Leadership is transferred while the former leader is running
     until: leader and previous and up(previous) and succeeded("MoveLeader")
     points: 2
     hints:
-      - "`etcdctl member list` shows the members' IDs, `etcdctl endpoint status` who leads."
-      - "`etcdctl move-leader ID`, with the ID of one that does not lead."
+      - "`etcdctl member list` shows the member IDs, and `etcdctl endpoint status` shows the leader."
+      - Run `etcdctl move-leader ID` with the ID of a follower.
     explain: >
-      The leader told its successor to stand for election right away, without waiting for a timer.
+      The leader told its successor to start an election immediately, without waiting for a timeout.
 
   - id: serviced
-    title: The one that led before was restarted
+    title: The former leader has been restarted
     until: leader and previous and previous.starts > 0
     hints:
-      - "`lab stop` and `lab start` it. It is a follower now, so nobody notices."
+      - Use `lab stop` and `lab start`. The member is now a follower, so the restart causes no election.
 
   - id: written
-    title: A write to the key served is acknowledged, the restarted member has it, and the cluster was without a leader for less than half a second
-    until: succeeded("put", "served") and unavailable < 0.5 and leader and up(previous) and previous.applied == leader.applied
+    title: "`served` is written, all members are healthy, and the time without a leader is under half a second"
+    until: >
+      succeeded("put", "served") and unavailable < 0.5 and leader and up(previous) and previous.applied ==
+      leader.applied and all([m.healthy for m in members]) and len(voters) == 3 and committed("served") != None
+    final: true
     hints:
       - "`etcdctl put served yes`. If the pause was longer than that, restart the exercise; it counts from the beginning."
     explain: >
@@ -35,4 +39,4 @@ steps:
 par: {commands: 5, unavailable: 500ms}
 
 explain: >
-  One command before each maintenance. It costs nothing, and it is forgotten all the time.
+  Transfer leadership before maintenance on the leader. It takes one command and avoids an election timeout.

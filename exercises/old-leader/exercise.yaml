@@ -2,12 +2,13 @@ title: Two members think they lead
 lesson: no-split-brain
 minutes: 7
 level: 3
+version: 2
 cluster: {members: 5}
 start: etcdctl put name John
 
 steps:
   - id: apart
-    title: The leader is cut off with one follower, and the other three have a leader
+    title: The leader and one follower are partitioned, and the other three have a new leader
     until: "[len(g) for g in groups()] == [3, 2] and leader and previous in groups()[-1]"
     hints:
       - The group of two is the leader and one follower. `lab status` shows who is who.
@@ -17,7 +18,7 @@ steps:
       anything: that takes three disks, and its side has two.
 
   - id: old-side
-    title: The old side did not acknowledge a write to the key old, and did not answer a read of the key name
+    title: A write to `old` and a read of `name` fail on the old leader's side
     while: "[len(g) for g in groups()] == [3, 2]"
     until: any([failed("put", "old", m) for m in members if m.term < term]) and any([failed("get", "name", m) for m in members if m.term < term])
     points: 2
@@ -27,26 +28,28 @@ steps:
       A read is refused, too. A leader that cannot reach a majority cannot know whether its data is still the newest.
 
   - id: new-side
-    title: The new side acknowledged a write to the key new
+    title: The majority side acknowledges a write to `new`
     while: "[len(g) for g in groups()] == [3, 2]"
     until: succeeded("put", "new")
     hints:
       - Ask one of the three.
 
   - id: one
-    title: All five are together under one leader, and the old one follows
+    title: The network is healed, the old leader is a follower, and all five members have `new`
     until: >
-      not partitioned and leader and len(leaders) == 1 and previous and previous.role == "follower" and
-      committed("new") != None and all([m.rev == leader.rev for m in members])
+      not partitioned and leader and len(leaders) == 1 and previous and previous.role == "follower" and committed("new")
+      != None and all([m.rev == leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 5
+      and not any([cut(a, b) for a in members for b in members])
+    final: true
     hints:
       - "`lab heal`, then wait a few seconds."
 
 never:
   - when: any([not m.up for m in members])
-    say: Everybody has to stay alive, or this proves nothing about two leaders.
+    say: A member is down. Bring it back, and use a network partition instead.
     costs: 1
 
 par: {commands: 7, unavailable: 4s}
 
 explain: >
-  There was a moment with two members that believed they led. There was none in which both could have said OK.
+  Two members can briefly both consider themselves the leader, but only one of them can commit writes.

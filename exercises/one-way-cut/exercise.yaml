@@ -2,11 +2,12 @@ title: A leader that talks but cannot hear
 lesson: quorum-and-partitions
 minutes: 7
 level: 3
+version: 2
 cluster: {members: 3}
 
 steps:
   - id: deaf
-    title: What the other two send to the leader is lost; what it sends arrives
+    title: The leader can send to both followers but cannot receive from them
     until: count([cut(a, b) for a in members for b in members]) == 2 and any([all([cut(m, x) for m in members if m != x]) for x in members if x in leaders or x == previous])
     points: 2
     hints:
@@ -16,7 +17,7 @@ steps:
       A half-broken switch or a mistake in a firewall rule can cut a link one way only.
 
   - id: replaced
-    title: Another member leads
+    title: Another member is the leader
     until: leader and previous and cut(leader, previous)
     hints:
       - Wait. It takes about three seconds.
@@ -25,19 +26,29 @@ steps:
       its heartbeats would have kept the others from electing anybody: a cluster with a leader and no writes.
 
   - id: written
-    title: The key heard is written under the new leader, with the cut still there
-    while: leader and previous and cut(leader, previous)
+    title: "`heard` is written under the new leader while both cuts are in place"
+    while: >
+      leader and previous and all([cut(m, previous) for m in members if m != previous]) and count([cut(a, b) for a in
+      members for b in members]) == 2
     until: succeeded("put", "heard")
     hints:
-      - Ask a member that can hear. m1 is http://10.0.0.11:2379, and so on.
+      - Use a member other than the old leader as the endpoint. m1 is http://10.0.0.11:2379, and so on.
 
   - id: whole
-    title: The links work again, and all three have the write
-    until: leader and not any([cut(a, b) for a in members for b in members]) and committed("heard") != None and all([m.rev == leader.rev for m in members])
+    title: The links are healed, and all three members have `heard`
+    until: >
+      leader and not any([cut(a, b) for a in members for b in members]) and committed("heard") != None and all([m.rev ==
+      leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 3
+    final: true
     hints:
       - "`lab heal`"
+
+never:
+  - when: any([not m.up for m in members])
+    say: A member went down, but all three must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 7, unavailable: 5s}
 
 explain: >
-  A leader counts answers, not what it sends. etcd calls this check quorum.
+  A leader steps down when it stops receiving responses from a majority. etcd calls this mechanism CheckQuorum.

@@ -2,16 +2,18 @@ title: Port 2380 is closed
 lesson: ports
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John
   sleep 2
+fault: |
   lab firewall follower 2380 drop
   sleep 8
 
 steps:
   - id: found
-    title: /closed names the member that the others cannot reach
+    title: "`/closed` names the member whose peer port is blocked"
     until: any([not m.peer_port for m in members]) and str(committed("/closed")).strip() in [m.name for m in members if not m.peer_port]
     points: 2
     hints:
@@ -22,18 +24,22 @@ steps:
       Port 2379 is for clients, 2380 for the members among themselves. With 2380 closed, a member runs but hears nothing.
 
   - id: open
-    title: Its port is open, and it has everything
-    until: all([m.peer_port and m.client_port for m in members]) and leader and all([m.applied == leader.applied for m in members])
+    title: The port is open, and the member named in `/closed` has caught up
+    until: >
+      all([m.peer_port and m.client_port for m in members]) and leader and all([m.applied == leader.applied for m in
+      members]) and all([m.healthy for m in members]) and len(voters) == 3 and str(committed("/closed")).strip() ==
+      [m.name for m in members if m != first.leader][0]
+    final: true
     points: 2
     hints:
-      - "`lab firewall m2 2380 accept`, if it were m2."
+      - For example, `lab firewall m2 2380 accept` opens the port on m2.
 
 never:
   - when: version("/closed") > 2
-    say: Writing every name in turn is guessing. Delete the key, find out, and write one name.
+    say: You wrote /closed more than twice. Delete the key, identify the member, and write only its name.
     costs: 1
 
 par: {commands: 4, unavailable: 1s}
 
 explain: >
-  Clients see nothing of it until they ask this member. Monitoring has to ask each member, not the cluster.
+  Clients notice this failure only when they use the affected member. Monitor each member individually.

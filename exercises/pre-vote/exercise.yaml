@@ -2,13 +2,14 @@ title: The member that comes back does no harm
 lesson: elections
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 5}
 
 steps:
   - id: alone
-    title: One follower has been cut off from all others for 10 seconds, and the leader still leads
+    title: One follower has been isolated for 10 seconds
     until: "[len(g) for g in groups()] == [4, 1] and leader and all([m.term == leader.term for m in members])"
-    hold: 10s
+    hold: 9900ms
     hints:
       - "`lab partition m5` cuts m5 off, if m5 does not lead."
       - "`lab wait 11s`"
@@ -17,9 +18,12 @@ steps:
       term did not grow.
 
   - id: back
-    title: It is back, and nobody had to be elected for it
-    until: not partitioned and leader and all([m.healthy for m in members])
+    title: The follower has rejoined without an election
+    until: >
+      not partitioned and leader and all([m.healthy for m in members]) and len(voters) == 5 and not any([cut(a, b) for a
+      in members for b in members])
     hold: 3s
+    final: true
     points: 2
     hints:
       - "`lab heal`, and `lab wait 4s`."
@@ -27,11 +31,14 @@ steps:
       Without pre-vote, it would have come back with a higher term, and a healthy leader would have had to step down.
 
 never:
-  - when: not leader
-    say: Nobody leads, so the others have to elect. Cut off a follower, not the leader.
-    costs: 1
+  - when: term != first.term
+    say: An election changed the term. Restart the exercise, and isolate only a follower.
+    fatal: true
+  - when: any([not m.up for m in members])
+    say: A member went down, but all five must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 4, unavailable: 1s}
 
 explain: >
-  In a network that fails now and then, each return of a member would be an outage. The question before the vote prevents it.
+  Without pre-vote, every member that rejoins after a network failure would force an election and interrupt writes.

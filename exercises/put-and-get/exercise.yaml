@@ -2,16 +2,18 @@ title: Put, get, delete
 lesson: put-and-get
 minutes: 4
 level: 1
+version: 2
 vary:
   city: [Oslo, Porto, Riga]
   capital: [Athens, Vienna]
 cluster: {members: 3}
 start: etcdctl put temporary "delete me"
+allow: {delete: temporary}
 
 steps:
   - id: written
-    title: The key city has the value {{city}}
-    until: committed("city") == "{{city}}"
+    title: The key `city` has the value `{{city}}`
+    until: str(committed("city")).strip() == "{{city}}"
     hints:
       - "`etcdctl put KEY VALUE` writes a key."
       - "`etcdctl put city {{city}}`"
@@ -19,7 +21,7 @@ steps:
       OK means that a majority of the three members has your write on disk, not just the one you talked to.
 
   - id: read
-    title: You read the key city back
+    title: You read the key `city` back
     until: succeeded("get", "city")
     hints:
       - "`etcdctl get city`"
@@ -27,16 +29,18 @@ steps:
       Before it answers, the member checks with the leader that it has every write so far. So you never get an old answer.
 
   - id: changed
-    title: The same key has the value {{capital}}, and its version is 2 or more
-    until: committed("city") == "{{capital}}" and version("city") >= 2
+    title: "`city` has the value `{{capital}}`, and its version is at least 2"
+    until: str(committed("city")).strip() == "{{capital}}" and version("city") >= 2
+    final: true
     hints:
-      - Put the same key again. A key that is deleted and made anew begins at version 1.
+      - Put the same key again. A key that is deleted and re-created starts at version 1.
     explain: >
       The key kept its create revision and got a new mod revision. `etcdctl get city -w fields` shows both, and the version.
 
   - id: gone
-    title: The key temporary is gone
+    title: The key `temporary` is deleted
     until: committed("temporary") == None
+    final: true
     hints:
       - An empty value is a value. There is a command that removes a key.
       - "`etcdctl del temporary`"

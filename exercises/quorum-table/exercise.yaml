@@ -2,11 +2,12 @@ title: Measure the quorum table
 lesson: quorum-table
 minutes: 10
 level: 2
+version: 2
 cluster: {members: 7}
 
 steps:
   - id: edge
-    title: Three of seven are down, and a write to the key edge is acknowledged
+    title: A write to `edge` is acknowledged while three members are down
     while: count([not m.up for m in members]) == 3
     until: succeeded("put", "edge")
     hints:
@@ -16,7 +17,7 @@ steps:
       Four of seven are a quorum.
 
   - id: over
-    title: Four are down, and a write to the key over is not acknowledged
+    title: A write to `over` fails while four members are down
     while: count([not m.up for m in members]) == 4
     until: failed("put", "over")
     hints:
@@ -25,14 +26,16 @@ steps:
       Three of seven are alive and have all the data, but they are not a majority. So they acknowledge nothing.
 
   - id: back
-    title: All seven are up and have a leader
-    until: leader and all([m.healthy for m in members])
+    title: All seven members are healthy
+    until: leader and all([m.healthy for m in members]) and len(voters) == 7
+    final: true
     hints:
       - "`lab start all`"
 
   - id: table
-    title: "/table/1 to /table/7 say how many members a cluster of that size can lose"
-    until: "all([committed(\"/table/\" + str(n)) == str((n - 1) // 2) for n in [1, 2, 3, 4, 5, 6, 7]])"
+    title: "`/table/1` to `/table/7` contain the failure tolerance of each cluster size"
+    until: all([str(committed("/table/" + str(n))).strip() == str((n - 1) // 2) for n in [1, 2, 3, 4, 5, 6, 7]])
+    final: true
     points: 4
     credit:
       - when: "all([committed(\"/table/\" + str(n)) == str((n - 1) // 2) for n in [1, 3, 5, 7]])"

@@ -2,8 +2,10 @@ title: When the only member dies
 lesson: single-point-of-failure
 minutes: 6
 level: 1
+version: 2
 cluster: {members: 1}
 start: etcdctl put /registry/pods/web-1 running
+allow: {delete: /registry/pods/web-1}
 
 steps:
   - id: down
@@ -15,7 +17,7 @@ steps:
       Running pods keep running: kubelets and containers don't need etcd for that. But nothing can be changed any more.
 
   - id: refused
-    title: A write to /registry/pods/web-2 is not acknowledged
+    title: A write to `/registry/pods/web-2` fails
     while: not up(m1)
     until: failed("put", "/registry/pods/web-2")
     hints:
@@ -24,7 +26,7 @@ steps:
       This is what kube-apiserver gets. Anybody who asks for a pod gets an error, and the scheduler and all controllers wait.
 
   - id: back
-    title: The member is back with web-1, and the write to /registry/pods/web-2 is acknowledged
+    title: The member is back with its data, and a write to `/registry/pods/web-2` is acknowledged
     until: up(m1) and leader and succeeded("put", "/registry/pods/web-2") and committed("/registry/pods/web-1") == "running"
     points: 2
     hints:
@@ -33,14 +35,18 @@ steps:
       A process that dies loses nothing that was acknowledged: it is on disk.
 
   - id: lost
-    title: The disk is lost, the member runs again, and holds neither pod
-    until: leader and revision < first.revision and committed("/registry/pods/web-1") == None and committed("/registry/pods/web-2") == None
+    title: The member has restarted with an empty disk, and your read finds neither Pod
+    while: m1.state != "down"
+    until: >
+      (wiped(m1) or revision < first.revision) and committed("/registry/pods/web-1") == None and
+      committed("/registry/pods/web-2") == None and (succeeded("get", "/registry/pods/web-1") or succeeded("get",
+      "/registry/pods/web-2"))
     points: 2
     hints:
-      - A disk is wiped while its member is stopped.
-      - "`lab stop m1`, `lab wipe m1`, `lab start m1`."
+      - Stop the member before you wipe its disk.
+      - "`lab stop m1`, `lab wipe m1`, `lab start m1`, then `etcdctl get /registry --prefix`."
     explain: >
-      It is healthy, it answers, and it is empty. No error tells you that this was once a cluster.
+      The member is healthy but empty. No error indicates that data was lost.
 
 par: {commands: 7}
 

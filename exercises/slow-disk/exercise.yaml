@@ -2,18 +2,20 @@ title: The leader's disk is slow
 lesson: slow-disks
 minutes: 7
 level: 2
+version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John
   sleep 2
+fault: |
   lab disk leader slow 300ms
-  etcdctl put name Jane
+  etcdctl put pulse 1
   sleep 1
 
 steps:
   - id: handed-over
-    title: A member with a fast disk leads, and nobody was taken down for it
-    until: leader and leader.fsync_ms < 50 and any([m.fsync_ms > 100 for m in members]) and all([m.up for m in members]) and succeeded("MoveLeader")
+    title: A member with a fast disk is the leader
+    until: leader and leader.fsync_ms < 50 and any([m.fsync_ms > 100 for m in members])
     points: 3
     hints:
       - Every write goes through the leader's disk. Nobody would wait for a slow follower.
@@ -22,22 +24,26 @@ steps:
       The disk is as slow as before, but it's no longer in the way.
 
   - id: quick
-    title: 100 writes or more were acknowledged since
-    until: leader and leader.fsync_ms < 50 and succeeded("Put") + succeeded("Txn") >= 100
+    title: At least 100 writes are acknowledged under the new leader before the disk is repaired
+    while: leader and leader.fsync_ms < 50 and any([m.fsync_ms > 100 for m in members])
+    until: succeeded("Put") + succeeded("Txn") >= 100
     hints:
       - "`lab load --writes 200` shows how fast it is now."
 
   - id: well
-    title: All disks are fast, and all members have all the data
-    until: leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members])
+    title: All disks are fast, and all three members have caught up
+    until: >
+      leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members]) and all([m.healthy for m in
+      members]) and len(voters) == 3
     hold: 1s
+    final: true
     hints:
       - "`lab disk all ok`"
 
 never:
   - when: any([not m.up for m in members])
-    say: A member went down for it. Leadership can be handed over without.
-    costs: 1
+    say: A member went down. Restart the exercise, and transfer leadership while all members are running.
+    fatal: true
 
 par: {commands: 4, unavailable: 500ms}
 

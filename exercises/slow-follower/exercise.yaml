@@ -2,11 +2,12 @@ title: A follower with a slow disk
 lesson: log-replication
 minutes: 7
 level: 2
+version: 2
 cluster: {members: 3}
 
 steps:
   - id: slow
-    title: One follower's disk takes 200 ms or more, the other two are fast
+    title: One follower's disk takes at least 200 ms per fsync, and the other two are fast
     until: leader and count([m.fsync_ms >= 200 for m in members]) == 1 and leader.fsync_ms < 50
     hints:
       - "`lab disk follower slow 400ms` makes the first follower slow."
@@ -14,7 +15,7 @@ steps:
       A write waits for a majority of disks: the leader's and the fast follower's. Nobody waits for the slow one.
 
   - id: behind
-    title: Under load, that follower is 20 entries or more behind the leader
+    title: Under load, that follower is at least 20 entries behind the leader
     until: not partitioned and leader and any([leader.index - m.index >= 20 and m.fsync_ms >= 200 for m in members])
     points: 2
     hints:
@@ -25,9 +26,12 @@ steps:
       writes are on two disks only.
 
   - id: well
-    title: The disk is fast again, and the follower has all the data
-    until: leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members])
+    title: The disk is fast again, and the follower has caught up
+    until: >
+      leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members]) and all([m.healthy for m in
+      members]) and len(voters) == 3
     hold: 2s
+    final: true
     points: 2
     hints:
       - "`lab disk all ok`, then wait a few seconds."
@@ -36,7 +40,7 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: You don't have to take anybody down. A slow disk is not a dead one.
+    say: A member is down. Bring it back, and slow down a disk instead.
     costs: 1
 
 par: {commands: 4, unavailable: 1s}

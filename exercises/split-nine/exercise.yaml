@@ -2,12 +2,13 @@ title: Nine members in three parts
 lesson: quorum-and-partitions
 minutes: 7
 level: 2
+version: 2
 cluster: {members: 9}
 start: etcdctl put name John
 
 steps:
   - id: split
-    title: The nine are divided into three, three and three, and nobody leads
+    title: The members are partitioned into three groups of three, and there is no leader
     until: "[len(g) for g in groups()] == [3, 3, 3] and not leaders"
     hold: 3s
     hints:
@@ -17,14 +18,14 @@ steps:
       A quorum of nine is five, and no part has five. An odd number only helps when the network breaks into two parts.
 
   - id: refused
-    title: A write to the key during is not acknowledged
+    title: A write to `during` fails
     while: "[len(g) for g in groups()] == [3, 3, 3]"
     until: failed("put", "during")
     hints:
       - "`etcdctl put during split`"
 
   - id: two-parts
-    title: Two of the parts can talk again, the third cannot, and the key two-thirds is written
+    title: Two groups are reconnected and acknowledge a write to `two-thirds`
     while: "[len(g) for g in groups()] == [6, 3]"
     until: succeeded("put", "two-thirds")
     points: 2
@@ -35,18 +36,21 @@ steps:
       Six of nine are more than a quorum. You didn't have to bring everybody back.
 
   - id: whole
-    title: All nine are together, and the write is on all of them
-    until: not partitioned and leader and committed("two-thirds") != None and all([m.rev == leader.rev for m in members])
+    title: The network is healed, and all nine members have `two-thirds`
+    until: >
+      not partitioned and leader and committed("two-thirds") != None and all([m.rev == leader.rev for m in members]) and
+      len(voters) == 9 and not any([cut(a, b) for a in members for b in members])
+    final: true
     hints:
       - "`lab heal`, then wait a few seconds."
 
 never:
   - when: any([not m.up for m in members])
-    say: All nine have to stay alive. It is the network that breaks.
+    say: A member is down. Bring it back, and use a network partition instead.
     costs: 1
 
 par: {commands: 7, unavailable: 25s}
 
 explain: >
-  An odd size helps against a cut into two parts. Against a cut into three, only the place of the machines helps: choose it so that
-  the network breaks into two parts at most.
+  An odd cluster size guarantees a majority only in a two-way partition. Place the members so that a single network
+  failure cannot split them three ways.

@@ -2,12 +2,13 @@ title: Seven members, four against three
 lesson: odd-and-even
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 7}
 start: etcdctl put name John
 
 steps:
   - id: split
-    title: The seven are divided into four and three
+    title: The members are partitioned into groups of four and three
     until: "[len(g) for g in groups()] == [4, 3]"
     hints:
       - "`lab partition m1,m2,m3,m4 m5,m6,m7`, or any other four and three."
@@ -15,7 +16,7 @@ steps:
       A quorum of seven is four. Whatever line divides seven members in two, one side has it.
 
   - id: majority
-    title: The four acknowledge a write to the key majority
+    title: The group of four acknowledges a write to `majority`
     while: "[len(g) for g in groups()] == [4, 3]"
     until: succeeded("put", "majority")
     points: 2
@@ -26,9 +27,9 @@ steps:
       The workstation reaches every member, but the members reach only their own side. So it matters which member you ask.
 
   - id: minority
-    title: The three do not acknowledge a write to the key minority
+    title: A write to `minority` fails in the group of three
     while: "[len(g) for g in groups()] == [4, 3]"
-    until: any([failed("put", "minority", m) for m in members if m.rev < revision])
+    until: any([failed("put", "minority", m) for m in groups()[-1]])
     points: 2
     hints:
       - "With all seven in ETCDCTL_ENDPOINTS, you do not choose which member gets the write. It may be one of the four."
@@ -37,12 +38,20 @@ steps:
       Three are a minority. They cannot know whether the other four are dead or at work, so they must not continue.
 
   - id: together
-    title: The network works again, and all seven hold the same
-    until: "not partitioned and committed('majority') != None and all([m.healthy and m.rev == revision for m in members])"
+    title: The network is healed, and all seven members have the same revision
+    until: >
+      not partitioned and committed('majority') != None and all([m.healthy and m.rev == revision for m in members]) and
+      len(voters) == 7 and not any([cut(a, b) for a in members for b in members])
+    final: true
     hints:
       - "`lab heal`, then wait a few seconds."
     explain: >
       The three got the entries they had missed from the leader. There was nothing to merge: only one side had written.
+
+never:
+  - when: any([not m.up for m in members])
+    say: A member went down, but all seven must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 4, unavailable: 3s}
 

@@ -2,12 +2,13 @@ title: Six members, split in the middle
 lesson: quorum-and-partitions
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 6}
 start: etcdctl put name John
 
 steps:
   - id: split
-    title: The six are divided into two groups of three
+    title: The members are partitioned into two groups of three
     until: "[len(g) for g in groups()] == [3, 3]"
     hints:
       - All six stay up. It is the network between them that breaks.
@@ -16,7 +17,7 @@ steps:
       Within a group, all members hear each other. Nothing crosses the line, in either direction.
 
   - id: nobody-leads
-    title: No member leads, on either side
+    title: Neither group has a leader
     until: "[len(g) for g in groups()] == [3, 3] and not leaders"
     hold: 4s
     hints:
@@ -27,7 +28,7 @@ steps:
       long it goes on.
 
   - id: write-fails
-    title: A write to the key during is not acknowledged
+    title: A write to the key `during` is not acknowledged
     while: "[len(g) for g in groups()] == [3, 3]"
     until: failed("put", "during")
     hints:
@@ -36,9 +37,10 @@ steps:
       Refusing is the right answer. If both sides had said OK, there would be two values, and no rule to choose between them.
 
   - id: recovered
-    title: The network works again, and a write to the key after is acknowledged
+    title: The network is healed, and a write to the key `after` is acknowledged
     while: not partitioned
-    until: succeeded("put", "after")
+    until: succeeded("put", "after") and not any([cut(a, b) for a in members for b in members]) and committed("after") != None
+    final: true
     points: 2
     hints:
       - "`lab heal` takes all cuts away."
@@ -47,8 +49,9 @@ steps:
       Nothing had to be repaired or merged, since nothing had diverged.
 
 never:
-  - when: count([not m.up for m in members]) > 2
-    say: This exercise is about a broken network, and all members stay alive. Start them again.
+  - when: any([not m.up for m in members])
+    say: A member went down, but all six must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 4, unavailable: 16s}
 

@@ -2,40 +2,47 @@ title: An election that nobody wins
 lesson: elections
 minutes: 8
 level: 3
+version: 2
 cluster: {members: 5}
 
 steps:
   - id: split
-    title: Two members stand for election in the same term, and neither wins
+    title: At least two members are candidates in the same term, and none wins
     until: split_votes >= 1
     points: 2
     hints:
-      - The first request for votes to arrive decides an election. What if all members stand at once, and all requests arrive late?
-      - "`lab timeouts align` lets all members wait equally long, and `lab latency 300ms` makes messages slow. Now they need a reason to stand: `lab partition leader` cuts the leader off."
-      - "Sometimes one of them still comes first. `lab heal`, and cut the next leader off."
+      - The first vote request to arrive usually wins. Make the members time out together, and delay their requests.
+      - "`lab timeouts align` gives all members similar timeouts, and `lab latency 300ms` delays messages. Then trigger an election with `lab partition leader`."
+      - If a candidate still wins, run `lab heal` and isolate the new leader.
     explain: >
       Each candidate votes for itself, and each of the others votes once in a term. With two candidates nobody may reach
       three of five; the term has no leader, and the next one begins.
 
   - id: calm
-    title: The network is whole and fast again, and one member leads for 5 seconds
-    until: split_votes >= 1 and not partitioned and leader and leader.term > first.term and len(leaders) == 1 and max([latency(a, b) for a in members for b in members]) < 100
+    title: The network is restored, and the cluster has had a leader for 5 seconds
+    until: >
+      split_votes >= 1 and not partitioned and leader and leader.term > first.term and len(leaders) == 1 and
+      max([latency(a, b) for a in members for b in members]) < 100 and not any([cut(a, b) for a in members for b in
+      members])
     hold: 5s
+    final: true
     hints:
       - "Take away what you did: `lab heal`, `lab latency 5ms`, `lab timeouts default`."
     explain: >
-      Timers differ by chance, up to a second. As long as messages are much faster than that, somebody comes first.
+      Election timeouts vary randomly by up to a second. If latency is much lower than that, one candidate usually wins
+      before another times out.
 
   - id: written
-    title: A write to the key calm is acknowledged
-    until: succeeded("put", "calm")
+    title: A write to `calm` is acknowledged
+    until: succeeded("put", "calm") and committed("calm") != None
+    final: true
     hints:
       - "`etcdctl put calm yes`"
 
 never:
   - when: any([not m.up for m in members])
-    say: All five have to stay up. This exercise is about votes, not about failures.
-    costs: 2
+    say: A member went down, but all five must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 9, unavailable: 60s}
 

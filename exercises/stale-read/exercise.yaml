@@ -2,17 +2,19 @@ title: Read an outdated value
 lesson: consistency
 minutes: 7
 level: 2
+version: 2
 vary:
   item: [lamps, chairs, kettles]
 cluster: {members: 3}
 start: |
   etcdctl put /stock/{{item}} 10
   sleep 1
+allow: {change: "/stock/{{item}}"}
 
 steps:
   - id: moved-on
-    title: One member is cut off, and the others have acknowledged that /stock/{{item}} is 9
-    until: partitioned and leader and committed("/stock/{{item}}") == "9"
+    title: One member is isolated, and the others have set `/stock/{{item}}` to `9`
+    until: partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9"
     hints:
       - "`lab partition m3` cuts m3 off. If it led, the others need two seconds to elect."
       - Then write through one of the other two, by its own address. m1 is http://10.0.0.11:2379.
@@ -20,8 +22,10 @@ steps:
       The true value is 9, and it is on two disks of three.
 
   - id: stale
-    title: A read of it was answered with what was true before
-    until: partitioned and stale("/stock/{{item}}")
+    title: The isolated member returns the stale value
+    until: >
+      partitioned and any([succeeded("get", "/stock/{{item}}", m) and not m.healthy and m.rev < mod("/stock/{{item}}")
+      for m in members])
     points: 2
     hints:
       - Ask the member that is cut off. It won't answer a plain read, because it cannot ask a leader.
@@ -31,18 +35,23 @@ steps:
       moment it is from.
 
   - id: refused
-    title: The same member did not answer a linearizable read of it
-    until: partitioned and any([failed("get", "/stock/{{item}}", m) and not m.healthy for m in members])
+    title: A linearizable read fails on the isolated member
+    while: partitioned
+    until: any([failed("get", "/stock/{{item}}", m) and not m.healthy for m in members])
     hints:
       - The same `etcdctl get`, without `--consistency=s`. It gives up after 5 seconds.
     explain: >
-      No answer rather than an old one: that is what etcd means by strong consistency.
+      A linearizable read fails instead of returning stale data.
 
   - id: whole
-    title: The network works again, and all three have 9
-    until: not partitioned and leader and committed("/stock/{{item}}") == "9" and all([m.rev == leader.rev for m in members])
+    title: The network is healed, and all three members have the value `9`
+    until: >
+      not partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9" and all([m.rev == leader.rev for m
+      in members]) and all([m.healthy for m in members]) and len(voters) == 3 and not any([cut(a, b) for a in members
+      for b in members])
+    final: true
     hints:
-      - "`lab heal`, and two seconds."
+      - Run `lab heal`, and wait a few seconds.
 
 par: {commands: 5, unavailable: 4s}
 

@@ -2,11 +2,12 @@ title: Three leaders in a row
 lesson: leader-and-followers
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 7}
 
 steps:
   - id: one
-    title: A member is down, and the key one is written under a second leader
+    title: The first leader is down, and `one` is written under the second
     until: committed("one") != None and term_of("one") > first.term and count([not m.up and (m == first.leader or m.led > 0) for m in members]) >= 1
     hints:
       - "`lab kill leader`, then `lab until leader`, then `etcdctl put one 1`."
@@ -14,7 +15,7 @@ steps:
       The term grew by one. Seven members need four votes for that, and have six.
 
   - id: two
-    title: Two members are down, and the key two is written under a third leader
+    title: Two leaders are down, and `two` is written under the third
     until: committed("two") != None and term_of("two") > term_of("one") and count([not m.up and (m == first.leader or m.led > 0) for m in members]) >= 2
     hints:
       - Do the same again with the new leader.
@@ -22,21 +23,26 @@ steps:
       Five are left. Losing a leader costs a second or two each time, and no acknowledged write.
 
   - id: three
-    title: Three members are down, and the key three is written under a fourth leader
-    until: committed("three") != None and term_of("three") > term_of("two") and count([not m.up and (m == first.leader or m.led > 0) for m in members]) >= 3
+    title: Three leaders are down, and `three` is written under the fourth
+    until: >
+      committed("three") != None and term_of("three") > term_of("two") and count([(not m.up or m.starts > 0 or
+      fault("resume", m) > 0) and (m == first.leader or m.led > 0) for m in members]) >= 3
+    final: true
     points: 2
     hints:
       - Don't start any member in between.
     explain: >
-      Four of seven are left: exactly a quorum. There is no fourth leader to lose.
+      The four remaining members are exactly a quorum. The cluster cannot tolerate another failure.
 
 never:
-  - when: quorum_lost
-    say: Fewer than four can talk to each other. Nobody can be elected; start one of them again.
+  - when: committed("three") == None and any([m.starts > 0 or fault("resume", m) for m in members])
+    say: You brought a member back before writing all three keys. Restart the exercise.
+    fatal: true
+  - when: committed("three") == None and quorum_lost
+    say: Fewer than four members are connected, so no leader can be elected. Heal the network or restart the exercise.
     costs: 1
 
 par: {commands: 8, unavailable: 10s}
 
 explain: >
-  Nothing is special about a leader but that it was elected. Whoever is left elects another, as long as four of seven
-  are there.
+  Any up-to-date member can become the leader, as long as four of the seven members can communicate.

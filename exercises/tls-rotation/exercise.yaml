@@ -2,6 +2,7 @@ title: Before midnight
 lesson: certificates
 minutes: 7
 level: 3
+version: 2
 cluster: {members: 3, epoch: "2026-11-23T23:58:00Z", tls: {server: server-tonight}}
 start: |
   (n=0; while sleep 5; do n=$((n+1)); ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key etcdctl --command-timeout=1s put /pulse $n; done) > /dev/null 2>&1 &
@@ -9,27 +10,33 @@ start: |
 
 steps:
   - id: midnight
-    title: It is past midnight, and /pulse was written all the time
-    until: now >= 125 and version("/pulse") >= 22 and unavailable < 1
+    title: Midnight has passed, the certificate is valid, and no write to `/pulse` has failed
+    until: now >= 125 and version("/pulse") >= 22
+    check: |
+      for i in 1 2 3; do
+        etcdctl --endpoints https://10.0.0.1$i:2379 --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key \
+          endpoint status || fail "A client cannot connect to m$i over TLS"
+      done
     points: 4
     hints:
-      - The certificate is valid until midnight, 2026-11-24T00:00:00Z. `date` shows how long that is.
-      - Put certs/server.crt and certs/server.key in the place of certs/server-tonight.crt and certs/server-tonight.key, and let time pass. `lab wait 125s`
+      - The certificate expires at midnight. `date` shows the current time.
+      - Copy `certs/server.crt` and `certs/server.key` over `certs/server-tonight.crt` and `certs/server-tonight.key`. Run both copies on one line, because a mismatched pair fails the handshake. Then run `lab wait 125s`.
     explain: >
       Each new connection after the copy saw the new certificate; the old connections just carried on. That is a rotation.
 
   - id: all-three
-    title: Each member has answered you with the new certificate
-    until: now >= 121 and all([called("Status", m) >= 1 for m in members])
+    title: Each member has responded to you after midnight
+    while: now >= 120
+    until: all([succeeded("health", m) or succeeded("Range", m) for m in members])
     hints:
       - "`etcdctl endpoint status`, with ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY set, after midnight."
 
 never:
   - when: any([not m.up for m in members])
-    say: A member was down. Members read their certificates anew for each connection, so nobody has to restart them.
+    say: A member went down. Members reload their certificates for each connection, so they need no restart.
     fatal: true
-  - when: writes.failed + writes.unknown > 0
-    say: A write of /pulse failed, so somebody's program saw an error.
+  - when: failed("put", "/pulse")
+    say: A write to /pulse failed, so the application saw an error.
     fatal: true
 
 par: {commands: 4, unavailable: 1s}

@@ -2,18 +2,19 @@ title: Two members are worse than one
 lesson: two-members
 minutes: 8
 level: 2
+version: 2
 cluster: {members: 2, machines: 3}
 start: etcdctl put name John
 
 steps:
   - id: down
-    title: One of the two is down
+    title: One of the two members is down
     until: count([not m.up for m in voters]) == 1 and len(voters) == 2
     hints:
       - "`lab kill m2`, or any other."
 
   - id: refused
-    title: A write to the key half is not acknowledged
+    title: A write to `half` fails
     while: len(voters) == 2 and count([not m.up for m in voters]) == 1
     until: failed("put", "half")
     hints:
@@ -22,8 +23,8 @@ steps:
       A quorum of two is two. Either of two machines stops this cluster, so it stops twice as often as one member would.
 
   - id: three
-    title: The cluster has three voters, all healthy
-    until: len(voters) == 3 and all([m.healthy for m in voters]) and leader and all([m.applied == leader.applied for m in voters])
+    title: The cluster has three voting members, and m3 has caught up
+    until: len(voters) == 3 and leader and m3.healthy and m3.leader == leader and m3.rev == leader.rev
     points: 3
     hints:
       - First bring the dead one back. Without it there is no quorum, and nobody can add a member.
@@ -33,14 +34,18 @@ steps:
       The quorum is still two. Now one may be missing.
 
   - id: survives
-    title: One of the three is down, and a write to the key half is acknowledged
+    title: A write to `half` is acknowledged while one of the three members is down
     while: len(voters) == 3 and count([not m.up for m in voters]) == 1
     until: succeeded("put", "half")
     points: 2
     hints:
       - "`lab kill m1`, `lab until leader`, `etcdctl put half yes`."
 
+never:
+  - when: len(voters) == 3 and succeeded("put", "half") and committed("half") == None
+    say: You deleted the key half. Write it again.
+
 par: {commands: 9, unavailable: 20s}
 
 explain: >
-  The quorum is two with two members and with three. But of three, one may be missing.
+  The quorum is two for both cluster sizes, but only the three-member cluster tolerates a failure.

@@ -2,6 +2,7 @@ title: An entry that is thrown away
 lesson: log-replication
 minutes: 8
 level: 3
+version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John
@@ -9,7 +10,7 @@ start: |
 
 steps:
   - id: proposed
-    title: The old leader, cut off, has an entry in its log that is not committed
+    title: The isolated leader has an uncommitted entry in its log
     until: partitioned and len(groups()) == 2 and asked("put", "ghost") and any([m.index > m.commit and (m in leaders or m == previous) for m in groups()[-1]])
     hold: 500ms
     points: 2
@@ -20,27 +21,33 @@ steps:
       It is on one disk of three. `lab status` shows it: LOG is ahead of COMMIT.
 
   - id: replaced
-    title: The other two have a leader, and acknowledged a write to the key real
+    title: The other two members elect a leader and acknowledge a write to `real`
     while: partitioned and leader and previous
     until: succeeded("put", "real")
     hints:
       - Ask one of the other two, by its own address.
     explain: >
-      Their log has another entry now at the place where the old leader's ghost stands.
+      Their logs now have a different entry at the index where the old leader stored `ghost`.
 
   - id: rolled-back
-    title: The cluster is whole again, and the entry is gone from the old leader's log
+    title: The network is healed, and the old leader has discarded the entry
     until: >
-      not partitioned and any([m.truncated > 0 for m in members]) and committed("ghost") == None and
-      committed("real") != None and all([m.healthy for m in members])
+      not partitioned and any([m.truncated > 0 for m in members]) and committed("ghost") == None and committed("real")
+      != None and all([m.healthy for m in members]) and not any([cut(a, b) for a in members for b in members])
+    final: true
     points: 2
     hints:
       - "`lab heal`, then wait a few seconds."
     explain: >
-      The new leader's log wins, since only a log with all committed entries can win an election. The client of the ghost was
-      told nothing it could rely on, so no promise is broken.
+      The new leader's log takes precedence, because only a member with all committed entries can win an election. The
+      write to `ghost` was never acknowledged, so no guarantee is broken.
+
+never:
+  - when: any([not m.up for m in members])
+    say: A member went down, but all three must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 6, unavailable: 4s}
 
 explain: >
-  An entry in a log is a proposal. It becomes a fact on a majority of disks, and until then it can vanish.
+  A log entry is only a proposal until it is committed on a majority of members. Until then, it can be discarded.

@@ -2,33 +2,45 @@ title: Neither yes nor no
 lesson: no-split-brain
 minutes: 7
 level: 3
+version: 2
 cluster: {members: 3}
 start: etcdctl put /accounts/anna 100
 
 steps:
   - id: unknown
-    title: A write of /payments/1 ended without an answer
+    title: A write to `/payments/1` times out with an unknown outcome
     until: any([r.outcome == "unknown" for r in asked("put", "/payments/1")])
     points: 2
     hints:
       - The write has to be under way when the cluster stops working. A leader without followers takes it, and cannot finish it.
       - "`lab partition leader`, and at once `etcdctl put /payments/1 paid` with ETCDCTL_ENDPOINTS set to the leader's address."
     explain: >
-      `context deadline exceeded` means: not known. A program that treats it as a failure pays twice one day.
+      `context deadline exceeded` means that the outcome is unknown. A client that treats it as a failure and retries
+      can pay twice.
 
   - id: asked
-    title: The cluster works again, and you asked it whether /payments/1 is there
-    until: not partitioned and leader and succeeded("get", "/payments/1")
+    title: The cluster is repaired, and you read `/payments/1`
+    until: not partitioned and leader and any([r.done and not r.serializable for r in asked("get", "/payments/1")])
     hints:
-      - "`lab heal`, a moment, and `etcdctl get /payments/1`."
+      - Run `lab heal`, wait a few seconds, and run `etcdctl get /payments/1`.
     explain: >
       A linearizable read settles it: what it shows is a fact, and if the key is not there now, this write has not happened
       so far.
 
   - id: once
-    title: /payments/1 is paid, and was written exactly once
-    until: committed("/payments/1") == "paid" and version("/payments/1") == 1
+    title: "`/payments/1` is `paid` and was written exactly once, and all members are healthy"
+    until: >
+      str(committed("/payments/1")).strip() == "paid" and version("/payments/1") == 1 and all([m.healthy for m in
+      members]) and len(voters) == 3
     hold: 2s
+    check: |
+      # Deleting a key resets its version, so look for an earlier payment in the recent history.
+      created=$(etcdctl get /payments/1 -w json | jq '.kvs[0].create_revision')
+      for rev in $(seq 1 $((created - 1)) | tail -n 20); do
+        if etcdctl get /payments/1 --rev=$rev 2> /dev/null | grep -q .; then
+          fail "/payments/1 already existed at revision $rev, so it was written twice. Restart the exercise."
+        fi
+      done
     points: 2
     hints:
       - Write only if it is not there. A transaction does both in one step, and that is safe whatever the first write came to.
@@ -47,4 +59,4 @@ never:
 par: {commands: 6, unavailable: 8s}
 
 explain: >
-  There are three outcomes, not two. Ask, or make the second try harmless.
+  A write can succeed, fail or have an unknown outcome. After a timeout, read the key or make the retry idempotent.

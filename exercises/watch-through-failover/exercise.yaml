@@ -2,28 +2,31 @@ title: A watch that outlives its leader
 lesson: watches
 minutes: 6
 level: 2
+version: 2
 cluster: {members: 3}
 
 steps:
   - id: watching
-    title: A watch on /jobs/ reported a change
+    title: A watch on `/jobs/` reports a change
     until: watches_on("/jobs/")
     hints:
-      - A watch does not end by itself. An `&` behind it leaves you the prompt.
+      - A watch runs until you stop it. Append `&` to run it in the background.
       - "`etcdctl watch /jobs/ --prefix > seen.txt &`, then `etcdctl put /jobs/1 new`."
     explain: >
-      One connection, kept open, on which each change comes by itself.
+      etcd streams each change over one long-lived connection.
 
   - id: failover
-    title: The first leader is down, and another leads
+    title: The leader is down, and a new leader is elected
     until: fallen and not up(fallen) and leader
     hints:
       - "`lab kill leader`, `lab until leader`"
 
   - id: told
-    title: The same watch reported /jobs/after, which was written under the new leader
+    title: The same watch reports `/jobs/after`, written under the new leader
     while: fallen and leader
-    until: succeeded("put", "/jobs/after") and any([w.survived and w.told >= mod("/jobs/after") and any([w.from_rev <= mod(k) and create(k) < mod("/jobs/after") for k in keys("/jobs/")]) for w in watches_on("/jobs/")])
+    until: >
+      succeeded("put", "/jobs/after") and any([any([w.survived and w.told >= mod("/jobs/after") and w.from_rev <= mod(k)
+      for w in watches_on(k)]) for k in keys("/jobs/") if create(k) < mod("/jobs/after")])
     points: 2
     hints:
       - "`etcdctl put /jobs/after new`. The watch of before is still there, if you did not end it."
@@ -34,8 +37,11 @@ steps:
       seen. It missed nothing and saw nothing twice.
 
   - id: before
-    title: A watch reported the past again, from the beginning
-    until: any([w.past and all([w.from_rev <= create(k) for k in keys("/jobs/")]) for w in watches_on("/jobs/")])
+    title: A second watch replays all changes under `/jobs/`
+    until: >
+      all([any([w.past and not w.survived and w.from_rev <= create(k) for w in watches_on(k)]) for k in keys("/jobs/")])
+      and committed("/jobs/after") != None
+    final: true
     points: 2
     hints:
       - A watch may begin in the past.

@@ -2,22 +2,24 @@ title: Write through a follower
 lesson: ask-any-member
 minutes: 5
 level: 1
+version: 2
 cluster: {members: 3}
 
 steps:
   - id: written
-    title: A follower took the write to the key through, and it was acknowledged
-    until: any([succeeded("put", "through", m) for m in members if m != leader])
+    title: A follower acknowledges a write to `through`
+    until: leader and any([succeeded("put", "through", m) for m in members if m != leader])
     points: 2
     hints:
-      - "`lab status` shows who leads. m1 is at http://10.0.0.11:2379, m2 at .12, m3 at .13."
-      - "`ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl put through follower`, if m2 does not lead."
+      - "`lab status` shows which member is the leader."
+      - If m2 is a follower, run `ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl put through follower`.
     explain: >
       The follower passed it on to the leader, waited until it was committed and applied here too, and said OK.
 
   - id: everywhere
-    title: Each of the three members has answered a read of it
-    until: all([succeeded("get", "through", m) for m in members])
+    title: You read `through` from each of the three members
+    until: all([succeeded("get", "through", m) for m in members]) and committed("through") != None
+    final: true
     points: 2
     hints:
       - Ask one endpoint at a time, with `ETCDCTL_ENDPOINTS=… etcdctl …`.
@@ -27,10 +29,10 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: You can do this without taking anybody down.
+    say: A member is down. This exercise needs all three, so bring it back.
     costs: 1
 
 par: {commands: 5}
 
 explain: >
-  A client need not know who leads. It needs to know more than one member.
+  A client does not need to know which member is the leader, but it should have more than one endpoint.

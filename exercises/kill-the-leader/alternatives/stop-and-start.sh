@@ -3,6 +3,7 @@ etcdctl get name
 etcdctl member list
 lab stop leader
 lab wait 4s
+lab until leader
 lab start all
 lab wait 2s
 etcdctl put name Jim

@@ -1,5 +1,5 @@
 # stops at: expired
-ID=$(etcdctl lease grant 1000 | awk '{print $2}')
+ID=$(etcdctl lease grant 10 | awk '{print $2}')
 etcdctl put session open --lease=$ID
 etcdctl del session
 ID=$(etcdctl lease grant 10 | awk '{print $2}')

@@ -4,6 +4,7 @@ MATE=$(lab status | awk '$3 == "follower" {print $1}' | tail -n 1)
 NEAR=$(lab status | awk '$3 == "follower" {print $1}' | head -n 1)
 lab partition $OLD,$MATE
 lab wait 6s
+lab until leader
 export ETCDCTL_ENDPOINTS=http://10.0.0.1${MATE#m}:2379
 etcdctl get name
 etcdctl put old yes

@@ -1,6 +1,7 @@
 # Leadership had moved before; the write is a transaction.
 lab partition leader
 lab wait 4s
+lab until leader
 lab heal
 lab wait 3s
 set -- $(lab status | awk '$3 == "leader" {print $1}') $(lab status | awk '$3 == "follower" {print $1}')

@@ -3,6 +3,7 @@ lab kill m7
 lab kill m6
 lab kill m5
 lab wait 5s
+lab until leader
 etcdctl put edge yes
 lab kill m1
 lab wait 3s

@@ -9,3 +9,4 @@ lab kill m1
 lab wipe m1
 lab start m1
 lab wait 5s
+etcdctl get /registry --prefix

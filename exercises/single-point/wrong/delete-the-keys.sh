@@ -8,3 +8,4 @@ etcdctl del /registry --prefix
 lab stop m1
 lab start m1
 lab wait 4s
+etcdctl get /registry --prefix

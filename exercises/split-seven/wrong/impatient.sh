@@ -1,7 +1,7 @@
 # stops at: minority
 # No answer within a millisecond, from one of the four.
 lab partition m1,m2,m3,m4 m5,m6,m7
-lab wait 4s
+lab until leader
 ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl put majority yes
 ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl --command-timeout=1ms put minority yes
 lab heal

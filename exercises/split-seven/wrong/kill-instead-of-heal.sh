@@ -1,6 +1,6 @@
 # stops at: together
 lab partition m1,m2,m3,m4 m5,m6,m7
-lab wait 4s
+lab until leader
 ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl put majority yes
 ETCDCTL_ENDPOINTS=http://10.0.0.17:2379 etcdctl put minority yes
 lab kill m5

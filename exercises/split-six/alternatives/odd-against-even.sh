@@ -8,5 +8,5 @@ lab wait 8s
 etcdctl get name
 etcdctl put during "with another value"
 lab heal
-lab wait 4s
+lab until leader
 etcdctl put after "with another value"

@@ -10,4 +10,5 @@ etcdctl member promote $(etcdctl member list | awk -F', ' '$3 == "m3" {print $1}
 lab wait 6s
 lab kill m3
 lab wait 4s
+lab until leader
 etcdctl put half yes

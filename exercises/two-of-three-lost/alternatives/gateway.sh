@@ -4,5 +4,5 @@ curl -s -m 3 http://$LIVES:2379/v3/kv/range -d "{\"key\":\"$(printf name | base6
 curl -s -m 3 http://$LIVES:2379/v3/kv/put -d "{\"key\":\"$(printf alone | base64)\",\"value\":\"$(printf no | base64)\"}"
 ETCDCTL_ENDPOINTS=http://$LIVES:2379 etcdctl get na --prefix --consistency=s
 lab start all
-lab wait 5s
+lab until leader
 printf '\nput alone yes\n\n\n' | etcdctl txn

@@ -6,5 +6,5 @@ etcdctl put alone no
 etcdctl get name
 etcdctl get name --consistency=s
 lab start $DEAD
-lab wait 5s
+lab until leader
 etcdctl put alone yes

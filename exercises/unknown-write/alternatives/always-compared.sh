@@ -3,6 +3,6 @@ pay() { printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' | etc
 lab kill followers
 pay
 lab start all
-lab wait 5s
+lab until leader
 etcdctl get --prefix /payments/
 pay; pay

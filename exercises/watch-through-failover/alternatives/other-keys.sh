@@ -6,6 +6,7 @@ etcdctl put /jobs/1 new
 sleep 1
 lab kill leader
 lab wait 5s
+lab until leader
 etcdctl put /jobs/after new
 lab wait 3s
 # When the election took too long for the watch, there is another one, and another failover.

@@ -4,6 +4,7 @@ sleep 1
 for i in 1 2 3; do etcdctl put /jobs/$i $i; done
 lab pause leader
 lab wait 6s
+lab until leader
 etcdctl put /jobs/after 4
 sleep 3
 timeout 3s etcdctl watch /jobs/ --prefix --rev=2

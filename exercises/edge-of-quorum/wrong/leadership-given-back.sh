@@ -1,4 +1,5 @@
-# The leader goes by mistake, and gets its office back.
+# stops at: edge
+# The leader must not change, even temporarily.
 OLD=$(lab status | awk '$3 == "leader" {print $1}')
 lab stop leader
 lab wait 4s

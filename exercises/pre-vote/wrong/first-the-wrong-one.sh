@@ -1,4 +1,5 @@
-# The leader is cut off by mistake; then it is done properly, under the new one.
+# stops at: alone
+# Isolating the leader first changes the term.
 lab partition leader
 lab wait 4s
 lab heal

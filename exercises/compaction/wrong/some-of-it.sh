@@ -1,4 +1,5 @@
-# Not up to the newest is enough, if it is beyond what is asked for.
+# stops at: compacted
+# The compaction stops short of the latest revision.
 etcdctl get config --rev=3 -w json
 etcdctl get config --rev=6
 REV=$(etcdctl get config -w fields | awk '/^"Revision"/ {print $3}')

@@ -1,4 +1,5 @@
-# The leader is stopped by mistake, and leadership handed over from whoever has it then.
+# stops at: quick
+# The leader is restarted before leadership is transferred.
 OLD=$(lab status | awk '$3 == "leader" {print $1}')
 lab stop $OLD
 lab start $OLD

@@ -1,0 +1,9 @@
+# stops at: once
+OLD=$(lab status | awk '$3 == "leader" {print $1}')
+lab partition leader
+ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl put /payments/1 paid
+lab heal
+lab wait 4s
+etcdctl get /payments/1
+printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' | etcdctl txn
+etcdctl del /payments/1; etcdctl put /payments/1 paid
