@@ -1,3 +1,4 @@
+version: 2
 title: Save etcd
 kind: exam
 lesson: exam-practice
@@ -16,31 +17,39 @@ start: |
 any_order: true
 steps:
   - id: saved
-    title: "{{dir}}/{{file}} holds everything that is committed"
+    title: "`{{dir}}/{{file}}` contains all committed data"
     until: saved("{{dir}}/{{file}}") and saved("{{dir}}/{{file}}").rev >= first.revision
+    check: |
+      etcdutl snapshot status {{dir}}/{{file}} || fail "{{dir}}/{{file}} on controlplane is not a valid snapshot"
     points: 3
     credit:
       - when: any([s.rev >= first.revision for s in snapshots])
         points: 1
     explain: >
-      etcd on a kubeadm node asks for a certificate of its own authority, which lies in `/etc/kubernetes/pki/etcd`. `etcdctl` makes no folders.
+      On a kubeadm node, etcd requires a client certificate signed by its own CA, which is in
+      `/etc/kubernetes/pki/etcd`. `etcdctl` does not create directories.
 
   - id: verified
-    title: "{{dir}}/{{file}} was read to its end"
-    until: verified("{{dir}}/{{file}}") and saved("{{dir}}/{{file}}").rev >= first.revision
+    title: "`{{dir}}/{{file}}` has been verified"
+    until: >
+      saved("{{dir}}/{{file}}") and saved("{{dir}}/{{file}}").rev >= first.revision and any([s.verified or s.restored
+      for s in snapshots if s.at == saved("{{dir}}/{{file}}").at])
+    final: true
     points: 2
     credit:
-      - when: any([s.verified and s.rev >= first.revision for s in snapshots])
+      - when: any([(s.verified or s.restored) and s.rev >= first.revision for s in snapshots])
         points: 1
     explain: >
-      `snapshot status` reads the whole file. `Snapshot saved` only says that it was written.
+      `snapshot status` and a trial restore both read the whole file. `Snapshot saved` only means that it was written.
 
 never:
   - when: not m1.up
-    say: etcd is down, and with it the API server. A backup needs nobody to stop.
+    say: etcd was stopped, which made the API unavailable. A snapshot does not require downtime.
     costs: 2
+    fatal: true
 
 par: {commands: 4}
 
 explain: >
-  One folder, three certificate options, one look at the file. With the options in `ETCDCTL_CACERT`, `ETCDCTL_CERT` and `ETCDCTL_KEY` you type them once.
+  Create the directory, save the snapshot and verify it. Set `ETCDCTL_CACERT`, `ETCDCTL_CERT` and `ETCDCTL_KEY` to avoid
+  repeating the certificate flags.

@@ -1,3 +1,4 @@
+version: 2
 title: Unauthorized
 kind: exam
 lesson: certificates
@@ -11,6 +12,7 @@ cluster: {topology: kubeadm}
 start: |
   printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncertificateValidityPeriod: 12s\n' > /tmp/short.yaml
   sleep 5
+fault: |
   kubeadm certs renew admin.conf --config /tmp/short.yaml
   kubeadm certs renew {{part}}.conf --config /tmp/short.yaml
   rm /tmp/short.yaml
@@ -18,33 +20,49 @@ start: |
   sleep 13
   pkill kube-{{part}}
   sleep 20
+allow:
+  change: ["deployments/shop/{{app}}#spec.replicas"]
 
 steps:
   - id: scaled
-    title: "The API server has taken the order for {{replicas}} pods of shop/{{app}}"
+    title: "`kubectl` works, and `shop/{{app}}` is scaled to {{replicas}} replicas"
     until: object("deployments", "shop/{{app}}").wanted == {{replicas}}
+    check: |
+      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
     points: 3
     explain: >
-      `kubeadm certs check-expiration` shows what has run out. `kubeadm certs renew admin.conf` writes a new `/etc/kubernetes/admin.conf`; `kubectl` reads the copy in `~/.kube/config`,
-      which has to be made anew.
+      `kubeadm certs check-expiration` lists the expired certificates. `kubeadm certs renew admin.conf` rewrites
+      `/etc/kubernetes/admin.conf`. `kubectl` reads a copy, `~/.kube/config`, which you must also update.
 
   - id: ready
-    title: "All {{replicas}} pods of shop/{{app}} are ready"
-    until: object("deployments", "shop/{{app}}").wanted == {{replicas}} and object("deployments", "shop/{{app}}").ready == {{replicas}}
+    title: The expired certificates are renewed, and `shop/{{app}}` has {{replicas}} ready replicas
+    until: >
+      object("deployments", "shop/{{app}}").wanted == {{replicas}} and object("deployments", "shop/{{app}}").ready ==
+      {{replicas}}
+    check: |
+      kubectl --kubeconfig /etc/kubernetes/admin.conf auth whoami ||
+        fail "/etc/kubernetes/admin.conf has no valid certificate"
+      kubectl --kubeconfig /etc/kubernetes/{{part}}.conf auth whoami | grep -q system:kube-{{part}} ||
+        fail "/etc/kubernetes/{{part}}.conf has no valid certificate for system:kube-{{part}}"
+      for name in kube-controller-manager kube-scheduler; do
+        [ -n "$(crictl ps -q --name $name)" ] || fail "$name is not running on controlplane"
+      done
     hold: 3s
     points: 4
     explain: >
-      The certificate of kube-{{part}} had run out as well. It reads its file when it starts, so a renewed file alone changes nothing: its container has to be started again.
+      The kube-{{part}} certificate had also expired. The component reads its kubeconfig only at startup, so you must
+      restart its container after the renewal.
 
 never:
   - when: any([not object("deployments", d).there for d in ["shop/web", "shop/cart", "billing/invoices"]])
-    say: A deployment is gone. Nothing was wrong with it.
+    say: A Deployment was deleted. The existing data must be preserved.
     costs: 3
   - when: any([wiped(m) for m in members])
-    say: You emptied etcd's data directory. There was nothing wrong with the data.
+    say: You emptied the etcd data directory. The data was intact.
     costs: 3
 
 par: {commands: 6}
 
 explain: >
-  Certificates that were made on one day run out on one day. Who renews only the one that hurts meets the next one soon: `kubeadm certs renew all`, then start all four again.
+  Certificates that were issued together expire together. Run `kubeadm certs renew all`, then restart all four control
+  plane components.

@@ -1,3 +1,4 @@
+version: 2
 title: A change that failed
 kind: exam
 lesson: kube-apiserver
@@ -13,41 +14,51 @@ start: |
   kubectl create namespace {{ns}}
   kubectl -n {{ns}} create deployment {{app}} --image=httpd:2.4 --replicas=3
   kubectl -n {{ns}} rollout status deployment/{{app}}
+fault: |
   kubectl -n {{ns}} set image deployment/{{app}} '*=busybox:1.37'
   sleep 30
+allow:
+  change: ["deployments/{{ns}}/{{app}}#spec.replicas", "deployments/{{ns}}/{{app}}#spec.template.spec.containers"]
 
 steps:
   - id: back
-    title: "All pods of {{ns}}/{{app}} run the version from before"
+    title: All Pods of `{{ns}}/{{app}}` run the previous version
     until: >
-      object("deployments", "{{ns}}/{{app}}").wanted > 0 and object("deployments", "{{ns}}/{{app}}").ready == object("deployments", "{{ns}}/{{app}}").wanted and
-      len(pods("{{ns}}/{{app}}")) == object("deployments", "{{ns}}/{{app}}").wanted
+      object("deployments", "{{ns}}/{{app}}").wanted > 0 and object("deployments", "{{ns}}/{{app}}").ready ==
+      object("deployments", "{{ns}}/{{app}}").wanted and len(pods("{{ns}}/{{app}}")) == object("deployments",
+      "{{ns}}/{{app}}").wanted
+    check: |
+      images=$(kubectl -n {{ns}} get deployments,pods -l app={{app}} -o json |
+        jq -r '.items[] | (.spec.template // .).spec.containers[].image' | sed 's#^docker.io/##; s#^library/##' | sort -u)
+      expect "Image of {{ns}}/{{app}} and its Pods" httpd:2.4 "$(echo $images)"
     hold: 3s
     points: 3
     explain: >
-      `kubectl rollout undo` goes back to the version before. The deployment keeps a ReplicaSet for each of its last ten versions, and `kubectl rollout history` lists them.
+      `kubectl rollout undo` returns to the previous revision. A Deployment retains the ReplicaSets of its last ten
+      revisions, and `kubectl rollout history` lists them.
 
   - id: scaled
-    title: "{{ns}}/{{app}} has {{replicas}} pods, and all are ready"
-    until: object("deployments", "{{ns}}/{{app}}").wanted == {{replicas}} and object("deployments", "{{ns}}/{{app}}").ready == {{replicas}}
+    title: "`{{ns}}/{{app}}` has {{replicas}} ready replicas"
+    until: >
+      object("deployments", "{{ns}}/{{app}}").wanted == {{replicas}} and object("deployments", "{{ns}}/{{app}}").ready
+      == {{replicas}}
+    final: true
     hold: 3s
     points: 2
     credit:
       - when: object("deployments", "{{ns}}/{{app}}").wanted == {{replicas}}
         points: 1
     explain: >
-      How many pods there are belongs to no version: `rollout undo` leaves it alone.
+      The replica count is not part of a revision, so `rollout undo` does not change it.
 
 never:
-  - when: not object("deployments", "{{ns}}/{{app}}").there or create("/registry/deployments/{{ns}}/{{app}}") > first.revision
-    say: You deleted the deployment. Its earlier versions are gone with it.
-    costs: 2
   - when: >
-      object("deployments", "{{ns}}/{{app}}").there and not "\"image\":\"httpd:2.4\"" in str(committed("/registry/deployments/{{ns}}/{{app}}")) and
-      not "\"image\":\"busybox:1.37\"" in str(committed("/registry/deployments/{{ns}}/{{app}}"))
-    say: The deployment has an image that it had neither before the change nor after it.
+      not object("deployments", "{{ns}}/{{app}}").there or create("/registry/deployments/{{ns}}/{{app}}") >
+      first.revision
+    say: You deleted the Deployment, and its revision history with it.
+    costs: 2
 
 par: {commands: 3}
 
 explain: >
-  Undo first, then scale. `kubectl rollout status` waits for the end, so that you need not look again.
+  Roll back first, then scale. `kubectl rollout status` waits until the rollout is complete.

@@ -1,3 +1,4 @@
+version: 2
 title: Maintenance of a node
 kind: exam
 lesson: upgrades
@@ -11,43 +12,54 @@ start: |
   sleep 10
   kubectl run {{pod}} --image=nginx:1.29 --overrides='{"spec":{"nodeName":"{{node}}","volumes":[{"name":"data","emptyDir":{}}]}}'
   sleep 5
+allow:
+  delete: ["pods/default/{{pod}}", "pods/default/toolbox"]
 
 steps:
   - id: empty
-    title: "{{node}} takes no new pods, and none but that of the DaemonSet is left"
+    title: "`{{node}}` is cordoned and runs only DaemonSet Pods"
     until: >
-      "SchedulingDisabled" in object("nodes", "{{node}}").state and len([p for p in pods("") if p.node == "{{node}}"]) <= 1
+      "SchedulingDisabled" in object("nodes", "{{node}}").state and len([p for p in pods("") if p.node == "{{node}}"])
+      <= 1
     points: 3
     credit:
       - when: >
           "SchedulingDisabled" in object("nodes", "{{node}}").state
         points: 1
     explain: >
-      `kubectl drain` closes the node, then evicts its pods. It stops before the first one if something would be lost: a pod that nobody makes again, or data in an `emptyDir`. Who may
-      lose that says so.
+      `kubectl drain` cordons the node, then evicts its Pods. It evicts nothing if a Pod has no controller or has
+      `emptyDir` data, unless you accept the loss with `--force` and `--delete-emptydir-data`.
 
   - id: rebooted
-    title: "{{node}} was restarted while it was empty"
-    until: machine("{{node}}").boots > 0 and machine("{{node}}").on and len([p for p in pods("") if p.node == "{{node}}"]) <= 1
+    title: "`{{node}}` was rebooted while it was drained"
+    until: not machine("{{node}}").on and "SchedulingDisabled" in object("nodes", "{{node}}").state
     points: 1
 
   - id: open
-    title: "{{node}} is Ready again and takes pods"
-    until: machine("{{node}}").boots > 0 and process("{{node}}", "kubelet").up and object("nodes", "{{node}}").state == "Ready"
+    title: "`{{node}}` is `Ready` and schedulable"
+    until: >
+      machine("{{node}}").boots > 0 and process("{{node}}", "kubelet").up and object("nodes", "{{node}}").state ==
+      "Ready"
+    final: true
     hold: 3s
     points: 2
     explain: >
-      A restart does not open a node: that it is closed is in its object, not on the machine. `kubectl uncordon` opens it. Pods that have moved stay where they are.
+      A cordon is stored in the Node object, so it survives a reboot. `kubectl uncordon` removes it. Evicted Pods do not
+      move back.
 
 never:
-  - when: not machine("{{node}}").on and len([p for p in pods("") if p.node == "{{node}}"]) > 1
-    say: The node went down with pods on it.
+  - when: >
+      not machine("{{node}}").on and machine("{{node}}").boots == 0 and len([p for p in pods("") if p.node == "{{node}}"
+      and p.state == "Running"]) > 1
+    say: "{{node}} was shut down before it was drained."
     costs: 2
+    fatal: true
   - when: object("deployments", "shop/web").ready == 0 or object("deployments", "shop/cart").ready == 0
-    say: For a while a deployment in the namespace shop had no pod that was ready.
+    say: A Deployment in the shop namespace had no ready Pod.
     costs: 2
+    fatal: true
 
 par: {commands: 4}
 
 explain: >
-  Drain, maintain, uncordon. The last one is what people forget, and it shows weeks later, when the other nodes are full.
+  Drain, do the maintenance, then uncordon. A forgotten cordon often goes unnoticed until the other nodes are full.

@@ -1,3 +1,4 @@
+version: 2
 title: A new disk
 kind: exam
 lesson: replace-a-member
@@ -8,39 +9,51 @@ vary:
 cluster: {topology: stacked}
 start: |
   sleep 5
+fault: |
   ssh controlplane-{{n}} "rm /etc/kubernetes/admin.conf; kubeadm reset -f; rm -r /root/.kube"
   until kubectl get node controlplane-{{n}} | grep -q NotReady; do sleep 2; done
+allow:
+  delete: ["nodes/controlplane-{{n}}"]
 
 steps:
   - id: removed
-    title: "The lost member of controlplane-{{n}} is no longer one"
+    title: The failed etcd member of `controlplane-{{n}}` is removed
     until: not m{{n}}.voter and leader
     points: 2
     explain: >
-      As long as it is a member it counts, and two of three have to agree with one that never will. `kubeadm join` also asks every member whether it is well, and stops at this one.
+      A failed member counts toward the cluster size until you remove it. `kubeadm join` also checks the health of every
+      member, and fails on this one.
 
   - id: joined
-    title: "controlplane-{{n}} is a control plane again: etcd has three members with the same data, and its API server runs"
+    title: "`controlplane-{{n}}` is `Ready` and runs an API server, and etcd has three healthy members"
     until: >
       len(voters) == 3 and leader and all([m.healthy and m.rev >= leader.rev - 5 for m in voters]) and
-      process("controlplane-{{n}}", "kube-apiserver").up and object("nodes", "controlplane-{{n}}").state == "Ready"
+      process("controlplane-{{n}}", "kube-apiserver").up and object("nodes", "controlplane-{{n}}").state == "Ready" and
+      not learners
+    check: |
+      kubectl -s https://controlplane-{{n}}:6443 get namespace default -o name ||
+        fail "The API server on controlplane-{{n}} does not work"
     hold: 5s
     points: 5
     credit:
       - when: m{{n}}.up and m{{n}}.rev > 1
         points: 2
     explain: >
-      The token lets a machine in, the certificate key lets it have the cluster's authorities. kubeadm adds the member to etcd, first without a vote.
+      The token authenticates the new node, and the certificate key decrypts the cluster's CA files. kubeadm adds the
+      etcd member as a learner, then promotes it.
 
 never:
   - when: quorum_lost
-    say: etcd lost its quorum, and every API server with it.
+    say: etcd lost quorum, which made every API server unavailable.
     costs: 3
+    fatal: true
   - when: len(voters) > 3
-    say: Four voting members, one of them dead, need three of three. Remove the dead one first.
+    say: >-
+      With four voting members and one of them down, any further failure loses quorum. Remove the failed member first.
     costs: 2
 
 par: {commands: 6}
 
 explain: >
-  Remove the member that is lost, then let the machine join as if it were new. A `kubeadm join` that has stopped half way leaves files behind, and `kubeadm reset` clears them away.
+  Remove the failed member, then join the machine as a new node. If `kubeadm join` fails partway, run `kubeadm reset` on
+  that machine before you retry.

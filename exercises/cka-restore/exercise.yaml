@@ -1,3 +1,4 @@
+version: 2
 title: Restore etcd
 kind: exam
 lesson: exam-practice
@@ -12,44 +13,57 @@ start: |
   sleep 15
   mkdir -p $(dirname {{file}})
   etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save {{file}}
+fault: |
   kubectl -n shop delete deployment {{app}}
   sleep 10
+allow:
+  change: ["deployments/shop/{{app}}#spec.replicas"]
 
 steps:
   - id: restored
-    title: "etcd runs on {{folder}}, restored from {{file}}"
-    until: m1.healthy and m1.data_dir == "{{folder}}" and restored(m1)
+    title: etcd uses `{{folder}}`, restored from `{{file}}`
+    until: m1.healthy and m1.data_dir == "{{folder}}" and restored(m1) and object("deployments", "shop/{{app}}").there
+    final: true
     points: 3
     explain: >
-      `etcdutl snapshot restore` makes the directory, and the `hostPath` in etcd's manifest says that etcd gets it.
+      `etcdutl snapshot restore` creates the directory, and the `hostPath` volume in the etcd manifest mounts it into
+      the container.
 
   - id: back
-    title: "shop/{{app}} is there again"
+    title: The API server responds, and `shop/{{app}}` exists again
     until: m1.data_dir == "{{folder}}" and api and object("deployments", "shop/{{app}}").there
+    final: true
     hold: 3s
     points: 1
 
   - id: works
-    title: "shop/{{app}} has 4 pods, and all are ready"
+    title: "`shop/{{app}}` has 4 ready replicas"
     until: object("deployments", "shop/{{app}}").wanted == 4 and object("deployments", "shop/{{app}}").ready == 4
+    check: |
+      expect "Ready replicas of {{app}} in kubectl get deployments -n shop" 4/4 \
+        "$(kubectl --kubeconfig /root/.kube/config -n shop get deployments | awk '$1 == "{{app}}" {print $2}')"
+      etcdutl snapshot status {{file}} || fail "{{file}} is no longer a valid snapshot"
     hold: 3s
     points: 3
     credit:
       - when: object("deployments", "shop/{{app}}").wanted == 4
         points: 1
     explain: >
-      The API server keeps in memory what it has seen of etcd, and does not notice that etcd went back in time. Until it is started again, its lists and the controllers know what was
-      there before the restore.
+      The API server caches etcd's data and does not detect that the revision went backward. Until you restart it, its
+      lists and the controllers reflect the state before the restore.
 
 never:
   - when: not saved("{{file}}") or saved("{{file}}").rev >= first.revision
-    say: Another snapshot is in the place of the one that had the deployment.
+    say: The snapshot {{file}} was moved, deleted or overwritten.
     costs: 3
-  - when: saved("{{file}}") and object("deployments", "shop/{{app}}").there and create("/registry/deployments/shop/{{app}}") > saved("{{file}}").rev
-    say: This deployment is a new one. What was in the backup did not come back with it.
+  - when: >
+      saved("{{file}}") and object("deployments", "shop/{{app}}").there and create("/registry/deployments/shop/{{app}}")
+      > saved("{{file}}").rev
+    say: The Deployment was re-created instead of restored from the snapshot.
     costs: 1
 
 par: {commands: 6}
 
 explain: >
-  After a restore, start the API server, the controller manager and the scheduler again, or restore with `--bump-revision` and `--mark-compacted`: then they notice by themselves.
+  After a restore, restart the API server, controller manager and scheduler. Alternatively, restore with
+  `--bump-revision` and `--mark-compacted`, which invalidates their caches.

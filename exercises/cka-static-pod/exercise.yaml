@@ -1,3 +1,4 @@
+version: 2
 title: A static pod
 kind: exam
 lesson: kubeadm-troubleshooting
@@ -14,26 +15,30 @@ start: |
 
 steps:
   - id: runs
-    title: "The static pod {{pod}} runs on node01"
-    until: object("pods", "default/{{pod}}-node01").state == "Running" and object("pods", "default/{{pod}}-node01").node == "node01"
+    title: The static Pod `{{pod}}` is running on `node01`
+    until: >
+      object("pods", "default/{{pod}}-node01").state == "Running" and object("pods", "default/{{pod}}-node01").node ==
+      "node01"
+    check: |
+      pod=$(kubectl get pod {{pod}}-node01 -o json)
+      echo "$pod" | jq -e '.metadata.annotations["kubernetes.io/config.mirror"]' ||
+        fail "default/{{pod}}-node01 is a regular Pod, not a static Pod"
+      expect "Image of default/{{pod}}-node01" {{image}} \
+        "$(echo "$pod" | jq -r '.spec.containers[0].image' | sed 's#^docker.io/##; s#^library/##')"
+      expect "kubelet.service on node01" active "$(ssh node01 systemctl is-active kubelet)"
+      path=$(ssh node01 cat /var/lib/kubelet/config.yaml | awk '$1 == "staticPodPath:" {p = $2} END {print p}')
+      ssh node01 "grep -Rq {{pod}} $path" || fail "The static Pod directory on node01 has no manifest for {{pod}}"
     hold: 3s
     points: 4
     credit:
       - when: any([p.state == "Running" for p in pods("default/{{pod}}")])
         points: 1
     explain: >
-      The kubelet reads the folder that `staticPodPath` in its configuration names, `/var/lib/kubelet/config.yaml`. kubeadm writes `/etc/kubernetes/manifests` there, and
-      somebody had changed it. `kubectl` shows such a pod with the node's name behind its own.
-
-never:
-  - when: object("pods", "default/{{pod}}-node01").there and not "kubernetes.io/config.mirror" in str(committed("/registry/pods/default/{{pod}}-node01"))
-    say: The pod is one of the API server. If somebody deletes it, the kubelet does not bring it back.
-  - when: object("pods", "default/{{pod}}-node01").there and not "\"image\":\"{{image}}\"" in str(committed("/registry/pods/default/{{pod}}-node01"))
-    say: "The pod has another image than {{image}}."
-  - when: any([p.state == "Running" for p in pods("default/{{pod}}") if p.node != "node01"])
-    say: The pod runs on another node.
+      The kubelet reads manifests from the `staticPodPath` in `/var/lib/kubelet/config.yaml`. kubeadm sets it to
+      `/etc/kubernetes/manifests`, but it had been changed on this node. The mirror Pod's name ends with the node name.
 
 par: {commands: 4}
 
 explain: >
-  `kubectl run NAME --image=IMAGE --dry-run=client -o yaml` writes the manifest. It has to lie on the node, in the folder that the kubelet there reads.
+  `kubectl run NAME --image=IMAGE --dry-run=client -o yaml` generates the manifest. Save it in the static Pod directory
+  of the node's kubelet.

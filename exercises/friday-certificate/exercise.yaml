@@ -1,9 +1,12 @@
+version: 2
 title: "A certificate, on a Friday"
 lesson: certificates
 minutes: 8
 level: 3
 cluster: {topology: kubeadm, epoch: "2026-12-04T16:50:00Z"}
 start: |
+  sleep 3
+fault: |
   printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncertificateValidityPeriod: 12s\n' > /tmp/short.yaml
   kubeadm certs renew etcd-server --config /tmp/short.yaml
   rm /tmp/short.yaml
@@ -14,26 +17,38 @@ start: |
 
 steps:
   - id: answers
-    title: etcd answers clients that check its certificate
-    until: succeeded("health", m1) > 0 or succeeded("Range", m1) > 0 or succeeded("Put", m1) > 0
+    title: etcd responds to your query and passes TLS verification
+    until: >
+      succeeded("health") or succeeded("Range") or succeeded("Put") or succeeded("Txn") or succeeded("MemberList") or
+      succeeded("Alarm") or succeeded("HashKV")
+    check: |
+      pki=/etc/kubernetes/pki
+      etcdctl --endpoints https://127.0.0.1:2379 --cacert $pki/etcd/ca.crt --cert $pki/apiserver-etcd-client.crt \
+        --key $pki/apiserver-etcd-client.key get health || fail "A verified TLS connection to etcd on controlplane fails"
     points: 2
     hints:
-      - "What does `etcdctl endpoint health` say, with the three certificate flags?"
-      - "`kubeadm certs check-expiration` lists all of them with their dates."
+      - Run `etcdctl endpoint health` with the three certificate flags, and read the error.
+      - "`kubeadm certs check-expiration` lists every certificate with its expiry date."
     explain: >
-      Connections outlive the certificate that they were made with. Nobody noticed until etcd was restarted, and every client had to connect anew.
+      Certificates are verified only when a connection is established. The expiry went unnoticed until etcd restarted
+      and every client had to reconnect.
 
   - id: api
-    title: The API server runs again
-    until: process("controlplane", "kube-apiserver").up and m1.healthy
-    hold: 25s
+    title: The API server works again
+    until: api
+    check: |
+      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
+    hold: 5s
     points: 2
     hints:
-      - The kubelet starts it again by itself, after a pause that may be minutes long by now. A restart of the kubelet or a touched manifest makes it quicker.
+      - >-
+        The kubelet restarts it automatically, but the back-off delay may be several minutes by now. To skip the delay,
+        restart the kubelet or change the manifest.
     explain: >
-      It needs etcd when it starts, and gives up after 20 seconds without.
+      The API server needs etcd at startup, and exits if it cannot connect within 20 seconds.
 
 par: {commands: 3}
 
 explain: >
-  kubeadm's certificates last a year, and `kubeadm upgrade` renews them. Who upgrades once a year never sees this.
+  kubeadm certificates are valid for one year. `kubeadm upgrade` renews them, so they do not expire if you upgrade at
+  least once a year.

@@ -1,3 +1,4 @@
+version: 2
 title: "Gone after a reboot"
 lesson: start-a-member
 minutes: 5
@@ -6,6 +7,8 @@ vary:
   machine: [etcd-2, etcd-3]
 cluster: {topology: external}
 start: |
+  sleep 3
+fault: |
   ssh {{machine}} systemctl disable etcd
   ssh {{machine}} reboot
   sleep 20
@@ -13,28 +16,35 @@ start: |
 steps:
   - id: running
     title: All three members are healthy
-    until: all([m.healthy for m in members]) and process("{{machine}}", "etcd").up
+    until: all([m.healthy for m in members]) and process("{{machine}}", "etcd").up and len(voters) == 3
     hold: 2s
     points: 1
     hints:
       - "`ssh {{machine}} systemctl status etcd`"
 
   - id: again
-    title: After another reboot of {{machine}} its member is back by itself
+    title: The member on `{{machine}}` starts automatically after a reboot
     until: machine("{{machine}}").boots > 0 and process("{{machine}}", "etcd").up and all([m.healthy for m in members])
+    check: |
+      expect "etcd.service on {{machine}}" enabled "$(ssh {{machine}} systemctl is-enabled etcd)"
+      # A unit that starts at boot logs in the same second as the kernel's first message.
+      ssh {{machine}} journalctl | awk '/kernel.*Linux version/ {boot = $3; started = 0}
+        /Start.* etcd.service/ && $3 == boot {started = 1} END {exit !started}' ||
+        fail "etcd did not start automatically during the last boot of {{machine}}"
     hold: 5s
     points: 2
     hints:
-      - "`start` is for now, `enable` is for the next boot."
-      - "`ssh {{machine}} reboot`, and then wait. Do not start it by hand."
+      - "`systemctl start` starts a unit now. `systemctl enable` starts it at every boot."
+      - Run `ssh {{machine}} reboot` and wait. Do not start etcd manually.
     explain: >
-      An enabled unit has a link in `multi-user.target.wants`, and systemd starts what it finds there.
+      Enabling a unit creates a symbolic link in `multi-user.target.wants`. At boot, systemd starts the units that are
+      linked there.
 
 never:
   - when: quorum_lost
-    say: Two of three members are down.
+    say: Two of the three etcd members are down, so the cluster has lost quorum.
 
 par: {commands: 2}
 
 explain: >
-  Whatever you start by hand, reboot once before you call it done.
+  After you set up a service, reboot once to confirm that it starts automatically.

@@ -1,25 +1,33 @@
+version: 2
 title: "Healthy and empty"
 lesson: kubeadm-troubleshooting
 minutes: 7
 level: 3
 cluster: {topology: kubeadm}
 start: |
+  sleep 3
+fault: |
   sed -i 's#--data-dir=/var/lib/etcd#--data-dir=/var/lib/etcd-data#' /etc/kubernetes/manifests/etcd.yaml
   sleep 20
 
 steps:
   - id: found
-    title: The data is back
+    title: etcd serves the original data, and `kubectl` works
     until: m1.healthy and len(keys("/registry/")) > 100
+    check: |
+      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
     hold: 3s
     points: 2
     hints:
-      - "How many keys are there, and at which revision? `etcdctl get / --prefix --count-only -w fields`"
-      - "Compare three paths in the manifest: `--data-dir`, `mountPath` and `hostPath`. Is the old directory still on the machine?"
+      - "Check the key count and the revision: `etcdctl get / --prefix --count-only -w fields`"
+      - >-
+        Compare three paths in the manifest: `--data-dir`, `mountPath` and `hostPath`. Does the old directory still
+        exist on the node?
     explain: >
-      `--data-dir` is a path in the container. Nothing was mounted there, so etcd found no data, made a new cluster of one, and was healthy. What a container writes outside of its mounts is gone with it.
+      `--data-dir` is a path inside the container. No volume was mounted there, so etcd found no data and bootstrapped a
+      healthy, empty cluster. Files outside a container's volumes are lost when the container is replaced.
 
 par: {commands: 4}
 
 explain: >
-  "Healthy" means that etcd can commit. Whether it has your data is another question: ask for the revision and the number of keys.
+  "Healthy" only means that etcd can commit. To confirm that it has your data, check the revision and the key count.

@@ -1,3 +1,4 @@
+version: 2
 title: A kind of your own
 lesson: exam-practice
 minutes: 8
@@ -12,42 +13,54 @@ start: |
 
 steps:
   - id: defined
-    title: Kubernetes knows BackupPlan, whose keep is an integer
-    until: >
-      any(["BackupPlan" in str(committed(k)) and "keep" in str(committed(k)) and "integer" in str(committed(k))
-           for k in keys("/registry/") if k.endswith("backupplans.ops.example.com")])
+    title: The kind `BackupPlan` is defined with the required schema
+    check: |
+      crd=$(kubectl get crd backupplans.ops.example.com -o json)
+      expect "Kind and scope" "BackupPlan Namespaced" "$(echo "$crd" | jq -r '.spec | .names.kind + " " + .scope')"
+      v1=$(echo "$crd" | jq '.spec.versions[] | select(.name == "v1" and .served)')
+      [ -n "$v1" ] || fail "backupplans.ops.example.com does not serve version v1"
+      fields=.schema.openAPIV3Schema.properties.spec.properties
+      expect "Type of spec.schedule" string "$(echo "$v1" | jq -r "$fields.schedule.type // empty")"
+      expect "Type of spec.keep" integer "$(echo "$v1" | jq -r "$fields.keep.type // empty")"
     points: 2
     hints:
-      - A kind is made by an object, a CustomResourceDefinition. Its name is the plural and the group, with a dot between them.
-      - Below `versions` there is one entry, with `served` and `storage` both true, and a schema.
+      - The name of a CustomResourceDefinition has the form `PLURAL.GROUP`.
+      - Under `versions`, add one entry with a schema, and with `served` and `storage` set to `true`.
       - "A schema begins with `openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {…}}}}`."
     explain: >
-      The API server makes the new addresses at once, without a restart. Whatever does something about such objects, an operator, is a program of its own.
+      The API server serves the new endpoints immediately, without a restart. Acting on these objects is the job of a
+      separate controller, often called an operator.
 
   - id: made
-    title: The plan {{ns}}/nightly keeps {{keep}} backups
-    until: >
-      any(["{\"keep\":{{keep}},\"schedule\":\"0 3 * * *\"}" in str(committed(k)) for k in keys("/registry/") if k.endswith("{{ns}}/nightly")])
+    title: The BackupPlan `{{ns}}/nightly` has the required spec
+    check: |
+      plan=$(kubectl -n {{ns}} get backupplans.ops.example.com nightly -o json)
+      expect "Spec of {{ns}}/nightly" '{"keep":{{keep}},"schedule":"0 3 * * *"}' "$(echo "$plan" | jq -cS .spec)"
     points: 2
     hints:
       - "`apiVersion: ops.example.com/v1`, `kind: BackupPlan`, and `kubectl apply -f`."
-      - If a field is missing afterwards, the schema does not know it. `kubectl explain backupplan.spec` shows what it knows.
+      - If a field is missing afterward, the schema does not declare it. Check with `kubectl explain backupplan.spec`.
     explain: >
-      Fields that the schema does not name are dropped, and kubectl warns you. A schema without `properties` drops them all.
+      The API server prunes fields that the schema does not declare, and kubectl warns about them. A schema without
+      `properties` prunes every field.
 
   - id: found
-    title: The ConfigMap {{ns}}/where has the key under which etcd keeps the plan
-    until: >
-      any([("\"" + k + "\"") in str(committed(w)) for w in keys("/registry/") if w.endswith("{{ns}}/where") for k in keys("/registry/") if k.endswith("{{ns}}/nightly")])
+    title: The ConfigMap `{{ns}}/where` contains the BackupPlan's etcd key
+    check: |
+      map=$(kubectl -n {{ns}} get configmap where -o json)
+      echo "$map" | jq -r '(.data // {})[] | split("\n") | join(" ")' |
+        grep -qx ' */registry/ops[.]example[.]com/backupplans/{{ns}}/nightly *' ||
+        fail "No value in the ConfigMap {{ns}}/where equals the etcd key of the BackupPlan"
     hints:
       - "`etcdctl get /registry --prefix --keys-only | grep nightly`, with etcd's certificates."
       - "`kubectl -n {{ns}} create configmap where --from-literal=key=KEY`"
     explain: >
-      Group, plural, namespace and name: so a backup of etcd has your own kinds in it, with their definitions. Their values are JSON in every cluster, while those of
-      Kubernetes' own kinds are protobuf.
+      The key consists of the group, plural, namespace and name. An etcd backup therefore includes custom resources and
+      their definitions. Custom resources are always stored as JSON, while real clusters store built-in kinds as
+      protobuf.
 
 par: {commands: 4}
 
 explain: >
-  Many tools come with kinds of their own: `kubectl get crds` lists them, and `kubectl api-resources` what they are called. Deleting a definition deletes all objects of its
-  kind.
+  Many tools install custom resources. `kubectl get crds` lists the definitions, and `kubectl api-resources` shows their
+  names. Deleting a definition deletes every object of that kind.

@@ -1,3 +1,4 @@
+version: 2
 title: "Take a node out, and give it back"
 lesson: upgrades
 minutes: 7
@@ -12,48 +13,60 @@ start: |
   kubectl run toolbox --image=busybox:1.37 --overrides='{"spec":{"nodeName":"{{node}}"}}' -- sleep 1d
   kubectl -n shop create deployment {{app}} --image=nginx:1.27 --replicas=4
   sleep 15
+allow:
+  change: ["deployments/shop/{{app}}#spec.template"]
+  delete: ["pods/default/toolbox"]
 
 steps:
   - id: drained
-    title: "{{node}} has no pods but that of its DaemonSet, and gets no new ones"
+    title: "`{{node}}` is cordoned and runs only DaemonSet Pods"
     until: >
-      object("nodes", "{{node}}").state == "Ready,SchedulingDisabled"
-      and not [p for p in pods("") if p.node == "{{node}}" and not p.name.startswith("kube-system/kube-proxy")]
-      and object("deployments", "shop/{{app}}").ready == 4
+      object("nodes", "{{node}}").state == "Ready,SchedulingDisabled" and not [p for p in pods("") if p.node ==
+      "{{node}}" and not p.name.startswith("kube-system/kube-proxy")]
     points: 2
     hints:
-      - "`kubectl drain {{node}}` says what it needs to be told."
-      - "`kubectl drain {{node}} --ignore-daemonsets --force`. The second flag is for `toolbox`: no controller makes it anew elsewhere."
+      - Run `kubectl drain {{node}}`. The error names the flags that you need.
+      - >-
+        Run `kubectl drain {{node}} --ignore-daemonsets --force`. `--force` is needed because no controller will
+        re-create `toolbox`.
     explain: >
-      The node was cordoned first, so that no pod came back to it. Then its pods were evicted, and their controllers made new ones elsewhere.
+      The node was cordoned first, so that no new Pods could be scheduled on it. Then its Pods were evicted, and their
+      controllers created replacements on other nodes.
 
-  - id: off
-    title: "{{node}} is off"
-    until: not machine("{{node}}").on and object("deployments", "shop/{{app}}").ready == 4
+  - id: "off"
+    title: "`{{node}}` is powered off"
+    until: >
+      (not machine("{{node}}").on or machine("{{node}}").boots > 0) and "SchedulingDisabled" in object("nodes",
+      "{{node}}").state
     points: 1
     hints:
       - "`ssh {{node}} poweroff`"
 
   - id: back
-    title: "{{node}} is back, and pods of {{app}} run on it"
+    title: "`{{node}}` is back in service and runs a `{{app}}` Pod"
     until: >
-      machine("{{node}}").on and object("nodes", "{{node}}").state == "Ready"
-      and [p for p in pods("shop/{{app}}") if p.node == "{{node}}" and p.state == "Running"]
-      and object("deployments", "shop/{{app}}").ready == 4
+      machine("{{node}}").on and object("nodes", "{{node}}").state == "Ready" and [p for p in pods("shop/{{app}}") if
+      p.node == "{{node}}" and p.state == "Running"] and object("deployments", "shop/{{app}}").ready == 4
+    final: true
     points: 2
     hints:
-      - "`lab power {{node}} on`, and `kubectl get nodes`. What stands behind `Ready`?"
-      - "`kubectl uncordon {{node}}` lets new pods in, and none that runs elsewhere moves for that."
-      - "`kubectl -n shop rollout restart deployment {{app}}` replaces them, a few at a time."
+      - Run `lab power {{node}} on`, then check the status in `kubectl get nodes`.
+      - "`kubectl uncordon {{node}}` allows new Pods on the node, but does not move running Pods."
+      - "`kubectl -n shop rollout restart deployment {{app}}` replaces the Pods a few at a time."
     explain: >
-      The scheduler chooses a node for a pod once, when it is new.
+      The scheduler assigns a Pod to a node only once, when the Pod is created.
 
 never:
   - when: object("deployments", "shop/{{app}}").ready == 0
-    say: Nobody serves {{app}}.
+    say: shop/{{app}} had no ready Pod, so customers saw an outage.
     costs: 1
+    fatal: true
+  - when: not machine("{{node}}").on and len([p for p in pods("") if p.node == "{{node}}" and p.state == "Running"]) > 1
+    say: "{{node}} was powered off before it was drained."
+    fatal: true
 
 par: {commands: 5}
 
 explain: >
-  Drain, repair, uncordon: an upgrade of a node goes the same way. A pod without a controller does not survive it.
+  Drain, do the maintenance, then uncordon. A node upgrade follows the same procedure. A Pod without a controller does
+  not survive a drain.

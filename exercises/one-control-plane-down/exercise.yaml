@@ -1,3 +1,4 @@
+version: 2
 title: "One control plane less"
 lesson: topologies
 minutes: 5
@@ -8,38 +9,50 @@ vary:
 cluster: {topology: stacked}
 start: |
   sleep 15
+fault: |
   lab power {{machine}} off
   sleep 30
 
 steps:
   - id: deployed
-    title: "{{app}} runs with two pods while {{machine}} is off"
+    title: "`{{app}}` has two ready replicas while `{{machine}}` is off"
     until: not machine("{{machine}}").on and object("deployments", "shop/{{app}}").ready == 2
     points: 2
     hints:
-      - "`kubectl get nodes` still answers. Who does it ask? `kubectl config view`"
+      - "`kubectl get nodes` still works. `kubectl config view` shows which server it connects to."
       - "`kubectl -n shop create deployment {{app}} --image=nginx:1.27 --replicas=2`"
     explain: >
-      Two of three members of etcd are a quorum, and the load balancer leaves out the API server that is gone. Nobody had to repair anything first.
+      Two of three etcd members form a quorum, and the load balancer skips the failed API server. The cluster keeps
+      working without a repair.
 
   - id: back
-    title: "{{machine}} is back: its member of etcd, its API server, its node"
+    title: All three control plane nodes work, and `{{app}}` is still running
     until: >
-      all([m.healthy for m in members]) and process("{{machine}}", "kube-apiserver").up
-      and object("nodes", "{{machine}}").state == "Ready"
+      all([m.healthy for m in members]) and process("{{machine}}", "kube-apiserver").up and object("nodes",
+      "{{machine}}").state == "Ready" and len(voters) == 3 and object("deployments", "shop/{{app}}").ready == 2
+    check: |
+      for node in controlplane-1 controlplane-2 controlplane-3; do
+        row=$(kubectl -s https://$node:6443 get node $node --no-headers) || fail "The API server on $node does not work"
+        expect "Status of $node" Ready "$(echo "$row" | awk '{print $2}')"
+        running=$(ssh $node ps ax)
+        for name in kubelet kube-controller-manager kube-scheduler; do
+          echo "$running" | grep -q "[ /]$name " || fail "$name is not running on $node"
+        done
+      done
     hold: 3s
     points: 1
     hints:
-      - "`lab power {{machine}} on`, and then wait. The kubelet starts what is in `/etc/kubernetes/manifests`."
+      - Run `lab power {{machine}} on` and wait. The kubelet starts the static Pods in `/etc/kubernetes/manifests`.
     explain: >
-      The member still has its disk, and gets what it has missed from the others.
+      The member still has its data, and receives the entries that it missed from the leader.
 
 never:
   - when: quorum_lost
-    say: Two of three control planes are off. Now no API server can work, the last one included.
+    say: Two of the three etcd members are down, so no API server can work.
     costs: 1
 
 par: {commands: 2}
 
 explain: >
-  With three stacked control planes one may fail, and you can still deploy. Bring it back soon all the same: the next failure stops everything.
+  A cluster with three stacked control plane nodes tolerates the loss of one. Recover that node promptly, because a
+  second failure makes the API unavailable.

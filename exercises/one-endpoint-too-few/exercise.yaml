@@ -1,3 +1,4 @@
+version: 2
 title: "All eggs in one endpoint"
 lesson: topologies
 minutes: 10
@@ -7,6 +8,7 @@ vary:
 cluster: {topology: external}
 start: |
   sleep 3
+fault: |
   kubectl -n kube-system get configmap kubeadm-config -o yaml | sed -e '/- https:..10.0.0.1[^{{n}}]:2379/d' | kubectl replace -f -
   for c in controlplane-1 controlplane-2; do
     ssh $c "sed -i 's#--etcd-servers=.*#--etcd-servers=https://10.0.0.1{{n}}:2379#' /etc/kubernetes/manifests/kube-apiserver.yaml"
@@ -19,47 +21,78 @@ start: |
   etcdctl member remove $(etcdctl member list | awk -F', ' '$3 == "etcd-{{n}}" {print $1}')
   for c in controlplane-1 controlplane-2; do ssh $c pkill kube-apiserver; done
   sleep 25
+allow:
+  change: ["configmaps/kube-system/kubeadm-config#data.ClusterConfiguration"]
 
 steps:
   - id: one
-    title: An API server answers
+    title: An API server responds
     until: api
+    final: true
     hold: 5s
     points: 1
     hints:
-      - "Does an API server run, and what does it say? `crictl ps -a`, `crictl logs ID`"
-      - "Which members are there? `ssh` to one of the machines of etcd, or take the API server's own certificate: `etcdctl member list --endpoints=… --cacert=… --cert=… --key=…`. The paths are in its manifest."
-      - "`--etcd-servers` takes several URLs, with commas and without blanks."
+      - Check the API server container and its log with `crictl ps -a` and `crictl logs ID`.
+      - >-
+        List the members from an etcd machine, or with the certificates in the API server's manifest: `etcdctl member
+        list --endpoints=… --cacert=… --cert=… --key=…`
+      - "`--etcd-servers` takes a comma-separated list of URLs, without spaces."
     explain: >
-      etcd had a quorum all the time. Nobody had told the API servers of the other members.
+      etcd had quorum throughout, but the API servers were not configured to use the other members.
 
   - id: both
-    title: The API servers of both control planes run, and stay
+    title: Both API servers work and use both remaining members
     until: process("controlplane-1", "kube-apiserver").up and process("controlplane-2", "kube-apiserver").up
-    hold: 30s
+    check: |
+      expected=$(printf 'https://10.0.0.1%s:2379\n' 1 2 3 | grep -v '1{{n}}:' | paste -s -d ,)
+      endpoints() { grep -oE 'https?://[a-z0-9.:-]+' | sed 's#//etcd-#//10.0.0.1#' | sort -u | paste -s -d ,; }
+      for node in controlplane-1 controlplane-2; do
+        expect "--etcd-servers on $node" "$expected" \
+          "$(ssh $node pgrep -a kube-apiserver | grep -o 'etcd-servers[= ][^ ]*' | endpoints)"
+        kubectl -s https://$node:6443 get namespace default -o name || fail "The API server on $node does not work"
+      done
+    hold: 5s
     points: 2
     hints:
-      - "`kubectl` only asks one of them. `ssh controlplane-2 crictl ps -a`"
+      - "`kubectl` connects to only one API server. Check the other with `ssh controlplane-2 crictl ps -a`."
     explain: >
-      Each control plane has a manifest of its own. With the second one forgotten, all would have looked well until the first one failed.
+      Each control plane node has its own manifest. If you fix only one, the cluster appears healthy until that node
+      fails.
 
   - id: config
-    title: kubeadm knows the members that there are, and no others
-    until: >
-      all([m.address in str(committed("/registry/configmaps/kube-system/kubeadm-config")) for m in members])
-      and "https://10.0.0.1{{n}}:2379" not in str(committed("/registry/configmaps/kube-system/kubeadm-config"))
+    title: "`kubeadm-config` lists exactly the remaining members"
+    until: api
+    check: |
+      expected=$(printf 'https://10.0.0.1%s:2379\n' 1 2 3 | grep -v '1{{n}}:' | paste -s -d ,)
+      endpoints() { grep -oE 'https?://[a-z0-9.:-]+' | sed 's#//etcd-#//10.0.0.1#' | sort -u | paste -s -d ,; }
+      config=$(kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' |
+        sed 's/#.*//' | tr -d "\"'")
+      expect "etcd endpoints in the ClusterConfiguration of kubeadm-config" "$expected" "$(echo "$config" | endpoints)"
+      if echo "$config" | grep -q '^ *- *https.*https'; then
+        fail "Each etcd endpoint in kubeadm-config must be a separate list item"
+      fi
+      pki=/etc/kubernetes/pki
+      for setting in "kind: ClusterConfiguration" "controlPlaneEndpoint: 10.0.0.21" "podSubnet: 10.244.0.0/16" \
+        kubernetesVersion: external: endpoints: "caFile: $pki/etcd/ca.crt" \
+        "certFile: $pki/apiserver-etcd-client.crt" "keyFile: $pki/apiserver-etcd-client.key"; do
+        echo "$config" | grep -qF "$setting" || fail "kubeadm-config no longer contains '$setting'"
+      done
     points: 2
     hints:
-      - "`kubectl -n kube-system get configmap kubeadm-config -o yaml > config.yaml`. Correct the list below `endpoints:`, and then `kubectl replace -f config.yaml`."
+      - >-
+        Run `kubectl -n kube-system get configmap kubeadm-config -o yaml > config.yaml`, correct the list under
+        `endpoints:`, then run `kubectl replace -f config.yaml`.
     explain: >
-      `kubeadm upgrade` writes the manifests anew, from this configuration. The old endpoint would have come back with it.
+      `kubeadm upgrade` regenerates the manifests from this configuration, which would have brought back the old
+      endpoint.
 
 never:
   - when: quorum_lost
-    say: Now etcd has no quorum either. Two members are left, and both are needed.
+    say: etcd has lost quorum. Both remaining members must be running.
     costs: 1
 
 par: {commands: 6}
 
 explain: >
-  With external etcd, name all members to every API server. And add a third member soon: of two none may fail.
+  With external etcd, list every member in the flags of every API server. Add a third member soon, because a two-member
+  cluster cannot tolerate a failure.

@@ -1,3 +1,4 @@
+version: 2
 title: Passwords in the backup
 lesson: secrets-at-rest
 minutes: 8
@@ -12,36 +13,53 @@ start: |
 
 steps:
   - id: new
-    title: What is written from now on is encrypted
+    title: Newly written Secrets are encrypted
     until: api and any([str(committed(k)).startswith("k8s:enc:") for k in keys("/registry/secrets/")])
+    check: |
+      path=$(pgrep -a kube-apiserver | grep -o 'encryption-provider-config[= ][^ ]*' | tail -n 1 | sed 's/^[^= ]*.//')
+      [ -n "$path" ] || fail "The API server on controlplane is running without an encryption configuration"
+      # The flag names a path in the container, which may be mounted from elsewhere on the node.
+      [ -f "$path" ] || path=$(kubectl -n kube-system get pod kube-apiserver-controlplane -o json | jq -r --arg p "$path" '
+        .spec | [.containers[0].volumeMounts[] as $m | select($p | startswith($m.mountPath)) | .volumes[] |
+        select(.name == $m.name) | .hostPath.path + "/" + ($p | ltrimstr($m.mountPath))][-1] | rtrimstr("/")')
+      config=$(sed 's/#.*//' "$path") || fail "The encryption configuration file is missing on controlplane"
+      first=$(echo "$config" | sed -n '/secrets/,$p' | grep -oE 'identity|aescbc|aesgcm|secretbox' | head -n 1)
+      [ "$first" != identity ] || fail "The first provider in $path is identity, which does not encrypt"
     points: 3
     hints:
-      - An `EncryptionConfiguration` says how, and the flag `--encryption-provider-config` of the API server names that file.
-      - The first provider of the list writes. Its key is 32 random bytes in base64, from `head -c 32 /dev/urandom | base64`.
-      - "If the API server does not come back, read `crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. Its container sees `/etc/kubernetes/pki`, and not the folder above."
+      - >-
+        Write an `EncryptionConfiguration` file, and pass its path in the API server's `--encryption-provider-config`
+        flag.
+      - The first provider in the list encrypts new writes. Generate its key with `head -c 32 /dev/urandom | base64`.
+      - >-
+        If the API server does not start, read `crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. Its
+        container mounts `/etc/kubernetes/pki`, but not the parent directory.
     explain: >
-      The API server encrypts, not etcd. So a backup of etcd, and everybody who can read its port, gets what you see in `etcdctl get`.
+      The API server does the encryption. etcd, its clients and its backups see only the value that `etcdctl get` shows.
 
   - id: all
-    title: Every Secret in etcd is encrypted, also those that were there before
+    title: Every Secret in etcd is encrypted and readable
     until: api and all([str(committed(k)).startswith("k8s:enc:") for k in keys("/registry/secrets/")])
+    check: |
+      kubectl get secrets -A -o name || fail "The API server cannot read every Secret"
     hold: 3s
     points: 2
     hints:
-      - A value changes when it is written. So read all Secrets, and write each as it is.
+      - A Secret is encrypted only when it is written. Read all Secrets and write them back unchanged.
       - "`kubectl get secrets --all-namespaces -o json | kubectl replace -f -`"
     explain: >
-      `replace` with the very same object would change nothing otherwise. The API server sees that the value would be stored in another way today, and writes it.
+      Replacing an object with an identical copy normally writes nothing. Here, the API server detects that the stored
+      value does not use the current provider, and rewrites it.
 
 never:
-  - when: any([create(k) == 0 or create(k) > first.revision for k in ["/registry/secrets/{{ns}}/{{name}}", "/registry/secrets/billing/bank"]])
-    say: A Secret is gone, or was made anew. The programs that use it need it as it was.
+  - when: >
+      any([create(k) == 0 or create(k) > first.revision for k in ["/registry/secrets/{{ns}}/{{name}}",
+      "/registry/secrets/billing/bank"]])
+    say: A Secret was deleted or re-created. Applications depend on the original.
     costs: 2
-  - when: any([m.reconfigured for m in members])
-    say: etcd has no such switch. Give it the flags that it had.
-    costs: 1
 
 par: {commands: 4}
 
 explain: >
-  Old backups have the passwords in them for ever: delete the files, or change the passwords. And keep the key apart from the backups, but do keep it.
+  Old backups still contain the passwords, so delete those backups or change the passwords. Back up the encryption key,
+  and store it separately from the etcd backups.

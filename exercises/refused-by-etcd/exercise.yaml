@@ -1,3 +1,4 @@
+version: 2
 title: "Refused by a healthy etcd"
 lesson: certificates
 minutes: 7
@@ -7,39 +8,55 @@ vary:
   pods: ["4", "5"]
 cluster: {topology: kubeadm, epoch: "2027-01-04T06:40:00Z"}
 start: |
+  sleep 3
+fault: |
   printf 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\ncertificateValidityPeriod: 12s\n' > /tmp/short.yaml
   kubeadm certs renew apiserver-etcd-client --config /tmp/short.yaml
   rm /tmp/short.yaml
   sleep 13
   pkill kube-apiserver
   sleep 40
+allow:
+  change: ["deployments/shop/{{app}}#spec.replicas"]
 
 steps:
   - id: running
-    title: The API server runs, and etcd lets it in
+    title: The API server is running, and etcd accepts its connections
     until: api
+    check: |
+      cert=/etc/kubernetes/pki/apiserver-etcd-client.crt
+      openssl x509 -in $cert -noout -checkend 0 || fail "$cert is missing or has expired"
+      openssl x509 -in $cert -noout -subject | grep -q apiserver || fail "$cert was not issued for the API server"
+      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
     hold: 10s
     points: 3
     hints:
-      - "`crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. An error that begins with *remote error* was sent by the other side: who refuses whom?"
-      - "etcd's own log has the exact reason: `crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -n 1`"
-      - "`kubeadm certs check-expiration` names the certificate, and `kubeadm certs renew` takes that name."
+      - >-
+        Read `crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. A *remote error* comes from the other
+        end of the connection.
+      - "The etcd log has the exact reason: `crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -n 1`"
+      - "`kubeadm certs check-expiration` shows the name of the certificate. Pass that name to `kubeadm certs renew`."
     explain: >
-      etcd looks at a client's certificate when it connects, and never again. The API server worked with an expired one until it had to connect anew.
+      etcd verifies a client certificate only when the client connects. The API server kept working with an expired
+      certificate until it had to reconnect.
 
   - id: scaled
-    title: "{{app}} runs with {{pods}} pods"
-    until: object("deployments", "shop/{{app}}").wanted == {{pods}} and object("deployments", "shop/{{app}}").ready == {{pods}}
+    title: "`shop/{{app}}` has {{pods}} ready replicas"
+    until: >
+      object("deployments", "shop/{{app}}").wanted == {{pods}} and object("deployments", "shop/{{app}}").ready ==
+      {{pods}}
+    final: true
     points: 1
     hints:
       - "`kubectl -n shop scale deployment {{app}} --replicas={{pods}}`"
 
 never:
   - when: any([m.reconfigured for m in members])
-    say: etcd was right to refuse. Give it the flags that it had.
+    say: The etcd flags have changed. Restore the original flags.
     costs: 1
 
 par: {commands: 4}
 
 explain: >
-  `apiserver` is what the API server shows to its own clients, `apiserver-etcd-client` what it shows to etcd. Each is valid for a year, and `kubeadm upgrade` renews them.
+  The API server presents the `apiserver` certificate to its clients, and `apiserver-etcd-client` to etcd. Both are
+  valid for one year, and `kubeadm upgrade` renews them.

@@ -1,3 +1,4 @@
+version: 2
 title: "Restore a control plane"
 lesson: exam-practice
 minutes: 9
@@ -7,44 +8,65 @@ vary:
   what: [deployments, secrets]
 cluster: {topology: kubeadm}
 start: |
+  sleep 3
   mkdir -p $(dirname {{file}})
   export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
   etcdctl snapshot save {{file}}
+fault: |
+  export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
   etcdctl put /registry/configmaps/shop/late "written after the backup"
   etcdctl del /registry/{{what}}/ --prefix
   sleep 1
 
 steps:
   - id: restored
-    title: etcd runs on `/var/lib/etcd-restored`
+    title: etcd uses `/var/lib/etcd-restored`
     until: m1.up and m1.data_dir == "/var/lib/etcd-restored" and restored(m1)
+    final: true
     points: 2
     hints:
-      - "`etcdutl snapshot restore` makes the directory. It must not exist before."
-      - "Which directory of the machine etcd gets is the `hostPath` in `/etc/kubernetes/manifests/etcd.yaml`. The kubelet restarts etcd when the file changes."
+      - "`etcdutl snapshot restore` creates the directory. Do not create it beforehand."
+      - >-
+        Change the `hostPath` of the data volume in `/etc/kubernetes/manifests/etcd.yaml`. The kubelet restarts etcd
+        when the file changes.
     explain: >
-      etcd itself still uses `/var/lib/etcd`: that is the path in its container. The hostPath says which directory of the machine is mounted there.
+      Inside the container, etcd can still use `/var/lib/etcd`. The `hostPath` volume selects the node directory that is
+      mounted there.
 
   - id: back
-    title: The {{what}} are back
+    title: etcd contains the {{what}} again
     until: m1.healthy and len(keys("/registry/{{what}}/")) > 0 and not keys("/registry/configmaps/shop/late")
+    final: true
     hold: 2s
     points: 2
     explain: >
-      What was written after the backup is gone. That is no mistake: the cluster is where it was when the snapshot was taken.
+      A restore returns the cluster to the time of the snapshot, so later writes are lost.
 
   - id: api
-    title: The API server works with it
-    until: process("controlplane", "kube-apiserver").up and m1.healthy
-    hold: 15s
+    title: "`kubectl get {{what}} -A` lists the restored objects"
+    until: api and m1.healthy and restored(m1)
+    check: |
+      listed=$(kubectl --kubeconfig /root/.kube/config get {{what}} -A -o name)
+      expect "Number of objects in kubectl get {{what}} -A" \
+        "$(etcdctl get /registry/{{what}}/ --prefix --keys-only | grep -c .)" "$(echo "$listed" | grep -c .)"
+      for name in kube-controller-manager kube-scheduler; do
+        [ -n "$(crictl ps -q --name $name)" ] || fail "$name is not running on controlplane"
+      done
+    hold: 3s
     points: 1
+    hints:
+      - The API server may still have the state from before the restore in its cache.
+      - Run `crictl stop $(crictl ps -q --name kube-apiserver)`, and the kubelet restarts the API server.
+    explain: >
+      The API server serves lists from a cache, and does not detect that etcd's revision went backward. A restart
+      rebuilds the cache.
 
 never:
-  - when: not saved("{{file}}") or saved("{{file}}").rev >= first.revision
-    say: The snapshot is gone, or another one is in its place. Now nothing can bring the keys back.
-    fatal: true
+  - when: not restored(m1) and not any([s.rev < first.revision for s in snapshots])
+    say: The snapshot was deleted or overwritten, and etcd is not using restored data.
 
 par: {commands: 4}
 
 explain: >
-  Restore into a new directory, point the hostPath to it, wait. The old directory stays where it is, and it is the way back if something goes wrong.
+  Restore into a new directory, point the `hostPath` at it, and restart the API server. Keep the old directory so that
+  you can roll back.

@@ -5,3 +5,6 @@ vi /etc/kubernetes/manifests/etcd.yaml
 wq
 sleep 15
 etcdctl get /registry/{{what}}/ --prefix --keys-only --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key
+crictl stop $(crictl ps -q --name kube-apiserver)
+sleep 15
+kubectl get {{what}} -A

@@ -1,3 +1,4 @@
+version: 2
 title: "Scaled, and nothing happens"
 lesson: kubeadm-troubleshooting
 minutes: 9
@@ -25,27 +26,38 @@ start: |
 
 steps:
   - id: acts
-    title: "{{app}} runs with four pods"
-    until: object("deployments", "shop/{{app}}").wanted == 4 and object("deployments", "shop/{{app}}").ready == 4
+    title: "`shop/{{app}}` has four ready replicas"
+    until: >
+      object("deployments", "shop/{{app}}").wanted == 4 and object("deployments", "shop/{{app}}").ready == 4 and
+      len(pods("shop/{{app}}")) >= 4
+    final: true
     points: 3
     hints:
-      - "Compare `kubectl -n shop get deployments` with `kubectl -n shop get deployment {{app}}`. A list comes from the memory of the API server, a single object from etcd."
-      - Who has not been restarted since the restore? `crictl ps` shows how old each container is.
-      - "`crictl stop $(crictl ps -q --name kube-apiserver)`: the kubelet starts it again."
+      - >-
+        Compare `kubectl -n shop get deployments` with `kubectl -n shop get deployment {{app}}`. A list comes from the
+        API server's cache, while a single object is read from etcd.
+      - Which components have not restarted since the restore? `crictl ps` shows the age of each container.
+      - Run `crictl stop $(crictl ps -q --name kube-apiserver)`, and the kubelet restarts the API server.
     explain: >
-      The API server still waited for changes newer than those it knew. After a restore revisions are lower, so it heard of nothing, and neither did the controllers, who ask it.
+      The API server was watching for revisions higher than the last one it had seen. The restore lowered the revision,
+      so neither the API server nor the controllers that watch it received any events.
 
   - id: late
-    title: "{{late}} runs, too"
+    title: "`shop/{{late}}` has a ready replica with the image `nginx:1.27`"
     until: object("deployments", "shop/{{late}}").ready >= 1
+    check: |
+      image=$(kubectl -n shop get deployment {{late}} -o jsonpath='{.spec.template.spec.containers[0].image}')
+      expect "Image of shop/{{late}}" nginx:1.27 "$(echo "$image" | sed 's#^docker.io/##; s#^library/##')"
     points: 1
     hints:
-      - "Is it there? `kubectl -n shop get deployments`, now that the list is true."
+      - Now that the cache is current, check whether `kubectl -n shop get deployments` lists it.
       - "`kubectl -n shop create deployment {{late}} --image=nginx:1.27`"
     explain: >
-      It was younger than the snapshot. As long as the API server lived in the old world, its list still had it.
+      The Deployment was created after the snapshot, so the restore removed it. It was listed only because the API
+      server's cache was stale.
 
 par: {commands: 3}
 
 explain: >
-  Whoever restores etcd restarts the API server, too. Since 3.6, `etcdutl snapshot restore --bump-revision … --mark-compacted` makes it notice by itself.
+  Restart the API server after you restore etcd. Alternatively, `etcdutl snapshot restore --bump-revision …
+  --mark-compacted` invalidates its cache automatically.

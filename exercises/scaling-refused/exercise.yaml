@@ -1,3 +1,4 @@
+version: 2
 title: "No room for one more pod"
 lesson: space
 minutes: 9
@@ -15,44 +16,61 @@ start: |
   for i in $(seq 200); do kubectl -n shop annotate configmap stock run=$i --overwrite || break; done
   rm /tmp/stock
   sleep 10
+allow:
+  change: ["deployments/shop/{{app}}#spec.replicas"]
 
 steps:
   - id: room
-    title: The history is compacted, and the file is smaller
-    until: compacted >= first.revision and all([m.defragmented for m in members])
+    title: The history is compacted, and the database file is below its quota
+    until: compacted > 0
+    check: |
+      size=$(etcdctl endpoint status -w json | jq '.[0].Status.dbSize')
+      [ "$size" -lt 1080000 ] || fail "Database size: expected less than 90% of the 1200000-byte quota, found $size bytes"
+    final: false
     points: 2
     hints:
-      - "`kubectl` repeats what etcd says, and `etcdctl endpoint status -w table` has the size, the part in use and the quota."
-      - "Old revisions take up the space. `etcdctl compaction REVISION` throws away those before the one that you name; the newest is in `etcdctl endpoint status -w fields`."
-      - "Compaction makes holes, and `etcdctl defrag` makes the file smaller."
+      - >-
+        `kubectl` passes on etcd's error. `etcdctl endpoint status -w table` shows the database size, the size in use
+        and the quota.
+      - >-
+        Old revisions take up the space. `etcdctl compaction REVISION` discards the history before that revision.
+        `etcdctl endpoint status -w fields` shows the current revision.
+      - Compaction frees pages inside the database file. `etcdctl defrag` shrinks the file.
     explain: >
-      One object of 12 kB had been written again and again, and etcd keeps each version until it is told not to.
+      A 12 kB object was rewritten many times, and etcd retains every version until the history is compacted.
 
   - id: disarmed
-    title: The alarm is over
+    title: The alarm is cleared
     until: not alarms
+    final: true
     points: 1
     hints:
       - "`etcdctl alarm list`, `etcdctl alarm disarm`"
     explain: >
-      Since the alarm the nodes could not say that they were alive, and nobody could have written that they were not. That is why all looked well.
+      While the alarm was active, the kubelets could not write heartbeats, and the controller manager could not mark
+      nodes as `NotReady`. That is why the nodes appeared healthy.
 
   - id: scaled
-    title: "{{app}} runs with {{pods}} pods"
-    until: object("deployments", "shop/{{app}}").wanted == {{pods}} and object("deployments", "shop/{{app}}").ready == {{pods}}
+    title: "`shop/{{app}}` has {{pods}} ready replicas, and the quota is unchanged"
+    until: >
+      object("deployments", "shop/{{app}}").wanted == {{pods}} and object("deployments", "shop/{{app}}").ready ==
+      {{pods}}
+    check: |
+      expect "--quota-backend-bytes of etcd on controlplane" 1200000 \
+        "$(pgrep -a etcd | grep -o 'quota-backend-bytes=[^ ]*' | tail -n 1 | cut -d = -f 2)"
     points: 2
     hints:
-      - "`kubectl -n shop scale deployment {{app}} --replicas={{pods}}`. What was refused is not done later by itself."
+      - >-
+        Run `kubectl -n shop scale deployment {{app}} --replicas={{pods}}`. A rejected request is not retried
+        automatically.
 
 never:
-  - when: any([m.reconfigured for m in members])
-    say: The quota is as large as the disk allows. Give etcd the flags that it had.
-    costs: 1
   - when: committed("/registry/configmaps/shop/stock") == None
-    say: The configmap stock is gone. It was its old versions that nobody needed.
+    say: The ConfigMap shop/stock was deleted. Its latest version must be preserved.
     costs: 1
 
 par: {commands: 5}
 
 explain: >
-  Compact, defragment, disarm. kube-apiserver compacts every five minutes by itself, but not while the alarm is raised: that begins with a write, too.
+  Compact, defragment, then disarm the alarm. kube-apiserver compacts automatically every five minutes, but not while
+  the alarm is active, because its compaction begins with a write.

@@ -1,3 +1,4 @@
+version: 2
 title: The key was replaced
 lesson: secrets-at-rest
 minutes: 8
@@ -16,6 +17,8 @@ start: |
   lab until --timeout 1m api
   sleep 6
   kubectl get secrets --all-namespaces -o json | kubectl replace -f -
+fault: |
+  F=/etc/kubernetes/pki/encryption.yaml
   cp $F /root/encryption.yaml.old
   sed -i "s#name: spring#name: {{new}}#; s#secret: .*#secret: $(head -c 32 /dev/urandom | base64)#" $F
   crictl stop $(crictl ps -q --name kube-apiserver)
@@ -23,33 +26,56 @@ start: |
 
 steps:
   - id: ready
-    title: The API server can read all Secrets again, and is ready
+    title: The API server is ready and can read every Secret
     until: api and object("pods", "kube-system/kube-apiserver-controlplane").ready == 1
+    check: |
+      kubectl get secrets -A -o name || fail "The API server cannot read every Secret"
     hold: 2s
     points: 3
     hints:
-      - "`kubectl get secrets -A` names the Secret that it cannot read, and says why. `etcdctl get` shows the name of the key that the value was encrypted with."
-      - A file may have several keys. The first one writes, and all may read.
-      - The API server reads the file when it starts. `crictl stop $(crictl ps -q --name kube-apiserver)` has the kubelet start it again.
+      - >-
+        `kubectl get secrets -A` reports which Secret is unreadable and why. `etcdctl get` shows the name of the key
+        that encrypted it.
+      - The file can list several keys. The first one encrypts, and all of them can decrypt.
+      - >-
+        The API server reads the file at startup. Run `crictl stop $(crictl ps -q --name kube-apiserver)`, and the
+        kubelet restarts it.
     explain: >
-      One value that cannot be decrypted makes every list of Secrets fail. The API server runs, but it is not ready.
+      A single value that cannot be decrypted makes listing Secrets fail. The API server keeps running, but is not
+      ready.
 
   - id: rewritten
-    title: All Secrets are encrypted with the key {{new}}
+    title: Every Secret is encrypted with the key `{{new}}`
     until: api and all([str(committed(k)).startswith("k8s:enc:aescbc:v1:{{new}}:") for k in keys("/registry/secrets/")])
+    check: |
+      path=$(pgrep -a kube-apiserver | grep -o 'encryption-provider-config[= ][^ ]*' | tail -n 1 | sed 's/^[^= ]*.//')
+      [ -n "$path" ] || fail "The API server on controlplane is running without an encryption configuration"
+      # The flag names a path in the container, which may be mounted from elsewhere on the node.
+      [ -f "$path" ] || path=$(kubectl -n kube-system get pod kube-apiserver-controlplane -o json | jq -r --arg p "$path" '
+        .spec | [.containers[0].volumeMounts[] as $m | select($p | startswith($m.mountPath)) | .volumes[] |
+        select(.name == $m.name) | .hostPath.path + "/" + ($p | ltrimstr($m.mountPath))][-1] | rtrimstr("/")')
+      config=$(sed 's/#.*//' "$path") || fail "The encryption configuration file is missing on controlplane"
+      expect "First key in $path" {{new}} "$(echo "$config" | grep -oE 'identity|spring|{{new}}' | head -n 1)"
+      first_key() { grep -oE '[A-Za-z0-9+/]{43}=' | head -n 1; }
+      old=$(grep -s -A 1 'name: spring' /root/encryption.yaml.old | first_key)
+      [ -z "$old" ] || [ "$old" != "$(echo "$config" | first_key)" ] ||
+        fail "The key {{new}} in $path is the old key under a new name"
     hold: 3s
     points: 2
     hints:
-      - "`kubectl get secrets --all-namespaces -o json | kubectl replace -f -`, while the key {{new}} stands first."
+      - With `{{new}}` as the first key, run `kubectl get secrets --all-namespaces -o json | kubectl replace -f -`.
     explain: >
-      Only now may the old key leave the file. Keep it as long as you keep backups from its time.
+      You can now remove the old key from the file. Retain a copy for as long as you retain backups that need it.
 
 never:
-  - when: any([create(k) == 0 or create(k) > first.revision for k in ["/registry/secrets/shop/{{app}}", "/registry/secrets/billing/bank"]])
-    say: A Secret is gone, or was made anew. The programs that use it need it as it was.
+  - when: >
+      any([create(k) == 0 or create(k) > first.revision for k in ["/registry/secrets/shop/{{app}}",
+      "/registry/secrets/billing/bank"]])
+    say: A Secret was deleted or re-created. Applications depend on the original.
     costs: 3
 
 par: {commands: 5}
 
 explain: >
-  The order is what counts: add the new key behind the old one, on every control plane; put it first; rewrite everything; take the old one away.
+  Rotate a key in this order: add the new key after the old one on every control plane node, move it to the first
+  position, rewrite all Secrets, then remove the old key.

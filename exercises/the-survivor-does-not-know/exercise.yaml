@@ -1,3 +1,4 @@
+version: 2
 title: "The survivor does not know"
 lesson: failure-scenarios
 minutes: 9
@@ -11,45 +12,57 @@ start: |
   sleep 3
   kubectl -n shop create deployment {{app}} --image=nginx:1.27 --replicas=2
   lab until 'object("deployments", "shop/{{app}}").ready == 2'
+fault: |
   lab power controlplane-2 controlplane-3 off
   lab heal
   sleep 10
 
 steps:
   - id: asked
-    title: "The survivor has said what it knows of {{app}}"
+    title: The surviving member responded to a read of the `{{app}}` key
     while: quorum_lost
     until: succeeded("get", "/registry/deployments/shop/{{app}}")
     points: 1
     hints:
-      - "`kubectl` needs an API server that can ask a quorum. etcd itself can still be read, by those who accept that the answer may be old."
+      - >-
+        `kubectl` needs an API server, which needs etcd quorum. You can still read from etcd directly with a
+        serializable request.
       - "`etcdctl get /registry/deployments/shop/ --prefix --keys-only --consistency=s`, with the three certificate flags"
     explain: >
-      It has never heard of {{app}}: it was cut off while the other two went on. To wait for it, to restore its snapshot or to force a new cluster out of it would lose what they had acknowledged.
+      The member has no record of `{{app}}`, because it was isolated when the other two committed it. Restoring its
+      snapshot or forcing a new cluster from it would lose acknowledged writes.
 
   - id: back
-    title: "There is a quorum again, the API answers, and {{app}} is there"
+    title: Quorum is restored, the API responds, and `{{app}}` has two ready replicas
     until: api and len(voters) == 3 and object("deployments", "shop/{{app}}").ready == 2
+    check: |
+      kubectl --kubeconfig /root/.kube/config -n shop get deployment {{app}} -o name ||
+        fail "kubectl on controlplane-1 cannot read shop/{{app}}"
     hold: 5s
     points: 3
     hints:
-      - Which two disks together have everything that was ever acknowledged?
-      - "`lab power controlplane-2 on` is enough. So is the other one."
+      - Which two disks together contain every acknowledged write?
+      - "Either machine is enough for quorum: `lab power controlplane-2 on`"
     explain: >
-      Whatever was acknowledged is on two disks of three, and any two machines have one of those. The survivor got what it had missed from the one that came back.
+      Every acknowledged write is on at least two of the three disks, so any two members include one that has it. The
+      surviving member caught up from the one that came back.
 
   - id: spare
     title: All three members are healthy
     until: all([m.healthy for m in members]) and len(voters) == 3
+    final: true
     hold: 3s
     points: 1
 
 never:
-  - when: len(voters) < 3
-    say: "A new cluster was made of the survivor alone. What the other two had acknowledged without it is not in there, {{app}} included."
+  - when: len(voters) < 3 and not committed("/registry/deployments/shop/{{app}}")
+    say: >-
+      You created a new cluster from the surviving member. It lacks the writes that the other two acknowledged,
+      including shop/{{app}}.
     fatal: true
 
 par: {commands: 3}
 
 explain: >
-  Who is left over is not who knows best. Bring back a quorum of disks, and nothing that was acknowledged is lost; only if there is none left, ask for the newest copy.
+  A surviving member does not necessarily have the latest data. Recovering a quorum of the original disks preserves
+  every acknowledged write. Only if that is impossible, rebuild from the most recent copy.

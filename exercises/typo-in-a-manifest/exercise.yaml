@@ -1,35 +1,43 @@
+version: 2
 title: "A typo in the manifest"
 lesson: exam-practice
 minutes: 6
 level: 2
 cluster: {topology: kubeadm}
 start: |
+  sleep 3
+fault: |
   sed -i 's#--key-file=/etc/kubernetes/pki/etcd/server.key#--key-file=/etc/kubernetes/pki/etcd/sever.key#' /etc/kubernetes/manifests/etcd.yaml
   sleep 45
 
 steps:
   - id: running
-    title: etcd runs again, with its data
+    title: etcd is running with its original data
     until: m1.healthy and keys("/registry/deployments/")
+    final: true
     hold: 3s
     points: 2
     hints:
-      - "`crictl ps -a` shows containers that have ended, too."
-      - "`crictl logs ID` has what etcd said last. The file that it names is in its manifest."
+      - "`crictl ps -a` also lists containers that have exited."
+      - "`crictl logs ID` shows why etcd exited. Look in the manifest for the file that the error names."
     explain: >
-      The kubelet had started etcd again and again, each time after a longer pause. A changed manifest counts at once.
+      The kubelet kept restarting etcd, with a longer back-off delay each time. A change to the manifest takes effect
+      immediately.
 
   - id: api
-    title: The API server runs again
+    title: The API server works again
     until: api
+    check: |
+      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
     hold: 5s
     points: 1
     hints:
-      - It comes back by itself, but not at once. `crictl ps -a --name kube-apiserver` shows how it is doing.
+      - The kubelet restarts it automatically after a delay. Check with `crictl ps -a --name kube-apiserver`.
     explain: >
-      Without etcd it gives up after 20 seconds, and the kubelet waits longer after each failure. That is why it takes a while.
+      Without etcd, the API server exits after 20 seconds. The kubelet waits longer after each failure, so recovery can
+      take a while.
 
 par: {commands: 4}
 
 explain: >
-  From outside to inside: does a container run, what did it say last, which line of the manifest does that come from?
+  Check whether the container is running, read the end of its log, then find the manifest line that caused the error.

@@ -1,3 +1,4 @@
+version: 2
 title: "The wrong door"
 lesson: kube-apiserver
 minutes: 6
@@ -7,23 +8,32 @@ vary:
 cluster: {topology: kubeadm}
 start: |
   sleep 3
+fault: |
   sed -i 's#--etcd-servers=.*#--etcd-servers={{endpoint}}#' /etc/kubernetes/manifests/kube-apiserver.yaml
   sleep 50
 
 steps:
   - id: running
-    title: The API server runs, and reaches etcd
+    title: The manifest is corrected, and the API server can reach etcd
     until: api
+    check: |
+      if pgrep -a kube-apiserver | grep -qF '{{endpoint}}'; then
+        fail "The API server on controlplane still uses the wrong etcd endpoint, {{endpoint}}"
+      fi
+      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
     hold: 10s
     points: 3
     hints:
-      - "`kubectl` asks the very program that does not run. Ask the node: `crictl ps -a`"
-      - "`crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. The last line says that it gave up, and those before it say where it knocked, and what came back."
-      - "Where does etcd listen? `grep listen-client-urls /etc/kubernetes/manifests/etcd.yaml`"
+      - "`kubectl` needs the API server, which is down. Inspect the containers on the node with `crictl ps -a`."
+      - >-
+        Read `crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. The lines before the last show which
+        address the API server tried, and the error that it received.
+      - Where does etcd listen? `grep listen-client-urls /etc/kubernetes/manifests/etcd.yaml`
     explain: >
-      A flag of the manifest was wrong, not etcd. The kubelet saw the changed file, and started the API server from it at once.
+      etcd was healthy, but an API server flag was wrong. The kubelet detected the corrected manifest and restarted the
+      API server immediately.
 
 par: {commands: 3}
 
 explain: >
-  `connection refused` on port 6443 only says that no API server listens. Its own log says why.
+  `connection refused` on port 6443 only means that no API server is listening. The container log explains why.

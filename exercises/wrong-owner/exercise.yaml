@@ -1,3 +1,4 @@
+version: 2
 title: "Permission denied"
 lesson: start-a-member
 minutes: 6
@@ -6,29 +7,38 @@ vary:
   machine: [etcd-1, etcd-3]
 cluster: {topology: external}
 start: |
+  sleep 3
+fault: |
   ssh {{machine}} 'systemctl stop etcd; chown -R root:root /var/lib/etcd; systemctl start etcd --no-block'
   sleep 12
 
 steps:
   - id: back
-    title: The member on {{machine}} is healthy again, with the data that it had
+    title: The etcd service on `{{machine}}` is healthy, with its existing data
     until: process("{{machine}}", "etcd").up and all([m.healthy for m in members])
+    check: |
+      expect "etcd.service on {{machine}}" active "$(ssh {{machine}} systemctl is-active etcd)"
     hold: 3s
     points: 2
     hints:
       - "`ssh {{machine}} journalctl -u etcd -n 20`"
-      - "Which user does the unit run etcd as, and whose is `/var/lib/etcd`?"
+      - Which user does the unit run etcd as, and who owns `/var/lib/etcd`?
     explain: >
-      The unit has `User=etcd`. Whoever copies, restores or repairs the directory as root has to give it back: `chown -R etcd:etcd`.
+      The unit sets `User=etcd`. After you copy, restore or repair the data directory as root, reset its ownership with
+      `chown -R etcd:etcd`.
 
 never:
   - when: any([wiped(m) > 0 for m in machines])
-    say: A data directory was emptied. The member had everything it needed.
+    say: A data directory was emptied. The member's data was intact.
     costs: 1
+  - when: len(voters) < 3
+    say: A member was removed from the cluster, so it can no longer use its existing data.
+    fatal: true
   - when: quorum_lost
-    say: Two of three members are down.
+    say: Two of the three etcd members are down, so the cluster has lost quorum.
 
 par: {commands: 2}
 
 explain: >
-  A restored directory belongs to whoever restored it. As a static pod, etcd runs as root and does not mind; as a service it does.
+  A restored directory is owned by the user who restored it. That does not matter for a static Pod, which runs as root,
+  but it does for a service with its own user.

@@ -1,7 +1,7 @@
 # Only what has run out; the manifest is taken away and put back.
 kubeadm certs check-expiration | grep invalid
 kubeadm certs renew admin.conf
-export KUBECONFIG=/etc/kubernetes/admin.conf
+ln -sf /etc/kubernetes/admin.conf ~/.kube/config
 kubectl -n shop scale deployment {{app}} --replicas={{replicas}}
 kubectl -n shop get pods
 kubeadm certs renew {{part}}.conf

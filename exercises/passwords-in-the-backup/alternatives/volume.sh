@@ -15,8 +15,8 @@ resources:
 END
 M=/etc/kubernetes/manifests/kube-apiserver.yaml
 cp $M /root/new.yaml
-sed -i 's#- --etcd-servers#- --encryption-provider-config=/etc/kubernetes/enc/enc.yaml\n    &#' /root/new.yaml
-sed -i 's#^    volumeMounts:#&\n    - {name: enc, mountPath: /etc/kubernetes/enc, readOnly: true}#' /root/new.yaml
+sed -i 's#- --etcd-servers#- --encryption-provider-config=/etc/enc/enc.yaml\n    &#' /root/new.yaml
+sed -i 's#^    volumeMounts:#&\n    - {name: enc, mountPath: /etc/enc, readOnly: true}#' /root/new.yaml
 sed -i 's#^  volumes:#&\n  - {name: enc, hostPath: {path: /etc/kubernetes/enc, type: DirectoryOrCreate}}#' /root/new.yaml
 cp /root/new.yaml $M
 sleep 15

@@ -4,3 +4,6 @@ sed -i 's#/var/lib/etcd$#/var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd
 sleep 25
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
 etcdctl endpoint health
+crictl stop $(crictl ps -q --name kube-apiserver)
+sleep 15
+kubectl get {{what}} -A
