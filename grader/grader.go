@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
 )
 
 // The states of a step.
@@ -273,6 +274,9 @@ func (g *Grader) follow(s *step, now int64) {
 		s.whileMicros = 0
 	} else if s.whileMicros == 0 {
 		s.whileMicros = now
+		if g.spec.Version >= OutcomeVersion { // it became true during this tick, so responses in this tick count
+			s.whileMicros = max(1, now-recording.TickMicros)
+		}
 	}
 }
 

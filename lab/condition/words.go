@@ -495,6 +495,9 @@ var outcomeWords = map[string]string{
 func deedWords(a arguments) string {
 	key, mb := a.named()
 	words := "a " + a.text(0)
+	if a.text(0) == "health" {
+		words += " check"
+	}
 	if key != "" {
 		words += fmt.Sprintf(" of %q", key)
 	}
@@ -561,7 +564,7 @@ func quality(asked string) string {
 	case "peer_port", "client_port":
 		return "open on the " + strings.ReplaceAll(asked, "_", " ")
 	case "voter":
-		return "a member with a vote"
+		return "voting"
 	case "learner":
 		return "a learner"
 	}
