@@ -28,6 +28,7 @@ steps:
       expect "kubelet.service on node01" active "$(ssh node01 systemctl is-active kubelet)"
       path=$(ssh node01 cat /var/lib/kubelet/config.yaml | awk '$1 == "staticPodPath:" {p = $2} END {print p}')
       ssh node01 "grep -Rq {{pod}} $path" || fail "The static Pod directory on node01 has no manifest for {{pod}}"
+      ssh node01 "grep -RqF {{image}} $path" || fail "The manifest on node01 does not use the image {{image}}"
     hold: 3s
     points: 4
     credit:

@@ -50,7 +50,7 @@ steps:
   - id: well
     title: All five members are connected and healthy, and have fast disks
     until: >
-      not partitioned and leader and len(voters) == 5 and
+      not partitioned and not cut_links and leader and len(voters) == 5 and
       all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
       all([m.client_port for m in members])
     final: true

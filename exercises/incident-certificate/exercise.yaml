@@ -31,7 +31,11 @@ steps:
   - id: whole
     title: All three members have all the data, and `/incident/over` is written
     until: committed("/incident/over") != None and leader and all([m.up and m.rev == leader.rev for m in members])
-    final: true
+    check: |
+      # If the file is still expired, the members were given the new certificate by flag.
+      if openssl x509 -in certs/peer-tonight.crt -noout -checkend 0; then
+        cmp -s certs/peer-tonight.crt certs/peer.crt || fail "certs/peer-tonight.crt differs from certs/peer.crt"
+      fi
     hold: 1s
     points: 3
     hints:

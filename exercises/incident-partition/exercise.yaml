@@ -34,7 +34,7 @@ steps:
   - id: whole
     title: The network is repaired, and all five members have caught up
     until: >
-      not partitioned and leader and
+      not partitioned and not cut_links and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
     final: true
     hold: 2s

@@ -43,7 +43,7 @@ steps:
 
   - id: fenced
     title: The network is healed, the first worker's write is rejected, and `result` is still `second`
-    while: not partitioned
+    while: not partitioned and not cut_links
     until: >
       leader and committed("result") == "second" and len(keys("job/")) == 0 and any([r.value == "first" and r.compares
       and r.outcome != "pending" for r in asked("put", "result")])

@@ -21,7 +21,7 @@ steps:
 
   - id: serviced
     title: The former leader has been restarted
-    until: leader and previous and previous.starts > 0
+    until: leader and previous and (previous.starts > 0 or first.leader.starts > 0)
     hints:
       - Use `lab stop` and `lab start`. The member is now a follower, so the restart causes no election.
 

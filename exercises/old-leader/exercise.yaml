@@ -39,7 +39,7 @@ steps:
     until: >
       not partitioned and leader and len(leaders) == 1 and previous and previous.role == "follower" and committed("new")
       != None and all([m.rev == leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 5
-      and not any([cut(a, b) for a in members for b in members])
+      and not cut_links
     final: true
     hints:
       - "`lab heal`, then wait a few seconds."

@@ -37,7 +37,7 @@ steps:
   - id: whole
     title: The links are healed, and all three members have `heard`
     until: >
-      leader and not any([cut(a, b) for a in members for b in members]) and committed("heard") != None and all([m.rev ==
+      leader and not cut_links and committed("heard") != None and all([m.rev ==
       leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 3
     final: true
     hints:

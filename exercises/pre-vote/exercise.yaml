@@ -20,8 +20,7 @@ steps:
   - id: back
     title: The follower has rejoined without an election
     until: >
-      not partitioned and leader and all([m.healthy for m in members]) and len(voters) == 5 and not any([cut(a, b) for a
-      in members for b in members])
+      not partitioned and leader and all([m.healthy for m in members]) and len(voters) == 5 and not cut_links
     hold: 3s
     final: true
     points: 2

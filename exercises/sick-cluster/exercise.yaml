@@ -45,7 +45,7 @@ steps:
     title: The two members that you named are repaired, and all five are healthy
     until: >
       not partitioned and leader and all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
-      len(voters) == 5 and not any([cut(a, b) for a in members for b in members]) and
+      len(voters) == 5 and not cut_links and
       str(committed("/sick/slow")).strip() == [m.name for m in members if m != first.leader][0] and
       str(committed("/sick/away")).strip() == [m.name for m in members if m != first.leader][-1]
     final: true

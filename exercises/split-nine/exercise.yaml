@@ -39,7 +39,7 @@ steps:
     title: The network is healed, and all nine members have `two-thirds`
     until: >
       not partitioned and leader and committed("two-thirds") != None and all([m.rev == leader.rev for m in members]) and
-      len(voters) == 9 and not any([cut(a, b) for a in members for b in members])
+      len(voters) == 9 and not cut_links
     final: true
     hints:
       - "`lab heal`, then wait a few seconds."

@@ -41,7 +41,7 @@ steps:
     title: The network is healed, and all seven members have the same revision
     until: >
       not partitioned and committed('majority') != None and all([m.healthy and m.rev == revision for m in members]) and
-      len(voters) == 7 and not any([cut(a, b) for a in members for b in members])
+      len(voters) == 7 and not cut_links
     final: true
     hints:
       - "`lab heal`, then wait a few seconds."

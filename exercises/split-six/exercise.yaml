@@ -39,7 +39,7 @@ steps:
   - id: recovered
     title: The network is healed, and a write to the key `after` is acknowledged
     while: not partitioned
-    until: succeeded("put", "after") and not any([cut(a, b) for a in members for b in members]) and committed("after") != None
+    until: succeeded("put", "after") and not cut_links and committed("after") != None
     final: true
     points: 2
     hints:

@@ -22,8 +22,7 @@ steps:
     title: The network is restored, and the cluster has had a leader for 5 seconds
     until: >
       split_votes >= 1 and not partitioned and leader and leader.term > first.term and len(leaders) == 1 and
-      max([latency(a, b) for a in members for b in members]) < 100 and not any([cut(a, b) for a in members for b in
-      members])
+      max([latency(a, b) for a in members for b in members]) < 100 and not cut_links
     hold: 5s
     final: true
     hints:

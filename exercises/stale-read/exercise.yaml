@@ -47,8 +47,7 @@ steps:
     title: The network is healed, and all three members have the value `9`
     until: >
       not partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9" and all([m.rev == leader.rev for m
-      in members]) and all([m.healthy for m in members]) and len(voters) == 3 and not any([cut(a, b) for a in members
-      for b in members])
+      in members]) and all([m.healthy for m in members]) and len(voters) == 3 and not cut_links
     final: true
     hints:
       - Run `lab heal`, and wait a few seconds.

@@ -17,6 +17,7 @@ steps:
         etcdctl --endpoints https://10.0.0.1$i:2379 --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key \
           endpoint status || fail "A client cannot connect to m$i over TLS"
       done
+      cmp -s certs/server-tonight.crt certs/server.crt || fail "certs/server-tonight.crt differs from certs/server.crt"
     points: 4
     hints:
       - The certificate expires at midnight. `date` shows the current time.

@@ -33,7 +33,7 @@ steps:
     title: The network is healed, and the old leader has discarded the entry
     until: >
       not partitioned and any([m.truncated > 0 for m in members]) and committed("ghost") == None and committed("real")
-      != None and all([m.healthy for m in members]) and not any([cut(a, b) for a in members for b in members])
+      != None and all([m.healthy for m in members]) and not cut_links
     final: true
     points: 2
     hints:

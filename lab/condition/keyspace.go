@@ -29,20 +29,46 @@ func (k *keyspace) clear() { *k = keyspace{} }
 
 // observeKV takes in an entry's changes, or what a history begins with: nothing
 // for a new cluster, a snapshot's content for a restored one. A history that
-// begins beside a cluster that is at work does not count.
+// begins beside a cluster that is at work does not count until it replaces that cluster.
 func (m *Model) observeKV(e *event.Event) {
-	if e.What == "state" {
-		if m.leader() != nil {
-			return
+	switch {
+	case e.What != "state":
+		m.keys.applyAll(e)
+		if m.standby != nil && e.Rev == m.standby.revision+1 {
+			m.standby.applyAll(e)
 		}
+	case m.leader() != nil:
+		if e.First == 0 || m.standby == nil {
+			m.standby = &keyspace{}
+		}
+		m.standby.applyAll(e)
+	default:
 		if e.First == 0 {
 			m.keys.clear()
+			m.standby = nil
 		}
+		m.keys.applyAll(e)
 	}
+}
+
+// adoptStandby switches to the restored key space once most running members serve it and one of them leads.
+// That happens when members are restored one at a time while the old cluster still runs.
+func (m *Model) adoptStandby() {
+	if m.standby == nil {
+		return
+	}
+	running := m.which(func(mb *member) bool { return mb.state != "down" })
+	restored := m.which(func(mb *member) bool { return mb.state != "down" && mb.restored != nil })
+	if 2*len(restored) > len(running) && slices.ContainsFunc(restored, func(mb *member) bool { return mb.role == "leader" }) {
+		m.keys, m.standby = *m.standby, nil
+	}
+}
+
+func (k *keyspace) applyAll(e *event.Event) {
 	for i := range e.Ops {
-		m.keys.apply(&e.Ops[i], e)
+		k.apply(&e.Ops[i], e)
 	}
-	m.keys.revision = e.Rev
+	k.revision = e.Rev
 }
 
 func (k *keyspace) apply(op *event.Op, e *event.Event) {

@@ -128,6 +128,7 @@ func (m *Model) observeMember(e *event.Event) {
 		mb.role, mb.takes = "", ""
 	}
 	m.leaderStale = true
+	m.adoptStandby()
 }
 
 func (m *Model) observeRole(e *event.Event) {
@@ -145,6 +146,7 @@ func (m *Model) observeRole(e *event.Event) {
 		mb.term = max(mb.term, e.Term)
 	}
 	m.leaderStale = true
+	m.adoptStandby()
 }
 
 func (m *Model) observeTerm(e *event.Event) {

@@ -36,6 +36,7 @@ type Model struct {
 	ledLast, previous *member // who led last, now or not, and who before that
 
 	keys        keyspace
+	standby     *keyspace // of a history that began beside a running cluster
 	requests    requests
 	deeds       deeds
 	sinceMicros int64 // see Since

@@ -100,3 +100,13 @@ func (m *Model) group(from *member, joined func(a, b *member) bool, seen map[*me
 	slices.SortFunc(group, func(a, b *member) int { return slices.Index(m.machines, a) - slices.Index(m.machines, b) })
 	return group
 }
+
+// cutLinks counts the directed links between members that carry nothing.
+func (m *Model) cutLinks() (n int) {
+	for link := range m.cut {
+		if from, to := m.byName[link[0]], m.byName[link[1]]; from != nil && to != nil && from.belongs() && to.belongs() {
+			n++
+		}
+	}
+	return n
+}

@@ -59,6 +59,7 @@ var names = sync.OnceValue(func() map[string]name {
 
 		"quorum":      {doc: "how many voters decide: half of them, rounded down, and one", of: func(m *Model) starlark.Value { return number(m.quorum()) }},
 		"quorum_lost": {doc: "True if no member is connected to a quorum, so that nobody can be elected", of: func(m *Model) starlark.Value { return starlark.Bool(m.quorumLost()) }},
+		"cut_links":   {doc: "how many links between members are cut, counting each direction", of: func(m *Model) starlark.Value { return number(m.cutLinks()) }},
 		"partitioned": {doc: "True if cut links or closed peer ports divide the members, up or not, into groups", of: func(m *Model) starlark.Value { return starlark.Bool(len(m.groups(m.linked)) > 1) }},
 		"elections":   {doc: "how many times a member became leader since the prompt appeared", of: func(m *Model) starlark.Value { return number(m.elections) }},
 		"term":        {doc: "the highest term on any member's disk", of: func(m *Model) starlark.Value { return number(m.term()) }},

@@ -215,7 +215,7 @@ var numberWords = map[string]string{
 	"leases.live": "leases there are now: %s", "leases.granted": "leases granted: %s", "leases.expired": "leases that ran out: %s", "leases.revoked": "leases revoked: %s",
 	"writes.ok": "writes acknowledged: %s", "writes.failed": "writes that failed: %s", "writes.unknown": "writes with an unknown outcome: %s",
 	"watches.compacted": "watches refused as compacted: %s", "watches.events": "changes that watches told: %s", "faults": "faults made: %s",
-	"snapshots": "snapshots: %s",
+	"snapshots": "snapshots: %s", "cut_links": "links that are cut: %s",
 }
 
 // describeWho says of which members a call is true, and which are missing.
