@@ -46,9 +46,12 @@ func exceptions(verb string, patterns []string) string {
 		return ""
 	}
 	var names []string
-	for _, pattern := range patterns {
+	for i, pattern := range patterns {
 		if object, field, ok := strings.Cut(pattern, "#"); ok {
-			pattern = field + "` of `" + object
+			pattern = field
+			if i+1 == len(patterns) || !strings.HasPrefix(patterns[i+1], object+"#") { // name each object once
+				pattern += "` of `" + object
+			}
 		}
 		names = append(names, "`"+pattern+"`")
 	}

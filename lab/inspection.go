@@ -40,6 +40,7 @@ func (c *inspectedCluster) Members() (members []inspect.Member) {
 		if n.lastProc != nil {
 			members = append(members, inspect.Member{
 				Member: n.lastProc, Name: n.name, IP: n.ip, ClientURL: n.clientURL(), Running: n.proc != nil && !n.paused,
+				ListenURLs: n.flags.ListenClientURLs + "," + n.flags.ListenPeerURLs,
 			})
 		}
 	}

@@ -185,5 +185,8 @@ func TestDefaultRulesForObjects(t *testing.T) {
 		w.learner(`kubectl config set-cluster kubernetes --insecure-skip-tls-verify=true
 			sed -i 's/--client-cert-auth=true/--client-cert-auth=false/' /etc/kubernetes/manifests/etcd.yaml; sleep 3`)
 		w.violations(w.SecurityViolations(), "etcd client port of controlplane", "controlplane:/root/.kube/config")
+		w.RecordBaseline()
+		w.learner(`sed -i 's#,https://10.0.0.11:2379#,http://10.0.0.11:2379#' /etc/kubernetes/manifests/etcd.yaml; sleep 3`)
+		w.violations(w.SecurityViolations(), "TLS for an etcd listen URL of controlplane")
 	})
 }

@@ -18,7 +18,9 @@ fault: |
   kubectl -n {{ns}} set image deployment/{{app}} '*=busybox:1.37'
   sleep 30
 allow:
-  change: ["deployments/{{ns}}/{{app}}#spec.replicas", "deployments/{{ns}}/{{app}}#spec.template.spec.containers"]
+  change:
+    - "deployments/{{ns}}/{{app}}#spec.replicas"
+    - "deployments/{{ns}}/{{app}}#spec.template.spec.containers.0.image"
 
 steps:
   - id: back

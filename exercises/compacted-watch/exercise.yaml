@@ -21,7 +21,7 @@ steps:
   - id: listed
     title: You read all current keys under `/jobs/`
     until: >
-      all([any([r.done and (r.asked_rev == 0 or r.asked_rev >= mod(k)) for r in asked("get", k)]) for k in
+      all([any([r.done and not r.keys_only and (r.asked_rev == 0 or r.asked_rev >= mod(k)) for r in asked("get", k)]) for k in
       keys("/jobs/")])
     hints:
       - "`etcdctl get /jobs/ --prefix`. Its header, with `-w json` or `-w fields`, has the revision."

@@ -11,7 +11,7 @@ start: |
 steps:
   - id: read-old
     title: You read `config` at an earlier revision
-    until: any([r.done and r.asked_rev > 0 and r.asked_rev < revision for r in asked("get", "config")])
+    until: any([r.done and not r.keys_only and r.asked_rev > 0 and r.asked_rev < revision for r in asked("get", "config")])
     hints:
       - "`etcdctl get config --rev=4`"
     explain: >
@@ -35,7 +35,7 @@ steps:
   - id: kept
     title: You read the current value of `config`, which is unchanged
     while: compacted >= first.revision
-    until: succeeded("get", "config") and committed("config") == "version-10"
+    until: any([r.done and not r.keys_only for r in asked("get", "config")]) and committed("config") == "version-10"
     hints:
       - "`etcdctl get config`"
     explain: >

@@ -41,6 +41,11 @@ steps:
       - "`lab start all`, then wait a few seconds."
 
 never:
+  - when: >
+      succeeded("put", "edge") and any([b.done and len(b.down) == 2 for b in asked("put", "exchanged")]) and
+      not any([a.done and b.done and len(a.down) == 2 and count([m not in a.down for m in b.down]) == 2
+      for a in asked("put", "edge") for b in asked("put", "exchanged")])
+    say: One follower was down for both writes. Write `exchanged` again while the other two followers are down.
   - when: leader and leader != first.leader
     say: The leader changed. Restart the exercise, and take down only followers.
     fatal: true

@@ -40,9 +40,10 @@ steps:
 
   - id: back
     title: "{{who}} has caught up, and `{{key}}` was then set to `closed`"
+    while: "{{who}}.starts > 0 and {{who}}.up"
     until: >
-      {{who}}.starts > 0 and not called("MemberRemove") and str(committed("{{key}}")).strip() == "closed" and
-      any([r.done and r.at >= {{who}}.started_at for r in asked("put", "{{key}}")]) and len(members) == 3 and
+      not called("MemberRemove") and str(committed("{{key}}")).strip() == "closed" and
+      any([r.done for r in asked("put", "{{key}}")]) and len(members) == 3 and
       len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
     final: true

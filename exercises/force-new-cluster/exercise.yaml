@@ -26,7 +26,7 @@ steps:
 
   - id: alone
     title: m1 is a single-member cluster and acknowledged a write to `alone`
-    until: voters == [m1] and leader == m1 and acked("alone") != None
+    until: members == [m1] and leader == m1 and acked("alone") != None
     points: 2
     hints:
       - The other two are never coming back, and only you can know that. etcd has a flag for it.

@@ -19,8 +19,8 @@ steps:
   - id: answers
     title: etcd responds to your query and passes TLS verification
     until: >
-      succeeded("health") or succeeded("Range") or succeeded("Put") or succeeded("Txn") or succeeded("MemberList") or
-      succeeded("Alarm") or succeeded("HashKV")
+      any([r.done and not r.insecure for r in asked("health") + asked("Range") + asked("Put") + asked("Txn") +
+      asked("MemberList") + asked("Alarm") + asked("HashKV")])
     check: |
       pki=/etc/kubernetes/pki
       etcdctl --endpoints https://127.0.0.1:2379 --cacert $pki/etcd/ca.crt --cert $pki/apiserver-etcd-client.crt \

@@ -30,8 +30,8 @@ steps:
 
   - id: alive
     title: "`worker` has existed for 30 seconds with a 10-second lease"
-    until: ttl_of("worker") == 10 and version("worker") <= 2
-    hold: 30s
+    until: ttl_of("worker") == 10 and now - leased_at("worker") >= 1
+    hold: 29s
     points: 2
     hints:
       - "`etcdctl lease keep-alive ID` renews a lease until you stop the command."

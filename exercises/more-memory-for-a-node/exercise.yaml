@@ -14,7 +14,11 @@ start: |
   kubectl -n shop create deployment {{app}} --image=nginx:1.27 --replicas=4
   sleep 15
 allow:
-  change: ["deployments/shop/{{app}}#spec.template"]
+  change: # any way to steer scheduling
+    - "deployments/shop/{{app}}#spec.template.metadata"
+    - "deployments/shop/{{app}}#spec.template.spec.node*"
+    - "deployments/shop/{{app}}#spec.template.spec.affinity"
+    - "deployments/shop/{{app}}#spec.template.spec.topologySpreadConstraints"
   delete: ["pods/default/toolbox"]
 
 steps:

@@ -8,7 +8,9 @@ cluster: {members: 5}
 steps:
   - id: alone
     title: One follower has been isolated for 10 seconds
-    until: "[len(g) for g in groups()] == [4, 1] and leader and all([m.term == leader.term for m in members])"
+    until: >
+      [len(g) for g in groups()] == [4, 1] and leader and all([m.term == leader.term for m in members]) and
+      all([m.leader == leader for m in groups()[0]])
     hold: 9900ms
     hints:
       - "`lab partition m5` cuts m5 off, if m5 does not lead."

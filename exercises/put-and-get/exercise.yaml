@@ -22,7 +22,7 @@ steps:
 
   - id: read
     title: You read the key `city` back
-    until: succeeded("get", "city")
+    until: any([r.done and not r.keys_only for r in asked("get", "city")])
     hints:
       - "`etcdctl get city`"
     explain: >

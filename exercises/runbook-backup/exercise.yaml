@@ -54,8 +54,8 @@ steps:
     title: m4 runs the backup as a separate cluster and served a read of `/shop/open`
     while: voters == [m4]
     until: >
-      saved("backup.db") and m4.role == "leader" and m4.rev >= saved("backup.db").rev and succeeded("get", "/shop/open",
-      m4)
+      saved("backup.db") and m4.role == "leader" and m4.rev >= saved("backup.db").rev and
+      any([r.done and not r.keys_only for r in asked("get", "/shop/open", m4)])
     final: true
     hold: 1s
     points: 3

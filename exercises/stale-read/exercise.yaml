@@ -24,7 +24,8 @@ steps:
   - id: stale
     title: The isolated member returns the stale value
     until: >
-      partitioned and any([succeeded("get", "/stock/{{item}}", m) and not m.healthy and m.rev < mod("/stock/{{item}}")
+      partitioned and any([any([r.done and not r.keys_only for r in asked("get", "/stock/{{item}}", m)]) and
+      not m.healthy and m.rev < mod("/stock/{{item}}")
       for m in members])
     points: 2
     hints:

@@ -8,7 +8,7 @@ cluster: {members: 3, tls: true}
 steps:
   - id: refused
     title: A write to `/secure` without a client certificate fails
-    until: failed("put", "/secure")
+    until: any([r.outcome in ("failed", "unknown") and not r.client_cert for r in asked("put", "/secure")])
     hints:
       - Run `etcdctl put /secure 1` without TLS flags. It times out after 5 seconds.
     explain: >
@@ -17,7 +17,9 @@ steps:
 
   - id: accepted
     title: A write to `/secure` with a valid client certificate is acknowledged
-    until: any([succeeded("put", "/secure", m) and not m.reconfigured for m in members]) and committed("/secure") != None
+    until: >
+      any([r.done and not r.insecure and not r.member.reconfigured for r in asked("put", "/secure")]) and
+      committed("/secure") != None
     final: true
     points: 2
     hints:

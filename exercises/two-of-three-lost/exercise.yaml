@@ -25,7 +25,7 @@ steps:
   - id: read
     title: The remaining member serves a serializable read of `name`
     while: quorum_lost
-    until: succeeded("get", "name")
+    until: any([r.done and not r.keys_only for r in asked("get", "name")])
     hints:
       - "`etcdctl get name --consistency=s`. With all endpoints in the list the client finds the one that lives, or set ETCDCTL_ENDPOINTS to it."
     explain: >

@@ -18,7 +18,9 @@ steps:
 
   - id: everywhere
     title: You read `through` from each of the three members
-    until: all([succeeded("get", "through", m) for m in members]) and committed("through") != None
+    until: >
+      all([succeeded("get", "through", m) and any([not r.keys_only for r in asked("get", "through", m)])
+      for m in members]) and committed("through") != None
     final: true
     points: 2
     hints:

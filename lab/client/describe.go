@@ -1,6 +1,8 @@
 package client
 
 import (
+	"strings"
+
 	"quorumlab/lab/api"
 	"quorumlab/lab/event"
 )
@@ -14,6 +16,9 @@ func Describe(e *event.Event, request any) {
 	switch r := request.(type) {
 	case *api.RangeRequest:
 		e.End, e.Rev = shown(r.RangeEnd, keyShown), r.Revision
+		if r.KeysOnly || r.CountOnly {
+			addTrait(e, "keys-only")
+		}
 	case *api.DeleteRangeRequest:
 		e.End = shown(r.RangeEnd, keyShown)
 	case *api.CompactionRequest:
@@ -26,6 +31,19 @@ func Describe(e *event.Event, request any) {
 		describeOps(e, r.Failure, true)
 	}
 }
+
+// DescribeTLS adds to a request's event whether the client presents a certificate, and whether it skips verification
+// of the server's.
+func DescribeTLS(e *event.Event, clientCert, insecure bool) {
+	if clientCert {
+		addTrait(e, "client-cert")
+	}
+	if insecure {
+		addTrait(e, "insecure")
+	}
+}
+
+func addTrait(e *event.Event, trait string) { e.What = strings.TrimSpace(e.What + " " + trait) }
 
 func describe(e *event.Event, op event.Op) {
 	if len(e.Ops) < opsDescribed {

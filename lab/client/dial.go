@@ -482,6 +482,9 @@ func (c *client) asked(id uint64, e *endpoint, method string, w what) {
 		Key: shown(w.key, keyShown), Value: shown(w.value, valueShown), Serializable: w.serializable,
 	}
 	Describe(&ev, w.request)
+	if e.tls != nil {
+		DescribeTLS(&ev, e.tls.GetClientCertificate != nil, e.tls.InsecureSkipVerify)
+	}
 	c.origin.Emit(ev)
 }
 

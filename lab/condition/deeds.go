@@ -23,6 +23,8 @@ type asked struct {
 	rev          int64 // that it asks for
 	serializable bool
 	compares     bool
+	traits       string    // the event's what
+	down         []*member // the members that were down or paused at the time
 	outcome      string
 	held         bool    // its comparisons
 	parts        []*deed // of a transaction
@@ -62,7 +64,8 @@ func (m *Model) noteAsked(e *event.Event) {
 		a.member = e.Member
 		return
 	}
-	a = &asked{member: e.Member, rev: e.Rev, serializable: e.Serializable, outcome: pending, atMicros: e.T}
+	a = &asked{member: e.Member, rev: e.Rev, serializable: e.Serializable, outcome: pending, atMicros: e.T, traits: e.What}
+	a.down = m.which(func(mb *member) bool { return mb.belongs() && (mb.state == "down" || mb.state == "paused") })
 	d.open[e.ID] = a
 	note := func(kind, key, end, value string, otherwise bool) {
 		at := [2]string{kind, key}
@@ -180,10 +183,17 @@ func countDeeds(is func(*deed) bool) func(*Model, arguments) starlark.Value {
 func askedOf(m *Model, a arguments) starlark.Value {
 	var all []starlark.Value
 	for _, d := range deedsOf(m, a) {
+		has := func(trait string) starlark.Value { return starlark.Bool(strings.Contains(d.traits, trait)) }
+		var down []starlark.Value
+		for _, mb := range d.down {
+			down = append(down, memberValue{m, mb})
+		}
 		all = append(all, record{"request", starlark.StringDict{
 			"done": starlark.Bool(d.carriedOut()), "outcome": starlark.String(d.outcome), "value": starlark.String(d.value),
 			"member": m.memberOrNone(m.byName[d.member]), "asked_rev": number(d.rev), "compares": starlark.Bool(d.compares),
 			"serializable": starlark.Bool(d.serializable), "at": seconds(d.atMicros),
+			"client_cert": has("client-cert"), "insecure": has("insecure"), "keys_only": has("keys-only"),
+			"down": starlark.NewList(down),
 		}})
 	}
 	return starlark.NewList(all)
@@ -291,4 +301,8 @@ func watchesOn(m *Model, a arguments) starlark.Value {
 func wasOf(m *Model, a arguments) starlark.Value {
 	v, there := m.first.values[a.text(0)]
 	return stringOrNone(v.text, there)
+}
+
+func leasedAt(m *Model, a arguments) starlark.Value {
+	return seconds(m.grantedMicros[m.keys.values[a.text(0)].lease])
 }

@@ -51,9 +51,10 @@ type Model struct {
 	computers map[string]*machine // those with processes of their own
 	cluster   cluster             // what their API servers keep
 
-	tally      tally
-	alarms     map[string]string // raised now
-	liveLeases int
+	tally         tally
+	alarms        map[string]string // raised now
+	liveLeases    int
+	grantedMicros map[string]int64 // when each live lease was granted, by ID
 }
 
 // first holds what was true when the learner got the prompt.

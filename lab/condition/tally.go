@@ -70,6 +70,14 @@ func alarmsOf(m *Model) starlark.Value {
 }
 
 func (m *Model) observeLease(e *event.Event) {
+	if m.grantedMicros == nil {
+		m.grantedMicros = map[string]int64{}
+	}
+	if e.What == "granted" {
+		m.grantedMicros[e.Text] = e.T
+	} else {
+		delete(m.grantedMicros, e.Text)
+	}
 	h := m.sinceReady()
 	switch e.What {
 	case "granted":

@@ -391,6 +391,12 @@ var phrases = sync.OnceValue(func() map[string]func(*Model, arguments, starlark.
 		"lease_of": func(_ *Model, a arguments, v starlark.Value) string {
 			return fmt.Sprintf("%q has %s", a.text(0), yesNo(v, "a lease", "no lease"))
 		},
+		"ttl_of": func(_ *Model, a arguments, v starlark.Value) string {
+			return fmt.Sprintf("%q has %s", a.text(0), yesNo(v, "a lease of "+words1(v)+" s", "no lease"))
+		},
+		"leased_at": func(_ *Model, _ arguments, v starlark.Value) string {
+			return yesNo(v, "the lease was granted at second "+words1(v), "")
+		},
 		"wiped": func(_ *Model, a arguments, v starlark.Value) string {
 			return "the disk of " + a.member(0).name + yesNo(v, " was wiped", " was not wiped")
 		},
@@ -437,6 +443,15 @@ var phrases = sync.OnceValue(func() map[string]func(*Model, arguments, starlark.
 			}
 			if value := last["value"]; value.Truth() {
 				words += " with " + words1(value)
+			}
+			if last["client_cert"].Truth() {
+				words += ", with a client certificate"
+			}
+			if last["insecure"].Truth() {
+				words += ", without verifying the server"
+			}
+			if last["keys_only"].Truth() {
+				words += ", without values"
 			}
 			if words0(last["outcome"]) == acknowledged && !last["done"].Truth() {
 				return words + ": its transaction took the other branch"

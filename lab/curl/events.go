@@ -42,6 +42,7 @@ func (t *transfer) ask(body []byte) *call {
 	e := event.Event{Type: event.Request, ID: t.NextID(), Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method}
 	c.id = e.ID
 	c.describe(&e, route, body)
+	client.DescribeTLS(&e, t.cert != "", t.insecure)
 	t.Emit(e)
 	return c
 }

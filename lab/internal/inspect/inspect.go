@@ -34,6 +34,8 @@ type Member struct {
 	*member.Member
 	Name, IP, ClientURL string
 	Running             bool // neither exited nor paused
+	// ListenURLs are the values of --listen-client-urls and --listen-peer-urls.
+	ListenURLs string
 }
 
 // Machine is a machine of a topology.

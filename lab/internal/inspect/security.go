@@ -31,6 +31,9 @@ func (i *Inspector) protections() map[string]bool {
 	}
 	for _, m := range members {
 		client, peer := m.Inspect().TLS()
+		if client != nil && peer != nil {
+			on["TLS for an etcd listen URL of "+m.Name] = !strings.Contains(m.ListenURLs, "http://")
+		}
 		for port, files := range map[string]*secure.Files{"client": client, "peer": peer} {
 			on["TLS for the etcd "+port+" port of "+m.Name] = files != nil
 			if files != nil {
