@@ -104,18 +104,34 @@ func (r *Result) judge(e *exercises.Exercise, v *judge.Verdict, clients *prove.O
 	if !e.MayLose {
 		is, known = clients.Linearizable(patience)
 	}
+	violation := firstViolation(&e.Spec, v)
 	switch i := firstNotPassed(v); {
 	case !is:
 		r.Why = "safety: what the clients were told is not linearizable"
 	case !known:
 		r.Why = "safety: the clients' history is too long to judge"
-	case len(v.Violations) > 0 && !v.Passed:
-		r.Why = "safety: " + v.Violations[0].Text
+	case violation != nil && !v.Passed:
+		r.Why = "safety: " + violation.Text
 	case i != nil:
 		r.Why = fmt.Sprintf("recovery: stops at %s: %s", i.ID, i.Reason())
+	case !v.Complete:
+		r.Why = "recovery: the cluster did not settle in time for the final check"
 	default:
 		r.Holds = v.Passed
 	}
+}
+
+// firstViolation returns the first violation that explains a failure, or nil. A default rule applies only to the end
+// state: it counts while a step still names it.
+func firstViolation(spec *grader.Spec, v *judge.Verdict) *grader.Violation {
+	for i, violation := range v.Violations {
+		namesIt := func(s grader.StepReport) bool { return strings.Contains(s.Seen, violation.Text) }
+		saysIt := func(n grader.Never) bool { return n.Say == violation.Text }
+		if slices.ContainsFunc(spec.Never, saysIt) || slices.ContainsFunc(v.Steps, namesIt) {
+			return &v.Violations[i]
+		}
+	}
+	return nil
 }
 
 // firstNotPassed is the step that an attempt stops at, or nil.

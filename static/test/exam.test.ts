@@ -24,6 +24,7 @@ const told: readonly Event[] = [
   { t: 20, type: "step", step: "one", state: "passed", at: 20 },
   { t: 30, type: "step", step: "two", state: "active", points: 1 },
   { t: 40, type: "violation", text: "damage", points: 2 },
+  { t: 45, type: "check", what: "final", state: "waiting" },
 ];
 
 function attempt(events: readonly Event[]) {

@@ -26,6 +26,9 @@ const verdict: Event = { t: 12_000_000, type: "verdict", passed: true };
 const cases: { name: string; inputs: readonly Input[]; events: readonly Event[]; want: number }[] = [
   { name: "after its last command", inputs: [exercise], events: [command, exit], want: 1_100 + 3_000 + 500 },
   { name: "from now on while a command runs", inputs: [exercise], events: [exit, command], want: 2_000 + 3_000 + 500 },
+  { name: "from now on if only another terminal's command exited", inputs: [exercise], events: [command, { ...exit, session: 2 }], want: 2_000 + 3_000 + 500 },
+  { name: "past the final check while a command runs", inputs: [{ ...exercise, spec: { version: 2 } }], events: [command], want: 1_000 + 9_000 + 3_000 },
+  { name: "within the limit of a recording", inputs: [exercise], events: [{ ...exit, t: 7_199_000_000 }], want: 720_000 },
   { name: "none once the verdict is given", inputs: [exercise], events: [command, exit, verdict, exit], want: 2_000 },
   { name: "none if nothing was typed", inputs: [exercise], events: [], want: 2_000 },
   { name: "none without an exercise", inputs: [], events: [command, exit], want: 2_000 },

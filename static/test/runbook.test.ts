@@ -13,13 +13,14 @@ import { realLab } from "./labs.ts";
 
 const lab = realLab();
 
-function outcome(script: string, change: { members?: number; start?: string } = {}): Outcome {
+function outcome(script: string, change: { members?: number; start?: string; version?: number } = {}): Outcome {
   const world: World = { members: change.members ?? 3 };
   const spec: Json = {
     id: "small",
     title: "Small",
     world: { members: world.members },
     ...(change.start === undefined ? {} : { start: change.start }),
+    ...(change.version === undefined ? {} : { version: change.version }),
     steps: [{ id: "one", title: "The leader was stopped", until: "not up(first.leader)", points: 1 }],
     never: [{ when: "quorum_lost", say: "Two were down at once.", fatal: true }],
   };
@@ -48,6 +49,16 @@ test("damage on the way is told before what is missing, with its instant", () =>
   const broken = outcome("lab stop m1 m2\n");
   assert.deepEqual(broken.why, { is: "violation", text: "Two were down at once." });
   assert.ok(broken.at !== null && broken.at > 0);
+});
+
+test("the final check covers the whole script, and waiting for it adds no downtime", () => {
+  const change = { version: 2, start: "etcdctl put precious 1" };
+  const script = "lab stop leader\nsleep 5\n";
+  const done = outcome(script, change);
+  assert.deepEqual([done.why, done.commands], [null, 2]);
+  assert.equal(done.unavailableMs, outcome(`${script}sleep 10\n`, change).unavailableMs);
+  const { why } = outcome(`${script}etcdctl del precious\n`, change);
+  assert.ok(why?.is === "violation" && why.text.includes("precious"), JSON.stringify(why));
 });
 
 test("a script that waits for input, or ends in the middle of a command, is told so", () => {

@@ -58,7 +58,7 @@ func (b *builder) addExercise(source *exercises.Exercise, own bool) error {
 		Exercise: Exercise{
 			ID: source.ID, Title: source.Title, Anchor: "exercise-" + source.ID, Minutes: source.Minutes, Level: source.Level,
 			Personal: len(source.Variants) > 1, Runbook: source.Kind == exercises.Runbook,
-			Task: template.HTML(task.HTML), Explain: template.HTML(explain.HTML),
+			Task: template.HTML(withRules(task.HTML, &source.Spec)), Explain: template.HTML(explain.HTML),
 		},
 		lesson:   source.Lesson,
 		lessonAt: fmt.Sprintf("%s:%d", path.Join(source.Dir, "exercise.yaml"), source.LessonLine),
@@ -103,7 +103,7 @@ func Variants(source *exercises.Exercise) ([]Variant, error) {
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, Variant{v.SHA256, v.JSON, task.HTML, explain.HTML, v.Solution})
+		all = append(all, Variant{v.SHA256, v.JSON, withRules(task.HTML, &v.Spec), explain.HTML, v.Solution})
 	}
 	return all, nil
 }

@@ -32,7 +32,7 @@ func (b *builder) addSearch() error {
 	for _, l := range b.lessons {
 		pages = append(pages, searchPage{URL: address(l), Kind: "lesson", Title: l.Title, Parts: searchParts(l.Summary, l.HTML)})
 		for _, e := range b.ofLesson(l) {
-			pages = append(pages, searchPage{URL: address(l) + "#" + e.Anchor, Kind: "exercise", Title: e.Title, Parts: searchParts("", string(e.Task))})
+			pages = append(pages, searchPage{URL: address(l) + "#" + e.Anchor, Kind: "exercise", Title: e.Title, Parts: searchParts("", withoutRules(string(e.Task)))})
 		}
 	}
 	for _, r := range b.references {

@@ -94,7 +94,7 @@ export class Chronicle {
         this.mark(event.t, "command", event.text ?? "");
         break;
       case "exercise":
-        event.steps?.forEach((step) => this.titles.set(step.id, step.title));
+        event.steps?.forEach((step) => this.titles.set(step.id, step.title.replaceAll("`", "")));
         break;
       case "step":
         if (event.state === "passed" || event.state === "failed") {

@@ -312,6 +312,7 @@ export interface SnapshotEvent extends Base<"snapshot"> {
 }
 
 export interface FileEvent extends Base<"file"> {
+  readonly from?: string;
   readonly path?: string;
   readonly what?: "saved" | "verified" | "restored" | "copied" | "moved" | "removed";
   readonly bytes?: number;
@@ -447,6 +448,8 @@ export interface ExerciseEvent extends Base<"exercise"> {
   readonly what?: string;
   readonly title?: string;
   readonly steps?: readonly Step[];
+  /** The default rules, one per line. Backticks mark code. */
+  readonly text?: string;
 }
 
 export interface StepEvent extends Base<"step"> {
@@ -469,6 +472,15 @@ export interface ViolationEvent extends Base<"violation"> {
   readonly seen?: string;
   /** What it costs. */
   readonly points?: number;
+}
+
+/** The final check starts or stops waiting, or the grader responds to a `check` input. */
+export interface CheckEvent extends Base<"check"> {
+  readonly what: "final" | "requested";
+  readonly state?: "waiting";
+  readonly ok?: boolean;
+  /** The unmet requirements, one per line. */
+  readonly text?: string;
 }
 
 export interface VerdictEvent extends Base<"verdict"> {
@@ -541,6 +553,7 @@ export type Event =
   | ExerciseEvent
   | StepEvent
   | ViolationEvent
+  | CheckEvent
   | VerdictEvent
   | ErrorEvent
   | CrashEvent;

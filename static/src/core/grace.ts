@@ -4,45 +4,54 @@
  * once. `quorumlab play` gives as much (server/play), so that both are judged alike.
  */
 
+import type { Event } from "./event.ts";
 import type { History } from "./history.ts";
-import { type Recording, TICK_MICROS, TICKS_PER_SECOND } from "./recording.ts";
+import { MAX_TICKS, type Recording, TICK_MICROS, TICKS_PER_SECOND } from "./recording.ts";
+import { hasFinalCheck, specOf } from "./spec.ts";
 
 /** How long elections, retries and repairs take at most. */
 const SETTLING_TICKS = 30 * TICKS_PER_SECOND;
+/** How long the final check waits for a running command (grader/final.go). */
+const COMMAND_PATIENCE_TICKS = 90 * TICKS_PER_SECOND;
 
 /** settled is the recording of a run, with the time that it may need after its last command. */
 export function settled(recording: Recording, history: History): Recording {
-  const end = lastWork(history);
-  const hold = longestHold(recording);
-  if (end === null || hold === null) {
-    return recording;
+  const grace = new Grace();
+  for (let place = 0; place < history.count; place++) {
+    grace.observe(history.at(place));
   }
-  const from = end === "now" ? recording.ticks : Math.ceil(end / TICK_MICROS);
-  return { ...recording, ticks: Math.max(recording.ticks, from + SETTLING_TICKS + Math.ceil(hold / TICK_MICROS)) };
+  return { ...recording, ticks: grace.endTick(recording) };
 }
 
-/** lastWork is when the last command ended, or now if one runs; null if the verdict has been given, or nothing was done. */
-function lastWork(history: History): number | "now" | null {
-  let found: number | "now" | null = null;
-  for (let place = history.count - 1; place >= 0; place--) {
-    const event = history.at(place);
-    if (event.type === "verdict") {
-      return null;
-    }
-    if (found === null && (event.type === "exit" || event.type === "echo" || event.type === "command") && event.session > 0) {
-      found = event.type === "command" ? "now" : event.t;
-    }
-  }
-  return found;
-}
+/** Tracks the learner's most recent command, as the grader does. */
+export class Grace {
+  /** The session in which it is running; 0 once it has exited. */
+  private session = 0;
+  /** When it started or exited. */
+  private lastMicros: number | null = null;
+  private graded = false;
 
-/** longestHold is the longest time that a step of the run's exercise has to stay true, in microseconds; null without an exercise. */
-function longestHold({ inputs }: Recording): number | null {
-  for (const [, input] of inputs) {
-    if (input.type === "exercise") {
-      const { steps } = input.spec as { readonly steps?: readonly { readonly holdMicros?: number }[] };
-      return Math.max(0, ...(steps ?? []).map(({ holdMicros }) => holdMicros ?? 0));
+  observe(event: Event): void {
+    this.graded ||= event.type === "verdict";
+    const exited = event.type === "exit" && (this.session === 0 || this.session === event.session);
+    if ((event.type === "command" || event.type === "echo" || exited) && event.session > 0) {
+      this.session = event.type === "command" ? event.session : 0;
+      this.lastMicros = event.t;
     }
   }
-  return null;
+
+  /** Returns the tick at which the run has settled, which is never before the end of its recording. */
+  endTick(recording: Recording): number {
+    const spec = specOf(recording);
+    if (spec === null || this.lastMicros === null || this.graded) {
+      return recording.ticks;
+    }
+    let from = Math.ceil(this.lastMicros / TICK_MICROS);
+    if (this.session !== 0) {
+      // A command that is left running must not let the attempt skip the final check.
+      from = Math.max(recording.ticks, hasFinalCheck(spec) ? from + COMMAND_PATIENCE_TICKS : 0);
+    }
+    const hold = Math.max(0, ...(spec.steps ?? []).map(({ holdMicros }) => holdMicros ?? 0));
+    return Math.max(recording.ticks, Math.min(MAX_TICKS, from + SETTLING_TICKS + Math.ceil(hold / TICK_MICROS)));
+  }
 }

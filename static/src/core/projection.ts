@@ -8,7 +8,7 @@
 
 import type { Event, EventType } from "./event.ts";
 import { emptyState, type State } from "./state.ts";
-import { exercise } from "./fold/exercise.ts";
+import { exercise, outdateCheck } from "./fold/exercise.ts";
 import type { Handlers } from "./fold/handlers.ts";
 import { members } from "./fold/members.ts";
 import { messages } from "./fold/messages.ts";
@@ -30,6 +30,9 @@ export function fold(state: State, event: Event): void {
   state.events++;
   const handler = handlers[event.type] as ((state: State, event: Event) => void) | undefined;
   handler?.(state, event);
+  if ((event.type === "command" || event.type === "echo") && event.session > 0) {
+    outdateCheck(state);
+  }
   if (!silent.has(event.type)) {
     state.version++;
   }

@@ -81,6 +81,7 @@ export type Input =
   | { readonly type: "save"; readonly session: number; readonly saved?: string; readonly close?: boolean }
   | { readonly type: "lab"; readonly text: string }
   | { readonly type: "exercise"; readonly id: string; readonly sha256: string; readonly spec: Json }
+  | { readonly type: "check" }
   | { readonly type: "hint"; readonly step: string }
   | { readonly type: "reveal" };
 

@@ -9,7 +9,7 @@ import { decodeEvents, type Event } from "./event.ts";
 import { Crash, Host } from "./host.ts";
 import { linearizable, type Operation } from "./linearizable.ts";
 import { fold } from "./projection.ts";
-import { emptyState, type ExerciseView } from "./state.ts";
+import { emptyState, type ExerciseView, type ViolationView } from "./state.ts";
 import { FORMAT, type ExerciseName, type Recording, type World } from "./recording.ts";
 import type { Json } from "./json.ts";
 
@@ -35,7 +35,7 @@ export interface Trial {
 export type Why =
   | { readonly is: "refused" | "late" }
   | { readonly is: "stuck"; readonly line: string }
-  | { readonly is: "incomplete" }
+  | { readonly is: "incomplete" | "unsettled" }
   | { readonly is: "crash"; readonly text: string }
   | { readonly is: "not-linearizable" | "unjudged"; readonly key: string }
   | { readonly is: "violation"; readonly text: string }
@@ -80,7 +80,7 @@ class Tried extends Attempt {
     return {
       seed,
       why,
-      at: why?.is === "violation" ? (this.exercise.violations[0]?.at ?? null) : null,
+      at: why?.is === "violation" ? (this.violation?.at ?? null) : null,
       unavailableMs: verdict?.unavailableMs ?? this.unavailableMs,
       commands: verdict?.commands ?? this.commands,
       failed: this.clients.failed,
@@ -88,8 +88,13 @@ class Tried extends Attempt {
     };
   }
 
-  private get exercise(): ExerciseView {
-    return this.state.exercise ?? { id: "", title: "", steps: [], violations: [], verdict: null };
+  private get exercise(): Pick<ExerciseView, "steps" | "violations" | "verdict"> {
+    return this.state.exercise ?? { steps: [], violations: [], verdict: null };
+  }
+
+  /** The first violation that explains a failure. Default rules apply only to the end state. */
+  private get violation(): ViolationView | undefined {
+    return this.exercise.violations.find(({ expected, outdated }) => expected !== "" || outdated !== true);
   }
 
   /** played types the script; null if it came to its end. */
@@ -119,13 +124,16 @@ class Tried extends Attempt {
     if (judgement.is !== "linearizable") {
       return { is: judgement.is === "not" ? "not-linearizable" : "unjudged", key: judgement.key };
     }
-    const { verdict, violations, steps } = this.exercise;
-    const broken = violations[0];
+    const { verdict, steps } = this.exercise;
+    const broken = this.violation;
     if (broken !== undefined && verdict?.passed !== true) {
       return { is: "violation", text: broken.text };
     }
     const step = steps.find(({ state }) => state !== "passed");
-    return step === undefined ? null : { is: "step", title: step.title, expected: step.expected, seen: step.seen };
+    if (step === undefined) {
+      return verdict === null ? { is: "unsettled" } : null;
+    }
+    return { is: "step", title: step.title, expected: step.expected, seen: step.seen };
   }
 
   protected look(): void {

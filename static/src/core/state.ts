@@ -225,6 +225,28 @@ export interface StepView {
   at: number;
   /** Points so far: all of them once it is passed, before that what parts of it are worth. */
   earned: number;
+  /** It had passed and no longer does. */
+  reopened?: boolean;
+}
+
+export interface ViolationView {
+  readonly at: number;
+  readonly text: string;
+  readonly step: string;
+  /** The `never` condition. Empty for a default rule, as is `seen`. */
+  readonly expected: string;
+  readonly seen: string;
+  readonly costs: number;
+  /** Later events show that the text no longer describes the cluster. Its cost remains. */
+  outdated?: boolean;
+}
+
+/** The result of "Check my work". */
+export interface CheckResult {
+  readonly at: number;
+  readonly unmet: readonly string[];
+  /** A command has run or a step has changed state since. */
+  outdated: boolean;
 }
 
 export interface Verdict {
@@ -242,11 +264,14 @@ export interface ExerciseView {
   readonly id: string;
   readonly title: string;
   readonly steps: StepView[];
-  violations: { at: number; text: string; step: string; expected: string; seen: string; costs: number }[];
+  readonly rules: readonly string[];
+  violations: ViolationView[];
+  finalCheckPending: boolean;
+  lastCheck: CheckResult | null;
   verdict: Verdict | null;
 }
 
-export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "fault" | "step" | "violation" | "verdict" | "snapshot" | "error" | "crash";
+export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "fault" | "step" | "violation" | "check" | "verdict" | "snapshot" | "error" | "crash";
 
 /** Something worth saying aloud; `what` names it for the catalogue of sentences. */
 export interface Notice {

@@ -167,6 +167,11 @@ export class Lab extends Listeners {
     this.view.toHead();
   }
 
+  /** Delivers all received events now, instead of over the next frames. */
+  catchUp(): void {
+    this.view.leap();
+  }
+
   play(): void {
     if (this.live.value && this.archive.value !== null) {
       this.look(this.view.ready()); // it has ended: from its beginning again

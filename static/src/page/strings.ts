@@ -8,6 +8,7 @@ import type { MemberView, Message, Notice, State, Verdict } from "../core/state.
 import { leaderOf, quorumOf, sidesOf } from "../core/state.ts";
 import { course } from "./strings/course.ts";
 import { exam } from "./strings/exam.ts";
+import { grading } from "./strings/grading.ts";
 import { home } from "./strings/home.ts";
 import { inLocale } from "./strings/locale.ts";
 import { machines } from "./strings/machines.ts";
@@ -68,6 +69,7 @@ const states = { up: "up", down: "down", paused: "paused", starting: "starting" 
 const english = {
   ...course,
   ...exam,
+  ...grading,
   ...runbook,
   ...runs,
   home,
@@ -357,6 +359,10 @@ function notice(n: Notice): string {
       return `Step ${n.what}: ${n.text}`;
     case "violation":
       return n.text;
+    case "check": {
+      const unmet = n.text.split("\n").filter((line) => line !== "");
+      return n.what === "final" ? grading.finalCheckPending : [grading.checkSummary(unmet.length), ...unmet].join(". ");
+    }
     case "verdict":
       return n.what === "passed" ? `Exercise passed: ${n.text}` : `Exercise not passed: ${n.text}`;
     case "error":

@@ -71,6 +71,7 @@ test("a profile has its progress, its exam report and its unfinished exercise", 
   await visit.until("the unsent command", async () => /# crictl ps$/.test((await visit.lines()).at(-1) ?? ""));
   await visit.type(" >/dev/null; grep -h Jane /etc/kubernetes/manifests/* | tr a-z A-Z");
   await visit.shows("# CHECKED BY JANE");
+  assert.equal(await button("Check my work").count(), 0, "this lab refuses the check input");
 });
 
 test("a running exam resumes with its task, lab and deadline, and is graded", async () => {

@@ -59,7 +59,7 @@ async function inputsKept({ id }: Task): Promise<number[]> {
 async function finish(): Promise<void> {
   await button("End the exam").click();
   await button("End it").click();
-  await visit.page.locator(".exam-report").waitFor();
+  await visit.page.locator(".exam-report").waitFor({ timeout: 90_000 });
 }
 
 test("a task is left, come back to and finished; the report has its points and links lessons for the others", async () => {
@@ -115,6 +115,61 @@ test("what was done before the page was closed counts, and the clock ends the ex
   await visit.page.locator(".exam-sheet .prose").waitFor();
   assert.ok((await inputsKept(first)).every((inputs) => inputs === 1), "what was done before is no part of another sitting");
 });
+
+/** Enters the solution of the Deployment task while paused, so that it can only take effect in the grace period. */
+async function solveAtTheLastMoment(separator: string): Promise<{ task: Task; at: number }> {
+  await begin();
+  const all = await tasks();
+  const at = all.findIndex(({ id }) => id === "cka-deployment");
+  const task = all[at];
+  assert.ok(task !== undefined);
+  await visit.page.locator(".exam-task").nth(at).click();
+  await visit.until("the task has started", async () => (await inputsKept(task)).length > 0);
+  await visit.prompt();
+  assert.match(await visit.page.locator(".exam-sheet .task-rules").innerText(), /must form one cluster/);
+  assert.equal(await button("Check my work").count(), 0);
+  await visit.page.getByRole("button", { name: /^Pause/ }).click();
+  const script = (await solution(task)).split("\n").filter((line) => /^[^#]/.test(line)).join(separator);
+  await visit.page.locator(".xterm-helper-textarea").evaluate((terminal, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    terminal.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+  }, `${script}\r`);
+  await visit.until("the line is saved", async () => (await inputsKept(task)).some((inputs) => inputs > 1));
+  return { task, at };
+}
+
+const endings: [name: string, separator: string, endExam: () => Promise<void>][] = [
+  ["the candidate pastes several lines, leaves the task and reloads", "\r", async () => {
+    await visit.page.locator(".exam-task").first().click();
+    await visit.page.getByText(/^Task 1 of/).waitFor({ timeout: 90_000 });
+    await visit.page.reload();
+    await finish();
+  }],
+  ["the exam expires while the page is closed", "; ", async () => {
+    await visit.page.goto(`${site}/licenses/`);
+    await visit.page.evaluate(() => {
+      const sitting = JSON.parse(localStorage.getItem("quorumlab.exam") ?? "{}") as object;
+      localStorage.setItem("quorumlab.exam", JSON.stringify({ ...sitting, ends: Date.now() }));
+    });
+    await visit.page.goto(`${site}/exam/`);
+    await visit.page.locator(".exam-report").waitFor({ timeout: 90_000 });
+  }],
+];
+
+for (const [name, separator, endExam] of endings) {
+  test(`the cluster settles, and the server awards the same points, when ${name}`, async () => {
+    const { task, at } = await solveAtTheLastMoment(separator);
+    await endExam();
+    assert.equal((await points())[at], `${task.points} / ${task.points}`);
+    const stored = await visit.page.evaluate(() => Object.entries<string>(localStorage));
+    const saved = stored.find(([key]) => key.startsWith(`quorumlab.run.exam.${task.id}.`))?.[1] ?? "";
+    const data = (JSON.parse(saved) as KeptRun).run.recording;
+    const response = await visit.page.request.post(`${site}/api/v1/verdicts`, { data, timeout: 180_000 });
+    const result = (await response.json()) as { passed: boolean; points: number };
+    assert.deepEqual([result.passed, result.points], [true, task.points], JSON.stringify(result));
+  });
+}
 
 test("nobody goes back in time to do it better", async () => {
   await begin();

@@ -1,7 +1,7 @@
 /** How far the exercise is. */
 
 import type { Step } from "../event.ts";
-import type { StepView } from "../state.ts";
+import type { State, StepView, ViolationView } from "../state.ts";
 import type { Handlers } from "./handlers.ts";
 import { notice } from "./notices.ts";
 
@@ -11,7 +11,10 @@ export const exercise: Handlers = {
       id: event.what ?? "",
       title: event.title ?? "",
       steps: (event.steps ?? []).map(newStep),
+      rules: lines(event.text),
       violations: [],
+      finalCheckPending: false,
+      lastCheck: null,
       verdict: null,
     };
   },
@@ -29,12 +32,44 @@ export const exercise: Handlers = {
     const decided = step.state === "passed" || step.state === "failed";
     step.at = decided ? (event.at ?? event.t) : 0;
     step.earned = step.state === "passed" ? step.points : (event.points ?? 0);
-    if (decided && was !== step.state) {
+    // While a default rule is broken, its step names the violation.
+    outdateViolations(state, (old) => old.expected === "" && old.step === id && !step.seen.includes(old.text));
+    if (was === step.state) {
+      return;
+    }
+    outdateCheck(state);
+    if (step.state === "passed" || step.state === "holding") {
+      // No step advances while a `never` condition is true.
+      outdateViolations(state, (old) => old.expected !== "");
+    }
+    if (decided) {
+      step.reopened = false;
       notice(state, event.t, "step", step.state, { text: step.title });
+    } else if (was === "passed") {
+      step.reopened = true;
+      notice(state, event.t, "step", "reopened", { text: step.title });
     }
   },
 
+  check(state, event) {
+    if (state.exercise === null || state.exercise.verdict !== null) {
+      return;
+    }
+    if (event.what === "final") {
+      state.exercise.finalCheckPending = event.state === "waiting";
+      if (state.exercise.finalCheckPending) {
+        notice(state, event.t, "check", "final", {});
+      }
+      return;
+    }
+    const unmet = lines(event.text);
+    state.exercise.lastCheck = { at: event.t, unmet, outdated: false };
+    outdateViolations(state, (old) => !unmet.join(" ").includes(old.text.replaceAll("\n", " ")));
+    notice(state, event.t, "check", "requested", { text: event.text ?? "" });
+  },
+
   violation(state, event) {
+    outdateViolations(state, (old) => old.text === event.text);
     state.exercise?.violations.push({
       at: event.t,
       text: event.text ?? "",
@@ -50,6 +85,9 @@ export const exercise: Handlers = {
     if (state.exercise === null) {
       return;
     }
+    state.exercise.finalCheckPending = false;
+    state.exercise.lastCheck = null;
+    outdateViolations(state, () => event.passed === true);
     state.exercise.verdict = {
       at: event.t,
       passed: event.passed ?? false,
@@ -63,6 +101,22 @@ export const exercise: Handlers = {
     notice(state, event.t, "verdict", event.passed === true ? "passed" : "failed", { text: state.exercise.title });
   },
 };
+
+export function outdateCheck({ exercise }: State): void {
+  if (exercise?.lastCheck) {
+    exercise.lastCheck.outdated = true;
+  }
+}
+
+function outdateViolations({ exercise }: State, matches: (violation: ViolationView) => boolean): void {
+  for (const violation of exercise?.violations.filter(matches) ?? []) {
+    violation.outdated = true;
+  }
+}
+
+function lines(text = ""): string[] {
+  return text.split("\n").filter((line) => line !== "");
+}
 
 function newStep(step: Step): StepView {
   return {

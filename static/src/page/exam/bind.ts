@@ -22,5 +22,9 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
   effect(() => {
     intro?.toggleAttribute("hidden", exam.sitting.value !== null);
   });
+  effect(() => {
+    // The grace period is for the cluster, not extra time to type.
+    document.getElementById("lab")?.toggleAttribute("inert", exam.busy.value || exam.ending.value);
+  });
   return exam.goOn();
 }

@@ -14,6 +14,7 @@ import { keepExam, read, write } from "../storage.ts";
 import { duration, strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
 import type { Sealed } from "./sealed.ts";
+import { isRunning, loaded, settle } from "./settle.ts";
 import { end, left, newSitting, percent, readSitting, type Sitting, total, withTask } from "./sitting.ts";
 
 /** What the exam asks of the page. */
@@ -42,6 +43,10 @@ export class Exam {
   readonly problem = signal("");
   /** Something is being put away or fetched: the next thing waits. */
   readonly busy = signal(false);
+  /** The exam is over, and its clusters are settling before the report. */
+  readonly ending = signal(false);
+  /** Resolves when the task that is being left has settled and is saved. */
+  private leaving = Promise.resolve();
   /** Its tasks, and behind them those that it had earlier: a sitting keeps what it was begun with. */
   private readonly known: readonly ExerciseConfig[];
   private readonly handIn = HandIn.forExam();
@@ -69,12 +74,15 @@ export class Exam {
     if (value === null || !this.going) {
       return false;
     }
-    if (left(value, Date.now()) === 0) {
-      this.close();
+    const expired = left(value, Date.now()) === 0;
+    if (expired && !value.tasks.some(({ unsettled }) => unsettled)) {
+      this.close(value.ends);
       return false;
     }
     this.lock(true);
-    void this.enter(value.at);
+    if (!expired) {
+      void this.enter(value.at);
+    }
     this.tick();
     return true;
   }
@@ -130,13 +138,16 @@ export class Exam {
 
   /** goTo leaves a task as it is and goes to another. */
   async goTo(at: number): Promise<void> {
-    if (this.busy.value || !this.going || at === this.sitting.value?.at) {
+    if (this.busy.value || this.ending.value || !this.going || at === this.sitting.value?.at) {
       return;
     }
     this.busy.value = true;
-    await this.putAway();
+    this.leaving = this.own.value === null ? Promise.resolve() : this.putAway();
+    await this.leaving;
     this.busy.value = false;
-    await this.enter(at);
+    if (!this.ending.value) {
+      await this.enter(at);
+    }
   }
 
   flag(): void {
@@ -215,7 +226,7 @@ export class Exam {
     this.change({ ...value, at });
     this.own.value = null;
     const own = await this.ownOf(task.id);
-    if (own === null || this.sitting.value?.at !== at || !this.going) {
+    if (own === null || this.sitting.value?.at !== at || !this.going || this.ending.value) {
       return;
     }
     this.own.value = own;
@@ -230,11 +241,34 @@ export class Exam {
     }
   }
 
-  /** putAway keeps the run of the task that is worked on, with what was entered a moment ago. */
+  /** Lets the current task settle and saves its run. A run that is still loading settles when the exam ends. */
   private async putAway(): Promise<void> {
-    if (this.going && this.lab.health.value.is === "running" && !this.lab.arriving.value) {
-      await this.lab.recording();
-      this.keeper.save();
+    if (!this.going || !isRunning(this.lab)) {
+      return;
+    }
+    await settle(this.lab, this.seal);
+    this.keeper.save();
+    const { value } = this.sitting;
+    if (value !== null && this.going) {
+      this.change(withTask(value, value.at, { unsettled: false }));
+    }
+  }
+
+  /** Replays and settles a task that a reload interrupted. If its lab does not load, the saved result stands. */
+  private async settleSaved(at: number): Promise<void> {
+    const { value } = this.sitting;
+    const task = value?.tasks[at];
+    if (value === null || task?.unsettled !== true || !this.going || this.lab.health.value.is === "failed") {
+      return;
+    }
+    const found = this.keeper.find(placeOf(task.id));
+    if (found !== null) {
+      this.change({ ...value, at });
+      this.keeper.moveTo(placeOf(task.id));
+      this.keeper.goOn(found);
+      this.actions.resume(found.kept.run.recording);
+      await loaded(this.lab);
+      await this.putAway();
     }
   }
 
@@ -254,7 +288,8 @@ export class Exam {
       return;
     }
     const { steps, violations } = attempt;
-    this.change(withTask(now, value.at, { result: { steps: steps.map((step) => ({ ...step })), violations: [...violations] } }));
+    const result = structuredClone({ steps, violations });
+    this.change(withTask(now, value.at, { result, unsettled: recording.inputs.length > 1 }));
   }
 
   private tick(): void {
@@ -269,15 +304,29 @@ export class Exam {
   }
 
   private async finish(): Promise<void> {
-    await this.putAway();
-    this.close();
+    if (this.ending.value) {
+      return;
+    }
+    const now = Date.now();
+    this.ending.value = true;
+    showTab("text");
+    await this.leaving;
+    if (this.own.value !== null) {
+      await loaded(this.lab);
+      await this.putAway();
+    }
+    for (const at of this.sitting.value?.tasks.keys() ?? []) {
+      await this.settleSaved(at);
+    }
+    this.close(now);
+    this.ending.value = false;
   }
 
-  private close(): void {
+  private close(now: number): void {
     if (this.sitting.value === null || !this.going) {
       return;
     }
-    const ended = end(this.sitting.value, Date.now());
+    const ended = end(this.sitting.value, now);
     this.change(ended);
     this.lock(false);
     this.lab.pause();

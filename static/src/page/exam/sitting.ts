@@ -16,6 +16,8 @@ export interface Task {
   readonly flagged: boolean;
   /** null until it was opened. */
   readonly result: TaskResult | null;
+  /** The saved run has work whose grace period may not have passed yet. */
+  readonly unsettled?: boolean;
 }
 
 export interface Sitting {
@@ -45,7 +47,7 @@ export function newSitting(name: string, tasks: readonly { readonly id: string; 
 }
 
 /** withTask changes one task. */
-export function withTask(sitting: Sitting, at: number, change: Partial<Pick<Task, "flagged" | "result">>): Sitting {
+export function withTask(sitting: Sitting, at: number, change: Partial<Pick<Task, "flagged" | "result" | "unsettled">>): Sitting {
   return { ...sitting, tasks: sitting.tasks.map((task, place) => (place === at ? { ...task, ...change } : task)) };
 }
 

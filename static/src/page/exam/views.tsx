@@ -16,7 +16,7 @@ const LAST_MS = 5 * 60_000;
 
 export function ExamBar({ exam }: { exam: Exam }) {
   const sitting = exam.sitting.value;
-  if (sitting === null || sitting.ended !== null) {
+  if (sitting === null || sitting.ended !== null || exam.ending.value) {
     return null;
   }
   const seconds = Math.ceil(exam.left.value / 1000);
@@ -67,6 +67,14 @@ export function ExamView({ exam }: { exam: Exam }) {
   const sitting = exam.sitting.value;
   if (sitting === null) {
     return <Way exam={exam} />;
+  }
+  if (exam.ending.value) {
+    return (
+      <section class="exam-sheet" role="status">
+        <h1>{strings.examGrading}</h1>
+        <p class="exam-note">{strings.examSettling}</p>
+      </section>
+    );
   }
   return sitting.ended === null ? <TaskView exam={exam} sitting={sitting} /> : <Report exam={exam} sitting={sitting} />;
 }
@@ -139,6 +147,9 @@ function TaskView({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
           {strings.examFlag}
         </button>
       </div>
+      <p class="exam-note" role="status">
+        {exam.busy.value ? strings.examSettling : ""}
+      </p>
     </section>
   );
 }
@@ -236,7 +247,7 @@ function Steps({ exam, task, result }: { exam: Exam; task: Task; result: NonNull
           </span>
           <div>
             <p>
-              {step.title} <span class="step-points">{`${step.earned} / ${step.points}`}</span>
+              {withCode(step.title)} <span class="step-points">{`${step.earned} / ${step.points}`}</span>
               <span class="visually-hidden"> ({strings.examStepStates[step.state]})</span>
             </p>
             {step.state === "passed" || step.seen === "" ? null : (
@@ -248,12 +259,13 @@ function Steps({ exam, task, result }: { exam: Exam; task: Task; result: NonNull
         </li>
       ))}
       {result.violations.map((violation) => (
-        <li key={violation.at} class="is-failed">
+        <li key={`${violation.at} ${violation.text}`} class={violation.outdated && violation.costs === 0 ? "" : "is-failed"}>
           <span class="exam-mark" aria-hidden="true">
             !
           </span>
           <p>
-            {violation.text} {strings.examCosts(violation.costs)} <Moment exam={exam} id={task.id} at={violation.at} />
+            {violation.outdated ? strings.violationEarlier : ""} {withCode(violation.text)}{" "}
+            {strings.examCosts(violation.costs)} <Moment exam={exam} id={task.id} at={violation.at} />
           </p>
         </li>
       ))}

@@ -3,12 +3,13 @@
 import type { Notice } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
+import { plainText } from "./code.tsx";
 
 const GATHER_MS = 900;
 /** Of what is gathered, the newest so many are said. */
 const MAX_SENTENCES = 4;
 
-const spoken: ReadonlySet<Notice["kind"]> = new Set<Notice["kind"]>(["leader", "member", "node", "api", "fault", "step", "violation", "verdict", "error", "crash"]);
+const spoken: ReadonlySet<Notice["kind"]> = new Set<Notice["kind"]>(["leader", "member", "node", "api", "fault", "step", "violation", "check", "verdict", "error", "crash"]);
 
 /** announce writes sentences into a live region; what happens before the world is ready is not news. */
 export function announce(lab: Lab, region: HTMLElement): void {
@@ -18,7 +19,10 @@ export function announce(lab: Lab, region: HTMLElement): void {
     timer = 0;
     const news = lab.state.notices.filter((notice) => notice.n > told && spoken.has(notice.kind));
     told = lab.state.noticed;
-    region.textContent = news.slice(-MAX_SENTENCES).map(strings.notice).join(". ");
+    // The learner asked for this result, so cluster events must not displace it.
+    const result = news.findLast(({ kind, what }) => kind === "check" && what === "requested");
+    const selected = news.filter((notice, i) => notice === result || i >= news.length - MAX_SENTENCES);
+    region.textContent = selected.map((notice) => plainText(strings.notice(notice))).join(". ");
   };
   lab.onReset(() => {
     told = lab.state.noticed;

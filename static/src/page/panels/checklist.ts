@@ -3,6 +3,7 @@
 import { effect, type Signal, signal } from "@preact/signals";
 import type { StepView, Verdict } from "../../core/state.ts";
 import type { Recording } from "../../core/recording.ts";
+import { acceptsCheck } from "../../core/spec.ts";
 import type { ExerciseConfig, LessonLink } from "../config.ts";
 import type { Lab } from "../lab.ts";
 import { HandIn } from "../class/handin.ts";
@@ -46,6 +47,7 @@ export class Checklist {
   readonly work: Work | null;
   /** The best attempt before the one that was just judged. */
   before: ExerciseProgress | undefined;
+  private finalCheckAt: number | null = null;
 
   constructor(
     readonly lab: Lab,
@@ -74,6 +76,12 @@ export class Checklist {
     lab.onNews((event, state) => {
       if (event.type === "violation" || (event.type === "step" && event.state === "failed")) {
         this.open.value = true;
+      }
+      if (event.type === "check" && event.what === "final") {
+        this.finalCheckAt = event.state === "waiting" ? null : event.t;
+      }
+      if (event.type === "step" && event.state === "active" && event.t === this.finalCheckAt) {
+        this.open.value = true; // to show why the final check reopened it
       }
       if (event.type === "verdict" && state.exercise?.verdict) {
         this.decide(state.exercise.verdict);
@@ -181,6 +189,24 @@ export class Checklist {
       this.lab.input({ type: "reveal" });
       this.actions.play(script);
     }
+  }
+
+  get canCheck(): boolean {
+    const { lab } = this;
+    const recording = lab.journal.recording();
+    const running = lab.health.value.is === "running" && !lab.arriving.value && lab.archive.value === null;
+    return running && !lab.judged && recording !== null && acceptsCheck(recording, lab.labs.today.sha256);
+  }
+
+  /** Checks the latest state of the run. An input at a rewound position would branch off and leave later work behind. */
+  check(): void {
+    const { lab } = this;
+    lab.toNow();
+    lab.input({ type: "check" });
+    if (!lab.playing.value || lab.pace.rushing) {
+      lab.step("tick"); // the grader responds at the end of a tick
+    }
+    this.open.value = true;
   }
 
   openHint(step: StepView): void {

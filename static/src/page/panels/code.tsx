@@ -1,6 +1,13 @@
+const CODE = /`([^`]+)`/g;
+
+/** Removes the code markup, for tooltips and screen readers. */
+export function plainText(text: string): string {
+  return text.replace(CODE, "$1");
+}
+
 /** `code` in an exercise's text is shown as code; nothing else is marked up there. */
 export function withCode(text: string): preact.ComponentChildren {
-  return text.split("`").map((part, i) => (i % 2 === 1 ? <code key={i}>{part.split(" ").map(whole)}</code> : part));
+  return text.split(CODE).map((part, i) => (i % 2 === 1 ? <code key={i}>{part.split(" ").map(whole)}</code> : part));
 }
 
 /** Browsers break lines behind hyphens, and a flag that is cut there is not one any more (content/whole.go does the same to texts). */

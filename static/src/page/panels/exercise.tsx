@@ -5,7 +5,8 @@ import { stopwatch, strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
 import { allowed } from "../class/room.ts";
 import type { Checklist } from "./checklist.ts";
-import { withCode } from "./code.tsx";
+import { plainText, withCode } from "./code.tsx";
+import { CheckButton, CheckReport, finalCheckStatus, Rules } from "./feedback.tsx";
 import { Moment, VerdictCard } from "./verdict.tsx";
 
 export function ChecklistView({ list }: { list: Checklist }) {
@@ -76,6 +77,7 @@ function Invitation({ list }: { list: Checklist }) {
           {list.problem.value}
         </span>
       </p>
+      {list.begun.value && !list.lab.live.value && list.canCheck ? <CheckButton list={list} /> : null}
       <button type="button" class="button is-small is-main" disabled={list.lab.health.value.is !== "running"} title={strings.startNote} onClick={() => void list.start()}>
         {strings.startExercise}
       </button>
@@ -87,17 +89,22 @@ function Invitation({ list }: { list: Checklist }) {
 function Now({ list, run }: { list: Checklist; run: ExerciseView }) {
   list.lab.watched(); // a State is changed in place
   const current = run.steps.find(isCurrent);
+  const todo = current === undefined ? "" : blockedByRule(list, current) ? strings.ruleBroken : current.title;
   const opened = current === undefined ? 0 : (list.hints.value[current.id] ?? 0);
   return (
     <>
       <ol class="marks" aria-label={strings.stepsDone(run.steps.filter(({ state }) => state === "passed").length, run.steps.length)}>
         {run.steps.map((step, i) => (
-          <li key={step.id} class={`mark is-${step.state}`} title={step.title}>
+          <li key={step.id} class={`mark is-${step.state}`} title={plainText(step.title)}>
             <StepMark list={list} step={step} n={i + 1} />
           </li>
         ))}
       </ol>
-      <p class="exercise-now">{run.verdict === null ? withCode(current?.title ?? "") : verdictWord(run.verdict)}</p>
+      {run.finalCheckPending ? (
+        <p class="exercise-now is-pending">{finalCheckStatus(list.lab)}</p>
+      ) : (
+        <p class="exercise-now">{run.verdict === null ? withCode(todo) : verdictWord(run.verdict)}</p>
+      )}
       {list.work?.moved.value === true ? (
         <p class="exercise-moved" role="status">
           {strings.movedAway}{" "}
@@ -119,6 +126,7 @@ function Now({ list, run }: { list: Checklist; run: ExerciseView }) {
             {strings.hintShort}
           </button>
         ) : null}
+        {list.canCheck ? <CheckButton list={list} /> : null}
         {run.verdict === null ? null : (
           <button type="button" class="button is-small" onClick={() => void list.start()}>
             {strings.restartExercise}
@@ -151,9 +159,11 @@ function Panel({ list, run }: { list: Checklist; run: ExerciseView }) {
   list.lab.watched();
   return (
     <div class="steps-panel" id="steps-panel" role="region" aria-label={strings.steps} tabIndex={0}>
-      {run.violations.map((violation) => (
-        <p class="violation" role="alert" key={violation.at}>
-          {violation.text} <ShowMe list={list} at={violation.at} text={violation.text} />
+      {run.lastCheck === null ? null : <CheckReport {...run.lastCheck} />}
+      {run.violations.map(({ at, text, outdated }) => (
+        <p class={`violation${outdated ? " is-outdated" : ""}`} role={outdated ? undefined : "alert"} key={`${at} ${text}`}>
+          {outdated ? strings.violationEarlier : <span class="figure">{stopwatch(at)}</span>} {withCode(text)}{" "}
+          <ShowMe list={list} at={at} text={text} />
         </p>
       ))}
       {run.verdict === null ? null : <VerdictCard list={list} verdict={run.verdict} />}
@@ -162,6 +172,7 @@ function Panel({ list, run }: { list: Checklist; run: ExerciseView }) {
           <StepItem list={list} step={step} n={i + 1} key={step.id} />
         ))}
       </ol>
+      <Rules rules={run.rules} />
       <div class="steps-foot">
         <button type="button" class="link-button" onClick={() => void list.start()}>
           {strings.restartExercise}
@@ -183,6 +194,11 @@ function Panel({ list, run }: { list: Checklist; run: ExerciseView }) {
 }
 
 const isCurrent = ({ state }: StepView): boolean => state === "active" || state === "holding";
+
+/** The step is done, but the grader holds it open because of a violation that the panel already shows. */
+function blockedByRule(list: Checklist, step: StepView): boolean {
+  return list.lab.state.exercise?.violations.some(({ text, outdated }) => !outdated && text === step.seen) === true;
+}
 
 const signs: Readonly<Partial<Record<StepView["state"], string>>> = { passed: "M4.4 8.4l2.6 2.6 4.8-5.6", failed: "M5.2 5.2l5.6 5.6m0-5.6l-5.6 5.6" };
 
@@ -217,6 +233,12 @@ function StepItem({ list, step, n }: { list: Checklist; step: StepView; n: numbe
       <div class="step-text">
         <p>{withCode(step.title)}</p>
         {failed ? <Reason list={list} step={step} /> : null}
+        {step.reopened && step.state === "active" ? (
+          <dl class="reason">
+            <dt>{strings.stepReopened}</dt>
+            <dd>{blockedByRule(list, step) ? strings.stepBlocked : withCode(step.seen)}</dd>
+          </dl>
+        ) : null}
         {step.hints.slice(0, open).map((hint) => (
           <p class="hint" key={hint}>
             {withCode(hint)}
@@ -240,7 +262,7 @@ function ShowMe({ list, at, text }: { list: Checklist; at: number; text: string 
     const members = lab.state.names.filter((name) => new RegExp(`\\b${name}\\b`).test(text));
     showTab("lab");
     lab.look(at);
-    lab.spotlight.value = { members, messages: [], text: `${stopwatch(at)}  ${text}` };
+    lab.spotlight.value = { members, messages: [], text: `${stopwatch(at)}  ${plainText(text)}` };
   };
   return (
     <button type="button" class="link-button" onClick={show}>

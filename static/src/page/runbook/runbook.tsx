@@ -8,6 +8,7 @@ import { type Outcome, PASSING_SEEDS, sum, type Trial } from "../../core/runbook
 import { labModule } from "../../worker/module.ts";
 import type { ExerciseConfig, LabConfig } from "../config.ts";
 import { variantsOf } from "../course/variants.ts";
+import { withCode } from "../panels/code.tsx";
 import { keepAttempt, read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
 import { Trials } from "./trials.ts";
@@ -172,7 +173,7 @@ function Outcomes({ runbook }: { runbook: Runbook }) {
         <ul class="runbook-bad">
           {bad.slice(0, SHOWN).map((outcome) => (
             <li key={outcome.seed}>
-              <span class="figure">{strings.runbookSeed(outcome.seed)}</span> {outcome.why === null ? "" : strings.runbookWhy(outcome.why)}{" "}
+              <span class="figure">{strings.runbookSeed(outcome.seed)}</span> {outcome.why === null ? "" : withCode(strings.runbookWhy(outcome.why))}{" "}
               <button type="button" class="text-button" onClick={() => runbook.actions.see(outcome.recording, outcome.at)}>
                 {strings.runbookSee}
               </button>

@@ -35,6 +35,8 @@ export const runbook = {
         return `“${why.line}” was still running after ten minutes. Is it waiting for input?`;
       case "incomplete":
         return "the script ends in the middle of a command";
+      case "unsettled":
+        return "recovery: the cluster did not settle in time for the final check";
       case "crash":
         return `the lab crashed: ${why.text}`;
       case "not-linearizable":

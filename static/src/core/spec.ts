@@ -1,0 +1,25 @@
+/** The fields of a compiled exercise (grader/spec.go) that the page reads. */
+
+import type { Recording } from "./recording.ts";
+
+export interface Spec {
+  readonly version?: number;
+  readonly exam?: boolean;
+  readonly steps?: readonly { readonly holdMicros?: number }[];
+}
+
+/** Returns the exercise of a recording, or null if it has none. */
+export function specOf({ inputs }: Recording): Spec | null {
+  const input = inputs.find(([, { type }]) => type === "exercise")?.[1];
+  return input?.type === "exercise" ? ((input.spec ?? null) as Spec | null) : null;
+}
+
+export function hasFinalCheck({ version = 1 }: Spec): boolean {
+  return version >= 2;
+}
+
+/** Reports whether a run accepts the `check` input. Labs that predate version 2 exercises refuse it. */
+export function acceptsCheck(recording: Recording, currentLab: string): boolean {
+  const spec = specOf(recording);
+  return spec !== null && spec.exam !== true && (recording.lab === currentLab || hasFinalCheck(spec));
+}

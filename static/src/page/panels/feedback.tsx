@@ -1,0 +1,74 @@
+/** The rules of an exercise, "Check my work" and the status of the final check. */
+
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { CheckResult } from "../../core/state.ts";
+import type { Lab } from "../lab.ts";
+import { stopwatch, strings } from "../strings.ts";
+import type { Checklist } from "./checklist.ts";
+import { withCode } from "./code.tsx";
+
+function Lines({ lines }: { lines: readonly string[] }) {
+  return (
+    <ul class="feedback-lines">
+      {lines.map((line) => (
+        <li key={line}>{withCode(line)}</li>
+      ))}
+    </ul>
+  );
+}
+
+export function Rules({ rules }: { rules: readonly string[] }) {
+  return rules.length === 0 ? null : (
+    <details class="steps-rules">
+      <summary>{strings.rulesTitle}</summary>
+      <Lines lines={rules} />
+    </details>
+  );
+}
+
+export function CheckButton({ list }: { list: Checklist }) {
+  const button = useRef<HTMLButtonElement>(null);
+  // A check that ends the exercise removes the button. Keyboard focus then moves to the result.
+  useLayoutEffect(() => {
+    const element = button.current;
+    return () => {
+      if (document.activeElement === element) {
+        queueMicrotask(() => document.querySelector<HTMLElement>(".moment button, #steps-button")?.focus());
+      }
+    };
+  }, []);
+  return (
+    <button
+      ref={button}
+      type="button"
+      class="button is-small"
+      aria-label={strings.checkWork}
+      onClick={() => list.check()}
+    >
+      <span class="check-label">{strings.checkWork}</span>
+      <span class="check-label-short">{strings.checkWorkShort}</span>
+    </button>
+  );
+}
+
+/** The announcer reads the result aloud, so this is not a live region. */
+export function CheckReport({ at, unmet, outdated }: CheckResult) {
+  const report = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    report.current?.parentElement?.scrollTo(0, 0);
+  }, [at]);
+  return (
+    <div ref={report} class={`check-result${outdated ? " is-outdated" : ""}`}>
+      <p>
+        <strong>{outdated ? strings.checkOutdated : strings.checkSummary(unmet.length)}</strong>
+        <span class="figure">{stopwatch(at)}</span>
+      </p>
+      <Lines lines={unmet} />
+    </div>
+  );
+}
+
+/** Says what the final check is waiting for. */
+export function finalCheckStatus(lab: Lab): string {
+  return lab.live.value && !lab.playing.value ? strings.finalCheckPaused : strings.finalCheckPending;
+}

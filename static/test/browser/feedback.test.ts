@@ -1,0 +1,110 @@
+/** Rules, "Check my work" and the final check, with the real grader. */
+
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { canonicalJson } from "../../src/core/json.ts";
+import type { Recording } from "../../src/core/recording.ts";
+import { linkTo } from "../../src/page/share/link.ts";
+import { site, Visit } from "./visit.ts";
+
+const { QUORUMLAB_LAB = "dist/lab.wasm" } = process.env;
+const visit = new Visit();
+const sha256 = (data: string | Buffer) => createHash("sha256").update(data).digest("hex");
+const button = (name: string | RegExp) => visit.page.getByRole("button", { name, exact: true });
+const shows = (selector: string, hasText: string | RegExp) => visit.page.locator(selector, { hasText }).waitFor();
+
+const spec = {
+  id: "kill-the-leader",
+  title: "Set the mode",
+  version: 2,
+  world: { members: 1 },
+  start: "etcdctl put precious 1",
+  steps: [
+    {
+      id: "mode",
+      title: "The key `mode` is `on`",
+      check: 'expect mode on "$(etcdctl get mode --print-value-only)"',
+      final: true,
+      points: 1,
+    },
+  ],
+};
+
+/** Opens a paused run of the exercise above, in which one line was entered. */
+async function openRun(text: string, width = 1280) {
+  const exercise = { id: spec.id, sha256: sha256(canonicalJson(spec)) };
+  const recording: Recording = {
+    format: 1,
+    lab: sha256(readFileSync(QUORUMLAB_LAB)),
+    world: spec.world,
+    exercise,
+    seed: 1,
+    ticks: 600,
+    inputs: [
+      [0, { type: "exercise", ...exercise, spec }],
+      [500, { type: "line", session: 1, text }],
+    ],
+  };
+  const page = await visit.open({ viewport: { width, height: 740 } });
+  page.setDefaultTimeout(90_000);
+  await page.goto(await linkTo(`${site}/lessons/leader-and-followers/`, { recording, at: null }));
+  await button("Check my work").waitFor();
+  return page;
+}
+
+test("a check works on a phone while paused and rewound, and shows the learner's value in full as text", async () => {
+  const value = `<img src=x>${"w".repeat(80)}`;
+  const page = await openRun(`etcdctl put mode '${value}'`, 360);
+  await page.getByRole("slider", { name: "Timeline" }).press("Home");
+  await page.locator(".is-looking-back").waitFor();
+  await button("Check my work").press("Enter");
+  await shows(".check-result", value);
+  await shows("#announcer", /1 requirement is not met. The key mode is on.*expected.*found/);
+  assert.equal(await page.locator(".check-result img, .is-looking-back, .runs").count(), 0);
+  assert.equal(await button(/^Pause/).count(), 0);
+  await page.locator(".steps-rules summary").click();
+  await shows(".steps-rules", "must form one cluster");
+  assert.ok(await page.locator(".steps-panel").evaluate((panel) => panel.scrollWidth <= panel.clientWidth));
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+  assert.deepEqual(await visit.inBothThemes(), []);
+});
+
+test("the final check reopens undone work and names a broken rule until it is repaired", async () => {
+  const page = await openRun("etcdctl put mode on; sleep 1.5; etcdctl put mode off");
+  await shows(".exercise-now", "Resume the simulation");
+  await button(/^Play/).click();
+  await shows(".step.is-active .reason", /Reopened.*expected.*on.*found.*off/);
+  await shows("#announcer", "Step reopened: The key mode is on");
+
+  await visit.type("etcdctl put precious 2; etcdctl put mode on; cat");
+  await shows(".exercise-now", "after your last command exits");
+  await button("Check my work").click();
+  await shows(".violation[role=alert]", "precious");
+  await shows(".check-result", "precious");
+  await shows(".exercise-now", "Fix the rule violation");
+
+  await page.locator(".xterm-helper-textarea").press("Control+c");
+  await visit.prompt();
+  await visit.type("etcdctl put precious 1; etcdctl put mode off");
+  await shows(".violation.is-outdated", /Earlier:.*precious/);
+  await shows(".check-result", "Earlier result");
+  assert.deepEqual(await visit.inBothThemes(), []);
+
+  await visit.type("etcdctl put mode on; cat");
+  await shows(".exercise-now", "All steps are done");
+  await button("Check my work").press("Space");
+  await page.locator(".moment button:focus").waitFor();
+});
+
+test("exercises and runbooks show their rules before they start", async () => {
+  const page = await visit.open({ javaScriptEnabled: false });
+  for (const [lesson, id] of [
+    ["put-and-get", "put-and-get"],
+    ["upgrades", "runbook-roll"],
+  ]) {
+    await page.goto(`${site}/lessons/${lesson}/`);
+    assert.match(await page.locator(`#exercise-${id} .task-rules`).innerText(), /must form one cluster/);
+  }
+});

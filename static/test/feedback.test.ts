@@ -1,0 +1,73 @@
+/** How the page tracks rules, checks and reopened steps. */
+
+import assert from "node:assert/strict";
+import test from "node:test";
+import type { Event } from "../src/core/event.ts";
+import type { Json } from "../src/core/json.ts";
+import { project } from "../src/core/projection.ts";
+import { parseRecording, type Recording, writeRecording } from "../src/core/recording.ts";
+import { scoreOf } from "../src/core/score.ts";
+import { acceptsCheck } from "../src/core/spec.ts";
+
+const start: Event = { t: 0, type: "exercise", steps: [{ id: "a", title: "A", points: 3 }], text: "One.\nTwo." };
+const passed: Event = { t: 1, type: "step", step: "a", state: "passed" };
+const active = (seen: string): Event => ({ t: 2, type: "step", step: "a", state: "active", seen });
+const checked = (text: string): Event => ({ t: 3, type: "check", what: "requested", text });
+
+function after(...events: Event[]) {
+  const { exercise, notices } = project([start, ...events]);
+  assert.ok(exercise);
+  return { ...exercise, notices: notices.map(({ what }) => what) };
+}
+
+test("a reopened step loses its points and is announced once", () => {
+  const run = after(passed, active("x"), active("y"));
+  assert.deepEqual([scoreOf(run).points, run.steps[0]?.reopened, run.notices], [0, true, ["passed", "reopened"]]);
+  assert.equal(after(passed, active("x"), passed).steps[0]?.reopened, false);
+});
+
+test("the final check is pending until it runs or the attempt ends", () => {
+  const waiting: Event = { t: 1, type: "check", what: "final", state: "waiting" };
+  assert.equal(after(waiting).finalCheckPending, true);
+  assert.equal(after(waiting, { t: 2, type: "check", what: "final" }).finalCheckPending, false);
+  assert.equal(after(waiting, { t: 2, type: "verdict" }).finalCheckPending, false);
+});
+
+test("a rule violation is current only while the grader names it", () => {
+  const broken: Event[] = [passed, { t: 2, type: "violation", step: "a", text: "X. Y." }, active("X. Y.")];
+  const outdated = (event: Event) => after(...broken, event).violations[0]?.outdated === true;
+  assert.deepEqual([checked("X.\nY."), active("Y."), passed].map(outdated), [false, true, true]);
+});
+
+test("a never violation becomes outdated but keeps its cost", () => {
+  const never: Event = { t: 1, type: "violation", step: "a", text: "X.", expected: "never: x", points: 1 };
+  const outdated = (event: Event) => after(never, event).violations[0]?.outdated === true;
+  assert.deepEqual([active("z"), checked("X."), checked("z"), passed].map(outdated), [false, false, true, true]);
+  assert.equal(scoreOf(after(never, passed)).points, 2);
+});
+
+test("a check result becomes outdated after a command or a step", () => {
+  assert.deepEqual(after(checked("X\nY")).lastCheck, { at: 3, unmet: ["X", "Y"], outdated: false });
+  assert.equal(after(checked("X"), { t: 4, type: "command", session: 1 }).lastCheck?.outdated, true);
+  assert.equal(after(checked("X"), passed).lastCheck?.outdated, true);
+});
+
+test("checks are recorded, and offered only where the lab accepts them", () => {
+  const [current, earlier] = ["ab".repeat(32), "cd".repeat(32)];
+  const run = (lab: string, spec: Json): Recording => ({
+    format: 1,
+    lab,
+    world: { members: 3 },
+    seed: 1,
+    ticks: 9,
+    inputs: [
+      [0, { type: "exercise", id: "x", sha256: lab, spec }],
+      [5, { type: "check" }],
+    ],
+  });
+  assert.deepEqual(parseRecording(writeRecording(run(current, {}))), run(current, {}));
+  assert.equal(acceptsCheck(run(current, {}), current), true);
+  assert.equal(acceptsCheck(run(earlier, {}), current), false);
+  assert.equal(acceptsCheck(run(earlier, { version: 2 }), current), true);
+  assert.equal(acceptsCheck(run(current, { version: 2, exam: true }), current), false);
+});
