@@ -87,7 +87,7 @@ func TestFinalCheckReopensUndoneWork(t *testing.T) {
 	r := newOutcomeRun(t, nil)
 	r.set("a", true)
 	r.set("b", true)
-	r.expect(false, 3, "")
+	r.expect(false, 1, "b") // the final check is pending
 	r.set("a", false)
 	r.wait(3)
 	r.expect(false, 2, "a")
@@ -143,7 +143,7 @@ func TestFinalCheckWaitsForARunningCommandButNotForever(t *testing.T) {
 	r.Observe(&event.Event{T: r.now, Type: event.Command, Session: 1})
 	r.flags["a"], r.flags["b"] = true, true
 	r.wait(80)
-	r.expect(false, 3, "")
+	r.expect(false, 1, "b") // the final check is pending
 	r.wait(11)
 	r.expect(true, 3, "")
 }

@@ -90,6 +90,7 @@ func (g *Grader) Verdict() Verdict {
 	for _, s := range g.steps {
 		v.Steps = append(v.Steps, s.report(g.shown))
 	}
+	v.awaitFinalCheck(g.spec)
 	v.advise(g.spec)
 	v.score(g.lostBy)
 	if g.done {
@@ -110,6 +111,15 @@ func (s *step) report(shown bool) StepReport {
 		r.Points = s.points()
 	}
 	return r
+}
+
+// awaitFinalCheck withholds the last step of a run that ends between that step and the final check. Otherwise a
+// truncated recording could earn full points while it breaks a rule.
+func (v *Verdict) awaitFinalCheck(spec *Spec) {
+	if spec.Version >= OutcomeVersion && !v.Complete && v.StopsAt() == "" {
+		last := &v.Steps[len(v.Steps)-1]
+		last.State, last.Points, last.Explain, last.Seen = Active, 0, "", "the run ended before the final check"
+	}
 }
 
 // score adds up the steps and takes off what violations cost.
@@ -205,6 +215,7 @@ func (r *Report) Verdict() Verdict {
 		}
 		v.Steps = append(v.Steps, s)
 	}
+	v.awaitFinalCheck(r.spec)
 	v.advise(r.spec)
 	v.score(r.lostBy)
 	return v

@@ -114,8 +114,6 @@ func (r *Result) judge(e *exercises.Exercise, v *judge.Verdict, clients *prove.O
 		r.Why = "safety: " + violation.Text
 	case i != nil:
 		r.Why = fmt.Sprintf("recovery: stops at %s: %s", i.ID, i.Reason())
-	case !v.Complete:
-		r.Why = "recovery: the cluster did not settle in time for the final check"
 	default:
 		r.Holds = v.Passed
 	}

@@ -22,7 +22,6 @@ func TestFailureReason(t *testing.T) {
 		{"broken rule", grader.Active, rule.Text, rule, "safety: " + rule.Text},
 		{"repaired rule", grader.Active, "m1 is down", rule, "recovery: stops at last"},
 		{"never condition", grader.Active, "m1 is down", never, "safety: " + never.Text},
-		{"no final check", grader.Passed, "", rule, "recovery: the cluster did not settle"},
 	} {
 		var r Result
 		r.judge(exercise, &judge.Verdict{Verdict: grader.Verdict{
