@@ -31,6 +31,11 @@ steps:
     explain: >
       The client notices that m1 does not answer, and asks another member. One dead endpoint in the list costs almost nothing.
 
+never:
+  - when: m1.starts > 0
+    say: m1 was started, but it must stay down. Restart the exercise.
+    fatal: true
+
 par: {commands: 2}
 
 explain: >

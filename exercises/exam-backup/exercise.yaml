@@ -51,7 +51,8 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: A member is down. Taking a snapshot does not require stopping a member.
+    say: A member was stopped. Taking a snapshot does not require that.
+    fatal: true
   - when: missing("/registry/")
     say: A key under `/registry/` was deleted or changed.
     costs: 3

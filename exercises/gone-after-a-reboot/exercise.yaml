@@ -41,8 +41,9 @@ steps:
       linked there.
 
 never:
-  - when: quorum_lost
-    say: Two of the three etcd members are down, so the cluster has lost quorum.
+  - when: any([not m.up for m in members if m.name != "{{machine}}"])
+    say: One of the other two members went down, but both must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 2}
 

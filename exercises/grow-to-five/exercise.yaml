@@ -34,6 +34,8 @@ steps:
       This is what the two extra members buy you: the cluster survives a second failure.
 
 never:
+  - when: succeeded("put", "five") and succeeded("delete", "five") and committed("five") == None
+    say: You deleted the key `five`, which the task requires. Write it again.
   - when: quorum_lost
     say: The cluster lost quorum. A majority of the voting members must be running.
     costs: 2

@@ -32,9 +32,9 @@ steps:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl snapshot save before.db`, with one that is up."
 
   - id: back
-    title: All three members are healthy and have all the data
+    title: All three members are healthy and have all the data, and the snapshot is kept
     until: >
-      len(members) == 3 and len(voters) == 3 and leader and
+      saved("before.db") and len(members) == 3 and len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
     final: true
     hold: 2s

@@ -43,6 +43,8 @@ steps:
       - "`lab heal`. Restarting members does not repair a network."
 
 never:
+  - when: succeeded("put", "/incident/side") and succeeded("delete", "/incident/side") and committed("/incident/side") == None
+    say: You deleted the key `/incident/side`, which the task requires. Write it again.
   - when: any([m.starts > 0 for m in members])
     say: A member was restarted, which the task does not allow. Restart the exercise.
     fatal: true

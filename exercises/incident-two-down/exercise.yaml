@@ -53,8 +53,8 @@ never:
     say: The cluster was reduced to one member, which discards the intact data on m2. Restart the exercise.
     fatal: true
   - when: any([restored(m) for m in machines])
-    say: A member was restored from a snapshot. The two intact disks are enough to recover the existing cluster.
-    costs: 2
+    say: A member was restored from a snapshot, which creates a new cluster. Restart the exercise.
+    fatal: true
 
 par: {commands: 8, unavailable: 15s}
 

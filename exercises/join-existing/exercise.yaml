@@ -32,6 +32,8 @@ steps:
       Before you started m4, this would have stopped the cluster: four members, three up, a quorum of three, none to spare.
 
 never:
+  - when: succeeded("put", "spare") and succeeded("delete", "spare") and committed("spare") == None
+    say: You deleted the key `spare`, which the task requires. Write it again.
   - when: quorum_lost
     say: The cluster lost quorum. Three of the four members must be running.
     costs: 2

@@ -48,8 +48,8 @@ steps:
 
 never:
   - when: quorum_lost
-    say: Two of the three etcd members are down, so no API server can work.
-    costs: 1
+    say: etcd lost quorum, but the two remaining members must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 2}
 

@@ -88,8 +88,8 @@ steps:
 
 never:
   - when: quorum_lost
-    say: etcd has lost quorum. Both remaining members must be running.
-    costs: 1
+    say: etcd lost quorum, but the two remaining members must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 6}
 

@@ -32,6 +32,8 @@ steps:
       - Take one of the three down, and write the key three. ETCDCTL_ENDPOINTS has to name members that are left.
 
 never:
+  - when: succeeded("put", "three") and succeeded("delete", "three") and committed("three") == None
+    say: You deleted the key `three`, which the task requires. Write it again.
   - when: quorum_lost
     say: The cluster lost quorum.
     costs: 2

@@ -38,6 +38,10 @@ steps:
     explain: >
       Now you have seen that it survives a loss.
 
+never:
+  - when: succeeded("put", "proven") and succeeded("delete", "proven") and committed("proven") == None
+    say: You deleted the key `proven`, which the task requires. Write it again.
+
 par: {commands: 6, unavailable: 20s}
 
 explain: >

@@ -34,8 +34,9 @@ never:
   - when: len(voters) < 3
     say: A member was removed from the cluster, so it can no longer use its existing data.
     fatal: true
-  - when: quorum_lost
-    say: Two of the three etcd members are down, so the cluster has lost quorum.
+  - when: any([not m.up for m in members if m.name != "{{machine}}"])
+    say: One of the other two members went down, but both must keep running. Restart the exercise.
+    fatal: true
 
 par: {commands: 2}
 
