@@ -115,6 +115,9 @@ func Restore(ctx context.Context, folder, backup string) (before string, err err
 
 // stage copies a backup to a single file and verifies the copy.
 func stage(ctx context.Context, backup, staged string) (err error) {
+	if info, err := os.Stat(backup); err == nil && info.IsDir() {
+		return fmt.Errorf("it is a directory; expected a backup file, or the %s of a data directory", file)
+	}
 	if err := datadir.Copy(backup, staged); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package class
 
 import (
 	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -104,5 +105,36 @@ func TestMigrationWritesABackupFirst(t *testing.T) {
 		if backup := newRoomIn(t, dir, pass).store.MigrationBackup(); backup != "" {
 			t.Errorf("a current or new database was backed up to %s", backup)
 		}
+	}
+}
+
+func TestNoMigrationUnderARunningServer(t *testing.T) {
+	dir := releasedData(t)
+	release, err := Lock(t.Context(), dir)
+	noError(t, err)
+	if _, err := OpenShared(t.Context(), dir); !errors.Is(err, ErrInUse) {
+		t.Fatalf("got %v, want ErrInUse", err)
+	}
+	release()
+	store, err := OpenShared(t.Context(), dir)
+	noError(t, err)
+	if store.MigrationBackup() == "" {
+		t.Error("the database was not migrated after the server stopped")
+	}
+	noError(t, store.Close())
+
+	// A current database can be shared with a server.
+	release, err = Lock(t.Context(), dir)
+	noError(t, err)
+	defer release()
+	store, err = OpenShared(t.Context(), dir)
+	noError(t, err)
+	noError(t, store.Close())
+}
+
+func TestRestoreRefusesADirectory(t *testing.T) {
+	_, err := Restore(t.Context(), t.TempDir(), releasedDir)
+	if err == nil || !strings.Contains(err.Error(), "expected a backup file") {
+		t.Errorf("got %v", err)
 	}
 }

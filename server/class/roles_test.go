@@ -65,6 +65,8 @@ var access = []struct{ route, body, comes string }{
 	{"GET /join", "", "page page page page page page"},
 	{"POST /join", "code={code}&name=Hal", "done done done done done done"},
 	{"GET /join/{link}", "", "/my/ /my/ /my/ /my/ /my/ /my/"}, // whoever has Bob's link is Bob
+	{"GET /join/", "", "/join /join /join /join /join /join"},
+	{"GET /my", "", "/my/ /my/ /my/ /my/ /my/ /my/"},
 	{"GET /my/", "", "/join page page page /join /join"},
 	{"GET /my/?link={link}", "", "/join page page page /join /join"},
 	{"GET /my/everything.json", "", "/join page page page /join /join"},

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path/filepath"
 
 	"github.com/pressly/goose/v3"
 	"modernc.org/sqlite"
@@ -83,4 +84,28 @@ func resultCode(err error) int {
 
 func isDamaged(err error) bool {
 	return resultCode(err) == sqlite3.SQLITE_CORRUPT || resultCode(err) == sqlite3.SQLITE_NOTADB
+}
+
+// OpenShared is [Open] for a process that does not hold the [Lock]. It refuses to migrate the
+// database while a server is running, because that server only knows the old schema.
+func OpenShared(ctx context.Context, dir string) (*Store, error) {
+	if needsMigration(ctx, filepath.Join(dir, file)) {
+		release, err := Lock(ctx, dir)
+		if err != nil {
+			return nil, fmt.Errorf("the database is from an earlier release and cannot be migrated now: %w", err)
+		}
+		defer release()
+	}
+	return Open(ctx, dir)
+}
+
+// needsMigration is false for a missing or unreadable database, which Open creates or reports.
+func needsMigration(ctx context.Context, path string) bool {
+	db, version, err := openExisting(ctx, path)
+	if err != nil {
+		return false
+	}
+	defer db.Close()
+	_, pending, _ := migrator(db, version)
+	return pending
 }

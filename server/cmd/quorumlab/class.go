@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/url"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -49,6 +50,9 @@ func (r *rooms) greet(base string) {
 	}
 	if r.link != "" {
 		r.log.Info("set-up", "open", base+r.link)
+	}
+	if absolute, err := filepath.Abs(r.dir); err == nil {
+		r.log.Info("workshops", "data", absolute)
 	}
 }
 
@@ -222,7 +226,7 @@ func classCommand() *cobra.Command {
 			if _, err := os.Stat(folder); err != nil {
 				return fmt.Errorf("--data: %w", err)
 			}
-			store, err := class.Open(cmd.Context(), folder)
+			store, err := class.OpenShared(cmd.Context(), folder)
 			if err != nil {
 				return err
 			}
@@ -299,10 +303,14 @@ restore that file to undo the restore.`,
 				return errNoData
 			}
 			before, err := class.Restore(cmd.Context(), folder, args[0])
-			if err == nil && before != "" {
+			if err != nil {
+				return err
+			}
+			fmt.Fprintln(cmd.ErrOrStderr(), "restored", args[0])
+			if before != "" {
 				fmt.Fprintln(cmd.OutOrStdout(), "what was there:", before)
 			}
-			return err
+			return nil
 		},
 	}
 	cmd.PersistentFlags().StringVar(&folder, "data", "", "`FOLDER` with the workshops")

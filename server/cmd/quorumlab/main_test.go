@@ -47,6 +47,8 @@ func TestUnknownInputSaysWhatWasExpected(t *testing.T) {
 	}
 	for want, args := range map[string][]string{
 		`--url: expected an address such as https://lab.example.org, not "lab.example.org"`:                                                                {"serve", "--url", "lab.example.org"},
+		"--url: other devices cannot open 0.0.0.0:8080; use it with --addr instead":                                                                        {"serve", "--url", "http://0.0.0.0:8080"},
+		`--url: expected an address that starts with http:// or https://, not "lab.example.org"`:                                                           {"site", "--out", "unused", "--url", "lab.example.org"},
 		`there is no command "bogus"; expected one of: bench class exercise grade lesson licenses play prove replay runbook serve site transcript version`: {"bogus"},
 		`there is no command "chek"; expected one of: check new probe schema`:                                                                              {"exercise", "chek"},
 		"unknown flag: --sed; `quorumlab play --help` lists the flags":                                                                                     {"play", "--sed", "1"},

@@ -161,8 +161,8 @@ func TestSiteIsWritten(t *testing.T) {
 		t.Fatal(err)
 	}
 	wasm, _ := filepath.Glob(filepath.Join(out, embedded.List.Lab.Path+"*"))
-	if len(wasm) != 3 {
-		t.Errorf("lab.wasm as it is and compressed: %q", wasm)
+	if len(wasm) != 2 {
+		t.Errorf("want the lab as .gz and .br: %q", wasm)
 	}
 	for want, args := range map[string][]string{
 		"is not empty, and what is in it stays":                    {"site", "--out", out},

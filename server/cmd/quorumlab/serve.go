@@ -101,6 +101,9 @@ Configure the proxy to forward the path unchanged.`,
 				if public, err = publicurl.Parse(siteURL); err != nil {
 					return fmt.Errorf("--url: %w", err)
 				}
+				if net.ParseIP(public.Hostname()).IsUnspecified() {
+					return fmt.Errorf("--url: other devices cannot open %s; use it with --addr instead", public.Host)
+				}
 				siteURL = public.String()
 			}
 			log := slog.New(slog.NewJSONHandler(cmd.OutOrStdout(), nil))
@@ -115,6 +118,15 @@ Configure the proxy to forward the path unchanged.`,
 			// answer need not wait for a replay to pause: the system gives it a core at once.
 			runtime.GOMAXPROCS(2 * runtime.GOMAXPROCS(0))
 			source.warn = func(err error) { log.Warn("compiled lab", "error", err.Error()) }
+			// Listen first: a server that cannot start must not migrate the database.
+			listener, err := net.Listen("tcp", address)
+			if err != nil {
+				return fmt.Errorf("--addr: %w", err)
+			}
+			defer listener.Close()
+			if data == "" && cmd.Flags().Changed("data") {
+				log.Warn("workshops are disabled because --data is empty")
+			}
 			var workshops *rooms
 			var stored labs.Source
 			if data != "" {
@@ -144,7 +156,7 @@ Configure the proxy to forward the path unchanged.`,
 				config.Static = class.NewClosing(workshops.store, files, files.Read)
 			}
 			app := server.New(config)
-			return serve(cmd.Context(), address, app, log, greet)
+			return serve(cmd.Context(), listener, app, log, greet)
 		},
 	}
 	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:8080", "`HOST:PORT` to listen on")
@@ -187,11 +199,7 @@ func served(dir, siteURL string, log *slog.Logger) (*site.Site, *known, error) {
 
 // serve answers until the context ends, and then lets open requests finish. greet hears
 // the address.
-func serve(ctx context.Context, address string, handler http.Handler, log *slog.Logger, greet func(base string)) error {
-	listener, err := net.Listen("tcp", address)
-	if err != nil {
-		return fmt.Errorf("--addr: %w", err)
-	}
+func serve(ctx context.Context, listener net.Listener, handler http.Handler, log *slog.Logger, greet func(string)) error {
 	bound := listener.Addr().String()
 	reachable, _ := publicurl.Reachable(bound, bound, publicurl.Addresses())
 	base := "http://" + reachable + "/"

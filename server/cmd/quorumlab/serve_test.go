@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -31,8 +32,12 @@ func TestStopping(t *testing.T) {
 	log := slog.New(slog.NewJSONHandler(write, nil))
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
 	go func() {
-		ended <- serve(ctx, "127.0.0.1:0", server.New(server.Config{Static: http.NotFoundHandler(), Judge: judge}), log, func(string) {})
+		ended <- serve(ctx, listener, server.New(server.Config{Static: http.NotFoundHandler(), Judge: judge}), log, func(string) {})
 		write.Close()
 	}()
 	var listening struct{ URL string }

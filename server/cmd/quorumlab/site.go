@@ -3,10 +3,14 @@ package main
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
 )
+
+// absoluteURL matches the addresses that are valid in a sitemap.
+var absoluteURL = regexp.MustCompile(`(?i)^https?://[^/\s]`)
 
 func siteCommand() *cobra.Command {
 	var out, dir, url string
@@ -23,6 +27,9 @@ there; _headers has the headers it should send.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if out == "" {
 				return errors.New("--out: expected a folder to write to")
+			}
+			if url != "" && !absoluteURL.MatchString(url) {
+				return fmt.Errorf("--url: expected an address that starts with http:// or https://, not %q", url)
 			}
 			if err := isNew(out); err != nil {
 				return err
@@ -45,7 +52,7 @@ there; _headers has the headers it should send.`,
 	}
 	cmd.Flags().StringVar(&out, "out", "", "new `FOLDER` to write to")
 	contentFlag(cmd, &dir)
-	cmd.Flags().StringVar(&url, "url", "", "`ADDRESS` where the site will be, for its sitemap; without it there is none")
+	cmd.Flags().StringVar(&url, "url", "", "public `ADDRESS` of the site, for the sitemap and the links on the 404 page")
 	return cmd
 }
 
