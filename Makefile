@@ -92,7 +92,6 @@ packed: dist/lab.wasm  # what the download weighs to the byte, which takes brotl
 worker: site     ## dist/worker: the app as a Cloudflare Worker
 	$(GO) tool workers-assets-gen -mode=go -o dist/worker
 	GOOS=js GOARCH=wasm $(GO) build $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
-	echo '/assets/lab-*.wasm' > dist/site/.assetsignore  # too large for Cloudflare: see server/worker/entry.mjs
 
 # The longest first. `make test` builds once and then runs them two at a time.
 TEST_STEPS := test-browser test-go test-exercises test-node lint-go lint-api lint-web test-worker
