@@ -14,7 +14,7 @@ import (
 // labFile is what `make lab` builds.
 const labFile = "../../dist/lab.wasm"
 
-func module(t *testing.T) *host.Module {
+func module(t testing.TB) *host.Module {
 	t.Helper()
 	wasm, err := os.ReadFile(labFile)
 	if errors.Is(err, fs.ErrNotExist) {
