@@ -147,7 +147,8 @@ func TestChecksInspectMachines(t *testing.T) {
 
 func TestDefaultRulesForKeys(t *testing.T) {
 	inspectWorld(t, recording.World{Members: 3}, func(w inspected) {
-		w.learner(`for k in a b c d; do etcdctl put /k/$k 1; done; etcdctl --endpoints 10.0.0.11:2379 snapshot save s.db`)
+		w.learner(`for k in a b c d; do etcdctl put /k/$k 1; done; sleep 1`) // until m1 has applied them
+		w.learner(`etcdctl --endpoints 10.0.0.11:2379 snapshot save s.db`)
 		w.RecordBaseline()
 		w.learner(`etcdctl put /k/a 2; etcdctl del /k/b /k/d; etcdctl put /k/c 1; etcdctl put /k/d 1; etcdctl put new 1`)
 		w.violations(w.DataViolations(nil, nil),

@@ -107,7 +107,7 @@ func TestQuorumOfStackedControlPlanes(t *testing.T) {
 			[]string{"lab start controlplane-3; sleep 90; etcdctl FLAGS put a 1; kubectl get nodes", "OK", "controlplane-2   NotReady"},
 			[]string{"lab status", "controlplane-2 is down: no power"},
 			[]string{"lab start controlplane-2; sleep 5; lab status", "!down"},
-			[]string{"lab until m2.up", "m2 is up"}, // by its number, whatever it is called
+			[]string{"lab until m2.up", "controlplane-2 is up"}, // by its number, whatever it is called
 		)
 	})
 }

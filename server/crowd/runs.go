@@ -13,9 +13,9 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// afterwards is how long a run goes on after its last line: with another seed the last
-// answer may come a little later.
-const afterwards = 2 * time.Second
+// afterwards is how long a run goes on after its verdict: with another seed the election,
+// and so the final check, may end later.
+const afterwards = 10 * time.Second
 
 // Play has a program of ours type the solution of an exercise, with a person's pauses
 // between its lines, and gives the recording.
@@ -33,7 +33,6 @@ func Play(ctx context.Context, program, exercise string, pause time.Duration) (*
 	for line := range strings.Lines(e.Solution) {
 		fmt.Fprintf(&script, "sleep %g\n%s", pause.Seconds(), line)
 	}
-	fmt.Fprintf(&script, "sleep %g\n", afterwards.Seconds())
 	file := filepath.Join(folder, "run.json")
 	play := exec.CommandContext(ctx, program, "play", "--exercise", exercise, "--record", file)
 	play.Stdin = strings.NewReader(script.String())
@@ -44,5 +43,10 @@ func Play(ctx context.Context, program, exercise string, pause time.Duration) (*
 	if err != nil {
 		return nil, err
 	}
-	return recording.Parse(text)
+	run, err := recording.Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	run.Ticks += int(afterwards.Microseconds() / recording.TickMicros)
+	return run, nil
 }
