@@ -68,10 +68,11 @@ func TestChecksInspectEtcd(t *testing.T) {
 			`etcdctl endpoint health --cluster; etcdctl endpoint status; etcdctl endpoint hashkv`: "",
 			`etcdctl lease timetolive "$(etcdctl lease list | tail -1)" | grep -q 600s`:           "",
 			`grep -q hello note 2>/dev/null; etcdutl snapshot status s.db`:                        "",
-			"false\ntrue":                        "exited with status 1",
-			`echo "not yet"; exit 1`:             "not yet",
-			`false | jq -e .`:                    "exited with status",
-			`(fail inner) || true`:               "inner",
+			"false\ntrue":                              "exited with status 1",
+			`echo "not yet"; exit 1`:                   "not yet",
+			`false | jq -e .`:                          "exited with status",
+			`(fail inner) || true`:                     "inner",
+			`if etcdclt get x | grep x; then fail; fi`: "etcdclt: command not found",
 			`mine`:                               "command not found",
 			`etcdctl put name John`:              "checks are read-only",
 			`etcdctl alarm list; etcdctl defrag`: "checks are read-only",
@@ -79,7 +80,7 @@ func TestChecksInspectEtcd(t *testing.T) {
 			`! lab kill m1`:                      "not available in checks",
 			`echo x > note`:                      "Read-only file system",
 			`rm note || mv note n || mkdir d || ln -s a b || chmod 0 note || rm -r m1.etcd`: "Read-only file system",
-			`while true; do :; done`: "time limit",
+			`while true; do :; done`: "limit of 5000 commands",
 			`sleep 5`:                "tried to wait",
 			`etcdctl watch name`:     "tried to wait",
 			`sleep 100 & true`:       "",
@@ -105,6 +106,8 @@ func TestChecksInspectEtcd(t *testing.T) {
 
 		w.learner(`lab kill m1; lab kill m2; sleep 5`)
 		w.check(`etcdctl get name`, "no leader")
+		w.check(`if etcdctl get name | grep -q .; then fail; fi`, "no leader")
+		w.check(`! etcdctl --endpoints m3:2379 get name`, "")
 		w.check(`etcdctl get name --consistency s`, "")
 		w.check(`etcdctl --endpoints m1:2379 get name`, "etcd on m1 is not serving")
 	})
@@ -142,6 +145,13 @@ func TestChecksInspectMachines(t *testing.T) {
 		if w.learner(`kubectl scale deploy web --replicas 1`); !stale() {
 			t.Error("scaling did not make the check stale")
 		}
+
+		const absent = `if kubectl get nodes | grep -q node01; then fail; fi`
+		w.learner(`for i in 1 2; do ssh etcd-$i systemctl stop etcd; done; sleep 5`)
+		w.check(absent, "the API server is not working")
+		w.learner(`for i in 1 2; do ssh controlplane-$i rm /etc/kubernetes/manifests/kube-apiserver.yaml; done; sleep 60`)
+		w.check(absent, "the API server is not running")
+		w.check(`! kubectl -s https://controlplane-2:6443 get nodes`, "")
 	})
 }
 

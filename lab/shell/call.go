@@ -349,9 +349,13 @@ func (r *runner) utilityScript(args []string, text string) {
 func (r *runner) file127(args []string) int {
 	name := args[0]
 	if !strings.Contains(name, "/") {
+		if notFound := r.shell.config.NotFound; notFound != nil {
+			notFound(name)
+			return 127
+		}
 		for dir := range strings.SplitSeq(r.variables.get("PATH").String(), ":") {
 			entry, err := r.files.Stat(absolute(r.dir, dir+"/"+name))
-			if dir != "" && err == nil && entry.Mode.IsRegular() && entry.Mode&0o111 != 0 && !r.shell.config.BuiltinsOnly {
+			if dir != "" && err == nil && entry.Mode.IsRegular() && entry.Mode&0o111 != 0 {
 				return r.runFile(dir+"/"+name, args[1:])
 			}
 		}

@@ -58,8 +58,8 @@ type Config struct {
 	Ended func()
 	// Commands are added to the shell's own; a name of its own is replaced.
 	Commands map[string]Command
-	// BuiltinsOnly turns off the search of PATH, so that no file can stand in for a command.
-	BuiltinsOnly bool
+	// NotFound, if set, is called for an unknown command instead of searching PATH, so that no file can stand in for it.
+	NotFound func(name string)
 	// Completers complete the arguments of commands, by name.
 	Completers map[string]Completer
 	// Keys, if set, offers keys with a prefix where a Completer offers KeyHere.

@@ -26,7 +26,8 @@ const (
 )
 
 var (
-	errTimeLimit = fmt.Errorf("the check exceeded its time limit of %d commands", timeLimit/shell.Step)
+	errTimeLimit = fmt.Errorf("the check exceeded its limit of %d commands", timeLimit/shell.Step)
+	errNoLeader  = errors.New("etcd has no leader")
 	errWaited    = errors.New("the check tried to wait, but a check observes a single instant")
 )
 
@@ -62,7 +63,7 @@ func (i *Inspector) RunCheck(script string) (passed bool, found string, stale fu
 		return true, "", stale
 	case cause == nil:
 		found = cmp.Or(stderr.lastLine(), stdout.lastLine(), fmt.Sprintf("the check exited with status %d", code))
-	case stderr.lastLine() != "" && cause != errWaited && cause != errTimeLimit:
+	case stderr.lastLine() != "" && cause != errWaited && cause != errTimeLimit && cause != errNoLeader:
 		found = fmt.Sprintf("%v (%s)", cause, stderr.lastLine())
 	default:
 		found = cause.Error()
@@ -85,14 +86,14 @@ func (r *run) newShell(host string) *shell.Shell {
 		return at
 	}
 	return shell.New(shell.Config{
-		Files:        login(host).Files,
-		Login:        login,
-		Env:          r.environment(),
-		Reach:        r.reach,
-		Commands:     r.commands(),
-		BuiltinsOnly: true,
-		Emit:         func(event.Event) {},
-		Now:          time.Now,
+		Files:    login(host).Files,
+		Login:    login,
+		Env:      r.environment(),
+		Reach:    r.reach,
+		Commands: r.commands(),
+		NotFound: func(name string) { r.stop(fmt.Errorf("%s: command not found", name)) },
+		Emit:     func(event.Event) {},
+		Now:      time.Now,
 		Sleep: func(d time.Duration) {
 			if spent.Add(int64(d)) > int64(timeLimit) {
 				r.stop(errTimeLimit)

@@ -46,7 +46,9 @@ func (r *run) restrict(tool shell.Command, subcommands []string) shell.Command {
 		line := strings.Join(p.Args[1:], " ") + " "
 		matches := func(subcommand string) bool { return strings.HasPrefix(line, subcommand+" ") }
 		if subcommands != nil && !slices.ContainsFunc(subcommands, matches) {
-			return r.refuse(p)
+			r.stop(fmt.Errorf("%s is not available in checks; the first argument must be one of: %s",
+				strings.Join(p.Args[:min(2, len(p.Args))], " "), strings.Join(subcommands, ", ")))
+			return 1
 		}
 		return tool(p)
 	}
@@ -54,7 +56,7 @@ func (r *run) restrict(tool shell.Command, subcommands []string) shell.Command {
 
 // refuse fails the whole check, so that a negated command cannot pass by being unavailable.
 func (r *run) refuse(p *shell.Process) int {
-	r.stop(fmt.Errorf("%s is not available in checks", strings.Join(p.Args[:min(2, len(p.Args))], " ")))
+	r.stop(fmt.Errorf("%s is not available in checks", p.Args[0]))
 	return 1
 }
 

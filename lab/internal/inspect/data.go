@@ -95,6 +95,9 @@ func (i *Inspector) DataViolations(mayChange, mayDelete []string) (violations []
 	return violations
 }
 
+// recreated includes advice, because no ordinary write can restore an identity.
+const recreated = " was deleted and re-created. Restore it from a snapshot, or start over."
+
 // compareKey describes how a key differs from the baseline, or returns "" if that is allowed. is is nil after deletion.
 func compareKey(was entry, is *entry, mayChange, mayDelete []string) string {
 	switch key := string(was.Key); {
@@ -103,7 +106,7 @@ func compareKey(was entry, is *entry, mayChange, mayDelete []string) string {
 	case is == nil:
 		return fmt.Sprintf("The key %s is missing.", key)
 	case is.CreateRevision != was.CreateRevision:
-		return fmt.Sprintf("The key %s was deleted and re-created.", key)
+		return "The key " + key + recreated
 	case matchesAny(mayChange, key):
 		return ""
 	case is.Lease != 0:

@@ -3,6 +3,7 @@ package inspect
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 
 	"quorumlab/lab/client"
@@ -44,7 +45,15 @@ func (r *run) etcdctl(p *shell.Process) int {
 		})
 		return response, err
 	})
-	return etcdctl.Run(t, client.Unconnected, nil)
+	code := etcdctl.Run(t, client.Unconnected, nil)
+	// As with kubectl, an outage ends the check unless the script asks a particular member.
+	selected := p.Getenv("ETCDCTL_ENDPOINTS") != t.Preset["ETCDCTL_ENDPOINTS"] ||
+		slices.ContainsFunc(p.Args, func(arg string) bool { return strings.HasPrefix(arg, "--endpoints") })
+	leads := func(m Member) bool { return m.Running && m.Leads() }
+	if code != 0 && !selected && !slices.ContainsFunc(r.cluster.Members(), leads) {
+		r.stop(errNoLeader)
+	}
+	return code
 }
 
 // etcdFrom returns the Call with which programs on a host reach etcd members.

@@ -22,12 +22,15 @@ import (
 )
 
 // anyServer is the host name in the grader's kubeconfig. It stands for the first API server that works.
-const anyServer = "kubernetes"
+const (
+	anyServer    = "kubernetes"
+	anyServerURL = "https://" + anyServer + ":6443"
+)
 
 // graderFiles holds only the grader's kubeconfig, so the learner's current context and namespace have no effect.
 var graderFiles = sync.OnceValue(func() *files.FS {
 	const config = `{"current-context":"grader","contexts":[{"name":"grader","context":{"cluster":"c","user":"u"}}],
-"clusters":[{"name":"c","cluster":{"server":"https://` + anyServer + `:6443"}}],
+"clusters":[{"name":"c","cluster":{"server":"` + anyServerURL + `"}}],
 "users":[{"name":"u","user":{"token":"grader"}}]}`
 	fs := files.New(time.Now)
 	err := errors.Join(fs.Mkdir("/root/.kube", 0o700), fs.WriteFile("/root/.kube/config", []byte(config), 0o600))
@@ -76,6 +79,14 @@ func (c *apiClient) Ask(_ context.Context, request *rest.Request) (*rest.Answer,
 		now, _ := c.send(&repeated)
 		return !bytes.Equal(content(now), content(before))
 	})
+	// An outage must not pass for the absence of something, as in `if kubectl get ... | grep ...; then fail; fi`.
+	if c.admin && c.config.Server == anyServerURL {
+		if err != nil {
+			c.stop(err)
+		} else if before.Code >= 500 {
+			c.stop(fmt.Errorf("the API server is not working: %s returned status %d", request.Path, before.Code))
+		}
+	}
 	return before, err
 }
 

@@ -65,7 +65,7 @@ func compareObject(was entry, is *entry, mayChange, mayDelete []string) string {
 	case terminating(after):
 		return title + " is being deleted."
 	case after.UID() != before.UID():
-		return title + " was deleted and re-created."
+		return title + recreated
 	}
 	expected, found := declaredFields(before), declaredFields(after)
 	allowed := slices.Concat(managedFields, mayChange)
