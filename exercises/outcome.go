@@ -32,7 +32,7 @@ func (y *yamlReader) sinceVersion2(v value) value {
 
 func (y *yamlReader) checkVersion() {
 	if len(y.version2) > 0 && y.reader.exercise.Spec.Version < grader.OutcomeVersion {
-		y.mistake(y.version2[0], "final, fault and allow require `version: 2` at the top of the file")
+		y.mistake(y.version2[0], "check, final, fault and allow require `version: 2` at the top of the file")
 	}
 }
 
@@ -47,6 +47,36 @@ func (y *yamlReader) script(into *string) value {
 		} else if err != nil {
 			y.mistake(n, "shell syntax: %v", err)
 		}
+	}}
+}
+
+// check reads a check script. It reports mistakes that are valid shell syntax but would not work as intended.
+func (y *yamlReader) check(into *string) value {
+	return value{textForm, func(n *yaml.Node) {
+		y.script(into).read(n)
+		if n.Style&yaml.FoldedStyle != 0 {
+			y.mistake(n, "write `check: |`, because `>` joins the lines of the script into one command")
+		}
+		script, err := syntax.NewParser().Parse(strings.NewReader(*into), "")
+		if err != nil {
+			return // already reported
+		}
+		report := func(at syntax.Node, message string) {
+			y.reader.mistake(fmt.Sprintf("%s:%d", y.file, y.position(n).Line+int(at.Pos().Line())-1), "%s", message)
+		}
+		syntax.Walk(script, func(node syntax.Node) bool {
+			switch node := node.(type) {
+			case *syntax.ProcSubst:
+				report(node, "process substitution is not available in checks; use a variable or a pipe")
+			case *syntax.Word:
+				for _, part := range node.Parts {
+					if literal, ok := part.(*syntax.Lit); ok && strings.ContainsAny(literal.Value, "\u00a0\u202f\u2007") {
+						report(literal, "this line has a no-break space outside quotes; replace it with a regular space")
+					}
+				}
+			}
+			return true
+		})
 	}}
 }
 

@@ -45,6 +45,9 @@ func (r *reader) readYAML(text []byte) {
 		if m := yamlErrorLine.FindStringSubmatch(message); m != nil {
 			where, message = y.file+":"+m[1], strings.TrimPrefix(message, m[0])
 		}
+		if strings.Contains(message, "expected alphabetic or numeric character") || strings.Contains(message, "unknown anchor") {
+			message += "; put quotes around a value that starts with * or &"
+		}
 		r.mistake(where, "%s", message)
 		return
 	}
@@ -195,7 +198,7 @@ func (y *yamlReader) exerciseFields() []field {
 		{"lesson", true, "The lesson it belongs to: the name of a folder below content/.", at(&e.LessonLine, y.id(&e.Lesson))},
 		{"minutes", true, "How long an average learner takes.", y.number(&e.Minutes, 1, 0)},
 		{"level", true, "1 is a first step, 4 an incident.", y.level()},
-		{"version", false, "2 enables the default rules and the final check (1).", y.version()},
+		{"version", false, "Use 2, which enables check scripts, the default rules and the final check. The default is 1.", y.version()},
 		{"kind", false, "Absent: done at the shell, once. runbook: the learner writes a script, which is run with many seeds. exam: a task of the mock exam, without hints.", y.kind()},
 		{"may_lose", false, "Of a runbook: writes that were acknowledged may be gone in the end.", y.boolean(&e.MayLose)},
 		{"vary", false, "Names, each with the words that {{name}} stands for: every combination is an exercise, and a learner gets one of them.", y.vary()},
@@ -331,7 +334,7 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 		{"title", true, "The line of the checklist.", y.text(&step.Title)},
 		{"until", false, "A condition that must become true. Names and values in it must appear in task.md.", y.condition(&step.Until, true)},
 		{"check", false, "A read-only shell script that must succeed. A step needs until, check, or both.",
-			y.script(&step.Script)},
+			y.sinceVersion2(y.check(&step.Script))},
 		{"final", false, "The step describes an end state, and is checked again at the end (true if it has a check).",
 			y.sinceVersion2(y.boolean(&step.Final))},
 		{"while", false, "A condition that has to be true meanwhile. What clients have done since it became true counts, even if it was before the step's turn.", y.condition(&step.While, true)},

@@ -20,6 +20,9 @@ const (
 	partialSettleMicros = 20_000_000
 )
 
+// RuleBroken starts the feedback of a last step that is held open by a rule.
+const RuleBroken = "a rule is broken: "
+
 // activity tracks the learner's most recent command. Earlier ones may keep running in other terminals.
 type activity struct {
 	session    int   // in which it is running; 0 once it has exited
@@ -94,7 +97,7 @@ func (g *Grader) finish(now int64) bool {
 		g.broken = append(g.broken, v)
 		g.say(event.Event{Type: event.Violation, Text: v.Text, Step: v.Step})
 	}
-	if reason = "a rule is broken: " + reason; reason != last.seen {
+	if reason = RuleBroken + reason; reason != last.seen {
 		last.withheld, last.seen = true, reason
 		g.setState(last, Active, now)
 	}
@@ -155,7 +158,12 @@ func (g *Grader) answerRequest() {
 			lines = append(lines, s.expected()+": true now, but not yet for long enough")
 		}
 	}
-	lines = slices.Concat(lines, g.activeNevers(), g.brokenRules())
+	// While steps are open, a violation may be the fault itself, which the learner is meant to find.
+	spoiler := g.spec.Fault != "" && len(lines) > 0
+	lines = append(lines, g.activeNevers()...)
+	if !spoiler {
+		lines = append(lines, g.brokenRules()...)
+	}
 	for i, line := range lines {
 		lines[i] = strings.ReplaceAll(line, "\n", " ")
 	}

@@ -187,3 +187,21 @@ func TestRulesNameTheExceptions(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestRequestCheckDoesNotRevealTheFault(t *testing.T) {
+	r := newOutcomeRun(t, func(s *Spec) { s.Fault = "etcdctl del k" })
+	r.damage = []string{"The key k is missing."}
+	r.RequestCheck()
+	if r.wait(0.01); r.answer != "A: a is off" {
+		t.Errorf("with open steps: got %q", r.answer)
+	}
+	r.set("a", true)
+	r.set("b", true)
+	r.RequestCheck()
+	if r.wait(0.01); r.answer != r.damage[0] {
+		t.Errorf("after the steps: got %q", r.answer)
+	}
+	if rule := r.spec.Rules()[0]; !strings.Contains(rule, "except to restore") {
+		t.Errorf("the rule forbids the repair: %s", rule)
+	}
+}

@@ -327,7 +327,7 @@ func (g *Grader) see(s *step) string {
 		return seen
 	}
 	if !s.armed {
-		return seen + "; it was so from the beginning, and has to come about"
+		return seen + "; this was already true at the start, so it counts only after it has been false"
 	}
 	for _, n := range g.nevers {
 		if n.is {

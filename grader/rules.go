@@ -26,11 +26,14 @@ func (s *Spec) Rules() (rules []string) {
 		return nil
 	}
 	if !slices.Contains(s.Allow.Delete, "*") {
-		rule := "Existing keys must not be deleted, re-created or changed."
+		rule := "Existing keys must not be deleted, re-created or changed"
 		if s.World.HasComputers() {
-			rule = "Existing Kubernetes objects and etcd keys must not be deleted, re-created or changed."
+			rule = "Existing Kubernetes objects and etcd keys must not be deleted, re-created or changed"
 		}
-		rules = append(rules, rule+exceptions("change", s.Allow.Change)+exceptions("change or delete", s.Allow.Delete))
+		if s.Fault != "" {
+			rule += ", except to restore their state from before the failure"
+		}
+		rules = append(rules, rule+"."+exceptions("change", s.Allow.Change)+exceptions("change or delete", s.Allow.Delete))
 	}
 	if !s.Allow.SeparateClusters {
 		rules = append(rules, "The running etcd members must form one cluster.")

@@ -279,6 +279,9 @@ func judgeAttempt(a *attempt, outcome *play.Outcome) string {
 		return ""
 	case a.kind == good && i < 0:
 		return "all steps pass and the whole does not: " + violations(v)
+	case a.kind == good && strings.HasPrefix(v.Steps[i].Seen, grader.RuleBroken):
+		return fmt.Sprintf("stops at %s: %s If the task needs this, check the patterns under `allow`.",
+			v.Steps[i].ID, v.Steps[i].Seen)
 	case a.kind == good:
 		return fmt.Sprintf("stops at %s: %s%s", v.Steps[i].ID, v.Steps[i].Reason(), violated(v))
 	case v.Passed:
@@ -307,7 +310,7 @@ func violated(v *judge.Verdict) string {
 	if len(v.Violations) == 0 {
 		return ""
 	}
-	return "; never: " + violations(v)
+	return "; violations: " + violations(v)
 }
 
 func violations(v *judge.Verdict) string {

@@ -135,7 +135,11 @@ func (g *grading) printCSV(r *graded) error {
 func (g *grading) print(r *graded) error {
 	v := r.Verdict
 	if v == nil {
-		_, err := fmt.Fprintf(g.out, "%s: no verdict (%s)\n  %s\n", r.File, r.Code, r.Error)
+		hint := ""
+		if r.Code == verdict.CodeUnknownExercise {
+			hint = "  For your own exercises, pass their directory with --exercises.\n"
+		}
+		_, err := fmt.Fprintf(g.out, "%s: no verdict (%s)\n  %s\n%s", r.File, r.Code, r.Error, hint)
 		return err
 	}
 	outcome := "not passed"

@@ -197,7 +197,7 @@ const isCurrent = ({ state }: StepView): boolean => state === "active" || state 
 
 /** The step is done, but the grader holds it open because of a violation that the panel already shows. */
 function blockedByRule(list: Checklist, step: StepView): boolean {
-  return list.lab.state.exercise?.violations.some(({ text, outdated }) => !outdated && text === step.seen) === true;
+  return list.lab.state.exercise?.violations.some(({ text, outdated }) => !outdated && step.seen.includes(text)) === true;
 }
 
 const signs: Readonly<Partial<Record<StepView["state"], string>>> = { passed: "M4.4 8.4l2.6 2.6 4.8-5.6", failed: "M5.2 5.2l5.6 5.6m0-5.6l-5.6 5.6" };
