@@ -40,9 +40,7 @@ var statuses = map[string]int{
 	verdict.CodeBusy:            http.StatusTooManyRequests,
 	verdict.CodeTimeLimit:       http.StatusServiceUnavailable,
 	verdict.CodeNotHere:         http.StatusNotImplemented,
-
-	//lint:ignore SA1019 a judge with the deprecated Limits.Ticks still reports it
-	verdict.CodeTooLong: http.StatusUnprocessableEntity,
+	verdict.CodeTooLong:         http.StatusUnprocessableEntity,
 }
 
 // statusClientLeft is for the log: nobody is there to read it. nginx has the

@@ -17,7 +17,6 @@ func Only(exercises []Exercise) Known {
 // admit applies the deprecated Limits.Ticks and Limits.Replays. On success, call release when the replay ends.
 func (j *Judge) admit(ctx context.Context, rec *recording.Recording) (release func(), err error) {
 	if j.limits.Ticks > 0 && rec.Ticks > j.limits.Ticks {
-		//lint:ignore SA1019 the deprecated limit reports its deprecated code
 		return nil, verdict.Refuse(verdict.CodeTooLong,
 			"ticks: the recording has %d, and this server replays at most %d; use `quorumlab grade`",
 			rec.Ticks, j.limits.Ticks)

@@ -246,6 +246,8 @@ export interface RequestEvent extends Base<"request"> {
   /** What a transaction compares and may do; else: if the comparisons do not hold. */
   readonly ops?: readonly { readonly op: "put" | "delete" | "get" | "compare"; readonly key: string; readonly value?: string; readonly end?: string; readonly else?: boolean }[];
   readonly serializable?: boolean;
+  /** Any of client-cert, insecure and keys-only, separated by spaces. */
+  readonly what?: string;
 }
 
 /** Unknown means that the request may have happened. */

@@ -217,7 +217,7 @@ test("a script is tried on many seeds, a bad one shows the seed on which it fail
   await visit.page.getByLabel("How many seeds").selectOption("10");
   await button("Run it on 10 seeds").click();
   await visit.page.getByText("Holds on 0 of 10: see seed 1").waitFor({ timeout: 120_000 });
-  await visit.page.getByText("safety: Two were down at once.").first().waitFor();
+  await visit.page.getByText("safety: Two members were down at the same time.").first().waitFor();
   assert.deepEqual(await visit.violations(), []);
   await visit.page.getByRole("button", { name: "See it" }).first().click();
   await visit.shows("lab stop m1 m2");
