@@ -20,7 +20,7 @@ async function device(options: BrowserContextOptions): Promise<{ readonly contex
 async function begin(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Kill the leader" }).click();
   await page.locator('[data-start-exercise="kill-the-leader"]').click();
-  await page.locator(".exercise-now").filter({ hasText: "leads" }).waitFor();
+  await page.locator(".exercise-now").filter({ hasText: "The leader is down" }).waitFor();
 }
 
 async function line(page: Page, text: string): Promise<void> {
