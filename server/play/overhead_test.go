@@ -1,6 +1,7 @@
 package play
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
 )
@@ -62,6 +64,9 @@ func playBoth(b *testing.B, lab *host.Module, e *exercises.Exercise) (elapsed [2
 	if !players[0].Verdict().Passed {
 		b.Errorf("%s: the solution did not pass", e.ID)
 	}
+	if with, without := players[0].Verdict().Ticks, players[1].Verdict().Ticks; max(with-without, without-with) > with/4 {
+		b.Fatalf("%s: runs of %d and %d ticks are not comparable", e.ID, with, without)
+	}
 	both(func(i int) error { return players[i].Close() })
 	return elapsed
 }
@@ -79,8 +84,11 @@ func withoutChecks(b *testing.B, e *exercises.Exercise) *judge.Exercise {
 		}
 	}
 	compiled, err := json.Marshal(spec)
+	if err == nil {
+		compiled, err = recording.Canonical(compiled)
+	}
 	if err != nil {
 		b.Fatal(err)
 	}
-	return &judge.Exercise{SHA256: e.SHA256, JSON: compiled, Spec: &spec}
+	return &judge.Exercise{SHA256: fmt.Sprintf("%x", sha256.Sum256(compiled)), JSON: compiled, Spec: &spec}
 }

@@ -25,7 +25,7 @@ console.log(JSON.stringify(results, null, 2));
 async function opened(context, pathname, hash) {
   const page = await context.newPage();
   await page.goto(site + pathname);
-  await page.waitForFunction(() => document.querySelector(".overlay") === null && document.querySelector("#terminal .xterm-rows")?.textContent.includes("$"));
+  await page.waitForFunction(() => document.querySelector(".overlay") === null && /[$#]/.test(document.querySelector("#terminal .xterm-rows")?.textContent ?? ""));
   const took = await page.evaluate(
     (link) =>
       new Promise((done) => {
