@@ -112,7 +112,7 @@ async function browser(names) {
   const { server, url } = serve();
   try {
     const env = { QUORUMLAB_URL: await url, QUORUMLAB_CHROMIUM: chromium() };
-    return await test(find(join(root, "static/test/browser"), ".test.ts", false), env, names);
+    return await test(find(join(root, "static/test/browser"), ".test.ts", true), env, names);
   } finally {
     server.kill("SIGTERM");
   }
