@@ -7,7 +7,7 @@ import { exportGlobals } from "../src/core/globals.ts";
 import { Host } from "../src/core/host.ts";
 import { type Image, readImage } from "../src/core/image.ts";
 import type { Reply } from "../src/core/protocol.ts";
-import type { PreludeSource } from "../src/page/prelude.ts";
+import type { PreludeSource } from "../src/page/config.ts";
 import { Images } from "../src/worker/images.ts";
 import { Opener } from "../src/worker/opener.ts";
 import { begin, Session } from "../src/worker/session.ts";

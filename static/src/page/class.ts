@@ -3,7 +3,8 @@
 import { bindThemeButton } from "./appearance.ts";
 import { copier } from "./copying.ts";
 import { bindCatalog } from "./class/catalog.ts";
-import { bindWorkshop, setMember } from "./class/member.ts";
+import { bindWorkshop } from "./class/bind.ts";
+import { setMember } from "./class/member.ts";
 import { keepFresh } from "./class/refresh.ts";
 import { localizeDateFields, localizeTimes } from "./class/times.ts";
 import { bindSearch } from "./course/searchkey.ts";

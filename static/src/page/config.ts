@@ -3,8 +3,20 @@
 import type { LabSource } from "../core/protocol.ts";
 import type { World } from "../core/recording.ts";
 import type { Track } from "./course/tracks.ts";
-import type { PreludeSource } from "./prelude.ts";
 import { at } from "./site.ts";
+
+/** The recorded beginning of a world, as the page's configuration names it. */
+export interface PreludeSource {
+  readonly world: World;
+  readonly seed: number;
+  /** Virtual time that the boot took, before the first tick. */
+  readonly bootMicros: number;
+  /** How far it goes. */
+  readonly ticks: number;
+  readonly url: string;
+  /** Of the world as it stands ready, for its lab to go on from. */
+  readonly image?: string;
+}
 
 export interface LessonLink {
   readonly id: string;

@@ -1,7 +1,7 @@
 /** Pages without a lab: theme, search, and on the course map how far one has come. */
 
 import { bindThemeButton } from "./appearance.ts";
-import { bindWorkshop } from "./class/member.ts";
+import { bindWorkshop } from "./class/bind.ts";
 import { readConfig } from "./config.ts";
 import { bindCopyButtons } from "./copying.ts";
 import { metered, whenIdle } from "./course/ahead.ts";

@@ -2,7 +2,8 @@
 
 import { bindThemeButton } from "./appearance.ts";
 import { bindReading } from "./blocks.ts";
-import { bindWorkshop, member } from "./class/member.ts";
+import { bindWorkshop } from "./class/bind.ts";
+import { member } from "./class/member.ts";
 import { readConfig } from "./config.ts";
 import { bindCopyButtons } from "./copying.ts";
 import { element } from "./course/dialog.ts";

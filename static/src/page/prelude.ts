@@ -15,21 +15,9 @@ import { signal } from "@preact/signals";
 import type { Event } from "../core/event.ts";
 import type { Reply, Request, StartRequest } from "../core/protocol.ts";
 import { TICK_MICROS, TICKS_PER_SECOND, type World } from "../core/recording.ts";
+import type { PreludeSource } from "./config.ts";
 import { readEvents } from "./early.ts";
 import type { Transport } from "./transport.ts";
-
-/** The recorded beginning of a world, as the page's configuration names it. */
-export interface PreludeSource {
-  readonly world: World;
-  readonly seed: number;
-  /** Virtual time that the boot took, before the first tick. */
-  readonly bootMicros: number;
-  /** How far it goes. */
-  readonly ticks: number;
-  readonly url: string;
-  /** Of the world as it stands ready, for its lab to go on from. */
-  readonly image?: string;
-}
 
 /** How the lab stands while its world is only shown. */
 export interface Coming {

@@ -1,6 +1,6 @@
 /** Which workshop member this tab works as. A page without one never contacts a workshop server. */
 
-import { names, read, write } from "../storage.ts";
+import { read, write } from "../storage.ts";
 
 const MEMBER = "class.member";
 /** The member whose data an earlier release stored without a scope. */
@@ -48,11 +48,4 @@ export function scoped(name: string): string {
 export function oldQueueOwner(): string {
   const id = member();
   return read(UNSCOPED) ?? id;
-}
-
-/** Shows the workshop in the header and sends waiting work. Other visitors do not download that code. */
-export function bindWorkshop(): void {
-  if (member() !== "" || names(OUTBOX).length > 0) {
-    import("./bar.tsx").then(({ showBar }) => showBar()).catch(() => undefined); // the next page tries again
-  }
 }

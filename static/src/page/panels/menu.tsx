@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { DEFAULT_LATENCY_MICROS, linkKey, linkUp } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
-import type { Subject } from "../stage/stage.ts";
+import type { Subject } from "../stage/subject.ts";
 import { strings } from "../strings.ts";
 import { type Action, actionsFor, type ActionGroup, linkActions, machineActions, messageActions } from "./actions.ts";
 

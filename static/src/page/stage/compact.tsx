@@ -6,7 +6,7 @@ import type { Layout } from "../dock/layout.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { TERM_COLOURS } from "./member.ts";
-import type { OpenMenu } from "./stage.ts";
+import type { OpenMenu } from "./subject.ts";
 
 export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: Layout; openMenu: OpenMenu }) {
   if (!layout.compact.value) {

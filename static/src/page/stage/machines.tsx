@@ -8,7 +8,7 @@ import { strings } from "../strings.ts";
 import { PodDots } from "./pods.tsx";
 import type { Box, Racks, Wire } from "./racks.ts";
 import { type Room, roomIn } from "./room.ts";
-import type { OpenMenu } from "./stage.ts";
+import type { OpenMenu } from "./subject.ts";
 
 /** Of these programs one works, by a lease; the others like it wait. */
 const LEADING = ["kube-scheduler", "kube-controller-manager"] as const;

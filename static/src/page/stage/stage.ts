@@ -23,16 +23,7 @@ import { FOOT, MachineBoxes, type Placed } from "./machines.tsx";
 import { agreementOf, MemberGlyph, STRIP_CELLS } from "./member.ts";
 import { racks } from "./racks.ts";
 import { isKubernetes, set, svg } from "./shapes.ts";
-
-/** What a press on the stage is about. */
-export type Subject =
-  | { readonly is: "member"; readonly name: string }
-  | { readonly is: "machine"; readonly name: string }
-  | { readonly is: "link"; readonly a: string; readonly b: string }
-  | { readonly is: "message"; readonly message: Message };
-
-/** Asked to open a menu at a place of the window. */
-export type OpenMenu = (subject: Subject, anchor: DOMRect) => void;
+import type { OpenMenu, Subject } from "./subject.ts";
 
 export interface Frame {
   readonly clientWidth: number;
