@@ -1,44 +1,79 @@
 package class
 
 import (
+	"compress/gzip"
 	"encoding/json"
-	"errors"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"net/http/httptest"
+	"net/url"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server"
 )
 
-const (
-	releasedDir      = "testdata/c7c4cfd/"
-	releasedWorkshop = "bsavo2kuf4cprmtd"
-)
+// serveSample serves a release's database until the test ends, and returns the server's URL.
+func serveSample(t *testing.T, s *Store) string {
+	const frame = `<title></title><div id="class-content"></div>`
+	workshops, err := New(Config{Store: s, Judging: NewJudging(s, nil, nil, discard), Frame: []byte(frame), Log: discard})
+	noError(t, err)
+	site := httptest.NewServer(server.New(server.Config{Static: http.NotFoundHandler(), Class: workshops.Mount, Log: discard}))
+	t.Cleanup(func() { site.Close(); _ = s.Close() })
+	return site.URL
+}
 
-func noError(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
+// browser stores cookies and follows redirects.
+type browser struct {
+	t      *testing.T
+	site   string
+	client http.Client
+}
+
+func newBrowser(t *testing.T, site string) *browser {
+	jar, err := cookiejar.New(nil)
+	noError(t, err)
+	return &browser{t, site, http.Client{Jar: jar}}
+}
+
+func (b *browser) read(response *http.Response, err error) (status int, body string) {
+	noError(b.t, err)
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	noError(b.t, err)
+	return response.StatusCode, string(text)
+}
+
+func (b *browser) get(path string) (int, string) { return b.read(b.client.Get(b.site + path)) }
+
+func (b *browser) post(path, form string) (int, string) {
+	return b.read(b.client.Post(b.site+path, "application/x-www-form-urlencoded", strings.NewReader(form)))
+}
+
+func (b *browser) signIn(name, password string) *browser {
+	b.t.Helper()
+	if status, _ := b.post("/class/sign-in", url.Values{"name": {name}, "password": {password}}.Encode()); status != 200 {
+		b.t.Fatalf("signing in as %s: status %d", name, status)
 	}
+	return b
 }
 
-func readFile(t *testing.T, path ...string) string {
-	t.Helper()
-	content, err := os.ReadFile(filepath.Join(path...))
-	noError(t, err)
-	return string(content)
-}
-
-// releasedData returns a data directory with the database of release c7c4cfd.
-func releasedData(t *testing.T) string {
-	t.Helper()
-	dir := t.TempDir()
-	_, err := Restore(t.Context(), dir, releasedDir+file)
-	noError(t, err)
-	return dir
+// expect checks that a page loads and contains some texts.
+func (b *browser) expect(path string, texts ...string) string {
+	b.t.Helper()
+	status, body := b.get(path)
+	if status != 200 {
+		b.t.Errorf("%s: status %d", path, status)
+	}
+	expectText(b.t, body, texts...)
+	return body
 }
 
 // extends reports whether an export is a released one, plus learner IDs and columns at the end.
@@ -49,10 +84,10 @@ func extends(got, released string) bool {
 	})
 }
 
-func TestReleasedWorkshop(t *testing.T) {
-	r := newRoomIn(t, releasedData(t), pass)
-	instructor, workshop := r.visitor(), "/class/w/"+releasedWorkshop
-	instructor.post("/class/sign-in", "name", "instructor", "password", "fixture open password")
+func TestWorkshopOfC7c4cfd(t *testing.T) {
+	site := serveSample(t, openStore(t, releasedData(t)))
+	instructor, workshop := newBrowser(t, site), "/class/w/"+releasedWorkshop
+	instructor.signIn("instructor", "fixture open password")
 	for _, name := range []string{"grades.csv", "grades.moodle.csv", "grades.canvas.csv", "grades.json"} {
 		if _, got := instructor.get(workshop + "/" + name); !extends(got, readFile(t, releasedDir, name)) {
 			t.Errorf("%s differs from the release's export:\n%s", name, got)
@@ -67,9 +102,9 @@ func TestReleasedWorkshop(t *testing.T) {
 			t.Errorf("page %q: want %q and no missing lab:\n%s", page, want, got)
 		}
 	}
-	learner := r.visitor()
+	learner := newBrowser(t, site)
 	// That release left a roster entry unclaimed after a merge.
-	if status, _ := learner.post("/join", "code", "2FSY9W", "name", "Learner Two"); status != 422 {
+	if status, _ := learner.post("/join", "code=2FSY9W&name=Learner+Two"); status != 422 {
 		t.Errorf("joining as a merged person: %d", status)
 	}
 	for _, test := range []struct{ path, want string }{
@@ -91,66 +126,72 @@ func TestReleasedWorkshop(t *testing.T) {
 	}
 }
 
-func TestMigrationWritesABackupFirst(t *testing.T) {
-	sqliteOnly(t)
-	ctx, dir := t.Context(), releasedData(t)
-	dump := func(path string) string {
-		db, version, err := openExisting(ctx, path)
-		noError(t, err)
-		defer db.Close()
-		if version != 1 {
-			t.Errorf("%s has schema %d, want 1", path, version)
-		}
-		return (&Store{read: db}).dump(t)
-	}
-	noError(t, Backup(ctx, dir, filepath.Join(t.TempDir(), "manual")))
-	db, _, err := openExisting(ctx, filepath.Join(dir, file))
+const sampleOf77b16443 = "testdata/77b16443/"
+
+func TestWorkshopOf77b16443(t *testing.T) {
+	dir := t.TempDir()
+	_, err := Restore(t.Context(), dir, filepath.Join(sampleOf77b16443, "class.sqlite"))
 	noError(t, err)
-	if _, err := migrate(ctx, db, filepath.Join(dir, "no such directory", file)); err == nil {
-		t.Error("migrated without a backup")
-	}
-	noError(t, db.Close())
-	original := dump(filepath.Join(dir, file)) // nothing so far may have migrated it
-	s, err := Open(ctx, dir)
-	noError(t, err)
-	noError(t, s.Close())
-	if dump(s.MigrationBackup()) != original {
-		t.Error("the backup differs from the database before the migration")
-	}
-	for _, dir := range []string{dir, t.TempDir()} {
-		if backup := newRoomIn(t, dir, pass).store.MigrationBackup(); backup != "" {
-			t.Errorf("a current or new database was backed up to %s", backup)
-		}
-	}
+	checkWorkshopOf77b16443(t, openStore(t, dir))
 }
 
-func TestNoMigrationUnderARunningServer(t *testing.T) {
-	dir := releasedData(t)
-	release, err := Lock(t.Context(), dir)
+func TestPostgresDumpOf77b16443(t *testing.T) {
+	database := emptyDatabase(t)
+	dump, err := os.Open(filepath.Join(sampleOf77b16443, "class.postgres.sql.gz"))
 	noError(t, err)
-	if _, err := OpenShared(t.Context(), dir); !errors.Is(err, ErrInUse) {
-		t.Fatalf("got %v, want ErrInUse", err)
-	}
-	release()
-	store, err := OpenShared(t.Context(), dir)
+	defer dump.Close()
+	statements, err := gzip.NewReader(dump)
 	noError(t, err)
-	if store.MigrationBackup() == "" {
-		t.Error("the database was not migrated after the server stopped")
-	}
-	noError(t, store.Close())
-
-	// A current database can be shared with a server.
-	release, err = Lock(t.Context(), dir)
+	noError(t, testPostgres.Load(database, statements))
+	s, err := OpenPostgres(t.Context(), database, discard)
 	noError(t, err)
-	defer release()
-	store, err = OpenShared(t.Context(), dir)
-	noError(t, err)
-	noError(t, store.Close())
+	checkWorkshopOf77b16443(t, s)
 }
 
-func TestRestoreRefusesADirectory(t *testing.T) {
-	_, err := Restore(t.Context(), t.TempDir(), releasedDir)
-	if err == nil || !strings.Contains(err.Error(), "expected a backup file") {
-		t.Errorf("got %v", err)
+func checkWorkshopOf77b16443(t *testing.T, s *Store) {
+	// A raised hand expires, so the clock stays on the day of the sample.
+	s.now = func() time.Time { return time.Date(2026, 12, 25, 19, 0, 0, 0, time.UTC) }
+	const workshop, presentation = "/class/w/2m3um6ggrhre6nsc", "/live/nnwrxepaniynaqrp/recording.json"
+	site := serveSample(t, s)
+	owner := newBrowser(t, site).signIn("instructor", "fixture open password")
+	for _, name := range []string{"grades.csv", "grades.moodle.csv", "grades.canvas.csv", "grades.json"} {
+		if got := owner.expect(workshop + "/" + name); got != readFile(t, sampleOf77b16443, name) {
+			t.Errorf("%s differs from the release's export:\n%s", name, got)
+		}
 	}
+	for page, texts := range map[string][]string{
+		"":                         {"Learner Six", "1 raised hand", "Which member should I back up?"},
+		"/wall":                    {"UFS QYE"},
+		"/grades":                  {"Learner Four", ">2.5<"},
+		"/people":                  {"learner.five@example.org"},
+		"/people/iokjkojsjbjbq2pv": {"2036-01-15T12:00", "Attempt 2"},
+		"/people/amzznmxnnugt4eur": {"2036-01-15T12:00"},
+		"/staff":                   {"colleague", "assistant"},
+		"/items":                   {"Exam: all tasks", "On-call incident (easy)"},
+		"/history":                 {"Imported a roster: 5 added"},
+		"/live":                    {"First writes"},
+		presentation:               {"One follower stops", `{"answer":"Yes","count":1}`, `"from":126,"to":2828`},
+	} {
+		expectNoText(t, owner.expect(workshop+page, texts...), "missing")
+	}
+	for name, want := range map[string]int{"colleague": 200, "assistant": 403} {
+		staff := newBrowser(t, site).signIn(name, "fixture "+name+" password")
+		staff.expect(workshop+"/grades", "Learner One")
+		if status, _ := staff.get(workshop + "/items/add"); status != want {
+			t.Errorf("%s adding items: status %d, want %d", name, status, want)
+		}
+	}
+
+	learner := newBrowser(t, site)
+	learner.expect("/join/2ombrlzowek3q4gmqqepzgdgp6", "You are Learner One", "Unfinished, verified so far: 2 of 4 points")
+	learner.expect("/api/v1/class/work/kill-the-leader", `"run":"19hi6yeoxclurhvpge29j758"`, `"lab":"ee20adfe`)
+	learner.expect("/my"+presentation+"?run=0abf03o5bkc3rnl5ppm5d10r", `"ticks":2828`, "etcdctl put")
+	expectNoText(t, learner.expect("/join/rggmkdn7726j5xxo7ikda3sbo7", "You are Learner Two", "5 of 5 points"), "Late")
+	learner.expect("/api/v1/class/runs", `"attemptsLeft":0`, `"on-call-easy":"passed"`, `"runbook-backup":"passed"`)
+	learner.expect("/join/y4kfbretcg2mxn4y2bkdinl3hc", "You are Learner Three", "2 of 4 points. Late")
+	learner.expect("/join/ejfkfcbvsms5aprbansuoflt3t", "You are Learner Four", "set by staff: Shown at the whiteboard", "2036")
+	learner.expect("/api/v1/class/drafts/runbook-backup", "etcdctl snapshot save backup.db")
+	learner.expect("/my/help.json", `"message":"Which member should I back up?","place":1`)
+	_, page := learner.post("/join", "code=UFSQYE&name=Learner+Five")
+	expectText(t, page, "You are Learner Five")
 }

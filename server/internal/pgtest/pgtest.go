@@ -2,15 +2,18 @@
 package pgtest
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"io"
 	mathrand "math/rand/v2"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"syscall"
@@ -170,6 +173,23 @@ func (s *Server) CreateDatabase() (string, error) {
 	name := "test_" + strings.ToLower(rand.Text())
 	return s.URL(name), s.Exec("postgres", "CREATE DATABASE "+name)
 }
+
+// Load runs a plain dump from pg_dump in the database at a URL.
+func (s *Server) Load(url string, dump io.Reader) error {
+	script, err := io.ReadAll(dump)
+	if err != nil {
+		return err
+	}
+	cmd := exec.Command(filepath.Join(s.bin, "psql"), "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", url)
+	cmd.Stdin = bytes.NewReader(restriction.ReplaceAll(script, nil))
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("psql: %w\n%s", err, out)
+	}
+	return nil
+}
+
+// restriction matches the commands that pg_dump has written since 15.14, and that an earlier psql rejects.
+var restriction = regexp.MustCompile(`(?m)^\\(un)?restrict \w+$`)
 
 // Crash stops the server without a checkpoint, so the next start runs crash recovery.
 func (s *Server) Crash() error {
