@@ -139,7 +139,7 @@ prove: build native  ## Run the extended tests (PROOFS=1000 EXERCISE_SEEDS=200 A
 	dist/quorumlab exercise check --seeds 10 --player '$(PLAYER)' exercises/incidents
 	dist/quorumlab exercise probe --seeds 20 --attempts $(ATTEMPTS) --player '$(PLAYER)'
 	$(GO) run ./server/cmd/keep -check
-	MOMENTS=20 node static/test/run.mjs browser outlives
+	MOMENTS=20 node static/test/run.mjs browser run-recovery
 	PROVE=1 KILLS=50 TAMPERED=100 $(GO) test -count=1 -timeout 60m -run 'TestRandomTerm|TestNothingAcknowledgedIsLost|TestTamperedRunsAreReplayed' ./server/class
 	PROVE=1 KILLS=50 $(GO) test -count=1 -timeout 60m -v -run TestFleetSurvivesKills ./server/crowd
 
