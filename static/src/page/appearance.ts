@@ -1,6 +1,7 @@
 /** Light and dark: the system's preference until the learner chooses. */
 
 import { signal } from "@preact/signals";
+import { onClick } from "./controls.ts";
 import { strings } from "./strings.ts";
 import { write } from "./storage.ts";
 
@@ -28,7 +29,7 @@ export function bindThemeButton(): void {
   const tell = (): void => {
     button?.setAttribute("aria-label", theme.value === "dark" ? strings.themeToLight : strings.themeToDark);
   };
-  button?.addEventListener("click", () => {
+  onClick(button, () => {
     const next: Theme = theme.value === "dark" ? "light" : "dark";
     document.documentElement.dataset["theme"] = next;
     write("theme", next);

@@ -1,6 +1,7 @@
 /** The pages of workshops: boards follow what happens, and links are copied with one press. */
 
 import { bindThemeButton } from "./appearance.ts";
+import { onClick } from "./controls.ts";
 import { copier } from "./copying.ts";
 import { bindCatalog } from "./class/catalog.ts";
 import { bindWorkshop } from "./class/bind.ts";
@@ -32,7 +33,7 @@ localizeDateFields();
 document.querySelectorAll<HTMLElement>("[data-live]").forEach(keepFresh);
 document.querySelectorAll<HTMLElement>("[data-catalog]").forEach(bindCatalog);
 
-document.querySelector("[data-check-all]")?.addEventListener("click", () => {
+onClick(document.querySelector("[data-check-all]"), () => {
   for (const box of document.querySelectorAll<HTMLInputElement>('input[name="run"]')) {
     box.checked = true;
   }

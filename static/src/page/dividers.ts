@@ -1,5 +1,6 @@
 /** The movable borders of the page: by mouse, touch and arrow keys; where they stand is kept. */
 
+import { enable } from "./controls.ts";
 import { read, write } from "./storage.ts";
 
 const STEP_PERCENT = 2;
@@ -8,6 +9,7 @@ const STEP_PERCENT = 2;
 export function bindDividers(): void {
   for (const element of document.querySelectorAll<HTMLElement>("[data-divider]")) {
     new Divider(element);
+    enable(element);
   }
 }
 

@@ -9,14 +9,13 @@ import { bindLearner } from "./course/learner.ts";
 import { showMap } from "./course/map.ts";
 import { keepOffline } from "./course/offline.ts";
 import { bindSearch } from "./course/searchkey.ts";
-import { bindTracks, showTracks } from "./course/trackcards.ts";
+import { showTracks } from "./course/trackcards.ts";
 import { bindTransfer } from "./course/transfer.ts";
 import { onProgress } from "./storage.ts";
 
 bindThemeButton();
 bindSearch();
 bindWorkshop();
-bindTracks();
 showProgress();
 bindTransfer(showProgress);
 bindLearner();

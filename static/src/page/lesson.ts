@@ -13,7 +13,6 @@ import { bindSearch } from "./course/searchkey.ts";
 import { followTrack } from "./course/trackpage.ts";
 import { bindDividers } from "./dividers.ts";
 import { bindKeyboard } from "./keyboard.ts";
-import { showRestoring } from "./panels/earlystart.ts";
 import { keepLesson } from "./storage.ts";
 import { bindShortcuts } from "./shortcuts.ts";
 import { at } from "./site.ts";
@@ -25,9 +24,6 @@ const config = readConfig();
 const alone = document.documentElement.classList.contains("no-lab"); // needs.ts has said why
 if (config !== null && !alone) {
   loadEarly(config);
-  if (member() !== "") {
-    showRestoring(true);
-  }
   (config.scripts ?? []).forEach(preload);
 }
 

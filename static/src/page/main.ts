@@ -25,7 +25,6 @@ import { Labs } from "./labs.ts";
 import { presentationPath } from "./live/presenting.ts";
 import { announce } from "./panels/announcer.ts";
 import { Checklist } from "./panels/checklist.ts";
-import { showRestoring, takeEarlyStart } from "./panels/earlystart.ts";
 import { ChecklistView } from "./panels/exercise.tsx";
 import { MemberMenu, MenuView } from "./panels/menu.tsx";
 import { Overlay } from "./panels/overlay.tsx";
@@ -46,6 +45,7 @@ import { Gestures } from "./stage/gestures.ts";
 import { Projector } from "./stage/projector.ts";
 import { Stage } from "./stage/stage.ts";
 import { Undo } from "./stage/undo.ts";
+import { strings } from "./strings.ts";
 import { showTab } from "./tabs.ts";
 import type { Console } from "./terminal/console.ts";
 import { focusEarly, handOver, showPrompt, typesOnGlass, whenTouched } from "./terminal/early.ts";
@@ -78,6 +78,8 @@ class Bench {
   private readonly workshop: WorkshopLesson | null = null;
   /** A finished run of an earlier visit, while it is offered. */
   private readonly offered = signal<Found | null>(null);
+  /** The first run is shown. It would replace an exercise that was started earlier. */
+  private readonly arrived = signal(false);
   /** The world that the page begins with, and again when the learner starts over. */
   private choice: Choice;
   private readonly furnishings: readonly (() => void)[];
@@ -163,7 +165,7 @@ class Bench {
   }
 
   /** Shows the first run: one from the address, the workshop server or this browser, or else a fresh one. */
-  async arrive(choice: Choice, clickedStart: string | null): Promise<void> {
+  async arrive(choice: Choice): Promise<void> {
     this.choice = choice;
     const [linked, run] = await Promise.all([this.sharing.openLink(), watched()]);
     if (run !== null) {
@@ -174,10 +176,7 @@ class Bench {
     if (this.workshop !== null) {
       this.workshop.restoring.value = false;
     }
-    const resumed = this.list?.begun.value && this.list.exercise.value.id === clickedStart;
-    if (clickedStart !== null && !resumed) {
-      void this.startTask(clickedStart);
-    }
+    this.arrived.value = true;
   }
 
   /** Continues a run from the workshop server. */
@@ -401,8 +400,13 @@ class Bench {
     const list = new Checklist(this.lab, [first, ...others], route, actions, host, learner(), this.workshop);
     this.list = list;
     render(h(ChecklistView, { list }), host);
-    for (const button of document.querySelectorAll<HTMLElement>("[data-start-exercise]")) {
+    for (const button of document.querySelectorAll<HTMLButtonElement>("[data-start-exercise]")) {
       button.addEventListener("click", () => void this.startTask(button.dataset["startExercise"] ?? ""));
+      effect(() => {
+        const restoring = this.workshop?.restoring.value === true;
+        button.disabled = restoring || !this.arrived.value;
+        button.textContent = restoring ? strings.restoring : strings.startExercise;
+      });
     }
   }
 
@@ -541,7 +545,6 @@ async function main(): Promise<void> {
   if (config.lesson !== undefined) {
     bindPredictions(config.lesson, (block) => bench.run(block));
   }
-  const early = takeEarlyStart();
   bench.bindExercises();
   tellAround(bench.lab);
   if (config.trials !== undefined) {
@@ -554,9 +557,8 @@ async function main(): Promise<void> {
   } else if (config.live) {
     void (await import("./live/page.tsx")).bindLivePage(config, bench, dock);
   } else if (!goesOn) {
-    void bench.arrive(choice, early);
+    void bench.arrive(choice);
     if (exam === undefined && presentationPath() !== "") {
-      showRestoring(false);
       (await import("./live/presenterview.tsx")).bindPresenter(config, bench, dock, presentationPath());
     }
   }

@@ -34,19 +34,6 @@
       words.removeAttribute("hidden");
     }
   }
-
-  // "Start the exercise", pressed before there is any other script: panels/earlystart.ts takes it.
-  holds(function () {
-    document.addEventListener("click", remember);
-  });
-  function remember(event: Event): void {
-    for (var at = event.target as Element | null; at !== null && at.getAttribute; at = at.parentElement) {
-      var id = at.getAttribute("data-start-exercise");
-      if (id !== null) {
-        document.documentElement.setAttribute("data-start", id);
-      }
-    }
-  }
 })();
 
 export {};

@@ -4,6 +4,7 @@
  * shows all keys.
  */
 
+import { onClick } from "./controls.ts";
 import { showTab } from "./tabs.ts";
 import { isTyping } from "./course/searchkey.ts";
 
@@ -17,7 +18,7 @@ export function bindShortcuts(): void {
   });
   const keys = document.getElementById("keys-button");
   const show = (): void => void import("./course/keys.ts").then(({ showKeys }) => showKeys(), () => undefined);
-  keys?.addEventListener("click", show);
+  onClick(keys, show);
   // Before the terminal itself hears it.
   addEventListener(
     "keydown",

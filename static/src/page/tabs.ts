@@ -1,11 +1,13 @@
 /** On a narrow screen the parts of the page take turns; these are the tabs that choose. */
 
+import { onClick } from "./controls.ts";
+
 /** bindTabs lets the buttons with data-tab choose what the bench shows; give calls back on each choice. */
 export function bindTabs(chosen: (tab: string) => void): void {
   const bench = document.getElementById("bench");
   const buttons = [...document.querySelectorAll<HTMLButtonElement>("[data-tab-for]")];
   for (const button of buttons) {
-    button.addEventListener("click", () => showTab(button.dataset["tabFor"] ?? "text"));
+    onClick(button, () => showTab(button.dataset["tabFor"] ?? "text"));
   }
   const tell = (): void => {
     const tab = bench?.dataset["tab"] ?? "text";

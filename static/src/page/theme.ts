@@ -2,7 +2,7 @@
  * Runs before the first paint: a learner who has chosen light or dark must not
  * see the other one flash, and nothing jumps: borders that were moved
  * (dividers.ts), the sandbox's choices (course/sandbox.ts). A script of its own, since the rest comes later, and
- * in the words of ES5, as needs.ts.
+ * in the words of ES5, as needs.ts. It also receives the input that can arrive before any other script.
  */
 
 try {
@@ -26,5 +26,33 @@ try {
   // No storage: the system's own preference stands.
 }
 document.documentElement.classList.add("js");
+
+// A shortcut cannot be shown as disabled, so it is remembered until controls.ts enables its button.
+addEventListener("keydown", function (event) {
+  if (event.ctrlKey || event.metaKey || event.altKey || (event.target as Element).closest("input, textarea, select")) {
+    return;
+  }
+  document.querySelectorAll("button:disabled[aria-keyshortcuts]").forEach(function (button) {
+    if (button.getAttribute("aria-keyshortcuts") === event.key) {
+      event.preventDefault();
+      button.setAttribute("data-shortcut-pressed", "");
+    }
+  });
+});
+
+// Following a link in a track's card selects that track, and a link in the full course selects none. Links work
+// before any module has loaded, so this cannot wait for one.
+["click", "auxclick", "contextmenu"].forEach(function (type) {
+  addEventListener(type, function (event) {
+    var card = (event.target as Element).closest("a")?.closest("[data-track]");
+    try {
+      if (card) {
+        localStorage.setItem("quorumlab.track", card.getAttribute("data-track") || "");
+      }
+    } catch {
+      // Without storage, lessons follow the full course.
+    }
+  });
+});
 
 export {};

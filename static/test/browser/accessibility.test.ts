@@ -30,7 +30,7 @@ for (const path of pages) {
     assert.deepEqual(await visit.inBothThemes(), []);
     for (const width of widths) {
       await page.setViewportSize({ width, height: 740 });
-      await visit.until(`it is ${width} px wide`, async () => (await page.evaluate(() => document.documentElement.scrollWidth)) === width, 1_000);
+      await visit.until(`it is ${width} px wide`, async () => (await page.evaluate(() => document.documentElement.scrollWidth)) === width);
       if (width === 360) {
         assert.deepEqual(await visit.violations(), []);
       }
@@ -67,7 +67,7 @@ test("axe finds nothing in what opens, in light and dark", async () => {
   await page.locator(".playbar").waitFor();
   await page.locator(".exercise-row .mark").first().waitFor();
   found["playback"] = await visit.inBothThemes();
-  await page.locator(".verdict").waitFor({ timeout: 60_000 });
+  await page.locator(".verdict").waitFor();
   found["verdict"] = await visit.inBothThemes();
   assert.deepEqual(found, Object.fromEntries(Object.keys(found).map((name) => [name, []])));
 });

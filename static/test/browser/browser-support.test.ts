@@ -178,7 +178,7 @@ test("a download counts what travels, says when nothing comes, gives up, and is 
   const megabytes = ((host.read(`${lab}.gz`)?.length ?? 0) / 1e6).toFixed(1);
   await page.getByText(new RegExp(`[1-4]\\.\\d MB of ${megabytes} MB`)).waitFor();
   await page.getByText("The download has stalled").waitFor();
-  await page.getByText("The lab could not load").waitFor({ timeout: 40_000 });
+  await page.getByText("The lab could not load").waitFor();
   assert.match((await page.locator(".overlay pre").textContent()) ?? "", /failed at [3-6]\d%: no data received for 20 seconds/);
   host.stalled.delete(`${lab}.gz`);
   await page.getByRole("button", { name: "Try again" }).click();

@@ -158,7 +158,7 @@ test("a choice is judged by the page", async () => {
   const right = await question.locator(".choices > li").evaluateAll((items) => items.findIndex((item) => "right" in (item as HTMLElement).dataset));
   await choices.nth(right === 0 ? 1 : 0).check();
   await question.getByRole("button", { name: /Submit/ }).click();
-  await question.getByText("Not this time").waitFor({ timeout: 60_000 });
+  await question.getByText("Not this time").waitFor();
   assert.equal(await question.locator(".is-wrong").count(), 1);
   assert.equal(await question.locator(".is-right").count(), 1);
   assert.ok(await choices.first().isDisabled());
@@ -204,7 +204,7 @@ test("the solution plays itself once the learner is sure, and earns nothing", as
   await page.getByRole("button", { name: "Play it" }).click();
   await page.getByText("Line 1 of 4").waitFor();
   await page.getByLabel("Typing speed").selectOption("4");
-  await page.locator(".verdict.is-shown").waitFor({ timeout: 60_000 });
+  await page.locator(".verdict.is-shown").waitFor();
   await page.getByText("this attempt doesn’t count").waitFor();
   await page.reload();
   await visit.prompt();

@@ -77,7 +77,7 @@ test("alerts and the dashboard show an outage, and follow rewinding", async () =
   await visit.type("lab kill m2");
   await tab("Alerts").click();
   const link = panel().locator(".is-firing").getByRole("link", { name: "etcdMembersDown" });
-  const href = await link.getAttribute("href", { timeout: 120_000 });
+  const href = await link.getAttribute("href");
   assert.match(href ?? "", /\/reference\/troubleshooting\/#etcdmembersdown$/);
   assert.deepEqual(await visit.inBothThemes(), []);
 

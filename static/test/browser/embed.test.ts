@@ -39,7 +39,7 @@ test("the line of the share dialog puts an exercise into another page, which hea
   await page.goto(url);
   const lab = page.frameLocator("iframe");
   await lab.locator("[data-start-exercise]").click();
-  await visit.until("the lab's prompt", async () => (await lab.locator(".xterm-rows").textContent().catch(() => ""))?.includes("$") === true, 60_000);
+  await visit.until("the lab's prompt", async () => (await lab.locator(".xterm-rows").textContent().catch(() => ""))?.includes("$") === true);
   await lab.locator(".exercise-row .is-active, .exercise-row [aria-current]").first().waitFor({ state: "attached" });
   await lab.locator(".xterm-helper-textarea").focus();
   await page.keyboard.type("lab kill leader\n");

@@ -44,7 +44,7 @@ async function solve(task: Task): Promise<void> {
     await visit.type(line);
   }
   await visit.type("echo so much for that");
-  await visit.until("the solution has run", async () => (await visit.lines()).some((line) => line === "so much for that"), 60_000);
+  await visit.until("the solution has run", async () => (await visit.lines()).some((line) => line === "so much for that"));
 }
 
 const button = (name: string) => visit.page.getByRole("button", { name, exact: true });
@@ -59,7 +59,7 @@ async function inputsKept({ id }: Task): Promise<number[]> {
 async function finish(): Promise<void> {
   await button("End the exam").click();
   await button("End it").click();
-  await visit.page.locator(".exam-report").waitFor({ timeout: 90_000 });
+  await visit.page.locator(".exam-report").waitFor();
 }
 
 test("a task is left, come back to and finished; the report has its points and links lessons for the others", async () => {
@@ -142,7 +142,7 @@ async function solveAtTheLastMoment(separator: string): Promise<{ task: Task; at
 const endings: [name: string, separator: string, endExam: () => Promise<void>][] = [
   ["the candidate pastes several lines, leaves the task and reloads", "\r", async () => {
     await visit.page.locator(".exam-task").first().click();
-    await visit.page.getByText(/^Task 1 of/).waitFor({ timeout: 90_000 });
+    await visit.page.getByText(/^Task 1 of/).waitFor();
     await visit.page.reload();
     await finish();
   }],
@@ -153,7 +153,7 @@ const endings: [name: string, separator: string, endExam: () => Promise<void>][]
       localStorage.setItem("quorumlab.exam", JSON.stringify({ ...sitting, ends: Date.now() }));
     });
     await visit.page.goto(`${site}/exam/`);
-    await visit.page.locator(".exam-report").waitFor({ timeout: 90_000 });
+    await visit.page.locator(".exam-report").waitFor();
   }],
 ];
 
@@ -216,7 +216,7 @@ test("a script is tried on many seeds, a bad one shows the seed on which it fail
   await script.fill("lab stop m1 m2\nsleep 3\nlab start m1 m2\n");
   await visit.page.getByLabel("Number of random seeds").selectOption("10");
   await button("Run it on 10 seeds").click();
-  await visit.page.getByText("Passes on 0 of 10: see seed 1").waitFor({ timeout: 120_000 });
+  await visit.page.getByText("Passes on 0 of 10: see seed 1").waitFor();
   await visit.page.getByText("safety: Two members were down at the same time.").first().waitFor();
   assert.deepEqual(await visit.violations(), []);
   await visit.page.getByRole("button", { name: "Replay" }).first().click();

@@ -48,7 +48,6 @@ async function openRun(text: string, width = 1280) {
     ],
   };
   const page = await visit.open({ viewport: { width, height: 740 } });
-  page.setDefaultTimeout(90_000);
   await page.goto(await linkTo(`${site}/lessons/leader-and-followers/`, { recording, at: null }));
   await button("Check my work").waitFor();
   return page;

@@ -95,7 +95,7 @@ test("plain HTTP without caching: lessons and runbook trials share one download"
   await page.goto(`${url}/lessons/upgrades/`);
   assert.equal(await page.evaluate(() => isSecureContext), false);
   await page.getByLabel("Your script").fill("lab stop m1 m2\n");
-  const trial = page.waitForEvent("worker", { predicate: (w) => w.url().includes("runbook"), timeout: 60_000 });
+  const trial = page.waitForEvent("worker", { predicate: (w) => w.url().includes("runbook") });
   await page.getByRole("button", { name: /^Run it on \d+ seeds/ }).click();
   await trial;
   await runLab(url + LESSON);

@@ -65,7 +65,6 @@ async function classroom(t: TestContext) {
   const server = new WorkshopServer(t);
   await server.start();
   const instructor = await visit.open({}, server.url);
-  visit.context.setDefaultTimeout(120_000);
   await instructor.addInitScript(recordEvents);
   const code = await createWorkshop(instructor, server);
   const join = async (name: string, base = server.url) => {

@@ -42,7 +42,7 @@ test("lessons follow the chosen track, and the home page shows the next step", a
   await page.locator("#checklist .marks").waitFor();
   await visit.type("lab kill leader; sleep 5; etcdctl put name Jane");
   const begin = page.locator(".moment").getByRole("link", { name: "Begin" });
-  assert.match((await begin.getAttribute("href", { timeout: 90_000 })) ?? "", /log-replication/);
+  assert.match((await begin.getAttribute("href")) ?? "", /log-replication/);
 
   await page.locator(".course-place").click();
   await card.getByText("2 of 4 done").waitFor();
@@ -86,6 +86,6 @@ test("the search finds exercises, commands and Kubernetes terms", async () => {
     "move-leader": "#exercise-move-the-leader",
   })) {
     await page.locator(".search-field").fill(query);
-    await page.locator(`.search-hit[href*="${target}"]`).first().waitFor({ timeout: 10_000 });
+    await page.locator(`.search-hit[href*="${target}"]`).first().waitFor();
   }
 });

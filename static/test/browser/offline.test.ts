@@ -79,7 +79,7 @@ test("a version is taken whole or not at all, and only when the learner says so"
   host.stalled.add("/404.html");
   host.asked.length = 0;
   const stalled = update();
-  await visit.until("the update is downloading", async () => host.asked.includes("/404.html"), 90_000);
+  await visit.until("the update is downloading", async () => host.asked.includes("/404.html"));
   assert.deepEqual(await caches(), ["quorumlab-one"]);
   host.changed.set("/404.html", null);
   host.stalled.clear();

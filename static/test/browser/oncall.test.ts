@@ -29,7 +29,6 @@ async function serve(t: TestContext) {
   execFileSync(QUORUMLAB_BIN, ["exercise", "new", "--incident", join(course, "exercises", CAUSE)], { stdio: "pipe" });
   await server.start("--content", course);
   const page = await visit.open({}, server.url);
-  page.setDefaultTimeout(120_000);
   return { server, page };
 }
 

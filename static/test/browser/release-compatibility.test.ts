@@ -22,7 +22,6 @@ const stored = (key: string) => visit.page.evaluate((key) => JSON.parse(localSto
 async function open(storage: Record<string, string> = {}): Promise<Page> {
   const localStorage = Object.entries(storage).map(([name, value]) => ({ name, value }));
   const page = await visit.open({ storageState: { cookies: [], origins: [{ origin: site, localStorage }] } });
-  page.setDefaultTimeout(90_000);
   return page;
 }
 

@@ -70,11 +70,11 @@ test(`a run in the middle of an exercise outlives reload, Back and a dead tab at
     assert.ok(before.inputs.length > i, "what was typed is kept at once");
     await mishaps[i % mishaps.length]?.();
     const goOn = visit.page.getByRole("button", { name: "Continue", exact: true });
-    await goOn.waitFor({ timeout: 60_000 });
+    await goOn.waitFor();
     await visit.until("the line that was typed last", async () => (await visit.lines()).some((line) => line.includes(`echo moment $((${i}))`)));
     const lost = before.at - (await instant());
     assert.ok(lost < 1_500, `${lost} ms of the run are lost`);
-    await visit.page.locator(passed).first().waitFor({ timeout: 10_000 }); // the checklist is as it was
+    await visit.page.locator(passed).first().waitFor(); // the checklist is as it was
     await goOn.click();
     await visit.shows(`moment ${i}`); // a dead tab's last output may come once time goes on
     assert.deepEqual((await kept()).slice(0, before.inputs.length), before.inputs);

@@ -64,7 +64,7 @@ async function kept(): Promise<KeptRun | null> {
 }
 
 async function returned(): Promise<void> {
-  await button("Continue").waitFor({ timeout: 60_000 });
+  await button("Continue").waitFor();
   await visit.until("the terminal is there", async () => (await visit.lines()).length > 0);
 }
 
@@ -99,7 +99,7 @@ test("a link of the first release shows its run at its instant, event for event"
   await visit.open({}, later.url);
   const at = 12_000_000;
   await visit.page.goto(`${later.url}${released("link.txt").toString().trim()}&at=${at}`);
-  await visit.page.getByText(MADE).waitFor({ timeout: 60_000 });
+  await visit.page.getByText(MADE).waitFor();
   const track = visit.page.getByRole("slider", { name: "Timeline" });
   await visit.until("the instant", async () => Math.abs(Number(await track.getAttribute("aria-valuenow")) - at / 1000) < 1);
   const [, ...then] = gunzipSync(released("run-with-events.quorumlab.jsonl.gz")).toString().trim().split("\n");
@@ -118,7 +118,7 @@ test("a run is gone on with by the lab that made it; one typed afresh runs in to
   const link = await visit.page.locator(".share-field").first().inputValue();
   await visit.open({}, later.url);
   await visit.page.goto(link.replace(site, later.url));
-  await visit.page.getByText(MADE).waitFor({ timeout: 60_000 });
+  await visit.page.getByText(MADE).waitFor();
   await visit.until("its end", async () => (await visit.lines()).includes("$ nonsense"));
   await button("Play").click();
   await visit.type("gibberish");

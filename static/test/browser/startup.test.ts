@@ -18,7 +18,7 @@ test("a press on the home page's leader makes an election, and one goes on from 
   assert.deepEqual(await visit.violations(), []);
   await leader.focus();
   await page.keyboard.press("Enter");
-  await words.getByText("There was no leader for").waitFor({ timeout: 60_000 });
+  await words.getByText("There was no leader for").waitFor();
   const second = await leader.getAttribute("data-member");
   assert.notEqual(second, first);
   await page.getByRole("link", { name: "Continue with this cluster" }).click();
@@ -66,7 +66,7 @@ test("a lesson's world starts from its image, and boots where that does not come
     return Number(await page.locator("html").getAttribute("data-begun"));
   };
   // A machine with other work may take its line for a slow one.
-  await visit.until("a world that need not boot", async () => (await begun()) > 100, 60_000);
+  await visit.until("a world that need not boot", async () => (await begun()) > 100);
   const [image = ""] = /\/assets\/image-5-[^"]+\.wasm/.exec((host.read("/lessons/elections/index.html") ?? "").toString()) ?? [];
   host.stalled.add(`${image}.gz`);
   assert.ok((await begun()) < 100);

@@ -90,7 +90,7 @@ test("a link shows the same run at the same instant to somebody else", async () 
   assert.ok(link.length < 2_000, `${link.length} characters`);
   await visit.open();
   await visit.page.goto(link);
-  await button("Back to now").waitFor({ timeout: 30_000 });
+  await button("Back to now").waitFor();
   await visit.until("the instant is the same", async () => (await instant()) === at);
   assert.equal(await stateOf(leader), "up");
   await button("Back to now").click();

@@ -6,8 +6,10 @@ import { createServer, type Server } from "node:http";
 import { createRequire } from "node:module";
 import { extname, join } from "node:path";
 import { after, afterEach, before } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { launchChromium } from "./chromium.ts";
+import { watchControls } from "./controls.ts";
 
 // The bundled test lies outside static/, where the packages are.
 const packages = createRequire(`${process.cwd()}/static/package.json`);
@@ -16,6 +18,9 @@ const axe = readFileSync(packages.resolve("axe-core/axe.min.js"), "utf8");
 export const site = process.env["QUORUMLAB_URL"] ?? "";
 
 type Options = Parameters<Browser["newContext"]>[0];
+
+/** How long a test waits for anything. It only ends a test that has failed, so it allows for a very busy machine. */
+export const PATIENCE_MS = 120_000;
 
 /** Visit is a learner's browser. */
 export class Visit {
@@ -46,6 +51,8 @@ export class Visit {
     this.origin = origin;
     this.complaints = [];
     this.context = await this.browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce", serviceWorkers: "block", ...options });
+    this.context.setDefaultTimeout(PATIENCE_MS);
+    await this.context.addInitScript(watchControls);
     this.page = await this.context.newPage();
     this.page.on("console", (message) => message.type() === "error" && this.complaints.push(message.text()));
     this.page.on("filechooser", () => undefined); // who listens only when a button is pressed may be late
@@ -58,27 +65,44 @@ export class Visit {
     return url.startsWith(this.origin) || /^(data|blob):/.test(url);
   }
 
-  /** openSearch presses the key for it until the page, which may still be on its way, has heard it. */
   async openSearch(): Promise<void> {
-    await this.until("the search opens", async () => {
-      await this.page.keyboard.press("/");
-      return this.page.locator(".search[open]").waitFor({ timeout: 500 }).then(() => true, () => false);
-    });
-    await this.page.locator(".search-field").fill(""); // keys that it has heard late
+    await this.page.keyboard.press("/");
+    await this.page.locator(".search[open]").waitFor();
   }
 
-  async until(what: string, holds: () => Promise<boolean>, withinMs = 60_000): Promise<void> {
-    const end = Date.now() + withinMs;
+  async until(what: string, holds: () => Promise<boolean>): Promise<void> {
+    const end = Date.now() + PATIENCE_MS;
     while (!(await holds())) {
-      assert.ok(Date.now() < end, `${what}: not within ${withinMs} ms`);
-      await this.page.waitForTimeout(50);
+      if (Date.now() > end) {
+        assert.fail(`timed out waiting for: ${what}\nThe terminal shows:\n${(await this.lines()).join("\n")}`);
+      }
+      await sleep(50);
     }
+  }
+
+  /** Returns the virtual time that the page shows, in milliseconds. */
+  async instant(): Promise<number> {
+    return Number(await this.page.locator("#timeline [role=slider]").getAttribute("aria-valuenow"));
+  }
+
+  /** Waits until the simulation has advanced. Unlike a sleep, this proves that the page and its Worker have run. */
+  async runFor(virtualMs: number): Promise<void> {
+    const end = (await this.instant()) + virtualMs;
+    await this.until(`${virtualMs} ms of virtual time`, async () => (await this.instant()) >= end);
+  }
+
+  /** Sets the speed of the simulation, so that a test need not wait for virtual time in real time. */
+  async setSpeed(speed: number): Promise<void> {
+    await this.page.locator(".speed-text").click();
+    const slider = this.page.getByRole("slider", { name: "Speed" });
+    await slider.fill(String(Math.round(100 * Math.log10(speed))));
+    await slider.press("Escape");
   }
 
   /** Waits until the service worker has cached the whole site. */
   async offlineReady(): Promise<void> {
     const state = () => this.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state);
-    await this.until("the site is cached", async () => (await state()) === "activated", 120_000);
+    await this.until("the site is cached", async () => (await state()) === "activated");
   }
 
   /** The terminal's lines that are not empty. */
@@ -103,9 +127,11 @@ export class Visit {
     await this.until(text, async () => contains(await this.lines(), text));
   }
 
+  /** Enters a line. The text is one input event, because each key event would cost a frame. */
   async type(line: string): Promise<void> {
-    await this.page.locator(".xterm-helper-textarea").focus();
-    await this.page.keyboard.type(`${line}\n`);
+    await this.page.locator(".xterm-helper-textarea").press("Shift"); // xterm ignores insertText until it has seen a keyup
+    await this.page.keyboard.insertText(line);
+    await this.page.keyboard.press("Enter");
   }
 
   /** violations are those of the accessibility rules that axe knows, as the page is now. */
@@ -134,10 +160,20 @@ export async function hasOutput(page: Page, text: string): Promise<boolean> {
 export async function inBothThemes(page: Page): Promise<string[]> {
   const light = await violationsOf(page);
   await page.emulateMedia({ colorScheme: "dark" });
-  await page.waitForTimeout(300); // colours change softly
+  await transitionsEnded(page);
   const dark = await violationsOf(page, COLOUR_RULES);
   await page.emulateMedia({ colorScheme: "light" });
   return [...light, ...dark.map((violation) => `dark: ${violation}`)];
+}
+
+/** Waits until the page has drawn its latest change, and the CSS transitions that it started are over. */
+async function transitionsEnded(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
+    await Promise.allSettled(transitions.map(({ finished }) => finished));
+  });
 }
 
 /** The rules of axe that a theme may break. */
@@ -154,7 +190,7 @@ async function violationsOf(page: Page, rules?: readonly string[]): Promise<stri
   if (found.length === 0) {
     return [];
   }
-  await page.waitForTimeout(500);
+  await transitionsEnded(page);
   const again = await look(page, rules);
   return found.filter((violation) => again.includes(violation));
 }

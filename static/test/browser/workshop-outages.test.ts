@@ -21,14 +21,12 @@ async function device(options: BrowserContextOptions): Promise<{ readonly contex
 /** begin opens the exercise from the learner's list. */
 async function begin(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Kill the leader" }).click();
-  // The page's first script disables the button until saved work is checked, which could swallow an earlier click.
-  await page.locator(".exercise-row").waitFor({ state: "attached" });
   await page.locator('[data-start-exercise="kill-the-leader"]').click();
   await page.locator(".exercise-now").filter({ hasText: "The leader is down" }).waitFor();
 }
 
 async function line(page: Page, text: string): Promise<void> {
-  await page.waitForFunction(() => document.querySelector(".overlay") === null && /^\$\s*$/.test([...document.querySelectorAll(".xterm-rows > div")].map((row) => row.textContent ?? "").filter((row) => row.trim() !== "").at(-1) ?? ""), null, { timeout: 30_000 });
+  await page.waitForFunction(() => document.querySelector(".overlay") === null && /^\$\s*$/.test([...document.querySelectorAll(".xterm-rows > div")].map((row) => row.textContent ?? "").filter((row) => row.trim() !== "").at(-1) ?? ""), null);
   await page.locator(".xterm-helper-textarea").focus();
   await page.keyboard.type(`${text}\n`);
   await page.waitForTimeout(300);
@@ -53,7 +51,7 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   const link = await joinWorkshop(bob.page, base, code, "Bob");
   await begin(bob.page);
   await line(bob.page, lines[0] ?? "");
-  await visit.until("the server has Bob's line", async () => (await have(bob.page)) === 2, 10_000);
+  await visit.until("the server has Bob's line", async () => (await have(bob.page)) === 2);
   const spare = await device(laptop);
   await spare.page.goto(link);
   // On a slow network, the page waits for the saved run instead of offering a new one.
@@ -66,7 +64,7 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   slow.emit("arrive");
   await spare.page.locator(".exercise-row .mark").first().waitFor();
   await line(spare.page, lines[1] ?? "");
-  await visit.until("the server has the second line, of the same run", async () => (await have(spare.page)) === 3, 10_000);
+  await visit.until("the server has the second line, of the same run", async () => (await have(spare.page)) === 3);
   await line(bob.page, "etcdctl get name");
   await bob.page.getByText("You continued this on another device.").waitFor();
   await bob.context.close();
@@ -79,7 +77,7 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   await eve.context.setOffline(true);
   await line(eve.page, lines[1] ?? "");
   await line(eve.page, lines[2] ?? "");
-  await eve.page.locator(".moment").getByText("Saved in this browser").waitFor({ timeout: 30_000 });
+  await eve.page.locator(".moment").getByText("Saved in this browser").waitFor();
 
   // The server ends in the middle, and starts again with all that it has acknowledged.
   await server.kill();
@@ -104,7 +102,7 @@ test("a room loses the network, a tab, a device and the server, and no work", as
     await page.goto(`${base}/class/`);
     await page.getByRole("link", { name: "etcd, Tuesday" }).click();
     return (await page.locator(".glance.is-passed").count()) === 2;
-  }, 60_000);
+  });
   const download = page.waitForEvent("download");
   await page.getByRole("link", { name: "Grades" }).click();
   await page.getByRole("link", { name: "Download as CSV" }).click();

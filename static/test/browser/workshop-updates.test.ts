@@ -106,7 +106,6 @@ test("the log and the pages report a missing lab until it is added", async (t) =
   assert.equal((await server.logged("lab is missing"))?.lab, UNRELEASED_LAB);
 
   const page = await visit.open({}, server.url);
-  page.setDefaultTimeout(120_000);
   const alert = (hasText: string) => page.getByRole("alert").filter({ hasText }).waitFor();
   await page.goto(`${server.url}/class/`);
   await page.getByLabel("Name").fill("instructor");

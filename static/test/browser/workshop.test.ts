@@ -64,7 +64,10 @@ test("over plain HTTP, a learner joins a workshop, passes three exercises and ge
   }
   await verified(bob, EXERCISES.length);
   await page.getByRole("link", { name: "Board", exact: true }).click();
-  await page.locator(".glance.is-passed").nth(EXERCISES.length - 1).waitFor();
+  await page
+    .locator(".glance.is-passed")
+    .nth(EXERCISES.length - 1)
+    .waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
   await page.getByRole("link", { name: "Grades" }).click();
   const total = await page.locator("td.total").innerText();
@@ -96,8 +99,14 @@ test("over plain HTTP, a form from another origin is refused", async (t) => {
 test("a workshop that an earlier release has begun goes on in that release's lab, with its own exercise", async () => {
   const [release] = readdirSync("server/released").filter((name) => /^[0-9a-f]{7}$/.test(name));
   const folder = join("server/released", release ?? "");
-  const { lab } = JSON.parse(readFileSync(join(folder, "release.json"), "utf8")) as { readonly lab: { readonly sha256: string } };
-  const text = brotliDecompressSync(readFileSync(join(folder, "exercises.jsonl.br"))).toString().split("\n").find((one) => one.startsWith('{"id":"kill-the-leader"')) ?? "";
+  const { lab } = JSON.parse(readFileSync(join(folder, "release.json"), "utf8")) as {
+    readonly lab: { readonly sha256: string };
+  };
+  const text =
+    brotliDecompressSync(readFileSync(join(folder, "exercises.jsonl.br")))
+      .toString()
+      .split("\n")
+      .find((one) => one.startsWith('{"id":"kill-the-leader"')) ?? "";
   const sha256 = createHash("sha256").update(text).digest("hex");
   const base = site.replace("127.0.0.1", "room.test");
   const page = await visit.open({}, base);
@@ -106,7 +115,19 @@ test("a workshop that an earlier release has begun goes on in that release's lab
   await page.route("**/api/v1/class/**", async (route) => {
     const path = new URL(route.request().url()).pathname;
     if (path === "/api/v1/class/exercises/kill-the-leader") {
-      await route.fulfill({ json: { id: "kill-the-leader", lab: lab.sha256, seed: 7, sha256, spec: JSON.parse(text) as unknown, task: "<p>As it was.</p>", explain: "", hints: false, solutions: false } });
+      await route.fulfill({
+        json: {
+          id: "kill-the-leader",
+          lab: lab.sha256,
+          seed: 7,
+          sha256,
+          spec: JSON.parse(text) as unknown,
+          task: "<p>As it was.</p>",
+          explain: "",
+          hints: false,
+          solutions: false,
+        },
+      });
     } else if (route.request().method() === "POST") {
       const told = route.request().postDataJSON() as { readonly begun: Recording; readonly inputs: readonly unknown[] };
       news.push(told);
@@ -117,8 +138,11 @@ test("a workshop that an earlier release has begun goes on in that release's lab
   });
   await page.goto(`${base}/lessons/leader-and-followers/?learner=x&class=1#exercise-kill-the-leader`);
   await page.locator('[data-start-exercise="kill-the-leader"]').click();
-  await visit.until("the server hears of the run", () => Promise.resolve(news.length > 0), 30_000);
-  assert.deepEqual([news[0]?.begun.lab, news[0]?.begun.exercise, news[0]?.begun.seed], [lab.sha256, { id: "kill-the-leader", sha256 }, 7]);
+  await visit.until("the server hears of the run", () => Promise.resolve(news.length > 0));
+  assert.deepEqual(
+    [news[0]?.begun.lab, news[0]?.begun.exercise, news[0]?.begun.seed],
+    [lab.sha256, { id: "kill-the-leader", sha256 }, 7],
+  );
   await page.getByText("As it was.").waitFor();
   await page.getByRole("button", { name: "Show all steps" }).click();
   assert.equal(await page.getByRole("button", { name: "Show the solution" }).count(), 0);

@@ -9,8 +9,9 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { TestContext } from "node:test";
 import type { BrowserContextOptions, Page } from "playwright-core";
+import { watchControls } from "./controls.ts";
 import { waitUntil } from "./programs.ts";
-import type { Visit } from "./visit.ts";
+import { PATIENCE_MS, type Visit } from "./visit.ts";
 
 const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
 
@@ -88,7 +89,8 @@ export async function openDevice(t: TestContext, visit: Visit, base: string, opt
     ...options,
   });
   t.after(() => context.close());
-  context.setDefaultTimeout(120_000);
+  context.setDefaultTimeout(PATIENCE_MS);
+  await context.addInitScript(watchControls);
   context.on("weberror", (error) => visit.complaints.push(String(error.error())));
   context.on("console", (message) => message.type() === "error" && visit.complaints.push(message.text()));
   context.on("request", (request) => {

@@ -20,7 +20,7 @@ async function start(id: string, device: object) {
   await page.goto(`${site}/exercises/`);
   await page.locator(`[data-exercise="${id}"] .catalog-title`).click();
   await page.locator(`[data-start-exercise="${id}"]`).click();
-  await page.locator("#checklist .marks").waitFor({ state: "attached", timeout: 90_000 });
+  await page.locator("#checklist .marks").waitFor({ state: "attached" });
   return page;
 }
 
@@ -165,7 +165,7 @@ test("a phone restores etcd with the key row and a full-screen editor", async ()
   await page.keyboard.type("wq\n");
   await page.locator(".editor").waitFor({ state: "detached" });
   await visit.type("sleep 15; crictl stop $(crictl ps -q --name kube-apiserver)");
-  await page.locator(".moment").waitFor({ timeout: 150_000 });
+  await page.locator(".moment").waitFor();
 });
 
 test("unsaved text survives a switch of exam tasks, and nano saves with Y", async () => {

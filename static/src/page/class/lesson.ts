@@ -1,11 +1,10 @@
 /** Connects the runs of a lesson page to the learner's workshop. */
 
-import { effect, signal } from "@preact/signals";
+import { signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
 import type { LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
-import { showRestoring } from "../panels/earlystart.ts";
 import type { Keeper } from "../runs/keeper.ts";
 import { strings } from "../strings.ts";
 import { impatient } from "./api.ts";
@@ -36,7 +35,6 @@ export class WorkshopLesson {
         this.submit();
       }
     });
-    effect(() => showRestoring(this.restoring.value));
   }
 
   /** Shows the server's run for the item in the address, if that is the one to continue. */

@@ -1,6 +1,7 @@
 /** The filters of the exercise catalog. They are mirrored in the URL, so a filtered list can be shared. */
 
 import { search, type SearchPage } from "../../core/search.ts";
+import { enable } from "../controls.ts";
 import { onProgress, readProgress } from "../storage.ts";
 import { strings } from "../strings.ts";
 
@@ -31,6 +32,7 @@ export function bindCatalog(form: HTMLFormElement): void {
   form.addEventListener("submit", (event) => event.preventDefault());
   addEventListener("pageshow", update);
   onProgress(update);
+  form.querySelectorAll<HTMLElement>(":disabled").forEach(enable);
   update();
 }
 

@@ -1,6 +1,7 @@
 /** The bar above the sandbox: how many members, with which keys, how they talk. The choice is kept, and a link may make it: /lab/?members=5&data=shop or /lab/?machines=kubeadm */
 
 import type { World } from "../../core/recording.ts";
+import { enable, onClick } from "../controls.ts";
 import { read, write } from "../storage.ts";
 import { data, type DataName, greetings, topologyOf, type TransportName, worldOf } from "./presets.ts";
 
@@ -42,7 +43,8 @@ export function bindSandbox(open: (choice: Choice) => void): Choice | null {
     open(choose());
   });
   form.addEventListener("submit", (event) => event.preventDefault());
-  document.getElementById("fresh")?.addEventListener("click", () => open(choose()));
+  enable(machines);
+  onClick(document.getElementById("fresh"), () => open(choose()));
   return choose();
 }
 

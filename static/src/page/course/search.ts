@@ -43,11 +43,16 @@ export class SearchBox {
     this.field.addEventListener("keydown", (event) => this.key(event));
   }
 
-  open(): void {
+  /** `typed` is the start of a new query. Without one, the previous query is selected. */
+  open(typed: string): void {
     if (!this.dialog.open) {
       this.dialog.showModal();
     }
-    this.field.select();
+    if (typed === "") {
+      this.field.select();
+    } else {
+      this.field.value = typed;
+    }
     this.look();
     void this.load();
   }

@@ -1,8 +1,21 @@
 /** The way into the search: its button, and the key /. The search itself is fetched when it is first wanted. */
 
+import { onClick } from "../controls.ts";
 import type { SearchBox } from "./search.ts";
 
 let box: Promise<SearchBox> | undefined;
+
+/** What is typed while the search is loading; null at other times. */
+let typed: string | null = null;
+
+/** Keeps the start of a query from going to the terminal, or nowhere. */
+function keepTyping(event: KeyboardEvent): void {
+  if (typed !== null && /^[^/]$/u.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey && !isTyping(event)) {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    typed += event.key;
+  }
+}
 
 /** bindSearch makes the header's button and the key / open the search. */
 export function bindSearch(): void {
@@ -13,9 +26,14 @@ export function bindSearch(): void {
   }
   const open = (): void => {
     box ??= import("./search.ts").then(({ SearchBox }) => new SearchBox(index));
-    box.then((search) => search.open()).catch(() => (box = undefined));
+    typed ??= "";
+    box
+      .then((search) => search.open(typed ?? ""))
+      .catch(() => (box = undefined))
+      .finally(() => (typed = null));
   };
-  button.addEventListener("click", open);
+  addEventListener("keydown", keepTyping, true);
+  onClick(button, open);
   addEventListener("keydown", (event) => {
     if (event.key === "/" && !event.ctrlKey && !event.metaKey && !event.altKey && !isTyping(event)) {
       event.preventDefault();

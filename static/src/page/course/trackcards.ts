@@ -4,17 +4,7 @@ import { at } from "../site.ts";
 import { readProgress } from "../storage.ts";
 import { strings } from "../strings.ts";
 import { showProgressBar } from "./map.ts";
-import { chooseTrack, chosenTrack, isDone, type Track } from "./tracks.ts";
-
-/** Following a link in a track's card selects that track. A link in the full course selects none. */
-export function bindTracks(): void {
-  for (const link of document.querySelectorAll("[data-track] a")) {
-    const id = link.closest("[data-track]")?.getAttribute("data-track") ?? "";
-    for (const type of ["click", "auxclick", "contextmenu"]) {
-      link.addEventListener(type, () => chooseTrack(id));
-    }
-  }
-}
+import { chosenTrack, isDone, type Track } from "./tracks.ts";
 
 export function showTracks(tracks: readonly Track[]): void {
   for (const track of tracks) {

@@ -1,7 +1,7 @@
 /** Tracks (content/tracks.yaml): which one the learner follows, and how far they are. */
 
 import type { Progress } from "../progress.ts";
-import { read, write } from "../storage.ts";
+import { read } from "../storage.ts";
 
 /** A lesson or, if `exercise` is set, an exercise on that lesson's page. */
 export interface TrackStep {
@@ -20,11 +20,7 @@ export interface Track {
   readonly steps: readonly TrackStep[];
 }
 
-/** Remembers the track to follow. An empty ID selects the full course. */
-export function chooseTrack(id: string): void {
-  write("track", id);
-}
-
+/** Returns the track whose link the learner followed last. theme.ts stores it. */
 export function chosenTrack(tracks: readonly Track[] = []): Track | undefined {
   return tracks.find(({ id }) => id === read("track"));
 }

@@ -1,5 +1,7 @@
 /** The row of keys that on-screen keyboards lack. It serves the visible terminal and its editor. */
 
+import { onClick } from "../controls.ts";
+
 /** A key as KeyboardEvent names it. */
 export interface Key {
   readonly key: string;
@@ -49,7 +51,7 @@ export function takeCtrl(): boolean {
 export function bindKeyRow(press: (key: Key) => void): void {
   for (const button of document.querySelectorAll<HTMLButtonElement>("[data-key]")) {
     button.addEventListener("mousedown", (event) => event.preventDefault()); // losing focus closes the keyboard
-    button.addEventListener("click", () => {
+    onClick(button, () => {
       const key = KEYS[button.dataset.key ?? ""];
       const ctrlKey = takeCtrl();
       if (key === undefined) {

@@ -1,0 +1,98 @@
+/** On a slow machine or network, no click or shortcut is lost: a control is disabled until it works. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Page } from "playwright-core";
+import { site, Visit } from "../visit.ts";
+
+const visit = new Visit();
+const LESSON = "/lessons/leader-and-followers/";
+/** All scripts but the two that block the parser, before which there is nothing to click. */
+const SCRIPTS = /\/assets\/(?!theme-|needs-)[^/]+\.js$/;
+const LAB = /\.wasm/;
+
+/** Holds the matching requests until they are released. */
+async function hold(page: Page, urls: RegExp) {
+  const held: (() => Promise<void>)[] = [];
+  let holding = true;
+  await page.route(urls, (route) => (holding ? held.push(() => route.continue()) : route.continue()));
+  /** Releases the requests so far, and holds the ones that they cause. */
+  const releaseWave = () => Promise.all(held.splice(0).map((release) => release()));
+  const releaseAll = () => {
+    holding = false;
+    return releaseWave();
+  };
+  return { releaseWave, releaseAll };
+}
+
+/** Opens a page whose text has arrived, but neither its modules nor the lab. */
+async function openSlowly(path: string) {
+  const page = await visit.open();
+  const [scripts, lab] = [await hold(page, SCRIPTS), await hold(page, LAB)];
+  await page.goto(site + path, { waitUntil: "commit" });
+  await page.waitForFunction(() => document.readyState !== "loading");
+  return { page, scripts, lab };
+}
+
+// Visit checks every page of every test before its modules run, which includes the workshop pages. These tests follow
+// each kind of page further. The selector appears when the page's last script has run.
+const pages = {
+  "/": ".stage-svg .member",
+  "/lessons/upgrades/": "[data-runbook] textarea",
+  "/lab/": ".xterm",
+  "/exercises/": "#catalog-count:not(:empty)",
+  "/exam/": "#exam button",
+  "/on-call/": ".incident-start",
+  "/live/": ".xterm",
+  "/embed/exercises/kill-the-leader/": ".xterm",
+  "/reference/cheat-sheet/": ".copier",
+};
+
+for (const [path, loaded] of Object.entries(pages)) {
+  test(`${path} enables each control when it works, and not before`, async () => {
+    const { page, scripts } = await openSlowly(path);
+    const waiting = await page.locator(":disabled:visible, [inert]:visible").elementHandles();
+    assert.notEqual(waiting.length, 0);
+    const ready = (controls: Node[]) => !controls.some((control) => (control as Element).matches(":disabled, [inert]"));
+    await visit.until("all controls are enabled", async () => {
+      const done = (await page.locator(loaded).count()) > 0 && (await page.evaluate(ready, waiting));
+      assert.deepEqual(await page.evaluate(() => window.deadControls()), []);
+      await scripts.releaseWave();
+      return done;
+    });
+  });
+}
+
+test("a shortcut before any module, and a start before the lab, take effect", async () => {
+  const { page, scripts, lab } = await openSlowly(LESSON);
+  const start = page.locator('[data-start-exercise="kill-the-leader"]');
+  assert.ok(await start.isDisabled());
+  await page.keyboard.press("/");
+  await scripts.releaseAll();
+  await page.locator(".search[open]").waitFor();
+  await page.keyboard.press("Escape");
+
+  await start.click();
+  await page.locator(".task.is-running").waitFor();
+  await lab.releaseAll();
+  await page.locator(".exercise-now", { hasText: "The leader is down" }).waitFor();
+});
+
+test("what is typed while the search loads is its query", async () => {
+  const page = await visit.open();
+  const search = await hold(page, /\/search-[^/]+\.js$/);
+  await page.goto(`${site}/reference/`);
+  await page.keyboard.type("/quo");
+  await search.releaseAll();
+  await page.locator(".search[open]").waitFor();
+  await page.keyboard.type("rum");
+  assert.equal(await page.locator(".search-field").inputValue(), "quorum");
+});
+
+test("a link that is followed before any module selects its track", async () => {
+  const { page, scripts } = await openSlowly("/");
+  await page.locator("#track-raft").getByRole("link", { name: "Start" }).click();
+  await page.waitForURL(`**${LESSON}*`, { waitUntil: "commit" });
+  await scripts.releaseAll();
+  await page.getByText("Step 1 of 4").waitFor();
+});
