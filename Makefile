@@ -204,7 +204,7 @@ shots: build $(STATIC_NPM)  ## Save screenshots of every page and panel in dist/
 
 pictures: build $(STATIC_NPM)  ## Regenerate the workshop screenshots in docs/pictures
 	node static/test/run.mjs pictures
-	PICTURES=docs/pictures node static/test/run.mjs browser live
+	PICTURES=docs/pictures node static/test/run.mjs browser live live-journey
 
 frames: build $(STATIC_NPM)  ## Measure frame times with 7 members and a busy client, at 1x and 10x speed
 	node static/test/run.mjs frames

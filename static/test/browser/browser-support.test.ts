@@ -1,9 +1,9 @@
 /** Browsers that are too old or lack something, and sites without https: the page says so, and does what can be done. */
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { createContext, runInContext } from "node:vm";
-import { Host, site, Visit } from "./visit.ts";
+import { site, Visit } from "./visit.ts";
 
 // A classroom's own server: a name that is neither localhost nor https, and leads to this machine.
 const classroom = "room.test";
@@ -134,53 +134,4 @@ test("commands of a reference page are copied whole", async () => {
   await page.keyboard.press("Control+V");
   assert.equal(await page.locator("#learner").inputValue(), text.replaceAll("\n", " ").slice(0, 64));
   forgiveHttp();
-});
-
-// The lab on its way.
-const host = new Host(`${process.cwd()}/dist/site`);
-before(() => host.start());
-after(() => host.stop());
-
-/** The images of worlds are modules as well, and come with each page. */
-const modules = () => host.asked.filter((file) => file.includes(".wasm"));
-const labs = () => modules().filter((file) => /\/lab-[^/]+$/.test(file));
-
-test("the home page fetches the lab ahead, and the lesson finds it", async () => {
-  const page = await visit.open({}, host.url);
-  // The home page registers the service worker once its lab is running.
-  await page.addInitScript(() => {
-    navigator.serviceWorker.register = () => new Promise(() => document.documentElement.classList.add("lab-loaded"));
-  });
-  await page.goto(host.url);
-  await page.locator("html.lab-loaded").waitFor();
-  assert.equal(labs().length, 1);
-  await page.goto(host.url + lesson);
-  await visit.prompt();
-  await visit.type("echo $((4200 + 42))");
-  await visit.shows("4242");
-  assert.equal(labs().length, 1);
-});
-
-test("where bytes cost something, nothing is fetched ahead", async () => {
-  host.asked.length = 0;
-  const page = await visit.open({}, host.url);
-  await page.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true, effectiveType: "4g" } }));
-  await page.goto(host.url);
-  await page.waitForTimeout(2500);
-  assert.deepEqual(modules(), []);
-});
-
-test("a download counts what travels, says when nothing comes, gives up, and is tried again", async () => {
-  const page = await visit.open({}, host.url);
-  const [lab = ""] = /\/assets\/lab-[^"]+\.wasm/.exec((host.read("/lab/index.html") ?? "").toString()) ?? [];
-  host.stalled.add(`${lab}.gz`);
-  await page.goto(host.url + lesson);
-  const megabytes = ((host.read(`${lab}.gz`)?.length ?? 0) / 1e6).toFixed(1);
-  await page.getByText(new RegExp(`[1-4]\\.\\d MB of ${megabytes} MB`)).waitFor();
-  await page.getByText("The download has stalled").waitFor();
-  await page.getByText("The lab could not load").waitFor();
-  assert.match((await page.locator(".overlay pre").textContent()) ?? "", /failed at [3-6]\d%: no data received for 20 seconds/);
-  host.stalled.delete(`${lab}.gz`);
-  await page.getByRole("button", { name: "Try again" }).click();
-  await visit.prompt();
 });

@@ -1,6 +1,7 @@
 /** Launches Chromium with the settings that all browser tests share. */
 
-import { type Browser, chromium } from "playwright-core";
+import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
+import { watchControls } from "./controls.ts";
 
 const { QUORUMLAB_CHROMIUM = "/usr/bin/chromium" } = process.env;
 
@@ -43,4 +44,43 @@ export function launchChromium(args: readonly string[] = []): Promise<Browser> {
       ...args,
     ],
   });
+}
+
+/** Most tests end before optimizing the lab would pay off. Replays in replay.ts use V8's default instead. */
+export const LATE_OPTIMIZATION = "--js-flags=--wasm-tiering-budget=1000000000";
+
+/** How long a test waits for anything. It only ends a test that has failed, so it allows for a very busy machine. */
+export const PATIENCE_MS = 120_000;
+
+/**
+ * Opens an empty profile, without service workers and with reduced motion. A test that is about animation passes
+ * `reducedMotion: "no-preference"`, which also gives it the full frame rate.
+ */
+export async function newProfile(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+  const context = await browser.newContext({
+    viewport: { width: 1280, height: 800 },
+    reducedMotion: "reduce",
+    serviceWorkers: "block",
+    ...options,
+  });
+  context.setDefaultTimeout(PATIENCE_MS);
+  await context.addInitScript(watchControls);
+  if (options.reducedMotion !== "no-preference") {
+    await context.addInitScript(limitFrameRate);
+  }
+  return context;
+}
+
+/** Without a GPU, drawing an idle cluster 60 times a second takes a third of a core. */
+function limitFrameRate(): void {
+  const FRAME_MS = 66;
+  const { requestAnimationFrame, setTimeout } = window;
+  const pending = new Set<number>();
+  window.requestAnimationFrame = (callback) => {
+    const draw = () => requestAnimationFrame((time) => pending.delete(id) && callback(time));
+    const id = setTimeout(draw, FRAME_MS - (performance.now() % FRAME_MS));
+    pending.add(id);
+    return id;
+  };
+  window.cancelAnimationFrame = (id) => pending.delete(id);
 }

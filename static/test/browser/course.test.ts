@@ -57,6 +57,7 @@ test("a word of the glossary explains itself by focus, pointer and click, and Es
   const term = page.locator("a.term").first();
   const card = page.locator("#term-card");
   await page.locator("#text").focus();
+  await page.locator("#search-button:enabled").waitFor(); // until then, a term is a plain link
   await page.keyboard.press("Tab");
   while (!(await term.evaluate((element) => element === document.activeElement))) {
     await page.keyboard.press("Tab");
@@ -70,7 +71,7 @@ test("a word of the glossary explains itself by focus, pointer and click, and Es
   await term.hover();
   await card.waitFor();
   await card.hover();
-  await page.waitForTimeout(400);
+  await visit.pageTimer(400); // longer than the delay before a card closes
   assert.ok(await card.isVisible());
   await page.mouse.move(5, 5);
   await card.waitFor({ state: "hidden" });
@@ -178,7 +179,8 @@ test("the exercise that is read is the one that the button beside the lab starts
 test("on a phone the exercise that was begun is the one that is shown, though its task makes room for the lab before it arrives", async () => {
   const page = await visit.open({ viewport: { width: 360, height: 740 } });
   await page.route("**/variants-*.json", async (route) => {
-    await page.waitForTimeout(500);
+    await page.locator("#text").waitFor({ state: "hidden" });
+    await visit.runFor(200); // the checklist notices that no task is in view
     await route.continue();
   });
   await page.goto(`${site}/lessons/put-and-get/`);
@@ -221,23 +223,26 @@ test("a key in the terminal stops the playback and leaves what was run", async (
   await page.getByRole("button", { name: "Show all steps" }).click();
   await page.getByRole("button", { name: "Show the solution" }).click();
   await page.getByRole("button", { name: "Play it" }).click();
-  await page.getByText("Line 2 of 4").waitFor();
-  await page.getByRole("button", { name: "Pause typing" }).click();
+  // The page clicks the button itself, so that it does so before the line begins.
+  const pause = await page.getByRole("button", { name: "Pause typing" }).elementHandle();
+  await page.waitForFunction((button) => document.querySelector(".playbar")?.textContent?.includes("Line 2 of 4") && button?.dispatchEvent(new MouseEvent("click")), pause);
+  await visit.prompt();
   const before = await visit.lines();
-  await page.waitForTimeout(700);
+  await visit.runFor(1500); // longer than the pause between lines
   assert.deepEqual(await visit.lines(), before);
   await page.getByRole("button", { name: "Keep typing" }).click();
   await page.locator(".xterm-helper-textarea").focus();
   await page.keyboard.type("echo mine\n");
   await visit.shows("mine");
   assert.equal(await page.locator(".playbar").count(), 0);
-  await page.waitForTimeout(1500);
+  await visit.runFor(1500);
   assert.equal((await visit.lines()).at(-1), "$");
 });
 
 test("progress goes to another browser as a file; a file that is none is refused", async () => {
   let { page } = visit;
   await page.goto(lesson);
+  await page.locator("#search-button:enabled").waitFor(); // the page's first module records the visit
   await page.locator("#lesson-end").scrollIntoViewIfNeeded();
   await page.goto(site);
   await page.locator("#lesson-leader-and-followers.is-begun").waitFor();

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-import { site, Visit } from "./visit.ts";
+import { setSpeed, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const tab = (name: string) => visit.page.getByRole("tab", { name, exact: true });
@@ -47,7 +47,11 @@ test("logs: filtered by member, level and text", async () => {
 
 test("messages: a way for each, told in words when chosen", async () => {
   await written();
-  await visit.page.getByRole("button", { name: "Pause" }).click();
+  // Rewinds to the first election, which a slow machine has left more than a window behind.
+  const timeline = visit.page.getByRole("slider", { name: "Timeline" });
+  await timeline.press("Home");
+  await visit.until("the beginning", async () => (await visit.instant()) < 100);
+  await timeline.press("PageUp"); // five seconds
   await tab("Messages").click();
   await panel().getByLabel("Window").selectOption("10 s");
   await panel().getByLabel("Show").selectOption({ label: "elections only" });
@@ -75,9 +79,11 @@ test("alerts and the dashboard show an outage, and follow rewinding", async () =
   await panel().getByText("No alerts are pending or firing.").waitFor();
   await tab("Terminal").click();
   await visit.type("lab kill m2");
+  await setSpeed(visit.page, 20);
   await tab("Alerts").click();
   const link = panel().locator(".is-firing").getByRole("link", { name: "etcdMembersDown" });
   const href = await link.getAttribute("href");
+  await setSpeed(visit.page, 1);
   assert.match(href ?? "", /\/reference\/troubleshooting\/#etcdmembersdown$/);
   assert.deepEqual(await visit.inBothThemes(), []);
 
@@ -145,7 +151,7 @@ test("a panel whose script is lost says so once, and comes when chosen again", a
   await visit.page.route(/charts[^/]*\.js/, (route) => (asked++, route.abort()));
   await tab("Charts").click();
   await panel().getByText("This panel could not load.").waitFor();
-  await visit.page.waitForTimeout(500);
+  await visit.runFor(500); // the panel is redrawn several times
   assert.equal(asked, 1);
   assert.ok(visit.complaints.every((said) => said.includes("ERR_FAILED")), visit.complaints.join());
   visit.complaints = [];

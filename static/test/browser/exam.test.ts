@@ -2,53 +2,13 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-import { personal } from "../../src/core/personal.ts";
 import type { KeptRun } from "../../src/page/runs/store.ts";
+import { begin, finish, points, solution, solve, type Task, tasks } from "./exam.ts";
 import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 
-interface Task {
-  readonly id: string;
-  readonly variants: string;
-  readonly points: number;
-}
-
-async function begin(): Promise<void> {
-  await visit.open();
-  await visit.page.goto(`${site}/exam/`);
-  await visit.prompt();
-  await visit.type("echo warm");
-  await visit.shows("warm");
-  await visit.page.getByRole("button", { name: "Begin the exam" }).click();
-  await visit.page.locator(".exam-sheet .prose").waitFor();
-  await visit.until("its own kubeadm cluster", async () => !(await visit.lines()).some((line) => line.includes("warm")));
-  await visit.prompt();
-}
-
-/** The tasks that the page was told of. */
-function tasks(): Promise<Task[]> {
-  return visit.page.evaluate(() => (JSON.parse(document.getElementById("lab-config")?.textContent ?? "{}") as { exercises: Task[] }).exercises);
-}
-
-/** The solution of a task as it is in this sitting. */
-async function solution({ id, variants }: Task): Promise<string> {
-  const name = await visit.page.evaluate(() => (JSON.parse(localStorage.getItem("quorumlab.exam") ?? "{}") as { name: string }).name);
-  const all = (await (await visit.page.request.get(`${site}${variants}`)).json()) as { solution: string; sha256: string }[];
-  return all[personal(id, name, all.length).variant]?.solution ?? "";
-}
-
-async function solve(task: Task): Promise<void> {
-  for (const line of (await solution(task)).trimEnd().split("\n")) {
-    await visit.prompt();
-    await visit.type(line);
-  }
-  await visit.type("echo so much for that");
-  await visit.until("the solution has run", async () => (await visit.lines()).some((line) => line === "so much for that"));
-}
-
 const button = (name: string) => visit.page.getByRole("button", { name, exact: true });
-const points = (): Promise<string[]> => visit.page.locator(".exam-points").allInnerTexts();
 
 /** How many inputs each run has that the browser keeps of a task; the exercise is one. */
 async function inputsKept({ id }: Task): Promise<number[]> {
@@ -56,49 +16,11 @@ async function inputsKept({ id }: Task): Promise<number[]> {
   return texts.map((text) => (JSON.parse(text) as KeptRun).run.recording.inputs.length);
 }
 
-async function finish(): Promise<void> {
-  await button("End the exam").click();
-  await button("End it").click();
-  await visit.page.locator(".exam-report").waitFor();
-}
-
-test("a task is left, come back to and finished; the report has its points and links lessons for the others", async () => {
-  await begin();
-  const [first, second] = await tasks();
-  assert.ok(first !== undefined && second !== undefined);
-  assert.equal(await visit.page.locator(".exam-task").count(), 8);
-  await visit.type("echo I was here");
-  await visit.shows("I was here");
-  await button("Flag").click();
-  await button("Next task").click();
-  await visit.until("another cluster", async () => !(await visit.lines()).some((line) => line.includes("I was here")));
-  await visit.prompt();
-  await visit.page.getByRole("button", { name: /^Task 1: .*flagged/ }).click();
-  await visit.shows("I was here");
-  await visit.prompt();
-  await solve(first);
-  assert.equal(await visit.page.locator(".timeline-mark.is-passed").count(), 0, "the grader is not heard before the end");
-  assert.deepEqual(await visit.violations(), []);
-  await finish();
-  const [mine, ...others] = await points();
-  assert.equal(mine, `${first.points} / ${first.points}`);
-  assert.ok(others.every((text) => text.startsWith("0 / ")), others.join());
-  assert.equal(await visit.page.getByText("You didn’t open this task.").count(), 6);
-  assert.equal(await visit.page.locator(".exam-result a").count(), 7);
-  assert.deepEqual(await visit.violations(), []);
-  await visit.page.getByRole("button", { name: "Replay your run" }).first().click();
-  await visit.until("its end", async () => (await visit.lines()).includes("so much for that"));
-  await visit.page.reload();
-  await visit.page.locator(".exam-report").waitFor();
-  await visit.page.goto(`${site}/`);
-  await visit.page.getByText(/^best \d+%$/).waitFor();
-});
-
 test("what was done before the page was closed counts, and the clock ends the exam by itself", async () => {
-  await begin();
-  const [first] = await tasks();
+  await begin(visit);
+  const [first] = await tasks(visit);
   assert.ok(first !== undefined);
-  await solve(first);
+  await solve(visit, first);
   await button("Next task").click();
   assert.ok((await inputsKept(first)).some((inputs) => inputs > 1), "what was done is kept");
   await visit.page.reload();
@@ -110,7 +32,7 @@ test("what was done before the page was closed counts, and the clock ends the ex
   await visit.page.goto(`${site}/exam/`);
   await visit.page.locator(".exam-report").waitFor();
   assert.match(await visit.page.locator(".exam-report").innerText(), /Time ran out\./);
-  assert.equal((await points())[0], `${first.points} / ${first.points}`);
+  assert.equal((await points(visit))[0], `${first.points} / ${first.points}`);
   await button("Take it again").click();
   await visit.page.locator(".exam-sheet .prose").waitFor();
   assert.ok((await inputsKept(first)).every((inputs) => inputs === 1), "what was done before is no part of another sitting");
@@ -118,8 +40,8 @@ test("what was done before the page was closed counts, and the clock ends the ex
 
 /** Enters the solution of the Deployment task while paused, so that it can only take effect in the grace period. */
 async function solveAtTheLastMoment(separator: string): Promise<{ task: Task; at: number }> {
-  await begin();
-  const all = await tasks();
+  await begin(visit);
+  const all = await tasks(visit);
   const at = all.findIndex(({ id }) => id === "cka-deployment");
   const task = all[at];
   assert.ok(task !== undefined);
@@ -129,7 +51,7 @@ async function solveAtTheLastMoment(separator: string): Promise<{ task: Task; at
   assert.match(await visit.page.locator(".exam-sheet .task-rules").innerText(), /must form one cluster/);
   assert.equal(await button("Check my work").count(), 0);
   await visit.page.getByRole("button", { name: /^Pause/ }).click();
-  const script = (await solution(task)).split("\n").filter((line) => /^[^#]/.test(line)).join(separator);
+  const script = (await solution(visit, task)).split("\n").filter((line) => /^[^#]/.test(line)).join(separator);
   await visit.page.locator(".xterm-helper-textarea").evaluate((terminal, text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", text);
@@ -144,7 +66,7 @@ const endings: [name: string, separator: string, endExam: () => Promise<void>][]
     await visit.page.locator(".exam-task").first().click();
     await visit.page.getByText(/^Task 1 of/).waitFor();
     await visit.page.reload();
-    await finish();
+    await finish(visit);
   }],
   ["the exam expires while the page is closed", "; ", async () => {
     await visit.page.goto(`${site}/licenses/`);
@@ -161,7 +83,7 @@ for (const [name, separator, endExam] of endings) {
   test(`the cluster settles, and the server awards the same points, when ${name}`, async () => {
     const { task, at } = await solveAtTheLastMoment(separator);
     await endExam();
-    assert.equal((await points())[at], `${task.points} / ${task.points}`);
+    assert.equal((await points(visit))[at], `${task.points} / ${task.points}`);
     const stored = await visit.page.evaluate(() => Object.entries<string>(localStorage));
     const saved = stored.find(([key]) => key.startsWith(`quorumlab.run.exam.${task.id}.`))?.[1] ?? "";
     const data = (JSON.parse(saved) as KeptRun).run.recording;
@@ -172,7 +94,7 @@ for (const [name, separator, endExam] of endings) {
 }
 
 test("nobody goes back in time to do it better", async () => {
-  await begin();
+  await begin(visit);
   await visit.type("kubectl create namespace wrong");
   await visit.prompt();
   await visit.page.getByRole("slider", { name: "Timeline" }).focus();

@@ -10,6 +10,7 @@ const focused = (): Promise<string> => visit.page.evaluate(() => document.active
 test("to the terminal with the second key, or from anywhere and back; ? shows all keys; Escape closes the legend", async () => {
   const page = await visit.open();
   await page.goto(`${site}/lessons/leader-and-followers/`);
+  await page.locator("#terminal textarea").waitFor({ state: "attached" });
   await page.keyboard.press("Tab");
   await page.keyboard.press("Tab");
   assert.equal(await page.locator(":focus").textContent(), "Skip to the terminal");

@@ -1,79 +1,24 @@
-/** Live teaching, in separate profiles on an insecure origin. With PICTURES=DIR, it saves the guide's screenshots. */
+/** A presentation that loses the network and the server, with followers in separate profiles. */
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
+import { classroom, clock, inspect, press, prints, screen, sees } from "./classroom.ts";
 import { startNginx } from "./nginx.ts";
 import { freePort, requires, waitUntil } from "./programs.ts";
-import { hasOutput, inBothThemes, Visit } from "./visit.ts";
-import {
-  createWorkshop,
-  ignoreComplaints,
-  joinWorkshop,
-  KILL_THE_LEADER,
-  openDevice,
-  savedRun,
-  startExercise,
-  typeLines,
-  WorkshopServer,
-} from "./workshop.ts";
+import { Visit } from "./visit.ts";
+import { ignoreComplaints, typeLines } from "./workshop.ts";
 
 const visit = new Visit();
-const { PICTURES } = process.env;
 
 const BUFFERING_PROXY = `server { listen 443; location / { proxy_pass http://127.0.0.1:8080;
   proxy_set_header Host $http_host; proxy_ignore_headers X-Accel-Buffering; } }`;
-
-const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).last().click();
-const sees = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
-const prints = (page: Page, text: string) => waitUntil(`the output ${text}`, () => hasOutput(page, text));
-const screen = (page: Page) => page.locator(".xterm-rows").innerText();
-const clock = (page: Page) => page.locator(".clock").textContent();
-
-async function inspect(page: Page, picture = ""): Promise<void> {
-  if (PICTURES && picture) {
-    await page.screenshot({ path: `${PICTURES}/live-${picture}.png` });
-  }
-  assert.deepEqual(await inBothThemes(page), []);
-}
-
-/** Collects the events that the page's Worker has emitted since its current world started. */
-function recordEvents(): void {
-  const events: string[] = [];
-  Object.assign(window, { events });
-  window.Worker = class extends Worker {
-    constructor(...args: ConstructorParameters<typeof Worker>) {
-      super(...args);
-      this.addEventListener("message", ({ data }) => {
-        events.length = data.type === "started" ? 0 : events.length;
-        for (const event of data.type === "events" ? data.events : []) {
-          events.push(`${JSON.stringify(event)}\n`);
-        }
-      });
-    }
-  };
-}
 
 async function eventHash(page: Page): Promise<string> {
   const events = await page.evaluate<string>("events.join('')");
   assert.match(events, /after-the-restart/);
   return createHash("sha256").update(events).digest("hex");
-}
-
-async function classroom(t: TestContext) {
-  const server = new WorkshopServer(t);
-  await server.start();
-  const instructor = await visit.open({}, server.url);
-  await instructor.addInitScript(recordEvents);
-  const code = await createWorkshop(instructor, server);
-  const join = async (name: string, base = server.url) => {
-    const page = await openDevice(t, visit, base);
-    await page.addInitScript(recordEvents);
-    await joinWorkshop(page, base, code, name);
-    return page;
-  };
-  return { server, instructor, join };
 }
 
 async function follow(page: Page): Promise<Page> {
@@ -104,7 +49,7 @@ async function askTheRoom(instructor: Page, first: Page, second: Page): Promise<
 }
 
 test("three followers end with the presenter's events", requires("nginx"), async (t) => {
-  const { server, instructor, join } = await classroom(t);
+  const { server, instructor, join } = await classroom(t, visit);
   const [offline, brancher] = [await join("Learner 1"), await join("Learner 2")];
   await instructor.getByRole("link", { name: "Live", exact: true }).click();
   await instructor.getByLabel("Start in").selectOption("put-and-get");
@@ -184,48 +129,4 @@ test("three followers end with the presenter's events", requires("nginx"), async
   await press(brancher, "Back to my copy");
   await waitUntil("the saved copy", async () => (await screen(brancher)).includes("my-own-work"));
   ignoreComplaints(visit, "net::ERR_");
-});
-
-test("an instructor watches a learner, tries a fix that earns nothing, and pins a note", async (t) => {
-  const { instructor, join } = await classroom(t);
-  const learner = await join("Learner 1");
-  await startExercise(learner, "kill-the-leader");
-  await typeLines(learner, "lab kill follower");
-  await press(learner, "Raise hand");
-  await learner.getByLabel("What do you need help with?").fill("I ran lab kill <member>, but there is no election.");
-  await press(learner, "Raise hand");
-  await sees(instructor, "lab kill <member>");
-  await inspect(instructor, "queue");
-  await instructor.getByRole("link", { name: "Watch Learner 1 live" }).click();
-  await sees(learner, /is watching/);
-  await sees(instructor, /^Live$/);
-  await typeLines(learner, "lab start all; sleep 1; lab status");
-  await prints(instructor, "no faults");
-  await press(learner, "Pause");
-  await sees(instructor, "paused or not in view");
-  await inspect(instructor, "watch");
-
-  await instructor.locator("#time-end button").last().press(",");
-  await sees(instructor, "You are looking at an earlier moment.");
-  const pinned = (await instructor.getByText(/^Pinned to/).innerText()).replace("Pinned to ", "");
-  await press(instructor, "Try a fix from here");
-  await typeLines(instructor, ...KILL_THE_LEADER);
-  await instructor.locator(".live-steps .is-passed").first().waitFor();
-  await instructor.getByLabel("Note to the learner").fill("Here, <member> has to be the leader.");
-  await press(instructor, "Send and lower hand");
-  await press(instructor, "Back to the learner's run");
-  await sees(learner, "Here, <member> has to be the leader.");
-  await press(learner, `Show ${pinned}`);
-  await waitUntil("the pinned instant", async () => (await clock(learner))?.endsWith(pinned));
-  await inspect(learner, "note");
-  await press(learner, "Dismiss");
-  await sees(instructor, "(read)");
-  await sees(learner, "Raise hand");
-  assert.equal((await savedRun(learner, "kill-the-leader"))?.inputs.length, 3);
-
-  await learner.locator(".workshop-link").click();
-  await sees(learner, /0 of \d points/);
-  await learner.getByRole("link", { name: "Show the moment" }).click();
-  await waitUntil("the pinned instant of the copy", async () => (await clock(learner))?.endsWith(pinned));
-  ignoreComplaints(visit, "status of 409");
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-import { hasOutput, site, Visit } from "./visit.ts";
+import { hasOutput, setSpeed, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const keys = "--cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key";
@@ -42,7 +42,8 @@ test("a learner saves, restores and edits the manifest in vi, and the kubelet br
   await keyboard.type("grep -e -new /etc/kubernetes/manifests/etcd.yaml\n");
   await visit.shows("path: /var/lib/etcd-new");
   assert.equal(await hasOutput(page, "passed"), false, "the value has only been typed so far");
-  await keyboard.type(`sleep 15; etcdctl get exam ${keys}\n`);
+  await visit.type(`sleep 15; etcdctl get exam ${keys}`);
+  await setSpeed(page, 20);
   await visit.shows("passed");
 });
 
@@ -80,6 +81,7 @@ test("a machine without power shows what went with it, in the picture and in wor
   assert.deepEqual(await visit.inBothThemes(), []);
   await name.click();
   await page.getByRole("menuitem", { name: "Power on" }).click();
+  await setSpeed(page, 20);
   await visit.until("it runs again", async () => (await plane.locator(".is-down").count()) === 0);
 });
 
@@ -117,4 +119,15 @@ test("members alone have no objects, also if these were looked at last", async (
   assert.equal(await page.getByRole("tab", { name: "Terminal", selected: true }).count(), 1);
   await page.getByLabel("Machines").selectOption("one control plane node");
   await page.getByRole("tab", { name: "Objects", selected: true }).waitFor();
+});
+
+test("etcd that is downloaded and started on a bare machine becomes the leader in the diagram", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/lab/?machines=bare`);
+  await visit.prompt();
+  assert.deepEqual(await page.locator(".machine-name").allTextContents(), ["server-1", "server-2", "server-3"]);
+  const release = "https://github.com/etcd-io/etcd/releases/download/v3.6.6/etcd-v3.6.6-linux-amd64.tar.gz";
+  await visit.type(`curl -sL ${release} | tar xz; etcd-*/etcd 2> log &`);
+  await page.getByRole("button", { name: "Table" }).click();
+  await page.getByRole("row", { name: /^server-1 .*leader/i }).waitFor();
 });

@@ -16,6 +16,13 @@ interface Kept {
 const kept = (page: Page) => page.evaluate(() => JSON.parse(localStorage.getItem("quorumlab.progress") ?? "null") as Kept | null);
 const write = (page: Page, progress: object) => page.evaluate((text) => localStorage.setItem("quorumlab.progress", text), JSON.stringify(progress));
 
+/** Opens a lesson that watches other tabs. Its clock stands still, so that their writes always seem concurrent. */
+async function readLesson(page: Page): Promise<void> {
+  await page.addInitScript((now) => (Date.now = () => now), Date.now());
+  await page.goto(site + lesson);
+  await page.locator("[data-start-exercise]:enabled").first().waitFor();
+}
+
 test("the release of December 2026 left progress in a browser, and the catalog shows it", async () => {
   const page = await visit.open();
   const storage = JSON.parse(readFileSync("static/test/testdata/storage-9c589c7.json", "utf8")) as Record<string, string>;
@@ -30,7 +37,7 @@ test("two tabs show the same progress, and neither overwrites what the other wro
   const map = await visit.open();
   await map.goto(site);
   const reader = await visit.context.newPage();
-  await reader.goto(site + lesson);
+  await readLesson(reader);
   await map.locator('[data-lesson="leader-and-followers"].is-begun').waitFor({ state: "attached" });
 
   // Another tab writes at the same time and has not seen what this one wrote.
@@ -43,13 +50,15 @@ test("two tabs show the same progress, and neither overwrites what the other wro
 
 test("what is forgotten in one tab does not come back from the other", async () => {
   const page = await visit.open();
-  await page.goto(site + lesson);
+  await readLesson(page);
   const map = await visit.context.newPage();
   await map.goto(site);
+  // This listener runs after the page's own.
+  await page.evaluate(() => addEventListener("storage", ({ key, newValue }) => key === "quorumlab.progress" && newValue === null && document.body.classList.add("heard")));
   await map.getByRole("button", { name: "Erase everything" }).click();
   await map.getByRole("button", { name: "Erase", exact: true }).click();
   await map.getByText("Erased.").waitFor();
-  await page.waitForTimeout(300);
+  await page.locator("body.heard").waitFor();
   assert.equal(await kept(page), null);
 });
 

@@ -1,9 +1,11 @@
 /** Replays a recording in Chromium, by the Worker and the lab that the site gives out for it. */
 
-import type { Page } from "playwright-core";
+import { after, before } from "node:test";
+import type { Browser, Page } from "playwright-core";
 import type { Result } from "../../src/core/host.ts";
 import type { LabSource, Reply, Request } from "../../src/core/protocol.ts";
 import type { Recording } from "../../src/core/recording.ts";
+import { launchChromium } from "./chromium.ts";
 
 /** What the page tells the Worker; written out because it runs in the browser. */
 export async function replayInWorker([url, text]: readonly [url: string, recording: string]): Promise<Result> {
@@ -14,16 +16,19 @@ export async function replayInWorker([url, text]: readonly [url: string, recordi
   if (lab === undefined) {
     throw new Error(`the site does not know lab ${recording.lab}`);
   }
-  const worker = new Worker(config.worker, { type: "module" });
+  // A Worker keeps its compiled lab, which takes longer to load than most recordings take to replay.
+  const worker = ((window as { replayer?: Worker }).replayer ??= new Worker(config.worker, { type: "module" }));
   const send = (request: Request) => worker.postMessage(request);
-  const result = await new Promise<Result>((done, failed) => {
+  return new Promise<Result>((done, failed) => {
     worker.onerror = (event) => failed(new Error(event.message));
+    let started = false; // until then, replies are about the previous recording
     worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
+      started ||= reply.type === "started";
       switch (reply.type) {
         case "status":
-          return reply.phase === "paused" && reply.tick === recording.ticks ? send({ type: "export" }) : undefined;
+          return started && reply.phase === "paused" && reply.tick === recording.ticks ? send({ type: "export" }) : undefined;
         case "recording":
-          return done({ lab: reply.recording.lab, ticks: reply.recording.ticks, events: reply.events, sha256: reply.sha256 });
+          return started && done({ lab: reply.recording.lab, ticks: reply.recording.ticks, events: reply.events, sha256: reply.sha256 });
         case "crash":
         case "failed":
           return failed(new Error(reply.text));
@@ -31,11 +36,18 @@ export async function replayInWorker([url, text]: readonly [url: string, recordi
     };
     send({ type: "start", lab, recording, hashed: true });
   });
-  worker.terminate();
-  return result;
 }
 
-/** The page must be one of the site's. */
-export function replayInChromium(page: Page, recording: Recording): Promise<Result> {
-  return page.evaluate(replayInWorker, [`${process.env["QUORUMLAB_URL"]}/lab/`, JSON.stringify(recording)] as const);
+/** Starts Chromium for a file of tests, and returns a function that replays one recording at a time in it. */
+export function chromiumReplayer(): (recording: Recording) => Promise<Result> {
+  const site = process.env["QUORUMLAB_URL"];
+  let browser: Browser;
+  let page: Page;
+  before(async () => {
+    browser = await launchChromium();
+    page = await browser.newPage({ serviceWorkers: "block" });
+    await page.goto(`${site}/licenses/`);
+  });
+  after(() => browser.close());
+  return (recording) => page.evaluate(replayInWorker, [`${site}/lab/`, JSON.stringify(recording)] as const);
 }

@@ -47,8 +47,6 @@ async function kept(page = visit.page): Promise<KeptRun["run"]["recording"]["inp
   return runs[0]?.run.recording.inputs ?? [];
 }
 
-const instant = async (): Promise<number> => Number(await visit.page.getByRole("slider", { name: "Timeline" }).getAttribute("aria-valuenow"));
-
 /** `make prove` takes more. */
 const MOMENTS = Number(process.env["MOMENTS"] ?? 3);
 
@@ -65,14 +63,14 @@ test(`a run in the middle of an exercise outlives reload, Back and a dead tab at
   for (let i = 0; i < MOMENTS; i++) {
     await visit.type(`echo moment $((${i}))`);
     await visit.shows(`moment ${i}`);
-    await visit.page.waitForTimeout(chance.next().value * 700);
-    const before = { at: await instant(), inputs: await kept() };
+    await visit.runFor(chance.next().value * 700);
+    const before = { at: await visit.instant(), inputs: await kept() };
     assert.ok(before.inputs.length > i, "what was typed is kept at once");
     await mishaps[i % mishaps.length]?.();
     const goOn = visit.page.getByRole("button", { name: "Continue", exact: true });
     await goOn.waitFor();
     await visit.until("the line that was typed last", async () => (await visit.lines()).some((line) => line.includes(`echo moment $((${i}))`)));
-    const lost = before.at - (await instant());
+    const lost = before.at - (await visit.instant());
     assert.ok(lost < 1_500, `${lost} ms of the run are lost`);
     await visit.page.locator(passed).first().waitFor(); // the checklist is as it was
     await goOn.click();

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test, { after, before } from "node:test";
-import { gunzipSync } from "node:zlib";
 import type { Recording } from "../../src/core/recording.ts";
 import type { KeptRun } from "../../src/page/runs/store.ts";
 import { Host, site, Visit } from "./visit.ts";
@@ -48,14 +47,6 @@ function withLater(config: Config): Config {
   return { ...config, lab: { ...lab, url: TODAY, compressed: false, sha256: "ef".repeat(32) }, labs: [{ ...lab, made: "2026-12-17" }, ...labs] };
 }
 
-/** The events of the run that is shown, from its beginning to its end, as its file has them. */
-async function events(): Promise<string[]> {
-  await button("Share this run").click();
-  const [download] = await Promise.all([visit.page.waitForEvent("download"), button("Save with every event").click()]);
-  await visit.page.keyboard.press("Escape");
-  return gunzipSync(readFileSync(await download.path())).toString().trim().split("\n").slice(1);
-}
-
 /** What the page has kept of the run that goes on. */
 async function kept(): Promise<KeptRun | null> {
   const texts = await visit.page.evaluate(() => Object.entries(localStorage).filter(([name]) => name.startsWith("quorumlab.run.")).map(([, text]) => text as string));
@@ -93,19 +84,6 @@ test("a profile of the first release has its progress, its best times and its la
   await visit.page.locator(".checklist-choice option").first().filter({ hasText: "✓ Kill the leader" }).waitFor({ state: "attached" });
   const progress = await visit.page.evaluate(() => JSON.parse(localStorage.getItem("quorumlab.progress") ?? "{}") as { exercises: Record<string, unknown> });
   assert.deepEqual(progress.exercises["kill-the-leader"], { passed: true, attempts: 1, bestSeconds: 14, bestCommands: 3 });
-});
-
-test("a link of the first release shows its run at its instant, event for event", async () => {
-  await visit.open({}, later.url);
-  const at = 12_000_000;
-  await visit.page.goto(`${later.url}${released("link.txt").toString().trim()}&at=${at}`);
-  await visit.page.getByText(MADE).waitFor();
-  const track = visit.page.getByRole("slider", { name: "Timeline" });
-  await visit.until("the instant", async () => Math.abs(Number(await track.getAttribute("aria-valuenow")) - at / 1000) < 1);
-  const [, ...then] = gunzipSync(released("run-with-events.quorumlab.jsonl.gz")).toString().trim().split("\n");
-  const now = await events();
-  assert.ok(now.length > 100 && now.length <= then.length, `${now.length} of ${then.length} events`);
-  assert.deepEqual(now, then.slice(0, now.length)); // the file was saved a moment later
 });
 
 test("a run is gone on with by the lab that made it; one typed afresh runs in today's", async () => {

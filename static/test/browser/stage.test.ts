@@ -37,7 +37,7 @@ async function drag(points: readonly { x: number; y: number }[], shift = false):
   }
 }
 
-const sides = () => visit.page.locator(".summary-sides").textContent({ timeout: 500 }).catch(() => "");
+const sides = async () => (await visit.page.locator(".summary-sides").allTextContents()).join();
 
 test("a stroke round a member cuts it off, says so in the terminal, and is undone", async () => {
   await lab(3);
@@ -75,11 +75,9 @@ test("a link has a menu; each action is a line", async () => {
   await lab(3);
   const [a, b] = [await place("m2"), await place("m3")];
   const cut = visit.page.getByRole("menuitem", { name: "Cut from m2 to m3" });
-  await visit.until("the menu of the link", async () => {
-    await visit.page.keyboard.press("Escape"); // a message may have been in the way, and shown its own
-    await visit.page.mouse.click((a.x + b.x) / 2 + 40, (a.y + b.y) / 2);
-    return cut.waitFor({ timeout: 1000 }).then(() => true, () => false);
-  });
+  // A message on the link has its own menu.
+  await visit.page.locator("#stage .flights").evaluateAll((layers) => layers.forEach((layer) => (layer.style.display = "none")));
+  await visit.page.mouse.click((a.x + b.x) / 2 + 40, (a.y + b.y) / 2);
   await cut.click();
   await visit.showsInput("$ lab cut m2 m3 --one-way");
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import test, { after, before } from "node:test";
-import { Host, Visit } from "./visit.ts";
+import { Host, holdTimer, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const host = new Host("dist/site");
@@ -55,6 +55,13 @@ function noteBeginning(): void {
   };
 }
 
+/** However busy the machine is, the lab seems to arrive in no time, and the Worker waits for the image. */
+const FAST_NETWORK = `${holdTimer(300)} {
+  const { compileStreaming } = WebAssembly;
+  performance.now = () => 0;
+  WebAssembly.compileStreaming = (source) => compileStreaming(source).finally(() => delete performance.now);
+}`;
+
 test("a lesson's world starts from its image, and boots where that does not come", async () => {
   const begun = async (): Promise<number> => {
     const page = await visit.open({}, host.url);
@@ -65,8 +72,9 @@ test("a lesson's world starts from its image, and boots where that does not come
     await visit.shows("42");
     return Number(await page.locator("html").getAttribute("data-begun"));
   };
-  // A machine with other work may take its line for a slow one.
-  await visit.until("a world that need not boot", async () => (await begun()) > 100);
+  const unpatch = host.patchWorker(FAST_NETWORK);
+  assert.ok((await begun()) > 100, "the world need not boot");
+  unpatch();
   const [image = ""] = /\/assets\/image-5-[^"]+\.wasm/.exec((host.read("/lessons/elections/index.html") ?? "").toString()) ?? [];
   host.stalled.add(`${image}.gz`);
   assert.ok((await begun()) < 100);

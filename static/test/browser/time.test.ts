@@ -23,8 +23,8 @@ const track = () => visit.page.getByRole("slider", { name: "Timeline" });
 const stateOf = (member: string) => visit.page.locator(`#stage [data-member="${member}"]`).getAttribute("data-state");
 const instant = async () => Number(await track().getAttribute("aria-valuenow"));
 
-async function killed(): Promise<string> {
-  await visit.open();
+async function killed(options = {}): Promise<string> {
+  await visit.open(options);
   await visit.page.goto(site + lesson);
   await visit.prompt();
   await visit.type("etcdctl put name before");
@@ -173,7 +173,7 @@ test("a run goes on until a condition holds, and a wrong one says what is wrong"
 });
 
 test("looked at quickly, the terminal still shows one instant only", async () => {
-  await killed();
+  await killed({ reducedMotion: "no-preference" });
   await track().focus();
   // A slow machine draws frames before xterm has read what was written for the last one.
   const slow = await visit.page.context().newCDPSession(visit.page);

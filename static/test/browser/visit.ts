@@ -7,20 +7,14 @@ import { createRequire } from "node:module";
 import { extname, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Browser, BrowserContext, Page } from "playwright-core";
-import { launchChromium } from "./chromium.ts";
-import { watchControls } from "./controls.ts";
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import { LATE_OPTIMIZATION, launchChromium, newProfile, PATIENCE_MS } from "./chromium.ts";
 
 // The bundled test lies outside static/, where the packages are.
 const packages = createRequire(`${process.cwd()}/static/package.json`);
 const axe = readFileSync(packages.resolve("axe-core/axe.min.js"), "utf8");
 
 export const site = process.env["QUORUMLAB_URL"] ?? "";
-
-type Options = Parameters<Browser["newContext"]>[0];
-
-/** How long a test waits for anything. It only ends a test that has failed, so it allows for a very busy machine. */
-export const PATIENCE_MS = 120_000;
 
 /** Visit is a learner's browser. */
 export class Visit {
@@ -36,7 +30,7 @@ export class Visit {
     args: readonly string[] = [],
   ) {
     before(async () => {
-      this.browser = await launchChromium(args);
+      this.browser = await launchChromium([LATE_OPTIMIZATION, ...args]);
     });
     after(() => this.browser.close());
     afterEach(async () => {
@@ -46,13 +40,11 @@ export class Visit {
   }
 
   /** open begins with a browser that has kept nothing. Service workers are off unless a test is about them. */
-  async open(options: Options = {}, origin = site): Promise<Page> {
+  async open(options: BrowserContextOptions = {}, origin = site): Promise<Page> {
     await this.context?.close();
     this.origin = origin;
     this.complaints = [];
-    this.context = await this.browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce", serviceWorkers: "block", ...options });
-    this.context.setDefaultTimeout(PATIENCE_MS);
-    await this.context.addInitScript(watchControls);
+    this.context = await newProfile(this.browser, options);
     this.page = await this.context.newPage();
     this.page.on("console", (message) => message.type() === "error" && this.complaints.push(message.text()));
     this.page.on("filechooser", () => undefined); // who listens only when a button is pressed may be late
@@ -91,12 +83,9 @@ export class Visit {
     await this.until(`${virtualMs} ms of virtual time`, async () => (await this.instant()) >= end);
   }
 
-  /** Sets the speed of the simulation, so that a test need not wait for virtual time in real time. */
-  async setSpeed(speed: number): Promise<void> {
-    await this.page.locator(".speed-text").click();
-    const slider = this.page.getByRole("slider", { name: "Speed" });
-    await slider.fill(String(Math.round(100 * Math.log10(speed))));
-    await slider.press("Escape");
+  /** Waits on a timer in the page. However busy the machine is, the page's earlier and shorter timers fire first. */
+  pageTimer(ms: number): Promise<void> {
+    return this.page.evaluate((ms) => new Promise<void>((fired) => setTimeout(fired, ms)), ms);
   }
 
   /** Waits until the service worker has cached the whole site. */
@@ -145,6 +134,14 @@ export class Visit {
   }
 }
 
+/** Sets the speed of the simulation, so that a test need not wait for virtual time in real time. */
+export async function setSpeed(page: Page, speed: number): Promise<void> {
+  await page.locator(".speed-text").click();
+  const slider = page.getByRole("slider", { name: "Speed" });
+  await slider.fill(String(Math.round(100 * Math.log10(speed))));
+  await slider.press("Escape");
+}
+
 /** Ignores white space, because the terminal wraps long lines. */
 function contains(lines: readonly string[], text: string): boolean {
   return lines.join("").replaceAll(/\s/g, "").includes(text.replaceAll(/\s/g, ""));
@@ -169,8 +166,7 @@ export async function inBothThemes(page: Page): Promise<string[]> {
 /** Waits until the page has drawn its latest change, and the CSS transitions that it started are over. */
 async function transitionsEnded(page: Page): Promise<void> {
   await page.evaluate(async () => {
-    await new Promise(requestAnimationFrame);
-    await new Promise(requestAnimationFrame);
+    await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
     const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
     await Promise.allSettled(transitions.map(({ finished }) => finished));
   });
@@ -268,6 +264,13 @@ export class Host {
     this.url = `http://127.0.0.1:${typeof address === "object" && address !== null ? address.port : 0}`;
   }
 
+  /** Makes the lab's Worker run a script before its own. Returns a function that undoes this. */
+  patchWorker(script: string): () => void {
+    const [file] = /\/assets\/lab\.worker-[^"]+\.js/.exec(String(this.read("/lab/index.html"))) ?? assert.fail("no Worker");
+    this.changed.set(file, Buffer.from(`${script};\n${this.read(file)}`));
+    return () => this.changed.delete(file);
+  }
+
   /** Breaks all open connections. */
   disconnect(): void {
     this.server.closeAllConnections();
@@ -277,4 +280,12 @@ export class Host {
     this.server.closeAllConnections();
     this.server.close();
   }
+}
+
+/** Returns a script that keeps timers of this duration from firing. `fireTimer()` fires the latest one. */
+export function holdTimer(ms: number): string {
+  return `{
+    const start = setTimeout;
+    self.setTimeout = (callback, ms) => (ms === ${ms} ? void (self.fireTimer = callback) : start(callback, ms));
+  }`;
 }

@@ -4,17 +4,19 @@ import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { test } from "node:test";
 import type { BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import { newProfile } from "./chromium.ts";
 import { Visit } from "./visit.ts";
-import { createWorkshop, ignoreComplaints, joinWorkshop, savedRun, WorkshopServer } from "./workshop.ts";
+import { createWorkshop, ignoreComplaints, joinWorkshop, savedRun, typeLines, WorkshopServer } from "./workshop.ts";
 
 const visit = new Visit();
 
-const laptop: BrowserContextOptions = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce", serviceWorkers: "block" };
-const phone: BrowserContextOptions = { ...laptop, viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
+const laptop: BrowserContextOptions = {};
+const phone: BrowserContextOptions = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
 
-async function device(options: BrowserContextOptions): Promise<{ readonly context: BrowserContext; readonly page: Page }> {
-  const context = await visit.context.browser()!.newContext(options);
-  context.setDefaultTimeout(120_000); // as in openDevice: several labs and the grader share the CPU
+async function device(
+  options: BrowserContextOptions,
+): Promise<{ readonly context: BrowserContext; readonly page: Page }> {
+  const context = await newProfile(visit.context.browser() ?? assert.fail(), options);
   return { context, page: await context.newPage() };
 }
 
@@ -23,13 +25,6 @@ async function begin(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Kill the leader" }).click();
   await page.locator('[data-start-exercise="kill-the-leader"]').click();
   await page.locator(".exercise-now").filter({ hasText: "The leader is down" }).waitFor();
-}
-
-async function line(page: Page, text: string): Promise<void> {
-  await page.waitForFunction(() => document.querySelector(".overlay") === null && /^\$\s*$/.test([...document.querySelectorAll(".xterm-rows > div")].map((row) => row.textContent ?? "").filter((row) => row.trim() !== "").at(-1) ?? ""), null);
-  await page.locator(".xterm-helper-textarea").focus();
-  await page.keyboard.type(`${text}\n`);
-  await page.waitForTimeout(300);
 }
 
 /** have is how many inputs the server has, of which the first is the exercise. */
@@ -50,7 +45,7 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   const bob = await device(laptop);
   const link = await joinWorkshop(bob.page, base, code, "Bob");
   await begin(bob.page);
-  await line(bob.page, lines[0] ?? "");
+  await typeLines(bob.page, lines[0] ?? "");
   await visit.until("the server has Bob's line", async () => (await have(bob.page)) === 2);
   const spare = await device(laptop);
   await spare.page.goto(link);
@@ -63,9 +58,9 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   assert.equal(await spare.page.getByRole("button", { name: "Start the exercise" }).count(), 0);
   slow.emit("arrive");
   await spare.page.locator(".exercise-row .mark").first().waitFor();
-  await line(spare.page, lines[1] ?? "");
+  await typeLines(spare.page, lines[1] ?? "");
   await visit.until("the server has the second line, of the same run", async () => (await have(spare.page)) === 3);
-  await line(bob.page, "etcdctl get name");
+  await typeLines(bob.page, "etcdctl get name");
   await bob.page.getByText("You continued this on another device.").waitFor();
   await bob.context.close();
 
@@ -73,15 +68,15 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   const eve = await device(laptop);
   await joinWorkshop(eve.page, base, code, "Eve");
   await begin(eve.page);
-  await line(eve.page, lines[0] ?? "");
+  await typeLines(eve.page, lines[0] ?? "");
   await eve.context.setOffline(true);
-  await line(eve.page, lines[1] ?? "");
-  await line(eve.page, lines[2] ?? "");
+  await typeLines(eve.page, lines[1] ?? "");
+  await typeLines(eve.page, lines[2] ?? "");
   await eve.page.locator(".moment").getByText("Saved in this browser").waitFor();
 
   // The server ends in the middle, and starts again with all that it has acknowledged.
   await server.kill();
-  await line(spare.page, lines[2] ?? "");
+  await typeLines(spare.page, lines[2] ?? "");
   await server.start();
   await eve.page.close();
   await eve.context.setOffline(false);
@@ -97,12 +92,11 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   const ann = await device(phone);
   await joinWorkshop(ann.page, base, code, "Ann");
   await begin(ann.page);
+  await ann.context.close();
 
-  await visit.until("Bob and Eve have passed", async () => {
-    await page.goto(`${base}/class/`);
-    await page.getByRole("link", { name: "etcd, Tuesday" }).click();
-    return (await page.locator(".glance.is-passed").count()) === 2;
-  });
+  await page.goto(`${base}/class/`);
+  await page.getByRole("link", { name: "etcd, Tuesday" }).click();
+  await visit.until("Bob and Eve have passed", async () => (await page.locator(".glance.is-passed").count()) === 2);
   const download = page.waitForEvent("download");
   await page.getByRole("link", { name: "Grades" }).click();
   await page.getByRole("link", { name: "Download as CSV" }).click();
@@ -113,5 +107,5 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   }
   assert.match(csv, /Ann,,0,.*\r\nBob,(\d+),\1,.*\r\nEve,(\d+),\2,/);
   ignoreComplaints(visit, "ERR_CONNECTION_REFUSED"); // while there was no server
-  await Promise.all([spare, eve, ann].map(({ context }) => context.close()));
+  await Promise.all([spare, eve].map(({ context }) => context.close()));
 });

@@ -1,4 +1,4 @@
-/** A workshop from the set-up link to the gradebook, with an instructor and two learners in browsers of their own. */
+/** A workshop with several exercises, requests from other origins, and workshops that an earlier release began. */
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync } from "node:zlib";
 import type { Recording } from "../../src/core/recording.ts";
-import { Host, site, Visit } from "./visit.ts";
+import { Host, setSpeed, site, Visit } from "./visit.ts";
 import {
   createWorkshop,
   ignoreComplaints,
@@ -21,57 +21,30 @@ import {
 } from "./workshop.ts";
 
 const visit = new Visit();
-const EXERCISES = ["kill-the-leader", "split-six", "snapshot-restore"];
 
-test("over plain HTTP, a learner joins a workshop, passes three exercises and gets verified grades", async (t) => {
+test("a learner is led from one exercise to the next, and the grades add up", async (t) => {
+  const exercises = ["split-six", "snapshot-restore"];
   const server = new WorkshopServer(t);
   await server.start();
-  const page = await visit.open({}, server.url);
-  await page.goto(await server.setupLink());
-  await page.getByLabel("Password").fill("correct horse");
-  await page.getByRole("button", { name: "Save and sign in" }).click();
-  assert.deepEqual(await visit.violations(), []);
-  await page.getByRole("link", { name: "New workshop" }).click();
-  await page.getByLabel("Name", { exact: true }).fill("etcd, Tuesday");
-  for (const id of EXERCISES) {
-    await page.locator(`[name="task"][value="${id}"]`).check();
-  }
-  assert.deepEqual(await visit.violations(), []);
-  await page.getByRole("button", { name: "Create workshop" }).click();
-  const code = (await page.locator(".room-code").textContent()) ?? "";
-  assert.match(code, /^[A-Z2-9]{3} [A-Z2-9]{3}$/);
-  await page.getByRole("link", { name: "Show the join code" }).click();
-  await page.getByText("0 joined").waitFor();
-  assert.deepEqual(await visit.violations(), []);
-
+  const instructor = await visit.open({}, server.url);
+  const code = await createWorkshop(instructor, server, exercises.map((id) => `[value="${id}"]`).join());
   const bob = await openDevice(t, visit, server.url);
-  const link = await joinWorkshop(bob, server.url, code.toLowerCase(), "Bob");
-  assert.equal(await bob.evaluate(() => isSecureContext), false);
-  await bob.getByRole("button", { name: "Copy" }).click();
-  await bob.getByText("Copied").waitFor();
-  await bob.goto(`${server.url}/join`);
-  await bob.getByLabel("Your name").press("ControlOrMeta+v");
-  assert.equal(await bob.getByLabel("Your name").inputValue(), link);
-  await bob.goto(link);
-  await page.getByText("1 joined").waitFor(); // the wall follows by itself
-  for (const id of EXERCISES) {
+  await joinWorkshop(bob, server.url, code, "Bob");
+  for (const [i, id] of exercises.entries()) {
     await startExercise(bob, id);
+    await setSpeed(bob, 10);
     await typeLines(bob, ...readFileSync(`exercises/${id}/solution.sh`, "utf8").trim().split("\n"));
-    const next = EXERCISES[EXERCISES.indexOf(id) + 1];
-    assert.match((await bob.locator(".moment .next a").getAttribute("href")) ?? "", RegExp(next ?? "^/my/"));
-    await bob.getByRole("link", { name: /Workshop.*Bob/ }).waitFor();
+    assert.match(
+      (await bob.locator(".moment .next a").getAttribute("href")) ?? "",
+      RegExp(exercises[i + 1] ?? "^/my/"),
+    );
     await submitted(bob, server.url);
   }
-  await verified(bob, EXERCISES.length);
-  await page.getByRole("link", { name: "Board", exact: true }).click();
-  await page
-    .locator(".glance.is-passed")
-    .nth(EXERCISES.length - 1)
-    .waitFor();
-  assert.deepEqual(await visit.inBothThemes(), []);
-  await page.getByRole("link", { name: "Grades" }).click();
-  const total = await page.locator("td.total").innerText();
-  await page.getByRole("columnheader", { name: `Total of ${total}`, exact: true }).waitFor();
+  await verified(bob, exercises.length);
+  await instructor.locator(".glance.is-passed").nth(1).waitFor();
+  await instructor.getByRole("link", { name: "Grades" }).click();
+  const total = await instructor.locator("td.total").innerText();
+  await instructor.getByRole("columnheader", { name: `Total of ${total}`, exact: true }).waitFor();
   ignoreComplaints(visit);
 });
 

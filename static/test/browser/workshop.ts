@@ -9,9 +9,9 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { TestContext } from "node:test";
 import type { BrowserContextOptions, Page } from "playwright-core";
-import { watchControls } from "./controls.ts";
+import { newProfile } from "./chromium.ts";
 import { waitUntil } from "./programs.ts";
-import { PATIENCE_MS, type Visit } from "./visit.ts";
+import type { Visit } from "./visit.ts";
 
 const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
 
@@ -82,15 +82,8 @@ export class WorkshopServer {
 export async function openDevice(t: TestContext, visit: Visit, base: string, options: BrowserContextOptions = {}) {
   const browser = visit.context.browser();
   assert.ok(browser);
-  const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
-    reducedMotion: "reduce",
-    serviceWorkers: "block",
-    ...options,
-  });
+  const context = await newProfile(browser, options);
   t.after(() => context.close());
-  context.setDefaultTimeout(PATIENCE_MS);
-  await context.addInitScript(watchControls);
   context.on("weberror", (error) => visit.complaints.push(String(error.error())));
   context.on("console", (message) => message.type() === "error" && visit.complaints.push(message.text()));
   context.on("request", (request) => {
@@ -107,7 +100,7 @@ export function ignoreComplaints(visit: Visit, ...expected: string[]): void {
   visit.complaints = visit.complaints.filter((text) => !ignored.some((part) => text.includes(part)));
 }
 
-/** Sets up the first instructor, creates a workshop with one item, and returns its code. */
+/** Sets up the first instructor, creates a workshop with the chosen items, and returns its code. */
 export async function createWorkshop(
   page: Page,
   server: WorkshopServer,
@@ -118,7 +111,10 @@ export async function createWorkshop(
   await page.getByRole("button", { name: "Save and sign in" }).click();
   await page.getByRole("link", { name: "New workshop" }).click();
   await page.getByLabel("Name", { exact: true }).fill("etcd, Tuesday");
-  await page.locator(choice).check();
+  await page.locator(choice).first().waitFor();
+  for (const box of await page.locator(choice).all()) {
+    await box.check();
+  }
   await page.getByRole("button", { name: "Create workshop" }).click();
   return page.locator(".room-code").innerText();
 }

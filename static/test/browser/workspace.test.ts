@@ -1,4 +1,4 @@
-// Working on machines on a small laptop and on a phone.
+// Working on machines on a small laptop.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -8,7 +8,6 @@ import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
-const PHONE = { viewport: { width: 390, height: 750 }, hasTouch: true, isMobile: true };
 const PKI = "/etc/kubernetes/pki/etcd";
 
 const button = (name: string) => visit.page.getByRole("button", { name, exact: true });
@@ -129,43 +128,6 @@ test("a file with every event ends with its recording, although time keeps runni
     .split("\n");
   const lastMs = JSON.parse(lines.at(-1) ?? "").t / 1000;
   assert.ok(lastMs <= endMs && lastMs > endMs - 500, `the last event is at ${lastMs} of ${endMs} ms`);
-});
-
-test("a phone restores etcd with the key row and a full-screen editor", async () => {
-  const page = await start("restore-on-a-node", PHONE);
-  const snapshot = /\/\S+\.db/.exec((await page.locator(".task.is-running").textContent()) ?? "")?.[0];
-  await page.locator("#terminal").tap();
-  await visit.prompt();
-  await page.keyboard.type("wrong");
-  await button("Ctrl").tap();
-  await page.keyboard.type("uetcdu");
-  await button("Tab").tap();
-  await page.keyboard.type(`snapshot restore ${snapshot} --data-dir /var/lib/etcd-restored && echo OK\n`);
-  await visit.shows("OK");
-  await edit("vi /etc/kubernetes/manifests/etcd.yaml");
-  assert.ok((await box(".editor")).height > 0.85 * PHONE.viewport.height);
-  assert.deepEqual(await visit.violations(), []);
-  await page.setViewportSize({ width: 390, height: 400 }); // the on-screen keyboard opens
-  await page.locator(".has-keyboard").waitFor();
-  const { width, height } = await box(".editor");
-  assert.ok(width === 390 && height > 320, `above the keyboard, the editor is ${width} by ${height}`);
-  await page.keyboard.type(":abandoned");
-  await button("Esc").tap();
-  await button("Slash").tap();
-  await page.keyboard.type("path: .var.lib.etcd$\nAd");
-  await button("Left").tap();
-  await button("Hyphen").tap();
-  await page.keyboard.type("restore");
-  await button("Esc").tap();
-  await page.keyboard.type("ddu");
-  await button("Ctrl").tap();
-  await page.keyboard.type("ru"); // redo and undo; without Ctrl, this would replace a character
-  await page.getByText("path: /var/lib/etcd-restored", { exact: true }).waitFor();
-  await button("Colon").tap();
-  await page.keyboard.type("wq\n");
-  await page.locator(".editor").waitFor({ state: "detached" });
-  await visit.type("sleep 15; crictl stop $(crictl ps -q --name kube-apiserver)");
-  await page.locator(".moment").waitFor();
 });
 
 test("unsaved text survives a switch of exam tasks, and nano saves with Y", async () => {

@@ -1,39 +1,28 @@
+/** A learner is paged, repairs an incident with an instructor's cause, and reads the debrief. */
+
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type TestContext, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { Visit } from "./visit.ts";
-import {
-  createWorkshop,
-  ignoreComplaints,
-  joinWorkshop,
-  openDevice,
-  savedRun,
-  typeLines,
-  WorkshopServer,
-} from "./workshop.ts";
+import { Visit } from "../visit.ts";
+import { ignoreComplaints, typeLines, WorkshopServer } from "../workshop.ts";
 
 const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
+/** The template of a new cause, which disables etcd on two machines. */
 const CAUSE = "unit-disabled";
 const visit = new Visit();
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
 const heading = (page: Page, name: RegExp) => page.getByRole("heading", { name }).waitFor();
 
-/** Serves the course with an instructor's cause, which disables etcd on two machines. */
-async function serve(t: TestContext) {
+test("an incident hides its cause until the debrief, which rewinds, compares and exports", async (t) => {
   const server = new WorkshopServer(t);
   const course = join(server.dir, "course");
   execFileSync(QUORUMLAB_BIN, ["exercise", "new", "--incident", join(course, "exercises", CAUSE)], { stdio: "pipe" });
   await server.start("--content", course);
   const page = await visit.open({}, server.url);
-  return { server, page };
-}
-
-test("an incident hides its cause until the debrief, which rewinds, compares and exports", async (t) => {
-  const { server, page } = await serve(t);
   assert.ok(!(await (await fetch(`http://127.0.0.1:${server.port}/exercises/`)).text()).includes(CAUSE));
   await page.goto(`${server.url}/on-call/?incident=0`);
   await page.getByText("An incident number is a whole number").waitFor();
@@ -87,45 +76,5 @@ test("an incident hides its cause until the debrief, which rewinds, compares and
 
   await press(page, "Next incident");
   await page.getByRole("cell", { name: "Went well" }).waitFor();
-  ignoreComplaints(visit);
-});
-
-test("a workshop's incident moves to another device, follows the rules, and opens for staff", async (t) => {
-  const { server, page: instructor } = await serve(t);
-  const code = await createWorkshop(instructor, server, '[value="on-call-easy"]');
-  await instructor.getByRole("link", { name: "Settings" }).click();
-  await instructor.getByLabel("Allow solutions").uncheck();
-  await instructor.getByLabel("Cost of each hint").fill("10");
-  await instructor.getByLabel("Cost of each hint").press("Enter");
-
-  const laptop = await openDevice(t, visit, server.url);
-  const link = await joinWorkshop(laptop, server.url, code, "Ana");
-  const item = 'a[href$="#exercise-on-call-easy"]';
-  await laptop.locator(item).click();
-  await press(laptop, "Page me");
-  await press(laptop, /^Show hint 1/);
-  await press(laptop, "Open the hint");
-  const hint = await laptop.locator(".hint").innerText();
-  await visit.until("the hint is saved", async () => (await savedRun(laptop, "on-call-easy"))?.inputs.length === 2);
-  await laptop.close();
-
-  const phone = await openDevice(t, visit, server.url, { viewport: { width: 390, height: 800 } });
-  await phone.goto(link);
-  await phone.locator(item).click();
-  assert.equal(await phone.locator(".hint").innerText(), hint);
-  await press(phone, "Escalate");
-  await press(phone, "Escalate and end");
-  await heading(phone, /^Not resolved 0 of 4/);
-  const findings = await phone.locator(".findings").textContent();
-  assert.equal(await phone.getByRole("heading", { name: "Explanation" }).count(), 0);
-  await press(phone, "Reference repair");
-  await phone.getByText("not available while a workshop withholds solutions").waitFor();
-  await phone.locator(".work-status", { hasText: /verif/i }).waitFor();
-  await phone.close();
-
-  await instructor.getByRole("link", { name: "Grades" }).click();
-  await instructor.locator(".grades td a").click();
-  await instructor.getByRole("link", { name: "Watch the run" }).click();
-  assert.equal(await instructor.locator(".findings").textContent(), findings);
   ignoreComplaints(visit);
 });

@@ -1,0 +1,54 @@
+/** An instructor helps a learner who has raised a hand. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { classroom, clock, inspect, press, prints, sees } from "../classroom.ts";
+import { waitUntil } from "../programs.ts";
+import { Visit } from "../visit.ts";
+import { ignoreComplaints, KILL_THE_LEADER, savedRun, startExercise, typeLines } from "../workshop.ts";
+
+const visit = new Visit();
+
+test("an instructor watches a learner, tries a fix that earns nothing, and pins a note", async (t) => {
+  const { instructor, join } = await classroom(t, visit);
+  const learner = await join("Learner 1");
+  await startExercise(learner, "kill-the-leader");
+  await typeLines(learner, "lab kill follower");
+  await press(learner, "Raise hand");
+  await learner.getByLabel("What do you need help with?").fill("I ran lab kill <member>, but there is no election.");
+  await press(learner, "Raise hand");
+  await sees(instructor, "lab kill <member>");
+  await inspect(instructor, "queue");
+  await instructor.getByRole("link", { name: "Watch Learner 1 live" }).click();
+  await sees(learner, /is watching/);
+  await sees(instructor, /^Live$/);
+  await typeLines(learner, "lab start all; sleep 1; lab status");
+  await prints(instructor, "no faults");
+  await press(learner, "Pause");
+  await sees(instructor, "paused or not in view");
+  await inspect(instructor, "watch");
+
+  await instructor.locator("#time-end button").last().press(",");
+  await sees(instructor, "You are looking at an earlier moment.");
+  const pinned = (await instructor.getByText(/^Pinned to/).innerText()).replace("Pinned to ", "");
+  await press(instructor, "Try a fix from here");
+  await typeLines(instructor, ...KILL_THE_LEADER);
+  await instructor.locator(".live-steps .is-passed").first().waitFor();
+  await instructor.getByLabel("Note to the learner").fill("Here, <member> has to be the leader.");
+  await press(instructor, "Send and lower hand");
+  await press(instructor, "Back to the learner's run");
+  await sees(learner, "Here, <member> has to be the leader.");
+  await press(learner, `Show ${pinned}`);
+  await waitUntil("the pinned instant", async () => (await clock(learner))?.endsWith(pinned));
+  await inspect(learner, "note");
+  await press(learner, "Dismiss");
+  await sees(instructor, "(read)");
+  await sees(learner, "Raise hand");
+  assert.equal((await savedRun(learner, "kill-the-leader"))?.inputs.length, 3);
+
+  await learner.locator(".workshop-link").click();
+  await sees(learner, /0 of \d points/);
+  await learner.getByRole("link", { name: "Show the moment" }).click();
+  await waitUntil("the pinned instant of the copy", async () => (await clock(learner))?.endsWith(pinned));
+  ignoreComplaints(visit, "status of 409");
+});

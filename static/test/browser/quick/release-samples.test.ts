@@ -1,0 +1,30 @@
+/** A link of each release still replays, event for event. ../release-*.test.ts open their other samples. */
+
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { test } from "node:test";
+import { eventsOf, Samples } from "../samples.ts";
+import { site, Visit } from "../visit.ts";
+
+const visit = new Visit();
+const RUN = "run-with-events.quorumlab.jsonl.gz";
+const FIRST_RELEASE = "9c589c7";
+
+test(`a link of release ${FIRST_RELEASE} shows its run at its instant`, async () => {
+  const samples = new Samples(visit, FIRST_RELEASE);
+  const page = await visit.open();
+  await page.goto(`${site}${samples.read("link.txt").toString().trim()}&at=12000000`);
+  await page.getByText("Recorded with the lab release of December 2026").waitFor();
+  await visit.until("the instant", async () => Math.abs((await visit.instant()) - 12_000) < 1);
+  const events = await samples.exportedEvents();
+  assert.ok(events.length > 100, `${events.length} events`);
+  assert.deepEqual(events, eventsOf(samples.read(RUN)).slice(0, events.length)); // the file was saved a moment later
+});
+
+for (const release of readdirSync("static/test/released").filter((name) => name !== FIRST_RELEASE)) {
+  test(`a link of release ${release} replays to the same events`, async () => {
+    const samples = new Samples(visit, release);
+    await samples.openLink();
+    assert.deepEqual(await samples.replayedEvents(), eventsOf(samples.read(RUN)));
+  });
+}
