@@ -15,7 +15,6 @@ type attempts struct {
 
 const (
 	mayFail     = 300 // a whole room may come from one address
-	remembered  = 10 * time.Minute
 	mostClients = 100_000
 )
 
@@ -44,12 +43,8 @@ var errAttempts = invalid("too many failed attempts. Try again in ten minutes")
 func (c *call) checkAttempts(client string) error {
 	if !c.slow.may(client, time.Now()) {
 		return errAttempts
-	} else if c.Store.pg == nil {
-		return nil
 	}
-	var failed int
-	err := c.Store.read.QueryRowContext(c.ctx(), "SELECT count(*) FROM failed_attempts WHERE client = ? AND failed > ?",
-		hashOf(client), microsOf(c.Store.now().Add(-remembered))).Scan(&failed)
+	failed, err := c.Store.sharedFailures(c.ctx(), client)
 	if failed >= mayFail {
 		return errAttempts
 	}
@@ -58,12 +53,8 @@ func (c *call) checkAttempts(client string) error {
 
 // failAttempt counts a wrong guess, even if the client has disconnected.
 func (c *call) failAttempt(client string) {
-	if c.slow.fail(client, time.Now()); c.Store.pg == nil {
-		return
-	}
-	_, err := c.Store.exec(context.WithoutCancel(c.ctx()), "INSERT INTO failed_attempts (client, failed) VALUES (?, ?)",
-		hashOf(client), c.Store.micros())
-	if err != nil {
+	c.slow.fail(client, time.Now())
+	if err := c.Store.shareFailure(context.WithoutCancel(c.ctx()), client); err != nil {
 		c.Log.Warn("a failed attempt counts only on this server", "error", err.Error())
 	}
 }

@@ -125,9 +125,7 @@ func (g *Glance) render(out *strings.Builder, lesson bool) {
 }
 
 func (c *call) wall() error {
-	var joined int
-	err := c.Store.read.QueryRowContext(c.ctx(), `SELECT count(DISTINCT coalesce(nullif(merged, ''), id)) FROM learners
-		WHERE workshop = ? AND seen > 0 AND trial = 0 AND deleted = 0`, c.workshop.ID).Scan(&joined)
+	joined, err := c.Store.countJoined(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}

@@ -153,7 +153,7 @@ func (v *visitor) workshop(title string, tasks ...string) (id, code string) {
 	if found == nil {
 		v.t.Fatalf("there is no board: %s", body)
 	}
-	all, err := v.store.oneWorkshop(v.t.Context(), "WHERE id = ?", found[1])
+	all, err := v.store.workshopByID(v.t.Context(), found[1])
 	if err != nil {
 		v.t.Fatal(err)
 	}

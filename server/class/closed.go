@@ -83,7 +83,7 @@ func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (c *Closing) isClosed(ctx context.Context, exercise string) (bool, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if now := c.store.now(); c.closed == nil || now.Sub(c.looked).Abs() > lookAgain {
+	if now := c.store.Now(); c.closed == nil || now.Sub(c.looked).Abs() > lookAgain {
 		closed, err := c.store.closedSolutions(ctx)
 		if err != nil {
 			return false, err

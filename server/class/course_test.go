@@ -74,7 +74,7 @@ func (c *course) restart() {
 }
 
 func (c *course) workshop() *Workshop {
-	w, err := c.store.oneWorkshop(c.t.Context(), "WHERE id = ?", c.id)
+	w, err := c.store.workshopByID(c.t.Context(), c.id)
 	noError(c.t, err)
 	return w
 }

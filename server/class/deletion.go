@@ -108,3 +108,8 @@ func (s *Store) freeSpace(ctx context.Context, w *Workshop, id string) error {
 		}, l.ID)
 	})
 }
+
+// eraseWorkshop permanently erases a workshop with all its people and runs.
+func (s *Store) eraseWorkshop(ctx context.Context, id string) error {
+	return s.eraseRows(ctx, id, func(tx *sql.Tx) error { return deleteWorkshop(tx, id) })
+}

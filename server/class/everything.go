@@ -81,7 +81,7 @@ func (c *call) everything() error {
 			file.Runs = append(file.Runs, alongRun{e.Lesson, text})
 		}
 	}
-	if file.Notes, err = c.Store.staffNotes(c.ctx(), c.who.Learner, "TRUE"); err != nil {
+	if file.Notes, err = c.Store.notes(c.ctx(), c.who.Learner); err != nil {
 		return err
 	}
 	c.Response().Header().Set("Content-Disposition", `attachment; filename="quorum-lab.json"`)

@@ -125,3 +125,8 @@ func (s *Store) setExamAllowance(ctx context.Context, w *Workshop, id string, mi
 			count(attempts, "extra attempt")), s.regradePerson(tx, l.ID)
 	})
 }
+
+// examAttempts returns the attempts of all of a person's entries.
+func (s *Store) examAttempts(ctx context.Context, l *Learner) (examAttempts, error) {
+	return attemptsOf(ctx, s.read, l)
+}

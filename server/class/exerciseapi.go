@@ -2,7 +2,6 @@ package class
 
 import (
 	"cmp"
-	"database/sql"
 	"errors"
 	"net/http"
 	"strings"
@@ -18,8 +17,7 @@ func (c *call) edition() (*Edition, error) {
 	key, workshop := c.itemKey(), c.who.Learner.Workshop
 	e, err := &Edition{ID: key}, error(nil)
 	if id, ok := strings.CutPrefix(key, lessonPrefix); ok {
-		row := c.Store.read.QueryRowContext(c.ctx(), "SELECT 1 FROM readings WHERE workshop = ? AND lesson = ?", workshop, id)
-		err = none(row.Scan(new(int)))
+		err = c.Store.checkLesson(c.ctx(), workshop, id)
 	} else {
 		e, err = c.Store.Edition(c.ctx(), workshop, key)
 	}
@@ -34,7 +32,7 @@ func (c *call) attemptsFor(e *Edition) (examAttempts, error) {
 	if !e.Exam {
 		return nil, nil
 	}
-	return attemptsOf(c.ctx(), c.Store.read, c.who.Learner)
+	return c.Store.examAttempts(c.ctx(), c.who.Learner)
 }
 
 // assignment is a learner's version of an exercise.
@@ -63,7 +61,7 @@ func (c *call) assignment() (*assignment, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, now := c.who.Learner, c.Store.now()
+	l, now := c.who.Learner, c.Store.Now()
 	a := &assignment{edition: e, workshop: w, solutions: w.Solutions, passed: results[e.ID].word() == "passed"}
 	if len(e.Incidents) > 0 {
 		if err := c.Store.takeSeat(c.ctx(), l); err != nil {
@@ -114,10 +112,7 @@ func (c *call) solution() error {
 	if !a.solutions {
 		return invalid("the solution is available after your last exam attempt")
 	}
-	err = c.Store.upload(c.ctx(), lockLearner(c.who.Learner.entryID()), func(tx *sql.Tx) error {
-		return c.Store.recordHelp(tx, c.who.Learner.entryID(), a.edition.ID, c.Store.micros(), solutionHelp)
-	})
-	if err != nil {
+	if err := c.Store.recordSolutionView(c.ctx(), c.who.Learner, a.edition.ID); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, map[string]string{"solution": a.Solution})
@@ -146,7 +141,7 @@ func (c *call) work() error {
 	state := results[e.ID].word()
 	return c.JSON(http.StatusOK, map[string]any{
 		"run": work.ID, "here": work.Device == c.session.device, "over": state == "passed" || state == "waiting",
-		"age": c.Store.now().Sub(work.Seen).Seconds(), "recording": rec,
+		"age": c.Store.Now().Sub(work.Seen).Seconds(), "recording": rec,
 	})
 }
 

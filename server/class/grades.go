@@ -2,7 +2,6 @@ package class
 
 import (
 	"bytes"
-	"database/sql"
 	"errors"
 	"fmt"
 	"io"
@@ -52,10 +51,7 @@ func (c *call) grades() error {
 }
 
 func (c *call) gradeNow() error {
-	err := c.Store.change(c.ctx(), lockWorkshop(c.workshop.ID), func(tx *sql.Tx) error {
-		return c.Store.gradeNow(tx, workshopEntries, c.workshop.ID)
-	})
-	if err != nil {
+	if err := c.Store.gradeSavedRuns(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	return c.to("/grades?grading=1")

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"log/slog"
 	"time"
 
 	"quorumlab/server/internal/jobs"
@@ -64,21 +65,51 @@ func (s *Store) enqueueMissing(ctx context.Context) error {
 	return err
 }
 
-// workJobs grades together with other processes until ctx ends.
-func (j *Judging) workJobs(ctx context.Context) error {
-	return j.store.jobs.Work(ctx, jobs.Workers{
-		Count: j.Workers, Timeout: j.Timeout + storeTimeout, Log: j.log,
-		Outage: func() bool { return j.store.pg.Err() != nil },
+// gradingJob is this process's claim on grading one learner's next run.
+type gradingJob struct {
+	Learner string
+	Crashes int // earlier attempts that panicked or whose process disappeared
+	claim   jobs.Job
+}
+
+// workJobs handles jobs together with other processes until ctx ends. It requires PostgreSQL. A job is repeated unless
+// handle completes it within the timeout.
+func (s *Store) workJobs(
+	ctx context.Context, workers int, timeout time.Duration, log *slog.Logger, handle func(context.Context, gradingJob) error,
+) error {
+	return s.jobs.Work(ctx, jobs.Workers{
+		Count: workers, Timeout: timeout, Log: log,
+		Outage: func() bool { return s.pg.Err() != nil },
 		Handle: func(ctx context.Context, job jobs.Job) error {
 			// During an outage, River could not release the job either, and it would have to wait to be rescued.
-			return postgres.Retry(ctx, func() error { return j.handle(ctx, job) })
+			return postgres.Retry(ctx, func() error { return handle(ctx, gradingJob{job.Learner, job.Crashes, job}) })
 		},
 	})
 }
 
-func (j *Judging) handle(ctx context.Context, job jobs.Job) error {
-	s := j.store
-	run, err := s.nextRunOf(ctx, s.read, job.Learner)
+// completeJob ends a job and adds the learner's next one. If crashed is not nil, the same transaction postpones run for
+// that reason, so that a retry does not inherit the job's crashes. ctx must be the handler's.
+func (s *Store) completeJob(ctx context.Context, job gradingJob, run *queuedRun, crashed error) error {
+	return ignoreNone(s.tryChange(ctx, lockLearner(job.Learner), func(tx *sql.Tx) error {
+		if crashed != nil {
+			if err := s.postponeIn(tx, run, crashed); err != nil {
+				return err
+			}
+		}
+		if err := job.claim.Complete(ctx, tx); err != nil {
+			return err
+		}
+		return s.enqueue(tx, job.Learner)
+	}))
+}
+
+// workJobs grades together with other processes until ctx ends.
+func (j *Judging) workJobs(ctx context.Context) error {
+	return j.store.workJobs(ctx, j.Workers, j.Timeout+storeTimeout, j.log, j.handle)
+}
+
+func (j *Judging) handle(ctx context.Context, job gradingJob) error {
+	run, err := j.store.nextReadyOf(ctx, job.Learner)
 	var crashed error
 	if err == nil && job.Crashes >= maxCrashes {
 		run.failures, crashed = maxFailures, fmt.Errorf("graders crashed %d times while working on this run", job.Crashes)
@@ -89,15 +120,5 @@ func (j *Judging) handle(ctx context.Context, job jobs.Job) error {
 	if ignoreNone(err) != nil {
 		return err
 	}
-	return ignoreNone(s.tryChange(ctx, lockLearner(job.Learner), func(tx *sql.Tx) error {
-		if crashed != nil { // together with the job's end, so that a retry does not inherit its crashes
-			if err := s.postponeIn(tx, run, crashed); err != nil {
-				return err
-			}
-		}
-		if err := job.Complete(ctx, tx); err != nil {
-			return err
-		}
-		return s.enqueue(tx, job.Learner)
-	}))
+	return j.store.completeJob(ctx, job, run, crashed)
 }

@@ -75,6 +75,16 @@ func nextRun(
 	return nil, err
 }
 
+// nextReady returns the first waiting run that is neither postponed nor skipped, or [ErrNone].
+func (s *Store) nextReady(ctx context.Context, skip func(id, learner string) bool) (*queuedRun, error) {
+	return nextRun(ctx, s.read, skip, isReady, s.micros())
+}
+
+// nextReadyOf returns the first waiting run of a learner entry that is not postponed, or [ErrNone].
+func (s *Store) nextReadyOf(ctx context.Context, learner string) (*queuedRun, error) {
+	return s.nextRunOf(ctx, s.read, learner)
+}
+
 // Next returns the first waiting run that is not skipped, with its text, or [ErrNone]. It includes postponed runs.
 func (s *Store) Next(ctx context.Context, skip func(id, learner string) bool) (one *Submission, text []byte, err error) {
 	run, err := nextRun(ctx, s.read, skip, "TRUE")

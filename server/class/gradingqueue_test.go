@@ -169,7 +169,7 @@ func TestOnlyTheFirstResultIsRecorded(t *testing.T) {
 	c := newCourse(t, "task="+queuedTask)
 	ana := c.client().join("Ana")
 	ana.submitTicks(500)
-	stale, err := c.store.nextRunOf(t.Context(), c.store.read, ana.learner)
+	stale, err := c.store.nextReadyOf(t.Context(), ana.learner)
 	noError(t, err)
 	c.expectTotal(fullMarks)
 	before := c.store.dump(t)

@@ -73,7 +73,7 @@ func (j *Judging) postpone(ctx context.Context, run *queuedRun, why error) error
 // ask replays a recording or runs a script.
 func (j *Judging) ask(ctx context.Context, run *queuedRun) (any, error) {
 	defer metrics.Since(metrics.WorkshopReplays, time.Now())
-	l, err := loadPerson(ctx, j.store.read, run.Learner)
+	l, err := j.store.person(ctx, run.Learner)
 	if err != nil {
 		return nil, err
 	}

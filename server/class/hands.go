@@ -43,7 +43,6 @@ func (s *Store) hands(ctx context.Context, workshop string) ([]*hand, error) {
 	return all, err
 }
 
-// setHand raises or lowers the learner's hand. Changing the message keeps their place in the queue.
 func (c *call) setHand() error {
 	var request struct {
 		Raised  bool
@@ -56,20 +55,7 @@ func (c *call) setHand() error {
 	if err != nil {
 		return err
 	}
-	id, now := c.who.Learner.ID, c.Store.micros()
-	err = c.Store.tryChange(c.ctx(), lockLearner(id), func(tx *sql.Tx) error {
-		if err := markSeen(tx, id, now); err != nil {
-			return err
-		}
-		if !request.Raised {
-			return lowerHand(tx, id)
-		}
-		_, err := tx.Exec(`INSERT INTO hands (learner, message, raised) VALUES (?, ?, ?) ON CONFLICT (learner) DO UPDATE
-			SET message = excluded.message, raised = CASE WHEN hands.raised > ? THEN hands.raised ELSE excluded.raised END`,
-			id, message, now, now-handLifetime.Microseconds())
-		return err
-	})
-	if err != nil {
+	if err := c.Store.setHand(c.ctx(), c.who.Learner, request.Raised, message); err != nil {
 		return err
 	}
 	return c.helpStatus()
@@ -81,10 +67,7 @@ func lowerHand(tx *sql.Tx, learner string) error {
 }
 
 func (c *call) lowerLearnersHand() error {
-	err := c.Store.changePerson(c.ctx(), c.workshop, c.Param("learner"), func(tx *sql.Tx, l *Learner) (string, error) {
-		return "", lowerHand(tx, l.ID)
-	})
-	if err != nil {
+	if err := c.Store.lowerHand(c.ctx(), c.workshop, c.Param("learner")); err != nil {
 		return err
 	}
 	if c.FormValue("from") == "board" {
@@ -93,21 +76,54 @@ func (c *call) lowerLearnersHand() error {
 	return c.to("/live")
 }
 
-// helpStatus responds with what a learner's header shows about live teaching. Every open page polls it, so the usual
-// case, in which nothing is happening, takes one query.
+// helpStatus responds with what a learner's header shows about live teaching.
 func (c *call) helpStatus() error {
 	c.routine()
-	l, now := c.who.Learner, c.Store.now()
-	status, watchers, unread := view{}, []string{}, false
-	err := c.Store.each(c.ctx(), func(scan scanFunc) error {
+	status, err := c.Store.helpStatus(c.ctx(), c.who.Learner)
+	if err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, status)
+}
+
+// setHand raises or lowers a learner's own hand. Changing the message keeps their place in the queue.
+func (s *Store) setHand(ctx context.Context, l *Learner, raised bool, message string) error {
+	now := s.micros()
+	return s.tryChange(ctx, lockLearner(l.ID), func(tx *sql.Tx) error {
+		if err := markSeen(tx, l.ID, now); err != nil {
+			return err
+		}
+		if !raised {
+			return lowerHand(tx, l.ID)
+		}
+		_, err := tx.Exec(`INSERT INTO hands (learner, message, raised) VALUES (?, ?, ?) ON CONFLICT (learner) DO UPDATE
+			SET message = excluded.message, raised = CASE WHEN hands.raised > ? THEN hands.raised ELSE excluded.raised END`,
+			l.ID, message, now, now-handLifetime.Microseconds())
+		return err
+	})
+}
+
+// lowerHand lowers a hand on behalf of staff. It returns ErrNone if the person is not in the workshop.
+func (s *Store) lowerHand(ctx context.Context, w *Workshop, learner string) error {
+	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *Learner) (string, error) {
+		return "", lowerHand(tx, l.ID)
+	})
+}
+
+// helpStatus returns a learner's "watchers" and, if there are any, the current "presentation", their "hand" and their
+// unread "notes". Every open page polls it, so the usual case, in which nothing is happening, takes one query.
+func (s *Store) helpStatus(ctx context.Context, l *Learner) (map[string]any, error) {
+	now := s.now()
+	status, watchers, unread := map[string]any{}, []string{}, false
+	err := s.each(ctx, func(scan scanFunc) error {
 		var kind, id, text string
 		var place int
 		err := scan(&kind, &id, &text, &place)
 		switch kind {
 		case "presentation":
-			status[kind] = view{"id": id, "title": text}
+			status[kind] = map[string]any{"id": id, "title": text}
 		case "hand":
-			status[kind] = view{"message": text, "place": place}
+			status[kind] = map[string]any{"message": text, "place": place}
 		case "watcher":
 			watchers = append(watchers, text)
 		case "note":
@@ -118,15 +134,13 @@ func (c *call) helpStatus() error {
 		UNION ALL SELECT 'hand', '', message, (SELECT count(*) FROM hands AS ahead JOIN learners ON id = ahead.learner
 			WHERE workshop = ?2 AND deleted = 0 AND ahead.raised > ?5 AND ahead.raised <= hands.raised)
 			FROM hands WHERE learner IN `+personEntries+` AND raised > ?5
-		UNION ALL SELECT 'watcher', '', name, 0 FROM watchers JOIN instructors ON id = instructor WHERE learner = ?1 AND expires > ?3
+		UNION ALL SELECT 'watcher', '', name, 0 FROM watchers JOIN instructors ON id = instructor
+			WHERE learner = ?1 AND expires > ?3
 		UNION ALL SELECT 'note', '', '', 0 FROM notes WHERE learner IN `+personEntries+` AND dismissed = 0`,
 		l.ID, l.Workshop, microsOf(now), microsOf(now.Add(-abandonedAfter)), microsOf(now.Add(-handLifetime)))
 	if err == nil && unread {
-		status["notes"], err = c.Store.staffNotes(c.ctx(), l, "dismissed = 0")
-	}
-	if err != nil {
-		return err
+		status["notes"], err = s.staffNotes(ctx, l, "dismissed = 0")
 	}
 	status["watchers"] = watchers
-	return c.JSON(http.StatusOK, status)
+	return status, err
 }

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"context"
 	"database/sql"
 	"encoding/json"
 	"fmt"
@@ -57,4 +58,11 @@ func (s *Store) recordHelp(tx *sql.Tx, learner, exercise string, now int64, open
 		return err
 	}
 	return touch(tx, learner)
+}
+
+// recordSolutionView stores when a learner first viewed a solution. It must succeed before they receive it.
+func (s *Store) recordSolutionView(ctx context.Context, l *Learner, exercise string) error {
+	return s.upload(ctx, lockLearner(l.entryID()), func(tx *sql.Tx) error {
+		return s.recordHelp(tx, l.entryID(), exercise, s.micros(), solutionHelp)
+	})
 }

@@ -165,3 +165,9 @@ func (s *Store) arrangeItems(ctx context.Context, w *Workshop, items []*item, wh
 		return what, err
 	})
 }
+
+// checkLesson returns ErrNone unless a workshop has a lesson, or had it before staff removed it.
+func (s *Store) checkLesson(ctx context.Context, workshop, lesson string) error {
+	row := s.read.QueryRowContext(ctx, "SELECT 1 FROM readings WHERE workshop = ? AND lesson = ?", workshop, lesson)
+	return none(row.Scan(new(int)))
+}

@@ -160,3 +160,10 @@ const countPeople = "SELECT count(*) FROM learners WHERE merged = '' AND trial =
 func checkCapacity(tx *sql.Tx, workshop string) error {
 	return checkCount(tx, maxLearners, ErrFull, countPeople+"?", workshop)
 }
+
+// countJoined counts the people who have joined a workshop, without previews and deleted people.
+func (s *Store) countJoined(ctx context.Context, workshop string) (joined int, err error) {
+	err = s.read.QueryRowContext(ctx, `SELECT count(DISTINCT coalesce(nullif(merged, ''), id)) FROM learners
+		WHERE workshop = ? AND seen > 0 AND trial = 0 AND deleted = 0`, workshop).Scan(&joined)
+	return joined, err
+}

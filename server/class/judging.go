@@ -79,7 +79,7 @@ func (j *Judging) Run(ctx context.Context) {
 func (j *Judging) Grade(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
-	if j.store.pg != nil {
+	if j.store.shared() {
 		all.Go(func() { j.repeat(ctx, time.Minute, nil, j.store.enqueueMissing) })
 		j.repeat(ctx, time.Second, nil, j.workJobs)
 		return
@@ -136,7 +136,7 @@ func (j *Judging) claim(ctx context.Context) (*queuedRun, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	busy := func(_, learner string) bool { return j.busy[learner] }
-	run, err := nextRun(ctx, j.store.read, busy, isReady, j.store.micros())
+	run, err := j.store.nextReady(ctx, busy)
 	if err == nil {
 		j.busy[run.Learner] = true
 	}

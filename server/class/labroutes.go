@@ -16,8 +16,7 @@ import (
 
 // missingLabs returns the labs that a workshop uses and this server does not have.
 func (c *call) missingLabs(workshop string) ([]string, error) {
-	unstored, err := c.Store.words(c.ctx(),
-		"SELECT lab FROM used_labs WHERE workshop = ? AND lab NOT IN (SELECT sha256 FROM labs) ORDER BY lab", workshop)
+	unstored, err := c.Store.unstoredLabs(c.ctx(), workshop)
 	builtIn := func(lab string) bool { return lab == c.Lab || released.ByLab(lab) != nil }
 	return slices.DeleteFunc(unstored, builtIn), err
 }

@@ -148,3 +148,9 @@ func labOf(submission []byte) string {
 	}
 	return run.Lab
 }
+
+// unstoredLabs returns the SHA-256 of each lab that a workshop uses and the database does not have.
+func (s *Store) unstoredLabs(ctx context.Context, workshop string) ([]string, error) {
+	return s.words(ctx,
+		"SELECT lab FROM used_labs WHERE workshop = ? AND lab NOT IN (SELECT sha256 FROM labs) ORDER BY lab", workshop)
+}

@@ -192,3 +192,18 @@ func touch(tx *sql.Tx, learner string) error {
 	_, err := tx.Exec("UPDATE learners SET revision = revision + 1 WHERE id = ?", learner)
 	return err
 }
+
+// person finds a person, deleted or not, by the ID of any of their entries.
+func (s *Store) person(ctx context.Context, id string) (*Learner, error) {
+	return loadPerson(ctx, s.read, id)
+}
+
+// member finds a person, deleted or not. It returns ErrNone if they are in another workshop.
+func (s *Store) member(ctx context.Context, workshop, id string) (*Learner, error) {
+	return loadMember(ctx, s.read, workshop, id)
+}
+
+// allLearners is [Store.Learners] with the deleted people, whose work still takes up space.
+func (s *Store) allLearners(ctx context.Context, workshop string) ([]*Learner, error) {
+	return sortedByName(loadPeople(ctx, s.read, "workshop = ? AND trial = 0", workshop))
+}

@@ -2,8 +2,6 @@ package class
 
 import (
 	"cmp"
-	"database/sql"
-	"encoding/json"
 	"net/http"
 	"strings"
 
@@ -12,7 +10,7 @@ import (
 
 // livePage shows the raised hands and the presentations.
 func (c *call) livePage() error {
-	all, err := loadPresentations(c.ctx(), c.Store.read, "workshop = ?", c.workshop.ID)
+	all, err := c.Store.presentations(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -50,7 +48,7 @@ func (c *call) startPresenting() error {
 	if err != nil {
 		return err
 	}
-	running, err := loadPresentations(c.ctx(), c.Store.read, "workshop = ? AND ended = 0", c.workshop.ID)
+	running, err := c.Store.runningPresentations(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -78,8 +76,7 @@ func (c *call) endPresentation() error {
 			Text: "It becomes a recording that the workshop's learners can replay. It cannot be resumed.",
 		})
 	}
-	_, err = c.Store.exec(c.ctx(), "UPDATE presentations SET ended = seen, revision = revision + 1 WHERE id = ? AND ended = 0", p.ID)
-	return c.saved(err, "/live")
+	return c.saved(c.Store.endPresentation(c.ctx(), p.ID), "/live")
 }
 
 func (c *call) deletePresentation() error {
@@ -93,12 +90,7 @@ func (c *call) deletePresentation() error {
 			Text: "This also deletes its questions and answers. You cannot undo it.",
 		})
 	}
-	return c.saved(c.Store.change(c.ctx(), lockWorkshop(c.workshop.ID), func(tx *sql.Tx) error {
-		if err := c.Store.note(tx, c.workshop, "Deleted the presentation “"+p.Title+"”"); err != nil {
-			return err
-		}
-		return deletePresentations(tx, "id", p.ID)
-	}), "/live")
+	return c.saved(c.Store.deletePresentation(c.ctx(), c.workshop, p), "/live")
 }
 
 // streamPresentation serves followers, including staff, and with the parameter "presenter" the presenter's own view.
@@ -125,45 +117,13 @@ func (c *call) presentationRecording() error {
 		}
 		return c.JSON(http.StatusOK, view{"begun": run.Begun, "inputs": run.Inputs, "ticks": run.Tick})
 	}
-	type part struct {
-		Run   string `json:"run"`
-		Title string `json:"title"`
-		From  int    `json:"from"`
-		To    int    `json:"to"`
-	}
-	parts, err := selectAll(c.ctx(), c.Store.read, func(p *part) []any { return []any{&p.Run, &p.Title, &p.From, &p.To} },
-		"SELECT id, title, first_tick, ticks FROM presented_runs WHERE presentation = ? ORDER BY began, id", p.ID)
+	parts, err := c.Store.presentedParts(c.ctx(), p.ID)
 	if err != nil {
 		return err
 	}
-	polls, err := c.recordedPolls(p)
+	polls, err := c.Store.recordedPolls(c.ctx(), p, c.workshop != nil)
 	if err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{"title": p.Title, "presenter": p.Presenter, "parts": parts, "polls": polls})
-}
-
-type recordedPoll struct {
-	poll
-	Run  string `json:"run"`
-	Tick int    `json:"tick"`
-	body []byte
-}
-
-func (c *call) recordedPolls(p *presentation) ([]*recordedPoll, error) {
-	all, err := selectAll(c.ctx(), c.Store.read, func(q *recordedPoll) []any { return []any{&q.Run, &q.Tick, &q.body} },
-		"SELECT run, tick, body FROM polls WHERE presentation = ? ORDER BY asked, id", p.ID)
-	if err != nil {
-		return nil, err
-	}
-	for _, q := range all {
-		if err := json.Unmarshal(q.body, &q.poll); err != nil {
-			return nil, err
-		}
-		q.Closed = !p.Ended.IsZero()
-		if err := c.Store.preparePoll(c.ctx(), p.ID, &q.poll, c.workshop != nil); err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
 }

@@ -57,7 +57,7 @@ func (c *call) routine() { c.Set("routine", true) }
 // stream responds with server-sent events if the request accepts them, and otherwise with one frame.
 func (c *call) stream(source live.Source, person string, lifetime time.Duration) error {
 	c.routine()
-	follower, err := c.Store.hub.Follow(source, person, live.ParseCursor(c.QueryParams()))
+	follower, err := c.Store.follow(source, person, live.ParseCursor(c.QueryParams()))
 	if err != nil {
 		return echo.NewHTTPError(http.StatusTooManyRequests, sentence(err))
 	}
@@ -109,4 +109,9 @@ func (s *Store) extendInputs(ctx context.Context, next, previous *live.Snapshot,
 	}
 	next.Inputs = next.Inputs[:count:count]
 	return nil
+}
+
+// follow subscribes a person to a source. It fails only if too many streams are open. Close the follower.
+func (s *Store) follow(source live.Source, person string, from live.Cursor) (*live.Follower, error) {
+	return s.hub.Follow(source, person, from)
 }

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"database/sql"
 	"errors"
 	"fmt"
 	"net/http"
@@ -12,7 +11,7 @@ import (
 
 // room returns the learner's workshop, without its number of people.
 func (c *call) room() (*Workshop, error) {
-	return first(c.Store.loadWorkshops(c.ctx(), "0", "WHERE id = ?", c.who.Learner.Workshop))
+	return c.Store.workshopOf(c.ctx(), c.who.Learner)
 }
 
 // own returns the learner's workshop and results.
@@ -53,7 +52,7 @@ func (c *call) progress(w *Workshop, l *Learner) ([]itemProgress, error) {
 	if err != nil {
 		return nil, err
 	}
-	started, err := c.Store.words(c.ctx(), "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries, l.ID)
+	started, err := c.Store.startedItems(c.ctx(), l)
 	if err != nil {
 		return nil, err
 	}
@@ -61,7 +60,7 @@ func (c *call) progress(w *Workshop, l *Learner) ([]itemProgress, error) {
 	for i, it := range items {
 		st, dates := results.of(l.ID, it.Key()), w.window(it.Section, l)
 		line := itemProgress{
-			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Open: !c.Store.now().Before(dates.Opens),
+			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Open: !c.Store.Now().Before(dates.Opens),
 			Status: st.summary(it.Points, slices.Contains(started, it.Key())), State: st.verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
 		}
@@ -116,15 +115,15 @@ func (c *call) mine() error {
 	}
 	data := view{
 		"Learner": l, "Entry": l.entryID(), "Workshop": w, "Items": items, "Total": total, "Most": most,
-		"Dates": w.window("", l), "Closed": errors.Is(w.Open(c.Store.now(), l), ErrClosed), "Staff": c.who.Instructor != "",
+		"Dates": w.window("", l), "Closed": errors.Is(w.Open(c.Store.Now(), l), ErrClosed), "Staff": c.who.Instructor != "",
 	}
 	if data["MissingLabs"], err = c.missingLabs(w.ID); err != nil {
 		return err
 	}
-	if data["Presentations"], err = loadPresentations(c.ctx(), c.Store.read, "workshop = ? AND run <> ''", w.ID); err != nil {
+	if data["Presentations"], err = c.Store.replayablePresentations(c.ctx(), w.ID); err != nil {
 		return err
 	}
-	if data["Notes"], err = c.Store.staffNotes(c.ctx(), l, "TRUE"); err != nil {
+	if data["Notes"], err = c.Store.notes(c.ctx(), l); err != nil {
 		return err
 	}
 	if data["Memberships"], err = c.Store.memberships(c.ctx(), c.session); err != nil {
@@ -143,11 +142,8 @@ func (c *call) myLink() error {
 	if c.who.Learner.Trial {
 		return invalid("a preview has no personal link")
 	}
-	entry, word := c.who.Learner.entryID(), ""
-	err := c.Store.tryChange(c.ctx(), lockLearner(entry), func(tx *sql.Tx) (err error) {
-		word, err = c.Store.addLink(tx, entry)
-		return err
-	})
+	entry := c.who.Learner.entryID()
+	word, err := c.Store.createLink(c.ctx(), entry)
 	if err != nil {
 		return err
 	}

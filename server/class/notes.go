@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"net/http"
@@ -63,29 +64,8 @@ func (c *call) sendNote() error {
 		request.Tick < 0 || request.Tick > recording.MaxTicks {
 		return invalid("a note needs an ID, and a tick within its run")
 	}
-	err = c.Store.changePerson(c.ctx(), c.workshop, c.Param("learner"), func(tx *sql.Tx, l *Learner) (string, error) {
-		if request.Lower {
-			if err := lowerHand(tx, l.ID); err != nil || message == "" {
-				return "", err
-			}
-		}
-		entry := l.ID
-		if request.Run != "" { // the note stays with the run if a merge is undone
-			work, err := first(c.Store.works(c.ctx(), tx, "id = ?2 AND learner IN "+personEntries, l.ID, request.Run))
-			if err != nil {
-				return "", err
-			}
-			entry = work.Learner
-		}
-		_, err := tx.Exec(`INSERT INTO notes (learner, id, instructor, work, tick, message, sent) VALUES (?, ?, ?, ?, ?, ?, ?)
-			ON CONFLICT DO NOTHING`, entry, request.ID, c.who.Instructor, request.Run, request.Tick, message, c.Store.micros())
-		if err != nil {
-			return "", err
-		}
-		return "", checkCount(tx, maxNotes, invalid("a learner can receive at most %d notes", maxNotes),
-			"SELECT count(*) FROM notes WHERE learner = ?", entry)
-	})
-	if err != nil {
+	note := &staffNote{ID: request.ID, Message: message, Run: request.Run, Tick: request.Tick}
+	if err := c.Store.sendNote(c.ctx(), c.workshop, c.Param("learner"), note, request.Lower); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{})
@@ -95,27 +75,73 @@ func (c *call) dismissNote() error {
 	if err := c.withBody(func([]byte) error { return nil }); err != nil {
 		return err
 	}
-	rows, err := c.Store.exec(c.ctx(), "UPDATE notes SET dismissed = 1 WHERE id = ?2 AND learner IN "+personEntries,
-		c.who.Learner.ID, c.Param("note"))
-	if err != nil {
+	if err := c.Store.dismissNote(c.ctx(), c.who.Learner, c.Param("note")); err != nil {
 		return err
-	} else if rows == 0 {
-		return ErrNone
 	}
 	return c.helpStatus()
 }
 
 // notedRun responds with a note and the run that it is pinned to.
 func (c *call) notedRun() error {
-	note, err := first(c.Store.staffNotes(c.ctx(), c.who.Learner, "id = ?2", c.Param("note")))
-	if err != nil {
-		return err
-	} else if !note.Replayable {
-		return ErrNone
-	}
-	rec, _, err := loadRecording(c.ctx(), c.Store.read, note.Run)
+	note, rec, err := c.Store.notedRun(c.ctx(), c.who.Learner, c.Param("note"))
 	if err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{"note": note, "recording": rec})
+}
+
+// notes returns all notes to a person, the oldest first.
+func (s *Store) notes(ctx context.Context, l *Learner) ([]*staffNote, error) {
+	return s.staffNotes(ctx, l, "TRUE")
+}
+
+// notesSince returns the notes to a person that were sent after a time, the oldest first.
+func (s *Store) notesSince(ctx context.Context, l *Learner, since time.Time) ([]*staffNote, error) {
+	return s.staffNotes(ctx, l, "sent > ?2", microsOf(since))
+}
+
+// sendNote stores the ID, message, run and tick of a note from the staff member who loaded w. Repeating it stores
+// nothing. With lower, the same transaction lowers the learner's hand, and the message may be empty.
+func (s *Store) sendNote(ctx context.Context, w *Workshop, learner string, n *staffNote, lower bool) error {
+	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *Learner) (string, error) {
+		if lower {
+			if err := lowerHand(tx, l.ID); err != nil || n.Message == "" {
+				return "", err
+			}
+		}
+		entry := l.ID
+		if n.Run != "" { // the note stays with the run if a merge is undone
+			work, err := first(s.works(ctx, tx, "id = ?2 AND learner IN "+personEntries, l.ID, n.Run))
+			if err != nil {
+				return "", err
+			}
+			entry = work.Learner
+		}
+		_, err := tx.Exec(`INSERT INTO notes (learner, id, instructor, work, tick, message, sent) VALUES (?, ?, ?, ?, ?, ?, ?)
+			ON CONFLICT DO NOTHING`, entry, n.ID, w.actor(), n.Run, n.Tick, n.Message, s.micros())
+		if err != nil {
+			return "", err
+		}
+		return "", checkCount(tx, maxNotes, invalid("a learner can receive at most %d notes", maxNotes),
+			"SELECT count(*) FROM notes WHERE learner = ?", entry)
+	})
+}
+
+// dismissNote marks a note as read. It returns ErrNone unless the note is to this person.
+func (s *Store) dismissNote(ctx context.Context, l *Learner, id string) error {
+	rows, err := s.exec(ctx, "UPDATE notes SET dismissed = 1 WHERE id = ?2 AND learner IN "+personEntries, l.ID, id)
+	if err == nil && rows == 0 {
+		return ErrNone
+	}
+	return err
+}
+
+// notedRun returns a note to a person and the run that it is pinned to, or ErrNone if they may not replay it.
+func (s *Store) notedRun(ctx context.Context, l *Learner, id string) (*staffNote, *recording.Recording, error) {
+	note, err := first(s.staffNotes(ctx, l, "id = ?2", id))
+	if err != nil || !note.Replayable {
+		return nil, nil, cmp.Or(err, ErrNone)
+	}
+	rec, _, err := loadRecording(ctx, s.read, note.Run)
+	return note, rec, err
 }

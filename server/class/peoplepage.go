@@ -49,7 +49,7 @@ func (c *call) roster() error {
 	if err != nil {
 		return refuse(err)
 	}
-	plan, skipped, err := planImport(c.ctx(), c.Store.read, c.workshop, roster)
+	plan, skipped, err := c.Store.previewImport(c.ctx(), c.workshop, roster)
 	if err != nil {
 		return err
 	}

@@ -76,3 +76,12 @@ func (s *Store) Invite(ctx context.Context, w *Workshop) (people []*Learner, wor
 	})
 	return people, words, err
 }
+
+// createLink returns the secret of another personal link for a learner entry. Its most recent links keep working.
+func (s *Store) createLink(ctx context.Context, entry string) (word string, err error) {
+	err = s.tryChange(ctx, lockLearner(entry), func(tx *sql.Tx) (err error) {
+		word, err = s.addLink(tx, entry)
+		return err
+	})
+	return word, err
+}

@@ -7,7 +7,7 @@ import (
 
 // addressedPerson returns the person in the address, who may be deleted.
 func (c *call) addressedPerson() (*Learner, error) {
-	return loadMember(c.ctx(), c.Store.read, c.workshop.ID, c.Param("learner"))
+	return c.Store.member(c.ctx(), c.workshop.ID, c.Param("learner"))
 }
 
 func (c *call) personPath() string { return "/people/" + c.Param("learner") }
@@ -28,7 +28,7 @@ func (c *call) person() error {
 	if data["Others"], err = c.Store.Learners(c.ctx(), w.ID); err != nil {
 		return err
 	}
-	attempts, err := attemptsOf(c.ctx(), c.Store.read, l)
+	attempts, err := c.Store.examAttempts(c.ctx(), l)
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (c *call) examAllowance() error {
 }
 
 func (c *call) merge() error {
-	into, err := loadMember(c.ctx(), c.Store.read, c.workshop.ID, c.FormValue("into"))
+	into, err := c.Store.member(c.ctx(), c.workshop.ID, c.FormValue("into"))
 	if err != nil {
 		return err
 	}

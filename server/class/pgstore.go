@@ -85,6 +85,9 @@ func (s *Store) admitRequest(ctx context.Context, cookie string) (found session,
 // Now returns the time that decides deadlines. With PostgreSQL, it is the database server's.
 func (s *Store) Now() time.Time { return s.now() }
 
+// shared reports whether other processes can use the same database, which is the case on PostgreSQL.
+func (s *Store) shared() bool { return s.pg != nil }
+
 // commit runs a transaction on either database.
 func (s *Store) commit(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
 	if s.pg == nil {

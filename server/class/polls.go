@@ -84,7 +84,6 @@ func (s *Store) preparePoll(ctx context.Context, presentation string, q *poll, s
 	return err
 }
 
-// answerPoll stores or replaces a learner's answer to the open poll.
 func (c *call) answerPoll() error {
 	p, err := c.presentation()
 	if err != nil {
@@ -98,30 +97,61 @@ func (c *call) answerPoll() error {
 	if err != nil {
 		return err
 	}
-	err = c.Store.upload(c.ctx(), lockPart(p.workshop, p.ID), func(tx *sql.Tx) error {
-		if err := markSeen(tx, c.who.Learner.ID, c.Store.micros()); err != nil {
+	if err := c.Store.answerPoll(c.ctx(), p, c.who.Learner, request.Poll, answer); err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, view{})
+}
+
+// recordedPoll is a poll with the instant of the recording at which it was asked.
+type recordedPoll struct {
+	poll
+	Run  string `json:"run"`
+	Tick int    `json:"tick"`
+	body []byte
+}
+
+// recordedPolls returns a presentation's polls in order, with only the results that staff or learners may see.
+func (s *Store) recordedPolls(ctx context.Context, p *presentation, staff bool) ([]*recordedPoll, error) {
+	all, err := selectAll(ctx, s.read, func(q *recordedPoll) []any { return []any{&q.Run, &q.Tick, &q.body} },
+		"SELECT run, tick, body FROM polls WHERE presentation = ? ORDER BY asked, id", p.ID)
+	if err != nil {
+		return nil, err
+	}
+	for _, q := range all {
+		if err := json.Unmarshal(q.body, &q.poll); err != nil {
+			return nil, err
+		}
+		q.Closed = !p.Ended.IsZero()
+		if err := s.preparePoll(ctx, p.ID, &q.poll, staff); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// answerPoll stores or replaces a learner's answer. It refuses one to any poll but the open one.
+func (s *Store) answerPoll(ctx context.Context, p *presentation, l *Learner, pollID, answer string) error {
+	return s.upload(ctx, lockPart(p.workshop, p.ID), func(tx *sql.Tx) error {
+		if err := markSeen(tx, l.ID, s.micros()); err != nil {
 			return err
 		}
 		// The poll may have closed while the request's body was arriving.
-		p, err := first(loadPresentations(c.ctx(), tx, "id = ?", p.ID))
+		p, err := first(loadPresentations(ctx, tx, "id = ?", p.ID))
 		if err != nil {
 			return err
 		}
-		switch s, err := p.scene(); {
+		switch shown, err := p.scene(); {
 		case err != nil:
 			return err
-		case s.Poll == nil || s.Poll.ID != request.Poll || s.Poll.Closed || !p.Ended.IsZero():
+		case shown.Poll == nil || shown.Poll.ID != pollID || shown.Poll.Closed || !p.Ended.IsZero():
 			return invalid("this question is closed")
-		case len(s.Poll.Choices) > 0 && !slices.Contains(s.Poll.Choices, answer):
+		case len(shown.Poll.Choices) > 0 && !slices.Contains(shown.Poll.Choices, answer):
 			return invalid("select one of the choices")
 		}
 		_, err = tx.Exec(`INSERT INTO poll_answers (presentation, poll, learner, answer) VALUES (?, ?, ?, ?)
 			ON CONFLICT (presentation, poll, learner) DO UPDATE SET answer = excluded.answer`,
-			p.ID, request.Poll, c.who.Learner.ID, answer)
+			p.ID, pollID, l.ID, answer)
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	return c.JSON(http.StatusOK, view{})
 }

@@ -65,7 +65,7 @@ func (c *call) presentation() (*presentation, error) {
 	} else {
 		workshop = c.who.Learner.Workshop
 	}
-	return first(loadPresentations(c.ctx(), c.Store.read, "id = ? AND workshop = ?", c.Param("presentation"), workshop))
+	return c.Store.presentation(c.ctx(), workshop, c.Param("presentation"))
 }
 
 // startPresentation also ends the workshop's current one.
@@ -104,13 +104,13 @@ func deletePresentations(tx *sql.Tx, column, value string) error {
 }
 
 // presentationState returns what pages show beside the run. Learners see a poll's results only once it is closed.
-func (s *Store) presentationState(ctx context.Context, p *presentation, staff bool) (view, error) {
+func (s *Store) presentationState(ctx context.Context, p *presentation, staff bool) (map[string]any, error) {
 	shown, err := p.scene()
 	if err == nil && shown.Poll != nil {
 		shown.Poll.Closed = shown.Poll.Closed || !p.Ended.IsZero()
 		err = s.preparePoll(ctx, p.ID, shown.Poll, staff)
 	}
-	return view{"title": p.Title, "presenter": p.Presenter, "ended": !p.Ended.IsZero(), "scene": shown}, err
+	return map[string]any{"title": p.Title, "presenter": p.Presenter, "ended": !p.Ended.IsZero(), "scene": shown}, err
 }
 
 // presentedRun reads a run into a snapshot.
@@ -144,4 +144,54 @@ func (s *Store) presentationSource(id string, staff bool) live.Source {
 		return next, s.presentedRun(ctx, id, next, previous)
 	}
 	return source
+}
+
+// presentations returns all presentations of a workshop, the newest first. Only the first can be running.
+func (s *Store) presentations(ctx context.Context, workshop string) ([]*presentation, error) {
+	return loadPresentations(ctx, s.read, "workshop = ?", workshop)
+}
+
+// runningPresentations returns the presentation that has not ended, if there is one.
+func (s *Store) runningPresentations(ctx context.Context, workshop string) ([]*presentation, error) {
+	return loadPresentations(ctx, s.read, "workshop = ? AND ended = 0", workshop)
+}
+
+// replayablePresentations returns the presentations that have shown a run, the newest first.
+func (s *Store) replayablePresentations(ctx context.Context, workshop string) ([]*presentation, error) {
+	return loadPresentations(ctx, s.read, "workshop = ? AND run <> ''", workshop)
+}
+
+// presentation returns ErrNone unless the presentation belongs to the workshop.
+func (s *Store) presentation(ctx context.Context, workshop, id string) (*presentation, error) {
+	return first(loadPresentations(ctx, s.read, "id = ? AND workshop = ?", id, workshop))
+}
+
+// endPresentation ends a presentation as of its last update. Repeating it changes nothing.
+func (s *Store) endPresentation(ctx context.Context, id string) error {
+	_, err := s.exec(ctx, "UPDATE presentations SET ended = seen, revision = revision + 1 WHERE id = ? AND ended = 0", id)
+	return err
+}
+
+// deletePresentation deletes a presentation with its runs, polls and answers, and adds that to the history.
+func (s *Store) deletePresentation(ctx context.Context, w *Workshop, p *presentation) error {
+	return s.change(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		if err := s.note(tx, w, "Deleted the presentation “"+p.Title+"”"); err != nil {
+			return err
+		}
+		return deletePresentations(tx, "id", p.ID)
+	})
+}
+
+// presentedPart is one run of a presentation, with the range of ticks that was shown.
+type presentedPart struct {
+	Run   string `json:"run"`
+	Title string `json:"title"`
+	From  int    `json:"from"`
+	To    int    `json:"to"`
+}
+
+// presentedParts returns a presentation's runs in the order in which they began.
+func (s *Store) presentedParts(ctx context.Context, id string) ([]*presentedPart, error) {
+	return selectAll(ctx, s.read, func(p *presentedPart) []any { return []any{&p.Run, &p.Title, &p.From, &p.To} },
+		"SELECT id, title, first_tick, ticks FROM presented_runs WHERE presentation = ? ORDER BY began, id", id)
 }

@@ -15,9 +15,10 @@ import (
 	"quorumlab/server/internal/live"
 )
 
+// Reasons why a presenter's update is refused.
 var (
-	errPresentationEnded = echo.NewHTTPError(http.StatusGone, "This presentation has ended.")
-	errOtherPresenter    = echo.NewHTTPError(http.StatusConflict, "This presentation continues in another tab or browser.")
+	errPresentationEnded = errors.New("this presentation has ended")
+	errOtherPresenter    = errors.New("this presentation continues in another tab or browser")
 	errPresentationFull  = invalid("a presentation can have at most %d clusters and branches, %d questions and %d MB of "+
 		"input. End it and start another", maxPresentedRuns, maxPolls, maxPresentationBytes>>20)
 )
@@ -63,7 +64,6 @@ func (u *presenterUpdate) check() (err error) {
 	return s.Poll.check()
 }
 
-// present stores a presenter's update, and then announces it to the followers.
 func (c *call) present() error {
 	c.routine()
 	p, err := c.presentation()
@@ -74,24 +74,37 @@ func (c *call) present() error {
 	if err := c.readJSON(&u); err != nil {
 		return err
 	}
-	if err := u.check(); err != nil {
+	switch err := c.Store.updatePresentation(c.ctx(), p, c.who.Instructor, &u); {
+	case errors.Is(err, errGap): // for example, after the database was restored
+		return c.JSON(http.StatusOK, view{"restart": true})
+	case errors.Is(err, errPresentationEnded):
+		return echo.NewHTTPError(http.StatusGone, sentence(err))
+	case errors.Is(err, errOtherPresenter):
+		return echo.NewHTTPError(http.StatusConflict, sentence(err))
+	case err != nil:
 		return err
 	}
-	if u.Scene == nil && u.Begun == nil && len(u.Inputs) == 0 && !u.End && !u.Take {
-		_, err = p.continuedBy(c.ctx(), c.Store.read, &u)
-	} else {
-		err = c.Store.upload(c.ctx(), lockPart(p.workshop, p.ID), func(tx *sql.Tx) (err error) {
-			p.revision, err = c.Store.storeUpdate(c.ctx(), tx, p.ID, c.who.Instructor, &u)
+	return c.JSON(http.StatusOK, view{})
+}
+
+// updatePresentation validates and stores a presenter's update, and only then announces it, so that followers never
+// wait for inputs that the database lacks. It returns errGap if the update does not continue the stored run.
+func (s *Store) updatePresentation(ctx context.Context, p *presentation, presenter string, u *presenterUpdate) error {
+	err := u.check()
+	switch {
+	case err != nil:
+	case u.Scene == nil && u.Begun == nil && len(u.Inputs) == 0 && !u.End && !u.Take:
+		_, err = p.continuedBy(ctx, s.read, u)
+	default:
+		err = s.upload(ctx, lockPart(p.workshop, p.ID), func(tx *sql.Tx) (err error) {
+			p.revision, err = s.storeUpdate(ctx, tx, p.ID, presenter, u)
 			return err
 		})
 	}
-	if errors.Is(err, errGap) { // for example, after the database was restored
-		return c.JSON(http.StatusOK, view{"restart": true})
-	} else if err != nil {
-		return err
+	if err == nil {
+		s.hub.Publish(live.Horizon{Topic: p.ID, Revision: p.revision, Sequence: u.Sequence, Tick: u.Tick, Look: u.Look})
 	}
-	c.Store.hub.Publish(live.Horizon{Topic: p.ID, Revision: p.revision, Sequence: u.Sequence, Tick: u.Tick, Look: u.Look})
-	return c.JSON(http.StatusOK, view{})
+	return err
 }
 
 // continuedBy checks that an update continues the current run, and returns its inputs that are not stored yet.
@@ -165,7 +178,7 @@ func (s *Store) beginPresentedRun(tx *sql.Tx, p *presentation, u *presenterUpdat
 	if err == nil {
 		_, err = recording.Parse(begun)
 	}
-	if err != nil || len(begun) > maxForm {
+	if err != nil || len(begun) > maxBegunBytes {
 		return invalid("%v", errNews)
 	}
 	p.run, p.bytes = u.Run, p.bytes+int64(len(begun)+rowBytes)

@@ -91,7 +91,7 @@ func (c *call) inside(status int, name string, data view) (err error) {
 		}
 	}
 	maps.Copy(data, view{
-		"Workshop": w, "Sections": w.sections, "Tabs": navigation, "State": w.state(c.Store.now()),
+		"Workshop": w, "Sections": w.sections, "Tabs": navigation, "State": w.state(c.Store.Now()),
 		"Base": c.subpath() + "/class/w/" + w.ID, "Manages": w.role >= instructors, "Owns": w.role == owners,
 		"Query": c.QueryParams(),
 	})

@@ -134,3 +134,8 @@ func mergeColumns(stored string, imported map[string]string) (string, error) {
 	text, err := json.Marshal(columns)
 	return string(text), err
 }
+
+// previewImport is [Store.Plan], and also names the deleted and merged people whom the import skips.
+func (s *Store) previewImport(ctx context.Context, w *Workshop, roster *sheet.Roster) (*sheet.Plan, []string, error) {
+	return planImport(ctx, s.read, w, roster)
+}

@@ -110,3 +110,14 @@ func (s *Store) savedRecording(ctx context.Context, w *Workshop, id string) ([]b
 	}
 	return json.Marshal(rec)
 }
+
+// startedItems returns the keys of the items of which a person has a saved run.
+func (s *Store) startedItems(ctx context.Context, l *Learner) ([]string, error) {
+	return s.words(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries, l.ID)
+}
+
+// startedInAttempt returns the exam tasks of which a person has a saved run in one attempt.
+func (s *Store) startedInAttempt(ctx context.Context, l *Learner, attempt string) ([]string, error) {
+	return s.words(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries+" AND attempt = ?2",
+		l.ID, attempt)
+}

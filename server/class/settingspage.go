@@ -2,7 +2,6 @@ package class
 
 import (
 	"cmp"
-	"database/sql"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -124,7 +123,7 @@ func (c *call) eraseWorkshop() error {
 			Text: "This erases " + count(w.Learners, "person") + " with all runs and grades. It cannot be undone.",
 		})
 	}
-	if err := c.Store.eraseRows(c.ctx(), w.ID, func(tx *sql.Tx) error { return deleteWorkshop(tx, w.ID) }); err != nil {
+	if err := c.Store.eraseWorkshop(c.ctx(), w.ID); err != nil {
 		return err
 	}
 	c.Log.Info("workshop erased", "workshop", w.ID, "instructor", c.who.Instructor)
@@ -153,7 +152,7 @@ func (c *call) history() error {
 }
 
 func (c *call) storagePage() error {
-	people, err := sortedByName(loadPeople(c.ctx(), c.Store.read, "workshop = ? AND trial = 0", c.workshop.ID))
+	people, err := c.Store.allLearners(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -163,8 +162,9 @@ func (c *call) storagePage() error {
 	}
 	slices.SortStableFunc(people, func(a, b *Learner) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	people, pages := paginate(people, c.QueryParams())
+	learnerQuota, workshopQuota := c.Store.quotas()
 	return c.inside(http.StatusOK, "storage", view{
 		"People": people, "Pager": pages, "Total": total,
-		"LearnerQuota": c.Store.storage.learnerQuota, "WorkshopQuota": c.Store.storage.workshopQuota,
+		"LearnerQuota": learnerQuota, "WorkshopQuota": workshopQuota,
 	})
 }

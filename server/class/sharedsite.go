@@ -137,22 +137,35 @@ func (s *sharedSite) find(ctx context.Context, path string) (*site.Site, error) 
 	if found := s.cache[path]; found != nil {
 		return found, nil
 	}
-	var description, plain, gzip, brotli []byte
-	err := s.store.read.QueryRowContext(ctx, "SELECT description, plain, gzip, brotli FROM assets WHERE path = ?", path).
-		Scan(&description, &plain, &gzip, &brotli)
-	if errors.Is(err, sql.ErrNoRows) {
+	asset, err := s.store.asset(ctx, path)
+	if errors.Is(err, ErrNone) {
 		return s.own, nil
-	}
-	var file site.File
-	if err := errors.Join(err, json.Unmarshal(description, &file)); err != nil {
+	} else if err != nil {
 		return nil, err
 	}
 	if s.cached > maxAssetCache {
 		s.cache, s.cached = map[string]*site.Site{}, 0
 	}
 	name := path[1:]
-	s.cached += len(plain) + len(gzip) + len(brotli)
-	s.cache[path] = site.New(site.List{Files: []site.File{file}},
-		map[string][]byte{name: plain, name + ".gz": gzip, name + ".br": brotli}, nil)
+	s.cached += len(asset.Plain) + len(asset.Gzip) + len(asset.Brotli)
+	s.cache[path] = site.New(site.List{Files: []site.File{asset.File}},
+		map[string][]byte{name: asset.Plain, name + ".gz": asset.Gzip, name + ".br": asset.Brotli}, nil)
 	return s.cache[path], nil
+}
+
+// asset is a file of a shared site. It has either plain content or both compressed forms.
+type asset struct {
+	File                site.File
+	Plain, Gzip, Brotli []byte
+}
+
+// asset returns a file that any server has stored with [Store.ShareSite], or ErrNone. It requires PostgreSQL.
+func (s *Store) asset(ctx context.Context, path string) (*asset, error) {
+	a, description := &asset{}, []byte(nil)
+	err := s.read.QueryRowContext(ctx, "SELECT description, plain, gzip, brotli FROM assets WHERE path = ?", path).
+		Scan(&description, &a.Plain, &a.Gzip, &a.Brotli)
+	if err != nil {
+		return nil, none(err)
+	}
+	return a, json.Unmarshal(description, &a.File)
 }

@@ -42,7 +42,7 @@ func (c *call) compare() error {
 		if err != nil {
 			return err
 		}
-		l, err := loadPerson(c.ctx(), c.Store.read, run.Learner)
+		l, err := c.Store.person(c.ctx(), run.Learner)
 		if err != nil {
 			return err
 		}

@@ -47,7 +47,7 @@ func TestSame(t *testing.T) {
 			t.Fatalf("%s: %d %s", c.name, status, body)
 		}
 	}
-	w, err := r.store.oneWorkshop(t.Context(), "WHERE id = ?", id)
+	w, err := r.store.workshopByID(t.Context(), id)
 	if err != nil {
 		t.Fatal(err)
 	}

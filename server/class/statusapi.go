@@ -50,11 +50,11 @@ func (c *call) standing() error {
 
 // examStatus uses durations instead of times, because a browser's clock can be wrong.
 func (c *call) examStatus(w *Workshop, l *Learner) (map[string]any, error) {
-	attempts, err := attemptsOf(c.ctx(), c.Store.read, l)
+	attempts, err := c.Store.examAttempts(c.ctx(), l)
 	if err != nil {
 		return nil, err
 	}
-	now := c.Store.now()
+	now := c.Store.Now()
 	status := map[string]any{"minutes": c.examMinutes(w) + l.ExtraMinutes}
 	if w.ExamAttempts > 0 && !l.Trial {
 		status["attemptsLeft"] = max(0, w.attemptLimit(l)-len(attempts))
@@ -63,8 +63,7 @@ func (c *call) examStatus(w *Workshop, l *Learner) (map[string]any, error) {
 		status["blocked"] = sentence(blocked)
 	}
 	if a := attempts.last(); a.ID != "" {
-		opened, err := c.Store.words(c.ctx(),
-			"SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries+" AND attempt = ?2", l.ID, a.ID)
+		opened, err := c.Store.startedInAttempt(c.ctx(), l, a.ID)
 		if err != nil {
 			return nil, err
 		}

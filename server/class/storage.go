@@ -75,6 +75,11 @@ func (s *Store) SetQuotas(learner, workshop int64) {
 	s.storage.learnerQuota, s.storage.workshopQuota = learner, workshop
 }
 
+// quotas returns how many bytes of work a learner and a workshop can store.
+func (s *Store) quotas() (learner, workshop int64) {
+	return s.storage.learnerQuota, s.storage.workshopQuota
+}
+
 // HoldReserve sets disk space aside, if there is enough. The store releases it when a change by staff
 // would otherwise fail, so a server calls this periodically.
 func (s *Store) HoldReserve() error {

@@ -92,7 +92,7 @@ func (s *Store) submitSaved(ctx context.Context, work *Work) (retry time.Time, e
 	if err != nil || e.Script {
 		return retry, err
 	}
-	w, err := s.oneWorkshop(ctx, "WHERE id = ?", l.Workshop)
+	w, err := s.workshopByID(ctx, l.Workshop)
 	if err != nil {
 		return retry, err
 	}
@@ -183,5 +183,12 @@ func (s *Store) submitSnapshot(ctx context.Context, run *runUpload, received tim
 			return nil
 		}
 		return err
+	})
+}
+
+// gradeSavedRuns makes a workshop's saved runs due for grading, without waiting for their learners to pause.
+func (s *Store) gradeSavedRuns(ctx context.Context, workshop string) error {
+	return s.change(ctx, lockWorkshop(workshop), func(tx *sql.Tx) error {
+		return s.gradeNow(tx, workshopEntries, workshop)
 	})
 }

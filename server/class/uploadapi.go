@@ -169,7 +169,7 @@ func (c *call) saveDraft() error {
 	case !isLesson(e.ID) && !e.Script, len(request.Text) > maxScript, strings.ContainsRune(request.Text, 0):
 		return invalid("only a runbook has a draft, which is text of at most %d bytes", maxScript)
 	}
-	edited := c.Store.now().Add(-time.Duration(request.Age) * time.Second)
+	edited := c.Store.Now().Add(-time.Duration(request.Age) * time.Second)
 	if err := c.Store.saveDraft(c.ctx(), c.who.Learner.entryID(), e.ID, request.Text, edited); err != nil {
 		return err
 	}

@@ -3,7 +3,6 @@ package class
 import (
 	"context"
 	"database/sql"
-	"errors"
 	"net/http"
 	"strings"
 	"time"
@@ -23,16 +22,11 @@ func (c *call) watch() error {
 	if err := c.readJSON(&request); err != nil {
 		return err
 	}
-	expires := c.Store.now().Add(watchLease)
+	expires := c.Store.Now().Add(watchLease)
 	if request.Stop {
 		expires = time.Time{}
 	}
-	err := c.Store.changePerson(c.ctx(), c.workshop, c.Param("learner"), func(tx *sql.Tx, l *Learner) (string, error) {
-		_, err := tx.Exec(`INSERT INTO watchers (learner, instructor, expires) VALUES (?, ?, ?)
-			ON CONFLICT (learner, instructor) DO UPDATE SET expires = excluded.expires`, l.ID, c.who.Instructor, microsOf(expires))
-		return "", err
-	})
-	if err != nil {
+	if err := c.Store.watch(c.ctx(), c.workshop, c.Param("learner"), expires); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{})
@@ -40,22 +34,20 @@ func (c *call) watch() error {
 
 // streamWork streams the run that a learner is working on, for as long as the caller's lease lasts.
 func (c *call) streamWork() error {
-	l, err := loadMember(c.ctx(), c.Store.read, c.workshop.ID, c.Param("learner"))
+	l, err := c.Store.member(c.ctx(), c.workshop.ID, c.Param("learner"))
 	if err != nil {
 		return err
 	}
-	var expires time.Time
-	err = c.Store.read.QueryRowContext(c.ctx(), "SELECT coalesce(max(expires), 0) FROM watchers WHERE learner = ? AND instructor = ?",
-		l.ID, c.who.Instructor).Scan(timeColumn{&expires})
+	expires, err := c.Store.watchedUntil(c.ctx(), l, c.who.Instructor)
 	if err != nil {
 		return err
 	}
-	if !expires.After(c.Store.now()) {
+	if !expires.After(c.Store.Now()) {
 		return echo.NewHTTPError(http.StatusConflict, "The learner has not been told that you are watching.")
 	}
 	// Few people watch at a time, so polling the database costs less than announcing every learner's uploads.
 	source := live.Source{Topic: "learner " + l.ID, Every: 300 * time.Millisecond, Load: c.workLoader(l.ID)}
-	return c.stream(source, c.who.Instructor, expires.Sub(c.Store.now()))
+	return c.stream(source, c.who.Instructor, expires.Sub(c.Store.Now()))
 }
 
 func (s *Server) workLoader(learner string) live.Loader {
@@ -69,28 +61,54 @@ func (s *Server) workLoader(learner string) live.Loader {
 		if state["hands"], err = s.Store.hands(ctx, l.Workshop); err != nil {
 			return nil, err
 		}
-		if state["notes"], err = s.Store.staffNotes(ctx, l, "sent > ?2", microsOf(s.Store.now().Add(-handLifetime))); err != nil {
+		if state["notes"], err = s.Store.notesSince(ctx, l, s.Store.Now().Add(-handLifetime)); err != nil {
 			return nil, err
 		}
-		var item string
-		var count int
-		var seen time.Time
-		err = s.Store.read.QueryRowContext(ctx, "SELECT id, exercise, begun, ticks, inputs, seen FROM works WHERE learner IN "+
-			personEntries+" AND superseded = 0 ORDER BY seen DESC, id LIMIT 1", l.ID).
-			Scan(&next.Run, &item, (*[]byte)(&next.Begun), &next.Tick, &count, timeColumn{&seen})
-		if errors.Is(err, sql.ErrNoRows) {
+		item, seen, err := s.Store.currentRun(ctx, l, next, previous)
+		if err == nil && next.Run == "" {
 			return next, nil
 		} else if err != nil {
 			return nil, err
 		}
-		idle := s.Store.now().Sub(seen)
+		idle := s.Store.Now().Sub(seen)
 		state["running"], state["idleMinutes"] = idle < 3*time.Second, int(idle.Minutes())
 		if i := s.lessonIndex(strings.TrimPrefix(item, lessonPrefix)); isLesson(item) && i >= 0 {
 			state["lesson"] = s.Lessons[i].Title
 		} else if e, err := s.Store.Edition(ctx, l.Workshop, item); err == nil {
 			state["concealed"] = e.Exam || len(e.Incidents) > 0
 		}
-		return next, s.Store.extendInputs(ctx, next, previous, count,
-			"SELECT texts FROM inputs WHERE work = ? AND place >= ? ORDER BY place", next.Run)
+		return next, nil
 	}
+}
+
+// watch tells a learner until a time that the staff member who loaded w is watching. The zero time ends that.
+func (s *Store) watch(ctx context.Context, w *Workshop, learner string, until time.Time) error {
+	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *Learner) (string, error) {
+		_, err := tx.Exec(`INSERT INTO watchers (learner, instructor, expires) VALUES (?, ?, ?)
+			ON CONFLICT (learner, instructor) DO UPDATE SET expires = excluded.expires`, l.ID, w.actor(), microsOf(until))
+		return "", err
+	})
+}
+
+// watchedUntil returns when a staff member's lease on a learner's run expires, or the zero time.
+func (s *Store) watchedUntil(ctx context.Context, l *Learner, instructor string) (expires time.Time, err error) {
+	err = s.read.QueryRowContext(ctx, "SELECT coalesce(max(expires), 0) FROM watchers WHERE learner = ? AND instructor = ?",
+		l.ID, instructor).Scan(timeColumn{&expires})
+	return expires, err
+}
+
+// currentRun reads the run that a person had open last into next, and returns its item and when it was last updated.
+// If they have no run, next stays unchanged.
+func (s *Store) currentRun(
+	ctx context.Context, l *Learner, next, previous *live.Snapshot,
+) (item string, seen time.Time, err error) {
+	var count int
+	err = s.read.QueryRowContext(ctx, "SELECT id, exercise, begun, ticks, inputs, seen FROM works WHERE learner IN "+
+		personEntries+" AND superseded = 0 ORDER BY seen DESC, id LIMIT 1", l.ID).
+		Scan(&next.Run, &item, (*[]byte)(&next.Begun), &next.Tick, &count, timeColumn{&seen})
+	if err != nil {
+		return "", seen, ignoreNone(none(err))
+	}
+	return item, seen, s.extendInputs(ctx, next, previous, count,
+		"SELECT texts FROM inputs WHERE work = ? AND place >= ? ORDER BY place", next.Run)
 }

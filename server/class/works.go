@@ -18,6 +18,9 @@ import (
 // maxWorks is how often somebody may begin an exercise.
 const maxWorks = 1000
 
+// maxBegunBytes limits the recording without inputs that starts a saved or presented run.
+const maxBegunBytes = 64 << 10
+
 // Work is a run that goes on. The server has each input of it soon after it was given.
 type Work struct {
 	ID, Learner, Exercise, Device string
@@ -180,7 +183,7 @@ func (s *Store) appendInputs(ctx context.Context, tx *sql.Tx, work *Work, news *
 // beginWork stores a run without inputs.
 func (s *Store) beginWork(tx *sql.Tx, work *Work, news *News) error {
 	var begun recording.Recording
-	if json.Unmarshal(news.Begun, &begun) != nil || len(begun.Inputs) > 0 || len(news.Begun) > maxForm {
+	if json.Unmarshal(news.Begun, &begun) != nil || len(begun.Inputs) > 0 || len(news.Begun) > maxBegunBytes {
 		return errNews
 	}
 	if !isLesson(work.Exercise) && (begun.Exercise == nil || begun.Exercise.ID != work.Exercise) {

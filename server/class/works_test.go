@@ -150,7 +150,7 @@ func TestLate(t *testing.T) {
 		{"what was verified again", func() { ada.post("/class/w/"+id+"/mark", "learner", people[0].ID, "exercise", "kill-the-leader") }, 1.5},
 	} {
 		c.do()
-		w, err := r.store.oneWorkshop(ctx, "WHERE id = ?", id)
+		w, err := r.store.workshopByID(ctx, id)
 		if err != nil {
 			t.Fatal(err)
 		}

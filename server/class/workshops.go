@@ -166,7 +166,7 @@ func (s *Store) Workshops(ctx context.Context, of string) ([]*Workshop, error) {
 
 // Workshop loads a workshop for a staff member. It returns ErrNone for anyone else.
 func (s *Store) Workshop(ctx context.Context, of, id string) (*Workshop, error) {
-	w, err := s.oneWorkshop(ctx, "WHERE id = ?", id)
+	w, err := s.workshopByID(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -226,4 +226,14 @@ func (s *Store) changeWorkshop(ctx context.Context, w *Workshop, do func(*sql.Tx
 		}
 		return s.note(tx, w, what)
 	})
+}
+
+// workshopOf loads a learner's workshop. It leaves Learners at 0, because every request of a learner calls it.
+func (s *Store) workshopOf(ctx context.Context, l *Learner) (*Workshop, error) {
+	return first(s.loadWorkshops(ctx, "0", "WHERE id = ?", l.Workshop))
+}
+
+// workshopByID loads a workshop without checking who asks. Requests of staff must use [Store.Workshop].
+func (s *Store) workshopByID(ctx context.Context, id string) (*Workshop, error) {
+	return s.oneWorkshop(ctx, "WHERE id = ?", id)
 }
