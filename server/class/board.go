@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 )
 
 // Seat is a row of the board.
@@ -58,6 +59,13 @@ func (s *Store) boardOutline(ctx context.Context, w *Workshop) (_ *Board, err er
 	if err != nil {
 		return nil, err
 	}
+	b.addSeats(now, people, active)
+	return b, nil
+}
+
+// addSeats adds a row without cells for each person. active has the run that each of them has open, if any.
+func (b *Board) addSeats(now time.Time, people []*Learner, active map[string]*Work) {
+	w := b.Workshop
 	for _, l := range people {
 		seat := &Seat{Learner: l, Here: now.Sub(l.Seen) <= awayAfter}
 		state := fmt.Sprintln(l.ID, w.revision, l.revision, seat.Here, l.Seen.IsZero())
@@ -75,7 +83,6 @@ func (s *Store) boardOutline(ctx context.Context, w *Workshop) (_ *Board, err er
 		b.Seats = append(b.Seats, seat)
 	}
 	slices.SortStableFunc(b.Stuck, func(x, y *Stuck) int { return cmp.Compare(y.Since, x.Since) })
-	return b, nil
 }
 
 // activeWork returns the run that each person has open, unless its exercise is passed or submitted.
@@ -109,17 +116,23 @@ func (s *Store) fillSeats(ctx context.Context, b *Board, seats []*Seat) error {
 	}
 	now := s.now()
 	for _, seat := range seats {
-		var last *Work
-		for _, work := range works[seat.ID] {
-			if last == nil || work.Seen.After(last.Seen) {
-				last = work
-			}
-		}
-		seat.Cells = make([]*Glance, len(b.Editions))
-		for i, e := range b.Editions {
-			work := works[seat.ID][e.ID]
-			seat.Cells[i] = glance(now, e, results[seat.ID][e.ID], work, tries[seat.ID][e.ID], work == last)
-		}
+		seat.fill(now, b.Editions, results[seat.ID], works[seat.ID], tries[seat.ID])
 	}
 	return nil
+}
+
+// fill calculates the row's cells from the person's results, latest runs and numbers of tries, each by item key.
+func (seat *Seat) fill(
+	now time.Time, columns []*Edition, results map[string]*Standing, works map[string]*Work, tries map[string]int,
+) {
+	var last *Work
+	for _, work := range works {
+		if last == nil || work.Seen.After(last.Seen) {
+			last = work
+		}
+	}
+	seat.Cells = make([]*Glance, len(columns))
+	for i, e := range columns {
+		seat.Cells[i] = glance(now, e, results[e.ID], works[e.ID], tries[e.ID], works[e.ID] == last)
+	}
 }

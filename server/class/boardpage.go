@@ -28,7 +28,7 @@ func (c *call) board() error {
 		}
 	}
 	seats, pages := paginate(slices.DeleteFunc(slices.Clone(b.Seats), func(seat *Seat) bool {
-		return !seat.matches(c.QueryParam("q")) || !seat.is(c.QueryParam("show"))
+		return !seat.matches(c.QueryParam("q")) || !hasStatus(seat, c.QueryParam("show"))
 	}), c.QueryParams())
 	known := strings.Fields(c.Request().Header.Get(refreshHeader))
 	changed := slices.DeleteFunc(slices.Clone(seats), func(seat *Seat) bool { return slices.Contains(known, seat.Version) })
@@ -37,7 +37,7 @@ func (c *call) board() error {
 	}
 	var rows strings.Builder
 	for _, seat := range seats {
-		seat.render(&rows, c.subpath(), b.ID, b.Editions)
+		renderSeat(&rows, seat, c.subpath(), b.ID, b.Editions)
 	}
 	hands, err := c.Store.hands(c.ctx(), b.ID)
 	if err != nil {
@@ -57,8 +57,8 @@ func (c *call) inSelectedSection(id string) bool {
 	return c.workshop.section(c.QueryParam("section")) == nil || c.QueryParam("section") == id
 }
 
-// is applies the board's status filter.
-func (seat *Seat) is(status string) bool {
+// hasStatus applies the board's status filter.
+func hasStatus(seat *Seat, status string) bool {
 	switch status {
 	case "online":
 		return seat.Here
@@ -70,8 +70,8 @@ func (seat *Seat) is(status string) bool {
 	return true
 }
 
-// render writes a table row. A page has thousands of cells, which is too slow with html/template.
-func (seat *Seat) render(out *strings.Builder, root, workshop string, columns []*Edition) {
+// renderSeat writes a table row. A page has thousands of cells, which is too slow with html/template.
+func renderSeat(out *strings.Builder, seat *Seat, root, workshop string, columns []*Edition) {
 	fmt.Fprintf(out, `<tr id="row-%s" data-version="%s"`, seat.ID, seat.Version)
 	if seat.Cells == nil {
 		out.WriteString(" data-unchanged></tr>")
@@ -85,7 +85,7 @@ func (seat *Seat) render(out *strings.Builder, root, workshop string, columns []
 		template.HTMLEscapeString(root), workshop, seat.ID, template.HTMLEscapeString(seat.Name))
 	for i, cell := range seat.Cells {
 		out.WriteString(`<td><span class="glance is-` + cell.Is + `">`)
-		cell.render(out, isLesson(columns[i].ID))
+		renderGlance(out, cell, isLesson(columns[i].ID))
 		out.WriteString("</span></td>")
 	}
 	out.WriteString("</tr>")
@@ -96,7 +96,7 @@ var glanceLabels = map[string]string{
 	"review": "needs review", "saved": "started",
 }
 
-func (g *Glance) render(out *strings.Builder, lesson bool) {
+func renderGlance(out *strings.Builder, g *Glance, lesson bool) {
 	if label, ok := glanceLabels[g.Is]; ok {
 		out.WriteString(label)
 	} else {

@@ -34,10 +34,16 @@ func (s *Store) Gradebook(ctx context.Context, w *Workshop) (*Gradebook, error) 
 	if err != nil {
 		return nil, err
 	}
-	book := &Gradebook{Workshop: w}
-	if book.Editions, err = s.Editions(ctx, w); err != nil {
+	editions, err := s.Editions(ctx, w)
+	if err != nil {
 		return nil, err
 	}
+	return newGradebook(w, editions, learners, results), nil
+}
+
+// newGradebook has a row for each learner. editions must be those of w.Tasks, in the same order.
+func newGradebook(w *Workshop, editions []*Edition, learners []*Learner, results standings) *Gradebook {
+	book := &Gradebook{Workshop: w, Editions: editions}
 	for _, e := range book.Editions {
 		book.Most += e.Points
 	}
@@ -50,7 +56,7 @@ func (s *Store) Gradebook(ctx context.Context, w *Workshop) (*Gradebook, error) 
 		}
 		book.Rows = append(book.Rows, row)
 	}
-	return book, nil
+	return book
 }
 
 // figure writes points without zeros that say nothing.

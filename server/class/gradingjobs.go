@@ -22,6 +22,7 @@ const (
 )
 
 // enqueue ensures that a learner who has waiting runs has a job. On SQLite, the submissions table is the queue.
+// Jobs are added and completed under the learner's lock, or a run could be left without one.
 func (s *Store) enqueue(tx *sql.Tx, learner string) error {
 	if s.pg == nil {
 		return nil

@@ -3,6 +3,7 @@ package class
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
@@ -34,7 +35,7 @@ func (j *Judging) grade(ctx context.Context, run *queuedRun) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case err == nil:
-		err = result.take(answer)
+		err = applyVerdict(&result, answer)
 	case attempt.Err() != nil:
 		err = fmt.Errorf("grading took longer than %s", j.Timeout)
 	case errors.Is(err, postgres.ErrUnavailable):
@@ -109,4 +110,27 @@ func (j *Judging) ask(ctx context.Context, run *queuedRun) (any, error) {
 		}
 	}
 	return answer, err
+}
+
+// applyVerdict stores the whole verdict in a submission, and copies the fields that tables show.
+func applyVerdict(s *Submission, answer any) error {
+	text, err := json.Marshal(answer)
+	if err != nil {
+		return err
+	}
+	var shown struct {
+		Passed   bool
+		Points   int
+		Of       int
+		Revealed bool
+	}
+	if err := json.Unmarshal(text, &shown); err != nil {
+		return err
+	}
+	s.State, s.Verdict = judged, string(text)
+	s.Passed, s.Points, s.Most = shown.Passed, shown.Points, shown.Of
+	if shown.Revealed { // who has watched the solution gets no credit
+		s.Passed, s.Points = false, 0
+	}
+	return nil
 }

@@ -26,7 +26,7 @@ func (e *Edition) forEntry(l *Learner, id string) (*Variant, uint64) {
 }
 
 func (l *Learner) entryByID(id string) *Learner {
-	for _, alias := range l.details().aliases {
+	for _, alias := range l.aliases() {
 		if alias.ID == id {
 			return alias
 		}

@@ -97,7 +97,7 @@ func insertItems(tx *sql.Tx, workshop string, items []*item) error {
 		return err
 	}
 	for i, it := range items {
-		if err := it.insert(tx, workshop, place+i); err != nil {
+		if err := insertItem(tx, workshop, it, place+i); err != nil {
 			return err
 		}
 	}
@@ -105,7 +105,7 @@ func insertItems(tx *sql.Tx, workshop string, items []*item) error {
 		"SELECT count(*) FROM "+itemPlaces, workshop)
 }
 
-func (it *item) insert(tx *sql.Tx, workshop string, place int) error {
+func insertItem(tx *sql.Tx, workshop string, it *item, place int) error {
 	const restore = " DO UPDATE SET removed = 0, place = excluded.place, section = excluded.section"
 	if it.Kind == lessonItem {
 		_, err := tx.Exec(`INSERT INTO readings (workshop, lesson, place, section) VALUES (?, ?, ?, ?)
@@ -125,8 +125,8 @@ func (it *item) insert(tx *sql.Tx, workshop string, place int) error {
 	return err
 }
 
-// update sets columns of the item's row.
-func (it *item) update(tx *sql.Tx, workshop, assignments string, args ...any) error {
+// updateItem sets columns of the item's row.
+func updateItem(tx *sql.Tx, workshop string, it *item, assignments string, args ...any) error {
 	table, column := "tasks", "exercise"
 	if it.Kind == lessonItem {
 		table, column = "readings", "lesson"
@@ -147,7 +147,7 @@ func (s *Store) removeUnit(ctx context.Context, w *Workshop, unit, title string)
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (what string, err error) {
 		for _, it := range w.items {
 			if err == nil && it.Unit() == unit {
-				err = it.update(tx, w.ID, "removed = 1")
+				err = updateItem(tx, w.ID, it, "removed = 1")
 			}
 		}
 		return "Removed " + title, err
@@ -159,7 +159,7 @@ func (s *Store) arrangeItems(ctx context.Context, w *Workshop, items []*item, wh
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (_ string, err error) {
 		for place, it := range items {
 			if err == nil {
-				err = it.update(tx, w.ID, "place = ?, section = ?", place, it.Section)
+				err = updateItem(tx, w.ID, it, "place = ?, section = ?", place, it.Section)
 			}
 		}
 		return what, err

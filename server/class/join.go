@@ -105,7 +105,7 @@ func (r joinRequest) match(similar []*Learner) (*Learner, error) {
 
 // entryNamed returns the ID of the person's entry with this name, or "".
 func (l *Learner) entryNamed(name string) string {
-	for _, entry := range append([]*Learner{l}, l.details().aliases...) {
+	for _, entry := range append([]*Learner{l}, l.aliases()...) {
 		if personname.Equal(entry.Name, name) {
 			return entry.ID
 		}

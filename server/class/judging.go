@@ -2,7 +2,6 @@ package class
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
 	"runtime"
@@ -158,27 +157,4 @@ func (j *Judging) one(ctx context.Context) error {
 		delete(j.busy, run.Learner)
 	}()
 	return j.grade(ctx, run)
-}
-
-// take reads what of a verdict is shown in tables; the whole stays beside it.
-func (s *Submission) take(answer any) error {
-	text, err := json.Marshal(answer)
-	if err != nil {
-		return err
-	}
-	var shown struct {
-		Passed   bool
-		Points   int
-		Of       int
-		Revealed bool
-	}
-	if err := json.Unmarshal(text, &shown); err != nil {
-		return err
-	}
-	s.State, s.Verdict = judged, string(text)
-	s.Passed, s.Points, s.Most = shown.Passed, shown.Points, shown.Of
-	if shown.Revealed { // who has watched the solution gets no credit
-		s.Passed, s.Points = false, 0
-	}
-	return nil
 }

@@ -52,10 +52,37 @@ func (l *Learner) entryID() string { return cmp.Or(l.entry, l.ID) }
 
 func (l *Learner) entryIDs() []string {
 	ids := []string{l.ID}
-	for _, alias := range l.details().aliases {
+	for _, alias := range l.aliases() {
 		ids = append(ids, alias.ID)
 	}
 	return ids
+}
+
+// aliases returns the person's entries other than the main one, in the order in which they were merged.
+func (l *Learner) aliases() []*Learner { return l.details().aliases }
+
+// extensions returns the person's extensions by section. The caller must not change them.
+func (l *Learner) extensions() map[string]time.Time { return l.details().extensions }
+
+// addExtension records the extension of one entry for a person from [combineEntries]. The latest one applies.
+func (l *Learner) addExtension(section string, until time.Time) {
+	l.more.extensions[section] = latest(l.more.extensions[section], until)
+}
+
+// combineEntries turns main entries into people who include the entries that were merged into them. A main entry must
+// come before those, or they are dropped.
+func combineEntries(entries []*Learner) (people []*Learner) {
+	mains := map[string]*Learner{}
+	for _, l := range entries {
+		if l.Merged == "" {
+			l.more, l.rosterEntry = &learnerDetails{extensions: map[string]time.Time{}}, l.ID
+			people, mains[l.ID] = append(people, l), l
+		} else if main := mains[l.Merged]; main != nil {
+			main.absorb(l)
+			mains[l.ID] = main
+		}
+	}
+	return people
 }
 
 func (l *Learner) absorb(alias *Learner) {
@@ -80,7 +107,7 @@ func (l *Learner) RosterID() string {
 // HasExtension reports whether the person has an extension for the workshop or any section.
 func (l *Learner) HasExtension() bool {
 	last := l.Until
-	for _, until := range l.details().extensions {
+	for _, until := range l.extensions() {
 		last = latest(last, until)
 	}
 	return !last.IsZero()
@@ -100,22 +127,12 @@ func loadPeople(ctx context.Context, db querier, where string, args ...any) ([]*
 	if err != nil {
 		return nil, err
 	}
-	var people []*Learner
-	owners := byEntry{}
-	for _, l := range entries {
-		if l.Merged == "" {
-			l.more, l.rosterEntry = &learnerDetails{extensions: map[string]time.Time{}}, l.ID
-			people, owners[l.ID] = append(people, l), l
-		} else if main := owners[l.Merged]; main != nil {
-			main.absorb(l)
-			owners[l.ID] = main
-		}
-	}
+	people := combineEntries(entries)
 	var section string
 	var until time.Time
-	return people, owners.each(ctx, db, "SELECT learner, section, until FROM extensions WHERE learner IN {entries}",
+	return people, entriesOf(people).each(ctx, db, "SELECT learner, section, until FROM extensions WHERE learner IN {entries}",
 		[]any{&section, timeColumn{&until}},
-		func(l *Learner) { l.more.extensions[section] = latest(l.more.extensions[section], until) })
+		func(l *Learner) { l.addExtension(section, until) })
 }
 
 // loadPerson finds a person, deleted or not, by the ID of any of their entries.

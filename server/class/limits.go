@@ -13,17 +13,12 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// What somebody may send, or have. A recording has limits of its own.
+// Limits of request bodies. A recording has its own.
 const (
-	maxForm      = 64 << 10
-	maxList      = 2 << 20 // a class list
-	maxListForm  = 2 * maxList
-	maxWorkshops = 1000 // of an instructor
-	maxMarks     = 500  // by hand, for one exercise of somebody
-	maxSessions  = 100  // of one person; the oldest end
-
-	// drained is how much of a body that is refused is read all the same: a client that is
-	// cut off while it sends sees no answer.
+	maxForm     = 64 << 10
+	maxList     = 2 << 20 // a roster
+	maxListForm = 2 * maxList
+	// drained is how much of a refused body is read anyway: a client that is cut off while it sends sees no response.
 	drained = 64 << 20
 )
 

@@ -67,6 +67,9 @@ func (m *Mark) check() error {
 	return nil
 }
 
+// maxMarks is how often one grade can be overridden.
+const maxMarks = 500
+
 // SetMark overrides a grade. Earlier overrides stay in the history.
 func (s *Store) SetMark(ctx context.Context, w *Workshop, m Mark) error {
 	if err := m.check(); err != nil {

@@ -45,7 +45,7 @@ func (s *Store) unmerge(ctx context.Context, w *Workshop, id string) error {
 			return err
 		}
 		aliases := map[string]*Learner{}
-		for _, alias := range l.details().aliases {
+		for _, alias := range l.aliases() {
 			aliases[alias.ID] = alias
 		}
 		if aliases[id] == nil || aliases[id].MergedAt.IsZero() {

@@ -19,7 +19,7 @@ func (c *call) person() error {
 	}
 	w := c.workshop
 	data := view{
-		"Learner": l, "Aliases": l.details().aliases, "Extensions": l.details().extensions,
+		"Learner": l, "Aliases": l.aliases(), "Extensions": l.extensions(),
 		"HasExam": w.item(examUnit).Kind != "",
 	}
 	if data["Items"], err = c.progress(w, l); err != nil {

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"context"
 	"time"
 
 	"quorumlab/server/internal/scoring"
@@ -18,26 +17,36 @@ type policies struct {
 	help     map[cellKey]map[string]time.Time
 }
 
-func (s *Store) loadPolicies(ctx context.Context, w *Workshop, people ...*Learner) (_ *policies, err error) {
-	p := &policies{workshop: w, items: map[string]item{}, help: map[cellKey]map[string]time.Time{}}
+// newPolicies takes the exam attempts by person. Add all their help before scoring a run.
+func newPolicies(w *Workshop, attempts map[string]examAttempts) *policies {
+	p := &policies{workshop: w, items: map[string]item{}, attempts: attempts, help: map[cellKey]map[string]time.Time{}}
 	for _, it := range w.items {
 		p.items[it.Key()] = *it
 	}
-	if p.attempts, err = loadAttempts(ctx, s.read, people...); err != nil {
-		return nil, err
+	return p
+}
+
+// addHelp records that a person opened a hint or the solution. The earliest time counts.
+func (p *policies) addHelp(l *Learner, exercise, what string, opened time.Time) {
+	key := cellKey{l.ID, exercise}
+	if p.help[key] == nil {
+		p.help[key] = map[string]time.Time{}
 	}
-	var exercise, what string
-	var opened time.Time
-	return p, entriesOf(people).each(ctx, s.read,
-		"SELECT learner, exercise, what, opened FROM help WHERE learner IN {entries}",
-		[]any{&exercise, &what, timeColumn{&opened}},
-		func(l *Learner) {
-			key := cellKey{l.ID, exercise}
-			if p.help[key] == nil {
-				p.help[key] = map[string]time.Time{}
-			}
-			p.help[key][what] = scoring.Earliest(p.help[key][what], opened)
-		})
+	p.help[key][what] = scoring.Earliest(p.help[key][what], opened)
+}
+
+// attemptsOf returns a person's exam attempts.
+func (p *policies) attemptsOf(l *Learner) examAttempts { return p.attempts[l.ID] }
+
+// initialStandings returns results that include help, but no runs yet.
+func (p *policies) initialStandings() standings {
+	all := standings{}
+	for key, opened := range p.help {
+		st := all.of(key.learner, key.item)
+		_, st.Solution = opened[solutionHelp]
+		st.Hints = len(opened) - bit(st.Solution)
+	}
+	return all
 }
 
 func (p *policies) of(l *Learner, exercise string) *scoring.Policy {

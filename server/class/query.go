@@ -74,6 +74,9 @@ const (
 	workshopEntries = "(SELECT id FROM learners WHERE workshop = ?1)"
 )
 
+// maxListedEntries is how many entries a query names one by one. Beyond that, it reads the whole workshop.
+const maxListedEntries = 100
+
 // byEntry maps the ID of every entry of some people in one workshop to its person.
 type byEntry map[string]*Learner
 
@@ -98,7 +101,7 @@ func (entries byEntry) each(ctx context.Context, db querier, query string, dest 
 		args = append(args, id)
 	}
 	list := "(?" + strings.Repeat(", ?", len(args)-1) + ")"
-	if len(args) > 2*pageSize {
+	if len(args) > maxListedEntries {
 		list, args = workshopEntries, []any{entries[args[0].(string)].Workshop}
 	}
 	var id string

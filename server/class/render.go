@@ -176,7 +176,7 @@ func (l *Learner) matches(search string) bool {
 		return true
 	}
 	text := l.Name + " " + l.Email + " " + l.Key
-	for _, alias := range l.details().aliases {
+	for _, alias := range l.aliases() {
 		text += " " + alias.Name
 	}
 	text = personname.Fold(text)

@@ -26,11 +26,17 @@ func planImport(ctx context.Context, db querier, w *Workshop, roster *sheet.Rost
 	if err != nil {
 		return nil, nil, err
 	}
+	plan, skipped := compareRoster(people, roster)
+	return plan, skipped, nil
+}
+
+// compareRoster plans an import. people must include the deleted ones, so that it can skip and name them.
+func compareRoster(people []*Learner, roster *sheet.Roster) (*sheet.Plan, []string) {
 	var present []sheet.Person
 	hidden := map[string]*Learner{} // by the roster key, or else the name, of a deleted or merged entry
 	for _, l := range people {
 		name := l.Name
-		for _, alias := range l.details().aliases {
+		for _, alias := range l.aliases() {
 			if hidden[cmp.Or(alias.Key, personname.Key(alias.Name))] = l; alias.ID == l.rosterEntry {
 				name = alias.Name
 			}
@@ -56,7 +62,7 @@ func planImport(ctx context.Context, db querier, w *Workshop, roster *sheet.Rost
 		}
 		return l != nil
 	})
-	return &plan, skipped, nil
+	return &plan, skipped
 }
 
 // questionConflicts holds back rows that have one person's ID and an absent person's email address.

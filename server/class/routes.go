@@ -6,9 +6,10 @@ import (
 	"github.com/labstack/echo/v4"
 )
 
-// role is who may ask for a page.
+// role is who may use a route.
 type role int
 
+// Roles, in ascending order of rights.
 const (
 	anybody role = iota
 	learners

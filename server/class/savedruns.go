@@ -12,7 +12,7 @@ import (
 const workColumns = `id, learner, exercise, device, inputs, passed, steps, hints, typed, moved, began, seen,
 	bytes, graded_steps, grade_at`
 
-func (w *Work) columns() []any {
+func workFields(w *Work) []any {
 	return []any{
 		&w.ID, &w.Learner, &w.Exercise, &w.Device, &w.Inputs, &w.Passed, &w.Steps, &w.Hints, timeColumn{&w.Typed},
 		timeColumn{&w.Moved}, timeColumn{&w.Began}, timeColumn{&w.Seen}, &w.bytes, &w.gradedSteps, timeColumn{&w.gradeAt},
@@ -20,7 +20,7 @@ func (w *Work) columns() []any {
 }
 
 func (s *Store) works(ctx context.Context, db querier, where string, args ...any) ([]*Work, error) {
-	return selectAll(ctx, db, (*Work).columns, "SELECT "+workColumns+" FROM works WHERE "+where, args...)
+	return selectAll(ctx, db, workFields, "SELECT "+workColumns+" FROM works WHERE "+where, args...)
 }
 
 // Work returns the run of an exercise that a person worked on last, outside exam attempts.
@@ -90,7 +90,7 @@ func (s *Store) worksOf(
 	var work Work
 	return last, begun, entriesOf(people).each(ctx, s.read,
 		"SELECT learner, "+workColumns+" FROM works WHERE learner IN {entries} AND superseded = 0 ORDER BY seen, id",
-		work.columns(), func(l *Learner) {
+		workFields(&work), func(l *Learner) {
 			if last[l.ID] == nil {
 				last[l.ID], begun[l.ID] = map[string]*Work{}, map[string]int{}
 			}

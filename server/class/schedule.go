@@ -30,7 +30,7 @@ func (w *Workshop) window(section string, l *Learner) scoring.Window {
 	}
 	dates.Closes = scoring.Earliest(dates.Closes, w.Closed)
 	if l != nil {
-		dates = dates.Extend(l.Until).Extend(l.details().extensions[section])
+		dates = dates.Extend(l.Until).Extend(l.extensions()[section])
 		if l.Trial {
 			dates.Opens = time.Time{}
 		}

@@ -141,7 +141,7 @@ func (s *Store) backfill(ctx context.Context) error {
 				return err
 			}
 			it := itemOf(e, "")
-			if err := it.update(tx, row[0], "kind = ?", it.Kind); err != nil {
+			if err := updateItem(tx, row[0], it, "kind = ?", it.Kind); err != nil {
 				return err
 			}
 		}

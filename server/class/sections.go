@@ -26,16 +26,24 @@ func (w *Workshop) section(id string) *section {
 	return nil
 }
 
-// saveSection stores a section at an index. A section without an ID is new.
-func (s *Store) saveSection(ctx context.Context, w *Workshop, changed section, index int) (err error) {
-	if changed.Title, err = cleanName(changed.Title); err != nil {
+// check validates a section's dates within a workshop, and normalizes its title.
+func (s *section) check(w *Workshop) (err error) {
+	if s.Title, err = cleanName(s.Title); err != nil {
 		return fmt.Errorf("section name: %w", err)
 	}
-	if err := checkDates(changed.Opens, changed.Due, changed.Closes); err != nil {
+	if err := checkDates(s.Opens, s.Due, s.Closes); err != nil {
 		return err
 	}
-	if last := latest(changed.Opens, latest(changed.Due, changed.Closes)); !w.Closes.IsZero() && last.After(w.Closes) {
+	if last := latest(s.Opens, latest(s.Due, s.Closes)); !w.Closes.IsZero() && last.After(w.Closes) {
 		return invalid("the workshop closes earlier, on %s. Change that date in Settings first", dateText(w.Closes))
+	}
+	return nil
+}
+
+// saveSection stores a section at an index. A section without an ID is new.
+func (s *Store) saveSection(ctx context.Context, w *Workshop, changed section, index int) error {
+	if err := changed.check(w); err != nil {
+		return err
 	}
 	if changed.ID == "" {
 		changed.ID = newID()

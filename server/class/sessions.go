@@ -12,6 +12,9 @@ import (
 // replacedLife is how long a replaced cookie keeps its rights, in case the new one did not arrive.
 const replacedLife = 24 * time.Hour
 
+// maxSessions is how many sessions one person can have. The oldest ones end.
+const maxSessions = 100
+
 // session is a browser's identity: at most one staff account, and one learner in each of several workshops.
 type session struct {
 	hash, device, instructor string

@@ -63,12 +63,7 @@ func (s *Store) standings(ctx context.Context, w *Workshop, people ...*Learner) 
 	if err != nil {
 		return nil, err
 	}
-	all, entries := standings{}, entriesOf(people)
-	for key, opened := range rules.help {
-		st := all.of(key.learner, key.item)
-		_, st.Solution = opened[solutionHelp]
-		st.Hints = len(opened) - bit(st.Solution)
-	}
+	all, entries := rules.initialStandings(), entriesOf(people)
 	var run Submission
 	var override Mark
 	var key, progress string
@@ -79,7 +74,7 @@ func (s *Store) standings(ctx context.Context, w *Workshop, people ...*Learner) 
 		add   func(*Learner)
 	}{{
 		"SELECT learner, " + submissionColumns + " FROM submissions WHERE learner IN {entries} ORDER BY sent, id",
-		run.columns(),
+		submissionFields(&run),
 		func(l *Learner) {
 			if rules.score(l, &run) {
 				all.of(l.ID, run.Exercise).add(run)
@@ -106,9 +101,7 @@ func (s *Store) standings(ctx context.Context, w *Workshop, people ...*Learner) 
 		}
 	}
 	for st, override := range overrides {
-		if override.Points >= 0 {
-			st.Points, st.Reason, st.Late, st.Held = override.value(), override.Reason, false, nil
-		}
+		st.override(override)
 	}
 	return all, nil
 }
@@ -141,6 +134,13 @@ func (st *Standing) add(run Submission) {
 	}
 	if st.Held != nil && st.Held.Score.OnTime <= st.Points {
 		st.Held = nil
+	}
+}
+
+// override applies the latest override of a grade, after all runs were added. One that was removed changes nothing.
+func (st *Standing) override(m Mark) {
+	if m.Points >= 0 {
+		st.Points, st.Reason, st.Late, st.Held = m.value(), m.Reason, false, nil
 	}
 }
 
@@ -202,4 +202,19 @@ func (st *Standing) summary(most int, started bool) string {
 	say(st.Pending && !st.Passed && st.Waiting == 0, "Latest work saved, not verified yet")
 	say(len(parts) == 0 && (started || st.Draft), "In progress, saved")
 	return strings.Join(parts, ". ")
+}
+
+// loadPolicies loads the exam attempts and the help of some people in a workshop.
+func (s *Store) loadPolicies(ctx context.Context, w *Workshop, people ...*Learner) (*policies, error) {
+	attempts, err := loadAttempts(ctx, s.read, people...)
+	if err != nil {
+		return nil, err
+	}
+	p := newPolicies(w, attempts)
+	var exercise, what string
+	var opened time.Time
+	return p, entriesOf(people).each(ctx, s.read,
+		"SELECT learner, exercise, what, opened FROM help WHERE learner IN {entries}",
+		[]any{&exercise, &what, timeColumn{&opened}},
+		func(l *Learner) { p.addHelp(l, exercise, what, opened) })
 }

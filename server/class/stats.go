@@ -25,10 +25,15 @@ func (s *Store) Stats(ctx context.Context, book *Gradebook) ([]*Stat, error) {
 	if err != nil {
 		return nil, err
 	}
-	var all []*Stat
-	for i, e := range book.Editions {
+	return book.statistics(works, first), nil
+}
+
+// statistics summarizes each exercise. works has the latest runs by person and exercise. first has the time at which a
+// person first started an exercise, under both IDs joined by a space.
+func (b *Gradebook) statistics(works map[string]map[string]*Work, first map[string]time.Time) (all []*Stat) {
+	for i, e := range b.Editions {
 		stat, stopped, took := &Stat{Title: e.Title}, map[int]int{}, []time.Duration(nil)
-		for _, row := range book.Rows {
+		for _, row := range b.Rows {
 			cell, work := row.Cells[i], works[row.ID][e.ID]
 			if cell.Tries > 0 || work != nil {
 				stat.Begun++
@@ -56,7 +61,7 @@ func (s *Store) Stats(ctx context.Context, book *Gradebook) ([]*Stat, error) {
 		}
 		all = append(all, stat)
 	}
-	return all, nil
+	return all
 }
 
 // beginnings tells when each learner first began each exercise.

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"encoding/json"
@@ -40,7 +41,7 @@ type Submission struct {
 const submissionColumns = `id, exercise, sent, state, passed, points, most, unfinished, decision, attempt,
 	CASE WHEN state = 'refused' THEN verdict ELSE '' END`
 
-func (s *Submission) columns() []any {
+func submissionFields(s *Submission) []any {
 	return []any{
 		&s.ID, &s.Exercise, timeColumn{&s.Sent}, &s.State, &s.Passed, &s.Points, &s.Most, &s.Unfinished, &s.Decision,
 		&s.attempt, &s.Verdict,
@@ -88,6 +89,9 @@ func newUpload(learner string, rec *recording.Recording, e *Edition, own *Varian
 	run.trace, err = traceOf(*rec)
 	return run, err
 }
+
+// defaultLab names the lab for a script, so that every grader gives it the same result, whatever its release.
+func (run *runUpload) defaultLab(lab string) { run.lab = cmp.Or(run.lab, lab) }
 
 // traceOf is equal for runs that differ only in how long they continue after the last input.
 func traceOf(rec recording.Recording) (string, error) {
@@ -177,7 +181,7 @@ func (s *Store) Submissions(ctx context.Context, learner, exercise string) (all 
 }
 
 func (s *Store) submissions(ctx context.Context, db querier, where string, args ...any) ([]*Submission, error) {
-	return selectAll(ctx, db, func(one *Submission) []any { return append(one.columns(), &one.Learner) },
+	return selectAll(ctx, db, func(one *Submission) []any { return append(submissionFields(one), &one.Learner) },
 		"SELECT "+submissionColumns+", learner FROM submissions WHERE "+where, args...)
 }
 

@@ -107,7 +107,7 @@ func (s *Store) submitSaved(ctx context.Context, work *Work) (retry time.Time, e
 	if err != nil {
 		return retry, err
 	}
-	variant, attempt := e.assignedRun(rec, l, rules.attempts[l.ID])
+	variant, attempt := e.assignedRun(rec, l, rules.attemptsOf(l))
 	if variant == nil {
 		return retry, nil
 	}

@@ -63,11 +63,11 @@ func (c *call) hear() error {
 		if json.Unmarshal(body, &news) != nil {
 			return errNews
 		}
+		var attempt examAttempt
 		if begun := new(recording.Recording); e.Exam && json.Unmarshal(news.Begun, begun) == nil {
-			_, attempt := e.assignedRun(begun, c.who.Learner, attempts)
-			news.attempt = attempt.ID
+			_, attempt = e.assignedRun(begun, c.who.Learner, attempts)
 		}
-		have, err = c.Store.Hear(c.ctx(), c.who.Learner.entryID(), e.ID, c.session.device, &news)
+		have, err = c.Store.appendInputs(c.ctx(), c.who.Learner.entryID(), e.ID, c.session.device, attempt.ID, &news)
 		return err
 	})
 	for code, conflict := range map[string]error{"device": ErrDevice, "diverged": errDiverged, "gap": errGap} {
@@ -136,9 +136,7 @@ func (c *call) submit(run *runUpload, err error) error {
 	if err != nil {
 		return err
 	}
-	if run.lab == "" { // a script gets the same result from every grader, whatever its release
-		run.lab = c.Lab
-	}
+	run.defaultLab(c.Lab)
 	one, err := c.Store.submit(c.ctx(), run)
 	if errors.Is(err, ErrTries) {
 		return echo.NewHTTPError(http.StatusTooManyRequests, sentence(err))

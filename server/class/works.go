@@ -45,7 +45,6 @@ type News struct {
 	Take   bool              `json:"take,omitempty"` // this device writes from now on
 
 	Superseded bool `json:"superseded,omitempty"` // another device continued instead: store the run, but do not resume it
-	attempt    string
 }
 
 // Errors of news.
@@ -78,9 +77,17 @@ func (n *News) check() error {
 	return nil
 }
 
-// Hear keeps news of a learner's run, and tells how many inputs it has now. What it has
-// already it takes as heard, so that news may be sent again.
+// Hear stores the new inputs of a run outside exam attempts, and returns how many inputs the run now has. Repeating
+// it changes nothing.
 func (s *Store) Hear(ctx context.Context, learner, exercise, device string, news *News) (have int, err error) {
+	return s.appendInputs(ctx, learner, exercise, device, "", news)
+}
+
+// appendInputs stores the new inputs of a run, and returns how many inputs the run now has. Repeating it changes
+// nothing. attempt is the exam attempt that a new run belongs to, or "".
+func (s *Store) appendInputs(
+	ctx context.Context, learner, exercise, device, attempt string, news *News,
+) (have int, err error) {
 	if err := news.check(); err != nil {
 		return 0, err
 	}
@@ -96,7 +103,7 @@ func (s *Store) Hear(ctx context.Context, learner, exercise, device string, news
 		work, err := first(s.works(ctx, tx, "id = ?", news.Run))
 		if errors.Is(err, ErrNone) {
 			work = &Work{ID: news.Run, Learner: learner, Exercise: exercise, Device: device, Typed: now, Moved: now}
-			err = s.beginWork(tx, work, news)
+			err = s.beginWork(tx, work, attempt, news)
 		}
 		if err != nil {
 			return err
@@ -107,7 +114,7 @@ func (s *Store) Hear(ctx context.Context, learner, exercise, device string, news
 		if have = work.Inputs; work.Device != device && !news.Take {
 			return ErrDevice
 		}
-		if err := s.appendInputs(ctx, tx, work, news, now); err != nil {
+		if err := s.insertInputs(ctx, tx, work, news, now); err != nil {
 			return err
 		}
 		if news.Passed != work.Passed {
@@ -136,8 +143,8 @@ func (s *Store) Hear(ctx context.Context, learner, exercise, device string, news
 	return have, err
 }
 
-// appendInputs stores the inputs that the run does not have yet, and updates work.
-func (s *Store) appendInputs(ctx context.Context, tx *sql.Tx, work *Work, news *News, now time.Time) error {
+// insertInputs stores the inputs that the run does not have yet, and updates work.
+func (s *Store) insertInputs(ctx context.Context, tx *sql.Tx, work *Work, news *News, now time.Time) error {
 	if news.From > work.Inputs {
 		return errGap
 	}
@@ -181,7 +188,7 @@ func (s *Store) appendInputs(ctx context.Context, tx *sql.Tx, work *Work, news *
 }
 
 // beginWork stores a run without inputs.
-func (s *Store) beginWork(tx *sql.Tx, work *Work, news *News) error {
+func (s *Store) beginWork(tx *sql.Tx, work *Work, attempt string, news *News) error {
 	var begun recording.Recording
 	if json.Unmarshal(news.Begun, &begun) != nil || len(begun.Inputs) > 0 || len(news.Begun) > maxBegunBytes {
 		return errNews
@@ -203,6 +210,6 @@ func (s *Store) beginWork(tx *sql.Tx, work *Work, news *News) error {
 	_, err = tx.Exec(`INSERT INTO works (id, learner, exercise, device, begun, attempt, superseded, began,
 		ticks, inputs, bytes, typed, passed, steps, moved, hints, seen)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, 0, 0, 0, 0, 0)`, work.ID, work.Learner, work.Exercise, work.Device,
-		string(news.Begun), news.attempt, bit(news.Superseded), microsOf(work.Typed))
+		string(news.Begun), attempt, bit(news.Superseded), microsOf(work.Typed))
 	return err
 }

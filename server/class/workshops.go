@@ -15,6 +15,9 @@ const (
 	maxLearners = 1000
 )
 
+// maxWorkshops is how many workshops an instructor can own.
+const maxWorkshops = 1000
+
 // Rules are the settings of a workshop.
 type Rules struct {
 	Title              string
