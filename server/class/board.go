@@ -15,7 +15,7 @@ type Seat struct {
 	Cells []*Glance // nil if the page already has this version of the row
 
 	Version string // changes whenever the row does
-	stuck   bool
+	stuck   bool   // the person is in the list of the [Board]
 }
 
 // Board is a workshop at an instant.

@@ -22,14 +22,11 @@ import (
 
 const frame = `<html><title>Quorum Lab</title><main><div id="class-content">nothing</div></main></html>`
 
-func init() { argonMemory = 64 }
-
 // room is a server with workshops, and people at it.
 type room struct {
 	t     *testing.T
 	url   string
 	store *Store
-	judge Judge
 }
 
 // pass is a judge that lets every run pass.
@@ -65,17 +62,18 @@ func newRoom(t *testing.T, judge Judge) *room { return newRoomIn(t, t.TempDir(),
 func newRoomIn(t *testing.T, dir string, judge Judge) *room {
 	store := openStore(t, dir)
 	log := slog.New(slog.NewTextHandler(io.Discard, nil))
-	judging := NewJudging(store, judge, tryScript, log)
-	h := httptest.NewServer(application(t, store, judging, log))
+	app, judging := application(t, store, judge, log)
+	h := httptest.NewServer(app)
 	ctx, end := context.WithCancel(t.Context())
 	ended := make(chan struct{})
 	go func() { judging.Run(ctx); close(ended) }()
-	t.Cleanup(func() { h.Close(); end(); <-ended; _ = store.Close() })
-	return &room{t, h.URL, store, judge}
+	t.Cleanup(func() { h.Close(); end(); <-ended })
+	return &room{t, h.URL, store}
 }
 
-// application is the whole of a server, but for the site.
-func application(t *testing.T, store *Store, judging *Judging, log *slog.Logger) http.Handler {
+// application returns a whole server without the static site, and its grader, which is not running.
+func application(t *testing.T, store *Store, judge Judge, log *slog.Logger) (http.Handler, *Judging) {
+	judging := NewJudging(store, judge, tryScript, log)
 	rooms, err := New(Config{Store: store, Judging: judging, Frame: []byte(frame), Log: log, Tasks: []Task{
 		{ID: "kill-the-leader", Title: "Kill the leader", Lesson: "elections", Minutes: 5, Level: 1, Edition: edition("kill-the-leader", "Kill the leader")},
 		{ID: "put-and-get", Title: "<b>Put</b>", Lesson: "put-and-get", Minutes: 5, Level: 1, Edition: edition("put-and-get", "<b>Put</b>")},
@@ -85,10 +83,10 @@ func application(t *testing.T, store *Store, judging *Judging, log *slog.Logger)
 	if err != nil {
 		t.Fatal(err)
 	}
-	judge := func(ctx context.Context, client string, decode func() (*recording.Recording, error)) (any, error) {
-		return judging.judge(ctx, client, nil, decode)
+	verdicts := func(ctx context.Context, client string, decode func() (*recording.Recording, error)) (any, error) {
+		return judge(ctx, client, nil, decode)
 	}
-	return server.New(server.Config{Static: http.NotFoundHandler(), Judge: judge, Class: rooms.Mount, Log: log})
+	return server.New(server.Config{Static: http.NotFoundHandler(), Judge: verdicts, Class: rooms.Mount, Log: log}), judging
 }
 
 // visitor is a browser.
@@ -187,17 +185,6 @@ func (v *visitor) handIn(exercise, text string) (int, string) {
 	return v.read(v.Post(v.url+"/api/v1/class/runs/"+exercise, "application/json", strings.NewReader(text)))
 }
 
-func (r *room) until(what string, holds func() bool) {
-	r.t.Helper()
-	for range 500 {
-		if holds() {
-			return
-		}
-		time.Sleep(10 * time.Millisecond)
-	}
-	r.t.Fatalf("not within five seconds: %s", what)
-}
-
 // TestAWorkshop goes from the first link to the gradebook.
 func TestAWorkshop(t *testing.T) {
 	r := newRoom(t, pass)
@@ -217,7 +204,7 @@ func TestAWorkshop(t *testing.T) {
 	if status, body := bob.handIn("kill-the-leader", bob.run("kill-the-leader", 3)); status != 202 {
 		t.Errorf("a run: %d %s", status, body)
 	}
-	r.until("the run is verified", func() bool {
+	waitFor(t, "the run is verified", func() bool {
 		_, body := bob.get("/api/v1/class/runs")
 		return strings.Contains(body, `"kill-the-leader":"passed"`)
 	})
@@ -284,7 +271,7 @@ func TestWhatIsHandedIn(t *testing.T) {
 			t.Errorf("%s: %d %s; expected %d and %q", c.name, status, body, c.status, c.says)
 		}
 	}
-	r.until("both are judged", func() bool {
+	waitFor(t, "both are judged", func() bool {
 		_, _, err := r.store.Next(t.Context(), func(string, string) bool { return false })
 		return err == ErrNone
 	})
@@ -319,7 +306,7 @@ func TestASlowRunKeepsNobodyWaiting(t *testing.T) {
 		v.handIn("kill-the-leader", v.run("kill-the-leader", 9-i))
 		if name == "Bob" {
 			v.handIn("kill-the-leader", v.run("kill-the-leader", 1))
-			r.until("Bob's runs are verified", func() bool { _, body := v.get("/api/v1/class/runs"); return strings.Contains(body, "passed") })
+			waitFor(t, "Bob's runs are verified", func() bool { _, body := v.get("/api/v1/class/runs"); return strings.Contains(body, "passed") })
 		}
 	}
 }
@@ -341,7 +328,7 @@ func TestDeleted(t *testing.T) {
 		t.Errorf("Bob was deleted, and reads: %s", body)
 	}
 	ada.post("/class/w/" + id + "/people/" + people[0].ID + "/erase")
-	if n := -1; r.store.read.QueryRow("SELECT count(*) FROM submissions").Scan(&n) != nil || n != 0 {
+	if n := len(column(t, r.store, "SELECT id FROM submissions")); n != 0 {
 		t.Errorf("%d runs of somebody who was deleted are kept", n)
 	}
 }
@@ -375,6 +362,9 @@ func TestPasswords(t *testing.T) {
 			t.Errorf("%s with %q: %s; expected %q", c.name, c.password, body, c.says)
 		}
 	}
+}
+
+func TestGuessingIsSlowedDown(t *testing.T) {
 	slow := attempts{failed: map[string][]time.Time{}}
 	now := time.Unix(0, 0)
 	for range mayFail {
@@ -412,7 +402,7 @@ func TestTheDatabase(t *testing.T) {
 	if again, err := s.Workshop(ctx, "ada", w.ID); err != nil || strings.Join(again.Tasks, " ") != "a b" {
 		t.Errorf("%+v, %v", again, err)
 	}
-	if _, err := s.writer.db.Exec("INSERT INTO goose_db_version (version_id, is_applied) VALUES (999, 1)"); err != nil {
+	if _, err := s.writePool().Exec("INSERT INTO goose_db_version (version_id, is_applied) VALUES (999, 1)"); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Close(); err != nil {
@@ -428,10 +418,7 @@ func TestRunbook(t *testing.T) {
 	r := newRoom(t, pass)
 	ctx := t.Context()
 	of := r.instructor("Ada")
-	var ada string
-	if err := r.store.read.QueryRow("SELECT id FROM instructors").Scan(&ada); err != nil {
-		t.Fatal(err)
-	}
+	ada := column(t, r.store, "SELECT id FROM instructors")[0]
 	w, err := r.store.NewWorkshop(ctx, ada, Rules{Title: "W"}, "lab", nil, []*Edition{{ID: "book", Title: "Book", Points: 6, Script: true}, {ID: "hands", Title: "Hands", Points: 6}})
 	if err != nil {
 		t.Fatal(err)
@@ -450,7 +437,7 @@ func TestRunbook(t *testing.T) {
 			t.Errorf("%s: %d %s", c.name, status, body)
 		}
 	}
-	r.until("both are judged", func() bool {
+	waitFor(t, "both are judged", func() bool {
 		_, csv := of.get("/class/w/" + w.ID + "/grades.csv")
 		return strings.Contains(csv, "Bob,6,,6") && strings.Contains(csv, "Eve,2,,2") && strings.Contains(csv, "Long,,,0")
 	})
@@ -474,7 +461,7 @@ func TestAChangedExercise(t *testing.T) {
 	bob := r.visitor()
 	bob.post("/join", "code", w.Code, "name", "Bob")
 	bob.handIn("kill-the-leader", bob.run("kill-the-leader", 1))
-	r.until("the run is judged", func() bool { _, body := bob.get("/api/v1/class/runs"); return !strings.Contains(body, "waiting") })
+	waitFor(t, "the run is judged", func() bool { _, body := bob.get("/api/v1/class/runs"); return !strings.Contains(body, "waiting") })
 	if _, body := bob.get("/api/v1/class/runs"); !strings.Contains(body, `"kill-the-leader":"passed"`) {
 		_, mine := bob.get("/my/")
 		t.Errorf("%s\n%s", body, mine)

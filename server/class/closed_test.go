@@ -25,7 +25,7 @@ func TestClosedSolutions(t *testing.T) {
 		return w.Body.String()
 	}
 	later := time.Now()
-	r.store.now = func() time.Time { later = later.Add(lookAgain + time.Second); return later } // it looks each time
+	r.store.setClock(func() time.Time { later = later.Add(lookAgain + time.Second); return later }) // it looks each time
 	ada := r.instructor("Ada")
 	id, code := ada.workshop("W", "kill-the-leader") // the form's boxes are not ticked: hints and solutions are closed
 	bob := r.visitor()

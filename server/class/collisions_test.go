@@ -27,7 +27,9 @@ func (c *collision) race(do func(s *Store, i int) error) (succeeded int) {
 	}
 	both.Wait()
 	for _, err := range errs {
-		if succeeded += bit(err == nil); err != nil && !isInvalid(err) && !errors.Is(err, ErrNone) {
+		if err == nil {
+			succeeded++
+		} else if !isInvalid(err) && !errors.Is(err, ErrNone) {
 			c.Fatal(err)
 		}
 	}
@@ -44,7 +46,7 @@ func (c *collision) oneWins(do func(s *Store, i int) error) {
 func (c *collision) expectRows(want int, from string, args ...any) {
 	c.Helper()
 	var got int
-	if noError(c.T, c.stores[0].read.QueryRow("SELECT count(*) FROM "+from, args...).Scan(&got)); got != want {
+	if noError(c.T, c.stores[0].readPool().QueryRow("SELECT count(*) FROM "+from, args...).Scan(&got)); got != want {
 		c.Fatalf("%d rows in %s, want %d", got, from, want)
 	}
 }
@@ -105,7 +107,7 @@ var collisions = map[string]func(c *collision){
 			if i == 0 {
 				return c.join(s, "Late")
 			}
-			_, err := s.Expire(c.Context(), s.now().Add(time.Hour))
+			_, err := s.Expire(c.Context(), s.Now().Add(time.Hour))
 			return err
 		})
 		c.expectRows(0, "learners WHERE workshop = ?", c.w.ID)
@@ -155,7 +157,7 @@ func TestCollisions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir, rounds := t.TempDir(), 1
 			s := openStore(t, dir)
-			defer s.Close()
+
 			c := &collision{T: t, stores: [2]*Store{s, s}}
 			if onPostgres {
 				c.stores[1], rounds = openStore(t, dir), 15

@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
-	"log/slog"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -43,6 +42,7 @@ type course struct {
 	dir        string
 	now        time.Time
 	store      *Store
+	judge      Judge // what judging calls
 	judging    *Judging
 	app        http.Handler
 	instructor *client
@@ -50,9 +50,8 @@ type course struct {
 }
 
 func newCourse(t *testing.T, form string) *course {
-	c := &course{t: t, dir: t.TempDir(), now: time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC)}
+	c := &course{t: t, dir: t.TempDir(), now: time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC), judge: pointPerCommand}
 	c.restart()
-	t.Cleanup(func() { _ = c.store.Close() })
 	word, err := c.store.SetupLink(t.Context(), "Instructor")
 	noError(t, err)
 	c.instructor = c.client()
@@ -66,11 +65,12 @@ func (c *course) restart() {
 	if c.store != nil {
 		noError(c.t, c.store.Close())
 	}
-	store := openStore(c.t, c.dir)
-	store.now = func() time.Time { return c.now }
-	log := slog.New(slog.DiscardHandler)
-	c.store, c.judging = store, NewJudging(store, pointPerCommand, tryScript, log)
-	c.app = application(c.t, store, c.judging, log)
+	c.store = openStore(c.t, c.dir)
+	c.store.setClock(func() time.Time { return c.now })
+	judge := func(ctx context.Context, client string, e *Edition, decode decodeFunc) (any, error) {
+		return c.judge(ctx, client, e, decode)
+	}
+	c.app, c.judging = application(c.t, c.store, judge, discard)
 }
 
 func (c *course) workshop() *Workshop {
@@ -101,9 +101,7 @@ func (c *course) grade() *Gradebook {
 	for handled, err := 1, error(nil); handled > 0; noError(c.t, err) {
 		handled, err = c.store.submitUnfinished(c.t.Context())
 	}
-	for err := error(nil); !errors.Is(err, ErrNone); err = c.judging.one(c.t.Context()) {
-		noError(c.t, err)
-	}
+	noError(c.t, c.judging.drain(c.t.Context()))
 	book, err := c.store.Gradebook(c.t.Context(), c.workshop())
 	noError(c.t, err)
 	return book
@@ -137,8 +135,8 @@ func (c *course) client() *client { return &client{course: c} }
 // send returns the status, and the redirect's target or the body. A request takes one second.
 func (b *client) send(route, body string) (int, string) {
 	b.wait(time.Second)
-	sender := &town{cookies: map[string]string{"": b.cookie}}
-	w := sender.ask(b.app, "", route, body, nil, learnerHeader, b.learner, refreshHeader, b.refresh)
+	w := httptest.NewRecorder()
+	b.app.ServeHTTP(w, newRequest(b.cookie, route, body, "X-Quorumlab-Learner", b.learner, "X-Quorumlab-Refresh", b.refresh))
 	for _, cookie := range w.Result().Cookies() {
 		b.cookie = cookie.Value
 	}
@@ -208,7 +206,7 @@ func (r *testRun) update() (route, body string) {
 	begun := r.rec
 	begun.Inputs = nil
 	return "POST /api/v1/class/work/" + begun.Exercise.ID,
-		jsonText(view{"run": r.id, "begun": begun, "inputs": r.rec.Inputs, "ticks": begun.Ticks, "take": true})
+		jsonText(object{"run": r.id, "begun": begun, "inputs": r.rec.Inputs, "ticks": begun.Ticks, "take": true})
 }
 
 func (r *testRun) submission() (route, body string) {
@@ -227,3 +225,6 @@ func (b *client) submit(r *testRun) {
 	route, body := r.submission()
 	b.do(202, route, body)
 }
+
+// object is a JSON object.
+type object = map[string]any

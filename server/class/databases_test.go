@@ -1,37 +1,53 @@
 package class
 
 import (
+	"database/sql"
 	"errors"
 	"fmt"
 	"log/slog"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"quorumlab/server/internal/datadir"
 	"quorumlab/server/internal/pgtest"
+	"quorumlab/server/internal/postgres"
 )
 
-// onPostgres selects the database for all tests of this package. `make test` runs them on both.
+// onPostgres selects the database for all tests. It is set by QUORUMLAB_TEST_DATABASE=postgres.
 var onPostgres = os.Getenv("QUORUMLAB_TEST_DATABASE") == "postgres"
 
-var (
-	testPostgres *pgtest.Server
-	discard      = slog.New(slog.DiscardHandler)
+// testPostgres is the temporary server of the PostgreSQL pass.
+var testPostgres *pgtest.Server
 
-	// Emptying a database is much faster than creating one, so tests reuse them.
-	databases     = map[string]*testDatabase{} // by directory
-	freeDatabases []string
-	testTables    []string
-)
+// discard is a logger without output.
+var discard = slog.New(slog.DiscardHandler)
 
-type testDatabase struct {
-	url    string
-	stores []*Store
+// database is a store's database with a connection for the test, so that the store need not expose its own.
+type database struct {
+	*sql.DB
+	url    string   // on PostgreSQL
+	tables []string // of data, as opposed to migrations
+
+	version string            // changes with every commit
+	dumps   map[string]string // of that version, by what they omit
 }
 
-func TestMain(m *testing.M) {
+var (
+	databases   = map[string]*database{} // by directory
+	connections = map[*Store]*database{}
+
+	// Emptying or copying a database is much faster than migrating a new one.
+	freeDatabases []*database
+	emptySQLite   []byte
+)
+
+// runTests is the TestMain of every workshop package. Their tests must not run in parallel.
+func runTests(m *testing.M) {
+	argonMemory = 64
 	if onPostgres {
 		var err error
 		testPostgres, err = pgtest.Start(pgtest.Options{})
@@ -46,22 +62,22 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
+// sqliteOnly skips a test in the PostgreSQL pass.
 func sqliteOnly(t *testing.T) {
 	if onPostgres {
 		t.Skip("runs in the SQLite pass")
 	}
 }
 
-// SQLiteOnly is for the external test package.
-var SQLiteOnly = sqliteOnly
-
+// postgresOnly skips a test in the SQLite pass.
 func postgresOnly(t *testing.T) {
 	if !onPostgres {
-		t.Skip("runs in the PostgreSQL pass: make test-postgres")
+		t.Skip("runs with QUORUMLAB_TEST_DATABASE=postgres")
 	}
 }
 
-// emptyDatabase returns the URL of a new database. Its timeouts allow for an overloaded machine.
+// emptyDatabase returns the URL of a new PostgreSQL database, or skips the test. Its timeouts allow for an overloaded
+// machine.
 func emptyDatabase(t *testing.T) string {
 	postgresOnly(t)
 	url, err := testPostgres.CreateDatabase()
@@ -69,69 +85,202 @@ func emptyDatabase(t *testing.T) string {
 	return url + "&connect_timeout=60"
 }
 
-// openStore opens a data directory. On PostgreSQL, each directory stands for one database, which starts as a copy
-// of the directory's SQLite database if there is one.
-func openStore(t *testing.T, dir string) *Store {
+// openStore opens a data directory until the test ends. On PostgreSQL, each directory stands for one database, which
+// starts as a copy of the directory's SQLite database if there is one.
+func openStore(t *testing.T, dir string) (s *Store) {
 	t.Helper()
-	if !onPostgres {
-		s, err := Open(t.Context(), dir)
-		noError(t, err)
-		return s
+	db, err := databases[dir], error(nil)
+	if db == nil {
+		db = prepareDatabase(t, dir)
+		databases[dir] = db
+		t.Cleanup(func() { delete(databases, dir) })
 	}
-	if databases[dir] == nil {
-		if len(freeDatabases) == 0 {
-			freeDatabases = append(freeDatabases, emptyDatabase(t))
-		}
-		databases[dir], freeDatabases = &testDatabase{url: freeDatabases[0]}, freeDatabases[1:]
-		t.Cleanup(func() { releaseDatabase(dir) })
+	if onPostgres {
+		s, err = OpenPostgres(t.Context(), db.url, discard)
+	} else {
+		s, err = Open(t.Context(), dir)
 	}
-	db := databases[dir]
-	s, err := OpenPostgres(t.Context(), db.url, discard)
 	noError(t, err)
-	if db.stores = append(db.stores, s); len(db.stores) == 1 {
-		s.resetTo(t, dir)
-	}
+	connections[s] = db
+	t.Cleanup(func() {
+		delete(connections, s)
+		_ = s.Close()
+	})
 	return s
 }
 
-func (s *Store) resetTo(t *testing.T, dir string) {
-	_, err := s.exec(t.Context(), "DELETE FROM "+strings.Join(s.postgresTables(t), "; DELETE FROM "))
+func prepareDatabase(t *testing.T, dir string) *database {
+	path := filepath.Join(dir, databaseFile)
+	_, err := os.Stat(path)
+	hasData := err == nil
+	if !onPostgres {
+		if !hasData {
+			noError(t, os.WriteFile(path, migratedSQLite(t), 0o600))
+		}
+		return openSQLite(t, path)
+	}
+	db := &database{}
+	if len(freeDatabases) > 0 && !hasData {
+		db, freeDatabases = freeDatabases[0], freeDatabases[1:]
+		db.execute(t, "DELETE FROM "+strings.Join(db.dataTables(t), "; DELETE FROM "))
+	} else {
+		if db.url = emptyDatabase(t); hasData {
+			noError(t, MoveToPostgres(t.Context(), dir, db.url, func(TableCopy) {}))
+		}
+		pool, err := postgres.Open(db.url, discard)
+		noError(t, err)
+		noError(t, pool.Check(t.Context()))
+		db.DB = pool.DB
+	}
+	t.Cleanup(func() { freeDatabases = append(freeDatabases, db) })
+	return db
+}
+
+func migratedSQLite(t *testing.T) []byte {
+	if emptySQLite == nil {
+		dir := t.TempDir()
+		s, err := Open(t.Context(), dir)
+		noError(t, err)
+		noError(t, s.Close())
+		emptySQLite = []byte(readFile(t, dir, databaseFile))
+	}
+	return emptySQLite
+}
+
+func openSQLite(t *testing.T, path string) *database {
+	db, err := sql.Open("sqlite", datadir.SQLiteURI(path, url.Values{"_pragma": {"busy_timeout(60000)", "synchronous(OFF)"}}))
 	noError(t, err)
-	if exists(filepath.Join(dir, file)) {
-		source, err := Open(t.Context(), dir)
-		noError(t, err)
-		noError(t, errors.Join(copyStore(t.Context(), source, s, func(TableCopy) {}), source.Close()))
-	}
+	db.SetMaxOpenConns(1) // data_version and attached databases belong to a connection
+	t.Cleanup(func() { _ = db.Close() })
+	return &database{DB: db}
 }
 
-func releaseDatabase(dir string) {
-	for _, s := range databases[dir].stores {
-		_ = s.Close()
-	}
-	freeDatabases = append(freeDatabases, databases[dir].url)
-	delete(databases, dir)
+// databaseURL returns the URL of a store from [openStore] on PostgreSQL.
+func databaseURL(s *Store) string { return connections[s].url }
+
+// execute runs SQL in the database of a store from [openStore].
+func execute(t *testing.T, s *Store, statement string, args ...any) {
+	t.Helper()
+	connections[s].execute(t, statement, args...)
 }
 
-func (s *Store) postgresTables(t *testing.T) []string {
-	if testTables == nil {
-		var err error
-		testTables, err = s.words(t.Context(), `SELECT tablename FROM pg_tables
-			WHERE schemaname = 'public' AND tablename !~ 'migration|installation'`)
-		noError(t, err)
+func (db *database) execute(t *testing.T, statement string, args ...any) {
+	t.Helper()
+	db.version = "" // data_version ignores this connection's own commits
+	_, err := db.Exec(statement, args...)
+	noError(t, err)
+}
+
+// column returns the result of a query with one column, in the database of a store from [openStore].
+func column(t *testing.T, s *Store, query string, args ...any) []string {
+	t.Helper()
+	return connections[s].column(t, query, args...)
+}
+
+func (db *database) column(t *testing.T, query string, args ...any) (all []string) {
+	t.Helper()
+	rows, err := db.Query(query, args...)
+	noError(t, err)
+	defer rows.Close()
+	for rows.Next() {
+		all = append(all, "")
+		noError(t, rows.Scan(&all[len(all)-1]))
 	}
-	return testTables
+	noError(t, rows.Err())
+	return all
+}
+
+func (db *database) dataTables(t *testing.T) []string {
+	if db.tables == nil && db.url != "" {
+		db.tables = db.column(t,
+			"SELECT tablename FROM pg_tables WHERE schemaname = 'public' AND tablename !~ 'migration|installation'")
+	} else if db.tables == nil {
+		db.tables = db.column(t, "SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name")
+	}
+	return db.tables
+}
+
+// snapshot saves the rows of a store from [openStore], and returns a function that puts them back. Call it once.
+func snapshot(t *testing.T, s *Store) (restore func()) {
+	db := connections[s]
+	save, load := "ATTACH ':memory:' AS saved;", "BEGIN;"
+	if onPostgres { // a replica does not check foreign keys
+		save = "DROP SCHEMA IF EXISTS saved CASCADE; CREATE SCHEMA saved;"
+		load = "BEGIN; SET LOCAL session_replication_role = replica;"
+	}
+	for _, table := range db.dataTables(t) {
+		if !strings.HasPrefix(table, "sqlite_") {
+			save += fmt.Sprintf("CREATE TABLE saved.%s AS SELECT * FROM %[1]s;", table)
+			load += fmt.Sprintf("DELETE FROM %s; INSERT INTO %[1]s SELECT * FROM saved.%[1]s;", table)
+		}
+	}
+	db.execute(t, save)
+	return func() { db.execute(t, load+"COMMIT") }
+}
+
+// dump returns the values in the database of a store from [openStore], without some tables and columns.
+func dump(t *testing.T, s *Store, but ...string) string {
+	t.Helper()
+	db, query, read := connections[s], "PRAGMA data_version", (*database).dumpSQLite
+	if onPostgres {
+		query, read = "SELECT pg_current_snapshot()::text", (*database).dumpPostgres
+	}
+	// Tests compare dumps after thousands of requests, most of which commit nothing.
+	if version := db.column(t, query)[0]; version != db.version {
+		db.version, db.dumps = version, map[string]string{}
+	}
+	key := strings.Join(but, " ")
+	if db.dumps[key] == "" {
+		db.dumps[key] = read(db, t, but)
+	}
+	return db.dumps[key]
+}
+
+// dumpFile is [dump] for a SQLite file, which it does not migrate.
+func dumpFile(t *testing.T, path string, but ...string) string {
+	db := openSQLite(t, path)
+	defer db.Close()
+	return db.dumpSQLite(t, but)
+}
+
+func (db *database) dumpSQLite(t *testing.T, but []string) string {
+	var all strings.Builder
+	for _, table := range db.dataTables(t) {
+		if slices.Contains(but, table) {
+			continue
+		}
+		rows, err := db.Query("SELECT * FROM " + table + " ORDER BY rowid")
+		noError(t, err)
+		columns, err := rows.Columns()
+		noError(t, err)
+		cells, into := make([]any, len(columns)), make([]any, len(columns))
+		for i := range cells {
+			into[i] = &cells[i]
+		}
+		for rows.Next() {
+			noError(t, rows.Scan(into...))
+			for i, name := range columns {
+				if !slices.Contains(but, name) {
+					fmt.Fprintf(&all, "%s.%s: %v\n", table, name, cells[i])
+				}
+			}
+		}
+		noError(t, rows.Err())
+	}
+	return all.String()
 }
 
 // dumpPostgres omits the bookkeeping that a server on SQLite holds in memory.
-func (s *Store) dumpPostgres(t *testing.T, but []string) string {
+func (db *database) dumpPostgres(t *testing.T, but []string) string {
 	var selects []string
-	for _, table := range s.postgresTables(t) {
+	for _, table := range db.dataTables(t) {
 		if !slices.Contains(but, table) && table != "failed_attempts" && !strings.HasPrefix(table, "river_") {
 			selects = append(selects, fmt.Sprintf("SELECT '%s ' || (to_jsonb(t) - '{%s}'::text[])::text FROM %[1]s AS t",
 				table, strings.Join(but, ",")))
 		}
 	}
-	rows, err := s.words(t.Context(), strings.Join(selects, " UNION ALL ")+" ORDER BY 1")
-	noError(t, err)
-	return strings.Join(rows, "\n")
+	return strings.Join(db.column(t, strings.Join(selects, " UNION ALL ")+" ORDER BY 1"), "\n")
 }
+
+// databaseFile is the SQLite database in a data directory.
+const databaseFile = "class.sqlite"

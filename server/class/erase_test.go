@@ -12,9 +12,9 @@ func expectOnDisk(t *testing.T, dir string, want bool, texts ...string) {
 	t.Helper()
 	var raw string
 	if onPostgres { // only the rows are under our control
-		raw = openStore(t, dir).dump(t)
+		raw = dump(t, openStore(t, dir))
 	} else {
-		raw = readFile(t, dir, file) + readFile(t, dir, file+walSuffix)
+		raw = readFile(t, dir, databaseFile) + readFile(t, dir, databaseFile+"-wal")
 	}
 	for _, text := range texts {
 		if strings.Contains(raw, text) != want {
@@ -56,7 +56,7 @@ func TestPostponedErasureOfReleasedDataSurvivesARestart(t *testing.T) {
 	s, err := Open(ctx, dir)
 	noError(t, err)
 	noError(t, s.Erase(ctx))
-	s.eraser.next = time.Now().Add(time.Hour)
+	s.postponeErasure(time.Now().Add(time.Hour))
 	noError(t, s.Delete(ctx, releasedWorkshop, "pjbvbumidzgc5u5h"))
 	private := []string{"Learner Two", "L. Two", "two@example.org"}
 	expectOnDisk(t, dir, true, private...)

@@ -8,8 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/labstack/echo/v4"
-
-	"quorumlab/server/internal/postgres"
 )
 
 // inputError is an error in what a user entered. Its text is shown to them.
@@ -30,7 +28,7 @@ func httpError(err error) error {
 		return echo.NewHTTPError(http.StatusInsufficientStorage, sentence(full)).SetInternal(err)
 	}
 	switch {
-	case errors.Is(err, postgres.ErrUnavailable):
+	case errors.Is(err, errUnavailable):
 		return echo.NewHTTPError(http.StatusServiceUnavailable, unavailableText).SetInternal(err)
 	case errors.Is(err, ErrNone):
 		return echo.NewHTTPError(http.StatusNotFound, "There is no such page, or you do not have access to it.")

@@ -23,7 +23,9 @@ func TestExampleRoom(t *testing.T) {
 	}
 	defer s.Close()
 	now := time.Now()
-	at := func(minutes int) { s.now = func() time.Time { return now.Add(-time.Duration(minutes) * time.Minute) } }
+	at := func(minutes int) {
+		s.setClock(func() time.Time { return now.Add(-time.Duration(minutes) * time.Minute) })
+	}
 	must := func(err error) {
 		t.Helper()
 		if err != nil {

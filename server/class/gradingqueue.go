@@ -48,9 +48,9 @@ func handicapOf(rec *recording.Recording) time.Duration {
 // queuedRun is a submission that is waiting for its result.
 type queuedRun struct {
 	Submission
-	lab                 string
+	lab                 string // SHA-256
 	handicapMicros      int64
-	postponed, failures int
+	postponed, failures int // attempts without a result, and those of them that count against the run
 }
 
 // nextRun returns the first waiting run that matches a condition and is not skipped, or [ErrNone]. skip may be nil.

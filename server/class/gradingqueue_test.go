@@ -2,7 +2,6 @@ package class
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"slices"
@@ -31,9 +30,7 @@ func (b *client) submitTicks(ticks int) {
 
 // states lists the distinct states of all submissions.
 func (c *course) states() string {
-	all, err := c.store.words(c.t.Context(), "SELECT DISTINCT state FROM submissions ORDER BY state")
-	noError(c.t, err)
-	return strings.Join(all, " ")
+	return strings.Join(column(c.t, c.store, "SELECT DISTINCT state FROM submissions ORDER BY state"), " ")
 }
 
 // gradeUntil runs graders in the background, as serve does, until all submissions are in a state.
@@ -53,11 +50,6 @@ func (c *course) gradeUntil(state string, graders ...*Judging) {
 	}
 }
 
-func (c *course) execute(statement string, args ...any) {
-	_, err := c.store.exec(c.t.Context(), statement, args...)
-	noError(c.t, err)
-}
-
 func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 	for text, one := range map[string]struct {
 		judge Judge
@@ -73,7 +65,7 @@ func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 			c := newCourse(t, "task="+queuedTask)
 			ana := c.client().join("Ana")
 			ana.submitTicks(500)
-			if c.judging.judge = one.judge; one.judge == nil {
+			if c.judge = one.judge; one.judge == nil {
 				c.judging.Timeout = 0
 			}
 			for range maxFailures {
@@ -101,8 +93,8 @@ func TestARecordingInANewerFormatIsNotRejected(t *testing.T) {
 		noError(t, err)
 	}
 	saved := ana.save(ana.start(queuedTask).commands(1))
-	c.execute("UPDATE workshops SET partial_credit = 1")
-	c.execute("UPDATE works SET begun = ?", strings.Replace(jsonText(saved.rec), `"world":{`, `"world":{"zones":3,`, 1))
+	execute(t, c.store, "UPDATE workshops SET partial_credit = 1")
+	execute(t, c.store, "UPDATE works SET begun = ?", strings.Replace(jsonText(saved.rec), `"world":{`, `"world":{"zones":3,`, 1))
 	c.wait(gradeAfterIdle)
 	if _, err := c.store.submitUnfinished(t.Context()); !errors.Is(err, ErrUnsupported) {
 		t.Errorf("submitting the saved run: %v", err)
@@ -121,16 +113,16 @@ func TestShortRunsOvertakeForALimitedTime(t *testing.T) {
 	c.client().join("Early").submitTicks(recording.MaxTicks)
 	c.wait(maxHandicap)
 	if onPostgres { // River uses the real clock
-		c.execute("UPDATE river_job SET scheduled_at = scheduled_at - make_interval(secs => ?)", maxHandicap.Seconds())
+		execute(t, c.store, "UPDATE river_job SET scheduled_at = scheduled_at - make_interval(secs => ?)", maxHandicap.Seconds())
 	}
 	c.client().join("Long").submitTicks(300_000)
 	c.client().join("Short").submitTicks(500)
 	var order []int
 	c.judging.Workers = 1
-	c.judging.judge = func(_ context.Context, _ string, _ *Edition, decode decodeFunc) (any, error) {
+	c.judge = func(_ context.Context, _ string, _ *Edition, decode decodeFunc) (any, error) {
 		rec, err := decode()
 		order = append(order, rec.Ticks)
-		return view{}, err
+		return object{}, err
 	}
 	c.gradeUntil(judged, c.judging)
 	if want := []int{recording.MaxTicks, 500, 300_000}; !slices.Equal(order, want) {
@@ -147,7 +139,7 @@ func TestOneLearnerOccupiesOneWorker(t *testing.T) {
 	ana.submitTicks(300_000)
 	anaDone := make(chan struct{})
 	c.judging.Workers = 2
-	c.judging.judge = func(ctx context.Context, client string, _ *Edition, _ decodeFunc) (any, error) {
+	c.judge = func(ctx context.Context, client string, _ *Edition, _ decodeFunc) (any, error) {
 		if client == ClientPrefix+ana.learner {
 			close(anaDone)
 		}
@@ -155,7 +147,7 @@ func TestOneLearnerOccupiesOneWorker(t *testing.T) {
 		case <-anaDone:
 		case <-ctx.Done():
 		}
-		return view{}, nil
+		return object{}, nil
 	}
 	if onPostgres { // two River clients
 		c.judging.Workers = 1
@@ -172,12 +164,12 @@ func TestOnlyTheFirstResultIsRecorded(t *testing.T) {
 	stale, err := c.store.nextReadyOf(t.Context(), ana.learner)
 	noError(t, err)
 	c.expectTotal(fullMarks)
-	before := c.store.dump(t)
+	before := dump(t, c.store)
 	for _, late := range []error{verdict.Refuse(verdict.CodeCrash, "crash"), errors.New("failure")} {
 		noError(t, NewJudging(c.store, failWith(late), nil, discard).grade(t.Context(), stale))
 	}
 	noError(t, c.store.retry(t.Context(), &stale.Submission))
-	if c.store.dump(t) != before {
+	if dump(t, c.store) != before {
 		t.Error("a graded run was changed")
 	}
 }
@@ -188,16 +180,13 @@ func TestASubmissionAndItsJobCommitTogether(t *testing.T) {
 	run, err := packUpload(c.client().join("Ana").learner, queuedTask, []byte(scriptMark+"good"))
 	noError(t, err)
 	for rows, outcome := range []error{errors.New("roll back"), nil} {
-		_ = c.store.upload(t.Context(), lockLearner(run.learner), func(tx *sql.Tx) error {
-			_, err := c.store.insertSubmission(tx, run, c.store.micros())
-			return errors.Join(err, outcome)
-		})
+		_ = c.store.submitAndEndWith(t.Context(), run, outcome)
 		got, err := c.store.words(t.Context(), "SELECT count(*) FROM submissions UNION SELECT count(*) FROM river_job")
 		if !slices.Equal(got, []string{fmt.Sprint(rows)}) {
 			t.Errorf("%v submissions and jobs (%v), want %d of each", got, err, rows)
 		}
 	}
-	c.execute("DELETE FROM river_job") // as after `class move`
+	execute(t, c.store, "DELETE FROM river_job") // as after `class move`
 	c.gradeUntil(judged, c.judging)
 }
 
@@ -206,7 +195,7 @@ func TestJobsOfAKilledGraderAreRescued(t *testing.T) {
 	c := newCourse(t, "task="+queuedTask)
 	for _, crashes := range []int{1, maxCrashes} {
 		c.client().join(fmt.Sprint("Learner ", crashes)).submitTicks(500)
-		c.execute(`UPDATE river_job SET state = 'running', attempt = ?, attempted_at = now() - interval '11 minutes'
+		execute(t, c.store, `UPDATE river_job SET state = 'running', attempt = ?, attempted_at = now() - interval '11 minutes'
 			WHERE state = 'available'`, crashes)
 	}
 	c.gradeUntil("failed judged", c.judging)

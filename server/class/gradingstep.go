@@ -11,7 +11,6 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/postgres"
 	"quorumlab/server/verdict"
 )
 
@@ -38,7 +37,7 @@ func (j *Judging) grade(ctx context.Context, run *queuedRun) error {
 		err = applyVerdict(&result, answer)
 	case attempt.Err() != nil:
 		err = fmt.Errorf("grading took longer than %s", j.Timeout)
-	case errors.Is(err, postgres.ErrUnavailable):
+	case errors.Is(err, errUnavailable):
 		return err
 	case errors.Is(err, ErrUnsupported), errors.Is(err, errLabMissing), rejected && rejection.Code == verdict.CodeBusy:
 		return j.postpone(ctx, run, err)

@@ -55,9 +55,8 @@ func TestLearnersGetDifferentIncidents(t *testing.T) {
 
 func TestDebriefCountsAsSolutionForLaterRuns(t *testing.T) {
 	c := newCourse(t, "task="+incidentItem)
-	_, err := c.store.exec(t.Context(), "UPDATE workshops SET solution_cost = 100, partial_credit = 1")
-	noError(t, err)
-	c.judging.judge = func(ctx context.Context, _ string, e *Edition, decode func() (*recording.Recording, error)) (any, error) {
+	execute(t, c.store, "UPDATE workshops SET solution_cost = 100, partial_credit = 1")
+	c.judge = func(ctx context.Context, _ string, e *Edition, decode func() (*recording.Recording, error)) (any, error) {
 		verdict, err := pointPerCommand(ctx, "", e, decode)
 		verdict.(map[string]any)["debrief"] = []struct{}{{}}
 		return verdict, err

@@ -79,16 +79,16 @@ func TestDestructiveActionsAskAndAreRecorded(t *testing.T) {
 		{"/closing", "", "Closed the workshop"},
 		{"/archive", "", "Archived the workshop"},
 	} {
-		route, before := "POST /class/w/"+c.id+action.page, c.store.dump(t)
+		route, before := "POST /class/w/"+c.id+action.page, dump(t, c.store)
 		expectText(t, c.instructor.do(200, route, "ask=1&"+action.form), "data-confirmation")
-		if c.store.dump(t) != before {
+		if dump(t, c.store) != before {
 			t.Errorf("%s did not wait for the answer", action.page)
 		}
 		c.instructor.send(route, action.form)
 		expectText(t, c.page("/history"), action.history, "by Instructor")
 	}
 	c.staff("/erase", "")
-	if left := c.store.dump(t); strings.Contains(left, c.id) || strings.Contains(left, ben) {
+	if left := dump(t, c.store); strings.Contains(left, c.id) || strings.Contains(left, ben) {
 		t.Errorf("rows of an erased workshop remain:\n%s", left)
 	}
 }

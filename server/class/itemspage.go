@@ -42,7 +42,7 @@ func (c *call) arrangeItems() error {
 	ranks, sections, history := map[string]int{}, map[string]string{}, []string{"Rearranged the content"}
 	for i, u := range units {
 		unit, position := u.Unit(), i+1
-		if err := readNumbers(form, numberSetting{"position:" + unit, "a position", &position, maxItems}); err != nil {
+		if err := readNumbers(form, newNumberSetting("position:"+unit, "a position", &position, maxItems)); err != nil {
 			return err
 		}
 		position += bit(form.Get("down") == unit) - bit(form.Get("up") == unit)
@@ -103,7 +103,7 @@ func (c *call) saveSection() error {
 	s := section{ID: form.Get("section"), Title: form.Get("title")}
 	position := cmp.Or(c.workshop.sectionIndex(s.ID)+1, maxSections)
 	err := cmp.Or(readDates(form, &s.Opens, &s.Due, &s.Closes),
-		readNumbers(form, numberSetting{"position", "the position", &position, maxItems}))
+		readNumbers(form, newNumberSetting("position", "the position", &position, maxItems)))
 	if err != nil {
 		return err
 	}

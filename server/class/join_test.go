@@ -8,7 +8,7 @@ import (
 )
 
 func (c *course) importFile(name string) {
-	c.staff("/people/roster", "sure=1&text="+url.QueryEscape(readFile(c.t, "sheet/testdata", name)))
+	c.staff("/people/roster", "sure=1&text="+url.QueryEscape(readFile(c.t, classDir, "sheet/testdata", name)))
 }
 
 func TestJoiningARoster(t *testing.T) {

@@ -37,7 +37,9 @@ func (c *call) join() error {
 	} else if err != nil {
 		return err
 	}
-	request := joinRequest{c.FormValue("name"), c.FormValue("identifier"), c.FormValue("new") != ""}
+	request := joinRequest{
+		Name: c.FormValue("name"), Identifier: c.FormValue("identifier"), SomeoneElse: c.FormValue("new") != "",
+	}
 	for _, entry := range c.session.entries {
 		l, err := c.Store.Learner(c.ctx(), entry)
 		if err == nil && l.Workshop == w.ID && l.entryNamed(sheet.Clean(request.Name)) != "" {

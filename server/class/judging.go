@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/postgres"
 )
 
 // Judge replays a recording and gives its verdict, as package server has it. The exercise is
@@ -111,7 +110,7 @@ func (j *Judging) Collect(ctx context.Context) {
 		case <-time.After(pause):
 		}
 		handled, err := j.store.submitUnfinished(ctx)
-		if err != nil && ctx.Err() == nil && !errors.Is(err, errDiskFull) && !errors.Is(err, postgres.ErrUnavailable) {
+		if err != nil && ctx.Err() == nil && !errors.Is(err, errDiskFull) && !errors.Is(err, errUnavailable) {
 			j.log.Warn("cannot grade an unfinished run yet", "error", err.Error())
 		}
 		pause = time.Second

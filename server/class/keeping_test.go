@@ -86,7 +86,7 @@ func TestExpire(t *testing.T) {
 		}
 	}
 	for _, table := range []string{"learners", "works", "inputs", "submissions"} {
-		if n := -1; r.store.read.QueryRow("SELECT count(*) FROM "+table).Scan(&n) != nil || n != 0 {
+		if n := len(column(t, r.store, "SELECT 1 FROM "+table)); n != 0 {
 			t.Errorf("%s: %d rows are left", table, n)
 		}
 	}

@@ -21,12 +21,12 @@ func storeLab(t *testing.T, s *Store, content string) string {
 }
 
 func TestOnlyUnusedLabsArePruned(t *testing.T) {
-	ctx, c := t.Context(), newTown(t)
-	s, _ := c.copied(t)
+	ctx, c := t.Context(), newCourse(t, "task="+exerciseA)
+	s := c.store
 	runOf := func(lab string) []byte {
 		return []byte(strings.Replace(run("kill-the-leader", 1, 0), strings.Repeat("b", 64), lab, 1))
 	}
-	bob := c.adas["{learner}"]
+	bob := c.client().join("Bob").learner
 	_, err := s.NewWorkshop(ctx, "ada", Rules{Title: "W"}, storeLab(t, s, "workshop"), nil, []*Edition{{ID: "a"}})
 	noError(t, err)
 	_, err = s.Submit(ctx, bob, "kill-the-leader", runOf(storeLab(t, s, "submitted")), "")
@@ -47,10 +47,9 @@ func TestOnlyUnusedLabsArePruned(t *testing.T) {
 
 func TestLabDownload(t *testing.T) {
 	c := newTown(t)
-	s, app := c.copied(t)
+	s, app := c.store, c.app
 	route := "GET /class/labs/" + storeLab(t, s, "wasm") + ".wasm"
-	_, err := s.exec(t.Context(), "UPDATE labs SET gzip = ?", []byte{0})
-	noError(t, err)
+	execute(t, s, "UPDATE labs SET gzip = ?", []byte{0})
 	if w := c.ask(app, "", route, "", nil); w.Code != 500 {
 		t.Errorf("a damaged lab: status %d", w.Code)
 	}
@@ -59,6 +58,7 @@ func TestLabDownload(t *testing.T) {
 		w := c.ask(app, "", route, "", nil, "Accept-Encoding", accept)
 		body := w.Body.Bytes()
 		if want == "gzip" {
+			var err error
 			body, err = unpack(body)
 			noError(t, err)
 		}
@@ -70,7 +70,7 @@ func TestLabDownload(t *testing.T) {
 
 func TestSubmissionWaitsOnlyForALabOfItsWorkshop(t *testing.T) {
 	ctx, c := t.Context(), newTown(t)
-	s, _ := c.copied(t)
+	s := c.store
 	noLab := func(context.Context, string, *Edition, func() (*recording.Recording, error)) (any, error) {
 		return nil, verdict.Refuse(verdict.CodeWrongLab, "unknown lab")
 	}
@@ -80,9 +80,9 @@ func TestSubmissionWaitsOnlyForALabOfItsWorkshop(t *testing.T) {
 	for text, want := range map[string]string{own: waiting, strings.Replace(own, "bbbb", "cccc", 1): refused} {
 		sent, err := s.Submit(ctx, c.adas["{learner}"], "kill-the-leader", []byte(text), "")
 		noError(t, err)
-		noError(t, judging.one(ctx))
-		if got, err := s.words(ctx, "SELECT state FROM submissions WHERE id = ?", sent.ID); err != nil || got[0] != want {
-			t.Errorf("state %v (%v), want %s", got, err, want)
+		noError(t, judging.drain(ctx))
+		if got := column(t, s, "SELECT state FROM submissions WHERE id = ?", sent.ID); got[0] != want {
+			t.Errorf("state %v, want %s", got, want)
 		}
 	}
 	if strings.Count(log.String(), "lab is missing") != 1 {

@@ -27,11 +27,11 @@ type Learner struct {
 	ExtraMinutes, ExtraAttempts int   // for the exam
 	Bytes                       int64 // of stored work
 
-	entry       string // the entry by which the person was looked up
-	rosterEntry string // the entry that has Key, Email and LMS
-	parent      string
-	revision    int64
-	seat        int             // see takeSeat
+	entry       string          // the entry by which the person was looked up
+	rosterEntry string          // the entry that has Key, Email and LMS
+	parent      string          // the entry that this one was merged into directly
+	revision    int64           // increases when the row on the board changes
+	seat        int             // selects the incidents; 0 until the entry has opened one
 	more        *learnerDetails // a pointer, so that Learner stays comparable
 }
 

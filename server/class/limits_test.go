@@ -14,8 +14,8 @@ import (
 // TestEveryBodyHasALimit: what is too long is answered with the limit, and changes nothing.
 func TestEveryBodyHasALimit(t *testing.T) {
 	c := newTown(t)
-	s, app := c.copied(t)
-	before := s.dump(t)
+	s, app := c.store, c.app
+	before := dump(t, s)
 	for _, row := range access {
 		if strings.HasPrefix(row.route, "GET ") {
 			continue
@@ -27,7 +27,7 @@ func TestEveryBodyHasALimit(t *testing.T) {
 		case strings.HasSuffix(row.route, "/roster"):
 			says = "A roster can be at most 2 MB"
 		}
-		if w := c.ask(app, who, row.route, strings.Repeat("x", recording.MaxBytes+1), c.adas); w.Code != http.StatusRequestEntityTooLarge || !strings.Contains(w.Body.String(), says) || s.dump(t) != before {
+		if w := c.ask(app, who, row.route, strings.Repeat("x", recording.MaxBytes+1), c.adas); w.Code != http.StatusRequestEntityTooLarge || !strings.Contains(w.Body.String(), says) || dump(t, s) != before {
 			t.Errorf("%s, %s: %d %s", row.route, who, w.Code, w.Body)
 		}
 	}
@@ -46,14 +46,11 @@ func TestLimits(t *testing.T) {
 	}
 	fill := func(statement string, n int, args ...any) {
 		t.Helper()
-		for i := range n {
-			if _, err := r.store.exec(t.Context(), statement, append([]any{fmt.Sprint("filled", i)}, args...)...); err != nil {
-				t.Fatal(err)
-			}
-		}
+		numbers := "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1) "
+		execute(t, r.store, numbers+statement, append([]any{n}, args...)...)
 	}
-	fill("INSERT INTO marks SELECT ?, ?, 'kill-the-leader', 1, 'so', '', 1, 0", maxMarks, people[0].ID)
-	fill("INSERT INTO workshops (id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created) SELECT ?1, instructor, title, ?1, lab, opens, due, late, closes, hints, solutions, archived, created FROM workshops WHERE id = ?2", maxWorkshops-1, id)
+	fill("INSERT INTO marks SELECT 'filled' || i, ?2, 'kill-the-leader', 1, 'so', '', 1, 0 FROM n", maxMarks, people[0].ID)
+	fill("INSERT INTO workshops (id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created) SELECT 'filled' || i, instructor, title, 'filled' || i, lab, opens, due, late, closes, hints, solutions, archived, created FROM n, workshops WHERE id = ?2", maxWorkshops-1, id)
 	for _, c := range []struct{ name, path, fields, says string }{
 		{"a workshop's name", "/class/new", "title=" + strings.Repeat("w", 81) + "&task=put-and-get", "at most 80 characters"},
 		{"no exercise", "/class/new", "title=W", "at least one lesson or exercise"},
@@ -86,7 +83,7 @@ func TestLimits(t *testing.T) {
 // TestSessions: somebody has so many at the most, and the oldest end.
 func TestSessions(t *testing.T) {
 	s := openStore(t, t.TempDir())
-	defer s.Close()
+
 	var cookies []string
 	for range maxSessions + 1 {
 		cookie, _, err := s.Begin(t.Context(), Person{Instructor: "ada"})

@@ -14,12 +14,12 @@ import (
 
 // deployed serves the town on a machine whose network address is 192.168.7.9.
 func (c *town) deployed(t *testing.T, public *url.URL) http.Handler {
-	s, _ := c.copied(t)
+	s := c.store
 	judging := NewJudging(s, pass, tryScript, slog.New(slog.DiscardHandler))
 	rooms, err := New(Config{Store: s, Judging: judging, Frame: []byte(frame), Listens: "0.0.0.0:8080", URL: public})
 	noError(t, err)
 	rooms.Tasks = []Task{{ID: exerciseB, Edition: edition(exerciseB, "Put")}}
-	rooms.addresses = func() []net.IP { return []net.IP{net.IPv4(192, 168, 7, 9)} }
+	rooms.setAddress(net.IPv4(192, 168, 7, 9))
 	return server.New(server.Config{Static: http.NotFoundHandler(), Class: rooms.Mount, URL: public})
 }
 
@@ -29,6 +29,7 @@ func TestLinksShownOnLocalhostWorkOnOtherDevices(t *testing.T) {
 		"http://192.168.7.9:8080":       nil,
 		"https://example.org:8443/etcd": {Scheme: "https", Host: "example.org:8443", Path: "/etcd"},
 	} {
+		c.reset()
 		app := c.deployed(t, public)
 		qr, err := code(base + "/join?code=" + c.adas["{code}"])
 		noError(t, err)
@@ -50,9 +51,11 @@ func TestLinksShownOnLocalhostWorkOnOtherDevices(t *testing.T) {
 func TestEveryRouteStaysUnderTheSubpath(t *testing.T) {
 	c, public := newTown(t), &url.URL{Scheme: "http", Host: "example.org", Path: "/etcd"}
 	link := regexp.MustCompile(`(?:href|action|src)="([^"]+)"`)
+	app := c.deployed(t, public)
 	for _, row := range access {
+		c.reset()
 		route := strings.Replace(row.route, " /", " /etcd/", 1)
-		w := c.ask(c.deployed(t, public), whose(row.route), route, row.body, c.adas, "Origin", "http://example.org")
+		w := c.ask(app, whose(row.route), route, row.body, c.adas, "Origin", "http://example.org")
 		if w.Code >= 400 && w.Code != http.StatusUnprocessableEntity {
 			t.Errorf("%s: status %d", route, w.Code)
 		}
@@ -70,3 +73,5 @@ func TestEveryRouteStaysUnderTheSubpath(t *testing.T) {
 		}
 	}
 }
+
+func (s *Server) setAddress(ip net.IP) { s.addresses = func() []net.IP { return []net.IP{ip} } }

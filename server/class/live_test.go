@@ -1,7 +1,6 @@
 package class
 
 import (
-	"database/sql"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -21,24 +20,21 @@ func firstUpdate() *presenterUpdate {
 	}
 }
 
-func pollAnswer(text string) string { return jsonText(view{"poll": someID, "answer": text}) }
+func pollAnswer(text string) string { return jsonText(object{"poll": someID, "answer": text}) }
 
 // addLiveRows starts a presentation and, if private is set, adds rows that only the learner and staff may read.
 func addLiveRows(t *testing.T, s *Store, w *Workshop, learner string, private bool) string {
 	id, err := s.startPresentation(t.Context(), w, "Talk", "")
 	noError(t, err)
-	noError(t, s.change(t.Context(), noLock, func(tx *sql.Tx) error {
-		if _, err := s.storeUpdate(t.Context(), tx, id, w.Instructor, firstUpdate()); err != nil || !private {
-			return err
-		}
-		later := time.Now().Add(time.Hour).UnixMicro()
-		return execAll(tx, []string{
-			fmt.Sprintf("INSERT INTO hands VALUES (?, 'a secret', %d)", later),
-			fmt.Sprintf("INSERT INTO watchers VALUES (?, '%s', %d)", w.Instructor, later),
-			fmt.Sprintf("INSERT INTO notes VALUES (?, 'note', '%s', '%s', 1, 'a secret', 1, 0)", w.Instructor, aRun),
-			fmt.Sprintf("INSERT INTO poll_answers VALUES ('%s', '%s', ?, 'a secret')", id, someID),
-		}, learner)
-	}))
+	p, err := s.presentation(t.Context(), w.ID, id)
+	noError(t, err)
+	noError(t, s.updatePresentation(t.Context(), p, w.Instructor, firstUpdate()))
+	if later := time.Now().Add(time.Hour).UnixMicro(); private {
+		execute(t, s, "INSERT INTO hands VALUES (?, 'a secret', ?)", learner, later)
+		execute(t, s, "INSERT INTO watchers VALUES (?, ?, ?)", learner, w.Instructor, later)
+		execute(t, s, "INSERT INTO notes VALUES (?, 'note', ?, ?, 1, 'a secret', 1, 0)", learner, w.Instructor, aRun)
+		execute(t, s, "INSERT INTO poll_answers VALUES (?, ?, ?, 'a secret')", id, someID, learner)
+	}
 	return id
 }
 
@@ -123,7 +119,7 @@ func TestHelpingOneLearner(t *testing.T) {
 	one.do(200, raise, `{"raised":true}`)
 	expectText(t, two.do(200, raise, `{"raised":true}`), `"place":2`)
 	expectText(t, one.do(200, raise, `{"raised":true,"message":"<i>\u0000stuck"}`), `"place":1`)
-	one.do(422, raise, jsonText(view{"raised": true, "message": strings.Repeat("x", maxHandLength+1)}))
+	one.do(422, raise, jsonText(object{"raised": true, "message": strings.Repeat("x", maxHandLength+1)}))
 	expectText(t, c.page(""), "2 raised hands", "&lt;i&gt;stuck")
 
 	person, run := "/class/w/"+c.id+"/people/"+one.learner, one.save(one.start(exerciseA).commands(1))
@@ -133,7 +129,7 @@ func TestHelpingOneLearner(t *testing.T) {
 	c.wait(watchLease)
 	c.instructor.do(409, "GET "+person+"/stream.json", "")
 
-	note := view{"id": someID, "message": "Look here", "run": run.id, "tick": 105, "lower": true}
+	note := object{"id": someID, "message": "Look here", "run": run.id, "tick": 105, "lower": true}
 	c.instructor.do(200, "POST "+person+"/note.json", jsonText(note))
 	c.instructor.do(200, "POST "+person+"/note.json", jsonText(note))
 	if got := one.do(200, status, ""); strings.Count(got, "Look here") != 1 || strings.Contains(got, `"hand"`) {
@@ -148,5 +144,5 @@ func TestHelpingOneLearner(t *testing.T) {
 	one.do(404, "GET /my/notes/"+anotherID+"/run.json", "")
 
 	one.do(303, "POST /my/delete", "")
-	expectNoText(t, c.store.dump(t), "Look here", one.learner)
+	expectNoText(t, dump(t, c.store), "Look here", one.learner)
 }

@@ -44,9 +44,7 @@ func TestMetrics(t *testing.T) {
 	}
 	update := func(set string, args ...any) {
 		t.Helper()
-		if _, err := r.store.read.Exec("UPDATE submissions SET "+set, args...); err != nil {
-			t.Fatal(err)
-		}
+		execute(t, r.store, "UPDATE submissions SET "+set, args...)
 	}
 	_, code := r.instructor("Ada").workshop("W", "kill-the-leader")
 	bob := r.visitor()
@@ -62,7 +60,7 @@ func TestMetrics(t *testing.T) {
 	expect("queue_age_seconds", 3500, 4200)
 	expect("queue_stalled", 1, 1)
 	release()
-	r.until("the queue is empty", func() bool { return scrape(r.store)["queue_length"] == 0 })
+	waitFor(t, "the queue is empty", func() bool { return scrape(r.store)["queue_length"] == 0 })
 	expect("queue_age_seconds", 0, 0)
 	expect("queue_stalled", 0, 0)
 
@@ -78,7 +76,7 @@ func TestMetrics(t *testing.T) {
 		expect(name, before[name]+1, 1e9)
 	}
 	expect("storage_used_bytes", 1e4, 1e9)
-	if _, reported := before["storage_free_bytes"]; reported != (r.store.pg == nil) {
+	if _, reported := before["storage_free_bytes"]; reported == onPostgres {
 		t.Errorf("free space must be reported for SQLite only; reported: %t", reported)
 	}
 }

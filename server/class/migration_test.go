@@ -8,10 +8,20 @@ import (
 	"testing"
 )
 
-const (
-	releasedDir      = "testdata/c7c4cfd/"
-	releasedWorkshop = "bsavo2kuf4cprmtd"
-)
+// releasedWorkshop is the ID of the workshop in [releasedData].
+const releasedWorkshop = "bsavo2kuf4cprmtd"
+
+// classDir is server/class, which has the fixtures. Each test starts in the directory of its package.
+var classDir = func() string {
+	dir, _ := os.Getwd()
+	for dir != filepath.Dir(dir) && filepath.Base(dir) != "server" {
+		dir = filepath.Dir(dir)
+	}
+	return filepath.Join(dir, "class")
+}()
+
+// releasedDir has the database and the exports of release c7c4cfd. It ends with a slash.
+var releasedDir = classDir + "/testdata/c7c4cfd/"
 
 func noError(t *testing.T, err error) {
 	t.Helper()
@@ -31,7 +41,7 @@ func readFile(t *testing.T, path ...string) string {
 func releasedData(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
-	_, err := Restore(t.Context(), dir, releasedDir+file)
+	_, err := Restore(t.Context(), dir, releasedDir+databaseFile)
 	noError(t, err)
 	return dir
 }
@@ -46,7 +56,7 @@ func TestMigrationWritesABackupFirst(t *testing.T) {
 		if version != 1 {
 			t.Errorf("%s has schema %d, want 1", path, version)
 		}
-		return (&Store{read: db}).dump(t)
+		return dumpFile(t, path)
 	}
 	noError(t, Backup(ctx, dir, filepath.Join(t.TempDir(), "manual")))
 	db, _, err := openExisting(ctx, filepath.Join(dir, file))
@@ -63,7 +73,10 @@ func TestMigrationWritesABackupFirst(t *testing.T) {
 		t.Error("the backup differs from the database before the migration")
 	}
 	for _, dir := range []string{dir, t.TempDir()} {
-		if backup := newRoomIn(t, dir, pass).store.MigrationBackup(); backup != "" {
+		s, err := Open(ctx, dir)
+		noError(t, err)
+		noError(t, s.Close())
+		if backup := s.MigrationBackup(); backup != "" {
 			t.Errorf("a current or new database was backed up to %s", backup)
 		}
 	}

@@ -244,9 +244,9 @@ func (m *model) undo(p *modelPerson) {
 
 func (m *model) importRoster(p *modelPerson) {
 	m.staff("/people/roster", "sure=1&text=Name,ID number\n"+p.name+","+p.name[:2])
-	ids, err := m.store.words(m.t.Context(), "SELECT id FROM learners WHERE name = ?", p.name)
-	if err != nil || len(ids) != 1 {
-		m.t.Fatalf("%s has %d entries after an import (%v)", p.name, len(ids), err)
+	ids := column(m.t, m.store, "SELECT id FROM learners WHERE name = ?", p.name)
+	if len(ids) != 1 {
+		m.t.Fatalf("%s has %d entries after an import", p.name, len(ids))
 	}
 	p.id = ids[0]
 }

@@ -4,8 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -15,17 +18,20 @@ func noProgress(TableCopy) {}
 func storedValues(t *testing.T, dir string) []string {
 	s, err := Open(t.Context(), dir)
 	noError(t, err)
-	defer s.Close()
-	return slices.Sorted(strings.Lines(s.dump(t, "goose_db_version", "sqlite_sequence", "pending_erasures")))
+	noError(t, s.Close())
+	values := dumpFile(t, filepath.Join(dir, databaseFile), "goose_db_version", "sqlite_sequence", "pending_erasures")
+	return slices.Sorted(strings.Lines(values))
 }
 
 func TestMoveThereAndBack(t *testing.T) {
 	postgresOnly(t)
-	for name, from := range map[string]string{"current": newTown(t).folder, "released": releasedData(t)} {
+	current := t.TempDir()
+	noError(t, newTown(t).store.Backup(t.Context(), filepath.Join(current, databaseFile)))
+	for name, from := range map[string]string{"current": current, "released": releasedData(t)} {
 		ctx, url, back := t.Context(), emptyDatabase(t), t.TempDir()
-		original := readFile(t, from, file)
+		original := readFile(t, from, databaseFile)
 		noError(t, MoveToPostgres(ctx, from, url, noProgress))
-		if readFile(t, from, file) != original || exists(from+"/"+moveStaging) {
+		if _, err := os.Stat(from + "/move-staging"); readFile(t, from, databaseFile) != original || err == nil {
 			t.Errorf("%s: the source changed", name)
 		}
 		noError(t, MoveToSQLite(ctx, url, back, noProgress))
@@ -74,9 +80,12 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 	}
 	moved, err := OpenPostgres(ctx, url, discard)
 	noError(t, err)
-	databases[from] = &testDatabase{url: url, stores: []*Store{moved}}
-	t.Cleanup(func() { releaseDatabase(from) })
-	newRoomIn(t, from, pass)
+	defer moved.Close()
+	running, stop := context.WithCancel(ctx)
+	var grader sync.WaitGroup
+	grader.Go(func() { NewJudging(moved, pass, tryScript, discard).Run(running) })
+	defer grader.Wait()
+	defer stop()
 	waitFor(t, "the waiting submissions are graded", func() bool {
 		states, err := moved.words(ctx, "SELECT DISTINCT state FROM submissions")
 		noError(t, err)

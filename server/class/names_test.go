@@ -39,17 +39,16 @@ var names = []struct{ typed, kept string }{
 // workshop and the reason of a mark.
 func TestNamesAreText(t *testing.T) {
 	c := newTown(t)
+	s := c.store
+	var log bytes.Buffer
+	app, _ := application(t, s, pass, slog.New(slog.NewJSONHandler(&log, nil)))
 	var harmless map[string][]string
 	for _, name := range names {
-		s, _ := c.copied(t)
-		var log bytes.Buffer
-		lines := slog.New(slog.NewJSONHandler(&log, nil))
-		app := application(t, s, NewJudging(s, pass, tryScript, lines), lines)
+		c.reset()
+		log.Reset()
 		typed := strings.NewReplacer("%", "%25", "&", "%26", "+", "%2B", "\n", "%0A", ";", "%3B").Replace(name.typed)
 		ask := func(who, route, body string) *httptest.ResponseRecorder { return c.ask(app, who, route, body, c.adas) }
-		if _, err := s.exec(t.Context(), "UPDATE learners SET name = 'Robert', name_key = 'robert' WHERE id = ?", c.adas["{learner}"]); err != nil {
-			t.Fatal(err)
-		}
+		execute(t, s, "UPDATE learners SET name = 'Robert', name_key = 'robert' WHERE id = ?", c.adas["{learner}"])
 		joined := ask("", "POST /join", "code={code}&name="+typed)
 		if name.kept == "" {
 			if joined.Code != 422 {

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"log/slog"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -121,7 +120,7 @@ func (d *description) operations() (all []string) {
 // TestEveryOperationIsDescribed, and no other: those below /api/, of health, and the gradebook.
 func TestEveryOperationIsDescribed(t *testing.T) {
 	c, there := newTown(t), []string{"GET /class/w/{workshop}/grades.json"}
-	_, app := c.copied(t)
+	app := c.app
 	for _, route := range app.(*echo.Echo).Routes() {
 		if !strings.HasPrefix(route.Path, "/api/") && !strings.HasSuffix(route.Path, "z") || strings.Contains(route.Path, "*") {
 			continue
@@ -165,9 +164,8 @@ func refusing(_ context.Context, _ string, _ *Edition, decode func() (*recording
 // TestAnswersAreAsDescribed asks for each answer that is described.
 func TestAnswersAreAsDescribed(t *testing.T) {
 	d, c := readDescription(t), newTown(t)
-	s, _ := c.copied(t)
-	log := slog.New(slog.NewTextHandler(io.Discard, nil))
-	app := application(t, s, NewJudging(s, refusing, tryScript, log), log)
+	s := c.store
+	app, _ := application(t, s, refusing, discard)
 	compiling := server.New(server.Config{Static: http.NotFoundHandler(), Ready: func() error { return errors.New("the lab is being compiled") }})
 	const (
 		verdicts = "POST /api/v1/verdicts"
@@ -256,9 +254,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"Bob", exam, "{}", 422, ""},
 		{"Bob", solution, "{}", 422, ""},
 	} {
-		if _, err := s.read.Exec(strings.ReplaceAll(ask.before, "{learner}", c.adas["{learner}"])); err != nil {
-			t.Fatal(err)
-		}
+		execute(t, s, strings.ReplaceAll(ask.before, "{learner}", c.adas["{learner}"]))
 		var headers []string
 		switch ask.who {
 		case "text":

@@ -21,10 +21,10 @@ func TestAFullWorkshop(t *testing.T) {
 	for i := range maxLearners + 1 {
 		list += fmt.Sprintf("émile %d\n", i)
 	}
-	before := r.store.dump(t)
+	before := dump(t, r.store)
 	for _, sure := range []string{"", "1"} { // the preview already says so
 		status, body := ada.post("/class/w/"+id+"/people/roster", "text", list, "sure", sure)
-		if status != 422 || !strings.Contains(body, "at most 1000 people") || r.store.dump(t) != before {
+		if status != 422 || !strings.Contains(body, "at most 1000 people") || dump(t, r.store) != before {
 			t.Errorf("%d %s", status, body)
 		}
 	}

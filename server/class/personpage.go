@@ -76,8 +76,8 @@ func (c *call) until() error {
 func (c *call) examAllowance() error {
 	var extraMinutes, extraAttempts int
 	err := readNumbers(c.Request().Form,
-		numberSetting{"minutes", "extra minutes", &extraMinutes, maxExamMinutes},
-		numberSetting{"attempts", "extra attempts", &extraAttempts, maxExamAttempts})
+		newNumberSetting("minutes", "extra minutes", &extraMinutes, maxExamMinutes),
+		newNumberSetting("attempts", "extra attempts", &extraAttempts, maxExamAttempts))
 	if err == nil {
 		err = c.Store.setExamAllowance(c.ctx(), c.workshop, c.Param("learner"), extraMinutes, extraAttempts)
 	}

@@ -14,6 +14,9 @@ import (
 	"quorumlab/server/internal/postgres"
 )
 
+// errUnavailable is wrapped by every error of a database outage. A write that fails with it may have been committed.
+var errUnavailable = postgres.ErrUnavailable
+
 // OpenPostgres opens a PostgreSQL database, and creates or migrates its tables. Any number of stores can share it.
 func OpenPostgres(ctx context.Context, url string, log *slog.Logger) (*Store, error) {
 	s, err := Connect(url, log)
@@ -84,6 +87,9 @@ func (s *Store) admitRequest(ctx context.Context, cookie string) (found session,
 
 // Now returns the time that decides deadlines. With PostgreSQL, it is the database server's.
 func (s *Store) Now() time.Time { return s.now() }
+
+// setClock replaces the clock, for tests. Call it before anything else uses the store.
+func (s *Store) setClock(now func() time.Time) { s.now = now }
 
 // shared reports whether other processes can use the same database, which is the case on PostgreSQL.
 func (s *Store) shared() bool { return s.pg != nil }

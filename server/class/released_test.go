@@ -150,7 +150,7 @@ func TestPostgresDumpOf77b16443(t *testing.T) {
 
 func checkWorkshopOf77b16443(t *testing.T, s *Store) {
 	// A raised hand expires, so the clock stays on the day of the sample.
-	s.now = func() time.Time { return time.Date(2026, 12, 25, 19, 0, 0, 0, time.UTC) }
+	s.setClock(func() time.Time { return time.Date(2026, 12, 25, 19, 0, 0, 0, time.UTC) })
 	const workshop, presentation = "/class/w/2m3um6ggrhre6nsc", "/live/nnwrxepaniynaqrp/recording.json"
 	site := serveSample(t, s)
 	owner := newBrowser(t, site).signIn("instructor", "fixture open password")

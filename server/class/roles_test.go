@@ -1,20 +1,17 @@
 package class
 
 import (
-	"context"
-	"database/sql"
 	"encoding/json"
+	"errors"
 	"fmt"
-	"io"
-	"log/slog"
 	"maps"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"quorumlab/server/class/sheet"
 )
 
 // The columns of the table below. Whoever runs the server is in none: they work by
@@ -142,10 +139,12 @@ const (
 	instructorsChange = "/class/ /class/ /class/ /class/ done 404 403 done"
 )
 
-// town is a database with two workshops, to be copied for each question.
+// town is a server with two workshops. Nothing is graded in the background.
 type town struct {
-	store   *Store // the latest copy
-	folder  string
+	store *Store
+	app   http.Handler
+	reset func() // undoes all changes to the database
+
 	cookies map[string]string
 	adas    map[string]string // what stands in the table, of Ada's workshop
 	eves    map[string]string
@@ -161,8 +160,7 @@ func newTown(t *testing.T) *town {
 		}
 	}
 	s, err := openStore(t, t.TempDir()), error(nil)
-	defer s.Close()
-	c := &town{folder: t.TempDir(), cookies: map[string]string{}}
+	c := &town{store: s, cookies: map[string]string{}}
 	enter := func(name string, who Person) {
 		c.cookies[name], _, err = s.Begin(ctx, who)
 		must(err)
@@ -182,10 +180,7 @@ func newTown(t *testing.T) *town {
 		must(err)
 		w, err := s.NewWorkshop(ctx, of, Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64), nil, []*Edition{e, script, exam})
 		must(err)
-		must(s.change(ctx, noLock, func(tx *sql.Tx) error { // somebody who has not come yet
-			_, err := s.admit(tx, &Learner{Workshop: w.ID, Name: "Ivy of " + instructor})
-			return err
-		}))
+		must(s.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
 		ids := map[string]string{"{id}": w.ID, "{code}": w.Code}
 		for i, name := range learners {
 			l, word, err := s.Join(ctx, w, name)
@@ -195,7 +190,7 @@ func newTown(t *testing.T) *town {
 				ids["{other}"] = l.ID
 				one, err := s.Submit(ctx, l.ID, e.ID, []byte(run(e.ID, 1, 1)), "")
 				must(err)
-				must(s.postpone(ctx, &queuedRun{Submission: *one, failures: maxFailures}, errLabMissing))
+				must(s.postpone(ctx, &queuedRun{Submission: *one, failures: maxFailures}, errors.New("the lab is missing")))
 				ids["{failed}"] = one.ID
 				continue
 			}
@@ -213,10 +208,8 @@ func newTown(t *testing.T) *town {
 		}
 		must(s.Merge(ctx, w, ids["{merged}"], ids["{other}"]))
 		must(s.setDeleted(ctx, w, ids["{deleted}"], true))
-		ids["{section}"] = newID()
-		must(s.change(ctx, noLock, func(tx *sql.Tx) error {
-			return writeSections(tx, w.ID, []*section{{ID: ids["{section}"], Title: "Week"}})
-		}))
+		must(s.saveSection(ctx, w, section{Title: "Week"}, 0))
+		ids["{section}"] = column(t, s, "SELECT id FROM sections WHERE workshop = ?", w.ID)[0]
 		for _, member := range [][2]string{{"Kim", "assistant"}, {"Lee", "co-instructor"}, {"Max", "assistant"}} {
 			ids["{invitation}"], err = s.inviteStaff(ctx, w, member[0], member[1])
 			must(err)
@@ -249,30 +242,9 @@ func newTown(t *testing.T) *town {
 	must(err)
 	c.adas["{news}"] = string(text)
 	c.secrets = []string{"Bob", "a secret", c.adas["{run}"], c.adas["{code}"][:3] + " " + c.adas["{code}"][3:]}
-	must(s.Backup(ctx, filepath.Join(c.folder, file)))
+	c.reset = snapshot(t, s)
+	c.app, _ = application(t, s, pass, discard)
 	return c
-}
-
-// copied is a server of its own with the town as it was. Nothing is judged meanwhile.
-func (c *town) copied(t *testing.T) (*Store, http.Handler) {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(c.folder, file))
-	if err != nil {
-		t.Fatal(err)
-	}
-	folder := t.TempDir()
-	if err := os.WriteFile(filepath.Join(folder, file), text, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if onPostgres && c.store != nil { // hundreds of copies would need too many connections
-		c.store.resetTo(t, folder)
-	} else {
-		c.store = openStore(t, folder)
-	}
-	s := c.store
-	t.Cleanup(func() { _ = s.Close() })
-	log := slog.New(slog.NewTextHandler(io.Discard, nil))
-	return s, application(t, s, NewJudging(s, pass, tryScript, log), log)
 }
 
 // ask sends a line of the table as somebody.
@@ -286,6 +258,12 @@ func (c *town) request(who, route, body string, ids map[string]string, headers .
 	for name, id := range ids {
 		route, body = strings.ReplaceAll(route, name, id), strings.ReplaceAll(body, name, id)
 	}
+	return newRequest(c.cookies[who], route, body, headers...)
+}
+
+// newRequest builds a request from a route such as "GET /my/". The body is JSON or a form, depending on the route.
+// headers are pairs of a name and a value.
+func newRequest(cookie, route, body string, headers ...string) *http.Request {
 	method, path, _ := strings.Cut(route, " ")
 	kind := "application/json"
 	if !strings.HasPrefix(path, "/api/") && !strings.HasSuffix(path, ".json") {
@@ -296,8 +274,8 @@ func (c *town) request(who, route, body string, ids map[string]string, headers .
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
 	}
-	if cookie := c.cookies[who]; cookie != "" {
-		r.AddCookie(&http.Cookie{Name: cookieName, Value: cookie})
+	if cookie != "" {
+		r.AddCookie(&http.Cookie{Name: "quorumlab_class", Value: cookie})
 	}
 	return r
 }
@@ -320,12 +298,12 @@ func came(w *httptest.ResponseRecorder, changed bool) string {
 // TestEveryRouteByEveryRole holds each cell of the table, and that it has all routes.
 func TestEveryRouteByEveryRole(t *testing.T) {
 	c := newTown(t)
-	s, app := c.copied(t)
-	whole, before := s.dump(t), s.dump(t, "sessions", "memberships", "seen")
+	s, app := c.store, c.app
+	whole, before := dump(t, s), dump(t, s, "sessions", "memberships", "seen")
 	for _, row := range access {
 		for i, want := range strings.Fields(row.comes) {
 			w := c.ask(app, everybody[i], row.route, row.body, c.adas)
-			got := came(w, s.dump(t, "sessions", "memberships", "seen") != before)
+			got := came(w, dump(t, s, "sessions", "memberships", "seen") != before)
 			if got != want || got == "done" && strings.HasPrefix(row.route, "GET ") {
 				t.Errorf("%s, %s: %s, expected %s: %s", row.route, everybody[i], got, want, w.Body)
 			}
@@ -334,14 +312,14 @@ func TestEveryRouteByEveryRole(t *testing.T) {
 					t.Errorf("%s, %s reads %q: %s", row.route, everybody[i], secret, w.Body)
 				}
 			}
-			if s.dump(t) != whole {
-				s, app = c.copied(t)
+			if dump(t, s) != whole {
+				c.reset()
 			}
 		}
 	}
 	for _, one := range routes {
 		if !slices.ContainsFunc(access, func(row struct{ route, body, comes string }) bool { return one.matches(row.route) }) {
-			t.Errorf("%s %s: the table does not say who may", one.method, one.path)
+			t.Errorf("%s: the table does not say who may", one)
 		}
 	}
 }
@@ -369,8 +347,8 @@ func whose(line string) string {
 // workshop of their own finds nothing.
 func TestBelowOnesOwnWorkshop(t *testing.T) {
 	c := newTown(t)
-	s, app := c.copied(t)
-	before, asked := s.dump(t), 0
+	s, app := c.store, c.app
+	before, asked := dump(t, s), 0
 	for _, row := range access {
 		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}"} {
 			if !strings.Contains(row.route, "{id}") || !strings.Contains(row.route+row.body, strange) {
@@ -379,7 +357,7 @@ func TestBelowOnesOwnWorkshop(t *testing.T) {
 			asked++
 			ids := maps.Clone(c.eves)
 			ids[strange] = c.adas[strange]
-			if w := c.ask(app, "Eve", row.route, row.body, ids); w.Code != http.StatusNotFound || s.dump(t) != before {
+			if w := c.ask(app, "Eve", row.route, row.body, ids); w.Code != http.StatusNotFound || dump(t, s) != before {
 				t.Errorf("%s with Ada's %s: %d %s", row.route, strange, w.Code, w.Body)
 			}
 		}
@@ -393,8 +371,8 @@ func TestBelowOnesOwnWorkshop(t *testing.T) {
 // not even who is signed in.
 func TestOtherSites(t *testing.T) {
 	c := newTown(t)
-	s, app := c.copied(t)
-	before := s.dump(t)
+	s, app := c.store, c.app
+	before := dump(t, s)
 	for _, row := range access {
 		if strings.HasPrefix(row.route, "GET ") {
 			continue
@@ -403,56 +381,11 @@ func TestOtherSites(t *testing.T) {
 		for _, headers := range [][]string{
 			{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}, {"Origin", "https://other.example"}, {"Origin", "null"}, {"Origin", "http://example.com:81"},
 		} {
-			if w := c.ask(app, who, row.route, row.body, c.adas, headers...); w.Code != http.StatusForbidden || w.Header().Get("Set-Cookie") != "" || s.dump(t) != before {
+			if w := c.ask(app, who, row.route, row.body, c.adas, headers...); w.Code != http.StatusForbidden || w.Header().Get("Set-Cookie") != "" || dump(t, s) != before {
 				t.Errorf("%s, %s, %s: %d %s", row.route, who, headers, w.Code, w.Body)
 			}
 		}
 	}
 }
 
-// dump is all that the database has but for some tables and columns.
-func (s *Store) dump(t *testing.T, but ...string) string {
-	t.Helper()
-	if s.pg != nil {
-		return s.dumpPostgres(t, but)
-	}
-	var all strings.Builder
-	var tables []string
-	if err := s.each(context.Background(), func(scan func(...any) error) error {
-		tables = append(tables, "")
-		return scan(&tables[len(tables)-1])
-	}, "SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name"); err != nil {
-		t.Fatal(err)
-	}
-	for _, table := range tables {
-		if slices.Contains(but, table) {
-			continue
-		}
-		rows, err := s.read.Query("SELECT * FROM " + table + " ORDER BY rowid")
-		if err != nil {
-			t.Fatal(err)
-		}
-		columns, err := rows.Columns()
-		if err != nil {
-			t.Fatal(err)
-		}
-		for rows.Next() {
-			cells, into := make([]any, len(columns)), make([]any, len(columns))
-			for i := range cells {
-				into[i] = &cells[i]
-			}
-			if err := rows.Scan(into...); err != nil {
-				t.Fatal(err)
-			}
-			for i, column := range columns {
-				if !slices.Contains(but, column) {
-					fmt.Fprintf(&all, "%s.%s: %v\n", table, column, cells[i])
-				}
-			}
-		}
-		if err := rows.Err(); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return all.String()
-}
+func (r route) String() string { return r.method + " " + r.path }

@@ -16,7 +16,6 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/publicurl"
 )
 
@@ -115,7 +114,7 @@ const (
 func (s *Server) answer(ctx echo.Context, may role, handler func(*call) error) error {
 	c := &call{Context: ctx, Server: s}
 	err := httpError(c.serve(may, handler))
-	if errors.Is(err, postgres.ErrUnavailable) {
+	if errors.Is(err, errUnavailable) {
 		c.Response().Header().Set("Retry-After", retryAfterSeconds)
 	}
 	if errors.Is(err, errNotAssigned) {

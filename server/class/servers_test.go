@@ -29,8 +29,9 @@ func waitFor(t *testing.T, what string, holds func() bool) {
 // servedBy returns the same course on another server.
 func (c *course) servedBy(s *Store) *course {
 	other := *c
-	s.now = c.store.now
-	other.store, other.app = s, application(c.t, s, NewJudging(s, pointPerCommand, tryScript, discard), discard)
+	s.setClock(c.store.Now)
+	other.store = s
+	other.app, _ = application(c.t, s, pointPerCommand, discard)
 	return &other
 }
 
@@ -108,7 +109,7 @@ func TestTimeComesFromTheDatabase(t *testing.T) {
 	url := emptyDatabase(t) + "&search_path=public,pg_catalog"
 	s, err := Connect(url, discard)
 	noError(t, err)
-	_, err = s.read.Exec("CREATE FUNCTION clock_timestamp() RETURNS timestamptz AS $$ SELECT now() + '2 days' $$ LANGUAGE sql")
+	_, err = s.readPool().Exec("CREATE FUNCTION clock_timestamp() RETURNS timestamptz AS $$ SELECT now() + '2 days' $$ LANGUAGE sql")
 	noError(t, errors.Join(err, s.Close()))
 	s, err = OpenPostgres(t.Context(), url, discard)
 	noError(t, err)
@@ -123,7 +124,7 @@ func siteWith(names ...string) *site.Site {
 	var list site.List
 	held := map[string][]byte{}
 	for _, name := range names {
-		file := site.File{Path: assetPrefix + name, SHA256: hashOf(name), Packed: strings.HasSuffix(name, ".wasm")}
+		file := site.File{Path: "/assets/" + name, SHA256: hashOf(name), Packed: strings.HasSuffix(name, ".wasm")}
 		list.Files = append(list.Files, file)
 		for _, suffix := range []string{"", ".gz", ".br"} {
 			held[file.Path[1:]+suffix] = []byte(name + suffix)
@@ -135,7 +136,7 @@ func siteWith(names ...string) *site.Site {
 func expectAsset(t *testing.T, handler http.Handler, name string, status int) {
 	t.Helper()
 	w := httptest.NewRecorder()
-	if handler.ServeHTTP(w, httptest.NewRequest("GET", assetPrefix+name, nil)); w.Code != status ||
+	if handler.ServeHTTP(w, httptest.NewRequest("GET", "/assets/"+name, nil)); w.Code != status ||
 		status == 200 && w.Body.String() != name {
 		t.Errorf("%s: %d %s, want %d", name, w.Code, w.Body, status)
 	}
@@ -143,8 +144,8 @@ func expectAsset(t *testing.T, handler http.Handler, name string, status int) {
 
 func TestLabsAndAssetsDuringARollingUpdate(t *testing.T) {
 	old, updated := twoServers(t)
-	solution := solutionFile + exerciseA + "-2.txt"
-	oldSite, newSite := siteWith("page-1.js"), siteWith("page-2.js", "lab-2.wasm", solution)
+	solution := "solution-" + exerciseA + "-2.txt"
+	oldSite, updatedSite := siteWith("page-1.js"), siteWith("page-2.js", "lab-2.wasm", solution)
 	start := func(c *course, files *site.Site, lab string, wantMixed bool, wantLabs int) http.Handler {
 		t.Helper()
 		old.wait(time.Second)
@@ -153,23 +154,23 @@ func TestLabsAndAssetsDuringARollingUpdate(t *testing.T) {
 		if labs, err := c.store.Labs(t.Context()); len(labs) != wantLabs || mixed != wantMixed {
 			t.Errorf("%d labs, mixed: %v, %v", len(labs), mixed, err)
 		}
-		return c.store.Site(files)
+		return newSite(c.store, files)
 	}
 	start(old, oldSite, "old", false, 1)
-	expectAsset(t, start(updated, newSite, "new", false, 2), "page-1.js", 200)
+	expectAsset(t, start(updated, updatedSite, "new", false, 2), "page-1.js", 200)
 	handler := start(old, oldSite, "old", true, 2)
 	for name, status := range map[string]int{"page-2.js": 200, "lab-2.wasm.gz": 200, solution: 403, "%00%ff": 404} {
 		expectAsset(t, handler, name, status)
 	}
 	old.wait(siteLife)
-	expectAsset(t, start(updated, newSite, "new", true, 1), "page-1.js", 404)
+	expectAsset(t, start(updated, updatedSite, "new", true, 1), "page-1.js", 404)
 }
 
 func TestOutage(t *testing.T) {
 	postgresOnly(t)
 	direct := newCourse(t, "task="+exerciseA)
 	ana := direct.client().join("Ana")
-	proxy, err := testPostgres.Proxy(strings.Replace(databases[direct.dir].url, "timeout=60", "timeout=2", 1))
+	proxy, err := testPostgres.Proxy(strings.Replace(databaseURL(direct.store), "timeout=60", "timeout=2", 1))
 	noError(t, err)
 	defer proxy.Close()
 	s, err := Connect(proxy.URL, discard)
@@ -184,7 +185,7 @@ func TestOutage(t *testing.T) {
 		expectText(t, cutOff.do(503, route, body), "database is unavailable", `"definite":false`)
 		waitFor(t, "the server is not ready", func() bool { return s.Ready(t.Context()) != nil })
 		expectText(t, cutOff.do(503, "GET /my/", ""), "<title>", "database is unavailable")
-		static := s.Site(siteWith("page-1.js", "solution-a-1.txt"))
+		static := newSite(s, siteWith("page-1.js", "solution-a-1.txt"))
 		expectAsset(t, static, "page-1.js", 200)
 		expectAsset(t, static, "solution-a-1.txt", 503)
 		proxy.Set(pgtest.Healthy)
@@ -194,10 +195,10 @@ func TestOutage(t *testing.T) {
 		})
 		expectText(t, ana.do(200, "GET /api/v1/class/work/"+exerciseA, ""), jsonText(run.rec.Inputs))
 	}
-	for range s.read.Stats().MaxOpenConnections { // as if each waited for a locked table
+	for range s.readPool().Stats().MaxOpenConnections { // as if each waited for a locked table
 		var conn *sql.Conn
 		noError(t, postgres.Retry(t.Context(), func() (err error) {
-			conn, err = s.read.Conn(t.Context())
+			conn, err = s.readPool().Conn(t.Context())
 			return err
 		}))
 		defer conn.Close()
@@ -209,14 +210,14 @@ func TestOutage(t *testing.T) {
 func TestUnstorableTextIsNoServerError(t *testing.T) {
 	postgresOnly(t)
 	c := newTown(t)
-	_, app := c.copied(t)
+	app := c.app
 	ask := func(route, body string) {
 		w := c.ask(app, whose(route), route, body, c.adas)
 		if w.Code >= 500 {
 			t.Errorf("%s %q: %d %s", route, body, w.Code, w.Body)
 		}
 		if w.Code < 400 && strings.HasPrefix(route, "POST") {
-			_, app = c.copied(t)
+			c.reset()
 		}
 	}
 	insert := func(text, after, bad string, do func(string)) {

@@ -17,9 +17,11 @@ const maxSessions = 100
 
 // session is a browser's identity: at most one staff account, and one learner in each of several workshops.
 type session struct {
-	hash, device, instructor string
-	staffExpires             time.Time
-	entries                  []string // learner entries, the one that joined last first
+	hash, instructor string
+	device           string // stays the same when the cookie is replaced
+
+	staffExpires time.Time
+	entries      []string // learner entries, the one that joined last first
 }
 
 // loadSession returns an empty session for an unknown or expired cookie.

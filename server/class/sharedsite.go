@@ -14,14 +14,14 @@ import (
 	"quorumlab/server/site"
 )
 
-const (
-	// assetPrefix starts the paths of files that are named after their content.
-	assetPrefix = "/assets/"
-	// siteLife is how long the assets and labs of a site remain after its last server has stopped.
-	siteLife = 7 * 24 * time.Hour
-	// maxAssetCache bounds the memory for other sites' assets, in bytes.
-	maxAssetCache = 32 << 20
-)
+// assetPrefix starts the paths of files that are named after their content.
+const assetPrefix = "/assets/"
+
+// siteLife is how long the assets and labs of a site remain after its last server has stopped.
+const siteLife = 7 * 24 * time.Hour
+
+// maxAssetCache bounds the memory for other sites' assets, in bytes.
+const maxAssetCache = 32 << 20
 
 // lockSites guards the stored sites, assets and labs.
 var lockSites = lockName("quorumlab sites")
@@ -87,11 +87,11 @@ func storeAsset(tx *sql.Tx, files *site.Site, path string) error {
 	return err
 }
 
-// Site returns the handler for a server's static files. It withholds solutions like [NewClosing]. With PostgreSQL, it
-// also serves the assets of other servers: during a rolling update, a page and its scripts can come from different
+// newSite returns the handler for a server's static files. It withholds solutions like [NewClosing]. With PostgreSQL,
+// it also serves the assets of other servers: during a rolling update, a page and its scripts can come from different
 // releases.
-func (s *Store) Site(files *site.Site) http.Handler {
-	if s.pg == nil {
+func newSite(s *Store, files *site.Site) http.Handler {
+	if !s.shared() {
 		return NewClosing(s, files, files.Read)
 	}
 	shared := &sharedSite{store: s, own: files, cache: map[string]*site.Site{}}

@@ -28,5 +28,5 @@ func TestManyEndlessRunsStarveNobody(t *testing.T) {
 	bob := r.visitor()
 	bob.post("/join", "code", code, "name", "Bob")
 	bob.handIn("kill-the-leader", bob.run("kill-the-leader", 1))
-	r.until("Bob's run is verified", func() bool { _, body := bob.get("/api/v1/class/runs"); return strings.Contains(body, "passed") })
+	waitFor(t, "Bob's run is verified", func() bool { _, body := bob.get("/api/v1/class/runs"); return strings.Contains(body, "passed") })
 }

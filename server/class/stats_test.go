@@ -78,16 +78,16 @@ func TestDeeds(t *testing.T) {
 
 // TestStats tells how an exercise went, and where people stop.
 func TestStats(t *testing.T) {
-	r := newRoom(t, pass)
+	s := openStore(t, t.TempDir())
 	now := time.Unix(1_800_000_000, 0)
-	r.store.now = func() time.Time { return now }
+	s.setClock(func() time.Time { return now })
 	ctx := t.Context()
-	w, err := r.store.NewWorkshop(ctx, "ada", Rules{Title: "W"}, "lab", nil, []*Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
+	w, err := s.NewWorkshop(ctx, "ada", Rules{Title: "W"}, "lab", nil, []*Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i, passed := range []int{1, 1, 0, 3, 3} {
-		l, _, err := r.store.Join(ctx, w, fmt.Sprint("Seat ", i))
+		l, _, err := s.Join(ctx, w, fmt.Sprint("Seat ", i))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,28 +98,30 @@ func TestStats(t *testing.T) {
 		if err := json.Unmarshal(text, &told); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := r.store.Hear(ctx, l.ID, "kill-the-leader", "", &told); err != nil {
+		if _, err := s.Hear(ctx, l.ID, "kill-the-leader", "", &told); err != nil {
 			t.Fatal(err)
 		}
 		if passed == 3 {
 			now = now.Add(time.Duration(i) * time.Minute)
-			sent, err := r.store.Submit(ctx, l.ID, "kill-the-leader", []byte(run("kill-the-leader", 7, 1)), "")
+			sent, err := s.Submit(ctx, l.ID, "kill-the-leader", []byte(run("kill-the-leader", 7, 1)), "")
 			if err != nil {
 				t.Fatal(err)
 			}
 			sent.State, sent.Passed, sent.Points, sent.Most, sent.Verdict = judged, true, 6, 6, "{}"
-			if err := r.store.Judged(ctx, sent); err != nil {
+			if err := s.Judged(ctx, sent); err != nil {
 				t.Fatal(err)
 			}
 			now = began
 		}
 	}
-	book, err := r.store.Gradebook(ctx, w)
+	book, err := s.Gradebook(ctx, w)
 	if err != nil {
 		t.Fatal(err)
 	}
-	stats, err := r.store.Stats(ctx, book)
-	if want := (Stat{"Kill the leader", 5, 2, 4 * time.Minute, 2, 2, "Two"}); err != nil || len(stats) != 1 || *stats[0] != want {
+	stats, err := s.Stats(ctx, book)
+	if want := (Stat{
+		Title: "Kill the leader", Begun: 5, Solved: 2, Median: 4 * time.Minute, Stopped: 2, Step: 2, StepTitle: "Two",
+	}); err != nil || len(stats) != 1 || *stats[0] != want {
 		t.Errorf("%+v, %v; expected %+v", *stats[0], err, want)
 	}
 }

@@ -36,11 +36,11 @@ func TestUploadsLeaveSpaceForStaff(t *testing.T) {
 	sqliteOnly(t)
 	c := newCourse(t, "task="+exerciseA)
 	ana := c.client().join("Ana")
-	c.store.storage.free = func() int64 {
+	c.store.setFreeSpace(func() int64 {
 		used, unused, err := c.store.fileUsage(t.Context())
 		noError(t, err)
 		return minFree + 2<<20 - used - unused
-	}
+	})
 	_, _, response := ana.fill()
 	expectText(t, response, "disk is full")
 	if err := c.store.Ready(t.Context()); err != errDiskFull {
@@ -58,9 +58,9 @@ func TestUploadsLeaveSpaceForStaff(t *testing.T) {
 func TestOnlyStaffUseTheReserve(t *testing.T) {
 	sqliteOnly(t)
 	c := newCourse(t, "task="+exerciseA)
-	ana, reserve := c.client().join("Ana"), string(c.store.storage.reserve)
+	ana, reserve := c.client().join("Ana"), c.store.reservePath()
 	noError(t, c.store.HoldReserve())
-	_, err := c.store.writer.db.Exec("PRAGMA max_page_count = 1") // SQLite now fails as it does on a full disk
+	_, err := c.store.writePool().Exec("PRAGMA max_page_count = 1") // SQLite now fails as it does on a full disk
 	noError(t, err)
 	ana.fill()
 	if !exists(reserve) || c.store.Ready(t.Context()) == nil {

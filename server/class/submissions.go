@@ -35,7 +35,7 @@ type Submission struct {
 	Unfinished bool // the server made it from saved inputs
 	Decision   scoring.Decision
 	Score      scoring.Score // only set where the workshop's settings have been applied
-	attempt    string
+	attempt    string        // the exam attempt, if any
 }
 
 const submissionColumns = `id, exercise, sent, state, passed, points, most, unfinished, decision, attempt,

@@ -180,9 +180,9 @@ func handedIn(ctx context.Context, server *Server, l *Learner, text []byte) (int
 	c := echo.New().NewContext(request, answer)
 	c.SetParamNames("exercise")
 	c.SetParamValues("kill-the-leader")
-	err := (&call{Context: c, Server: server, who: Person{Learner: l}}).handIn()
+	err := server.submitRunAs(c, l)
 	var said *echo.HTTPError
-	if errors.As(httpError(err), &said) {
+	if errors.As(err, &said) {
 		return said.Code, err
 	} else if err != nil {
 		return http.StatusInternalServerError, err
@@ -235,4 +235,9 @@ func loads(r *recording.Recording) (all []any) {
 		}
 	}
 	return all
+}
+
+// submitRunAs skips the session, which would cost more than the submission.
+func (s *Server) submitRunAs(c echo.Context, l *Learner) error {
+	return httpError((&call{Context: c, Server: s, who: Person{Learner: l}}).handIn())
 }

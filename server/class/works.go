@@ -28,8 +28,9 @@ type Work struct {
 	Passed, Steps, Hints          int // as the browser says: for the board, never for a mark
 	Typed, Moved, Began, Seen     time.Time
 
-	bytes, gradedSteps int
-	gradeAt            time.Time
+	bytes       int       // of the stored inputs
+	gradedSteps int       // Passed when the run was last graded
+	gradeAt     time.Time // when to grade the run, or zero
 }
 
 // News is what a browser says of a run.

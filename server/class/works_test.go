@@ -129,7 +129,7 @@ func TestLate(t *testing.T) {
 	bob := r.visitor()
 	bob.post("/join", "code", code, "name", "Bob")
 	bob.handIn("kill-the-leader", bob.run("kill-the-leader", 3))
-	r.until("it is verified", func() bool { _, body := bob.get("/api/v1/class/runs"); return strings.Contains(body, "passed") })
+	waitFor(t, "it is verified", func() bool { _, body := bob.get("/api/v1/class/runs"); return strings.Contains(body, "passed") })
 	people, err := r.store.Learners(ctx, id)
 	if err != nil {
 		t.Fatal(err)

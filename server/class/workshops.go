@@ -38,6 +38,11 @@ type numberSetting struct {
 	max          int
 }
 
+// newNumberSetting describes a form field that is stored in value. The label names it in error messages.
+func newNumberSetting(field, label string, value *int, max int) numberSetting {
+	return numberSetting{field, label, value, max}
+}
+
 func (r *Rules) numbers() []numberSetting {
 	return []numberSetting{
 		{"late", "credit for late work (%)", &r.Late, 100},
@@ -78,11 +83,12 @@ type Workshop struct {
 	OpenedEarly, Reopened bool      // staff opened it, which suspends Opens or Closes
 	Plan                  string    // the ready-made plan that it started from
 
-	items    []*item
-	sections []*section
-	revision int64
-	staffID  string // the staff member who loaded it
-	role     role   // of that staff member
+	items    []*item    // in order, without removed ones
+	sections []*section // in order
+	revision int64      // increases with every entry in the history
+
+	staffID string // the staff member who loaded it
+	role    role   // of that staff member
 }
 
 // actor returns the staff member to whom the history attributes changes.

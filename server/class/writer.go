@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"sync"
 )
 
 // maxGroup is how many changes are committed as one at the most.
@@ -13,10 +14,11 @@ const maxGroup = 256
 // writer commits what was asked for at the same time as one: a commit waits for the disk,
 // and a room that types gives many small things to keep.
 type writer struct {
-	db     *sql.DB
-	queue  chan *change
-	ending chan struct{}
-	done   chan struct{}
+	db      *sql.DB
+	queue   chan *change
+	ending  chan struct{}
+	done    chan struct{}
+	closing sync.Once
 }
 
 var errEnded = errors.New("the database is closed")
@@ -34,9 +36,9 @@ func newWriter(db *sql.DB) *writer {
 	return w
 }
 
-// close waits for what was asked for before it.
+// close waits for what was asked for before it. It can be called again.
 func (w *writer) close() error {
-	close(w.ending)
+	w.closing.Do(func() { close(w.ending) })
 	<-w.done
 	return w.db.Close()
 }

@@ -1,0 +1,8 @@
+package class
+
+import "testing"
+
+func TestMain(m *testing.M) { runTests(m) }
+
+// SQLiteOnly is for the external test package.
+var SQLiteOnly = sqliteOnly
