@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
 	"quorumlab/server/crowd"
+	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 // program is what `make build` builds; its lab is compiled in the cache that other tests use.
@@ -78,7 +78,7 @@ func solved(t *testing.T) *recording.Recording {
 // TestNothingAcknowledgedIsLost kills a server in the middle of a room that types and hands
 // in, again and again. What was acknowledged is there, once, and is judged once.
 func TestNothingAcknowledgedIsLost(t *testing.T) {
-	class.SQLiteOnly(t)
+	SQLiteOnly(t)
 	run := solved(t)
 	var names []string
 	for i := range 8 {

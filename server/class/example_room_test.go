@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 // TestExampleRoom fills a folder with a workshop in full swing, for the pictures of the
@@ -24,7 +26,7 @@ func TestExampleRoom(t *testing.T) {
 	defer s.Close()
 	now := time.Now()
 	at := func(minutes int) {
-		s.setClock(func() time.Time { return now.Add(-time.Duration(minutes) * time.Minute) })
+		s.internal().SetClock(func() time.Time { return now.Add(-time.Duration(minutes) * time.Minute) })
 	}
 	must := func(err error) {
 		t.Helper()
@@ -61,7 +63,7 @@ func TestExampleRoom(t *testing.T) {
 		done := 2 + (seat*7)%4
 		for i, e := range editions[:done+1] {
 			began := 55 - 11*i
-			news := &News{Run: fmt.Sprintf("run%013dseat%02d", i, seat), Begun: json.RawMessage(run(e.ID, 7, 0)), Inputs: []json.RawMessage{json.RawMessage(`[1,{"type":"eof","session":1}]`)}, Steps: len(e.Steps)}
+			news := &News{Run: fmt.Sprintf("run%013dseat%02d", i, seat), Begun: json.RawMessage(RecordingText(e.ID, 7, 0)), Inputs: []json.RawMessage{json.RawMessage(`[1,{"type":"eof","session":1}]`)}, Steps: len(e.Steps)}
 			stuck := seat%9 == 4 && i == done
 			at(began)
 			if i == done {
@@ -85,9 +87,9 @@ func TestExampleRoom(t *testing.T) {
 				continue
 			}
 			at(began - 4 - seat%5)
-			one, err := s.Submit(ctx, l.ID, e.ID, []byte(run(e.ID, 7, seat+1)), "")
+			one, err := s.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 7, seat+1)), "")
 			must(err)
-			one.State, one.Passed, one.Most, one.Points, one.Verdict = judged, true, e.Points, e.Points-2*((seat+i)%5/4), `{}`
+			one.State, one.Passed, one.Most, one.Points, one.Verdict = "judged", true, e.Points, e.Points-2*((seat+i)%5/4), `{}`
 			must(s.Judged(ctx, one))
 		}
 	}

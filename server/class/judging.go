@@ -2,158 +2,33 @@ package class
 
 import (
 	"context"
-	"errors"
 	"log/slog"
-	"runtime"
-	"sync"
-	"time"
 
-	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop/web"
 )
 
-// Judge replays a recording and gives its verdict, as package server has it. The exercise is
-// as the workshop keeps it, whatever this server has under its name now.
-type Judge func(ctx context.Context, client string, e *Edition, decode func() (*recording.Recording, error)) (any, error)
+// Judging grades submissions in the background: several at a time, but only one of each learner. On PostgreSQL, it
+// shares the work with other processes.
+//
+// Its field Workers is how many runs are graded at a time, and Timeout limits each attempt. Set them before grading
+// starts.
+type Judging web.Judging
 
-// JudgeScript tries a runbook on some seeds, of which first is the first.
-type JudgeScript func(ctx context.Context, client string, e *Edition, script string, first uint64) (*ScriptVerdict, error)
+func (j *Judging) internal() *web.Judging { return (*web.Judging)(j) }
 
-// ScriptVerdict is on how many seeds a runbook holds.
-type ScriptVerdict struct {
-	Passed bool   `json:"passed"`
-	Points int    `json:"points"`
-	Of     int    `json:"of"`
-	Holds  int    `json:"holds"`
-	Seeds  int    `json:"seeds"`
-	Why    string `json:"why,omitempty"` // it does not hold on the others, most often
-}
-
-// Judging grades submissions in the background: several at a time, but only one of each learner.
-// On PostgreSQL, it shares the work with other processes.
-type Judging struct {
-	// Workers is how many runs are graded at a time, and Timeout limits each attempt. Set them before grading starts.
-	Workers int
-	Timeout time.Duration
-
-	store *Store
-	judge Judge
-	tries JudgeScript
-	log   *slog.Logger
-	wake  chan struct{}
-
-	mu   sync.Mutex
-	busy map[string]bool // learners whose run is being graded, on SQLite
-}
-
-// DefaultGradingTimeout is the default of [Judging.Timeout].
-const DefaultGradingTimeout = 10 * time.Minute
-
-// NewJudging makes one; Run has to be called.
+// NewJudging returns a grader that does nothing until [Judging.Run] is called.
 func NewJudging(store *Store, judge Judge, tries JudgeScript, log *slog.Logger) *Judging {
-	workers := 8 * runtime.NumCPU()
-	return &Judging{
-		Workers: workers, Timeout: DefaultGradingTimeout,
-		store: store, judge: judge, tries: tries, log: log, wake: make(chan struct{}, workers), busy: map[string]bool{},
-	}
-}
-
-// Wake says that something was handed in.
-func (j *Judging) Wake() {
-	select {
-	case j.wake <- struct{}{}:
-	default:
-	}
+	return (*Judging)(web.NewJudging(store.internal(), judge, tries, log))
 }
 
 // Run calls Collect and Grade, and returns when both have.
-func (j *Judging) Run(ctx context.Context) {
-	var collecting sync.WaitGroup
-	collecting.Go(func() { j.Collect(ctx) })
-	j.Grade(ctx)
-	collecting.Wait()
-}
-
-// Grade grades submissions until ctx ends. Interrupted runs stay in the queue.
-func (j *Judging) Grade(ctx context.Context) {
-	var all sync.WaitGroup
-	defer all.Wait()
-	if j.store.shared() {
-		all.Go(func() { j.repeat(ctx, time.Minute, nil, j.store.enqueueMissing) })
-		j.repeat(ctx, time.Second, nil, j.workJobs)
-		return
-	}
-	for range j.Workers {
-		all.Go(func() { j.repeat(ctx, firstBackoff, j.wake, j.drain) })
-	}
-}
-
-// repeat calls step until ctx ends, with a pause that wake can shorten.
-func (j *Judging) repeat(ctx context.Context, pause time.Duration, wake <-chan struct{}, step func(context.Context) error) {
-	for ctx.Err() == nil {
-		if err := step(ctx); err != nil && ctx.Err() == nil {
-			j.log.Warn("runs are waiting to be graded", "error", err.Error())
-		}
-		select {
-		case <-ctx.Done():
-		case <-wake:
-		case <-time.After(pause):
-		}
-	}
-}
+func (j *Judging) Run(ctx context.Context) { j.internal().Run(ctx) }
 
 // Collect submits saved runs as they become due for grading, until ctx ends.
-func (j *Judging) Collect(ctx context.Context) {
-	for pause := time.Second; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(pause):
-		}
-		handled, err := j.store.submitUnfinished(ctx)
-		if err != nil && ctx.Err() == nil && !errors.Is(err, errDiskFull) && !errors.Is(err, errUnavailable) {
-			j.log.Warn("cannot grade an unfinished run yet", "error", err.Error())
-		}
-		pause = time.Second
-		for range handled {
-			pause = 0
-			j.Wake()
-		}
-	}
-}
+func (j *Judging) Collect(ctx context.Context) { j.internal().Collect(ctx) }
 
-// drain grades runs until none is ready.
-func (j *Judging) drain(ctx context.Context) (err error) {
-	for err == nil {
-		err = j.one(ctx)
-	}
-	return ignoreNone(err)
-}
+// Grade grades submissions until ctx ends. Interrupted runs stay in the queue.
+func (j *Judging) Grade(ctx context.Context) { j.internal().Grade(ctx) }
 
-// claim picks the next run of a learner who has none in progress.
-func (j *Judging) claim(ctx context.Context) (*queuedRun, error) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	busy := func(_, learner string) bool { return j.busy[learner] }
-	run, err := j.store.nextReady(ctx, busy)
-	if err == nil {
-		j.busy[run.Learner] = true
-	}
-	return run, err
-}
-
-// one grades or postpones a run. It returns ErrNone if none is ready.
-func (j *Judging) one(ctx context.Context) error {
-	if j.store.Ready(ctx) != nil {
-		return ErrNone // the result could not be stored
-	}
-	run, err := j.claim(ctx)
-	if err != nil {
-		return err
-	}
-	defer func() {
-		j.mu.Lock()
-		defer j.mu.Unlock()
-		delete(j.busy, run.Learner)
-	}()
-	return j.grade(ctx, run)
-}
+// Wake tells an idle worker that a run was submitted.
+func (j *Judging) Wake() { j.internal().Wake() }

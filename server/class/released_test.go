@@ -18,14 +18,17 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server"
+	. "quorumlab/server/internal/workshop/workshoptest"
 )
+
+func TestMain(m *testing.M) { RunTests(m) }
 
 // serveSample serves a release's database until the test ends, and returns the server's URL.
 func serveSample(t *testing.T, s *Store) string {
 	const frame = `<title></title><div id="class-content"></div>`
-	workshops, err := New(Config{Store: s, Judging: NewJudging(s, nil, nil, discard), Frame: []byte(frame), Log: discard})
-	noError(t, err)
-	site := httptest.NewServer(server.New(server.Config{Static: http.NotFoundHandler(), Class: workshops.Mount, Log: discard}))
+	workshops, err := New(Config{Store: s, Judging: NewJudging(s, nil, nil, Discard), Frame: []byte(frame), Log: Discard})
+	NoError(t, err)
+	site := httptest.NewServer(server.New(server.Config{Static: http.NotFoundHandler(), Class: workshops.Mount, Log: Discard}))
 	t.Cleanup(func() { site.Close(); _ = s.Close() })
 	return site.URL
 }
@@ -39,15 +42,15 @@ type browser struct {
 
 func newBrowser(t *testing.T, site string) *browser {
 	jar, err := cookiejar.New(nil)
-	noError(t, err)
+	NoError(t, err)
 	return &browser{t, site, http.Client{Jar: jar}}
 }
 
 func (b *browser) read(response *http.Response, err error) (status int, body string) {
-	noError(b.t, err)
+	NoError(b.t, err)
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
-	noError(b.t, err)
+	NoError(b.t, err)
 	return response.StatusCode, string(text)
 }
 
@@ -72,7 +75,7 @@ func (b *browser) expect(path string, texts ...string) string {
 	if status != 200 {
 		b.t.Errorf("%s: status %d", path, status)
 	}
-	expectText(b.t, body, texts...)
+	ExpectText(b.t, body, texts...)
 	return body
 }
 
@@ -85,11 +88,11 @@ func extends(got, released string) bool {
 }
 
 func TestWorkshopOfC7c4cfd(t *testing.T) {
-	site := serveSample(t, openStore(t, releasedData(t)))
-	instructor, workshop := newBrowser(t, site), "/class/w/"+releasedWorkshop
+	site := serveSample(t, (*Store)(OpenStore(t, ReleasedData(t))))
+	instructor, workshop := newBrowser(t, site), "/class/w/"+ReleasedWorkshop
 	instructor.signIn("instructor", "fixture open password")
 	for _, name := range []string{"grades.csv", "grades.moodle.csv", "grades.canvas.csv", "grades.json"} {
-		if _, got := instructor.get(workshop + "/" + name); !extends(got, readFile(t, releasedDir, name)) {
+		if _, got := instructor.get(workshop + "/" + name); !extends(got, ReadFile(t, ReleasedDir, name)) {
 			t.Errorf("%s differs from the release's export:\n%s", name, got)
 		}
 	}
@@ -120,7 +123,7 @@ func TestWorkshopOfC7c4cfd(t *testing.T) {
 	}
 	var work struct{ Recording recording.Recording }
 	_, body := learner.get("/api/v1/class/work/put-and-get")
-	noError(t, json.Unmarshal([]byte(body), &work))
+	NoError(t, json.Unmarshal([]byte(body), &work))
 	if len(work.Recording.Inputs) != 4 || !strings.HasPrefix(work.Recording.Lab, "8ba8135f11") {
 		t.Errorf("the unfinished run: %s", body)
 	}
@@ -131,31 +134,31 @@ const sampleOf77b16443 = "testdata/77b16443/"
 func TestWorkshopOf77b16443(t *testing.T) {
 	dir := t.TempDir()
 	_, err := Restore(t.Context(), dir, filepath.Join(sampleOf77b16443, "class.sqlite"))
-	noError(t, err)
-	checkWorkshopOf77b16443(t, openStore(t, dir))
+	NoError(t, err)
+	checkWorkshopOf77b16443(t, (*Store)(OpenStore(t, dir)))
 }
 
 func TestPostgresDumpOf77b16443(t *testing.T) {
-	database := emptyDatabase(t)
+	database := EmptyDatabase(t)
 	dump, err := os.Open(filepath.Join(sampleOf77b16443, "class.postgres.sql.gz"))
-	noError(t, err)
+	NoError(t, err)
 	defer dump.Close()
 	statements, err := gzip.NewReader(dump)
-	noError(t, err)
-	noError(t, testPostgres.Load(database, statements))
-	s, err := OpenPostgres(t.Context(), database, discard)
-	noError(t, err)
+	NoError(t, err)
+	NoError(t, PostgresServer.Load(database, statements))
+	s, err := OpenPostgres(t.Context(), database, Discard)
+	NoError(t, err)
 	checkWorkshopOf77b16443(t, s)
 }
 
 func checkWorkshopOf77b16443(t *testing.T, s *Store) {
 	// A raised hand expires, so the clock stays on the day of the sample.
-	s.setClock(func() time.Time { return time.Date(2026, 12, 25, 19, 0, 0, 0, time.UTC) })
+	s.internal().SetClock(func() time.Time { return time.Date(2026, 12, 25, 19, 0, 0, 0, time.UTC) })
 	const workshop, presentation = "/class/w/2m3um6ggrhre6nsc", "/live/nnwrxepaniynaqrp/recording.json"
 	site := serveSample(t, s)
 	owner := newBrowser(t, site).signIn("instructor", "fixture open password")
 	for _, name := range []string{"grades.csv", "grades.moodle.csv", "grades.canvas.csv", "grades.json"} {
-		if got := owner.expect(workshop + "/" + name); got != readFile(t, sampleOf77b16443, name) {
+		if got := owner.expect(workshop + "/" + name); got != ReadFile(t, sampleOf77b16443, name) {
 			t.Errorf("%s differs from the release's export:\n%s", name, got)
 		}
 	}
@@ -172,7 +175,7 @@ func checkWorkshopOf77b16443(t *testing.T, s *Store) {
 		"/live":                    {"First writes"},
 		presentation:               {"One follower stops", `{"answer":"Yes","count":1}`, `"from":126,"to":2828`},
 	} {
-		expectNoText(t, owner.expect(workshop+page, texts...), "missing")
+		ExpectNoText(t, owner.expect(workshop+page, texts...), "missing")
 	}
 	for name, want := range map[string]int{"colleague": 200, "assistant": 403} {
 		staff := newBrowser(t, site).signIn(name, "fixture "+name+" password")
@@ -186,12 +189,12 @@ func checkWorkshopOf77b16443(t *testing.T, s *Store) {
 	learner.expect("/join/2ombrlzowek3q4gmqqepzgdgp6", "You are Learner One", "Unfinished, verified so far: 2 of 4 points")
 	learner.expect("/api/v1/class/work/kill-the-leader", `"run":"19hi6yeoxclurhvpge29j758"`, `"lab":"ee20adfe`)
 	learner.expect("/my"+presentation+"?run=0abf03o5bkc3rnl5ppm5d10r", `"ticks":2828`, "etcdctl put")
-	expectNoText(t, learner.expect("/join/rggmkdn7726j5xxo7ikda3sbo7", "You are Learner Two", "5 of 5 points"), "Late")
+	ExpectNoText(t, learner.expect("/join/rggmkdn7726j5xxo7ikda3sbo7", "You are Learner Two", "5 of 5 points"), "Late")
 	learner.expect("/api/v1/class/runs", `"attemptsLeft":0`, `"on-call-easy":"passed"`, `"runbook-backup":"passed"`)
 	learner.expect("/join/y4kfbretcg2mxn4y2bkdinl3hc", "You are Learner Three", "2 of 4 points. Late")
 	learner.expect("/join/ejfkfcbvsms5aprbansuoflt3t", "You are Learner Four", "set by staff: Shown at the whiteboard", "2036")
 	learner.expect("/api/v1/class/drafts/runbook-backup", "etcdctl snapshot save backup.db")
 	learner.expect("/my/help.json", `"message":"Which member should I back up?","place":1`)
 	_, page := learner.post("/join", "code=UFSQYE&name=Learner+Five")
-	expectText(t, page, "You are Learner Five")
+	ExpectText(t, page, "You are Learner Five")
 }

@@ -15,12 +15,13 @@ import (
 	"quorumlab/server/class"
 	"quorumlab/server/crowd"
 	"quorumlab/server/crowd/tamper"
+	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 // TestTamperedRunsAreReplayed hands runs in to a real server, each of somebody else. One
 // passes if what was typed in it solves the exercise in a world that nobody has touched.
 func TestTamperedRunsAreReplayed(t *testing.T) {
-	class.SQLiteOnly(t)
+	SQLiteOnly(t)
 	run := solved(t)
 	line := func(of *recording.Recording, old, new string) {
 		for i, input := range of.Inputs {

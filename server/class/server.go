@@ -1,38 +1,14 @@
 package class
 
 import (
-	"bytes"
-	"cmp"
-	"context"
-	"embed"
-	"errors"
-	"html/template"
 	"log/slog"
-	"net"
 	"net/http"
 	"net/url"
-	"strings"
-	"time"
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/internal/publicurl"
+	"quorumlab/server/internal/workshop/web"
 )
-
-// Task is an exercise that a workshop may have.
-type Task struct {
-	ID, Title, Lesson string
-	Minutes, Level    int
-	Exam              bool                     // of the mock exam, which has all of its tasks or none
-	Script            bool                     // a runbook
-	Edition           func() (*Edition, error) // as it is now
-}
-
-// Reading is a lesson that a workshop may name.
-type Reading struct {
-	ID, Title string
-	Minutes   int
-}
 
 // Config is what the pages of workshops need.
 type Config struct {
@@ -48,155 +24,36 @@ type Config struct {
 	Log         *slog.Logger
 }
 
-// Server answers below /class/, /join and /my/.
+func (c *Config) internal() web.Config {
+	return web.Config{
+		Store: c.Store.internal(), Judging: c.Judging.internal(), Lab: c.Lab, Tasks: c.Tasks, Lessons: c.Lessons,
+		ExamMinutes: c.ExamMinutes, Frame: c.Frame, Listens: c.Listens, URL: c.URL, Log: c.Log,
+	}
+}
+
+// Server serves the pages and the API of workshops.
 type Server struct {
 	Config
-	pages  *template.Template
-	before []byte // of the frame
-	after  []byte
-	guard  *http.CrossOriginProtection
-	slow   *attempts
-	bodies chan struct{}
-
-	addresses func() []net.IP // of this machine
+	server *web.Server
 }
 
-//go:embed templates/*.html
-var templates embed.FS
-
-// The place in the frame that is ours.
-const (
-	slotBegins = `<div id="class-content">`
-	slotEnds   = "</div>"
-)
-
-// New makes the server of workshops.
+// New returns a server. It fails if the frame has no place for workshop pages.
 func New(config Config) (*Server, error) {
-	s := &Server{Config: config, guard: http.NewCrossOriginProtection(), slow: &attempts{failed: map[string][]time.Time{}}, bodies: make(chan struct{}, 16)}
-	s.addresses = publicurl.Addresses
-	if config.Store != nil {
-		config.Store.relayLive()
-	}
-	if config.URL != nil { // a proxy may send another Host than the browser's
-		if err := s.guard.AddTrustedOrigin(config.URL.Scheme + "://" + config.URL.Host); err != nil {
-			return nil, err
-		}
-	}
-	begin := bytes.Index(config.Frame, []byte(slotBegins))
-	if begin < 0 {
-		return nil, errors.New("the site has no frame for workshops")
-	}
-	end := begin + bytes.Index(config.Frame[begin:], []byte(slotEnds))
-	s.before, s.after = config.Frame[:begin], config.Frame[end+len(slotEnds):]
-	var err error
-	s.pages, err = template.New("").Funcs(s.templateFuncs()).ParseFS(templates, "templates/*.html")
-	return s, err
-}
-
-// call is one request, and who it comes from.
-type call struct {
-	echo.Context
-	*Server
-	who      Person
-	cookie   string
-	session  session
-	workshop *Workshop // of a staff page that has one in its address
-}
-
-const (
-	cookieName = "quorumlab_class"
-	// learnerHeader selects one of the session's learners, like the query parameter "learner".
-	learnerHeader = "X-Quorumlab-Learner"
-)
-
-// answer lets a handler answer whoever may ask. People read an error as a page, programs
-// as JSON.
-func (s *Server) answer(ctx echo.Context, may role, handler func(*call) error) error {
-	c := &call{Context: ctx, Server: s}
-	err := httpError(c.serve(may, handler))
-	if errors.Is(err, errUnavailable) {
-		c.Response().Header().Set("Retry-After", retryAfterSeconds)
-	}
-	if errors.Is(err, errNotAssigned) {
-		// Browsers drop work after this error only, and not after a 404 from a server without --data.
-		return c.JSON(http.StatusNotFound,
-			map[string]any{"code": "not-found", "message": errNotAssigned.Message, "definite": true, "unassigned": true})
-	}
-	var wrong *echo.HTTPError
-	path := ctx.Request().URL.Path
-	if !errors.As(err, &wrong) || strings.HasPrefix(path, "/api/") || strings.HasSuffix(path, ".json") || ctx.Response().Committed {
-		return err
-	}
-	return c.show(wrong.Code, "error", "Request failed", wrong.Message)
-}
-
-func (c *call) serve(may role, handler func(*call) error) (err error) {
-	r := c.Request()
-	c.Response().Header().Set("Cache-Control", "no-store")
-	if err := c.guard.Check(r); err != nil {
-		return echo.NewHTTPError(http.StatusForbidden, "This request came from another site. Open the form on this site and submit it again.")
-	}
-	if cookie, err := r.Cookie(cookieName); err == nil {
-		c.cookie = cookie.Value
-	}
-	if c.session, err = c.Store.admitRequest(c.ctx(), c.cookie); err != nil {
-		return err
-	}
-	wanted := cmp.Or(r.Header.Get(learnerHeader), c.QueryParam("learner"))
-	if c.who, err = c.Store.identify(c.ctx(), c.session, wanted); err != nil {
-		return err
-	}
-	api := strings.HasPrefix(r.URL.Path, "/api/")
-	switch {
-	case may == learners && c.who.Learner == nil && api:
-		return echo.NewHTTPError(http.StatusUnauthorized, "You are not signed in to this workshop.")
-	case may == learners && c.who.Learner == nil:
-		return c.Redirect(http.StatusSeeOther, "/join")
-	case may >= assistants && c.who.Instructor == "":
-		return c.Redirect(http.StatusSeeOther, "/class/")
-	case may >= assistants:
-		if err := c.authorizeStaff(may); err != nil {
-			return err
-		}
-	}
-	if !api && !strings.HasSuffix(c.Path(), ".json") && r.Method == http.MethodPost {
-		if err := readForm(c.Context); err != nil {
-			return err
-		}
-	}
-	return handler(c)
-}
-
-// authorizeStaff checks the role in the route's workshop, which it loads, or else the account's role.
-func (c *call) authorizeStaff(needed role) (err error) {
-	has := instructors
-	if id := c.Param("id"); id != "" {
-		if c.workshop, err = c.Store.Workshop(c.ctx(), c.who.Instructor, id); err != nil {
-			return err
-		}
-		has = c.workshop.role
-	} else if a, err := c.Store.account(c.ctx(), c.who.Instructor); err != nil {
-		return err
-	} else if a.Assistant {
-		has = assistants
-	}
-	switch {
-	case has >= needed:
-		return nil
-	case needed == owners:
-		return echo.NewHTTPError(http.StatusForbidden, "Only the workshop's owner can do this.")
-	}
-	return echo.NewHTTPError(http.StatusForbidden, "Assistants cannot do this. Ask an instructor.")
-}
-
-func (c *call) ctx() context.Context { return c.Request().Context() }
-
-// begin signs the browser in, in addition to the identities that it already has.
-func (c *call) begin(who Person) error {
-	cookie, life, err := c.Store.renewSession(c.ctx(), c.session, who)
+	server, err := web.New(config.internal())
 	if err != nil {
-		return err
+		return nil, err
 	}
-	c.setSession(cookie, int(life.Seconds()))
-	return nil
+	return &Server{config, server}, nil
+}
+
+// Mount adds the routes of workshops to an app. Later changes to the server's Config have no effect.
+func (s *Server) Mount(app *echo.Echo) {
+	s.server.Config = s.Config.internal()
+	s.server.Mount(app)
+}
+
+// NewClosing returns a handler for a site that withholds the solutions that a running workshop has closed. read
+// returns a file of the site.
+func NewClosing(store *Store, site http.Handler, read func(path string) ([]byte, error)) *Closing {
+	return web.NewClosing(store.internal(), site, read)
 }

@@ -1,0 +1,47 @@
+package web_test
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"quorumlab/server/internal/workshop/web"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestTheBoardSendsOnlyChangedRows(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	roster := "Name"
+	for i := range web.PageSize + 5 {
+		roster += fmt.Sprintf("\nPerson %02d", i)
+	}
+	c.Staff("/people/roster", "sure=1&text="+roster)
+	expectRows := func(query string, want int, texts ...string) {
+		t.Helper()
+		page := c.Page(query)
+		if got := strings.Count(page, `<th scope="row">`); got != want {
+			t.Errorf("%d rows were sent, want %d", got, want)
+		}
+		ExpectText(t, page, texts...)
+		c.Instructor.Refresh = ""
+		for _, match := range regexp.MustCompile(`data-version="(\w+)"`).FindAllStringSubmatch(page, -1) {
+			c.Instructor.Refresh += " " + match[1]
+		}
+	}
+	expectRows("?q=54+PERSON", 1, "Person 54")
+	expectRows("?show=online", 0, "No one matches")
+	expectRows("?page=9", 5, "51–55 of 55")
+	expectRows("", web.PageSize, "0 joined")
+	expectRows("", 0)
+	learner := c.NewClient().Join("Person 07")
+	r := learner.Save(learner.Start(ExerciseA))
+	expectRows("", 1, "1 joined", "is-working")
+	c.Wait(web.SilentAfter)
+	learner.Save(r)
+	expectRows("", 1, "1 stuck", "is-stuck")
+	learner.Submit(learner.Save(learner.Start(ExerciseA).Commands(6)))
+	expectRows("", 1, "verifying", "2 tries")
+	c.Grade()
+	expectRows("", 1, "✓ done")
+}

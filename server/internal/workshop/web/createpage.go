@@ -1,0 +1,105 @@
+package web
+
+import (
+	"net/http"
+	"net/url"
+	"time"
+
+	"quorumlab/server/internal/plans"
+)
+
+func (c *call) showNewWorkshop() error {
+	rules := Rules{Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: c.ExamMinutes, ExamAttempts: 1}
+	return c.renderNewWorkshop(http.StatusOK, rules, c.QueryParams(), nil)
+}
+
+func (c *call) renderNewWorkshop(status int, rules Rules, form url.Values, problem error) error {
+	return c.render(status, "new", "New workshop", view{
+		"Rules": rules, "Catalog": c.catalog(&Workshop{}, form), "Plans": plans.All, "Plan": form.Get("plan"),
+		"Problem": problem,
+	})
+}
+
+func (c *call) createWorkshop() error {
+	form := c.Request().Form
+	rules, err := readRules(form, Rules{PartialCredit: true, ExamMinutes: c.ExamMinutes})
+	w := &Workshop{Rules: rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: form.Get("plan")}
+	if err == nil {
+		err = c.fillDraft(w, form)
+	}
+	if err == nil {
+		c.workshop, err = c.Store.CreateWorkshop(c.ctx(), w)
+	}
+	if IsInvalid(err) {
+		return c.renderNewWorkshop(http.StatusUnprocessableEntity, rules, form, err)
+	} else if err != nil {
+		return err
+	}
+	return c.redirectTo("")
+}
+
+// fillDraft adds the plan's sections and items to a new workshop, followed by the form's other items.
+func (s *Server) fillDraft(w *Workshop, form url.Values) error {
+	last := ""
+	if plan := plans.Find(w.Plan); plan != nil {
+		for _, block := range plan.Sections {
+			last = NewID()
+			w.Sections = append(w.Sections, &Section{ID: last, Title: block.Title})
+			for _, unit := range block.Items {
+				items, err := s.currentItems(unit, last)
+				if err != nil {
+					return err
+				}
+				w.Items = append(w.Items, items...)
+			}
+		}
+	} else if w.Plan != "" {
+		return Invalid("there is no plan %q", w.Plan)
+	}
+	items, _, err := s.chosenItems(s.catalog(w, form), last)
+	w.Items = append(w.Items, items...)
+	return err
+}
+
+func (c *call) showTeachingNotes() error {
+	plan := plans.Find(c.Param("plan"))
+	if plan == nil {
+		return ErrNone
+	}
+	return c.render(http.StatusOK, "notes", "Teaching notes", plan)
+}
+
+// copyWorkshop creates a workshop with the same settings, sections and items, and without people.
+func (c *call) copyWorkshop() error {
+	start, err := readTime(c.FormValue("start"))
+	if err != nil {
+		return err
+	}
+	source := c.workshop
+	w := &Workshop{Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan}
+	w.Title = c.FormValue("title")
+	dates, sectionIDs := []*time.Time{&w.Opens, &w.Due, &w.Closes}, map[string]string{}
+	for _, original := range source.Sections {
+		s := *original
+		s.ID = NewID()
+		sectionIDs[original.ID], w.Sections = s.ID, append(w.Sections, &s)
+		dates = append(dates, &s.Opens, &s.Due, &s.Closes)
+	}
+	ShiftDates(dates, start)
+	for _, original := range source.Items {
+		it := *original
+		it.Section = sectionIDs[it.Section]
+		current, err := c.currentItems(it.Key(), it.Section)
+		if len(current) > 0 {
+			it = *current[0]
+		} else if err == nil && it.Kind != LessonItem { // the server no longer has it
+			it.Edition, err = c.Store.Edition(c.ctx(), source.ID, it.ID)
+		}
+		if err != nil {
+			return err
+		}
+		w.Items = append(w.Items, &it)
+	}
+	c.workshop, err = c.Store.CreateWorkshop(c.ctx(), w)
+	return c.saved(err, "/settings")
+}

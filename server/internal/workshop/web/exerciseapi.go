@@ -1,0 +1,158 @@
+package web
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"strings"
+
+	"github.com/labstack/echo/v4"
+)
+
+var errNotAssigned = echo.NewHTTPError(http.StatusNotFound, "This item is not part of your workshop.")
+
+// edition returns the workshop's version of the item in the address. It includes removed items, whose
+// work is still stored. A lesson has only an ID.
+func (c *call) edition() (*Edition, error) {
+	key, workshopID := c.itemKey(), c.who.Learner.Workshop
+	e, err := &Edition{ID: key}, error(nil)
+	if id, ok := strings.CutPrefix(key, LessonPrefix); ok {
+		err = c.Store.CheckLesson(c.ctx(), workshopID, id)
+	} else {
+		e, err = c.Store.Edition(c.ctx(), workshopID, key)
+	}
+	if errors.Is(err, ErrNone) {
+		return nil, errNotAssigned
+	}
+	return e, err
+}
+
+// attemptsFor returns the learner's exam attempts if the exercise is an exam task.
+func (c *call) attemptsFor(e *Edition) (ExamAttempts, error) {
+	if !e.Exam {
+		return nil, nil
+	}
+	return c.Store.ExamAttempts(c.ctx(), c.who.Learner)
+}
+
+// assignment is a learner's version of an exercise.
+type assignment struct {
+	*Variant
+	edition   *Edition
+	workshop  *Workshop
+	seed      uint64
+	solutions bool // the learner may view the solution now
+	passed    bool
+}
+
+func (c *call) assignment() (*assignment, error) {
+	e, err := c.edition()
+	if err != nil {
+		return nil, err
+	}
+	if IsLesson(e.ID) {
+		return nil, errNotAssigned
+	}
+	w, results, err := c.learnerResults()
+	if err != nil {
+		return nil, err
+	}
+	attempts, err := c.attemptsFor(e)
+	if err != nil {
+		return nil, err
+	}
+	l, now := c.who.Learner, c.Store.Now()
+	a := &assignment{edition: e, workshop: w, solutions: w.Solutions, passed: results[e.ID].State() == "passed"}
+	if len(e.Incidents) > 0 {
+		if err := c.Store.TakeSeat(c.ctx(), l); err != nil {
+			return nil, err
+		}
+	}
+	a.Variant, a.seed = e.ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
+	if e.Exam {
+		canRetake := len(attempts) < w.AttemptLimit(l) && !w.Window(w.Item(e.ID).Section, l).Closed(now)
+		if w.AttemptRunning(now, l, attempts.Last()) || canRetake && w.ExamAttempts > 0 && !l.Trial {
+			a.solutions = false
+		}
+	}
+	return a, nil
+}
+
+// getExercise responds with the learner's version of an exercise. It omits a solution that has a cost.
+func (c *call) getExercise() error {
+	a, err := c.assignment()
+	if err != nil {
+		return err
+	}
+	w, id := a.workshop, a.edition.ID
+	response := map[string]any{
+		"id": id, "lab": cmp.Or(w.Item(id).Lab, w.Lab), "seed": a.seed, "sha256": a.SHA256, "spec": a.Spec,
+		"task": a.Task, "explain": "", "hints": w.Hints, "solutions": a.solutions,
+	}
+	if a.solutions && w.SolutionCost == 0 {
+		response["explain"], response["solution"] = a.Explain, a.Solution
+	} else if a.passed {
+		response["explain"] = a.Explain
+	}
+	return c.JSON(http.StatusOK, response)
+}
+
+// revealSolution records that the learner viewed a solution, and then responds with it.
+func (c *call) revealSolution() error {
+	if err := c.readJSON(&struct{}{}); err != nil {
+		return err
+	}
+	a, err := c.assignment()
+	if err != nil {
+		return err
+	}
+	if !a.workshop.Solutions {
+		return Invalid("solutions are turned off in this workshop")
+	}
+	if !a.solutions {
+		return Invalid("the solution is available after your last exam attempt")
+	}
+	if err := c.Store.RecordSolutionView(c.ctx(), c.who.Learner, a.edition.ID); err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, map[string]string{"solution": a.Solution})
+}
+
+// getWork responds with the learner's latest run, so that another device can continue it.
+func (c *call) getWork() error {
+	e, err := c.edition()
+	if err != nil {
+		return err
+	}
+	attempts, err := c.attemptsFor(e)
+	if err != nil {
+		return err
+	}
+	work, rec, err := c.Store.LastWork(c.ctx(), c.who.Learner.ID, e.ID, attempts.Last().ID)
+	if errors.Is(err, ErrNone) {
+		return c.NoContent(http.StatusNoContent)
+	} else if err != nil {
+		return err
+	}
+	_, results, err := c.learnerResults()
+	if err != nil {
+		return err
+	}
+	state := results[e.ID].State()
+	return c.JSON(http.StatusOK, map[string]any{
+		"run": work.ID, "here": work.Device == c.session.Device, "over": state == "passed" || state == "waiting",
+		"age": c.Store.Now().Sub(work.Seen).Seconds(), "recording": rec,
+	})
+}
+
+func (c *call) getDraft() error {
+	e, err := c.edition()
+	if err != nil {
+		return err
+	}
+	text, err := c.Store.Draft(c.ctx(), c.who.Learner, e.ID)
+	if err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, map[string]string{"text": text})
+}

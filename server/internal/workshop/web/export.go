@@ -1,0 +1,91 @@
+package web
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"time"
+)
+
+// progressFile is a file of progress, as the site saves and loads them, with runs beside it.
+type progressFile struct {
+	Kind      string                    `json:"kind"`
+	Saved     string                    `json:"saved"`
+	Version   int                       `json:"version"`
+	Exercises map[string]progressResult `json:"exercises"`
+	Runs      []progressRun             `json:"runs"`
+	Lessons   map[string]string         `json:"lessons"`
+	Drafts    map[string]string         `json:"drafts"` // the scripts of runbooks
+	Notes     []*Note                   `json:"notes,omitempty"`
+}
+
+type progressResult struct {
+	Passed       bool    `json:"passed"`
+	Attempts     int     `json:"attempts"`
+	BestSeconds  float64 `json:"bestSeconds"`
+	BestCommands int     `json:"bestCommands"`
+}
+
+type progressRun struct {
+	Place     string          `json:"place"` // the lesson
+	Recording json.RawMessage `json:"recording"`
+}
+
+// exportMyWork gives the learner all that they have done here, in one file.
+func (c *call) exportMyWork() error {
+	w, standings, err := c.learnerResults()
+	if err != nil {
+		return err
+	}
+	editions, err := c.Store.Editions(c.ctx(), w)
+	if err != nil {
+		return err
+	}
+	file := progressFile{
+		Kind: "quorum-lab-progress", Saved: time.Now().UTC().Format(time.RFC3339), Version: 3,
+		Exercises: map[string]progressResult{}, Runs: []progressRun{},
+	}
+	file.Lessons, file.Drafts = map[string]string{}, map[string]string{}
+	for key, st := range standings {
+		switch lesson, ok := strings.CutPrefix(key, LessonPrefix); {
+		case st.Read:
+			file.Lessons[lesson] = LessonRead
+		case ok && st.Draft:
+			file.Lessons[lesson] = LessonOpened
+		case st.Draft:
+			if file.Drafts[key], err = c.Store.Draft(c.ctx(), c.who.Learner, key); err != nil {
+				return err
+			}
+		}
+	}
+	for _, e := range editions {
+		st := standings[e.ID]
+		if st == nil || st.Best == "" {
+			continue
+		}
+		seconds, commands, err := c.Store.RunFigures(c.ctx(), st.Best)
+		if err != nil {
+			return err
+		}
+		text, err := c.Store.Recording(c.ctx(), w.ID, st.Best)
+		if err != nil {
+			return err
+		}
+		if e.Script {
+			text = nil
+		}
+		result := progressResult{Passed: st.Passed, Attempts: st.Tries}
+		if st.Passed {
+			result.BestSeconds, result.BestCommands = seconds, commands
+		}
+		file.Exercises[e.ID] = result
+		if text != nil {
+			file.Runs = append(file.Runs, progressRun{e.Lesson, text})
+		}
+	}
+	if file.Notes, err = c.Store.Notes(c.ctx(), c.who.Learner); err != nil {
+		return err
+	}
+	c.Response().Header().Set("Content-Disposition", `attachment; filename="quorum-lab.json"`)
+	return c.JSON(http.StatusOK, file)
+}

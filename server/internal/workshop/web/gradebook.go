@@ -1,0 +1,83 @@
+package web
+
+import (
+	"encoding/json"
+
+	"quorumlab/server/class/sheet"
+	"quorumlab/server/internal/scoring"
+)
+
+// Row is somebody in a workshop, with a cell for each of its tasks.
+type Row struct {
+	*Learner
+	Cells  []*Standing // never nil
+	Points float64
+}
+
+// Gradebook is a workshop as a table.
+type Gradebook struct {
+	*Workshop
+	Editions []*Edition // of its tasks
+	Rows     []*Row
+	Most     int // points there are
+}
+
+// NewGradebook has a row for each learner. editions must be those of w.Tasks, in the same order.
+func NewGradebook(w *Workshop, editions []*Edition, learners []*Learner, results Standings) *Gradebook {
+	book := &Gradebook{Workshop: w, Editions: editions}
+	for _, e := range book.Editions {
+		book.Most += e.Points
+	}
+	for _, l := range learners {
+		row := &Row{Learner: l}
+		for _, task := range w.Tasks {
+			cell := results.Of(l.ID, task)
+			row.Cells = append(row.Cells, cell)
+			row.Points = scoring.Round(row.Points + cell.Points)
+		}
+		book.Rows = append(book.Rows, row)
+	}
+	return book
+}
+
+// Sheet converts the table for the exports.
+func (b *Gradebook) Sheet() (*sheet.Book, error) {
+	out := &sheet.Book{Title: b.Title}
+	for _, e := range b.Editions {
+		out.Exercises = append(out.Exercises, sheet.Exercise{ID: e.ID, Title: e.Title, Most: e.Points})
+	}
+	for _, row := range b.Rows {
+		one := sheet.Row{ID: row.ID, Name: row.Name, Key: row.Key, Email: row.Email, Total: row.Points}
+		if row.LMS != "" {
+			if err := json.Unmarshal([]byte(row.LMS), &one.LMS); err != nil {
+				return nil, err
+			}
+		}
+		for _, cell := range row.Cells {
+			one.Cells = append(one.Cells, sheet.Cell{
+				Points: cell.Points, Graded: cell.Graded(), State: cell.State(), Reason: cell.Reason,
+			})
+		}
+		out.Rows = append(out.Rows, one)
+	}
+	return out, nil
+}
+
+// HeldRun is a grade that would rise if staff accepted a run.
+type HeldRun struct {
+	Learner *Learner
+	Edition *Edition
+	*Standing
+}
+
+// Held returns the grades that wait for a decision by staff.
+func (b *Gradebook) Held() (all []HeldRun) {
+	for _, row := range b.Rows {
+		for i, cell := range row.Cells {
+			if cell.NeedsReview() {
+				all = append(all, HeldRun{row.Learner, b.Editions[i], cell})
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,168 @@
+package web
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+	"time"
+)
+
+func (c *call) showGrades() error {
+	book, err := c.Store.Gradebook(c.ctx(), c.workshop)
+	if err != nil {
+		return err
+	}
+	sheets, err := book.Sheet()
+	if err != nil {
+		return err
+	}
+	unknown, err := sheets.Moodle(io.Discard)
+	if err != nil {
+		return err
+	}
+	stalled, err := c.Store.StalledRuns(c.ctx(), c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	pending := 0
+	for _, row := range book.Rows {
+		for _, cell := range row.Cells {
+			pending += bit(cell.Pending || cell.Waiting > 0 && !cell.Failed)
+		}
+	}
+	var columns []int
+	for i, e := range book.Editions {
+		if c.inSelectedSection(c.workshop.Item(e.ID).Section) {
+			columns = append(columns, i)
+		}
+	}
+	data := view{"Book": book, "Columns": columns, "Unknown": len(unknown), "Held": len(book.Held()), "Pending": pending}
+	data["Stalled"] = len(stalled)
+	rows := slices.DeleteFunc(slices.Clone(book.Rows), func(row *Row) bool { return !row.Matches(c.QueryParam("q")) })
+	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
+	if data["Delay"], err = c.Store.GradingDelay(c.ctx(), c.workshop.ID); err != nil {
+		return err
+	}
+	return c.renderInWorkshop(http.StatusOK, "grades", data)
+}
+
+func (c *call) gradeNow() error {
+	if err := c.Store.GradeSavedRuns(c.ctx(), c.workshop.ID); err != nil {
+		return err
+	}
+	return c.redirectTo("/grades?grading=1")
+}
+
+// showGrade shows everything that one grade is calculated from.
+func (c *call) showGrade() error {
+	ctx, w := c.ctx(), c.workshop
+	l, err := c.addressedPerson()
+	if err != nil {
+		return err
+	}
+	e, err := c.Store.Edition(ctx, w.ID, c.Param("exercise"))
+	if err != nil {
+		return err
+	}
+	results, err := c.Store.StandingsOf(ctx, w, l)
+	if err != nil {
+		return err
+	}
+	rules, err := c.Store.LoadPolicies(ctx, w, l)
+	if err != nil {
+		return err
+	}
+	runs, err := c.Store.Submissions(ctx, l.ID, e.ID)
+	if err != nil {
+		return err
+	}
+	works, _, err := c.Store.WorksOf(ctx, l)
+	if err != nil {
+		return err
+	}
+	result, work, policy := results.Of(l.ID, e.ID), works[l.ID][e.ID], rules.Of(l, e.ID)
+	slices.SortFunc(policy.Hints, time.Time.Compare)
+	data := view{
+		"Learner": l, "Edition": e, "Standing": result, "Summary": result.Summary(e.Points, work != nil), "Work": work,
+		"Policy": policy, "Runs": slices.DeleteFunc(runs, func(run *Submission) bool { return !rules.Score(l, run) }),
+	}
+	if data["Changes"], err = c.Store.Marks(ctx, l.ID, e.ID); err != nil {
+		return err
+	}
+	return c.renderInWorkshop(http.StatusOK, "cell", data)
+}
+
+// exportGrades gives the gradebook as a file: for a spreadsheet, for what a learning platform
+// imports, or for a program.
+func (c *call) exportGrades() error {
+	gradebook, err := c.Store.Gradebook(c.ctx(), c.workshop)
+	if err != nil {
+		return err
+	}
+	book, err := gradebook.Sheet()
+	if err != nil {
+		return err
+	}
+	var text bytes.Buffer
+	name, kind := "grades.csv", "text/csv; charset=utf-8"
+	switch c.Param("form") {
+	case "csv":
+		err = book.CSV(&text)
+	case "moodle.csv":
+		name = "grades-moodle.csv"
+		_, err = book.Moodle(&text)
+	case "canvas.csv":
+		name = "grades-canvas.csv"
+		err = book.Canvas(&text)
+	case "json":
+		name, kind = "grades.json", "application/json"
+		err = book.JSON(&text)
+	default:
+		err = ErrNone
+	}
+	if err != nil {
+		return err
+	}
+	return c.attachment(name, kind, text.Bytes())
+}
+
+// downloadRun downloads a submission, or a saved run that was not submitted.
+func (c *call) downloadRun() error {
+	text, err := c.Store.Recording(c.ctx(), c.workshop.ID, c.Param("run"))
+	if errors.Is(err, ErrNone) {
+		text, err = c.Store.SavedRecording(c.ctx(), c.workshop, c.Param("run"))
+	}
+	if err != nil {
+		return err
+	}
+	if script, ok := bytes.CutPrefix(text, []byte(ScriptMark)); ok {
+		return c.attachment("runbook.sh", "text/plain; charset=utf-8", script)
+	}
+	return c.attachment("run.json", "application/json", text)
+}
+
+// overrideGrade overrides a grade.
+func (c *call) overrideGrade() error {
+	m := Mark{Learner: c.FormValue("learner"), Exercise: c.FormValue("exercise"), Reason: c.FormValue("reason")}
+	m.By = c.who.Instructor
+	if err := m.SetPoints(c.FormValue("points")); err != nil {
+		return err
+	}
+	e, err := c.Store.Edition(c.ctx(), c.workshop.ID, m.Exercise)
+	if err != nil {
+		return err
+	}
+	page := "/grades/" + url.PathEscape(m.Learner) + "/" + e.ID
+	if c.wantsConfirmation() && m.Value() > float64(e.Points) {
+		return c.confirm(question{
+			Title: fmt.Sprintf("Give %s of %s?", FormatPoints(m.Value()), Count(e.Points, "point")), Cancel: page,
+			Text: "That is more than the exercise is worth. Confirm only if you mean it as extra credit.",
+			Yes:  "Give extra credit",
+		})
+	}
+	return c.saved(c.Store.SetMark(c.ctx(), c.workshop, m), page)
+}

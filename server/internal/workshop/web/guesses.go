@@ -1,0 +1,60 @@
+package web
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+)
+
+// guessLimiter slows down who guesses names, passwords and codes.
+type guessLimiter struct {
+	mu     sync.Mutex
+	failed map[string][]time.Time
+}
+
+const (
+	maxFailedGuesses = 300 // a whole room may come from one address
+	mostClients      = 100_000
+)
+
+func (a *guessLimiter) recent(from string, now time.Time) []time.Time {
+	return slices.DeleteFunc(a.failed[from], func(t time.Time) bool { return now.Sub(t) > FailureWindow })
+}
+
+func (a *guessLimiter) may(from string, now time.Time) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return len(a.recent(from, now)) < maxFailedGuesses
+}
+
+func (a *guessLimiter) fail(from string, now time.Time) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if len(a.failed) >= mostClients {
+		clear(a.failed)
+	}
+	a.failed[from] = append(a.recent(from, now), now)
+}
+
+var errAttempts = Invalid("too many failed attempts. Try again in ten minutes")
+
+// checkAttempts returns errAttempts if a client has guessed too often, on this server or all of them together.
+func (c *call) checkAttempts(client string) error {
+	if !c.guesses.may(client, time.Now()) {
+		return errAttempts
+	}
+	failed, err := c.Store.SharedFailures(c.ctx(), client)
+	if failed >= maxFailedGuesses {
+		return errAttempts
+	}
+	return err
+}
+
+// failAttempt counts a wrong guess, even if the client has disconnected.
+func (c *call) failAttempt(client string) {
+	c.guesses.fail(client, time.Now())
+	if err := c.Store.ShareFailure(context.WithoutCancel(c.ctx()), client); err != nil {
+		c.Log.Warn("a failed attempt counts only on this server", "error", err.Error())
+	}
+}

@@ -1,0 +1,125 @@
+package web
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+)
+
+// units returns a workshop's items, with the exam's tasks as one.
+func (c *call) units() (units []itemInfo, err error) {
+	items, err := c.describeItems(c.workshop)
+	for _, it := range items {
+		if i := slices.IndexFunc(units, func(u itemInfo) bool { return u.Unit() == it.Unit() }); i >= 0 {
+			units[i].Points += it.Points
+			continue
+		}
+		if it.Kind == ExamItem {
+			it.Title, it.Minutes = "all tasks", c.examMinutes(c.workshop)
+		}
+		units = append(units, it)
+	}
+	return units, err
+}
+
+func (c *call) showItems() error {
+	units, err := c.units()
+	if err != nil {
+		return err
+	}
+	forms := append(slices.Clone(c.workshop.Sections), &Section{})
+	return c.renderInWorkshop(http.StatusOK, "items", view{"Units": units, "SectionForms": forms})
+}
+
+// arrangeItems reads each unit's section and position, and a button that moves one unit up or down.
+func (c *call) arrangeItems() error {
+	units, err := c.units()
+	if err != nil {
+		return err
+	}
+	w, form := c.workshop, c.Request().Form
+	ranks, sections, history := map[string]int{}, map[string]string{}, []string{"Rearranged the content"}
+	for i, u := range units {
+		unit, position := u.Unit(), i+1
+		if err := readNumbers(form, NewNumberSetting("position:"+unit, "a position", &position, MaxItems)); err != nil {
+			return err
+		}
+		position += bit(form.Get("down") == unit) - bit(form.Get("up") == unit)
+		// A moved unit goes just past the one that has its new position.
+		ranks[unit], sections[unit] = 3*position+cmp.Compare(position, i+1), u.Section
+		if to := form.Get("section:" + unit); form.Has("section:"+unit) && to != u.Section {
+			if to != "" && w.Section(to) == nil {
+				return Invalid("a section was deleted in the meantime. Reload the page")
+			}
+			sections[unit] = to
+			history = append(history, "moved "+u.Label()+" to "+cmp.Or(w.Section(to), &Section{Title: "no section"}).Title)
+		}
+	}
+	for _, it := range w.Items {
+		it.Section = sections[it.Unit()]
+	}
+	slices.SortStableFunc(w.Items, func(a, b *Item) int { return ranks[a.Unit()] - ranks[b.Unit()] })
+	err = c.Store.ArrangeItems(c.ctx(), w, w.Items, strings.Join(history, "; "))
+	if moved := w.Item(form.Get("up") + form.Get("down")); err == nil && moved.Kind != "" {
+		return c.redirectTo("/items#item-" + moved.Unit())
+	}
+	return c.saved(err, "/items")
+}
+
+func (c *call) showCatalog() error {
+	return c.renderInWorkshop(http.StatusOK, "add-items", view{"Catalog": c.catalog(c.workshop, nil)})
+}
+
+func (c *call) addItems() error {
+	section := c.FormValue("section")
+	if section != "" && c.workshop.Section(section) == nil {
+		return ErrNone
+	}
+	items, titles, err := c.chosenItems(c.catalog(c.workshop, c.Request().Form), section)
+	if err != nil {
+		return err
+	}
+	return c.saved(c.Store.AddItems(c.ctx(), c.workshop, items, strings.Join(titles, "; ")), "/items")
+}
+
+func (c *call) removeItem() error {
+	units, err := c.units()
+	i := slices.IndexFunc(units, func(u itemInfo) bool { return u.Unit() == c.FormValue("item") })
+	if err != nil || i < 0 {
+		return cmp.Or(err, ErrNone)
+	}
+	if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Remove “" + units[i].Label() + "”?", Yes: "Remove", Cancel: "/items",
+			Text: "It will no longer count toward totals. Learners' work stays stored, and counts again if you add it back.",
+		})
+	}
+	return c.saved(c.Store.RemoveUnit(c.ctx(), c.workshop, units[i].Unit(), units[i].Label()), "/items")
+}
+
+func (c *call) saveSection() error {
+	form := c.Request().Form
+	s := Section{ID: form.Get("section"), Title: form.Get("title")}
+	position := cmp.Or(c.workshop.SectionIndex(s.ID)+1, MaxSections)
+	err := cmp.Or(readDates(form, &s.Opens, &s.Due, &s.Closes),
+		readNumbers(form, NewNumberSetting("position", "the position", &position, MaxItems)))
+	if err != nil {
+		return err
+	}
+	return c.saved(c.Store.SaveSection(c.ctx(), c.workshop, s, position-1), "/items")
+}
+
+func (c *call) deleteSection() error {
+	s := c.workshop.Section(c.FormValue("section"))
+	if s == nil {
+		return ErrNone
+	}
+	if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Delete the section “" + s.Title + "”?", Yes: "Delete the section", Cancel: "/items",
+			Text: "Its items stay and use the workshop's dates, which can change grades. Its extensions are deleted.",
+		})
+	}
+	return c.saved(c.Store.DeleteSection(c.ctx(), c.workshop, s), "/items")
+}

@@ -1,0 +1,34 @@
+package web
+
+import (
+	"context"
+	"fmt"
+	"time"
+)
+
+const (
+	// maxCrashes is higher than MaxFailures, because a crash affects all runs of a process.
+	maxCrashes = 10
+	// storeTimeout is how long a job may continue after its attempt has timed out.
+	storeTimeout = 4 * time.Second
+)
+
+// workJobs grades together with other processes until ctx ends.
+func (j *Judging) workJobs(ctx context.Context) error {
+	return j.store.WorkJobs(ctx, j.Workers, j.Timeout+storeTimeout, j.log, j.handle)
+}
+
+func (j *Judging) handle(ctx context.Context, job Job) error {
+	run, err := j.store.NextReadyOf(ctx, job.Learner)
+	var crashed error
+	if err == nil && job.Crashes >= maxCrashes {
+		run.Failures, crashed = MaxFailures, fmt.Errorf("graders crashed %d times while working on this run", job.Crashes)
+		j.log.Error("grading failed", "submission", run.ID, "why", crashed.Error())
+	} else if err == nil {
+		err = j.attemptRun(ctx, run)
+	}
+	if IgnoreNone(err) != nil {
+		return err
+	}
+	return j.store.CompleteJob(ctx, job, run, crashed)
+}

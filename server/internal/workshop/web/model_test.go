@@ -1,0 +1,336 @@
+package web_test
+
+import (
+	"fmt"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"quorumlab/exercises"
+	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop/web"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+// The model shares no grading or identity code with the server.
+type (
+	modelPerson struct {
+		name, id, link string // link is empty until they join
+		mergedInto     *modelPerson
+		deleted        bool
+		until          time.Time
+		device         *modelDevice
+		runs           map[string]*Run
+		deliveries     []delivery
+	}
+	modelDevice struct {
+		*Client
+		user    *modelPerson
+		offline bool
+		queue   []delivery
+	}
+	// delivery is an upload. received is set once the server has acknowledged it.
+	delivery struct {
+		owner                      *modelPerson
+		exercise, run, route, body string
+		inputs, points             int
+		hint, accepted             bool
+		received                   time.Time
+	}
+	model struct {
+		*Course
+		*rand.Rand
+		people      []*modelPerson
+		devices     []*modelDevice
+		due, closed time.Time
+	}
+)
+
+const modelSettings = "title=Course&partial=1&late=35&hint-cost=15&due="
+
+func TestRandomTerm(t *testing.T) {
+	seeds := 6
+	if os.Getenv("PROVE") != "" {
+		seeds = 300
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			m := &model{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}
+			m.Course = NewCourse(t, "task="+ExerciseA+"&task="+ExerciseB+"&"+modelSettings)
+			for _, name := range []string{"Ana Bell", "Cy Dunn", "Ed Fox", "Gia Hall", "Ida Jung"} {
+				m.people = append(m.people, &modelPerson{name: name, runs: map[string]*Run{}})
+			}
+			actions := []func(*modelPerson){
+				m.work, m.work, m.work, m.work, m.work, m.work, m.join, m.join, m.toggleNetwork, m.changeDevice,
+				m.toggleOpen, m.moveDueDate, m.extend, m.merge, m.delete, m.undo, m.undo, m.importRoster, m.accept,
+			}
+			for step := 1; step <= 240 && !t.Failed(); step++ {
+				actions[m.IntN(len(actions))](m.anyone())
+				m.deliver()
+				if m.IntN(60) == 0 {
+					m.Restart()
+				}
+				if step%8 == 0 {
+					m.checkAccounts()
+					m.checkGrades()
+				}
+			}
+			m.checkWork()
+		})
+	}
+}
+
+func (m *model) anyone() *modelPerson { return m.people[m.IntN(len(m.people))] }
+
+func (p *modelPerson) main() *modelPerson {
+	for p.mergedInto != nil {
+		p = p.mergedInto
+	}
+	return p
+}
+
+func (p *modelPerson) present() bool { return p.id != "" && !p.deleted }
+
+func (m *model) group(p *modelPerson) []*modelPerson {
+	return slices.DeleteFunc(slices.Clone(m.people), func(other *modelPerson) bool { return other.main() != p.main() })
+}
+
+// missed reports whether a time is after a deadline and after all of the person's extensions.
+func (m *model) missed(p *modelPerson, deadline, at time.Time) bool {
+	extended := slices.ContainsFunc(m.group(p), func(other *modelPerson) bool { return at.Before(other.until) })
+	return !deadline.IsZero() && at.After(deadline) && !extended
+}
+
+// someTime returns a nearby time that no request has exactly.
+func (m *model) someTime() time.Time {
+	return m.Now.Add(time.Duration(m.IntN(600)-400)*time.Second + time.Second/2)
+}
+
+func (m *model) join(p *modelPerson) {
+	claimed := slices.ContainsFunc(m.group(p), func(other *modelPerson) bool { return other.link != "" })
+	switch {
+	case p.deleted:
+	case claimed || m.missed(p, m.closed, m.Now.Add(time.Second)):
+		m.NewClient().Do(422, "POST /join", "new=1&code="+m.Code+"&name="+strings.ToUpper(p.name))
+	default:
+		p.device = &modelDevice{Client: m.NewClient().Join(p.name), user: p}
+		if p.id != "" && p.id != p.device.Learner {
+			m.T.Errorf("%s did not get their roster entry", p.name)
+		}
+		p.id, p.link, m.devices = p.device.Learner, p.device.Link, append(m.devices, p.device)
+	}
+}
+
+func (m *model) work(p *modelPerson) {
+	if p.device == nil || p.device.user != p {
+		return
+	}
+	exercise := []string{ExerciseA, ExerciseB}[m.IntN(2)]
+	if p.runs[exercise] == nil || m.IntN(6) == 0 {
+		_, seed := exercises.Personal(exercise, p.id, 1)
+		p.runs[exercise] = NewRun(exercise, seed)
+	}
+	r := p.runs[exercise].Commands(1)
+	d := delivery{owner: p, exercise: exercise, run: r.ID, points: len(web.CommandsIn(&r.Rec))}
+	if d.hint = len(r.Rec.Inputs) == d.points+1 && m.IntN(8) == 0; d.hint {
+		r.Enter(`{"type":"hint","step":"one"}`)
+	}
+	d.inputs = len(r.Rec.Inputs)
+	d.route, d.body = r.Update()
+	p.device.queue = append(p.device.queue, d)
+	if d.points == FullMarks {
+		d.route, d.body = r.Submission()
+		p.device.queue, p.runs[exercise] = append(p.device.queue, d), nil
+	}
+}
+
+// deliver sends queued work. The server must store it, unless its owner is not signed in there.
+func (m *model) deliver() {
+	for _, device := range m.devices {
+		device.queue = slices.DeleteFunc(device.queue, func(d delivery) bool {
+			// Work sent through another entry of a merged person would not separate again.
+			if device.offline || device.user != d.owner && device.user.main() == d.owner.main() {
+				return false
+			}
+			device.Learner = d.owner.id
+			status, body := device.Send(d.route, d.body)
+			allowed := device.user == d.owner && !d.owner.deleted
+			if allowed && status >= 300 || !allowed && status != 401 {
+				m.T.Fatalf("work of %s on the device of %s: %d %s", d.owner.name, device.user.name, status, body)
+			}
+			if allowed {
+				d.received, d.hint = m.Now, strings.Contains(d.body, `"hint"`)
+				d.owner.deliveries = append(d.owner.deliveries, d)
+			}
+			return allowed
+		})
+	}
+}
+
+func (m *model) toggleNetwork(p *modelPerson) {
+	if p.device != nil {
+		p.device.offline = !p.device.offline
+	}
+}
+
+// changeDevice signs in on a new device, or on one that somebody else has used.
+func (m *model) changeDevice(p *modelPerson) {
+	if p.link == "" || p.deleted {
+		return
+	}
+	if p.device = m.devices[m.IntN(len(m.devices))]; m.IntN(2) == 0 {
+		p.device = &modelDevice{Client: m.NewClient()}
+		m.devices = append(m.devices, p.device)
+	}
+	p.device.user, p.device.offline = p, false
+	p.device.Do(303, "GET /join/"+p.link, "")
+}
+
+func (m *model) toggleOpen(*modelPerson) {
+	if m.closed.IsZero() {
+		m.Staff("/closing", "")
+		m.closed = m.Now
+	} else {
+		m.Staff("/closing", "open=1")
+		m.closed = time.Time{}
+	}
+}
+
+func (m *model) moveDueDate(*modelPerson) {
+	m.due = m.someTime()
+	m.Staff("/settings", modelSettings+m.due.Format(time.RFC3339Nano))
+}
+
+func (m *model) extend(p *modelPerson) {
+	if until := m.someTime(); p.present() {
+		m.Staff("/people/"+p.id+"/until", "until="+until.Format(time.RFC3339Nano))
+		for _, other := range m.group(p) {
+			other.until = until
+		}
+	}
+}
+
+func (m *model) merge(p *modelPerson) {
+	if from, into := p.main(), m.anyone().main(); from != into && from.present() && into.present() {
+		m.Staff("/people/"+from.id+"/merge", "into="+into.id)
+		from.mergedInto = into
+	}
+}
+
+func (m *model) setDeleted(p *modelPerson, action string) {
+	m.Staff("/people/"+p.id+"/"+action, "")
+	for _, other := range m.group(p) {
+		other.deleted = action == "delete"
+	}
+}
+
+func (m *model) delete(p *modelPerson) {
+	if p.present() && m.IntN(2) == 0 {
+		m.setDeleted(p, "delete")
+	}
+}
+
+func (m *model) undo(p *modelPerson) {
+	if p.deleted {
+		m.setDeleted(p, "restore")
+	} else if p.mergedInto != nil {
+		m.Staff("/people/"+p.id+"/unmerge", "")
+		p.mergedInto = nil
+	}
+}
+
+func (m *model) importRoster(p *modelPerson) {
+	m.Staff("/people/roster", "sure=1&text=Name,ID number\n"+p.name+","+p.name[:2])
+	ids := Column(m.T, m.Store, "SELECT id FROM learners WHERE name = ?", p.name)
+	if len(ids) != 1 {
+		m.T.Fatalf("%s has %d entries after an import", p.name, len(ids))
+	}
+	p.id = ids[0]
+}
+
+func (m *model) accept(*modelPerson) {
+	held := m.Grade().Held()
+	if len(held) == 0 {
+		return
+	}
+	run, err := m.Store.Submission(m.T.Context(), m.Workshop(), held[0].Held.ID)
+	NoError(m.T, err)
+	m.Staff("/review", "decision=accept&run="+run.ID)
+	for _, p := range m.people {
+		for i, d := range p.deliveries {
+			p.deliveries[i].accepted = d.accepted || d.received.Equal(run.Sent)
+		}
+	}
+}
+
+// checkAccounts verifies that each device reaches its user's account and no other.
+func (m *model) checkAccounts() {
+	for _, device := range m.devices {
+		device.Learner = m.anyone().id
+		own := func(p *modelPerson) bool { return device.Learner == "" || device.Learner == p.id }
+		if device.user.deleted || !slices.ContainsFunc(m.group(device.user), own) {
+			device.Do(401, "GET /api/v1/class/runs", "")
+		} else {
+			ExpectText(m.T, device.Do(200, "GET /api/v1/class/runs", ""), `"name":"`+device.user.main().name)
+		}
+	}
+}
+
+// expectedGrade is the reference calculation: the most that any acknowledged upload is worth.
+func (m *model) expectedGrade(p *modelPerson, exercise string) (best float64) {
+	var all []delivery
+	for _, other := range m.group(p) {
+		all = append(all, other.deliveries...)
+	}
+	all = slices.DeleteFunc(all, func(d delivery) bool { return d.exercise != exercise })
+	for _, d := range all {
+		hundredths := 100 * float64(d.points)
+		if slices.ContainsFunc(all, func(h delivery) bool { return h.hint && !h.received.After(d.received) }) {
+			hundredths = hundredths * 85 / 100
+		}
+		if m.missed(p, m.due, d.received) && !d.accepted {
+			hundredths = hundredths * 35 / 100
+		}
+		if d.accepted || !m.missed(p, m.closed, d.received) {
+			best = max(best, math.Round(hundredths)/100)
+		}
+	}
+	return best
+}
+
+func (m *model) checkGrades() {
+	want, got := map[string][2]float64{}, map[string][2]float64{}
+	for _, p := range m.people {
+		if p.present() {
+			want[p.main().name] = [2]float64{m.expectedGrade(p, ExerciseA), m.expectedGrade(p, ExerciseB)}
+		}
+	}
+	rows := m.Grade().Rows
+	for _, row := range rows {
+		got[row.Name] = [2]float64{row.Cells[0].Points, row.Cells[1].Points}
+	}
+	if !maps.Equal(got, want) || len(rows) != len(want) {
+		m.T.Errorf("the gradebook has %v, want %v", got, want)
+	}
+}
+
+// checkWork verifies that staff can download every acknowledged input, even of deleted people.
+func (m *model) checkWork() {
+	checked := 0
+	for _, p := range m.people {
+		for _, d := range p.deliveries {
+			rec, err := recording.Parse([]byte(m.Page("/runs/" + d.run)))
+			if checked++; err != nil || len(rec.Inputs) < d.inputs {
+				m.T.Errorf("a run of %s has lost inputs (%v)", p.name, err)
+			}
+		}
+	}
+	if checked == 0 {
+		m.T.Error("the term had no work")
+	}
+}

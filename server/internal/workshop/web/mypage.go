@@ -1,0 +1,174 @@
+package web
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"quorumlab/server/internal/scoring"
+)
+
+// learnerWorkshop returns the learner's workshop, without its number of people.
+func (c *call) learnerWorkshop() (*Workshop, error) {
+	return c.Store.WorkshopOf(c.ctx(), c.who.Learner)
+}
+
+// learnerResults returns the learner's workshop and results.
+func (c *call) learnerResults() (*Workshop, map[string]*Standing, error) {
+	w, err := c.learnerWorkshop()
+	if err != nil {
+		return nil, nil, err
+	}
+	all, err := c.Store.StandingsOf(c.ctx(), w, c.who.Learner)
+	return w, all[c.who.Learner.ID], err
+}
+
+// itemProgress is a line of a learner's list.
+type itemProgress struct {
+	Key     string  `json:"key"`
+	Kind    string  `json:"kind"`
+	Title   string  `json:"title"`
+	URL     string  `json:"url"`
+	Open    bool    `json:"open"`
+	Status  string  `json:"status"`
+	State   string  `json:"state"`
+	Points  float64 `json:"points"`
+	Most    int     `json:"most"`
+	Done    bool    `json:"done"`
+	Minutes int     `json:"minutes"`
+
+	Heading string         `json:"-"` // on the first item of a section
+	Dates   scoring.Window `json:"-"`
+	result  *Standing
+}
+
+func (c *call) progress(w *Workshop, l *Learner) ([]itemProgress, error) {
+	items, err := c.describeItems(w)
+	if err != nil {
+		return nil, err
+	}
+	results, err := c.Store.StandingsOf(c.ctx(), w, l)
+	if err != nil {
+		return nil, err
+	}
+	started, err := c.Store.StartedItems(c.ctx(), l)
+	if err != nil {
+		return nil, err
+	}
+	all := []itemProgress{}
+	for i, it := range items {
+		st, dates := results.Of(l.ID, it.Key()), w.Window(it.Section, l)
+		line := itemProgress{
+			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Open: !c.Store.Now().Before(dates.Opens),
+			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
+			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
+		}
+		if s := w.Section(it.Section); s != nil && (i == 0 || items[i-1].Section != s.ID) {
+			line.Heading = s.Title
+		}
+		all = append(all, line)
+	}
+	return all, nil
+}
+
+// path returns the page on which a learner works on an item.
+func (it itemInfo) path(l *Learner) string {
+	query := "?learner=" + l.EntryID() + "&class=1"
+	switch it.Kind {
+	case ExamItem:
+		return "/exam/" + query
+	case LessonItem:
+		return it.page + query
+	}
+	return it.page + query + "#exercise-" + it.ID
+}
+
+func (c *call) showMyWorkshop() error {
+	w, err := c.learnerWorkshop()
+	if err != nil {
+		return err
+	}
+	l := c.who.Learner
+	items, err := c.progress(w, l)
+	if err != nil {
+		return err
+	}
+	total, most := 0.0, 0
+	for _, it := range items {
+		total, most = total+it.Points, most+it.Most
+	}
+	data := view{
+		"Learner": l, "Entry": l.EntryID(), "Workshop": w, "Items": items, "Total": total, "Most": most,
+		"Dates": w.Window("", l), "Closed": errors.Is(w.Open(c.Store.Now(), l), ErrClosed), "Staff": c.who.Instructor != "",
+	}
+	if data["MissingLabs"], err = c.missingLabs(w.ID); err != nil {
+		return err
+	}
+	if data["Presentations"], err = c.Store.ReplayablePresentations(c.ctx(), w.ID); err != nil {
+		return err
+	}
+	if data["Notes"], err = c.Store.Notes(c.ctx(), l); err != nil {
+		return err
+	}
+	if data["Memberships"], err = c.Store.Memberships(c.ctx(), c.session); err != nil {
+		return err
+	}
+	if word := c.QueryParam("link"); word != "" {
+		if owner, err := c.Store.ByLink(c.ctx(), word); err == nil && owner.ID == l.ID {
+			data["Link"] = c.address("/join/" + word)
+		}
+	}
+	return c.render(http.StatusOK, "mine", w.Title, data)
+}
+
+// createMyLink creates another personal link for the learner.
+func (c *call) createMyLink() error {
+	if c.who.Learner.Trial {
+		return Invalid("a preview has no personal link")
+	}
+	entry := c.who.Learner.EntryID()
+	word, err := c.Store.CreateLink(c.ctx(), entry)
+	if err != nil {
+		return err
+	}
+	return c.Redirect(http.StatusSeeOther, "/my/?learner="+entry+"&link="+word)
+}
+
+func (c *call) leave() error {
+	if c.wantsConfirmation() {
+		text := "The server keeps the work that it has received. You need your personal link to sign in again."
+		memberships, err := c.Store.Memberships(c.ctx(), c.session)
+		if err != nil {
+			return err
+		}
+		for _, m := range memberships {
+			if m.Workshop != c.who.Learner.Workshop {
+				text += fmt.Sprintf(" This browser stays signed in to “%s” as %s.", m.Title, m.Name)
+			}
+		}
+		return c.confirm(question{
+			Title: "Sign out of this workshop?", Yes: "Sign out", Cancel: "/my/?learner=" + c.who.Learner.EntryID(),
+			Text: text,
+		})
+	}
+	if err := c.Store.Leave(c.ctx(), c.session, c.who.Learner); err != nil {
+		return err
+	}
+	return c.Redirect(http.StatusSeeOther, "/join")
+}
+
+func (c *call) eraseMyData() error {
+	l := c.who.Learner
+	if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Erase your data permanently?", Yes: "Erase permanently", Cancel: "/my/?learner=" + l.EntryID(),
+			Text: "This erases your name, runs and grades in this workshop. Your instructor cannot undo it. " +
+				"Copies in the server's backups stay until those are deleted.",
+		})
+	}
+	if err := c.Store.ErasePerson(c.ctx(), &Workshop{ID: l.Workshop}, l.ID, "A learner erased their own data"); err != nil {
+		return err
+	}
+	return c.Redirect(http.StatusSeeOther, "/join")
+}

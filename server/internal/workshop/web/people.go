@@ -1,0 +1,24 @@
+package web
+
+import "quorumlab/server/class/sheet"
+
+// MaxName is how many letters a name has at most.
+const MaxName = 80
+
+// CleanName normalizes a typed name to one line, and rejects one that is empty or too long.
+func CleanName(name string) (string, error) {
+	name = sheet.Clean(name)
+	switch n := len([]rune(name)); {
+	case n == 0:
+		return "", Invalid("enter a name")
+	case n > MaxName:
+		return "", Invalid("a name can have at most %d characters", MaxName)
+	}
+	return name, nil
+}
+
+// Person is who a request comes from: an instructor, a learner, or nobody.
+type Person struct {
+	Instructor string // the id
+	Learner    *Learner
+}

@@ -1,0 +1,87 @@
+package web
+
+import (
+	"time"
+
+	"quorumlab/server/internal/scoring"
+)
+
+// cellKey identifies one person's work on one item.
+type cellKey struct{ learner, item string }
+
+// Policies holds what is needed to score the runs of some people in a workshop.
+type Policies struct {
+	workshop *Workshop
+	items    map[string]Item
+	attempts map[string]ExamAttempts
+	help     map[cellKey]map[string]time.Time
+}
+
+// NewPolicies takes the exam attempts by person. Add all their help before scoring a run.
+func NewPolicies(w *Workshop, attempts map[string]ExamAttempts) *Policies {
+	p := &Policies{workshop: w, items: map[string]Item{}, attempts: attempts, help: map[cellKey]map[string]time.Time{}}
+	for _, it := range w.Items {
+		p.items[it.Key()] = *it
+	}
+	return p
+}
+
+// AddHelp records that a person opened a hint or the solution. The earliest time counts.
+func (p *Policies) AddHelp(l *Learner, exercise, what string, opened time.Time) {
+	key := cellKey{l.ID, exercise}
+	if p.help[key] == nil {
+		p.help[key] = map[string]time.Time{}
+	}
+	p.help[key][what] = scoring.Earliest(p.help[key][what], opened)
+}
+
+// AttemptsOf returns a person's exam attempts.
+func (p *Policies) AttemptsOf(l *Learner) ExamAttempts { return p.attempts[l.ID] }
+
+// InitialStandings returns results that include help, but no runs yet.
+func (p *Policies) InitialStandings() Standings {
+	all := Standings{}
+	for key, opened := range p.help {
+		st := all.Of(key.learner, key.item)
+		_, st.Solution = opened[SolutionHelp]
+		st.Hints = len(opened) - bit(st.Solution)
+	}
+	return all
+}
+
+// Of returns the deadlines and costs that apply to a person's runs of an exercise.
+func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
+	w, it := p.workshop, p.items[exercise]
+	policy := &scoring.Policy{
+		Window: w.Window(it.Section, l), LatePercent: w.Late, HintCost: w.HintCost, SolutionCost: w.SolutionCost,
+	}
+	for what, opened := range p.help[cellKey{l.ID, exercise}] {
+		if what == SolutionHelp {
+			policy.Solution = opened
+		} else {
+			policy.Hints = append(policy.Hints, opened)
+		}
+	}
+	if it.Kind == ExamItem {
+		// After a merge, a person can have more attempts than the limit. The first ones count.
+		attempts := p.attempts[l.ID]
+		policy.AttemptRequired, policy.Attempts = w.ExamAttempts > 0, map[string]time.Time{}
+		for _, a := range attempts[:min(len(attempts), w.AttemptLimit(l))] {
+			policy.Attempts[a.ID] = scoring.Earliest(a.Expires.Add(examLatency), a.Finished)
+		}
+	}
+	return policy
+}
+
+// GradesUnfinished is always true for exam tasks, because the clock can end them at any point.
+func (p *Policies) GradesUnfinished(exercise string) bool {
+	return p.workshop.PartialCredit || p.items[exercise].Kind == ExamItem
+}
+
+// Score sets a run's Score. It reports false for a run that the settings exclude from grading.
+func (p *Policies) Score(l *Learner, run *Submission) bool {
+	run.Score = p.Of(l, run.Exercise).Score(scoring.Run{
+		Points: run.Points, Received: run.Sent, Attempt: run.Attempt, Decision: run.Decision,
+	})
+	return !run.Unfinished || p.GradesUnfinished(run.Exercise)
+}

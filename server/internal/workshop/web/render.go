@@ -1,0 +1,154 @@
+package web
+
+import (
+	"bytes"
+	"html/template"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/labstack/echo/v4"
+)
+
+// view is the data of a template.
+type view = map[string]any
+
+// refreshHeader marks the request of a page that updates itself. The response has no frame. On the
+// board, the value lists the rows that the page already has.
+const refreshHeader = "X-Quorumlab-Refresh"
+
+// render responds with a page.
+func (c *call) render(status int, name, title string, data any) error {
+	var body bytes.Buffer
+	if err := c.pages.ExecuteTemplate(&body, name+".html", data); err != nil {
+		return err
+	}
+	page := body.Bytes()
+	if c.Request().Header.Get(refreshHeader) == "" {
+		frame := bytes.Replace(c.before, []byte("<title>"), []byte("<title>"+template.HTMLEscapeString(title)+" · "), 1)
+		page = slices.Concat(frame, []byte(slotBegins), page, []byte(slotEnds), c.after)
+	}
+	return c.compressed(status, echo.MIMETextHTMLCharsetUTF8, page)
+}
+
+// compressed responds with a body, which it compresses if the client supports that.
+func (c *call) compressed(status int, contentType string, body []byte) (err error) {
+	c.Response().Header().Add("Vary", "Accept-Encoding")
+	if len(body) > 1400 && acceptsGzip(c.Request()) {
+		if body, err = Compress(body); err != nil {
+			return err
+		}
+		c.Response().Header().Set("Content-Encoding", "gzip")
+	}
+	return c.Blob(status, contentType, body)
+}
+
+// attachment responds with a file to download.
+func (c *call) attachment(name, contentType string, body []byte) error {
+	c.Response().Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
+	return c.compressed(http.StatusOK, contentType, body)
+}
+
+// tab is a part of a workshop's navigation, with the templates that belong to it.
+type tab struct {
+	Name, Path string
+	pages      string
+	Current    bool
+}
+
+var tabs = []tab{
+	{Name: "Join", Path: "/wall", pages: "wall"},
+	{Name: "Board", pages: "board"},
+	{Name: "Live", Path: "/live", pages: "live"},
+	{Name: "Grades", Path: "/grades", pages: "grades cell review ungraded statistics compare"},
+	{Name: "People", Path: "/people", pages: "people person roster"},
+	{Name: "Content", Path: "/items", pages: "items add-items"},
+	{Name: "Staff", Path: "/staff", pages: "staff"},
+	{Name: "Settings", Path: "/settings", pages: "settings storage"},
+	{Name: "History", Path: "/history", pages: "history"},
+}
+
+// renderInWorkshop responds with a page of the workshop, under its name and tabs.
+func (c *call) renderInWorkshop(status int, name string, data view) (err error) {
+	w := c.workshop
+	if data["MissingLabs"], err = c.missingLabs(w.ID); err != nil {
+		return err
+	}
+	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), w.ID); err != nil {
+		return err
+	}
+	navigation, title := slices.Clone(tabs), w.Title
+	for i, t := range tabs {
+		if slices.Contains(strings.Fields(t.pages), name) {
+			navigation[i].Current, title = true, t.Name+" · "+title
+		}
+	}
+	maps.Copy(data, view{
+		"Workshop": w, "Sections": w.Sections, "Tabs": navigation, "State": w.State(c.Store.Now()),
+		"Base": c.subpath() + "/class/w/" + w.ID, "Manages": w.Role >= RoleInstructor, "Owns": w.Role == RoleOwner,
+		"Query": c.QueryParams(),
+	})
+	return c.render(status, name, title, data)
+}
+
+// redirectTo redirects to a page of the workshop.
+func (c *call) redirectTo(page string) error {
+	return c.Redirect(http.StatusSeeOther, "/class/w/"+c.workshop.ID+page)
+}
+
+// saved returns err, or redirects to a page of the workshop that confirms the change.
+func (c *call) saved(err error, page string) error {
+	if err != nil {
+		return err
+	}
+	return c.redirectTo(page + "?saved=1")
+}
+
+// question is a confirmation page.
+type question struct {
+	Title, Text, Yes string
+	Cancel           string // a page of the workshop, or a path if the request has no workshop
+}
+
+// wantsConfirmation reports whether the form wants a confirmation first. Forms opt in, so that scripts written
+// against a release keep working.
+func (c *call) wantsConfirmation() bool { return c.FormValue("ask") != "" }
+
+// confirm shows a question whose button submits the same form again, without asking.
+func (c *call) confirm(q question) error {
+	fields := maps.Clone(c.Request().PostForm)
+	delete(fields, "ask")
+	if c.workshop != nil {
+		q.Cancel = "/class/w/" + c.workshop.ID + q.Cancel
+	}
+	return c.render(http.StatusOK, "confirm", q.Title, view{"Question": q, "Fields": fields})
+}
+
+const pageSize = 50
+
+// pager describes one page of a list. Previous and Next are query strings, or empty at the ends.
+type pager struct {
+	First, Last, Total int
+	Previous, Next     string
+}
+
+// paginate returns the page that a query selects, or the nearest one that exists.
+func paginate[T any](all []T, query url.Values) ([]T, pager) {
+	last := max(1, (len(all)+pageSize-1)/pageSize)
+	page, _ := strconv.Atoi(query.Get("page"))
+	page = max(1, min(page, last))
+	link := func(n int) string {
+		if n < 1 || n > last {
+			return ""
+		}
+		changed := maps.Clone(query)
+		changed.Del("saved")
+		changed.Set("page", strconv.Itoa(n))
+		return "?" + changed.Encode()
+	}
+	from, to := (page-1)*pageSize, min(page*pageSize, len(all))
+	return all[from:to], pager{from + 1, to, len(all), link(page - 1), link(page + 1)}
+}

@@ -1,0 +1,205 @@
+package web
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"embed"
+	"errors"
+	"html/template"
+	"log/slog"
+	"net"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/publicurl"
+)
+
+// Task is an exercise that a workshop may have.
+type Task struct {
+	ID, Title, Lesson string
+	Minutes, Level    int
+	Exam              bool                     // of the mock exam, which has all of its tasks or none
+	Script            bool                     // a runbook
+	Edition           func() (*Edition, error) // as it is now
+}
+
+// Reading is a lesson that a workshop may name.
+type Reading struct {
+	ID, Title string
+	Minutes   int
+}
+
+// Config is what the pages of workshops need.
+type Config struct {
+	Store       *Store
+	Judging     *Judging
+	Lab         string // SHA-256 of the lab that new workshops run in
+	Tasks       []Task
+	Lessons     []Reading
+	ExamMinutes int      // the duration of the course's exam
+	Frame       []byte   // a page of the site; its element class-content is ours
+	Listens     string   // HOST:PORT, as the operator said
+	URL         *url.URL // the public URL, as in server.Config; if nil, links are derived from the request
+	Log         *slog.Logger
+}
+
+// Server answers below /class/, /join and /my/.
+type Server struct {
+	Config
+	pages   *template.Template
+	before  []byte // of the frame
+	after   []byte
+	guard   *http.CrossOriginProtection
+	guesses *guessLimiter
+	bodies  chan struct{}
+
+	addresses func() []net.IP // of this machine
+}
+
+//go:embed templates/*.html
+var templates embed.FS
+
+// The place in the frame that is ours.
+const (
+	slotBegins = `<div id="class-content">`
+	slotEnds   = "</div>"
+)
+
+// New makes the server of workshops.
+func New(config Config) (*Server, error) {
+	s := &Server{Config: config, guard: http.NewCrossOriginProtection(),
+		guesses: &guessLimiter{failed: map[string][]time.Time{}}, bodies: make(chan struct{}, 16)}
+	s.addresses = publicurl.Addresses
+	if config.Store != nil {
+		config.Store.RelayLive()
+	}
+	if config.URL != nil { // a proxy may send another Host than the browser's
+		if err := s.guard.AddTrustedOrigin(config.URL.Scheme + "://" + config.URL.Host); err != nil {
+			return nil, err
+		}
+	}
+	begin := bytes.Index(config.Frame, []byte(slotBegins))
+	if begin < 0 {
+		return nil, errors.New("the site has no frame for workshops")
+	}
+	end := begin + bytes.Index(config.Frame[begin:], []byte(slotEnds))
+	s.before, s.after = config.Frame[:begin], config.Frame[end+len(slotEnds):]
+	var err error
+	s.pages, err = template.New("").Funcs(s.templateFuncs()).ParseFS(templates, "templates/*.html")
+	return s, err
+}
+
+// call is one request, and who it comes from.
+type call struct {
+	echo.Context
+	*Server
+	who      Person
+	cookie   string
+	session  Session
+	workshop *Workshop // of a staff page that has one in its address
+}
+
+const (
+	cookieName = "quorumlab_class"
+	// learnerHeader selects one of the session's learners, like the query parameter "learner".
+	learnerHeader = "X-Quorumlab-Learner"
+)
+
+// handle lets a handler answer whoever may ask. People read an error as a page, programs
+// as JSON.
+func (s *Server) handle(ctx echo.Context, may Role, handler func(*call) error) error {
+	c := &call{Context: ctx, Server: s}
+	err := httpError(c.serve(may, handler))
+	if errors.Is(err, ErrUnavailable) {
+		c.Response().Header().Set("Retry-After", retryAfterSeconds)
+	}
+	if errors.Is(err, errNotAssigned) {
+		// Browsers drop work after this error only, and not after a 404 from a server without --data.
+		return c.JSON(http.StatusNotFound,
+			map[string]any{"code": "not-found", "message": errNotAssigned.Message, "definite": true, "unassigned": true})
+	}
+	var wrong *echo.HTTPError
+	path := ctx.Request().URL.Path
+	if !errors.As(err, &wrong) || strings.HasPrefix(path, "/api/") || strings.HasSuffix(path, ".json") ||
+		ctx.Response().Committed {
+		return err
+	}
+	return c.render(wrong.Code, "error", "Request failed", wrong.Message)
+}
+
+func (c *call) serve(may Role, handler func(*call) error) (err error) {
+	r := c.Request()
+	c.Response().Header().Set("Cache-Control", "no-store")
+	if err := c.guard.Check(r); err != nil {
+		return echo.NewHTTPError(http.StatusForbidden,
+			"This request came from another site. Open the form on this site and submit it again.")
+	}
+	if cookie, err := r.Cookie(cookieName); err == nil {
+		c.cookie = cookie.Value
+	}
+	if c.session, err = c.Store.AdmitRequest(c.ctx(), c.cookie); err != nil {
+		return err
+	}
+	wanted := cmp.Or(r.Header.Get(learnerHeader), c.QueryParam("learner"))
+	if c.who, err = c.Store.Identify(c.ctx(), c.session, wanted); err != nil {
+		return err
+	}
+	api := strings.HasPrefix(r.URL.Path, "/api/")
+	switch {
+	case may == RoleLearner && c.who.Learner == nil && api:
+		return echo.NewHTTPError(http.StatusUnauthorized, "You are not signed in to this workshop.")
+	case may == RoleLearner && c.who.Learner == nil:
+		return c.Redirect(http.StatusSeeOther, "/join")
+	case may >= RoleAssistant && c.who.Instructor == "":
+		return c.Redirect(http.StatusSeeOther, "/class/")
+	case may >= RoleAssistant:
+		if err := c.authorizeStaff(may); err != nil {
+			return err
+		}
+	}
+	if !api && !strings.HasSuffix(c.Path(), ".json") && r.Method == http.MethodPost {
+		if err := readForm(c.Context); err != nil {
+			return err
+		}
+	}
+	return handler(c)
+}
+
+// authorizeStaff checks the role in the route's workshop, which it loads, or else the account's role.
+func (c *call) authorizeStaff(needed Role) (err error) {
+	has := RoleInstructor
+	if id := c.Param("id"); id != "" {
+		if c.workshop, err = c.Store.Workshop(c.ctx(), c.who.Instructor, id); err != nil {
+			return err
+		}
+		has = c.workshop.Role
+	} else if a, err := c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
+		return err
+	} else if a.Assistant {
+		has = RoleAssistant
+	}
+	switch {
+	case has >= needed:
+		return nil
+	case needed == RoleOwner:
+		return echo.NewHTTPError(http.StatusForbidden, "Only the workshop's owner can do this.")
+	}
+	return echo.NewHTTPError(http.StatusForbidden, "Assistants cannot do this. Ask an instructor.")
+}
+
+func (c *call) ctx() context.Context { return c.Request().Context() }
+
+// beginSession signs the browser in, in addition to the identities that it already has.
+func (c *call) beginSession(who Person) error {
+	cookie, life, err := c.Store.RenewSession(c.ctx(), c.session, who)
+	if err != nil {
+		return err
+	}
+	c.setSession(cookie, int(life.Seconds()))
+	return nil
+}

@@ -1,0 +1,183 @@
+package web
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// recentChanges is how much of the history the settings page repeats.
+const recentChanges = 10
+
+func (c *call) showSettings() error { return c.renderSettings(http.StatusOK, c.workshop.Rules, nil) }
+
+func (c *call) renderSettings(status int, rules Rules, problem error) error {
+	changes, err := c.Store.Changes(c.ctx(), c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	rules.ExamMinutes = cmp.Or(rules.ExamMinutes, c.ExamMinutes)
+	return c.renderInWorkshop(status, "settings", view{
+		"Rules": rules, "Problem": problem, "Changes": changes[:min(len(changes), recentChanges)],
+	})
+}
+
+func (c *call) saveSettings() error {
+	c.workshop.ExamMinutes = c.examMinutes(c.workshop) // as the form showed it
+	rules, err := readRules(c.Request().Form, c.workshop.Rules)
+	if err == nil {
+		err = c.Store.SetRules(c.ctx(), c.workshop, rules)
+	}
+	if IsInvalid(err) {
+		return c.renderSettings(http.StatusUnprocessableEntity, rules, err)
+	}
+	return c.saved(err, "/settings")
+}
+
+// readRules applies a form to rules. Fields that released forms did not have keep their value if they
+// are missing. After an error, the result still has every valid field.
+func readRules(form url.Values, r Rules) (Rules, error) {
+	r.Title, r.Hints, r.Solutions, r.Late = form.Get("title"), form.Get("hints") != "", form.Get("solutions") != "", 0
+	if form.Has("partial") {
+		r.PartialCredit = slices.Contains(form["partial"], "1")
+	}
+	err := cmp.Or(readDates(form, &r.Opens, &r.Due, &r.Closes), readNumbers(form, r.Numbers()...))
+	return r, err
+}
+
+func readNumbers(form url.Values, settings ...NumberSetting) (problem error) {
+	for _, n := range settings {
+		if !form.Has(n.Field) {
+			continue
+		}
+		value, err := strconv.Atoi(cmp.Or(strings.TrimSpace(form.Get(n.Field)), "0"))
+		if *n.Value = value; err != nil || value < 0 || value > n.Max {
+			problem = cmp.Or(problem, n.OutOfRange())
+		}
+	}
+	return problem
+}
+
+func readDates(form url.Values, opens, due, closes *time.Time) error {
+	read := func(field string, date *time.Time) error {
+		value, err := readTime(form.Get(field))
+		if err != nil {
+			return fmt.Errorf("%s: %w", field, err)
+		}
+		// The form has no seconds. Saving it unchanged must not move a deadline.
+		if !value.Equal(date.Truncate(time.Minute)) {
+			*date = value
+		}
+		return nil
+	}
+	return cmp.Or(read("opens", opens), read("due", due), read("closes", closes))
+}
+
+// openOrClose closes the workshop now, or opens it.
+func (c *call) openOrClose() error {
+	opens := c.FormValue("open") != ""
+	switch {
+	case opens && c.wantsConfirmation():
+		return c.confirm(question{
+			Title: "Open the workshop now?", Yes: "Open the workshop", Cancel: "/settings",
+			Text: "Work that arrived while it was closed will count, with any late penalty. Sections keep their own dates.",
+		})
+	case opens:
+		return c.saved(c.Store.OpenNow(c.ctx(), c.workshop), "/settings")
+	case c.wantsConfirmation():
+		return c.confirm(question{
+			Title: "Close the workshop now?", Yes: "Close the workshop", Cancel: "/settings",
+			Text: "Running exam attempts end. Later work is stored, but counts only if you accept it. " +
+				"People with an extension can continue. You can open the workshop again.",
+		})
+	}
+	return c.saved(c.Store.CloseNow(c.ctx(), c.workshop), "/settings")
+}
+
+func (c *call) archiveWorkshop() error {
+	if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Archive the workshop?", Yes: "Archive", Cancel: "/settings",
+			Text: "It closes for everyone, including people with an extension. You can restore it from your list.",
+		})
+	}
+	if err := c.Store.Archive(c.ctx(), c.workshop, c.FormValue("back") == ""); err != nil {
+		return err
+	}
+	return c.Redirect(http.StatusSeeOther, "/class/")
+}
+
+func (c *call) eraseWorkshop() error {
+	w := c.workshop
+	if w.Archived.IsZero() {
+		return Invalid("archive the workshop before you erase it")
+	}
+	if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Erase " + w.Title + " permanently?", Yes: "Erase permanently", Cancel: "/settings",
+			Text: "This erases " + Count(w.Learners, "person") + " with all runs and grades. It cannot be undone.",
+		})
+	}
+	if err := c.Store.EraseWorkshop(c.ctx(), w.ID); err != nil {
+		return err
+	}
+	c.Log.Info("workshop erased", "workshop", w.ID, "instructor", c.who.Instructor)
+	return c.Redirect(http.StatusSeeOther, "/class/")
+}
+
+// previewAsLearner lets a staff member preview the workshop as a learner.
+func (c *call) previewAsLearner() error {
+	l, err := c.Store.Try(c.ctx(), c.workshop)
+	if err != nil {
+		return err
+	}
+	if err := c.Store.Become(c.ctx(), c.cookie, l); err != nil {
+		return err
+	}
+	return c.Redirect(http.StatusSeeOther, "/my/")
+}
+
+func (c *call) showHistory() error {
+	changes, err := c.Store.Changes(c.ctx(), c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	changes, pages := paginate(changes, c.QueryParams())
+	return c.renderInWorkshop(http.StatusOK, "history", view{"Changes": changes, "Pager": pages})
+}
+
+func (c *call) showStorage() error {
+	people, err := c.Store.AllLearners(c.ctx(), c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	var total int64
+	for _, l := range people {
+		total += l.Bytes
+	}
+	slices.SortStableFunc(people, func(a, b *Learner) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	people, pages := paginate(people, c.QueryParams())
+	learnerQuota, workshopQuota := c.Store.Quotas()
+	return c.renderInWorkshop(http.StatusOK, "storage", view{
+		"People": people, "Pager": pages, "Total": total,
+		"LearnerQuota": learnerQuota, "WorkshopQuota": workshopQuota,
+	})
+}
+
+// readTime parses a form field. The page's script sends RFC 3339; without the script, times are in UTC.
+func readTime(text string) (time.Time, error) {
+	if text = strings.TrimSpace(text); text == "" {
+		return time.Time{}, nil
+	}
+	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04"} {
+		if t, err := time.Parse(layout, text); err == nil && t.Year() > 1970 {
+			return t, nil
+		}
+	}
+	return time.Time{}, Invalid("expected a date after 1970 and a time, not %q", text)
+}

@@ -1,0 +1,87 @@
+package web
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+)
+
+func (c *call) showHome() error {
+	if c.who.Instructor == "" {
+		n, err := c.Store.Instructors(c.ctx())
+		if err != nil {
+			return err
+		}
+		return c.render(http.StatusOK, "sign-in", "Sign in", map[string]any{"Nobody": n == 0})
+	}
+	all, err := c.Store.Workshops(c.ctx(), c.who.Instructor)
+	if err != nil {
+		return err
+	}
+	data := view{}
+	if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
+		return err
+	}
+	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), ""); err != nil {
+		return err
+	}
+	data["Archived"] = slices.DeleteFunc(slices.Clone(all), func(w *Workshop) bool { return w.Archived.IsZero() })
+	data["Active"] = slices.DeleteFunc(all, func(w *Workshop) bool { return !w.Archived.IsZero() })
+	return c.render(http.StatusOK, "workshops", "Workshops", data)
+}
+
+func (c *call) signIn() error {
+	name, from := c.FormValue("name"), c.RealIP()
+	wrong := "The name or the password is wrong."
+	if err := c.checkAttempts(from); errors.Is(err, errAttempts) {
+		wrong = sentence(err)
+	} else if err != nil {
+		return err
+	} else if id, err := c.Store.SignIn(c.ctx(), name, c.FormValue("password")); err == nil {
+		if err := c.beginSession(Person{Instructor: id}); err != nil {
+			return err
+		}
+		return c.Redirect(http.StatusSeeOther, "/class/")
+	} else if !errors.Is(err, ErrNone) {
+		return err
+	} else {
+		c.failAttempt(from)
+	}
+	return c.render(http.StatusForbidden, "sign-in", "Sign in", map[string]any{"Name": name, "Wrong": wrong})
+}
+
+func (c *call) signOut() error {
+	if err := c.Store.End(c.ctx(), c.cookie); err != nil {
+		return err
+	}
+	c.setSession("", -1)
+	return c.Redirect(http.StatusSeeOther, "/class/")
+}
+
+func (c *call) showSetup() error { return c.renderSetup(http.StatusOK, "") }
+
+func (c *call) renderSetup(status int, wrong string) error {
+	name, err := c.Store.LinkFor(c.ctx(), c.Param("word"))
+	if errors.Is(err, ErrNone) {
+		return c.renderDeadLink()
+	} else if err != nil {
+		return err
+	}
+	return c.render(status, "setup", "Choose a password", map[string]any{"Name": name, "Least": MinPassword, "Wrong": wrong})
+}
+
+func (c *call) setPassword() error {
+	id, err := c.Store.SetPassword(c.ctx(), c.Param("word"), c.FormValue("password"))
+	switch {
+	case errors.Is(err, ErrShortPassword):
+		return c.renderSetup(http.StatusUnprocessableEntity, sentence(err))
+	case errors.Is(err, ErrNone):
+		return c.renderSetup(http.StatusNotFound, "")
+	case err != nil:
+		return err
+	}
+	if err := c.beginSession(Person{Instructor: id}); err != nil {
+		return err
+	}
+	return c.Redirect(http.StatusSeeOther, "/class/")
+}

@@ -1,0 +1,109 @@
+package web
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"path"
+	"strings"
+	"sync"
+	"time"
+)
+
+// Closing keeps the solutions of exercises back, from everybody, while a workshop that has
+// them closed goes on. It stands before the site.
+type Closing struct {
+	store *Store
+	next  http.Handler
+	read  func(path string) ([]byte, error) // of the site
+
+	mu     sync.Mutex
+	closed map[string]bool
+	looked time.Time
+}
+
+// closedCacheLife is for how long it trusts what it has read of the workshops.
+const closedCacheLife = 2 * time.Second
+
+// NewClosing puts itself before a site.
+func NewClosing(s *Store, site http.Handler, read func(path string) ([]byte, error)) *Closing {
+	return &Closing{store: s, next: site, read: read}
+}
+
+// The files of a site that have solutions: solution-ID-HASH.txt and variants-ID-HASH.json.
+const (
+	solutionFile = "solution-"
+	variantsFile = "variants-"
+)
+
+func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	name := path.Base(r.URL.Path)
+	kind, rest := "", ""
+	for _, kind = range []string{solutionFile, variantsFile} {
+		var ok bool
+		if rest, ok = strings.CutPrefix(name, kind); ok {
+			break
+		}
+	}
+	at := strings.LastIndex(rest, "-")
+	closed := false
+	if rest != name && at >= 0 {
+		var err error
+		if closed, err = c.isClosed(r.Context(), rest[:at]); err != nil {
+			respondUnavailable(w) // rather than give a solution away
+			return
+		}
+	}
+	if !closed {
+		c.next.ServeHTTP(w, r)
+		return
+	}
+	w.Header().Set("Cache-Control", "no-store")
+	if kind == solutionFile {
+		http.Error(w, "The solution is not available while a workshop uses this exercise.", http.StatusForbidden)
+		return
+	}
+	text, err := c.read(r.URL.Path)
+	if err != nil {
+		http.NotFound(w, r)
+		return
+	}
+	var variants []Variant
+	if err := json.Unmarshal(text, &variants); err != nil {
+		http.Error(w, "The exercise cannot be read.", http.StatusInternalServerError)
+		return
+	}
+	for i := range variants {
+		variants[i].Solution = ""
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(variants) // who left hears nothing
+}
+
+func (c *Closing) isClosed(ctx context.Context, exercise string) (bool, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if now := c.store.Now(); c.closed == nil || now.Sub(c.looked).Abs() > closedCacheLife {
+		closed, err := c.store.ClosedSolutions(ctx)
+		if err != nil {
+			return false, err
+		}
+		c.closed, c.looked = closed, now
+	}
+	return c.closed[exercise], nil
+}
+
+// ClosedSolutions returns the exercises whose solutions a running workshop withholds, charges for or examines.
+func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
+	closed := map[string]bool{}
+	err := s.each(ctx, func(scan func(...any) error) error {
+		exercise := ""
+		err := scan(&exercise)
+		closed[exercise] = true
+		return err
+	}, `SELECT DISTINCT exercise FROM tasks WHERE removed = 0 AND (
+		workshop IN (SELECT id FROM workshops WHERE (solutions = 0 OR solution_cost > 0) AND NOT `+endedBefore+`)
+		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE exam_attempts > 0 AND NOT `+endedBefore+"))",
+		s.micros())
+	return closed, err
+}

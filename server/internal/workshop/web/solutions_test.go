@@ -1,0 +1,58 @@
+package web_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"quorumlab/server/internal/workshop/web"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+// TestClosedSolutions: while a workshop has them closed, nobody gets a solution from this
+// server, by whatever address.
+func TestClosedSolutions(t *testing.T) {
+	r := NewRoom(t, PassAll)
+	variants, err := json.Marshal([]web.Variant{{SHA256: "a", Spec: json.RawMessage(`{}`), Task: "Do it.", Solution: "the secret"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	site := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _, _ = w.Write([]byte("the secret")) })
+	closing := web.NewClosing(r.Store, site, func(string) ([]byte, error) { return variants, nil })
+	ask := func(name string) string {
+		w := httptest.NewRecorder()
+		closing.ServeHTTP(w, httptest.NewRequest("GET", "/assets/"+name, nil))
+		return w.Body.String()
+	}
+	later := time.Now()
+	r.Store.SetClock(func() time.Time { later = later.Add(web.ClosedCacheLife + time.Second); return later }) // it looks each time
+	ada := r.NewInstructor("Ada")
+	id, code := ada.NewWorkshop("W", "kill-the-leader") // the form's boxes are not ticked: hints and solutions are closed
+	bob := r.NewVisitor()
+	bob.SendForm("/join", "code", code, "name", "Bob")
+	for _, c := range []struct {
+		name   string
+		closed bool
+	}{
+		{"solution-kill-the-leader-0123456789.txt", true}, {"variants-kill-the-leader-0123456789.json", true},
+		{"solution-put-and-get-0123456789.txt", false}, {"variants-put-and-get-0123456789.json", false}, {"page-0123456789.js", false}, {"", false},
+	} {
+		if got := ask(c.name); strings.Contains(got, "secret") == c.closed {
+			t.Errorf("%s: %s", c.name, got)
+		}
+	}
+	if got := ask("variants-kill-the-leader-0123456789.json"); !strings.Contains(got, "Do it.") {
+		t.Errorf("the task itself: %s", got)
+	}
+	own := func() string { _, body := bob.Visit("/api/v1/class/exercises/kill-the-leader"); return body }
+	if got := own(); strings.Contains(got, "etcdctl put a b") || strings.Contains(got, "Why.") || !strings.Contains(got, `"hints":false`) {
+		t.Errorf("Bob's own version: %s", got)
+	}
+	ada.SendForm("/class/w/"+id+"/settings", "title", "W", "solutions", "1", "hints", "1")
+	if got := ask("solution-kill-the-leader-0123456789.txt") + own(); !strings.Contains(got, "the secret") || !strings.Contains(got, "etcdctl put a b") {
+		t.Errorf("after it was opened: %s", got)
+	}
+}

@@ -1,0 +1,172 @@
+package web
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/labstack/echo/v4"
+
+	"quorumlab/lab/recording"
+	"quorumlab/server/saved"
+)
+
+// No handler in this file checks a deadline. Work is always stored, and package scoring decides what counts.
+
+const maxScript = 100_000
+
+var errTooLarge = echo.NewHTTPError(http.StatusRequestEntityTooLarge,
+	fmt.Sprintf("The upload is too long. It can be at most %d MB.", recording.MaxBytes>>20))
+
+// withBody calls do with the request's body, while that counts against the limit on large uploads.
+func (c *call) withBody(do func(body []byte) error) error {
+	body, release, err := c.readRun()
+	if err != nil {
+		return err
+	}
+	defer release()
+	if len(body) > recording.MaxBytes {
+		return errTooLarge
+	}
+	return do(body)
+}
+
+func (c *call) readJSON(into any) error {
+	return c.withBody(func(body []byte) error {
+		if err := json.Unmarshal(body, into); err != nil {
+			return Invalid("the request is not valid JSON of the expected form")
+		}
+		return nil
+	})
+}
+
+// appendInputs stores the new inputs of a run in progress.
+func (c *call) appendInputs() error {
+	e, err := c.edition()
+	if err != nil {
+		return err
+	}
+	attempts, err := c.attemptsFor(e)
+	if err != nil {
+		return err
+	}
+	have := 0
+	err = c.withBody(func(body []byte) (err error) {
+		var news News
+		if json.Unmarshal(body, &news) != nil {
+			return ErrInvalidUpdate
+		}
+		var attempt ExamAttempt
+		if begun := new(recording.Recording); e.Exam && json.Unmarshal(news.Begun, begun) == nil {
+			_, attempt = e.AssignedRun(begun, c.who.Learner, attempts)
+		}
+		have, err = c.Store.AppendInputs(c.ctx(), c.who.Learner.EntryID(), e.ID, c.session.Device, attempt.ID, &news)
+		return err
+	})
+	for code, conflict := range map[string]error{"device": ErrDevice, "diverged": ErrDiverged, "gap": ErrGap} {
+		if errors.Is(err, conflict) {
+			return c.JSON(http.StatusConflict,
+				map[string]any{"code": code, "message": sentence(err), "definite": code != "gap", "have": have})
+		}
+	}
+	if errors.Is(err, ErrInvalidUpdate) || errors.Is(err, ErrRunTooLong) || errors.Is(err, ErrTooManyStarts) {
+		return Invalid("%v", err)
+	} else if err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, map[string]any{"have": have})
+}
+
+// submitRun stores a finished run for grading.
+func (c *call) submitRun() error {
+	e, err := c.edition()
+	if err != nil {
+		return err
+	}
+	attempts, err := c.attemptsFor(e)
+	if err != nil {
+		return err
+	}
+	return c.withBody(func(body []byte) error {
+		rec, err := saved.Recording(bytes.NewReader(body))
+		switch {
+		case errors.Is(err, saved.ErrLarge):
+			return errTooLarge
+		case err != nil:
+			return Invalid("this is not a valid run: %v", err)
+		case rec.Exercise == nil || rec.Exercise.ID != e.ID || IsLesson(e.ID):
+			return Invalid("this is a run of another exercise")
+		case e.Script:
+			return Invalid("this exercise is a runbook, so only a script earns points")
+		}
+		variant, attempt := e.AssignedRun(rec, c.who.Learner, attempts)
+		if variant == nil {
+			return Invalid("this run is not of your own version of the exercise. Open it from your workshop list")
+		}
+		return c.submit(NewRecordingUpload(c.who.Learner.EntryID(), rec, e, variant, attempt.ID))
+	})
+}
+
+// submitScript stores a runbook, which the server runs with seeds that it chooses.
+func (c *call) submitScript() error {
+	e, err := c.edition()
+	if err != nil {
+		return err
+	}
+	var request struct{ Script string }
+	switch err := c.readJSON(&request); {
+	case err != nil:
+		return err
+	case !e.Script:
+		return Invalid("this exercise is not a runbook. Submit a run instead of a script")
+	case len(request.Script) > maxScript || strings.TrimSpace(request.Script) == "":
+		return Invalid(`expected {"script": "…"} with 1 to %d bytes of text`, maxScript)
+	}
+	return c.submit(NewRawUpload(c.who.Learner.EntryID(), e.ID, []byte(ScriptMark+request.Script)))
+}
+
+func (c *call) submit(run *Upload, err error) error {
+	if err != nil {
+		return err
+	}
+	run.DefaultLab(c.Lab)
+	one, err := c.Store.SubmitUpload(c.ctx(), run)
+	if errors.Is(err, ErrTries) {
+		return echo.NewHTTPError(http.StatusTooManyRequests, sentence(err))
+	} else if err != nil {
+		return err
+	}
+	c.Judging.Wake()
+	if one.State == StateFailed {
+		one.State = StateWaiting // for staff to retry it
+	}
+	return c.JSON(http.StatusAccepted, map[string]string{"state": one.State})
+}
+
+func (c *call) saveDraft() error {
+	e, err := c.edition()
+	if err != nil {
+		return err
+	}
+	var request struct {
+		Text string
+		Age  uint32 // seconds since the edit
+	}
+	switch err := c.readJSON(&request); {
+	case err != nil:
+		return err
+	case IsLesson(e.ID) && request.Text != LessonOpened && request.Text != LessonRead:
+		return Invalid("the progress of a lesson must be %q or %q", LessonOpened, LessonRead)
+	case !IsLesson(e.ID) && !e.Script, len(request.Text) > maxScript, strings.ContainsRune(request.Text, 0):
+		return Invalid("only a runbook has a draft, which is text of at most %d bytes", maxScript)
+	}
+	edited := c.Store.Now().Add(-time.Duration(request.Age) * time.Second)
+	if err := c.Store.SaveDraft(c.ctx(), c.who.Learner.EntryID(), e.ID, request.Text, edited); err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, map[string]bool{"saved": true})
+}
