@@ -5,35 +5,36 @@
 package class
 
 import (
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 )
 
 // A workshop, its people and their work.
 type (
-	Workshop   = web.Workshop
-	Rules      = web.Rules
-	Change     = web.Change
-	Edition    = web.Edition
-	Variant    = web.Variant
-	Person     = web.Person
-	Learner    = web.Learner
-	Work       = web.Work
-	News       = web.News
-	Submission = web.Submission
-	Mark       = web.Mark
+	Workshop   = workshop.Workshop
+	Rules      = workshop.Rules
+	Change     = workshop.Change
+	Edition    = workshop.Edition
+	Variant    = workshop.Variant
+	Person     = workshop.Person
+	Learner    = workshop.Learner
+	Work       = workshop.Work
+	News       = workshop.News
+	Submission = workshop.Submission
+	Mark       = workshop.Mark
 )
 
 // Results and reports.
 type (
-	Standing  = web.Standing
-	Gradebook = web.Gradebook
-	Row       = web.Row
-	Board     = web.Board
-	Seat      = web.Seat
-	Stuck     = web.Stuck
-	Glance    = web.Glance
-	Stat      = web.Stat
-	Same      = web.Same
+	Standing  = workshop.Standing
+	Gradebook = workshop.Gradebook
+	Row       = workshop.Row
+	Board     = workshop.Board
+	Seat      = workshop.Seat
+	Stuck     = workshop.Stuck
+	Glance    = workshop.Glance
+	Stat      = workshop.Stat
+	Same      = workshop.Same
 )
 
 // What a [Store] reports about its labs, and about the tables that it has moved.
@@ -58,20 +59,20 @@ type (
 
 // Errors that callers can test for.
 var (
-	ErrNone        = web.ErrNone        // there is no such thing
-	ErrEarly       = web.ErrEarly       // the workshop has not opened yet
-	ErrClosed      = web.ErrClosed      // the workshop is closed
-	ErrFull        = web.ErrFull        // the workshop has too many people
-	ErrTaken       = web.ErrTaken       // someone with this name has joined
-	ErrTries       = web.ErrTries       // too many runs of an exercise were submitted
-	ErrDevice      = web.ErrDevice      // another device continued the run
-	ErrUnsupported = web.ErrUnsupported // wrapped by a judge that cannot run what a newer release stored
-	ErrInUse       = web.ErrInUse       // another process holds the lock on the data directory
+	ErrNone        = workshop.ErrNone        // there is no such thing
+	ErrEarly       = workshop.ErrEarly       // the workshop has not opened yet
+	ErrClosed      = workshop.ErrClosed      // the workshop is closed
+	ErrFull        = workshop.ErrFull        // the workshop has too many people
+	ErrTaken       = workshop.ErrTaken       // someone with this name has joined
+	ErrTries       = workshop.ErrTries       // too many runs of an exercise were submitted
+	ErrDevice      = workshop.ErrDevice      // another device continued the run
+	ErrUnsupported = workshop.ErrUnsupported // wrapped by a judge that cannot run what a newer release stored
+	ErrInUse       = web.ErrInUse            // another process holds the lock on the data directory
 )
 
 // Defaults and limits.
 const (
-	MinPassword            = web.MinPassword
+	MinPassword            = workshop.MinPassword
 	DefaultLearnerQuotaMB  = web.DefaultLearnerQuotaMB
 	DefaultWorkshopQuotaMB = web.DefaultWorkshopQuotaMB
 	DefaultGradingTimeout  = web.DefaultGradingTimeout

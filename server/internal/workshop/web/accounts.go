@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"quorumlab/server/class/sheet"
+	"quorumlab/server/internal/workshop"
 )
 
 // How long links and sessions live.
@@ -20,10 +21,10 @@ const (
 // SetupLink makes a link to choose a password for an instructor, who may be new. Links
 // that were made for them before no longer work.
 func (s *Store) SetupLink(ctx context.Context, name string) (word string, err error) {
-	if name, err = CleanName(name); err != nil {
+	if name, err = workshop.CleanName(name); err != nil {
 		return "", err
 	}
-	word, hash := NewSecret()
+	word, hash := workshop.NewSecret()
 	return word, s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		if _, err := tx.Exec("DELETE FROM links WHERE subject = ?", name); err != nil {
 			return err
@@ -42,7 +43,7 @@ func (s *Store) FirstSetupLink(ctx context.Context, name string) (string, error)
 	} else if s.pg == nil {
 		return s.SetupLink(ctx, name)
 	}
-	word, hash := NewSecret()
+	word, hash := workshop.NewSecret()
 	return word, s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		_, err := tx.Exec("INSERT INTO links (hash, subject, expires) SELECT ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM instructors)",
 			hash, name, microsOf(s.now().Add(setupLife)))
@@ -58,7 +59,7 @@ func (s *Store) Instructors(ctx context.Context) (n int, err error) {
 
 // LinkFor tells whom a link was made for; ErrNone if it does not work, or no longer.
 func (s *Store) LinkFor(ctx context.Context, word string) (name string, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT subject FROM links WHERE hash = ? AND expires > ?", Hash(word),
+	err = s.read.QueryRowContext(ctx, "SELECT subject FROM links WHERE hash = ? AND expires > ?", workshop.Hash(word),
 		s.micros()).Scan(&name)
 	return name, translateNoRows(err)
 }
@@ -72,7 +73,7 @@ func (s *Store) SetPassword(ctx context.Context, word, password string) (id stri
 	}
 	err = s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		var name string
-		err := tx.QueryRow("DELETE FROM links WHERE hash = ? AND expires > ? RETURNING subject", Hash(word),
+		err := tx.QueryRow("DELETE FROM links WHERE hash = ? AND expires > ? RETURNING subject", workshop.Hash(word),
 			s.micros()).Scan(&name)
 		if err != nil {
 			return translateNoRows(err)
@@ -81,7 +82,7 @@ func (s *Store) SetPassword(ctx context.Context, word, password string) (id stri
 			return err
 		}
 		err = tx.QueryRow(`INSERT INTO instructors (id, name, password, created) VALUES (?, ?, ?, ?)
-			ON CONFLICT (name) DO UPDATE SET password = excluded.password RETURNING id`, NewID(), name, hashed, s.micros()).Scan(&id)
+			ON CONFLICT (name) DO UPDATE SET password = excluded.password RETURNING id`, workshop.NewID(), name, hashed, s.micros()).Scan(&id)
 		if err != nil {
 			return err
 		}
@@ -111,7 +112,7 @@ func (s *Store) SignIn(ctx context.Context, name, password string) (id string, e
 	}
 	same, err := samePassword(hashed, password)
 	if err == nil && (!same || id == "") {
-		return "", ErrNone
+		return "", workshop.ErrNone
 	}
 	return id, err
 }

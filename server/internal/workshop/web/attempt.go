@@ -11,6 +11,7 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/metrics"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/verdict"
 )
 
@@ -35,10 +36,10 @@ func (j *Judging) attemptRun(ctx context.Context, run *QueuedRun) error {
 		err = fmt.Errorf("grading took longer than %s", j.Timeout)
 	case errors.Is(err, ErrUnavailable):
 		return err
-	case errors.Is(err, ErrUnsupported), errors.Is(err, errLabMissing), rejected && rejection.Code == verdict.CodeBusy:
+	case errors.Is(err, workshop.ErrUnsupported), errors.Is(err, errLabMissing), rejected && rejection.Code == verdict.CodeBusy:
 		return j.postpone(ctx, run, err)
 	case rejected && rejection.Definite:
-		result.State, result.Verdict, err = StateRefused, rejection.Message, nil
+		result.State, result.Verdict, err = workshop.StateRefused, rejection.Message, nil
 	}
 	if err != nil {
 		run.Failures++
@@ -56,7 +57,7 @@ func (j *Judging) postpone(ctx context.Context, run *QueuedRun, why error) error
 	switch err := j.store.PostponeRun(ctx, run, why); {
 	case err != nil:
 		return err
-	case run.State == StateFailed:
+	case run.State == workshop.StateFailed:
 		j.log.Error("grading failed", "submission", run.ID, "why", why.Error())
 	case !errors.Is(why, errLabMissing):
 		j.log.Info("grading of a run is postponed", "submission", run.ID, "why", why.Error())
@@ -82,7 +83,7 @@ func (j *Judging) ask(ctx context.Context, run *QueuedRun) (any, error) {
 		return nil, err
 	}
 	client := ClientPrefix + run.Learner
-	if script, ok := bytes.CutPrefix(text, []byte(ScriptMark)); ok {
+	if script, ok := bytes.CutPrefix(text, []byte(workshop.ScriptMark)); ok {
 		_, first := exercises.Personal(run.Exercise, run.ID, 1) // the learner cannot know it in advance
 		pinned := *e
 		pinned.ScriptLab = run.Lab
@@ -91,13 +92,13 @@ func (j *Judging) ask(ctx context.Context, run *QueuedRun) (any, error) {
 	answer, err := j.judge(ctx, client, e, func() (*recording.Recording, error) {
 		rec, err := recording.Parse(text)
 		if err != nil { // the server that stored it could parse it
-			return nil, fmt.Errorf("%w: %w", ErrUnsupported, err)
+			return nil, fmt.Errorf("%w: %w", workshop.ErrUnsupported, err)
 		}
 		return rec, nil
 	})
 	if rejection, ok := errors.AsType[*verdict.Error](err); ok && rejection.Code == verdict.CodeWrongLab {
 		// Only a lab that the workshop never used is the learner's fault.
-		run.Lab = LabOf(text)
+		run.Lab = workshop.LabOf(text)
 		if used, err := j.store.UsesLab(ctx, run.Learner, run.Lab); err != nil {
 			return nil, err
 		} else if used {
@@ -108,7 +109,7 @@ func (j *Judging) ask(ctx context.Context, run *QueuedRun) (any, error) {
 }
 
 // applyVerdict stores the whole verdict in a submission, and copies the fields that tables show.
-func applyVerdict(s *Submission, answer any) error {
+func applyVerdict(s *workshop.Submission, answer any) error {
 	text, err := json.Marshal(answer)
 	if err != nil {
 		return err
@@ -122,7 +123,7 @@ func applyVerdict(s *Submission, answer any) error {
 	if err := json.Unmarshal(text, &shown); err != nil {
 		return err
 	}
-	s.State, s.Verdict = StateJudged, string(text)
+	s.State, s.Verdict = workshop.StateJudged, string(text)
 	s.Passed, s.Points, s.Most = shown.Passed, shown.Points, shown.Of
 	if shown.Revealed { // who has watched the solution gets no credit
 		s.Passed, s.Points = false, 0

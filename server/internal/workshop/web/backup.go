@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/datadir"
+	"quorumlab/server/internal/workshop"
 )
 
 // Suffixes of SQLite's write-ahead log, and of all files that make up a database.
@@ -70,7 +71,7 @@ func writeBackup(ctx context.Context, db *sql.DB, path string) error {
 	if exists(path) {
 		return fmt.Errorf("%s exists", path)
 	}
-	partial := path + ".partial-" + NewID()
+	partial := path + ".partial-" + workshop.NewID()
 	defer os.Remove(partial)
 	// SQLite would create a world-readable file.
 	if err := datadir.Write(partial, strings.NewReader("")); err != nil {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -121,7 +122,7 @@ func TestTheDatabase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := s.NewWorkshop(ctx, "ada", web.Rules{Title: "W"}, "lab", nil, []*web.Edition{{ID: "a"}, {ID: "b"}})
+	w, err := s.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "a"}, {ID: "b"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,7 +162,7 @@ func TestRestore(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		if _, err := s.NewWorkshop(ctx, "ada", web.Rules{Title: title}, "lab", nil, []*web.Edition{{ID: "a"}}); err != nil {
+		if _, err := s.NewWorkshop(ctx, "ada", workshop.Rules{Title: title}, "lab", nil, []*workshop.Edition{{ID: "a"}}); err != nil {
 			t.Fatal(err)
 		}
 		if title == "first" {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -37,7 +38,7 @@ func TestTheBoardSendsOnlyChangedRows(t *testing.T) {
 	learner := c.NewClient().Join("Person 07")
 	r := learner.Save(learner.Start(ExerciseA))
 	expectRows("", 1, "1 joined", "is-working")
-	c.Wait(web.SilentAfter)
+	c.Wait(workshop.SilentAfter)
 	learner.Save(r)
 	expectRows("", 1, "1 stuck", "is-stuck")
 	learner.Submit(learner.Save(learner.Start(ExerciseA).Commands(6)))

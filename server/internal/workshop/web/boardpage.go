@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // maxStuckShown limits the list next to the board. The filter shows the rest.
@@ -24,14 +26,17 @@ func (c *call) showBoard() error {
 	b.Editions = nil
 	for _, it := range items {
 		if c.inSelectedSection(it.Section) {
-			b.Editions = append(b.Editions, &Edition{ID: it.Key(), Title: it.Label(), Minutes: it.Minutes, Steps: it.steps})
+			b.Editions = append(b.Editions, &workshop.Edition{
+				ID: it.Key(), Title: it.Label(), Minutes: it.Minutes, Steps: it.steps,
+			})
 		}
 	}
-	seats, pages := paginate(slices.DeleteFunc(slices.Clone(b.Seats), func(seat *Seat) bool {
+	seats, pages := paginate(slices.DeleteFunc(slices.Clone(b.Seats), func(seat *workshop.Seat) bool {
 		return !seat.Matches(c.QueryParam("q")) || !hasStatus(seat, c.QueryParam("show"))
 	}), c.QueryParams())
 	known := strings.Fields(c.Request().Header.Get(refreshHeader))
-	changed := slices.DeleteFunc(slices.Clone(seats), func(seat *Seat) bool { return slices.Contains(known, seat.Version) })
+	changed := slices.DeleteFunc(slices.Clone(seats),
+		func(seat *workshop.Seat) bool { return slices.Contains(known, seat.Version) })
 	if err := c.Store.FillSeats(c.ctx(), b, changed); err != nil {
 		return err
 	}
@@ -58,7 +63,7 @@ func (c *call) inSelectedSection(id string) bool {
 }
 
 // hasStatus applies the board's status filter.
-func hasStatus(seat *Seat, status string) bool {
+func hasStatus(seat *workshop.Seat, status string) bool {
 	switch status {
 	case "online":
 		return seat.Here
@@ -71,7 +76,7 @@ func hasStatus(seat *Seat, status string) bool {
 }
 
 // renderSeat writes a table row. A page has thousands of cells, which is too slow with html/template.
-func renderSeat(out *strings.Builder, seat *Seat, root, workshopID string, columns []*Edition) {
+func renderSeat(out *strings.Builder, seat *workshop.Seat, root, workshopID string, columns []*workshop.Edition) {
 	fmt.Fprintf(out, `<tr id="row-%s" data-version="%s"`, seat.ID, seat.Version)
 	if seat.Cells == nil {
 		out.WriteString(" data-unchanged></tr>")
@@ -85,7 +90,7 @@ func renderSeat(out *strings.Builder, seat *Seat, root, workshopID string, colum
 		template.HTMLEscapeString(root), workshopID, seat.ID, template.HTMLEscapeString(seat.Name))
 	for i, cell := range seat.Cells {
 		out.WriteString(`<td><span class="glance is-` + cell.Is + `">`)
-		renderGlance(out, cell, IsLesson(columns[i].ID))
+		renderGlance(out, cell, workshop.IsLesson(columns[i].ID))
 		out.WriteString("</span></td>")
 	}
 	out.WriteString("</tr>")
@@ -96,7 +101,7 @@ var glanceLabels = map[string]string{
 	"review": "needs review", "saved": "started",
 }
 
-func renderGlance(out *strings.Builder, g *Glance, lesson bool) {
+func renderGlance(out *strings.Builder, g *workshop.Glance, lesson bool) {
 	if label, ok := glanceLabels[g.Is]; ok {
 		out.WriteString(label)
 	} else {
@@ -107,14 +112,14 @@ func renderGlance(out *strings.Builder, g *Glance, lesson bool) {
 	case "away":
 		out.WriteString(" <span>away</span>")
 	case "working", "stuck":
-		out.WriteString(" <span>" + FormatMinutes(g.Since) + "</span>")
+		out.WriteString(" <span>" + workshop.FormatMinutes(g.Since) + "</span>")
 	}
 	var notes []string
 	if g.Begun > 1 && !lesson {
-		notes = append(notes, Count(g.Begun, "try"))
+		notes = append(notes, workshop.Count(g.Begun, "try"))
 	}
 	if g.Hints > 0 {
-		notes = append(notes, Count(g.Hints, "hint"))
+		notes = append(notes, workshop.Count(g.Hints, "hint"))
 	}
 	if g.Solution {
 		notes = append(notes, "solution")

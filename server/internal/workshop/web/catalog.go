@@ -7,11 +7,13 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // itemInfo is an item with what pages show about it.
 type itemInfo struct {
-	*Item
+	*workshop.Item
 	Title, page     string
 	Minutes, Points int
 	steps           []string
@@ -20,9 +22,9 @@ type itemInfo struct {
 // Label is the title with the item's kind, unless it is an exercise.
 func (it itemInfo) Label() string {
 	switch it.Kind {
-	case LessonItem:
+	case workshop.LessonItem:
 		return "Lesson: " + it.Title
-	case ExamItem:
+	case workshop.ExamItem:
 		return "Exam: " + it.Title
 	}
 	return it.Title
@@ -32,10 +34,10 @@ func (s *Server) lessonIndex(id string) int {
 	return slices.IndexFunc(s.Lessons, func(r Reading) bool { return r.ID == id })
 }
 
-func (c *call) describeItems(w *Workshop) (all []itemInfo, err error) {
+func (c *call) describeItems(w *workshop.Workshop) (all []itemInfo, err error) {
 	for _, it := range w.Items {
 		info := itemInfo{Item: it, Title: it.ID, page: "/lessons/" + it.ID + "/"}
-		if it.Kind != LessonItem {
+		if it.Kind != workshop.LessonItem {
 			e, err := c.Store.Edition(c.ctx(), w.ID, it.ID)
 			if err != nil {
 				return nil, err
@@ -50,17 +52,17 @@ func (c *call) describeItems(w *Workshop) (all []itemInfo, err error) {
 }
 
 // currentItems returns the server's current version of a unit, or nothing if it has none.
-func (s *Server) currentItems(unit, section string) (items []*Item, err error) {
-	if id, ok := strings.CutPrefix(unit, LessonPrefix); ok && s.lessonIndex(id) >= 0 {
-		items = append(items, &Item{Kind: LessonItem, ID: id, Section: section})
+func (s *Server) currentItems(unit, section string) (items []*workshop.Item, err error) {
+	if id, ok := strings.CutPrefix(unit, workshop.LessonPrefix); ok && s.lessonIndex(id) >= 0 {
+		items = append(items, &workshop.Item{Kind: workshop.LessonItem, ID: id, Section: section})
 	}
 	for _, t := range s.Tasks {
-		if t.ID == unit || t.Exam && unit == ExamUnit {
+		if t.ID == unit || t.Exam && unit == workshop.ExamUnit {
 			e, err := t.Edition()
 			if err != nil {
 				return nil, err
 			}
-			items = append(items, ItemOf(e, s.Lab))
+			items = append(items, workshop.ItemOf(e, s.Lab))
 			items[len(items)-1].Section = section
 		}
 	}
@@ -81,7 +83,7 @@ type topic struct {
 }
 
 // catalog lists what can be added to a workshop, in course order, and checks what a form selects.
-func (s *Server) catalog(w *Workshop, form url.Values) []topic {
+func (s *Server) catalog(w *workshop.Workshop, form url.Values) []topic {
 	topics := make([]topic, len(s.Lessons)+2)
 	other, exam := len(s.Lessons), len(s.Lessons)+1
 	topics[other].Title, topics[exam].Title = "Other exercises", "Exam"
@@ -94,7 +96,7 @@ func (s *Server) catalog(w *Workshop, form url.Values) []topic {
 		topics[i].Title = l.Title
 		add(i, choice{
 			Field: "lesson", Value: l.ID, Title: "Lesson", Detail: fmt.Sprintf("%d min", l.Minutes),
-			Preview: "/lessons/" + l.ID + "/", unit: LessonPrefix + l.ID,
+			Preview: "/lessons/" + l.ID + "/", unit: workshop.LessonPrefix + l.ID,
 		})
 	}
 	examTasks := 0
@@ -113,15 +115,15 @@ func (s *Server) catalog(w *Workshop, form url.Values) []topic {
 	}
 	if examTasks > 0 {
 		add(exam, choice{
-			Field: "exam", Value: "1", Title: "Timed exam", Detail: Count(examTasks, "task"),
-			Preview: "/class/preview/" + ExamUnit, Checked: form.Get("exam") != "", unit: ExamUnit,
+			Field: "exam", Value: "1", Title: "Timed exam", Detail: workshop.Count(examTasks, "task"),
+			Preview: "/class/preview/" + workshop.ExamUnit, Checked: form.Get("exam") != "", unit: workshop.ExamUnit,
 		})
 	}
 	return slices.DeleteFunc(topics, func(t topic) bool { return len(t.Choices) == 0 })
 }
 
 // chosenItems returns the checked items of a catalog, and their titles.
-func (s *Server) chosenItems(topics []topic, section string) (all []*Item, titles []string, err error) {
+func (s *Server) chosenItems(topics []topic, section string) (all []*workshop.Item, titles []string, err error) {
 	for _, t := range topics {
 		for _, c := range t.Choices {
 			if !c.Checked {
@@ -131,7 +133,7 @@ func (s *Server) chosenItems(topics []topic, section string) (all []*Item, title
 			if err != nil {
 				return nil, nil, err
 			}
-			if IsLesson(c.unit) {
+			if workshop.IsLesson(c.unit) {
 				c.Title += ": " + t.Title
 			}
 			all, titles = append(all, items...), append(titles, c.Title)
@@ -143,14 +145,15 @@ func (s *Server) chosenItems(topics []topic, section string) (all []*Item, title
 // showPreview shows the task and steps of an exercise or of the exam: the workshop's version if the address
 // has a workshop, and otherwise the current one.
 func (c *call) showPreview() (err error) {
-	var items []*Item
+	var items []*workshop.Item
 	if c.workshop != nil {
-		items = slices.DeleteFunc(slices.Clone(c.workshop.Items), func(it *Item) bool { return it.Unit() != c.itemKey() })
+		items = slices.DeleteFunc(slices.Clone(c.workshop.Items),
+			func(it *workshop.Item) bool { return it.Unit() != c.itemKey() })
 	} else if items, err = c.currentItems(c.itemKey(), ""); err != nil {
 		return err
 	}
-	if len(items) == 0 || IsLesson(c.itemKey()) {
-		return ErrNone
+	if len(items) == 0 || workshop.IsLesson(c.itemKey()) {
+		return workshop.ErrNone
 	}
 	var tasks []view
 	for _, it := range items {

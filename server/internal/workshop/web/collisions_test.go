@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -17,7 +18,7 @@ import (
 type collision struct {
 	*testing.T
 	stores [2]*web.Store
-	w      *web.Workshop
+	w      *workshop.Workshop
 }
 
 // race calls do on both stores, and returns how many calls succeeded. The others must be refused cleanly.
@@ -32,7 +33,7 @@ func (c *collision) race(do func(s *web.Store, i int) error) (succeeded int) {
 	for _, err := range errs {
 		if err == nil {
 			succeeded++
-		} else if !web.IsInvalid(err) && !errors.Is(err, web.ErrNone) {
+		} else if !workshop.IsInvalid(err) && !errors.Is(err, workshop.ErrNone) {
 			c.Fatal(err)
 		}
 	}
@@ -54,8 +55,8 @@ func (c *collision) expectRows(want int, from string, args ...any) {
 	}
 }
 
-func (c *collision) learner() *web.Learner {
-	l, _, err := c.stores[0].Join(c.Context(), c.w, web.NewID())
+func (c *collision) learner() *workshop.Learner {
+	l, _, err := c.stores[0].Join(c.Context(), c.w, workshop.NewID())
 	NoError(c.T, err)
 	return l
 }
@@ -65,8 +66,8 @@ func (c *collision) join(s *web.Store, name string) error {
 	return err
 }
 
-func (c *collision) hear(s *web.Store, l *web.Learner) error {
-	_, err := s.Hear(c.Context(), l.ID, ExerciseA, "", &web.News{
+func (c *collision) hear(s *web.Store, l *workshop.Learner) error {
+	_, err := s.Hear(c.Context(), l.ID, ExerciseA, "", &workshop.News{
 		Run: l.ID, Begun: []byte(RecordingText(ExerciseA, 1, 0)), Inputs: []json.RawMessage{[]byte(`[1,{"type":"hint"}]`)},
 	})
 	return err
@@ -118,9 +119,9 @@ var collisions = map[string]func(c *collision){
 	"the last place is taken": func(c *collision) {
 		_, err := c.stores[0].Exec(c.Context(), `WITH RECURSIVE n (i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < ?2)
 			INSERT INTO learners (id, hash, workshop, name, key, email, lms, merged, until, trial, joined, seen)
-			SELECT id || i, id || i, id, '', '', '', '', '', 0, 0, 0, 0 FROM n, workshops WHERE id = ?1`, c.w.ID, web.MaxLearners)
+			SELECT id || i, id || i, id, '', '', '', '', '', 0, 0, 0, 0 FROM n, workshops WHERE id = ?1`, c.w.ID, workshop.MaxLearners)
 		NoError(c.T, err)
-		c.oneWins(func(s *web.Store, _ int) error { return c.join(s, web.NewID()) })
+		c.oneWins(func(s *web.Store, _ int) error { return c.join(s, workshop.NewID()) })
 	},
 	"a merged person starts the exam with both entries": func(c *collision) {
 		ids := []string{c.learner().ID, c.learner().ID}
@@ -135,7 +136,7 @@ var collisions = map[string]func(c *collision){
 		c.expectRows(1, "exam_attempts WHERE learner IN "+web.PersonEntries, ids[0])
 	},
 	"two learners open an incident": func(c *collision) {
-		people := []*web.Learner{c.learner(), c.learner()}
+		people := []*workshop.Learner{c.learner(), c.learner()}
 		c.race(func(s *web.Store, i int) error { return s.TakeSeat(c.Context(), people[i]) })
 		c.expectRows(1, "learners WHERE workshop = ? AND seat = 2", c.w.ID)
 	},
@@ -167,7 +168,7 @@ func TestCollisions(t *testing.T) {
 			}
 			for range rounds {
 				var err error
-				c.w, err = s.NewWorkshop(t.Context(), "owner", web.Rules{Title: "W"}, "", nil, []*web.Edition{{ID: ExerciseA}})
+				c.w, err = s.NewWorkshop(t.Context(), "owner", workshop.Rules{Title: "W"}, "", nil, []*workshop.Edition{{ID: ExerciseA}})
 				NoError(t, err)
 				test(c)
 			}

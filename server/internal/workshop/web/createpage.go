@@ -6,31 +6,32 @@ import (
 	"time"
 
 	"quorumlab/server/internal/plans"
+	"quorumlab/server/internal/workshop"
 )
 
 func (c *call) showNewWorkshop() error {
-	rules := Rules{Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: c.ExamMinutes, ExamAttempts: 1}
+	rules := workshop.Rules{Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: c.ExamMinutes, ExamAttempts: 1}
 	return c.renderNewWorkshop(http.StatusOK, rules, c.QueryParams(), nil)
 }
 
-func (c *call) renderNewWorkshop(status int, rules Rules, form url.Values, problem error) error {
+func (c *call) renderNewWorkshop(status int, rules workshop.Rules, form url.Values, problem error) error {
 	return c.render(status, "new", "New workshop", view{
-		"Rules": rules, "Catalog": c.catalog(&Workshop{}, form), "Plans": plans.All, "Plan": form.Get("plan"),
+		"Rules": rules, "Catalog": c.catalog(&workshop.Workshop{}, form), "Plans": plans.All, "Plan": form.Get("plan"),
 		"Problem": problem,
 	})
 }
 
 func (c *call) createWorkshop() error {
 	form := c.Request().Form
-	rules, err := readRules(form, Rules{PartialCredit: true, ExamMinutes: c.ExamMinutes})
-	w := &Workshop{Rules: rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: form.Get("plan")}
+	rules, err := readRules(form, workshop.Rules{PartialCredit: true, ExamMinutes: c.ExamMinutes})
+	w := &workshop.Workshop{Rules: rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: form.Get("plan")}
 	if err == nil {
 		err = c.fillDraft(w, form)
 	}
 	if err == nil {
 		c.workshop, err = c.Store.CreateWorkshop(c.ctx(), w)
 	}
-	if IsInvalid(err) {
+	if workshop.IsInvalid(err) {
 		return c.renderNewWorkshop(http.StatusUnprocessableEntity, rules, form, err)
 	} else if err != nil {
 		return err
@@ -39,12 +40,12 @@ func (c *call) createWorkshop() error {
 }
 
 // fillDraft adds the plan's sections and items to a new workshop, followed by the form's other items.
-func (s *Server) fillDraft(w *Workshop, form url.Values) error {
+func (s *Server) fillDraft(w *workshop.Workshop, form url.Values) error {
 	last := ""
 	if plan := plans.Find(w.Plan); plan != nil {
 		for _, block := range plan.Sections {
-			last = NewID()
-			w.Sections = append(w.Sections, &Section{ID: last, Title: block.Title})
+			last = workshop.NewID()
+			w.Sections = append(w.Sections, &workshop.Section{ID: last, Title: block.Title})
 			for _, unit := range block.Items {
 				items, err := s.currentItems(unit, last)
 				if err != nil {
@@ -54,7 +55,7 @@ func (s *Server) fillDraft(w *Workshop, form url.Values) error {
 			}
 		}
 	} else if w.Plan != "" {
-		return Invalid("there is no plan %q", w.Plan)
+		return workshop.Invalid("there is no plan %q", w.Plan)
 	}
 	items, _, err := s.chosenItems(s.catalog(w, form), last)
 	w.Items = append(w.Items, items...)
@@ -64,7 +65,7 @@ func (s *Server) fillDraft(w *Workshop, form url.Values) error {
 func (c *call) showTeachingNotes() error {
 	plan := plans.Find(c.Param("plan"))
 	if plan == nil {
-		return ErrNone
+		return workshop.ErrNone
 	}
 	return c.render(http.StatusOK, "notes", "Teaching notes", plan)
 }
@@ -76,23 +77,23 @@ func (c *call) copyWorkshop() error {
 		return err
 	}
 	source := c.workshop
-	w := &Workshop{Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan}
+	w := &workshop.Workshop{Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan}
 	w.Title = c.FormValue("title")
 	dates, sectionIDs := []*time.Time{&w.Opens, &w.Due, &w.Closes}, map[string]string{}
 	for _, original := range source.Sections {
 		s := *original
-		s.ID = NewID()
+		s.ID = workshop.NewID()
 		sectionIDs[original.ID], w.Sections = s.ID, append(w.Sections, &s)
 		dates = append(dates, &s.Opens, &s.Due, &s.Closes)
 	}
-	ShiftDates(dates, start)
+	workshop.ShiftDates(dates, start)
 	for _, original := range source.Items {
 		it := *original
 		it.Section = sectionIDs[it.Section]
 		current, err := c.currentItems(it.Key(), it.Section)
 		if len(current) > 0 {
 			it = *current[0]
-		} else if err == nil && it.Kind != LessonItem { // the server no longer has it
+		} else if err == nil && it.Kind != workshop.LessonItem { // the server no longer has it
 			it.Edition, err = c.Store.Edition(c.ctx(), source.ID, it.ID)
 		}
 		if err != nil {

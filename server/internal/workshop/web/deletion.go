@@ -3,17 +3,19 @@ package web
 import (
 	"context"
 	"database/sql"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data.
-func (s *Store) SetDeleted(ctx context.Context, w *Workshop, id string, deleted bool) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *Learner) (string, error) {
+func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string, deleted bool) error {
+	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		at, verb := int64(0), "Restored "
 		if deleted {
 			at, verb = s.micros(), "Deleted "
 		}
 		if l.Trial {
-			return "", ErrNone
+			return "", workshop.ErrNone
 		}
 		if _, err := tx.Exec("UPDATE learners SET deleted = ?2 WHERE id IN "+personEntries, l.ID, at); err != nil {
 			return "", err
@@ -24,11 +26,11 @@ func (s *Store) SetDeleted(ctx context.Context, w *Workshop, id string, deleted 
 
 // Delete permanently erases a person and everything that they did.
 func (s *Store) Delete(ctx context.Context, workshopID, learner string) error {
-	return s.ErasePerson(ctx, &Workshop{ID: workshopID}, learner, "A person was erased permanently")
+	return s.ErasePerson(ctx, &workshop.Workshop{ID: workshopID}, learner, "A person was erased permanently")
 }
 
 // ErasePerson adds why, which must not identify the person, to the history.
-func (s *Store) ErasePerson(ctx context.Context, w *Workshop, id, why string) error {
+func (s *Store) ErasePerson(ctx context.Context, w *workshop.Workshop, id, why string) error {
 	return s.eraseRows(ctx, w.ID, func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		if err != nil {
@@ -95,8 +97,8 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 
 // FreeSpace erases the saved inputs of a person's runs, and their rejected submissions. Graded runs
 // and the record of hints stay, so no grade changes.
-func (s *Store) FreeSpace(ctx context.Context, w *Workshop, id string) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *Learner) (string, error) {
+func (s *Store) FreeSpace(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		return "Erased the unfinished and rejected runs of " + l.Name, execAll(tx, []string{
 			"DELETE FROM inputs WHERE work IN (SELECT id FROM works WHERE learner IN " + personEntries + ")",
 			"DELETE FROM works WHERE learner IN " + personEntries,

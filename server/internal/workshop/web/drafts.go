@@ -6,6 +6,8 @@ import (
 	"database/sql"
 	"errors"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // SaveDraft stores a runbook's script or a lesson's progress. A draft that was edited earlier than the
@@ -22,7 +24,7 @@ func (s *Store) SaveDraft(ctx context.Context, learner, key, body string, edited
 		if err != nil && !errors.Is(err, sql.ErrNoRows) {
 			return err
 		}
-		if IsLesson(key) && previous == LessonRead || !IsLesson(key) && edited.Before(saved) {
+		if workshop.IsLesson(key) && previous == workshop.LessonRead || !workshop.IsLesson(key) && edited.Before(saved) {
 			return nil
 		}
 		_, err = tx.Exec(`INSERT INTO drafts (learner, item, body, saved) VALUES (?1, ?2, ?3, ?4)
@@ -38,7 +40,7 @@ func (s *Store) SaveDraft(ctx context.Context, learner, key, body string, edited
 }
 
 // Draft returns a person's latest draft, or "".
-func (s *Store) Draft(ctx context.Context, l *Learner, key string) (string, error) {
+func (s *Store) Draft(ctx context.Context, l *workshop.Learner, key string) (string, error) {
 	all, err := s.selectStrings(ctx, "SELECT body FROM drafts WHERE learner IN "+personEntries+" AND item = ?2 ORDER BY saved DESC",
 		l.ID, key)
 	return cmp.Or(all...), err

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
 )
@@ -15,7 +15,7 @@ import (
 // TestAChangedExercise: a run is judged by the exercise that the workshop began with, also
 // when the server has another one under its name by now.
 func TestAChangedExercise(t *testing.T) {
-	r := NewRoom(t, func(ctx context.Context, client string, e *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	r := NewRoom(t, func(ctx context.Context, client string, e *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		kept, err := e.Exercise()
 		if err != nil || kept.Spec.Title != "As it was" || kept.ForSeed(1).SHA256 != strings.Repeat("a", 64) {
 			return nil, verdict.Refuse(verdict.CodeUnknownExercise, "judged by %+v (%v)", kept, err)
@@ -23,7 +23,7 @@ func TestAChangedExercise(t *testing.T) {
 		return PassAll(ctx, client, e, decode)
 	})
 	spec := json.RawMessage(`{"id":"kill-the-leader","title":"As it was","world":{"members":3},"steps":[{"id":"a","title":"A","until":"leader","points":6}]}`)
-	w, err := r.Store.NewWorkshop(t.Context(), "ada", web.Rules{Title: "W"}, "lab", nil, []*web.Edition{{ID: "kill-the-leader", Points: 6, Variants: []web.Variant{{SHA256: strings.Repeat("a", 64), Spec: spec}}}})
+	w, err := r.Store.NewWorkshop(t.Context(), "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "kill-the-leader", Points: 6, Variants: []workshop.Variant{{SHA256: strings.Repeat("a", 64), Spec: spec}}}})
 	if err != nil {
 		t.Fatal(err)
 	}

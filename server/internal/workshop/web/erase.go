@@ -6,6 +6,8 @@ import (
 	"errors"
 	"sync"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // eraser limits how often the database file is rewritten. A rewrite blocks writes, and any
@@ -23,7 +25,7 @@ const eraseWait = 3 * time.Second
 
 // requestErasure records in the deleting transaction that [Store.Erase] has work to do.
 func requestErasure(tx *sql.Tx) error {
-	_, err := tx.Exec("INSERT INTO pending_erasures (id) VALUES (?)", NewID())
+	_, err := tx.Exec("INSERT INTO pending_erasures (id) VALUES (?)", workshop.NewID())
 	return err
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -46,7 +47,7 @@ func TestDeletedPeopleAreErased(t *testing.T) {
 	private := []string{"Alias Name", "Bob Private", "a private command", "was in hospital", people[1].ID}
 	expectOnDisk(t, dir, true, private...)
 	bob.SendForm("/my/delete")
-	if _, err := r.Store.Submit(ctx, people[1].ID, "kill-the-leader", []byte("{}"), ""); !errors.Is(err, web.ErrNone) {
+	if _, err := r.Store.Submit(ctx, people[1].ID, "kill-the-leader", []byte("{}"), ""); !errors.Is(err, workshop.ErrNone) {
 		t.Errorf("an upload that finished after the deletion: %v", err)
 	}
 	expectOnDisk(t, dir, false, private...)

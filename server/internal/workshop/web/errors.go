@@ -2,27 +2,14 @@ package web
 
 import (
 	"errors"
-	"fmt"
 	"net/http"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/workshop"
 )
-
-// inputError is an error in what a user entered. Its text is shown to them.
-type inputError string
-
-func (e inputError) Error() string { return string(e) }
-
-// Invalid returns an error in what a user entered. Its text is shown to them, so it must reveal nothing private.
-func Invalid(format string, args ...any) error { return inputError(fmt.Sprintf(format, args...)) }
-
-// IsInvalid reports whether err wraps an error from [Invalid].
-func IsInvalid(err error) bool {
-	_, ok := errors.AsType[inputError](err)
-	return ok
-}
 
 // httpError gives the store's errors their HTTP status.
 func httpError(err error) error {
@@ -32,9 +19,9 @@ func httpError(err error) error {
 	switch {
 	case errors.Is(err, ErrUnavailable):
 		return echo.NewHTTPError(http.StatusServiceUnavailable, unavailableText).SetInternal(err)
-	case errors.Is(err, ErrNone):
+	case errors.Is(err, workshop.ErrNone):
 		return echo.NewHTTPError(http.StatusNotFound, "There is no such page, or you do not have access to it.")
-	case IsInvalid(err):
+	case workshop.IsInvalid(err):
 		return echo.NewHTTPError(http.StatusUnprocessableEntity, sentence(err))
 	}
 	return err
@@ -58,18 +45,3 @@ func respondUnavailable(w http.ResponseWriter) {
 	w.Header().Set("Retry-After", retryAfterSeconds)
 	http.Error(w, unavailableText, http.StatusServiceUnavailable)
 }
-
-// IgnoreNone returns nil for [ErrNone], and any other error unchanged.
-func IgnoreNone(err error) error {
-	if errors.Is(err, ErrNone) {
-		return nil
-	}
-	return err
-}
-
-// ErrUnsupported is wrapped by a [Judge] or [JudgeScript] that cannot read or run what a newer release stored.
-// The run then waits for a grader that can.
-var ErrUnsupported = errors.New("this run may need a newer grader")
-
-// ErrNone says that there is no such thing.
-var ErrNone = errors.New("not found")

@@ -7,28 +7,30 @@ import (
 	"strings"
 
 	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/workshop"
 )
 
 var errNotAssigned = echo.NewHTTPError(http.StatusNotFound, "This item is not part of your workshop.")
 
 // edition returns the workshop's version of the item in the address. It includes removed items, whose
 // work is still stored. A lesson has only an ID.
-func (c *call) edition() (*Edition, error) {
+func (c *call) edition() (*workshop.Edition, error) {
 	key, workshopID := c.itemKey(), c.who.Learner.Workshop
-	e, err := &Edition{ID: key}, error(nil)
-	if id, ok := strings.CutPrefix(key, LessonPrefix); ok {
+	e, err := &workshop.Edition{ID: key}, error(nil)
+	if id, ok := strings.CutPrefix(key, workshop.LessonPrefix); ok {
 		err = c.Store.CheckLesson(c.ctx(), workshopID, id)
 	} else {
 		e, err = c.Store.Edition(c.ctx(), workshopID, key)
 	}
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		return nil, errNotAssigned
 	}
 	return e, err
 }
 
 // attemptsFor returns the learner's exam attempts if the exercise is an exam task.
-func (c *call) attemptsFor(e *Edition) (ExamAttempts, error) {
+func (c *call) attemptsFor(e *workshop.Edition) (workshop.ExamAttempts, error) {
 	if !e.Exam {
 		return nil, nil
 	}
@@ -37,9 +39,9 @@ func (c *call) attemptsFor(e *Edition) (ExamAttempts, error) {
 
 // assignment is a learner's version of an exercise.
 type assignment struct {
-	*Variant
-	edition   *Edition
-	workshop  *Workshop
+	*workshop.Variant
+	edition   *workshop.Edition
+	workshop  *workshop.Workshop
 	seed      uint64
 	solutions bool // the learner may view the solution now
 	passed    bool
@@ -50,7 +52,7 @@ func (c *call) assignment() (*assignment, error) {
 	if err != nil {
 		return nil, err
 	}
-	if IsLesson(e.ID) {
+	if workshop.IsLesson(e.ID) {
 		return nil, errNotAssigned
 	}
 	w, results, err := c.learnerResults()
@@ -107,10 +109,10 @@ func (c *call) revealSolution() error {
 		return err
 	}
 	if !a.workshop.Solutions {
-		return Invalid("solutions are turned off in this workshop")
+		return workshop.Invalid("solutions are turned off in this workshop")
 	}
 	if !a.solutions {
-		return Invalid("the solution is available after your last exam attempt")
+		return workshop.Invalid("the solution is available after your last exam attempt")
 	}
 	if err := c.Store.RecordSolutionView(c.ctx(), c.who.Learner, a.edition.ID); err != nil {
 		return err
@@ -129,7 +131,7 @@ func (c *call) getWork() error {
 		return err
 	}
 	work, rec, err := c.Store.LastWork(c.ctx(), c.who.Learner.ID, e.ID, attempts.Last().ID)
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		return c.NoContent(http.StatusNoContent)
 	} else if err != nil {
 		return err

@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"strings"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // progressFile is a file of progress, as the site saves and loads them, with runs beside it.
@@ -47,11 +49,11 @@ func (c *call) exportMyWork() error {
 	}
 	file.Lessons, file.Drafts = map[string]string{}, map[string]string{}
 	for key, st := range standings {
-		switch lesson, ok := strings.CutPrefix(key, LessonPrefix); {
+		switch lesson, ok := strings.CutPrefix(key, workshop.LessonPrefix); {
 		case st.Read:
-			file.Lessons[lesson] = LessonRead
+			file.Lessons[lesson] = workshop.LessonRead
 		case ok && st.Draft:
-			file.Lessons[lesson] = LessonOpened
+			file.Lessons[lesson] = workshop.LessonOpened
 		case st.Draft:
 			if file.Drafts[key], err = c.Store.Draft(c.ctx(), c.who.Learner, key); err != nil {
 				return err

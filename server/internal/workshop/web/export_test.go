@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/workshop"
 )
 
 const (
@@ -41,7 +43,7 @@ var (
 )
 
 // SubmitAndEndWith stores a submission in a transaction that then fails, unless outcome is nil.
-func (s *Store) SubmitAndEndWith(ctx context.Context, run *Upload, outcome error) error {
+func (s *Store) SubmitAndEndWith(ctx context.Context, run *workshop.Upload, outcome error) error {
 	return s.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
 		_, err := s.insertSubmission(tx, run, s.micros())
 		return errors.Join(err, outcome)
@@ -90,8 +92,8 @@ func (s *Store) SelectStrings(ctx context.Context, query string, args ...any) (a
 }
 
 // SubmitRunAs skips the session, which would cost more than the submission.
-func (s *Server) SubmitRunAs(c echo.Context, l *Learner) error {
-	return httpError((&call{Context: c, Server: s, who: Person{Learner: l}}).submitRun())
+func (s *Server) SubmitRunAs(c echo.Context, l *workshop.Learner) error {
+	return httpError((&call{Context: c, Server: s, who: workshop.Person{Learner: l}}).submitRun())
 }
 
 func (lock writeLock) Take(tx *sql.Tx) error {

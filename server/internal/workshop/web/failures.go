@@ -3,6 +3,8 @@ package web
 import (
 	"context"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // FailureWindow is how long a wrong name, password or code counts against a client.
@@ -15,7 +17,7 @@ func (s *Store) SharedFailures(ctx context.Context, client string) (failed int, 
 		return 0, nil
 	}
 	err = s.read.QueryRowContext(ctx, "SELECT count(*) FROM failed_attempts WHERE client = ? AND failed > ?",
-		Hash(client), microsOf(s.now().Add(-FailureWindow))).Scan(&failed)
+		workshop.Hash(client), microsOf(s.now().Add(-FailureWindow))).Scan(&failed)
 	return failed, err
 }
 
@@ -24,6 +26,6 @@ func (s *Store) ShareFailure(ctx context.Context, client string) error {
 	if s.pg == nil {
 		return nil
 	}
-	_, err := s.exec(ctx, "INSERT INTO failed_attempts (client, failed) VALUES (?, ?)", Hash(client), s.micros())
+	_, err := s.exec(ctx, "INSERT INTO failed_attempts (client, failed) VALUES (?, ?)", workshop.Hash(client), s.micros())
 	return err
 }

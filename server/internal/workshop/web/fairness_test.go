@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
@@ -15,7 +16,7 @@ import (
 
 // TestASlowRunKeepsNobodyWaiting: one that is never done is put off, and the others go on.
 func TestASlowRunKeepsNobodyWaiting(t *testing.T) {
-	r := NewRoom(t, func(ctx context.Context, client string, e *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	r := NewRoom(t, func(ctx context.Context, client string, e *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		rec, err := decode()
 		if err == nil && len(rec.Inputs) == 9 {
 			return nil, &verdict.Error{Code: verdict.CodeTimeLimit, Message: "it takes too long"}
@@ -40,20 +41,20 @@ func TestASlowRunKeepsNobodyWaiting(t *testing.T) {
 func TestShortRunsOvertakeForALimitedTime(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	c.NewClient().Join("Early").SubmitTicks(recording.MaxTicks)
-	c.Wait(web.MaxHandicap)
+	c.Wait(workshop.MaxHandicap)
 	if OnPostgres { // River uses the real clock
-		Execute(t, c.Store, "UPDATE river_job SET scheduled_at = scheduled_at - make_interval(secs => ?)", web.MaxHandicap.Seconds())
+		Execute(t, c.Store, "UPDATE river_job SET scheduled_at = scheduled_at - make_interval(secs => ?)", workshop.MaxHandicap.Seconds())
 	}
 	c.NewClient().Join("Long").SubmitTicks(300_000)
 	c.NewClient().Join("Short").SubmitTicks(500)
 	var order []int
 	c.Judging.Workers = 1
-	c.Judge = func(_ context.Context, _ string, _ *web.Edition, decode DecodeFunc) (any, error) {
+	c.Judge = func(_ context.Context, _ string, _ *workshop.Edition, decode DecodeFunc) (any, error) {
 		rec, err := decode()
 		order = append(order, rec.Ticks)
 		return Object{}, err
 	}
-	c.GradeUntil(web.StateJudged, c.Judging)
+	c.GradeUntil(workshop.StateJudged, c.Judging)
 	if want := []int{recording.MaxTicks, 500, 300_000}; !slices.Equal(order, want) {
 		t.Errorf("graded runs of %v ticks, want %v", order, want)
 	}
@@ -68,7 +69,7 @@ func TestOneLearnerOccupiesOneWorker(t *testing.T) {
 	ana.SubmitTicks(300_000)
 	anaDone := make(chan struct{})
 	c.Judging.Workers = 2
-	c.Judge = func(ctx context.Context, client string, _ *web.Edition, _ DecodeFunc) (any, error) {
+	c.Judge = func(ctx context.Context, client string, _ *workshop.Edition, _ DecodeFunc) (any, error) {
 		if client == web.ClientPrefix+ana.Learner {
 			close(anaDone)
 		}
@@ -80,16 +81,16 @@ func TestOneLearnerOccupiesOneWorker(t *testing.T) {
 	}
 	if OnPostgres { // two River clients
 		c.Judging.Workers = 1
-		c.GradeUntil(web.StateJudged, c.Judging, c.Judging)
+		c.GradeUntil(workshop.StateJudged, c.Judging, c.Judging)
 	} else {
-		c.GradeUntil(web.StateJudged, c.Judging)
+		c.GradeUntil(workshop.StateJudged, c.Judging)
 	}
 }
 
 // TestManyEndlessRunsStarveNobody: more people than the judge begins worlds hand in runs that
 // never end, and somebody's honest run comes to the judge all the same.
 func TestManyEndlessRunsStarveNobody(t *testing.T) {
-	r := NewRoom(t, func(ctx context.Context, client string, e *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	r := NewRoom(t, func(ctx context.Context, client string, e *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		if rec, err := decode(); err == nil && len(rec.Inputs) == 9 {
 			<-ctx.Done()
 			return nil, ctx.Err()

@@ -9,6 +9,8 @@ import (
 	"net/url"
 	"slices"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 func (c *call) showGrades() error {
@@ -42,7 +44,7 @@ func (c *call) showGrades() error {
 	}
 	data := view{"Book": book, "Columns": columns, "Unknown": len(unknown), "Held": len(book.Held()), "Pending": pending}
 	data["Stalled"] = len(stalled)
-	rows := slices.DeleteFunc(slices.Clone(book.Rows), func(row *Row) bool { return !row.Matches(c.QueryParam("q")) })
+	rows := slices.DeleteFunc(slices.Clone(book.Rows), func(row *workshop.Row) bool { return !row.Matches(c.QueryParam("q")) })
 	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
 	if data["Delay"], err = c.Store.GradingDelay(c.ctx(), c.workshop.ID); err != nil {
 		return err
@@ -88,7 +90,7 @@ func (c *call) showGrade() error {
 	slices.SortFunc(policy.Hints, time.Time.Compare)
 	data := view{
 		"Learner": l, "Edition": e, "Standing": result, "Summary": result.Summary(e.Points, work != nil), "Work": work,
-		"Policy": policy, "Runs": slices.DeleteFunc(runs, func(run *Submission) bool { return !rules.Score(l, run) }),
+		"Policy": policy, "Runs": slices.DeleteFunc(runs, func(run *workshop.Submission) bool { return !rules.Score(l, run) }),
 	}
 	if data["Changes"], err = c.Store.Marks(ctx, l.ID, e.ID); err != nil {
 		return err
@@ -122,7 +124,7 @@ func (c *call) exportGrades() error {
 		name, kind = "grades.json", "application/json"
 		err = book.JSON(&text)
 	default:
-		err = ErrNone
+		err = workshop.ErrNone
 	}
 	if err != nil {
 		return err
@@ -133,13 +135,13 @@ func (c *call) exportGrades() error {
 // downloadRun downloads a submission, or a saved run that was not submitted.
 func (c *call) downloadRun() error {
 	text, err := c.Store.Recording(c.ctx(), c.workshop.ID, c.Param("run"))
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		text, err = c.Store.SavedRecording(c.ctx(), c.workshop, c.Param("run"))
 	}
 	if err != nil {
 		return err
 	}
-	if script, ok := bytes.CutPrefix(text, []byte(ScriptMark)); ok {
+	if script, ok := bytes.CutPrefix(text, []byte(workshop.ScriptMark)); ok {
 		return c.attachment("runbook.sh", "text/plain; charset=utf-8", script)
 	}
 	return c.attachment("run.json", "application/json", text)
@@ -147,7 +149,7 @@ func (c *call) downloadRun() error {
 
 // overrideGrade overrides a grade.
 func (c *call) overrideGrade() error {
-	m := Mark{Learner: c.FormValue("learner"), Exercise: c.FormValue("exercise"), Reason: c.FormValue("reason")}
+	m := workshop.Mark{Learner: c.FormValue("learner"), Exercise: c.FormValue("exercise"), Reason: c.FormValue("reason")}
 	m.By = c.who.Instructor
 	if err := m.SetPoints(c.FormValue("points")); err != nil {
 		return err
@@ -159,7 +161,7 @@ func (c *call) overrideGrade() error {
 	page := "/grades/" + url.PathEscape(m.Learner) + "/" + e.ID
 	if c.wantsConfirmation() && m.Value() > float64(e.Points) {
 		return c.confirm(question{
-			Title: fmt.Sprintf("Give %s of %s?", FormatPoints(m.Value()), Count(e.Points, "point")), Cancel: page,
+			Title: fmt.Sprintf("Give %s of %s?", workshop.FormatPoints(m.Value()), workshop.Count(e.Points, "point")), Cancel: page,
 			Text: "That is more than the exercise is worth. Confirm only if you mean it as extra credit.",
 			Yes:  "Give extra credit",
 		})

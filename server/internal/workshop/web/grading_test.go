@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -70,7 +70,7 @@ func TestOpeningAndClosingKeepTheDates(t *testing.T) {
 		form string
 		wait time.Duration
 		want error
-	}{{"open=1", 0, nil}, {"", 0, web.ErrClosed}, {"open=1", 4 * time.Hour, web.ErrClosed}, {"open=1", time.Hour, nil}} {
+	}{{"open=1", 0, nil}, {"", 0, workshop.ErrClosed}, {"open=1", 4 * time.Hour, workshop.ErrClosed}, {"open=1", time.Hour, nil}} {
 		c.Staff("/closing", step.form)
 		c.Wait(step.wait)
 		if w := c.Workshop(); w.Open(c.Now, nil) != step.want || w.Rules != rules {
@@ -78,7 +78,7 @@ func TestOpeningAndClosingKeepTheDates(t *testing.T) {
 		}
 	}
 	c.Staff("/settings", "title=Course&closes="+c.In(-time.Minute))
-	if err := c.Workshop().Open(c.Now, nil); err != web.ErrClosed {
+	if err := c.Workshop().Open(c.Now, nil); err != workshop.ErrClosed {
 		t.Errorf("a new closing date has no effect: %v", err)
 	}
 }

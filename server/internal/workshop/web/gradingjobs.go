@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/server/internal/jobs"
 	"quorumlab/server/internal/postgres"
+	"quorumlab/server/internal/workshop"
 )
 
 // enqueue ensures that a learner who has waiting runs has a job. On SQLite, the submissions table is the queue.
@@ -22,14 +23,14 @@ func (s *Store) enqueue(tx *sql.Tx, learner string) error {
 	run, err := s.nextRunOf(ctx, tx, learner)
 	if err == nil {
 		// Backdating puts the job in order without delaying it.
-		at = at.Add(time.Duration(run.handicapMicros)*time.Microsecond - MaxHandicap - UnfinishedHandicap)
-	} else if errors.Is(err, ErrNone) {
+		at = at.Add(time.Duration(run.handicapMicros)*time.Microsecond - workshop.MaxHandicap - workshop.UnfinishedHandicap)
+	} else if errors.Is(err, workshop.ErrNone) {
 		// Look at postponed runs again soon, since new submissions will share this job.
 		at = at.Add(FirstBackoff)
 		_, err = nextRun(ctx, tx, nil, "learner = ?", learner)
 	}
 	if err != nil {
-		return IgnoreNone(err)
+		return workshop.IgnoreNone(err)
 	}
 	return s.jobs.Add(ctx, tx, learner, at)
 }
@@ -43,7 +44,8 @@ func (s *Store) EnqueueMissing(ctx context.Context) error {
 	missing, err := s.selectStrings(ctx, "SELECT learner FROM submissions WHERE state = 'waiting' EXCEPT "+jobs.QueuedLearners)
 	for _, learner := range missing {
 		if err == nil {
-			err = IgnoreNone(s.transact(ctx, lockLearner(learner), func(tx *sql.Tx) error { return s.enqueue(tx, learner) }))
+			err = workshop.IgnoreNone(s.transact(ctx, lockLearner(learner),
+				func(tx *sql.Tx) error { return s.enqueue(tx, learner) }))
 		}
 	}
 	return err
@@ -74,7 +76,7 @@ func (s *Store) WorkJobs(
 // CompleteJob ends a job and adds the learner's next one. If crashed is not nil, the same transaction postpones run for
 // that reason, so that a retry does not inherit the job's crashes. ctx must be the handler's.
 func (s *Store) CompleteJob(ctx context.Context, job Job, run *QueuedRun, crashed error) error {
-	return IgnoreNone(s.transact(ctx, lockLearner(job.Learner), func(tx *sql.Tx) error {
+	return workshop.IgnoreNone(s.transact(ctx, lockLearner(job.Learner), func(tx *sql.Tx) error {
 		if crashed != nil {
 			if err := s.postponeIn(tx, run, crashed); err != nil {
 				return err

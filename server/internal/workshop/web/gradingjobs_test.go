@@ -6,14 +6,14 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 func TestASubmissionAndItsJobCommitTogether(t *testing.T) {
 	PostgresOnly(t)
 	c := NewCourse(t, "task="+QueuedTask)
-	run, err := web.NewRawUpload(c.NewClient().Join("Ana").Learner, QueuedTask, []byte(web.ScriptMark+"good"))
+	run, err := workshop.NewRawUpload(c.NewClient().Join("Ana").Learner, QueuedTask, []byte(workshop.ScriptMark+"good"))
 	NoError(t, err)
 	for rows, outcome := range []error{errors.New("roll back"), nil} {
 		_ = c.Store.SubmitAndEndWith(t.Context(), run, outcome)
@@ -23,5 +23,5 @@ func TestASubmissionAndItsJobCommitTogether(t *testing.T) {
 		}
 	}
 	Execute(t, c.Store, "DELETE FROM river_job") // as after `class move`
-	c.GradeUntil(web.StateJudged, c.Judging)
+	c.GradeUntil(workshop.StateJudged, c.Judging)
 }

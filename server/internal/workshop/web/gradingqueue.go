@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // After an attempt without a result, a run waits for FirstBackoff. The wait doubles with each further attempt.
@@ -18,7 +20,7 @@ const (
 
 // SQL expressions on submissions.
 var (
-	totalHandicap = fmt.Sprintf("(handicap + unfinished * %d)", UnfinishedHandicap.Microseconds())
+	totalHandicap = fmt.Sprintf("(handicap + unfinished * %d)", workshop.UnfinishedHandicap.Microseconds())
 	// isStalled matches the runs that staff should know about.
 	isStalled = fmt.Sprintf("state IN ('failed', 'waiting') AND postponed >= %d", MaxFailures)
 )
@@ -28,17 +30,18 @@ const isReady = "(postponed = 0 OR ready_at <= ?1)"
 
 // QueuedRun is a submission that is waiting for its result.
 type QueuedRun struct {
-	Submission
+	workshop.Submission
 	Lab                 string // SHA-256
 	handicapMicros      int64
 	Postponed, Failures int // attempts without a result, and those of them that count against the run
 }
 
-// nextRun returns the first waiting run that matches a condition and is not skipped, or [ErrNone]. skip may be nil.
+// nextRun returns the first waiting run that matches a condition and is not skipped, or [workshop.ErrNone]. skip may be
+// nil.
 func nextRun(
 	ctx context.Context, db querier, skip func(id, learner string) bool, where string, args ...any,
 ) (*QueuedRun, error) {
-	run, found := &QueuedRun{Submission: Submission{State: StateWaiting}}, errors.New("found")
+	run, found := &QueuedRun{Submission: workshop.Submission{State: workshop.StateWaiting}}, errors.New("found")
 	err := eachRow(ctx, db, func(scan scanFunc) error {
 		err := scan(&run.ID, &run.Learner, &run.Exercise, &run.Lab, &run.Postponed, &run.Failures, &run.handicapMicros)
 		if err != nil || skip != nil && skip(run.ID, run.Learner) {
@@ -51,23 +54,26 @@ func nextRun(
 	case errors.Is(err, found):
 		return run, nil
 	case err == nil:
-		return nil, ErrNone
+		return nil, workshop.ErrNone
 	}
 	return nil, err
 }
 
-// NextReady returns the first waiting run that is neither postponed nor skipped, or [ErrNone].
+// NextReady returns the first waiting run that is neither postponed nor skipped, or [workshop.ErrNone].
 func (s *Store) NextReady(ctx context.Context, skip func(id, learner string) bool) (*QueuedRun, error) {
 	return nextRun(ctx, s.read, skip, isReady, s.micros())
 }
 
-// NextReadyOf returns the first waiting run of a learner entry that is not postponed, or [ErrNone].
+// NextReadyOf returns the first waiting run of a learner entry that is not postponed, or [workshop.ErrNone].
 func (s *Store) NextReadyOf(ctx context.Context, learner string) (*QueuedRun, error) {
 	return s.nextRunOf(ctx, s.read, learner)
 }
 
-// Next returns the first waiting run that is not skipped, with its text, or [ErrNone]. It includes postponed runs.
-func (s *Store) Next(ctx context.Context, skip func(id, learner string) bool) (one *Submission, text []byte, err error) {
+// Next returns the first waiting run that is not skipped, with its text, or [workshop.ErrNone]. It includes postponed
+// runs.
+func (s *Store) Next(
+	ctx context.Context, skip func(id, learner string) bool,
+) (one *workshop.Submission, text []byte, err error) {
 	run, err := nextRun(ctx, s.read, skip, "TRUE")
 	if err != nil {
 		return nil, nil, err
@@ -82,17 +88,17 @@ func (s *Store) SubmissionText(ctx context.Context, id string) ([]byte, error) {
 	if err := s.read.QueryRowContext(ctx, "SELECT recording FROM submissions WHERE id = ?", id).Scan(&packed); err != nil {
 		return nil, translateNoRows(err)
 	}
-	return Decompress(packed)
+	return workshop.Decompress(packed)
 }
 
 // Judged stores the result of a run, unless it already has one.
-func (s *Store) Judged(ctx context.Context, one *Submission) error {
+func (s *Store) Judged(ctx context.Context, one *workshop.Submission) error {
 	_, err := s.RecordResult(ctx, one)
 	return err
 }
 
 // RecordResult stores the result of a run. It reports false if the run already has one, which then stays.
-func (s *Store) RecordResult(ctx context.Context, one *Submission) (recorded bool, err error) {
+func (s *Store) RecordResult(ctx context.Context, one *workshop.Submission) (recorded bool, err error) {
 	err = s.transact(ctx, lockLearner(one.Learner), func(tx *sql.Tx) (err error) {
 		recorded, err = updateRun(tx, one, "state = 'waiting'",
 			"state = ?, passed = ?, points = ?, most = ?, verdict = ?, last_error = ''",
@@ -112,7 +118,7 @@ func (s *Store) PostponeRun(ctx context.Context, run *QueuedRun, why error) erro
 
 func (s *Store) postponeIn(tx *sql.Tx, run *QueuedRun, why error) error {
 	if run.Failures >= MaxFailures {
-		run.State = StateFailed
+		run.State = workshop.StateFailed
 	}
 	readyAt := s.now().Add(FirstBackoff << min(run.Postponed, maxDoublings))
 	_, err := updateRun(tx, &run.Submission, "state = 'waiting'",
@@ -122,7 +128,7 @@ func (s *Store) postponeIn(tx *sql.Tx, run *QueuedRun, why error) error {
 }
 
 // RetryRun queues a stalled run as if it were new. It does nothing to other runs.
-func (s *Store) RetryRun(ctx context.Context, run *Submission) error {
+func (s *Store) RetryRun(ctx context.Context, run *workshop.Submission) error {
 	return s.transactUsingReserve(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
 		_, err := updateRun(tx, run, isStalled, "state = 'waiting', postponed = 0, failures = 0, ready_at = ?", s.micros())
 		if err != nil {
@@ -133,7 +139,7 @@ func (s *Store) RetryRun(ctx context.Context, run *Submission) error {
 }
 
 // updateRun changes a submission if it matches a condition.
-func updateRun(tx *sql.Tx, run *Submission, where, set string, args ...any) (matched bool, err error) {
+func updateRun(tx *sql.Tx, run *workshop.Submission, where, set string, args ...any) (matched bool, err error) {
 	result, err := tx.Exec("UPDATE submissions SET "+set+" WHERE id = ? AND "+where, append(args, run.ID)...)
 	if err != nil {
 		return false, err
@@ -151,7 +157,7 @@ func storableText(text string) string {
 
 // StalledRun is a run that has no result after several attempts.
 type StalledRun struct {
-	Submission
+	workshop.Submission
 	Person, Name, Title, LastError string
 }
 
@@ -173,7 +179,7 @@ const NoticeableDelay = 3 * time.Minute
 func (s *Store) GradingDelay(ctx context.Context, workshopID string) (time.Duration, error) {
 	var oldest time.Time
 	err := s.read.QueryRowContext(ctx, `SELECT coalesce(min(sent), 0) FROM submissions
-		WHERE state = ?2 AND unfinished = 0 AND learner IN `+workshopEntries, workshopID, StateWaiting).Scan(timeColumn{&oldest})
+		WHERE state = ?2 AND unfinished = 0 AND learner IN `+workshopEntries, workshopID, workshop.StateWaiting).Scan(timeColumn{&oldest})
 	if err != nil || oldest.IsZero() || s.now().Sub(oldest) < NoticeableDelay {
 		return 0, err
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // guessLimiter slows down who guesses names, passwords and codes.
@@ -37,7 +39,7 @@ func (a *guessLimiter) fail(from string, now time.Time) {
 	a.failed[from] = append(a.recent(from, now), now)
 }
 
-var errAttempts = Invalid("too many failed attempts. Try again in ten minutes")
+var errAttempts = workshop.Invalid("too many failed attempts. Try again in ten minutes")
 
 // checkAttempts returns errAttempts if a client has guessed too often, on this server or all of them together.
 func (c *call) checkAttempts(client string) error {

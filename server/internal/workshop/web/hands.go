@@ -5,6 +5,8 @@ import (
 	"database/sql"
 	"net/http"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // HandLifetime keeps last week's hands out of today's queue.
@@ -54,7 +56,7 @@ func (c *call) setHand() error {
 	if err := c.readJSON(&request); err != nil {
 		return err
 	}
-	message, err := CleanText("a message", request.Message, false, MaxHandLength)
+	message, err := workshop.CleanText("a message", request.Message, false, workshop.MaxHandLength)
 	if err != nil {
 		return err
 	}
@@ -90,7 +92,7 @@ func (c *call) getHelpStatus() error {
 }
 
 // SetHand raises or lowers a learner's own hand. Changing the message keeps their place in the queue.
-func (s *Store) SetHand(ctx context.Context, l *Learner, raised bool, message string) error {
+func (s *Store) SetHand(ctx context.Context, l *workshop.Learner, raised bool, message string) error {
 	now := s.micros()
 	return s.transact(ctx, lockLearner(l.ID), func(tx *sql.Tx) error {
 		if err := markSeen(tx, l.ID, now); err != nil {
@@ -107,15 +109,15 @@ func (s *Store) SetHand(ctx context.Context, l *Learner, raised bool, message st
 }
 
 // LowerHand lowers a hand on behalf of staff. It returns ErrNone if the person is not in the workshop.
-func (s *Store) LowerHand(ctx context.Context, w *Workshop, learner string) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *Learner) (string, error) {
+func (s *Store) LowerHand(ctx context.Context, w *workshop.Workshop, learner string) error {
+	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		return "", lowerHand(tx, l.ID)
 	})
 }
 
 // HelpStatus returns a learner's "watchers" and, if there are any, the current "presentation", their "hand" and their
 // unread "notes". Every open page polls it, so the usual case, in which nothing is happening, takes one query.
-func (s *Store) HelpStatus(ctx context.Context, l *Learner) (map[string]any, error) {
+func (s *Store) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string]any, error) {
 	now := s.now()
 	status, watchers, unread := map[string]any{}, []string{}, false
 	err := s.each(ctx, func(scan scanFunc) error {

@@ -2,64 +2,17 @@ package web
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"slices"
 	"strings"
-	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 )
-
-// Same are people whose runs of an exercise are alike.
-type Same struct {
-	Task  string
-	Names string
-	Runs  string // the IDs of one submission per person, separated by commas
-}
-
-const (
-	maxCompared = 200                                       // inputs whose timing is compared
-	leastDeeds  = 4                                         // fewer inputs are alike by chance
-	sameMoment  = 50 * time.Millisecond                     // between two inputs, compared in two runs
-	sameTicks   = int(sameMoment / (10 * time.Millisecond)) // as the recording counts
-)
-
-// commandsHash is a hash of what was typed in a run, whatever names and values the learner's own
-// version has. It is empty for a run too short to say anything.
-func commandsHash(rec *recording.Recording, e *Edition, own *Variant) string {
-	words := own.words(&e.Variants[0])
-	if len(e.Incidents) > 0 { // the solutions of different causes do not correspond word for word
-		words = strings.NewReplacer()
-	}
-	var typed []string
-	for _, c := range CommandsIn(rec) {
-		typed = append(typed, words.Replace(c.Text))
-	}
-	if len(typed) < leastDeeds {
-		return ""
-	}
-	sum := sha256.Sum256([]byte(strings.Join(typed, "\n")))
-	return hex.EncodeToString(sum[:])
-}
-
-// words replaces what is the variant's own by what another one has in its place: their
-// solutions differ in nothing else.
-func (v *Variant) words(other *Variant) *strings.Replacer {
-	mine, theirs := strings.Fields(v.Solution), strings.Fields(other.Solution)
-	var pairs []string
-	for i := range min(len(mine), len(theirs)) {
-		if mine[i] != theirs[i] && !slices.Contains(pairs, mine[i]) {
-			pairs = append(pairs, mine[i], theirs[i])
-		}
-	}
-	return strings.NewReplacer(pairs...)
-}
 
 // Same finds runs of different people that have the same commands with the same pauses.
-func (s *Store) Same(ctx context.Context, book *Gradebook) (all []Same, err error) {
-	var people []*Learner
+func (s *Store) Same(ctx context.Context, book *workshop.Gradebook) (all []workshop.Same, err error) {
+	var people []*workshop.Learner
 	for _, row := range book.Rows {
 		people = append(people, row.Learner)
 	}
@@ -69,7 +22,7 @@ func (s *Store) Same(ctx context.Context, book *Gradebook) (all []Same, err erro
 	groups := map[[2]string][]timedRun{}
 	err = entriesOf(people).each(ctx, s.read, `SELECT learner, exercise, deeds, id, pauses FROM submissions
 		WHERE deeds <> '' AND learner IN {entries} ORDER BY sent, id`, []any{&key[0], &key[1], &run.id, &run.stored},
-		func(l *Learner) {
+		func(l *workshop.Learner) {
 			if run.learner = l; groups[key] == nil {
 				order = append(order, key)
 			}
@@ -79,7 +32,7 @@ func (s *Store) Same(ctx context.Context, book *Gradebook) (all []Same, err erro
 		return nil, err
 	}
 	for _, key := range order {
-		column := slices.IndexFunc(book.Editions, func(e *Edition) bool { return e.ID == key[0] })
+		column := slices.IndexFunc(book.Editions, func(e *workshop.Edition) bool { return e.ID == key[0] })
 		if column < 0 || len(groups[key]) < 2 {
 			continue
 		}
@@ -92,7 +45,7 @@ func (s *Store) Same(ctx context.Context, book *Gradebook) (all []Same, err erro
 			for _, run := range cluster {
 				names, ids = append(names, run.learner.Name), append(ids, run.id)
 			}
-			all = append(all, Same{
+			all = append(all, workshop.Same{
 				Task: book.Editions[column].Title, Names: strings.Join(names, ", "), Runs: strings.Join(ids, ","),
 			})
 		}
@@ -101,7 +54,7 @@ func (s *Store) Same(ctx context.Context, book *Gradebook) (all []Same, err erro
 }
 
 type timedRun struct {
-	learner    *Learner
+	learner    *workshop.Learner
 	id, stored string
 	pauses     []int
 }
@@ -115,10 +68,10 @@ func (s *Store) clusterByTiming(ctx context.Context, workshopID string, runs []t
 			if err != nil {
 				return nil, err
 			}
-			run.pauses = PausesIn(rec)
+			run.pauses = workshop.PausesIn(rec)
 		}
 		i := slices.IndexFunc(clusters, func(cluster []timedRun) bool {
-			return slices.ContainsFunc(cluster, func(other timedRun) bool { return SamePauses(run.pauses, other.pauses) })
+			return slices.ContainsFunc(cluster, func(other timedRun) bool { return workshop.SamePauses(run.pauses, other.pauses) })
 		})
 		if i < 0 {
 			clusters = append(clusters, []timedRun{run})
@@ -129,7 +82,7 @@ func (s *Store) clusterByTiming(ctx context.Context, workshopID string, runs []t
 	return slices.DeleteFunc(clusters, func(cluster []timedRun) bool { return len(cluster) < 2 }), nil
 }
 
-// ParsedRecording returns a submitted run of a workshop, or [ErrNone] if it is a script.
+// ParsedRecording returns a submitted run of a workshop, or [workshop.ErrNone] if it is a script.
 func (s *Store) ParsedRecording(ctx context.Context, workshopID, id string) (*recording.Recording, error) {
 	text, err := s.Recording(ctx, workshopID, id)
 	if err != nil {
@@ -137,45 +90,7 @@ func (s *Store) ParsedRecording(ctx context.Context, workshopID, id string) (*re
 	}
 	rec := &recording.Recording{}
 	if json.Unmarshal(text, rec) != nil {
-		return nil, ErrNone // a script
+		return nil, workshop.ErrNone // a script
 	}
 	return rec, nil
-}
-
-// Command is a line that a learner entered, with its virtual time.
-type Command struct {
-	At   time.Duration
-	Text string
-}
-
-// CommandsIn returns the lines that were entered in a run, in order.
-func CommandsIn(rec *recording.Recording) (all []Command) {
-	for _, input := range rec.Inputs {
-		var one struct{ Type, Text string }
-		if json.Unmarshal(input.Data, &one) == nil && (one.Type == "line" || one.Type == "lab") {
-			all = append(all, Command{time.Duration(input.Tick) * recording.TickMicros * time.Microsecond, one.Text})
-		}
-	}
-	return all
-}
-
-// PausesIn returns the ticks between the first inputs of a run.
-func PausesIn(rec *recording.Recording) (all []int) {
-	for i := 1; i < min(len(rec.Inputs), maxCompared); i++ {
-		all = append(all, rec.Inputs[i].Tick-rec.Inputs[i-1].Tick)
-	}
-	return all
-}
-
-// SamePauses reports whether two results of [PausesIn] differ by at most 50 ms at every input.
-func SamePauses(a, b []int) bool {
-	if len(a) != len(b) {
-		return false
-	}
-	for i := range a {
-		if d := a[i] - b[i]; d < -sameTicks || d > sameTicks {
-			return false
-		}
-	}
-	return true
 }

@@ -9,7 +9,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -44,7 +44,7 @@ func TestLearnersGetDifferentIncidents(t *testing.T) {
 func TestDebriefCountsAsSolutionForLaterRuns(t *testing.T) {
 	c := NewCourse(t, "task="+IncidentItem)
 	Execute(t, c.Store, "UPDATE workshops SET solution_cost = 100, partial_credit = 1")
-	c.Judge = func(ctx context.Context, _ string, e *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	c.Judge = func(ctx context.Context, _ string, e *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		verdict, err := PointPerCommand(ctx, "", e, decode)
 		verdict.(map[string]any)["debrief"] = []struct{}{{}}
 		return verdict, err

@@ -5,88 +5,26 @@ import (
 	"context"
 	"database/sql"
 	"slices"
-	"strings"
+
+	"quorumlab/server/internal/workshop"
 )
 
-// The drafts of a lesson are its progress.
-const (
-	LessonOpened = "opened"
-	LessonRead   = "read"
-)
-
-// IsLesson reports whether an item key names a lesson.
-func IsLesson(key string) bool { return strings.HasPrefix(key, LessonPrefix) }
-
-// Kinds of items.
-const (
-	LessonItem   = "lesson"
-	exerciseItem = "exercise"
-	ExamItem     = "exam" // one task of the exam
-)
-
-// LessonPrefix marks lessons where they share a namespace with exercises, because IDs can be equal.
-const LessonPrefix = "lesson:"
-
-// Item is a lesson or an exercise in a workshop.
-type Item struct {
-	Kind, ID, Section string
-	Lab               string
-	Edition           *Edition // only set on an exercise that is being added
-}
-
-// ItemOf returns the item that adds an exercise or exam task to a workshop, to be run in a lab.
-func ItemOf(e *Edition, lab string) *Item {
-	if e.Exam {
-		return &Item{Kind: ExamItem, ID: e.ID, Lab: lab, Edition: e}
-	}
-	return &Item{Kind: exerciseItem, ID: e.ID, Lab: lab, Edition: e}
-}
-
-// Key identifies the item in the API and in stored work.
-func (it *Item) Key() string {
-	if it.Kind == LessonItem {
-		return LessonPrefix + it.ID
-	}
-	return it.ID
-}
-
-// ExamUnit is the [Item.Unit] of all exam tasks. It is not a valid exercise ID.
-const ExamUnit = "exam:"
-
-// Unit identifies what staff add, move and remove as a whole.
-func (it *Item) Unit() string {
-	if it.Kind == ExamItem {
-		return ExamUnit
-	}
-	return it.Key()
-}
-
-// Item returns the item with a key or unit. If there is none, the result has no Kind.
-func (w *Workshop) Item(key string) Item {
-	for _, it := range w.Items {
-		if it.Key() == key || it.Unit() == key {
-			return *it
-		}
-	}
-	return Item{}
-}
-
-func (s *Store) loadItems(ctx context.Context, w *Workshop) (err error) {
-	w.Sections, err = selectAll(ctx, s.read, func(s *Section) []any {
+func (s *Store) loadItems(ctx context.Context, w *workshop.Workshop) (err error) {
+	w.Sections, err = selectAll(ctx, s.read, func(s *workshop.Section) []any {
 		return []any{&s.ID, &s.Title, timeColumn{&s.Opens}, timeColumn{&s.Due}, timeColumn{&s.Closes}}
 	}, "SELECT id, title, opens, due, closes FROM sections WHERE workshop = ? ORDER BY place, id", w.ID)
 	if err != nil {
 		return err
 	}
-	w.Items, err = selectAll(ctx, s.read, func(it *Item) []any {
+	w.Items, err = selectAll(ctx, s.read, func(it *workshop.Item) []any {
 		return []any{&it.Kind, &it.ID, &it.Section, &it.Lab, new(int)}
 	}, `SELECT kind, exercise, section, lab, place FROM tasks WHERE workshop = ?1 AND removed = 0
 		UNION ALL SELECT 'lesson', lesson, section, '', place FROM readings WHERE workshop = ?1 AND removed = 0
 		ORDER BY 5, 2`, w.ID)
-	slices.SortStableFunc(w.Items, func(a, b *Item) int { return w.SectionIndex(a.Section) - w.SectionIndex(b.Section) })
+	slices.SortStableFunc(w.Items, func(a, b *workshop.Item) int { return w.SectionIndex(a.Section) - w.SectionIndex(b.Section) })
 	for _, it := range w.Items {
 		it.Lab = cmp.Or(it.Lab, w.Lab)
-		if it.Kind == LessonItem {
+		if it.Kind == workshop.LessonItem {
 			w.Lessons = append(w.Lessons, it.ID)
 		} else {
 			w.Tasks = append(w.Tasks, it.ID)
@@ -99,9 +37,9 @@ const itemPlaces = `(SELECT place FROM tasks WHERE workshop = ?1 AND removed = 0
 	UNION ALL SELECT place FROM readings WHERE workshop = ?1 AND removed = 0) AS items`
 
 // insertItems appends items. A removed exercise returns in the version that its runs were made for.
-func insertItems(tx *sql.Tx, workshopID string, items []*Item) error {
+func insertItems(tx *sql.Tx, workshopID string, items []*workshop.Item) error {
 	if len(items) == 0 {
-		return Invalid("choose at least one lesson or exercise")
+		return workshop.Invalid("choose at least one lesson or exercise")
 	}
 	var place int
 	if err := tx.QueryRow("SELECT coalesce(max(place) + 1, 0) FROM "+itemPlaces, workshopID).Scan(&place); err != nil {
@@ -112,13 +50,14 @@ func insertItems(tx *sql.Tx, workshopID string, items []*Item) error {
 			return err
 		}
 	}
-	return checkCount(tx, MaxItems, Invalid("a workshop can have at most %d lessons and exercises", MaxItems),
+	return checkCount(tx, workshop.MaxItems,
+		workshop.Invalid("a workshop can have at most %d lessons and exercises", workshop.MaxItems),
 		"SELECT count(*) FROM "+itemPlaces, workshopID)
 }
 
-func insertItem(tx *sql.Tx, workshopID string, it *Item, place int) error {
+func insertItem(tx *sql.Tx, workshopID string, it *workshop.Item, place int) error {
 	const restore = " DO UPDATE SET removed = 0, place = excluded.place, section = excluded.section"
-	if it.Kind == LessonItem {
+	if it.Kind == workshop.LessonItem {
 		_, err := tx.Exec(`INSERT INTO readings (workshop, lesson, place, section) VALUES (?, ?, ?, ?)
 			ON CONFLICT (workshop, lesson)`+restore, workshopID, it.ID, place, it.Section)
 		return err
@@ -137,9 +76,9 @@ func insertItem(tx *sql.Tx, workshopID string, it *Item, place int) error {
 }
 
 // updateItem sets columns of the item's row.
-func updateItem(tx *sql.Tx, workshopID string, it *Item, assignments string, args ...any) error {
+func updateItem(tx *sql.Tx, workshopID string, it *workshop.Item, assignments string, args ...any) error {
 	table, column := "tasks", "exercise"
-	if it.Kind == LessonItem {
+	if it.Kind == workshop.LessonItem {
 		table, column = "readings", "lesson"
 	}
 	_, err := tx.Exec("UPDATE "+table+" SET "+assignments+" WHERE workshop = ? AND "+column+" = ?",
@@ -148,14 +87,14 @@ func updateItem(tx *sql.Tx, workshopID string, it *Item, assignments string, arg
 }
 
 // AddItems appends items to a workshop. titles describes them in the history.
-func (s *Store) AddItems(ctx context.Context, w *Workshop, items []*Item, titles string) error {
+func (s *Store) AddItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, titles string) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		return "Added " + titles, insertItems(tx, w.ID, items)
 	})
 }
 
 // RemoveUnit takes an item or the exam out of the workshop and the gradebook. Its work stays stored.
-func (s *Store) RemoveUnit(ctx context.Context, w *Workshop, unit, title string) error {
+func (s *Store) RemoveUnit(ctx context.Context, w *workshop.Workshop, unit, title string) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (what string, err error) {
 		for _, it := range w.Items {
 			if err == nil && it.Unit() == unit {
@@ -167,7 +106,7 @@ func (s *Store) RemoveUnit(ctx context.Context, w *Workshop, unit, title string)
 }
 
 // ArrangeItems stores the order and the sections of items.
-func (s *Store) ArrangeItems(ctx context.Context, w *Workshop, items []*Item, what string) error {
+func (s *Store) ArrangeItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, what string) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (_ string, err error) {
 		for place, it := range items {
 			if err == nil {

@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // units returns a workshop's items, with the exam's tasks as one.
@@ -15,7 +17,7 @@ func (c *call) units() (units []itemInfo, err error) {
 			units[i].Points += it.Points
 			continue
 		}
-		if it.Kind == ExamItem {
+		if it.Kind == workshop.ExamItem {
 			it.Title, it.Minutes = "all tasks", c.examMinutes(c.workshop)
 		}
 		units = append(units, it)
@@ -28,7 +30,7 @@ func (c *call) showItems() error {
 	if err != nil {
 		return err
 	}
-	forms := append(slices.Clone(c.workshop.Sections), &Section{})
+	forms := append(slices.Clone(c.workshop.Sections), &workshop.Section{})
 	return c.renderInWorkshop(http.StatusOK, "items", view{"Units": units, "SectionForms": forms})
 }
 
@@ -42,7 +44,7 @@ func (c *call) arrangeItems() error {
 	ranks, sections, history := map[string]int{}, map[string]string{}, []string{"Rearranged the content"}
 	for i, u := range units {
 		unit, position := u.Unit(), i+1
-		if err := readNumbers(form, NewNumberSetting("position:"+unit, "a position", &position, MaxItems)); err != nil {
+		if err := readNumbers(form, workshop.NewNumberSetting("position:"+unit, "a position", &position, workshop.MaxItems)); err != nil {
 			return err
 		}
 		position += bit(form.Get("down") == unit) - bit(form.Get("up") == unit)
@@ -50,16 +52,16 @@ func (c *call) arrangeItems() error {
 		ranks[unit], sections[unit] = 3*position+cmp.Compare(position, i+1), u.Section
 		if to := form.Get("section:" + unit); form.Has("section:"+unit) && to != u.Section {
 			if to != "" && w.Section(to) == nil {
-				return Invalid("a section was deleted in the meantime. Reload the page")
+				return workshop.Invalid("a section was deleted in the meantime. Reload the page")
 			}
 			sections[unit] = to
-			history = append(history, "moved "+u.Label()+" to "+cmp.Or(w.Section(to), &Section{Title: "no section"}).Title)
+			history = append(history, "moved "+u.Label()+" to "+cmp.Or(w.Section(to), &workshop.Section{Title: "no section"}).Title)
 		}
 	}
 	for _, it := range w.Items {
 		it.Section = sections[it.Unit()]
 	}
-	slices.SortStableFunc(w.Items, func(a, b *Item) int { return ranks[a.Unit()] - ranks[b.Unit()] })
+	slices.SortStableFunc(w.Items, func(a, b *workshop.Item) int { return ranks[a.Unit()] - ranks[b.Unit()] })
 	err = c.Store.ArrangeItems(c.ctx(), w, w.Items, strings.Join(history, "; "))
 	if moved := w.Item(form.Get("up") + form.Get("down")); err == nil && moved.Kind != "" {
 		return c.redirectTo("/items#item-" + moved.Unit())
@@ -74,7 +76,7 @@ func (c *call) showCatalog() error {
 func (c *call) addItems() error {
 	section := c.FormValue("section")
 	if section != "" && c.workshop.Section(section) == nil {
-		return ErrNone
+		return workshop.ErrNone
 	}
 	items, titles, err := c.chosenItems(c.catalog(c.workshop, c.Request().Form), section)
 	if err != nil {
@@ -87,7 +89,7 @@ func (c *call) removeItem() error {
 	units, err := c.units()
 	i := slices.IndexFunc(units, func(u itemInfo) bool { return u.Unit() == c.FormValue("item") })
 	if err != nil || i < 0 {
-		return cmp.Or(err, ErrNone)
+		return cmp.Or(err, workshop.ErrNone)
 	}
 	if c.wantsConfirmation() {
 		return c.confirm(question{
@@ -100,10 +102,10 @@ func (c *call) removeItem() error {
 
 func (c *call) saveSection() error {
 	form := c.Request().Form
-	s := Section{ID: form.Get("section"), Title: form.Get("title")}
-	position := cmp.Or(c.workshop.SectionIndex(s.ID)+1, MaxSections)
+	s := workshop.Section{ID: form.Get("section"), Title: form.Get("title")}
+	position := cmp.Or(c.workshop.SectionIndex(s.ID)+1, workshop.MaxSections)
 	err := cmp.Or(readDates(form, &s.Opens, &s.Due, &s.Closes),
-		readNumbers(form, NewNumberSetting("position", "the position", &position, MaxItems)))
+		readNumbers(form, workshop.NewNumberSetting("position", "the position", &position, workshop.MaxItems)))
 	if err != nil {
 		return err
 	}
@@ -113,7 +115,7 @@ func (c *call) saveSection() error {
 func (c *call) deleteSection() error {
 	s := c.workshop.Section(c.FormValue("section"))
 	if s == nil {
-		return ErrNone
+		return workshop.ErrNone
 	}
 	if c.wantsConfirmation() {
 		return c.confirm(question{

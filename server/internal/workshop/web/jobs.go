@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 const (
@@ -27,7 +29,7 @@ func (j *Judging) handle(ctx context.Context, job Job) error {
 	} else if err == nil {
 		err = j.attemptRun(ctx, run)
 	}
-	if IgnoreNone(err) != nil {
+	if workshop.IgnoreNone(err) != nil {
 		return err
 	}
 	return j.store.CompleteJob(ctx, job, run, crashed)

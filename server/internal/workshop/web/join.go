@@ -5,41 +5,21 @@ import (
 	"database/sql"
 	"errors"
 	"slices"
-	"strings"
 
 	"quorumlab/server/internal/personname"
+	"quorumlab/server/internal/workshop"
 )
-
-// Errors of joining.
-var (
-	ErrFull  = Invalid("a workshop can have at most %d people", MaxLearners)
-	ErrTaken = Invalid("someone with this name has already joined. If that was you, use your personal link, " +
-		"or ask your instructor for a new one. Otherwise, add an initial to your name")
-	ErrNamesakes = Invalid("several people on the roster have this name. " +
-		"Enter your email address or student ID as it is on the roster, or use your personal link")
-)
-
-// SimilarNameError is returned when the learner must say whether they are the person with this name.
-// "Li Wang" and "Wang Li" can be different people, so the server does not guess.
-type SimilarNameError string
-
-func (n SimilarNameError) Error() string { return "the workshop has a similar name: " + string(n) }
-
-// JoinRequest is what a learner entered in the join form.
-type JoinRequest struct {
-	Name        string
-	Identifier  string // tells namesakes on the roster apart
-	SomeoneElse bool   // the answer to a SimilarNameError error
-}
 
 // Join adds a person to a workshop or claims their roster entry, and returns their personal link's secret.
-func (s *Store) Join(ctx context.Context, w *Workshop, name string) (l *Learner, word string, err error) {
-	return s.JoinWith(ctx, w, JoinRequest{Name: name, SomeoneElse: true})
+func (s *Store) Join(ctx context.Context, w *workshop.Workshop, name string) (l *workshop.Learner, word string, err error) {
+	return s.JoinWith(ctx, w, workshop.JoinRequest{Name: name, SomeoneElse: true})
 }
 
 // JoinWith is [Store.Join], but can ask about a similar name, and tell namesakes apart by their roster IDs.
-func (s *Store) JoinWith(ctx context.Context, w *Workshop, request JoinRequest) (l *Learner, word string, err error) {
-	if request.Name, err = CleanName(request.Name); err != nil {
+func (s *Store) JoinWith(
+	ctx context.Context, w *workshop.Workshop, request workshop.JoinRequest,
+) (l *workshop.Learner, word string, err error) {
+	if request.Name, err = workshop.CleanName(request.Name); err != nil {
 		return nil, "", err
 	}
 	err = s.transactIfReady(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
@@ -53,7 +33,7 @@ func (s *Store) JoinWith(ctx context.Context, w *Workshop, request JoinRequest) 
 		}
 		// An extension keeps the workshop open for its owner only.
 		closed := w.Open(s.now(), nil)
-		if closed != nil && !slices.ContainsFunc(similar, func(l *Learner) bool { return w.Open(s.now(), l) == nil }) {
+		if closed != nil && !slices.ContainsFunc(similar, func(l *workshop.Learner) bool { return w.Open(s.now(), l) == nil }) {
 			return closed
 		}
 		if l, err = request.Match(similar); err != nil {
@@ -63,7 +43,7 @@ func (s *Store) JoinWith(ctx context.Context, w *Workshop, request JoinRequest) 
 			return err
 		}
 		if l == nil {
-			l = &Learner{Workshop: w.ID, Name: request.Name, Seen: s.now()}
+			l = &workshop.Learner{Workshop: w.ID, Name: request.Name, Seen: s.now()}
 			if word, err = s.admit(tx, l); err != nil {
 				return err
 			}
@@ -79,57 +59,16 @@ func (s *Store) JoinWith(ctx context.Context, w *Workshop, request JoinRequest) 
 	return l, word, err
 }
 
-// Match returns the unclaimed roster entry that the request identifies, or nil for a new person.
-func (r JoinRequest) Match(similar []*Learner) (*Learner, error) {
-	var same []*Learner
-	for _, l := range similar {
-		if l.Entry = l.EntryNamed(r.Name); l.Entry != "" {
-			same = append(same, l)
-		}
-	}
-	unclaimed := func(l *Learner) bool { return l.Seen.IsZero() }
-	if len(same) > 1 && slices.ContainsFunc(same, unclaimed) {
-		same = slices.DeleteFunc(same, func(l *Learner) bool { return !l.identifiedBy(r.Identifier) })
-		if len(same) != 1 {
-			return nil, ErrNamesakes
-		}
-	}
-	switch {
-	case len(same) == 1 && unclaimed(same[0]):
-		return same[0], nil
-	case len(same) > 0:
-		return nil, ErrTaken
-	case len(similar) > 0 && !r.SomeoneElse:
-		return nil, SimilarNameError(similar[max(0, slices.IndexFunc(similar, unclaimed))].Name)
-	}
-	return nil, nil
-}
-
-// EntryNamed returns the ID of the person's entry with this name, or "".
-func (l *Learner) EntryNamed(name string) string {
-	for _, entry := range append([]*Learner{l}, l.Aliases()...) {
-		if personname.Equal(entry.Name, name) {
-			return entry.ID
-		}
-	}
-	return ""
-}
-
-func (l *Learner) identifiedBy(text string) bool {
-	text = strings.TrimSpace(text)
-	return text != "" && (strings.EqualFold(text, l.Key) || strings.EqualFold(text, l.Email))
-}
-
 // Try returns the learner as whom a staff member previews a workshop.
-func (s *Store) Try(ctx context.Context, w *Workshop) (l *Learner, err error) {
+func (s *Store) Try(ctx context.Context, w *workshop.Workshop) (l *workshop.Learner, err error) {
 	err = s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) (err error) {
 		key := w.Actor()
 		if key == w.Instructor {
 			key = ""
 		}
 		l, err = first(loadPeople(ctx, tx, "workshop = ? AND trial = 1 AND key = ?", w.ID, key))
-		if errors.Is(err, ErrNone) {
-			l = &Learner{Workshop: w.ID, Name: "Preview", Key: key, Trial: true, Seen: s.now()}
+		if errors.Is(err, workshop.ErrNone) {
+			l = &workshop.Learner{Workshop: w.ID, Name: "Preview", Key: key, Trial: true, Seen: s.now()}
 			_, err = s.admit(tx, l)
 		}
 		return err
@@ -138,15 +77,15 @@ func (s *Store) Try(ctx context.Context, w *Workshop) (l *Learner, err error) {
 }
 
 // admit inserts an entry and returns its personal link's secret.
-func (s *Store) admit(tx *sql.Tx, l *Learner) (word string, err error) {
-	if l.Name, err = CleanName(l.Name); err != nil {
+func (s *Store) admit(tx *sql.Tx, l *workshop.Learner) (word string, err error) {
+	if l.Name, err = workshop.CleanName(l.Name); err != nil {
 		return "", err
 	}
 	if err := requireRow(tx, "workshops", l.Workshop); err != nil {
 		return "", err
 	}
-	word, hash := NewSecret()
-	l.ID, l.Joined = NewID(), s.now()
+	word, hash := workshop.NewSecret()
+	l.ID, l.Joined = workshop.NewID(), s.now()
 	_, err = tx.Exec(`INSERT INTO learners
 		(id, workshop, name, name_key, hash, key, email, lms, until, trial, merged, joined, seen)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, '', ?, ?)`,
@@ -160,7 +99,7 @@ const countPeople = "SELECT count(*) FROM learners WHERE merged = '' AND trial =
 
 // checkCapacity fails a transaction that has added too many people.
 func checkCapacity(tx *sql.Tx, workshopID string) error {
-	return checkCount(tx, MaxLearners, ErrFull, countPeople+"?", workshopID)
+	return checkCount(tx, workshop.MaxLearners, workshop.ErrFull, countPeople+"?", workshopID)
 }
 
 // CountJoined counts the people who have joined a workshop, without previews and deleted people.

@@ -5,13 +5,16 @@ import (
 	"net/http"
 
 	"quorumlab/server/class/sheet"
+	"quorumlab/server/internal/workshop"
 )
 
 func (c *call) showJoin() error { return c.renderJoin(http.StatusOK, nil) }
 
 func (c *call) renderJoin(status int, problem error) (err error) {
-	data := view{"Code": c.FormValue("code"), "Name": c.FormValue("name"), "Namesakes": errors.Is(problem, ErrNamesakes)}
-	if name, ok := errors.AsType[SimilarNameError](problem); ok {
+	data := view{
+		"Code": c.FormValue("code"), "Name": c.FormValue("name"), "Namesakes": errors.Is(problem, workshop.ErrNamesakes),
+	}
+	if name, ok := errors.AsType[workshop.SimilarNameError](problem); ok {
 		data["Similar"] = string(name)
 	} else {
 		data["Problem"] = problem
@@ -31,13 +34,13 @@ func (c *call) join() error {
 		return err
 	}
 	w, err := c.Store.ByCode(c.ctx(), c.FormValue("code"))
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		c.failAttempt(client)
-		return refuse(Invalid("no workshop has this code. Ask your instructor for the six-character code"))
+		return refuse(workshop.Invalid("no workshop has this code. Ask your instructor for the six-character code"))
 	} else if err != nil {
 		return err
 	}
-	request := JoinRequest{
+	request := workshop.JoinRequest{
 		Name: c.FormValue("name"), Identifier: c.FormValue("identifier"), SomeoneElse: c.FormValue("new") != "",
 	}
 	for _, entry := range c.session.Entries {
@@ -47,7 +50,7 @@ func (c *call) join() error {
 		}
 	}
 	l, word, err := c.Store.JoinWith(c.ctx(), w, request)
-	if _, asked := errors.AsType[SimilarNameError](err); asked || IsInvalid(err) {
+	if _, asked := errors.AsType[workshop.SimilarNameError](err); asked || workshop.IsInvalid(err) {
 		if request.Identifier != "" {
 			c.failAttempt(client)
 		}
@@ -55,7 +58,7 @@ func (c *call) join() error {
 	} else if err != nil {
 		return err
 	}
-	if err := c.beginSession(Person{Learner: l}); err != nil {
+	if err := c.beginSession(workshop.Person{Learner: l}); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/my/?link="+word)
@@ -64,12 +67,12 @@ func (c *call) join() error {
 // signInByLink signs in with a personal link.
 func (c *call) signInByLink() error {
 	l, err := c.Store.ByLink(c.ctx(), c.Param("word"))
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
 	}
-	if err := c.beginSession(Person{Learner: l}); err != nil {
+	if err := c.beginSession(workshop.Person{Learner: l}); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/my/")

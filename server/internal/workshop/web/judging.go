@@ -9,14 +9,17 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 )
 
 // Judge replays a recording and gives its verdict, as package server has it. The exercise is
 // as the workshop keeps it, whatever this server has under its name now.
-type Judge func(ctx context.Context, client string, e *Edition, decode func() (*recording.Recording, error)) (any, error)
+type Judge func(ctx context.Context, client string, e *workshop.Edition,
+	decode func() (*recording.Recording, error)) (any, error)
 
 // JudgeScript tries a runbook on some seeds, of which first is the first.
-type JudgeScript func(ctx context.Context, client string, e *Edition, script string, first uint64) (*ScriptVerdict, error)
+type JudgeScript func(ctx context.Context, client string, e *workshop.Edition, script string,
+	first uint64) (*ScriptVerdict, error)
 
 // ScriptVerdict is on how many seeds a runbook holds.
 type ScriptVerdict struct {
@@ -126,7 +129,7 @@ func (j *Judging) Drain(ctx context.Context) (err error) {
 	for err == nil {
 		err = j.gradeNext(ctx)
 	}
-	return IgnoreNone(err)
+	return workshop.IgnoreNone(err)
 }
 
 // claim picks the next run of a learner who has none in progress.
@@ -144,7 +147,7 @@ func (j *Judging) claim(ctx context.Context) (*QueuedRun, error) {
 // gradeNext grades or postpones a run. It returns ErrNone if none is ready.
 func (j *Judging) gradeNext(ctx context.Context) error {
 	if j.store.Ready(ctx) != nil {
-		return ErrNone // the result could not be stored
+		return workshop.ErrNone // the result could not be stored
 	}
 	run, err := j.claim(ctx)
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
@@ -26,7 +27,7 @@ func TestLabDownload(t *testing.T) {
 		body := w.Body.Bytes()
 		if want == "gzip" {
 			var err error
-			body, err = web.Decompress(body)
+			body, err = workshop.Decompress(body)
 			NoError(t, err)
 		}
 		if w.Header().Get("Content-Encoding") != want || string(body) != "wasm" {
@@ -38,13 +39,13 @@ func TestLabDownload(t *testing.T) {
 func TestSubmissionWaitsOnlyForALabOfItsWorkshop(t *testing.T) {
 	ctx, c := t.Context(), newTown(t)
 	s := c.store
-	noLab := func(context.Context, string, *web.Edition, func() (*recording.Recording, error)) (any, error) {
+	noLab := func(context.Context, string, *workshop.Edition, func() (*recording.Recording, error)) (any, error) {
 		return nil, verdict.Refuse(verdict.CodeWrongLab, "unknown lab")
 	}
 	var log strings.Builder
 	judging := web.NewJudging(s, noLab, GradeScript, slog.New(slog.NewTextHandler(&log, nil)))
 	own := c.adas["{recording}"]
-	for text, want := range map[string]string{own: web.StateWaiting, strings.Replace(own, "bbbb", "cccc", 1): web.StateRefused} {
+	for text, want := range map[string]string{own: workshop.StateWaiting, strings.Replace(own, "bbbb", "cccc", 1): workshop.StateRefused} {
 		sent, err := s.Submit(ctx, c.adas["{learner}"], "kill-the-leader", []byte(text), "")
 		NoError(t, err)
 		NoError(t, judging.Drain(ctx))

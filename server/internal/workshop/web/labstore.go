@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/released"
 )
 
@@ -66,13 +67,13 @@ func (s *Store) Labs(ctx context.Context) (map[string]StoredLab, error) {
 	return all, err
 }
 
-// LabWasm returns a stored lab.wasm, or [ErrNone].
+// LabWasm returns a stored lab.wasm, or [workshop.ErrNone].
 func (s *Store) LabWasm(ctx context.Context, sum string) ([]byte, error) {
 	compressed, err := s.LabGzip(ctx, sum)
 	if err != nil {
 		return nil, err
 	}
-	return Decompress(compressed)
+	return workshop.Decompress(compressed)
 }
 
 // LabGzip returns a stored lab after verifying its hash. Callers share the bytes, and must not change them.

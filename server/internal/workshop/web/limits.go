@@ -11,6 +11,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 )
 
 // Limits of request bodies. A recording has its own.
@@ -22,7 +23,7 @@ const (
 	drained = 64 << 20
 )
 
-var errRosterTooLarge = Invalid("a roster can be at most %d MB", maxRoster>>20)
+var errRosterTooLarge = workshop.Invalid("a roster can be at most %d MB", maxRoster>>20)
 
 // readForm reads what was posted to a page. Without a limit, the first question for a field
 // would keep all that is sent, in files.

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -51,8 +52,8 @@ func TestLimits(t *testing.T) {
 		numbers := "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1) "
 		Execute(t, r.Store, numbers+statement, append([]any{n}, args...)...)
 	}
-	fill("INSERT INTO marks SELECT 'filled' || i, ?2, 'kill-the-leader', 1, 'so', '', 1, 0 FROM n", web.MaxMarks, people[0].ID)
-	fill("INSERT INTO workshops (id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created) SELECT 'filled' || i, instructor, title, 'filled' || i, lab, opens, due, late, closes, hints, solutions, archived, created FROM n, workshops WHERE id = ?2", web.MaxWorkshops-1, id)
+	fill("INSERT INTO marks SELECT 'filled' || i, ?2, 'kill-the-leader', 1, 'so', '', 1, 0 FROM n", workshop.MaxMarks, people[0].ID)
+	fill("INSERT INTO workshops (id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created) SELECT 'filled' || i, instructor, title, 'filled' || i, lab, opens, due, late, closes, hints, solutions, archived, created FROM n, workshops WHERE id = ?2", workshop.MaxWorkshops-1, id)
 	for _, c := range []struct{ name, path, fields, says string }{
 		{"a workshop's name", "/class/new", "title=" + strings.Repeat("w", 81) + "&task=put-and-get", "at most 80 characters"},
 		{"no exercise", "/class/new", "title=W", "at least one lesson or exercise"},

@@ -9,23 +9,24 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/live"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 const someID, anotherID = "0123456789abcdef", "fedcba9876543210"
 
-func firstUpdate() *web.PresenterUpdate {
-	return &web.PresenterUpdate{
+func firstUpdate() *workshop.PresenterUpdate {
+	return &workshop.PresenterUpdate{
 		Tab: someID, Take: true, Run: someID, Begun: &NewRun(ExerciseA, 1).Rec, Tick: 100,
-		Scene: &web.Scene{Speed: 1, Poll: &web.Poll{ID: someID, Text: "Is there a quorum?", Choices: []string{"Yes", "No"}, Correct: "No"}},
+		Scene: &workshop.Scene{Speed: 1, Poll: &workshop.Poll{ID: someID, Text: "Is there a quorum?", Choices: []string{"Yes", "No"}, Correct: "No"}},
 	}
 }
 
 func pollAnswer(text string) string { return JSONText(Object{"poll": someID, "answer": text}) }
 
 // addLiveRows starts a presentation and, if private is set, adds rows that only the learner and staff may read.
-func addLiveRows(t *testing.T, s *web.Store, w *web.Workshop, learner string, private bool) string {
+func addLiveRows(t *testing.T, s *web.Store, w *workshop.Workshop, learner string, private bool) string {
 	id, err := s.StartPresentation(t.Context(), w, "Talk", "")
 	NoError(t, err)
 	p, err := s.Presentation(t.Context(), w.ID, id)
@@ -53,7 +54,7 @@ func TestPresentationSurvivesRepeatsAndRestarts(t *testing.T) {
 	u.Inputs = append(u.Inputs, line(100)) // the first response was lost
 	send(200)
 	c.Restart()
-	u = &web.PresenterUpdate{Tab: someID, Run: someID, From: 2, Tick: 150, Look: 7}
+	u = &workshop.PresenterUpdate{Tab: someID, Run: someID, From: 2, Tick: 150, Look: 7}
 	send(200)
 	var frame live.Frame
 	NoError(t, json.Unmarshal([]byte(learner.Do(200, "GET "+own+"/stream.json?count=1&run="+someID, "")), &frame))
@@ -95,7 +96,7 @@ func TestPollIsAnonymousAndHidesItsAnswer(t *testing.T) {
 	two.Do(422, answer, pollAnswer("Yes"))
 	c.Restart()
 	ExpectText(t, one.Do(200, "GET "+own+"/stream.json", ""), results, `"correct":"No"`)
-	u.Scene.Poll.Text = strings.Repeat("é", web.MaxPollLength+1)
+	u.Scene.Poll.Text = strings.Repeat("é", workshop.MaxPollLength+1)
 	ExpectText(t, c.Instructor.Do(422, "POST "+staff+"/update.json", JSONText(u)), "at most 1000 characters")
 }
 
@@ -106,7 +107,7 @@ func TestHelpingOneLearner(t *testing.T) {
 	one.Do(200, raise, `{"raised":true}`)
 	ExpectText(t, two.Do(200, raise, `{"raised":true}`), `"place":2`)
 	ExpectText(t, one.Do(200, raise, `{"raised":true,"message":"<i>\u0000stuck"}`), `"place":1`)
-	one.Do(422, raise, JSONText(Object{"raised": true, "message": strings.Repeat("x", web.MaxHandLength+1)}))
+	one.Do(422, raise, JSONText(Object{"raised": true, "message": strings.Repeat("x", workshop.MaxHandLength+1)}))
 	ExpectText(t, c.Page(""), "2 raised hands", "&lt;i&gt;stuck")
 
 	person, run := "/class/w/"+c.ID+"/people/"+one.Learner, one.Save(one.Start(ExerciseA).Commands(1))

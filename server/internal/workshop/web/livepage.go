@@ -9,6 +9,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/server/internal/live"
+	"quorumlab/server/internal/workshop"
 )
 
 // showLive shows the raised hands and the presentations.
@@ -41,13 +42,13 @@ func (c *call) presenterPath(id, lesson string) string {
 
 func (c *call) startPresenting() error {
 	if !c.workshop.Archived.IsZero() {
-		return Invalid("this workshop is archived. Restore it under Settings first")
+		return workshop.Invalid("this workshop is archived. Restore it under Settings first")
 	}
 	lesson, title := "", "Sandbox"
 	if i := c.lessonIndex(c.FormValue("lesson")); i >= 0 {
 		lesson, title = c.Lessons[i].ID, c.Lessons[i].Title
 	}
-	title, err := CleanName(cmp.Or(strings.TrimSpace(c.FormValue("title")), title))
+	title, err := workshop.CleanName(cmp.Or(strings.TrimSpace(c.FormValue("title")), title))
 	if err != nil {
 		return err
 	}
@@ -140,7 +141,7 @@ func (c *call) answerPoll() error {
 	if err := c.readJSON(&request); err != nil {
 		return err
 	}
-	answer, err := CleanText("an answer", request.Answer, true, MaxAnswerLength)
+	answer, err := workshop.CleanText("an answer", request.Answer, true, workshop.MaxAnswerLength)
 	if err != nil {
 		return err
 	}
@@ -167,16 +168,16 @@ func (c *call) updatePresentation() error {
 	if err != nil {
 		return err
 	}
-	var u PresenterUpdate
+	var u workshop.PresenterUpdate
 	if err := c.readJSON(&u); err != nil {
 		return err
 	}
 	switch err := c.Store.UpdatePresentation(c.ctx(), p, c.who.Instructor, &u); {
-	case errors.Is(err, ErrGap): // for example, after the database was restored
+	case errors.Is(err, workshop.ErrGap): // for example, after the database was restored
 		return c.JSON(http.StatusOK, view{"restart": true})
-	case errors.Is(err, ErrPresentationEnded):
+	case errors.Is(err, workshop.ErrPresentationEnded):
 		return echo.NewHTTPError(http.StatusGone, sentence(err))
-	case errors.Is(err, ErrOtherPresenter):
+	case errors.Is(err, workshop.ErrOtherPresenter):
 		return echo.NewHTTPError(http.StatusConflict, sentence(err))
 	case err != nil:
 		return err

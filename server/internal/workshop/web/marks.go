@@ -4,77 +4,14 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
-	"regexp"
-	"strconv"
-	"strings"
 	"time"
-	"unicode/utf8"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
 )
-
-// Mark is a grade override.
-type Mark struct {
-	Learner, Exercise, Reason, By string
-	Points                        int // -1 removes the override
-	Hundredths                    int // added to Points
-}
-
-// Value returns the points with their decimals.
-func (m Mark) Value() float64 { return float64(100*m.Points+m.Hundredths) / 100 }
-
-// Describe returns the override as the history shows it.
-func (m Mark) Describe() string {
-	if m.Points < 0 {
-		return "Override removed"
-	}
-	return fmt.Sprintf("Points set to %s: %s", FormatPoints(m.Value()), m.Reason)
-}
-
-// Limits of an override.
-const (
-	maxPoints = 10_000
-	MaxReason = 500
-)
-
-var errPoints = Invalid("points must be a number from 0 to %d, with at most two decimals", maxPoints)
-
-var decimal = regexp.MustCompile(`^(\d{0,5})(?:[.,](\d{1,2}))?$`)
-
-// SetPoints parses a form field, which can have a decimal point or comma. An empty one removes the override.
-func (m *Mark) SetPoints(text string) error {
-	match := decimal.FindStringSubmatch(strings.TrimSpace(text))
-	switch {
-	case match == nil:
-		return errPoints
-	case match[0] == "":
-		m.Points = -1
-	default:
-		m.Points, _ = strconv.Atoi("0" + match[1]) // both are digits
-		m.Hundredths, _ = strconv.Atoi((match[2] + "00")[:2])
-	}
-	return m.Check()
-}
-
-// Check validates an override and normalizes its reason.
-func (m *Mark) Check() error {
-	switch m.Reason = sheet.Clean(m.Reason); {
-	case m.Points < -1 || m.Points > maxPoints || m.Hundredths < 0 || m.Hundredths > 99 || m.Value() > maxPoints:
-		return errPoints
-	case m.Reason == "" && m.Points >= 0:
-		return Invalid("enter a reason. The learner sees it with the grade")
-	case utf8.RuneCountInString(m.Reason) > MaxReason:
-		return Invalid("a reason can have at most %d characters", MaxReason)
-	}
-	return nil
-}
-
-// MaxMarks is how often one grade can be overridden.
-const MaxMarks = 500
 
 // SetMark overrides a grade. Earlier overrides stay in the history.
-func (s *Store) SetMark(ctx context.Context, w *Workshop, m Mark) error {
+func (s *Store) SetMark(ctx context.Context, w *workshop.Workshop, m workshop.Mark) error {
 	if err := m.Check(); err != nil {
 		return err
 	}
@@ -82,7 +19,7 @@ func (s *Store) SetMark(ctx context.Context, w *Workshop, m Mark) error {
 	if err != nil {
 		return err
 	}
-	return s.changePerson(ctx, w, m.Learner, func(tx *sql.Tx, l *Learner) (string, error) {
+	return s.changePerson(ctx, w, m.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		// The latest override must sort last, even if a clock was set back.
 		var previous int64
 		err := tx.QueryRow("SELECT coalesce(max(made), 0) FROM marks WHERE exercise = ?2 AND learner IN "+personEntries,
@@ -92,23 +29,23 @@ func (s *Store) SetMark(ctx context.Context, w *Workshop, m Mark) error {
 		}
 		made := max(s.micros(), previous+1)
 		_, err = tx.Exec(`INSERT INTO marks (id, learner, exercise, points, hundredths, reason, instructor, made)
-			VALUES (?, ?, ?, ?, ?, ?, ?, ?)`, NewID(), l.ID, e.ID, m.Points, m.Hundredths, m.Reason, m.By, made)
+			VALUES (?, ?, ?, ?, ?, ?, ?, ?)`, workshop.NewID(), l.ID, e.ID, m.Points, m.Hundredths, m.Reason, m.By, made)
 		if err != nil {
 			return "", err
 		}
 		return l.Name + ", " + e.Title + ". " + m.Describe(),
-			checkCount(tx, MaxMarks, Invalid("a grade can be overridden at most %d times", MaxMarks),
+			checkCount(tx, workshop.MaxMarks, workshop.Invalid("a grade can be overridden at most %d times", workshop.MaxMarks),
 				"SELECT count(*) FROM marks WHERE learner = ? AND exercise = ?", l.ID, e.ID)
 	})
 }
 
 // Marks returns the overrides of one grade, the newest first.
-func (s *Store) Marks(ctx context.Context, learner, exercise string) (all []Change, err error) {
+func (s *Store) Marks(ctx context.Context, learner, exercise string) (all []workshop.Change, err error) {
 	err = s.each(ctx, func(scan scanFunc) error {
-		var m Mark
+		var m workshop.Mark
 		var made time.Time
 		err := scan(timeColumn{&made}, &m.Points, &m.Hundredths, &m.Reason, &m.By)
-		all = append(all, Change{Made: made, What: m.Describe(), By: m.By})
+		all = append(all, workshop.Change{Made: made, What: m.Describe(), By: m.By})
 		return err
 	}, `SELECT made, points, hundredths, reason, coalesce(name, '')
 		FROM marks LEFT JOIN instructors ON instructors.id = instructor
@@ -116,26 +53,17 @@ func (s *Store) Marks(ctx context.Context, learner, exercise string) (all []Chan
 	return all, err
 }
 
-// DecisionNames are the form values for decisions, and DecisionTexts describe them.
-var (
-	DecisionNames = map[string]scoring.Decision{
-		"accept": scoring.AcceptedOnTime, "late": scoring.AcceptedLate, "decline": scoring.Declined, "undo": scoring.Undecided,
-	}
-	DecisionTexts = map[scoring.Decision]string{
-		scoring.AcceptedOnTime: "accepted as on time", scoring.AcceptedLate: "accepted as late",
-		scoring.Migrated: "accepted from an earlier release",
-		scoring.Declined: "declined", scoring.Undecided: "waiting for review",
-	}
-)
-
 // DecideRun records whether a run that missed a deadline counts.
-func (s *Store) DecideRun(ctx context.Context, w *Workshop, run *Submission, decision scoring.Decision) error {
+func (s *Store) DecideRun(
+	ctx context.Context, w *workshop.Workshop, run *workshop.Submission, decision scoring.Decision,
+) error {
 	e, err := s.Edition(ctx, w.ID, run.Exercise)
 	if err != nil {
 		return err
 	}
-	return s.changePerson(ctx, w, run.Learner, func(tx *sql.Tx, l *Learner) (string, error) {
+	return s.changePerson(ctx, w, run.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		_, err := tx.Exec("UPDATE submissions SET decision = ? WHERE id = ?", int(decision), run.ID)
-		return fmt.Sprintf("%s, %s. The run of %s is %s", l.Name, e.Title, FormatDate(run.Sent), DecisionTexts[decision]), err
+		return fmt.Sprintf("%s, %s. The run of %s is %s", l.Name, e.Title, workshop.FormatDate(run.Sent),
+			workshop.DecisionTexts[decision]), err
 	})
 }

@@ -3,10 +3,12 @@ package web
 import (
 	"context"
 	"database/sql"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // Merge makes two people one. The work, links and extensions of both apply.
-func (s *Store) Merge(ctx context.Context, w *Workshop, from, into string) error {
+func (s *Store) Merge(ctx context.Context, w *workshop.Workshop, from, into string) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		source, err := loadMember(ctx, tx, w.ID, from)
 		if err != nil {
@@ -17,11 +19,11 @@ func (s *Store) Merge(ctx context.Context, w *Workshop, from, into string) error
 		case err != nil:
 			return err
 		case source.ID == target.ID:
-			return Invalid("choose two different people")
+			return workshop.Invalid("choose two different people")
 		case source.ID != from || target.ID != into:
-			return Invalid("one of these people has been merged in the meantime. Reload the page")
+			return workshop.Invalid("one of these people has been merged in the meantime. Reload the page")
 		case source.Trial || target.Trial || !source.Deleted.IsZero() || !target.Deleted.IsZero():
-			return ErrNone
+			return workshop.ErrNone
 		}
 		if _, err := tx.Exec("UPDATE learners SET merged = ?2 WHERE id = ?1 OR merged = ?1", from, into); err != nil {
 			return err
@@ -38,18 +40,18 @@ func (s *Store) Merge(ctx context.Context, w *Workshop, from, into string) error
 }
 
 // Unmerge separates an entry again, along with the entries that had been merged into it.
-func (s *Store) Unmerge(ctx context.Context, w *Workshop, id string) error {
+func (s *Store) Unmerge(ctx context.Context, w *workshop.Workshop, id string) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		if err != nil {
 			return err
 		}
-		aliases := map[string]*Learner{}
+		aliases := map[string]*workshop.Learner{}
 		for _, alias := range l.Aliases() {
 			aliases[alias.ID] = alias
 		}
 		if aliases[id] == nil || aliases[id].MergedAt.IsZero() {
-			return Invalid("this merge was already undone, or was made by a release that cannot undo merges")
+			return workshop.Invalid("this merge was already undone, or was made by a release that cannot undo merges")
 		}
 		if err := s.regradePerson(tx, l.ID); err != nil {
 			return err

@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/metrics"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -34,7 +35,7 @@ func scrape(s *web.Store) map[string]float64 {
 func TestMetrics(t *testing.T) {
 	held, release := context.WithCancel(t.Context())
 	defer release()
-	r := NewRoom(t, func(ctx context.Context, client string, e *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	r := NewRoom(t, func(ctx context.Context, client string, e *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		<-held.Done()
 		return PassAll(ctx, client, e, decode)
 	})

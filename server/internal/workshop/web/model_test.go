@@ -13,7 +13,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -136,7 +136,7 @@ func (m *model) work(p *modelPerson) {
 		p.runs[exercise] = NewRun(exercise, seed)
 	}
 	r := p.runs[exercise].Commands(1)
-	d := delivery{owner: p, exercise: exercise, run: r.ID, points: len(web.CommandsIn(&r.Rec))}
+	d := delivery{owner: p, exercise: exercise, run: r.ID, points: len(workshop.CommandsIn(&r.Rec))}
 	if d.hint = len(r.Rec.Inputs) == d.points+1 && m.IntN(8) == 0; d.hint {
 		r.Enter(`{"type":"hint","step":"one"}`)
 	}

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -90,6 +91,6 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 	WaitFor(t, "the waiting submissions are graded", func() bool {
 		states, err := moved.SelectStrings(ctx, "SELECT DISTINCT state FROM submissions")
 		NoError(t, err)
-		return slices.Equal(states, []string{web.StateJudged})
+		return slices.Equal(states, []string{workshop.StateJudged})
 	})
 }

@@ -7,15 +7,16 @@ import (
 	"slices"
 
 	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
 )
 
 // learnerWorkshop returns the learner's workshop, without its number of people.
-func (c *call) learnerWorkshop() (*Workshop, error) {
+func (c *call) learnerWorkshop() (*workshop.Workshop, error) {
 	return c.Store.WorkshopOf(c.ctx(), c.who.Learner)
 }
 
 // learnerResults returns the learner's workshop and results.
-func (c *call) learnerResults() (*Workshop, map[string]*Standing, error) {
+func (c *call) learnerResults() (*workshop.Workshop, map[string]*workshop.Standing, error) {
 	w, err := c.learnerWorkshop()
 	if err != nil {
 		return nil, nil, err
@@ -40,10 +41,10 @@ type itemProgress struct {
 
 	Heading string         `json:"-"` // on the first item of a section
 	Dates   scoring.Window `json:"-"`
-	result  *Standing
+	result  *workshop.Standing
 }
 
-func (c *call) progress(w *Workshop, l *Learner) ([]itemProgress, error) {
+func (c *call) progress(w *workshop.Workshop, l *workshop.Learner) ([]itemProgress, error) {
 	items, err := c.describeItems(w)
 	if err != nil {
 		return nil, err
@@ -73,12 +74,12 @@ func (c *call) progress(w *Workshop, l *Learner) ([]itemProgress, error) {
 }
 
 // path returns the page on which a learner works on an item.
-func (it itemInfo) path(l *Learner) string {
+func (it itemInfo) path(l *workshop.Learner) string {
 	query := "?learner=" + l.EntryID() + "&class=1"
 	switch it.Kind {
-	case ExamItem:
+	case workshop.ExamItem:
 		return "/exam/" + query
-	case LessonItem:
+	case workshop.LessonItem:
 		return it.page + query
 	}
 	return it.page + query + "#exercise-" + it.ID
@@ -100,7 +101,8 @@ func (c *call) showMyWorkshop() error {
 	}
 	data := view{
 		"Learner": l, "Entry": l.EntryID(), "Workshop": w, "Items": items, "Total": total, "Most": most,
-		"Dates": w.Window("", l), "Closed": errors.Is(w.Open(c.Store.Now(), l), ErrClosed), "Staff": c.who.Instructor != "",
+		"Dates": w.Window("", l), "Closed": errors.Is(w.Open(c.Store.Now(), l), workshop.ErrClosed),
+		"Staff": c.who.Instructor != "",
 	}
 	if data["MissingLabs"], err = c.missingLabs(w.ID); err != nil {
 		return err
@@ -125,7 +127,7 @@ func (c *call) showMyWorkshop() error {
 // createMyLink creates another personal link for the learner.
 func (c *call) createMyLink() error {
 	if c.who.Learner.Trial {
-		return Invalid("a preview has no personal link")
+		return workshop.Invalid("a preview has no personal link")
 	}
 	entry := c.who.Learner.EntryID()
 	word, err := c.Store.CreateLink(c.ctx(), entry)
@@ -167,7 +169,7 @@ func (c *call) eraseMyData() error {
 				"Copies in the server's backups stay until those are deleted.",
 		})
 	}
-	if err := c.Store.ErasePerson(c.ctx(), &Workshop{ID: l.Workshop}, l.ID, "A learner erased their own data"); err != nil {
+	if err := c.Store.ErasePerson(c.ctx(), &workshop.Workshop{ID: l.Workshop}, l.ID, "A learner erased their own data"); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/join")

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -33,8 +33,8 @@ var names = []struct{ typed, kept string }{
 	{"a\xff\xfeb", "a\ufffdb"},
 	{"שרה אבו", "שרה אבו"},
 	{"👩🏽‍🚀 Zoë e\u0301", "👩🏽‍🚀 Zoë é"},
-	{strings.Repeat("ẃ", web.MaxName), strings.Repeat("ẃ", web.MaxName)},
-	{strings.Repeat("w", web.MaxName+1), ""},
+	{strings.Repeat("ẃ", workshop.MaxName), strings.Repeat("ẃ", workshop.MaxName)},
+	{strings.Repeat("w", workshop.MaxName+1), ""},
 	{strings.Repeat("x ", 1<<14), ""},
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 )
 
 // Note is a message from staff to one learner, usually pinned to an instant of their run.
@@ -25,7 +26,7 @@ type Note struct {
 }
 
 // staffNotes returns the notes to a person that match a condition, the oldest first. Its arguments start at ?2.
-func (s *Store) staffNotes(ctx context.Context, l *Learner, where string, args ...any) ([]*Note, error) {
+func (s *Store) staffNotes(ctx context.Context, l *workshop.Learner, where string, args ...any) ([]*Note, error) {
 	all, err := selectAll(ctx, s.read, func(n *Note) []any {
 		return []any{&n.ID, &n.Message, timeColumn{&n.Sent}, &n.Dismissed, &n.Run, &n.Tick, &n.From, &n.item}
 	}, `SELECT id, message, sent, dismissed, work, tick, coalesce((SELECT name FROM instructors WHERE id = instructor), ''),
@@ -35,7 +36,7 @@ func (s *Store) staffNotes(ctx context.Context, l *Learner, where string, args .
 		return nil, err
 	}
 	for _, n := range all {
-		if n.Replayable = n.item != ""; n.Replayable && !IsLesson(n.item) {
+		if n.Replayable = n.item != ""; n.Replayable && !workshop.IsLesson(n.item) {
 			e, err := s.Edition(ctx, l.Workshop, n.item)
 			if err != nil {
 				return nil, err
@@ -56,13 +57,13 @@ func (c *call) sendNote() error {
 	if err := c.readJSON(&request); err != nil {
 		return err
 	}
-	message, err := CleanText("a note", request.Message, !request.Lower, MaxNoteLength)
+	message, err := workshop.CleanText("a note", request.Message, !request.Lower, workshop.MaxNoteLength)
 	if err != nil {
 		return err
 	}
-	if !BrowserID.MatchString(request.ID) || request.Run != "" && !BrowserID.MatchString(request.Run) ||
+	if !workshop.BrowserID.MatchString(request.ID) || request.Run != "" && !workshop.BrowserID.MatchString(request.Run) ||
 		request.Tick < 0 || request.Tick > recording.MaxTicks {
-		return Invalid("a note needs an ID, and a tick within its run")
+		return workshop.Invalid("a note needs an ID, and a tick within its run")
 	}
 	note := &Note{ID: request.ID, Message: message, Run: request.Run, Tick: request.Tick}
 	if err := c.Store.SendNote(c.ctx(), c.workshop, c.Param("learner"), note, request.Lower); err != nil {
@@ -91,19 +92,19 @@ func (c *call) getNotedRun() error {
 }
 
 // Notes returns all notes to a person, the oldest first.
-func (s *Store) Notes(ctx context.Context, l *Learner) ([]*Note, error) {
+func (s *Store) Notes(ctx context.Context, l *workshop.Learner) ([]*Note, error) {
 	return s.staffNotes(ctx, l, "TRUE")
 }
 
 // NotesSince returns the notes to a person that were sent after a time, the oldest first.
-func (s *Store) NotesSince(ctx context.Context, l *Learner, since time.Time) ([]*Note, error) {
+func (s *Store) NotesSince(ctx context.Context, l *workshop.Learner, since time.Time) ([]*Note, error) {
 	return s.staffNotes(ctx, l, "sent > ?2", microsOf(since))
 }
 
 // SendNote stores the ID, message, run and tick of a note from the staff member who loaded w. Repeating it stores
 // nothing. With lower, the same transaction lowers the learner's hand, and the message may be empty.
-func (s *Store) SendNote(ctx context.Context, w *Workshop, learner string, n *Note, lower bool) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *Learner) (string, error) {
+func (s *Store) SendNote(ctx context.Context, w *workshop.Workshop, learner string, n *Note, lower bool) error {
+	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		if lower {
 			if err := lowerHand(tx, l.ID); err != nil || n.Message == "" {
 				return "", err
@@ -122,25 +123,26 @@ func (s *Store) SendNote(ctx context.Context, w *Workshop, learner string, n *No
 		if err != nil {
 			return "", err
 		}
-		return "", checkCount(tx, MaxNotes, Invalid("a learner can receive at most %d notes", MaxNotes),
+		return "", checkCount(tx, workshop.MaxNotes,
+			workshop.Invalid("a learner can receive at most %d notes", workshop.MaxNotes),
 			"SELECT count(*) FROM notes WHERE learner = ?", entry)
 	})
 }
 
 // DismissNote marks a note as read. It returns ErrNone unless the note is to this person.
-func (s *Store) DismissNote(ctx context.Context, l *Learner, id string) error {
+func (s *Store) DismissNote(ctx context.Context, l *workshop.Learner, id string) error {
 	rows, err := s.exec(ctx, "UPDATE notes SET dismissed = 1 WHERE id = ?2 AND learner IN "+personEntries, l.ID, id)
 	if err == nil && rows == 0 {
-		return ErrNone
+		return workshop.ErrNone
 	}
 	return err
 }
 
 // NotedRun returns a note to a person and the run that it is pinned to, or ErrNone if they may not replay it.
-func (s *Store) NotedRun(ctx context.Context, l *Learner, id string) (*Note, *recording.Recording, error) {
+func (s *Store) NotedRun(ctx context.Context, l *workshop.Learner, id string) (*Note, *recording.Recording, error) {
 	note, err := first(s.staffNotes(ctx, l, "id = ?2", id))
 	if err != nil || !note.Replayable {
-		return nil, nil, cmp.Or(err, ErrNone)
+		return nil, nil, cmp.Or(err, workshop.ErrNone)
 	}
 	rec, _, err := loadRecording(ctx, s.read, note.Run)
 	return note, rec, err

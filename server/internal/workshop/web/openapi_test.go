@@ -23,7 +23,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/judge"
 	"quorumlab/server/verdict"
@@ -149,7 +149,7 @@ var refusals = []error{
 	&verdict.Error{Code: verdict.CodeTimeLimit}, &verdict.Error{Code: verdict.CodeNotHere}, errors.New("x"),
 }
 
-func refusing(_ context.Context, _ string, _ *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+func refusing(_ context.Context, _ string, _ *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 	rec, err := decode()
 	if err != nil {
 		return nil, err
@@ -343,7 +343,7 @@ func (d *description) check(route string, w *httptest.ResponseRecorder) (answer 
 func TestSchemasHaveEveryField(t *testing.T) {
 	d := readDescription(t)
 	for name, of := range map[string]any{
-		"Recording": recording.Recording{}, "World": recording.World{}, "Verdict": judge.Verdict{}, "Step": grader.StepReport{}, "News": web.News{},
+		"Recording": recording.Recording{}, "World": recording.World{}, "Verdict": judge.Verdict{}, "Step": grader.StepReport{}, "News": workshop.News{},
 		"World/properties/machines/items": recording.Machine{}, "World/properties/tls": recording.TLS{}, "Recording/properties/exercise": recording.Exercise{},
 		"Verdict/properties/par": grader.Par{}, "Verdict/properties/violations/items": grader.Violation{},
 	} {

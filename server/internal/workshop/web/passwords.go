@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/crypto/argon2"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // The cost of a password: of OWASP's equal choices the one that takes least memory, which a
@@ -32,8 +34,8 @@ func argon(password string, salt []byte, time, memory uint32, threads uint8, len
 }
 
 func hashPassword(password string) (string, error) {
-	if len([]rune(password)) < MinPassword {
-		return "", ErrShortPassword
+	if len([]rune(password)) < workshop.MinPassword {
+		return "", workshop.ErrShortPassword
 	}
 	salt := make([]byte, 16)
 	_, _ = rand.Read(salt) // it never fails

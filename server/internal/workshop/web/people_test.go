@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -16,7 +16,7 @@ func TestAFullWorkshop(t *testing.T) {
 	ada := r.NewInstructor("Ada")
 	id, _ := ada.NewWorkshop("W", "kill-the-leader")
 	list := "Name\n"
-	for i := range web.MaxLearners + 1 {
+	for i := range workshop.MaxLearners + 1 {
 		list += fmt.Sprintf("émile %d\n", i)
 	}
 	before := Dump(t, r.Store)
@@ -136,8 +136,8 @@ func TestMarks(t *testing.T) {
 		{"x", "so", "number from 0 to 10000"},
 		{"10001", "so", "number from 0 to 10000"},
 		{"5", "", "Enter a reason"},
-		{"5", strings.Repeat("x", web.MaxReason+1), "at most 500 characters"},
-		{"", strings.Repeat("x", web.MaxReason+1), "at most 500 characters"},
+		{"5", strings.Repeat("x", workshop.MaxReason+1), "at most 500 characters"},
+		{"", strings.Repeat("x", workshop.MaxReason+1), "at most 500 characters"},
 		{"5", "on paper", "5 of 6 points, set by staff: on paper"},
 		{"2.5", "half", "2.5 of 6 points"},
 		{"2,05", "comma", "2.05 of 6 points"},

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"quorumlab/server/class/sheet"
+	"quorumlab/server/internal/workshop"
 )
 
 func (c *call) showPeople() error {
@@ -21,7 +22,7 @@ func (c *call) showPeople() error {
 	if err != nil {
 		return err
 	}
-	absent := slices.DeleteFunc(slices.Clone(people), func(l *Learner) bool { return !l.Seen.IsZero() })
+	absent := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return !l.Seen.IsZero() })
 	data := view{"Absent": len(absent), "Deleted": len(deleted)}
 	switch c.QueryParam("show") {
 	case "absent":
@@ -29,7 +30,7 @@ func (c *call) showPeople() error {
 	case "deleted":
 		people = deleted
 	}
-	people = slices.DeleteFunc(people, func(l *Learner) bool { return !l.Matches(c.QueryParam("q")) })
+	people = slices.DeleteFunc(people, func(l *workshop.Learner) bool { return !l.Matches(c.QueryParam("q")) })
 	data["People"], data["Pager"] = paginate(people, c.QueryParams())
 	return c.renderInWorkshop(http.StatusOK, "people", data)
 }
@@ -43,7 +44,7 @@ func (c *call) importRoster() error {
 	if len(data) > maxRoster {
 		return refuse(errRosterTooLarge)
 	} else if err != nil {
-		return refuse(Invalid("choose a file or paste a list of names"))
+		return refuse(workshop.Invalid("choose a file or paste a list of names"))
 	}
 	roster, err := sheet.Read(data)
 	if err != nil {
@@ -53,8 +54,8 @@ func (c *call) importRoster() error {
 	if err != nil {
 		return err
 	}
-	if total := c.workshop.Learners + len(plan.New); total > MaxLearners {
-		return refuse(fmt.Errorf("%w, and this import would make it %d", ErrFull, total))
+	if total := c.workshop.Learners + len(plan.New); total > workshop.MaxLearners {
+		return refuse(fmt.Errorf("%w, and this import would make it %d", workshop.ErrFull, total))
 	}
 	if c.FormValue("sure") != "" {
 		return c.saved(c.Store.ImportRoster(c.ctx(), c.workshop, roster), "/people")

@@ -4,17 +4,19 @@ import (
 	"context"
 	"database/sql"
 	"strings"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // maxLinks is how many of the links that a learner creates stay valid.
 const maxLinks = 20
 
 // ByLink finds the owner of a personal link.
-func (s *Store) ByLink(ctx context.Context, word string) (*Learner, error) {
+func (s *Store) ByLink(ctx context.Context, word string) (*workshop.Learner, error) {
 	var id string
 	err := s.read.QueryRowContext(ctx,
 		"SELECT id FROM learners WHERE hash = ?1 UNION ALL SELECT learner FROM personal_links WHERE hash = ?1",
-		Hash(strings.ToLower(strings.TrimSpace(word)))).Scan(&id)
+		workshop.Hash(strings.ToLower(strings.TrimSpace(word)))).Scan(&id)
 	if err != nil {
 		return nil, translateNoRows(err)
 	}
@@ -26,7 +28,7 @@ func (s *Store) addLink(tx *sql.Tx, entry string) (string, error) {
 	if err := requireRow(tx, "learners", entry); err != nil {
 		return "", err
 	}
-	word, hash := NewSecret()
+	word, hash := workshop.NewSecret()
 	_, err := tx.Exec(`DELETE FROM personal_links WHERE learner = ?1 AND hash NOT IN
 		(SELECT hash FROM personal_links WHERE learner = ?1 ORDER BY created DESC LIMIT ?2)`, entry, maxLinks-1)
 	if err == nil {
@@ -37,13 +39,13 @@ func (s *Store) addLink(tx *sql.Tx, entry string) (string, error) {
 
 // NewLink replaces all personal links of a person, and signs them out everywhere.
 func (s *Store) NewLink(ctx context.Context, workshopID, learner string) (word string, err error) {
-	return s.ReplaceLinks(ctx, &Workshop{ID: workshopID}, learner)
+	return s.ReplaceLinks(ctx, &workshop.Workshop{ID: workshopID}, learner)
 }
 
 // ReplaceLinks is [Store.NewLink], and attributes the change to the staff member who loaded w.
-func (s *Store) ReplaceLinks(ctx context.Context, w *Workshop, learner string) (string, error) {
-	word, hash := NewSecret()
-	return word, s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *Learner) (string, error) {
+func (s *Store) ReplaceLinks(ctx context.Context, w *workshop.Workshop, learner string) (string, error) {
+	word, hash := workshop.NewSecret()
+	return word, s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		if _, err := tx.Exec("UPDATE learners SET hash = ? WHERE id = ?", hash, l.ID); err != nil {
 			return "", err
 		}
@@ -56,7 +58,7 @@ func (s *Store) ReplaceLinks(ctx context.Context, w *Workshop, learner string) (
 }
 
 // Invite replaces the personal links of everyone who has not joined, and returns their secrets.
-func (s *Store) Invite(ctx context.Context, w *Workshop) (people []*Learner, words []string, err error) {
+func (s *Store) Invite(ctx context.Context, w *workshop.Workshop) (people []*workshop.Learner, words []string, err error) {
 	err = s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		all, err := sortedByName(loadPeople(ctx, tx, "workshop = ? AND deleted = 0", w.ID))
 		if err != nil {
@@ -67,13 +69,13 @@ func (s *Store) Invite(ctx context.Context, w *Workshop) (people []*Learner, wor
 			if !l.Seen.IsZero() {
 				continue
 			}
-			word, hash := NewSecret()
+			word, hash := workshop.NewSecret()
 			if _, err := tx.Exec("UPDATE learners SET hash = ? WHERE id = ?", hash, l.ID); err != nil {
 				return err
 			}
 			people, words = append(people, l), append(words, word)
 		}
-		return s.recordChange(tx, w, "Exported "+Count(len(people), "new personal link"))
+		return s.recordChange(tx, w, "Exported "+workshop.Count(len(people), "new personal link"))
 	})
 	return people, words, err
 }

@@ -3,10 +3,12 @@ package web
 import (
 	"fmt"
 	"net/http"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // addressedPerson returns the person in the address, who may be deleted.
-func (c *call) addressedPerson() (*Learner, error) {
+func (c *call) addressedPerson() (*workshop.Learner, error) {
 	return c.Store.Member(c.ctx(), c.workshop.ID, c.Param("learner"))
 }
 
@@ -20,7 +22,7 @@ func (c *call) showPerson() error {
 	w := c.workshop
 	data := view{
 		"Learner": l, "Aliases": l.Aliases(), "Extensions": l.Extensions(),
-		"HasExam": w.Item(ExamUnit).Kind != "",
+		"HasExam": w.Item(workshop.ExamUnit).Kind != "",
 	}
 	if data["Items"], err = c.progress(w, l); err != nil {
 		return err
@@ -76,8 +78,8 @@ func (c *call) setExtension() error {
 func (c *call) setExamAllowance() error {
 	var extraMinutes, extraAttempts int
 	err := readNumbers(c.Request().Form,
-		NewNumberSetting("minutes", "extra minutes", &extraMinutes, MaxExamMinutes),
-		NewNumberSetting("attempts", "extra attempts", &extraAttempts, MaxExamAttempts))
+		workshop.NewNumberSetting("minutes", "extra minutes", &extraMinutes, workshop.MaxExamMinutes),
+		workshop.NewNumberSetting("attempts", "extra attempts", &extraAttempts, workshop.MaxExamAttempts))
 	if err == nil {
 		err = c.Store.SetExamAllowance(c.ctx(), c.workshop, c.Param("learner"), extraMinutes, extraAttempts)
 	}
@@ -119,7 +121,7 @@ func (c *call) erasePerson() error {
 	case err != nil:
 		return err
 	case l.Deleted.IsZero():
-		return Invalid("delete the person before you erase them")
+		return workshop.Invalid("delete the person before you erase them")
 	case c.wantsConfirmation():
 		return c.confirmAbout("Erase %s permanently?", "Erase permanently",
 			"This erases their name, runs, grades and history entries. It cannot be undone.")

@@ -7,51 +7,11 @@ import (
 	"slices"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 )
 
-// Poll is a question to the room.
-type Poll struct {
-	ID      string   `json:"id"`
-	Text    string   `json:"text"`
-	Choices []string `json:"choices"`           // empty if learners write their own answers
-	Correct string   `json:"correct,omitempty"` // one of Choices
-	Command string   `json:"command,omitempty"` // what the presenter runs afterwards
-	Closed  bool     `json:"closed"`
-
-	Results []*PollResult `json:"results,omitempty"` // not stored
-}
-
-// PollResult is how many learners gave one answer.
-type PollResult struct {
-	Answer string `json:"answer"`
-	Count  int    `json:"count"`
-}
-
-// check validates and normalizes a poll, which may be nil.
-func (q *Poll) check() (err error) {
-	if q == nil {
-		return nil
-	}
-	if !BrowserID.MatchString(q.ID) || len(q.Choices) == 1 || len(q.Choices) > maxChoices {
-		return Invalid("a question has no choices, or 2 to %d", maxChoices)
-	}
-	q.Choices, q.Results = append([]string{}, q.Choices...), nil
-	clean := func(what string, text *string, required bool, limit int) {
-		if err == nil {
-			*text, err = CleanText(what, *text, required, limit)
-		}
-	}
-	clean("a question", &q.Text, true, MaxPollLength)
-	clean("a question's command", &q.Command, false, MaxNoteLength)
-	clean("a choice", &q.Correct, false, MaxAnswerLength)
-	for i := range q.Choices {
-		clean("a choice", &q.Choices[i], true, MaxAnswerLength)
-	}
-	return err
-}
-
 // storePoll keeps the scene's poll for the recording.
-func (s *Store) storePoll(tx *sql.Tx, p *Presentation, u *PresenterUpdate) error {
+func (s *Store) storePoll(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
 	if u.Scene.Poll == nil {
 		return nil
 	}
@@ -68,17 +28,18 @@ func (s *Store) storePoll(tx *sql.Tx, p *Presentation, u *PresenterUpdate) error
 	if err != nil {
 		return err
 	}
-	return checkCount(tx, MaxPolls, ErrPresentationFull, "SELECT count(*) FROM polls WHERE presentation = ?", p.ID)
+	return checkCount(tx, workshop.MaxPolls, workshop.ErrPresentationFull,
+		"SELECT count(*) FROM polls WHERE presentation = ?", p.ID)
 }
 
 // preparePoll adds the results that the caller may see, and hides the correct answer from learners while the poll is
 // open. Written answers go only to staff. The order of the results does not depend on who answered, or when.
-func (s *Store) preparePoll(ctx context.Context, presentation string, q *Poll, staff bool) (err error) {
+func (s *Store) preparePoll(ctx context.Context, presentation string, q *workshop.Poll, staff bool) (err error) {
 	if !staff && (!q.Closed || len(q.Choices) == 0) {
 		q.Correct = ""
 		return nil
 	}
-	q.Results, err = selectAll(ctx, s.read, func(r *PollResult) []any { return []any{&r.Answer, &r.Count} },
+	q.Results, err = selectAll(ctx, s.read, func(r *workshop.PollResult) []any { return []any{&r.Answer, &r.Count} },
 		`SELECT answer, count(*) FROM poll_answers WHERE presentation = ? AND poll = ? GROUP BY answer
 		ORDER BY count(*) DESC, answer`, presentation, q.ID)
 	return err
@@ -86,7 +47,7 @@ func (s *Store) preparePoll(ctx context.Context, presentation string, q *Poll, s
 
 // RecordedPoll is a poll with the instant of the recording at which it was asked.
 type RecordedPoll struct {
-	Poll
+	workshop.Poll
 	Run  string `json:"run"`
 	Tick int    `json:"tick"`
 	body []byte
@@ -112,7 +73,7 @@ func (s *Store) RecordedPolls(ctx context.Context, p *Presentation, staff bool) 
 }
 
 // AnswerPoll stores or replaces a learner's answer. It refuses one to any poll but the open one.
-func (s *Store) AnswerPoll(ctx context.Context, p *Presentation, l *Learner, pollID, answer string) error {
+func (s *Store) AnswerPoll(ctx context.Context, p *Presentation, l *workshop.Learner, pollID, answer string) error {
 	return s.transactIfReady(ctx, lockPart(p.workshop, p.ID), func(tx *sql.Tx) error {
 		if err := markSeen(tx, l.ID, s.micros()); err != nil {
 			return err
@@ -126,9 +87,9 @@ func (s *Store) AnswerPoll(ctx context.Context, p *Presentation, l *Learner, pol
 		case err != nil:
 			return err
 		case shown.Poll == nil || shown.Poll.ID != pollID || shown.Poll.Closed || !p.Ended.IsZero():
-			return Invalid("this question is closed")
+			return workshop.Invalid("this question is closed")
 		case len(shown.Poll.Choices) > 0 && !slices.Contains(shown.Poll.Choices, answer):
-			return Invalid("select one of the choices")
+			return workshop.Invalid("select one of the choices")
 		}
 		_, err = tx.Exec(`INSERT INTO poll_answers (presentation, poll, learner, answer) VALUES (?, ?, ?, ?)
 			ON CONFLICT (presentation, poll, learner) DO UPDATE SET answer = excluded.answer`,

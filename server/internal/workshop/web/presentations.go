@@ -4,13 +4,10 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"errors"
-	"slices"
-	"strings"
 	"time"
 
-	"quorumlab/lab/recording"
 	"quorumlab/server/internal/live"
+	"quorumlab/server/internal/workshop"
 )
 
 // extendInputs fills a snapshot with the first count inputs of its run, and reuses those of the previous snapshot. The
@@ -34,7 +31,7 @@ func (s *Store) extendInputs(ctx context.Context, next, previous *live.Snapshot,
 		next.Inputs = append(next.Inputs, inputs...)
 	}
 	if len(next.Inputs) < count {
-		return ErrNone // erased meanwhile
+		return workshop.ErrNone // erased meanwhile
 	}
 	next.Inputs = next.Inputs[:count:count]
 	return nil
@@ -59,27 +56,8 @@ type Presentation struct {
 	bytes, revision    int64
 }
 
-// Scene is what the presenter shows, apart from the run.
-type Scene struct {
-	Page      string   `json:"page"` // the lesson's ID, or "" for the sandbox
-	Playing   bool     `json:"playing"`
-	Speed     float64  `json:"speed"`
-	Panel     string   `json:"panel"`
-	Highlight []string `json:"highlight"`
-	Poll      *Poll    `json:"poll,omitempty"`
-	Turn      *Turn    `json:"turn,omitempty"`
-}
-
-// Turn is the point of a run at which every follower gets a copy.
-type Turn struct {
-	ID     string `json:"id"`
-	Run    string `json:"run"`
-	Tick   uint32 `json:"tick"`
-	Inputs uint32 `json:"inputs"`
-}
-
 // Scene decodes the scene that was stored last.
-func (p *Presentation) Scene() (s Scene, err error) {
+func (p *Presentation) Scene() (s workshop.Scene, err error) {
 	err = json.Unmarshal([]byte(p.sceneJSON), &s)
 	return s, err
 }
@@ -95,12 +73,12 @@ func loadPresentations(ctx context.Context, db querier, where string, args ...an
 }
 
 // StartPresentation also ends the workshop's current one.
-func (s *Store) StartPresentation(ctx context.Context, w *Workshop, title, lesson string) (id string, err error) {
-	initial, err := json.Marshal(Scene{Page: lesson, Speed: 1, Highlight: []string{}})
+func (s *Store) StartPresentation(ctx context.Context, w *workshop.Workshop, title, lesson string) (id string, err error) {
+	initial, err := json.Marshal(workshop.Scene{Page: lesson, Speed: 1, Highlight: []string{}})
 	if err != nil {
 		return "", err
 	}
-	id = NewID()
+	id = workshop.NewID()
 	return id, s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		if err := s.recordChange(tx, w, "Started the presentation “"+title+"”"); err != nil {
 			return err
@@ -114,8 +92,9 @@ func (s *Store) StartPresentation(ctx context.Context, w *Workshop, title, lesso
 		if err != nil {
 			return err
 		}
-		full := Invalid("a workshop can have at most %d presentations. Delete an old one first", MaxPresentations)
-		return checkCount(tx, MaxPresentations, full, "SELECT count(*) FROM presentations WHERE workshop = ?", w.ID)
+		full := workshop.Invalid("a workshop can have at most %d presentations. Delete an old one first",
+			workshop.MaxPresentations)
+		return checkCount(tx, workshop.MaxPresentations, full, "SELECT count(*) FROM presentations WHERE workshop = ?", w.ID)
 	})
 }
 
@@ -199,7 +178,7 @@ func (s *Store) EndPresentation(ctx context.Context, id string) error {
 }
 
 // DeletePresentation deletes a presentation with its runs, polls and answers, and adds that to the history.
-func (s *Store) DeletePresentation(ctx context.Context, w *Workshop, p *Presentation) error {
+func (s *Store) DeletePresentation(ctx context.Context, w *workshop.Workshop, p *Presentation) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		if err := s.recordChange(tx, w, "Deleted the presentation “"+p.Title+"”"); err != nil {
 			return err
@@ -220,54 +199,4 @@ type PresentedPart struct {
 func (s *Store) PresentedParts(ctx context.Context, id string) ([]*PresentedPart, error) {
 	return selectAll(ctx, s.read, func(p *PresentedPart) []any { return []any{&p.Run, &p.Title, &p.From, &p.To} },
 		"SELECT id, title, first_tick, ticks FROM presented_runs WHERE presentation = ? ORDER BY began, id", id)
-}
-
-// Reasons why a presenter's update is refused.
-var (
-	ErrPresentationEnded = errors.New("this presentation has ended")
-	ErrOtherPresenter    = errors.New("this presentation continues in another tab or browser")
-	ErrPresentationFull  = Invalid("a presentation can have at most %d clusters and branches, %d questions and %d MB of "+
-		"input. End it and start another", MaxPresentedRuns, MaxPolls, MaxPresentationBytes>>20)
-)
-
-// PresenterUpdate is what a presenter sends, up to ten times per second. It can be sent again after a lost response.
-type PresenterUpdate struct {
-	Tab      string
-	Take     bool // this tab presents from now on
-	Sequence int64
-
-	Run    string
-	Title  string               // with Begun
-	Begun  *recording.Recording // without inputs, until the server has confirmed the run
-	From   int                  // the place of the first input
-	Inputs []recording.Input
-	Tick   int
-	Look   int64
-
-	// Scene is sent when it changes, and every few seconds. An update with neither a scene nor inputs is not stored.
-	Scene *Scene
-	End   bool
-}
-
-// Check validates an update and normalizes its texts.
-func (u *PresenterUpdate) Check() (err error) {
-	sorted := slices.IsSortedFunc(u.Inputs, func(a, b recording.Input) int { return a.Tick - b.Tick })
-	switch {
-	case !BrowserID.MatchString(u.Tab) || !BrowserID.MatchString(u.Run) || u.From < 0 || u.Tick < 0 || u.Look < 0:
-		return Invalid("%v", ErrInvalidUpdate)
-	case !sorted || len(u.Inputs) > 0 && u.Inputs[len(u.Inputs)-1].Tick > u.Tick:
-		return Invalid("the inputs must be in order, and not after the current tick")
-	case u.Tick > recording.MaxTicks || u.From > recording.MaxInputs-len(u.Inputs):
-		return Invalid("%v", ErrRunTooLong)
-	}
-	if u.Title, err = CleanText("a title", u.Title, false, MaxAnswerLength); err != nil || u.Scene == nil {
-		return err
-	}
-	s := u.Scene
-	s.Highlight = append([]string{}, s.Highlight...)
-	tooLong := len(s.Page+s.Panel+strings.Join(s.Highlight, " ")) > MaxPollLength
-	if tooLong || s.Speed <= 0 || s.Turn != nil && len(s.Turn.ID+s.Turn.Run) > MaxAnswerLength {
-		return Invalid("%v", ErrInvalidUpdate)
-	}
-	return s.Poll.check()
 }

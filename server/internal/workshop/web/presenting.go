@@ -8,11 +8,14 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/live"
+	"quorumlab/server/internal/workshop"
 )
 
 // UpdatePresentation validates and stores a presenter's update, and only then announces it, so that followers never
 // wait for inputs that the database lacks. It returns ErrGap if the update does not continue the stored run.
-func (s *Store) UpdatePresentation(ctx context.Context, p *Presentation, presenter string, u *PresenterUpdate) error {
+func (s *Store) UpdatePresentation(
+	ctx context.Context, p *Presentation, presenter string, u *workshop.PresenterUpdate,
+) error {
 	err := u.Check()
 	switch {
 	case err != nil:
@@ -31,14 +34,14 @@ func (s *Store) UpdatePresentation(ctx context.Context, p *Presentation, present
 }
 
 // continuedBy checks that an update continues the current run, and returns its inputs that are not stored yet.
-func (p *Presentation) continuedBy(ctx context.Context, db querier, u *PresenterUpdate) ([]recording.Input, error) {
+func (p *Presentation) continuedBy(ctx context.Context, db querier, u *workshop.PresenterUpdate) ([]recording.Input, error) {
 	switch {
 	case !p.Ended.IsZero():
-		return nil, ErrPresentationEnded
+		return nil, workshop.ErrPresentationEnded
 	case p.tab != u.Tab && !u.Take:
-		return nil, ErrOtherPresenter
+		return nil, workshop.ErrOtherPresenter
 	case p.run != u.Run:
-		return nil, ErrGap
+		return nil, workshop.ErrGap
 	}
 	type extent struct{ inputs, ticks int }
 	stored, err := first(selectAll(ctx, db, func(e *extent) []any { return []any{&e.inputs, &e.ticks} },
@@ -47,17 +50,19 @@ func (p *Presentation) continuedBy(ctx context.Context, db querier, u *Presenter
 		return nil, err
 	}
 	if u.From > stored.inputs || u.From+len(u.Inputs) < stored.inputs || u.Tick < stored.ticks {
-		return nil, ErrGap
+		return nil, workshop.ErrGap
 	}
 	fresh := u.Inputs[stored.inputs-u.From:]
 	if len(fresh) > 0 && fresh[0].Tick < stored.ticks {
-		return nil, ErrGap
+		return nil, workshop.ErrGap
 	}
 	return fresh, nil
 }
 
 // storeUpdate returns the presentation's new revision.
-func (s *Store) storeUpdate(ctx context.Context, tx *sql.Tx, id, presenter string, u *PresenterUpdate) (int64, error) {
+func (s *Store) storeUpdate(
+	ctx context.Context, tx *sql.Tx, id, presenter string, u *workshop.PresenterUpdate,
+) (int64, error) {
 	// Updating the row first also locks it.
 	if _, err := tx.Exec("UPDATE presentations SET revision = revision + 1 WHERE id = ?", id); err != nil {
 		return 0, err
@@ -87,22 +92,22 @@ func (s *Store) storeUpdate(ctx context.Context, tx *sql.Tx, id, presenter strin
 	}
 	if u.End {
 		p.Ended = s.now()
-	} else if p.bytes > MaxPresentationBytes {
-		return 0, ErrPresentationFull
+	} else if p.bytes > workshop.MaxPresentationBytes {
+		return 0, workshop.ErrPresentationFull
 	}
 	_, err = tx.Exec("UPDATE presentations SET presenter = ?, tab = ?, run = ?, scene = ?, bytes = ?, seen = ?, ended = ? WHERE id = ?",
 		presenter, u.Tab, p.run, p.sceneJSON, p.bytes, s.micros(), microsOf(p.Ended), id)
 	return p.revision, err
 }
 
-func (s *Store) beginPresentedRun(tx *sql.Tx, p *Presentation, u *PresenterUpdate) error {
+func (s *Store) beginPresentedRun(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
 	u.Begun.Inputs = []recording.Input{}
 	begun, err := json.Marshal(u.Begun)
 	if err == nil {
 		_, err = recording.Parse(begun)
 	}
-	if err != nil || len(begun) > MaxBegunBytes {
-		return Invalid("%v", ErrInvalidUpdate)
+	if err != nil || len(begun) > workshop.MaxBegunBytes {
+		return workshop.Invalid("%v", workshop.ErrInvalidUpdate)
 	}
 	p.run, p.bytes = u.Run, p.bytes+int64(len(begun)+rowBytes)
 	_, err = tx.Exec(`INSERT INTO presented_runs (presentation, id, title, begun, began, first_tick) VALUES (?, ?, ?, ?, ?, ?)
@@ -116,11 +121,11 @@ func (s *Store) beginPresentedRun(tx *sql.Tx, p *Presentation, u *PresenterUpdat
 	if err != nil {
 		return err
 	}
-	return checkCount(tx, MaxPresentedRuns, ErrPresentationFull,
+	return checkCount(tx, workshop.MaxPresentedRuns, workshop.ErrPresentationFull,
 		"SELECT count(*) FROM presented_runs WHERE presentation = ?", p.ID)
 }
 
-func (p *Presentation) appendInputs(tx *sql.Tx, fresh []recording.Input, u *PresenterUpdate) error {
+func (p *Presentation) appendInputs(tx *sql.Tx, fresh []recording.Input, u *workshop.PresenterUpdate) error {
 	count := u.From + len(u.Inputs)
 	_, err := tx.Exec("UPDATE presented_runs SET inputs = ?, ticks = ? WHERE presentation = ? AND id = ?", count, u.Tick,
 		p.ID, p.run)

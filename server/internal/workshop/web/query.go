@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/metrics"
+	"quorumlab/server/internal/workshop"
 )
 
 // querier is the read pool or a transaction.
@@ -47,13 +48,13 @@ func selectAll[T any](ctx context.Context, db querier, columns func(*T) []any, q
 	return all, err
 }
 
-// first returns the first result of a query, or [ErrNone].
+// first returns the first result of a query, or [workshop.ErrNone].
 func first[T any](all []*T, err error) (*T, error) {
 	if err != nil {
 		return nil, err
 	}
 	if len(all) == 0 {
-		return nil, ErrNone
+		return nil, workshop.ErrNone
 	}
 	return all[0], nil
 }
@@ -78,9 +79,9 @@ const (
 const maxListedEntries = 100
 
 // byEntry maps the ID of every entry of some people in one workshop to its person.
-type byEntry map[string]*Learner
+type byEntry map[string]*workshop.Learner
 
-func entriesOf(people []*Learner) byEntry {
+func entriesOf(people []*workshop.Learner) byEntry {
 	entries := byEntry{}
 	for _, l := range people {
 		for _, id := range l.EntryIDs() {
@@ -92,7 +93,7 @@ func entriesOf(people []*Learner) byEntry {
 
 // each runs a query in which {entries} stands for the entries, and whose first column is an entry's
 // ID. It scans the other columns into dest before each call of do.
-func (entries byEntry) each(ctx context.Context, db querier, query string, dest []any, do func(*Learner)) error {
+func (entries byEntry) each(ctx context.Context, db querier, query string, dest []any, do func(*workshop.Learner)) error {
 	if len(entries) == 0 {
 		return nil
 	}

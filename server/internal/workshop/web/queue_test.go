@@ -8,13 +8,14 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
 )
 
 func failWith(err error) web.Judge {
-	return func(context.Context, string, *web.Edition, DecodeFunc) (any, error) { return nil, err }
+	return func(context.Context, string, *workshop.Edition, DecodeFunc) (any, error) { return nil, err }
 }
 
 func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
@@ -22,11 +23,11 @@ func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 		judge web.Judge
 		state string
 	}{
-		"&lt;broken&gt;": {failWith(errors.New("<broken>\x00\xff")), web.StateFailed},
-		"too slow":       {failWith(&verdict.Error{Code: verdict.CodeTimeLimit, Message: "too slow"}), web.StateFailed},
-		"no memory":      {failWith(&verdict.Error{Code: verdict.CodeBusy, Message: "no memory"}), web.StateWaiting},
-		"newer grader":   {failWith(web.ErrUnsupported), web.StateWaiting},
-		"longer than":    {nil, web.StateFailed},
+		"&lt;broken&gt;": {failWith(errors.New("<broken>\x00\xff")), workshop.StateFailed},
+		"too slow":       {failWith(&verdict.Error{Code: verdict.CodeTimeLimit, Message: "too slow"}), workshop.StateFailed},
+		"no memory":      {failWith(&verdict.Error{Code: verdict.CodeBusy, Message: "no memory"}), workshop.StateWaiting},
+		"newer grader":   {failWith(workshop.ErrUnsupported), workshop.StateWaiting},
+		"longer than":    {nil, workshop.StateFailed},
 	} {
 		t.Run(text, func(t *testing.T) {
 			c := NewCourse(t, "task="+QueuedTask)
@@ -36,7 +37,7 @@ func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 				c.Judging.Timeout = 0
 			}
 			for range web.MaxFailures {
-				ExpectText(t, c.States()+c.Page("/ungraded"), web.StateWaiting, "No runs need attention")
+				ExpectText(t, c.States()+c.Page("/ungraded"), workshop.StateWaiting, "No runs need attention")
 				c.ExpectTotal(0)
 			}
 			ExpectText(t, c.States(), one.state)
@@ -46,7 +47,7 @@ func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 			ExpectText(t, ana.Do(200, "GET /api/v1/class/runs", ""), `"waiting"`)
 
 			c.Staff("/ungraded", "")
-			c.GradeUntil(web.StateJudged, web.NewJudging(c.Store, PointPerCommand, nil, Discard))
+			c.GradeUntil(workshop.StateJudged, web.NewJudging(c.Store, PointPerCommand, nil, Discard))
 			c.ExpectTotal(FullMarks)
 		})
 	}
@@ -63,14 +64,14 @@ func TestARecordingInANewerFormatIsNotRejected(t *testing.T) {
 	Execute(t, c.Store, "UPDATE workshops SET partial_credit = 1")
 	Execute(t, c.Store, "UPDATE works SET begun = ?", strings.Replace(JSONText(saved.Rec), `"world":{`, `"world":{"zones":3,`, 1))
 	c.Wait(web.GradeAfterIdle)
-	if _, err := c.Store.SubmitUnfinished(t.Context()); !errors.Is(err, web.ErrUnsupported) {
+	if _, err := c.Store.SubmitUnfinished(t.Context()); !errors.Is(err, workshop.ErrUnsupported) {
 		t.Errorf("submitting the saved run: %v", err)
 	}
 	for range 2 * web.MaxFailures {
 		c.Wait(time.Hour)
 		NoError(t, c.Judging.Drain(t.Context()))
 	}
-	if c.States() != web.StateWaiting {
+	if c.States() != workshop.StateWaiting {
 		t.Errorf("the submissions are %s", c.States())
 	}
 }
@@ -103,7 +104,7 @@ func TestJobsOfAKilledGraderAreRescued(t *testing.T) {
 	c.GradeUntil("failed judged", c.Judging)
 	ExpectText(t, c.Page("/ungraded"), "Learner 10", "graders crashed 10 times")
 	c.Staff("/ungraded", "")
-	c.GradeUntil(web.StateJudged, c.Judging)
+	c.GradeUntil(workshop.StateJudged, c.Judging)
 }
 
 func TestStaffSeeThatNobodyIsGrading(t *testing.T) {

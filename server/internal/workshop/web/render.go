@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // view is the data of a template.
@@ -38,7 +40,7 @@ func (c *call) render(status int, name, title string, data any) error {
 func (c *call) compressed(status int, contentType string, body []byte) (err error) {
 	c.Response().Header().Add("Vary", "Accept-Encoding")
 	if len(body) > 1400 && acceptsGzip(c.Request()) {
-		if body, err = Compress(body); err != nil {
+		if body, err = workshop.Compress(body); err != nil {
 			return err
 		}
 		c.Response().Header().Set("Content-Encoding", "gzip")
@@ -88,7 +90,8 @@ func (c *call) renderInWorkshop(status int, name string, data view) (err error) 
 	}
 	maps.Copy(data, view{
 		"Workshop": w, "Sections": w.Sections, "Tabs": navigation, "State": w.State(c.Store.Now()),
-		"Base": c.subpath() + "/class/w/" + w.ID, "Manages": w.Role >= RoleInstructor, "Owns": w.Role == RoleOwner,
+		"Base": c.subpath() + "/class/w/" + w.ID, "Manages": w.Role >= workshop.RoleInstructor,
+		"Owns":  w.Role == workshop.RoleOwner,
 		"Query": c.QueryParams(),
 	})
 	return c.render(status, name, title, data)

@@ -5,6 +5,8 @@ import (
 	"database/sql"
 	"errors"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // endedBefore is the SQL condition for a workshop that ended before the first argument. A workshop
@@ -35,7 +37,7 @@ func (s *Store) Expire(ctx context.Context, before time.Time) (gone int, err err
 		})
 		if err == nil {
 			gone++
-		} else if !errors.Is(err, ErrNone) {
+		} else if !errors.Is(err, workshop.ErrNone) {
 			return gone, err
 		}
 	}

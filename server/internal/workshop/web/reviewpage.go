@@ -1,6 +1,10 @@
 package web
 
-import "net/http"
+import (
+	"net/http"
+
+	"quorumlab/server/internal/workshop"
+)
 
 func (c *call) showReview() error {
 	book, err := c.Store.Gradebook(c.ctx(), c.workshop)
@@ -13,10 +17,10 @@ func (c *call) showReview() error {
 
 // reviewRuns accepts or declines the selected runs.
 func (c *call) reviewRuns() error {
-	decision, known := DecisionNames[c.FormValue("decision")]
+	decision, known := workshop.DecisionNames[c.FormValue("decision")]
 	ids := c.Request().Form["run"]
 	if !known || len(ids) == 0 {
-		return Invalid("select at least one run and a decision")
+		return workshop.Invalid("select at least one run and a decision")
 	}
 	page := "/review"
 	for _, id := range ids {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"quorumlab/server/class/sheet"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -163,7 +164,7 @@ func newTown(t *testing.T) *town {
 	}
 	s, err := OpenStore(t, t.TempDir()), error(nil)
 	c := &town{store: s, cookies: map[string]string{}}
-	enter := func(name string, who web.Person) {
+	enter := func(name string, who workshop.Person) {
 		c.cookies[name], _, err = s.Begin(ctx, who)
 		must(err)
 	}
@@ -172,7 +173,7 @@ func newTown(t *testing.T) *town {
 		must(err)
 		of, err := s.SetPassword(ctx, word, "correct horse")
 		must(err)
-		enter(instructor, web.Person{Instructor: of})
+		enter(instructor, workshop.Person{Instructor: of})
 		e, err := EditionFunc("kill-the-leader", "Kill the leader")()
 		must(err)
 		script, err := EditionFunc("a-runbook", "A runbook")()
@@ -180,14 +181,14 @@ func newTown(t *testing.T) *town {
 		script.Script = true
 		exam, err := ExamEdition()
 		must(err)
-		w, err := s.NewWorkshop(ctx, of, web.Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64), nil, []*web.Edition{e, script, exam})
+		w, err := s.NewWorkshop(ctx, of, workshop.Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64), nil, []*workshop.Edition{e, script, exam})
 		must(err)
 		must(s.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
 		ids := map[string]string{"{id}": w.ID, "{code}": w.Code}
 		for i, name := range learners {
 			l, word, err := s.Join(ctx, w, name)
 			must(err)
-			enter(name, web.Person{Learner: l})
+			enter(name, workshop.Person{Learner: l})
 			if i > 0 {
 				ids["{other}"] = l.ID
 				one, err := s.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 1, 1)), "")
@@ -199,7 +200,7 @@ func newTown(t *testing.T) *town {
 			_, seed := e.Own(l.ID)
 			one, err := s.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, seed, 1)), "")
 			must(err)
-			one.State, one.Verdict = web.StateJudged, "{}"
+			one.State, one.Verdict = workshop.StateJudged, "{}"
 			must(s.Judged(ctx, one))
 			ids["{learner}"], ids["{link}"], ids["{run}"], ids["{recording}"] = l.ID, word, one.ID, RecordingText(e.ID, seed, 2)
 		}
@@ -210,7 +211,7 @@ func newTown(t *testing.T) *town {
 		}
 		must(s.Merge(ctx, w, ids["{merged}"], ids["{other}"]))
 		must(s.SetDeleted(ctx, w, ids["{deleted}"], true))
-		must(s.SaveSection(ctx, w, web.Section{Title: "Week"}, 0))
+		must(s.SaveSection(ctx, w, workshop.Section{Title: "Week"}, 0))
 		ids["{section}"] = Column(t, s, "SELECT id FROM sections WHERE workshop = ?", w.ID)[0]
 		for _, member := range [][2]string{{"Kim", "assistant"}, {"Lee", "co-instructor"}, {"Max", "assistant"}} {
 			ids["{invitation}"], err = s.InviteStaff(ctx, w, member[0], member[1])
@@ -221,7 +222,7 @@ func newTown(t *testing.T) *town {
 				a, err := s.AccountFor(ctx, member[0], "correct horse")
 				must(err)
 				must(s.AcceptInvitation(ctx, i, a))
-				enter(a.Name, web.Person{Instructor: a.ID})
+				enter(a.Name, workshop.Person{Instructor: a.ID})
 			}
 		}
 		ids["{presentation}"] = addLiveRows(t, s, w, ids["{learner}"], instructor == "Ada")
@@ -236,9 +237,9 @@ func newTown(t *testing.T) *town {
 	text, err := json.Marshal(With(NewsOf(0, "a secret", "second"), "take", true))
 	must(err)
 	c.adas["{news}"] = string(text)
-	var first web.News
+	var first workshop.News
 	must(json.Unmarshal(text, &first))
-	_, err = s.Hear(ctx, c.adas["{learner}"], "kill-the-leader", web.Hash(c.cookies["Bob"]), &first)
+	_, err = s.Hear(ctx, c.adas["{learner}"], "kill-the-leader", workshop.Hash(c.cookies["Bob"]), &first)
 	must(err)
 	text, err = json.Marshal(With(NewsOf(2, "more"), "take", true))
 	must(err)

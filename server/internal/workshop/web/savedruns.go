@@ -7,29 +7,30 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 )
 
 const workColumns = `id, learner, exercise, device, inputs, passed, steps, hints, typed, moved, began, seen,
 	bytes, graded_steps, grade_at`
 
-func workFields(w *Work) []any {
+func workFields(w *workshop.Work) []any {
 	return []any{
 		&w.ID, &w.Learner, &w.Exercise, &w.Device, &w.Inputs, &w.Passed, &w.Steps, &w.Hints, timeColumn{&w.Typed},
 		timeColumn{&w.Moved}, timeColumn{&w.Began}, timeColumn{&w.Seen}, &w.Bytes, &w.GradedSteps, timeColumn{&w.GradeAt},
 	}
 }
 
-func (s *Store) works(ctx context.Context, db querier, where string, args ...any) ([]*Work, error) {
+func (s *Store) works(ctx context.Context, db querier, where string, args ...any) ([]*workshop.Work, error) {
 	return selectAll(ctx, db, workFields, "SELECT "+workColumns+" FROM works WHERE "+where, args...)
 }
 
 // Work returns the run of an exercise that a person worked on last, outside exam attempts.
-func (s *Store) Work(ctx context.Context, learner, exercise string) (*Work, *recording.Recording, error) {
+func (s *Store) Work(ctx context.Context, learner, exercise string) (*workshop.Work, *recording.Recording, error) {
 	return s.LastWork(ctx, learner, exercise, "")
 }
 
 // LastWork returns the run of an item that a person typed in last, within an exam attempt or, for "", outside one.
-func (s *Store) LastWork(ctx context.Context, learner, key, attempt string) (*Work, *recording.Recording, error) {
+func (s *Store) LastWork(ctx context.Context, learner, key, attempt string) (*workshop.Work, *recording.Recording, error) {
 	work, err := first(s.works(ctx, s.read, "learner IN "+personEntries+
 		" AND exercise = ?2 AND attempt = ?3 ORDER BY superseded, typed DESC, id LIMIT 1", learner, key, attempt))
 	if err != nil {
@@ -54,7 +55,7 @@ func loadRecording(ctx context.Context, db querier, work string) (*recording.Rec
 		return err
 	}, "SELECT begun, ticks FROM works WHERE id = ?", work)
 	if err != nil || rec == nil {
-		return nil, nil, cmp.Or(err, ErrNone)
+		return nil, nil, cmp.Or(err, workshop.ErrNone)
 	}
 	var received []time.Time
 	err = eachRow(ctx, db, func(scan scanFunc) error {
@@ -76,7 +77,7 @@ func loadRecording(ctx context.Context, db querier, work string) (*recording.Rec
 // Works returns everyone's latest run and number of tries, by learner and exercise.
 func (s *Store) Works(
 	ctx context.Context, workshopID string,
-) (last map[string]map[string]*Work, begun map[string]map[string]int, err error) {
+) (last map[string]map[string]*workshop.Work, begun map[string]map[string]int, err error) {
 	people, err := s.Learners(ctx, workshopID)
 	if err != nil {
 		return nil, nil, err
@@ -86,15 +87,15 @@ func (s *Store) Works(
 
 // WorksOf is [Store.Works] for some people of one workshop.
 func (s *Store) WorksOf(
-	ctx context.Context, people ...*Learner,
-) (last map[string]map[string]*Work, begun map[string]map[string]int, err error) {
-	last, begun = map[string]map[string]*Work{}, map[string]map[string]int{}
-	var work Work
+	ctx context.Context, people ...*workshop.Learner,
+) (last map[string]map[string]*workshop.Work, begun map[string]map[string]int, err error) {
+	last, begun = map[string]map[string]*workshop.Work{}, map[string]map[string]int{}
+	var work workshop.Work
 	return last, begun, entriesOf(people).each(ctx, s.read,
 		"SELECT learner, "+workColumns+" FROM works WHERE learner IN {entries} AND superseded = 0 ORDER BY seen, id",
-		workFields(&work), func(l *Learner) {
+		workFields(&work), func(l *workshop.Learner) {
 			if last[l.ID] == nil {
-				last[l.ID], begun[l.ID] = map[string]*Work{}, map[string]int{}
+				last[l.ID], begun[l.ID] = map[string]*workshop.Work{}, map[string]int{}
 			}
 			last[l.ID][work.Exercise] = new(work)
 			begun[l.ID][work.Exercise] += bit(work.Inputs > 0)
@@ -102,7 +103,7 @@ func (s *Store) WorksOf(
 }
 
 // SavedRecording returns a saved run of somebody in a workshop, as JSON.
-func (s *Store) SavedRecording(ctx context.Context, w *Workshop, id string) ([]byte, error) {
+func (s *Store) SavedRecording(ctx context.Context, w *workshop.Workshop, id string) ([]byte, error) {
 	if _, err := first(s.works(ctx, s.read, "id = ?2 AND learner IN "+workshopEntries, w.ID, id)); err != nil {
 		return nil, err
 	}
@@ -114,12 +115,12 @@ func (s *Store) SavedRecording(ctx context.Context, w *Workshop, id string) ([]b
 }
 
 // StartedItems returns the keys of the items of which a person has a saved run.
-func (s *Store) StartedItems(ctx context.Context, l *Learner) ([]string, error) {
+func (s *Store) StartedItems(ctx context.Context, l *workshop.Learner) ([]string, error) {
 	return s.selectStrings(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries, l.ID)
 }
 
 // StartedInAttempt returns the exam tasks of which a person has a saved run in one attempt.
-func (s *Store) StartedInAttempt(ctx context.Context, l *Learner, attempt string) ([]string, error) {
+func (s *Store) StartedInAttempt(ctx context.Context, l *workshop.Learner, attempt string) ([]string, error) {
 	return s.selectStrings(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries+" AND attempt = ?2",
 		l.ID, attempt)
 }

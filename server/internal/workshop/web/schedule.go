@@ -4,111 +4,14 @@ import (
 	"cmp"
 	"context"
 	"database/sql"
-	"errors"
 	"time"
 
 	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
 )
-
-// ShiftDates moves all dates equally, so that the earliest becomes start. A zero start clears them.
-func ShiftDates(dates []*time.Time, start time.Time) {
-	var earliest time.Time
-	for _, date := range dates {
-		earliest = scoring.Earliest(earliest, *date)
-	}
-	for _, date := range dates {
-		if start.IsZero() {
-			*date = start
-		} else if !date.IsZero() {
-			*date = start.Add(date.Sub(earliest))
-		}
-	}
-}
-
-// State returns "Archived", "Not open yet" or "Closed", and "" while the workshop is open.
-func (w *Workshop) State(now time.Time) string {
-	switch err := w.Open(now, nil); {
-	case !w.Archived.IsZero():
-		return "Archived"
-	case errors.Is(err, ErrEarly):
-		return "Not open yet"
-	case err != nil:
-		return "Closed"
-	}
-	return ""
-}
-
-// Errors for a workshop that is not open.
-var (
-	ErrEarly  = Invalid("this workshop has not opened yet")
-	ErrClosed = Invalid("this workshop is closed")
-)
-
-// Window returns the dates that apply to a learner, who may be nil, in a section, which may be "".
-func (w *Workshop) Window(section string, l *Learner) scoring.Window {
-	dates := scoring.Window{Opens: w.Opens, Due: w.Due, Closes: w.Closes}
-	if w.OpenedEarly {
-		dates.Opens = time.Time{}
-	}
-	if w.Reopened {
-		dates.Closes = time.Time{}
-	}
-	if s := w.Section(section); s != nil {
-		dates.Opens, dates.Due = latest(dates.Opens, s.Opens), cmp.Or(s.Due, dates.Due)
-		dates.Closes = scoring.Earliest(dates.Closes, s.Closes)
-	}
-	dates.Closes = scoring.Earliest(dates.Closes, w.Closed)
-	if l != nil {
-		dates = dates.Extend(l.Until).Extend(l.Extensions()[section])
-		if l.Trial {
-			dates.Opens = time.Time{}
-		}
-	}
-	dates.Closes = scoring.Earliest(dates.Closes, w.Archived)
-	return dates
-}
-
-// Open returns nil if the workshop is open to a learner, or to everyone if l is nil.
-func (w *Workshop) Open(now time.Time, l *Learner) error {
-	dates := w.Window("", l)
-	closed := dates.Closed(now)
-	for _, s := range w.Sections {
-		closed = closed && w.Window(s.ID, l).Closed(now)
-	}
-	switch {
-	case closed || !w.Archived.IsZero():
-		return ErrClosed
-	case now.Before(dates.Opens):
-		return ErrEarly
-	}
-	return nil
-}
-
-// DueFor returns a learner's due date for items outside sections, or zero.
-func (w *Workshop) DueFor(l *Learner) time.Time { return w.Window("", l).Due }
-
-// Share returns the fraction of its points that a run gets if it arrived at a time.
-func (w *Workshop) Share(came, due time.Time) float64 {
-	if (scoring.Window{Due: due}).Late(came) {
-		return float64(w.Late) / 100
-	}
-	return 1
-}
-
-func checkDates(opens, due, closes time.Time) error {
-	switch {
-	case !due.IsZero() && !due.After(opens):
-		return Invalid("the due date must be after the opening date")
-	case !closes.IsZero() && !closes.After(opens):
-		return Invalid("the closing date must be after the opening date")
-	case !closes.IsZero() && closes.Before(due):
-		return Invalid("the closing date must not be before the due date")
-	}
-	return nil
-}
 
 // CloseNow closes a workshop without changing its dates.
-func (s *Store) CloseNow(ctx context.Context, w *Workshop) error {
+func (s *Store) CloseNow(ctx context.Context, w *workshop.Workshop) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		if _, err := tx.Exec("UPDATE workshops SET closed = ? WHERE id = ? AND closed = 0", s.micros(), w.ID); err != nil {
 			return "", err
@@ -119,7 +22,7 @@ func (s *Store) CloseNow(ctx context.Context, w *Workshop) error {
 
 // OpenNow opens a workshop without changing its dates. A date that would keep it closed is suspended
 // until staff change that date.
-func (s *Store) OpenNow(ctx context.Context, w *Workshop) error {
+func (s *Store) OpenNow(ctx context.Context, w *workshop.Workshop) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		_, err := tx.Exec("UPDATE workshops SET closed = 0, archived = 0, opened_early = ?, reopened = ? WHERE id = ?",
 			bit(s.now().Before(w.Opens)), bit(scoring.Window{Closes: w.Closes}.Closed(s.now())), w.ID)
@@ -128,7 +31,7 @@ func (s *Store) OpenNow(ctx context.Context, w *Workshop) error {
 }
 
 // Archive closes a workshop for everyone and hides it from the list, or reverses that.
-func (s *Store) Archive(ctx context.Context, w *Workshop, away bool) error {
+func (s *Store) Archive(ctx context.Context, w *workshop.Workshop, away bool) error {
 	at, what := int64(0), "Restored the workshop from the archive"
 	if away {
 		at, what = cmp.Or(microsOf(w.Archived), s.micros()), "Archived the workshop"
@@ -140,15 +43,15 @@ func (s *Store) Archive(ctx context.Context, w *Workshop, away bool) error {
 }
 
 // Extend gives a person an extension for the whole workshop. The zero time removes it.
-func (s *Store) Extend(ctx context.Context, w *Workshop, learner string, until time.Time) error {
+func (s *Store) Extend(ctx context.Context, w *workshop.Workshop, learner string, until time.Time) error {
 	return s.ExtendSection(ctx, w, learner, "", until)
 }
 
 // ExtendSection gives a person an extension for a section, or for the whole workshop if section is "". The zero time
 // removes it.
-func (s *Store) ExtendSection(ctx context.Context, w *Workshop, learner, section string, until time.Time) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *Learner) (what string, err error) {
-		what = l.Name + " has until " + FormatDate(until)
+func (s *Store) ExtendSection(ctx context.Context, w *workshop.Workshop, learner, section string, until time.Time) error {
+	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (what string, err error) {
+		what = l.Name + " has until " + workshop.FormatDate(until)
 		if until.IsZero() {
 			what = "Removed the extension of " + l.Name
 		}
@@ -156,7 +59,7 @@ func (s *Store) ExtendSection(ctx context.Context, w *Workshop, learner, section
 		case section == "":
 			_, err = tx.Exec("UPDATE learners SET until = ?2 WHERE id IN "+personEntries, l.ID, microsOf(until))
 		case w.Section(section) == nil:
-			err = ErrNone
+			err = workshop.ErrNone
 		default:
 			what += " for " + w.Section(section).Title
 			_, err = tx.Exec(`INSERT INTO extensions (learner, section, until)
@@ -168,11 +71,4 @@ func (s *Store) ExtendSection(ctx context.Context, w *Workshop, learner, section
 		}
 		return what, s.regradePerson(tx, l.ID)
 	})
-}
-
-func latest(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
 }

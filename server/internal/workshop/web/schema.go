@@ -13,6 +13,7 @@ import (
 	sqlite3 "modernc.org/sqlite/lib"
 
 	"quorumlab/server/internal/personname"
+	"quorumlab/server/internal/workshop"
 )
 
 var errForeign = errors.New("not a Quorum Lab database")
@@ -140,7 +141,7 @@ func (s *Store) backfill(ctx context.Context) error {
 			if err != nil {
 				return err
 			}
-			it := ItemOf(e, "")
+			it := workshop.ItemOf(e, "")
 			if err := updateItem(tx, row[0], it, "kind = ?", it.Kind); err != nil {
 				return err
 			}

@@ -17,15 +17,16 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/server/internal/publicurl"
+	"quorumlab/server/internal/workshop"
 )
 
 // Task is an exercise that a workshop may have.
 type Task struct {
 	ID, Title, Lesson string
 	Minutes, Level    int
-	Exam              bool                     // of the mock exam, which has all of its tasks or none
-	Script            bool                     // a runbook
-	Edition           func() (*Edition, error) // as it is now
+	Exam              bool                              // of the mock exam, which has all of its tasks or none
+	Script            bool                              // a runbook
+	Edition           func() (*workshop.Edition, error) // as it is now
 }
 
 // Reading is a lesson that a workshop may name.
@@ -98,10 +99,10 @@ func New(config Config) (*Server, error) {
 type call struct {
 	echo.Context
 	*Server
-	who      Person
+	who      workshop.Person
 	cookie   string
 	session  Session
-	workshop *Workshop // of a staff page that has one in its address
+	workshop *workshop.Workshop // of a staff page that has one in its address
 }
 
 const (
@@ -112,7 +113,7 @@ const (
 
 // handle lets a handler answer whoever may ask. People read an error as a page, programs
 // as JSON.
-func (s *Server) handle(ctx echo.Context, may Role, handler func(*call) error) error {
+func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call) error) error {
 	c := &call{Context: ctx, Server: s}
 	err := httpError(c.serve(may, handler))
 	if errors.Is(err, ErrUnavailable) {
@@ -132,7 +133,7 @@ func (s *Server) handle(ctx echo.Context, may Role, handler func(*call) error) e
 	return c.render(wrong.Code, "error", "Request failed", wrong.Message)
 }
 
-func (c *call) serve(may Role, handler func(*call) error) (err error) {
+func (c *call) serve(may workshop.Role, handler func(*call) error) (err error) {
 	r := c.Request()
 	c.Response().Header().Set("Cache-Control", "no-store")
 	if err := c.guard.Check(r); err != nil {
@@ -151,13 +152,13 @@ func (c *call) serve(may Role, handler func(*call) error) (err error) {
 	}
 	api := strings.HasPrefix(r.URL.Path, "/api/")
 	switch {
-	case may == RoleLearner && c.who.Learner == nil && api:
+	case may == workshop.RoleLearner && c.who.Learner == nil && api:
 		return echo.NewHTTPError(http.StatusUnauthorized, "You are not signed in to this workshop.")
-	case may == RoleLearner && c.who.Learner == nil:
+	case may == workshop.RoleLearner && c.who.Learner == nil:
 		return c.Redirect(http.StatusSeeOther, "/join")
-	case may >= RoleAssistant && c.who.Instructor == "":
+	case may >= workshop.RoleAssistant && c.who.Instructor == "":
 		return c.Redirect(http.StatusSeeOther, "/class/")
-	case may >= RoleAssistant:
+	case may >= workshop.RoleAssistant:
 		if err := c.authorizeStaff(may); err != nil {
 			return err
 		}
@@ -171,8 +172,8 @@ func (c *call) serve(may Role, handler func(*call) error) (err error) {
 }
 
 // authorizeStaff checks the role in the route's workshop, which it loads, or else the account's role.
-func (c *call) authorizeStaff(needed Role) (err error) {
-	has := RoleInstructor
+func (c *call) authorizeStaff(needed workshop.Role) (err error) {
+	has := workshop.RoleInstructor
 	if id := c.Param("id"); id != "" {
 		if c.workshop, err = c.Store.Workshop(c.ctx(), c.who.Instructor, id); err != nil {
 			return err
@@ -181,12 +182,12 @@ func (c *call) authorizeStaff(needed Role) (err error) {
 	} else if a, err := c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
 		return err
 	} else if a.Assistant {
-		has = RoleAssistant
+		has = workshop.RoleAssistant
 	}
 	switch {
 	case has >= needed:
 		return nil
-	case needed == RoleOwner:
+	case needed == workshop.RoleOwner:
 		return echo.NewHTTPError(http.StatusForbidden, "Only the workshop's owner can do this.")
 	}
 	return echo.NewHTTPError(http.StatusForbidden, "Assistants cannot do this. Ask an instructor.")
@@ -195,7 +196,7 @@ func (c *call) authorizeStaff(needed Role) (err error) {
 func (c *call) ctx() context.Context { return c.Request().Context() }
 
 // beginSession signs the browser in, in addition to the identities that it already has.
-func (c *call) beginSession(who Person) error {
+func (c *call) beginSession(who workshop.Person) error {
 	cookie, life, err := c.Store.RenewSession(c.ctx(), c.session, who)
 	if err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/pgtest"
 	"quorumlab/server/internal/postgres"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/site"
@@ -28,7 +29,7 @@ func TestLiveTeachingAcrossServers(t *testing.T) {
 	follower.Do(200, "POST "+own+"/answer.json", pollAnswer("Yes"))
 	ExpectText(t, one.Instructor.Do(200, "GET "+staff+"/stream.json?presenter", ""), `"answer":"Yes","count":1`)
 	// These updates are not stored, so only a notification can deliver them.
-	u = &web.PresenterUpdate{Tab: someID, Run: someID, From: 1}
+	u = &workshop.PresenterUpdate{Tab: someID, Run: someID, From: 1}
 	for _, u.Tick = range []int{150, 250} {
 		WaitFor(t, "the follower has the presenter's tick", func() bool {
 			u.Sequence++
@@ -62,7 +63,7 @@ func TestEveryServersSetupLinkWorksUntilOneIsUsed(t *testing.T) {
 	s, earlier, later := OpenStore(t, dir), start(), start()
 	_, err := s.SetPassword(ctx, earlier, "correct horse")
 	NoError(t, err)
-	if _, err := s.SetPassword(ctx, later, "another password"); !errors.Is(err, web.ErrNone) || start() != "" {
+	if _, err := s.SetPassword(ctx, later, "another password"); !errors.Is(err, workshop.ErrNone) || start() != "" {
 		t.Errorf("a setup link works after the setup: %v", err)
 	}
 }
@@ -95,7 +96,7 @@ func siteWith(names ...string) *site.Site {
 	var list site.List
 	held := map[string][]byte{}
 	for _, name := range names {
-		file := site.File{Path: "/assets/" + name, SHA256: web.Hash(name), Packed: strings.HasSuffix(name, ".wasm")}
+		file := site.File{Path: "/assets/" + name, SHA256: workshop.Hash(name), Packed: strings.HasSuffix(name, ".wasm")}
 		list.Files = append(list.Files, file)
 		for _, suffix := range []string{"", ".gz", ".br"} {
 			held[file.Path[1:]+suffix] = []byte(name + suffix)
@@ -120,7 +121,7 @@ func TestLabsAndAssetsDuringARollingUpdate(t *testing.T) {
 	start := func(c *Course, files *site.Site, lab string, wantMixed bool, wantLabs int) http.Handler {
 		t.Helper()
 		old.Wait(time.Second)
-		mixed, err := c.Store.ShareSite(t.Context(), files, web.Hash(lab))
+		mixed, err := c.Store.ShareSite(t.Context(), files, workshop.Hash(lab))
 		NoError(t, errors.Join(err, c.Store.PruneLabs(t.Context(), StoreLab(t, c.Store, lab))))
 		if labs, err := c.Store.Labs(t.Context()); len(labs) != wantLabs || mixed != wantMixed {
 			t.Errorf("%d labs, mixed: %v, %v", len(labs), mixed, err)

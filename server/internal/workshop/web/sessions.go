@@ -7,6 +7,8 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // replacedLife is how long a replaced cookie keeps its rights, in case the new one did not arrive.
@@ -38,7 +40,7 @@ func (s *Store) loadSession(ctx context.Context, cookie string) (found Session, 
 		return err
 	}, `SELECT hash, device, instructor, staff_expires, m.learner
 		FROM sessions LEFT JOIN memberships AS m ON m.session = hash WHERE hash = ? AND expires > ?
-		ORDER BY m.learner = sessions.learner DESC, m.learner`, Hash(cookie), s.micros())
+		ORDER BY m.learner = sessions.learner DESC, m.learner`, workshop.Hash(cookie), s.micros())
 	if !found.staffExpires.After(s.now()) {
 		found.instructor = ""
 	}
@@ -47,11 +49,11 @@ func (s *Store) loadSession(ctx context.Context, cookie string) (found Session, 
 
 // Identify returns who a session acts as. If wanted is not empty, the learner is that person or nil,
 // so that one person's queued work is never stored for the next user of the browser.
-func (s *Store) Identify(ctx context.Context, of Session, wanted string) (Person, error) {
-	who := Person{Instructor: of.instructor}
+func (s *Store) Identify(ctx context.Context, of Session, wanted string) (workshop.Person, error) {
+	who := workshop.Person{Instructor: of.instructor}
 	for _, entry := range of.Entries {
 		l, err := s.Learner(ctx, entry)
-		if err != nil && !errors.Is(err, ErrNone) {
+		if err != nil && !errors.Is(err, workshop.ErrNone) {
 			return who, err
 		}
 		if l != nil && (wanted == "" || slices.Contains(l.EntryIDs(), wanted)) {
@@ -63,7 +65,7 @@ func (s *Store) Identify(ctx context.Context, of Session, wanted string) (Person
 }
 
 // Who returns the owner of a cookie, as a learner in the workshop that they joined last.
-func (s *Store) Who(ctx context.Context, cookie string) (who Person, err error) {
+func (s *Store) Who(ctx context.Context, cookie string) (who workshop.Person, err error) {
 	found, err := s.loadSession(ctx, cookie)
 	if err != nil {
 		return who, err
@@ -72,14 +74,14 @@ func (s *Store) Who(ctx context.Context, cookie string) (who Person, err error) 
 }
 
 // Begin starts a session and returns its cookie.
-func (s *Store) Begin(ctx context.Context, who Person) (cookie string, life time.Duration, err error) {
+func (s *Store) Begin(ctx context.Context, who workshop.Person) (cookie string, life time.Duration, err error) {
 	return s.RenewSession(ctx, Session{}, who)
 }
 
 // RenewSession adds an identity to a session under a new cookie. The old cookie gains nothing, which
 // prevents session fixation.
-func (s *Store) RenewSession(ctx context.Context, old Session, who Person) (string, time.Duration, error) {
-	cookie, hash := NewSecret()
+func (s *Store) RenewSession(ctx context.Context, old Session, who workshop.Person) (string, time.Duration, error) {
+	cookie, hash := workshop.NewSecret()
 	life, staffExpires, write := StaffSessionLife, old.staffExpires, s.transact
 	if who.Instructor != "" {
 		staffExpires, write = s.now().Add(StaffSessionLife), s.transactUsingReserve
@@ -124,7 +126,7 @@ func (s *Store) RenewSession(ctx context.Context, old Session, who Person) (stri
 
 // addMembership replaces the session's learner in one workshop. It also claims a roster entry, so that
 // nobody can join under its name afterwards.
-func (s *Store) addMembership(tx *sql.Tx, hash string, l *Learner) error {
+func (s *Store) addMembership(tx *sql.Tx, hash string, l *workshop.Learner) error {
 	err := execAll(tx, []string{
 		`DELETE FROM memberships WHERE session = ?1 AND (SELECT workshop FROM learners WHERE id = learner) =
 			(SELECT workshop FROM learners WHERE id = ?2)`,
@@ -138,19 +140,20 @@ func (s *Store) addMembership(tx *sql.Tx, hash string, l *Learner) error {
 }
 
 // Become adds a learner to a staff member's session.
-func (s *Store) Become(ctx context.Context, cookie string, l *Learner) error {
+func (s *Store) Become(ctx context.Context, cookie string, l *workshop.Learner) error {
 	return s.transactUsingReserve(ctx, lockLearner(l.EntryID()),
-		func(tx *sql.Tx) error { return s.addMembership(tx, Hash(cookie), l) })
+		func(tx *sql.Tx) error { return s.addMembership(tx, workshop.Hash(cookie), l) })
 }
 
 // End signs a browser out of its staff account and all workshops.
 func (s *Store) End(ctx context.Context, cookie string) error {
-	_, err := s.exec(ctx, "DELETE FROM sessions WHERE device IN (SELECT device FROM sessions WHERE hash = ?)", Hash(cookie))
+	_, err := s.exec(ctx, "DELETE FROM sessions WHERE device IN (SELECT device FROM sessions WHERE hash = ?)",
+		workshop.Hash(cookie))
 	return err
 }
 
 // Leave signs a browser out of one workshop.
-func (s *Store) Leave(ctx context.Context, of Session, l *Learner) error {
+func (s *Store) Leave(ctx context.Context, of Session, l *workshop.Learner) error {
 	_, err := s.exec(ctx, "DELETE FROM memberships WHERE learner IN "+personEntries+
 		" AND session IN (SELECT hash FROM sessions WHERE device = ?2)", l.ID, of.Device)
 	return err

@@ -3,6 +3,7 @@ package web_test
 import (
 	"testing"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -13,7 +14,7 @@ func TestSessions(t *testing.T) {
 
 	var cookies []string
 	for range web.MaxSessions + 1 {
-		cookie, _, err := s.Begin(t.Context(), web.Person{Instructor: "ada"})
+		cookie, _, err := s.Begin(t.Context(), workshop.Person{Instructor: "ada"})
 		if err != nil {
 			t.Fatal(err)
 		}

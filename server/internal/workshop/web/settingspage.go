@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // recentChanges is how much of the history the settings page repeats.
@@ -16,7 +18,7 @@ const recentChanges = 10
 
 func (c *call) showSettings() error { return c.renderSettings(http.StatusOK, c.workshop.Rules, nil) }
 
-func (c *call) renderSettings(status int, rules Rules, problem error) error {
+func (c *call) renderSettings(status int, rules workshop.Rules, problem error) error {
 	changes, err := c.Store.Changes(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
@@ -33,7 +35,7 @@ func (c *call) saveSettings() error {
 	if err == nil {
 		err = c.Store.SetRules(c.ctx(), c.workshop, rules)
 	}
-	if IsInvalid(err) {
+	if workshop.IsInvalid(err) {
 		return c.renderSettings(http.StatusUnprocessableEntity, rules, err)
 	}
 	return c.saved(err, "/settings")
@@ -41,7 +43,7 @@ func (c *call) saveSettings() error {
 
 // readRules applies a form to rules. Fields that released forms did not have keep their value if they
 // are missing. After an error, the result still has every valid field.
-func readRules(form url.Values, r Rules) (Rules, error) {
+func readRules(form url.Values, r workshop.Rules) (workshop.Rules, error) {
 	r.Title, r.Hints, r.Solutions, r.Late = form.Get("title"), form.Get("hints") != "", form.Get("solutions") != "", 0
 	if form.Has("partial") {
 		r.PartialCredit = slices.Contains(form["partial"], "1")
@@ -50,7 +52,7 @@ func readRules(form url.Values, r Rules) (Rules, error) {
 	return r, err
 }
 
-func readNumbers(form url.Values, settings ...NumberSetting) (problem error) {
+func readNumbers(form url.Values, settings ...workshop.NumberSetting) (problem error) {
 	for _, n := range settings {
 		if !form.Has(n.Field) {
 			continue
@@ -115,12 +117,12 @@ func (c *call) archiveWorkshop() error {
 func (c *call) eraseWorkshop() error {
 	w := c.workshop
 	if w.Archived.IsZero() {
-		return Invalid("archive the workshop before you erase it")
+		return workshop.Invalid("archive the workshop before you erase it")
 	}
 	if c.wantsConfirmation() {
 		return c.confirm(question{
 			Title: "Erase " + w.Title + " permanently?", Yes: "Erase permanently", Cancel: "/settings",
-			Text: "This erases " + Count(w.Learners, "person") + " with all runs and grades. It cannot be undone.",
+			Text: "This erases " + workshop.Count(w.Learners, "person") + " with all runs and grades. It cannot be undone.",
 		})
 	}
 	if err := c.Store.EraseWorkshop(c.ctx(), w.ID); err != nil {
@@ -160,7 +162,7 @@ func (c *call) showStorage() error {
 	for _, l := range people {
 		total += l.Bytes
 	}
-	slices.SortStableFunc(people, func(a, b *Learner) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	slices.SortStableFunc(people, func(a, b *workshop.Learner) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	people, pages := paginate(people, c.QueryParams())
 	learnerQuota, workshopQuota := c.Store.Quotas()
 	return c.renderInWorkshop(http.StatusOK, "storage", view{
@@ -179,5 +181,5 @@ func readTime(text string) (time.Time, error) {
 			return t, nil
 		}
 	}
-	return time.Time{}, Invalid("expected a date after 1970 and a time, not %q", text)
+	return time.Time{}, workshop.Invalid("expected a date after 1970 and a time, not %q", text)
 }

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/site"
 )
 
@@ -39,7 +40,7 @@ func (s *Store) ShareSite(ctx context.Context, files *site.Site, lab string) (mi
 			paths = append(paths, file.Path)
 		}
 	}
-	id := Hash(fmt.Sprint(contents))
+	id := workshop.Hash(fmt.Sprint(contents))
 	err = s.transactUsingReserve(ctx, lockSites, func(tx *sql.Tx) error {
 		err := tx.QueryRow("SELECT count(*) > 0 FROM sites WHERE seen > (SELECT seen FROM sites WHERE id = ?)", id).Scan(&mixed)
 		if err != nil {
@@ -138,7 +139,7 @@ func (s *sharedSite) find(ctx context.Context, path string) (*site.Site, error) 
 		return found, nil
 	}
 	asset, err := s.store.Asset(ctx, path)
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		return s.own, nil
 	} else if err != nil {
 		return nil, err

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+
+	"quorumlab/server/internal/workshop"
 )
 
 func (c *call) showHome() error {
@@ -25,8 +27,8 @@ func (c *call) showHome() error {
 	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), ""); err != nil {
 		return err
 	}
-	data["Archived"] = slices.DeleteFunc(slices.Clone(all), func(w *Workshop) bool { return w.Archived.IsZero() })
-	data["Active"] = slices.DeleteFunc(all, func(w *Workshop) bool { return !w.Archived.IsZero() })
+	data["Archived"] = slices.DeleteFunc(slices.Clone(all), func(w *workshop.Workshop) bool { return w.Archived.IsZero() })
+	data["Active"] = slices.DeleteFunc(all, func(w *workshop.Workshop) bool { return !w.Archived.IsZero() })
 	return c.render(http.StatusOK, "workshops", "Workshops", data)
 }
 
@@ -38,11 +40,11 @@ func (c *call) signIn() error {
 	} else if err != nil {
 		return err
 	} else if id, err := c.Store.SignIn(c.ctx(), name, c.FormValue("password")); err == nil {
-		if err := c.beginSession(Person{Instructor: id}); err != nil {
+		if err := c.beginSession(workshop.Person{Instructor: id}); err != nil {
 			return err
 		}
 		return c.Redirect(http.StatusSeeOther, "/class/")
-	} else if !errors.Is(err, ErrNone) {
+	} else if !errors.Is(err, workshop.ErrNone) {
 		return err
 	} else {
 		c.failAttempt(from)
@@ -62,25 +64,27 @@ func (c *call) showSetup() error { return c.renderSetup(http.StatusOK, "") }
 
 func (c *call) renderSetup(status int, wrong string) error {
 	name, err := c.Store.LinkFor(c.ctx(), c.Param("word"))
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
 	}
-	return c.render(status, "setup", "Choose a password", map[string]any{"Name": name, "Least": MinPassword, "Wrong": wrong})
+	return c.render(status, "setup", "Choose a password", map[string]any{
+		"Name": name, "Least": workshop.MinPassword, "Wrong": wrong,
+	})
 }
 
 func (c *call) setPassword() error {
 	id, err := c.Store.SetPassword(c.ctx(), c.Param("word"), c.FormValue("password"))
 	switch {
-	case errors.Is(err, ErrShortPassword):
+	case errors.Is(err, workshop.ErrShortPassword):
 		return c.renderSetup(http.StatusUnprocessableEntity, sentence(err))
-	case errors.Is(err, ErrNone):
+	case errors.Is(err, workshop.ErrNone):
 		return c.renderSetup(http.StatusNotFound, "")
 	case err != nil:
 		return err
 	}
-	if err := c.beginSession(Person{Instructor: id}); err != nil {
+	if err := c.beginSession(workshop.Person{Instructor: id}); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/")

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // Closing keeps the solutions of exercises back, from everybody, while a workshop that has
@@ -68,7 +70,7 @@ func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.NotFound(w, r)
 		return
 	}
-	var variants []Variant
+	var variants []workshop.Variant
 	if err := json.Unmarshal(text, &variants); err != nil {
 		http.Error(w, "The exercise cannot be read.", http.StatusInternalServerError)
 		return

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -16,7 +17,7 @@ import (
 // server, by whatever address.
 func TestClosedSolutions(t *testing.T) {
 	r := NewRoom(t, PassAll)
-	variants, err := json.Marshal([]web.Variant{{SHA256: "a", Spec: json.RawMessage(`{}`), Task: "Do it.", Solution: "the secret"}})
+	variants, err := json.Marshal([]workshop.Variant{{SHA256: "a", Spec: json.RawMessage(`{}`), Task: "Do it.", Solution: "the secret"}})
 	if err != nil {
 		t.Fatal(err)
 	}

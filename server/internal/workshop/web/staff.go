@@ -5,6 +5,8 @@ import (
 	"database/sql"
 	"errors"
 	"time"
+
+	"quorumlab/server/internal/workshop"
 )
 
 const (
@@ -19,7 +21,7 @@ type StaffMember struct {
 }
 
 // StaffMembers returns a workshop's owner and staff, followed by the invitations that are still valid.
-func (s *Store) StaffMembers(ctx context.Context, w *Workshop) ([]*StaffMember, error) {
+func (s *Store) StaffMembers(ctx context.Context, w *workshop.Workshop) ([]*StaffMember, error) {
 	return selectAll(ctx, s.read, func(m *StaffMember) []any { return []any{&m.ID, &m.Name, &m.Role, timeColumn{&m.Expires}} },
 		`SELECT id, name, 'owner', 0 FROM instructors WHERE id = ?2
 		UNION ALL SELECT id, name, role, 0 FROM staff JOIN instructors ON id = instructor WHERE workshop = ?1
@@ -29,22 +31,22 @@ func (s *Store) StaffMembers(ctx context.Context, w *Workshop) ([]*StaffMember, 
 
 // InviteStaff returns the secret of a single-use link. The name is only a label: an invitation never
 // gives access to an existing account.
-func (s *Store) InviteStaff(ctx context.Context, w *Workshop, name, roleName string) (string, error) {
-	name, err := CleanName(name)
+func (s *Store) InviteStaff(ctx context.Context, w *workshop.Workshop, name, roleName string) (string, error) {
+	name, err := workshop.CleanName(name)
 	if err != nil {
 		return "", err
 	}
-	if _, known := StaffRoles[roleName]; !known {
-		return "", Invalid("the role must be assistant or co-instructor")
+	if _, known := workshop.StaffRoles[roleName]; !known {
+		return "", workshop.Invalid("the role must be assistant or co-instructor")
 	}
-	word, hash := NewSecret()
+	word, hash := workshop.NewSecret()
 	return word, s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		_, err := tx.Exec(`INSERT INTO invitations (id, hash, workshop, role, name, inviter, expires)
-			VALUES (?, ?, ?, ?, ?, ?, ?)`, NewID(), hash, w.ID, roleName, name, w.Actor(), microsOf(s.now().Add(invitationLife)))
+			VALUES (?, ?, ?, ?, ?, ?, ?)`, workshop.NewID(), hash, w.ID, roleName, name, w.Actor(), microsOf(s.now().Add(invitationLife)))
 		if err != nil {
 			return err
 		}
-		err = checkCount(tx, maxStaff, Invalid("a workshop can have at most %d staff members and invitations", maxStaff),
+		err = checkCount(tx, maxStaff, workshop.Invalid("a workshop can have at most %d staff members and invitations", maxStaff),
 			`SELECT (SELECT count(*) FROM staff WHERE workshop = ?1) + count(*)
 			FROM invitations WHERE workshop = ?1 AND expires > ?2`, w.ID, s.micros())
 		if err != nil {
@@ -57,12 +59,12 @@ func (s *Store) InviteStaff(ctx context.Context, w *Workshop, name, roleName str
 // Invitation is an invitation to join a workshop's staff. Owner is an account's ID.
 type Invitation struct{ ID, Workshop, Title, Owner, Name, Role string }
 
-// Invitation finds an invitation by its secret. It returns [ErrNone] once that is used or has expired.
+// Invitation finds an invitation by its secret. It returns [workshop.ErrNone] once that is used or has expired.
 func (s *Store) Invitation(ctx context.Context, word string) (*Invitation, error) {
 	return first(selectAll(ctx, s.read, func(i *Invitation) []any {
 		return []any{&i.ID, &i.Workshop, &i.Title, &i.Owner, &i.Name, &i.Role}
 	}, `SELECT i.id, workshop, title, instructor, name, role FROM invitations AS i JOIN workshops ON workshops.id = workshop
-		WHERE hash = ? AND expires > ?`, Hash(word), s.micros()))
+		WHERE hash = ? AND expires > ?`, workshop.Hash(word), s.micros()))
 }
 
 // Account is a staff account.
@@ -72,7 +74,7 @@ type Account struct {
 	password  string // the hash, for an account that is not stored yet
 }
 
-// Account returns a staff account, or [ErrNone].
+// Account returns a staff account, or [workshop.ErrNone].
 func (s *Store) Account(ctx context.Context, id string) (*Account, error) {
 	return first(selectAll(ctx, s.read, func(a *Account) []any { return []any{&a.ID, &a.Name, &a.Assistant} },
 		"SELECT id, name, assistant FROM instructors WHERE id = ?", id))
@@ -80,24 +82,24 @@ func (s *Store) Account(ctx context.Context, id string) (*Account, error) {
 
 // AccountFor returns the account with these credentials, or else a new one for acceptInvitation to store.
 func (s *Store) AccountFor(ctx context.Context, name, password string) (*Account, error) {
-	name, err := CleanName(name)
+	name, err := workshop.CleanName(name)
 	if err != nil {
 		return nil, err
 	}
-	if id, err := s.SignIn(ctx, name, password); !errors.Is(err, ErrNone) {
+	if id, err := s.SignIn(ctx, name, password); !errors.Is(err, workshop.ErrNone) {
 		return &Account{ID: id, Name: name}, err
 	}
 	hashed, err := hashPassword(password)
-	return &Account{ID: NewID(), Name: name, password: hashed}, err
+	return &Account{ID: workshop.NewID(), Name: name, password: hashed}, err
 }
 
 // ErrAccountExists means that a name is taken and the password did not match, so it counts as a wrong guess.
-var ErrAccountExists = Invalid("an account with this name exists. Enter its password, or choose another name")
+var ErrAccountExists = workshop.Invalid("an account with this name exists. Enter its password, or choose another name")
 
 // AcceptInvitation uses up an invitation, stores the account if it is new, and adds it to the staff.
 func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account) error {
 	if a.ID == i.Owner {
-		return Invalid("you own this workshop. Send the link to the person that you invited")
+		return workshop.Invalid("you own this workshop. Send the link to the person that you invited")
 	}
 	return s.transactUsingReserve(ctx, lockAccounts.and(lockWorkshop(i.Workshop)), func(tx *sql.Tx) error {
 		if err := tx.QueryRow("DELETE FROM invitations WHERE id = ? RETURNING id", i.ID).Scan(new(string)); err != nil {
@@ -116,7 +118,7 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 				return err
 			}
 		}
-		if StaffRoles[i.Role] == RoleInstructor {
+		if workshop.StaffRoles[i.Role] == workshop.RoleInstructor {
 			if _, err := tx.Exec("UPDATE instructors SET assistant = 0 WHERE id = ?", a.ID); err != nil {
 				return err
 			}
@@ -126,12 +128,12 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 		if err != nil {
 			return err
 		}
-		return s.recordChange(tx, &Workshop{ID: i.Workshop, StaffID: a.ID}, a.Name+" joined as "+i.Role)
+		return s.recordChange(tx, &workshop.Workshop{ID: i.Workshop, StaffID: a.ID}, a.Name+" joined as "+i.Role)
 	})
 }
 
 // RemoveStaff revokes an invitation, or a member along with their preview and the invitations that they sent.
-func (s *Store) RemoveStaff(ctx context.Context, w *Workshop, m *StaffMember) error {
+func (s *Store) RemoveStaff(ctx context.Context, w *workshop.Workshop, m *StaffMember) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		err := execAll(tx, []string{
 			"DELETE FROM staff WHERE workshop = ?1 AND instructor = ?2",

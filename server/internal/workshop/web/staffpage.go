@@ -5,6 +5,8 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+
+	"quorumlab/server/internal/workshop"
 )
 
 func (c *call) showStaff() error { return c.renderStaff("") }
@@ -30,9 +32,9 @@ func (c *call) removeStaff() error {
 	i := slices.IndexFunc(members, func(m *StaffMember) bool { return m.ID == c.FormValue("member") })
 	switch {
 	case err != nil || i < 0:
-		return cmp.Or(err, ErrNone)
+		return cmp.Or(err, workshop.ErrNone)
 	case members[i].ID == c.workshop.Instructor:
-		return Invalid("the owner cannot be removed")
+		return workshop.Invalid("the owner cannot be removed")
 	case c.wantsConfirmation():
 		return c.confirm(question{
 			Title: "Remove " + members[i].Name + " from the staff?", Yes: "Remove", Cancel: "/staff",
@@ -49,12 +51,14 @@ func (c *call) showInvitation() error { return c.renderInvitation(http.StatusOK,
 
 func (c *call) renderInvitation(status int, problem error) error {
 	i, err := c.Store.Invitation(c.ctx(), c.Param("word"))
-	if errors.Is(err, ErrNone) {
+	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
 	}
-	data := view{"Invitation": i, "Name": cmp.Or(c.FormValue("name"), i.Name), "Least": MinPassword, "Problem": problem}
+	data := view{
+		"Invitation": i, "Name": cmp.Or(c.FormValue("name"), i.Name), "Least": workshop.MinPassword, "Problem": problem,
+	}
 	if c.who.Instructor != "" {
 		if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
 			return err
@@ -81,12 +85,12 @@ func (c *call) acceptInvitation() error {
 	if errors.Is(err, ErrAccountExists) {
 		c.failAttempt(c.RealIP())
 	}
-	if IsInvalid(err) || errors.Is(err, ErrNone) {
+	if workshop.IsInvalid(err) || errors.Is(err, workshop.ErrNone) {
 		return c.renderInvitation(http.StatusUnprocessableEntity, err)
 	} else if err != nil {
 		return err
 	}
-	if err := c.beginSession(Person{Instructor: a.ID}); err != nil {
+	if err := c.beginSession(workshop.Person{Instructor: a.ID}); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/w/"+i.Workshop)

@@ -2,15 +2,13 @@ package web
 
 import (
 	"context"
-	"fmt"
-	"strings"
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
 )
 
 // Gradebook reads the table of a workshop.
-func (s *Store) Gradebook(ctx context.Context, w *Workshop) (*Gradebook, error) {
+func (s *Store) Gradebook(ctx context.Context, w *workshop.Workshop) (*workshop.Gradebook, error) {
 	learners, err := s.Learners(ctx, w.ID)
 	if err != nil {
 		return nil, err
@@ -23,65 +21,14 @@ func (s *Store) Gradebook(ctx context.Context, w *Workshop) (*Gradebook, error) 
 	if err != nil {
 		return nil, err
 	}
-	return NewGradebook(w, editions, learners, results), nil
-}
-
-// Verification returns how far the server is with the latest work on an item.
-func (st *Standing) Verification() string {
-	switch {
-	case st.Waiting > 0:
-		return "verifying"
-	case st.NeedsReview():
-		return "review"
-	case st.Pending && !st.Passed:
-		return "saved"
-	case st.Graded():
-		return "verified"
-	}
-	return "none"
-}
-
-// Standing is a person's result for one item.
-type Standing struct {
-	Tries, Waiting int       // submitted runs, and those of them that are not verified yet
-	Passed         bool      // a run that counts has passed
-	Points         float64   // of the best run, or of the override
-	Most           int       // points available
-	Late           bool      // the best run lost points for being late
-	Reason         string    // for the override
-	Best           string    // the submission that counts
-	Sent           time.Time // when that arrived
-	Refusal        string    // why the newest run was rejected, if no run counts
-
-	Unfinished bool // the best run was graded from saved inputs and did not pass
-	Pending    bool // saved inputs will be graded
-	Failed     bool // a run could not be graded
-	HelpCost   int  // percent that the best run lost for hints and the solution
-	Hints      int  // distinct hints opened in all runs
-	Solution   bool // the solution was viewed
-	Draft      bool // a runbook has a draft, or a lesson was opened
-	Read       bool // a lesson was read to its end
-
-	Held *Submission // the best run that missed a deadline, if accepting it would raise the grade
-}
-
-// Standings are results by person and item key.
-type Standings map[string]map[string]*Standing
-
-// Of returns a result, and adds an empty one if there is none.
-func (all Standings) Of(learner, key string) *Standing {
-	if all[learner] == nil {
-		all[learner] = map[string]*Standing{}
-	}
-	if all[learner][key] == nil {
-		all[learner][key] = &Standing{}
-	}
-	return all[learner][key]
+	return workshop.NewGradebook(w, editions, learners, results), nil
 }
 
 // Standings returns results by learner and exercise, for one learner or, if learner is empty, for all.
 // It omits exercises without any work.
-func (s *Store) Standings(ctx context.Context, w *Workshop, learner string) (map[string]map[string]*Standing, error) {
+func (s *Store) Standings(
+	ctx context.Context, w *workshop.Workshop, learner string,
+) (map[string]map[string]*workshop.Standing, error) {
 	people, err := loadPeople(ctx, s.read, "workshop = ?1 AND deleted = 0 AND (?2 = '' OR ?2 IN (id, merged))", w.ID, learner)
 	if err != nil {
 		return nil, err
@@ -90,24 +37,26 @@ func (s *Store) Standings(ctx context.Context, w *Workshop, learner string) (map
 }
 
 // StandingsOf calculates results from the stored runs and the current settings. Grades are never stored.
-func (s *Store) StandingsOf(ctx context.Context, w *Workshop, people ...*Learner) (Standings, error) {
+func (s *Store) StandingsOf(
+	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
+) (workshop.Standings, error) {
 	rules, err := s.LoadPolicies(ctx, w, people...)
 	if err != nil {
 		return nil, err
 	}
 	all, entries := rules.InitialStandings(), entriesOf(people)
-	var run Submission
-	var override Mark
+	var run workshop.Submission
+	var override workshop.Mark
 	var key, progress string
-	overrides := map[*Standing]Mark{}
+	overrides := map[*workshop.Standing]workshop.Mark{}
 	for _, source := range []struct {
 		query string
 		dest  []any
-		add   func(*Learner)
+		add   func(*workshop.Learner)
 	}{{
 		"SELECT learner, " + submissionColumns + " FROM submissions WHERE learner IN {entries} ORDER BY sent, id",
 		submissionFields(&run),
-		func(l *Learner) {
+		func(l *workshop.Learner) {
 			if rules.Score(l, &run) {
 				all.Of(l.ID, run.Exercise).Add(run)
 			}
@@ -115,18 +64,18 @@ func (s *Store) StandingsOf(ctx context.Context, w *Workshop, people ...*Learner
 	}, {
 		"SELECT learner, exercise FROM works WHERE grade_at > 0 AND learner IN {entries}",
 		[]any{&key},
-		func(l *Learner) { all.Of(l.ID, key).Pending = rules.GradesUnfinished(key) },
+		func(l *workshop.Learner) { all.Of(l.ID, key).Pending = rules.GradesUnfinished(key) },
 	}, {
 		"SELECT learner, item, substr(body, 1, 10) FROM drafts WHERE learner IN {entries}",
 		[]any{&key, &progress},
-		func(l *Learner) {
+		func(l *workshop.Learner) {
 			st := all.Of(l.ID, key)
-			st.Draft, st.Read = true, st.Read || IsLesson(key) && progress == LessonRead
+			st.Draft, st.Read = true, st.Read || workshop.IsLesson(key) && progress == workshop.LessonRead
 		},
 	}, {
 		"SELECT learner, exercise, points, hundredths, reason FROM marks WHERE learner IN {entries} ORDER BY made, id",
 		[]any{&key, &override.Points, &override.Hundredths, &override.Reason},
-		func(l *Learner) { overrides[all.Of(l.ID, key)] = override },
+		func(l *workshop.Learner) { overrides[all.Of(l.ID, key)] = override },
 	}} {
 		if err := entries.each(ctx, s.read, source.query, source.dest, source.add); err != nil {
 			return nil, err
@@ -138,115 +87,19 @@ func (s *Store) StandingsOf(ctx context.Context, w *Workshop, people ...*Learner
 	return all, nil
 }
 
-// Add includes a scored run in the result.
-func (st *Standing) Add(run Submission) {
-	st.Tries += bit(!run.Unfinished)
-	switch score := run.Score; {
-	case run.State == StateFailed:
-		st.Failed = true
-		st.Waiting += bit(!run.Unfinished)
-	case run.State == StateWaiting && run.Unfinished:
-		st.Pending = true
-	case run.State == StateWaiting:
-		st.Waiting++
-	case run.State == StateRefused:
-		if st.Best == "" {
-			st.Refusal = run.Verdict
-		}
-	case !score.Counts:
-		if st.Held == nil || score.OnTime > st.Held.Score.OnTime {
-			st.Held = new(run)
-		}
-	default:
-		if st.Best == "" || score.Points > st.Points || score.Points == st.Points && run.Passed && !st.Passed {
-			st.Best, st.Points, st.Most, st.Sent = run.ID, score.Points, run.Most, run.Sent
-			st.Late, st.HelpCost, st.Unfinished = score.Points < score.OnTime, score.HelpCost, run.Unfinished && !run.Passed
-		}
-		st.Passed, st.Refusal = st.Passed || run.Passed, ""
-	}
-	if st.Held != nil && st.Held.Score.OnTime <= st.Points {
-		st.Held = nil
-	}
-}
-
-// Override applies the latest override of a grade, after all runs were added. One that was removed changes nothing.
-func (st *Standing) Override(m Mark) {
-	if m.Points >= 0 {
-		st.Points, st.Reason, st.Late, st.Held = m.Value(), m.Reason, false, nil
-	}
-}
-
-// Graded reports whether there is a grade. No grade differs from a grade of 0.
-func (st *Standing) Graded() bool { return st.Best != "" || st.Reason != "" }
-
-// NeedsReview reports whether staff have yet to accept or decline a run.
-func (st *Standing) NeedsReview() bool {
-	return st.Held != nil && st.Held.Decision == scoring.Undecided
-}
-
-// State returns the state's name in the API and in exports.
-func (st *Standing) State() string {
-	switch {
-	case st == nil || st.Tries == 0 && st.Best == "":
-		return "none"
-	case st.Passed:
-		return "passed"
-	case st.Waiting > 0:
-		return "waiting"
-	}
-	return "open"
-}
-
-// Summary describes the result in the same words for learners and staff. It is empty without any work.
-func (st *Standing) Summary(most int, started bool) string {
-	var parts []string
-	points := fmt.Sprintf("%s of %s", FormatPoints(st.Points), Count(most, "point"))
-	say := func(applies bool, text string) {
-		if applies {
-			parts = append(parts, text)
-		}
-	}
-	switch {
-	case st.Reason != "":
-		return points + ", set by staff: " + st.Reason
-	case st.Read:
-		return "Read"
-	case st.Passed && st.Unfinished:
-		parts = append(parts, "Passed and verified. An unfinished run scored higher and counts: "+points)
-	case st.Passed:
-		parts = append(parts, "Passed and verified: "+points)
-	case st.Unfinished:
-		parts = append(parts, "Unfinished, verified so far: "+points)
-	case st.Best != "":
-		parts = append(parts, "Not passed, verified: "+points)
-	case st.Refusal != "":
-		parts = append(parts, "Rejected: "+st.Refusal)
-	}
-	say(st.Late, "Late")
-	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))
-	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")
-	say(st.Failed, "A run is saved but could not be verified. Staff can retry it")
-	if st.Held != nil {
-		parts = append(parts, "A saved run was "+st.Held.Score.Missed)
-		say(st.NeedsReview(), "It counts if staff accept it")
-		say(!st.NeedsReview(), "Staff declined it")
-	}
-	say(st.Pending && !st.Passed && st.Waiting == 0, "Latest work saved, not verified yet")
-	say(len(parts) == 0 && (started || st.Draft), "In progress, saved")
-	return strings.Join(parts, ". ")
-}
-
 // LoadPolicies loads the exam attempts and the help of some people in a workshop.
-func (s *Store) LoadPolicies(ctx context.Context, w *Workshop, people ...*Learner) (*Policies, error) {
+func (s *Store) LoadPolicies(
+	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
+) (*workshop.Policies, error) {
 	attempts, err := loadAttempts(ctx, s.read, people...)
 	if err != nil {
 		return nil, err
 	}
-	p := NewPolicies(w, attempts)
+	p := workshop.NewPolicies(w, attempts)
 	var exercise, what string
 	var opened time.Time
 	return p, entriesOf(people).each(ctx, s.read,
 		"SELECT learner, exercise, what, opened FROM help WHERE learner IN {entries}",
 		[]any{&exercise, &what, timeColumn{&opened}},
-		func(l *Learner) { p.AddHelp(l, exercise, what, opened) })
+		func(l *workshop.Learner) { p.AddHelp(l, exercise, what, opened) })
 }

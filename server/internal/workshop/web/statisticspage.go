@@ -3,6 +3,8 @@ package web
 import (
 	"net/http"
 	"strings"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // maxSideBySide is how many identical runs one page compares.
@@ -33,10 +35,10 @@ func (c *call) showStatistics() error {
 func (c *call) compareRuns() error {
 	ids := strings.Split(c.QueryParam("runs"), ",")
 	if len(ids) > maxSideBySide {
-		return Invalid("you can compare at most %d runs", maxSideBySide)
+		return workshop.Invalid("you can compare at most %d runs", maxSideBySide)
 	}
 	var columns []view
-	var rows [][]Command
+	var rows [][]workshop.Command
 	for i, id := range ids {
 		run, err := c.Store.Submission(c.ctx(), c.workshop, id)
 		if err != nil {
@@ -51,9 +53,9 @@ func (c *call) compareRuns() error {
 			return err
 		}
 		columns = append(columns, view{"Run": run, "Learner": l})
-		for n, line := range CommandsIn(rec) {
+		for n, line := range workshop.CommandsIn(rec) {
 			if n == len(rows) {
-				rows = append(rows, make([]Command, len(ids)))
+				rows = append(rows, make([]workshop.Command, len(ids)))
 			}
 			rows[n][i] = line
 		}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -49,7 +49,7 @@ func TestStats(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	s.SetClock(func() time.Time { return now })
 	ctx := t.Context()
-	w, err := s.NewWorkshop(ctx, "ada", web.Rules{Title: "W"}, "lab", nil, []*web.Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
+	w, err := s.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestStats(t *testing.T) {
 		began := now
 		one := NewsOf(0, "a")
 		text, _ := json.Marshal(With(With(one, "passed", passed), "run", strings.Repeat(fmt.Sprint(i), 16)))
-		var told web.News
+		var told workshop.News
 		if err := json.Unmarshal(text, &told); err != nil {
 			t.Fatal(err)
 		}
@@ -74,7 +74,7 @@ func TestStats(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			sent.State, sent.Passed, sent.Points, sent.Most, sent.Verdict = web.StateJudged, true, 6, 6, "{}"
+			sent.State, sent.Passed, sent.Points, sent.Most, sent.Verdict = workshop.StateJudged, true, 6, 6, "{}"
 			if err := s.Judged(ctx, sent); err != nil {
 				t.Fatal(err)
 			}
@@ -86,7 +86,7 @@ func TestStats(t *testing.T) {
 		t.Fatal(err)
 	}
 	stats, err := s.Stats(ctx, book)
-	if want := (web.Stat{
+	if want := (workshop.Stat{
 		Title: "Kill the leader", Begun: 5, Solved: 2, Median: 4 * time.Minute, Stopped: 2, Step: 2, StepTitle: "Two",
 	}); err != nil || len(stats) != 1 || *stats[0] != want {
 		t.Errorf("%+v, %v; expected %+v", *stats[0], err, want)

@@ -6,12 +6,14 @@ import (
 	"net/http"
 
 	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/workshop"
 )
 
 // defaultExamMinutes applies if neither the workshop nor the course sets a duration.
 const defaultExamMinutes = 60
 
-func (s *Server) examMinutes(w *Workshop) int {
+func (s *Server) examMinutes(w *workshop.Workshop) int {
 	return cmp.Or(w.ExamMinutes, s.ExamMinutes, defaultExamMinutes)
 }
 
@@ -28,7 +30,7 @@ func (c *call) getStatus() error {
 	}
 	states := map[string]string{}
 	for _, it := range items {
-		if it.Kind != LessonItem {
+		if it.Kind != workshop.LessonItem {
 			states[it.Key] = it.result.State()
 		}
 	}
@@ -36,7 +38,7 @@ func (c *call) getStatus() error {
 		"workshop": w.Title, "name": l.Name, "exercises": states, "items": items, "hints": w.Hints,
 		"solutions": w.Solutions, "hintCost": w.HintCost, "solutionCost": w.SolutionCost, "partialCredit": w.PartialCredit,
 	}
-	if w.Item(ExamUnit).Kind != "" {
+	if w.Item(workshop.ExamUnit).Kind != "" {
 		if status["exam"], err = c.examStatus(w, l); err != nil {
 			return err
 		}
@@ -49,7 +51,7 @@ func (c *call) getStatus() error {
 }
 
 // examStatus uses durations instead of times, because a browser's clock can be wrong.
-func (c *call) examStatus(w *Workshop, l *Learner) (map[string]any, error) {
+func (c *call) examStatus(w *workshop.Workshop, l *workshop.Learner) (map[string]any, error) {
 	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
 	if err != nil {
 		return nil, err
@@ -86,7 +88,7 @@ func (c *call) startOrFinishExam() error {
 	case err != nil:
 	case request.Finish != "":
 		err = c.Store.FinishExam(c.ctx(), c.who.Learner, request.Finish)
-	case w.Item(ExamUnit).Kind == "":
+	case w.Item(workshop.ExamUnit).Kind == "":
 		err = errNotAssigned
 	default:
 		err = c.Store.StartExam(c.ctx(), w, c.who.Learner, c.examMinutes(w))

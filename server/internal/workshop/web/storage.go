@@ -15,6 +15,7 @@ import (
 	"quorumlab/server/internal/diskspace"
 	"quorumlab/server/internal/metrics"
 	"quorumlab/server/internal/postgres"
+	"quorumlab/server/internal/workshop"
 )
 
 // Default storage quotas.
@@ -182,11 +183,13 @@ func (s *Store) StorageWarning(ctx context.Context, workshopID string) (string, 
 	case errors.Is(s.Ready(ctx), ErrDiskFull):
 		return "The server's disk is full. New work waits in learners' browsers until there is room.", nil
 	case total > quotas.workshopQuota/10*8:
-		return fmt.Sprintf("This workshop uses %s of its %s quota.", FormatSize(total), FormatSize(quotas.workshopQuota)), nil
+		return fmt.Sprintf("This workshop uses %s of its %s quota.", workshop.FormatSize(total),
+			workshop.FormatSize(quotas.workshopQuota)), nil
 	case largest > quotas.learnerQuota/10*8:
-		return fmt.Sprintf("A learner uses %s of their %s quota.", FormatSize(largest), FormatSize(quotas.learnerQuota)), nil
+		return fmt.Sprintf("A learner uses %s of their %s quota.", workshop.FormatSize(largest),
+			workshop.FormatSize(quotas.learnerQuota)), nil
 	case quotas.free() < lowFree:
-		return fmt.Sprintf("The server has only %s of free disk space.", FormatSize(quotas.free())), nil
+		return fmt.Sprintf("The server has only %s of free disk space.", workshop.FormatSize(quotas.free())), nil
 	}
 	return "", nil
 }

@@ -15,6 +15,7 @@ import (
 	"quorumlab/server/internal/jobs"
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/postgres"
+	"quorumlab/server/internal/workshop"
 )
 
 //go:embed migrations/*.sql
@@ -120,7 +121,7 @@ func (s *Store) selectStrings(ctx context.Context, query string, args ...any) (a
 
 func translateNoRows(err error) error {
 	if errors.Is(err, sql.ErrNoRows) {
-		return ErrNone
+		return workshop.ErrNone
 	}
 	return err
 }

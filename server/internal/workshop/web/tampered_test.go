@@ -22,6 +22,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/crowd/tamper"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/judge"
@@ -68,7 +69,7 @@ func TestTamperedRecordings(t *testing.T) {
 		return []judge.Exercise{{SHA256: sha, JSON: []byte(thatSpec), Spec: spec}}, nil
 	}
 	replays := judge.New(credulous{}, known, judge.Limits{})
-	server := tamperedRoom(t, func(ctx context.Context, _ string, _ *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	server := tamperedRoom(t, func(ctx context.Context, _ string, _ *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		rec, err := decode()
 		if err != nil {
 			return nil, err
@@ -79,7 +80,7 @@ func TestTamperedRecordings(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := server.Store.NewWorkshop(ctx, "ada", web.Rules{Title: "W"}, "lab", nil, []*web.Edition{exercise})
+	w, err := server.Store.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{exercise})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -116,7 +117,7 @@ func TestTamperedRecordings(t *testing.T) {
 	}
 	all.Wait()
 	for begun := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		if _, _, err := server.Store.Next(ctx, func(string, string) bool { return false }); errors.Is(err, web.ErrNone) {
+		if _, _, err := server.Store.Next(ctx, func(string, string) bool { return false }); errors.Is(err, workshop.ErrNone) {
 			break
 		} else if err != nil || time.Since(begun) > time.Minute {
 			t.Fatal("honest runs wait a minute after the others:", err)
@@ -176,7 +177,7 @@ func tamperedRoom(t *testing.T, judge web.Judge) *web.Server {
 }
 
 // handedIn gives the status with which a run is answered.
-func handedIn(ctx context.Context, server *web.Server, l *web.Learner, text []byte) (int, error) {
+func handedIn(ctx context.Context, server *web.Server, l *workshop.Learner, text []byte) (int, error) {
 	request := httptest.NewRequestWithContext(ctx, http.MethodPost, "/", bytes.NewReader(text))
 	answer := httptest.NewRecorder()
 	c := echo.New().NewContext(request, answer)

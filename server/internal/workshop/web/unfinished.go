@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
 )
 
 // Each replay starts from the beginning, so a saved run is only graded once its learner pauses.
@@ -76,7 +77,7 @@ func (s *Store) SubmitUnfinished(ctx context.Context) (int, error) {
 
 // submitSaved submits a saved run as it is now, and as it was before each deadline or costly help.
 // If it is too early for that, it returns when to try again.
-func (s *Store) submitSaved(ctx context.Context, work *Work) (retry time.Time, err error) {
+func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry time.Time, err error) {
 	l, err := loadPerson(ctx, s.read, work.Learner)
 	if err != nil {
 		return retry, err
@@ -115,8 +116,8 @@ func (s *Store) submitSaved(ctx context.Context, work *Work) (retry time.Time, e
 		if n < len(received) && policy.SameTerms(at, received[n], attempt.ID) {
 			continue
 		}
-		run, err := NewRecordingUpload(work.Learner, TruncateRun(*rec, n), e, variant, attempt.ID)
-		if err == nil && !slices.Contains(run.Help, SolutionHelp) {
+		run, err := workshop.NewRecordingUpload(work.Learner, workshop.TruncateRun(*rec, n), e, variant, attempt.ID)
+		if err == nil && !slices.Contains(run.Help, workshop.SolutionHelp) {
 			err = s.submitSnapshot(ctx, run, at, w.PartialCredit || e.Exam)
 		}
 		if err != nil {
@@ -127,7 +128,7 @@ func (s *Store) submitSaved(ctx context.Context, work *Work) (retry time.Time, e
 }
 
 // checkFormat fails for a run that a newer server saved. Submitting it here would drop the unknown fields.
-func (s *Store) checkFormat(ctx context.Context, work *Work) error {
+func (s *Store) checkFormat(ctx context.Context, work *workshop.Work) error {
 	var begun string
 	if err := s.read.QueryRowContext(ctx, "SELECT begun FROM works WHERE id = ?", work.ID).Scan(&begun); err != nil {
 		return translateNoRows(err)
@@ -135,14 +136,14 @@ func (s *Store) checkFormat(ctx context.Context, work *Work) error {
 	strict := json.NewDecoder(strings.NewReader(begun))
 	strict.DisallowUnknownFields()
 	if err := strict.Decode(&recording.Recording{}); err != nil {
-		return fmt.Errorf("%w: %w", ErrUnsupported, err)
+		return fmt.Errorf("%w: %w", workshop.ErrUnsupported, err)
 	}
 	return nil
 }
 
 // submitSnapshot records that a run's inputs had all arrived by a time. If the browser has submitted
 // the same inputs, that submission counts from this time. Otherwise, create adds one.
-func (s *Store) submitSnapshot(ctx context.Context, run *Upload, received time.Time, create bool) error {
+func (s *Store) submitSnapshot(ctx context.Context, run *workshop.Upload, received time.Time, create bool) error {
 	return s.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
 		if err := touch(tx, run.Learner); err != nil {
 			return err
@@ -161,7 +162,7 @@ func (s *Store) submitSnapshot(ctx context.Context, run *Upload, received time.T
 			return err
 		}
 		run.Unfinished = true
-		if _, err = s.insertSubmission(tx, run, microsOf(received)); errors.Is(err, ErrTries) {
+		if _, err = s.insertSubmission(tx, run, microsOf(received)); errors.Is(err, workshop.ErrTries) {
 			return nil
 		}
 		return err

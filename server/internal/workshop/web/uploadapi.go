@@ -12,6 +12,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/saved"
 )
 
@@ -38,7 +39,7 @@ func (c *call) withBody(do func(body []byte) error) error {
 func (c *call) readJSON(into any) error {
 	return c.withBody(func(body []byte) error {
 		if err := json.Unmarshal(body, into); err != nil {
-			return Invalid("the request is not valid JSON of the expected form")
+			return workshop.Invalid("the request is not valid JSON of the expected form")
 		}
 		return nil
 	})
@@ -56,25 +57,26 @@ func (c *call) appendInputs() error {
 	}
 	have := 0
 	err = c.withBody(func(body []byte) (err error) {
-		var news News
+		var news workshop.News
 		if json.Unmarshal(body, &news) != nil {
-			return ErrInvalidUpdate
+			return workshop.ErrInvalidUpdate
 		}
-		var attempt ExamAttempt
+		var attempt workshop.ExamAttempt
 		if begun := new(recording.Recording); e.Exam && json.Unmarshal(news.Begun, begun) == nil {
 			_, attempt = e.AssignedRun(begun, c.who.Learner, attempts)
 		}
 		have, err = c.Store.AppendInputs(c.ctx(), c.who.Learner.EntryID(), e.ID, c.session.Device, attempt.ID, &news)
 		return err
 	})
-	for code, conflict := range map[string]error{"device": ErrDevice, "diverged": ErrDiverged, "gap": ErrGap} {
+	for code, conflict := range map[string]error{"device": workshop.ErrDevice, "diverged": workshop.ErrDiverged, "gap": workshop.ErrGap} {
 		if errors.Is(err, conflict) {
 			return c.JSON(http.StatusConflict,
 				map[string]any{"code": code, "message": sentence(err), "definite": code != "gap", "have": have})
 		}
 	}
-	if errors.Is(err, ErrInvalidUpdate) || errors.Is(err, ErrRunTooLong) || errors.Is(err, ErrTooManyStarts) {
-		return Invalid("%v", err)
+	if errors.Is(err, workshop.ErrInvalidUpdate) || errors.Is(err, workshop.ErrRunTooLong) ||
+		errors.Is(err, workshop.ErrTooManyStarts) {
+		return workshop.Invalid("%v", err)
 	} else if err != nil {
 		return err
 	}
@@ -97,17 +99,17 @@ func (c *call) submitRun() error {
 		case errors.Is(err, saved.ErrLarge):
 			return errTooLarge
 		case err != nil:
-			return Invalid("this is not a valid run: %v", err)
-		case rec.Exercise == nil || rec.Exercise.ID != e.ID || IsLesson(e.ID):
-			return Invalid("this is a run of another exercise")
+			return workshop.Invalid("this is not a valid run: %v", err)
+		case rec.Exercise == nil || rec.Exercise.ID != e.ID || workshop.IsLesson(e.ID):
+			return workshop.Invalid("this is a run of another exercise")
 		case e.Script:
-			return Invalid("this exercise is a runbook, so only a script earns points")
+			return workshop.Invalid("this exercise is a runbook, so only a script earns points")
 		}
 		variant, attempt := e.AssignedRun(rec, c.who.Learner, attempts)
 		if variant == nil {
-			return Invalid("this run is not of your own version of the exercise. Open it from your workshop list")
+			return workshop.Invalid("this run is not of your own version of the exercise. Open it from your workshop list")
 		}
-		return c.submit(NewRecordingUpload(c.who.Learner.EntryID(), rec, e, variant, attempt.ID))
+		return c.submit(workshop.NewRecordingUpload(c.who.Learner.EntryID(), rec, e, variant, attempt.ID))
 	})
 }
 
@@ -122,27 +124,27 @@ func (c *call) submitScript() error {
 	case err != nil:
 		return err
 	case !e.Script:
-		return Invalid("this exercise is not a runbook. Submit a run instead of a script")
+		return workshop.Invalid("this exercise is not a runbook. Submit a run instead of a script")
 	case len(request.Script) > maxScript || strings.TrimSpace(request.Script) == "":
-		return Invalid(`expected {"script": "…"} with 1 to %d bytes of text`, maxScript)
+		return workshop.Invalid(`expected {"script": "…"} with 1 to %d bytes of text`, maxScript)
 	}
-	return c.submit(NewRawUpload(c.who.Learner.EntryID(), e.ID, []byte(ScriptMark+request.Script)))
+	return c.submit(workshop.NewRawUpload(c.who.Learner.EntryID(), e.ID, []byte(workshop.ScriptMark+request.Script)))
 }
 
-func (c *call) submit(run *Upload, err error) error {
+func (c *call) submit(run *workshop.Upload, err error) error {
 	if err != nil {
 		return err
 	}
 	run.DefaultLab(c.Lab)
 	one, err := c.Store.SubmitUpload(c.ctx(), run)
-	if errors.Is(err, ErrTries) {
+	if errors.Is(err, workshop.ErrTries) {
 		return echo.NewHTTPError(http.StatusTooManyRequests, sentence(err))
 	} else if err != nil {
 		return err
 	}
 	c.Judging.Wake()
-	if one.State == StateFailed {
-		one.State = StateWaiting // for staff to retry it
+	if one.State == workshop.StateFailed {
+		one.State = workshop.StateWaiting // for staff to retry it
 	}
 	return c.JSON(http.StatusAccepted, map[string]string{"state": one.State})
 }
@@ -159,10 +161,10 @@ func (c *call) saveDraft() error {
 	switch err := c.readJSON(&request); {
 	case err != nil:
 		return err
-	case IsLesson(e.ID) && request.Text != LessonOpened && request.Text != LessonRead:
-		return Invalid("the progress of a lesson must be %q or %q", LessonOpened, LessonRead)
-	case !IsLesson(e.ID) && !e.Script, len(request.Text) > maxScript, strings.ContainsRune(request.Text, 0):
-		return Invalid("only a runbook has a draft, which is text of at most %d bytes", maxScript)
+	case workshop.IsLesson(e.ID) && request.Text != workshop.LessonOpened && request.Text != workshop.LessonRead:
+		return workshop.Invalid("the progress of a lesson must be %q or %q", workshop.LessonOpened, workshop.LessonRead)
+	case !workshop.IsLesson(e.ID) && !e.Script, len(request.Text) > maxScript, strings.ContainsRune(request.Text, 0):
+		return workshop.Invalid("only a runbook has a draft, which is text of at most %d bytes", maxScript)
 	}
 	edited := c.Store.Now().Add(-time.Duration(request.Age) * time.Second)
 	if err := c.Store.SaveDraft(c.ctx(), c.who.Learner.EntryID(), e.ID, request.Text, edited); err != nil {

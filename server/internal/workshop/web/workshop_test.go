@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
@@ -71,7 +72,7 @@ func TestAWorkshop(t *testing.T) {
 
 // TestWhatIsHandedIn holds runs to the learner's own exercise, and keeps each once.
 func TestWhatIsHandedIn(t *testing.T) {
-	r := NewRoom(t, func(ctx context.Context, client string, e *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	r := NewRoom(t, func(ctx context.Context, client string, e *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		if rec, err := decode(); err == nil && len(rec.Inputs) == 9 {
 			return nil, verdict.Refuse(verdict.CodeCrash, "the world ends in a panic")
 		}
@@ -100,10 +101,10 @@ func TestWhatIsHandedIn(t *testing.T) {
 	}
 	WaitFor(t, "both are judged", func() bool {
 		_, _, err := r.Store.Next(t.Context(), func(string, string) bool { return false })
-		return err == web.ErrNone
+		return err == workshop.ErrNone
 	})
 	bob.SubmitRun("kill-the-leader", bob.OwnRun("kill-the-leader", 1)) // again
-	all, err := r.Store.Standings(t.Context(), &web.Workshop{ID: id}, "")
+	all, err := r.Store.Standings(t.Context(), &workshop.Workshop{ID: id}, "")
 	if err != nil || len(all) != 1 {
 		t.Fatal(all, err)
 	}
@@ -173,7 +174,7 @@ func TestRunbook(t *testing.T) {
 	ctx := t.Context()
 	of := r.NewInstructor("Ada")
 	ada := Column(t, r.Store, "SELECT id FROM instructors")[0]
-	w, err := r.Store.NewWorkshop(ctx, ada, web.Rules{Title: "W"}, "lab", nil, []*web.Edition{{ID: "book", Title: "Book", Points: 6, Script: true}, {ID: "hands", Title: "Hands", Points: 6}})
+	w, err := r.Store.NewWorkshop(ctx, ada, workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "book", Title: "Book", Points: 6, Script: true}, {ID: "hands", Title: "Hands", Points: 6}})
 	if err != nil {
 		t.Fatal(err)
 	}

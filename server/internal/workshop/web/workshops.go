@@ -1,125 +1,36 @@
 package web
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
-	"fmt"
-	"time"
+
+	"quorumlab/server/internal/workshop"
 )
-
-// Limits of a workshop.
-const (
-	MaxItems    = 300
-	MaxSections = 60
-	MaxLearners = 1000
-)
-
-// MaxWorkshops is how many workshops an instructor can own.
-const MaxWorkshops = 1000
-
-// Rules are the settings of a workshop.
-type Rules struct {
-	Title              string
-	Opens, Due, Closes time.Time // zero: there is no such time
-	Late               int       // percent of its points that a run gets after Due
-	Hints, Solutions   bool      // may be opened
-
-	PartialCredit          bool // unfinished runs earn points
-	HintCost, SolutionCost int  // percent of the earned points
-	ExamMinutes            int  // 0: the course's exam duration
-	ExamAttempts           int  // 0: unlimited
-}
-
-// NumberSetting describes a numeric form field, whose minimum is 0.
-type NumberSetting struct {
-	Field, label string
-	Value        *int
-	Max          int
-}
-
-// NewNumberSetting describes a form field that is stored in value. The label names it in error messages.
-func NewNumberSetting(field, label string, value *int, max int) NumberSetting {
-	return NumberSetting{field, label, value, max}
-}
-
-// Numbers returns the numeric settings, whose values point into r.
-func (r *Rules) Numbers() []NumberSetting {
-	return []NumberSetting{
-		{"late", "credit for late work (%)", &r.Late, 100},
-		{"hint-cost", "cost of a hint (%)", &r.HintCost, 100},
-		{"solution-cost", "cost of the solution (%)", &r.SolutionCost, 100},
-		{"exam-minutes", "exam duration (minutes)", &r.ExamMinutes, MaxExamMinutes},
-		{"exam-attempts", "exam attempts", &r.ExamAttempts, MaxExamAttempts},
-	}
-}
-
-// OutOfRange returns the error for a value that the setting does not allow.
-func (n NumberSetting) OutOfRange() error {
-	return Invalid("%s must be a whole number from 0 to %d", n.label, n.Max)
-}
-
-// Check validates the rules and normalizes the title.
-func (r *Rules) Check() (err error) {
-	if r.Title, err = CleanName(r.Title); err != nil {
-		return fmt.Errorf("workshop name: %w", err)
-	}
-	for _, n := range r.Numbers() {
-		if *n.Value < 0 || *n.Value > n.Max {
-			return n.OutOfRange()
-		}
-	}
-	return checkDates(r.Opens, r.Due, r.Closes)
-}
-
-// Workshop is a group of people with the same lessons and exercises.
-type Workshop struct {
-	Rules
-	ID, Instructor, Code, Lab string    // Instructor is the owner
-	Created, Archived         time.Time // Archived is zero while it is not
-	Tasks                     []string  // exercises, in their order
-	Lessons                   []string  // to read
-	Learners                  int       // including people on the roster who have not joined
-
-	Closed                time.Time // when staff closed it, regardless of its dates
-	OpenedEarly, Reopened bool      // staff opened it, which suspends Opens or Closes
-	Plan                  string    // the ready-made plan that it started from
-
-	Items    []*Item    // in order, without removed ones
-	Sections []*Section // in order
-	Revision int64      // increases with every entry in the history
-
-	StaffID string // the staff member who loaded it
-	Role    Role   // of that staff member
-}
-
-// Actor returns the staff member to whom the history attributes changes.
-func (w *Workshop) Actor() string { return cmp.Or(w.StaffID, w.Instructor) }
 
 // NewWorkshop creates a workshop with the lessons, followed by the exercises.
 func (s *Store) NewWorkshop(
-	ctx context.Context, of string, rules Rules, lab string, lessons []string, tasks []*Edition,
-) (*Workshop, error) {
-	w := &Workshop{Rules: rules, Instructor: of, Lab: lab}
+	ctx context.Context, of string, rules workshop.Rules, lab string, lessons []string, tasks []*workshop.Edition,
+) (*workshop.Workshop, error) {
+	w := &workshop.Workshop{Rules: rules, Instructor: of, Lab: lab}
 	for _, id := range lessons {
-		w.Items = append(w.Items, &Item{Kind: LessonItem, ID: id})
+		w.Items = append(w.Items, &workshop.Item{Kind: workshop.LessonItem, ID: id})
 	}
 	for _, e := range tasks {
-		w.Items = append(w.Items, ItemOf(e, lab))
+		w.Items = append(w.Items, workshop.ItemOf(e, lab))
 	}
 	return s.CreateWorkshop(ctx, w)
 }
 
 // CreateWorkshop stores a draft with its sections and items under a new ID and code.
-func (s *Store) CreateWorkshop(ctx context.Context, w *Workshop) (*Workshop, error) {
+func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*workshop.Workshop, error) {
 	if err := w.Check(); err != nil {
 		return nil, err
 	}
-	w.ID = NewID()
+	w.ID = workshop.NewID()
 	err := s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		_, err := tx.Exec(`INSERT INTO workshops
 			(id, instructor, code, lab, plan, created, title, opens, due, late, closes, hints, solutions, archived)
-			VALUES (?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`, w.ID, w.Instructor, NewCode(), w.Lab, w.Plan, s.micros())
+			VALUES (?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`, w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros())
 		if err != nil {
 			return err
 		}
@@ -132,7 +43,8 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *Workshop) (*Workshop, err
 		if err := insertItems(tx, w.ID, w.Items); err != nil {
 			return err
 		}
-		return checkCount(tx, MaxWorkshops, Invalid("you can own at most %d workshops, archived or not", MaxWorkshops),
+		return checkCount(tx, workshop.MaxWorkshops,
+			workshop.Invalid("you can own at most %d workshops, archived or not", workshop.MaxWorkshops),
 			"SELECT count(*) FROM workshops WHERE instructor = ?", w.Instructor)
 	})
 	if err != nil {
@@ -141,13 +53,13 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *Workshop) (*Workshop, err
 	return s.Workshop(ctx, w.Instructor, w.ID)
 }
 
-func (s *Store) workshops(ctx context.Context, where string, args ...any) ([]*Workshop, error) {
+func (s *Store) workshops(ctx context.Context, where string, args ...any) ([]*workshop.Workshop, error) {
 	return s.loadWorkshops(ctx, countPeople+"workshops.id", where, args...)
 }
 
 // loadWorkshops sets Learners from a SQL expression, because counting them is the most expensive part.
-func (s *Store) loadWorkshops(ctx context.Context, learners, where string, args ...any) ([]*Workshop, error) {
-	all, err := selectAll(ctx, s.read, func(w *Workshop) []any {
+func (s *Store) loadWorkshops(ctx context.Context, learners, where string, args ...any) ([]*workshop.Workshop, error) {
+	all, err := selectAll(ctx, s.read, func(w *workshop.Workshop) []any {
 		return []any{
 			&w.ID, &w.Instructor, &w.Title, &w.Code, &w.Lab, timeColumn{&w.Opens}, timeColumn{&w.Due}, &w.Late,
 			timeColumn{&w.Closes}, &w.Hints, &w.Solutions, timeColumn{&w.Archived}, timeColumn{&w.Created},
@@ -165,41 +77,41 @@ func (s *Store) loadWorkshops(ctx context.Context, learners, where string, args 
 	return all, err
 }
 
-func (s *Store) oneWorkshop(ctx context.Context, where string, args ...any) (*Workshop, error) {
+func (s *Store) oneWorkshop(ctx context.Context, where string, args ...any) (*workshop.Workshop, error) {
 	return first(s.workshops(ctx, where, args...))
 }
 
 // Workshops returns the workshops that somebody owns or is on the staff of, the newest first.
-func (s *Store) Workshops(ctx context.Context, of string) ([]*Workshop, error) {
+func (s *Store) Workshops(ctx context.Context, of string) ([]*workshop.Workshop, error) {
 	return s.workshops(ctx,
 		"WHERE instructor = ?1 OR id IN (SELECT workshop FROM staff WHERE instructor = ?1) ORDER BY created DESC", of)
 }
 
 // Workshop loads a workshop for a staff member. It returns ErrNone for anyone else.
-func (s *Store) Workshop(ctx context.Context, of, id string) (*Workshop, error) {
+func (s *Store) Workshop(ctx context.Context, of, id string) (*workshop.Workshop, error) {
 	w, err := s.WorkshopByID(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	w.StaffID, w.Role = of, RoleOwner
+	w.StaffID, w.Role = of, workshop.RoleOwner
 	if w.Instructor != of {
 		var name string
 		err := s.read.QueryRowContext(ctx, "SELECT role FROM staff WHERE workshop = ? AND instructor = ?", id, of).Scan(&name)
 		if err != nil {
 			return nil, translateNoRows(err)
 		}
-		w.Role = StaffRoles[name]
+		w.Role = workshop.StaffRoles[name]
 	}
 	return w, nil
 }
 
 // ByCode finds the workshop of a code, as people type it.
-func (s *Store) ByCode(ctx context.Context, code string) (*Workshop, error) {
-	return s.oneWorkshop(ctx, "WHERE code = ?", CleanCode(code))
+func (s *Store) ByCode(ctx context.Context, code string) (*workshop.Workshop, error) {
+	return s.oneWorkshop(ctx, "WHERE code = ?", workshop.CleanCode(code))
 }
 
 // SetRules changes the settings. Grades are calculated from them, so they change too.
-func (s *Store) SetRules(ctx context.Context, w *Workshop, rules Rules) error {
+func (s *Store) SetRules(ctx context.Context, w *workshop.Workshop, rules workshop.Rules) error {
 	if err := rules.Check(); err != nil {
 		return err
 	}
@@ -214,7 +126,7 @@ func (s *Store) SetRules(ctx context.Context, w *Workshop, rules Rules) error {
 	})
 }
 
-func writeRules(tx *sql.Tx, workshopID string, r Rules) error {
+func writeRules(tx *sql.Tx, workshopID string, r workshop.Rules) error {
 	_, err := tx.Exec(`UPDATE workshops SET
 		opened_early = CASE WHEN opens = ?2 THEN opened_early ELSE 0 END,
 		reopened = CASE WHEN closes = ?3 THEN reopened ELSE 0 END,
@@ -226,7 +138,7 @@ func writeRules(tx *sql.Tx, workshopID string, r Rules) error {
 }
 
 // changeWorkshop runs a change that can move deadlines, and adds the text that it returns to the history.
-func (s *Store) changeWorkshop(ctx context.Context, w *Workshop, do func(*sql.Tx) (string, error)) error {
+func (s *Store) changeWorkshop(ctx context.Context, w *workshop.Workshop, do func(*sql.Tx) (string, error)) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		what, err := do(tx)
 		if err != nil {
@@ -240,11 +152,11 @@ func (s *Store) changeWorkshop(ctx context.Context, w *Workshop, do func(*sql.Tx
 }
 
 // WorkshopOf loads a learner's workshop. It leaves Learners at 0, because every request of a learner calls it.
-func (s *Store) WorkshopOf(ctx context.Context, l *Learner) (*Workshop, error) {
+func (s *Store) WorkshopOf(ctx context.Context, l *workshop.Learner) (*workshop.Workshop, error) {
 	return first(s.loadWorkshops(ctx, "0", "WHERE id = ?", l.Workshop))
 }
 
 // WorkshopByID loads a workshop without checking who asks. Requests of staff must use [Store.Workshop].
-func (s *Store) WorkshopByID(ctx context.Context, id string) (*Workshop, error) {
+func (s *Store) WorkshopByID(ctx context.Context, id string) (*workshop.Workshop, error) {
 	return s.oneWorkshop(ctx, "WHERE id = ?", id)
 }

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -49,14 +50,14 @@ func (c *Course) Restart() {
 	}
 	c.Store = OpenStore(c.T, c.dir)
 	c.Store.SetClock(func() time.Time { return c.Now })
-	judge := func(ctx context.Context, client string, e *web.Edition, decode DecodeFunc) (any, error) {
+	judge := func(ctx context.Context, client string, e *workshop.Edition, decode DecodeFunc) (any, error) {
 		return c.Judge(ctx, client, e, decode)
 	}
 	c.app, c.Judging = Application(c.T, c.Store, judge, Discard)
 }
 
 // Workshop loads the workshop as it is now.
-func (c *Course) Workshop() *web.Workshop {
+func (c *Course) Workshop() *workshop.Workshop {
 	w, err := c.Store.WorkshopByID(c.T.Context(), c.ID)
 	NoError(c.T, err)
 	return w
@@ -81,7 +82,7 @@ func (c *Course) Page(page string) string {
 }
 
 // Grade lets learners pause, and verifies everything that is due.
-func (c *Course) Grade() *web.Gradebook {
+func (c *Course) Grade() *workshop.Gradebook {
 	c.Wait(web.GradeAfterLeaving)
 	for handled, err := 1, error(nil); handled > 0; NoError(c.T, err) {
 		handled, err = c.Store.SubmitUnfinished(c.T.Context())
@@ -148,7 +149,7 @@ type Run struct {
 
 // NewRun returns a run that has only loaded its exercise.
 func NewRun(exercise string, seed uint64) *Run {
-	r := &Run{ID: web.NewID()}
+	r := &Run{ID: workshop.NewID()}
 	if err := json.Unmarshal([]byte(RecordingText(exercise, seed, 1)), &r.Rec); err != nil {
 		panic(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -18,7 +19,7 @@ import (
 const Frame = `<html><title>Quorum Lab</title><main><div id="class-content">nothing</div></main></html>`
 
 // PassAll is a judge that lets every run pass.
-func PassAll(_ context.Context, _ string, _ *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+func PassAll(_ context.Context, _ string, _ *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 	rec, err := decode()
 	if err != nil {
 		return nil, err
@@ -27,16 +28,16 @@ func PassAll(_ context.Context, _ string, _ *web.Edition, decode func() (*record
 }
 
 // EditionFunc returns the loader of an exercise with two steps and one variant.
-func EditionFunc(id, title string) func() (*web.Edition, error) {
-	return func() (*web.Edition, error) {
-		return &web.Edition{ID: id, Title: title, Lesson: "elections", Minutes: 5, Points: 6, Steps: []string{"One", "Two"},
-			Variants: []web.Variant{{SHA256: strings.Repeat("a", 64), Spec: json.RawMessage(`{"id":"` + id + `"}`),
+func EditionFunc(id, title string) func() (*workshop.Edition, error) {
+	return func() (*workshop.Edition, error) {
+		return &workshop.Edition{ID: id, Title: title, Lesson: "elections", Minutes: 5, Points: 6, Steps: []string{"One", "Two"},
+			Variants: []workshop.Variant{{SHA256: strings.Repeat("a", 64), Spec: json.RawMessage(`{"id":"` + id + `"}`),
 				Task: "<p>Do it.</p>", Explain: "<p>Why.</p>", Solution: "etcdctl put a b"}}}, nil
 	}
 }
 
 // GradeScript is a script judge that passes only the script "good".
-func GradeScript(_ context.Context, _ string, _ *web.Edition, script string, first uint64) (*web.ScriptVerdict, error) {
+func GradeScript(_ context.Context, _ string, _ *workshop.Edition, script string, first uint64) (*web.ScriptVerdict, error) {
 	if first == 0 {
 		return nil, errors.New("there is no seed 0")
 	}
@@ -70,19 +71,21 @@ const (
 )
 
 // ExamEdition returns the exercise [ExamTask].
-func ExamEdition() (*web.Edition, error) {
+func ExamEdition() (*workshop.Edition, error) {
 	e, err := EditionFunc(ExamTask, "Exam task")()
 	e.Exam = true
 	return e, err
 }
 
 // PointPerCommand grades a run by its number of commands.
-func PointPerCommand(_ context.Context, _ string, _ *web.Edition, decode func() (*recording.Recording, error)) (any, error) {
+func PointPerCommand(
+	_ context.Context, _ string, _ *workshop.Edition, decode func() (*recording.Recording, error),
+) (any, error) {
 	rec, err := decode()
 	if err != nil {
 		return nil, err
 	}
-	points := min(len(web.CommandsIn(rec)), FullMarks)
+	points := min(len(workshop.CommandsIn(rec)), FullMarks)
 	return map[string]any{"passed": points == FullMarks, "points": points, "of": FullMarks}, nil
 }
 
@@ -96,7 +99,7 @@ type DecodeFunc = func() (*recording.Recording, error)
 const IncidentItem = "on-call-medium"
 
 // incidentEdition has three causes with two variants each.
-func incidentEdition() (*web.Edition, error) {
+func incidentEdition() (*workshop.Edition, error) {
 	e, err := EditionFunc(IncidentItem, "Incident")()
 	variant := e.Variants[0]
 	e.Incidents, e.Variants = []string{"a", "a", "b", "b", "c", "c"}, nil
@@ -110,10 +113,10 @@ func incidentEdition() (*web.Edition, error) {
 // StoreLab stores content as a lab and returns its SHA-256.
 func StoreLab(t *testing.T, s *web.Store, content string) string {
 	t.Helper()
-	compressed, err := web.Compress([]byte(content))
+	compressed, err := workshop.Compress([]byte(content))
 	NoError(t, err)
 	NoError(t, s.AddLab(t.Context(), compressed))
-	return web.Hash(content)
+	return workshop.Hash(content)
 }
 
 // ReleasedWorkshop is the ID of the workshop in [ReleasedData].

@@ -1,4 +1,4 @@
-package web
+package workshop
 
 // Role is who may use a route.
 type Role int

@@ -1,0 +1,86 @@
+package workshop
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"quorumlab/exercises"
+	"quorumlab/grader"
+	"quorumlab/lab/recording"
+)
+
+// Edition is an exercise as it was when a workshop was made. The workshop keeps it: an
+// update of the server changes nobody's task in the middle of a course.
+type Edition struct {
+	ID       string    `json:"id"`
+	Title    string    `json:"title"`
+	Lesson   string    `json:"lesson"`
+	Minutes  int       `json:"minutes"`
+	Points   int       `json:"points"`
+	Steps    []string  `json:"steps"`             // their titles
+	Script   bool      `json:"script,omitempty"`  // a runbook: a script is handed in, and tried on many seeds
+	MayLose  bool      `json:"mayLose,omitempty"` // of a runbook: acknowledged writes may be gone in the end
+	Exam     bool      `json:"exam,omitempty"`    // a task of the mock exam
+	Variants []Variant `json:"variants"`
+	// Incidents has the exercises.IncidentKey of each variant, if they are incidents.
+	Incidents []string `json:"incidents,omitempty"`
+	// ScriptLab is only set for a [web.JudgeScript]: the lab of the server that received the script, if known.
+	ScriptLab string `json:"-"`
+}
+
+// Variant is an edition with some of its words.
+type Variant struct {
+	SHA256   string          `json:"sha256"` // of the spec
+	Spec     json.RawMessage `json:"spec"`
+	Task     string          `json:"task"`    // HTML
+	Explain  string          `json:"explain"` // HTML
+	Solution string          `json:"solution"`
+}
+
+// Own gives the variant and the seed of somebody.
+func (e *Edition) Own(learner string) (*Variant, uint64) {
+	n, seed := exercises.Personal(e.ID, learner, len(e.Variants))
+	return &e.Variants[n], seed
+}
+
+// AssignedRun returns the variant of a run that has one of the person's seeds, or nil. For an exam
+// task, it also returns the attempt that the seed belongs to, if any.
+func (e *Edition) AssignedRun(rec *recording.Recording, l *Learner, attempts ExamAttempts) (*Variant, ExamAttempt) {
+	match := func(id string) *Variant {
+		variant, seed := e.ForEntry(l, id)
+		if rec.Exercise != nil && rec.Exercise.SHA256 == variant.SHA256 && rec.Seed == seed {
+			return variant
+		}
+		return nil
+	}
+	for _, a := range attempts {
+		if variant := match(a.ID); variant != nil && e.Exam {
+			return variant, a
+		}
+	}
+	for _, id := range l.EntryIDs() {
+		if variant := match(id); variant != nil {
+			return variant, ExamAttempt{}
+		}
+	}
+	return nil, ExamAttempt{}
+}
+
+// Exercise is the edition as what plays and judges takes it, in all its variants.
+func (e *Edition) Exercise() (*exercises.Exercise, error) {
+	var all []*exercises.Exercise
+	for _, v := range e.Variants {
+		spec, err := grader.Parse(v.Spec)
+		if err != nil {
+			return nil, fmt.Errorf("exercise %s: %w", e.ID, err)
+		}
+		all = append(all, &exercises.Exercise{
+			ID: e.ID, MayLose: e.MayLose, World: spec.World, Spec: *spec, JSON: v.Spec, SHA256: v.SHA256,
+		})
+	}
+	if len(all) == 0 {
+		return nil, fmt.Errorf("exercise %s: it has no variant", e.ID)
+	}
+	all[0].Variants = all
+	return all[0], nil
+}

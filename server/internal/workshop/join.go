@@ -1,0 +1,71 @@
+package workshop
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/server/internal/personname"
+)
+
+// Errors of joining.
+var (
+	ErrFull  = Invalid("a workshop can have at most %d people", MaxLearners)
+	ErrTaken = Invalid("someone with this name has already joined. If that was you, use your personal link, " +
+		"or ask your instructor for a new one. Otherwise, add an initial to your name")
+	ErrNamesakes = Invalid("several people on the roster have this name. " +
+		"Enter your email address or student ID as it is on the roster, or use your personal link")
+)
+
+// SimilarNameError is returned when the learner must say whether they are the person with this name.
+// "Li Wang" and "Wang Li" can be different people, so the server does not guess.
+type SimilarNameError string
+
+func (n SimilarNameError) Error() string { return "the workshop has a similar name: " + string(n) }
+
+// JoinRequest is what a learner entered in the join form.
+type JoinRequest struct {
+	Name        string
+	Identifier  string // tells namesakes on the roster apart
+	SomeoneElse bool   // the answer to a SimilarNameError error
+}
+
+// Match returns the unclaimed roster entry that the request identifies, or nil for a new person.
+func (r JoinRequest) Match(similar []*Learner) (*Learner, error) {
+	var same []*Learner
+	for _, l := range similar {
+		if l.Entry = l.EntryNamed(r.Name); l.Entry != "" {
+			same = append(same, l)
+		}
+	}
+	unclaimed := func(l *Learner) bool { return l.Seen.IsZero() }
+	if len(same) > 1 && slices.ContainsFunc(same, unclaimed) {
+		same = slices.DeleteFunc(same, func(l *Learner) bool { return !l.identifiedBy(r.Identifier) })
+		if len(same) != 1 {
+			return nil, ErrNamesakes
+		}
+	}
+	switch {
+	case len(same) == 1 && unclaimed(same[0]):
+		return same[0], nil
+	case len(same) > 0:
+		return nil, ErrTaken
+	case len(similar) > 0 && !r.SomeoneElse:
+		return nil, SimilarNameError(similar[max(0, slices.IndexFunc(similar, unclaimed))].Name)
+	}
+	return nil, nil
+}
+
+// EntryNamed returns the ID of the person's entry with this name, or "".
+func (l *Learner) EntryNamed(name string) string {
+	for _, entry := range append([]*Learner{l}, l.Aliases()...) {
+		if personname.Equal(entry.Name, name) {
+			return entry.ID
+		}
+	}
+	return ""
+}
+
+func (l *Learner) identifiedBy(text string) bool {
+	text = strings.TrimSpace(text)
+	return text != "" && (strings.EqualFold(text, l.Key) || strings.EqualFold(text, l.Email))
+}

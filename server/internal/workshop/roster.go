@@ -1,0 +1,73 @@
+package workshop
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"quorumlab/server/class/sheet"
+	"quorumlab/server/internal/personname"
+)
+
+// CompareRoster plans an import. people must include the deleted ones, so that it can skip and name them.
+func CompareRoster(people []*Learner, roster *sheet.Roster) (*sheet.Plan, []string) {
+	var present []sheet.Person
+	hidden := map[string]*Learner{} // by the roster key, or else the name, of a deleted or merged entry
+	for _, l := range people {
+		name := l.Name
+		for _, alias := range l.Aliases() {
+			if hidden[cmp.Or(alias.Key, personname.Key(alias.Name))] = l; alias.ID == l.RosterEntry {
+				name = alias.Name
+			}
+		}
+		if l.Deleted.IsZero() {
+			present = append(present, sheet.Person{ID: l.ID, Name: name, Key: l.Key, Email: l.Email})
+		} else {
+			hidden[cmp.Or(l.Key, personname.Key(l.Name))] = l
+		}
+		if l.RosterEntry != l.ID {
+			hidden[personname.Key(l.Name)] = l
+		}
+	}
+	plan := sheet.Compare(present, roster)
+	questionConflicts(&plan)
+	var skipped []string
+	plan.New = slices.DeleteFunc(plan.New, func(entry sheet.Entry) bool {
+		l := cmp.Or(hidden[entry.Key], hidden[personname.Key(entry.Name)])
+		if l != nil && l.Deleted.IsZero() {
+			skipped = append(skipped, entry.Name+" (merged)")
+		} else if l != nil {
+			skipped = append(skipped, entry.Name+" (deleted)")
+		}
+		return l != nil
+	})
+	return &plan, skipped
+}
+
+// questionConflicts holds back rows that have one person's ID and an absent person's email address.
+func questionConflicts(plan *sheet.Plan) {
+	plan.Renamed = slices.DeleteFunc(plan.Renamed, func(c sheet.Change) bool {
+		i := slices.IndexFunc(plan.Absent, func(p sheet.Person) bool { return strings.EqualFold(p.Email, c.After.Email) })
+		if i < 0 || strings.EqualFold(c.Before.Email, c.After.Email) {
+			return false
+		}
+		people := []sheet.Person{c.Before, plan.Absent[i]}
+		plan.Questions = append(plan.Questions, sheet.Question{Entry: c.Entry, People: people})
+		return true
+	})
+}
+
+// MergeColumns adds imported roster columns to the stored ones, which are JSON.
+func MergeColumns(stored string, imported map[string]string) (string, error) {
+	columns := map[string]string{}
+	if stored != "" && stored != "null" {
+		if err := json.Unmarshal([]byte(stored), &columns); err != nil {
+			return "", err
+		}
+	}
+	maps.Copy(columns, imported)
+	text, err := json.Marshal(columns)
+	return string(text), err
+}

@@ -1,0 +1,160 @@
+package workshop
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"quorumlab/server/internal/scoring"
+)
+
+// Verification returns how far the server is with the latest work on an item.
+func (st *Standing) Verification() string {
+	switch {
+	case st.Waiting > 0:
+		return "verifying"
+	case st.NeedsReview():
+		return "review"
+	case st.Pending && !st.Passed:
+		return "saved"
+	case st.Graded():
+		return "verified"
+	}
+	return "none"
+}
+
+// Standing is a person's result for one item.
+type Standing struct {
+	Tries, Waiting int       // submitted runs, and those of them that are not verified yet
+	Passed         bool      // a run that counts has passed
+	Points         float64   // of the best run, or of the override
+	Most           int       // points available
+	Late           bool      // the best run lost points for being late
+	Reason         string    // for the override
+	Best           string    // the submission that counts
+	Sent           time.Time // when that arrived
+	Refusal        string    // why the newest run was rejected, if no run counts
+
+	Unfinished bool // the best run was graded from saved inputs and did not pass
+	Pending    bool // saved inputs will be graded
+	Failed     bool // a run could not be graded
+	HelpCost   int  // percent that the best run lost for hints and the solution
+	Hints      int  // distinct hints opened in all runs
+	Solution   bool // the solution was viewed
+	Draft      bool // a runbook has a draft, or a lesson was opened
+	Read       bool // a lesson was read to its end
+
+	Held *Submission // the best run that missed a deadline, if accepting it would raise the grade
+}
+
+// Standings are results by person and item key.
+type Standings map[string]map[string]*Standing
+
+// Of returns a result, and adds an empty one if there is none.
+func (all Standings) Of(learner, key string) *Standing {
+	if all[learner] == nil {
+		all[learner] = map[string]*Standing{}
+	}
+	if all[learner][key] == nil {
+		all[learner][key] = &Standing{}
+	}
+	return all[learner][key]
+}
+
+// Add includes a scored run in the result.
+func (st *Standing) Add(run Submission) {
+	st.Tries += bit(!run.Unfinished)
+	switch score := run.Score; {
+	case run.State == StateFailed:
+		st.Failed = true
+		st.Waiting += bit(!run.Unfinished)
+	case run.State == StateWaiting && run.Unfinished:
+		st.Pending = true
+	case run.State == StateWaiting:
+		st.Waiting++
+	case run.State == StateRefused:
+		if st.Best == "" {
+			st.Refusal = run.Verdict
+		}
+	case !score.Counts:
+		if st.Held == nil || score.OnTime > st.Held.Score.OnTime {
+			st.Held = new(run)
+		}
+	default:
+		if st.Best == "" || score.Points > st.Points || score.Points == st.Points && run.Passed && !st.Passed {
+			st.Best, st.Points, st.Most, st.Sent = run.ID, score.Points, run.Most, run.Sent
+			st.Late, st.HelpCost, st.Unfinished = score.Points < score.OnTime, score.HelpCost, run.Unfinished && !run.Passed
+		}
+		st.Passed, st.Refusal = st.Passed || run.Passed, ""
+	}
+	if st.Held != nil && st.Held.Score.OnTime <= st.Points {
+		st.Held = nil
+	}
+}
+
+// Override applies the latest override of a grade, after all runs were added. One that was removed changes nothing.
+func (st *Standing) Override(m Mark) {
+	if m.Points >= 0 {
+		st.Points, st.Reason, st.Late, st.Held = m.Value(), m.Reason, false, nil
+	}
+}
+
+// Graded reports whether there is a grade. No grade differs from a grade of 0.
+func (st *Standing) Graded() bool { return st.Best != "" || st.Reason != "" }
+
+// NeedsReview reports whether staff have yet to accept or decline a run.
+func (st *Standing) NeedsReview() bool {
+	return st.Held != nil && st.Held.Decision == scoring.Undecided
+}
+
+// State returns the state's name in the API and in exports.
+func (st *Standing) State() string {
+	switch {
+	case st == nil || st.Tries == 0 && st.Best == "":
+		return "none"
+	case st.Passed:
+		return "passed"
+	case st.Waiting > 0:
+		return "waiting"
+	}
+	return "open"
+}
+
+// Summary describes the result in the same words for learners and staff. It is empty without any work.
+func (st *Standing) Summary(most int, started bool) string {
+	var parts []string
+	points := fmt.Sprintf("%s of %s", FormatPoints(st.Points), Count(most, "point"))
+	say := func(applies bool, text string) {
+		if applies {
+			parts = append(parts, text)
+		}
+	}
+	switch {
+	case st.Reason != "":
+		return points + ", set by staff: " + st.Reason
+	case st.Read:
+		return "Read"
+	case st.Passed && st.Unfinished:
+		parts = append(parts, "Passed and verified. An unfinished run scored higher and counts: "+points)
+	case st.Passed:
+		parts = append(parts, "Passed and verified: "+points)
+	case st.Unfinished:
+		parts = append(parts, "Unfinished, verified so far: "+points)
+	case st.Best != "":
+		parts = append(parts, "Not passed, verified: "+points)
+	case st.Refusal != "":
+		parts = append(parts, "Rejected: "+st.Refusal)
+	}
+	say(st.Late, "Late")
+	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))
+	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")
+	say(st.Failed, "A run is saved but could not be verified. Staff can retry it")
+	if st.Held != nil {
+		parts = append(parts, "A saved run was "+st.Held.Score.Missed)
+		say(st.NeedsReview(), "It counts if staff accept it")
+		say(!st.NeedsReview(), "Staff declined it")
+	}
+	say(st.Pending && !st.Passed && st.Waiting == 0, "Latest work saved, not verified yet")
+	say(len(parts) == 0 && (started || st.Draft), "In progress, saved")
+	return strings.Join(parts, ". ")
+}
