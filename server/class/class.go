@@ -6,6 +6,7 @@ package class
 
 import (
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -39,8 +40,8 @@ type (
 
 // What a [Store] reports about its labs, and about the tables that it has moved.
 type (
-	StoredLab = web.StoredLab
-	TableCopy = web.TableCopy
+	StoredLab = store.StoredLab
+	TableCopy = store.TableCopy
 )
 
 // The functions that grade for a [Judging].
@@ -67,14 +68,14 @@ var (
 	ErrTries       = workshop.ErrTries       // too many runs of an exercise were submitted
 	ErrDevice      = workshop.ErrDevice      // another device continued the run
 	ErrUnsupported = workshop.ErrUnsupported // wrapped by a judge that cannot run what a newer release stored
-	ErrInUse       = web.ErrInUse            // another process holds the lock on the data directory
+	ErrInUse       = store.ErrInUse          // another process holds the lock on the data directory
 )
 
 // Defaults and limits.
 const (
 	MinPassword            = workshop.MinPassword
-	DefaultLearnerQuotaMB  = web.DefaultLearnerQuotaMB
-	DefaultWorkshopQuotaMB = web.DefaultWorkshopQuotaMB
+	DefaultLearnerQuotaMB  = store.DefaultLearnerQuotaMB
+	DefaultWorkshopQuotaMB = store.DefaultWorkshopQuotaMB
 	DefaultGradingTimeout  = web.DefaultGradingTimeout
 )
 

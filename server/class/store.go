@@ -9,71 +9,72 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/metrics"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	"quorumlab/server/site"
 )
 
 // Store is the database. It is safe for concurrent use.
-type Store web.Store // not an alias, which would publish every method of the internal type
+type Store store.Store // not an alias, which would publish every method of the internal type
 
-func (s *Store) internal() *web.Store { return (*web.Store)(s) }
+func (s *Store) internal() *store.Store { return (*store.Store)(s) }
 
-func published(s *web.Store, err error) (*Store, error) { return (*Store)(s), err }
+func published(s *store.Store, err error) (*Store, error) { return (*Store)(s), err }
 
 // Open opens the database of a folder, and makes or migrates it.
 func Open(ctx context.Context, folder string) (*Store, error) {
-	return published(web.Open(ctx, folder))
+	return published(store.Open(ctx, folder))
 }
 
 // OpenShared is [Open] for a process that does not hold the [Lock]. It refuses to migrate the
 // database while a server is running, because that server only knows the old schema.
 func OpenShared(ctx context.Context, dir string) (*Store, error) {
-	return published(web.OpenShared(ctx, dir))
+	return published(store.OpenShared(ctx, dir))
 }
 
 // OpenPostgres opens a PostgreSQL database, and creates or migrates its tables. Any number of stores can share it.
 func OpenPostgres(ctx context.Context, url string, log *slog.Logger) (*Store, error) {
-	return published(web.OpenPostgres(ctx, url, log))
+	return published(store.OpenPostgres(ctx, url, log))
 }
 
 // Connect is [OpenPostgres] for a process that must also start during an outage. It only checks the URL. The store is
 // unavailable until [Store.Prepare] succeeds.
 func Connect(url string, log *slog.Logger) (*Store, error) {
-	return published(web.Connect(url, log))
+	return published(store.Connect(url, log))
 }
 
 // Lock reserves a data directory until release is called or the process exits.
 func Lock(ctx context.Context, folder string) (release func(), err error) {
-	return web.Lock(ctx, folder)
+	return store.Lock(ctx, folder)
 }
 
 // Backup is [Store.Backup] for a data directory. It neither creates nor migrates the database,
 // so a server of any release may be using it.
 func Backup(ctx context.Context, dir, path string) error {
-	return web.Backup(ctx, dir, path)
+	return store.Backup(ctx, dir, path)
 }
 
 // BackupPostgres is [Backup] for a PostgreSQL database. It writes the same kind of file.
 func BackupPostgres(ctx context.Context, url, path string) error {
-	return web.BackupPostgres(ctx, url, path)
+	return store.BackupPostgres(ctx, url, path)
 }
 
 // Restore verifies a backup and makes it the database of a data directory. The previous
 // database, which may be damaged, is renamed to before. The backup is not migrated, so the
 // release that wrote it can still open it.
 func Restore(ctx context.Context, folder, backup string) (before string, err error) {
-	return web.Restore(ctx, folder, backup)
+	return store.Restore(ctx, folder, backup)
 }
 
 // MoveToPostgres copies a data directory's database to PostgreSQL, and calls progress after verifying each table.
 // The source stays unchanged, and the target receives everything or nothing. Neither may be in use.
 func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCopy)) error {
-	return web.MoveToPostgres(ctx, dir, url, progress)
+	return store.MoveToPostgres(ctx, dir, url, progress)
 }
 
 // MoveToSQLite is the reverse of [MoveToPostgres].
 func MoveToSQLite(ctx context.Context, url, dir string, progress func(TableCopy)) error {
-	return web.MoveToSQLite(ctx, url, dir, progress)
+	return store.MoveToSQLite(ctx, url, dir, progress)
 }
 
 // AddLab stores a gzip-compressed lab.wasm. If the lab is already stored, its content is replaced.

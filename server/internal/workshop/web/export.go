@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // progressFile is a file of progress, as the site saves and loads them, with runs beside it.
@@ -18,7 +19,7 @@ type progressFile struct {
 	Runs      []progressRun             `json:"runs"`
 	Lessons   map[string]string         `json:"lessons"`
 	Drafts    map[string]string         `json:"drafts"` // the scripts of runbooks
-	Notes     []*Note                   `json:"notes,omitempty"`
+	Notes     []*store.Note             `json:"notes,omitempty"`
 }
 
 type progressResult struct {

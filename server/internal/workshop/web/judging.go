@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // Judge replays a recording and gives its verdict, as package server has it. The exercise is
@@ -38,7 +39,7 @@ type Judging struct {
 	Workers int
 	Timeout time.Duration
 
-	store *Store
+	store *store.Store
 	judge Judge
 	tries JudgeScript
 	log   *slog.Logger
@@ -52,7 +53,7 @@ type Judging struct {
 const DefaultGradingTimeout = 10 * time.Minute
 
 // NewJudging makes one; Run has to be called.
-func NewJudging(s *Store, judge Judge, tries JudgeScript, log *slog.Logger) *Judging {
+func NewJudging(s *store.Store, judge Judge, tries JudgeScript, log *slog.Logger) *Judging {
 	workers := 8 * runtime.NumCPU()
 	return &Judging{
 		Workers: workers, Timeout: DefaultGradingTimeout,
@@ -86,7 +87,7 @@ func (j *Judging) Grade(ctx context.Context) {
 		return
 	}
 	for range j.Workers {
-		all.Go(func() { j.repeat(ctx, FirstBackoff, j.wake, j.Drain) })
+		all.Go(func() { j.repeat(ctx, store.FirstBackoff, j.wake, j.Drain) })
 	}
 }
 
@@ -113,7 +114,7 @@ func (j *Judging) Collect(ctx context.Context) {
 		case <-time.After(pause):
 		}
 		handled, err := j.store.SubmitUnfinished(ctx)
-		if err != nil && ctx.Err() == nil && !errors.Is(err, ErrDiskFull) && !errors.Is(err, ErrUnavailable) {
+		if err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrDiskFull) && !errors.Is(err, store.ErrUnavailable) {
 			j.log.Warn("cannot grade an unfinished run yet", "error", err.Error())
 		}
 		pause = time.Second
@@ -133,7 +134,7 @@ func (j *Judging) Drain(ctx context.Context) (err error) {
 }
 
 // claim picks the next run of a learner who has none in progress.
-func (j *Judging) claim(ctx context.Context) (*QueuedRun, error) {
+func (j *Judging) claim(ctx context.Context) (*store.QueuedRun, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	busy := func(_, learner string) bool { return j.busy[learner] }

@@ -10,6 +10,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -26,7 +27,7 @@ func firstUpdate() *workshop.PresenterUpdate {
 func pollAnswer(text string) string { return JSONText(Object{"poll": someID, "answer": text}) }
 
 // addLiveRows starts a presentation and, if private is set, adds rows that only the learner and staff may read.
-func addLiveRows(t *testing.T, s *web.Store, w *workshop.Workshop, learner string, private bool) string {
+func addLiveRows(t *testing.T, s *store.Store, w *workshop.Workshop, learner string, private bool) string {
 	id, err := s.StartPresentation(t.Context(), w, "Talk", "")
 	NoError(t, err)
 	p, err := s.Presentation(t.Context(), w.ID, id)

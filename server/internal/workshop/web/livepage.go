@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // showLive shows the raised hands and the presentations.
@@ -152,7 +153,7 @@ func (c *call) answerPoll() error {
 }
 
 // presentation returns the one in the address, if it belongs to the caller's workshop.
-func (c *call) presentation() (*Presentation, error) {
+func (c *call) presentation() (*store.Presentation, error) {
 	var workshopID string
 	if c.workshop != nil {
 		workshopID = c.workshop.ID

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
@@ -36,7 +37,7 @@ func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 			if c.Judge = one.judge; one.judge == nil {
 				c.Judging.Timeout = 0
 			}
-			for range web.MaxFailures {
+			for range store.MaxFailures {
 				ExpectText(t, c.States()+c.Page("/ungraded"), workshop.StateWaiting, "No runs need attention")
 				c.ExpectTotal(0)
 			}
@@ -63,11 +64,11 @@ func TestARecordingInANewerFormatIsNotRejected(t *testing.T) {
 	saved := ana.Save(ana.Start(QueuedTask).Commands(1))
 	Execute(t, c.Store, "UPDATE workshops SET partial_credit = 1")
 	Execute(t, c.Store, "UPDATE works SET begun = ?", strings.Replace(JSONText(saved.Rec), `"world":{`, `"world":{"zones":3,`, 1))
-	c.Wait(web.GradeAfterIdle)
+	c.Wait(store.GradeAfterIdle)
 	if _, err := c.Store.SubmitUnfinished(t.Context()); !errors.Is(err, workshop.ErrUnsupported) {
 		t.Errorf("submitting the saved run: %v", err)
 	}
-	for range 2 * web.MaxFailures {
+	for range 2 * store.MaxFailures {
 		c.Wait(time.Hour)
 		NoError(t, c.Judging.Drain(t.Context()))
 	}
@@ -111,6 +112,6 @@ func TestStaffSeeThatNobodyIsGrading(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	c.NewClient().Join("Learner").SubmitTicks(500)
 	ExpectNoText(t, c.Page("/grades"), "enough graders")
-	c.Wait(web.NoticeableDelay)
+	c.Wait(store.NoticeableDelay)
 	ExpectText(t, c.Page("/grades"), "waiting 3 min to be graded")
 }

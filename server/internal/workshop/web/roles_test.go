@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -144,7 +145,7 @@ const (
 
 // town is a server with two workshops. Nothing is graded in the background.
 type town struct {
-	store *web.Store
+	store *store.Store
 	app   http.Handler
 	reset func() // undoes all changes to the database
 
@@ -193,7 +194,7 @@ func newTown(t *testing.T) *town {
 				ids["{other}"] = l.ID
 				one, err := s.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 1, 1)), "")
 				must(err)
-				must(s.PostponeRun(ctx, &web.QueuedRun{Submission: *one, Failures: web.MaxFailures}, errors.New("the lab is missing")))
+				must(s.PostponeRun(ctx, &store.QueuedRun{Submission: *one, Failures: store.MaxFailures}, errors.New("the lab is missing")))
 				ids["{failed}"] = one.ID
 				continue
 			}

@@ -18,6 +18,7 @@ import (
 
 	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // Task is an exercise that a workshop may have.
@@ -37,7 +38,7 @@ type Reading struct {
 
 // Config is what the pages of workshops need.
 type Config struct {
-	Store       *Store
+	Store       *store.Store
 	Judging     *Judging
 	Lab         string // SHA-256 of the lab that new workshops run in
 	Tasks       []Task
@@ -101,7 +102,7 @@ type call struct {
 	*Server
 	who      workshop.Person
 	cookie   string
-	session  Session
+	session  store.Session
 	workshop *workshop.Workshop // of a staff page that has one in its address
 }
 
@@ -116,7 +117,7 @@ const (
 func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call) error) error {
 	c := &call{Context: ctx, Server: s}
 	err := httpError(c.serve(may, handler))
-	if errors.Is(err, ErrUnavailable) {
+	if errors.Is(err, store.ErrUnavailable) {
 		c.Response().Header().Set("Retry-After", retryAfterSeconds)
 	}
 	if errors.Is(err, errNotAssigned) {

@@ -10,12 +10,13 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // Closing keeps the solutions of exercises back, from everybody, while a workshop that has
 // them closed goes on. It stands before the site.
 type Closing struct {
-	store *Store
+	store *store.Store
 	next  http.Handler
 	read  func(path string) ([]byte, error) // of the site
 
@@ -28,7 +29,7 @@ type Closing struct {
 const closedCacheLife = 2 * time.Second
 
 // NewClosing puts itself before a site.
-func NewClosing(s *Store, site http.Handler, read func(path string) ([]byte, error)) *Closing {
+func NewClosing(s *store.Store, site http.Handler, read func(path string) ([]byte, error)) *Closing {
 	return &Closing{store: s, next: site, read: read}
 }
 
@@ -93,19 +94,4 @@ func (c *Closing) isClosed(ctx context.Context, exercise string) (bool, error) {
 		c.closed, c.looked = closed, now
 	}
 	return c.closed[exercise], nil
-}
-
-// ClosedSolutions returns the exercises whose solutions a running workshop withholds, charges for or examines.
-func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
-	closed := map[string]bool{}
-	err := s.each(ctx, func(scan func(...any) error) error {
-		exercise := ""
-		err := scan(&exercise)
-		closed[exercise] = true
-		return err
-	}, `SELECT DISTINCT exercise FROM tasks WHERE removed = 0 AND (
-		workshop IN (SELECT id FROM workshops WHERE (solutions = 0 OR solution_cost > 0) AND NOT `+endedBefore+`)
-		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE exam_attempts > 0 AND NOT `+endedBefore+"))",
-		s.micros())
-	return closed, err
 }

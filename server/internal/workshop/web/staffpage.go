@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 func (c *call) showStaff() error { return c.renderStaff("") }
@@ -29,7 +30,7 @@ func (c *call) inviteStaff() error {
 
 func (c *call) removeStaff() error {
 	members, err := c.Store.StaffMembers(c.ctx(), c.workshop)
-	i := slices.IndexFunc(members, func(m *StaffMember) bool { return m.ID == c.FormValue("member") })
+	i := slices.IndexFunc(members, func(m *store.StaffMember) bool { return m.ID == c.FormValue("member") })
 	switch {
 	case err != nil || i < 0:
 		return cmp.Or(err, workshop.ErrNone)
@@ -69,7 +70,7 @@ func (c *call) renderInvitation(status int, problem error) error {
 
 func (c *call) acceptInvitation() error {
 	i, err := c.Store.Invitation(c.ctx(), c.Param("word"))
-	var a *Account
+	var a *store.Account
 	switch {
 	case err != nil:
 	case c.who.Instructor != "":
@@ -82,7 +83,7 @@ func (c *call) acceptInvitation() error {
 	if err == nil {
 		err = c.Store.AcceptInvitation(c.ctx(), i, a)
 	}
-	if errors.Is(err, ErrAccountExists) {
+	if errors.Is(err, store.ErrAccountExists) {
 		c.failAttempt(c.RealIP())
 	}
 	if workshop.IsInvalid(err) || errors.Is(err, workshop.ErrNone) {

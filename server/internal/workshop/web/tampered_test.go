@@ -23,6 +23,7 @@ import (
 	"quorumlab/server/crowd/tamper"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/judge"
@@ -159,7 +160,7 @@ func TestTamperedRecordings(t *testing.T) {
 }
 
 func tamperedRoom(t *testing.T, judge web.Judge) *web.Server {
-	s, err := web.Open(t.Context(), t.TempDir())
+	s, err := store.Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}

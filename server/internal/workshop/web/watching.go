@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"database/sql"
 	"net/http"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // watchLease is how long a learner is told that somebody is watching. The watcher's page renews it.
@@ -62,7 +62,7 @@ func (s *Server) workLoader(learner string) live.Loader {
 		if state["hands"], err = s.Store.Hands(ctx, l.Workshop); err != nil {
 			return nil, err
 		}
-		if state["notes"], err = s.Store.NotesSince(ctx, l, s.Store.Now().Add(-HandLifetime)); err != nil {
+		if state["notes"], err = s.Store.NotesSince(ctx, l, s.Store.Now().Add(-store.HandLifetime)); err != nil {
 			return nil, err
 		}
 		item, seen, err := s.Store.CurrentRun(ctx, l, next, previous)
@@ -80,36 +80,4 @@ func (s *Server) workLoader(learner string) live.Loader {
 		}
 		return next, nil
 	}
-}
-
-// Watch tells a learner until a time that the staff member who loaded w is watching. The zero time ends that.
-func (s *Store) Watch(ctx context.Context, w *workshop.Workshop, learner string, until time.Time) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
-		_, err := tx.Exec(`INSERT INTO watchers (learner, instructor, expires) VALUES (?, ?, ?)
-			ON CONFLICT (learner, instructor) DO UPDATE SET expires = excluded.expires`, l.ID, w.Actor(), microsOf(until))
-		return "", err
-	})
-}
-
-// WatchedUntil returns when a staff member's lease on a learner's run expires, or the zero time.
-func (s *Store) WatchedUntil(ctx context.Context, l *workshop.Learner, instructor string) (expires time.Time, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT coalesce(max(expires), 0) FROM watchers WHERE learner = ? AND instructor = ?",
-		l.ID, instructor).Scan(timeColumn{&expires})
-	return expires, err
-}
-
-// CurrentRun reads the run that a person had open last into next, and returns its item and when it was last updated.
-// If they have no run, next stays unchanged.
-func (s *Store) CurrentRun(
-	ctx context.Context, l *workshop.Learner, next, previous *live.Snapshot,
-) (item string, seen time.Time, err error) {
-	var count int
-	err = s.read.QueryRowContext(ctx, "SELECT id, exercise, begun, ticks, inputs, seen FROM works WHERE learner IN "+
-		personEntries+" AND superseded = 0 ORDER BY seen DESC, id LIMIT 1", l.ID).
-		Scan(&next.Run, &item, (*[]byte)(&next.Begun), &next.Tick, &count, timeColumn{&seen})
-	if err != nil {
-		return "", seen, workshop.IgnoreNone(translateNoRows(err))
-	}
-	return item, seen, s.extendInputs(ctx, next, previous, count,
-		"SELECT texts FROM inputs WHERE work = ? AND place >= ? ORDER BY place", next.Run)
 }

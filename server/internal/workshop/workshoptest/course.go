@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -22,7 +23,7 @@ type Course struct {
 	T          *testing.T
 	dir        string
 	Now        time.Time
-	Store      *web.Store
+	Store      *store.Store
 	Judge      web.Judge // what judging calls
 	Judging    *web.Judging
 	app        http.Handler
@@ -83,7 +84,7 @@ func (c *Course) Page(page string) string {
 
 // Grade lets learners pause, and verifies everything that is due.
 func (c *Course) Grade() *workshop.Gradebook {
-	c.Wait(web.GradeAfterLeaving)
+	c.Wait(store.GradeAfterLeaving)
 	for handled, err := 1, error(nil); handled > 0; NoError(c.T, err) {
 		handled, err = c.Store.SubmitUnfinished(c.T.Context())
 	}
@@ -259,7 +260,7 @@ func (c *Course) Present() (staff, learner string) {
 }
 
 // ServedBy returns the same course on another server.
-func (c *Course) ServedBy(s *web.Store) *Course {
+func (c *Course) ServedBy(s *store.Store) *Course {
 	other := *c
 	s.SetClock(c.Store.Now)
 	other.Store = s

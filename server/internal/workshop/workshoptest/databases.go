@@ -15,7 +15,7 @@ import (
 	"quorumlab/server/internal/datadir"
 	"quorumlab/server/internal/pgtest"
 	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // OnPostgres selects the database for all tests. It is set by QUORUMLAB_TEST_DATABASE=postgres.
@@ -39,7 +39,7 @@ type database struct {
 
 var (
 	databases   = map[string]*database{} // by directory
-	connections = map[*web.Store]*database{}
+	connections = map[*store.Store]*database{}
 
 	// Emptying or copying a database is much faster than migrating a new one.
 	freeDatabases []*database
@@ -48,7 +48,7 @@ var (
 
 // RunTests is the TestMain of every workshop package. Their tests must not run in parallel.
 func RunTests(m *testing.M) {
-	web.PasswordMemory = 64
+	store.PasswordMemory = 64
 	if OnPostgres {
 		var err error
 		PostgresServer, err = pgtest.Start(pgtest.Options{})
@@ -88,7 +88,7 @@ func EmptyDatabase(t *testing.T) string {
 
 // OpenStore opens a data directory until the test ends. On PostgreSQL, each directory stands for one database, which
 // starts as a copy of the directory's SQLite database if there is one.
-func OpenStore(t *testing.T, dir string) (s *web.Store) {
+func OpenStore(t *testing.T, dir string) (s *store.Store) {
 	t.Helper()
 	db, err := databases[dir], error(nil)
 	if db == nil {
@@ -97,9 +97,9 @@ func OpenStore(t *testing.T, dir string) (s *web.Store) {
 		t.Cleanup(func() { delete(databases, dir) })
 	}
 	if OnPostgres {
-		s, err = web.OpenPostgres(t.Context(), db.url, Discard)
+		s, err = store.OpenPostgres(t.Context(), db.url, Discard)
 	} else {
-		s, err = web.Open(t.Context(), dir)
+		s, err = store.Open(t.Context(), dir)
 	}
 	NoError(t, err)
 	connections[s] = db
@@ -126,7 +126,7 @@ func prepareDatabase(t *testing.T, dir string) *database {
 		db.execute(t, "DELETE FROM "+strings.Join(db.dataTables(t), "; DELETE FROM "))
 	} else {
 		if db.url = EmptyDatabase(t); hasData {
-			NoError(t, web.MoveToPostgres(t.Context(), dir, db.url, func(web.TableCopy) {}))
+			NoError(t, store.MoveToPostgres(t.Context(), dir, db.url, func(store.TableCopy) {}))
 		}
 		pool, err := postgres.Open(db.url, Discard)
 		NoError(t, err)
@@ -140,7 +140,7 @@ func prepareDatabase(t *testing.T, dir string) *database {
 func migratedSQLite(t *testing.T) []byte {
 	if emptySQLite == nil {
 		dir := t.TempDir()
-		s, err := web.Open(t.Context(), dir)
+		s, err := store.Open(t.Context(), dir)
 		NoError(t, err)
 		NoError(t, s.Close())
 		emptySQLite = []byte(ReadFile(t, dir, DatabaseFile))
@@ -157,10 +157,10 @@ func openSQLite(t *testing.T, path string) *database {
 }
 
 // DatabaseURL returns the URL of a store from [OpenStore] on PostgreSQL.
-func DatabaseURL(s *web.Store) string { return connections[s].url }
+func DatabaseURL(s *store.Store) string { return connections[s].url }
 
 // Execute runs SQL in the database of a store from [OpenStore].
-func Execute(t *testing.T, s *web.Store, statement string, args ...any) {
+func Execute(t *testing.T, s *store.Store, statement string, args ...any) {
 	t.Helper()
 	connections[s].execute(t, statement, args...)
 }
@@ -173,7 +173,7 @@ func (db *database) execute(t *testing.T, statement string, args ...any) {
 }
 
 // Column returns the result of a query with one column, in the database of a store from [OpenStore].
-func Column(t *testing.T, s *web.Store, query string, args ...any) []string {
+func Column(t *testing.T, s *store.Store, query string, args ...any) []string {
 	t.Helper()
 	return connections[s].column(t, query, args...)
 }
@@ -202,7 +202,7 @@ func (db *database) dataTables(t *testing.T) []string {
 }
 
 // Snapshot saves the rows of a store from [OpenStore], and returns a function that puts them back. Call it once.
-func Snapshot(t *testing.T, s *web.Store) (restore func()) {
+func Snapshot(t *testing.T, s *store.Store) (restore func()) {
 	db := connections[s]
 	save, load := "ATTACH ':memory:' AS saved;", "BEGIN;"
 	if OnPostgres { // a replica does not check foreign keys
@@ -220,7 +220,7 @@ func Snapshot(t *testing.T, s *web.Store) (restore func()) {
 }
 
 // Dump returns the values in the database of a store from [OpenStore], without some tables and columns.
-func Dump(t *testing.T, s *web.Store, but ...string) string {
+func Dump(t *testing.T, s *store.Store, but ...string) string {
 	t.Helper()
 	db, query, read := connections[s], "PRAGMA data_version", (*database).dumpSQLite
 	if OnPostgres {
@@ -287,4 +287,4 @@ func (db *database) dumpPostgres(t *testing.T, but []string) string {
 const DatabaseFile = "class.sqlite"
 
 // NoProgress ignores the progress of a move.
-func NoProgress(web.TableCopy) {}
+func NoProgress(store.TableCopy) {}

@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -111,7 +112,7 @@ func incidentEdition() (*workshop.Edition, error) {
 }
 
 // StoreLab stores content as a lab and returns its SHA-256.
-func StoreLab(t *testing.T, s *web.Store, content string) string {
+func StoreLab(t *testing.T, s *store.Store, content string) string {
 	t.Helper()
 	compressed, err := workshop.Compress([]byte(content))
 	NoError(t, err)
@@ -138,7 +139,7 @@ var ReleasedDir = classDir + "/testdata/c7c4cfd/"
 func ReleasedData(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
-	_, err := web.Restore(t.Context(), dir, ReleasedDir+DatabaseFile)
+	_, err := store.Restore(t.Context(), dir, ReleasedDir+DatabaseFile)
 	NoError(t, err)
 	return dir
 }

@@ -16,6 +16,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -23,7 +24,7 @@ import (
 type Room struct {
 	t     *testing.T
 	URL   string
-	Store *web.Store
+	Store *store.Store
 }
 
 // NewRoom starts a server with an empty database.
@@ -43,7 +44,7 @@ func NewRoomIn(t *testing.T, dir string, judge web.Judge) *Room {
 }
 
 // Application returns a whole server without the static site, and its grader, which is not running.
-func Application(t *testing.T, s *web.Store, judge web.Judge, log *slog.Logger) (http.Handler, *web.Judging) {
+func Application(t *testing.T, s *store.Store, judge web.Judge, log *slog.Logger) (http.Handler, *web.Judging) {
 	judging := web.NewJudging(s, judge, GradeScript, log)
 	rooms, err := web.New(web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log, Tasks: []web.Task{
 		{ID: "kill-the-leader", Title: "Kill the leader", Lesson: "elections", Minutes: 5, Level: 1,

@@ -1,0 +1,9 @@
+package store
+
+// bit converts a condition for counting or storing it.
+func bit(yes bool) int {
+	if yes {
+		return 1
+	}
+	return 0
+}

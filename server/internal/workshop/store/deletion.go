@@ -1,0 +1,117 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+
+	"quorumlab/server/internal/workshop"
+)
+
+// SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data.
+func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string, deleted bool) error {
+	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		at, verb := int64(0), "Restored "
+		if deleted {
+			at, verb = s.micros(), "Deleted "
+		}
+		if l.Trial {
+			return "", workshop.ErrNone
+		}
+		if _, err := tx.Exec("UPDATE learners SET deleted = ?2 WHERE id IN "+personEntries, l.ID, at); err != nil {
+			return "", err
+		}
+		return verb + l.Name, checkCapacity(tx, w.ID)
+	})
+}
+
+// Delete permanently erases a person and everything that they did.
+func (s *Store) Delete(ctx context.Context, workshopID, learner string) error {
+	return s.ErasePerson(ctx, &workshop.Workshop{ID: workshopID}, learner, "A person was erased permanently")
+}
+
+// ErasePerson adds why, which must not identify the person, to the history.
+func (s *Store) ErasePerson(ctx context.Context, w *workshop.Workshop, id, why string) error {
+	return s.eraseRows(ctx, w.ID, func(tx *sql.Tx) error {
+		l, err := loadMember(ctx, tx, w.ID, id)
+		if err != nil {
+			return err
+		}
+		if l.Trial {
+			return deleteEntries(tx, personEntries, l.ID)
+		}
+		// An entry marked '?' predates the learner column and may name this person.
+		_, err = tx.Exec("DELETE FROM changes WHERE workshop = ?2 AND (learner = '?' OR learner IN "+personEntries+
+			" OR other IN "+personEntries+")", l.ID, w.ID)
+		if err != nil {
+			return err
+		}
+		if err := deleteEntries(tx, personEntries, l.ID); err != nil {
+			return err
+		}
+		return s.recordChange(tx, w, why)
+	})
+}
+
+// eraseRows runs a deletion and then removes its remains from the disk.
+func (s *Store) eraseRows(ctx context.Context, workshopID string, do func(*sql.Tx) error) error {
+	err := s.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
+		if err := do(tx); err != nil {
+			return err
+		}
+		return requestErasure(tx)
+	})
+	if err == nil {
+		_ = s.Erase(context.WithoutCancel(ctx)) // stays pending on failure
+	}
+	return err
+}
+
+// deleteEntries deletes the learner entries that a subquery selects, with all their rows.
+func deleteEntries(tx *sql.Tx, entries, id string) error {
+	statements := []string{
+		"DELETE FROM inputs WHERE work IN (SELECT id FROM works WHERE learner IN " + entries + ")",
+		"UPDATE sessions SET learner = '' WHERE learner IN " + entries,
+	}
+	for _, table := range []string{
+		"works", "submissions", "marks", "help", "drafts", "exam_attempts", "extensions", "memberships", "personal_links",
+		"hands", "watchers", "notes", "poll_answers",
+	} {
+		statements = append(statements, "DELETE FROM "+table+" WHERE learner IN "+entries)
+	}
+	return execAll(tx, append(statements, "DELETE FROM learners WHERE id IN "+entries), id)
+}
+
+func deleteWorkshop(tx *sql.Tx, id string) error {
+	if err := deleteEntries(tx, workshopEntries, id); err != nil {
+		return err
+	}
+	if err := deletePresentations(tx, "workshop", id); err != nil {
+		return err
+	}
+	statements := []string{"DELETE FROM workshops WHERE id = ?"}
+	for _, table := range []string{"tasks", "readings", "sections", "changes", "run_labs", "staff", "invitations"} {
+		statements = append(statements, "DELETE FROM "+table+" WHERE workshop = ?")
+	}
+	return execAll(tx, statements, id)
+}
+
+// FreeSpace erases the saved inputs of a person's runs, and their rejected submissions. Graded runs
+// and the record of hints stay, so no grade changes.
+func (s *Store) FreeSpace(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		return "Erased the unfinished and rejected runs of " + l.Name, execAll(tx, []string{
+			"DELETE FROM inputs WHERE work IN (SELECT id FROM works WHERE learner IN " + personEntries + ")",
+			"DELETE FROM works WHERE learner IN " + personEntries,
+			"DELETE FROM submissions WHERE state = 'refused' AND learner IN " + personEntries,
+			`UPDATE learners SET
+				bytes = (SELECT coalesce(sum(length(recording)), 0) FROM submissions WHERE learner = learners.id)
+					+ (SELECT coalesce(sum(octet_length(body)), 0) FROM drafts WHERE learner = learners.id)
+				WHERE id IN ` + personEntries,
+		}, l.ID)
+	})
+}
+
+// EraseWorkshop permanently erases a workshop with all its people and runs.
+func (s *Store) EraseWorkshop(ctx context.Context, id string) error {
+	return s.eraseRows(ctx, id, func(tx *sql.Tx) error { return deleteWorkshop(tx, id) })
+}

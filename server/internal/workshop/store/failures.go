@@ -1,0 +1,31 @@
+package store
+
+import (
+	"context"
+	"time"
+
+	"quorumlab/server/internal/workshop"
+)
+
+// FailureWindow is how long a wrong name, password or code counts against a client.
+const FailureWindow = 10 * time.Minute
+
+// SharedFailures counts a client's recent wrong guesses on all servers. It is 0 on SQLite, whose one server counts
+// them in memory.
+func (s *Store) SharedFailures(ctx context.Context, client string) (failed int, err error) {
+	if s.pg == nil {
+		return 0, nil
+	}
+	err = s.read.QueryRowContext(ctx, "SELECT count(*) FROM failed_attempts WHERE client = ? AND failed > ?",
+		workshop.Hash(client), microsOf(s.now().Add(-FailureWindow))).Scan(&failed)
+	return failed, err
+}
+
+// ShareFailure tells the other servers about a wrong guess. On SQLite, it does nothing.
+func (s *Store) ShareFailure(ctx context.Context, client string) error {
+	if s.pg == nil {
+		return nil
+	}
+	_, err := s.exec(ctx, "INSERT INTO failed_attempts (client, failed) VALUES (?, ?)", workshop.Hash(client), s.micros())
+	return err
+}

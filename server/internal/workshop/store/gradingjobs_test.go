@@ -1,0 +1,27 @@
+package store_test
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"quorumlab/server/internal/workshop"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestASubmissionAndItsJobCommitTogether(t *testing.T) {
+	PostgresOnly(t)
+	c := NewCourse(t, "task="+QueuedTask)
+	run, err := workshop.NewRawUpload(c.NewClient().Join("Ana").Learner, QueuedTask, []byte(workshop.ScriptMark+"good"))
+	NoError(t, err)
+	for rows, outcome := range []error{errors.New("roll back"), nil} {
+		_ = c.Store.SubmitAndEndWith(t.Context(), run, outcome)
+		got, err := c.Store.SelectStrings(t.Context(), "SELECT count(*) FROM submissions UNION SELECT count(*) FROM river_job")
+		if !slices.Equal(got, []string{fmt.Sprint(rows)}) {
+			t.Errorf("%v submissions and jobs (%v), want %d of each", got, err, rows)
+		}
+	}
+	Execute(t, c.Store, "DELETE FROM river_job") // as after `class move`
+	c.GradeUntil(workshop.StateJudged, c.Judging)
+}

@@ -1,0 +1,69 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"time"
+
+	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
+)
+
+// SetMark overrides a grade. Earlier overrides stay in the history.
+func (s *Store) SetMark(ctx context.Context, w *workshop.Workshop, m workshop.Mark) error {
+	if err := m.Check(); err != nil {
+		return err
+	}
+	e, err := s.Edition(ctx, w.ID, m.Exercise)
+	if err != nil {
+		return err
+	}
+	return s.changePerson(ctx, w, m.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		// The latest override must sort last, even if a clock was set back.
+		var previous int64
+		err := tx.QueryRow("SELECT coalesce(max(made), 0) FROM marks WHERE exercise = ?2 AND learner IN "+personEntries,
+			l.ID, e.ID).Scan(&previous)
+		if err != nil {
+			return "", err
+		}
+		made := max(s.micros(), previous+1)
+		_, err = tx.Exec(`INSERT INTO marks (id, learner, exercise, points, hundredths, reason, instructor, made)
+			VALUES (?, ?, ?, ?, ?, ?, ?, ?)`, workshop.NewID(), l.ID, e.ID, m.Points, m.Hundredths, m.Reason, m.By, made)
+		if err != nil {
+			return "", err
+		}
+		return l.Name + ", " + e.Title + ". " + m.Describe(),
+			checkCount(tx, workshop.MaxMarks, workshop.Invalid("a grade can be overridden at most %d times", workshop.MaxMarks),
+				"SELECT count(*) FROM marks WHERE learner = ? AND exercise = ?", l.ID, e.ID)
+	})
+}
+
+// Marks returns the overrides of one grade, the newest first.
+func (s *Store) Marks(ctx context.Context, learner, exercise string) (all []workshop.Change, err error) {
+	err = s.each(ctx, func(scan scanFunc) error {
+		var m workshop.Mark
+		var made time.Time
+		err := scan(timeColumn{&made}, &m.Points, &m.Hundredths, &m.Reason, &m.By)
+		all = append(all, workshop.Change{Made: made, What: m.Describe(), By: m.By})
+		return err
+	}, `SELECT made, points, hundredths, reason, coalesce(name, '')
+		FROM marks LEFT JOIN instructors ON instructors.id = instructor
+		WHERE learner IN `+personEntries+" AND exercise = ?2 ORDER BY made DESC, marks.id DESC", learner, exercise)
+	return all, err
+}
+
+// DecideRun records whether a run that missed a deadline counts.
+func (s *Store) DecideRun(
+	ctx context.Context, w *workshop.Workshop, run *workshop.Submission, decision scoring.Decision,
+) error {
+	e, err := s.Edition(ctx, w.ID, run.Exercise)
+	if err != nil {
+		return err
+	}
+	return s.changePerson(ctx, w, run.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		_, err := tx.Exec("UPDATE submissions SET decision = ? WHERE id = ?", int(decision), run.ID)
+		return fmt.Sprintf("%s, %s. The run of %s is %s", l.Name, e.Title, workshop.FormatDate(run.Sent),
+			workshop.DecisionTexts[decision]), err
+	})
+}

@@ -1,0 +1,73 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+
+	"quorumlab/server/internal/workshop"
+)
+
+// Merge makes two people one. The work, links and extensions of both apply.
+func (s *Store) Merge(ctx context.Context, w *workshop.Workshop, from, into string) error {
+	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		source, err := loadMember(ctx, tx, w.ID, from)
+		if err != nil {
+			return err
+		}
+		target, err := loadMember(ctx, tx, w.ID, into)
+		switch {
+		case err != nil:
+			return err
+		case source.ID == target.ID:
+			return workshop.Invalid("choose two different people")
+		case source.ID != from || target.ID != into:
+			return workshop.Invalid("one of these people has been merged in the meantime. Reload the page")
+		case source.Trial || target.Trial || !source.Deleted.IsZero() || !target.Deleted.IsZero():
+			return workshop.ErrNone
+		}
+		if _, err := tx.Exec("UPDATE learners SET merged = ?2 WHERE id = ?1 OR merged = ?1", from, into); err != nil {
+			return err
+		}
+		_, err = tx.Exec("UPDATE learners SET parent = ?, merged_at = ? WHERE id = ?", into, s.micros(), from)
+		if err != nil {
+			return err
+		}
+		if err := s.regradePerson(tx, into); err != nil {
+			return err
+		}
+		return s.recordChange(tx, w, "Merged "+source.Name+" into "+target.Name, into, from)
+	})
+}
+
+// Unmerge separates an entry again, along with the entries that had been merged into it.
+func (s *Store) Unmerge(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		l, err := loadMember(ctx, tx, w.ID, id)
+		if err != nil {
+			return err
+		}
+		aliases := map[string]*workshop.Learner{}
+		for _, alias := range l.Aliases() {
+			aliases[alias.ID] = alias
+		}
+		if aliases[id] == nil || aliases[id].MergedAt.IsZero() {
+			return workshop.Invalid("this merge was already undone, or was made by a release that cannot undo merges")
+		}
+		if err := s.regradePerson(tx, l.ID); err != nil {
+			return err
+		}
+		err = execAll(tx, []string{
+			`WITH RECURSIVE family (id) AS (SELECT id FROM learners WHERE parent = ?1
+				UNION SELECT learners.id FROM learners JOIN family ON parent = family.id)
+			UPDATE learners SET merged = ?1 WHERE id IN (SELECT id FROM family)`,
+			"UPDATE learners SET merged = '', parent = '', merged_at = 0 WHERE id = ?1",
+		}, id)
+		if err != nil {
+			return err
+		}
+		if err := checkCapacity(tx, w.ID); err != nil {
+			return err
+		}
+		return s.recordChange(tx, w, "Separated "+aliases[id].Name+" from "+l.Name, l.ID, id)
+	})
+}

@@ -1,0 +1,206 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+
+	"quorumlab/server/internal/datadir"
+	"quorumlab/server/internal/postgres"
+)
+
+// moveStaging is the subdirectory in which a move migrates a copy of an earlier release's database.
+const moveStaging = "move-staging"
+
+var errTargetHasData = errors.New("the target already has data. Move to an empty database or directory")
+
+// MoveToPostgres copies a data directory's database to PostgreSQL, and calls progress after verifying each table.
+// The source stays unchanged, and the target receives everything or nothing. Neither may be in use.
+func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCopy)) error {
+	path := filepath.Join(dir, sqliteName)
+	if _, err := os.Stat(path); err != nil {
+		return fmt.Errorf("no database to move: %w", err)
+	}
+	db, _, err := openExisting(ctx, path)
+	if err != nil {
+		return fmt.Errorf("cannot move %s: %w", path, err)
+	}
+	defer db.Close()
+	release, err := Lock(ctx, dir)
+	if err != nil {
+		return err
+	}
+	defer release()
+	target, err := Connect(url, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return err
+	}
+	defer target.Close()
+	if err := target.pg.Claim(ctx); err != nil {
+		return err
+	}
+	if err := target.Prepare(ctx); err != nil {
+		return err
+	}
+	staging := filepath.Join(dir, moveStaging)
+	defer os.RemoveAll(staging)
+	if needsMigration(ctx, path) {
+		dir = staging
+		if err := cmp.Or(os.RemoveAll(dir), os.Mkdir(dir, 0o700), writeBackup(ctx, db, filepath.Join(dir, sqliteName))); err != nil {
+			return err
+		}
+	}
+	source, err := Open(ctx, dir)
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	return copyStore(ctx, source, target, progress)
+}
+
+// MoveToSQLite is the reverse of [MoveToPostgres].
+func MoveToSQLite(ctx context.Context, url, dir string, progress func(TableCopy)) error {
+	source, err := openPostgresSource(ctx, url)
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	if err := source.pg.Claim(ctx); err != nil {
+		return err
+	}
+	release, err := Lock(ctx, dir)
+	if err != nil {
+		return err
+	}
+	defer release()
+	if needsMigration(ctx, filepath.Join(dir, sqliteName)) { // opening it would change it
+		return errTargetHasData
+	}
+	if err := source.export(ctx, dir, progress); err != nil {
+		return err
+	}
+	return errors.Join(datadir.InheritOwner(filepath.Join(dir, sqliteName), dir),
+		datadir.InheritOwner(filepath.Join(dir, lockFile), dir))
+}
+
+// BackupPostgres is [Backup] for a PostgreSQL database. It writes the same kind of file.
+func BackupPostgres(ctx context.Context, url, path string) error {
+	source, err := openPostgresSource(ctx, url)
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	return source.Backup(ctx, path)
+}
+
+// openPostgresSource does not migrate. It requires this release's schema, because a copy would omit unknown columns.
+func openPostgresSource(ctx context.Context, url string) (_ *Store, err error) {
+	steps, err := postgresMigrations()
+	if err != nil {
+		return nil, err
+	}
+	s, err := Connect(url, slog.New(slog.DiscardHandler))
+	if err != nil {
+		return nil, err
+	}
+	var version int64
+	if err = s.pg.Check(ctx); err == nil {
+		version, err = postgresVersion(ctx, s.pg)
+	}
+	switch newest := steps[len(steps)-1].Version; {
+	case err != nil:
+	case version == newest:
+		return s, nil
+	case version == 0:
+		err = fmt.Errorf("%w: it is empty", errForeign)
+	default:
+		err = fmt.Errorf("the database has schema %d and this release has %d: use the release that last migrated it",
+			version, newest)
+	}
+	return nil, errors.Join(err, s.Close())
+}
+
+// export copies a PostgreSQL store to a data directory.
+func (s *Store) export(ctx context.Context, dir string, progress func(TableCopy)) error {
+	target, err := Open(ctx, dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(cmp.Or(copyStore(ctx, s, target, progress), truncateLog(context.Background(), target.writer.db)),
+		target.Close())
+}
+
+// exportFile creates path only once the copy is complete.
+func (s *Store) exportFile(ctx context.Context, path string) error {
+	if exists(path) {
+		return fmt.Errorf("%s exists", path)
+	}
+	staging, err := os.MkdirTemp(filepath.Dir(path), filepath.Base(path)+".partial-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(staging)
+	if err := s.export(ctx, staging, func(TableCopy) {}); err != nil {
+		return err
+	}
+	return datadir.Publish(filepath.Join(staging, sqliteName), path)
+}
+
+// copyStore copies a snapshot in one transaction. One of the stores must use SQLite.
+func copyStore(ctx context.Context, source, target *Store, progress func(TableCopy)) error {
+	ctx = postgres.Patient(ctx)
+	from, err := source.beginCopy(ctx)
+	if err != nil {
+		return err
+	}
+	defer from.Rollback()
+	to, err := target.beginCopy(ctx)
+	if err != nil {
+		return err
+	}
+	defer to.Rollback()
+	schema := from
+	if source.pg != nil {
+		schema = to
+	}
+	tables, err := dataTables(ctx, schema)
+	if err != nil {
+		return err
+	}
+	// A server creates these when it first starts, so they do not count as data.
+	if err := execAll(to, []string{"DELETE FROM labs", "DELETE FROM links"}); err != nil {
+		return err
+	}
+	for _, t := range tables {
+		if err := checkCount(to, 0, errTargetHasData, "SELECT count(*) FROM "+t.name); err != nil {
+			return err
+		}
+	}
+	for _, t := range tables {
+		copied, err := t.copy(ctx, from, to)
+		if err != nil {
+			return fmt.Errorf("nothing was copied: table %s: %w", t.name, cmp.Or(ctx.Err(), err))
+		}
+		progress(copied)
+	}
+	return to.Commit()
+}
+
+func (s *Store) beginCopy(ctx context.Context) (*sql.Tx, error) {
+	if s.pg == nil {
+		return s.writer.db.BeginTx(ctx, nil)
+	}
+	tx, err := s.pg.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
+	if err != nil {
+		return nil, err
+	}
+	if _, err := tx.Exec(keepTransaction); err != nil {
+		return nil, errors.Join(err, tx.Rollback())
+	}
+	return tx, nil
+}

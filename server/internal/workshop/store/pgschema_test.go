@@ -1,0 +1,63 @@
+package store_test
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+
+	"quorumlab/server/internal/workshop/store"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestMigratingPostgres(t *testing.T) {
+	ctx, url := t.Context(), EmptyDatabase(t)+"&pool_max_conns=3"
+	start := func() error {
+		s, err := store.OpenPostgres(ctx, url, Discard)
+		if err != nil {
+			return err
+		}
+		return s.Close()
+	}
+	admin, err := store.Connect(url, Discard)
+	NoError(t, err)
+	defer admin.Close()
+	execute := func(statement string) {
+		_, err := admin.Exec(ctx, statement)
+		NoError(t, err)
+	}
+	execute("CREATE TABLE invoices ()")
+	ExpectText(t, fmt.Sprint(start()), "not a Quorum Lab database")
+	execute("DROP TABLE invoices")
+
+	var servers sync.WaitGroup
+	errs := make([]error, 4)
+	for i := range errs {
+		servers.Go(func() { errs[i] = start() })
+	}
+	servers.Wait()
+	NoError(t, errors.Join(errs...))
+
+	if used, _, err := admin.FileUsage(ctx); used == 0 {
+		t.Errorf("the database has no size: %v", err)
+	}
+	execute("INSERT INTO " + store.VersionTable + " (version_id, is_applied) VALUES (999, true)")
+	NoError(t, start())
+	ExpectText(t, fmt.Sprint(store.BackupPostgres(ctx, url, t.TempDir()+"/backup")), "use the release that last migrated it")
+	execute("UPDATE installation SET oldest_schema = 999")
+	ExpectText(t, fmt.Sprint(start()), "written by a later release")
+}
+
+func TestMigrationsAllowRollingUpdates(t *testing.T) {
+	breaking := regexp.MustCompile(`DROP (TABLE|COLUMN|VIEW)|RENAME|ALTER COLUMN \w+ TYPE|ADD COLUMN[^;]*NOT NULL;`)
+	files, err := store.Migrations.ReadDir("migrations")
+	NoError(t, err)
+	for _, file := range files {
+		up, _, _ := strings.Cut(ReadFile(t, "migrations", file.Name()), "-- +goose Down")
+		if found := breaking.FindString(up); found != "" && !strings.Contains(up, "SET oldest_schema") {
+			t.Errorf("%s: %q breaks running servers, so it must set installation.oldest_schema", file.Name(), found)
+		}
+	}
+}

@@ -1,0 +1,141 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"encoding/json"
+	"errors"
+	"log/slog"
+	"math"
+	"time"
+
+	"quorumlab/server/internal/jobs"
+	"quorumlab/server/internal/live"
+	"quorumlab/server/internal/postgres"
+)
+
+// ErrUnavailable is wrapped by every error of a database outage. A write that fails with it may have been committed.
+var ErrUnavailable = postgres.ErrUnavailable
+
+// OpenPostgres opens a PostgreSQL database, and creates or migrates its tables. Any number of stores can share it.
+func OpenPostgres(ctx context.Context, url string, log *slog.Logger) (*Store, error) {
+	s, err := Connect(url, log)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.Prepare(ctx); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+// Connect is [OpenPostgres] for a process that must also start during an outage. It only checks the URL. The store is
+// unavailable until [Store.Prepare] succeeds.
+func Connect(url string, log *slog.Logger) (*Store, error) {
+	db, err := postgres.Open(url, log)
+	if err != nil {
+		return nil, err
+	}
+	queue, err := jobs.New(db.DB)
+	if err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	space := newStorage("")
+	space.free = func() int64 { return math.MaxInt64 } // PostgreSQL does not report it
+	return &Store{pg: db, jobs: queue, read: db.DB, now: db.Now, storage: space}, nil
+}
+
+// Prepare creates or migrates the tables of a store from [Connect]. It can be called again after an error.
+func (s *Store) Prepare(ctx context.Context) error {
+	if s.pg == nil {
+		return nil
+	}
+	if err := s.pg.Check(ctx); err != nil {
+		return err
+	}
+	if err := migratePostgres(ctx, s.pg); err != nil {
+		return err
+	}
+	s.prepared.Store(true)
+	return nil
+}
+
+// available returns an error during a known outage. It does not block.
+func (s *Store) available() error {
+	switch {
+	case s.pg == nil:
+		return nil
+	case !s.prepared.Load():
+		return postgres.ErrUnavailable
+	}
+	return s.pg.Err()
+}
+
+// AdmitRequest loads a request's session, or fails quickly if the database cannot take the request.
+func (s *Store) AdmitRequest(ctx context.Context, cookie string) (found Session, err error) {
+	if s.pg == nil {
+		return s.loadSession(ctx, cookie)
+	} else if err := s.available(); err != nil {
+		return found, err
+	}
+	err = s.pg.Admit(ctx, func(ctx context.Context) error {
+		found, err = s.loadSession(ctx, cookie)
+		return err
+	})
+	return found, err
+}
+
+// Now returns the time that decides deadlines. With PostgreSQL, it is the database server's.
+func (s *Store) Now() time.Time { return s.now() }
+
+// SetClock replaces the clock, for tests. Call it before anything else uses the store.
+func (s *Store) SetClock(now func() time.Time) { s.now = now }
+
+// Shared reports whether other processes can use the same database, which is the case on PostgreSQL.
+func (s *Store) Shared() bool { return s.pg != nil }
+
+// commit runs a transaction on either database.
+func (s *Store) commit(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
+	if s.pg == nil {
+		return s.writer.submit(ctx, do)
+	}
+	return s.pg.Write(ctx, func(tx *sql.Tx) error {
+		if err := lock.take(tx); err != nil {
+			return err
+		}
+		return callRecovering(do, tx)
+	})
+}
+
+// RelayLive connects live teaching to the other servers. A lost notification only delays followers, because each
+// topic also rereads the database.
+func (s *Store) RelayLive() {
+	const channel = "quorumlab_live"
+	if s.pg == nil || s.hub.Relay != nil {
+		return
+	}
+	notify := s.pg.Notifier(channel)
+	s.hub.Relay = func(horizon live.Horizon) {
+		if payload, err := json.Marshal(horizon); err == nil {
+			notify(horizon.Topic, string(payload))
+		}
+	}
+	s.pg.Listen(channel, func(payload string) {
+		var horizon live.Horizon
+		if json.Unmarshal([]byte(payload), &horizon) == nil {
+			s.hub.Receive(horizon)
+		}
+	})
+}
+
+// SetServerURL records a server's public URL in a PostgreSQL database.
+func (s *Store) SetServerURL(ctx context.Context, url string) error {
+	_, err := s.exec(ctx, "UPDATE installation SET url = ?", url)
+	return err
+}
+
+// ServerURL returns the URL from the latest [Store.SetServerURL], or "".
+func (s *Store) ServerURL(ctx context.Context) (url string, err error) {
+	err = s.read.QueryRowContext(ctx, "SELECT url FROM installation").Scan(&url)
+	return url, err
+}

@@ -1,0 +1,85 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+	"slices"
+
+	"quorumlab/server/class/sheet"
+	"quorumlab/server/internal/personname"
+	"quorumlab/server/internal/workshop"
+)
+
+// Plan returns what importing a roster would change.
+func (s *Store) Plan(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) (*sheet.Plan, error) {
+	plan, _, err := planImport(ctx, s.read, w, roster)
+	return plan, err
+}
+
+// planImport also returns the deleted and merged people on the roster, whom an import does not add again.
+func planImport(ctx context.Context, db querier, w *workshop.Workshop, roster *sheet.Roster) (*sheet.Plan, []string, error) {
+	people, err := sortedByName(loadPeople(ctx, db, "workshop = ? AND trial = 0", w.ID))
+	if err != nil {
+		return nil, nil, err
+	}
+	plan, skipped := workshop.CompareRoster(people, roster)
+	return plan, skipped, nil
+}
+
+// Import applies a plan. It never removes a person or a stored identifier.
+func (s *Store) Import(ctx context.Context, w *workshop.Workshop, plan *sheet.Plan) error {
+	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error { return s.applyImport(ctx, tx, w, plan) })
+}
+
+// ImportRoster plans and imports in one transaction, so that submitting a form twice adds nobody twice.
+func (s *Store) ImportRoster(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) error {
+	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		plan, _, err := planImport(ctx, tx, w, roster)
+		if err != nil {
+			return err
+		}
+		return s.applyImport(ctx, tx, w, plan)
+	})
+}
+
+func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, plan *sheet.Plan) error {
+	for _, entry := range plan.New {
+		lms, err := workshop.MergeColumns("", entry.LMS)
+		if err != nil {
+			return err
+		}
+		l := &workshop.Learner{Workshop: w.ID, Name: entry.Name, Key: entry.Key, Email: entry.Email, LMS: lms}
+		if _, err := s.admit(tx, l); err != nil {
+			return fmt.Errorf("%s: %w", entry.Name, err)
+		}
+	}
+	for _, c := range slices.Concat(plan.Renamed, plan.Matched, plan.Unchanged) {
+		l, err := loadMember(ctx, tx, w.ID, c.After.ID)
+		if err != nil {
+			return err
+		}
+		lms, err := workshop.MergeColumns(l.LMS, c.Entry.LMS)
+		if err != nil {
+			return err
+		}
+		// Other entries of a merged person stay unchanged, so that the merge can be undone.
+		_, err = tx.Exec("UPDATE learners SET name = ?, name_key = ?, key = ?, email = ?, lms = ? WHERE id = ?",
+			c.After.Name, personname.Key(c.After.Name), c.After.Key, c.After.Email, lms, l.RosterEntry)
+		if err != nil {
+			return err
+		}
+	}
+	if err := checkCapacity(tx, w.ID); err != nil {
+		return err
+	}
+	return s.recordChange(tx, w, fmt.Sprintf("Imported a roster: %d added, %d updated",
+		len(plan.New), len(plan.Renamed)+len(plan.Matched)))
+}
+
+// PreviewImport is [Store.Plan], and also names the deleted and merged people whom the import skips.
+func (s *Store) PreviewImport(
+	ctx context.Context, w *workshop.Workshop, roster *sheet.Roster,
+) (*sheet.Plan, []string, error) {
+	return planImport(ctx, s.read, w, roster)
+}

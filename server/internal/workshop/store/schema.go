@@ -1,0 +1,151 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+
+	"github.com/pressly/goose/v3"
+	"modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
+
+	"quorumlab/server/internal/personname"
+	"quorumlab/server/internal/workshop"
+)
+
+var errForeign = errors.New("not a Quorum Lab database")
+
+// schemaVersion returns the last applied migration, or 0 for an empty database. It changes nothing.
+func schemaVersion(ctx context.Context, db *sql.DB) (version int64, err error) {
+	var tables, ours int
+	err = db.QueryRowContext(ctx, `SELECT
+		count(*) FILTER (WHERE name NOT IN ('goose_db_version', 'sqlite_sequence')),
+		count(*) FILTER (WHERE name IN ('goose_db_version', 'workshops', 'learners', 'submissions', 'works'))
+		FROM sqlite_master WHERE type = 'table'`).Scan(&tables, &ours)
+	if err != nil || tables == 0 {
+		return 0, err
+	}
+	if ours != 5 {
+		return 0, errForeign
+	}
+	err = db.QueryRowContext(ctx, "SELECT max(version_id) FROM goose_db_version").Scan(&version)
+	return version, err
+}
+
+// migrator returns the migrations for db. It fails if a later release wrote the given version.
+func migrator(db *sql.DB, version int64) (provider *goose.Provider, pending bool, err error) {
+	files, err := fs.Sub(migrations, "migrations")
+	if err != nil {
+		return nil, false, err
+	}
+	if provider, err = goose.NewProvider(goose.DialectSQLite3, db, files); err != nil {
+		return nil, false, err
+	}
+	sources := provider.ListSources()
+	newest := sources[len(sources)-1].Version
+	if version > newest {
+		return nil, false, errLaterRelease(version, newest)
+	}
+	return provider, version < newest, nil
+}
+
+func errLaterRelease(version, newest int64) error {
+	return fmt.Errorf("written by a later release (schema %d; this release supports %d): "+
+		"use that release, or restore an older backup", version, newest)
+}
+
+// migrate updates the schema of the database at path. Unless the database is new, it first
+// writes a backup to the same directory, and returns the backup's path.
+func migrate(ctx context.Context, db *sql.DB, path string) (backup string, err error) {
+	version, err := schemaVersion(ctx, db)
+	if err != nil {
+		return "", err
+	}
+	provider, pending, err := migrator(db, version)
+	if err != nil || !pending {
+		return "", err
+	}
+	if version > 0 {
+		backup = timestamped(fmt.Sprintf("%s.schema-%d", path, version))
+		if err := writeBackup(ctx, db, backup); err != nil {
+			return "", fmt.Errorf("not migrated, because the backup failed: %w", err)
+		}
+	}
+	_, err = provider.Up(ctx)
+	return backup, err
+}
+
+// MigrationBackup returns the backup that [Open] wrote before migrating, or "" if it did not migrate.
+func (s *Store) MigrationBackup() string { return s.migrationBackup }
+
+// resultCode returns SQLite's primary result code, or 0 if err is not from SQLite.
+func resultCode(err error) int {
+	if failure, ok := errors.AsType[*sqlite.Error](err); ok {
+		return failure.Code() & 0xff
+	}
+	return 0
+}
+
+func isDamaged(err error) bool {
+	return resultCode(err) == sqlite3.SQLITE_CORRUPT || resultCode(err) == sqlite3.SQLITE_NOTADB
+}
+
+// OpenShared is [Open] for a process that does not hold the [Lock]. It refuses to migrate the
+// database while a server is running, because that server only knows the old schema.
+func OpenShared(ctx context.Context, dir string) (*Store, error) {
+	if needsMigration(ctx, filepath.Join(dir, sqliteName)) {
+		release, err := Lock(ctx, dir)
+		if err != nil {
+			return nil, fmt.Errorf("the database is from an earlier release and cannot be migrated now: %w", err)
+		}
+		defer release()
+	}
+	return Open(ctx, dir)
+}
+
+// needsMigration is false for a missing or unreadable database, which Open creates or reports.
+func needsMigration(ctx context.Context, path string) bool {
+	db, version, err := openExisting(ctx, path)
+	if err != nil {
+		return false
+	}
+	defer db.Close()
+	_, pending, _ := migrator(db, version)
+	return pending
+}
+
+// backfill computes the columns that a migration cannot compute in SQL. It resumes after a crash.
+func (s *Store) backfill(ctx context.Context) error {
+	pairs := func(query string) ([]*[2]string, error) {
+		return selectAll(ctx, s.read, func(row *[2]string) []any { return []any{&row[0], &row[1]} }, query)
+	}
+	people, err := pairs("SELECT id, name FROM learners WHERE name_key = ''")
+	if err != nil {
+		return err
+	}
+	tasks, err := pairs("SELECT workshop, exercise FROM tasks WHERE kind = ''")
+	if err != nil || len(people)+len(tasks) == 0 {
+		return err
+	}
+	return s.transactUsingReserve(ctx, noLock, func(tx *sql.Tx) error {
+		for _, row := range people {
+			if _, err := tx.Exec("UPDATE learners SET name_key = ? WHERE id = ?", personname.Key(row[1]), row[0]); err != nil {
+				return err
+			}
+		}
+		for _, row := range tasks {
+			e, err := s.Edition(ctx, row[0], row[1])
+			if err != nil {
+				return err
+			}
+			it := workshop.ItemOf(e, "")
+			if err := updateItem(tx, row[0], it, "kind = ?", it.Kind); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}

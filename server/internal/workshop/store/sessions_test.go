@@ -1,0 +1,28 @@
+package store_test
+
+import (
+	"testing"
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+// TestSessions: somebody has so many at the most, and the oldest end.
+func TestSessions(t *testing.T) {
+	s := OpenStore(t, t.TempDir())
+
+	var cookies []string
+	for range store.MaxSessions + 1 {
+		cookie, _, err := s.Begin(t.Context(), workshop.Person{Instructor: "ada"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		cookies = append(cookies, cookie)
+	}
+	for i, there := range map[int]bool{0: false, 1: true, store.MaxSessions: true} {
+		if who, err := s.Who(t.Context(), cookies[i]); err != nil || (who.Instructor == "ada") != there {
+			t.Errorf("session %d: %+v, %v", i, who, err)
+		}
+	}
+}

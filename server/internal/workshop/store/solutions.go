@@ -1,0 +1,18 @@
+package store
+
+import "context"
+
+// ClosedSolutions returns the exercises whose solutions a running workshop withholds, charges for or examines.
+func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
+	closed := map[string]bool{}
+	err := s.each(ctx, func(scan func(...any) error) error {
+		exercise := ""
+		err := scan(&exercise)
+		closed[exercise] = true
+		return err
+	}, `SELECT DISTINCT exercise FROM tasks WHERE removed = 0 AND (
+		workshop IN (SELECT id FROM workshops WHERE (solutions = 0 OR solution_cost > 0) AND NOT `+endedBefore+`)
+		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE exam_attempts > 0 AND NOT `+endedBefore+"))",
+		s.micros())
+	return closed, err
+}

@@ -1,0 +1,70 @@
+package store_test
+
+import (
+	"database/sql"
+	"strings"
+	"testing"
+
+	"quorumlab/server/internal/workshop/store"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestQuotas(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	c.Store.SetQuotas(1<<20, 3<<19)
+	ana, ben := c.NewClient().Join("Ana"), c.NewClient().Join("Ben")
+	ana.Submit(ana.Start(ExerciseA).Commands(6))
+	route, body, response := ana.Fill()
+	ExpectText(t, response, "Your storage quota", `"definite":false`)
+	ExpectText(t, c.Page(""), "of their 1 MB quota")
+	_, _, response = ben.Fill()
+	ExpectText(t, response, "workshop's storage quota")
+	c.Staff("/people/"+ana.Learner+"/free-space", "")
+	ana.Do(200, route, body)
+	c.ExpectTotal(6)
+}
+
+func TestUploadsLeaveSpaceForStaff(t *testing.T) {
+	SQLiteOnly(t)
+	c := NewCourse(t, "task="+ExerciseA)
+	ana := c.NewClient().Join("Ana")
+	c.Store.SetFreeSpace(func() int64 {
+		used, unused, err := c.Store.FileUsage(t.Context())
+		NoError(t, err)
+		return store.MinFree + 2<<20 - used - unused
+	})
+	_, _, response := ana.Fill()
+	ExpectText(t, response, "disk is full")
+	if err := c.Store.Ready(t.Context()); err != store.ErrDiskFull {
+		t.Errorf("readiness: %v", err)
+	}
+	c.Instructor = c.NewClient()
+	c.Instructor.Do(303, "POST /class/sign-in", "name=Instructor&password=correct horse")
+	ExpectText(t, c.Page("/storage"), "disk is full", "Ana")
+	c.Staff("/people/"+ana.Learner+"/delete", "")
+	c.Staff("/people/"+ana.Learner+"/erase", "")
+	NoError(t, c.Store.Ready(t.Context()))
+	c.NewClient().Join("Ben")
+}
+
+func TestOnlyStaffUseTheReserve(t *testing.T) {
+	SQLiteOnly(t)
+	c := NewCourse(t, "task="+ExerciseA)
+	ana, reserve := c.NewClient().Join("Ana"), c.Store.ReservePath()
+	NoError(t, c.Store.HoldReserve())
+	_, err := c.Store.WritePool().Exec("PRAGMA max_page_count = 1") // SQLite now fails as it does on a full disk
+	NoError(t, err)
+	ana.Fill()
+	if !store.Exists(reserve) || c.Store.Ready(t.Context()) == nil {
+		t.Error("after a failed upload, the reserve must exist and the store must not be ready")
+	}
+	NoError(t, c.Store.TransactUsingReserve(t.Context(), store.NoLock, func(tx *sql.Tx) (err error) {
+		if store.Exists(reserve) {
+			_, err = tx.Exec("UPDATE workshops SET plan = ?", strings.Repeat("x", 1<<20))
+		}
+		return err
+	}))
+	if store.Exists(reserve) {
+		t.Error("the reserve was not released")
+	}
+}

@@ -1,0 +1,34 @@
+package store
+
+import (
+	"fmt"
+	"time"
+)
+
+// The database stores times as microseconds since 1970, and the zero time as 0.
+
+func timeOf(micros int64) time.Time {
+	if micros == 0 {
+		return time.Time{}
+	}
+	return time.UnixMicro(micros)
+}
+
+func microsOf(t time.Time) int64 {
+	if t.IsZero() {
+		return 0
+	}
+	return t.UnixMicro()
+}
+
+// timeColumn is a scan destination for a stored time.
+type timeColumn struct{ to *time.Time }
+
+func (c timeColumn) Scan(value any) error {
+	micros, ok := value.(int64)
+	if !ok {
+		return fmt.Errorf("expected a time in microseconds, got %T", value)
+	}
+	*c.to = timeOf(micros)
+	return nil
+}

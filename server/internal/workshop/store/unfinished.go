@@ -1,0 +1,177 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"quorumlab/lab/recording"
+	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
+)
+
+// Each replay starts from the beginning, so a saved run is only graded once its learner pauses.
+const (
+	gradeAfterStep    = time.Minute      // without input, if the browser reported another passed step
+	GradeAfterLeaving = 2 * time.Minute  // without any request
+	GradeAfterIdle    = 10 * time.Minute // without input
+)
+
+// regrade schedules the saved runs that match a condition, in which ?1 is id.
+func (s *Store) regrade(tx *sql.Tx, where, id string) error {
+	_, err := tx.Exec("UPDATE works SET grade_at = ?2 WHERE inputs > 1 AND exercise NOT LIKE 'lesson:%' AND "+where,
+		id, s.micros())
+	return err
+}
+
+// gradeNow stops waiting for a pause in the runs of some learner entries.
+func (s *Store) gradeNow(tx *sql.Tx, entries, id string) error {
+	return s.regrade(tx, "grade_at > 0 AND learner IN "+entries, id)
+}
+
+// regradePerson follows a change to a person's deadlines.
+func (s *Store) regradePerson(tx *sql.Tx, id string) error {
+	return s.regrade(tx, "began < typed AND learner IN "+personEntries, id)
+}
+
+// regradeAcrossDeadlines schedules the runs that were in progress at any deadline of a workshop.
+func (s *Store) regradeAcrossDeadlines(tx *sql.Tx, workshopID string) error {
+	return s.regrade(tx, "learner IN "+workshopEntries+` AND EXISTS (
+		WITH deadlines (at) AS MATERIALIZED (
+			SELECT due FROM workshops WHERE id = ?1 UNION SELECT closes FROM workshops WHERE id = ?1
+			UNION SELECT closed FROM workshops WHERE id = ?1
+			UNION SELECT due FROM sections WHERE workshop = ?1 UNION SELECT closes FROM sections WHERE workshop = ?1
+			UNION SELECT until FROM learners WHERE workshop = ?1
+			UNION SELECT until FROM extensions WHERE learner IN `+workshopEntries+`)
+		SELECT 1 FROM deadlines WHERE at BETWEEN began AND typed)`, workshopID)
+}
+
+// SubmitUnfinished turns saved runs that are due for grading into submissions. It returns how many
+// runs it handled; call it again until that is 0.
+func (s *Store) SubmitUnfinished(ctx context.Context) (int, error) {
+	due, err := s.works(ctx, s.read, "grade_at > 0 AND grade_at <= ? ORDER BY grade_at LIMIT 50", s.micros())
+	for _, work := range due {
+		next, failure := s.submitSaved(ctx, work)
+		if failure != nil { // one run must not block the others
+			next, err = s.now().Add(time.Minute), errors.Join(err, failure)
+		}
+		failure = s.transactIfReady(ctx, lockLearner(work.Learner), func(tx *sql.Tx) error {
+			if err := touch(tx, work.Learner); err != nil {
+				return err
+			}
+			_, err := tx.Exec("UPDATE works SET grade_at = ?, graded_steps = passed WHERE id = ? AND grade_at = ? AND inputs = ?",
+				microsOf(next), work.ID, microsOf(work.GradeAt), work.Inputs)
+			return err
+		})
+		if failure != nil {
+			return 0, failure
+		}
+	}
+	return len(due), err
+}
+
+// submitSaved submits a saved run as it is now, and as it was before each deadline or costly help.
+// If it is too early for that, it returns when to try again.
+func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry time.Time, err error) {
+	l, err := loadPerson(ctx, s.read, work.Learner)
+	if err != nil {
+		return retry, err
+	}
+	e, err := s.Edition(ctx, l.Workshop, work.Exercise)
+	if err != nil || e.Script {
+		return retry, err
+	}
+	w, err := s.WorkshopByID(ctx, l.Workshop)
+	if err != nil {
+		return retry, err
+	}
+	rules, err := s.LoadPolicies(ctx, w, l)
+	if err != nil {
+		return retry, err
+	}
+	if err := s.checkFormat(ctx, work); err != nil {
+		return retry, err
+	}
+	rec, received, err := loadRecording(ctx, s.read, work.ID)
+	if err != nil {
+		return retry, err
+	}
+	variant, attempt := e.AssignedRun(rec, l, rules.AttemptsOf(l))
+	if variant == nil {
+		return retry, nil
+	}
+	// Only the final state of an exam task counts, and its result is secret until then.
+	if w.AttemptRunning(s.now(), l, attempt) {
+		return scoring.Earliest(w.AttemptEnd(l, attempt), s.now().Add(GradeAfterLeaving)), nil
+	}
+	policy := rules.Of(l, e.ID)
+	// The first input only loads the exercise.
+	for n := 2; n <= len(received); n++ {
+		at := received[n-1]
+		if n < len(received) && policy.SameTerms(at, received[n], attempt.ID) {
+			continue
+		}
+		run, err := workshop.NewRecordingUpload(work.Learner, workshop.TruncateRun(*rec, n), e, variant, attempt.ID)
+		if err == nil && !slices.Contains(run.Help, workshop.SolutionHelp) {
+			err = s.submitSnapshot(ctx, run, at, w.PartialCredit || e.Exam)
+		}
+		if err != nil {
+			return retry, err
+		}
+	}
+	return retry, nil
+}
+
+// checkFormat fails for a run that a newer server saved. Submitting it here would drop the unknown fields.
+func (s *Store) checkFormat(ctx context.Context, work *workshop.Work) error {
+	var begun string
+	if err := s.read.QueryRowContext(ctx, "SELECT begun FROM works WHERE id = ?", work.ID).Scan(&begun); err != nil {
+		return translateNoRows(err)
+	}
+	strict := json.NewDecoder(strings.NewReader(begun))
+	strict.DisallowUnknownFields()
+	if err := strict.Decode(&recording.Recording{}); err != nil {
+		return fmt.Errorf("%w: %w", workshop.ErrUnsupported, err)
+	}
+	return nil
+}
+
+// submitSnapshot records that a run's inputs had all arrived by a time. If the browser has submitted
+// the same inputs, that submission counts from this time. Otherwise, create adds one.
+func (s *Store) submitSnapshot(ctx context.Context, run *workshop.Upload, received time.Time, create bool) error {
+	return s.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
+		if err := touch(tx, run.Learner); err != nil {
+			return err
+		}
+		args := []any{run.Learner, run.Exercise, run.Trace, microsOf(received)}
+		_, err := tx.Exec("UPDATE submissions SET sent = ?4 WHERE learner = ?1 AND exercise = ?2 AND trace = ?3 AND sent > ?4",
+			args...)
+		if err != nil || !create {
+			return err
+		}
+		// Nothing improves on an earlier submission with full points.
+		var redundant int
+		err = tx.QueryRow(`SELECT count(*) FROM submissions WHERE learner = ?1 AND exercise = ?2 AND attempt = ?5
+			AND (trace = ?3 OR sent <= ?4 AND passed = 1 AND points = most)`, append(args, run.Attempt)...).Scan(&redundant)
+		if err != nil || redundant > 0 {
+			return err
+		}
+		run.Unfinished = true
+		if _, err = s.insertSubmission(tx, run, microsOf(received)); errors.Is(err, workshop.ErrTries) {
+			return nil
+		}
+		return err
+	})
+}
+
+// GradeSavedRuns makes a workshop's saved runs due for grading, without waiting for their learners to pause.
+func (s *Store) GradeSavedRuns(ctx context.Context, workshopID string) error {
+	return s.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
+		return s.gradeNow(tx, workshopEntries, workshopID)
+	})
+}

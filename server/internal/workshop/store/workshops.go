@@ -1,0 +1,162 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+
+	"quorumlab/server/internal/workshop"
+)
+
+// NewWorkshop creates a workshop with the lessons, followed by the exercises.
+func (s *Store) NewWorkshop(
+	ctx context.Context, of string, rules workshop.Rules, lab string, lessons []string, tasks []*workshop.Edition,
+) (*workshop.Workshop, error) {
+	w := &workshop.Workshop{Rules: rules, Instructor: of, Lab: lab}
+	for _, id := range lessons {
+		w.Items = append(w.Items, &workshop.Item{Kind: workshop.LessonItem, ID: id})
+	}
+	for _, e := range tasks {
+		w.Items = append(w.Items, workshop.ItemOf(e, lab))
+	}
+	return s.CreateWorkshop(ctx, w)
+}
+
+// CreateWorkshop stores a draft with its sections and items under a new ID and code.
+func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*workshop.Workshop, error) {
+	if err := w.Check(); err != nil {
+		return nil, err
+	}
+	w.ID = workshop.NewID()
+	err := s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
+		_, err := tx.Exec(`INSERT INTO workshops
+			(id, instructor, code, lab, plan, created, title, opens, due, late, closes, hints, solutions, archived)
+			VALUES (?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`, w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros())
+		if err != nil {
+			return err
+		}
+		if err := writeRules(tx, w.ID, w.Rules); err != nil {
+			return err
+		}
+		if err := writeSections(tx, w.ID, w.Sections); err != nil {
+			return err
+		}
+		if err := insertItems(tx, w.ID, w.Items); err != nil {
+			return err
+		}
+		return checkCount(tx, workshop.MaxWorkshops,
+			workshop.Invalid("you can own at most %d workshops, archived or not", workshop.MaxWorkshops),
+			"SELECT count(*) FROM workshops WHERE instructor = ?", w.Instructor)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s.Workshop(ctx, w.Instructor, w.ID)
+}
+
+func (s *Store) workshops(ctx context.Context, where string, args ...any) ([]*workshop.Workshop, error) {
+	return s.loadWorkshops(ctx, countPeople+"workshops.id", where, args...)
+}
+
+// loadWorkshops sets Learners from a SQL expression, because counting them is the most expensive part.
+func (s *Store) loadWorkshops(ctx context.Context, learners, where string, args ...any) ([]*workshop.Workshop, error) {
+	all, err := selectAll(ctx, s.read, func(w *workshop.Workshop) []any {
+		return []any{
+			&w.ID, &w.Instructor, &w.Title, &w.Code, &w.Lab, timeColumn{&w.Opens}, timeColumn{&w.Due}, &w.Late,
+			timeColumn{&w.Closes}, &w.Hints, &w.Solutions, timeColumn{&w.Archived}, timeColumn{&w.Created},
+			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn{&w.Closed},
+			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.Learners,
+		}
+	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
+		partial_credit, hint_cost, solution_cost, exam_minutes, exam_attempts, closed, opened_early, reopened, plan,
+		revision, (`+learners+") FROM workshops "+where, args...)
+	for _, w := range all {
+		if err == nil {
+			err = s.loadItems(ctx, w)
+		}
+	}
+	return all, err
+}
+
+func (s *Store) oneWorkshop(ctx context.Context, where string, args ...any) (*workshop.Workshop, error) {
+	return first(s.workshops(ctx, where, args...))
+}
+
+// Workshops returns the workshops that somebody owns or is on the staff of, the newest first.
+func (s *Store) Workshops(ctx context.Context, of string) ([]*workshop.Workshop, error) {
+	return s.workshops(ctx,
+		"WHERE instructor = ?1 OR id IN (SELECT workshop FROM staff WHERE instructor = ?1) ORDER BY created DESC", of)
+}
+
+// Workshop loads a workshop for a staff member. It returns ErrNone for anyone else.
+func (s *Store) Workshop(ctx context.Context, of, id string) (*workshop.Workshop, error) {
+	w, err := s.WorkshopByID(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	w.StaffID, w.Role = of, workshop.RoleOwner
+	if w.Instructor != of {
+		var name string
+		err := s.read.QueryRowContext(ctx, "SELECT role FROM staff WHERE workshop = ? AND instructor = ?", id, of).Scan(&name)
+		if err != nil {
+			return nil, translateNoRows(err)
+		}
+		w.Role = workshop.StaffRoles[name]
+	}
+	return w, nil
+}
+
+// ByCode finds the workshop of a code, as people type it.
+func (s *Store) ByCode(ctx context.Context, code string) (*workshop.Workshop, error) {
+	return s.oneWorkshop(ctx, "WHERE code = ?", workshop.CleanCode(code))
+}
+
+// SetRules changes the settings. Grades are calculated from them, so they change too.
+func (s *Store) SetRules(ctx context.Context, w *workshop.Workshop, rules workshop.Rules) error {
+	if err := rules.Check(); err != nil {
+		return err
+	}
+	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
+		costsChanged := rules.HintCost != w.HintCost || rules.SolutionCost != w.SolutionCost
+		if rules.PartialCredit && (costsChanged || !w.PartialCredit) {
+			if err := s.regrade(tx, "learner IN "+workshopEntries, w.ID); err != nil {
+				return "", err
+			}
+		}
+		return rules.Differences(w.Rules), writeRules(tx, w.ID, rules)
+	})
+}
+
+func writeRules(tx *sql.Tx, workshopID string, r workshop.Rules) error {
+	_, err := tx.Exec(`UPDATE workshops SET
+		opened_early = CASE WHEN opens = ?2 THEN opened_early ELSE 0 END,
+		reopened = CASE WHEN closes = ?3 THEN reopened ELSE 0 END,
+		opens = ?2, closes = ?3, due = ?4, title = ?5, late = ?6, hints = ?7, solutions = ?8, partial_credit = ?9,
+		hint_cost = ?10, solution_cost = ?11, exam_minutes = ?12, exam_attempts = ?13 WHERE id = ?1`,
+		workshopID, microsOf(r.Opens), microsOf(r.Closes), microsOf(r.Due), r.Title, r.Late, bit(r.Hints), bit(r.Solutions),
+		bit(r.PartialCredit), r.HintCost, r.SolutionCost, r.ExamMinutes, r.ExamAttempts)
+	return err
+}
+
+// changeWorkshop runs a change that can move deadlines, and adds the text that it returns to the history.
+func (s *Store) changeWorkshop(ctx context.Context, w *workshop.Workshop, do func(*sql.Tx) (string, error)) error {
+	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		what, err := do(tx)
+		if err != nil {
+			return err
+		}
+		if err := s.regradeAcrossDeadlines(tx, w.ID); err != nil {
+			return err
+		}
+		return s.recordChange(tx, w, what)
+	})
+}
+
+// WorkshopOf loads a learner's workshop. It leaves Learners at 0, because every request of a learner calls it.
+func (s *Store) WorkshopOf(ctx context.Context, l *workshop.Learner) (*workshop.Workshop, error) {
+	return first(s.loadWorkshops(ctx, "0", "WHERE id = ?", l.Workshop))
+}
+
+// WorkshopByID loads a workshop without checking who asks. Requests of staff must use [Store.Workshop].
+func (s *Store) WorkshopByID(ctx context.Context, id string) (*workshop.Workshop, error) {
+	return s.oneWorkshop(ctx, "WHERE id = ?", id)
+}
