@@ -6,6 +6,7 @@ package class
 
 import (
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 )
@@ -46,9 +47,9 @@ type (
 
 // The functions that grade for a [Judging].
 type (
-	Judge         = web.Judge
-	JudgeScript   = web.JudgeScript
-	ScriptVerdict = web.ScriptVerdict
+	Judge         = grading.Judge
+	JudgeScript   = grading.JudgeScript
+	ScriptVerdict = grading.ScriptVerdict
 )
 
 // The exercises and lessons in a [Config], and the handler from [NewClosing].
@@ -76,11 +77,11 @@ const (
 	MinPassword            = workshop.MinPassword
 	DefaultLearnerQuotaMB  = store.DefaultLearnerQuotaMB
 	DefaultWorkshopQuotaMB = store.DefaultWorkshopQuotaMB
-	DefaultGradingTimeout  = web.DefaultGradingTimeout
+	DefaultGradingTimeout  = grading.DefaultGradingTimeout
 )
 
 // ClientPrefix starts the client names that a [Judge] and a [JudgeScript] get.
-const ClientPrefix = web.ClientPrefix
+const ClientPrefix = grading.ClientPrefix
 
 // StuckRule describes when the board shows a learner as stuck or away.
 //

@@ -4,7 +4,7 @@ import (
 	"context"
 	"log/slog"
 
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/grading"
 )
 
 // Judging grades submissions in the background: several at a time, but only one of each learner. On PostgreSQL, it
@@ -12,13 +12,13 @@ import (
 //
 // Its field Workers is how many runs are graded at a time, and Timeout limits each attempt. Set them before grading
 // starts.
-type Judging web.Judging
+type Judging grading.Judging
 
-func (j *Judging) internal() *web.Judging { return (*web.Judging)(j) }
+func (j *Judging) internal() *grading.Judging { return (*grading.Judging)(j) }
 
 // NewJudging returns a grader that does nothing until [Judging.Run] is called.
 func NewJudging(store *Store, judge Judge, tries JudgeScript, log *slog.Logger) *Judging {
-	return (*Judging)(web.NewJudging(store.internal(), judge, tries, log))
+	return (*Judging)(grading.NewJudging(store.internal(), judge, tries, log))
 }
 
 // Run calls Collect and Grade, and returns when both have.

@@ -24,7 +24,7 @@ type Edition struct {
 	Variants []Variant `json:"variants"`
 	// Incidents has the exercises.IncidentKey of each variant, if they are incidents.
 	Incidents []string `json:"incidents,omitempty"`
-	// ScriptLab is only set for a [web.JudgeScript]: the lab of the server that received the script, if known.
+	// ScriptLab is only set for a [grading.JudgeScript]: the lab of the server that received the script, if known.
 	ScriptLab string `json:"-"`
 }
 

@@ -27,8 +27,8 @@ func IgnoreNone(err error) error {
 	return err
 }
 
-// ErrUnsupported is wrapped by a [web.Judge] or [web.JudgeScript] that cannot read or run what a newer release stored.
-// The run then waits for a grader that can.
+// ErrUnsupported is wrapped by a [grading.Judge] or [grading.JudgeScript] that cannot read or run what a newer release
+// stored. The run then waits for a grader that can.
 var ErrUnsupported = errors.New("this run may need a newer grader")
 
 // ErrNone says that there is no such thing.

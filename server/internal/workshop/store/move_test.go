@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -54,7 +54,7 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 	defer moved.Close()
 	running, stop := context.WithCancel(ctx)
 	var grader sync.WaitGroup
-	grader.Go(func() { web.NewJudging(moved, PassAll, GradeScript, Discard).Run(running) })
+	grader.Go(func() { grading.NewJudging(moved, PassAll, GradeScript, Discard).Run(running) })
 	defer grader.Wait()
 	defer stop()
 	WaitFor(t, "the waiting submissions are graded", func() bool {

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"context"
 	"net"
 	"slices"
 	"strings"
@@ -9,12 +8,10 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
 )
 
 const (
 	ClosedCacheLife  = closedCacheLife
-	MaxCrashes       = maxCrashes
 	MaxFailedGuesses = maxFailedGuesses
 	MaxRoster        = maxRoster
 	MaxScript        = maxScript
@@ -26,10 +23,6 @@ var (
 	QrCode = qrCode
 	Routes = routes
 )
-
-func (j *Judging) AttemptRun(ctx context.Context, run *store.QueuedRun) error {
-	return j.attemptRun(ctx, run)
-}
 
 func (s *Server) SetAddress(ip net.IP) { s.addresses = func() []net.IP { return []net.IP{ip} } }
 

@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/grading"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
 )
@@ -43,7 +43,7 @@ func TestSubmissionWaitsOnlyForALabOfItsWorkshop(t *testing.T) {
 		return nil, verdict.Refuse(verdict.CodeWrongLab, "unknown lab")
 	}
 	var log strings.Builder
-	judging := web.NewJudging(s, noLab, GradeScript, slog.New(slog.NewTextHandler(&log, nil)))
+	judging := grading.NewJudging(s, noLab, GradeScript, slog.New(slog.NewTextHandler(&log, nil)))
 	own := c.adas["{recording}"]
 	for text, want := range map[string]string{own: workshop.StateWaiting, strings.Replace(own, "bbbb", "cccc", 1): workshop.StateRefused} {
 		sent, err := s.Submit(ctx, c.adas["{learner}"], "kill-the-leader", []byte(text), "")

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"quorumlab/server"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -17,7 +18,7 @@ import (
 // deployed serves the town on a machine whose network address is 192.168.7.9.
 func (c *town) deployed(t *testing.T, public *url.URL) http.Handler {
 	s := c.store
-	judging := web.NewJudging(s, PassAll, GradeScript, slog.New(slog.DiscardHandler))
+	judging := grading.NewJudging(s, PassAll, GradeScript, slog.New(slog.DiscardHandler))
 	rooms, err := web.New(web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Listens: "0.0.0.0:8080", URL: public})
 	NoError(t, err)
 	rooms.Tasks = []web.Task{{ID: ExerciseB, Edition: EditionFunc(ExerciseB, "Put")}}

@@ -18,6 +18,7 @@ import (
 
 	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 )
 
@@ -39,7 +40,7 @@ type Reading struct {
 // Config is what the pages of workshops need.
 type Config struct {
 	Store       *store.Store
-	Judging     *Judging
+	Judging     *grading.Judging
 	Lab         string // SHA-256 of the lab that new workshops run in
 	Tasks       []Task
 	Lessons     []Reading

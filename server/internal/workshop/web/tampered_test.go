@@ -23,6 +23,7 @@ import (
 	"quorumlab/server/crowd/tamper"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
@@ -159,13 +160,13 @@ func TestTamperedRecordings(t *testing.T) {
 	}
 }
 
-func tamperedRoom(t *testing.T, judge web.Judge) *web.Server {
+func tamperedRoom(t *testing.T, judge grading.Judge) *web.Server {
 	s, err := store.Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	log := slog.New(slog.NewTextHandler(io.Discard, nil))
-	judging := web.NewJudging(s, judge, nil, log)
+	judging := grading.NewJudging(s, judge, nil, log)
 	server, err := web.New(web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log})
 	if err != nil {
 		t.Fatal(err)

@@ -14,8 +14,8 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
 )
 
 // Course is a workshop on a server with a simulated clock. Nothing happens in the background.
@@ -24,8 +24,8 @@ type Course struct {
 	dir        string
 	Now        time.Time
 	Store      *store.Store
-	Judge      web.Judge // what judging calls
-	Judging    *web.Judging
+	Judge      grading.Judge // what judging calls
+	Judging    *grading.Judging
 	app        http.Handler
 	Instructor *Client
 	ID, Code   string
@@ -220,7 +220,7 @@ func (c *Course) States() string {
 }
 
 // GradeUntil runs graders in the background, as serve does, until all submissions are in a state.
-func (c *Course) GradeUntil(state string, graders ...*web.Judging) {
+func (c *Course) GradeUntil(state string, graders ...*grading.Judging) {
 	c.T.Helper()
 	ctx, stop := context.WithTimeout(c.T.Context(), 3*time.Minute)
 	var running sync.WaitGroup

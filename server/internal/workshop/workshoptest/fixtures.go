@@ -12,8 +12,8 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
 )
 
 // Frame is the smallest page into which workshop pages fit.
@@ -38,14 +38,16 @@ func EditionFunc(id, title string) func() (*workshop.Edition, error) {
 }
 
 // GradeScript is a script judge that passes only the script "good".
-func GradeScript(_ context.Context, _ string, _ *workshop.Edition, script string, first uint64) (*web.ScriptVerdict, error) {
+func GradeScript(
+	_ context.Context, _ string, _ *workshop.Edition, script string, first uint64,
+) (*grading.ScriptVerdict, error) {
 	if first == 0 {
 		return nil, errors.New("there is no seed 0")
 	}
 	if script == "good" {
-		return &web.ScriptVerdict{Passed: true, Points: 6, Of: 6, Holds: 10, Seeds: 10}, nil
+		return &grading.ScriptVerdict{Passed: true, Points: 6, Of: 6, Holds: 10, Seeds: 10}, nil
 	}
-	return &web.ScriptVerdict{Points: 2, Of: 6, Holds: 4, Seeds: 10, Why: "safety"}, nil
+	return &grading.ScriptVerdict{Points: 2, Of: 6, Holds: 4, Seeds: 10, Why: "safety"}, nil
 }
 
 // RecordingText returns a recording of an exercise as JSON, with a number of inputs that do nothing.

@@ -16,6 +16,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 )
@@ -28,10 +29,10 @@ type Room struct {
 }
 
 // NewRoom starts a server with an empty database.
-func NewRoom(t *testing.T, judge web.Judge) *Room { return NewRoomIn(t, t.TempDir(), judge) }
+func NewRoom(t *testing.T, judge grading.Judge) *Room { return NewRoomIn(t, t.TempDir(), judge) }
 
 // NewRoomIn starts a server on a data directory. It grades in the background until the test ends.
-func NewRoomIn(t *testing.T, dir string, judge web.Judge) *Room {
+func NewRoomIn(t *testing.T, dir string, judge grading.Judge) *Room {
 	s := OpenStore(t, dir)
 	log := slog.New(slog.NewTextHandler(io.Discard, nil))
 	app, judging := Application(t, s, judge, log)
@@ -44,8 +45,8 @@ func NewRoomIn(t *testing.T, dir string, judge web.Judge) *Room {
 }
 
 // Application returns a whole server without the static site, and its grader, which is not running.
-func Application(t *testing.T, s *store.Store, judge web.Judge, log *slog.Logger) (http.Handler, *web.Judging) {
-	judging := web.NewJudging(s, judge, GradeScript, log)
+func Application(t *testing.T, s *store.Store, judge grading.Judge, log *slog.Logger) (http.Handler, *grading.Judging) {
+	judging := grading.NewJudging(s, judge, GradeScript, log)
 	rooms, err := web.New(web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log, Tasks: []web.Task{
 		{ID: "kill-the-leader", Title: "Kill the leader", Lesson: "elections", Minutes: 5, Level: 1,
 			Edition: EditionFunc("kill-the-leader", "Kill the leader")},

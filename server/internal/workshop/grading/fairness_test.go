@@ -1,4 +1,4 @@
-package web_test
+package grading_test
 
 import (
 	"context"
@@ -9,7 +9,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/grading"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
 )
@@ -70,7 +70,7 @@ func TestOneLearnerOccupiesOneWorker(t *testing.T) {
 	anaDone := make(chan struct{})
 	c.Judging.Workers = 2
 	c.Judge = func(ctx context.Context, client string, _ *workshop.Edition, _ DecodeFunc) (any, error) {
-		if client == web.ClientPrefix+ana.Learner {
+		if client == grading.ClientPrefix+ana.Learner {
 			close(anaDone)
 		}
 		select {

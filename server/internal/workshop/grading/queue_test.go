@@ -1,4 +1,4 @@
-package web_test
+package grading_test
 
 import (
 	"context"
@@ -9,19 +9,19 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
 )
 
-func failWith(err error) web.Judge {
+func failWith(err error) grading.Judge {
 	return func(context.Context, string, *workshop.Edition, DecodeFunc) (any, error) { return nil, err }
 }
 
 func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 	for text, one := range map[string]struct {
-		judge web.Judge
+		judge grading.Judge
 		state string
 	}{
 		"&lt;broken&gt;": {failWith(errors.New("<broken>\x00\xff")), workshop.StateFailed},
@@ -48,7 +48,7 @@ func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 			ExpectText(t, ana.Do(200, "GET /api/v1/class/runs", ""), `"waiting"`)
 
 			c.Staff("/ungraded", "")
-			c.GradeUntil(workshop.StateJudged, web.NewJudging(c.Store, PointPerCommand, nil, Discard))
+			c.GradeUntil(workshop.StateJudged, grading.NewJudging(c.Store, PointPerCommand, nil, Discard))
 			c.ExpectTotal(FullMarks)
 		})
 	}
@@ -86,7 +86,7 @@ func TestOnlyTheFirstResultIsRecorded(t *testing.T) {
 	c.ExpectTotal(FullMarks)
 	before := Dump(t, c.Store)
 	for _, late := range []error{verdict.Refuse(verdict.CodeCrash, "crash"), errors.New("failure")} {
-		NoError(t, web.NewJudging(c.Store, failWith(late), nil, Discard).AttemptRun(t.Context(), stale))
+		NoError(t, grading.NewJudging(c.Store, failWith(late), nil, Discard).AttemptRun(t.Context(), stale))
 	}
 	NoError(t, c.Store.RetryRun(t.Context(), &stale.Submission))
 	if Dump(t, c.Store) != before {
@@ -97,7 +97,7 @@ func TestOnlyTheFirstResultIsRecorded(t *testing.T) {
 func TestJobsOfAKilledGraderAreRescued(t *testing.T) {
 	PostgresOnly(t)
 	c := NewCourse(t, "task="+QueuedTask)
-	for _, crashes := range []int{1, web.MaxCrashes} {
+	for _, crashes := range []int{1, grading.MaxCrashes} {
 		c.NewClient().Join(fmt.Sprint("Learner ", crashes)).SubmitTicks(500)
 		Execute(t, c.Store, `UPDATE river_job SET state = 'running', attempt = ?, attempted_at = now() - interval '11 minutes'
 			WHERE state = 'available'`, crashes)

@@ -1,0 +1,9 @@
+package grading_test
+
+import (
+	"testing"
+
+	"quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestMain(m *testing.M) { workshoptest.RunTests(m) }
