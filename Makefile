@@ -116,7 +116,7 @@ test-go: build dist/probe.wasm  ## Run the Go tests
 	cd server/cmd/release && $(GO) test .
 
 test-postgres: build  ## Run the workshop tests on a temporary PostgreSQL server
-	cd server/class && QUORUMLAB_TEST_DATABASE=postgres $(GO) test -timeout 30m
+	QUORUMLAB_TEST_DATABASE=postgres $(GO) test -timeout 30m ./server/class ./server/internal/workshop/...
 
 test-node: build dist/probe.wasm $(STATIC_NPM)  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node
@@ -140,7 +140,7 @@ prove: build native  ## Run the extended tests (PROOFS=1000 EXERCISE_SEEDS=200 A
 	dist/quorumlab exercise probe --seeds 20 --attempts $(ATTEMPTS) --player '$(PLAYER)'
 	$(GO) run ./server/cmd/keep -check
 	MOMENTS=20 node static/test/run.mjs browser run-recovery
-	PROVE=1 KILLS=50 TAMPERED=100 $(GO) test -count=1 -timeout 60m -run 'TestRandomTerm|TestNothingAcknowledgedIsLost|TestTamperedRunsAreReplayed' ./server/class
+	PROVE=1 KILLS=50 TAMPERED=100 $(GO) test -count=1 -timeout 60m -run 'TestRandomTerm|TestNothingAcknowledgedIsLost|TestTamperedRunsAreReplayed' ./server/class ./server/internal/workshop/web
 	PROVE=1 KILLS=50 $(GO) test -count=1 -timeout 60m -v -run TestFleetSurvivesKills ./server/crowd
 
 release: export GOTOOLCHAIN = go$(shell cat .go-version)

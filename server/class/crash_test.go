@@ -9,6 +9,7 @@ import (
 	"os"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -75,9 +76,9 @@ func solved(t *testing.T) *recording.Recording {
 	return run
 }
 
-// TestNothingAcknowledgedIsLost kills a server in the middle of a room that types and hands
+// TestNothingAcknowledgedIsLost_slow kills a server in the middle of a room that types and hands
 // in, again and again. What was acknowledged is there, once, and is judged once.
-func TestNothingAcknowledgedIsLost(t *testing.T) {
+func TestNothingAcknowledgedIsLost_slow(t *testing.T) {
 	SQLiteOnly(t)
 	run := solved(t)
 	var names []string
@@ -108,13 +109,17 @@ func TestNothingAcknowledgedIsLost(t *testing.T) {
 			server = start(t, room)
 		}
 		var all sync.WaitGroup
-		for _, b := range busy {
-			b.URL = server.URL
+		before := make([]int64, len(busy))
+		for i, b := range busy {
+			b.URL, before[i] = server.URL, b.heard.Load()
 			all.Go(func() {
 				if err := b.work(t.Context()); err != nil {
 					t.Errorf("round %d: %v", round, err)
 				}
 			})
+		}
+		for i, b := range busy { // on a slow machine, an early kill would interrupt nothing
+			until(t, b.Name+" is typing", func() bool { return b.heard.Load() > before[i] || t.Failed() })
 		}
 		time.Sleep(time.Duration(50+chance.IntN(1000)) * time.Millisecond)
 		if err := server.Kill(); err != nil {
@@ -140,7 +145,7 @@ func TestNothingAcknowledgedIsLost(t *testing.T) {
 	hear()
 	typed, handed := 0, 0
 	for _, b := range busy {
-		typed += b.heard
+		typed += int(b.heard.Load())
 		handed += b.HandedIn()
 	}
 	if typed < len(people) || handed < len(people) || len(judged) == 0 {
@@ -153,7 +158,7 @@ type busy struct {
 	*crowd.Learner
 	own    *recording.Recording
 	typing *crowd.Typing
-	heard  int // inputs that were acknowledged
+	heard  atomic.Int64 // inputs that were acknowledged
 }
 
 func newBusy(l *crowd.Learner, own *recording.Recording) *busy {
@@ -171,7 +176,7 @@ func (b *busy) work(ctx context.Context) error {
 			b.typing = b.Begin(b.own)
 		}
 		if err = b.typing.Next(ctx); err == nil {
-			b.heard++
+			b.heard.Add(1)
 		}
 	}
 	var refused *crowd.Refused
@@ -196,7 +201,7 @@ const patience = 10 * time.Minute
 
 func until(t *testing.T, what string, holds func() bool) {
 	t.Helper()
-	for begun := time.Now(); !holds(); time.Sleep(200 * time.Millisecond) {
+	for begun := time.Now(); !holds(); time.Sleep(50 * time.Millisecond) {
 		if time.Since(begun) > patience {
 			t.Fatalf("not within %v: %s", patience, what)
 		}

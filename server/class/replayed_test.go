@@ -18,16 +18,36 @@ import (
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
-// TestTamperedRunsAreReplayed hands runs in to a real server, each of somebody else. One
-// passes if what was typed in it solves the exercise in a world that nobody has touched.
-func TestTamperedRunsAreReplayed(t *testing.T) {
+func TestTheServerGradesByReplay(t *testing.T) {
 	SQLiteOnly(t)
 	run := solved(t)
-	line := func(of *recording.Recording, old, new string) {
-		for i, input := range of.Inputs {
-			of.Inputs[i].Data = json.RawMessage(strings.ReplaceAll(string(input.Data), old, new))
+	_, server, people := fullRoom(t, "Solved", "Unsolved")
+	for i, want := range []string{"passed", "open"} {
+		own, err := people[i].Own(t.Context(), run)
+		NoError(t, err)
+		if want == "open" {
+			replaceInInputs(own, "lab kill leader", "lab until leader")
+		}
+		NoError(t, people[i].HandIn(t.Context(), own))
+		until(t, "the run is graded", func() bool { return standing(t, people[i]) != "waiting" })
+		if got := standing(t, people[i]); got != want {
+			t.Errorf("%s: %s, want %s", people[i].Name, got, want)
 		}
 	}
+	NoError(t, server.Stop())
+}
+
+func replaceInInputs(run *recording.Recording, old, new string) {
+	for i, input := range run.Inputs {
+		run.Inputs[i].Data = json.RawMessage(strings.ReplaceAll(string(input.Data), old, new))
+	}
+}
+
+// TestTamperedRunsAreReplayed_slow hands runs in to a real server, each of somebody else. One
+// passes if what was typed in it solves the exercise in a world that nobody has touched.
+func TestTamperedRunsAreReplayed_slow(t *testing.T) {
+	SQLiteOnly(t)
+	run := solved(t)
 	type deceit struct {
 		name   string
 		change func(*recording.Recording)
@@ -35,14 +55,16 @@ func TestTamperedRunsAreReplayed(t *testing.T) {
 	}
 	all := []deceit{
 		{"as it was", func(*recording.Recording) {}, "passed"},
-		{"nobody was killed", func(r *recording.Recording) { line(r, "lab kill leader", "lab until leader") }, "open"},
-		{"another value", func(r *recording.Recording) { line(r, "name Jane", "name John") }, "open"},
+		{"nobody was killed", func(r *recording.Recording) { replaceInInputs(r, "lab kill leader", "lab until leader") }, "open"},
+		{"another value", func(r *recording.Recording) { replaceInInputs(r, "name Jane", "name John") }, "open"},
 		{"cut short", func(r *recording.Recording) {
 			r.Inputs = r.Inputs[:len(r.Inputs)/2]
 			r.Ticks = r.Inputs[len(r.Inputs)-1].Tick
 		}, "open"},
-		{"nothing but a loop", func(r *recording.Recording) { line(r, "etcdctl endpoint status -w table", "while :; do :; done") }, "open"},
-		{"easier conditions", func(r *recording.Recording) { line(r, " and not up(fallen)", "") }, "open"},
+		{"nothing but a loop", func(r *recording.Recording) {
+			replaceInInputs(r, "etcdctl endpoint status -w table", "while :; do :; done")
+		}, "open"},
+		{"easier conditions", func(r *recording.Recording) { replaceInInputs(r, " and not up(fallen)", "") }, "open"},
 		{"another seed", func(r *recording.Recording) { r.Seed++ }, "none"},
 	}
 	for i := range times(t, "TAMPERED", "5") {

@@ -84,6 +84,7 @@ func TestRestoreAfterACrash(t *testing.T) {
 }
 
 func TestBackupNeedsADatabase(t *testing.T) {
+	SQLiteOnly(t)
 	dir := t.TempDir()
 	err := store.Backup(t.Context(), dir, filepath.Join(dir, "backup"))
 	if left, _ := os.ReadDir(dir); err == nil || !strings.Contains(err.Error(), "no database") || len(left) > 0 {
@@ -92,6 +93,7 @@ func TestBackupNeedsADatabase(t *testing.T) {
 }
 
 func TestDirectoryNames(t *testing.T) {
+	SQLiteOnly(t)
 	for _, name := range []string{"C# course", "why?mode=ro", "100%", "a%20b", "Übung 課", `a\b`, "file:x", "it's"} {
 		t.Run(name, func(t *testing.T) {
 			ctx, backup := t.Context(), filepath.Join(name, name)
@@ -117,6 +119,7 @@ func TestDirectoryNames(t *testing.T) {
 // TestTheDatabase is opened again with all that is in it, copied while it is used, and not
 // touched if it is of a later release.
 func TestTheDatabase(t *testing.T) {
+	SQLiteOnly(t)
 	folder, ctx := t.TempDir(), t.Context()
 	s, err := store.Open(ctx, folder)
 	if err != nil {
@@ -154,6 +157,7 @@ func TestTheDatabase(t *testing.T) {
 
 // TestRestore goes back to a backup and keeps what was there; not below a running server.
 func TestRestore(t *testing.T) {
+	SQLiteOnly(t)
 	ctx, folder := t.Context(), t.TempDir()
 	make := func(title string) {
 		t.Helper()

@@ -47,6 +47,7 @@ func TestMigrationWritesABackupFirst(t *testing.T) {
 }
 
 func TestNoMigrationUnderARunningServer(t *testing.T) {
+	SQLiteOnly(t)
 	dir := ReleasedData(t)
 	release, err := store.Lock(t.Context(), dir)
 	NoError(t, err)
@@ -71,6 +72,7 @@ func TestNoMigrationUnderARunningServer(t *testing.T) {
 }
 
 func TestRestoreRefusesADirectory(t *testing.T) {
+	SQLiteOnly(t)
 	_, err := store.Restore(t.Context(), t.TempDir(), ReleasedDir)
 	if err == nil || !strings.Contains(err.Error(), "expected a backup file") {
 		t.Errorf("got %v", err)

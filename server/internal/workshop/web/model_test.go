@@ -53,12 +53,22 @@ type (
 
 const modelSettings = "title=Course&partial=1&late=35&hint-cost=15&due="
 
-func TestRandomTerm(t *testing.T) {
-	seeds := 6
-	if os.Getenv("PROVE") != "" {
-		seeds = 300
+func TestRandomTerm(t *testing.T) { randomTerms(t, 0, 1) }
+
+func TestRandomTerms_slow(t *testing.T) {
+	switch {
+	case os.Getenv("PROVE") != "":
+		randomTerms(t, 1, 300)
+	case OnPostgres: // a term costs four times as much, and the rules that it checks are the same
+		randomTerms(t, 1, 2)
+	default:
+		randomTerms(t, 1, 6)
 	}
-	for seed := range seeds {
+}
+
+// randomTerms compares the server with the model, once for each seed in a half-open range.
+func randomTerms(t *testing.T, from, to int) {
+	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			m := &model{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}
 			m.Course = NewCourse(t, "task="+ExerciseA+"&task="+ExerciseB+"&"+modelSettings)

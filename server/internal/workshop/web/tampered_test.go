@@ -14,7 +14,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/labstack/echo/v4"
 
@@ -30,10 +29,8 @@ import (
 	"quorumlab/server/judge"
 )
 
-const (
-	mutations = 10_000
-	tamperers = 25 // each hands in fewer runs than somebody may
-)
+// tamperers is how many learners share the mutations, so that each stays below the limit on submissions.
+const tamperers = 25
 
 const thatSpec = `{"id":"kill-the-leader","title":"Kill","world":{"members":3},"steps":[{"id":"down","title":"Down","until":"True","points":1}]}`
 
@@ -53,10 +50,13 @@ func (credulous) Replay(_ context.Context, rec *recording.Recording, opts host.O
 	return &host.Result{Lab: rec.Lab, Ticks: rec.Ticks}, nil
 }
 
-// TestTamperedRecordings hands in runs that were changed in ten thousand ways, to a lab that
-// believes everything. What passes is in the learner's own world with the exercise as it is:
-// only what was typed may differ, and of that a replay judges.
-func TestTamperedRecordings(t *testing.T) {
+func TestTamperedRecordings(t *testing.T) { submitMutations(t, 1000) }
+
+func TestManyTamperedRecordings_slow(t *testing.T) { submitMutations(t, 10_000) }
+
+// submitMutations submits changed recordings to a lab that passes everything. A run that passes must have the learner's
+// own cluster and the unchanged exercise: only its inputs may differ, which a real replay would grade.
+func submitMutations(t *testing.T, mutations int) {
 	SQLiteOnly(t)
 	ctx := t.Context()
 	spec, err := grader.Parse([]byte(thatSpec))
@@ -118,13 +118,11 @@ func TestTamperedRecordings(t *testing.T) {
 		})
 	}
 	all.Wait()
-	for begun := time.Now(); ; time.Sleep(50 * time.Millisecond) {
-		if _, _, err := server.Store.Next(ctx, func(string, string) bool { return false }); errors.Is(err, workshop.ErrNone) {
-			break
-		} else if err != nil || time.Since(begun) > time.Minute {
-			t.Fatal("honest runs wait a minute after the others:", err)
-		}
-	}
+	WaitFor(t, "all runs are graded", func() bool {
+		_, _, err := server.Store.Next(ctx, nil)
+		NoError(t, workshop.IgnoreNone(err))
+		return err != nil
+	})
 	passed, refusals := 0, 0
 	for id, mine := range own {
 		runs, err := server.Store.Submissions(ctx, id, "kill-the-leader")
