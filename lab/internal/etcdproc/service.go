@@ -85,7 +85,11 @@ func (rt *Runtime) useLabDefaults(s *service) {
 	n := s.node
 	s.orDefault("name", &s.Name, n.name)
 	s.orDefault("data-dir", &s.DataDir, path.Join(Home, n.name+".etcd"))
-	s.orDefault("listen-client-urls", &s.ListenClientURLs, n.urls.Client)
+	listen := n.urls.Client
+	if !strings.HasPrefix(n.ip, "127.") { // a terminal on the member presets this endpoint
+		listen += "," + strings.Replace(listen, n.ip, "127.0.0.1", 1)
+	}
+	s.orDefault("listen-client-urls", &s.ListenClientURLs, listen)
 	s.orDefault("advertise-client-urls", &s.AdvertiseClientURLs, n.urls.Client)
 	s.orDefault("listen-peer-urls", &s.ListenPeerURLs, n.urls.Peer)
 	s.orDefault("initial-advertise-peer-urls", &s.AdvertisePeerURLs, n.urls.Peer)
