@@ -60,14 +60,14 @@ type Unknown struct {
 }
 
 func (e *Unknown) Error() string {
-	var dates []string
+	var versions []string
 	for _, r := range released.All() {
 		if r.Lab.SHA256 != e.Today {
-			dates = append(dates, r.Made)
+			versions = append(versions, r.Version)
 		}
 	}
 	return fmt.Sprintf("lab: the recording was made by lab %.12s…, which is not part of this release (%.12s…) or an "+
-		"earlier one (%s); upgrade quorumlab, or pass the matching lab.wasm with --lab FILE", e.Lab, e.Today, strings.Join(dates, ", "))
+		"earlier one (%s); upgrade quorumlab, or pass the matching lab.wasm with --lab FILE", e.Lab, e.Today, strings.Join(versions, ", "))
 }
 
 // Today is the SHA-256 of today's lab.

@@ -40,8 +40,9 @@ const (
 // Release is one release, as its release.json describes it.
 type Release struct {
 	Commit  string  `json:"commit"`
-	Made    string  `json:"made"` // the commit's date, such as 2026-12-17
-	Go      string  `json:"go"`   // the toolchain that built it, such as go1.26.8
+	Version string  `json:"version"` // of its packages, such as 20261217.1203
+	Made    string  `json:"made"`    // the commit's date, such as 2026-12-17
+	Go      string  `json:"go"`      // the toolchain that built it, such as go1.26.8
 	Lab     Lab     `json:"lab"`
 	Formats Formats `json:"formats"`
 	Host    Host    `json:"host"`
@@ -159,7 +160,7 @@ func load(root fs.FS) ([]*Release, error) {
 		r.exercises = sync.OnceValue(func() []Exercise { return must(readExercises(root, path.Join(r.folder, ExercisesFile))) })
 		releases = append(releases, r)
 	}
-	slices.SortStableFunc(releases, func(a, b *Release) int { return cmp.Compare(b.Made, a.Made) })
+	slices.SortStableFunc(releases, func(a, b *Release) int { return cmp.Compare(b.Version, a.Version) })
 	return releases, nil
 }
 

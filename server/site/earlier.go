@@ -19,6 +19,8 @@ type EarlierLab struct {
 	Lab
 	Made  string // a date such as 2026-12-17
 	Epoch string // the wall clock of its worlds that name none
+
+	Version string // of the release, such as 20261217.1203
 }
 
 // EarlierLabs are the labs of earlier releases, the newest first, each at the
@@ -26,7 +28,7 @@ type EarlierLab struct {
 func EarlierLabs() []EarlierLab {
 	var labs []EarlierLab
 	for _, r := range released.Labs() {
-		labs = append(labs, EarlierLab{Lab{labPath(r), r.Lab.SHA256, r.Lab.Bytes}, r.Made, r.Host.Epoch})
+		labs = append(labs, EarlierLab{Lab{labPath(r), r.Lab.SHA256, r.Lab.Bytes}, r.Made, r.Host.Epoch, r.Version})
 	}
 	return labs
 }

@@ -13,7 +13,7 @@ Object.assign(globalThis, { document: { addEventListener: () => undefined, hidde
 const { Lab } = await import("../src/page/lab.ts");
 
 const source = { url: "/lab.wasm", sha256: "ab".repeat(32), bytes: 1 };
-const released = { url: "/old.wasm", sha256: "cd".repeat(32), bytes: 1, made: "2026-12-17" };
+const released = { url: "/old.wasm", sha256: "cd".repeat(32), bytes: 1, made: "2026-12-17", version: "20261217.1203" };
 const recording: Recording = { format: FORMAT, lab: source.sha256, world: { members: 3 }, seed: 1, inputs: [[100, { type: "line", session: 1, text: "ls" }]], ticks: 100 };
 
 function desk(): { lab: PageLab; sent: Request[]; say: (reply: Reply) => void; status: (phase: Phase, speed: number, tick?: number) => void } {
@@ -48,7 +48,7 @@ test("a run is replayed by the lab that made it, and a fresh one takes today's",
   lab.runs.open(old, null);
   assert.equal(labOf(sent.at(-1)), "/old.wasm");
   say({ type: "started", lab: old.lab, world: old.world, seed: 1 });
-  assert.equal(lab.runs.made.value, "2026-12-17");
+  assert.equal(lab.runs.made.value, "20261217.1203");
   lab.runs.restart();
   assert.equal(labOf(sent.at(-1)), "/lab.wasm");
   say({ type: "started", lab: source.sha256, world: old.world, seed: 1 });

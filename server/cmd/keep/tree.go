@@ -126,11 +126,12 @@ func (t *tree) lend(name string) error {
 // versions of what its users store.
 func (t *tree) describe() (released.Release, error) {
 	about := released.Release{Commit: t.commit, Host: released.Host{Rules: released.Rules}}
-	date, err := run("", nil, "git", "show", "--no-patch", "--date=format-local:%Y-%m-%d", "--format=%cd", t.commit)
+	date, err := run("", []string{"TZ=UTC"}, "git", "show", "--no-patch", "--date=format-local:%Y-%m-%d %Y%m%d.%H%M",
+		"--format=%cd", t.commit)
 	if err != nil {
 		return about, err
 	}
-	about.Made = strings.TrimSpace(date)
+	about.Made, about.Version, _ = strings.Cut(strings.TrimSpace(date), " ")
 	version, err := t.run("go", "env", "GOVERSION")
 	if err != nil {
 		return about, err

@@ -8,8 +8,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/spf13/cobra"
-
 	"quorumlab/server/host"
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
@@ -102,21 +100,4 @@ func (s *labSource) cacheDir() string {
 		return ""
 	}
 	return filepath.Join(base, "quorumlab")
-}
-
-func versionCommand(source *labSource) *cobra.Command {
-	return &cobra.Command{
-		Use:     "version",
-		Short:   "Print the SHA-256 that identifies the lab build",
-		Example: "  quorumlab version",
-		Args:    noArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			today, err := source.today()
-			if err != nil {
-				return err
-			}
-			fmt.Fprintf(cmd.OutOrStdout(), "lab %s\n", today.SHA256)
-			return nil
-		},
-	}
 }

@@ -33,6 +33,8 @@ type failure struct{ text string }
 func (f *failure) Error() string { return f.text }
 
 func root() *cobra.Command {
+	source := &labSource{}
+	var showVersion bool
 	cmd := &cobra.Command{
 		Use:   "quorumlab",
 		Short: "Learn etcd and Kubernetes operations on a simulated cluster",
@@ -47,8 +49,13 @@ build, random seed and inputs always produce the same events.`,
   # Record an attempt at an exercise, then grade it
   quorumlab play --exercise kill-the-leader --record run.json attempt.sh
   quorumlab grade run.json`,
-		Args:          noArgs,
-		RunE:          func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+		Args: noArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if showVersion {
+				return printVersion(cmd.OutOrStdout(), source)
+			}
+			return cmd.Help()
+		},
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
@@ -56,7 +63,7 @@ build, random seed and inputs always produce the same events.`,
 	cmd.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
 		return fmt.Errorf("%w; `%s --help` lists the flags", err, cmd.CommandPath())
 	})
-	source := &labSource{}
+	cmd.Flags().BoolVar(&showVersion, "version", false, "print the same as the version command")
 	cmd.PersistentFlags().StringVar(&source.file, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
 	cmd.AddCommand(playCommand(source), transcriptCommand(source), replayCommand(source), gradeCommand(source), exerciseCommand(source), runbookCommand(source), lessonCommand(source),
 		benchCommand(source), proveCommand(source), serveCommand(source), graderCommand(source), classCommand(), incidentCommand(), siteCommand(), licensesCommand(), versionCommand(source))

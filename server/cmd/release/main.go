@@ -38,6 +38,7 @@ type release struct {
 	root    string // of the repository
 	out     string
 	version string
+	commit  string
 	made    time.Time // the commit's time, which every file has
 	notices []byte
 }
@@ -82,12 +83,12 @@ func open(root, out, version string) (*release, error) {
 	if out == "" {
 		r.out = filepath.Join(root, "dist/release")
 	}
-	stamp, err := r.command(nil, "git", "show", "--no-patch", "--format=%ct", "HEAD")
+	stamp, err := r.command(nil, "git", "show", "--no-patch", "--format=%ct %H", "HEAD")
 	if err != nil {
 		return nil, err
 	}
 	var seconds int64
-	if _, err := fmt.Sscan(stamp, &seconds); err != nil {
+	if _, err := fmt.Sscan(stamp, &seconds, &r.commit); err != nil {
 		return nil, fmt.Errorf("cannot read the commit time: %w", err)
 	}
 	r.made = time.Unix(seconds, 0).UTC()
@@ -138,7 +139,10 @@ func (r *release) build(t target) ([]byte, error) {
 	defer os.RemoveAll(dir)
 	file := filepath.Join(dir, t.program())
 	env := []string{"GOOS=" + t.os, "GOARCH=" + t.arch, "CGO_ENABLED=0", "GOWORK=off"}
-	if _, err := r.command(env, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", file, "./server/cmd/quorumlab"); err != nil {
+	ldflags := fmt.Sprintf("-ldflags=-s -w -buildid= -X 'main.packageVersion=%s' -X main.packageCommit=%s",
+		r.version, r.commit)
+	_, err = r.command(env, "go", "build", "-trimpath", "-buildvcs=false", ldflags, "-o", file, "./server/cmd/quorumlab")
+	if err != nil {
 		return nil, err
 	}
 	return os.ReadFile(file)

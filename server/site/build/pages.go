@@ -180,6 +180,9 @@ type ConfigLab struct {
 
 	// Compressed is set if URL+".gz" and URL+".br" exist. A static host might not have URL itself.
 	Compressed bool `json:"compressed,omitempty"`
+
+	// Version names an earlier release, such as 20261217.1203.
+	Version string `json:"version,omitempty"`
 }
 
 // ConfigExam is what the page of the exam is told of it.
@@ -564,7 +567,7 @@ func (b *builder) earlierLabs() []ConfigLab {
 	var labs []ConfigLab
 	for _, lab := range site.EarlierLabs() {
 		if lab.SHA256 != b.Kit.Lab.SHA256 {
-			labs = append(labs, ConfigLab{lab.Path, lab.SHA256, lab.Bytes, lab.Made, lab.Epoch, true})
+			labs = append(labs, ConfigLab{lab.Path, lab.SHA256, lab.Bytes, lab.Made, lab.Epoch, true, lab.Version})
 		}
 	}
 	return labs

@@ -53,6 +53,8 @@ export interface ExerciseConfig {
 export interface ReleasedLab extends LabSource {
   /** The release's date, such as "2026-12-17". */
   readonly made: string;
+  /** Such as "20261217.1203". A build between releases, which only a workshop server has, has no version. */
+  readonly version?: string;
 }
 
 export interface ExamConfig {

@@ -18,9 +18,10 @@ export class Labs {
     return sha256 === this.today.sha256 ? this.today : (this.earlier(sha256) ?? null);
   }
 
-  /** made is the date of an earlier release's lab; null for today's. */
+  /** Names an earlier lab by its release's version, or by its date if it was never released. Null for today's lab. */
   made(sha256: string): string | null {
-    return sha256 === this.today.sha256 ? null : (this.earlier(sha256)?.made ?? null);
+    const lab = sha256 === this.today.sha256 ? undefined : this.earlier(sha256);
+    return lab?.version ?? lab?.made ?? null;
   }
 
   private earlier(sha256: string): ReleasedLab | undefined {

@@ -13,7 +13,7 @@ const button = (name: string) => visit.page.getByRole("button", { name, exact: t
 const released = (file: string): Buffer => readFileSync(`static/test/released/9c589c7/${file}`);
 
 const LAB = "68c0d6fbacbfcd7773133fc61fd0b295b36da128e3c511fff903a11e8b5e3e86";
-const MADE = "Recorded with the lab release of December 2026";
+const MADE = "Recorded with lab version 20261217.1203";
 
 interface Config {
   lab: { url: string; sha256: string; bytes: number; compressed?: boolean };
@@ -44,7 +44,7 @@ after(() => later.stop());
 
 function withLater(config: Config): Config {
   const { lab, labs = [] } = config;
-  return { ...config, lab: { ...lab, url: TODAY, compressed: false, sha256: "ef".repeat(32) }, labs: [{ ...lab, made: "2026-12-17" }, ...labs] };
+  return { ...config, lab: { ...lab, url: TODAY, compressed: false, sha256: "ef".repeat(32) }, labs: [{ ...lab, made: "2026-12-17", version: "20261217.1203" }, ...labs] };
 }
 
 /** What the page has kept of the run that goes on. */
