@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"runtime"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"mvdan.cc/sh/v3/syntax"
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
@@ -42,11 +44,14 @@ type trial struct {
 	seed    uint64
 	problem string // what was not as expected; empty if all was
 	known   bool   // the lab has decided it: not a process that died, or ^C
+	refuted string // the player's problem, if lab.wasm had none
 }
 
 type checking struct {
 	executor play.Executor
-	kept     *keptTrials // nil: nothing is kept
+	confirm  play.Executor // repeats the executor's failures, and decides; nil: nothing is repeated
+	kept     *keptTrials   // nil: nothing is kept
+	only     []string      // the names of the attempts to run; empty: all
 	seeds    int
 	first    uint64 // seed
 	out      io.Writer
@@ -69,6 +74,7 @@ func checkCommand(source *labSource) *cobra.Command {
 	c := &checking{}
 	with := executing{source: source}
 	var keep string
+	var confirm bool
 	cmd := &cobra.Command{
 		Use:   "check [flags] [DIR...]",
 		Short: "Test exercises by running their solutions and wrong attempts",
@@ -84,6 +90,7 @@ takes about half the time. With --keep, results are saved so that an interrupted
 check can resume. A run is repeated only if its lab, exercise or script changed.`,
 		Example: `  quorumlab exercise check --seeds 50
   quorumlab exercise check exercises/kill-the-leader
+  quorumlab exercise check --seeds 1 --attempt solution exercises/kill-the-leader
   quorumlab exercise check --seeds 200 --player 'node dist/player.js' --keep dist/prove-exercises.jsonl`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if c.seeds < 1 || with.jobs < 1 {
@@ -91,6 +98,9 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 			}
 			if c.first < 1 {
 				return errFirstSeed
+			}
+			if confirm && with.player == "" {
+				return errors.New("--confirm requires --player")
 			}
 			all, err := exercisesToCheck(args)
 			if err != nil {
@@ -106,6 +116,9 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 				}
 				defer c.kept.close()
 			}
+			if confirm {
+				c.confirm = compiledOnDemand(cmd.Context(), source)
+			}
 			c.executor, c.out, c.progress = with.executor, cmd.OutOrStdout(), cmd.ErrOrStderr()
 			return c.run(cmd.Context(), all, with.jobs)
 		},
@@ -115,6 +128,10 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 	cmd.Flags().IntVar(&with.jobs, "jobs", runtime.NumCPU(), "number of simulations to run in parallel")
 	cmd.Flags().StringVar(&with.player, "player", "",
 		"run the lab with `COMMAND`, which receives the path of lab.wasm as its last argument")
+	cmd.Flags().BoolVar(&confirm, "confirm", false,
+		"if a run fails with --player, repeat it without the player and use that result")
+	cmd.Flags().StringArrayVar(&c.only, "attempt", nil,
+		"run only the attempt with this `NAME`, such as solution or wrong/too-early (repeatable)")
 	cmd.Flags().StringVar(&keep, "keep", "",
 		"save results in `FILE`, one line per run, and skip the runs that it already lists")
 	return cmd
@@ -177,6 +194,10 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 	for _, e := range all {
 		list = append(list, attempts(e)...)
 	}
+	list, err := onlyNamed(list, c.only)
+	if err != nil {
+		return err
+	}
 	trials, err := c.try(ctx, list, jobs)
 	if err != nil {
 		return err
@@ -187,6 +208,17 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 		return &failure{"some attempts did not have the expected result"}
 	}
 	return nil
+}
+
+// onlyNamed returns the attempts with one of the names, or all of them if there are no names.
+func onlyNamed(list []attempt, names []string) ([]attempt, error) {
+	for _, name := range names {
+		if !slices.ContainsFunc(list, func(a attempt) bool { return a.name == name }) {
+			return nil, fmt.Errorf(`--attempt: no attempt is named %q; expected solution, "empty attempt", `+
+				"alternatives/NAME or wrong/NAME, without .sh", name)
+		}
+	}
+	return slices.DeleteFunc(list, func(a attempt) bool { return len(names) > 0 && !slices.Contains(names, a.name) }), nil
 }
 
 // try runs every attempt with every seed, several at a time, but for those
@@ -262,6 +294,10 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 		if t.known && err == nil {
 			err = c.kept.add(a, t)
 		}
+		if t.known && t.refuted != "" {
+			fmt.Fprintf(c.progress, "NOTE the player and lab.wasm disagree on %s %s with seed %d. The player: %s\n",
+				list[t.attempt].exercise.ID, a.name, t.seed, t.refuted)
+		}
 		if t.known && t.problem != "" {
 			fmt.Fprintf(c.progress, "%s %s, seed %d: %s\n", list[t.attempt].exercise.ID, a.name, t.seed, t.problem)
 		}
@@ -275,14 +311,25 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 
 // tryOne runs one attempt and notes what was not as expected.
 func (c *checking) tryOne(ctx context.Context, a *attempt, t *trial) {
-	outcome, err := c.executor.Play(ctx, &play.Attempt{Exercise: judgeable(a.exercise), Seed: t.seed, Script: a.script, Grace: play.Grace(&a.exercise.Spec)})
-	var lost *play.Lost
-	t.known = ctx.Err() == nil && !errors.As(err, &lost)
-	if err != nil {
-		t.problem = err.Error()
-		return
+	t.problem, t.known = playAttempt(ctx, c.executor, a, t.seed)
+	if suspected := t.problem; suspected != "" && c.confirm != nil && ctx.Err() == nil {
+		if t.problem, t.known = playAttempt(ctx, c.confirm, a, t.seed); t.problem == "" {
+			t.refuted = suspected
+		}
 	}
-	t.problem = judgeAttempt(a, outcome)
+}
+
+// playAttempt returns what was not as expected, and whether the lab decided that.
+func playAttempt(ctx context.Context, executor play.Executor, a *attempt, seed uint64) (problem string, known bool) {
+	outcome, err := executor.Play(ctx, &play.Attempt{
+		Exercise: judgeable(a.exercise), Seed: seed, Script: a.script, Grace: play.Grace(&a.exercise.Spec),
+	})
+	var lost *play.Lost
+	known = ctx.Err() == nil && !errors.As(err, &lost)
+	if err != nil {
+		return err.Error(), known
+	}
+	return judgeAttempt(a, outcome), known
 }
 
 func judgeAttempt(a *attempt, outcome *play.Outcome) string {
@@ -369,6 +416,18 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 		for _, t := range problems[i][:min(len(problems[i]), 3)] {
 			fmt.Fprintf(c.out, "    seed %d: %s\n", t.seed, t.problem)
 		}
+		if len(problems[i]) > 0 {
+			fmt.Fprintf(c.progress, "    repeat: %s exercise check --seeds 1 --first %d --attempt %s %s\n",
+				shellWord(os.Args[0]), problems[i][0].seed, shellWord(a.name), shellWord(a.exercise.Dir))
+		}
 	}
 	return failed
+}
+
+// shellWord quotes text if a shell would not read it as one literal word.
+func shellWord(text string) string {
+	if quoted, err := syntax.Quote(text, syntax.LangBash); err == nil {
+		return quoted
+	}
+	return text
 }

@@ -8,7 +8,9 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"sync"
 
+	"quorumlab/server/host"
 	"quorumlab/server/play"
 )
 
@@ -71,4 +73,19 @@ func (e *executing) startPlayer(ctx context.Context, wasm []byte) error {
 		os.Remove(file.Name())
 	}
 	return nil
+}
+
+// onDemand is the executor of this process. It compiles the lab when the first attempt needs it.
+type onDemand func() (*host.Module, error)
+
+func compiledOnDemand(ctx context.Context, source *labSource) onDemand {
+	return sync.OnceValues(func() (*host.Module, error) { return source.module(ctx) })
+}
+
+func (module onDemand) Play(ctx context.Context, a *play.Attempt) (*play.Outcome, error) {
+	m, err := module()
+	if err != nil {
+		return nil, err
+	}
+	return play.Here{Module: m}.Play(ctx, a)
 }

@@ -1,0 +1,58 @@
+package main
+
+import (
+	"bytes"
+	"errors"
+	"strings"
+	"testing"
+
+	"quorumlab/exercises"
+	"quorumlab/server/play"
+)
+
+// checkSolution checks the solution of put-and-get with seed 3 and a player that always fails.
+func checkSolution(t *testing.T, confirm play.Executor) (output string, err error) {
+	t.Helper()
+	e, err := exercises.Find("put-and-get")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out bytes.Buffer
+	c := &checking{
+		executor: &refusing{err: errors.New("the player's problem")}, confirm: confirm, only: []string{"solution"},
+		seeds: 1, first: 3, out: &out, progress: &out,
+	}
+	err = c.run(t.Context(), []*exercises.Exercise{e}, 1)
+	return out.String(), err
+}
+
+func TestCheckReportsWhenTheLabRefutesAPlayer(t *testing.T) {
+	withLab(t)
+	out, err := checkSolution(t, compiledOnDemand(t.Context(), &labSource{file: labFile}))
+	const note = "NOTE the player and lab.wasm disagree on put-and-get solution with seed 3. The player: the player's"
+	if err != nil || !strings.Contains(out, note) || !strings.HasSuffix(out, "1 passed, 0 failed\n") {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
+func TestCheckSaysHowToRepeatAConfirmedFailure(t *testing.T) {
+	out, err := checkSolution(t, &refusing{err: errors.New("the lab's problem")})
+	for _, want := range []string{
+		"seed 3: the lab's problem\n", " exercise check --seeds 1 --first 3 --attempt solution exercises/put-and-get\n",
+		"0 passed, 1 failed\n",
+	} {
+		if err == nil || !strings.Contains(out, want) || strings.Contains(out, "NOTE") {
+			t.Errorf("%v, want %q in:\n%s", err, want, out)
+		}
+	}
+}
+
+func TestCheckRejectsFlagsThatSelectNothing(t *testing.T) {
+	if _, _, err := quorumlab(t, "", "exercise", "check", "--confirm"); err == nil || !strings.Contains(err.Error(), "--player") {
+		t.Errorf("--confirm without a player: %v", err)
+	}
+	_, err := onlyNamed([]attempt{{name: "solution"}}, []string{"solution", "wrong/typo"})
+	if err == nil || !strings.Contains(err.Error(), `no attempt is named "wrong/typo"`) {
+		t.Errorf("an unknown attempt: %v", err)
+	}
+}
