@@ -13,6 +13,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/golden"
 )
 
 const (
@@ -21,7 +22,7 @@ const (
 )
 
 // TestSchemaAndGuideAreFresh: both are made of the tables that exercise.yaml is
-// read by; UPDATE_SCHEMA=1 makes them anew.
+// read by; UPDATE=1 regenerates them.
 func TestSchemaAndGuideAreFresh(t *testing.T) {
 	guide := read(t, guideFile)
 	before, rest, found := strings.Cut(guide, "<!-- fields -->\n")
@@ -33,14 +34,7 @@ func TestSchemaAndGuideAreFresh(t *testing.T) {
 		schemaFile: string(Schema()),
 		guideFile:  before + "<!-- fields -->\n" + guideTables() + "<!-- end of fields -->\n" + after,
 	} {
-		if os.Getenv("UPDATE_SCHEMA") != "" {
-			if err := os.WriteFile(name, []byte(want), 0o666); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if read(t, name) != want {
-			t.Errorf("%s is out of date; run UPDATE_SCHEMA=1 go test ./exercises", name)
-		}
+		golden.Check(t, name, want)
 	}
 }
 

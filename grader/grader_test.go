@@ -1,7 +1,6 @@
 package grader
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,14 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/event"
 )
 
-var update = flag.Bool("update", false, "write what the transcripts say now")
-
 // TestTranscripts plays each testdata/*.txt: a spec in JSON, a line of ---,
 // lines of "SECONDS what happens", another line of ---, and what the grader
-// said. Run with -update after a change and read the diff.
+// said. Run with UPDATE=1 after a change and read the diff.
 func TestTranscripts(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.txt")
 	if err != nil || len(files) == 0 {
@@ -40,14 +38,7 @@ func playFile(t *testing.T, file string) {
 	}
 	p := &play{spec: spec, report: NewReport(spec)}
 	p.run(t, parts[1])
-	got := p.out.String()
-	if *update {
-		if err := os.WriteFile(file, []byte(parts[0]+"---\n"+parts[1]+"---\n"+got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	} else if len(parts) < 3 || got != parts[2] {
-		t.Errorf("the grader said:\n%s", got)
-	}
+	golden.Check(t, file, parts[0]+"---\n"+parts[1]+"---\n"+p.out.String())
 	p.checkReport(t)
 }
 

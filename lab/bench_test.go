@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/event"
+	"quorumlab/internal/simtest"
 	"quorumlab/lab/recording"
 )
 
@@ -24,10 +24,8 @@ func BenchmarkWrites(b *testing.B) {
 				if err != nil {
 					b.Fatal(err)
 				}
-				var ready bool
-				w.Observe(func(e *event.Event) { ready = ready || e.Type == event.Ready })
-				for !ready {
-					w.RunTick()
+				if !simtest.Until(w, time.Minute, w.Ready) {
+					b.Fatal("the cluster did not start")
 				}
 				put, done := w.Writer(workstation)
 				b.ResetTimer()

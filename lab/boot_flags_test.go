@@ -18,7 +18,7 @@ func TestRestartBeforeThePromptUsesConfiguredInitialCluster(t *testing.T) {
 			t.Fatal(err)
 		}
 		s := &story{World: w, t: t}
-		defer s.end()
+		defer s.Close()
 		var out lockedBuffer
 		w.BeforeReady = func() { w.shell.Run(t.Context(), script, shell.Stdio{Out: &out, Err: &out, Host: w.config.Shell}) }
 		s.until("the cluster is ready", w.Ready)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/simtest"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
 	"quorumlab/lab/recording"
@@ -14,31 +15,26 @@ func (s *story) ask(method, path, body string) object.Object {
 	s.t.Helper()
 	c := s.kube.Node(s.config.FirstControlPlane())
 	var o object.Object
-	done := make(chan error, 1)
-	go func() {
-		conn, err := c.Dial(s.t.Context(), "/etc/kubernetes/super-admin.conf")
-		if err == nil {
-			defer conn.Close()
-			var a *rest.Answer
-			if a, err = conn.Ask(s.t.Context(), &rest.Request{Method: method, Path: path, Type: "application/json", Body: []byte(body)}); err == nil {
-				o, err = a.Object()
-			}
+	var err error
+	answered := simtest.Await(s, time.Minute, func() {
+		conn, dialErr := c.Dial(s.t.Context(), "/etc/kubernetes/super-admin.conf")
+		if err = dialErr; err != nil {
+			return
 		}
-		done <- err
-	}()
-	for range 6000 {
-		select {
-		case err := <-done:
-			if err != nil {
-				s.t.Errorf("%s %s: %v", method, path, err)
-			}
-			return o
-		default:
-			s.RunTick()
+		defer conn.Close()
+		var a *rest.Answer
+		request := &rest.Request{Method: method, Path: path, Type: "application/json", Body: []byte(body)}
+		if a, err = conn.Ask(s.t.Context(), request); err == nil {
+			o, err = a.Object()
 		}
+	})
+	if !answered {
+		s.t.Fatalf("no response to %s %s within a minute", method, path)
 	}
-	s.t.Fatalf("a minute went by and no answer to %s %s", method, path)
-	return nil
+	if err != nil {
+		s.t.Errorf("%s %s: %v", method, path, err)
+	}
+	return o
 }
 
 const deploymentBody = `{"kind":"Deployment","apiVersion":"apps/v1","metadata":{"name":"a","namespace":"default"},"spec":{"replicas":2,"selector":{"matchLabels":{"app":"a"}},"template":{"metadata":{"labels":{"app":"a"}},"spec":{"containers":[{"name":"nginx","image":"nginx:1"}]}}}}`

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/internal/etcdconfig"
 	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/reference"
@@ -35,12 +36,12 @@ func TestDifferencesPageIsUpToDate(t *testing.T) {
 	for _, f := range flags.Table("kube-apiserver") {
 		apiserver.add("--"+f.Name, f.Simulated, f.Note)
 	}
-	reference.Check(t, "../content/reference/differences.md", reference.Page{
+	golden.Check(t, "../content/reference/differences.md", reference.Page{
 		Title:   "Differences from a real cluster",
 		Summary: "What the lab simplifies, and which flags of etcd and kube-apiserver it simulates.",
 		Intro:   strings.TrimSpace(string(intro)),
 		Body:    etcd.section("etcd flags") + gates.section("etcd feature gates") + apiserver.section("kube-apiserver flags"),
-	})
+	}.Text())
 }
 
 type optionList struct{ simulated, others []string }

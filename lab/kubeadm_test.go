@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"quorumlab/internal/simtest"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"
@@ -14,23 +16,15 @@ import (
 // on types a script on a machine as root and gives everything that it prints.
 func (s *story) on(host, script string) (output string) {
 	var b strings.Builder
-	done := make(chan int, 1)
-	go func() {
-		done <- s.shell.Run(s.t.Context(), script, shell.Stdio{Out: &b, Err: &b, Host: host})
-	}()
-	for range 10 * 6000 {
-		select {
-		case code := <-done:
-			if code != 0 {
-				fmt.Fprintf(&b, "(exit %d)\n", code)
-			}
-			return b.String()
-		default:
-			s.RunTick()
-		}
+	var code int
+	run := func() { code = s.shell.Run(s.t.Context(), script, shell.Stdio{Out: &b, Err: &b, Host: host}) }
+	if !simtest.Await(s, 10*time.Minute, run) {
+		s.t.Fatalf("still running after ten minutes: %s", script)
 	}
-	s.t.Fatalf("ten minutes went by and still: %s", script)
-	return ""
+	if code != 0 {
+		fmt.Fprintf(&b, "(exit %d)\n", code)
+	}
+	return b.String()
 }
 
 // secured is what one has to tell etcdctl on a machine of kubeadm.

@@ -15,7 +15,6 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
-	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/snapfile"
 )
@@ -50,12 +49,8 @@ func BenchmarkMillionKeys(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		ready := false
-		w.Observe(func(e *event.Event) { ready = ready || e.Type == event.Ready })
-		for !ready {
-			w.RunTick()
-		}
 		s := &story{World: w, t: t}
+		s.until("the cluster is ready", w.Ready)
 		c := s.client("m1")
 		took := stopwatch()
 		loadMillion(b, c)

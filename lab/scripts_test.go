@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"quorumlab/internal/simtest"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"
 )
@@ -57,6 +57,9 @@ func TestTypedScripts(t *testing.T) {
 
 func runTypedScript(t *testing.T, script string) (output string) {
 	header, _, _ := strings.Cut(script, "\n")
+	if strings.Contains(header, "seed=") {
+		t.Fatal("the first line declares a seed, but a seed does not determine a native run")
+	}
 	setting := func(pattern *regexp.Regexp) string {
 		if match := pattern.FindStringSubmatch(header); match != nil {
 			return match[1]
@@ -72,7 +75,7 @@ func runTypedScript(t *testing.T, script string) (output string) {
 			t.Fatal(err)
 		}
 		s := &story{World: w, t: t}
-		defer s.end()
+		defer s.Close()
 		s.until("the cluster is ready", w.Ready)
 		output = s.runLong(script)
 	})
@@ -81,15 +84,10 @@ func runTypedScript(t *testing.T, script string) (output string) {
 
 // runLong runs a script for up to 30 minutes of virtual time and returns both output streams.
 func (s *story) runLong(script string) string {
-	ctx, cancel := context.WithTimeout(s.t.Context(), 30*time.Minute)
-	defer cancel()
 	var out lockedBuffer
-	go func() {
-		defer cancel()
-		s.shell.Run(ctx, script, shell.Stdio{Out: &out, Err: &out, Host: s.config.Shell})
-	}()
-	for ctx.Err() == nil {
-		s.RunTick()
+	run := func() { s.shell.Run(s.t.Context(), script, shell.Stdio{Out: &out, Err: &out, Host: s.config.Shell}) }
+	if !simtest.Await(s, 30*time.Minute, run) {
+		s.t.Error("the script is still running after 30 minutes")
 	}
 	out.Lock()
 	defer out.Unlock()

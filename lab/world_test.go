@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"quorumlab/internal/simtest"
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
@@ -44,7 +45,7 @@ func tellOf(t *testing.T, world recording.World, test func(s *story)) {
 		}
 		s.World = w
 		s.until("the world is ready", func() bool { return s.seen(event.Ready) })
-		defer s.end()
+		defer s.Close()
 		s.awaitControllers()
 		test(s)
 	})
@@ -71,34 +72,12 @@ func (s *story) seen(kind event.Type) bool {
 
 func (s *story) until(what string, is func() bool) {
 	s.t.Helper()
-	for i := 0; i < 6000; i++ {
-		if is() {
-			return
-		}
-		s.RunTick()
-	}
-	s.t.Fatalf("a minute went by and still not: %s", what)
-}
-
-func (s *story) ticks(d time.Duration) {
-	for ; d > 0; d -= Tick {
-		s.RunTick()
+	if !simtest.Until(s, time.Minute, is) {
+		s.t.Fatalf("timed out after a minute of virtual time: %s", what)
 	}
 }
 
-func (s *story) end() {
-	for _, n := range s.machines() {
-		if p := s.process(n); p != nil {
-			s.etcd.Down(n, "test over")
-		}
-	}
-	for _, c := range s.fleet.All() {
-		c.Power(false)
-	}
-	s.shell.Close()
-	s.ticks(20 * time.Second)
-	s.net.Close()
-}
+func (s *story) ticks(d time.Duration) { simtest.Until(s, d, func() bool { return false }) }
 
 func (s *story) machines() []*etcdproc.Node              { return s.etcd.Nodes() }
 func (s *story) node(name string) *etcdproc.Node         { return s.etcd.Node(name) }

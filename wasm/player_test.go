@@ -20,6 +20,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"quorumlab/internal/simtest"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
@@ -144,14 +145,12 @@ func (j *job) play() *answer {
 }
 
 func (p *typist) until(ticks int, done func() bool) bool {
-	for range ticks {
-		if done() {
-			return true
-		}
-		p.world.RunTick()
-		p.answer.Ticks++
-	}
-	return done()
+	return simtest.Until(p, time.Duration(ticks)*lab.Tick, done)
+}
+
+func (p *typist) RunTick() {
+	p.world.RunTick()
+	p.answer.Ticks++
 }
 
 func (p *typist) see(line []byte) {

@@ -5,12 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/internal/reference"
 )
 
 // TestReferenceIsUpToDate: the page of conditions lists the vocabulary.
 func TestReferenceIsUpToDate(t *testing.T) {
-	reference.Check(t, "../../content/reference/conditions.md", reference.Page{
+	golden.Check(t, "../../content/reference/conditions.md", reference.Page{
 		Title:   "Conditions",
 		Summary: "The variables and functions that you can use in exercise conditions and with lab until.",
 		Intro: "A condition is a Python-like expression about the cluster. Exercises use conditions to grade steps. " +
@@ -19,7 +20,7 @@ func TestReferenceIsUpToDate(t *testing.T) {
 			"*The first prompt* is the moment when setup has finished and the shell first accepts input.",
 		Body:    vocabularyTables(),
 		Anchors: "{of-the-whole-world: cluster-state, of-a-member: member-fields}",
-	})
+	}.Text())
 }
 
 func vocabularyTables() string {

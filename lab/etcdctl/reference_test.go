@@ -4,6 +4,7 @@ import (
 	"io"
 	"testing"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/internal/reference"
 	"quorumlab/lab/internal/tool"
 )
@@ -11,12 +12,12 @@ import (
 // TestReferenceIsUpToDate: the page of commands says what the commands say.
 func TestReferenceIsUpToDate(t *testing.T) {
 	c := &ctl{Process: &tool.Process{Stdout: io.Discard, Stderr: io.Discard}}
-	reference.Check(t, "../../content/reference/etcdctl.md", reference.Page{
+	golden.Check(t, "../../content/reference/etcdctl.md", reference.Page{
 		Title:   "etcdctl",
 		Summary: "The etcdctl 3.6 commands and flags that are available in the lab.",
 		Intro: "`etcdctl` " + tool.Version + " sends requests to the endpoints of a running cluster. " +
 			"To work with files offline, use [etcdutl](/reference/etcdutl/). " +
 			"You can shorten a command to any unambiguous prefix: `etcdctl memb list`.",
 		Body: reference.Commands(c.root()),
-	})
+	}.Text())
 }

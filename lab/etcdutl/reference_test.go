@@ -4,6 +4,7 @@ import (
 	"io"
 	"testing"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/internal/reference"
 	"quorumlab/lab/internal/tool"
 )
@@ -11,11 +12,11 @@ import (
 // TestReferenceIsUpToDate: the page of commands says what the commands say.
 func TestReferenceIsUpToDate(t *testing.T) {
 	u := &utl{Process: &tool.Process{Stdout: io.Discard, Stderr: io.Discard}}
-	reference.Check(t, "../../content/reference/etcdutl.md", reference.Page{
+	golden.Check(t, "../../content/reference/etcdutl.md", reference.Page{
 		Title:   "etcdutl",
 		Summary: "The etcdutl 3.6 commands and flags that are available in the lab.",
 		Intro: "`etcdutl` " + tool.Version + " works offline, on snapshots and the data directories of stopped members. " +
 			"For running members, use [etcdctl](/reference/etcdctl/).",
 		Body: reference.Commands(u.root()),
-	})
+	}.Text())
 }

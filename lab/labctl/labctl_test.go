@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,12 +13,11 @@ import (
 	"testing/synctest"
 	"time"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/shell"
 )
-
-var update = flag.Bool("update", false, "write what happens into testdata")
 
 // fake is a world of three members whose state is just noted.
 type fake struct {
@@ -216,13 +214,7 @@ func TestTranscripts(t *testing.T) {
 			}
 			var got string
 			synctest.Test(t, func(*testing.T) { got = replay(string(want)) })
-			if *update {
-				if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
-					t.Fatal(err)
-				}
-			} else if got != string(want) {
-				t.Errorf("got:\n%s", got)
-			}
+			golden.Check(t, path, got)
 		})
 	}
 }

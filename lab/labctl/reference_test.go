@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/internal/reference"
 )
 
@@ -21,12 +22,12 @@ func TestReferenceIsUpToDate(t *testing.T) {
 		v.help(&help)
 		fmt.Fprintf(&b, "\n## %s\n\n```\n%s```\n", v.name, help.String())
 	}
-	reference.Check(t, "../../content/reference/lab.md", reference.Page{
+	golden.Check(t, "../../content/reference/lab.md", reference.Page{
 		Title:   "lab",
 		Summary: "Inject faults, advance simulated time and inspect the cluster with the lab command.",
 		Intro: "`lab` injects faults, repairs them, and advances simulated time. It exists only in Quorum Lab. " +
 			"MEMBER is a name (`m1`) or a role: `leader`, `follower` (the first one), `followers` or `all`. " +
 			"DURATION is simulated time, such as `500ms`, `3s`, `2m` or `1h`.",
 		Body: b.String(),
-	})
+	}.Text())
 }

@@ -4,6 +4,8 @@ import (
 	"os"
 	"testing"
 	"testing/synctest"
+
+	"quorumlab/internal/golden"
 )
 
 // TestOpenssl holds openssl x509 to what OpenSSL 3.0 said of the same certificate.
@@ -28,7 +30,7 @@ func TestOpenssl(t *testing.T) {
 			got += text
 		}
 		if got != string(want) {
-			t.Error(firstDifference(got, string(want)))
+			t.Error(golden.Diff(got, string(want)))
 		}
 	})
 }

@@ -5,6 +5,8 @@ import (
 	"os"
 	"testing"
 	"testing/synctest"
+
+	"quorumlab/internal/golden"
 )
 
 // TestRecordedScripts compares the output of testdata/recorded/NAME.sh with NAME.out, which is what the script
@@ -21,7 +23,7 @@ func TestRecordedScripts(t *testing.T) {
 					t.Fatal(err)
 				}
 				if got, _ := term.run("sudo bash /tmp/script"); got != string(want) {
-					t.Error(firstDifference(got, string(want)))
+					t.Error(golden.Diff(got, string(want)))
 				}
 			})
 		})

@@ -2,7 +2,6 @@ package shell
 
 import (
 	"bufio"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,11 +11,10 @@ import (
 	"testing/synctest"
 	"time"
 
+	"quorumlab/internal/golden"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 )
-
-var update = flag.Bool("update", false, "write what happens into testdata")
 
 // terminal drives one session as a page does and collects what it shows.
 type terminal struct {
@@ -148,26 +146,9 @@ func TestTranscripts(t *testing.T) {
 			}
 			var got string
 			synctest.Test(t, func(t *testing.T) { got = replay(t, string(data)) })
-			if *update {
-				if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
-					t.Fatal(err)
-				}
-			} else if got != string(data) {
-				t.Errorf("%s differs:\n%s", path, firstDifference(got, string(data)))
-			}
+			golden.Check(t, path, got)
 		})
 	}
-}
-
-func firstDifference(got, want string) string {
-	a, b := strings.Split(got, "\n"), strings.Split(want, "\n")
-	for i := range min(len(a), len(b)) {
-		if a[i] != b[i] {
-			return fmt.Sprintf("line %d\ngot:\n%s\nwant:\n%s", i+1, strings.Join(a[max(0, i-3):min(len(a), i+6)], "\n"),
-				strings.Join(b[max(0, i-3):min(len(b), i+6)], "\n"))
-		}
-	}
-	return fmt.Sprintf("got %d lines, want %d", len(a), len(b))
 }
 
 // replay gives a transcript with what really happens.

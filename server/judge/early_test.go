@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/testlab"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
@@ -91,11 +92,11 @@ func lab(t *testing.T) (*host.Module, *labs.Labs) {
 	if err != nil {
 		t.Fatalf("`make lab` builds it: %v", err)
 	}
-	module, err := host.Compile(t.Context(), wasm, "../../dist/cache/quorumlab")
+	module, err := host.Compile(t.Context(), wasm, testlab.CacheDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = module.Close(context.Background()) })
 	today := labs.Lab{SHA256: module.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
-	return module, labs.New(today, host.CompileInterruptible, "../../dist/cache/quorumlab")
+	return module, labs.New(today, host.CompileInterruptible, testlab.CacheDir())
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/released"
@@ -23,14 +24,7 @@ func TestGoldenRunsOfEveryRelease(t *testing.T) {
 
 func replayGoldenRuns(t *testing.T, compile Compiler) {
 	t.Helper()
-	cache, err := filepath.Abs("../../dist/cache/quorumlab") // that of the other tests
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.MkdirAll(cache, 0o777); err != nil {
-		t.Fatal(err)
-	}
-	all := New(Lab{SHA256: strings.Repeat("0", 64)}, compile, cache)
+	all := New(Lab{SHA256: strings.Repeat("0", 64)}, compile, testlab.CacheDir())
 	files, err := filepath.Glob("../released/*/" + released.RunsFile)
 	if err != nil || len(files) != len(released.All()) {
 		t.Fatalf("%d files of golden runs for %d releases: %v", len(files), len(released.All()), err)
@@ -85,7 +79,7 @@ func TestUnknownLabIsOneSentence(t *testing.T) {
 	if !errors.As(err, &unknown) || strings.Contains(err.Error(), "\n") {
 		t.Fatalf("got %v", err)
 	}
-	for _, part := range []string{"lab bbbbbbbbbbbb…", "(aaaaaaaaaaaa…)", released.All()[0].Made} {
+	for _, part := range []string{"lab bbbbbbbbbbbb…", "(aaaaaaaaaaaa…)", released.All()[0].Version} {
 		if !strings.Contains(err.Error(), part) {
 			t.Errorf("%q lacks %s", err, part)
 		}

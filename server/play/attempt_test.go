@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
@@ -43,7 +44,7 @@ func node(t *testing.T, lab string) *Processes {
 // TestNodePlaysAsWazeroDoes: the same attempt has the same events under both,
 // so the same verdict, to the hash.
 func TestNodePlaysAsWazeroDoes(t *testing.T) {
-	here, v8 := Here{module(t)}, node(t, labFile)
+	here, v8 := Here{testlab.Module(t)}, node(t, labFile)
 	for _, test := range []struct {
 		exercise, script string
 		seed             uint64

@@ -1,37 +1,20 @@
 package play
 
 import (
-	"context"
-	"errors"
-	"io/fs"
+	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"quorumlab/content"
-	"quorumlab/server/host"
+	"quorumlab/internal/simtest/native"
+	"quorumlab/internal/testlab"
 )
 
 // labFile is what `make lab` builds.
 const labFile = "../../dist/lab.wasm"
-
-func module(t testing.TB) *host.Module {
-	t.Helper()
-	wasm, err := os.ReadFile(labFile)
-	if errors.Is(err, fs.ErrNotExist) {
-		t.Fatal("no dist/lab.wasm: `make lab` builds it")
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	m, err := host.Compile(context.Background(), wasm, "../../dist/cache/quorumlab")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = m.Close(context.Background()) })
-	return m
-}
 
 // TestLessonsHoldToTheirForm is what `quorumlab lesson check` says without a
 // world: parts, minutes, links.
@@ -54,35 +37,46 @@ func lessons(t *testing.T) []*content.Lesson {
 	return all
 }
 
-// lessonSeeds gives one world at each landing, and more in `make prove`: what a
-// lesson shows must not be the luck of one.
-func lessonSeeds() []uint64 {
-	if os.Getenv("PROVE") == "" {
-		return []uint64{1}
+// checkBlocks types the blocks of a lesson, in order, and compares their output with what the lesson shows.
+func checkBlocks(t *testing.T, lesson *content.Lesson) {
+	messages := func(problems content.Problems, err error) (all []string) {
+		for _, problem := range problems {
+			all = append(all, fmt.Sprint(problem))
+		}
+		if err != nil {
+			all = append(all, err.Error())
+		}
+		return all
 	}
-	return []uint64{1, 2, 3, 4, 5}
+	inWasm := func(seed uint64) []string { return messages(Lesson(t.Context(), testlab.Module(t), lesson, seed)) }
+	seeds := uint64(1)
+	if os.Getenv("PROVE") != "" {
+		seeds = 5
+	} else if !Measures(lesson) {
+		native.Confirm(t, func(t *testing.T) []string {
+			begin := func(o *Options, see func([]byte)) (Running, error) { return native.Start(t, o.World, o.Seed, see) }
+			return messages(LessonIn(begin, lesson, 1))
+		}, func() []string { return inWasm(1) })
+		return
+	}
+	for seed := range seeds {
+		for _, problem := range inWasm(seed + 1) {
+			t.Errorf("seed %d: %s", seed+1, problem)
+		}
+	}
 }
 
-// TestBlocksRunInTheLab types the blocks of a lesson, in order, into one world of its size,
-// and compares what they show.
-func TestBlocksRunInTheLab(t *testing.T) {
-	m := module(t)
+func TestLessonBlocks(t *testing.T) {
+	for _, lesson := range slices.DeleteFunc(lessons(t), Measures) {
+		t.Run(lesson.ID, func(t *testing.T) { checkBlocks(t, lesson) })
+	}
+}
+
+func TestLessonBlocksThatMeasureSpeed_slow(t *testing.T) {
 	for _, lesson := range lessons(t) {
-		if !Measures(lesson) && os.Getenv("PROVE") == "" {
-			continue // TestLessons of lab/ has them
+		if Measures(lesson) {
+			t.Run(lesson.ID, func(t *testing.T) { checkBlocks(t, lesson) })
 		}
-		t.Run(lesson.ID, func(t *testing.T) {
-			t.Parallel()
-			for _, seed := range lessonSeeds() {
-				problems, err := Lesson(t.Context(), m, lesson, seed)
-				if err != nil {
-					t.Errorf("seed %d: %v", seed, err)
-				}
-				for _, problem := range problems {
-					t.Error(problem)
-				}
-			}
-		})
 	}
 }
 
@@ -93,17 +87,12 @@ func TestReferenceBlocksRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := module(t)
 	for _, r := range references {
-		for _, page := range splitByCluster(r) {
-			problems, err := Lesson(t.Context(), m, page, 1)
-			if err != nil {
-				t.Error(err)
+		t.Run(r.ID, func(t *testing.T) {
+			for _, page := range splitByCluster(r) {
+				checkBlocks(t, page)
 			}
-			for _, problem := range problems {
-				t.Error(problem)
-			}
-		}
+		})
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
@@ -25,7 +26,7 @@ func BenchmarkChecks(b *testing.B) {
 	checked := slices.DeleteFunc(slices.Clone(all), func(e *exercises.Exercise) bool {
 		return !slices.ContainsFunc(e.Spec.Steps, func(s grader.Step) bool { return s.Script != "" })
 	})
-	lab := module(b)
+	lab := testlab.Module(b)
 	var with, without time.Duration
 	for b.Loop() {
 		for group := range slices.Chunk(checked, 4) {

@@ -5,8 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"testing"
+
+	"quorumlab/internal/golden"
 
 	"github.com/anishathalye/porcupine"
 )
@@ -52,15 +53,7 @@ func TestHistoriesOfThePage(t *testing.T) {
 	if right < histories/5 || right > 4*histories/5 {
 		t.Errorf("%d of %d are linearizable: expected some of both kinds", right, histories)
 	}
-	if os.Getenv("UPDATE_HISTORIES") != "" {
-		if err := os.WriteFile(historiesFile, out.Bytes(), 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
-	have, err := os.ReadFile(historiesFile)
-	if err != nil || !bytes.Equal(have, out.Bytes()) {
-		t.Errorf("%s is stale: UPDATE_HISTORIES=1 go test ./server/prove -run %s makes it anew (%v)", historiesFile, t.Name(), err)
-	}
+	golden.Check(t, historiesFile, out.String())
 }
 
 // randomHistory has puts of different values, and gets of one of these or of

@@ -10,10 +10,9 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"quorumlab/internal/testlab"
 	"quorumlab/server/host"
 )
-
-const labFile = "../../dist/lab.wasm"
 
 // seeds is how many worlds a test provokes; `make prove` takes a thousand.
 const seeds = 3
@@ -23,7 +22,7 @@ func compile(t *testing.T, file string) *host.Module {
 	if err != nil {
 		t.Fatal("no lab.wasm: `make lab` builds it: ", err)
 	}
-	module, err := host.Compile(context.Background(), wasm, "../../dist/cache/quorumlab")
+	module, err := host.Compile(context.Background(), wasm, testlab.CacheDir())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +60,7 @@ func (p *provoked) enough() bool {
 // a change of the cluster. So more of those with changes are judged until enough has
 // happened.
 func TestHistoriesAreLinearizable(t *testing.T) {
-	module := compile(t, labFile)
+	module := testlab.Module(t)
 	var sum provoked
 	judge := func(t *testing.T, seed uint64) {
 		v := judged(t, module, seed)
@@ -94,7 +93,7 @@ func TestHistoriesAreLinearizable(t *testing.T) {
 
 // A cluster of two shrinks to one. The run ends right after the removal starts, so no fault can prevent it.
 func TestLastMemberMakesProgress(t *testing.T) {
-	module := compile(t, labFile)
+	module := testlab.Module(t)
 	for _, seed := range []uint64{3, 6, 9} {
 		v, err := Seed(t.Context(), module, seed, Options{Members: 2, Clients: 1, Time: 6240 * time.Millisecond})
 		if err != nil {

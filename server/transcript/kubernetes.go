@@ -13,7 +13,6 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/lab/scenario"
 	"quorumlab/lab/scenario/replay"
-	"quorumlab/server/host"
 	"quorumlab/server/judge"
 )
 
@@ -21,21 +20,21 @@ import (
 var deskEvents = judge.Types(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error, event.Commit)
 
 // replayKubernetes replays a recording of a control plane.
-func replayKubernetes(ctx context.Context, module *host.Module, s *scenario.Scenario, seed uint64) (*Result, error) {
+func replayKubernetes(ctx context.Context, in engine, s *scenario.Scenario, seed uint64) (*Result, error) {
 	objects, err := objectsFor(s.File)
 	if err != nil {
 		return nil, err
 	}
 	desk := replay.NewDesk()
-	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: replay.KubernetesWorld(s), Seed: seed, Inputs: []recording.Input{}}
-	run, err := module.Start(ctx, rec.World, seed, host.Options{OnEvent: func(line []byte) {
+	rec := &recording.Recording{Format: recording.Format, Lab: in.lab, World: replay.KubernetesWorld(s), Seed: seed, Inputs: []recording.Input{}}
+	run, err := in.start(rec.World, seed, func(line []byte) {
 		if !judge.Is(line, deskEvents) {
 			return
 		}
 		if e, err := event.Decode(line); err == nil {
 			desk.See(&e)
 		}
-	}})
+	})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", s.File, err)
 	}

@@ -75,12 +75,19 @@ const worldsTried = 16
 // ended. A world that crashes on the way is a problem of the step that it
 // happened in.
 func Replay(ctx context.Context, module *host.Module, s *scenario.Scenario, options Options) (*Result, error) {
+	start := func(config recording.World, seed uint64, onEvent func([]byte)) (simulation, error) {
+		return module.Start(ctx, config, seed, host.Options{OnEvent: onEvent})
+	}
+	return replayWith(ctx, engine{module.SHA256(), start}, s, options)
+}
+
+func replayWith(ctx context.Context, e engine, s *scenario.Scenario, options Options) (*Result, error) {
 	if len(s.Header.Cluster.Nodes) > 0 {
-		return replayKubernetes(ctx, module, s, options.Seed)
+		return replayKubernetes(ctx, e, s, options.Seed)
 	}
 	seed := options.Seed
 	for tried := 0; tried < worldsTried && !options.AnyLeader; tried++ {
-		p, err := replayIn(ctx, module, s, seed, true)
+		p, err := replayIn(ctx, e, s, seed, true)
 		if err == nil {
 			return p.result(), nil
 		}
@@ -89,7 +96,7 @@ func Replay(ctx context.Context, module *host.Module, s *scenario.Scenario, opti
 		}
 		seed = p.rec.Seed + 1
 	}
-	p, err := replayIn(ctx, module, s, options.Seed, false)
+	p, err := replayIn(ctx, e, s, options.Seed, false)
 	if err != nil {
 		return nil, err
 	}
@@ -100,12 +107,12 @@ func (p *player) result() *Result {
 	return &Result{Recorded: p.out, Problems: p.problems, Run: p.recording()}
 }
 
-func replayIn(ctx context.Context, module *host.Module, s *scenario.Scenario, seed uint64, strict bool) (*player, error) {
+func replayIn(ctx context.Context, e engine, s *scenario.Scenario, seed uint64, strict bool) (*player, error) {
 	p := &player{
 		scenario: s, out: &scenario.Scenario{Name: s.Name, File: "the replay of " + s.File, Header: s.Header, Line: s.Line},
 		jobs: map[string]*background{}, started: map[string]bool{}, strict: strict,
 	}
-	if err := p.boot(ctx, module, seed); err != nil {
+	if err := p.boot(e, seed); err != nil {
 		return nil, fmt.Errorf("%s: %w", s.File, err)
 	}
 	defer p.run.Close()
@@ -228,13 +235,13 @@ var errBoot = errors.New("found no seed that elects the recorded leader")
 // member leads.
 const seedsTried = 200
 
-func (p *player) boot(ctx context.Context, module *host.Module, seed uint64) error {
+func (p *player) boot(e engine, seed uint64) error {
 	config, err := worldOf(p.scenario)
 	if err != nil {
 		return err
 	}
 	for n := range uint64(seedsTried) {
-		w, err := bootWorld(ctx, module, config, seed+n)
+		w, err := bootWorld(e, config, seed+n)
 		if err != nil {
 			return err
 		}

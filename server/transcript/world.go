@@ -1,7 +1,7 @@
 package transcript
 
 import (
-	"context"
+	"encoding/json"
 	"fmt"
 	"strings"
 	"time"
@@ -10,14 +10,28 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/lab/scenario"
 	"quorumlab/lab/scenario/replay"
-	"quorumlab/server/host"
 	"quorumlab/server/judge"
 )
+
+// simulation is a *host.Run, or in tests a native simulation.
+type simulation interface {
+	Input(data json.RawMessage) error
+	Tick() error
+	Ticks() int
+	NowMicros() int64
+	Close() error
+}
+
+// engine starts simulations.
+type engine struct {
+	lab   string // SHA-256 of lab.wasm
+	start func(config recording.World, seed uint64, onEvent func(line []byte)) (simulation, error)
+}
 
 // world is a world that is looked at from outside.
 type world struct {
 	*replay.Desk
-	run        *host.Run
+	run        simulation
 	rec        recording.Recording
 	members    map[string]*member
 	logs       []logLine
@@ -26,14 +40,14 @@ type world struct {
 
 // given is a world that writes down what it is given.
 type given struct {
-	*host.Run
+	simulation
 	rec *recording.Recording
 }
 
 // Input implements replay.World.
 func (g given) Input(text []byte) error {
 	g.rec.Inputs = append(g.rec.Inputs, recording.Input{Tick: g.Ticks(), Data: text})
-	return g.Run.Input(text)
+	return g.simulation.Input(text)
 }
 
 // member is what is known of one member.
@@ -107,12 +121,12 @@ func machineNamed(name string, tls bool) recording.Machine {
 // bootPatience is how long a world may take to be ready, of virtual time.
 const bootPatience = time.Minute
 
-func bootWorld(ctx context.Context, module *host.Module, config recording.World, seed uint64) (*world, error) {
+func bootWorld(e engine, config recording.World, seed uint64) (*world, error) {
 	w := &world{Desk: replay.NewDesk(), members: map[string]*member{}}
 	w.rec = recording.Recording{
-		Format: recording.Format, Lab: module.SHA256(), World: config, Seed: seed, Inputs: []recording.Input{},
+		Format: recording.Format, Lab: e.lab, World: config, Seed: seed, Inputs: []recording.Input{},
 	}
-	run, err := module.Start(ctx, config, seed, host.Options{OnEvent: w.see})
+	run, err := e.start(config, seed, w.see)
 	if err != nil {
 		return nil, err
 	}

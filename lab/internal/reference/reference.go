@@ -5,9 +5,7 @@ package reference
 
 import (
 	"fmt"
-	"os"
 	"strings"
-	"testing"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -21,31 +19,14 @@ type Page struct {
 	Anchors        string // the anchors field of the front matter, as a YAML map; optional
 }
 
-func (p Page) text() string {
-	const generated = "# Generated from the command. To regenerate, run UPDATE_REFERENCE=1 go test ./lab/..."
+// Text returns the page as Markdown.
+func (p Page) Text() string {
+	const generated = "# Generated from the command. To regenerate, run UPDATE=1 go test ./lab/..."
 	head := fmt.Sprintf("%s\ntitle: %q\nsummary: %q", generated, p.Title, p.Summary)
 	if p.Anchors != "" {
 		head += "\nanchors: " + p.Anchors
 	}
 	return fmt.Sprintf("---\n%s\n---\n\n%s\n\n%s\n", head, p.Intro, strings.TrimSpace(p.Body))
-}
-
-// Check compares a file with what is generated now. With UPDATE_REFERENCE=1 it
-// writes it.
-func Check(t *testing.T, file string, page Page) {
-	t.Helper()
-	if os.Getenv("UPDATE_REFERENCE") != "" {
-		if err := os.WriteFile(file, []byte(page.text()), 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
-	got, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if string(got) != page.text() {
-		t.Errorf("%s is out of date; run UPDATE_REFERENCE=1 go test ./lab/...", file)
-	}
 }
 
 // Commands describes every command below root that does something, and the

@@ -32,11 +32,6 @@ func withLab(t *testing.T, args ...string) []string {
 	if _, err := os.Stat(labFile); errors.Is(err, fs.ErrNotExist) {
 		t.Fatal("no dist/lab.wasm: `make lab` builds it")
 	}
-	cache, err := filepath.Abs("../../../dist/cache")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Setenv("XDG_CACHE_HOME", cache)
 	return append([]string{"--lab", labFile}, args...)
 }
 

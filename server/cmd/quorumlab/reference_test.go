@@ -2,9 +2,10 @@ package main
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
+
+	"quorumlab/internal/golden"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -12,21 +13,11 @@ import (
 
 const (
 	referenceFile   = "../../../docs/cli.md"
-	updateReference = "UPDATE_REFERENCE=1 go test ./server/cmd/quorumlab -run TestCLIReference"
+	updateReference = "UPDATE=1 go test ./server/cmd/quorumlab -run TestCLIReference"
 )
 
 func TestCLIReferenceIsUpToDate(t *testing.T) {
-	want := cliReference(root())
-	if os.Getenv("UPDATE_REFERENCE") != "" {
-		if err := os.WriteFile(referenceFile, []byte(want), 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if got, err := os.ReadFile(referenceFile); err != nil {
-		t.Fatal(err)
-	} else if string(got) != want {
-		t.Errorf("docs/cli.md is out of date; run %s", updateReference)
-	}
+	golden.Check(t, referenceFile, cliReference(root()))
 }
 
 // cliReference renders the help of all visible commands as one Markdown page.

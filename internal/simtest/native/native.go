@@ -1,0 +1,62 @@
+// Package native runs a simulation in the test's own process, which is several times faster than lab.wasm.
+//
+// The Go scheduler makes native runs nondeterministic, so a failure must be confirmed in lab.wasm; see [Confirm].
+package native
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"testing/cryptotest"
+	"testing/synctest"
+	"time"
+
+	"quorumlab/lab"
+	"quorumlab/lab/recording"
+)
+
+// Run has the methods of a host.Run, but computes no event hash.
+type Run struct {
+	world *lab.World
+	ticks int
+}
+
+// Start boots a simulation. It must be called in a synctest bubble, in a test that is not parallel, and the run must be
+// closed before the bubble ends. The seed selects keys and certificates, but not the order of events.
+func Start(t *testing.T, config recording.World, seed uint64, onEvent func(line []byte)) (*Run, error) {
+	epoch, err := time.Parse(time.RFC3339, recording.DefaultEpoch)
+	if err != nil {
+		return nil, err
+	}
+	time.Sleep(time.Until(epoch)) // certificates are valid from the epoch
+	cryptotest.SetGlobalRandom(t, seed)
+	config.Seed = seed
+	world, err := lab.New(config, onEvent)
+	return &Run{world: world}, err
+}
+
+func (r *Run) Tick() error                      { r.ticks++; r.world.RunTick(); return nil }
+func (r *Run) Ticks() int                       { return r.ticks }
+func (r *Run) NowMicros() int64                 { return int64(r.ticks) * recording.TickMicros }
+func (r *Run) Input(data json.RawMessage) error { return r.world.Input(data) }
+func (r *Run) Close() error                     { r.world.Close(); return nil }
+func (r *Run) Events() int                      { return 0 }
+func (r *Run) Hash() string                     { return "" }
+
+// Confirm runs a check natively, in a synctest bubble. If that finds problems, it runs the check in lab.wasm, whose
+// problems fail the test. If lab.wasm finds none, the test passes with a note that `make test` shows in its summary.
+func Confirm(t *testing.T, natively func(t *testing.T) []string, inWasm func() []string) {
+	t.Helper()
+	var suspected []string
+	synctest.Test(t, func(t *testing.T) { suspected = natively(t) })
+	if len(suspected) == 0 {
+		return
+	}
+	problems := inWasm()
+	for _, problem := range problems {
+		t.Error(problem)
+	}
+	if len(problems) == 0 {
+		t.Logf("NOTE %s failed natively, but passed in lab.wasm:\n%s", t.Name(), strings.Join(suspected, "\n"))
+	}
+}
