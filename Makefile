@@ -4,13 +4,16 @@
 GO       ?= go
 ADDR     ?= 127.0.0.1:8080
 SITE_URL ?= http://$(ADDR)
+JOBS     ?= $(shell getconf _NPROCESSORS_ONLN)
 SEEDS    ?= 1
 PROOFS   ?= 1000
 EXERCISE_SEEDS ?= 200
 ATTEMPTS ?= 5000
 
-# Exercises are played in machine code, in a quarter of the time that Node takes for three control planes.
+# Exercises run natively, which is fastest but not deterministic. lab.wasm repeats each failure, and decides.
 PLAYER := dist/native.test -test.run=TestPlayer
+CHECK  := dist/quorumlab exercise check --jobs $(JOBS)
+NATIVELY := --player '$(PLAYER)' --confirm
 
 # One way to compile, for the program, its tests and its checks: what one has compiled the others need not.
 export GOFLAGS += -trimpath
@@ -32,14 +35,18 @@ LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcfl
 # The compiler runs faster with fewer garbage collections. Its output is the same.
 COMPILE := GOGC=400 $(GO) build
 GOFMT    = "$$($(GO) env GOROOT)/bin/gofmt"
-GO_DIRS := content docs exercises grader lab server static/bundle wasm
+GO_DIRS := content docs exercises grader internal lab server static/bundle wasm
+
+# Moves FILE.new to FILE unless they are equal. A new modification time would invalidate Go's cached test results.
+replace = if cmp -s $(1).new $(1); then rm $(1).new; else mv $(1).new $(1); fi
 
 STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
-.PHONY: help run dev build install lab site worker player native test prove release keep lint fmt bench bench-ratio bench-grading bench-class shots pictures lighthouse frames tools clean packed \
-        test-go test-postgres test-node test-browser test-worker test-exercises lint-go lint-web lint-api \
-        local site-builder server-packages FORCE
+.PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed \
+        bench bench-ratio bench-grading bench-class shots pictures lighthouse frames \
+        test test-all test-slow test-build test-go test-postgres test-node test-browser test-worker test-exercises \
+        lint lint-go lint-web lint-api lint-hosts local site-builder server-packages FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -53,7 +60,8 @@ local:           ## Build dist/quorumlab quickly, with larger downloads than `ma
 	@echo '[2/3] Building the site'
 	@dist/buildsite -local -out '' -url $(SITE_URL)
 	@echo '[3/3] Linking dist/quorumlab'
-	@$(COMPILE) -ldflags=-w -o dist/quorumlab ./server/cmd/quorumlab
+	@$(COMPILE) -ldflags=-w -o dist/quorumlab.new ./server/cmd/quorumlab
+	@$(call replace,dist/quorumlab)
 
 site-builder:
 	@$(COMPILE) -ldflags=-w -o dist/buildsite ./server/cmd/buildsite
@@ -68,7 +76,8 @@ dev: dist/lab.wasm $(STATIC_NPM)  ## Serve the site and reload pages on changes 
 	$(GO) run ./server/cmd/dev -addr $(ADDR) $(if $(CONTENT),-content '$(CONTENT)')
 
 build: site      ## Build dist/quorumlab, which embeds the site and the lab
-	$(COMPILE) -o dist/quorumlab ./server/cmd/quorumlab
+	$(COMPILE) -o dist/quorumlab.new ./server/cmd/quorumlab
+	@$(call replace,dist/quorumlab)
 
 install: build   ## Build quorumlab and install it with `go install`
 	$(GO) install ./server/cmd/quorumlab
@@ -76,12 +85,14 @@ install: build   ## Build quorumlab and install it with `go install`
 lab: dist/lab.wasm dist/probe.wasm  ## Build dist/lab.wasm, and dist/probe.wasm for host tests
 # The others lack one safeguard each: server/prove has to find that out.
 dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: FORCE
-	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) $(if $(filter dist/unsafe%,$@),-tags $(basename $(@F))) -o $@ ./wasm
-	@$(GO) run ./server/cmd/slim $@
+	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) $(if $(filter dist/unsafe%,$@),-tags $(basename $(@F))) -o $@.new ./wasm
+	@$(GO) run ./server/cmd/slim $@.new
+	@$(call replace,$@)
 	@echo 'Compiled $@'
 
 dist/probe.wasm: FORCE
-	@GOOS=wasip1 GOARCH=wasm $(GO) build $(LAB_FLAGS) -o $@ ./wasm/testdata/probe
+	@GOOS=wasip1 GOARCH=wasm $(GO) build $(LAB_FLAGS) -o $@.new ./wasm/testdata/probe
+	@$(call replace,$@)
 
 site: dist/lab.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
 	dist/buildsite -url $(SITE_URL) $(if $(QUICK),-quick) $(if $(LIMITS),-limits)
@@ -93,50 +104,72 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 	$(GO) tool workers-assets-gen -mode=go -o dist/worker
 	GOOS=js GOARCH=wasm $(GO) build $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
 
-# The longest first. `make test` builds once and then runs them two at a time.
-TEST_STEPS := test-browser test-go test-exercises test-node test-postgres lint-go lint-api lint-web test-worker
-TEST_BUILT := build worker native player dist/probe.wasm
+# Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
+QUICK_STEPS := tools test-build lint-go lint-web test-go test-node test-exercises test-browser
+SLOW_STEPS  := tools test-build lint-hosts lint-api test-go test-postgres test-node test-exercises test-browser test-worker
+QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
+SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
+export JOBS LEVEL
 
 # Servers that tests start must not use a real database.
-test $(TEST_STEPS) prove bench bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% prove bench bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
-test:            ## Run all linters and tests, and print a summary
-	@echo 'Installing what the tests need and running them all: about 40 minutes on two cores.'
-	@rm -rf dist/test
-	@-.ci/step tools $(MAKE) -s tools
-	@-.ci/step build $(MAKE) -s -j2 QUICK=1 LIMITS=1 $(TEST_BUILT) && $(MAKE) -s -k -j2 $(TEST_STEPS:%=step-%)
-	@.ci/summary tools build $(TEST_STEPS)
+test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
+	@.ci/steps $(QUICK_STEPS)
 
-# All steps share one cache of compiled labs, because compiling a lab takes longer than most tests.
-step-%:
-	@GOCACHE="$$($(GO) env GOCACHE)" XDG_CACHE_HOME="$(CURDIR)/dist/cache" .ci/step $* $(MAKE) $(TEST_BUILT:%=-o %) $*
+test-all:        ## Run the linters and all tests
+	@.ci/steps $(QUICK_STEPS) $(SLOW_STEPS)
 
-test-go: build dist/probe.wasm  ## Run the Go tests
-	nice -n 10 $(GO) test -timeout 30m ./...
-	cd server/cmd/release && $(GO) test .
+test-slow:       ## Run only what `make test-all` adds to `make test`
+	@.ci/steps $(SLOW_STEPS)
 
-test-postgres: build  ## Run the workshop tests on a temporary PostgreSQL server
-	QUORUMLAB_TEST_DATABASE=postgres $(GO) test -timeout 30m ./server/class ./server/internal/workshop/...
+# The quick tests use the binary of `make run`. The others also need the static site and the Worker.
+test-build: $(STATIC_NPM)
+	@$(MAKE) -s -j$(JOBS) $(if $(filter quick,$(LEVEL)),local,QUICK=1 LIMITS=1 build worker) native player dist/probe.wasm
 
-test-node: build dist/probe.wasm $(STATIC_NPM)  ## Run the TypeScript tests in Node
+GO_LEVEL_quick := -skip '_slow$$'
+GO_LEVEL_slow  := -run '_slow$$'
+GO_TEST := GOGC=400 $(GO) run ./internal/cmd/gotest -p $(JOBS) -vet=off -timeout 30m
+# The go command starts packages in the given order, and a long one must not start last.
+GO_PACKAGES := ./lab ./server/transcript ./server/cmd/quorumlab ./...
+
+test-go: test-build  ## Run the Go tests
+	$(GO_TEST) $(GO_LEVEL_$(LEVEL)) $(GO_PACKAGES)
+	$(if $(filter quick,$(LEVEL)),,cd server/cmd/release && $(GO) test .)
+
+test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL server
+	export QUORUMLAB_TEST_DATABASE=postgres GOTEST_REPEAT='QUORUMLAB_TEST_DATABASE=postgres '; \
+	$(GO_TEST) ./server/class ./server/internal/workshop/...
+
+test-node: test-build  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node
 
-test-browser: build $(STATIC_NPM)  ## Run the browser tests
+test-browser: test-build  ## Run the browser tests
 	node static/test/run.mjs browser
 
-test-worker: worker $(WORKER_NPM)  ## Test the Cloudflare Worker in workerd
+test-worker: test-build $(WORKER_NPM)  ## Test the Cloudflare Worker in workerd
 	cd server/worker && node --test test/
 
-test-exercises: build native player  ## Run every exercise's solutions and wrong attempts (SEEDS=1)
-	nice -n 19 dist/quorumlab exercise check --seeds $(SEEDS) --player '$(PLAYER)'
-	nice -n 19 dist/quorumlab exercise probe --seeds 1 --attempts 25 --player '$(PLAYER)'
-	nice -n 19 dist/quorumlab exercise check --seeds $(SEEDS) --player 'node dist/player.js' exercises/incidents
+# A saved result is reused until the lab, the exercise or the script changes.
+NATIVE_CHECK := $(CHECK) --seeds $(SEEDS) $(NATIVELY) --keep dist/cache/exercises-native.jsonl
+
+test-exercises: test-build  ## Run every exercise's solutions and wrong attempts (SEEDS=1)
+ifneq ($(LEVEL),slow)
+	$(NATIVE_CHECK) --attempt solution exercises exercises/incidents
+	$(CHECK) --seeds $(SEEDS) --keep dist/cache/exercises-wasm.jsonl \
+	  exercises/kill-the-leader exercises/split-six exercises/snapshot-restore
+	changed=$$(.ci/changed-exercises) && if [ -n "$$changed" ]; then $(NATIVE_CHECK) $$changed; fi
+endif
+ifneq ($(LEVEL),quick)
+	$(NATIVE_CHECK) exercises exercises/incidents
+	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 25 --player '$(PLAYER)'
+endif
 
 prove: build native  ## Run the extended tests (PROOFS=1000 EXERCISE_SEEDS=200 ATTEMPTS=5000)
-	PROVE=1 $(GO) test -count=1 -timeout 30m -run 'TestUnsafeBuildsAreFound|TestBlocksRunInTheLab|TestRecordings|TestExercisesOfReleases' ./server/prove ./server/play ./server/transcript ./wasm
+	PROVE=1 $(GO) test -count=1 -timeout 90m -run 'TestUnsafeBuildsAreFound|TestLessonBlocks|Recordings|TestExercisesOfReleases' ./server/prove ./server/play ./server/transcript ./wasm
 	dist/quorumlab prove --seeds $(PROOFS) --keep dist/failures
-	dist/quorumlab exercise check --seeds $(EXERCISE_SEEDS) --player '$(PLAYER)' --keep dist/prove-exercises.jsonl
-	dist/quorumlab exercise check --seeds 10 --player '$(PLAYER)' exercises/incidents
+	$(CHECK) --seeds $(EXERCISE_SEEDS) $(NATIVELY) --keep dist/prove-exercises.jsonl
+	$(CHECK) --seeds 10 $(NATIVELY) exercises/incidents
 	dist/quorumlab exercise probe --seeds 20 --attempts $(ATTEMPTS) --player '$(PLAYER)'
 	$(GO) run ./server/cmd/keep -check
 	MOMENTS=20 node static/test/run.mjs browser run-recovery
@@ -155,16 +188,18 @@ player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
 	$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/player.ts
 
 native:          ## Build the fastest exercise player, for --player 'dist/native.test -test.run=TestPlayer'
-	$(GO) test -c -o dist/native.test ./wasm
+	$(GO) test -c -vet=off -o dist/native.test ./wasm
 
-lint: lint-go lint-web lint-api  ## Run all static checks
+lint: lint-go lint-web lint-hosts lint-api  ## Run all static checks
 
 lint-go:         ## Run gofmt, vet and staticcheck
 	@unformatted=$$($(GOFMT) -l $(GO_DIRS)) && test -z "$$unformatted" || { echo "FAIL gofmt:" $$unformatted; exit 1; }
-	$(GO) vet ./...
+	GOGC=400 $(GO) vet ./...
+	GOGC=400 $(GO) tool staticcheck ./...
+
+lint-hosts:      ## Run vet on the code that builds only for WebAssembly, and on the release tool
 	GOOS=wasip1 GOARCH=wasm $(GO) vet $(LAB_FLAGS) ./wasm
 	GOOS=js GOARCH=wasm $(GO) vet $(WASM_FLAGS) ./server/worker
-	$(GO) tool staticcheck ./...
 	cd server/cmd/release && $(GO) vet .
 
 lint-api:        ## Compare the exported Go API with every release
@@ -212,8 +247,8 @@ frames: build $(STATIC_NPM)  ## Measure frame times with 7 members and a busy cl
 lighthouse: build $(STATIC_NPM)  ## Write mobile Lighthouse reports to dist/lighthouse; downloads Lighthouse (185 MB)
 	node static/test/run.mjs lighthouse
 
-tools: $(STATIC_NPM) $(WORKER_NPM)  ## Install the test dependencies
-	@.ci/install-tools
+tools: $(STATIC_NPM) $(if $(filter quick,$(LEVEL)),,$(WORKER_NPM))  ## Install the test dependencies
+	@.ci/install-tools $(if $(filter quick,$(LEVEL)),chromium)
 
 $(STATIC_NPM): static/package.json static/package-lock.json
 	cd static && npm ci && touch node_modules/.package-lock.json

@@ -1,34 +1,47 @@
 package server
 
 import (
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
 
-// The exit status of `make test` is that of .ci/summary.
+const sampleMakefile = `
+good: test-build
+	@echo 'SKIP needs nginx'; echo "NOTE level $(LEVEL)"
+tests:
+	@echo 'FAILED TestOne'; echo '    repeat: go test -run One'; seq 100; exit 1
+other:
+	@seq 100; echo 'no such file' >&2; exit 2
+test-build:
+	@exit 1
+`
+
 func TestSummaryOfMakeTest(t *testing.T) {
-	t.Setenv("TEST_RESULTS", t.TempDir())
-	for name, script := range map[string]string{
-		"good":    "echo 'SKIP needs nginx'",
-		"go":      "echo '--- FAIL: TestOne (0.1s)'; seq 100; exit 1",
-		"browser": "echo '✖ works offline (12.5ms)'; seq 100; exit 1",
-		"other":   "echo 'no such file' >&2; exit 2",
-	} {
-		if err := exec.Command("../.ci/step", name, "sh", "-c", script).Run(); (err == nil) != (name == "good") {
-			t.Errorf("step %s: %v", name, err)
-		}
+	script, err := os.ReadFile("../.ci/steps")
+	if err != nil {
+		t.Fatal(err)
 	}
-	for name, want := range map[string]string{
-		"good":    "SKIP needs nginx",
-		"go":      "TestOne",
-		"browser": "works offline",
-		"other":   "no such file",
-		"missing": "did not run",
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "Makefile"), []byte(sampleMakefile), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for steps, wants := range map[string][]string{
+		"quick-good":                            {"ok    quick-good", " s\n", "SKIP needs nginx", "NOTE level quick", "1 passed, 0 failed"},
+		"quick-tests quick-good":                {"FAIL  quick-tests", "TestOne", "repeat: go test -run One", "1 passed, 1 failed"},
+		"slow-other":                            {"no such file", "repeat: make other LEVEL=slow"},
+		"quick-test-build quick-good slow-good": {"did not run", "1 passed, 2 failed"},
 	} {
-		out, err := exec.Command("../.ci/summary", name, "good").Output()
-		if (err == nil) != (name == "good") || !strings.Contains(string(out), want) {
-			t.Errorf("summary of %s: %v, want %q in:\n%s", name, err, want, out)
+		cmd := exec.Command("bash", append([]string{"-c", string(script), "steps"}, strings.Fields(steps)...)...)
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "MAKEFLAGS=")
+		out, err := cmd.Output()
+		_, summary, _ := strings.Cut(string(out), "\nSummary")
+		for _, want := range wants {
+			if (err == nil) != (steps == "quick-good") || !strings.Contains(summary, want) {
+				t.Errorf("%s: %v, want %q in:\n%s", steps, err, want, summary)
+			}
 		}
 	}
 }

@@ -1,7 +1,7 @@
 // Runs the tests that are written in TypeScript:
 //
-//   node static/test/run.mjs node      static/test/*.test.ts and src/**/*.test.ts, in Node
-//   node static/test/run.mjs browser   static/test/browser/*.test.ts, which drive Chromium
+//   node static/test/run.mjs node      static/test/{,slow/}*.test.ts and src/**/*.test.ts, in Node
+//   node static/test/run.mjs browser   static/test/browser/{,quick/}*.test.ts, which drive Chromium
 //   node static/test/run.mjs bench     src/node/bench.ts, and joins its figures to wazero's
 //   node static/test/run.mjs shots     test/shots/shots.ts: pictures of the page into dist/shots
 //   node static/test/run.mjs pictures  test/rooms.mjs: a workshop for the manual; with a folder, all of its pages into that
@@ -11,14 +11,17 @@
 //   node static/test/run.mjs opening     test/opening.mjs, on the served site
 //   node static/test/run.mjs paging      test/paging.mjs, on the served site
 //
-// More words are names of files to run, without their .test.ts. Tests find in
-// their environment QUORUMLAB_URL (the site, served by dist/quorumlab; only
-// for the browser), QUORUMLAB_LAB (lab.wasm), QUORUMLAB_BIN and
-// QUORUMLAB_CHROMIUM.
+// More words select test files, by name without .test.ts or by path. --name PATTERN selects tests in them.
+// Without files, LEVEL=quick or LEVEL=slow runs one level (docs/building.md). JOBS files run at a time.
+//
+// Tests find in their environment QUORUMLAB_URL (the site, served by dist/quorumlab; only
+// for the browser), QUORUMLAB_LAB (lab.wasm), QUORUMLAB_BIN and QUORUMLAB_CHROMIUM.
 
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { basename, delimiter, join, resolve } from "node:path";
+import { availableParallelism } from "node:os";
+import { basename, delimiter, dirname, join, relative, resolve, sep } from "node:path";
+import { parseArgs } from "node:util";
 
 const root = resolve(import.meta.dirname, "../..");
 const binary = join(root, "dist/quorumlab");
@@ -43,7 +46,12 @@ function find(folder, ending, deep) {
 /** bundle makes one .mjs of each entry and gives their paths. */
 function bundle(entries, out) {
   run("go", ["run", "./static/bundle/cmd/bundle", "--out", out, ...entries]);
-  return entries.map((entry) => find(out, `${basename(entry, ".ts")}.js`, true)[0]);
+  // esbuild keeps each entry's path below the directory that contains them all.
+  let base = dirname(entries[0]);
+  while (!entries.every((entry) => entry.startsWith(base + sep))) {
+    base = dirname(base);
+  }
+  return entries.map((entry) => join(out, relative(base, entry).replace(/\.ts$/, ".js")));
 }
 
 function run(command, args, options = {}) {
@@ -88,23 +96,43 @@ function serve() {
   return { server, url };
 }
 
-async function test(files, env, names) {
-  const wanted = files.filter((file) => names.length === 0 || names.includes(basename(file, ".test.ts")));
-  if (wanted.length === 0) {
-    console.log("0 tests: there are none of that name");
-    process.exit(names.length === 0 ? 0 : 1);
+/** Returns the files that the arguments name or, without any, those of LEVEL. */
+function select(files, names, isQuick) {
+  const named = (file, name) => name === basename(file, ".test.ts") || resolve(name) === file;
+  const unknown = names.find((name) => !files.some((file) => named(file, name)));
+  if (unknown !== undefined) {
+    console.error(`no ${what} test file is named ${unknown}; expected a path, or a name without .test.ts`);
+    process.exit(2);
   }
+  if (names.length > 0) {
+    return files.filter((file) => names.some((name) => named(file, name)));
+  }
+  const { LEVEL } = process.env;
+  return LEVEL === "quick" || LEVEL === "slow" ? files.filter((file) => isQuick(file) === (LEVEL === "quick")) : files;
+}
+
+function test(files, env) {
   // Below node_modules, where playwright-core is found.
-  const bundles = bundle(wanted, join(root, `static/node_modules/.tests-${process.argv[2]}`));
-  const child = spawn(process.execPath, ["--test", "--test-concurrency=1", "--test-reporter=spec", ...bundles], {
+  const bundles = bundle(files, join(root, `static/node_modules/.tests-${what}`));
+  const sources = Object.fromEntries(bundles.map((path, i) => [path, relative(root, files[i])]));
+  const reporters = ["spec", join(root, "static/test/reporter.mjs")];
+  const flags = [
+    `--test-concurrency=${process.env.JOBS || availableParallelism()}`,
+    ...reporters.flatMap((reporter) => [`--test-reporter=${reporter}`, "--test-reporter-destination=stdout"]),
+    ...(options.name === undefined ? [] : [`--test-name-pattern=${options.name}`]),
+  ];
+  const suite = JSON.stringify({ suite: what, sources, pattern: options.name });
+  const child = spawn(process.execPath, ["--test", ...flags, ...bundles], {
     cwd: root,
     stdio: "inherit",
-    env: { ...process.env, QUORUMLAB_LAB: lab, QUORUMLAB_BIN: binary, ...env },
+    env: { ...process.env, QUORUMLAB_LAB: lab, QUORUMLAB_BIN: binary, QUORUMLAB_SUITE: suite, ...env },
   });
   return new Promise((ended) => child.once("exit", (code) => ended(code ?? 1)));
 }
 
 async function browser(names) {
+  const all = find(join(root, "static/test/browser"), ".test.ts", true);
+  const files = select(all, names, (file) => basename(dirname(file)) === "quick");
   if (findChromium() === undefined) {
     console.error(`${process.env.CI ? "FAIL" : "SKIP"} browser tests: ${NO_CHROMIUM}`);
     return process.env.CI ? 1 : 0;
@@ -112,15 +140,18 @@ async function browser(names) {
   const { server, url } = serve();
   try {
     const env = { QUORUMLAB_URL: await url, QUORUMLAB_CHROMIUM: chromium() };
-    return await test(find(join(root, "static/test/browser"), ".test.ts", true), env, names);
+    return await test(files, env);
   } finally {
     server.kill("SIGTERM");
   }
 }
 
 function node(names) {
-  const files = [...find(join(root, "static/test"), ".test.ts", false), ...find(join(root, "static/src"), ".test.ts", true)];
-  return test(files, {}, names);
+  const all = [
+    ...["static/test", "static/test/slow"].flatMap((folder) => find(join(root, folder), ".test.ts", false)),
+    ...find(join(root, "static/src"), ".test.ts", true),
+  ];
+  return test(select(all, names, (file) => basename(dirname(file)) !== "slow"), {});
 }
 
 /** withSite runs a script of Node against the served site. */
@@ -177,7 +208,8 @@ function bench() {
   return 0;
 }
 
-const [what, ...names] = process.argv.slice(2);
+const { values: options, positionals } = parseArgs({ options: { name: { type: "string" } }, allowPositionals: true });
+const [what, ...names] = positionals;
 const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging };
 if (jobs[what] === undefined) {
   console.error(`expected ${Object.keys(jobs).join(", ")}, not ${what}`);

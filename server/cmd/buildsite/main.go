@@ -60,7 +60,7 @@ func log(format string, args ...any) { fmt.Fprintf(os.Stderr, "site: "+format+"\
 func (o *options) packer() build.Packer {
 	switch {
 	case o.local:
-		return build.Quick
+		return build.QuickCached(o.cache)
 	case o.quick:
 		return build.Hasty(o.cache, log)
 	}

@@ -146,12 +146,17 @@ func Quick(_ site.File, data []byte) (br, gz []byte, err error) {
 
 const quickLevel = 6
 
+// QuickCached is Quick with its results stored under the directory cache.
+func QuickCached(cache string) Packer {
+	return cachingPacker(filepath.Join(cache, "quick"), quickLevel, quickLevel, func(string, ...any) {})
+}
+
 // Hasty is Best for small files and for what that has packed before, and Quick for those that take
 // it most of its time: lab.wasm, which is another one after each change below lab/, and images of
 // its worlds.
 func Hasty(cache string, log func(format string, args ...any)) Packer {
 	best := Best(cache, log)
-	quick := cachingPacker(filepath.Join(cache, "quick"), quickLevel, quickLevel, func(string, ...any) {})
+	quick := QuickCached(cache)
 	return func(f site.File, data []byte) (br, gz []byte, err error) {
 		if len(data) > 1<<18 && !Known(cache, f.SHA256) {
 			return quick(f, data)

@@ -1,0 +1,117 @@
+// Command gotest runs `go test` with the given arguments, and prints the lines that .ci/summary collects: each failed
+// test with a command that repeats it, skipped tests, and notes of tests that passed.
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+)
+
+func main() {
+	cmd := exec.Command("go", append([]string{"test", "-json"}, os.Args[1:]...)...)
+	cmd.Stderr = os.Stderr
+	events, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err == nil {
+		report(os.Stdout, events, os.Getenv("GOTEST_REPEAT"))
+		err = cmd.Wait()
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "go test:", err)
+		os.Exit(1)
+	}
+}
+
+// event is a line of `go test -json`.
+type event struct{ Action, Package, Test, Output string }
+
+// id identifies a test, or a package if test is empty.
+type id struct{ pkg, test string }
+
+var (
+	note    = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (NOTE .*)$`)
+	message = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (.*)$`)
+)
+
+// report reads events until EOF. The command that repeats a test starts with prefix, which may set variables.
+func report(w io.Writer, events io.Reader, prefix string) {
+	output := map[id]string{}  // of the tests and packages that have not ended
+	explained := map[id]bool{} // a subtest's failure has been reported
+	counts := map[string]int{}
+	fail := func(t id) {
+		fmt.Fprint(w, output[t])
+		delete(output, t)
+		if !explained[t] {
+			counts["fail"]++
+			fmt.Fprintf(w, "FAILED %s\n    repeat: %s%s\n", strings.TrimSpace(t.pkg+" "+t.test), prefix, repeatCommand(t))
+		}
+		for t.test != "" {
+			t.test = t.test[:max(strings.LastIndex(t.test, "/"), 0)]
+			explained[t] = true
+		}
+	}
+	lines := bufio.NewScanner(events)
+	lines.Buffer(nil, 16<<20)
+	for lines.Scan() {
+		var e event
+		if json.Unmarshal(lines.Bytes(), &e) != nil {
+			fmt.Fprintln(w, lines.Text())
+			continue
+		}
+		t := id{e.Package, e.Test}
+		switch {
+		case e.Action == "build-output":
+			fmt.Fprint(w, e.Output)
+		case e.Action == "output" && !strings.HasPrefix(e.Output, "=== ") && e.Output != "PASS\n":
+			output[t] += e.Output
+		case e.Action == "run":
+			output[t] = ""
+		case e.Action == "fail" && e.Test == "":
+			for running := unfinished(output, e.Package); running != nil; running = unfinished(output, e.Package) {
+				fail(*running) // a panic or a timeout interrupted it
+			}
+			fail(t)
+		case e.Action == "fail":
+			fail(t)
+		case e.Action == "pass" && e.Test == "":
+			fmt.Fprint(w, output[t])
+		case (e.Action == "pass" || e.Action == "skip") && e.Test != "":
+			counts[e.Action]++
+			if reasons := message.FindAllStringSubmatch(output[t], -1); e.Action == "skip" && reasons != nil {
+				fmt.Fprintf(w, "SKIP %s: %s\n", e.Test, reasons[len(reasons)-1][1])
+			} else if found := note.FindStringSubmatchIndex(output[t]); found != nil {
+				fmt.Fprint(w, output[t][found[2]:])
+			}
+			delete(output, t)
+		}
+	}
+	_, _ = io.Copy(w, events) // what follows an overlong line; go test must not block
+	fmt.Fprintf(w, "go: %d passed, %d failed, %d skipped\n", counts["pass"], counts["fail"], counts["skip"])
+}
+
+// unfinished returns the most deeply nested test of a package that is still running, or nil.
+func unfinished(output map[id]string, pkg string) (deepest *id) {
+	for t := range output {
+		if t.pkg == pkg && t.test != "" && (deepest == nil || len(t.test) > len(deepest.test)) {
+			deepest = &t
+		}
+	}
+	return deepest
+}
+
+func repeatCommand(t id) string {
+	command := "go test -trimpath ." + strings.TrimPrefix(t.pkg, "quorumlab")
+	if t.test == "" {
+		return command
+	}
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(t.test), "/", "$/^") + "$"
+	return command + " -run '" + strings.ReplaceAll(pattern, "'", `'\''`) + "'"
+}
