@@ -41,7 +41,7 @@ const writeFunction = `export ETCDCTL_ENDPOINTS=m1:2379
 	write() { for i in $(seq $1); do etcdctl put k v >/dev/null 2>&1 & sleep 1; done; }; `
 
 // After every scrape, Prometheus must have the same pending and firing alerts as the lab, with the same labels.
-func TestAlertsAgreeWithPromtool(t *testing.T) {
+func TestAlertsAgreeWithPromtool_slow(t *testing.T) {
 	fired := map[*monitor.Rule]bool{}
 	var tests []any
 	for _, scenario := range alertScenarios {

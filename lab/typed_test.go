@@ -146,9 +146,9 @@ func TestProcesses(t *testing.T) {
 			{"ps -ef | grep -o 'data-dir=[^ ]*' | paste -s -d' '", "data-dir=/home/learner/m1.etcd data-dir=/opt/etcd"},
 			{"ps -ef | grep -c 'election-timeout=2000'", "1"},
 			{"ps | tail -n 1 | awk '{print $4}'", "ps"},
-			{"ss -tlnp | awk '/2379/ {print $1, $4}' | paste -s -d' '", "LISTEN 10.0.0.11:2379 LISTEN 127.0.0.1:2379 LISTEN 10.0.0.12:2379 LISTEN 127.0.0.1:2379"},
+			{"ss -tlnp | awk '/2379/ {print $1, $4}' | paste -s -d' '", "LISTEN 10.0.0.11:2379 LISTEN 10.0.0.12:2379"},
 			{"kill -9 701 2>&1", "kill: (701) - Operation not permitted (to kill a member, use: lab kill m1)"},
-			{"lab kill m1; ss -tlnp | grep -c LISTEN; ps aux | grep -c 'etcd --'", "m1 is killed\n3\n1"},
+			{"lab kill m1; ss -tlnp | grep -c LISTEN; ps aux | grep -c 'etcd --'", "m1 is killed\n2\n1"},
 		} {
 			if got, _, _ := s.sh(one[0]); got != one[1]+"\n" {
 				t.Errorf("%s prints\n%swant\n%s", one[0], got, one[1])

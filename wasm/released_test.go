@@ -25,9 +25,9 @@ import (
 	"quorumlab/server/released"
 )
 
-// TestExercisesOfReleases holds the words of conditions to what they meant: exercises
+// TestExercisesOfReleases_slow holds the words of conditions to what they meant: exercises
 // that others wrote for a release pass by the same scripts in this lab, and by no other.
-func TestExercisesOfReleases(t *testing.T) {
+func TestExercisesOfReleases_slow(t *testing.T) {
 	folders, err := filepath.Glob("../server/released/*/" + released.SourcesFile)
 	if err != nil || len(folders) == 0 {
 		t.Fatalf("no release has sources: %v", err)
@@ -41,7 +41,7 @@ func TestExercisesOfReleases(t *testing.T) {
 		var attempts sync.WaitGroup
 		turns := make(chan bool, runtime.NumCPU())
 		for i, e := range all {
-			if slices.Contains(departed, e.ID) || testing.Short() && i%8 > 0 {
+			if slices.Contains(departed, e.ID) {
 				continue
 			}
 			e := e.ForSeed(1)

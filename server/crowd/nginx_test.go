@@ -4,13 +4,14 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"testing"
 )
 
 // The documented configuration uses both servers, and skips a stopped one.
-func TestNginxConfig(t *testing.T) {
-	if _, err := FindNginx(); err != nil {
-		t.Skip(err)
+func TestNginxConfig_slow(t *testing.T) {
+	if _, err := FindNginx(); err != nil && os.Getenv("CI") == "" {
+		t.Skip("nginx is not installed; run `make tools`")
 	}
 	backend := func(name string) *httptest.Server {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, name) }))

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,14 +16,16 @@ import (
 	"quorumlab/server/released"
 )
 
-// TestGoldenRunsOfEveryRelease replays what people made, each by its own lab, to
-// the hash that its own release told: on the command line, and as a server does.
-func TestGoldenRunsOfEveryRelease(t *testing.T) {
-	t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, host.Compile) })
-	t.Run("server", func(t *testing.T) { replayGoldenRuns(t, host.CompileInterruptible) })
+func TestOneGoldenRunOfEveryRelease(t *testing.T) { replayGoldenRuns(t, host.Compile, "exercise") }
+
+func TestGoldenRunsOfEveryRelease_slow(t *testing.T) {
+	t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, host.Compile, "") })
+	t.Run("server", func(t *testing.T) { replayGoldenRuns(t, host.CompileInterruptible, "") })
 }
 
-func replayGoldenRuns(t *testing.T, compile Compiler) {
+// replayGoldenRuns replays each release's runs in its own lab, and expects the hashes that the release computed.
+// If only is not empty, it replays just the run with that name.
+func replayGoldenRuns(t *testing.T, compile Compiler, only string) {
 	t.Helper()
 	all := New(Lab{SHA256: strings.Repeat("0", 64)}, compile, testlab.CacheDir())
 	files, err := filepath.Glob("../released/*/" + released.RunsFile)
@@ -30,7 +33,11 @@ func replayGoldenRuns(t *testing.T, compile Compiler) {
 		t.Fatalf("%d files of golden runs for %d releases: %v", len(files), len(released.All()), err)
 	}
 	for _, file := range files {
-		for _, run := range readRuns(t, file) {
+		runs := slices.DeleteFunc(readRuns(t, file), func(r released.Run) bool { return only != "" && r.Name != only })
+		if len(runs) == 0 {
+			t.Errorf("%s has no run named %s", file, only)
+		}
+		for _, run := range runs {
 			t.Run(filepath.Base(filepath.Dir(file))+"/"+run.Name, func(t *testing.T) {
 				rec, err := recording.Parse(run.Recording)
 				if err != nil {

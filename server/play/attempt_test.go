@@ -41,9 +41,9 @@ func node(t *testing.T, lab string) *Processes {
 	return p
 }
 
-// TestNodePlaysAsWazeroDoes: the same attempt has the same events under both,
+// TestNodePlaysAsWazeroDoes_slow: the same attempt has the same events under both,
 // so the same verdict, to the hash.
-func TestNodePlaysAsWazeroDoes(t *testing.T) {
+func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
 	here, v8 := Here{testlab.Module(t)}, node(t, labFile)
 	for _, test := range []struct {
 		exercise, script string
@@ -87,9 +87,9 @@ func attemptAt(t *testing.T, id, script string, seed uint64) *Attempt {
 	return a
 }
 
-// TestNodeEndsAsWazeroDoes: what ends an attempt early has the same words under
+// TestNodeEndsAsWazeroDoes_slow: what ends an attempt early has the same words under
 // both. The world is the probe, which crashes when it is told to.
-func TestNodeEndsAsWazeroDoes(t *testing.T) {
+func TestNodeEndsAsWazeroDoes_slow(t *testing.T) {
 	const lab = "../../dist/probe.wasm"
 	wasm, err := os.ReadFile(lab)
 	if err != nil {

@@ -56,10 +56,16 @@ func (p *provoked) enough() bool {
 	return p.granted >= 5*p.worlds && p.renewed >= 10*p.worlds && p.gone >= p.worlds && p.changes >= 2
 }
 
+func TestOneHistoryIsLinearizable(t *testing.T) {
+	if v := judged(t, testlab.Module(t), 1); v.Result != porcupine.Ok || v.Operations < 50 || v.Faults < 5 {
+		t.Errorf("%d operations and %d faults: %s %s", v.Operations, v.Faults, v.Result, v.Reason)
+	}
+}
+
 // Each lab has histories of its own, and in a few seeds of one there may be hardly
 // a change of the cluster. So more of those with changes are judged until enough has
 // happened.
-func TestHistoriesAreLinearizable(t *testing.T) {
+func TestHistoriesAreLinearizable_slow(t *testing.T) {
 	module := testlab.Module(t)
 	var sum provoked
 	judge := func(t *testing.T, seed uint64) {

@@ -13,9 +13,9 @@ import (
 	"quorumlab/server/headers"
 )
 
-// TestEarlierReleasesAreServed asks for every file of every release as browsers
+// TestEarlierReleasesAreServed_slow asks for every file of every release as browsers
 // on https, in a classroom and without compression do.
-func TestEarlierReleasesAreServed(t *testing.T) {
+func TestEarlierReleasesAreServed_slow(t *testing.T) {
 	if len(EarlierLabs()) == 0 {
 		t.Fatal("there is no release")
 	}

@@ -3,16 +3,11 @@ import test from "node:test";
 import { replay } from "../src/core/host.ts";
 import { releasedLab, releases } from "./releases.ts";
 
-test("there are releases, with golden runs", () => {
-  assert.ok(releases().length > 0);
-  assert.ok(releases().every(({ runs }) => runs.length > 0));
+test("Node replays a golden run of every release", () => {
+  assert.ok(releases().length >= 3);
+  for (const { name, lab, host, runs } of releases()) {
+    const run = runs.find((run) => run.name === "exercise");
+    assert.ok(run, name);
+    assert.deepEqual(replay(releasedLab(lab.sha256), lab.sha256, run.recording, host.epoch), run.result, name);
+  }
 });
-
-for (const { name, lab, host, runs } of releases()) {
-  test(`Node replays what release ${name} recorded`, async (t) => {
-    const module = releasedLab(lab.sha256);
-    for (const run of runs) {
-      await t.test(run.name, () => assert.deepEqual(replay(module, lab.sha256, run.recording, host.epoch), run.result));
-    }
-  });
-}

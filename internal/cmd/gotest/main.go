@@ -1,5 +1,5 @@
-// Command gotest runs `go test` with the given arguments, and prints the lines that .ci/summary collects: each failed
-// test with a command that repeats it, skipped tests, and notes of tests that passed.
+// Command gotest runs `go test` with the given arguments, and prints the lines that .ci/steps collects: each failed
+// test with a command that repeats it, tests that lack a program, and notes of tests that passed.
 package main
 
 import (
@@ -38,7 +38,7 @@ type id struct{ pkg, test string }
 
 var (
 	note    = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (NOTE .*)$`)
-	message = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (.*)$`)
+	missing = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (.*not installed.*)$`)
 )
 
 // report reads events until EOF. The command that repeats a test starts with prefix, which may set variables.
@@ -85,8 +85,8 @@ func report(w io.Writer, events io.Reader, prefix string) {
 			fmt.Fprint(w, output[t])
 		case (e.Action == "pass" || e.Action == "skip") && e.Test != "":
 			counts[e.Action]++
-			if reasons := message.FindAllStringSubmatch(output[t], -1); e.Action == "skip" && reasons != nil {
-				fmt.Fprintf(w, "SKIP %s: %s\n", e.Test, reasons[len(reasons)-1][1])
+			if reason := missing.FindStringSubmatch(output[t]); e.Action == "skip" && reason != nil {
+				fmt.Fprintf(w, "SKIP %s: %s\n", e.Test, reason[1])
 			} else if found := note.FindStringSubmatchIndex(output[t]); found != nil {
 				fmt.Fprint(w, output[t][found[2]:])
 			}

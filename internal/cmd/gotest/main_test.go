@@ -18,7 +18,7 @@ import (
 )
 
 func TestPasses(t *testing.T) { t.Log("noise"); t.Log("NOTE they disagree") }
-func TestSkips(t *testing.T)  { t.Skip("needs nginx") }
+func TestSkips(t *testing.T)  { t.Skip("nginx is not installed") }
 func TestTable(t *testing.T) {
 	t.Run("it's (a) b", func(t *testing.T) { t.Error("wrong value") })
 	t.Run("it's (a) b too", func(t *testing.T) {})
@@ -46,7 +46,7 @@ func TestReportedCommandsRepeatOnlyTheFailedTest(t *testing.T) {
 	report(&out, bytes.NewReader(failing("go test -trimpath -json .")), "A=1 ")
 	got := out.String()
 	for _, want := range []string{
-		"NOTE they disagree\n", "SKIP TestSkips: needs nginx\n", "wrong value\n", "FAILED quorumlab TestDies/inner\n",
+		"NOTE they disagree\n", "SKIP TestSkips: nginx is not installed\n", "wrong value\n", "FAILED quorumlab TestDies/inner\n",
 		"go: 2 passed, 2 failed, 1 skipped\n",
 	} {
 		if !strings.Contains(got, want) || strings.Contains(got, "noise") {

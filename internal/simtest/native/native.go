@@ -4,6 +4,7 @@
 package native
 
 import (
+	"cmp"
 	"encoding/json"
 	"strings"
 	"testing"
@@ -24,11 +25,11 @@ type Run struct {
 // Start boots a simulation. It must be called in a synctest bubble, in a test that is not parallel, and the run must be
 // closed before the bubble ends. The seed selects keys and certificates, but not the order of events.
 func Start(t *testing.T, config recording.World, seed uint64, onEvent func(line []byte)) (*Run, error) {
-	epoch, err := time.Parse(time.RFC3339, recording.DefaultEpoch)
+	epoch, err := time.Parse(time.RFC3339, cmp.Or(config.Epoch, recording.DefaultEpoch))
 	if err != nil {
 		return nil, err
 	}
-	time.Sleep(time.Until(epoch)) // certificates are valid from the epoch
+	time.Sleep(time.Until(epoch)) // a bubble starts in 2000
 	cryptotest.SetGlobalRandom(t, seed)
 	config.Seed = seed
 	world, err := lab.New(config, onEvent)

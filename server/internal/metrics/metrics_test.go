@@ -50,10 +50,10 @@ func TestDocumentationListsEveryMetric(t *testing.T) {
 	}
 }
 
-func TestPromtoolAcceptsTheMetrics(t *testing.T) {
+func TestPromtoolAcceptsTheMetrics_slow(t *testing.T) {
 	check := exec.Command("promtool", "check", "metrics")
-	if check.Err != nil {
-		t.Skip(check.Err)
+	if check.Err != nil && os.Getenv("CI") == "" {
+		t.Skip("promtool is not installed; run `make tools`")
 	}
 	check.Stdin = strings.NewReader(scrape(State{}, nil))
 	if out, err := check.CombinedOutput(); err != nil {

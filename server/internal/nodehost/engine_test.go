@@ -48,7 +48,7 @@ func engines(t *testing.T, file string) (*Engine, *host.Module) {
 	return node, module
 }
 
-func TestResultsEqualWazeros(t *testing.T) {
+func TestResultsEqualWazeros_slow(t *testing.T) {
 	ctx := t.Context()
 	node, module := engines(t, "lab.wasm")
 	lab, all := module.SHA256(), must(exercises.All())
@@ -83,7 +83,7 @@ func TestResultsEqualWazeros(t *testing.T) {
 	}
 }
 
-func TestReleasedLabs(t *testing.T) {
+func TestReleasedLabs_slow(t *testing.T) {
 	node, _ := engines(t, "probe.wasm")
 	for _, file := range must(filepath.Glob("../../released/*/" + released.RunsFile)) {
 		var golden released.Run
@@ -104,7 +104,7 @@ type noTurn struct{ error }
 func (noTurn) Over() bool                   { return true }
 func (n noTurn) Wait(context.Context) error { return n }
 
-func TestLimitsEqualWazeros(t *testing.T) {
+func TestLimitsEqualWazeros_slow(t *testing.T) {
 	node, module := engines(t, "probe.wasm")
 	replay := func(engine judge.Engine, opts host.Options, lines ...string) error {
 		rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), Ticks: 5}

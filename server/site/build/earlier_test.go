@@ -10,9 +10,9 @@ import (
 	"quorumlab/server/site/build"
 )
 
-// TestEarlierReleasesStandBesideTheCourse in a folder for a static host: pages
+// TestEarlierReleasesStandBesideTheCourse_slow in a folder for a static host: pages
 // are told of them, and the service worker is not.
-func TestEarlierReleasesStandBesideTheCourse(t *testing.T) {
+func TestEarlierReleasesStandBesideTheCourse_slow(t *testing.T) {
 	o := ofBinary(t, whole(t, nil), nil)
 	o.Earlier = true
 	built, err := build.Site(o)

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import type { Event } from "../src/core/event.ts";
-import { Host } from "../src/core/host.ts";
-import type { Reply, Request } from "../src/core/protocol.ts";
-import { FORMAT, type Input, type StampedInput, TICK_MICROS } from "../src/core/recording.ts";
-import type { PreludeSource } from "../src/page/config.ts";
-import { PreludeTransport } from "../src/page/prelude.ts";
-import { Session } from "../src/worker/session.ts";
-import { realLab } from "./labs.ts";
+import type { Event } from "../../src/core/event.ts";
+import { Host } from "../../src/core/host.ts";
+import type { Reply, Request } from "../../src/core/protocol.ts";
+import { FORMAT, type Input, type StampedInput, TICK_MICROS } from "../../src/core/recording.ts";
+import type { PreludeSource } from "../../src/page/config.ts";
+import { PreludeTransport } from "../../src/page/prelude.ts";
+import { Session } from "../../src/worker/session.ts";
+import { realLab } from "../labs.ts";
 import { preludes, site } from "./preludes.ts";
 
 const lab = realLab();

@@ -5,11 +5,11 @@ import { execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import test from "node:test";
 import { promisify } from "node:util";
-import { labSha256, replay } from "../src/core/host.ts";
-import { canonicalJson, type Json } from "../src/core/json.ts";
-import type { World } from "../src/core/recording.ts";
-import { attempt, linesOf, type Outcome, sum } from "../src/core/runbook.ts";
-import { realLab } from "./labs.ts";
+import { labSha256, replay } from "../../src/core/host.ts";
+import { canonicalJson, type Json } from "../../src/core/json.ts";
+import type { World } from "../../src/core/recording.ts";
+import { attempt, linesOf, type Outcome, sum } from "../../src/core/runbook.ts";
+import { realLab } from "../labs.ts";
 
 const lab = realLab();
 

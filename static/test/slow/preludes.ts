@@ -1,7 +1,7 @@
 /** The recorded beginnings of worlds, as the sandbox of the built site names them: it may begin with any. */
 
 import { readFileSync } from "node:fs";
-import type { PreludeSource } from "../src/page/config.ts";
+import type { PreludeSource } from "../../src/page/config.ts";
 
 export const site = "dist/site";
 const page = readFileSync(`${site}/lab/index.html`, "utf8");

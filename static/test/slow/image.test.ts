@@ -3,15 +3,15 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { exportGlobals } from "../src/core/globals.ts";
-import { Host } from "../src/core/host.ts";
-import { type Image, readImage } from "../src/core/image.ts";
-import type { Reply } from "../src/core/protocol.ts";
-import type { PreludeSource } from "../src/page/config.ts";
-import { Images } from "../src/worker/images.ts";
-import { Opener } from "../src/worker/opener.ts";
-import { begin, Session } from "../src/worker/session.ts";
-import { realLab } from "./labs.ts";
+import { exportGlobals } from "../../src/core/globals.ts";
+import { Host } from "../../src/core/host.ts";
+import { type Image, readImage } from "../../src/core/image.ts";
+import type { Reply } from "../../src/core/protocol.ts";
+import type { PreludeSource } from "../../src/page/config.ts";
+import { Images } from "../../src/worker/images.ts";
+import { Opener } from "../../src/worker/opener.ts";
+import { begin, Session } from "../../src/worker/session.ts";
+import { realLab } from "../labs.ts";
 import { preludes, site } from "./preludes.ts";
 
 const lab = realLab();

@@ -1,0 +1,30 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+// `make keep` cannot archive a commit in which one of these scripts does not finish.
+func TestGoldenScriptsRun_slow(t *testing.T) {
+	tree := &tree{dir: t.TempDir()}
+	dist, err := filepath.Abs("../../../dist")
+	if err != nil {
+		t.Fatal(err)
+	}
+	lab, err := os.ReadFile(filepath.Join(dist, "lab.wasm"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Mkdir(filepath.Join(tree.dir, "dist"), 0o777); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(tree.dir, "dist/lab.wasm"), lab, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	recordings := map[string]string{}
+	if err := tree.record(filepath.Join(dist, "quorumlab"), recordings); err != nil || len(recordings) == 0 {
+		t.Errorf("%d recordings: %v", len(recordings), err)
+	}
+}
