@@ -8,12 +8,14 @@ import (
 	"go/token"
 	"go/types"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -84,8 +86,22 @@ func TestImportsPointOneWay(t *testing.T) {
 	}
 }
 
+// dependOnSources lists the source directories. Go's test cache does not see what `go list` reads, and would otherwise
+// reuse a result after an import changed.
+var dependOnSources = sync.OnceFunc(func() {
+	for _, dir := range []string{"../content", "../exercises", "../grader", "../lab", "../server", "../wasm"} {
+		_ = filepath.WalkDir(dir, func(_ string, entry fs.DirEntry, _ error) error {
+			if entry.Name() == "node_modules" || entry.Name() == "dist" {
+				return filepath.SkipDir
+			}
+			return nil
+		})
+	}
+})
+
 func dependencies(t *testing.T, packages, goos, goarch string) []string {
 	t.Helper()
+	dependOnSources()
 	cmd := exec.Command("go", "list", "-deps", packages)
 	cmd.Dir = ".."
 	cmd.Env = cmd.Environ()
@@ -186,6 +202,7 @@ var workshopLayers = []struct {
 // goList returns the words that a template of `go list` prints for one package.
 func goList(t *testing.T, format string, args ...string) []string {
 	t.Helper()
+	dependOnSources()
 	cmd := exec.Command("go", append([]string{"list", "-f", format}, args...)...)
 	cmd.Stderr = t.Output()
 	out, err := cmd.Output()

@@ -28,7 +28,7 @@ func newExercise(t *testing.T, flags ...string) (dir string, edit func(old, repl
 	}
 }
 
-func TestNewKubernetesExercise(t *testing.T) {
+func TestNewKubernetesExercise_slow(t *testing.T) {
 	dir, edit := newExercise(t, "--topology", "kubeadm")
 	if out, _, err := quorumlab(t, "", withLab(t, "exercise", "check", "--seeds", "1", dir)...); err != nil {
 		t.Errorf("%v\n%s", err, out)
@@ -77,7 +77,7 @@ func TestPlayShowsTaskAndResultOnStderr(t *testing.T) {
 	}
 }
 
-func TestProbeFindsAMissingFinalCheck(t *testing.T) {
+func TestProbeFindsAMissingFinalCheck_slow(t *testing.T) {
 	dir, edit := newExercise(t)
 	edit("change: [name]", "delete: [name]")
 	edit("    hints:", "    final: false\n    hints:")

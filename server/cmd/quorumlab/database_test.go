@@ -17,7 +17,7 @@ import (
 	"quorumlab/server/internal/pgtest"
 )
 
-func TestDatabase(t *testing.T) {
+func TestDatabase_slow(t *testing.T) {
 	pgtest.Require(t)
 	server, err := pgtest.Start(pgtest.Options{})
 	if err != nil {

@@ -33,7 +33,7 @@ func TestInvalidGradingFlags(t *testing.T) {
 }
 
 // This also runs the engine script that is embedded in the binary.
-func TestNewerLabsAndExercisesAreLeftToNewerGraders(t *testing.T) {
+func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 	check := func(err error) {
 		t.Helper()
 		if err != nil {

@@ -18,7 +18,7 @@ func expectInOrder(t *testing.T, text string, parts ...string) {
 	}
 }
 
-func TestPlayIncidentRecordsAGradableRun(t *testing.T) {
+func TestPlayIncidentRecordsAGradableRun_slow(t *testing.T) {
 	run := filepath.Join(t.TempDir(), "run.json")
 	script := "lab status\nssh node01 lab heal\nlab escalate\nlab status\n"
 	out, errs, err := quorumlab(t, script, withLab(t, "play", "--incident", "1", "--record", run)...)
@@ -33,7 +33,7 @@ func TestPlayIncidentRecordsAGradableRun(t *testing.T) {
 	}
 }
 
-func TestOwnCause(t *testing.T) {
+func TestOwnCause_slow(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "unit-disabled")
 	if _, _, err := quorumlab(t, "", "exercise", "new", "--incident", dir); err != nil {
 		t.Fatal(err)

@@ -53,7 +53,7 @@ func lessonFolder(t *testing.T, old, changed string) string {
 	return folder
 }
 
-func TestLessonCheckSaysWhatIsWrong(t *testing.T) {
+func TestLessonCheckSaysWhatIsWrong_slow(t *testing.T) {
 	for _, test := range []struct {
 		name, old, changed string
 		want               string // in the output; empty: it passes

@@ -66,9 +66,9 @@ func cappedServer(t *testing.T) (url string) {
 	}
 }
 
-// TestMemoryOfAServer: a server with little memory judges nine of the largest
+// TestMemoryOfAServer_slow: a server with little memory judges nine of the largest
 // recordings that come at once, and refuses what is larger or longer.
-func TestMemoryOfAServer(t *testing.T) {
+func TestMemoryOfAServer_slow(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "run.json")
 	if _, _, err := quorumlab(t, "sleep 1\n", append(withLab(t), "play", "--exercise", "kill-the-leader", "--record", file)...); err != nil {
 		t.Fatal(err)

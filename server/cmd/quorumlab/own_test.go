@@ -65,8 +65,8 @@ func TestOwnCourseIsServed(t *testing.T) {
 	get(index, "Accept-Encoding", "gzip")
 }
 
-// TestOwnExerciseIsJudged in each of its variants, beside those of the course.
-func TestOwnExerciseIsJudged(t *testing.T) {
+// TestOwnExerciseIsJudged_slow in each of its variants, beside those of the course.
+func TestOwnExerciseIsJudged_slow(t *testing.T) {
 	lab := withLab(t)
 	all, err := loadFolder(ownDir)
 	if err != nil {
@@ -121,8 +121,8 @@ func brokenCourse(t *testing.T, file, old, changed string) string {
 	return dir
 }
 
-// TestMistakesAreToldBeforeItListens, by serve and by site alike.
-func TestMistakesAreToldBeforeItListens(t *testing.T) {
+// TestMistakesAreToldBeforeItListens_slow, by serve and by site alike.
+func TestMistakesAreToldBeforeItListens_slow(t *testing.T) {
 	const lesson, exercise = "lessons/our-backups/lesson.md", "exercises/save-before-you-break/exercise.yaml"
 	for _, test := range []struct{ file, old, changed, want string }{
 		{lesson, "[at hand](/lab/)", "[at hand](/lib/)", lesson + ":25: broken link to /lib/"},
@@ -141,7 +141,7 @@ func TestMistakesAreToldBeforeItListens(t *testing.T) {
 	}
 }
 
-func TestSiteIsWritten(t *testing.T) {
+func TestSiteIsWritten_slow(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "public")
 	told, _, err := quorumlab(t, "", "site", "--out", out, "--content", ownDir, "--url", "https://lab.example/")
 	if err != nil || !strings.HasPrefix(told, out+": ") {
@@ -177,9 +177,9 @@ func TestSiteIsWritten(t *testing.T) {
 	}
 }
 
-// TestAnInstructorsFolderIsChecked by its own rules, whichever part of it is
+// TestAnInstructorsFolderIsChecked_slow by its own rules, whichever part of it is
 // named.
-func TestAnInstructorsFolderIsChecked(t *testing.T) {
+func TestAnInstructorsFolderIsChecked_slow(t *testing.T) {
 	for _, folder := range []string{ownDir, ownDir + "/lessons", ownDir + "/lessons/our-backups"} {
 		out, _, err := quorumlab(t, "", withLab(t, "lesson", "check", "--seeds", "1", folder)...)
 		if err != nil || !strings.HasSuffix(out, "  ok\n") {

@@ -8,7 +8,7 @@ import (
 )
 
 // A condition that looks at the words of one request is found, with a script that shows it.
-func TestProbeFindsWhatIsMisjudged(t *testing.T) {
+func TestProbeFindsWhatIsMisjudged_slow(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "one-form")
 	if _, _, err := quorumlab(t, "", "exercise", "new", dir); err != nil {
 		t.Fatal(err)

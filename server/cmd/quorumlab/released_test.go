@@ -74,9 +74,9 @@ func goldenExercise(t *testing.T) []byte {
 	return nil
 }
 
-// TestARunOfAnEarlierReleaseIsJudged by the command line and by a server, whose
+// TestARunOfAnEarlierReleaseIsJudged_slow by the command line and by a server, whose
 // own lab is another; one of a lab that nobody has gets one sentence.
-func TestARunOfAnEarlierReleaseIsJudged(t *testing.T) {
+func TestARunOfAnEarlierReleaseIsJudged_slow(t *testing.T) {
 	withLab(t)
 	run := goldenExercise(t)
 	dir := t.TempDir()

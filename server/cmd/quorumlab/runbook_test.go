@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-func TestRunbookTellsOnWhichSeedsAScriptHolds(t *testing.T) {
+func TestRunbookTellsOnWhichSeedsAScriptHolds_slow(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "mine.sh")
 	if err := os.WriteFile(file, []byte("sleep 5\nlab status\n"), 0o666); err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func TestRunbookTellsOnWhichSeedsAScriptHolds(t *testing.T) {
 	}
 }
 
-func TestABegunExercisePassesItsCheck(t *testing.T) {
+func TestABegunExercisePassesItsCheck_slow(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "lose-a-disk")
 	if _, _, err := quorumlab(t, "", "exercise", "new", dir); err != nil {
 		t.Fatal(err)

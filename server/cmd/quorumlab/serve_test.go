@@ -21,7 +21,7 @@ import (
 
 // A server that is told to stop answers those whose runs it judges, and ends
 // without an error.
-func TestStopping(t *testing.T) {
+func TestStopping_slow(t *testing.T) {
 	judging := make(chan struct{})
 	judge := func(ctx context.Context, _ string, _ func() (*recording.Recording, error)) (any, error) {
 		close(judging)
@@ -66,7 +66,7 @@ func TestStopping(t *testing.T) {
 }
 
 // Files that nobody would read, or not as they are meant, are named.
-func TestFilesAsAuthorsSaveThem(t *testing.T) {
+func TestFilesAsAuthorsSaveThem_slow(t *testing.T) {
 	const lesson = "lessons/our-backups/lesson.md"
 	text, err := os.ReadFile(filepath.Join(ownDir, lesson))
 	if err != nil {
