@@ -26,7 +26,7 @@ export function watchControls(): void {
 
   const works = (control: Element): boolean => {
     const { form, type, name } = control as Partial<HTMLInputElement>;
-    const submitted = form?.querySelector("button:not([type]), [type=submit]");
+    const submitted = [...(form?.elements ?? [])].some((field) => field.matches("button:not([type]), [type=submit]"));
     if (submitted && (type === "submit" || (type !== "button" && name !== ""))) {
       return true;
     }

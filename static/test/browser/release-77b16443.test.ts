@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { readArchive } from "../../src/page/share/archive.ts";
 import { eventsOf, Samples } from "./samples.ts";
 import { site, Visit } from "./visit.ts";
-import { ignoreComplaints, verified, WorkshopServer } from "./workshop.ts";
+import { ignoreComplaints, savedRun, verified, WorkshopServer } from "./workshop.ts";
 
 const DATABASE = "server/class/testdata/77b16443/class.sqlite";
 const LEARNER_FOUR = "/join/ejfkfcbvsms5aprbansuoflt3t";
@@ -35,7 +35,8 @@ test("a profile has its progress, its last debrief and its unfinished exercise",
   await samples.assertProgress();
   await assertOnCallHistory();
   await press("Reopen the debrief of incident 4711");
-  await page.getByRole("heading", { name: /^Resolved 4 of 4/ }).waitFor();
+  await page.getByRole("heading", { name: /^Not resolved 0 of 4/ }).waitFor();
+  await page.locator('[data-finding="paged"]').waitFor();
 
   await page.goto(`${site}/lessons/put-and-get/`);
   await press("Continue");
@@ -66,5 +67,6 @@ test("a run that waits in the outbox is sent, and earns its points", async (t) =
     .waitFor();
   const waiting = () => Object.keys(localStorage).some((name) => name.startsWith("quorumlab.class.outbox."));
   await visit.until("an empty outbox", async () => !(await page.evaluate(waiting)));
-  ignoreComplaints(visit);
+  assert.equal((await savedRun(page, "kill-the-leader"))?.inputs.length, 4);
+  ignoreComplaints(visit, "status of 409"); // the database is older than the run, so the page sends all of it again
 });

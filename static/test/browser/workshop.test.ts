@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync } from "node:zlib";
@@ -70,8 +70,7 @@ test("over plain HTTP, a form from another origin is refused", async (t) => {
 });
 
 test("a workshop that an earlier release has begun goes on in that release's lab, with its own exercise", async () => {
-  const [release] = readdirSync("server/released").filter((name) => /^[0-9a-f]{7}$/.test(name));
-  const folder = join("server/released", release ?? "");
+  const folder = "server/released/9c589c7";
   const { lab } = JSON.parse(readFileSync(join(folder, "release.json"), "utf8")) as {
     readonly lab: { readonly sha256: string };
   };
