@@ -25,7 +25,7 @@ test("an incident survives a reload, and its debrief rewinds, branches and compa
   await page.getByText("Find out which members respond").waitFor();
   await page.getByLabel("Cause", { exact: true }).selectOption(CAUSE);
   await press("Resolve");
-  await page.getByText("Your diagnosis is saved, and").waitFor();
+  await page.locator(".incident-feedback", { hasText: "Your diagnosis is saved, and" }).waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
 
   await repair(page);

@@ -17,7 +17,7 @@ test("an incident hides its cause until it is repaired, and then has a postmorte
   await page.goto(`${server.url}/on-call/?cause=${CAUSE}`);
   await page.getByLabel("Cause", { exact: true }).selectOption(CAUSE);
   await press("Resolve");
-  await page.getByText("Your diagnosis is saved, and").waitFor();
+  await page.locator(".incident-feedback", { hasText: "Your diagnosis is saved, and" }).waitFor();
   assert.deepEqual(await page.getByRole("tab").allInnerTexts(), ["Terminal", "Logs"]);
   await page.getByRole("tab", { name: "Logs" }).click();
   await page.locator(".log-time").first().press("Enter");

@@ -14,7 +14,7 @@ test(`a link of release ${FIRST_RELEASE} shows its run at its instant`, async ()
   const samples = new Samples(visit, FIRST_RELEASE);
   const page = await visit.open();
   await page.goto(`${site}${samples.read("link.txt").toString().trim()}&at=12000000`);
-  await page.getByText("Recorded with the lab release of December 2026").waitFor();
+  await page.getByText("Recorded with lab version 20261217.1203").waitFor();
   await visit.until("the instant", async () => Math.abs((await visit.instant()) - 12_000) < 1);
   const events = await samples.exportedEvents();
   assert.ok(events.length > 100, `${events.length} events`);
