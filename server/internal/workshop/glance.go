@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// When somebody needs a look. Browsers tell of an open exercise every half a minute.
+// When the board shows a learner as away or stuck. A browser reports an open exercise every 30 seconds.
 const (
 	AwayAfter   = 3 * time.Minute
 	SilentAfter = 5 * time.Minute // without an input

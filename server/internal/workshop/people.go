@@ -2,7 +2,7 @@ package workshop
 
 import "quorumlab/server/class/sheet"
 
-// MaxName is how many letters a name has at most.
+// MaxName is the longest name, in characters.
 const MaxName = 80
 
 // CleanName normalizes a typed name to one line, and rejects one that is empty or too long.

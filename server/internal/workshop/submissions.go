@@ -36,10 +36,10 @@ func LabOf(submission []byte) string {
 	return run.Lab
 }
 
-// MaxTries is how many runs of one exercise somebody may hand in.
+// MaxTries is how many runs of one exercise a learner can submit.
 const MaxTries = 500
 
-// The states of what was handed in.
+// States of a submission.
 const (
 	StateWaiting = "waiting" // to be replayed
 	StateJudged  = "judged"
@@ -68,7 +68,7 @@ var ErrTries = fmt.Errorf("you can submit at most %d runs of an exercise", MaxTr
 type Upload struct {
 	Learner, Exercise, Attempt string
 	Packed                     []byte
-	Sha256, Lab, Trace         string
+	SHA256, Lab, Trace         string
 	Deeds, Pauses              string // for finding identical runs
 	Help                       []string
 	Unfinished                 bool
@@ -80,7 +80,7 @@ func NewRawUpload(learner, exercise string, text []byte) (*Upload, error) {
 	packed, err := Compress(text)
 	sum := Hash(string(text))
 	return &Upload{
-		Learner: learner, Exercise: exercise, Packed: packed, Sha256: sum, Trace: sum, Lab: LabOf(text),
+		Learner: learner, Exercise: exercise, Packed: packed, SHA256: sum, Trace: sum, Lab: LabOf(text),
 		Handicap: scriptHandicap,
 	}, err
 }

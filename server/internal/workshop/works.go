@@ -10,7 +10,7 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// MaxWorks is how often somebody may begin an exercise.
+// MaxWorks is how often a learner can start an exercise.
 const MaxWorks = 1000
 
 // MaxBegunBytes limits the recording without inputs that starts a saved or presented run.
@@ -43,7 +43,7 @@ type News struct {
 	Superseded bool `json:"superseded,omitempty"` // another device continued instead: store the run, but do not resume it
 }
 
-// Errors of news.
+// Reasons why an update of a run is refused.
 var (
 	ErrDevice     = errors.New("you continued this exercise on another device")
 	ErrDiverged   = errors.New("the server has other inputs for this run. Upload it under a new ID")
@@ -54,7 +54,7 @@ var (
 	ErrInvalidUpdate = errors.New("this is not a valid update of a run")
 )
 
-// Check refuses what no browser of ours says.
+// Check rejects an update that is malformed or exceeds the limits of a recording.
 func (n *News) Check() error {
 	for _, input := range n.Inputs {
 		var one recording.Input

@@ -70,7 +70,7 @@ func (s *Store) insertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 		ID: workshop.NewID(), Learner: run.Learner, Exercise: run.Exercise, State: workshop.StateWaiting,
 	}
 	err := tx.QueryRow(`UPDATE submissions SET unfinished = unfinished * ? WHERE learner = ? AND exercise = ? AND sha256 = ?
-		RETURNING id, state, passed, points, most, verdict`, bit(run.Unfinished), run.Learner, run.Exercise, run.Sha256).
+		RETURNING id, state, passed, points, most, verdict`, bit(run.Unfinished), run.Learner, run.Exercise, run.SHA256).
 		Scan(&one.ID, &one.State, &one.Passed, &one.Points, &one.Most, &one.Verdict)
 	if !errors.Is(err, sql.ErrNoRows) {
 		return one, err
@@ -90,7 +90,7 @@ func (s *Store) insertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 	_, err = tx.Exec(`INSERT INTO submissions (id, learner, exercise, sent, sha256, recording, state, deeds, unfinished,
 		attempt, trace, pauses, lab, ready_at, handicap, passed, points, most, verdict)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, '')`,
-		one.ID, run.Learner, run.Exercise, sent, run.Sha256, run.Packed, workshop.StateWaiting, run.Deeds, bit(run.Unfinished),
+		one.ID, run.Learner, run.Exercise, sent, run.SHA256, run.Packed, workshop.StateWaiting, run.Deeds, bit(run.Unfinished),
 		run.Attempt, run.Trace, run.Pauses, run.Lab, s.micros(), run.Handicap.Microseconds())
 	if err == nil {
 		err = s.enqueue(tx, run.Learner)

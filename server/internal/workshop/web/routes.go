@@ -8,15 +8,15 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// route is an address of workshops.
+// route is an endpoint, with the role that is checked before its handler runs.
 type route struct {
 	method, path string
 	may          workshop.Role
 	handler      func(*call) error
 }
 
-// routes are all of them. Tests ask for each as everybody, and hold the API's description
-// to those below /api/.
+// routes lists every endpoint. Tests fail unless roles_test.go has a row for each, and server/openapi.yaml describes
+// those under /api/.
 var routes = []route{
 	{"GET", "/class", workshop.RoleAnybody, func(c *call) error { return c.Redirect(http.StatusSeeOther, "/class/") }},
 	{"GET", "/class/", workshop.RoleAnybody, (*call).showHome},
