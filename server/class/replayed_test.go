@@ -26,7 +26,7 @@ func TestTheServerGradesByReplay(t *testing.T) {
 		own, err := people[i].Own(t.Context(), run)
 		NoError(t, err)
 		if want == "open" {
-			replaceInInputs(own, "lab kill leader", "lab until leader")
+			replaceIn(own.Inputs[1:], "lab kill leader", "lab until leader")
 		}
 		NoError(t, people[i].HandIn(t.Context(), own))
 		until(t, "the run is graded", func() bool { return standing(t, people[i]) != "waiting" })
@@ -37,9 +37,11 @@ func TestTheServerGradesByReplay(t *testing.T) {
 	NoError(t, server.Stop())
 }
 
-func replaceInInputs(run *recording.Recording, old, new string) {
-	for i, input := range run.Inputs {
-		run.Inputs[i].Data = json.RawMessage(strings.ReplaceAll(string(input.Data), old, new))
+// replaceIn replaces text in some inputs. The first input of a run holds the exercise, with commands in its hints. The
+// server rejects a run without replaying it if that input differs, so a test of the replay must leave it out.
+func replaceIn(inputs []recording.Input, old, new string) {
+	for i, input := range inputs {
+		inputs[i].Data = json.RawMessage(strings.ReplaceAll(string(input.Data), old, new))
 	}
 }
 
@@ -55,16 +57,16 @@ func TestTamperedRunsAreReplayed_slow(t *testing.T) {
 	}
 	all := []deceit{
 		{"as it was", func(*recording.Recording) {}, "passed"},
-		{"nobody was killed", func(r *recording.Recording) { replaceInInputs(r, "lab kill leader", "lab until leader") }, "open"},
-		{"another value", func(r *recording.Recording) { replaceInInputs(r, "name Jane", "name John") }, "open"},
+		{"nobody was killed", func(r *recording.Recording) { replaceIn(r.Inputs[1:], "lab kill leader", "lab until leader") }, "open"},
+		{"another value", func(r *recording.Recording) { replaceIn(r.Inputs[1:], "name Jane", "name John") }, "open"},
 		{"cut short", func(r *recording.Recording) {
 			r.Inputs = r.Inputs[:len(r.Inputs)/2]
 			r.Ticks = r.Inputs[len(r.Inputs)-1].Tick
 		}, "open"},
 		{"nothing but a loop", func(r *recording.Recording) {
-			replaceInInputs(r, "etcdctl endpoint status -w table", "while :; do :; done")
+			replaceIn(r.Inputs[1:], "etcdctl endpoint status -w table", "while :; do :; done")
 		}, "open"},
-		{"easier conditions", func(r *recording.Recording) { replaceInInputs(r, " and not up(fallen)", "") }, "open"},
+		{"easier conditions", func(r *recording.Recording) { replaceIn(r.Inputs[:1], " and not up(fallen)", "") }, "open"},
 		{"another seed", func(r *recording.Recording) { r.Seed++ }, "none"},
 	}
 	for i := range times(t, "TAMPERED", "5") {
