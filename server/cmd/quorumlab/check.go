@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path"
 	"runtime"
 	"slices"
 	"strings"
@@ -418,10 +419,18 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 		}
 		if len(problems[i]) > 0 {
 			fmt.Fprintf(c.progress, "    repeat: %s exercise check --seeds 1 --first %d --attempt %s %s\n",
-				shellWord(os.Args[0]), problems[i][0].seed, shellWord(a.name), shellWord(a.exercise.Dir))
+				shellWord(os.Args[0]), problems[i][0].seed, shellWord(a.name), shellWord(sourceDir(a.exercise)))
 		}
 	}
 	return failed
+}
+
+// sourceDir returns the directory of an exercise. For a built-in one, it is relative to the root of the repository.
+func sourceDir(e *exercises.Exercise) string {
+	if builtIn, _ := exercises.Find(e.ID); builtIn == e {
+		return path.Join("exercises", e.Dir)
+	}
+	return e.Dir
 }
 
 // shellWord quotes text if a shell would not read it as one literal word.

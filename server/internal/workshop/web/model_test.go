@@ -56,14 +56,11 @@ const modelSettings = "title=Course&partial=1&late=35&hint-cost=15&due="
 func TestRandomTerm(t *testing.T) { randomTerms(t, 0, 1) }
 
 func TestRandomTerms_slow(t *testing.T) {
-	switch {
-	case os.Getenv("PROVE") != "":
-		randomTerms(t, 1, 300)
-	case OnPostgres: // a term costs four times as much, and the rules that it checks are the same
-		randomTerms(t, 1, 2)
-	default:
-		randomTerms(t, 1, 6)
+	terms := 6
+	if os.Getenv("PROVE") != "" {
+		terms = 300
 	}
+	randomTerms(t, 1, terms)
 }
 
 // randomTerms compares the server with the model, once for each seed in a half-open range.
