@@ -24,7 +24,10 @@ export default async function* report(events) {
     } else if (type === "test:fail" && data.nesting === 0) {
       const file = sources[wholeFile ? data.name : data.file] ?? "";
       const only = wholeFile ? "" : ` --name ${quote(exactly(data.name))}`;
-      lines.push(`FAILED ${wholeFile ? file : data.name}`, `    repeat: node static/test/run.mjs ${suite} ${file}${only}`);
+      lines.push(
+        `FAILED ${wholeFile ? file : data.name}`,
+        `    repeat: node static/test/run.mjs ${suite} ${file}${only}`,
+      );
     }
   }
   if (pattern !== undefined && !matched) {

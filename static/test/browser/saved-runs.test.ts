@@ -17,7 +17,7 @@ const MADE = "Recorded with lab version 20261217.1203";
 
 interface Config {
   lab: { url: string; sha256: string; bytes: number; compressed?: boolean };
-  labs?: { url: string; sha256: string; bytes: number; made: string }[];
+  labs?: { url: string; sha256: string; bytes: number; made: string; version?: string }[];
 }
 
 /**
