@@ -56,8 +56,17 @@ function schedule(): void {
   soon.port2.postMessage(null);
 }
 
+/** The hash of the lab that was requested last. */
+let wanted = "";
+
 function load(lab: LabSource): Promise<WebAssembly.Module> {
+  wanted = lab.sha256;
   return labModule(lab, (loaded, encoding) => {
+    // A page loads the current lab before it knows that its run needs an earlier one. Progress of that download
+    // would put a running page back into the loading state, for good.
+    if (lab.sha256 !== wanted || session !== undefined) {
+      return;
+    }
     post({ type: "progress", loaded, total: lab.bytes, encoding });
     images.came(loaded / lab.bytes);
   });
