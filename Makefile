@@ -105,7 +105,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 	GOOS=js GOARCH=wasm $(GO) build $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
-QUICK_STEPS := tools test-build lint-go lint-web test-go test-node test-exercises test-browser
+QUICK_STEPS := tools test-build lint-go lint-web test-exercises test-go test-node test-browser
 SLOW_STEPS  := tools test-build lint-hosts lint-api test-go test-postgres test-node test-exercises test-browser test-worker
 QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
