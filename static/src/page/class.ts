@@ -1,7 +1,7 @@
 /** The pages of workshops: boards follow what happens, and links are copied with one press. */
 
 import { bindThemeButton } from "./appearance.ts";
-import { onClick } from "./controls.ts";
+import { enable, onClick } from "./controls.ts";
 import { copier } from "./copying.ts";
 import { bindCatalog } from "./class/catalog.ts";
 import { bindWorkshop } from "./class/bind.ts";
@@ -45,6 +45,8 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-confirm
     form.addEventListener("submit", () => setMember(""));
   }
   if (new URL(form.action).pathname.endsWith("/my/leave")) {
-    void import("./class/signout.ts").then(({ warnOfUnsentWork }) => warnOfUnsentWork(form));
+    void import("./class/signout.ts")
+      .then(({ warnOfUnsentWork }) => warnOfUnsentWork(form))
+      .finally(() => form.querySelectorAll<HTMLElement>(":disabled").forEach(enable));
   }
 }

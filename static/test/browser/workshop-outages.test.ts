@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { test } from "node:test";
-import type { BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContext, BrowserContextOptions, Page, Route } from "playwright-core";
 import { newProfile } from "./chromium.ts";
 import { Visit } from "./visit.ts";
 import { createWorkshop, ignoreComplaints, joinWorkshop, savedRun, typeLines, WorkshopServer } from "./workshop.ts";
@@ -83,8 +83,14 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   const again = await eve.context.newPage();
   await again.route("**/api/v1/class/**", (route) => route.abort());
   await again.goto(`${base}/my/`);
-  await again.getByRole("button", { name: "Sign out" }).click();
+  const warningScript = new Promise<Route>((held) => void again.route(/\/signout-[^/]+\.js$/, held));
+  const signOut = again.getByRole("button", { name: "Sign out" });
+  await signOut.click();
+  const held = await warningScript;
+  assert.ok(await signOut.isDisabled(), "signing out waits for the warning about unsent work");
+  await held.continue();
   await again.getByText("Some of your work has not reached the server.").waitFor();
+  await signOut.click({ trial: true });
   await again.unrouteAll();
   await again.goto(`${base}/reference/`); // any page sends waiting work
 

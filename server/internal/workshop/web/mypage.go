@@ -151,7 +151,7 @@ func (c *call) leave() error {
 		}
 		return c.confirm(question{
 			Title: "Sign out of this workshop?", Yes: "Sign out", Cancel: "/my/?learner=" + c.who.Learner.EntryID(),
-			Text: text,
+			Text: text, AwaitsScript: true,
 		})
 	}
 	if err := c.Store.Leave(c.ctx(), c.session, c.who.Learner); err != nil {

@@ -114,6 +114,7 @@ func (c *call) saved(err error, page string) error {
 type question struct {
 	Title, Text, Yes string
 	Cancel           string // a page of the workshop, or a path if the request has no workshop
+	AwaitsScript     bool   // the button stays disabled until the page's script has had its chance to add a warning
 }
 
 // wantsConfirmation reports whether the form wants a confirmation first. Forms opt in, so that scripts written
