@@ -46,7 +46,7 @@ WORKER_NPM := server/worker/node_modules/.package-lock.json
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed \
         bench bench-ratio bench-grading bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-node test-browser test-worker test-exercises \
-        lint lint-go lint-web lint-api lint-hosts local site-builder server-packages FORCE
+        lint lint-go lint-web lint-api local site-builder server-packages FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -106,7 +106,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
 QUICK_STEPS := tools test-build lint-go lint-web test-exercises test-go test-node test-browser
-SLOW_STEPS  := tools test-build lint-hosts lint-api test-go test-postgres test-node test-exercises test-browser test-worker
+SLOW_STEPS  := tools test-build lint-go lint-api test-go test-postgres test-node test-exercises test-browser test-worker
 QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
@@ -131,7 +131,7 @@ GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
 GO_TEST := GOGC=400 $(GO) run ./internal/cmd/gotest -p $(JOBS) -vet=off -timeout 30m
 # The go command starts packages in the given order, and a long one must not start last.
-GO_PACKAGES := ./lab ./server/transcript ./server/cmd/quorumlab ./...
+GO_PACKAGES := ./lab ./server/transcript ./server/cmd/quorumlab ./server/labs ./server/judge ./...
 
 test-go: test-build  ## Run the Go tests
 	$(GO_TEST) $(GO_LEVEL_$(LEVEL)) $(GO_PACKAGES)
@@ -190,17 +190,20 @@ player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
 native:          ## Build the fastest exercise player, for --player 'dist/native.test -test.run=TestPlayer'
 	$(GO) test -c -vet=off -o dist/native.test ./wasm
 
-lint: lint-go lint-web lint-hosts lint-api  ## Run all static checks
+lint: lint-go lint-web lint-api  ## Run all static checks
 
+# staticcheck first analyzes every dependency, which takes minutes.
 lint-go:         ## Run gofmt, vet and staticcheck
+ifneq ($(LEVEL),slow)
 	@unformatted=$$($(GOFMT) -l $(GO_DIRS)) && test -z "$$unformatted" || { echo "FAIL gofmt:" $$unformatted; exit 1; }
 	GOGC=400 $(GO) vet ./...
+endif
+ifneq ($(LEVEL),quick)
 	GOGC=400 $(GO) tool staticcheck ./...
-
-lint-hosts:      ## Run vet on the code that builds only for WebAssembly, and on the release tool
 	GOOS=wasip1 GOARCH=wasm $(GO) vet $(LAB_FLAGS) ./wasm
 	GOOS=js GOARCH=wasm $(GO) vet $(WASM_FLAGS) ./server/worker
 	cd server/cmd/release && $(GO) vet .
+endif
 
 lint-api:        ## Compare the exported Go API with every release
 	@GO='$(GO)' .ci/check-api

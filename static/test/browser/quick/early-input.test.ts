@@ -37,7 +37,7 @@ async function openSlowly(path: string) {
 // Visit checks every page of every test before its modules run, which includes the workshop pages. These tests follow
 // each kind of page further. The selector appears when the page's last script has run.
 const pages = {
-  "/": ".stage-svg .member",
+  "/": ".stage-svg",
   "/lessons/upgrades/": "[data-runbook] textarea",
   "/lab/": ".xterm",
   "/exercises/": "#catalog-count:not(:empty)",
