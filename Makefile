@@ -131,7 +131,10 @@ GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
 GO_TEST := GOGC=400 $(GO) run ./internal/cmd/gotest -p $(JOBS) -vet=off -timeout 30m
 # The go command starts packages in the given order, and a long one must not start last.
-GO_PACKAGES := ./lab ./server/transcript ./server/cmd/quorumlab ./server/labs ./server/judge ./...
+GO_PACKAGES = ./lab ./server/transcript ./server/cmd/quorumlab ./server/labs ./server/judge ./...
+ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
+GO_PACKAGES = $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
+endif
 
 test-go: test-build  ## Run the Go tests
 	$(GO_TEST) $(GO_LEVEL_$(LEVEL)) $(GO_PACKAGES)
