@@ -80,6 +80,8 @@ class Bench {
   private readonly offered = signal<Found | null>(null);
   /** The first run is shown. It would replace an exercise that was started earlier. */
   private readonly arrived = signal(false);
+  /** Counts started exercises. Input that waits for the lab is not meant for one that starts later. */
+  private exercisesStarted = 0;
   /** The world that the page begins with, and again when the learner starts over. */
   private choice: Choice;
   private readonly furnishings: readonly (() => void)[];
@@ -235,6 +237,10 @@ class Bench {
   private start(fresh: Fresh): void {
     this.offered.value = null;
     this.playback?.stop();
+    if (fresh.exercise !== undefined && this.arrived.value) {
+      this.exercisesStarted++;
+      this.dock.terminal?.stop();
+    }
     const earlier = this.lab.journal.recording();
     const again = this.list !== null && fresh.exercise !== undefined && earlier?.exercise?.id === fresh.exercise.id;
     if (again && this.lab.archive.value === null && !this.keeper.isGuest(earlier)) {
@@ -306,7 +312,11 @@ class Bench {
     showTab("lab");
     this.dock.show(1);
     this.playback?.stop();
+    const started = this.exercisesStarted;
     const [runner] = await Promise.all([this.runner(), this.worlds.ready()]);
+    if (started !== this.exercisesStarted) {
+      return { output: "", whole: false };
+    }
     if (!this.lab.playing.value) {
       this.lab.play();
     }

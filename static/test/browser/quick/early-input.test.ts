@@ -72,10 +72,18 @@ test("a shortcut before any module, and a start before the lab, take effect", as
   await page.locator(".search[open]").waitFor();
   await page.keyboard.press("Escape");
 
+  await page
+    .getByRole("button", { name: /^Run: lab kill/ })
+    .first()
+    .click();
   await start.click();
   await page.locator(".task.is-running").waitFor();
   await lab.releaseAll();
   await page.locator(".exercise-now", { hasText: "The leader is down" }).waitFor();
+  await visit.prompt();
+  await visit.type("echo first command");
+  await visit.shows("first command");
+  assert.doesNotMatch((await visit.lines()).join("\n"), /\$ lab kill/, "an earlier Run click entered the exercise");
 });
 
 test("what is typed while the search loads is its query", async () => {
