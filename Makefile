@@ -106,7 +106,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
 QUICK_STEPS := tools test-build lint-go lint-web test-exercises test-go test-node test-browser
-SLOW_STEPS  := tools test-build lint-go lint-api test-go test-postgres test-node test-exercises test-browser test-worker
+SLOW_STEPS  := tools test-build lint-go lint-api test-exercises test-go test-postgres test-node test-browser test-worker
 QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
@@ -125,7 +125,7 @@ test-slow:       ## Run only what `make test-all` adds to `make test`
 
 # The quick tests use the binary of `make run`. The others also need the static site and the Worker.
 test-build: $(STATIC_NPM)
-	@$(MAKE) -s -j$(JOBS) $(if $(filter quick,$(LEVEL)),local,QUICK=1 LIMITS=1 build worker) native player dist/probe.wasm
+	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker) native player dist/probe.wasm
 
 GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
@@ -211,7 +211,7 @@ endif
 lint-api:        ## Compare the exported Go API with every release
 	@GO='$(GO)' .ci/check-api
 
-lint-web: $(STATIC_NPM)  ## Run tsc, and Biome on files created after c7c4cfd
+lint-web: $(STATIC_NPM)  ## Run tsc, and Biome on files created after release 20261224.1534
 	@.ci/biome
 	@for config in $$(find static -name tsconfig.json -not -path '*/node_modules/*'); do \
 	  echo "tsc -p $$config"; static/node_modules/.bin/tsc --noEmit -p $$config || exit 1; done
@@ -233,11 +233,11 @@ bench: build $(STATIC_NPM)  ## Measure simulation speed, frame times and page lo
 bench-grading: dist/lab.wasm $(STATIC_NPM)  ## Compare the grading engines in runs per CPU-second
 	@$(GO) run ./server/cmd/benchgrading
 
-bench-ratio: dist/lab.wasm $(STATIC_NPM)  ## Measure the lab's speed in V8 relative to release c7c4cfd
+bench-ratio: dist/lab.wasm $(STATIC_NPM)  ## Measure the lab's speed in V8 relative to release 20261224.1534
 	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
 	@node dist/compare.js dist/lab.wasm server/released/c7c4cfd/lab.wasm.br
 
-bench-class: build  ## Load-test workshop servers (ONLY=single|scale|fleet; BASELINE=FILE compares with a c7c4cfd binary)
+bench-class: build  ## Load-test workshop servers (ONLY=single|scale|fleet; BASELINE=FILE compares with a 20261224.1534 binary)
 	$(GO) run ./server/cmd/benchclass $(if $(ONLY),-only '$(ONLY)') $(if $(BASELINE),-baseline '$(BASELINE)')
 
 shots: build $(STATIC_NPM)  ## Save screenshots of every page and panel in dist/shots (SCENES="lesson dark 360")

@@ -15,6 +15,8 @@ tests:
 	@echo 'FAILED TestOne'; echo '    repeat: go test -run One'; seq 100; exit 1
 other:
 	@seq 100; echo 'no such file' >&2; exit 2
+interrupted:
+	@kill -INT $$STEPS_PID
 test-build:
 	@exit 1
 `
@@ -43,5 +45,10 @@ func TestSummaryOfMakeTest(t *testing.T) {
 				t.Errorf("%s: %v, want %q in:\n%s", steps, err, want, summary)
 			}
 		}
+	}
+	cmd := exec.Command("bash", "-c", "export STEPS_PID=$$\n"+string(script), "steps", "quick-interrupted", "quick-good")
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "MAKEFLAGS=")
+	if out, err := cmd.CombinedOutput(); err == nil || !strings.HasSuffix(string(out), "during quick-interrupted.\n") {
+		t.Errorf("after SIGINT: %v\n%s", err, out)
 	}
 }

@@ -208,11 +208,21 @@ function bench() {
   return 0;
 }
 
-const { values: options, positionals } = parseArgs({ options: { name: { type: "string" } }, allowPositionals: true });
-const [what, ...names] = positionals;
 const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging };
-if (jobs[what] === undefined) {
-  console.error(`expected ${Object.keys(jobs).join(", ")}, not ${what}`);
+
+function parseCommandLine() {
+  try {
+    const { values, positionals } = parseArgs({ options: { name: { type: "string" } }, allowPositionals: true });
+    RegExp(values.name ?? ""); // throws if it is invalid
+    if (jobs[positionals[0]] !== undefined) {
+      return [values, ...positionals];
+    }
+  } catch (error) {
+    console.error(error.message.split(". ")[0]);
+  }
+  console.error(`usage: node static/test/run.mjs ${Object.keys(jobs).join("|")} [FILE...] [--name REGEXP]`);
   process.exit(2);
 }
+
+const [options, what, ...names] = parseCommandLine();
 process.exit(await jobs[what](names));

@@ -132,7 +132,7 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 	cmd.Flags().BoolVar(&confirm, "confirm", false,
 		"if a run fails with --player, repeat it without the player and use that result")
 	cmd.Flags().StringArrayVar(&c.only, "attempt", nil,
-		"run only the attempt with this `NAME`, such as solution or wrong/too-early (repeatable)")
+		"run only the attempts with this `NAME`, such as solution, wrong/too-early or EXERCISE:solution (repeatable)")
 	cmd.Flags().StringVar(&keep, "keep", "",
 		"save results in `FILE`, one line per run, and skip the runs that it already lists")
 	return cmd
@@ -214,13 +214,19 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 // onlyNamed returns the attempts with one of the names, or all of them if there are no names.
 func onlyNamed(list []attempt, names []string) ([]attempt, error) {
 	for _, name := range names {
-		if !slices.ContainsFunc(list, func(a attempt) bool { return a.name == name }) {
+		if !slices.ContainsFunc(list, func(a attempt) bool { return a.isNamed(name) }) {
 			return nil, fmt.Errorf(`--attempt: no attempt is named %q; expected solution, "empty attempt", `+
 				"alternatives/NAME or wrong/NAME, without .sh", name)
 		}
 	}
-	return slices.DeleteFunc(list, func(a attempt) bool { return len(names) > 0 && !slices.Contains(names, a.name) }), nil
+	other := func(a attempt) bool { return len(names) > 0 && !slices.ContainsFunc(names, a.isNamed) }
+	return slices.DeleteFunc(list, other), nil
 }
+
+// fullName also names the exercise, because the directory of an incident's cause includes its pairs with other causes.
+func (a *attempt) fullName() string { return a.exercise.ID + ":" + a.name }
+
+func (a *attempt) isNamed(name string) bool { return name == a.name || name == a.fullName() }
 
 // try runs every attempt with every seed, several at a time, but for those
 // that are kept.
@@ -419,7 +425,7 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 		}
 		if len(problems[i]) > 0 {
 			fmt.Fprintf(c.progress, "    repeat: %s exercise check --seeds 1 --first %d --attempt %s %s\n",
-				shellWord(os.Args[0]), problems[i][0].seed, shellWord(a.name), shellWord(sourceDir(a.exercise)))
+				shellWord(os.Args[0]), problems[i][0].seed, shellWord(a.fullName()), shellWord(sourceDir(a.exercise)))
 		}
 	}
 	return failed

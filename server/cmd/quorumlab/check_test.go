@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,8 +39,8 @@ func TestCheckReportsWhenTheLabRefutesAPlayer(t *testing.T) {
 func TestCheckSaysHowToRepeatAConfirmedFailure(t *testing.T) {
 	out, err := checkSolution(t, &refusing{err: errors.New("the lab's problem")})
 	for _, want := range []string{
-		"seed 3: the lab's problem\n", " exercise check --seeds 1 --first 3 --attempt solution exercises/put-and-get\n",
-		"0 passed, 1 failed\n",
+		"seed 3: the lab's problem\n", "0 passed, 1 failed\n",
+		" exercise check --seeds 1 --first 3 --attempt put-and-get:solution exercises/put-and-get\n",
 	} {
 		if err == nil || !strings.Contains(out, want) || strings.Contains(out, "NOTE") {
 			t.Errorf("%v, want %q in:\n%s", err, want, out)
@@ -47,11 +48,18 @@ func TestCheckSaysHowToRepeatAConfirmedFailure(t *testing.T) {
 	}
 }
 
-func TestCheckRejectsFlagsThatSelectNothing(t *testing.T) {
+func TestCheckValidatesAttemptAndConfirm(t *testing.T) {
 	if _, _, err := quorumlab(t, "", "exercise", "check", "--confirm"); err == nil || !strings.Contains(err.Error(), "--player") {
 		t.Errorf("--confirm without a player: %v", err)
 	}
-	_, err := onlyNamed([]attempt{{name: "solution"}}, []string{"solution", "wrong/typo"})
+	list := []attempt{
+		{name: "solution", exercise: &exercises.Exercise{ID: "a"}},
+		{name: "solution", exercise: &exercises.Exercise{ID: "a+b"}},
+	}
+	if one, err := onlyNamed(slices.Clone(list), []string{"a:solution"}); err != nil || !slices.Equal(one, list[:1]) {
+		t.Errorf("a:solution selects %v: %v", one, err)
+	}
+	_, err := onlyNamed(list, []string{"solution", "wrong/typo"})
 	if err == nil || !strings.Contains(err.Error(), `no attempt is named "wrong/typo"`) {
 		t.Errorf("an unknown attempt: %v", err)
 	}
