@@ -5,9 +5,11 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { get } from "node:http";
+import { buffer } from "node:stream/consumers";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { gunzipSync } from "node:zlib";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
 
 const here = fileURLToPath(new URL("..", import.meta.url));
 const list = JSON.parse(readFileSync(new URL("../../site/dist/site.json", import.meta.url), "utf8"));
@@ -60,6 +62,18 @@ function ready(child) {
   });
 }
 
+/**
+ * Downloads a large file on a connection of its own, and decodes it afterwards. fetch stops reading while it decodes,
+ * and on a busy machine the server then closes the connection as idle before its last bytes are read.
+ */
+async function download(url, accepts) {
+  const options = { agent: false, headers: { "accept-encoding": accepts } };
+  const response = await new Promise((resolve, reject) => get(url, options, resolve).on("error", reject));
+  const body = await buffer(response);
+  const decode = { br: brotliDecompressSync, gzip: gunzipSync }[response.headers["content-encoding"]];
+  return { headers: response.headers, body: decode?.(body) ?? body };
+}
+
 function secure(response, what, frame = "DENY") {
   assert.match(response.headers.get("content-security-policy") ?? "", /default-src 'none'.*'wasm-unsafe-eval'/, what);
   assert.equal(response.headers.get("x-content-type-options"), "nosniff", what);
@@ -87,11 +101,10 @@ test("a lesson", async () => {
 
 for (const accepts of ["br", "gzip", "identity"]) {
   test(`lab.wasm is whole and kept for ever, for who reads ${accepts}`, async () => {
-    const response = await fetch(origin + list.lab.path, { headers: { "accept-encoding": accepts } });
-    assert.equal(response.headers.get("content-type"), "application/wasm");
-    assert.equal(response.headers.get("content-encoding") ?? "identity", accepts);
-    assert.match(response.headers.get("cache-control"), /max-age=31536000, immutable/);
-    const wasm = Buffer.from(await response.arrayBuffer());
+    const { headers, body: wasm } = await download(origin + list.lab.path, accepts);
+    assert.equal(headers["content-type"], "application/wasm");
+    assert.equal(headers["content-encoding"] ?? "identity", accepts);
+    assert.match(headers["cache-control"], /max-age=31536000, immutable/);
     assert.equal(createHash("sha256").update(wasm).digest("hex"), list.lab.sha256);
   });
 }
@@ -100,13 +113,13 @@ test("the lab is available in brotli, and a HEAD request says so", async () => {
   const url = `${origin}${list.lab.path}.br`;
   const headers = { "accept-encoding": "br" }; // wrangler dev re-encodes to the first encoding in this list.
   assert.equal((await fetch(url, { method: "HEAD", headers })).headers.get("content-encoding"), "br");
-  const wasm = Buffer.from(await (await fetch(url, { headers })).arrayBuffer());
+  const { body: wasm } = await download(url, "br");
   assert.equal(createHash("sha256").update(wasm).digest("hex"), list.lab.sha256);
 });
 
 test("the lab and the images are available as .gz files", async () => {
   for (const { path, sha256 } of [list.lab, list.files.find((file) => file.path.startsWith("/assets/image-"))]) {
-    const wasm = gunzipSync(await (await fetch(`${origin}${path}.gz`)).arrayBuffer());
+    const wasm = gunzipSync((await download(`${origin}${path}.gz`, "identity")).body);
     assert.equal(createHash("sha256").update(wasm).digest("hex"), sha256, path);
   }
 });
