@@ -31,10 +31,7 @@ var mix = []string{
 	"cka-drain", "cka-restore", "cka-etcd-member", "one-control-plane-down",
 }
 
-const (
-	memoryLimit = 256 << 20
-	target      = 2.5
-)
+const memoryLimit = 256 << 20
 
 func main() {
 	rounds := flag.Int("rounds", 1, "how often to grade each run")
@@ -84,7 +81,7 @@ func main() {
 	}
 	n := float64(len(runs))
 	fmt.Printf("\n"+row, "Runs per CPU-second", n/wazeroTotal, n/nodeTotal, wazeroTotal/nodeTotal)
-	fmt.Printf("The target ratio is %.1f. All results were identical.\n", target)
+	fmt.Println("All results were identical.")
 }
 
 // solve types an exercise's solution, with the thinking time spread between its lines.

@@ -92,7 +92,8 @@ test("a run in an unreleased lab survives a backup, a restore and an update", as
 
   await instructor.getByRole("link", { name: "Grades" }).click();
   await instructor.locator(".grades td a").click();
-  await instructor.getByRole("link", { name: "Watch the run" }).click();
+  // If the learner paused for long enough, the unfinished run was graded too.
+  await instructor.getByText("Best run.").locator("..").getByRole("link", { name: "Watch the run" }).click();
   await visit.showsInput("etcdctl put name Jane");
   ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE");
 });
