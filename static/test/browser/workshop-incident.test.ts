@@ -48,7 +48,7 @@ test("a workshop's incident moves to another device, follows the rules, and open
 
   await instructor.getByRole("link", { name: "Grades" }).click();
   await instructor.locator(".grades td a").click();
-  await instructor.getByRole("link", { name: "Watch the run" }).click();
+  await instructor.getByRole("link", { name: "Watch the run" }).first().click(); // the latest; a pause is graded too
   assert.equal(await instructor.locator(".findings").textContent(), findings);
   ignoreComplaints(visit);
 });
