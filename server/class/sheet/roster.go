@@ -35,6 +35,7 @@ type Entry struct {
 	Key   string // the same in the next list: id number, login or e-mail, else the name; lower case
 	Email string
 	LMS   map[string]string // what the list has in the columns FirstName to Section; nothing is empty
+	Group string            // the tutorial group, section or team, if the list has one
 }
 
 // Remark is about a line of a file.

@@ -19,6 +19,28 @@ func IsInvalid(err error) bool {
 	return ok
 }
 
+// fieldError is an error about one field of a form.
+type fieldError struct {
+	error
+	field string
+}
+
+func (e fieldError) Unwrap() error { return e.error }
+
+// InField names the form field that an error is about. It returns nil for nil.
+func InField(field string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fieldError{err, field}
+}
+
+// FieldOf returns the field from the outermost [InField], or "".
+func FieldOf(err error) string {
+	found, _ := errors.AsType[fieldError](err)
+	return found.field
+}
+
 // IgnoreNone returns nil for [ErrNone], and any other error unchanged.
 func IgnoreNone(err error) error {
 	if errors.Is(err, ErrNone) {
