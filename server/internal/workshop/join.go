@@ -10,10 +10,10 @@ import (
 // Errors of joining.
 var (
 	ErrFull  = Invalid("a workshop can have at most %d people", MaxLearners)
-	ErrTaken = Invalid("someone with this name has already joined. If that was you, use your personal link, " +
-		"or ask your instructor for a new one. Otherwise, add an initial to your name")
-	ErrNamesakes = Invalid("several people on the roster have this name. " +
-		"Enter your email address or student ID as it is on the roster, or use your personal link")
+	ErrTaken = InField("name", Invalid("someone with this name has already joined. If that was you, use your personal link, "+
+		"or ask your instructor for a new one. Otherwise, add an initial to your name"))
+	ErrNamesakes = InField("identifier", Invalid("several people on the roster have this name. "+
+		"Enter your email address or student ID as it is on the roster, or use your personal link"))
 )
 
 // SimilarNameError is returned when the learner must say whether they are the person with this name.

@@ -35,7 +35,7 @@ const (
 	MaxReason = 500
 )
 
-var errPoints = Invalid("points must be a number from 0 to %d, with at most two decimals", maxPoints)
+var errPoints = InField("points", Invalid("points must be a number from 0 to %d, with at most two decimals", maxPoints))
 
 var decimal = regexp.MustCompile(`^(\d{0,5})(?:[.,](\d{1,2}))?$`)
 
@@ -60,9 +60,9 @@ func (m *Mark) Check() error {
 	case m.Points < -1 || m.Points > maxPoints || m.Hundredths < 0 || m.Hundredths > 99 || m.Value() > maxPoints:
 		return errPoints
 	case m.Reason == "" && m.Points >= 0:
-		return Invalid("enter a reason. The learner sees it with the grade")
+		return InField("reason", Invalid("enter a reason. The learner sees it with the grade"))
 	case utf8.RuneCountInString(m.Reason) > MaxReason:
-		return Invalid("a reason can have at most %d characters", MaxReason)
+		return InField("reason", Invalid("a reason can have at most %d characters", MaxReason))
 	}
 	return nil
 }

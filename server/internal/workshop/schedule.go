@@ -96,11 +96,11 @@ func (w *Workshop) Share(came, due time.Time) float64 {
 func checkDates(opens, due, closes time.Time) error {
 	switch {
 	case !due.IsZero() && !due.After(opens):
-		return Invalid("the due date must be after the opening date")
+		return InField("due", Invalid("the due date must be after the opening date"))
 	case !closes.IsZero() && !closes.After(opens):
-		return Invalid("the closing date must be after the opening date")
+		return InField("closes", Invalid("the closing date must be after the opening date"))
 	case !closes.IsZero() && closes.Before(due):
-		return Invalid("the closing date must not be before the due date")
+		return InField("closes", Invalid("the closing date must not be before the due date"))
 	}
 	return nil
 }

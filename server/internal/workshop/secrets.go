@@ -55,4 +55,4 @@ func CleanCode(typed string) string {
 const MinPassword = 10
 
 // ErrShortPassword rejects a password with fewer than [MinPassword] characters.
-var ErrShortPassword = Invalid("a password must have at least %d characters", MinPassword)
+var ErrShortPassword = InField("password", Invalid("a password must have at least %d characters", MinPassword))

@@ -28,13 +28,15 @@ func (w *Workshop) Section(id string) *Section {
 // Check validates a section's dates within a workshop, and normalizes its title.
 func (s *Section) Check(w *Workshop) (err error) {
 	if s.Title, err = CleanName(s.Title); err != nil {
-		return fmt.Errorf("section name: %w", err)
+		return InField("title", fmt.Errorf("section name: %w", err))
 	}
 	if err := checkDates(s.Opens, s.Due, s.Closes); err != nil {
 		return err
 	}
 	if last := latest(s.Opens, latest(s.Due, s.Closes)); !w.Closes.IsZero() && last.After(w.Closes) {
-		return Invalid("the workshop closes earlier, on %s. Change that date in Settings first", FormatDate(w.Closes))
+		field := map[time.Time]string{s.Opens: "opens", s.Due: "due", s.Closes: "closes"}[last]
+		return InField(field,
+			Invalid("the workshop closes earlier, on %s. Change that date in Settings first", FormatDate(w.Closes)))
 	}
 	return nil
 }

@@ -54,13 +54,13 @@ func (r *Rules) Numbers() []NumberSetting {
 
 // OutOfRange returns the error for a value that the setting does not allow.
 func (n NumberSetting) OutOfRange() error {
-	return Invalid("%s must be a whole number from 0 to %d", n.label, n.Max)
+	return InField(n.Field, Invalid("%s must be a whole number from 0 to %d", n.label, n.Max))
 }
 
 // Check validates the rules and normalizes the title.
 func (r *Rules) Check() (err error) {
 	if r.Title, err = CleanName(r.Title); err != nil {
-		return fmt.Errorf("workshop name: %w", err)
+		return InField("title", fmt.Errorf("workshop name: %w", err))
 	}
 	for _, n := range r.Numbers() {
 		if *n.Value < 0 || *n.Value > n.Max {

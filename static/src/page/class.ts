@@ -19,6 +19,12 @@ for (const field of document.querySelectorAll<HTMLInputElement>("input.copy")) {
   field.after(copier(strings.copy, field.value, field, "is-small"));
 }
 
+// A refused form is shown at the address that it was posted to, which cannot be reloaded or refreshed.
+const formPage = document.getElementById("form-problem")?.getAttribute("data-page");
+if (formPage) {
+  history.replaceState(null, "", formPage);
+}
+
 const entry = document.querySelector("[data-member]")?.getAttribute("data-member");
 if (entry) {
   setMember(entry);

@@ -96,6 +96,9 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   await inspect("link");
 
   await follow("Staff");
+  await fill("Name", " ");
+  await press("Create invitation link");
+  await inspect("form-error");
   await fill("Name", "Kim");
   await press("Create invitation link");
   await inspect("staff");
@@ -126,6 +129,27 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   await press("Select all");
   await press("Accept as on time");
   await page.getByText("There is nothing to review.").waitFor();
+  ignoreComplaints(visit, "status of 422");
+});
+
+test("a form error has the focus, and keeps the input and the page's address", async (t) => {
+  const { server, page } = await signIn(t);
+  const address = `${server.url}${WORKSHOP}/items`;
+  await page.goto(address);
+  await page.getByText("Add a section").click();
+  await fill("Section name", "Week 1");
+  await fill("Opens", "2040-01-10T17:00");
+  await fill("Due", "2040-01-09T17:00");
+  await press("Add section");
+  const invalid = page.locator('[aria-invalid="true"]:focus');
+  await invalid.waitFor();
+  await page.waitForURL(address);
+  await page.waitForLoadState();
+  assert.equal(await invalid.inputValue(), "2040-01-09T17:00");
+  assert.equal(await page.getByRole("alert").innerText(), "The due date must be after the opening date.");
+  await fill("Due", "2040-01-11T17:00");
+  await press("Add section");
+  await page.locator("summary", { hasText: "Week 1" }).locator('time[datetime="2040-01-10T22:00:00Z"]').waitFor();
   ignoreComplaints(visit, "status of 422");
 });
 

@@ -19,7 +19,7 @@ func (s *Store) Merge(ctx context.Context, w *workshop.Workshop, from, into stri
 		case err != nil:
 			return err
 		case source.ID == target.ID:
-			return workshop.Invalid("choose two different people")
+			return workshop.InField("into", workshop.Invalid("choose two different people"))
 		case source.ID != from || target.ID != into:
 			return workshop.Invalid("one of these people has been merged in the meantime. Reload the page")
 		case source.Trial || target.Trial || !source.Deleted.IsZero() || !target.Deleted.IsZero():

@@ -37,7 +37,7 @@ func (s *Store) InviteStaff(ctx context.Context, w *workshop.Workshop, name, rol
 		return "", err
 	}
 	if _, known := workshop.StaffRoles[roleName]; !known {
-		return "", workshop.Invalid("the role must be assistant or co-instructor")
+		return "", workshop.InField("role", workshop.Invalid("the role must be assistant or co-instructor"))
 	}
 	word, hash := workshop.NewSecret()
 	return word, s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
@@ -94,7 +94,8 @@ func (s *Store) AccountFor(ctx context.Context, name, password string) (*Account
 }
 
 // ErrAccountExists means that a name is taken and the password did not match, so it counts as a wrong guess.
-var ErrAccountExists = workshop.Invalid("an account with this name exists. Enter its password, or choose another name")
+var ErrAccountExists = workshop.InField("name",
+	workshop.Invalid("an account with this name exists. Enter its password, or choose another name"))
 
 // AcceptInvitation uses up an invitation, stores the account if it is new, and adds it to the staff.
 func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account) error {

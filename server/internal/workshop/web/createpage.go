@@ -55,7 +55,7 @@ func (s *Server) fillDraft(w *workshop.Workshop, form url.Values) error {
 			}
 		}
 	} else if w.Plan != "" {
-		return workshop.Invalid("there is no plan %q", w.Plan)
+		return workshop.InField("plan", workshop.Invalid("there is no plan %q", w.Plan))
 	}
 	items, _, err := s.chosenItems(s.catalog(w, form), last)
 	w.Items = append(w.Items, items...)
@@ -74,7 +74,7 @@ func (c *call) showTeachingNotes() error {
 func (c *call) copyWorkshop() error {
 	start, err := readTime(c.FormValue("start"))
 	if err != nil {
-		return err
+		return workshop.InField("start", err)
 	}
 	source := c.workshop
 	w := &workshop.Workshop{Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan}

@@ -1,8 +1,10 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
+	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -26,6 +28,60 @@ func httpError(err error) error {
 		return echo.NewHTTPError(http.StatusUnprocessableEntity, sentence(err))
 	}
 	return err
+}
+
+// errorTitles are the headings of error pages.
+var errorTitles = map[int]string{
+	http.StatusBadRequest:            "The form arrived incomplete",
+	http.StatusForbidden:             "You cannot do this",
+	http.StatusNotFound:              "Page not found",
+	http.StatusRequestEntityTooLarge: "The upload is too large",
+	http.StatusUnprocessableEntity:   "Check your input",
+	http.StatusInternalServerError:   "The server had a problem",
+	http.StatusServiceUnavailable:    "Temporarily unavailable",
+	http.StatusInsufficientStorage:   "Storage is full",
+}
+
+// renderError responds with an error page. It returns an unexpected error, so that it is logged.
+func (c *call) renderError(err error) error {
+	show := func(status int, message any) error {
+		title := cmp.Or(errorTitles[status], http.StatusText(status))
+		return c.render(status, "error", title, view{
+			"Title": title, "Message": message, "Links": c.waysBack(status),
+			"Posted": c.Request().Method == http.MethodPost && status >= http.StatusInternalServerError,
+		})
+	}
+	if known, ok := errors.AsType[*echo.HTTPError](err); ok {
+		return show(known.Code, known.Message)
+	}
+	if c.ctx().Err() == nil && strings.Contains(c.Request().Header.Get("Accept"), "text/html") {
+		const text = "Try again. If it happens again, ask the administrator to look at the server's log."
+		return errors.Join(err, show(http.StatusInternalServerError, text))
+	}
+	return err
+}
+
+// waysBack returns the links of an error page, the most useful first. It needs no database.
+func (c *call) waysBack(status int) (links []tab) {
+	add := func(name, address string) {
+		if get, _ := c.findPage(address); get != nil {
+			links = append(links, tab{Name: name, Path: get.Request().URL.String()})
+		}
+	}
+	r := c.Request()
+	if status >= http.StatusInternalServerError && r.Method == http.MethodGet {
+		add("Try again", r.URL.RequestURI())
+	}
+	add("Go back", c.formPage())
+	switch {
+	case c.workshop != nil && c.workshop.ID != "":
+		add("Open the board", "/class/w/"+c.workshop.ID)
+	case c.who.Instructor != "" || strings.HasPrefix(r.URL.Path, "/class"):
+		add("All workshops", "/class/")
+	default:
+		add("Your workshop", "/my/")
+	}
+	return links
 }
 
 // sentence capitalizes an error's text and ends it with a period.

@@ -36,7 +36,8 @@ func (c *call) join() error {
 	w, err := c.Store.ByCode(c.ctx(), c.FormValue("code"))
 	if errors.Is(err, workshop.ErrNone) {
 		c.failAttempt(client)
-		return refuse(workshop.Invalid("no workshop has this code. Ask your instructor for the six-character code"))
+		return refuse(workshop.InField("code",
+			workshop.Invalid("no workshop has this code. Ask your instructor for the six-character code")))
 	} else if err != nil {
 		return err
 	}

@@ -51,7 +51,7 @@ func (c *call) startPresenting() error {
 	}
 	title, err := workshop.CleanName(cmp.Or(strings.TrimSpace(c.FormValue("title")), title))
 	if err != nil {
-		return err
+		return workshop.InField("title", err)
 	}
 	running, err := c.Store.RunningPresentations(c.ctx(), c.workshop.ID)
 	if err != nil {

@@ -70,7 +70,7 @@ func (c *call) replaceLink() error {
 func (c *call) setExtension() error {
 	at, err := readTime(c.FormValue("until"))
 	if err != nil {
-		return err
+		return workshop.InField("until", err)
 	}
 	return c.saved(c.Store.ExtendSection(c.ctx(), c.workshop, c.Param("learner"), c.FormValue("section"), at), c.personPath())
 }

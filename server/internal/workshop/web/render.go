@@ -2,13 +2,13 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"html/template"
 	"maps"
 	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/labstack/echo/v4"
 
@@ -22,18 +22,40 @@ type view = map[string]any
 // board, the value lists the rows that the page already has.
 const refreshHeader = "X-Quorumlab-Refresh"
 
-// render responds with a page.
-func (c *call) render(status int, name, title string, data any) error {
+// page is a rendered template, without the site's frame.
+type page struct {
+	status int
+	title  string
+	body   []byte
+}
+
+// render responds with a page. If data has a "Problem", the page shows it in the form that was posted.
+func (c *call) render(status int, name, title string, data any) (err error) {
 	var body bytes.Buffer
 	if err := c.pages.ExecuteTemplate(&body, name+".html", data); err != nil {
 		return err
 	}
-	page := body.Bytes()
-	if c.Request().Header.Get(refreshHeader) == "" {
-		frame := bytes.Replace(c.before, []byte("<title>"), []byte("<title>"+template.HTMLEscapeString(title)+" · "), 1)
-		page = slices.Concat(frame, []byte(slotBegins), page, []byte(slotEnds), c.after)
+	p := page{status, title, body.Bytes()}
+	values, _ := data.(view)
+	if problem, ok := values["Problem"].(error); ok {
+		if p.body, err = c.refusal(problem, "").markUp(p.body); err != nil {
+			return err
+		}
 	}
-	return c.compressed(status, echo.MIMETextHTMLCharsetUTF8, page)
+	return c.respond(p)
+}
+
+func (c *call) respond(p page) error {
+	if c.captured != nil {
+		*c.captured = p
+		return nil
+	}
+	if c.Request().Header.Get(refreshHeader) == "" {
+		title := "<title>" + template.HTMLEscapeString(p.title) + " · "
+		frame := bytes.Replace(c.before, []byte("<title>"), []byte(title), 1)
+		p.body = slices.Concat(frame, []byte(slotBegins), p.body, []byte(slotEnds), c.after)
+	}
+	return c.compressed(p.status, echo.MIMETextHTMLCharsetUTF8, p.body)
 }
 
 // compressed responds with a body, which it compresses if the client supports that.
@@ -54,25 +76,6 @@ func (c *call) attachment(name, contentType string, body []byte) error {
 	return c.compressed(http.StatusOK, contentType, body)
 }
 
-// tab is a part of a workshop's navigation, with the templates that belong to it.
-type tab struct {
-	Name, Path string
-	pages      string
-	Current    bool
-}
-
-var tabs = []tab{
-	{Name: "Join", Path: "/wall", pages: "wall"},
-	{Name: "Board", pages: "board"},
-	{Name: "Live", Path: "/live", pages: "live"},
-	{Name: "Grades", Path: "/grades", pages: "grades cell review ungraded statistics compare"},
-	{Name: "People", Path: "/people", pages: "people person roster"},
-	{Name: "Content", Path: "/items", pages: "items add-items"},
-	{Name: "Staff", Path: "/staff", pages: "staff"},
-	{Name: "Settings", Path: "/settings", pages: "settings storage"},
-	{Name: "History", Path: "/history", pages: "history"},
-}
-
 // renderInWorkshop responds with a page of the workshop, under its name and tabs.
 func (c *call) renderInWorkshop(status int, name string, data view) (err error) {
 	w := c.workshop
@@ -82,19 +85,14 @@ func (c *call) renderInWorkshop(status int, name string, data view) (err error) 
 	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), w.ID); err != nil {
 		return err
 	}
-	navigation, title := slices.Clone(tabs), w.Title
-	for i, t := range tabs {
-		if slices.Contains(strings.Fields(t.pages), name) {
-			navigation[i].Current, title = true, t.Name+" · "+title
-		}
-	}
+	tabs := navigationOf(w, name)
 	maps.Copy(data, view{
-		"Workshop": w, "Sections": w.Sections, "Tabs": navigation, "State": w.State(c.Store.Now()),
+		"Workshop": w, "Sections": w.Sections, "Navigation": tabs, "State": w.State(c.Store.Now()),
 		"Base": c.subpath() + "/class/w/" + w.ID, "Manages": w.Role >= workshop.RoleInstructor,
 		"Owns":  w.Role == workshop.RoleOwner,
 		"Query": c.QueryParams(),
 	})
-	return c.render(status, name, title, data)
+	return c.render(status, name, tabs.title, data)
 }
 
 // redirectTo redirects to a page of the workshop.
@@ -128,6 +126,7 @@ func (c *call) confirm(q question) error {
 	if c.workshop != nil {
 		q.Cancel = "/class/w/" + c.workshop.ID + q.Cancel
 	}
+	fields.Set(formPageField, cmp.Or(c.formPage(), q.Cancel))
 	return c.render(http.StatusOK, "confirm", q.Title, view{"Question": q, "Fields": fields})
 }
 

@@ -105,6 +105,7 @@ type call struct {
 	cookie   string
 	session  store.Session
 	workshop *workshop.Workshop // of a staff page that has one in its address
+	captured *page              // if set, it receives the page instead of the response
 }
 
 const (
@@ -117,7 +118,8 @@ const (
 // as JSON.
 func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call) error) error {
 	c := &call{Context: ctx, Server: s}
-	err := httpError(c.serve(may, handler))
+	cause := c.serve(may, handler)
+	err := httpError(cause)
 	if errors.Is(err, store.ErrUnavailable) {
 		c.Response().Header().Set("Retry-After", retryAfterSeconds)
 	}
@@ -126,13 +128,16 @@ func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call)
 		return c.JSON(http.StatusNotFound,
 			map[string]any{"code": "not-found", "message": errNotAssigned.Message, "definite": true, "unassigned": true})
 	}
-	var wrong *echo.HTTPError
 	path := ctx.Request().URL.Path
-	if !errors.As(err, &wrong) || strings.HasPrefix(path, "/api/") || strings.HasSuffix(path, ".json") ||
-		ctx.Response().Committed {
+	if err == nil || strings.HasPrefix(path, "/api/") || strings.HasSuffix(path, ".json") || ctx.Response().Committed {
 		return err
 	}
-	return c.render(wrong.Code, "error", "Request failed", wrong.Message)
+	if workshop.IsInvalid(cause) && ctx.Request().Method == http.MethodPost {
+		if rendered, err := c.renderRefusedForm(cause); rendered || err != nil {
+			return err
+		}
+	}
+	return c.renderError(err)
 }
 
 func (c *call) serve(may workshop.Role, handler func(*call) error) (err error) {

@@ -69,7 +69,7 @@ func readDates(form url.Values, opens, due, closes *time.Time) error {
 	read := func(field string, date *time.Time) error {
 		value, err := readTime(form.Get(field))
 		if err != nil {
-			return fmt.Errorf("%s: %w", field, err)
+			return workshop.InField(field, fmt.Errorf("%s: %w", field, err))
 		}
 		// The form has no seconds. Saving it unchanged must not move a deadline.
 		if !value.Equal(date.Truncate(time.Minute)) {

@@ -34,9 +34,9 @@ func (c *call) showHome() error {
 
 func (c *call) signIn() error {
 	name, from := c.FormValue("name"), c.RealIP()
-	wrong := "The name or the password is wrong."
+	wrong := workshop.InField("password", workshop.Invalid("the name or the password is wrong"))
 	if err := c.checkAttempts(from); errors.Is(err, errAttempts) {
-		wrong = sentence(err)
+		wrong = err
 	} else if err != nil {
 		return err
 	} else if id, err := c.Store.SignIn(c.ctx(), name, c.FormValue("password")); err == nil {
@@ -49,7 +49,7 @@ func (c *call) signIn() error {
 	} else {
 		c.failAttempt(from)
 	}
-	return c.render(http.StatusForbidden, "sign-in", "Sign in", map[string]any{"Name": name, "Wrong": wrong})
+	return c.render(http.StatusForbidden, "sign-in", "Sign in", view{"Problem": wrong})
 }
 
 func (c *call) signOut() error {
@@ -60,9 +60,9 @@ func (c *call) signOut() error {
 	return c.Redirect(http.StatusSeeOther, "/class/")
 }
 
-func (c *call) showSetup() error { return c.renderSetup(http.StatusOK, "") }
+func (c *call) showSetup() error { return c.renderSetup(http.StatusOK, nil) }
 
-func (c *call) renderSetup(status int, wrong string) error {
+func (c *call) renderSetup(status int, problem error) error {
 	name, err := c.Store.LinkFor(c.ctx(), c.Param("word"))
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
@@ -70,7 +70,7 @@ func (c *call) renderSetup(status int, wrong string) error {
 		return err
 	}
 	return c.render(status, "setup", "Choose a password", map[string]any{
-		"Name": name, "Least": workshop.MinPassword, "Wrong": wrong,
+		"Name": name, "Least": workshop.MinPassword, "Problem": problem,
 	})
 }
 
@@ -78,9 +78,9 @@ func (c *call) setPassword() error {
 	id, err := c.Store.SetPassword(c.ctx(), c.Param("word"), c.FormValue("password"))
 	switch {
 	case errors.Is(err, workshop.ErrShortPassword):
-		return c.renderSetup(http.StatusUnprocessableEntity, sentence(err))
+		return c.renderSetup(http.StatusUnprocessableEntity, err)
 	case errors.Is(err, workshop.ErrNone):
-		return c.renderSetup(http.StatusNotFound, "")
+		return c.renderSetup(http.StatusNotFound, nil)
 	case err != nil:
 		return err
 	}

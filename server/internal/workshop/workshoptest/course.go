@@ -105,7 +105,7 @@ func (c *Course) ExpectTotal(want float64) {
 // Client is a browser that does not follow redirects.
 type Client struct {
 	*Course
-	Cookie, Learner, Link, Refresh string
+	Cookie, Learner, Link, Refresh, Referer string
 }
 
 // NewClient returns a browser that is not signed in.
@@ -115,7 +115,8 @@ func (c *Course) NewClient() *Client { return &Client{Course: c} }
 func (b *Client) Send(route, body string) (int, string) {
 	b.Wait(time.Second)
 	w := httptest.NewRecorder()
-	b.app.ServeHTTP(w, NewRequest(b.Cookie, route, body, "X-Quorumlab-Learner", b.Learner, "X-Quorumlab-Refresh", b.Refresh))
+	b.app.ServeHTTP(w, NewRequest(b.Cookie, route, body,
+		"X-Quorumlab-Learner", b.Learner, "X-Quorumlab-Refresh", b.Refresh, "Referer", b.Referer))
 	for _, cookie := range w.Result().Cookies() {
 		b.Cookie = cookie.Value
 	}

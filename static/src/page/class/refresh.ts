@@ -57,6 +57,9 @@ async function refresh(): Promise<"updated" | "denied" | "unreachable"> {
 }
 
 function needsUpdate(shown: HTMLElement, fresh: HTMLElement): boolean {
+  if (shown instanceof HTMLFormElement && shown.querySelector("#form-problem") !== null) {
+    return false;
+  }
   if (shown instanceof HTMLDetailsElement) {
     fresh.toggleAttribute("open", shown.open);
   }

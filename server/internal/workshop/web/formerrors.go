@@ -1,0 +1,78 @@
+package web
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+)
+
+// A handler refuses a form by returning a [workshop.Invalid] error. The response is then the page that has the form,
+// with the submitted values and the error. A handler that renders that page itself passes the error as "Problem".
+
+// formPageField names the page of a form where the Referer does not: on a confirmation page, and after an error.
+const formPageField = "form-page"
+
+// formPage returns the address of the page that the request came from, without the subpath. It may be empty.
+func (c *call) formPage() string {
+	referer, err := url.Parse(c.Request().Referer())
+	if err != nil || !strings.HasPrefix(referer.Path, c.subpath()+"/") {
+		referer = &url.URL{}
+	}
+	from := url.URL{Path: strings.TrimPrefix(referer.Path, c.subpath()), RawQuery: referer.RawQuery}
+	return cmp.Or(c.Request().PostForm.Get(formPageField), from.String())
+}
+
+// findPage prepares a GET for one of this package's pages, whose response is discarded. It returns nil for any other
+// address, including streams and personal links, which must not be opened as a side effect.
+func (c *call) findPage(address string) (*call, *route) {
+	target, err := url.Parse(address)
+	if err != nil || strings.HasSuffix(target.Path, ".json") || strings.HasPrefix(target.Path, "/api/") ||
+		strings.HasPrefix(target.Path, "/join/") {
+		return nil, nil
+	}
+	query := target.Query()
+	query.Del("saved")
+	query.Del("link") // a secret, which is shown only once
+	r := c.Request().Clone(c.ctx())
+	r.Method, r.URL, r.Body = http.MethodGet, &url.URL{Path: target.Path, RawQuery: query.Encode()}, http.NoBody
+	r.Form, r.PostForm, r.MultipartForm = nil, nil, nil
+	get := c.Echo().NewContext(r, discardedResponse{})
+	c.Echo().Router().Find(r.Method, r.URL.Path, get)
+	i := slices.IndexFunc(routes, func(one route) bool { return one.method == r.Method && one.path == get.Path() })
+	if i < 0 {
+		return nil, nil
+	}
+	return &call{Context: get, Server: c.Server, captured: &page{}}, &routes[i]
+}
+
+// renderRefusedForm responds with the page of the form that was posted. The page is authorized like any GET. If there is
+// no such page, it responds with nothing and returns false.
+func (c *call) renderRefusedForm(problem error) (rendered bool, err error) {
+	for _, address := range []string{c.formPage(), c.Request().URL.Path} {
+		get, route := c.findPage(address)
+		if get == nil || get.serve(route.may, route.handler) != nil || get.captured.status != http.StatusOK {
+			continue
+		}
+		p := *get.captured
+		p.status = http.StatusUnprocessableEntity
+		if p.body, err = c.refusal(problem, get.Request().URL.String()).markUp(p.body); err != nil {
+			return false, err
+		}
+		return true, c.respond(p)
+	}
+	return false, nil
+}
+
+// refusal describes the request's form. page is the form's page, or "" if that is the request's own address.
+func (c *call) refusal(problem error, page string) refusal {
+	r := c.Request()
+	return refusal{problem: problem, root: c.subpath(), action: r.URL.Path, page: page, values: r.PostForm}
+}
+
+type discardedResponse struct{}
+
+func (discardedResponse) Header() http.Header         { return http.Header{} }
+func (discardedResponse) Write(p []byte) (int, error) { return len(p), nil }
+func (discardedResponse) WriteHeader(int)             {}
