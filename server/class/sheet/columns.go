@@ -1,6 +1,8 @@
 package sheet
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -26,6 +28,7 @@ const (
 const (
 	fullName  = "Full name"
 	lastFirst = "Last, First"
+	group     = "Group"
 	name      = "Name" // the whole name, or what a column for the other part leaves of it
 )
 
@@ -56,6 +59,8 @@ var headers = func() map[string]string {
 		IntegrationID: "integrationid",
 		RootAccount:   "rootaccount",
 		Section:       "section sections sectionname",
+		group: `group groups groupname team teams teamname cohort cohorts tutorial tutorialgroup labgroup studygroup seminargroup
+			gruppe gruppen ubungsgruppe groupe groupes grupo grupos gruppo gruppi groep groepen grupa`,
 	} {
 		for _, word := range strings.Fields(words) {
 			all[plain(word)] = column
@@ -74,14 +79,76 @@ func plain(header string) string {
 	}, norm.NFKD.String(header))
 }
 
-// columns tells where a row, taken for a header, has which column; nil if a table with
-// it would have no names.
+// Words that can precede a heading without changing whose column it is, unlike "Manager" or "Parent".
+var (
+	personWords  = strings.Fields("employee attendee participant student learner member trainee candidate registrant user")
+	mailboxWords = strings.Fields("work business school university primary")
+)
+
+// aside is a remark after a heading, as in "Name (Original Name)".
+var aside = regexp.MustCompile(`\s*\([^()]*\)$`)
+
+// heading returns the column that a heading names, or "". exact is false if it has a qualifier or a remark.
+func heading(cell string) (column string, exact bool) {
+	column = headers[plain(cell)]
+	if strings.ContainsFunc(cell, unicode.IsDigit) { // "Tutorial 1" and "Email (123)" are assignments
+		if column == group {
+			return "", false
+		}
+		return column, true
+	}
+	if column != "" {
+		return column, true
+	}
+	rest := aside.ReplaceAllString(cell, "")
+	first, after, _ := strings.Cut(strings.NewReplacer("_", " ", "-", " ").Replace(rest), " ")
+	switch person := slices.Contains(personWords, plain(first)); {
+	case headers[plain(rest)] != "":
+		return headers[plain(rest)], false
+	case person && slices.Contains([]string{"number", "no", "nr"}, plain(after)):
+		return IDNumber, false
+	case person, slices.Contains(mailboxWords, plain(first)) && headers[plain(after)] == EmailAddress:
+		return headers[plain(after)], false
+	}
+	return "", false
+}
+
+// columns tells where a row, taken for a header, has which column. It is nil if a table with it would have no names,
+// unless it has email addresses and no unknown column in which the names could be.
 func columns(header []string) map[string]int {
+	at := knownColumns(header)
+	_, addresses := at[EmailAddress]
+	unknown := slices.ContainsFunc(header, func(cell string) bool {
+		column, _ := heading(cell)
+		return cell != "" && column == ""
+	})
+	if hasNames(at) || addresses && !unknown {
+		return at
+	}
+	return nil
+}
+
+func hasNames(at map[string]int) bool {
+	return slices.ContainsFunc([]string{fullName, lastFirst, Student, FirstName, LastName}, func(column string) bool {
+		_, ok := at[column]
+		return ok
+	})
+}
+
+// knownColumns finds the headings that it knows. The first exact one of each kind wins.
+func knownColumns(header []string) map[string]int {
 	at := map[string]int{}
-	for i, cell := range header {
-		column := headers[plain(cell)]
-		if _, twice := at[column]; column != "" && !twice {
-			at[column] = i
+	for _, wanted := range []bool{true, false} {
+		_, named := at[name]
+		named = named || hasNames(at)
+		for i, cell := range header {
+			column, exact := heading(cell)
+			if named && (column == name || column == fullName) {
+				continue
+			}
+			if _, twice := at[column]; column != "" && exact == wanted && !twice {
+				at[column] = i
+			}
 		}
 	}
 	if id, ok := at[ID]; ok && !canvas(at) {
@@ -110,12 +177,7 @@ func columns(header []string) map[string]int {
 			at[fullName] = i
 		}
 	}
-	for _, column := range []string{fullName, lastFirst, Student, FirstName, LastName} {
-		if _, ok := at[column]; ok {
-			return at
-		}
-	}
-	return nil
+	return at
 }
 
 // canvas tells whether these are columns of a gradebook of Canvas.

@@ -41,11 +41,13 @@ type Question struct {
 // changes nothing.
 func Compare(have []Person, roster *Roster) Plan {
 	var plan Plan
-	index := map[string][]int{} // by key, by name, by name and e-mail address
+	index := map[string][]int{} // by key, by name, by e-mail address, by both
 	for i, p := range have {
 		for _, key := range []string{"key " + strings.ToLower(p.Key), "name " + words(p.Name), both(p.Name, p.Email), both(p.Name, p.Key)} {
 			index[key] = append(index[key], i)
 		}
+		address := "address " + strings.ToLower(p.Email)
+		index[address] = append(index[address], i)
 	}
 	found := make([]bool, len(have))
 	free := func(key string) []int {
@@ -60,7 +62,10 @@ func Compare(have []Person, roster *Roster) Plan {
 			if e.Email == "" {
 				return nil
 			}
-			return []string{both(e.Name, e.Email)}
+			if e.Unnamed() {
+				return []string{both(e.Email, e.Email), "address " + strings.ToLower(e.Email)}
+			}
+			return []string{both(e.Name, e.Email), both(e.Email, e.Email)} // the second came from a list of addresses
 		},
 		func(e *Entry) (keys []string) {
 			for _, id := range e.identifiers() { // an earlier list can have had fewer columns
@@ -119,7 +124,9 @@ func Compare(have []Person, roster *Roster) Plan {
 func (plan *Plan) add(p Person, e Entry) {
 	c := Change{Before: p, After: p, Entry: e}
 	// A list of bare names does not respell somebody who was imported with an ID.
-	if personname.FirstLast(e.Name) != p.Name && (!strong(p) || len(e.identifiers()) > 0) {
+	respelled := personname.FirstLast(e.Name) != p.Name && (!strong(p) || len(e.identifiers()) > 0)
+	// An address never replaces a name, which the person may have chosen when they joined.
+	if respelled && (!e.Unnamed() || p.Name == p.Email) {
 		c.After.Name = e.Name
 	}
 	if p.Key == "" || len(e.identifiers()) > 0 && !(strong(p) && strong(c.After)) {

@@ -1,21 +1,34 @@
 package sheet
 
 import (
+	"cmp"
 	"errors"
+	"maps"
+	"slices"
 	"strings"
+	"unicode"
 )
 
 // table is what of a file is about people.
 type table struct {
 	columns map[string]int
-	rows    []row
+	all     []row
+	rows    []row // the end of all
+	quotes  []Remark
 	notes   []Remark
+	doubt   error          // why the columns are only a guess
+	zeros   map[string]int // by column
+}
+
+func (t *table) has(column string) bool {
+	_, ok := t.columns[column]
+	return ok
 }
 
 // find finds the separator, the header and the people of a text.
 func find(text string) (*table, error) {
 	text = markdownLine.ReplaceAllString(text, "")
-	if t := recipients(text); t != nil {
+	if t := cmp.Or(recipients(text), addresses(text)); t != nil {
 		return t, nil
 	}
 	text, said := separator(text)
@@ -31,7 +44,7 @@ func find(text string) (*table, error) {
 		if t == nil || best != nil && (len(t.columns) < len(best.columns) || len(t.columns) == len(best.columns) && width <= wide) {
 			continue
 		}
-		t.notes = append(t.notes, quotes...)
+		t.quotes = quotes
 		best, wide = t, width
 	}
 	if best != nil {
@@ -45,7 +58,7 @@ func headed(rows []row) (t *table, width int) {
 	header := 0
 	for i, r := range rows[:min(len(rows), maxAbove)] {
 		if at := columns(r.cells); at != nil && (t == nil || len(at) > len(t.columns)) {
-			t, header, width = &table{columns: at, rows: rows[i+1:]}, i, len(r.cells)
+			t, header, width = &table{columns: at, all: rows, rows: rows[i+1:]}, i, len(r.cells)
 		}
 	}
 	for _, r := range rows[:header] {
@@ -54,43 +67,81 @@ func headed(rows []row) (t *table, width int) {
 	return t, width
 }
 
-// headless reads names that have no header, alone or beside e-mail addresses.
+// headless reads a table in which no header names the people.
 func headless(text string, tries []rune) (*table, error) {
-	var rows []row
-	var quotes []Remark
+	t := &table{columns: map[string]int{}}
+	var used rune
 	for _, sep := range tries {
 		found, remarks := split(text, sep)
-		if rows == nil || wider(found) {
-			rows, quotes = found, remarks
+		if t.all == nil || wider(found) {
+			t.all, t.quotes, used = found, remarks, sep
 		}
 	}
-	if len(rows) == 0 {
+	if t.rows = t.all; len(t.rows) == 0 {
 		return nil, errors.New("the file contains separators but no names")
 	}
-	for _, cell := range rows[0].cells {
-		if headers[plain(cell)] != "" {
-			return nil, rows[0].fail("none of these columns has names. One should be called “Name”, or two “First name” and “Last name”")
-		}
+	first := t.rows[0]
+	switch {
+	case slices.ContainsFunc(first.cells, func(cell string) bool { return headers[plain(cell)] != "" && !isAddress(cell) }):
+		t.guess(first.fail("none of these columns is known to have the names"))
+	case used == ',' && lastNamesFirst(text, t.rows):
+		t.columns = map[string]int{LastName: 0, FirstName: 1}
+		t.note(first, "there is no header, so the names were read as “Last, First”")
+	default:
+		t.note(first, "there is no header, so the names were taken to begin here")
+		t.namesAndAddresses()
 	}
-	t := &table{columns: map[string]int{}, rows: rows, notes: quotes}
-	t.note(rows[0], "there is no header, so the names were taken to begin here")
-	for _, r := range rows {
+	return t, nil
+}
+
+// lastNamesFirst reports whether the lines of a text look like "Lovelace, Ada", and not like "Ada Lovelace, Monday".
+func lastNamesFirst(text string, rows []row) bool {
+	return strings.Count(text, ",") == strings.Count(text, ", ") &&
+		!strings.ContainsFunc(text, func(r rune) bool { return r == '@' || unicode.IsDigit(r) }) &&
+		!slices.ContainsFunc(rows, func(r row) bool { return len(r.cells) > 2 }) &&
+		slices.ContainsFunc(rows, func(r row) bool { return r.cell(1) != "" && !strings.Contains(r.cells[0], " ") })
+}
+
+// namesAndAddresses finds one column of names, one of email addresses, or both.
+func (t *table) namesAndAddresses() {
+	for _, r := range t.rows {
 		for i, cell := range r.cells {
 			column := fullName
-			if strings.Contains(cell, "@") {
+			if strings.Contains(cell, "@") && len(r.cells) > 1 {
 				column = EmailAddress
 			}
 			if at, ok := t.columns[column]; cell != "" && ok && at != i {
-				return nil, r.fail("it is not clear which column has the names. Write “Name”, or “First name” and “Last name”, above them")
+				t.guess(r.fail("it is not clear which column has the names"))
+				return
 			} else if cell != "" {
 				t.columns[column] = i
 			}
 		}
 	}
-	if _, ok := t.columns[fullName]; !ok {
-		return nil, rows[0].fail("there are e-mail addresses here and no names")
+	if t.has(fullName) && t.has(EmailAddress) && t.columns[fullName] == t.columns[EmailAddress] {
+		delete(t.columns, EmailAddress)
 	}
-	return t, nil
+}
+
+// guess leaves the columns to the user, and fills in those that it recognizes. The first of the widest rows is the
+// header if it has a known heading, or no address or number where the next row has one.
+func (t *table) guess(doubt error) {
+	t.doubt, t.notes = doubt, nil
+	top := t.all[:min(len(t.all), maxAbove)]
+	filled := func(r row) int { return len(slices.DeleteFunc(slices.Clone(r.cells), isBlank)) }
+	widest := filled(slices.MaxFunc(top, func(a, b row) int { return filled(a) - filled(b) }))
+	start := slices.IndexFunc(top, func(r row) bool { return filled(r) > 1 || filled(r) == widest })
+	hasData := func(r row) bool { return strings.ContainsAny(r.text(), "@0123456789") }
+	t.rows, t.columns = t.all[start:], map[string]int{}
+	if len(t.rows) > 1 {
+		if at := knownColumns(t.rows[0].cells); len(at) > 0 || !hasData(t.rows[0]) && hasData(t.rows[1]) {
+			t.rows, t.columns = t.rows[1:], at
+		}
+	}
+	if i := slices.IndexFunc(t.rows[0].cells, isAddress); i >= 0 && !t.has(EmailAddress) {
+		maps.DeleteFunc(t.columns, func(_ string, at int) bool { return at == i })
+		t.columns[EmailAddress] = i
+	}
 }
 
 func (r row) fail(text string) error { return errors.New(Remark{r.line, r.text(), text}.String()) }

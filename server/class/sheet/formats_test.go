@@ -53,7 +53,7 @@ func TestExportedRosters(t *testing.T) {
 func TestPastedRosters(t *testing.T) {
 	for _, test := range []struct{ text, want string }{
 		{`To: "Example, Ada" <a@example.org>, Ben Sample <b@example.org>`, adaAndBen},
-		{"Ada <a@example.org>; b@example.org\nCleo", "Ada a@example.org; Cleo; problem: b@example.org"},
+		{"Ada <a@example.org>; b@example.org\nCleo", "Ada a@example.org; b@example.org b@example.org; Cleo"},
 		{"| Name | Email |\n|---|:---|\n| Ada Example | a@example.org |\n| Ben Sample | b@example.org |", adaAndBen},
 		{"Name,Email\nSum,s@example.org\nClass average,", "Sum s@example.org"},
 	} {

@@ -12,7 +12,28 @@ var (
 	markdownLine = regexp.MustCompile("(?m)^[ \t]*((```|~~~).*|[|: -]*---[|: -]*)$")
 	mailbox      = regexp.MustCompile(`([^<>;]*)<([^<>\s]+@[^<>\s]+)>[\s;,]*`)
 	mailHeader   = regexp.MustCompile(`(?i)^\s*(to|cc|bcc):`)
+	bareAddress  = regexp.MustCompile(`^[^\s@<>,;|"]+@[^\s@<>,;|"]+$`)
 )
+
+func isAddress(text string) bool { return bareAddress.MatchString(text) }
+
+// addresses reads a text that has nothing but email addresses, on one line or many. It returns nil for any other.
+func addresses(text string) *table {
+	t := &table{columns: map[string]int{EmailAddress: 0}}
+	for i, line := range strings.Split(text, "\n") {
+		line = Clean(mailHeader.ReplaceAllString(line, ""))
+		for word := range strings.FieldsFuncSeq(line, func(r rune) bool { return strings.ContainsRune(" ,;", r) }) {
+			if !isAddress(word) {
+				return nil
+			}
+			t.all = append(t.all, row{i + 1, []string{word}})
+		}
+	}
+	if t.rows = t.all; len(t.rows) == 0 {
+		return nil
+	}
+	return t
+}
 
 // recipients reads a list copied from an email client: "Ada <a@example.org>; Ben <b@example.org>".
 // It returns nil unless the text starts with such a recipient.
@@ -36,5 +57,6 @@ func recipients(text string) *table {
 			}
 		}
 	}
+	t.all = t.rows
 	return t
 }

@@ -31,7 +31,7 @@ type Roster struct {
 // Entry is somebody on a list.
 type Entry struct {
 	Line  int
-	Name  string
+	Name  string // equal to Email if the line has only an address
 	Key   string // the same in the next list: id number, login or e-mail, else the name; lower case
 	Email string
 	LMS   map[string]string // what the list has in the columns FirstName to Section; nothing is empty
@@ -48,27 +48,25 @@ type Remark struct {
 func (r Remark) String() string { return fmt.Sprintf("line %d, “%s”: %s", r.Line, r.Value, r.Text) }
 
 // Read reads a class list: .xlsx, or CSV in any encoding and with any separator, whose columns are
-// known by their header, or names alone, one on a line. Every line is an entry, a problem
+// known by their header, or names or addresses alone, one on a line. Every line is an entry, a problem
 // or a note.
 func Read(data []byte) (*Roster, error) {
-	data, sheetNote, err := fromWorkbook(data)
+	f, err := Open(data)
 	if err != nil {
 		return nil, err
 	}
-	text, assumed, err := decode(data)
-	if err != nil {
+	if err := f.Doubt(); err != nil {
 		return nil, err
 	}
-	t, err := find(text)
-	if err != nil {
-		return nil, err
-	}
+	return f.Read(f.Layout())
+}
+
+// roster reads the rows of a table whose columns are known.
+func (t *table) roster() (*Roster, error) {
 	if len(t.rows) > maxRows {
 		return nil, fmt.Errorf("line %d: a roster can have at most %d people", t.rows[maxRows].line, maxRows)
 	}
-	if assumed = cmp.Or(assumed, sheetNote); assumed != nil {
-		t.notes = append(t.notes, *assumed)
-	}
+	t.findZeroPlaceholders()
 	r := &Roster{}
 	seen := map[string]int{}
 	for _, row := range t.rows {
@@ -99,13 +97,18 @@ var shortened = regexp.MustCompile(`^\d([.,]\d+)?E\+\d+$`)
 func (t *table) entry(r row) (e *Entry, problem string) {
 	e = &Entry{Line: r.line, LMS: map[string]string{}}
 	for column, at := range t.columns {
-		if at < len(r.cells) && r.cells[at] != "" {
-			e.LMS[column] = r.cells[at]
+		if value := r.cell(at); value != "" && !t.isPlaceholder(column, value) {
+			e.LMS[column] = value
 		}
 	}
 	e.Name = cmp.Or(e.LMS[fullName], personname.FirstLast(e.LMS[lastFirst]), personname.FirstLast(e.LMS[Student]), strings.TrimSpace(e.LMS[FirstName]+" "+e.LMS[LastName]))
+	if e.Group = e.LMS[group]; !t.has(group) && !isBlank(e.LMS[Section]) {
+		e.Group = e.LMS[Section]
+	}
 	delete(e.LMS, fullName)
 	delete(e.LMS, lastFirst)
+	delete(e.LMS, group)
+	e.nameByAddress()
 	if canvas(t.columns) {
 		switch {
 		case strings.Contains(e.Name, "Points Possible"), e.Name == "" && strings.Contains(r.text(), "Manual Posting"), e.Name == "" && strings.Contains(r.text(), "Muted"):
@@ -136,6 +139,10 @@ func (t *table) entry(r row) (e *Entry, problem string) {
 			return nil, fmt.Sprintf("“%s” can have at most %d characters, but this value has %d", column, maxCell, n)
 		}
 	}
+	if len([]rune(e.Group)) > maxName {
+		t.note(r, fmt.Sprintf("the group was ignored, because it has more than %d characters", maxName))
+		e.Group = ""
+	}
 	if address := e.LMS[EmailAddress]; address != "" && !strings.Contains(address, "@") {
 		t.note(r, fmt.Sprintf("“%s” is not a valid email address and was ignored", address))
 		delete(e.LMS, EmailAddress)
@@ -145,11 +152,37 @@ func (t *table) entry(r row) (e *Entry, problem string) {
 	return e, ""
 }
 
+// nameByAddress gives an entry that has only an email address that address as its name.
+func (e *Entry) nameByAddress() {
+	if e.LMS[EmailAddress] == "" && isAddress(e.Name) {
+		e.LMS[EmailAddress] = e.Name
+	}
+	if address := e.LMS[EmailAddress]; isAddress(address) && (e.Name == "" || strings.EqualFold(e.Name, address)) {
+		e.Name = address
+	}
+}
+
+// Unnamed reports whether the list has only an email address in place of the name.
+func (e Entry) Unnamed() bool { return e.Email != "" && e.Name == e.Email }
+
+// Identifier returns the entry's best ID number or login as the list spells it, or "".
+func (e Entry) Identifier() string {
+	for _, column := range idColumns {
+		if value := e.LMS[column]; value != "" {
+			return value
+		}
+	}
+	return ""
+}
+
 func (t *table) note(r row, text string) { t.notes = append(t.notes, Remark{r.line, r.text(), text}) }
+
+// idColumns identify a person, the best first.
+var idColumns = []string{IDNumber, SISUserID, Username, SISLoginID, ID}
 
 // identifiers are all that tells somebody from others of the same name, the best first.
 func (e *Entry) identifiers() (all []string) {
-	for _, column := range []string{IDNumber, SISUserID, Username, SISLoginID, ID, EmailAddress} {
+	for _, column := range append(slices.Clip(idColumns), EmailAddress) {
 		if value := e.LMS[column]; value != "" {
 			all = append(all, strings.ToLower(value))
 		}

@@ -13,6 +13,14 @@ type row struct {
 	cells []string
 }
 
+// cell returns "" beyond the end of the row.
+func (r row) cell(i int) string {
+	if i < len(r.cells) {
+		return r.cells[i]
+	}
+	return ""
+}
+
 // none separates nothing: a line is one cell.
 const none = '\x1f'
 

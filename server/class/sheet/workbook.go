@@ -6,7 +6,9 @@ import (
 	"encoding/csv"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
@@ -51,14 +53,23 @@ func sheetToCSV(book *excelize.File, name string) ([]byte, error) {
 		return nil, fmt.Errorf("cannot read the workbook: %w", err)
 	}
 	defer rows.Close()
+	rawRows, err := book.Rows(name)
+	if err != nil {
+		return nil, fmt.Errorf("cannot read the workbook: %w", err)
+	}
+	defer rawRows.Close()
 	var text bytes.Buffer
 	out := csv.NewWriter(&text)
-	for line, size := 1, 0; line <= excelize.TotalRows && rows.Next(); line++ {
+	for line, size := 1, 0; line <= excelize.TotalRows && rows.Next() && rawRows.Next(); line++ {
 		cells, err := rows.Columns()
-		if err != nil {
+		raw, rawErr := rawRows.Columns(excelize.Options{RawCellValue: true})
+		if err = errors.Join(err, rawErr); err != nil {
 			return nil, fmt.Errorf("cannot read row %d of the workbook: %w", line, err)
 		}
 		for i, cell := range cells {
+			if i < len(raw) {
+				cell = withAllDigits(cell, raw[i])
+			}
 			if size += len(cell) + 1; size > maxUnpacked {
 				return nil, errUnpacked
 			}
@@ -70,4 +81,14 @@ func sheetToCSV(book *excelize.File, name string) ([]byte, error) {
 	}
 	out.Flush()
 	return text.Bytes(), errors.Join(rows.Error(), out.Error())
+}
+
+// withAllDigits returns a cell as it is shown, which keeps leading zeros, unless that shortens a whole number. A number
+// with more than 15 digits stays shortened, because the spreadsheet has not stored the rest.
+func withAllDigits(shown, raw string) string {
+	n, err := strconv.ParseFloat(raw, 64)
+	if shown == raw || !shortened.MatchString(shown) || err != nil || n != math.Trunc(n) || n >= 1e15 {
+		return shown
+	}
+	return strconv.FormatFloat(n, 'f', 0, 64)
 }

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"encoding/base64"
 	"fmt"
 	"io"
@@ -14,18 +15,28 @@ import (
 
 // importRoster previews an import, or performs one that was confirmed.
 func (c *call) importRoster() error {
-	refuse := func(problem error) error {
-		return c.renderInWorkshop(http.StatusUnprocessableEntity, "roster", view{"Problem": problem})
-	}
-	data, err := c.readRoster()
+	field, data, err := c.readRoster()
 	if len(data) > maxRoster {
-		return refuse(errRosterTooLarge)
+		return workshop.InField(field, errRosterTooLarge)
 	} else if err != nil {
-		return refuse(workshop.Invalid("choose a file or paste a list of names"))
+		return workshop.InField(field, workshop.Invalid("choose a file or paste a list of names"))
 	}
-	roster, err := sheet.Read(data)
+	file, err := sheet.Open(data)
 	if err != nil {
-		return refuse(err)
+		return workshop.InField(field, workshop.Invalid("%v", err))
+	}
+	layout, assigned := readLayout(c.Request().Form, file.Layout())
+	preview := view{"Data": base64.StdEncoding.EncodeToString(data), "Layout": describeLayout(file, layout)}
+	refuse := func(problem error) error {
+		preview["Problem"] = problem
+		return c.renderInWorkshop(http.StatusUnprocessableEntity, "roster", preview)
+	}
+	if doubt := file.Doubt(); doubt != nil && !assigned {
+		return refuse(fmt.Errorf("%w. Choose what each column contains", doubt))
+	}
+	roster, err := file.Read(layout)
+	if err != nil {
+		return refuse(inColumnField(err))
 	}
 	plan, skipped, err := c.Store.PreviewImport(c.ctx(), c.workshop, roster)
 	if err != nil {
@@ -34,33 +45,62 @@ func (c *call) importRoster() error {
 	if total := c.workshop.Learners + len(plan.New); total > workshop.MaxLearners {
 		return refuse(fmt.Errorf("%w, and this import would make it %d", workshop.ErrFull, total))
 	}
-	if c.FormValue("sure") != "" {
+	// Columns that were changed after the preview get a preview of their own.
+	unseen := c.FormValue("previewed") != "" && c.FormValue("previewed") != fingerprint(layout)
+	if c.FormValue("sure") != "" && !unseen {
 		return c.saved(c.Store.ImportRoster(c.ctx(), c.workshop, roster), "/people")
 	}
-	sameEmail := func(c sheet.Change) bool { return c.Before.Email == c.After.Email }
-	readdressed := slices.DeleteFunc(slices.Clone(plan.Unchanged), sameEmail)
-	return c.renderInWorkshop(http.StatusOK, "roster", view{
-		"Readdressed": readdressed, "Unchanged": len(plan.Unchanged) - len(readdressed),
-		"Roster": roster, "Plan": plan, "Skipped": skipped, "Data": base64.StdEncoding.EncodeToString(data),
-	})
+	preview["Roster"], preview["Plan"], preview["Skipped"] = roster, plan, skipped
+	preview["Rows"], preview["Postponed"] = previewRows(plan), c.FormValue("sure") != ""
+	preview["Updated"] = len(plan.Renamed) + len(plan.Matched)
+	return c.renderInWorkshop(http.StatusOK, "roster", preview)
 }
 
-// readRoster is the class list as a file, as text, or as this page has shown it.
-func (c *call) readRoster() ([]byte, error) {
+// readRoster returns the class list as a file, as text, or as the preview has shown it, and the field that it was in.
+func (c *call) readRoster() (field string, data []byte, err error) {
 	if seen := c.FormValue("data"); seen != "" {
-		return base64.StdEncoding.DecodeString(seen)
+		data, err = base64.StdEncoding.DecodeString(seen)
+		return "data", data, err
 	}
 	if text := c.FormValue("text"); strings.TrimSpace(text) != "" {
-		return []byte(text), nil
+		return "text", []byte(text), nil
 	}
-	file, err := c.FormFile("file")
+	file, _, err := c.Request().FormFile("file")
 	if err != nil {
-		return nil, err
+		return "file", nil, err
 	}
-	in, err := file.Open()
-	if err != nil {
-		return nil, err
+	defer file.Close()
+	data, err = io.ReadAll(file)
+	return "file", data, err
+}
+
+// previewRow is an entry of a roster, and what importing it does.
+type previewRow struct {
+	sheet.Entry
+	Result string
+}
+
+// previewRows returns the entries that an import applies, in the order of the file.
+func previewRows(plan *sheet.Plan) (rows []previewRow) {
+	for _, e := range plan.New {
+		rows = append(rows, previewRow{e, "New"})
 	}
-	defer in.Close()
-	return io.ReadAll(in)
+	add := func(changes []sheet.Change, result string) {
+		for _, c := range changes {
+			var parts []string
+			if result != "" {
+				parts = append(parts, result+c.Before.Name)
+			}
+			if c.Before.Email != c.After.Email {
+				parts = append(parts, "New email address: "+cmp.Or(c.Before.Email, "none")+" → "+c.After.Email)
+			}
+			c.Entry.Name = c.After.Name
+			rows = append(rows, previewRow{c.Entry, cmp.Or(strings.Join(parts, ". "), "Already in the workshop")})
+		}
+	}
+	add(plan.Renamed, "Renamed from ")
+	add(plan.Matched, "Matched by name to ")
+	add(plan.Unchanged, "")
+	slices.SortStableFunc(rows, func(a, b previewRow) int { return a.Line - b.Line })
+	return rows
 }
