@@ -15,6 +15,7 @@ type Seat struct {
 
 	Version string // changes whenever the row does
 	Stuck   bool   // the person is in the list of the [Board]
+	Hand    bool   // the person has raised their hand
 }
 
 // Board is a workshop at an instant.

@@ -5,8 +5,9 @@ import { enable, onClick } from "./controls.ts";
 import { copier } from "./copying.ts";
 import { bindCatalog } from "./class/catalog.ts";
 import { bindWorkshop } from "./class/bind.ts";
+import { bindFilters } from "./class/filters.ts";
 import { setMember } from "./class/member.ts";
-import { keepFresh } from "./class/refresh.ts";
+import { filterForms, keepFresh } from "./class/refresh.ts";
 import { localizeDateFields, localizeTimes } from "./class/times.ts";
 import { bindSearch } from "./course/searchkey.ts";
 import { strings } from "./strings.ts";
@@ -37,6 +38,7 @@ if (entry && new URLSearchParams(location.search).has("link")) {
 localizeTimes(document);
 localizeDateFields();
 document.querySelectorAll<HTMLElement>("[data-live]").forEach(keepFresh);
+filterForms(document).forEach(bindFilters);
 document.querySelectorAll<HTMLElement>("[data-catalog]").forEach(bindCatalog);
 
 onClick(document.querySelector("[data-check-all]"), () => {

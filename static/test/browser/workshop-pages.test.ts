@@ -153,16 +153,76 @@ test("a form error has the focus, and keeps the input and the page's address", a
   ignoreComplaints(visit, "status of 422");
 });
 
+test("filters apply as they change, and keep the focus and the address current", async (t) => {
+  const { server, page } = await signIn(t);
+  const rows = page.locator("tbody tr");
+  const shows = (count: number) => visit.until(`${count} rows`, async () => (await rows.count()) === count);
+  for (const path of ["", "/grades", "/people"]) {
+    await page.goto(`${server.url}${WORKSHOP}${path}?saved=1`);
+    await page.evaluate(() => document.body.setAttribute("data-not-reloaded", ""));
+    const search = page.getByLabel("Find a person");
+    await search.pressSequentially("two");
+    await shows(1);
+    await page.keyboard.type("x");
+    await page.getByText("No one matches this filter.").waitFor();
+    assert.equal(page.url(), `${server.url}${WORKSHOP}${path}?q=twox`);
+    await search.fill("");
+    await shows(6);
+    assert.equal(await page.locator("[data-not-reloaded] input:focus").count(), 1);
+  }
+  await page.getByLabel("Show").selectOption("deleted");
+  await shows(0);
+  assert.equal(new URL(page.url()).search, "?show=deleted");
+
+  const plain = await openDevice(t, visit, server.url, {
+    javaScriptEnabled: false,
+    storageState: await page.context().storageState(),
+  });
+  await plain.goto(server.url + WORKSHOP);
+  await plain.getByLabel("Find a person").fill("two");
+  await plain.getByRole("button", { name: "Filter" }).click();
+  await plain.waitForURL(/q=two/);
+  assert.equal(await plain.locator("tbody tr").count(), 1);
+  ignoreComplaints(visit);
+});
+
+test("the board of a full day fits the screen", async (t) => {
+  const { server, page } = await signIn(t);
+  await page.goto(`${server.url}/class/new?plan=full-day`);
+  await page.getByLabel("Name", { exact: true }).fill("A full day");
+  await press("Create workshop");
+  await follow("People");
+  await fill("Or paste", Array.from({ length: 40 }, (_, i) => `Learner with a rather long name ${i}`).join("\n"));
+  await press("Preview import");
+  await press("Import");
+  await follow("Board");
+  const table = page.getByRole("region", { name: "Progress" });
+  for (const viewport of [
+    { width: 1366, height: 650 },
+    { width: 1920, height: 1080 },
+  ]) {
+    await page.setViewportSize(viewport);
+    const overflow = await table.evaluate((box) => {
+      const { scrollWidth, scrollHeight } = document.documentElement;
+      return [box.scrollWidth - box.clientWidth, scrollWidth - innerWidth, scrollHeight - innerHeight];
+    });
+    assert.deepEqual(overflow, [0, 0, 0]);
+    assert.deepEqual(await visit.violations(), []);
+  }
+  ignoreComplaints(visit);
+});
+
 test("the board updates in place and reports a lost connection", async (t) => {
   const { server, page } = await signIn(t);
+  await page.setViewportSize({ width: 320, height: 800 }); // the table scrolls
   await page.goto(server.url + WORKSHOP);
   await page.getByText("Who counts as stuck?").click();
   const table = page.getByRole("region", { name: "Progress" });
-  await table.evaluate((box) => box.scrollTo(200, 0));
+  await table.evaluate((box) => box.scrollTo(20, 0));
   await table.focus();
   await joinWorkshop(await openDevice(t, visit, server.url), server.url, CODE, "Learner Seven");
   await page.getByRole("link", { name: "Learner Seven", exact: true }).waitFor();
-  assert.deepEqual(await table.evaluate((box) => [box.scrollLeft, box === document.activeElement]), [200, true]);
+  assert.deepEqual(await table.evaluate((box) => [box.scrollLeft, box === document.activeElement]), [20, true]);
   assert.equal((await page.getByRole("rowheader").first().boundingBox())?.x, (await table.boundingBox())?.x);
   assert.equal(await page.getByRole("rowheader").count(), 7);
   assert.equal(await page.locator("details[open]").count(), 1);

@@ -44,5 +44,23 @@ func TestTheBoardSendsOnlyChangedRows(t *testing.T) {
 	learner.Submit(learner.Save(learner.Start(ExerciseA).Commands(6)))
 	expectRows("", 1, "verifying", "2 tries")
 	c.Grade()
-	expectRows("", 1, "✓ done")
+	expectRows("", 1, `title="done, 2 tries"`)
+	learner.Do(200, "POST /my/hand.json", `{"raised":true}`)
+	expectRows("", 1, `class="has-hand"`, "Hand raised")
+	c.Instructor.Refresh = ""
+	expectRows("?show=hand", 1, "Person 07")
+}
+
+func TestTheBoardSendsRowsAgainForAnotherSection(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	c.Staff("/sections", "title=Week 1")
+	section := c.Workshop().Sections[0].ID
+	c.Staff("/items/add", "lesson=elections&task="+ExerciseB+"&section="+section)
+	c.NewClient().Join("Ana")
+	page := c.Page("")
+	ExpectText(t, page, `colspan="1"><div title="No section">`, `colspan="2"><div title="Week 1">`)
+	c.Instructor.Refresh = tags(page, "data-version")[0]["data-version"]
+	if cells := strings.Count(c.Page("?section="+section), `class="glance`); cells != 2 {
+		t.Errorf("%d cells were sent, want 2", cells)
+	}
 }

@@ -1,10 +1,11 @@
 package web
 
 import (
-	"fmt"
+	"cmp"
 	"html/template"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/server/internal/workshop"
@@ -23,13 +24,25 @@ func (c *call) showBoard() error {
 	if err != nil {
 		return err
 	}
+	items = slices.DeleteFunc(items, func(it itemInfo) bool { return !c.inSelectedSection(it.Section) })
 	b.Editions = nil
 	for _, it := range items {
-		if c.inSelectedSection(it.Section) {
-			b.Editions = append(b.Editions, &workshop.Edition{
-				ID: it.Key(), Title: it.Label(), Minutes: it.Minutes, Steps: it.steps,
-			})
-		}
+		b.Editions = append(b.Editions, &workshop.Edition{
+			ID: it.Key(), Title: it.Label(), Minutes: it.Minutes, Steps: it.steps,
+		})
+	}
+	hands, err := c.Store.Hands(c.ctx(), b.ID)
+	if err != nil {
+		return err
+	}
+	raised := map[string]bool{}
+	for _, hand := range hands {
+		raised[hand.Learner] = true
+	}
+	for _, seat := range b.Seats {
+		seat.Hand = slices.ContainsFunc(seat.EntryIDs(), func(id string) bool { return raised[id] })
+		// The section filter changes a row's cells.
+		seat.Version = workshop.Hash(seat.Version + strconv.FormatBool(seat.Hand) + c.QueryParam("section"))[:12]
 	}
 	seats, pages := paginate(slices.DeleteFunc(slices.Clone(b.Seats), func(seat *workshop.Seat) bool {
 		return !seat.Matches(c.QueryParam("q")) || !hasStatus(seat, c.QueryParam("show"))
@@ -44,18 +57,45 @@ func (c *call) showBoard() error {
 	for _, seat := range seats {
 		renderSeat(&rows, seat, c.subpath(), b.ID, b.Editions)
 	}
-	hands, err := c.Store.Hands(c.ctx(), b.ID)
-	if err != nil {
-		return err
-	}
 	stalled, err := c.Store.StalledRuns(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
 	return c.renderInWorkshop(http.StatusOK, "board", view{
-		"Hands": hands, "Stalled": len(stalled),
+		"Hands": hands, "Stalled": len(stalled), "Head": boardHeadOf(c.workshop, items),
 		"Board": b, "Rows": template.HTML(rows.String()), "Pager": pages, "Stuck": b.Stuck[:min(len(b.Stuck), maxStuckShown)],
 	})
+}
+
+// maxWideColumns is how many columns a board can have before its lessons make room for its exercises.
+const maxWideColumns = 8
+
+// boardHead is the headings of the board's columns.
+type boardHead struct {
+	Sections []sectionSpan // empty if no column is in a section
+	Items    []itemInfo
+	Crowded  bool
+}
+
+type sectionSpan struct {
+	Title   string
+	Columns int
+}
+
+func boardHeadOf(w *workshop.Workshop, items []itemInfo) boardHead {
+	isExercise := func(it itemInfo) bool { return it.Kind != workshop.LessonItem }
+	head := boardHead{Items: items, Crowded: len(items) > maxWideColumns && slices.ContainsFunc(items, isExercise)}
+	if !slices.ContainsFunc(items, func(it itemInfo) bool { return it.Section != "" }) {
+		return head
+	}
+	for i, it := range items {
+		if i == 0 || it.Section != items[i-1].Section {
+			title := cmp.Or(w.Section(it.Section), &workshop.Section{Title: "No section"}).Title
+			head.Sections = append(head.Sections, sectionSpan{Title: title})
+		}
+		head.Sections[len(head.Sections)-1].Columns++
+	}
+	return head
 }
 
 func (c *call) inSelectedSection(id string) bool {
@@ -69,64 +109,12 @@ func hasStatus(seat *workshop.Seat, status string) bool {
 		return seat.Here
 	case "stuck":
 		return seat.Stuck
+	case "hand":
+		return seat.Hand
 	case "absent":
 		return seat.Seen.IsZero()
 	}
 	return true
-}
-
-// renderSeat writes a table row. A page has thousands of cells, which is too slow with html/template.
-func renderSeat(out *strings.Builder, seat *workshop.Seat, root, workshopID string, columns []*workshop.Edition) {
-	fmt.Fprintf(out, `<tr id="row-%s" data-version="%s"`, seat.ID, seat.Version)
-	if seat.Cells == nil {
-		out.WriteString(" data-unchanged></tr>")
-		return
-	}
-	if !seat.Here {
-		out.WriteString(` class="is-gone"`)
-	}
-	fmt.Fprintf(out, `><th scope="row"><a href="%s/class/w/%s/people/%s">%s</a><a class="watch-link" title="Watch live" `+
-		`href="%[1]s/live/?workshop=%[2]s&amp;watch=%[3]s" aria-label="Watch %[4]s live"></a></th>`,
-		template.HTMLEscapeString(root), workshopID, seat.ID, template.HTMLEscapeString(seat.Name))
-	for i, cell := range seat.Cells {
-		out.WriteString(`<td><span class="glance is-` + cell.Is + `">`)
-		renderGlance(out, cell, workshop.IsLesson(columns[i].ID))
-		out.WriteString("</span></td>")
-	}
-	out.WriteString("</tr>")
-}
-
-var glanceLabels = map[string]string{
-	"none": `<span class="visually-hidden">not started</span>`, "passed": "✓ done", "waiting": "verifying",
-	"review": "needs review", "saved": "started",
-}
-
-func renderGlance(out *strings.Builder, g *workshop.Glance, lesson bool) {
-	if label, ok := glanceLabels[g.Is]; ok {
-		out.WriteString(label)
-	} else {
-		fmt.Fprintf(out, `<svg viewBox="0 0 %[2]d 1" preserveAspectRatio="none" aria-hidden="true">`+
-			`<path d="M0 0h%[1]dv1H0z"/></svg><span><strong>%[1]d</strong>/%[2]d</span>`, g.Step, g.Steps)
-	}
-	switch g.Is {
-	case "away":
-		out.WriteString(" <span>away</span>")
-	case "working", "stuck":
-		out.WriteString(" <span>" + workshop.FormatMinutes(g.Since) + "</span>")
-	}
-	var notes []string
-	if g.Begun > 1 && !lesson {
-		notes = append(notes, workshop.Count(g.Begun, "try"))
-	}
-	if g.Hints > 0 {
-		notes = append(notes, workshop.Count(g.Hints, "hint"))
-	}
-	if g.Solution {
-		notes = append(notes, "solution")
-	}
-	if len(notes) > 0 {
-		out.WriteString(" <small>" + strings.Join(notes, ", ") + "</small>")
-	}
 }
 
 func (c *call) showJoinCode() error {

@@ -68,6 +68,7 @@ export const workshop = {
   examVerifying: "Verifying your work",
   examUnsent: "Your work is waiting to be sent",
   examNeedsApproval: "Some work needs approval",
+  rowsShown: (count: number) => `${count} ${count === 1 ? "row" : "rows"} shown`,
   refreshFailed: (time: string) => `Connection to the server lost. This page was last updated at ${time}. Retrying…`,
   refreshDenied: "This page has stopped updating because you are signed out or no longer have access. Reload it.",
   catalogSelection: (shown: number, selected: number) => `${shown} shown, ${selected} selected`,
