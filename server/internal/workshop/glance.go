@@ -50,7 +50,10 @@ func glance(now time.Time, e *Edition, st *Standing, work *Work, begun int, late
 	case now.Sub(work.Typed) > SilentAfter:
 		g.Is, g.Why = "stuck", fmt.Sprintf("No input for %s", FormatMinutes(now.Sub(work.Typed)))
 	case g.Since > max(leastStuck, time.Duration(e.Minutes)*time.Minute):
-		g.Is, g.Why = "stuck", fmt.Sprintf("At step %d for %s", work.Passed+1, FormatMinutes(g.Since))
+		g.Is, g.Why = "stuck", fmt.Sprintf("At step %d for %s", g.Step+1, FormatMinutes(g.Since))
+		if g.Step == g.Steps {
+			g.Why = fmt.Sprintf("All steps done for %s, but not passed", FormatMinutes(g.Since))
+		}
 	default:
 		g.Is = "working"
 	}

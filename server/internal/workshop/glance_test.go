@@ -24,6 +24,8 @@ func TestGlance(t *testing.T) {
 		{"at it", nil, at(0, 9, 0), true, "working", ""},
 		{"silent", nil, at(6, 9, 0), true, "stuck", "No input for 6 min"},
 		{"long at a step", nil, at(0, 11, 0), true, "stuck", "At step 2 for 11 min"},
+		{"after the last step", nil, &Work{Passed: 3, Typed: now, Moved: ago(11), Seen: now}, true,
+			"stuck", "All steps done for 11 min, but not passed"},
 		{"gone", nil, at(0, 30, 4), true, "away", ""},
 		{"at another exercise", nil, at(9, 30, 9), false, "begun", ""},
 		{"handed in", &Standing{Waiting: 1}, at(9, 30, 9), true, "waiting", ""},

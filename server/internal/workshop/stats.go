@@ -14,38 +14,53 @@ type Stat struct {
 	StepTitle     string
 }
 
-// Statistics summarizes each exercise. works has the latest runs by person and exercise. first has the time at which a
+// Outcome is a [Stat], with how far each learner got who has not passed.
+type Outcome struct {
+	Stat
+	Steps    []StepStop
+	AllSteps int // people who did every step, but whose run is not verified, failed a check or missed a deadline
+}
+
+// StepStop is a step of an exercise, with the number of people who got no further.
+type StepStop struct {
+	Title  string
+	People int
+}
+
+// Outcomes summarizes each exercise. works has the latest runs by person and exercise. first has the time at which a
 // person first started an exercise, under both IDs joined by a space.
-func (b *Gradebook) Statistics(works map[string]map[string]*Work, first map[string]time.Time) (all []*Stat) {
+func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string]time.Time) (all []*Outcome) {
 	for i, e := range b.Editions {
-		stat, stopped, took := &Stat{Title: e.Title}, map[int]int{}, []time.Duration(nil)
+		o, took := &Outcome{Stat: Stat{Title: e.Title}}, []time.Duration(nil)
+		for _, title := range e.Steps {
+			o.Steps = append(o.Steps, StepStop{Title: title})
+		}
 		for _, row := range b.Rows {
 			cell, work := row.Cells[i], works[row.ID][e.ID]
-			if cell.Tries > 0 || work != nil {
-				stat.Begun++
-			}
-			if cell.Passed {
-				stat.Solved++
+			o.Begun += bit(cell.Tries > 0 || work != nil)
+			switch {
+			case cell.Passed:
+				o.Solved++
 				if began := first[row.ID+" "+e.ID]; !began.IsZero() && cell.Sent.After(began) {
 					took = append(took, cell.Sent.Sub(began))
 				}
-			} else if work != nil {
-				stopped[work.Passed]++
+			case work == nil:
+			case work.Passed < len(o.Steps):
+				o.Steps[work.Passed].People++
+			default:
+				o.AllSteps++
 			}
 		}
 		if len(took) > 0 {
 			slices.Sort(took)
-			stat.Median = took[len(took)/2]
+			o.Median = took[len(took)/2]
 		}
-		for step, people := range stopped {
-			if people > stat.Stopped || people == stat.Stopped && step+1 < stat.Step {
-				stat.Stopped, stat.Step = people, step+1
+		for n, step := range o.Steps {
+			if step.People > o.Stopped {
+				o.Stopped, o.Step, o.StepTitle = step.People, n+1, step.Title
 			}
 		}
-		if stat.Step > 0 && stat.Step <= len(e.Steps) {
-			stat.StepTitle = e.Steps[stat.Step-1]
-		}
-		all = append(all, stat)
+		all = append(all, o)
 	}
 	return all
 }

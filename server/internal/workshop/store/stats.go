@@ -7,8 +7,17 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// Stats looks at all exercises of a gradebook.
-func (s *Store) Stats(ctx context.Context, book *workshop.Gradebook) ([]*workshop.Stat, error) {
+// Stats is [Store.Outcomes] without the steps.
+func (s *Store) Stats(ctx context.Context, book *workshop.Gradebook) (stats []*workshop.Stat, err error) {
+	outcomes, err := s.Outcomes(ctx, book)
+	for _, o := range outcomes {
+		stats = append(stats, &o.Stat)
+	}
+	return stats, err
+}
+
+// Outcomes looks at all exercises of a gradebook.
+func (s *Store) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*workshop.Outcome, error) {
 	works, _, err := s.Works(ctx, book.ID)
 	if err != nil {
 		return nil, err
@@ -17,7 +26,7 @@ func (s *Store) Stats(ctx context.Context, book *workshop.Gradebook) ([]*worksho
 	if err != nil {
 		return nil, err
 	}
-	return book.Statistics(works, first), nil
+	return book.Outcomes(works, first), nil
 }
 
 // beginnings tells when each learner first began each exercise.

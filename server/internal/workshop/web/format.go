@@ -15,7 +15,7 @@ import (
 
 func (s *Server) templateFuncs() template.FuncMap {
 	return template.FuncMap{
-		"root": s.subpath, "qr": qrCode, "minutes": workshop.FormatMinutes,
+		"root": s.subpath, "qr": qrCode, "bar": bar, "minutes": workshop.FormatMinutes,
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
 		"inc":      func(n int) int { return n + 1 },

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"fmt"
+	"html/template"
 	"net/http"
 	"strings"
 
@@ -15,7 +17,7 @@ func (c *call) showStatistics() error {
 	if err != nil {
 		return err
 	}
-	stats, err := c.Store.Stats(c.ctx(), book)
+	outcomes, err := c.Store.Outcomes(c.ctx(), book)
 	if err != nil {
 		return err
 	}
@@ -28,7 +30,21 @@ func (c *call) showStatistics() error {
 		ids := strings.Split(same[i].Runs, ",")
 		same[i].Runs = strings.Join(ids[:min(len(ids), maxSideBySide)], ",")
 	}
-	return c.renderInWorkshop(http.StatusOK, "statistics", view{"Stats": stats, "Same": same, "Pager": pages})
+	var unstarted []string
+	for _, o := range outcomes {
+		if o.Begun == 0 {
+			unstarted = append(unstarted, o.Title)
+		}
+	}
+	return c.renderInWorkshop(http.StatusOK, "statistics", view{
+		"Outcomes": outcomes, "Unstarted": strings.Join(unstarted, "; "), "Same": same, "Pager": pages,
+	})
+}
+
+// bar draws a count as a share of a total. It is SVG, because the content security policy allows no inline width.
+func bar(count, total int) template.HTML {
+	return template.HTML(fmt.Sprintf(`<span class="bar"><svg viewBox="0 0 %d 1" preserveAspectRatio="none" `+
+		`aria-hidden="true"><path d="M0 0h%dv1H0z"/></svg>%[2]d</span>`, total, count))
 }
 
 // compareRuns shows the commands of several runs side by side.
