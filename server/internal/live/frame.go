@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"net/url"
 	"strconv"
+	"strings"
 )
 
 // Snapshot is the stored state of a topic. It must not change once a [Loader] has returned it.
@@ -31,7 +32,13 @@ type Horizon struct {
 	Sequence int64  `json:"sequence"` // orders the horizons of one revision
 	Tick     int    `json:"tick"`
 	Look     int64  `json:"look"` // the earlier instant that the presenter shows, in microseconds; 0 for the present
+
+	// Present lists people who follow the topic on the sending server. Such a message has revision 0, so it moves nothing.
+	Present []string `json:"present,omitempty"`
 }
+
+// Key is equal for two horizons if the later one makes the earlier one unnecessary.
+func (h Horizon) Key() string { return strings.Join(append([]string{h.Topic}, h.Present...), " ") }
 
 // Cursor is what a follower already has.
 type Cursor struct {

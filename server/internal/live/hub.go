@@ -41,7 +41,7 @@ type Source struct {
 // Hub holds the topics that are in use. The zero value is ready, and safe for concurrent use.
 type Hub struct {
 	// Relay, if set, passes each published horizon to [Hub.Receive] on the other servers. It must not block, and may drop
-	// all but the latest horizon of a topic.
+	// all but the latest horizon with one [Horizon.Key].
 	Relay func(Horizon)
 
 	mu       sync.Mutex
@@ -62,6 +62,9 @@ type topic struct {
 	loaded    time.Time // when that read ended
 	wanted    int64     // the horizon's revision when it began
 	loading   bool
+
+	present    map[string]time.Time // when each person was last reported
+	unreported []string             // people whom the other servers have yet to hear of
 }
 
 func (t *topic) notify() {
@@ -76,7 +79,7 @@ func (h *Hub) topic(name string) *topic {
 	}
 	t := h.topics[name]
 	if t == nil {
-		t = &topic{changed: make(chan struct{}), heard: time.Now()}
+		t = &topic{changed: make(chan struct{}), heard: time.Now(), present: map[string]time.Time{}}
 		h.topics[name] = t
 		h.expire(name, t)
 	}
@@ -109,6 +112,9 @@ func (h *Hub) Receive(horizon Horizon) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	t := h.topic(horizon.Topic)
+	for _, person := range horizon.Present {
+		t.present[person] = time.Now()
+	}
 	if last := t.horizon; horizon.Revision > last.Revision || horizon.Revision == last.Revision && horizon.Sequence > last.Sequence {
 		t.horizon, t.heard = horizon, time.Now()
 		t.notify()
@@ -129,6 +135,8 @@ type Follower struct {
 	source Source
 	person string
 	cursor Cursor
+
+	counted bool
 }
 
 // Follow subscribes a person to a topic. The caller must close the follower.
@@ -163,6 +171,9 @@ func (f *Follower) Close() {
 
 // Next returns the next frame as JSON. If nothing changes within wait, the frame repeats the follower's cursor.
 func (f *Follower) Next(ctx context.Context, wait time.Duration) ([]byte, error) {
+	if f.counted {
+		f.report()
+	}
 	deadline := time.Now().Add(wait)
 	for {
 		frame, changed, err := f.check()

@@ -60,6 +60,16 @@ test("three followers end with the presenter's events", requires("nginx"), async
   await press(instructor, "Pause");
   await follow(offline);
   await follow(brancher);
+  await sees(instructor, "2 following");
+  await press(brancher, "Raise hand");
+  await brancher.getByLabel("What do you need help with?").fill("Why <m2>?");
+  await press(brancher, "Raise hand");
+  await press(instructor, "1 raised hand");
+  await sees(instructor, "Why <m2>?");
+  await inspect(instructor);
+  await press(instructor, "Lower hand of Learner 2");
+  await sees(instructor, "No raised hands");
+  await press(instructor, "Close");
   await instructor.getByLabel("Highlight").selectOption("m2");
   await brancher.locator(".member.is-lit").waitFor();
   await askTheRoom(instructor, offline, brancher);

@@ -117,7 +117,7 @@ func (s *Store) RelayLive() {
 	notify := s.pg.Notifier(channel)
 	s.hub.Relay = func(horizon live.Horizon) {
 		if payload, err := json.Marshal(horizon); err == nil {
-			notify(horizon.Topic, string(payload))
+			notify(horizon.Key(), string(payload))
 		}
 	}
 	s.pg.Listen(channel, func(payload string) {

@@ -108,15 +108,24 @@ func deletePresentations(tx *sql.Tx, column, value string) error {
 	return execAll(tx, append(statements, "DELETE "+from), value)
 }
 
-// presentationState returns what pages show beside the run. Learners see a poll's results only once it is closed.
+// presentationState returns what pages show beside the run. Learners see a poll's results only once it is closed,
+// and never the followers or the raised hands.
 func (s *Store) presentationState(ctx context.Context, p *Presentation, staff bool) (map[string]any, error) {
 	shown, err := p.Scene()
 	if err == nil && shown.Poll != nil {
 		shown.Poll.Closed = shown.Poll.Closed || !p.Ended.IsZero()
 		err = s.preparePoll(ctx, p.ID, shown.Poll, staff)
 	}
-	return map[string]any{"title": p.Title, "presenter": p.Presenter, "ended": !p.Ended.IsZero(), "scene": shown}, err
+	state := map[string]any{"title": p.Title, "presenter": p.Presenter, "ended": !p.Ended.IsZero(), "scene": shown}
+	if err == nil && staff {
+		state["followers"] = s.Followers(p.ID)
+		state["hands"], err = s.Hands(ctx, p.workshop)
+	}
+	return state, err
 }
+
+// Followers returns the number of learners who follow a presentation, on all servers.
+func (s *Store) Followers(presentation string) int { return s.hub.Present(presentation) }
 
 // PresentedRun reads a run into a snapshot.
 func (s *Store) PresentedRun(ctx context.Context, id string, next, previous *live.Snapshot) error {

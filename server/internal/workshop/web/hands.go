@@ -34,6 +34,17 @@ func (c *call) lowerLearnersHand() error {
 	return c.redirectTo("/live")
 }
 
+// lowerHandWhilePresenting is [call.lowerLearnersHand] for a script.
+func (c *call) lowerHandWhilePresenting() error {
+	if err := c.readJSON(&struct{}{}); err != nil {
+		return err
+	}
+	if err := c.Store.LowerHand(c.ctx(), c.workshop, c.Param("learner")); err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, view{})
+}
+
 // getHelpStatus responds with what a learner's header shows about live teaching.
 func (c *call) getHelpStatus() error {
 	c.markRoutine()

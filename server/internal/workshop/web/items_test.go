@@ -15,7 +15,7 @@ func TestEditingItems(t *testing.T) {
 		ana.Do(200, "POST /api/v1/class/drafts/lesson:put-and-get", `{"text":"`+progress+`"}`)
 	}
 	ExpectText(t, ana.Do(200, "GET /my/everything.json", ""), `"lessons":{"put-and-get":"read"}`)
-	ExpectText(t, c.Page("")+c.Page("/grades"), "Lesson: Keys", "✓ done", "has no exercises")
+	ExpectText(t, c.Page("")+c.Page("/grades"), "Lesson: Keys", `title="done"`, "has no exercises")
 	c.Staff("/items/add", "exam=1&task="+ExerciseB+"&task="+ExerciseA)
 	c.ExpectItems("lesson:put-and-get kill-the-leader put-and-get exam-task")
 	c.Staff("/items", "up=put-and-get")

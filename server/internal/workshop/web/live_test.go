@@ -135,3 +135,16 @@ func TestHelpingOneLearner(t *testing.T) {
 	one.Do(303, "POST /my/delete", "")
 	ExpectNoText(t, Dump(t, c.Store), "Look here", one.Learner)
 }
+
+func TestThePresenterSeesHandsAndFollowers(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	one, two := c.NewClient().Join("Learner One"), c.NewClient().Join("Learner Two")
+	staff, own := c.Present()
+	one.Do(200, "POST /my/hand.json", `{"raised":true,"message":"Too fast"}`)
+	c.Instructor.Do(200, "GET "+staff+"/stream.json", "")
+	for _, follower := range []*Client{one, one, two} {
+		ExpectNoText(t, follower.Do(200, "GET "+own+"/stream.json", ""), "Too fast", "followers")
+	}
+	ExpectText(t, c.Instructor.Do(200, "GET "+staff+"/stream.json?presenter", ""), `"followers":2`, "Learner One", "Too fast")
+	ExpectText(t, c.Page("/live"), "2 learners following")
+}

@@ -26,6 +26,7 @@ func (c *call) showLive() error {
 			return err
 		}
 		data["Current"], data["Resume"], data["Recordings"] = all[0], c.presenterPath(all[0].ID, shown.Page), all[1:]
+		data["Followers"] = c.Store.Followers(all[0].ID)
 	}
 	if data["Hands"], err = c.Store.Hands(c.ctx(), c.workshop.ID); err != nil {
 		return err

@@ -21,6 +21,9 @@ func (c *call) stream(source live.Source, person string, lifetime time.Duration)
 		return echo.NewHTTPError(http.StatusTooManyRequests, sentence(err))
 	}
 	defer follower.Close()
+	if c.workshop == nil { // staff do not count as followers
+		follower.Count()
+	}
 	if strings.Contains(c.Request().Header.Get("Accept"), "text/event-stream") {
 		return c.unlessCanceled(follower.Stream(c.Response(), c.Request(), lifetime))
 	}

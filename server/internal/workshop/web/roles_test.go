@@ -118,6 +118,7 @@ var access = []struct{ route, body, comes string }{
 	{"POST /api/v1/class/drafts/a-runbook", "{\"text\":\"x\"}", "401 done done done 401 401 401 401"},
 	{"POST /api/v1/class/exam", "{}", "401 done done done 401 401 401 401"},
 	{"POST /class/w/{id}/people/{learner}/lower-hand", "", staffChange},
+	{"POST /class/w/{id}/people/{learner}/lower-hand.json", "{}", staffChange},
 	{"POST /class/w/{id}/people/{learner}/watch.json", "{}", staffChange},
 	{"GET /class/w/{id}/people/{learner}/stream.json", "", "/class/ /class/ /class/ /class/ page 404 409 409"},
 	{"POST /class/w/{id}/people/{learner}/note.json", `{"id":"{work}","message":"x","run":"{work}"}`, staffChange},

@@ -78,6 +78,7 @@ var routes = []route{
 	{"POST", "/class/w/:id/people/:learner/erase", workshop.RoleInstructor, (*call).erasePerson},
 	{"POST", "/class/w/:id/people/:learner/free-space", workshop.RoleInstructor, (*call).freeSpace},
 	{"POST", "/class/w/:id/people/:learner/lower-hand", workshop.RoleAssistant, (*call).lowerLearnersHand},
+	{"POST", "/class/w/:id/people/:learner/lower-hand.json", workshop.RoleAssistant, (*call).lowerHandWhilePresenting},
 	{"POST", "/class/w/:id/people/:learner/watch.json", workshop.RoleAssistant, (*call).setWatching},
 	{"GET", "/class/w/:id/people/:learner/stream.json", workshop.RoleAssistant, (*call).streamWork},
 	{"POST", "/class/w/:id/people/:learner/note.json", workshop.RoleAssistant, (*call).sendNote},

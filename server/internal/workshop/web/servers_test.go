@@ -22,6 +22,10 @@ func TestLiveTeachingAcrossServers(t *testing.T) {
 	ExpectText(t, follower.Do(200, "GET "+own+"/stream.json", ""), "typed live", "Is there a quorum?")
 	follower.Do(200, "POST "+own+"/answer.json", pollAnswer("Yes"))
 	ExpectText(t, one.Instructor.Do(200, "GET "+staff+"/stream.json?presenter", ""), `"answer":"Yes","count":1`)
+	WaitFor(t, "the presenter's server counts the follower", func() bool {
+		follower.Do(200, "GET "+own+"/stream.json", "")
+		return strings.Contains(one.Instructor.Do(200, "GET "+staff+"/stream.json?presenter", ""), `"followers":1`)
+	})
 	// These updates are not stored, so only a notification can deliver them.
 	u = &workshop.PresenterUpdate{Tab: someID, Run: someID, From: 1}
 	for _, u.Tick = range []int{150, 250} {

@@ -44,6 +44,17 @@ export interface Presentation {
   readonly presenter: string;
   readonly ended: boolean;
   readonly scene: Scene;
+  /** Only the presenter gets these. */
+  readonly followers?: number;
+  readonly hands?: readonly Hand[] | null;
+}
+
+export interface Hand {
+  readonly learner: string;
+  readonly name: string;
+  readonly message: string;
+  readonly minutes: number;
+  readonly watchers: readonly string[] | null;
 }
 
 export interface Note {

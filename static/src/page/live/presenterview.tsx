@@ -11,6 +11,7 @@ import { live as text } from "../strings/live.ts";
 import { showTab } from "../tabs.ts";
 import type { Poll } from "./api.ts";
 import { AskForm } from "./askform.tsx";
+import { Audience } from "./audience.tsx";
 import { Action, countAnswers, PollQuestion, PollResults, Status, showDialog } from "./parts.tsx";
 import { Presenter } from "./presenter.ts";
 
@@ -65,6 +66,7 @@ function Controls({ presenter }: { presenter: Presenter }) {
       </Status>
       {phase.value === "presenting" && (
         <>
+          <Audience presenter={presenter} />
           <Highlight lab={lab} />
           <Action
             disabled={busy}

@@ -5,20 +5,12 @@ import { useRef } from "preact/hooks";
 import { randomId } from "../class/api.ts";
 import { at } from "../site.ts";
 import { live as text } from "../strings/live.ts";
-import { call, LIMITS, type Note } from "./api.ts";
+import { call, type Hand, LIMITS, type Note } from "./api.ts";
 import { Mirror, type Workbench } from "./mirror.ts";
 import { Action, Field, Form, Heading, Status, Steps, timeOf } from "./parts.tsx";
 import { Stream } from "./stream.ts";
 
 const RENEW_MS = 5_000;
-
-interface Hand {
-  readonly learner: string;
-  readonly name: string;
-  readonly message: string;
-  readonly minutes: number;
-  readonly watchers: readonly string[] | null;
-}
 
 interface Watched {
   readonly learner: string;
