@@ -55,9 +55,8 @@ func parseURL(url string) (config *pgx.ConnConfig, poolSize int, err error) {
 	delete(parameters, "pool_max_conns")
 	parameters["application_name"] = cmp.Or(parameters["application_name"], "quorumlab")
 	config.ConnectTimeout = cmp.Or(config.ConnectTimeout, defaultTimeout)
-	if config.ValidateConnect == nil { // of several hosts, use the primary
-		config.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
-	}
+	// Of several hosts, use the writable one. target_session_attrs=primary would accept a former primary too.
+	config.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
 	return config, poolSize, nil
 }
 

@@ -47,6 +47,9 @@ func (c conn) classify(ctx context.Context, err error) error {
 		return err
 	case ctx.Err() != nil:
 		return ctx.Err()
+	case code(err) == readOnlyTransaction:
+		c.db.sockets.closeAll() // new connections go to the writable host
+		return unavailable(err)
 	case !c.IsValid() || isTransient(err) || errors.Is(err, driver.ErrBadConn):
 		return unavailable(err)
 	}

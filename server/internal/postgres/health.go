@@ -25,8 +25,12 @@ func (db *DB) Check(ctx context.Context) error {
 	defer db.probeMu.Unlock()
 	reused := db.probe != nil
 	err := db.ping(ctx)
-	if err != nil && reused && !errors.Is(err, context.DeadlineExceeded) {
-		err = db.ping(ctx) // perhaps only that connection was closed
+	if err != nil && reused && ctx.Err() == nil && !errors.Is(err, context.DeadlineExceeded) {
+		// The probe vouches only for its own host. After a switchover, the next one reaches the new primary, while
+		// the pool and the listeners would stay on the old one.
+		db.log.Warn("reconnecting to the database", "error", connectError(err).Error())
+		db.sockets.closeAll()
+		err = db.ping(ctx)
 	}
 	switch {
 	case ctx.Err() != nil:

@@ -21,6 +21,10 @@ func (db *DB) Listen(channel string, receive func(payload string)) {
 }
 
 func (db *DB) listen(channel string, receive func(string)) error {
+	// A read-only host still accepts LISTEN, so only a health check that was connected first notices a switchover.
+	if err := db.Check(db.lifetime); err != nil {
+		return err
+	}
 	conn, err := pgx.ConnectConfig(db.lifetime, db.config)
 	if err != nil {
 		return err

@@ -35,8 +35,19 @@ type Course struct {
 func NewCourse(t *testing.T, form string) *Course {
 	c := &Course{T: t, dir: t.TempDir(), Now: time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC), Judge: PointPerCommand}
 	c.Restart()
-	word, err := c.Store.SetupLink(t.Context(), "Instructor")
-	NoError(t, err)
+	return c.create(form)
+}
+
+// NewCourseOn is [NewCourse] on a store that the test has opened itself, and that keeps its own clock.
+func NewCourseOn(t *testing.T, s *store.Store, form string) *Course {
+	c := &Course{T: t, Store: s}
+	c.app, c.Judging = Application(t, s, PointPerCommand, Discard)
+	return c.create(form)
+}
+
+func (c *Course) create(form string) *Course {
+	word, err := c.Store.SetupLink(c.T.Context(), "Instructor")
+	NoError(c.T, err)
 	c.Instructor = c.NewClient()
 	c.Instructor.Do(303, "POST /class/setup/"+word, "password=correct horse")
 	c.ID = strings.TrimPrefix(c.Instructor.Do(303, "POST /class/new", "title=Course&"+form), "/class/w/")
