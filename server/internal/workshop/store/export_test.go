@@ -21,6 +21,7 @@ const (
 
 var (
 	Exists       = exists
+	LockLearner  = lockLearner
 	LockName     = lockName
 	Migrate      = migrate
 	Migrations   = migrations

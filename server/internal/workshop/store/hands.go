@@ -71,9 +71,7 @@ func (s *Store) SetHand(ctx context.Context, l *workshop.Learner, raised bool, m
 
 // LowerHand lowers a hand on behalf of staff. It returns ErrNone if the person is not in the workshop.
 func (s *Store) LowerHand(ctx context.Context, w *workshop.Workshop, learner string) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
-		return "", lowerHand(tx, l.ID)
-	})
+	return s.assist(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) error { return lowerHand(tx, l.ID) })
 }
 
 // HelpStatus returns a learner's "watchers" and, if there are any, the current "presentation", their "hand" and their

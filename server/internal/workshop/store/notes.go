@@ -59,26 +59,26 @@ func (s *Store) NotesSince(ctx context.Context, l *workshop.Learner, since time.
 // SendNote stores the ID, message, run and tick of a note from the staff member who loaded w. Repeating it stores
 // nothing. With lower, the same transaction lowers the learner's hand, and the message may be empty.
 func (s *Store) SendNote(ctx context.Context, w *workshop.Workshop, learner string, n *Note, lower bool) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+	return s.assist(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) error {
 		if lower {
 			if err := lowerHand(tx, l.ID); err != nil || n.Message == "" {
-				return "", err
+				return err
 			}
 		}
 		entry := l.ID
 		if n.Run != "" { // the note stays with the run if a merge is undone
 			work, err := first(s.works(ctx, tx, "id = ?2 AND learner IN "+personEntries, l.ID, n.Run))
 			if err != nil {
-				return "", err
+				return err
 			}
 			entry = work.Learner
 		}
 		_, err := tx.Exec(`INSERT INTO notes (learner, id, instructor, work, tick, message, sent) VALUES (?, ?, ?, ?, ?, ?, ?)
 			ON CONFLICT DO NOTHING`, entry, n.ID, w.Actor(), n.Run, n.Tick, n.Message, s.micros())
 		if err != nil {
-			return "", err
+			return err
 		}
-		return "", checkCount(tx, workshop.MaxNotes,
+		return checkCount(tx, workshop.MaxNotes,
 			workshop.Invalid("a learner can receive at most %d notes", workshop.MaxNotes),
 			"SELECT count(*) FROM notes WHERE learner = ?", entry)
 	})

@@ -9,12 +9,24 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
+// assist runs a staff member's write that affects neither grades nor the history. Such writes are frequent during a
+// class, so it locks only the person: waiting for the whole workshop would hold up every learner's uploads.
+func (s *Store) assist(ctx context.Context, w *workshop.Workshop, id string, do func(*sql.Tx, *workshop.Learner) error) error {
+	return s.transactUsingReserve(ctx, lockLearner(id), func(tx *sql.Tx) error {
+		l, err := loadMember(ctx, tx, w.ID, id)
+		if err != nil {
+			return err
+		}
+		return do(tx, l)
+	})
+}
+
 // Watch tells a learner until a time that the staff member who loaded w is watching. The zero time ends that.
 func (s *Store) Watch(ctx context.Context, w *workshop.Workshop, learner string, until time.Time) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+	return s.assist(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) error {
 		_, err := tx.Exec(`INSERT INTO watchers (learner, instructor, expires) VALUES (?, ?, ?)
 			ON CONFLICT (learner, instructor) DO UPDATE SET expires = excluded.expires`, l.ID, w.Actor(), microsOf(until))
-		return "", err
+		return err
 	})
 }
 
