@@ -37,10 +37,11 @@ func localNginxConfig(documented, dir, front string, servers []string) (string, 
 	}
 	config := strings.NewReplacer(
 		"listen 443", "listen "+front, "server1:8080", servers[0], "server2:8080", servers[1],
-		"/etc/ssl/quorumlab", dir, "http {", "http {"+temporary,
+		"/etc/ssl/quorumlab", dir, "/var/log/nginx", dir, "http {", "http {"+temporary,
 	).Replace(documented)
 	for _, match := range nginxAddress.FindAllStringSubmatch(config, -1) {
-		if !strings.HasPrefix(match[1], "127.0.0.1:") && match[1] != "http://quorumlab" {
+		if address := strings.TrimPrefix(match[1], "http://"); !strings.HasPrefix(address, "127.0.0.1:") &&
+			match[1] != "http://quorumlab" {
 			return "", fmt.Errorf("nginx must stay on loopback, but its configuration has %s", match[1])
 		}
 	}
