@@ -4,7 +4,6 @@
 package headers
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
@@ -84,48 +83,4 @@ func CacheControl(path string) string {
 		return Immutable
 	}
 	return Revalidate
-}
-
-// rules are the headers of static hosting, which knows paths only.
-func rules() []struct {
-	Path    string
-	Headers []Header
-} {
-	type rule = struct {
-		Path    string
-		Headers []Header
-	}
-	all := []rule{{"/*", append(append([]Header{}, common...), StrictTransport)}}
-	// Hosts differ in what two rules for one header come to, so no path has two.
-	for _, path := range pages {
-		all = append(all, rule{path, []Header{frameless}})
-	}
-	return append(all, rule{AssetPrefix + "*", []Header{{"Cache-Control", Immutable}}})
-}
-
-// pages are the paths of all pages but those of EmbedPrefix.
-var pages = []string{"/", "/index.html", "/exam/*", "/lab/*", "/lessons/*", "/licenses/*", "/reference/*"}
-
-// File is a _headers file, as Cloudflare and Netlify read it.
-func File() string {
-	var out strings.Builder
-	for _, rule := range rules() {
-		fmt.Fprintln(&out, rule.Path)
-		for _, h := range rule.Headers {
-			fmt.Fprintf(&out, "  %s: %s\n", h.Name, h.Value)
-		}
-	}
-	return out.String()
-}
-
-// Netlify are the [[headers]] tables of netlify.toml.
-func Netlify() string {
-	var out strings.Builder
-	for _, rule := range rules() {
-		fmt.Fprintf(&out, "\n[[headers]]\n  for = %q\n  [headers.values]\n", rule.Path)
-		for _, h := range rule.Headers {
-			fmt.Fprintf(&out, "    %s = %q\n", h.Name, h.Value)
-		}
-	}
-	return out.String()
 }

@@ -49,3 +49,17 @@ func TestNetlifyBuildsForThePublicURL(t *testing.T) {
 		t.Errorf("%s does not pass Netlify's URL to buildsite:\n%s", build, out)
 	}
 }
+
+func TestNetlifyDoesNotRewritePages(t *testing.T) {
+	text, err := os.ReadFile("../../netlify.toml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, setting := range []string{
+		"[build.processing]\n  skip_processing = true\n", "[build.processing.html]\n  pretty_urls = false\n",
+	} {
+		if !strings.Contains(string(text), setting) {
+			t.Errorf("netlify.toml lacks:\n%s", setting)
+		}
+	}
+}

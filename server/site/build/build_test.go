@@ -150,6 +150,9 @@ func TestSiteIsWhole(t *testing.T) {
 			t.Errorf("%s lacks %s:\n%s", name, part, read(t, o.out, name))
 		}
 	}
+	if rules := read(t, o.out, "_headers"); !strings.Contains(rules, "/lessons/*") || strings.Contains(rules, "/on-call") {
+		t.Errorf("_headers does not follow the site's pages:\n%s", rules)
+	}
 	checkAssets(t, o)
 	checkEmbedded(t, o)
 }

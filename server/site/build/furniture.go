@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -17,7 +18,7 @@ var hostingOnly = map[string]bool{"/_headers": true, "/.assetsignore": true}
 
 // addFurniture adds what machines ask a site for.
 func (b *builder) addFurniture() error {
-	b.files.add("/_headers", []byte(headers.File()))
+	b.files.add("/_headers", []byte(headers.FileFor(slices.Collect(maps.Keys(b.files)))))
 	// Cloudflare compresses text automatically, but pages request compressed WebAssembly files by name.
 	b.files.add("/.assetsignore", []byte("*.br\n*.gz\n!*.wasm.br\n!*.wasm.gz\n"))
 	robots := "User-agent: *\nAllow: /\n"

@@ -89,6 +89,13 @@ test("the home page", async () => {
   secure(response, "/");
 });
 
+test("only embedded pages can be framed", async () => {
+  for (const { path } of list.files.filter((file) => file.path.endsWith(".html"))) {
+    const response = await fetch(origin + path, { method: "HEAD" });
+    secure(response, path, path.startsWith("/embed/") ? null : "DENY");
+  }
+});
+
 test("a lesson", async () => {
   const lesson = list.files.find((file) => file.path.startsWith("/lessons/"));
   const response = await fetch(origin + lesson.path.replace("index.html", ""));

@@ -111,9 +111,20 @@ test("an earlier release's lab loads from a host that adds Content-Encoding to .
   assert.deepEqual(new Set(nginx.downloads("lab")), new Set([".wasm.gz 200"]));
 });
 
+const [, documented] = /```nginx\n(.*?)```/s.exec(readFileSync("docs/static-hosting.md", "utf8")) ?? [];
+
+test("the documented nginx settings let only embedded pages be framed", needsNginx, async (t) => {
+  const nginx = await startNginx(t, documented);
+  const pages = readdirSync(root, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".html"));
+  assert.ok(pages.some((page) => page.startsWith("embed/")));
+  for (const page of [...pages, "no/such/page"]) {
+    const { headers } = await fetch(`${nginx.url}/${page.replace("index.html", "")}`, { method: "HEAD" });
+    assert.equal(headers.get("X-Frame-Options"), page.startsWith("embed/") ? null : "DENY", page);
+  }
+});
+
 test("the documented nginx settings send the lab in brotli", needsNginx, async (t) => {
-  const [, directives] = /```nginx\n(.*?)```/s.exec(readFileSync("docs/static-hosting.md", "utf8")) ?? [];
-  const nginx = await startNginx(t, directives);
+  const nginx = await startNginx(t, documented);
   await visit.open({ serviceWorkers: "allow" }, nginx.url);
   await runLab(nginx.url + LESSON);
   await visit.offlineReady();
