@@ -158,7 +158,9 @@ func checkWorkshopOf77b16443(t *testing.T, s *Store) {
 	site := serveSample(t, s)
 	owner := newBrowser(t, site).signIn("instructor", "fixture open password")
 	for _, name := range []string{"grades.csv", "grades.moodle.csv", "grades.canvas.csv", "grades.json"} {
-		if got := owner.expect(workshop + "/" + name); got != ReadFile(t, sampleOf77b16443, name) {
+		// Canvas took that release's last four headings for assignments.
+		got := strings.NewReplacer(" (Final Points)", "", " (not a Final Grade)", "").Replace(owner.expect(workshop + "/" + name))
+		if got != ReadFile(t, sampleOf77b16443, name) {
 			t.Errorf("%s differs from the release's export:\n%s", name, got)
 		}
 	}

@@ -59,7 +59,8 @@ func TestWriters(t *testing.T) {
 		},
 		{
 			"Canvas", func(w *strings.Builder) error { return b.Canvas(w) },
-			"\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Kill the leader,The database is full,Total,Learner ID,Roster ID,Email address\r\n" +
+			"\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Kill the leader,The database is full,Total (Final Points)," +
+				"Learner ID (not a Final Grade),Roster ID (not a Final Grade),Email address (not a Final Grade)\r\n" +
 				"\"    Points Possible\",,,,,10,5,(read only),(read only),(read only),(read only)\r\n" +
 				"\"Lovelace, Ada\",17,s1001,ada,Monday,7.5,,7.5,a1,s1001,Ada@example.org\r\n" +
 				"\"'=HYPERLINK(\"\"x\"\")\",,,,,0,5,5,h2,,\r\n",
