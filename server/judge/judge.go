@@ -17,6 +17,7 @@ import (
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
+	"quorumlab/server/labs"
 	"quorumlab/server/released"
 	"quorumlab/server/turns"
 	"quorumlab/server/verdict"
@@ -251,6 +252,7 @@ func (j *Judge) explain(ctx context.Context, err error) error {
 	var crash *host.Crash
 	var refused *host.Refused
 	var otherLab *host.OtherLab
+	var vanished *labs.Unknown // the lab was ready a moment ago, so its source has failed
 	switch {
 	case errors.As(err, &otherLab):
 		return verdict.Refuse(verdict.CodeWrongLab, "%v", err)
@@ -269,7 +271,7 @@ func (j *Judge) explain(ctx context.Context, err error) error {
 			"has no limit"}
 	case errors.Is(err, turns.ErrFull):
 		return ErrBusy
-	case ctx.Err() != nil, errors.Is(err, host.ErrEngine):
+	case ctx.Err() != nil, errors.Is(err, host.ErrEngine), errors.As(err, &vanished):
 		return err
 	}
 	return verdict.Refuse(verdict.CodeBadRecording, "%v", err)

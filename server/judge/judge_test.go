@@ -12,6 +12,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
+	"quorumlab/server/labs"
 	"quorumlab/server/turns"
 	"quorumlab/server/verdict"
 )
@@ -204,5 +205,14 @@ func TestRevealedSolutionEarnsNothing(t *testing.T) {
 	v, err := New(engine{lines: history}, knowing(known), Limits{}).Judge(context.Background(), rec)
 	if err != nil || v.Points != 0 || !v.Revealed {
 		t.Errorf("got %+v, %v", v, err)
+	}
+}
+
+func TestTheServersProblemsDoNotRejectARecording(t *testing.T) {
+	for _, cause := range []error{host.ErrDeadline, host.ErrMemory, host.ErrEngine, turns.ErrLong, &labs.Unknown{Lab: lab}} {
+		_, err := New(engine{err: cause}, knowing(known), Limits{}).Judge(t.Context(), record(t, func(*recording.Recording) {}))
+		if refusal, ok := errors.AsType[*verdict.Error](err); err == nil || ok && refusal.Definite {
+			t.Errorf("%T: got %#v", cause, err)
+		}
 	}
 }

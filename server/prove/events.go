@@ -1,6 +1,8 @@
 package prove
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -87,14 +89,47 @@ func (o *Observer) Counts() (answered, failed int) {
 // Linearizable judges the history so far. A history that cannot be judged in
 // the time given counts as linearizable, as known is false then.
 func (o *Observer) Linearizable(atMost time.Duration) (is, known bool) {
-	history := append([]porcupine.Operation{}, o.ended...)
-	for _, a := range o.open { // not answered yet
-		if a.kind == put {
+	result := porcupine.CheckOperationsTimeout(model, o.history(), atMost)
+	return result != porcupine.Illegal, result != porcupine.Unknown
+}
+
+// LinearizableWithin is [Observer.Linearizable] with a limit on the steps of the search instead of its duration, so the
+// result does not depend on the machine or its load.
+func (o *Observer) LinearizableWithin(steps int) (is, known bool) {
+	limited := model
+	limited.Step = func(state, in, out any) (bool, any) {
+		if steps--; steps < 0 {
+			return false, state // the search backtracks to its start
+		}
+		return model.Step(state, in, out)
+	}
+	for _, ofKey := range partition(o.history()) { // porcupine would search them concurrently
+		if !porcupine.CheckOperations(limited, ofKey) {
+			return steps < 0, steps >= 0
+		}
+	}
+	return true, true
+}
+
+// history omits the puts of unknown outcome whose value was never read. They can be ordered after all other
+// operations, and each would double the search.
+func (o *Observer) history() []porcupine.Operation {
+	history := slices.Clone(o.ended)
+	for _, id := range slices.Sorted(maps.Keys(o.open)) { // not answered yet
+		if a := o.open[id]; a.kind == put {
 			history = append(history, porcupine.Operation{
 				ClientId: len(history), Input: a.input, Call: a.begin, Return: never, Output: output{unknown: true},
 			})
 		}
 	}
-	result := porcupine.CheckOperationsTimeout(model, history, atMost)
-	return result != porcupine.Illegal, result != porcupine.Unknown
+	read := map[[2]string]bool{}
+	for _, op := range history {
+		if in := op.Input.(input); in.kind == get {
+			read[[2]string{in.key, op.Output.(output).value}] = true
+		}
+	}
+	return slices.DeleteFunc(history, func(op porcupine.Operation) bool {
+		in := op.Input.(input)
+		return op.Output.(output).unknown && !read[[2]string{in.key, in.value}]
+	})
 }

@@ -1,6 +1,7 @@
 package prove
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -34,5 +35,26 @@ func TestObserver(t *testing.T) {
 		if is, known := o.Linearizable(time.Second); is != c.want || !known {
 			t.Errorf("%s: linearizable %v, known %v", name, is, known)
 		}
+		if is, known := o.LinearizableWithin(100); is != c.want || !known {
+			t.Errorf("%s, within 100 steps: linearizable %v, known %v", name, is, known)
+		}
+		if is, known := o.LinearizableWithin(0); !is || known {
+			t.Errorf("%s, without a step: linearizable %v, known %v", name, is, known)
+		}
+	}
+}
+
+// During an outage, every write has an unknown outcome.
+func TestLostWritesDoNotExhaustTheSearch(t *testing.T) {
+	o := &Observer{Prefix: "/clients/"}
+	for i := range int64(60) {
+		id := uint64(i)
+		o.Observe(&event.Event{T: 2 * i, Type: event.Request, ID: id, Method: "Put", Key: "/clients/a", Value: fmt.Sprint(i)})
+		o.Observe(&event.Event{T: 2*i + 1, Type: event.Reply, ID: id, OK: i == 0, Unknown: i > 0})
+	}
+	o.Observe(&event.Event{T: 200, Type: event.Request, ID: 99, Method: "Range", Key: "/clients/a"})
+	o.Observe(&event.Event{T: 201, Type: event.Reply, ID: 99, OK: true, Value: "0"})
+	if is, known := o.LinearizableWithin(1000); !is || !known {
+		t.Errorf("linearizable %v, known %v", is, known)
 	}
 }

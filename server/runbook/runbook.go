@@ -7,6 +7,7 @@ package runbook
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,9 +28,11 @@ import (
 const Clients = "/clients/"
 
 const (
-	grace    = 60 * time.Second // of virtual time, after the script's last line
-	patience = 20 * time.Second // of real time, for judging one history
+	grace       = 60 * time.Second // of virtual time, after the script's last line
+	searchSteps = 1_000_000        // for checking one history; a time limit would depend on the server's load
 )
+
+var errIncomplete = errors.New("the script ends in the middle of a command")
 
 // Result is what came of one seed.
 type Result struct {
@@ -57,10 +60,14 @@ func RunWithin(ctx context.Context, module *host.Module, e *exercises.Exercise, 
 // RunIn is RunWithin for any engine, which must deliver the [Observed] events. If the script did not run to its end,
 // it returns the reason both as the error and in Result.Why.
 func RunIn(begin play.Begin, e *exercises.Exercise, script string, seed uint64, within host.Options) (Result, error) {
-	r := Result{Seed: seed}
+	return run(begin, e, script, play.Options{Seed: seed, Host: within})
+}
+
+func run(begin play.Begin, e *exercises.Exercise, script string, options play.Options) (Result, error) {
+	r := Result{Seed: options.Seed}
 	clients := &prove.Observer{Prefix: Clients}
 	exercise := judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
-	options := play.Options{World: e.World, Seed: seed, Exercise: &exercise, Host: within}
+	options.World, options.Exercise = e.World, &exercise
 	options.Host.OnEvent = watch(clients)
 	player, err := play.StartIn("", begin, options)
 	if player != nil {
@@ -101,7 +108,7 @@ func typed(player *play.Player, script string) error {
 		}
 	}
 	if player.Incomplete() {
-		return fmt.Errorf("the script ends in the middle of a command")
+		return errIncomplete
 	}
 	return player.Wait(grace, player.Decided)
 }
@@ -112,7 +119,7 @@ func (r *Result) judge(e *exercises.Exercise, v *judge.Verdict, clients *prove.O
 	r.Answered, r.Failed = clients.Counts()
 	is, known := true, true
 	if !e.MayLose {
-		is, known = clients.Linearizable(patience)
+		is, known = clients.LinearizableWithin(searchSteps)
 	}
 	violation := firstViolation(&e.Spec, v)
 	switch i := firstNotPassed(v); {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"time"
 
 	"quorumlab/server/class"
 	"quorumlab/server/host"
@@ -13,13 +12,11 @@ import (
 	"quorumlab/server/turns"
 )
 
-// What a runbook costs that somebody handed in to a workshop.
-const (
-	scriptSeeds = 10 // the browser has tried others already
-	scriptWall  = time.Minute
-)
+// scriptSeeds is how many seeds a submitted runbook is run with. The browser has tried others already.
+const scriptSeeds = 10
 
-// judgeScript tries a runbook of a workshop, in turn with the recordings.
+// judgeScript tries a runbook of a workshop, in turn with the recordings. Only limits in virtual time can fail a seed.
+// The limit in real time is ctx, and like any problem of the server, it ends the attempt without a result.
 func (c *compiling) judgeScript(ctx context.Context, client string, edition *class.Edition, script string, first uint64) (*class.ScriptVerdict, error) {
 	e, err := edition.Exercise()
 	if err != nil {
@@ -42,19 +39,15 @@ func (c *compiling) judgeScript(ctx context.Context, client string, edition *cla
 	if err != nil {
 		return nil, c.blameLab(lab, err)
 	}
-	var results []runbook.Result
-	for seed := first; seed < first+scriptSeeds; seed++ {
-		within := host.Options{MemoryLimitBytes: verdictMemoryBytes, Memory: c.memory, Deadline: time.Now().Add(scriptWall), Turns: turn}
-		result, err := runbook.RunIn(begin, e.ForSeed(seed), script, seed, within)
-		switch { // the server's problems must not cost the learner points
-		case ctx.Err() != nil:
-			return nil, ctx.Err()
-		case errors.Is(err, host.ErrMemory), errors.Is(err, turns.ErrFull):
-			return nil, judge.ErrBusy
-		case errors.Is(err, host.ErrEngine):
-			return nil, c.blameLab(lab, err)
-		}
-		results = append(results, result)
+	within := host.Options{MemoryLimitBytes: verdictMemoryBytes, Memory: c.memory, Turns: turn}
+	results, err := runbook.Grade(begin, e, script, first, scriptSeeds, within)
+	switch {
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case errors.Is(err, host.ErrMemory), errors.Is(err, turns.ErrFull):
+		return nil, judge.ErrBusy
+	case err != nil:
+		return nil, c.blameLab(lab, err)
 	}
 	sum := runbook.Sum(results, e.Spec.Par)
 	return &class.ScriptVerdict{Passed: sum.Holds == sum.Of, Holds: sum.Holds, Seeds: sum.Of, Points: e.Spec.Points() * sum.Holds / sum.Of, Of: e.Spec.Points(), Why: sum.MostCommonWhy}, nil

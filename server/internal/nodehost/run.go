@@ -88,6 +88,8 @@ func (r *run) call(req request) error {
 		return context.Cause(ctx)
 	case err != nil:
 		return fmt.Errorf("%w: %w", host.ErrEngine, err)
+	case starved(got, r.engine.config.MemoryBytes):
+		return host.ErrMemory
 	case got.Crash != "":
 		return &host.Crash{Text: got.Crash}
 	case got.Refused != "":

@@ -56,6 +56,10 @@ class Simulation {
     this.#pauseOn = pauseOn;
   }
 
+  get memoryBytes(): number {
+    return this.#host.memoryBytes;
+  }
+
   handle({ input, ticks = 0 }: Request): Reply {
     const host = this.#host;
     if (input !== undefined) {
@@ -112,7 +116,7 @@ function respond(module: WebAssembly.Module, request: Request): Reply {
     return simulation?.handle(request) ?? {};
   } catch (error) {
     if (error instanceof Crash) {
-      return { crash: error.text };
+      return { crash: error.text, memoryBytes: simulation?.memoryBytes ?? 0 };
     }
     if (error instanceof Refused) {
       return { refused: error.message };

@@ -1,0 +1,80 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"quorumlab/exercises"
+	"quorumlab/server/class"
+	"quorumlab/server/host"
+	"quorumlab/server/judge"
+	"quorumlab/server/labs"
+	"quorumlab/server/play"
+	"quorumlab/server/turns"
+	"quorumlab/server/verdict"
+)
+
+// idleEdition returns an exercise without a workload, which is cheap to run.
+func idleEdition(t *testing.T) *class.Edition {
+	all, err := exercises.All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	e, err := edition(all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == "kill-the-leader" })])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return e
+}
+
+// failingEngine ends every run of a runbook with an error.
+type failingEngine struct {
+	judge.Engine
+	t   *testing.T
+	err error
+}
+
+func (e failingEngine) runbooks(context.Context, string) (play.Begin, error) {
+	return func(options *play.Options, _ func([]byte)) (play.Running, error) {
+		if !options.Host.Deadline.IsZero() {
+			e.t.Error("a seed has a limit in real time, which a stalled grader would exceed")
+		}
+		return nil, e.err
+	}, nil
+}
+
+func TestOnlyAScriptsOwnFailuresCostPoints(t *testing.T) {
+	e := idleEdition(t)
+	for cause, costs := range map[error]bool{
+		host.ErrDeadline: false, host.ErrMemory: false, host.ErrEngine: false, context.Canceled: false,
+		turns.ErrFull: false, turns.ErrLong: false, errors.New("unforeseen"): false,
+		&play.Stuck{Line: "cat"}: true, &host.Crash{Text: "panic"}: true,
+	} {
+		c := &compiling{
+			done: make(chan struct{}), options: gradingOptions{timeout: time.Hour}, engine: failingEngine{t: t, err: cause},
+			labs: labs.New(labs.Lab{}, nil, ""), order: turns.New(turns.Limits{}, time.Now),
+		}
+		close(c.done)
+		result, err := c.judgeScript(t.Context(), "", e, "true", 1)
+		if refusal, ok := errors.AsType[*verdict.Error](err); (err == nil) != costs || ok && refusal.Definite {
+			t.Errorf("%v: got %+v, %v", cause, result, err)
+		}
+	}
+}
+
+func TestAnEndlessScriptGetsAResult_slow(t *testing.T) {
+	for _, engine := range []string{"wazero", "node"} {
+		options := gradingOptions{replays: 1, engine: engine, timeout: class.DefaultGradingTimeout}
+		c := compileBehind(t.Context(), &labSource{}, nil, &known{}, options, slog.New(slog.DiscardHandler))
+		result, err := c.judgeScript(t.Context(), "", idleEdition(t), "while true; do sleep 1; done", 1)
+		// Only the first seed waits for ten minutes.
+		if err != nil || result.Points != 0 || !strings.Contains(result.Why, "did not finish within 2m0s") {
+			t.Errorf("%s: got %+v, %v", engine, result, err)
+		}
+	}
+}

@@ -1,0 +1,25 @@
+package nodehost
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"quorumlab/lab/recording"
+	"quorumlab/server/host"
+)
+
+func TestAMachineWithoutMemoryIsNotACrashOfTheRun_slow(t *testing.T) {
+	node, module := engines(t, "probe.wasm")
+	limited := filepath.Join(t.TempDir(), "node")
+	// To the lab, a lower maximum looks the same as a machine that refuses memory.
+	must(0, os.WriteFile(limited, fmt.Appendf(nil, "#!/bin/sh\nexec %q \"$@\" --wasm-max-mem-pages=1024\n", node.node), 0o700))
+	node.node = limited
+	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), Ticks: 5}
+	rec.World.Members, rec.Inputs = 3, []recording.Input{{Data: []byte(`{"type":"line","text":"grow 100"}`)}}
+	if _, err := node.Replay(t.Context(), rec, host.Options{}); !errors.Is(err, host.ErrMemory) {
+		t.Errorf("got %v, want %v", err, host.ErrMemory)
+	}
+}
