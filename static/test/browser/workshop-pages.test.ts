@@ -80,6 +80,14 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   await inspect("items");
 
   await open(`${WORKSHOP}/people`, "people");
+  await fill("Or paste", "Who,Badge\nKai,K7");
+  await press("Preview import");
+  await inspect("roster-columns");
+  await page.getByRole("combobox", { name: "Who" }).selectOption("Full name");
+  await page.getByRole("combobox", { name: "Badge" }).selectOption("ID number");
+  await press("Update preview");
+  await page.getByRole("row", { name: "Kai K7 New" }).waitFor();
+  await follow("Cancel");
   await page.getByLabel("Excel or CSV file").setInputFiles("server/class/sheet/testdata/list.xlsx");
   await press("Preview import");
   await inspect("roster");

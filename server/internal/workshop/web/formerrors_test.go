@@ -106,7 +106,8 @@ func TestAFormErrorFindsItsFormAmongSimilarOnes(t *testing.T) {
 	}
 	// Without scripts, the browser is now at the address of the action.
 	expectTag(t, page, "data-page=/class/w/"+c.ID+"/items")
-	from := tags(page, "name=form-page")[0]["value"]
+	from := "/class/w/" + c.ID + "/items"
+	ExpectText(t, page, `name="form-page" value="`+from+`"`)
 	expectInvalid(t, submitFrom(c, "/sections", 422, "/sections", "section=&title=&form-page="+from), "title")
 }
 
@@ -170,4 +171,22 @@ func TestErrorPagesHaveATitleAndAWayBack(t *testing.T) {
 	ExpectText(t, page, "<title>Page not found · ", "<h1>Page not found</h1>",
 		`href="/class/w/`+c.ID+`/people?q=x">Go back`, `href="/class/w/`+c.ID+`">Open the board`)
 	ExpectText(t, c.Instructor.Do(404, "GET /class/w/nothing", ""), `href="/class/">All workshops`)
+}
+
+func TestAnUnexpectedErrorIsAPageOnlyForBrowsers(t *testing.T) {
+	SQLiteOnly(t)
+	c := newTown(t)
+	Execute(t, c.store, "DROP TABLE hands")
+	w := c.ask(c.app, "Ada", "GET /class/w/{id}?q=x", "", c.adas, "Accept", "text/html")
+	ExpectText(t, w.Result().Status+w.Body.String(), "500 ", "<h1>The server had a problem</h1>", `?q=x">Try again`)
+	ExpectNoText(t, w.Body.String(), "hands")
+	ExpectText(t, c.ask(c.app, "Ada", "GET /class/w/{id}", "", c.adas).Body.String(), `"code":"internal"`)
+}
+
+func TestAFormErrorUnderASubpath(t *testing.T) {
+	c := newTown(t)
+	app, home := c.deployed(t, &url.URL{Scheme: "http", Host: "example.org", Path: "/etcd"}), "/etcd/class/w/"+c.adas["{id}"]
+	page := c.ask(app, "Ada", "POST "+home+"/copy", "title=", c.adas, "Referer", "http://example.org"+home+"/settings").Body
+	expectInvalid(t, page.String(), "title", "value=")
+	expectTag(t, page.String(), "data-page="+home+"/settings")
 }
