@@ -214,7 +214,9 @@ paths:
   /api/v1/class/exam:
     post:
       summary: Start or end an exam attempt
-      description: Ends the attempt whose ID is `finish`. Without that field, starts an attempt unless one is running.
+      description: |
+        Ends the attempt whose ID is `finish`, unless staff have reopened it more often than `reopenings` says.
+        Without `finish`, starts an attempt unless one is running or paused.
       operationId: exam
       tags: [workshops]
       security: [{ session: [] }]
@@ -222,14 +224,14 @@ paths:
         required: true
         content:
           application/json:
-            schema: { type: object, properties: { finish: { type: string } } }
+            schema: { type: object, properties: { finish: { type: string }, reopenings: { type: integer } } }
       responses:
         "200":
           description: The updated status.
           content:
             application/json: { schema: { $ref: "#/components/schemas/Standings" } }
         "404": { description: "There is no such attempt, or no exam.", $ref: "#/components/responses/Error" }
-        "422": { description: "The exam is not open, or no attempts are left.", $ref: "#/components/responses/Error" }
+        "422": { description: "The exam is not open or is paused, or no attempts are left.", $ref: "#/components/responses/Error" }
         default: { $ref: "#/components/responses/Error" }
   /api/v1/class/labs:
     get:
@@ -328,6 +330,9 @@ paths:
     get:
       summary: Export the gradebook
       operationId: gradebook
+      parameters:
+        - { name: group, in: query, description: Only the people in this group., schema: { type: string } }
+        - { name: subtotals, in: query, description: "`1` adds groups, subtotals and the weighted total.", schema: { type: string } }
       tags: [workshops]
       security: [{ session: [] }]
       responses:
@@ -574,13 +579,19 @@ components:
             minutes: { type: integer, description: Includes the learner's extra time. }
             attemptsLeft: { type: integer, description: Missing if attempts are unlimited. }
             blocked: { type: string, description: Why no new attempt can start. }
+            dueInMs: { type: integer, description: "Until the learner's due date, if any. Negative once it has passed." }
+            closesInMs: { type: integer, description: The same for the closing date. }
+            latePercent: { type: integer, description: What work after the due date keeps of its points. }
+            withheld: { type: boolean, description: "Staff have not released the results, so exam tasks show no points." }
             attempt:
               description: The latest attempt.
               type: object
               properties:
                 id: { type: string }
                 elapsedMs: { type: integer }
-                leftMs: { type: integer, description: Zero or negative once it has ended. }
+                leftMs: { type: integer, description: "Constant during a pause, and zero or negative once it has ended." }
+                stopped: { enum: ["", paused, time, learner, staff, closing], description: "Why its clock stopped, if it has." }
+                reopenings: { type: integer, description: How often staff have reopened it. }
                 opened: { type: array, items: { type: string }, description: The tasks that have saved work. }
       example: { workshop: "etcd for operators", name: Ada, exercises: { kill-the-leader: passed, put-and-get: none }, hints: true, solutions: false }
     Assigned:
@@ -659,6 +670,19 @@ components:
                     state: { enum: [none, open, waiting, passed] }
                     reason: { type: string, description: The reason for a manual override. }
               total: { type: number }
+              group: { type: string }
+              subtotals: { type: array, items: { type: number }, description: "In the same order as `parts`." }
+              weighted: { type: number, description: "In percent, if the workshop has weights." }
+        parts:
+          description: Sections and the exam, if the request asks for subtotals.
+          type: array
+          items:
+            type: object
+            properties:
+              id: { type: string, description: "A section's ID, `exam:`, or empty for the exercises outside sections." }
+              title: { type: string }
+              most: { type: integer }
+              weight: { type: integer, description: In percent. }
       example:
         title: etcd for operators
         exercises: [{ id: kill-the-leader, title: Kill the leader, most: 6 }]

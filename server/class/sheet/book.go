@@ -13,6 +13,7 @@ type Book struct {
 	Title     string
 	Exercises []Exercise
 	Rows      []Row
+	Parts     []Part // optional; they add columns after all others
 }
 
 // Exercise is a column of a gradebook.
@@ -28,6 +29,10 @@ type Row struct {
 	Cells            []Cell // as many as there are exercises
 	Total            float64
 	ID               string // assigned by the server; it does not change when the person is renamed
+
+	Group     string
+	Subtotals []float64 // one for each of the book's parts
+	Weighted  float64   // percent; written if any part has a weight
 }
 
 // Cell is a mark.
@@ -40,9 +45,9 @@ type Cell struct {
 // CSV writes names, marks and totals for a spreadsheet: with a byte order mark, by which
 // Excel knows UTF-8. [Read] gives the same names.
 func (b *Book) CSV(w io.Writer) error {
-	lines := [][]string{slices.Concat([]string{"Name"}, b.headings(), summaryHeadings, rosterHeadings)}
+	lines := [][]string{slices.Concat([]string{"Name"}, b.headings(), summaryHeadings, rosterHeadings, b.partHeadings())}
 	for _, r := range b.Rows {
-		lines = append(lines, slices.Concat([]string{quote(r.Name)}, r.marks(""), r.summary(), r.roster()))
+		lines = append(lines, slices.Concat([]string{quote(r.Name)}, r.marks(""), r.summary(), r.roster(), b.partCells(r)))
 	}
 	return write(w, lines)
 }

@@ -11,6 +11,13 @@ type (
 		Title     string         `json:"title"`
 		Exercises []jsonExercise `json:"exercises"`
 		People    []jsonRow      `json:"people"`
+		Parts     []jsonPart     `json:"parts,omitempty"`
+	}
+	jsonPart struct {
+		ID     string `json:"id"`
+		Title  string `json:"title"`
+		Most   int    `json:"most"`
+		Weight int    `json:"weight"`
 	}
 	jsonExercise struct {
 		ID    string `json:"id"`
@@ -25,6 +32,10 @@ type (
 		LMS   map[string]string `json:"lms,omitempty"`   // other columns of the class list, such as "SIS User ID"
 		Marks []jsonCell        `json:"marks"`           // in the order of the exercises
 		Total float64           `json:"total"`
+
+		Group     string    `json:"group,omitempty"`
+		Subtotals []float64 `json:"subtotals,omitempty"` // in the order of the parts
+		Weighted  *float64  `json:"weighted,omitempty"`
 	}
 	jsonCell struct {
 		Exercise string   `json:"exercise"`         // its id
@@ -40,8 +51,14 @@ func (b *Book) JSON(w io.Writer) error {
 	for _, e := range b.Exercises {
 		book.Exercises = append(book.Exercises, jsonExercise(e))
 	}
+	for _, p := range b.Parts {
+		book.Parts = append(book.Parts, jsonPart(p))
+	}
 	for _, r := range b.Rows {
 		row := jsonRow{ID: r.ID, Name: r.Name, Key: r.Key, Email: r.Email, LMS: r.LMS, Marks: []jsonCell{}, Total: r.Total}
+		if row.Group, row.Subtotals = r.Group, r.Subtotals; b.weighted() {
+			row.Weighted = &r.Weighted
+		}
 		for i, c := range r.Cells {
 			cell := jsonCell{Exercise: b.Exercises[i].ID, State: c.State, Reason: c.Reason}
 			if c.Graded {

@@ -27,7 +27,7 @@ func (b *Book) Moodle(w io.Writer) (without []Row, err error) {
 			by, most = column, n
 		}
 	}
-	lines := [][]string{slices.Concat([]string{FirstName, LastName, by}, b.headings(), summaryHeadings)}
+	lines := [][]string{slices.Concat([]string{FirstName, LastName, by}, b.headings(), summaryHeadings, b.partHeadings())}
 	for _, r := range b.Rows {
 		id := r.moodle(by)
 		if id == "" {
@@ -39,7 +39,7 @@ func (b *Book) Moodle(w io.Writer) (without []Row, err error) {
 			first = r.Name
 		}
 		person := []string{quote(first), quote(last), identifier(id)}
-		lines = append(lines, slices.Concat(person, r.marks("-"), r.summary())) // "-": no grade
+		lines = append(lines, slices.Concat(person, r.marks("-"), r.summary(), b.partCells(r))) // "-": no grade
 	}
 	return without, write(w, lines)
 }

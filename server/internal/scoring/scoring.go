@@ -4,6 +4,7 @@ package scoring
 
 import (
 	"math"
+	"slices"
 	"time"
 )
 
@@ -51,8 +52,23 @@ const (
 type Run struct {
 	Points   int
 	Received time.Time
+	Entry    string // the learner entry that it was stored for
 	Attempt  string // the exam attempt, if any
 	Decision Decision
+}
+
+// Gap is a time during which work on an exam attempt does not count. A zero Before means that it has not ended.
+type Gap struct{ After, Before time.Time }
+
+// DeclinedWork is the work between a deadline and a run that staff declined. A run is graded at several points, and
+// none of those may count in its place if the deadline moves.
+type DeclinedWork struct {
+	Entry, Attempt string
+	From, To       time.Time
+}
+
+func (d DeclinedWork) includes(run Run) bool {
+	return run.Entry == d.Entry && run.Attempt == d.Attempt && !run.Received.Before(d.From) && !run.Received.After(d.To)
 }
 
 // Policy holds everything that affects one learner's grade for one exercise.
@@ -63,28 +79,39 @@ type Policy struct {
 	Hints                  []time.Time // when each distinct hint was first opened
 	Solution               time.Time   // when the solution was first viewed
 
-	Attempts        map[string]time.Time // the end of each exam attempt that is within the limit
+	Attempts        map[string][]Gap // for each exam attempt that is within the limit
 	AttemptRequired bool
+	Declined        []DeclinedWork
 }
 
-// Missed returns why a run needs staff approval to count, or "" if it does not.
-func (p *Policy) Missed(received time.Time, attempt string) string {
-	end, allowed := p.Attempts[attempt]
-	switch {
-	case p.Closed(received):
-		return "received after closing"
-	case allowed && received.After(end):
-		return "received after the exam ended"
-	case !allowed && p.AttemptRequired:
-		return "not part of an allowed exam attempt"
+// MissedSince returns why a run needs staff approval to count, and the first moment at which that applied. If the run
+// needs no approval, it returns received and "".
+func (p *Policy) MissedSince(received time.Time, attempt string) (since time.Time, why string) {
+	gaps, allowed := p.Attempts[attempt]
+	since = received
+	if !allowed && p.AttemptRequired {
+		since, why = time.UnixMicro(1), "not part of an allowed exam attempt"
 	}
-	return ""
+	for _, gap := range gaps {
+		if !received.After(gap.After) {
+			break
+		} else if gap.Before.IsZero() {
+			since, why = gap.After.Add(time.Microsecond), "received after the exam ended"
+		} else if received.Before(gap.Before) {
+			since, why = gap.After.Add(time.Microsecond), "received while the exam was stopped"
+		}
+	}
+	if p.Closed(received) {
+		return Earliest(since, p.Closes), "received after closing"
+	}
+	return since, why
 }
 
 // Score is the value of a run, with the reasons for it.
 type Score struct {
 	Counts   bool
-	Missed   string  // see [Policy.Missed]
+	Declined bool    // by its own decision, or as part of [DeclinedWork]
+	Missed   string  // see [Policy.MissedSince]
 	Points   float64 // what the run earns if it counts
 	OnTime   float64 // the same without the late penalty
 	Late     bool
@@ -95,9 +122,13 @@ type Score struct {
 
 // Score applies the policy to a run. Help that the learner opened afterwards costs nothing.
 func (p *Policy) Score(run Run) Score {
-	s := Score{Missed: p.Missed(run.Received, run.Attempt)}
-	s.Late = run.Decision != AcceptedOnTime && (p.Late(run.Received) || s.Missed != "" && run.Decision != Migrated)
-	s.Counts = s.Missed == "" || run.Decision != Undecided && run.Decision != Declined
+	var s Score
+	_, s.Missed = p.MissedSince(run.Received, run.Attempt)
+	s.Declined = run.Decision == Declined ||
+		run.Decision == Undecided && slices.ContainsFunc(p.Declined, func(d DeclinedWork) bool { return d.includes(run) })
+	s.Late = run.Decision == AcceptedLate ||
+		run.Decision != AcceptedOnTime && (p.Late(run.Received) || s.Missed != "" && run.Decision != Migrated)
+	s.Counts = !s.Declined && (s.Missed == "" || run.Decision != Undecided)
 	for _, opened := range p.Hints {
 		if !opened.After(run.Received) {
 			s.Hints++
@@ -117,10 +148,11 @@ func (p *Policy) Score(run Run) Score {
 	return s
 }
 
-// SameTerms reports whether a run is worth the same at two times of arrival.
-func (p *Policy) SameTerms(a, b time.Time, attempt string) bool {
-	x, y := p.Score(Run{Received: a, Attempt: attempt}), p.Score(Run{Received: b, Attempt: attempt})
-	return x.Late == y.Late && x.Missed == y.Missed && x.HelpCost == y.HelpCost
+// SameTerms reports whether a run would be worth the same if it arrived at another time, also after reopening.
+func (p *Policy) SameTerms(run Run, other time.Time) bool {
+	x, y := p.Score(run), p.Score(Run{Received: other, Entry: run.Entry, Attempt: run.Attempt})
+	return p.Late(run.Received) == p.Late(other) && x.Missed == y.Missed && x.Declined == y.Declined &&
+		x.HelpCost == y.HelpCost
 }
 
 // Round rounds a sum of points to hundredths, the precision of every grade.

@@ -12,6 +12,9 @@ type Row struct {
 	*Learner
 	Cells  []*Standing // never nil
 	Points float64
+
+	Subtotals []float64 // by part
+	Weighted  float64   // percent
 }
 
 // Gradebook is a workshop as a table.
@@ -20,14 +23,17 @@ type Gradebook struct {
 	Editions []*Edition // of its tasks
 	Rows     []*Row
 	Most     int // points there are
+	Parts    Parts
 }
 
 // NewGradebook has a row for each learner. editions must be those of w.Tasks, in the same order.
 func NewGradebook(w *Workshop, editions []*Edition, learners []*Learner, results Standings) *Gradebook {
 	book := &Gradebook{Workshop: w, Editions: editions}
+	most := map[string]int{}
 	for _, e := range book.Editions {
-		book.Most += e.Points
+		book.Most, most[e.ID] = book.Most+e.Points, e.Points
 	}
+	book.Parts = w.Parts(func(key string) int { return most[key] })
 	for _, l := range learners {
 		row := &Row{Learner: l}
 		for _, task := range w.Tasks {
@@ -35,6 +41,7 @@ func NewGradebook(w *Workshop, editions []*Edition, learners []*Learner, results
 			row.Cells = append(row.Cells, cell)
 			row.Points = scoring.Round(row.Points + cell.Points)
 		}
+		row.Subtotals, row.Weighted = book.Parts.Totals(w, results[l.ID])
 		book.Rows = append(book.Rows, row)
 	}
 	return book
@@ -59,6 +66,21 @@ func (b *Gradebook) Sheet() (*sheet.Book, error) {
 			})
 		}
 		out.Rows = append(out.Rows, one)
+	}
+	return out, nil
+}
+
+// SheetWithSubtotals is [Gradebook.Sheet] with groups, subtotals and the weighted total.
+func (b *Gradebook) SheetWithSubtotals() (*sheet.Book, error) {
+	out, err := b.Sheet()
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range b.Parts {
+		out.Parts = append(out.Parts, sheet.Part(p))
+	}
+	for i, row := range b.Rows {
+		out.Rows[i].Group, out.Rows[i].Subtotals, out.Rows[i].Weighted = row.Group, row.Subtotals, row.Weighted
 	}
 	return out, nil
 }

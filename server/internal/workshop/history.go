@@ -28,7 +28,9 @@ func (r Rules) Differences(was Rules) string {
 	compare("closing date", FormatDate(r.Closes), FormatDate(was.Closes))
 	compare("hints", onOff(r.Hints), onOff(was.Hints))
 	compare("solutions", onOff(r.Solutions), onOff(was.Solutions))
-	compare("partial credit", onOff(r.PartialCredit), onOff(was.PartialCredit))
+	for i, s := range r.Switches() {
+		compare(s.label, onOff(*s.Value), onOff(*was.Switches()[i].Value))
+	}
 	for i, n := range r.Numbers() {
 		compare(n.label, *n.Value, *was.Numbers()[i].Value)
 	}

@@ -14,6 +14,11 @@ var (
 		"or ask your instructor for a new one. Otherwise, add an initial to your name"))
 	ErrNamesakes = InField("identifier", Invalid("several people on the roster have this name. "+
 		"Enter your email address or student ID as it is on the roster, or use your personal link"))
+	ErrRemoved     = InField("name", Invalid("someone with this name was removed from the workshop. Ask your instructor"))
+	ErrNotOnRoster = InField("name", Invalid("only people on the roster can join this workshop, and this name is not on it. "+
+		"Enter your name as it is on the roster, use your personal link, or ask your instructor"))
+	ErrAddress = InField("identifier", Invalid("the roster lists some people only by email address. "+
+		"Enter your address as your instructor has it"))
 )
 
 // SimilarNameError is returned when the learner must say whether they are the person with this name.
@@ -25,19 +30,29 @@ func (n SimilarNameError) Error() string { return "the workshop has a similar na
 // JoinRequest is what a learner entered in the join form.
 type JoinRequest struct {
 	Name        string
-	Identifier  string // tells namesakes on the roster apart
+	Identifier  string // tells namesakes on the roster apart, or names an entry that has only an email address
 	SomeoneElse bool   // the answer to a SimilarNameError error
 }
 
-// Match returns the unclaimed roster entry that the request identifies, or nil for a new person.
-func (r JoinRequest) Match(similar []*Learner) (*Learner, error) {
-	var same []*Learner
-	for _, l := range similar {
+// Match returns the unclaimed roster entry that the request identifies, or nil for a new person. candidates are the
+// people with a similar name, and the unnamed ones, including those who are deleted.
+func (r JoinRequest) Match(w *Workshop, candidates []*Learner) (*Learner, error) {
+	var same, similar, unnamed []*Learner
+	for _, l := range candidates {
+		if l.Unnamed() && l.EntryNamed(r.Name) == "" {
+			unnamed = append(unnamed, l)
+			continue
+		}
+		similar = append(similar, l)
 		if l.Entry = l.EntryNamed(r.Name); l.Entry != "" {
 			same = append(same, l)
 		}
 	}
-	unclaimed := func(l *Learner) bool { return l.Seen.IsZero() }
+	present := func(l *Learner) bool { return l.Deleted.IsZero() }
+	unclaimed := func(l *Learner) bool { return l.Seen.IsZero() && present(l) }
+	if i := slices.IndexFunc(unnamed, func(l *Learner) bool { return l.identifiedBy(r.Identifier) }); i >= 0 {
+		same = unnamed[i : i+1]
+	}
 	if len(same) > 1 && slices.ContainsFunc(same, unclaimed) {
 		same = slices.DeleteFunc(same, func(l *Learner) bool { return !l.identifiedBy(r.Identifier) })
 		if len(same) != 1 {
@@ -47,10 +62,16 @@ func (r JoinRequest) Match(similar []*Learner) (*Learner, error) {
 	switch {
 	case len(same) == 1 && unclaimed(same[0]):
 		return same[0], nil
-	case len(same) > 0:
+	case slices.ContainsFunc(same, present):
 		return nil, ErrTaken
+	case len(same) > 0:
+		return nil, ErrRemoved
 	case len(similar) > 0 && !r.SomeoneElse:
 		return nil, SimilarNameError(similar[max(0, slices.IndexFunc(similar, unclaimed))].Name)
+	case slices.ContainsFunc(unnamed, unclaimed) && !r.SomeoneElse:
+		return nil, ErrAddress
+	case w.RosterOnly:
+		return nil, ErrNotOnRoster
 	}
 	return nil, nil
 }

@@ -26,6 +26,10 @@ type Learner struct {
 	ExtraMinutes, ExtraAttempts int   // for the exam
 	Bytes                       int64 // of stored work
 
+	Group            string
+	ErasedAttempts   int       // exam attempts that were used before the person erased their data
+	ErasureRequested time.Time // zero unless a request waits for staff
+
 	Entry       string          // the entry by which the person was looked up
 	RosterEntry string          // the entry that has Key, Email and LMS
 	Parent      string          // the entry that this one was merged into directly
@@ -89,10 +93,13 @@ func (l *Learner) absorb(alias *Learner) {
 	l.more.aliases = append(l.more.aliases, alias)
 	l.Until, l.Seen = latest(l.Until, alias.Until), latest(l.Seen, alias.Seen)
 	l.ExtraMinutes, l.ExtraAttempts = max(l.ExtraMinutes, alias.ExtraMinutes), max(l.ExtraAttempts, alias.ExtraAttempts)
+	l.Group, l.ErasureRequested = cmp.Or(l.Group, alias.Group), latest(l.ErasureRequested, alias.ErasureRequested)
+	l.ErasedAttempts += alias.ErasedAttempts
 	l.Bytes += alias.Bytes
 	l.Revision += alias.Revision
 	if alias.Key != "" && (l.Key == "" || l.RosterID() == "" && alias.RosterID() != "") {
 		l.Key, l.Email, l.LMS, l.RosterEntry = alias.Key, alias.Email, alias.LMS, alias.ID
+		l.Group = cmp.Or(alias.Group, l.Group)
 	}
 }
 
@@ -103,6 +110,12 @@ func (l *Learner) RosterID() string {
 	}
 	return l.Key
 }
+
+// OnRoster reports whether an import has added or matched the person.
+func (l *Learner) OnRoster() bool { return l.Key != "" && !l.Trial }
+
+// Unnamed reports whether the roster had only an email address for the person, who has not entered a name yet.
+func (l *Learner) Unnamed() bool { return l.Email != "" && strings.EqualFold(l.Name, l.Email) }
 
 // HasExtension reports whether the person has an extension for the workshop or any section.
 func (l *Learner) HasExtension() bool {

@@ -15,11 +15,13 @@ type Policies struct {
 	items    map[string]Item
 	attempts map[string]ExamAttempts
 	help     map[cellKey]map[string]time.Time
+	declined map[cellKey][]scoring.DeclinedWork
 }
 
-// NewPolicies takes the exam attempts by person. Add all their help before scoring a run.
+// NewPolicies takes the exam attempts by person. Add all their help and declined runs before scoring a run.
 func NewPolicies(w *Workshop, attempts map[string]ExamAttempts) *Policies {
 	p := &Policies{workshop: w, items: map[string]Item{}, attempts: attempts, help: map[cellKey]map[string]time.Time{}}
+	p.declined = map[cellKey][]scoring.DeclinedWork{}
 	for _, it := range w.Items {
 		p.items[it.Key()] = *it
 	}
@@ -33,6 +35,28 @@ func (p *Policies) AddHelp(l *Learner, exercise, what string, opened time.Time) 
 		p.help[key] = map[string]time.Time{}
 	}
 	p.help[key][what] = scoring.Earliest(p.help[key][what], opened)
+}
+
+// AddDeclined records a declined run, so that the work that led up to it is declined too.
+func (p *Policies) AddDeclined(l *Learner, run Submission) {
+	if run = p.WithDecision(l, run); run.Decision == scoring.Declined {
+		key := cellKey{l.ID, run.Exercise}
+		p.declined[key] = append(p.declined[key], scoring.DeclinedWork{
+			Entry: run.Learner, Attempt: run.Attempt, From: run.MissedSince, To: run.Sent,
+		})
+	}
+}
+
+// WithDecision returns a run with the decision that applies to it. In earlier releases, declining a run or accepting it
+// as late had an effect only while it missed a deadline.
+func (p *Policies) WithDecision(l *Learner, run Submission) Submission {
+	if run.Decided.IsZero() && (run.Decision == scoring.Declined || run.Decision == scoring.AcceptedLate) {
+		var why string
+		if run.MissedSince, why = p.Of(l, run.Exercise).MissedSince(run.Sent, run.Attempt); why == "" {
+			run.Decision = scoring.Undecided
+		}
+	}
+	return run
 }
 
 // AttemptsOf returns a person's exam attempts.
@@ -54,6 +78,7 @@ func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
 	w, it := p.workshop, p.items[exercise]
 	policy := &scoring.Policy{
 		Window: w.Window(it.Section, l), LatePercent: w.Late, HintCost: w.HintCost, SolutionCost: w.SolutionCost,
+		Declined: p.declined[cellKey{l.ID, exercise}],
 	}
 	for what, opened := range p.help[cellKey{l.ID, exercise}] {
 		if what == SolutionHelp {
@@ -65,9 +90,9 @@ func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
 	if it.Kind == ExamItem {
 		// After a merge, a person can have more attempts than the limit. The first ones count.
 		attempts := p.attempts[l.ID]
-		policy.AttemptRequired, policy.Attempts = w.ExamAttempts > 0, map[string]time.Time{}
+		policy.AttemptRequired, policy.Attempts = w.ExamAttempts > 0, map[string][]scoring.Gap{}
 		for _, a := range attempts[:min(len(attempts), w.AttemptLimit(l))] {
-			policy.Attempts[a.ID] = scoring.Earliest(a.Expires.Add(examLatency), a.Finished)
+			policy.Attempts[a.ID] = a.gaps(l)
 		}
 	}
 	return policy
@@ -80,8 +105,9 @@ func (p *Policies) GradesUnfinished(exercise string) bool {
 
 // Score sets a run's Score. It reports false for a run that the settings exclude from grading.
 func (p *Policies) Score(l *Learner, run *Submission) bool {
+	*run = p.WithDecision(l, *run)
 	run.Score = p.Of(l, run.Exercise).Score(scoring.Run{
-		Points: run.Points, Received: run.Sent, Attempt: run.Attempt, Decision: run.Decision,
+		Points: run.Points, Received: run.Sent, Entry: run.Learner, Attempt: run.Attempt, Decision: run.Decision,
 	})
 	return !run.Unfinished || p.GradesUnfinished(run.Exercise)
 }

@@ -10,10 +10,7 @@ import (
 
 // ShiftDates moves all dates equally, so that the earliest becomes start. A zero start clears them.
 func ShiftDates(dates []*time.Time, start time.Time) {
-	var earliest time.Time
-	for _, date := range dates {
-		earliest = scoring.Earliest(earliest, *date)
-	}
+	earliest := earliestOf(dates)
 	for _, date := range dates {
 		if start.IsZero() {
 			*date = start
@@ -21,6 +18,26 @@ func ShiftDates(dates []*time.Time, start time.Time) {
 			*date = start.Add(date.Sub(earliest))
 		}
 	}
+}
+
+// ShiftDays moves all dates by the same number of calendar days, so that the earliest is on day. Each keeps its time
+// of day in day's time zone, even if only one of the terms has daylight saving time.
+func ShiftDays(dates []*time.Time, day time.Time) {
+	midnight := func(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
+	zone := day.Location()
+	days := int((midnight(day).Unix() - midnight(earliestOf(dates).In(zone)).Unix()) / (24 * 60 * 60))
+	for _, date := range dates {
+		if !date.IsZero() {
+			*date = date.In(zone).AddDate(0, 0, days)
+		}
+	}
+}
+
+func earliestOf(dates []*time.Time) (earliest time.Time) {
+	for _, date := range dates {
+		earliest = scoring.Earliest(earliest, *date)
+	}
+	return earliest
 }
 
 // State returns "Archived", "Not open yet" or "Closed", and "" while the workshop is open.
@@ -51,9 +68,11 @@ func (w *Workshop) Window(section string, l *Learner) scoring.Window {
 	if w.Reopened {
 		dates.Closes = time.Time{}
 	}
+	dates = w.forGroup(l, "", dates)
 	if s := w.Section(section); s != nil {
-		dates.Opens, dates.Due = latest(dates.Opens, s.Opens), cmp.Or(s.Due, dates.Due)
-		dates.Closes = scoring.Earliest(dates.Closes, s.Closes)
+		own := w.forGroup(l, section, scoring.Window{Opens: s.Opens, Due: s.Due, Closes: s.Closes})
+		dates.Opens, dates.Due = latest(dates.Opens, own.Opens), cmp.Or(own.Due, dates.Due)
+		dates.Closes = scoring.Earliest(dates.Closes, own.Closes)
 	}
 	dates.Closes = scoring.Earliest(dates.Closes, w.Closed)
 	if l != nil {

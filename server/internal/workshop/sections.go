@@ -10,6 +10,7 @@ import (
 type Section struct {
 	ID, Title          string
 	Opens, Due, Closes time.Time
+	Weight             int // see [Part]
 }
 
 // SectionIndex returns -1 for items outside sections, which come first.

@@ -1,11 +1,10 @@
 package workshop
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
-
-	"quorumlab/server/internal/scoring"
 )
 
 // Verification returns how far the server is with the latest work on an item.
@@ -17,7 +16,7 @@ func (st *Standing) Verification() string {
 		return "review"
 	case st.Pending && !st.Passed:
 		return "saved"
-	case st.Graded():
+	case st.Graded() || st.Withheld:
 		return "verified"
 	}
 	return "none"
@@ -44,7 +43,12 @@ type Standing struct {
 	Draft      bool // a runbook has a draft, or a lesson was opened
 	Read       bool // a lesson was read to its end
 
-	Held *Submission // the best run that missed a deadline, if accepting it would raise the grade
+	// Held is the best run that does not count, if accepting it would raise the grade. Undecided runs come first.
+	Held *Submission
+	// Withheld is set in a learner's view of a result that staff have not released; see [Workshop.Withhold].
+	Withheld bool
+
+	held [2]*Submission // the best undecided run, and the best declined one
 }
 
 // Standings are results by person and item key.
@@ -77,8 +81,8 @@ func (st *Standing) Add(run Submission) {
 			st.Refusal = run.Verdict
 		}
 	case !score.Counts:
-		if st.Held == nil || score.OnTime > st.Held.Score.OnTime {
-			st.Held = new(run)
+		if best := &st.held[bit(score.Declined)]; *best == nil || score.OnTime > (*best).Score.OnTime {
+			*best = new(run)
 		}
 	default:
 		if st.Best == "" || score.Points > st.Points || score.Points == st.Points && run.Passed && !st.Passed {
@@ -87,8 +91,23 @@ func (st *Standing) Add(run Submission) {
 		}
 		st.Passed, st.Refusal = st.Passed || run.Passed, ""
 	}
-	if st.Held != nil && st.Held.Score.OnTime <= st.Points {
-		st.Held = nil
+	st.Held = nil
+	for _, held := range st.held {
+		if st.Held == nil && held != nil && held.Score.OnTime > st.Points {
+			st.Held = held
+		}
+	}
+}
+
+// Withhold removes everything from a learner's exam results that depends on how well they did, unless staff have
+// released them.
+func (w *Workshop) Withhold(results map[string]*Standing) {
+	for _, it := range w.Items {
+		if st := results[it.Key()]; st != nil && it.Kind == ExamItem && w.ExamWithheld() {
+			*st = Standing{
+				Tries: st.Tries, Waiting: st.Waiting, Pending: st.Pending, Withheld: st.Graded() || st.Held != nil || st.Tries > 0,
+			}
+		}
 	}
 }
 
@@ -104,7 +123,7 @@ func (st *Standing) Graded() bool { return st.Best != "" || st.Reason != "" }
 
 // NeedsReview reports whether staff have yet to accept or decline a run.
 func (st *Standing) NeedsReview() bool {
-	return st.Held != nil && st.Held.Decision == scoring.Undecided
+	return st.Held != nil && !st.Held.Score.Declined
 }
 
 // State returns the state's name in the API and in exports.
@@ -134,6 +153,8 @@ func (st *Standing) Summary(most int, started bool) string {
 		return points + ", set by staff: " + st.Reason
 	case st.Read:
 		return "Read"
+	case st.Withheld:
+		return "Submitted. Results are not released yet"
 	case st.Passed && st.Unfinished:
 		parts = append(parts, "Passed and verified. An unfinished run scored higher and counts: "+points)
 	case st.Passed:
@@ -150,7 +171,7 @@ func (st *Standing) Summary(most int, started bool) string {
 	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")
 	say(st.Failed, "A run is saved but could not be verified. Staff can retry it")
 	if st.Held != nil {
-		parts = append(parts, "A saved run was "+st.Held.Score.Missed)
+		parts = append(parts, "A saved run was "+cmp.Or(st.Held.Score.Missed, "received after a deadline"))
 		say(st.NeedsReview(), "It counts if staff accept it")
 		say(!st.NeedsReview(), "Staff declined it")
 	}

@@ -59,6 +59,9 @@ type Submission struct {
 	Decision   scoring.Decision
 	Score      scoring.Score // only set where the workshop's settings have been applied
 	Attempt    string        // the exam attempt, if any
+
+	Decided     time.Time // zero if there is no decision, or an earlier release stored it
+	MissedSince time.Time // see [scoring.Policy.MissedSince]; as it was when staff decided
 }
 
 // ErrTries says that there were too many.

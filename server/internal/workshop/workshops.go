@@ -27,6 +27,10 @@ type Rules struct {
 	HintCost, SolutionCost int  // percent of the earned points
 	ExamMinutes            int  // 0: the course's exam duration
 	ExamAttempts           int  // 0: unlimited
+
+	RosterOnly     bool // only people on the roster can join
+	ApproveErasure bool // learners can only request the erasure of their data
+	WithholdExam   bool // learners see their exam results only once staff release them
 }
 
 // NumberSetting describes a numeric form field, whose minimum is 0.
@@ -49,6 +53,22 @@ func (r *Rules) Numbers() []NumberSetting {
 		{"solution-cost", "cost of the solution (%)", &r.SolutionCost, 100},
 		{"exam-minutes", "exam duration (minutes)", &r.ExamMinutes, MaxExamMinutes},
 		{"exam-attempts", "exam attempts", &r.ExamAttempts, MaxExamAttempts},
+	}
+}
+
+// SwitchSetting describes a checkbox that keeps its value if a request omits it.
+type SwitchSetting struct {
+	Field, label string
+	Value        *bool
+}
+
+// Switches returns the settings whose fields are "1" or "0". Their values point into r.
+func (r *Rules) Switches() []SwitchSetting {
+	return []SwitchSetting{
+		{"partial", "partial credit", &r.PartialCredit},
+		{"roster-only", "admitting only people on the roster", &r.RosterOnly},
+		{"approve-erasure", "approval of erasures", &r.ApproveErasure},
+		{"withhold-exam", "withholding of exam results", &r.WithholdExam},
 	}
 }
 
@@ -82,6 +102,10 @@ type Workshop struct {
 	Closed                time.Time // when staff closed it, regardless of its dates
 	OpenedEarly, Reopened bool      // staff opened it, which suspends Opens or Closes
 	Plan                  string    // the ready-made plan that it started from
+
+	ExamPaused, ExamReleased time.Time // when staff paused the exam for everyone, and released its results
+	Weight, ExamWeight       int       // of the exercises outside sections, and of the exam; see [Part]
+	GroupDates               []*GroupDates
 
 	Items    []*Item    // in order, without removed ones
 	Sections []*Section // in order

@@ -131,7 +131,7 @@ var collisions = map[string]func(c *collision){
 			if err != nil {
 				return err
 			}
-			return s.StartExam(c.Context(), c.w, l, 60)
+			return s.StartExam(c.Context(), l, 60)
 		})
 		c.expectRows(1, "exam_attempts WHERE learner IN "+store.PersonEntries, ids[0])
 	},

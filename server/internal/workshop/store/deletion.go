@@ -36,20 +36,23 @@ func (s *Store) ErasePerson(ctx context.Context, w *workshop.Workshop, id, why s
 		if err != nil {
 			return err
 		}
-		if l.Trial {
-			return deleteEntries(tx, personEntries, l.ID)
-		}
-		// An entry marked '?' predates the learner column and may name this person.
-		_, err = tx.Exec("DELETE FROM changes WHERE workshop = ?2 AND (learner = '?' OR learner IN "+personEntries+
-			" OR other IN "+personEntries+")", l.ID, w.ID)
-		if err != nil {
-			return err
-		}
-		if err := deleteEntries(tx, personEntries, l.ID); err != nil {
+		if err := erasePerson(tx, l); err != nil || l.Trial {
 			return err
 		}
 		return s.recordChange(tx, w, why)
 	})
+}
+
+func erasePerson(tx *sql.Tx, l *workshop.Learner) error {
+	if !l.Trial {
+		// An entry marked '?' predates the learner column and may name this person.
+		_, err := tx.Exec("DELETE FROM changes WHERE workshop = ?2 AND (learner = '?' OR learner IN "+personEntries+
+			" OR other IN "+personEntries+")", l.ID, l.Workshop)
+		if err != nil {
+			return err
+		}
+	}
+	return deleteEntries(tx, personEntries, l.ID)
 }
 
 // eraseRows runs a deletion and then removes its remains from the disk.
@@ -89,7 +92,9 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 		return err
 	}
 	statements := []string{"DELETE FROM workshops WHERE id = ?"}
-	for _, table := range []string{"tasks", "readings", "sections", "changes", "run_labs", "staff", "invitations"} {
+	for _, table := range []string{
+		"tasks", "readings", "sections", "changes", "run_labs", "staff", "invitations", "group_dates", "announcements",
+	} {
 		statements = append(statements, "DELETE FROM "+table+" WHERE workshop = ?")
 	}
 	return execAll(tx, statements, id)

@@ -1,77 +1,119 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
-	"fmt"
+	"encoding/json"
+	"slices"
 	"time"
 
 	"quorumlab/server/internal/workshop"
 )
 
+// loadAttempts returns attempts as they are stored. [workshop.Workshop.AttemptAt] adds the ends that are not recorded.
 func loadAttempts(ctx context.Context, db querier, people ...*workshop.Learner) (map[string]workshop.ExamAttempts, error) {
 	all := map[string]workshop.ExamAttempts{}
 	var a workshop.ExamAttempt
-	var minutes int
-	return all, entriesOf(people).each(ctx, db,
-		"SELECT learner, id, began, finished, minutes FROM exam_attempts WHERE learner IN {entries} ORDER BY began, id",
-		[]any{&a.ID, timeColumn{&a.Began}, timeColumn{&a.Finished}, &minutes},
+	var shift int64
+	var breaks []byte
+	var damaged error
+	err := entriesOf(people).each(ctx, db, `SELECT learner, id, began, minutes, shift, breaks, stopped, finished, reason
+		FROM exam_attempts WHERE learner IN {entries} ORDER BY began, id`,
+		[]any{&a.ID, timeColumn{&a.Began}, &a.Minutes, &shift, &breaks, timeColumn{&a.Stopped}, timeColumn{&a.Cutoff}, &a.Reason},
 		func(l *workshop.Learner) {
-			a.Expires = a.Began.Add(time.Duration(minutes+l.ExtraMinutes) * time.Minute)
+			if a.Shift, a.Breaks = time.Duration(shift)*time.Microsecond, nil; len(breaks) > 0 {
+				damaged = cmp.Or(damaged, json.Unmarshal(breaks, &a.Breaks))
+			}
 			all[l.ID] = append(all[l.ID], a)
+		})
+	return all, cmp.Or(err, damaged)
+}
+
+// saveAttempt also has the person's saved work graded if the attempt has ended.
+func (s *Store) saveAttempt(tx *sql.Tx, l *workshop.Learner, a workshop.ExamAttempt) error {
+	breaks, err := json.Marshal(a.Breaks)
+	if err != nil {
+		return err
+	}
+	_, err = tx.Exec("UPDATE exam_attempts SET minutes = ?, shift = ?, breaks = ?, stopped = ?, finished = ?, reason = ? WHERE id = ?",
+		a.Minutes, a.Shift.Microseconds(), string(breaks), microsOf(a.Stopped), microsOf(a.Cutoff), string(a.Reason), a.ID)
+	if err != nil || a.InProgress() {
+		return err
+	}
+	return s.gradeNow(tx, personEntries, l.ID)
+}
+
+// changeOwnAttempts runs a learner's change. It loads everything again under the lock, because staff may have closed or
+// paused the exam since the request began.
+func (s *Store) changeOwnAttempts(
+	ctx context.Context, entry string,
+	do func(*sql.Tx, *workshop.Workshop, *workshop.Learner, workshop.ExamAttempts) error,
+) error {
+	return s.transactIfReady(ctx, lockLearner(entry), func(tx *sql.Tx) error {
+		if err := markSeen(tx, entry, s.micros()); err != nil {
+			return err
+		}
+		l, err := loadPerson(ctx, tx, entry)
+		if err != nil {
+			return err
+		}
+		w, err := loadWorkshop(ctx, tx, l.Workshop)
+		if err != nil {
+			return err
+		}
+		attempts, err := loadAttempts(ctx, tx, l)
+		if err != nil {
+			return err
+		}
+		return do(tx, w, l, attempts[l.ID])
+	})
+}
+
+// StartExam starts an attempt, unless one is in progress.
+func (s *Store) StartExam(ctx context.Context, l *workshop.Learner, minutes int) error {
+	return s.changeOwnAttempts(ctx, l.EntryID(),
+		func(tx *sql.Tx, w *workshop.Workshop, l *workshop.Learner, attempts workshop.ExamAttempts) error {
+			if w.CurrentAttempt(s.now(), l, attempts).InProgress() {
+				return nil
+			}
+			if err := w.ExamBlocked(s.now(), l, attempts); err != nil {
+				return err
+			}
+			_, err := tx.Exec("INSERT INTO exam_attempts (id, learner, began, minutes, finished) VALUES (?, ?, ?, ?, 0)",
+				workshop.NewID(), l.EntryID(), s.micros(), minutes)
+			return err
 		})
 }
 
-func attemptsOf(ctx context.Context, db querier, l *workshop.Learner) (workshop.ExamAttempts, error) {
-	all, err := loadAttempts(ctx, db, l)
+// FinishExam ends an attempt for its learner, and has its saved work graded. It does nothing to an attempt that has
+// ended. reopenings, unless nil, is how many the learner knew of: a delayed request must not undo a later one.
+func (s *Store) FinishExam(ctx context.Context, l *workshop.Learner, attempt string, reopenings *int) error {
+	return s.changeOwnAttempts(ctx, l.EntryID(),
+		func(tx *sql.Tx, w *workshop.Workshop, l *workshop.Learner, attempts workshop.ExamAttempts) error {
+			i := slices.IndexFunc(attempts, func(a workshop.ExamAttempt) bool { return a.ID == attempt })
+			if i < 0 {
+				return workshop.ErrNone
+			}
+			a := w.AttemptAt(s.now(), time.Time{}, l, attempts[i])
+			if a.InProgress() && (reopenings == nil || *reopenings >= a.Reopenings()) {
+				a.StopAt(s.now(), workshop.EndedByLearner)
+			}
+			return s.saveAttempt(tx, l, a)
+		})
+}
+
+// ExamAttempts returns the stored attempts of all of a person's entries.
+func (s *Store) ExamAttempts(ctx context.Context, l *workshop.Learner) (workshop.ExamAttempts, error) {
+	all, err := loadAttempts(ctx, s.read, l)
 	return all[l.ID], err
 }
 
-// StartExam starts an attempt, unless one is running.
-func (s *Store) StartExam(ctx context.Context, w *workshop.Workshop, l *workshop.Learner, minutes int) error {
-	return s.transactIfReady(ctx, lockLearner(l.EntryID()), func(tx *sql.Tx) error {
-		if err := markSeen(tx, l.EntryID(), s.micros()); err != nil {
-			return err
-		}
-		attempts, err := attemptsOf(ctx, tx, l)
-		if err != nil || w.AttemptRunning(s.now(), l, attempts.Last()) {
-			return err
-		}
-		if err := w.ExamBlocked(s.now(), l, attempts); err != nil {
-			return err
-		}
-		_, err = tx.Exec("INSERT INTO exam_attempts (id, learner, began, minutes, finished) VALUES (?, ?, ?, ?, 0)",
-			workshop.NewID(), l.EntryID(), s.micros(), minutes)
-		return err
-	})
-}
-
-// FinishExam ends an attempt and has its saved work graded. Repeating it changes nothing.
-func (s *Store) FinishExam(ctx context.Context, l *workshop.Learner, attempt string) error {
-	return s.transactIfReady(ctx, lockLearner(l.EntryID()), func(tx *sql.Tx) error {
-		err := tx.QueryRow(`UPDATE exam_attempts SET finished = coalesce(nullif(finished, 0), ?3)
-			WHERE id = ?2 AND learner IN `+personEntries+" RETURNING id", l.ID, attempt, s.micros()).Scan(&attempt)
-		if err != nil {
-			return translateNoRows(err)
-		}
-		return s.gradeNow(tx, personEntries, l.ID)
-	})
-}
-
-// SetExamAllowance sets a person's extra time, which also applies to a running attempt, and extra attempts.
-func (s *Store) SetExamAllowance(ctx context.Context, w *workshop.Workshop, id string, minutes, attempts int) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
-		_, err := tx.Exec("UPDATE learners SET extra_minutes = ?2, extra_attempts = ?3 WHERE id IN "+personEntries,
-			l.ID, minutes, attempts)
-		if err != nil {
-			return "", err
-		}
-		return fmt.Sprintf("%s has %s and %s for the exam", l.Name, workshop.Count(minutes, "extra minute"),
-			workshop.Count(attempts, "extra attempt")), s.regradePerson(tx, l.ID)
-	})
-}
-
-// ExamAttempts returns the attempts of all of a person's entries.
-func (s *Store) ExamAttempts(ctx context.Context, l *workshop.Learner) (workshop.ExamAttempts, error) {
-	return attemptsOf(ctx, s.read, l)
+// RecordContact tells the exam view that a learner's page is connected, even if they are not typing.
+func (s *Store) RecordContact(ctx context.Context, l *workshop.Learner) error {
+	if s.now().Sub(l.Seen) < workshop.ContactEvery {
+		return nil
+	}
+	return s.transactIfReady(ctx, lockLearner(l.EntryID()),
+		func(tx *sql.Tx) error { return markSeen(tx, l.EntryID(), s.micros()) })
 }

@@ -74,11 +74,12 @@ func (s *Store) LowerHand(ctx context.Context, w *workshop.Workshop, learner str
 	return s.assist(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) error { return lowerHand(tx, l.ID) })
 }
 
-// HelpStatus returns a learner's "watchers" and, if there are any, the current "presentation", their "hand" and their
-// unread "notes". Every open page polls it, so the usual case, in which nothing is happening, takes one query.
+// HelpStatus returns a learner's "watchers" and, if there are any, the current "presentation", their "hand", their unread
+// "notes" and recent "announcements". "exam" is a value that changes when staff change the learner's attempt.
+// Every open page polls it, so the usual case, in which nothing is happening, takes one query.
 func (s *Store) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string]any, error) {
 	now := s.now()
-	status, watchers, unread := map[string]any{}, []string{}, false
+	status, watchers, unread, announced := map[string]any{}, []string{}, false, false
 	err := s.each(ctx, func(scan scanFunc) error {
 		var kind, id, text string
 		var place int
@@ -92,18 +93,29 @@ func (s *Store) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string
 			watchers = append(watchers, text)
 		case "note":
 			unread = true
+		case "announcement":
+			announced = true
+		case "exam":
+			status[kind] = text
 		}
 		return err
 	}, `SELECT 'presentation', id, title, 0 FROM presentations WHERE workshop = ?2 AND ended = 0 AND seen > ?4
 		UNION ALL SELECT 'hand', '', message, (SELECT count(*) FROM hands AS ahead JOIN learners ON id = ahead.learner
 			WHERE workshop = ?2 AND deleted = 0 AND ahead.raised > ?5 AND ahead.raised <= hands.raised)
 			FROM hands WHERE learner IN `+personEntries+` AND raised > ?5
-		UNION ALL SELECT 'watcher', '', name, 0 FROM watchers JOIN instructors ON id = instructor
+		UNION ALL SELECT 'watcher', '', `+displayName+`, 0 FROM watchers JOIN instructors ON id = instructor
 			WHERE learner = ?1 AND expires > ?3
+		UNION ALL SELECT 'announcement', '', '', 0 FROM announcements WHERE workshop = ?2 AND sent > ?5
+		UNION ALL SELECT 'exam', '', CAST(sum(stopped / 1000 + shift / 1000 + minutes + length(reason) + exam_released / 1000)
+			AS TEXT), 0
+			FROM exam_attempts, workshops WHERE learner IN `+personEntries+` AND workshops.id = ?2 HAVING count(*) > 0
 		UNION ALL SELECT 'note', '', '', 0 FROM notes WHERE learner IN `+personEntries+` AND dismissed = 0`,
 		l.ID, l.Workshop, microsOf(now), microsOf(now.Add(-abandonedAfter)), microsOf(now.Add(-HandLifetime)))
 	if err == nil && unread {
 		status["notes"], err = s.staffNotes(ctx, l, "dismissed = 0")
+	}
+	if err == nil && announced {
+		status["announcements"], err = s.Announcements(ctx, l.Workshop, now.Add(-HandLifetime))
 	}
 	status["watchers"] = watchers
 	return status, err

@@ -10,6 +10,10 @@ import (
 // recordChange adds an entry to the history, unless what is empty. The entry is erased with any of the at
 // most two learners that it is about.
 func (s *Store) recordChange(tx *sql.Tx, w *workshop.Workshop, what string, about ...string) error {
+	return s.recordChangeAs(tx, workshop.NewID(), w, what, about...)
+}
+
+func (s *Store) recordChangeAs(tx *sql.Tx, id string, w *workshop.Workshop, what string, about ...string) error {
 	if what == "" {
 		return nil
 	}
@@ -18,7 +22,7 @@ func (s *Store) recordChange(tx *sql.Tx, w *workshop.Workshop, what string, abou
 	}
 	about = append(about, "", "")
 	_, err := tx.Exec("INSERT INTO changes (id, workshop, made, who, learner, other, what) VALUES (?, ?, ?, ?, ?, ?, ?)",
-		workshop.NewID(), w.ID, s.micros(), w.Actor(), about[0], about[1], what)
+		id, w.ID, s.micros(), w.Actor(), about[0], about[1], what)
 	if err == nil {
 		_, err = tx.Exec("UPDATE workshops SET revision = revision + 1 WHERE id = ?", w.ID)
 	}

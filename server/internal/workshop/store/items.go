@@ -9,14 +9,14 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-func (s *Store) loadItems(ctx context.Context, w *workshop.Workshop) (err error) {
-	w.Sections, err = selectAll(ctx, s.read, func(s *workshop.Section) []any {
-		return []any{&s.ID, &s.Title, timeColumn{&s.Opens}, timeColumn{&s.Due}, timeColumn{&s.Closes}}
-	}, "SELECT id, title, opens, due, closes FROM sections WHERE workshop = ? ORDER BY place, id", w.ID)
+func loadItems(ctx context.Context, db querier, w *workshop.Workshop) (err error) {
+	w.Sections, err = selectAll(ctx, db, func(s *workshop.Section) []any {
+		return []any{&s.ID, &s.Title, timeColumn{&s.Opens}, timeColumn{&s.Due}, timeColumn{&s.Closes}, &s.Weight}
+	}, "SELECT id, title, opens, due, closes, weight FROM sections WHERE workshop = ? ORDER BY place, id", w.ID)
 	if err != nil {
 		return err
 	}
-	w.Items, err = selectAll(ctx, s.read, func(it *workshop.Item) []any {
+	w.Items, err = selectAll(ctx, db, func(it *workshop.Item) []any {
 		return []any{&it.Kind, &it.ID, &it.Section, &it.Lab, new(int)}
 	}, `SELECT kind, exercise, section, lab, place FROM tasks WHERE workshop = ?1 AND removed = 0
 		UNION ALL SELECT 'lesson', lesson, section, '', place FROM readings WHERE workshop = ?1 AND removed = 0

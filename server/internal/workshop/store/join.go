@@ -24,7 +24,7 @@ func (s *Store) JoinWith(
 	}
 	err = s.transactIfReady(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
 		const mains = "(SELECT coalesce(nullif(merged, ''), id) FROM learners " +
-			"WHERE workshop = ?1 AND name_key = ?2 AND trial = 0 AND deleted = 0)"
+			"WHERE workshop = ?1 AND (name_key = ?2 OR seen = 0 AND email <> '' AND lower(name) = lower(email)) AND trial = 0)"
 		// With OR in place of UNION, PostgreSQL would read the learners of all workshops.
 		const entries = "(SELECT * FROM " + mains + " AS mains UNION SELECT id FROM learners WHERE merged IN " + mains + ")"
 		similar, err := loadPeople(ctx, tx, "id IN "+entries, w.ID, personname.Key(request.Name))
@@ -36,7 +36,7 @@ func (s *Store) JoinWith(
 		if closed != nil && !slices.ContainsFunc(similar, func(l *workshop.Learner) bool { return w.Open(s.now(), l) == nil }) {
 			return closed
 		}
-		if l, err = request.Match(similar); err != nil {
+		if l, err = request.Match(w, similar); err != nil {
 			return err
 		}
 		if err := w.Open(s.now(), l); err != nil {
@@ -48,6 +48,11 @@ func (s *Store) JoinWith(
 				return err
 			}
 			return checkCapacity(tx, w.ID)
+		}
+		if l.Unnamed() && l.EntryNamed(request.Name) == "" {
+			if err := s.nameEntry(ctx, tx, l, request.Name); err != nil {
+				return err
+			}
 		}
 		// A link that the instructor has already sent to this person keeps working.
 		if word, err = s.addLink(tx, l.EntryID()); err != nil {
@@ -87,10 +92,10 @@ func (s *Store) admit(tx *sql.Tx, l *workshop.Learner) (word string, err error) 
 	word, hash := workshop.NewSecret()
 	l.ID, l.Joined = workshop.NewID(), s.now()
 	_, err = tx.Exec(`INSERT INTO learners
-		(id, workshop, name, name_key, hash, key, email, lms, until, trial, merged, joined, seen)
-		VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, '', ?, ?)`,
+		(id, workshop, name, name_key, hash, key, email, lms, until, trial, merged, joined, seen, group_name)
+		VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, '', ?, ?, ?)`,
 		l.ID, l.Workshop, l.Name, personname.Key(l.Name), hash, l.Key, l.Email, l.LMS, bit(l.Trial),
-		microsOf(l.Joined), microsOf(l.Seen))
+		microsOf(l.Joined), microsOf(l.Seen), l.Group)
 	return word, err
 }
 

@@ -17,11 +17,12 @@ func loadPeople(ctx context.Context, db querier, where string, args ...any) ([]*
 		return []any{
 			&l.ID, &l.Workshop, &l.Name, &l.Key, &l.Email, &l.LMS, timeColumn{&l.Until}, &l.Trial, &l.Merged,
 			timeColumn{&l.Joined}, timeColumn{&l.Seen}, timeColumn{&l.Deleted}, timeColumn{&l.MergedAt}, &l.Parent,
-			&l.ExtraMinutes, &l.ExtraAttempts, &l.Bytes, &l.Revision, &l.Seat,
+			&l.ExtraMinutes, &l.ExtraAttempts, &l.Bytes, &l.Revision, &l.Seat, &l.Group, &l.ErasedAttempts,
+			timeColumn{&l.ErasureRequested},
 		}
 	}, `SELECT id, workshop, name, key, email, lms, until, trial, merged, joined, seen, deleted, merged_at, parent,
-		extra_minutes, extra_attempts, bytes, revision, seat FROM learners WHERE `+where+" ORDER BY merged, merged_at",
-		args...)
+		extra_minutes, extra_attempts, bytes, revision, seat, group_name, erased_attempts, erasure_requested
+		FROM learners WHERE `+where+" ORDER BY merged, merged_at", args...)
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +57,7 @@ func loadMember(ctx context.Context, db querier, workshopID, id string) (*worksh
 func (s *Store) changePerson(
 	ctx context.Context, w *workshop.Workshop, id string, do func(*sql.Tx, *workshop.Learner) (string, error),
 ) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		if err != nil {
 			return err
@@ -80,7 +81,11 @@ func (s *Store) Learner(ctx context.Context, id string) (*workshop.Learner, erro
 
 // Learners returns the people in a workshop, sorted by name.
 func (s *Store) Learners(ctx context.Context, workshopID string) ([]*workshop.Learner, error) {
-	return sortedByName(loadPeople(ctx, s.read, "workshop = ? AND trial = 0 AND deleted = 0", workshopID))
+	return loadLearners(ctx, s.read, workshopID)
+}
+
+func loadLearners(ctx context.Context, db querier, workshopID string) ([]*workshop.Learner, error) {
+	return sortedByName(loadPeople(ctx, db, "workshop = ? AND trial = 0 AND deleted = 0", workshopID))
 }
 
 // DeletedLearners returns the people in a workshop who can be restored, sorted by name.

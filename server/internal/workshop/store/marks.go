@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -53,7 +54,7 @@ func (s *Store) Marks(ctx context.Context, learner, exercise string) (all []work
 	return all, err
 }
 
-// DecideRun records whether a run that missed a deadline counts.
+// DecideRun records whether a run that missed a deadline counts. Only another decision changes that.
 func (s *Store) DecideRun(
 	ctx context.Context, w *workshop.Workshop, run *workshop.Submission, decision scoring.Decision,
 ) error {
@@ -62,8 +63,28 @@ func (s *Store) DecideRun(
 		return err
 	}
 	return s.changePerson(ctx, w, run.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
-		_, err := tx.Exec("UPDATE submissions SET decision = ? WHERE id = ?", int(decision), run.ID)
+		rules, err := loadPolicies(ctx, tx, w, l)
+		if err != nil {
+			return "", err
+		}
+		decided := *run
+		if run.Decision != scoring.Declined || decision != scoring.Declined { // declining twice must not narrow it
+			decided.MissedSince, _ = rules.Of(l, e.ID).MissedSince(run.Sent, run.Attempt)
+		}
+		decided.Decision, decided.MissedSince = decision, cmp.Or(decided.MissedSince, rules.WithDecision(l, *run).MissedSince)
+		if err := s.saveDecision(tx, decided); err != nil {
+			return "", err
+		}
+		// Later work may not have been graded while this run could still count.
+		_, err = tx.Exec("UPDATE works SET grade_at = ?3 WHERE inputs > 1 AND exercise = ?2 AND typed > ?4 AND learner IN "+
+			personEntries, l.ID, e.ID, s.micros(), microsOf(run.Sent))
 		return fmt.Sprintf("%s, %s. The run of %s is %s", l.Name, e.Title, workshop.FormatDate(run.Sent),
 			workshop.DecisionTexts[decision]), err
 	})
+}
+
+func (s *Store) saveDecision(tx *sql.Tx, run workshop.Submission) error {
+	_, err := tx.Exec("UPDATE submissions SET decision = ?, decided = ?, missed_since = ? WHERE id = ?",
+		int(run.Decision), s.micros(), microsOf(run.MissedSince), run.ID)
+	return err
 }

@@ -9,26 +9,8 @@ import (
 
 // Merge makes two people one. The work, links and extensions of both apply.
 func (s *Store) Merge(ctx context.Context, w *workshop.Workshop, from, into string) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
-		source, err := loadMember(ctx, tx, w.ID, from)
-		if err != nil {
-			return err
-		}
-		target, err := loadMember(ctx, tx, w.ID, into)
-		switch {
-		case err != nil:
-			return err
-		case source.ID == target.ID:
-			return workshop.InField("into", workshop.Invalid("choose two different people"))
-		case source.ID != from || target.ID != into:
-			return workshop.Invalid("one of these people has been merged in the meantime. Reload the page")
-		case source.Trial || target.Trial || !source.Deleted.IsZero() || !target.Deleted.IsZero():
-			return workshop.ErrNone
-		}
-		if _, err := tx.Exec("UPDATE learners SET merged = ?2 WHERE id = ?1 OR merged = ?1", from, into); err != nil {
-			return err
-		}
-		_, err = tx.Exec("UPDATE learners SET parent = ?, merged_at = ? WHERE id = ?", into, s.micros(), from)
+	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+		source, target, err := s.linkEntries(ctx, tx, w, from, into)
 		if err != nil {
 			return err
 		}
@@ -39,9 +21,32 @@ func (s *Store) Merge(ctx context.Context, w *workshop.Workshop, from, into stri
 	})
 }
 
+// linkEntries adds one person's entries to another, and returns both people as they were.
+func (s *Store) linkEntries(
+	ctx context.Context, tx *sql.Tx, w *workshop.Workshop, from, into string,
+) (source, target *workshop.Learner, err error) {
+	if source, err = loadMember(ctx, tx, w.ID, from); err == nil {
+		target, err = loadMember(ctx, tx, w.ID, into)
+	}
+	switch {
+	case err != nil:
+	case source.ID == target.ID:
+		err = workshop.InField("into", workshop.Invalid("choose two different people"))
+	case source.ID != from || target.ID != into:
+		err = workshop.Invalid("one of these people has been merged in the meantime. Reload the page")
+	case source.Trial || target.Trial || !source.Deleted.IsZero() || !target.Deleted.IsZero():
+		err = workshop.ErrNone
+	default:
+		if _, err = tx.Exec("UPDATE learners SET merged = ?2 WHERE id = ?1 OR merged = ?1", from, into); err == nil {
+			_, err = tx.Exec("UPDATE learners SET parent = ?, merged_at = ? WHERE id = ?", into, s.micros(), from)
+		}
+	}
+	return source, target, err
+}
+
 // Unmerge separates an entry again, along with the entries that had been merged into it.
 func (s *Store) Unmerge(ctx context.Context, w *workshop.Workshop, id string) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		if err != nil {
 			return err

@@ -28,7 +28,7 @@ type Note struct {
 func (s *Store) staffNotes(ctx context.Context, l *workshop.Learner, where string, args ...any) ([]*Note, error) {
 	all, err := selectAll(ctx, s.read, func(n *Note) []any {
 		return []any{&n.ID, &n.Message, timeColumn{&n.Sent}, &n.Dismissed, &n.Run, &n.Tick, &n.From, &n.item}
-	}, `SELECT id, message, sent, dismissed, work, tick, coalesce((SELECT name FROM instructors WHERE id = instructor), ''),
+	}, `SELECT id, message, sent, dismissed, work, tick, coalesce((SELECT `+displayName+` FROM instructors WHERE id = instructor), ''),
 		coalesce((SELECT exercise FROM works WHERE id = work), '')
 		FROM notes WHERE learner IN `+personEntries+" AND "+where+" ORDER BY sent, id", append([]any{l.ID}, args...)...)
 	if err != nil {

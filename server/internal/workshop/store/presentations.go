@@ -68,8 +68,8 @@ func loadPresentations(ctx context.Context, db querier, where string, args ...an
 			&p.ID, &p.Title, &p.Presenter, timeColumn{&p.Began}, timeColumn{&p.Ended}, &p.workshop, &p.tab, &p.run,
 			timeColumn{&p.seen}, &p.sceneJSON, &p.bytes, &p.revision,
 		}
-	}, `SELECT id, title, coalesce((SELECT name FROM instructors WHERE id = presenter), ''), began, ended, workshop, tab,
-		run, seen, scene, bytes, revision FROM presentations WHERE `+where+" ORDER BY began DESC, id", args...)
+	}, `SELECT id, title, coalesce((SELECT `+displayName+` FROM instructors WHERE id = presenter), ''), began, ended,
+		workshop, tab, run, seen, scene, bytes, revision FROM presentations WHERE `+where+" ORDER BY began DESC, id", args...)
 }
 
 // StartPresentation also ends the workshop's current one.

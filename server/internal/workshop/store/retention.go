@@ -10,9 +10,10 @@ import (
 )
 
 // endedBefore is the SQL condition for a workshop that ended before the first argument. A workshop
-// ends when it is archived, or when it has closed and every extension has passed.
+// ends when it is archived, or when it has closed for every group and every extension has passed.
 const endedBefore = `(archived > 0 AND archived < ?1
-	OR (closed > 0 AND closed < ?1 OR closes > 0 AND closes < ?1 AND reopened = 0)
+	OR (closed > 0 AND closed < ?1 OR closes > 0 AND closes < ?1 AND reopened = 0
+		AND NOT EXISTS (SELECT 1 FROM group_dates AS g WHERE g.workshop = workshops.id AND g.closes >= ?1))
 	AND NOT EXISTS (SELECT 1 FROM learners LEFT JOIN extensions ON extensions.learner = learners.id
 		WHERE learners.workshop = workshops.id AND deleted = 0 AND (learners.until >= ?1 OR extensions.until >= ?1)))`
 

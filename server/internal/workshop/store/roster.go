@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -29,12 +30,12 @@ func planImport(ctx context.Context, db querier, w *workshop.Workshop, roster *s
 
 // Import applies a plan. It never removes a person or a stored identifier.
 func (s *Store) Import(ctx context.Context, w *workshop.Workshop, plan *sheet.Plan) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error { return s.applyImport(ctx, tx, w, plan) })
+	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error { return s.applyImport(ctx, tx, w, plan) })
 }
 
 // ImportRoster plans and imports in one transaction, so that submitting a form twice adds nobody twice.
 func (s *Store) ImportRoster(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		plan, _, err := planImport(ctx, tx, w, roster)
 		if err != nil {
 			return err
@@ -50,10 +51,14 @@ func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Worksho
 			return err
 		}
 		l := &workshop.Learner{Workshop: w.ID, Name: entry.Name, Key: entry.Key, Email: entry.Email, LMS: lms}
-		if _, err := s.admit(tx, l); err != nil {
+		if l.Group, err = workshop.CleanGroup(entry.Group); err == nil {
+			_, err = s.admit(tx, l)
+		}
+		if err != nil {
 			return fmt.Errorf("%s: %w", entry.Name, err)
 		}
 	}
+	regrouped := 0
 	for _, c := range slices.Concat(plan.Renamed, plan.Matched, plan.Unchanged) {
 		l, err := loadMember(ctx, tx, w.ID, c.After.ID)
 		if err != nil {
@@ -63,9 +68,16 @@ func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Worksho
 		if err != nil {
 			return err
 		}
+		group, err := workshop.CleanGroup(cmp.Or(c.Entry.Group, l.Group))
+		if err == nil && group != l.Group {
+			regrouped, err = regrouped+1, s.regradePerson(tx, l.ID)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", c.After.Name, err)
+		}
 		// Other entries of a merged person stay unchanged, so that the merge can be undone.
-		_, err = tx.Exec("UPDATE learners SET name = ?, name_key = ?, key = ?, email = ?, lms = ? WHERE id = ?",
-			c.After.Name, personname.Key(c.After.Name), c.After.Key, c.After.Email, lms, l.RosterEntry)
+		_, err = tx.Exec("UPDATE learners SET name = ?, name_key = ?, key = ?, email = ?, lms = ?, group_name = ? WHERE id = ?",
+			c.After.Name, personname.Key(c.After.Name), c.After.Key, c.After.Email, lms, group, l.RosterEntry)
 		if err != nil {
 			return err
 		}
@@ -73,8 +85,11 @@ func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Worksho
 	if err := checkCapacity(tx, w.ID); err != nil {
 		return err
 	}
-	return s.recordChange(tx, w, fmt.Sprintf("Imported a roster: %d added, %d updated",
-		len(plan.New), len(plan.Renamed)+len(plan.Matched)))
+	what := fmt.Sprintf("Imported a roster: %d added, %d updated", len(plan.New), len(plan.Renamed)+len(plan.Matched))
+	if regrouped > 0 {
+		what += fmt.Sprintf(", %d in a new group", regrouped)
+	}
+	return s.recordChange(tx, w, what)
 }
 
 // PreviewImport is [Store.Plan], and also names the deleted and merged people whom the import skips.

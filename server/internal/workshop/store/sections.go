@@ -33,10 +33,10 @@ func writeSections(tx *sql.Tx, workshopID string, all []*workshop.Section) error
 		return workshop.Invalid("a workshop can have at most %d sections", workshop.MaxSections)
 	}
 	for place, s := range all {
-		_, err := tx.Exec(`INSERT INTO sections (id, workshop, place, title, opens, due, closes)
-			VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)
+		_, err := tx.Exec(`INSERT INTO sections (id, workshop, place, title, opens, due, closes, weight)
+			VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)
 			ON CONFLICT (id) DO UPDATE SET place = ?3, title = ?4, opens = ?5, due = ?6, closes = ?7`,
-			s.ID, workshopID, place, s.Title, microsOf(s.Opens), microsOf(s.Due), microsOf(s.Closes))
+			s.ID, workshopID, place, s.Title, microsOf(s.Opens), microsOf(s.Due), microsOf(s.Closes), s.Weight)
 		if err != nil {
 			return err
 		}
@@ -44,13 +44,14 @@ func writeSections(tx *sql.Tx, workshopID string, all []*workshop.Section) error
 	return nil
 }
 
-// DeleteSection deletes a section and its extensions. Its items stay in the workshop.
+// DeleteSection deletes a section with its extensions and group dates. Its items stay in the workshop.
 func (s *Store) DeleteSection(ctx context.Context, w *workshop.Workshop, deleted *workshop.Section) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		return "Deleted section " + deleted.Title, execAll(tx, []string{
 			"UPDATE tasks SET section = '' WHERE section = ?",
 			"UPDATE readings SET section = '' WHERE section = ?",
 			"DELETE FROM extensions WHERE section = ?",
+			"DELETE FROM group_dates WHERE section = ?",
 			"DELETE FROM sections WHERE id = ?",
 		}, deleted.ID)
 	})

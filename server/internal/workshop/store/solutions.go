@@ -12,7 +12,8 @@ func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
 		return err
 	}, `SELECT DISTINCT exercise FROM tasks WHERE removed = 0 AND (
 		workshop IN (SELECT id FROM workshops WHERE (solutions = 0 OR solution_cost > 0) AND NOT `+endedBefore+`)
-		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE exam_attempts > 0 AND NOT `+endedBefore+"))",
+		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE exam_attempts > 0 AND NOT `+endedBefore+`
+			OR withhold_exam = 1 AND exam_released = 0 AND archived = 0))`,
 		s.micros())
 	return closed, err
 }

@@ -70,14 +70,15 @@ func (s *Store) Invitation(ctx context.Context, word string) (*Invitation, error
 // Account is a staff account.
 type Account struct {
 	ID, Name  string
+	Display   string // the name that learners see, or "" for Name
 	Assistant bool   // has only been invited as an assistant, and cannot create workshops
 	password  string // the hash, for an account that is not stored yet
 }
 
 // Account returns a staff account, or [workshop.ErrNone].
 func (s *Store) Account(ctx context.Context, id string) (*Account, error) {
-	return first(selectAll(ctx, s.read, func(a *Account) []any { return []any{&a.ID, &a.Name, &a.Assistant} },
-		"SELECT id, name, assistant FROM instructors WHERE id = ?", id))
+	return first(selectAll(ctx, s.read, func(a *Account) []any { return []any{&a.ID, &a.Name, &a.Display, &a.Assistant} },
+		"SELECT id, name, display_name, assistant FROM instructors WHERE id = ?", id))
 }
 
 // AccountFor returns the account with these credentials, or else a new one for acceptInvitation to store.

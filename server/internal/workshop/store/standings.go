@@ -44,6 +44,12 @@ func (s *Store) StandingsOf(
 	if err != nil {
 		return nil, err
 	}
+	return loadStandings(ctx, s.read, rules, people)
+}
+
+func loadStandings(
+	ctx context.Context, db querier, rules *workshop.Policies, people []*workshop.Learner,
+) (workshop.Standings, error) {
 	all, entries := rules.InitialStandings(), entriesOf(people)
 	var run workshop.Submission
 	var override workshop.Mark
@@ -77,7 +83,7 @@ func (s *Store) StandingsOf(
 		[]any{&key, &override.Points, &override.Hundredths, &override.Reason},
 		func(l *workshop.Learner) { overrides[all.Of(l.ID, key)] = override },
 	}} {
-		if err := entries.each(ctx, s.read, source.query, source.dest, source.add); err != nil {
+		if err := entries.each(ctx, db, source.query, source.dest, source.add); err != nil {
 			return nil, err
 		}
 	}
@@ -87,18 +93,31 @@ func (s *Store) StandingsOf(
 	return all, nil
 }
 
-// LoadPolicies loads the exam attempts and the help of some people in a workshop.
+// LoadPolicies loads the exam attempts, the help and the declined runs of some people in a workshop.
 func (s *Store) LoadPolicies(
 	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
 ) (*workshop.Policies, error) {
-	attempts, err := loadAttempts(ctx, s.read, people...)
+	return loadPolicies(ctx, s.read, w, people...)
+}
+
+func loadPolicies(
+	ctx context.Context, db querier, w *workshop.Workshop, people ...*workshop.Learner,
+) (*workshop.Policies, error) {
+	attempts, err := loadAttempts(ctx, db, people...)
 	if err != nil {
 		return nil, err
 	}
 	p := workshop.NewPolicies(w, attempts)
+	var run workshop.Submission
+	err = entriesOf(people).each(ctx, db,
+		"SELECT learner, "+submissionColumns+" FROM submissions WHERE decision > 2 AND learner IN {entries}",
+		submissionFields(&run), func(l *workshop.Learner) { p.AddDeclined(l, run) })
+	if err != nil {
+		return nil, err
+	}
 	var exercise, what string
 	var opened time.Time
-	return p, entriesOf(people).each(ctx, s.read,
+	return p, entriesOf(people).each(ctx, db,
 		"SELECT learner, exercise, what, opened FROM help WHERE learner IN {entries}",
 		[]any{&exercise, &what, timeColumn{&opened}},
 		func(l *workshop.Learner) { p.AddHelp(l, exercise, what, opened) })

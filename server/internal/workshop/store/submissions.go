@@ -23,12 +23,12 @@ func (s *Store) RunFigures(ctx context.Context, submission string) (seconds floa
 }
 
 const submissionColumns = `id, exercise, sent, state, passed, points, most, unfinished, decision, attempt,
-	CASE WHEN state = 'refused' THEN verdict ELSE '' END`
+	CASE WHEN state = 'refused' THEN verdict ELSE '' END, learner, decided, missed_since`
 
 func submissionFields(s *workshop.Submission) []any {
 	return []any{
 		&s.ID, &s.Exercise, timeColumn{&s.Sent}, &s.State, &s.Passed, &s.Points, &s.Most, &s.Unfinished, &s.Decision,
-		&s.Attempt, &s.Verdict,
+		&s.Attempt, &s.Verdict, &s.Learner, timeColumn{&s.Decided}, timeColumn{&s.MissedSince},
 	}
 }
 
@@ -118,8 +118,7 @@ func (s *Store) Submissions(ctx context.Context, learner, exercise string) (all 
 }
 
 func (s *Store) submissions(ctx context.Context, db querier, where string, args ...any) ([]*workshop.Submission, error) {
-	return selectAll(ctx, db, func(one *workshop.Submission) []any { return append(submissionFields(one), &one.Learner) },
-		"SELECT "+submissionColumns+", learner FROM submissions WHERE "+where, args...)
+	return selectAll(ctx, db, submissionFields, "SELECT "+submissionColumns+" FROM submissions WHERE "+where, args...)
 }
 
 // Submission finds a run in a workshop.

@@ -46,6 +46,7 @@ func (s *Store) regradeAcrossDeadlines(tx *sql.Tx, workshopID string) error {
 			SELECT due FROM workshops WHERE id = ?1 UNION SELECT closes FROM workshops WHERE id = ?1
 			UNION SELECT closed FROM workshops WHERE id = ?1
 			UNION SELECT due FROM sections WHERE workshop = ?1 UNION SELECT closes FROM sections WHERE workshop = ?1
+			UNION SELECT due FROM group_dates WHERE workshop = ?1 UNION SELECT closes FROM group_dates WHERE workshop = ?1
 			UNION SELECT until FROM learners WHERE workshop = ?1
 			UNION SELECT until FROM extensions WHERE learner IN `+workshopEntries+`)
 		SELECT 1 FROM deadlines WHERE at BETWEEN began AND typed)`, workshopID)
@@ -106,19 +107,19 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 		return retry, nil
 	}
 	// Only the final state of an exam task counts, and its result is secret until then.
-	if w.AttemptRunning(s.now(), l, attempt) {
-		return scoring.Earliest(w.AttemptEnd(l, attempt), s.now().Add(GradeAfterLeaving)), nil
+	if attempt = w.AttemptAt(s.now(), time.Time{}, l, attempt); attempt.InProgress() {
+		return scoring.Earliest(w.ClockOf(l, attempt).Ends, s.now().Add(GradeAfterLeaving)), nil
 	}
 	policy := rules.Of(l, e.ID)
 	// The first input only loads the exercise.
 	for n := 2; n <= len(received); n++ {
 		at := received[n-1]
-		if n < len(received) && policy.SameTerms(at, received[n], attempt.ID) {
+		if n < len(received) && policy.SameTerms(scoring.Run{Received: at, Entry: work.Learner, Attempt: attempt.ID}, received[n]) {
 			continue
 		}
 		run, err := workshop.NewRecordingUpload(work.Learner, workshop.TruncateRun(*rec, n), e, variant, attempt.ID)
 		if err == nil && !slices.Contains(run.Help, workshop.SolutionHelp) {
-			err = s.submitSnapshot(ctx, run, at, w.PartialCredit || e.Exam)
+			err = s.submitSnapshot(ctx, run, at, w.PartialCredit || e.Exam, !e.Exam && len(policy.Declined) == 0)
 		}
 		if err != nil {
 			return retry, err
@@ -142,8 +143,11 @@ func (s *Store) checkFormat(ctx context.Context, work *workshop.Work) error {
 }
 
 // submitSnapshot records that a run's inputs had all arrived by a time. If the browser has submitted
-// the same inputs, that submission counts from this time. Otherwise, create adds one.
-func (s *Store) submitSnapshot(ctx context.Context, run *workshop.Upload, received time.Time, create bool) error {
+// the same inputs, that submission counts from this time. Otherwise, create adds one. earlierCounts
+// says that any earlier run counts if this one does.
+func (s *Store) submitSnapshot(
+	ctx context.Context, run *workshop.Upload, received time.Time, create, earlierCounts bool,
+) error {
 	return s.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
 		if err := touch(tx, run.Learner); err != nil {
 			return err
@@ -154,10 +158,11 @@ func (s *Store) submitSnapshot(ctx context.Context, run *workshop.Upload, receiv
 		if err != nil || !create {
 			return err
 		}
-		// Nothing improves on an earlier submission with full points.
+		// Nothing improves on an earlier submission with full points, unless staff have declined or reduced it.
 		var redundant int
 		err = tx.QueryRow(`SELECT count(*) FROM submissions WHERE learner = ?1 AND exercise = ?2 AND attempt = ?5
-			AND (trace = ?3 OR sent <= ?4 AND passed = 1 AND points = most)`, append(args, run.Attempt)...).Scan(&redundant)
+			AND (trace = ?3 OR sent <= ?4 AND passed = 1 AND points = most AND decision < 3 AND ?6 = 1)`,
+			append(args, run.Attempt, bit(earlierCounts))...).Scan(&redundant)
 		if err != nil || redundant > 0 {
 			return err
 		}

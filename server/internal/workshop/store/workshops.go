@@ -29,8 +29,9 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 	w.ID = workshop.NewID()
 	err := s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		_, err := tx.Exec(`INSERT INTO workshops
-			(id, instructor, code, lab, plan, created, title, opens, due, late, closes, hints, solutions, archived)
-			VALUES (?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`, w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros())
+			(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
+			archived) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`,
+			w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight)
 		if err != nil {
 			return err
 		}
@@ -54,27 +55,37 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 }
 
 func (s *Store) workshops(ctx context.Context, where string, args ...any) ([]*workshop.Workshop, error) {
-	return s.loadWorkshops(ctx, countPeople+"workshops.id", where, args...)
+	return loadWorkshops(ctx, s.read, countPeople+"workshops.id", where, args...)
 }
 
 // loadWorkshops sets Learners from a SQL expression, because counting them is the most expensive part.
-func (s *Store) loadWorkshops(ctx context.Context, learners, where string, args ...any) ([]*workshop.Workshop, error) {
-	all, err := selectAll(ctx, s.read, func(w *workshop.Workshop) []any {
+func loadWorkshops(ctx context.Context, db querier, learners, where string, args ...any) ([]*workshop.Workshop, error) {
+	all, err := selectAll(ctx, db, func(w *workshop.Workshop) []any {
 		return []any{
 			&w.ID, &w.Instructor, &w.Title, &w.Code, &w.Lab, timeColumn{&w.Opens}, timeColumn{&w.Due}, &w.Late,
 			timeColumn{&w.Closes}, &w.Hints, &w.Solutions, timeColumn{&w.Archived}, timeColumn{&w.Created},
 			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn{&w.Closed},
-			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.Learners,
+			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.RosterOnly, &w.ApproveErasure, &w.WithholdExam,
+			timeColumn{&w.ExamReleased}, timeColumn{&w.ExamPaused}, &w.Weight, &w.ExamWeight, &w.Learners,
 		}
 	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
 		partial_credit, hint_cost, solution_cost, exam_minutes, exam_attempts, closed, opened_early, reopened, plan,
-		revision, (`+learners+") FROM workshops "+where, args...)
+		revision, roster_only, approve_erasure, withhold_exam, exam_released, exam_paused, weight, exam_weight,
+		(`+learners+") FROM workshops "+where, args...)
 	for _, w := range all {
 		if err == nil {
-			err = s.loadItems(ctx, w)
+			err = loadItems(ctx, db, w)
+		}
+		if err == nil {
+			w.GroupDates, err = loadGroupDates(ctx, db, w.ID)
 		}
 	}
 	return all, err
+}
+
+// loadWorkshop leaves Learners at 0.
+func loadWorkshop(ctx context.Context, db querier, id string) (*workshop.Workshop, error) {
+	return first(loadWorkshops(ctx, db, "0", "WHERE id = ?", id))
 }
 
 func (s *Store) oneWorkshop(ctx context.Context, where string, args ...any) (*workshop.Workshop, error) {
@@ -112,6 +123,12 @@ func (s *Store) ByCode(ctx context.Context, code string) (*workshop.Workshop, er
 
 // SetRules changes the settings. Grades are calculated from them, so they change too.
 func (s *Store) SetRules(ctx context.Context, w *workshop.Workshop, rules workshop.Rules) error {
+	return s.SetRulesAndDuration(ctx, w, rules, 0)
+}
+
+// SetRulesAndDuration is [Store.SetRules]. Unless minutes is 0, it also becomes the duration of the exam attempts that
+// are in progress.
+func (s *Store) SetRulesAndDuration(ctx context.Context, w *workshop.Workshop, rules workshop.Rules, minutes int) error {
 	if err := rules.Check(); err != nil {
 		return err
 	}
@@ -122,7 +139,15 @@ func (s *Store) SetRules(ctx context.Context, w *workshop.Workshop, rules worksh
 				return "", err
 			}
 		}
-		return rules.Differences(w.Rules), writeRules(tx, w.ID, rules)
+		what := rules.Differences(w.Rules)
+		if minutes > 0 {
+			_, err := tx.Exec("UPDATE exam_attempts SET minutes = ?2 WHERE "+unended+" AND learner IN "+workshopEntries, w.ID, minutes)
+			if err != nil {
+				return "", err
+			}
+			what += "; the duration also applies to attempts in progress"
+		}
+		return what, writeRules(tx, w.ID, rules)
 	})
 }
 
@@ -130,16 +155,19 @@ func writeRules(tx *sql.Tx, workshopID string, r workshop.Rules) error {
 	_, err := tx.Exec(`UPDATE workshops SET
 		opened_early = CASE WHEN opens = ?2 THEN opened_early ELSE 0 END,
 		reopened = CASE WHEN closes = ?3 THEN reopened ELSE 0 END,
+		exam_released = CASE WHEN withhold_exam = ?16 THEN exam_released ELSE 0 END,
 		opens = ?2, closes = ?3, due = ?4, title = ?5, late = ?6, hints = ?7, solutions = ?8, partial_credit = ?9,
-		hint_cost = ?10, solution_cost = ?11, exam_minutes = ?12, exam_attempts = ?13 WHERE id = ?1`,
+		hint_cost = ?10, solution_cost = ?11, exam_minutes = ?12, exam_attempts = ?13, roster_only = ?14,
+		approve_erasure = ?15, withhold_exam = ?16 WHERE id = ?1`,
 		workshopID, microsOf(r.Opens), microsOf(r.Closes), microsOf(r.Due), r.Title, r.Late, bit(r.Hints), bit(r.Solutions),
-		bit(r.PartialCredit), r.HintCost, r.SolutionCost, r.ExamMinutes, r.ExamAttempts)
+		bit(r.PartialCredit), r.HintCost, r.SolutionCost, r.ExamMinutes, r.ExamAttempts, bit(r.RosterOnly),
+		bit(r.ApproveErasure), bit(r.WithholdExam))
 	return err
 }
 
 // changeWorkshop runs a change that can move deadlines, and adds the text that it returns to the history.
 func (s *Store) changeWorkshop(ctx context.Context, w *workshop.Workshop, do func(*sql.Tx) (string, error)) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		what, err := do(tx)
 		if err != nil {
 			return err
@@ -153,7 +181,7 @@ func (s *Store) changeWorkshop(ctx context.Context, w *workshop.Workshop, do fun
 
 // WorkshopOf loads a learner's workshop. It leaves Learners at 0, because every request of a learner calls it.
 func (s *Store) WorkshopOf(ctx context.Context, l *workshop.Learner) (*workshop.Workshop, error) {
-	return first(s.loadWorkshops(ctx, "0", "WHERE id = ?", l.Workshop))
+	return loadWorkshop(ctx, s.read, l.Workshop)
 }
 
 // WorkshopByID loads a workshop without checking who asks. Requests of staff must use [Store.Workshop].

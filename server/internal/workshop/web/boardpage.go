@@ -45,7 +45,7 @@ func (c *call) showBoard() error {
 		seat.Version = workshop.Hash(seat.Version + strconv.FormatBool(seat.Hand) + c.QueryParam("section"))[:12]
 	}
 	seats, pages := paginate(slices.DeleteFunc(slices.Clone(b.Seats), func(seat *workshop.Seat) bool {
-		return !seat.Matches(c.QueryParam("q")) || !hasStatus(seat, c.QueryParam("show"))
+		return !seat.Matches(c.QueryParam("q")) || !c.inSelectedGroup(seat.Learner) || !hasStatus(seat, c.QueryParam("show"))
 	}), c.QueryParams())
 	known := strings.Fields(c.Request().Header.Get(refreshHeader))
 	changed := slices.DeleteFunc(slices.Clone(seats),

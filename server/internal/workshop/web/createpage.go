@@ -3,14 +3,16 @@ package web
 import (
 	"net/http"
 	"net/url"
-	"time"
 
 	"quorumlab/server/internal/plans"
 	"quorumlab/server/internal/workshop"
 )
 
 func (c *call) showNewWorkshop() error {
-	rules := workshop.Rules{Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: c.ExamMinutes, ExamAttempts: 1}
+	rules := workshop.Rules{
+		Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: c.ExamMinutes, ExamAttempts: 1,
+		ApproveErasure: true, WithholdExam: true,
+	}
 	return c.renderNewWorkshop(http.StatusOK, rules, c.QueryParams(), nil)
 }
 
@@ -68,39 +70,4 @@ func (c *call) showTeachingNotes() error {
 		return workshop.ErrNone
 	}
 	return c.render(http.StatusOK, "notes", "Teaching notes", plan)
-}
-
-// copyWorkshop creates a workshop with the same settings, sections and items, and without people.
-func (c *call) copyWorkshop() error {
-	start, err := readTime(c.FormValue("start"))
-	if err != nil {
-		return workshop.InField("start", err)
-	}
-	source := c.workshop
-	w := &workshop.Workshop{Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan}
-	w.Title = c.FormValue("title")
-	dates, sectionIDs := []*time.Time{&w.Opens, &w.Due, &w.Closes}, map[string]string{}
-	for _, original := range source.Sections {
-		s := *original
-		s.ID = workshop.NewID()
-		sectionIDs[original.ID], w.Sections = s.ID, append(w.Sections, &s)
-		dates = append(dates, &s.Opens, &s.Due, &s.Closes)
-	}
-	workshop.ShiftDates(dates, start)
-	for _, original := range source.Items {
-		it := *original
-		it.Section = sectionIDs[it.Section]
-		current, err := c.currentItems(it.Key(), it.Section)
-		if len(current) > 0 {
-			it = *current[0]
-		} else if err == nil && it.Kind != workshop.LessonItem { // the server no longer has it
-			it.Edition, err = c.Store.Edition(c.ctx(), source.ID, it.ID)
-		}
-		if err != nil {
-			return err
-		}
-		w.Items = append(w.Items, &it)
-	}
-	c.workshop, err = c.Store.CreateWorkshop(c.ctx(), w)
-	return c.saved(err, "/settings")
 }

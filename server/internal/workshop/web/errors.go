@@ -5,8 +5,6 @@ import (
 	"errors"
 	"net/http"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/labstack/echo/v4"
 
@@ -85,10 +83,7 @@ func (c *call) waysBack(status int) (links []tab) {
 }
 
 // sentence capitalizes an error's text and ends it with a period.
-func sentence(err error) string {
-	initial, width := utf8.DecodeRuneInString(err.Error())
-	return string(unicode.ToUpper(initial)) + err.Error()[width:] + "."
-}
+func sentence(err error) string { return capital(err.Error()) + "." }
 
 // The response during a database outage.
 const (

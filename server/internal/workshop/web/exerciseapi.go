@@ -73,8 +73,11 @@ func (c *call) assignment() (*assignment, error) {
 	a.Variant, a.seed = e.ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
 	if e.Exam {
 		canRetake := len(attempts) < w.AttemptLimit(l) && !w.Window(w.Item(e.ID).Section, l).Closed(now)
-		if w.AttemptRunning(now, l, attempts.Last()) || canRetake && w.ExamAttempts > 0 && !l.Trial {
+		if w.CurrentAttempt(now, l, attempts).InProgress() || canRetake && w.ExamAttempts > 0 && !l.Trial {
 			a.solutions = false
+		}
+		if w.ExamWithheld() {
+			a.solutions, a.passed = false, false
 		}
 	}
 	return a, nil
@@ -110,6 +113,9 @@ func (c *call) revealSolution() error {
 	}
 	if !a.workshop.Solutions {
 		return workshop.Invalid("solutions are turned off in this workshop")
+	}
+	if a.edition.Exam && a.workshop.ExamWithheld() {
+		return workshop.Invalid("the solution is available once staff release the exam results")
 	}
 	if !a.solutions {
 		return workshop.Invalid("the solution is available after your last exam attempt")

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"rsc.io/qr"
 
@@ -18,10 +20,22 @@ func (s *Server) templateFuncs() template.FuncMap {
 		"root": s.subpath, "qr": qrCode, "bar": bar, "minutes": workshop.FormatMinutes,
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
+		"capital": capital, "clock": formatClock,
 		"inc":      func(n int) int { return n + 1 },
 		"decision": func(d scoring.Decision) string { return workshop.DecisionTexts[d] },
 		"spaced":   func(code string) string { return code[:len(code)/2] + " " + code[len(code)/2:] },
 	}
+}
+
+// formatClock writes a duration as the exam's clock does, in minutes and seconds.
+func formatClock(d time.Duration) string {
+	seconds := int(d.Round(time.Second).Seconds())
+	return fmt.Sprintf("%d:%02d", seconds/60, seconds%60)
+}
+
+func capital(text string) string {
+	initial, width := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(initial)) + text[width:]
 }
 
 var codeSpan = regexp.MustCompile("`([^`]+)`")

@@ -78,7 +78,7 @@ func TestAFormErrorAppearsNextToItsField(t *testing.T) {
 		{grade, "/mark", mark + "&points=3&reason=", "reason", "", "Enter a reason", "value=3"},
 		{person + "?saved=1", person + "/until", "until=1960-01-02T03:04:00.000Z", "until", "1960-01-02T03:04", "after 1970", ""},
 		{"/staff", "/staff", "name= &role=co-instructor", "name", " ", "Enter a name", "value=co-instructor selected"},
-		{"/settings", "/copy", "title= &start=2031-01-01T10:00", "title", " ", "enter a name", "value=2031-01-01T10:00"},
+		{"/settings", "/copy", "title= &day=2031-01-01", "title", " ", "enter a name", "value=2031-01-01"},
 		{"/settings", "/settings", "title=T&late=many&solutions=1", "late", "many", "whole number", "name=solutions checked"},
 	} {
 		page := submitFrom(c, test.page, 422, test.action, test.form)
@@ -115,7 +115,9 @@ func TestAFormErrorAfterAConfirmationReturnsToTheForm(t *testing.T) {
 	c := NewCourse(t, "task="+ExerciseA)
 	learner := c.NewClient().Join("Ana").Learner
 	person := "/people/" + learner
-	question := submitFrom(c, person, 200, person+"/merge", "ask=1&into="+learner)
+	other := c.NewClient().Join("Ben").Learner
+	question := submitFrom(c, person, 200, person+"/merge", "ask=1&into="+other)
+	c.Staff("/people/"+other+"/merge", "into="+learner)
 	page := submitFrom(c, person+"/merge", 422, person+"/merge", hiddenFields(question))
 	expectInvalid(t, page, "into")
 	ExpectText(t, page, "Choose two different people.", "Save extension")

@@ -4,17 +4,28 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"html/template"
 	"io"
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 	"time"
 
 	"quorumlab/server/internal/workshop"
 )
 
-func (c *call) showGrades() error {
+// gradebookOfGroup has only the people of the selected group.
+func (c *call) gradebookOfGroup() (*workshop.Gradebook, error) {
 	book, err := c.Store.Gradebook(c.ctx(), c.workshop)
+	if err == nil {
+		book.Rows = slices.DeleteFunc(book.Rows, func(row *workshop.Row) bool { return !c.inSelectedGroup(row.Learner) })
+	}
+	return book, err
+}
+
+func (c *call) showGrades() error {
+	book, err := c.gradebookOfGroup()
 	if err != nil {
 		return err
 	}
@@ -43,13 +54,28 @@ func (c *call) showGrades() error {
 		}
 	}
 	data := view{"Book": book, "Columns": columns, "Unknown": len(unknown), "Held": len(book.Held()), "Pending": pending}
-	data["Stalled"] = len(stalled)
+	data["Stalled"], data["Export"] = len(stalled), c.exportQuery(book)
+	if data["Requests"], err = c.Store.ErasureRequests(c.ctx(), c.workshop.ID); err != nil {
+		return err
+	}
 	rows := slices.DeleteFunc(slices.Clone(book.Rows), func(row *workshop.Row) bool { return !row.Matches(c.QueryParam("q")) })
 	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
 	if data["Delay"], err = c.Store.GradingDelay(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	return c.renderInWorkshop(http.StatusOK, "grades", data)
+}
+
+// exportQuery returns the query string of the page's export links.
+func (c *call) exportQuery(book *workshop.Gradebook) template.URL {
+	query := url.Values{}
+	if group := c.QueryParam("group"); group != "" {
+		query.Set("group", group)
+	}
+	if len(book.Parts) > 1 || slices.ContainsFunc(book.Rows, func(row *workshop.Row) bool { return row.Group != "" }) {
+		query.Set("subtotals", "1")
+	}
+	return template.URL(strings.TrimSuffix("?"+query.Encode(), "?"))
 }
 
 func (c *call) gradeNow() error {
@@ -101,11 +127,15 @@ func (c *call) showGrade() error {
 // exportGrades gives the gradebook as a file: for a spreadsheet, for what a learning platform
 // imports, or for a program.
 func (c *call) exportGrades() error {
-	gradebook, err := c.Store.Gradebook(c.ctx(), c.workshop)
+	gradebook, err := c.gradebookOfGroup()
 	if err != nil {
 		return err
 	}
-	book, err := gradebook.Sheet()
+	convert := gradebook.Sheet
+	if c.QueryParam("subtotals") != "" {
+		convert = gradebook.SheetWithSubtotals
+	}
+	book, err := convert()
 	if err != nil {
 		return err
 	}

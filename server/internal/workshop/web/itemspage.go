@@ -2,11 +2,13 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 	"strings"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // units returns a workshop's items, with the exam's tasks as one.
@@ -109,7 +111,7 @@ func (c *call) saveSection() error {
 	if err != nil {
 		return err
 	}
-	return c.saved(c.Store.SaveSection(c.ctx(), c.workshop, s, position-1), "/items")
+	return c.changeDates("/items", func(ctx context.Context) error { return c.Store.SaveSection(ctx, c.workshop, s, position-1) })
 }
 
 func (c *call) deleteSection() error {
@@ -117,11 +119,12 @@ func (c *call) deleteSection() error {
 	if s == nil {
 		return workshop.ErrNone
 	}
+	change := func(ctx context.Context) error { return c.Store.DeleteSection(ctx, c.workshop, s) }
 	if c.wantsConfirmation() {
-		return c.confirm(question{
+		return c.confirmChange(question{
 			Title: "Delete the section “" + s.Title + "”?", Yes: "Delete the section", Cancel: "/items",
 			Text: "Its items stay and use the workshop's dates, which can change grades. Its extensions are deleted.",
-		})
+		}, store.Everyone, change)
 	}
-	return c.saved(c.Store.DeleteSection(c.ctx(), c.workshop, s), "/items")
+	return c.saved(change(c.ctx()), "/items")
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
 	"quorumlab/server/internal/scoring"
 	"quorumlab/server/internal/workshop"
@@ -15,13 +16,14 @@ func (c *call) learnerWorkshop() (*workshop.Workshop, error) {
 	return c.Store.WorkshopOf(c.ctx(), c.who.Learner)
 }
 
-// learnerResults returns the learner's workshop and results.
+// learnerResults returns the learner's workshop, and their results as they may see them.
 func (c *call) learnerResults() (*workshop.Workshop, map[string]*workshop.Standing, error) {
 	w, err := c.learnerWorkshop()
 	if err != nil {
 		return nil, nil, err
 	}
 	all, err := c.Store.StandingsOf(c.ctx(), w, c.who.Learner)
+	w.Withhold(all[c.who.Learner.ID])
 	return w, all[c.who.Learner.ID], err
 }
 
@@ -44,7 +46,8 @@ type itemProgress struct {
 	result  *workshop.Standing
 }
 
-func (c *call) progress(w *workshop.Workshop, l *workshop.Learner) ([]itemProgress, error) {
+// progress lists a person's items. forLearner hides the results that are not released.
+func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bool) ([]itemProgress, error) {
 	items, err := c.describeItems(w)
 	if err != nil {
 		return nil, err
@@ -52,6 +55,9 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner) ([]itemProgre
 	results, err := c.Store.StandingsOf(c.ctx(), w, l)
 	if err != nil {
 		return nil, err
+	}
+	if forLearner {
+		w.Withhold(results[l.ID])
 	}
 	started, err := c.Store.StartedItems(c.ctx(), l)
 	if err != nil {
@@ -91,18 +97,29 @@ func (c *call) showMyWorkshop() error {
 		return err
 	}
 	l := c.who.Learner
-	items, err := c.progress(w, l)
+	items, err := c.progress(w, l, true)
 	if err != nil {
 		return err
 	}
-	total, most := 0.0, 0
+	total, most, results := 0.0, 0, map[string]*workshop.Standing{}
+	withheld := w.HasExam() && w.ExamWithheld()
 	for _, it := range items {
-		total, most = total+it.Points, most+it.Most
+		if results[it.Key] = it.result; !withheld || it.Kind != workshop.ExamItem {
+			total, most = total+it.Points, most+it.Most
+		}
+	}
+	parts, err := c.partsOf(w)
+	if err != nil {
+		return err
 	}
 	data := view{
 		"Learner": l, "Entry": l.EntryID(), "Workshop": w, "Items": items, "Total": total, "Most": most,
 		"Dates": w.Window("", l), "Closed": errors.Is(w.Open(c.Store.Now(), l), workshop.ErrClosed),
-		"Staff": c.who.Instructor != "",
+		"Staff": c.who.Instructor != "", "Withheld": withheld, "Parts": parts,
+	}
+	data["Subtotals"], data["Weighted"] = parts.Totals(w, results)
+	if data["Announcements"], err = c.Store.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
+		return err
 	}
 	if data["MissingLabs"], err = c.missingLabs(w.ID); err != nil {
 		return err
@@ -160,17 +177,10 @@ func (c *call) leave() error {
 	return c.Redirect(http.StatusSeeOther, "/join")
 }
 
-func (c *call) eraseMyData() error {
-	l := c.who.Learner
-	if c.wantsConfirmation() {
-		return c.confirm(question{
-			Title: "Erase your data permanently?", Yes: "Erase permanently", Cancel: "/my/?learner=" + l.EntryID(),
-			Text: "This erases your name, runs and grades in this workshop. Your instructor cannot undo it. " +
-				"Copies in the server's backups stay until those are deleted.",
-		})
-	}
-	if err := c.Store.ErasePerson(c.ctx(), &workshop.Workshop{ID: l.Workshop}, l.ID, "A learner erased their own data"); err != nil {
+// chooseMyName lets a learner whom the roster lists only by address enter their name.
+func (c *call) chooseMyName() error {
+	if err := c.Store.ChooseName(c.ctx(), c.who.Learner, c.FormValue("name")); err != nil {
 		return err
 	}
-	return c.Redirect(http.StatusSeeOther, "/join")
+	return c.Redirect(http.StatusSeeOther, "/my/?learner="+c.who.Learner.EntryID())
 }

@@ -19,14 +19,20 @@ func (c *call) showPeople() error {
 		return err
 	}
 	absent := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return !l.Seen.IsZero() })
-	data := view{"Absent": len(absent), "Deleted": len(deleted)}
+	requests := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return l.ErasureRequested.IsZero() })
+	data := view{
+		"Absent": len(absent), "Deleted": len(deleted), "Requests": requests,
+		"HasRoster": slices.ContainsFunc(people, (*workshop.Learner).OnRoster),
+	}
 	switch c.QueryParam("show") {
 	case "absent":
 		people = absent
 	case "deleted":
 		people = deleted
 	}
-	people = slices.DeleteFunc(people, func(l *workshop.Learner) bool { return !l.Matches(c.QueryParam("q")) })
+	people = slices.DeleteFunc(people, func(l *workshop.Learner) bool {
+		return !l.Matches(c.QueryParam("q")) || !c.inSelectedGroup(l)
+	})
 	data["People"], data["Pager"] = paginate(people, c.QueryParams())
 	return c.renderInWorkshop(http.StatusOK, "people", data)
 }

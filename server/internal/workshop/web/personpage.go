@@ -1,10 +1,13 @@
 package web
 
 import (
+	"context"
 	"fmt"
 	"net/http"
+	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // addressedPerson returns the person in the address, who may be deleted.
@@ -20,11 +23,8 @@ func (c *call) showPerson() error {
 		return err
 	}
 	w := c.workshop
-	data := view{
-		"Learner": l, "Aliases": l.Aliases(), "Extensions": l.Extensions(),
-		"HasExam": w.Item(workshop.ExamUnit).Kind != "",
-	}
-	if data["Items"], err = c.progress(w, l); err != nil {
+	data := view{"Learner": l, "Aliases": l.Aliases(), "Extensions": l.Extensions()}
+	if data["Items"], err = c.progress(w, l, false); err != nil {
 		return err
 	}
 	if data["Others"], err = c.Store.Learners(c.ctx(), w.ID); err != nil {
@@ -35,9 +35,9 @@ func (c *call) showPerson() error {
 		return err
 	}
 	for i, a := range attempts {
-		attempts[i].Finished = w.AttemptEnd(l, a)
+		attempts[i] = w.AttemptAt(c.Store.Now(), time.Time{}, l, a)
 	}
-	data["Attempts"] = attempts
+	data["Attempts"], data["Clock"] = attempts, w.ClockOf(l, attempts.Last())
 	return c.renderInWorkshop(http.StatusOK, "person", data)
 }
 
@@ -87,26 +87,73 @@ func (c *call) setExamAllowance() error {
 }
 
 func (c *call) mergePerson() error {
+	l, err := c.addressedPerson()
+	if err != nil {
+		return err
+	}
 	into, err := c.Store.Member(c.ctx(), c.workshop.ID, c.FormValue("into"))
 	if err != nil {
 		return err
 	}
+	change := func(ctx context.Context) error { return c.Store.Merge(ctx, c.workshop, l.EntryID(), into.EntryID()) }
 	if c.wantsConfirmation() {
-		return c.confirmAbout("Merge %s into another person?", "Merge", "Both become "+into.Name+
-			". The work, extensions and personal links of both apply to that person. So do their hints and viewed "+
-			"solutions, which can lower a grade. You can undo this.")
+		return c.confirmChange(question{
+			Title: "Merge " + l.Name + " into " + into.Name + "?", Yes: "Merge", Cancel: c.personPath(),
+			Text: "Both become " + into.Name + ", with the work, extensions and personal links of both. " + combiningText +
+				" You can undo this.",
+		}, store.People(l.ID, into.ID), change)
 	}
-	return c.saved(c.Store.Merge(c.ctx(), c.workshop, c.Param("learner"), into.EntryID()), "/people/"+into.ID)
+	return c.saved(change(c.ctx()), "/people/"+into.ID)
 }
+
+const combiningText = "The latest override replaces a grade, all hints and viewed solutions are charged, and only the " +
+	"earliest allowed exam attempts count."
 
 func (c *call) unmergePerson() error {
 	return c.saved(c.Store.Unmerge(c.ctx(), c.workshop, c.Param("learner")), c.personPath())
 }
 
+func (c *call) renamePerson() error {
+	return c.saved(c.Store.Rename(c.ctx(), c.workshop, c.Param("learner"), c.FormValue("name")), c.personPath())
+}
+
+// moveWork frees a roster name that the wrong person has claimed.
+func (c *call) moveWork() error {
+	l, err := c.addressedPerson()
+	if err != nil {
+		return err
+	}
+	into, name, owner := c.FormValue("into"), c.FormValue("name"), ""
+	if (into == "") == (name == "") {
+		return workshop.InField("into", workshop.Invalid("either choose a person or enter a new name"))
+	}
+	change := func(ctx context.Context) (err error) {
+		owner, err = c.Store.MoveWork(ctx, c.workshop, l.ID, into, name)
+		return err
+	}
+	if !c.wantsConfirmation() {
+		err := change(c.ctx())
+		return c.saved(err, "/people/"+owner)
+	}
+	text := "All work, grades, exam attempts and signed-in browsers go with it. " + l.Name + " stays on the roster " +
+		"without any work, keeps their group and extensions, and can join again. Links that you exported for them stop working."
+	if into != "" {
+		target, err := c.Store.Member(c.ctx(), c.workshop.ID, into)
+		if err != nil {
+			return err
+		}
+		name, text = target.Name, text+" "+combiningText
+	}
+	return c.confirmChange(question{
+		Title: "Move the work under " + l.Name + " to " + name + "?", Yes: "Move the work", Cancel: c.personPath(), Text: text,
+	}, store.People(l.ID, into), change)
+}
+
 func (c *call) deletePerson() error {
 	if c.wantsConfirmation() {
 		return c.confirmAbout("Delete %s?", "Delete",
-			"They lose access and leave the gradebook. Their work stays stored, and you can restore them.")
+			"They lose access, cannot join again under this name, and leave the gradebook. "+
+				"Their work stays stored, and you can restore them.")
 	}
 	return c.saved(c.Store.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), true), c.personPath())
 }

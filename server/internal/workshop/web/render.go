@@ -85,6 +85,9 @@ func (c *call) renderInWorkshop(status int, name string, data view) (err error) 
 	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), w.ID); err != nil {
 		return err
 	}
+	if data["Groups"], err = c.Store.Groups(c.ctx(), w.ID); err != nil {
+		return err
+	}
 	tabs := navigationOf(w, name)
 	maps.Copy(data, view{
 		"Workshop": w, "Sections": w.Sections, "Navigation": tabs, "State": w.State(c.Store.Now()),
@@ -113,6 +116,10 @@ type question struct {
 	Title, Text, Yes string
 	Cancel           string // a page of the workshop, or a path if the request has no workshop
 	AwaitsScript     bool   // the button stays disabled until the page's script has had its chance to add a warning
+
+	Impact *impactView // optional
+	// Without is the label of a second button. If it is set, the first button adds the field "apply".
+	Without string
 }
 
 // wantsConfirmation reports whether the form wants a confirmation first. Forms opt in, so that scripts written

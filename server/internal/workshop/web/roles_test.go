@@ -79,6 +79,24 @@ var access = []struct{ route, body, comes string }{
 	{"POST /api/v1/class/runs/kill-the-leader", "{recording}", "401 done 422 422 401 401 401 401"},
 	{"POST /api/v1/class/scripts/a-runbook", `{"script":"good"}`, "401 done done done 401 401 401 401"},
 	{"GET /api/v1/class/runs", "", "401 page page page 401 401 401 401"},
+	{"GET /class/w/{id}/exam", "", staffRead},
+	{"POST /class/w/{id}/exam/attempts", "action=pause", staffChange},
+	{"POST /class/w/{id}/exam/attempts", "action=end&person={other}", staffChange},
+	{"POST /class/w/{id}/exam/results", "", instructorsChange},
+	{"POST /class/w/{id}/announcements", "message=Hello", staffChange},
+	{"POST /class/w/{id}/announcements/withdraw", "announcement={announcement}", staffChange},
+	{"GET /class/w/{id}/groups?group=A", "", staffRead},
+	{"POST /class/w/{id}/groups/dates", "group=A&section={section}&due=2030-01-01T12:00", instructorsChange},
+	{"GET /class/w/{id}/weights", "", staffRead},
+	{"POST /class/w/{id}/weights", "weight:=40&weight:exam:=60", instructorsChange},
+	{"POST /class/w/{id}/staff/name", "display-name=Teacher", staffChange},
+	{"POST /class/w/{id}/people/admission", "roster-only=1", instructorsChange},
+	{"POST /class/w/{id}/people/{learner}/rename", "name=Rob", instructorsChange},
+	{"POST /class/w/{id}/people/{learner}/group", "group=A", instructorsChange},
+	{"POST /class/w/{id}/people/{claimed}/move-work", "into={other}", instructorsChange},
+	{"POST /class/w/{id}/people/{learner}/erasure", "decision=approve", instructorsChange},
+	{"POST /my/withdraw-erasure", "", "/join done /my/ done /join /join /join /join"},
+	{"POST /my/name", "name=Zed", "/join 422 422 422 /join /join /join /join"},
 	{"GET /class/w/{id}/history", "", staffRead},
 	{"GET /class/w/{id}/storage", "", staffRead},
 	{"GET /class/w/{id}/items", "", staffRead},
@@ -116,7 +134,7 @@ var access = []struct{ route, body, comes string }{
 	{"POST /api/v1/class/solutions/kill-the-leader", "{}", "401 done done done 401 401 401 401"},
 	{"GET /api/v1/class/drafts/a-runbook", "", "401 page page page 401 401 401 401"},
 	{"POST /api/v1/class/drafts/a-runbook", "{\"text\":\"x\"}", "401 done done done 401 401 401 401"},
-	{"POST /api/v1/class/exam", "{}", "401 done done done 401 401 401 401"},
+	{"POST /api/v1/class/exam", "{}", "401 done page done 401 401 401 401"},
 	{"POST /class/w/{id}/people/{learner}/lower-hand", "", staffChange},
 	{"POST /class/w/{id}/people/{learner}/lower-hand.json", "{}", staffChange},
 	{"POST /class/w/{id}/people/{learner}/watch.json", "{}", staffChange},
@@ -212,6 +230,13 @@ func newTown(t *testing.T) *town {
 			ids["{"+name+"}"] = l.ID
 		}
 		must(s.Merge(ctx, w, ids["{merged}"], ids["{other}"]))
+		must(s.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Uma", Key: "7"}}}))
+		claimed, _, err := s.Join(ctx, w, "Uma")
+		must(err)
+		ids["{claimed}"], ids["{announcement}"] = claimed.ID, workshop.NewID()
+		must(s.Announce(ctx, w, ids["{announcement}"], "Welcome"))
+		must(s.StartExam(ctx, &workshop.Learner{ID: ids["{other}"]}, 600))
+		must(s.RequestErasure(ctx, &workshop.Learner{ID: ids["{learner}"], Workshop: w.ID}, true))
 		must(s.SetDeleted(ctx, w, ids["{deleted}"], true))
 		must(s.SaveSection(ctx, w, workshop.Section{Title: "Week"}, 0))
 		ids["{section}"] = Column(t, s, "SELECT id FROM sections WHERE workshop = ?", w.ID)[0]
@@ -276,7 +301,8 @@ func came(w *httptest.ResponseRecorder, changed bool) string {
 	case w.Code == http.StatusOK:
 		return "page"
 	case w.Code == http.StatusSeeOther:
-		return w.Header().Get("Location")
+		path, _, _ := strings.Cut(w.Header().Get("Location"), "?")
+		return path
 	}
 	return fmt.Sprint(w.Code)
 }
@@ -325,7 +351,7 @@ func TestBelowOnesOwnWorkshop(t *testing.T) {
 	s, app := c.store, c.app
 	before, asked := Dump(t, s), 0
 	for _, row := range access {
-		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}"} {
+		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}", "{claimed}", "{announcement}"} {
 			if !strings.Contains(row.route, "{id}") || !strings.Contains(row.route+row.body, strange) {
 				continue
 			}

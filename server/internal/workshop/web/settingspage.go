@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // recentChanges is how much of the history the settings page repeats.
@@ -23,17 +25,39 @@ func (c *call) renderSettings(status int, rules workshop.Rules, problem error) e
 	if err != nil {
 		return err
 	}
+	taking, err := c.takingExam()
+	if err != nil {
+		return err
+	}
 	rules.ExamMinutes = cmp.Or(rules.ExamMinutes, c.ExamMinutes)
 	return c.renderInWorkshop(status, "settings", view{
-		"Rules": rules, "Problem": problem, "Changes": changes[:min(len(changes), recentChanges)],
+		"Rules": rules, "Problem": problem, "Changes": changes[:min(len(changes), recentChanges)], "Taking": taking,
 	})
 }
 
 func (c *call) saveSettings() error {
 	c.workshop.ExamMinutes = c.examMinutes(c.workshop) // as the form showed it
 	rules, err := readRules(c.Request().Form, c.workshop.Rules)
+	minutes := c.examMinutes(&workshop.Workshop{Rules: rules})
+	if minutes == c.workshop.ExamMinutes || !c.wantsConfirmation() && c.FormValue("apply") == "" {
+		minutes = 0
+	}
+	change := func(ctx context.Context) error { return c.Store.SetRulesAndDuration(ctx, c.workshop, rules, minutes) }
+	if err == nil && c.wantsConfirmation() {
+		q := question{
+			Title: "Apply this to the exam in progress?", Yes: "Save and apply to them", Cancel: "/settings",
+			Text: "Dates always apply to attempts in progress. Attempts that have ended stay ended.",
+		}
+		if minutes > 0 {
+			q.Text, q.Without = "You can choose whether they get the new duration. "+q.Text, "Save, but keep their duration"
+		}
+		if q.Impact, err = c.previewDuringExam(change); q.Impact != nil {
+			return c.confirm(q)
+		}
+		minutes = 0 // nobody was asked
+	}
 	if err == nil {
-		err = c.Store.SetRules(c.ctx(), c.workshop, rules)
+		err = change(c.ctx())
 	}
 	if workshop.IsInvalid(err) {
 		return c.renderSettings(http.StatusUnprocessableEntity, rules, err)
@@ -45,8 +69,10 @@ func (c *call) saveSettings() error {
 // are missing. After an error, the result still has every valid field.
 func readRules(form url.Values, r workshop.Rules) (workshop.Rules, error) {
 	r.Title, r.Hints, r.Solutions, r.Late = form.Get("title"), form.Get("hints") != "", form.Get("solutions") != "", 0
-	if form.Has("partial") {
-		r.PartialCredit = slices.Contains(form["partial"], "1")
+	for _, setting := range r.Switches() {
+		if form.Has(setting.Field) {
+			*setting.Value = slices.Contains(form[setting.Field], "1")
+		}
 	}
 	err := cmp.Or(readDates(form, &r.Opens, &r.Due, &r.Closes), readNumbers(form, r.Numbers()...))
 	return r, err
@@ -82,36 +108,49 @@ func readDates(form url.Values, opens, due, closes *time.Time) error {
 
 // openOrClose closes the workshop now, or opens it.
 func (c *call) openOrClose() error {
-	opens := c.FormValue("open") != ""
-	switch {
-	case opens && c.wantsConfirmation():
-		return c.confirm(question{
-			Title: "Open the workshop now?", Yes: "Open the workshop", Cancel: "/settings",
-			Text: "Work that arrived while it was closed will count, with any late penalty. Sections keep their own dates.",
-		})
-	case opens:
-		return c.saved(c.Store.OpenNow(c.ctx(), c.workshop), "/settings")
-	case c.wantsConfirmation():
-		return c.confirm(question{
-			Title: "Close the workshop now?", Yes: "Close the workshop", Cancel: "/settings",
-			Text: "Running exam attempts end. Later work is stored, but counts only if you accept it. " +
-				"People with an extension can continue. You can open the workshop again.",
-		})
+	change := func(ctx context.Context) error { return c.Store.CloseNow(ctx, c.workshop) }
+	q := question{
+		Title: "Close the workshop now?", Yes: "Close the workshop", Cancel: "/settings",
+		Text: "Exam attempts end, and stay ended if you open the workshop again. To interrupt an exam, pause it instead. " +
+			"Later work is stored, but counts only if you accept it. People with an extension can continue.",
 	}
-	return c.saved(c.Store.CloseNow(c.ctx(), c.workshop), "/settings")
+	if c.FormValue("open") != "" {
+		change = func(ctx context.Context) error { return c.Store.OpenNow(ctx, c.workshop) }
+		q.Title, q.Yes, q.Text = "Open the workshop now?", "Open the workshop", reopeningText
+	}
+	if c.wantsConfirmation() {
+		return c.confirmChange(q, store.Everyone, change)
+	}
+	return c.saved(change(c.ctx()), "/settings")
 }
 
+const reopeningText = "Work that arrived while it was closed will count, with any late penalty, unless you declined it. " +
+	"Exam attempts stay ended until you reopen them under Exam. Sections and groups keep their own dates."
+
 func (c *call) archiveWorkshop() error {
+	away := c.FormValue("back") == ""
+	change := func(ctx context.Context) error { return c.Store.Archive(ctx, c.workshop, away) }
 	if c.wantsConfirmation() {
-		return c.confirm(question{
+		q := question{
 			Title: "Archive the workshop?", Yes: "Archive", Cancel: "/settings",
 			Text: "It closes for everyone, including people with an extension. You can restore it from your list.",
-		})
+		}
+		if !away {
+			q.Title, q.Yes, q.Text = "Restore the workshop?", "Restore", "Its dates apply again. "+reopeningText
+		}
+		return c.confirmChange(q, store.Everyone, change)
 	}
-	if err := c.Store.Archive(c.ctx(), c.workshop, c.FormValue("back") == ""); err != nil {
+	if err := change(c.ctx()); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/")
+}
+
+// setAdmission changes only the setting for who can join.
+func (c *call) setAdmission() error {
+	rules := c.workshop.Rules
+	rules.RosterOnly = c.FormValue("roster-only") == "1"
+	return c.saved(c.Store.SetRules(c.ctx(), c.workshop, rules), "/people")
 }
 
 func (c *call) eraseWorkshop() error {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
 
 	"quorumlab/server/internal/workshop"
 )
@@ -75,6 +76,10 @@ func (c *call) renderSetup(status int, problem error) error {
 }
 
 func (c *call) setPassword() error {
+	display := strings.TrimSpace(c.FormValue("display-name"))
+	if _, err := workshop.CleanName(display); display != "" && err != nil { // before the link is used up
+		return workshop.InField("display-name", err)
+	}
 	id, err := c.Store.SetPassword(c.ctx(), c.Param("word"), c.FormValue("password"))
 	switch {
 	case errors.Is(err, workshop.ErrShortPassword):
@@ -83,6 +88,11 @@ func (c *call) setPassword() error {
 		return c.renderSetup(http.StatusNotFound, nil)
 	case err != nil:
 		return err
+	}
+	if display != "" {
+		if err := c.Store.SetDisplayName(c.ctx(), id, display); err != nil {
+			return err
+		}
 	}
 	if err := c.beginSession(workshop.Person{Instructor: id}); err != nil {
 		return err

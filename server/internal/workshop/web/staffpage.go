@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
@@ -17,7 +18,11 @@ func (c *call) renderStaff(link string) error {
 	if err != nil {
 		return err
 	}
-	return c.renderInWorkshop(http.StatusOK, "staff", view{"Members": members, "Link": link})
+	account, err := c.Store.Account(c.ctx(), c.who.Instructor)
+	if err != nil {
+		return err
+	}
+	return c.renderInWorkshop(http.StatusOK, "staff", view{"Members": members, "Link": link, "Account": account})
 }
 
 func (c *call) inviteStaff() error {
@@ -99,4 +104,8 @@ func (c *call) acceptInvitation() error {
 
 func (c *call) renderDeadLink() error {
 	return c.render(http.StatusNotFound, "dead-link", "This link no longer works", nil)
+}
+
+func (c *call) setDisplayName() error {
+	return c.saved(c.Store.SetDisplayName(c.ctx(), c.who.Instructor, strings.TrimSpace(c.FormValue("display-name"))), "/staff")
 }

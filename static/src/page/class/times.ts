@@ -19,6 +19,9 @@ export function localizeDateFields(): void {
   for (const label of document.querySelectorAll("[data-zone]")) {
     label.textContent = format.resolvedOptions().timeZone;
   }
+  for (const field of document.querySelectorAll<HTMLInputElement>("input[data-zone-field]")) {
+    field.defaultValue = format.resolvedOptions().timeZone;
+  }
   for (const field of document.querySelectorAll<HTMLInputElement>('input[type="datetime-local"]')) {
     const original = new Date(`${field.defaultValue}Z`);
     if (field.defaultValue !== "") {

@@ -1,0 +1,48 @@
+package workshop
+
+import "time"
+
+// ExamClock is what staff see of a person's latest attempt. Equal clocks look the same on a page.
+type ExamClock struct {
+	State     string // "none", "running", "paused" or "ended"
+	Reason    StopReason
+	Ends      time.Time     // of a running attempt
+	Unused    time.Duration // of a stopped attempt
+	CutShort  bool          // the exam closes before the attempt's time is up
+	LateAfter time.Time     // the due date, if it is before the attempt's end and late work loses points
+}
+
+// ClockOf summarizes a result of [Workshop.CurrentAttempt].
+func (w *Workshop) ClockOf(l *Learner, a ExamAttempt) ExamClock {
+	switch {
+	case a.ID == "":
+		return ExamClock{State: "none"}
+	case a.Reason == Paused:
+		return ExamClock{State: "paused", Reason: a.Reason, Unused: a.Unused(l)}
+	case a.Reason != "":
+		return ExamClock{State: "ended", Reason: a.Reason, Unused: a.Unused(l)}
+	}
+	end := w.AttemptEnd(l, a)
+	clock := ExamClock{State: "running", Ends: end.UTC(), CutShort: end.Before(a.Expires(l))}
+	if dates := w.ExamWindow(l); dates.Late(end) && w.Late < 100 {
+		clock.LateAfter = dates.Due.UTC()
+	}
+	return clock
+}
+
+// InProgress reports whether the attempt is running or paused.
+func (c ExamClock) InProgress() bool { return c.State == "running" || c.State == "paused" }
+
+// Candidate is a person in the exam view.
+type Candidate struct {
+	*Learner
+	Clock    ExamClock
+	Attempts int // used, including erased ones
+	Opened   int // tasks with saved work in the latest attempt
+}
+
+// An exam page contacts the server every few seconds, which is recorded once it is ContactEvery old.
+const (
+	ContactEvery = 20 * time.Second
+	ContactLost  = 45 * time.Second
+)

@@ -1,0 +1,154 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"slices"
+	"strings"
+
+	"quorumlab/server/internal/personname"
+	"quorumlab/server/internal/workshop"
+)
+
+// Rename changes a person's name. Their roster ID, links and work stay.
+func (s *Store) Rename(ctx context.Context, w *workshop.Workshop, id, name string) error {
+	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (_ string, err error) {
+		name, err := freeName(ctx, tx, l, name)
+		if err != nil {
+			return "", err
+		}
+		if l.OnRoster() && !hasID(l) { // the roster has only names, so the name is the key
+			if _, err := tx.Exec("UPDATE learners SET key = ? WHERE id = ?", strings.ToLower(name), l.RosterEntry); err != nil {
+				return "", err
+			}
+		}
+		return "Renamed " + l.Name + " to " + name, setName(tx, l.ID, name)
+	})
+}
+
+// ChooseName lets a learner whom the roster lists only by address enter their name, once.
+func (s *Store) ChooseName(ctx context.Context, l *workshop.Learner, name string) error {
+	return s.transact(ctx, lockPart(l.Workshop, "joining"), func(tx *sql.Tx) error {
+		l, err := loadPerson(ctx, tx, l.ID)
+		if err != nil {
+			return err
+		} else if !l.Unnamed() {
+			return workshop.Invalid("only your instructor can change your name")
+		}
+		return s.nameEntry(ctx, tx, l, name)
+	})
+}
+
+// nameEntry stores the name that an unnamed person has entered, and tells staff about it.
+func (s *Store) nameEntry(ctx context.Context, tx *sql.Tx, l *workshop.Learner, name string) (err error) {
+	if l.Name, err = freeName(ctx, tx, l, name); err != nil {
+		return err
+	}
+	if err := setName(tx, l.ID, l.Name); err != nil {
+		return err
+	}
+	return s.recordChange(tx, &workshop.Workshop{ID: l.Workshop}, l.Email+" joined as "+l.Name, l.ID)
+}
+
+func setName(tx *sql.Tx, entry, name string) error {
+	_, err := tx.Exec("UPDATE learners SET name = ?, name_key = ?, revision = revision + 1 WHERE id = ?",
+		name, personname.Key(name), entry)
+	return err
+}
+
+func hasID(l *workshop.Learner) bool { return l.RosterID() != "" || l.Unnamed() }
+
+// freeName normalizes a new name for a person. Only people with roster IDs can share a name, because joining asks for
+// the ID to tell them apart.
+func freeName(ctx context.Context, tx *sql.Tx, l *workshop.Learner, name string) (string, error) {
+	name, err := workshop.CleanName(name)
+	if err != nil {
+		return "", workshop.InField("name", err)
+	}
+	others, err := loadLearners(ctx, tx, l.Workshop)
+	if slices.ContainsFunc(others, func(other *workshop.Learner) bool {
+		return other.ID != l.ID && other.EntryNamed(name) != "" && !(hasID(l) && hasID(other))
+	}) {
+		return "", workshop.InField("name", workshop.Invalid("someone else in this workshop is named %s", name))
+	}
+	return name, err
+}
+
+// vacateRosterEntry gives a person's place on the roster to a new, unclaimed entry, with their group, extensions and
+// exam allowance. The work cannot move instead, because each run's seed is derived from the ID of its entry.
+func (s *Store) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempts int) (*workshop.Learner, error) {
+	fresh := &workshop.Learner{
+		Workshop: l.Workshop, Name: l.EntryByID(l.RosterEntry).Name, Key: l.Key, Email: l.Email, LMS: l.LMS, Group: l.Group,
+	}
+	if _, err := s.admit(tx, fresh); err != nil {
+		return nil, err
+	}
+	_, err := tx.Exec("UPDATE learners SET until = ?, extra_minutes = ?, extra_attempts = ?, erased_attempts = ? WHERE id = ?",
+		microsOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, fresh.ID)
+	for section, until := range l.Extensions() {
+		if err == nil {
+			_, err = tx.Exec("INSERT INTO extensions (learner, section, until) VALUES (?, ?, ?)", fresh.ID, section, microsOf(until))
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	// The link in hash may have been sent to the person on the roster, and must not lead them to someone else's work.
+	return fresh, execAll(tx, []string{
+		`UPDATE learners SET key = '', email = '', lms = '', group_name = '', until = 0, extra_minutes = 0, extra_attempts = 0,
+			erased_attempts = 0, hash = 'none of ' || id WHERE id IN ` + personEntries,
+		"DELETE FROM extensions WHERE learner IN " + personEntries,
+	}, l.ID)
+}
+
+// MoveWork frees a roster name that the wrong person has claimed. Their work, attempts and sessions go to the person
+// into or, if that is "", to a new person with a name. It returns the ID of the person who then has the work.
+func (s *Store) MoveWork(ctx context.Context, w *workshop.Workshop, id, into, name string) (owner string, err error) {
+	err = s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+		l, err := loadMember(ctx, tx, w.ID, id)
+		switch {
+		case err != nil:
+			return err
+		case !l.OnRoster() || l.Seen.IsZero() || !l.Deleted.IsZero():
+			return workshop.Invalid("only work under a claimed roster name can be moved. Rename or merge this person instead")
+		}
+		fresh, err := s.vacateRosterEntry(tx, l, l.ErasedAttempts)
+		if err != nil {
+			return err
+		}
+		target := &workshop.Learner{ID: l.ID, Workshop: w.ID}
+		if into == "" {
+			target.Name, err = freeName(ctx, tx, target, name)
+		} else if target, err = loadMember(ctx, tx, w.ID, into); err == nil {
+			_, _, err = s.linkEntries(ctx, tx, w, l.ID, target.ID)
+		}
+		for _, entry := range []string{l.ID, l.RosterEntry} {
+			if err == nil {
+				err = setName(tx, entry, target.Name)
+			}
+		}
+		if err != nil {
+			return err
+		}
+		if err := checkCapacity(tx, w.ID); err != nil {
+			return err
+		}
+		if err := s.regradePerson(tx, target.ID); err != nil {
+			return err
+		}
+		owner = target.ID
+		return s.recordChange(tx, w, "Moved the work and exam attempts under "+l.Name+" to "+target.Name, owner, fresh.ID)
+	})
+	return owner, err
+}
+
+// SetDisplayName sets the name under which learners know a staff member. An empty one restores the account's name.
+func (s *Store) SetDisplayName(ctx context.Context, account, name string) (err error) {
+	if name != "" {
+		if name, err = workshop.CleanName(name); err != nil {
+			return workshop.InField("display-name", err)
+		}
+	}
+	_, err = s.exec(ctx, "UPDATE instructors SET display_name = ? WHERE id = ?", name, account)
+	return err
+}

@@ -1,0 +1,84 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+
+	"quorumlab/server/internal/workshop"
+)
+
+// EraseLearnersData erases what a learner has done, at their own request. A roster entry belongs to the instructor, so
+// it stays, unclaimed, with the number of used exam attempts. If w has an actor, that staff member approves a request.
+func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.eraseRows(ctx, w.ID, func(tx *sql.Tx) error {
+		l, err := loadMember(ctx, tx, w.ID, id)
+		if err != nil {
+			return err
+		}
+		what, about := "A learner", []string(nil)
+		if w.Actor() != "" && l.ErasureRequested.IsZero() {
+			return errNoRequest
+		}
+		if l.OnRoster() {
+			attempts, err := loadAttempts(ctx, tx, l)
+			if err != nil {
+				return err
+			}
+			fresh, err := s.vacateRosterEntry(tx, l, l.ErasedAttempts+len(attempts[l.ID]))
+			if err != nil {
+				return err
+			}
+			what, about = fresh.Name, []string{fresh.ID}
+		}
+		if err := erasePerson(tx, l); err != nil || l.Trial {
+			return err
+		}
+		if w.Actor() != "" {
+			return s.recordChange(tx, w, what+" had their data erased on request", about...)
+		}
+		return s.recordChange(tx, w, what+" erased their own data", about...)
+	})
+}
+
+var errNoRequest = workshop.Invalid("this person has no open erasure request. They may have withdrawn it")
+
+// RequestErasure records a learner's request for staff to decide on, or withdraws it. Repeating it changes nothing.
+func (s *Store) RequestErasure(ctx context.Context, l *workshop.Learner, requested bool) error {
+	w := &workshop.Workshop{ID: l.Workshop}
+	return s.changePerson(ctx, w, l.ID, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		switch {
+		case requested != l.ErasureRequested.IsZero():
+			return "", nil
+		case requested:
+			return l.Name + " asked for their data to be erased", setErasureRequest(tx, l, s.micros())
+		}
+		return l.Name + " withdrew their erasure request", setErasureRequest(tx, l, 0)
+	})
+}
+
+// DeclineErasure closes a request, and tells the learner in a note.
+func (s *Store) DeclineErasure(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		if l.ErasureRequested.IsZero() {
+			return "", errNoRequest
+		}
+		_, err := tx.Exec("INSERT INTO notes (learner, id, instructor, work, tick, message, sent) VALUES (?, ?, ?, '', 0, ?, ?)",
+			l.ID, workshop.NewID(), w.Actor(), "Your request to erase your data was declined.", s.micros())
+		if err != nil {
+			return "", err
+		}
+		return "Declined the erasure request of " + l.Name, setErasureRequest(tx, l, 0)
+	})
+}
+
+func setErasureRequest(tx *sql.Tx, l *workshop.Learner, micros int64) error {
+	_, err := tx.Exec("UPDATE learners SET erasure_requested = ?2 WHERE id IN "+personEntries, l.ID, micros)
+	return err
+}
+
+// ErasureRequests counts the people who are waiting for a decision.
+func (s *Store) ErasureRequests(ctx context.Context, workshopID string) (n int, err error) {
+	err = s.read.QueryRowContext(ctx, `SELECT count(DISTINCT coalesce(nullif(merged, ''), id)) FROM learners
+		WHERE workshop = ? AND erasure_requested > 0 AND deleted = 0`, workshopID).Scan(&n)
+	return n, err
+}

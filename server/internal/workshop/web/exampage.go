@@ -1,0 +1,155 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"quorumlab/server/internal/workshop"
+)
+
+// candidateRow is a row of the exam view.
+type candidateRow struct {
+	*workshop.Candidate
+	Left   time.Duration
+	Silent time.Duration // since the last contact, or 0 while the page is connected
+}
+
+// showExam shows who has started the exam, their time left and their connection.
+func (c *call) showExam() error {
+	w, now := c.workshop, c.Store.Now()
+	all, err := c.Store.Candidates(c.ctx(), w)
+	if err != nil {
+		return err
+	}
+	var rows []candidateRow
+	counts, show := map[string]int{}, c.QueryParam("show")
+	for _, candidate := range all {
+		if !c.inSelectedGroup(candidate.Learner) {
+			continue
+		}
+		row, clock := candidateRow{Candidate: candidate, Left: candidate.Clock.Unused}, candidate.Clock
+		if clock.State == "running" {
+			row.Left = clock.Ends.Sub(now)
+		}
+		if silent := now.Sub(candidate.Seen); clock.InProgress() && silent > workshop.ContactLost {
+			row.Silent = silent
+		}
+		counts[clock.State]++
+		counts["silent"] += bit(row.Silent > 0)
+		counts["cut"] += bit(clock.CutShort)
+		counts["late"] += bit(!clock.LateAfter.IsZero())
+		if row.Matches(c.QueryParam("q")) && (show == "" || show == clock.State || show == "silent" && row.Silent > 0) {
+			rows = append(rows, row)
+		}
+	}
+	tasks := slices.DeleteFunc(slices.Clone(w.Items), func(it *workshop.Item) bool { return it.Kind != workshop.ExamItem })
+	data := view{
+		"Counts": counts, "Tasks": len(tasks), "Minutes": c.examMinutes(w), "NewID": workshop.NewID(),
+		"Dates": w.ExamWindow(&workshop.Learner{Group: c.QueryParam("group")}),
+	}
+	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
+	if data["Announcements"], err = c.Store.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
+		return err
+	}
+	return c.renderInWorkshop(http.StatusOK, "exam", data)
+}
+
+// takingExam returns the people whose attempt is running or paused.
+func (c *call) takingExam() ([]*workshop.Candidate, error) {
+	if !c.workshop.HasExam() {
+		return nil, nil
+	}
+	all, err := c.Store.Candidates(c.ctx(), c.workshop)
+	return slices.DeleteFunc(all, func(one *workshop.Candidate) bool { return !one.Clock.InProgress() }), err
+}
+
+// examQuestions are the confirmations of exam actions. Whom the action is for follows the title.
+var examQuestions = map[string]question{
+	workshop.PauseExam: {
+		Title: "Pause the exam", Yes: "Pause",
+		Text: "Clocks stop, and connected pages hide the task within a few seconds. The due and closing dates do not move.",
+	},
+	workshop.ResumeExam: {Title: "Resume the exam", Yes: "Resume", Text: "Paused attempts continue with the time they had left."},
+	workshop.ExtendExam: {
+		Title: "Change the time left", Yes: "Change the time", Text: "This applies only to attempts that are running or paused.",
+	},
+	workshop.EndExam: {Title: "End the exam", Yes: "End the exam", Text: "The saved work is graded. You can reopen an attempt."},
+	workshop.ReopenExam: {
+		Title: "Reopen the exam", Yes: "Reopen",
+		Text: "Clocks start now, with the unused time and the added minutes. Learners continue with their saved work. " +
+			"Unless results are withheld, they may have seen their scores and the solutions. " +
+			"An attempt that its learner ended is only reopened for that person alone.",
+	},
+}
+
+// changeAttempts pauses, resumes, extends, ends or reopens the attempts of one person, a group or everyone.
+func (c *call) changeAttempts() (err error) {
+	act := workshop.ExamAction{
+		ID: c.FormValue("once"), Kind: c.FormValue("action"), Learner: c.FormValue("person"), Group: c.FormValue("group"),
+	}
+	if act.Minutes, err = strconv.Atoi(cmp.Or(strings.TrimSpace(c.FormValue("minutes")), "0")); err != nil {
+		return workshop.InField("minutes", workshop.Invalid("the minutes must be a whole number"))
+	}
+	whom, page := "everyone", "/exam"
+	if act.Learner != "" {
+		l, err := c.Store.Member(c.ctx(), c.workshop.ID, act.Learner)
+		if err != nil {
+			return err
+		}
+		if whom = l.Name; c.FormValue("from") == "person" {
+			page = "/people/" + l.ID
+		}
+	} else if act.Group != "" {
+		whom = "group " + act.Group
+	}
+	change := func(ctx context.Context) error { return c.Store.ChangeAttempts(ctx, c.workshop, act) }
+	if !c.wantsConfirmation() {
+		return c.saved(change(c.ctx()), page)
+	}
+	q := examQuestions[act.Kind]
+	if act.Kind == workshop.PauseExam && act.ForEveryone() {
+		q.Text += " No one can begin until you resume."
+	}
+	q.Title, q.Cancel = q.Title+" for "+whom+"?", page
+	c.Request().PostForm.Set("once", workshop.NewID())
+	return c.confirmChange(q, act.Includes, change)
+}
+
+// releaseExam releases the results or, with the field "withhold", withholds them.
+func (c *call) releaseExam() error {
+	release := c.FormValue("withhold") == ""
+	if !release || !c.wantsConfirmation() {
+		return c.saved(c.Store.ReleaseExam(c.ctx(), c.workshop, release), "/exam")
+	}
+	all, err := c.Store.Candidates(c.ctx(), c.workshop)
+	if err != nil {
+		return err
+	}
+	text := "Learners see their scores and checks, and the solutions if those are allowed."
+	done := func(one *workshop.Candidate) bool { return one.Clock.State == "ended" }
+	if open := slices.DeleteFunc(all, done); len(open) > 0 {
+		text += " The exam is not over for " + workshop.Count(len(open), "person") + "."
+	}
+	return c.confirm(question{Title: "Release the exam results?", Yes: "Release results", Cancel: "/exam", Text: text})
+}
+
+func (c *call) announce() error {
+	message, err := workshop.CleanText("an announcement", c.FormValue("message"), true, workshop.MaxNoteLength)
+	if err != nil {
+		return workshop.InField("message", err)
+	}
+	id := c.FormValue("once")
+	if !workshop.BrowserID.MatchString(id) {
+		id = workshop.NewID()
+	}
+	return c.saved(c.Store.Announce(c.ctx(), c.workshop, id, message), "/exam")
+}
+
+func (c *call) withdrawAnnouncement() error {
+	return c.saved(c.Store.WithdrawAnnouncement(c.ctx(), c.workshop, c.FormValue("announcement")), "/exam")
+}
