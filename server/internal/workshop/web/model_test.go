@@ -1,9 +1,8 @@
 package web_test
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
-	"math"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -27,6 +26,9 @@ type (
 		device         *modelDevice
 		runs           map[string]*Run
 		deliveries     []delivery
+		attempts       []modelAttempt
+		erasedAttempts int
+		declined       []declinedWork
 	}
 	modelDevice struct {
 		*Client
@@ -39,7 +41,9 @@ type (
 		owner                      *modelPerson
 		exercise, run, route, body string
 		inputs, points             int
-		hint, accepted             bool
+		attempt                    string
+		hint, adds                 bool // adds: it had inputs that the server lacked
+		decision                   string
 		received                   time.Time
 	}
 	model struct {
@@ -48,10 +52,15 @@ type (
 		people      []*modelPerson
 		devices     []*modelDevice
 		due, closed time.Time
+		examPaused  bool
+		restore     func()         // nil unless there is a backup that has not been restored
+		happened    map[string]int // by kind of event, across terms
 	}
 )
 
-const modelSettings = "title=Course&partial=1&late=35&hint-cost=15&due="
+const modelSettings = "title=Course&partial=1&late=35&hint-cost=15&exam-minutes=6&exam-attempts=3&due="
+
+var modelItems = [...]string{ExerciseA, ExerciseB, ExamTask}
 
 func TestRandomTerm(t *testing.T) { randomTerms(t, 0, 1) }
 
@@ -60,29 +69,44 @@ func TestRandomTerms_slow(t *testing.T) {
 	if os.Getenv("PROVE") != "" {
 		terms = 300
 	}
-	randomTerms(t, 1, terms)
+	happened := randomTerms(t, 1, terms)
+	for _, event := range strings.Fields("start refused pause resume extend end reopen finish closing time " +
+		"accept late decline erase-attempts copy resend confirmed") {
+		if happened[event] == 0 {
+			t.Errorf("no term had the event %q", event)
+		}
+	}
 }
 
-// randomTerms compares the server with the model, once for each seed in a half-open range.
-func randomTerms(t *testing.T, from, to int) {
+// randomTerms compares the server with the model, once for each seed in a half-open range. It counts events.
+func randomTerms(t *testing.T, from, to int) map[string]int {
+	happened := map[string]int{}
 	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			m := &model{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}
-			m.Course = NewCourse(t, "task="+ExerciseA+"&task="+ExerciseB+"&"+modelSettings)
+			m := &model{Rand: rand.New(rand.NewPCG(uint64(seed), 0)), happened: happened}
+			m.Course = NewCourse(t, "exam=1&task="+ExerciseA+"&task="+ExerciseB+"&"+modelSettings)
 			for _, name := range []string{"Ana Bell", "Cy Dunn", "Ed Fox", "Gia Hall", "Ida Jung"} {
 				m.people = append(m.people, &modelPerson{name: name, runs: map[string]*Run{}})
 			}
 			actions := []func(*modelPerson){
 				m.work, m.work, m.work, m.work, m.work, m.work, m.join, m.join, m.toggleNetwork, m.changeDevice,
-				m.toggleOpen, m.moveDueDate, m.extend, m.merge, m.delete, m.undo, m.undo, m.importRoster, m.accept,
+				m.toggleOpen, m.moveDueDate, m.extend, m.merge, m.delete, m.undo, m.undo, m.importRoster, m.decide,
+				m.decide, m.work, m.work, m.startExam, m.startExam, m.finishExam, m.proctor, m.proctor, m.proctor, m.rarely,
 			}
-			for step := 1; step <= 240 && !t.Failed(); step++ {
+			for step := 1; step <= 400 && !t.Failed(); step++ {
 				actions[m.IntN(len(actions))](m.anyone())
 				m.deliver()
 				if m.IntN(60) == 0 {
 					m.Restart()
 				}
-				if step%8 == 0 {
+				if step == 150 {
+					m.backUp()
+				}
+				if step > 170 && m.restore != nil && m.IntN(20) == 0 {
+					m.restore()
+				}
+				m.checkAttempts()
+				if step%12 == 0 {
 					m.checkAccounts()
 					m.checkGrades()
 				}
@@ -90,6 +114,7 @@ func randomTerms(t *testing.T, from, to int) {
 			m.checkWork()
 		})
 	}
+	return happened
 }
 
 func (m *model) anyone() *modelPerson { return m.people[m.IntN(len(m.people))] }
@@ -122,6 +147,7 @@ func (m *model) join(p *modelPerson) {
 	claimed := slices.ContainsFunc(m.group(p), func(other *modelPerson) bool { return other.link != "" })
 	switch {
 	case p.deleted:
+		m.NewClient().Do(422, "POST /join", "new=1&code="+m.Code+"&name="+p.name)
 	case claimed || m.missed(p, m.closed, m.Now.Add(time.Second)):
 		m.NewClient().Do(422, "POST /join", "new=1&code="+m.Code+"&name="+strings.ToUpper(p.name))
 	default:
@@ -137,13 +163,19 @@ func (m *model) work(p *modelPerson) {
 	if p.device == nil || p.device.user != p {
 		return
 	}
-	exercise := []string{ExerciseA, ExerciseB}[m.IntN(2)]
-	if p.runs[exercise] == nil || m.IntN(6) == 0 {
-		_, seed := exercises.Personal(exercise, p.id, 1)
+	exercise, attempt := modelItems[m.IntN(len(modelItems))], ""
+	if exercise == ExamTask {
+		if len(p.attempts) == 0 {
+			return
+		}
+		attempt = p.attempts[len(p.attempts)-1].id // which may be paused or over
+	}
+	_, seed := exercises.Personal(exercise, cmp.Or(attempt, p.id), 1)
+	if p.runs[exercise] == nil || p.runs[exercise].Rec.Seed != seed || m.IntN(6) == 0 {
 		p.runs[exercise] = NewRun(exercise, seed)
 	}
 	r := p.runs[exercise].Commands(1)
-	d := delivery{owner: p, exercise: exercise, run: r.ID, points: len(workshop.CommandsIn(&r.Rec))}
+	d := delivery{owner: p, exercise: exercise, attempt: attempt, run: r.ID, points: len(workshop.CommandsIn(&r.Rec))}
 	if d.hint = len(r.Rec.Inputs) == d.points+1 && m.IntN(8) == 0; d.hint {
 		r.Enter(`{"type":"hint","step":"one"}`)
 	}
@@ -151,8 +183,10 @@ func (m *model) work(p *modelPerson) {
 	d.route, d.body = r.Update()
 	p.device.queue = append(p.device.queue, d)
 	if d.points == FullMarks {
-		d.route, d.body = r.Submission()
-		p.device.queue, p.runs[exercise] = append(p.device.queue, d), nil
+		if p.runs[exercise] = nil; exercise != ExamTask {
+			d.route, d.body = r.Submission()
+			p.device.queue = append(p.device.queue, d)
+		}
 	}
 }
 
@@ -172,6 +206,7 @@ func (m *model) deliver() {
 			}
 			if allowed {
 				d.received, d.hint = m.Now, strings.Contains(d.body, `"hint"`)
+				d.adds = !slices.ContainsFunc(d.owner.deliveries, func(e delivery) bool { return e.run == d.run && e.inputs >= d.inputs })
 				d.owner.deliveries = append(d.owner.deliveries, d)
 			}
 			return allowed
@@ -200,11 +235,9 @@ func (m *model) changeDevice(p *modelPerson) {
 
 func (m *model) toggleOpen(*modelPerson) {
 	if m.closed.IsZero() {
-		m.Staff("/closing", "")
-		m.closed = m.Now
+		m.changeAsConfirmed("/closing", "", func() { m.closed = m.Now })
 	} else {
-		m.Staff("/closing", "open=1")
-		m.closed = time.Time{}
+		m.changeAsConfirmed("/closing", "open=1", func() { m.closed = time.Time{} })
 	}
 }
 
@@ -215,17 +248,17 @@ func (m *model) moveDueDate(*modelPerson) {
 
 func (m *model) extend(p *modelPerson) {
 	if until := m.someTime(); p.present() {
-		m.Staff("/people/"+p.id+"/until", "until="+until.Format(time.RFC3339Nano))
-		for _, other := range m.group(p) {
-			other.until = until
-		}
+		m.change("/people/"+p.id+"/until", "until="+until.Format(time.RFC3339Nano), func() {
+			for _, other := range m.group(p) {
+				other.until = until
+			}
+		})
 	}
 }
 
 func (m *model) merge(p *modelPerson) {
 	if from, into := p.main(), m.anyone().main(); from != into && from.present() && into.present() {
-		m.Staff("/people/"+from.id+"/merge", "into="+into.id)
-		from.mergedInto = into
+		m.changeAsConfirmed("/people/"+from.id+"/merge", "into="+into.id, func() { from.mergedInto = into })
 	}
 }
 
@@ -246,8 +279,7 @@ func (m *model) undo(p *modelPerson) {
 	if p.deleted {
 		m.setDeleted(p, "restore")
 	} else if p.mergedInto != nil {
-		m.Staff("/people/"+p.id+"/unmerge", "")
-		p.mergedInto = nil
+		m.change("/people/"+p.id+"/unmerge", "", func() { p.mergedInto = nil })
 	}
 }
 
@@ -260,21 +292,6 @@ func (m *model) importRoster(p *modelPerson) {
 	p.id = ids[0]
 }
 
-func (m *model) accept(*modelPerson) {
-	held := m.Grade().Held()
-	if len(held) == 0 {
-		return
-	}
-	run, err := m.Store.Submission(m.T.Context(), m.Workshop(), held[0].Held.ID)
-	NoError(m.T, err)
-	m.Staff("/review", "decision=accept&run="+run.ID)
-	for _, p := range m.people {
-		for i, d := range p.deliveries {
-			p.deliveries[i].accepted = d.accepted || d.received.Equal(run.Sent)
-		}
-	}
-}
-
 // checkAccounts verifies that each device reaches its user's account and no other.
 func (m *model) checkAccounts() {
 	for _, device := range m.devices {
@@ -285,44 +302,6 @@ func (m *model) checkAccounts() {
 		} else {
 			ExpectText(m.T, device.Do(200, "GET /api/v1/class/runs", ""), `"name":"`+device.user.main().name)
 		}
-	}
-}
-
-// expectedGrade is the reference calculation: the most that any acknowledged upload is worth.
-func (m *model) expectedGrade(p *modelPerson, exercise string) (best float64) {
-	var all []delivery
-	for _, other := range m.group(p) {
-		all = append(all, other.deliveries...)
-	}
-	all = slices.DeleteFunc(all, func(d delivery) bool { return d.exercise != exercise })
-	for _, d := range all {
-		hundredths := 100 * float64(d.points)
-		if slices.ContainsFunc(all, func(h delivery) bool { return h.hint && !h.received.After(d.received) }) {
-			hundredths = hundredths * 85 / 100
-		}
-		if m.missed(p, m.due, d.received) && !d.accepted {
-			hundredths = hundredths * 35 / 100
-		}
-		if d.accepted || !m.missed(p, m.closed, d.received) {
-			best = max(best, math.Round(hundredths)/100)
-		}
-	}
-	return best
-}
-
-func (m *model) checkGrades() {
-	want, got := map[string][2]float64{}, map[string][2]float64{}
-	for _, p := range m.people {
-		if p.present() {
-			want[p.main().name] = [2]float64{m.expectedGrade(p, ExerciseA), m.expectedGrade(p, ExerciseB)}
-		}
-	}
-	rows := m.Grade().Rows
-	for _, row := range rows {
-		got[row.Name] = [2]float64{row.Cells[0].Points, row.Cells[1].Points}
-	}
-	if !maps.Equal(got, want) || len(rows) != len(want) {
-		m.T.Errorf("the gradebook has %v, want %v", got, want)
 	}
 }
 
