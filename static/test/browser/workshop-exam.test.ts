@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { waitUntil } from "./programs.ts";
 import { Visit } from "./visit.ts";
 import {
   createWorkshop,
+  examSolution,
   ignoreComplaints,
   joinWorkshop,
   openDevice,
@@ -18,16 +18,6 @@ const visit = new Visit();
 const TASK = "cka-backup";
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
-
-/** Returns the solution of the learner's variant. The workshop server withholds it. */
-async function solution(page: Page): Promise<string[]> {
-  const { exercises } = JSON.parse((await page.locator("#lab-config").textContent()) ?? "");
-  const file = exercises.find(({ id }: { id: string }) => id === TASK).variants;
-  const own = await page.evaluate(async (url) => (await fetch(url)).json(), `/api/v1/class/exercises/${TASK}`);
-  assert.equal(own.solution, undefined);
-  const variants: { sha256: string; solution: string }[] = JSON.parse(readFileSync(`dist/site${file}`, "utf8"));
-  return (variants.find(({ sha256 }) => sha256 === own.sha256)?.solution ?? "").trim().split("\n");
-}
 
 test("an exam survives a crash, a second device and an early close", async (t) => {
   const server = new WorkshopServer(t);
@@ -44,7 +34,7 @@ test("an exam survives a crash, a second device and an early close", async (t) =
   const inputs = (page: Page, count: number) =>
     waitUntil(`${count} saved inputs`, async () => (await savedRun(page, TASK))?.inputs.length === count);
   await inputs(laptop, 1);
-  const lines = await solution(laptop);
+  const lines = await examSolution(laptop, TASK);
   await typeLines(laptop, "echo before the crash");
   await inputs(laptop, 2);
   await instructor.getByRole("link", { name: "Ana", exact: true }).click();
@@ -66,6 +56,9 @@ test("an exam survives a crash, a second device and an early close", async (t) =
   await spare.locator(".exam-clock", { hasText: /8\d:\d\d/ }).waitFor();
 
   await instructor.goto(`${board}/settings`);
+  await instructor.getByLabel("Withhold scores").uncheck();
+  await press(instructor, "Save");
+  await instructor.getByText("Your change was saved.").waitFor();
   await press(instructor, "Close now");
   await press(instructor, "Close the workshop");
   await spare.getByText("Passed and verified: 5 of 5 points").waitFor({ timeout: 240_000 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -169,4 +169,14 @@ export async function submitted(page: Page, base: string): Promise<void> {
 export function verified(page: Page, count = 1): Promise<void> {
   const grades = page.getByText("passed and verified");
   return grades.nth(count - 1).waitFor({ timeout: 240_000 }); // the server may have to compile the lab first
+}
+
+/** Returns the solution of the learner's variant. The workshop server withholds it. */
+export async function examSolution(page: Page, task: string): Promise<string[]> {
+  const { exercises } = JSON.parse((await page.locator("#lab-config").textContent()) ?? "");
+  const file = exercises.find(({ id }: { id: string }) => id === task).variants;
+  const own = await page.evaluate(async (url) => (await fetch(url)).json(), `/api/v1/class/exercises/${task}`);
+  assert.equal(own.solution, undefined);
+  const variants: { sha256: string; solution: string }[] = JSON.parse(readFileSync(`dist/site${file}`, "utf8"));
+  return (variants.find(({ sha256 }) => sha256 === own.sha256)?.solution ?? "").trim().split("\n");
 }

@@ -23,8 +23,24 @@ export interface ExamStatus {
   readonly attemptsLeft?: number;
   /** Why no new attempt can start. */
   readonly blocked?: string;
-  /** The latest attempt. leftMs is negative after its end. */
-  readonly attempt?: { id: string; elapsedMs: number; leftMs: number; opened: readonly string[] };
+  /** Negative once the date has passed. */
+  readonly dueInMs?: number;
+  readonly closesInMs?: number;
+  readonly latePercent?: number;
+  /** Staff have not released the results. */
+  readonly withheld?: boolean;
+  readonly attempt?: Attempt;
+}
+
+/** The latest attempt. Servers of earlier releases omit the optional fields. */
+export interface Attempt {
+  readonly id: string;
+  readonly elapsedMs: number;
+  /** Constant while the attempt is paused, and negative after its end. */
+  readonly leftMs: number;
+  readonly opened: readonly string[];
+  readonly stopped?: "" | "paused" | "time" | "learner" | "staff" | "closing";
+  readonly reopenings?: number;
 }
 
 export interface Status {

@@ -23,7 +23,7 @@ export type Payload =
   | { readonly kind: "runs"; readonly body: Recording }
   | { readonly kind: "scripts"; readonly body: { script: string } }
   | { readonly kind: "drafts"; readonly body: { text: string; edited: number } }
-  | { readonly kind: "exam"; readonly body: { finish: string } };
+  | { readonly kind: "exam"; readonly body: { finish: string; reopenings?: number } };
 
 export type Upload = Payload & {
   readonly id: string;

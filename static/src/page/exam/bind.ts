@@ -1,4 +1,4 @@
-import { effect } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import { h, render } from "preact";
 import { status } from "../class/status.ts";
 import type { LabConfig } from "../config.ts";
@@ -6,6 +6,7 @@ import { element } from "../course/dialog.ts";
 import { strings } from "../strings.ts";
 import type { Lab } from "../lab.ts";
 import type { Keeper } from "../runs/keeper.ts";
+import { showTab } from "../tabs.ts";
 import { Exam, type ExamActions } from "./exam.ts";
 import type { Sealed } from "./sealed.ts";
 import { ExamBar, ExamView } from "./views.tsx";
@@ -33,13 +34,27 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
   effect(() => {
     const changing = exam.going && exam.sitting.value?.managed === true && exam.own.value === null;
     // The grace period is for the cluster, not extra time to type.
-    document.getElementById("lab")?.toggleAttribute("inert", exam.busy.value || exam.ending.value || changing);
+    document.getElementById("lab")?.toggleAttribute("inert", exam.busy.value || exam.ending.value || changing || exam.paused);
   });
+  // During a pause, the cluster is hidden and its time does not pass.
+  let held = false;
+  effect(() => {
+    document.getElementById("lab")?.classList.toggle("is-exam-paused", exam.paused);
+    if (exam.paused && lab.playing.value) {
+      held = true;
+      queueMicrotask(() => lab.pause());
+    } else if (!exam.paused && held) {
+      held = false;
+      queueMicrotask(() => exam.going && !exam.ending.value && lab.play());
+    }
+  });
+  computed(() => exam.paused).subscribe((paused) => paused && showTab("text"));
   // The exam bar is hidden in a phone's Lab tab and behind a maximized terminal.
   const clock = element("p", "exam-header-clock figure");
   document.getElementById("search-button")?.before(clock);
   effect(() => {
-    clock.textContent = exam.going ? strings.examMinutesLeft(Math.ceil(exam.left.value / 60_000)) : "";
+    const left = exam.paused ? strings.examPausedShort : strings.examMinutesLeft(Math.ceil(exam.left.value / 60_000));
+    clock.textContent = exam.going ? left : "";
   });
   exam.goOn();
   exam.followServer();

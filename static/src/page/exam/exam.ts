@@ -18,8 +18,8 @@ import { duration, strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
 import type { Sealed } from "./sealed.ts";
 import { isRunning, loaded, settle } from "./settle.ts";
-import { end, left, newSitting, percent, readSitting, type Sitting, total, withTask } from "./sitting.ts";
-import { openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
+import { end, follow, left, newSitting, percent, readSitting, type Sitting, total, withTask } from "./sitting.ts";
+import { isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
 
 /** What the exam asks of the page. */
 export interface ExamActions {
@@ -65,6 +65,7 @@ export class Exam {
   ) {
     this.known = [...config.exercises, ...(config.exam.earlier ?? [])];
     this.sitting = signal<Sitting | null>(this.kept());
+    this.lock(false);
     setInterval(() => this.tick(), TICK_MS);
     keeper.onSaved = (recording) => this.note(recording);
     if (inRoom()) {
@@ -75,6 +76,11 @@ export class Exam {
 
   get going(): boolean {
     return this.sitting.value !== null && this.sitting.value.ended === null;
+  }
+
+  /** Staff have stopped the clock. */
+  get paused(): boolean {
+    return this.going && this.sitting.value?.paused !== undefined;
   }
 
   /** goOn returns to a sitting that this browser has kept; false if there is none that goes on. */
@@ -117,7 +123,7 @@ export class Exam {
     }
   }
 
-  /** Follows the server's attempt, which may have started or ended on another device, or been extended. */
+  /** Follows the server's attempt, which may have started or ended on another device, or been changed by staff. */
   followServer(): void {
     status.subscribe(() => {
       const attempt = serverAttempt();
@@ -130,8 +136,14 @@ export class Exam {
           prefetchTasks(attempt);
         }
         this.open(attempt);
-      } else if (this.going) {
-        this.change({ ...value, began: attempt.began, ends: attempt.ends });
+        return;
+      }
+      this.change(follow(value, attempt, Date.now()));
+      this.lock(this.going);
+      this.tick();
+      if (this.going && value.ended !== null) {
+        prefetchTasks(attempt);
+        void this.enter(value.at);
       }
     });
   }
@@ -191,7 +203,7 @@ export class Exam {
     const unopened = value.tasks.filter(({ id, result }) => result === null && !openedAnywhere(id)).length;
     const text = strings.examEndText(unopened, duration(Math.ceil(left(value, Date.now()) / 1000)));
     if (await ask({ title: strings.examEndTitle, text, yes: strings.examEndYes, danger: true })) {
-      await this.finish();
+      await this.finish(true);
     }
   }
 
@@ -353,13 +365,13 @@ export class Exam {
     this.confirmingEnd = true;
     await impatient<unknown>(refreshStatus(), null);
     this.confirmingEnd = false;
-    if (this.going && (this.sitting.value?.ends ?? 0) <= Date.now()) {
+    if (this.going && !this.paused && (this.sitting.value?.ends ?? 0) <= Date.now()) {
       await this.finish();
     }
   }
 
-  private async finish(): Promise<void> {
-    if (this.ending.value) {
+  private async finish(byLearner = false): Promise<void> {
+    if (this.ending.value || !this.going) {
       return;
     }
     const now = Date.now();
@@ -373,15 +385,15 @@ export class Exam {
     for (const at of this.sitting.value?.tasks.keys() ?? []) {
       await this.settleSaved(at);
     }
-    this.close(now);
+    this.close(now, byLearner);
     this.ending.value = false;
   }
 
-  private close(now: number): void {
+  private close(now: number, finished = false): void {
     if (this.sitting.value === null || !this.going) {
       return;
     }
-    const ended = end(this.sitting.value, now);
+    const ended = { ...end(this.sitting.value, now), finished };
     this.change(ended);
     this.lock(false);
     this.lab.pause();
@@ -397,7 +409,7 @@ export class Exam {
 
   /** While a sitting goes on the grader is not heard, and what is done is done: nobody goes back in time to do it better. */
   private lock(on: boolean): void {
-    this.seal.open = !on;
+    this.seal.open = !on && !(this.sitting.peek()?.managed && isWithheld());
     this.lab.oneWay.value = on;
   }
 

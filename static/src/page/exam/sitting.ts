@@ -34,6 +34,12 @@ export interface Sitting {
   readonly tasks: readonly Task[];
   /** A workshop server owns the attempt, whose ID is `name`. */
   readonly managed?: boolean;
+  /** While staff have paused the attempt: the time left, in milliseconds. */
+  readonly paused?: number | undefined;
+  /** How often staff have reopened the attempt. */
+  readonly reopenings?: number | undefined;
+  /** The learner ended it, so only a later reopening continues it. */
+  readonly finished?: boolean;
 }
 
 export function newSitting(name: string, tasks: readonly { readonly id: string; readonly points: number }[], minutes: number, now: number): Sitting {
@@ -55,12 +61,25 @@ export function withTask(sitting: Sitting, at: number, change: Partial<Pick<Task
 
 /** left is what remains of the time, in milliseconds. */
 export function left(sitting: Sitting, now: number): number {
-  return Math.max(0, sitting.ends - now);
+  return sitting.paused ?? Math.max(0, sitting.ends - now);
+}
+
+/** An attempt with less time than this is not continued, because its end may only differ by the network's delay. */
+const LEAST_MS = 2_000;
+
+/** Applies the server's clock to this browser's copy of the same attempt, which it continues if that ended too early. */
+export function follow(local: Sitting, server: Sitting, now: number): Sitting {
+  const { began, ends, paused, reopenings = 0 } = server;
+  const continues = server.ended === null && left(server, now) > LEAST_MS;
+  if (local.ended !== null && !(continues && (!local.finished || reopenings > (local.reopenings ?? 0)))) {
+    return local;
+  }
+  return { ...local, began, ends, paused, reopenings, ended: null, finished: false };
 }
 
 /** end closes a sitting; what is closed stays as it is. Nobody is given more than the time there was. */
 export function end(sitting: Sitting, now: number): Sitting {
-  return sitting.ended === null ? { ...sitting, ended: Math.min(now, sitting.ends) } : sitting;
+  return sitting.ended === null ? { ...sitting, paused: undefined, ended: Math.min(now, sitting.ends) } : sitting;
 }
 
 /** scoreOfTask is nothing of its points for a task that was not opened. */

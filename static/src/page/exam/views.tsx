@@ -12,7 +12,8 @@ import { linked } from "../site.ts";
 import { duration, stopwatch, strings } from "../strings.ts";
 import type { Exam } from "./exam.ts";
 import { percent, scoreOfTask, type Sitting, type Task, total } from "./sitting.ts";
-import { examItems, gradedScore, openedAnywhere, pendingResult } from "./workshop.ts";
+import { termsOf } from "./terms.ts";
+import { examItems, gradedScore, isWithheld, openedAnywhere, pendingResult } from "./workshop.ts";
 
 /** The last minutes, in which the clock is shown in another colour. */
 const LAST_MS = 5 * 60_000;
@@ -38,7 +39,7 @@ export function ExamBar({ exam }: { exam: Exam }) {
           <TaskButton exam={exam} sitting={sitting} task={task} at={at} key={task.id} />
         ))}
       </nav>
-      <button type="button" class="button is-small" onClick={() => void exam.askEnd()}>
+      <button type="button" class="button is-small" disabled={exam.paused} onClick={() => void exam.askEnd()}>
         {strings.examEnd}
       </button>
     </div>
@@ -54,7 +55,7 @@ function TaskButton({ exam, sitting, task, at }: { exam: Exam; sitting: Sitting;
       aria-current={at === sitting.at ? "step" : undefined}
       aria-label={strings.examTask(at + 1, titleOf(exam, task.id), strings.examTaskStates[state])}
       title={titleOf(exam, task.id)}
-      disabled={exam.busy.value}
+      disabled={exam.busy.value || exam.paused}
       onClick={() => void exam.goTo(at)}
     >
       {at + 1}
@@ -79,16 +80,26 @@ export function ExamView({ exam }: { exam: Exam }) {
       </section>
     );
   }
+  if (exam.paused) {
+    return (
+      <section class="exam-sheet" role="alert">
+        <h1>{strings.examPaused}</h1>
+        <p class="exam-note">{strings.examPausedText}</p>
+      </section>
+    );
+  }
+  if (sitting.ended !== null && sitting.managed && isWithheld()) {
+    return <Receipt exam={exam} />;
+  }
   return sitting.ended === null ? <TaskView exam={exam} sitting={sitting} /> : <Report exam={exam} sitting={sitting} />;
 }
 
 function Way({ exam }: { exam: Exam }) {
   const off = exam.lab.health.value.is !== "running";
-  const { minutes } = status.value?.exam ?? exam.config.exam;
   const earlier = exam.config.exam.earlier?.length ?? 0;
   return (
     <>
-      <Begin exam={exam} label={strings.examBegin} note={strings.examBeginNote(minutes)} off={off} />
+      <Begin exam={exam} label={strings.examBegin} note={status.value?.exam ? "" : strings.examBeginNote(exam.config.exam.minutes)} off={off} />
       <p class="problem" role="alert">
         {exam.problem.value}
       </p>
@@ -108,7 +119,8 @@ function Way({ exam }: { exam: Exam }) {
 
 /** In a workshop, the button appears once the server has confirmed that an attempt can start. */
 function Begin({ exam, label, note, off = false }: { exam: Exam; label: string; note: string; off?: boolean }) {
-  const { blocked, attemptsLeft } = status.value?.exam ?? {};
+  const terms = status.value?.exam;
+  const blocked = terms?.blocked;
   const checking = inRoom() && status.value?.received === undefined && connection.value === "connected";
   if (checking || blocked !== undefined) {
     return <p class="exam-way">{checking ? strings.restoring : blocked}</p>;
@@ -118,7 +130,7 @@ function Begin({ exam, label, note, off = false }: { exam: Exam; label: string; 
       <button type="button" class="button is-main" disabled={off} onClick={() => exam.begin()}>
         {label}
       </button>
-      <span>{attemptsLeft === undefined ? note : `${note} ${strings.examAttemptsLeft(attemptsLeft)}`}</span>
+      <span>{terms === undefined ? note : `${note} ${termsOf(terms).text}`}</span>
     </p>
   );
 }
@@ -192,6 +204,28 @@ function Problem({ exam }: { exam: Exam }) {
   );
 }
 
+/** Says why the server's attempt ended, unless the learner ended it. */
+function endNote(): string {
+  const stopped = status.value?.exam?.attempt?.stopped;
+  return stopped === "time" || stopped === "staff" || stopped === "closing" ? strings.examEndedBy[stopped] : "";
+}
+
+/** Replaces the report until staff release the results. */
+function Receipt({ exam }: { exam: Exam }) {
+  return (
+    <section class="exam-report" aria-labelledby="exam-report-title">
+      <h1 id="exam-report-title">{pendingResult() || strings.examSubmitted}</h1>
+      <p class="lede">
+        {endNote()} {strings.examWithheld}
+      </p>
+      <p class="problem" role="alert">
+        {exam.problem.value}
+      </p>
+      <Begin exam={exam} label={strings.examAgain} note={strings.examAgainNote} />
+    </section>
+  );
+}
+
 function Report({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
   const score = sitting.managed ? gradedScore(examItems()) : total(sitting);
   const pending = sitting.managed ? pendingResult() : "";
@@ -215,7 +249,7 @@ function Report({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
         </svg>
       </div>
       <p class="exam-note">
-        {strings.examTook(duration(Math.round((ended - sitting.began) / 1000)))} {ended === sitting.ends && !sitting.managed ? strings.examTimeUp : ""}
+        {strings.examTook(duration(Math.round((ended - sitting.began) / 1000)))} {sitting.managed ? endNote() : ended === sitting.ends ? strings.examTimeUp : ""}
       </p>
       <p class="problem" role="alert">
         {exam.problem.value}

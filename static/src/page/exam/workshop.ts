@@ -9,6 +9,7 @@ import { type Item, refreshStatus, status } from "../class/status.ts";
 import { ask } from "../course/dialog.ts";
 import { strings } from "../strings.ts";
 import { newSitting, type Sitting } from "./sitting.ts";
+import { termsOf } from "./terms.ts";
 
 export function examItems(): readonly Item[] {
   return status.value?.items.filter(({ kind }) => kind === "exam") ?? [];
@@ -26,20 +27,46 @@ export function serverAttempt(): Sitting | null {
   if (exam?.attempt === undefined || received === undefined) {
     return null;
   }
-  const { id, elapsedMs, leftMs } = exam.attempt;
+  const { id, elapsedMs, leftMs, stopped, reopenings } = exam.attempt;
   const tasks = examItems().map(({ key, most }) => ({ id: key, points: most }));
   const ends = received + leftMs;
-  return { ...newSitting(id, tasks, 0, received - elapsedMs), ends, ended: leftMs > 0 ? null : ends, managed: true };
+  const clock = {
+    ends,
+    ended: leftMs > 0 ? null : ends,
+    paused: stopped === "paused" ? leftMs : undefined,
+    reopenings,
+  };
+  return { ...newSitting(id, tasks, 0, received - elapsedMs), ...clock, managed: true };
 }
+
+/** Reports whether staff have yet to release scores, checks and solutions. */
+export const isWithheld = (): boolean => status.value?.exam?.withheld === true;
+
+/** If the learner takes longer than this to confirm, they are shown any change to the terms. */
+const TERMS_LIFE_MS = 60_000;
 
 /** Asks the server for an attempt, which then arrives in the status. Returns an error message, or "". */
 export async function startAttempt(): Promise<string> {
-  const { attemptsLeft, minutes = 0 } = status.value?.exam ?? {};
-  if (attemptsLeft !== undefined) {
-    const text = `${strings.examBeginNote(minutes)} ${strings.examAttemptsLeft(attemptsLeft)}`;
+  for (let accepted = ""; ; ) {
+    const exam = (await refreshStatus()).body?.exam;
+    if (exam === undefined) {
+      return strings.examUnreachable;
+    }
+    const { text, limiting } = termsOf(exam);
+    if (exam.blocked !== undefined || (exam.attempt?.leftMs ?? 0) > 0) {
+      return ""; // the page now shows the reason, or the attempt
+    }
+    if (!limiting || text === accepted) {
+      break;
+    }
+    const asked = Date.now();
     if (!(await ask({ title: strings.examStartTitle, text, yes: strings.examBegin }))) {
       return "";
     }
+    if (Date.now() - asked < TERMS_LIFE_MS) {
+      break;
+    }
+    accepted = text;
   }
   const { body, error } = await refreshStatus("exam", {});
   return body === null ? (error?.message ?? strings.examUnreachable) : "";
@@ -58,7 +85,7 @@ export function openedAnywhere(id: string): boolean {
   return status.value?.exam?.attempt?.opened.includes(id) === true;
 }
 
-/** Submits the settled runs, and then ends the attempt. */
+/** Submits the settled runs, and then ends the attempt if the learner did. The server knows every other end. */
 export function submitAttempt(sitting: Sitting, recordingOf: (id: string) => Recording | null): void {
   for (const { id } of sitting.tasks) {
     const recording = recordingOf(id);
@@ -66,8 +93,8 @@ export function submitAttempt(sitting: Sitting, recordingOf: (id: string) => Rec
       enqueue(id, { kind: "runs", body: recording });
     }
   }
-  if (sitting.managed) {
-    enqueue("exam", { kind: "exam", body: { finish: sitting.name } });
+  if (sitting.managed && sitting.finished) {
+    enqueue("exam", { kind: "exam", body: { finish: sitting.name, reopenings: sitting.reopenings ?? 0 } });
   }
 }
 

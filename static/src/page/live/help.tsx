@@ -3,10 +3,12 @@
 import { signal, useSignal } from "@preact/signals";
 import { member } from "../class/member.ts";
 import { observed } from "../class/observed.ts";
+import { refreshStatus } from "../class/status.ts";
 import { at } from "../site.ts";
 import { read, write } from "../storage.ts";
 import { live as text } from "../strings/live.ts";
 import { strings } from "../strings.ts";
+import { type Announcement, Announcements } from "./announcements.tsx";
 import { call, LIMITS, type Note, sleep } from "./api.ts";
 import { Action, Field, Form, showDialog, timeOf } from "./parts.tsx";
 
@@ -20,6 +22,9 @@ interface HelpStatus {
   readonly hand?: { readonly message: string; readonly place: number };
   readonly watchers: readonly string[];
   readonly notes?: readonly Note[] | null;
+  readonly announcements?: readonly Announcement[] | null;
+  /** Changes when staff change the learner's exam attempt. */
+  readonly exam?: string;
 }
 
 const help = signal<HelpStatus>({ watchers: [] });
@@ -30,6 +35,9 @@ async function update(path: string, body?: unknown): Promise<string> {
   const before = changes;
   const result = await call<HelpStatus>(`/my/${path}.json`, body);
   if (result.body !== null && (body !== undefined || before === changes)) {
+    if (result.body.exam !== help.value.exam) {
+      void refreshStatus();
+    }
     help.value = result.body;
     observed.watched.value = result.body.watchers.length > 0;
   }
@@ -79,6 +87,7 @@ export function Help() {
             <Action onClick={dismiss}>{text.notNow}</Action>
           </div>
         )}
+        <Announcements all={help.value.announcements ?? []} />
         {notes?.slice(-3).map((note) => (
           <NoteCard key={note.id} note={note} />
         ))}

@@ -2,6 +2,9 @@
 
 const signedOut = "You are signed out of the workshop. Open your personal link to sign in and send your work.";
 
+const minutes = (n: number): string => (n < 1 ? "less than a minute" : `${n} ${n === 1 ? "minute" : "minutes"}`);
+const earns = (percent: number): string => (percent === 0 ? "no points" : `only ${percent}% of its points`);
+
 export const workshop = {
   workshopList: "Workshop",
   workshopLeave: "Continue without the workshop",
@@ -63,6 +66,18 @@ export const workshop = {
       ? `It costs ${percent}% of the points that you earn in this exercise from now on.`
       : "Workshop staff can see that you viewed it.",
   examAttemptsLeft: (attempts: number) => `You have ${attempts} ${attempts === 1 ? "attempt" : "attempts"} left.`,
+  examCutShort: (left: number, full: number) =>
+    `The exam closes soon: you have only ${minutes(left)} instead of ${full}. The timer starts immediately.`,
+  examLate: (percent: number) => `The due date has passed, so this attempt earns ${earns(percent)}.`,
+  examLateAfter: (left: number, percent: number) =>
+    `The exam is due in ${minutes(left)}. Work after that earns ${earns(percent)}.`,
+  examPaused: "The exam is paused",
+  examPausedText: "Your clock is stopped and your work is saved. This page continues when staff resume the exam.",
+  examPausedShort: "Paused",
+  examEndedBy: { time: "Time ran out.", staff: "Staff ended this attempt.", closing: "The exam closed." },
+  examSubmitted: "Your exam is submitted",
+  examWithheld: "Your scores and checks appear here when staff release the results.",
+  announcementFrom: (name: string) => `Announcement from ${name}`,
   examStartTitle: "Start the exam?",
   examUnreachable: "The exam cannot start because the server is unreachable. Check your connection and try again.",
   examVerifying: "Verifying your work",

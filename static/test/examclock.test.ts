@@ -1,0 +1,44 @@
+/** How a workshop exam's page follows the server's clock, and what it says before an attempt. */
+
+import assert from "node:assert/strict";
+import test from "node:test";
+import { end, follow, left, newSitting, type Sitting } from "../src/page/exam/sitting.ts";
+import { termsOf } from "../src/page/exam/terms.ts";
+
+const MINUTE = 60_000;
+const running: Sitting = { ...newSitting("attempt", [{ id: "task", points: 5 }], 60, 0), managed: true, reopenings: 0 };
+
+test("a pause holds the time left, and a resumed attempt counts down again", () => {
+  const paused = follow(running, { ...running, paused: 50 * MINUTE }, 10 * MINUTE);
+  assert.equal(left(paused, 500 * MINUTE), 50 * MINUTE);
+  assert.equal(left(follow(paused, { ...running, ends: 550 * MINUTE }, 500 * MINUTE), 510 * MINUTE), 40 * MINUTE);
+});
+
+test("an attempt that ran out in an offline browser continues if the server has more time", () => {
+  const expired = end(running, 60 * MINUTE);
+  assert.equal(follow(expired, { ...running, ends: 70 * MINUTE }, 61 * MINUTE).ended, null);
+  assert.equal(follow(expired, { ...running, ends: 60 * MINUTE + 500 }, 60 * MINUTE), expired);
+});
+
+test("an attempt that the learner ended continues only when staff reopen it", () => {
+  const finished = { ...end(running, MINUTE), finished: true };
+  assert.equal(follow(finished, running, MINUTE), finished);
+  assert.equal(follow(finished, { ...running, paused: MINUTE }, MINUTE), finished);
+  assert.equal(follow(finished, { ...running, reopenings: 1 }, MINUTE).ended, null);
+});
+
+test("the terms give the real time and the late penalty", () => {
+  assert.deepEqual(termsOf({ minutes: 90, closesInMs: 9.5 * MINUTE, dueInMs: -MINUTE, latePercent: 0 }), {
+    text:
+      "The exam closes soon: you have only 9 minutes instead of 90. The timer starts immediately. " +
+      "The due date has passed, so this attempt earns no points.",
+    limiting: true,
+  });
+  assert.match(termsOf({ minutes: 90, dueInMs: 30 * MINUTE, latePercent: 50 }).text, /due in 30 minutes.*only 50%/);
+  for (const harmless of [
+    { dueInMs: -MINUTE, latePercent: 100 },
+    { dueInMs: 91 * MINUTE, latePercent: 0 },
+  ]) {
+    assert.equal(termsOf({ minutes: 90, closesInMs: 100 * MINUTE, ...harmless }).limiting, false);
+  }
+});
