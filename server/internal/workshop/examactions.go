@@ -30,7 +30,7 @@ type ExamAction struct {
 func (act ExamAction) Check() error {
 	switch {
 	case !slices.Contains([]string{PauseExam, ResumeExam, ExtendExam, EndExam, ReopenExam}, act.Kind):
-		return Invalid("the action must be pause, resume, extend, end or reopen")
+		return Invalid("the change must be pause, resume, extend, end or reopen")
 	case act.ID != "" && !BrowserID.MatchString(act.ID):
 		return Invalid("the form is damaged. Reload the page")
 	case act.Kind == ExtendExam && (act.Minutes == 0 || max(act.Minutes, -act.Minutes) > MaxExamMinutes):

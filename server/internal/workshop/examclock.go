@@ -2,11 +2,12 @@ package workshop
 
 import "time"
 
-// ExamClock is what staff see of a person's latest attempt. Equal clocks look the same on a page.
+// ExamClock is what staff see of a person's latest attempt. Clocks can be compared with ==.
 type ExamClock struct {
 	State     string // "none", "running", "paused" or "ended"
 	Reason    StopReason
 	Ends      time.Time     // of a running attempt
+	Expires   time.Time     // when a running attempt's time is up; later than Ends if it is cut short
 	Unused    time.Duration // of a stopped attempt
 	CutShort  bool          // the exam closes before the attempt's time is up
 	LateAfter time.Time     // the due date, if it is before the attempt's end and late work loses points
@@ -23,7 +24,7 @@ func (w *Workshop) ClockOf(l *Learner, a ExamAttempt) ExamClock {
 		return ExamClock{State: "ended", Reason: a.Reason, Unused: a.Unused(l)}
 	}
 	end := w.AttemptEnd(l, a)
-	clock := ExamClock{State: "running", Ends: end.UTC(), CutShort: end.Before(a.Expires(l))}
+	clock := ExamClock{State: "running", Ends: end.UTC(), Expires: a.Expires(l).UTC(), CutShort: end.Before(a.Expires(l))}
 	if dates := w.ExamWindow(l); dates.Late(end) && w.Late < 100 {
 		clock.LateAfter = dates.Due.UTC()
 	}

@@ -114,7 +114,7 @@ func TestMovingWorkOffAWronglyClaimedName(t *testing.T) {
 			ExpectText(t, wrong.Do(200, statusRoute, ""), `"name":"`+target)
 			expectClock(wrong, "", 28) // the extra time was Ana's
 			wrong.Save(run.Commands(1))
-			c.Staff("/exam/attempts", "action=end")
+			c.Staff("/exam/attempts", "change=end")
 			c.Grade()
 			ExpectText(t, c.Page("/grades.csv"), "Ana Bell,,0,", target+",3,3,")
 			c.NewClient().Do(404, "GET /join/"+personalLink.FindStringSubmatch(exported)[1], "")

@@ -20,7 +20,7 @@ func TestDecisionsSurviveReopening(t *testing.T) {
 			id := c.Grade().Held()[0].Held.ID
 			ExpectText(t, ask(c, "/closing", "open=1"), "<td>1</td><td>6</td>")
 			c.Staff("/review", "decision="+decision+"&run="+id)
-			ExpectText(t, ask(c, "/closing", "open=1"), "No verified grade changes")
+			ExpectText(t, ask(c, "/closing", "open=1"), "changes no verified grade")
 			c.Staff("/closing", "open=1")
 			c.ExpectTotal(total)
 			ana.Save(ana.Start(ExerciseA).Commands(4))

@@ -79,7 +79,7 @@ func TestClosingEndsEveryAttemptAlike(t *testing.T) {
 			expectClock(watching, "closing", 0)
 			c.ExpectTotal(2)
 
-			c.Staff("/exam/attempts", "action=reopen&minutes=5")
+			c.Staff("/exam/attempts", "change=reopen&minutes=5")
 			watching.Do(200, examRoute, `{"finish":"`+id+`","reopenings":0}`) // it was delayed
 			expectClock(away, "", 25)
 			expectClock(watching, "", 25)
@@ -99,9 +99,9 @@ func TestPausingAndAddingTime(t *testing.T) {
 	run := ana.Save(ana.Start(ExamTask).Commands(1))
 	c.Wait(10 * time.Minute)
 	stamp := ana.Do(200, "GET /my/help.json", "")
-	ExpectText(t, ask(c, "/exam/attempts", "action=pause"), "Ana", "Paused, 19:5")
+	ExpectText(t, ask(c, "/exam/attempts", "change=pause"), "Ana", "Paused, 19:5")
 	expectClock(ana, "", 20) // a confirmation changes nothing
-	c.Staff("/exam/attempts", "action=pause")
+	c.Staff("/exam/attempts", "change=pause")
 	if ana.Do(200, "GET /my/help.json", "") == stamp {
 		t.Error("the learner's page is not told about the pause")
 	}
@@ -112,12 +112,12 @@ func TestPausingAndAddingTime(t *testing.T) {
 	ana.Save(run.Commands(1))
 	c.ExpectTotal(0)
 
-	once := regexp.MustCompile(`name="once" value="(\w+)"`).FindStringSubmatch(ask(c, "/exam/attempts", "action=extend&minutes=7"))
+	once := regexp.MustCompile(`name="once" value="(\w+)"`).FindStringSubmatch(ask(c, "/exam/attempts", "change=extend&minutes=7"))
 	for range 2 {
-		c.Staff("/exam/attempts", "action=extend&minutes=7&once="+once[1])
+		c.Staff("/exam/attempts", "change=extend&minutes=7&once="+once[1])
 	}
-	c.Staff("/exam/attempts", "action=extend&minutes=-2&person="+ana.Learner)
-	c.Staff("/exam/attempts", "action=resume")
+	c.Staff("/exam/attempts", "change=extend&minutes=-2&person="+ana.Learner)
+	c.Staff("/exam/attempts", "change=resume")
 	expectClock(ana, "", 25)
 	ben.Do(200, examRoute, "{}")
 	c.Wait(time.Minute)
@@ -130,11 +130,11 @@ func TestPausingAndAddingTime(t *testing.T) {
 	ExpectText(t, c.Page("/review"), "received while the exam was stopped")
 	c.Staff("/people/"+ana.Learner+"/exam", "minutes=600")
 	expectClock(ana, "time", 0) // extra time does not revive it
-	refuse(c, "/exam/attempts", "action=reopen&person="+ben.Learner, "Ben has no time left")
-	refuse(c, "/exam/attempts", "action=extend&minutes=5&person="+ben.Learner, "Reopen it instead")
-	refuse(c, "/exam/attempts", "action=extend&minutes=x", "whole number")
+	refuse(c, "/exam/attempts", "change=reopen&person="+ben.Learner, "Ben has no time left")
+	refuse(c, "/exam/attempts", "change=extend&minutes=5&person="+ben.Learner, "Reopen it instead")
+	refuse(c, "/exam/attempts", "change=extend&minutes=x", "whole number")
 	c.Staff("/closing", "")
-	refuse(c, "/exam/attempts", "action=reopen&minutes=5", "The exam is closed")
+	refuse(c, "/exam/attempts", "change=reopen&minutes=5", "The exam is closed")
 }
 
 func TestChangingSettingsDuringAnExam(t *testing.T) {
@@ -158,6 +158,9 @@ func TestChangingSettingsDuringAnExam(t *testing.T) {
 	ExpectText(t, ask(c, "/settings", dates), "cut short by the closing date", "late after")
 	c.Staff("/settings", dates)
 	ExpectText(t, c.NewClient().Join("Late").Do(200, statusRoute, ""), `"closesInMs":1196000`, `"dueInMs":596000`, `"latePercent":50`)
+	ExpectText(t, ask(c, "/exam/attempts", "change=extend&minutes=5"), ">Ana<", "cut short by the closing date")
+	c.Staff("/exam/attempts", "change=pause")
+	ExpectText(t, c.Page("/exam"), "The closing date cuts 1 attempt short")
 }
 
 func TestWithheldResults(t *testing.T) {

@@ -41,7 +41,7 @@ func (c *call) showExam() error {
 		}
 		counts[clock.State]++
 		counts["silent"] += bit(row.Silent > 0)
-		counts["cut"] += bit(clock.CutShort)
+		counts["cut"] += bit(clock.CutShort || clock.State == "paused" && w.ExamWindow(row.Learner).Closed(now.Add(row.Left)))
 		counts["late"] += bit(!clock.LateAfter.IsZero())
 		if row.Matches(c.QueryParam("q")) && (show == "" || show == clock.State || show == "silent" && row.Silent > 0) {
 			rows = append(rows, row)
@@ -83,14 +83,14 @@ var examQuestions = map[string]question{
 		Title: "Reopen the exam", Yes: "Reopen",
 		Text: "Clocks start now, with the unused time and the added minutes. Learners continue with their saved work. " +
 			"Unless results are withheld, they may have seen their scores and the solutions. " +
-			"An attempt that its learner ended is only reopened for that person alone.",
+			"Attempts that learners ended themselves can only be reopened one by one.",
 	},
 }
 
 // changeAttempts pauses, resumes, extends, ends or reopens the attempts of one person, a group or everyone.
 func (c *call) changeAttempts() (err error) {
 	act := workshop.ExamAction{
-		ID: c.FormValue("once"), Kind: c.FormValue("action"), Learner: c.FormValue("person"), Group: c.FormValue("group"),
+		ID: c.FormValue("once"), Kind: c.FormValue("change"), Learner: c.FormValue("person"), Group: c.FormValue("group"),
 	}
 	if act.Minutes, err = strconv.Atoi(cmp.Or(strings.TrimSpace(c.FormValue("minutes")), "0")); err != nil {
 		return workshop.InField("minutes", workshop.Invalid("the minutes must be a whole number"))

@@ -37,7 +37,7 @@ func TestGroupFiltersAndDates(t *testing.T) {
 	c.ExpectTotal(6)
 	ana.Do(200, examRoute, "{}")
 	c.Staff("/people/"+ana.Learner+"/group", "group=Blue")
-	refuse(c, "/exam/attempts", "action=end&group=Red", "No one has started")
+	refuse(c, "/exam/attempts", "change=end&group=Red", "No one has started")
 	c.Staff("/groups/dates", "group=Blue")
 	c.ExpectTotal(0)
 	expectClock(ben, "closing", 0)

@@ -173,7 +173,7 @@ func (m *model) proctor(p *modelPerson) {
 	if action == "extend" {
 		minutes++
 	}
-	form := fmt.Sprintf("action=%s&minutes=%d", action, minutes)
+	form := fmt.Sprintf("change=%s&minutes=%d", action, minutes)
 	if !everyone {
 		form += "&person=" + p.id
 	}
