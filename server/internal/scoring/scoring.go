@@ -4,7 +4,6 @@ package scoring
 
 import (
 	"math"
-	"slices"
 	"time"
 )
 
@@ -60,15 +59,12 @@ type Run struct {
 // Gap is a time during which work on an exam attempt does not count. A zero Before means that it has not ended.
 type Gap struct{ After, Before time.Time }
 
-// DeclinedWork is the work between a deadline and a run that staff declined. A run is graded at several points, and
-// none of those may count in its place if the deadline moves.
-type DeclinedWork struct {
+// DecidedWork is the work between a deadline and a run that staff declined or accepted as late. A run is graded at
+// several points, and none of those may escape the decision if the deadline moves.
+type DecidedWork struct {
+	Decision       Decision
 	Entry, Attempt string
 	From, To       time.Time
-}
-
-func (d DeclinedWork) includes(run Run) bool {
-	return run.Entry == d.Entry && run.Attempt == d.Attempt && !run.Received.Before(d.From) && !run.Received.After(d.To)
 }
 
 // Policy holds everything that affects one learner's grade for one exercise.
@@ -81,7 +77,7 @@ type Policy struct {
 
 	Attempts        map[string][]Gap // for each exam attempt that is within the limit
 	AttemptRequired bool
-	Declined        []DeclinedWork
+	Decided         []DecidedWork
 }
 
 // MissedSince returns why a run needs staff approval to count, and the first moment at which that applied. If the run
@@ -110,25 +106,35 @@ func (p *Policy) MissedSince(received time.Time, attempt string) (since time.Tim
 // Score is the value of a run, with the reasons for it.
 type Score struct {
 	Counts   bool
-	Declined bool    // by its own decision, or as part of [DeclinedWork]
-	Missed   string  // see [Policy.MissedSince]
-	Points   float64 // what the run earns if it counts
-	OnTime   float64 // the same without the late penalty
+	Decision Decision // its own, or that of [DecidedWork]
+	Missed   string   // see [Policy.MissedSince]
+	Points   float64  // what the run earns if it counts
+	OnTime   float64  // the same without the late penalty
 	Late     bool
 	Hints    int  // opened before the run was received
 	Solution bool // viewed before the run was received
 	HelpCost int  // percent
 }
 
+// decisionOn returns a run's own decision, or else that of the nearest later run whose work includes it.
+func (p *Policy) decisionOn(run Run) Decision {
+	nearest := DecidedWork{Decision: run.Decision}
+	for _, d := range p.Decided {
+		includes := run.Entry == d.Entry && run.Attempt == d.Attempt && !run.Received.Before(d.From) && !run.Received.After(d.To)
+		if includes && run.Decision == Undecided && (nearest.To.IsZero() || d.To.Before(nearest.To)) {
+			nearest = d
+		}
+	}
+	return nearest.Decision
+}
+
 // Score applies the policy to a run. Help that the learner opened afterwards costs nothing.
 func (p *Policy) Score(run Run) Score {
-	var s Score
+	s := Score{Decision: p.decisionOn(run)}
 	_, s.Missed = p.MissedSince(run.Received, run.Attempt)
-	s.Declined = run.Decision == Declined ||
-		run.Decision == Undecided && slices.ContainsFunc(p.Declined, func(d DeclinedWork) bool { return d.includes(run) })
-	s.Late = run.Decision == AcceptedLate ||
-		run.Decision != AcceptedOnTime && (p.Late(run.Received) || s.Missed != "" && run.Decision != Migrated)
-	s.Counts = !s.Declined && (s.Missed == "" || run.Decision != Undecided)
+	s.Late = s.Decision == AcceptedLate ||
+		s.Decision != AcceptedOnTime && (p.Late(run.Received) || s.Missed != "" && s.Decision != Migrated)
+	s.Counts = s.Decision != Declined && (s.Missed == "" || s.Decision != Undecided)
 	for _, opened := range p.Hints {
 		if !opened.After(run.Received) {
 			s.Hints++
@@ -151,7 +157,7 @@ func (p *Policy) Score(run Run) Score {
 // SameTerms reports whether a run would be worth the same if it arrived at another time, also after reopening.
 func (p *Policy) SameTerms(run Run, other time.Time) bool {
 	x, y := p.Score(run), p.Score(Run{Received: other, Entry: run.Entry, Attempt: run.Attempt})
-	return p.Late(run.Received) == p.Late(other) && x.Missed == y.Missed && x.Declined == y.Declined &&
+	return p.Late(run.Received) == p.Late(other) && x.Missed == y.Missed && x.Decision == y.Decision &&
 		x.HelpCost == y.HelpCost
 }
 

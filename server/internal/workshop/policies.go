@@ -15,13 +15,13 @@ type Policies struct {
 	items    map[string]Item
 	attempts map[string]ExamAttempts
 	help     map[cellKey]map[string]time.Time
-	declined map[cellKey][]scoring.DeclinedWork
+	decided  map[cellKey][]scoring.DecidedWork
 }
 
-// NewPolicies takes the exam attempts by person. Add all their help and declined runs before scoring a run.
+// NewPolicies takes the exam attempts by person. Add all their help and decisions before scoring a run.
 func NewPolicies(w *Workshop, attempts map[string]ExamAttempts) *Policies {
 	p := &Policies{workshop: w, items: map[string]Item{}, attempts: attempts, help: map[cellKey]map[string]time.Time{}}
-	p.declined = map[cellKey][]scoring.DeclinedWork{}
+	p.decided = map[cellKey][]scoring.DecidedWork{}
 	for _, it := range w.Items {
 		p.items[it.Key()] = *it
 	}
@@ -37,24 +37,27 @@ func (p *Policies) AddHelp(l *Learner, exercise, what string, opened time.Time) 
 	p.help[key][what] = scoring.Earliest(p.help[key][what], opened)
 }
 
-// AddDeclined records a declined run, so that the work that led up to it is declined too.
-func (p *Policies) AddDeclined(l *Learner, run Submission) {
-	if run = p.WithDecision(l, run); run.Decision == scoring.Declined {
+// AddDecision records a run that staff declined or accepted as late, so that the decision covers the work before it.
+func (p *Policies) AddDecision(l *Learner, run Submission) {
+	if run = p.WithDecision(l, run); run.Decision != scoring.Undecided {
 		key := cellKey{l.ID, run.Exercise}
-		p.declined[key] = append(p.declined[key], scoring.DeclinedWork{
-			Entry: run.Learner, Attempt: run.Attempt, From: run.MissedSince, To: run.Sent,
+		p.decided[key] = append(p.decided[key], scoring.DecidedWork{
+			Decision: run.Decision, Entry: run.Learner, Attempt: run.Attempt, From: run.MissedSince, To: run.Sent,
 		})
 	}
 }
 
 // WithDecision returns a run with the decision that applies to it. In earlier releases, declining a run or accepting it
-// as late had an effect only while it missed a deadline.
+// as late had an effect only while it missed a deadline, and accepting it made no other run count.
 func (p *Policies) WithDecision(l *Learner, run Submission) Submission {
-	if run.Decided.IsZero() && (run.Decision == scoring.Declined || run.Decision == scoring.AcceptedLate) {
-		var why string
-		if run.MissedSince, why = p.Of(l, run.Exercise).MissedSince(run.Sent, run.Attempt); why == "" {
-			run.Decision = scoring.Undecided
-		}
+	if !run.Decided.IsZero() || run.Decision != scoring.Declined && run.Decision != scoring.AcceptedLate {
+		return run
+	}
+	var why string
+	if run.MissedSince, why = p.Of(l, run.Exercise).MissedSince(run.Sent, run.Attempt); why == "" {
+		run.Decision = scoring.Undecided
+	} else if run.Decision == scoring.AcceptedLate {
+		run.MissedSince = run.Sent
 	}
 	return run
 }
@@ -78,7 +81,7 @@ func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
 	w, it := p.workshop, p.items[exercise]
 	policy := &scoring.Policy{
 		Window: w.Window(it.Section, l), LatePercent: w.Late, HintCost: w.HintCost, SolutionCost: w.SolutionCost,
-		Declined: p.declined[cellKey{l.ID, exercise}],
+		Decided: p.decided[cellKey{l.ID, exercise}],
 	}
 	for what, opened := range p.help[cellKey{l.ID, exercise}] {
 		if what == SolutionHelp {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"quorumlab/server/internal/scoring"
 )
 
 // Verification returns how far the server is with the latest work on an item.
@@ -81,7 +83,7 @@ func (st *Standing) Add(run Submission) {
 			st.Refusal = run.Verdict
 		}
 	case !score.Counts:
-		if best := &st.held[bit(score.Declined)]; *best == nil || score.OnTime > (*best).Score.OnTime {
+		if best := &st.held[bit(score.Decision == scoring.Declined)]; *best == nil || score.OnTime > (*best).Score.OnTime {
 			*best = new(run)
 		}
 	default:
@@ -123,7 +125,7 @@ func (st *Standing) Graded() bool { return st.Best != "" || st.Reason != "" }
 
 // NeedsReview reports whether staff have yet to accept or decline a run.
 func (st *Standing) NeedsReview() bool {
-	return st.Held != nil && !st.Held.Score.Declined
+	return st.Held != nil && st.Held.Score.Decision == scoring.Undecided
 }
 
 // State returns the state's name in the API and in exports.

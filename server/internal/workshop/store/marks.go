@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -68,10 +67,9 @@ func (s *Store) DecideRun(
 			return "", err
 		}
 		decided := *run
-		if run.Decision != scoring.Declined || decision != scoring.Declined { // declining twice must not narrow it
+		if decided.Decision = decision; decision != run.Decision || run.MissedSince.IsZero() { // repeating it changes nothing
 			decided.MissedSince, _ = rules.Of(l, e.ID).MissedSince(run.Sent, run.Attempt)
 		}
-		decided.Decision, decided.MissedSince = decision, cmp.Or(decided.MissedSince, rules.WithDecision(l, *run).MissedSince)
 		if err := s.saveDecision(tx, decided); err != nil {
 			return "", err
 		}

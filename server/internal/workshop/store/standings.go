@@ -93,7 +93,7 @@ func loadStandings(
 	return all, nil
 }
 
-// LoadPolicies loads the exam attempts, the help and the declined runs of some people in a workshop.
+// LoadPolicies loads the exam attempts, the help and the decisions of some people in a workshop.
 func (s *Store) LoadPolicies(
 	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
 ) (*workshop.Policies, error) {
@@ -111,7 +111,7 @@ func loadPolicies(
 	var run workshop.Submission
 	err = entriesOf(people).each(ctx, db,
 		"SELECT learner, "+submissionColumns+" FROM submissions WHERE decision > 2 AND learner IN {entries}",
-		submissionFields(&run), func(l *workshop.Learner) { p.AddDeclined(l, run) })
+		submissionFields(&run), func(l *workshop.Learner) { p.AddDecision(l, run) })
 	if err != nil {
 		return nil, err
 	}

@@ -119,7 +119,7 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 		}
 		run, err := workshop.NewRecordingUpload(work.Learner, workshop.TruncateRun(*rec, n), e, variant, attempt.ID)
 		if err == nil && !slices.Contains(run.Help, workshop.SolutionHelp) {
-			err = s.submitSnapshot(ctx, run, at, w.PartialCredit || e.Exam, !e.Exam && len(policy.Declined) == 0)
+			err = s.submitSnapshot(ctx, run, at, w.PartialCredit || e.Exam, !e.Exam && len(policy.Decided) == 0)
 		}
 		if err != nil {
 			return retry, err
@@ -144,7 +144,7 @@ func (s *Store) checkFormat(ctx context.Context, work *workshop.Work) error {
 
 // submitSnapshot records that a run's inputs had all arrived by a time. If the browser has submitted
 // the same inputs, that submission counts from this time. Otherwise, create adds one. earlierCounts
-// says that any earlier run counts if this one does.
+// says that no decision or exam clock can make an earlier run worth less than this one.
 func (s *Store) submitSnapshot(
 	ctx context.Context, run *workshop.Upload, received time.Time, create, earlierCounts bool,
 ) error {
@@ -158,10 +158,10 @@ func (s *Store) submitSnapshot(
 		if err != nil || !create {
 			return err
 		}
-		// Nothing improves on an earlier submission with full points, unless staff have declined or reduced it.
+		// Nothing improves on an earlier submission with full points.
 		var redundant int
 		err = tx.QueryRow(`SELECT count(*) FROM submissions WHERE learner = ?1 AND exercise = ?2 AND attempt = ?5
-			AND (trace = ?3 OR sent <= ?4 AND passed = 1 AND points = most AND decision < 3 AND ?6 = 1)`,
+			AND (trace = ?3 OR sent <= ?4 AND passed = 1 AND points = most AND ?6 = 1)`,
 			append(args, run.Attempt, bit(earlierCounts))...).Scan(&redundant)
 		if err != nil || redundant > 0 {
 			return err

@@ -14,9 +14,9 @@ func TestDecisionsSurviveReopening(t *testing.T) {
 			ana := c.NewClient().Join("Ana")
 			run := ana.Save(ana.Start(ExerciseA).Commands(1))
 			c.Staff("/closing", "")
-			ana.Save(run.Commands(1))
+			ana.Save(run.Commands(4))
 			c.Grade() // the run is also graded at this point
-			ana.Submit(ana.Save(run.Commands(4)))
+			ana.Submit(ana.Save(run.Commands(1)))
 			id := c.Grade().Held()[0].Held.ID
 			ExpectText(t, ask(c, "/closing", "open=1"), "<td>1</td><td>6</td>")
 			c.Staff("/review", "decision="+decision+"&run="+id)

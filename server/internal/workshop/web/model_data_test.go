@@ -8,11 +8,9 @@ import (
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
-func (m *model) rarely(p *modelPerson) { []func(*modelPerson){m.erase, m.copyWorkshop}[m.IntN(2)](p) }
-
 // erase replaces a person by a new one with the same name, who inherits only a roster entry and its used attempts.
 func (m *model) erase(p *modelPerson) {
-	if !p.signedIn() || len(m.group(p)) > 1 {
+	if !p.signedIn() || len(m.group(p)) > 1 || m.IntN(2) == 0 {
 		return
 	}
 	onRoster := len(Column(m.T, m.Store, "SELECT id FROM learners WHERE id = ? AND key <> ''", p.id)) > 0
@@ -30,7 +28,7 @@ func (m *model) erase(p *modelPerson) {
 }
 
 // copyWorkshop copies the workshop into the summer. The later checks show that the original is unchanged.
-func (m *model) copyWorkshop(*modelPerson) {
+func (m *model) copyWorkshop() {
 	zone, err := time.LoadLocation("America/New_York")
 	NoError(m.T, err)
 	id := strings.Split(m.Staff("/copy", "title=Copy&day=2030-07-08&zone="+zone.String()), "/")[3]
@@ -53,7 +51,7 @@ func (m *model) backUp() {
 	people, devices, cookies := map[*modelPerson]modelPerson{}, map[*modelDevice]modelDevice{}, map[*Client]string{}
 	for _, p := range m.people {
 		was := *p
-		was.deliveries, was.attempts, was.declined = slices.Clone(p.deliveries), slices.Clone(p.attempts), slices.Clone(p.declined)
+		was.deliveries, was.attempts, was.decided = slices.Clone(p.deliveries), slices.Clone(p.attempts), slices.Clone(p.decided)
 		people[p] = was
 	}
 	for _, device := range m.devices {

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	modelDuration = 6 * time.Minute
+	modelDuration = 20 * time.Minute
 	modelAttempts = 3
 	modelLatency  = 10 * time.Second
 )
@@ -169,7 +169,7 @@ func (m *model) proctor(p *modelPerson) {
 	if a := m.lastAttempt(p); (m.examPaused || a != nil && !a.ended && a.since.IsZero()) && m.IntN(4) > 0 {
 		action = "resume"
 	}
-	minutes, everyone := m.IntN(3), !p.present() || m.IntN(2) == 0
+	minutes, everyone := 10*m.IntN(3), !p.present() || m.IntN(2) == 0
 	if action == "extend" {
 		minutes++
 	}

@@ -1,20 +1,23 @@
 package web_test
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
-// declinedWork is what a decline covers: everything since the deadline that the run missed.
-type declinedWork struct {
-	exercise, attempt string
-	from, to          time.Time
+// decidedWork is what "decline" and "late" cover: everything since the deadline that the run missed.
+type decidedWork struct {
+	decision, exercise, attempt string
+	from, to                    time.Time
 }
 
 // missedSince returns when the time began in which a delivery needs approval, or zero if it needs none.
@@ -41,8 +44,9 @@ func (m *model) decide(*modelPerson) {
 			if !d.received.Equal(run.Sent) {
 				continue
 			}
-			if p.deliveries[i].decision = decision; decision == "decline" {
-				p.declined = append(p.declined, declinedWork{d.exercise, d.attempt, m.missedSince(d), d.received})
+			if p.deliveries[i].decision = decision; decision != "accept" {
+				p.decided = append(p.decided, decidedWork{decision, d.exercise, d.attempt, m.missedSince(d), d.received})
+				slices.SortFunc(p.decided, func(a, b decidedWork) int { return a.to.Compare(b.to) })
 			}
 		}
 	}
@@ -57,6 +61,11 @@ func (m *model) expectedGrade(p *modelPerson, exercise string) (best float64) {
 	}
 	all = slices.DeleteFunc(all, func(d delivery) bool { return d.exercise != exercise })
 	for _, d := range all {
+		for _, w := range d.owner.decided {
+			if w.exercise == exercise && w.attempt == d.attempt && !d.received.Before(w.from) && !d.received.After(w.to) {
+				d.decision = cmp.Or(d.decision, w.decision)
+			}
+		}
 		hundredths := 100 * float64(d.points)
 		if slices.ContainsFunc(all, func(h delivery) bool { return h.hint && !h.received.After(d.received) }) {
 			hundredths = hundredths * 85 / 100
@@ -64,10 +73,7 @@ func (m *model) expectedGrade(p *modelPerson, exercise string) (best float64) {
 		if d.decision == "late" || m.missed(p, m.due, d.received) && d.decision != "accept" {
 			hundredths = hundredths * 35 / 100
 		}
-		declined := slices.ContainsFunc(d.owner.declined, func(w declinedWork) bool {
-			return w.exercise == exercise && w.attempt == d.attempt && !d.received.Before(w.from) && !d.received.After(w.to)
-		})
-		if d.decision == "accept" || d.decision == "late" || d.adds && !declined && m.missedSince(d).IsZero() {
+		if d.adds && d.decision != "decline" && (d.decision != "" || m.missedSince(d).IsZero()) {
 			best = max(best, math.Round(hundredths)/100)
 		}
 	}
@@ -110,7 +116,7 @@ func (m *model) changeAsConfirmed(page, form string, apply func()) {
 		m.happened["confirmed"]++
 	}
 	m.change(page, form, apply)
-	after := m.grade()
+	after, mayRise := m.grade(), strings.Contains(confirmation, "can add partial credit")
 	text := func(st *workshop.Standing) string {
 		if !st.Graded() {
 			return "no grade"
@@ -128,10 +134,17 @@ func (m *model) changeAsConfirmed(page, form string, apply func()) {
 			}
 			pending := func(r *workshop.Row) bool { return r.Cells[n].Pending && successor(r) == successor(was) }
 			if slices.ContainsFunc(before.Rows, pending) {
-				ExpectText(m.T, confirmation, "is not verified yet")
-			} else if got := text(successor(was).Cells[n]); got != want {
+				continue // the confirmation covers only verified work
+			}
+			if got := text(successor(was).Cells[n]); got != want && !(mayRise && isHigher(got, want)) {
 				m.T.Errorf("%s %s gave %s %s for %s, but the confirmation meant %s", page, form, was.Name, got, title, want)
 			}
 		}
 	}
+}
+
+func isHigher(grade, other string) bool {
+	a, err := strconv.ParseFloat(grade, 64)
+	b, _ := strconv.ParseFloat(other, 64) // no grade counts as 0
+	return err == nil && a >= b
 }

@@ -28,7 +28,7 @@ type (
 		deliveries     []delivery
 		attempts       []modelAttempt
 		erasedAttempts int
-		declined       []declinedWork
+		decided        []decidedWork
 	}
 	modelDevice struct {
 		*Client
@@ -58,18 +58,19 @@ type (
 	}
 )
 
-const modelSettings = "title=Course&partial=1&late=35&hint-cost=15&exam-minutes=6&exam-attempts=3&due="
+const modelSettings = "title=Course&partial=1&late=35&hint-cost=15&exam-minutes=20&exam-attempts=3&due="
 
 var modelItems = [...]string{ExerciseA, ExerciseB, ExamTask}
 
 func TestRandomTerm(t *testing.T) { randomTerms(t, 0, 1) }
 
 func TestRandomTerms_slow(t *testing.T) {
-	terms := 6
+	terms := 9
 	if os.Getenv("PROVE") != "" {
 		terms = 300
 	}
 	happened := randomTerms(t, 1, terms)
+	t.Log("events:", happened)
 	for _, event := range strings.Fields("start refused pause resume extend end reopen finish closing time " +
 		"accept late decline erase-attempts copy resend confirmed") {
 		if happened[event] == 0 {
@@ -91,13 +92,21 @@ func randomTerms(t *testing.T, from, to int) map[string]int {
 			actions := []func(*modelPerson){
 				m.work, m.work, m.work, m.work, m.work, m.work, m.join, m.join, m.toggleNetwork, m.changeDevice,
 				m.toggleOpen, m.moveDueDate, m.extend, m.merge, m.delete, m.undo, m.undo, m.importRoster, m.decide,
-				m.decide, m.work, m.work, m.startExam, m.startExam, m.finishExam, m.proctor, m.proctor, m.proctor, m.rarely,
+				m.decide, m.work, m.work, m.startExam, m.startExam, m.finishExam, m.proctor, m.proctor, m.proctor, m.erase,
+				m.join, m.changeDevice, m.startExam, m.finishExam, m.work, m.work,
 			}
 			for step := 1; step <= 400 && !t.Failed(); step++ {
-				actions[m.IntN(len(actions))](m.anyone())
+				p := m.anyone()
+				if !p.signedIn() { // most steps need someone who is
+					p = m.anyone()
+				}
+				actions[m.IntN(len(actions))](p)
 				m.deliver()
 				if m.IntN(60) == 0 {
 					m.Restart()
+				}
+				if step%130 == 0 {
+					m.copyWorkshop()
 				}
 				if step == 150 {
 					m.backUp()
@@ -234,10 +243,10 @@ func (m *model) changeDevice(p *modelPerson) {
 }
 
 func (m *model) toggleOpen(*modelPerson) {
-	if m.closed.IsZero() {
-		m.changeAsConfirmed("/closing", "", func() { m.closed = m.Now })
-	} else {
+	if !m.closed.IsZero() {
 		m.changeAsConfirmed("/closing", "open=1", func() { m.closed = time.Time{} })
+	} else if m.IntN(2) == 0 {
+		m.changeAsConfirmed("/closing", "", func() { m.closed = m.Now })
 	}
 }
 

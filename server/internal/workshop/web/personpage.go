@@ -107,7 +107,7 @@ func (c *call) mergePerson() error {
 }
 
 const combiningText = "The latest override replaces a grade, all hints and viewed solutions are charged, and only the " +
-	"earliest allowed exam attempts count."
+	"earliest allowed exam attempts count. Saved runs are then graded again, which can add partial credit."
 
 func (c *call) unmergePerson() error {
 	return c.saved(c.Store.Unmerge(c.ctx(), c.workshop, c.Param("learner")), c.personPath())
