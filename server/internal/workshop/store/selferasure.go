@@ -40,6 +40,8 @@ func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id 
 	})
 }
 
+const maxOwnChanges = 40
+
 var errNoRequest = workshop.Invalid("this person has no open erasure request. They may have withdrawn it")
 
 // RequestErasure records a learner's request for staff to decide on, or withdraws it. Repeating it changes nothing.
@@ -50,6 +52,12 @@ func (s *Store) RequestErasure(ctx context.Context, l *workshop.Learner, request
 		case requested != l.ErasureRequested.IsZero():
 			return "", nil
 		case requested:
+			// Each request and withdrawal is an entry in the history, which a learner must not be able to flood.
+			err := checkCount(tx, maxOwnChanges, workshop.Invalid("you have asked too often. Talk to your instructor"),
+				"SELECT count(*) FROM changes WHERE workshop = ? AND learner = ? AND who = ''", w.ID, l.ID)
+			if err != nil {
+				return "", err
+			}
 			return l.Name + " asked for their data to be erased", setErasureRequest(tx, l, s.micros())
 		}
 		return l.Name + " withdrew their erasure request", setErasureRequest(tx, l, 0)

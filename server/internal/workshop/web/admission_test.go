@@ -57,6 +57,15 @@ func TestErasureByRequest(t *testing.T) {
 	ExpectNoText(t, Dump(t, c.Store), ana.Learner, "Ana ")
 }
 
+func TestErasureRequestsAreLimited(t *testing.T) {
+	ana := NewCourse(t, "approve-erasure=1&task="+ExerciseA).NewClient().Join("Ana")
+	for range 21 {
+		ana.Do(303, "POST /my/delete", "")
+		ana.Do(303, "POST /my/withdraw-erasure", "")
+	}
+	ExpectText(t, ana.Do(422, "POST /my/delete", ""), "asked too often")
+}
+
 func TestAdmission(t *testing.T) {
 	c := NewCourse(t, "task="+ExerciseA)
 	c.Staff("/people/roster", twoPeople)
@@ -66,6 +75,7 @@ func TestAdmission(t *testing.T) {
 	ExpectText(t, refusedJoin(c, "name=Guest, Gus&new=1"), "Ask your instructor")
 	c.Staff("/people/"+guest.Learner+"/restore", "")
 	c.Staff("/people/admission", "roster-only=1")
+	ExpectText(t, c.Page("/wall"), "Only people on the")
 	c.Staff("/settings", "title=Course") // a request that omits the setting
 	ExpectText(t, refusedJoin(c, "name=Eve&new=1"), "Only people on the roster")
 	ExpectText(t, refusedJoin(c, "name=Bell Ana"), "Are you Ana Bell?")

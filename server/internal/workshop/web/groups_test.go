@@ -20,6 +20,7 @@ func TestGroupFiltersAndDates(t *testing.T) {
 	ana := c.NewClient().Join("Ana Bell")
 	c.Wait(5 * time.Hour)
 	ben := c.NewClient().Join("Ben Cole")
+	ExpectText(t, c.Page("/settings"), "Open now", "Close now")
 	ana.Do(422, examRoute, "{}")
 	ben.Do(200, examRoute, "{}")
 	for _, b := range []*Client{ana, ben} {
