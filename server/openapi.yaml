@@ -94,6 +94,11 @@ paths:
       operationId: handIn
       tags: [workshops]
       security: [{ session: [] }]
+      parameters:
+        - name: receipt
+          in: query
+          schema: { type: string }
+          description: The run's earlier receipt, if it was lost. An exam run whose attempt was lost too is then stored for staff to approve.
       requestBody:
         required: true
         description: A recording with the learner's assigned variant and seed. At most 4 MB.
@@ -232,6 +237,35 @@ paths:
             application/json: { schema: { $ref: "#/components/schemas/Standings" } }
         "404": { description: "There is no such attempt, or no exam.", $ref: "#/components/responses/Error" }
         "422": { description: "The exam is not open or is paused, or no attempts are left.", $ref: "#/components/responses/Error" }
+        default: { $ref: "#/components/responses/Error" }
+  /api/v1/class/receipts:
+    post:
+      summary: Find the uploads that the server has lost
+      description: >-
+        When the server stores new inputs, a submission, a draft or the end of an exam attempt, its response has an opaque
+        receipt in the `X-Quorumlab-Receipt` header. After a backup is restored, receipts show what to send again.
+      operationId: checkReceipts
+      tags: [workshops]
+      security: [{ session: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { type: object, properties: { receipts: { type: array, maxItems: 500, items: { type: string } } } }
+      responses:
+        "200":
+          description: The uploads of all other receipts are stored.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [lost, obsolete]
+                properties:
+                  lost: { type: array, items: { type: string }, description: Send these uploads again. }
+                  obsolete: { type: array, items: { type: string }, description: "Do not send these again. They were erased on purpose, or no longer apply." }
+        "401": { $ref: "#/components/responses/SignedOut" }
+        "410": { description: "The learner in the `X-Quorumlab-Learner` header does not exist.", $ref: "#/components/responses/Error" }
+        "422": { description: "The request is invalid.", $ref: "#/components/responses/Error" }
         default: { $ref: "#/components/responses/Error" }
   /api/v1/class/labs:
     get:

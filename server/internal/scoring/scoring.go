@@ -85,7 +85,7 @@ type Policy struct {
 func (p *Policy) MissedSince(received time.Time, attempt string) (since time.Time, why string) {
 	gaps, allowed := p.Attempts[attempt]
 	since = received
-	if !allowed && p.AttemptRequired {
+	if !allowed && (p.AttemptRequired || attempt != "") { // a restore can lose an attempt
 		since, why = time.UnixMicro(1), "not part of an allowed exam attempt"
 	}
 	for _, gap := range gaps {

@@ -6,7 +6,7 @@
 
 import { type Attempt, type ExamProgress, type ExerciseProgress, isObject, merge, nothing, type Prediction, type Progress, withAttempt } from "./progress.ts";
 import { fill, take } from "./progressfile.ts";
-import { makeRoom } from "./runs/store.ts";
+import { dropCopy, makeRoom } from "./runs/store.ts";
 
 const PREFIX = "quorumlab.";
 const PROGRESS = "progress";
@@ -23,13 +23,24 @@ export function read(name: string): string | null {
   }
 }
 
-/** write keeps a text; where the browser refuses, for the life of the page. */
+/** Stores a text, in place of copies of sent work if necessary. If the browser refuses, it lasts as long as the page. */
 export function write(name: string, text: string): void {
+  while (!writeIfRoom(name, text)) {
+    if (!free(dropCopy)) {
+      memory.set(name, text);
+      return;
+    }
+  }
+}
+
+/** Stores a text without giving up anything else, and reports whether it could. */
+export function writeIfRoom(name: string, text: string): boolean {
   try {
     localStorage.setItem(PREFIX + name, text);
     memory.delete(name);
+    return true;
   } catch {
-    memory.set(name, text);
+    return false;
   }
 }
 
@@ -38,10 +49,10 @@ export function readJson<T>(name: string): T | null {
   return parse(read(name)) as T | null;
 }
 
-/** Like write, but gives up the oldest saved runs if storage is full. */
+/** Like write, but also gives up the oldest saved runs, which can be played again. */
 export function writeImportant(name: string, text: string): void {
   write(name, text);
-  while (memory.has(name) && forgetOldestRun()) {
+  while (memory.has(name) && free(makeRoom)) {
     write(name, text);
   }
 }
@@ -102,10 +113,10 @@ export function writeProgress(progress: Progress): void {
   writeImportant(PROGRESS, JSON.stringify(fill(progress, parse(read(PROGRESS)))));
 }
 
-/** Where the store is full, progress is worth more than a run that can be played again. */
-function forgetOldestRun(): boolean {
+/** Reports whether something was removed. A browser can refuse all access to its storage. */
+function free(removeOne: (shelf: Storage) => boolean): boolean {
   try {
-    return makeRoom(localStorage);
+    return removeOne(localStorage);
   } catch {
     return false;
   }

@@ -104,7 +104,7 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 // and the record of hints stay, so no grade changes.
 func (s *Store) FreeSpace(ctx context.Context, w *workshop.Workshop, id string) error {
 	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
-		return "Erased the unfinished and rejected runs of " + l.Name, execAll(tx, []string{
+		return erasedRunsOf + l.Name, execAll(tx, []string{
 			"DELETE FROM inputs WHERE work IN (SELECT id FROM works WHERE learner IN " + personEntries + ")",
 			"DELETE FROM works WHERE learner IN " + personEntries,
 			"DELETE FROM submissions WHERE state = 'refused' AND learner IN " + personEntries,

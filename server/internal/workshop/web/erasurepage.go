@@ -31,6 +31,7 @@ func (c *call) eraseMyData() error {
 			Text: "You can keep working, and withdraw the request, until staff approve it. " + describeErasure(l),
 		})
 	case c.wantsConfirmation():
+		c.Request().PostForm.Set("erases", l.EntryID()) // tells the page to delete its copies of sent work
 		return c.confirm(question{
 			Title: "Erase your data permanently?", Yes: "Erase permanently", Cancel: page, Text: describeErasure(l),
 		})

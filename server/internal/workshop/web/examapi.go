@@ -68,7 +68,9 @@ func (c *call) startOrFinishExam() error {
 	switch {
 	case err != nil:
 	case request.Finish != "":
-		err = c.Store.FinishExam(c.ctx(), c.who.Learner, request.Finish, request.Reopenings)
+		if err = c.Store.FinishExam(c.ctx(), c.who.Learner, request.Finish, request.Reopenings); err == nil {
+			c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptExamEnd, ID: request.Finish})
+		}
 	case !w.HasExam():
 		err = errNotAssigned
 	default:

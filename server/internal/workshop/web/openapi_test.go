@@ -177,6 +177,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		exam     = "POST /api/v1/class/exam"
 		solution = "POST /api/v1/class/solutions/kill-the-leader"
 		draft    = "/api/v1/class/drafts/a-runbook"
+		receipts = "POST /api/v1/class/receipts"
 		broken   = "{broken}"
 	)
 	long := strings.Repeat(" ", recording.MaxBytes+1)
@@ -244,6 +245,10 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"", "GET /class/w/{id}/grades.json", "", 303, ""},
 		{"Bob", exam, "{}", 200, "UPDATE workshops SET exam_attempts = 1"},
 		{"Bob", exam, `{"finish":"none"}`, 404, ""},
+		{"Bob", receipts, `{"receipts":["submission none 0 0 1 \"\""]}`, 200, ""},
+		{"Bob", receipts, `{"receipts":7}`, 422, ""},
+		{"", receipts, "{}", 401, ""},
+		{"erased", receipts, "{}", 410, ""},
 		{"Bob", solution, "{}", 200, ""},
 		{"Bob", "GET " + draft, "", 200, ""},
 		{"Bob", "POST " + draft, `{"text":"x"}`, 200, ""},
@@ -261,6 +266,8 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		switch ask.who {
 		case "text":
 			headers = []string{"Content-Type", "text/plain"}
+		case "erased":
+			headers = []string{"X-Quorumlab-Learner", "erased"}
 		case "other site":
 			headers = []string{"Sec-Fetch-Site", "cross-site"}
 		}

@@ -78,6 +78,7 @@ var access = []struct{ route, body, comes string }{
 	{"POST /api/v1/class/work/kill-the-leader", "{news}", "401 done 404 404 401 401 401 401"},
 	{"POST /api/v1/class/runs/kill-the-leader", "{recording}", "401 done 422 422 401 401 401 401"},
 	{"POST /api/v1/class/scripts/a-runbook", `{"script":"good"}`, "401 done done done 401 401 401 401"},
+	{"POST /api/v1/class/receipts", "{}", "401 page page page 401 401 401 401"},
 	{"GET /api/v1/class/runs", "", "401 page page page 401 401 401 401"},
 	{"GET /class/w/{id}/exam", "", staffRead},
 	{"POST /class/w/{id}/exam/attempts", "change=pause", staffChange},

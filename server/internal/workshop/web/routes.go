@@ -134,6 +134,7 @@ var routes = []route{
 	{"POST", "/api/v1/class/drafts/:exercise", workshop.RoleLearner, (*call).saveDraft},
 	{"POST", "/api/v1/class/exam", workshop.RoleLearner, (*call).startOrFinishExam},
 	{"GET", "/api/v1/class/runs", workshop.RoleLearner, (*call).getStatus},
+	{"POST", "/api/v1/class/receipts", workshop.RoleAnybody, (*call).checkReceipts},
 	{"GET", "/api/v1/class/labs", workshop.RoleAnybody, (*call).listLabs},
 }
 

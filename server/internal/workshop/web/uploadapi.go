@@ -66,6 +66,10 @@ func (c *call) appendInputs() error {
 			_, attempt = e.AssignedRun(begun, c.who.Learner, attempts)
 		}
 		have, err = c.Store.AppendInputs(c.ctx(), c.who.Learner.EntryID(), e.ID, c.session.Device, attempt.ID, &news)
+		var last recording.Input
+		if n := len(news.Inputs); err == nil && n > 0 && json.Unmarshal(news.Inputs[n-1], &last) == nil {
+			c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptInputs, ID: news.Run, Count: news.From + n, Mark: int64(last.Tick)})
+		}
 		return err
 	})
 	for code, conflict := range map[string]error{"device": workshop.ErrDevice, "diverged": workshop.ErrDiverged, "gap": workshop.ErrGap} {
@@ -92,6 +96,10 @@ func (c *call) submitRun() error {
 	attempts, err := c.attemptsFor(e)
 	if err != nil {
 		return err
+	}
+	// A restore may have lost the attempt that gave the run its seed. The run then counts only if staff accept it.
+	if r, ok := workshop.ParseReceipt(c.QueryParam("receipt")); ok && r.Attempt != "" {
+		attempts = append(attempts, workshop.ExamAttempt{ID: r.Attempt})
 	}
 	return c.withBody(func(body []byte) error {
 		rec, err := saved.Recording(bytes.NewReader(body))
@@ -143,6 +151,7 @@ func (c *call) submit(run *workshop.Upload, err error) error {
 		return err
 	}
 	c.Judging.Wake()
+	c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptSubmission, ID: one.ID, Attempt: run.Attempt})
 	if one.State == workshop.StateFailed {
 		one.State = workshop.StateWaiting // for staff to retry it
 	}
@@ -170,5 +179,6 @@ func (c *call) saveDraft() error {
 	if err := c.Store.SaveDraft(c.ctx(), c.who.Learner.EntryID(), e.ID, request.Text, edited); err != nil {
 		return err
 	}
+	c.issueReceipt(workshop.DraftReceipt(e.ID, request.Text, edited))
 	return c.JSON(http.StatusOK, map[string]bool{"saved": true})
 }

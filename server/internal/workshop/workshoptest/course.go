@@ -117,6 +117,7 @@ func (c *Course) ExpectTotal(want float64) {
 type Client struct {
 	*Course
 	Cookie, Learner, Link, Refresh, Referer string
+	Receipt                                 string // of the latest response
 }
 
 // NewClient returns a browser that is not signed in.
@@ -131,6 +132,7 @@ func (b *Client) Send(route, body string) (int, string) {
 	for _, cookie := range w.Result().Cookies() {
 		b.Cookie = cookie.Value
 	}
+	b.Receipt = w.Header().Get("X-Quorumlab-Receipt")
 	return w.Code, cmp.Or(w.Header().Get("Location"), w.Body.String())
 }
 

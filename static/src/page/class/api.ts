@@ -12,6 +12,8 @@ export interface Reply<T> {
   readonly body: T | null;
   /** The server's own error. An error page from a proxy has none. */
   readonly error: { message: string; code: string; definite: boolean; unassigned?: boolean } | null;
+  /** Identifies what the server has stored. See copies.ts. */
+  readonly receipt?: string | undefined;
 }
 
 /** Sends a GET, or a POST if there is a body. It never rejects. */
@@ -26,6 +28,7 @@ export async function request<T>(path: string, body?: unknown, learner = member(
     status: response?.status ?? 0,
     body: response?.ok ? json : null,
     error: !response?.ok && typeof json?.definite === "boolean" ? json : null,
+    receipt: response?.headers.get("X-Quorumlab-Receipt") ?? undefined,
   };
 }
 

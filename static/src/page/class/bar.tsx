@@ -10,6 +10,7 @@ import { member, setMember } from "./member.ts";
 import { followWorkshopOrder, itemsOnPage } from "./navigation.ts";
 import { observed } from "./observed.ts";
 import { discard, hasVolatileWork, isRefused, retryAll, startOutbox, type Waiting, waiting } from "./outbox.ts";
+import { resendLostWork, unknownMember, watchForLostWork } from "./resend.ts";
 import { connection, itemOf, listUrl, refreshStatus, status, watchStatus } from "./status.ts";
 
 export function showBar(): void {
@@ -18,6 +19,7 @@ export function showBar(): void {
     return;
   }
   watchStatus();
+  watchForLostWork();
   followWorkshopOrder();
   // On staff pages, a learner's name would look like the signed-in account.
   const asStaff = presentationPath() !== "" || new URLSearchParams(location.search).has("workshop");
@@ -33,6 +35,9 @@ export function showBar(): void {
 type State = keyof typeof strings.workStates;
 
 function stateOf(uploads: readonly Waiting[]): State {
+  if (unknownMember.value) {
+    return "unknown";
+  }
   if (connection.value === "signed out") {
     return "signedOut";
   }
@@ -42,6 +47,12 @@ function stateOf(uploads: readonly Waiting[]): State {
   }
   const states = itemsOnPage().map(({ state }) => state);
   return (["verifying", "review", "saved", "verified"] as const).find((state) => states.includes(state)) ?? "saved";
+}
+
+async function sync(): Promise<void> {
+  await resendLostWork();
+  await retryAll();
+  await refreshStatus();
 }
 
 function Bar() {
@@ -57,7 +68,7 @@ function Bar() {
   };
   return (
     <>
-      {state !== "signedOut" && <Help />}
+      {state !== "signedOut" && state !== "unknown" && <Help />}
       <a class="workshop-link" href={at(listUrl())} title={workshop}>
         {strings.workshopList} <span>{name}</span>
       </a>
@@ -86,7 +97,7 @@ function Bar() {
           <button type="submit" class="button is-main">
             {strings.workClose}
           </button>
-          <button type="button" class="button" onClick={() => void retryAll().then(() => refreshStatus())}>
+          <button type="button" class="button" onClick={() => void sync()}>
             {strings.workRetry}
           </button>
           {connection.value !== "connected" && (

@@ -8,6 +8,7 @@ import type { Recording } from "../../core/recording.ts";
 import { isVolatile, names, read, readJson, remove, writeImportant } from "../storage.ts";
 import { strings } from "../strings.ts";
 import { type Reply, randomId } from "./api.ts";
+import { keepCopy } from "./copies.ts";
 import { member, OLD_QUEUE, OUTBOX, oldQueueOwner } from "./member.ts";
 import { itemOf, refreshStatus } from "./status.ts";
 import { deliver, type Payload, type Upload } from "./upload.ts";
@@ -105,7 +106,8 @@ async function sendAll(): Promise<void> {
 async function send(id: string): Promise<void> {
   const text = read(OUTBOX + id);
   const upload = readJson<Upload>(OUTBOX + id);
-  const problem = upload && problemOf(await deliver(upload));
+  const reply = upload && (await deliver(upload));
+  const problem = reply && problemOf(reply);
   if (problem) {
     problems.set(id, problem);
     paused.add(id);
@@ -124,6 +126,9 @@ async function send(id: string): Promise<void> {
   problems.delete(id);
   if (read(OUTBOX + id) === text) {
     remove(OUTBOX + id);
+  }
+  if (upload && reply?.receipt) {
+    keepCopy(upload, reply.receipt);
   }
 }
 

@@ -15,6 +15,8 @@ export interface RunUpdate {
   readonly hints: number;
   /** This device takes the run over from another. */
   readonly take: boolean;
+  /** Another device has continued the run instead. Only set in a copy that is sent again. */
+  readonly superseded?: boolean;
 }
 
 /** Each kind is named after its API path. */
@@ -31,6 +33,8 @@ export type Upload = Payload & {
   /** The workshop item. */
   readonly key: string;
   readonly queued: number;
+  /** Set if the server has confirmed this upload before. */
+  readonly receipt?: string;
 };
 
 /** Where the server stores each run that this page has uploaded, by upload ID. */
@@ -47,6 +51,11 @@ export function deliver(upload: Upload): Promise<Reply<unknown>> {
       const age = Math.max(0, Math.floor((Date.now() - body.edited) / 1000));
       return request(`drafts/${key}`, { text: body.text, age }, learner);
     }
+    case "runs": {
+      // The receipt names the run's exam attempt, which the server may have lost too.
+      const query = upload.receipt ? `?receipt=${encodeURIComponent(upload.receipt)}` : "";
+      return request(`runs/${key}${query}`, body, learner);
+    }
     default:
       return request(kind === "exam" ? kind : `${kind}/${key}`, body, learner);
   }
@@ -57,7 +66,7 @@ async function deliverRun({ id, key, learner }: Upload, update: RunUpdate): Prom
   const { recording, passed, steps, hints } = update;
   const { inputs, ticks } = recording;
   const take = update.take && !stored.has(id);
-  let target = stored.get(id) ?? { run: update.run, have: update.have, superseded: false };
+  let target = stored.get(id) ?? { run: update.run, have: update.have, superseded: update.superseded === true };
   for (let tries = 1; ; tries++) {
     const { run, have: from, superseded } = target;
     const begun = { ...recording, inputs: [], ticks: 0 };

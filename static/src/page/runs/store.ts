@@ -4,7 +4,8 @@
  * of its own, so two tabs never write over each other's run.
  *
  * A browser holds some five million characters for a site. When they are full
- * the run that was left longest ago goes first; nothing else is ever given up.
+ * copies of sent workshop work go first, then the run that was left longest ago;
+ * nothing else is ever given up.
  */
 
 import { checkRecording, parseRecording, type Recording } from "../../core/recording.ts";
@@ -39,6 +40,8 @@ const PREFIX = "quorumlab.";
 const RUNS = `${PREFIX}run.`;
 /** The first release kept recordings alone, the last of a place. */
 const RECORDINGS = `${PREFIX}recording.`;
+/** Starts the names, after PREFIX, of the copies of work that a workshop server has confirmed. */
+export const COPIES = "class.sent.";
 /** More than this of one place are of tabs long closed. */
 const MAX_OF_A_PLACE = 3;
 
@@ -102,8 +105,21 @@ export function keep(shelf: Shelf, place: string, name: string, text: string): b
   }
 }
 
-/** makeRoom lets the run go that was left longest ago, but for one; false if there is none. */
+/** Removes the largest copy of sent work. Returns false if there is none. */
+export function dropCopy(shelf: Shelf): boolean {
+  const sizeOf = (name: string): number => shelf.getItem(name)?.length ?? 0;
+  const [copy] = names(shelf, PREFIX + COPIES).sort((a, b) => sizeOf(b) - sizeOf(a));
+  if (copy !== undefined) {
+    shelf.removeItem(copy);
+  }
+  return copy !== undefined;
+}
+
+/** Removes a copy of sent work, or else the run that was left longest ago, except one. Returns false if there is none. */
 export function makeRoom(shelf: Shelf, but = ""): boolean {
+  if (dropCopy(shelf)) {
+    return true;
+  }
   const [oldest] = names(shelf, PREFIX)
     .filter((name) => name !== but && (name.startsWith(RUNS) || name.startsWith(RECORDINGS)) && shelf.getItem(name) !== "")
     .map((name) => ({ name, saved: savedAt(shelf, name) }))

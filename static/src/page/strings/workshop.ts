@@ -20,6 +20,7 @@ export const workshop = {
     verified: "Verified",
     review: "Needs approval",
     signedOut: "Signed out",
+    unknown: "Not in the workshop",
   },
   workStateTexts: {
     saved: "The server has all your workshop work from this browser.",
@@ -30,6 +31,9 @@ export const workshop = {
     verified: "The server has saved and verified your work.",
     review: "Some work missed a deadline. It is saved, and counts if staff accept it.",
     signedOut,
+    unknown:
+      "The server has no record of you or your work. Your data was erased, or the server was restored from a backup " +
+      "made before you joined. Tell your instructor, and join again.",
   },
   workClose: "Close",
   workRetry: "Sync now",

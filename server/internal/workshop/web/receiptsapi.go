@@ -1,0 +1,61 @@
+package web
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/workshop"
+)
+
+const receiptHeader = "X-Quorumlab-Receipt"
+
+// issueReceipt confirms an upload. Call it after the commit.
+func (c *call) issueReceipt(r workshop.Receipt) {
+	r.Issued = c.Store.Now()
+	c.Response().Header().Set(receiptHeader, r.String())
+}
+
+// checkReceipts tells a browser which of its confirmed uploads the server no longer has.
+func (c *call) checkReceipts() error {
+	c.markRoutine()
+	if c.who.Learner == nil {
+		return c.explainSignedOut()
+	}
+	var request struct{ Receipts []string }
+	if err := c.readJSON(&request); err != nil {
+		return err
+	} else if len(request.Receipts) > workshop.MaxReceipts {
+		return workshop.Invalid("send at most %d receipts", workshop.MaxReceipts)
+	}
+	var texts []string
+	var receipts []workshop.Receipt
+	for _, text := range request.Receipts {
+		if r, ok := workshop.ParseReceipt(text); ok { // a newer server may have issued the others
+			texts, receipts = append(texts, text), append(receipts, r)
+		}
+	}
+	fates, err := c.Store.Fates(c.ctx(), c.who.Learner, receipts)
+	if err != nil {
+		return err
+	}
+	byFate := map[workshop.Fate][]string{workshop.FateLost: {}, workshop.FateObsolete: {}}
+	for i, fate := range fates {
+		byFate[fate] = append(byFate[fate], texts[i])
+	}
+	return c.JSON(http.StatusOK, view{"lost": byFate[workshop.FateLost], "obsolete": byFate[workshop.FateObsolete]})
+}
+
+// explainSignedOut distinguishes a lost session, which a personal link replaces, from a person who does not exist.
+func (c *call) explainSignedOut() error {
+	if id := c.Request().Header.Get(learnerHeader); id != "" {
+		if _, err := c.Store.Person(c.ctx(), id); errors.Is(err, workshop.ErrNone) {
+			return c.JSON(http.StatusGone,
+				view{"code": "unknown-learner", "message": "The server has no record of you.", "definite": true})
+		} else if err != nil {
+			return err
+		}
+	}
+	return echo.NewHTTPError(http.StatusUnauthorized, "You are not signed in to this workshop.")
+}
