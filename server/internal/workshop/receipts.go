@@ -15,7 +15,7 @@ const (
 	ReceiptInputs     = "inputs"     // ID is the run, which has Count inputs. Mark is the tick of the last one.
 	ReceiptDraft      = "draft"      // ID is the runbook. Mark is the time of the edit, in microseconds.
 	ReceiptLesson     = "lesson"     // ID is the item's key. Count is 1 if the lesson was read.
-	ReceiptExamEnd    = "exam"       // ID is the attempt
+	ReceiptExamEnd    = "exam"       // ID is the attempt, which staff had reopened Count times
 )
 
 // Receipt identifies an upload that the server has confirmed. A browser presents it later, to learn whether the

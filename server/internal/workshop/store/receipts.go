@@ -16,14 +16,14 @@ const erasedRunsOf = "Erased the unfinished and rejected runs of "
 
 // holding is a row that a receipt can refer to.
 type holding struct {
-	count int       // inputs of a run; 1 for a lesson that was read, or an attempt that has ended
+	count int       // inputs of a run; 1 for a lesson that was read
 	at    time.Time // of the last input or edit
 }
 
 // holdings is what the database has of one person, by the kind and ID of a receipt.
 type holdings map[[2]string]holding
 
-// loadHoldings takes one query however many receipts there are, because every open page asks regularly.
+// loadHoldings takes one query, however many receipts there are, because every open page asks regularly.
 func (s *Store) loadHoldings(ctx context.Context, l *workshop.Learner) (holdings, error) {
 	all := holdings{}
 	err := s.each(ctx, func(scan scanFunc) error {
@@ -41,9 +41,7 @@ func (s *Store) loadHoldings(ctx context.Context, l *workshop.Learner) (holdings
 	}, `SELECT 'inputs', id, inputs, typed FROM works WHERE learner IN `+personEntries+`
 		UNION ALL SELECT 'submission', id, 0, 0 FROM submissions WHERE learner IN `+personEntries+`
 		UNION ALL SELECT CASE WHEN item LIKE 'lesson:%' THEN 'lesson' ELSE 'draft' END, item,
-			CASE WHEN body = ?2 THEN 1 ELSE 0 END, saved FROM drafts WHERE learner IN `+personEntries+`
-		UNION ALL SELECT 'exam', id, CASE WHEN finished > 0 THEN 1 ELSE 0 END, 0 FROM exam_attempts
-			WHERE learner IN `+personEntries, l.ID, workshop.LessonRead)
+			CASE WHEN body = ?2 THEN 1 ELSE 0 END, saved FROM drafts WHERE learner IN `+personEntries, l.ID, workshop.LessonRead)
 	return all, err
 }
 
@@ -56,14 +54,16 @@ func (s *Store) Fates(ctx context.Context, l *workshop.Learner, receipts []works
 	}
 	fates := make([]workshop.Fate, len(receipts))
 	for i, r := range receipts {
-		if fates[i], err = s.fateOf(ctx, held, r); err != nil {
+		if fates[i], err = s.fateOf(ctx, l, held, r); err != nil {
 			return nil, err
 		}
 	}
 	return fates, s.excludeErased(ctx, l, receipts, fates)
 }
 
-func (s *Store) fateOf(ctx context.Context, held holdings, r workshop.Receipt) (fate workshop.Fate, err error) {
+func (s *Store) fateOf(
+	ctx context.Context, l *workshop.Learner, held holdings, r workshop.Receipt,
+) (fate workshop.Fate, err error) {
 	row, found := held[[2]string{r.Kind, r.ID}]
 	stored := true
 	switch r.Kind {
@@ -79,10 +79,12 @@ func (s *Store) fateOf(ctx context.Context, held holdings, r workshop.Receipt) (
 			stored, err = s.hasInput(ctx, r)
 		}
 	case workshop.ReceiptExamEnd:
-		if !found {
-			return workshop.FateObsolete, nil
+		attempts, err := s.ExamAttempts(ctx, l)
+		i := slices.IndexFunc(attempts, func(a workshop.ExamAttempt) bool { return a.ID == r.ID })
+		if err != nil || i < 0 || attempts[i].Reopenings() > r.Count {
+			return workshop.FateObsolete, err
 		}
-		stored = row.count > 0
+		stored = !attempts[i].Cutoff.IsZero() && attempts[i].Reason != workshop.Paused
 	}
 	if !stored {
 		fate = workshop.FateLost

@@ -69,7 +69,7 @@ func (c *call) startOrFinishExam() error {
 	case err != nil:
 	case request.Finish != "":
 		if err = c.Store.FinishExam(c.ctx(), c.who.Learner, request.Finish, request.Reopenings); err == nil {
-			c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptExamEnd, ID: request.Finish})
+			c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptExamEnd, ID: request.Finish, Count: *cmp.Or(request.Reopenings, new(0))})
 		}
 	case !w.HasExam():
 		err = errNotAssigned

@@ -159,3 +159,18 @@ func TestARunOfALostExamAttemptNeedsApproval(t *testing.T) {
 	c.Staff("/review", "decision=accept&run="+strings.Fields(run.receipt)[1])
 	c.ExpectTotal(FullMarks)
 }
+
+func TestTheEndOfAnAttemptWithPausesAndReopenings(t *testing.T) {
+	c := NewCourse(t, "task="+ExamTask)
+	ana := c.NewClient().Join("Ana")
+	finish := startExam(t, ana)
+	c.Staff("/exam/attempts", "change=pause")
+	restore := Snapshot(t, c.Store)
+	end := confirm(ana)("POST /api/v1/class/exam", finish)
+	restore()
+	expectFate(t, "lost", end)
+	end.resend()
+	expectFate(t, "stored", end)
+	c.Staff("/exam/attempts", "change=reopen&person="+ana.Learner)
+	expectFate(t, "obsolete", end) // sending it again would end the reopened attempt
+}
