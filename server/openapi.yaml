@@ -625,6 +625,7 @@ components:
                 elapsedMs: { type: integer }
                 leftMs: { type: integer, description: "Constant during a pause, and zero or negative once it has ended." }
                 stopped: { enum: ["", paused, time, learner, staff, closing], description: "Why its clock stopped, if it has." }
+                overLimit: { type: boolean, description: "It is beyond the allowed attempts, so its work needs approval." }
                 reopenings: { type: integer, description: How often staff have reopened it. }
                 opened: { type: array, items: { type: string }, description: The tasks that have saved work. }
       example: { workshop: "etcd for operators", name: Ada, exercises: { kill-the-leader: passed, put-and-get: none }, hints: true, solutions: false }

@@ -88,7 +88,7 @@ func headless(text string, tries []rune) (*table, error) {
 		t.columns = map[string]int{LastName: 0, FirstName: 1}
 		t.note(first, "there is no header, so the names were read as “Last, First”")
 	default:
-		t.note(first, "there is no header, so the names were taken to begin here")
+		t.note(first, "there is no header, so the names start on this line")
 		t.namesAndAddresses()
 	}
 	return t, nil

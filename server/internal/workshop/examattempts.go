@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"slices"
 	"time"
 
 	"quorumlab/server/internal/scoring"
@@ -41,7 +42,7 @@ type Stop struct {
 	Reason  StopReason `json:"reason"`
 }
 
-// Break is a stop after which staff resumed or reopened the attempt.
+// Break is an earlier stop: a pause that is over, or an end after which staff reopened the attempt.
 type Break struct {
 	Stop
 	Resumed time.Time `json:"resumed"`
@@ -99,12 +100,15 @@ func (a ExamAttempt) Reopenings() (n int) {
 	return n
 }
 
-// StopAt stops a running attempt. One that is paused only gets the new reason.
+// StopAt stops an attempt that is in progress. Ending a paused one keeps the pause on record, and its cutoff.
 func (a *ExamAttempt) StopAt(at time.Time, reason StopReason) {
-	if a.Reason = reason; !a.Stopped.IsZero() {
+	if a.Reason == Paused {
+		at = latest(at, a.Stopped)
+		a.Shift, a.Breaks = a.Shift+at.Sub(a.Stopped), append(slices.Clone(a.Breaks), Break{a.Stop, at})
+		a.Stopped, a.Reason = at, reason
 		return
 	}
-	a.Stopped, a.Cutoff = at, at.Add(examLatency)
+	a.Stop = Stop{at, at.Add(examLatency), reason}
 	if reason == EndedByLearner || reason == EndedByClosing {
 		a.Cutoff = at
 	}
@@ -132,7 +136,7 @@ func (w *Workshop) AttemptAt(now, notBefore time.Time, l *Learner, a ExamAttempt
 	dates, finished, end := w.ExamWindow(l), a.Cutoff, w.AttemptEnd(l, a)
 	switch {
 	case a.Reason == Paused && dates.Closed(now):
-		a.Reason = EndedByClosing
+		a.StopAt(latest(dates.Closes, notBefore), EndedByClosing)
 	case a.ID == "" || a.Reason != "" || finished.IsZero() && now.Before(end):
 	case end.Equal(finished):
 		a.StopAt(end, EndedByLearner)

@@ -9,22 +9,24 @@ type ExamClock struct {
 	Ends      time.Time     // of a running attempt
 	Expires   time.Time     // when a running attempt's time is up; later than Ends if it is cut short
 	Unused    time.Duration // of a stopped attempt
+	Excess    bool          // it is beyond the limit, after a merge or a change of the limit, so its work needs approval
 	CutShort  bool          // the exam closes before the attempt's time is up
 	LateAfter time.Time     // the due date, if it is before the attempt's end and late work loses points
 }
 
-// ClockOf summarizes a result of [Workshop.CurrentAttempt].
-func (w *Workshop) ClockOf(l *Learner, a ExamAttempt) ExamClock {
+// ClockOf summarizes a person's latest attempt as it is at a time.
+func (w *Workshop) ClockOf(now time.Time, l *Learner, attempts ExamAttempts) ExamClock {
+	a, excess := w.CurrentAttempt(now, l, attempts), len(attempts) > w.AttemptLimit(l)
 	switch {
 	case a.ID == "":
 		return ExamClock{State: "none"}
 	case a.Reason == Paused:
-		return ExamClock{State: "paused", Reason: a.Reason, Unused: a.Unused(l)}
+		return ExamClock{State: "paused", Reason: a.Reason, Unused: a.Unused(l), Excess: excess}
 	case a.Reason != "":
-		return ExamClock{State: "ended", Reason: a.Reason, Unused: a.Unused(l)}
+		return ExamClock{State: "ended", Reason: a.Reason, Unused: a.Unused(l), Excess: excess}
 	}
 	end := w.AttemptEnd(l, a)
-	clock := ExamClock{State: "running", Ends: end.UTC(), Expires: a.Expires(l).UTC(), CutShort: end.Before(a.Expires(l))}
+	clock := ExamClock{State: "running", Ends: end.UTC(), Expires: a.Expires(l).UTC(), CutShort: end.Before(a.Expires(l)), Excess: excess}
 	if dates := w.ExamWindow(l); dates.Late(end) && w.Late < 100 {
 		clock.LateAfter = dates.Due.UTC()
 	}

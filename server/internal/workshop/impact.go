@@ -1,5 +1,7 @@
 package workshop
 
+import "slices"
+
 // PersonState is what a change by staff can affect for one person.
 type PersonState struct {
 	*Learner
@@ -26,36 +28,68 @@ type AttemptChange struct {
 	Before, After ExamClock
 }
 
-// Compare lists the differences for each person in before. Someone who is merged is compared with the combined person.
+// Compare lists the differences for each person. A roster name is compared with itself, even if its work has moved, and
+// someone who is merged with the combined person.
 func Compare(tasks []string, before, after []PersonState) *Impact {
-	impact, later := &Impact{}, map[string]PersonState{}
+	byEntry, byKey := map[string]PersonState{}, map[string]PersonState{}
 	for _, state := range after {
 		for _, id := range state.EntryIDs() {
-			later[id] = state
+			byEntry[id] = state
+		}
+		if state.OnRoster() {
+			byKey[state.Key] = state
 		}
 	}
+	impact, compared := &Impact{}, map[string]bool{}
 	for _, was := range before {
-		now, present := later[was.ID]
-		if !present {
-			continue
+		now, present := byEntry[was.ID]
+		if holder, found := byKey[was.Key]; found && now.Learner != nil && now.Key != was.Key && holder.Seen.IsZero() {
+			now = holder
 		}
-		if was.Clock != now.Clock {
-			impact.Attempts = append(impact.Attempts, AttemptChange{was.Name, was.Clock, now.Clock})
+		if present {
+			compared[now.ID] = true
+			impact.add(tasks, was, now)
 		}
-		for _, task := range tasks {
-			a, b := was.result(task), now.result(task)
-			if a.Points != b.Points || a.Graded() != b.Graded() {
-				impact.Grades = append(impact.Grades, GradeChange{was.Name, task, a, b})
-			}
-			impact.Pending += bit(a.Pending || a.Waiting > 0)
+	}
+	for _, now := range after {
+		if !compared[now.ID] {
+			impact.add(tasks, PersonState{Learner: now.Learner, Clock: ExamClock{State: "none"}}, now)
 		}
 	}
 	return impact
 }
 
-func (o PersonState) result(task string) *Standing {
-	if st := o.Results[task]; st != nil {
+func (impact *Impact) add(tasks []string, was, now PersonState) {
+	if was.Clock != now.Clock {
+		impact.Attempts = append(impact.Attempts, AttemptChange{was.Name, was.Clock, now.Clock})
+	}
+	for _, task := range tasks {
+		a, b := was.result(task), now.result(task)
+		if a.Points != b.Points || a.Graded() != b.Graded() {
+			impact.Grades = append(impact.Grades, GradeChange{was.Name, task, a, b})
+		}
+		impact.Pending += bit(a.Pending || a.Waiting > 0)
+	}
+}
+
+func (p PersonState) result(task string) *Standing {
+	if st := p.Results[task]; st != nil {
 		return st
 	}
 	return &Standing{}
+}
+
+// Any reports whether the change affects a grade or an attempt in progress.
+func (impact *Impact) Any() bool {
+	return len(impact.Grades) > 0 || slices.ContainsFunc(impact.Attempts, func(c AttemptChange) bool { return c.Before.InProgress() })
+}
+
+// Harms reports whether the change lowers a grade, or shortens or voids an attempt in progress.
+func (impact *Impact) Harms() bool {
+	return slices.ContainsFunc(impact.Grades, func(c GradeChange) bool { return c.After.Points < c.Before.Points }) ||
+		slices.ContainsFunc(impact.Attempts, func(c AttemptChange) bool {
+			was, now := c.Before, c.After
+			return was.InProgress() &&
+				(now.State != was.State || now.Ends.Before(was.Ends) || now.Unused < was.Unused || now.Excess && !was.Excess)
+		})
 }

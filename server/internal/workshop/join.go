@@ -17,6 +17,8 @@ var (
 	ErrRemoved     = InField("name", Invalid("someone with this name was removed from the workshop. Ask your instructor"))
 	ErrNotOnRoster = InField("name", Invalid("only people on the roster can join this workshop, and this name is not on it. "+
 		"Enter your name as it is on the roster, use your personal link, or ask your instructor"))
+	ErrAddressRequired = InField("identifier", Invalid("only people on the roster can join this workshop. "+
+		"Enter your email address as your instructor has it, or ask your instructor"))
 	ErrAddress = InField("identifier", Invalid("the roster lists some people only by email address. "+
 		"Enter your address as your instructor has it"))
 )
@@ -68,6 +70,8 @@ func (r JoinRequest) Match(w *Workshop, candidates []*Learner) (*Learner, error)
 		return nil, ErrRemoved
 	case len(similar) > 0 && !r.SomeoneElse:
 		return nil, SimilarNameError(similar[max(0, slices.IndexFunc(similar, unclaimed))].Name)
+	case slices.ContainsFunc(unnamed, unclaimed) && w.RosterOnly:
+		return nil, ErrAddressRequired
 	case slices.ContainsFunc(unnamed, unclaimed) && !r.SomeoneElse:
 		return nil, ErrAddress
 	case w.RosterOnly:

@@ -28,7 +28,11 @@ func ShiftDays(dates []*time.Time, day time.Time) {
 	days := int((midnight(day).Unix() - midnight(earliestOf(dates).In(zone)).Unix()) / (24 * 60 * 60))
 	for _, date := range dates {
 		if !date.IsZero() {
-			*date = date.In(zone).AddDate(0, 0, days)
+			local := date.In(zone)
+			*date = local.AddDate(0, 0, days)
+			if date.Hour() == (local.Hour()+23)%24 { // the clocks skip this time. A deadline must not become earlier
+				*date = date.Add(time.Hour)
+			}
 		}
 	}
 }

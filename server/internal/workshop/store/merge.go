@@ -37,6 +37,14 @@ func (s *Store) linkEntries(
 	case source.Trial || target.Trial || !source.Deleted.IsZero() || !target.Deleted.IsZero():
 		err = workshop.ErrNone
 	default:
+		// Staff and the learner see only the latest attempt, so no other may be in progress. changeByStaff has recorded the ends.
+		const both = "FROM exam_attempts WHERE learner IN (SELECT id FROM learners WHERE id IN (?1, ?2) OR merged IN (?1, ?2))"
+		err = checkCount(tx, 0, workshop.InField("into", workshop.Invalid("one of them is taking the exam, and the other has "+
+			"a later attempt. End the earlier attempt first")),
+			"SELECT count(*) "+both+" AND "+unended+" AND began < (SELECT max(began) "+both+")", from, into)
+		if err != nil {
+			return nil, nil, err
+		}
 		if _, err = tx.Exec("UPDATE learners SET merged = ?2 WHERE id = ?1 OR merged = ?1", from, into); err == nil {
 			_, err = tx.Exec("UPDATE learners SET parent = ?, merged_at = ? WHERE id = ?", into, s.micros(), from)
 		}

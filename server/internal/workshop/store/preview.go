@@ -75,7 +75,7 @@ func (s *Store) states(ctx context.Context, db querier, workshopID string, scope
 	results, err := loadStandings(ctx, db, rules, people)
 	var all []workshop.PersonState
 	for _, l := range people {
-		clock := w.ClockOf(l, w.CurrentAttempt(s.now(), l, rules.AttemptsOf(l)))
+		clock := w.ClockOf(s.now(), l, rules.AttemptsOf(l))
 		all = append(all, workshop.PersonState{Learner: l, Results: results[l.ID], Clock: clock})
 	}
 	return all, err

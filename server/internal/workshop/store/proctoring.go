@@ -28,9 +28,9 @@ func (s *Store) Candidates(ctx context.Context, w *workshop.Workshop) ([]*worksh
 		func(*workshop.Learner) { opened[attempt] = max(opened[attempt], tasks) })
 	var all []*workshop.Candidate
 	for _, l := range people {
-		a := w.CurrentAttempt(s.now(), l, attempts[l.ID])
+		own := attempts[l.ID]
 		all = append(all, &workshop.Candidate{
-			Learner: l, Clock: w.ClockOf(l, a), Attempts: len(attempts[l.ID]) + l.ErasedAttempts, Opened: opened[a.ID],
+			Learner: l, Clock: w.ClockOf(s.now(), l, own), Attempts: len(own) + l.ErasedAttempts, Opened: opened[own.Last().ID],
 		})
 	}
 	return all, err
@@ -53,6 +53,8 @@ func (s *Store) ChangeAttempts(ctx context.Context, w *workshop.Workshop, act wo
 			_, err = tx.Exec("UPDATE workshops SET exam_paused = ? WHERE id = ? AND exam_paused = 0", s.micros(), w.ID)
 		case act.ForEveryone() && act.Kind == workshop.ResumeExam:
 			_, err = tx.Exec("UPDATE workshops SET exam_paused = 0 WHERE id = ?", w.ID)
+		case len(changed) == 0 && act.Kind == workshop.ResumeExam && act.Learner == "":
+			err = workshop.Invalid("no attempt in this group is paused. Only resuming for everyone lets people begin")
 		case len(changed) == 0:
 			err = refusal
 		}

@@ -28,6 +28,9 @@ func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id 
 			if err != nil {
 				return err
 			}
+			if err := s.keepMergedRosterEntries(tx, l, fresh); err != nil {
+				return err
+			}
 			what, about = fresh.Name, []string{fresh.ID}
 		}
 		if err := erasePerson(tx, l); err != nil || l.Trial {
@@ -38,6 +41,25 @@ func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id 
 		}
 		return s.recordChange(tx, w, what+" erased their own data", about...)
 	})
+}
+
+// keepMergedRosterEntries adds the person's other roster entries to fresh, or the next import would bring them back
+// with new attempts.
+func (s *Store) keepMergedRosterEntries(tx *sql.Tx, l, fresh *workshop.Learner) error {
+	for _, alias := range l.Aliases() {
+		if alias.Key == "" || alias.ID == l.RosterEntry {
+			continue
+		}
+		kept := &workshop.Learner{Workshop: l.Workshop, Name: alias.Name, Key: alias.Key, Email: alias.Email, LMS: alias.LMS}
+		if _, err := s.admit(tx, kept); err != nil {
+			return err
+		}
+		_, err := tx.Exec("UPDATE learners SET merged = ?1, parent = ?1, merged_at = ?2 WHERE id = ?3", fresh.ID, s.micros(), kept.ID)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 const maxOwnChanges = 40

@@ -108,7 +108,7 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 	}
 	// Only the final state of an exam task counts, and its result is secret until then.
 	if attempt = w.AttemptAt(s.now(), time.Time{}, l, attempt); attempt.InProgress() {
-		return scoring.Earliest(w.ClockOf(l, attempt).Ends, s.now().Add(GradeAfterLeaving)), nil
+		return scoring.Earliest(w.ClockOf(s.now(), l, workshop.ExamAttempts{attempt}).Ends, s.now().Add(GradeAfterLeaving)), nil
 	}
 	policy := rules.Of(l, e.ID)
 	// The first input only loads the exercise.

@@ -141,11 +141,13 @@ func (s *Store) SetRulesAndDuration(ctx context.Context, w *workshop.Workshop, r
 		}
 		what := rules.Differences(w.Rules)
 		if minutes > 0 {
-			_, err := tx.Exec("UPDATE exam_attempts SET minutes = ?2 WHERE "+unended+" AND learner IN "+workshopEntries, w.ID, minutes)
+			changed, err := selectAll(ctx, tx, func(id *string) []any { return []any{id} },
+				"UPDATE exam_attempts SET minutes = ?2 WHERE "+unended+" AND learner IN "+workshopEntries+" RETURNING id", w.ID, minutes)
 			if err != nil {
 				return "", err
+			} else if len(changed) > 0 {
+				what += "; applied the duration to " + workshop.Count(len(changed), "attempt") + " in progress"
 			}
-			what += "; the duration also applies to attempts in progress"
 		}
 		return what, writeRules(tx, w.ID, rules)
 	})

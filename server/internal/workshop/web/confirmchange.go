@@ -2,29 +2,38 @@ package web
 
 import (
 	"context"
+	"fmt"
+	"slices"
+	"strings"
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
 )
 
-// maxImpactRows is how many grades, and how many attempts, a confirmation lists.
-const maxImpactRows = 300
+const (
+	// maxImpactRows is how many grades, and how many attempts, a confirmation shows.
+	maxImpactRows = 300
+	// listedField has a token for each effect that a confirmation covered, up to maxListed, which fit in a form.
+	listedField = "listed"
+	maxListed   = 4000
+)
 
-// staffChange is a change that [store.Store.Preview] can roll back.
-type staffChange = func(context.Context) error
+// staffChange is a change that can affect grades or exam attempts, with the question to ask about it.
+type staffChange struct {
+	question
+	scope store.Scope
+	do    func(context.Context) error // [store.Store.Preview] must be able to roll it back
+	askIf func(*workshop.Impact) bool // nil to ask whatever the impact
+}
 
 // impactView is the part of a confirmation that shows what the change does.
 type impactView struct {
 	workshop.Impact
 	Titles                   map[string]string // by item key
-	MoreGrades, MoreAttempts int               // not listed
+	MoreGrades, MoreAttempts int               // not shown
 }
 
-func (c *call) previewChange(scope store.Scope, change staffChange) (*impactView, error) {
-	impact, err := c.Store.Preview(c.ctx(), c.workshop, scope, change)
-	if err != nil {
-		return nil, err
-	}
+func (c *call) describeImpact(impact *workshop.Impact) (*impactView, error) {
 	items, err := c.describeItems(c.workshop)
 	shown := &impactView{Impact: *impact, Titles: map[string]string{}}
 	for _, it := range items {
@@ -36,45 +45,74 @@ func (c *call) previewChange(scope store.Scope, change staffChange) (*impactView
 	return shown, err
 }
 
-// confirmChange asks a question, and lists the grades and exam attempts that the change would affect.
-func (c *call) confirmChange(q question, scope store.Scope, change staffChange) (err error) {
-	if q.Impact, err = c.previewChange(scope, change); err != nil {
+// effectsOf returns a short token for each changed grade and each affected attempt.
+func effectsOf(impact *workshop.Impact) (tokens []string) {
+	for _, g := range impact.Grades {
+		tokens = append(tokens, workshop.Hash(fmt.Sprint(g.Name, g.Item, g.After.Points))[:6])
+	}
+	for _, a := range impact.Attempts {
+		tokens = append(tokens, workshop.Hash(a.Name)[:6])
+	}
+	return tokens
+}
+
+// confirmOrChange makes a change, unless it first responds with a confirmation that lists the effects. It asks again if
+// the change has gained an effect since that confirmation.
+func (c *call) confirmOrChange(change staffChange) (asked bool, err error) {
+	form := c.Request().PostForm
+	if !c.wantsConfirmation() && !form.Has(listedField) {
+		return false, change.do(c.ctx())
+	}
+	impact, err := c.Store.Preview(c.ctx(), c.workshop, change.scope, change.do)
+	if err != nil {
+		return false, err
+	}
+	effects := effectsOf(impact)
+	unlisted := func(token string) bool { return !strings.Contains(form.Get(listedField), token) }
+	if !c.wantsConfirmation() && slices.ContainsFunc(effects, unlisted) {
+		change.Notice = "Nothing was changed yet, because the effect is different now. Check the list again."
+	} else if !c.wantsConfirmation() || change.askIf != nil && !change.askIf(impact) {
+		return false, change.do(c.ctx())
+	}
+	if form.Set(listedField, strings.Join(effects, " ")); len(effects) > maxListed {
+		form.Del(listedField)
+	}
+	form.Del("apply") // the answer to an earlier question
+	if len(impact.Attempts) == 0 {
+		change.Without = ""
+	}
+	if change.Impact, err = c.describeImpact(impact); err != nil {
+		return false, err
+	}
+	return true, c.confirm(change.question)
+}
+
+// saveChange is [call.confirmOrChange], and afterwards returns to the page of the question's Cancel.
+func (c *call) saveChange(change staffChange) error {
+	asked, err := c.confirmOrChange(change)
+	if asked {
 		return err
 	}
-	return c.confirm(q)
+	return c.saved(err, change.Cancel)
 }
 
-// changeDates saves a change to dates and returns to a page. If the form allows it, and the change affects an exam
-// attempt in progress, it asks first.
-func (c *call) changeDates(page string, change staffChange) error {
-	if c.wantsConfirmation() {
-		impact, err := c.previewDuringExam(change)
-		if err != nil {
-			return err
-		}
-		if impact != nil {
-			return c.confirm(question{
-				Title: "Change the dates during the exam?", Yes: "Save and apply to them", Cancel: page, Impact: impact,
-				Text: "Dates also apply to attempts in progress.",
-			})
-		}
-	}
-	return c.saved(change(c.ctx()), page)
+// saveDates saves a change to everyone's or a group's dates. It asks first if that affects a grade or an attempt.
+func (c *call) saveDates(page string, do func(context.Context) error) error {
+	q := question{Title: "Save these dates?", Yes: "Save the dates", Cancel: page, Text: datesText}
+	return c.saveChange(staffChange{q, store.Everyone, do, (*workshop.Impact).Any})
 }
 
-// previewDuringExam returns nil unless the change affects an exam attempt in progress.
-func (c *call) previewDuringExam(change staffChange) (*impactView, error) {
-	taking, err := c.takingExam()
-	if err != nil || len(taking) == 0 {
-		return nil, err
+const datesText = "Dates apply to earlier work and to exam attempts in progress. Attempts that have ended stay ended."
+
+// saveForPerson saves a change to the person in the address. It asks first if they would lose points or exam time.
+func (c *call) saveForPerson(do func(context.Context) error) error {
+	l, err := c.addressedPerson()
+	if err != nil {
+		return err
 	}
-	var ids []string
-	for _, candidate := range taking {
-		ids = append(ids, candidate.ID)
+	q := question{
+		Title: "Save this change for " + l.Name + "?", Yes: "Save the change", Cancel: c.personPath(),
+		Text: "It lowers a grade or shortens an exam attempt.",
 	}
-	impact, err := c.previewChange(store.People(ids...), change)
-	if err != nil || len(impact.Attempts) == 0 {
-		return nil, err
-	}
-	return impact, nil
+	return c.saveChange(staffChange{q, store.People(l.EntryIDs()...), do, (*workshop.Impact).Harms})
 }

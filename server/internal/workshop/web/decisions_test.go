@@ -69,13 +69,14 @@ func TestMergeConfirmationShowsGrades(t *testing.T) {
 func TestCopyMovesDatesByCalendarDays(t *testing.T) {
 	c := NewCourse(t, "task="+ExerciseA+"&opens=2030-09-02T09:00:00-04:00")
 	c.Staff("/sections", "title=Week 1&due=2030-09-06T23:59:00-04:00")
+	c.Staff("/sections", "title=Week 10&due=2030-11-03T02:30:00-05:00") // a time that the clocks will skip
 	c.Staff("/sections", "title=Week 11&due=2030-11-15T23:59:00-05:00")
 	refuse(c, "/copy", "title=Spring&day=2031-01-06&zone=New York", "America/New_York")
 	c.ID = c.Staff("/copy", "title=Spring&day=2031-01-06&zone=America/New_York")[len("/class/w/"):][:len(c.ID)]
 	w := c.Workshop()
 	for want, got := range map[string]time.Time{
 		"2031-01-06T09:00:00-05:00": w.Opens, "2031-01-10T23:59:00-05:00": w.Sections[0].Due,
-		"2031-03-21T23:59:00-04:00": w.Sections[1].Due,
+		"2031-03-09T03:30:00-04:00": w.Sections[1].Due, "2031-03-21T23:59:00-04:00": w.Sections[2].Due,
 	} {
 		if at, _ := time.Parse(time.RFC3339, want); !got.Equal(at) {
 			t.Errorf("got %v, want %s", got, want)

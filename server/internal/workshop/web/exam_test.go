@@ -146,7 +146,7 @@ func TestChangingSettingsDuringAnExam(t *testing.T) {
 	ExpectText(t, c.Page("/settings"), "now: 1 person")
 	c.Staff("/settings", "ask=1&hints=1&"+examSettings) // nothing to ask about
 	confirmation := ask(c, "/settings", longer("45"))
-	ExpectText(t, confirmation, ">Ana<", "09:30 UTC", "09:45 UTC", "keep their duration")
+	ExpectText(t, confirmation, ">Ana<", "09:30 UTC", "09:45 UTC", "only for later attempts")
 	ExpectNoText(t, confirmation, "Done")
 	c.Staff("/settings", longer("45"))
 	expectClock(ana, "", 30)

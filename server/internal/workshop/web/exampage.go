@@ -39,11 +39,15 @@ func (c *call) showExam() error {
 		if silent := now.Sub(candidate.Seen); clock.InProgress() && silent > workshop.ContactLost {
 			row.Silent = silent
 		}
-		counts[clock.State]++
+		state := clock.State
+		if state == "none" && candidate.Attempts > 0 { // they erased their data
+			state = "ended"
+		}
+		counts[state]++
 		counts["silent"] += bit(row.Silent > 0)
 		counts["cut"] += bit(clock.CutShort || clock.State == "paused" && w.ExamWindow(row.Learner).Closed(now.Add(row.Left)))
 		counts["late"] += bit(!clock.LateAfter.IsZero())
-		if row.Matches(c.QueryParam("q")) && (show == "" || show == clock.State || show == "silent" && row.Silent > 0) {
+		if row.Matches(c.QueryParam("q")) && (show == "" || show == state || show == "silent" && row.Silent > 0) {
 			rows = append(rows, row)
 		}
 	}
@@ -59,13 +63,13 @@ func (c *call) showExam() error {
 	return c.renderInWorkshop(http.StatusOK, "exam", data)
 }
 
-// takingExam returns the people whose attempt is running or paused.
-func (c *call) takingExam() ([]*workshop.Candidate, error) {
+// countTakingExam counts the people whose attempt is running or paused.
+func (c *call) countTakingExam() (int, error) {
 	if !c.workshop.HasExam() {
-		return nil, nil
+		return 0, nil
 	}
 	all, err := c.Store.Candidates(c.ctx(), c.workshop)
-	return slices.DeleteFunc(all, func(one *workshop.Candidate) bool { return !one.Clock.InProgress() }), err
+	return len(slices.DeleteFunc(all, func(one *workshop.Candidate) bool { return !one.Clock.InProgress() })), err
 }
 
 // examQuestions are the confirmations of exam actions. Whom the action is for follows the title.
@@ -81,9 +85,9 @@ var examQuestions = map[string]question{
 	workshop.EndExam: {Title: "End the exam", Yes: "End the exam", Text: "The saved work is graded. You can reopen an attempt."},
 	workshop.ReopenExam: {
 		Title: "Reopen the exam", Yes: "Reopen",
-		Text: "Clocks start now, with the unused time and the added minutes. Learners continue with their saved work. " +
-			"Unless results are withheld, they may have seen their scores and the solutions. " +
-			"Attempts that learners ended themselves can only be reopened one by one.",
+		Text: "Clocks start now, with the unused time and the added minutes. Unless results are withheld, learners may " +
+			"have seen their scores and the solutions. They continue with their saved work, including any that arrived " +
+			"late or was declined: it counts once they enter another command in that task.",
 	},
 }
 
@@ -107,17 +111,20 @@ func (c *call) changeAttempts() (err error) {
 	} else if act.Group != "" {
 		whom = "group " + act.Group
 	}
-	change := func(ctx context.Context) error { return c.Store.ChangeAttempts(ctx, c.workshop, act) }
-	if !c.wantsConfirmation() {
-		return c.saved(change(c.ctx()), page)
-	}
 	q := examQuestions[act.Kind]
 	if act.Kind == workshop.PauseExam && act.ForEveryone() {
 		q.Text += " No one can begin until you resume."
+	} else if act.Kind == workshop.ReopenExam && act.Learner == "" {
+		q.Text += " Attempts that learners ended themselves can only be reopened one by one."
 	}
 	q.Title, q.Cancel = q.Title+" for "+whom+"?", page
-	c.Request().PostForm.Set("once", workshop.NewID())
-	return c.confirmChange(q, act.Includes, change)
+	if c.wantsConfirmation() {
+		c.Request().PostForm.Set("once", workshop.NewID())
+	} else if act.Kind == workshop.PauseExam { // it must not wait, and is meant for anyone who has begun since
+		c.Request().PostForm.Del(listedField)
+	}
+	do := func(ctx context.Context) error { return c.Store.ChangeAttempts(ctx, c.workshop, act) }
+	return c.saveChange(staffChange{question: q, scope: act.Includes, do: do})
 }
 
 // releaseExam releases the results or, with the field "withhold", withholds them.

@@ -64,7 +64,13 @@ func (c *call) arrangeItems() error {
 		it.Section = sections[it.Unit()]
 	}
 	slices.SortStableFunc(w.Items, func(a, b *workshop.Item) int { return ranks[a.Unit()] - ranks[b.Unit()] })
-	err = c.Store.ArrangeItems(c.ctx(), w, w.Items, strings.Join(history, "; "))
+	do := func(ctx context.Context) error {
+		return c.Store.ArrangeItems(ctx, w, w.Items, strings.Join(history, "; "))
+	}
+	if len(history) > 1 { // an item gets the dates of another section
+		return c.saveDates("/items", do)
+	}
+	err = do(c.ctx())
 	if moved := w.Item(form.Get("up") + form.Get("down")); err == nil && moved.Kind != "" {
 		return c.redirectTo("/items#item-" + moved.Unit())
 	}
@@ -111,7 +117,7 @@ func (c *call) saveSection() error {
 	if err != nil {
 		return err
 	}
-	return c.changeDates("/items", func(ctx context.Context) error { return c.Store.SaveSection(ctx, c.workshop, s, position-1) })
+	return c.saveDates("/items", func(ctx context.Context) error { return c.Store.SaveSection(ctx, c.workshop, s, position-1) })
 }
 
 func (c *call) deleteSection() error {
@@ -119,12 +125,10 @@ func (c *call) deleteSection() error {
 	if s == nil {
 		return workshop.ErrNone
 	}
-	change := func(ctx context.Context) error { return c.Store.DeleteSection(ctx, c.workshop, s) }
-	if c.wantsConfirmation() {
-		return c.confirmChange(question{
-			Title: "Delete the section “" + s.Title + "”?", Yes: "Delete the section", Cancel: "/items",
-			Text: "Its items stay and use the workshop's dates, which can change grades. Its extensions are deleted.",
-		}, store.Everyone, change)
+	q := question{
+		Title: "Delete the section “" + s.Title + "”?", Yes: "Delete the section", Cancel: "/items",
+		Text: "Its items stay and use the workshop's dates. Its extensions, group dates and weight are deleted.",
 	}
-	return c.saved(change(c.ctx()), "/items")
+	do := func(ctx context.Context) error { return c.Store.DeleteSection(ctx, c.workshop, s) }
+	return c.saveChange(staffChange{question: q, scope: store.Everyone, do: do})
 }

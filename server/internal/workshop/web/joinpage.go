@@ -12,7 +12,7 @@ func (c *call) showJoin() error { return c.renderJoin(http.StatusOK, nil) }
 
 func (c *call) renderJoin(status int, problem error) (err error) {
 	data := view{
-		"Code": c.FormValue("code"), "Name": c.FormValue("name"), "Namesakes": errors.Is(problem, workshop.ErrNamesakes),
+		"Code": c.FormValue("code"), "Name": c.FormValue("name"), "AskID": workshop.FieldOf(problem) == "identifier",
 		"Address": errors.Is(problem, workshop.ErrAddress), "Identifier": c.FormValue("identifier"),
 	}
 	if name, ok := errors.AsType[workshop.SimilarNameError](problem); ok {

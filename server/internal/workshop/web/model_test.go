@@ -267,6 +267,11 @@ func (m *model) extend(p *modelPerson) {
 
 func (m *model) merge(p *modelPerson) {
 	if from, into := p.main(), m.anyone().main(); from != into && from.present() && into.present() {
+		all := append(m.attemptsOf(from), m.attemptsOf(into)...)
+		slices.SortFunc(all, func(a, b *modelAttempt) int { return b.began.Compare(a.began) })
+		if m.grade(); len(all) > 1 && slices.ContainsFunc(all[1:], func(a *modelAttempt) bool { return !a.ended }) {
+			return // TestMergingDuringAnExam checks the refusal
+		}
 		m.changeAsConfirmed("/people/"+from.id+"/merge", "into="+into.id, func() { from.mergedInto = into })
 	}
 }

@@ -37,7 +37,7 @@ func (c *call) showPerson() error {
 	for i, a := range attempts {
 		attempts[i] = w.AttemptAt(c.Store.Now(), time.Time{}, l, a)
 	}
-	data["Attempts"], data["Clock"] = attempts, w.ClockOf(l, attempts.Last())
+	data["Attempts"], data["Clock"] = attempts, w.ClockOf(c.Store.Now(), l, attempts)
 	return c.renderInWorkshop(http.StatusOK, "person", data)
 }
 
@@ -72,7 +72,9 @@ func (c *call) setExtension() error {
 	if err != nil {
 		return workshop.InField("until", err)
 	}
-	return c.saved(c.Store.ExtendSection(c.ctx(), c.workshop, c.Param("learner"), c.FormValue("section"), at), c.personPath())
+	return c.saveForPerson(func(ctx context.Context) error {
+		return c.Store.ExtendSection(ctx, c.workshop, c.Param("learner"), c.FormValue("section"), at)
+	})
 }
 
 func (c *call) setExamAllowance() error {
@@ -80,10 +82,12 @@ func (c *call) setExamAllowance() error {
 	err := readNumbers(c.Request().Form,
 		workshop.NewNumberSetting("minutes", "extra minutes", &extraMinutes, workshop.MaxExamMinutes),
 		workshop.NewNumberSetting("attempts", "extra attempts", &extraAttempts, workshop.MaxExamAttempts))
-	if err == nil {
-		err = c.Store.SetExamAllowance(c.ctx(), c.workshop, c.Param("learner"), extraMinutes, extraAttempts)
+	if err != nil {
+		return err
 	}
-	return c.saved(err, c.personPath())
+	return c.saveForPerson(func(ctx context.Context) error {
+		return c.Store.SetExamAllowance(ctx, c.workshop, c.Param("learner"), extraMinutes, extraAttempts)
+	})
 }
 
 func (c *call) mergePerson() error {
@@ -96,21 +100,22 @@ func (c *call) mergePerson() error {
 		return err
 	}
 	change := func(ctx context.Context) error { return c.Store.Merge(ctx, c.workshop, l.EntryID(), into.EntryID()) }
-	if c.wantsConfirmation() {
-		return c.confirmChange(question{
-			Title: "Merge " + l.Name + " into " + into.Name + "?", Yes: "Merge", Cancel: c.personPath(),
-			Text: "Both become " + into.Name + ", with the work, extensions and personal links of both. " + combiningText +
-				" You can undo this.",
-		}, store.People(l.ID, into.ID), change)
+	q := question{
+		Title: "Merge " + l.Name + " into " + into.Name + "?", Yes: "Merge", Cancel: c.personPath(),
+		Text: "Both become " + into.Name + ", with the work, extensions and personal links of both. " + combiningText +
+			" You can undo this.",
 	}
-	return c.saved(change(c.ctx()), "/people/"+into.ID)
+	if asked, err := c.confirmOrChange(staffChange{question: q, scope: store.People(l.ID, into.ID), do: change}); asked || err != nil {
+		return err
+	}
+	return c.saved(nil, "/people/"+into.ID)
 }
 
 const combiningText = "The latest override replaces a grade, all hints and viewed solutions are charged, and only the " +
 	"earliest allowed exam attempts count. Saved runs are then graded again, which can add partial credit."
 
 func (c *call) unmergePerson() error {
-	return c.saved(c.Store.Unmerge(c.ctx(), c.workshop, c.Param("learner")), c.personPath())
+	return c.saveForPerson(func(ctx context.Context) error { return c.Store.Unmerge(ctx, c.workshop, c.Param("learner")) })
 }
 
 func (c *call) renamePerson() error {
@@ -131,29 +136,30 @@ func (c *call) moveWork() error {
 		owner, err = c.Store.MoveWork(ctx, c.workshop, l.ID, into, name)
 		return err
 	}
-	if !c.wantsConfirmation() {
-		err := change(c.ctx())
-		return c.saved(err, "/people/"+owner)
-	}
-	text := "All work, grades, exam attempts and signed-in browsers go with it. " + l.Name + " stays on the roster " +
+	receiver, text := name, "All work, grades, exam attempts and signed-in browsers go with it. "+l.Name+" stays on the roster "+
 		"without any work, keeps their group and extensions, and can join again. Links that you exported for them stop working."
 	if into != "" {
 		target, err := c.Store.Member(c.ctx(), c.workshop.ID, into)
 		if err != nil {
 			return err
 		}
-		name, text = target.Name, text+" "+combiningText
+		receiver, text = target.Name, text+" "+combiningText
 	}
-	return c.confirmChange(question{
-		Title: "Move the work under " + l.Name + " to " + name + "?", Yes: "Move the work", Cancel: c.personPath(), Text: text,
-	}, store.People(l.ID, into), change)
+	q := question{
+		Title: "Move the work under " + l.Name + " to " + receiver + "?", Yes: "Move the work", Cancel: c.personPath(), Text: text,
+	}
+	involved := func(p *workshop.Learner) bool { return store.People(l.ID, into)(p) || p.Key == l.Key }
+	if asked, err := c.confirmOrChange(staffChange{question: q, scope: involved, do: change}); asked || err != nil {
+		return err
+	}
+	return c.saved(nil, "/people/"+owner)
 }
 
 func (c *call) deletePerson() error {
 	if c.wantsConfirmation() {
 		return c.confirmAbout("Delete %s?", "Delete",
 			"They lose access, cannot join again under this name, and leave the gradebook. "+
-				"Their work stays stored, and you can restore them.")
+				"Their work stays stored, and you can restore them. The clock of an exam attempt keeps running.")
 	}
 	return c.saved(c.Store.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), true), c.personPath())
 }

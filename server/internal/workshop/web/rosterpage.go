@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"encoding/base64"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 
 	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // importRoster previews an import, or performs one that was confirmed.
@@ -50,10 +52,37 @@ func (c *call) importRoster() error {
 	if c.FormValue("sure") != "" && !unseen {
 		return c.saved(c.Store.ImportRoster(c.ctx(), c.workshop, roster), "/people")
 	}
+	if preview["Regrouped"], preview["Impact"], err = c.previewRegrouping(roster, plan); err != nil {
+		return err
+	}
 	preview["Roster"], preview["Plan"], preview["Skipped"] = roster, plan, skipped
 	preview["Rows"], preview["Postponed"] = previewRows(plan), c.FormValue("sure") != ""
 	preview["Updated"] = len(plan.Renamed) + len(plan.Matched)
 	return c.renderInWorkshop(http.StatusOK, "roster", preview)
+}
+
+// previewRegrouping describes who would move to another group, and what that group's dates would do to them.
+func (c *call) previewRegrouping(roster *sheet.Roster, plan *sheet.Plan) (moves []string, shown *impactView, err error) {
+	people, err := c.Store.Learners(c.ctx(), c.workshop.ID)
+	groups := map[string]string{}
+	for _, l := range people {
+		groups[l.ID] = l.Group
+	}
+	var moved []string
+	for _, change := range slices.Concat(plan.Renamed, plan.Matched, plan.Unchanged) {
+		if was, group := groups[change.After.ID], change.Entry.Group; group != "" && group != was {
+			moved, moves = append(moved, change.After.ID), append(moves, change.After.Name+": "+cmp.Or(was, "no group")+" → "+group)
+		}
+	}
+	if err != nil || len(moved) == 0 {
+		return nil, nil, err
+	}
+	impact, err := c.Store.Preview(c.ctx(), c.workshop, store.People(moved...),
+		func(ctx context.Context) error { return c.Store.ImportRoster(ctx, c.workshop, roster) })
+	if err == nil && impact.Any() {
+		shown, err = c.describeImpact(impact)
+	}
+	return moves, shown, err
 }
 
 // readRoster returns the class list as a file, as text, or as the preview has shown it, and the field that it was in.

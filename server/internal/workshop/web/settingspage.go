@@ -25,44 +25,57 @@ func (c *call) renderSettings(status int, rules workshop.Rules, problem error) e
 	if err != nil {
 		return err
 	}
-	taking, err := c.takingExam()
+	taking, err := c.countTakingExam()
 	if err != nil {
 		return err
 	}
 	rules.ExamMinutes = cmp.Or(rules.ExamMinutes, c.ExamMinutes)
 	return c.renderInWorkshop(status, "settings", view{
 		"Rules": rules, "Problem": problem, "Changes": changes[:min(len(changes), recentChanges)], "Taking": taking,
+		"Version": c.settingsVersion(),
 	})
 }
+
+// settingsVersion identifies the stored settings, so that a form that was opened before a change cannot revert it.
+func (c *call) settingsVersion() string {
+	rules := c.workshop.Rules
+	rules.ExamMinutes = c.examMinutes(c.workshop)
+	return workshop.Hash(rules.Differences(workshop.Rules{}))[:16]
+}
+
+var errStaleSettings = workshop.Invalid("nothing was saved, because the settings have changed since you opened this page. " +
+	"See Recent changes below. Save again to replace them with this form, or reload the page to keep them")
 
 func (c *call) saveSettings() error {
 	c.workshop.ExamMinutes = c.examMinutes(c.workshop) // as the form showed it
 	rules, err := readRules(c.Request().Form, c.workshop.Rules)
-	minutes := c.examMinutes(&workshop.Workshop{Rules: rules})
-	if minutes == c.workshop.ExamMinutes || !c.wantsConfirmation() && c.FormValue("apply") == "" {
-		minutes = 0
+	if version := c.FormValue("version"); version != "" && version != c.settingsVersion() && rules != c.workshop.Rules {
+		err = cmp.Or(err, errStaleSettings)
 	}
-	change := func(ctx context.Context) error { return c.Store.SetRulesAndDuration(ctx, c.workshop, rules, minutes) }
-	if err == nil && c.wantsConfirmation() {
-		q := question{
-			Title: "Apply this to the exam in progress?", Yes: "Save and apply to them", Cancel: "/settings",
-			Text: "Dates always apply to attempts in progress. Attempts that have ended stay ended.",
-		}
-		if minutes > 0 {
-			q.Text, q.Without = "You can choose whether they get the new duration. "+q.Text, "Save, but keep their duration"
-		}
-		if q.Impact, err = c.previewDuringExam(change); q.Impact != nil {
-			return c.confirm(q)
-		}
-		minutes = 0 // nobody was asked
-	}
+	asked := false
 	if err == nil {
-		err = change(c.ctx())
+		asked, err = c.confirmOrChange(c.settingsChange(rules))
 	}
-	if workshop.IsInvalid(err) {
+	switch {
+	case asked:
+		return err
+	case workshop.IsInvalid(err):
 		return c.renderSettings(http.StatusUnprocessableEntity, rules, err)
 	}
 	return c.saved(err, "/settings")
+}
+
+// settingsChange gives a new duration to the attempts in progress if the form has "apply", or has yet to ask about it.
+func (c *call) settingsChange(rules workshop.Rules) staffChange {
+	q := question{Title: "Save these settings?", Yes: "Save the settings", Cancel: "/settings", Text: datesText}
+	minutes := c.examMinutes(&workshop.Workshop{Rules: rules})
+	if minutes == c.workshop.ExamMinutes || !c.wantsConfirmation() && c.FormValue("apply") == "" {
+		minutes = 0
+	} else {
+		q.Without = "Save, but use the new duration only for later attempts"
+	}
+	do := func(ctx context.Context) error { return c.Store.SetRulesAndDuration(ctx, c.workshop, rules, minutes) }
+	return staffChange{q, store.Everyone, do, (*workshop.Impact).Any}
 }
 
 // readRules applies a form to rules. Fields that released forms did not have keep their value if they
@@ -118,10 +131,7 @@ func (c *call) openOrClose() error {
 		change = func(ctx context.Context) error { return c.Store.OpenNow(ctx, c.workshop) }
 		q.Title, q.Yes, q.Text = "Open the workshop now?", "Open the workshop", reopeningText
 	}
-	if c.wantsConfirmation() {
-		return c.confirmChange(q, store.Everyone, change)
-	}
-	return c.saved(change(c.ctx()), "/settings")
+	return c.saveChange(staffChange{question: q, scope: store.Everyone, do: change})
 }
 
 const reopeningText = "Work that arrived while it was closed will count, with any late penalty, unless you declined it. " +
@@ -130,17 +140,14 @@ const reopeningText = "Work that arrived while it was closed will count, with an
 func (c *call) archiveWorkshop() error {
 	away := c.FormValue("back") == ""
 	change := func(ctx context.Context) error { return c.Store.Archive(ctx, c.workshop, away) }
-	if c.wantsConfirmation() {
-		q := question{
-			Title: "Archive the workshop?", Yes: "Archive", Cancel: "/settings",
-			Text: "It closes for everyone, including people with an extension. You can restore it from your list.",
-		}
-		if !away {
-			q.Title, q.Yes, q.Text = "Restore the workshop?", "Restore", "Its dates apply again. "+reopeningText
-		}
-		return c.confirmChange(q, store.Everyone, change)
+	q := question{
+		Title: "Archive the workshop?", Yes: "Archive", Cancel: "/settings",
+		Text: "It closes for everyone, including people with an extension. You can restore it from your list.",
 	}
-	if err := change(c.ctx()); err != nil {
+	if !away {
+		q.Title, q.Yes, q.Text = "Restore the workshop?", "Restore", "Its dates apply again. "+reopeningText
+	}
+	if asked, err := c.confirmOrChange(staffChange{question: q, scope: store.Everyone, do: change}); asked || err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/")

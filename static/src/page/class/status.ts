@@ -41,6 +41,7 @@ export interface Attempt {
   readonly opened: readonly string[];
   readonly stopped?: "" | "paused" | "time" | "learner" | "staff" | "closing";
   readonly reopenings?: number;
+  readonly overLimit?: boolean;
 }
 
 export interface Status {

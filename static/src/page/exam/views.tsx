@@ -165,6 +165,7 @@ function TaskView({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
   return (
     <section class="exam-sheet" aria-labelledby="exam-task-title">
       <p class="eyebrow">{strings.examEyebrow(at + 1, tasks.length, task.points)}</p>
+      {status.value?.exam?.attempt?.overLimit && <p class="problem">{strings.examOverLimit}</p>}
       <h1 id="exam-task-title">{titleOf(exam, task.id)}</h1>
       {own?.variant ? <div class="prose" dangerouslySetInnerHTML={{ __html: linked(own.variant.task) }} /> : exam.problem.value === "" ? <p role="status">{strings.examLoading}</p> : <Problem exam={exam} />}
       <div class="button-row exam-moves">

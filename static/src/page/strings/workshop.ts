@@ -75,6 +75,7 @@ export const workshop = {
   examLate: (percent: number) => `The due date has passed, so this attempt earns ${earns(percent)}.`,
   examLateAfter: (left: number, percent: number) =>
     `The exam is due in ${minutes(left)}. Work after that earns ${earns(percent)}.`,
+  examOverLimit: "This attempt is beyond your allowed attempts. It counts only if staff accept it. Tell them now.",
   examPaused: "The exam is paused",
   examPausedText: "Your clock is stopped and your work is saved. This page continues when staff resume the exam.",
   examPausedShort: "Paused",
