@@ -95,10 +95,10 @@ paths:
       tags: [workshops]
       security: [{ session: [] }]
       parameters:
-        - name: receipt
+        - name: attempt
           in: query
           schema: { type: string }
-          description: The run's earlier receipt, if it was lost. An exam run whose attempt was lost too is then stored for staff to approve.
+          description: The exam attempt that the run belongs to. If a restore has lost that attempt, the run is stored for staff to approve.
       requestBody:
         required: true
         description: A recording with the learner's assigned variant and seed. At most 4 MB.
@@ -625,6 +625,7 @@ components:
                 elapsedMs: { type: integer }
                 leftMs: { type: integer, description: "Constant during a pause, and zero or negative once it has ended." }
                 stopped: { enum: ["", paused, time, learner, staff, closing], description: "Why its clock stopped, if it has." }
+                number: { type: integer, description: "Its place among the stored attempts, from 1." }
                 overLimit: { type: boolean, description: "It is beyond the allowed attempts, so its work needs approval." }
                 reopenings: { type: integer, description: How often staff have reopened it. }
                 opened: { type: array, items: { type: string }, description: The tasks that have saved work. }

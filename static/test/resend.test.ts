@@ -25,7 +25,8 @@ Object.assign(globalThis, {
 });
 const { copies, MAX_CHARACTERS, MAX_COPIES } = await import("../src/page/class/copies.ts");
 const { enqueue, flush, hasVolatileWork, retryAll, waiting } = await import("../src/page/class/outbox.ts");
-const { resendLostWork, unknownMember } = await import("../src/page/class/resend.ts");
+const { resendLostWork } = await import("../src/page/class/resend.ts");
+const { unknownMember } = await import("../src/page/class/status.ts");
 test.mock.timers.enable({ apis: ["setTimeout"] });
 
 type Sent = { path: string; from?: number; inputs?: unknown[]; text?: string };
@@ -98,7 +99,7 @@ test("after a restore, the latest version of each lost upload is sent again, in 
   const sent = await check();
   assert.deepEqual(
     sent.map(({ path }) => path),
-    ["work/task", "runs/task?receipt=r4", "drafts/book", "scripts/book", "exam"],
+    ["work/task", "runs/task", "drafts/book", "scripts/book", "exam"],
   );
   assert.deepEqual([sent[0]?.from, sent[0]?.inputs, sent[2]?.text], [0, [1, 2], "second"]);
   assert.deepEqual(await check(), []);
@@ -122,16 +123,19 @@ test("a lost draft does not replace a newer one that is waiting", async () => {
   );
 });
 
-for (const [name, change] of Object.entries({
-  "erased work": { erased: true },
-  "an unknown learner": { exists: false },
-})) {
-  test(`the copies of ${name} are deleted and not sent`, async () => {
-    await upload("task", work("run", 0, 1));
-    Object.assign(server, { has: new Set() }, change);
-    assert.deepEqual([await check(), copies(), unknownMember.value], [[], [], !server.exists]);
-  });
-}
+test("the copies of erased work are deleted and not sent", async () => {
+  await upload("task", work("run", 0, 1));
+  Object.assign(server, { has: new Set(), erased: true });
+  assert.deepEqual([await check(), copies()], [[], []]);
+});
+
+test("the copies of an unknown learner are sent once a later backup is restored", async () => {
+  await upload("task", work("run", 0, 1));
+  Object.assign(server, { has: new Set(), exists: false });
+  assert.deepEqual([await check(), unknownMember.value], [[], true]);
+  server.exists = true;
+  assert.deepEqual([(await check()).length, unknownMember.value], [1, false]);
+});
 
 test("copies are bounded, and saved inputs go before submissions", async () => {
   await upload("first", script(MAX_CHARACTERS * 0.4));

@@ -2,7 +2,6 @@ package workshop
 
 import (
 	"fmt"
-	"regexp"
 	"time"
 )
 
@@ -25,22 +24,19 @@ type Receipt struct {
 	Count    int
 	Mark     int64
 	Issued   time.Time
-	Attempt  string // the exam attempt of a submission, if any
 }
 
 // String returns the form that browsers store. Later releases must be able to parse it.
 func (r Receipt) String() string {
-	return fmt.Sprintf("%s %s %d %d %d %q", r.Kind, r.ID, r.Count, r.Mark, r.Issued.UnixMicro(), r.Attempt)
+	return fmt.Sprintf("%s %s %d %d %d", r.Kind, r.ID, r.Count, r.Mark, r.Issued.UnixMicro())
 }
-
-var attemptID = regexp.MustCompile(`^[a-z0-9]{0,64}$`)
 
 // ParseReceipt is the inverse of [Receipt.String].
 func ParseReceipt(text string) (r Receipt, ok bool) {
 	var issued int64
-	_, err := fmt.Sscanf(text, "%s %s %d %d %d %q", &r.Kind, &r.ID, &r.Count, &r.Mark, &issued, &r.Attempt)
+	_, err := fmt.Sscanf(text, "%s %s %d %d %d", &r.Kind, &r.ID, &r.Count, &r.Mark, &issued)
 	r.Issued = time.UnixMicro(issued)
-	return r, err == nil && attemptID.MatchString(r.Attempt)
+	return r, err == nil
 }
 
 // DraftReceipt returns the receipt for a runbook's draft or a lesson's progress.

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { waitUntil } from "./programs.ts";
@@ -70,4 +71,34 @@ test("an exam survives a crash, a second device and an early close", async (t) =
   await spare.reload();
   await spare.getByText("You have no exam attempts left.").waitFor();
   ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE");
+});
+
+test("an attempt that a restore has lost ends with an explanation, and its work reaches staff", async (t) => {
+  const server = new WorkshopServer(t);
+  await server.start();
+  const instructor = await visit.open({}, server.url);
+  const code = await createWorkshop(instructor, server, '[name="exam"]');
+  const ana = await openDevice(t, visit, server.url);
+  await joinWorkshop(ana, server.url, code, "Ana");
+  const backup = join(server.dir, "backup.sqlite");
+  server.admin("backup", backup);
+
+  await ana.getByRole("link", { name: "Exam: " }).first().click();
+  await press(ana, "Begin the exam");
+  await ana.getByRole("dialog").getByRole("button", { name: "Begin the exam" }).click();
+  await waitUntil("the task", async () => (await savedRun(ana, TASK)) !== undefined);
+  const lines = await examSolution(ana, TASK);
+  await typeLines(ana, ...lines);
+  await waitUntil("the saved inputs", async () => (await savedRun(ana, TASK))?.inputs.length === 1 + lines.length);
+  await server.kill();
+  server.admin("restore", backup);
+  await server.start();
+
+  await ana.getByRole("heading", { name: "The server has lost this attempt" }).waitFor();
+  await waitUntil("a run to review", async () => {
+    const review = await instructor.evaluate(async () => (await fetch(`${location.pathname}/review`)).text());
+    return review.includes("<td>0</td><td>5</td>");
+  });
+  assert.notEqual(await ana.locator(".work-state").innerText(), "Not sent");
+  ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE", "status of 409");
 });

@@ -48,7 +48,7 @@ func (c *call) examStatus(w *workshop.Workshop, l *workshop.Learner) (map[string
 	status["attempt"] = map[string]any{
 		"id": a.ID, "elapsedMs": a.Elapsed(now).Milliseconds(), "leftMs": left.Milliseconds(),
 		"opened": append([]string{}, opened...), "stopped": a.Reason, "reopenings": a.Reopenings(),
-		"overLimit": len(attempts) > w.AttemptLimit(l),
+		"number": len(attempts), "overLimit": len(attempts) > w.AttemptLimit(l),
 	}
 	if a.InProgress() {
 		_ = c.Store.RecordContact(c.ctx(), l) // the learner needs their clock even if the server cannot write

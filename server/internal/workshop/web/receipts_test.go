@@ -2,7 +2,6 @@ package web_test
 
 import (
 	"encoding/json"
-	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -30,7 +29,7 @@ func confirm(from *Client) func(route, body string) *confirmed {
 }
 
 func (u *confirmed) resend() {
-	*u = *confirm(u.from)(u.route+"?receipt="+url.QueryEscape(u.receipt), u.body)
+	*u = *confirm(u.from)(u.route, u.body)
 }
 
 func expectFate(t *testing.T, want string, uploads ...*confirmed) {
@@ -153,6 +152,7 @@ func TestARunOfALostExamAttemptNeedsApproval(t *testing.T) {
 	expectFate(t, "obsolete", end)
 	expectFate(t, "lost", run)
 	ana.Do(422, run.route, run.body)
+	run.route += "?attempt=" + strings.Fields(end.receipt)[1]
 	run.resend()
 	c.ExpectTotal(0)
 	ExpectText(t, c.Page("/review"), "not part of an allowed exam attempt")

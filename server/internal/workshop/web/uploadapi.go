@@ -98,8 +98,8 @@ func (c *call) submitRun() error {
 		return err
 	}
 	// A restore may have lost the attempt that gave the run its seed. The run then counts only if staff accept it.
-	if r, ok := workshop.ParseReceipt(c.QueryParam("receipt")); ok && r.Attempt != "" {
-		attempts = append(attempts, workshop.ExamAttempt{ID: r.Attempt})
+	if id := c.QueryParam("attempt"); workshop.BrowserID.MatchString(id) {
+		attempts = append(attempts, workshop.ExamAttempt{ID: id})
 	}
 	return c.withBody(func(body []byte) error {
 		rec, err := saved.Recording(bytes.NewReader(body))
@@ -151,7 +151,7 @@ func (c *call) submit(run *workshop.Upload, err error) error {
 		return err
 	}
 	c.Judging.Wake()
-	c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptSubmission, ID: one.ID, Attempt: run.Attempt})
+	c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptSubmission, ID: one.ID})
 	if one.State == workshop.StateFailed {
 		one.State = workshop.StateWaiting // for staff to retry it
 	}

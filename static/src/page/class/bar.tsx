@@ -10,8 +10,8 @@ import { member, setMember } from "./member.ts";
 import { followWorkshopOrder, itemsOnPage } from "./navigation.ts";
 import { observed } from "./observed.ts";
 import { discard, hasVolatileWork, isRefused, retryAll, startOutbox, type Waiting, waiting } from "./outbox.ts";
-import { resendLostWork, unknownMember, watchForLostWork } from "./resend.ts";
-import { connection, itemOf, listUrl, refreshStatus, status, watchStatus } from "./status.ts";
+import { resendLostWork, watchForLostWork } from "./resend.ts";
+import { connection, itemOf, listUrl, refreshStatus, status, unknownMember, watchStatus } from "./status.ts";
 
 export function showBar(): void {
   startOutbox();

@@ -10,7 +10,7 @@ import { strings } from "../strings.ts";
 import { type Reply, randomId } from "./api.ts";
 import { keepCopy } from "./copies.ts";
 import { member, OLD_QUEUE, OUTBOX, oldQueueOwner } from "./member.ts";
-import { itemOf, refreshStatus } from "./status.ts";
+import { itemOf, refreshStatus, unknownMember } from "./status.ts";
 import { deliver, type Payload, type Upload } from "./upload.ts";
 
 const RETRY_MS = 5_000;
@@ -151,6 +151,9 @@ function problemOf({ status, body, error }: Reply<unknown>): Problem | null {
 
 /** Describes where the learner's work on an item is. It is empty if there is none. */
 export function workStatus(key: string): string {
+  if (unknownMember.value) {
+    return strings.workStateTexts.unknown;
+  }
   const own = waiting.value.filter((upload) => upload.key === key && upload.learner === member());
   const texts = own.map(({ problem, kind }) => problem?.text ?? (kind === "work" ? "" : strings.workStates.saving));
   const known = own.some((upload, i) => texts[i] !== "" && !isRefused(upload)) ? "" : itemOf(key)?.status;

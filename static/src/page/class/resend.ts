@@ -1,16 +1,12 @@
 /** Finds the confirmed uploads that the server has lost, as after a restore from a backup, and queues them again. */
 
-import { signal } from "@preact/signals";
 import { randomId, request } from "./api.ts";
 import { copies, forgetCopy } from "./copies.ts";
 import { member } from "./member.ts";
 import { enqueue, waiting } from "./outbox.ts";
-import { connection } from "./status.ts";
+import { connection, unknownMember } from "./status.ts";
 
 const CHECK_MS = 30_000;
-
-/** The member was erased, or joined after the backup that the server now has. */
-export const unknownMember = signal(false);
 
 /** Checks now, regularly, and whenever the connection changes, since a restore usually interrupts it. */
 export function watchForLostWork(): void {
@@ -31,7 +27,8 @@ export async function resendLostWork(): Promise<void> {
   if (unknown || body !== null || status === 401) {
     unknownMember.value = unknown;
   }
-  const { lost = [], obsolete = unknown ? receipts : [] } = body ?? {};
+  // The copies of an unknown member stay, because the administrator may have restored the wrong backup.
+  const { lost = [], obsolete = [] } = body ?? {};
   // Reads the copies again, because this tab or another may have replaced some during the request.
   for (const copy of copies(member())) {
     const { receipt, id, key, learner } = copy;

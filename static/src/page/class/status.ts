@@ -41,6 +41,7 @@ export interface Attempt {
   readonly opened: readonly string[];
   readonly stopped?: "" | "paused" | "time" | "learner" | "staff" | "closing";
   readonly reopenings?: number;
+  readonly number?: number;
   readonly overLimit?: boolean;
 }
 
@@ -62,6 +63,9 @@ const CACHE = "class.status";
 
 export const status = signal(member() === "" ? null : readJson<Status>(scoped(CACHE)));
 export const connection = signal<"connected" | "offline" | "signed out">("connected");
+
+/** The member was erased, or joined after the backup that the server now has. */
+export const unknownMember = signal(false);
 
 let requested = 0;
 let applied = 0;

@@ -22,7 +22,7 @@ export interface RunUpdate {
 /** Each kind is named after its API path. */
 export type Payload =
   | { readonly kind: "work"; readonly body: RunUpdate }
-  | { readonly kind: "runs"; readonly body: Recording }
+  | { readonly kind: "runs"; readonly body: Recording; readonly attempt?: string | undefined }
   | { readonly kind: "scripts"; readonly body: { script: string } }
   | { readonly kind: "drafts"; readonly body: { text: string; edited: number } }
   | { readonly kind: "exam"; readonly body: { finish: string; reopenings?: number } };
@@ -52,12 +52,16 @@ export function deliver(upload: Upload): Promise<Reply<unknown>> {
       return request(`drafts/${key}`, { text: body.text, age }, learner);
     }
     case "runs": {
-      // The receipt names the run's exam attempt, which the server may have lost too.
-      const query = upload.receipt ? `?receipt=${encodeURIComponent(upload.receipt)}` : "";
+      // After a restore, the server may not know the exam attempt that gave the run its seed.
+      const query = upload.attempt ? `?attempt=${upload.attempt}` : "";
       return request(`runs/${key}${query}`, body, learner);
     }
+    case "exam": // an attempt that the server has lost needs no end
+      return request(kind, body, learner).then((reply) =>
+        reply.error?.code === "not-found" ? { status: 200, body: {}, error: null } : reply,
+      );
     default:
-      return request(kind === "exam" ? kind : `${kind}/${key}`, body, learner);
+      return request(`${kind}/${key}`, body, learner);
   }
 }
 

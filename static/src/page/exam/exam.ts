@@ -19,7 +19,7 @@ import { showTab } from "../tabs.ts";
 import type { Sealed } from "./sealed.ts";
 import { isRunning, loaded, settle } from "./settle.ts";
 import { end, follow, left, newSitting, percent, readSitting, type Sitting, total, withTask } from "./sitting.ts";
-import { isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
+import { isLost, isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
 
 /** What the exam asks of the page. */
 export interface ExamActions {
@@ -128,6 +128,10 @@ export class Exam {
     status.subscribe(() => {
       const attempt = serverAttempt();
       const { value } = this.sitting;
+      if (value !== null && isLost(value)) {
+        void this.finish(); // submits the work so far, for staff to review
+        return;
+      }
       if (attempt === null || this.ending.value) {
         return;
       }

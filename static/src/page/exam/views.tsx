@@ -13,7 +13,7 @@ import { duration, stopwatch, strings } from "../strings.ts";
 import type { Exam } from "./exam.ts";
 import { percent, scoreOfTask, type Sitting, type Task, total } from "./sitting.ts";
 import { termsOf } from "./terms.ts";
-import { examItems, gradedScore, isWithheld, openedAnywhere, pendingResult } from "./workshop.ts";
+import { examItems, gradedScore, isLost, isWithheld, openedAnywhere, pendingResult } from "./workshop.ts";
 
 /** The last minutes, in which the clock is shown in another colour. */
 const LAST_MS = 5 * 60_000;
@@ -88,8 +88,8 @@ export function ExamView({ exam }: { exam: Exam }) {
       </section>
     );
   }
-  if (sitting.ended !== null && sitting.managed && isWithheld()) {
-    return <Receipt exam={exam} />;
+  if (sitting.ended !== null && sitting.managed && (isLost(sitting) || isWithheld())) {
+    return <Receipt exam={exam} lost={isLost(sitting)} />;
   }
   return sitting.ended === null ? <TaskView exam={exam} sitting={sitting} /> : <Report exam={exam} sitting={sitting} />;
 }
@@ -211,14 +211,12 @@ function endNote(): string {
   return stopped === "time" || stopped === "staff" || stopped === "closing" ? strings.examEndedBy[stopped] : "";
 }
 
-/** Replaces the report until staff release the results. */
-function Receipt({ exam }: { exam: Exam }) {
+/** Replaces the report until staff release the results, or if the server has lost the attempt. */
+function Receipt({ exam, lost }: { exam: Exam; lost: boolean }) {
   return (
     <section class="exam-report" aria-labelledby="exam-report-title">
-      <h1 id="exam-report-title">{pendingResult() || strings.examSubmitted}</h1>
-      <p class="lede">
-        {endNote()} {strings.examWithheld}
-      </p>
+      <h1 id="exam-report-title">{lost ? strings.examLost : pendingResult() || strings.examSubmitted}</h1>
+      <p class="lede">{lost ? strings.examLostText : `${endNote()} ${strings.examWithheld}`}</p>
       <p class="problem" role="alert">
         {exam.problem.value}
       </p>

@@ -27,7 +27,7 @@ export function serverAttempt(): Sitting | null {
   if (exam?.attempt === undefined || received === undefined) {
     return null;
   }
-  const { id, elapsedMs, leftMs, stopped, reopenings } = exam.attempt;
+  const { id, elapsedMs, leftMs, stopped, reopenings, number } = exam.attempt;
   const tasks = examItems().map(({ key, most }) => ({ id: key, points: most }));
   const ends = received + leftMs;
   const clock = {
@@ -36,7 +36,14 @@ export function serverAttempt(): Sitting | null {
     paused: stopped === "paused" ? leftMs : undefined,
     reopenings,
   };
-  return { ...newSitting(id, tasks, 0, received - elapsedMs), ...clock, managed: true };
+  return { ...newSitting(id, tasks, 0, received - elapsedMs), ...clock, number, managed: true };
+}
+
+/** Reports whether the server no longer has this browser's attempt, because it was restored from an older backup. */
+export function isLost({ managed, name, number = 1 }: Sitting): boolean {
+  const { exam, received } = status.value ?? {};
+  const { id, number: latest = Infinity } = exam?.attempt ?? { number: 0 };
+  return managed === true && exam !== undefined && received !== undefined && id !== name && latest < number;
 }
 
 /** Reports whether staff have yet to release scores, checks and solutions. */
@@ -90,7 +97,7 @@ export function submitAttempt(sitting: Sitting, recordingOf: (id: string) => Rec
   for (const { id } of sitting.tasks) {
     const recording = recordingOf(id);
     if (recording !== null && isAssigned(id)) {
-      enqueue(id, { kind: "runs", body: recording });
+      enqueue(id, { kind: "runs", body: recording, attempt: sitting.managed ? sitting.name : undefined });
     }
   }
   if (sitting.managed && sitting.finished) {
