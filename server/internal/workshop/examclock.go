@@ -5,6 +5,7 @@ import "time"
 // ExamClock is what staff see of a person's latest attempt. Clocks can be compared with ==.
 type ExamClock struct {
 	State     string // "none", "running", "paused" or "ended"
+	Attempt   string // its ID
 	Reason    StopReason
 	Ends      time.Time     // of a running attempt
 	Expires   time.Time     // when a running attempt's time is up; later than Ends if it is cut short
@@ -16,17 +17,19 @@ type ExamClock struct {
 
 // ClockOf summarizes a person's latest attempt as it is at a time.
 func (w *Workshop) ClockOf(now time.Time, l *Learner, attempts ExamAttempts) ExamClock {
-	a, excess := w.CurrentAttempt(now, l, attempts), len(attempts) > w.AttemptLimit(l)
-	switch {
-	case a.ID == "":
+	a := w.CurrentAttempt(now, l, attempts)
+	if a.ID == "" {
 		return ExamClock{State: "none"}
-	case a.Reason == Paused:
-		return ExamClock{State: "paused", Reason: a.Reason, Unused: a.Unused(l), Excess: excess}
-	case a.Reason != "":
-		return ExamClock{State: "ended", Reason: a.Reason, Unused: a.Unused(l), Excess: excess}
+	}
+	clock := ExamClock{State: "ended", Attempt: a.ID, Reason: a.Reason, Excess: len(attempts) > w.AttemptLimit(l)}
+	if a.Reason != "" {
+		if clock.Unused = a.Unused(l); a.Reason == Paused {
+			clock.State = "paused"
+		}
+		return clock
 	}
 	end := w.AttemptEnd(l, a)
-	clock := ExamClock{State: "running", Ends: end.UTC(), Expires: a.Expires(l).UTC(), CutShort: end.Before(a.Expires(l)), Excess: excess}
+	clock.State, clock.Ends, clock.Expires, clock.CutShort = "running", end.UTC(), a.Expires(l).UTC(), end.Before(a.Expires(l))
 	if dates := w.ExamWindow(l); dates.Late(end) && w.Late < 100 {
 		clock.LateAfter = dates.Due.UTC()
 	}

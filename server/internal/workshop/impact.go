@@ -60,7 +60,9 @@ func Compare(tasks []string, before, after []PersonState) *Impact {
 }
 
 func (impact *Impact) add(tasks []string, was, now PersonState) {
-	if was.Clock != now.Clock {
+	// After a merge, the latest attempt can be the other person's. Their row describes it.
+	replaced := was.Clock.Attempt != "" && now.Clock.Attempt != "" && was.Clock.Attempt != now.Clock.Attempt
+	if was.Clock != now.Clock && !replaced {
 		impact.Attempts = append(impact.Attempts, AttemptChange{was.Name, was.Clock, now.Clock})
 	}
 	for _, task := range tasks {

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"slices"
 	"strings"
+	"time"
 
 	"quorumlab/server/internal/personname"
 	"quorumlab/server/internal/workshop"
@@ -77,19 +78,7 @@ func freeName(ctx context.Context, tx *sql.Tx, l *workshop.Learner, name string)
 // vacateRosterEntry gives a person's place on the roster to a new, unclaimed entry, with their group, extensions and
 // exam allowance. The work cannot move instead, because each run's seed is derived from the ID of its entry.
 func (s *Store) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempts int) (*workshop.Learner, error) {
-	fresh := &workshop.Learner{
-		Workshop: l.Workshop, Name: l.EntryByID(l.RosterEntry).Name, Key: l.Key, Email: l.Email, LMS: l.LMS, Group: l.Group,
-	}
-	if _, err := s.admit(tx, fresh); err != nil {
-		return nil, err
-	}
-	_, err := tx.Exec("UPDATE learners SET until = ?, extra_minutes = ?, extra_attempts = ?, erased_attempts = ? WHERE id = ?",
-		microsOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, fresh.ID)
-	for section, until := range l.Extensions() {
-		if err == nil {
-			_, err = tx.Exec("INSERT INTO extensions (learner, section, until) VALUES (?, ?, ?)", fresh.ID, section, microsOf(until))
-		}
-	}
+	fresh, err := s.copyRosterEntry(tx, l, l.EntryByID(l.RosterEntry).Name, l.Extensions(), erasedAttempts)
 	if err != nil {
 		return nil, err
 	}
@@ -99,6 +88,24 @@ func (s *Store) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempt
 			erased_attempts = 0, hash = 'none of ' || id WHERE id IN ` + personEntries,
 		"DELETE FROM extensions WHERE learner IN " + personEntries,
 	}, l.ID)
+}
+
+// copyRosterEntry adds an unclaimed entry with the roster fields of another, and with what staff have granted it.
+func (s *Store) copyRosterEntry(
+	tx *sql.Tx, l *workshop.Learner, name string, extensions map[string]time.Time, erasedAttempts int,
+) (*workshop.Learner, error) {
+	fresh := &workshop.Learner{Workshop: l.Workshop, Name: name, Key: l.Key, Email: l.Email, LMS: l.LMS, Group: l.Group}
+	if _, err := s.admit(tx, fresh); err != nil {
+		return nil, err
+	}
+	_, err := tx.Exec("UPDATE learners SET until = ?, extra_minutes = ?, extra_attempts = ?, erased_attempts = ? WHERE id = ?",
+		microsOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, fresh.ID)
+	for section, until := range extensions {
+		if err == nil {
+			_, err = tx.Exec("INSERT INTO extensions (learner, section, until) VALUES (?, ?, ?)", fresh.ID, section, microsOf(until))
+		}
+	}
+	return fresh, err
 }
 
 // MoveWork frees a roster name that the wrong person has claimed. Their work, attempts and sessions go to the person

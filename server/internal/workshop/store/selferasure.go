@@ -50,11 +50,20 @@ func (s *Store) keepMergedRosterEntries(tx *sql.Tx, l, fresh *workshop.Learner) 
 		if alias.Key == "" || alias.ID == l.RosterEntry {
 			continue
 		}
-		kept := &workshop.Learner{Workshop: l.Workshop, Name: alias.Name, Key: alias.Key, Email: alias.Email, LMS: alias.LMS}
-		if _, err := s.admit(tx, kept); err != nil {
+		// It takes its own used attempts along, in case staff undo the merge.
+		var used int
+		if err := tx.QueryRow("SELECT count(*) FROM exam_attempts WHERE learner = ?", alias.ID).Scan(&used); err != nil {
 			return err
 		}
-		_, err := tx.Exec("UPDATE learners SET merged = ?1, parent = ?1, merged_at = ?2 WHERE id = ?3", fresh.ID, s.micros(), kept.ID)
+		used += alias.ErasedAttempts
+		kept, err := s.copyRosterEntry(tx, alias, alias.Name, l.Extensions(), used)
+		if err != nil {
+			return err
+		}
+		_, err = tx.Exec("UPDATE learners SET merged = ?1, parent = ?1, merged_at = ?2 WHERE id = ?3", fresh.ID, s.micros(), kept.ID)
+		if err == nil {
+			_, err = tx.Exec("UPDATE learners SET erased_attempts = erased_attempts - ? WHERE id = ?", used, fresh.ID)
+		}
 		if err != nil {
 			return err
 		}

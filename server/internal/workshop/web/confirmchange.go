@@ -80,6 +80,8 @@ func (c *call) confirmOrChange(change staffChange) (asked bool, err error) {
 	form.Del("apply") // the answer to an earlier question
 	if len(impact.Attempts) == 0 {
 		change.Without = ""
+	} else if change.Without != "" {
+		change.Yes = "Save and apply to attempts in progress"
 	}
 	if change.Impact, err = c.describeImpact(impact); err != nil {
 		return false, err

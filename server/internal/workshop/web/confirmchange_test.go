@@ -49,6 +49,21 @@ func TestAConfirmationIsRepeatedIfItAffectsMorePeople(t *testing.T) {
 	ExpectText(t, c.Page("/people/"+ben.Learner), "09:00 UTC</time> until <time", "09:03 UTC</time>.", "29:5")
 }
 
+func TestAStaleImportPreviewEndsNoAttempt(t *testing.T) {
+	c := NewCourse(t, "exam=1&"+examSettings)
+	c.Staff("/people/roster", twoPeople)
+	c.Staff("/groups/dates", "group=Blue&closes="+c.In(-time.Hour))
+	ana := c.NewClient().Join("Ana Bell")
+	route := "POST /class/w/" + c.ID + "/people/roster"
+	preview := c.Instructor.Do(200, route, "text=Name,ID number,Group\nAna Bell,1,Blue")
+	ana.Do(200, examRoute, "{}")
+	question := c.Instructor.Do(200, route, "sure=1&"+hiddenFields(preview))
+	ExpectText(t, question, "Nothing was changed yet", "Ended by closing")
+	expectClock(ana, "", 30)
+	c.Staff("/people/roster", hiddenFields(question))
+	expectClock(ana, "closing", 0)
+}
+
 func TestAStaleSettingsFormRevertsNothing(t *testing.T) {
 	c := NewCourse(t, "task="+ExerciseA)
 	version := func(page string) string { return "&version=" + tags(page, "name=version")[0]["value"] }
@@ -71,13 +86,21 @@ func TestMergingDuringAnExam(t *testing.T) {
 	merge, into := "/people/"+ben.Learner+"/merge", "into="+ana.Learner
 	refuse(c, merge, into, "End the earlier attempt first")
 	c.Staff("/exam/attempts", "change=end&person="+ana.Learner)
-	ExpectText(t, ask(c, merge, into), "over the limit of attempts")
+	confirmation := ask(c, merge, into)
+	ExpectText(t, confirmation, ">Ben Cole</th>", "over the limit of attempts")
+	ExpectNoText(t, confirmation, ">Ana Bell</th>") // her attempt still counts
 	c.Staff(merge, into)
 	ExpectText(t, c.Page("/exam")+ben.Do(200, statusRoute, ""), "Over the limit", `"overLimit":true`)
 
 	ana.Do(303, "POST /my/delete", "")
 	c.Staff("/people/roster", twoPeople)
 	c.NewClient().Join("Ben Cole").Do(422, examRoute, "{}")
+	c.Staff("/people/"+c.Grade().Rows[0].Aliases()[0].ID+"/unmerge", "")
+	for _, row := range c.Grade().Rows {
+		if row.ErasedAttempts != 1 || row.Group == "" {
+			t.Errorf("%s has %d used attempts and the group %q", row.Name, row.ErasedAttempts, row.Group)
+		}
+	}
 }
 
 func TestMovingWorkListsTheGradesOfBothNames(t *testing.T) {

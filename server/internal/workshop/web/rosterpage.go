@@ -49,11 +49,22 @@ func (c *call) importRoster() error {
 	}
 	// Columns that were changed after the preview get a preview of their own.
 	unseen := c.FormValue("previewed") != "" && c.FormValue("previewed") != fingerprint(layout)
-	if c.FormValue("sure") != "" && !unseen {
-		return c.saved(c.Store.ImportRoster(c.ctx(), c.workshop, roster), "/people")
-	}
-	if preview["Regrouped"], preview["Impact"], err = c.previewRegrouping(roster, plan); err != nil {
+	moves, change, err := c.regrouping(roster, plan)
+	if err != nil {
 		return err
+	}
+	if c.FormValue("sure") != "" && !unseen {
+		return c.saveChange(change)
+	}
+	if preview["Regrouped"] = moves; len(moves) > 0 {
+		impact, err := c.Store.Preview(c.ctx(), c.workshop, change.scope, change.do)
+		if err == nil && impact.Any() {
+			preview["Listed"] = strings.Join(effectsOf(impact), " ")
+			preview["Impact"], err = c.describeImpact(impact)
+		}
+		if err != nil {
+			return err
+		}
 	}
 	preview["Roster"], preview["Plan"], preview["Skipped"] = roster, plan, skipped
 	preview["Rows"], preview["Postponed"] = previewRows(plan), c.FormValue("sure") != ""
@@ -61,8 +72,8 @@ func (c *call) importRoster() error {
 	return c.renderInWorkshop(http.StatusOK, "roster", preview)
 }
 
-// previewRegrouping describes who would move to another group, and what that group's dates would do to them.
-func (c *call) previewRegrouping(roster *sheet.Roster, plan *sheet.Plan) (moves []string, shown *impactView, err error) {
+// regrouping describes who would move to another group, and returns the import as a change to those people.
+func (c *call) regrouping(roster *sheet.Roster, plan *sheet.Plan) (moves []string, _ staffChange, err error) {
 	people, err := c.Store.Learners(c.ctx(), c.workshop.ID)
 	groups := map[string]string{}
 	for _, l := range people {
@@ -74,15 +85,13 @@ func (c *call) previewRegrouping(roster *sheet.Roster, plan *sheet.Plan) (moves 
 			moved, moves = append(moved, change.After.ID), append(moves, change.After.Name+": "+cmp.Or(was, "no group")+" → "+group)
 		}
 	}
-	if err != nil || len(moved) == 0 {
-		return nil, nil, err
-	}
-	impact, err := c.Store.Preview(c.ctx(), c.workshop, store.People(moved...),
-		func(ctx context.Context) error { return c.Store.ImportRoster(ctx, c.workshop, roster) })
-	if err == nil && impact.Any() {
-		shown, err = c.describeImpact(impact)
-	}
-	return moves, shown, err
+	return moves, staffChange{
+		question: question{
+			Title: "Import the roster?", Yes: "Import", Cancel: "/people", Text: "People who change groups get their new group's dates.",
+		},
+		scope: store.People(moved...),
+		do:    func(ctx context.Context) error { return c.Store.ImportRoster(ctx, c.workshop, roster) },
+	}, err
 }
 
 // readRoster returns the class list as a file, as text, or as the preview has shown it, and the field that it was in.
