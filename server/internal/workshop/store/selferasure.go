@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"database/sql"
+	"slices"
 
 	"quorumlab/server/internal/workshop"
 )
@@ -20,15 +21,8 @@ func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id 
 			return errNoRequest
 		}
 		if l.OnRoster() {
-			attempts, err := loadAttempts(ctx, tx, l)
+			fresh, err := s.keepRosterEntries(ctx, tx, l)
 			if err != nil {
-				return err
-			}
-			fresh, err := s.vacateRosterEntry(tx, l, l.ErasedAttempts+len(attempts[l.ID]))
-			if err != nil {
-				return err
-			}
-			if err := s.keepMergedRosterEntries(tx, l, fresh); err != nil {
 				return err
 			}
 			what, about = fresh.Name, []string{fresh.ID}
@@ -43,32 +37,42 @@ func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id 
 	})
 }
 
-// keepMergedRosterEntries adds the person's other roster entries to fresh, or the next import would bring them back
-// with new attempts.
-func (s *Store) keepMergedRosterEntries(tx *sql.Tx, l, fresh *workshop.Learner) error {
+// keepRosterEntries replaces a person's roster entries by unclaimed ones, and returns the main one. If several were
+// merged, each keeps its own allowance and used attempts, in case staff undo the merge.
+func (s *Store) keepRosterEntries(ctx context.Context, tx *sql.Tx, l *workshop.Learner) (*workshop.Learner, error) {
+	main, err := first(loadPeople(ctx, tx, "id = ?1 OR merged = ?1 AND (id = ?2 OR key = '')", l.ID, l.RosterEntry))
+	if err != nil {
+		return nil, err
+	}
+	attempts, err := loadAttempts(ctx, tx, main)
+	if err != nil {
+		return nil, err
+	}
+	var others []string
 	for _, alias := range l.Aliases() {
-		if alias.Key == "" || alias.ID == l.RosterEntry {
+		if slices.Contains(main.EntryIDs(), alias.ID) {
 			continue
 		}
-		// It takes its own used attempts along, in case staff undo the merge.
 		var used int
 		if err := tx.QueryRow("SELECT count(*) FROM exam_attempts WHERE learner = ?", alias.ID).Scan(&used); err != nil {
-			return err
+			return nil, err
 		}
-		used += alias.ErasedAttempts
-		kept, err := s.copyRosterEntry(tx, alias, alias.Name, l.Extensions(), used)
+		kept, err := s.copyRosterEntry(tx, alias, alias.Name, nil, alias.ErasedAttempts+used)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		_, err = tx.Exec("UPDATE learners SET merged = ?1, parent = ?1, merged_at = ?2 WHERE id = ?3", fresh.ID, s.micros(), kept.ID)
+		if _, err := tx.Exec("UPDATE extensions SET learner = ? WHERE learner = ?", kept.ID, alias.ID); err != nil {
+			return nil, err
+		}
+		others = append(others, kept.ID)
+	}
+	fresh, err := s.vacateRosterEntry(tx, main, main.ErasedAttempts+len(attempts[main.ID]))
+	for _, id := range others {
 		if err == nil {
-			_, err = tx.Exec("UPDATE learners SET erased_attempts = erased_attempts - ? WHERE id = ?", used, fresh.ID)
-		}
-		if err != nil {
-			return err
+			_, err = tx.Exec("UPDATE learners SET merged = ?1, parent = ?1, merged_at = ?2 WHERE id = ?3", fresh.ID, s.micros(), id)
 		}
 	}
-	return nil
+	return fresh, err
 }
 
 const maxOwnChanges = 40

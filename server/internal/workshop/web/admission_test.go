@@ -1,8 +1,11 @@
 package web_test
 
 import (
+	"fmt"
 	"regexp"
+	"slices"
 	"testing"
+	"time"
 
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -143,4 +146,27 @@ func TestRenaming(t *testing.T) {
 	ExpectText(t, ana.Do(200, statusRoute, "")+ben.Do(200, statusRoute, ""), `"name":"Ana"`, `"name":"Ben"`)
 	ExpectText(t, refusedJoin(c, "name=ana"), "already joined")
 	ExpectText(t, c.Page("/history"), "Renamed Anna to Ana")
+}
+
+func TestUndoingAMergeAfterErasureReturnsEachAllowance(t *testing.T) {
+	c := NewCourse(t, "exam=1&"+examSettings)
+	c.Staff("/sections", "title=Week")
+	c.Staff("/people/roster", twoPeople)
+	ana, ben := c.NewClient().Join("Ana Bell"), c.NewClient().Join("Ben Cole")
+	c.Staff("/people/"+ana.Learner+"/exam", "minutes=5")
+	c.Staff("/people/"+ben.Learner+"/exam", "minutes=15&attempts=1")
+	c.Staff("/people/"+ben.Learner+"/until", "section="+c.Workshop().Sections[0].ID+"&until="+c.In(time.Hour))
+	allowances := func() (all []string) {
+		for _, row := range c.Grade().Rows {
+			all = append(all, fmt.Sprint(row.Name, row.Group, row.ExtraMinutes, row.ExtraAttempts, row.Extensions()))
+		}
+		return all
+	}
+	want := allowances()
+	c.Staff("/people/"+ben.Learner+"/merge", "into="+ana.Learner)
+	ana.Do(303, "POST /my/delete", "")
+	c.Staff("/people/"+c.Grade().Rows[0].Aliases()[0].ID+"/unmerge", "")
+	if got := allowances(); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }

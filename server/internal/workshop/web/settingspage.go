@@ -72,7 +72,8 @@ func (c *call) settingsChange(rules workshop.Rules) staffChange {
 	if minutes == c.workshop.ExamMinutes || !c.wantsConfirmation() && c.FormValue("apply") == "" {
 		minutes = 0
 	} else {
-		q.Text = "Attempts in progress can get the new duration, or keep theirs. " + q.Text
+		q.Text = fmt.Sprintf("The exam's duration changes from %d to %d minutes. Attempts in progress can get the new duration, "+
+			"as shown here, or keep theirs. %s", c.workshop.ExamMinutes, minutes, q.Text)
 		q.Without = "Save, but use the new duration only for later attempts"
 	}
 	do := func(ctx context.Context) error { return c.Store.SetRulesAndDuration(ctx, c.workshop, rules, minutes) }
