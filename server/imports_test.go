@@ -195,6 +195,7 @@ var workshopLayers = []struct {
 	{workshopPath, slices.Concat(sqlPackages, httpPackages)},
 	{workshopPath + "/store", httpPackages},
 	{workshopPath + "/grading", slices.Concat(sqlPackages, httpPackages)},
+	{workshopPath + "/lms", slices.Concat(sqlPackages, httpPackages)},
 	{workshopPath + "/web", sqlPackages},
 	{"quorumlab/server/class", sqlPackages},
 }

@@ -27,7 +27,7 @@ var contentSecurityPolicy = strings.Join([]string{
 }, "; ")
 
 // forms are where pages have some that are sent to this server: those of workshops.
-var forms = []string{"/class", "/join", "/my/"}
+var forms = []string{"/class", "/join", "/my/", "/oidc/"}
 
 // EmbedPrefix begins the addresses that other people's pages may show in a frame.
 const EmbedPrefix = "/embed/"
@@ -51,10 +51,17 @@ var framedNowhere = append([]Header{{"Content-Security-Policy", contentSecurityP
 
 var withForms = append([]Header{{"Content-Security-Policy", strings.Replace(framedNowhere[0].Value, "form-action 'none'", "form-action 'self'", 1)}}, framedNowhere[1:]...)
 
+// inLMS is for the pages of LTI. An LMS shows them in a frame or a pop-up window, from a host that its registration does
+// not name, and their forms return to it through redirects. They act on a signed launch and never on a cookie alone.
+var inLMS = append([]Header{{"Content-Security-Policy", strings.TrimSuffix(contentSecurityPolicy, "; form-action 'none'")}}, common[2:]...)
+
 // Security are the headers that go with the answer at a path.
 func Security(path string) []Header {
 	if strings.HasPrefix(path, EmbedPrefix) {
 		return common
+	}
+	if strings.HasPrefix(path, "/lti/") {
+		return inLMS
 	}
 	if slices.ContainsFunc(forms, func(prefix string) bool { return strings.HasPrefix(path, prefix) }) {
 		return withForms

@@ -18,8 +18,14 @@ import (
 	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/server/class"
+	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/publicurl"
+	"quorumlab/server/internal/sso"
+	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/lms"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
@@ -35,6 +41,7 @@ type rooms struct {
 	public        *url.URL // --url; may be nil
 	retentionDays int
 	noGrading     bool
+	signIn        *sso.Provider // may be nil
 
 	log   *slog.Logger
 	store *class.Store
@@ -131,9 +138,11 @@ func (r *rooms) start(
 		examMinutes = exam.Minutes
 	}
 	judging := compiled.judging(r.store, r.log)
-	server, err := class.New(class.Config{
-		Store: r.store, Judging: judging, Lab: current.SHA256, Tasks: tasksOf(all, exam), Lessons: lessons,
-		ExamMinutes: examMinutes, Frame: frame, Listens: r.listens, URL: r.public, Log: r.log,
+	database := (*store.Store)(r.store)
+	syncer := &lms.Syncer{Store: database, Tool: lti.NewTool(nil, database.LTIKeys), Log: r.log}
+	server, err := web.New(web.Config{
+		Store: database, Judging: (*queue.Judging)(judging), Lab: current.SHA256, Tasks: tasksOf(all, exam), Lessons: lessons,
+		ExamMinutes: examMinutes, Frame: frame, Listens: r.listens, URL: r.public, Log: r.log, Tool: syncer.Tool, SignIn: r.signIn,
 	})
 	if err != nil {
 		return err
@@ -146,8 +155,14 @@ func (r *rooms) start(
 		return err
 	}
 	if !r.noGrading {
-		r.gradeInBackground(ctx, compiled, judging)
+		r.inBackground(ctx, func(ctx context.Context) {
+			if compiled.wait(ctx) == nil {
+				judging.Grade(ctx)
+			}
+		})
 	}
+	r.inBackground(ctx, syncer.Run)
+	go r.checkSignIn(ctx)
 	go func() {
 		if waits {
 			r.log.Warn("waiting for the database", "error", err.Error())
@@ -167,9 +182,19 @@ func (r *rooms) start(
 	return nil
 }
 
-// gradeInBackground starts once the lab and the database are ready. It makes close wait until the runs in progress
-// are back in the queue.
-func (r *rooms) gradeInBackground(ctx context.Context, compiled *compiling, judging *class.Judging) {
+// checkSignIn only warns, so that passwords and codes work while the provider is down.
+func (r *rooms) checkSignIn(ctx context.Context) {
+	if r.signIn == nil {
+		return
+	}
+	if err := r.signIn.Check(ctx); err != nil && ctx.Err() == nil {
+		r.log.Warn("single sign-on does not work yet", "error", fmt.Sprintf("%.600s", err))
+	}
+}
+
+// inBackground starts work once the database is ready. It makes close wait for the work to stop, so that what was in
+// progress is back in its queue.
+func (r *rooms) inBackground(ctx context.Context, work func(context.Context)) {
 	ctx, stop := context.WithCancel(ctx)
 	stopped, closeStore := make(chan struct{}), r.close
 	go func() {
@@ -177,9 +202,7 @@ func (r *rooms) gradeInBackground(ctx context.Context, compiled *compiling, judg
 		select {
 		case <-ctx.Done():
 		case <-r.started:
-			if compiled.wait(ctx) == nil {
-				judging.Grade(ctx)
-			}
+			work(ctx)
 		}
 	}()
 	r.close = func() {
@@ -340,12 +363,15 @@ func openStore(ctx context.Context, dir, database string) (*class.Store, error) 
 	return class.OpenShared(ctx, dir)
 }
 
+// storeCommand is the body of a command that needs the database.
+type storeCommand = func(cmd *cobra.Command, store *class.Store, args []string) error
+
 func classCommand() *cobra.Command {
 	cmd := &cobra.Command{Use: "class", Short: "Manage the workshop database", Example: "  quorumlab class link --data ~/class\n  quorumlab class backup --data ~/class monday.sqlite"}
 	var folder, base string
 	database := databaseFlag(cmd.PersistentFlags())
 	cmd.PersistentPreRunE = func(*cobra.Command, []string) error { return checkLocation(folder, database()) }
-	with := func(run func(cmd *cobra.Command, store *class.Store, args []string) error) func(*cobra.Command, []string) error {
+	with := func(run storeCommand) func(*cobra.Command, []string) error {
 		return func(cmd *cobra.Command, args []string) (err error) {
 			store, err := openStore(cmd.Context(), folder, database())
 			if err != nil {
@@ -358,6 +384,18 @@ func classCommand() *cobra.Command {
 			return run(cmd, store, args)
 		}
 	}
+	publicURL := func(cmd *cobra.Command, store *class.Store, flag string) (last string, err error) {
+		if folder != "" {
+			last = lastURL(folder)
+		} else if last, err = store.ServerURL(cmd.Context()); err != nil {
+			return "", err
+		}
+		at, err := publicurl.Parse(cmp.Or(flag, last, defaultURL))
+		if err != nil {
+			return "", fmt.Errorf("--url: %w", err)
+		}
+		return at.String(), nil
+	}
 	link := &cobra.Command{
 		Use: "link [NAME]", Short: "Print a link that lets an instructor set or reset their password", Args: cobra.MaximumNArgs(1),
 		Long: `link prints a link that lets an instructor set a password. The link works once
@@ -369,22 +407,15 @@ defaults to "instructor". You can run this command while the server is running.`
 			if len(args) > 0 {
 				name = args[0]
 			}
-			var last string
-			var err error
-			if folder != "" {
-				last = lastURL(folder)
-			} else if last, err = store.ServerURL(cmd.Context()); err != nil {
-				return err
-			}
-			at, err := publicurl.Parse(cmp.Or(base, last, defaultURL))
+			at, err := publicURL(cmd, store, base)
 			if err != nil {
-				return fmt.Errorf("--url: %w", err)
+				return err
 			}
 			word, err := store.SetupLink(cmd.Context(), name)
 			if err != nil {
 				return err
 			}
-			fmt.Fprintln(cmd.OutOrStdout(), at.JoinPath("class", "setup", word))
+			fmt.Fprintln(cmd.OutOrStdout(), at+"/class/setup/"+word)
 			return nil
 		}),
 	}
@@ -449,6 +480,6 @@ restore that file to undo the restore.`,
 		},
 	}
 	cmd.PersistentFlags().StringVar(&folder, "data", "", "`DIR` that contains the workshop database")
-	cmd.AddCommand(link, backup, restore, add, moveCommand(database))
+	cmd.AddCommand(link, backup, restore, add, moveCommand(database), ltiCommands{with, publicURL}.command())
 	return cmd
 }

@@ -35,6 +35,7 @@ func serveCommand(source *labSource) *cobra.Command {
 	var days int
 	var grading gradingOptions
 	var monitoring metricsEndpoint
+	var signIn oidcOptions
 	var noGrading bool
 	var learnerQuota, workshopQuota uint32
 	var database func() string
@@ -60,6 +61,9 @@ With --database, the server stores workshops in PostgreSQL instead. Any number o
 servers can share the database behind a load balancer, without sticky sessions.
 Give them the same --content and --url. To keep the password off the command
 line, set QUORUMLAB_DATABASE or PGPASSWORD. See docs/scaling.md in the repository.
+
+With --oidc-issuer, people can sign in with an OpenID Connect provider; see
+docs/single-sign-on.md. To connect an LMS, see "quorumlab class lti".
 
 Behind a proxy or in a container, set --url to the address that people open,
 including any port and subpath. Links, the QR code and cookies then use it.
@@ -96,6 +100,10 @@ server can tell clients apart.`,
 			}
 			if learnerQuota == 0 || workshopQuota == 0 {
 				return errors.New("--learner-quota and --workshop-quota must be at least 1 MB")
+			}
+			provider, err := signIn.provider(hasWorkshops)
+			if err != nil {
+				return err
 			}
 			var public *url.URL
 			if siteURL != "" {
@@ -144,7 +152,7 @@ server can tell clients apart.`,
 					return err
 				}
 				defer func() { workshops.close() }()
-				workshops.noGrading = noGrading
+				workshops.noGrading, workshops.signIn = noGrading, provider
 				workshops.listens, workshops.public, workshops.retentionDays = address, public, days
 				workshops.abort = func(err error) {
 					if ctx.Err() == nil {
@@ -195,6 +203,7 @@ server can tell clients apart.`,
 		"storage limit for all learners in a workshop combined, in `MB`")
 	grading.register(cmd)
 	monitoring.register(cmd)
+	signIn.register(cmd.Flags())
 	cmd.Flags().BoolVar(&noGrading, "no-grading", false, `with --database, leave submissions to "quorumlab grader"`)
 	cmd.Flags().IPNetSliceVar(&proxies, "proxy", nil, "trust X-Forwarded-For from this `NETWORK`, such as 127.0.0.1/32")
 	return cmd

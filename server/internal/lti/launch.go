@@ -20,6 +20,9 @@ import (
 const (
 	itemParameter    = "quorumlab_item"
 	historyParameter = "context_history"
+	historyVariable  = "$Context.id.history"
+	// HistorySetting is the custom parameter for a registration by hand.
+	HistorySetting = historyParameter + "=" + historyVariable
 )
 
 const (

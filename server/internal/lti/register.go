@@ -89,7 +89,7 @@ func registration(o *Offer, base, name string) map[string]any {
 		"https://purl.imsglobal.org/spec/lti-tool-configuration": map[string]any{
 			"domain": public.Host, "target_link_uri": base + LaunchPath, "messages": []any{deepLinking},
 			"claims":            []string{"iss", "sub", "name", "given_name", "family_name", "email"},
-			"custom_parameters": map[string]string{historyParameter: "$Context.id.history"},
+			"custom_parameters": map[string]string{historyParameter: historyVariable},
 			// Canvas would otherwise omit names and email addresses.
 			"https://canvas.instructure.com/lti/privacy_level": "public",
 		},

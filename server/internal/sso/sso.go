@@ -54,7 +54,9 @@ func (p *Provider) MayInstruct(who Person) bool {
 	})
 }
 
-func withClient(ctx context.Context) context.Context { return oidc.ClientContext(ctx, remote.NewClient(nil)) }
+func withClient(ctx context.Context) context.Context {
+	return oidc.ClientContext(ctx, remote.NewClient(nil))
+}
 
 // discover runs on first use, so that a server starts while its provider is down.
 func (p *Provider) discover(ctx context.Context) (*discovered, error) {

@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -28,6 +29,7 @@ func (r Rules) Differences(was Rules) string {
 	compare("closing date", FormatDate(r.Closes), FormatDate(was.Closes))
 	compare("hints", onOff(r.Hints), onOff(was.Hints))
 	compare("solutions", onOff(r.Solutions), onOff(was.Solutions))
+	compare("email domain", cmp.Or(r.EmailDomain, "any"), cmp.Or(was.EmailDomain, "any"))
 	for i, s := range r.Switches() {
 		compare(s.label, onOff(*s.Value), onOff(*was.Switches()[i].Value))
 	}

@@ -31,6 +31,9 @@ type Rules struct {
 	RosterOnly     bool // only people on the roster can join
 	ApproveErasure bool // learners can only request the erasure of their data
 	WithholdExam   bool // learners see their exam results only once staff release them
+
+	SignInOnly  bool   // learners must come from an LMS or sign in with the identity provider
+	EmailDomain string // if set, the identity provider must have verified an address there
 }
 
 // NumberSetting describes a numeric form field, whose minimum is 0.
@@ -69,6 +72,7 @@ func (r *Rules) Switches() []SwitchSetting {
 		{"roster-only", "admitting only people on the roster", &r.RosterOnly},
 		{"approve-erasure", "approval of erasures", &r.ApproveErasure},
 		{"withhold-exam", "withholding of exam results", &r.WithholdExam},
+		{"sign-in-only", "admitting only people who sign in", &r.SignInOnly},
 	}
 }
 
@@ -87,7 +91,7 @@ func (r *Rules) Check() (err error) {
 			return n.OutOfRange()
 		}
 	}
-	return checkDates(r.Opens, r.Due, r.Closes)
+	return cmp.Or(r.checkSignIn(), checkDates(r.Opens, r.Due, r.Closes))
 }
 
 // Workshop is a group of people with the same lessons and exercises.

@@ -147,6 +147,10 @@ function answer(request: Request): Promise<Response> | undefined {
   if (request.method !== "GET" || url.origin !== scope.location.origin) {
     return undefined;
   }
+  // Passing a launch or a sign-in on could change the headers and cookies that the server checks.
+  if (url.pathname.startsWith(at("/lti/")) || url.pathname.startsWith(at("/oidc/"))) {
+    return undefined;
+  }
   const file = listed.get(url.pathname);
   if (file !== undefined) {
     return fromCache(file, request);

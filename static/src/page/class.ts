@@ -6,6 +6,7 @@ import { copier } from "./copying.ts";
 import { bindCatalog } from "./class/catalog.ts";
 import { bindWorkshop } from "./class/bind.ts";
 import { bindFilters } from "./class/filters.ts";
+import { bindLaunch } from "./class/lti.ts";
 import { setMember } from "./class/member.ts";
 import { filterForms, keepFresh } from "./class/refresh.ts";
 import { localizeDateFields, localizeTimes } from "./class/times.ts";
@@ -30,7 +31,12 @@ const entry = document.querySelector("[data-member]")?.getAttribute("data-member
 if (entry) {
   setMember(entry);
 }
-bindWorkshop();
+// The pages of an LTI launch have no header, and can be in a frame.
+if (document.querySelector("header.top") === null) {
+  void bindLaunch();
+} else {
+  bindWorkshop();
+}
 // The token signs its owner in, so keep it out of bookmarks and of the history of a shared computer.
 if (entry && new URLSearchParams(location.search).has("link")) {
   history.replaceState(null, "", `?learner=${entry}`);

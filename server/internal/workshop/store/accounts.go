@@ -65,7 +65,7 @@ func (s *Store) LinkFor(ctx context.Context, word string) (name string, err erro
 }
 
 // SetPassword uses up a link: its instructor has this password from now on, and is
-// signed out everywhere.
+// signed out everywhere. Linked identities are removed, because whoever had a session could have added one.
 func (s *Store) SetPassword(ctx context.Context, word, password string) (id string, err error) {
 	hashed, err := hashPassword(password)
 	if err != nil {
@@ -86,8 +86,13 @@ func (s *Store) SetPassword(ctx context.Context, word, password string) (id stri
 		if err != nil {
 			return err
 		}
-		_, err = tx.Exec("UPDATE sessions SET instructor = '' WHERE instructor = ?", id)
-		return err
+		err = execAll(tx, []string{
+			"UPDATE sessions SET instructor = '' WHERE instructor = ?", "DELETE FROM account_identities WHERE instructor = ?",
+		}, id)
+		if err != nil {
+			return err
+		}
+		return s.followStaffRoles(ctx, tx, id)
 	})
 	return id, err
 }
@@ -102,7 +107,7 @@ var unknownPassword = sync.OnceValue(func() string {
 // them is wrong.
 func (s *Store) SignIn(ctx context.Context, name, password string) (id string, err error) {
 	hashed := ""
-	err = s.read.QueryRowContext(ctx, "SELECT id, password FROM instructors WHERE name = ?",
+	err = s.read.QueryRowContext(ctx, "SELECT id, password FROM instructors WHERE name = ? AND password <> ''",
 		sheet.Clean(name)).Scan(&id, &hashed)
 	if errors.Is(err, sql.ErrNoRows) {
 		hashed, err = unknownPassword(), nil

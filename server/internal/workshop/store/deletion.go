@@ -77,7 +77,7 @@ func deleteEntries(tx *sql.Tx, entries, id string) error {
 	}
 	for _, table := range []string{
 		"works", "submissions", "marks", "help", "drafts", "exam_attempts", "extensions", "memberships", "personal_links",
-		"hands", "watchers", "notes", "poll_answers",
+		"hands", "watchers", "notes", "poll_answers", "learner_identities", "lti_members", "lti_scores",
 	} {
 		statements = append(statements, "DELETE FROM "+table+" WHERE learner IN "+entries)
 	}
@@ -89,6 +89,9 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 		return err
 	}
 	if err := deletePresentations(tx, "workshop", id); err != nil {
+		return err
+	}
+	if err := deleteCourses(tx, "workshop", id); err != nil {
 		return err
 	}
 	statements := []string{"DELETE FROM workshops WHERE id = ?"}

@@ -36,11 +36,10 @@ func loadItems(ctx context.Context, db querier, w *workshop.Workshop) (err error
 const itemPlaces = `(SELECT place FROM tasks WHERE workshop = ?1 AND removed = 0
 	UNION ALL SELECT place FROM readings WHERE workshop = ?1 AND removed = 0) AS items`
 
+var errNoItems = workshop.Invalid("choose at least one lesson or exercise")
+
 // insertItems appends items. A removed exercise returns in the version that its runs were made for.
 func insertItems(tx *sql.Tx, workshopID string, items []*workshop.Item) error {
-	if len(items) == 0 {
-		return workshop.Invalid("choose at least one lesson or exercise")
-	}
 	var place int
 	if err := tx.QueryRow("SELECT coalesce(max(place) + 1, 0) FROM "+itemPlaces, workshopID).Scan(&place); err != nil {
 		return err
@@ -88,6 +87,9 @@ func updateItem(tx *sql.Tx, workshopID string, it *workshop.Item, assignments st
 
 // AddItems appends items to a workshop. titles describes them in the history.
 func (s *Store) AddItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, titles string) error {
+	if len(items) == 0 {
+		return errNoItems
+	}
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		return "Added " + titles, insertItems(tx, w.ID, items)
 	})

@@ -22,6 +22,9 @@ func (s *Store) JoinWith(
 	if request.Name, err = workshop.CleanName(request.Name); err != nil {
 		return nil, "", err
 	}
+	if w.SignInOnly {
+		return nil, "", workshop.ErrSignInRequired
+	}
 	err = s.transactIfReady(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
 		const mains = "(SELECT coalesce(nullif(merged, ''), id) FROM learners " +
 			"WHERE workshop = ?1 AND (name_key = ?2 OR seen = 0 AND email <> '' AND lower(name) = lower(email)) AND trial = 0)"
@@ -48,6 +51,10 @@ func (s *Store) JoinWith(
 				return err
 			}
 			return checkCapacity(tx, w.ID)
+		}
+		err = checkCount(tx, 0, workshop.ErrSignInEntry, "SELECT count(*) FROM learner_identities WHERE learner IN "+personEntries, l.ID)
+		if err != nil {
+			return err
 		}
 		if l.Unnamed() && l.EntryNamed(request.Name) == "" {
 			if err := s.nameEntry(ctx, tx, l, request.Name); err != nil {

@@ -108,10 +108,12 @@ func markSeen(tx *sql.Tx, learner string, now int64) error {
 	return translateNoRows(tx.QueryRow("UPDATE learners SET seen = ? WHERE id = ? RETURNING id", now, learner).Scan(&learner))
 }
 
-// touch makes open boards reload the learner's row.
+// touch makes open boards reload the learner's row, and the outbox check their grades.
 func touch(tx *sql.Tx, learner string) error {
-	_, err := tx.Exec("UPDATE learners SET revision = revision + 1 WHERE id = ?", learner)
-	return err
+	if _, err := tx.Exec("UPDATE learners SET revision = revision + 1 WHERE id = ?", learner); err != nil {
+		return err
+	}
+	return markStale(tx, learner)
 }
 
 // Person finds a person, deleted or not, by the ID of any of their entries.

@@ -90,7 +90,8 @@ func (s *Store) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempt
 	}, l.ID)
 }
 
-// copyRosterEntry adds an unclaimed entry with the roster fields of another, and with what staff have granted it.
+// copyRosterEntry adds an unclaimed entry with the roster fields of another, and with what staff have granted it. A
+// place in an LMS course moves to it, or the next launch would start over with unused exam attempts.
 func (s *Store) copyRosterEntry(
 	tx *sql.Tx, l *workshop.Learner, name string, extensions map[string]time.Time, erasedAttempts int,
 ) (*workshop.Learner, error) {
@@ -105,7 +106,13 @@ func (s *Store) copyRosterEntry(
 			_, err = tx.Exec("INSERT INTO extensions (learner, section, until) VALUES (?, ?, ?)", fresh.ID, section, microsOf(until))
 		}
 	}
-	return fresh, err
+	if err != nil {
+		return nil, err
+	}
+	return fresh, execAll(tx, []string{
+		"UPDATE learner_identities SET learner = ?2 WHERE " + issuedByLMS + " AND learner IN " + personEntries,
+		"UPDATE lti_members SET learner = ?2 WHERE learner IN " + personEntries,
+	}, l.ID, fresh.ID)
 }
 
 // MoveWork frees a roster name that the wrong person has claimed. Their work, attempts and sessions go to the person

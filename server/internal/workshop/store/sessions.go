@@ -26,6 +26,12 @@ type Session struct {
 	Entries      []string // learner entries, the one that joined last first
 }
 
+// WithoutStaff returns the session without its staff account, to be renewed.
+func (s Session) WithoutStaff() Session {
+	s.instructor = ""
+	return s
+}
+
 // loadSession returns an empty session for an unknown or expired cookie.
 func (s *Store) loadSession(ctx context.Context, cookie string) (found Session, err error) {
 	if cookie == "" {

@@ -108,13 +108,10 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 			return translateNoRows(err)
 		}
 		if a.password != "" {
-			// A pending setup link reserves its name.
-			err := checkCount(tx, 0, ErrAccountExists, `SELECT count(*) + (SELECT count(*) FROM instructors WHERE name = ?1)
-				FROM links WHERE subject = ?1 AND expires > ?2`, a.Name, s.micros())
-			if err != nil {
+			if err := checkAccountName(tx, a.Name, s.micros()); err != nil {
 				return err
 			}
-			_, err = tx.Exec("INSERT INTO instructors (id, name, password, created, assistant) VALUES (?, ?, ?, ?, 1)",
+			_, err := tx.Exec("INSERT INTO instructors (id, name, password, created, assistant) VALUES (?, ?, ?, ?, 1)",
 				a.ID, a.Name, a.password, s.micros())
 			if err != nil {
 				return err
@@ -126,7 +123,7 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 			}
 		}
 		_, err := tx.Exec(`INSERT INTO staff (workshop, instructor, role) VALUES (?, ?, ?)
-			ON CONFLICT (workshop, instructor) DO UPDATE SET role = excluded.role`, i.Workshop, a.ID, i.Role)
+			ON CONFLICT (workshop, instructor) DO UPDATE SET role = excluded.role, from_lms = 0`, i.Workshop, a.ID, i.Role)
 		if err != nil {
 			return err
 		}
@@ -137,14 +134,17 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 // RemoveStaff revokes an invitation, or a member along with their preview and the invitations that they sent.
 func (s *Store) RemoveStaff(ctx context.Context, w *workshop.Workshop, m *StaffMember) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
-		err := execAll(tx, []string{
-			"DELETE FROM staff WHERE workshop = ?1 AND instructor = ?2",
-			"DELETE FROM invitations WHERE workshop = ?1 AND (id = ?2 OR inviter = ?2)",
-			"DELETE FROM memberships WHERE learner IN (SELECT id FROM learners WHERE workshop = ?1 AND trial = 1 AND key = ?2)",
-		}, w.ID, m.ID)
-		if err != nil {
+		if err := removeStaff(tx, w.ID, m.ID); err != nil {
 			return err
 		}
 		return s.recordChange(tx, w, "Removed "+m.Name+" from the staff")
 	})
+}
+
+func removeStaff(tx *sql.Tx, workshopID, id string) error {
+	return execAll(tx, []string{
+		"DELETE FROM staff WHERE workshop = ?1 AND instructor = ?2",
+		"DELETE FROM invitations WHERE workshop = ?1 AND (id = ?2 OR inviter = ?2)",
+		"DELETE FROM memberships WHERE learner IN (SELECT id FROM learners WHERE workshop = ?1 AND trial = 1 AND key = ?2)",
+	}, workshopID, id)
 }

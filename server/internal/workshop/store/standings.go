@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"quorumlab/server/internal/workshop"
@@ -9,10 +10,16 @@ import (
 
 // Gradebook reads the table of a workshop.
 func (s *Store) Gradebook(ctx context.Context, w *workshop.Workshop) (*workshop.Gradebook, error) {
+	return s.GradebookOf(ctx, w, Everyone)
+}
+
+// GradebookOf is [Store.Gradebook] with the rows of some people.
+func (s *Store) GradebookOf(ctx context.Context, w *workshop.Workshop, scope Scope) (*workshop.Gradebook, error) {
 	learners, err := s.Learners(ctx, w.ID)
 	if err != nil {
 		return nil, err
 	}
+	learners = slices.DeleteFunc(learners, func(l *workshop.Learner) bool { return !scope(l) })
 	results, err := s.StandingsOf(ctx, w, learners...)
 	if err != nil {
 		return nil, err
@@ -22,6 +29,15 @@ func (s *Store) Gradebook(ctx context.Context, w *workshop.Workshop) (*workshop.
 		return nil, err
 	}
 	return workshop.NewGradebook(w, editions, learners, results), nil
+}
+
+// EmptyGradebook has the columns of a workshop's gradebook, and no rows.
+func (s *Store) EmptyGradebook(ctx context.Context, w *workshop.Workshop) (*workshop.Gradebook, error) {
+	editions, err := s.Editions(ctx, w)
+	if err != nil {
+		return nil, err
+	}
+	return workshop.NewGradebook(w, editions, nil, nil), nil
 }
 
 // Standings returns results by learner and exercise, for one learner or, if learner is empty, for all.

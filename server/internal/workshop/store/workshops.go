@@ -26,32 +26,37 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 	if err := w.Check(); err != nil {
 		return nil, err
 	}
+	if len(w.Items) == 0 {
+		return nil, errNoItems
+	}
 	w.ID = workshop.NewID()
-	err := s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
-		_, err := tx.Exec(`INSERT INTO workshops
-			(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
-			archived) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`,
-			w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight)
-		if err != nil {
-			return err
-		}
-		if err := writeRules(tx, w.ID, w.Rules); err != nil {
-			return err
-		}
-		if err := writeSections(tx, w.ID, w.Sections); err != nil {
-			return err
-		}
-		if err := insertItems(tx, w.ID, w.Items); err != nil {
-			return err
-		}
-		return checkCount(tx, workshop.MaxWorkshops,
-			workshop.Invalid("you can own at most %d workshops, archived or not", workshop.MaxWorkshops),
-			"SELECT count(*) FROM workshops WHERE instructor = ?", w.Instructor)
-	})
-	if err != nil {
+	if err := s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error { return s.insertWorkshop(tx, w) }); err != nil {
 		return nil, err
 	}
 	return s.Workshop(ctx, w.Instructor, w.ID)
+}
+
+// insertWorkshop needs lockAccounts.
+func (s *Store) insertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
+	_, err := tx.Exec(`INSERT INTO workshops
+		(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
+		archived) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`,
+		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight)
+	if err != nil {
+		return err
+	}
+	if err := writeRules(tx, w.ID, w.Rules); err != nil {
+		return err
+	}
+	if err := writeSections(tx, w.ID, w.Sections); err != nil {
+		return err
+	}
+	if err := insertItems(tx, w.ID, w.Items); err != nil {
+		return err
+	}
+	return checkCount(tx, workshop.MaxWorkshops,
+		workshop.Invalid("you can own at most %d workshops, archived or not", workshop.MaxWorkshops),
+		"SELECT count(*) FROM workshops WHERE instructor = ?", w.Instructor)
 }
 
 func (s *Store) workshops(ctx context.Context, where string, args ...any) ([]*workshop.Workshop, error) {
@@ -66,12 +71,13 @@ func loadWorkshops(ctx context.Context, db querier, learners, where string, args
 			timeColumn{&w.Closes}, &w.Hints, &w.Solutions, timeColumn{&w.Archived}, timeColumn{&w.Created},
 			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn{&w.Closed},
 			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.RosterOnly, &w.ApproveErasure, &w.WithholdExam,
-			timeColumn{&w.ExamReleased}, timeColumn{&w.ExamPaused}, &w.Weight, &w.ExamWeight, &w.Learners,
+			timeColumn{&w.ExamReleased}, timeColumn{&w.ExamPaused}, &w.Weight, &w.ExamWeight, &w.SignInOnly, &w.EmailDomain,
+			&w.Learners,
 		}
 	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
 		partial_credit, hint_cost, solution_cost, exam_minutes, exam_attempts, closed, opened_early, reopened, plan,
 		revision, roster_only, approve_erasure, withhold_exam, exam_released, exam_paused, weight, exam_weight,
-		(`+learners+") FROM workshops "+where, args...)
+		sign_in_only, email_domain, (`+learners+") FROM workshops "+where, args...)
 	for _, w := range all {
 		if err == nil {
 			err = loadItems(ctx, db, w)
@@ -160,10 +166,10 @@ func writeRules(tx *sql.Tx, workshopID string, r workshop.Rules) error {
 		exam_released = CASE WHEN withhold_exam = ?16 THEN exam_released ELSE 0 END,
 		opens = ?2, closes = ?3, due = ?4, title = ?5, late = ?6, hints = ?7, solutions = ?8, partial_credit = ?9,
 		hint_cost = ?10, solution_cost = ?11, exam_minutes = ?12, exam_attempts = ?13, roster_only = ?14,
-		approve_erasure = ?15, withhold_exam = ?16 WHERE id = ?1`,
+		approve_erasure = ?15, withhold_exam = ?16, sign_in_only = ?17, email_domain = ?18 WHERE id = ?1`,
 		workshopID, microsOf(r.Opens), microsOf(r.Closes), microsOf(r.Due), r.Title, r.Late, bit(r.Hints), bit(r.Solutions),
 		bit(r.PartialCredit), r.HintCost, r.SolutionCost, r.ExamMinutes, r.ExamAttempts, bit(r.RosterOnly),
-		bit(r.ApproveErasure), bit(r.WithholdExam))
+		bit(r.ApproveErasure), bit(r.WithholdExam), bit(r.SignInOnly), r.EmailDomain)
 	return err
 }
 

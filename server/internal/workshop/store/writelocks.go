@@ -8,7 +8,7 @@ import (
 // writeLock names what a transaction needs for itself. On PostgreSQL, these are advisory locks that the transaction
 // takes first and holds until it ends. SQLite has a single writer and ignores them.
 //
-// To avoid deadlocks, combine locks in this order: accounts, workshop, learner.
+// To avoid deadlocks, combine locks in this order: platforms, accounts, workshop, learner.
 type writeLock []lockStatement
 
 type lockStatement struct {

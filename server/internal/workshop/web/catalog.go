@@ -69,10 +69,10 @@ func (s *Server) currentItems(unit, section string) (items []*workshop.Item, err
 	return items, nil
 }
 
-// choice is a checkbox in the catalog.
+// choice is a checkbox or radio button in the catalog.
 type choice struct {
 	Field, Value, Title, Detail, Preview string
-	Checked                              bool
+	Checked, Radio                       bool
 	unit                                 string
 }
 

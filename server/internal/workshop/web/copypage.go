@@ -9,9 +9,20 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// copyWorkshop creates a workshop with the same settings, sections, weights and items, and without people.
 func (c *call) copyWorkshop() error {
-	source := c.workshop
+	w, err := c.draftCopy(c.workshop)
+	if err == nil {
+		w, err = c.Store.CreateWorkshop(c.ctx(), w)
+	}
+	if err != nil {
+		return err
+	}
+	c.workshop = w
+	return c.saved(nil, "/settings")
+}
+
+// draftCopy returns a workshop with the same settings, sections, weights and items, and with the form's name and dates.
+func (c *call) draftCopy(source *workshop.Workshop) (*workshop.Workshop, error) {
 	w := &workshop.Workshop{
 		Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan,
 		Weight: source.Weight, ExamWeight: source.ExamWeight,
@@ -25,7 +36,7 @@ func (c *call) copyWorkshop() error {
 		dates = append(dates, &s.Opens, &s.Due, &s.Closes)
 	}
 	if err := c.moveDates(dates); err != nil {
-		return err
+		return nil, err
 	}
 	for _, original := range source.Items {
 		it := *original
@@ -37,16 +48,11 @@ func (c *call) copyWorkshop() error {
 			it.Edition, err = c.Store.Edition(c.ctx(), source.ID, it.ID)
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 		w.Items = append(w.Items, &it)
 	}
-	copied, err := c.Store.CreateWorkshop(c.ctx(), w)
-	if err != nil {
-		return err
-	}
-	c.workshop = copied
-	return c.saved(nil, "/settings")
+	return w, nil
 }
 
 // moveDates moves the earliest date to the form's "day" in its "zone", or else to the instant "start".

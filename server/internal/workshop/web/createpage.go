@@ -8,12 +8,15 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-func (c *call) showNewWorkshop() error {
-	rules := workshop.Rules{
-		Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: c.ExamMinutes, ExamAttempts: 1,
+func (s *Server) defaultRules() workshop.Rules {
+	return workshop.Rules{
+		Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: s.ExamMinutes, ExamAttempts: 1,
 		ApproveErasure: true, WithholdExam: true,
 	}
-	return c.renderNewWorkshop(http.StatusOK, rules, c.QueryParams(), nil)
+}
+
+func (c *call) showNewWorkshop() error {
+	return c.renderNewWorkshop(http.StatusOK, c.defaultRules(), c.QueryParams(), nil)
 }
 
 func (c *call) renderNewWorkshop(status int, rules workshop.Rules, form url.Values, problem error) error {

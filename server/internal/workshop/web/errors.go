@@ -61,6 +61,9 @@ func (c *call) renderError(err error) error {
 
 // waysBack returns the links of an error page, the most useful first. It needs no database.
 func (c *call) waysBack(status int) (links []tab) {
+	if c.inLMS() {
+		return nil
+	}
 	add := func(name, address string) {
 		if get, _ := c.findPage(address); get != nil {
 			links = append(links, tab{Name: name, Path: get.Request().URL.String()})

@@ -20,7 +20,7 @@ func (s *Server) templateFuncs() template.FuncMap {
 		"root": s.subpath, "qr": qrCode, "bar": bar, "minutes": workshop.FormatMinutes,
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
-		"capital": capital, "clock": formatClock,
+		"capital": capital, "provider": s.providerName, "clock": formatClock,
 		"inc":      func(n int) int { return n + 1 },
 		"decision": func(d scoring.Decision) string { return workshop.DecisionTexts[d] },
 		"spaced":   func(code string) string { return code[:len(code)/2] + " " + code[len(code)/2:] },

@@ -25,11 +25,11 @@ func (c *call) formPage() string {
 }
 
 // findPage prepares a GET for one of this package's pages, whose response is discarded. It returns nil for any other
-// address, including streams and personal links, which must not be opened as a side effect.
+// address, including streams, personal links and sign-ins, which must not be opened as a side effect.
 func (c *call) findPage(address string) (*call, *route) {
 	target, err := url.Parse(address)
 	if err != nil || strings.HasSuffix(target.Path, ".json") || strings.HasPrefix(target.Path, "/api/") ||
-		strings.HasPrefix(target.Path, "/join/") {
+		strings.HasPrefix(target.Path, "/join/") || strings.HasPrefix(target.Path, "/lti/") || strings.HasPrefix(target.Path, "/oidc/") {
 		return nil, nil
 	}
 	query := target.Query()

@@ -60,6 +60,9 @@ func (c *call) showGrades() error {
 	}
 	rows := slices.DeleteFunc(slices.Clone(book.Rows), func(row *workshop.Row) bool { return !row.Matches(c.QueryParam("q")) })
 	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
+	if data["Unsent"], err = c.Store.CountScoreProblems(c.ctx(), c.workshop.ID); err != nil {
+		return err
+	}
 	if data["Delay"], err = c.Store.GradingDelay(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}

@@ -26,19 +26,27 @@ func (c *call) renderJoin(status int, problem error) (err error) {
 	return c.render(status, "join", "Join a workshop", data)
 }
 
+// joinClient is who the wrong guesses of a request count against.
+func (c *call) joinClient() string { return "join " + c.RealIP() }
+
+// workshopOfCode counts a wrong guess.
+func (c *call) workshopOfCode(code string) (*workshop.Workshop, error) {
+	if err := c.checkAttempts(c.joinClient()); err != nil {
+		return nil, err
+	}
+	w, err := c.Store.ByCode(c.ctx(), code)
+	if errors.Is(err, workshop.ErrNone) {
+		c.failAttempt(c.joinClient())
+		return nil, workshop.InField("code", workshop.Invalid("no workshop has this code. Ask your instructor for the six-character code"))
+	}
+	return w, err
+}
+
 func (c *call) join() error {
 	refuse := func(problem error) error { return c.renderJoin(http.StatusUnprocessableEntity, problem) }
-	client := "join " + c.RealIP()
-	if err := c.checkAttempts(client); errors.Is(err, errAttempts) {
+	w, err := c.workshopOfCode(c.FormValue("code"))
+	if workshop.IsInvalid(err) {
 		return refuse(err)
-	} else if err != nil {
-		return err
-	}
-	w, err := c.Store.ByCode(c.ctx(), c.FormValue("code"))
-	if errors.Is(err, workshop.ErrNone) {
-		c.failAttempt(client)
-		return refuse(workshop.InField("code",
-			workshop.Invalid("no workshop has this code. Ask your instructor for the six-character code")))
 	} else if err != nil {
 		return err
 	}
@@ -51,22 +59,22 @@ func (c *call) join() error {
 			return c.Redirect(http.StatusSeeOther, "/my/?learner="+entry)
 		}
 	}
+	if w.SignInOnly && c.SignIn != nil {
+		return c.sendToProvider("code", w.Code)
+	}
 	l, word, err := c.Store.JoinWith(c.ctx(), w, request)
 	if _, asked := errors.AsType[workshop.SimilarNameError](err); asked || workshop.IsInvalid(err) {
 		if request.Identifier != "" {
-			c.failAttempt(client)
+			c.failAttempt(c.joinClient())
 		}
 		return refuse(err)
 	} else if err != nil {
 		return err
 	}
-	if err := c.beginSession(workshop.Person{Learner: l}); err != nil {
-		return err
-	}
-	return c.Redirect(http.StatusSeeOther, "/my/?link="+word)
+	return c.enter(workshop.Person{Learner: l}, "/my/?link="+word)
 }
 
-// signInByLink signs in with a personal link.
+// signInByLink signs in with a personal link, unless the workshop admits only people who sign in.
 func (c *call) signInByLink() error {
 	l, err := c.Store.ByLink(c.ctx(), c.Param("word"))
 	if errors.Is(err, workshop.ErrNone) {
@@ -74,8 +82,11 @@ func (c *call) signInByLink() error {
 	} else if err != nil {
 		return err
 	}
-	if err := c.beginSession(workshop.Person{Learner: l}); err != nil {
+	w, err := c.Store.WorkshopOf(c.ctx(), l)
+	if err != nil {
 		return err
+	} else if w.SignInOnly {
+		return c.render(http.StatusOK, "link-sign-in", "Sign in", view{"Learner": l, "Workshop": w, "Word": c.Param("word")})
 	}
-	return c.Redirect(http.StatusSeeOther, "/my/")
+	return c.enter(workshop.Person{Learner: l}, "/my/")
 }

@@ -115,7 +115,10 @@ func (c *call) showMyWorkshop() error {
 	data := view{
 		"Learner": l, "Entry": l.EntryID(), "Workshop": w, "Items": items, "Total": total, "Most": most,
 		"Dates": w.Window("", l), "Closed": errors.Is(w.Open(c.Store.Now(), l), workshop.ErrClosed),
-		"Staff": c.who.Instructor != "", "Withheld": withheld, "Parts": parts,
+		"Staff": c.who.Instructor != "", "Withheld": withheld, "Parts": parts, "Launched": c.QueryParam("launched"),
+	}
+	if data["SignsIn"], err = c.Store.SignInMethodsOf(c.ctx(), l); err != nil {
+		return err
 	}
 	data["Subtotals"], data["Weighted"] = parts.Totals(w, results)
 	if data["Announcements"], err = c.Store.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
@@ -157,6 +160,11 @@ func (c *call) createMyLink() error {
 func (c *call) leave() error {
 	if c.wantsConfirmation() {
 		text := "The server keeps the work that it has received. You need your personal link to sign in again."
+		if methods, err := c.Store.SignInMethodsOf(c.ctx(), c.who.Learner); err != nil {
+			return err
+		} else if methods.LMS || methods.SingleSignOn {
+			text = "The server keeps the work that it has received. On a shared computer, also sign out of the site that signed you in."
+		}
 		memberships, err := c.Store.Memberships(c.ctx(), c.session)
 		if err != nil {
 			return err

@@ -27,6 +27,9 @@ func (c *call) showPerson() error {
 	if data["Items"], err = c.progress(w, l, false); err != nil {
 		return err
 	}
+	if data["SignsIn"], err = c.Store.SignInMethodsOf(c.ctx(), l); err != nil {
+		return err
+	}
 	if data["Others"], err = c.Store.Learners(c.ctx(), w.ID); err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 
@@ -45,6 +46,8 @@ func (c *call) render(status int, name, title string, data any) (err error) {
 	return c.respond(p)
 }
 
+var siteNavigation = regexp.MustCompile(`(?s)<header\b.*</header>|<footer\b.*</footer>`)
+
 func (c *call) respond(p page) error {
 	if c.captured != nil {
 		*c.captured = p
@@ -53,7 +56,11 @@ func (c *call) respond(p page) error {
 	if c.Request().Header.Get(refreshHeader) == "" {
 		title := "<title>" + template.HTMLEscapeString(p.title) + " · "
 		frame := bytes.Replace(c.before, []byte("<title>"), []byte(title), 1)
-		p.body = slices.Concat(frame, []byte(slotBegins), p.body, []byte(slotEnds), c.after)
+		after := c.after
+		if c.inLMS() { // the site's other pages refuse to be shown in a frame
+			frame, after = siteNavigation.ReplaceAll(frame, nil), siteNavigation.ReplaceAll(after, nil)
+		}
+		p.body = slices.Concat(frame, []byte(slotBegins), p.body, []byte(slotEnds), after)
 	}
 	return c.compressed(p.status, echo.MIMETextHTMLCharsetUTF8, p.body)
 }

@@ -5,6 +5,8 @@ import (
 
 	"github.com/labstack/echo/v4"
 
+	"quorumlab/server/internal/lti"
+	"quorumlab/server/internal/sso"
 	"quorumlab/server/internal/workshop"
 )
 
@@ -24,6 +26,7 @@ var routes = []route{
 	{"POST", "/class/sign-out", workshop.RoleAnybody, (*call).signOut},
 	{"GET", "/class/setup/:word", workshop.RoleAnybody, (*call).showSetup},
 	{"POST", "/class/setup/:word", workshop.RoleAnybody, (*call).setPassword},
+	{"POST", "/class/unlink", workshop.RoleAssistant, (*call).unlinkAccount},
 	{"GET", "/class/new", workshop.RoleInstructor, (*call).showNewWorkshop},
 	{"POST", "/class/new", workshop.RoleInstructor, (*call).createWorkshop},
 	{"GET", "/class/invitation/:word", workshop.RoleAnybody, (*call).showInvitation},
@@ -71,6 +74,9 @@ var routes = []route{
 	{"POST", "/class/w/:id/review", workshop.RoleAssistant, (*call).reviewRuns},
 	{"GET", "/class/w/:id/ungraded", workshop.RoleAssistant, (*call).showUngraded},
 	{"POST", "/class/w/:id/ungraded", workshop.RoleAssistant, (*call).retryGrading},
+	{"GET", "/class/w/:id/lms", workshop.RoleAssistant, (*call).showLMS},
+	{"POST", "/class/w/:id/lms/:course/retry", workshop.RoleAssistant, (*call).retryCourse},
+	{"POST", "/class/w/:id/lms/:course/disconnect", workshop.RoleInstructor, (*call).disconnectCourse},
 	{"GET", "/class/w/:id/statistics", workshop.RoleAssistant, (*call).showStatistics},
 	{"GET", "/class/w/:id/compare", workshop.RoleAssistant, (*call).compareRuns},
 	{"GET", "/class/w/:id/runs/:run", workshop.RoleAssistant, (*call).downloadRun},
@@ -80,6 +86,7 @@ var routes = []route{
 	{"POST", "/class/w/:id/people/admission", workshop.RoleInstructor, (*call).setAdmission},
 	{"GET", "/class/w/:id/people/:learner", workshop.RoleAssistant, (*call).showPerson},
 	{"POST", "/class/w/:id/people/:learner/link", workshop.RoleInstructor, (*call).replaceLink},
+	{"POST", "/class/w/:id/people/:learner/unlink", workshop.RoleInstructor, (*call).unlinkLearner},
 	{"POST", "/class/w/:id/people/:learner/until", workshop.RoleAssistant, (*call).setExtension},
 	{"POST", "/class/w/:id/people/:learner/exam", workshop.RoleAssistant, (*call).setExamAllowance},
 	{"POST", "/class/w/:id/people/:learner/rename", workshop.RoleInstructor, (*call).renamePerson},
@@ -109,6 +116,19 @@ var routes = []route{
 	{"POST", "/join", workshop.RoleAnybody, (*call).join},
 	{"GET", "/join/", workshop.RoleAnybody, func(c *call) error { return c.Redirect(http.StatusSeeOther, "/join") }},
 	{"GET", "/join/:word", workshop.RoleAnybody, (*call).signInByLink},
+	{"POST", "/oidc/sign-in", workshop.RoleAnybody, (*call).startSignIn},
+	{"GET", sso.CallbackPath, workshop.RoleAnybody, (*call).finishSignIn},
+	{"GET", lti.KeySetPath, workshop.RoleAnybody, (*call).getKeySet},
+	{"GET", lti.RegisterPath + ":word", workshop.RoleAnybody, (*call).showRegistration},
+	{"POST", lti.RegisterPath + ":word", workshop.RoleAnybody, (*call).registerPlatform},
+	{"GET", lti.LoginPath, workshop.RoleAnybody, (*call).startLaunch},
+	{"POST", lti.LoginPath, workshop.RoleAnybody, (*call).startLaunch},
+	{"GET", lti.LaunchPath, workshop.RoleAnybody, (*call).showLaunchHelp},
+	{"POST", lti.LaunchPath, workshop.RoleAnybody, (*call).receiveLaunch},
+	{"POST", "/lti/enter", workshop.RoleAnybody, (*call).completeLaunch},
+	{"POST", "/lti/account", workshop.RoleAnybody, (*call).chooseAccount},
+	{"POST", "/lti/connect", workshop.RoleAnybody, (*call).connectCourse},
+	{"POST", "/lti/pick", workshop.RoleAnybody, (*call).pickItems},
 	{"GET", "/my", workshop.RoleAnybody, func(c *call) error { return c.Redirect(http.StatusSeeOther, "/my/") }},
 	{"GET", "/my/", workshop.RoleLearner, (*call).showMyWorkshop},
 	{"GET", "/my/everything.json", workshop.RoleLearner, (*call).exportMyWork},
@@ -140,6 +160,9 @@ var routes = []route{
 
 // Mount adds the addresses of workshops to an app.
 func (s *Server) Mount(app *echo.Echo) {
+	if s.Tool == nil {
+		s.Tool = lti.NewTool(nil, s.Store.LTIKeys)
+	}
 	for _, one := range routes {
 		app.Add(one.method, one.path, func(c echo.Context) error { return s.handle(c, one.may, one.handler) })
 	}

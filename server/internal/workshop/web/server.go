@@ -16,7 +16,9 @@ import (
 
 	"github.com/labstack/echo/v4"
 
+	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/publicurl"
+	"quorumlab/server/internal/sso"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
@@ -49,9 +51,12 @@ type Config struct {
 	Listens     string   // HOST:PORT, as the operator said
 	URL         *url.URL // the public URL, as in server.Config; if nil, links are derived from the request
 	Log         *slog.Logger
+
+	Tool   *lti.Tool     // if nil, the server makes its own
+	SignIn *sso.Provider // nil without single sign-on
 }
 
-// Server answers below /class/, /join and /my/.
+// Server answers below /class/, /join, /my/, /lti/ and /oidc/.
 type Server struct {
 	Config
 	pages   *template.Template
@@ -81,6 +86,9 @@ func New(config Config) (*Server, error) {
 	if config.Store != nil {
 		config.Store.RelayLive()
 	}
+	for _, path := range []string{lti.LoginPath, lti.LaunchPath} { // an LMS posts to these, and they change nothing
+		s.guard.AddInsecureBypassPattern("POST " + path)
+	}
 	if config.URL != nil { // a proxy may send another Host than the browser's
 		if err := s.guard.AddTrustedOrigin(config.URL.Scheme + "://" + config.URL.Host); err != nil {
 			return nil, err
@@ -103,6 +111,7 @@ type call struct {
 	*Server
 	who      workshop.Person
 	cookie   string
+	renewed  string // the cookie that this request has issued
 	session  store.Session
 	workshop *workshop.Workshop // of a staff page that has one in its address
 	captured *page              // if set, it receives the page instead of the response
@@ -119,6 +128,9 @@ const (
 func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call) error) error {
 	c := &call{Context: ctx, Server: s}
 	cause := c.serve(may, handler)
+	if c.isSignInRefusal(cause) {
+		return c.renderSignInRefusal(cause)
+	}
 	err := httpError(cause)
 	if errors.Is(err, store.ErrUnavailable) {
 		c.Response().Header().Set("Retry-After", retryAfterSeconds)
@@ -208,6 +220,7 @@ func (c *call) beginSession(who workshop.Person) error {
 	if err != nil {
 		return err
 	}
+	c.renewed = cookie
 	c.setSession(cookie, int(life.Seconds()))
 	return nil
 }

@@ -89,6 +89,9 @@ func readRules(form url.Values, r workshop.Rules) (workshop.Rules, error) {
 			*setting.Value = slices.Contains(form[setting.Field], "1")
 		}
 	}
+	if form.Has("email-domain") {
+		r.EmailDomain = form.Get("email-domain")
+	}
 	err := cmp.Or(readDates(form, &r.Opens, &r.Due, &r.Closes), readNumbers(form, r.Numbers()...))
 	return r, err
 }

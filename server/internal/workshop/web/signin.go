@@ -25,6 +25,9 @@ func (c *call) showHome() error {
 	if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
 		return err
 	}
+	if data["Identities"], err = c.Store.LinkedIdentities(c.ctx(), c.who.Instructor); err != nil {
+		return err
+	}
 	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), ""); err != nil {
 		return err
 	}
@@ -34,23 +37,34 @@ func (c *call) showHome() error {
 }
 
 func (c *call) signIn() error {
-	name, from := c.FormValue("name"), c.RealIP()
-	wrong := workshop.InField("password", workshop.Invalid("the name or the password is wrong"))
-	if err := c.checkAttempts(from); errors.Is(err, errAttempts) {
-		wrong = err
+	id, err := c.checkPassword()
+	if workshop.IsInvalid(err) {
+		return c.render(http.StatusForbidden, "sign-in", "Sign in", view{"Problem": err})
 	} else if err != nil {
 		return err
-	} else if id, err := c.Store.SignIn(c.ctx(), name, c.FormValue("password")); err == nil {
-		if err := c.beginSession(workshop.Person{Instructor: id}); err != nil {
-			return err
-		}
-		return c.Redirect(http.StatusSeeOther, "/class/")
-	} else if !errors.Is(err, workshop.ErrNone) {
-		return err
-	} else {
-		c.failAttempt(from)
 	}
-	return c.render(http.StatusForbidden, "sign-in", "Sign in", view{"Problem": wrong})
+	return c.enter(workshop.Person{Instructor: id}, "/class/")
+}
+
+// checkPassword returns the account with the form's name and password, and counts a wrong guess.
+func (c *call) checkPassword() (string, error) {
+	if err := c.checkAttempts(c.RealIP()); err != nil {
+		return "", err
+	}
+	id, err := c.Store.SignIn(c.ctx(), c.FormValue("name"), c.FormValue("password"))
+	if errors.Is(err, workshop.ErrNone) {
+		c.failAttempt(c.RealIP())
+		return "", workshop.InField("password", workshop.Invalid("the name or the password is wrong"))
+	}
+	return id, err
+}
+
+// enter signs the browser in, and redirects it.
+func (c *call) enter(who workshop.Person, path string) error {
+	if err := c.beginSession(who); err != nil {
+		return err
+	}
+	return c.Redirect(http.StatusSeeOther, path)
 }
 
 func (c *call) signOut() error {
@@ -94,8 +108,5 @@ func (c *call) setPassword() error {
 			return err
 		}
 	}
-	if err := c.beginSession(workshop.Person{Instructor: id}); err != nil {
-		return err
-	}
-	return c.Redirect(http.StatusSeeOther, "/class/")
+	return c.enter(workshop.Person{Instructor: id}, "/class/")
 }

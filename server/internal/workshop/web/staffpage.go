@@ -64,6 +64,7 @@ func (c *call) renderInvitation(status int, problem error) error {
 	}
 	data := view{
 		"Invitation": i, "Name": cmp.Or(c.FormValue("name"), i.Name), "Least": workshop.MinPassword, "Problem": problem,
+		"Word": c.Param("word"),
 	}
 	if c.who.Instructor != "" {
 		if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
@@ -96,10 +97,7 @@ func (c *call) acceptInvitation() error {
 	} else if err != nil {
 		return err
 	}
-	if err := c.beginSession(workshop.Person{Instructor: a.ID}); err != nil {
-		return err
-	}
-	return c.Redirect(http.StatusSeeOther, "/class/w/"+i.Workshop)
+	return c.enter(workshop.Person{Instructor: a.ID}, "/class/w/"+i.Workshop)
 }
 
 func (c *call) renderDeadLink() error {

@@ -28,6 +28,7 @@ var tabGroups = []struct {
 	{"Grades", []tab{
 		{Name: "Gradebook", Path: "/grades", templates: "grades cell review ungraded"},
 		{Name: "Weights", Path: "/weights", templates: "weights"},
+		{Name: "LMS", Path: "/lms", templates: "lms"},
 		{Name: "Statistics", Path: "/statistics", templates: "statistics compare"},
 	}},
 	{"People", []tab{

@@ -4,7 +4,7 @@ import { strings } from "../strings.ts";
 
 export function bindCatalog(root: HTMLElement): void {
   const search = root.querySelector('input[type="search"]') as HTMLInputElement;
-  const boxes = [...root.querySelectorAll<HTMLInputElement>('input[type="checkbox"]')];
+  const boxes = [...root.querySelectorAll<HTMLInputElement>(".choice input")];
   const shown = (): HTMLInputElement[] => boxes.filter((box) => box.closest("[hidden]") === null);
   const update = (): void => {
     const words = search.value.toLowerCase().split(/\s+/);
@@ -21,6 +21,7 @@ export function bindCatalog(root: HTMLElement): void {
   };
   for (const button of root.querySelectorAll("[data-select]")) {
     const all = button.getAttribute("data-select") === "all";
+    button.toggleAttribute("hidden", boxes[0]?.type === "radio");
     button.addEventListener("click", () => {
       for (const box of all ? shown() : boxes) {
         box.checked = all;

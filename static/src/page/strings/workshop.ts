@@ -95,5 +95,6 @@ export const workshop = {
   rowsShown: (count: number) => `${count} ${count === 1 ? "row" : "rows"} shown`,
   refreshFailed: (time: string) => `Connection to the server lost. This page was last updated at ${time}. Retrying…`,
   refreshDenied: "This page has stopped updating because you are signed out or no longer have access. Reload it.",
+  launchOpened: "The activity is open in another window. To open it again, first reload the course page.",
   catalogSelection: (shown: number, selected: number) => `${shown} shown, ${selected} selected`,
 } as const;

@@ -1,0 +1,210 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"time"
+
+	"quorumlab/server/internal/lti"
+	"quorumlab/server/internal/workshop"
+)
+
+// Course is an LMS course that is connected to a workshop. A workshop can have several.
+type Course struct {
+	ID, Workshop, Title string
+	Platform            *lti.Platform
+
+	RosterURL, LineItemsURL, LineItemsScope string // from the latest launch; empty if the LMS does not offer the service
+
+	Launched, SyncAt, Synced time.Time
+	SyncProblem              string // of reading the roster or the columns
+	Revision                 int64  // of the workshop, when the scores were calculated
+
+	Failures int // in a row, of sending during an outage
+	RetryAt  time.Time
+	Problem  string
+
+	lease int64
+}
+
+// Identity returns who a member of a platform is.
+func Identity(p *lti.Platform, m lti.Member) workshop.Identity {
+	return workshop.Identity{
+		Issuer: workshop.LMSIssuerPrefix + p.Issuer, Subject: m.Subject, Source: p.Name,
+		Name: m.Name, Email: m.Email, StudentID: m.StudentID,
+	}
+}
+
+func (s *Store) courses(ctx context.Context, where string, args ...any) ([]*Course, error) {
+	all, err := selectAll(ctx, s.read, func(c *Course) []any {
+		c.Platform = &lti.Platform{}
+		return []any{
+			&c.ID, &c.Workshop, &c.Title, &c.Platform.ID, &c.RosterURL, &c.LineItemsURL, &c.LineItemsScope,
+			timeColumn{&c.Launched}, timeColumn{&c.SyncAt}, timeColumn{&c.Synced}, &c.SyncProblem, &c.Revision,
+			&c.Failures, timeColumn{&c.RetryAt}, &c.Problem, &c.lease,
+		}
+	}, `SELECT id, workshop, title, platform, roster_url, line_items_url, line_items_scope, launched, sync_at, synced,
+		sync_problem, revision, failures, retry_at, problem, leased_until FROM lti_courses WHERE `+where+" ORDER BY title, id", args...)
+	for _, c := range all {
+		if err == nil {
+			c.Platform, err = s.Platform(ctx, c.Platform.ID)
+		}
+	}
+	return all, err
+}
+
+// Course finds a course by what identifies it in a launch, or returns [workshop.ErrNone].
+func (s *Store) Course(ctx context.Context, p *lti.Platform, deployment, contextID string) (*Course, error) {
+	return first(s.courses(ctx, "platform = ? AND deployment = ? AND context = ?", p.ID, deployment, contextID))
+}
+
+// Courses returns the courses of a workshop.
+func (s *Store) Courses(ctx context.Context, workshopID string) ([]*Course, error) {
+	return s.courses(ctx, "workshop = ?", workshopID)
+}
+
+func courseTitle(l *lti.Launch) string { return workshop.FitName(l.CourseTitle(), workshop.MaxName) }
+
+// ConnectCourse connects a launch's course to a workshop, and first creates that if it has no ID. It does nothing if
+// the course has been connected in the meantime.
+func (s *Store) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launch, w *workshop.Workshop) error {
+	isNew := w.ID == ""
+	if isNew {
+		if err := w.Check(); err != nil {
+			return err
+		}
+		w.ID = workshop.NewID()
+	}
+	return s.transactUsingReserve(ctx, lockPlatforms.and(lockAccounts).and(lockWorkshop(w.ID)), func(tx *sql.Tx) error {
+		if err := requireRow(tx, "lti_platforms", p.ID); err != nil {
+			return err
+		}
+		err := tx.QueryRow(`INSERT INTO lti_courses (id, platform, deployment, context, workshop, title)
+			VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING id`,
+			workshop.NewID(), p.ID, l.Deployment, l.Context.ID, w.ID, courseTitle(l)).Scan(new(string))
+		if err == nil && isNew {
+			err = s.insertWorkshop(tx, w)
+		}
+		if err != nil {
+			return workshop.IgnoreNone(translateNoRows(err))
+		}
+		return s.recordChange(tx, w, "Connected the LMS course "+courseTitle(l))
+	})
+}
+
+// DisconnectCourse stops following a course. Its people and staff stay in the workshop, and its grades in the LMS.
+func (s *Store) DisconnectCourse(ctx context.Context, w *workshop.Workshop, c *Course) error {
+	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		if err := deleteCourses(tx, "id", c.ID); err != nil {
+			return err
+		}
+		return s.recordChange(tx, w, "Disconnected the LMS course "+c.Title)
+	})
+}
+
+// deleteCourses deletes the courses that have a value in a column.
+func deleteCourses(tx *sql.Tx, column, value string) error {
+	var statements []string
+	for _, table := range []string{"lti_scores", "lti_columns", "lti_members"} {
+		statements = append(statements, "DELETE FROM "+table+" WHERE course IN (SELECT id FROM lti_courses WHERE "+column+" = ?)")
+	}
+	return execAll(tx, append(statements, "DELETE FROM lti_courses WHERE "+column+" = ?"), value)
+}
+
+// changeCourse runs a change to a course's rows. It returns ErrNone if the course was disconnected in the meantime. It
+// shares its lock with joining, because it can add people.
+func (s *Store) changeCourse(ctx context.Context, c *Course, do func(*sql.Tx) error) error {
+	return s.transactUsingReserve(ctx, lockPart(c.Workshop, "joining"), func(tx *sql.Tx) error {
+		if err := requireRow(tx, "lti_courses", c.ID); err != nil {
+			return err
+		}
+		return do(tx)
+	})
+}
+
+// RecordLaunch stores what a launch says about its course, its column and its user. It returns the user's learner,
+// which is nil if they have another role.
+func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (person *workshop.Learner, err error) {
+	err = s.changeCourse(ctx, c, func(tx *sql.Tx) (err error) {
+		m := l.Member()
+		// A launch by staff often follows a change in the LMS. One by a learner only resumes a paused sync.
+		_, err = tx.Exec(`UPDATE lti_courses SET title = ?2, launched = ?3,
+			roster_url = coalesce(nullif(?4, ''), roster_url), line_items_url = coalesce(nullif(?5, ''), line_items_url),
+			line_items_scope = coalesce(nullif(?6, ''), line_items_scope),
+			sync_at = CASE WHEN sync_at = 0 OR ?7 = 1 THEN ?3 ELSE sync_at END WHERE id = ?1`,
+			c.ID, courseTitle(l), s.micros(), l.Roster.URL, l.Grades.LineItems, l.LineItemsScope(), bit(m.Role > lti.Learner))
+		if err != nil {
+			return err
+		} else if err := s.recordColumn(ctx, tx, c, l); err != nil {
+			return err
+		}
+		roster := s.updateRoster(ctx, tx, c)
+		if person, err = roster.apply(m); err != nil {
+			return err
+		}
+		if _, err := tx.Exec("UPDATE lti_members SET launched = ? WHERE course = ? AND subject = ?", s.micros(), c.ID, m.Subject); err != nil {
+			return err
+		}
+		// Whoever can launch is enrolled in a published activity, which removes the usual reasons for a rejection.
+		if _, err := tx.Exec(retryScores+" AND state = 'failed' AND subject = ?2", c.ID, m.Subject); err != nil {
+			return err
+		}
+		roster.added = 0 // like joining, this is not in the history
+		return roster.finish()
+	})
+	return person, err
+}
+
+// LeaseCourse returns a course that has work to do, and reserves it for this process for a time. It returns
+// [workshop.ErrNone] if there is none.
+func (s *Store) LeaseCourse(ctx context.Context, life time.Duration) (*Course, error) {
+	if err := s.available(); err != nil {
+		return nil, err
+	}
+	now := s.micros()
+	due, err := s.selectStrings(ctx, `SELECT c.id FROM lti_courses AS c JOIN workshops AS w ON w.id = c.workshop
+		WHERE leased_until <= ?1 AND (c.revision <> w.revision OR sync_at BETWEEN 1 AND ?1
+			OR EXISTS (SELECT 1 FROM lti_members WHERE course = c.id AND stale > 0)
+			OR c.retry_at <= ?1 AND EXISTS (SELECT 1 FROM lti_scores AS s
+				WHERE course = c.id AND state = 'waiting' AND s.retry_at <= ?1))
+		ORDER BY leased_until LIMIT 20`, now)
+	for _, id := range due {
+		taken, err := s.exec(ctx, "UPDATE lti_courses SET leased_until = ? WHERE id = ? AND leased_until <= ?",
+			now+life.Microseconds(), id, now)
+		if err != nil {
+			return nil, err
+		} else if taken == 1 {
+			return first(s.courses(ctx, "id = ?", id))
+		}
+	}
+	return first[Course](nil, err)
+}
+
+// ReleaseCourse ends a lease. No server takes the course again during a pause.
+func (s *Store) ReleaseCourse(ctx context.Context, c *Course, pause time.Duration) error {
+	_, err := s.exec(ctx, "UPDATE lti_courses SET leased_until = ? WHERE id = ? AND leased_until = ?",
+		microsOf(s.now().Add(pause)), c.ID, c.lease)
+	return err
+}
+
+// ScheduleSync sets when the roster and the columns are read next. A zero time pauses that until the next launch.
+func (s *Store) ScheduleSync(ctx context.Context, c *Course, at time.Time) error {
+	_, err := s.exec(ctx, "UPDATE lti_courses SET sync_at = ? WHERE id = ?", microsOf(at), c.ID)
+	return err
+}
+
+// RecordSync stores the outcome of reading the roster and the columns, and schedules the next one. A request that
+// arrived during this one stays.
+func (s *Store) RecordSync(ctx context.Context, c *Course, problem string, next time.Time) error {
+	_, err := s.exec(ctx, `UPDATE lti_courses SET sync_problem = ?2, synced = CASE WHEN ?2 = '' THEN ?3 ELSE synced END,
+		sync_at = CASE WHEN sync_at = ?4 THEN ?5 ELSE sync_at END WHERE id = ?1`,
+		c.ID, storableText(problem), s.micros(), microsOf(c.SyncAt), microsOf(next))
+	return err
+}
+
+// RecordOutage postpones all of a course's scores until a time. An empty problem ends the outage.
+func (s *Store) RecordOutage(ctx context.Context, c *Course, problem string, retryAt time.Time) error {
+	_, err := s.exec(ctx, `UPDATE lti_courses SET problem = ?2, retry_at = ?3,
+		failures = CASE WHEN ?2 = '' THEN 0 ELSE failures + 1 END WHERE id = ?1`, c.ID, storableText(problem), microsOf(retryAt))
+	return err
+}

@@ -1,0 +1,146 @@
+package web
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+)
+
+type courseView struct {
+	*store.Course
+	Columns []columnView
+}
+
+// columnView is a column of the LMS gradebook. Note says why it receives no grades, if that is so.
+type columnView struct {
+	Title, Note           string
+	Sent, Waiting, Failed int
+}
+
+type scoreView struct {
+	*store.OutgoingScore
+	Name, Title string
+	Course      *store.Course
+}
+
+// urgency sorts the scores that need attention first.
+func (s scoreView) urgency() int {
+	order := []workshop.Delivery{workshop.DeliveryFailed, workshop.DeliveryWaiting, workshop.DeliveryHeld, workshop.DeliverySent}
+	return slices.Index(order, s.State)
+}
+
+func (c *call) showLMS() error {
+	courses, err := c.Store.Courses(c.ctx(), c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	book, err := c.Store.EmptyGradebook(c.ctx(), c.workshop)
+	if err != nil {
+		return err
+	}
+	people, err := c.Store.AllLearners(c.ctx(), c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	owners := map[string]*workshop.Learner{}
+	for _, l := range people {
+		for _, entry := range l.EntryIDs() {
+			owners[entry] = l
+		}
+	}
+	var views []courseView
+	var scores []scoreView
+	for _, course := range courses {
+		columns, err := c.Store.GradeColumns(c.ctx(), course)
+		if err != nil {
+			return err
+		}
+		outbox, err := c.Store.Scores(c.ctx(), course)
+		if err != nil {
+			return err
+		}
+		byColumn := map[string][]*store.OutgoingScore{}
+		for _, o := range outbox {
+			byColumn[o.Column] = append(byColumn[o.Column], o)
+		}
+		shown := courseView{Course: course}
+		for _, g := range columns {
+			column := columnView{Title: book.TitleOf(g.Item), Note: columnNote(book, course, g)}
+			for _, o := range byColumn[g.ID] {
+				column.Sent += bit(o.State == workshop.DeliverySent)
+				column.Waiting += bit(o.State == workshop.DeliveryWaiting)
+				column.Failed += bit(o.State == workshop.DeliveryFailed)
+				if l := owners[o.Learner]; l != nil && l.Matches(c.QueryParam("q")) {
+					scores = append(scores, scoreView{o, l.Name, column.Title, course})
+				}
+			}
+			shown.Columns = append(shown.Columns, column)
+		}
+		slices.SortStableFunc(shown.Columns, func(a, b columnView) int { return strings.Compare(a.Title, b.Title) })
+		views = append(views, shown)
+	}
+	slices.SortStableFunc(scores, func(a, b scoreView) int {
+		return cmp.Or(a.urgency()-b.urgency(), b.Attempted.Compare(a.Attempted), strings.Compare(a.Name, b.Name))
+	})
+	data := view{"Courses": views}
+	data["Scores"], data["Pager"] = paginate(scores, c.QueryParams())
+	return c.renderInWorkshop(http.StatusOK, "lms", data)
+}
+
+func columnNote(book *workshop.Gradebook, course *store.Course, g *store.GradeColumn) string {
+	switch {
+	case g.Gone:
+		return "Deleted in the LMS. Add the activity again to send its grades."
+	case book.MaximumOf(g.Item) == 0:
+		return "It has no points in this workshop, so nothing is sent."
+	case g.URL == "" && course.LineItemsScope == "":
+		return "The LMS offers no grade column. Turn on grade sync for this tool."
+	case g.URL == "":
+		return "The LMS has no column for it yet."
+	case book.UnitWithheld(g.Item):
+		return "Withheld until you release the exam results."
+	}
+	return ""
+}
+
+func (c *call) addressedCourse() (*store.Course, error) {
+	courses, err := c.Store.Courses(c.ctx(), c.workshop.ID)
+	i := slices.IndexFunc(courses, func(course *store.Course) bool { return course.ID == c.Param("course") })
+	if i < 0 {
+		return nil, cmp.Or(err, workshop.ErrNone)
+	}
+	return courses[i], err
+}
+
+func (c *call) retryCourse() error {
+	course, err := c.addressedCourse()
+	if err != nil {
+		return err
+	} else if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Send all grades to " + course.Title + " again?", Yes: "Send all grades", Cancel: "/lms",
+			Text: "This can replace grades that were edited in the LMS. Withheld results are not sent.",
+		})
+	} else if err := c.Store.RetryCourse(c.ctx(), course, c.FormValue("all") != ""); err != nil {
+		return err
+	}
+	return c.redirectTo("/lms?queued=1")
+}
+
+func (c *call) disconnectCourse() error {
+	course, err := c.addressedCourse()
+	if err != nil {
+		return err
+	} else if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Disconnect " + course.Title + "?", Yes: "Disconnect", Cancel: "/lms",
+			Text: "Its activities stop working, and no more grades are sent. People, staff and work stay in this workshop, and " +
+				"grades stay in the LMS. To connect it again, open one of its activities as an instructor.",
+		})
+	}
+	return c.saved(c.Store.DisconnectCourse(c.ctx(), c.workshop, course), "/lms")
+}

@@ -1,0 +1,183 @@
+package web
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"quorumlab/server/internal/idtoken"
+	"quorumlab/server/internal/lti"
+	"quorumlab/server/internal/remote"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+)
+
+// A launch takes three requests. The LMS sends the browser to /lti/login, and then posts a token to /lti/launch. Both
+// come from another site, so neither changes anything. The second responds with a form for /lti/enter, which is
+// same-origin: only that request has the session cookie, and can prove which browser began the launch.
+
+func (c *call) getKeySet() error {
+	keys, err := c.Store.LTIKeys(c.ctx())
+	if err != nil {
+		return err
+	}
+	set, err := keys.PublicSet()
+	if err != nil {
+		return err
+	}
+	c.Response().Header().Set("Cache-Control", "public, max-age=600")
+	return c.JSON(http.StatusOK, set)
+}
+
+// findPlatform accepts an empty client ID if the issuer has one registration.
+func (c *call) findPlatform(issuer, clientID string) (*lti.Platform, error) {
+	all, err := c.Store.PlatformsOf(c.ctx(), issuer, clientID)
+	if err == nil && len(all) != 1 {
+		err = idtoken.Refuse(idtoken.Misconfigured, "%d platforms are registered with the issuer %q and the client ID %q; "+
+			"see `quorumlab class lti list`", len(all), issuer, clientID)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return all[0], nil
+}
+
+// proofStorage is where the page's script keeps a proof, in case a frame gets no cookie.
+type proofStorage struct{ State, Target, Origin string }
+
+func (c *call) proofStorageOf(p *lti.Platform, state string) proofStorage {
+	return proofStorage{state, c.FormValue("lti_storage_target"), remote.Origin(p.AuthURL)}
+}
+
+func (c *call) startLaunch() error {
+	p, err := c.findPlatform(c.FormValue("iss"), c.FormValue("client_id"))
+	if err != nil {
+		return err
+	}
+	login := c.Request().Form
+	target, _, _ := strings.Cut(login.Get("target_link_uri"), "?")
+	framed := !slices.Contains([]string{"", "document"}, c.Request().Header.Get("Sec-Fetch-Dest")) && !login.Has("window")
+	if framed && !strings.HasSuffix(target, lti.DeepLinkPath) {
+		// The lab needs its own window for its cookie and its saved runs. The LMS's hints work once, so they are still unused.
+		login.Set("window", "1")
+		again := url.URL{Path: c.subpath() + lti.LoginPath, RawQuery: login.Encode()}
+		return c.render(http.StatusOK, "lti-window", "Open the activity", view{"Target": again.String()})
+	}
+	proof := idtoken.NewProof()
+	c.SetCookie(c.proofCookie(proof.State(), string(proof)))
+	request := p.AuthRequest(login, c.publicBase()+lti.LaunchPath, proof)
+	if !framed {
+		return c.Redirect(http.StatusFound, request)
+	}
+	return c.render(http.StatusOK, "leaving", "Signing in",
+		view{"Target": request, "Name": p.Name, "Proof": proof, "Storage": c.proofStorageOf(p, proof.State())})
+}
+
+// verifyLaunch checks everything about the form's token, except which browser it is for.
+func (c *call) verifyLaunch() (*lti.Platform, *lti.Launch, error) {
+	if problem := c.FormValue("error"); problem != "" {
+		return nil, nil, idtoken.Refuse(idtoken.Declined, "the LMS returned %q: %q", problem, c.FormValue("error_description"))
+	}
+	token, client := c.FormValue("id_token"), "launch "+c.RealIP()
+	issuer, clientID, err := lti.Sender(token)
+	if err != nil {
+		return nil, nil, err
+	}
+	p, err := c.findPlatform(issuer, clientID)
+	if err != nil {
+		return nil, nil, err
+	} else if err := c.checkAttempts(client); err != nil {
+		return nil, nil, err
+	}
+	launch, err := c.Tool.Verify(c.ctx(), p, token, c.Store.Now())
+	if refusal, ok := errors.AsType[idtoken.Refusal](err); ok && refusal.Reason == idtoken.Untrusted {
+		c.failAttempt(client) // each wrong signature makes the server fetch the platform's keys
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	return p, launch, c.Store.CheckNonce(c.ctx(), launch.Nonce)
+}
+
+func (c *call) receiveLaunch() error {
+	p, _, err := c.verifyLaunch()
+	if err != nil {
+		return err
+	}
+	state := c.FormValue("state")
+	return c.render(http.StatusOK, "lti-post", "Signing in", view{
+		"Heading": "Signing in", "Action": c.subpath() + "/lti/enter", "Storage": c.proofStorageOf(p, state),
+		"Fields": map[string]string{"id_token": c.FormValue("id_token"), "state": state, "proof": ""},
+	})
+}
+
+func (c *call) showLaunchHelp() error {
+	return workshop.Invalid("this address works only from an LMS. Open the activity in your course")
+}
+
+func (c *call) completeLaunch() error {
+	p, launch, err := c.verifyLaunch()
+	if err != nil {
+		return err
+	}
+	proof := idtoken.Proof(cmp.Or(c.takeProofCookie(c.FormValue("state")), c.FormValue("proof")))
+	if err := proof.Check(launch.Nonce); err != nil {
+		return err
+	} else if err := c.Store.UseNonce(c.ctx(), launch.Nonce); err != nil {
+		return err
+	} else if err := c.Store.PinDeployment(c.ctx(), p, launch.Deployment); err != nil {
+		return err
+	}
+	role := launch.Member().Role
+	course, err := c.Store.Course(c.ctx(), p, launch.Deployment, launch.Context.ID)
+	switch {
+	case workshop.IgnoreNone(err) != nil:
+		return err
+	case role == lti.NoRole:
+		return workshop.Invalid("you are not a learner, assistant or instructor in %s. Enroll in the course first", launch.CourseTitle())
+	case role != lti.Instructor && launch.IsDeepLinking():
+		return workshop.Invalid("only an instructor of the course can add activities")
+	case role != lti.Instructor && course == nil:
+		return workshop.Invalid("%s is not connected to a workshop yet. Ask an instructor to open this activity once", launch.CourseTitle())
+	case role == lti.Learner:
+		return c.launchLearner(course, launch)
+	}
+	return c.beginStaffLaunch(p, launch)
+}
+
+// launchLearner opens the launch's item, or the learner's list if the item is not open yet.
+func (c *call) launchLearner(course *store.Course, launch *lti.Launch) error {
+	l, err := c.Store.RecordLaunch(c.ctx(), course, launch)
+	if err != nil {
+		return err
+	} else if !l.Deleted.IsZero() {
+		return workshop.ErrDeleted
+	}
+	w, err := c.Store.WorkshopOf(c.ctx(), l)
+	if err != nil {
+		return err
+	}
+	items, err := c.describeItems(w)
+	if err != nil {
+		return err
+	}
+	path := "/my/?learner=" + l.EntryID()
+	i := slices.IndexFunc(items, func(it itemInfo) bool { return it.Unit() == launch.Item() })
+	if i >= 0 && !c.Store.Now().Before(w.Window(items[i].Section, l).Opens) {
+		path = items[i].path(l)
+	} else if i >= 0 {
+		path += "&launched=early"
+	} else if !opensWholeWorkshop(launch) {
+		path += "&launched=missing"
+	}
+	// People sign out of the LMS and not of this server, so on a shared computer the last user may have been staff.
+	c.session = c.session.WithoutStaff()
+	return c.enter(workshop.Person{Learner: l}, path)
+}
+
+func opensWholeWorkshop(launch *lti.Launch) bool {
+	return launch.Item() == "" || launch.Item() == workshop.WholeWorkshop
+}

@@ -1,0 +1,84 @@
+package web
+
+import (
+	"errors"
+	"html"
+	"net/http"
+	"regexp"
+
+	"quorumlab/server/internal/lti"
+	"quorumlab/server/internal/remote"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+)
+
+// Dynamic registration fetches a URL that its caller supplies, so it needs a link from the operator.
+
+func (c *call) showRegistration() error { return c.renderRegistration(http.StatusOK, nil) }
+
+func (c *call) renderRegistration(status int, problem error) error {
+	_, err := c.Store.Ticket(c.ctx(), store.RegistrationTicket, c.Param("word"))
+	if errors.Is(err, workshop.ErrNone) {
+		status = http.StatusNotFound
+	} else if err != nil {
+		return err
+	}
+	address := c.FormValue("openid_configuration")
+	return c.render(status, "lti-register", "Register an LMS", view{
+		"Dead": err != nil, "Configuration": address, "Origin": remote.Origin(address), "Token": c.FormValue("registration_token"),
+		"Action": c.subpath() + c.Request().URL.Path, "Problem": problem,
+	})
+}
+
+func (c *call) registerPlatform() error {
+	word := c.Param("word")
+	if _, err := c.Store.Ticket(c.ctx(), store.RegistrationTicket, word); err != nil {
+		return c.renderRegistration(http.StatusNotFound, nil)
+	}
+	p, err := c.negotiate(c.FormValue("openid_configuration"), c.FormValue("registration_token"))
+	if err == nil {
+		err = c.Store.SavePlatform(c.ctx(), p, word)
+	}
+	if workshop.IsInvalid(err) {
+		c.Log.Warn("LMS registration failed", "error", err.Error())
+		return c.renderRegistration(http.StatusUnprocessableEntity, err)
+	} else if err != nil {
+		return err
+	}
+	c.Log.Info("LMS registered", "platform", p.ID, "issuer", p.Issuer, "client", p.ClientID)
+	return c.render(http.StatusOK, "lti-register", "The LMS is registered", view{"Platform": p})
+}
+
+// negotiate registers this server with a platform. Its errors are for the LMS's administrator.
+func (c *call) negotiate(address, token string) (*lti.Platform, error) {
+	offer, err := c.Tool.Discover(c.ctx(), address, token)
+	if err != nil {
+		return nil, workshop.Invalid("%v", err)
+	}
+	others, err := c.Store.PlatformsOf(c.ctx(), offer.Issuer, "")
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range others {
+		// People are identified by issuer. With its own keys, a newcomer could sign in as any user of the other platform.
+		if other.KeySetURL != offer.KeySetURL {
+			return nil, workshop.Invalid("the issuer %s is already registered with other keys. "+
+				"Ask this server's operator to remove that registration, or to add yours by hand", offer.Issuer)
+		}
+	}
+	if _, err := c.Store.LTIKeys(c.ctx()); err != nil { // the platform may fetch them before it responds
+		return nil, err
+	}
+	p, err := c.Tool.Register(c.ctx(), offer, token, c.publicBase(), c.siteName())
+	if err != nil {
+		return nil, workshop.Invalid("%v", err)
+	}
+	return p, nil
+}
+
+var frameTitle = regexp.MustCompile(`<title>(?:.*? · )?(.*?)</title>`)
+
+// siteName is the name of the site, which a custom course can change.
+func (s *Server) siteName() string {
+	return html.UnescapeString(string(frameTitle.FindSubmatch(s.Frame)[1]))
+}

@@ -1,0 +1,217 @@
+package web
+
+import (
+	"encoding/json"
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"quorumlab/server/internal/idtoken"
+	"quorumlab/server/internal/lti"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+)
+
+const staffLaunchLife = time.Hour
+
+// staffLaunch is a verified launch by an instructor or assistant. Its forms can be in a frame without cookies, so each
+// has a ticket instead of a session.
+type staffLaunch struct {
+	PlatformID string
+	Launch     *lti.Launch
+
+	ticket   string
+	platform *lti.Platform
+	account  string        // "" before the person's first launch is complete
+	course   *store.Course // nil until it is connected
+}
+
+func (s *staffLaunch) identity() workshop.Identity {
+	return store.Identity(s.platform, s.Launch.Member())
+}
+
+func (c *call) beginStaffLaunch(p *lti.Platform, launch *lti.Launch) error {
+	data, err := json.Marshal(staffLaunch{PlatformID: p.ID, Launch: launch})
+	if err != nil {
+		return err
+	}
+	ticket, err := c.Store.NewTicket(c.ctx(), store.LaunchTicket, string(data), staffLaunchLife)
+	if err != nil {
+		return err
+	}
+	return c.continueStaffLaunch(ticket)
+}
+
+func (c *call) loadStaffLaunch(ticket string) (*staffLaunch, error) {
+	s := &staffLaunch{ticket: ticket}
+	data, err := c.Store.Ticket(c.ctx(), store.LaunchTicket, ticket)
+	if err == nil {
+		err = json.Unmarshal([]byte(data), s)
+	}
+	if err == nil {
+		s.platform, err = c.Store.Platform(c.ctx(), s.PlatformID)
+	}
+	if errors.Is(err, workshop.ErrNone) {
+		return nil, idtoken.Refuse(idtoken.Expired, "the form's launch is unknown or older than %v", staffLaunchLife)
+	} else if err != nil {
+		return nil, err
+	}
+	if s.account, err = c.Store.AccountOf(c.ctx(), s.identity()); workshop.IgnoreNone(err) != nil {
+		return nil, err
+	}
+	s.course, err = c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, s.Launch.Context.ID)
+	return s, workshop.IgnoreNone(err)
+}
+
+// continueStaffLaunch shows the first form that is still needed, or else completes the launch. Every form ends here, so
+// submitting one twice or out of order does no harm.
+func (c *call) continueStaffLaunch(ticket string) error {
+	s, err := c.loadStaffLaunch(ticket)
+	switch {
+	case err != nil:
+		return err
+	case s.account == "":
+		return c.renderAccountChoice(http.StatusOK, s, nil)
+	case s.course == nil:
+		return c.renderWorkshopChoice(http.StatusOK, s, nil)
+	}
+	if _, err := c.Store.RecordLaunch(c.ctx(), s.course, s.Launch); err != nil {
+		return err
+	}
+	if c.workshop, err = c.Store.Workshop(c.ctx(), s.account, s.course.Workshop); err != nil {
+		return err
+	} else if s.Launch.IsDeepLinking() {
+		return c.renderPicker(http.StatusOK, s, nil)
+	}
+	path := "/class/w/" + c.workshop.ID
+	if !opensWholeWorkshop(s.Launch) && c.workshop.Item(s.Launch.Item()).Kind == "" {
+		path += "/items?launched=missing"
+	}
+	return c.enter(workshop.Person{Instructor: s.account}, path)
+}
+
+func (c *call) renderAccountChoice(status int, s *staffLaunch, problem error) (err error) {
+	data := view{"Ticket": s.ticket, "Who": s.identity(), "Problem": problem}
+	if c.who.Instructor != "" {
+		if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
+			return err
+		}
+	}
+	return c.render(status, "lti-account", "Your account", data)
+}
+
+// chooseAccount links the LMS user to an account that they prove to hold, or creates one.
+func (c *call) chooseAccount() error {
+	s, err := c.loadStaffLaunch(c.FormValue("ticket"))
+	if err != nil {
+		return err
+	}
+	switch choice := c.FormValue("account"); {
+	case s.account != "":
+	case choice == "new":
+		_, err = c.Store.EnsureAccount(c.ctx(), s.identity(), s.Launch.Member().Role == lti.Instructor)
+	case choice == "password":
+		if s.account, err = c.checkPassword(); err == nil {
+			err = c.Store.LinkAccount(c.ctx(), s.account, s.identity())
+		}
+	case choice != "" && choice == c.who.Instructor:
+		err = c.Store.LinkAccount(c.ctx(), choice, s.identity())
+	}
+	if workshop.IsInvalid(err) {
+		return c.renderAccountChoice(http.StatusUnprocessableEntity, s, err)
+	} else if err != nil {
+		return err
+	}
+	return c.continueStaffLaunch(s.ticket)
+}
+
+// managedWorkshop returns ErrNone unless an account is the owner or a co-instructor.
+func (c *call) managedWorkshop(account, id string) (*workshop.Workshop, error) {
+	w, err := c.Store.Workshop(c.ctx(), account, id)
+	if err == nil && w.Role < workshop.RoleInstructor {
+		return nil, workshop.ErrNone
+	}
+	return w, err
+}
+
+var errNotInstructor = workshop.Invalid("only an instructor of the course can do this")
+
+func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) error {
+	if s.Launch.Member().Role != lti.Instructor {
+		return errNotInstructor
+	}
+	all, err := c.Store.Workshops(c.ctx(), s.account)
+	if err != nil {
+		return err
+	}
+	earlier := map[string]bool{}
+	history := s.Launch.EarlierContexts()
+	for _, id := range history[:min(len(history), 20)] {
+		if course, err := c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, id); err == nil {
+			earlier[course.Workshop] = true
+		}
+	}
+	var existing, originals []*workshop.Workshop
+	for _, w := range all {
+		if _, err := c.managedWorkshop(s.account, w.ID); err != nil {
+			continue
+		}
+		if earlier[w.ID] {
+			originals = append(originals, w)
+		}
+		if w.Archived.IsZero() {
+			existing = append(existing, w)
+		}
+	}
+	return c.render(status, "lti-connect", "Connect this course", view{
+		"Ticket": s.ticket, "Course": s.Launch.CourseTitle(), "Title": workshop.FitName(s.Launch.CourseTitle(), workshop.MaxName),
+		"Existing": existing, "Originals": originals, "Problem": problem,
+	})
+}
+
+// connectCourse reads the field "workshop": "new", "copy:ID" or an ID.
+func (c *call) connectCourse() error {
+	s, err := c.loadStaffLaunch(c.FormValue("ticket"))
+	switch {
+	case err != nil:
+		return err
+	case s.Launch.Member().Role != lti.Instructor:
+		return errNotInstructor
+	case s.account == "" || s.course != nil:
+		return c.continueStaffLaunch(s.ticket)
+	}
+	w, err := c.chosenWorkshop(s)
+	if err == nil {
+		err = c.Store.ConnectCourse(c.ctx(), s.platform, s.Launch, w)
+	}
+	if errors.Is(err, workshop.ErrNone) {
+		err = workshop.Invalid("choose a workshop")
+	}
+	if workshop.IsInvalid(err) {
+		return c.renderWorkshopChoice(http.StatusUnprocessableEntity, s, err)
+	} else if err != nil {
+		return err
+	}
+	return c.continueStaffLaunch(s.ticket)
+}
+
+// chosenWorkshop returns an existing workshop, or a draft that admits only the course.
+func (c *call) chosenWorkshop(s *staffLaunch) (w *workshop.Workshop, err error) {
+	id, copied := strings.CutPrefix(c.FormValue("workshop"), "copy:")
+	if id == "new" {
+		w = &workshop.Workshop{Rules: c.defaultRules(), Lab: c.Lab}
+	} else if w, err = c.managedWorkshop(s.account, id); err != nil || !copied {
+		return w, err
+	} else if w, err = c.draftCopy(w); err != nil {
+		return nil, err
+	}
+	w.Instructor, w.Title, w.SignInOnly = s.account, c.FormValue("title"), true
+	if unit := s.Launch.Item(); !slices.ContainsFunc(w.Items, func(it *workshop.Item) bool { return it.Unit() == unit }) {
+		items, err := c.currentItems(unit, "")
+		w.Items = append(w.Items, items...)
+		return w, err
+	}
+	return w, nil
+}

@@ -1,0 +1,90 @@
+package web
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"quorumlab/server/internal/idtoken"
+	"quorumlab/server/internal/workshop"
+)
+
+// This file has what LTI launches and single sign-on share.
+
+// publicBase is the server's URL as this browser knows it. Unlike [call.baseURL], it never replaces a loopback address,
+// because a redirect URI must match the registered one exactly.
+func (c *call) publicBase() string {
+	if c.URL != nil {
+		return c.URL.String()
+	}
+	return c.Scheme() + "://" + c.Request().Host
+}
+
+// proofCookie stores a value for the duration of one sign-in, or deletes it if that is empty. Each sign-in has its own
+// cookie, so that several tabs can sign in at the same time.
+func (c *call) proofCookie(state, value string) *http.Cookie {
+	cookie := &http.Cookie{
+		Name: "quorumlab_sign_in_" + state, Value: value, Path: c.subpath() + "/", MaxAge: int(idtoken.MaxAge.Seconds()),
+		HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(c.publicBase(), "https:"),
+	}
+	if value == "" {
+		cookie.MaxAge = -1
+	}
+	if c.inLMS() && cookie.Secure { // a partitioned cookie works in a frame even if third-party cookies are blocked
+		cookie.SameSite, cookie.Partitioned = http.SameSiteNoneMode, true
+	}
+	return cookie
+}
+
+// takeProofCookie returns and deletes the value of a sign-in's cookie. It returns "" if there is none.
+func (c *call) takeProofCookie(state string) string {
+	deletion := c.proofCookie(state, "")
+	cookie, err := c.Cookie(deletion.Name)
+	if err != nil {
+		return ""
+	}
+	c.SetCookie(deletion)
+	return cookie.Value
+}
+
+// inLMS reports whether the request is for a page that an LMS can show in a frame.
+func (c *call) inLMS() bool { return strings.HasPrefix(c.Path(), "/lti/") }
+
+// advice tells a user what to do about a refusal. %s is how to start again.
+var advice = map[idtoken.Reason]string{
+	idtoken.Expired:  "This sign-in has expired. %s If it keeps happening, tell the administrator.",
+	idtoken.Replayed: "This sign-in was already used, for example by reloading or going back. %s",
+	idtoken.OtherBrowser: "This browser has no record of this sign-in. It may have taken too long, or have been used already. %s " +
+		"If it keeps happening, allow cookies for this site.",
+	idtoken.Untrusted:     "The server could not verify this sign-in. %s If it keeps happening, tell the administrator.",
+	idtoken.Misconfigured: "This sign-in does not match the server's registration. Tell the administrator. When they have fixed it: %s",
+	idtoken.Declined:      "The sign-in was canceled or declined before it reached this server. %s",
+	idtoken.Unreachable:   "The server cannot reach the service that signs you in. Wait a moment. %s",
+}
+
+// isSignInRefusal reports whether an error ends a launch or a sign-in.
+func (c *call) isSignInRefusal(err error) bool {
+	_, refused := errors.AsType[idtoken.Refusal](err)
+	return refused || workshop.IsInvalid(err) && (c.inLMS() || strings.HasPrefix(c.Path(), "/oidc/"))
+}
+
+// renderSignInRefusal tells the user what to do, and the log why. A reference connects the two.
+func (c *call) renderSignInRefusal(cause error) error {
+	again := "Sign in again."
+	if c.inLMS() {
+		again = "Reload your course page in the LMS, and open the activity again."
+	}
+	status, reason, message := http.StatusForbidden, idtoken.Reason("not-admitted"), sentence(cause)
+	if refusal, ok := errors.AsType[idtoken.Refusal](cause); ok {
+		reason, message = refusal.Reason, fmt.Sprintf(advice[refusal.Reason], again)
+	}
+	if reason == idtoken.Unreachable {
+		status = http.StatusBadGateway
+	}
+	reference := workshop.NewID()[:8]
+	c.Log.Warn("sign-in refused", "reference", reference, "path", c.Path(), "reason", string(reason),
+		"error", fmt.Sprintf("%.600s", cause))
+	return c.render(status, "sign-in-refused", "You are not signed in",
+		view{"Message": message, "Reference": reference, "InLMS": c.inLMS()})
+}
