@@ -13,7 +13,8 @@ type Book struct {
 	Title     string
 	Exercises []Exercise
 	Rows      []Row
-	Parts     []Part // optional; they add columns after all others
+	Parts     []Part   // optional; they add columns after all others
+	Withheld  []string // IDs of the exercises whose results learners cannot see yet; only JSON has them
 }
 
 // Exercise is a column of a gradebook.

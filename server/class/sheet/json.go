@@ -12,6 +12,7 @@ type (
 		Exercises []jsonExercise `json:"exercises"`
 		People    []jsonRow      `json:"people"`
 		Parts     []jsonPart     `json:"parts,omitempty"`
+		Withheld  []string       `json:"withheld,omitempty"`
 	}
 	jsonPart struct {
 		ID     string `json:"id"`
@@ -47,7 +48,7 @@ type (
 
 // JSON writes all of a gradebook for programs.
 func (b *Book) JSON(w io.Writer) error {
-	book := jsonBook{Title: b.Title, Exercises: []jsonExercise{}, People: []jsonRow{}}
+	book := jsonBook{Title: b.Title, Exercises: []jsonExercise{}, People: []jsonRow{}, Withheld: b.Withheld}
 	for _, e := range b.Exercises {
 		book.Exercises = append(book.Exercises, jsonExercise(e))
 	}

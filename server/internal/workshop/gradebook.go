@@ -52,6 +52,9 @@ func (b *Gradebook) Sheet() (*sheet.Book, error) {
 	out := &sheet.Book{Title: b.Title}
 	for _, e := range b.Editions {
 		out.Exercises = append(out.Exercises, sheet.Exercise{ID: e.ID, Title: e.Title, Most: e.Points})
+		if b.ExamWithheld() && b.Item(e.ID).Kind == ExamItem {
+			out.Withheld = append(out.Withheld, e.ID)
+		}
 	}
 	for _, row := range b.Rows {
 		one := sheet.Row{ID: row.ID, Name: row.Name, Key: row.Key, Email: row.Email, Total: row.Points}
