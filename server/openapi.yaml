@@ -377,6 +377,39 @@ paths:
         "303": { description: Redirects to the sign-in page if no staff member is signed in., headers: { Location: { schema: { const: /class/ } } } }
         "404": { description: "The workshop does not exist, or you are not on its staff.", $ref: "#/components/responses/Error" }
         default: { $ref: "#/components/responses/Error" }
+  /api/v1/workshop/grades:
+    get:
+      summary: Get the grades of the token's workshop
+      operationId: workshopGrades
+      parameters:
+        - { name: group, in: query, description: Only the people in this group., schema: { type: string } }
+        - { name: subtotals, in: query, description: "`1` adds groups, subtotals and the weighted total.", schema: { type: string } }
+      tags: [scripts]
+      security: [{ token: [] }]
+      responses:
+        "200":
+          description: The same gradebook that staff export, including withheld results.
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Gradebook" } }
+        "401": { $ref: "#/components/responses/BadToken" }
+        "429": { description: Too many wrong tokens or passwords came from this address., $ref: "#/components/responses/Later" }
+        default: { $ref: "#/components/responses/Error" }
+  /api/v1/workshop/roster:
+    get:
+      summary: Get the people in the token's workshop
+      operationId: workshopRoster
+      parameters:
+        - { name: group, in: query, description: Only the people in this group., schema: { type: string } }
+      tags: [scripts]
+      security: [{ token: [] }]
+      responses:
+        "200":
+          description: Everyone who has joined or is on the roster, sorted by name. Deleted people are omitted.
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/Roster" } }
+        "401": { $ref: "#/components/responses/BadToken" }
+        "429": { description: Too many wrong tokens or passwords came from this address., $ref: "#/components/responses/Later" }
+        default: { $ref: "#/components/responses/Error" }
 tags:
   - name: server
   - name: verdicts
@@ -385,8 +418,11 @@ tags:
       Used by the site's pages. A session starts with a code, a personal link or a password, and can be in several workshops.
       The header `X-Quorumlab-Learner` or the query parameter `learner` selects one by its learner ID; the default is the
       one joined last. Uploads are stored even after the workshop has closed.
+  - name: scripts
+    description: Read-only. An instructor creates a token for one workshop under Settings → API tokens. A session is not accepted.
 components:
   securitySchemes:
+    token: { type: http, scheme: bearer }
     session: { type: apiKey, in: cookie, name: quorumlab_class }
   parameters:
     Exercise: { name: exercise, in: path, required: true, description: "The exercise's ID. Work and drafts also accept `lesson:` and a lesson's ID.", schema: { type: string }, example: kill-the-leader }
@@ -407,6 +443,12 @@ components:
         application/json: { schema: { $ref: "#/components/schemas/Error" } }
     SignedOut:
       description: "`unauthorized`: no learner is signed in."
+      content:
+        application/json: { schema: { $ref: "#/components/schemas/Error" } }
+    BadToken:
+      description: "`unauthorized`: the token is missing, wrong or revoked, or its creator is no longer an instructor of the workshop."
+      headers:
+        WWW-Authenticate: { schema: { const: Bearer } }
       content:
         application/json: { schema: { $ref: "#/components/schemas/Error" } }
     OtherSite:
@@ -669,6 +711,24 @@ components:
         take: { type: boolean, description: Transfers ownership of the run to this session. }
         superseded: { type: boolean, description: "Another device continued instead. The run is stored and graded, but not resumed." }
       example: { run: 0f3k9d1m7q5w2e8r, from: 1, inputs: [[430, { type: line, session: 1, text: etcdctl member list }]], ticks: 500, passed: 1, steps: 3, hints: 0 }
+    Roster:
+      type: object
+      required: [title, people]
+      properties:
+        title: { type: string }
+        people:
+          type: array
+          items:
+            type: object
+            required: [id, name, joined]
+            properties:
+              id: { type: string, description: As in the gradebook. }
+              name: { type: string }
+              key: { type: string, description: As in the gradebook. It is absent if the person is not on the roster. }
+              email: { type: string }
+              lms: { type: object, additionalProperties: { type: string }, description: As in the gradebook. }
+              group: { type: string }
+              joined: { type: boolean, description: False for a person on the roster who has not signed in yet. }
     Gradebook:
       type: object
       required: [title, exercises, people]
@@ -719,6 +779,10 @@ components:
               title: { type: string }
               most: { type: integer }
               weight: { type: integer, description: In percent. }
+        withheld:
+          description: The IDs of the exam tasks whose results are not released. Their grades are included, also in the totals.
+          type: array
+          items: { type: string }
       example:
         title: etcd for operators
         exercises: [{ id: kill-the-leader, title: Kill the leader, most: 6 }]

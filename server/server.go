@@ -175,7 +175,7 @@ func visible(text string) string {
 func logRequest(log *slog.Logger, c echo.Context, took time.Duration, err error) {
 	r, w := c.Request(), c.Response()
 	path := r.URL.EscapedPath() // nothing that a terminal would obey
-	for _, key := range []string{"/join/", "/class/setup/", "/class/invitation/", "/lti/register/"} {
+	for _, key := range []string{"/join/", "/class/setup/", "/class/invitation/", "/lti/register/", "/certificate/"} {
 		if strings.Contains(r.URL.Path, key) { // whoever reads the link may use it
 			path = key + "…"
 		}

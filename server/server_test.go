@@ -166,6 +166,7 @@ func TestAccessLogIsStructured(t *testing.T) {
 func TestLogLines(t *testing.T) {
 	for _, c := range []struct{ method, path, logged string }{
 		{"GET", "/join/s3cret", "/join/…"},
+		{"GET", "/certificate/s3cret", "/certificate/…"},
 		{"HEAD", "/class/setup/s3cret/", "/class/setup/…"},
 		{"GET", "/lessons/a%20b/", "/lessons/a%20b/"},
 		{"GET", "/api/%1b%5B31m%0A%C2%9B%E2%80%AE", "/api/%1b%5B31m%0A%C2%9B%E2%80%AE"},

@@ -110,6 +110,7 @@ type Workshop struct {
 	ExamPaused, ExamReleased time.Time // when staff paused the exam for everyone, and released its results
 	Weight, ExamWeight       int       // of the exercises outside sections, and of the exam; see [Part]
 	GroupDates               []*GroupDates
+	CertificateScore         int // percent that earns a certificate; 0 if the workshop has none
 
 	Items    []*Item    // in order, without removed ones
 	Sections []*Section // in order

@@ -77,7 +77,7 @@ func deleteEntries(tx *sql.Tx, entries, id string) error {
 	}
 	for _, table := range []string{
 		"works", "submissions", "marks", "help", "drafts", "exam_attempts", "extensions", "memberships", "personal_links",
-		"hands", "watchers", "notes", "poll_answers", "learner_identities", "lti_members", "lti_scores",
+		"hands", "watchers", "notes", "poll_answers", "certificate_links", "learner_identities", "lti_members", "lti_scores",
 	} {
 		statements = append(statements, "DELETE FROM "+table+" WHERE learner IN "+entries)
 	}
@@ -97,6 +97,7 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 	statements := []string{"DELETE FROM workshops WHERE id = ?"}
 	for _, table := range []string{
 		"tasks", "readings", "sections", "changes", "run_labs", "staff", "invitations", "group_dates", "announcements",
+		"api_tokens",
 	} {
 		statements = append(statements, "DELETE FROM "+table+" WHERE workshop = ?")
 	}

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"slices"
@@ -46,6 +47,9 @@ func (s *Store) nameEntry(ctx context.Context, tx *sql.Tx, l *workshop.Learner, 
 		return err
 	}
 	if err := setName(tx, l.ID, l.Name); err != nil {
+		return err
+	}
+	if _, err := tx.Exec("UPDATE learners SET typed_name = name WHERE id = ?", l.ID); err != nil {
 		return err
 	}
 	return s.recordChange(tx, &workshop.Workshop{ID: l.Workshop}, l.Email+" joined as "+l.Name, l.ID)
@@ -99,8 +103,9 @@ func (s *Store) copyRosterEntry(
 	if _, err := s.admit(tx, fresh); err != nil {
 		return nil, err
 	}
-	_, err := tx.Exec("UPDATE learners SET until = ?, extra_minutes = ?, extra_attempts = ?, erased_attempts = ? WHERE id = ?",
-		microsOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, fresh.ID)
+	_, err := tx.Exec(`UPDATE learners SET until = ?, extra_minutes = ?, extra_attempts = ?, erased_attempts = ?,
+		typed_name = (SELECT CASE WHEN typed_name = name THEN name ELSE '' END FROM learners WHERE id = ?) WHERE id = ?`,
+		microsOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, cmp.Or(l.RosterEntry, l.ID), fresh.ID)
 	for section, until := range extensions {
 		if err == nil {
 			_, err = tx.Exec("INSERT INTO extensions (learner, section, until) VALUES (?, ?, ?)", fresh.ID, section, microsOf(until))

@@ -131,7 +131,7 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 	})
 }
 
-// RemoveStaff revokes an invitation, or a member along with their preview and the invitations that they sent.
+// RemoveStaff revokes an invitation, or a member along with their preview, invitations and API tokens.
 func (s *Store) RemoveStaff(ctx context.Context, w *workshop.Workshop, m *StaffMember) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		if err := removeStaff(tx, w.ID, m.ID); err != nil {
@@ -145,6 +145,7 @@ func removeStaff(tx *sql.Tx, workshopID, id string) error {
 	return execAll(tx, []string{
 		"DELETE FROM staff WHERE workshop = ?1 AND instructor = ?2",
 		"DELETE FROM invitations WHERE workshop = ?1 AND (id = ?2 OR inviter = ?2)",
+		"DELETE FROM api_tokens WHERE workshop = ?1 AND creator = ?2",
 		"DELETE FROM memberships WHERE learner IN (SELECT id FROM learners WHERE workshop = ?1 AND trial = 1 AND key = ?2)",
 	}, workshopID, id)
 }

@@ -40,8 +40,8 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 func (s *Store) insertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
 	_, err := tx.Exec(`INSERT INTO workshops
 		(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
-		archived) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0)`,
-		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight)
+		archived, certificate_score) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?)`,
+		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight, w.CertificateScore)
 	if err != nil {
 		return err
 	}
@@ -72,12 +72,12 @@ func loadWorkshops(ctx context.Context, db querier, learners, where string, args
 			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn{&w.Closed},
 			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.RosterOnly, &w.ApproveErasure, &w.WithholdExam,
 			timeColumn{&w.ExamReleased}, timeColumn{&w.ExamPaused}, &w.Weight, &w.ExamWeight, &w.SignInOnly, &w.EmailDomain,
-			&w.Learners,
+			&w.CertificateScore, &w.Learners,
 		}
 	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
 		partial_credit, hint_cost, solution_cost, exam_minutes, exam_attempts, closed, opened_early, reopened, plan,
 		revision, roster_only, approve_erasure, withhold_exam, exam_released, exam_paused, weight, exam_weight,
-		sign_in_only, email_domain, (`+learners+") FROM workshops "+where, args...)
+		sign_in_only, email_domain, certificate_score, (`+learners+") FROM workshops "+where, args...)
 	for _, w := range all {
 		if err == nil {
 			err = loadItems(ctx, db, w)

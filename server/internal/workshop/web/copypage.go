@@ -25,7 +25,7 @@ func (c *call) copyWorkshop() error {
 func (c *call) draftCopy(source *workshop.Workshop) (*workshop.Workshop, error) {
 	w := &workshop.Workshop{
 		Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan,
-		Weight: source.Weight, ExamWeight: source.ExamWeight,
+		Weight: source.Weight, ExamWeight: source.ExamWeight, CertificateScore: source.CertificateScore,
 	}
 	w.Title = c.FormValue("title")
 	dates, sectionIDs := []*time.Time{&w.Opens, &w.Due, &w.Closes}, map[string]string{}

@@ -20,6 +20,8 @@ type progressFile struct {
 	Lessons   map[string]string         `json:"lessons"`
 	Drafts    map[string]string         `json:"drafts"` // the scripts of runbooks
 	Notes     []*store.Note             `json:"notes,omitempty"`
+
+	Certificate *exportedCertificate `json:"certificate,omitempty"`
 }
 
 type progressResult struct {
@@ -87,6 +89,9 @@ func (c *call) exportMyWork() error {
 		}
 	}
 	if file.Notes, err = c.Store.Notes(c.ctx(), c.who.Learner); err != nil {
+		return err
+	}
+	if file.Certificate, err = c.exportCertificate(); err != nil {
 		return err
 	}
 	c.Response().Header().Set("Content-Disposition", `attachment; filename="quorum-lab.json"`)

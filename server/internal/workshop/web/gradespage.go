@@ -129,7 +129,9 @@ func (c *call) showGrade() error {
 
 // exportGrades gives the gradebook as a file: for a spreadsheet, for what a learning platform
 // imports, or for a program.
-func (c *call) exportGrades() error {
+func (c *call) exportGrades() error { return c.exportGradesAs(c.Param("form")) }
+
+func (c *call) exportGradesAs(format string) error {
 	gradebook, err := c.gradebookOfGroup()
 	if err != nil {
 		return err
@@ -144,7 +146,7 @@ func (c *call) exportGrades() error {
 	}
 	var text bytes.Buffer
 	name, kind := "grades.csv", "text/csv; charset=utf-8"
-	switch c.Param("form") {
+	switch format {
 	case "csv":
 		err = book.CSV(&text)
 	case "moodle.csv":

@@ -58,7 +58,8 @@ func TestEveryRouteStaysUnderTheSubpath(t *testing.T) {
 	for _, row := range access {
 		c.reset()
 		route := strings.Replace(row.route, " /", " /etcd/", 1)
-		w := c.ask(app, whose(row.route), route, row.body, c.adas, "Origin", "http://example.org")
+		w := c.ask(app, whose(row.route), route, row.body, c.adas,
+			"Origin", "http://example.org", "Authorization", "Bearer "+c.adas["{bearer}"])
 		if w.Code >= 400 && w.Code != http.StatusUnprocessableEntity {
 			t.Errorf("%s: status %d", route, w.Code)
 		}

@@ -121,6 +121,9 @@ func (c *call) showMyWorkshop() error {
 		return err
 	}
 	data["Subtotals"], data["Weighted"] = parts.Totals(w, results)
+	if data["Certificate"], err = c.certificateOf(w, l, parts, results); err != nil {
+		return err
+	}
 	if data["Announcements"], err = c.Store.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
 		return err
 	}

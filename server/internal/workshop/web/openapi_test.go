@@ -24,6 +24,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/judge"
 	"quorumlab/server/verdict"
@@ -243,6 +244,10 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"Ada", "GET /class/w/{id}/grades.json", "", 200, "INSERT INTO marks SELECT id, id, 'kill-the-leader', 3, 'so', '', 1, 50 FROM learners"},
 		{"Eve", "GET /class/w/{id}/grades.json", "", 404, ""},
 		{"", "GET /class/w/{id}/grades.json", "", 303, ""},
+		{"script", "GET /api/v1/workshop/grades", "", 200, "UPDATE workshops SET withhold_exam = 1"},
+		{"script", "GET /api/v1/workshop/roster", "", 200, "UPDATE workshops SET withhold_exam = 0"},
+		{"", "GET /api/v1/workshop/grades", "", 401, ""},
+		{"", "GET /api/v1/workshop/roster", "", 401, ""},
 		{"Bob", exam, "{}", 200, "UPDATE workshops SET exam_attempts = 1"},
 		{"Bob", exam, `{"finish":"none"}`, 404, ""},
 		{"Bob", receipts, `{"receipts":["submission none 0 0 1 \"\""]}`, 200, ""},
@@ -260,12 +265,21 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"Bob", runs, "{recording}", 202, "UPDATE learners SET bytes = 0; UPDATE workshops SET closes = 1, solutions = 0"},
 		{"Bob", exam, "{}", 422, ""},
 		{"Bob", solution, "{}", 422, ""},
+		{"guesser", "GET /api/v1/workshop/grades", "", 429, ""},
+		{"guesser", "GET /api/v1/workshop/roster", "", 429, ""},
 	} {
 		Execute(t, s, strings.ReplaceAll(ask.before, "{learner}", c.adas["{learner}"]))
 		var headers []string
 		switch ask.who {
 		case "text":
 			headers = []string{"Content-Type", "text/plain"}
+		case "script":
+			headers = []string{"Authorization", "Bearer " + c.adas["{bearer}"]}
+		case "guesser":
+			headers = []string{"Authorization", "Bearer wrong"}
+			for range web.MaxFailedGuesses {
+				c.ask(app, "", ask.route, "", nil, headers...)
+			}
 		case "erased":
 			headers = []string{"X-Quorumlab-Learner", "erased"}
 		case "other site":

@@ -100,6 +100,16 @@ var access = []struct{ route, body, comes string }{
 	{"POST /my/name", "name=Zed", "/join 422 422 422 /join /join /join /join"},
 	{"GET /class/w/{id}/history", "", staffRead},
 	{"GET /class/w/{id}/storage", "", staffRead},
+	{"GET /class/w/{id}/tokens", "", staffRead},
+	{"POST /class/w/{id}/tokens", "name=Script", instructorsChange},
+	{"POST /class/w/{id}/tokens/revoke", "token={token}", instructorsChange},
+	{"GET /api/v1/workshop/grades", "", "401 401 401 401 401 401 401 401"},
+	{"GET /api/v1/workshop/roster", "", "401 401 401 401 401 401 401 401"},
+	{"GET /class/w/{id}/certificates", "", staffRead},
+	{"POST /class/w/{id}/certificates", "enabled=1&score=50", instructorsChange},
+	{"POST /my/certificate", "", "/join 422 /my/ 422 /join /join /join /join"},
+	{"POST /my/remove-certificate", "", "/join /my/ done /my/ /join /join /join /join"},
+	{"GET /certificate/{certificate}", "", "page page page page page page page page"},
 	{"GET /class/w/{id}/items", "", staffRead},
 	{"GET /class/w/{id}/preview/kill-the-leader", "", staffRead},
 	{"GET /class/w/{id}/staff", "", staffRead},
@@ -254,6 +264,7 @@ func newTown(t *testing.T) *town {
 			}
 		}
 		ids["{presentation}"] = addLiveRows(t, s, w, ids["{learner}"], instructor == "Ada")
+		addTokenAndCertificate(t, s, w, ids)
 		ids["{setup}"], err = s.SetupLink(ctx, "Joy")
 		must(err)
 		return ids
@@ -352,7 +363,7 @@ func TestBelowOnesOwnWorkshop(t *testing.T) {
 	s, app := c.store, c.app
 	before, asked := Dump(t, s), 0
 	for _, row := range access {
-		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}", "{claimed}", "{announcement}"} {
+		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}", "{claimed}", "{announcement}", "{token}"} {
 			if !strings.Contains(row.route, "{id}") || !strings.Contains(row.route+row.body, strange) {
 				continue
 			}

@@ -44,7 +44,8 @@ func (c *call) removeStaff() error {
 	case c.wantsConfirmation():
 		return c.confirm(question{
 			Title: "Remove " + members[i].Name + " from the staff?", Yes: "Remove", Cancel: "/staff",
-			Text: "They lose access to this workshop immediately. Their changes stay, and you can invite them again.",
+			Text: "They lose access to this workshop immediately, and their API tokens are revoked. " +
+				"Their changes stay, and you can invite them again.",
 		})
 	}
 	if err = c.Store.RemoveStaff(c.ctx(), c.workshop, members[i]); err == nil && members[i].ID == c.who.Instructor {

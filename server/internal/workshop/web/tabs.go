@@ -39,6 +39,8 @@ var tabGroups = []struct {
 	{"Content", []tab{{Name: "Content", Path: "/items", templates: "items add-items"}}},
 	{"Settings", []tab{
 		{Name: "General", Path: "/settings", templates: "settings storage"},
+		{Name: "Certificates", Path: "/certificates", templates: "certificates"},
+		{Name: "API tokens", Path: "/tokens", templates: "tokens"},
 		{Name: "History", Path: "/history", templates: "history"},
 	}},
 }

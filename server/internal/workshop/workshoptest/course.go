@@ -118,6 +118,7 @@ type Client struct {
 	*Course
 	Cookie, Learner, Link, Refresh, Referer string
 	Receipt                                 string // of the latest response
+	Authorization                           string
 }
 
 // NewClient returns a browser that is not signed in.
@@ -128,7 +129,8 @@ func (b *Client) Send(route, body string) (int, string) {
 	b.Wait(time.Second)
 	w := httptest.NewRecorder()
 	b.app.ServeHTTP(w, NewRequest(b.Cookie, route, body,
-		"X-Quorumlab-Learner", b.Learner, "X-Quorumlab-Refresh", b.Refresh, "Referer", b.Referer))
+		"X-Quorumlab-Learner", b.Learner, "X-Quorumlab-Refresh", b.Refresh, "Referer", b.Referer,
+		"Authorization", b.Authorization))
 	for _, cookie := range w.Result().Cookies() {
 		b.Cookie = cookie.Value
 	}

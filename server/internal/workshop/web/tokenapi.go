@@ -1,0 +1,83 @@
+package web
+
+import (
+	"encoding/json"
+	"errors"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"github.com/labstack/echo/v4"
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+)
+
+// withToken runs a handler in the workshop of the request's API token. Nothing else reads a token, and a session
+// does not replace one.
+func withToken(handler func(*call) error) func(*call) error {
+	return func(c *call) error {
+		token, err := c.bearerToken()
+		if errors.Is(err, errAttempts) {
+			c.Response().Header().Set("Retry-After", strconv.Itoa(int(store.FailureWindow.Seconds())))
+			return c.JSON(http.StatusTooManyRequests,
+				map[string]any{"code": "too-many-requests", "message": sentence(err), "definite": false})
+		} else if err != nil {
+			return err
+		}
+		if c.workshop, err = c.Store.WorkshopByID(c.ctx(), token.Workshop); err != nil {
+			return err
+		}
+		if err := c.Store.RecordTokenUse(c.ctx(), token); err != nil { // grades stay readable on a full disk
+			c.Log.Warn("the use of an API token was not recorded", "error", err.Error())
+		}
+		return handler(c)
+	}
+}
+
+func (c *call) bearerToken() (*store.APIToken, error) {
+	unauthorized := func(message string) error {
+		c.Response().Header().Set("WWW-Authenticate", "Bearer")
+		return echo.NewHTTPError(http.StatusUnauthorized, message)
+	}
+	fields := strings.Fields(c.Request().Header.Get("Authorization"))
+	if len(fields) != 2 || !strings.EqualFold(fields[0], "Bearer") {
+		return nil, unauthorized("Send an API token in the header Authorization: Bearer TOKEN.")
+	}
+	if err := c.checkAttempts(c.RealIP()); err != nil {
+		return nil, err
+	}
+	token, err := c.Store.ActiveAPIToken(c.ctx(), fields[1])
+	if errors.Is(err, workshop.ErrNone) {
+		c.failAttempt(c.RealIP())
+		return nil, unauthorized("The API token is wrong or revoked, or its creator is no longer an instructor of the workshop.")
+	}
+	return token, err
+}
+
+func (c *call) getGrades() error { return c.exportGradesAs("json") }
+
+// rosterEntry has the same identifiers as a person in the JSON gradebook.
+type rosterEntry struct {
+	ID     string          `json:"id"`
+	Name   string          `json:"name"`
+	Key    string          `json:"key,omitempty"`
+	Email  string          `json:"email,omitempty"`
+	LMS    json.RawMessage `json:"lms,omitempty"`
+	Group  string          `json:"group,omitempty"`
+	Joined bool            `json:"joined"`
+}
+
+func (c *call) getRoster() error {
+	learners, err := c.Store.Learners(c.ctx(), c.workshop.ID)
+	if err != nil {
+		return err
+	}
+	people := []rosterEntry{}
+	for _, l := range learners {
+		if c.inSelectedGroup(l) {
+			people = append(people, rosterEntry{l.ID, l.Name, l.Key, l.Email, json.RawMessage(l.LMS), l.Group, !l.Seen.IsZero()})
+		}
+	}
+	return c.JSON(http.StatusOK, map[string]any{"title": c.workshop.Title, "people": people})
+}
