@@ -140,6 +140,70 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   ignoreComplaints(visit, "status of 422");
 });
 
+test("the pages of API tokens and certificates are accessible, and a certificate prints on one page", async (t) => {
+  const { server, page } = await signIn(t);
+  await page.goto(`${server.url}${WORKSHOP}/settings`);
+  await follow("API tokens");
+  await inspect("no-tokens");
+  await fill("Name", "Nightly export");
+  await press("Create token");
+  await inspect("tokens");
+  const headers = { Authorization: `Bearer ${await page.getByLabel("New API token").inputValue()}` };
+  const readGrades = () =>
+    page.evaluate(async (headers) => (await fetch("/api/v1/workshop/grades", { headers })).status, headers);
+  assert.equal(await readGrades(), 200);
+  await press("Revoke Nightly export");
+  await press("Revoke");
+  await page.getByText("This workshop has no API tokens.").waitFor();
+  assert.equal(await readGrades(), 401);
+
+  await follow("Certificates");
+  await page.getByLabel("Offer certificates").check();
+  await fill("Required score", "1");
+  await press("Save");
+  await inspect("certificates");
+  await page.goto(`${server.url}/join/ect2t5chlzihbrpnf4wlzi5fd5`); // Learner Two
+  await page.getByText("You have earned a certificate.").waitFor();
+  await inspect("certificate-earned");
+  await press("Create a public link");
+  await inspect("certificate-link");
+  await follow(/\/certificate\//);
+  await page.getByRole("heading", { name: "Certificate of completion" }).waitFor();
+  await inspect("certificate");
+
+  const address = page.url();
+  await page.emulateMedia({ colorScheme: "dark" });
+  const expectOnePage = async (name: string) => {
+    for (const [format, landscape] of [
+      ["A4", false],
+      ["Letter", true],
+    ] as const) {
+      const margin = { top: "1cm", right: "1cm", bottom: "1cm", left: "1cm" };
+      const path = SCREENSHOTS ? { path: `${SCREENSHOTS}/${name}-${format}.pdf` } : {};
+      const pdf = await page.pdf({ format, landscape, margin, ...path });
+      assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g)?.length, 1, `pages of ${name} on ${format}`);
+    }
+  };
+  await expectOnePage("certificate");
+  await page.goto(`${server.url}${WORKSHOP}/people/pjbvbumidzgc5u5h`);
+  const rename = page.locator('form[action$="/rename"] [name="name"]');
+  await rename.fill("W".repeat(80));
+  await rename.press("Enter");
+  await page.getByText("Your change was saved.").waitFor();
+  await page.goto(address);
+  await page.getByRole("article").getByText("W".repeat(80)).waitFor();
+  await expectOnePage("long-name");
+  await inspect("long-name");
+
+  await page.goto(`${server.url}/my/`);
+  await press("Remove the public link");
+  await press("Remove the link");
+  await page.getByRole("button", { name: "Create a public link" }).waitFor();
+  assert.equal((await page.goto(address))?.status(), 404);
+  await inspect("no-certificate");
+  ignoreComplaints(visit, "status of 401", "status of 404");
+});
+
 test("a form error has the focus, and keeps the input and the page's address", async (t) => {
   const { server, page } = await signIn(t);
   const address = `${server.url}${WORKSHOP}/items`;
