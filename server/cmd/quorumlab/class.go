@@ -139,7 +139,7 @@ func (r *rooms) start(
 	}
 	judging := compiled.judging(r.store, r.log)
 	database := (*store.Store)(r.store)
-	syncer := &lms.Syncer{Store: database, Tool: lti.NewTool(nil, database.LTIKeys), Log: r.log}
+	syncer := &lms.Syncer{Store: database, Tool: lti.NewTool(database, nil), Log: r.log}
 	server, err := web.New(web.Config{
 		Store: database, Judging: (*queue.Judging)(judging), Lab: current.SHA256, Tasks: tasksOf(all, exam), Lessons: lessons,
 		ExamMinutes: examMinutes, Frame: frame, Listens: r.listens, URL: r.public, Log: r.log, Tool: syncer.Tool, SignIn: r.signIn,

@@ -70,7 +70,7 @@ func (k Keys) Pasteable() (asJWK, asPEM []byte, err error) {
 
 // sign returns a JWT from the tool to a platform that is valid for five minutes.
 func (t *Tool) sign(ctx context.Context, p *Platform, audience string, claims map[string]any) (string, error) {
-	keys, err := t.keys(ctx)
+	keys, err := t.host.LTIKeys(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -83,7 +83,7 @@ func (t *Tool) sign(ctx context.Context, p *Platform, audience string, claims ma
 		return "", err
 	}
 	// Platforms refuse a token from the future, so it allows for a clock that is slightly behind.
-	issued := time.Now().Add(-30 * time.Second)
+	issued := t.host.Now().Add(-30 * time.Second)
 	all := map[string]any{"iss": p.ClientID, "aud": audience, "iat": issued.Unix(), "exp": issued.Add(5 * time.Minute).Unix()}
 	maps.Copy(all, claims)
 	return jwt.Signed(signer).Claims(all).Serialize()

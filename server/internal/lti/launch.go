@@ -124,8 +124,8 @@ func Sender(token string) (issuer, clientID string, err error) {
 
 // Verify checks a launch. The caller must still check that its nonce is this browser's, and new. Every error is an
 // [idtoken.Refusal].
-func (t *Tool) Verify(ctx context.Context, p *Platform, raw string, now time.Time) (*Launch, error) {
-	token, err := idtoken.Expected{Issuer: p.Issuer, ClientID: p.ClientID, Keys: t.keySet(p)}.Verify(ctx, raw, now)
+func (t *Tool) Verify(ctx context.Context, p *Platform, raw string) (*Launch, error) {
+	token, err := idtoken.Expected{Issuer: p.Issuer, ClientID: p.ClientID, Keys: t.keySet(p)}.Verify(ctx, raw, t.host.Now())
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"time"
 
 	"golang.org/x/oauth2"
 
@@ -62,17 +63,23 @@ func (p *Platform) Host() string {
 // Tool talks to platforms, and caches their keys and access tokens. It is safe for concurrent use.
 type Tool struct {
 	client *http.Client
-	keys   func(context.Context) (Keys, error)
+	host   Host
 
 	mu      sync.Mutex
 	keySets map[string]cachedKeySet  // by URL
 	tokens  map[string]*oauth2.Token // by platform and scope
 }
 
-// NewTool returns a tool that signs with the current one of its keys. transport may be nil.
-func NewTool(transport http.RoundTripper, keys func(context.Context) (Keys, error)) *Tool {
+// Host supplies what all servers of one installation must agree on.
+type Host interface {
+	LTIKeys(context.Context) (Keys, error)
+	Now() time.Time
+}
+
+// NewTool returns a tool. transport may be nil.
+func NewTool(host Host, transport http.RoundTripper) *Tool {
 	return &Tool{
-		client: remote.NewClient(transport), keys: keys,
+		client: remote.NewClient(transport), host: host,
 		keySets: map[string]cachedKeySet{}, tokens: map[string]*oauth2.Token{},
 	}
 }

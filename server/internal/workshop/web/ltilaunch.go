@@ -92,7 +92,7 @@ func (c *call) verifyLaunch() (*lti.Platform, *lti.Launch, error) {
 	} else if err := c.checkAttempts(client); err != nil {
 		return nil, nil, err
 	}
-	launch, err := c.Tool.Verify(c.ctx(), p, token, c.Store.Now())
+	launch, err := c.Tool.Verify(c.ctx(), p, token)
 	if refusal, ok := errors.AsType[idtoken.Refusal](err); ok && refusal.Reason == idtoken.Untrusted {
 		c.failAttempt(client) // each wrong signature makes the server fetch the platform's keys
 	}

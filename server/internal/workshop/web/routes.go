@@ -171,7 +171,7 @@ var routes = []route{
 // Mount adds the addresses of workshops to an app.
 func (s *Server) Mount(app *echo.Echo) {
 	if s.Tool == nil {
-		s.Tool = lti.NewTool(nil, s.Store.LTIKeys)
+		s.Tool = lti.NewTool(s.Store, nil)
 	}
 	for _, one := range routes {
 		app.Add(one.method, one.path, func(c echo.Context) error { return s.handle(c, one.may, one.handler) })

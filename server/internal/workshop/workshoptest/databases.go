@@ -18,8 +18,10 @@ import (
 	"quorumlab/server/internal/workshop/store"
 )
 
+const databaseVariable = "QUORUMLAB_TEST_DATABASE"
+
 // OnPostgres selects the database for all tests. It is set by QUORUMLAB_TEST_DATABASE=postgres.
-var OnPostgres = os.Getenv("QUORUMLAB_TEST_DATABASE") == "postgres"
+var OnPostgres = os.Getenv(databaseVariable) == "postgres"
 
 // PostgresServer is the temporary server of the PostgreSQL pass.
 var PostgresServer *pgtest.Server
@@ -90,6 +92,7 @@ func EmptyDatabase(t *testing.T) string {
 // starts as a copy of the directory's SQLite database if there is one.
 func OpenStore(t *testing.T, dir string) (s *store.Store) {
 	t.Helper()
+	_ = os.Getenv(databaseVariable) // Go's test cache sees only the variables that are read while a test runs
 	db, err := databases[dir], error(nil)
 	if db == nil {
 		db = prepareDatabase(t, dir)

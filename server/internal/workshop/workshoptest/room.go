@@ -45,16 +45,22 @@ func NewRoomIn(t *testing.T, dir string, judge grading.Judge) *Room {
 }
 
 // Application returns a whole server without the static site, and its grader, which is not running.
-func Application(t *testing.T, s *store.Store, judge grading.Judge, log *slog.Logger) (http.Handler, *grading.Judging) {
+func Application(
+	t *testing.T, s *store.Store, judge grading.Judge, log *slog.Logger, options ...func(*web.Config),
+) (http.Handler, *grading.Judging) {
 	judging := grading.NewJudging(s, judge, GradeScript, log)
-	rooms, err := web.New(web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log, Tasks: []web.Task{
+	config := web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log, Tasks: []web.Task{
 		{ID: "kill-the-leader", Title: "Kill the leader", Lesson: "elections", Minutes: 5, Level: 1,
 			Edition: EditionFunc("kill-the-leader", "Kill the leader")},
 		{ID: "put-and-get", Title: "<b>Put</b>", Lesson: "put-and-get", Minutes: 5, Level: 1,
 			Edition: EditionFunc("put-and-get", "<b>Put</b>")},
 		{ID: "exam-task", Title: "Exam task", Lesson: "elections", Exam: true, Edition: ExamEdition},
 		{ID: IncidentItem, Title: "Incident", Lesson: "monitoring", Edition: incidentEdition},
-	}, Lessons: []web.Reading{{ID: "elections", Title: "Elections"}, {ID: "put-and-get", Title: "Keys"}}})
+	}, Lessons: []web.Reading{{ID: "elections", Title: "Elections"}, {ID: "put-and-get", Title: "Keys"}}}
+	for _, apply := range options {
+		apply(&config)
+	}
+	rooms, err := web.New(config)
 	if err != nil {
 		t.Fatal(err)
 	}

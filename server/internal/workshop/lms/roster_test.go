@@ -1,0 +1,137 @@
+package lms_test
+
+import (
+	"net/url"
+	"testing"
+	"time"
+
+	"quorumlab/server/internal/lti/ltitest"
+	"quorumlab/server/internal/workshop"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestTheRosterFollowsTheCourse(t *testing.T) {
+	inBothModes(t, func(t *testing.T, c *campus) {
+		c.connect(ExerciseA).settle(0)
+		c.expectPeople("User one", "User two")
+		learner := c.earn("one", ExerciseA, 4)
+		c.DropMember(c.course, "one")
+		c.SetMember(c.course, ltitest.Member{ID: "two", Name: "Renamed <b>", Role: ltitest.Learner})
+		c.SetMember(c.course, ltitest.Member{ID: "inactive", Name: "Inactive", Role: ltitest.Learner, Inactive: true})
+		c.settle(time.Hour)
+		c.expectPeople("Renamed <b>")
+		learner.Open("/api/v1/class/runs").Expect(401)
+
+		// Whoever returns finds their work. Whom staff have deleted stays deleted.
+		c.enroll("one", ltitest.Learner)
+		c.staff("/people/"+c.entry("two")+"/delete", "")
+		c.expectGrades(time.Hour, "one Kill the leader 4/6")
+		c.launch(c.browser(), "two", ExerciseA).Expect(403, "removed you")
+		c.expectPeople("User one")
+
+		// Whom staff have restored stays, too.
+		c.DropMember(c.course, "one")
+		c.settle(time.Hour)
+		c.staff("/people/"+c.entry("one")+"/restore", "")
+		c.settle(time.Hour)
+		c.expectPeople("User one")
+	})
+}
+
+func TestAFailedOrEmptyRosterRemovesNoOne(t *testing.T) {
+	c := newCampus(t, ltitest.Canvas).connect(ExerciseA)
+	c.settle(0)
+	c.Set(func(o *ltitest.Options) { o.Outage = true })
+	c.settle(time.Hour)
+	c.page("/lms").Expect(200, "could not be read", "503")
+	c.Set(func(o *ltitest.Options) { o.Outage = false })
+	for _, user := range []string{"teacher", "one", "two"} {
+		c.DropMember(c.course, user)
+	}
+	c.settle(time.Hour)
+	c.page("/lms").Expect(200, "empty roster")
+	c.expectPeople("User one", "User two")
+}
+
+func TestARosterDoesNotUndoALaterLaunch(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	courses, err := c.store.Courses(t.Context(), c.workshop().ID)
+	NoError(t, err)
+	requested := c.now()
+	members, err := c.syncer.Tool.Members(t.Context(), courses[0].Platform, courses[0].RosterURL)
+	NoError(t, err)
+	c.enroll("new", ltitest.Learner)
+	c.launch(c.browser(), "new", ExerciseA)
+	NoError(t, c.store.SyncRoster(t.Context(), courses[0], members, requested))
+	c.expectPeople("User new", "User one", "User two")
+}
+
+func TestANameClaimsNoOneFromTheCourse(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	join := func(name string) *Browser {
+		return c.browser().Send(site+"/join", url.Values{"code": {c.workshop().Code}, "name": {name}})
+	}
+	join("Guest").Expect(422, "Open it from your LMS course")
+	c.staff("/settings", "title=Course&sign-in-only=0")
+
+	// An imported row is taken over, but an entry that someone has used is not.
+	c.staff("/people/roster", "sure=1&text=Name,Email\nImported,one@example.edu")
+	typed := join("User two").Expect(200)
+	c.submit(typed, ExerciseA, 5)
+	c.expectGrades(0)
+	c.expectPeople("User one", "User two", "User two")
+	join("User one").Expect(422, "signs in through")
+
+	guest := Column(t, c.store, "SELECT id FROM learners WHERE key = ''")[0]
+	c.staff("/people/"+guest+"/merge", "into="+c.entry("two"))
+	c.expectGrades(0, "two Kill the leader 5/6")
+	c.submit(typed, ExerciseA, 6)
+	c.expectGrades(0, "two Kill the leader 6/6")
+	c.staff("/people/"+guest+"/unmerge", "")
+	c.expectGrades(0)
+}
+
+func TestPeopleWithoutNames(t *testing.T) {
+	c := newCampus(t, ltitest.Canvas)
+	c.Set(func(o *ltitest.Options) { o.OmitNames = true })
+	c.connect(ExerciseA).earn("one", ExerciseA, 6)
+	c.expectGrades(0, "one Kill the leader 6/6")
+	c.Set(func(o *ltitest.Options) { o.OmitNames = false })
+	c.settle(time.Hour)
+	c.expectPeople("User one", "User two")
+}
+
+func TestErasureGivesNoNewExamAttempt(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA, workshop.ExamUnit)
+	c.staff("/settings", "title=Course&approve-erasure=0")
+	b := c.earn("one", ExerciseA, 3)
+	b.Navigate("POST", "/api/v1/class/exam", "application/json", "{}").Expect(200)
+	c.expectGrades(time.Hour, "one Kill the leader 3/6")
+	b.Send("/my/delete", nil)
+	c.expectGrades(0, "one Kill the leader 3/6") // a learner cannot remove a grade from the LMS
+	if rows := Column(t, c.store, "SELECT subject FROM lti_scores"); len(rows) > 0 {
+		t.Errorf("the outbox still has %q", rows)
+	}
+	c.launch(b, "one", workshop.ExamUnit).Navigate("POST", "/api/v1/class/exam", "application/json", "{}").Expect(422, "attempt")
+
+	c.staff("/archive", "")
+	c.staff("/erase", "")
+	ExpectNoText(t, Dump(t, c.store), "one@example.edu", "lti_members", "lti_courses", "lti_columns", "learner_identities")
+}
+
+func TestTwoCoursesShareAWorkshop(t *testing.T) {
+	c := newCampus(t, ltitest.Canvas).connect(ExerciseA)
+	c.settle(0)
+	first, id := c.course, c.workshop().ID
+	c.course = c.AddCourse("Course Two")
+	c.enroll("teacher", ltitest.Instructor)
+	c.enroll("one", ltitest.Learner)
+	c.deepLink(c.teacher, "teacher").Submit("/lti/connect", "workshop="+id).Submit("/lti/pick", "item="+ExerciseA)
+	c.earn("one", ExerciseA, 6)
+	c.expectGrades(0, "one Kill the leader 6/6")
+	c.course = first
+	c.expectGrades(0, "one Kill the leader 6/6")
+	c.DropMember(first, "one")
+	c.settle(time.Hour)
+	c.expectPeople("User one", "User two")
+}

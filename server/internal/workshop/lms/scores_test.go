@@ -1,0 +1,269 @@
+package lms_test
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"quorumlab/server/internal/lti/ltitest"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/lms"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestGradesFollowOverridesAndDeadlines(t *testing.T) {
+	inBothModes(t, func(t *testing.T, c *campus) {
+		c.connect(ExerciseA, ExerciseB)
+		due := c.now().Add(time.Minute).UTC().Format(time.RFC3339)
+		c.wait(time.Hour)
+		submitted := c.now()
+		b := c.earn("one", ExerciseA, 4)
+		c.submit(b, ExerciseB, 6) // no one has launched this link
+		c.expectGrades(time.Minute, "one <b>Put</b> 6/6", "one Kill the leader 4/6")
+		if at := c.Scores()[0].Submission.SubmittedAt; at.Sub(submitted).Abs() > time.Second {
+			t.Errorf("submittedAt is %v, want %v", at, submitted)
+		}
+		c.staff("/settings", "title=Course&late=50&due="+due)
+		c.override("two", ExerciseA, "1.25")
+		c.expectGrades(0, "one <b>Put</b> 3/6", "one Kill the leader 2/6", "two Kill the leader 1.25/6")
+		c.staff("/people/"+c.entry("one")+"/until", "until=2090-01-01T00:00")
+		c.override("two", ExerciseA, "")
+		c.expectGrades(0, "one <b>Put</b> 6/6", "one Kill the leader 4/6")
+		c.page("/lms").Expect(200, "4 of 6", "Removed", "Sent <time")
+
+		sent := len(c.Scores())
+		c.staff("/announcements", "message=Hello")
+		c.restart()
+		if c.settle(time.Hour); len(c.Scores()) != sent || slices.ContainsFunc(c.Scores(), func(s ltitest.Score) bool { return s.Refused != "" }) {
+			t.Errorf("unchanged grades were sent again, or refused: %+v", c.Scores())
+		}
+	})
+}
+
+func TestWithheldResultsAreNotSent(t *testing.T) {
+	c := newCampus(t, ltitest.Canvas).connect(ExerciseA, workshop.ExamUnit, workshop.WholeWorkshop)
+	b := c.earn("one", ExerciseA, 6)
+	b.Navigate("POST", "/api/v1/class/exam", "application/json", "{}").Expect(200)
+	c.submit(b, ExamTask, 3)
+	c.expectGrades(time.Hour, "one Kill the leader 6/6")
+	c.page("/lms").Expect(200, "Withheld until")
+
+	// Results that are withheld again while they wait in the outbox stay there, whatever staff retry.
+	c.Set(func(o *ltitest.Options) { o.Outage = true })
+	c.staff("/exam/results", "")
+	c.settle(0)
+	c.staff("/exam/results", "withhold=1")
+	c.Set(func(o *ltitest.Options) { o.Outage = false })
+	c.page("/lms").Submit("/retry")
+	c.page("/lms").Submit("/retry", "all=1")
+	c.expectGrades(time.Hour, "one Kill the leader 6/6")
+
+	c.staff("/exam/results", "")
+	c.expectGrades(0, "one Course 75/100", "one Kill the leader 6/6", "one Timed exam 3/6")
+	c.staff("/weights", "weight:=20&weight:exam:=80")
+	c.expectGrades(0, "one Course 60/100", "one Kill the leader 6/6", "one Timed exam 3/6")
+}
+
+// onScore calls a function in place of the platform for each score, until that returns false.
+func (c *campus) onScore(handle func(w http.ResponseWriter, r *http.Request) (handled bool)) {
+	c.sites["lms.test"] = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !strings.HasSuffix(r.URL.Path, "/scores") || !handle(w, r) {
+			c.ServeHTTP(w, r)
+		}
+	})
+}
+
+func TestWithholdingStopsATurnInProgress(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(workshop.ExamUnit)
+	c.settle(0)
+	c.override("one", ExamTask, "1")
+	c.override("two", ExamTask, "1")
+	c.staff("/exam/results", "")
+	c.onScore(func(http.ResponseWriter, *http.Request) bool { c.staff("/exam/results", "withhold=1"); return false })
+	if c.settle(0); len(c.Scores()) != 1 {
+		t.Errorf("the LMS received %+v", c.Scores())
+	}
+}
+
+func TestSendingSurvivesOutagesAndRestarts(t *testing.T) {
+	inBothModes(t, func(t *testing.T, c *campus) {
+		c.connect(ExerciseA).earn("one", ExerciseA, 2)
+		c.expectGrades(0, "one Kill the leader 2/6")
+		c.Set(func(o *ltitest.Options) { o.Outage = true })
+		c.earn("one", ExerciseA, 5)
+		for range 3 * lms.MaxRejections {
+			c.expectGrades(time.Hour, "one Kill the leader 2/6")
+		}
+		c.page("/grades").Expect(200, "1 grade could not be sent")
+		c.page("/lms").Expect(200, "Grades are waiting", "503")
+		c.restart()
+		c.Set(func(o *ltitest.Options) { o.Outage = false })
+		c.expectGrades(10*time.Minute, "one Kill the leader 5/6")
+		ExpectNoText(t, c.page("/lms").Body, "Grades are waiting")
+
+		c.ExpireTokens()
+		c.override("one", ExerciseA, "6")
+		c.expectGrades(0, "one Kill the leader 6/6")
+		c.Set(func(o *ltitest.Options) { o.Throttle = 1 })
+		c.override("one", ExerciseA, "3")
+		c.settle(0)
+		c.expectGrades(10*time.Second, "one Kill the leader 3/6") // sooner than after a rejection
+	})
+}
+
+func TestAScoreWhoseResponseWasLostIsCorrected(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.earn("one", ExerciseA, 2)
+	c.expectGrades(0, "one Kill the leader 2/6")
+	ctx, stop := context.WithCancel(t.Context())
+	c.onScore(func(_ http.ResponseWriter, r *http.Request) bool {
+		c.ServeHTTP(httptest.NewRecorder(), r)
+		stop()
+		return true
+	})
+	c.override("one", ExerciseA, "6")
+	if err := c.syncer.Step(ctx); err == nil || c.Gradebook(c.course)[0].Points != 6 {
+		t.Fatalf("the turn was not interrupted after sending: %v", err)
+	}
+	c.sites["lms.test"] = c.Platform
+	c.override("one", ExerciseA, "")
+	c.expectGrades(0, "one Kill the leader 2/6")
+}
+
+func TestAnotherServerTakesOverAfterACrash(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.earn("one", ExerciseA, 2)
+	_, err := c.store.LeaseCourse(t.Context(), 2*time.Minute)
+	NoError(t, err)
+	c.restart()
+	c.expectGrades(time.Minute)
+	c.expectGrades(time.Minute, "one Kill the leader 2/6")
+}
+
+func TestSeveralServersSendEachScoreOnce(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.settle(0)
+	servers := []*lms.Syncer{c.syncer, c.newSyncer(OpenStore(t, c.dir)), c.newSyncer(OpenStore(t, c.dir))}
+	const rounds = 5
+	for round := range rounds {
+		c.override("one", ExerciseA, fmt.Sprint(round))
+		c.override("two", ExerciseA, fmt.Sprint(round))
+		c.wait(3 * time.Second)
+		var all sync.WaitGroup
+		for _, s := range servers {
+			all.Go(func() {
+				if err := workshop.IgnoreNone(s.Step(t.Context())); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		all.Wait()
+	}
+	if c.expectGrades(0, "one Kill the leader 4/6", "two Kill the leader 4/6"); len(c.Scores()) != 2*rounds {
+		t.Errorf("the LMS received %d scores", len(c.Scores()))
+	}
+}
+
+func TestRejectedScoresAreReportedAndRetriedOnRequest(t *testing.T) {
+	c := newCampus(t, ltitest.Canvas).connect(ExerciseA, ExerciseB)
+	c.SetPublished(c.course, c.link(ExerciseA).ID, false)
+	c.settle(0)
+	c.override("one", ExerciseA, "1")
+	c.override("one", ExerciseB, "2")
+	for range 2 * lms.MaxRejections {
+		c.expectGrades(2*time.Hour, "one <b>Put</b> 2/6")
+	}
+	if got := len(c.Scores()); got != lms.MaxRejections+1 {
+		t.Errorf("the LMS received %d scores", got)
+	}
+	ExpectNoText(t, c.page("/lms").Expect(200, "Failed</strong>", "422").Body, "<b>Put")
+	c.SetPublished(c.course, c.link(ExerciseA).ID, true)
+	c.teacher.Submit("/retry").Expect(200, "Queued")
+	c.expectGrades(0, "one <b>Put</b> 2/6", "one Kill the leader 1/6")
+}
+
+func TestOneBrokenScoreBlocksNoOthers(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA, ExerciseB)
+	c.settle(0)
+	broken := ""
+	c.onScore(func(w http.ResponseWriter, r *http.Request) bool {
+		if broken == "" || broken == r.URL.Path {
+			broken = r.URL.Path
+			w.WriteHeader(500)
+		}
+		return broken == r.URL.Path
+	})
+	c.override("one", ExerciseA, "1")
+	c.settle(0)
+	c.override("one", ExerciseB, "2")
+	c.expectGrades(time.Hour, "one <b>Put</b> 2/6")
+}
+
+func TestAColumnIsSearchedBeforeItIsCreated(t *testing.T) {
+	inBothModes(t, func(t *testing.T, c *campus) {
+		c.Set(func(o *ltitest.Options) { o.OmitLineItem = true })
+		c.connect(ExerciseA).staff("/items/add", "task="+ExerciseB+"&task="+IncidentItem)
+		c.AddLink(c.course, ltitest.Link{ClientID: c.client, Title: "No column", Custom: map[string]string{"quorumlab_item": ExerciseB}})
+		c.AddLink(c.course, ltitest.Link{
+			ClientID: c.client, Label: "Their column", Maximum: 60, Custom: map[string]string{"quorumlab_item": IncidentItem},
+		})
+		for range 2 {
+			c.earn("one", ExerciseA, 1)
+			c.earn("one", ExerciseB, 2)
+			c.earn("one", IncidentItem, 3)
+			c.expectGrades(time.Hour, "one <b>Put</b> 2/6", "one Kill the leader 1/6", "one Their column 30/60")
+		}
+	})
+}
+
+// Whatever staff, learners and the LMS do, the LMS has the workshop's grades once it is reachable again.
+func TestTheGradebooksConverge(t *testing.T) {
+	inBothModes(t, func(t *testing.T, c *campus) {
+		random := rand.New(rand.NewPCG(1, uint64(len(t.Name()))))
+		users, exercises := []string{"one", "two"}, []string{ExerciseA, ExerciseB}
+		c.connect(exercises...).settle(0)
+		for step := range 80 {
+			user, exercise := users[random.IntN(2)], exercises[random.IntN(2)]
+			switch random.IntN(8) {
+			case 0, 1:
+				c.earn(user, exercise, random.IntN(7))
+			case 2:
+				c.override(user, exercise, []string{"", "", "0", "2.5"}[random.IntN(4)])
+			case 3:
+				due := c.now().Add(-time.Duration(random.IntN(60)) * time.Minute).UTC().Format(time.RFC3339)
+				c.staff("/settings", "title=Course&late=50&due="+due)
+			case 4:
+				c.Set(func(o *ltitest.Options) { o.Outage = !o.Outage })
+			case 5:
+				c.staff("/items/remove", "item="+exercise)
+				c.settle(0)
+				c.staff("/items/add", "task="+exercise)
+			default:
+				c.settle(time.Duration(random.IntN(600)) * time.Second)
+			}
+			if step%10 != 9 {
+				continue
+			}
+			c.Set(func(o *ltitest.Options) { o.Outage = false })
+			c.settle(time.Hour)
+			book, err := c.store.Gradebook(t.Context(), c.workshop())
+			NoError(t, err)
+			var want []string
+			for _, row := range book.Rows {
+				for i, cell := range row.Cells {
+					if cell.Graded() {
+						want = append(want, fmt.Sprintf("%s %s %v/6", row.Name[len("User "):], book.Editions[i].Title, cell.Points))
+					}
+				}
+			}
+			c.expectGrades(0, slices.Sorted(slices.Values(want))...)
+		}
+	})
+}
