@@ -50,7 +50,10 @@ func (t *Tool) CreateLineItem(ctx context.Context, p *Platform, address string, 
 	item.Tag = lineItemTag
 	post := request{url: address, scope: LineItemScope, accept: mediaType, contentType: mediaType, body: item}
 	body, _, err := t.call(ctx, p, post)
-	if err != nil {
+	if IsRejection(err) && item.Link != "" { // Canvas attaches a line item only to the link of an assignment
+		item.Link = ""
+		return t.CreateLineItem(ctx, p, address, item)
+	} else if err != nil {
 		return "", err
 	}
 	if err := json.Unmarshal(body, &item); err != nil {

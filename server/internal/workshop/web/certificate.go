@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // certificatePath is followed by a link's secret, which the request log omits.
@@ -17,6 +18,7 @@ type certificate struct {
 	Learner    *workshop.Learner
 	Title      string
 	FromRoster bool // the name
+	SignsIn    store.SignInMethods
 	Links      []certificateLink
 }
 
@@ -38,6 +40,9 @@ func (c *call) certificateOf(
 	}
 	if err == nil && cert.Reached {
 		cert.FromRoster, err = c.Store.NameIsFromRoster(c.ctx(), l)
+	}
+	if err == nil && cert.Reached {
+		cert.SignsIn, err = c.Store.SignInMethodsOf(c.ctx(), l)
 	}
 	return cert, err
 }

@@ -1,7 +1,9 @@
 package web
 
 import (
+	"cmp"
 	"fmt"
+	"html"
 	"html/template"
 	"regexp"
 	"strings"
@@ -20,7 +22,7 @@ func (s *Server) templateFuncs() template.FuncMap {
 		"root": s.subpath, "qr": qrCode, "bar": bar, "minutes": workshop.FormatMinutes,
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
-		"capital": capital, "provider": s.providerName, "clock": formatClock,
+		"capital": capital, "provider": s.providerName, "site": s.siteName, "clock": formatClock,
 		"inc":      func(n int) int { return n + 1 },
 		"decision": func(d scoring.Decision) string { return workshop.DecisionTexts[d] },
 		"spaced":   func(code string) string { return code[:len(code)/2] + " " + code[len(code)/2:] },
@@ -73,4 +75,11 @@ func qrCode(address string) (template.HTML, error) {
 		}
 	}
 	return template.HTML(fmt.Sprintf(`<svg class="qr" viewBox="-2 -2 %d %d" role="img" aria-label="The same address as a QR code"><path d="%s"/></svg>`, c.Size+4, c.Size+4, path.String())), nil
+}
+
+var frameTitle = regexp.MustCompile(`<title>(?:.*? · )?(.*?)</title>|$`)
+
+// siteName is the name of the site, which a custom course can change.
+func (s *Server) siteName() string {
+	return cmp.Or(html.UnescapeString(string(frameTitle.FindSubmatch(s.Frame)[1])), "Quorum Lab")
 }

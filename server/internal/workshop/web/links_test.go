@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"fmt"
 	"log/slog"
 	"net"
 	"net/http"
@@ -60,10 +61,14 @@ func TestEveryRouteStaysUnderTheSubpath(t *testing.T) {
 		route := strings.Replace(row.route, " /", " /etcd/", 1)
 		w := c.ask(app, whose(row.route), route, row.body, c.adas,
 			"Origin", "http://example.org", "Authorization", "Bearer "+c.adas["{bearer}"])
-		if w.Code >= 400 && w.Code != http.StatusUnprocessableEntity {
+		if refused := strings.HasPrefix(row.comes, fmt.Sprint(w.Code)) && w.Code != http.StatusUnauthorized; w.Code >= 400 &&
+			w.Code != http.StatusUnprocessableEntity && !refused {
 			t.Errorf("%s: status %d", route, w.Code)
 		}
 		paths := w.Header().Values("Location")
+		if target, err := url.Parse(w.Header().Get("Location")); err == nil && target.Host == "lms.test" {
+			paths = []string{strings.TrimPrefix(target.Query().Get("redirect_uri"), "http://example.org")}
+		}
 		for _, match := range link.FindAllStringSubmatch(w.Body.String(), -1) {
 			paths = append(paths, match[1])
 		}

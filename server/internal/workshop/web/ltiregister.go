@@ -2,9 +2,7 @@ package web
 
 import (
 	"errors"
-	"html"
 	"net/http"
-	"regexp"
 
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/remote"
@@ -74,11 +72,4 @@ func (c *call) negotiate(address, token string) (*lti.Platform, error) {
 		return nil, workshop.Invalid("%v", err)
 	}
 	return p, nil
-}
-
-var frameTitle = regexp.MustCompile(`<title>(?:.*? · )?(.*?)</title>`)
-
-// siteName is the name of the site, which a custom course can change.
-func (s *Server) siteName() string {
-	return html.UnescapeString(string(frameTitle.FindSubmatch(s.Frame)[1]))
 }

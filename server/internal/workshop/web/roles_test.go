@@ -100,6 +100,26 @@ var access = []struct{ route, body, comes string }{
 	{"POST /my/name", "name=Zed", "/join 422 422 422 /join /join /join /join"},
 	{"GET /class/w/{id}/history", "", staffRead},
 	{"GET /class/w/{id}/storage", "", staffRead},
+	{"GET /class/w/{id}/lms", "", staffRead},
+	{"POST /class/w/{id}/lms/{course}/retry", "", staffChange},
+	{"POST /class/w/{id}/lms/{course}/disconnect", "", instructorsChange},
+	{"POST /class/w/{id}/people/{learner}/unlink", "", instructorsChange},
+	{"POST /class/unlink", "issuer=provider&subject={owner}", "/class/ /class/ /class/ /class/ done 404 404 404"},
+	// A session gives no rights in these. sso_test.go and the tests of package lms have the flows that succeed.
+	{"POST /oidc/sign-in", "for=staff", "404 404 404 404 404 404 404 404"},
+	{"GET /oidc/callback?code=x&state=x", "", "404 404 404 404 404 404 404 404"},
+	{"GET /lti/jwks", "", "page page page page page page page page"},
+	{"GET /lti/register/{registration}", "", "page page page page page page page page"},
+	{"POST /lti/register/{registration}", "", "422 422 422 422 422 422 422 422"},
+	{"POST /lti/register/wrong", "", "404 404 404 404 404 404 404 404"},
+	{"GET /lti/login?iss=https://lms.test", "", "302 302 302 302 302 302 302 302"},
+	{"POST /lti/login", "iss=https://lms.test", "302 302 302 302 302 302 302 302"},
+	{"GET /lti/launch", "", refusedForAll},
+	{"POST /lti/launch", "id_token=x", refusedForAll},
+	{"POST /lti/enter", "id_token=x", refusedForAll},
+	{"POST /lti/account", "ticket={registration}&account=new", refusedForAll},
+	{"POST /lti/connect", "ticket={registration}&workshop={id}", refusedForAll},
+	{"POST /lti/pick", "ticket={registration}&item=put-and-get", refusedForAll},
 	{"GET /class/w/{id}/tokens", "", staffRead},
 	{"POST /class/w/{id}/tokens", "name=Script", instructorsChange},
 	{"POST /class/w/{id}/tokens/revoke", "token={token}", instructorsChange},
@@ -171,6 +191,7 @@ const (
 	staffRead         = "/class/ /class/ /class/ /class/ page 404 page page"
 	staffChange       = "/class/ /class/ /class/ /class/ done 404 done done"
 	instructorsChange = "/class/ /class/ /class/ /class/ done 404 403 done"
+	refusedForAll     = "403 403 403 403 403 403 403 403"
 )
 
 // town is a server with two workshops. Nothing is graded in the background.
@@ -265,6 +286,7 @@ func newTown(t *testing.T) *town {
 		}
 		ids["{presentation}"] = addLiveRows(t, s, w, ids["{learner}"], instructor == "Ada")
 		addTokenAndCertificate(t, s, w, ids)
+		addSignIns(t, s, w, ids)
 		ids["{setup}"], err = s.SetupLink(ctx, "Joy")
 		must(err)
 		return ids
@@ -363,7 +385,7 @@ func TestBelowOnesOwnWorkshop(t *testing.T) {
 	s, app := c.store, c.app
 	before, asked := Dump(t, s), 0
 	for _, row := range access {
-		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}", "{claimed}", "{announcement}", "{token}"} {
+		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}", "{claimed}", "{announcement}", "{token}", "{course}"} {
 			if !strings.Contains(row.route, "{id}") || !strings.Contains(row.route+row.body, strange) {
 				continue
 			}
@@ -387,7 +409,7 @@ func TestOtherSites(t *testing.T) {
 	s, app := c.store, c.app
 	before := Dump(t, s)
 	for _, row := range access {
-		if strings.HasPrefix(row.route, "GET ") {
+		if strings.HasPrefix(row.route, "GET ") || row.route == "POST /lti/login" { // an LMS posts it, and it only redirects
 			continue
 		}
 		who := whose(row.route)

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"cmp"
+	"log/slog"
 	"net/http"
 
 	"github.com/labstack/echo/v4"
@@ -170,6 +172,7 @@ var routes = []route{
 
 // Mount adds the addresses of workshops to an app.
 func (s *Server) Mount(app *echo.Echo) {
+	s.Log = cmp.Or(s.Log, slog.New(slog.DiscardHandler))
 	if s.Tool == nil {
 		s.Tool = lti.NewTool(s.Store, nil)
 	}

@@ -22,7 +22,7 @@ func TestTabsShowTheCurrentGroup(t *testing.T) {
 		}
 	}
 	expect("", "*Board Grades People Content Settings *Progress Live Join")
-	expect("/review", "Board *Grades People Content Settings *Gradebook Weights Statistics")
+	expect("/review", "Board *Grades People Content Settings *Gradebook Weights LMS Statistics")
 	expect("/staff", "Board Grades *People Content Settings Learners Groups *Staff")
 	expect("/items", "Board Grades People *Content Settings")
 	c.Staff("/items/add", "exam=1")

@@ -1,0 +1,76 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestLTIRegistrationsCanBeAddedChangedAndRemoved(t *testing.T) {
+	data := t.TempDir()
+	run := func(args string, wanted ...string) string {
+		t.Helper()
+		out, errs, err := quorumlab(t, "", append([]string{"class", "--data", data, "lti"}, strings.Fields(args)...)...)
+		if out += errs; err != nil {
+			out = "error: " + err.Error()
+		}
+		for _, want := range wanted {
+			if !strings.Contains(out, want) {
+				t.Errorf("%s: want %q in %s", args, want, out)
+			}
+		}
+		return out
+	}
+	const add = "add --issuer https://a.test --client-id one --auth-url https://a.test/auth --token-url https://a.test/token "
+	run("list", "no LMS is registered")
+	run("link --url http://lab.example.org", "error: an LMS requires TLS")
+	run("link --url https://lab.example.org/etcd/", "https://lab.example.org/etcd/lti/register/")
+	before := run("config --url https://lab.example.org", "https://lab.example.org/lti/jwks", "BEGIN PUBLIC KEY", `"kid"`)
+	run("rotate-key", "rotated")
+	if run("config --url https://lab.example.org") == before {
+		t.Error("the key is unchanged")
+	}
+	run(add, "error:", "key-set-url")
+	run(add+"--key-set-url http://a.test/keys", "error: key set URL", "must use https")
+	id := strings.Fields(run(add+"--key-set-url https://a.test/keys", `"a.test"`, "set by the first launch"))[0]
+	run(add+"--key-set-url https://a.test/keys", "error:", "already registered")
+	run("set "+id+" --deployment 1,2 --audience other", `["1" "2"]`)
+	run("set "+id+" --remove-deployment 1,2", "error: --remove-deployment")
+	run("set " + id + " --remove-deployment 1")
+	run("list", `["2"]`, `"other"`, "https://a.test/keys")
+	run("remove "+id, "removed")
+	run("remove "+id, "error: no registration has the ID")
+}
+
+func TestOIDCFlags(t *testing.T) {
+	dir := t.TempDir()
+	file := func(name, text string) string {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		return filepath.Join(dir, name)
+	}
+	const issuer = "https://login.example.edu"
+	t.Setenv(oidcSecretVariable, "")
+	for want, options := range map[string]oidcOptions{
+		"require --oidc-issuer":      {clientID: "id"},
+		"requires --oidc-client-id":  {issuer: issuer},
+		"must use https":             {issuer: "http://login.example.edu", clientID: "id"},
+		oidcSecretVariable:           {issuer: issuer, clientID: "id"},
+		"as one line":                {issuer: issuer, clientID: "id", secretFile: file("two", "a\nb\n")},
+		"--oidc-client-secret-file:": {issuer: issuer, clientID: "id", secretFile: filepath.Join(dir, "none")},
+		"--oidc-instructor":          {issuer: issuer, clientID: "id", instructors: []string{"example.edu"}},
+	} {
+		if _, err := options.provider(true); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("want an error with %q, got %v", want, err)
+		}
+	}
+	t.Setenv(oidcSecretVariable, "from the environment")
+	for want, path := range map[string]string{"from the environment": "", "from a file": file("one", "\ufefffrom a file\r\n")} {
+		options := oidcOptions{issuer: issuer, clientID: "id", secretFile: path}
+		if p, err := options.provider(true); err != nil || p.ClientSecret != want {
+			t.Errorf("want the secret %q, got %v", want, err)
+		}
+	}
+}
