@@ -138,7 +138,8 @@ func brokenLinks(l *Lesson, lessons []*Lesson, pages []string) Problems {
 	var problems Problems
 	for _, link := range l.Links {
 		if why := broken(link.URL, l, lessons, pages); why != "" {
-			problems = append(problems, Problem{l.File, link.Line, fmt.Sprintf("link to %s: %s", link.URL, why)})
+			text := cmp.Or(l.ImageProblem(link), fmt.Sprintf("link to %s: %s", link.URL, why))
+			problems = append(problems, Problem{l.File, link.Line, text})
 		}
 	}
 	return problems

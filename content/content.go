@@ -104,7 +104,11 @@ func (f Folder) read(words terms) (all []*Lesson, problems Problems, err error) 
 		if err != nil {
 			return nil, nil, err
 		}
-		lesson, mistakes := readLesson(path.Dir(file), path.Join(f.Name, file), text, f.Own, words)
+		dir, err := fs.Sub(f.FS, path.Dir(file))
+		if err != nil {
+			return nil, nil, err
+		}
+		lesson, mistakes := readLesson(dir, path.Dir(file), path.Join(f.Name, file), text, f.Own, words)
 		problems = append(problems, mistakes...)
 		all = append(all, lesson)
 	}
@@ -115,7 +119,12 @@ func (f Folder) read(words terms) (all []*Lesson, problems Problems, err error) 
 // says that it is an instructor's, beside the course. The error, if any, is of
 // type [Problems].
 func Read(id, file string, text []byte, own bool) (*Lesson, error) {
-	lesson, problems := readLesson(id, file, text, own, terms{})
+	return ReadIn(nil, id, file, text, own)
+}
+
+// ReadIn is [Read] with the lesson's directory, from which it reads the images.
+func ReadIn(dir fs.FS, id, file string, text []byte, own bool) (*Lesson, error) {
+	lesson, problems := readLesson(dir, id, file, text, own, terms{})
 	if len(problems) > 0 {
 		return lesson, problems
 	}
@@ -125,9 +134,9 @@ func Read(id, file string, text []byte, own bool) (*Lesson, error) {
 // lessonID is what a folder of a lesson may be called: part of addresses.
 var lessonID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 
-func readLesson(id, file string, text []byte, own bool, words terms) (*Lesson, Problems) {
+func readLesson(dir fs.FS, id, file string, text []byte, own bool, words terms) (*Lesson, Problems) {
 	text = fenced(text)
-	page, meta, problems := render(file, text, true, words, nil)
+	page, meta, problems := render(file, text, true, words, nil, dir)
 	if current, renamed := formerParts[meta.Part]; renamed {
 		meta.Part = current
 	}

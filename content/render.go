@@ -3,6 +3,7 @@ package content
 import (
 	"bytes"
 	"fmt"
+	"io/fs"
 	"slices"
 	"strings"
 
@@ -23,9 +24,11 @@ type Page struct {
 	HTML     string    // safe to put into a page: raw HTML in the source is a problem
 	Contents []Heading // of level two and three, nested
 	Code     []Block   // every fenced block, in order
-	Links    []Link    // every link and image, in order
+	Links    []Link    // every link, and every image that is not in Images, in order
+	Images   []Image   // the files from a lesson's directory that it shows
 	Terms    []string  // IDs of the glossary's words that are marked in it
 
+	linkedImages  []Link            // those of Links that are images
 	predictions   []asked           // for Check
 	formerAnchors map[string]string // the current anchor for each former one
 }
@@ -50,16 +53,18 @@ func Markdown(file string, source []byte) (*Page, error) {
 
 // renderPage is Markdown for a page whose headings had other anchors in an earlier release.
 func renderPage(file string, source []byte, formerAnchors map[string]string) (*Page, error) {
-	page, _, problems := render(file, source, false, terms{}, formerAnchors)
+	page, _, problems := render(file, source, false, terms{}, formerAnchors, nil)
 	if len(problems) > 0 {
 		return nil, problems
 	}
 	return &page, nil
 }
 
-func render(file string, source []byte, lesson bool, words terms, formerAnchors map[string]string) (Page, Meta, Problems) {
+func render(
+	file string, source []byte, lesson bool, words terms, formerAnchors map[string]string, dir fs.FS,
+) (Page, Meta, Problems) {
 	source = fillVersions(source)
-	run := &rendering{file: file, source: source, terms: words, page: Page{formerAnchors: formerAnchors}}
+	run := &rendering{file: file, source: source, dir: dir, terms: words, page: Page{formerAnchors: formerAnchors}}
 	md := run.markdown(lesson)
 	pc := parser.NewContext()
 	doc := md.Parser().Parse(text.NewReader(source), parser.WithContext(pc))
@@ -83,6 +88,7 @@ func render(file string, source []byte, lesson bool, words terms, formerAnchors 
 type rendering struct {
 	file     string
 	source   []byte
+	dir      fs.FS // where its images are; nil if it cannot have any
 	terms    terms
 	page     Page
 	problems Problems
@@ -172,10 +178,7 @@ func (r *rendering) inspectNode(n ast.Node) {
 			r.problem(r.lineOf(n), "headings must start at ##, because # is reserved for the page title")
 		}
 	case *ast.Image:
-		if n.ChildCount() == 0 {
-			r.problem(r.lineOf(n), "an image needs alt text: ![description](URL)")
-		}
-		r.link(n.Destination, n)
+		r.image(n)
 	case *ast.Link:
 		r.link(n.Destination, n)
 	case *ast.AutoLink:

@@ -79,7 +79,14 @@ func (w *Workshop) make() (*build.Built, error) {
 		}
 		w.kit = kit
 	}
-	return w.Course(w.kit)
+	built, err := w.Course(w.kit)
+	if err != nil {
+		return nil, err
+	}
+	for _, problem := range built.RemoteImages() {
+		w.Log("warning: %s", problem)
+	}
+	return built, nil
 }
 
 // set shows what was made, or why nothing was, and says whether that is new.

@@ -23,6 +23,10 @@ type folder struct {
 	dir string
 }
 
+// Lstat and ReadLink implement [fs.ReadLinkFS], so that readers can recognize symbolic links.
+func (f folder) Lstat(name string) (fs.FileInfo, error) { return fs.Lstat(f.FS, name) }
+func (f folder) ReadLink(name string) (string, error)   { return fs.ReadLink(f.FS, name) }
+
 func (f folder) ReadFile(name string) ([]byte, error) {
 	data, err := fs.ReadFile(f.FS, name)
 	if err != nil || !slices.Contains(texts, path.Ext(name)) {

@@ -106,21 +106,24 @@ func loadLessons(folder string) ([]*content.Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := fs.ReadFile(saved.Folder(absolute), "lesson.md")
+	dir := saved.Folder(absolute)
+	text, err := fs.ReadFile(dir, "lesson.md")
 	if !errors.Is(err, fs.ErrNotExist) {
 		if err != nil {
 			return nil, err
 		}
 		own := filepath.Base(filepath.Dir(absolute)) == ownFolder
-		one, err := content.Read(filepath.Base(absolute), filepath.Join(folder, "lesson.md"), text, own)
+		one, err := content.ReadIn(dir, filepath.Base(absolute), filepath.Join(folder, "lesson.md"), text, own)
 		return []*content.Lesson{one}, err
 	}
 	if at := below(folder, ownFolder); at != "" {
 		folder, absolute = at, filepath.Join(absolute, ownFolder)
 	}
 	files := saved.Folder(folder)
-	many, err := content.Course(content.Folder{FS: files, Name: folder, Own: filepath.Base(absolute) == ownFolder})
-	err = errors.Join(err, misnamed(files, folder, "lesson.md"))
+	source := content.Folder{FS: files, Name: folder, Own: filepath.Base(absolute) == ownFolder}
+	many, err := content.Course(source)
+	_, brandErr := content.ReadBrand(source)
+	err = errors.Join(err, brandErr, misnamed(files, folder, "lesson.md"))
 	if err == nil && len(many) == 0 {
 		err = fmt.Errorf("%s: no lesson.md found in this directory or its direct subdirectories", folder)
 	}
@@ -156,6 +159,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 		for _, problem := range problems {
 			fmt.Fprintln(c.out, problem)
 		}
+		warn(c.out, l.RemoteImages(l.File))
 	}
 	if failed > 0 {
 		return &failure{"some lessons failed the check"}
@@ -171,6 +175,12 @@ func (c *lessonChecking) count(l *content.Lesson) (blocks, shown int) {
 		}
 	}
 	return blocks, shown
+}
+
+func warn(out io.Writer, problems content.Problems) {
+	for _, problem := range problems {
+		fmt.Fprintln(out, "warning:", problem)
+	}
 }
 
 func outcome(problems content.Problems) string {

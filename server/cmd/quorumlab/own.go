@@ -37,7 +37,7 @@ func openOwn(dir string) (*ownCourse, error) {
 	if err := own.misnamed(); err != nil {
 		return nil, err
 	}
-	if own.count() > 0 {
+	if _, err := os.Stat(filepath.Join(dir, "lessons", content.BrandFile)); err == nil || own.count() > 0 {
 		return own, nil
 	}
 	return nil, fmt.Errorf("--content: %s must contain lessons/NAME/lesson.md or exercises/NAME/exercise.yaml", dir)

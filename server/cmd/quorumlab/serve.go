@@ -230,6 +230,9 @@ func served(dir, siteURL string, log *slog.Logger) (*site.Site, *known, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	for _, problem := range built.RemoteImages() {
+		log.Warn("remote image", "problem", problem.Error())
+	}
 	lessons, exercises := built.Count()
 	log.Info("site", "content", dir, "lessons", lessons, "exercises", exercises, "micros", time.Since(start).Microseconds())
 	known, err := own.known()

@@ -43,7 +43,11 @@ func Site(options Options) (*Built, error) {
 			return nil, err
 		}
 	}
-	return &Built{kit: b.Kit, earlier: b.Earlier, lessons: b.lessons, exercises: len(b.exercises), files: b.files}, nil
+	built := &Built{kit: b.Kit, earlier: b.Earlier, lessons: b.lessons, exercises: len(b.exercises), files: b.files}
+	for _, text := range b.texts {
+		built.remoteImages = append(built.remoteImages, text.page.RemoteImages(text.file)...)
+	}
+	return built, nil
 }
 
 // builder is one build; not for concurrent use.
@@ -60,7 +64,12 @@ type Built struct {
 	lessons   []*content.Lesson
 	exercises int
 	files     files
+
+	remoteImages content.Problems
 }
+
+// RemoteImages lists the images that pages would load from other sites, for a warning.
+func (b *Built) RemoteImages() content.Problems { return b.remoteImages }
 
 // Count gives how many lessons and exercises the site has.
 func (b *Built) Count() (lessons, exercises int) { return len(b.lessons), b.exercises }
@@ -92,5 +101,7 @@ func (b *Built) list() site.List {
 	return list
 }
 
-// loadCourse reads exercises and lessons, and tells the mistakes of both.
-func (b *builder) loadCourse() error { return errors.Join(b.addExercises(), b.loadLessons()) }
+// loadCourse reads exercises, lessons and the brand, and reports the errors of all three.
+func (b *builder) loadCourse() error {
+	return errors.Join(b.addExercises(), b.loadLessons(), b.addBrand())
+}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/server/headers"
 )
@@ -56,7 +57,11 @@ func (b *builder) checkLinks() error {
 			continue
 		}
 		for _, link := range text.page.Links {
-			mistakes = append(mistakes, b.checkLink(text.file, text.address, link.URL, link.Line))
+			err := b.checkLink(text.file, text.address, link.URL, link.Line)
+			if why := text.page.ImageProblem(link); err != nil && why != "" {
+				err = content.Problem{File: text.file, Line: link.Line, Text: why}
+			}
+			mistakes = append(mistakes, err)
 		}
 	}
 	return errors.Join(mistakes...)

@@ -26,6 +26,7 @@ type parts struct {
 	exercises  map[string]*exercise  // by id
 	ownCauses  []*exercises.Exercise // an instructor's causes of incidents
 	tracks     []Track
+	brand      content.Brand
 	messages   messages
 	templates  map[string]*template.Template
 	search     string // address of the search's index
@@ -48,6 +49,7 @@ type Page struct {
 	Root        string // leads from this page to the site's root
 	Title       string
 	Description string
+	Brand       content.Brand
 	Search      string // address of the search's index
 	Parts       []Part // the course map
 	Totals      Totals
@@ -230,6 +232,9 @@ func (b *builder) loadLessons() error {
 	b.lessons = lessons
 	for _, l := range lessons {
 		b.texts = append(b.texts, text{l.File, address(l), &l.Page, l.Own})
+		for _, image := range l.Images {
+			b.files.add(image.Address, image.Data)
+		}
 	}
 	return b.loadReferences()
 }
@@ -356,11 +361,12 @@ func (b *builder) funcs() template.FuncMap {
 			}
 			return "", fmt.Errorf("there is no asset %q", name)
 		},
-		"fonts":   b.firstFonts,
-		"heading": func(title string) template.HTML { return template.HTML(content.TitleHTML(title)) },
-		"lab":     func() string { return b.Kit.Lab.Path },
-		"lowest":  lowest,
-		"t":       b.messages.text,
+		"fonts":     b.firstFonts,
+		"hasSuffix": strings.HasSuffix,
+		"heading":   func(title string) template.HTML { return template.HTML(content.TitleHTML(title)) },
+		"lab":       func() string { return b.Kit.Lab.Path },
+		"lowest":    lowest,
+		"t":         b.messages.text,
 	}
 }
 
@@ -438,7 +444,7 @@ func (b *builder) addReferences() error {
 
 func (b *builder) addPage(file string, page Page) error {
 	page.Lessons, page.References, page.Search = b.cards(page.Address), b.references, b.search
-	page.Exam, page.OnCall = b.examPage(), b.hasOnCall()
+	page.Exam, page.OnCall, page.Brand = b.examPage(), b.hasOnCall(), b.brand
 	page.Parts, page.Totals = courseMap(page.Lessons)
 	page.Root = b.root(page.Address)
 	page.Lang, page.Dir = b.messages.lang, b.messages.dir

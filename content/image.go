@@ -1,0 +1,101 @@
+package content
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/util"
+
+	"quorumlab/content/internal/imagefile"
+)
+
+// Image is a file that the site must publish for a lesson or a logo.
+type Image struct {
+	Address       string // from the site's root; it contains the hash of Data
+	Data          []byte
+	Width, Height int // in CSS pixels
+}
+
+func publish(f *imagefile.File) Image {
+	sum := sha256.Sum256(f.Data)
+	return Image{fmt.Sprintf("/assets/figure-%x.%s", sum[:8], f.Format), f.Data, f.Width, f.Height}
+}
+
+var remoteURL = regexp.MustCompile(`(?i)^https?:`)
+
+// image publishes a file from the lesson's directory. Any other URL is treated as a link, because released versions
+// accept data: URLs, remote URLs and files of the site.
+func (r *rendering) image(n *ast.Image) {
+	line, source := r.lineAt(n.Pos()), string(n.Destination)
+	name := string(util.UnescapePunctuations(n.Destination))
+	if decoded, err := url.PathUnescape(name); err == nil {
+		name = decoded
+	}
+	name = path.Clean(name)
+	local := r.dir != nil && fs.ValidPath(name) && name != "." && !strings.Contains(source, ":")
+	if n.ChildCount() == 0 || local && !r.hasText(n) {
+		r.problem(line, "an image needs alt text: ![description](URL)")
+		return
+	}
+	if !local {
+		if source == "" {
+			r.problem(line, "an image has no file name")
+		}
+		r.page.Links = append(r.page.Links, Link{source, line})
+		r.page.linkedImages = append(r.page.linkedImages, Link{source, line})
+		return
+	}
+	file, err := imagefile.Read(r.dir, name)
+	if err != nil {
+		r.problem(line, "image %s: %v", source, err)
+		return
+	}
+	image := publish(file)
+	r.page.Images = append(r.page.Images, image)
+	n.Destination = []byte(image.Address)
+	n.SetAttributeString("width", strconv.Itoa(image.Width))
+	n.SetAttributeString("height", strconv.Itoa(image.Height))
+	n.SetAttributeString("loading", "lazy")
+}
+
+// hasText reports whether a node contains more than white space.
+func (r *rendering) hasText(n ast.Node) bool {
+	if text, ok := n.(*ast.Text); ok {
+		return strings.TrimSpace(string(text.Value(r.source))) != ""
+	}
+	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
+		if r.hasText(child) {
+			return true
+		}
+	}
+	return false
+}
+
+// ImageProblem explains one of the page's Links that leads nowhere, if it is an image. Otherwise it returns "".
+func (p *Page) ImageProblem(broken Link) string {
+	if !slices.Contains(p.linkedImages, broken) {
+		return ""
+	}
+	return fmt.Sprintf("image %.80s: an image must be a file in the directory of the lesson.md that shows it", broken.URL)
+}
+
+// RemoteImages lists the images that the page would load from other sites, which the site's Content-Security-Policy
+// blocks. They are not errors, because released versions accept them.
+func (p *Page) RemoteImages(file string) Problems {
+	var problems Problems
+	for _, link := range p.linkedImages {
+		if remoteURL.MatchString(link.URL) {
+			problems = append(problems, Problem{file, link.Line,
+				"image " + link.URL + ": remote images are blocked; copy the file into the lesson's directory"})
+		}
+	}
+	return problems
+}

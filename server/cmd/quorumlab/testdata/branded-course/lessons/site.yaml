@@ -1,0 +1,2 @@
+name: R&D <Platform> School
+logo: logo.svg
