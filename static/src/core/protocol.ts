@@ -129,3 +129,6 @@ export type Reply =
   | { readonly type: "crash"; readonly text: string; readonly recording: Recording }
   /** A request could not be met (no lab.wasm, a recording of another lab, …); what runs goes on. */
   | { readonly type: "failed"; readonly during: Request["type"]; readonly text: string };
+
+/** The text of a "failed" reply if the host's Content-Security-Policy forbids WebAssembly. */
+export const WASM_FORBIDDEN = "the Content-Security-Policy of the Worker's script lacks 'wasm-unsafe-eval'";

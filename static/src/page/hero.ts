@@ -8,7 +8,7 @@
 import { effect } from "@preact/signals";
 import { h, render } from "preact";
 import { leaderOf, type State } from "../core/state.ts";
-import type { Reply, Request } from "../core/protocol.ts";
+import { type Reply, type Request, WASM_FORBIDDEN } from "../core/protocol.ts";
 import type { LabConfig } from "./config.ts";
 import { workerOf } from "./early.ts";
 import { Lab } from "./lab.ts";
@@ -171,8 +171,9 @@ export class Hero {
   private words(state: State, leader: string | null): readonly [string, string] {
     const { home } = strings;
     const coming = this.prelude.coming.value;
-    if (this.lab.health.value.is === "failed") {
-      return home.missing;
+    const health = this.lab.health.value;
+    if (health.is === "failed") {
+      return health.text === WASM_FORBIDDEN ? home.forbidden : home.missing;
     }
     if (coming?.asked === true) {
       return home.onItsWay(coming.total > 0 && coming.loaded < coming.total ? `${Math.floor((100 * coming.loaded) / coming.total)} %` : "");

@@ -99,6 +99,10 @@ const english = {
   loadingNote: "You can keep reading while the lab loads.",
   downloadFailedTitle: "The lab could not load",
   downloadFailed: "Check your connection and try again. You can keep reading in the meantime.",
+  wasmForbiddenTitle: "This site’s security policy blocks the lab",
+  wasmForbidden:
+    "The lab needs WebAssembly. Ask the site’s administrator to add 'wasm-unsafe-eval' to script-src in the " +
+    "Content-Security-Policy header. You can keep reading in the meantime.",
   retry: "Try again",
   crashTitle: "The lab has crashed",
   crash: "The simulation panicked. That’s a bug in the lab, not something you did. The recording reproduces the crash, so attach it to your bug report.",

@@ -4,7 +4,7 @@
  * part that has come.
  */
 
-import type { LabSource } from "../core/protocol.ts";
+import { type LabSource, WASM_FORBIDDEN } from "../core/protocol.ts";
 import { inHttpCache, loadLab, saveLab } from "../download/store.ts";
 import { type Download, downloadWasm } from "../download/wasm.ts";
 import { Opener } from "./opener.ts";
@@ -32,9 +32,19 @@ export function labModule(lab: LabSource, progress: Progress = () => undefined):
 
 /** Prefers the local copy of a lab, and downloads it if that is missing or damaged. */
 async function loadModule(lab: LabSource, progress: Progress): Promise<WebAssembly.Module> {
+  checkPolicy();
   const local = await loadLab(lab.url);
   const module = local && (await compile(local, progress).catch(() => undefined));
   return module ?? fetchModule(lab, progress);
+}
+
+/** Throws before any download if the host forbids WebAssembly. Nothing else makes an empty module fail to compile. */
+function checkPolicy(): void {
+  try {
+    new WebAssembly.Module(new Uint8Array([0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));
+  } catch {
+    throw new Error(WASM_FORBIDDEN);
+  }
 }
 
 function compile({ body, encoding }: Download, progress: Progress, patience?: Patience): Promise<WebAssembly.Module> {

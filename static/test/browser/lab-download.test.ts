@@ -70,3 +70,15 @@ test("a download counts what travels, says when nothing comes, gives up, and is 
   await page.getByRole("button", { name: "Try again" }).click();
   await visit.prompt();
 });
+
+test("a policy without wasm-unsafe-eval is named as the cause, and the lab is not downloaded", async (t) => {
+  host.asked.length = 0;
+  host.headers["Content-Security-Policy"] = "script-src 'self'";
+  t.after(() => delete host.headers["Content-Security-Policy"]);
+  const page = await visit.open({}, host.url);
+  await page.goto(host.url + lesson);
+  await page.getByRole("alert").getByText("add 'wasm-unsafe-eval' to script-src").waitFor();
+  await page.goto(host.url);
+  await page.getByText("Its script-src needs 'wasm-unsafe-eval'").waitFor();
+  assert.deepEqual(modules(), []);
+});

@@ -220,6 +220,8 @@ export class Host {
   readonly changed = new Map<string, Buffer | null>();
   /** Of these files only the first half arrives, and then nothing more. */
   readonly stalled = new Set<string>();
+  /** Sent with every response. */
+  readonly headers: Record<string, string> = {};
   /** The files of all GET requests. */
   readonly asked: string[] = [];
   url = "";
@@ -236,7 +238,7 @@ export class Host {
       const caching = file.startsWith("/assets/") ? "public, max-age=31536000, immutable" : "no-cache";
       const packed = this.stalled.has(file) || this.changed.has(file) ? null : this.read(`${file}.gz`);
       const encoding = packed === null ? {} : { "Content-Encoding": "gzip" };
-      response.writeHead(body === null ? 404 : 200, { "Content-Type": mediaTypes[extname(file)] ?? "application/octet-stream", "Cache-Control": caching, ...encoding });
+      response.writeHead(body === null ? 404 : 200, { "Content-Type": mediaTypes[extname(file)] ?? "application/octet-stream", "Cache-Control": caching, ...encoding, ...this.headers });
       if (body !== null && packed !== null) {
         response.end(packed);
       } else if (body !== null && this.stalled.has(file)) {

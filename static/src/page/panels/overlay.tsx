@@ -2,6 +2,7 @@
 
 import type { ReadonlySignal } from "@preact/signals";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { WASM_FORBIDDEN } from "../../core/protocol.ts";
 import { writeRecording, type Recording } from "../../core/recording.ts";
 import { readConfig } from "../config.ts";
 import type { Lab } from "../lab.ts";
@@ -20,6 +21,9 @@ export function Overlay({ lab, coming }: { lab: Lab; coming: ReadonlySignal<Comi
     case "booting":
       return <Progress title={strings.booting} part={null} detail="" />;
     case "failed":
+      if (health.text === WASM_FORBIDDEN) {
+        return <Failure title={strings.wasmForbiddenTitle} text={strings.wasmForbidden} detail="" detailTitle="" />;
+      }
       return (
         <Failure title={strings.downloadFailedTitle} text={strings.downloadFailed} detail={health.text} detailTitle={strings.details}>
           <button type="button" class="button is-main" onClick={() => lab.runs.restart()}>

@@ -19,5 +19,6 @@ export const home = {
     `A leader needs ${numbers[majority]} votes. Select a stopped member to restart it.`,
   ],
   onItsWay: (progress: string): Words => ["Loading the lab.", `${progress === "" ? "" : `${progress}. `}Your click will take effect once the lab has loaded.`],
+  forbidden: ["This site’s security policy blocks the lab.", "Its script-src needs 'wasm-unsafe-eval'."] as Words,
   missing: ["The lab could not load.", "Select a member to try again."] as Words,
 } as const;
