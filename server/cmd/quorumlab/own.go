@@ -89,22 +89,21 @@ func below(dir, name string) string {
 // site makes the course of this binary and the own one into a site. Mistakes
 // stand on lines of their own, each with its file.
 func (o *ownCourse) site(url string) (*build.Built, error) {
+	return o.build(build.Options{Earlier: true, URL: url, Pack: build.Quick})
+}
+
+// build is site with other options. It sets their kit, lessons and exercises.
+func (o *ownCourse) build(options build.Options) (*build.Built, error) {
 	embedded, err := site.Embedded()
 	if err != nil {
 		return nil, err
 	}
-	kit, err := build.OpenKit(embedded)
-	if err != nil {
+	if options.Kit, err = build.OpenKit(embedded); err != nil {
 		return nil, err
 	}
-	built, err := build.Site(build.Options{
-		Kit:       kit,
-		Lessons:   append([]content.Folder{{FS: content.Embedded(), Name: "content"}}, o.lessons...),
-		Exercises: append([]exercises.Folder{{FS: exercises.Embedded(), Name: "exercises"}}, o.exercises...),
-		Earlier:   true,
-		URL:       url,
-		Pack:      build.Quick,
-	})
+	options.Lessons = append([]content.Folder{{FS: content.Embedded(), Name: "content"}}, o.lessons...)
+	options.Exercises = append([]exercises.Folder{{FS: exercises.Embedded(), Name: "exercises"}}, o.exercises...)
+	built, err := build.Site(options)
 	if err != nil {
 		return nil, fmt.Errorf("found errors in %s:\n%w", o.dir, err)
 	}

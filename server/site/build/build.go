@@ -27,6 +27,8 @@ type Options struct {
 
 	Earlier bool // runs of earlier releases open too: their labs and exercises stand beside the course
 
+	Packaging *Packaging // nil for a web site
+
 	URL  string // where the site will be, without a slash at the end, for its sitemap; empty: it has none
 	Pack Packer // compresses what the kit has not compressed already; nil: nothing is compressed
 }
@@ -36,7 +38,7 @@ type Options struct {
 func Site(options Options) (*Built, error) {
 	b := &builder{Options: options, files: options.Kit.files.clone()}
 	for _, step := range []func() error{
-		b.loadMessages, b.loadCourse, b.checkExercises, b.loadTracks, b.loadTemplates,
+		b.loadMessages, b.loadCourse, b.checkExercises, b.loadTracks, b.preparePackage, b.loadTemplates,
 		b.packLab, b.addSearch, b.addPages, b.addFurniture, b.checkLinks, b.addOffline, b.compress,
 	} {
 		if err := step(); err != nil {
@@ -44,6 +46,7 @@ func Site(options Options) (*Built, error) {
 		}
 	}
 	built := &Built{kit: b.Kit, earlier: b.Earlier, lessons: b.lessons, exercises: len(b.exercises), files: b.files}
+	built.packaged = b.packaged
 	for _, text := range b.texts {
 		built.remoteImages = append(built.remoteImages, text.page.RemoteImages(text.file)...)
 	}
@@ -65,6 +68,7 @@ type Built struct {
 	exercises int
 	files     files
 
+	packaged     *Track
 	remoteImages content.Problems
 }
 

@@ -12,6 +12,9 @@ import (
 // addEmbedded adds the pages that stand in other people's: the lab alone, that
 // of each lesson, and each exercise with its task.
 func (b *builder) addEmbedded() error {
+	if b.packaged != nil {
+		return nil
+	}
 	const prefix = headers.EmbedPrefix
 	var errs []error
 	add := func(address string, page Page) {

@@ -26,6 +26,7 @@ type parts struct {
 	exercises  map[string]*exercise  // by id
 	ownCauses  []*exercises.Exercise // an instructor's causes of incidents
 	tracks     []Track
+	packaged   *Track // what a learner must complete; nil unless the site is packaged
 	brand      content.Brand
 	messages   messages
 	templates  map[string]*template.Template
@@ -61,7 +62,8 @@ type Page struct {
 	Config      *Config // for <script type="application/json" id="lab-config">; nil on a page without a lab
 	Notices     []licenses.Notice
 	Catalog     []CatalogEntry
-	OnCall      bool // the site has the on-call page
+	OnCall      bool   // the site has the on-call page
+	Package     *Track // see [Built.Package]
 
 	// Of a page that stands in another.
 	Whole string    // the address of what it is a part of
@@ -301,8 +303,10 @@ func address(lesson *content.Lesson) string { return "/lessons/" + lesson.ID + "
 // parts that they share.
 var pageNames = []string{
 	"home.html", "lesson.html", "lab.html", "exam.html", "embed.html", "references.html", "reference.html",
-	"404.html", "class.html", "licenses.html", catalogTemplate, onCallTemplate, liveTemplate,
+	"404.html", "class.html", "licenses.html", catalogTemplate, onCallTemplate, liveTemplate, launchTemplate,
 }
+
+var optionalPages = []string{catalogTemplate, onCallTemplate, liveTemplate, launchTemplate}
 
 // loadTemplates parses the templates, each page with all the parts.
 func (b *builder) loadTemplates() error {
@@ -314,7 +318,7 @@ func (b *builder) loadTemplates() error {
 	}
 	b.templates = map[string]*template.Template{}
 	for _, page := range pageNames {
-		if _, ok := b.Kit.Templates[page]; !ok && (page == catalogTemplate || page == onCallTemplate || page == liveTemplate) {
+		if _, ok := b.Kit.Templates[page]; !ok && slices.Contains(optionalPages, page) {
 			continue
 		}
 		t := template.New(page).Funcs(b.funcs())
@@ -388,6 +392,7 @@ func (b *builder) addPages() error {
 		})
 	}
 	errs = append(errs, b.addExam(), b.addEmbedded(), b.addReferences(), b.addCatalog(), b.addOnCall(), b.addLive())
+	errs = append(errs, b.addLaunch())
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
@@ -446,7 +451,7 @@ func (b *builder) addPage(file string, page Page) error {
 	page.Lessons, page.References, page.Search = b.cards(page.Address), b.references, b.search
 	page.Exam, page.OnCall, page.Brand = b.examPage(), b.hasOnCall(), b.brand
 	page.Parts, page.Totals = courseMap(page.Lessons)
-	page.Root = b.root(page.Address)
+	page.Root, page.Package = b.root(page.Address), b.packaged
 	page.Lang, page.Dir = b.messages.lang, b.messages.dir
 	name := page.Kind + ".html"
 	var out bytes.Buffer
@@ -457,7 +462,10 @@ func (b *builder) addPage(file string, page Page) error {
 	if err != nil {
 		return fmt.Errorf("static/templates/%s: %w", name, err)
 	}
-	b.files.add(file, relate(text, page.Root))
+	if text = relate(text, page.Root); b.packaged != nil {
+		text = nameIndexes(text)
+	}
+	b.files.add(file, text)
 	return nil
 }
 
@@ -539,6 +547,9 @@ func (b *builder) config(lesson *content.Lesson) *Config {
 	config.LiveStyles = b.Kit.Assets["css/live.css"]
 	if lab := b.files[b.Kit.Lab.Path]; lab != nil {
 		config.Lab.Compressed = lab.Packed
+	}
+	if b.packaged != nil && config.Lab.Compressed { // a package has only this form, which pages recognize by its content
+		config.Lab.URL, config.Lab.Compressed = config.Lab.URL+".gz", false
 	}
 	if b.Earlier {
 		config.Released = site.ExercisePrefix

@@ -10,6 +10,7 @@ import { dropCopy, makeRoom } from "./runs/store.ts";
 
 const PREFIX = "quorumlab.";
 const PROGRESS = "progress";
+export const PROGRESS_KEY = PREFIX + PROGRESS;
 
 /** What the browser refused to keep. */
 const memory = new Map<string, string>();
@@ -86,10 +87,11 @@ export function names(prefix: string): string[] {
 
 /** readProgress gives what can be read of what is kept, whatever version has written it. */
 export function readProgress(): Progress {
-  return understand(read(PROGRESS));
+  return parseProgress(read(PROGRESS));
 }
 
-function understand(text: string | null): Progress {
+/** Returns what can be read of stored progress, which is nothing if it is damaged. */
+export function parseProgress(text: string | null): Progress {
   const kept = parse(text);
   return isObject(kept) ? take(kept).progress : nothing;
 }
@@ -131,7 +133,7 @@ export function forgetProgress(): void {
 /** onProgress tells when another tab has changed the progress that both show. */
 export function onProgress(changed: () => void): void {
   addEventListener("storage", ({ key }) => {
-    if (key === PREFIX + PROGRESS || key === null) {
+    if (key === PROGRESS_KEY || key === null) {
       joinRace();
       changed();
     }
@@ -145,7 +147,7 @@ function joinRace(): void {
     written = null;
     return;
   }
-  const progress = understand(theirs);
+  const progress = parseProgress(theirs);
   const joined = merge(progress, written.progress);
   if (JSON.stringify(joined) !== JSON.stringify(merge(progress, progress))) {
     writeProgress(joined);

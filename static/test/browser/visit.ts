@@ -12,7 +12,7 @@ import { LATE_OPTIMIZATION, launchChromium, newProfile, PATIENCE_MS } from "./ch
 
 // The bundled test lies outside static/, where the packages are.
 const packages = createRequire(`${process.cwd()}/static/package.json`);
-const axe = readFileSync(packages.resolve("axe-core/axe.min.js"), "utf8");
+export const axe = readFileSync(packages.resolve("axe-core/axe.min.js"), "utf8");
 
 export const site = process.env["QUORUMLAB_URL"] ?? "";
 

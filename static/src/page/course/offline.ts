@@ -4,7 +4,7 @@
  * says when.
  */
 
-import { at } from "../site.ts";
+import { at, packaged } from "../site.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
 
@@ -13,7 +13,7 @@ const LOOK_EVERY_MS = 60 * 60 * 1000;
 
 /** keepOffline begins once the page has nothing more urgent to fetch; loses says that a reload ends a running world. */
 export async function keepOffline(loses: boolean): Promise<void> {
-  if (!("serviceWorker" in navigator)) {
+  if (packaged || !("serviceWorker" in navigator)) {
     return;
   }
   try {

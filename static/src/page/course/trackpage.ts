@@ -2,7 +2,7 @@
 
 import { member } from "../class/member.ts";
 import type { LabConfig, LessonLink } from "../config.ts";
-import { at } from "../site.ts";
+import { at, packaged } from "../site.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
 import { chosenTrack, type Track } from "./tracks.ts";
@@ -30,7 +30,7 @@ export function trackPosition({ tracks, lesson }: LabConfig): TrackPosition | nu
   const here = track.steps.filter((step) => step.lesson === lesson);
   const end = track.exam
     ? { title: strings.trackExam, url: at("/exam/") }
-    : { title: strings.trackEnd, url: at("/#tracks") };
+    : { title: packaged ? strings.trackOverview : strings.trackEnd, url: at("/#tracks") };
   return {
     track,
     index,

@@ -8,7 +8,7 @@ import type { Recording } from "../../core/recording.ts";
 import { copier } from "../copying.ts";
 import { element } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
-import { at } from "../site.ts";
+import { at, packaged } from "../site.ts";
 import { strings } from "../strings.ts";
 
 /** What the page around an embedded lab hears. Fields may be added, and none will go. */
@@ -53,6 +53,7 @@ export function tellAround(lab: Lab): void {
 /** embedPart offers the lines for a page of one's own: the lesson's lab, the exercise, this very run. */
 export function embedPart(place: { readonly lesson?: string }, recording: Recording, fragment: string): HTMLElement {
   const part = element("details", "share-report");
+  part.hidden = packaged; // a package has no pages to embed
   part.append(element("summary", "", strings.embed), element("p", "", strings.embedText));
   const base = (path: string): string => new URL(at(`/embed/${path}/`), location.href).href;
   const lesson = place.lesson === undefined || place.lesson.startsWith("embed-") ? "lab" : `lessons/${place.lesson}`;

@@ -5,6 +5,7 @@ export const navigation = {
   trackComplete: "Complete. Browse more exercises",
   trackExam: "Take the mock exam",
   trackEnd: "Choose your next track",
+  trackOverview: "Review your progress",
   trackStep: (n: number, of: number) => `Step ${n} of ${of}`,
   trackPrevious: "Previous in this track",
   trackNext: "Next in this track",

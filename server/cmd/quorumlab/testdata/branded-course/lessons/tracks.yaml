@@ -3,5 +3,5 @@
   summary: Our network, and a first failure.
   steps:
     - lesson: our-network
-    - exercise: put-and-get
+    - exercise: kill-the-leader
     - lesson: quorum-table

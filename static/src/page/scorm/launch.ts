@@ -1,0 +1,56 @@
+/**
+ * The page that an LMS opens. It shows the course in a frame and holds the SCORM session, which would end if the
+ * learner navigated away from it.
+ */
+
+import { onClick } from "../controls.ts";
+import type { Track } from "../course/tracks.ts";
+import { at } from "../site.ts";
+import { scorm as text } from "../strings/scorm.ts";
+import { findApi, Lms } from "./lms.ts";
+import { Session } from "./session.ts";
+
+const RETRY_MS = 30_000;
+
+const part = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
+const frame = part<HTMLIFrameElement>("course");
+const course = JSON.parse(part("course-steps").textContent ?? "") as Track;
+const api = findApi(window);
+const session = new Session(course, api ? Lms.connect(api) : null, window);
+
+function show(): void {
+  const { state, next } = session;
+  part("progress").textContent = text.progress(session.completed, course.steps.length);
+  Object.assign(part("next"), { hidden: !next }, next && { href: at(next.url), textContent: text.next(next) });
+  const notice = state === "saved" ? "" : text[state];
+  // A screen reader repeats an alert whenever its text is replaced.
+  if (part("notice").textContent !== notice) {
+    part("notice").textContent = notice;
+  }
+  part("retry").hidden = state !== "unsaved";
+}
+
+/** Remembers the lesson in the frame, and takes over the theme that the learner chooses there. */
+function follow(page: Document): void {
+  const step = course.steps.find(({ url }) => at(url).split("#")[0] === page.location.pathname);
+  if (step !== undefined) {
+    session.visit(step.lesson);
+  }
+  const copyTheme = () =>
+    document.documentElement.setAttribute("data-theme", page.documentElement.getAttribute("data-theme") ?? "");
+  new MutationObserver(copyTheme).observe(page.documentElement, { attributeFilter: ["data-theme"] });
+  copyTheme();
+}
+
+session.onChange = show;
+session.save();
+onClick(part("retry"), () => session.save());
+setInterval(() => session.state === "unsaved" && session.save(), RETRY_MS);
+addEventListener("pagehide", () => session.finish());
+// A page that the Back button restores has finished its session, and needs a new one.
+addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+
+Object.assign(window, { quorumlabShelves: session.shelves }); // for framed.ts
+frame.addEventListener("load", () => frame.contentDocument && follow(frame.contentDocument));
+const start = session.place ?? (course.id === "" ? undefined : course.steps[0]);
+frame.src = at(start?.url ?? "/");

@@ -1,0 +1,189 @@
+/** One learner's visit to a package: restores their progress from the LMS, and reports what they complete. */
+
+import { isDone, type Track, type TrackStep } from "../course/tracks.ts";
+import { merge, nothing, type Progress } from "../progress.ts";
+import type { Shelf } from "../runs/store.ts";
+import { PROGRESS_KEY, parseProgress } from "../storage.ts";
+import type { Lms } from "./lms.ts";
+import { inMemory, namesIn, type Shelves, within } from "./shelves.ts";
+import { decode, encode, newAttempt } from "./suspend.ts";
+
+/** The attempt that the browser's data belongs to, once the LMS has confirmed it. */
+const ATTEMPT_KEY = "attempt";
+
+/** "review" includes the LMS's browse mode. Nothing is recorded in it, or when "disconnected". */
+export type State = "saved" | "unsaved" | "review" | "disconnected";
+
+export class Session {
+  state: State;
+  /** What the package's pages use as browser storage. */
+  readonly shelves: Shelves;
+  /** Called after every attempt to save. */
+  onChange: () => void = () => undefined;
+
+  /** Only grows, whatever happens to the browser's storage. */
+  private readonly done: Set<TrackStep>;
+  private readonly attempt: string;
+  private readonly earlierScore: number;
+  private readonly earlierStatus: string;
+  private readonly started = performance.now();
+  private lesson: string;
+
+  /** `browser` is the real storage. Reading its properties may throw. */
+  constructor(
+    private readonly course: Track,
+    private readonly lms: Lms | null,
+    browser: Shelves,
+  ) {
+    const get = (element: string): string => lms?.get(element) ?? "";
+    const { attempt, done } = decode(get("cmi.suspend_data"), course.steps);
+    this.state =
+      lms === null ? "disconnected" : /^(review|browse)$/.test(get("cmi.core.lesson_mode")) ? "review" : "saved";
+    this.attempt = attempt || newAttempt();
+    this.done = new Set(done);
+    this.earlierScore = Number(get("cmi.core.score.raw")) || 0;
+    this.earlierStatus = get("cmi.core.lesson_status");
+    this.lesson = get("cmi.core.lesson_location");
+
+    // Work that is not recorded must not be stored either, or the next launch would report it.
+    const student = this.records ? get("cmi.core.student_id") : "";
+    const { localStorage, sessionStorage } =
+      (student && this.openBrowser(browser, student, attempt)) || this.openMemory();
+    this.shelves = { localStorage: within(localStorage, "", (name, text) => this.hear(name, text)), sessionStorage };
+  }
+
+  get completed(): number {
+    return this.done.size;
+  }
+
+  /** The first step that is not complete. */
+  get next(): TrackStep | undefined {
+    return this.course.steps.find((step) => !this.done.has(step));
+  }
+
+  /** The first step on the page that the learner had open last. */
+  get place(): TrackStep | undefined {
+    return this.course.steps.find(({ lesson }) => lesson === this.lesson);
+  }
+
+  visit(lesson: string): void {
+    if (lesson !== this.lesson) {
+      this.lesson = lesson;
+      this.save();
+    }
+  }
+
+  /** Sends everything, every time: a page cannot rely on a commit while it closes, and an earlier one may have failed. */
+  save(): void {
+    if (this.records) {
+      const score = Math.floor((100 * this.done.size) / this.course.steps.length);
+      const status = this.next === undefined ? "passed" : "incomplete";
+      const saved = this.lms?.save({
+        "cmi.suspend_data": encode({ attempt: this.attempt, done: [...this.done] }),
+        "cmi.core.lesson_location": this.lesson,
+        "cmi.core.score.min": "0",
+        "cmi.core.score.max": "100",
+        // An updated package can have more steps than the one in which the learner earned the score.
+        "cmi.core.score.raw": String(Math.max(score, this.earlierScore)),
+        "cmi.core.lesson_status": /^(passed|completed)$/.test(this.earlierStatus) ? this.earlierStatus : status,
+        "cmi.core.session_time": timespan(performance.now() - this.started),
+        "cmi.core.exit": "suspend",
+      });
+      this.state = saved ? "saved" : "unsaved";
+    }
+    if (this.state === "saved") {
+      this.confirmAttempt();
+    }
+    this.onChange();
+  }
+
+  finish(): void {
+    this.save();
+    this.lms?.finish();
+  }
+
+  private get records(): boolean {
+    return this.state === "saved" || this.state === "unsaved";
+  }
+
+  private confirmAttempt(): void {
+    try {
+      this.shelves.localStorage.setItem(ATTEMPT_KEY, this.attempt);
+    } catch {
+      // The storage is full. The next successful commit tries again.
+    }
+  }
+
+  /** Returns null if the browser refuses storage, as it can in a frame. */
+  private openBrowser(browser: Shelves, student: string, attempt: string): Shelves | null {
+    const prefix = `quorumlab.scorm.${JSON.stringify([student, this.course.title])}.`;
+    try {
+      const shelves = {
+        localStorage: within(browser.localStorage, prefix),
+        sessionStorage: within(browser.sessionStorage, prefix),
+      };
+      // After the LMS has started a new attempt, the work of the previous one must not complete it.
+      const stored = shelves.localStorage.getItem(ATTEMPT_KEY);
+      if (stored !== null && stored !== attempt && (attempt !== "" || this.earlierScore === 0)) {
+        Object.values(shelves).forEach(clear);
+      }
+      this.restore(shelves.localStorage);
+      return shelves;
+    } catch {
+      return null;
+    }
+  }
+
+  private openMemory(): Shelves {
+    const shelves = { localStorage: inMemory(), sessionStorage: inMemory() };
+    this.restore(shelves.localStorage);
+    return shelves;
+  }
+
+  /** Joins the progress in the browser, which may never have reached the LMS, with the LMS's. */
+  private restore(shelf: Shelf): void {
+    const progress = merge(parseProgress(shelf.getItem(PROGRESS_KEY)), progressOf([...this.done]));
+    this.count(progress);
+    shelf.setItem(PROGRESS_KEY, JSON.stringify(progress));
+    if (this.course.id !== "") {
+      shelf.setItem("quorumlab.track", this.course.id);
+    }
+  }
+
+  private hear(name: string, text: string): void {
+    if (name === PROGRESS_KEY && this.count(parseProgress(text))) {
+      this.save();
+    }
+  }
+
+  /** Reports whether the progress completes another step. */
+  private count(progress: Progress): boolean {
+    const before = this.done.size;
+    for (const step of this.course.steps.filter((step) => isDone(this.course, step, progress))) {
+      this.done.add(step);
+    }
+    return this.done.size > before;
+  }
+}
+
+function clear(shelf: Shelf): void {
+  for (const name of namesIn(shelf)) {
+    shelf.removeItem(name);
+  }
+}
+
+function progressOf(done: readonly TrackStep[]): Progress {
+  const passed = { passed: true, attempts: 1, bestSeconds: 0, bestCommands: 0 };
+  return {
+    ...nothing,
+    lessons: Object.fromEntries(done.flatMap(({ lesson, exercise }) => (exercise ? [] : [[lesson, "read"]]))),
+    exercises: Object.fromEntries(done.flatMap(({ exercise }) => (exercise ? [[exercise, passed]] : []))),
+  };
+}
+
+/** Formats a duration as SCORM's CMITimespan, HH:MM:SS. */
+function timespan(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  return parts.map((part) => String(part).padStart(2, "0")).join(":");
+}
