@@ -2,6 +2,7 @@ package main
 
 import (
 	"archive/zip"
+	"crypto/rand"
 	"encoding/xml"
 	"io/fs"
 	"os"
@@ -119,6 +120,22 @@ func TestSCORMRefusals_slow(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", args, err, want)
 		}
+	}
+}
+
+func TestALargeSCORMPackageIsWrittenWithAWarning_slow(t *testing.T) {
+	dir, lesson := brandedWith(t, "![a](0.gif) ![a](1.gif) ![a](2.gif) ![a](3.gif)")
+	for i := range 4 {
+		noise := make([]byte, 1_900_000)
+		rand.Read(noise)
+		copy(noise, "GIF89a\x01\x00\x01\x00\x00\x00\x00")
+		if err := os.WriteFile(filepath.Join(filepath.Dir(lesson), strconv.Itoa(i)+".gif"), noise, 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	_, warnings, err := quorumlab(t, "", "site", "--scorm", filepath.Join(dir, "a.zip"), "--content", dir)
+	if err != nil || !strings.Contains(warnings, "warning: the package is larger than 15 MB") {
+		t.Errorf("got %v and %q, want a warning", err, warnings)
 	}
 }
 
