@@ -141,6 +141,9 @@ export class Hero {
     const leader = leaderOf(state);
     const term = leader?.term ?? Math.max(0, ...[...state.members.values()].map((member) => member.term));
     if (!state.ready) {
+      if (this.lab.health.value.is === "failed") {
+        this.say(this.words(state, null));
+      }
       return;
     }
     for (const element of this.place.querySelectorAll<HTMLElement>("[data-reign]")) {
