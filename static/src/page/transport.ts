@@ -14,18 +14,38 @@ export let labEncoding = "gzip";
 
 export class WorkerTransport implements Transport {
   private readonly worker: Worker;
+  /**
+   * The Worker starts to download before the page has a run. What it said last is repeated when the first one starts,
+   * because a stalled download or a Worker that failed to load says nothing more.
+   */
+  private repeat: (() => Event) | null | "done" = null;
 
   constructor(url: string) {
     this.worker = new Worker(url, { name: "lab" });
     this.worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => {
       if (data.type === "progress") {
         labEncoding = data.encoding || labEncoding;
+        this.remember(data.loaded < data.total ? () => new MessageEvent("message", { data }) : null);
       }
     });
+    this.worker.addEventListener("error", () => this.remember(() => new Event("error")));
   }
 
   send(request: Request): void {
     this.worker.postMessage(request);
+    if (request.type === "start") {
+      queueMicrotask(() => {
+        const { repeat } = this;
+        this.repeat = "done";
+        if (typeof repeat === "function") {
+          this.worker.dispatchEvent(repeat());
+        }
+      });
+    }
+  }
+
+  private remember(repeat: (() => Event) | null): void {
+    this.repeat = this.repeat === "done" ? "done" : repeat;
   }
 
   listen(reply: (reply: Reply) => void, failed: (text: string) => void): void {
