@@ -102,8 +102,9 @@ func TestPeopleWithoutNames(t *testing.T) {
 }
 
 func TestErasureGivesNoNewExamAttempt(t *testing.T) {
-	c := newCampus(t, ltitest.Moodle).connect(ExerciseA, workshop.ExamUnit)
-	c.staff("/settings", "title=Course&approve-erasure=0")
+	c := newCampus(t, ltitest.Moodle)
+	c.Set(func(o *ltitest.Options) { o.OmitNames = true }) // so that only the identity leads back to the entry
+	c.connect(ExerciseA, workshop.ExamUnit).staff("/settings", "title=Course&approve-erasure=0")
 	b := c.earn("one", ExerciseA, 3)
 	b.Navigate("POST", "/api/v1/class/exam", "application/json", "{}").Expect(200)
 	c.expectGrades(time.Hour, "one Kill the leader 3/6")
@@ -116,7 +117,7 @@ func TestErasureGivesNoNewExamAttempt(t *testing.T) {
 
 	c.staff("/archive", "")
 	c.staff("/erase", "")
-	ExpectNoText(t, Dump(t, c.store), "one@example.edu", "lti_members", "lti_courses", "lti_columns", "learner_identities")
+	ExpectNoText(t, Dump(t, c.store), "lti_members", "lti_courses", "lti_columns", "learner_identities")
 }
 
 func TestTwoCoursesShareAWorkshop(t *testing.T) {
