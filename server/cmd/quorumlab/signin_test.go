@@ -1,7 +1,9 @@
 package main
 
 import (
+	"crypto/x509"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -72,5 +74,18 @@ func TestOIDCFlags(t *testing.T) {
 		if p, err := options.provider(true); err != nil || p.ClientSecret != want {
 			t.Errorf("want the secret %q, got %v", want, err)
 		}
+	}
+}
+
+// The container image has no certificate files.
+func TestPublicAuthoritiesAreTrustedWithoutSystemCertificates(t *testing.T) {
+	if os.Getenv("SSL_CERT_FILE") != os.DevNull { // a process loads them only once
+		child := exec.Command(os.Args[0], "-test.run="+t.Name())
+		child.Env = append(os.Environ(), "SSL_CERT_FILE="+os.DevNull, "SSL_CERT_DIR="+t.TempDir())
+		if out, err := child.CombinedOutput(); err != nil {
+			t.Errorf("%v: %s", err, out)
+		}
+	} else if roots, err := x509.SystemCertPool(); err != nil || roots.Equal(x509.NewCertPool()) {
+		t.Errorf("no authority is trusted: %v", err)
 	}
 }
