@@ -123,9 +123,12 @@ test-all:        ## Run the linters and all tests
 test-slow:       ## Run only what `make test-all` adds to `make test`
 	@.ci/steps $(SLOW_STEPS)
 
-# The quick tests use the binary of `make run`. The others also need the static site and the Worker.
+# The quick tests use the binary of `make run`. The others also need the static site, the Worker and a fake LMS.
 test-build: $(STATIC_NPM)
-	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker) native player dist/probe.wasm
+	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker dist/fakelms) native player dist/probe.wasm
+
+dist/fakelms: FORCE
+	@$(COMPILE) -ldflags=-w -o $@ ./server/internal/lti/ltitest/cmd/fakelms
 
 GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'

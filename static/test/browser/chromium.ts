@@ -32,13 +32,15 @@ const DISABLED_FEATURES = [
 ];
 
 export function launchChromium(args: readonly string[] = []): Promise<Browser> {
+  // Chromium disables a feature that is in both lists.
+  const disabled = DISABLED_FEATURES.filter((feature) => !args.includes(`--enable-features=${feature}`));
   return chromium.launch({
     executablePath: QUORUMLAB_CHROMIUM,
     args: [
       "--no-sandbox",
       "--disable-gpu",
       "--disable-background-networking",
-      `--disable-features=${DISABLED_FEATURES.join(",")}`,
+      `--disable-features=${disabled.join(",")}`,
       "--no-proxy-server",
       `--host-resolver-rules=${HOST_RULES}`,
       ...args,

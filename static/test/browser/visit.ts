@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import { extname, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, BrowserContext, BrowserContextOptions, Frame, Page } from "playwright-core";
 import { LATE_OPTIMIZATION, launchChromium, newProfile, PATIENCE_MS } from "./chromium.ts";
 
 // The bundled test lies outside static/, where the packages are.
@@ -154,17 +154,18 @@ export async function hasOutput(page: Page, text: string): Promise<boolean> {
 }
 
 /** inBothThemes are the violations in light, and in dark those of the rules on colours: the rest is the same page. */
-export async function inBothThemes(page: Page): Promise<string[]> {
-  const light = await violationsOf(page);
+export async function inBothThemes(place: Page | Frame): Promise<string[]> {
+  const page = "page" in place ? place.page() : place;
+  const light = await violationsOf(place);
   await page.emulateMedia({ colorScheme: "dark" });
-  await transitionsEnded(page);
-  const dark = await violationsOf(page, COLOUR_RULES);
+  await transitionsEnded(place);
+  const dark = await violationsOf(place, COLOUR_RULES);
   await page.emulateMedia({ colorScheme: "light" });
   return [...light, ...dark.map((violation) => `dark: ${violation}`)];
 }
 
 /** Waits until the page has drawn its latest change, and the CSS transitions that it started are over. */
-async function transitionsEnded(page: Page): Promise<void> {
+async function transitionsEnded(page: Page | Frame): Promise<void> {
   await page.evaluate(async () => {
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
     const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
@@ -181,7 +182,7 @@ const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
  * behind it has the contrast of neither, and so has a page whose theme is
  * changing.
  */
-async function violationsOf(page: Page, rules?: readonly string[]): Promise<string[]> {
+async function violationsOf(page: Page | Frame, rules?: readonly string[]): Promise<string[]> {
   const found = await look(page, rules);
   if (found.length === 0) {
     return [];
@@ -191,7 +192,7 @@ async function violationsOf(page: Page, rules?: readonly string[]): Promise<stri
   return found.filter((violation) => again.includes(violation));
 }
 
-async function look(page: Page, rules?: readonly string[]): Promise<string[]> {
+async function look(page: Page | Frame, rules?: readonly string[]): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) {
     await page.evaluate(axe);
   }

@@ -21,15 +21,22 @@ export const KILL_THE_LEADER = [
   "etcdctl put name Jane",
 ] as const;
 
+/** A test, or anything else that cleans up when it ends. */
+export interface Scope {
+  after(cleanUp: () => unknown): void;
+}
+
 export class WorkshopServer {
   /** A temporary directory for the test's files. */
   readonly dir = mkdtempSync(join(tmpdir(), "workshop-"));
   readonly data = join(this.dir, "C# course");
-  log: { msg: string; url?: string; open?: string; lab?: string }[] = [];
+  log: { msg: string; url?: string; open?: string; lab?: string; reference?: string; reason?: string }[] = [];
   port = "0";
+  /** Additional environment variables of the server. */
+  env: Record<string, string> = {};
   private process: ChildProcess | undefined;
 
-  constructor(t: TestContext) {
+  constructor(t: Scope) {
     t.after(async () => {
       await this.kill();
       rmSync(this.dir, { recursive: true, force: true });
@@ -44,7 +51,10 @@ export class WorkshopServer {
   /** Starts the server. A restart uses the same port. */
   async start(...flags: string[]): Promise<void> {
     const args = ["serve", "--addr", `127.0.0.1:${this.port}`, "--data", this.data, ...flags];
-    const child = spawn(QUORUMLAB_BIN, args, { stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn(QUORUMLAB_BIN, args, {
+      stdio: ["ignore", "pipe", "inherit"],
+      env: { ...process.env, ...this.env },
+    });
     this.process = child;
     this.log = [];
     createInterface(child.stdout).on("line", (line) => this.log.push(JSON.parse(line)));
@@ -65,14 +75,14 @@ export class WorkshopServer {
     return (await this.logged("set-up"))?.open?.replace("127.0.0.1", "room.test") ?? "";
   }
 
-  /** Runs a `quorumlab class` command on the data directory. */
-  admin(...args: string[]): void {
-    execFileSync(QUORUMLAB_BIN, ["class", "--data", this.data, ...args], { stdio: "pipe" });
+  /** Runs a `quorumlab class` command on the data directory, and returns its output. */
+  admin(...args: string[]): string {
+    return execFileSync(QUORUMLAB_BIN, ["class", "--data", this.data, ...args], { stdio: "pipe", encoding: "utf8" });
   }
 
-  /** Stops the server without letting it clean up. */
-  async kill(): Promise<void> {
-    if (this.process?.kill("SIGKILL")) {
+  /** Stops the server, by default without letting it clean up. */
+  async kill(signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
+    if (this.process?.kill(signal)) {
       await once(this.process, "close");
     }
   }
