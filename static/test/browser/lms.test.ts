@@ -211,29 +211,26 @@ for (const { mode, subpath, restarts } of [
     await first.locator(".exercise-row .mark").first().waitFor();
     await typeLines(first, ...KILL_THE_LEADER);
     await submitted(first, tool.url);
-
-    const second = await launchInWindow(await openLms(setting, lms.coursePage("learner-2")), LESSON);
-    await expectItem(setting, second, "", "Learner Two");
-    await second.close();
     await verified(first);
     await first.close();
     await expectGradebook(setting, `learner-1, ${EXERCISE}: 4 of 4`);
 
     await lms.setOutage(true);
-    await overrideGrade(instructor, "Learner Two", "2.5");
+    await overrideGrade(instructor, "Learner Two", "2.5"); // the roster has this learner before their first launch
+    const second = await launchInWindow(await openLms(setting, lms.coursePage("learner-2")), LESSON);
+    await expectItem(setting, second, "", "Learner Two");
+    await second.close();
+
     await link(instructor, "LMS").click();
     await instructor.getByText(/Grades are waiting: .*503/).waitFor();
     await instructor.getByRole("row", { name: /Learner Two.*2\.5 of 4.*Waiting/ }).waitFor();
     await arriveAt(instructor, "Course One localhost");
-    if (restarts) {
-      const address = instructor.url();
-      await instructor.goto("about:blank");
-      await tool.restart(() => lms.setOutage(false));
-      await instructor.goto(address);
-    } else {
-      await lms.setOutage(false);
-    }
+    const tab = instructor.url();
+    await instructor.goto("about:blank");
+    const endOutage = () => lms.setOutage(false);
+    await (restarts ? tool.restart(endOutage) : endOutage());
     await expectGradebook(setting, `learner-1, ${EXERCISE}: 4 of 4`, `learner-2, ${EXERCISE}: 2.5 of 4`);
+    await instructor.goto(tab);
     await instructor.getByRole("row", { name: /Learner Two.*Sent/ }).waitFor();
     assert.equal(await instructor.getByText("Grades are waiting").count(), 0);
 
@@ -298,6 +295,7 @@ test("oidc-provider registers the tool, launches it, and gives it a roster token
   await page.getByRole("button", { name: "Connect" }).click();
 
   await page.getByRole("link", { name: "Grades", exact: true }).click();
+  await waitUntil("a roster request with a valid token", () => rosterReaders.length > 0);
   await page.getByRole("link", { name: "LMS", exact: true }).click();
   await page.getByText("The roster was read").waitFor();
   assert.deepEqual(new Set(rosterReaders), new Set([client]));
