@@ -42,7 +42,7 @@ type StatusError struct {
 
 func (e *StatusError) Error() string {
 	text := fmt.Sprintf("the LMS responded with %d %s", e.Status, http.StatusText(e.Status))
-	if body := strings.Join(strings.Fields(e.Body), " "); body != "" && !strings.HasPrefix(body, "<") {
+	if body := strings.Join(strings.Fields(e.Body), " "); body != "" && body != http.StatusText(e.Status) && !strings.HasPrefix(body, "<") {
 		text += fmt.Sprintf(": %.200s", body)
 	}
 	return text

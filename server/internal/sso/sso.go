@@ -97,14 +97,18 @@ func (p *Provider) config(d *discovered, base string) *oauth2.Config {
 	}
 }
 
-// AuthRequest returns where to send a browser. base is the server's public URL.
-func (p *Provider) AuthRequest(ctx context.Context, base string, proof idtoken.Proof) (string, error) {
+// AuthRequest returns where to send a browser. base is the server's public URL. With anew, the provider asks for
+// credentials even if it remembers an account.
+func (p *Provider) AuthRequest(ctx context.Context, base string, proof idtoken.Proof, anew bool) (string, error) {
 	d, err := p.discover(ctx)
 	if err != nil {
 		return "", err
 	}
-	challenge := oauth2.S256ChallengeOption(proof.Derive("verifier"))
-	return p.config(d, base).AuthCodeURL(proof.State(), oidc.Nonce(proof.Nonce()), challenge), nil
+	options := []oauth2.AuthCodeOption{oidc.Nonce(proof.Nonce()), oauth2.S256ChallengeOption(proof.Derive("verifier"))}
+	if anew {
+		options = append(options, oauth2.SetAuthURLParam("prompt", "login")) // select_account is optional for providers
+	}
+	return p.config(d, base).AuthCodeURL(proof.State(), options...), nil
 }
 
 // Exchange returns the person for whom a code was issued. Every error is an [idtoken.Refusal].

@@ -179,6 +179,11 @@ class Bench {
       this.workshop.restoring.value = false;
     }
     this.arrived.value = true;
+    // Someone who opens an exercise from an LMS would otherwise type into the lesson's lab, which earns no grade.
+    const launched = new URLSearchParams(location.search).get("start");
+    if (launched !== null && this.workshop !== null && this.list?.begun.value === false && !cameBack()) {
+      void this.startTask(launched);
+    }
   }
 
   /** Continues a run from the workshop server. */

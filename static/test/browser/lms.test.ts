@@ -207,7 +207,6 @@ for (const { mode, subpath, restarts } of [
 
     const first = await launchFromFrame(await openLms(setting, lms.coursePage("learner-1")), EXERCISE);
     await expectItem(setting, first, "#exercise-kill-the-leader", "Learner One");
-    await first.locator('[data-start-exercise="kill-the-leader"]').click();
     await first.locator(".exercise-row .mark").first().waitFor();
     await typeLines(first, ...KILL_THE_LEADER);
     await submitted(first, tool.url);

@@ -42,6 +42,11 @@ func TestALaunchOpensItsItem(t *testing.T) {
 		c.launch(c.teacher, "teacher", ExerciseA).Expect(200, "is not in this")
 		c.staff("/settings", "title=Course&opens="+c.now().Add(time.Hour).UTC().Format(time.RFC3339))
 		c.launch(b, "one", IncidentItem).Expect(200, "is not open yet")
+		c.staff("/settings", "title=Course")
+		c.staff("/archive", "")
+		c.launch(b, "one", IncidentItem).Expect(200, "you chose is closed")
+		c.enroll("new", ltitest.Learner)
+		c.launch(c.browser(), "new", IncidentItem).Expect(403, "workshop is closed")
 	})
 }
 
@@ -191,4 +196,16 @@ func TestRotationKeepsTheCachedKeysValid(t *testing.T) {
 	}
 	c.earn("one", ExerciseA, 6)
 	c.expectGrades(0, "one Kill the leader 6/6")
+}
+
+func TestALaunchStartsAnExerciseUntilItIsPassed(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	for _, want := range []string{ExerciseA, ""} {
+		b := c.launch(c.browser(), "one", ExerciseA)
+		if got := b.URL.Query().Get("start"); got != want {
+			t.Errorf("the launch starts %q, want %q", got, want)
+		}
+		c.submit(b, ExerciseA, FullMarks)
+		c.settle(0)
+	}
 }

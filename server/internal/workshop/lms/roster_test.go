@@ -1,6 +1,7 @@
 package lms_test
 
 import (
+	"fmt"
 	"net/url"
 	"testing"
 	"time"
@@ -72,7 +73,7 @@ func TestANameClaimsNoOneFromTheCourse(t *testing.T) {
 		return c.browser().Send(site+"/join", url.Values{"code": {c.workshop().Code}, "name": {name}})
 	}
 	join("Guest").Expect(422, "Open it from your LMS course")
-	c.staff("/settings", "title=Course&sign-in-only=0")
+	c.staff("/settings", "title=Course&sign-in-only=0&roster-only=0")
 
 	// An imported row is taken over, but an entry that someone has used is not.
 	c.staff("/people/roster", "sure=1&text=Name,Email\nImported,one@example.edu")
@@ -135,4 +136,37 @@ func TestTwoCoursesShareAWorkshop(t *testing.T) {
 	c.DropMember(first, "one")
 	c.settle(time.Hour)
 	c.expectPeople("User one", "User two")
+}
+
+func TestSingleSignOnIsNoSecondWayIntoACourse(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.settle(0)
+	join := func(subject, email string) error {
+		_, err := c.store.JoinSignedIn(t.Context(), c.workshop(), workshop.Identity{Issuer: "provider", Subject: subject, Email: email})
+		return err
+	}
+	ExpectText(t, fmt.Sprint(join("outsider", "")), "from your LMS course")
+	c.staff("/settings", "title=Course&roster-only=0&email-domain=example.edu")
+	c.DropMember(c.course, "two")
+	c.settle(time.Hour)
+	for _, user := range []string{"one", "two"} {
+		ExpectText(t, fmt.Sprint(join(user, user+"@example.edu")), "from your LMS course")
+	}
+	c.expectPeople("User one")
+
+	// The course has admitted this person, so the domain does not matter.
+	l, err := c.store.Learner(t.Context(), c.entry("one"))
+	NoError(t, err)
+	NoError(t, c.store.LinkLearner(t.Context(), c.workshop(), l, workshop.Identity{Issuer: "provider", Subject: "linked"}))
+	NoError(t, join("linked", "one@example.org"))
+}
+
+func TestConfirmationsSayWhatHappensInTheLMS(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.earn("one", ExerciseA, 1)
+	c.settle(0)
+	person := "/people/" + c.entry("one")
+	c.page(person).Submit("/merge", "into="+c.entry("two")).Expect(200, "two different accounts")
+	c.page(person).Submit("/move-work", "name=Other").Expect(200, "grades are removed").Submit("")
+	c.expectGrades(0)
 }

@@ -36,7 +36,7 @@ func TestGradesFollowOverridesAndDeadlines(t *testing.T) {
 		c.staff("/people/"+c.entry("one")+"/until", "until=2090-01-01T00:00")
 		c.override("two", ExerciseA, "")
 		c.expectGrades(0, "one <b>Put</b> 6/6", "one Kill the leader 4/6")
-		c.page("/lms").Expect(200, "4 of 6", "Removed", "Sent <time")
+		c.page("/lms").Expect(200, "4 of 6", "No grade", "Sent <time")
 
 		sent := len(c.Scores())
 		c.staff("/announcements", "message=Hello")
@@ -266,4 +266,49 @@ func TestTheGradebooksConverge(t *testing.T) {
 			c.expectGrades(0, slices.Sorted(slices.Values(want))...)
 		}
 	})
+}
+
+func TestAGradeThatEndsDuringAnAbsenceIsRemovedAfterwards(t *testing.T) {
+	for name, absence := range map[string]func(c *campus, id string, meanwhile func()){
+		"dropped": func(c *campus, _ string, meanwhile func()) {
+			c.DropMember(c.course, "one")
+			c.settle(time.Hour)
+			meanwhile()
+			c.enroll("one", ltitest.Learner)
+		},
+		"disconnected": func(c *campus, id string, meanwhile func()) {
+			c.page("/lms").Submit("/disconnect").Submit("")
+			meanwhile()
+			c.launch(c.teacher, "teacher", ExerciseA).Submit("/lti/connect", "workshop="+id)
+		},
+		"restored": func(c *campus, _ string, meanwhile func()) {
+			Execute(c.t, c.store, "DELETE FROM lti_scores")
+			Execute(c.t, c.store, "DELETE FROM lti_members")
+			meanwhile()
+			c.page("/lms").Submit("/retry", "all=1")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+			c.settle(0)
+			c.override("one", ExerciseA, "3")
+			c.expectGrades(0, "one Kill the leader 3/6")
+			absence(c, c.workshop().ID, func() {
+				Execute(t, c.store, "DELETE FROM marks")
+				c.staff("/announcements", "message=Hello")
+				c.settle(0)
+			})
+			c.expectGrades(time.Hour)
+		})
+	}
+}
+
+func TestAnotherWorkshopRemovesNoGrades(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.earn("one", ExerciseA, 3)
+	c.expectGrades(0, "one Kill the leader 3/6")
+	c.page("/lms").Submit("/disconnect").Submit("")
+	c.launch(c.teacher, "teacher", ExerciseA).Submit("/lti/connect", "workshop=new&title=Other").Expect(200, "Other")
+	c.earn("two", ExerciseA, 1)
+	c.expectGrades(time.Hour, "one Kill the leader 3/6", "two Kill the leader 1/6")
 }

@@ -92,7 +92,8 @@ func TestUnlinkingGivesUpTheRolesOfTheLMS(t *testing.T) {
 	c.launch(b, "colleague", ExerciseA).Expect(200, "I am Colleague").Submit("/lti/account", "account="+account).Expect(200, "Course")
 	b.Open("/class/").Submit("/class/unlink").Submit("").Expect(200)
 	b.Open("/class/w/" + c.workshop().ID).Expect(404)
-	c.teacher.Open("/class/").Submit("/class/unlink").Submit("").Expect(422, "only way to sign in")
+	c.teacher.Open("/class/").Expect(200, "only way to sign in")
+	c.teacher.Send("/class/unlink", url.Values{"issuer": {"lti:https://lms.test"}, "subject": {"teacher"}}).Expect(422, "only way")
 }
 
 func TestALearnersLaunchEndsTheBrowsersStaffSession(t *testing.T) {
@@ -132,7 +133,7 @@ func TestDisconnectingAndRemovingCanBeUndone(t *testing.T) {
 	c.launch(c.browser(), "two", ExerciseA).Expect(403, "not connected")
 	c.submit(learner, ExerciseA, 4)
 	c.settle(0)
-	c.launch(c.teacher, "teacher", ExerciseA).Submit("/lti/connect", "workshop="+id)
+	c.launch(c.teacher, "teacher", ExerciseA).Expect(200, id+`" checked`).Submit("/lti/connect", "workshop="+id)
 	c.expectGrades(0, "one Kill the leader 4/6")
 
 	NoError(t, c.store.RemovePlatform(t.Context(), Column(t, c.store, "SELECT id FROM lti_platforms")[0]))

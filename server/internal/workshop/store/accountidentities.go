@@ -80,12 +80,16 @@ func linkAccount(tx *sql.Tx, account string, who workshop.Identity) error {
 }
 
 // LinkedIdentity is a way to sign in to a staff account.
-type LinkedIdentity struct{ Issuer, Subject, Label string }
+type LinkedIdentity struct {
+	Issuer, Subject, Label string
+	HasPassword            bool // the account
+}
 
 // LinkedIdentities returns the identities of an account.
 func (s *Store) LinkedIdentities(ctx context.Context, account string) ([]*LinkedIdentity, error) {
-	return selectAll(ctx, s.read, func(i *LinkedIdentity) []any { return []any{&i.Issuer, &i.Subject, &i.Label} },
-		"SELECT issuer, subject, label FROM account_identities WHERE instructor = ? ORDER BY label", account)
+	return selectAll(ctx, s.read, func(i *LinkedIdentity) []any { return []any{&i.Issuer, &i.Subject, &i.Label, &i.HasPassword} },
+		`SELECT issuer, subject, label, password <> '' FROM account_identities JOIN instructors ON id = instructor
+		WHERE id = ? ORDER BY label`, account)
 }
 
 // UnlinkAccount removes an identity from an account, unless that would leave no way to sign in.
@@ -96,8 +100,7 @@ func (s *Store) UnlinkAccount(ctx context.Context, account, issuer, subject stri
 		if err != nil {
 			return translateNoRows(err)
 		}
-		err = checkCount(tx, 0, workshop.Invalid("this is the only way to sign in to your account. "+
-			"The administrator can give it a password with `quorumlab class link`"),
+		err = checkCount(tx, 0, workshop.Invalid("this is the only way to sign in to your account. Ask the administrator for a password"),
 			`SELECT count(*) FROM instructors WHERE id = ?1 AND password = ''
 			AND NOT EXISTS (SELECT 1 FROM account_identities WHERE instructor = ?1)`, account)
 		if err != nil {

@@ -91,7 +91,7 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 	if err := deletePresentations(tx, "workshop", id); err != nil {
 		return err
 	}
-	if err := deleteCourses(tx, "workshop", id); err != nil {
+	if err := deleteCourses(tx, "workshop = ?", id); err != nil {
 		return err
 	}
 	statements := []string{"DELETE FROM workshops WHERE id = ?"}

@@ -78,22 +78,18 @@ func (s *Store) enroll(ctx context.Context, tx *sql.Tx, places *openPlaces, who 
 
 const maxEmail = 254
 
+var errUseLMS = workshop.Invalid("open this workshop from your LMS course. To use single sign-on as well, " +
+	"then select “Link an account” on your list")
+
 // JoinSignedIn returns the person whom an identity signs in as, and adds them if the workshop admits them.
 func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who workshop.Identity) (l *workshop.Learner, err error) {
-	if err := w.CheckDomain(who); err != nil {
-		return nil, err
-	}
 	err = s.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) (err error) {
-		if l, err = identifiedPerson(ctx, tx, w.ID, who); !errors.Is(err, workshop.ErrNone) {
-			return err
+		if l, err = identifiedPerson(ctx, tx, w.ID, who); errors.Is(err, workshop.ErrNone) {
+			l, err = s.admitSignedIn(ctx, tx, w, who)
+		} else if err == nil {
+			err = checkDomain(tx, w, l, who)
 		}
-		if l, err = s.enroll(ctx, tx, &openPlaces{workshop: w.ID}, who); err != nil {
-			return err
-		} else if w.RosterOnly && !l.OnRoster() {
-			return workshop.Invalid("only people on the roster can join this workshop, and %s is not on it. "+
-				"Use your personal link, or ask your instructor", who.Label())
-		}
-		return cmp.Or(w.Open(s.now(), l), checkCapacity(tx, w.ID))
+		return err
 	})
 	if err == nil && !l.Deleted.IsZero() {
 		return nil, workshop.ErrDeleted
@@ -101,12 +97,41 @@ func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who work
 	return l, err
 }
 
-// LinkLearner lets an identity sign in as a person. The caller must have proof that one person holds both.
-func (s *Store) LinkLearner(ctx context.Context, w *workshop.Workshop, l *workshop.Learner, who workshop.Identity) error {
-	if err := w.CheckDomain(who); err != nil {
+func (s *Store) admitSignedIn(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, who workshop.Identity) (*workshop.Learner, error) {
+	// An address does not make this the person from the LMS, but a second entry for them would send no grades.
+	err := checkCount(tx, 0, errUseLMS, `SELECT count(*) FROM learners AS l JOIN learner_identities ON learner = l.id
+		WHERE l.workshop = ? AND email <> '' AND lower(email) = ? AND `+issuedByLMS, w.ID, who.Email)
+	if err := cmp.Or(err, w.CheckDomain(who)); err != nil {
+		return nil, err
+	}
+	l, err := s.enroll(ctx, tx, &openPlaces{workshop: w.ID}, who)
+	if err != nil {
+		return nil, err
+	} else if w.RosterOnly && !l.OnRoster() {
+		err := checkCount(tx, 0, errUseLMS, "SELECT count(*) FROM lti_courses WHERE workshop = ? AND disconnected = 0", w.ID)
+		return nil, cmp.Or(err, workshop.Invalid("only people on the roster can join this workshop, and %s is not on it. "+
+			"Use your personal link, or ask your instructor", who.Label()))
+	}
+	return l, cmp.Or(w.Open(s.now(), l), checkCapacity(tx, w.ID))
+}
+
+// checkDomain exempts a person whom an LMS course has admitted.
+func checkDomain(tx *sql.Tx, w *workshop.Workshop, l *workshop.Learner, who workshop.Identity) error {
+	var fromLMS bool
+	err := tx.QueryRow("SELECT count(*) > 0 FROM learner_identities WHERE "+issuedByLMS+" AND learner IN "+personEntries, l.ID).
+		Scan(&fromLMS)
+	if err != nil || fromLMS {
 		return err
 	}
+	return w.CheckDomain(who)
+}
+
+// LinkLearner lets an identity sign in as a person. The caller must have proof that one person holds both.
+func (s *Store) LinkLearner(ctx context.Context, w *workshop.Workshop, l *workshop.Learner, who workshop.Identity) error {
 	return s.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
+		if err := checkDomain(tx, w, l, who); err != nil {
+			return err
+		}
 		if known, err := identifiedPerson(ctx, tx, w.ID, who); err == nil && known.ID != l.ID {
 			return workshop.Invalid("%s has already joined this workshop as %s. If you are both, ask your instructor to merge you",
 				who.Label(), known.Name)

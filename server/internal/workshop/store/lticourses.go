@@ -13,6 +13,7 @@ import (
 type Course struct {
 	ID, Workshop, Title string
 	Platform            *lti.Platform
+	Disconnected        bool
 
 	RosterURL, LineItemsURL, LineItemsScope string // from the latest launch; empty if the LMS does not offer the service
 
@@ -24,7 +25,8 @@ type Course struct {
 	RetryAt  time.Time
 	Problem  string
 
-	lease int64
+	lease  int64
+	resend int
 }
 
 // Identity returns who a member of a platform is.
@@ -41,10 +43,11 @@ func (s *Store) courses(ctx context.Context, where string, args ...any) ([]*Cour
 		return []any{
 			&c.ID, &c.Workshop, &c.Title, &c.Platform.ID, &c.RosterURL, &c.LineItemsURL, &c.LineItemsScope,
 			timeColumn{&c.Launched}, timeColumn{&c.SyncAt}, timeColumn{&c.Synced}, &c.SyncProblem, &c.Revision,
-			&c.Failures, timeColumn{&c.RetryAt}, &c.Problem, &c.lease,
+			&c.Failures, timeColumn{&c.RetryAt}, &c.Problem, &c.lease, &c.resend, &c.Disconnected,
 		}
 	}, `SELECT id, workshop, title, platform, roster_url, line_items_url, line_items_scope, launched, sync_at, synced,
-		sync_problem, revision, failures, retry_at, problem, leased_until FROM lti_courses WHERE `+where+" ORDER BY title, id", args...)
+		sync_problem, revision, failures, retry_at, problem, leased_until, resend, disconnected
+		FROM lti_courses WHERE `+where+" ORDER BY title, id", args...)
 	for _, c := range all {
 		if err == nil {
 			c.Platform, err = s.Platform(ctx, c.Platform.ID)
@@ -53,14 +56,18 @@ func (s *Store) courses(ctx context.Context, where string, args ...any) ([]*Cour
 	return all, err
 }
 
-// Course finds a course by what identifies it in a launch, or returns [workshop.ErrNone].
+// Course finds a course, which may be disconnected, by what identifies it in a launch. It returns nil if there is none.
 func (s *Store) Course(ctx context.Context, p *lti.Platform, deployment, contextID string) (*Course, error) {
-	return first(s.courses(ctx, "platform = ? AND deployment = ? AND context = ?", p.ID, deployment, contextID))
+	c, err := first(s.courses(ctx, "platform = ? AND deployment = ? AND context = ?", p.ID, deployment, contextID))
+	return c, workshop.IgnoreNone(err)
 }
 
-// Courses returns the courses of a workshop.
+// Connected is false for nil.
+func (c *Course) Connected() bool { return c != nil && !c.Disconnected }
+
+// Courses returns the connected courses of a workshop.
 func (s *Store) Courses(ctx context.Context, workshopID string) ([]*Course, error) {
-	return s.courses(ctx, "workshop = ?", workshopID)
+	return s.courses(ctx, "workshop = ? AND disconnected = 0", workshopID)
 }
 
 func courseTitle(l *lti.Launch) string { return workshop.FitName(l.CourseTitle(), workshop.MaxName) }
@@ -79,8 +86,14 @@ func (s *Store) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launc
 		if err := requireRow(tx, "lti_platforms", p.ID); err != nil {
 			return err
 		}
+		// Another workshop must not remove the grades that the previous one has sent.
+		const previous = "platform = ?1 AND deployment = ?2 AND context = ?3 AND workshop <> ?4 AND disconnected = 1"
+		if err := deleteCourses(tx, previous, p.ID, l.Deployment, l.Context.ID, w.ID); err != nil {
+			return err
+		}
 		err := tx.QueryRow(`INSERT INTO lti_courses (id, platform, deployment, context, workshop, title)
-			VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING id`,
+			VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (platform, deployment, context) DO UPDATE SET disconnected = 0
+			WHERE lti_courses.disconnected = 1 RETURNING id`,
 			workshop.NewID(), p.ID, l.Deployment, l.Context.ID, w.ID, courseTitle(l)).Scan(new(string))
 		if err == nil && isNew {
 			err = s.insertWorkshop(tx, w)
@@ -95,28 +108,28 @@ func (s *Store) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launc
 // DisconnectCourse stops following a course. Its people and staff stay in the workshop, and its grades in the LMS.
 func (s *Store) DisconnectCourse(ctx context.Context, w *workshop.Workshop, c *Course) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
-		if err := deleteCourses(tx, "id", c.ID); err != nil {
+		if _, err := tx.Exec("UPDATE lti_courses SET disconnected = 1 WHERE id = ?", c.ID); err != nil {
 			return err
 		}
 		return s.recordChange(tx, w, "Disconnected the LMS course "+c.Title)
 	})
 }
 
-// deleteCourses deletes the courses that have a value in a column.
-func deleteCourses(tx *sql.Tx, column, value string) error {
+// deleteCourses deletes the courses that match a condition.
+func deleteCourses(tx *sql.Tx, where string, args ...any) error {
 	var statements []string
 	for _, table := range []string{"lti_scores", "lti_columns", "lti_members"} {
-		statements = append(statements, "DELETE FROM "+table+" WHERE course IN (SELECT id FROM lti_courses WHERE "+column+" = ?)")
+		statements = append(statements, "DELETE FROM "+table+" WHERE course IN (SELECT id FROM lti_courses WHERE "+where+")")
 	}
-	return execAll(tx, append(statements, "DELETE FROM lti_courses WHERE "+column+" = ?"), value)
+	return execAll(tx, append(statements, "DELETE FROM lti_courses WHERE "+where), args...)
 }
 
 // changeCourse runs a change to a course's rows. It returns ErrNone if the course was disconnected in the meantime. It
 // shares its lock with joining, because it can add people.
 func (s *Store) changeCourse(ctx context.Context, c *Course, do func(*sql.Tx) error) error {
 	return s.transactUsingReserve(ctx, lockPart(c.Workshop, "joining"), func(tx *sql.Tx) error {
-		if err := requireRow(tx, "lti_courses", c.ID); err != nil {
-			return err
+		if err := tx.QueryRow("SELECT 1 FROM lti_courses WHERE id = ? AND disconnected = 0", c.ID).Scan(new(int)); err != nil {
+			return translateNoRows(err)
 		}
 		return do(tx)
 	})
@@ -149,6 +162,12 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 		if _, err := tx.Exec(retryScores+" AND state = 'failed' AND subject = ?2", c.ID, m.Subject); err != nil {
 			return err
 		}
+		if roster.added > 0 {
+			err := checkCount(tx, 0, workshop.ErrClosed, "SELECT count(*) FROM workshops WHERE id = ? AND archived > 0", c.Workshop)
+			if err != nil {
+				return err
+			}
+		}
 		roster.added = 0 // like joining, this is not in the history
 		return roster.finish()
 	})
@@ -163,7 +182,7 @@ func (s *Store) LeaseCourse(ctx context.Context, life time.Duration) (*Course, e
 	}
 	now := s.micros()
 	due, err := s.selectStrings(ctx, `SELECT c.id FROM lti_courses AS c JOIN workshops AS w ON w.id = c.workshop
-		WHERE leased_until <= ?1 AND (c.revision <> w.revision OR sync_at BETWEEN 1 AND ?1
+		WHERE leased_until <= ?1 AND disconnected = 0 AND (c.revision <> w.revision OR resend > 0 OR sync_at BETWEEN 1 AND ?1
 			OR EXISTS (SELECT 1 FROM lti_members WHERE course = c.id AND stale > 0)
 			OR c.retry_at <= ?1 AND EXISTS (SELECT 1 FROM lti_scores AS s
 				WHERE course = c.id AND state = 'waiting' AND s.retry_at <= ?1))

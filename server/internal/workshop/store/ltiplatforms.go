@@ -127,7 +127,7 @@ func (s *Store) RemovePlatform(ctx context.Context, id string) error {
 	return s.transactUsingReserve(ctx, lockPlatforms, func(tx *sql.Tx) error {
 		if err := requireRow(tx, "lti_platforms", id); err != nil {
 			return err
-		} else if err := deleteCourses(tx, "platform", id); err != nil {
+		} else if err := deleteCourses(tx, "platform = ?", id); err != nil {
 			return err
 		}
 		_, err := tx.Exec("DELETE FROM lti_platforms WHERE id = ?", id)

@@ -87,8 +87,13 @@ func (u *rosterUpdate) apply(m lti.Member) (l *workshop.Learner, err error) {
 			ON CONFLICT (course, subject) DO UPDATE SET role = ?3, learner = ?4, stale = (lti_members.stale + 1) * ?5`,
 			u.course.ID, m.Subject, int(m.Role), entry, bit(l != nil))
 	}
+	// A learner's scores pause while they are away, and are all checked and sent when they return.
+	if err == nil && (previous == "") != (l == nil) {
+		_, err = u.tx.Exec("UPDATE lti_scores SET state = 'held' WHERE course = ? AND subject = ? AND (state <> 'sent' OR ? = 1)",
+			u.course.ID, m.Subject, bit(l != nil))
+	}
 	if err == nil && previous != "" && l == nil {
-		err = u.drop(previous, m.Subject)
+		err = u.drop(previous)
 	}
 	if err != nil {
 		return nil, err
@@ -133,11 +138,8 @@ func (u *rosterUpdate) admitLearner(who workshop.Identity) (*workshop.Learner, e
 }
 
 // drop deletes a person who has left the course, unless they are a learner in another of the workshop's courses. Their
-// work stays. If they return, their scores are sent again, because an LMS can discard them.
-func (u *rosterUpdate) drop(entry, subject string) error {
-	if _, err := u.tx.Exec("DELETE FROM lti_scores WHERE course = ? AND subject = ?", u.course.ID, subject); err != nil {
-		return err
-	}
+// work stays.
+func (u *rosterUpdate) drop(entry string) error {
 	l, err := loadPerson(u.ctx, u.tx, entry)
 	if err != nil {
 		return workshop.IgnoreNone(err)

@@ -50,7 +50,7 @@ func (s *Store) DueScores(ctx context.Context, c *Course) ([]*OutgoingScore, err
 // CountScoreProblems counts a workshop's scores that the LMS has rejected, or that wait for an outage to end.
 func (s *Store) CountScoreProblems(ctx context.Context, workshopID string) (n int, err error) {
 	err = s.read.QueryRowContext(ctx, `SELECT count(*) FROM lti_courses AS c JOIN lti_scores AS s ON s.course = c.id
-		WHERE workshop = ? AND state IN ('waiting', 'failed') AND (s.problem <> '' OR c.problem <> '')`, workshopID).Scan(&n)
+		WHERE workshop = ? AND disconnected = 0 AND state IN ('waiting', 'failed') AND (s.problem <> '' OR c.problem <> '')`, workshopID).Scan(&n)
 	return n, err
 }
 
@@ -71,10 +71,11 @@ type staleMember struct {
 // raises the workshop's revision, and every change to a learner's work marks them as stale, so no feature has to know
 // about the LMS.
 func (s *Store) RefreshScores(ctx context.Context, c *Course, w *workshop.Workshop) error {
+	everyone := c.Revision != w.Revision || c.resend > 0
 	members, err := selectAll(ctx, s.read, func(m *staleMember) []any { return []any{&m.subject, &m.learner, &m.stale} },
 		"SELECT subject, learner, stale FROM lti_members WHERE course = ? AND learner <> '' AND (stale > 0 OR ? = 1)",
-		c.ID, bit(c.Revision != w.Revision))
-	if err != nil || len(members) == 0 && c.Revision == w.Revision {
+		c.ID, bit(everyone))
+	if err != nil || len(members) == 0 && !everyone {
 		return err
 	}
 	changes, err := s.changedScores(ctx, c, w, members)
@@ -101,7 +102,7 @@ func (s *Store) RefreshScores(ctx context.Context, c *Course, w *workshop.Worksh
 				return err
 			}
 		}
-		_, err := tx.Exec("UPDATE lti_courses SET revision = ? WHERE id = ?", w.Revision, c.ID)
+		_, err := tx.Exec("UPDATE lti_courses SET revision = ?, resend = resend - ? WHERE id = ?", w.Revision, c.resend, c.ID)
 		return err
 	})
 }
@@ -148,7 +149,8 @@ func (s *Store) changedScores(
 			o := stored[[2]string{column.ID, m.subject}]
 			o.Column, o.Subject, o.Learner = column.ID, m.subject, m.learner
 			if row := rows[m.learner]; open && row != nil {
-				if score := book.ScoreOf(row, column.Item); !score.Equal(o.UnitScore) || o.State == workshop.DeliveryHeld {
+				score := book.ScoreOf(row, column.Item)
+				if !score.Equal(o.UnitScore) || o.State == workshop.DeliveryHeld || c.resend > 0 {
 					o.UnitScore, o.State = score, workshop.DeliveryWaiting
 					changes = append(changes, o)
 				}
@@ -185,20 +187,15 @@ func (s *Store) RecordDelivery(ctx context.Context, o *OutgoingScore) error {
 // retryScores is followed by further conditions. Its first argument is a course.
 const retryScores = "UPDATE lti_scores SET state = 'waiting', failures = 0, retry_at = 0 WHERE course = ?1"
 
-// RetryCourse syncs a course now, and sends the scores that have not arrived. With all, it sends the others again too.
+// RetryCourse syncs a course now, and sends the scores that have not arrived. With all, it sends every learner's score
+// or the lack of one, because after a restore the outbox does not know what the LMS has.
 func (s *Store) RetryCourse(ctx context.Context, c *Course, all bool) error {
 	return s.changeCourse(ctx, c, func(tx *sql.Tx) error {
-		statement := retryScores + " AND state IN ('waiting', 'failed')"
-		if all { // held scores are checked before they are sent, in case their results are withheld
-			statement = "UPDATE lti_scores SET state = 'held' WHERE course = ?1"
-		}
-		if _, err := tx.Exec(statement, c.ID); err != nil {
+		if _, err := tx.Exec(retryScores+" AND state IN ('waiting', 'failed')", c.ID); err != nil {
 			return err
 		}
-		if _, err := tx.Exec("UPDATE lti_members SET stale = stale + 1 WHERE course = ? AND learner <> ''", c.ID); err != nil {
-			return err
-		}
-		_, err := tx.Exec("UPDATE lti_courses SET sync_at = ?, retry_at = 0, failures = 0 WHERE id = ?", s.micros(), c.ID)
+		_, err := tx.Exec("UPDATE lti_courses SET sync_at = ?, retry_at = 0, failures = 0, resend = resend + ? WHERE id = ?",
+			s.micros(), bit(all), c.ID)
 		return err
 	})
 }

@@ -75,7 +75,7 @@ func (c *call) showLMS() error {
 				column.Waiting += bit(o.State == workshop.DeliveryWaiting)
 				column.Failed += bit(o.State == workshop.DeliveryFailed)
 				if l := owners[o.Learner]; l != nil && l.Matches(c.QueryParam("q")) {
-					scores = append(scores, scoreView{o, l.Name, column.Title, course})
+					scores = append(scores, scoreView{o, l.EntryByID(o.Learner).Name, column.Title, course})
 				}
 			}
 			shown.Columns = append(shown.Columns, column)
@@ -123,7 +123,8 @@ func (c *call) retryCourse() error {
 	} else if c.wantsConfirmation() {
 		return c.confirm(question{
 			Title: "Send all grades to " + course.Title + " again?", Yes: "Send all grades", Cancel: "/lms",
-			Text: "This can replace grades that were edited in the LMS. Withheld results are not sent.",
+			Text: "This replaces grades that were entered in the LMS, and removes those of learners who have none here. " +
+				"Withheld results are not sent.",
 		})
 	} else if err := c.Store.RetryCourse(c.ctx(), course, c.FormValue("all") != ""); err != nil {
 		return err

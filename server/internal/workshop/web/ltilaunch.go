@@ -134,21 +134,20 @@ func (c *call) completeLaunch() error {
 	role := launch.Member().Role
 	course, err := c.Store.Course(c.ctx(), p, launch.Deployment, launch.Context.ID)
 	switch {
-	case workshop.IgnoreNone(err) != nil:
+	case err != nil:
 		return err
 	case role == lti.NoRole:
 		return workshop.Invalid("you are not a learner, assistant or instructor in %s. Enroll in the course first", launch.CourseTitle())
 	case role != lti.Instructor && launch.IsDeepLinking():
 		return workshop.Invalid("only an instructor of the course can add activities")
-	case role != lti.Instructor && course == nil:
-		return workshop.Invalid("%s is not connected to a workshop yet. Ask an instructor to open this activity once", launch.CourseTitle())
+	case role != lti.Instructor && !course.Connected():
+		return workshop.Invalid("%s is not connected to a workshop. Ask an instructor, who can connect it by opening this activity", launch.CourseTitle())
 	case role == lti.Learner:
 		return c.launchLearner(course, launch)
 	}
 	return c.beginStaffLaunch(p, launch)
 }
 
-// launchLearner opens the launch's item, or the learner's list if the item is not open yet.
 func (c *call) launchLearner(course *store.Course, launch *lti.Launch) error {
 	l, err := c.Store.RecordLaunch(c.ctx(), course, launch)
 	if err != nil {
@@ -160,22 +159,34 @@ func (c *call) launchLearner(course *store.Course, launch *lti.Launch) error {
 	if err != nil {
 		return err
 	}
-	items, err := c.describeItems(w)
+	path, err := c.launchPath(w, l, launch)
 	if err != nil {
 		return err
-	}
-	path := "/my/?learner=" + l.EntryID()
-	i := slices.IndexFunc(items, func(it itemInfo) bool { return it.Unit() == launch.Item() })
-	if i >= 0 && !c.Store.Now().Before(w.Window(items[i].Section, l).Opens) {
-		path = items[i].path(l)
-	} else if i >= 0 {
-		path += "&launched=early"
-	} else if !opensWholeWorkshop(launch) {
-		path += "&launched=missing"
 	}
 	// People sign out of the LMS and not of this server, so on a shared computer the last user may have been staff.
 	c.session = c.session.WithoutStaff()
 	return c.enter(workshop.Person{Learner: l}, path)
+}
+
+// launchPath returns the page of the launch's item, or else the learner's list with the reason.
+func (c *call) launchPath(w *workshop.Workshop, l *workshop.Learner, launch *lti.Launch) (string, error) {
+	list := "/my/?learner=" + l.EntryID()
+	items, err := c.progress(w, l, true)
+	item := w.Item(launch.Item())
+	i := slices.IndexFunc(items, func(it itemProgress) bool { return it.Key == item.Key() })
+	switch {
+	case err != nil || opensWholeWorkshop(launch):
+		return list, err
+	case i < 0:
+		return list + "&launched=missing", nil
+	case !items[i].Open:
+		return list + "&launched=early", nil
+	case item.Kind != workshop.LessonItem && items[i].Dates.Closed(c.Store.Now()):
+		return list + "&launched=closed", nil
+	case items[i].Done:
+		return items[i].URL, nil
+	}
+	return strings.Replace(items[i].URL, "#exercise-", "&start="+item.ID+"#exercise-", 1), nil
 }
 
 func opensWholeWorkshop(launch *lti.Launch) bool {

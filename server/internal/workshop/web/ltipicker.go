@@ -42,7 +42,7 @@ func (c *call) pickItems() error {
 	switch {
 	case err != nil:
 		return err
-	case s.account == "" || s.course == nil || !s.Launch.IsDeepLinking():
+	case s.account == "" || !s.course.Connected() || !s.Launch.IsDeepLinking():
 		return c.continueStaffLaunch(s.ticket)
 	}
 	if c.workshop, err = c.managedWorkshop(s.account, s.course.Workshop); err != nil {

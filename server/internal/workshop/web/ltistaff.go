@@ -25,7 +25,7 @@ type staffLaunch struct {
 	ticket   string
 	platform *lti.Platform
 	account  string        // "" before the person's first launch is complete
-	course   *store.Course // nil until it is connected
+	course   *store.Course // may be nil
 }
 
 func (s *staffLaunch) identity() workshop.Identity {
@@ -62,7 +62,7 @@ func (c *call) loadStaffLaunch(ticket string) (*staffLaunch, error) {
 		return nil, err
 	}
 	s.course, err = c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, s.Launch.Context.ID)
-	return s, workshop.IgnoreNone(err)
+	return s, err
 }
 
 // continueStaffLaunch shows the first form that is still needed, or else completes the launch. Every form ends here, so
@@ -74,7 +74,7 @@ func (c *call) continueStaffLaunch(ticket string) error {
 		return err
 	case s.account == "":
 		return c.renderAccountChoice(http.StatusOK, s, nil)
-	case s.course == nil:
+	case !s.course.Connected():
 		return c.renderWorkshopChoice(http.StatusOK, s, nil)
 	}
 	if _, err := c.Store.RecordLaunch(c.ctx(), s.course, s.Launch); err != nil {
@@ -149,7 +149,9 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 	earlier := map[string]bool{}
 	history := s.Launch.EarlierContexts()
 	for _, id := range history[:min(len(history), 20)] {
-		if course, err := c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, id); err == nil {
+		if course, err := c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, id); err != nil {
+			return err
+		} else if course != nil {
 			earlier[course.Workshop] = true
 		}
 	}
@@ -165,9 +167,17 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 			existing = append(existing, w)
 		}
 	}
+	title, suggested := workshop.FitName(s.Launch.CourseTitle(), workshop.MaxName), "new"
+	switch {
+	case s.course != nil:
+		suggested = s.course.Workshop
+	case len(originals) > 0:
+		suggested = "copy:" + originals[0].ID
+	case slices.ContainsFunc(existing, func(w *workshop.Workshop) bool { return w.Title == title }):
+		suggested = "" // the LMS may have been registered again, and a default would create an empty twin
+	}
 	return c.render(status, "lti-connect", "Connect this course", view{
-		"Ticket": s.ticket, "Course": s.Launch.CourseTitle(), "Title": workshop.FitName(s.Launch.CourseTitle(), workshop.MaxName),
-		"Existing": existing, "Originals": originals, "Problem": problem,
+		"Ticket": s.ticket, "Title": title, "Existing": existing, "Originals": originals, "Suggested": suggested, "Problem": problem,
 	})
 }
 
@@ -179,7 +189,7 @@ func (c *call) connectCourse() error {
 		return err
 	case s.Launch.Member().Role != lti.Instructor:
 		return errNotInstructor
-	case s.account == "" || s.course != nil:
+	case s.account == "" || s.course.Connected():
 		return c.continueStaffLaunch(s.ticket)
 	}
 	w, err := c.chosenWorkshop(s)
@@ -207,7 +217,7 @@ func (c *call) chosenWorkshop(s *staffLaunch) (w *workshop.Workshop, err error) 
 	} else if w, err = c.draftCopy(w); err != nil {
 		return nil, err
 	}
-	w.Instructor, w.Title, w.SignInOnly = s.account, c.FormValue("title"), true
+	w.Instructor, w.Title, w.SignInOnly, w.RosterOnly = s.account, c.FormValue("title"), true, true
 	if unit := s.Launch.Item(); !slices.ContainsFunc(w.Items, func(it *workshop.Item) bool { return it.Unit() == unit }) {
 		items, err := c.currentItems(unit, "")
 		w.Items = append(w.Items, items...)

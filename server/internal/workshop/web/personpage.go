@@ -108,10 +108,24 @@ func (c *call) mergePerson() error {
 		Text: "Both become " + into.Name + ", with the work, extensions and personal links of both. " + combiningText +
 			" You can undo this.",
 	}
+	if both, err := c.allFromLMS(l, into); err != nil {
+		return err
+	} else if both {
+		q.Notice = "These are two different accounts in the LMS. Both will open the same work, and both will receive its grades."
+	}
 	if asked, err := c.confirmOrChange(staffChange{question: q, scope: store.People(l.ID, into.ID), do: change}); asked || err != nil {
 		return err
 	}
 	return c.saved(nil, "/people/"+into.ID)
+}
+
+func (c *call) allFromLMS(people ...*workshop.Learner) (bool, error) {
+	for _, l := range people {
+		if methods, err := c.Store.SignInMethodsOf(c.ctx(), l); err != nil || !methods.LMS {
+			return false, err
+		}
+	}
+	return true, nil
 }
 
 const combiningText = "The latest override replaces a grade, all hints and viewed solutions are charged, and only the " +
@@ -150,6 +164,11 @@ func (c *call) moveWork() error {
 	}
 	q := question{
 		Title: "Move the work under " + l.Name + " to " + receiver + "?", Yes: "Move the work", Cancel: c.personPath(), Text: text,
+	}
+	if fromLMS, err := c.allFromLMS(l); err != nil {
+		return err
+	} else if fromLMS {
+		q.Notice = "The LMS account stays with " + l.Name + ", so these grades are removed from it."
 	}
 	involved := func(p *workshop.Learner) bool { return store.People(l.ID, into)(p) || p.Key == l.Key }
 	if asked, err := c.confirmOrChange(staffChange{question: q, scope: involved, do: change}); asked || err != nil {

@@ -125,7 +125,7 @@ type question struct {
 	AwaitsScript     bool   // the button stays disabled until the page's script has had its chance to add a warning
 
 	Impact *impactView // optional
-	Notice string      // why it is asked again, if it is
+	Notice string      // a warning, or why it is asked again
 	// Without is the label of a second button. If it is set, the first button adds the field "apply".
 	Without string
 }

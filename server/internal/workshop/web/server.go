@@ -129,7 +129,7 @@ func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call)
 	c := &call{Context: ctx, Server: s}
 	cause := c.serve(may, handler)
 	if c.isSignInRefusal(cause) {
-		return c.renderSignInRefusal(cause)
+		return c.renderSignInRefusal(cause, nil)
 	}
 	err := httpError(cause)
 	if errors.Is(err, store.ErrUnavailable) {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strings"
 
 	"quorumlab/server/internal/idtoken"
@@ -58,7 +59,7 @@ var advice = map[idtoken.Reason]string{
 	idtoken.OtherBrowser: "This browser has no record of this sign-in. It may have taken too long, or have been used already. %s " +
 		"If it keeps happening, allow cookies for this site.",
 	idtoken.Untrusted:     "The server could not verify this sign-in. %s If it keeps happening, tell the administrator.",
-	idtoken.Misconfigured: "This sign-in does not match the server's registration. Tell the administrator. When they have fixed it: %s",
+	idtoken.Misconfigured: "This sign-in does not match the server's registration. Tell the administrator, and wait for a fix. %s",
 	idtoken.Declined:      "The sign-in was canceled or declined before it reached this server. %s",
 	idtoken.Unreachable:   "The server cannot reach the service that signs you in. Wait a moment. %s",
 }
@@ -69,8 +70,9 @@ func (c *call) isSignInRefusal(err error) bool {
 	return refused || workshop.IsInvalid(err) && (c.inLMS() || strings.HasPrefix(c.Path(), "/oidc/"))
 }
 
-// renderSignInRefusal tells the user what to do, and the log why. A reference connects the two.
-func (c *call) renderSignInRefusal(cause error) error {
+// renderSignInRefusal tells the user what to do, and the log why. A reference connects the two. anew, unless it is nil,
+// is the form that repeats a single sign-on with another account.
+func (c *call) renderSignInRefusal(cause error, anew url.Values) error {
 	again := "Sign in again."
 	if c.inLMS() {
 		again = "Reload your course page in the LMS, and open the activity again."
@@ -85,6 +87,10 @@ func (c *call) renderSignInRefusal(cause error) error {
 	reference := workshop.NewID()[:8]
 	c.Log.Warn("sign-in refused", "reference", reference, "path", c.Path(), "reason", string(reason),
 		"error", fmt.Sprintf("%.600s", cause))
-	return c.render(status, "sign-in-refused", "You are not signed in",
-		view{"Message": message, "Reference": reference, "InLMS": c.inLMS()})
+	title := "You are not signed in"
+	if strings.HasPrefix(anew.Get("for"), "own-") {
+		title = "Nothing was linked"
+	}
+	return c.render(status, "sign-in-refused", title,
+		view{"Title": title, "Message": message, "Reference": reference, "InLMS": c.inLMS(), "Anew": anew, "Who": c.who})
 }

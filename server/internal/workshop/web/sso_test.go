@@ -142,7 +142,9 @@ func TestAWorkshopAdmitsOnlyOneDomain(t *testing.T) {
 	s.staff("/settings", "title=Course&email-domain=example.edu").Expect(422, "everyone must sign in")
 	s.staff("/settings", "title=Course&sign-in-only=1&email-domain=a.edu, b.edu").Expect(422, "one email domain")
 	s.staff("/settings", "title=Course&sign-in-only=1&email-domain=@Example.edu ").Expect(200, "email domain from any to example.edu")
-	s.asLearner("a", "a@notexample.edu", s.code).Expect(403, "only addresses at example.edu")
+	wrong := s.asLearner("a", "a@notexample.edu", s.code).Expect(403, "only addresses at example.edu")
+	wrong.Stops = true
+	ExpectText(t, wrong.Submit("/oidc/sign-in").Received.Get("Refresh"), "prompt=login")
 	s.asLearner("a", "a@example.edu?", s.code).Expect(403, "has not verified")
 	s.asLearner("a", "a@example.edu", "").Expect(403, "has not joined")
 	s.next("a", "a@example.edu")

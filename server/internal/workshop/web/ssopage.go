@@ -56,7 +56,7 @@ func (c *call) sendToProvider(purpose, argument string) error {
 		return workshop.ErrNone
 	}
 	proof := idtoken.NewProof()
-	target, err := c.SignIn.AuthRequest(c.ctx(), c.publicBase(), proof)
+	target, err := c.SignIn.AuthRequest(c.ctx(), c.publicBase(), proof, c.FormValue("anew") != "")
 	if err != nil {
 		return err
 	}
@@ -97,7 +97,10 @@ func (c *call) finishSignIn() error {
 	} else if err := c.Store.UseNonce(c.ctx(), proof.Nonce()); err != nil {
 		return err
 	}
-	return purposes[purpose](c, who, pending.Get("argument"))
+	if err = purposes[purpose](c, who, pending.Get("argument")); workshop.IsInvalid(err) {
+		return c.renderSignInRefusal(err, url.Values{"for": {purpose}, purpose: {pending.Get("argument")}, "anew": {"1"}})
+	}
+	return err
 }
 
 func (c *call) signInStaff(person sso.Person, _ string) error {

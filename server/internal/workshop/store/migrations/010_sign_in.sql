@@ -49,6 +49,8 @@ CREATE TABLE lti_courses (
     context          TEXT NOT NULL,
     workshop         TEXT NOT NULL,
     title            TEXT NOT NULL,
+    disconnected     BIGINT NOT NULL DEFAULT 0,  -- 1: it is kept only to know what was sent, should it be connected again
+    resend           BIGINT NOT NULL DEFAULT 0,  -- requests to send every score
     roster_url       TEXT NOT NULL DEFAULT '',
     line_items_url   TEXT NOT NULL DEFAULT '',
     line_items_scope TEXT NOT NULL DEFAULT '',
