@@ -53,6 +53,9 @@ func (f Folder) readBrand(text []byte) (Brand, error) {
 		problems := metaProblems(file, err, "name, logo")
 		for i, p := range problems { // undoes what is specific to front matter
 			problems[i] = Problem{file, max(1, p.Line-1), strings.TrimPrefix(p.Text, "front matter: ")}
+			if strings.Contains(p.Text, "mapping values") {
+				problems[i].Text += "; put a value that contains a colon in quotes"
+			}
 		}
 		return Brand{}, problems
 	}

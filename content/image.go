@@ -29,6 +29,9 @@ func publish(f *imagefile.File) Image {
 	return Image{fmt.Sprintf("/assets/figure-%x.%s", sum[:8], f.Format), f.Data, f.Width, f.Height}
 }
 
+// narrowestColumn is the width of the text on a phone, in CSS pixels.
+const narrowestColumn = 320
+
 var remoteURL = regexp.MustCompile(`(?i)^https?:`)
 
 // image publishes a file from the lesson's directory. Any other URL is treated as a link, because released versions
@@ -64,6 +67,9 @@ func (r *rendering) image(n *ast.Image) {
 	n.SetAttributeString("width", strconv.Itoa(image.Width))
 	n.SetAttributeString("height", strconv.Itoa(image.Height))
 	n.SetAttributeString("loading", "lazy")
+	if image.Width > narrowestColumn {
+		r.wideImages = append(r.wideImages, n)
+	}
 }
 
 // hasText reports whether a node contains more than white space.
@@ -87,10 +93,45 @@ func (p *Page) ImageProblem(broken Link) string {
 	return fmt.Sprintf("image %.80s: an image must be a file in the directory of the lesson.md that shows it", broken.URL)
 }
 
-// RemoteImages lists the images that the page would load from other sites, which the site's Content-Security-Policy
-// blocks. They are not errors, because released versions accept them.
-func (p *Page) RemoteImages(file string) Problems {
+// unparsedImage matches text that was meant as an image, such as one whose file name has spaces.
+var unparsedImage = regexp.MustCompile(`(^|[^\\])!\[(\[|[^\]]*\]\()`)
+
+// noteUnparsedImage looks at the text of a paragraph, without its code spans.
+func (r *rendering) noteUnparsedImage(paragraph ast.Node) {
+	var plain []byte
+	for child := paragraph.FirstChild(); child != nil; child = child.NextSibling() {
+		if text, ok := child.(*ast.Text); ok {
+			if plain = append(plain, text.Value(r.source)...); unparsedImage.Match(plain) {
+				r.page.unparsedImages = append(r.page.unparsedImages, r.lineOf(text))
+				return
+			}
+		}
+	}
+}
+
+// linkToFullSize lets readers enlarge an image, because the text column is narrow. It changes the tree, so it must
+// not run during a walk.
+func linkToFullSize(n *ast.Image) {
+	for above := n.Parent(); above != nil; above = above.Parent() {
+		if above.Kind() == ast.KindLink {
+			return
+		}
+	}
+	link := ast.NewLink()
+	link.Destination = n.Destination
+	link.SetAttributeString("target", "_blank")
+	n.Parent().ReplaceChild(n.Parent(), n, link)
+	link.AppendChild(link, n)
+}
+
+// ImageWarnings lists the images that the page does not show: those that are not valid Markdown, and those on other
+// sites, which the Content-Security-Policy blocks. They are not errors, because released versions accept them.
+func (p *Page) ImageWarnings(file string) Problems {
 	var problems Problems
+	for _, line := range p.unparsedImages {
+		problems = append(problems, Problem{file, line,
+			"this image is shown as text: write ![description](FILE), or ![description](<FILE>) if the name has spaces"})
+	}
 	for _, link := range p.linkedImages {
 		if remoteURL.MatchString(link.URL) {
 			problems = append(problems, Problem{file, link.Line,

@@ -36,6 +36,7 @@ func imageCourse(t *testing.T, markdown string) Folder {
 		"a/upright.jpeg":    {Data: slices.Concat(asJPEG.Bytes()[:2], []byte(rotated), asJPEG.Bytes()[2:])},
 		"a/a.gif":           {Data: asGIF.Bytes()},
 		"a/box.svg":         svg(`width="100%" viewBox="0,0,30.5,20"`),
+		"a/wide.svg":        svg(`viewBox="0 0 900 20"`),
 		"a/inches.svg":      svg(`width="1in" viewBox="0 0 2 1"`),
 		"a/no-size.svg":     svg(`width="5" viewBox="0 0 0 0"`),
 		"a/no-xmlns.svg":    {Data: []byte(`<svg viewBox="0 0 1 1"/>`)},
@@ -118,6 +119,31 @@ func TestBrand(t *testing.T) {
 	} {
 		if _, err := read(text); err == nil || !strings.HasPrefix(err.Error(), "lessons/site.yaml:"+want) {
 			t.Errorf("%q: got %v, want %s", text, err, want)
+		}
+	}
+}
+
+func TestAnImageThatStaysTextIsAWarning(t *testing.T) {
+	for markdown, warns := range map[string]bool{
+		"![x](more/my pic.JPG)": true, "![[a.png]]": true, "\n- ![x](my pic.png)": true,
+		"![x](a.png)": false, "`![x](my pic.png)`": false, `\![x](my pic.png)`: false, "Wow![1]": false,
+	} {
+		lessons, err := Course(imageCourse(t, markdown))
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := lessons[0].ImageWarnings("lesson.md")
+		if len(got) == 1 != warns || warns && got[0].Line != 10+strings.Count(markdown, "\n") {
+			t.Errorf("%s: got %v", markdown, got)
+		}
+	}
+}
+
+func TestAWideImageLinksToItsFullSize(t *testing.T) {
+	for markdown, links := range map[string]int{"![x](wide.svg)": 1, "![x](a.png)": 0, "[![x](wide.svg)](/lab/)": 0} {
+		lessons, err := Course(imageCourse(t, markdown))
+		if err != nil || strings.Count(lessons[0].HTML, `<a href="`+lessons[0].Images[0].Address+`" target="_blank"><img`) != links {
+			t.Errorf("%s: %v, %s", markdown, err, lessons[0].HTML)
 		}
 	}
 }

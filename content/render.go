@@ -28,9 +28,10 @@ type Page struct {
 	Images   []Image   // the files from a lesson's directory that it shows
 	Terms    []string  // IDs of the glossary's words that are marked in it
 
-	linkedImages  []Link            // those of Links that are images
-	predictions   []asked           // for Check
-	formerAnchors map[string]string // the current anchor for each former one
+	linkedImages   []Link            // those of Links that are images
+	unparsedImages []int             // their lines
+	predictions    []asked           // for Check
+	formerAnchors  map[string]string // the current anchor for each former one
 }
 
 // Heading is one line of a table of contents.
@@ -86,12 +87,13 @@ func render(
 
 // rendering is the work on one text; not for concurrent use.
 type rendering struct {
-	file     string
-	source   []byte
-	dir      fs.FS // where its images are; nil if it cannot have any
-	terms    terms
-	page     Page
-	problems Problems
+	file       string
+	source     []byte
+	dir        fs.FS // where its images are; nil if it cannot have any
+	wideImages []*ast.Image
+	terms      terms
+	page       Page
+	problems   Problems
 }
 
 func (r *rendering) markdown(lesson bool) goldmark.Markdown {
@@ -167,6 +169,9 @@ func (r *rendering) inspect(doc ast.Node) {
 		}
 		return ast.WalkContinue, nil
 	})
+	for _, n := range r.wideImages {
+		linkToFullSize(n)
+	}
 }
 
 func (r *rendering) inspectNode(n ast.Node) {
@@ -177,6 +182,8 @@ func (r *rendering) inspectNode(n ast.Node) {
 		if n.Level == 1 {
 			r.problem(r.lineOf(n), "headings must start at ##, because # is reserved for the page title")
 		}
+	case *ast.Paragraph, *ast.TextBlock:
+		r.noteUnparsedImage(n)
 	case *ast.Image:
 		r.image(n)
 	case *ast.Link:

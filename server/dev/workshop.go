@@ -83,7 +83,7 @@ func (w *Workshop) make() (*build.Built, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, problem := range built.RemoteImages() {
+	for _, problem := range built.ImageWarnings() {
 		w.Log("warning: %s", problem)
 	}
 	return built, nil

@@ -44,7 +44,7 @@ test("the largest course that the packager accepts fits into suspend_data", () =
   const text = encode({ attempt: newAttempt(), done: steps });
   assert.ok(steps.length > 0 && text.length <= 4096, `${text.length} characters`);
   assert.deepEqual(decode(text, steps).done, steps);
-  assert.deepEqual(decode("{another format}", steps), { attempt: "", done: [] });
+  assert.deepEqual(decode("{another format}", steps), { attempt: "", done: [], others: "" });
 });
 
 test("neither the score nor the status goes down in an updated package, or if progress is erased", () => {
@@ -114,4 +114,36 @@ test("the API is found past a frame of another origin, and around the opener", (
   assert.equal(findApi({ parent: foreign } as Window), API);
   assert.equal(findApi({ parent: top({ opener: { parent: top({ API }) } }) } as Window), API);
   assert.equal(findApi(top({})), undefined);
+});
+
+test("two activities with the same package keep their own work", () => {
+  const browser = newBrowser();
+  const first = launch(browser);
+  const stored = first.api.cmi.suspend_data;
+  first.api.LMSCommit = () => "false";
+  first.pass("a");
+  assert.equal(launch(browser).result(), "incomplete 0");
+  assert.equal(launch(browser, {}, stored).result(), "incomplete 50");
+  for (let i = 0; i < 4; i++) {
+    launch(browser);
+  }
+  assert.equal(launch(browser, {}, stored).result(), "incomplete 0", "old attempts give up their storage");
+});
+
+test("steps survive a package that does not have them", () => {
+  const first = launch(newBrowser());
+  first.pass("a");
+  const wrong = launch(newBrowser(), {}, first.api.cmi.suspend_data, trackOf("other"));
+  wrong.pass("other");
+  assert.equal(launch(newBrowser(), {}, wrong.api.cmi.suspend_data).session.completed, 1);
+});
+
+test("a window in which nothing was completed sets no results", () => {
+  const { api, session } = launch(newBrowser());
+  const set: string[] = [];
+  api.LMSSetValue = (element) => String(set.push(element) > 0);
+  session.visit("another-lesson");
+  session.finish();
+  assert.ok(set.includes("cmi.core.lesson_location"));
+  assert.doesNotMatch(set.join(), /suspend_data|raw|status/);
 });

@@ -1,10 +1,12 @@
 package main
 
 import (
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -51,7 +53,7 @@ func TestBrandAndImagesAreServed(t *testing.T) {
 	}
 	const name, page = "R&amp;D &lt;Platform> School", "/lessons/our-network/index.html"
 	// Workshop servers share the files under /assets/ through PostgreSQL.
-	images := regexp.MustCompile(`/assets/figure-\w+\.svg`).FindAllString(read(page), -1)
+	images := slices.Compact(regexp.MustCompile(`/assets/figure-\w+\.svg`).FindAllString(read(page), -1)) // a wide image links to itself
 	if len(images) != 2 {
 		t.Fatalf("want the logo and the diagram, got %q", images)
 	}
@@ -104,5 +106,23 @@ func TestACourseCanConsistOfABrand(t *testing.T) {
 	}
 	if _, err := openOwn(dir); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestAMisplacedBrandFileIsAWarning(t *testing.T) {
+	for name, warns := range map[string]bool{
+		"lessons/site.yml": true, "lessons/site.yaml.txt": true, "site.yaml": true, "lessons/site.yaml": false,
+	} {
+		dir := t.TempDir()
+		if err := errors.Join(os.Mkdir(filepath.Join(dir, "lessons"), 0o777),
+			os.WriteFile(filepath.Join(dir, name), []byte("name: School"), 0o666)); err != nil {
+			t.Fatal(err)
+		}
+		if got := brandWarnings(dir); len(got) == 1 != warns {
+			t.Errorf("%s: got %v", name, got)
+		}
+		if _, err := loadLessons(dir); (err == nil) == warns {
+			t.Errorf("%s alone: %v", name, err)
+		}
 	}
 }

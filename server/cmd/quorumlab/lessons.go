@@ -66,6 +66,9 @@ built-in lessons.`,
 			if c.links {
 				return c.listLinks(lessons)
 			}
+			for _, dir := range args {
+				warn(c.out, brandWarnings(dir))
+			}
 			if c.module, err = source.module(cmd.Context()); err != nil {
 				return err
 			}
@@ -122,9 +125,9 @@ func loadLessons(folder string) ([]*content.Lesson, error) {
 	files := saved.Folder(folder)
 	source := content.Folder{FS: files, Name: folder, Own: filepath.Base(absolute) == ownFolder}
 	many, err := content.Course(source)
-	_, brandErr := content.ReadBrand(source)
+	brand, brandErr := content.ReadBrand(source)
 	err = errors.Join(err, brandErr, misnamed(files, folder, "lesson.md"))
-	if err == nil && len(many) == 0 {
+	if err == nil && len(many) == 0 && brand.Name == "" && brand.Logo == nil {
 		err = fmt.Errorf("%s: no lesson.md found in this directory or its direct subdirectories", folder)
 	}
 	return many, err
@@ -159,7 +162,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 		for _, problem := range problems {
 			fmt.Fprintln(c.out, problem)
 		}
-		warn(c.out, l.RemoteImages(l.File))
+		warn(c.out, l.ImageWarnings(l.File))
 	}
 	if failed > 0 {
 		return &failure{"some lessons failed the check"}

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"quorumlab/content"
 	"quorumlab/exercises"
@@ -131,4 +132,26 @@ func isNew(folder string) error {
 		return fmt.Errorf("--out: %s is not empty; choose a new directory, or remove this one first", folder)
 	}
 	return nil
+}
+
+// brandWarnings names the files that were probably meant to be a course's lessons/site.yaml.
+func brandWarnings(dir string) (warnings content.Problems) {
+	lessons := below(dir, ownFolder)
+	if dir == "" || lessons == "" && below(dir, "exercises") == "" {
+		return nil
+	}
+	right := filepath.Join(dir, ownFolder, content.BrandFile)
+	for _, at := range []string{dir, lessons} {
+		entries, _ := os.ReadDir(at) // reading the course reports any error
+		for _, entry := range entries {
+			file, name := filepath.Join(at, entry.Name()), strings.ToLower(entry.Name())
+			if file != right && (strings.HasPrefix(name, "site.yaml") || strings.HasPrefix(name, "site.yml")) {
+				warnings = append(warnings, content.Problem{File: file, Line: 1, Text: "ignored: the name and logo belong in " + right})
+			}
+		}
+	}
+	if _, err := os.Stat(right); err == nil {
+		return nil
+	}
+	return warnings
 }

@@ -33,13 +33,14 @@ func writePackage(cmd *cobra.Command, file, track, dir string) error {
 	} else if err != nil {
 		return err
 	}
-	// An LMS sends none of our headers, so learners' browsers would contact the other site.
-	if remote := built.RemoteImages(); len(remote) > 0 {
-		return fmt.Errorf("found errors in %s:\n%w", dir, remote)
+	// An LMS sends none of our headers, so learners' browsers would load a remote image.
+	if problems := built.ImageWarnings(); len(problems) > 0 {
+		return fmt.Errorf("found errors in %s:\n%w", dir, problems)
 	}
+	warn(cmd.ErrOrStderr(), brandWarnings(dir))
 	course := built.Package()
 	archive, err := scorm.Zip(built.Site(), course)
-	if err != nil {
+	if err := cmp.Or(err, cmd.Context().Err()); err != nil {
 		return err
 	}
 	if err := writeWhole(file, archive); err != nil {

@@ -230,8 +230,8 @@ func served(dir, siteURL string, log *slog.Logger) (*site.Site, *known, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, problem := range built.RemoteImages() {
-		log.Warn("remote image", "problem", problem.Error())
+	for _, problem := range append(brandWarnings(dir), built.ImageWarnings()...) {
+		log.Warn("custom course", "problem", problem.Error())
 	}
 	lessons, exercises := built.Count()
 	log.Info("site", "content", dir, "lessons", lessons, "exercises", exercises, "micros", time.Since(start).Microseconds())

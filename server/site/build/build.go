@@ -48,7 +48,7 @@ func Site(options Options) (*Built, error) {
 	built := &Built{kit: b.Kit, earlier: b.Earlier, lessons: b.lessons, exercises: len(b.exercises), files: b.files}
 	built.packaged = b.packaged
 	for _, text := range b.texts {
-		built.remoteImages = append(built.remoteImages, text.page.RemoteImages(text.file)...)
+		built.imageWarnings = append(built.imageWarnings, text.page.ImageWarnings(text.file)...)
 	}
 	return built, nil
 }
@@ -68,12 +68,12 @@ type Built struct {
 	exercises int
 	files     files
 
-	packaged     *Track
-	remoteImages content.Problems
+	packaged      *Track
+	imageWarnings content.Problems
 }
 
-// RemoteImages lists the images that pages would load from other sites, for a warning.
-func (b *Built) RemoteImages() content.Problems { return b.remoteImages }
+// ImageWarnings lists the images that pages do not show; see [content.Page.ImageWarnings].
+func (b *Built) ImageWarnings() content.Problems { return b.imageWarnings }
 
 // Count gives how many lessons and exercises the site has.
 func (b *Built) Count() (lessons, exercises int) { return len(b.lessons), b.exercises }

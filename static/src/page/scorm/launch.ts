@@ -11,6 +11,8 @@ import { findApi, Lms } from "./lms.ts";
 import { Session } from "./session.ts";
 
 const RETRY_MS = 30_000;
+/** The open page. A reload returns to the exam or an incident, which are no steps and whose clocks run. */
+const PAGE_KEY = "page";
 
 const part = <T extends HTMLElement>(id: string): T => document.getElementById(id) as T;
 const frame = part<HTMLIFrameElement>("course");
@@ -36,6 +38,12 @@ function follow(page: Document): void {
   if (step !== undefined) {
     session.visit(step.lesson);
   }
+  try {
+    session.shelves.sessionStorage.setItem(PAGE_KEY, page.location.pathname);
+  } catch {
+    // A reload then opens the last lesson.
+  }
+  frame.contentWindow?.focus();
   const copyTheme = () =>
     document.documentElement.setAttribute("data-theme", page.documentElement.getAttribute("data-theme") ?? "");
   new MutationObserver(copyTheme).observe(page.documentElement, { attributeFilter: ["data-theme"] });
@@ -53,4 +61,5 @@ addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 Object.assign(window, { quorumlabShelves: session.shelves }); // for framed.ts
 frame.addEventListener("load", () => frame.contentDocument && follow(frame.contentDocument));
 const start = session.place ?? (course.id === "" ? undefined : course.steps[0]);
-frame.src = at(start?.url ?? "/");
+const reloaded = session.shelves.sessionStorage.getItem(PAGE_KEY) ?? "";
+frame.src = [at("/exam/"), at("/on-call/")].includes(reloaded) ? reloaded : at(start?.url ?? "/");

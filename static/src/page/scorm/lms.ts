@@ -33,8 +33,12 @@ function succeeds(call: () => unknown): boolean {
   return String(attempt(call)) === "true";
 }
 
+const RESULTS = /suspend_data|score\.raw|lesson_status/;
+
 /** An initialized API. No method throws. */
 export class Lms {
+  private failed = false;
+
   private constructor(private readonly api: Api) {}
 
   /** Returns null if the LMS refuses a session. One that it had already initialized is continued. */
@@ -47,10 +51,16 @@ export class Lms {
     return String(attempt(() => this.api.LMSGetValue(element)) ?? "");
   }
 
-  /** Sets every value and commits, even if a value is refused. Reports whether all of it succeeded. */
+  /**
+   * Sets the values and commits, even if one is refused. Reports whether all of it succeeded. Unless the previous call
+   * failed, it skips the results that the LMS has, so that an idle window does not overwrite another device's.
+   */
   save(values: Readonly<Record<string, string>>): boolean {
-    const set = Object.entries(values).map(([element, value]) => succeeds(() => this.api.LMSSetValue(element, value)));
-    return succeeds(() => this.api.LMSCommit("")) && !set.includes(false);
+    const set = Object.entries(values)
+      .filter(([element, value]) => this.failed || !RESULTS.test(element) || this.get(element) !== value)
+      .map(([element, value]) => succeeds(() => this.api.LMSSetValue(element, value)));
+    this.failed = !succeeds(() => this.api.LMSCommit("")) || set.includes(false);
+    return !this.failed;
   }
 
   finish(): void {

@@ -8,8 +8,10 @@ import type { Lms } from "./lms.ts";
 import { inMemory, namesIn, type Shelves, within } from "./shelves.ts";
 import { decode, encode, newAttempt } from "./suspend.ts";
 
-/** The attempt that the browser's data belongs to, once the LMS has confirmed it. */
-const ATTEMPT_KEY = "attempt";
+/** Marks an attempt's storage once the LMS has confirmed that attempt. */
+const CONFIRMED_KEY = "confirmed";
+/** A learner can be in several activities with one package. Each is an attempt, and the oldest ones give way. */
+const MAX_ATTEMPTS = 4;
 
 /** "review" includes the LMS's browse mode. Nothing is recorded in it, or when "disconnected". */
 export type State = "saved" | "unsaved" | "review" | "disconnected";
@@ -23,7 +25,8 @@ export class Session {
 
   /** Only grows, whatever happens to the browser's storage. */
   private readonly done: Set<TrackStep>;
-  private readonly attempt: string;
+  private attempt: string;
+  private readonly others: string;
   private readonly earlierScore: number;
   private readonly earlierStatus: string;
   private readonly started = performance.now();
@@ -36,11 +39,12 @@ export class Session {
     browser: Shelves,
   ) {
     const get = (element: string): string => lms?.get(element) ?? "";
-    const { attempt, done } = decode(get("cmi.suspend_data"), course.steps);
+    const { attempt, done, others = "" } = decode(get("cmi.suspend_data"), course.steps);
     this.state =
       lms === null ? "disconnected" : /^(review|browse)$/.test(get("cmi.core.lesson_mode")) ? "review" : "saved";
     this.attempt = attempt || newAttempt();
     this.done = new Set(done);
+    this.others = others;
     this.earlierScore = Number(get("cmi.core.score.raw")) || 0;
     this.earlierStatus = get("cmi.core.lesson_status");
     this.lesson = get("cmi.core.lesson_location");
@@ -73,13 +77,13 @@ export class Session {
     }
   }
 
-  /** Sends everything, every time: a page cannot rely on a commit while it closes, and an earlier one may have failed. */
+  /** Reports the whole state, because a page cannot rely on a commit while it closes. */
   save(): void {
     if (this.records) {
       const score = Math.floor((100 * this.done.size) / this.course.steps.length);
       const status = this.next === undefined ? "passed" : "incomplete";
       const saved = this.lms?.save({
-        "cmi.suspend_data": encode({ attempt: this.attempt, done: [...this.done] }),
+        "cmi.suspend_data": encode({ attempt: this.attempt, done: [...this.done], others: this.others }),
         "cmi.core.lesson_location": this.lesson,
         "cmi.core.score.min": "0",
         "cmi.core.score.max": "100",
@@ -108,7 +112,7 @@ export class Session {
 
   private confirmAttempt(): void {
     try {
-      this.shelves.localStorage.setItem(ATTEMPT_KEY, this.attempt);
+      this.shelves.localStorage.setItem(CONFIRMED_KEY, "1");
     } catch {
       // The storage is full. The next successful commit tries again.
     }
@@ -118,15 +122,22 @@ export class Session {
   private openBrowser(browser: Shelves, student: string, attempt: string): Shelves | null {
     const prefix = `quorumlab.scorm.${JSON.stringify([student, this.course.title])}.`;
     try {
-      const shelves = {
-        localStorage: within(browser.localStorage, prefix),
-        sessionStorage: within(browser.sessionStorage, prefix),
-      };
-      // After the LMS has started a new attempt, the work of the previous one must not complete it.
-      const stored = shelves.localStorage.getItem(ATTEMPT_KEY);
-      if (stored !== null && stored !== attempt && (attempt !== "" || this.earlierScore === 0)) {
-        Object.values(shelves).forEach(clear);
+      const shelvesOf = (id: string): Shelves => ({
+        localStorage: within(browser.localStorage, `${prefix}${id}.`),
+        sessionStorage: within(browser.sessionStorage, `${prefix}${id}.`),
+      });
+      const recent = browser.localStorage.getItem(prefix)?.split(" ") ?? [];
+      // Without an attempt, the LMS has started a new one, unless it never saved the last one or has lost its data.
+      const [last] = recent;
+      if (attempt === "" && last && (this.earlierScore > 0 || !shelvesOf(last).localStorage.getItem(CONFIRMED_KEY))) {
+        this.attempt = last;
       }
+      const attempts = [...new Set([this.attempt, ...recent])];
+      for (const old of attempts.splice(MAX_ATTEMPTS)) {
+        Object.values(shelvesOf(old)).forEach(clear);
+      }
+      browser.localStorage.setItem(prefix, attempts.join(" "));
+      const shelves = shelvesOf(this.attempt);
       this.restore(shelves.localStorage);
       return shelves;
     } catch {

@@ -12,7 +12,12 @@ export interface Suspended {
   /** Identifies the LMS's attempt, for which SCORM has no ID. Empty if the LMS has no data. */
   readonly attempt: string;
   readonly done: readonly TrackStep[];
+  /** The keys of completed steps that this package does not have. A later one may have them again. */
+  readonly others?: string;
 }
+
+/** The limit of 4,096, rounded down to whole keys. */
+const MAX_LENGTH = 4095;
 
 /** Returns six characters that no LMS needs to escape. */
 function shortKey(bytes: Uint8Array): string {
@@ -30,13 +35,14 @@ export function newAttempt(): string {
   return shortKey(crypto.getRandomValues(new Uint8Array(6)));
 }
 
-export function encode({ attempt, done }: Suspended): string {
-  return `1.${attempt}.${done.map(keyOf).join("")}`;
+export function encode({ attempt, done, others = "" }: Suspended): string {
+  return `1.${attempt}.${done.map(keyOf).join("")}${others}`.slice(0, MAX_LENGTH);
 }
 
-/** Ignores the keys of steps that the package no longer has, and data in any other format. */
+/** Ignores data in any other format. */
 export function decode(text: string, steps: readonly TrackStep[]): Suspended {
   const [, attempt = "", keys = ""] = /^1\.([\w-]{6})\.([\w-]*)/.exec(text) ?? [];
-  const done = new Set(keys.match(/.{6}/g));
-  return { attempt, done: steps.filter((step) => done.has(keyOf(step))) };
+  const unmatched = new Set(keys.match(/.{6}/g));
+  const done = steps.filter((step) => unmatched.delete(keyOf(step)));
+  return { attempt, done, others: [...unmatched].join("") };
 }
