@@ -142,7 +142,8 @@ func TestAnImageThatStaysTextIsAWarning(t *testing.T) {
 func TestAWideImageLinksToItsFullSize(t *testing.T) {
 	for markdown, links := range map[string]int{"![x](wide.svg)": 1, "![x](a.png)": 0, "[![x](wide.svg)](/lab/)": 0} {
 		lessons, err := Course(imageCourse(t, markdown))
-		if err != nil || strings.Count(lessons[0].HTML, `<a href="`+lessons[0].Images[0].Address+`" target="_blank"><img`) != links {
+		if err != nil || strings.Count(lessons[0].HTML,
+			`<a href="`+lessons[0].Images[0].Address+`" target="_blank"><img`) != links {
 			t.Errorf("%s: %v, %s", markdown, err, lessons[0].HTML)
 		}
 	}

@@ -53,7 +53,8 @@ func TestBrandAndImagesAreServed(t *testing.T) {
 	}
 	const name, page = "R&amp;D &lt;Platform> School", "/lessons/our-network/index.html"
 	// Workshop servers share the files under /assets/ through PostgreSQL.
-	images := slices.Compact(regexp.MustCompile(`/assets/figure-\w+\.svg`).FindAllString(read(page), -1)) // a wide image links to itself
+	images := regexp.MustCompile(`/assets/figure-\w+\.svg`).FindAllString(read(page), -1)
+	images = slices.Compact(images) // a wide image links to itself
 	if len(images) != 2 {
 		t.Fatalf("want the logo and the diagram, got %q", images)
 	}

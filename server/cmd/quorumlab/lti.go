@@ -169,7 +169,8 @@ func (l ltiCommands) set() *cobra.Command {
 		for _, id := range *refused {
 			i := slices.Index(p.Deployments, id)
 			if i < 0 || len(p.Deployments) == 1 { // without any, the next launch would set one
-				return fmt.Errorf("--remove-deployment %q: it must be one of several; the registration has %q", id, p.Deployments)
+				return fmt.Errorf("--remove-deployment %q: it must be one of several; the registration has %q", id,
+					p.Deployments)
 			}
 			p.Deployments = slices.Delete(p.Deployments, i, i+1)
 		}

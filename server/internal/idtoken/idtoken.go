@@ -101,7 +101,8 @@ func (e Expected) Verify(ctx context.Context, raw string, now time.Time) (*oidc.
 	case token.Issuer != e.Issuer:
 		return nil, Refuse(Misconfigured, "the token is from the issuer %q, not %q", token.Issuer, e.Issuer)
 	case !e.isAudience(token.Audience, claims.Party):
-		return nil, Refuse(Misconfigured, "the token is for the client %q (azp %q), not %q", token.Audience, claims.Party, e.ClientID)
+		return nil, Refuse(Misconfigured, "the token is for the client %q (azp %q), not %q", token.Audience,
+			claims.Party, e.ClientID)
 	case age > MaxAge || age < -maxSkew:
 		return nil, Refuse(Expired, "the token was issued at %s; check both clocks", token.IssuedAt.UTC().Format(time.RFC3339))
 	case token.Subject == "" || len(token.Subject) > 255:

@@ -85,7 +85,8 @@ func (t *Tool) SendScore(ctx context.Context, p *Platform, lineItem, subject str
 	}
 	target = target.JoinPath("scores") // Moodle's URLs have a query
 	body := map[string]any{
-		"userId": subject, "timestamp": at.UTC().Format(layout), "activityProgress": "Initialized", "gradingProgress": "NotReady",
+		"userId": subject, "timestamp": at.UTC().Format(layout), "activityProgress": "Initialized",
+		"gradingProgress": "NotReady",
 	}
 	if s.Maximum > 0 {
 		body["scoreGiven"], body["scoreMaximum"] = s.Points, s.Maximum

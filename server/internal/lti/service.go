@@ -42,7 +42,8 @@ type StatusError struct {
 
 func (e *StatusError) Error() string {
 	text := fmt.Sprintf("the LMS responded with %d %s", e.Status, http.StatusText(e.Status))
-	if body := strings.Join(strings.Fields(e.Body), " "); body != "" && body != http.StatusText(e.Status) && !strings.HasPrefix(body, "<") {
+	if body := strings.Join(strings.Fields(e.Body), " "); body != "" && body != http.StatusText(e.Status) &&
+		!strings.HasPrefix(body, "<") {
 		text += fmt.Sprintf(": %.200s", body)
 	}
 	return text
@@ -55,7 +56,8 @@ func IsRejection(err error) bool {
 	if !ok || e.Status >= http.StatusInternalServerError {
 		return false
 	}
-	throttled := e.Status == http.StatusTooManyRequests || e.Status == http.StatusForbidden && strings.Contains(e.Body, "Rate Limit")
+	throttled := e.Status == http.StatusTooManyRequests ||
+		e.Status == http.StatusForbidden && strings.Contains(e.Body, "Rate Limit")
 	return !throttled && e.Status != http.StatusRequestTimeout
 }
 

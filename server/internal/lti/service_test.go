@@ -64,8 +64,10 @@ func TestResponsesHaveLimits(t *testing.T) {
 		"16 MB":            linkTo("?more", onePage+strings.Repeat(" ", remote.MaxResponse/2)),
 		"another host":     linkTo("https://other.test/roster", onePage),
 		"cannot read":      linkTo("", "<html>"),
-		"302 Found":        func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, "https://other.test", 302) },
-		"deadline":         func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() },
+		"302 Found": func(w http.ResponseWriter, r *http.Request) {
+			http.Redirect(w, r, "https://other.test", http.StatusFound)
+		},
+		"deadline": func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() },
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			p, start := &platform{serve: roster}, time.Now()

@@ -80,7 +80,8 @@ func (p *Provider) discover(ctx context.Context) (*discovered, error) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.known = &discovered{provider.Endpoint(), oidc.NewRemoteKeySet(withClient(context.Background()), config.JWKSURL), time.Now()}
+	p.known = &discovered{provider.Endpoint(), oidc.NewRemoteKeySet(withClient(context.Background()), config.JWKSURL),
+		time.Now()}
 	return p.known, nil
 }
 

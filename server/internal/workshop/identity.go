@@ -69,7 +69,8 @@ func (r Rules) CheckDomain(who Identity) error {
 	case r.EmailDomain == "" || strings.HasSuffix(who.Email, "@"+r.EmailDomain):
 		return nil
 	case who.Email == "":
-		return Invalid("this workshop admits only addresses at %s, and %s has not verified your address", r.EmailDomain, who.Source)
+		return Invalid("this workshop admits only addresses at %s, and %s has not verified your address", r.EmailDomain,
+			who.Source)
 	}
 	return Invalid("this workshop admits only addresses at %s, and you signed in as %s", r.EmailDomain, who.Email)
 }

@@ -166,7 +166,8 @@ func (c *campus) staff(page, form string) {
 }
 
 func (c *campus) entry(user string) string {
-	return Column(c.t, c.store, "SELECT learner FROM learner_identities WHERE subject = ? AND workshop = ?", user, c.workshop().ID)[0]
+	return Column(c.t, c.store, "SELECT learner FROM learner_identities WHERE subject = ? AND workshop = ?", user,
+		c.workshop().ID)[0]
 }
 
 func (c *campus) override(user, exercise, points string) {

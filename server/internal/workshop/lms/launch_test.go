@@ -33,7 +33,8 @@ func TestALaunchOpensItsItem(t *testing.T) {
 		if devices := Column(t, c.store, "SELECT DISTINCT device FROM sessions WHERE learner <> ''"); len(devices) != 1 {
 			t.Errorf("each launch counts as another device: %q", devices)
 		}
-		if lesson, exam := c.link("lesson:put-and-get"), c.link(workshop.ExamUnit); lesson.Maximum != 0 || exam.Maximum != FullMarks {
+		if lesson, exam := c.link("lesson:put-and-get"), c.link(workshop.ExamUnit); lesson.Maximum != 0 ||
+			exam.Maximum != FullMarks {
 			t.Errorf("a lesson has %v points and the exam %v", lesson.Maximum, exam.Maximum)
 		}
 
@@ -69,12 +70,13 @@ func TestBadLaunchesAreRefused(t *testing.T) {
 		claims         Object
 		advice, logged string
 	}{
-		"expired":          {Object{"exp": now - 1}, "has expired", "expired at"},
-		"old":              {Object{"iat": now - 3600, "exp": now + 3600}, "has expired", "issued at"},
-		"from the future":  {Object{"iat": now + 3600, "exp": now + 7200}, "has expired", "issued at"},
-		"other client":     {Object{"aud": "other", "azp": "other"}, "Tell the administrator", `client ID \"other\"`},
-		"other audience":   {Object{"aud": "other", "azp": c.client}, "Tell the administrator", "is for the client"},
-		"two audiences":    {Object{"aud": []string{c.client, "other"}, "azp": ""}, "Tell the administrator", "is for the client"},
+		"expired":         {Object{"exp": now - 1}, "has expired", "expired at"},
+		"old":             {Object{"iat": now - 3600, "exp": now + 3600}, "has expired", "issued at"},
+		"from the future": {Object{"iat": now + 3600, "exp": now + 7200}, "has expired", "issued at"},
+		"other client":    {Object{"aud": "other", "azp": "other"}, "Tell the administrator", `client ID \"other\"`},
+		"other audience":  {Object{"aud": "other", "azp": c.client}, "Tell the administrator", "is for the client"},
+		"two audiences": {Object{"aud": []string{c.client, "other"}, "azp": ""}, "Tell the administrator",
+			"is for the client"},
 		"other issuer":     {Object{"iss": "https://other.test"}, "Tell the administrator", "other.test"},
 		"other deployment": {Object{claim + "deployment_id": "other"}, "Tell the administrator", "--deployment"},
 		"other nonce":      {Object{"nonce": "other"}, "no record", "nonce"},
@@ -167,7 +169,8 @@ func TestRegistrationNeedsAnUnusedLink(t *testing.T) {
 	c.sites["other.test"] = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		own := "https://other.test/"
 		w.Write([]byte(JSONText(Object{
-			"issuer": c.Endpoints().Issuer, "authorization_endpoint": own, "token_endpoint": own, "jwks_uri": own, "registration_endpoint": own,
+			"issuer": c.Endpoints().Issuer, "authorization_endpoint": own, "token_endpoint": own, "jwks_uri": own,
+			"registration_endpoint": own,
 		})))
 	})
 	b.Open(impostor.RegistrationURL(link)).Submit("").Expect(422, "already registered with other keys")
@@ -191,7 +194,8 @@ func TestRotationKeepsTheCachedKeysValid(t *testing.T) {
 	NoError(t, c.store.RotateLTIKeys(t.Context()))
 	published := c.browser().Open(site + "/lti/jwks").Body
 	kids := regexp.MustCompile(`"kid":"[^"]+"`)
-	if before, after := kids.FindAllString(cached, -1), kids.FindAllString(published, -1); len(after) != 3 || after[0] != before[1] {
+	if before, after := kids.FindAllString(cached, -1), kids.FindAllString(published, -1); len(after) != 3 ||
+		after[0] != before[1] {
 		t.Errorf("the keys went from %q to %q", before, after)
 	}
 	c.earn("one", ExerciseA, 6)

@@ -114,7 +114,8 @@ func TestErasureGivesNoNewExamAttempt(t *testing.T) {
 	if rows := Column(t, c.store, "SELECT subject FROM lti_scores"); len(rows) > 0 {
 		t.Errorf("the outbox still has %q", rows)
 	}
-	c.launch(b, "one", workshop.ExamUnit).Navigate("POST", "/api/v1/class/exam", "application/json", "{}").Expect(422, "attempt")
+	c.launch(b, "one", workshop.ExamUnit).Navigate("POST", "/api/v1/class/exam", "application/json", "{}").
+		Expect(422, "attempt")
 
 	c.staff("/archive", "")
 	c.staff("/erase", "")
@@ -142,7 +143,8 @@ func TestSingleSignOnIsNoSecondWayIntoACourse(t *testing.T) {
 	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
 	c.settle(0)
 	join := func(subject, email string) error {
-		_, err := c.store.JoinSignedIn(t.Context(), c.workshop(), workshop.Identity{Issuer: "provider", Subject: subject, Email: email})
+		_, err := c.store.JoinSignedIn(t.Context(), c.workshop(),
+			workshop.Identity{Issuer: "provider", Subject: subject, Email: email})
 		return err
 	}
 	ExpectText(t, fmt.Sprint(join("outsider", "")), "from your LMS course")

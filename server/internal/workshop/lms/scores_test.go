@@ -41,7 +41,8 @@ func TestGradesFollowOverridesAndDeadlines(t *testing.T) {
 		sent := len(c.Scores())
 		c.staff("/announcements", "message=Hello")
 		c.restart()
-		if c.settle(time.Hour); len(c.Scores()) != sent || slices.ContainsFunc(c.Scores(), func(s ltitest.Score) bool { return s.Refused != "" }) {
+		if c.settle(time.Hour); len(c.Scores()) != sent ||
+			slices.ContainsFunc(c.Scores(), func(s ltitest.Score) bool { return s.Refused != "" }) {
 			t.Errorf("unchanged grades were sent again, or refused: %+v", c.Scores())
 		}
 	})
@@ -210,7 +211,8 @@ func TestAColumnIsSearchedBeforeItIsCreated(t *testing.T) {
 	inBothModes(t, func(t *testing.T, c *campus) {
 		c.Set(func(o *ltitest.Options) { o.OmitLineItem = true })
 		c.connect(ExerciseA).staff("/items/add", "task="+ExerciseB+"&task="+IncidentItem)
-		c.AddLink(c.course, ltitest.Link{ClientID: c.client, Title: "No column", Custom: map[string]string{"quorumlab_item": ExerciseB}})
+		c.AddLink(c.course, ltitest.Link{ClientID: c.client, Title: "No column",
+			Custom: map[string]string{"quorumlab_item": ExerciseB}})
 		c.AddLink(c.course, ltitest.Link{
 			ClientID: c.client, Label: "Their column", Maximum: 60, Custom: map[string]string{"quorumlab_item": IncidentItem},
 		})
@@ -259,7 +261,8 @@ func TestTheGradebooksConverge(t *testing.T) {
 			for _, row := range book.Rows {
 				for i, cell := range row.Cells {
 					if cell.Graded() {
-						want = append(want, fmt.Sprintf("%s %s %v/6", row.Name[len("User "):], book.Editions[i].Title, cell.Points))
+						want = append(want, fmt.Sprintf("%s %s %v/6", row.Name[len("User "):], book.Editions[i].Title,
+							cell.Points))
 					}
 				}
 			}

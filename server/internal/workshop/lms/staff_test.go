@@ -58,7 +58,8 @@ func TestOnlyInstructorsSetUpACourse(t *testing.T) {
 	b.Submit("/lti/pick").Expect(422, "Choose an activity")
 	b.Submit("/lti/pick", "cancel=1&item="+ExerciseB).Expect(200)
 	c.Set(func(o *ltitest.Options) { o.SingleItem = true })
-	c.deepLink(b, "teacher").Expect(200, `type="radio"`).Submit("/lti/pick", "item=exam:&item="+ExerciseB).Expect(422, "only one")
+	c.deepLink(b, "teacher").Expect(200, `type="radio"`).Submit("/lti/pick", "item=exam:&item="+ExerciseB).
+		Expect(422, "only one")
 	c.wait(2 * time.Hour)
 	b.Submit("/lti/pick", "item="+ExerciseB).Expect(403, "has expired")
 	if links, tasks := c.Links(c.course), c.workshop().Tasks; len(links) != 2 || len(tasks) != 1 {
@@ -89,11 +90,13 @@ func TestUnlinkingGivesUpTheRolesOfTheLMS(t *testing.T) {
 	c.enroll("colleague", ltitest.Instructor)
 	b, _ := c.passwordAccount("Colleague")
 	account := Column(t, c.store, "SELECT id FROM instructors WHERE name = 'Colleague'")[0]
-	c.launch(b, "colleague", ExerciseA).Expect(200, "I am Colleague").Submit("/lti/account", "account="+account).Expect(200, "Course")
+	c.launch(b, "colleague", ExerciseA).Expect(200, "I am Colleague").Submit("/lti/account", "account="+account).
+		Expect(200, "Course")
 	b.Open("/class/").Submit("/class/unlink").Submit("").Expect(200)
 	b.Open("/class/w/" + c.workshop().ID).Expect(404)
 	c.teacher.Open("/class/").Expect(200, "only way to sign in")
-	c.teacher.Send("/class/unlink", url.Values{"issuer": {"lti:https://lms.test"}, "subject": {"teacher"}}).Expect(422, "only way")
+	c.teacher.Send("/class/unlink", url.Values{"issuer": {"lti:https://lms.test"}, "subject": {"teacher"}}).
+		Expect(422, "only way")
 }
 
 func TestALearnersLaunchEndsTheBrowsersStaffSession(t *testing.T) {
@@ -116,7 +119,8 @@ func TestACopiedCourseGetsItsOwnWorkshop(t *testing.T) {
 		action, fields := c.teacher.Form("/lti/connect")
 		fields["workshop"], fields["title"] = []string{"copy:" + earlier.ID}, []string{"Next term"}
 		c.teacher.Send(action, fields).Send(action, fields).Expect(200, "Next term") // a double click
-		if w := c.workshop(); w.HintCost != 10 || len(w.Tasks) != 2 || len(Column(t, c.store, "SELECT id FROM workshops")) != 2 {
+		if w := c.workshop(); w.HintCost != 10 || len(w.Tasks) != 2 ||
+			len(Column(t, c.store, "SELECT id FROM workshops")) != 2 {
 			t.Errorf("the copy: %+v", w)
 		}
 		c.earn("one", ExerciseA, 2)

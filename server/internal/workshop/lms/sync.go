@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"slices"
 	"sync"
 	"time"
 
@@ -164,7 +163,10 @@ func (s *Syncer) syncColumns(ctx context.Context, c *store.Course, w *workshop.W
 	if err != nil {
 		return err
 	}
-	for _, g := range slices.DeleteFunc(columns, func(g *store.GradeColumn) bool { return g.URL != "" || book.MaximumOf(g.Item) == 0 }) {
+	for _, g := range columns {
+		if g.URL != "" || book.MaximumOf(g.Item) == 0 {
+			continue
+		}
 		item := lti.LineItem{Label: book.TitleOf(g.Item), Maximum: float64(book.MaximumOf(g.Item)), Item: g.Item, Link: g.Link}
 		if item.URL, err = s.Tool.CreateLineItem(ctx, c.Platform, c.LineItemsURL, item); err == nil {
 			err = s.Store.SyncColumns(ctx, c, nil, []lti.LineItem{item})

@@ -97,7 +97,9 @@ func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who work
 	return l, err
 }
 
-func (s *Store) admitSignedIn(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, who workshop.Identity) (*workshop.Learner, error) {
+func (s *Store) admitSignedIn(
+	ctx context.Context, tx *sql.Tx, w *workshop.Workshop, who workshop.Identity,
+) (*workshop.Learner, error) {
 	// An address does not make this the person from the LMS, but a second entry for them would send no grades.
 	err := checkCount(tx, 0, errUseLMS, `SELECT count(*) FROM learners AS l JOIN learner_identities ON learner = l.id
 		WHERE l.workshop = ? AND email <> '' AND lower(email) = ? AND `+issuedByLMS, w.ID, who.Email)

@@ -155,7 +155,8 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 		if person, err = roster.apply(m); err != nil {
 			return err
 		}
-		if _, err := tx.Exec("UPDATE lti_members SET launched = ? WHERE course = ? AND subject = ?", s.micros(), c.ID, m.Subject); err != nil {
+		if _, err := tx.Exec("UPDATE lti_members SET launched = ? WHERE course = ? AND subject = ?", s.micros(), c.ID,
+			m.Subject); err != nil {
 			return err
 		}
 		// Whoever can launch is enrolled in a published activity, which removes the usual reasons for a rejection.
@@ -163,7 +164,8 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 			return err
 		}
 		if roster.added > 0 {
-			err := checkCount(tx, 0, workshop.ErrClosed, "SELECT count(*) FROM workshops WHERE id = ? AND archived > 0", c.Workshop)
+			err := checkCount(tx, 0, workshop.ErrClosed, "SELECT count(*) FROM workshops WHERE id = ? AND archived > 0",
+				c.Workshop)
 			if err != nil {
 				return err
 			}
@@ -224,6 +226,7 @@ func (s *Store) RecordSync(ctx context.Context, c *Course, problem string, next 
 // RecordOutage postpones all of a course's scores until a time. An empty problem ends the outage.
 func (s *Store) RecordOutage(ctx context.Context, c *Course, problem string, retryAt time.Time) error {
 	_, err := s.exec(ctx, `UPDATE lti_courses SET problem = ?2, retry_at = ?3,
-		failures = CASE WHEN ?2 = '' THEN 0 ELSE failures + 1 END WHERE id = ?1`, c.ID, storableText(problem), microsOf(retryAt))
+		failures = CASE WHEN ?2 = '' THEN 0 ELSE failures + 1 END WHERE id = ?1`, c.ID, storableText(problem),
+		microsOf(retryAt))
 	return err
 }

@@ -70,7 +70,8 @@ func (s *Store) SyncRoster(ctx context.Context, c *Course, members []lti.Member,
 // apply stores a member's role, which is [lti.NoRole] if they have left. It returns their learner if they are one.
 func (u *rosterUpdate) apply(m lti.Member) (l *workshop.Learner, err error) {
 	who, entry, previous := Identity(u.course.Platform, m), "", ""
-	err = u.tx.QueryRow("SELECT learner FROM lti_members WHERE course = ? AND subject = ?", u.course.ID, m.Subject).Scan(&previous)
+	err = u.tx.QueryRow("SELECT learner FROM lti_members WHERE course = ? AND subject = ?", u.course.ID, m.Subject).
+		Scan(&previous)
 	if err != nil && !errors.Is(err, sql.ErrNoRows) {
 		return nil, err
 	}

@@ -169,7 +169,8 @@ func (s *Store) changedScores(
 func (s *Store) BeginSending(ctx context.Context, c *Course, w *workshop.Workshop, o *OutgoingScore, at time.Time) error {
 	rows, err := s.exec(ctx, `UPDATE lti_scores SET attempted = ? WHERE column_id = ? AND subject = ? AND state = 'waiting'
 		AND EXISTS (SELECT 1 FROM lti_courses AS c JOIN workshops AS w ON w.id = c.workshop
-			WHERE c.id = course AND leased_until = ? AND w.revision = ?)`, microsOf(at), o.Column, o.Subject, c.lease, w.Revision)
+			WHERE c.id = course AND leased_until = ? AND w.revision = ?)`, microsOf(at), o.Column, o.Subject, c.lease,
+		w.Revision)
 	if o.Attempted = at; rows == 0 {
 		return cmp.Or(err, workshop.ErrNone)
 	}

@@ -29,7 +29,8 @@ type scoreView struct {
 
 // urgency sorts the scores that need attention first.
 func (s scoreView) urgency() int {
-	order := []workshop.Delivery{workshop.DeliveryFailed, workshop.DeliveryWaiting, workshop.DeliveryHeld, workshop.DeliverySent}
+	order := []workshop.Delivery{workshop.DeliveryFailed, workshop.DeliveryWaiting, workshop.DeliveryHeld,
+		workshop.DeliverySent}
 	return slices.Index(order, s.State)
 }
 

@@ -137,7 +137,8 @@ func (c *call) completeLaunch() error {
 	case err != nil:
 		return err
 	case role == lti.NoRole:
-		return workshop.Invalid("you are not a learner, assistant or instructor in %s. Enroll in the course first", launch.CourseTitle())
+		return workshop.Invalid("you are not a learner, assistant or instructor in %s. Enroll in the course first",
+			launch.CourseTitle())
 	case role != lti.Instructor && launch.IsDeepLinking():
 		return workshop.Invalid("only an instructor of the course can add activities")
 	case role != lti.Instructor && !course.Connected():

@@ -61,7 +61,8 @@ func (c *call) pickItems() error {
 		return err
 	}
 	return c.render(http.StatusOK, "lti-post", "Returning to the course", view{
-		"Heading": "Returning to the course", "Action": s.Launch.DeepLinking.ReturnURL, "Fields": map[string]string{"JWT": response},
+		"Heading": "Returning to the course", "Action": s.Launch.DeepLinking.ReturnURL,
+		"Fields": map[string]string{"JWT": response},
 	})
 }
 

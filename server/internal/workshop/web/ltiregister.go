@@ -23,7 +23,8 @@ func (c *call) renderRegistration(status int, problem error) error {
 	}
 	address := c.FormValue("openid_configuration")
 	return c.render(status, "lti-register", "Register an LMS", view{
-		"Dead": err != nil, "Configuration": address, "Origin": remote.Origin(address), "Token": c.FormValue("registration_token"),
+		"Dead": err != nil, "Configuration": address, "Origin": remote.Origin(address),
+		"Token":  c.FormValue("registration_token"),
 		"Action": c.subpath() + c.Request().URL.Path, "Problem": problem,
 	})
 }

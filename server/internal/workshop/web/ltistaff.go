@@ -177,7 +177,8 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 		suggested = "" // the LMS may have been registered again, and a default would create an empty twin
 	}
 	return c.render(status, "lti-connect", "Connect this course", view{
-		"Ticket": s.ticket, "Title": title, "Existing": existing, "Originals": originals, "Suggested": suggested, "Problem": problem,
+		"Ticket": s.ticket, "Title": title, "Existing": existing, "Originals": originals, "Suggested": suggested,
+		"Problem": problem,
 	})
 }
 

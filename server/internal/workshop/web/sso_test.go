@@ -41,7 +41,8 @@ func newSignOn(t *testing.T) *signOn {
 		Issuer: provider.Issuer(), ClientID: provider.ClientID, ClientSecret: provider.ClientSecret,
 		Instructors: []string{"Allowed@example.edu", "@staff.example.edu"},
 	}}
-	app, _ := Application(t, s.store, PassAll, slog.New(slog.NewTextHandler(&s.log, nil)), func(c *web.Config) { c.SignIn = s.config })
+	app, _ := Application(t, s.store, PassAll, slog.New(slog.NewTextHandler(&s.log, nil)),
+		func(c *web.Config) { c.SignIn = s.config })
 	server := httptest.NewServer(app)
 	t.Cleanup(server.Close)
 	word, err := s.store.SetupLink(t.Context(), "Owner")
@@ -77,7 +78,8 @@ func (u user) Claims(scopes []string, claims *mockoidc.IDTokenClaims) (jwt.Claim
 // next sets who signs in next. An address that ends in a question mark is not verified.
 func (s *signOn) next(subject, email string) *user {
 	email, unverified := strings.CutSuffix(email, "?")
-	u := &user{MockUser: &mockoidc.MockUser{Subject: subject, PreferredUsername: subject, Email: email, EmailVerified: !unverified}}
+	u := &user{MockUser: &mockoidc.MockUser{Subject: subject, PreferredUsername: subject, Email: email,
+		EmailVerified: !unverified}}
 	s.provider.QueueUser(u)
 	return u
 }
@@ -94,7 +96,8 @@ func (s *signOn) asLearner(subject, email, code string) *Browser {
 
 func TestSigningInMakesOnlyAllowedOrInvitedPeopleStaff(t *testing.T) {
 	s := newSignOn(t)
-	for _, email := range []string{"other@example.edu", "allowed@example.edu?", "x@evilstaff.example.edu", "x@staff.example.edu.test"} {
+	for _, email := range []string{"other@example.edu", "allowed@example.edu?", "x@evilstaff.example.edu",
+		"x@staff.example.edu.test"} {
 		s.asStaff("Owner", email).Expect(403, "has no staff account").Open("/class/").Expect(200, "Password")
 	}
 	s.asStaff("first", "ALLOWED@example.edu").Expect(200, "New workshop").Open(s.base).Expect(404)
@@ -106,7 +109,8 @@ func TestSigningInMakesOnlyAllowedOrInvitedPeopleStaff(t *testing.T) {
 	s.open(link).Submit("/oidc/sign-in").Expect(200, "Course").Open("/class/new").Expect(403)
 	s.asStaff("helper", "").Expect(200, "Course")
 	s.next("late", "late@example.org")
-	s.open("/").Send("/oidc/sign-in", url.Values{"for": {"invitation"}, "invitation": {link[len("/class/invitation/"):]}}).Expect(404)
+	s.open("/").Send("/oidc/sign-in", url.Values{"for": {"invitation"},
+		"invitation": {link[len("/class/invitation/"):]}}).Expect(404)
 	s.asStaff("late", "").Expect(403)
 }
 
@@ -118,7 +122,8 @@ func TestLinkingAnAccountNeedsItsSession(t *testing.T) {
 	// A sign-in that began in another session links nothing, even if its cookie arrives.
 	other := s.open("/")
 	other.Stops = true
-	next := strings.TrimPrefix(other.Send("/oidc/sign-in", url.Values{"for": {"own-account"}}).Received.Get("Refresh"), "0; url=")
+	next := strings.TrimPrefix(other.Send("/oidc/sign-in", url.Values{"for": {"own-account"}}).Received.Get("Refresh"),
+		"0; url=")
 	s.owner.Jar.SetCookies(other.URL, other.Jar.Cookies(other.URL))
 	s.next("intruder", "")
 	s.owner.Open(next).Expect(403, "no record")
@@ -141,14 +146,16 @@ func TestAWorkshopAdmitsOnlyOneDomain(t *testing.T) {
 	s := newSignOn(t)
 	s.staff("/settings", "title=Course&email-domain=example.edu").Expect(422, "everyone must sign in")
 	s.staff("/settings", "title=Course&sign-in-only=1&email-domain=a.edu, b.edu").Expect(422, "one email domain")
-	s.staff("/settings", "title=Course&sign-in-only=1&email-domain=@Example.edu ").Expect(200, "email domain from any to example.edu")
+	s.staff("/settings", "title=Course&sign-in-only=1&email-domain=@Example.edu ").
+		Expect(200, "email domain from any to example.edu")
 	wrong := s.asLearner("a", "a@notexample.edu", s.code).Expect(403, "only addresses at example.edu")
 	wrong.Stops = true
 	ExpectText(t, wrong.Submit("/oidc/sign-in").Received.Get("Refresh"), "prompt=login")
 	s.asLearner("a", "a@example.edu?", s.code).Expect(403, "has not verified")
 	s.asLearner("a", "a@example.edu", "").Expect(403, "has not joined")
 	s.next("a", "a@example.edu")
-	s.open("/join").Submit("/join", "code="+s.code, "name=Typed").Expect(200, "You are a.").Open("/class/").Expect(200, "Password")
+	s.open("/join").Submit("/join", "code="+s.code, "name=Typed").Expect(200, "You are a.").Open("/class/").
+		Expect(200, "Password")
 	s.asLearner("a", "new@example.edu", "").Expect(200, "You are a.")
 	s.asLearner("b", "a@example.edu", s.code).Expect(200, "You are b.") // an address identifies no one
 
@@ -222,7 +229,8 @@ func TestBadSignInsAreRefused(t *testing.T) {
 	past := jwt.NewNumericDate(time.Now().Add(-time.Minute))
 	refused(changed(func(c *mockoidc.IDTokenClaims) { c.ExpiresAt = past }), 403, "has expired", "expired at")
 	refused(changed(func(c *mockoidc.IDTokenClaims) { c.Audience = []string{"other"} }), 403, "administrator", "for the client")
-	refused(changed(func(c *mockoidc.IDTokenClaims) { c.Issuer = "https://other.test" }), 403, "administrator", "from the issuer")
+	refused(changed(func(c *mockoidc.IDTokenClaims) { c.Issuer = "https://other.test" }), 403, "administrator",
+		"from the issuer")
 	refused(changed(func(c *mockoidc.IDTokenClaims) { c.Nonce = "other" }), 403, "no record", "nonce")
 
 	// The response works once, and only in the browser that asked for it.

@@ -31,7 +31,8 @@ func (s *Server) providerName() string {
 }
 
 func (s *Server) identityOf(who sso.Person) workshop.Identity {
-	return workshop.Identity{Issuer: who.Issuer, Subject: who.Subject, Source: s.providerName(), Name: who.Name, Email: who.Email}
+	return workshop.Identity{Issuer: who.Issuer, Subject: who.Subject, Source: s.providerName(), Name: who.Name,
+		Email: who.Email}
 }
 
 // startSignIn reads the purpose from the field "for", and its argument from the field of that name.
@@ -61,7 +62,8 @@ func (c *call) sendToProvider(purpose, argument string) error {
 		return err
 	}
 	pending := url.Values{
-		"proof": {string(proof)}, "for": {purpose}, "argument": {workshop.FitName(argument, 100)}, "session": {c.sessionSeal(proof)},
+		"proof": {string(proof)}, "for": {purpose}, "argument": {workshop.FitName(argument, 100)},
+		"session": {c.sessionSeal(proof)},
 	}
 	c.SetCookie(c.proofCookie(proof.State(), pending.Encode()))
 	c.Response().Header().Set("Refresh", "0; url="+target)
@@ -84,7 +86,8 @@ func (c *call) finishSignIn() error {
 	case proof == "" || purposes[purpose] == nil:
 		return idtoken.Proof("").Check("")
 	case c.QueryParam("error") != "":
-		return idtoken.Refuse(idtoken.Declined, "the provider returned %q: %q", c.QueryParam("error"), c.QueryParam("error_description"))
+		return idtoken.Refuse(idtoken.Declined, "the provider returned %q: %q", c.QueryParam("error"),
+			c.QueryParam("error_description"))
 	case (purpose == "own-account" || purpose == "own-entry") && pending.Get("session") != c.sessionSeal(proof):
 		return idtoken.Refuse(idtoken.OtherBrowser, "the session changed while an identity was being linked to it")
 	}

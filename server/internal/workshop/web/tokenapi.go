@@ -76,7 +76,8 @@ func (c *call) getRoster() error {
 	people := []rosterEntry{}
 	for _, l := range learners {
 		if c.inSelectedGroup(l) {
-			people = append(people, rosterEntry{l.ID, l.Name, l.Key, l.Email, json.RawMessage(l.LMS), l.Group, !l.Seen.IsZero()})
+			people = append(people, rosterEntry{l.ID, l.Name, l.Key, l.Email, json.RawMessage(l.LMS), l.Group,
+				!l.Seen.IsZero()})
 		}
 	}
 	return c.JSON(http.StatusOK, map[string]any{"title": c.workshop.Title, "people": people})
