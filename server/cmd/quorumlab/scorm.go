@@ -40,8 +40,10 @@ func writePackage(cmd *cobra.Command, file, track, dir string) error {
 	warn(cmd.ErrOrStderr(), brandWarnings(dir))
 	course := built.Package()
 	archive, err := scorm.Zip(built.Site(), course)
-	if err := cmp.Or(err, cmd.Context().Err()); err != nil {
+	if err != nil {
 		return err
+	} else if cmd.Context().Err() != nil {
+		return fmt.Errorf("interrupted; %s was not written", file)
 	}
 	if err := writeWhole(file, archive); err != nil {
 		reason := cmp.Or(errors.Unwrap(err), err) // without the temporary file's name

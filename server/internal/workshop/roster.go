@@ -46,6 +46,33 @@ func CompareRoster(people []*Learner, roster *sheet.Roster) (*sheet.Plan, []stri
 	return &plan, skipped
 }
 
+// MatchCourseMembers keeps an import from adding a second entry for someone from an LMS course, which would get the
+// row's group but never the person. A registrar's list can have another name and ID than the LMS, so the address
+// decides. It returns the deleted people whom it skips.
+func MatchCourseMembers(plan *sheet.Plan, members []*Learner) (skipped []string) {
+	plan.New = slices.DeleteFunc(plan.New, func(entry sheet.Entry) bool {
+		i := slices.IndexFunc(members, func(l *Learner) bool { return l.Email != "" && strings.EqualFold(l.Email, entry.Email) })
+		if i < 0 {
+			return false
+		}
+		l := members[i]
+		before := sheet.Person{ID: l.ID, Name: l.EntryByID(l.RosterEntry).Name, Key: l.Key, Email: l.Email}
+		switch absent := slices.IndexFunc(plan.Absent, func(p sheet.Person) bool { return p.ID == l.ID }); {
+		case !l.Deleted.IsZero():
+			skipped = append(skipped, entry.Name+" (deleted)")
+		case absent < 0: // another row is this person already
+			plan.Questions = append(plan.Questions, sheet.Question{Entry: entry, People: []sheet.Person{before}})
+		default:
+			after := before
+			after.Key = entry.Key
+			plan.Matched = append(plan.Matched, sheet.Change{Entry: entry, Before: before, After: after})
+			plan.Absent = slices.Delete(plan.Absent, absent, absent+1)
+		}
+		return true
+	})
+	return skipped
+}
+
 // questionConflicts holds back rows that have one person's ID and an absent person's email address.
 func questionConflicts(plan *sheet.Plan) {
 	plan.Renamed = slices.DeleteFunc(plan.Renamed, func(c sheet.Change) bool {

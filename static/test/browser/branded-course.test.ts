@@ -41,3 +41,11 @@ test("an image and a logo load under a subpath and fit a phone, and an SVG runs 
   await page.goto(source);
   assert.equal(await page.evaluate(() => document.documentElement.getAttribute("data-ran")), null);
 });
+
+test("a custom name gives way to the navigation", async () => {
+  const page = await visit.open({ viewport: { width: 700, height: 740 } }, host.url);
+  await page.goto(`${host.url}/school/reference/`);
+  const hidden = (selector: string) => page.locator(selector).evaluate((part) => part.scrollWidth - part.clientWidth);
+  assert.equal(await hidden(".top .course"), 0);
+  assert.ok((await hidden(".brand span")) > 0, "the name is shortened");
+});

@@ -45,7 +45,7 @@ func TestALaunchOpensItsItem(t *testing.T) {
 		c.launch(b, "one", IncidentItem).Expect(200, "is not open yet")
 		c.staff("/settings", "title=Course")
 		c.staff("/archive", "")
-		c.launch(b, "one", IncidentItem).Expect(200, "you chose is closed")
+		c.launch(b, "one", IncidentItem).Expect(200, "workshop is closed")
 		c.enroll("new", ltitest.Learner)
 		c.launch(c.browser(), "new", IncidentItem).Expect(403, "workshop is closed")
 	})

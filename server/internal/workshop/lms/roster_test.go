@@ -172,3 +172,16 @@ func TestConfirmationsSayWhatHappensInTheLMS(t *testing.T) {
 	c.page(person).Submit("/move-work", "name=Other").Expect(200, "grades are removed").Submit("")
 	c.expectGrades(0)
 }
+
+func TestAnImportFindsCourseMembersByAddress(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.settle(0)
+	c.DropMember(c.course, "two")
+	c.settle(time.Hour)
+	for range 2 {
+		c.staff("/people/roster", "sure=1&text=Name,ID,Email,Group\nLegal Name,s1,ONE@example.edu,A\nUser two,s2,two@example.edu,B")
+		c.settle(time.Hour)
+		c.expectPeople("User one")
+	}
+	c.page("/people/"+c.entry("one")).Expect(200, "Group A", "Roster ID s1")
+}

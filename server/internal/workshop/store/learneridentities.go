@@ -78,8 +78,13 @@ func (s *Store) enroll(ctx context.Context, tx *sql.Tx, places *openPlaces, who 
 
 const maxEmail = 254
 
-var errUseLMS = workshop.Invalid("open this workshop from your LMS course. To use single sign-on as well, " +
-	"then select “Link an account” on your list")
+// The errors of someone who signs in to the workshop of an LMS course.
+var (
+	errUseLMS = workshop.Invalid("someone with your address belongs, or belonged, to this workshop's LMS course. " +
+		"Open the workshop from your LMS course. You can then select “Link an account” to use single sign-on")
+	errNotInCourse = workshop.Invalid("this workshop admits only the members of its LMS course. " +
+		"If you are one, open it from your LMS course")
+)
 
 // JoinSignedIn returns the person whom an identity signs in as, and adds them if the workshop admits them.
 func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who workshop.Identity) (l *workshop.Learner, err error) {
@@ -110,7 +115,7 @@ func (s *Store) admitSignedIn(
 	if err != nil {
 		return nil, err
 	} else if w.RosterOnly && !l.OnRoster() {
-		err := checkCount(tx, 0, errUseLMS, "SELECT count(*) FROM lti_courses WHERE workshop = ? AND disconnected = 0", w.ID)
+		err := checkCount(tx, 0, errNotInCourse, "SELECT count(*) FROM lti_courses WHERE workshop = ? AND disconnected = 0", w.ID)
 		return nil, cmp.Or(err, workshop.Invalid("only people on the roster can join this workshop, and %s is not on it. "+
 			"Use your personal link, or ask your instructor", who.Label()))
 	}

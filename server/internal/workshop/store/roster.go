@@ -25,7 +25,10 @@ func planImport(ctx context.Context, db querier, w *workshop.Workshop, roster *s
 		return nil, nil, err
 	}
 	plan, skipped := workshop.CompareRoster(people, roster)
-	return plan, skipped, nil
+	var members []*workshop.Learner
+	err = entriesOf(people).each(ctx, db, "SELECT learner FROM learner_identities WHERE "+issuedByLMS+" AND learner IN {entries}",
+		nil, func(l *workshop.Learner) { members = append(members, l) })
+	return plan, append(skipped, workshop.MatchCourseMembers(plan, members)...), err
 }
 
 // Import applies a plan. It never removes a person or a stored identifier.

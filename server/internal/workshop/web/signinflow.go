@@ -59,7 +59,7 @@ var advice = map[idtoken.Reason]string{
 	idtoken.OtherBrowser: "This browser has no record of this sign-in. It may have taken too long, or have been used already. %s " +
 		"If it keeps happening, allow cookies for this site.",
 	idtoken.Untrusted:     "The server could not verify this sign-in. %s If it keeps happening, tell the administrator.",
-	idtoken.Misconfigured: "This sign-in does not match the server's registration. Tell the administrator, and wait for a fix. %s",
+	idtoken.Misconfigured: "This sign-in does not match the server's registration. Tell the administrator.",
 	idtoken.Declined:      "The sign-in was canceled or declined before it reached this server. %s",
 	idtoken.Unreachable:   "The server cannot reach the service that signs you in. Wait a moment. %s",
 }
@@ -79,7 +79,7 @@ func (c *call) renderSignInRefusal(cause error, anew url.Values) error {
 	}
 	status, reason, message := http.StatusForbidden, idtoken.Reason("not-admitted"), sentence(cause)
 	if refusal, ok := errors.AsType[idtoken.Refusal](cause); ok {
-		reason, message = refusal.Reason, fmt.Sprintf(advice[refusal.Reason], again)
+		reason, message = refusal.Reason, strings.Replace(advice[refusal.Reason], "%s", again, 1)
 	}
 	if reason == idtoken.Unreachable {
 		status = http.StatusBadGateway

@@ -43,11 +43,18 @@ function follow(page: Document): void {
   } catch {
     // A reload then opens the last lesson.
   }
-  frame.contentWindow?.focus();
+  focusText();
   const copyTheme = () =>
     document.documentElement.setAttribute("data-theme", page.documentElement.getAttribute("data-theme") ?? "");
   new MutationObserver(copyTheme).observe(page.documentElement, { attributeFilter: ["data-theme"] });
   copyTheme();
+}
+
+/** After the learner has followed the link to the next step, the keyboard scrolls its text. */
+function focusText(): void {
+  if (document.activeElement === part("next")) {
+    frame.contentDocument?.getElementById("text")?.focus({ preventScroll: true });
+  }
 }
 
 session.onChange = show;
