@@ -148,3 +148,26 @@ func TestDisconnectingAndRemovingCanBeUndone(t *testing.T) {
 	c.expectGrades(time.Hour, "one Kill the leader 4/6", "one Kill the leader 4/6")
 	c.expectPeople("User one", "User two")
 }
+
+func TestADisconnectedCourseGrantsNothing(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.enroll("colleague", ltitest.Instructor)
+	colleague := c.launch(c.browser(), "colleague", ExerciseA).Submit("/lti/account")
+	c.settle(0)
+	id := c.workshop().ID
+	c.staff("/staff/remove", "member="+Column(t, c.store, "SELECT instructor FROM staff")[0])
+	c.page("/lms").Submit("/disconnect").Submit("")
+
+	c.course = c.AddCourse("Course Two")
+	c.enroll("teacher", ltitest.Instructor)
+	c.enroll("colleague", ltitest.Learner)
+	c.enroll("one", ltitest.Learner)
+	c.deepLink(c.teacher, "teacher").Submit("/lti/connect", "workshop="+id).Submit("/lti/pick", "item="+ExerciseA)
+	c.settle(0)
+	if colleague.Open(site + "/class/w/" + id + "/grades"); colleague.Status != 404 {
+		t.Errorf("a learner opens the gradebook with status %d", colleague.Status)
+	}
+	c.DropMember(c.course, "one")
+	c.settle(time.Hour)
+	c.expectPeople("User colleague", "User two")
+}

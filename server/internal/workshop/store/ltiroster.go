@@ -146,7 +146,8 @@ func (u *rosterUpdate) drop(entry string) error {
 		return workshop.IgnoreNone(err)
 	}
 	dropped, err := u.changePeople("deleted = ?2, dropped = ?2",
-		"deleted = 0 AND NOT EXISTS (SELECT 1 FROM lti_members WHERE learner IN "+personEntries+")", l.ID, u.micros())
+		`deleted = 0 AND NOT EXISTS (SELECT 1 FROM lti_members AS m JOIN lti_courses AS c ON c.id = m.course
+			WHERE c.disconnected = 0 AND m.learner IN `+personEntries+")", l.ID, u.micros())
 	u.dropped += bit(dropped)
 	return err
 }
@@ -170,15 +171,16 @@ func (u *rosterUpdate) finish() error {
 		"Followed the roster of %s: %d added, %d restored, %d deleted", u.course.Title, u.added, u.restored, u.dropped))
 }
 
-// followStaffRole gives an account the highest role that its identities have in a workshop's courses. It never changes
-// the owner, and never lowers a role that came from an invitation.
+// followStaffRole gives an account the highest role that its identities have in a workshop's connected courses. It
+// never changes the owner, and never lowers a role that came from an invitation.
 func (s *Store) followStaffRole(tx *sql.Tx, workshopID, account string) error {
 	var highest lti.Role
 	var name, owner, has string
 	var fromLMS bool
 	err := tx.QueryRow(`SELECT (SELECT coalesce(max(m.role), 0) FROM lti_courses AS c JOIN lti_platforms AS p ON p.id = c.platform
 			JOIN account_identities AS a ON a.issuer = '`+workshop.LMSIssuerPrefix+`' || p.issuer
-			JOIN lti_members AS m ON m.course = c.id AND m.subject = a.subject WHERE c.workshop = ?1 AND a.instructor = ?2),
+			JOIN lti_members AS m ON m.course = c.id AND m.subject = a.subject
+			WHERE c.workshop = ?1 AND c.disconnected = 0 AND a.instructor = ?2),
 		(SELECT name FROM instructors WHERE id = ?2), w.instructor, coalesce(role, ''), coalesce(from_lms, 0)
 		FROM workshops AS w LEFT JOIN staff ON staff.workshop = w.id AND staff.instructor = ?2 WHERE w.id = ?1`,
 		workshopID, account).Scan(&highest, &name, &owner, &has, &fromLMS)
