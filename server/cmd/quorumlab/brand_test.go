@@ -90,7 +90,7 @@ func TestAnImageOutsideItsLessonStopsTheServer(t *testing.T) {
 func TestLessonCheckReadsImages(t *testing.T) {
 	dir, lesson := brandedWith(t, "![a](link.svg)")
 	if err := os.Symlink("../logo.svg", filepath.Join(filepath.Dir(lesson), "link.svg")); err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	for _, folder := range []string{dir, filepath.Dir(lesson)} {
 		want := lesson + ":39: image link.svg: symbolic links are not followed: copy the file instead"

@@ -98,15 +98,15 @@ func (p *Provider) config(d *discovered, base string) *oauth2.Config {
 	}
 }
 
-// AuthRequest returns where to send a browser. base is the server's public URL. With anew, the provider asks for
-// credentials even if it remembers an account.
-func (p *Provider) AuthRequest(ctx context.Context, base string, proof idtoken.Proof, anew bool) (string, error) {
+// AuthRequest returns where to send a browser. base is the server's public URL. With reauthenticate, the provider
+// asks for credentials even if it remembers an account.
+func (p *Provider) AuthRequest(ctx context.Context, base string, proof idtoken.Proof, reauthenticate bool) (string, error) {
 	d, err := p.discover(ctx)
 	if err != nil {
 		return "", err
 	}
 	options := []oauth2.AuthCodeOption{oidc.Nonce(proof.Nonce()), oauth2.S256ChallengeOption(proof.Derive("verifier"))}
-	if anew {
+	if reauthenticate {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "login")) // select_account is optional for providers
 	}
 	return p.config(d, base).AuthCodeURL(proof.State(), options...), nil

@@ -70,9 +70,9 @@ func (c *call) isSignInRefusal(err error) bool {
 	return refused || workshop.IsInvalid(err) && (c.inLMS() || strings.HasPrefix(c.Path(), "/oidc/"))
 }
 
-// renderSignInRefusal tells the user what to do, and the log why. A reference connects the two. anew, unless it is nil,
+// renderSignInRefusal tells the user what to do, and the log why. A reference connects the two. retry, unless it is nil,
 // is the form that repeats a single sign-on with another account.
-func (c *call) renderSignInRefusal(cause error, anew url.Values) error {
+func (c *call) renderSignInRefusal(cause error, retry url.Values) error {
 	again := "Sign in again."
 	if c.inLMS() {
 		again = "Reload your course page in the LMS, and open the activity again."
@@ -88,9 +88,9 @@ func (c *call) renderSignInRefusal(cause error, anew url.Values) error {
 	c.Log.Warn("sign-in refused", "reference", reference, "path", c.Path(), "reason", string(reason),
 		"error", fmt.Sprintf("%.600s", cause))
 	title := "You are not signed in"
-	if strings.HasPrefix(anew.Get("for"), "own-") {
+	if strings.HasPrefix(retry.Get("for"), "own-") {
 		title = "Nothing was linked"
 	}
 	return c.render(status, "sign-in-refused", title,
-		view{"Title": title, "Message": message, "Reference": reference, "InLMS": c.inLMS(), "Anew": anew, "Who": c.who})
+		view{"Title": title, "Message": message, "Reference": reference, "InLMS": c.inLMS(), "Retry": retry, "Who": c.who})
 }

@@ -57,7 +57,7 @@ func (c *call) sendToProvider(purpose, argument string) error {
 		return workshop.ErrNone
 	}
 	proof := idtoken.NewProof()
-	target, err := c.SignIn.AuthRequest(c.ctx(), c.publicBase(), proof, c.FormValue("anew") != "")
+	target, err := c.SignIn.AuthRequest(c.ctx(), c.publicBase(), proof, c.FormValue("reauthenticate") != "")
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,8 @@ func (c *call) finishSignIn() error {
 		return err
 	}
 	if err = purposes[purpose](c, who, pending.Get("argument")); workshop.IsInvalid(err) {
-		return c.renderSignInRefusal(err, url.Values{"for": {purpose}, purpose: {pending.Get("argument")}, "anew": {"1"}})
+		retry := url.Values{"for": {purpose}, purpose: {pending.Get("argument")}, "reauthenticate": {"1"}}
+		return c.renderSignInRefusal(err, retry)
 	}
 	return err
 }
