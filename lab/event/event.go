@@ -173,6 +173,7 @@ const (
 	Prompt     Type = "prompt"
 	Echo       Type = "echo"
 	Typing     Type = "typing"
+	Read       Type = "read"
 	Edit       Type = "edit"
 	Machine    Type = "machine"
 	Process    Type = "process"

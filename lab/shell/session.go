@@ -43,8 +43,8 @@ type view struct {
 }
 
 func newSession(s *Shell, number int, host string) *session {
-	one := &session{shell: s, number: number, host: host, tty: newTTY()}
-	one.screen = &screen{emit: s.config.Emit, session: number}
+	one := &session{shell: s, number: number, host: host, screen: &screen{emit: s.config.Emit, session: number}}
+	one.tty = newTTY(one.screen)
 	one.login()
 	return one
 }

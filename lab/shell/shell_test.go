@@ -286,3 +286,19 @@ func FuzzShell(f *testing.F) {
 		})
 	})
 }
+
+func TestACommandAnnouncesThatItWaitsForInput(t *testing.T) {
+	for script, want := range map[string]int{
+		"sleep 1": 0, "echo a | cat": 0, "read a <<< b": 0, "read a": 1, "read a\nb": 0, "cat\na\nb": 1, "read -t 1 a": 1,
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			term := newTerminal(t, nil)
+			defer term.shell.Close()
+			term.line(script)
+			time.Sleep(time.Minute)
+			if got := strings.Count(strings.Join(story(term.events), "\n"), "\nread"); got != want {
+				t.Errorf("%q: %d read events, want %d", script, got, want)
+			}
+		})
+	}
+}

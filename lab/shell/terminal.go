@@ -104,6 +104,8 @@ type tty struct {
 	queue []key
 	bytes int
 	wake  chan struct{}
+
+	screen *screen // is told when a command waits for a line
 }
 
 type key struct {
@@ -124,7 +126,7 @@ const (
 // maxTypedBytes bounds what may wait at a keyboard.
 const maxTypedBytes = 1 << 20
 
-func newTTY() *tty { return &tty{wake: make(chan struct{}, 1)} }
+func newTTY(s *screen) *tty { return &tty{wake: make(chan struct{}, 1), screen: s} }
 
 func (t *tty) push(k key) error {
 	t.mu.Lock()
@@ -187,6 +189,18 @@ func (t *tty) next(ctx context.Context) (key, error) {
 	}
 }
 
+// read is next for a running command. It announces a wait, because a page that holds back pasted commands must know
+// whether a typed line is this command's input or a later command.
+func (t *tty) read(ctx context.Context) (key, error) {
+	t.mu.Lock()
+	empty := len(t.queue) == 0
+	t.mu.Unlock()
+	if empty && ctx.Err() == nil {
+		t.screen.show(event.Event{Type: event.Read})
+	}
+	return t.next(ctx)
+}
+
 // keyboard is a command's standard input at the terminal.
 type keyboard struct {
 	tty *tty
@@ -201,7 +215,7 @@ func (k *keyboard) Read(p []byte) (int, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if len(k.rest) == 0 {
-		typed, err := k.tty.next(k.ctx)
+		typed, err := k.tty.read(k.ctx)
 		if err != nil {
 			return 0, err
 		}

@@ -350,6 +350,11 @@ export interface TypingEvent extends Base<"typing"> {
   readonly what?: "hidden" | "shown";
 }
 
+/** The running command waits for a line of input. Labs up to release 77b16443 do not report this. */
+export interface ReadEvent extends Base<"read"> {
+  readonly session: number;
+}
+
 /**
  * A command waits for what an editor of the page saves; without one, lines are
  * typed behind a colon. It is told again after each save; without what, it has
@@ -595,6 +600,7 @@ export type Event =
   | PromptEvent
   | EchoEvent
   | TypingEvent
+  | ReadEvent
   | EditEvent
   | MachineEvent
   | ProcessEvent

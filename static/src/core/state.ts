@@ -207,6 +207,8 @@ export interface Session {
   busy: boolean;
   /** What is typed is a password, and not shown. */
   hidden: boolean;
+  /** The running command has waited for input. */
+  reads: boolean;
   /** The file that an editor is open with. */
   editing: Editing | null;
   /** Commands begun, and the exit code of the last one that ended. */

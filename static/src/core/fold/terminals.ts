@@ -16,6 +16,7 @@ export const terminals: Handlers = {
     session.cwd = event.cwd ?? session.cwd;
     session.busy = false;
     session.hidden = false;
+    session.reads = false;
     say(state, session, "prompt", session.prompt);
   },
 
@@ -33,6 +34,10 @@ export const terminals: Handlers = {
 
   typing(state, event) {
     sessionOf(state, event.session).hidden = event.what === "hidden";
+  },
+
+  read(state, event) {
+    sessionOf(state, event.session).reads = true;
   },
 
   output(state, event) {
@@ -53,7 +58,7 @@ export const terminals: Handlers = {
 function sessionOf(state: State, id: number): Session {
   let session = state.sessions.get(id);
   if (session === undefined) {
-    session = { id, pieces: [], prompt: "", cwd: "", busy: false, hidden: false, editing: null, commands: 0, code: 0 };
+    session = { id, pieces: [], prompt: "", cwd: "", busy: false, hidden: false, reads: false, editing: null, commands: 0, code: 0 };
     state.sessions.set(id, session);
   }
   return session;

@@ -41,6 +41,8 @@ export class Console {
   private idle = false;
   /** Lines sent at a prompt whose `command` has not come: they are on the screen already. */
   private sent = 0;
+  /** The running command waits for a line. */
+  private reading = false;
   private escaped = false;
   /** What was typed behind a Tab that the world has not answered; null when none waits. */
   private behind: string[] | null = null;
@@ -218,6 +220,9 @@ export class Console {
         break;
       case "eof":
         if (!this.idle && !this.lab.arriving.value) {
+          while (this.giveInput()) {
+            // The end of the input must not overtake its lines.
+          }
           this.lab.input({ type: "eof", session: this.session });
         }
         break;
@@ -235,9 +240,25 @@ export class Console {
     keepHistory(this.editor.history);
     if (this.lab.arriving.value || (wasIdle && !this.idle)) {
       this.typist.add({ text, shown: false, entered: true });
+    } else if (this.wouldOvertake) {
+      this.typist.add({ text, shown: false, entered: true, input: true });
     } else {
       this.send(text);
     }
+  }
+
+  /** Whether a line sent now would run before those that wait. An earlier lab cannot say that it is input instead. */
+  private get wouldOvertake(): boolean {
+    return this.typist.busy && !this.idle && !this.reading && this.lab.runs.made.value === null;
+  }
+
+  /** Sends the running command a line that was held back. Returns false if there is none. */
+  private giveInput(): boolean {
+    const text = this.typist.takeInput();
+    if (text !== undefined) {
+      this.edit(() => this.send(text));
+    }
+    return text !== undefined;
   }
 
   /** send puts a line on the screen for good and gives it to the world. */
@@ -249,6 +270,7 @@ export class Console {
       this.sent++;
     }
     this.idle = false;
+    this.reading = false;
     this.lab.input({ type: "line", session: this.session, text });
   }
 
@@ -324,6 +346,9 @@ export class Console {
       case "typing":
         this.edit(() => (this.editor.secret = event.what === "hidden"));
         break;
+      case "read":
+        this.reading = !this.giveInput();
+        break;
       case "clear":
         this.edit(() => this.screen.clear());
         break;
@@ -394,6 +419,7 @@ export class Console {
       this.replayPiece(piece);
     }
     this.editor.secret = session?.hidden ?? false;
+    this.reading = session?.reads ?? false;
   }
 
   private replayPiece(piece: Piece): void {

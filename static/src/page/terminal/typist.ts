@@ -7,6 +7,8 @@ interface Waiting {
   readonly shown: boolean;
   /** The learner has entered it before there was a prompt for it: it is in the history, and on the screen while it waits. */
   readonly entered?: true;
+  /** It was entered while a command ran, so it is the input of the first command that asks for any. */
+  readonly input?: true;
   /** Milliseconds a letter, asked again all the time; Infinity holds still. Absent: all of it in TYPING_MS. */
   readonly pace?: () => number;
   /** Hears whether the line was run, or stopped before. */
@@ -61,6 +63,12 @@ export class Typist {
       this.ahead += data;
     }
     return this.typing;
+  }
+
+  /** Removes and returns the oldest line that can be a command's input. */
+  takeInput(): string | undefined {
+    const index = this.waiting.findIndex((line) => line.input);
+    return index < 0 ? undefined : this.waiting.splice(index, 1)[0]?.text;
   }
 
   /** drop forgets the lines that wait. */

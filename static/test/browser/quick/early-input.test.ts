@@ -104,3 +104,27 @@ test("a link that is followed before any module selects its track", async () => 
   await scripts.releaseAll();
   await page.getByText("Step 1 of 4").waitFor();
 });
+
+test("a typed line runs after the lines that wait, unless a command asks for it", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/lab/`);
+  await visit.prompt();
+  /** Pastes two commands, and types a line before the first one can start. */
+  const typeBehind = async (first: string, second: string, typed: string) => {
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+    await page.locator(".xterm-helper-textarea").evaluate((input, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      input.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+    }, `${first}\n${second}\n`);
+    await visit.type(typed);
+    await page.getByRole("button", { name: "Play", exact: true }).click();
+  };
+  await typeBehind("a=1", "a=$a-2", "echo order $a-3");
+  await visit.shows("order 1-2-3");
+
+  await typeBehind("read b; read c", "d=$b-$c", "early");
+  await visit.type("late");
+  await visit.type("echo input $d");
+  await visit.shows("input early-late");
+});
