@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/go-jose/go-jose/v4"
@@ -20,6 +21,9 @@ func newKey() jose.JSONWebKey {
 	}
 	return jose.JSONWebKey{Key: key, KeyID: rand.Text(), Algorithm: string(jose.RS256), Use: "sig"}
 }
+
+// firstKey is the key with which every platform starts, because generating one takes longer than most tests.
+var firstKey = sync.OnceValue(newKey)
 
 // RotateKey replaces the signing key. The old key is no longer published.
 func (p *Platform) RotateKey() {

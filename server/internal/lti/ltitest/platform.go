@@ -60,7 +60,7 @@ type Platform struct {
 // New returns a platform without tools or courses. Set Options.URL before using it.
 func New(mode Mode) *Platform {
 	p := &Platform{
-		mode: mode, mux: http.NewServeMux(), key: newKey(),
+		mode: mode, mux: http.NewServeMux(), key: firstKey(),
 		options: Options{Client: &http.Client{Timeout: 10 * time.Second}, Now: time.Now, PageSize: 2},
 		courses: map[string]*course{}, registrations: map[string]bool{}, messages: map[string]message{},
 		grants: map[string]grant{}, used: map[string]bool{},

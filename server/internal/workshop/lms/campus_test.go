@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -25,7 +26,16 @@ import (
 
 func TestMain(m *testing.M) { RunTests(m) }
 
-const site = "https://lab.test"
+const (
+	site    = "https://lab.test"
+	runbook = "a-runbook"
+)
+
+func runbookEdition() (*workshop.Edition, error) {
+	e, err := EditionFunc(runbook, "Runbook")()
+	e.Script = true
+	return e, err
+}
 
 // campus is a server and a platform with one course, on a simulated clock. Nothing happens in the background.
 type campus struct {
@@ -49,6 +59,18 @@ func inBothModes(t *testing.T, test func(*testing.T, *campus)) {
 	}
 }
 
+// toolKeys are shared, because generating them takes longer than most tests.
+var toolKeys = sync.OnceValue(func() (keys lti.Keys) {
+	for range 2 {
+		key, err := lti.NewKey()
+		if err != nil {
+			panic(err)
+		}
+		keys = append(keys, key)
+	}
+	return keys
+})
+
 // newCampus registers the platform dynamically.
 func newCampus(t *testing.T, mode ltitest.Mode) *campus {
 	c := &campus{Platform: ltitest.New(mode), t: t, dir: t.TempDir()}
@@ -58,6 +80,9 @@ func newCampus(t *testing.T, mode ltitest.Mode) *campus {
 		o.URL, o.Client, o.Now = "https://lms.test", &http.Client{Transport: c.sites}, c.now
 	})
 	c.restart()
+	for number, key := range toolKeys() {
+		Execute(t, c.store, "INSERT INTO lti_keys (number, private) VALUES (?, ?)", number, key)
+	}
 	c.browser().Open(c.RegistrationURL(c.registrationLink())).Submit("").Expect(200, "is registered")
 	c.client, c.course, c.teacher = c.Tools()[0].ClientID, c.AddCourse("Course One"), c.browser()
 	c.enroll("teacher", ltitest.Instructor)
@@ -91,6 +116,7 @@ func (c *campus) restart() {
 	c.sites["lab.test"], c.judging = Application(c.t, c.store, PointPerCommand, log, func(config *web.Config) {
 		config.Tool, config.ExamMinutes = c.syncer.Tool, 30
 		config.URL, _ = url.Parse(site)
+		config.Tasks = append(config.Tasks, web.Task{ID: runbook, Title: "Runbook", Lesson: "elections", Edition: runbookEdition})
 	})
 }
 

@@ -48,6 +48,15 @@ func TestGradesFollowOverridesAndDeadlines(t *testing.T) {
 	})
 }
 
+func TestARunbookIsGradedInTheLMS(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(runbook)
+	b := c.launch(c.browser(), "one", runbook)
+	for _, step := range [][2]string{{"half", "2/6"}, {"good", "6/6"}} {
+		b.Navigate("POST", "/api/v1/class/scripts/"+runbook, "application/json", `{"script":"`+step[0]+`"}`).Expect(202)
+		c.expectGrades(0, "one Runbook "+step[1])
+	}
+}
+
 func TestWithheldResultsAreNotSent(t *testing.T) {
 	c := newCampus(t, ltitest.Canvas).connect(ExerciseA, workshop.ExamUnit, workshop.WholeWorkshop)
 	b := c.earn("one", ExerciseA, 6)
