@@ -155,6 +155,8 @@ func (st *Standing) Summary(most int, started bool) string {
 		return points + ", set by staff: " + st.Reason
 	case st.Read:
 		return "Read"
+	case st.Withheld && st.Tries == 0 && !started:
+		return "Results are not released yet"
 	case st.Withheld:
 		return "Submitted. Results are not released yet"
 	case st.Passed && st.Unfinished:

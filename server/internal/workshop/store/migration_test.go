@@ -1,6 +1,7 @@
 package store_test
 
 import (
+	"context"
 	"errors"
 	"path/filepath"
 	"strings"
@@ -77,4 +78,15 @@ func TestRestoreRefusesADirectory(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "expected a backup file") {
 		t.Errorf("got %v", err)
 	}
+}
+
+func TestAnInterruptedMigrationSaysWhatToDo(t *testing.T) {
+	dir := ReleasedData(t)
+	ctx, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	if _, err := store.Open(ctx, dir); !errors.Is(err, context.Canceled) || !strings.Contains(err.Error(), "start again") {
+		t.Errorf("got %v, want advice", err)
+	}
+	_, err := OpenStore(t, dir).WorkshopByID(t.Context(), ReleasedWorkshop)
+	NoError(t, err)
 }

@@ -66,6 +66,8 @@ func Open(ctx context.Context, folder string) (*Store, error) {
 	backup, err := migrate(ctx, write, path)
 	if isDamaged(err) {
 		err = fmt.Errorf("the database is damaged; replace it with `quorumlab class restore`: %w", err)
+	} else if err != nil && ctx.Err() != nil { // each migration is one transaction
+		err = fmt.Errorf("interrupted while opening or migrating; nothing is lost, so start again: %w", ctx.Err())
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), write.Close())

@@ -220,3 +220,12 @@ func TestAnnouncements(t *testing.T) {
 	ExpectNoText(t, latecomer.Do(200, "GET /my/help.json", "")+latecomer.Do(200, "GET /my/", ""), "typo")
 	refuse(c, "/announcements", "message= ", "must not be empty")
 }
+
+func TestAWithheldOverrideIsNotCalledASubmission(t *testing.T) {
+	c := NewCourse(t, "exam=1&withhold-exam=1")
+	ana := c.NewClient().Join("Ana")
+	c.Staff("/mark", "learner="+ana.Learner+"&exercise="+ExamTask+"&points=3&reason=oral exam")
+	page := ana.Do(200, "GET /my/", "")
+	ExpectText(t, page, "Results are not released yet")
+	ExpectNoText(t, page, "Submitted", "oral exam")
+}
