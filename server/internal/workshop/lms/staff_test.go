@@ -171,3 +171,36 @@ func TestADisconnectedCourseGrantsNothing(t *testing.T) {
 	c.settle(time.Hour)
 	c.expectPeople("User colleague", "User two")
 }
+
+func TestAReconnectedCourseGrantsNoEarlierRoles(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	browsers := map[string]*Browser{}
+	for _, user := range []string{"removed", "departed", "remaining"} {
+		c.enroll(user, ltitest.Instructor)
+		browsers[user] = c.launch(c.browser(), user, ExerciseA).Submit("/lti/account")
+	}
+	c.settle(0)
+	id, first := c.workshop().ID, c.course
+	expect := func(user string, status int) {
+		t.Helper()
+		if b := browsers[user].Open(site + "/class/w/" + id + "/grades"); b.Status != status {
+			t.Errorf("%s opens the gradebook with status %d, want %d", user, b.Status, status)
+		}
+	}
+	c.page("/lms").Submit("/disconnect").Submit("")
+	c.staff("/staff/remove", "member="+Column(t, c.store, "SELECT id FROM instructors WHERE name LIKE 'User removed%'")[0])
+	c.DropMember(first, "removed")
+	c.DropMember(first, "departed")
+
+	c.deepLink(c.teacher, "teacher").Submit("/lti/connect", "workshop="+id)
+	c.course = c.AddCourse("Course Two")
+	c.enroll("teacher", ltitest.Instructor)
+	c.enroll("removed", ltitest.Learner)
+	c.deepLink(c.teacher, "teacher").Submit("/lti/connect", "workshop="+id).Submit("/lti/pick", "item="+ExerciseA)
+	c.launch(c.browser(), "removed", ExerciseA) // before the first course's roster has been read
+	expect("removed", 404)
+	c.settle(0)
+	expect("removed", 404)
+	expect("departed", 404)
+	expect("remaining", 200)
+}

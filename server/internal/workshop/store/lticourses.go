@@ -111,6 +111,12 @@ func (s *Store) DisconnectCourse(ctx context.Context, w *workshop.Workshop, c *C
 		if _, err := tx.Exec("UPDATE lti_courses SET disconnected = 1 WHERE id = ?", c.ID); err != nil {
 			return err
 		}
+		// After a reconnection, a staff role counts only once the LMS has confirmed it. The rows stay, so that a sync
+		// notices who has left.
+		_, err := tx.Exec("UPDATE lti_members SET role = ? WHERE course = ? AND learner = ''", int(lti.NoRole), c.ID)
+		if err != nil {
+			return err
+		}
 		return s.recordChange(tx, w, "Disconnected the LMS course "+c.Title)
 	})
 }

@@ -51,7 +51,7 @@ func (s *Store) SyncRoster(ctx context.Context, c *Course, members []lti.Member,
 		for _, k := range before {
 			m, listed := changes[k.Subject]
 			described := m.Role != lti.Learner || cmp.Or(m.Name, k.Name) == k.Name && cmp.Or(m.Email, k.Email) == k.Email
-			if !k.launched.Before(requested) || m.Role == k.Role && described {
+			if !k.launched.Before(requested) || listed && m.Role == k.Role && described {
 				delete(changes, k.Subject)
 			} else if !listed {
 				changes[k.Subject] = lti.Member{Subject: k.Subject}
