@@ -46,16 +46,33 @@ func CompareRoster(people []*Learner, roster *sheet.Roster) (*sheet.Plan, []stri
 	return &plan, skipped
 }
 
-// MatchCourseMembers keeps an import from adding a second entry for someone from an LMS course, which would get the
-// row's group but never the person. A registrar's list can have another name and ID than the LMS, so the address
-// decides. It returns the deleted people whom it skips.
+// MatchCourseMembers treats a row with the address of someone from an LMS course as that person. A second entry would
+// get the row's group but never the person. A registrar's list can have another name and ID than the LMS: the row
+// supplies the ID, and the LMS the name and address. It returns the deleted people whom it skips.
 func MatchCourseMembers(plan *sheet.Plan, members []*Learner) (skipped []string) {
+	memberOf := func(entry sheet.Entry) *Learner {
+		same := func(l *Learner) bool { return l.Email != "" && strings.EqualFold(l.Email, entry.Email) }
+		if i := slices.IndexFunc(members, same); i >= 0 {
+			return members[i]
+		}
+		return nil
+	}
+	var found []sheet.Change
+	for _, changes := range []*[]sheet.Change{&plan.Renamed, &plan.Matched, &plan.Unchanged} {
+		*changes = slices.DeleteFunc(*changes, func(c sheet.Change) bool {
+			l := memberOf(c.Entry)
+			if l == nil || l.ID != c.Before.ID {
+				return false
+			}
+			found = append(found, c)
+			return true
+		})
+	}
 	plan.New = slices.DeleteFunc(plan.New, func(entry sheet.Entry) bool {
-		i := slices.IndexFunc(members, func(l *Learner) bool { return l.Email != "" && strings.EqualFold(l.Email, entry.Email) })
-		if i < 0 {
+		l := memberOf(entry)
+		if l == nil {
 			return false
 		}
-		l := members[i]
 		before := sheet.Person{ID: l.ID, Name: l.EntryByID(l.RosterEntry).Name, Key: l.Key, Email: l.Email}
 		switch absent := slices.IndexFunc(plan.Absent, func(p sheet.Person) bool { return p.ID == l.ID }); {
 		case !l.Deleted.IsZero():
@@ -63,13 +80,19 @@ func MatchCourseMembers(plan *sheet.Plan, members []*Learner) (skipped []string)
 		case absent < 0: // another row is this person already
 			plan.Questions = append(plan.Questions, sheet.Question{Entry: entry, People: []sheet.Person{before}})
 		default:
-			after := before
-			after.Key = entry.Key
-			plan.Matched = append(plan.Matched, sheet.Change{Entry: entry, Before: before, After: after})
+			found = append(found, sheet.Change{Entry: entry, Before: before})
 			plan.Absent = slices.Delete(plan.Absent, absent, absent+1)
 		}
 		return true
 	})
+	for _, c := range found {
+		if c.After = c.Before; c.Entry.Key == c.Before.Key || strings.EqualFold(c.Entry.Key, c.Entry.Email) {
+			plan.Unchanged = append(plan.Unchanged, c)
+		} else {
+			c.After.Key = c.Entry.Key
+			plan.Matched = append(plan.Matched, c)
+		}
+	}
 	return skipped
 }
 

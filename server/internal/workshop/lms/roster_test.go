@@ -185,3 +185,18 @@ func TestAnImportFindsCourseMembersByAddress(t *testing.T) {
 	}
 	c.page("/people/"+c.entry("one")).Expect(200, "Group A", "Roster ID s1")
 }
+
+func TestAnImportAddsIDsAndKeepsWhatTheLMSSays(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.settle(0)
+	for _, rows := range []string{
+		"Name,ID,Email\nUser one,s1,one@example.edu\nLegal Name,s2,TWO@example.edu",
+		"Name,ID,Email\nUser one,s1,one@example.edu\nLegal Name,s2,TWO@example.edu",
+		"Name,Email\nAnother Name,one@example.edu\nUser two,two@example.edu",
+	} {
+		c.staff("/people/roster", "sure=1&text="+rows)
+		c.expectPeople("User one", "User two")
+		c.page("/people/"+c.entry("one")).Expect(200, "Roster ID s1")
+		c.page("/people/"+c.entry("two")).Expect(200, "Roster ID s2", "two@example.edu")
+	}
+}

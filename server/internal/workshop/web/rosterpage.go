@@ -137,7 +137,7 @@ func previewRows(plan *sheet.Plan) (rows []previewRow) {
 		}
 	}
 	add(plan.Renamed, "Renamed from ")
-	add(plan.Matched, "Matched by name to ")
+	add(plan.Matched, "Matched to ")
 	add(plan.Unchanged, "")
 	slices.SortStableFunc(rows, func(a, b previewRow) int { return a.Line - b.Line })
 	return rows
