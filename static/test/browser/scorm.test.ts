@@ -126,6 +126,7 @@ test("without an LMS, or outside the launch page, the course says that nothing i
   const page = await visit.open({}, lms.url);
   await page.goto(`${lms.url}${CONTENT}/launch.html`);
   await page.getByRole("alert").getByText("not connected to a learning platform").waitFor();
+  await page.frameLocator("iframe").locator("#text:focus").waitFor();
   await page.frameLocator("iframe").locator("#lesson-end").scrollIntoViewIfNeeded();
   await page.getByText("1 of 3 steps complete").waitFor();
   await page.frame("course")?.evaluate(axe); // the main landmark and the heading are in the frame

@@ -50,9 +50,10 @@ function follow(page: Document): void {
   copyTheme();
 }
 
-/** After the learner has followed the link to the next step, the keyboard scrolls its text. */
+/** Lets the keyboard reach a step that has just opened, unless the learner is using the LMS's own page. */
 function focusText(): void {
-  if (document.activeElement === part("next")) {
+  const unclaimed = document.activeElement === document.body && document.hasFocus();
+  if (unclaimed || document.activeElement === part("next")) {
     frame.contentDocument?.getElementById("text")?.focus({ preventScroll: true });
   }
 }
