@@ -156,7 +156,7 @@ func checkExpiration(t *tool, _ []string) error {
 	if print != nil { // only what was asked for
 		quiet := *t.Process
 		quiet.Stdout = io.Discard
-		t = &tool{&quiet, t.Machine, t.set}
+		t = &tool{Process: &quiet, Machine: t.Machine, set: t.set}
 	}
 	s, err := t.byEither("check-expiration")
 	if err != nil {

@@ -1,6 +1,7 @@
 package kubeadm
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,11 +18,13 @@ import (
 
 // The kinds that kubeadm asks for.
 var (
-	secrets    = resource.Of("", "secrets")
-	configMaps = resource.Of("", "configmaps")
-	nodes      = resource.Of("", "nodes")
-	pods       = resource.Of("", "pods")
-	daemonSets = resource.Of("apps", "daemonsets")
+	secrets     = resource.Of("", "secrets")
+	configMaps  = resource.Of("", "configmaps")
+	nodes       = resource.Of("", "nodes")
+	pods        = resource.Of("", "pods")
+	daemonSets  = resource.Of("apps", "daemonsets")
+	deployments = resource.Of("apps", "deployments")
+	jobs        = resource.Of("batch", "jobs")
 )
 
 const (
@@ -62,6 +65,9 @@ func (t *tool) api(file string) (*server, error) {
 	}
 	return t.reach(at), nil
 }
+
+// admin is api for --kubeconfig, or for admin.conf if the command has no such flag.
+func (t *tool) admin() (*server, error) { return t.api(cmp.Or(t.text("kubeconfig"), adminConf)) }
 
 func (t *tool) reach(at *kubeconfig.Context) *server {
 	a := &server{context: at}

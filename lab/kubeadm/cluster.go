@@ -195,18 +195,16 @@ func (t *tool) complete(own string, all map[string]object.Object) (*setup, error
 	if names := t.list("apiserver-cert-extra-sans"); len(names) > 0 {
 		s.cluster.Set(texts(names), "apiServer", "certSANs")
 	}
-	if s.own["patches"] != nil {
-		t.warn("the lab does not simulate patches")
-	}
 	return s, s.check()
 }
 
 // unmixed wants settings either in a file or on the command line.
 func (t *tool) unmixed() error {
-	const beside = " config dry-run ignore-preflight-errors kubeconfig kubeconfig-dir node-name rootfs skip-certificate-key-print skip-phases skip-token-print upload-certs v vmodule "
+	const beside = " allow-missing-template-keys config dry-run ignore-preflight-errors kubeconfig kubeconfig-dir " +
+		"node-name output print-join-command print-manifest rootfs show-managed-fields upload-certs v yes "
 	var all []string
 	t.set.Visit(func(f *pflag.Flag) {
-		if !strings.Contains(beside, " "+f.Name+" ") {
+		if !strings.Contains(beside, " "+f.Name+" ") && !strings.HasPrefix(f.Name, "skip-") {
 			all = append(all, f.Name)
 		}
 	})

@@ -30,23 +30,14 @@ type Machine struct {
 	PinnedSigner func(pins []string) (cert, key []byte)
 }
 
-// command is a word of kubeadm, with the words that may follow it.
-type command struct {
-	use, short, long string
-	alias            string
-	topic            bool                        // it does nothing but show its help
-	flags            string                      // names of flags.go; those before a bar count for what is below, too
-	args             int                         // the most it takes
-	run              func(*tool, []string) error // nil: another word has to follow
-	phase            func(*setup) error          // instead: a part of init
-	below            []command
-}
-
 // tool is one call of kubeadm.
 type tool struct {
 	*shell.Process
 	*Machine
-	set *pflag.FlagSet // the flags of the command that runs
+	path       string            // of the command that runs, as in help.txt
+	set        *pflag.FlagSet    // its flags
+	configured map[string]string // the values that --config has for flags
+	patches    *patchSet         // nil until they are needed
 }
 
 // Command runs kubeadm.
@@ -54,7 +45,7 @@ func (m *Machine) Command(p *shell.Process) int {
 	t := &tool{Process: p, Machine: m}
 	cobra.EnablePrefixMatching = false // etcd's tools have it on
 	root := t.root()
-	root.RunE, root.SilenceErrors, root.SilenceUsage = nil, true, true
+	root.SilenceErrors, root.SilenceUsage = true, true
 	root.SetArgs(append([]string{}, p.Args[1:]...))
 	root.SetIn(p.Stdin)
 	root.SetOut(p.Stdout)
@@ -72,8 +63,25 @@ func (m *Machine) Command(p *shell.Process) int {
 	return 1
 }
 
+// root builds the tree of commands from the real kubeadm's help.
 func (t *tool) root() *cobra.Command {
-	return t.cobra(&command{use: "kubeadm", short: "kubeadm: easily bootstrap a secure Kubernetes cluster", long: about, flags: "rootfs,v,vmodule|", below: commands})
+	byPath := map[string]*cobra.Command{}
+	for _, page := range helpPages() {
+		words := strings.Fields("kubeadm " + page.path)
+		c := &cobra.Command{Use: words[len(words)-1], Aliases: page.aliases}
+		c.SetHelpFunc(func(c *cobra.Command, _ []string) { fmt.Fprint(c.OutOrStdout(), page.text) })
+		for _, f := range page.flags {
+			f.addTo(c.Flags())
+		}
+		if byPath[page.path] = c; page.path != "" {
+			byPath[strings.Join(words[1:len(words)-1], " ")].AddCommand(c)
+		}
+		// The root and the help topics only print their help.
+		if strings.Contains(page.text, "\n  kubeadm "+page.path+" [flags]") || actionOf(page.path).run != nil {
+			c.RunE = func(c *cobra.Command, args []string) error { return t.execute(c, page.path, args) }
+		}
+	}
+	return byPath[""]
 }
 
 // Completer completes kubeadm's commands and flags.
@@ -85,74 +93,37 @@ func (Completer) Complete(words []string, word string) []string {
 	return tools.Complete(new(tool).root(), words, word, tools.Offers{Values: files})
 }
 
-// cobra makes a command with all that is below it.
-func (t *tool) cobra(one *command) *cobra.Command {
-	c := &cobra.Command{Use: one.use, Short: one.short, Long: one.long}
-	if one.phase != nil {
-		one.flags, one.run = phaseFlags, one.alone
+func (t *tool) execute(c *cobra.Command, path string, args []string) error {
+	t.path, t.set = path, c.Flags()
+	do := actionOf(path)
+	if c.HasSubCommands() && !t.isWholeWorkflow() {
+		do = action{}
 	}
-	for i := range one.below {
-		c.AddCommand(t.cobra(&one.below[i]))
+	switch {
+	case len(args) > 0 && do.args == 0:
+		return fmt.Errorf("unknown command %q for %q", args[0], c.CommandPath())
+	case len(args) > do.args:
+		return fmt.Errorf("accepts at most %d arg(s), received %d", do.args, len(args))
+	case do.run == nil:
+		_ = c.Help() // it writes to the terminal
+		return errors.New("\nerror: subcommand is required")
 	}
-	all, own, split := strings.Cut(one.flags, "|")
-	if !split {
-		all, own = "", one.flags
-	}
-	addFlags(c.PersistentFlags(), all)
-	addFlags(c.Flags(), own)
-	if one.alias != "" {
-		c.Aliases = []string{one.alias}
-	}
-	if one.topic {
-		return c
-	}
-	c.RunE = func(c *cobra.Command, args []string) error {
-		switch {
-		case one.below != nil && len(args) > 0 && one.args == 0:
-			return fmt.Errorf("unknown command %q for %q", args[0], c.CommandPath())
-		case one.run == nil:
-			_ = c.Help() // it writes to the terminal
-			return errors.New("\nerror: subcommand is required")
-		case len(args) > one.args && one.args == 0:
-			return fmt.Errorf("unknown command %q for %q", args[0], c.CommandPath())
-		case len(args) > one.args:
-			return fmt.Errorf("accepts at most %d arg(s), received %d", one.args, len(args))
-		}
-		t.set = c.Flags()
-		if err := t.checkGates(); err != nil {
-			return err
-		}
-		for _, name := range []string{"rootfs", "feature-gates"} {
-			if t.given(name) {
-				t.warn("the lab does not simulate --%s", name)
-			}
-		}
-		return one.run(t, args)
-	}
-	return c
-}
-
-// alone runs a part of init.
-func (one *command) alone(t *tool, _ []string) error {
-	if err := t.unmixed(); err != nil {
+	if err := t.checkGates(); err != nil {
 		return err
 	}
-	s, err := t.byFile(initConfiguration)
-	if err != nil {
-		return err
-	}
-	if t.yes("dry-run") {
-		t.say("[dryrun] Would run the phase %s", one.use)
-		return nil
-	}
-	if err := one.phase(s); err != nil {
-		return fmt.Errorf("error execution phase %s: %w", one.use, err)
-	}
-	return nil
+	t.set.Visit(func(f *pflag.Flag) {
+		if !isSimulated(path, f.Name) {
+			t.warn("the lab does not simulate --%s", f.Name)
+		}
+	})
+	return do.run(t, args)
 }
 
 // text gives a flag; "" also where the command has no such flag.
 func (t *tool) text(name string) string {
+	if value, found := t.configured[name]; found && !t.given(name) {
+		return value
+	}
 	if f := t.set.Lookup(name); f != nil {
 		return f.Value.String()
 	}
@@ -162,7 +133,7 @@ func (t *tool) text(name string) string {
 func (t *tool) yes(name string) bool { return t.text(name) == "true" }
 
 func (t *tool) list(name string) []string {
-	return strings.FieldsFunc(strings.Trim(t.text(name), "[]"), func(r rune) bool { return r == ',' })
+	return splitList(strings.Trim(t.text(name), "[]"))
 }
 
 func (t *tool) duration(name string) time.Duration {
@@ -180,33 +151,5 @@ func (t *tool) warn(format string, args ...any) {
 	fmt.Fprintf(t.Stderr, "W%s %7d kubeadm.go:1] %s\n", t.Now().UTC().Format("0102 15:04:05.000000"), 1000, fmt.Sprintf(format, args...))
 }
 
-const about = `
-
-    ┌──────────────────────────────────────────────────────────┐
-    │ KUBEADM                                                  │
-    │ Easily bootstrap a secure Kubernetes cluster             │
-    │                                                          │
-    │ Please give us feedback at:                              │
-    │ https://github.com/kubernetes/kubeadm/issues             │
-    └──────────────────────────────────────────────────────────┘
-
-Example usage:
-
-    Create a two-machine cluster with one control-plane node
-    (which controls the cluster), and one worker node
-    (where your workloads, like Pods and Deployments run).
-
-    ┌──────────────────────────────────────────────────────────┐
-    │ On the first machine:                                    │
-    ├──────────────────────────────────────────────────────────┤
-    │ control-plane# kubeadm init                              │
-    └──────────────────────────────────────────────────────────┘
-
-    ┌──────────────────────────────────────────────────────────┐
-    │ On the second machine:                                   │
-    ├──────────────────────────────────────────────────────────┤
-    │ worker# kubeadm join <arguments-returned-from-init>      │
-    └──────────────────────────────────────────────────────────┘
-
-    You can then repeat the second step on as many other machines as you like.
-`
+// note prints a line that the real kubeadm does not.
+func (t *tool) note(format string, args ...any) { fmt.Fprintf(t.Stderr, "lab: "+format+"\n", args...) }

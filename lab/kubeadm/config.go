@@ -153,12 +153,16 @@ func (s *setup) images() (all []string) {
 	if dns == "registry.k8s.io" {
 		dns += "/coredns" // only there
 	}
-	all = append(all, dns+"/coredns:"+cmp.Or(s.setting("dns", "imageTag"), "v1.13.1"), from+"/pause:3.10.1")
+	all = append(all, dns+"/coredns:"+s.dnsTag(), s.pauseImage())
 	if !s.outside() {
 		all = append(all, cmp.Or(s.setting("etcd", "local", "imageRepository"), from)+"/etcd:"+s.etcdTag())
 	}
 	return all
 }
+
+func (s *setup) dnsTag() string { return cmp.Or(s.setting("dns", "imageTag"), "v1.13.1") }
+
+func (s *setup) pauseImage() string { return s.setting("imageRepository") + "/pause:3.10.1" }
 
 func (s *setup) etcdTag() string {
 	return cmp.Or(s.setting("etcd", "local", "imageTag"), etcdOf(s.version(), s.release()))

@@ -1,6 +1,7 @@
 package kubeadm
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -74,39 +75,63 @@ func (s *setup) listMembers(c client.Client) (all []*api.Member, err error) {
 	return all, err
 }
 
-// checkEtcd wants every member to answer: one that is lost for good has to be removed before
-// another can take its place.
-func (s *setup) checkEtcd(a *server) error {
-	s.say("[check-etcd] Checking that the etcd cluster is healthy")
-	c, err := s.members(a)
+func (j *joining) checkEtcd() error {
+	if j.outside() {
+		return j.saying("[check-etcd] Skipping etcd check in external mode")()
+	}
+	j.say("[check-etcd] Checking that the etcd cluster is healthy")
+	c, err := j.members(j.api)
 	if err != nil {
 		return err
 	}
 	defer c.Close()
-	all, err := s.listMembers(c)
+	all, err := j.listMembers(c)
 	if err != nil {
+		return fmt.Errorf("error syncing endpoints with etcd: %w", err)
+	} else if err := j.checkQuorum(all); err != nil {
 		return fmt.Errorf("etcd cluster is not healthy: %w", err)
 	}
-	for _, m := range all {
+	return nil
+}
+
+// checkQuorum requires a majority of the started, voting members to report no errors. It waits for each in turn.
+func (s *setup) checkQuorum(members []*api.Member) error {
+	var problems wrong
+	asked := 0
+	for _, m := range members {
 		if len(m.ClientURLs) == 0 {
-			s.warn("[check-etcd] The member %x was added and never started. If you do not plan to start it, run: etcdctl member remove %[1]x", m.ID)
+			s.note("the member %x was added and never started. If you do not plan to start it, run: etcdctl member remove %[1]x", m.ID)
+		}
+		if len(m.ClientURLs) == 0 || m.IsLearner {
 			continue
 		}
-		one, err := s.dialEtcd(m.ClientURLs)
-		if err != nil {
-			return err
-		}
-		err = s.again(s.etcdLimit(), time.Second/2, func() error {
-			_, err := briefly(s, func(ctx context.Context) (*api.StatusResponse, error) { return one.Status(ctx, &api.StatusRequest{}) })
-			return err
-		})
-		one.Close()
-		if err != nil {
-			s.warn("[check-etcd] %s does not answer. If it is gone for good, remove its member on another control plane: etcdctl member remove %x", m.Name, m.ID)
-			return fmt.Errorf("etcd cluster is not healthy: failed to dial endpoint %s with maintenance client: context deadline exceeded", m.ClientURLs[0])
+		asked++
+		if status, err := s.statusOf(m); s.Ctx.Err() != nil {
+			return s.Ctx.Err()
+		} else if err != nil {
+			s.note("%s does not respond. If it is lost, remove it first: etcdctl member remove %x", m.Name, m.ID)
+			problems = append(problems, fmt.Sprintf("the status of member %s is not available: %v", m.ClientURLs[0], err))
+		} else if len(status.Errors) > 0 {
+			problems = append(problems, fmt.Sprintf("member %s is not healthy: %s", m.ClientURLs[0], strings.Join(status.Errors, ",")))
 		}
 	}
-	return nil
+	if asked-len(problems) > asked/2 {
+		return nil
+	}
+	return problems.err()
+}
+
+func (s *setup) statusOf(m *api.Member) (status *api.StatusResponse, err error) {
+	c, err := s.dialEtcd(m.ClientURLs)
+	if err != nil {
+		return nil, err
+	}
+	defer c.Close()
+	err = s.again(s.etcdLimit(), time.Second/2, func() (err error) {
+		status, err = briefly(s, func(ctx context.Context) (*api.StatusResponse, error) { return c.Status(ctx, &api.StatusRequest{}) })
+		return err
+	})
+	return status, err
 }
 
 func (s *setup) peerURL() string { return "https://" + s.ip() + ":2380" }
@@ -144,8 +169,12 @@ func (s *setup) addLearner(c client.Client) (all []*api.Member, err error) {
 
 // joinEtcd adds this node's member as a learner, starts it, and promotes it as soon as it has
 // what the others have.
-func (s *setup) joinEtcd(a *server) error {
-	c, err := s.members(a)
+func (j *joining) joinEtcd() error {
+	s := j.setup
+	if s.outside() {
+		return s.saying("[control-plane-join] Using external etcd - no local stacked instance added")()
+	}
+	c, err := s.members(j.api)
 	if err != nil {
 		return err
 	}
@@ -162,9 +191,7 @@ func (s *setup) joinEtcd(a *server) error {
 		if s.isLocal(m) {
 			m.Name, id = s.name(), m.ID
 		}
-		if m.Name != "" {
-			cluster = append(cluster, m.Name+"="+m.PeerURLs[0])
-		}
+		cluster = append(cluster, cmp.Or(m.Name, fmt.Sprintf("%x", m.ID))+"="+m.PeerURLs[0])
 	}
 	slices.Sort(cluster)
 	if err := s.putPod("etcd", strings.Join(cluster, ",")); err != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/netip"
 	"path"
 	"strings"
 
@@ -55,7 +56,14 @@ func (s *setup) sans(c *pki.Certificate) (all []string) {
 }
 
 // self is this node as certificates name it.
-func (s *setup) self() pki.Node { return pki.Node{Name: s.name(), IP: s.ip()} }
+func (s *setup) self() pki.Node {
+	n := pki.Node{Name: s.name(), IP: s.ip(), DNSDomain: s.setting("networking", "dnsDomain")}
+	first, _, _ := strings.Cut(s.setting("networking", "serviceSubnet"), ",")
+	if subnet, err := netip.ParsePrefix(first); err == nil {
+		n.ServiceIP = subnet.Masked().Addr().Next().String()
+	}
+	return n
+}
 
 // makeCert makes a certificate unless it is there.
 func (s *setup) makeCert(c *pki.Certificate) error {

@@ -16,13 +16,6 @@ import (
 // backdate makes a certificate valid on machines whose clocks are slightly behind.
 const backdate = 5 * time.Minute
 
-// joinPhase is a step of `kubeadm join`; some are for control planes only.
-type joinPhase struct {
-	name  string
-	plane bool
-	run   func() error
-}
-
 // joining is one call of `kubeadm join`.
 type joining struct {
 	*setup
@@ -40,8 +33,8 @@ type joining struct {
 // unless a file does, and what follows from that.
 func (t *tool) toJoin(o object.Object, byFile bool) {
 	token, file := t.text("token"), t.text("discovery-file")
-	if t.yes("control-plane") && file == "" && t.set.NArg() == 0 && t.exists(adminConf) {
-		file = adminConf // a single phase on a node that has joined so far
+	if t.set.Lookup("discovery-file") == nil {
+		file = adminConf // a phase without discovery flags continues on a node that has joined so far
 	}
 	switch {
 	case byFile:
@@ -83,50 +76,34 @@ func (t *tool) joins() (*joining, error) {
 	}, nil
 }
 
-// joinPhases are the parts of `kubeadm join` that can be done alone.
-func joinPhases() []command {
-	part := func(use, short string, do func(*joining) error) command {
-		name, _, _ := strings.Cut(use, " ")
-		return command{use: use, short: short, args: len(strings.Fields(use)) - 1, flags: joinFlags, run: func(t *tool, _ []string) error {
-			j, err := t.joins()
-			if err != nil {
+func (j *joining) phases() []phase {
+	// Each phase can run alone, so each finds the cluster first. That replaces j.setup, so j.METHOD must not be bound earlier.
+	onAnyNode := func(run func(*joining) error) func() error {
+		return func() error {
+			if err := j.meet(); err != nil {
 				return err
 			}
-			if t.yes("dry-run") {
-				t.say("[dryrun] Would run the phase %s", name)
-				return nil
-			}
-			if name != "preflight" { // which begins with what is here
-				err = j.meet()
-			}
-			if err == nil {
-				err = do(j)
-			}
-			if err != nil {
-				return fmt.Errorf("error execution phase %s: %w", name, err)
-			}
-			return nil
-		}}
+			return run(j)
+		}
 	}
-	const to = " [api-server-endpoint]"
-	prepare, member := "Prepare the machine for serving a control plane", "Join a machine as a control plane instance"
-	return []command{
-		part("preflight"+to, "Run join pre-flight checks", (*joining).preflight),
-		{use: "control-plane-prepare", short: prepare, below: []command{
-			part("all"+to, prepare, (*joining).prepare),
-			part("download-certs"+to, "Download certificates shared among control-plane nodes from the kubeadm-certs Secret", (*joining).download),
-			part("certs"+to, "Generate the certificates for the new control plane components", (*joining).ownCerts),
-			part("kubeconfig"+to, "Generate the kubeconfig for the new control plane components", (*joining).ownConfigs),
-			part("control-plane", "Generate the manifests for the new control plane components", func(j *joining) error { return j.makeComponents() }),
-		}},
-		part("kubelet-start"+to, "Write kubelet settings, certificates and (re)start the kubelet", (*joining).bootstrap),
-		part("etcd-join", "Join etcd for control plane nodes", func(j *joining) error { return j.stacked((*setup).joinEtcd) }),
-		{use: "control-plane-join", short: member, below: []command{
-			part("all", member, func(j *joining) error { return j.mark() }),
-			part("etcd", "Add a new local etcd member", func(*joining) error { return nil }), // etcd-join has
-			part("mark-control-plane", "Mark a node as a control-plane", func(j *joining) error { return j.mark() }),
-		}},
-		part("wait-control-plane", "Wait for the control plane to start", func(j *joining) error { return j.checkPlane() }),
+	onControlPlane := func(run func(*joining) error) func() error {
+		if !j.plane {
+			return func() error { return nil }
+		}
+		return onAnyNode(run)
+	}
+	return []phase{
+		{"preflight", j.preflight},
+		{"control-plane-prepare/download-certs", onControlPlane((*joining).download)},
+		{"control-plane-prepare/certs", onControlPlane((*joining).ownCerts)},
+		{"control-plane-prepare/kubeconfig", onControlPlane((*joining).ownConfigs)},
+		{"control-plane-prepare/control-plane", onControlPlane((*joining).makeComponents)},
+		{"check-etcd", onControlPlane((*joining).checkEtcd)},
+		{"kubelet-start", onAnyNode((*joining).bootstrap)},
+		{"etcd-join", onControlPlane((*joining).joinEtcd)},
+		{"kubelet-wait-bootstrap", onAnyNode((*joining).register)},
+		{"control-plane-join/mark-control-plane", onControlPlane((*joining).mark)},
+		{"wait-control-plane", onControlPlane((*joining).checkPlane)},
 	}
 }
 
@@ -136,35 +113,9 @@ func join(t *tool, _ []string) error {
 	if err != nil {
 		return err
 	}
-	if t.yes("dry-run") {
-		t.say("[dryrun] Would join the cluster at %s", j.at)
-		return nil
-	}
-	phases := []joinPhase{
-		{"preflight", false, j.preflight},
-		{"control-plane-prepare", true, j.prepare},
-		{"check-etcd", true, func() error { return j.stacked((*setup).checkEtcd) }},
-		{"kubelet-start", false, j.bootstrap},
-		{"etcd-join", true, func() error { return j.stacked((*setup).joinEtcd) }},
-		{"kubelet-wait-bootstrap", false, j.register},
-		{"control-plane-join/mark-control-plane", true, j.mark},
-		{"wait-control-plane", true, j.checkPlane},
-	}
-	var names []string
-	for _, phase := range phases {
-		names = append(names, phase.name)
-	}
-	skipped, err := t.skipped(names, listed(j.own, "skipPhases")...)
-	if err != nil {
+	t.configure(j.own)
+	if err := t.runPhases(t.unlessDryRun(j.phases()...)); err != nil || !t.isWholeWorkflow() || t.yes("dry-run") {
 		return err
-	}
-	for _, phase := range phases {
-		if phase.plane && !j.plane || slices.Contains(skipped, phase.name) {
-			continue
-		}
-		if err := phase.run(); err != nil {
-			return fmt.Errorf("error execution phase %s: %w", phase.name, err)
-		}
 	}
 	if !j.plane {
 		t.say("\n%s", joinedWorker)
@@ -315,23 +266,11 @@ func (j *joining) discover() error {
 	return nil
 }
 
-func (j *joining) prepare() error {
-	for _, do := range []func() error{j.download, j.ownCerts, j.ownConfigs, j.makeComponents} {
-		if err := do(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 func (j *joining) download() error {
 	if j.key == "" {
 		return nil
 	}
-	if err := j.downloadCerts(j.api, j.key); err != nil {
-		return fmt.Errorf("download-certs: %w", err)
-	}
-	return nil
+	return j.downloadCerts(j.api, j.key)
 }
 
 func (j *joining) ownCerts() error {
@@ -345,13 +284,6 @@ func (j *joining) ownCerts() error {
 func (j *joining) ownConfigs() error {
 	j.say("[kubeconfig] Generating kubeconfig files")
 	return j.makeConfigs("admin controller-manager scheduler")
-}
-
-func (j *joining) stacked(do func(*setup, *server) error) error {
-	if j.outside() {
-		return nil
-	}
-	return do(j.setup, j.api)
 }
 
 // bootstrap gives the kubelet its certificate and starts it.

@@ -33,9 +33,8 @@ func (t *tool) systemctl(args ...string) error {
 // startKubelet writes its settings and starts it with what is in kubelet.conf.
 func (s *setup) startKubelet() error {
 	_ = s.kubelet("stop") // it may not run
-	s.say("[kubelet-start] Writing kubelet configuration to file %q", kubeletFolder+"/config.yaml")
 	s.say("[kubelet-start] Writing kubelet environment file with flags to file %q", kubeletFolder+"/kubeadm-flags.env")
-	if err := errors.Join(s.write(kubeletFolder+"/config.yaml", []byte(kubeletConfig)), s.write(kubeletFolder+"/kubeadm-flags.env", []byte(s.kubeletFlags()))); err != nil {
+	if err := errors.Join(s.write(kubeletFolder+"/kubeadm-flags.env", []byte(s.kubeletFlags())), s.writeKubeletConfig(kubeletConfig)); err != nil {
 		return err
 	}
 	s.say("[kubelet-start] Starting the kubelet")
@@ -44,6 +43,15 @@ func (s *setup) startKubelet() error {
 		s.warn("[kubelet-start] WARNING: unable to start the kubelet service: [%v]", err)
 	}
 	return nil
+}
+
+func (s *setup) writeKubeletConfig(text string) error {
+	text, err := s.patched("kubeletconfiguration", text)
+	if err != nil {
+		return err
+	}
+	s.say("[kubelet-start] Writing kubelet configuration to file %q", kubeletFolder+"/config.yaml")
+	return s.write(kubeletFolder+"/config.yaml", []byte(text))
 }
 
 // kubeletFlags returns the content of kubeadm-flags.env.
@@ -70,7 +78,7 @@ func (s *setup) checkKubelet() error {
 
 // mark makes the node one of the control plane's, as soon as its kubelet has written it down.
 func (s *setup) mark() error {
-	a, err := s.api(adminConf)
+	a, err := s.admin()
 	if err != nil {
 		return err
 	}
@@ -105,7 +113,7 @@ func (s *setup) mark() error {
 
 // checkPlane waits for the components that were started on this node.
 func (s *setup) checkPlane() error {
-	a, err := s.api(adminConf)
+	a, err := s.admin()
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,8 @@ import (
 
 const podsFolder = folder + "/manifests"
 
+func manifestOf(component string) string { return path.Join(podsFolder, component+".yaml") }
+
 // components are the static pods of a control plane but for etcd, with what a configuration
 // calls them.
 var components = [][2]string{{"kube-apiserver", "apiServer"}, {"kube-controller-manager", "controllerManager"}, {"kube-scheduler", "scheduler"}}
@@ -37,7 +39,7 @@ func (s *setup) pod(name, cluster string) (string, error) {
 	}
 	from := s.setting("imageRepository")
 	filled := strings.NewReplacer("@IP@", s.ip(), "@NAME@", s.name(), "@CLUSTER@", cluster, "@SERVERS@", servers, "@VERSION@", s.version(), "@ETCD@", s.etcdTag(),
-		"6443", s.port(), "registry.k8s.io", from, "10.96.0.0/12", s.setting("networking", "serviceSubnet"), "10.244.0.0/16", podSubnet(s.cluster)).Replace(string(text))
+		PKI, s.pki(), "6443", s.port(), "registry.k8s.io", from, "10.96.0.0/12", s.setting("networking", "serviceSubnet"), "10.244.0.0/16", podSubnet(s.cluster)).Replace(string(text))
 	section := []string{"etcd", "local"}
 	for _, c := range components {
 		if c[0] == name {
@@ -58,12 +60,12 @@ func (s *setup) pod(name, cluster string) (string, error) {
 	for _, v := range settings.Items("extraVolumes") {
 		filled = withVolume(filled, v)
 	}
-	return withEnv(withArgs(filled, settings["extraArgs"]), settings.List("extraEnvs")), nil
+	return s.patched(name, withEnv(withArgs(filled, settings["extraArgs"]), settings.List("extraEnvs")))
 }
 
 // withExternalEtcd points an API server's manifest at the configured etcd certificates, and mounts their directories.
 func (s *setup) withExternalEtcd(text string) string {
-	files, mounted := s.externalEtcdFiles(), []string{PKI, "/etc/ssl/certs"}
+	files, mounted := s.externalEtcdFiles(), []string{s.pki(), "/etc/ssl/certs"}
 	for i, file := range []string{files.TrustedCA, files.Cert, files.Key} {
 		flag := "    - --etcd-" + []string{"cafile", "certfile", "keyfile"}[i] + "="
 		before, rest, _ := strings.Cut(text, flag)
@@ -157,5 +159,5 @@ func (s *setup) putPod(name, cluster string) error {
 	if err := s.FS.MkdirAll(podsFolder, 0o700); err != nil {
 		return err
 	}
-	return s.write(path.Join(podsFolder, name+".yaml"), []byte(text))
+	return s.write(manifestOf(name), []byte(text))
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"slices"
 	"strings"
 
 	"quorumlab/lab/manifest"
@@ -38,39 +37,36 @@ func (t *tool) dataDir() string {
 	return ""
 }
 
-// resetPhases are the parts of `kubeadm reset`, which can be done alone.
-func resetPhases() []command {
-	names := []string{"preflight", "remove-etcd-member", "cleanup-node"}
-	alone := func(name string) func(*tool, []string) error {
-		return func(t *tool, _ []string) error {
-			return t.revert(slices.DeleteFunc(slices.Clone(names), func(one string) bool { return one == name }))
-		}
-	}
-	return []command{
-		{use: names[0], short: "Run reset pre-flight checks", flags: "dry-run,force-f,ignore-preflight-errors", run: alone(names[0])},
-		{use: names[1], short: "Remove a local etcd member.", flags: "dry-run,kubeconfig", run: alone(names[1])},
-		{use: names[2], short: "Run cleanup node.", flags: "cert-dir@reset,cleanup-tmp-dir,cri-socket,dry-run", run: alone(names[2])},
-	}
+// resetting is one call of `kubeadm reset`.
+type resetting struct {
+	*setup
+	api  *server // nil if the cluster's configuration could not be read
+	data string  // the directory of this node's etcd member, or ""
 }
 
 func reset(t *tool, _ []string) error {
-	if err := t.unmixed(); err != nil {
-		return err
-	}
-	if file := t.text("config"); file != "" {
-		text, err := t.read(file)
-		if err != nil {
-			return fmt.Errorf("unable to read config from %q : %w", file, err)
-		}
-		if _, err := t.configuration(text, false); err != nil {
-			return err
-		}
-	}
-	skipped, err := t.skipped(namesOf(resetPhases()))
+	config, err := t.configOfKind("ResetConfiguration")
 	if err != nil {
 		return err
 	}
-	if err := t.revert(skipped); err != nil || t.yes("dry-run") {
+	t.configure(config)
+	r := &resetting{setup: &setup{t, defaults(clusterConfiguration), defaults(initConfiguration)}, data: t.dataDir()}
+	a, err := t.admin()
+	if err == nil {
+		defer a.close()
+		var found *setup
+		if found, err = t.byCluster(a, "reset"); err == nil {
+			r.setup, r.api = found, a
+		}
+	}
+	if err != nil {
+		t.warn("[reset] Unable to fetch the kubeadm-config ConfigMap from cluster: %v", err)
+	}
+	if t.given("cert-dir") || t.configured["cert-dir"] != "" {
+		r.cluster["certificatesDir"] = t.text("cert-dir")
+	}
+	err = t.runPhases([]phase{{"preflight", r.preflight}, {"remove-etcd-member", r.removeMember}, {"cleanup-node", r.cleanUp}})
+	if err != nil || t.yes("dry-run") || !t.isWholeWorkflow() {
 		return err
 	}
 	t.say(`
@@ -83,54 +79,41 @@ For information on how to perform this cleanup manually, please see:
 	return nil
 }
 
-// revert does what is not skipped.
-func (t *tool) revert(skipped []string) error {
-	s := &setup{t, defaults(clusterConfiguration), defaults(initConfiguration)}
-	a, err := t.api(cmp.Or(t.text("kubeconfig"), adminConf))
-	if err == nil {
-		defer a.close()
-		found, bad := t.byCluster(a, "reset")
-		if err = bad; err == nil {
-			s = found
+func (r *resetting) preflight() error {
+	if !r.yes("force") && !r.yes("dry-run") {
+		r.warn("[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.")
+		if err := r.confirm("reset"); err != nil {
+			return err
 		}
 	}
-	if err != nil {
-		t.warn("[reset] Unable to fetch the kubeadm-config ConfigMap from cluster: %v", err)
-	}
-	if t.given("cert-dir") {
-		s.cluster["certificatesDir"] = t.text("cert-dir")
-	}
-	asks := !slices.Contains(skipped, "preflight")
-	if asks && !t.yes("force") && !t.yes("dry-run") {
-		t.warn("[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.")
-		if err := t.confirm("reset"); err != nil {
-			return fmt.Errorf("error execution phase preflight: %w", err)
+	return r.saying("[preflight] Running pre-flight checks")()
+}
+
+func (r *resetting) removeMember() error {
+	switch {
+	case r.yes("dry-run"):
+	case r.data == "":
+		r.say("[reset] No etcd config found. Assuming external etcd\n[reset] Please, manually reset etcd to prevent further issues")
+	case r.api != nil:
+		r.data = cmp.Or(r.setting("etcd", "local", "dataDir"), r.data) // even if the manifest names another one
+		if err := r.leaveEtcd(r.api); err != nil {
+			r.warn("[reset] Failed to remove etcd member: %v, please manually remove this etcd member using etcdctl", err)
 		}
 	}
-	if asks {
-		t.say("[preflight] Running pre-flight checks")
-	}
-	folders, data := []string{podsFolder, kubeletFolder, s.pki()}, t.dataDir()
+	return r.Ctx.Err()
+}
+
+func (r *resetting) cleanUp() error {
+	folders := []string{podsFolder, kubeletFolder, r.pki()}
 	var files []string
 	for _, name := range []string{"admin", "super-admin", "kubelet", "bootstrap-kubelet", "controller-manager", "scheduler"} {
 		files = append(files, path.Join(folder, name+".conf"))
 	}
-	if t.yes("dry-run") {
-		t.say("[dryrun] Would stop the kubelet service\n[dryrun] Would delete contents of directories: %v\n[dryrun] Would delete files: %v", append(folders, data), files)
-		return nil
-	}
-	switch {
-	case slices.Contains(skipped, "remove-etcd-member"):
-	case data == "":
-		t.say("[reset] No etcd config found. Assuming external etcd\n[reset] Please, manually reset etcd to prevent further issues")
-	case err == nil:
-		data = cmp.Or(s.setting("etcd", "local", "dataDir"), data) // even if the manifest names another one
-		if err := s.leaveEtcd(a); err != nil {
-			t.warn("[reset] Failed to remove etcd member: %v, please manually remove this etcd member using etcdctl", err)
-		}
-	}
-	if !slices.Contains(skipped, "cleanup-node") {
-		t.cleanNode(data, folders, files)
+	if r.yes("dry-run") {
+		r.say("[dryrun] Would stop the kubelet service\n[dryrun] Would delete contents of directories: %v\n"+
+			"[dryrun] Would delete files: %v", append(folders, r.data), files)
+	} else {
+		r.cleanNode(r.data, folders, files)
 	}
 	return nil
 }

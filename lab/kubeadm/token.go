@@ -119,7 +119,7 @@ func (t *tool) addToken(a *server, token, ttl string) error {
 		until = t.Now().Add(life)
 	}
 	usages, groups := t.list("usages"), t.list("groups")
-	if usages == nil {
+	if len(usages) == 0 {
 		usages, groups = []string{"signing", "authentication"}, []string{defaultGroup}
 	}
 	o := secretOf(token, t.text("description"), usages, groups, until)

@@ -1,286 +1,286 @@
 package kubeadm
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/packages"
-	"quorumlab/lab/pki"
 )
 
-const (
-	second       = time.Second
-	limitOfPlane = 4 * time.Minute
-	// upgradeLimit is timeouts.upgradeManifests.
-	upgradeLimit = 5 * time.Minute
-)
-
-var isVersion = regexp.MustCompile(`^v?1\.(\d+)\.(\d+)$`)
-
-// newer holds a version to the rules of upgrades: one minor version at a time, never back, and
-// none that is newer than kubeadm.
-func (t *tool) newer(version, from string) error {
-	to, was := isVersion.FindStringSubmatch(version), isVersion.FindStringSubmatch(from)
-	if to == nil || was == nil {
-		return fmt.Errorf("unable to parse %q as a version: expected one such as %s", version, t.release())
-	}
-	number := func(text string) int { n, _ := strconv.Atoi(text); return n }
-	reason := ""
-	switch minor := number(to[1]) - number(was[1]); {
-	case packages.Newer(version, t.release()):
-		reason = fmt.Sprintf("Specified version to upgrade to %q is higher than the kubeadm version %q. Upgrade kubeadm first using the tool you used to install kubeadm", version, t.release())
-	case minor > 1:
-		reason = fmt.Sprintf("Specified version to upgrade to %q is too high; kubeadm can upgrade only 1 minor version at a time", version)
-	case minor < 0 || minor == 0 && number(to[2]) < number(was[2]):
-		reason = fmt.Sprintf("Specified version to upgrade to %q is lower than the cluster version %q. Downgrades are not supported", version, from)
-	default:
-		return nil
-	}
-	return fmt.Errorf("the version argument is invalid due to these fatal errors:\n\n\t- %s\n\nPlease fix the misalignments highlighted above and try upgrading again", reason)
+// upgrade is one call of a subcommand of `kubeadm upgrade`. The phases, their checks and their order follow
+// cmd/kubeadm/app of the Kubernetes version in [Version].
+type upgrade struct {
+	*setup
+	client       *server
+	options      object.Object // the subcommand's section of the UpgradeConfiguration
+	limit        time.Duration // for each static Pod
+	controlPlane bool
 }
 
-// upgrading reads the cluster's configuration, as the node's kubelet or as the administrator.
-func (t *tool) upgrading(file, phase string) (*server, *setup, error) {
-	a, err := t.api(file)
+// newUpgrade reads --config. It returns the version that the arguments or the file ask for, if any.
+func (t *tool) newUpgrade(section string, args []string) (u *upgrade, version string, err error) {
+	config, err := t.configOfKind("UpgradeConfiguration")
 	if err != nil {
-		return nil, nil, fmt.Errorf("couldn't create a Kubernetes client from file %q: %w", file, err)
+		return nil, "", err
 	}
-	s, err := t.byCluster(a, phase)
-	if err != nil {
-		a.close()
-		return nil, nil, fmt.Errorf("[upgrade/init config] FATAL: %w", err)
+	u = &upgrade{setup: &setup{tool: t}, options: config.Map(section), controlPlane: t.exists(manifestOf("kube-apiserver"))}
+	t.configure(u.options)
+	if u.limit, err = time.ParseDuration(cmp.Or(config.Text("timeouts", "upgradeManifests"), "5m")); err != nil {
+		return nil, "", fmt.Errorf("timeouts.upgradeManifests: %w", err)
 	}
-	return a, s, nil
+	if version = cmp.Or(append(args, u.options.Text("kubernetesVersion"))...); version != "" {
+		version = "v" + strings.TrimPrefix(version, "v")
+	}
+	return u, version, nil
 }
 
-func upgradePlan(t *tool, args []string) error {
-	a, s, err := t.upgrading(t.text("kubeconfig"), "upgrade")
-	if err != nil {
-		return err
+// connect reads the cluster's configuration. The caller closes u.client if it succeeds.
+func (u *upgrade) connect(kubeconfig, prefix, failure string) (err error) {
+	if u.client, err = u.api(kubeconfig); err != nil {
+		return fmt.Errorf("couldn't create a Kubernetes client from file %q: %w", kubeconfig, err)
 	}
-	defer a.close()
-	was := s.version()
-	to := t.release()
-	if len(args) > 0 {
-		to = "v" + strings.TrimPrefix(args[0], "v")
+	if u.setup, err = u.byCluster(u.client, prefix); err != nil {
+		u.client.close()
+		return fmt.Errorf("%s: %w", failure, err)
 	}
-	if err := t.newer(to, was); err != nil {
-		return err
-	}
-	t.say("[preflight] Running pre-flight checks.\n[upgrade] Running cluster health checks\n[upgrade] Fetching available versions to upgrade to\n[upgrade/versions] Cluster version: %s\n[upgrade/versions] kubeadm version: %s\n[upgrade/versions] Target version: %s\n", was, t.release(), to)
-	if to == was {
-		t.say("Awesome, you're up-to-date! Enjoy!")
-		return nil
-	}
-	all, _, err := a.List(t.Ctx, nodes, "", nil)
-	if err != nil {
-		return err
-	}
-	slices.SortFunc(all, func(x, y object.Object) int { return strings.Compare(x.Name(), y.Name()) })
-	w := tabwriter.NewWriter(t.Stdout, 10, 4, 3, ' ', 0)
-	row := func(component, node, from, to string) { fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", component, node, from, to) }
-	t.say("Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':")
-	row("COMPONENT", "NODE", "CURRENT", "TARGET")
-	for _, node := range all {
-		row("kubelet", node.Name(), node.Text("status", "nodeInfo", "kubeletVersion"), to)
-	}
-	_ = w.Flush() // it writes to the terminal
-	t.say("\nUpgrade to the latest stable version:\n")
-	row("COMPONENT", "NODE", "CURRENT", "TARGET")
-	for _, node := range all {
-		if _, plane := node.Labels()[roleLabel]; plane {
-			for _, c := range components {
-				row(c[0], node.Name(), was, to)
-			}
-		}
-	}
-	row("kube-proxy", "", was, to)
-	row("CoreDNS", "", "v1.13.1", "v1.13.1")
-	for _, node := range all {
-		if _, plane := node.Labels()[roleLabel]; plane && !s.outside() {
-			row("etcd", node.Name(), etcdOf(was, was), etcdOf(to, t.release()))
-		}
-	}
-	_ = w.Flush()
-	t.say("\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply %s\n\n_____________________________________________________________________\n", to)
+	u.own.Set(u.options.List("ignorePreflightErrors"), "nodeRegistration", "ignorePreflightErrors")
+	u.own["patches"] = u.options["patches"]
 	return nil
+}
+
+func (u *upgrade) printConfig() {
+	if u.yes("print-config") {
+		text := strings.TrimSpace(string(object.YAML(u.cluster)))
+		u.say("[upgrade/config] Configuration used:\n\t%s", strings.ReplaceAll(text, "\n", "\n\t"))
+	}
 }
 
 func upgradeApply(t *tool, args []string) error {
-	if len(args) == 0 {
-		return errors.New("missing one or more required arguments. Required arguments: [version]")
-	}
-	a, s, err := t.upgrading(t.text("kubeconfig"), "upgrade")
+	u, version, err := t.newUpgrade("apply", args)
 	if err != nil {
 		return err
+	} else if version == "" {
+		return errors.New("missing one or more required arguments. Required arguments: [version]")
+	} else if err := u.connect(t.text("kubeconfig"), "upgrade", "[upgrade] FATAL"); err != nil {
+		return err
 	}
-	defer a.close()
-	if !t.exists(path.Join(podsFolder, "kube-apiserver.yaml")) {
-		return errors.New("this is not a control plane node: run kubeadm upgrade apply on the first control plane " +
-			"node, and kubeadm upgrade node here")
+	defer u.client.close()
+	u.cluster["kubernetesVersion"], u.controlPlane = version, true
+	u.printConfig()
+	err = u.runPhases(slices.Concat(
+		[]phase{{"preflight", u.applyPreflight}, {"control-plane", func() error {
+			return u.upgradeControlPlane("[upgrade/control-plane] Upgrading your static Pod-hosted control plane to "+
+				"version %q (timeout: %v)...", version, u.limit)
+		}}},
+		t.unlessDryRun(
+			phase{"upload-config/kubeadm", u.uploadClusterConfig}, phase{"upload-config/kubelet", u.uploadKubeletConfig},
+			phase{"kubeconfig", u.useLocalAPIServer}, phase{"kubelet-config", u.upgradeKubeletConfig},
+			phase{"bootstrap-token", u.upgradeBootstrapRules}),
+		u.lastPhases()))
+	if err == nil && !u.finishDryRun() && t.isWholeWorkflow() {
+		t.say("\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to %q.\n\n"+
+			"[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.", version)
 	}
-	to, was := "v"+strings.TrimPrefix(args[0], "v"), s.version()
-	t.say("[upgrade/preflight] Running preflight checks\n[upgrade] Running cluster health checks\n[upgrade/preflight] You have chosen to upgrade the cluster version to %q\n[upgrade/versions] Cluster version: %s\n[upgrade/versions] kubeadm version: %s", to, was, t.release())
-	if err := t.newer(to, was); err != nil {
-		return fmt.Errorf("error execution phase preflight: %w", err)
-	}
-	if !t.yes("yes") && !t.yes("force") && !t.yes("dry-run") {
-		if err := t.confirm("upgrade"); err != nil {
-			return fmt.Errorf("error execution phase preflight: %w", err)
-		}
-	}
-	s.cluster["kubernetesVersion"] = to
-	if t.yes("dry-run") {
-		t.say("[dryrun] Would upgrade your static Pod-hosted control plane to version %q", to)
-		return nil
-	}
-	t.pull("upgrade/preflight")
-	if err := s.upgradePods(a); err != nil {
-		return fmt.Errorf("error execution phase control-plane: couldn't complete the static pod upgrade: %w", err)
-	}
-	if err := s.uploadConfig(); err != nil {
-		return fmt.Errorf("error execution phase upload-config: %w", err)
-	}
-	if err := s.proxies(a); err != nil {
-		return fmt.Errorf("error execution phase addon: %w", err)
-	}
-	t.say("[addons] Applied essential addon: CoreDNS\n[addons] Applied essential addon: kube-proxy\n\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to %q.\n\n[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.", to)
-	return nil
-}
-
-// proxies gives kube-proxy its new image.
-func (s *setup) proxies(a *server) error {
-	return a.change(s.Ctx, daemonSets, system, "kube-proxy", func(o object.Object) {
-		for _, c := range o.Items("spec", "template", "spec", "containers") {
-			c["image"] = s.setting("imageRepository") + "/kube-proxy:" + s.version()
-		}
-	})
+	return err
 }
 
 func upgradeNode(t *tool, _ []string) error {
-	file := t.text("kubeconfig")
-	if !t.given("kubeconfig") {
-		file = folder + "/kubelet.conf"
-	}
-	a, s, err := t.upgrading(file, "upgrade")
+	u, _, err := t.newUpgrade("node", nil)
 	if err != nil {
 		return err
 	}
-	defer a.close()
-	t.say("[upgrade/preflight] Running pre-flight checks")
-	if is := t.release(); packages.Minor(s.version()) > packages.Minor(is) {
-		return fmt.Errorf("the cluster runs %s, but kubeadm on this node is %s; install the matching kubeadm package "+
-			"first", s.version(), is)
+	kubeconfig := t.text("kubeconfig")
+	if !t.given("kubeconfig") {
+		kubeconfig = map[bool]string{true: adminConf, false: folder + "/kubelet.conf"}[u.controlPlane]
 	}
-	if t.yes("dry-run") {
-		t.say("[dryrun] Would upgrade this node to version %q", s.version())
-		return nil
+	if err := u.connect(kubeconfig, "upgrade", "unable to fetch the kubeadm-config ConfigMap"); err != nil {
+		return err
 	}
-	if !t.exists(path.Join(podsFolder, "kube-apiserver.yaml")) {
-		t.say("[upgrade/preflight] Skipping prepull. Not a control plane node.\n[upgrade/control-plane] Skipping phase. Not a control plane node.")
-	} else {
-		t.pull("upgrade/preflight")
-		if err := s.upgradePods(a); err != nil {
-			return fmt.Errorf("error execution phase control-plane: couldn't complete the static pod upgrade: %w", err)
-		}
+	defer u.client.close()
+	err = u.runPhases(slices.Concat(
+		[]phase{{"preflight", u.nodePreflight}, {"control-plane", u.onControlPlane("control-plane", func() error {
+			return u.upgradeControlPlane("[upgrade/control-plane] Upgrading your Static Pod-hosted control plane "+
+				"instance to version %q...", u.version())
+		})}},
+		t.unlessDryRun(
+			phase{"kubeconfig", u.onControlPlane("kubeconfig", u.useLocalAPIServer)},
+			phase{"kubelet-config", u.upgradeKubeletConfig}),
+		u.lastPhases()))
+	if err == nil {
+		u.finishDryRun()
 	}
-	t.say("[kubelet-start] Writing kubelet configuration to file %q\n[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!", kubeletFolder+"/config.yaml")
-	return s.write(kubeletFolder+"/config.yaml", []byte(kubeletConfig))
+	return err
 }
 
-// certsOf are the certificates that are renewed with a component.
-var certsOf = map[string]string{
-	"etcd":                    "etcd-server etcd-peer etcd-healthcheck-client",
-	"kube-apiserver":          "apiserver apiserver-kubelet-client front-proxy-client apiserver-etcd-client",
-	"kube-controller-manager": "controller-manager.conf",
-	"kube-scheduler":          "scheduler.conf",
+func (u *upgrade) finishDryRun() bool {
+	if u.yes("dry-run") && u.isWholeWorkflow() {
+		u.say("[upgrade/successful] Finished dryrunning successfully!")
+	}
+	return u.yes("dry-run")
 }
 
-// upgradePods replaces the static pods one after the other; each has to run before the next.
-func (s *setup) upgradePods(a *server) error {
-	s.say("[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version %q (timeout: %v)...", s.version(), upgradeLimit)
-	stamp := s.Now().UTC().Format("2006-01-02-15-04-05")
-	made, backup := folder+"/tmp/kubeadm-upgraded-manifests"+strconv.FormatInt(s.Now().UnixNano()%1e9, 10), folder+"/tmp/kubeadm-backup-manifests-"+stamp
-	s.say("[upgrade/staticpods] Writing new Static Pod manifests to %q", made)
-	names := []string{}
-	if !s.outside() && s.text("etcd-upgrade") != "false" {
-		names = append(names, "etcd")
+func (u *upgrade) onControlPlane(name string, run func() error) func() error {
+	if !u.controlPlane {
+		return u.saying("[upgrade/%s] Skipping phase. Not a control plane node.", name)
 	}
-	for _, c := range components {
-		names = append(names, c[0])
+	return run
+}
+
+func (u *upgrade) lastPhases() (all []phase) {
+	for _, a := range addons {
+		all = append(all, phase{"addon/" + a.name, func() error { return u.upgradeAddon(a) }})
 	}
-	for _, name := range names {
-		if err := s.upgradePod(a, name, backup); err != nil {
+	return u.unlessDryRun(append(all, phase{"post-upgrade", u.removeObsoleteKubeletFlags})...)
+}
+
+func (u *upgrade) applyPreflight() error {
+	u.say("[upgrade/preflight] Running preflight checks")
+	if err := u.checkClusterHealth(); err != nil {
+		return err
+	} else if err := u.checkVersionSkew(); err != nil {
+		return err
+	}
+	if !u.yes("yes") && !u.yes("force") && !u.yes("dry-run") {
+		if err := u.confirm("upgrade"); err != nil {
 			return err
 		}
 	}
-	s.say("[upgrade/control-plane] The control plane instance for this node was successfully upgraded!")
+	u.pullForUpgrade()
 	return nil
 }
 
-func (s *setup) upgradePod(a *server, name, backup string) error {
-	s.say("[upgrade/staticpods] Preparing for %q upgrade", name)
-	file := path.Join(podsFolder, name+".yaml")
-	old, err := s.read(file)
-	if err != nil {
-		return err
+func (u *upgrade) nodePreflight() error {
+	u.say("[upgrade/preflight] Running pre-flight checks")
+	if packages.Minor(u.version()) > packages.Minor(u.release()) {
+		u.note("the cluster runs %s, and this kubeadm is %s. kubeadm does not check that, but it is unsupported: "+
+			"install the matching package first", u.version(), u.release())
 	}
-	text, err := s.pod(name, "")
-	if err != nil {
-		return err
+	if u.controlPlane {
+		u.pullForUpgrade()
+	} else {
+		u.say("[upgrade/preflight] Skipping prepull. Not a control plane node.")
 	}
-	if text == string(old) {
-		s.say("[upgrade/staticpods] Current and new manifests of %s are equal, skipping upgrade", name)
-		return nil
-	}
-	if s.text("certificate-renewal") != "false" {
-		for _, one := range strings.Fields(certsOf[name]) {
-			s.say("[upgrade/staticpods] Renewing %s certificate", one)
-			if err := s.renew(pki.Find(one), false); err != nil {
-				return fmt.Errorf("failed to renew certificates for component %q: %w", name, err)
-			}
-		}
-	}
-	was := s.hash(a, name)
-	kept := path.Join(backup, name+".yaml")
-	if err := errors.Join(s.write(kept, old), s.write(file, []byte(text))); err != nil {
-		return err
-	}
-	s.say("[upgrade/staticpods] Moving new manifest to %q and backing up old manifest to %q\n[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to %v", file, kept, upgradeLimit)
-	err = s.again(upgradeLimit, second, func() error {
-		if now := s.hash(a, name); now == "" || now == was {
-			return fmt.Errorf("static Pod hash for component %s on Node %s did not change after %v: context deadline exceeded", name, s.name(), upgradeLimit)
-		}
-		return nil
-	})
-	if err != nil {
-		if back := s.write(file, old); back != nil {
-			return back
-		}
-		return fmt.Errorf("couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: %w", err)
-	}
-	s.say("[apiclient] Found 1 Pods for label selector component=%s\n[upgrade/staticpods] Component %q upgraded successfully!", name, name)
 	return nil
 }
 
-// hash is that of the manifest which a component runs by, if it does.
-func (s *setup) hash(a *server, name string) string {
-	pod, err := a.Get(s.Ctx, pods, system, name+"-"+s.name())
-	if err != nil || pod.Text("status", "phase") != "Running" {
+func (u *upgrade) pullForUpgrade() {
+	if u.yes("dry-run") {
+		u.say("[dryrun] Would pull the required images (like 'kubeadm config images pull')")
+	} else {
+		u.pull("upgrade/preflight")
+	}
+}
+
+// useLocalAPIServer moves a control plane node's kubelet from the load balancer to its own API server.
+func (u *upgrade) useLocalAPIServer() error {
+	const file, server = folder + "/kubelet.conf", "server: https://"
+	text, _ := u.read(file) // kubeadm accepts that it is missing
+	if changed := strings.Replace(string(text), server+u.endpoint()+"\n", server+u.localEndpoint()+"\n", 1); changed != string(text) {
+		if err := u.write(file, []byte(changed)); err != nil {
+			return err
+		}
+		_ = u.kubelet("restart") // kubeadm only tries
+	}
+	u.say("[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!")
+	return nil
+}
+
+// upgradeKubeletConfig replaces the node's file by the cluster's, which discards local edits.
+func (u *upgrade) upgradeKubeletConfig() error {
+	stored, err := u.client.Get(u.Ctx, configMaps, system, "kubelet-config")
+	if err != nil {
+		return fmt.Errorf("failed to get component configs: %w", err)
+	}
+	if _, err := u.backUpKubeletFile("config.yaml", "config", u.backupDir("kubeadm-kubelet-config")); err != nil {
+		return err
+	} else if err := u.writeKubeletConfig(stored.Text("data", "kubelet")); err != nil {
+		return fmt.Errorf("error writing kubelet configuration to file: %w", err)
+	}
+	u.say("[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!")
+	return nil
+}
+
+func (u *upgrade) removeObsoleteKubeletFlags() error {
+	text, err := u.backUpKubeletFile("kubeadm-flags.env", "env", u.tempDir("kubeadm-kubelet-env"))
+	if err != nil {
+		return err
+	}
+	obsolete := regexp.MustCompile(` ?--pod-infra-container-image=[^ "]*`)
+	return u.write(kubeletFolder+"/kubeadm-flags.env", obsolete.ReplaceAll(text, nil))
+}
+
+func (u *upgrade) backUpKubeletFile(name, kind, dir string) ([]byte, error) {
+	u.say("[upgrade] Backing up kubelet %s file to %s", kind, path.Join(dir, name))
+	text, err := u.read(path.Join(kubeletFolder, name))
+	if err == nil {
+		err = u.write(path.Join(dir, name), text)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("error backing up the kubelet %s file: %w", kind, err)
+	}
+	return text, nil
+}
+
+func (u *upgrade) backupDir(name string) string {
+	return folder + "/tmp/" + name + u.Now().UTC().Format("-2006-01-02-15-04-05")
+}
+
+func (u *upgrade) tempDir(name string) string {
+	return fmt.Sprint(folder, "/tmp/", name, u.Now().UnixNano()%1e9)
+}
+
+func (u *upgrade) upgradeBootstrapRules() error {
+	u.say("[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules")
+	return u.furnish("kubeadm:")
+}
+
+// upgradeAddon waits for the last control plane node, because kube-proxy must not be newer than any API server.
+func (u *upgrade) upgradeAddon(a addon) error {
+	const skipping = "[upgrade/addon] Skipping the addon/%s phase. %s"
+	if !u.controlPlane {
+		return u.saying(skipping, a.name, "Not a control plane node.")()
+	} else if u.cluster.True(a.section, "disabled") {
+		return u.saying(skipping, a.name, "The addon is disabled.")()
+	}
+	tags, err := u.imageTags("kube-apiserver")
+	if err != nil {
+		return fmt.Errorf("failed to determine whether all the control plane instances have been upgraded: %w", err)
+	}
+	behind := slices.DeleteFunc(slices.Sorted(maps.Keys(tags)), func(node string) bool { return tags[node] == tags[u.name()] })
+	if len(behind) > 0 {
+		return u.saying("[upgrade/addon] Skipping upgrade of addons because control plane instances %v have not been upgraded",
+			behind)()
+	}
+	return u.applyAddon(a)
+}
+
+func (u *upgrade) podsOf(component string) ([]object.Object, error) {
+	all, _, err := u.client.List(u.Ctx, pods, system, map[string][]string{"labelSelector": {"component=" + component}})
+	return all, err
+}
+
+// imageTags returns the version of a component on each node.
+func (u *upgrade) imageTags(component string) (map[string]string, error) {
+	all, err := u.podsOf(component)
+	tags := map[string]string{}
+	for _, pod := range all {
+		tags[pod.Text("spec", "nodeName")] = imageTag(pod.Items("spec", "containers"))
+	}
+	return tags, err
+}
+
+func imageTag(containers []object.Object) string {
+	if len(containers) == 0 {
 		return ""
 	}
-	for _, c := range pod.Items("status", "conditions") {
-		if c.Text("type") == "Ready" && c.Text("status") != "True" {
-			return ""
-		}
-	}
-	return pod.Annotation("kubernetes.io/config.hash")
+	image := containers[0].Text("image")
+	return image[strings.LastIndex(image, ":")+1:]
 }

@@ -79,7 +79,7 @@ func (s *setup) uploadCerts() error {
 	if err != nil {
 		return err
 	}
-	a, err := s.api(adminConf)
+	a, err := s.admin()
 	if err != nil {
 		return err
 	}

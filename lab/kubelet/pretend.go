@@ -66,6 +66,8 @@ func (p *pretended) play(c *container, args []string) (lasts time.Duration, exit
 	case "date":
 		c.print(time.Now().UTC().Format("Mon Jan _2 15:04:05 UTC 2006"))
 		return 0, 0, true
+	case "-v": // kubeadm's health check asks the pause image for its version
+		return 0, 0, strings.Contains(c.Image, "/pause:")
 	case "false":
 		return 0, 1, true
 	case "exit":

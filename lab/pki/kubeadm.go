@@ -1,6 +1,7 @@
 package pki
 
 import (
+	"cmp"
 	"crypto/x509"
 	"net"
 	"strings"
@@ -87,6 +88,8 @@ type Node struct {
 	Balancer     bool     // clients reach the API servers by it
 	Kubelet      bool     // runs a kubelet
 	AlsoAt       []string // more names of its API server (kubeadm: apiServer.certSANs)
+
+	ServiceIP, DNSDomain string // of the Service kubernetes; empty for the defaults
 }
 
 // Served are the names and addresses under which a node's certificates serve: more are those
@@ -97,7 +100,8 @@ func (c *Certificate) Served(n Node, more []string) (names []string, addresses [
 	case "":
 		return nil, nil
 	case "api":
-		all = []string{n.Name, "kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local", "10.96.0.1", n.IP}
+		all = []string{n.Name, "kubernetes", "kubernetes.default", "kubernetes.default.svc",
+			"kubernetes.default.svc." + cmp.Or(n.DNSDomain, "cluster.local"), cmp.Or(n.ServiceIP, "10.96.0.1"), n.IP}
 	}
 	seen := map[string]bool{}
 	for _, one := range append(all, more...) {

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -27,7 +28,13 @@ func diffUtility(p *Process) int {
 		fmt.Fprintf(p.Stdout, "Files %s and %s differ\n", names[0], names[1])
 		return 1
 	}
-	d := &diff{a: diffLines(a), b: diffLines(b), out: p.buffer()}
+	d := &diff{a: diffLines(a), b: diffLines(b), out: p.buffer(), context: 3}
+	if text, given := o.value('U'); given {
+		lines, err := strconv.ParseUint(text, 10, 30)
+		if d.context = int(lines); err != nil {
+			return p.Misuse("invalid context length '%s'", text)
+		}
+	}
 	changes := d.changes(p)
 	if o.has('u') || o.has('U') {
 		d.unified(changes, diffTitle(p, names[0]), diffTitle(p, names[1]))
@@ -60,6 +67,8 @@ func diffLines(data []byte) []string {
 type diff struct {
 	a, b []string
 	out  *bufio.Writer
+
+	context int // lines around a change in the unified format
 }
 
 // change replaces a[a0:a1] by b[b0:b1].
@@ -173,14 +182,11 @@ func (d *diff) lines(mark string, lines []string) {
 	}
 }
 
-// contextLines is how much -u shows around a change.
-const contextLines = 3
-
 func (d *diff) unified(list []change, from, to string) {
 	fmt.Fprintf(d.out, "--- %s\n+++ %s\n", from, to)
 	for len(list) > 0 {
 		n := 1
-		for n < len(list) && list[n].a0-list[n-1].a1 <= 2*contextLines {
+		for n < len(list) && list[n].a0-list[n-1].a1 <= 2*d.context {
 			n++
 		}
 		d.hunk(list[:n])
@@ -190,8 +196,8 @@ func (d *diff) unified(list []change, from, to string) {
 
 func (d *diff) hunk(list []change) {
 	first, last := list[0], list[len(list)-1]
-	lead := min(contextLines, first.a0)
-	trail := min(contextLines, len(d.a)-last.a1)
+	lead := min(d.context, first.a0)
+	trail := min(d.context, len(d.a)-last.a1)
 	fmt.Fprintf(d.out, "@@ -%s +%s @@\n", unifiedRange(first.a0-lead, last.a1+trail), unifiedRange(first.b0-lead, last.b1+trail))
 	at := first.a0 - lead
 	for _, c := range list {

@@ -59,7 +59,11 @@ func Collect(root string, packages []string) ([]Notice, error) {
 		}
 		found[notice.Name] = notice
 	}
-	var all []Notice
+	// The lab's kubeadm prints the help of the real one.
+	all := []Notice{{Name: "kubeadm help text", Version: "1.35", Where: "lab.wasm"}}
+	if err := all[0].read(filepath.Join(root, "lab", "kubeadm")); err != nil {
+		return nil, err
+	}
 	for _, notice := range found {
 		all = append(all, *notice)
 	}
