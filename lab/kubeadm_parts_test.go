@@ -1,6 +1,8 @@
 package lab
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"quorumlab/lab/recording"
@@ -28,7 +30,7 @@ func TestKubeadmMakesWhatWorks(t *testing.T) {
 func TestKubeadmPartsAlone(t *testing.T) {
 	tellOf(t, recording.World{Topology: recording.Kubeadm}, func(s *story) {
 		s.expects("controlplane",
-			[]string{"rm /etc/kubernetes/manifests/kube-scheduler.yaml; kubeadm init phase control-plane scheduler --dry-run; ls /etc/kubernetes/manifests", "Would run the phase scheduler", "!kube-scheduler.yaml"},
+			[]string{"rm /etc/kubernetes/manifests/kube-scheduler.yaml; kubeadm init phase control-plane scheduler --dry-run; ls /etc/kubernetes/manifests", "Would run the phase control-plane/scheduler", "!kube-scheduler.yaml"},
 			[]string{"kubeadm init phase kubeconfig all --kubeconfig-dir /tmp/x | tail -1; ls /tmp/x", "Writing \"scheduler.conf\"", "super-admin.conf"},
 			[]string{"rm /var/lib/kubelet/config.yaml; kubeadm upgrade node --dry-run; ls /var/lib/kubelet", "Would upgrade", "!config.yaml"},
 			[]string{"kubeadm token create abcdef.0123456789abcdef --dry-run >/dev/null; kubeadm token list", "!abcdef"},
@@ -39,4 +41,45 @@ func TestKubeadmPartsAlone(t *testing.T) {
 			[]string{"cp /etc/kubernetes/admin.conf /root/found.conf; scp /root/found.conf node01:/root/; ssh node01 kubeadm join --discovery-file /root/found.conf; sleep 5; kubectl get nodes", "This node has joined", "node01"},
 		)
 	})
+}
+
+// Every phase in the real kubeadm's help is one of the lab's, and every flag without an effect says so.
+func TestKubeadmKnowsEveryPhase(t *testing.T) {
+	help, err := os.ReadFile("kubeadm/help.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	tellOf(t, recording.World{Topology: recording.Kubeadm}, func(s *story) {
+		s.expects("controlplane",
+			[]string{"kubeadm config images pull --cri-socket unix:///run/crio.sock -v 5", "does not simulate --cri-socket", "does not simulate --v"},
+			[]string{"kubeadm init phase certs ca --token x", "unknown flag: --token"},
+		)
+		for _, page := range strings.Split(string(help), "==> ")[1:] {
+			command, _, _ := strings.Cut(page, "\n")
+			if !strings.Contains(command, " phase ") || !strings.Contains(page, " --dry-run ") {
+				continue
+			}
+			if strings.Contains(page, "--discovery-file") {
+				command += " --discovery-file /etc/kubernetes/admin.conf"
+			} else if strings.Contains(command, "upgrade apply") {
+				command += " v1.35.12"
+			}
+			s.expects("controlplane", []string{command + " --dry-run", "!(exit"})
+		}
+	})
+}
+
+func TestAdviceOnAMachineNamesNoMemberOfAnotherTopology(t *testing.T) {
+	table, err := os.ReadFile("shell/elsewhere.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for topology, host := range map[string]string{recording.Bare: "server-1", recording.Kubeadm: "node01"} {
+		tellOf(t, recording.World{Topology: topology}, func(s *story) {
+			for line := range strings.Lines(string(table)) {
+				names, _, _ := strings.Cut(line, "|")
+				s.expects(host, []string{"for c in " + names + "; do command -v $c > /dev/null || $c; done", "!m1", "!certs/"})
+			}
+		})
+	}
 }

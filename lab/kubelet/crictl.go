@@ -23,6 +23,8 @@ const crictlUsage = `crictl inspects and stops containers on this machine.
   crictl inspect CONTAINER                         show a container's details as JSON
   crictl exec [-it] CONTAINER COMMAND [ARG]...     run a command in a container
   crictl stop CONTAINER...                         stop a container; the kubelet restarts it
+  crictl stopp POD...                              stop a pod's sandbox; the kubelet creates a new one
+  crictl rmp [-f] [-a] POD...                      remove a stopped sandbox
   crictl images                                    list images
 `
 
@@ -40,6 +42,8 @@ var verbs = map[string]verb{
 	"exec":    {[]string{"i,interactive", "t,tty", "s,sync", "timeout="}, (*crictl).exec},
 	"stop":    {[]string{"timeout,t="}, (*crictl).stop},
 	"rm":      {[]string{"f,force", "a,all"}, (*crictl).stop},
+	"stopp":   {nil, (*crictl).stopPods},
+	"rmp":     {[]string{"f,force", "a,all"}, (*crictl).removePods},
 	"images":  {[]string{"q,quiet", "v,verbose", "digests", "no-trunc"}, (*crictl).images},
 	"version": {nil, (*crictl).version},
 	"info":    {nil, (*crictl).version},
@@ -70,13 +74,13 @@ func (k *Kubelet) Crictl(p *shell.Process, up bool) int {
 	if args[0] == "container" && len(args) > 1 {
 		args = args[1:]
 	}
-	name := map[string]string{"log": "logs", "image": "images", "img": "images", "rmp": "stopp", "stopp": "stopp"}[args[0]]
+	name := map[string]string{"log": "logs", "image": "images", "img": "images"}[args[0]]
 	if name == "" {
 		name = args[0]
 	}
 	v, ok := verbs[name]
 	if !ok {
-		return p.Fail("the lab does not simulate %q; use ps, pods, logs, inspect, exec, stop, rm or images", args[0])
+		return p.Fail("the lab does not simulate %q; use ps, pods, logs, inspect, exec, stop, rm, stopp, rmp or images", args[0])
 	}
 	words, behind := args[1:], []string(nil)
 	if name == "exec" { // what follows the container is the command's own
@@ -144,31 +148,6 @@ func (c *container) state() string {
 		return "Running"
 	}
 	return "Exited"
-}
-
-func (c *crictl) pods() int {
-	named, err := regexp.Compile(c.given["name"])
-	if err != nil {
-		return c.Fail("--name: %v", err)
-	}
-	rows := [][]string{{"POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"}}
-	c.k.mu.Lock()
-	defer c.k.mu.Unlock()
-	for _, p := range slices.Backward(c.k.pods) {
-		name := p.name
-		if !named.MatchString(name) {
-			continue
-		}
-		if c.given.Has("q") {
-			fmt.Fprintln(c.Stdout, p.id)
-			continue
-		}
-		rows = append(rows, []string{p.id[:13], ago(time.Since(p.created)), "Ready", name, p.Metadata.Namespace, "0", "(default)"})
-	}
-	if !c.given.Has("q") {
-		columns(c.Stdout, rows)
-	}
-	return 0
 }
 
 // find gives the container that an id or its beginning names.

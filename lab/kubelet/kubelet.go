@@ -81,13 +81,13 @@ type source struct {
 // pod is one that has, or is about to have, containers.
 type pod struct {
 	*manifest.Pod
-	name       string // in the API
-	id         string
+	*podSandbox
+	former     *podSandbox // may be nil
+	name       string      // in the API
 	ip         string
 	workload   *workload // nil if its containers are placeholders
 	grace      time.Duration
 	restarts   map[string]int // of containers, before the machine lost its power; nil: nobody has looked
-	created    time.Time
 	ending     bool
 	containers []*container // of each name the last two, the newest last
 	backoff    map[string]*program.Backoff
@@ -149,7 +149,10 @@ func (k *Kubelet) sync() {
 	}
 	for _, want := range all {
 		p := k.podOf(want, now)
-		if p == nil || p.ending || now.Sub(p.created) < sandbox {
+		if p != nil && !p.ending && p.stopped {
+			k.replaceSandbox(p, now)
+		}
+		if p == nil || p.ending || p.stopped || now.Sub(p.created) < sandbox {
 			continue
 		}
 		for _, c := range p.Spec.Containers {
@@ -256,7 +259,7 @@ func (k *Kubelet) podOf(want *manifest.Pod, now time.Time) *pod {
 			return nil
 		}
 	}
-	p := &pod{Pod: want, name: want.Metadata.Name, id: k.newID(), created: now, grace: grace, backoff: map[string]*program.Backoff{}, pulls: map[string]*pull{}, told: map[string]bool{}}
+	p := &pod{Pod: want, name: want.Metadata.Name, podSandbox: &podSandbox{id: k.newID(), created: now}, grace: grace, backoff: map[string]*program.Backoff{}, pulls: map[string]*pull{}, told: map[string]bool{}}
 	if want.Static() {
 		p.name += "-" + k.nodeName()
 	}

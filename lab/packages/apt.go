@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/shell"
 )
 
@@ -178,9 +177,10 @@ func (a *apt) install(wanted []string) error {
 		}
 		at := slices.IndexFunc(all, func(p one) bool { return p.name == name })
 		switch {
-		case name == "etcd" || name == "etcd-server":
-			_, err := etcdversion.Parse("3.4")
-			return fmt.Errorf("Ubuntu 24.04 packages etcd 3.4, and %w from https://github.com/etcd-io/etcd/releases", err)
+		case name == "etcd":
+			a.say("Package etcd is not available, but is referred to by another package.\n" +
+				"However the following packages replace it:\n  etcd-server etcd-client")
+			return errors.New("Package 'etcd' has no installation candidate")
 		case strings.Contains(others, " "+name+" "), c.version != "" && shell.LookPath(a.FS, "/", "", c.programs[0]) != "":
 			a.say("%s is already the newest version.", name)
 			continue
@@ -236,6 +236,9 @@ func (a *apt) apply(all []one, changes []change) error {
 			over = " over (" + p.version + ")"
 		}
 		a.say("Unpacking %s (%s)%s ...\nSetting up %[1]s (%[2]s) ...", p.name, c.to, over)
+		if notice := contents[p.name].notice; notice != "" {
+			fmt.Fprintln(a.Stderr, "lab:", notice)
+		}
 		p.version = c.to
 		if err := a.unpack(p.name, c.to); err != nil {
 			return err
@@ -243,8 +246,8 @@ func (a *apt) apply(all []one, changes []change) error {
 	}
 	err := write(a.FS, all)
 	for _, name := range added {
-		if service := contents[name].service; service != "" {
-			err = errors.Join(err, a.enable(service))
+		if c := contents[name]; c.service != "" {
+			err = errors.Join(err, a.enable(c))
 		}
 	}
 	return err

@@ -21,6 +21,8 @@ type content struct {
 	programs []string
 	files    map[string]string // a name that ends in a slash is a directory
 	service  string            // enabled on installation
+	setup    string            // a script that runs before that
+	notice   string            // how the package differs from the real one
 }
 
 var contents = map[string]content{
@@ -39,8 +41,36 @@ var contents = map[string]content{
 		unitFolder + "keepalived.service": keepalivedUnit, "/etc/keepalived/": "",
 	}},
 	"docker":      {version: "28.2.2", programs: []string{"/usr/bin/docker"}},
-	"etcd-client": {version: "3.5.32", programs: []string{"/usr/bin/etcdctl"}},
+	"etcd-client": {version: "3.5.32", programs: []string{"/usr/bin/etcdctl"}, notice: newerEtcd},
+	"etcd-server": {version: "3.5.32", programs: []string{"/usr/bin/etcd"}, notice: newerEtcd, service: "etcd",
+		files: map[string]string{unitFolder + "etcd.service": etcdUnit, "/etc/default/etcd": etcdDefaults},
+		setup: "grep -q ^etcd: /etc/passwd || useradd --system --home-dir /var/lib/etcd etcd; " +
+			"mkdir -p -m 700 /var/lib/etcd && chown etcd:etcd /var/lib/etcd",
+	},
 }
+
+const newerEtcd = "Ubuntu 24.04 packages etcd 3.4, which the lab does not simulate. It installs 3.5 instead."
+
+// etcdUnit has the settings of Debian's and Ubuntu's package. It founds a cluster of one as soon as it is installed.
+const etcdUnit = `[Unit]
+Description=etcd - highly-available key value store
+After=network.target
+
+[Service]
+Environment=DAEMON_ARGS=
+Environment=ETCD_NAME=%H
+Environment=ETCD_DATA_DIR=/var/lib/etcd/default
+EnvironmentFile=-/etc/default/%p
+Type=notify
+User=etcd
+ExecStart=/usr/bin/etcd $DAEMON_ARGS
+Restart=on-abnormal
+
+[Install]
+WantedBy=multi-user.target
+`
+
+const etcdDefaults = "## Set etcd's options as environment variables, for example: ETCD_NAME=default\n"
 
 // Shipped returns the content of a package's file.
 func Shipped(name, file string) string { return contents[name].files[file] }
@@ -62,9 +92,9 @@ func (a *apt) unpack(name, version string) (err error) {
 }
 
 // enable enables a new service, and starts it unless it needs a configuration first.
-func (a *apt) enable(service string) error {
-	script := "systemctl daemon-reload && systemctl enable " + service
-	if service != "kubelet" && service != "keepalived" {
+func (a *apt) enable(c content) error {
+	script := c.setup + "\nsystemctl daemon-reload && systemctl enable " + c.service
+	if c.service != "kubelet" && c.service != "keepalived" {
 		script += " --now"
 	}
 	_, err := a.Exec(nil, []string{"sh", "-c", script})

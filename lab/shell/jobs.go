@@ -201,7 +201,7 @@ func killBuiltin(r *runner, p *Process) int {
 		targets = targets[1:]
 	}
 	if len(targets) == 0 {
-		return p.Misuse("usage: kill %%JOB|PID ... (to kill a member, use: lab kill m1)")
+		return p.Misuse("usage: kill %%JOB|PID ... (to kill a member, use: lab kill MEMBER)")
 	}
 	code := 0
 	for _, target := range targets {

@@ -106,7 +106,7 @@ var usages = map[string]string{
 	"du":      "du [-s | -a | -d N] [-h | -b] [FILE]...",
 	"gzip":    "gzip [-c] [-d] [-k] [FILE]...   (gunzip and zcat decompress)",
 	"jobs":    "jobs [-l | -p | -r]",
-	"kill":    "kill [-SIGNAL] PID | %JOB...   (to kill a member, use: lab kill m1)",
+	"kill":    "kill [-SIGNAL] PID | %JOB...   (to kill a member, use: lab kill MEMBER)",
 	"ln":      "ln -s [-f] [-n] TARGET LINK",
 	"openssl": "openssl genrsa -out KEY 2048 | req -new -key KEY -out CSR -subj /CN=NAME/O=GROUP | x509 -in FILE -noout [-text] [-dates] [-subject] [-issuer] [-checkend SECONDS] | verify -CAfile CA FILE | rand -hex BYTES",
 	"python3": "python3 -m json.tool [FILE]",

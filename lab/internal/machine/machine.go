@@ -49,6 +49,7 @@ type Machine struct {
 	lastPID    int
 	processes  []*Process
 	onPowerOff []func()
+	onBoot     []func()
 	clockSet   chan struct{} // closed and replaced when the clock is set
 }
 
@@ -121,14 +122,25 @@ func (m *Machine) Boot() {
 	m.powered, m.bootedAt, m.bootStats = true, time.Now(), m.Disk.Stats()
 	m.uptime, m.cutPower = context.WithCancelCause(context.Background())
 	m.boots++
+	hooks := m.onBoot
 	m.mu.Unlock()
 	m.Host.Power(true)
 	m.Fleet.Emit(event.Event{
 		Type: event.Machine, Member: m.Name(), State: "on", What: string(m.Role),
 		Addresses: map[string]string{m.Name(): m.Address()},
 	})
+	for _, hook := range hooks {
+		hook()
+	}
 	m.Systemd.Log("kernel", 0, "", "Linux version 6.8.0-quorumlab")
 	m.Systemd.Boot()
+}
+
+// OnBoot registers a function that runs whenever the power returns, before any service starts.
+func (m *Machine) OnBoot(hook func()) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.onBoot = append(m.onBoot, hook)
 }
 
 // OnPowerOff registers a function that discards in-memory state when the machine loses power.

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/options"
 	"quorumlab/lab/shell"
 )
 
@@ -58,57 +57,6 @@ func (m *Machine) ss(p *shell.Process) int {
 		for i, at := range listening(m) {
 			fmt.Fprintf(p.Stdout, format, "LISTEN", 0, 4096, at, "0.0.0.0:*", fmt.Sprintf("users:((%q,pid=%d,fd=%d))", name, one.PID, 3+i))
 		}
-	}
-	return 0
-}
-
-// pgrep is pgrep, pidof, pkill and killall.
-func (m *Machine) pgrep(p *shell.Process) int {
-	signal, args := "TERM", p.Args[1:]
-	kills := p.Args[0] == "pkill" || p.Args[0] == "killall"
-	if kills && len(args) > 0 && len(args[0]) > 1 && args[0][0] == '-' {
-		if name := shell.SignalNamed(args[0][1:]); name != "" {
-			signal, args = name, args[1:]
-		}
-	}
-	given, names, err := options.Parse(args, "f,full", "a,list-full", "l,list-name", "x,exact", "s", "n,newest", "o,oldest", "c,count", "q,quiet", "signal=")
-	if err != nil || len(names) == 0 {
-		return p.Misuse("usage: %s [-f] NAME", p.Args[0])
-	}
-	var found []string
-	for _, one := range m.Processes() {
-		name := one.Name
-		whole := p.Args[0] == "pidof" || p.Args[0] == "killall" || given.Has("x")
-		text := name
-		if given.Has("f") {
-			text = strings.Join(one.Args, " ")
-		}
-		if whole && name != names[0] || !strings.Contains(text, names[0]) {
-			continue
-		}
-		line := fmt.Sprint(one.PID)
-		if given.Has("a") {
-			line += " " + strings.Join(one.Args, " ")
-		} else if given.Has("l") {
-			line += " " + name
-		}
-		found = append(found, line)
-		if kills {
-			if err := one.signal(signal); err != nil {
-				return p.Fail("%v", err)
-			}
-		}
-	}
-	switch {
-	case len(found) == 0 && p.Args[0] == "killall":
-		return p.Fail("%s: no process found", names[0])
-	case len(found) == 0:
-		return 1
-	case kills:
-	case p.Args[0] == "pidof":
-		fmt.Fprintln(p.Stdout, strings.Join(found, " "))
-	default:
-		fmt.Fprintln(p.Stdout, strings.Join(found, "\n"))
 	}
 	return 0
 }

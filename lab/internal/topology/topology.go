@@ -39,7 +39,10 @@ func Provision(fleet *machine.Fleet, config *recording.World) error {
 func install(m *machine.Machine, contents []kubeadm.File) error {
 	root := m.Files()
 	var errs []error
-	for _, dir := range []string{"/etc/apt/keyrings", "/etc/apt/sources.list.d", "/etc/default", "/etc/modules-load.d", "/etc/sysctl.d"} {
+	for _, dir := range []string{
+		"/etc/apt/keyrings", "/etc/apt/preferences.d", "/etc/apt/sources.list.d", "/etc/apt/trusted.gpg.d", "/etc/default",
+		"/etc/modules-load.d", "/etc/sysctl.d", "/usr/share/keyrings",
+	} {
 		errs = append(errs, root.MkdirAll(dir, 0o755))
 	}
 	if m.Role != recording.Server {

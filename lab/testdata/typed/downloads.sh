@@ -12,8 +12,8 @@ curl -s https://api.github.com/repos/etcd-io/etcd/releases/latest | grep browser
 # want: ^etcd-v3\.7\.\d+-linux-amd64.tar.gz$
 wget -q https://dl.k8s.io/release/v1.20.0/bin/linux/amd64/kubectl
 # want: does not simulate Kubernetes v1.20.0; use v1.35
-apt-get install -y etcd-server
-# want: does not simulate etcd 3.4
+apt-get install -y etcd-client
+# want: etcd 3.4, which the lab does not simulate
 dig +short server-2
 # want: ^10\.0\.0\.12$
 
