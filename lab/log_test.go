@@ -159,7 +159,8 @@ func TestLogOfALostPeer(t *testing.T) {
 		}
 		s.ticks(3 * time.Second)
 		s.expectLog(heir, from, "info peer became active", "info established TCP streaming connection with remote peer", "info established TCP streaming connection with remote peer")
-		if lines := s.said(leader, from); lines[1] != "info restarting local member" || lines[2] != "info recovered/added member from store" {
+		if lines := s.said(leader, from); lines[0] != "info server has already been initialized" ||
+			lines[2] != "info restarting local member" || lines[3] != "info recovered/added member from store" {
 			t.Errorf("%s came back with %q", leader, lines)
 		}
 	})

@@ -3,6 +3,7 @@ package member
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -17,6 +18,10 @@ import (
 func (m *Member) tellStart(fresh bool) {
 	for _, warning := range m.cfg.Settings.Warnings {
 		m.line("warn", "", "", warning)
+	}
+	if !fresh { // the only sign that the --initial-* flags are ignored
+		m.line("info", "", "etcdmain/etcd.go:107", "server has already been initialized",
+			field("data-dir", m.cfg.Settings.DataDir), field("dir-type", "member"))
 	}
 	name := m.cfg.published()
 	m.line("info", "", "embed/etcd.go:323", "starting an etcd server",
@@ -67,12 +72,15 @@ func (m *Member) tellJoined() {
 		field("local-member-id", m.id()), field("local-member-attributes", fmt.Sprintf("{Name:%s ClientURLs:%v}", name, m.cfg.AdvertiseClients)),
 		field("cluster-id", FormatID(m.identity.ClusterID)), field("publish-timeout", RequestTimeout))
 	m.line("info", "", "embed/serve.go:139", "ready to serve client requests")
-	caller, served := "embed/serve.go:222", "serving client traffic insecurely; this is strongly discouraged!"
-	if m.ports.clients != nil {
-		caller, served = "embed/serve.go:296", "serving client traffic securely"
+	for _, url := range m.cfg.listenURLs().Clients {
+		caller, served := "embed/serve.go:222", "serving client traffic insecurely; this is strongly discouraged!"
+		if strings.HasPrefix(url, "https://") {
+			caller, served = "embed/serve.go:296", "serving client traffic securely"
+		}
+		ip, port := BindAddress(url)
+		m.line("info", "", caller, served, field("traffic", "grpc+http"),
+			field("address", fmt.Sprintf("%s:%d", strings.Replace(ip, "0.0.0.0", "[::]", 1), port)))
 	}
-	m.line("info", "", caller, served,
-		field("traffic", "grpc+http"), field("address", fmt.Sprintf("%s:%d", m.cfg.Host.IP(), m.cfg.ClientPort)))
 }
 
 // tellStop logs a SIGTERM; the function that it gives is called when the

@@ -2,6 +2,7 @@ package member
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -24,6 +25,9 @@ func ForceNew(dir *disk.Dir, history string) error {
 		return err
 	}
 	content := m.content()
+	if slices.Contains(content.Roster.Removed, id.MemberID) { // etcd cannot add it back before it removes the others
+		return errors.New("panic: removed all voters")
+	}
 	content.Index = index
 	content.Roster = onlyMember(content.Roster, &id)
 	id.History = history
@@ -47,11 +51,15 @@ func replay(dir *disk.Dir) (m *machine, index, term uint64, err error) {
 		if err := m.Restore(io.NopCloser(bytes.NewReader(s.State.Encode()))); err != nil {
 			return nil, 0, 0, err
 		}
-		index, term = s.Meta.Index, s.Meta.Term
+		if index, term = s.Meta.Index, s.Meta.Term; index <= dir.Packed() {
+			m.store.Defragment()
+		}
 	}
 	for _, l := range dir.Committed(index) {
 		m.ApplyBatch([]*raft.Log{l})
-		index, term = l.Index, l.Term
+		if index, term = l.Index, l.Term; index <= dir.Packed() {
+			m.store.Defragment()
+		}
 	}
 	if index == 0 {
 		return nil, 0, 0, fmt.Errorf("nothing in the data directory is known to be committed")

@@ -122,6 +122,11 @@ func (rt *Runtime) newNode(number int, urls recording.Machine) *Node {
 		n.host = n.Machine.Host.Process() // other programs keep their connections when etcd exits
 		n.host.JoinMesh()
 		n.Machine.OnPowerOff(func() { rt.emitState(n, "down", "no power") })
+		n.Machine.OnBoot(func() {
+			if rt.State(n).Why == "no power" {
+				rt.emitState(n, "down", "not started since the boot")
+			}
+		})
 	}
 	n.dataDir = path.Join(Home, n.name+".etcd")
 	n.id = api.MemberID([]string{n.peerURL()}, rt.config.Token)
