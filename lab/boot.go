@@ -71,6 +71,11 @@ func (w *World) boot() {
 	if err := w.writeInitialData(context.Background()); err != nil {
 		w.refuse(fmt.Errorf("the initial data could not be written: %w", err))
 	}
+	for _, n := range w.etcd.Nodes() {
+		if process := w.etcd.Process(n); process != nil {
+			process.Age()
+		}
+	}
 	close(w.filled)
 	w.kube.AwaitAPI()
 	if w.BeforeReady != nil {

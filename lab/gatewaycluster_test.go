@@ -34,8 +34,6 @@ func TestGatewayChangesMembership(t *testing.T) {
 			}
 		}
 		learner := fmt.Sprintf(`{"peerURLs":["%s"],"isLearner":true}`, s.urlOf("m4"))
-		expect("/v3/cluster/member/add", learner, `{"code":14,"message":"etcdserver: unhealthy cluster"}`)
-		s.ticks(settled)
 		expect("/v3/cluster/member/add", learner, fmt.Sprintf(`"peerURLs":["%s"],"isLearner":true},"members":[{"ID":"`, s.urlOf("m4")))
 		s.ticks(time.Second) // the ID is made of the time, in seconds
 		expect("/v3/cluster/member/add", learner, `{"code":9,"message":"etcdserver: Peer URLs already exists"}`)

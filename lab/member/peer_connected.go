@@ -53,6 +53,15 @@ func (c *touch) steady(now time.Time) time.Duration {
 	return now.Sub(c.since)
 }
 
+// Age makes the member behave as if it had been connected to its cluster for a long time. A simulation starts with a
+// cluster that looks days old, and such a cluster accepts membership changes immediately.
+func (m *Member) Age() {
+	m.touch.mu.Lock()
+	defer m.touch.mu.Unlock()
+	m.touch.last = time.Now()
+	m.touch.since = m.touch.last.Add(-healthInterval)
+}
+
 // leaderless is how long nobody was heard to lead.
 func (c *touch) leaderless(now time.Time) time.Duration {
 	c.mu.Lock()

@@ -1,0 +1,5 @@
+# flags="--members 3" want: ^Member +[0-9a-f]+ removed from cluster
+# The cluster that a simulation starts with has been connected for longer than etcd's health interval of five seconds.
+etcdctl member remove $(etcdctl member list | grep m3 | cut -d, -f1)
+lab stop m1 m2; lab start m1 m2; lab until leader; etcdctl member remove $(etcdctl member list | grep m2 | cut -d, -f1)
+# want: ^Error: etcdserver: unhealthy cluster
