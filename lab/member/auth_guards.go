@@ -50,16 +50,18 @@ func (m *Member) guard(ctx context.Context, method string) error {
 	return check(m.machine.auth, who)
 }
 
-// caller is on whose behalf a call is made: nobody's while authentication is
-// off or without a token. The error is ErrInvalidAuthToken. A token that this
-// member cannot know yet is waited for.
+// caller is on whose behalf a call is made: the user of its token, or else the common name of its certificate, and
+// nobody while authentication is off. The error is ErrInvalidAuthToken. A token that this member cannot know yet is
+// waited for.
 func (m *Member) caller(ctx context.Context) (auth.Caller, error) {
 	if request := inspectedFrom(ctx); request != nil {
 		return request.caller(m), nil
 	}
 	token := rpc.Token(ctx)
-	if token == "" || !m.machine.auth.Enabled() {
+	if !m.machine.auth.Enabled() || token == "" && commonName(ctx) == "" {
 		return auth.Caller{}, nil
+	} else if token == "" {
+		return auth.Caller{Name: commonName(ctx), Revision: m.machine.auth.Revision()}, nil
 	}
 	index, ok := auth.IndexOf(token)
 	if !ok {

@@ -29,7 +29,9 @@ func (m *Member) serveHTTP(ctx context.Context, w *http1.Response, r *http1.Requ
 	switch {
 	case r.Method == "OPTIONS":
 	case strings.HasPrefix(r.Path, "/v3/") && m.cfg.Settings.Gateway:
-		m.serveGateway(ctx, w, r)
+		if !m.gatewayRefuses(ctx, w) {
+			m.serveGateway(ctx, w, r)
+		}
 	case name == "/livez" || name == "/readyz":
 		m.serveChecks(ctx, w, r, name, below)
 	case r.Path == "/health":

@@ -108,9 +108,12 @@ type Member struct {
 	ports     ports
 	led       chan struct{} // gets a value when this member begins to lead
 
-	ctx     context.Context
-	stop    context.CancelFunc
-	dead    atomic.Bool
+	ctx  context.Context
+	stop context.CancelFunc
+	dead atomic.Bool
+
+	gatewayDown atomic.Bool // see connectGateway
+
 	exit    sync.Once
 	mu      sync.Mutex
 	started bool
@@ -211,6 +214,7 @@ func (m *Member) start() error {
 	for _, l := range listeners {
 		go l.run()
 	}
+	go m.connectGateway()
 	return nil
 }
 

@@ -53,9 +53,9 @@ func (m *Member) serveClient(wire *network.Conn, config *tls.Config) {
 	case n == 0 || err != nil:
 		c.Close()
 	case first[0] == rpc.Magic:
-		rpc.Serve(m.ctx, c, m.counted(c.RemoteAddr().String()))
+		rpc.Serve(m.withCommonName(c), c, m.counted(c.RemoteAddr().String()))
 	case looksLikeHTTP(first[0]):
-		http1.Serve(m.ctx, c, first[:], m.serveHTTP)
+		http1.Serve(m.withCommonName(c), c, first[:], m.serveHTTP)
 	default:
 		m.limited("warn", "", "embed/config_logging.go:194", "rejected connection on client endpoint",
 			field("remote-addr", c.RemoteAddr().String()), field("server-name", ""), field("error", "the connection speaks neither HTTP nor rpc"))

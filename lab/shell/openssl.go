@@ -17,6 +17,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"io"
+	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -55,10 +56,9 @@ func opensslUtility(p *Process) int {
 	case "sha256", "sha1", "md5":
 		return opensslDigest(p, append([]string{"-" + verb}, p.Args[2:]...))
 	case "s_client":
-		return p.Fail("try instead: curl -v --cacert certs/ca.crt https://m1:2379/health, or openssl x509 -in FILE " +
-			"-noout -dates")
+		return opensslClient(p, p.Args[2:])
 	}
-	return p.Fail("the lab simulates only genrsa, genpkey, ecparam, rsa, ec, pkey, req, x509, verify, dgst, rand and version")
+	return p.Fail("the lab simulates only genrsa, genpkey, ecparam, rsa, ec, pkey, req, x509, verify, s_client, dgst, rand and version")
 }
 
 // dashed reads openssl's options, which have one dash each: valued ones take a
@@ -325,19 +325,10 @@ func opensslVerify(p *Process, args []string) int {
 		now = time.Unix(seconds, 0)
 	}
 	usage := map[string]x509.ExtKeyUsage{"sslserver": x509.ExtKeyUsageServerAuth, "sslclient": x509.ExtKeyUsageClientAuth}
-	roots, between := x509.NewCertPool(), x509.NewCertPool()
-	for option, pool := range map[string]*x509.CertPool{"CAfile": roots, "untrusted": between} {
-		if o[option] == "" {
-			continue
-		}
-		list, err := certificates(p, o[option])
-		if err != nil || len(list) == 0 {
-			fmt.Fprintf(p.Stderr, "Could not open file or uri for loading certs of %s\n", o[option])
-			return 1
-		}
-		for _, c := range list {
-			pool.AddCert(c)
-		}
+	roots, ok := certificatePool(p, o["CAfile"])
+	between, alsoOK := certificatePool(p, o["untrusted"])
+	if !ok || !alsoOK {
+		return 1
 	}
 	code := 0
 	for _, name := range names {
@@ -348,37 +339,63 @@ func opensslVerify(p *Process, args []string) int {
 			continue
 		}
 		c := list[0]
-		_, err = c.Verify(x509.VerifyOptions{
+		number, reason, depth := verifyCertificate(c, x509.VerifyOptions{
 			Roots: roots, Intermediates: between, CurrentTime: now, KeyUsages: []x509.ExtKeyUsage{usage[o["purpose"]]},
 			DNSName: cmp.Or(o["verify_ip"], o["verify_hostname"]),
 		})
-		number, reason, depth := 20, "unable to get local issuer certificate", 0
-		switch wrong := (err).(type) {
-		case nil:
+		if number == 0 {
 			fmt.Fprintf(p.Stdout, "%s: OK\n", name)
 			continue
-		case x509.HostnameError:
-			if number, reason = 62, "hostname mismatch"; o["verify_ip"] != "" {
-				number, reason = 64, "IP address mismatch"
-			}
-		case x509.CertificateInvalidError:
-			if wrong.Reason == x509.IncompatibleUsage {
-				number, reason = 26, "unsuitable certificate purpose"
-			}
-			if wrong.Reason == x509.Expired {
-				if number, reason = 10, "certificate has expired"; now.Before(wrong.Cert.NotBefore) {
-					number, reason = 9, "certificate is not yet valid"
-				}
-				depth = oneIf(wrong.Cert != c)
-			}
-		}
-		if number == 20 && bytes.Equal(c.RawIssuer, c.RawSubject) && c.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) == nil {
-			number, reason = 18, "self-signed certificate"
 		}
 		fmt.Fprintf(p.Stderr, "%s\nerror %d at %d depth lookup: %s\nerror %s: verification failed\n", distinguished(c.Subject), number, depth, reason, name)
 		code = 2
 	}
 	return code
+}
+
+// certificatePool reads a file of certificates, or returns an empty pool without a name. It reports a failure.
+func certificatePool(p *Process, name string) (pool *x509.CertPool, ok bool) {
+	if pool = x509.NewCertPool(); name == "" {
+		return pool, true
+	}
+	list, err := certificates(p, name)
+	if err != nil || len(list) == 0 {
+		fmt.Fprintf(p.Stderr, "Could not open file or uri for loading certs of %s\n", name)
+		return nil, false
+	}
+	for _, c := range list {
+		pool.AddCert(c)
+	}
+	return pool, true
+}
+
+const unknownIssuer = 20
+
+// verifyCertificate returns OpenSSL's number and text for the result, which is 0 for a valid certificate.
+func verifyCertificate(c *x509.Certificate, options x509.VerifyOptions) (number int, reason string, depth int) {
+	_, err := c.Verify(options)
+	switch wrong := err.(type) {
+	case nil:
+		return 0, "ok", 0
+	case x509.HostnameError:
+		if net.ParseIP(options.DNSName) != nil {
+			return 64, "IP address mismatch", 0
+		}
+		return 62, "hostname mismatch", 0
+	case x509.CertificateInvalidError:
+		switch {
+		case wrong.Reason == x509.IncompatibleUsage:
+			return 26, "unsuitable certificate purpose", 0
+		case wrong.Reason == x509.Expired && options.CurrentTime.Before(wrong.Cert.NotBefore):
+			return 9, "certificate is not yet valid", oneIf(wrong.Cert != c)
+		case wrong.Reason == x509.Expired:
+			return 10, "certificate has expired", oneIf(wrong.Cert != c)
+		}
+	}
+	if bytes.Equal(c.RawIssuer, c.RawSubject) && c.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) == nil {
+		return 18, "self-signed certificate", 0
+	}
+	return unknownIssuer, "unable to get local issuer certificate", 0
 }
 
 // opensslRand is openssl rand [-hex | -base64] BYTES.
