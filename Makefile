@@ -178,6 +178,7 @@ prove: build native  ## Run the extended tests (PROOFS=1000 EXERCISE_SEEDS=200 A
 	$(CHECK) --seeds 10 $(NATIVELY) exercises/incidents
 	dist/quorumlab exercise probe --seeds 20 --attempts $(ATTEMPTS) --player '$(PLAYER)'
 	$(GO) run ./server/cmd/keep -check
+	cd lab/internal/etcdconfig/realetcd && $(GO) test -count=1 .
 	MOMENTS=20 node static/test/run.mjs browser run-recovery
 	PROVE=1 KILLS=50 TAMPERED=100 $(GO) test -count=1 -timeout 60m -run 'TestRandomTerm|TestNothingAcknowledgedIsLost|TestTamperedRunsAreReplayed' ./server/class ./server/internal/workshop/web
 	PROVE=1 KILLS=50 $(GO) test -count=1 -timeout 60m -v -run TestFleetSurvivesKills ./server/crowd

@@ -72,7 +72,7 @@ func (m *Member) listen() (all []*listener, err error) {
 			if l == nil {
 				l = &listener{addresses: map[string]*tls.Config{}, serve: service.serve}
 				if l.Listener, err = m.cfg.Host.Listen(port); err != nil {
-					return nil, err
+					return nil, fmt.Errorf("listen tcp %s:%d: bind: address already in use", ip, port)
 				}
 				byPort[port], all = l, append(all, l)
 			}

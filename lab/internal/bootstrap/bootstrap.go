@@ -25,6 +25,9 @@ type Flags struct {
 	Resolve func(host string) (ip string, ok bool)
 }
 
+// SyntaxError is a malformed URL in Flags.Cluster.
+type SyntaxError struct{ error }
+
 // Cluster is the cluster that the flags describe.
 type Cluster struct {
 	ID, Local uint64
@@ -39,7 +42,7 @@ func (f *Flags) Read() (Cluster, error) {
 	}
 	byName, err := initialCluster(f.Cluster)
 	if err != nil {
-		return Cluster{}, err
+		return Cluster{}, SyntaxError{err}
 	}
 	if byName[f.Name] == nil {
 		return Cluster{}, fmt.Errorf("couldn't find local name %q in the initial cluster configuration", f.Name)
@@ -164,10 +167,10 @@ func (f *Flags) checkAdvertised(advertised, known []string) error {
 		strings.Join(without(advertised, known), ","), clusterText(map[string][]string{f.Name: advertised}))
 }
 
-// resolve replaces the host names in valid URLs with their addresses.
+// resolve replaces the host names in valid URLs with their addresses. Like etcd, it keeps localhost.
 func (f *Flags) resolve(urls []string) (resolved []string) {
 	for _, text := range urls {
-		if u, err := url.Parse(text); err == nil && f.Resolve != nil {
+		if u, err := url.Parse(text); err == nil && f.Resolve != nil && u.Hostname() != "localhost" {
 			if ip, ok := f.Resolve(u.Hostname()); ok {
 				text = u.Scheme + "://" + net.JoinHostPort(ip, u.Port())
 			}

@@ -75,24 +75,29 @@ var defaults = sync.OnceValue(func() Config {
 // The result is usable, though incomplete, even if there is an error.
 func New(version etcdversion.Version, given map[string]string) (*Config, error) {
 	c := &Config{Version: version, Given: given}
+	return c, c.apply()
+}
+
+// apply sets the fields from Given.
+func (c *Config) apply() error {
 	set := c.flagSet()
-	for _, name := range slices.Sorted(maps.Keys(given)) {
-		if err := set.Set(name, given[name]); err != nil {
-			return c, fmt.Errorf("invalid value %q for --%s: %w", given[name], name, err)
+	for _, name := range slices.Sorted(maps.Keys(c.Given)) {
+		if err := set.Set(name, c.Given[name]); err != nil {
+			return c.invalid(name, err)
 		}
 	}
 	for _, f := range c.table() {
-		if given[f.Name] == "" {
+		if c.Given[f.Name] == "" {
 			continue
 		}
 		if !f.Simulated {
 			c.notSimulated("--" + f.Name)
 		}
-		if f.Successor == "" || version.Minor != f.Until {
+		if f.Successor == "" || c.Version.Minor != f.Until {
 			continue
 		}
-		if _, both := given[f.Successor]; both {
-			return c, fmt.Errorf("cannot set --%s and --%s at the same time, please use --%[2]s only", f.Name, f.Successor)
+		if _, both := c.Given[f.Successor]; both {
+			return fmt.Errorf("cannot set --%s and --%s at the same time, please use --%[2]s only", f.Name, f.Successor)
 		}
 		c.Warnings = append(c.Warnings, fmt.Sprintf(
 			"--%s is deprecated in v3.6 and will be decommissioned in v3.7. Use '--%s' instead.", f.Name, f.Successor))
@@ -100,7 +105,22 @@ func New(version etcdversion.Version, given map[string]string) (*Config, error) 
 	if c.LogLevel == "debug" {
 		c.notSimulated("--log-level=debug")
 	}
-	return c, c.applyGates()
+	return c.applyGates()
+}
+
+// invalid is the error for an option's value, which etcd words differently for a file.
+func (c *Config) invalid(name string, cause error) error {
+	switch {
+	case !c.FromFile:
+		return fmt.Errorf("invalid value %q for flag -%s: %w", c.Given[name], name, cause)
+	case name == "initial-cluster-state":
+		return fmt.Errorf("unexpected clusterState %q", c.Given[name])
+	case name == "advertise-client-urls":
+		name = "advertise-peer-urls" // etcd names the wrong key
+	case !strings.HasSuffix(name, "-urls"):
+		return cause
+	}
+	return fmt.Errorf("unexpected error setting up %s: %w", name, cause)
 }
 
 // IsSet reports whether an option was given explicitly, under its current or its experimental name.

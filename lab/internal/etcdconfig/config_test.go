@@ -1,6 +1,7 @@
 package etcdconfig
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -55,20 +56,25 @@ func TestDefaultsAreValid(t *testing.T) {
 
 func TestUnsimulatedOptionsPrintOneNotice(t *testing.T) {
 	expect := func(name string, minor int, args, environ, file string) {
-		c, err := load(minor, args, environ, file)
-		if err != nil || len(c.Notices) != 1 || !strings.Contains(c.Notices[0], "does not simulate "+name+";") {
+		c, err := load(minor, args, environ, file) // it has a result even if Validate wants another value or option
+		if c == nil || len(c.Notices) != 1 || !strings.Contains(c.Notices[0], "does not simulate "+name+";") {
 			t.Errorf("3.%d with %q %q %q: got %v, %+v", minor, args, environ, file, err, c)
 		}
 	}
 	for _, f := range Flags() {
 		for minor := f.Since; minor <= f.Until && !f.Simulated; minor++ {
-			file := f.Name + ": 0"
-			if _, nested := tlsKeys()[f.Name]; nested {
-				file = "client-transport-security: {" + file + "}"
+			value := map[string]string{"bool": "false", "string": "x", "[]string": "x"}[f.fileType()]
+			value = cmp.Or(value, "0")
+			expect("--"+f.Name, minor, "--"+f.Name+"="+value, "", "")
+			expect("--"+f.Name, minor, "", "ETCD_"+strings.ToUpper(strings.ReplaceAll(f.Name, "-", "_"))+"="+value, "")
+			if f.fileType() == "[]string" {
+				value = "[" + value + "]"
 			}
-			expect("--"+f.Name, minor, "--"+f.Name+"=0", "", "")
-			expect("--"+f.Name, minor, "", "ETCD_"+strings.ToUpper(strings.ReplaceAll(f.Name, "-", "_"))+"=0", "")
-			expect("--"+f.Name, minor, "--config-file=f", "", file)
+			if file := f.Name + ": " + value; fileKeys()[clientSection+"."+f.Name] != "" {
+				expect("--"+f.Name, minor, "--config-file=f", "", clientSection+": {"+file+"}")
+			} else if !slices.Contains(flagsOnly, f.Name) {
+				expect("--"+f.Name, minor, "--config-file=f", "", file)
+			}
 		}
 	}
 	for _, g := range Default().allGates() {
@@ -107,7 +113,7 @@ func TestErrorsAndWarnings(t *testing.T) {
 		{6, "--corrupt-check-time 1h --experimental-corrupt-check-time 1h", "", "", "cannot set"},
 		{6, "--feature-gates InitialCorruptCheck=true --experimental-initial-corrupt-check", "", "", "cannot specify both"},
 		{6, "--feature-gates PriorityRequest=true", "", "", "unrecognized feature gate"},
-		{6, "--pre-vote false", "", "", "'false' is not a valid flag"},
+		{6, "--pre-vote false", "", "", "\"false\" is not a valid flag"},
 		{6, "--name a", "ETCD_NAME=a", "", "conflicting environment variable"},
 		{6, "", "ETCD_MAX_WALS=many", "", `invalid value "many" for ETCD_MAX_WALS`},
 		{6, "--listen-peer-urls http://db:2380", "", "", "expected IP in URL"},
@@ -116,7 +122,7 @@ func TestErrorsAndWarnings(t *testing.T) {
 		{6, "--auto-compaction-mode daily", "", "", "unknown auto-compaction-mode"},
 		{6, "--log-level loud", "", "", "unrecognized level"},
 		{6, "--cipher-suites ROT13", "", "", "unexpected TLS cipher suite"},
-		{6, "--config-file f", "", "ETCD_NAME=a", "error converting YAML"},
+		{6, "--config-file f", "", "a: b: c", "error converting YAML"},
 		{6, "--config-file f", "", "corrupt-check-time: 1h", "cannot unmarshal string"},
 		{6, "grpc-proxy start", "", "", "does not simulate etcd grpc-proxy"},
 	} {

@@ -71,11 +71,11 @@ func (c *Config) applyGates() error {
 		i := slices.IndexFunc(gates, func(g Gate) bool { return g.Name == name })
 		switch {
 		case !hasValue:
-			return fmt.Errorf("missing bool value for %s", name)
+			return c.invalid("feature-gates", fmt.Errorf("missing bool value for %s", name))
 		case err != nil:
-			return fmt.Errorf("invalid value of %s, err: %w", setting, err)
+			return c.invalid("feature-gates", fmt.Errorf("invalid value of %s, err: %w", setting, err))
 		case i < 0:
-			return fmt.Errorf("unrecognized feature gate: %s", name)
+			return c.invalid("feature-gates", fmt.Errorf("unrecognized feature gate: %s", name))
 		case c.IsSet(gates[i].flag):
 			old := experimental + gates[i].flag
 			return fmt.Errorf("cannot specify both flags: --%s=%s and --feature-gates=%s at the same time, "+

@@ -46,17 +46,15 @@ func Load(s Source) (*Config, error) {
 	}
 	var err error
 	if parsed.configFile != "" {
-		err = parsed.parseFile(set, s.ReadFile)
+		err = parsed.parseFile(s.ReadFile)
 	} else {
 		err = parsed.parseEnvironment(set, s.Environ)
 	}
 	if err != nil {
 		return nil, err
 	}
-	c, err := New(s.Version, parsed.Given)
-	c.Warnings = append(parsed.Warnings, c.Warnings...)
-	c.FromFile = parsed.configFile != ""
-	return c, err
+	c := &Config{Version: s.Version, Given: parsed.Given, FromFile: parsed.configFile != "", Warnings: parsed.Warnings}
+	return c, c.apply()
 }
 
 func (c *Config) parseArgs(set *flag.FlagSet, args []string) error {
@@ -68,7 +66,7 @@ func (c *Config) parseArgs(set *flag.FlagSet, args []string) error {
 	case set.Arg(0) == "gateway", set.Arg(0) == "grpc-proxy":
 		return &Exit{1, "etcd: the lab does not simulate etcd " + set.Arg(0) + "\n"}
 	case set.NArg() > 0:
-		return &Exit{1, fmt.Sprintf("'%s' is not a valid flag\n%s", set.Arg(0), usage)}
+		return &Exit{1, fmt.Sprintf("%q is not a valid flag\n%s", set.Arg(0), usage)}
 	case c.printVersion:
 		return &Exit{0, fmt.Sprintf("etcd Version: %s\nGit SHA: Not provided\nGo Version: %s\nGo OS/Arch: linux/amd64\n",
 			c.Version, runtime.Version())}
@@ -84,12 +82,12 @@ func (c *Config) parseEnvironment(set *flag.FlagSet, environ []string) error {
 		name := strings.ToLower(strings.ReplaceAll(suffix, "_", "-"))
 		_, shadowed := c.Given[name]
 		switch {
-		case !ours || value == "":
+		case !ours || value == "" && !shadowed:
 		case set.Lookup(name) == nil, name == "version", suffix != strings.ToUpper(suffix):
 			c.Warnings = append(c.Warnings, "unrecognized environment variable "+variable)
 		case shadowed:
-			return fmt.Errorf("conflicting environment variable %q is shadowed by corresponding command-line flag "+
-				"(either unset environment variable or disable flag)", key)
+			return fmt.Errorf("conflicting environment variable is shadowed by corresponding command-line flag "+
+				"(either unset environment variable or disable flag)): %s", key)
 		default:
 			if err := set.Set(name, value); err != nil {
 				return fmt.Errorf("invalid value %q for %s: %w", value, key, err)

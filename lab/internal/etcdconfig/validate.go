@@ -18,7 +18,8 @@ const maxElectionMillis = 50_000
 // Validate performs the checks that etcd makes before it opens any file or port.
 func (c *Config) Validate() error {
 	_, retentionErr := c.Retention()
-	return cmp.Or(c.validateLogLevel(), c.validateListeners(), c.validateTimes(), retentionErr, c.RestrictTLS(&tls.Config{}))
+	return cmp.Or(c.validateLogLevel(), c.validateLogOutput(), c.validateListeners(), c.validateAdvertised(),
+		c.validateDiscovery(), c.validateTimes(), retentionErr, c.RestrictTLS(&tls.Config{}), c.validateUnsimulated())
 }
 
 var logLevels = []string{"debug", "info", "warn", "error", "dpanic", "panic", "fatal"}
@@ -44,6 +45,19 @@ func (c *Config) validateListeners() error {
 			return fmt.Errorf("the lab does not simulate Unix sockets (%s)", text)
 		case u.Hostname() != "localhost" && net.ParseIP(u.Hostname()) == nil:
 			return fmt.Errorf("expected IP in URL for binding (%s)", text)
+		}
+	}
+	return nil
+}
+
+func (c *Config) validateAdvertised() error {
+	for _, f := range [][2]string{
+		{"initial-advertise-peer-urls", c.AdvertisePeerURLs}, {"advertise-client-urls", c.AdvertiseClientURLs},
+	} {
+		for _, text := range Split(f[1]) {
+			if u, err := url.Parse(text); err == nil && u.Hostname() == "" {
+				return fmt.Errorf(`--%s %q must be "host:port" (unexpected empty host (%s))`, f[0], f[1], text)
+			}
 		}
 	}
 	return nil
@@ -81,7 +95,9 @@ func (c *Config) Retention() (Retention, error) {
 	unit := "h"
 	if c.CompactionMode == "revision" {
 		unit = "ns" // etcd stores the count as a duration, so it reads "1s" as a billion revisions
-	} else if c.CompactionMode != "periodic" {
+	} else if c.CompactionMode == "" && c.Version.Minor > 5 {
+		return Retention{}, errors.New("undefined auto-compaction-mode")
+	} else if cmp.Or(c.CompactionMode, "periodic") != "periodic" {
 		return Retention{}, fmt.Errorf("unknown auto-compaction-mode %q", c.CompactionMode)
 	}
 	if _, err := strconv.ParseUint(text, 10, 63); err == nil {

@@ -129,7 +129,9 @@ func (rt *Runtime) asked(n *Node, s *service) (told bootstrap.Cluster, remote *m
 		Name: s.Name, Cluster: s.InitialCluster, Token: s.InitialClusterToken, PeerURLs: s.AdvertisePeerURLs,
 		Existing: s.InitialClusterState == "existing", Resolve: n.Machine.Resolve,
 	}
-	if told, err = flags.Read(); err != nil {
+	if told, err = flags.Read(); errors.As(err, new(bootstrap.SyntaxError)) {
+		return told, nil, fmt.Errorf("error setting up initial cluster: %w", err)
+	} else if err != nil {
 		return told, nil, err
 	}
 	for _, m := range told.Members {

@@ -76,7 +76,11 @@ func (s *service) useEtcdDefaults() error {
 		s.orDefault("initial-advertise-peer-urls", &s.AdvertisePeerURLs, fmt.Sprintf("http://%s:%d", s.node.ip, port))
 	}
 	s.orDefault("data-dir", &s.DataDir, s.Name+".etcd")
-	s.orDefault("initial-cluster", &s.InitialCluster, s.Name+"="+strings.ReplaceAll(s.AdvertisePeerURLs, ",", ","+s.Name+"="))
+	cluster := s.Name + "=" + strings.ReplaceAll(s.AdvertisePeerURLs, ",", ","+s.Name+"=")
+	if defaults := etcdconfig.Default(); s.Name == defaults.Name { // etcd derives it only for a member with another name
+		cluster = s.Name + "=" + defaults.AdvertisePeerURLs
+	}
+	s.orDefault("initial-cluster", &s.InitialCluster, cluster)
 	return nil
 }
 

@@ -3,6 +3,7 @@ package etcdproc
 import (
 	"cmp"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -88,9 +89,14 @@ func (rt *Runtime) portFiles(s *service, port etcdconfig.TLS, kind, listen strin
 	case port.Auto:
 		return files, rt.selfSign(s, files, kind, listen)
 	}
-	prefix := strings.TrimPrefix(kind+"-", "client-")
-	return nil, fmt.Errorf("TLS key/cert (--%scert-file, --%[1]skey-file) must be provided for %s url %s with HTTPS scheme",
-		prefix, kind, urls[first])
+	switch url := urls[first]; {
+	case kind == "peer":
+		return nil, fmt.Errorf("cannot listen on TLS for %s: KeyFile and CertFile are not presented",
+			strings.TrimPrefix(url, "https://"))
+	case slices.Contains(s.listenURLs().Clients, url):
+		return nil, fmt.Errorf("TLS key/cert (--cert-file, --key-file) must be provided for client url %s with HTTPS scheme", url)
+	}
+	return nil, errors.New("client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url")
 }
 
 func (rt *Runtime) filesOf(s *service, port etcdconfig.TLS) *secure.Files {
