@@ -48,6 +48,7 @@
     - exercise: slow-disk
     - lesson: space
     - exercise: nospace
+    - exercise: defrag-outage
     - lesson: machine-faults
     - exercise: repair-the-network
     - lesson: monitoring

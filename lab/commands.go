@@ -34,7 +34,7 @@ func (w *World) buildShell() {
 				t.Preset = w.environment(p.Host)
 				return etcdctl.Run(t, w.dialer(p.Host), w.etcd.Saved)
 			},
-			"etcdutl": etcdutl.Command(w, w.Emit),
+			"etcdutl": etcdutl.Command(w.etcd, w.Emit),
 			"lab":     labCommand{w}.run,
 			"curl": func(p *shell.Process) int {
 				resolve := w.resolve

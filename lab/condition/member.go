@@ -30,7 +30,8 @@ type member struct {
 	empty               bool   // the disk was wiped and nothing has been written to it since
 	wipes               int    // since ready
 	restored            *restored
-	defragmented        int   // times its database file was made anew, since ready and since its last compaction
+	defragmented        int // times its database file was made anew, since ready and since its last compaction
+	defragmenting       bool
 	defragmentedLeading bool  // it led when that happened last
 	compacted           int64 // revision up to which its history is thrown away
 	ledMicros           int64 // when it ceased to lead
@@ -125,7 +126,7 @@ func (m *Model) observeMember(e *event.Event) {
 		mb.address = address
 	}
 	if mb.state == "down" {
-		mb.role, mb.takes = "", ""
+		mb.role, mb.takes, mb.defragmenting = "", "", false
 	}
 	m.leaderStale = true
 	m.adoptStandby()
@@ -205,7 +206,10 @@ func (m *Model) observeDB(e *event.Event) {
 		if e.Rev > mb.compacted { // else it starts, and applies its log again
 			mb.compacted, mb.defragmented = e.Rev, 0
 		}
+	case "defragmenting":
+		mb.defragmenting = true
 	case "defragmented":
+		mb.defragmenting = false
 		mb.defragmented++
 		mb.defragmentedLeading = mb == m.leader()
 	}

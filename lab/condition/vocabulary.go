@@ -275,6 +275,7 @@ var memberAttributes = sync.OnceValue(func() map[string]attribute {
 		"installed":            {"the number of Raft snapshots that it received from a leader since the first prompt", func(_ *Model, mb *member) starlark.Value { return number(mb.installed) }},
 		"promoted":             {"True if it was promoted from learner to voter since the first prompt", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(mb.promoted) }},
 		"defragmented":         {"the number of times its database was defragmented since the last compaction", func(_ *Model, mb *member) starlark.Value { return number(mb.defragmented) }},
+		"defragmenting":        {"True while its database is being defragmented, so that it serves no requests", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(mb.defragmenting) }},
 		"defragmented_leading": {"True if it was the leader when its database was last defragmented", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(mb.defragmentedLeading) }},
 		"led":                  {"the number of times it became leader since the first prompt", func(_ *Model, mb *member) starlark.Value { return number(mb.led) }},
 		"reconfigured":         {"True if it last started with different flags than it had at the first prompt", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(mb.flags != mb.firstFlags) }},

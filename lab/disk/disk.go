@@ -53,6 +53,15 @@ func (d *Disk) State() (fsync time.Duration, full bool) {
 	return d.fsync + time.Duration(d.bulkWriters)*bulkQueueDelay, d.full
 }
 
+// bytesPerFsync relates a disk's throughput to its latency: 128 MiB/s at the default of 1 ms.
+const bytesPerFsync = 128 << 10
+
+// TransferTime is how long the disk now needs to read or write a file.
+func (d *Disk) TransferTime(bytes int64) time.Duration {
+	fsync, _ := d.State()
+	return time.Duration(float64(fsync) * float64(bytes) / bytesPerFsync)
+}
+
 // Identity is what a data directory knows of the cluster it belongs to, as
 // etcd keeps it in the metadata of its write-ahead log.
 type Identity struct {

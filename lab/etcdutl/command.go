@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -29,6 +30,14 @@ type Restorer interface {
 	Defragmented(dir string)
 	// Locked tells whether a member that runs has a database file open.
 	Locked(file string) bool
+}
+
+// Storage is what a Restorer also implements if it simulates sizes and disk speed.
+type Storage interface {
+	// DatabaseSize returns the size of the database in a data directory, and how much of it is in use.
+	DatabaseSize(dir string) (file, used int64)
+	// TransferTime is how long the disk of a directory needs for some bytes.
+	TransferTime(dir string, bytes int64) time.Duration
 }
 
 // Command makes the etcdutl command of a world. emit takes its `file` events

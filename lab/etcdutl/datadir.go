@@ -16,9 +16,6 @@ import (
 	"quorumlab/lab/snapfile"
 )
 
-// pageBytes is bbolt's page size.
-const pageBytes = 4096
-
 func (u *utl) defrag() *cobra.Command {
 	var dir string
 	command := &cobra.Command{
@@ -30,8 +27,14 @@ func (u *utl) defrag() *cobra.Command {
 	return command
 }
 
-// runDefrag lets the world pack the database. The file itself is made when it is
-// read, without free pages, so the sizes here stay as they are.
+// transfer takes the time that writing a database into a directory needs. An interrupted command changes nothing.
+func (u *utl) transfer(dir string, bytes int64) error {
+	if storage, ok := u.world.(Storage); ok && u.Sleep(storage.TransferTime(u.Path(dir), bytes)) != nil {
+		return &tool.Exit{Code: tool.ExitSignal}
+	}
+	return nil
+}
+
 func (u *utl) runDefrag(dir string) error {
 	db := path.Join(dir, "member", "snap", "db")
 	entry, err := u.Files.Stat(u.Path(db))
@@ -44,26 +47,35 @@ func (u *utl) runDefrag(dir string) error {
 	}
 	start := u.Now()
 	u.opened("backend/backend.go:203", db)
-	size := entry.Bytes - entry.Bytes%pageBytes
-	inUse := size * 3 / 5 / pageBytes * pageBytes
-	sizes := func(diff bool) []tool.Field {
-		fields := []tool.Field{{Key: "path", Value: db}}
-		for _, s := range []struct {
-			name  string
-			bytes int64
-		}{{"current-db-size", size}, {"current-db-size-in-use", inUse}} {
-			if diff {
-				fields = append(fields, tool.Field{Key: s.name + "-bytes-diff", Value: 0})
-			}
-			fields = append(fields, tool.Field{Key: s.name + "-bytes", Value: s.bytes}, tool.Field{Key: s.name, Value: tool.Bytes(s.bytes)})
+	sizes := func() (file, used int64) {
+		if storage, ok := u.world.(Storage); ok {
+			file, used = storage.DatabaseSize(u.Path(dir))
 		}
-		return fields
+		return cmp.Or(file, entry.Bytes), cmp.Or(used, entry.Bytes) // a copy that no member has opened has no free pages
 	}
-	u.log("", "backend/backend.go:522", "defragmenting", sizes(false)...)
+	fileBefore, usedBefore := sizes()
+	fields := func(withDifference bool) []tool.Field {
+		file, used := sizes()
+		all := []tool.Field{{Key: "path", Value: db}}
+		for _, s := range []struct {
+			name        string
+			now, before int64
+		}{{"current-db-size", file, fileBefore}, {"current-db-size-in-use", used, usedBefore}} {
+			if withDifference {
+				all = append(all, tool.Field{Key: s.name + "-bytes-diff", Value: s.now - s.before})
+			}
+			all = append(all, tool.Field{Key: s.name + "-bytes", Value: s.now}, tool.Field{Key: s.name, Value: tool.Bytes(s.now)})
+		}
+		return all
+	}
+	u.log("", "backend/backend.go:522", "defragmenting", fields(false)...)
+	if err := u.transfer(dir, usedBefore); err != nil {
+		return err
+	}
 	u.opened("backend/backend.go:574", db)
 	u.world.Defragmented(u.Path(dir))
 	took := tool.Field{Key: "took", Value: u.Now().Sub(start).String()}
-	u.log("", "backend/backend.go:592", "finished defragmenting directory", append(sizes(true), took)...)
+	u.log("", "backend/backend.go:592", "finished defragmenting directory", append(fields(true), took)...)
 	return nil
 }
 

@@ -105,6 +105,9 @@ func (r *restore) run() error {
 	if err != nil {
 		return err
 	}
+	if err := r.transfer(r.dataDir, snap.Size); err != nil {
+		return err
+	}
 	plan := r.plan(snap)
 	r.logSteps(snap, plan)
 	dir := r.Path(r.dataDir)

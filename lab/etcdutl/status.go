@@ -79,6 +79,9 @@ func (u *utl) open(name string) (*snapfile.File, []byte, error) {
 	return f, b, nil
 }
 
+// pageBytes is bbolt's page size.
+const pageBytes = 4096
+
 // tooShort is why bbolt does not open a file that cannot have both of its first
 // pages.
 func tooShort(b []byte, name string) error {

@@ -76,5 +76,8 @@ func (m *Member) readable(ctx context.Context, serializable bool) error {
 	if inspectedFrom(ctx) != nil {
 		return nil
 	}
+	if err := m.awaitDefragment(ctx); err != nil {
+		return err
+	}
 	return m.backend.await(ctx)
 }

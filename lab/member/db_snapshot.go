@@ -54,6 +54,9 @@ func (c *chunks) flush() error {
 	if len(c.held) == 0 {
 		return nil
 	}
+	if err := c.m.transfer(int64(len(c.held))); err != nil {
+		return err
+	}
 	c.left -= int64(len(c.held))
 	chunk := &api.SnapshotResponse{Header: c.m.header(), Blob: c.held, RemainingBytes: uint64(c.left), Version: c.version}
 	err := c.send(api.Marshal(chunk), network.Label{Msg: "reply", Method: "Snapshot", OK: true})

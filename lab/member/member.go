@@ -112,7 +112,8 @@ type Member struct {
 	stop context.CancelFunc
 	dead atomic.Bool
 
-	gatewayDown atomic.Bool // see connectGateway
+	gatewayDown   atomic.Bool                   // see connectGateway
+	defragmenting atomic.Pointer[chan struct{}] // closed when it is done; nil if none is running
 
 	exit    sync.Once
 	mu      sync.Mutex

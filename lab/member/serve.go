@@ -69,7 +69,7 @@ type sender = func(body []byte, label network.Label) error
 // answer carries out one client request.
 func (m *Member) answer(ctx context.Context, method string, body []byte, send sender) ([]byte, network.Label, error) {
 	m.cfg.Host.WaitWhilePaused()
-	resp, err := m.dispatch(ctx, method, body, send)
+	resp, err := m.dispatchUnblocked(ctx, method, body, send)
 	label := network.Label{Msg: "reply", Method: shortMethod(method), OK: err == nil}
 	if err != nil {
 		if errors.Is(err, context.DeadlineExceeded) {

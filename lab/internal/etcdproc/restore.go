@@ -3,6 +3,7 @@ package etcdproc
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -77,6 +78,22 @@ func (rt *Runtime) Defragmented(path string) {
 	if n := rt.ownerOf(path); n != nil {
 		rt.Emit(event.Event{Type: event.DB, Member: n.name, What: "defragmented", Bytes: file, Used: used})
 	}
+}
+
+// DatabaseSize implements etcdutl.Storage.
+func (rt *Runtime) DatabaseSize(path string) (file, used int64) {
+	if dir := rt.dirAt(path); dir != nil && !dir.Empty() {
+		return member.DatabaseSize(dir)
+	}
+	return 0, 0
+}
+
+// TransferTime implements etcdutl.Storage. A directory that belongs to no member is on a fast disk.
+func (rt *Runtime) TransferTime(path string, bytes int64) time.Duration {
+	if n := rt.ownerOf(path); n != nil {
+		return n.Machine.Disk.TransferTime(bytes)
+	}
+	return disk.New(time.Millisecond).TransferTime(bytes)
 }
 
 // DataDirExists implements etcdutl.Restorer.

@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"quorumlab/lab/etcdctl"
 	"quorumlab/lab/etcdutl"
@@ -68,14 +69,15 @@ func movedVerb(args []string) (verb string, rest []string, ok bool) {
 }
 
 // etcdutl is that of a machine: its paths are those of its own files.
-func (rt *Runtime) etcdutl(_ *machine.Machine, p *shell.Process) int {
-	return etcdutl.Run(tool.Of(p), restorer{rt, p.FS}, rt.Emit)
+func (rt *Runtime) etcdutl(m *machine.Machine, p *shell.Process) int {
+	return etcdutl.Run(tool.Of(p), restorer{rt, p.FS, m}, rt.Emit)
 }
 
 // restorer is the world for a tool that sees the files of one machine.
 type restorer struct {
 	rt   *Runtime
 	disk *files.FS
+	host *machine.Machine
 }
 
 // RestoreDataDir implements etcdutl.Restorer.
@@ -89,6 +91,16 @@ func (r restorer) DataDirExists(dir string) bool { return r.rt.DataDirExists(r.d
 
 // Defragmented implements etcdutl.Restorer.
 func (r restorer) Defragmented(dir string) { r.rt.Defragmented(r.disk.Global(dir)) }
+
+// DatabaseSize implements etcdutl.Storage.
+func (r restorer) DatabaseSize(dir string) (file, used int64) {
+	return r.rt.DatabaseSize(r.disk.Global(dir))
+}
+
+// TransferTime implements etcdutl.Storage.
+func (r restorer) TransferTime(_ string, bytes int64) time.Duration {
+	return r.host.Disk.TransferTime(bytes)
+}
 
 // Locked implements etcdutl.Restorer.
 func (r restorer) Locked(file string) bool { return r.rt.Locked(r.disk.Global(file)) }

@@ -170,7 +170,7 @@ export interface DbEvent extends Base<"db"> {
   readonly bytes?: number;
   readonly used?: number;
   /** What made it so, if it was a request: rev is up to where its history was compacted. */
-  readonly what?: "compacted" | "defragmented";
+  readonly what?: "compacted" | "defragmenting" | "defragmented";
   readonly rev?: number;
 }
 

@@ -1,0 +1,7 @@
+# stops at: defragmented
+sh defrag-all.sh &
+etcdctl get config
+wait
+etcdctl compaction $(etcdctl get config -w json | jq .header.revision)
+etcdctl defrag --cluster
+sleep 20

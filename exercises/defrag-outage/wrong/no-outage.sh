@@ -1,0 +1,3 @@
+# stops at: outage
+sh defrag-all.sh
+etcdctl get config
