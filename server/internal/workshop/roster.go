@@ -60,11 +60,15 @@ func MatchCourseMembers(plan *sheet.Plan, members []*Learner) (skipped []string)
 	var found []sheet.Change
 	for _, changes := range []*[]sheet.Change{&plan.Renamed, &plan.Matched, &plan.Unchanged} {
 		*changes = slices.DeleteFunc(*changes, func(c sheet.Change) bool {
-			l := memberOf(c.Entry)
-			if l == nil || l.ID != c.Before.ID {
+			switch l := memberOf(c.Entry); {
+			case l != nil && l.ID != c.Before.ID: // one person's ID and another's address
+				people := []sheet.Person{c.Before, {ID: l.ID, Name: l.Name, Key: l.Key, Email: l.Email}}
+				plan.Questions = append(plan.Questions, sheet.Question{Entry: c.Entry, People: people})
+			case slices.ContainsFunc(members, func(l *Learner) bool { return l.ID == c.Before.ID && l.Email != "" }):
+				found = append(found, c)
+			default: // an import may name someone whom the LMS keeps anonymous
 				return false
 			}
-			found = append(found, c)
 			return true
 		})
 	}
@@ -86,10 +90,13 @@ func MatchCourseMembers(plan *sheet.Plan, members []*Learner) (skipped []string)
 		return true
 	})
 	for _, c := range found {
-		if c.After = c.Before; c.Entry.Key == c.Before.Key || strings.EqualFold(c.Entry.Key, c.Entry.Email) {
+		c.After = c.Before
+		if strings.EqualFold(c.Entry.Email, c.Before.Email) && !strings.EqualFold(c.Entry.Key, c.Entry.Email) {
+			c.After.Key = c.Entry.Key
+		}
+		if c.After == c.Before {
 			plan.Unchanged = append(plan.Unchanged, c)
 		} else {
-			c.After.Key = c.Entry.Key
 			plan.Matched = append(plan.Matched, c)
 		}
 	}

@@ -200,3 +200,20 @@ func TestAnImportAddsIDsAndKeepsWhatTheLMSSays(t *testing.T) {
 		c.page("/people/"+c.entry("two")).Expect(200, "Roster ID s2", "two@example.edu")
 	}
 }
+
+func TestAnImportedIDNeverMakesOneCourseMemberAnother(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.settle(0)
+	for _, rows := range []string{
+		"Name,ID,Email\nUser one,s1,one@example.edu\nUser two,s2,two@example.edu",
+		"Name,ID,Email\nUser one,s2,one@example.edu\nUser two,s1,two@example.edu",
+		"Name,ID,Email\nSomeone Else,s1,other@example.edu",
+		"Name\nUSER ONE",
+	} {
+		c.staff("/people/roster", "sure=1&text="+rows)
+		c.expectPeople("User one", "User two")
+		c.page("/people/"+c.entry("one")).Expect(200, "Roster ID s1", "one@example.edu")
+	}
+	c.teacher.Send("/class/w/"+c.workshop().ID+"/people/roster", url.Values{"text": {"Name,ID,Email\nA,s9,one@example.edu"}}).
+		Expect(200, "New ID: s1 → s9")
+}

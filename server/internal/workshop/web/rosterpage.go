@@ -129,6 +129,9 @@ func previewRows(plan *sheet.Plan) (rows []previewRow) {
 			if result != "" {
 				parts = append(parts, result+c.Before.Name)
 			}
+			if key := c.Before.Key; key != c.After.Key && key != "" && !strings.EqualFold(key, c.Before.Name) {
+				parts = append(parts, "New ID: "+key+" → "+c.After.Key)
+			}
 			if c.Before.Email != c.After.Email {
 				parts = append(parts, "New email address: "+cmp.Or(c.Before.Email, "none")+" → "+c.After.Email)
 			}
