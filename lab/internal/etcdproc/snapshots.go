@@ -42,6 +42,7 @@ func (s *snapshots) learn(saved event.Event, data []byte) {
 	}
 	one := contentOf(data)
 	s.saved[one], s.sizes[one.bytes], s.told[saved.Path] = saved, true, one
+	s.changes = 0 // the last look may have seen the file, but could not recognize it
 }
 
 // FollowSnapshots tells where snapshot files were copied or moved to, and which are gone.
