@@ -344,6 +344,7 @@ func (r *runner) background(st *syntax.Stmt) {
 	}
 	alone := *st
 	alone.Background = false
+	r.shell.killAtPowerOff(r.host, job.group)
 	r.shell.all.Go(func() { child.work(job, &alone) })
 }
 

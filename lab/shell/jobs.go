@@ -316,3 +316,14 @@ func disownBuiltin(r *runner, p *Process) int {
 	}
 	return 0
 }
+
+// killAtPowerOff ends a job when its host loses power.
+func (s *Shell) killAtPowerOff(host string, g *group) {
+	if s.config.Uptime == nil {
+		return
+	}
+	if uptime := s.config.Uptime(host); uptime != nil && uptime.Err() == nil {
+		stop := context.AfterFunc(uptime, func() { g.cancel(context.Cause(uptime)) })
+		context.AfterFunc(g.ctx, func() { stop() })
+	}
+}

@@ -47,6 +47,8 @@ type Config struct {
 	Reach func(from, name string) (host string, err error)
 	// Boots tells how often a host has started, 0 if it has no power. It is set with Reach.
 	Boots func(host string) int
+	// Uptime, if set, returns a context that ends when a host loses power, or nil. That kills its background jobs.
+	Uptime func(host string) context.Context
 	// Signal, if set, sends a signal to a process of a host that no shell has started.
 	Signal func(host string, pid int, signal string) error
 	// Clock and SetClock, if set, read and set the wall clock of a host. Otherwise all hosts use Now.

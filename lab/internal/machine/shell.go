@@ -4,6 +4,7 @@ package machine
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"strings"
@@ -58,6 +59,15 @@ func (f *Fleet) ConfigureShell(config *shell.Config) {
 	config.Login, config.Reach, config.Connect = f.Login, f.reach, f.connect
 	config.Clock, config.SetClock = f.Clock, f.setClock
 	config.BulkWrite = f.bulkWrite
+	config.Uptime = func(host string) context.Context {
+		m := f.Named(host)
+		if m == nil {
+			return nil
+		}
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		return m.uptime
+	}
 	config.Boots = func(host string) int {
 		if m := f.Named(host); m != nil {
 			return m.bootCount()
