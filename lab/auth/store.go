@@ -127,10 +127,8 @@ func (s *Store) CheckUser(c Caller) error {
 		return nil
 	case c.Name == "":
 		return ErrUserEmpty
-	case s.user(c.Name) == nil:
-		return ErrPermissionDenied
 	}
-	return nil
+	return nil // etcd does not check that a certificate's common name is a user
 }
 
 // CheckAdmin wants a user with the role root, while authentication is on.

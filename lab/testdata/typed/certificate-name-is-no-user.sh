@@ -5,6 +5,8 @@ e="etcdctl --cacert etcd/ca.crt --cert etcd/server.crt --key etcd/server.key"
 for u in root kube-apiserver-etcd-client; do $e user add $u --no-password; $e user grant-role $u root; done
 $e auth enable; sleep 5
 kubectl create namespace after
+$e member list | grep -c started
+# want: ^1$
 $e get x; $e user add etcd-guest --no-password
 # want: ^Error: etcdserver: permission denied
 curl -s --cacert etcd/ca.crt --cert etcd/server.crt --key etcd/server.key https://127.0.0.1:2379/v3/kv/range -d '{"key":"eA=="}'
