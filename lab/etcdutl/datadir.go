@@ -41,7 +41,8 @@ func (u *utl) runDefrag(dir string) error {
 	if err != nil {
 		return tool.Fail(tool.ExitError, "Failed to defragment etcd data[%s] (%w)", dir, named(err, db))
 	}
-	hint := fmt.Sprintf("waiting for etcd to close and release its lock on %q. To defrag a running etcd instance, omit --data-dir.\n", db)
+	hint := fmt.Sprintf("waiting for etcd to close and release its lock on %q. "+
+		"To defrag a running etcd instance, use `etcdctl defrag` instead.\n", db)
 	if err := u.awaitLock(db, hint); err != nil {
 		return err
 	}

@@ -199,7 +199,11 @@ func (m *Member) storeMetrics(p *page) {
 	p.gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction in store.", float64(max(m.machine.store.CompactRev(), 0)))
 	p.counter("etcd_debugging_lease_granted_total", "The total number of granted leases.", float64(x.granted.Load()))
 	p.counter("etcd_debugging_lease_revoked_total", "The total number of revoked leases.", float64(x.revoked.Load()))
-	p.gauge("etcd_disk_defrag_inflight", "Whether or not defrag is active on the member. 1 means active, 0 means not.", 0) // it takes no time here
+	inflight := 0.0
+	if m.defragmenting.Load() != nil {
+		inflight = 1
+	}
+	p.gauge("etcd_disk_defrag_inflight", "Whether or not defrag is active on the member. 1 means active, 0 means not.", inflight)
 	if alarms := m.machine.alarms.snapshot(alarmNone); len(alarms) > 0 {
 		gauge := p.family("etcd_debugging_server_alarms", "gauge", "Alarms for every member in cluster. 1 for 'server_id' label with current ID. 2 for 'alarm_type' label with type of this alarm")
 		for _, a := range alarms {

@@ -381,6 +381,7 @@ func (m *Member) Stop() {
 		case <-time.After(transferPatience):
 		}
 	}
+	_ = m.awaitDefragment(m.ctx) // closing the database needs its lock; an error means that the process was killed
 	handedOver()
 	m.Kill()
 }
