@@ -20,6 +20,7 @@ type container struct {
 	Attempt int
 	Created time.Time
 	pod     *pod
+	sandbox *podSandbox
 	program program.Program
 	leaving bool // its pod wants another image; guarded by the kubelet
 

@@ -127,7 +127,7 @@ func (c *crictl) ps() int {
 		switch {
 		case !one.running() && !c.given.Has("a") && !c.given.Has("state"),
 			!named.MatchString(one.Name),
-			!strings.HasPrefix(one.pod.id, c.given["pod"]),
+			!strings.HasPrefix(one.sandbox.id, c.given["pod"]), c.k.isRemoved(one.sandbox),
 			!strings.EqualFold(state, c.given["state"]) && c.given.Has("state"):
 			continue
 		}
@@ -135,7 +135,7 @@ func (c *crictl) ps() int {
 			fmt.Fprintln(c.Stdout, one.ID)
 			continue
 		}
-		rows = append(rows, []string{one.ID[:13], id(one.Image)[:13], ago(time.Since(one.Created)), state, one.Name, fmt.Sprint(one.Attempt), one.pod.id[:13], pod, one.pod.Metadata.Namespace})
+		rows = append(rows, []string{one.ID[:13], id(one.Image)[:13], ago(time.Since(one.Created)), state, one.Name, fmt.Sprint(one.Attempt), one.sandbox.id[:13], pod, one.pod.Metadata.Namespace})
 	}
 	if !c.given.Has("q") {
 		columns(c.Stdout, rows)

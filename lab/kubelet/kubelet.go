@@ -372,7 +372,7 @@ func (p *pod) backingOff(name string) string {
 
 // start starts a container; of those that ended the last one is kept.
 func (k *Kubelet) start(p *pod, spec *manifest.Container, attempt int) {
-	c := &container{Container: spec, ID: k.newID(), Attempt: attempt, Created: time.Now(), pod: p}
+	c := &container{Container: spec, ID: k.newID(), Attempt: attempt, Created: time.Now(), pod: p, sandbox: p.podSandbox}
 	p.containers = slices.DeleteFunc(p.containers, func(old *container) bool { return old.Name == spec.Name && old.Attempt < attempt-1 })
 	p.containers = append(p.containers, c)
 	defer k.changed()

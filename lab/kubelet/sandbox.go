@@ -101,10 +101,14 @@ func (c *crictl) eachSandbox(doing string, do func(name string, p *pod, s *podSa
 	if len(c.args) == 0 && !c.given.Has("a") {
 		return c.Fail("ID cannot be empty: crictl pods lists pods")
 	}
-	for _, name := range c.args {
+	pods, sandboxes := make([]*pod, len(c.args)), make([]*podSandbox, len(c.args))
+	for i, name := range c.args { // first, because the kubelet forgets an old sandbox when it replaces the current one
+		pods[i], sandboxes[i] = c.k.findSandbox(name)
+	}
+	for i, name := range c.args {
 		err := fmt.Errorf("%s the pod sandbox %q: rpc error: code = NotFound desc = not found", doing, name)
-		if p, s := c.k.findSandbox(name); s != nil {
-			err = do(name, p, s)
+		if sandboxes[i] != nil {
+			err = do(name, pods[i], sandboxes[i])
 		}
 		if c.Ctx.Err() != nil {
 			return 130
@@ -114,6 +118,12 @@ func (c *crictl) eachSandbox(doing string, do func(name string, p *pod, s *podSa
 		}
 	}
 	return status
+}
+
+func (k *Kubelet) isRemoved(s *podSandbox) bool {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return s.removed
 }
 
 func (k *Kubelet) findSandbox(prefix string) (*pod, *podSandbox) {

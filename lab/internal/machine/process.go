@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"quorumlab/lab/event"
@@ -111,6 +112,9 @@ func (m *Machine) Signal(pid int, signal string) error {
 }
 
 func (p *Process) signal(signal string) error {
+	if (signal == "HUP" || signal == "QUIT") && (p.Name == "etcd" || strings.HasPrefix(p.Name, "kube")) {
+		return fmt.Errorf("the lab does not simulate SIG%s for %s. The real one exits at once, as with -KILL", signal, p.Name)
+	}
 	switch signal {
 	case "KILL":
 		p.Program.Kill()
