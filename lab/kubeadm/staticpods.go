@@ -117,10 +117,10 @@ func (p *podUpgrade) replace(component string) error {
 	if _, _, sameAPIServer, _ := p.current("kube-apiserver"); unchanged && (component != "etcd" || sameAPIServer) {
 		return p.saying("[upgrade/staticpods] Current and new manifests of %s are equal, skipping upgrade", component)()
 	}
-	for _, c := range p.tended() {
-		if p.yes("certificate-renewal") && slices.Contains(strings.Fields(certsOf[component]), c.Name) {
-			p.say("[upgrade/staticpods] Renewing %s certificate", c.Name)
-			if err := p.renewIfPossible(c.Name); err != nil {
+	for name := range strings.FieldsSeq(certsOf[component]) {
+		if p.yes("certificate-renewal") && slices.ContainsFunc(p.tended(), func(c *pki.Certificate) bool { return c.Name == name }) {
+			p.say("[upgrade/staticpods] Renewing %s certificate", name)
+			if err := p.renewIfPossible(name); err != nil {
 				return p.rollBack(fmt.Errorf("failed to renew certificates for component %q: %w", component, err))
 			}
 		}

@@ -38,7 +38,8 @@ func upgradePlan(t *tool, args []string) error {
 	t.say("[upgrade/versions] Cluster version: %s\n[upgrade/versions] kubeadm version: %s\n"+
 		"[upgrade/versions] Target version: %s\n", strings.TrimPrefix(current, "v"), t.release(), target)
 	if !packages.Newer(target, current) {
-		t.note("there is nothing to upgrade to. For a later minor version, install its kubeadm first")
+		t.note("there is nothing to upgrade to for the newest API server. To finish an upgrade, repeat kubeadm upgrade apply, " +
+			"or run kubeadm upgrade node on the other nodes. For a later minor version, install its kubeadm first")
 		return nil
 	}
 	u.cluster["kubernetesVersion"] = target
