@@ -129,7 +129,9 @@ func previewRows(plan *sheet.Plan) (rows []previewRow) {
 			if result != "" {
 				parts = append(parts, result+c.Before.Name)
 			}
-			if key := c.Before.Key; key != c.After.Key && key != "" && !strings.EqualFold(key, c.Before.Name) {
+			key := c.Before.Key // without an ID, it is the name or the address
+			hadID := key != "" && !strings.EqualFold(key, c.Before.Name) && !strings.EqualFold(key, c.Before.Email)
+			if hadID && key != c.After.Key {
 				parts = append(parts, "New ID: "+key+" → "+c.After.Key)
 			}
 			if c.Before.Email != c.After.Email {

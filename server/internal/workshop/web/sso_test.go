@@ -98,7 +98,7 @@ func TestSigningInMakesOnlyAllowedOrInvitedPeopleStaff(t *testing.T) {
 	s := newSignOn(t)
 	for _, email := range []string{"other@example.edu", "allowed@example.edu?", "x@evilstaff.example.edu",
 		"x@staff.example.edu.test"} {
-		s.asStaff("Owner", email).Expect(403, "has no staff account").Open("/class/").Expect(200, "Password")
+		s.asStaff("Owner", email).Expect(403, "There is no staff account for").Open("/class/").Expect(200, "Password")
 	}
 	s.asStaff("first", "ALLOWED@example.edu").Expect(200, "New workshop").Open(s.base).Expect(404)
 	s.asStaff("first", "changed@example.org").Expect(200, "Signed in as first")

@@ -114,8 +114,8 @@ func (c *call) signInStaff(person sso.Person, _ string) error {
 		id, err = c.Store.EnsureAccount(c.ctx(), who, true)
 	}
 	if errors.Is(err, workshop.ErrNone) {
-		return workshop.Invalid("%s has no staff account here. If you have a password, sign in with it and link the two. "+
-			"Otherwise, ask an instructor for an invitation. Learners join with a code", who.Label())
+		return workshop.Invalid("there is no staff account for %s. If you have a password, sign in with it and link "+
+			"the two. Otherwise, ask an instructor for an invitation. Learners join with a code", who.Label())
 	} else if err != nil {
 		return err
 	}
@@ -161,7 +161,8 @@ func (c *call) joinSignedIn(person sso.Person, code string) error {
 	if err != nil {
 		return err
 	}
-	refusal := workshop.Invalid("%s has not joined a workshop yet. Enter the workshop's code, and then sign in", who.Label())
+	refusal := workshop.Invalid("the account %s has not joined a workshop yet. Enter the workshop's code, and then sign in",
+		who.Label())
 	for _, id := range ids {
 		w, err := c.Store.WorkshopByID(c.ctx(), id)
 		if err != nil {
