@@ -55,16 +55,21 @@ func TestDefaultsAreValid(t *testing.T) {
 }
 
 func TestUnsimulatedOptionsPrintOneNotice(t *testing.T) {
+	restricted := map[string]string{"auth-token": "simple", "log-format": "json", "logger": "zap", "v2-deprecation": "gone"}
 	expect := func(name string, minor int, args, environ, file string) {
-		c, err := load(minor, args, environ, file) // it has a result even if Validate wants another value or option
-		if c == nil || len(c.Notices) != 1 || !strings.Contains(c.Notices[0], "does not simulate "+name+";") {
+		c, err := load(minor, args, environ, file)
+		if needsAnotherOption := strings.Contains(fmt.Sprint(err), "must be set") ||
+			strings.Contains(fmt.Sprint(err), "requires enabling"); needsAnotherOption {
+			err = nil
+		}
+		if err != nil || len(c.Notices) != 1 || !strings.Contains(c.Notices[0], "does not simulate "+name+";") {
 			t.Errorf("3.%d with %q %q %q: got %v, %+v", minor, args, environ, file, err, c)
 		}
 	}
 	for _, f := range Flags() {
 		for minor := f.Since; minor <= f.Until && !f.Simulated; minor++ {
 			value := map[string]string{"bool": "false", "string": "x", "[]string": "x"}[f.fileType()]
-			value = cmp.Or(value, "0")
+			value = cmp.Or(restricted[f.Name], value, "0")
 			expect("--"+f.Name, minor, "--"+f.Name+"="+value, "", "")
 			expect("--"+f.Name, minor, "", "ETCD_"+strings.ToUpper(strings.ReplaceAll(f.Name, "-", "_"))+"="+value, "")
 			if f.fileType() == "[]string" {

@@ -3,3 +3,5 @@
 etcdctl member remove $(etcdctl member list | grep m3 | cut -d, -f1)
 lab stop m1 m2; lab start m1 m2; lab until leader; etcdctl member remove $(etcdctl member list | grep m2 | cut -d, -f1)
 # want: ^Error: etcdserver: unhealthy cluster
+curl -s 10.0.0.11:2379/v3/cluster/member/add -d '{"peerURLs":["http://10.0.0.14:2380"],"isLearner":true}'
+# want: ^\{"code":14,"message":"etcdserver: unhealthy cluster"\}
