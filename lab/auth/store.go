@@ -118,7 +118,7 @@ func (s *Store) CheckPassword(name, password string) (uint64, error) {
 	return s.state.Revision, nil
 }
 
-// CheckUser wants a user who exists, while authentication is on.
+// CheckUser wants a caller with a name, while authentication is on.
 func (s *Store) CheckUser(c Caller) error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()

@@ -88,8 +88,7 @@ type LinkedIdentity struct {
 // LinkedIdentities returns the identities of an account.
 func (s *Store) LinkedIdentities(ctx context.Context, account string) ([]*LinkedIdentity, error) {
 	return selectAll(ctx, s.read, func(i *LinkedIdentity) []any {
-		return []any{&i.Issuer, &i.Subject, &i.Label,
-			&i.HasPassword}
+		return []any{&i.Issuer, &i.Subject, &i.Label, &i.HasPassword}
 	},
 		`SELECT issuer, subject, label, password <> '' FROM account_identities JOIN instructors ON id = instructor
 		WHERE id = ? ORDER BY label`, account)
