@@ -8,8 +8,11 @@ export interface Point {
   readonly y: number;
 }
 
-/** How much of a member there is room for: all of it, no figures, or no words but name and term. */
-export type Detail = "full" | "compact" | "tiny";
+/**
+ * How much of a member there is room for: all of it, no figures, or no words but name and term. In a machine's box, its
+ * role and log are beside it, or it is bare.
+ */
+export type Detail = "full" | "compact" | "tiny" | "beside" | "bare";
 
 export interface Layout {
   readonly width: number;
@@ -21,10 +24,12 @@ export interface Layout {
   readonly detail: Detail;
   readonly members: readonly Point[];
   readonly workstation: Point;
+  /** For "beside": how far right of a member the middle of its role and log is, and their scale. */
+  readonly facts?: { readonly offset: number; readonly scale: number };
 }
 
 /** The natural extent of a member round its centre. */
-export interface Extent {
+interface Extent {
   readonly detail: Detail;
   readonly half: number;
   readonly top: number;
@@ -35,7 +40,7 @@ export interface Extent {
 
 /** The largest scale of members on a stage of common size. */
 const NATURAL = 1.3;
-export const EXTENTS: readonly Extent[] = [
+const EXTENTS: readonly Extent[] = [
   { detail: "full", half: 68, top: 58, bottom: 98, from: NATURAL, to: 0.78 },
   { detail: "compact", half: 56, top: 57, bottom: 91, from: 1, to: 0.66 },
   { detail: "tiny", half: 46, top: 54, bottom: 64, from: 0.9, to: 0.4 },
@@ -43,6 +48,7 @@ export const EXTENTS: readonly Extent[] = [
 /** A member as its shape and name alone. */
 const BARE: Extent = { detail: "tiny", half: 58, top: 56, bottom: 54, from: 1.42, to: 0.4 };
 const STEP = 0.03;
+const LOW = 280;
 /** On a stage larger than this members may grow beyond their largest natural size, up to a point. */
 const LARGE: Point = { x: 590, y: 415 };
 const LARGEST = 2.4;
@@ -107,7 +113,7 @@ function place(ring: readonly number[], turn: number, width: number, height: num
     const y = extent.top * scale + Math.max(0, (height - (extent.top + extent.bottom) * scale) * 0.3);
     return { members: [{ x: width / 2, y }], workstation: { x: width / 2, y: Math.min(height - 26, y + extent.bottom * scale + 40) } };
   }
-  const rx = Math.min(width / 2 - extent.half * scale, Math.max(190, height * 0.95));
+  const rx = Math.min(width / 2 - extent.half * scale, Math.max(n > 2 && width > 2 * height ? 100 * Math.min(n, 5) - 40 : 190, height * 0.95));
   const top = extent.top * scale;
   const bottom = height - extent.bottom * scale;
   const start = n === 2 ? Math.PI : turn - Math.PI / 2;
@@ -118,7 +124,10 @@ function place(ring: readonly number[], turn: number, width: number, height: num
   const ry = n === 2 ? 0 : Math.min((bottom - top) / (lowest - highest), rx * 1.1);
   const middle = n === 2 ? (top + bottom) / 2 : (top + bottom - ry * (highest + lowest)) / 2;
   const members = angles.map((angle) => ({ x: width / 2 + rx * Math.cos(angle), y: middle + ry * Math.sin(angle) }));
-  return { members, workstation: { x: width / 2, y: n === 2 ? Math.min(height - 30, middle + 90 * scale) : middle + (n === 3 ? ry * 0.12 : 0) } };
+  const inside = n === 2 ? Math.min(height - 30, middle + 90 * scale) : middle + (n === 3 ? ry * 0.12 : 0);
+  // A low triangle has no room inside it, but has some between its lower corners.
+  const below = n === 3 && turn === 0 && height < LOW && width > 2 * height;
+  return { members, workstation: { x: width / 2, y: below ? height - WORKSTATION_HALF.y - 2 : inside } };
 }
 
 function fits(placed: Placed, width: number, height: number, scale: number, extent: Extent): boolean {
@@ -137,7 +146,10 @@ function fits(placed: Placed, width: number, height: number, scale: number, exte
     const clearY = dy > 0 ? extent.bottom * scale + box.y : extent.top * scale + box.y;
     return Math.abs(workstation.x - a.x) >= half + box.x || Math.abs(dy) >= clearY;
   });
-  return apart && inside && free && workstation.y + box.y <= height;
+  // The link between the lower corners of a triangle must pass below the third member's log.
+  const [apex = workstation, corner = workstation] = members;
+  const open = workstation.y < corner.y || members.length !== 3 || Math.abs(corner.y - apex.y) >= (extent.bottom - 8) * scale;
+  return open && apart && inside && free && workstation.y + box.y <= height;
 }
 
 /** crosses says whether two straight ways, a to b and c to d, cross each other. A point on a way counts as on its left, so that a stroke with a corner there crosses once. */

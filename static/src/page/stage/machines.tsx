@@ -7,7 +7,7 @@ import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { PodDots } from "./pods.tsx";
 import type { Box, Racks, Wire } from "./racks.ts";
-import { type Room, roomIn } from "./room.ts";
+import { labelsThatFit, PADDING, type Room, roomIn } from "./room.ts";
 import type { OpenMenu } from "./subject.ts";
 
 /** Of these programs one works, by a lease; the others like it wait. */
@@ -94,32 +94,45 @@ function MachineBox({ state, machine, box, unit, pods, lit, openMenu, showObject
         {room.shape === "low" ? about : null}
       </p>
       {room.shape === "low" ? null : about}
-      <Programs machine={machine} leads={leads} short={room.short} />
+      {on && room.lines > 0 ? <Programs machine={machine} leads={leads} room={room} width={box.words / unit - PADDING} /> : null}
     </div>
   );
 }
 
-function Programs({ machine, leads, short }: { machine: MachineView; leads: readonly string[]; short: boolean }) {
-  const { on, answers, programs } = machine;
-  const shown = [...programs].filter(([program, { up }]) => !quiet(program, up));
+/** Estimated widths in css/glyphs.css: a letter, a label's frame and gap, and the mark of a lease. */
+const LABEL = { letter: 5.9, frame: 14, lease: 13 };
+
+/** Where there is not room for all, what is wrong stays longest, and then what holds a lease. */
+function Programs({ machine, leads, room, width }: { machine: MachineView; leads: readonly string[]; room: Room; width: number }) {
+  const all = [...machine.programs]
+    .filter(([program, { up }]) => !quiet(program, up))
+    .map(([program, { up, code }]) => {
+      const useless = up && program === "kube-apiserver" && machine.answers === false;
+      const state = !up ? "is-down" : useless ? "is-useless" : leads.includes(program) ? "is-leading" : "";
+      const name = room.short ? program.replace(KUBE, "") : program;
+      const note = useless ? strings.notReady : up ? "" : strings.programEnded(room.short ? 0 : code);
+      const letters = name.length + (note === "" ? 0 : note.length + 2);
+      const wide = letters * LABEL.letter + LABEL.frame + (state === "is-leading" ? LABEL.lease : 0);
+      return { program, state, name, note, width: wide, rank: note !== "" ? 0 : state !== "" ? 1 : 2 };
+    });
+  const shown = labelsThatFit(all, width, room.lines);
+  const others = all.filter((label) => !shown.includes(label));
   return (
-    <div class="machine-rest">
-      <ul class="machine-programs">
-        {shown.map(([program, { up, code }]) => {
-          const leading = up && leads.includes(program);
-          const useless = up && program === "kube-apiserver" && answers === false;
-          return (
-            <li key={program} class={up ? (leading ? "is-leading" : useless ? "is-useless" : "") : "is-down"}>
-              {short && program.startsWith(KUBE) ? <span class="visually-hidden">{KUBE}</span> : null}
-              {short ? program.replace(KUBE, "") : program}
-              {leading ? <span class="visually-hidden"> ({strings.holdsLease})</span> : null}
-              {useless ? <small>{strings.notReady}</small> : null}
-              {up || !on ? null : <small>{strings.programEnded(code)}</small>}
-            </li>
-          );
-        })}
-      </ul>
-    </div>
+    <ul class="machine-programs">
+      {shown.map(({ program, state, name, note }) => (
+        <li key={program} class={state}>
+          {name === program ? null : <span class="visually-hidden">{KUBE}</span>}
+          {name}
+          {state === "is-leading" ? <span class="visually-hidden"> ({strings.holdsLease})</span> : null}
+          {note === "" ? null : <small>{note}</small>}
+        </li>
+      ))}
+      {others.length === 0 ? null : (
+        <li class={others.some(({ note }) => note !== "") ? "is-down" : ""} title={others.map(({ program, note }) => `${program} ${note}`).join("\n")}>
+          +{others.length}
+        </li>
+      )}
+    </ul>
   );
 }
 

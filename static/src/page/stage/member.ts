@@ -13,6 +13,10 @@ const RING = 40;
 const RING_LENGTH = 2 * Math.PI * RING;
 /** A longer reason stands in the menu's head and in the member's own log. */
 const MAX_WHY_CHARS = 17;
+/** The middle of the role, log and figures below a member. */
+const FACTS_MIDDLE = 69;
+/** Beside a member, a line has room for this many characters. The menu and the table have all of it. */
+const MAX_BESIDE_CHARS = 21;
 /** Colours for terms repeat after this many. */
 export const TERM_COLOURS = 8;
 
@@ -48,6 +52,7 @@ export class MemberGlyph {
   private readonly shape: SVGPathElement;
   private readonly name: SVGTextElement;
   private readonly term: SVGTextElement;
+  private readonly facts: SVGGElement;
   private readonly role: SVGTextElement;
   private readonly light: SVGPathElement;
   private readonly match: SVGPathElement;
@@ -61,6 +66,7 @@ export class MemberGlyph {
   private readonly written = new Map<Element, string>();
   private shownArc = -1;
   private late = false;
+  private beside = false;
 
   constructor(parent: Element, name: string) {
     this.group = svg("g", parent, { class: "member", role: "button", tabindex: -1, "aria-haspopup": "menu", "data-member": name });
@@ -81,13 +87,14 @@ export class MemberGlyph {
     this.badgeMark = svg("path", this.badge, {});
     this.ballot = svg("g", this.group, { class: "ballot", transform: "translate(0,-50)" });
     this.light = svg("path", this.group, { class: "light", transform: "translate(-27,-27)" });
-    svg("rect", this.group, { class: "plate", x: -56, y: 47, width: 112, height: 44, rx: 6 });
-    this.role = svg("text", this.group, { class: "member-role", y: 57 });
-    this.strip = svg("g", this.group, { class: "strip" });
+    this.facts = svg("g", this.group, { class: "member-facts" });
+    svg("rect", this.facts, { class: "plate", x: -56, y: 47, width: 112, height: 44, rx: 6 });
+    this.role = svg("text", this.facts, { class: "member-role", y: 57 });
+    this.strip = svg("g", this.facts, { class: "strip" });
     this.makeCells();
     this.match = svg("path", this.strip, { class: "match", d: "M-3.4,-4H3.4L0,1Z" });
-    this.figures = svg("text", this.group, { class: "figures", y: 88 });
-    this.faults = svg("text", this.group, { class: "faults", y: 88 });
+    this.figures = svg("text", this.facts, { class: "figures", y: 88 });
+    this.faults = svg("text", this.facts, { class: "faults", y: 88 });
   }
 
   private makeCells(): void {
@@ -104,8 +111,11 @@ export class MemberGlyph {
   place(point: Point, layout: Layout): void {
     this.group.setAttribute("transform", `translate(${point.x.toFixed(1)},${point.y.toFixed(1)}) scale(${layout.scale.toFixed(3)})`);
     set(this.group, { "data-detail": layout.detail });
+    const { facts, scale } = layout;
+    this.beside = facts !== undefined;
+    set(this.facts, { transform: facts ? `translate(${facts.offset / scale}) scale(${facts.scale / scale}) translate(0,${-FACTS_MIDDLE})` : "" });
     // Letters do not shrink as far as shapes do.
-    const letters = Math.min(1.5, Math.max(1, 0.92 / layout.scale));
+    const letters = this.beside ? 1.05 : Math.min(1.5, Math.max(1, 0.92 / layout.scale));
     this.group.style.setProperty("--letters", letters.toFixed(3));
     this.group.style.setProperty("--names", Math.min(1.35, Math.max(1, 0.74 / layout.scale)).toFixed(3));
   }
@@ -120,7 +130,7 @@ export class MemberGlyph {
     this.text(this.role, this.words(member));
     const faults = strings.memberFaults(member); // there is room for one line: the strip shows the log, too
     this.text(this.figures, faults === "" ? this.figuresOf(member) : "");
-    this.text(this.faults, faults);
+    this.text(this.faults, this.beside && faults.length > MAX_BESIDE_CHARS ? `${faults.slice(0, MAX_BESIDE_CHARS - 1)}…` : faults);
     if (state === "up") {
       this.badge.setAttribute("visibility", "hidden");
     } else {
@@ -144,7 +154,7 @@ export class MemberGlyph {
 
   private figuresOf(member: MemberView): string {
     const { last, committed, applied } = member.log;
-    return member.state === "up" || member.state === "paused" ? strings.logText(last, committed, applied) : strings.logDown(last);
+    return member.state === "up" || member.state === "paused" ? strings.logText(last, committed, this.beside ? committed : applied) : strings.logDown(last);
   }
 
   /** One dot per member, filled where it has granted its vote. */

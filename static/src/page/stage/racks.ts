@@ -6,7 +6,7 @@
  */
 
 import type { MachineView } from "../../core/state.ts";
-import { EXTENTS, type Layout, type Point } from "./geometry.ts";
+import type { Layout, Point } from "./geometry.ts";
 
 export interface Box {
   readonly name: string;
@@ -34,16 +34,16 @@ export interface Racks extends Layout {
   readonly wires: readonly Wire[];
 }
 
-const EDGE = 10;
-const GAP = 8;
-/** Wires run between load balancer and control planes, or left of them where it is narrow. */
-const GUTTER = 26;
+const EDGE = 6;
+const GAP = 6;
+/** Wires and requests run between columns. Where it is narrow, wires run left of the control plane nodes. */
+const GUTTER = 22;
 const MARGIN = 9;
 /** The middle of a machine's name, from the top of its box. */
 const HEAD = 19;
 /** Taller boxes would be empty: columns are no higher than so many pixels for each box of the longest, and no box is higher than the second figure. */
-const TALLEST = 260;
-const TALLEST_OF_FEW = 360;
+const TALLEST = 170;
+const TALLEST_OF_FEW = 220;
 /** In a lower one there is no room for pods; then machines stand in two columns. */
 const LOWEST = 54;
 /** A load balancer has no pods: this part of the room of others is enough. */
@@ -52,40 +52,52 @@ const BALANCER = 0.6;
 const aside: readonly MachineView["role"][] = ["load-balancer", "worker"];
 /** Columns by the roles in them, and the part of the width that each would like. */
 const COLUMNS: readonly (readonly [readonly MachineView["role"][], number])[] = [
-  [aside, 0.24],
+  [aside, 0.125],
   [["control-plane"], 0.4],
-  [["etcd", "server"], 0.36],
+  [["etcd", "server"], 0.39],
 ];
 /** Below this width these have a strip below the others: there is no room beside them. */
 const NARROW = 560;
 const STRIP = 46;
-/** The longest name of a program wants so much of a box that a member is in. */
-const WORDS = 238;
-/** The middle ones of three and more members stand aside, so that links do not run through them. */
-const ASIDE = 1.9;
+/** The width that a control plane node's programs need in one line, which is all that a low box has, and in several. */
+const PROGRAMS = { line: 352, lines: 205, lowBox: 84 };
+/** A letter of a machine's name, and the padding around the name. */
+const NAME = { letter: 8.5, padding: 28 };
+/** A member with its election window, at scale 1. */
+const MEMBER = 88;
+const LARGEST = 1.3;
+/** The role and log beside a member are left out if members would be smaller than this. */
+const SMALLEST_WITH_FACTS = 0.6;
+const FACTS = 126;
+/** Every other one of three or more members stands this far aside, so that no link runs through a member. */
+const STAGGER = { least: 52, most: 120 };
 
 /**
- * racks finds the largest size at which every member fits its box. The foot is
- * a part of the height that boxes leave free.
+ * racks finds the largest size at which every member fits its box. The foot is a part of the height that boxes leave
+ * free. Text is `unit` times as large as at a root font size of 16 pixels.
  */
-export function racks(machines: readonly MachineView[], members: readonly string[], width: number, height: number, foot = 0): Racks {
+export function racks(machines: readonly MachineView[], members: readonly string[], width: number, height: number, foot = 0, unit = 1): Racks {
   const idle = ({ name, role }: MachineView): boolean => role === "server" && !members.includes(name);
   const boxes = place(machines.map((one) => (idle(one) ? { ...one, role: "worker" } : one)), width, height - foot);
   const homes = members.map((name) => boxes.find((box) => box.name === name) ?? (boxes[0] as Box));
-  const room = Math.min(...homes.map((box) => box.height - 10));
-  const shares = machines.some(({ name, role }) => members.includes(name) && role !== "etcd" && role !== "server");
-  const wide = Math.min(...homes.map(({ width: whole }) => (!shares ? 0.92 * whole : members.length > 1 ? Math.min(0.62 * whole, Math.max(0.4 * whole, whole - WORDS)) : 0.4 * whole)));
-  const spread = members.length > 2 ? 1 + ASIDE / 2 : 1;
-  const extent = EXTENTS.find((one) => (one.top + one.bottom) * one.to <= room && 2 * one.half * one.to * spread <= wide) ?? (EXTENTS[EXTENTS.length - 1] as (typeof EXTENTS)[number]);
-  const scale = Math.max(0.3, Math.min(extent.from, room / (extent.top + extent.bottom), wide / (2 * extent.half * spread)));
-  const half = extent.half * scale;
-  const points: Point[] = homes.map((box, i) => ({
-    x: box.x + box.width - half - 8 - (members.length > 2 && i % 2 === 1 ? half * ASIDE : 0),
-    y: box.y + (box.height - (extent.top + extent.bottom) * scale) / 2 + extent.top * scale,
+  const words = (box: Box): number => {
+    const programs = box.height / unit < PROGRAMS.lowBox ? PROGRAMS.line : PROGRAMS.lines;
+    const isPlane = machines.some(({ name, role }) => name === box.name && role === "control-plane");
+    return Math.min(0.68 * box.width, unit * (isPlane ? programs : NAME.padding + NAME.letter * box.name.length));
+  };
+  const free = Math.min(...homes.map((box) => box.width - words(box))) - EDGE;
+  const least = members.length > 2 ? STAGGER.least : 0;
+  const tallest = Math.min(LARGEST * unit, ...homes.map((box) => (box.height - 4) / MEMBER));
+  const facts = (free - FACTS * unit) / (MEMBER + least) >= Math.min(tallest, SMALLEST_WITH_FACTS) ? FACTS * unit : 0;
+  const scale = Math.max(0.3, Math.min(tallest, (free - facts) / (MEMBER + least)));
+  const stagger = least === 0 ? 0 : Math.max(least * scale, Math.min(STAGGER.most * scale, 0.7 * (free - facts - MEMBER * scale)));
+  const taken = EDGE + facts + stagger + MEMBER * scale;
+  const points = homes.map((box, i) => ({
+    x: box.x + box.width - taken + (MEMBER * scale) / 2 + (i % 2) * stagger,
+    y: box.y + box.height / 2,
   }));
-  const taken = 2 * half * spread + 12;
   return {
-    boxes: boxes.map((box) => ({ ...box, words: members.includes(box.name) ? box.width - taken : box.width })),
+    boxes: boxes.map((box) => ({ ...box, words: members.includes(box.name) ? box.width - taken + EDGE : box.width })),
     wires: wires(machines, boxes),
     members: points,
     workstation: { x: -100, y: -100 },
@@ -93,7 +105,8 @@ export function racks(machines: readonly MachineView[], members: readonly string
     height,
     scale,
     growth: 1,
-    detail: extent.detail,
+    detail: facts > 0 ? "beside" : "bare",
+    ...(facts > 0 && { facts: { offset: (MEMBER * scale + facts) / 2, scale: unit } }),
   };
 }
 
@@ -107,19 +120,19 @@ function place(machines: readonly MachineView[], width: number, height: number):
   const below = narrow ? machines.filter((one) => aside.includes(one.role)) : [];
   const free = height - 2 * EDGE - (below.length > 0 ? STRIP + GAP : 0);
   const tall = Math.min(free, Math.max(...beside.map(({ all }) => all.length * (TALLEST + GAP) - GAP)));
-  const top = EDGE + (free - tall) / 3;
+  const top = EDGE + (free - tall) / 2;
   const left = EDGE + (narrow && wired ? MARGIN : 0);
-  const gapAfter = (roles: readonly MachineView["role"][]): number => (wired && roles === aside ? GUTTER : GAP);
-  const gaps = beside.slice(0, -1).reduce((sum, { roles }) => sum + gapAfter(roles), 0);
+  const gutter = narrow ? GAP : GUTTER;
+  const gaps = (beside.length - 1) * gutter;
   const boxes: Box[] = [];
   let x = left;
   for (const { roles, part, all } of beside) {
     const wide = ((width - left - EDGE - gaps) * part) / parts;
     boxes.push(...stack(all, { x, y: top }, wide, tall, roles === aside));
-    x += wide + gapAfter(roles);
+    x += wide + gutter;
   }
   const strip = (width - left - EDGE - GAP * (below.length - 1)) / below.reduce((sum, one) => sum + partOf(one, below), 0);
-  const y = height - EDGE - STRIP;
+  const y = top + tall + GAP;
   x = left;
   for (const one of below) {
     const wide = strip * partOf(one, below);
@@ -142,11 +155,10 @@ function stack(machines: readonly MachineView[], at: Point, width: number, heigh
   const boxes: Box[] = [];
   for (let column = 0; column < columns; column++) {
     const those = machines.slice(column * each, (column + 1) * each);
-    const whole = Math.min(TALLEST_OF_FEW, (height - GAP * (those.length - 1)) / those.reduce((sum, one) => sum + partOf(one, those), 0));
+    const tall = Math.min(TALLEST_OF_FEW, (height - GAP * (those.length - 1)) / those.length);
     const x = at.x + (columns - 1 - column) * (wide + GAP);
     let { y } = at;
     for (const one of those) {
-      const tall = whole * partOf(one, those);
       const right = aside.includes(one.role);
       boxes.push({ name: one.name, x, y, width: wide, height: tall, words: wide, port: { x: right ? x + wide : x, y: y + Math.min(HEAD, tall / 2) } });
       y += tall + GAP;

@@ -11,7 +11,13 @@ const HEAD = 38;
 const LINE = 26;
 /** The head where there is little more. */
 const HEAD_SLIM = 26;
-const PADDING = 22;
+/** The same beside pods, and the lowest box that has a line for programs. */
+const HEAD_LOW = 28;
+const ONE_LINE = HEAD_LOW + LINE;
+const LEAST_FOR_PODS = 14;
+/** The count of programs that are left out. */
+const COUNT = 30;
+export const PADDING = 22;
 /** A letter of a name. */
 const LETTER = 8.5;
 /** In a lower box pods stand beside the name. */
@@ -20,7 +26,7 @@ const LOW = 78;
 const LOW_PLANE = 145;
 const FIVE = 60;
 /** In a narrower one a node's state is its sign alone. */
-const SLIM = 150;
+const SLIM = 130;
 /** With less width the names of programs lose what they all begin with. */
 const SHORT = 197;
 
@@ -34,20 +40,47 @@ export interface Room {
   readonly wordy: boolean;
   /** Programs have short names. */
   readonly short: boolean;
+  /** The lines that are left for programs. */
+  readonly lines: number;
 }
 
 /** roomIn divides a box of which so much is free for words; said is what stands beside the name. */
 export function roomIn(words: number, height: number, role: MachineView["role"], name: string, said: string): Room {
   const beside = (text: string): number => words - PADDING - 8 - LETTER * text.length;
   const inner = words - PADDING;
-  if (height < LOW && words < SLIM) {
-    return { shape: "slim", width: inner + 6, height: height - HEAD_SLIM, wordy: false, short: true };
+  if (height < ONE_LINE || (height < LOW && words < SLIM)) {
+    return { shape: "slim", width: inner + 6, height: height - HEAD_SLIM, wordy: false, short: true, lines: 0 };
   }
   if (height < LOW || (role === "control-plane" && height < LOW_PLANE && beside(name + said) >= FIVE)) {
-    return { shape: "low", width: beside(name + said), height: 24, wordy: false, short: true };
+    return { shape: "low", width: beside(name + said), height: 24, wordy: false, short: true, lines: Math.floor((height - HEAD_LOW) / LINE) };
   }
-  const lines = role === "control-plane" ? 3 : 1;
-  return { shape: "tall", width: inner, height: Math.max(14, height - HEAD - LINE * lines), wordy: words >= SLIM, short: inner < SHORT };
+  const lines = Math.min(role === "control-plane" ? 3 : 1, Math.floor((height - HEAD - LEAST_FOR_PODS) / LINE));
+  return { shape: "tall", width: inner, height: height - HEAD - LINE * lines, wordy: words >= SLIM, short: inner < SHORT, lines };
+}
+
+/** A program's label in a machine's box. The lower the rank, the more it tells the learner. */
+export interface Label {
+  readonly width: number;
+  readonly rank: number;
+}
+
+/** Returns the labels that fit into lines of a width, in their order. If some do not, it leaves room for their count. */
+export function labelsThatFit<T extends Label>(all: readonly T[], width: number, lines: number): T[] {
+  const linesOf = (widths: readonly number[]): number => {
+    let [used, x] = [1, 0];
+    for (const one of widths) {
+      [used, x] = x + one > width ? [used + 1, one] : [used, x + one];
+    }
+    return widths.some((one) => one > width) ? Infinity : used;
+  };
+  const byRank = [...all].sort((a, b) => a.rank - b.rank);
+  for (let n = all.length; n > 0; n--) {
+    const kept = all.filter((label) => byRank.indexOf(label) < n);
+    if (linesOf([...kept.map((label) => label.width), ...(n < all.length ? [COUNT] : [])]) <= lines) {
+      return kept;
+    }
+  }
+  return [];
 }
 
 /** The room that a dot takes: as it is drawn, at most, and if there are so many that more rows are no help. */

@@ -30,6 +30,8 @@ export interface Frame {
   readonly clientHeight: number;
 }
 
+/** A message to or from a machine stops this far from the edge of its box. */
+const ENVELOPE = 6;
 const DRIFT_MS = 420;
 /** Frames in which all members are drawn once: what changes sixty times a second cannot be read. */
 const DRAWN_IN = 3;
@@ -129,7 +131,7 @@ export class Stage {
   private endOf(name: string, message: Message): { at: Point; radius: number } | null {
     const box = this.racked.value?.boxes.find((one) => one.name === name);
     if (box !== undefined && (isKubernetes(message) || !this.points.has(name))) {
-      return { at: isKubernetes(message) ? box.port : { x: box.x + box.width, y: box.port.y }, radius: 0 };
+      return { at: isKubernetes(message) ? box.port : { x: box.x + box.width, y: box.port.y }, radius: ENVELOPE };
     }
     const at = this.locate(name);
     return at === null ? null : { at, radius: name === WORKSTATION ? WORKSTATION_RADIUS : MEMBER_RADIUS * (this.placed?.scale ?? 1) };
@@ -267,7 +269,7 @@ export class Stage {
     const { clientWidth, clientHeight } = this.size;
     const machines = this.frame === undefined ? [...this.lab.state.machines.values()] : [];
     const unit = machines.length > 0 ? parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 : 1;
-    const racked = machines.length > 0 ? racks(machines, this.sides.flat(), clientWidth, clientHeight, this.waits ? FOOT * unit : 0) : null;
+    const racked = machines.length > 0 ? racks(machines, this.sides.flat(), clientWidth, clientHeight, this.waits ? FOOT * unit : 0, unit) : null;
     const placed = racked ?? layout(this.sides.map((side) => side.length), clientWidth, clientHeight, this.frame !== undefined);
     this.placed = placed;
     this.racked.value = racked === null ? null : { boxes: racked.boxes, wires: racked.wires, unit };
