@@ -3,16 +3,20 @@
 import type { WhyEvent } from "../../core/event.ts";
 import type { Lab } from "../lab.ts";
 import { stopwatch, strings } from "../strings.ts";
-import { placePins } from "./placement.ts";
+import { type Pin, placePins } from "./placement.ts";
 import type { Scale } from "./scale.ts";
 
+export const PIN_WIDTH = Math.max(40, 8 * strings.why.length);
+
+export function pinsOf(lab: Lab, scale: Scale): Pin[] {
+  return placePins(lab.explains ? lab.chronicle.explanations.onTimeline() : [], scale, lab.now, PIN_WIDTH);
+}
+
 /** `growth` converts the scale's units to pixels. */
-export function Pins({ lab, scale, growth }: { lab: Lab; scale: Scale; growth: number }) {
-  const all = lab.explains ? lab.chronicle.explanations.onTimeline() : [];
-  const width = Math.max(40, 8 * strings.why.length);
+export function Pins({ lab, pins, growth }: { lab: Lab; pins: readonly Pin[]; growth: number }) {
   return (
     <>
-      {placePins(all, scale, lab.now, width).map(({ sentence, x }) => (
+      {pins.map(({ sentence, x }) => (
         <button
           type="button"
           key={sentence.id}

@@ -15,7 +15,7 @@ import { TERM_COLOURS } from "../stage/member.ts";
 import { read, write } from "../storage.ts";
 import { stopwatch, strings } from "../strings.ts";
 import { byWeight, markShapes } from "./marks.ts";
-import { Pins } from "./pins.tsx";
+import { PIN_WIDTH, Pins, pinsOf } from "./pins.tsx";
 import { following, moved, type Part, type Scale, scaleFor, ticks, toMicros, toX, zoomed } from "./scale.ts";
 
 /** Of the picture, in pixels where the root's size is 16: it grows with that. */
@@ -47,6 +47,8 @@ export class Timeline {
   private readonly tip: HTMLElement;
   /** Outside the track, because a slider cannot contain buttons. */
   private readonly pins = element("div", "timeline-pins");
+  /** The times under the track. One that a button would cover is hidden. */
+  private labels: { readonly label: SVGElement; readonly x: number }[] = [];
   private readonly toggle: HTMLButtonElement;
   private readonly nearer: HTMLButtonElement;
   private readonly wider: HTMLButtonElement;
@@ -164,7 +166,11 @@ export class Timeline {
     }
     set(this.hand, { transform: `translate(${toX(this.scale, this.lab.now).toFixed(1)},0)`, class: `timeline-hand${this.lab.live.value ? "" : " is-back"}` });
     this.pins.style.width = `${this.width}px`;
-    render(h(Pins, { lab: this.lab, scale: this.scale, growth: this.growth }), this.pins);
+    const pins = pinsOf(this.lab, this.scale);
+    render(h(Pins, { lab: this.lab, pins, growth: this.growth }), this.pins);
+    for (const { label, x } of this.labels) {
+      set(label, { visibility: pins.some((pin) => Math.abs(pin.x - x) < PIN_WIDTH) ? "hidden" : "visible" });
+    }
     this.tell();
   }
 
@@ -215,6 +221,7 @@ export class Timeline {
   }
 
   private drawAxis(): void {
+    this.labels = [];
     const end = Math.min(this.scale.width, toX(this.scale, this.lab.playhead.now));
     svg("rect", this.drawn, { class: "timeline-run", x: 0, y: REIGN_TOP, width: Math.max(0, end), height: REIGN_HEIGHT, rx: 2 });
     for (const t of ticks(this.scale)) {
@@ -222,6 +229,7 @@ export class Timeline {
       svg("path", this.drawn, { class: "timeline-tick", d: `M${x.toFixed(1)},${LABEL_Y - 10}v3` });
       const label = svg("text", this.drawn, { class: "timeline-label", x: Math.max(3, x).toFixed(1), y: LABEL_Y, "text-anchor": x < 12 ? "start" : "middle" });
       label.textContent = stopwatch(t).replace(/\.000$/, "");
+      this.labels.push({ label, x });
     }
   }
 
