@@ -17,7 +17,7 @@ class Divider {
   private readonly name: string;
   private readonly min: number;
   private readonly max: number;
-  private percent: number;
+  private percent = 0;
   private readonly home: number;
 
   constructor(private readonly element: HTMLElement) {
@@ -26,10 +26,10 @@ class Divider {
     this.min = Number(dataset["min"] ?? 20);
     this.max = Number(dataset["max"] ?? 80);
     this.home = Number(element.getAttribute("aria-valuenow") ?? 50);
-    this.percent = this.home;
     this.move(Number(read(`divider.${this.name}`) ?? this.home));
     element.addEventListener("pointerdown", (event) => this.drag(event));
     element.addEventListener("keydown", (event) => this.key(event));
+    element.addEventListener("focus", () => element.setAttribute("aria-valuenow", String(this.position)));
     element.addEventListener("dblclick", () => this.keep(this.home));
     new ResizeObserver(() => element.setAttribute("aria-orientation", this.across ? "vertical" : "horizontal")).observe(element);
   }
@@ -39,9 +39,17 @@ class Divider {
     return this.element.offsetHeight > this.element.offsetWidth;
   }
 
+  /** Where it is on the screen. Until it is moved, the rows that are reserved for the terminal can push it up. */
+  private get position(): number {
+    const own = this.element.getBoundingClientRect();
+    const box = this.element.parentElement?.getBoundingClientRect() ?? own;
+    return Math.round(100 * (this.across ? (own.left - box.left) / box.width : (own.top - box.top) / box.height));
+  }
+
   private move(percent: number): void {
     this.percent = Math.max(this.min, Math.min(this.max, Number.isFinite(percent) ? percent : this.home));
     this.element.parentElement?.style.setProperty(`--${this.name}`, `${this.percent}%`);
+    this.element.classList.toggle("is-moved", this.percent !== this.home);
     this.element.setAttribute("aria-valuenow", String(Math.round(this.percent)));
   }
 
@@ -75,8 +83,8 @@ class Divider {
     const back = this.across ? "ArrowLeft" : "ArrowUp";
     const on = this.across ? "ArrowRight" : "ArrowDown";
     const to: Record<string, number> = {
-      [back]: this.percent - STEP_PERCENT,
-      [on]: this.percent + STEP_PERCENT,
+      [back]: this.position - STEP_PERCENT,
+      [on]: this.position + STEP_PERCENT,
       Home: this.min,
       End: this.max,
       Enter: this.home,
@@ -84,7 +92,8 @@ class Divider {
     const percent = to[event.key];
     if (percent !== undefined) {
       event.preventDefault();
-      this.keep(percent);
+      // Only Enter resets it: a step that happens to end at the default position must not jump.
+      this.keep(percent === this.home && event.key !== "Enter" ? percent + 0.1 : percent);
     }
   }
 }

@@ -37,8 +37,9 @@ import type { Fresh } from "./runs/runs.ts";
 import { Welcome } from "./runs/welcome.tsx";
 import { tellAround } from "./share/embedding.ts";
 import { Sharing } from "./share/sharing.ts";
-import { Dock, DockTabs } from "./dock/dock.tsx";
+import { Dock } from "./dock/dock.tsx";
 import { Layout } from "./dock/layout.ts";
+import { DockTabs } from "./dock/tabs.tsx";
 import { bindDockKeys, DockTools } from "./dock/tools.tsx";
 import { CompactDiagram } from "./stage/compact.tsx";
 import { Gestures } from "./stage/gestures.ts";
@@ -70,6 +71,7 @@ function part(id: string): HTMLElement {
 class Bench {
   readonly sharing: Sharing;
   readonly menu: MemberMenu;
+  readonly layout: Layout;
   private list: Checklist | null = null;
   private console: Console | null = null;
   private readonly worlds: Worlds;
@@ -116,7 +118,8 @@ class Bench {
     this.sharing = new Sharing(this.lab, (recording, at) => (takenAlong() ? this.resume(recording) : this.openRun(recording, at)), config);
     const projector = new Projector(part("lab"));
     projector.bindKey([part("stage"), part("time-row")]);
-    const layout = new Layout(dock, part("bench"), config.exam !== undefined);
+    const layout = new Layout(dock, part("bench"), part("lab"), config.exam !== undefined);
+    this.layout = layout;
     bindDockKeys(dock, layout);
     bindEvidence(dock, layout);
     const returning = {
@@ -572,7 +575,7 @@ async function main(): Promise<void> {
   const choice = bindSandbox((chosen) => bench.open(chosen)) ?? { world: config.world, script: "" };
   const goesOn = exam !== undefined && parts !== null && seal !== null && parts.bindExam({ ...config, exam }, bench.lab, seal, bench.keeper, actionsOf(bench));
   if (onCall) {
-    onCall.bindOnCall(config, bench, dock);
+    onCall.bindOnCall(config, bench, dock, bench.layout);
   } else if (config.live) {
     void (await import("./live/page.tsx")).bindLivePage(config, bench, dock);
   } else if (!goesOn) {

@@ -77,7 +77,7 @@ test("axe finds nothing in what opens, in light and dark", async () => {
   found.question = await visit.inBothThemes();
   await page.getByRole("button", { name: "Play it" }).click();
   await page.locator(".playbar").waitFor();
-  await page.locator(".exercise-row .mark").first().waitFor();
+  await page.locator("#steps-button").waitFor();
   found.playback = await visit.inBothThemes();
   await page.getByLabel("Typing speed").selectOption("4");
   await setSpeed(page, 5);

@@ -207,7 +207,7 @@ for (const { mode, subpath, restarts } of [
 
     const first = await launchFromFrame(await openLms(setting, lms.coursePage("learner-1")), EXERCISE);
     await expectItem(setting, first, "#exercise-kill-the-leader", "Learner One");
-    await first.locator(".exercise-row .mark").first().waitFor();
+    await first.locator("#steps-button").waitFor();
     await typeLines(first, ...KILL_THE_LEADER);
     await submitted(first, tool.url);
     await verified(first);

@@ -39,7 +39,7 @@ test("lessons follow the chosen track, and the home page shows the next step", a
   assert.match((await next.getAttribute("href")) ?? "", /log-replication/);
   await visit.prompt();
   await page.locator("#checklist").getByRole("button", { name: "Start the exercise" }).click();
-  await page.locator("#checklist .marks").waitFor();
+  await page.locator("#steps-button").waitFor();
   await visit.type("lab kill leader; sleep 5; etcdctl put name Jane");
   const begin = page.locator(".moment").getByRole("link", { name: "Begin" });
   assert.match((await begin.getAttribute("href")) ?? "", /log-replication/);

@@ -7,7 +7,7 @@ import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const lesson = "/lessons/leader-and-followers/";
-const passed = ".exercise-row .is-passed";
+const passed = ".exercise-edge .is-passed";
 
 /** The same moments at each run: numbers from 0 to 1. */
 function* moments(seed: number): Generator<number, never> {

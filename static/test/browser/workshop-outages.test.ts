@@ -57,7 +57,7 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   await spare.page.locator(".exercise-row").getByText("Checking for saved work").waitFor();
   assert.equal(await spare.page.getByRole("button", { name: "Start the exercise" }).count(), 0);
   slow.emit("arrive");
-  await spare.page.locator(".exercise-row .mark").first().waitFor();
+  await spare.page.locator("#steps-button").waitFor();
   await typeLines(spare.page, lines[1] ?? "");
   await visit.until("the server has the second line, of the same run", async () => (await have(spare.page)) === 3);
   await typeLines(bob.page, "etcdctl get name");

@@ -142,7 +142,7 @@ export async function joinWorkshop(page: Page, base: string, code: string, name:
 export async function startExercise(page: Page, id: string): Promise<void> {
   await page.locator(`a[href$="#exercise-${id}"]`).click();
   await page.locator(`[data-start-exercise="${id}"]`).click();
-  await page.locator(".exercise-row .mark").first().waitFor();
+  await page.locator("#steps-button").waitFor();
 }
 
 /** Types each line at an empty prompt, and waits until the terminal has taken it. */

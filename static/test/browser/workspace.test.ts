@@ -19,7 +19,7 @@ async function start(id: string, device: object) {
   await page.goto(`${site}/exercises/`);
   await page.locator(`[data-exercise="${id}"] .catalog-title`).click();
   await page.locator(`[data-start-exercise="${id}"]`).click();
-  await page.locator("#checklist .marks").waitFor({ state: "attached" });
+  await page.locator("#steps-button").waitFor({ state: "attached" });
   return page;
 }
 

@@ -246,36 +246,3 @@ export function PanelView({ dock, panel }: { dock: Dock; panel: Panel }) {
   }
   return <>{view()}</>;
 }
-
-export function DockTabs({ dock, children }: { dock: Dock; children?: preact.ComponentChildren }) {
-  const shown = dock.shown.value;
-  const all: Shown[] = [...dock.terminals.value, ...dock.panels.value];
-  const move = (event: KeyboardEvent): void => {
-    const at = all.indexOf(shown);
-    const to = { ArrowRight: at + 1, ArrowLeft: at - 1 + all.length, Home: 0, End: all.length - 1 }[event.key];
-    if (to !== undefined) {
-      event.preventDefault();
-      dock.show(all[to % all.length] as Shown);
-      requestAnimationFrame(() => document.querySelector<HTMLElement>('.dock-tabs [aria-selected="true"]')?.focus());
-    }
-  };
-  return (
-    <div class="dock-bar">
-      <div class="dock-tabs" role="tablist" aria-label={strings.dock} onKeyDown={move}>
-        {all.map((what) => (
-          <button type="button" role="tab" key={what} aria-selected={what === shown} tabIndex={what === shown ? 0 : -1} onClick={() => dock.show(what)}>
-            {typeof what === "number" ? strings.terminalN(what) : strings.dockTabs[what]}
-          </button>
-        ))}
-      </div>
-      {dock.full ? null : (
-        <button type="button" class="icon-button is-small" aria-label={strings.newTerminal} title={strings.newTerminal} disabled={dock.lab.health.value.is !== "running"} onClick={() => dock.open()}>
-          <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
-            <path d="M8 3.5v9M3.5 8h9" />
-          </svg>
-        </button>
-      )}
-      {children}
-    </div>
-  );
-}

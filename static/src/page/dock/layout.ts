@@ -1,54 +1,61 @@
-/** Divides the lab between the cluster diagram and the terminal. css/workspace.css does the layout. */
+/** Divides the lab between the cluster diagram and the dock. css/workspace.css does the layout. */
 
 import { computed, effect, signal } from "@preact/signals";
 import { showTab } from "../tabs.ts";
 import type { Dock } from "./dock.tsx";
 
-/** Up to these window heights, the full diagram of a cluster of machines leaves too few terminal rows. */
-const COMPACT_UP_TO = { exercise: 1200, lesson: 780 };
+/** Heights in rem. They approximate css/workspace.css, and only decide which diagram is shown. */
+const DOCK = { reserved: 18, least: 9 };
+/** The diagram's head and the time controls. A phone has a second row of those, and a row of keys. */
+const CONTROLS = { wide: 5.5, phone: 10.5 };
+/** In an exercise on machines, the learner edits files and reads logs, so the diagram only gets spare room. */
+const DIAGRAM = { members: 10, machines: 12.5, machinesInExercise: 26 };
+const PHONE = "(max-width: 860px)";
 
 export class Layout {
+  /** The dock fills the page. */
   readonly maximized = signal(false);
   /** The learner's choice, which lasts until an exercise starts or ends. */
   private readonly chosen = signal<boolean | null>(null);
   private readonly machines = signal(false);
-  private readonly activity = signal<keyof typeof COMPACT_UP_TO>("lesson");
-  private readonly height = signal(innerHeight);
+  private readonly inExercise = signal(false);
+  private readonly room = signal({ height: Infinity, phone: false });
   /** The sandbox has the diagram next to the terminal. */
   private readonly sandbox = document.body.classList.contains("is-sandbox");
-  /** The on-call page needs the diagram's area for monitoring, and then for the debrief. */
-  private readonly prefersFull = this.sandbox || document.body.classList.contains("is-on-call");
+  /** A debrief is read like a lesson. */
+  private readonly onCall = document.body.classList.contains("is-on-call");
+  private readonly working = computed(() => (this.onCall ? this.dock.lab.concealed.value : this.inExercise.value));
+  /** Whether a row of tiles replaces the diagram. An incident has its monitoring in that place. */
   readonly compact = computed(
-    () =>
-      this.chosen.value ??
-      (this.machines.value && !this.prefersFull && this.height.value <= COMPACT_UP_TO[this.activity.value]),
+    () => this.chosen.value ?? (!this.sandbox && !this.dock.lab.concealed.value && !this.diagramFits()),
   );
 
-  constructor(dock: Dock, bench: HTMLElement, exam: boolean) {
+  constructor(
+    private readonly dock: Dock,
+    bench: HTMLElement,
+    area: HTMLElement,
+    exam: boolean,
+  ) {
     const { lab } = dock;
-    lab.concealed.subscribe(() => {
-      this.chosen.value = null;
-    });
-    addEventListener("resize", () => {
-      this.height.value = innerHeight;
-    });
+    new ResizeObserver(() => this.measure(area.clientHeight)).observe(area);
     effect(() => {
       const { names, machines, exercise } = lab.watched();
       // The layout stays as it is while a run is starting or rewound.
       if (names.length + machines.size > 0 && lab.live.value && !lab.arriving.value) {
         this.machines.value = machines.size > 0;
-        this.activity.value = exam || exercise !== null ? "exercise" : "lesson";
+        this.inExercise.value = exam || exercise !== null;
       }
     });
-    // A new task or the exam's report must not stay hidden behind the terminal.
+    // A new task, a debrief or the exam's report must not stay hidden behind the dock.
     const restore = (): void => {
       this.maximized.value = false;
     };
     lab.arriving.subscribe((arriving) => arriving && restore());
+    lab.concealed.subscribe(restore);
     new MutationObserver(() => bench.dataset.tab === "lab" || restore()).observe(bench, {
       attributeFilter: ["data-tab"],
     });
-    this.activity.subscribe(() => {
+    this.working.subscribe(() => {
       this.chosen.value = null;
     });
     effect(() => {
@@ -57,6 +64,7 @@ export class Layout {
       bench.classList.toggle("is-editing", usable && dock.terminal?.hasEditor === true);
       bench.classList.toggle("is-compact", usable && this.compact.value);
       bench.classList.toggle("is-maximized", usable && this.maximized.value);
+      bench.classList.toggle("is-working", this.working.value && this.chosen.value !== false);
     });
   }
 
@@ -68,5 +76,22 @@ export class Layout {
   toggleMaximized(): void {
     this.maximized.value = !this.maximized.value;
     showTab("lab");
+  }
+
+  /** A lab in another tab has no height, and one above a phone's keyboard has a layout of its own. */
+  private measure(pixels: number): void {
+    const root = document.documentElement;
+    if (pixels > 0 && !root.classList.contains("has-keyboard")) {
+      const height = pixels / parseFloat(getComputedStyle(root).fontSize);
+      this.room.value = { height, phone: matchMedia(PHONE).matches };
+    }
+  }
+
+  private diagramFits(): boolean {
+    const { height, phone } = this.room.value;
+    const working = this.working.value;
+    const machines = working ? DIAGRAM.machinesInExercise : DIAGRAM.machines;
+    const dock = working || !phone ? DOCK.reserved : DOCK.least;
+    return height >= dock + CONTROLS[phone ? "phone" : "wide"] + (this.machines.value ? machines : DIAGRAM.members);
   }
 }

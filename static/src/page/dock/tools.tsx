@@ -5,62 +5,73 @@ import { strings } from "../strings.ts";
 import { showTable } from "../terminal/table.ts";
 import type { Dock } from "./dock.tsx";
 import type { Layout } from "./layout.ts";
+import { focusTab } from "./tabs.tsx";
 
 const ICONS = {
+  add: "M8 3.5v9M3.5 8h9",
   diagram: "M2.5 2.5h11v11h-11zM2.5 8h11",
   maximize: "M9.5 2.5h4v4M13.5 2.5L9 7M6.5 13.5h-4v-4M2.5 13.5L7 9",
   restore: "M13 7H9V3M13.5 2.5L9 7M3 9h4v4M2.5 13.5L7 9",
 };
 
 export function DockTools({ dock, layout }: { dock: Dock; layout: Layout }) {
-  const { behind, playing, actual } = dock.lab.pace;
-  const table = dock.terminal?.table.value;
+  const shown = dock.shown.value;
   const maximized = layout.maximized.value;
+  const label = strings.maximize(typeof shown === "number" ? strings.terminalN(shown) : strings.dockTabs[shown]);
   return (
     <div class="dock-tools">
-      <p class="speed-note figure">{behind.value && playing.value ? strings.behind(actual.value) : ""}</p>
-      {table && (
-        <button type="button" class="text-button" title={strings.viewTableTitle} onClick={() => showTable(table)}>
-          {strings.viewTable}
+      {!dock.full && (
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={strings.newTerminal}
+          title={strings.newTerminal}
+          disabled={dock.lab.health.value.is !== "running"}
+          onClick={() => dock.open()}
+        >
+          <Icon name="add" />
         </button>
       )}
       <button
         type="button"
-        class="icon-button is-small diagram-toggle"
+        class="icon-button diagram-toggle"
         aria-label={strings.showDiagram}
         title={strings.showDiagram}
         aria-pressed={!maximized && !layout.compact.value}
         onClick={() => layout.toggleDiagram()}
       >
-        <Icon path={ICONS.diagram} />
+        <Icon name="diagram" />
       </button>
       <button
         type="button"
-        class="icon-button is-small"
-        aria-label={strings.maximize}
-        title={`${strings.maximize} (Alt+M)`}
+        class="icon-button"
+        aria-label={label}
+        title={`${label} (Alt+M)`}
         aria-keyshortcuts="Alt+M"
         aria-pressed={maximized}
-        onClick={() => maximize(dock, layout)}
+        onClick={() => toggleMaximized(dock, layout)}
       >
-        <Icon path={maximized ? ICONS.restore : ICONS.maximize} />
+        <Icon name={maximized ? "restore" : "maximize"} />
       </button>
     </div>
   );
 }
 
-function Icon({ path }: { path: string }) {
+export function Icon({ name }: { name: keyof typeof ICONS }) {
   return (
     <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
-      <path d={path} />
+      <path d={ICONS[name]} />
     </svg>
   );
 }
 
-function maximize(dock: Dock, layout: Layout): void {
+/** Also moves the focus into the dock, because the element that had it may no longer be visible. */
+export function toggleMaximized(dock: Dock, layout: Layout): void {
   layout.toggleMaximized();
-  if (matchMedia("(pointer: fine)").matches) {
-    dock.terminal?.focus();
+  if (dock.terminal === undefined) {
+    focusTab();
+  } else if (matchMedia("(pointer: fine)").matches) {
+    dock.terminal.focus();
   }
 }
 
@@ -73,7 +84,7 @@ export function bindDockKeys(dock: Dock, layout: Layout): void {
     }
     const table = dock.terminal?.table.value;
     if (letter === "m") {
-      maximize(dock, layout);
+      toggleMaximized(dock, layout);
     } else if (letter === "w" && table) {
       showTable(table);
     } else {

@@ -1,8 +1,12 @@
 /** Replaces the cluster diagram during an incident: the alerts, the dashboard and the state of the workload. */
 
+import { effect } from "@preact/signals";
 import { useState } from "preact/hooks";
 import type { WorkloadEvent } from "../../core/event.ts";
 import { type Dock, type Panel, PanelView } from "../dock/dock.tsx";
+import type { Layout } from "../dock/layout.ts";
+import { focusTab } from "../dock/tabs.tsx";
+import { Icon } from "../dock/tools.tsx";
 import { text } from "../strings/oncall.ts";
 import { strings } from "../strings.ts";
 import { ViewButton } from "./parts.tsx";
@@ -14,11 +18,29 @@ const SLOW_MICROS = 300_000;
 /** Requests complete about once per second, so a longer silence means that one is stuck. */
 const STALLED_MICROS = 3_000_000;
 
-export function Monitors({ shift, dock }: { shift: Shift; dock: Dock }) {
+/** During an incident, the dock has the monitoring panels only while it is maximized and hides their usual place. */
+export function offerPanels(dock: Dock, layout: Layout): void {
+  effect(() => {
+    const concealed = dock.lab.concealed.value;
+    const maximized = layout.maximized.value;
+    if (concealed && !maximized && PANELS.some((panel) => panel === dock.shown.peek())) {
+      dock.show(1);
+    }
+    dock.offered.value = concealed ? ["logs", ...(maximized ? PANELS : [])] : null;
+  });
+}
+
+export function Monitors({ shift, dock, layout }: { shift: Shift; dock: Dock; layout: Layout }) {
   const [shown, show] = useState<Panel>("alerts");
-  if (!shift.lab.concealed.value || shift.incident.identity.value === null) {
+  if (!shift.lab.concealed.value || shift.incident.identity.value === null || layout.maximized.value) {
     return null;
   }
+  const label = strings.maximize(strings.dockTabs[shown]);
+  const maximize = (): void => {
+    layout.toggleMaximized();
+    dock.show(shown);
+    focusTab();
+  };
   return (
     <section class="incident-monitors" aria-label={text.monitoring}>
       <div class="dock-bar">
@@ -26,6 +48,9 @@ export function Monitors({ shift, dock }: { shift: Shift; dock: Dock }) {
           <ViewButton key={panel} label={strings.dockTabs[panel]} shown={panel === shown} show={() => show(panel)} />
         ))}
         <Workload shift={shift} />
+        <button type="button" class="icon-button" aria-label={label} title={label} onClick={maximize}>
+          <Icon name="maximize" />
+        </button>
       </div>
       <div class="dock-panel">
         <PanelView dock={dock} panel={shown} />

@@ -6,16 +6,17 @@ import { useLayoutEffect } from "preact/hooks";
 import type { LabConfig } from "../config.ts";
 import { element } from "../course/dialog.ts";
 import type { Dock } from "../dock/dock.tsx";
+import type { Layout } from "../dock/layout.ts";
 import { text } from "../strings/oncall.ts";
 import { showTab } from "../tabs.ts";
 import { DebriefView } from "./debrief.tsx";
-import { Monitors } from "./monitors.tsx";
+import { Monitors, offerPanels } from "./monitors.tsx";
 import { Reference } from "./reference.ts";
 import { Response } from "./response.tsx";
 import { Shift, type Workbench } from "./shift.ts";
 import { StartScreen } from "./start.tsx";
 
-export function bindOnCall(config: LabConfig, bench: Workbench, dock: Dock): void {
+export function bindOnCall(config: LabConfig, bench: Workbench, dock: Dock, layout: Layout): void {
   const place = document.getElementById("on-call");
   if (place === null) {
     throw new Error("the page has no #on-call");
@@ -27,11 +28,11 @@ export function bindOnCall(config: LabConfig, bench: Workbench, dock: Dock): voi
   effect(() => {
     document.body.classList.toggle("is-off-duty", !shift.onDuty.value);
     document.body.classList.toggle("is-concealed", lab.concealed.value);
-    dock.offered.value = lab.concealed.value ? ["logs"] : null;
   });
+  offerPanels(dock, layout);
   // On a phone, the error and its retry button are in the other tab.
   lab.health.subscribe(({ is }) => (is === "failed" || is === "crashed") && shift.onDuty.value && showTab("lab"));
-  render(<Monitors shift={shift} dock={dock} />, monitors);
+  render(<Monitors shift={shift} dock={dock} layout={layout} />, monitors);
   render(<OnCall shift={shift} reference={new Reference(shift)} />, place);
   void shift.arrive();
 }

@@ -36,7 +36,7 @@ export interface Route {
 const anchor = (id: string): string => `exercise-${id}`;
 
 export class Checklist {
-  /** The list of steps is open over the text. */
+  /** The list of steps is open. */
   readonly open = signal(false);
   /** A passed exercise has its moment until the learner goes on. */
   readonly moment = signal(false);

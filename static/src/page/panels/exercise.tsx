@@ -1,4 +1,4 @@
-/** The exercise under text and lab: one row that says what is to be done now, and the list of steps, which opens over the text. */
+/** The exercise under the text: the current goal, and the list of all goals. */
 
 import type { ExerciseView, StepView } from "../../core/state.ts";
 import { stopwatch, strings } from "../strings.ts";
@@ -9,7 +9,7 @@ import { itemOf } from "../class/status.ts";
 import type { Checklist } from "./checklist.ts";
 import { plainText, withCode } from "./code.tsx";
 import { CheckButton, CheckReport, finalCheckStatus, Rules } from "./feedback.tsx";
-import { Moment, VerdictCard } from "./verdict.tsx";
+import { Moment, NextButton, VerdictCard } from "./verdict.tsx";
 
 export function ChecklistView({ list }: { list: Checklist }) {
   const run = list.begun.value ? list.lab.watched().exercise : null;
@@ -20,7 +20,7 @@ export function ChecklistView({ list }: { list: Checklist }) {
     <section class="exercise" aria-label={strings.exerciseArea} onKeyDown={(event) => event.key === "Escape" && close(list)}>
       {run !== null && list.open.value ? <Panel list={list} run={run} /> : null}
       {run === null ? null : <Edge list={list} steps={run.steps} />}
-      <div class="exercise-row">
+      <div class={`exercise-row${run === null ? "" : " is-running"}`}>
         <h2 id="checklist-title">{list.exercises.length > 1 ? <Chooser list={list} /> : run?.title || list.exercise.value.title || list.exercise.value.id}</h2>
         {run === null ? <Invitation list={list} /> : <Now list={list} run={run} />}
       </div>
@@ -97,22 +97,10 @@ function Invitation({ list }: { list: Checklist }) {
 function Now({ list, run }: { list: Checklist; run: ExerciseView }) {
   list.lab.watched(); // a State is changed in place
   const current = run.steps.find(isCurrent);
-  const todo = current === undefined ? "" : blockedByRule(list, current) ? strings.ruleBroken : current.title;
   const opened = current === undefined ? 0 : (list.hints.value[current.id] ?? 0);
   return (
     <>
-      <ol class="marks" aria-label={strings.stepsDone(run.steps.filter(({ state }) => state === "passed").length, run.steps.length)}>
-        {run.steps.map((step, i) => (
-          <li key={step.id} class={`mark is-${step.state}`} title={plainText(step.title)}>
-            <StepMark list={list} step={step} n={i + 1} />
-          </li>
-        ))}
-      </ol>
-      {run.finalCheckPending ? (
-        <p class="exercise-now is-pending">{finalCheckStatus(list.lab)}</p>
-      ) : (
-        <p class="exercise-now">{run.verdict === null ? withCode(todo) : verdictWord(run.verdict)}</p>
-      )}
+      <Status list={list} run={run} />
       {list.workshop?.work.moved.value === true ? (
         <p class="exercise-moved" role="status">
           {strings.movedAway}{" "}
@@ -137,9 +125,10 @@ function Now({ list, run }: { list: Checklist; run: ExerciseView }) {
         {list.canCheck ? <CheckButton list={list} /> : null}
         {run.verdict === null ? null : (
           <button type="button" class="button is-small" onClick={() => void list.start()}>
-            {strings.restartExercise}
+            {strings.tryAgain}
           </button>
         )}
+        {run.verdict?.passed && !run.verdict.revealed ? <NextButton list={list} /> : null}
         <button
           type="button"
           id="steps-button"
@@ -159,6 +148,27 @@ function Now({ list, run }: { list: Checklist; run: ExerciseView }) {
   );
 }
 
+/** A step's title describes a state that is not true yet, so it never appears without the word "Goal". */
+function Status({ list, run }: { list: Checklist; run: ExerciseView }) {
+  list.lab.watched();
+  const current = run.steps.find(isCurrent);
+  if (run.finalCheckPending) {
+    return <p class="exercise-now">{finalCheckStatus(list.lab)}</p>;
+  }
+  if (run.verdict !== null) {
+    return <p class="exercise-now is-decided">{verdictWord(run.verdict)}</p>;
+  }
+  if (current === undefined || blockedByRule(list, current)) {
+    return <p class="exercise-now">{current && strings.ruleBroken}</p>;
+  }
+  return (
+    <p class={`exercise-now goal is-${current.state}`}>
+      <strong>{strings.goal(run.steps.indexOf(current) + 1, run.steps.length)}</strong>{" "}
+      <small>{strings.stepStates[current.state]}</small> {withCode(current.title)}
+    </p>
+  );
+}
+
 function verdictWord({ passed, revealed }: { passed: boolean; revealed: boolean }): string {
   return revealed ? strings.verdictShown : passed ? strings.verdictPassed : strings.verdictFailed;
 }
@@ -175,6 +185,7 @@ function Panel({ list, run }: { list: Checklist; run: ExerciseView }) {
         </p>
       ))}
       {run.verdict === null ? null : <VerdictCard list={list} verdict={run.verdict} />}
+      <h3 class="eyebrow">{strings.steps}</h3>
       <ol class="steps">
         {run.steps.map((step, i) => (
           <StepItem list={list} step={step} n={i + 1} key={step.id} />

@@ -74,6 +74,7 @@ function Pace({ lab, off }: { lab: Lab; off: boolean }) {
   const place = useRef<HTMLDivElement>(null);
   const speed = lab.pace.speed.value;
   const text = strings.speedText(speed);
+  const actual = lab.pace.behind.value && lab.playing.value ? lab.pace.actual.value : null;
   const close = (): void => {
     open.value = false;
     place.current?.querySelector("button")?.focus();
@@ -97,6 +98,7 @@ function Pace({ lab, off }: { lab: Lab; off: boolean }) {
       <button type="button" class="speed-text figure" disabled={off} aria-expanded={open.value} title={strings.speedTitle} aria-label={`${strings.speed} ${text}`} onClick={() => (open.value = !open.value)}>
         {text}
       </button>
+      {actual !== null && <p class="speed-note figure">{strings.behind(actual)}</p>}
       {open.value ? (
         <div class="pace-card" role="group" aria-label={strings.speed}>
           <Speed lab={lab} speed={speed} text={text} />

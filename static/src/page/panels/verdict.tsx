@@ -1,10 +1,10 @@
 /** What came of an exercise: the moment when it is passed, and the card for every other end. */
 
-import { useLayoutEffect } from "preact/hooks";
 import type { Verdict } from "../../core/state.ts";
 import { PASSING_SEEDS } from "../../core/runbook.ts";
 import { workStatus } from "../class/outbox.ts";
 import { listUrl, nextItem } from "../class/status.ts";
+import type { ExerciseConfig } from "../config.ts";
 import type { ExerciseProgress } from "../progress.ts";
 import { at } from "../site.ts";
 import { strings } from "../strings.ts";
@@ -13,11 +13,7 @@ import { Reigns } from "./reigns.tsx";
 
 /** Moment says that it is done, how well, what the run looked like, and what comes next. */
 export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict }) {
-  useLayoutEffect(() => {
-    const bench = document.getElementById("bench"); // told by a class: a rule with :has() would be looked at again in every frame
-    bench?.classList.add("has-moment");
-    return () => bench?.classList.remove("has-moment");
-  }, []);
+  const next = nextOf(list);
   return (
     <section class="moment verdict is-passed" aria-labelledby="checklist-title">
       <div class="moment-word">
@@ -41,59 +37,63 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
         <Score list={list} verdict={verdict} />
         <Reigns reigns={list.lab.chronicle.reigns} end={verdict.at} />
       </div>
-      {list.workshop ? <NextInWorkshop list={list} /> : <Next list={list} />}
+      <div class="next">
+        <div>
+          {next.title !== "" && <h3>{next.title}</h3>}
+          <p>{next.facts}</p>
+        </div>
+        <button type="button" class="button" onClick={() => void list.start()}>
+          {strings.tryAgain}
+        </button>
+        <NextLink list={list} next={next} label={next.label} style="button is-main" />
+      </div>
     </section>
   );
 }
 
-function NextInWorkshop({ list }: { list: Checklist }) {
-  const next = nextItem(list.exercise.value.id);
-  const here = list.exercises.find(({ id }) => id === next?.key);
-  const start = (event: Event): void => {
-    if (here !== undefined) {
-      event.preventDefault();
-      void list.start(here);
-    }
-  };
-  return (
-    <div class="next">
-      {next && <h3>{strings.nextLesson(next.title)}</h3>}
-      <a class="button is-main" href={at(next?.url ?? listUrl())} onClick={start}>
-        {next ? strings.begin : strings.backToList}
-      </a>
-    </div>
-  );
+/** The way on from a passed exercise, where there is no room to name it. */
+export function NextButton({ list }: { list: Checklist }) {
+  const next = nextOf(list);
+  const label = next.label === strings.begin ? strings.next : next.label;
+  return <NextLink list={list} next={next} label={label} style="button is-small is-main" />;
 }
 
-/** One thing to go on with: another exercise of the page, the next lesson, or the same again. */
-function Next({ list }: { list: Checklist }) {
-  const { next } = list;
-  const nextLesson = list.route.next;
-  if (next !== null) {
-    return (
-      <div class="next">
-        <h3>{strings.nextLesson(next.title ?? next.id)}</h3>
-        <p>{[next.minutes === undefined ? "" : strings.minutes(next.minutes), next.par?.commands === undefined ? "" : strings.par(next.par.commands, 0)].filter(Boolean).join(" · ")}</p>
-        <button type="button" class="button is-main" onClick={() => void list.start(next)}>
-          {strings.begin}
-        </button>
-      </div>
-    );
+interface Next {
+  readonly title: string;
+  readonly facts: string;
+  readonly label: string;
+  /** An exercise of this page, or the address of another page. */
+  readonly target: ExerciseConfig | string;
+}
+
+/** Returns the workshop's next item. Otherwise another exercise of the page, the next lesson, or the sandbox. */
+function nextOf(list: Checklist): Next {
+  if (list.workshop) {
+    const item = nextItem(list.exercise.value.id);
+    const target = list.exercises.find(({ id }) => id === item?.key) ?? at(item?.url ?? listUrl());
+    const title = item ? strings.nextLesson(item.title) : "";
+    return { title, facts: "", label: item ? strings.begin : strings.backToList, target };
   }
-  return (
-    <div class="next">
-      <h3>{nextLesson === null ? strings.allDone : strings.nextLesson(nextLesson.title)}</h3>
-      <p>{nextLesson?.minutes === undefined ? "" : strings.minutes(nextLesson.minutes)}</p>
-      {nextLesson === null ? (
-        <a class="button is-main" href={at("/lab/")}>
-          {strings.openLab}
-        </a>
-      ) : (
-        <a class="button is-main" href={nextLesson.url}>
-          {strings.begin}
-        </a>
-      )}
-    </div>
+  const step = list.next ?? list.route.next;
+  if (step === null) {
+    return { title: strings.allDone, facts: "", label: strings.openLab, target: at("/lab/") };
+  }
+  const par = list.next?.par?.commands;
+  const facts = [step.minutes && strings.minutes(step.minutes), par && strings.par(par, 0)].filter(Boolean).join(" · ");
+  const title = strings.nextLesson(step.title ?? list.next?.id ?? "");
+  return { title, facts, label: strings.begin, target: list.next ?? list.route.next?.url ?? "" };
+}
+
+function NextLink({ list, next, label, style }: { list: Checklist; next: Next; label: string; style: string }) {
+  const { target, title } = next;
+  return typeof target === "string" ? (
+    <a class={style} href={target} title={title}>
+      {label}
+    </a>
+  ) : (
+    <button type="button" class={style} title={title} onClick={() => void list.start(target)}>
+      {label}
+    </button>
   );
 }
 

@@ -1,16 +1,21 @@
 /** Messages about the space for the terminal, and about leaving an attempt. */
 
 export const workspace = {
-  maximize: "Maximize the terminal",
+  maximize: (panel: string) => `Maximize ${panel}`,
+  more: "More",
+  morePanels: "More panels",
   showDiagram: "Show the full diagram",
   compactDiagram: "Compact cluster diagram",
   etcdIs: (state: string) => `etcd: ${state}`,
   programsDown: (names: readonly string[]) => `down: ${names.join(", ")}`,
   apiNotReady: "API server not ready",
   linksCut: "links cut",
-  viewTable: "View table",
+  viewTable: (hidden: number) => `View table: ${hidden} more ${hidden === 1 ? "column" : "columns"}`,
   viewTableTitle: "Show every column of the last table (Alt+W)",
   tableTitle: "Command output",
+  goal: (n: number, of: number) => (of === 1 ? "Goal" : `Goal ${n} of ${of}`),
+  tryAgain: "Try again",
+  next: "Next",
   abandonTitle: "Leave this attempt?",
   abandonText: (title: string) => `You have not finished “${title}”. If you leave, your work on it is discarded.`,
   abandonYes: "Leave and discard",

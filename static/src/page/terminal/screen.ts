@@ -11,7 +11,7 @@ import { motionReduced, theme } from "../appearance.ts";
 import { LineButtons } from "./buttons.ts";
 import { terminalColours } from "./colours.ts";
 import { redirectStyles } from "./stylesheets.ts";
-import { lastTable, type Table } from "./table.ts";
+import { columnsBeyond, lastTable, type Table, tableButton } from "./table.ts";
 import { textWidth } from "./width.ts";
 
 const FALLBACK = 'ui-monospace, "SF Mono", "Cascadia Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace';
@@ -75,7 +75,7 @@ export class Screen {
     this.term = new Terminal({
       fontFamily: hasFont ? FONT : FALLBACK,
       fontSize: fontSize(),
-      lineHeight: 1.15,
+      lineHeight: 1.05, // css/workspace.css reserves the height of 14 rows
       scrollback: SCROLLBACK_LINES,
       convertEol: true,
       cursorBlink: !motionReduced(),
@@ -152,8 +152,16 @@ export class Screen {
     this.freshLine();
     this.columns = false;
     this.printedTable = false;
-    this.table.value = lastTable(this.output) ?? this.table.peek();
+    const table = lastTable(this.output);
     this.output = "";
+    if (table !== null) {
+      this.table.value = table;
+      const hidden = columnsBeyond(table, this.visibleCols);
+      if (hidden > 0) {
+        this.buttons.add(tableButton(table, hidden));
+        this.put("\n");
+      }
+    }
   }
 
   /** Scrolls wide output by half the visible width. */

@@ -2,6 +2,10 @@
 
 import { element } from "../course/dialog.ts";
 import { strings } from "../strings.ts";
+import { textWidth } from "./width.ts";
+
+/** Two spaces and a bar. */
+const CELL_FRAME = 3;
 
 /** The header and then the rows. */
 export type Table = readonly (readonly string[])[];
@@ -16,6 +20,24 @@ export function lastTable(output: string): Table | null {
       .split("|")
       .map((cell) => cell.trim());
   return header === undefined ? null : `${header}${body}`.trimEnd().split("\n").map(cells);
+}
+
+/** Counts the columns that do not end within the first `width` characters of a row. */
+export function columnsBeyond(table: Table, width: number): number {
+  let end = 1;
+  return (table[0] ?? []).filter((_, column) => {
+    end += Math.max(...table.map((row) => textWidth(row[column] ?? ""))) + CELL_FRAME;
+    return end > width + 1;
+  }).length;
+}
+
+/** Returns a button that shows a table of which some columns are off screen. */
+export function tableButton(table: Table, hidden: number): HTMLButtonElement {
+  const button = element("button", "why-button is-table", strings.viewTable(hidden));
+  button.title = strings.viewTableTitle;
+  button.setAttribute("aria-haspopup", "dialog");
+  button.addEventListener("click", () => showTable(table));
+  return button;
 }
 
 export function showTable([header = [], ...rows]: Table): void {

@@ -45,11 +45,12 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
   const spotlight = lab.spotlight.value;
   const archive = lab.archive.value;
   const made = lab.runs.made.value;
-  if (!back && branches.length === 0 && spotlight === null && archive === null && made === null) {
+  const short = branches.length === 0 && spotlight === null && archive === null && made === null;
+  if (!back && short) {
     return null;
   }
   return (
-    <div class={`lookback${spotlight?.evidence ? " has-evidence" : back ? " is-back" : ""}`}>
+    <div class={`lookback${spotlight?.evidence ? " has-evidence" : back ? " is-back" : ""}${short ? " is-short" : ""}`}>
       {spotlight === null ? null : <Caption lab={lab} spotlight={spotlight} />}
       {archive === null ? null : (
         <p class="lookback-why">

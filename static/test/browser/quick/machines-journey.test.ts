@@ -15,7 +15,7 @@ test("a phone restores etcd with the key row and a full-screen editor", async ()
   await page.goto(`${site}/exercises/`);
   await page.locator('[data-exercise="restore-on-a-node"] .catalog-title').click();
   await page.locator('[data-start-exercise="restore-on-a-node"]').click();
-  await page.locator("#checklist .marks").waitFor({ state: "attached" });
+  await page.locator("#steps-button").waitFor({ state: "attached" });
   const snapshot = /\/\S+\.db/.exec((await page.locator(".task.is-running").textContent()) ?? "")?.[0];
   await page.locator("#terminal").tap();
   await visit.prompt();
