@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import type { Event } from "../src/core/event.ts";
 import { chooseKey, type Entry, historyOf, type Rating, withEntry } from "../src/page/oncall/history.ts";
 import { exerciseId, LEVELS, levelOf, numberFor, parseNumber, pickVariant } from "../src/page/oncall/numbers.ts";
 import { writePostmortem } from "../src/page/oncall/postmortem.ts";
 import { Report } from "../src/page/oncall/report.ts";
+import { transcriptOf } from "../src/page/oncall/transcript.ts";
 import { merge, nothing } from "../src/page/progress.ts";
 import { readFile, writeFile } from "../src/page/progressfile.ts";
 
@@ -106,4 +108,16 @@ test("a postmortem keeps commands from becoming markup", () => {
   assert.ok(markdown.includes("| \\`\\<a\\>\\`\\`b\\` |\n"), markdown);
   assert.ok(markdown.includes("Resolved, but not safely, 2 of 4 points\n"), markdown);
   assert.ok(markdown.includes("\n\n    1:01  cat <<E\n    ```\n    E\n"), markdown);
+});
+
+test("a transcript puts comments above their command, and plain output below it", () => {
+  const prompt = (text = "$ "): Event => ({ type: "prompt", t: 0, session: 1, text });
+  const output = (text: string, session = 1): Event => ({ type: "output", t: 0, session, text });
+  const script = "# Look\n# first.\nls\n\nfor n in 1; do\ndone\n";
+  const listing = [output("\x1b[1ma\x1b[0m\n"), output("setup\n", 0), output("b\n")];
+  const events = [prompt(), prompt(), prompt(), ...listing, prompt(), prompt(), prompt("> "), prompt()];
+  assert.deepEqual(transcriptOf(script, events), [
+    { comment: "Look first.", prompt: "$ ", command: "ls", output: "a\nb" },
+    { comment: "", prompt: "$ ", command: "for n in 1; do\ndone", output: "" },
+  ]);
 });

@@ -52,13 +52,13 @@ test("an incident survives a reload, and its debrief rewinds, branches and compa
   assert.deepEqual(await visit.inBothThemes(), []);
 
   await press("Reference repair");
-  await page.locator(".reference-run pre", { hasText: "lab resolve" }).waitFor();
+  await page.locator(".repair-command", { hasText: "lab resolve" }).waitFor();
+  await page.locator(".repair-output").first().waitFor();
+  const clipped = await page.locator(".repair, .repair pre").evaluateAll((all) => {
+    return all.filter((box) => box.scrollHeight > box.clientHeight).length;
+  });
+  assert.equal(clipped, 0, "the transcript scrolls with the text");
   assert.deepEqual(await visit.violations(), []);
-  await page.locator(".speed-text").click();
-  await page.getByRole("slider", { name: "Speed" }).press("Home"); // so that neither run ends during the test
-  await press("Play both");
-  await page.locator('.is-looking-back .is-play[aria-label="Pause"]').waitFor();
-  await press("Pause both");
   const [file] = await Promise.all([page.waitForEvent("download"), press("Export postmortem")]);
   const postmortem = readFileSync(await file.path(), "utf8");
   assert.match(postmortem, /\| Time to recovery \| \d[^|]* s \| \d+ s \|/);

@@ -1,49 +1,26 @@
-/** Runs the reference repair in a second simulation, and plays its events alongside the learner's run. */
+/** Runs the reference repair in a second simulation, for its transcript and its figures. */
 
 import { signal } from "@preact/signals";
-import { SESSION } from "../../core/attempt.ts";
-import type { Event } from "../../core/event.ts";
 import type { Json } from "../../core/json.ts";
-import { linesOf, type Outcome } from "../../core/runbook.ts";
+import type { Outcome } from "../../core/runbook.ts";
 import { specOf } from "../../core/spec.ts";
 import { labModule } from "../../worker/module.ts";
-import { element } from "../course/dialog.ts";
-import { Lab } from "../lab.ts";
 import { Trials } from "../runbook/trials.ts";
-import { Stage } from "../stage/stage.ts";
 import { text } from "../strings/oncall.ts";
 import { Unavailable } from "./catalog.ts";
 import { Report } from "./report.ts";
 import type { Shift } from "./shift.ts";
-
-const ignore = (): void => undefined;
-const nextFrame = () => new Promise(requestAnimationFrame);
-
-/** Puts each line of a script after its prompt. The shell's own events omit the comments that explain the repair. */
-function withTypedLines(events: readonly Event[], script: string): Event[] {
-  const lines = [...linesOf(script)];
-  return events.flatMap((event): Event[] => {
-    if (event.type === "prompt" && event.session === SESSION) {
-      return [event, { type: "command", t: event.t, session: SESSION, text: lines.shift() ?? "" }];
-    }
-    return event.type === "command" && event.session === SESSION ? [] : [event];
-  });
-}
+import { type Step, transcriptOf } from "./transcript.ts";
 
 export class Reference {
-  /** Plays recorded events only, so it has no worker. */
-  readonly player: Lab;
-  readonly diagram = element("div", "stage");
+  /** Null until the repair has run. */
   readonly report = signal<Report | null>(null);
+  readonly transcript = signal<readonly Step[]>([]);
   readonly shown = signal(false);
   readonly problem = signal("");
   private trials: Trials | null = null;
 
   constructor(private readonly shift: Shift) {
-    this.player = new Lab({ send: ignore, listen: ignore }, shift.lab.labs);
-    this.diagram.inert = true;
-    new Stage(this.diagram, this.player, ignore, ignore);
-    shift.lab.pace.speed.subscribe((speed) => this.player.pace.setSpeed(speed));
     shift.incident.identity.subscribe(() => {
       this.trials?.stop();
       this.trials = null;
@@ -54,7 +31,6 @@ export class Reference {
 
   hide(): void {
     this.shown.value = false;
-    this.player.pause();
   }
 
   async show(): Promise<void> {
@@ -66,27 +42,6 @@ export class Reference {
       this.trials?.stop();
       this.trials = null;
       this.problem.value = error instanceof Unavailable ? error.message : text.referenceFailed;
-    }
-  }
-
-  /** Pauses both runs at an instant. They are identical until the page, so their clocks agree. */
-  async seek(micros: number): Promise<void> {
-    this.player.look(micros);
-    await this.shift.incident.rewind(micros);
-  }
-
-  async toggle(): Promise<void> {
-    const { player, shift } = this;
-    if (player.playing.value) {
-      player.pause();
-      shift.lab.pause();
-      return;
-    }
-    await this.seek(player.live.value ? (this.report.value?.page?.t ?? 0) : player.now);
-    await nextFrame(); // a rewind takes effect with the next frame
-    player.play();
-    if (!shift.lab.live.value) {
-      shift.lab.play();
     }
   }
 
@@ -112,13 +67,12 @@ export class Reference {
     }
   }
 
-  private finish({ recording, events = [] }: Outcome, script: string): void {
+  private finish({ events = [] }: Outcome, script: string): void {
     const report = new Report();
     for (const event of events) {
       report.observe(event);
     }
-    this.player.runs.watch(recording, withTypedLines(events, script));
-    this.player.toNow();
+    this.transcript.value = transcriptOf(script, events);
     this.report.value = report;
   }
 }

@@ -1,15 +1,11 @@
-/** The diagram, time controls and terminal of the reference repair. */
+/** The transcript of the reference repair. */
 
-import { useLayoutEffect, useRef } from "preact/hooks";
-import type { Lab } from "../lab.ts";
+import { withCode } from "../panels/code.tsx";
 import { text } from "../strings/oncall.ts";
 import { strings } from "../strings.ts";
 import { Button, Problem } from "./parts.tsx";
 import type { Reference } from "./reference.ts";
-import { clockTime } from "./report.ts";
-
-const STEP_MICROS = 250_000;
-const COLOR_CODE = /\p{Cc}\[[\d;]*m/gu;
+import type { Step } from "./transcript.ts";
 
 export function ReferenceView({ reference }: { reference: Reference }) {
   if (reference.problem.value !== "") {
@@ -27,53 +23,30 @@ export function ReferenceView({ reference }: { reference: Reference }) {
       </label>
     );
   }
+  const steps = reference.transcript.value;
   return (
-    <div class="reference-run">
-      <div class="stage-box" ref={(box) => box?.append(reference.diagram)} />
-      <Controls reference={reference} />
-      <Transcript player={reference.player} />
-    </div>
-  );
-}
-
-function Controls({ reference }: { reference: Reference }) {
-  const { clock, end, playing } = reference.player;
-  return (
-    <div class="reference-controls">
-      <Button label={playing.value ? text.pauseBoth : text.playBoth} kind="is-small" act={() => reference.toggle()} />
-      <input
-        type="range"
-        min={reference.report.value?.page?.t ?? 0}
-        max={end.value + STEP_MICROS}
-        step={STEP_MICROS}
-        value={clock.value}
-        aria-label={text.position}
-        aria-valuetext={clockTime(clock.value)}
-        onInput={(event) => reference.seek(event.currentTarget.valueAsNumber)}
-      />
-      <span class="figure">{clockTime(clock.value)}</span>
-    </div>
-  );
-}
-
-function Transcript({ player }: { player: Lab }) {
-  player.clock.value;
-  const pieces = player.watched().sessions.get(1)?.pieces ?? [];
-  const screen = useRef<HTMLPreElement>(null);
-  useLayoutEffect(() => {
-    if (!player.live.value || screen.current?.scrollTop) {
-      screen.current?.scrollTo(0, screen.current.scrollHeight);
-    }
-  }, [pieces.at(-1)?.n]);
-  return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-    <pre ref={screen} tabIndex={0} role="log" aria-live="off" aria-label={text.referenceTerminal} dir="ltr">
-      {pieces.map((piece) => (
-        <span key={piece.n} class={`is-${piece.kind}`}>
-          {piece.text.replace(COLOR_CODE, "")}
-          {piece.kind === "command" && "\n"}
-        </span>
+    <ol class="repair" aria-label={text.referenceTranscript}>
+      {steps.map((step, i) => (
+        <StepView key={i} step={step} showPrompt={step.prompt !== steps[i - 1]?.prompt} />
       ))}
-    </pre>
+    </ol>
+  );
+}
+
+function StepView({ step: { comment, prompt, command, output }, showPrompt }: { step: Step; showPrompt: boolean }) {
+  return (
+    <li>
+      {comment !== "" && <p>{withCode(comment)}</p>}
+      <pre class="repair-command" dir="ltr">
+        {showPrompt && <span class="repair-prompt">{prompt}</span>}
+        {command.split(/(\s+)/).map((word, i) => (/\S/.test(word) ? <span key={i}>{word}</span> : word))}
+      </pre>
+      {output !== "" && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll wide output
+        <pre class="repair-output" tabIndex={0} dir="ltr">
+          {output}
+        </pre>
+      )}
+    </li>
   );
 }

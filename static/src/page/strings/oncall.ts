@@ -127,10 +127,7 @@ export const text = inLocale({
   referenceAsk: "Show the reference repair?",
   referenceYes: "Show it",
   referenceNote: "The reference repair is a script, so it needs no time to read or think.",
-  referenceTerminal: "Terminal of the reference repair",
-  playBoth: "Play both",
-  pauseBoth: "Pause both",
-  position: "Time in both runs",
+  referenceTranscript: "Commands and output of the reference repair",
   columns: { measure: "Measure", yours: "Your repair", branch: "This branch" },
 
   postmortem: {
