@@ -78,8 +78,8 @@ test("alerts and the dashboard show an outage, and follow rewinding", async () =
   await panel().getByRole("button", { name: "Start monitoring" }).click();
   await panel().getByText("No alerts are pending or firing.").waitFor();
   await tab("Terminal").click();
-  await visit.type("lab kill m2");
   await setSpeed(visit.page, 20);
+  await visit.type("sleep 14; lab kill m2");
   await tab("Alerts").click();
   const link = panel().locator(".is-firing").getByRole("link", { name: "etcdMembersDown" });
   const href = await link.getAttribute("href");
@@ -90,16 +90,35 @@ test("alerts and the dashboard show an outage, and follow rewinding", async () =
   await tab("Dashboard").click();
   const size = panel().locator("figure", { hasText: "Database size" });
   await panel().getByLabel("Range").selectOption("30");
-  await size.getByText("m2 no data").waitFor();
+  await size.locator(".series-labels").getByText("m2: no data").waitFor();
+  assert.match(await panel().locator("figcaption").first().innerText(), /^Member health\s+scrape failed/);
+  const titles = () => panel().locator("figcaption > b").allTextContents();
+  assert.equal((await titles())[1], "Peer send failures/s");
   await tab("Terminal").click();
   await visit.type("lab start m2");
   await tab("Dashboard").click();
-  await size.getByText(/m2 \d+ kB/).waitFor();
+  await size.getByRole("listitem").getByText(/m2: \d+ kB/).waitFor();
   const paths = await size.locator(".series-line").evaluateAll((all) => all.map((path) => path.getAttribute("d")));
   assert.deepEqual(paths.map((path) => path?.match(/M/g)?.length), [1, 2, 1], "only m2 has a gap");
   assert.deepEqual(await visit.inBothThemes(), []);
 
-  await visit.page.getByRole("slider", { name: "Timeline" }).press("Home");
+  const timeline = visit.page.getByRole("slider", { name: "Timeline" });
+  const rewind = async (): Promise<void> => {
+    const before = await panel().getByText("Values at").innerText();
+    await timeline.press("PageDown"); // five seconds
+    await panel().getByText(before).waitFor({ state: "detached" });
+  };
+  await panel().getByText("Values at").hover();
+  const order = await titles();
+  while ((await panel().locator(".series-reason").count()) > 0) {
+    await rewind();
+  }
+  assert.deepEqual(await titles(), order, "no chart moves under the pointer");
+  await visit.page.mouse.move(0, 0);
+  await rewind();
+  assert.equal((await titles())[1], "WAL fsync p99");
+
+  await timeline.press("Home");
   await panel().getByText("No members have been scraped").waitFor();
 });
 

@@ -1,9 +1,9 @@
-/** A chart of several time series, with a legend that shows their values at the cursor. */
+/** A chart of several time series. Labels at the ends of its lines show their values at the cursor. */
 
 import type { Signal } from "@preact/signals";
+import { type Label, listNames, placeLabels } from "../../core/labels.ts";
 import { axisMaximum, itemAt, linePath, type Point, SCRAPE_MICROS } from "../../core/monitoring.ts";
 import { text } from "../strings/monitoring.ts";
-import type { EvidenceProps } from "./evidence.ts";
 
 /** The time axis that all charts of a dashboard share. */
 export class TimeAxis {
@@ -21,6 +21,17 @@ export class TimeAxis {
   x(t: number): string {
     return ((100 * (t - this.from)) / (this.to - this.from)).toFixed(2);
   }
+
+  /** The event handlers of an element that spans the axis. */
+  readonly pointer = {
+    onPointerMove: ({ currentTarget, clientX }: PointerEvent): void => {
+      const { left, width } = (currentTarget as Element).getBoundingClientRect();
+      this.cursor.value = Math.min(1, (clientX - left) / width);
+    },
+    onPointerLeave: (): void => {
+      this.cursor.value = 1;
+    },
+  };
 }
 
 export interface Line {
@@ -37,49 +48,66 @@ export interface Unit {
 }
 
 interface Props {
-  readonly title: string;
-  readonly note: string;
   readonly lines: readonly Line[];
   readonly unit: Unit;
   readonly axis: TimeAxis;
-  /** Draws separate points instead of lines. */
+  /** The names of the lines whose labels stand out. */
+  readonly unusual?: readonly string[];
+  /** Draws separate events instead of the members' lines, and labels the latest of each kind. */
   readonly dots?: boolean;
-  /** Set if the chart is shown as evidence. */
-  readonly evidence?: EvidenceProps | undefined;
 }
 
-export function TimeSeries({ title, note, lines, unit, axis, dots, evidence }: Props) {
+export function TimeSeries({ lines, unit, axis, unusual = [], dots }: Props) {
   const top = axisMaximum(Math.max(unit.floor, ...lines.flatMap(({ points }) => points.map((p) => p.value ?? 0))));
-  const place = (t: number, value: number): string => `${axis.x(t)},${(100 - (100 * value) / top).toFixed(1)}`;
-  const moveCursor = (event: PointerEvent): void => {
-    const { left, width } = (event.currentTarget as Element).getBoundingClientRect();
-    axis.cursor.value = event.type === "pointerleave" ? 1 : Math.min(1, (event.clientX - left) / width);
-  };
+  const y = (value: number): string => (100 - (100 * value) / top).toFixed(1);
+  const place = (t: number, value: number): string => `${axis.x(t)},${y(value)}`;
+  const ends = lines
+    .map((line) => ({ ...line, value: itemAt(line.points, axis.instant, dots ? Infinity : SCRAPE_MICROS)?.value }))
+    .filter(({ value }) => !dots || value !== undefined);
+  const labels = placeLabels(ends, top, unit.format);
+  const labelY = (name: string): number => 100 * (labels.find(({ names }) => names.includes(name))?.y ?? 0);
   return (
-    <figure class={`chart series${evidence ? " is-evidence" : ""}`} {...evidence}>
-      <figcaption>
-        <b>{title}</b> {note}
-      </figcaption>
-      <div class="series-plot figure" aria-hidden="true" onPointerMove={moveCursor} onPointerLeave={moveCursor}>
-        <span>{unit.format(top)}</span>
-        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-          <path class="series-grid" d="M0,0H100M0,50H100M0,100H100" />
-          {lines.map(({ name, look, points }) => (
-            <path key={name} class={`series-line ${look}`} d={linePath(points, dots ? -1 : SCRAPE_MICROS, place)} />
-          ))}
-          {axis.cursor.value < 1 && <path class="chart-axis" d={`M${axis.x(axis.instant)},0V100`} />}
+    <>
+      <div class="series-body figure" aria-hidden="true">
+        <div class="series-plot" {...axis.pointer}>
+          <span>{unit.format(top)}</span>
+          <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+            <path class="series-grid" d="M0,0H100M0,50H100M0,100H100" />
+            {lines.map(({ name, look, points }) => (
+              <path key={name} class={`series-line ${look}`} d={linePath(points, dots ? -1 : SCRAPE_MICROS, place)} />
+            ))}
+            {axis.cursor.value < 1 && <path class="chart-axis" d={`M${axis.x(axis.instant)},0V100`} />}
+          </svg>
+        </div>
+        <svg class="series-leaders" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+          {ends.map(
+            ({ name, look, value }) =>
+              value !== undefined && <path key={name} class={look} d={`M15,${y(value)}L70,${labelY(name)}H100`} />,
+          )}
         </svg>
+        <div class="series-labels">
+          {labels.map((label) => (
+            <p
+              key={label.names.join()}
+              class={label.names.some((name) => unusual.includes(name)) ? "is-unusual" : ""}
+              style={{ top: `${100 * label.y}%` }}
+            >
+              {!dots && lines.length > 1 && label.names.length === lines.length ? text.all : listNames(label.names)}:{" "}
+              <b>{valueText(label, unit)}</b>
+            </p>
+          ))}
+        </div>
       </div>
-      <ul class="series-legend">
-        {lines.map(({ name, look, points }) => {
-          const value = itemAt(points, axis.instant, SCRAPE_MICROS)?.value;
-          return (
-            <li key={name} class={look}>
-              {name} {value === undefined ? !dots && <i>{text.noData}</i> : <b class="figure">{unit.format(value)}</b>}
-            </li>
-          );
-        })}
+      {/* Screen readers get each line's exact value, which a shared label may not show. */}
+      <ul class="visually-hidden">
+        {ends.map(({ name, value }) => (
+          <li key={name}>{`${name}: ${value === undefined ? text.noData : unit.format(value)}`}</li>
+        ))}
       </ul>
-    </figure>
+    </>
   );
+}
+
+function valueText({ values }: Label, { format }: Unit): string {
+  return values.length === 0 ? text.noData : values.map(format).reverse().join("–");
 }
