@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import type { MachineView } from "../src/core/state.ts";
 import { racks } from "../src/page/stage/racks.ts";
-import { gridFor, roomIn } from "../src/page/stage/room.ts";
+import { gridFor, labelsThatFit, roomIn } from "../src/page/stage/room.ts";
 
 const machine = (name: string, role: MachineView["role"]): MachineView => ({ name, role, address: "", on: true, answers: null, programs: new Map() });
 const planes = [1, 2, 3].map((n) => machine(`controlplane-${n}`, "control-plane"));
@@ -21,7 +21,7 @@ const worlds: Readonly<Record<string, { readonly machines: readonly MachineView[
 };
 
 for (const [name, { machines, members }] of Object.entries(worlds)) {
-  for (const [width, height] of [[370, 270], [768, 620], [835, 330], [1900, 900]] as const) {
+  for (const [width, height] of [[370, 270], [790, 190], [768, 620], [835, 330], [1900, 900]] as const) {
     test(`${name} fits ${width} × ${height}`, () => {
       const placed = racks(machines, members.map((one) => one.name), width, height);
       assert.equal(placed.boxes.length, machines.length);
@@ -70,5 +70,20 @@ for (const [n, width, height, shown, pitch, columns] of grids) {
 
 test("pods stand below a name, beside it where that leaves programs a line, and alone in a strip", () => {
   const shape = (words: number, height: number): string => roomIn(words, height, "control-plane", "controlplane-1", "").shape;
-  assert.deepEqual([shape(230, 185), shape(270, 100), shape(180, 100), shape(265, 42), shape(76, 46)], ["tall", "low", "tall", "low", "slim"]);
+  assert.deepEqual([shape(230, 185), shape(270, 100), shape(180, 100), shape(265, 42), shape(76, 46)], ["tall", "low", "tall", "slim", "slim"]);
+});
+
+test("on a laptop, members fill the height of their boxes and have their role and log beside them", () => {
+  for (const name of ["stacked", "external", "bare"]) {
+    const { machines = [], members = [] } = worlds[name] ?? {};
+    const placed = racks(machines, members.map((one) => one.name), 790, 218);
+    assert.equal(placed.detail, "beside", name);
+    assert.ok(placed.scale >= 0.65, `${name}: ${placed.scale}`);
+  }
+});
+
+test("a box without room for every program keeps the most telling ones, in their order", () => {
+  const labels = [2, 2, 1, 0].map((rank, id) => ({ id, rank, width: 60 }));
+  const ids = (width: number, lines: number) => labelsThatFit(labels, width, lines).map(({ id }) => id);
+  assert.deepEqual([ids(240, 1), ids(120, 2), ids(239, 1), ids(150, 1), ids(59, 3)], [[0, 1, 2, 3], [0, 1, 2, 3], [0, 2, 3], [2, 3], []]);
 });

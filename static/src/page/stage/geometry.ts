@@ -48,7 +48,9 @@ const EXTENTS: readonly Extent[] = [
 /** A member as its shape and name alone. */
 const BARE: Extent = { detail: "tiny", half: 58, top: 56, bottom: 54, from: 1.42, to: 0.4 };
 const STEP = 0.03;
+/** A stage lower than this has little room inside the ring. A flat one has room to spare at its sides. */
 const LOW = 280;
+const FLAT_MARGIN = 20;
 /** On a stage larger than this members may grow beyond their largest natural size, up to a point. */
 const LARGE: Point = { x: 590, y: 415 };
 const LARGEST = 2.4;
@@ -113,7 +115,8 @@ function place(ring: readonly number[], turn: number, width: number, height: num
     const y = extent.top * scale + Math.max(0, (height - (extent.top + extent.bottom) * scale) * 0.3);
     return { members: [{ x: width / 2, y }], workstation: { x: width / 2, y: Math.min(height - 26, y + extent.bottom * scale + 40) } };
   }
-  const rx = Math.min(width / 2 - extent.half * scale, Math.max(n > 2 && width > 2 * height ? 100 * Math.min(n, 5) - 40 : 190, height * 0.95));
+  const flat = n > 2 && width > 2 * height;
+  const rx = Math.min(width / 2 - extent.half * scale - (flat ? FLAT_MARGIN : 0), Math.max(flat ? 190 + 20 * n : 190, height * 0.95));
   const top = extent.top * scale;
   const bottom = height - extent.bottom * scale;
   const start = n === 2 ? Math.PI : turn - Math.PI / 2;
@@ -126,7 +129,7 @@ function place(ring: readonly number[], turn: number, width: number, height: num
   const members = angles.map((angle) => ({ x: width / 2 + rx * Math.cos(angle), y: middle + ry * Math.sin(angle) }));
   const inside = n === 2 ? Math.min(height - 30, middle + 90 * scale) : middle + (n === 3 ? ry * 0.12 : 0);
   // A low triangle has no room inside it, but has some between its lower corners.
-  const below = n === 3 && turn === 0 && height < LOW && width > 2 * height;
+  const below = n === 3 && turn === 0 && height < LOW && flat;
   return { members, workstation: { x: width / 2, y: below ? height - WORKSTATION_HALF.y - 2 : inside } };
 }
 

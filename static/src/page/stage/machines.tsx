@@ -7,7 +7,7 @@ import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { PodDots } from "./pods.tsx";
 import type { Box, Racks, Wire } from "./racks.ts";
-import { labelsThatFit, PADDING, type Room, roomIn } from "./room.ts";
+import { fitsBeside, labelsThatFit, PADDING, type Room, roomIn, SMALL_LETTER } from "./room.ts";
 import type { OpenMenu } from "./subject.ts";
 
 /** Of these programs one works, by a lease; the others like it wait. */
@@ -90,7 +90,7 @@ function MachineBox({ state, machine, box, unit, pods, lit, openMenu, showObject
           {name}
         </button>
         {on ? null : <span class="machine-dark">{strings.noPower}</span>}
-        {on && role !== "etcd" && role !== "server" && room.shape === "tall" ? <span class="machine-role">{strings.machineRoles[role]}</span> : null}
+        {on && role !== "etcd" && role !== "server" && room.shape === "tall" && fitsBeside(name, strings.machineRoles[role], room) ? <span class="machine-role">{strings.machineRoles[role]}</span> : null}
         {room.shape === "low" ? about : null}
       </p>
       {room.shape === "low" ? null : about}
@@ -99,8 +99,8 @@ function MachineBox({ state, machine, box, unit, pods, lit, openMenu, showObject
   );
 }
 
-/** Estimated widths in css/glyphs.css: a letter, a label's frame and gap, and the mark of a lease. */
-const LABEL = { letter: 5.9, frame: 14, lease: 13 };
+/** Estimated widths in css/glyphs.css: a label's frame and gap, and the mark of a lease. */
+const LABEL = { frame: 14, lease: 13 };
 
 /** Where there is not room for all, what is wrong stays longest, and then what holds a lease. */
 function Programs({ machine, leads, room, width }: { machine: MachineView; leads: readonly string[]; room: Room; width: number }) {
@@ -112,7 +112,7 @@ function Programs({ machine, leads, room, width }: { machine: MachineView; leads
       const name = room.short ? program.replace(KUBE, "") : program;
       const note = useless ? strings.notReady : up ? "" : strings.programEnded(room.short ? 0 : code);
       const letters = name.length + (note === "" ? 0 : note.length + 2);
-      const wide = letters * LABEL.letter + LABEL.frame + (state === "is-leading" ? LABEL.lease : 0);
+      const wide = letters * SMALL_LETTER + LABEL.frame + (state === "is-leading" ? LABEL.lease : 0);
       return { program, state, name, note, width: wide, rank: note !== "" ? 0 : state !== "" ? 1 : 2 };
     });
   const shown = labelsThatFit(all, width, room.lines);

@@ -41,9 +41,10 @@ const GUTTER = 22;
 const MARGIN = 9;
 /** The middle of a machine's name, from the top of its box. */
 const HEAD = 19;
-/** Taller boxes would be empty: columns are no higher than so many pixels for each box of the longest, and no box is higher than the second figure. */
-const TALLEST = 170;
-const TALLEST_OF_FEW = 220;
+/** Taller boxes would be empty. */
+const TALLEST = 150;
+/** Wider ones would be empty too: this is the width of all three columns. */
+const WIDEST = 1500;
 /** In a lower one there is no room for pods; then machines stand in two columns. */
 const LOWEST = 54;
 /** A load balancer has no pods: this part of the room of others is enough. */
@@ -52,9 +53,9 @@ const BALANCER = 0.6;
 const aside: readonly MachineView["role"][] = ["load-balancer", "worker"];
 /** Columns by the roles in them, and the part of the width that each would like. */
 const COLUMNS: readonly (readonly [readonly MachineView["role"][], number])[] = [
-  [aside, 0.125],
-  [["control-plane"], 0.4],
-  [["etcd", "server"], 0.39],
+  [aside, 0.12],
+  [["control-plane"], 0.39],
+  [["etcd", "server"], 0.42],
 ];
 /** Below this width these have a strip below the others: there is no room beside them. */
 const NARROW = 560;
@@ -78,7 +79,7 @@ const STAGGER = { least: 52, most: 120 };
  */
 export function racks(machines: readonly MachineView[], members: readonly string[], width: number, height: number, foot = 0, unit = 1): Racks {
   const idle = ({ name, role }: MachineView): boolean => role === "server" && !members.includes(name);
-  const boxes = place(machines.map((one) => (idle(one) ? { ...one, role: "worker" } : one)), width, height - foot);
+  const boxes = place(machines.map((one) => (idle(one) ? { ...one, role: "worker" } : one)), width, height - foot, unit);
   const homes = members.map((name) => boxes.find((box) => box.name === name) ?? (boxes[0] as Box));
   const words = (box: Box): number => {
     const programs = box.height / unit < PROGRAMS.lowBox ? PROGRAMS.line : PROGRAMS.lines;
@@ -110,7 +111,7 @@ export function racks(machines: readonly MachineView[], members: readonly string
   };
 }
 
-function place(machines: readonly MachineView[], width: number, height: number): Box[] {
+function place(machines: readonly MachineView[], width: number, height: number, unit: number): Box[] {
   const narrow = width < NARROW;
   const wired = machines.some(({ role }) => role === "load-balancer");
   const beside = COLUMNS.map(([roles, part]) => ({ roles, part, all: machines.filter((one) => roles.includes(one.role)) })).filter(
@@ -119,16 +120,18 @@ function place(machines: readonly MachineView[], width: number, height: number):
   const parts = beside.reduce((sum, { part }) => sum + part, 0);
   const below = narrow ? machines.filter((one) => aside.includes(one.role)) : [];
   const free = height - 2 * EDGE - (below.length > 0 ? STRIP + GAP : 0);
-  const tall = Math.min(free, Math.max(...beside.map(({ all }) => all.length * (TALLEST + GAP) - GAP)));
+  const tall = Math.min(free, Math.max(...beside.map(({ all }) => all.length * (TALLEST * unit + GAP) - GAP)));
   const top = EDGE + (free - tall) / 2;
   const left = EDGE + (narrow && wired ? MARGIN : 0);
   const gutter = narrow ? GAP : GUTTER;
   const gaps = (beside.length - 1) * gutter;
   const boxes: Box[] = [];
-  let x = left;
+  const across = Math.min(width - left - EDGE - gaps, WIDEST * unit * parts);
+  let x = left + (width - left - EDGE - gaps - across) / 2;
   for (const { roles, part, all } of beside) {
-    const wide = ((width - left - EDGE - gaps) * part) / parts;
-    boxes.push(...stack(all, { x, y: top }, wide, tall, roles === aside));
+    const wide = (across * part) / parts;
+    const high = Math.min(tall, all.length * (TALLEST * unit + GAP) - GAP);
+    boxes.push(...stack(all, { x, y: top + (tall - high) / 2 }, wide, high, roles === aside));
     x += wide + gutter;
   }
   const strip = (width - left - EDGE - GAP * (below.length - 1)) / below.reduce((sum, one) => sum + partOf(one, below), 0);
@@ -155,7 +158,7 @@ function stack(machines: readonly MachineView[], at: Point, width: number, heigh
   const boxes: Box[] = [];
   for (let column = 0; column < columns; column++) {
     const those = machines.slice(column * each, (column + 1) * each);
-    const tall = Math.min(TALLEST_OF_FEW, (height - GAP * (those.length - 1)) / those.length);
+    const tall = (height - GAP * (those.length - 1)) / those.length;
     const x = at.x + (columns - 1 - column) * (wide + GAP);
     let { y } = at;
     for (const one of those) {

@@ -20,6 +20,7 @@ const COUNT = 30;
 export const PADDING = 22;
 /** A letter of a name. */
 const LETTER = 8.5;
+export const SMALL_LETTER = 5.9;
 /** In a lower box pods stand beside the name. */
 const LOW = 78;
 /** In that of a control plane they do so even here if there is room for five, so that its programs have a second line. */
@@ -56,6 +57,11 @@ export function roomIn(words: number, height: number, role: MachineView["role"],
   }
   const lines = Math.min(role === "control-plane" ? 3 : 1, Math.floor((height - HEAD - LEAST_FOR_PODS) / LINE));
   return { shape: "tall", width: inner, height: height - HEAD - LINE * lines, wordy: words >= SLIM, short: inner < SHORT, lines };
+}
+
+/** Reports whether a note in small type fits beside the name in a tall box. */
+export function fitsBeside(name: string, note: string, room: Room): boolean {
+  return LETTER * name.length + 8 + SMALL_LETTER * note.length <= room.width;
 }
 
 /** A program's label in a machine's box. The lower the rank, the more it tells the learner. */

@@ -24,10 +24,10 @@ export function lastTable(output: string): Table | null {
 
 /** Counts the columns that do not end within the first `width` characters of a row. */
 export function columnsBeyond(table: Table, width: number): number {
-  let end = 1;
+  let end = -1;
   return (table[0] ?? []).filter((_, column) => {
     end += Math.max(...table.map((row) => textWidth(row[column] ?? ""))) + CELL_FRAME;
-    return end > width + 1;
+    return end > width;
   }).length;
 }
 
