@@ -82,6 +82,7 @@ test("an unusual chart has a reason and names its members", () => {
     [["peer-rtt=0.4||latency=0.2"], "peer-rtt slow m1", "latency slow m3"],
     [["||quota=550000"], "db-size nearQuota m3"],
     [["db-size=20480 db-used=16384||"], "db-size unlikePeers m1"],
+    [["has-leader=0 db-size=20480 db-used=16384||"], "health leaderless m1"],
     [["|db-used=200000|"], "db-used fragmented m2"],
     [["peer-errors=1|errors=1|failed=1"], "peer-errors failures m1", "errors failures m2", "failed failures m3"],
     [["||", "elections=2||", "elections=2||"], "elections newLeader m1"],

@@ -102,11 +102,12 @@ const RULES: readonly Rule[] = [
   ["pending", "backlog", ({ own }) => own("pending") > 5 && own("pending", 1) > 5],
 ];
 
+/** A member that restarts without a leader has not applied its log yet, so its size says nothing about its data. */
 function hasUnlikeSize({ own, peers }: Sample): boolean {
   const size = own("db-size");
   const others = peers("db-size");
   const isFar = (other: number) => Math.abs(size - other) > Math.max(NOTABLE_BYTES, Math.min(size, other));
-  return others.length > 1 && others.every(isFar);
+  return own("has-leader") === 1 && others.length > 1 && others.every(isFar);
 }
 
 /** A member that starts counts its first leader as a change, which is no election. */
