@@ -7,7 +7,7 @@ import { site, Visit } from "./visit.ts";
 const visit = new Visit();
 const focused = (): Promise<string> => visit.page.evaluate(() => document.activeElement?.className ?? "");
 
-test("to the terminal with the second key, or from anywhere and back; ? shows all keys; Escape closes the legend", async () => {
+test("to the terminal with the second key, or from anywhere and back; ? shows all keys; Escape closes the table", async () => {
   const page = await visit.open();
   await page.goto(`${site}/lessons/leader-and-followers/`);
   await page.locator("#terminal textarea").waitFor({ state: "attached" });
@@ -18,17 +18,17 @@ test("to the terminal with the second key, or from anywhere and back; ? shows al
   await page.keyboard.type("echo early; echo $((6 * 7))\n"); // perhaps before the terminal itself is there
   await visit.shows("42");
 
-  const legend = page.getByRole("button", { name: "Legend" });
-  await legend.click();
-  const drawn = page.locator("#stage-legend");
-  assert.ok(await drawn.evaluate((part) => part.scrollHeight <= part.clientHeight), "the legend is shown whole");
+  const table = page.getByRole("button", { name: "Table" });
+  await table.click();
+  const drawn = page.locator(".twin");
+  await drawn.waitFor();
   await page.keyboard.press("Control+Backquote");
   assert.match(await focused(), /xterm-helper-textarea/);
   await page.keyboard.type("?`\n"); // letters like any other there
   await visit.until("a command that goes on", async () => (await visit.lines()).at(-1) === ">");
   await page.keyboard.press("Control+C");
   await page.keyboard.press("Control+Backquote");
-  assert.ok(await legend.evaluate((button) => document.activeElement === button), "the keyboard is back");
+  assert.ok(await table.evaluate((button) => document.activeElement === button), "the keyboard is back");
   await page.keyboard.press("Escape");
   await drawn.waitFor({ state: "hidden" });
 

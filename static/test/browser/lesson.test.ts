@@ -178,8 +178,9 @@ test("axe finds nothing in light and dark", async () => {
   await page.getByRole("button", { name: "Table" }).click();
   found.table = await inBothThemes(page);
   await page.getByRole("button", { name: "Legend" }).click();
+  await page.getByRole("dialog", { name: "Legend" }).waitFor();
   found.legend = await inBothThemes(page);
-  await page.getByRole("button", { name: "Legend" }).click();
+  await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Share this run" }).click();
   await page.locator("dialog").waitFor();
   found.share = await inBothThemes(page);

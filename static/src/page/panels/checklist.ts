@@ -13,7 +13,7 @@ import { strings } from "../strings.ts";
 import { ask } from "../course/dialog.ts";
 import type { ExerciseProgress } from "../progress.ts";
 import { motionReduced } from "../appearance.ts";
-import { stageView } from "./summary.tsx";
+import { tableShown } from "./summary.tsx";
 
 /** What the checklist asks of the page. */
 export interface ExerciseActions {
@@ -153,7 +153,7 @@ export class Checklist {
     this.problem.value = "";
     this.open.value = false;
     this.moment.value = false;
-    stageView.value = "picture";
+    tableShown.value = false;
     if (this.workshop !== null && exercise.kind !== "runbook" && !(await this.workshop.mayStart(exercise.id))) {
       return false;
     }

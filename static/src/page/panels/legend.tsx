@@ -1,7 +1,9 @@
 /** What the shapes on the stage mean; made of the same outlines. */
 
+import { render } from "preact";
 import type { MessageKind, RoleName } from "../../core/event.ts";
 import type { PodLook } from "../../core/kubernetes.ts";
+import { element } from "../course/dialog.ts";
 import { standingShapes } from "../stage/machines.tsx";
 import { lightShapes } from "../stage/member.ts";
 import { PodMark } from "../stage/pods.tsx";
@@ -14,8 +16,27 @@ const messages: readonly MessageKind[] = ["heartbeat", "append", "pre-vote", "vo
 const pods: readonly PodLook[] = ["running", "pending", "failing", "terminating", "completed"];
 const standings = ["unready", "cordoned"] as const;
 
-/** Kubernetes says that there are machines with pods. */
-export function Legend({ kubernetes }: { kubernetes: boolean }) {
+/** Opens over the text, so that the diagram stays in view. Kubernetes says that there are machines with pods. */
+export function showLegend(kubernetes: boolean): void {
+  const dialog = element("dialog", "dialog legend-dialog");
+  dialog.setAttribute("aria-label", strings.legend);
+  render(
+    <div>
+      <button type="button" class="button is-small" onClick={() => dialog.close()}>
+        {strings.close}
+      </button>
+      <h2 class="dialog-title">{strings.legend}</h2>
+      <Legend kubernetes={kubernetes} />
+    </div>,
+    dialog,
+  );
+  dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
+function Legend({ kubernetes }: { kubernetes: boolean }) {
   return (
     <div class="legend">
       <ul>

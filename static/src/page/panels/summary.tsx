@@ -10,19 +10,17 @@ import type { Tool } from "../stage/gestures.ts";
 import { TERM_COLOURS } from "../stage/member.ts";
 import type { Undo } from "../stage/undo.ts";
 import { Columns } from "./columns.tsx";
-import { Legend } from "./legend.tsx";
 
-/** What is open over the stage. */
-export const stageView = signal<"picture" | "table" | "legend">("picture");
+/** The table replaces the picture. */
+export const tableShown = signal(false);
 
-/** Escape closes what is open over the stage, wherever the keyboard is but in what has an Escape of its own. */
+/** Escape closes the table, wherever the keyboard is but in what has an Escape of its own. */
 function closeWithEscape(event: KeyboardEvent): void {
-  const view = stageView.value;
   const elsewhere = event.target instanceof Element && event.target.closest(".terminal, dialog, .menu, .pace, .exercise") !== null;
-  if (event.key === "Escape" && view !== "picture" && !event.defaultPrevented && !elsewhere) {
+  if (event.key === "Escape" && tableShown.value && !event.defaultPrevented && !elsewhere) {
     event.preventDefault();
-    stageView.value = "picture";
-    document.querySelector<HTMLElement>(`[aria-controls="stage-${view}"]`)?.focus();
+    tableShown.value = false;
+    document.querySelector<HTMLElement>('[aria-controls="stage-table"]')?.focus();
   }
 }
 
@@ -34,6 +32,7 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
   }, []);
   const { leader, facts, sides } = strings.summary(state);
   const term = state.members.get(leader)?.term ?? 0;
+  const legend = (): void => void import("./legend.tsx").then(({ showLegend }) => showLegend(state.objects.size > 0), () => undefined);
   return (
     <div class="stage-head">
       <Glance state={state} />
@@ -57,8 +56,12 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
       <div class="stage-tools">
         <UndoButton undo={undo} />
         <Tools tool={tool} />
-        <Toggle view="table" label={strings.table} />
-        <Toggle view="legend" label={strings.legend} />
+        <button type="button" class="tool" aria-expanded={tableShown.value} aria-controls="stage-table" onClick={() => (tableShown.value = !tableShown.value)}>
+          {strings.table}
+        </button>
+        <button type="button" class="tool" aria-haspopup="dialog" onClick={legend}>
+          {strings.legend}
+        </button>
       </div>
     </div>
   );
@@ -104,50 +107,32 @@ function Tools({ tool }: { tool: Signal<Tool> }) {
   );
 }
 
-function Toggle({ view, label }: { view: "table" | "legend"; label: string }) {
-  const open = stageView.value === view;
-  return (
-    <button type="button" class="tool" aria-expanded={open} aria-controls={`stage-${view}`} onClick={() => (stageView.value = open ? "picture" : view)}>
-      {label}
-    </button>
-  );
-}
-
 /** The textual twin: always there for those who do not see the picture, for the others on demand. */
 export function StageTwin({ lab }: { lab: Lab }) {
   const state = lab.watched();
-  const view = stageView.value;
   const pods = podsByNode(state);
+  // What scrolls can be reached with the keyboard.
+  const region = { class: "twin", role: "region" as const, tabIndex: 0, "aria-label": strings.table };
   return (
-    <>
-      <div id="stage-table" class={view === "table" ? "twin" : "visually-hidden"} {...(view === "table" ? region(strings.table) : {})}>
-        <table>
-          <caption>{strings.tableCaption}</caption>
-          <Columns names={strings.columns} />
-          <tbody>{[...state.members.values()].map((member) => row(member, state))}</tbody>
+    <div id="stage-table" {...(tableShown.value ? region : { class: "visually-hidden" })}>
+      <table>
+        <caption>{strings.tableCaption}</caption>
+        <Columns names={strings.columns} />
+        <tbody>{[...state.members.values()].map((member) => row(member, state))}</tbody>
+      </table>
+      {state.machines.size === 0 ? null : (
+        <table class="is-wordy">
+          <caption>{strings.machinesCaption}</caption>
+          <Columns names={strings.machineColumns} />
+          <tbody>
+            {[...state.machines.values()].map((machine) => (
+              <MachineRow key={machine.name} state={state} machine={machine} pods={pods.get(machine.name) ?? []} />
+            ))}
+          </tbody>
         </table>
-        {state.machines.size === 0 ? null : (
-          <table class="is-wordy">
-            <caption>{strings.machinesCaption}</caption>
-            <Columns names={strings.machineColumns} />
-            <tbody>
-              {[...state.machines.values()].map((machine) => (
-                <MachineRow key={machine.name} state={state} machine={machine} pods={pods.get(machine.name) ?? []} />
-              ))}
-            </tbody>
-          </table>
-        )}
-      </div>
-      <div id="stage-legend" class="twin" hidden={view !== "legend"} {...region(strings.legend)}>
-        <Legend kubernetes={state.objects.size > 0} />
-      </div>
-    </>
+      )}
+    </div>
   );
-}
-
-/** What scrolls can be reached with the keyboard. */
-function region(label: string) {
-  return { role: "region" as const, tabIndex: 0, "aria-label": label };
 }
 
 function MachineRow({ state, machine, pods }: { state: State; machine: MachineView; pods: readonly ObjectView[] }) {
