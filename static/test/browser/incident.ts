@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import type { Page } from "playwright-core";
+import { setSpeed } from "./visit.ts";
 import { typeLines, WorkshopServer } from "./workshop.ts";
 
 const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
@@ -21,5 +22,7 @@ export async function serveIncident(t: TestContext): Promise<WorkshopServer> {
 /** Repairs the cluster, which ends an incident whose diagnosis was submitted. */
 export async function repair(page: Page): Promise<void> {
   await typeLines(page, "for n in 1 2 3; do ssh etcd-$n systemctl enable --now --no-block etcd; done");
+  await setSpeed(page, 20);
   await page.getByRole("heading", { name: /^Resolved 4 of 4/ }).waitFor();
+  await setSpeed(page, 1);
 }
