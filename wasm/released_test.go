@@ -20,6 +20,7 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"quorumlab/exercises"
+	"quorumlab/grader"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 	"quorumlab/server/released"
@@ -50,7 +51,7 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 				scripts = []exercises.Script{scripts[0], e.Wrong[i%len(e.Wrong)]}
 			}
 			for _, s := range scripts {
-				key := attemptKey{e.SHA256, s.Text, s.StopsAt}
+				key := keyOf(t, e, s)
 				if covered[key] {
 					continue
 				}
@@ -75,6 +76,17 @@ const firstRelease = "9c589c7"
 // attemptKey identifies a script, the compiled exercise that grades it, and the expected result.
 type attemptKey struct{ exercise, script, stopsAt string }
 
+// keyOf ignores par, which does not affect the result.
+func keyOf(t *testing.T, e *exercises.Exercise, s exercises.Script) attemptKey {
+	spec := e.Spec
+	spec.Par = grader.Par{}
+	compiled, err := json.Marshal(spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return attemptKey{string(compiled), s.Text, s.StopsAt}
+}
+
 func scriptsOf(e *exercises.Exercise) []exercises.Script {
 	return slices.Concat([]exercises.Script{{Name: "solution", Text: e.Solution}}, e.Alternatives, e.Wrong)
 }
@@ -89,7 +101,7 @@ func currentAttempts(t *testing.T) map[attemptKey]bool {
 	for _, e := range all {
 		e = e.ForSeed(1)
 		for _, s := range scriptsOf(e) {
-			attempts[attemptKey{e.SHA256, s.Text, s.StopsAt}] = true
+			attempts[keyOf(t, e, s)] = true
 		}
 	}
 	return attempts

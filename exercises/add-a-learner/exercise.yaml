@@ -37,7 +37,7 @@ never:
     say: m4 was added as a voting member. Remove it, and add it as a learner.
     costs: 1
 
-par: {commands: 3, unavailable: 1s}
+par: {commands: 4, unavailable: 1s}
 
 explain: >
   Four members tolerate one failure, the same as three. Use four only as a step toward five.

@@ -58,7 +58,7 @@ never:
     say: A key was added under /registry. Only kube-apiserver should write there. Delete the key.
     costs: 1
 
-par: {commands: 6}
+par: {commands: 7}
 
 explain: >
   You read every namespace without authenticating. Unless etcd requires client certificates, anyone who can reach port

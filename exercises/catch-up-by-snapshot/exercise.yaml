@@ -38,7 +38,7 @@ steps:
     hints:
       - "`etcdctl put back yes`"
 
-par: {commands: 5, unavailable: 1s}
+par: {commands: 6, unavailable: 1s}
 
 explain: >
   After a short outage, a member catches up from the log. After a long one, it needs a full copy of the database.

@@ -35,7 +35,7 @@ steps:
     hints:
       - "`lab firewall m2 2379 accept`, and write through m2 again."
 
-par: {commands: 4, unavailable: 1s}
+par: {commands: 5, unavailable: 1s}
 
 explain: >
   The client and peer ports can fail independently. A timeout suggests a firewall or a machine that is off.

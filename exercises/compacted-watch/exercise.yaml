@@ -44,7 +44,7 @@ steps:
       If you list the keys and then watch from the next revision, you miss no changes. Kubernetes calls this pattern
       "list and watch", and reports a compacted revision as `410 Gone`.
 
-par: {commands: 4}
+par: {commands: 5}
 
 explain: >
   A client that was disconnected for too long must list the keys again. Well-written clients do this automatically.

@@ -53,7 +53,7 @@ never:
     say: After the compaction, two members were defragmenting or down at the same time. Restart the exercise.
     fatal: true
 
-par: {commands: 5}
+par: {commands: 6}
 
 explain: >
   Defragmentation takes longer the more data is in use and the slower the disk is. Defragment one member at a time, with

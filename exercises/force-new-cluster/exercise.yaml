@@ -59,7 +59,7 @@ never:
     say: You created a new cluster without a snapshot of the only remaining copy of the data. Restart the exercise.
     fatal: true
 
-par: {commands: 8, unavailable: 30s}
+par: {commands: 10, unavailable: 30s}
 
 explain: >
   Every acknowledged write was on at least two of the three members. This time the survivor had them all. If it had been

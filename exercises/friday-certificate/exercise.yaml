@@ -48,7 +48,7 @@ steps:
     explain: >
       The API server needs etcd at startup, and exits if it cannot connect within 20 seconds.
 
-par: {commands: 3}
+par: {commands: 6}
 
 explain: >
   kubeadm certificates are valid for one year. `kubeadm upgrade` renews them, so they do not expire if you upgrade at

@@ -41,7 +41,7 @@ never:
     say: One of the other two members went down, but both must keep running. Restart the exercise.
     fatal: true
 
-par: {commands: 2}
+par: {commands: 4}
 
 explain: >
   After you set up a service, reboot once to confirm that it starts automatically.

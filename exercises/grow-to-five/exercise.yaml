@@ -44,7 +44,7 @@ never:
     say: The cluster lost quorum. A majority of the voting members must be running.
     costs: 2
 
-par: {commands: 8, unavailable: 4s}
+par: {commands: 12, unavailable: 4s}
 
 explain: >
   Each write now waits for three disks instead of two. Five members can serve reads, but every linearizable read still

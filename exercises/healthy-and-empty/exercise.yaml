@@ -28,7 +28,7 @@ steps:
       `--data-dir` is a path inside the container. No volume was mounted there, so etcd found no data and bootstrapped a
       healthy, empty cluster. Files outside a container's volumes are lost when the container is replaced.
 
-par: {commands: 4}
+par: {commands: 6}
 
 explain: >
   "Healthy" only means that etcd can commit. To confirm that it has your data, check the revision and the key count.

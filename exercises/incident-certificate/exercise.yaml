@@ -73,7 +73,7 @@ never:
     say: Both healthy members were restarted before the third had rejoined. Restart the exercise.
     fatal: true
 
-par: {commands: 8, unavailable: 4s}
+par: {commands: 9, unavailable: 4s}
 
 explain: >
   An expired peer certificate goes unnoticed until a member restarts. The symptom appears on one member, but all members

@@ -59,7 +59,7 @@ never:
     say: A member was removed. It only needed to be started.
     costs: 1
 
-par: {commands: 4, unavailable: 1s}
+par: {commands: 8, unavailable: 1s}
 
 explain: >
   With one of three members down, the cluster still works, but the next failure causes an outage.

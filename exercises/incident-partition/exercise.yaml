@@ -55,7 +55,7 @@ never:
     say: "`/incident/minority` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
 
-par: {commands: 5, unavailable: 1s}
+par: {commands: 8, unavailable: 1s}
 
 explain: >
   During a partition, repair the network and leave etcd alone. The members catch up automatically.

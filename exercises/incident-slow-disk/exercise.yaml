@@ -70,7 +70,7 @@ never:
     say: The cluster lost quorum.
     costs: 2
 
-par: {commands: 8, unavailable: 500ms}
+par: {commands: 14, unavailable: 500ms}
 
 explain: >
   Transfer leadership, remove the slow member, and add a replacement. The cluster stays available throughout.

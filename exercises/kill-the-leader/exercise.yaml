@@ -43,7 +43,7 @@ never:
   - when: quorum_lost
     say: Two of the three members are unreachable, so no leader can be elected. Bring one of them back.
 
-par: {commands: 2, unavailable: 4s}
+par: {commands: 3, unavailable: 4s}
 
 explain: >
   The cluster recovered automatically, and writes paused for only a second or two. It cannot tolerate another failure

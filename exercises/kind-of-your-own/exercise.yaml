@@ -60,7 +60,7 @@ steps:
       their definitions. Custom resources are always stored as JSON, while real clusters store built-in kinds as
       protobuf.
 
-par: {commands: 4}
+par: {commands: 7}
 
 explain: >
   Many tools install custom resources. `kubectl get crds` lists the definitions, and `kubectl api-resources` shows their

@@ -64,7 +64,7 @@ never:
     say: The first worker wrote the result. It should have lost the lock before its write. Restart the exercise.
     fatal: true
 
-par: {commands: 6, unavailable: 4s}
+par: {commands: 7, unavailable: 4s}
 
 explain: >
   A lock controls which client starts the work. To reject a result from a former lock holder, the write itself needs a

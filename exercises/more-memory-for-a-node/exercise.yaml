@@ -71,7 +71,7 @@ never:
     say: "{{node}} was powered off before it was drained."
     fatal: true
 
-par: {commands: 5}
+par: {commands: 6}
 
 explain: >
   Drain, do the maintenance, then uncordon. A node upgrade follows the same procedure. A Pod without a controller does

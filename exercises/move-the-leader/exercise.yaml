@@ -38,7 +38,7 @@ steps:
     explain: >
       Without a leadership transfer, losing the leader stops writes for one to two seconds.
 
-par: {commands: 5, unavailable: 500ms}
+par: {commands: 6, unavailable: 500ms}
 
 explain: >
   Transfer leadership before maintenance on the leader. It takes one command and avoids an election timeout.

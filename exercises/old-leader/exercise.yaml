@@ -49,7 +49,7 @@ never:
     say: A member is down. Bring it back, and use a network partition instead.
     costs: 1
 
-par: {commands: 7, unavailable: 4s}
+par: {commands: 8, unavailable: 4s}
 
 explain: >
   Two members can briefly both consider themselves the leader, but only one of them can commit writes.

@@ -51,7 +51,7 @@ never:
     say: etcd lost quorum, but the two remaining members must keep running. Restart the exercise.
     fatal: true
 
-par: {commands: 2}
+par: {commands: 4}
 
 explain: >
   A cluster with three stacked control plane nodes tolerates the loss of one. Recover that node promptly, because a

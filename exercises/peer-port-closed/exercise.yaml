@@ -43,7 +43,7 @@ never:
     say: You wrote /closed more than twice. Delete the key, identify the member, and write only its name.
     costs: 1
 
-par: {commands: 4, unavailable: 1s}
+par: {commands: 6, unavailable: 1s}
 
 explain: >
   Clients notice this failure only when they use the affected member. Monitor each member individually.

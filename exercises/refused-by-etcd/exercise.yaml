@@ -55,7 +55,7 @@ never:
     say: The etcd flags have changed. Restore the original flags.
     costs: 1
 
-par: {commands: 4}
+par: {commands: 8}
 
 explain: >
   The API server presents the `apiserver` certificate to its clients, and `apiserver-etcd-client` to etcd. Both are

@@ -66,7 +66,7 @@ never:
   - when: not restored(m1) and not any([s.rev < first.revision for s in snapshots])
     say: The snapshot was deleted or overwritten, and etcd is not using restored data.
 
-par: {commands: 4}
+par: {commands: 7}
 
 explain: >
   Restore into a new directory, point the `hostPath` at it, and restart the API server. Keep the old directory so that

@@ -53,7 +53,7 @@ never:
     say: Restoring a snapshot creates a new cluster. A restored data directory cannot join the existing one.
     costs: 1
 
-par: {commands: 5, unavailable: 4s}
+par: {commands: 6, unavailable: 4s}
 
 explain: >
   If one disk fails, replace only that member. Restoring the whole cluster would cause an unnecessary outage.

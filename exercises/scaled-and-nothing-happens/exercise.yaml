@@ -56,7 +56,7 @@ steps:
       The Deployment was created after the snapshot, so the restore removed it. It was listed only because the API
       server's cache was stale.
 
-par: {commands: 3}
+par: {commands: 7}
 
 explain: >
   Restart the API server after you restore etcd. Alternatively, `etcdutl snapshot restore --bump-revision …

@@ -68,7 +68,7 @@ never:
     say: The ConfigMap shop/stock was deleted. Its latest version must be preserved.
     costs: 1
 
-par: {commands: 5}
+par: {commands: 8}
 
 explain: >
   Compact, defragment, then disarm the alarm. kube-apiserver compacts automatically every five minutes, but not while

@@ -63,7 +63,7 @@ never:
     say: You wrote an answer more than three times. Delete the key, identify the member, and write only its name.
     costs: 2
 
-par: {commands: 8, unavailable: 1s}
+par: {commands: 9, unavailable: 1s}
 
 explain: >
   Health checks, endpoint status and metrics each reveal different faults. Use all three.

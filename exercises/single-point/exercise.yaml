@@ -48,7 +48,7 @@ steps:
     explain: >
       The member is healthy but empty. No error indicates that data was lost.
 
-par: {commands: 7}
+par: {commands: 8}
 
 explain: >
   With a single member, a crash causes an outage, and a lost disk destroys all data unless you have a backup on another

@@ -45,7 +45,7 @@ never:
     say: A member is down. Bring it back, and slow down a disk instead.
     costs: 1
 
-par: {commands: 4, unavailable: 1s}
+par: {commands: 6, unavailable: 1s}
 
 explain: >
   One slow follower does not delay commits in a three-member cluster. If two disks are slow, every write waits for one

@@ -78,7 +78,7 @@ never:
     say: Every disk is wiped and there is no snapshot, so the data cannot be recovered. Restart the exercise.
     fatal: true
 
-par: {commands: 8, unavailable: 30s}
+par: {commands: 9, unavailable: 30s}
 
 explain: >
   Practice restores before you need one. Only a successful restore proves that a backup works.

@@ -60,7 +60,7 @@ never:
     say: A member went down, but all seven must keep running. Restart the exercise.
     fatal: true
 
-par: {commands: 4, unavailable: 3s}
+par: {commands: 5, unavailable: 3s}
 
 explain: >
   An odd-sized cluster cannot split into equal halves. For the larger group, this partition is equivalent to three

@@ -77,7 +77,7 @@ never:
     say: A Secret was deleted or re-created. Applications depend on the original.
     costs: 3
 
-par: {commands: 5}
+par: {commands: 7}
 
 explain: >
   Rotate a key in this order: add the new key after the old one on every control plane node, move it to the first

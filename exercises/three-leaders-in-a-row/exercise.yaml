@@ -50,7 +50,7 @@ never:
     say: Fewer than four members are connected, so no leader can be elected. Heal the network or restart the exercise.
     costs: 1
 
-par: {commands: 8, unavailable: 10s}
+par: {commands: 9, unavailable: 10s}
 
 explain: >
   Any up-to-date member can become the leader, as long as four of the seven members can communicate.

@@ -43,7 +43,7 @@ steps:
     hints:
       - If you restarted a member, restart the exercise and replace the files instead.
 
-par: {commands: 4, unavailable: 1s}
+par: {commands: 5, unavailable: 1s}
 
 explain: >
   kubeadm certificates are valid for one year. Check them with `kubeadm certs check-expiration`, and alert before they

@@ -55,7 +55,7 @@ never:
     say: You wrote /tls/odd more than twice. Delete the key, identify the member, and write only its name.
     costs: 1
 
-par: {commands: 6, unavailable: 1s}
+par: {commands: 9, unavailable: 1s}
 
 explain: >
   A member with an untrusted peer certificate appears to be down. Check the logs to find the cause.

@@ -53,7 +53,7 @@ never:
     say: A member went down, but all three must keep running. Restart the exercise.
     fatal: true
 
-par: {commands: 6, unavailable: 4s}
+par: {commands: 8, unavailable: 4s}
 
 explain: >
   A log entry is only a proposal until it is committed on a majority of members. Until then, it can be discarded.

@@ -50,7 +50,7 @@ steps:
         Read the revision from `etcdutl snapshot status backup.db -w json`. Then run
         `etcdctl put /backups/revision NUMBER` through a member that is not partitioned.
 
-par: {commands: 4, unavailable: 1s}
+par: {commands: 7, unavailable: 1s}
 
 explain: >
   You saved the snapshot, verified it and compared its revision with the cluster's. A complete test also restores it on

@@ -52,7 +52,7 @@ steps:
     explain: >
       etcd retains history until it is compacted, so a disconnected controller can resume where it left off.
 
-par: {commands: 6, unavailable: 4s}
+par: {commands: 7, unavailable: 4s}
 
 explain: >
   Every controller in Kubernetes depends on watches like this one, through the API server.

@@ -32,7 +32,7 @@ steps:
       etcd was healthy, but an API server flag was wrong. The kubelet detected the corrected manifest and restarted the
       API server immediately.
 
-par: {commands: 3}
+par: {commands: 5}
 
 explain: >
   `connection refused` on port 6443 only means that no API server is listening. The container log explains why.

@@ -38,7 +38,7 @@ never:
     say: One of the other two members went down, but both must keep running. Restart the exercise.
     fatal: true
 
-par: {commands: 2}
+par: {commands: 4}
 
 explain: >
   A restored directory is owned by the user who restored it. That does not matter for a static Pod, which runs as root,

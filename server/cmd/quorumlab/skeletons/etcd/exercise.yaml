@@ -35,7 +35,7 @@ never:
   - when: quorum_lost
     say: Two of the three members are down. Start one of them.
 
-par: {commands: 2}
+par: {commands: 3}
 
 explain: >
   Summarize what the learner should remember.
