@@ -38,6 +38,8 @@ test("search says when there is nothing, and when the index does not come; Escap
   await visit.openSearch();
   await page.keyboard.type("zookeeper");
   await page.getByText("No results for “zookeeper”").waitFor();
+  await page.keyboard.press("Escape");
+  assert.equal(await page.locator(".search[open]").count(), 0, "one press closes it, even with a query");
   visit.complaints = visit.complaints.filter((text) => !text.includes("ERR_FAILED"));
 });
 

@@ -106,6 +106,9 @@ export class SearchBox {
     } else if (event.key === "Enter") {
       event.preventDefault();
       (this.list.children[this.chosen] as HTMLElement | undefined)?.click();
+    } else if (event.key === "Escape" && !event.isComposing) {
+      event.preventDefault(); // a search field would only clear its text
+      this.dialog.close();
     }
   }
 
