@@ -1,6 +1,6 @@
 # The tracks on the home page. A track's duration is the sum of the minutes of its steps.
 - id: raft
-  title: Raft in 30 minutes
+  title: Raft in half an hour
   summary: Watch an election, follow a write through the log, and find out how many failures a cluster survives.
   steps:
     - lesson: leader-and-followers
@@ -9,23 +9,32 @@
     - lesson: quorum-table
 
 - id: cka
-  title: etcd for the CKA in two hours
-  summary: Back up, restore and troubleshoot etcd on kubeadm clusters for the Certified Kubernetes Administrator exam.
+  title: Control planes for the CKA
+  summary: >-
+    The CKA curriculum dropped etcd in v1.32, but still requires a highly available control plane and troubleshooting.
+    This track covers both.
   exam: true
   steps:
     - lesson: put-and-get
     - exercise: put-and-get
-    - lesson: backup-and-restore
-    - exercise: verified-backup
+    # A highly available control plane
     - lesson: topologies
     - exercise: one-control-plane-down
     - lesson: static-pods
+    - lesson: kubeadm-ha
+    - exercise: kubeadm-stacked
+    # Troubleshooting components, workloads and nodes
     - lesson: kube-apiserver
     - exercise: wrong-endpoint
     - lesson: kubeadm-certificates
     - exercise: friday-certificate
     - lesson: deployments
     - lesson: node-maintenance
+    # Recovering a control plane
+    - lesson: backup-and-restore
+    - exercise: verified-backup
+    - lesson: kubeadm-troubleshooting
+    - exercise: healthy-and-empty
     - lesson: exam-practice
     - exercise: restore-on-a-node
     - exercise: typo-in-a-manifest
