@@ -31,11 +31,14 @@ func TestExercisesOfALesson(t *testing.T) {
 
 func TestCourseMap(t *testing.T) {
 	two := []CardExercise{{ID: "a", Minutes: 5}, {ID: "b", Minutes: 6}}
-	parts, totals := courseMap([]Card{{ID: "1", Part: "Foundations", Minutes: 10}, {ID: "2", Part: "Foundations", Minutes: 10, Exercises: two}, {ID: "3", Part: "Consensus", Minutes: 60}})
+	parts, totals := courseMap([]Card{{ID: "1", Part: "Foundations", Minutes: 10}, {ID: "2", Part: "Foundations", Minutes: 10, Exercises: two}, {ID: "3", Part: "Consensus", Minutes: 60, Exercises: two[:1]}})
 	if len(parts) != 2 || parts[0].Minutes != 31 || parts[0].ExerciseCount != 2 || len(parts[0].Lessons) != 2 || parts[1].Number != 2 || parts[1].Summary == "" {
 		t.Errorf("parts: %+v", parts)
 	}
-	if totals != (Totals{Lessons: 3, Exercises: 2, Hours: 2}) {
+	if got := parts[0].Lessons[1].Figures; got != (Figures{Exercises: 2, Minutes: 21}) {
+		t.Errorf("a lesson with two exercises: %+v", got)
+	}
+	if totals != (Totals{Lessons: 3, Exercises: 2, Minutes: 91, Hours: 2}) {
 		t.Errorf("totals: %+v", totals)
 	}
 }

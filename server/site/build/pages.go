@@ -79,7 +79,11 @@ type Part struct {
 }
 
 // Totals are figures of the whole course.
-type Totals struct{ Lessons, Exercises, Hours int }
+type Totals struct {
+	Lessons, Exercises, Minutes int
+	Hours                       int // Minutes, rounded
+	ExamTasks                   int // those in the catalog; the other figures exclude the exam
+}
 
 // Card is a lesson as others see it.
 type Card struct {
@@ -92,6 +96,7 @@ type Card struct {
 	Number    int            `json:"-"` // place in the course, from 1
 	Current   bool           `json:"-"` // it is this page's own
 	Exercises []CardExercise `json:"-"`
+	Figures   Figures        `json:"-"` // of the lesson with its exercises; set only in a [Part]
 }
 
 // CardExercise is an exercise as the course map shows it.
@@ -462,6 +467,7 @@ func (b *builder) addPage(file string, page Page) error {
 	page.Lessons, page.References, page.Search = b.cards(page.Address), b.references, b.search
 	page.Exam, page.OnCall, page.Brand = b.examPage(), b.hasOnCall(), b.brand
 	page.Parts, page.Totals = courseMap(page.Lessons)
+	page.Totals.ExamTasks = len(b.publicExamTasks())
 	page.Root, page.Package = b.root(page.Address), b.packaged
 	page.Lang, page.Dir = b.messages.lang, b.messages.dir
 	name := page.Kind + ".html"
@@ -496,32 +502,6 @@ func (b *builder) card(i int) Card {
 		card.Exercises = append(card.Exercises, CardExercise{e.ID, e.Title, card.URL + "#" + e.Anchor, e.Minutes, e.Level})
 	}
 	return card
-}
-
-// courseMap puts lessons into the parts of the course; those that name none
-// stand in one without a name.
-func courseMap(lessons []Card) ([]Part, Totals) {
-	var all []Part
-	totals := Totals{Lessons: len(lessons)}
-	minutes := 0
-	for _, card := range lessons {
-		if len(all) == 0 || all[len(all)-1].Name != card.Part {
-			all = append(all, Part{Number: len(all) + 1, Name: card.Part, Summary: content.PartSummaries[card.Part]})
-		}
-		part := &all[len(all)-1]
-		part.Lessons = append(part.Lessons, card)
-		part.Minutes += card.Minutes
-		for _, e := range card.Exercises {
-			part.Minutes += e.Minutes
-		}
-		part.ExerciseCount += len(card.Exercises)
-	}
-	for _, part := range all {
-		totals.Exercises += part.ExerciseCount
-		minutes += part.Minutes
-	}
-	totals.Hours = (minutes + 30) / 60
-	return all, totals
 }
 
 func (b *builder) lesson(i int) *Lesson {

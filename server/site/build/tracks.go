@@ -148,7 +148,6 @@ func (b *builder) tracksThrough(lesson string) []Track {
 }
 
 // Duration splits the track's time into hours and minutes.
-func (t Track) Duration() (d struct{ Hours, Minutes int }) {
-	d.Hours, d.Minutes = t.Minutes/60, t.Minutes%60
-	return d
+func (t Track) Duration() struct{ Hours, Minutes int } {
+	return t.Figures().Duration()
 }

@@ -7,6 +7,7 @@
 
 import { effect } from "@preact/signals";
 import { h, render } from "preact";
+import { tell } from "../core/chronicle.ts";
 import { leaderOf, type State } from "../core/state.ts";
 import { type Reply, type Request, WASM_FORBIDDEN } from "../core/protocol.ts";
 import type { LabConfig } from "./config.ts";
@@ -23,8 +24,6 @@ import type { Transport } from "./transport.ts";
 
 /** The size that templates/home.html draws the same cluster in. */
 const FRAME = { clientWidth: 640, clientHeight: 520 };
-/** The strip of the run is full after so long; from then on it is drawn closer. */
-const STRIP_MICROS = 30_000_000;
 const SECOND = 1_000_000;
 
 /** A Worker that is made when it is wanted. */
@@ -153,11 +152,9 @@ export class Hero {
     this.invite(leader?.name ?? "");
     this.say(this.words(state, leader?.name ?? null));
     const { reigns } = this.lab.chronicle;
-    const first = reigns.findIndex((reign) => reign.leader !== "");
-    const shown = reigns.slice(Math.max(0, first));
-    const strip = this.part("[data-strip]");
-    strip.style.width = `${Math.min(100, ((end - (shown[0]?.t ?? 0)) / STRIP_MICROS) * 100).toFixed(2)}%`;
-    render(h(Reigns, { reigns: shown, end }), strip);
+    // With only its first leader, the strip would be a plain bar.
+    this.part(".hero-history").classList.toggle("is-offered", tell(reigns, end).parts.length > 1);
+    render(h(Reigns, { reigns, end }), this.part("[data-strip]"));
     this.part("[data-go-on]").classList.toggle("is-offered", this.pressed && coming === null);
   }
 

@@ -12,11 +12,81 @@ async function configOf(path: string): Promise<LabConfig> {
   return JSON.parse(/id="?lab-config"?>(.*?)<\/script>/s.exec(html)?.[1] ?? "");
 }
 
-test("tracks take as long as their titles say", async () => {
-  const { tracks = [] } = await configOf("/");
-  for (const [id, promised] of Object.entries({ raft: 30, cka: 120 })) {
-    const minutes = tracks.find((track) => track.id === id)?.steps.reduce((sum, step) => sum + step.minutes, 0) ?? 0;
-    assert.ok(Math.abs(minutes - promised) <= promised / 10, `${id} takes ${minutes} minutes`);
+interface Figures {
+  readonly lessons: number;
+  readonly exercises: number;
+  readonly minutes: number;
+}
+
+/** Parses a text such as "4 lessons · 7 exercises · 1 h 12 min". */
+function figuresOf(text: string): Figures {
+  const count = (unit: string): number => Number(new RegExp(`(\\d+) ${unit}s?\\b`).exec(text)?.[1] ?? 0);
+  return { lessons: count("lesson"), exercises: count("exercise"), minutes: 60 * count("h") + count("min") };
+}
+
+function sum(rows: readonly Figures[]): Figures {
+  const total = (key: keyof Figures): number => rows.reduce((n, row) => n + row[key], 0);
+  return { lessons: total("lessons"), exercises: total("exercises"), minutes: total("minutes") };
+}
+
+test("counts and durations are the sums of what the home page and the catalog list", async () => {
+  const page = await visit.open({ javaScriptEnabled: false });
+  const texts = (selector: string) => page.locator(selector).allTextContents();
+  const stated = async (selector: string) => figuresOf((await texts(selector)).join(" "));
+  const lessonsIn = async (selector: string) =>
+    (await texts(`${selector} [data-lesson] .card-facts`)).map((text) => ({ ...figuresOf(text), lessons: 1 }));
+  await page.goto(site);
+  for (const number of [1, 2, 3, 4]) {
+    const part = `[aria-labelledby="part-${number}"]`;
+    assert.deepEqual(await stated(`${part} .part-facts`), sum(await lessonsIn(part)), part);
+  }
+  for (const track of ["#track-raft", "#track-cka", "#track-production"]) {
+    const steps = (await texts(`${track} ol li`)).map((text) => {
+      const exercises = Number(text.startsWith("Exercise: "));
+      return { lessons: 1 - exercises, exercises, minutes: figuresOf(text).minutes };
+    });
+    assert.deepEqual(await stated(`${track} .part-facts`), sum(steps), track);
+  }
+  const { minutes } = await stated("#track-raft .part-facts");
+  assert.ok(Math.abs(minutes - 30) <= 3, `"Raft in half an hour" takes ${minutes} minutes`);
+  const course = sum(await lessonsIn("#course"));
+  assert.deepEqual(await stated("#full-course .part-facts"), course);
+  assert.deepEqual(await stated("#course .course-head"), course);
+  const [summary = ""] = await texts("#course .course-head");
+
+  await page.goto(`${site}/exercises/`);
+  const examTasks = `${await page.locator('.catalog-list [data-kind="exam"]').count()} mock exam tasks`;
+  assert.equal(await page.locator('.catalog-list li:not([data-kind="exam"])').count(), course.exercises);
+  assert.ok((await texts(".lede"))[0]?.includes(`${course.exercises} exercises and ${examTasks}`));
+  assert.ok(summary.includes(examTasks), summary);
+});
+
+test("tracks and the header's links are visible without scrolling", async () => {
+  const page = await visit.open();
+  await page.goto(site);
+  await page.evaluate(() => document.fonts.ready);
+  for (const [width, height, tracks] of [
+    [1920, 1080, ".track"],
+    [1366, 650, ".track"],
+    [390, 844, ".track:first-child"],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    const cut = await page.locator(`${tracks} > :is(h3, .button), .course-link`).evaluateAll((elements) =>
+      elements.flatMap((element) => {
+        const { right, bottom } = element.getBoundingClientRect();
+        const edge = element.parentElement?.getBoundingClientRect().right ?? 0;
+        return bottom > innerHeight || right > edge + 1 ? [element.textContent] : [];
+      }),
+    );
+    assert.deepEqual(cut, [], `${width}x${height}`);
+  }
+});
+
+test("the CKA track says what the curriculum requires, and covers it", async () => {
+  assert.match(await (await fetch(site)).text(), /CKA curriculum dropped etcd/);
+  const steps = (await configOf("/")).tracks?.find(({ id }) => id === "cka")?.steps ?? [];
+  for (const lesson of ["kubeadm-ha", "kubeadm-troubleshooting"]) {
+    assert.equal(steps.filter((step) => step.lesson === lesson).length, 2, `${lesson} and one of its exercises`);
   }
 });
 
@@ -59,7 +129,7 @@ test("lessons follow the chosen track, and the home page shows the next step", a
 test("the catalog combines filters, keeps them in the URL and explains an empty result", async () => {
   const page = await visit.open();
   await page.goto(`${site}/exercises/?level=99`);
-  const all = page.getByText(/^Showing (\d+) of \1 /);
+  const all = page.getByText(/^Showing (\d+) of \1$/);
   await all.waitFor();
   await page.getByLabel("Keyword").fill("drain");
   await page.getByLabel("Type").selectOption("Mock exam task");

@@ -16,11 +16,14 @@ test("a press on the home page's leader makes an election, and one goes on from 
   const leader = page.locator('.stage-svg .member[data-role="leader"][data-state="up"]');
   const first = await leader.getAttribute("data-member");
   assert.deepEqual(await visit.violations(), []);
+  const history = page.getByText("Leaders so far");
+  assert.equal(await history.isVisible(), false, "one leader is no history");
   await leader.focus();
   await page.keyboard.press("Enter");
   await words.getByText("There was no leader for").waitFor();
   const second = await leader.getAttribute("data-member");
   assert.notEqual(second, first);
+  assert.deepEqual(await history.locator("i:visible").allTextContents(), [first, "", second]);
   await page.getByRole("link", { name: "Continue with this cluster" }).click();
   await page.waitForURL(`${host.url}/lab/?members=5`);
   await visit.prompt();

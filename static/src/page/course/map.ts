@@ -106,7 +106,7 @@ function showFigures(cards: readonly Card[], progress: Progress, begun: boolean)
   section.hidden = false;
   document.getElementById("progress-forget")?.toggleAttribute("hidden", !begun);
   document.getElementById("progress-export")?.toggleAttribute("hidden", !begun);
-  const exercises = cards.flatMap(({ element }) => exercisesOf(element));
+  const exercises = [...new Set(cards.flatMap(({ element }) => exercisesOf(element)))]; // lessons can share one
   const read = cards.filter(({ state }) => state === "read" || state === "done").length;
   const passed = exercises.filter((id) => progress.exercises[id]?.passed === true).length;
   place.textContent = strings.figures(read, cards.length, passed, exercises.length, Object.keys(progress.predictions).length);

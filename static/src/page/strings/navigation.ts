@@ -11,5 +11,5 @@ export const navigation = {
   trackNext: "Next in this track",
   trackOptional: "This exercise is not part of your track. Skip to: ",
   catalogCount: (shown: number, of: number) =>
-    shown === 0 ? "No exercises match. Change or clear the filters." : `Showing ${shown} of ${of} exercises`,
+    shown === 0 ? "No exercises match. Change or clear the filters." : `Showing ${shown} of ${of}`,
 } as const;
