@@ -30,7 +30,7 @@ export const course = {
       keys: [
         ["/", "Search the course"],
         ["Ctrl+`", "Move focus to or from the terminal (the key to the left of 1)"],
-        ["Alt+M", "Maximize or restore the terminal"],
+        ["Alt+M", "Maximize or restore the terminal or panel"],
         ["?", "Show these shortcuts"],
         ["Esc", "Close a dialog or menu"],
       ],
