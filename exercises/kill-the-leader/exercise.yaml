@@ -12,7 +12,9 @@ steps:
     title: The leader is down
     until: fallen and not up(fallen)
     hints:
-      - Run `etcdctl endpoint status -w table`, and look at the IS LEADER column.
+      - >-
+        `etcdctl endpoint status -w table` has an IS LEADER column, far to the right. To print only the endpoints and that
+        column, run `etcdctl endpoint status -w table | cut -sd'|' -f2,10`.
       - "`lab kill m2` kills m2, and `lab kill leader` kills the current leader."
     explain: >
       A killed process cannot notify its peers. The followers only notice that its heartbeats have stopped.
