@@ -49,7 +49,7 @@ class Divider {
   private move(percent: number): void {
     this.percent = Math.max(this.min, Math.min(this.max, Number.isFinite(percent) ? percent : this.home));
     this.element.parentElement?.style.setProperty(`--${this.name}`, `${this.percent}%`);
-    this.element.classList.toggle("is-moved", this.percent !== this.home);
+    this.element.parentElement?.classList.toggle("is-divided", this.percent !== this.home);
     this.element.setAttribute("aria-valuenow", String(Math.round(this.percent)));
   }
 

@@ -40,7 +40,7 @@ test("a small laptop shows 18 rows, the cluster and the task, and can maximize t
   await visit.type(`etcdctl endpoint status -w table --cert=${PKI}/server.crt --key=${PKI}/server.key \\`);
   await visit.until("the continuation prompt", async () => (await visit.lines()).at(-1) === ">");
   await page.keyboard.type(`--cacert=${PKI}/ca.c\t\n`);
-  await button("View table").waitFor();
+  await page.getByRole("button", { name: /^View table/ }).waitFor();
   const before = await rows();
   assert.ok(before >= 18, `${before} rows`);
   await taskIsInView("one-control-plane-down");

@@ -1,6 +1,7 @@
 /** Divides the lab between the cluster diagram and the dock. css/workspace.css does the layout. */
 
 import { computed, effect, signal } from "@preact/signals";
+import { rowsOf } from "../stage/racks.ts";
 import { showTab } from "../tabs.ts";
 import type { Dock } from "./dock.tsx";
 
@@ -17,7 +18,8 @@ export class Layout {
   readonly maximized = signal(false);
   /** The learner's choice, which lasts until an exercise starts or ends. */
   private readonly chosen = signal<boolean | null>(null);
-  private readonly machines = signal(false);
+  /** The number of machines in the longest column of the diagram. */
+  private readonly machineRows = signal(0);
   private readonly inExercise = signal(false);
   private readonly room = signal({ height: Infinity, phone: false });
   /** The sandbox has the diagram next to the terminal. */
@@ -42,7 +44,7 @@ export class Layout {
       const { names, machines, exercise } = lab.watched();
       // The layout stays as it is while a run is starting or rewound.
       if (names.length + machines.size > 0 && lab.live.value && !lab.arriving.value) {
-        this.machines.value = machines.size > 0;
+        this.machineRows.value = rowsOf([...machines.values()]);
         this.inExercise.value = exam || exercise !== null;
       }
     });
@@ -59,6 +61,8 @@ export class Layout {
       this.chosen.value = null;
     });
     effect(() => {
+      const rows = lab.concealed.value ? 0 : this.machineRows.value;
+      area.style.setProperty("--machine-rows", rows > 0 ? String(rows) : null);
       // Download progress and failures are reported in the diagram's place.
       const usable = ["running", "booting"].includes(lab.health.value.is);
       bench.classList.toggle("is-editing", usable && dock.terminal?.hasEditor === true);
@@ -92,6 +96,8 @@ export class Layout {
     const working = this.working.value;
     const machines = working ? DIAGRAM.machinesInExercise : DIAGRAM.machines;
     const dock = working || !phone ? DOCK.reserved : DOCK.least;
-    return height >= dock + CONTROLS[phone ? "phone" : "wide"] + (this.machines.value ? machines : DIAGRAM.members);
+    return (
+      height >= dock + CONTROLS[phone ? "phone" : "wide"] + (this.machineRows.value > 0 ? machines : DIAGRAM.members)
+    );
   }
 }

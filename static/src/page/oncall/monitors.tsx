@@ -3,6 +3,7 @@
 import { effect } from "@preact/signals";
 import { useState } from "preact/hooks";
 import type { WorkloadEvent } from "../../core/event.ts";
+import { SLOW } from "../../core/unusual.ts";
 import { type Dock, type Panel, PanelView } from "../dock/dock.tsx";
 import type { Layout } from "../dock/layout.ts";
 import { focusTab } from "../dock/tabs.tsx";
@@ -13,8 +14,6 @@ import { ViewButton } from "./parts.tsx";
 import type { Shift } from "./shift.ts";
 
 const PANELS: readonly Panel[] = ["alerts", "dashboard"];
-/** The latency at which users complain (wasm/incident.go). */
-const SLOW_MICROS = 300_000;
 /** Requests complete about once per second, so a longer silence means that one is stuck. */
 const STALLED_MICROS = 3_000_000;
 
@@ -63,7 +62,7 @@ function stateOf({ ok, latencyMicros = 0 }: WorkloadEvent): keyof typeof text.wo
   if (!ok) {
     return "failing";
   }
-  return latencyMicros > SLOW_MICROS ? "slow" : "ok";
+  return latencyMicros / 1e6 > (SLOW.workload ?? Infinity) ? "slow" : "ok";
 }
 
 function Workload({ shift }: { shift: Shift }) {

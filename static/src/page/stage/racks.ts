@@ -111,6 +111,11 @@ export function racks(machines: readonly MachineView[], members: readonly string
   };
 }
 
+/** Returns the number of boxes in the longest column of a wide stage. */
+export function rowsOf(machines: readonly MachineView[]): number {
+  return Math.max(...COLUMNS.map(([roles]) => machines.filter(({ role }) => roles.includes(role)).length));
+}
+
 function place(machines: readonly MachineView[], width: number, height: number, unit: number): Box[] {
   const narrow = width < NARROW;
   const wired = machines.some(({ role }) => role === "load-balancer");

@@ -45,10 +45,11 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
   const spotlight = lab.spotlight.value;
   const archive = lab.archive.value;
   const made = lab.runs.made.value;
-  const short = branches.length === 0 && spotlight === null && archive === null && made === null;
-  if (!back && short) {
+  const wordy = spotlight !== null || archive !== null || made !== null;
+  if (!back && !wordy && branches.length === 0) {
     return null;
   }
+  const short = !wordy && !(back && branches.length > 0);
   return (
     <div class={`lookback${spotlight?.evidence ? " has-evidence" : back ? " is-back" : ""}${short ? " is-short" : ""}`}>
       {spotlight === null ? null : <Caption lab={lab} spotlight={spotlight} />}
