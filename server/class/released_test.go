@@ -190,7 +190,7 @@ func checkWorkshopOf77b16443(t *testing.T, s *Store) {
 	learner := newBrowser(t, site)
 	learner.expect("/join/2ombrlzowek3q4gmqqepzgdgp6", "You are Learner One", "Unfinished, verified so far: 2 of 4 points")
 	learner.expect("/api/v1/class/work/kill-the-leader", `"run":"19hi6yeoxclurhvpge29j758"`, `"lab":"ee20adfe`)
-	learner.expect("/my"+presentation+"?run=0abf03o5bkc3rnl5ppm5d10r", `"ticks":2828`, "etcdctl put")
+	learner.expect("/my"+presentation+"?run=0abf03o5bkc3rnl5ppm5d10r", `"ticks":2828`, "etcdctl put", `"cues":[]`)
 	ExpectNoText(t, learner.expect("/join/rggmkdn7726j5xxo7ikda3sbo7", "You are Learner Two", "5 of 5 points"), "Late")
 	learner.expect("/api/v1/class/runs", `"attemptsLeft":0`, `"on-call-easy":"passed"`, `"runbook-backup":"passed"`)
 	learner.expect("/join/y4kfbretcg2mxn4y2bkdinl3hc", "You are Learner Three", "2 of 4 points. Late")

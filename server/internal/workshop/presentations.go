@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"quorumlab/lab/recording"
 )
@@ -25,6 +26,32 @@ type Turn struct {
 	Run    string `json:"run"`
 	Tick   uint32 `json:"tick"`
 	Inputs uint32 `json:"inputs"`
+}
+
+// MaxCueBytes limits the cues of one run, as JSON.
+const MaxCueBytes = 256 << 10
+
+// Cue records a change of the scene for the replay. It has no poll, whose answer learners may not see yet.
+type Cue struct {
+	Millis    int64    `json:"ms"` // real time since the presentation began
+	Tick      int      `json:"tick"`
+	Look      int64    `json:"look"` // the earlier instant that is shown, in microseconds, or 0
+	Playing   bool     `json:"playing"`
+	Speed     float64  `json:"speed"`
+	Panel     string   `json:"panel"`
+	Highlight []string `json:"highlight"`
+}
+
+// Cue returns the cue of an update that has a scene.
+func (u *PresenterUpdate) Cue(elapsed time.Duration) Cue {
+	s := u.Scene
+	return Cue{elapsed.Milliseconds(), u.Tick, u.Look, s.Playing, s.Speed, s.Panel, s.Highlight}
+}
+
+// Repeats reports whether a cue adds nothing to the previous one. Time that passes while playing is no change.
+func (c Cue) Repeats(previous Cue) bool {
+	return c.Playing == previous.Playing && c.Speed == previous.Speed && c.Panel == previous.Panel &&
+		slices.Equal(c.Highlight, previous.Highlight) && (c.Playing || c.Tick == previous.Tick && c.Look == previous.Look)
 }
 
 // Reasons why a presenter's update is refused.

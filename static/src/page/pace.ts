@@ -26,6 +26,8 @@ export class Pace {
   readonly actual = signal(1);
   /** The machine cannot keep the speed that was set. */
   readonly behind = signal(false);
+  /** While an earlier part of the run plays, it waits at this instant, in microseconds. */
+  stopAt = Infinity;
   private phase: Phase = "booting";
   private readyAt = 0;
   /** Time was asked to go on, and the Worker has not said yet that it does: a pause it tells of is an earlier one. */

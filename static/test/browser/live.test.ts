@@ -74,6 +74,15 @@ test("three followers end with the presenter's events", requires("nginx"), async
   await brancher.locator(".member.is-lit").waitFor();
   await askTheRoom(instructor, offline, brancher);
 
+  // A phone has the panel on another tab.
+  const wide = brancher.viewportSize() ?? assert.fail("no viewport");
+  await brancher.setViewportSize({ width: 390, height: 844 });
+  await brancher.getByRole("status").getByText("Following live").waitFor();
+  await press(brancher, "Stop following");
+  await brancher.getByRole("status").getByText("working on your own copy").waitFor();
+  await press(brancher, "Rejoin");
+  await brancher.setViewportSize(wide);
+
   // One follower branches, one loses the network, and the presenter switches to the slides.
   await offline.context().setOffline(true);
   await sees(offline, "Reconnecting");
@@ -134,6 +143,9 @@ test("three followers end with the presenter's events", requires("nginx"), async
   assert.equal(await eventHash(late), hash);
   assert.equal(await late.locator(".live-part").count(), 1);
   await inspect(late, "replay");
+  await press(late, "Play");
+  await sees(late, "The presenter paused here");
+  await late.locator('.member.is-lit[data-member="m2"]').waitFor();
   assert.doesNotMatch(await screen(brancher), /my-own-work/);
   await brancher.reload();
   await press(brancher, "Back to my copy");

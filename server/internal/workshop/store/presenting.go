@@ -88,6 +88,9 @@ func (s *Store) storeUpdate(
 		if err = errors.Join(err, s.storePoll(tx, p, u)); err != nil {
 			return 0, err
 		}
+		if err := s.storeCue(ctx, tx, p, u); err != nil {
+			return 0, err
+		}
 		p.sceneJSON = string(text)
 	}
 	if u.End {

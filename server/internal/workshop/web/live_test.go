@@ -76,6 +76,45 @@ func TestPresentationSurvivesRepeatsAndRestarts(t *testing.T) {
 	c.ExpectTotal(0)
 }
 
+func TestRecordingHasPausesAndHighlights(t *testing.T) {
+	c, u := NewCourse(t, "task="+ExerciseA), firstUpdate()
+	learner := c.NewClient().Join("Learner")
+	staff, own := c.Present()
+	send := func(tick int, look int64, playing bool, highlight ...string) {
+		u.Tick, u.Look, u.Scene.Playing, u.Scene.Highlight = tick, look, playing, highlight
+		c.Instructor.Do(200, "POST "+staff+"/update.json", JSONText(u))
+	}
+	recorded := func() (cues []string) {
+		var part struct{ Cues []workshop.Cue }
+		body := learner.Do(200, "GET "+own+"/recording.json?run="+someID, "")
+		ExpectNoText(t, body, "correct")
+		NoError(t, json.Unmarshal([]byte(body), &part))
+		for _, cue := range part.Cues {
+			cues = append(cues, fmt.Sprint(cue.Tick, cue.Look, cue.Playing, cue.Highlight))
+		}
+		return cues
+	}
+	send(100, 0, true)
+	send(500, 0, true) // only time has passed
+	send(600, 0, false)
+	send(600, 0, false) // the first response was lost
+	send(600, 7, false)
+	send(600, 7, false, "m2")
+	send(600, 0, true)
+	c.Restart()
+	const want = "100 0 true [], 600 0 false [], 600 7 false [], 600 7 false [m2], 600 0 true []"
+	if got := strings.Join(recorded(), ", "); got != want {
+		t.Errorf("got the cues %s, want %s", got, want)
+	}
+
+	// At the limit, the presentation continues without further cues.
+	Execute(t, c.Store, "UPDATE presented_runs SET cues = ?", "[]"+strings.Repeat(" ", workshop.MaxCueBytes))
+	send(700, 0, false)
+	if got := recorded(); len(got) != 0 {
+		t.Errorf("stored %v over the limit", got)
+	}
+}
+
 func TestPollIsAnonymousAndHidesItsAnswer(t *testing.T) {
 	c, u := NewCourse(t, "task="+ExerciseA), firstUpdate()
 	one, two := c.NewClient().Join("Learner One"), c.NewClient().Join("Learner Two")

@@ -121,7 +121,11 @@ func (c *call) getPresentationRecording() error {
 		if err := c.Store.PresentedRun(c.ctx(), p.ID, &run, nil); err != nil {
 			return err
 		}
-		return c.JSON(http.StatusOK, view{"begun": run.Begun, "inputs": run.Inputs, "ticks": run.Tick})
+		cues, err := c.Store.PresentedCues(c.ctx(), p.ID, run.Run)
+		if err != nil {
+			return err
+		}
+		return c.JSON(http.StatusOK, view{"begun": run.Begun, "inputs": run.Inputs, "ticks": run.Tick, "cues": cues})
 	}
 	parts, err := c.Store.PresentedParts(c.ctx(), p.ID)
 	if err != nil {

@@ -39,6 +39,15 @@ export interface Scene {
   readonly turn?: Turn | undefined;
 }
 
+/** A change of the scene in a recording. */
+export interface Cue extends Pick<Scene, "playing" | "speed" | "panel" | "highlight"> {
+  /** Real time since the presentation began. */
+  readonly ms: number;
+  readonly tick: number;
+  /** The earlier instant that was shown, in microseconds, or 0. */
+  readonly look: number;
+}
+
 export interface Presentation {
   readonly title: string;
   readonly presenter: string;

@@ -59,6 +59,29 @@ export function FollowView({ follower, lessons }: { follower: Follower; lessons:
   );
 }
 
+/** The short form of the panel: whether the page is following, and the button that changes it. */
+export function FollowStatus({ follower }: { follower: Follower }) {
+  const { stream, mirror, bench } = follower;
+  const state = stream.state.value;
+  if (state === null || stream.refused.value) {
+    return <p role="status">{stream.problem.value || text.connecting}</p>;
+  }
+  const status = statusOf(follower, state);
+  return (
+    <>
+      <Status good={status === text.following} progress={mirror.progress.value}>
+        {status}
+      </Status>
+      <Action
+        disabled={bench.lab.arriving.value}
+        onClick={() => (mirror.following ? mirror.branch() : follower.rejoin())}
+      >
+        {mirror.following ? (state.ended ? text.branch : text.stopFollowing) : text.rejoin}
+      </Action>
+    </>
+  );
+}
+
 function statusOf({ stream, mirror, bench }: Follower, { scene, ended }: Presentation): string {
   if (ended) {
     return text.ended;

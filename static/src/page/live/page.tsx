@@ -8,8 +8,9 @@ import type { LabConfig } from "../config.ts";
 import type { Dock } from "../dock/dock.tsx";
 import { live as text } from "../strings/live.ts";
 import { Follower } from "./follower.ts";
-import { FollowView } from "./followview.tsx";
+import { FollowStatus, FollowView } from "./followview.tsx";
 import type { Workbench } from "./mirror.ts";
+import { showOnLabTab } from "./parts.tsx";
 import { replay, showNote } from "./replay.tsx";
 import { watch } from "./watch.tsx";
 
@@ -40,7 +41,9 @@ async function openView(config: LabConfig, bench: Workbench, dock: Dock): Promis
   }
   const path = `${workshop ? `/class/w/${workshop}` : "/my"}/live/${id}`;
   if (parameter("replay")) {
-    return replay(bench, path);
+    return replay(bench, dock, path);
   }
-  return <FollowView follower={new Follower(bench, dock, path, scoped(`live-${id}`))} lessons={config.lessons} />;
+  const follower = new Follower(bench, dock, path, scoped(`live-${id}`));
+  showOnLabTab(<FollowStatus follower={follower} />);
+  return <FollowView follower={follower} lessons={config.lessons} />;
 }

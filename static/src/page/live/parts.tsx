@@ -98,6 +98,13 @@ export function showDialog(title: string, content: (close: () => void) => Compon
   dialog.showModal();
 }
 
+/** Adds a bar below the lab in the one-pane layout, where the panel is on another tab. */
+export function showOnLabTab(content: ComponentChildren): void {
+  const bar = element("div", "live-bar");
+  document.getElementById("bench")?.append(bar);
+  render(content, bar);
+}
+
 export function Heading({ title, detail }: { title: string; detail: string }) {
   return (
     <header>

@@ -36,6 +36,7 @@ export class Presenter {
   private sequence = 0;
   private sending = false;
   private lastAttempt = 0;
+  private recordedTime = "";
   /** What the server has confirmed. count is null until it knows the run. */
   private sent = { run: "", generation: -1, count: null as number | null, time: "", scene: "", sceneAt: 0 };
 
@@ -148,7 +149,9 @@ export class Presenter {
     const { sent, scene, tab, take } = this;
     const time = { tick: recording.ticks, look: lab.live.value ? 0 : Math.max(1, Math.round(lab.now)) };
     const current = { count: recording.inputs.length, time: JSON.stringify(time), scene: JSON.stringify(scene) };
-    const withScene = current.scene !== sent.scene || now - sent.sceneAt >= CHECKPOINT_MS;
+    // Only updates with a scene are recorded, and the replay needs the instant at which a rewind came to rest.
+    const rested = !scene.playing && current.time === sent.time && current.time !== this.recordedTime;
+    const withScene = current.scene !== sent.scene || rested || now - sent.sceneAt >= CHECKPOINT_MS;
     if (!urgent && !withScene && current.time === sent.time) {
       return;
     }
@@ -163,6 +166,7 @@ export class Presenter {
     this.lastAttempt = now;
     if (await this.deliver(update)) {
       this.sent = { ...sent, ...current, ...(withScene && { sceneAt: now }) };
+      this.recordedTime = withScene ? current.time : this.recordedTime;
       if (end) {
         this.finish("ended");
       }

@@ -2,11 +2,13 @@
 
 import { signal } from "@preact/signals";
 import { type Recording, type StampedInput, TICK_MICROS } from "../../core/recording.ts";
+import type { Dock } from "../dock/dock.tsx";
 import { live as text } from "../strings/live.ts";
 import { showTab } from "../tabs.ts";
-import { call, type Note, type Poll } from "./api.ts";
+import { type Cue, call, type Note, type Poll } from "./api.ts";
+import { Director } from "./director.ts";
 import type { Workbench } from "./mirror.ts";
-import { Action, Heading, PollResults, Steps, timeOf } from "./parts.tsx";
+import { Action, Heading, PollResults, Steps, showOnLabTab, timeOf } from "./parts.tsx";
 
 interface Recorded {
   readonly title: string;
@@ -31,7 +33,7 @@ function pauseAtEnd(lab: Workbench["lab"]): void {
   });
 }
 
-export async function replay(bench: Workbench, path: string): Promise<preact.VNode> {
+export async function replay(bench: Workbench, dock: Dock, path: string): Promise<preact.VNode> {
   const { body, problem: failure } = await call<Recorded>(`${path}/recording.json`);
   const first = body?.parts?.[0];
   if (body === null || first === undefined) {
@@ -39,18 +41,24 @@ export async function replay(bench: Workbench, path: string): Promise<preact.VNo
   }
   const current = signal("");
   const problem = signal("");
+  const director = new Director(bench.lab, (name) => {
+    const panel = [...dock.terminals.value, ...dock.panels.value].find((one) => `${one}` === name);
+    dock.show(panel ?? 1);
+  });
   const open = async (run: string, tick: number): Promise<void> => {
     current.value = run;
-    type Part = { begun: Recording; inputs: StampedInput[] | null; ticks: number };
+    type Part = { begun: Recording; inputs: StampedInput[] | null; ticks: number; cues?: Cue[] };
     const part = await call<Part>(`${path}/recording.json?run=${run}`);
     problem.value = part.problem;
     if (part.body !== null && current.value === run) {
+      director.load(part.body.cues ?? []);
       show(bench, { ...part.body.begun, inputs: part.body.inputs ?? [], ticks: part.body.ticks }, tick);
       showTab("lab");
     }
   };
   void open(first.run, first.from);
   pauseAtEnd(bench.lab);
+  showOnLabTab(<ReplayStatus lab={bench.lab} director={director} />);
   const View = () => (
     <>
       <Heading title={body.title} detail={text.presentedBy(body.presenter)} />
@@ -58,9 +66,9 @@ export async function replay(bench: Workbench, path: string): Promise<preact.VNo
       <p class="live-problem" role="alert">
         {problem.value}
       </p>
-      <p role="status">
-        {bench.lab.live.value && !bench.lab.arriving.value && !bench.lab.playing.value && text.endOfPart}
-      </p>
+      <div class="live-replay-status">
+        <ReplayStatus lab={bench.lab} director={director} />
+      </div>
       {body.parts?.map(({ run, title, from, to }, i) => (
         <section key={run} class="live-part" aria-current={run === current.value}>
           <Action main={run === current.value} onClick={() => open(run, from)}>
@@ -81,6 +89,21 @@ export async function replay(bench: Workbench, path: string): Promise<preact.VNo
     </>
   );
   return <View />;
+}
+
+/** Shorter pauses are over before they can be read. */
+const ANNOUNCED_PAUSE_MS = 1_000;
+
+function ReplayStatus({ lab, director }: { lab: Workbench["lab"]; director: Director }) {
+  const paused = director.pauseMs.value >= ANNOUNCED_PAUSE_MS;
+  const ended = lab.live.value && !lab.arriving.value && !lab.playing.value;
+  const status = ended ? text.endOfPart : lab.runs.shown.value.id === 1 ? text.recording : text.ownCopy;
+  return (
+    <>
+      <p role="status">{paused ? text.pausedFor(Math.round(director.pauseMs.value / 1000)) : status}</p>
+      {paused && <Action onClick={() => director.skipPause()}>{text.skipPause}</Action>}
+    </>
+  );
 }
 
 export async function showNote(bench: Workbench, id: string): Promise<preact.VNode> {

@@ -111,7 +111,9 @@ export class View {
       this.turn(this.wanted);
       return false;
     }
-    return !live.value && playing.value && this.pass(this.past.now + elapsedMs * 1000 * speed.value);
+    const { now } = this.past;
+    const next = Math.min(now + elapsedMs * 1000 * speed.value, Math.max(now, this.pace.stopAt));
+    return !live.value && playing.value && this.pass(next);
   }
 
   /** look turns to an instant with the next frame; many in one frame cost one. */

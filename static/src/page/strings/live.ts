@@ -69,6 +69,7 @@ export const live = inLocale({
   yourTurn: "Your turn: you are working on your own copy.",
   ended: "The presentation has ended.",
   branch: "Try it yourself",
+  stopFollowing: "Stop following",
   rejoin: "Rejoin",
   reopen: "Back to my copy",
   newCopy: "Get a new copy",
@@ -82,6 +83,10 @@ export const live = inLocale({
   openTask: "Read the task in a new tab",
   replay: "Replay the presentation",
   replayHelp: "Select Play, or drag the timeline. Type a command to try something else from that moment.",
+  recording: "This is a recording.",
+  pausedFor: (seconds: number) =>
+    `The presenter paused here for ${seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`}.`,
+  skipPause: "Skip the pause",
   endOfPart: "This is the end of the part. Select a part to replay it.",
   emptyRecording: "Nothing was recorded in this presentation.",
   part: (number: number, title: string, times: string) => `Part ${number}: ${title} (${times})`,
