@@ -2,8 +2,11 @@
 
 import { strings } from "./strings.ts";
 
-/** bindRunButtons adds the buttons; run is given a block's text. */
-export function bindRunButtons(run: (text: string) => void): void {
+/** The layout in which the text and the lab are on separate tabs. */
+export const ONE_PANE = "(max-width: 860px)";
+
+/** bindRunButtons adds the buttons; run is given a block's text and its element. */
+export function bindRunButtons(run: (text: string, figure: HTMLElement) => void): void {
   for (const figure of document.querySelectorAll<HTMLElement>("[data-run]")) {
     const text = figure.querySelector("code")?.textContent ?? "";
     const button = document.createElement("button");
@@ -13,7 +16,7 @@ export function bindRunButtons(run: (text: string) => void): void {
     button.title = strings.runTitle;
     button.setAttribute("aria-label", `${strings.run}: ${text.trim().split("\n")[0] ?? ""}`);
     button.addEventListener("click", () => {
-      run(text);
+      run(text, figure);
       figure.classList.add("was-run");
     });
     figure.append(button);

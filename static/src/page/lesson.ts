@@ -19,6 +19,7 @@ import { at } from "./site.ts";
 import { strings } from "./strings.ts";
 import { bindTabs } from "./tabs.ts";
 import { bindEarly, typesOnGlass } from "./terminal/early.ts";
+import { bindCodeWrapping } from "./wrapping.ts";
 
 const config = readConfig();
 const alone = document.documentElement.classList.contains("no-lab"); // needs.ts has said why
@@ -43,6 +44,7 @@ function bindPage(): void {
   const text = document.getElementById("text");
   if (text !== null) {
     bindTerms(text);
+    bindCodeWrapping(text);
   }
 
   if (config !== null) {

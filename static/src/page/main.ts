@@ -2,13 +2,14 @@
 
 import { Fragment, h, render } from "preact";
 import { effect, signal } from "@preact/signals";
-import { bindRunButtons } from "./blocks.ts";
+import { bindRunButtons, ONE_PANE } from "./blocks.ts";
 import { type ExerciseConfig, type LabConfig, readConfig } from "./config.ts";
 import { keepOffline } from "./course/offline.ts";
+import { removeOutput, runInPlace } from "./course/output.tsx";
 import { Playback } from "./course/playback.ts";
 import { PlayBar } from "./course/playbar.tsx";
 import { bindPredictions } from "./course/predict.tsx";
-import { type Ran, Runner } from "./course/runner.ts";
+import { type BlockObserver, type Ran, Runner } from "./course/runner.ts";
 import { learner } from "./course/learner.ts";
 import { trackPosition } from "./course/trackpage.ts";
 import { type Own, ownOf, showOwnTasks, showVariant, solutionOf, variantsOf } from "./course/variants.ts";
@@ -320,19 +321,38 @@ class Bench {
   }
 
   /** run types a block into the terminal, as soon as there is one, and gives what it printed. */
-  async run(text: string): Promise<Ran> {
-    showTab("lab");
+  async run(text: string, observer?: BlockObserver): Promise<Ran> {
+    if (observer === undefined) {
+      showTab("lab");
+    } else {
+      this.lab.toNow(); // the learner cannot see that the lab is rewound, and does not mean to branch
+    }
     this.dock.show(1);
     this.playback?.stop();
     const started = this.exercisesStarted;
     const [runner] = await Promise.all([this.runner(), this.worlds.ready()]);
-    if (started !== this.exercisesStarted) {
+    await runShown(this.lab);
+    if (started !== this.exercisesStarted || observer?.abort.aborted) {
       return { output: "", whole: false };
     }
     if (!this.lab.playing.value) {
       this.lab.play();
     }
-    return runner.run(text);
+    return runner.run(text, observer);
+  }
+
+  /** Runs a block of the text. If the terminal is on another tab, the output appears under the block. */
+  runBlock(text: string, figure: HTMLElement): Promise<Ran> {
+    if (!matchMedia(ONE_PANE).matches) {
+      removeOutput(figure);
+      return this.run(text);
+    }
+    const showTerminal = (): void => {
+      showTab("lab");
+      this.focusTerminal();
+    };
+    const run = (observer: BlockObserver): Promise<Ran> => this.run(text, observer);
+    return runInPlace(figure, { lab: this.lab, downloading: this.prelude.coming, run, showTerminal });
   }
 
   /** bindTerminal lets the terminal come: at once, or when somebody wants to type where fingers do, or there is something to read in it. */
@@ -531,6 +551,13 @@ function labLoaded(lab: Lab, prelude: PreludeTransport): Promise<void> {
   });
 }
 
+/** Resolves when no run is being replayed. Playing before that would keep the replay from ending. */
+function runShown(lab: Lab): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = lab.arriving.subscribe(() => lab.runs.replay.running || queueMicrotask(() => resolve(stop())));
+  });
+}
+
 /** The site is kept for later once the lab no longer needs the network. */
 function keepWhenRunning(lab: Lab, prelude: PreludeTransport): void {
   const stop = effect(() => {
@@ -563,9 +590,9 @@ async function main(): Promise<void> {
   const stage = new Stage(part("stage"), lab, (subject, anchor) => bench.menu.show(subject, anchor), (name) => dock.showObjects(name));
   await turn();
   const bench = new Bench(config, prelude, lab, dock, stage, timeline);
-  bindRunButtons((block) => void bench.run(block));
+  bindRunButtons((block, figure) => void bench.runBlock(block, figure));
   if (config.lesson !== undefined) {
-    bindPredictions(config.lesson, (block) => bench.run(block));
+    bindPredictions(config.lesson, (block, figure) => bench.runBlock(block, figure));
   }
   bench.bindExercises();
   tellAround(bench.lab);

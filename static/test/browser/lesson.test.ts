@@ -145,7 +145,40 @@ test("a phone has text, lab and exercise in turn, and nothing sticks out", async
     menu !== null && menu.x >= 0 && menu.x + menu.width <= 360 && menu.y + menu.height <= 740,
     JSON.stringify(menu),
   );
+
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Lesson", exact: true }).tap();
+  assert.deepEqual(await page.evaluate(brokenWords), []);
+  const block = page.locator("[data-run]", { hasText: "endpoint status" }).first();
+  await block.locator(".run-button").tap();
+  await block.getByText("Finished", { exact: true }).waitFor();
+  const output = block.getByRole("group", { name: "Output" });
+  assert.match(await output.innerText(), /leader: true/);
+  assert.ok(await output.evaluate((box) => box.scrollWidth > box.clientWidth && box.clientWidth < 360));
+  assert.deepEqual(await visit.violations(), []);
+  await block.getByRole("button", { name: "Open the Lab tab" }).tap();
+  await visit.shows("10.0.0.13");
 });
+
+/** Returns the short inline code, and the words in code blocks, that are on more than one line. */
+function brokenWords(): string[] {
+  const broken: string[] = [];
+  for (const code of document.querySelectorAll(".prose code")) {
+    const walker = document.createTreeWalker(code, NodeFilter.SHOW_TEXT);
+    const unbreakable = code.parentElement?.tagName === "PRE" ? /\w[\w-]*/g : /^.{1,24}$/g;
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      for (const { 0: word, index } of (node.textContent ?? "").matchAll(unbreakable)) {
+        const range = new Range();
+        range.setStart(node, index);
+        range.setEnd(node, index + word.length);
+        if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) {
+          broken.push(word);
+        }
+      }
+    }
+  }
+  return broken;
+}
 
 test("where fingers type, the terminal comes when it is touched, and has what was typed meanwhile", async () => {
   page = await visit.open({ viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true });

@@ -18,14 +18,16 @@ import type { Ran } from "./runner.ts";
 const SHOWN_LINES = 14;
 const MAX_ANSWER_CHARS = 400;
 
+type RunBlock = (text: string, figure: HTMLElement) => Promise<Ran>;
+
 type Stage =
   | { readonly is: "open"; readonly missing: boolean }
   | { readonly is: "running"; readonly answer: string; readonly choice: number }
-  /** ran is null where nothing was to run, or where it was run on an earlier visit. */
+  /** ran is null where nothing was to run, where it was run on an earlier visit, or where the block shows its output. */
   | { readonly is: "compared"; readonly answer: string; readonly choice: number; readonly ran: Ran | null; readonly outcome: Outcome };
 
 /** bindPredictions makes every question of a lesson ask; run types a block into the terminal. */
-export function bindPredictions(lesson: string, run: (text: string) => Promise<Ran>): void {
+export function bindPredictions(lesson: string, run: RunBlock): void {
   for (const callout of document.querySelectorAll<HTMLElement>("[data-predict]")) {
     new PredictionBlock(callout, `${lesson}.${callout.dataset["predict"] ?? ""}`, run);
   }
@@ -44,7 +46,7 @@ class PredictionBlock {
   constructor(
     callout: HTMLElement,
     readonly id: string,
-    private readonly run: (text: string) => Promise<Ran>,
+    private readonly run: RunBlock,
   ) {
     this.choices = [...callout.querySelectorAll<HTMLElement>(".choices > li")];
     this.right = this.choices.findIndex((item) => "right" in item.dataset);
@@ -126,12 +128,13 @@ class PredictionBlock {
     this.told?.setAttribute("open", "");
   }
 
-  private runBlock(): Promise<Ran | null> {
+  private async runBlock(): Promise<Ran | null> {
     if (this.block === null) {
-      return Promise.resolve(null);
+      return null;
     }
     this.block.classList.add("was-run");
-    return this.run(this.block.querySelector("code")?.textContent ?? "");
+    const ran = await this.run(this.block.querySelector("code")?.textContent ?? "", this.block);
+    return this.block.querySelector(".run-output") === null ? ran : null;
   }
 
   /** Once committed, a choice stays; once compared, the right one shows. */

@@ -10,6 +10,7 @@ import type { Event, EventOf } from "../../core/event.ts";
 import type { Piece, State } from "../../core/state.ts";
 import { motionReduced } from "../appearance.ts";
 import { element } from "../course/dialog.ts";
+import { linesOf } from "../course/runner.ts";
 import type { Lab } from "../lab.ts";
 import { altLetter } from "../shortcuts.ts";
 import { read, write } from "../storage.ts";
@@ -124,11 +125,17 @@ export class Console {
     }
   }
 
-  /** run types lines and runs them, each when the world is ready for it. */
-  run(text: string): void {
-    const lines = text.replace(/\n+$/, "").split("\n");
-    this.typist.add(...lines.map((line) => ({ text: line, shown: !motionReduced() })));
+  /** run types lines and runs them, each when the world is ready for it. The result withdraws those that still wait. */
+  run(text: string, done?: (entered: boolean) => void): () => void {
+    const lines = linesOf(text).map((line) => ({ text: line, shown: !motionReduced(), ...(done && { done }) }));
+    this.typist.add(...lines);
     this.typist.next();
+    return () => this.typist.withdraw(lines);
+  }
+
+  /** Presses Ctrl+C. */
+  cancel(): void {
+    this.type("\x03");
   }
 
   /** typeLine types one line at a pace of its own and runs it; false if it was stopped before it ran. */

@@ -38,7 +38,7 @@ export class Typist {
   private waiting: Waiting[] = [];
   private typing = false;
   /** What is being typed, to be stopped. */
-  private typed: { stop(): void } | null = null;
+  private typed: { readonly line: Waiting; stop(): void } | null = null;
   /** What the learner types while a line is being typed: it comes after that. */
   private ahead = "";
 
@@ -82,6 +82,17 @@ export class Typist {
     this.typed?.stop();
   }
 
+  /** withdraw is stop for some lines only. */
+  withdraw(lines: readonly Waiting[]): void {
+    const dropped = this.waiting.filter((line) => lines.includes(line));
+    this.waiting = this.waiting.filter((line) => !lines.includes(line));
+    dropped.forEach((line) => line.done?.(false));
+    if (this.typed !== null && lines.includes(this.typed.line)) {
+      this.typed.stop();
+      this.next();
+    }
+  }
+
   /** forget is stop for another world, which nothing typed before is meant for. */
   forget(): void {
     this.ahead = "";
@@ -112,6 +123,7 @@ export class Typist {
     let stopped = false;
     this.typing = true;
     this.typed = {
+      line,
       stop: () => {
         stopped = true;
         this.end();
