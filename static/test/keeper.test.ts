@@ -8,6 +8,7 @@ import { Labs } from "../src/page/labs.ts";
 
 class Shelf {
   readonly texts = new Map<string, string>();
+  limit = Infinity;
   get length(): number {
     return this.texts.size;
   }
@@ -18,6 +19,9 @@ class Shelf {
     return this.texts.get(name) ?? null;
   }
   setItem(name: string, text: string): void {
+    if (text.length > this.limit) {
+      throw new Error("full");
+    }
     this.texts.set(name, text);
   }
   removeItem(name: string): void {
@@ -37,6 +41,7 @@ Object.assign(globalThis, {
 });
 const { Lab } = await import("../src/page/lab.ts");
 const { Keeper } = await import("../src/page/runs/keeper.ts");
+const { editId, eraseDrafts } = await import("../src/page/runs/drafts.ts");
 
 const source = { url: "/lab.wasm", sha256: "ab".repeat(32), bytes: 1 };
 const line = (tick: number, text: string): StampedInput => [tick, { type: "line", session: 1, text }];
@@ -122,4 +127,82 @@ test("somebody else's run is kept once one has gone on with it, and then the add
   reader.pass(170, line(165, "mine"));
   assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["theirs", "mine"]);
   assert.deepEqual(addresses, ["/lab/"]);
+});
+
+/** A page whose editor has unsaved text. */
+function editing(local: Shelf, session: Shelf, text: string) {
+  const opened = page(local, session);
+  opened.begin();
+  opened.pass(210, line(205, "vi a"));
+  opened.keeper.setEditorDraft("a", text);
+  opened.keeper.save();
+  return opened;
+}
+
+function reloaded(local: Shelf, session: Shelf) {
+  const opened = page(local, session);
+  const { run, branches } = opened.keeper.findHere([])?.kept ?? assert.fail("nothing is found");
+  opened.lab.runs.comeBack(run, branches);
+  opened.stand(run.recording.ticks, ...run.recording.inputs);
+  return opened;
+}
+
+test("an editor's draft survives a reload in its own tab, and is not part of the recording", () => {
+  const [local, mine, theirs] = [new Shelf(), new Shelf(), new Shelf()];
+  editing(local, mine, "my text");
+  editing(local, theirs, "their text");
+  const { keeper, lab } = reloaded(local, mine);
+  assert.equal(keeper.editorDraft("a"), "my text");
+  assert.doesNotMatch(JSON.stringify(lab.journal.recording()), /my text/);
+  keeper.setEditorDraft("a", null);
+  keeper.save();
+  assert.equal(reloaded(local, mine).keeper.editorDraft("a"), undefined);
+  assert.equal(reloaded(local, theirs).keeper.editorDraft("a"), "their text");
+});
+
+test("a draft does not appear in another branch, in a followed or shared run, or after starting over", () => {
+  const { keeper, lab, begin } = editing(new Shelf(), new Shelf(), "text");
+  const first = lab.runs.shown.value;
+  lab.runs.shown.value = { id: 2, from: 1 };
+  assert.equal(keeper.editorDraft("a"), undefined);
+  lab.runs.shown.value = first;
+  lab.following.value = { branch: () => undefined, confirm: () => undefined };
+  keeper.setEditorDraft("a", "typed into the presenter's editor");
+  assert.equal(keeper.editorDraft("a"), undefined);
+  lab.following.value = null;
+  assert.equal(keeper.editorDraft("a"), "text");
+  keeper.look(1);
+  assert.equal(keeper.editorDraft("a"), undefined);
+  keeper.moveTo("sandbox");
+  keeper.save();
+  begin();
+  assert.equal(keeper.editorDraft("a"), undefined);
+});
+
+test("an edit's ID depends on the run before it, the terminal and the file, but not on later input", () => {
+  const run = { format: 1, lab: source.sha256, world: { members: 3 }, seed: 1, inputs: [line(100, "vi a")], ticks: 150 };
+  const file = { since: 1_020_000, name: "vi", path: "/a", text: "", error: "" };
+  const id = editId(run, 1, file);
+  assert.equal(editId({ ...run, inputs: [...run.inputs, line(200, "ls")], ticks: 300 }, 1, { ...file, text: "saved" }), id);
+  const others = [editId({ ...run, seed: 2 }, 1, file), editId({ ...run, inputs: [line(100, "vim a")] }, 1, file)];
+  assert.equal(new Set([id, ...others, editId(run, 2, file), editId(run, 1, { ...file, path: "/b" })]).size, 5);
+});
+
+test("a draft that does not fit is reported, and does not cost the run", () => {
+  const [local, session] = [new Shelf(), new Shelf()];
+  local.limit = 1000;
+  const { keeper, pass } = editing(local, session, "x".repeat(1000));
+  pass(220, line(215, "ls"));
+  assert.deepEqual([keeper.save(), keeper.editorDraft("a")?.length], [false, 1000]);
+  assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["vi a", "ls"]);
+});
+
+test("erased drafts are gone, also from a page that is still open, and their runs stay", () => {
+  const [local, session] = [new Shelf(), new Shelf()];
+  const { keeper } = editing(local, session, "secret");
+  eraseDrafts();
+  assert.doesNotMatch([...local.texts.values()].join(), /secret/);
+  keeper.save();
+  assert.doesNotMatch([...local.texts.values()].join(), /secret/);
+  assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["vi a"]);
 });

@@ -11,6 +11,7 @@ import { setMember } from "./class/member.ts";
 import { filterForms, keepFresh } from "./class/refresh.ts";
 import { localizeDateFields, localizeTimes } from "./class/times.ts";
 import { bindSearch } from "./course/searchkey.ts";
+import { eraseDrafts } from "./runs/drafts.ts";
 import { strings } from "./strings.ts";
 
 bindThemeButton();
@@ -56,7 +57,10 @@ onClick(document.querySelector("[data-check-all]"), () => {
 // After signing out, this browser's pages no longer belong to the workshop.
 for (const form of document.querySelectorAll<HTMLFormElement>('form[data-confirmation], form[action$="/sign-out"]')) {
   if (/\/(my\/leave|my\/delete|sign-out)$/.test(new URL(form.action).pathname)) {
-    form.addEventListener("submit", () => setMember(""));
+    form.addEventListener("submit", () => {
+      setMember("");
+      eraseDrafts();
+    });
   }
   if (new URL(form.action).pathname.endsWith("/my/leave")) {
     void import("./class/signout.ts")

@@ -392,7 +392,7 @@ class Bench {
     await turn();
     screen.open();
     await turn();
-    const terminal = new Console(screen, this.lab);
+    const terminal = new Console(screen, this.lab, this.keeper);
     const { text, focused } = handOver(() => this.focusTerminal());
     this.console = terminal;
     terminal.write(text);
@@ -400,7 +400,7 @@ class Bench {
       terminal.focus();
     }
     this.keeper.draft = () => terminal.draft;
-    this.dock.adopt(terminal, (container, session) => new Console(new Screen(container, log).open(), this.lab, session));
+    this.dock.adopt(terminal, (container, session) => new Console(new Screen(container, log).open(), this.lab, this.keeper, session));
     const runner = new Runner(this.lab, terminal);
     this.playback = new Playback(runner);
     render(h(PlayBar, { playback: this.playback }), part("playback"));

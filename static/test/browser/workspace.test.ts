@@ -130,7 +130,7 @@ test("a file with every event ends with its recording, although time keeps runni
   assert.ok(lastMs <= endMs && lastMs > endMs - 500, `the last event is at ${lastMs} of ${endMs} ms`);
 });
 
-test("unsaved text survives a switch of exam tasks, and nano saves with Y", async () => {
+test("unsaved text survives a switch of exam tasks and a reload, and nano saves with Y", async () => {
   const page = await visit.open(LAPTOP);
   await page.goto(`${site}/exam/`);
   await button("Begin the exam").click();
@@ -142,7 +142,13 @@ test("unsaved text survives a switch of exam tasks, and nano saves with Y", asyn
   await visit.prompt();
   await button("Previous task").click();
   await page.locator(".cm-line", { hasText: "etcd" }).click();
-  await page.keyboard.type(":s/$/-new/\n:wq\n");
+  await page.keyboard.type(":w\n:s/$/-new/\n");
+  await visit.runFor(100);
+  await page.reload();
+  await page.locator(".cm-line", { hasText: "etcd-new" }).click();
+  await page.keyboard.type(":q\n");
+  await page.getByText("E37: No write since last change").waitFor();
+  await page.keyboard.type(":wq\n");
   await page.locator(".editor").waitFor({ state: "detached" });
   await edit("nano a");
   await page.keyboard.type("my-");
@@ -151,4 +157,5 @@ test("unsaved text survives a switch of exam tasks, and nano saves with Y", asyn
   await page.locator(".editor").waitFor({ state: "detached" });
   await visit.type("cat a");
   await visit.shows("my-etcd-new");
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /edits/);
 });

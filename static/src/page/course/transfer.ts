@@ -2,6 +2,7 @@
 
 import { merge, type Progress } from "../progress.ts";
 import { FileError, readFile, type TakenRun, writeFile } from "../progressfile.ts";
+import { eraseDrafts } from "../runs/drafts.ts";
 import { entryOf, keep, writeRun } from "../runs/store.ts";
 import { forgetProgress, readProgress, writeProgress } from "../storage.ts";
 import { strings } from "../strings.ts";
@@ -32,6 +33,7 @@ export function bindTransfer(changed: () => void): void {
     void ask({ title: strings.forgetTitle, text: strings.forgetText, yes: strings.forgetYes, danger: true }).then((sure) => {
       if (sure) {
         forgetProgress();
+        eraseDrafts();
         say(strings.forgotten);
         changed();
       }

@@ -7,7 +7,8 @@
 
 import type { Recording } from "../../core/recording.ts";
 import type { Lab } from "../lab.ts";
-import { entryOf, keep, type KeptRun, newest, readRun, writeRun } from "./store.ts";
+import { type Drafts, lastErasure } from "./drafts.ts";
+import { type Edits, entryOf, keep, type KeptRun, newest, readRun, writeRun } from "./store.ts";
 
 /** A run that was kept, and the name of its entry. */
 export interface Found {
@@ -20,8 +21,10 @@ const POINTER = "quorumlab.run.";
 const EVERY_MS = 1_000;
 /** Writing may take one part in so many of the time. */
 const SHARE = 50;
+/** More drafts than this at one place belong to branches that were left long ago. */
+const MAX_EDITS = 12;
 
-export class Keeper {
+export class Keeper implements Drafts {
   /** What is typed and not yet entered; the terminal gives it. */
   draft: () => string = () => "";
   /** Hears of every recording that was kept. */
@@ -32,6 +35,9 @@ export class Keeper {
   private origin: string | null = null;
   /** So many inputs has somebody else's run that is looked at: it is one's own, and kept, as soon as there are others. */
   private guest: number | null = null;
+  /** Unsaved editor text by place. It outlives a switch of exam tasks even if the browser stores nothing. */
+  private readonly edits = new Map<string, Edits>();
+  private erasure = lastErasure();
   private last = -Infinity;
   private cost = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -64,13 +70,15 @@ export class Keeper {
 
   /** clear lets all runs of a place go. */
   clear(place: string): void {
+    this.edits.delete(place);
     for (let found = this.find(place); found !== null; found = this.find(place)) {
       store()?.removeItem(found.name);
     }
   }
 
   /** goOn says that a run that was found is the one that goes on now. */
-  goOn({ name }: Found): void {
+  goOn({ name, kept }: Found): void {
+    this.edits.set(this.place, { ...kept.edits, ...this.editsHere() });
     this.forget();
     this.origin = name;
   }
@@ -92,6 +100,7 @@ export class Keeper {
     if (this.guest === null && names.length > 0) {
       names.forEach((name) => shelf?.removeItem(name));
       point(this.place, "");
+      this.edits.set(this.place, {});
     }
     this.forget();
   }
@@ -102,25 +111,60 @@ export class Keeper {
     this.place = place;
   }
 
-  /** save keeps the run as it is at this moment. */
-  save(): void {
+  editorDraft(id: string): string | undefined {
+    const key = this.draftKey(id);
+    return key === null ? undefined : this.editsHere()[key];
+  }
+
+  setEditorDraft(id: string, text: string | null): void {
+    const key = this.draftKey(id);
+    if (key !== null && (this.editsHere()[key] ?? null) !== text) {
+      const others = Object.entries(this.editsHere()).filter(([other]) => other !== key);
+      this.edits.set(this.place, Object.fromEntries(text === null ? others : [...others, [key, text]].slice(-MAX_EDITS)));
+      this.hear(true);
+    }
+  }
+
+  /** A draft belongs to one branch. Returns null while somebody else's run is shown, which has no drafts. */
+  private draftKey(id: string): string | null {
+    const { lab } = this;
+    const recording = lab.following.value === null && lab.archive.value === null ? lab.journal.recording() : null;
+    return recording === null || this.isGuest(recording) ? null : `${lab.runs.shown.value.id} ${id}`;
+  }
+
+  /** A run from a workshop server has no entry of its own yet, so this starts with the drafts of the last one here. */
+  private editsHere(): Edits {
+    if (this.erasure !== lastErasure()) {
+      this.erasure = lastErasure();
+      this.edits.clear();
+    }
+    const edits = this.edits.get(this.place) ?? this.findHere([])?.kept.edits ?? {};
+    this.edits.set(this.place, edits);
+    return edits;
+  }
+
+  /** save keeps the run as it is at this moment, and reports whether it is stored with its drafts. */
+  save(): boolean {
     clearTimeout(this.timer);
     this.timer = undefined;
     const { lab } = this;
     const recording = lab.following.value === null ? lab.journal.recording() : null;
     const shelf = store();
     if (shelf === null || recording === null || lab.arriving.value || lab.archive.value !== null || lab.health.value.is !== "running" || this.looksOn(recording)) {
-      return;
+      return false;
     }
     const draft = this.draft();
     if (recording.inputs.length === 0 && draft === "") {
-      return;
+      return false;
     }
     const begun = performance.now();
-    this.entry ??= entryOf(this.place, Date.now());
+    const edits = this.editsHere();
+    const entry = (this.entry ??= entryOf(this.place, Date.now()));
     const kept = { saved: Date.now(), run: { ...lab.runs.shown.value, recording }, branches: lab.runs.left.value, draft, over: lab.judged };
-    if (keep(shelf, this.place, this.entry, writeRun(kept)) || keep(shelf, this.place, this.entry, writeRun({ ...kept, branches: [] }))) {
-      point(this.place, this.entry);
+    const fits = (run: KeptRun): boolean => keep(shelf, this.place, entry, writeRun(run));
+    const withDrafts = fits({ ...kept, edits }) || fits({ ...kept, edits, branches: [] });
+    if (withDrafts || fits({ ...kept, branches: [] })) {
+      point(this.place, entry);
       if (this.origin !== null) {
         shelf.removeItem(this.origin);
         this.origin = null;
@@ -129,6 +173,7 @@ export class Keeper {
     }
     this.last = performance.now();
     this.cost = this.last - begun;
+    return withDrafts;
   }
 
   private hear(entered: boolean): void {

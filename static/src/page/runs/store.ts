@@ -29,7 +29,11 @@ export interface KeptRun {
   readonly draft: string;
   /** Its exercise has come to a verdict. */
   readonly over: boolean;
+  /** Unsaved text in the editors of the run and its branches; absent if there is none. */
+  readonly edits?: Edits;
 }
+
+export type Edits = Readonly<Record<string, string>>;
 
 /** What a run is kept in: localStorage, or a Map in tests. */
 export type Shelf = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;
@@ -46,8 +50,8 @@ export const COPIES = "class.sent.";
 const MAX_OF_A_PLACE = 3;
 
 /** writeRun is an entry's text; its time comes first, to be read without the rest. */
-export function writeRun({ saved, run, branches, draft, over }: KeptRun): string {
-  return JSON.stringify({ version: VERSION, saved, run, branches, draft, over });
+export function writeRun({ saved, run, branches, draft, over, edits }: KeptRun): string {
+  return JSON.stringify({ version: VERSION, saved, run, branches, draft, over, ...editsOf(edits) });
 }
 
 /** readRun takes an entry's text, or a recording alone; null if it cannot be understood. Of its branches those are left out that cannot. */
@@ -62,10 +66,15 @@ export function readRun(text: string): KeptRun | null {
       return null;
     }
     const branches = Array.isArray(kept.branches) ? kept.branches.map(branchOf).filter((branch) => branch !== null) : [];
-    return { saved: Number(kept.saved) || 0, run, branches, draft: typeof kept.draft === "string" ? kept.draft : "", over: kept.over === true };
+    return { saved: Number(kept.saved) || 0, run, branches, draft: typeof kept.draft === "string" ? kept.draft : "", over: kept.over === true, ...editsOf(kept.edits) };
   } catch {
     return null;
   }
+}
+
+function editsOf(value: unknown): { edits?: Edits } {
+  const texts = Object.entries(typeof value === "object" ? (value ?? {}) : {}).filter(([, text]) => typeof text === "string");
+  return texts.length === 0 ? {} : { edits: Object.fromEntries(texts) };
 }
 
 function branchOf(value: unknown): Branch | null {

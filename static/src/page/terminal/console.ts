@@ -12,6 +12,7 @@ import { motionReduced } from "../appearance.ts";
 import { element } from "../course/dialog.ts";
 import { linesOf } from "../course/runner.ts";
 import type { Lab } from "../lab.ts";
+import type { Drafts } from "../runs/drafts.ts";
 import { altLetter } from "../shortcuts.ts";
 import { read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
@@ -55,6 +56,7 @@ export class Console {
   constructor(
     private readonly screen: Screen,
     private readonly lab: Lab,
+    drafts: Drafts,
     private readonly session = 1,
   ) {
     const { editor } = this;
@@ -78,7 +80,7 @@ export class Console {
     this.prepareInput();
     screen.resize();
     this.replay(lab.state);
-    this.overlay = new EditorOverlay(screen.container, lab, session, () => this.typist.busy, () => screen.term.focus());
+    this.overlay = new EditorOverlay(screen.container, lab, session, drafts, () => this.typist.busy, () => screen.term.focus());
     lab.onEvent((event) => this.happen(event));
     lab.onReset(() => this.reset());
     this.awaitWorlds();

@@ -1,14 +1,25 @@
 /** Lays an editor over a terminal while a command there waits for one. It is fetched the first time, and hidden while the learner looks back: what was typed is not lost. */
 
-import { effect, signal } from "@preact/signals";
+import { signal } from "@preact/signals";
 import type { Editing } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
+import { type Drafts, editId } from "../runs/drafts.ts";
+import { DraftBinding } from "./draft.ts";
 import type { Key } from "./keyrow.ts";
 import type { EditorPane } from "./pane.ts";
 
+interface Opened {
+  readonly since: number;
+  view: EditorPane | null;
+  draft: DraftBinding | null;
+}
+
+/** A pane offers the text of a closed one with the same `since`, whatever its run. A unique value prevents that. */
+let panes = 0;
+
 export class EditorOverlay {
   readonly shown = signal(false);
-  private pane: { readonly since: number; view: EditorPane | null } | null = null;
+  private pane: Opened | null = null;
   /** The edit whose lines the learner types behind the colon instead. */
   private byLines = -1;
   /** The file as it was last saved. */
@@ -18,20 +29,22 @@ export class EditorOverlay {
     private readonly container: HTMLElement,
     private readonly lab: Lab,
     private readonly session: number,
+    private readonly drafts: Drafts,
     /** Lines of a lesson or a solution are about to be typed: they are for the colon. */
     private readonly scripted: () => boolean,
     private readonly focusTerminal: () => void,
   ) {
     lab.onEvent((event) => {
       if (event.type === "edit" && event.session === session) {
+        if (lab.live.peek()) {
+          this.pane?.draft?.confirm(lab.state.sessions.get(session)?.editing ?? null);
+        }
         this.update();
       }
     });
     lab.onReset(() => this.update());
-    effect(() => {
-      lab.live.value;
-      this.update();
-    });
+    lab.live.subscribe(() => this.update());
+    lab.arriving.subscribe(() => this.update());
   }
 
   /** focus puts the keyboard into the editor; false if there is none. */
@@ -72,7 +85,8 @@ export class EditorOverlay {
     if (editing === null) {
       return;
     }
-    if (this.pane === null && editing.since !== this.byLines && !this.scripted()) {
+    // While a run is replayed, the text may be that of an earlier save.
+    if (this.pane === null && editing.since !== this.byLines && !this.scripted() && !this.lab.arriving.peek()) {
       void this.open(editing);
     }
     this.pane?.view?.told(editing.error);
@@ -80,7 +94,7 @@ export class EditorOverlay {
   }
 
   private async open(editing: Editing): Promise<void> {
-    const pane: { readonly since: number; view: EditorPane | null } = { since: editing.since, view: null };
+    const pane: Opened = { since: editing.since, view: null, draft: null };
     this.pane = pane;
     const arrived = await import("./pane.ts").catch(() => null);
     if (this.pane !== pane) {
@@ -91,13 +105,16 @@ export class EditorOverlay {
       this.pane = null;
       return;
     }
-    pane.view = new arrived.EditorPane(this.container, editing, {
+    pane.view = new arrived.EditorPane(this.container, { ...editing, since: ++panes }, {
       save: (saved, close) => this.lab.input({ type: "save", session: this.session, ...(saved === null ? {} : { saved }), ...(close ? { close } : {}) }),
       byLines: () => {
         this.byLines = editing.since;
+        pane.draft?.confirm(null);
         this.close();
       },
     });
+    const recording = this.lab.journal.recording();
+    pane.draft = recording && new DraftBinding(pane.view, editing, editId(recording, this.session, editing), this.drafts, this.lab);
     this.container.scrollLeft = 0;
     const here = this.container.contains(document.activeElement);
     this.update();
@@ -108,6 +125,7 @@ export class EditorOverlay {
 
   private close(): void {
     const had = this.container.querySelector(".editor")?.contains(document.activeElement) ?? false;
+    this.pane?.draft?.release();
     this.pane?.view?.remove();
     this.pane = null;
     this.show(false);
