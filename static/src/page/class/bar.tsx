@@ -2,8 +2,11 @@
 
 import { render } from "preact";
 import { useRef } from "preact/hooks";
-import { Help, pollHelp } from "../live/help.tsx";
+import { element } from "../course/dialog.ts";
+import { HandButton, Messages, pollHelp } from "../live/help.tsx";
+import { placeMessages } from "../live/placement.ts";
 import { presentationPath } from "../live/presenting.ts";
+import { eraseDrafts } from "../runs/drafts.ts";
 import { at } from "../site.ts";
 import { strings } from "../strings.ts";
 import { member, setMember } from "./member.ts";
@@ -29,7 +32,17 @@ export function showBar(): void {
     place.className = "workshop-bar";
     document.getElementById("search-button")?.before(place);
     render(<Bar />, place);
+    const messages = element("div", "live-messages");
+    messages.setAttribute("aria-live", "polite");
+    placeMessages(messages);
+    render(<MemberMessages />, messages);
   }
+}
+
+const isSignedIn = (): boolean => !unknownMember.value && connection.value !== "signed out";
+
+function MemberMessages() {
+  return isSignedIn() ? <Messages /> : null;
 }
 
 type State = keyof typeof strings.workStates;
@@ -64,11 +77,12 @@ function Bar() {
   const { name = "", workshop = strings.workshopList } = status.value ?? {};
   const leave = (): void => {
     setMember("");
+    eraseDrafts();
     location.replace(location.pathname);
   };
   return (
     <>
-      {state !== "signedOut" && state !== "unknown" && <Help />}
+      {isSignedIn() && <HandButton />}
       <a class="workshop-link" href={at(listUrl())} title={workshop}>
         {strings.workshopList} <span>{name}</span>
       </a>

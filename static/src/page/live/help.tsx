@@ -1,4 +1,4 @@
-/** Live teaching in a learner's header: their hand, who is watching, notes, and the way to a presentation. */
+/** Live teaching on a learner's pages: their hand, who is watching, notes, and the way to a presentation. */
 
 import { signal, useSignal } from "@preact/signals";
 import { member } from "../class/member.ts";
@@ -55,8 +55,25 @@ export async function pollHelp(): Promise<void> {
 
 const livePage = (query: string): string => at(`/live/?learner=${member()}&class=1&${query}`);
 
-export function Help() {
-  const { presentation, hand, watchers, notes } = help.value;
+export function HandButton() {
+  const { hand } = help.value;
+  return (
+    <button
+      type="button"
+      class={`hand-button${hand ? " is-raised" : ""}`}
+      aria-haspopup="dialog"
+      onClick={() => showDialog(text.askForHelp, (close) => <HandForm close={close} />)}
+    >
+      <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M5.5 10V3.5M8 7.5V2M10.5 7.5V3M13 5v5a4.3 4.3 0 0 1-8 2L2.7 8.3" />
+      </svg>
+      <span>{hand ? text.handRaised(hand.place) : text.raiseHand}</span>
+    </button>
+  );
+}
+
+export function Messages() {
+  const { presentation, watchers, notes } = help.value;
   const dismissed = useSignal(read("live.dismissed"));
   const elsewhere = presentation && !location.search.includes(`follow=${presentation.id}`) ? presentation : undefined;
   const dismiss = (): void => {
@@ -65,33 +82,22 @@ export function Help() {
   };
   return (
     <>
-      <button
-        type="button"
-        class={`hand-button${hand ? " is-raised" : ""}`}
-        aria-haspopup="dialog"
-        onClick={() => showDialog(text.askForHelp, (close) => <HandForm close={close} />)}
-      >
-        <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
-          <path d="M5.5 10V3.5M8 7.5V2M10.5 7.5V3M13 5v5a4.3 4.3 0 0 1-8 2L2.7 8.3" />
-        </svg>
-        <span>{hand ? text.handRaised(hand.place) : text.raiseHand}</span>
-      </button>
-      <div class="live-messages" aria-live="polite">
-        {watchers.length > 0 && <p class="is-watching">{text.watching(watchers)}</p>}
-        {elsewhere && elsewhere.id !== dismissed.value && (
-          <div>
-            <p>{text.nowPresenting(elsewhere.title)}</p>
+      {watchers.length > 0 && <p class="is-watching">{text.watching(watchers)}</p>}
+      <Announcements all={help.value.announcements ?? []} />
+      {notes?.slice(-3).map((note) => (
+        <NoteCard key={note.id} note={note} />
+      ))}
+      {elsewhere && elsewhere.id !== dismissed.value && (
+        <div>
+          <p>{text.nowPresenting(elsewhere.title)}</p>
+          <div class="button-row">
             <a class="button is-small is-main" href={livePage(`follow=${elsewhere.id}`)}>
               {text.follow}
-            </a>{" "}
+            </a>
             <Action onClick={dismiss}>{text.notNow}</Action>
           </div>
-        )}
-        <Announcements all={help.value.announcements ?? []} />
-        {notes?.slice(-3).map((note) => (
-          <NoteCard key={note.id} note={note} />
-        ))}
-      </div>
+        </div>
+      )}
     </>
   );
 }

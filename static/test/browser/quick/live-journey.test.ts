@@ -2,12 +2,18 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Page } from "playwright-core";
 import { classroom, clock, inspect, press, prints, sees } from "../classroom.ts";
 import { waitUntil } from "../programs.ts";
 import { Visit } from "../visit.ts";
 import { ignoreComplaints, KILL_THE_LEADER, savedRun, startExercise, typeLines } from "../workshop.ts";
 
 const visit = new Visit();
+
+async function messagesAreAbove(page: Page, messages: string, content: string): Promise<void> {
+  const [above, below] = [await page.locator(messages).boundingBox(), await page.locator(content).boundingBox()];
+  assert.ok(above && below && above.y + above.height <= below.y + 1, JSON.stringify([above, below]));
+}
 
 test("an instructor watches a learner, tries a fix that earns nothing, and pins a note", async (t) => {
   const { instructor, join } = await classroom(t, visit);
@@ -41,6 +47,11 @@ test("an instructor watches a learner, tries a fix that earns nothing, and pins 
   await press(learner, `Show ${pinned}`);
   await waitUntil("the pinned instant", async () => (await clock(learner))?.endsWith(pinned));
   await inspect(learner, "note");
+  const wide = learner.viewportSize() ?? assert.fail("no viewport");
+  await messagesAreAbove(learner, ".reader > .live-messages", "#text");
+  await learner.setViewportSize({ width: 390, height: 844 });
+  await messagesAreAbove(learner, "body > .live-messages", "#bench");
+  await learner.setViewportSize(wide);
   await press(learner, "Dismiss");
   await sees(instructor, "(read)");
   await sees(learner, "Raise hand");
