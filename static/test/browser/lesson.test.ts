@@ -148,6 +148,7 @@ test("a phone has text, lab and exercise in turn, and nothing sticks out", async
 
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Lesson", exact: true }).tap();
+  await page.getByText("Skip the prediction").first().tap();
   assert.deepEqual(await page.evaluate(brokenWords), []);
   const block = page.locator("[data-run]", { hasText: "endpoint status" }).first();
   await block.locator(".run-button").tap();

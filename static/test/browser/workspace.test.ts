@@ -142,8 +142,9 @@ test("unsaved text survives a switch of exam tasks and a reload, and nano saves 
   await visit.prompt();
   await button("Previous task").click();
   await page.locator(".cm-line", { hasText: "etcd" }).click();
-  await page.keyboard.type(":w\n:s/$/-new/\n");
-  await visit.runFor(100);
+  await page.keyboard.type(":w\n");
+  await visit.shows("written");
+  await page.keyboard.type(":s/$/-new/\n");
   await page.reload();
   await page.locator(".cm-line", { hasText: "etcd-new" }).click();
   await page.keyboard.type(":q\n");
