@@ -1,6 +1,7 @@
 /** Divides the lab between the cluster diagram and the dock. css/workspace.css does the layout. */
 
 import { computed, effect, signal } from "@preact/signals";
+import { ONE_PANE } from "../blocks.ts";
 import { rowsOf } from "../stage/racks.ts";
 import { showTab } from "../tabs.ts";
 import type { Dock } from "./dock.tsx";
@@ -11,7 +12,6 @@ const DOCK = { reserved: 18, least: 9 };
 const CONTROLS = { wide: 5.5, phone: 10.5 };
 /** In an exercise on machines, the learner edits files and reads logs, so the diagram only gets spare room. */
 const DIAGRAM = { members: 10, machines: 12.5, machinesInExercise: 26 };
-const PHONE = "(max-width: 860px)";
 
 export class Layout {
   /** The dock fills the page. */
@@ -87,7 +87,7 @@ export class Layout {
     const root = document.documentElement;
     if (pixels > 0 && !root.classList.contains("has-keyboard")) {
       const height = pixels / parseFloat(getComputedStyle(root).fontSize);
-      this.room.value = { height, phone: matchMedia(PHONE).matches };
+      this.room.value = { height, phone: matchMedia(ONE_PANE).matches };
     }
   }
 

@@ -7,30 +7,28 @@ import { blocks } from "../strings/blocks.ts";
 import type { EditorPane } from "./pane.ts";
 
 export class DraftBinding {
-  private readonly view: EditorPane["view"];
-  private readonly observer = new MutationObserver(() => this.store());
+  private text: string;
   /** What the lab has. A save counts only once the lab confirms it, because it can fail or wait in a paused lab. */
   private file: string | null;
   private unsaved = false;
 
   constructor(
-    pane: EditorPane,
+    private readonly pane: EditorPane,
     editing: Editing,
     private readonly id: string,
     private readonly drafts: Drafts,
     private readonly lab: Lab,
   ) {
-    // biome-ignore lint/complexity/useLiteralKeys: the pane has no public access to its text
-    const [view, say] = [pane["view"], pane["say"].bind(pane)];
-    this.view = view;
     this.file = textOf(editing);
+    this.text = editing.text.replace(/\n$/, "");
+    pane.onChange = (text) => {
+      this.text = text;
+      this.store();
+    };
     const draft = drafts.editorDraft(id);
     if (draft !== undefined && draft !== this.file) {
-      // As an edit, it leaves the buffer modified, and undo returns to the file.
-      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: draft } });
-      say(blocks.draftRestored);
+      pane.restore(draft, blocks.draftRestored);
     }
-    this.observer.observe(view.contentDOM, { childList: true, characterData: true, subtree: true });
     addEventListener("beforeunload", this.warn);
   }
 
@@ -47,16 +45,15 @@ export class DraftBinding {
 
   /** Stops watching the editor, and keeps the draft. */
   release(): void {
-    this.observer.disconnect();
+    this.pane.onChange = () => undefined;
     removeEventListener("beforeunload", this.warn);
   }
 
   private store(): void {
     // Once another run is on its way, the draft would be filed under that one.
     if (!this.lab.arriving.peek()) {
-      const text = this.view.state.doc.toString();
-      this.unsaved = text !== this.file;
-      this.drafts.setEditorDraft(this.id, this.unsaved ? text : null);
+      this.unsaved = this.text !== this.file;
+      this.drafts.setEditorDraft(this.id, this.unsaved ? this.text : null);
     }
   }
 

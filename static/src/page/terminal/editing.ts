@@ -14,9 +14,6 @@ interface Opened {
   draft: DraftBinding | null;
 }
 
-/** A pane offers the text of a closed one with the same `since`, whatever its run. A unique value prevents that. */
-let panes = 0;
-
 export class EditorOverlay {
   readonly shown = signal(false);
   private pane: Opened | null = null;
@@ -105,7 +102,7 @@ export class EditorOverlay {
       this.pane = null;
       return;
     }
-    pane.view = new arrived.EditorPane(this.container, { ...editing, since: ++panes }, {
+    pane.view = new arrived.EditorPane(this.container, editing, {
       save: (saved, close) => this.lab.input({ type: "save", session: this.session, ...(saved === null ? {} : { saved }), ...(close ? { close } : {}) }),
       byLines: () => {
         this.byLines = editing.since;

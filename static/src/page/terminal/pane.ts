@@ -22,13 +22,7 @@ export interface Edited {
   readonly name: string;
   readonly path: string;
   readonly text: string;
-  /** When the edit began, in simulated microseconds. */
-  readonly since: number;
 }
-
-/** Unsaved text of editors that a switch to another exam task or run has closed. */
-const unsaved = new Map<string, string>();
-const keyOf = ({ since, path }: Edited): string => `${since} ${path}`;
 
 export interface PaneActions {
   /** Writes the text; null leaves without writing. */
@@ -61,6 +55,8 @@ const colours = HighlightStyle.define([
 ]);
 
 export class EditorPane {
+  /** Hears the text after each change. */
+  onChange: (text: string) => void = () => undefined;
   private readonly root = document.createElement("section");
   private readonly view: EditorView;
   private readonly note: HTMLElement;
@@ -102,7 +98,7 @@ export class EditorPane {
       quit: () => this.leave(true),
       say: (text) => this.say(text),
     });
-    this.view = new EditorView({ parent: root, root, state: EditorState.create({ doc: unsaved.get(keyOf(file)) ?? shown, extensions: this.extensions(vi) }) });
+    this.view = new EditorView({ parent: root, root, state: EditorState.create({ doc: shown, extensions: this.extensions(vi) }) });
     vi?.attach(this.view);
   }
 
@@ -145,11 +141,13 @@ export class EditorPane {
     }
   }
 
+  /** Replaces the text as an edit would, so that it counts as modified, and undo returns to the file. */
+  restore(text: string, note: string): void {
+    this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: text } });
+    this.say(note);
+  }
+
   remove(): void {
-    unsaved.delete(keyOf(this.file));
-    if (this.changed) {
-      unsaved.set(keyOf(this.file), this.view.state.doc.toString());
-    }
     this.view.destroy();
     this.root.remove();
   }
@@ -167,6 +165,7 @@ export class EditorPane {
   private extensions(vi: Vi | null): Extension[] {
     const language = /\.ya?ml$/.test(this.file.path) ? yaml : /\.(sh|env|service|conf)$/.test(this.file.path) ? shell : null;
     return [
+      EditorView.updateListener.of(({ docChanged, state }) => docChanged && this.onChange(state.doc.toString())),
       Prec.highest([
         EditorView.domEventHandlers({ keydown: ({ key }) => this.withCtrl(key) }),
         EditorView.inputHandler.of((_view, _from, _to, text) => this.withCtrl(text) || this.answer(text)),
