@@ -48,6 +48,17 @@ async function askTheRoom(instructor: Page, first: Page, second: Page): Promise<
   await press(instructor, "Dismiss");
 }
 
+/** The panel with these controls is on another tab there. */
+async function leaveAndRejoinOnAPhone(page: Page): Promise<void> {
+  const wide = page.viewportSize() ?? assert.fail("no viewport");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole("status").getByText("Following live").waitFor();
+  await press(page, "Stop following");
+  await page.getByRole("status").getByText("working on your own copy").waitFor();
+  await press(page, "Rejoin");
+  await page.setViewportSize(wide);
+}
+
 test("three followers end with the presenter's events", requires("nginx"), async (t) => {
   const { server, instructor, join } = await classroom(t, visit);
   const [offline, brancher] = [await join("Learner 1"), await join("Learner 2")];
@@ -74,15 +85,6 @@ test("three followers end with the presenter's events", requires("nginx"), async
   await brancher.locator(".member.is-lit").waitFor();
   await askTheRoom(instructor, offline, brancher);
 
-  // A phone has the panel on another tab.
-  const wide = brancher.viewportSize() ?? assert.fail("no viewport");
-  await brancher.setViewportSize({ width: 390, height: 844 });
-  await brancher.getByRole("status").getByText("Following live").waitFor();
-  await press(brancher, "Stop following");
-  await brancher.getByRole("status").getByText("working on your own copy").waitFor();
-  await press(brancher, "Rejoin");
-  await brancher.setViewportSize(wide);
-
   // One follower branches, one loses the network, and the presenter switches to the slides.
   await offline.context().setOffline(true);
   await sees(offline, "Reconnecting");
@@ -93,6 +95,7 @@ test("three followers end with the presenter's events", requires("nginx"), async
   await typeLines(brancher, "echo my-own-work");
   await prints(brancher, "my-own-work");
   await press(brancher, "Rejoin");
+  await leaveAndRejoinOnAPhone(brancher);
   await instructor.evaluate(`Object.defineProperty(document, "hidden", { value: true });
     document.dispatchEvent(new Event("visibilitychange"))`);
   await server.kill();
