@@ -34,6 +34,7 @@ export class EditorOverlay {
     lab.onEvent((event) => {
       if (event.type === "edit" && event.session === session) {
         if (lab.live.peek()) {
+          this.pane?.view?.resume();
           this.pane?.draft?.confirm(lab.state.sessions.get(session)?.editing ?? null);
         }
         this.update();
@@ -41,7 +42,10 @@ export class EditorOverlay {
     });
     lab.onReset(() => this.update());
     lab.live.subscribe(() => this.update());
-    lab.arriving.subscribe(() => this.update());
+    lab.arriving.subscribe(() => {
+      this.pane?.view?.resume(); // a branch may have left the request behind
+      this.update();
+    });
   }
 
   /** focus puts the keyboard into the editor; false if there is none. */

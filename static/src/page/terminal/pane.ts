@@ -62,6 +62,8 @@ export class EditorPane {
   private readonly note: HTMLElement;
   private readonly nano: boolean;
   private saved: string;
+  /** The lab has not yet answered a request to close, perhaps because it is paused. Further edits would be lost. */
+  private closing = false;
 
   constructor(
     container: HTMLElement,
@@ -141,6 +143,11 @@ export class EditorPane {
     }
   }
 
+  /** Allows edits again after a request to close. */
+  resume(): void {
+    this.closing = false;
+  }
+
   /** Replaces the text as an edit would, so that it counts as modified, and undo returns to the file. */
   restore(text: string, note: string): void {
     this.view.dispatch({ changes: { from: 0, to: this.view.state.doc.length, insert: text } });
@@ -165,6 +172,7 @@ export class EditorPane {
   private extensions(vi: Vi | null): Extension[] {
     const language = /\.ya?ml$/.test(this.file.path) ? yaml : /\.(sh|env|service|conf)$/.test(this.file.path) ? shell : null;
     return [
+      EditorState.changeFilter.of(() => !this.closing),
       EditorView.updateListener.of(({ docChanged, state }) => docChanged && this.onChange(state.doc.toString())),
       Prec.highest([
         EditorView.domEventHandlers({ keydown: ({ key }) => this.withCtrl(key) }),
@@ -186,6 +194,7 @@ export class EditorPane {
   private write(close: boolean): void {
     const text = this.text;
     this.saved = this.view.state.doc.toString();
+    this.closing = close;
     this.say(strings.editorSaved);
     this.actions.save(text, close);
   }
@@ -199,6 +208,7 @@ export class EditorPane {
       return;
     }
     this.saved = this.view.state.doc.toString(); // discarded on purpose
+    this.closing = true;
     this.actions.save(null, true);
   }
 
