@@ -10,7 +10,7 @@ export const workspace = {
   programsDown: (names: readonly string[]) => `down: ${names.join(", ")}`,
   apiNotReady: "API server not ready",
   linksCut: "links cut",
-  viewTable: (hidden: number) => `View table: ${hidden} more ${hidden === 1 ? "column" : "columns"}`,
+  viewTable: (columns: number) => `View table: all ${columns} columns`,
   viewTableTitle: "Show every column of the last table (Alt+W)",
   tableTitle: "Command output",
   goal: (n: number, of: number) => (of === 1 ? "Goal" : `Goal ${n} of ${of}`),

@@ -414,7 +414,7 @@ export class Console {
     if (this.sent > 0) {
       this.sent--;
     } else {
-      this.screen.print(`${this.prompt || "$ "}${text}\n`, text);
+      this.screen.print(`${this.prompt || "$ "}${text}\n`, `${text}\n`);
     }
     this.edit(() => (this.idle = false));
   }

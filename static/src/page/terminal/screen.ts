@@ -11,7 +11,7 @@ import { motionReduced, theme } from "../appearance.ts";
 import { LineButtons } from "./buttons.ts";
 import { terminalColours } from "./colours.ts";
 import { redirectStyles } from "./stylesheets.ts";
-import { columnsBeyond, lastTable, type Table, tableButton } from "./table.ts";
+import { lastTable, type Table, tableButton } from "./table.ts";
 import { textWidth } from "./width.ts";
 
 const FALLBACK = 'ui-monospace, "SF Mono", "Cascadia Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace';
@@ -156,9 +156,8 @@ export class Screen {
     this.output = "";
     if (table !== null) {
       this.table.value = table;
-      const hidden = columnsBeyond(table, this.visibleCols);
-      if (hidden > 0) {
-        this.buttons.add(tableButton(table, hidden));
+      if (this.widest > this.visibleCols) {
+        this.buttons.add(tableButton(table));
         this.put("\n");
       }
     }

@@ -2,10 +2,6 @@
 
 import { element } from "../course/dialog.ts";
 import { strings } from "../strings.ts";
-import { textWidth } from "./width.ts";
-
-/** Two spaces and a bar. */
-const CELL_FRAME = 3;
 
 /** The header and then the rows. */
 export type Table = readonly (readonly string[])[];
@@ -22,28 +18,28 @@ export function lastTable(output: string): Table | null {
   return header === undefined ? null : `${header}${body}`.trimEnd().split("\n").map(cells);
 }
 
-/** Counts the columns that do not end within the first `width` characters of a row. */
-export function columnsBeyond(table: Table, width: number): number {
-  let end = -1;
-  return (table[0] ?? []).filter((_, column) => {
-    end += Math.max(...table.map((row) => textWidth(row[column] ?? ""))) + CELL_FRAME;
-    return end > width;
-  }).length;
-}
-
 /** Returns a button that shows a table of which some columns are off screen. */
-export function tableButton(table: Table, hidden: number): HTMLButtonElement {
-  const button = element("button", "why-button is-table", strings.viewTable(hidden));
+export function tableButton(table: Table): HTMLButtonElement {
+  const button = element("button", "why-button is-table", strings.viewTable(table[0]?.length ?? 0));
   button.title = strings.viewTableTitle;
   button.setAttribute("aria-haspopup", "dialog");
   button.addEventListener("click", () => showTable(table));
   return button;
 }
 
+/** An address wraps after its scheme and before its port, and not inside a number. */
+function cellOf(text: string): HTMLElement {
+  const cell = element("td", text === "true" ? "is-true" : "");
+  for (const part of text.match(/[^/:]*[/:]*/g) ?? []) {
+    cell.append(part, document.createElement("wbr"));
+  }
+  return cell;
+}
+
 export function showTable([header = [], ...rows]: Table): void {
   const table = element("table", "panel-table");
   header.forEach((name, column) => {
-    const cells = rows.map((row) => element("td", row[column] === "true" ? "is-true" : "", row[column]));
+    const cells = rows.map((row) => cellOf(row[column] ?? ""));
     table.insertRow().append(Object.assign(element("th", "", name), { scope: "row" }), ...cells);
   });
   const dialog = element("dialog", "dialog table-dialog");
