@@ -7,6 +7,8 @@ import type { Dock } from "./dock.tsx";
 import type { Layout } from "./layout.ts";
 import { focusTab } from "./tabs.tsx";
 
+export const MAXIMIZE_BUTTON = '[aria-keyshortcuts="Alt+M"]';
+
 const ICONS = {
   add: "M8 3.5v9M3.5 8h9",
   diagram: "M2.5 2.5h11v11h-11zM2.5 8h11",
@@ -83,8 +85,10 @@ export function bindDockKeys(dock: Dock, layout: Layout): void {
       return;
     }
     const table = dock.terminal?.table.value;
-    if (letter === "m") {
-      toggleMaximized(dock, layout);
+    if (letter === "m" && document.querySelector(".is-stage-only") === null) {
+      // The section that has the focus may have its own button.
+      const own = document.activeElement?.closest("section:not(#lab)")?.querySelector<HTMLElement>(MAXIMIZE_BUTTON);
+      own ? own.click() : toggleMaximized(dock, layout);
     } else if (letter === "w" && table) {
       showTable(table);
     } else {

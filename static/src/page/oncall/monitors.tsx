@@ -7,7 +7,7 @@ import { SLOW } from "../../core/unusual.ts";
 import { type Dock, type Panel, PanelView } from "../dock/dock.tsx";
 import type { Layout } from "../dock/layout.ts";
 import { focusTab } from "../dock/tabs.tsx";
-import { Icon } from "../dock/tools.tsx";
+import { Icon, MAXIMIZE_BUTTON } from "../dock/tools.tsx";
 import { text } from "../strings/oncall.ts";
 import { strings } from "../strings.ts";
 import { ViewButton } from "./parts.tsx";
@@ -24,6 +24,9 @@ export function offerPanels(dock: Dock, layout: Layout): void {
     const maximized = layout.maximized.value;
     if (concealed && !maximized && PANELS.some((panel) => panel === dock.shown.peek())) {
       dock.show(1);
+      requestAnimationFrame(() =>
+        document.querySelector<HTMLElement>(`.incident-monitors ${MAXIMIZE_BUTTON}`)?.focus(),
+      );
     }
     dock.offered.value = concealed ? ["logs", ...(maximized ? PANELS : [])] : null;
   });
@@ -47,7 +50,14 @@ export function Monitors({ shift, dock, layout }: { shift: Shift; dock: Dock; la
           <ViewButton key={panel} label={strings.dockTabs[panel]} shown={panel === shown} show={() => show(panel)} />
         ))}
         <Workload shift={shift} />
-        <button type="button" class="icon-button" aria-label={label} title={label} onClick={maximize}>
+        <button
+          type="button"
+          class="icon-button"
+          aria-label={label}
+          title={`${label} (Alt+M)`}
+          aria-keyshortcuts="Alt+M"
+          onClick={maximize}
+        >
           <Icon name="maximize" />
         </button>
       </div>
