@@ -262,7 +262,7 @@ const english = {
   verdictFailed: "Not passed yet",
   verdictPoints: (v: Verdict) => `${v.points} of ${strings.points(v.of)}`,
   verdictShown: "That is one way to do it",
-  revealedNote: "You watched the solution, so this attempt doesn’t count. Start over and try it yourself.",
+  revealedNote: "You watched the solution, so this attempt doesn’t count. Try again on your own.",
   best: (seconds: number, commands: number) => `Your best: ${duration(seconds)}, ${count(commands, "command", "commands")}`,
   nextLesson: (title: string) => `Next: ${title}`,
   hintShort: "Hint",

@@ -72,12 +72,14 @@ export function FollowStatus({ follower }: { follower: Follower }) {
       <Status good={status === text.following} progress={mirror.progress.value}>
         {status}
       </Status>
-      <Action
-        disabled={bench.lab.arriving.value}
-        onClick={() => (mirror.following ? mirror.branch() : follower.rejoin())}
-      >
-        {mirror.following ? (state.ended ? text.branch : text.stopFollowing) : text.rejoin}
-      </Action>
+      {!state.ended && (
+        <Action
+          disabled={bench.lab.arriving.value}
+          onClick={() => (mirror.following ? mirror.branch() : follower.rejoin())}
+        >
+          {mirror.following ? text.stopFollowing : text.rejoin}
+        </Action>
+      )}
     </>
   );
 }

@@ -185,7 +185,7 @@ function Panel({ list, run }: { list: Checklist; run: ExerciseView }) {
         </p>
       ))}
       {run.verdict === null ? null : <VerdictCard list={list} verdict={run.verdict} />}
-      <h3 class="eyebrow">{strings.steps}</h3>
+      <p class="eyebrow">{strings.steps}</p>
       <ol class="steps">
         {run.steps.map((step, i) => (
           <StepItem list={list} step={step} n={i + 1} key={step.id} />

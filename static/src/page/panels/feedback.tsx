@@ -33,7 +33,7 @@ export function CheckButton({ list }: { list: Checklist }) {
     const element = button.current;
     return () => {
       if (document.activeElement === element) {
-        queueMicrotask(() => document.querySelector<HTMLElement>(".moment button, #steps-button")?.focus());
+        queueMicrotask(() => document.querySelector<HTMLElement>(".moment .link-button, #steps-button")?.focus());
       }
     };
   }, []);

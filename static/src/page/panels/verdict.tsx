@@ -18,8 +18,10 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
     <section class="moment verdict is-passed" aria-labelledby="checklist-title">
       <div class="moment-word">
         <h2 id="checklist-title">{strings.verdictPassed}</h2>
-        <p>
-          {isBest(verdict, list.before) ? `${strings.newBest} ` : ""}
+        <div class="button-row">
+          <button type="button" class="button is-small" onClick={() => void list.start()}>
+            {strings.tryAgain}
+          </button>
           <button
             type="button"
             class="link-button"
@@ -30,7 +32,8 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
           >
             {strings.whyItHeld}
           </button>
-        </p>
+        </div>
+        {isBest(verdict, list.before) && <p>{strings.newBest}</p>}
         {list.workshop && <p role="status">{workStatus(list.exercise.value.id)}</p>}
       </div>
       <div class="moment-run">
@@ -42,9 +45,6 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
           {next.title !== "" && <h3>{next.title}</h3>}
           <p>{next.facts}</p>
         </div>
-        <button type="button" class="button" onClick={() => void list.start()}>
-          {strings.tryAgain}
-        </button>
         <NextLink list={list} next={next} label={next.label} style="button is-main" />
       </div>
     </section>
