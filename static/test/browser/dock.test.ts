@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
+import { showPanel } from "./panels.ts";
 import { setSpeed, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -18,7 +19,7 @@ async function written(): Promise<void> {
 
 test("keys: what there is, by prefix, and a key's history; looking back there is less", async () => {
   await written();
-  await tab("Keys").click();
+  await showPanel(visit.page, "Keys");
   await panel().getByText("2 keys, revision 4").waitFor();
   await panel().getByLabel("Prefix").fill("/shop/");
   await panel().getByText("1 of 2 keys, revision 4").waitFor();
@@ -32,7 +33,7 @@ test("keys: what there is, by prefix, and a key's history; looking back there is
 
 test("logs: filtered by member, level and text", async () => {
   await written();
-  await tab("Logs").click();
+  await showPanel(visit.page, "Logs");
   const lines = () => panel().locator(".log-lines li");
   await lines().first().waitFor();
   await panel().getByLabel("Members").selectOption("m2");
@@ -52,7 +53,7 @@ test("messages: a way for each, told in words when chosen", async () => {
   await timeline.press("Home");
   await visit.until("the beginning", async () => (await visit.instant()) < 100);
   await timeline.press("PageUp"); // five seconds
-  await tab("Messages").click();
+  await showPanel(visit.page, "Messages");
   await panel().getByLabel("Window").selectOption("10 s");
   await panel().getByLabel("Show").selectOption({ label: "elections only" });
   await panel().locator(".way").first().waitFor();
@@ -62,41 +63,41 @@ test("messages: a way for each, told in words when chosen", async () => {
 
 test("raft logs stand side by side; charts tell their figures in words", async () => {
   await written();
-  await tab("Raft log").click();
+  await showPanel(visit.page, "Raft log");
   const row = panel().locator("tr", { hasText: "put /shop/apple green" });
   await row.waitFor();
   assert.equal(await row.locator(".raft-cell").count(), 3);
   assert.match((await row.locator("td").first().textContent()) ?? "", /term \d+, applied/);
-  await tab("Charts").click();
+  await showPanel(visit.page, "Charts");
   await panel().getByText(/median \d/).waitFor();
   await panel().getByText("2 keys, revision 4").waitFor();
 });
 
 test("alerts and the dashboard show an outage, and follow rewinding", async () => {
   await written();
-  await tab("Alerts").click();
+  await showPanel(visit.page, "Alerts");
   await panel().getByRole("button", { name: "Start monitoring" }).click();
   await panel().getByText("No alerts are pending or firing.").waitFor();
-  await tab("Terminal").click();
+  await showPanel(visit.page, "Terminal");
   await setSpeed(visit.page, 20);
   await visit.type("sleep 14; lab kill m2");
-  await tab("Alerts").click();
+  await showPanel(visit.page, "Alerts");
   const link = panel().locator(".is-firing").getByRole("link", { name: "etcdMembersDown" });
   const href = await link.getAttribute("href");
   await setSpeed(visit.page, 1);
   assert.match(href ?? "", /\/reference\/troubleshooting\/#etcdmembersdown$/);
   assert.deepEqual(await visit.inBothThemes(), []);
 
-  await tab("Dashboard").click();
+  await showPanel(visit.page, "Dashboard");
   const size = panel().locator("figure", { hasText: "Database size" });
   await panel().getByLabel("Range").selectOption("30");
   await size.locator(".series-labels").getByText("m2: no data").waitFor();
   assert.match(await panel().locator("figcaption").first().innerText(), /^Member health\s+scrape failed/);
   const titles = () => panel().locator("figcaption > b").allTextContents();
   assert.equal((await titles())[1], "Peer send failures/s");
-  await tab("Terminal").click();
+  await showPanel(visit.page, "Terminal");
   await visit.type("lab start m2");
-  await tab("Dashboard").click();
+  await showPanel(visit.page, "Dashboard");
   await size.getByRole("listitem").getByText(/m2: \d+ kB/).waitFor();
   const paths = await size.locator(".series-line").evaluateAll((all) => all.map((path) => path.getAttribute("d")));
   assert.deepEqual(paths.map((path) => path?.match(/M/g)?.length), [1, 2, 1], "only m2 has a gap");
@@ -141,7 +142,7 @@ test("axe finds nothing in any panel, in light and dark", async () => {
   await written();
   const found: Record<string, string[]> = {};
   for (const name of ["Logs", "Messages", "Keys", "Raft log", "Charts"]) {
-    await tab(name).click();
+    await showPanel(visit.page, name);
     await panel().locator(".panel").waitFor();
     found[name] = await visit.inBothThemes();
   }
@@ -168,13 +169,13 @@ test("a panel whose script is lost says so once, and comes when chosen again", a
   await written();
   let asked = 0;
   await visit.page.route(/charts[^/]*\.js/, (route) => (asked++, route.abort()));
-  await tab("Charts").click();
+  await showPanel(visit.page, "Charts");
   await panel().getByText("This panel could not load.").waitFor();
   await visit.runFor(500); // the panel is redrawn several times
   assert.equal(asked, 1);
   assert.ok(visit.complaints.every((said) => said.includes("ERR_FAILED")), visit.complaints.join());
   visit.complaints = [];
   await visit.page.unroute(/charts[^/]*\.js/);
-  await tab("Charts").click();
+  await showPanel(visit.page, "Charts");
   await panel().getByText("2 keys, revision 4").waitFor();
 });

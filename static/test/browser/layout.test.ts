@@ -69,7 +69,7 @@ test("a lesson and its exercise fit, from the first goal to the result", async (
   await page.locator(".goal", { hasText: "Goal 1 of 3 not met yet The leader is down" }).waitFor();
   await visit.prompt();
   await visit.type("etcdctl endpoint status -w table");
-  await page.getByRole("button", { name: /^View table: \d+ more columns$/ }).waitFor();
+  await page.getByRole("button", { name: "View table: all 16 columns" }).waitFor();
   await fitsEverywhere("exercise");
 
   await visit.type("lab kill leader; lab until leader; etcdctl put name Jane");
@@ -80,14 +80,19 @@ test("a lesson and its exercise fit, from the first goal to the result", async (
   await page.getByLabel("Runs").waitFor();
   await button("Hint").click();
   await page.locator(".hint").waitFor();
-  await settle();
   await visit.prompt();
   await visit.type((await page.locator(".hint code").last().textContent()) ?? "");
   await visit.shows("IS LEADER");
   assert.equal(await page.locator("#terminal.is-wide").count(), 0, "the hint's column is on the screen");
-  await screenshots("hint-1366");
+  await fitsEverywhere("hint");
+  await page.keyboard.press("Alt+m");
+  await settle();
   assert.ok((await rows()) >= ROWS);
   assert.deepEqual(await misfits(page), []);
+  await page.keyboard.press("Alt+m");
+
+  await page.getByLabel("Runs").selectOption("Run 1");
+  await page.getByRole("button", { name: /^View table/ }).waitFor(); // also under replayed output
 });
 
 test("an exercise on machines fits, with the compact and the full diagram", async () => {
@@ -120,7 +125,7 @@ test("an incident and its debrief fit", async (t) => {
   await page.locator(".series-labels p").first().waitFor();
   await fitsEverywhere("incident");
 
-  await button("Maximize Dashboard").click();
+  await button("Dashboard").press("Alt+m");
   await page.getByRole("tab", { name: "Dashboard", selected: true }).waitFor();
   await settle();
   assert.equal((await page.locator("#dock-panel").boundingBox())?.width, LAPTOP.width);
@@ -128,6 +133,7 @@ test("an incident and its debrief fit", async (t) => {
   assert.deepEqual(await misfits(page), []);
   await page.keyboard.press("Alt+m");
   await page.getByRole("tab", { name: "Terminal", selected: true }).waitFor();
+  await page.locator('[aria-label="Maximize Dashboard"]:focus').waitFor();
 
   await button("Resolve").click();
   await page.locator(".incident-feedback", { hasText: "Your diagnosis is saved, and" }).waitFor();

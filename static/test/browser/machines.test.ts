@@ -66,7 +66,7 @@ test("nano saves with ^O and leaves with ^X; what is not saved is asked for", as
   assert.ok((await visit.lines()).includes("first"));
 });
 
-test("a machine without power shows what went with it, in the picture and in words", async () => {
+test("a machine without power runs nothing, in the picture and in words", async () => {
   await node("stacked");
   const { page } = visit;
   const plane = box("controlplane-2");
@@ -74,7 +74,7 @@ test("a machine without power shows what went with it, in the picture and in wor
   await name.click();
   await page.getByRole("menuitem", { name: "Power off" }).click();
   await plane.getByText("powered off").waitFor();
-  assert.equal(await plane.locator(".is-down").count(), 5);
+  assert.equal(await plane.locator(".machine-programs li").count(), 0);
   await page.getByRole("button", { name: "Table" }).click();
   await page.getByRole("row", { name: /^controlplane-2 off Ready 5 pods: 5 running – .*kube-apiserver/ }).waitFor();
   await page.getByRole("button", { name: "Table" }).click();
@@ -82,7 +82,7 @@ test("a machine without power shows what went with it, in the picture and in wor
   await name.click();
   await page.getByRole("menuitem", { name: "Power on" }).click();
   await setSpeed(page, 20);
-  await visit.until("it runs again", async () => (await plane.locator(".is-down").count()) === 0);
+  await visit.until("it runs again", async () => (await plane.locator(".machine-programs li:not(.is-down)").count()) === 4);
 });
 
 test("pods, leases and the load balancer have names; pods lead to their objects, and an object's history back in time", async () => {
@@ -91,7 +91,7 @@ test("pods, leases and the load balancer have names; pods lead to their objects,
   await visit.type("kubectl create deployment api --image=nginx --replicas=3; kubectl cordon node02; kubectl create deployment big --image=nginx; kubectl set resources deployment big --requests=cpu=99; echo cor''doned");
   await visit.shows("cordoned");
   await box("lb").getByText("routes to controlplane-1, controlplane-2, controlplane-3", { exact: true }).waitFor({ state: "attached" });
-  assert.equal(await page.locator(".machine-programs .is-leading", { hasText: "kube-scheduler" }).count(), 1);
+  await page.locator(".machine-programs .is-leading", { hasText: "kube-scheduler" }).waitFor(); // exactly one, a moment after the prompt
   await page.getByRole("button", { name: "1 unscheduled pod" }).waitFor();
   assert.match((await box("node02").locator(".pods").getAttribute("aria-label")) ?? "", /^node02, cordoned, \d+ pods: \d+ running/);
   assert.deepEqual(await visit.inBothThemes(), []);

@@ -77,7 +77,7 @@ test("a profile of the first release has its progress, its best times and its la
   await visit.until("it goes on", async () => ((await kept())?.run.recording.inputs.length ?? 0) > last.inputs.length);
   const { recording } = (await kept())?.run ?? assert.fail("nothing is kept");
   assert.deepEqual([recording.lab, recording.inputs.slice(0, last.inputs.length)], [last.lab, last.inputs]);
-  await button("Start over").click();
+  await button("Try again").click();
   await visit.prompt();
   assert.equal(await visit.page.getByText(MADE).count(), 0, "a fresh run takes today's lab");
   assert.ok(fetched.includes(TODAY), fetched.join());

@@ -33,7 +33,7 @@ async function edit(command: string): Promise<void> {
   await visit.page.locator(".cm-focused").waitFor();
 }
 
-test("a small laptop shows 18 rows, the cluster and the task, and can maximize the terminal", async () => {
+test("a small laptop shows 25 rows, the cluster and the task, and can maximize the terminal", async () => {
   const page = await start("one-control-plane-down", LAPTOP);
   await visit.prompt();
   await page.locator(".tile", { hasText: "etcd: leader" }).waitFor();
@@ -42,7 +42,7 @@ test("a small laptop shows 18 rows, the cluster and the task, and can maximize t
   await page.keyboard.type(`--cacert=${PKI}/ca.c\t\n`);
   await page.getByRole("button", { name: /^View table/ }).waitFor();
   const before = await rows();
-  assert.ok(before >= 18, `${before} rows`);
+  assert.ok(before >= 25, `${before} rows`);
   await taskIsInView("one-control-plane-down");
   assert.deepEqual(await visit.inBothThemes(), []);
 
@@ -56,7 +56,7 @@ test("a small laptop shows 18 rows, the cluster and the task, and can maximize t
   await page.locator("#terminal:not(.is-wide)").waitFor();
 
   await page.keyboard.press("Alt+m");
-  await visit.until("more rows", async () => (await rows()) >= before + 5);
+  await visit.until("more rows", async () => (await rows()) >= 30);
   assert.equal((await box("#dock")).width, 1366);
   assert.deepEqual(await visit.violations(), []);
   await button("Show the full diagram").click();
@@ -81,7 +81,13 @@ test("vi takes the full height, accepts :set and keeps the keyboard after errors
   await page.keyboard.press("Escape");
   await page.keyboard.type(":wq other.yaml\n");
   await page.getByText("cannot write to another file").waitFor();
-  await page.keyboard.type(":wq\n");
+  await page.getByRole("tab", { name: "Logs" }).click();
+  await button("Pause").click();
+  await page.getByRole("tab", { name: "Terminal" }).click();
+  await page.locator(".cm-content").click();
+  await page.keyboard.type(":wq\nA!");
+  assert.doesNotMatch(await page.locator(".cm-content").innerText(), /!/, "a closing editor would lose this edit");
+  await button("Resume").click();
   await page.locator(".editor").waitFor({ state: "detached" });
   await visit.type("tr ' \\n' '_|' < a.yaml");
   await visit.shows("a:|____b:|____c:|d:|");

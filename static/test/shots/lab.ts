@@ -1,6 +1,7 @@
 /** The lab itself: the stage in trouble, its menus, the panels, looking back, sharing. */
 
 import type { Page } from "playwright-core";
+import { showPanel } from "../browser/panels.ts";
 import { prompt, type Scene, type } from "./scene.ts";
 
 /** A cluster that has lost its leader, elected another and got the first one back. */
@@ -17,7 +18,7 @@ const panel = (tab: string, prepare: (page: Page) => Promise<void> = troubled): 
   path: "/lab/",
   prepare: async (page) => {
     await prepare(page);
-    await page.getByRole("tab", { name: tab, exact: true }).click();
+    await showPanel(page, tab);
     await page.waitForTimeout(900);
   },
 });
@@ -64,7 +65,7 @@ export const scenes: readonly Scene[] = [
   { name: "machines-busy", path: "/lab/?machines=stacked", prepare: busy },
   { name: "panel-objects", path: "/lab/?machines=stacked", prepare: async (page) => {
     await busy(page);
-    await page.getByRole("tab", { name: "Objects" }).click();
+    await showPanel(page, "Objects");
     await page.getByRole("button", { name: /^default.bad/ }).last().click();
     await page.waitForTimeout(500);
   } },
