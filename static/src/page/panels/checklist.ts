@@ -239,6 +239,8 @@ export class Checklist {
     const open = (this.hints.value[step.id] ?? 0) + 1;
     this.hints.value = { ...this.hints.value, [step.id]: open };
     this.lab.input({ type: "hint", step: step.id });
+    const hint = `[data-step="${CSS.escape(step.id)}"] .hint:last-of-type`;
+    requestAnimationFrame(() => this.host.querySelector(hint)?.scrollIntoView({ block: "nearest" }));
     if (this.workshop !== null && !this.lab.playing.value) {
       this.lab.step("tick"); // a paused simulation would not record it
     }

@@ -248,7 +248,7 @@ function StepItem({ list, step, n }: { list: Checklist; step: StepView; n: numbe
   const failed = step.state === "failed" && step.seen !== NOT_REACHED;
   const open = list.hints.value[step.id] ?? 0;
   return (
-    <li class={`step is-${step.state}`} {...(isCurrent(step) ? { "aria-current": "step" as const } : {})}>
+    <li class={`step is-${step.state}`} data-step={step.id} {...(isCurrent(step) ? { "aria-current": "step" as const } : {})}>
       <StepMark list={list} step={step} n={n} />
       <div class="step-text">
         <p>{withCode(step.title)}</p>

@@ -151,7 +151,7 @@ function fits(placed: Placed, width: number, height: number, scale: number, exte
   });
   // The link between the lower corners of a triangle must pass below the third member's log.
   const [apex = workstation, corner = workstation] = members;
-  const open = workstation.y < corner.y || members.length !== 3 || Math.abs(corner.y - apex.y) >= (extent.bottom - 8) * scale;
+  const open = workstation.y < corner.y || members.length !== 3 || Math.abs(corner.y - apex.y) >= (extent.bottom + (extent.detail === "full" ? 2 : -8)) * scale;
   return open && apart && inside && free && workstation.y + box.y <= height;
 }
 
