@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { begin } from "./exam.ts";
 import { misfits } from "./fit.ts";
 import { CAUSE, repair, serveIncident } from "./incident.ts";
+import { showPanel } from "./panels.ts";
 import { site, Visit } from "./visit.ts";
 import { ignoreComplaints } from "./workshop.ts";
 
@@ -107,6 +108,13 @@ test("an exercise on machines fits, with the compact and the full diagram", asyn
   await fitsEverywhere("machines");
   await button("Show the full diagram").click();
   await fitsEverywhere("diagram", ROWS_WHILE_READING);
+
+  for (const name of ["Messages", "Keys", "Objects"]) {
+    await showPanel(page, name);
+    await page.locator("#dock-panel .panel").waitFor();
+    await settle();
+    assert.deepEqual(await misfits(page), [], name);
+  }
 
   await button("Legend").click();
   const legend = page.getByRole("dialog", { name: "Legend" });

@@ -77,7 +77,9 @@ export function KeysView({ keys }: { keys: Keys }) {
                           {name}
                         </button>
                       </th>
-                      <td class="key-value">{shown(view.value, view.bytes)}</td>
+                      <td class="key-value">
+                        <div>{shown(view.value, view.bytes)}</div>
+                      </td>
                       <td class="figure">{view.create}</td>
                       <td class="figure">{view.mod}</td>
                       <td class="figure">{view.version}</td>

@@ -18,6 +18,9 @@ const TOP = 26;
 const BOTTOM = 14;
 const LEFT = 64;
 const SCROLLBAR_PX = 16;
+const LETTER_PX = 7;
+/** Room for half of "workstation" and half of a short name. */
+const LEAST_LANE = 52;
 
 type Filter = "all" | "dull" | "votes";
 
@@ -119,10 +122,13 @@ function Diagram({ messages, ways, names }: { messages: Messages; ways: readonly
   const { lab } = messages;
   const end = lab.now;
   const begin = end - messages.window.value;
-  const width = Math.max(420, LEFT + names.length * 92);
   const room = useRoom();
+  // Lanes narrow to fit the panel, until their names would touch.
+  const lane = Math.max(...names.slice(1).map((name) => name.length * LETTER_PX + 12), LEAST_LANE);
+  const right = Math.max(24, lane / 2);
+  const width = Math.max(LEFT + (names.length - 1) * lane + right, Math.min(room.width, Math.max(420, LEFT + names.length * 92)));
   const height = Math.max(300, room.height, Math.min(1400, ways.length * 9 + 120));
-  const column = (name: string): number => LEFT + ((width - LEFT - 40) * Math.max(0, names.indexOf(name))) / Math.max(1, names.length - 1);
+  const column = (name: string): number => LEFT + ((width - LEFT - right) * Math.max(0, names.indexOf(name))) / Math.max(1, names.length - 1);
   const row = (t: number): number => TOP + ((height - TOP - BOTTOM) * (t - begin)) / (end - begin);
   const marks = Array.from({ length: 6 }, (_, i) => begin + ((end - begin) * i) / 5);
   const chosen = ways.find((way) => way.id === messages.chosen.value);
@@ -163,20 +169,20 @@ function Diagram({ messages, ways, names }: { messages: Messages; ways: readonly
   );
 }
 
-/** useRoom is how high the element is that it is given to, less a little for a scroll bar. */
-function useRoom(): { readonly ref: RefObject<HTMLDivElement | null>; readonly height: number } {
+/** useRoom is the size of the element that it is given to, less a little for a scroll bar or padding. */
+function useRoom(): { readonly ref: RefObject<HTMLDivElement | null>; readonly width: number; readonly height: number } {
   const ref = useRef<HTMLDivElement>(null);
-  const [height, setHeight] = useState(0);
+  const [size, setSize] = useState({ width: 0, height: 0 });
   useEffect(() => {
     const watched = ref.current;
     if (watched === null) {
       return undefined;
     }
-    const observer = new ResizeObserver(() => setHeight(watched.clientHeight - SCROLLBAR_PX));
+    const observer = new ResizeObserver(() => setSize({ width: watched.clientWidth - SCROLLBAR_PX - 2, height: watched.clientHeight - SCROLLBAR_PX }));
     observer.observe(watched);
     return () => observer.disconnect();
   }, []);
-  return { ref, height };
+  return { ref, ...size };
 }
 
 function Arrow({ way, x1, y1, x2, y2, chosen, choose }: { way: Way; x1: number; y1: number; x2: number; y2: number; chosen: boolean; choose: () => void }) {
