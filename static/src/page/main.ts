@@ -4,6 +4,7 @@ import { Fragment, h, render } from "preact";
 import { effect, signal } from "@preact/signals";
 import { bindRunButtons, ONE_PANE } from "./blocks.ts";
 import { type ExerciseConfig, type LabConfig, readConfig } from "./config.ts";
+import { ask } from "./course/dialog.ts";
 import { keepOffline } from "./course/offline.ts";
 import { removeOutput, runInPlace } from "./course/output.tsx";
 import { Playback } from "./course/playback.ts";
@@ -337,6 +338,10 @@ class Bench {
     }
     if (!this.lab.playing.value) {
       this.lab.play();
+    }
+    if (!(await runner.makeWayFor(text))) {
+      void ask({ title: strings.editorOpenTitle, text: strings.editorOpenText });
+      return { output: "", whole: false };
     }
     return runner.run(text, observer);
   }

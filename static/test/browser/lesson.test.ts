@@ -159,6 +159,14 @@ test("a phone has text, lab and exercise in turn, and nothing sticks out", async
   assert.deepEqual(await visit.violations(), []);
   await block.getByRole("button", { name: "Open the Lab tab" }).tap();
   await visit.shows("10.0.0.13");
+
+  // A block must not become the rest of an unfinished command.
+  await visit.type("for i in 1 2; do");
+  await visit.until("the continuation prompt", async () => (await visit.lines()).at(-1) === ">");
+  await page.getByRole("button", { name: "Lesson", exact: true }).tap();
+  await block.locator(".run-button").tap();
+  await block.getByText(/^Finished/).waitFor();
+  assert.equal(await block.locator(".run-state p").innerText(), "Finished");
 });
 
 /** Returns the short inline code, and the words in code blocks, that are on more than one line. */

@@ -42,6 +42,7 @@ export const hasEnded = ({ state }: BlockProgress): boolean => state === "finish
 const MAX_OUTPUT_CHARS = 20_000;
 const SESSION = 1;
 const INTERRUPTED = 130;
+const CONTINUATION_PROMPT = "> ";
 /** Terminal control sequences, such as the colors of jq. */
 const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]/g;
 
@@ -97,6 +98,26 @@ export class Runner {
         }
       });
     });
+  }
+
+  /**
+   * Gets the terminal ready for a block, by interrupting an unfinished command that would swallow it. Resolves to false
+   * if an editor is open, which would take the lines as ex commands, unless the block begins with one.
+   */
+  async makeWayFor(text: string): Promise<boolean> {
+    const session = this.lab.state.sessions.get(SESSION);
+    if (this.terminal.busy || session === undefined) {
+      return true;
+    }
+    if (session.editing !== null) {
+      return text.startsWith(":");
+    }
+    if (session.prompt === CONTINUATION_PROMPT) {
+      const prompt = this.nextPrompt();
+      this.terminal.cancel();
+      await prompt;
+    }
+    return true;
   }
 
   /** nextPrompt resolves when the terminal waits for a line, be it one that goes on; false if the world ends before. */

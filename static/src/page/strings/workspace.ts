@@ -14,6 +14,8 @@ export const workspace = {
   viewTableTitle: "Show every column of the last table (Alt+W)",
   tableTitle: "Command output",
   goal: (n: number, of: number) => (of === 1 ? "Goal" : `Goal ${n} of ${of}`),
+  editorOpenTitle: "Close the editor first",
+  editorOpenText: "The terminal has a file open. Save or discard it, and then run the commands again.",
   tryAgain: "Try again",
   next: "Next",
   abandonTitle: "Leave this attempt?",
