@@ -34,7 +34,7 @@ export class EditorOverlay {
     lab.onEvent((event) => {
       if (event.type === "edit" && event.session === session) {
         if (lab.live.peek()) {
-          this.pane?.view?.resume();
+          this.pane?.view?.answered();
           this.pane?.draft?.confirm(lab.state.sessions.get(session)?.editing ?? null);
         }
         this.update();

@@ -64,6 +64,7 @@ export class EditorPane {
   private saved: string;
   /** The lab has not yet answered a request to close, perhaps because it is paused. Further edits would be lost. */
   private closing = false;
+  private saving = false;
 
   constructor(
     container: HTMLElement,
@@ -143,6 +144,15 @@ export class EditorPane {
     }
   }
 
+  /** Takes the lab's answer to a save. An error follows through `told`. */
+  answered(): void {
+    if (this.saving) {
+      this.say(strings.editorSaved);
+    }
+    this.saving = false;
+    this.resume();
+  }
+
   /** Allows edits again after a request to close. */
   resume(): void {
     this.closing = false;
@@ -195,7 +205,8 @@ export class EditorPane {
     const text = this.text;
     this.saved = this.view.state.doc.toString();
     this.closing = close;
-    this.say(strings.editorSaved);
+    this.saving = true;
+    this.say("");
     this.actions.save(text, close);
   }
 
