@@ -17,7 +17,7 @@ import { keepLesson } from "./storage.ts";
 import { bindShortcuts } from "./shortcuts.ts";
 import { at } from "./site.ts";
 import { strings } from "./strings.ts";
-import { bindTabs } from "./tabs.ts";
+import { bindTabs, showInText } from "./tabs.ts";
 import { bindEarly, typesOnGlass } from "./terminal/early.ts";
 import { bindCodeWrapping } from "./wrapping.ts";
 
@@ -45,6 +45,9 @@ function bindPage(): void {
   if (text !== null) {
     bindTerms(text);
     bindCodeWrapping(text);
+    if (text.scrollTop === 0) {
+      showInText(document.querySelector("#text :target"), "auto"); // a reload restores only the window's position
+    }
   }
 
   if (config !== null) {

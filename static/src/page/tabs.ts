@@ -29,3 +29,12 @@ export function showTab(tab: string): void {
     bench.dataset["tab"] = tab;
   }
 }
+
+/** Scrolls a part of the text to its top. Unlike scrollIntoView, it does not scroll a page that embeds this one. */
+export function showInText(part: Element | null, behavior: ScrollBehavior): void {
+  const text = document.getElementById("text");
+  if (part !== null && text !== null) {
+    const margin = parseFloat(getComputedStyle(part).scrollMarginTop) || 0;
+    text.scrollBy({ top: part.getBoundingClientRect().top - text.getBoundingClientRect().top - margin, behavior });
+  }
+}

@@ -81,6 +81,8 @@ test("vi takes the full height, accepts :set and keeps the keyboard after errors
   await page.keyboard.press("Escape");
   await page.keyboard.type(":wq other.yaml\n");
   await page.getByText("cannot write to another file").waitFor();
+  await page.locator(".run-button:visible").first().click();
+  await page.getByRole("dialog", { name: "Close the editor first" }).getByRole("button").click();
   await page.getByRole("tab", { name: "Logs" }).click();
   await button("Pause").click();
   await page.getByRole("tab", { name: "Terminal" }).click();
@@ -165,4 +167,13 @@ test("unsaved text survives a switch of exam tasks and a reload, and nano saves 
   await visit.type("cat a");
   await visit.shows("my-etcd-new");
   assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /edits/);
+});
+
+test("a reload returns to the exercise that the address names", async () => {
+  const page = await visit.open(LAPTOP);
+  await page.goto(`${site}/lessons/leader-and-followers/#exercise-kill-the-leader`);
+  await page.locator("#keys-button:enabled").waitFor();
+  await page.reload();
+  await page.locator("#keys-button:enabled").waitFor();
+  await taskIsInView("kill-the-leader");
 });

@@ -10,6 +10,7 @@ import type { WorkshopLesson } from "../class/lesson.ts";
 import { allowed, isAssigned } from "../class/room.ts";
 import { keepAttempt, onProgress, readProgress } from "../storage.ts";
 import { strings } from "../strings.ts";
+import { showInText } from "../tabs.ts";
 import { ask } from "../course/dialog.ts";
 import type { ExerciseProgress } from "../progress.ts";
 import { motionReduced } from "../appearance.ts";
@@ -170,7 +171,7 @@ export class Checklist {
   }
 
   showTask(behavior: ScrollBehavior): void {
-    document.getElementById(anchor(this.exercise.value.id))?.scrollIntoView({ behavior });
+    showInText(document.getElementById(anchor(this.exercise.value.id)), behavior);
   }
 
   /** next is the exercise of this page to go on with, in the order of the page; null if all are passed. */
