@@ -3,6 +3,8 @@ import { type Input, type StampedInput, TICKS_PER_SECOND } from "./recording.ts"
 
 /** The shell that lines are typed at: the one every world begins with. */
 export const SESSION = 1;
+/** The shell waits for the rest of a command. */
+export const CONTINUATION_PROMPT = "> ";
 
 /** What is typed into a fresh world, and how long it may take, in ticks of virtual time. */
 export interface Script {
@@ -39,7 +41,7 @@ export abstract class Attempt {
 
   /** The shell waits for the rest of a command. */
   get incomplete(): boolean {
-    return this.prompt === "> ";
+    return this.prompt === CONTINUATION_PROMPT;
   }
 
   /** type plays a script to its end; null if it came to that. Throws Crash. */

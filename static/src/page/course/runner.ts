@@ -1,5 +1,6 @@
 /** Runs lines in the terminal and tells what came of them: for code blocks, predictions and the playback of solutions. */
 
+import { CONTINUATION_PROMPT, SESSION } from "../../core/attempt.ts";
 import type { Event } from "../../core/event.ts";
 import type { Lab } from "../lab.ts";
 
@@ -40,9 +41,7 @@ export const hasEnded = ({ state }: BlockProgress): boolean => state === "finish
 
 /** Only so much of the end of the output is kept. */
 const MAX_OUTPUT_CHARS = 20_000;
-const SESSION = 1;
 const INTERRUPTED = 130;
-const CONTINUATION_PROMPT = "> ";
 /** Terminal control sequences, such as the colors of jq. */
 const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]/g;
 

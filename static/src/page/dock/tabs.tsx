@@ -11,7 +11,8 @@ const FONT_SIZE = 0.8125;
 const PADDING = 1.125;
 const MENU = 4.25;
 
-const labelOf = (what: Shown): string => (typeof what === "number" ? strings.terminalN(what) : strings.dockTabs[what]);
+export const labelOf = (what: Shown): string =>
+  typeof what === "number" ? strings.terminalN(what) : strings.dockTabs[what];
 
 export function DockTabs({ dock, children }: { dock: Dock; children?: ComponentChildren }) {
   const shown = dock.shown.value;

@@ -3,9 +3,9 @@
 import { altLetter } from "../shortcuts.ts";
 import { strings } from "../strings.ts";
 import { showTable } from "../terminal/table.ts";
-import type { Dock } from "./dock.tsx";
+import type { Dock, Shown } from "./dock.tsx";
 import type { Layout } from "./layout.ts";
-import { focusTab } from "./tabs.tsx";
+import { focusTab, labelOf } from "./tabs.tsx";
 
 export const MAXIMIZE_BUTTON = '[aria-keyshortcuts="Alt+M"]';
 
@@ -17,9 +17,7 @@ const ICONS = {
 };
 
 export function DockTools({ dock, layout }: { dock: Dock; layout: Layout }) {
-  const shown = dock.shown.value;
   const maximized = layout.maximized.value;
-  const label = strings.maximize(typeof shown === "number" ? strings.terminalN(shown) : strings.dockTabs[shown]);
   return (
     <div class="dock-tools">
       {!dock.full && (
@@ -44,22 +42,29 @@ export function DockTools({ dock, layout }: { dock: Dock; layout: Layout }) {
       >
         <Icon name="diagram" />
       </button>
-      <button
-        type="button"
-        class="icon-button"
-        aria-label={label}
-        title={`${label} (Alt+M)`}
-        aria-keyshortcuts="Alt+M"
-        aria-pressed={maximized}
-        onClick={() => toggleMaximized(dock, layout)}
-      >
-        <Icon name={maximized ? "restore" : "maximize"} />
-      </button>
+      <MaximizeButton panel={dock.shown.value} pressed={maximized} toggle={() => toggleMaximized(dock, layout)} />
     </div>
   );
 }
 
-export function Icon({ name }: { name: keyof typeof ICONS }) {
+export function MaximizeButton({ panel, pressed, toggle }: { panel: Shown; pressed: boolean; toggle: () => void }) {
+  const label = strings.maximize(labelOf(panel));
+  return (
+    <button
+      type="button"
+      class="icon-button"
+      aria-label={label}
+      title={`${label} (Alt+M)`}
+      aria-keyshortcuts="Alt+M"
+      aria-pressed={pressed}
+      onClick={toggle}
+    >
+      <Icon name={pressed ? "restore" : "maximize"} />
+    </button>
+  );
+}
+
+function Icon({ name }: { name: keyof typeof ICONS }) {
   return (
     <svg class="icon" viewBox="0 0 16 16" aria-hidden="true">
       <path d={ICONS[name]} />
@@ -68,7 +73,7 @@ export function Icon({ name }: { name: keyof typeof ICONS }) {
 }
 
 /** Also moves the focus into the dock, because the element that had it may no longer be visible. */
-export function toggleMaximized(dock: Dock, layout: Layout): void {
+function toggleMaximized(dock: Dock, layout: Layout): void {
   layout.toggleMaximized();
   if (dock.terminal === undefined) {
     focusTab();

@@ -7,7 +7,7 @@ import { SLOW } from "../../core/unusual.ts";
 import { type Dock, type Panel, PanelView } from "../dock/dock.tsx";
 import type { Layout } from "../dock/layout.ts";
 import { focusTab } from "../dock/tabs.tsx";
-import { Icon, MAXIMIZE_BUTTON } from "../dock/tools.tsx";
+import { MAXIMIZE_BUTTON, MaximizeButton } from "../dock/tools.tsx";
 import { text } from "../strings/oncall.ts";
 import { strings } from "../strings.ts";
 import { ViewButton } from "./parts.tsx";
@@ -37,7 +37,6 @@ export function Monitors({ shift, dock, layout }: { shift: Shift; dock: Dock; la
   if (!shift.lab.concealed.value || shift.incident.identity.value === null || layout.maximized.value) {
     return null;
   }
-  const label = strings.maximize(strings.dockTabs[shown]);
   const maximize = (): void => {
     layout.toggleMaximized();
     dock.show(shown);
@@ -50,16 +49,7 @@ export function Monitors({ shift, dock, layout }: { shift: Shift; dock: Dock; la
           <ViewButton key={panel} label={strings.dockTabs[panel]} shown={panel === shown} show={() => show(panel)} />
         ))}
         <Workload shift={shift} />
-        <button
-          type="button"
-          class="icon-button"
-          aria-label={label}
-          title={`${label} (Alt+M)`}
-          aria-keyshortcuts="Alt+M"
-          onClick={maximize}
-        >
-          <Icon name="maximize" />
-        </button>
+        <MaximizeButton panel={shown} pressed={false} toggle={maximize} />
       </div>
       <div class="dock-panel">
         <PanelView dock={dock} panel={shown} />

@@ -1,11 +1,10 @@
 /** Pairs the lines of a script with the output of its run. */
 
-import { SESSION } from "../../core/attempt.ts";
+import { CONTINUATION_PROMPT, SESSION } from "../../core/attempt.ts";
 import type { Event } from "../../core/event.ts";
 import { linesOf } from "../../core/runbook.ts";
 
 const COLOR_CODE = /\p{Cc}\[[\d;]*m/gu;
-const CONTINUATION_PROMPT = "> ";
 
 export interface Step {
   /** The comment lines above the command, as one paragraph. */
