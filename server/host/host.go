@@ -8,15 +8,21 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
+	"runtime"
+	"sync"
 	"time"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/checkpoint"
+	"quorumlab/server/internal/replay"
 	"quorumlab/server/released"
 )
 
@@ -35,6 +41,8 @@ type Module struct {
 	compiled wazero.CompiledModule
 	cache    wazero.CompilationCache
 	cacheErr error
+
+	initialMemory func() ([]byte, error)
 }
 
 // Compile turns the bytes of lab.wasm into machine code, which takes seconds,
@@ -42,14 +50,14 @@ type Module struct {
 // in memory only, as it is where [Module.CacheError] says so. Close the module
 // when all its runs are closed.
 func Compile(ctx context.Context, wasm []byte, cacheDir string) (*Module, error) {
-	return compile(ctx, hashOf(wasm), wasm, cacheDir, "")
+	return compile(ctx, hashOf(wasm), exportGlobals(wasm), cacheDir, "")
 }
 
 // CompileInterruptible is Compile for runs of strangers: a deadline, or the end
 // of the context, then stops even a loop that never calls the host. Runs take a
 // tenth longer for it.
 func CompileInterruptible(ctx context.Context, wasm []byte, cacheDir string) (*Module, error) {
-	counting, err := countRounds(wasm)
+	counting, err := countRounds(exportGlobals(wasm))
 	if err != nil {
 		return nil, fmt.Errorf("host: lab.wasm: %w", err)
 	}
@@ -65,6 +73,7 @@ func hashOf(wasm []byte) string {
 // made of one.
 func compile(ctx context.Context, lab string, wasm []byte, cacheDir, kind string) (*Module, error) {
 	m := &Module{sha256: lab, host: released.HostOf(lab)}
+	m.initialMemory = sync.OnceValues(m.readInitialMemory)
 	if cacheDir != "" {
 		m.cacheErr = m.kept(ctx, wasm, filepath.Join(cacheDir, lab+kind))
 		if m.cacheErr == nil {
@@ -91,8 +100,11 @@ func (m *Module) compile(ctx context.Context, wasm []byte, cache wazero.Compilat
 	return nil
 }
 
+// compileWorkers is limited because each worker needs its own memory.
+func compileWorkers() int { return min(runtime.NumCPU(), runtime.GOMAXPROCS(0), 4) }
+
 func (m *Module) build(ctx context.Context, wasm []byte) error {
-	compiled, err := m.runtime.CompileModule(ctx, wasm)
+	compiled, err := m.runtime.CompileModule(experimental.WithCompilationWorkers(ctx, compileWorkers()), wasm)
 	if err != nil {
 		return err
 	}
@@ -139,6 +151,9 @@ type Options struct {
 	// Enough, if there is one, ends a replay after the tick in which it becomes
 	// true.
 	Enough func() bool
+	// Checkpoints, if there are any, lets a replay skip the ticks that an earlier one has run. Runs that share them
+	// must agree on Enough.
+	Checkpoints *checkpoint.Cache
 }
 
 // Turns is a run's share of the processor; *turns.Turn is one.
@@ -195,40 +210,24 @@ func (m *Module) Replay(ctx context.Context, rec *recording.Recording, opts Opti
 	if err := rec.Check(); err != nil {
 		return nil, err
 	}
-	if rec.Lab != m.sha256 {
-		return nil, &OtherLab{Recorded: rec.Lab, Here: m.sha256}
-	}
-	run, err := m.Start(ctx, rec.World, rec.Seed, opts)
+	run, inputs, err := m.Resume(ctx, rec, opts)
 	if err != nil {
 		return nil, err
 	}
 	defer run.Close()
-	if err := run.play(rec, opts.Enough); err != nil {
+	if err := replay.Run(replayed{run}, rec, inputs, opts.Enough); err != nil {
 		return nil, err
 	}
 	return &Result{Lab: m.sha256, Ticks: run.Ticks(), Events: run.Events(), Hash: run.Hash()}, nil
 }
 
-func (r *Run) play(rec *recording.Recording, enough func() bool) error {
-	inputs := rec.Inputs
-	for {
-		for len(inputs) > 0 && inputs[0].Tick == r.ticks {
-			if err := r.replayInput(inputs[0].Data); err != nil {
-				return err
-			}
-			inputs = inputs[1:]
-		}
-		if r.ticks >= rec.Ticks || enough != nil && enough() {
-			return nil
-		}
-		if err := r.Tick(); err != nil {
-			return err
-		}
-	}
-}
+// replayed makes a run a replay.Simulation.
+type replayed struct{ *Run }
 
-func (r *Run) replayInput(data []byte) error {
-	err := r.Input(data)
+func (r replayed) Advance(int) error { return r.Tick() }
+
+func (r replayed) Input(data json.RawMessage) error {
+	err := r.Run.Input(data)
 	if refused := new(Refused); errors.As(err, &refused) {
 		return nil
 	}

@@ -19,13 +19,15 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/checkpoint"
 )
 
 // A Run is one world. It is for one goroutine at a time.
 type Run struct {
 	world
+	module   *Module
 	ctx      context.Context
-	turns    Turns
+	options  Options
 	linear   *linear
 	instance api.Module
 	exports  struct{ buffer, boot, input, tick api.Function }
@@ -44,6 +46,7 @@ type world struct {
 	hash      hash.Hash
 	events    int
 	onEvent   func([]byte)
+	log       *checkpoint.Log
 	lastError []byte // the last event of type error, while booting or taking an input
 	asking    bool   // lastError is wanted
 	until     time.Time
@@ -60,26 +63,34 @@ var errOutside = errors.New("an address outside the memory")
 // The error is a *Refused, a *Crash, ErrDeadline, the context's, or names the
 // field of the world that is wrong. ctx bounds the whole run.
 func (m *Module) Start(ctx context.Context, w recording.World, seed uint64, opts Options) (*Run, error) {
-	boot, epoch, err := m.prepare(w, seed)
+	r, err := m.newRun(ctx, &recording.Recording{Lab: m.sha256, World: w, Seed: seed}, opts)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.begin(); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// newRun returns a run that has no instance yet.
+func (m *Module) newRun(ctx context.Context, rec *recording.Recording, opts Options) (*Run, error) {
+	if rec.Lab != m.sha256 {
+		return nil, &OtherLab{Recorded: rec.Lab, Here: m.sha256}
+	}
+	boot, epoch, err := m.prepare(rec.World, rec.Seed)
 	if err != nil {
 		return nil, err
 	}
 	r := &Run{world: world{
 		clock:   clock{epochNanos: epoch},
-		random:  splitMix64{state: seed},
+		random:  splitMix64{state: rec.Seed},
 		hash:    sha256.New(),
 		onEvent: opts.OnEvent,
+		log:     opts.Checkpoints.NewLog(rec),
 		until:   opts.Deadline,
-	}, turns: opts.Turns, boot: boot}
+	}, module: m, options: opts, boot: boot}
 	r.ctx = context.WithValue(ctx, worldKey{}, &r.world)
-	r.linear = &linear{limit: cmp.Or(opts.MemoryLimitBytes, DefaultMemoryLimitBytes), budget: opts.Memory}
-	if err := r.instantiate(m); err != nil {
-		return nil, err
-	}
-	if err := r.begin(boot); err != nil {
-		r.Close()
-		return nil, err
-	}
 	return r, nil
 }
 
@@ -107,10 +118,11 @@ func (m *Module) prepare(w recording.World, seed uint64) (boot []byte, epochNano
 // counts from 1970.
 const maxEpochSeconds = 9_223_372_036 - 2*86_400
 
-func (r *Run) instantiate(m *Module) error {
+func (r *Run) instantiate() error {
+	r.linear = &linear{limit: cmp.Or(r.options.MemoryLimitBytes, DefaultMemoryLimitBytes), budget: r.options.Memory}
 	ctx := experimental.WithMemoryAllocator(r.ctx, r.linear)
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
-	instance, err := m.runtime.InstantiateModule(ctx, m.compiled, config)
+	instance, err := r.module.runtime.InstantiateModule(ctx, r.module.compiled, config)
 	if err != nil {
 		if r.linear.short {
 			return fmt.Errorf("host: %w", ErrMemory)
@@ -129,13 +141,22 @@ func (r *Run) instantiate(m *Module) error {
 	return nil
 }
 
-func (r *Run) begin(boot []byte) error {
+// begin boots a new instance, and closes it after an error.
+func (r *Run) begin() (err error) {
+	if err := r.instantiate(); err != nil {
+		return err
+	}
+	defer func() {
+		if err != nil {
+			r.Close()
+		}
+	}()
 	if initialize := r.instance.ExportedFunction("_initialize"); initialize != nil {
 		if _, err := r.call(initialize); err != nil {
 			return err
 		}
 	}
-	return r.give(boot, r.exports.boot)
+	return r.give(r.boot, r.exports.boot)
 }
 
 // Input hands one input to the world, which acts on it in the next ticks. A
@@ -147,13 +168,16 @@ func (r *Run) Input(data json.RawMessage) error {
 	if err != nil {
 		return fmt.Errorf("input: %w", err)
 	}
+	if len(text) <= MaxInputBytes {
+		r.log.Input(r.ticks, text)
+	}
 	return r.give(text, r.exports.input)
 }
 
 // Tick lets 10 ms of virtual time pass. The error is a *Crash, ErrDeadline or
 // the context's; once there is one the run has ended and gives it again.
 func (r *Run) Tick() error {
-	if r.turns != nil && r.err == nil && r.turns.Over() {
+	if turns := r.options.Turns; turns != nil && r.err == nil && turns.Over() {
 		if r.err = r.pause(); r.err != nil {
 			return r.err
 		}
@@ -168,7 +192,7 @@ func (r *Run) Tick() error {
 // pause lets others go on; meanwhile no deadline comes nearer.
 func (r *Run) pause() error {
 	begun := time.Now()
-	if err := r.turns.Wait(r.ctx); err != nil {
+	if err := r.options.Turns.Wait(r.ctx); err != nil {
 		return err
 	}
 	if !r.until.IsZero() {
@@ -281,12 +305,18 @@ func emit(ctx context.Context, _ api.Module, stack []uint64) {
 	w := worldOf(ctx)
 	w.enter()
 	line := w.bytes(u32(stack[0]), u32(stack[1]))
-	w.hash.Write(line)
-	w.hash.Write(newline)
-	w.events++
+	w.log.Event(line)
 	if w.asking && strings.Contains(string(line[:min(len(line), 64)]), `"type":"error"`) {
 		w.lastError = append(w.lastError[:0], line...)
 	}
+	w.deliver(line)
+}
+
+// deliver counts, hashes and passes on an event, whether it is new or comes from a checkpoint.
+func (w *world) deliver(line []byte) {
+	w.hash.Write(line)
+	w.hash.Write(newline)
+	w.events++
 	if w.onEvent != nil {
 		w.onEvent(line)
 	}

@@ -1,10 +1,6 @@
 package host
 
-import (
-	"bytes"
-	"errors"
-	"fmt"
-)
+import "bytes"
 
 // State is a world between two ticks: all that another instance of its lab
 // needs to go on from there.
@@ -16,23 +12,13 @@ type State struct {
 	Boot     []byte // what the world has booted from
 }
 
-// State copies the world as it is. The module must export its globals, as
-// global0 and so on; Go's linker exports none.
+// State copies the world as it is.
+//
+// Deprecated: Use [Run.WriteState], whose result a host can restore.
 func (r *Run) State() (*State, error) {
-	memory, ok := r.memory.Read(0, r.memory.Size())
-	if !ok {
-		return nil, errOutside
-	}
-	s := &State{Memory: bytes.Clone(memory), NowNanos: r.clock.now, Random: r.random.state, Boot: r.boot}
-	for {
-		global := r.instance.ExportedGlobal(fmt.Sprintf("global%d", len(s.Globals)))
-		if global == nil {
-			break
-		}
+	s := &State{Memory: bytes.Clone(r.linear.bytes), NowNanos: r.clock.now, Random: r.random.state, Boot: r.boot}
+	for _, global := range r.globals() {
 		s.Globals = append(s.Globals, global.Get())
-	}
-	if len(s.Globals) == 0 {
-		return nil, errors.New("host: cannot save the simulation state, because the module does not export its globals")
 	}
 	return s, nil
 }

@@ -105,8 +105,25 @@ type Begin func(options *Options, see func(line []byte)) (Running, error)
 
 // Start boots a world and waits until it is ready and shows its prompt. The
 // error is that of host.Module.Start and host.Run.Tick.
+//
+// With options.Host.Checkpoints, it saves the world at that prompt, and later starts from there.
 func Start(ctx context.Context, module *host.Module, options Options) (*Player, error) {
-	return StartIn(module.SHA256(), Within(ctx, module), options)
+	p, err := newPlayer(module.SHA256(), options)
+	if err != nil {
+		return nil, err
+	}
+	hostOptions, startup := options.Host, p.rec
+	hostOptions.OnEvent, startup.Ticks = p.see, bootTicks
+	run, inputs, err := module.Resume(ctx, &startup, hostOptions)
+	if err != nil {
+		return nil, err
+	}
+	p.run = run
+	restored := run.Ticks() > 0
+	if err = p.boot(inputs); err == nil && !restored {
+		run.SaveCheckpoint()
+	}
+	return p, err
 }
 
 // Within begins worlds in a module.
@@ -120,29 +137,37 @@ func Within(ctx context.Context, module *host.Module) Begin {
 
 // StartIn is Start for a world of any kind, whose lab has this hash.
 func StartIn(lab string, begin Begin, options Options) (*Player, error) {
-	options.Patience = cmp.Or(options.Patience, patience)
-	p := &Player{options: options, commands: map[int]*open{}}
-	if options.Exercise != nil {
-		p.follower = judge.Follow(options.Exercise.Spec)
-	}
-	p.rec = recording.Recording{
-		Format: recording.Format, Lab: lab, World: options.World, Seed: options.Seed, Inputs: []recording.Input{},
-	}
-	run, err := begin(&options, p.see)
+	p, err := newPlayer(lab, options)
 	if err != nil {
 		return nil, err
 	}
-	p.run = run
-	if err := p.boot(); err != nil {
-		return p, err
+	if p.run, err = begin(&options, p.see); err != nil {
+		return nil, err
 	}
-	return p, nil
+	return p, p.boot(p.rec.Inputs)
 }
 
-func (p *Player) boot() error {
-	if e := p.options.Exercise; e != nil {
-		p.rec.Exercise = &recording.Exercise{ID: e.Spec.ID, SHA256: e.SHA256}
-		if err := p.input(exerciseInput(e)); err != nil {
+// newPlayer returns a player without a run. Its recording already has the input that loads the exercise.
+func newPlayer(lab string, options Options) (*Player, error) {
+	options.Patience = cmp.Or(options.Patience, patience)
+	p := &Player{options: options, commands: map[int]*open{}}
+	p.rec = recording.Recording{
+		Format: recording.Format, Lab: lab, World: options.World, Seed: options.Seed, Inputs: []recording.Input{},
+	}
+	e := options.Exercise
+	if e == nil {
+		return p, nil
+	}
+	text, err := json.Marshal(exerciseInput(e))
+	p.follower, p.rec.Exercise = judge.Follow(e.Spec), &recording.Exercise{ID: e.Spec.ID, SHA256: e.SHA256}
+	p.rec.Inputs = append(p.rec.Inputs, recording.Input{Data: text})
+	return p, err
+}
+
+// boot gives the run the recorded inputs that it has not had yet, and waits for the first prompt.
+func (p *Player) boot(inputs []recording.Input) error {
+	for _, input := range inputs {
+		if err := p.give(input.Data); err != nil {
 			return err
 		}
 	}
@@ -188,7 +213,11 @@ func (p *Player) input(value any) error {
 		return err
 	}
 	p.rec.Inputs = append(p.rec.Inputs, recording.Input{Tick: p.run.Ticks(), Data: text})
-	err = p.run.Input(text)
+	return p.give(text)
+}
+
+func (p *Player) give(text json.RawMessage) error {
+	err := p.run.Input(text)
 	var refused *host.Refused
 	if errors.As(err, &refused) {
 		return nil // told by its event

@@ -58,17 +58,20 @@ test("a world that is rewound goes on as if there had been nothing since, any nu
     return [host.ticks, host.events, host.nowMicros, host.memoryBytes, host.sha256()];
   };
   run(first, "grow 9");
-  const checkpoint = first.checkpoint();
+  const checkpoint = { state: first.state(), events: first.drain() };
+  const restored = () => new Host(module, world, 1, true, undefined, checkpoint);
   const whole = new Host(probe.module, world, 1);
   run(whole, "grow 9");
   const want = run(whole, "grow 30");
   assert.deepEqual(run(first, "grow 30"), want);
-  assert.deepEqual(run(first.rewind(checkpoint), "grow 30"), want);
-  assert.notDeepEqual(run(first.rewind(checkpoint), "grow 2"), want);
-  assert.throws(() => run(first.rewind(checkpoint), "panic"), Crash);
-  assert.deepEqual(run(first.rewind(checkpoint), "grow 30"), want);
-  assert.ok(first.canRewind);
-  assert.throws(() => whole.checkpoint(), /does not export its globals/);
+  assert.deepEqual(run(restored(), "grow 30"), want);
+  assert.notDeepEqual(run(restored(), "grow 2"), want);
+  assert.throws(() => run(restored(), "panic"), Crash);
+  assert.deepEqual(run(restored(), "grow 30"), want);
+  assert.throws(() => new Host(module, world, 2, true, undefined, checkpoint), /does not fit/);
+  const cut = { ...checkpoint, state: checkpoint.state.subarray(0, -1) };
+  assert.throws(() => new Host(module, world, 1, true, undefined, cut), /truncated/);
+  assert.throws(() => whole.state(), /does not export its globals/);
 });
 
 test("a refused input leaves the world going", () => {

@@ -15,7 +15,6 @@ import (
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
 	"quorumlab/server/play"
-	"quorumlab/server/runbook"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
 )
@@ -28,6 +27,8 @@ type gradingOptions struct {
 	replays, memoryMB int
 	engine            string
 	timeout           time.Duration
+	checkpoints       string
+	checkpointMB      uint32
 }
 
 func (o *gradingOptions) register(cmd *cobra.Command) {
@@ -38,6 +39,10 @@ func (o *gradingOptions) register(cmd *cobra.Command) {
 		"`NAME` of the grading engine: wazero is built in, and node is faster but needs Node.js 20 or later")
 	cmd.Flags().DurationVar(&o.timeout, "grading-timeout", class.DefaultGradingTimeout,
 		"time limit for one attempt to grade a submission; use the same `DURATION` on all servers and graders")
+	cmd.Flags().StringVar(&o.checkpoints, "checkpoints", "",
+		"`DIR` for the checkpoints that speed up grading in workshops (default: in --data, or in the user's cache)")
+	cmd.Flags().Uint32Var(&o.checkpointMB, "checkpoint-size", defaultCheckpointMB,
+		"disk space for checkpoints, in `MB`; 0 disables them")
 }
 
 func (o gradingOptions) validate() error {
@@ -107,5 +112,5 @@ func (e wazeroEngine) runbooks(ctx context.Context, lab string) (play.Begin, err
 type nodeEngine struct{ *nodehost.Engine }
 
 func (e nodeEngine) runbooks(ctx context.Context, lab string) (play.Begin, error) {
-	return e.Begin(ctx, lab, runbook.Observed...), e.Ready(ctx, lab)
+	return e.Begin(ctx, lab), e.Ready(ctx, lab)
 }

@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
-	"quorumlab/server/judge"
+	"quorumlab/server/internal/replay"
 	"quorumlab/server/labs"
 )
 
@@ -53,29 +53,20 @@ func (e *Engine) Ready(ctx context.Context, lab string) error {
 	return err
 }
 
-// Replay is like host.Module.Replay, but OnEvent only gets the events that a judge.Follower needs.
+// Replay is like host.Module.Replay.
 func (e *Engine) Replay(ctx context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error) {
 	if err := rec.Check(); err != nil {
 		return nil, err
 	}
-	r, err := e.start(ctx, rec.Lab, boot{World: rec.World, Seed: rec.Seed, Keep: judge.Followed}, opts)
+	r, inputs, err := e.resume(ctx, rec, opts)
 	if err != nil {
 		return nil, err
 	}
 	defer r.Close()
-	for inputs := rec.Inputs; err == nil; {
-		switch {
-		case len(inputs) > 0 && inputs[0].Tick == r.Ticks():
-			err, inputs = r.Input(inputs[0].Data), inputs[1:]
-		case r.Ticks() >= rec.Ticks || opts.Enough != nil && opts.Enough():
-			return &host.Result{Lab: rec.Lab, Ticks: r.Ticks(), Events: r.Events(), Hash: r.Hash()}, nil
-		case len(inputs) > 0:
-			err = r.Advance(inputs[0].Tick - r.Ticks())
-		default:
-			err = r.Advance(rec.Ticks - r.Ticks())
-		}
+	if err := replay.Run(r, rec, inputs, opts.Enough); err != nil {
+		return nil, err
 	}
-	return nil, err
+	return &host.Result{Lab: rec.Lab, Ticks: r.Ticks(), Events: r.Events(), Hash: r.Hash()}, nil
 }
 
 // Close stops the idle processes. The others stop when their runs end.

@@ -77,7 +77,7 @@ func TestResultsEqualWazeros_slow(t *testing.T) {
 		}
 	}
 	e := find("runbook-roll")
-	got := must(runbook.RunIn(node.Begin(ctx, lab, runbook.Observed...), e, e.Solution, 1, host.Options{}))
+	got := must(runbook.RunIn(node.Begin(ctx, lab), e, e.Solution, 1, host.Options{}))
 	if want := runbook.Run(ctx, module, e, e.Solution, 1); got != want || got.Answered == 0 {
 		t.Errorf("runbook:\nnode:   %+v\nwazero: %+v", got, want)
 	}

@@ -1,6 +1,7 @@
 package nodehost
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"encoding/binary"
@@ -24,7 +25,7 @@ type process struct {
 	lab     string
 	cmd     *exec.Cmd
 	in      io.Writer
-	out     *json.Decoder
+	out     *bufio.Reader
 	stderr  bytes.Buffer
 	stopped bool
 }
@@ -56,26 +57,58 @@ func (e *Engine) spawn(ctx context.Context, sha256 string) (*process, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.out = json.NewDecoder(out)
+	p.out = bufio.NewReader(out)
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
-	_, err = p.exchange(ctx, wasm)
+	_, err = p.exchange(ctx, wasm, nil, io.Discard)
 	return p, err
 }
 
-// exchange sends a message and waits for the reply. After an error, which includes the end of ctx, the process is gone.
-func (p *process) exchange(ctx context.Context, message []byte) (got reply, err error) {
+// exchange sends a message, followed by a state if there is one. It waits for the reply, and copies the bytes that
+// follow it to out. After an error, which includes the end of ctx, the process is gone, unless only out has failed.
+func (p *process) exchange(ctx context.Context, message []byte, state io.Reader, out io.Writer) (got reply, err error) {
 	disarm := context.AfterFunc(ctx, func() { _ = p.cmd.Process.Kill() })
-	frame := net.Buffers{binary.LittleEndian.AppendUint32(nil, uint32(len(message))), message}
-	if _, err = frame.WriteTo(p.in); err == nil {
-		err = p.out.Decode(&got)
+	var line []byte
+	var failed error
+	if err = p.send(message, state); err == nil {
+		line, err = p.out.ReadBytes('\n')
+	}
+	if err == nil {
+		err = json.Unmarshal(line, &got)
+	}
+	if err == nil {
+		payload := &io.LimitedReader{R: p.out, N: got.Bytes}
+		_, failed = io.Copy(out, payload)
+		_, err = p.out.Discard(int(payload.N))
 	}
 	if disarm() && err == nil {
-		return got, nil
+		return got, failed
 	}
 	p.stop()
 	return got, fmt.Errorf("node stopped (%s) %.500s", p.cmd.ProcessState, strings.TrimSpace(p.stderr.String()))
+}
+
+// send writes a message as one frame, and a state as several frames of which the last is empty.
+func (p *process) send(message []byte, state io.Reader) error {
+	frames := frameWriter{p.in}
+	if _, err := frames.Write(message); err != nil || state == nil {
+		return err
+	}
+	if _, err := io.CopyBuffer(frames, state, make([]byte, 256<<10)); err != nil {
+		return err
+	}
+	_, err := frames.Write(nil)
+	return err
+}
+
+// frameWriter puts its length before each write.
+type frameWriter struct{ io.Writer }
+
+func (w frameWriter) Write(b []byte) (int, error) {
+	frame := net.Buffers{binary.LittleEndian.AppendUint32(nil, uint32(len(b))), b}
+	_, err := frame.WriteTo(w.Writer)
+	return len(b), err
 }
 
 func (p *process) stop() {

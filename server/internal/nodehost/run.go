@@ -1,17 +1,22 @@
 package nodehost
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"fmt"
-	"slices"
+	"hash"
+	"io"
 	"time"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
-	"quorumlab/server/judge"
+	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/play"
 	"quorumlab/server/released"
 )
@@ -21,57 +26,103 @@ type (
 	boot struct {
 		World   recording.World `json:"world"`
 		Seed    uint64          `json:"seed"`
-		Keep    []event.Type    `json:"keep"`
 		PauseOn []event.Type    `json:"pauseOn"`
+		Restore bool            `json:"restore"`
 	}
 	request struct {
 		Boot  *boot  `json:"boot,omitempty"`
 		Input string `json:"input,omitempty"`
 		Ticks int    `json:"ticks,omitempty"`
+		Save  bool   `json:"save,omitempty"`
+
+		state io.Reader // follows a request to restore
 	}
 	reply struct {
-		host.Result
+		Ticks                  int
 		NowMicros, MemoryBytes int64
-		Kept                   []string
 		Refused, Crash         string
+		Bytes                  int64 // how many follow: the new events, or the state after a request to save
 	}
 )
 
-// run is a simulation in a child process. It implements play.Running and play.Advancer.
+// run is a simulation in a child process. It implements play.Running, play.Advancer and replay.Simulation.
 type run struct {
 	ctx     context.Context
 	engine  *Engine
 	process *process
 	opts    host.Options
 	last    reply // its MemoryBytes are charged to opts.Memory
+	hash    hash.Hash
+	events  int
+	log     *checkpoint.Log
+	lines   bytes.Buffer // reused for each reply
 }
 
-// Begin lets a play.Player use a lab. It gets prompts, the grader's events and those of the extra types.
-func (e *Engine) Begin(ctx context.Context, lab string, extra ...event.Type) play.Begin {
-	keep := slices.Concat(judge.Followed, extra, []event.Type{event.Prompt})
+// Begin lets a play.Player use a lab.
+func (e *Engine) Begin(ctx context.Context, lab string) play.Begin {
 	return func(options *play.Options, see func([]byte)) (play.Running, error) {
 		opts := options.Host
-		opts.OnEvent = see
-		return e.start(ctx, lab, boot{World: options.World, Seed: options.Seed, Keep: keep}, opts)
+		opts.OnEvent, opts.Checkpoints = see, nil
+		r, _, err := e.resume(ctx, &recording.Recording{Lab: lab, World: options.World, Seed: options.Seed}, opts)
+		return r, err
 	}
 }
 
-func (e *Engine) start(ctx context.Context, lab string, b boot, opts host.Options) (*run, error) {
-	p, err := e.acquire(ctx, lab)
+// resume is like host.Module.Resume.
+func (e *Engine) resume(
+	ctx context.Context, rec *recording.Recording, opts host.Options,
+) (*run, []recording.Input, error) {
+	r := &run{ctx: ctx, engine: e, opts: opts, hash: sha256.New(), log: opts.Checkpoints.NewLog(rec)}
+	start := func(state io.Reader) (err error) {
+		if r.process, err = e.acquire(ctx, rec.Lab); err != nil {
+			return err
+		}
+		b := &boot{rec.World, rec.Seed, []event.Type{event.Ready, event.Prompt, event.Verdict}, state != nil}
+		b.World.Epoch = cmp.Or(b.World.Epoch, released.HostOf(rec.Lab).Epoch)
+		if err = r.simulate(request{Boot: b, state: state}); err != nil {
+			r.Close()
+		}
+		return err
+	}
+	inputs, restored, err := r.log.Resume(rec, start, r.deliver)
 	if err != nil {
-		return nil, err
+		err = errors.Join(host.ErrEngine, err, r.Close())
+	} else if !restored {
+		err = start(nil)
 	}
-	b.World.Epoch = cmp.Or(b.World.Epoch, released.HostOf(lab).Epoch)
-	b.PauseOn = []event.Type{event.Ready, event.Prompt, event.Verdict}
-	r := &run{ctx: ctx, engine: e, process: p, opts: opts}
-	if err := r.call(request{Boot: &b}); err != nil {
-		r.Close()
-		return nil, err
+	if err != nil {
+		return nil, nil, err
 	}
-	return r, nil
+	return r, rec.Inputs[inputs:], nil
 }
 
-func (r *run) call(req request) error {
+// simulate sends a request, and delivers the events that it causes.
+func (r *run) simulate(req request) error {
+	r.lines.Reset()
+	if err := r.call(req, &r.lines); err != nil {
+		return err
+	}
+	for line := range bytes.Lines(r.lines.Bytes()) {
+		line = line[:len(line)-1]
+		r.log.Event(line)
+		r.deliver(line)
+	}
+	return nil
+}
+
+var newline = []byte("\n")
+
+func (r *run) deliver(line []byte) {
+	r.hash.Write(line)
+	r.hash.Write(newline)
+	r.events++
+	if r.opts.OnEvent != nil {
+		r.opts.OnEvent(line)
+	}
+}
+
+// call sends a request, and copies the bytes that follow the reply to out.
+func (r *run) call(req request, out io.Writer) error {
 	message, err := json.Marshal(req)
 	if err != nil {
 		return err
@@ -82,7 +133,7 @@ func (r *run) call(req request) error {
 		ctx, cancel = context.WithDeadlineCause(ctx, r.opts.Deadline, host.ErrDeadline)
 		defer cancel()
 	}
-	got, err := r.process.exchange(ctx, message)
+	got, err := r.process.exchange(ctx, message, req.state, out)
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
@@ -98,12 +149,11 @@ func (r *run) call(req request) error {
 		return host.ErrMemory
 	}
 	r.last = got
-	if r.opts.OnEvent != nil {
-		for _, line := range got.Kept {
-			r.opts.OnEvent([]byte(line))
-		}
-	}
 	return nil
+}
+
+func (r *run) SaveCheckpoint() {
+	r.log.Save(r.Ticks(), func(w io.Writer) error { return r.call(request{Save: true}, w) })
 }
 
 // Input returns no error for an input that the lab rejects: the rejection is part of the run.
@@ -115,7 +165,8 @@ func (r *run) Input(data json.RawMessage) error {
 	if len(text) > host.MaxInputBytes {
 		return fmt.Errorf("input: %d bytes of JSON exceed the limit of %d", len(text), host.MaxInputBytes)
 	}
-	return r.call(request{Input: string(text)})
+	r.log.Input(r.Ticks(), text)
+	return r.simulate(request{Input: string(text)})
 }
 
 func (r *run) Advance(ticks int) error {
@@ -128,22 +179,22 @@ func (r *run) Advance(ticks int) error {
 			r.opts.Deadline = r.opts.Deadline.Add(time.Since(paused))
 		}
 	}
-	return r.call(request{Ticks: ticks})
+	return r.simulate(request{Ticks: ticks})
 }
 
 func (r *run) Tick() error      { return r.Advance(1) }
 func (r *run) Ticks() int       { return r.last.Ticks }
-func (r *run) Events() int      { return r.last.Events }
-func (r *run) Hash() string     { return r.last.Hash }
+func (r *run) Events() int      { return r.events }
+func (r *run) Hash() string     { return hex.EncodeToString(r.hash.Sum(nil)) }
 func (r *run) NowMicros() int64 { return r.last.NowMicros }
 
 // Close frees the simulation's memory and returns the process to the engine.
 func (r *run) Close() error {
 	if r.process != nil {
-		_, _ = r.process.exchange(r.ctx, []byte("{}")) // a process that fails is not reused
+		_, _ = r.process.exchange(r.ctx, []byte("{}"), nil, io.Discard) // a process that fails is not reused
 		r.opts.Memory.Give(r.last.MemoryBytes)
 		r.engine.release(r.process)
-		r.process = nil
+		r.process, r.last.MemoryBytes = nil, 0
 	}
 	return nil
 }

@@ -15,10 +15,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/site/build"
+	"quorumlab/server/wasmfile"
 )
 
 const (
@@ -29,7 +31,7 @@ const (
 	ticks = 1000
 	// largestImage is half a megabyte after brotli, a seventh of the lab: a
 	// larger one would take longer to fetch than it saves.
-	largestImage = 4_000_000
+	largestImage = 4_500_000
 )
 
 // Worlds are those that pages begin with: of lessons, the sandbox and the home
@@ -54,27 +56,18 @@ func Worlds() []recording.World {
 // compiled lab are kept in a folder, for the next time with the same lab.
 func Record(wasm []byte, cache string) ([]build.Recorded, error) {
 	sum := sha256.Sum256(wasm)
-	kept := filepath.Join(cache, fmt.Sprintf("beginnings-%s-%d-%d.json", hex.EncodeToString(sum[:16]), seed, ticks))
+	kept := filepath.Join(cache, fmt.Sprintf("startups-%s-%d-%d.json", hex.EncodeToString(sum[:16]), seed, ticks))
 	var all []build.Recorded
 	if text, err := os.ReadFile(kept); err == nil && json.Unmarshal(text, &all) == nil {
 		return all, nil
 	}
-	fresh, err := freshMemory(wasm)
-	if err != nil {
-		return nil, err
-	}
-	open, err := exportGlobals(wasm)
-	if err != nil {
-		return nil, err
-	}
 	ctx := context.Background()
-	module, err := host.Compile(ctx, open, filepath.Join(cache, "wazero"))
+	module, err := host.Compile(ctx, wasm, filepath.Join(cache, "wazero"))
 	if err != nil {
 		return nil, err
 	}
-	r := recorder{module: module, lab: hex.EncodeToString(sum[:]), fresh: fresh}
 	for _, world := range Worlds() {
-		recorded, err := r.record(ctx, world)
+		recorded, err := record(ctx, module, world)
 		if err != nil {
 			return nil, errors.Join(fmt.Errorf("recording the startup of %d members: %w", world.Members, err), module.Close(ctx))
 		}
@@ -90,19 +83,12 @@ func Record(wasm []byte, cache string) ([]build.Recorded, error) {
 	return all, os.WriteFile(kept, text, 0o666)
 }
 
-// recorder records worlds of one lab.
-type recorder struct {
-	module *host.Module // exports its globals
-	lab    string       // SHA-256 of lab.wasm
-	fresh  []byte       // memory before any code has run
-}
-
 // record gives the beginning of a world. Its events are a JSON array, each on a
 // line of its own in the very bytes in which it was emitted.
-func (r *recorder) record(ctx context.Context, world recording.World) (*build.Recorded, error) {
+func record(ctx context.Context, module *host.Module, world recording.World) (*build.Recorded, error) {
 	var lines [][]byte
 	var ready, imaged bool
-	run, err := r.module.Start(ctx, world, seed, host.Options{OnEvent: func(line []byte) {
+	run, err := module.Start(ctx, world, seed, host.Options{OnEvent: func(line []byte) {
 		lines = append(lines, bytes.Clone(line))
 		ready = ready || bytes.Contains(line, []byte(`"type":"ready"`))
 	}})
@@ -113,21 +99,27 @@ func (r *recorder) record(ctx context.Context, world recording.World) (*build.Re
 	for run.Ticks() < ticks && err == nil {
 		if err = run.Tick(); err == nil && ready && !imaged {
 			imaged = true
-			recorded.Image, err = r.image(run, lines)
+			recorded.Image, err = image(module.SHA256(), run, lines)
 		}
 	}
 	recorded.Events = append(append([]byte("["), bytes.Join(lines, []byte(",\n"))...), "]\n"...)
 	return recorded, errors.Join(err, run.Close())
 }
 
-func (r *recorder) image(run *host.Run, lines [][]byte) ([]byte, error) {
-	state, err := run.State()
-	if err != nil {
+// image returns a checkpoint of a run, or nil if it is too large. It is packed as the custom sections of a WebAssembly
+// module, so that it is compressed, hosted and downloaded like the lab.
+func image(lab string, run *host.Run, lines [][]byte) ([]byte, error) {
+	var state bytes.Buffer
+	if err := run.WriteState(&state); err != nil {
 		return nil, err
 	}
-	made, err := image(r.lab, r.fresh, state, run.Ticks(), lines)
-	if len(made) > largestImage {
-		made = nil
+	section := func(name string, content []byte) wasmfile.Section {
+		return wasmfile.Section{ID: wasmfile.Custom, Content: slices.Concat([]byte{byte(len(name))}, []byte(name), content)}
 	}
-	return made, err
+	events := append(bytes.Join(lines, []byte("\n")), '\n')
+	module := wasmfile.Join(section("lab", []byte(lab)), section("state", state.Bytes()), section("events", events))
+	if len(module) > largestImage {
+		return nil, nil
+	}
+	return module, nil
 }

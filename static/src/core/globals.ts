@@ -1,6 +1,6 @@
 /**
  * Exports the globals of a WebAssembly module, without which a copy of its
- * memory is not the whole of it (Host.checkpoint, image.ts). Go's linker
+ * memory is not the whole of it (checkpoint.ts). Go's linker
  * exports none; the code, and so every history, stays as it is.
  */
 

@@ -54,6 +54,14 @@ export class History {
     this.forgotten = 0;
   }
 
+  /** Takes over the content of another history, which must not be used afterwards. */
+  replaceWith(other: History): void {
+    this.events = other.events;
+    this.keyframes = other.keyframes;
+    this.spacing = other.spacing;
+    this.forgotten = other.forgotten;
+  }
+
   /** push takes the next event, and the State that it has already been folded into. */
   push(event: Event, state: State): void {
     this.events.push(event);

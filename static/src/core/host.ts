@@ -7,7 +7,7 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { layImage, type Image } from "./image.ts";
+import { type Checkpoint, readState, writeState } from "./checkpoint.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { bootJson, epochNanos, checkWorld, DEFAULT_EPOCH, type Recording, type World } from "./recording.ts";
 import { Exit, Wasi } from "./wasi.ts";
@@ -41,23 +41,8 @@ export class OtherLab extends Error {
   }
 }
 
-/**
- * A Checkpoint is a world between two calls, to go on from as often as one
- * likes. What was emitted before it is not emitted again.
- */
-export interface Checkpoint {
-  readonly memory: Uint8Array;
-  /** Values of the module's globals, by the names they are exported under. */
-  readonly globals: ReadonlyMap<string, number | bigint>;
-  readonly nowNanos: number;
-  readonly random: bigint;
-  readonly ticks: number;
-  readonly events: number;
-  readonly hash: ReturnType<typeof sha256.create> | undefined;
-}
-
-/** The most that an instance's memory can ever grow to. */
-const ADDRESSABLE_BYTES = 2 ** 32;
+/** The memory of an instance in which no code has run, for each module that has been saved. */
+const initialMemories = new WeakMap<WebAssembly.Module, ArrayBuffer>();
 
 interface Exports {
   readonly memory: WebAssembly.Memory;
@@ -71,14 +56,14 @@ interface Exports {
 export class Host {
   readonly #wasi: Wasi;
   readonly #exports: Exports;
-  #hash: ReturnType<typeof sha256.create> | undefined;
+  readonly #module: WebAssembly.Module;
+  readonly #boot: string;
+  readonly #hash: ReturnType<typeof sha256.create> | undefined;
   readonly #encoder = new TextEncoder();
   #lines = new Uint8Array(1 << 16);
   #used = 0;
   #hashed = 0;
   #memoryBytes = new Uint8Array(0);
-  /** How much of the memory only histories had that were rewound. */
-  #spareBytes = 0;
   readonly #runTick = () => (this.#exports.tick(), 0);
   #ticks = 0;
   #events = 0;
@@ -88,26 +73,24 @@ export class Host {
    * Boots a world. Throws Refused, RecordingError (a bad world) or Crash. The
    * event hash is kept if hashed: it is a tenth of the work of a busy world,
    * and a page that shows one has no use for it. The epoch is that of worlds
-   * which name none: an earlier release may have had another. With an image of
-   * the very world that this would be, it goes on from there and has all to
-   * tell that it told before.
+   * which name none: an earlier release may have had another. With a checkpoint, it
+   * continues from there and emits the checkpoint's events again, or throws if
+   * the checkpoint does not fit.
    */
-  constructor(module: WebAssembly.Module, world: World, seed: number, hashed = true, epoch = DEFAULT_EPOCH, image?: Image) {
+  constructor(module: WebAssembly.Module, world: World, seed: number, hashed = true, epoch = DEFAULT_EPOCH, checkpoint?: Checkpoint) {
     checkWorld(world);
     this.#hash = hashed ? sha256.create() : undefined;
     this.#wasi = new Wasi(epochNanos(world.epoch || epoch), seed);
-    const instance = new WebAssembly.Instance(module, {
-      wasi_snapshot_preview1: this.#wasi.imports(module),
-      lab: { emit: (at: number, length: number) => this.#emit(at >>> 0, length >>> 0) },
-    });
-    this.#exports = instance.exports as unknown as Exports;
+    this.#module = module;
+    this.#boot = bootJson(world, seed, epoch);
+    this.#exports = this.#instantiate();
     this.#wasi.attach(this.#exports.memory);
-    if (image !== undefined) {
-      this.#restore(image);
+    if (checkpoint !== undefined) {
+      this.#restore(checkpoint);
       return;
     }
     this.#call(() => (this.#exports._initialize(), 0));
-    if (this.#give(bootJson(world, seed, epoch), "boot") !== 0) {
+    if (this.#give(this.#boot, "boot") !== 0) {
       throw new Refused(this.#lastError());
     }
   }
@@ -129,7 +112,7 @@ export class Host {
 
   /** Size of the linear memory. */
   get memoryBytes(): number {
-    return this.#exports.memory.buffer.byteLength - this.#spareBytes;
+    return this.#exports.memory.buffer.byteLength;
   }
 
   /** Set once the world has ended. */
@@ -165,62 +148,47 @@ export class Host {
     }
   }
 
-  /** checkpoint copies the world as it is. The module must export its globals (src/node/globals.ts). */
-  checkpoint(): Checkpoint {
-    this.#hashLines();
-    return {
-      memory: this.#memory().slice(),
-      globals: new Map(this.#globals().map(([name, global]) => [name, global.value as number | bigint])),
-      nowNanos: this.#wasi.clock.now,
-      random: this.#wasi.random.state,
+  /** Returns the state of a checkpoint. The module must export its globals (globals.ts), and must not have crashed. */
+  state(): Uint8Array<ArrayBuffer> {
+    const initial = initialMemories.get(this.#module) ?? this.#instantiate().memory.buffer;
+    initialMemories.set(this.#module, initial);
+    const header = {
+      boot: this.#boot,
       ticks: this.#ticks,
       events: this.#events,
-      hash: this.#hash?.clone(),
+      nowNanos: this.#wasi.clock.now,
+      random: String(this.#wasi.random.state),
+      globals: this.#globals().map(({ value }) => unsigned(value)),
+      memoryBytes: this.memoryBytes,
     };
+    return writeState(header, initial, this.#exports.memory.buffer);
   }
 
-  /**
-   * rewind makes this world again what it was at a checkpoint of its own, also
-   * after a crash. Its memory cannot shrink: the new history finds zeros where
-   * the old one wrote, and what it has of its own is counted alone.
-   */
-  rewind({ memory, globals, nowNanos, random, ticks, events, hash }: Checkpoint): this {
-    const bytes = this.#memory();
-    bytes.set(memory);
-    bytes.fill(0, memory.length, this.memoryBytes);
-    this.#spareBytes = bytes.length - memory.length;
-    for (const [name, global] of this.#globals()) {
-      global.value = globals.get(name);
+  #instantiate(): Exports {
+    return new WebAssembly.Instance(this.#module, {
+      wasi_snapshot_preview1: this.#wasi.imports(this.#module),
+      lab: { emit: (at: number, length: number) => this.#emit(at >>> 0, length >>> 0) },
+    }).exports as unknown as Exports;
+  }
+
+  #restore({ state, events }: Checkpoint): void {
+    const header = readState(state, this.#exports.memory);
+    const globals = this.#globals();
+    if (header.boot !== this.#boot || header.globals.length !== globals.length) {
+      throw new TypeError("the checkpoint does not fit this simulation");
     }
-    this.#wasi.clock.now = nowNanos;
-    this.#wasi.random.state = random;
-    this.#ticks = ticks;
-    this.#events = events;
-    this.#hash = hash?.clone();
-    this.#crash = undefined;
-    this.#used = this.#hashed = 0;
-    return this;
+    globals.forEach((global, i) => (global.value = (typeof global.value === "bigint" ? BigInt : Number)(header.globals[i]!)));
+    this.#wasi.clock.now = header.nowNanos;
+    this.#wasi.random.state = BigInt(header.random);
+    this.#ticks = header.ticks;
+    this.#events = header.events;
+    this.#reserve(events.length);
+    this.#lines.set(events);
+    this.#used = events.length;
   }
 
-  #restore(image: Image): void {
-    layImage(image, this.#exports.memory);
-    this.#globals().forEach(([, global], i) => (global.value = typeof global.value === "bigint" ? BigInt(image.globals[i]!) : Number(image.globals[i])));
-    this.#wasi.clock.now = image.nowNanos;
-    this.#wasi.random.state = BigInt(image.random);
-    this.#ticks = image.ticks;
-    this.#events = image.events;
-    this.#reserve(image.lines.length);
-    this.#lines.set(image.lines);
-    this.#used = image.lines.length;
-  }
-
-  /** Whether a history more has room for all the memory that it may have. */
-  get canRewind(): boolean {
-    return this.#exports.memory.buffer.byteLength + MEMORY_LIMIT_BYTES <= ADDRESSABLE_BYTES;
-  }
-
-  #globals(): [string, WebAssembly.Global][] {
-    const globals = Object.entries(this.#exports).filter(([, value]) => value instanceof WebAssembly.Global);
+  #globals(): WebAssembly.Global[] {
+    const globals = Object.values(this.#exports).filter((value) => value instanceof WebAssembly.Global);
     if (globals.length === 0) {
       throw new TypeError("the module does not export its globals: a copy of its memory is not the whole world");
     }
@@ -388,6 +356,11 @@ export function replay(module: WebAssembly.Module, lab: string, recording: Recor
 /** labSha256 names a lab version. */
 export function labSha256(wasm: Uint8Array): string {
   return bytesToHex(sha256(wasm));
+}
+
+/** Returns the bits of an i32 or i64 global as a decimal number. */
+function unsigned(value: unknown): string {
+  return String(typeof value === "bigint" ? BigInt.asUintN(64, value) : Number(value) >>> 0);
 }
 
 function firstLine(text: string): string {

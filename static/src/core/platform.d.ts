@@ -8,10 +8,9 @@ declare namespace WebAssembly {
   class Module {
     constructor(bytes: Uint8Array);
     static imports(module: Module): { module: string; name: string; kind: string }[];
-    static customSections(module: Module, name: string): ArrayBuffer[];
   }
   class Instance {
-    constructor(module: Module, imports: Record<string, Record<string, Memory | ((...args: number[]) => unknown)>>);
+    constructor(module: Module, imports: Record<string, Record<string, (...args: number[]) => unknown>>);
     readonly exports: Record<string, unknown>;
   }
   class Memory {

@@ -7,6 +7,9 @@
  * are kept until then. Inputs enter between ticks and are recorded with the
  * number of ticks completed. When a world crashes, one `crash` is the last
  * thing heard of it; the page goes on with another `start`.
+ *
+ * A recording starts from its latest checkpoint, if this browser has one. The
+ * first `events` may then be an outline, which `past` replaces afterwards.
  */
 
 import type { Event } from "./event.ts";
@@ -54,6 +57,8 @@ export interface StartRequest {
   readonly speed?: number;
   /** Keep the event hash, to be told with the recording. */
   readonly hashed?: boolean;
+  /** Save no checkpoints, because nobody returns to this run. */
+  readonly transient?: boolean;
 }
 
 export type Request =
@@ -67,11 +72,7 @@ export type Request =
   | { readonly type: "step"; readonly by: "tick" | "event" }
   /** Runs as fast as can be until an event is met, and pauses after its tick; ten virtual minutes at most. */
   | { readonly type: "step"; readonly by: "until"; readonly until: Until }
-  /**
-   * Pauses at a tick. Forward: runs there as fast as can be. Back: `started`
-   * again, and the run is told anew from its inputs up to there; the later
-   * inputs are kept as with a recording in `start`.
-   */
+  /** Runs to a later tick as fast as possible, and pauses there. */
   | { readonly type: "seek"; readonly tick: number }
   /**
    * Follows a run that somebody else is making: adds its next inputs, and advances to `tick` over about `withinMs`
@@ -103,7 +104,17 @@ export type Reply =
    * is microseconds of virtual time, `inputs` what has entered the world since
    * the last batch: with what `started` said, they are the recording so far.
    */
-  | { readonly type: "events"; readonly events: Event[]; readonly tick: number; readonly now: number; readonly inputs?: readonly StampedInput[] }
+  | {
+      readonly type: "events";
+      readonly events: Event[];
+      readonly tick: number;
+      readonly now: number;
+      readonly inputs?: readonly StampedInput[];
+      /** These are the events up to a checkpoint, without most of those about single messages. */
+      readonly outline?: true;
+    }
+  /** The next of all the events that an outline stood for. */
+  | { readonly type: "past"; readonly events: Event[]; readonly last: boolean }
   | { readonly type: "ready"; readonly tick: number; readonly now: number }
   /**
    * Sent on every change and four times a second while time goes on.

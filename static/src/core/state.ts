@@ -1,6 +1,6 @@
 /**
  * What a world looks like at an instant: plain data (objects, arrays, Maps), so
- * structuredClone makes a checkpoint of it, and what can be asked of it. Times
+ * structuredClone makes a keyframe of it, and what can be asked of it. Times
  * are microseconds of virtual time since boot. projection.ts makes it of events.
  */
 

@@ -5,15 +5,17 @@
  * Storage does not exist on plain HTTP, so this uses IndexedDB. Storage is optional: no function here rejects.
  */
 
+import { type Database, transact } from "./database.ts";
 import { type Chunk, type Download, decodeWasm } from "./wasm.ts";
 
-const DATABASE = "quorumlab-downloads";
-const STORE = "labs";
 const BY_AGE = "savedAt";
+const LABS: Database = {
+  name: "quorumlab-downloads",
+  store: "labs",
+  prepare: (store) => store.createIndex(BY_AGE, BY_AGE),
+};
 /** Enough for the current lab, the lab of a workshop, and the lab of a saved run. */
 const MAX_LABS = 3;
-/** A database that never opens must not stop the lab from loading. */
-const OPEN_TIMEOUT_MS = 5000;
 
 interface Entry {
   readonly savedAt: number;
@@ -29,7 +31,7 @@ export async function loadLab(url: string): Promise<Download | undefined> {
 
 /** Stores a lab, and deletes the oldest labs over the limit. */
 export async function saveLab(url: string, chunks: readonly Chunk[]): Promise<void> {
-  await transact("readwrite", (store) => {
+  await transact(LABS, "readwrite", (store) => {
     store.put({ savedAt: Date.now(), chunks } satisfies Entry, keyOf(url));
     const keys = store.index(BY_AGE).getAllKeys();
     keys.onsuccess = () => {
@@ -43,7 +45,7 @@ export async function saveLab(url: string, chunks: readonly Chunk[]): Promise<vo
 
 /** Deletes a lab from the database. */
 export async function deleteLab(url: string): Promise<void> {
-  await transact("readwrite", (store) => store.delete(keyOf(url)));
+  await transact(LABS, "readwrite", (store) => store.delete(keyOf(url)));
 }
 
 /** Reports whether the browser's HTTP cache has a file, without using the network. */
@@ -66,7 +68,7 @@ async function readCache(url: string): Promise<ReadableStream<Chunk> | undefined
 }
 
 async function readDatabase(url: string): Promise<ReadableStream<Chunk> | undefined> {
-  const entry = await transact<Entry | undefined>("readonly", (store) => store.get(keyOf(url)));
+  const entry = await transact<Entry | undefined>(LABS, "readonly", (store) => store.get(keyOf(url)));
   if (!entry?.chunks) {
     return undefined;
   }
@@ -77,37 +79,5 @@ async function readDatabase(url: string): Promise<ReadableStream<Chunk> | undefi
       }
       controller.close();
     },
-  });
-}
-
-/** Runs one transaction. Returns the result of its request, or undefined if anything fails. */
-async function transact<T>(
-  mode: IDBTransactionMode,
-  run: (store: IDBObjectStore) => IDBRequest<T>,
-): Promise<T | undefined> {
-  let database: IDBDatabase | undefined;
-  try {
-    database = await openDatabase();
-    const transaction = database.transaction(STORE, mode, { durability: "relaxed" });
-    const request = run(transaction.objectStore(STORE));
-    await new Promise((resolve, reject) => {
-      transaction.oncomplete = resolve;
-      transaction.onabort = reject;
-    });
-    return request.result;
-  } catch {
-    return undefined;
-  } finally {
-    database?.close();
-  }
-}
-
-function openDatabase(): Promise<IDBDatabase> {
-  return new Promise((resolve, reject) => {
-    const request = indexedDB.open(DATABASE, 1);
-    request.onupgradeneeded = () => request.result.createObjectStore(STORE).createIndex(BY_AGE, BY_AGE);
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = reject;
-    setTimeout(reject, OPEN_TIMEOUT_MS);
   });
 }

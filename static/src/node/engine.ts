@@ -2,12 +2,12 @@
  * Runs simulations for `quorumlab serve --engine node` and `quorumlab grader --engine node`, one at a time.
  * server/internal/nodehost starts this process and enforces its limits.
  *
- * Each message on standard input is a 32-bit little-endian length and that many bytes: first lab.wasm, then Requests
- * as JSON. Each gets one Reply, as a line of JSON on standard output.
+ * Each frame on standard input is a 32-bit little-endian length and that many bytes: first lab.wasm, then Requests
+ * as JSON. Each gets one Reply on standard output: a line of JSON with the length of its payload, and the payload.
  */
 
-import { createHash } from "node:crypto";
 import { readSync, writeFileSync } from "node:fs";
+import { exportGlobals } from "../core/globals.ts";
 import { Crash, Host, Refused } from "../core/host.ts";
 import type { World } from "../core/recording.ts";
 import { fail } from "./files.ts";
@@ -18,10 +18,10 @@ const BATCH_MS = 50;
 interface Boot {
   readonly world: World;
   readonly seed: number;
-  /** Types of the events to send back. */
-  readonly keep: readonly string[];
-  /** Those of them that end a batch of ticks. */
+  /** Types of the events that end a batch of ticks. */
   readonly pauseOn: readonly string[];
+  /** The state of a checkpoint follows, in frames of which the last is empty. */
+  readonly restore: boolean;
 }
 
 /** An empty request ends the simulation. */
@@ -30,64 +30,72 @@ interface Request {
   /** Canonical JSON. */
   readonly input?: string;
   readonly ticks?: number;
+  /** Asks for the state of a checkpoint. */
+  readonly save?: boolean;
 }
 
 interface Reply {
   readonly ticks?: number;
-  readonly events?: number;
-  readonly sha256?: string;
   readonly nowMicros?: number;
   readonly memoryBytes?: number;
-  readonly kept?: readonly string[];
+  /** The new events, or the state. */
+  readonly payload?: Uint8Array;
   readonly refused?: string;
   readonly crash?: string;
 }
 
 class Simulation {
   readonly #host: Host;
-  readonly #hash = createHash("sha256");
-  readonly #keep: RegExp;
-  readonly #pauseOn: readonly string[];
-  readonly #kept: string[] = [];
+  readonly #pauseOn: RegExp;
 
-  constructor(module: WebAssembly.Module, { world, seed, keep, pauseOn }: Boot) {
-    this.#host = new Host(module, world, seed, false);
-    this.#keep = new RegExp(`"type":"(${keep.join("|")})".*`, "g");
-    this.#pauseOn = pauseOn;
+  constructor(module: WebAssembly.Module, { world, seed, pauseOn, restore }: Boot) {
+    // The parent hashes the events, and has those of the checkpoint.
+    const checkpoint = restore ? { state: receiveState(), events: new Uint8Array() } : undefined;
+    this.#host = new Host(module, world, seed, false, undefined, checkpoint);
+    this.#pauseOn = new RegExp(`"type":"(${pauseOn.join("|")})"`);
   }
 
   get memoryBytes(): number {
     return this.#host.memoryBytes;
   }
 
-  handle({ input, ticks = 0 }: Request): Reply {
+  handle({ input, ticks = 0, save }: Request): Reply {
     const host = this.#host;
     if (input !== undefined) {
       host.inputJson(input);
     }
-    const end = performance.now() + BATCH_MS;
-    for (let i = 0; !this.#collect() && i < ticks && (i === 0 || performance.now() < end); i++) {
-      host.tick();
-    }
-    const { events, nowMicros, memoryBytes } = host;
-    const sha256 = this.#hash.copy().digest("hex");
-    return { ticks: host.ticks, events, sha256, nowMicros, memoryBytes, kept: this.#kept.splice(0) };
+    const payload = save ? this.#state() : this.#run(ticks);
+    return { ticks: host.ticks, nowMicros: host.nowMicros, memoryBytes: host.memoryBytes, payload };
   }
 
-  /** Hashes and filters the new events. Returns whether one of them ends the batch. */
-  #collect(): boolean {
-    if (this.#host.pendingBytes === 0) {
-      return false;
+  /** The run continues without a checkpoint if there is no memory for one. */
+  #state(): Uint8Array {
+    try {
+      return this.#host.state();
+    } catch (error) {
+      throw new Refused(String(error));
     }
-    const bytes = Buffer.from(this.#host.drain().buffer);
-    this.#hash.update(bytes);
-    const text = bytes.toString("latin1");
-    let pause = false;
-    for (let match = this.#keep.exec(text); match !== null; match = this.#keep.exec(text)) {
-      this.#kept.push(bytes.toString("utf8", text.lastIndexOf("\n", match.index) + 1, this.#keep.lastIndex));
-      pause ||= this.#pauseOn.includes(match[1] ?? "");
+  }
+
+  /** Runs a batch of ticks, and returns the new events. */
+  #run(ticks: number): Uint8Array {
+    const host = this.#host;
+    const end = performance.now() + BATCH_MS;
+    const events: Buffer[] = [];
+    for (let i = 0; ; i++) {
+      const lines = host.pendingBytes > 0 ? Buffer.from(host.drain().buffer) : undefined;
+      if (lines !== undefined) {
+        events.push(lines);
+      }
+      if (
+        i >= ticks ||
+        (i > 0 && performance.now() >= end) ||
+        (lines && this.#pauseOn.test(lines.toString("latin1")))
+      ) {
+        return Buffer.concat(events);
+      }
+      host.tick();
     }
-    return pause;
   }
 }
 
@@ -101,7 +109,19 @@ function read(length: number) {
 }
 
 const receive = () => read(read(4).readUInt32LE());
-const send = (reply: Reply) => writeFileSync(1, `${JSON.stringify(reply)}\n`);
+
+function receiveState(): Uint8Array {
+  const frames: Buffer[] = [];
+  for (let frame = receive(); frame.length > 0; frame = receive()) {
+    frames.push(frame);
+  }
+  return Buffer.concat(frames);
+}
+
+function send({ payload = new Uint8Array(), ...reply }: Reply): void {
+  writeFileSync(1, `${JSON.stringify({ ...reply, bytes: payload.length })}\n`);
+  writeFileSync(1, payload);
+}
 
 let simulation: Simulation | undefined;
 
@@ -109,7 +129,7 @@ function respond(module: WebAssembly.Module, request: Request): Reply {
   try {
     if (request.boot !== undefined) {
       simulation = new Simulation(module, request.boot);
-    } else if (request.input === undefined && request.ticks === undefined) {
+    } else if (request.input === undefined && request.ticks === undefined && !request.save) {
       simulation = undefined;
       globalThis.gc?.(); // the parent is about to give this memory to other runs
     }
@@ -126,7 +146,7 @@ function respond(module: WebAssembly.Module, request: Request): Reply {
 }
 
 try {
-  const module = new WebAssembly.Module(receive());
+  const module = new WebAssembly.Module(exportGlobals(receive()));
   send({});
   for (;;) {
     send(respond(module, JSON.parse(receive().toString()) as Request));

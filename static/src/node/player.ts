@@ -13,7 +13,7 @@
 import { createHash, type Hash } from "node:crypto";
 import { createInterface } from "node:readline";
 import { Attempt, type Early, type Script, SESSION } from "../core/attempt.ts";
-import { type Checkpoint, Crash, Host, Refused } from "../core/host.ts";
+import { Crash, Host, Refused } from "../core/host.ts";
 import { RecordingError, type World } from "../core/recording.ts";
 import { fail, loadLab } from "./files.ts";
 import { exportGlobals } from "../core/globals.ts";
@@ -47,8 +47,7 @@ type End = Early | { readonly refused: string } | { readonly crash: string };
 
 /** A world whose exercise stands, before anything is typed. */
 interface Begun {
-  readonly host: Host;
-  readonly checkpoint: Checkpoint;
+  readonly state: Uint8Array;
   readonly hash: Hash;
   readonly kept: readonly string[];
   readonly prompt: string;
@@ -66,7 +65,8 @@ class Played extends Attempt {
     private readonly job: Job,
     public begun?: Begun,
   ) {
-    super(begun?.host.rewind(begun.checkpoint) ?? new Host(module, job.world, job.seed, false)); // hashed here, by Node's own SHA-256
+    // Events are hashed here, by Node's own SHA-256, so the host need not emit those of the checkpoint again.
+    super(new Host(module, job.world, job.seed, false, undefined, begun && { state: begun.state, events: new Uint8Array() }));
     this.#hash = begun?.hash.copy() ?? createHash("sha256");
     this.#kept = [...(begun?.kept ?? [])];
     this.#keep = new Set(job.keep);
@@ -93,7 +93,7 @@ class Played extends Attempt {
   #begins(): boolean {
     if (this.begun === undefined && this.begin(this.job)) {
       const { host, prompt, decided } = this;
-      this.begun = { host, checkpoint: host.checkpoint(), hash: this.#hash.copy(), kept: [...this.#kept], prompt, decided };
+      this.begun = { state: host.state(), hash: this.#hash.copy(), kept: [...this.#kept], prompt, decided };
     }
     return this.begun !== undefined;
   }
@@ -138,7 +138,7 @@ class Player {
   play(job: Job): Answer {
     const key = JSON.stringify([job.world, job.seed, job.exercise, job.bootTicks, job.keep]);
     try {
-      const begun = this.#last?.key === key && this.#last.begun?.host.canRewind ? this.#last.begun : undefined;
+      const begun = this.#last?.key === key ? this.#last.begun : undefined;
       const played = new Played(this.module, job, begun);
       const answer = played.play();
       this.#last = { key, begun: played.begun };

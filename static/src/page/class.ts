@@ -1,5 +1,6 @@
 /** The pages of workshops: boards follow what happens, and links are copied with one press. */
 
+import { eraseCheckpoints } from "../download/database.ts";
 import { bindThemeButton } from "./appearance.ts";
 import { enable, onClick } from "./controls.ts";
 import { copier } from "./copying.ts";
@@ -60,6 +61,7 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-confirm
     form.addEventListener("submit", () => {
       setMember("");
       eraseDrafts();
+      eraseCheckpoints();
     });
   }
   if (new URL(form.action).pathname.endsWith("/my/leave")) {

@@ -43,7 +43,8 @@ class Sleeper implements Transport {
     }
   }
 
-  send(request: Request): void {
+  send(asked: Request): void {
+    const request = asked.type === "start" ? { ...asked, transient: true } : asked;
     if (this.awake === null) {
       this.waiting.push(request);
     } else {

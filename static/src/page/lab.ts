@@ -138,6 +138,11 @@ export class Lab extends Listeners {
     return this.remote.recording();
   }
 
+  /** Resolves when the history has every event. That takes a moment after a run has been restored from a checkpoint. */
+  historyComplete(): Promise<void> {
+    return this.view.complete();
+  }
+
   /** input gives something to the world; while time stands still it waits, and the page says so. While looking back it branches the run. */
   input(input: Input): void {
     if (this.following.value !== null) {

@@ -5,12 +5,30 @@
  * world that is to start waits for it no longer than it would take to boot.
  */
 
-import { readImage, type Image } from "../core/image.ts";
+import type { Checkpoint } from "../core/checkpoint.ts";
 import { downloadWasm } from "../download/wasm.ts";
 
 /** Half of lab.wasm in this time: an image, a tenth of that, comes sooner than its world would boot. */
 const QUICK_MILLIS = 3_000;
 const PATIENCE_MILLIS = 300;
+
+/** A checkpoint at the first prompt, made when the site is built (server/site/prelude). */
+export interface Image extends Checkpoint {
+  /** The SHA-256 of its lab. */
+  readonly lab: string;
+}
+
+/** Throws if a module is not an image. */
+export function readImage(module: WebAssembly.Module): Image {
+  const section = (name: string): Uint8Array => {
+    const [content] = WebAssembly.Module.customSections(module, name);
+    if (content === undefined) {
+      throw new TypeError(`the image has no section ${name}`);
+    }
+    return new Uint8Array(content);
+  };
+  return { lab: new TextDecoder().decode(section("lab")), state: section("state"), events: section("events") };
+}
 
 export class Images {
   private url: string | undefined;

@@ -1,23 +1,34 @@
 /**
  * The Worker: it fetches lab.wasm, runs one world at a time and answers the
- * page (core/protocol.ts). All of it is synchronous but the download.
+ * page (core/protocol.ts). All of it is synchronous but the download and the
+ * storage of checkpoints.
  */
 
 import { OtherLab } from "../core/host.ts";
 import type { LabSource, Reply, Request, StartRequest } from "../core/protocol.ts";
 import { checkRecording, type ExerciseName, type Input } from "../core/recording.ts";
-import type { Image } from "../core/image.ts";
-import { Images } from "./images.ts";
+import { Checkpointed } from "./checkpoints/checkpointed.ts";
+import { type Found, findCheckpoint } from "./checkpoints/find.ts";
+import { answerGzip, COMPRESSOR, gzipInWorker } from "./checkpoints/gzip.ts";
+import { browserStore } from "./checkpoints/store.ts";
+import { type Image, Images } from "./images.ts";
 import { labModule } from "./module.ts";
-import { begin, Session } from "./session.ts";
+import type { Session } from "./session.ts";
 
 /** What this file uses of its global scope; the page's types know no Worker's. */
 const scope = globalThis as unknown as {
+  readonly name: string;
   postMessage(reply: Reply): void;
-  onmessage: ((message: { readonly data: Request }) => void) | null;
+  onmessage: ((message: MessageEvent) => void) | null;
 };
 
+/** Storage that does not answer must not stop a run from opening. */
+const FIND_TIMEOUT_MS = 10_000;
+
+let running: Checkpointed | undefined;
 let session: Session | undefined;
+/** Requests that arrive while a checkpoint is being read. They are meant for the run that it starts. */
+let deferred: Request[] | undefined;
 /** Counts starts: a download that ends after another start is of no use. */
 let starts = 0;
 let hidden = false;
@@ -38,7 +49,7 @@ soon.port1.onmessage = () => {
 };
 
 function slice(): void {
-  session?.slice();
+  running?.slice();
   schedule();
 }
 
@@ -74,26 +85,49 @@ function load(lab: LabSource): Promise<WebAssembly.Module> {
 
 async function start(request: StartRequest): Promise<void> {
   const turn = ++starts;
-  session = undefined;
+  running?.close();
+  running = session = undefined;
   waiting = [];
   if (request.recording !== undefined && checkRecording(request.recording).lab !== request.lab.sha256) {
     throw new OtherLab(request.recording.lab, request.lab.sha256);
   }
   images.want(request.image);
+  const finding = find(request);
   const [module, exercise] = await Promise.all([request.module ?? load(request.lab), exerciseInput(request)]);
   const image = await images.wanted();
-  if (turn === starts) {
-    boot(request, module, exercise, image);
+  if (turn !== starts) {
+    return;
+  }
+  const held: Request[] = [];
+  deferred = held;
+  try {
+    boot(request, module, exercise, image, await finding);
+  } finally {
+    deferred = undefined;
+    queueMicrotask(() => held.forEach(receive)); // after a failure has been reported
   }
 }
 
-function boot(request: StartRequest, module: WebAssembly.Module, exercise: Input | undefined, image: Image | undefined): void {
+function find({ recording, untilTick = Infinity }: StartRequest): Promise<Found | undefined> | undefined {
+  return (
+    recording &&
+    Promise.race([
+      findCheckpoint(browserStore, { ...recording, ticks: Math.min(recording.ticks, untilTick) }).catch(() => undefined),
+      new Promise<undefined>((resolve) => setTimeout(resolve, FIND_TIMEOUT_MS)),
+    ])
+  );
+}
+
+function boot(request: StartRequest, module: WebAssembly.Module, exercise: Input | undefined, image?: Image, found?: Found): void {
   const { recording, lab } = request;
   const { world, seed } = recording ?? { world: request.world ?? { members: 3 }, seed: request.seed ?? 1 };
   const name = recording?.exercise ?? exerciseName(request);
   const speed = recording === undefined ? (request.speed ?? 1) : 0;
   const hashed = request.hashed ?? false;
-  session = begin({ module, lab: lab.sha256, epoch: lab.epoch, world, seed, exercise: name, speed, hashed, post, clock }, image);
+  const options = { module, lab: lab.sha256, epoch: lab.epoch, world, seed, exercise: name, speed, hashed, post, clock };
+  const storage = request.transient ? undefined : { store: browserStore, gzip: gzipInWorker };
+  running = new Checkpointed(options, { storage, image, found });
+  session = running.session;
   session.visibility(hidden);
   if (recording !== undefined) {
     session.play(recording.inputs, recording.ticks, request.untilTick ?? recording.ticks);
@@ -126,21 +160,6 @@ async function exerciseInput(request: StartRequest): Promise<Input | undefined> 
   return { type: "exercise", id, sha256, spec: await response.json() };
 }
 
-/** seek goes forward in place; back is the same inputs in a new world. */
-function seek(to: number): void {
-  if (session === undefined) {
-    return;
-  }
-  if (to >= session.ticks) {
-    session.forward(to);
-    return;
-  }
-  const { inputs, end } = session.history;
-  session = new Session(session.options);
-  session.visibility(hidden);
-  session.play(inputs, end, to);
-}
-
 function input(input: Input): void {
   if (session === undefined) {
     waiting.push(input);
@@ -162,7 +181,7 @@ function answer(request: Exclude<Request, StartRequest>): void {
     case "step":
       return request.by === "until" ? session?.runUntil(request.until) : session?.step(request.by);
     case "seek":
-      return seek(Math.max(0, Math.floor(request.tick)));
+      return session?.forward(Math.floor(request.tick));
     case "extend":
       return session?.extend(request.inputs, request.tick, request.withinMs);
     case "release":
@@ -171,11 +190,18 @@ function answer(request: Exclude<Request, StartRequest>): void {
       return session?.export();
     case "visibility":
       hidden = request.hidden;
+      if (hidden) {
+        running?.hide();
+      }
       return session?.visibility(hidden);
   }
 }
 
-scope.onmessage = async ({ data: request }) => {
+async function receive(request: Request): Promise<void> {
+  if (deferred !== undefined) {
+    deferred.push(request);
+    return;
+  }
   try {
     if (request.type === "start") {
       await start(request);
@@ -186,4 +212,6 @@ scope.onmessage = async ({ data: request }) => {
     post({ type: "failed", during: request.type, text: error instanceof Error ? error.message : String(error) });
   }
   schedule();
-};
+}
+
+scope.onmessage = scope.name === COMPRESSOR ? answerGzip : ({ data }) => receive(data);

@@ -4,9 +4,9 @@
  * calls `slice` when `wait` says, so tests need no Worker and no real time.
  */
 
+import type { Checkpoint } from "../core/checkpoint.ts";
 import { decodeEvents, type Event } from "../core/event.ts";
 import { Crash, Host } from "../core/host.ts";
-import { isOf, type Image } from "../core/image.ts";
 import type { Phase, Reply } from "../core/protocol.ts";
 import { isIt, type Until } from "../core/until.ts";
 import {
@@ -52,18 +52,16 @@ export interface SessionOptions {
   readonly post: (reply: Reply) => void;
   /** Real milliseconds. */
   readonly clock: () => number;
+  /** Gets the lines of all events that the session simulates, and of those in an image. */
+  readonly onLines?: (lines: Uint8Array) => void;
 }
 
-/** begin starts a world from its image; one that is another's, or good for nothing, leaves it to boot. */
-export function begin(options: SessionOptions, image?: Image): Session {
-  if (image !== undefined && isOf(image, options.lab, options.world, options.seed)) {
-    try {
-      return new Session(options, image);
-    } catch {
-      // It boots, and says what is wrong if that was not the image.
-    }
-  }
-  return new Session(options);
+/** A checkpoint from which a session starts, instead of booting. */
+export interface Start extends Checkpoint {
+  /** Set if it is a stored checkpoint: the inputs that it contains. */
+  readonly inputs?: readonly StampedInput[];
+  /** Its events are an outline. */
+  readonly outline?: boolean;
 }
 
 export class Session {
@@ -105,21 +103,28 @@ export class Session {
   #crashedInTick = false;
   readonly #runTick = () => this.#host.tick();
 
-  /** Boots the world, or starts it from its image, and says `started`. Throws Refused, RecordingError, Crash. */
-  constructor(options: SessionOptions, image?: Image) {
+  /** Boots or restores the world, and says `started`. Throws Refused, RecordingError, Crash, or why `start` does not fit. */
+  constructor(options: SessionOptions, start?: Start) {
     this.#options = options;
     this.#speed = options.speed;
     this.#last = options.clock();
-    this.#host = new Host(options.module, options.world, options.seed, options.hashed, options.epoch, image);
+    this.#host = new Host(options.module, options.world, options.seed, options.hashed, options.epoch, start);
     const { lab, world, seed, exercise, post } = options;
     post({ type: "started", lab, world, seed, ...(exercise && { exercise }) });
-    this.#collect();
+    for (const stamped of start?.inputs ?? []) {
+      this.#inputs.push(stamped);
+      this.#inputBytes += recordedBytes(stamped[1]);
+    }
+    this.#collect(start?.inputs === undefined);
+    if (start?.outline) {
+      this.#flush(true);
+    }
   }
 
-  /** play runs recorded inputs to a tick and pauses there; the rest is fed as time goes on. */
+  /** play runs a recording's remaining inputs to a tick and pauses there; the rest is fed as time goes on. */
   play(inputs: readonly StampedInput[], end: number, untilTick: number): void {
     this.#future = inputs;
-    this.#next = 0;
+    this.#next = this.#inputs.length;
     this.#end = end;
     this.#booting = false;
     this.#feed();
@@ -280,13 +285,19 @@ export class Session {
     return this.#host.ticks;
   }
 
-  get options(): SessionOptions {
-    return this.#options;
+  get memoryBytes(): number {
+    return this.#host.memoryBytes;
   }
 
-  /** All inputs, given and to come, and the last tick known of this branch. */
-  get history(): { readonly inputs: readonly StampedInput[]; readonly end: number } {
-    return { inputs: [...this.#inputs, ...this.#future.slice(this.#next)], end: Math.max(this.#end ?? 0, this.recording().ticks) };
+  /** A checkpoint before the first prompt would soon be outdated, and there is none after a crash. */
+  get canSave(): boolean {
+    return this.#ready && !this.#over;
+  }
+
+  /** Returns the state of a checkpoint. By then, `onLines` has had all of its events. */
+  state(): Uint8Array<ArrayBuffer> {
+    this.#collect();
+    return this.#host.state();
   }
 
   /** recording leads to this very moment; to the crash, if there was one. */
@@ -384,7 +395,7 @@ export class Session {
     if (this.#over) {
       return;
     }
-    this.#inputBytes += JSON.stringify(input).length + RECORD_PAIR_BYTES;
+    this.#inputBytes += recordedBytes(input);
     if (this.#inputs.length >= MAX_INPUTS || this.#inputBytes > MAX_BYTES - RECORDING_MARGIN_BYTES) {
       this.#stop("the recording has reached its input limit: save it and start a new run");
       return;
@@ -460,11 +471,15 @@ export class Session {
   }
 
   /** collect reads what the world has emitted; one parse serves many ticks. */
-  #collect(): void {
+  #collect(isNew = true): void {
     if (this.#host.pendingBytes === 0) {
       return;
     }
-    const events = decodeEvents(this.#host.drain());
+    const lines = this.#host.drain();
+    if (isNew) {
+      this.#options.onLines?.(lines);
+    }
+    const events = decodeEvents(lines);
     this.#events = this.#events.length === 0 ? events : this.#events.concat(events);
     if (!this.#ready && events.some(isReady)) {
       this.#ready = true;
@@ -474,7 +489,7 @@ export class Session {
   }
 
   /** flush tells what has happened and what has entered; once the world is ready also that time has passed without. */
-  #flush(): void {
+  #flush(outline = false): void {
     this.#flushed = this.#options.clock();
     this.#collect();
     const now = this.#host.nowMicros;
@@ -484,7 +499,7 @@ export class Session {
       this.#events = [];
       this.#shown = now;
       this.#toldInputs += inputs.length;
-      this.#options.post({ type: "events", events, tick: this.#host.ticks, now, ...(inputs.length > 0 && { inputs }) });
+      this.#options.post({ type: "events", events, tick: this.#host.ticks, now, ...(inputs.length > 0 && { inputs }), ...(outline && { outline }) });
     }
   }
 
@@ -505,6 +520,10 @@ export class Session {
 
 /** What an input's brackets, tick and comma take in a recording, at most. */
 const RECORD_PAIR_BYTES = 16;
+
+function recordedBytes(input: Input): number {
+  return JSON.stringify(input).length + RECORD_PAIR_BYTES;
+}
 
 function isReady(event: Event): boolean {
   return event.type === "ready";

@@ -10,6 +10,7 @@ import type { KeptRun } from "../../src/page/runs/store.ts";
 import { realLab } from "../labs.ts";
 import { type Driver, FIREFOX, launchFirefox, launchWebKit, WEBKIT_PROGRAMS } from "./drivers.ts";
 import { requires, waitUntil } from "./programs.ts";
+import { relayInWorkers } from "./relay.ts";
 import { replayInWorker } from "./replay.ts";
 import { Host } from "./visit.ts";
 
@@ -59,7 +60,7 @@ for (const { name, programs, launch } of engines) {
       await waitUntil("a passing result", () => exists(".verdict.is-passed"));
     });
 
-    test("replays that attempt to the same event hash as Node", async () => {
+    test("replays that attempt to the same event hash as Node, also from a checkpoint", async () => {
       await driver.goto(`${host.url}/licenses/`); // Leaving the lesson saves the attempt.
       const storage = await driver.evaluate<[string, string][]>("Object.entries(localStorage)");
       const saved = storage.find(([key, value]) => key.startsWith("quorumlab.run.") && value.includes("leader; lab"));
@@ -69,6 +70,13 @@ for (const { name, programs, launch } of engines) {
       const lab = realLab();
       const expected = replay(lab.module, lab.sha256, recording);
       assert.deepEqual(await driver.evaluate(`(${replayInWorker})(${args})`), expected);
+
+      const cut = recording.ticks - 1;
+      const relay = JSON.stringify([`${host.url}/lab/`, JSON.stringify(recording), [cut]]);
+      assert.deepEqual(await driver.evaluate(`(${relayInWorkers})(${relay})`), {
+        starts: [0, cut],
+        sha256: expected.sha256,
+      });
     });
 
     test("downloads the lab once", () => {

@@ -5,12 +5,12 @@ import { readFileSync } from "node:fs";
 import test from "node:test";
 import { exportGlobals } from "../../src/core/globals.ts";
 import { Host } from "../../src/core/host.ts";
-import { type Image, readImage } from "../../src/core/image.ts";
 import type { Reply } from "../../src/core/protocol.ts";
 import type { PreludeSource } from "../../src/page/config.ts";
-import { Images } from "../../src/worker/images.ts";
+import { Checkpointed } from "../../src/worker/checkpoints/checkpointed.ts";
+import { type Image, Images, readImage } from "../../src/worker/images.ts";
 import { Opener } from "../../src/worker/opener.ts";
-import { begin, Session } from "../../src/worker/session.ts";
+import type { Session, SessionOptions } from "../../src/worker/session.ts";
 import { realLab } from "../labs.ts";
 import { preludes, site } from "./preludes.ts";
 
@@ -19,6 +19,7 @@ const wasm = readFileSync(lab.path);
 const open = new WebAssembly.Module(exportGlobals(wasm));
 const imaged = preludes.filter(({ image }) => image !== undefined);
 const imageOf = ({ image }: PreludeSource): Image => readImage(new WebAssembly.Module(readFileSync(site + image)));
+const begin = (options: SessionOptions, image?: Image): Session => new Checkpointed(options, { image }).session;
 const LINES = ["etcdctl put a 1; etcdctl get a", "lab kill leader", "etcdctl put a 2; etcdctl get a --write-out=json", "echo $RANDOM; date"];
 
 test("an image is its world at the first prompt, byte for byte", () => {
@@ -29,9 +30,8 @@ test("an image is its world at the first prompt, byte for byte", () => {
     while (booted.ticks < restored.ticks) {
       booted.tick();
     }
-    const [is, want] = [restored.checkpoint(), booted.checkpoint()];
-    assert.ok(Buffer.compare(is.memory, want.memory) === 0, `${prelude.image} is not the memory of ${JSON.stringify(prelude.world)}`);
-    assert.deepEqual([is.globals, is.nowNanos, is.random, is.events, restored.sha256()], [want.globals, want.nowNanos, want.random, want.events, booted.sha256()]);
+    assert.ok(Buffer.compare(restored.state(), booted.state()) === 0, `${prelude.image} is not the state of ${JSON.stringify(prelude.world)}`);
+    assert.equal(restored.sha256(), booted.sha256());
   }
 });
 
@@ -69,13 +69,13 @@ test("a world boots if its image is another's, or the lab cannot take it", () =>
   const [one, two] = imaged as [PreludeSource, PreludeSource];
   const image = imageOf(one);
   const options = { module: open, lab: lab.sha256, world: one.world, seed: one.seed, speed: 1, hashed: false, post: () => undefined, clock: () => 0 };
-  assert.equal(begin(options, image).ticks, image.ticks);
+  assert.ok(begin(options, image).ticks > 0);
   const unfit: [string, Session][] = [
     ["another seed", begin({ ...options, seed: 9 }, image)],
     ["another world", begin({ ...options, world: two.world }, image)],
     ["another lab", begin(options, { ...image, lab: "0" })],
     ["a lab that hides its globals", begin({ ...options, module: lab.module }, image)],
-    ["a module that is no image", begin(options, { ...image, module: lab.module })],
+    ["a state that is cut off", begin(options, { ...image, state: image.state.subarray(0, 100_000) })],
   ];
   unfit.forEach(([why, session]) => assert.equal(session.ticks, 0, why));
 });

@@ -6,6 +6,7 @@ import { element } from "../course/dialog.ts";
 import { HandButton, Messages, pollHelp } from "../live/help.tsx";
 import { placeMessages } from "../live/placement.ts";
 import { presentationPath } from "../live/presenting.ts";
+import { eraseCheckpoints } from "../../download/database.ts";
 import { eraseDrafts } from "../runs/drafts.ts";
 import { at } from "../site.ts";
 import { strings } from "../strings.ts";
@@ -78,6 +79,7 @@ function Bar() {
   const leave = (): void => {
     setMember("");
     eraseDrafts();
+    eraseCheckpoints();
     location.replace(location.pathname);
   };
   return (

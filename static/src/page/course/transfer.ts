@@ -2,6 +2,7 @@
 
 import { merge, type Progress } from "../progress.ts";
 import { FileError, readFile, type TakenRun, writeFile } from "../progressfile.ts";
+import { eraseCheckpoints } from "../../download/database.ts";
 import { eraseDrafts } from "../runs/drafts.ts";
 import { entryOf, keep, writeRun } from "../runs/store.ts";
 import { forgetProgress, readProgress, writeProgress } from "../storage.ts";
@@ -34,6 +35,7 @@ export function bindTransfer(changed: () => void): void {
       if (sure) {
         forgetProgress();
         eraseDrafts();
+        eraseCheckpoints();
         say(strings.forgotten);
         changed();
       }

@@ -60,10 +60,10 @@ export class Sealed implements Transport {
     if (reached || reply.type === "crash" || reply.type === "failed" || reply.type === "started") {
       this.endSeek();
     }
-    if (reply.type !== "events") {
+    if (reply.type !== "events" && reply.type !== "past") {
       return reply;
     }
-    for (const event of reply.events) {
+    for (const event of reply.type === "events" ? reply.events : []) {
       if (event.type !== "verdict") {
         this.grace.observe(event); // a shorter grace period would tell the candidate that the task has passed
       }

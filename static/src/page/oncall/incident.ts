@@ -166,7 +166,9 @@ export class Incident {
         this.identity.value = identity;
       }
       if (this.isOriginal) {
-        this.earliest = lab.history.begin;
+        void lab.historyComplete().then(() => {
+          this.earliest = this.isOriginal ? lab.history.begin : this.earliest;
+        });
         this.debrief.value = report.verdict && { report, recording, hints: count(recording, "hint") };
       }
       lab.concealed.value = !this.staff && this.debrief.value === null && count(recording, "reveal") === 0;

@@ -188,7 +188,13 @@ export class Runs {
         this.begin();
         this.made.value = this.labs.made(reply.lab);
         break;
+      case "past":
+        this.view.fillIn(reply.events, reply.last);
+        break;
       case "events":
+        if (reply.outline) {
+          this.view.expectPast(reply.events.length);
+        }
         this.view.playhead.push(reply.events, reply.now);
         if (this.replay.running) {
           this.view.leap();

@@ -15,6 +15,7 @@ import { emptyState, type State } from "../../core/state.ts";
 import type { Pace } from "../pace.ts";
 import { Playhead } from "../playhead.ts";
 import { Readings } from "../readings.ts";
+import { Backfill } from "./backfill.ts";
 
 /** Who is told what there is to see. */
 export interface Audience {
@@ -56,6 +57,7 @@ export class View {
   private past = { now: 0, count: 0 };
   /** The instant to look at with the next frame. */
   private wanted: number | null = null;
+  private backfill: Backfill | null = null;
 
   constructor(
     private readonly pace: Pace,
@@ -84,6 +86,31 @@ export class View {
     this.chronicle.clear();
     this.playhead.reset();
     this.wanted = null;
+    this.backfill?.cancel();
+    this.backfill = null;
+  }
+
+  /** Declares that the run's first events are an outline, which `fillIn` will replace. */
+  expectPast(outlined: number): void {
+    this.backfill = new Backfill(outlined);
+  }
+
+  /** Takes the next of the events that the outline stood for. They are not news, so the audience does not hear them. */
+  fillIn(events: readonly Event[], last: boolean): void {
+    this.backfill?.add(events);
+    if (last && this.backfill !== null) {
+      this.backfill.finish(this.history, this.head);
+      this.backfill = null;
+      this.readings.forget();
+      if (!this.pace.live.value) {
+        this.turn(this.aim);
+      }
+    }
+  }
+
+  /** Resolves when the history has all events, instead of an outline. */
+  async complete(): Promise<void> {
+    await this.backfill?.done;
   }
 
   /** redraw has everybody draw anew what is shown. */

@@ -84,9 +84,10 @@ export class Sharing {
   /** archiver saves the run with its events; only a run that is held from its beginning has all of them. */
   private archiver(recording: Recording): HTMLButtonElement {
     const { history } = this.lab;
-    const save = button(strings.shareArchive, () => {
+    const save = button(strings.shareArchive, async () => {
       save.disabled = true;
       save.textContent = strings.shareArchiving;
+      await this.lab.historyComplete();
       let { count } = history;
       while (count > 0 && history.at(count - 1).t > recording.ticks * TICK_MICROS) {
         count--; // the simulation has kept running behind the dialog

@@ -1,0 +1,43 @@
+package replay
+
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"quorumlab/lab/recording"
+)
+
+// counter advances as far as it may, like an engine in another process.
+type counter struct {
+	ticks, verdict int
+	saved          []int // in seconds
+}
+
+func (c *counter) Ticks() int                  { return c.ticks }
+func (c *counter) Input(json.RawMessage) error { return nil }
+func (c *counter) SaveCheckpoint()             { c.saved = append(c.saved, c.ticks/second) }
+
+func (c *counter) Advance(ticks int) error {
+	c.ticks = min(c.ticks+ticks, c.verdict)
+	return nil
+}
+
+func TestWhereCheckpointsAreSaved(t *testing.T) {
+	for name, one := range map[string]struct {
+		from, lastInput, verdict, end int // in seconds
+		want                          []int
+	}{
+		"a short run":         {0, 3, 999, 9, nil},
+		"an unfinished run":   {0, 100, 999, 500, []int{100, 130, 160, 190, 500}},
+		"a verdict":           {0, 100, 140, 500, []int{100, 130, 140}},
+		"soon after the last": {95, 100, 999, 135, []int{130}},
+	} {
+		sim := &counter{ticks: one.from * second, verdict: one.verdict * second}
+		rec := &recording.Recording{Ticks: one.end * second, Inputs: []recording.Input{{Tick: one.lastInput * second}}}
+		err := Run(sim, rec, rec.Inputs, func() bool { return sim.ticks == sim.verdict })
+		if err != nil || !slices.Equal(sim.saved, one.want) {
+			t.Errorf("%s: saved at %v, want %v (%v)", name, sim.saved, one.want, err)
+		}
+	}
+}

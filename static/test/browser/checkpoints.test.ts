@@ -1,0 +1,132 @@
+/** Checkpoints in a real browser's storage. */
+
+import assert from "node:assert/strict";
+import test from "node:test";
+import { replay } from "../../src/core/host.ts";
+import { SplitMix64 } from "../../src/core/random.ts";
+import { releases } from "../releases.ts";
+import { lab, scripts } from "./determinism.ts";
+import { relayInWorkers } from "./relay.ts";
+import { setSpeed, site, Visit } from "./visit.ts";
+
+const visit = new Visit();
+
+const script = scripts.find(({ name }) => name === "3-kill-the-leader") ?? assert.fail("the script is missing");
+const runs = [
+  {
+    name: "the current lab",
+    recording: script.recording,
+    hash: replay(lab.module, lab.sha256, script.recording).sha256,
+  },
+  ...releases().map(({ name, runs }) => {
+    const { recording, result } = runs.find((run) => run.name === "five-members") ?? assert.fail(name);
+    return { name, recording, hash: result.sha256 };
+  }),
+];
+
+for (const [seed, { name, recording, hash }] of runs.entries()) {
+  test(`a run of ${name} that is restored at random ticks has the same events`, async () => {
+    // A run is saved after its first prompt.
+    const cuts = [500 + Number(new SplitMix64(seed).next() % BigInt(recording.ticks - 500))];
+    const page = await visit.open();
+    await page.goto(`${site}/licenses/`);
+    const relayed = await page.evaluate(relayInWorkers, [`${site}/lab/`, JSON.stringify(recording), cuts] as const);
+    assert.deepEqual(relayed, { starts: [0, ...cuts], sha256: hash });
+  });
+}
+
+/** Sets `startTick` to the tick from which the page's latest run started. */
+function watchStarts(): void {
+  const seen = window as { startTick?: number | undefined };
+  window.Worker = class extends Worker {
+    constructor(url: string | URL, options?: WorkerOptions) {
+      super(url, options);
+      this.addEventListener("message", ({ data }) => {
+        seen.startTick = data.type === "started" ? undefined : (seen.startTick ?? data.tick);
+      });
+    }
+  };
+}
+
+const startTick = () => visit.page.evaluate(() => (window as { startTick?: number }).startTick);
+
+/** Returns how many checkpoints are stored, after cutting each of them short if asked to. */
+function stored(truncate = false): Promise<number> {
+  return visit.page.evaluate(async (truncate) => {
+    if (!(await indexedDB.databases()).some(({ name }) => name === "quorumlab-checkpoints")) {
+      return 0;
+    }
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
+    const database = await result(indexedDB.open("quorumlab-checkpoints"));
+    const store = database.transaction("checkpoints", "readwrite").objectStore("checkpoints");
+    const keys = await result(store.getAllKeys());
+    for (const key of truncate ? keys : []) {
+      const value = await result(store.get(key));
+      await result(store.put({ ...value, state: value.state.slice(0, 10_000) }, key));
+    }
+    database.close();
+    return keys.length;
+  }, truncate);
+}
+
+async function playUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+  await setSpeed(visit.page, 100);
+  await visit.until(what, holds);
+  await setSpeed(visit.page, 1);
+}
+
+async function startRun(): Promise<void> {
+  const page = await visit.open();
+  await visit.context.addInitScript(watchStarts);
+  await page.goto(`${site}/lab/`);
+  await visit.prompt();
+  await visit.type("etcdctl put name Jane");
+  await visit.shows("OK");
+  await playUntil("two checkpoints", async () => (await stored()) >= 2);
+}
+
+async function expectValue(marker: string): Promise<void> {
+  await visit.showsInput("etcdctl put name Jane");
+  await visit.type(`echo ${marker}-$(etcdctl get name --print-value-only)`);
+  await visit.shows(`${marker}-Jane`);
+}
+
+test("a reload and a branch start from a checkpoint, a truncated one is skipped, and erasing removes them", async () => {
+  await startRun();
+  await visit.page.reload();
+  await expectValue("reloaded");
+  assert.ok(Number(await startTick()) > 3000);
+
+  await visit.page.getByRole("slider", { name: "Timeline" }).press("ArrowLeft");
+  await visit.page.locator("#lab.is-looking-back").waitFor();
+  await visit.page.keyboard.press("ArrowLeft");
+  await visit.type("echo $((6 * 7))");
+  await visit.shows("42");
+  await visit.page.getByRole("combobox", { name: "Runs" }).waitFor();
+  assert.ok(Number(await startTick()) > 3000);
+
+  await visit.page.goto(`${site}/licenses/`);
+  await stored(true);
+  await visit.page.goto(`${site}/lab/`);
+  await expectValue("truncated");
+  assert.equal(await startTick(), 0);
+
+  await playUntil("a new checkpoint", async () => (await stored()) > 0);
+  await visit.page.goto(`${site}/`);
+  await visit.page.locator("#progress-forget").click();
+  await visit.page.getByRole("button", { name: "Erase", exact: true }).click();
+  await visit.until("no checkpoints", async () => (await stored()) === 0);
+});
+
+test("when the browser's storage is full, checkpoints go and the run stays", async () => {
+  await startRun();
+  const cdp = await visit.context.newCDPSession(visit.page);
+  await cdp.send("Storage.overrideQuotaForOrigin", { origin: site, quotaSize: 1 });
+  await playUntil("no checkpoints", async () => (await stored()) === 0);
+  await expectValue("full");
+  await visit.page.reload();
+  await visit.shows("full-Jane");
+  await expectValue("reloaded");
+  assert.equal(await startTick(), 0);
+});
