@@ -155,6 +155,8 @@ func (r *rooms) start(
 		return err
 	}
 	if !r.noGrading {
+		compiled.checkpoints = compiled.options.checkpointDir(r.dir, r.log)
+		r.inBackground(ctx, func(ctx context.Context) { compiled.prepare(ctx, r.store) })
 		r.inBackground(ctx, func(ctx context.Context) {
 			if compiled.wait(ctx) == nil {
 				judging.Grade(ctx)

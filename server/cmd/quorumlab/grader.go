@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -75,6 +76,10 @@ func runGrader(ctx context.Context, source *labSource, store *class.Store, optio
 	if err := compiled.wait(ctx); err != nil {
 		return err
 	}
+	compiled.checkpoints = options.checkpointDir("", log)
+	var preparing sync.WaitGroup
+	defer preparing.Wait()
+	preparing.Go(func() { compiled.prepare(ctx, store) })
 	compiled.judging(store, log).Grade(ctx)
 	return nil
 }

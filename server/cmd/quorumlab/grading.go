@@ -13,7 +13,9 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/class"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/internal/metrics"
+	queue "quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
@@ -51,8 +53,10 @@ type compiling struct {
 	order   *turns.Queue
 	labs    *labs.Labs
 	memory  *host.Budget
-	class   *judge.Queued // of workshops, which give a run more time
+	class   judge.Limits // of workshops, which give a run more time
 	err     error
+
+	checkpoints *checkpoint.Dir // may be nil; set it before any workshop run is graded
 }
 
 var errCompiling = errors.New("the lab is being compiled")
@@ -90,7 +94,7 @@ func compileBehind(
 		c.queue = judge.New(c.engine, known.by(labs), limits).Queue(c.order)
 		limits.Wall, limits.Early = of.timeout, true // nobody reads the figures of the run behind a mark
 		limits.Patience = of.timeout / 2             // a run that gets no turn is postponed, and has not failed
-		c.class = judge.New(c.engine, known.by(labs), limits).Queue(c.order)
+		c.class = limits
 	}()
 	return c
 }
@@ -128,7 +132,8 @@ func (c *compiling) judgeClass(ctx context.Context, client string, edition *clas
 		return judgeables([]*exercises.Exercise{e}), err
 	}
 	lab := c.labs.Today()
-	result, err := c.class.JudgeBy(ctx, client, known, func() (*recording.Recording, error) {
+	engine := checkpointed{c.engine, c.checkpoints.For(queue.LearnerOf(client))}
+	result, err := judge.New(engine, known, c.class).Queue(c.order).Judge(ctx, client, func() (*recording.Recording, error) {
 		rec, err := decode()
 		if err == nil {
 			lab = rec.Lab

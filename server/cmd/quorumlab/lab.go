@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/mattn/go-isatty"
+
 	"quorumlab/server/host"
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
@@ -31,7 +33,25 @@ func (s *labSource) wasm() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return embedded.LabWasm()
+	return unpacked(embedded)
+}
+
+// unpacked returns the built-in lab. It keeps a copy in the cache, which is faster to read than the lab is to unpack.
+func unpacked(embedded *site.Site) ([]byte, error) {
+	base, err := os.UserCacheDir()
+	if err != nil {
+		return embedded.LabWasm()
+	}
+	lab := embedded.List.Lab.SHA256
+	file := filepath.Join(base, "quorumlab", lab, "lab.wasm") // beside the machine code, and deleted with it
+	if wasm, err := os.ReadFile(file); err == nil && fmt.Sprintf("%x", sha256.Sum256(wasm)) == lab {
+		return wasm, nil
+	}
+	wasm, err := embedded.LabWasm()
+	if err == nil && os.MkdirAll(filepath.Dir(file), 0o700) == nil {
+		_ = os.WriteFile(file, wasm, 0o600) // an incomplete copy fails the check above
+	}
+	return wasm, err
 }
 
 // today is this lab, without compiling it.
@@ -73,10 +93,15 @@ func (s *labSource) module(ctx context.Context) (*host.Module, error) {
 	return s.telling(host.Compile)(ctx, wasm, s.cacheDir())
 }
 
-// telling warns of machine code that cannot be kept.
+// telling shows a command's user that the lab is being compiled, and warns of machine code that cannot be kept.
 func (s *labSource) telling(compile labs.Compiler) labs.Compiler {
 	return func(ctx context.Context, wasm []byte, cacheDir string) (*host.Module, error) {
+		stop := func() {}
+		if s.warn == nil && isatty.IsTerminal(os.Stderr.Fd()) { // a server logs when it is ready
+			stop = showCompiling(os.Stderr, compileNoticeAfter)
+		}
 		module, err := compile(ctx, wasm, cacheDir)
+		stop()
 		if err == nil && module.CacheError() != nil {
 			s.tell(module.CacheError())
 		}

@@ -127,6 +127,7 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 		}
 	}
 	options := play.Options{World: p.world, Seed: p.seed, Patience: p.patience}
+	options.Host.Checkpoints = startups()
 	p.fill = func(line string) string { return line }
 	options.OnError = func(text string) { fmt.Fprintln(p.errs, "quorumlab: the lab rejected the input:", text) }
 	if p.asJSON {

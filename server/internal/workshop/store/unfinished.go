@@ -15,7 +15,7 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// Each replay starts from the beginning, so a saved run is only graded once its learner pauses.
+// Grading adds a submission and simulates time to settle, so a saved run is only graded once its learner pauses.
 const (
 	gradeAfterStep    = time.Minute      // without input, if the browser reported another passed step
 	GradeAfterLeaving = 2 * time.Minute  // without any request

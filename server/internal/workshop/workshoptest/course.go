@@ -16,12 +16,14 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
 )
 
 // Course is a workshop on a server with a simulated clock. Nothing happens in the background.
 type Course struct {
 	T          *testing.T
 	dir        string
+	options    []func(*web.Config)
 	Now        time.Time
 	Store      *store.Store
 	Judge      grading.Judge // what judging calls
@@ -32,8 +34,9 @@ type Course struct {
 }
 
 // NewCourse creates a workshop from the fields of the form for new workshops.
-func NewCourse(t *testing.T, form string) *Course {
+func NewCourse(t *testing.T, form string, options ...func(*web.Config)) *Course {
 	c := &Course{T: t, dir: t.TempDir(), Now: time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC), Judge: PointPerCommand}
+	c.options = options
 	c.Restart()
 	return c.create(form)
 }
@@ -65,7 +68,7 @@ func (c *Course) Restart() {
 	judge := func(ctx context.Context, client string, e *workshop.Edition, decode DecodeFunc) (any, error) {
 		return c.Judge(ctx, client, e, decode)
 	}
-	c.app, c.Judging = Application(c.T, c.Store, judge, Discard)
+	c.app, c.Judging = Application(c.T, c.Store, judge, Discard, c.options...)
 }
 
 // Workshop loads the workshop as it is now.

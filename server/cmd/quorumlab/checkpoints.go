@@ -1,0 +1,75 @@
+package main
+
+import (
+	"context"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"time"
+
+	"quorumlab/lab/recording"
+	"quorumlab/server/class"
+	"quorumlab/server/host"
+	"quorumlab/server/internal/checkpoint"
+	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/judge"
+)
+
+const (
+	defaultCheckpointMB = 4096
+	// startupBytes holds the first prompts of about 20 large clusters, for `play`.
+	startupBytes = 256 << 20
+)
+
+// checkpointDir returns where a grader keeps checkpoints, or nil if there is no place for them. Beside a SQLite
+// database, they stay in the data directory with the rest of the learners' data.
+func (o gradingOptions) checkpointDir(data string, log *slog.Logger) *checkpoint.Dir {
+	path := o.checkpoints
+	if path == "" && data != "" {
+		path = filepath.Join(data, "checkpoints")
+	} else if path == "" {
+		base, err := os.UserCacheDir()
+		if err != nil {
+			log.Warn("checkpoints are disabled; set --checkpoints", "error", err.Error())
+			return nil
+		}
+		path = filepath.Join(base, "quorumlab", "checkpoints")
+	}
+	var warned atomic.Int64 // a full disk would otherwise log a line for each run
+	warn := func(err error) {
+		if minute := time.Now().Unix() / 60; warned.Swap(minute) != minute {
+			log.Warn("checkpoints", "error", err.Error())
+		}
+	}
+	return &checkpoint.Dir{Path: path, MaxBytes: int64(o.checkpointMB) << 20, Warn: warn}
+}
+
+// startups returns the checkpoints that `play` saves at the first prompt, or nil.
+func startups() *checkpoint.Cache {
+	base, err := os.UserCacheDir()
+	if err != nil {
+		return nil
+	}
+	return (&checkpoint.Dir{Path: filepath.Join(base, "quorumlab", "startups"), MaxBytes: startupBytes}).For("play")
+}
+
+// checkpointed is an engine whose replays use one learner's checkpoints.
+type checkpointed struct {
+	judge.Engine
+	cache *checkpoint.Cache
+}
+
+func (e checkpointed) Replay(ctx context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error) {
+	opts.Checkpoints = e.cache
+	return e.Engine.Replay(ctx, rec, opts)
+}
+
+// prepare keeps the checkpoints of active runs up to date, and removes those of erased learners, until ctx ends.
+func (c *compiling) prepare(ctx context.Context, database *class.Store) {
+	if c.checkpoints != nil {
+		workers := max(1, c.options.replays/2) // the other cores stay free for requests and submissions
+		(&queue.Preparer{Store: (*store.Store)(database), Judge: c.judgeClass, Checkpoints: c.checkpoints, Workers: workers}).Run(ctx)
+	}
+}

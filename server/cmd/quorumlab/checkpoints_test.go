@@ -1,0 +1,194 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"quorumlab/exercises"
+	"quorumlab/internal/testlab"
+	"quorumlab/lab/recording"
+	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/web"
+	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/play"
+)
+
+// classroom is a workshop with one real exercise and one learner, on a simulated clock.
+type classroom struct {
+	*Course
+	ana      *Client
+	compiled *compiling
+	preparer *queue.Preparer
+	exercise *exercises.Exercise // Ana's variant
+	seed     uint64
+}
+
+func newClassroom(t *testing.T, compiled *compiling, id, form string) *classroom {
+	NoError(t, compiled.wait(t.Context()))
+	e, err := findExercise(id, nil)
+	NoError(t, err)
+	r := &classroom{compiled: compiled, exercise: e}
+	r.Course = NewCourse(t, "task="+id+form, func(c *web.Config) { c.Tasks = tasksOf([]*exercises.Exercise{e}, nil) })
+	compiled.checkpoints = compiled.options.checkpointDir(t.TempDir(), Discard)
+	r.Judge, r.ana = compiled.judgeClass, r.NewClient().Join("Ana")
+	r.preparer = &queue.Preparer{Store: r.Store, Judge: compiled.judgeClass, Checkpoints: compiled.checkpoints}
+	var own struct {
+		Seed   uint64
+		SHA256 string
+	}
+	NoError(t, json.Unmarshal([]byte(r.ana.Do(200, "GET /api/v1/class/exercises/"+id, "")), &own))
+	if at := slices.IndexFunc(e.Variants, func(v *exercises.Exercise) bool { return v.SHA256 == own.SHA256 }); at >= 0 {
+		r.exercise = e.Variants[at]
+	}
+	r.seed = own.Seed
+	return r
+}
+
+func compileEngine(t *testing.T, engine string) *compiling {
+	options := gradingOptions{replays: 1, engine: engine, timeout: time.Hour, checkpointMB: defaultCheckpointMB}
+	return compileBehind(t.Context(), &labSource{}, nil, &known{}, options, Discard)
+}
+
+// solve lets Ana enter a command after each wait, and then the solution.
+func (r *classroom) solve(waits ...time.Duration) *recording.Recording {
+	ctx, lab, known := r.T.Context(), r.compiled.labs.Today(), judgeable(r.exercise)
+	begin, err := r.compiled.engine.runbooks(ctx, lab)
+	NoError(r.T, err)
+	player, err := play.StartIn(lab, begin, play.Options{World: r.exercise.World, Seed: r.seed, Exercise: &known})
+	NoError(r.T, err)
+	defer player.Close()
+	for _, wait := range waits {
+		NoError(r.T, player.Wait(wait, player.Decided))
+		NoError(r.T, player.Line("date"))
+	}
+	for line := range strings.Lines(r.exercise.Solution) {
+		NoError(r.T, player.Line(strings.TrimSuffix(line, "\n")))
+	}
+	NoError(r.T, player.Wait(play.Grace(known.Spec), player.Decided))
+	return player.Recording()
+}
+
+// work uploads a run as a browser does: after each input, and after 30 seconds without one. The clock advances with the
+// run, and after is called after each upload.
+func (r *classroom) work(whole *recording.Recording, passed func(inputs int) int, after func()) *Run {
+	const heartbeat = int(30 * time.Second / (recording.TickMicros * time.Microsecond))
+	run := NewRun(r.exercise.ID, r.seed)
+	run.Rec = *whole
+	for n, now := 1, 0; ; {
+		next := min(now+heartbeat, whole.Ticks)
+		if n < len(whole.Inputs) && whole.Inputs[n].Tick <= next {
+			next, n = whole.Inputs[n].Tick, n+1
+		}
+		r.Wait(time.Duration(next-now)*recording.TickMicros*time.Microsecond - time.Second) // a request takes one second
+		now, run.Rec.Ticks, run.Rec.Inputs = next, next, whole.Inputs[:n]
+		if now == whole.Ticks {
+			return run
+		}
+		route, body := run.Update()
+		r.ana.Do(200, route, `{"passed":`+JSONText(passed(n))+","+body[1:])
+		after()
+	}
+}
+
+// submit returns the stored verdict.
+func (r *classroom) submit(run *Run) string {
+	r.ana.Submit(run)
+	NoError(r.T, r.Judging.Drain(r.T.Context()))
+	verdicts := Column(r.T, r.Store, "SELECT verdict FROM submissions WHERE passed = 1 AND unfinished = 0")
+	if len(verdicts) != 1 {
+		r.T.Fatalf("%d passing submissions among %v", len(verdicts), Column(r.T, r.Store, "SELECT verdict FROM submissions"))
+	}
+	return verdicts[0]
+}
+
+func noSteps(int) int { return 0 }
+
+func TestAPreparedRunGetsTheSameGradeAndIsErased_slow(t *testing.T) {
+	r := newClassroom(t, compileEngine(t, "wazero"), "kill-the-leader", "")
+	rec, dir := r.solve(40*time.Second, 40*time.Second), r.compiled.checkpoints
+	run := r.work(rec, noSteps, func() { NoError(t, r.preparer.Drain(t.Context())) })
+
+	files, _ := filepath.Glob(filepath.Join(dir.Path, r.ana.Learner+".*"))
+	old := time.Now().Add(-time.Hour)
+	for _, file := range files {
+		NoError(t, os.Chtimes(file, old, old))
+	}
+	got := r.submit(run)
+	used := func(file string) bool {
+		info, err := os.Stat(file)
+		return err == nil && info.ModTime().After(old.Add(time.Minute))
+	}
+	if !slices.ContainsFunc(files, used) {
+		t.Errorf("grading used none of %v", files)
+	}
+	e, err := r.Store.Edition(t.Context(), r.ID, r.exercise.ID)
+	NoError(t, err)
+	want, err := r.compiled.judgeClass(t.Context(), "", e, func() (*recording.Recording, error) { return rec, nil })
+	if err != nil || got != JSONText(want) {
+		t.Errorf("the verdict is\n%s\nbut a full replay gives\n%s (%v)", got, JSONText(want), err)
+	}
+
+	if NoError(t, r.preparer.Sweep(t.Context())); len(dir.Owners()) != 1 {
+		t.Errorf("before the erasure, the owners are %v", dir.Owners())
+	}
+	r.ana.Do(303, "POST /my/delete", "")
+	NoError(t, r.preparer.Sweep(t.Context()))
+	if left, err := os.ReadDir(dir.Path); err != nil || len(left) > 0 {
+		t.Errorf("after the erasure, there are %v (%v)", left, err)
+	}
+}
+
+func TestPlayIsTheSameFromACheckpoint(t *testing.T) {
+	module, cache := testlab.Module(t), t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", cache)
+	t.Setenv("HOME", cache)
+	attempt := func() string {
+		var out bytes.Buffer
+		p := &playing{exercise: "kill-the-leader", seed: 1, record: filepath.Join(t.TempDir(), "run.json"), out: &out, errs: &out}
+		NoError(t, p.run(t.Context(), module, strings.NewReader("lab kill leader; date\n"), false))
+		return out.String() + ReadFile(t, p.record)
+	}
+	first := attempt()
+	base, _ := os.UserCacheDir()
+	files, _ := filepath.Glob(filepath.Join(base, "quorumlab", "startups", "*"))
+	if len(files) != 1 {
+		t.Fatalf("the checkpoints are %v, want one", files)
+	}
+	if again := attempt(); again != first {
+		t.Errorf("from a checkpoint:\n%s\nwithout:\n%s", again, first)
+	}
+	NoError(t, os.Truncate(files[0], 1000))
+	if again := attempt(); again != first {
+		t.Errorf("with a truncated checkpoint:\n%s\nwithout:\n%s", again, first)
+	}
+}
+
+type writes chan string
+
+func (w writes) Write(b []byte) (int, error) {
+	w <- string(b)
+	return len(b), nil
+}
+
+func TestCompilingIsShownAndErased(t *testing.T) {
+	out := make(writes, 100)
+	if showCompiling(out, time.Hour)(); len(out) > 0 {
+		t.Errorf("a lab from the cache printed %q", <-out)
+	}
+	stop := showCompiling(out, 0)
+	line := <-out
+	ExpectText(t, line, "\rCompiling the lab")
+	stop()
+	for len(out) > 1 {
+		line = <-out
+	}
+	if got, want := <-out, "\r"+strings.Repeat(" ", len(line)-1)+"\r"; got != want {
+		t.Errorf("the last output is %q, want %q", got, want)
+	}
+}

@@ -1,0 +1,70 @@
+package grading_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/store"
+	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/judge"
+)
+
+func TestWhichRunsArePrepared(t *testing.T) {
+	c := NewCourse(t, "task="+QueuedTask)
+	ana := c.NewClient().Join("Ana")
+	var steps []string
+	var failure error
+	verdictAt := 1_000_000
+	p := &grading.Preparer{Store: c.Store}
+	p.Judge = func(_ context.Context, client string, _ *workshop.Edition, decode DecodeFunc) (any, error) {
+		rec, err := decode()
+		if NoError(t, errors.Join(err, rec.Check())); grading.LearnerOf(client) != ana.Learner {
+			t.Errorf("the client is %q", client)
+		}
+		steps = append(steps, fmt.Sprintf("%d:%d", rec.Ticks, len(rec.Inputs)))
+		return &judge.Verdict{Ticks: min(rec.Ticks, verdictAt)}, failure
+	}
+	expect := func(why string, want ...string) {
+		t.Helper()
+		for range 5 {
+			_ = p.Drain(t.Context())
+		}
+		if !slices.Equal(steps, want) {
+			t.Errorf("%s: replayed %v, want %v", why, steps, want)
+		}
+		steps = nil
+	}
+	run := ana.Start(QueuedTask)
+	advance := func(ticks int) {
+		run.Rec.Ticks = ticks - 10
+		ana.Save(run.Commands(1))
+	}
+	advance(2000)
+	expect("too little progress")
+	advance(15_000)
+	expect("enough progress", "15000:3")
+
+	advance(18_000)
+	ana.SubmitTicks(500)
+	expect("a submission is waiting")
+	NoError(t, c.Judging.Drain(t.Context()))
+	expect("it is graded", "18000:4")
+
+	advance(21_000)
+	c.Wait(store.GradeAfterLeaving)
+	expect("the learner has left")
+	verdictAt = 20_000
+	advance(22_000)
+	expect("the learner is back", "22000:6")
+	advance(30_000)
+	expect("the run has its verdict")
+
+	run, failure = ana.Start(QueuedTask), errors.New("the lab crashes")
+	advance(3000)
+	expect("a run that fails", "3000:2", "3000:2", "3000:2")
+}

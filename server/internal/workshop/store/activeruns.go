@@ -1,0 +1,45 @@
+package store
+
+import (
+	"context"
+	"errors"
+
+	"quorumlab/lab/recording"
+	"quorumlab/server/internal/workshop"
+)
+
+// ActiveRun is a saved run of an exercise that a learner is working on.
+type ActiveRun struct {
+	ID, Learner, Workshop, Exercise string
+	Ticks                           int // how far its browser has reported to be
+}
+
+// ActiveRuns returns the current run of everyone who has neither left nor been idle, the longest run first.
+func (s *Store) ActiveRuns(ctx context.Context) ([]*ActiveRun, error) {
+	now := s.now()
+	return selectAll(ctx, s.read, func(r *ActiveRun) []any {
+		return []any{&r.ID, &r.Learner, &r.Workshop, &r.Exercise, &r.Ticks}
+	}, `SELECT w.id, w.learner, l.workshop, w.exercise, w.ticks FROM learners l CROSS JOIN works w
+		WHERE l.seen > ?1 AND l.deleted = 0 AND w.id = l.last_work AND w.seen > ?1 AND w.typed > ?2
+			AND w.exercise NOT LIKE 'lesson:%'
+		ORDER BY w.ticks DESC, w.id`, microsOf(now.Add(-GradeAfterLeaving)), microsOf(now.Add(-GradeAfterIdle)))
+}
+
+// ActiveRecording returns what the server has of a run so far.
+func (s *Store) ActiveRecording(ctx context.Context, run *ActiveRun) (*recording.Recording, error) {
+	rec, _, err := loadRecording(ctx, s.read, run.ID)
+	return rec, err
+}
+
+// ErasedLearners returns the IDs among ids that no learner entry has.
+func (s *Store) ErasedLearners(ctx context.Context, ids []string) (erased []string, err error) {
+	for _, id := range ids {
+		err := translateNoRows(s.read.QueryRowContext(ctx, "SELECT 1 FROM learners WHERE id = ?", id).Scan(new(int)))
+		if errors.Is(err, workshop.ErrNone) {
+			erased = append(erased, id)
+		} else if err != nil {
+			return nil, err
+		}
+	}
+	return erased, nil
+}
