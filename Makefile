@@ -44,7 +44,7 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed \
-        bench bench-ratio bench-grading bench-class shots pictures lighthouse frames \
+        bench bench-ratio bench-grading bench-waiting bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-node test-browser test-worker test-exercises \
         lint lint-go lint-web lint-api local site-builder server-packages FORCE
 
@@ -112,7 +112,7 @@ SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
 
 # Servers that tests start must not use a real database.
-test test% prove bench bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% prove bench bench-waiting bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
@@ -234,6 +234,18 @@ bench: build $(STATIC_NPM)  ## Measure simulation speed, frame times and page lo
 	node static/test/run.mjs paging > dist/bench-paging.json
 	@$(MAKE) -s bench-ratio
 	@$(MAKE) -s bench-grading
+	@$(MAKE) -s bench-waiting
+
+BASELINE_77B := dist/quorumlab-77b16443
+$(BASELINE_77B):
+	tree=$$(mktemp -d) && git archive 77b16443 | tar -x -C $$tree && $(MAKE) -s -C $$tree build QUICK=1 && \
+	  mv $$tree/dist/quorumlab $@ && rm -rf $$tree
+
+bench-waiting: build $(BASELINE_77B)  ## Measure reloads, branches, grading and play, as ratios; needs Linux
+	@node static/test/run.mjs waiting $(BASELINE_77B)
+	@cd server/cmd/quorumlab && BASELINE=$(abspath $(BASELINE_77B)) $(GO) test -count=1 -timeout 30m -run '^TestWaiting$$'
+	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
+	@node dist/compare.js dist/lab.wasm server/released/77b1644/lab.wasm.br
 
 bench-grading: dist/lab.wasm $(STATIC_NPM)  ## Compare the grading engines in runs per CPU-second
 	@$(GO) run ./server/cmd/benchgrading

@@ -10,6 +10,7 @@
 //   node static/test/run.mjs earlier     test/earlier.mjs, on the served site
 //   node static/test/run.mjs opening     test/opening.mjs, on the served site
 //   node static/test/run.mjs paging      test/paging.mjs, on the served site
+//   node static/test/run.mjs waiting     test/waiting.mjs, on the served site
 //
 // More words select test files, by name without .test.ts or by path. --name PATTERN selects tests in them.
 // Without files, LEVEL=quick or LEVEL=slow runs one level (docs/building.md). JOBS files run at a time.
@@ -196,6 +197,10 @@ function paging(numbers) {
   return withSite(join(root, "static/test/paging.mjs"), numbers);
 }
 
+function waiting(baseline) {
+  return withSite(join(root, "static/test/waiting.mjs"), baseline);
+}
+
 function bench() {
   const out = join(root, "dist/bench");
   mkdirSync(out, { recursive: true });
@@ -208,7 +213,7 @@ function bench() {
   return 0;
 }
 
-const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging };
+const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting };
 
 function parseCommandLine() {
   try {
