@@ -413,6 +413,7 @@ func (m *Member) failAs(level, logger, reason string) {
 func (m *Member) watcher() disk.Watcher {
 	return disk.Watcher{
 		Appended: func(first, last, term uint64) {
+			m.announcer.wake()
 			m.emit(event.Event{Type: event.Append, Member: m.cfg.Name, First: first, Index: last, Term: term, Entries: int(last - first + 1)})
 		},
 		Truncated: func(first, last uint64) {

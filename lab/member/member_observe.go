@@ -19,6 +19,7 @@ func (m *Member) observe(o *raft.Observation) bool {
 	case raft.RaftState:
 		m.showRole(d)
 		m.adaptTimeout(d)
+		m.announcer.wake()
 		if d == raft.Leader {
 			go m.lead()
 			select {

@@ -33,6 +33,15 @@ func (a *announcer) remove(p *pipeline) {
 	a.open = slices.DeleteFunc(a.open, func(one *pipeline) bool { return one == p })
 }
 
+// wake wakes the sender of every pipeline.
+func (a *announcer) wake() {
+	a.Lock()
+	defer a.Unlock()
+	for _, p := range a.open {
+		p.wake()
+	}
+}
+
 // committed is told of each commit; who does not lead has no pipelines.
 func (a *announcer) committed(index uint64) {
 	a.Lock()

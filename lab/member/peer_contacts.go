@@ -150,7 +150,10 @@ func (m *Member) lostStream(id string, err error) {
 	}
 }
 
-// lostBy tells lostStream of the end of a connection.
+// lostBy tells lostStream and the pipelines of the end of a connection.
 func (m *Member) lostBy(c secure.Wire) func(error) {
-	return func(err error) { m.lostStream(m.idOf(c.RemoteHost()), err) }
+	return func(err error) {
+		m.announcer.wake()
+		m.lostStream(m.idOf(c.RemoteHost()), err)
+	}
 }

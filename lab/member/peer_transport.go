@@ -75,12 +75,13 @@ func (t *transport) awaitPeer(id raft.ServerID, target raft.ServerAddress) {
 // AppendEntriesPipeline implements raft.Transport.
 func (t *transport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
 	p := &pipeline{
-		announcer: &t.m.announcer,
-		lost:      func() uint64 { return t.m.lost.count(string(target)) },
-		matched:   func(term, index uint64) { t.m.pulse.matched(id, term, index) },
-		answers:   make(chan raft.AppendFuture, 1),
-		done:      make(chan struct{}),
-		sending:   make(chan struct{}, 1),
+		m:       t.m,
+		lost:    func() uint64 { return t.m.lost.count(string(target)) },
+		matched: func(term, index uint64) { t.m.pulse.matched(id, term, index) },
+		answers: make(chan raft.AppendFuture, 1),
+		done:    make(chan struct{}),
+		sending: make(chan struct{}, 1),
+		changed: make(chan struct{}, 1),
 	}
 	var err error
 	if p.stream, err = t.OpenStream(target, raft.DefaultMaxRPCsInFlight, p.deliver); err != nil {
@@ -139,13 +140,14 @@ func (l *lost) look(address string) {
 // append in a pipeline and counts as contact only what comes out of Consumer,
 // where nothing is put for an append that was left out.
 type pipeline struct {
-	stream    *raftnet.Stream
-	answers   chan raft.AppendFuture
-	announcer *announcer
-	lost      func() uint64 // how many connections to the follower broke
-	matched   func(term, index uint64)
-	done      chan struct{} // closed with it
-	idle      time.Time
+	stream  *raftnet.Stream
+	answers chan raft.AppendFuture
+	m       *Member
+	lost    func() uint64 // how many connections to the follower broke
+	matched func(term, index uint64)
+	done    chan struct{} // closed with it
+	changed chan struct{} // see wake
+	idle    time.Time     // when an append was last left out
 
 	sending chan struct{}              // full while something is sent: by raft, or by announcer
 	last    *raft.AppendEntriesRequest // that was sent; nil: none yet
@@ -157,7 +159,7 @@ type pipeline struct {
 
 // Close implements raft.AppendPipeline.
 func (p *pipeline) Close() error {
-	p.announcer.remove(p)
+	p.m.announcer.remove(p)
 	close(p.done)
 	go over(p.answers)
 	return p.stream.Close()
@@ -174,6 +176,7 @@ func (p *pipeline) deliver(result *raftnet.Result) {
 	} else {
 		defer p.stream.Close()
 	}
+	p.wake()
 	select {
 	case p.answers <- result:
 	case <-p.done:
@@ -197,25 +200,44 @@ func (ended) Start() time.Time                      { return time.Time{} }
 func (ended) Request() *raft.AppendEntriesRequest   { return &raft.AppendEntriesRequest{} }
 func (ended) Response() *raft.AppendEntriesResponse { return &raft.AppendEntriesResponse{} }
 
-// rest lets a little time pass if this is called again at one instant: raft's
-// leadershipTransfer asks for appends without a pause until the follower has
-// acknowledged what is under way, which takes time.
-func (p *pipeline) rest() {
-	now := time.Now()
-	if now.Equal(p.idle) {
+// rest delays raft's sender after an append that was left out.
+//
+// If the follower was sent the whole log and its commit index, every further append would be left out too, so the
+// sender waits for wake. A second call at the same instant only sleeps: raft's leadershipTransfer asks for appends
+// without a pause until it has seen the follower's acknowledgment.
+func (p *pipeline) rest(args *raft.AppendEntriesRequest) {
+	if time.Now().Equal(p.idle) {
 		time.Sleep(time.Millisecond)
+		return
 	}
-	p.idle = now
+	last, _ := p.m.handle.LastIndex() // it never fails
+	if args.PrevLogEntry == last && args.LeaderCommitIndex == last && p.m.leads() && p.m.raft.CurrentTerm() == args.Term {
+		select {
+		case <-p.changed:
+		case <-p.m.ctx.Done():
+		}
+	}
+	p.idle = time.Now()
+}
+
+// wake ends the current or next wait in rest. It must follow everything that raft's sender reacts to: a new entry, a
+// response, a change of role and a broken connection. Otherwise the follower receives nothing until the next write.
+func (p *pipeline) wake() {
+	select {
+	case p.changed <- struct{}{}:
+	default:
+	}
 }
 
 // AppendEntries implements raft.AppendPipeline.
 func (p *pipeline) AppendEntries(args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
 	p.sending <- struct{}{}
-	defer p.sent()
 	if p.last != nil && len(args.Entries) == 0 && args.PrevLogEntry == p.prev && args.LeaderCommitIndex == p.commit && p.seen == p.lost() {
-		p.rest()
+		p.sent()
+		p.rest(args)
 		return accepted{args, resp}, nil
 	}
+	defer p.sent()
 	if len(args.Entries) == 0 {
 		p.seen = p.lost()
 	}
