@@ -151,10 +151,17 @@ func (h *Handle) StoreLogs(logs []*raft.Log) error {
 	defer close(done)
 	h.fsync(written)
 	h.lock()
-	d.synced = len(d.log)
+	d.synced, h.syncing = len(d.log), nil
 	d.mu.Unlock()
 	h.announce(logs)
 	return nil
+}
+
+// Syncing reports whether AwaitSync would wait.
+func (h *Handle) Syncing() bool {
+	h.dir.mu.Lock()
+	defer h.dir.mu.Unlock()
+	return h.syncing != nil
 }
 
 // AwaitSync returns when what is being written to the log is synced, or ctx is over.

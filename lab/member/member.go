@@ -208,7 +208,7 @@ func (m *Member) start() error {
 		return err
 	}
 	local := listeners[0].Addr().String()
-	m.beats = &transport{Transport: m.newRaftTransport(local), m: m, senders: make(workerPool)}
+	m.beats = &transport{Transport: m.newRaftTransport(local), m: m}
 	m.beats.streams.trans = m.newRaftTransport(local)
 	if err := m.startRaft(fresh); err != nil {
 		return err

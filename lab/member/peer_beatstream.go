@@ -2,6 +2,7 @@ package member
 
 import (
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -34,8 +35,8 @@ type beatStream struct {
 }
 
 type sentBeat struct {
-	at   time.Time
-	done func(took time.Duration, followed bool, err error)
+	*heartbeat
+	at time.Time
 }
 
 // to finds or opens the stream to a follower; fresh tells which.
@@ -102,20 +103,55 @@ func (b *beatStreams) close() {
 	b.trans.Close()
 }
 
-// send sends a heartbeat; done hears what comes of it, be it that the stream was
-// over.
-func (s *beatStream) send(args *raft.AppendEntriesRequest, done func(time.Duration, bool, error)) (err error) {
+// send sends a heartbeat, and dials its stream if necessary.
+func (b *beatStreams) send(h *heartbeat) {
+	s, fresh, err := b.to(h.target)
+	if err != nil {
+		h.lost(err)
+		return
+	}
+	h.fresh = fresh
 	s.sending <- struct{}{}
+	b.write(s, h)
+}
+
+// trySend sends a heartbeat if its stream is open and has room for it.
+func (b *beatStreams) trySend(h *heartbeat) bool {
+	b.mu.Lock()
+	s := b.open[h.target]
+	b.mu.Unlock()
+	if s == nil || !s.hasRoom() {
+		return false
+	}
+	select {
+	case s.sending <- struct{}{}:
+		b.write(s, h)
+		return true
+	default:
+		return false
+	}
+}
+
+func (s *beatStream) hasRoom() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.pipe != nil && len(s.sent) < beatsUnderWay
+}
+
+// write releases s.sending, which the caller has taken. The heartbeat is told its outcome even if the stream is over.
+func (b *beatStreams) write(s *beatStream, h *heartbeat) {
 	defer func() { <-s.sending }()
 	s.mu.Lock()
 	if s.over {
 		s.mu.Unlock()
-		done(0, false, net.ErrClosed)
-		return nil
+		h.done(0, false, net.ErrClosed)
+		return
 	}
-	s.sent = append(s.sent, sentBeat{time.Now(), done})
+	s.sent = append(s.sent, sentBeat{h, time.Now()})
 	s.mu.Unlock()
-	return s.pipe.Send(args)
+	if err := s.pipe.Send(&h.args); err != nil {
+		b.drop(h.target, s, err)
+	}
 }
 
 func (s *beatStream) oldest() (b sentBeat, ok bool) {
@@ -124,7 +160,8 @@ func (s *beatStream) oldest() (b sentBeat, ok bool) {
 	if len(s.sent) == 0 {
 		return b, false
 	}
-	b, s.sent = s.sent[0], s.sent[1:]
+	b = s.sent[0]
+	s.sent = slices.Delete(s.sent, 0, 1)
 	return b, true
 }
 

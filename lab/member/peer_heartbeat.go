@@ -29,7 +29,7 @@ type pulse struct {
 	since   time.Time                 // when that term began
 	sent    uint64                    // heartbeats, each with its number
 	peers   map[raft.ServerID]*rhythm
-	changed chan struct{} // closed at the next answer
+	changed chan struct{} // closed at the next answer; nil while nobody waits
 }
 
 // rhythm is the heartbeats to one follower in one term.
@@ -49,7 +49,7 @@ func (p *pulse) leads(a *raft.AppendEntriesRequest) bool {
 	if a.Term > p.beat.Term {
 		//lint:ignore SA1019 followers of raft v1.8 still read it
 		p.beat = raft.AppendEntriesRequest{RPCHeader: a.RPCHeader, Term: a.Term, Leader: a.Leader}
-		p.since, p.peers, p.changed = time.Now(), map[raft.ServerID]*rhythm{}, make(chan struct{})
+		p.since, p.peers = time.Now(), map[raft.ServerID]*rhythm{}
 	}
 	return a.Term == p.beat.Term
 }
@@ -100,8 +100,10 @@ func (p *pulse) end(id raft.ServerID, n, term uint64, answered bool) {
 	r.underWay--
 	if answered {
 		r.heard, r.answered = time.Now(), max(r.answered, n)
-		close(p.changed)
-		p.changed = make(chan struct{})
+		if p.changed != nil {
+			close(p.changed)
+			p.changed = nil
+		}
 	}
 }
 
@@ -124,6 +126,9 @@ func (p *pulse) answers(voters []raft.Server, n uint64) (count int, changed <-ch
 		if p.peer(s.ID).answered > n {
 			count++
 		}
+	}
+	if p.changed == nil {
+		p.changed = make(chan struct{})
 	}
 	return count, p.changed
 }
@@ -187,6 +192,16 @@ func (t *transport) beat(id raft.ServerID, target raft.ServerAddress, args *raft
 	return nil
 }
 
+// heartbeat is one that pulse.begin has numbered.
+type heartbeat struct {
+	t      *transport
+	id     raft.ServerID
+	target raft.ServerAddress
+	n      uint64
+	args   raft.AppendEntriesRequest
+	fresh  bool // its stream was dialed for it
+}
+
 // sound sends a heartbeat and returns at once. interval is 0 for one that
 // somebody waits for.
 func (t *transport) sound(id raft.ServerID, target raft.ServerAddress, interval time.Duration) {
@@ -194,47 +209,51 @@ func (t *transport) sound(id raft.ServerID, target raft.ServerAddress, interval 
 	if !ok {
 		return
 	}
-	t.senders.run(t.m.ctx, func() {
-		began := time.Now()
-		t.m.handle.AwaitSync(t.m.ctx) // etcd sends nothing while its log is being written
-		if since += time.Since(began); time.Since(began) > 0 && since > 2*t.m.heartbeatInterval() {
-			t.m.tellLate(id, since)
-		}
-		if !t.m.leads() || t.m.raft.CurrentTerm() != args.Term {
-			t.m.pulse.end(id, n, args.Term, false)
-			return
-		}
-		t.exchange(id, target, &args, func(followed bool) { t.m.pulse.end(id, n, args.Term, followed) })
-	})
-}
-
-// exchange sends a heartbeat; done hears whether the follower follows. A stream
-// that broke while nothing was sent is found out now, and another one dialed.
-func (t *transport) exchange(id raft.ServerID, target raft.ServerAddress, args *raft.AppendEntriesRequest, done func(followed bool)) {
-	lost := func(err error) {
-		t.m.unheard(string(id), err)
-		done(false)
-	}
-	s, fresh, err := t.streams.to(target)
-	if err != nil {
-		lost(err)
+	h := &heartbeat{t: t, id: id, target: target, n: n, args: args}
+	if h.current() && !t.m.handle.Syncing() && !t.m.cfg.Host.Paused() && t.streams.trySend(h) {
 		return
 	}
-	err = s.send(args, func(took time.Duration, followed bool, err error) {
-		switch {
-		case err == nil:
-			t.m.heard(string(id), took)
-			done(followed)
-		case took == 0 && !fresh:
-			go t.exchange(id, target, args, done)
-		default:
-			lost(err)
-		}
-	})
-	if err != nil {
-		t.streams.drop(target, s, err)
+	go h.sendAfterSync(since)
+}
+
+// current reports whether the member still leads in the heartbeat's term.
+func (h *heartbeat) current() bool { return h.t.m.leads() && h.t.m.raft.CurrentTerm() == h.args.Term }
+
+// sendAfterSync waits for the disk, because etcd sends nothing while its log is being written. since is the time
+// since the previous heartbeat.
+func (h *heartbeat) sendAfterSync(since time.Duration) {
+	m, began := h.t.m, time.Now()
+	m.handle.AwaitSync(m.ctx)
+	if since += time.Since(began); time.Since(began) > 0 && since > 2*m.heartbeatInterval() {
+		m.tellLate(h.id, since)
+	}
+	if h.current() {
+		h.t.streams.send(h)
+	} else {
+		h.end(false)
 	}
 }
+
+// done takes the outcome. A stream that broke while nothing was sent fails immediately, and another one is dialed.
+func (h *heartbeat) done(took time.Duration, followed bool, err error) {
+	switch {
+	case err == nil:
+		h.t.m.heard(string(h.id), took)
+		h.end(followed)
+	case took == 0 && !h.fresh:
+		again := *h
+		go h.t.streams.send(&again)
+	default:
+		h.lost(err)
+	}
+}
+
+func (h *heartbeat) lost(err error) {
+	h.t.m.unheard(string(h.id), err)
+	h.end(false)
+}
+
+func (h *heartbeat) end(followed bool) { h.t.m.pulse.end(h.id, h.n, h.args.Term, followed) }
 
 // tellLate logs that the disk kept a heartbeat back.
 func (m *Member) tellLate(id raft.ServerID, since time.Duration) {

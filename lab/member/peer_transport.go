@@ -22,7 +22,6 @@ type transport struct {
 	*raftnet.Transport
 	m       *Member
 	streams beatStreams
-	senders workerPool // for heartbeats
 }
 
 // AppendEntries implements raft.Transport.

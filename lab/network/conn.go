@@ -36,7 +36,7 @@ type Conn struct {
 
 	wake sync.Cond // anything changed for a Read or Write here
 
-	in      []arrived // not yet read
+	in      []*segment // not yet read
 	inBytes int
 	eof     bool
 	err     error // why the connection is gone
@@ -61,11 +61,13 @@ type Conn struct {
 
 type segment struct {
 	data    []byte
+	taken   int           // bytes of data that were read
 	at      time.Duration // of arrival, or of retransmission if lost
 	lost    bool
 	fin     bool
 	rst     bool
 	ids     []uint64      // of the labelled messages in it
+	oneID   [1]uint64     // backs ids in the usual case
 	dropped bool          // the tap was told so
 	tries   int           // retransmissions
 	since   time.Duration // when it was lost first
@@ -321,7 +323,7 @@ func (c *Conn) take(p []byte) int {
 		total += k
 		c.in[read].taken += k
 		if len(c.in[read].unread()) == 0 {
-			c.host.net.recycle(c.in[read].data)
+			c.host.net.recycle(c.in[read])
 			read++
 		}
 	}
@@ -344,36 +346,31 @@ func dropped[E any](queue []E, n int) []E {
 	return queue[n:]
 }
 
-// arrived is a segment's bytes that wait to be read.
-type arrived struct {
-	data  []byte
-	taken int
-}
+func (s *segment) unread() []byte { return s.data[s.taken:] }
 
-func (a *arrived) unread() []byte { return a.data[a.taken:] }
-
-// Bounds of what is kept for the next segments: buffers, and bytes of each.
+// Bounds of what is kept for the next writes: segments, and bytes of each.
 const (
 	spareMax      = 64
 	spareBytesMax = 4 << 10
 )
 
-// recycle keeps the buffer of a segment that was read.
-func (n *Network) recycle(b []byte) {
-	if cap(b) <= spareBytesMax && len(n.spare) < spareMax {
-		n.spare = append(n.spare, b[:0])
+// recycle keeps a segment that was read, with its buffer.
+func (n *Network) recycle(s *segment) {
+	if cap(s.data) <= spareBytesMax && len(n.spare) < spareMax {
+		n.spare = append(n.spare, s)
 	}
 }
 
-// copyOf copies the bytes of a segment that is sent.
-func (n *Network) copyOf(p []byte) []byte {
-	last := len(n.spare) - 1
-	if last < 0 || cap(n.spare[last]) < len(p) {
-		return append(make([]byte, 0, len(p)), p...)
+// newSegment returns a segment with a copy of p.
+func (n *Network) newSegment(p []byte) (s *segment) {
+	if last := len(n.spare) - 1; last >= 0 {
+		s, n.spare = n.spare[last], n.spare[:last]
+	} else {
+		s = new(segment)
 	}
-	b := append(n.spare[last], p...)
-	n.spare = n.spare[:last]
-	return b
+	*s = segment{data: append(s.data[:0], p...)}
+	s.ids = s.oneID[:0]
+	return s
 }
 
 // Write sends p as one segment. It waits only while the window is full.
@@ -397,7 +394,7 @@ func (c *Conn) Write(p []byte) (int, error) {
 			c.wake.Wait()
 			continue
 		}
-		s := &segment{data: n.copyOf(p)}
+		s := n.newSegment(p)
 		for i := range c.labels {
 			n.ids++
 			s.ids = append(s.ids, n.ids)
@@ -576,7 +573,7 @@ func (c *Conn) arrive(s *segment) {
 	case s.fin:
 		c.eof = true
 	default:
-		c.in = append(c.in, arrived{data: s.data})
+		c.in = append(c.in, s)
 		c.inBytes += len(s.data)
 	}
 	c.wake.Broadcast()
@@ -693,7 +690,7 @@ func (c *Conn) SetReadDeadline(t time.Time) error {
 	earlier := !t.IsZero() && (c.readDeadline.IsZero() || t.Before(c.readDeadline))
 	c.readDeadline = t
 	if earlier {
-		c.wake.Broadcast()
+		c.setAlarm(t)
 	}
 	return nil
 }

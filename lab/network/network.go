@@ -74,8 +74,8 @@ type Network struct {
 	ids    uint64
 	normal LinkState
 	born   time.Time
-	orders []Order  // for messages to come
-	spare  [][]byte // of segments that were read, for the next ones
+	orders []Order    // for messages to come
+	spare  []*segment // that were read, for the next writes
 }
 
 // unarmed means that the timer need not fire.
@@ -244,6 +244,13 @@ func (h *Host) Blocked(port int) bool {
 	h.net.mu.Lock()
 	defer h.net.mu.Unlock()
 	return h.blocked[port]
+}
+
+// Paused reports whether the process is paused.
+func (h *Host) Paused() bool {
+	h.net.mu.Lock()
+	defer h.net.mu.Unlock()
+	return h.paused
 }
 
 // WaitWhilePaused returns at once unless the process is paused.

@@ -101,10 +101,14 @@ func (f *framedConn) writeResponse(k kind, response raft.RPCResponse) error {
 	return f.writeFrame(&c, responseLabel(k, response))
 }
 
-// readResponse closes the connection on any error other than a remoteError.
 func (f *framedConn) readResponse(response any) error {
-	var failure []byte
 	_, c, err := f.readFrame()
+	return f.decodeResponse(c, err, response)
+}
+
+// decodeResponse takes the results of readFrame. It closes the connection on any error other than a remoteError.
+func (f *framedConn) decodeResponse(c codec, err error, response any) error {
+	var failure []byte
 	if err == nil {
 		if c.bytes(&failure); len(c.buf) > 0 {
 			c.message(response)

@@ -49,6 +49,7 @@ func (t *Transport) OpenStream(to raft.ServerAddress, window int, handle func(*R
 	}
 	s := &Stream{conn: c, timeout: t.timeout, window: window}
 	s.changed.L = &s.mu
+	c.SetReadDeadline(time.Time{})
 	go s.readResponses(handle)
 	return s, nil
 }
@@ -57,14 +58,17 @@ func (t *Transport) OpenStream(to raft.ServerAddress, window int, handle func(*R
 // batch everything that accumulates in the meantime. Calls must not overlap.
 func (s *Stream) Send(request *raft.AppendEntriesRequest) error {
 	result := &Result{request: request, start: time.Now()}
-	s.conn.SetWriteDeadline(result.start.Add(s.timeout))
+	deadline := result.start.Add(s.timeout)
+	s.conn.SetWriteDeadline(deadline)
 	if err := s.conn.writeRequest(appendKind(request), request); err != nil {
 		s.conn.Close()
 		return err
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.pending = append(s.pending, result)
+	if s.pending = append(s.pending, result); len(s.pending) == 1 {
+		s.conn.SetReadDeadline(deadline)
+	}
 	s.changed.Broadcast()
 	for len(s.pending) >= s.window && !s.closed {
 		s.changed.Wait()
@@ -84,21 +88,45 @@ func (s *Stream) Close() error {
 	return s.conn.Close()
 }
 
+// readResponses waits on the connection even while nothing is pending, so that Send need not wake it. The connection
+// has a read deadline only while a request is pending.
 func (s *Stream) readResponses(handle func(*Result)) {
-	s.mu.Lock()
-	for !s.closed {
-		if len(s.pending) == 0 {
-			s.changed.Wait()
-			continue
+	for {
+		_, frame, err := s.conn.readFrame()
+		result := s.oldest()
+		if result == nil {
+			return
 		}
-		result := s.pending[0]
-		s.mu.Unlock()
-		s.conn.SetReadDeadline(time.Now().Add(s.timeout))
-		result.err = s.conn.readResponse(&result.response)
+		result.err = s.conn.decodeResponse(frame, err, &result.response)
 		handle(result)
-		s.mu.Lock()
-		s.pending = slices.Delete(s.pending, 0, 1)
-		s.changed.Broadcast()
+		if !s.finishOldest() {
+			return
+		}
 	}
-	s.mu.Unlock()
+}
+
+// oldest waits for a pending request. It returns nil if the stream is closed and none is pending.
+func (s *Stream) oldest() *Result {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for len(s.pending) == 0 {
+		if s.closed {
+			return nil
+		}
+		s.changed.Wait()
+	}
+	return s.pending[0]
+}
+
+// finishOldest starts the timeout of the next pending request, and reports whether the stream is still open.
+func (s *Stream) finishOldest() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var deadline time.Time
+	if s.pending = slices.Delete(s.pending, 0, 1); len(s.pending) > 0 {
+		deadline = time.Now().Add(s.timeout)
+	}
+	s.conn.SetReadDeadline(deadline)
+	s.changed.Broadcast()
+	return !s.closed
 }

@@ -23,6 +23,7 @@ const (
 // It is safe for concurrent use.
 type Transport struct {
 	local    raft.ServerAddress
+	encoded  []byte // local, which raft encodes for every message and never modifies
 	dial     func(raft.ServerAddress) (Conn, error)
 	timeout  time.Duration
 	requests chan raft.RPC
@@ -38,6 +39,7 @@ type Transport struct {
 func New(local raft.ServerAddress, dial func(raft.ServerAddress) (Conn, error), timeout time.Duration) *Transport {
 	return &Transport{
 		local:    local,
+		encoded:  []byte(local),
 		dial:     dial,
 		timeout:  timeout,
 		requests: make(chan raft.RPC),
@@ -68,6 +70,9 @@ func (t *Transport) LocalAddr() raft.ServerAddress { return t.local }
 
 // EncodePeer implements raft.Transport.
 func (t *Transport) EncodePeer(_ raft.ServerID, address raft.ServerAddress) []byte {
+	if address == t.local {
+		return t.encoded
+	}
 	return []byte(address)
 }
 
