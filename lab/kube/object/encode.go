@@ -2,9 +2,9 @@ package object
 
 import (
 	"encoding/json"
-	"maps"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // first are the fields that stand before the others, as they do in the types of the real
@@ -17,7 +17,17 @@ var first = map[string]int{
 
 // Encode writes an object as the API server does: without blanks, the best-known fields
 // first. The same object always gives the same bytes.
-func (o Object) Encode() []byte { return encode(nil, Map(o), 0) }
+func (o Object) Encode() []byte { return encode(make([]byte, 0, leaseBytes), Map(o), 0) }
+
+// leaseBytes is room for a Lease, the object that is written most often.
+const leaseBytes = 512
+
+// entry is a field of a map. Entries are written in order of rank, then name.
+type entry struct {
+	rank  int
+	name  string
+	value any
+}
 
 // Encode writes any value, maps by the names of their fields.
 func Encode(v any) []byte { return encode(nil, v, 2) }
@@ -28,21 +38,31 @@ func encode(b []byte, v any, depth int) []byte {
 	case Object:
 		return encode(b, Map(v), depth)
 	case Map:
-		fields := slices.Sorted(maps.Keys(v))
-		if depth < 2 {
-			slices.SortStableFunc(fields, func(a, b string) int { return rank(a) - rank(b) })
+		fields := make([]entry, 0, 8)
+		for name, value := range v {
+			field := entry{name: name, value: value}
+			if depth < 2 {
+				field.rank = rank(name)
+			}
+			fields = append(fields, field)
 		}
+		slices.SortFunc(fields, func(a, b entry) int {
+			if a.rank != b.rank {
+				return a.rank - b.rank
+			}
+			return strings.Compare(a.name, b.name)
+		})
 		b = append(b, '{')
 		for i, field := range fields {
 			if i > 0 {
 				b = append(b, ',')
 			}
-			b = append(text(b, field), ':')
+			b = append(text(b, field.name), ':')
 			below := 2
-			if depth == 0 && field == "metadata" {
+			if depth == 0 && field.name == "metadata" {
 				below = 1
 			}
-			b = encode(b, v[field], below)
+			b = encode(b, field.value, below)
 		}
 		return append(b, '}')
 	case List:

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+	"strings"
 )
 
 // Parse reads one object.
@@ -26,8 +27,8 @@ func Parse(text []byte) (Object, error) {
 // is written as programs write it is read in one go; everything else, mistakes above all, is
 // left to encoding/json.
 func ParseAny(text []byte) (any, error) {
-	p := parser{text: text}
-	if v, ok := p.value(0); ok && p.at == len(text) {
+	p := parser{text: string(bytes.TrimSuffix(text, []byte{'\n'}))} // the API server ends responses with a newline
+	if v, ok := p.value(0); ok && p.at == len(p.text) {
 		return v, nil
 	}
 	d := json.NewDecoder(bytes.NewReader(text))
@@ -42,9 +43,9 @@ func ParseAny(text []byte) (any, error) {
 	return numbers(v), nil
 }
 
-// parser reads JSON without spaces.
+// parser reads JSON without spaces. The strings that it returns share the memory of text.
 type parser struct {
-	text []byte
+	text string
 	at   int
 }
 
@@ -118,9 +119,9 @@ func (p *parser) string() (s string, ok bool) {
 			end := p.at
 			p.at++
 			if plain {
-				return string(p.text[start:end]), true
+				return p.text[start:end], true
 			}
-			return s, json.Unmarshal(p.text[start-1:p.at], &s) == nil
+			return unquote(p.text[start-1 : p.at])
 		case c == '\\':
 			p.at++
 			plain = false
@@ -131,8 +132,14 @@ func (p *parser) string() (s string, ok bool) {
 	return "", false
 }
 
+// unquote is a separate function because s escapes to the heap, which plain strings need not pay for.
+func unquote(quoted string) (s string, ok bool) {
+	err := json.Unmarshal([]byte(quoted), &s)
+	return s, err == nil
+}
+
 func (p *parser) word(w string) bool {
-	ok := bytes.HasPrefix(p.text[p.at:], []byte(w))
+	ok := strings.HasPrefix(p.text[p.at:], w)
 	p.at += len(w)
 	return ok
 }
@@ -145,10 +152,10 @@ func (p *parser) integer() (v any, ok bool) {
 	for p.at < len(p.text) && p.text[p.at] >= '0' && p.text[p.at] <= '9' {
 		p.at++
 	}
-	if n := p.at - digits; n == 0 || n > 18 || n > 1 && p.text[digits] == '0' || p.at < len(p.text) && bytes.IndexByte([]byte(",]}"), p.text[p.at]) < 0 {
+	if n := p.at - digits; n == 0 || n > 18 || n > 1 && p.text[digits] == '0' || p.at < len(p.text) && strings.IndexByte(",]}", p.text[p.at]) < 0 {
 		return nil, false
 	}
-	n, err := strconv.ParseInt(string(p.text[start:p.at]), 10, 64)
+	n, err := strconv.ParseInt(p.text[start:p.at], 10, 64)
 	return n, err == nil
 }
 
