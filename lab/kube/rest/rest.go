@@ -6,8 +6,6 @@ package rest
 import (
 	"bytes"
 	"context"
-	"encoding/json"
-	"errors"
 	"maps"
 	"net/url"
 	"strings"
@@ -21,22 +19,22 @@ import (
 
 // Request is one to an API server.
 type Request struct {
-	Method string     `json:"m"` // GET, POST, PUT, PATCH, DELETE
-	Path   string     `json:"p"`
-	Query  url.Values `json:"q,omitempty"`
-	Type   string     `json:"t,omitempty"` // of the body: application/json, application/merge-patch+json and so on
-	As     string     `json:"a,omitempty"` // the user that it is made for, where the one who makes it may do that
-	Groups []string   `json:"g,omitempty"` // of As
-	Token  string     `json:"k,omitempty"` // a bearer's
-	Body   []byte     `json:"-"`
+	Method string // GET, POST, PUT, PATCH, DELETE
+	Path   string
+	Query  url.Values
+	Type   string   // of the body: application/json, application/merge-patch+json and so on
+	As     string   // the user that it is made for, where the one who makes it may do that
+	Groups []string // of As
+	Token  string   // a bearer's
+	Body   []byte
 }
 
 // Answer is what came of a request.
 type Answer struct {
-	Code     int      `json:"c"`
-	Type     string   `json:"t,omitempty"`
-	Warnings []string `json:"w,omitempty"`
-	Body     []byte   `json:"-"`
+	Code     int
+	Type     string
+	Warnings []string
+	Body     []byte
 }
 
 // Object reads the answer: an object, or a *object.Status as its error. What a list has is
@@ -80,23 +78,6 @@ func (a *Answer) Refusal() error {
 	return object.Refuse(a.Code, "", "%s", text)
 }
 
-// pack puts a head in JSON before a body, a line feed between them.
-func pack(head any, body []byte) []byte {
-	b, err := json.Marshal(head)
-	if err != nil {
-		panic(err) // texts and numbers
-	}
-	return append(append(b, '\n'), body...)
-}
-
-func unpack(b []byte, head any) ([]byte, error) {
-	line, body, ok := bytes.Cut(b, []byte{'\n'})
-	if !ok {
-		return nil, errors.New("rest: no request")
-	}
-	return body, json.Unmarshal(line, head)
-}
-
 const method = "kubernetes"
 
 // Conn is a connection to an API server. It is safe for concurrent use.
@@ -114,22 +95,19 @@ func (c *Conn) Done() <-chan struct{} { return c.rpc.Done() }
 // Ask makes a request and waits for its answer. An error means that there is none; it may
 // have been carried out.
 func (c *Conn) Ask(ctx context.Context, r *Request) (*Answer, error) {
-	b, err := c.rpc.Call(ctx, method, pack(r, r.Body), network.Label{Msg: "request", Method: r.Method + " " + r.Path})
+	b, err := c.rpc.Call(ctx, method, r.pack(), network.Label{Msg: "request", Method: r.Method + " " + r.Path})
 	if err != nil {
 		return nil, err
 	}
-	a := &Answer{}
-	a.Body, err = unpack(b, a)
-	return a, err
+	return unpackAnswer(b)
 }
 
 // Watch gives each event of a watch: ADDED, MODIFIED, DELETED, BOOKMARK or ERROR with its object.
 func (c *Conn) Watch(ctx context.Context, r *Request, each func(kind string, o object.Object) error) error {
-	return c.rpc.Stream(ctx, method, pack(r, r.Body), network.Label{Msg: "request", Method: r.Method + " " + r.Path}, func(b []byte) error {
-		if b[0] == '{' { // it is refused
-			a := &Answer{}
-			var err error
-			if a.Body, err = unpack(b, a); err == nil {
+	return c.rpc.Stream(ctx, method, r.pack(), network.Label{Msg: "request", Method: r.Method + " " + r.Path}, func(b []byte) error {
+		if b[0] == headMark { // it is refused
+			a, err := unpackAnswer(b)
+			if err == nil {
 				_, err = a.Object()
 			}
 			return err
@@ -159,10 +137,9 @@ func (r *Request) Watches() bool {
 // Serve answers on a connection whose first byte, rpc.Magic, was read.
 func Serve(ctx context.Context, c *secure.Conn, s Server) {
 	rpc.Serve(ctx, c, func(ctx context.Context, _ string, body []byte, send func([]byte, network.Label) error) ([]byte, network.Label, error) {
-		r := &Request{}
 		label := network.Label{Msg: "reply"}
-		var err error
-		if r.Body, err = unpack(body, r); err != nil {
+		r, err := unpackRequest(body)
+		if err != nil {
 			return nil, label, err
 		}
 		if r.Watches() {
@@ -172,10 +149,9 @@ func Serve(ctx context.Context, c *secure.Conn, s Server) {
 			if refused == nil {
 				return nil, label, nil
 			}
-			return pack(refused, refused.Body), label, nil
+			return refused.pack(), label, nil
 		}
-		a := s.Answer(ctx, r)
-		return pack(a, a.Body), label, nil
+		return s.Answer(ctx, r).pack(), label, nil
 	})
 }
 
