@@ -37,8 +37,9 @@ type field struct {
 	shape  shape
 	elem   *field // of a pointer, packed or list: how one element stands
 	typ    reflect.Type
-	name   string   // in JSON
-	enum   []string // names of an enum's values, from the tag `enum:"A,B"`
+	plan   func() *plan // of a message; made on first use, because types can be recursive
+	name   string       // in JSON
+	enum   []string     // names of an enum's values, from the tag `enum:"A,B"`
 }
 
 // plan is how one struct type stands on the wire, in field-number order.
@@ -116,7 +117,7 @@ func newField(t reflect.Type) field {
 	case reflect.String:
 		x.shape = shapeString
 	case reflect.Struct:
-		x.shape = shapeMessage
+		x.shape, x.plan = shapeMessage, sync.OnceValue(func() *plan { return planOf(t) })
 	case reflect.Pointer:
 		e := newField(t.Elem())
 		x.elem, x.shape = &e, shapeOneof
@@ -222,7 +223,7 @@ func (f *field) appendMessage(dst []byte, v reflect.Value, always bool) []byte {
 	start := len(dst)
 	dst = f.tag(dst, wireBytes)
 	body := len(dst)
-	dst = planOf(f.typ).append(dst, v)
+	dst = f.plan().append(dst, v)
 	if len(dst) == body && !always {
 		return dst[:start]
 	}

@@ -119,7 +119,7 @@ func (f *field) read(b []byte, wire uint64, v reflect.Value, depth int) ([]byte,
 	case shapeString:
 		v.SetString(string(body))
 	default:
-		err = planOf(f.typ).read(body, v, depth+1)
+		err = f.plan().read(body, v, depth+1)
 	}
 	return rest, err
 }

@@ -46,8 +46,10 @@ func appendMessage(dst []byte, number int, m appender, always bool) []byte {
 		dst[body-1] = byte(n)
 		return dst
 	}
-	long := append([]byte(nil), dst[body:]...)
-	return append(binary.AppendUvarint(dst[:body-1], uint64(n)), long...)
+	dst = append(dst, make([]byte, uvarintLen(uint64(n))-1)...)
+	copy(dst[len(dst)-n:], dst[body:])
+	binary.PutUvarint(dst[body-1:], uint64(n))
+	return dst
 }
 
 func (h *Header) appendWire(dst []byte) []byte {

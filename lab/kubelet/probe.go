@@ -19,6 +19,7 @@ var withListeners = []string{"etcd", "kube-apiserver", "haproxy"}
 
 // probe asks a container how it is, and has it started again if it fails too often.
 func (k *Kubelet) probe(c *container, spec object.Object) {
+	listens := slices.Contains(withListeners, programOf(spec))
 	for _, one := range []struct {
 		*manifest.Probe
 		kind string
@@ -31,7 +32,7 @@ func (k *Kubelet) probe(c *container, spec object.Object) {
 			return
 		}
 		for failures := 0; ; {
-			healthy, refusal := k.ask(c, spec, one.kind, one.Probe)
+			healthy, refusal := k.ask(c, spec, listens, one.kind, one.Probe)
 			if healthy && one.once {
 				break
 			}
@@ -40,7 +41,7 @@ func (k *Kubelet) probe(c *container, spec object.Object) {
 			}
 			ready := healthy
 			if healthy && c.Ready != nil {
-				ready, refusal = k.ask(c, spec, "readiness", c.Ready)
+				ready, refusal = k.ask(c, spec, listens, "readiness", c.Ready)
 			}
 			if c.fails(!ready, refusal) {
 				k.changed()
@@ -61,8 +62,8 @@ func (k *Kubelet) probe(c *container, spec object.Object) {
 }
 
 // ask runs one probe without sending packets. refusal is the message of the Unhealthy event, if the program is healthy
-// but does not listen at the probe's address.
-func (k *Kubelet) ask(c *container, spec object.Object, kind string, probe *manifest.Probe) (passed bool, refusal string) {
+// but does not listen at the probe's address. listens means that the program is one of withListeners.
+func (k *Kubelet) ask(c *container, spec object.Object, listens bool, kind string, probe *manifest.Probe) (passed bool, refusal string) {
 	m, ok := k.machine.(interface {
 		HasAddress(ip string) bool
 		Listens(host string, port int) bool
@@ -79,7 +80,7 @@ func (k *Kubelet) ask(c *container, spec object.Object, kind string, probe *mani
 	if !c.program.Healthy(probe.HTTPGet.Path) {
 		return false, ""
 	}
-	if !ok || port == 0 || !slices.Contains(withListeners, programOf(spec)) || m.Listens(target, port) {
+	if !ok || port == 0 || !listens || m.Listens(target, port) {
 		return true, ""
 	}
 	address := net.JoinHostPort(host, fmt.Sprint(port))

@@ -65,12 +65,13 @@ var ErrClosed = errors.New("rpc: connection closed")
 // other. ctx ends with the connection or when the caller cancels.
 type Handler func(ctx context.Context, method string, body []byte, send func(body []byte, label network.Label) error) ([]byte, network.Label, error)
 
-// wire writes frames of one connection. While several calls are under way it
+// wire writes frames of one connection. While consecutive calls are under way it
 // gathers what they write at one instant into one segment, as gRPC's writer
-// does. Safe for concurrent use.
+// does. Other calls are written directly, which saves a goroutine switch on a
+// connection that also carries long-running watches. Safe for concurrent use.
 type wire struct {
 	conn    net.Conn
-	crowded func() bool // several calls are under way
+	crowded func(stream uint32) bool // the call before or after this one is under way
 
 	mu      sync.Mutex
 	buf     []byte
@@ -87,7 +88,7 @@ type labeled interface{ Label(network.Label) }
 var unlabelled network.Label
 
 func (w *wire) write(k kind, stream uint32, head string, body []byte, label network.Label) error {
-	crowded := w.crowded()
+	crowded := w.crowded(stream)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.closed {
@@ -167,8 +168,11 @@ type frame struct {
 }
 
 func readFrame(r *bufio.Reader) (frame, error) {
-	var h [headerBytes]byte
-	if _, err := io.ReadFull(r, h[:]); err != nil {
+	h, err := r.Peek(headerBytes)
+	if err != nil {
+		if err == io.EOF && len(h) > 0 {
+			err = io.ErrUnexpectedEOF
+		}
 		return frame{}, err
 	}
 	if string(h[:5]) == "HTTP/" {
@@ -179,6 +183,7 @@ func readFrame(r *bufio.Reader) (frame, error) {
 		return frame{}, fmt.Errorf("rpc: a frame of %d bytes is over the limit", n)
 	}
 	f := frame{kind: kind(h[4]), stream: binary.BigEndian.Uint32(h[5:])}
+	_, _ = r.Discard(headerBytes) // they are buffered
 	if n > 0 {
 		f.body = make([]byte, n)
 		if _, err := io.ReadFull(r, f.body); err != nil {
@@ -266,10 +271,10 @@ func (s *serving) work(f frame) {
 	}
 }
 
-func (s *serving) crowded() bool {
+func (s *serving) crowded(stream uint32) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return len(s.calls) > 1
+	return len(s.calls) > 1 && (s.calls[stream-1] != nil || s.calls[stream+1] != nil)
 }
 
 func (s *serving) cancel(stream uint32) {
@@ -305,13 +310,13 @@ func answer(ctx context.Context, w *wire, f frame, handle Handler) {
 	if ctx.Err() != nil {
 		return // nobody listens any more
 	}
-	var failure *Failure
+	failure, failed := errors.AsType[*Failure](err)
 	switch {
 	case err == nil && last != nil:
 		w.write(kindLast, f.stream, "", last, label)
 	case err == nil:
 		w.write(kindEnd, f.stream, "", nil, unlabelled)
-	case errors.As(err, &failure):
+	case failed:
 		w.write(kindError, f.stream, failure.Code, []byte(failure.Text), label)
 	default:
 		w.write(kindError, f.stream, "Unknown", []byte(err.Error()), label)
@@ -418,10 +423,10 @@ func (c *Conn) hand(f frame) *call {
 	return nil
 }
 
-func (c *Conn) crowded() bool {
+func (c *Conn) crowded(stream uint32) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return len(c.calls) > 1
+	return len(c.calls) > 1 && (c.calls[stream-1] != nil || c.calls[stream+1] != nil)
 }
 
 // fail ends the connection: every call learns it after what it was sent before.
