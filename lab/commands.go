@@ -99,7 +99,7 @@ func (w *World) letTickEnd() {
 func (w *World) tickOf() (answered bool, ends time.Time) {
 	w.emitting.Lock()
 	defer w.emitting.Unlock()
-	return w.answered, w.tickEnds
+	return w.answered, w.born.Add(w.tickEnds)
 }
 
 // environment is what a machine's login sets: on the workstation the endpoints

@@ -50,8 +50,8 @@ type World struct {
 	buf       []byte
 	observers []func(*event.Event)
 	model     condition.Model
-	answered  bool // a client had an answer in this tick
-	tickEnds  time.Time
+	answered  bool          // a client had an answer in this tick
+	tickEnds  time.Duration // since boot
 
 	net    *network.Network
 	files  *files.FS
@@ -140,7 +140,7 @@ func (w *World) RunTick() {
 		do()
 	}
 	w.emitting.Lock()
-	w.tickEnds = time.Now().Add(Tick)
+	w.tickEnds = time.Since(w.born) + Tick
 	w.emitting.Unlock()
 	time.Sleep(Tick)
 	w.etcd.SyncDisks()

@@ -122,7 +122,8 @@ type Member struct {
 	reason  string        // why the process ended by itself
 	joined  chan struct{} // closed when clients are served
 
-	shown shown
+	shown  shown
+	polled polled
 }
 
 // shown is what was last told, to tell changes only.

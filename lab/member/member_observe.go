@@ -109,10 +109,16 @@ func (m *Member) showLeader(o raft.LeaderObservation) {
 // entries of raft's own (a new leader's first, say), which the state machine
 // does not get to see, are applied. It also looks whether the member is in touch with its cluster. The world calls it once a tick.
 func (m *Member) Poll() {
-	now := time.Now()
-	m.touch.look(now, m.leads(), m.raft.LastContact())
-	m.lookRemoved(now)
+	if m.polled.count%lookEvery == 0 {
+		now := time.Now()
+		m.touch.look(now, m.leads(), m.raft.LastContact())
+		m.lookRemoved(now)
+	}
+	m.polled.count++
 	commit := m.raft.CommitIndex()
+	if commit == m.polled.applied {
+		return
+	}
 	m.shown.Lock()
 	moved := commit > m.shown.commit
 	m.shown.commit = max(m.shown.commit, commit)
@@ -121,10 +127,22 @@ func (m *Member) Poll() {
 	if moved {
 		m.emit(event.Event{Type: event.Commit, Member: m.cfg.Name, Index: commit})
 	}
-	if behind && m.caughtUp(commit) {
+	if !behind {
+		m.polled.applied = commit
+	} else if m.caughtUp(commit) {
 		m.showApplied(commit)
 	}
 }
+
+// polled is the state of Poll, whose calls must not overlap.
+type polled struct {
+	count   uint64
+	applied uint64 // a commit index that was reported as committed and applied
+}
+
+// lookEvery is the number of ticks between checks of a member's contact with its cluster. It equals askWhenRemoved,
+// the shortest interval that those checks measure.
+const lookEvery = 5
 
 // movedTo takes note that the state machine moved.
 func (m *Member) movedTo(index uint64) {

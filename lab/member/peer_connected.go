@@ -28,7 +28,7 @@ type touch struct {
 	last  time.Time
 }
 
-// look takes a sample; the world calls it once a tick.
+// look takes a sample; Poll calls it every lookEvery ticks.
 func (c *touch) look(now time.Time, leads bool, heard time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
