@@ -46,7 +46,7 @@ test("events are drained once, in order, and hashed whether drained or not", () 
   assert.equal(hosts[0]!.drain().length, 0);
 });
 
-test("a world that is rewound goes on as if there had been nothing since, any number of times", () => {
+test("a world that is restored goes on as if there had been nothing since, any number of times", () => {
   const module = new WebAssembly.Module(exportGlobals(readFileSync(probe.path)));
   const world = { members: 3 };
   const first = new Host(module, world, 1);

@@ -113,6 +113,8 @@ test("a reload and a branch start from a checkpoint, a truncated one is skipped,
   assert.equal(await startTick(), 0);
 
   await playUntil("a new checkpoint", async () => (await stored()) > 0);
+  await visit.page.goto(`${site}/lessons/elections/`); // there must be some progress to erase
+  await visit.prompt();
   await visit.page.goto(`${site}/`);
   await visit.page.locator("#progress-forget").click();
   await visit.page.getByRole("button", { name: "Erase", exact: true }).click();

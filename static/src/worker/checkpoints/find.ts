@@ -29,6 +29,6 @@ export async function findCheckpoint(store: Store, recording: Recording): Promis
 }
 
 async function unpack(stored: Stored): Promise<Pick<Found, "state" | "past"> | undefined> {
-  const [state, past] = await Promise.all([gunzip(stored.state), Promise.all(stored.segments.map(gunzip))]);
+  const [state, ...past] = (await Promise.all([stored.state, ...stored.segments].map(gunzip))) as [Bytes, ...Bytes[]];
   return past.reduce((sum, { length }) => sum + length, 0) === stored.eventBytes ? { state, past } : undefined;
 }
