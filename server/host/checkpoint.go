@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"strconv"
+	"sync"
 
 	"github.com/tetratelabs/wazero/api"
 
@@ -46,7 +47,7 @@ func (r *Run) SaveCheckpoint() {
 
 // WriteState writes the state of a checkpoint, which either host can restore.
 func (r *Run) WriteState(w io.Writer) error {
-	initial, err := r.module.initialMemory()
+	initial, err := r.module.initial.of(r.module)
 	if err != nil {
 		return err
 	}
@@ -102,11 +103,22 @@ func (r *Run) globals() (all []api.Global) {
 	}
 }
 
-// readInitialMemory returns the memory of an instance in which no code has run. It is freed with the module.
-func (m *Module) readInitialMemory() ([]byte, error) {
-	r := &Run{module: m, ctx: context.Background()}
-	if err := r.instantiate(); err != nil {
-		return nil, err
+// initialMemory is the memory of an instance in which no code has run. It is made on first use, and freed with its
+// module.
+type initialMemory struct {
+	mu    sync.Mutex
+	bytes []byte
+}
+
+func (i *initialMemory) of(m *Module) ([]byte, error) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	if i.bytes == nil {
+		r := &Run{module: m, ctx: context.Background()}
+		if err := r.instantiate(); err != nil {
+			return nil, err
+		}
+		i.bytes = r.linear.bytes
 	}
-	return r.linear.bytes, nil
+	return i.bytes, nil
 }

@@ -13,7 +13,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"runtime"
-	"sync"
 	"time"
 
 	"github.com/tetratelabs/wazero"
@@ -42,7 +41,7 @@ type Module struct {
 	cache    wazero.CompilationCache
 	cacheErr error
 
-	initialMemory func() ([]byte, error)
+	initial *initialMemory
 }
 
 // Compile turns the bytes of lab.wasm into machine code, which takes seconds,
@@ -72,8 +71,7 @@ func hashOf(wasm []byte) string {
 // compile makes the module of a lab; kind tells apart the machine code that may be
 // made of one.
 func compile(ctx context.Context, lab string, wasm []byte, cacheDir, kind string) (*Module, error) {
-	m := &Module{sha256: lab, host: released.HostOf(lab)}
-	m.initialMemory = sync.OnceValues(m.readInitialMemory)
+	m := &Module{sha256: lab, host: released.HostOf(lab), initial: new(initialMemory)}
 	if cacheDir != "" {
 		m.cacheErr = m.kept(ctx, wasm, filepath.Join(cacheDir, lab+kind))
 		if m.cacheErr == nil {
