@@ -48,9 +48,13 @@ function open({ name, store, prepare }: Database): Promise<IDBDatabase> {
   });
 }
 
-/** Deletes all checkpoints. The browser finishes this even if the page is closed at once. */
+/**
+ * Deletes all checkpoints, and tells the Workers of open tabs to save no more. The browser finishes this even if the
+ * page is closed at once.
+ */
 export function eraseCheckpoints(): void {
   try {
+    new BroadcastChannel(CHECKPOINTS.name).postMessage("erased");
     indexedDB.deleteDatabase(CHECKPOINTS.name);
   } catch {
     // This browser stores none.

@@ -10,7 +10,7 @@ import { checkRecording, type ExerciseName, type Input } from "../core/recording
 import { Checkpointed } from "./checkpoints/checkpointed.ts";
 import { type Found, findCheckpoint } from "./checkpoints/find.ts";
 import { answerGzip, COMPRESSOR, gzipInWorker } from "./checkpoints/gzip.ts";
-import { browserStore } from "./checkpoints/store.ts";
+import { browserStore, watchErasure } from "./checkpoints/store.ts";
 import { type Image, Images } from "./images.ts";
 import { labModule } from "./module.ts";
 import type { Session } from "./session.ts";
@@ -214,4 +214,9 @@ async function receive(request: Request): Promise<void> {
   schedule();
 }
 
-scope.onmessage = scope.name === COMPRESSOR ? answerGzip : ({ data }) => receive(data);
+if (scope.name === COMPRESSOR) {
+  scope.onmessage = answerGzip;
+} else {
+  scope.onmessage = ({ data }) => receive(data);
+  watchErasure();
+}

@@ -113,12 +113,17 @@ test("a reload and a branch start from a checkpoint, a truncated one is skipped,
   assert.equal(await startTick(), 0);
 
   await playUntil("a new checkpoint", async () => (await stored()) > 0);
-  await visit.page.goto(`${site}/lessons/elections/`); // there must be some progress to erase
-  await visit.prompt();
-  await visit.page.goto(`${site}/`);
-  await visit.page.locator("#progress-forget").click();
-  await visit.page.getByRole("button", { name: "Erase", exact: true }).click();
+  const home = await visit.context.newPage();
+  await home.goto(`${site}/lessons/elections/`); // there must be some progress to erase
+  await home.locator(".xterm-rows").waitFor();
+  await home.goto(`${site}/`);
+  await home.locator("#progress-forget").click();
+  await home.getByRole("button", { name: "Erase", exact: true }).click();
   await visit.until("no checkpoints", async () => (await stored()) === 0);
+  await home.close();
+  const end = (await visit.instant()) + 600_000;
+  await playUntil("ten more minutes", async () => (await visit.instant()) > end);
+  assert.equal(await stored(), 0, "the tab that stayed open has saved a checkpoint");
 });
 
 test("when the browser's storage is full, checkpoints go and the run stays", async () => {

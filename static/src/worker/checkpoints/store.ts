@@ -36,6 +36,15 @@ function keyOf({ prefix, ticks, run, savedAt, bytes }: Entry): Key {
   return [prefix, ticks, run, savedAt, bytes];
 }
 
+let erased = false;
+
+/** From an erasure in any tab until its page is loaded again, this Worker stores nothing. Its run may be the erased one. */
+export function watchErasure(): void {
+  new BroadcastChannel(CHECKPOINTS.name).onmessage = () => {
+    erased = true;
+  };
+}
+
 export const browserStore: Store = {
   async list() {
     const keys = (await transact(CHECKPOINTS, "readonly", (store) => store.getAllKeys())) ?? [];
@@ -45,7 +54,9 @@ export const browserStore: Store = {
   get: (entry) => transact<Stored | undefined>(CHECKPOINTS, "readonly", (store) => store.get(keyOf(entry))),
 
   async put(entry, stored) {
-    return (await transact(CHECKPOINTS, "readwrite", (store) => store.put(stored, keyOf(entry)))) !== undefined;
+    return (
+      !erased && (await transact(CHECKPOINTS, "readwrite", (store) => store.put(stored, keyOf(entry)))) !== undefined
+    );
   },
 
   async remove(entries) {
