@@ -1,15 +1,15 @@
 package secure
 
 import (
-	"bytes"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
 	"fmt"
 	"io/fs"
-	"sync/atomic"
 	"time"
+
+	"quorumlab/lab/internal/memo"
 )
 
 // Files are the certificate files of one end, as etcd's flags and etcdctl's
@@ -24,14 +24,6 @@ type Files struct {
 
 	Read func(path string) ([]byte, error)
 	Now  func() time.Time // nil: time.Now
-
-	last atomic.Pointer[parsed]
-}
-
-// parsed is a certificate with the texts that it was made of.
-type parsed struct {
-	cert, key []byte
-	pair      tls.Certificate
 }
 
 // Given tells whether there is a certificate.
@@ -129,8 +121,7 @@ func (f *Files) check() error {
 	return err
 }
 
-// pair reads the files; texts that are still the same are not parsed again,
-// which is a twelfth of a handshake's work.
+// pair reads the files anew.
 func (f *Files) pair() (*tls.Certificate, error) {
 	cert, err := f.Read(f.Cert)
 	if err != nil {
@@ -140,15 +131,20 @@ func (f *Files) pair() (*tls.Certificate, error) {
 	if err != nil {
 		return nil, err
 	}
-	if last := f.last.Load(); last != nil && bytes.Equal(cert, last.cert) && bytes.Equal(key, last.key) {
-		return &last.pair, nil
-	}
-	pair, err := tls.X509KeyPair(cert, key)
-	if err != nil {
-		return nil, err
-	}
-	f.last.Store(&parsed{bytes.Clone(cert), bytes.Clone(key), pair})
-	return &pair, nil
+	return KeyPair(cert, key)
+}
+
+var keyPairs memo.Cache[*tls.Certificate]
+
+// KeyPair is like tls.X509KeyPair, but parses the same texts only once. The caller must not change the result.
+func KeyPair(cert, key []byte) (*tls.Certificate, error) {
+	return keyPairs.Get(func() (*tls.Certificate, error) {
+		pair, err := tls.X509KeyPair(cert, key)
+		if err != nil {
+			return nil, err
+		}
+		return &pair, nil
+	}, cert, key)
 }
 
 // pool reads the CA's file (etcd: tlsutil.NewCertPool).

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/internal/memo"
 	"quorumlab/lab/kube/controller"
 	"quorumlab/lab/kube/controller/election"
 	"quorumlab/lab/kube/flags"
@@ -42,12 +43,15 @@ func (n *Node) Connect(file string) *kubeconfig.Keeper {
 	return kubeconfig.Keep(func(ctx context.Context) (*rest.Conn, error) { return n.dial(ctx, file, server) })
 }
 
+// kubeconfigs saves parsing for programs that redial an unreachable API server.
+var kubeconfigs memo.Cache[*kubeconfig.Config]
+
 func (n *Node) readKubeconfig(file string) (*kubeconfig.Context, error) {
 	text, err := n.Files().ReadFile(file)
 	if err != nil {
 		return nil, secure.OpenError(file, err)
 	}
-	config, err := kubeconfig.Parse(text)
+	config, err := kubeconfigs.Get(func() (*kubeconfig.Config, error) { return kubeconfig.Parse(text) }, text)
 	if err != nil {
 		return nil, err
 	}

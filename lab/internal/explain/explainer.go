@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/memo"
+	"quorumlab/lab/manifest"
 	"quorumlab/lab/shell"
 )
 
@@ -45,6 +47,7 @@ type Explainer struct {
 	terminals map[int]*terminal
 	verified  map[trust]error
 	admin     adminConfig
+	manifests memo.Cache[*manifest.Pod]
 
 	looked          int64
 	current, past   []cause // what was wrong at the latest look, and what has ended since shortly before

@@ -100,7 +100,9 @@ func (s *survey) unsupervised(m *machine.Machine, program string) (causes []caus
 		})
 	}
 	if text, err := m.Files().ReadFile(manifestOf(program)); err == nil {
-		if _, err := manifest.Read(text, path.Base(manifestOf(program)), m.Name()); err != nil {
+		file := path.Base(manifestOf(program))
+		read := func() (*manifest.Pod, error) { return manifest.Read(text, file, m.Name()) }
+		if _, err := s.manifests.Get(read, text, []byte(file), []byte(m.Name())); err != nil {
 			causes = append(causes, cause{
 				kind: "manifest", lesson: onStaticPods, evidence: evidence{member: m.Name()},
 				lead:   fmt.Sprintf("The kubelet on %s cannot start %s: %s.", m.Name(), program, code(err.Error())),

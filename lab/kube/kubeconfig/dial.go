@@ -84,11 +84,11 @@ func (x *Context) TLS(name string) (*tls.Config, error) {
 		config.RootCAs.AppendCertsFromPEM(x.CA)
 	}
 	if x.Cert != nil {
-		pair, err := tls.X509KeyPair(x.Cert, x.Key)
+		pair, err := secure.KeyPair(x.Cert, x.Key)
 		if err != nil {
 			return nil, err
 		}
-		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &pair, nil }
+		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return pair, nil }
 	}
 	return config, nil
 }
