@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -37,6 +38,11 @@ func (o gradingOptions) checkpointDir(data string, log *slog.Logger) *checkpoint
 		}
 		path = filepath.Join(base, "quorumlab", "checkpoints")
 	}
+	if o.checkpoints != "" && o.checkpointMB > 0 { // report a mistyped flag now, instead of during a class
+		if err := checkWritable(path); err != nil {
+			log.Warn("--checkpoints is unusable, so every run is graded from its start", "error", err.Error())
+		}
+	}
 	var warned atomic.Int64 // a full disk would otherwise log a line for each run
 	warn := func(err error) {
 		if minute := time.Now().Unix() / 60; warned.Swap(minute) != minute {
@@ -44,6 +50,18 @@ func (o gradingOptions) checkpointDir(data string, log *slog.Logger) *checkpoint
 		}
 	}
 	return &checkpoint.Dir{Path: path, MaxBytes: int64(o.checkpointMB) << 20, Warn: warn}
+}
+
+// checkWritable creates a directory if necessary, and tries to create a file in it.
+func checkWritable(dir string) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	file, err := os.CreateTemp(dir, "write-test-*")
+	if err != nil {
+		return err
+	}
+	return errors.Join(file.Close(), os.Remove(file.Name()))
 }
 
 // startups returns the checkpoints that `play` saves at the first prompt, or nil.

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
@@ -190,5 +191,29 @@ func TestCompilingIsShownAndErased(t *testing.T) {
 	}
 	if got, want := <-out, "\r"+strings.Repeat(" ", len(line)-1)+"\r"; got != want {
 		t.Errorf("the last output is %q, want %q", got, want)
+	}
+}
+
+func TestAnUnusableCheckpointDirectoryIsReportedAtTheStart(t *testing.T) {
+	file, usable := filepath.Join(t.TempDir(), "file"), filepath.Join(t.TempDir(), "new")
+	if err := os.WriteFile(file, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		options gradingOptions
+		warns   bool
+	}{
+		{gradingOptions{checkpoints: file, checkpointMB: 1}, true},
+		{gradingOptions{checkpoints: file}, false},
+		{gradingOptions{checkpoints: usable, checkpointMB: 1}, false},
+	} {
+		var log strings.Builder
+		c.options.checkpointDir("", slog.New(slog.NewTextHandler(&log, nil)))
+		if warned := strings.Contains(log.String(), "--checkpoints is unusable"); warned != c.warns {
+			t.Errorf("%+v: the log is %q", c.options, &log)
+		}
+	}
+	if left, err := os.ReadDir(usable); err != nil || len(left) > 0 {
+		t.Errorf("the new directory contains %v, error %v", left, err)
 	}
 }
