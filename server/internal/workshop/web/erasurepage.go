@@ -33,7 +33,8 @@ func (c *call) eraseMyData() error {
 	case c.wantsConfirmation():
 		c.Request().PostForm.Set("erases", l.EntryID()) // tells the page to delete its copies of sent work
 		return c.confirm(question{
-			Title: "Erase your data permanently?", Yes: "Erase permanently", Cancel: page, Text: describeErasure(l),
+			Title: "Erase your data permanently?", Yes: "Erase permanently", Cancel: page,
+			Text: describeErasure(l) + " This browser keeps its saved runs and command history until you clear the site's data.",
 		})
 	case needsApproval:
 		err = c.Store.RequestErasure(c.ctx(), l, true)
