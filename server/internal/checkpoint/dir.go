@@ -129,6 +129,8 @@ func (d *Dir) Trim() {
 		case err != nil:
 		case time.Since(info.ModTime()) > maxAge, e.temporary && time.Since(info.ModTime()) > abandonedAfter:
 			d.remove(e.Name())
+		case info.Size() > d.MaxBytes: // evicting others would not make room for it
+			d.remove(e.Name())
 		case !e.temporary:
 			kept, total = append(kept, info), total+info.Size()
 		}

@@ -209,6 +209,9 @@ func TestLimitsEvictTheLeastRecentlyUsed(t *testing.T) {
 	expect(t, d.For("ana"), run(100), "s100 e100")
 	d.MaxBytes = 2 * size
 	owners("ana cy")
+	huge := filepath.Join(d.Path, d.For("huge").name(strings.Repeat("0", 64), 1))
+	must(t, os.WriteFile(huge, make([]byte, d.MaxBytes+1), 0o600))
+	owners("ana cy")
 
 	var warning error
 	d.Warn, d.free = func(err error) { warning = err }, func(string) (int64, error) { return minFreeBytes - 1, nil }
