@@ -76,11 +76,12 @@ func (p *Preparer) Run(ctx context.Context) {
 	every(sweepPause, p.Sweep)
 }
 
-// Sweep removes the checkpoints of erased learners, and those that exceed the limits. It asks the database instead of
-// following erasures, so it also covers those by another server, a restored backup, and a replay that ended after one.
+// Sweep removes the checkpoints of learners whose runs are erased, and those that exceed the limits. It asks the
+// database instead of following erasures, so it also covers those by another server, a restored backup, and a replay
+// that ended after one.
 func (p *Preparer) Sweep(ctx context.Context) error {
 	p.Checkpoints.Trim()
-	erased, err := p.Store.ErasedLearners(ctx, p.Checkpoints.Owners())
+	erased, err := p.Store.LearnersWithoutRuns(ctx, p.Checkpoints.Owners())
 	p.Checkpoints.Erase(erased...)
 	return err
 }

@@ -4,9 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
@@ -67,4 +71,25 @@ func TestWhichRunsArePrepared(t *testing.T) {
 	run, failure = ana.Start(QueuedTask), errors.New("the lab crashes")
 	advance(3000)
 	expect("a run that fails", "3000:2", "3000:2", "3000:2")
+}
+
+func TestCheckpointsGoWithTheSavedRuns(t *testing.T) {
+	c := NewCourse(t, "task="+QueuedTask)
+	p := &grading.Preparer{Store: c.Store, Checkpoints: &checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 20}}
+	ana := c.NewClient().Join("Ana")
+	name := ana.Learner + "." + strings.Repeat("0", 64) + ".1.checkpoint"
+	NoError(t, os.WriteFile(filepath.Join(p.Checkpoints.Path, name), nil, 0o600))
+	expect := func(situation string, owners int) {
+		t.Helper()
+		if NoError(t, p.Sweep(t.Context())); len(p.Checkpoints.Owners()) != owners {
+			t.Errorf("%s: the owners are %v, want %d", situation, p.Checkpoints.Owners(), owners)
+		}
+	}
+	ana.Save(ana.Start(QueuedTask).Commands(1))
+	expect("a run is saved", 1)
+	ana.SubmitTicks(500)
+	c.Staff("/people/"+ana.Learner+"/free-space", "")
+	expect("unfinished runs are erased, but a submission is waiting", 1)
+	NoError(t, c.Judging.Drain(t.Context()))
+	expect("it is graded", 0)
 }

@@ -31,15 +31,17 @@ func (s *Store) ActiveRecording(ctx context.Context, run *ActiveRun) (*recording
 	return rec, err
 }
 
-// ErasedLearners returns the IDs among ids that no learner entry has.
-func (s *Store) ErasedLearners(ctx context.Context, ids []string) (erased []string, err error) {
+// LearnersWithoutRuns returns the IDs among ids that have neither a saved run nor a waiting submission. That includes
+// every erased learner.
+func (s *Store) LearnersWithoutRuns(ctx context.Context, ids []string) (without []string, err error) {
 	for _, id := range ids {
-		err := translateNoRows(s.read.QueryRowContext(ctx, "SELECT 1 FROM learners WHERE id = ?", id).Scan(new(int)))
+		err := translateNoRows(s.read.QueryRowContext(ctx, `SELECT 1 WHERE EXISTS (SELECT 1 FROM works WHERE learner = ?1)
+			OR EXISTS (SELECT 1 FROM submissions WHERE state = 'waiting' AND learner = ?1)`, id).Scan(new(int)))
 		if errors.Is(err, workshop.ErrNone) {
-			erased = append(erased, id)
+			without = append(without, id)
 		} else if err != nil {
 			return nil, err
 		}
 	}
-	return erased, nil
+	return without, nil
 }
