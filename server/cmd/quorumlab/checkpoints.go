@@ -45,7 +45,7 @@ func (o gradingOptions) checkpointDir(data string, log *slog.Logger) *checkpoint
 	}
 	var warned atomic.Int64 // a full disk would otherwise log a line for each run
 	warn := func(err error) {
-		if minute := time.Now().Unix() / 60; warned.Swap(minute) != minute {
+		if last, now := warned.Load(), time.Now().Unix(); now-last >= 60 && warned.CompareAndSwap(last, now) {
 			log.Warn("checkpoints", "error", err.Error())
 		}
 	}
@@ -84,10 +84,15 @@ func (e checkpointed) Replay(ctx context.Context, rec *recording.Recording, opts
 	return e.Engine.Replay(ctx, rec, opts)
 }
 
-// prepare keeps the checkpoints of active runs up to date, and removes those of erased learners, until ctx ends.
-func (c *compiling) prepare(ctx context.Context, database *class.Store) {
-	if c.checkpoints != nil {
-		workers := max(1, c.options.replays/2) // the other cores stay free for requests and submissions
-		(&queue.Preparer{Store: (*store.Store)(database), Judge: c.judgeClass, Checkpoints: c.checkpoints, Workers: workers}).Run(ctx)
+// prepare removes the checkpoints of erased runs until ctx ends. A process that grades also keeps those of active runs
+// up to date.
+func (c *compiling) prepare(ctx context.Context, database *class.Store, grades bool) {
+	if c.checkpoints == nil {
+		return
 	}
+	p := &queue.Preparer{Store: (*store.Store)(database), Judge: c.judgeClass, Checkpoints: c.checkpoints}
+	if grades {
+		p.Workers = max(1, c.options.replays/2) // the other cores stay free for requests and submissions
+	}
+	p.Run(ctx)
 }

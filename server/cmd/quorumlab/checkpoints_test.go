@@ -2,18 +2,24 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
+	"errors"
+	"io/fs"
 	"log/slog"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"quorumlab/exercises"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/pgtest"
 	queue "quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
@@ -145,6 +151,25 @@ func TestAPreparedRunGetsTheSameGradeAndIsErased_slow(t *testing.T) {
 	}
 }
 
+func testErasureWithoutGrading(t *testing.T, server *pgtest.Server) {
+	database, err := server.CreateDatabase()
+	NoError(t, err)
+	dir := t.TempDir()
+	file := filepath.Join(dir, "erased."+strings.Repeat("0", 64)+".1.checkpoint")
+	NoError(t, os.WriteFile(file, nil, 0o600))
+	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
+	cmd := exec.CommandContext(ctx, "../../../dist/quorumlab", "serve", "--addr", "127.0.0.1:0",
+		"--database", database, "--no-grading", "--checkpoints", dir)
+	defer func() { stop(); _ = cmd.Wait() }()
+	NoError(t, cmd.Start())
+	for ; ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
+		if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
+			return
+		}
+	}
+	t.Error("the checkpoint of an erased learner is still there")
+}
+
 func TestPlayIsTheSameFromACheckpoint(t *testing.T) {
 	module, cache := testlab.Module(t), t.TempDir()
 	t.Setenv("XDG_CACHE_HOME", cache)
@@ -216,4 +241,17 @@ func TestAnUnusableCheckpointDirectoryIsReportedAtTheStart(t *testing.T) {
 	if left, err := os.ReadDir(usable); err != nil || len(left) > 0 {
 		t.Errorf("the new directory contains %v, error %v", left, err)
 	}
+}
+
+func TestCheckpointWarningsAreAMinuteApart(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log strings.Builder
+		dir := gradingOptions{}.checkpointDir("data", slog.New(slog.NewTextHandler(&log, nil)))
+		for _, step := range []struct{ seconds, lines int }{{50, 1}, {20, 1}, {39, 1}, {1, 2}} {
+			time.Sleep(time.Duration(step.seconds) * time.Second)
+			if dir.Warn(errors.New("full")); strings.Count(log.String(), "\n") != step.lines {
+				t.Fatalf("want %d lines, got:\n%s", step.lines, &log)
+			}
+		}
+	})
 }

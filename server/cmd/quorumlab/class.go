@@ -154,9 +154,9 @@ func (r *rooms) start(
 	if err != nil && !waits {
 		return err
 	}
+	compiled.checkpoints = compiled.options.checkpointDir(r.dir, r.log)
+	r.inBackground(ctx, func(ctx context.Context) { compiled.prepare(ctx, r.store, !r.noGrading) })
 	if !r.noGrading {
-		compiled.checkpoints = compiled.options.checkpointDir(r.dir, r.log)
-		r.inBackground(ctx, func(ctx context.Context) { compiled.prepare(ctx, r.store) })
 		r.inBackground(ctx, func(ctx context.Context) {
 			if compiled.wait(ctx) == nil {
 				judging.Grade(ctx)

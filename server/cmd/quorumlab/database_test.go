@@ -25,6 +25,7 @@ func TestDatabase_slow(t *testing.T) {
 	}
 	defer server.Stop()
 	t.Run("errors hide the password", func(t *testing.T) { testPasswordIsHidden(t, server.Addr()) })
+	t.Run("a server that does not grade erases checkpoints", func(t *testing.T) { testErasureWithoutGrading(t, server) })
 	t.Run("serve waits for it", func(t *testing.T) { testServeWaitsForDatabase(t, server) })
 }
 

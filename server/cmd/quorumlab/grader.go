@@ -79,7 +79,7 @@ func runGrader(ctx context.Context, source *labSource, store *class.Store, optio
 	compiled.checkpoints = options.checkpointDir("", log)
 	var preparing sync.WaitGroup
 	defer preparing.Wait()
-	preparing.Go(func() { compiled.prepare(ctx, store) })
+	preparing.Go(func() { compiled.prepare(ctx, store, true) })
 	compiled.judging(store, log).Grade(ctx)
 	return nil
 }
