@@ -150,10 +150,10 @@ func (d *Dir) Owners() (owners []string) {
 	return slices.Compact(owners) // the list is sorted by name
 }
 
-// Erase removes all checkpoints of some owners, including incomplete ones.
-func (d *Dir) Erase(owners ...string) {
+// Erase removes the checkpoints, including incomplete ones, that erased selects by their owner and their last use.
+func (d *Dir) Erase(erased func(owner string, used time.Time) bool) {
 	for _, e := range d.list() {
-		if slices.Contains(owners, e.owner) {
+		if info, err := e.Info(); err == nil && erased(e.owner, info.ModTime()) {
 			d.remove(e.Name())
 		}
 	}

@@ -219,7 +219,7 @@ func TestLimitsEvictTheLeastRecentlyUsed(t *testing.T) {
 	if got := d.Owners(); !slices.Equal(got, []string{"ana"}) || !strings.Contains(fmt.Sprint(warning), "disk space") {
 		t.Errorf("on a full disk, the owners are %v, and the warning is %v", got, warning)
 	}
-	d.Erase("ana", "notes")
+	d.Erase(func(string, time.Time) bool { return true })
 	owners("")
 	_, err := os.Stat(notes)
 	must(t, err)

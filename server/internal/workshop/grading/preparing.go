@@ -3,6 +3,7 @@ package grading
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -81,8 +82,18 @@ func (p *Preparer) Run(ctx context.Context) {
 // that ended after one.
 func (p *Preparer) Sweep(ctx context.Context) error {
 	p.Checkpoints.Trim()
-	erased, err := p.Store.LearnersWithoutRuns(ctx, p.Checkpoints.Owners())
-	p.Checkpoints.Erase(erased...)
+	owners := p.Checkpoints.Owners()
+	if len(owners) == 0 {
+		return nil
+	}
+	without, err := p.Store.LearnersWithoutRuns(ctx, owners)
+	if err != nil {
+		return err
+	}
+	erasures, err := p.Store.RunErasures(ctx) // for those who have started a new run since
+	p.Checkpoints.Erase(func(owner string, used time.Time) bool {
+		return slices.Contains(without, owner) || used.Before(erasures[owner])
+	})
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/internal/workshop"
@@ -77,8 +78,8 @@ func TestCheckpointsGoWithTheSavedRuns(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	p := &grading.Preparer{Store: c.Store, Checkpoints: &checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 20}}
 	ana := c.NewClient().Join("Ana")
-	name := ana.Learner + "." + strings.Repeat("0", 64) + ".1.checkpoint"
-	NoError(t, os.WriteFile(filepath.Join(p.Checkpoints.Path, name), nil, 0o600))
+	file := filepath.Join(p.Checkpoints.Path, ana.Learner+"."+strings.Repeat("0", 64)+".1.checkpoint")
+	save := func() { NoError(t, errors.Join(os.WriteFile(file, nil, 0o600), os.Chtimes(file, time.Time{}, c.Now))) }
 	expect := func(situation string, owners int) {
 		t.Helper()
 		if NoError(t, p.Sweep(t.Context())); len(p.Checkpoints.Owners()) != owners {
@@ -86,9 +87,15 @@ func TestCheckpointsGoWithTheSavedRuns(t *testing.T) {
 		}
 	}
 	ana.Save(ana.Start(QueuedTask).Commands(1))
+	save()
 	expect("a run is saved", 1)
+	c.Staff("/people/"+ana.Learner+"/free-space", "")
+	ana.Save(ana.Start(QueuedTask).Commands(1))
+	expect("it is erased, and another has started", 0)
+
 	ana.SubmitTicks(500)
 	c.Staff("/people/"+ana.Learner+"/free-space", "")
+	save()
 	expect("unfinished runs are erased, but a submission is waiting", 1)
 	NoError(t, c.Judging.Drain(t.Context()))
 	expect("it is graded", 0)

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"errors"
+	"time"
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
@@ -44,4 +45,17 @@ func (s *Store) LearnersWithoutRuns(ctx context.Context, ids []string) (without 
 		}
 	}
 	return without, nil
+}
+
+// RunErasures returns when [Store.FreeSpace] last erased the runs of each learner entry.
+func (s *Store) RunErasures(ctx context.Context) (map[string]time.Time, error) {
+	erasures := map[string]time.Time{}
+	return erasures, s.each(ctx, func(scan scanFunc) error {
+		var id string
+		var at time.Time
+		err := scan(&id, timeColumn{&at})
+		erasures[id] = at
+		return err
+	}, `SELECT l.id, max(c.made) FROM changes c CROSS JOIN learners l
+		WHERE c.what LIKE ?1 AND l.workshop = c.workshop AND c.learner IN (l.id, l.merged) GROUP BY l.id`, erasedRunsOf+"%")
 }
