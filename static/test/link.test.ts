@@ -23,6 +23,12 @@ test("what is linked is what is read, with the instant", async () => {
   }
 });
 
+test("a link does not make its recipient a member of the sender's workshop", async () => {
+  const search = async (query: string) => new URL(await linkTo(`https://lab.example/${query}`, { recording, at: null })).search;
+  assert.equal(await search("?learner=abc&class=1&a=1"), "?a=1");
+  assert.equal(await search("?learner=ada"), "?learner=ada");
+});
+
 const broken: { name: string; fragment: string; want: RegExp | null }[] = [
   { name: "no run", fragment: "", want: null },
   { name: "a heading", fragment: "#sources", want: null },

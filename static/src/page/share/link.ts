@@ -21,6 +21,11 @@ export interface SharedRun {
 export async function linkTo(page: string, { recording, at }: SharedRun): Promise<string> {
   const data = toBase64Url(await through(new CompressionStream("deflate-raw"), new TextEncoder().encode(writeRecording(recording))));
   const url = new URL(page);
+  if (url.searchParams.has("class")) {
+    // These would make the recipient's browser work as the sender in a workshop.
+    url.searchParams.delete("class");
+    url.searchParams.delete("learner");
+  }
   url.hash = `run=${FORMAT}.${data}${at === null ? "" : `&at=${Math.round(at)}`}`;
   return url.href;
 }
