@@ -14,6 +14,13 @@ test("a pause holds the time left, and a resumed attempt counts down again", () 
   assert.equal(left(follow(paused, { ...running, ends: 550 * MINUTE }, 500 * MINUTE), 510 * MINUTE), 40 * MINUTE);
 });
 
+test("an attempt ends when the learner asked, and a reopening does not end it again", () => {
+  const ended = { ...end({ ...running, endRequested: 10 * MINUTE }, 30 * MINUTE), finished: true };
+  assert.equal(ended.ended, 10 * MINUTE);
+  const reopened = follow(ended, { ...running, reopenings: 1 }, 31 * MINUTE);
+  assert.deepEqual([reopened.ended, reopened.endRequested], [null, undefined]);
+});
+
 test("an attempt that ran out in an offline browser continues if the server has more time", () => {
   const expired = end(running, 60 * MINUTE);
   assert.equal(follow(expired, { ...running, ends: 70 * MINUTE }, 61 * MINUTE).ended, null);

@@ -68,6 +68,17 @@ const endings: [name: string, separator: string, endExam: () => Promise<void>][]
     await visit.page.reload();
     await finish(visit);
   }],
+  ["the candidate ends the exam and reloads before the report", "; ", async () => {
+    await button("End the exam").click();
+    await visit.page.locator("#exam").evaluate((exam) => {
+      new MutationObserver(() => exam.textContent?.includes("Grading your exam") && location.reload()).observe(exam, {
+        childList: true,
+        subtree: true,
+      });
+    });
+    await Promise.all([visit.page.waitForEvent("load"), button("End it").click()]);
+    await visit.page.locator(".exam-report").waitFor();
+  }],
   ["the exam expires while the page is closed", "; ", async () => {
     await visit.page.goto(`${site}/licenses/`);
     await visit.page.evaluate(() => {

@@ -98,7 +98,7 @@ export class Exam {
       return false;
     }
     this.lock(true);
-    if (!expired) {
+    if (!expired && value.endRequested === undefined) {
       void this.enter(value.at);
     }
     this.tick();
@@ -207,7 +207,14 @@ export class Exam {
     const unopened = value.tasks.filter(({ id, result }) => result === null && !openedAnywhere(id)).length;
     const text = strings.examEndText(unopened, duration(Math.ceil(left(value, Date.now()) / 1000)));
     if (await ask({ title: strings.examEndTitle, text, yes: strings.examEndYes, danger: true })) {
-      await this.finish(true);
+      this.requestEnd();
+    }
+  }
+
+  private requestEnd(): void {
+    if (this.sitting.value !== null && this.going && !this.ending.value) {
+      this.change({ ...this.sitting.value, endRequested: Date.now() });
+      void this.finish();
     }
   }
 
@@ -356,7 +363,9 @@ export class Exam {
       return;
     }
     this.left.value = left(value, Date.now());
-    if (this.left.value === 0) {
+    if (value.endRequested !== undefined) {
+      void this.finish();
+    } else if (this.left.value === 0) {
       void (value.managed ? this.confirmEnd() : this.finish());
     }
   }
@@ -374,7 +383,7 @@ export class Exam {
     }
   }
 
-  private async finish(byLearner = false): Promise<void> {
+  private async finish(): Promise<void> {
     if (this.ending.value || !this.going) {
       return;
     }
@@ -389,15 +398,15 @@ export class Exam {
     for (const at of this.sitting.value?.tasks.keys() ?? []) {
       await this.settleSaved(at);
     }
-    this.close(now, byLearner);
+    this.close(now);
     this.ending.value = false;
   }
 
-  private close(now: number, finished = false): void {
+  private close(now: number): void {
     if (this.sitting.value === null || !this.going) {
       return;
     }
-    const ended = { ...end(this.sitting.value, now), finished };
+    const ended = { ...end(this.sitting.value, now), finished: this.sitting.value.endRequested !== undefined };
     this.change(ended);
     this.lock(false);
     this.lab.pause();

@@ -40,6 +40,8 @@ export interface Sitting {
   readonly reopenings?: number | undefined;
   /** Its place among the attempts on the server, from 1. */
   readonly number?: number | undefined;
+  /** When the learner asked to end it, while its tasks are still settling. It is stored, so a reload cannot undo that. */
+  readonly endRequested?: number | undefined;
   /** The learner ended it, so only a later reopening continues it. */
   readonly finished?: boolean;
 }
@@ -81,7 +83,8 @@ export function follow(local: Sitting, server: Sitting, now: number): Sitting {
 
 /** end closes a sitting; what is closed stays as it is. Nobody is given more than the time there was. */
 export function end(sitting: Sitting, now: number): Sitting {
-  return sitting.ended === null ? { ...sitting, paused: undefined, ended: Math.min(now, sitting.ends) } : sitting;
+  const ended = Math.min(sitting.endRequested ?? now, sitting.ends);
+  return sitting.ended === null ? { ...sitting, paused: undefined, endRequested: undefined, ended } : sitting;
 }
 
 /** scoreOfTask is nothing of its points for a task that was not opened. */

@@ -76,7 +76,9 @@ export function ExamView({ exam }: { exam: Exam }) {
     return (
       <section class="exam-sheet" role="status">
         <h1>{strings.examGrading}</h1>
-        <p class="exam-note">{strings.examSettling}</p>
+        <p class="exam-note">
+          {strings.examSettling} {strings.examKeepOpen}
+        </p>
       </section>
     );
   }

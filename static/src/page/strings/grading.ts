@@ -16,5 +16,6 @@ export const grading = {
   ruleBroken: "Fix the rule violation to finish",
   violationEarlier: "Earlier:",
   examSettling: "Letting the cluster settle…",
+  examKeepOpen: "Keep this page open until your result appears.",
   examGrading: "Grading your exam",
 } as const;
