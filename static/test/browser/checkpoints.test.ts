@@ -7,6 +7,7 @@ import { SplitMix64 } from "../../src/core/random.ts";
 import { releases } from "../releases.ts";
 import { lab, scripts } from "./determinism.ts";
 import { relayInWorkers } from "./relay.ts";
+import { storedCheckpoints } from "./stored.ts";
 import { setSpeed, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -50,25 +51,7 @@ function watchStarts(): void {
 
 const startTick = () => visit.page.evaluate(() => (window as { startTick?: number }).startTick);
 
-/** Returns how many checkpoints are stored, after cutting each of them short if asked to. */
-function stored(truncate = false): Promise<number> {
-  return visit.page.evaluate(async (truncate) => {
-    if (!(await indexedDB.databases()).some(({ name }) => name === "quorumlab-checkpoints")) {
-      return 0;
-    }
-    const result = <T>(request: IDBRequest<T>) =>
-      new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
-    const database = await result(indexedDB.open("quorumlab-checkpoints"));
-    const store = database.transaction("checkpoints", "readwrite").objectStore("checkpoints");
-    const keys = await result(store.getAllKeys());
-    for (const key of truncate ? keys : []) {
-      const value = await result(store.get(key));
-      await result(store.put({ ...value, state: value.state.slice(0, 10_000) }, key));
-    }
-    database.close();
-    return keys.length;
-  }, truncate);
-}
+const stored = (truncate = false) => storedCheckpoints(visit.page, truncate);
 
 async function playUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
   await setSpeed(visit.page, 100);
@@ -114,8 +97,6 @@ test("a reload and a branch start from a checkpoint, a truncated one is skipped,
 
   await playUntil("a new checkpoint", async () => (await stored()) > 0);
   const home = await visit.context.newPage();
-  await home.goto(`${site}/lessons/elections/`); // there must be some progress to erase
-  await home.locator(".xterm-rows").waitFor();
   await home.goto(`${site}/`);
   await home.locator("#progress-forget").click();
   await home.getByRole("button", { name: "Erase", exact: true }).click();

@@ -55,7 +55,7 @@ test("what is forgotten in one tab does not come back from the other", async () 
   await map.goto(site);
   // This listener runs after the page's own.
   await page.evaluate(() => addEventListener("storage", ({ key, newValue }) => key === "quorumlab.progress" && newValue === null && document.body.classList.add("heard")));
-  await map.getByRole("button", { name: "Erase everything" }).click();
+  await map.getByRole("button", { name: "Erase progress" }).click();
   await map.getByRole("button", { name: "Erase", exact: true }).click();
   await map.getByText("Erased.").waitFor();
   await page.locator("body.heard").waitFor();

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { Visit } from "./visit.ts";
+import { storedCheckpoints } from "./stored.ts";
+import { setSpeed, Visit } from "./visit.ts";
 import {
   createWorkshop,
   ignoreComplaints,
@@ -40,6 +41,10 @@ test("after a restore, browsers resend what the server lacks, or say that it doe
   server.admin("backup", backup);
 
   await joinWorkshop(cid, base, code, "Cid");
+  await startExercise(cid, "kill-the-leader");
+  await setSpeed(cid, 100);
+  await visit.until("Cid has a checkpoint", async () => (await storedCheckpoints(cid)) > 0);
+  await cid.goto(`${base}/licenses/`);
   await startExercise(ana, "kill-the-leader");
   await typeLines(ana, ...KILL_THE_LEADER);
   await submitted(ana, base);
@@ -63,6 +68,7 @@ test("after a restore, browsers resend what the server lacks, or say that it doe
   await cid.reload();
   await cid.getByRole("button", { name: "Not in the workshop" }).click();
   await cid.getByText("The server has no record of you or your work.").waitFor();
+  await visit.until("Cid's checkpoints are erased", async () => (await storedCheckpoints(cid)) === 0);
 
   const copies = () => ana.evaluate(() => Object.keys(localStorage).filter((name) => name.includes(".sent.")).length);
   assert.ok((await copies()) > 0);

@@ -6,6 +6,8 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
+const browserKeepsRuns = " This browser keeps its saved runs and command history until you clear the site's data."
+
 // describeErasure says what the erasure of a learner's data removes, and what it keeps.
 func describeErasure(l *workshop.Learner) string {
 	text := "This erases the name, runs and grades in this workshop."
@@ -28,13 +30,14 @@ func (c *call) eraseMyData() error {
 	case c.wantsConfirmation() && needsApproval:
 		return c.confirm(question{
 			Title: "Ask staff to erase your data?", Yes: "Send the request", Cancel: page,
-			Text: "You can keep working, and withdraw the request, until staff approve it. " + describeErasure(l),
+			Text: "You can keep working, and withdraw the request, until staff approve it. " + describeErasure(l) +
+				browserKeepsRuns,
 		})
 	case c.wantsConfirmation():
 		c.Request().PostForm.Set("erases", l.EntryID()) // tells the page to delete its copies of sent work
 		return c.confirm(question{
 			Title: "Erase your data permanently?", Yes: "Erase permanently", Cancel: page,
-			Text: describeErasure(l) + " This browser keeps its saved runs and command history until you clear the site's data.",
+			Text: describeErasure(l) + browserKeepsRuns,
 		})
 	case needsApproval:
 		err = c.Store.RequestErasure(c.ctx(), l, true)

@@ -179,7 +179,7 @@ func (c *call) leave() error {
 		}
 		return c.confirm(question{
 			Title: "Sign out of this workshop?", Yes: "Sign out", Cancel: "/my/?learner=" + c.who.Learner.EntryID(),
-			Text: text, AwaitsScript: true,
+			Text: text + browserKeepsRuns, AwaitsScript: true,
 		})
 	}
 	if err := c.Store.Leave(c.ctx(), c.session, c.who.Learner); err != nil {

@@ -1,5 +1,6 @@
 /** Finds the confirmed uploads that the server has lost, as after a restore from a backup, and queues them again. */
 
+import { eraseCheckpoints } from "../../download/database.ts";
 import { randomId, request } from "./api.ts";
 import { copies, forgetCopy } from "./copies.ts";
 import { member } from "./member.ts";
@@ -26,6 +27,9 @@ export async function resendLostWork(): Promise<void> {
   const unknown = error?.code === "unknown-learner";
   if (unknown || body !== null || status === 401) {
     unknownMember.value = unknown;
+  }
+  if (unknown) {
+    eraseCheckpoints(); // staff may have erased the learner
   }
   // The copies of an unknown member stay, because the administrator may have restored the wrong backup.
   const { lost = [], obsolete = [] } = body ?? {};

@@ -104,7 +104,6 @@ function showFigures(cards: readonly Card[], progress: Progress, begun: boolean)
     return;
   }
   section.hidden = false;
-  document.getElementById("progress-forget")?.toggleAttribute("hidden", !begun);
   document.getElementById("progress-export")?.toggleAttribute("hidden", !begun);
   const exercises = [...new Set(cards.flatMap(({ element }) => exercisesOf(element)))]; // lessons can share one
   const read = cards.filter(({ state }) => state === "read" || state === "done").length;

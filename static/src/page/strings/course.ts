@@ -139,7 +139,7 @@ export const course = {
     damaged: (where: string) => `That file is damaged at “${where}”. Nothing was changed.`,
   },
   forgetTitle: "Erase all progress?",
-  forgetText: "This erases your progress, best attempts, predictions, unsaved editor text and cached cluster states from this browser. If you might want your progress back, save it to a file first.",
+  forgetText: "This erases your progress, best attempts, predictions, unsaved editor text and cached cluster states from this browser. Saved runs and command history stay until you clear the site’s data. If you might want your progress back, save it to a file first.",
   forgetYes: "Erase",
   forgotten: "Erased. You’re starting fresh.",
 

@@ -1,0 +1,23 @@
+/** Looks at the checkpoints in a page's storage. */
+
+import type { Page } from "playwright-core";
+
+/** Returns how many checkpoints are stored, after cutting each of them short if asked to. */
+export function storedCheckpoints(page: Page, truncate = false): Promise<number> {
+  return page.evaluate(async (truncate) => {
+    if (!(await indexedDB.databases()).some(({ name }) => name === "quorumlab-checkpoints")) {
+      return 0;
+    }
+    const result = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
+    const database = await result(indexedDB.open("quorumlab-checkpoints"));
+    const store = database.transaction("checkpoints", "readwrite").objectStore("checkpoints");
+    const keys = await result(store.getAllKeys());
+    for (const key of truncate ? keys : []) {
+      const value = await result(store.get(key));
+      await result(store.put({ ...value, state: value.state.slice(0, 10_000) }, key));
+    }
+    database.close();
+    return keys.length;
+  }, truncate);
+}
