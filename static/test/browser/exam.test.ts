@@ -61,6 +61,28 @@ async function solveAtTheLastMoment(separator: string): Promise<{ task: Task; at
   return { task, at };
 }
 
+/** Leaves the page, sets one of the sitting's times to now, and returns to the report. */
+async function returnWith(time: "ends" | "endRequested"): Promise<void> {
+  await visit.page.goto(`${site}/licenses/`);
+  await visit.page.evaluate((time) => {
+    const sitting = JSON.parse(localStorage.getItem("quorumlab.exam") ?? "{}") as object;
+    localStorage.setItem("quorumlab.exam", JSON.stringify({ ...sitting, [time]: Date.now() }));
+  }, time);
+  await visit.page.goto(`${site}/exam/`);
+  await visit.page.locator(".exam-report").waitFor();
+}
+
+/** Reloads the page as soon as it starts to grade. */
+async function endAndReload(): Promise<void> {
+  await button("End the exam").click();
+  await visit.page.locator("#exam").evaluate((exam) => {
+    const observer = new MutationObserver(() => exam.textContent?.includes("Grading your exam") && location.reload());
+    observer.observe(exam, { childList: true, subtree: true });
+  });
+  await Promise.all([visit.page.waitForEvent("load"), button("End it").click()]);
+  await visit.page.locator(".exam-report").waitFor();
+}
+
 const endings: [name: string, separator: string, endExam: () => Promise<void>][] = [
   ["the candidate pastes several lines, leaves the task and reloads", "\r", async () => {
     await visit.page.locator(".exam-task").first().click();
@@ -68,26 +90,8 @@ const endings: [name: string, separator: string, endExam: () => Promise<void>][]
     await visit.page.reload();
     await finish(visit);
   }],
-  ["the candidate ends the exam and reloads before the report", "; ", async () => {
-    await button("End the exam").click();
-    await visit.page.locator("#exam").evaluate((exam) => {
-      new MutationObserver(() => exam.textContent?.includes("Grading your exam") && location.reload()).observe(exam, {
-        childList: true,
-        subtree: true,
-      });
-    });
-    await Promise.all([visit.page.waitForEvent("load"), button("End it").click()]);
-    await visit.page.locator(".exam-report").waitFor();
-  }],
-  ["the exam expires while the page is closed", "; ", async () => {
-    await visit.page.goto(`${site}/licenses/`);
-    await visit.page.evaluate(() => {
-      const sitting = JSON.parse(localStorage.getItem("quorumlab.exam") ?? "{}") as object;
-      localStorage.setItem("quorumlab.exam", JSON.stringify({ ...sitting, ends: Date.now() }));
-    });
-    await visit.page.goto(`${site}/exam/`);
-    await visit.page.locator(".exam-report").waitFor();
-  }],
+  ["the candidate ends the exam and reloads before the report", "; ", endAndReload],
+  ["the exam expires while the page is closed", "; ", () => returnWith("ends")],
 ];
 
 for (const [name, separator, endExam] of endings) {
@@ -103,6 +107,14 @@ for (const [name, separator, endExam] of endings) {
     assert.deepEqual([result.passed, result.points], [true, task.points], JSON.stringify(result));
   });
 }
+
+test("an exam that was left while it ended, with no work to settle, has a working terminal", async () => {
+  await begin(visit);
+  await returnWith("endRequested");
+  await visit.prompt();
+  await visit.type("echo answer-$((6 * 7))");
+  await visit.shows("answer-42");
+});
 
 test("nobody goes back in time to do it better", async () => {
   await begin(visit);

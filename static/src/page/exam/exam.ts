@@ -92,13 +92,13 @@ export class Exam {
     if (value.managed) {
       prefetchTasks(value);
     }
-    const expired = !value.managed && left(value, Date.now()) === 0;
-    if (expired && !value.tasks.some(({ unsettled }) => unsettled)) {
+    const over = value.endRequested !== undefined || (!value.managed && left(value, Date.now()) === 0);
+    if (over && !value.tasks.some(({ unsettled }) => unsettled)) {
       this.close(value.ends);
       return false;
     }
     this.lock(true);
-    if (!expired && value.endRequested === undefined) {
+    if (!over) {
       void this.enter(value.at);
     }
     this.tick();
