@@ -54,7 +54,9 @@ function open({ name, store, prepare }: Database): Promise<IDBDatabase> {
  */
 export function eraseCheckpoints(): void {
   try {
-    new BroadcastChannel(CHECKPOINTS.name).postMessage("erased");
+    const channel = new BroadcastChannel(CHECKPOINTS.name);
+    channel.postMessage("erased");
+    channel.close();
     indexedDB.deleteDatabase(CHECKPOINTS.name);
   } catch {
     // This browser stores none.
