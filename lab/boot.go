@@ -45,6 +45,7 @@ func (w *World) build() (err error) {
 	}
 	w.etcd = etcdproc.New(&w.config, env)
 	w.buildShell()
+	w.buildTunnel()
 
 	addresses := map[string]string{}
 	for _, n := range w.etcd.Nodes() {

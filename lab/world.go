@@ -16,6 +16,7 @@ import (
 	"quorumlab/lab/internal/etcdproc"
 	"quorumlab/lab/internal/explain"
 	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/internal/tunnel"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"
@@ -61,6 +62,7 @@ type World struct {
 	fleet  *machine.Fleet
 	etcd   *etcdproc.Runtime
 	kube   *controlplane.Runtime
+	tunnel *tunnel.Tunnel
 	filled chan struct{} // closed when etcd holds what the world begins with
 	inputs []func()
 
@@ -149,6 +151,7 @@ func (w *World) RunTick() {
 			p.Poll()
 		}
 	}
+	w.tunnel.Flush()
 	w.scrapeIfDue()
 	w.why.Tick()
 	w.emitting.Lock()
@@ -187,7 +190,7 @@ func (w *World) emitLocked(e *event.Event) {
 		if w.OnLog != nil {
 			w.OnLog(&w.current)
 		}
-	case event.Output:
+	case event.Output, event.Answer:
 	default:
 		w.model.Observe(&w.current)
 		w.why.Observe(&w.current)

@@ -130,7 +130,7 @@ func hasPrefix(path string, prefixes []string) bool {
 // A name includes its subdirectories, and the prefix internal/ is omitted.
 var labLayers = []struct{ name, packages string }{
 	{"formats", "event recording executable etcdversion memo"},
-	{"simulation", "network disk files pki x509conf secure rpc http1"},
+	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire"},
 	{"Unix", "shell jq pcre program systemd cron nettools packages mirror options"},
 	{"machine", "machine"},
 	{"etcd", `api auth mvcc txn lease snapfile concurrency member client etcdctl etcdutl curl
@@ -138,7 +138,7 @@ var labLayers = []struct{ name, packages string }{
 	{"Kubernetes", "kube"},
 	{"node tools", "kubeadm kubelet manifest registry"},
 	{"observers", "condition explain inspect monitor scenario reference"},
-	{"programs", "etcdproc controlplane workload"},
+	{"programs", "etcdproc controlplane workload tunnel"},
 	{"topology", "topology"},
 	{"world", "lab labctl"},
 }

@@ -27,6 +27,16 @@ func RouteAt(path string) *Route {
 	return nil
 }
 
+// RouteOf finds the route of a gRPC method, or nil.
+func RouteOf(method string) *Route {
+	for i := range routes {
+		if routes[i].Method == method {
+			return &routes[i]
+		}
+	}
+	return nil
+}
+
 func unary[Request, Response any](path, method string) Route {
 	return Route{path, method, false, func() any { return new(Request) }, func() any { return new(Response) }}
 }

@@ -32,6 +32,39 @@ func Describe(e *event.Event, request any) {
 	}
 }
 
+// RequestEvent describes a request that a client outside the simulation has sent. The caller adds who sent it to whom.
+func RequestEvent(request any) event.Event {
+	e := event.Event{Type: event.Request}
+	switch r := request.(type) {
+	case *api.RangeRequest:
+		e.Key, e.Serializable = shown(r.Key, keyShown), r.Serializable
+	case *api.PutRequest:
+		e.Key, e.Value = shown(r.Key, keyShown), shown(r.Value, valueShown)
+	case *api.DeleteRangeRequest:
+		e.Key = shown(r.Key, keyShown)
+	case *api.StatusRequest, *api.HashKVRequest, *api.SnapshotRequest:
+		e.Serializable = true
+	}
+	Describe(&e, request)
+	return e
+}
+
+// ReplyEvent describes a member's answer to the request of a [RequestEvent].
+func ReplyEvent(asked *event.Event, response any, err error) event.Event {
+	e := event.Event{
+		Type: event.Reply, ID: asked.ID, Client: asked.Client, Member: asked.Member, Method: asked.Method,
+		OK: err == nil, Serializable: asked.Serializable,
+	}
+	if err != nil {
+		failed := asError(err).(*Error)
+		e.Error, e.Unknown = failed.Desc, !failed.Definite
+		return e
+	}
+	e.Rev = revision(response)
+	found(&e, response, what{key: []byte(asked.Key)})
+	return e
+}
+
 // DescribeTLS adds to a request's event whether the client presents a certificate, and whether it skips verification
 // of the server's.
 func DescribeTLS(e *event.Event, clientCert, insecure bool) {

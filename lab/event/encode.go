@@ -114,6 +114,7 @@ func (e *Event) appendRest(b []byte) []byte {
 	b = appendBool(b, "corrupt", e.Corrupt)
 	b = appendBool(b, "wiped", e.Wiped)
 	b = appendString(b, "path", e.Path)
+	b = appendString(b, "body", e.Body)
 	b = appendInt(b, "session", int64(e.Session))
 	b = appendInt(b, "n", int64(e.N))
 	b = appendInt(b, "code", int64(e.Code))

@@ -77,6 +77,7 @@ type Event struct {
 	Corrupt       bool   `json:"corrupt,omitempty"`
 	Wiped         bool   `json:"wiped,omitempty"`
 	Path          string `json:"path,omitempty"`
+	Body          string `json:"body,omitempty"` // base64
 
 	Session int      `json:"session,omitempty"`
 	N       int      `json:"n,omitempty"`
@@ -162,6 +163,9 @@ const (
 	Membership Type = "membership"
 	Request    Type = "request"
 	Reply      Type = "reply"
+	Port       Type = "port"
+	Answer     Type = "answer"
+	Credential Type = "credential"
 	Fault      Type = "fault"
 	Link       Type = "link"
 	Disk       Type = "disk"

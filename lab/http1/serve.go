@@ -21,6 +21,23 @@ type Handler func(ctx context.Context, w *Response, r *Request)
 // Serve answers the requests of a connection until it ends or ctx does. first
 // are bytes that were read from it already.
 func Serve(ctx context.Context, conn net.Conn, first []byte, handle Handler) {
+	serve(ctx, conn, first, handle, nil)
+}
+
+// Filter sees a request before its body is read, and reports whether it has answered.
+type Filter func(http.ResponseWriter, *http.Request) bool
+
+// ServeWithHTTP2 is like Serve, but also accepts a client that begins with HTTP/2's preface, as gRPC does.
+func ServeWithHTTP2(ctx context.Context, conn net.Conn, handle Handler, filter Filter) {
+	serve(ctx, conn, nil, handle, filter)
+}
+
+// http2Limits let the largest request arrive without waiting for a window update, each of which takes a tick.
+var http2Limits = http.HTTP2Config{
+	MaxConcurrentStreams: 100_000, MaxReceiveBufferPerConnection: 4<<20 - 1, MaxReceiveBufferPerStream: 4<<20 - 1,
+}
+
+func serve(ctx context.Context, conn net.Conn, first []byte, handle Handler, filter Filter) {
 	defer conn.Close()
 	stop := context.AfterFunc(ctx, func() { conn.Close() })
 	defer stop()
@@ -35,6 +52,9 @@ func Serve(ctx context.Context, conn net.Conn, first []byte, handle Handler) {
 		},
 		Handler: http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 			defer escalatePanic()
+			if filter != nil && filter(out, r) {
+				return
+			}
 			w := &Response{conn: single, out: out, status: http.StatusOK}
 			var refusal *Refusal
 			if request, err := requestOf(r); err == nil {
@@ -45,6 +65,11 @@ func Serve(ctx context.Context, conn net.Conn, first []byte, handle Handler) {
 			}
 			w.send()
 		}),
+	}
+	if filter != nil {
+		server.Protocols, server.HTTP2 = new(http.Protocols), &http2Limits
+		server.Protocols.SetHTTP1(true)
+		server.Protocols.SetUnencryptedHTTP2(true) // conn has already removed any TLS
 	}
 	_ = server.Serve(single) // it ends with the connection
 }

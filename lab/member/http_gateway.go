@@ -8,18 +8,10 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/http1"
+	"quorumlab/lab/internal/grpcwire"
 	"quorumlab/lab/network"
 	"quorumlab/lab/rpc"
 )
-
-// grpcCodes are gRPC's names of its codes: the number, and the HTTP status that
-// the gateway gives for it.
-var grpcCodes = map[string]struct{ number, status int }{
-	"OK": {0, 200}, "Canceled": {1, 499}, "Unknown": {2, 500}, "InvalidArgument": {3, 400}, "DeadlineExceeded": {4, 504},
-	"NotFound": {5, 404}, "AlreadyExists": {6, 409}, "PermissionDenied": {7, 403}, "ResourceExhausted": {8, 429},
-	"FailedPrecondition": {9, 400}, "Aborted": {10, 409}, "OutOfRange": {11, 400}, "Unimplemented": {12, 501},
-	"Internal": {13, 500}, "Unavailable": {14, 503}, "DataLoss": {15, 500}, "Unauthenticated": {16, 401},
-}
 
 // serveGateway answers a request in JSON by the call of its path.
 func (m *Member) serveGateway(ctx context.Context, w *http1.Response, r *http1.Request) {
@@ -66,7 +58,7 @@ func (m *Member) callGateway(ctx context.Context, w *http1.Response, route *api.
 		w.WriteString("}\n")
 		return w.Flush()
 	}
-	last, label, err := m.counted(remote)(ctx, route.Method, body, message)
+	last, label, err := intercepted(ctx, m.counted(remote))(ctx, route.Method, body, message)
 	if err == nil && last != nil {
 		err = message(last, label)
 	}
@@ -93,11 +85,11 @@ func failureBody(f *rpc.Failure) []byte {
 	return api.MarshalGateway(&struct {
 		Code    int32  `pb:"1" json:"code"`
 		Message string `pb:"2" json:"message"`
-	}{int32(grpcCodes[f.Code].number), f.Text})
+	}{int32(grpcwire.Codes[f.Code].Number), f.Text})
 }
 
 func writeFailure(w *http1.Response, f *rpc.Failure) {
-	w.Status(grpcCodes[f.Code].status)
+	w.Status(grpcwire.Codes[f.Code].Status)
 	if f.Code == "Unauthenticated" {
 		w.Header.Set("WWW-Authenticate", f.Text)
 	}
@@ -105,7 +97,7 @@ func writeFailure(w *http1.Response, f *rpc.Failure) {
 }
 
 func writeStreamFailure(w *http1.Response, f *rpc.Failure) {
-	w.Status(grpcCodes[f.Code].status)
+	w.Status(grpcwire.Codes[f.Code].Status)
 	w.WriteString(`{"error":` + string(failureBody(f)) + "}")
 	_ = w.Flush()
 }

@@ -16,6 +16,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/http1"
+	"quorumlab/lab/internal/grpcwire"
 	"quorumlab/lab/network"
 	"quorumlab/lab/rpc"
 	"quorumlab/lab/txn"
@@ -41,6 +42,10 @@ func (m *Member) serveClient(wire *network.Conn, config *tls.Config) {
 	case <-m.joined:
 	case <-m.ctx.Done():
 		wire.Close()
+		return
+	}
+	if intercept, external := wire.Attached().(grpcwire.Interceptor); external {
+		m.serveExternal(wire, config, intercept)
 		return
 	}
 	c, ok := m.secured(wire, config, "client")
@@ -80,7 +85,10 @@ func (m *Member) answer(ctx context.Context, method string, body []byte, send se
 	if resp == nil {
 		return nil, label, nil
 	}
-	return api.Marshal(resp), label, nil
+	if encoded := api.Marshal(resp); encoded != nil {
+		return encoded, label, nil
+	}
+	return []byte{}, label, nil // an empty message, whereas nil is none
 }
 
 // shortMethod is "Put" for "/etcdserverpb.KV/Put".
@@ -114,6 +122,14 @@ func (m *Member) dispatch(ctx context.Context, method string, body []byte, send 
 		return serve(body, func(r *api.CompactionRequest) (any, error) {
 			return m.write(ctx, &Command{Compaction: r})
 		})
+	case "/grpc.health.v1.Health/Check":
+		return &healthResponse{Status: healthServing}, nil
+	case "/grpc.health.v1.Health/Watch":
+		if err := send(api.Marshal(&healthResponse{Status: healthServing}), network.Label{}); err != nil {
+			return nil, err
+		}
+		<-ctx.Done()
+		return nil, ctx.Err()
 	case "/etcdserverpb.Maintenance/Status":
 		return m.status(), nil
 	case "/etcdserverpb.Maintenance/HashKV":

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	"quorumlab/lab/api"
@@ -39,10 +40,17 @@ type watcher struct {
 	synced bool // it has what there is: from now on each transaction is told by itself
 
 	onSynced func() // called when that is so
+
+	start    int64 // the requested revision, or 0
+	fragment bool  // the client accepts a large response in pieces
+
+	reading *sync.Mutex // the stream's; guards next, synced and ended
+	ended   bool        // the client has been told that the watch is over
 }
 
 func (m *Member) newWatcher(r *api.WatchCreateRequest, send sender) *watcher {
 	w := &watcher{m: m, send: send, in: mvcc.Interval{Key: r.Key, End: r.RangeEnd}, next: r.StartRevision, prev: r.PrevKv}
+	w.start, w.fragment = r.StartRevision, r.Fragment
 	if len(w.in.Key) == 0 {
 		w.in.Key = []byte{0} // the smallest key
 	}
@@ -90,7 +98,7 @@ func (w *watcher) run(ctx context.Context, r *api.WatchCreateRequest) error {
 				return errNoLeader
 			}
 		case <-idle.C:
-			err = w.tell(&api.WatchResponse{Header: w.m.header()})
+			err = w.notifyProgress()
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -116,6 +124,29 @@ func (m *Member) leaderless() bool {
 
 // catchUp tells what was applied since.
 func (w *watcher) catchUp() (told bool, err error) {
+	w.reading.Lock()
+	defer w.reading.Unlock()
+	return w.catchUpLocked()
+}
+
+// notifyProgress tells an idle client the revision up to which it has all events.
+func (w *watcher) notifyProgress() error {
+	w.reading.Lock()
+	defer w.reading.Unlock()
+	if told, err := w.catchUpLocked(); told || err != nil {
+		return err
+	}
+	header := w.m.header()
+	if header.Revision = min(header.Revision, w.next-1); header.Revision < w.start {
+		return nil
+	}
+	return w.tell(&api.WatchResponse{Header: header})
+}
+
+func (w *watcher) catchUpLocked() (told bool, err error) {
+	if w.ended {
+		return false, mvcc.ErrCompacted // after a cancellation, the stream ignores the error
+	}
 	for {
 		w.m.cfg.Host.WaitWhilePaused()
 		events, next, err := w.m.machine.store.Since(w.next, w.in, w.prev)
@@ -163,7 +194,24 @@ func (w *watcher) events(events []*api.Event) error {
 		}
 		h := w.m.header()
 		h.Revision = rev
-		if err := w.tell(&api.WatchResponse{Header: h, Events: events[:n]}); err != nil {
+		if err := w.tellEvents(h, events[:n]); err != nil {
+			return err
+		}
+		events = events[n:]
+	}
+	return nil
+}
+
+// tellEvents sends one response, in fragments below --max-request-bytes if the client has asked for that.
+func (w *watcher) tellEvents(header api.Header, events []*api.Event) error {
+	for len(events) > 0 {
+		n := len(events)
+		for i, size := 0, 0; w.fragment && i < n; i++ {
+			if size += len(api.Marshal(events[i])); size >= w.m.maxRequestBytes() {
+				n = max(i, 1)
+			}
+		}
+		if err := w.tell(&api.WatchResponse{Header: header, Events: events[:n], Fragment: n < len(events)}); err != nil {
 			return err
 		}
 		events = events[n:]
@@ -174,7 +222,7 @@ func (w *watcher) events(events []*api.Event) error {
 // compacted tells that what comes next is not kept any more.
 func (w *watcher) compacted() error {
 	h := w.m.header()
-	h.Revision = 0
+	h.Revision, w.ended = 0, true
 	resp := &api.WatchResponse{Header: h, Canceled: true, CompactRevision: w.m.machine.store.CompactRev()}
 	if err := w.tell(resp); err != nil {
 		return err

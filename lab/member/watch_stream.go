@@ -1,9 +1,12 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"sync"
 
 	"quorumlab/lab/api"
@@ -14,8 +17,8 @@ import (
 )
 
 // watchStream is the watches of one call, told apart by their IDs
-// (server/etcdserver/api/v3rpc/watch.go). Clients here have one watch a call; the
-// JSON gateway takes a series of requests.
+// (server/etcdserver/api/v3rpc/watch.go). Simulated clients have one watch a call, the
+// JSON gateway takes a series of requests, and real clients send more at any time.
 type watchStream struct {
 	m    *Member
 	ctx  context.Context // ends all watches
@@ -24,16 +27,21 @@ type watchStream struct {
 	sending sync.Mutex
 	send    sender
 
+	// reading is held while a watch reads the store and sends what it found. A response that makes a promise about
+	// the events before or after it takes the lock too.
+	reading sync.Mutex
+
 	mu      sync.Mutex
 	watches map[int64]*streamed
 	next    int64
 }
 
 // streamed is a watch of a stream: how it is ended, and a channel that is closed
-// when it has told what there was.
+// when it has sent its history or has ended.
 type streamed struct {
-	cancel context.CancelFunc
-	synced chan struct{}
+	*watcher
+	cancel  context.CancelFunc
+	settled chan struct{}
 }
 
 // errUnwatched ends a watch that its client canceled.
@@ -56,8 +64,19 @@ func (m *Member) watch(ctx context.Context, r *api.WatchRequest, send sender) er
 			return err
 		}
 	}
-	<-s.ctx.Done()
-	return context.Cause(s.ctx)
+	incoming, _ := ctx.Value(incomingKey{}).(chan []byte)
+	for {
+		select {
+		case <-s.ctx.Done():
+			return context.Cause(s.ctx)
+		case message, open := <-incoming:
+			if !open {
+				incoming = nil // the watches continue
+			} else if _, err := serve(message, func(r *api.WatchRequest) (any, error) { return nil, s.take(r) }); err != nil {
+				return err
+			}
+		}
+	}
 }
 
 func (s *watchStream) take(r *api.WatchRequest) error {
@@ -87,6 +106,8 @@ func (s *watchStream) create(r *api.WatchCreateRequest) error {
 		return errNoLeader
 	}
 	w := m.newWatcher(r, s.tell)
+	w.reading = &s.reading
+	created := m.header() // a client resumes from this revision, so it must be the one that the watch starts after
 	id, one, err := s.begin(w, r)
 	var refused *rpc.Failure
 	switch {
@@ -96,11 +117,11 @@ func (s *watchStream) create(r *api.WatchCreateRequest) error {
 		w.id = noWatch
 		return w.tell(&api.WatchResponse{Header: m.header(), Created: true, Canceled: true, CancelReason: err.Error()})
 	}
-	w.id, w.onSynced = id, func() { close(one.synced) }
+	w.id, w.onSynced = id, sync.OnceFunc(func() { close(one.settled) })
 	ctx, cancel := context.WithCancel(s.ctx)
 	one.cancel = cancel
 	m.emit(event.Event{Type: event.Watch, Member: m.cfg.Name, What: "created", Key: w.shown(), End: string(r.RangeEnd), Rev: w.next, Index: uint64(max(0, r.StartRevision))})
-	if err := w.tell(&api.WatchResponse{Header: m.header(), Created: true}); err != nil {
+	if err := w.tell(&api.WatchResponse{Header: created, Created: true}); err != nil {
 		cancel()
 		return err
 	}
@@ -133,7 +154,7 @@ func (s *watchStream) begin(w *watcher, r *api.WatchCreateRequest) (id int64, on
 	case len(s.watches) >= watchesMost:
 		return 0, nil, &rpc.Failure{Code: "ResourceExhausted", Text: fmt.Sprintf("the lab allows at most %d watches per stream", watchesMost)}
 	}
-	one = &streamed{synced: make(chan struct{})}
+	one = &streamed{watcher: w, settled: make(chan struct{})}
 	s.watches[id] = one
 	return id, one, nil
 }
@@ -150,7 +171,10 @@ func (s *watchStream) run(ctx context.Context, w *watcher, r *api.WatchCreateReq
 		err, why = errUnwatched, errUnwatched.Error()
 	}
 	s.m.emit(event.Event{Type: event.Watch, Member: s.m.cfg.Name, What: "canceled", Key: w.shown(), Rev: w.next, Why: why})
-	s.end(w.id)
+	w.onSynced()
+	if err != errUnwatched { // otherwise its ID may already belong to a new watch
+		s.end(w.id)
+	}
 	if !errors.Is(err, mvcc.ErrCompacted) && err != errUnwatched {
 		s.fail(err)
 	}
@@ -169,28 +193,47 @@ func (s *watchStream) end(id int64) *streamed {
 
 // cancel ends a watch; of one that there is not, etcd says nothing.
 func (s *watchStream) cancel(id int64) error {
-	if s.end(id) == nil {
+	s.reading.Lock()
+	defer s.reading.Unlock()
+	one := s.end(id)
+	if one == nil {
 		return nil
 	}
+	one.ended = true
 	return s.tell(api.Marshal(&api.WatchResponse{Header: s.m.header(), WatchID: id, Canceled: true}), network.Label{Msg: "reply", Method: "Watch", OK: true})
 }
 
-// progress tells how far all watches are, once all have told what there was.
+// progress reports a revision up to which every watch has sent all events, and beyond which none has sent any.
+// kube-apiserver serves lists from its cache on the strength of that.
 func (s *watchStream) progress() error {
 	s.mu.Lock()
-	all := make([]*streamed, 0, len(s.watches))
-	for _, one := range s.watches {
-		all = append(all, one)
-	}
+	all := slices.SortedFunc(maps.Values(s.watches), func(a, b *streamed) int { return cmp.Compare(a.id, b.id) })
 	s.mu.Unlock()
 	for _, one := range all {
 		select {
-		case <-one.synced:
+		case <-one.settled:
 		case <-s.ctx.Done():
 			return context.Cause(s.ctx)
 		}
 	}
-	return s.m.progress(s.ctx, s.tell)
+	s.reading.Lock()
+	defer s.reading.Unlock()
+	for {
+		s.m.cfg.Host.WaitWhilePaused()
+		header := s.m.header()
+		for _, one := range all {
+			if one.start > header.Revision {
+				return nil // as in etcd: the client would resume this watch from before its start
+			}
+			if _, err := one.catchUpLocked(); err != nil && !errors.Is(err, mvcc.ErrCompacted) {
+				return err
+			}
+		}
+		if s.m.machine.store.Rev() == header.Revision {
+			response := api.Marshal(&api.WatchResponse{Header: header, WatchID: noWatch})
+			return s.tell(response, network.Label{Msg: "reply", Method: "Watch", OK: true})
+		}
+	}
 }
 
 // tell sends one message of any of the watches.

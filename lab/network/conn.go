@@ -49,6 +49,8 @@ type Conn struct {
 	labels []Label // of the messages in the next Write
 	notes  []string
 
+	attached any // see Attach
+
 	// the direction from here to peer
 	flight      []*segment
 	flightBytes int

@@ -1,0 +1,29 @@
+package lab
+
+import (
+	"path"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/internal/tunnel"
+)
+
+// clientCredentials are the files under certs/ that a real client needs for TLS.
+var clientCredentials = []string{"ca.crt", "client.crt", "client.key", "root.crt", "root.key"}
+
+// buildTunnel lets the world take the connections of real clients.
+func (w *World) buildTunnel() {
+	w.tunnel = tunnel.New(tunnel.Environment{
+		Host: w.desk, Etcd: w.etcd, Emit: w.Emit, NextID: w.nextRequest, Exposed: w.emitCredentials,
+	})
+	for _, name := range tunnel.InputTypes {
+		w.Extra[name] = w.tunnel.Input
+	}
+}
+
+func (w *World) emitCredentials() {
+	for _, name := range clientCredentials {
+		if text, err := w.files.ReadFile(path.Join(home, "certs", name)); err == nil {
+			w.Emit(event.Event{Type: event.Credential, Path: name, Text: string(text)})
+		}
+	}
+}

@@ -1,0 +1,134 @@
+// Package grpcwire serves gRPC calls over HTTP/2, for clients outside the simulation. It moves only bytes: an
+// [rpc.Handler] decodes the messages. The protocol is described at
+// https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md.
+package grpcwire
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"quorumlab/lab/network"
+	"quorumlab/lab/rpc"
+)
+
+// Codes maps the names of gRPC's status codes to their numbers, and to the HTTP status that a gateway returns.
+var Codes = map[string]struct{ Number, Status int }{
+	"OK": {0, 200}, "Canceled": {1, 499}, "Unknown": {2, 500}, "InvalidArgument": {3, 400}, "DeadlineExceeded": {4, 504},
+	"NotFound": {5, 404}, "AlreadyExists": {6, 409}, "PermissionDenied": {7, 403}, "ResourceExhausted": {8, 429},
+	"FailedPrecondition": {9, 400}, "Aborted": {10, 409}, "OutOfRange": {11, 400}, "Unimplemented": {12, 501},
+	"Internal": {13, 500}, "Unavailable": {14, 503}, "DataLoss": {15, 500}, "Unauthenticated": {16, 401},
+}
+
+// Interceptor wraps the handler of every call on a connection. Attached to a [network.Conn], it marks the client as
+// one outside the simulation.
+type Interceptor func(rpc.Handler) rpc.Handler
+
+// Is reports whether a request is a gRPC call.
+func Is(r *http.Request) bool {
+	return r.ProtoMajor == 2 && strings.HasPrefix(r.Header.Get("Content-Type"), "application/grpc")
+}
+
+// prefixBytes precede each message: a compression flag and the length.
+const prefixBytes = 5
+
+// Call is the server's side of one call. One goroutine may receive while another sends.
+type Call struct {
+	out      http.ResponseWriter
+	request  *http.Request
+	maxBytes int
+	label    func(network.Label)
+}
+
+// Accept begins to answer a request. Messages above maxBytes are refused. label describes the connection's next write.
+func Accept(out http.ResponseWriter, r *http.Request, maxBytes int, label func(network.Label)) *Call {
+	out.Header()["Content-Type"] = []string{"application/grpc"}
+	out.Header()["Date"] = nil
+	return &Call{out: out, request: r, maxBytes: maxBytes, label: label}
+}
+
+// Method returns the full method name, such as /etcdserverpb.KV/Put.
+func (c *Call) Method() string { return c.request.URL.Path }
+
+// Context carries the caller's token, and ends when the caller cancels or disconnects.
+func (c *Call) Context() context.Context {
+	return rpc.WithToken(c.request.Context(), cmp.Or(c.Metadata("Token"), c.Metadata("Authorization")))
+}
+
+// Metadata returns the first value of a key, or "".
+func (c *Call) Metadata(key string) string { return c.request.Header.Get(key) }
+
+// Receive returns the next message, or io.EOF if the caller has finished sending.
+func (c *Call) Receive() ([]byte, error) {
+	var prefix [prefixBytes]byte
+	if _, err := io.ReadFull(c.request.Body, prefix[:]); err != nil {
+		return nil, err
+	}
+	size := int64(binary.BigEndian.Uint32(prefix[1:]))
+	switch {
+	case prefix[0] != 0:
+		return nil, &rpc.Failure{Code: "Unimplemented", Text: fmt.Sprintf(
+			"grpc: Decompressor is not installed for grpc-encoding %q", c.Metadata("Grpc-Encoding"))}
+	case size > int64(c.maxBytes):
+		return nil, &rpc.Failure{Code: "ResourceExhausted", Text: fmt.Sprintf(
+			"grpc: received message larger than max (%d vs. %d)", size, c.maxBytes)}
+	}
+	message := make([]byte, size)
+	_, err := io.ReadFull(c.request.Body, message)
+	if err == io.EOF {
+		err = io.ErrUnexpectedEOF
+	}
+	return message, err
+}
+
+// Send writes one message of a stream. It blocks while the caller's flow-control window is full.
+func (c *Call) Send(message []byte, label network.Label) error {
+	if err := c.write(message, label); err != nil {
+		return err
+	}
+	return http.NewResponseController(c.out).Flush()
+}
+
+func (c *Call) write(message []byte, label network.Label) error {
+	if label.Msg != "" {
+		c.label(label)
+	}
+	_, err := c.out.Write(append(binary.BigEndian.AppendUint32([]byte{0}, uint32(len(message))), message...))
+	return err
+}
+
+// Finish ends the call with the result of an [rpc.Handler]. Nothing may be sent afterwards.
+func (c *Call) Finish(last []byte, label network.Label, err error) {
+	if err == nil && last != nil {
+		err = c.write(last, label)
+	} else if label.Msg != "" && c.request.Context().Err() == nil {
+		c.label(label)
+	}
+	status := &rpc.Failure{Code: "OK"}
+	if err != nil && !errors.As(err, &status) {
+		status = &rpc.Failure{Code: "Unknown", Text: err.Error()}
+	}
+	c.out.Header()["Content-Length"] = nil // some clients take it for the end of the call, before the trailers
+	c.out.Header().Set(http.TrailerPrefix+"Grpc-Status", strconv.Itoa(Codes[status.Code].Number))
+	if status.Text != "" {
+		c.out.Header().Set(http.TrailerPrefix+"Grpc-Message", percentEncode(status.Text))
+	}
+}
+
+func percentEncode(text string) string {
+	var out strings.Builder
+	for _, b := range []byte(text) {
+		if b < ' ' || b > '~' || b == '%' {
+			fmt.Fprintf(&out, "%%%02X", b)
+		} else {
+			out.WriteByte(b)
+		}
+	}
+	return out.String()
+}

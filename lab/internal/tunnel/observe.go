@@ -1,0 +1,84 @@
+package tunnel
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"path"
+	"strings"
+
+	"quorumlab/lab/api"
+	"quorumlab/lab/client"
+	"quorumlab/lab/internal/grpcwire"
+	"quorumlab/lab/network"
+	"quorumlab/lab/rpc"
+)
+
+// observer returns the interceptor of a connection. It reports each call as the member decodes it, with the same
+// events as a simulated client, and replaces simulated addresses in responses.
+func (t *Tunnel) observer(wire *network.Conn, member string) grpcwire.Interceptor {
+	return func(next rpc.Handler) rpc.Handler {
+		return func(
+			ctx context.Context, method string, body []byte, send func([]byte, network.Label) error,
+		) ([]byte, network.Label, error) {
+			route := api.RouteOf(method)
+			if route == nil {
+				return next(ctx, method, body, send)
+			}
+			request, response := route.Request(), route.Response()
+			_ = api.Unmarshal(body, request) // the member reports a malformed request
+			asked := client.RequestEvent(request)
+			asked.ID, asked.Client, asked.Member = t.env.NextID(), t.env.Host.Name(), member
+			asked.Method = path.Base(method)
+			t.env.Emit(asked)
+			wire.Announce(network.Label{Msg: "request", Method: asked.Method, Key: asked.Key})
+
+			last, label, err := next(ctx, method, body, send)
+			if err == nil && api.Unmarshal(last, response) == nil && t.useLoopback(response) {
+				last = api.Marshal(response)
+			}
+			t.env.Emit(client.ReplyEvent(&asked, response, err))
+			return last, label, err
+		}
+	}
+}
+
+// useLoopback replaces the client URLs in a response, and reports whether it lists members. A client that syncs its
+// endpoints would otherwise dial the simulated addresses on the real network.
+func (t *Tunnel) useLoopback(response any) bool {
+	var members []*api.Member
+	switch r := response.(type) {
+	case *api.MemberListResponse:
+		members = r.Members
+	case *api.MemberAddResponse:
+		members = r.Members
+	case *api.MemberRemoveResponse:
+		members = r.Members
+	case *api.MemberUpdateResponse:
+		members = r.Members
+	case *api.MemberPromoteResponse:
+		members = r.Members
+	}
+	for _, member := range members {
+		member.ClientURLs = t.loopbackURLs(member)
+	}
+	return members != nil
+}
+
+// loopbackURLs finds a member's machine by its peer URL, because it may advertise any client URL.
+func (t *Tunnel) loopbackURLs(member *api.Member) []string {
+	if len(member.ClientURLs) == 0 || len(member.PeerURLs) == 0 {
+		return nil
+	}
+	peer, err := url.Parse(member.PeerURLs[0])
+	if err != nil {
+		return nil
+	}
+	scheme, _, _ := strings.Cut(member.ClientURLs[0], "://")
+	for i, node := range t.env.Etcd.Nodes() {
+		if host := peer.Hostname(); host == node.Machine.Address() || host == node.Name() {
+			return []string{fmt.Sprintf("%s://127.0.0.1:%d", scheme, t.basePort+i+1)}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,225 @@
+// Package tunnel carries the TCP connections of real clients into the simulation, for `quorumlab up`.
+//
+// Bytes enter as inputs and leave as events, so a session replays like any other run. The member terminates TLS and
+// HTTP/2 itself. Every fault therefore reaches the client as it would on a real network: a paused member does not
+// even answer pings.
+package tunnel
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/internal/etcdproc"
+	"quorumlab/lab/network"
+	"quorumlab/lab/recording"
+)
+
+const (
+	// dialTimeout is Linux's: six retries of the SYN.
+	dialTimeout    = 127 * time.Second
+	maxConnections = 10_000
+	// maxQueuedBytes bounds what a client can send to a member that does not read. HTTP/2's flow control stays below it.
+	maxQueuedBytes = 32 << 20
+	maxEventBytes  = 128 << 10
+)
+
+// Environment is what a tunnel needs from the simulation.
+type Environment struct {
+	Host   *network.Host // where the clients appear to run
+	Etcd   *etcdproc.Runtime
+	Emit   func(event.Event)
+	NextID func() uint64 // numbers requests
+	// Exposed is called when the tunnel opens.
+	Exposed func()
+}
+
+// Tunnel does nothing until it gets an expose input. Its methods are for the goroutine that ticks.
+type Tunnel struct {
+	env      Environment
+	basePort int             // member N is at basePort+N on the real machine; 0 until exposed
+	open     map[string]bool // what the last port event said, by member
+
+	mu    sync.Mutex // guards conns, dirty and the fields of each connection
+	conns map[uint64]*connection
+	dirty map[uint64]*connection // with something to report at the end of the tick
+}
+
+// connection is one real client's connection.
+type connection struct {
+	id     uint64
+	wake   sync.Cond
+	queued []byte // from the client
+	output []byte // to the client
+	hungUp bool   // by the client
+	closed bool   // by the simulation
+}
+
+// New returns a tunnel that is not exposed yet.
+func New(env Environment) *Tunnel {
+	return &Tunnel{env: env, open: map[string]bool{}, conns: map[uint64]*connection{}, dirty: map[uint64]*connection{}}
+}
+
+// InputTypes are the inputs that [Tunnel.Input] handles.
+var InputTypes = []string{"expose", "connect", "feed", "hangup"}
+
+type input struct {
+	Type string `json:"type"`
+	ID   uint64 `json:"id"`
+	Port int    `json:"port"`
+	Host string `json:"host"`
+	Body []byte `json:"body"`
+}
+
+// Input carries out one input, as docs/events.md describes.
+func (t *Tunnel) Input(raw []byte) error {
+	var in input
+	err := json.Unmarshal(raw, &in)
+	switch {
+	case err != nil:
+	case in.Type == "expose":
+		err = t.expose(in.Port)
+	case t.basePort == 0:
+		err = errors.New("an expose input must come first")
+	case in.Type == "connect":
+		err = t.connect(in.ID, in.Host)
+	default:
+		t.feed(in.ID, in.Body, in.Type == "hangup")
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", in.Type, err)
+	}
+	return nil
+}
+
+func (t *Tunnel) expose(port int) error {
+	const highest = 65535 - recording.MaxMembers
+	switch {
+	case t.basePort != 0:
+		return errors.New("the cluster is already exposed")
+	case port < 1 || port > highest:
+		return fmt.Errorf("port %d is not between 1 and %d", port, highest)
+	}
+	t.basePort = port
+	t.env.Exposed()
+	return nil
+}
+
+func (t *Tunnel) connect(id uint64, member string) error {
+	node := t.env.Etcd.Node(member)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	switch {
+	case node == nil:
+		return fmt.Errorf("there is no member %q", member)
+	case t.conns[id] != nil:
+		return fmt.Errorf("connection %d is already open", id)
+	}
+	c := &connection{id: id}
+	c.wake.L = &t.mu
+	if len(t.conns) >= maxConnections {
+		c.closed, t.dirty[id] = true, c
+		return fmt.Errorf("at most %d connections can be open", maxConnections)
+	}
+	t.conns[id] = c
+	go t.forward(c, node)
+	return nil
+}
+
+// feed ignores an unknown connection, because a client can send before it learns that the member has closed it.
+func (t *Tunnel) feed(id uint64, data []byte, hangUp bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	c := t.conns[id]
+	if c == nil {
+		return
+	}
+	c.queued, c.hungUp = append(c.queued, data...), c.hungUp || hangUp
+	if len(c.queued) > maxQueuedBytes {
+		c.queued, c.hungUp, c.closed, t.dirty[id] = nil, true, true, c
+	}
+	c.wake.Signal()
+}
+
+// forward connects to the member and writes what the client sends, until either side closes.
+func (t *Tunnel) forward(c *connection, node *etcdproc.Node) {
+	wire, err := t.env.Host.Dial(node.Machine.Address(), recording.ClientPort, dialTimeout)
+	if err != nil {
+		t.received(c, nil, true)
+		return
+	}
+	defer wire.Close()
+	wire.Attach(t.observer(wire, node.Name()))
+	go t.drain(c, wire)
+	for {
+		t.mu.Lock()
+		for len(c.queued) == 0 && !c.hungUp && !c.closed {
+			c.wake.Wait()
+		}
+		data := c.queued
+		c.queued = nil
+		t.mu.Unlock()
+		if len(data) == 0 {
+			return
+		}
+		_, _ = wire.Write(data) // drain notices a broken connection
+	}
+}
+
+func (t *Tunnel) drain(c *connection, wire *network.Conn) {
+	buffer := make([]byte, 16<<10)
+	for {
+		n, err := wire.Read(buffer)
+		if t.received(c, buffer[:n], err != nil); err != nil {
+			return
+		}
+	}
+}
+
+func (t *Tunnel) received(c *connection, data []byte, closed bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	c.output, t.dirty[c.id] = append(c.output, data...), c
+	if closed {
+		c.closed = true
+		c.wake.Signal()
+	}
+}
+
+// Flush emits what happened to the ports and connections during a tick.
+func (t *Tunnel) Flush() {
+	if t.basePort == 0 {
+		return
+	}
+	for i, node := range t.env.Etcd.Nodes() {
+		// An unreachable machine refuses nothing, so its port accepts connections and stays silent.
+		reachable, listening := t.env.Host.Probe(node.Machine.Address(), recording.ClientPort)
+		open := listening || !reachable
+		if was, known := t.open[node.Name()]; !known || was != open {
+			t.open[node.Name()] = open
+			t.env.Emit(event.Event{Type: event.Port, Member: node.Name(), Port: t.basePort + i + 1, OK: open})
+		}
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(t.dirty) == 0 {
+		return
+	}
+	for _, id := range slices.Sorted(maps.Keys(t.dirty)) {
+		c := t.dirty[id]
+		for piece := range slices.Chunk(c.output, maxEventBytes) {
+			t.env.Emit(event.Event{Type: event.Answer, ID: id, Body: base64.StdEncoding.EncodeToString(piece)})
+		}
+		if c.output = nil; c.closed {
+			delete(t.conns, id)
+			t.env.Emit(event.Event{Type: event.Answer, ID: id, State: "closed"})
+		}
+	}
+	clear(t.dirty)
+}

@@ -1,0 +1,28 @@
+package network
+
+// Attach leaves a value at the other end of the connection, for [Conn.Attached]. Call it before the first Write.
+func (c *Conn) Attach(value any) {
+	c.host.net.mu.Lock()
+	defer c.host.net.mu.Unlock()
+	c.peer.attached = value
+}
+
+// Attached returns what the other end has attached, or nil.
+func (c *Conn) Attached() any {
+	c.host.net.mu.Lock()
+	defer c.host.net.mu.Unlock()
+	return c.attached
+}
+
+// Announce reports a message that was sent on this connection and has already arrived. It is for senders that carry
+// bytes without understanding them, and so cannot use [Conn.Label].
+func (c *Conn) Announce(label Label) {
+	n := c.host.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.tap != nil {
+		n.ids++
+		n.tap.Sent(n.ids, c.host.name, c.peer.host.name, label)
+		n.tap.Delivered(n.ids)
+	}
+}
