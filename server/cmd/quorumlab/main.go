@@ -20,6 +20,9 @@ func main() {
 	defer stop()
 	context.AfterFunc(ctx, stop) // a second signal ends at once
 	if err := root().ExecuteContext(ctx); err != nil {
+		if status, ok := err.(exitStatus); ok {
+			os.Exit(int(status))
+		}
 		var failed *failure
 		if !errors.As(err, &failed) {
 			fmt.Fprintln(os.Stderr, "quorumlab:", withoutPasswords(err.Error(), os.Args[1:]))
@@ -66,7 +69,7 @@ build, random seed and inputs always produce the same events.`,
 	})
 	cmd.Flags().BoolVar(&showVersion, "version", false, "print the same as the version command")
 	cmd.PersistentFlags().StringVar(&source.file, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
-	cmd.AddCommand(playCommand(source), transcriptCommand(source), replayCommand(source), gradeCommand(source), exerciseCommand(source), runbookCommand(source), lessonCommand(source),
+	cmd.AddCommand(playCommand(source), upCommand(source), transcriptCommand(source), replayCommand(source), gradeCommand(source), exerciseCommand(source), runbookCommand(source), lessonCommand(source),
 		benchCommand(source), proveCommand(source), serveCommand(source), graderCommand(source), classCommand(), incidentCommand(), siteCommand(), licensesCommand(), versionCommand(source))
 	return cmd
 }

@@ -34,6 +34,8 @@ export interface Following {
   branch(): void;
   /** Asks first, and then applies the input in the new branch. */
   confirm(input?: Input): void;
+  /** The viewer controls the run: confirm sends the input to its source, without asking or branching. */
+  readonly controls: boolean;
 }
 
 /** What the terminal and the timeline need of why/explainer.ts. */

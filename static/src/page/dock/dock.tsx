@@ -158,7 +158,7 @@ export class Dock {
     this.first.hidden = shown !== 1;
     for (const [session, { container, terminal }] of this.consoles) {
       container.hidden = session !== shown;
-      if (session === shown && session > 1 && this.lab.following.peek() === null && matchMedia("(pointer: fine)").matches) {
+      if (session === shown && session > 1 && this.lab.following.peek()?.controls !== false && matchMedia("(pointer: fine)").matches) {
         terminal.focus();
       }
     }

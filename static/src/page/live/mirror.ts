@@ -43,8 +43,8 @@ export class Mirror {
     private readonly stream: Stream<unknown>,
     /** Where this browser saves the viewer's branches. */
     place: string,
-    /** Asked before an input makes the viewer branch off. */
-    private readonly question: Question,
+    /** The question to ask before an input makes the viewer branch off, or where to send inputs instead. */
+    private readonly onInput: Question | ((input: Input) => void),
   ) {
     const { lab, keeper } = bench;
     this.lab = lab;
@@ -120,19 +120,25 @@ export class Mirror {
       this.copies.value = [...lab.runs.left.value, { ...lab.runs.shown.value, recording }].filter(hasOwnInputs);
     }
     lab.pace.held.value = false;
-    lab.following.value = { branch: () => this.branch(), confirm: (input) => void this.confirm(input) };
+    const { onInput } = this;
+    const controls = typeof onInput === "function";
+    lab.following.value = {
+      branch: () => this.branch(),
+      confirm: (input) => (controls ? input && onInput(input) : void this.confirm(onInput, input)),
+      controls,
+    };
     this.fed = null;
     this.sync();
   }
 
-  private async confirm(input?: Input): Promise<void> {
+  private async confirm(question: Question, input?: Input): Promise<void> {
     const inputs = input === undefined ? [] : [input];
     if (this.unconfirmed !== null || this.lab.arriving.value) {
       this.unconfirmed?.push(...inputs);
       return;
     }
     this.unconfirmed = inputs;
-    if ((await ask(this.question)) && this.following && !this.lab.arriving.value) {
+    if ((await ask(question)) && this.following && !this.lab.arriving.value) {
       this.branch();
       for (const one of inputs) {
         this.lab.input(one);

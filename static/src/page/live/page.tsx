@@ -30,6 +30,9 @@ export async function bindLivePage(config: LabConfig, bench: Workbench, dock: Do
 }
 
 async function openView(config: LabConfig, bench: Workbench, dock: Dock): Promise<preact.VNode> {
+  if (parameter("up")) {
+    return (await import("./up.tsx")).followUp(bench);
+  }
   const [workshop, learner, note] = [parameter("workshop"), parameter("watch"), parameter("note")];
   const id = parameter("follow") || parameter("replay");
   if (!id && !note && !(workshop && learner)) {

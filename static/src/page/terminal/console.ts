@@ -210,7 +210,7 @@ export class Console {
   }
 
   private type(data: string): void {
-    if (this.lab.following.value !== null) {
+    if (this.lab.following.value?.controls === false) {
       this.lab.following.value.confirm();
       return;
     }

@@ -78,7 +78,7 @@ export class EditorOverlay {
       return;
     }
     const editing = this.lab.state.sessions.get(this.session)?.editing ?? null;
-    const savedByPresenter = this.lab.following.peek() !== null && editing?.text !== this.text;
+    const savedByPresenter = this.lab.following.peek()?.controls === false && editing?.text !== this.text;
     this.text = editing?.text;
     if (this.pane !== null && (this.pane.since !== editing?.since || savedByPresenter)) {
       this.close();

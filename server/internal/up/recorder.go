@@ -1,0 +1,78 @@
+package up
+
+import (
+	"encoding/json"
+	"fmt"
+	"sync"
+
+	"quorumlab/lab/recording"
+	"quorumlab/server/host"
+)
+
+const (
+	// headerBytes is reserved for everything in a recording but its inputs, and pairBytes for an input's tick.
+	headerBytes = 8 << 10
+	pairBytes   = 16
+)
+
+// Recorded is a recording, with what a replay of it must produce.
+type Recorded struct {
+	recording.Recording
+	Events int
+	Hash   string
+	// Full means that the session has outgrown the limits of a recording, which therefore ends early.
+	Full bool
+}
+
+// recorder keeps a session's inputs until one of a recording's limits is reached.
+type recorder struct {
+	warn  func(string)
+	mu    sync.Mutex
+	state Recorded
+	bytes int
+}
+
+func newRecorder(rec recording.Recording, warn func(string)) *recorder {
+	rec.Inputs = []recording.Input{}
+	return &recorder{warn: warn, state: Recorded{Recording: rec}, bytes: headerBytes}
+}
+
+func (r *recorder) input(data json.RawMessage) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	switch r.bytes += len(data) + pairBytes; {
+	case r.state.Full:
+	case r.bytes > recording.MaxBytes:
+		r.fill(fmt.Sprintf("%d MiB", recording.MaxBytes>>20))
+	case len(r.state.Inputs) == recording.MaxInputs-1: // the page stops following at the limit itself
+		r.fill(fmt.Sprintf("%d inputs", recording.MaxInputs))
+	default:
+		r.state.Inputs = append(r.state.Inputs, recording.Input{Tick: r.state.Ticks, Data: data})
+	}
+}
+
+func (r *recorder) ticked(run *host.Run) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.state.Full {
+		return
+	}
+	r.state.Ticks++
+	r.state.Events, r.state.Hash = run.Events(), run.Hash()
+	if r.state.Ticks == recording.MaxTicks {
+		r.fill("two hours")
+	}
+}
+
+func (r *recorder) fill(limit string) {
+	r.state.Full = true
+	r.warn("the recording has reached its limit of " + limit + ". The cluster keeps running, " +
+		"but the recording and the page end here")
+}
+
+// snapshot shares the inputs, which are only ever appended to.
+func (r *recorder) snapshot() Recorded {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.state
+}

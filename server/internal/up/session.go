@@ -1,0 +1,254 @@
+// Package up runs a simulated cluster in real time and connects real clients to it, for `quorumlab up`.
+//
+// It only moves bytes between loopback sockets and the simulation's inputs and events (see lab/internal/tunnel), so
+// a session is an ordinary recording.
+package up
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
+	"quorumlab/server/host"
+	"quorumlab/server/judge"
+)
+
+const (
+	tick = recording.TickMicros * time.Microsecond
+	// maxLead is how early a tick may start when an input is waiting. More would expire leases early under load.
+	maxLead = 50 * time.Millisecond
+	// maxLag is the backlog beyond which lost time is dropped, as after a laptop has slept.
+	maxLag    = time.Second
+	bootTicks = 12_000
+	// maxFeedBytes keeps a feed, in base64, below the lab's limit for one input.
+	maxFeedBytes = 128 << 10
+	// maxPendingBytes is how much the clients may send ahead of the simulation before their sockets are left unread.
+	maxPendingBytes = 8 << 20
+)
+
+// Options configure a session.
+type Options struct {
+	World recording.World
+	Seed  uint64
+	// BasePort is reserved by the caller. Member N listens on BasePort+N.
+	BasePort int
+	// OnShell gets the events of the first terminal, on the session's goroutine.
+	OnShell func(*event.Event)
+	// Warn reports a problem that does not end the session.
+	Warn func(text string)
+}
+
+// Session is a running cluster. Its methods are safe for concurrent use.
+type Session struct {
+	options     Options
+	run         *host.Run
+	ports       *ports
+	log         *recorder
+	endpoints   []string
+	credentials map[string]string
+	ready       bool
+
+	mu           sync.Mutex
+	drained      sync.Cond // pending was emptied, or the session has ended
+	pending      []*input
+	feeding      map[uint64]*input // the pending feed of each connection, which later bytes join
+	pendingBytes int
+	ended        bool
+	wake         chan struct{}
+}
+
+// input is one of the tunnel's inputs, or else any input as raw JSON.
+type input struct {
+	Body []byte `json:"body,omitempty"`
+	Host string `json:"host,omitempty"`
+	ID   uint64 `json:"id,omitempty"`
+	Port int    `json:"port,omitempty"`
+	Type string `json:"type"`
+
+	raw json.RawMessage
+}
+
+// Start boots a cluster as fast as it can and opens its ports. Time then stands still until [Session.Run].
+func Start(ctx context.Context, module *host.Module, options Options) (*Session, error) {
+	s := &Session{
+		options: options, credentials: map[string]string{}, feeding: map[uint64]*input{}, wake: make(chan struct{}, 1),
+	}
+	s.drained.L, s.ports = &s.mu, newPorts(s)
+	s.log = newRecorder(recording.Recording{
+		Format: recording.Format, Lab: module.SHA256(), World: options.World, Seed: options.Seed,
+	}, options.Warn)
+	var err error
+	if s.run, err = module.Start(ctx, options.World, options.Seed, host.Options{OnEvent: s.see}); err != nil {
+		return nil, err
+	}
+	if err := s.boot(); err != nil {
+		s.Close()
+		return nil, err
+	}
+	return s, nil
+}
+
+func (s *Session) boot() error {
+	for !s.ready {
+		if s.run.Ticks() == bootTicks {
+			return fmt.Errorf("the cluster was not ready after %s of simulated time", bootTicks*tick)
+		}
+		if err := s.step(); err != nil {
+			return err
+		}
+	}
+	s.enqueue(&input{Type: "expose", Port: s.options.BasePort})
+	if err := s.step(); err != nil {
+		return err
+	}
+	scheme := "http"
+	if s.options.World.Secure() {
+		scheme = "https"
+	}
+	for n := range s.options.World.Size() {
+		s.endpoints = append(s.endpoints, scheme+"://"+Address(s.options.BasePort+n+1))
+	}
+	return s.ports.sync()
+}
+
+// Endpoints returns the client URLs of the initial members.
+func (s *Session) Endpoints() []string { return s.endpoints }
+
+// Credentials returns the PEM files that a client needs for TLS, by name. It is empty without TLS.
+func (s *Session) Credentials() map[string]string { return s.credentials }
+
+// Recording returns the session so far, or as much of it as fits into a recording.
+func (s *Session) Recording() Recorded { return s.log.snapshot() }
+
+// Run ticks in real time until ctx ends, and then returns nil. Any error has ended the simulation.
+func (s *Session) Run(ctx context.Context) error {
+	timer := time.NewTimer(0)
+	defer timer.Stop()
+	lastWarning := ""
+	for due := time.Now(); ; due = due.Add(tick) {
+		if time.Since(due) > maxLag {
+			due = time.Now()
+		}
+		time.Sleep(time.Until(due) - maxLead)
+		timer.Reset(time.Until(due))
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-timer.C:
+		case <-s.wake:
+		}
+		if err := s.step(); err != nil {
+			return err
+		}
+		if err := s.ports.sync(); err != nil && err.Error() != lastWarning {
+			lastWarning = err.Error()
+			s.options.Warn(lastWarning + "; retrying")
+		}
+	}
+}
+
+// Close closes all ports and connections, and frees the simulation. Run must have returned.
+func (s *Session) Close() {
+	s.mu.Lock()
+	s.ended = true
+	s.drained.Broadcast()
+	s.mu.Unlock()
+	s.ports.close()
+	_ = s.run.Close() // it only frees memory
+}
+
+// Input queues an input for the next tick.
+func (s *Session) Input(data json.RawMessage) { s.enqueue(&input{raw: data}) }
+
+func (s *Session) enqueue(in *input) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.enqueueLocked(in)
+}
+
+func (s *Session) enqueueLocked(in *input) {
+	s.pending = append(s.pending, in)
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+}
+
+// feed queues a client's bytes. All that arrive before one tick become one input, which keeps the recording short.
+func (s *Session) feed(id uint64, data []byte) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for s.pendingBytes > maxPendingBytes && !s.ended {
+		s.drained.Wait()
+	}
+	s.pendingBytes += len(data)
+	if in := s.feeding[id]; in != nil && len(in.Body)+len(data) <= maxFeedBytes {
+		in.Body = append(in.Body, data...)
+		return
+	}
+	s.feeding[id] = &input{Type: "feed", ID: id, Body: slices.Clone(data)}
+	s.enqueueLocked(s.feeding[id])
+}
+
+// step delivers the pending inputs and runs one tick.
+func (s *Session) step() error {
+	s.mu.Lock()
+	inputs := s.pending
+	s.pending, s.pendingBytes = nil, 0
+	clear(s.feeding)
+	select {
+	case <-s.wake:
+	default:
+	}
+	s.drained.Broadcast()
+	s.mu.Unlock()
+
+	for _, in := range inputs {
+		data := in.raw
+		if data == nil {
+			data, _ = json.Marshal(in) // its fields cannot fail
+		}
+		if len(data) > host.MaxInputBytes/2 { // canonical JSON can be longer
+			s.options.Warn(fmt.Sprintf("an input of %d bytes is too large, and was ignored", len(data)))
+			continue
+		}
+		s.log.input(data)
+		if err := s.run.Input(data); err != nil && !errors.As(err, new(*host.Refused)) {
+			return err
+		}
+	}
+	err := s.run.Tick()
+	s.log.ticked(s.run) // also after a crash, so that a replay reaches it
+	return err
+}
+
+// followed are the events that a session decodes.
+var followed = judge.Types(event.Answer, event.Port, event.Credential, event.Error,
+	event.Prompt, event.Read, event.Command, event.Output, event.Exit, event.Echo)
+
+func (s *Session) see(line []byte) {
+	if !judge.Is(line, followed) {
+		return
+	}
+	e, err := event.Decode(line)
+	switch {
+	case err != nil:
+	case e.Type == event.Answer:
+		s.ports.answer(&e)
+	case e.Type == event.Port:
+		s.ports.set(e.Member, e.Port, e.OK)
+	case e.Type == event.Credential:
+		s.credentials[e.Path] = e.Text
+	case e.Type == event.Error:
+		s.options.Warn("the lab rejected an input: " + e.Text)
+	case e.Session == terminalSession:
+		s.ready = s.ready || e.Type == event.Prompt
+		s.options.OnShell(&e)
+	}
+}

@@ -1,0 +1,19 @@
+/** The text of the page of `quorumlab up`. */
+
+import { inLocale } from "./locale.ts";
+
+export const up = inLocale({
+  title: "Your local cluster",
+  detail: "quorumlab up",
+  connecting: "Connecting…",
+  live: "Live",
+  rewound: "You have rewound. The cluster keeps running, and a command returns you to the present.",
+  copy: "This is a copy in your browser. Your clients are not connected to it.",
+  rejoin: "Back to the live cluster",
+  unreachable: "The cluster has stopped. This page reconnects when you run quorumlab up on the same port.",
+  full: "The recording is full, so this page ends here. The cluster still runs: use the terminal of quorumlab up.",
+  unsent: "Your last action did not reach the cluster.",
+  endpoints: "Client endpoints",
+  howTo: "Connect your application, and then break the cluster in the diagram or the terminal. Requests appear to come from the workstation.",
+  contents: "A run that you share or save from this page contains everything that clients sent, including values and passwords.",
+} as const);
