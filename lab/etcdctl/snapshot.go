@@ -207,7 +207,7 @@ func (s *save) tell() {
 		return
 	}
 	e := event.Event{Type: event.File, What: "saved", Path: s.Path(s.path), Bytes: s.bytes}
-	b, err := s.Files.ReadFile(e.Path)
+	b, err := s.Files.ReadShared(e.Path)
 	if err == nil {
 		if f, err := snapfile.Read(b); err == nil {
 			e.Rev, e.Keys, e.Hash = f.Latest(), f.Keys, strconv.FormatUint(uint64(f.Hash), 16)

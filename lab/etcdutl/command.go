@@ -135,7 +135,7 @@ func (u *utl) read(name string) ([]byte, error) {
 	if entry.Mode.IsDir() {
 		return nil, snapfile.ErrInvalid
 	}
-	b, err := u.Files.ReadFile(u.Path(name))
+	b, err := u.Files.ReadShared(u.Path(name))
 	return b, named(err, name)
 }
 

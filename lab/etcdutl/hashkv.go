@@ -1,6 +1,7 @@
 package etcdutl
 
 import (
+	"bytes"
 	"errors"
 
 	"github.com/spf13/cobra"
@@ -42,7 +43,7 @@ func (u *utl) runHashKV(command *cobra.Command, name string, rev int64) error {
 	if err != nil {
 		return err
 	}
-	if snapfile.Touch(b) {
+	if b = bytes.Clone(b); snapfile.Touch(b) {
 		if err := u.Files.WriteFile(u.Path(name), b, 0o600); err != nil {
 			return exit(named(err, name))
 		}
@@ -61,7 +62,7 @@ func (u *utl) runHashKV(command *cobra.Command, name string, rev int64) error {
 	case rev == 0:
 		rev = latest
 	}
-	return u.print(as, hash{snapfile.HashKV(f.Revisions(), rev, compact), rev, compact}.report())
+	return u.print(as, hash{snapfile.HashKV(f.SharedRevisions(), rev, compact), rev, compact}.report())
 }
 
 func (u *utl) isEmpty(name string) bool {

@@ -151,7 +151,7 @@ func (r *restore) checkTarget() error {
 // verified reads the snapshot and checks it. A file that is refused after its
 // first look leaves a half written data directory behind, as the real tool does.
 func (r *restore) verified() (*snapfile.File, error) {
-	b, err := r.Files.ReadFile(r.Path(r.file))
+	b, err := r.Files.ReadShared(r.Path(r.file))
 	if err != nil {
 		return nil, named(err, r.file)
 	}
@@ -188,7 +188,7 @@ func (r *restore) leaveBehind(b []byte) error {
 func (r *restore) plan(snap *snapfile.File) RestorePlan {
 	p := RestorePlan{
 		Name: r.name, ID: r.target.Local, Token: r.token, ClusterID: r.target.ID, Members: r.target.Members,
-		WALDir: r.Path(r.walDir), Meta: snap.Meta, Revisions: snap.Revisions(),
+		WALDir: r.Path(r.walDir), Meta: snap.Meta, Revisions: snap.SharedRevisions(),
 		Revision: snap.Latest(), Compact: -1, Hash: snap.Hash, Keys: snap.Keys,
 	}
 	p.Meta.Members, p.Meta.Removed = p.Members, nil

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/bolt"
 	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/snapfile"
 )
@@ -69,6 +70,9 @@ func (u *utl) open(name string) (*snapfile.File, []byte, error) {
 		return nil, nil, exit(err)
 	}
 	f, err := snapfile.Read(b)
+	if errors.As(err, new(bolt.Panic)) {
+		return nil, nil, u.panics(err.Error())
+	}
 	if errors.Is(err, snapfile.ErrDamaged) {
 		fmt.Fprintf(u.Stderr, "%v 0x7f409560f000\nfatal error: fault\n[signal SIGBUS: bus error code=0x2 addr=0x7f409560f000 pc=0xa10f2a]\n", err)
 		return nil, nil, &tool.Exit{Code: 2}

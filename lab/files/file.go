@@ -251,6 +251,9 @@ func (o *File) Write(p []byte) (int, error) {
 	if end > int64(len(o.node.data)) {
 		f.resize(o.node, int(end))
 	}
+	if o.node.shared {
+		o.node.data, o.node.shared = bytes.Clone(o.node.data), false
+	}
 	copy(o.node.data[o.offset:], p)
 	o.node.time = f.now()
 	o.offset = end
@@ -263,10 +266,10 @@ func (f *FS) room(n *node, size int64) error {
 	if !f.hasRoom(size - n.size()) {
 		return ErrNoSpace
 	}
-	if size > MaxFileBytes {
+	if size > f.maxFileBytes() {
 		return ErrTooLarge
 	}
-	if f.bytes+size-int64(len(n.data)) > MaxBytes {
+	if f.bytes+size-int64(len(n.data)) > f.maxBytes() {
 		return ErrNoSpace
 	}
 	return nil
@@ -300,7 +303,7 @@ func (o *File) Seek(offset int64, whence int) (int64, error) {
 		}
 		offset += entry.Bytes
 	}
-	if offset < 0 || offset > MaxFileBytes {
+	if offset < 0 || offset > o.fs.maxFileBytes() {
 		return 0, wrap("seek", o.name, ErrInvalid)
 	}
 	o.offset = offset

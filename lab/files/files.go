@@ -51,6 +51,8 @@ type volume struct {
 
 	changes uint64 // of regular files and where they are
 
+	imported int64 // bytes, by which the limits are raised
+
 	padding int64            // of all files
 	usage   map[string]int64 // cached disk usage, by machine
 	usageAt uint64           // the value of changes for which usage is valid
@@ -63,6 +65,7 @@ type node struct {
 	time     time.Time
 	data     []byte // a link's target
 	padding  int64  // zeros after data, which are not stored
+	shared   bool   // data has readers, so a write must copy it
 	owner    string
 	device   byte
 	children map[string]*node

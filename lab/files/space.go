@@ -14,7 +14,7 @@ func (f *FS) Space() (size, used int64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.under == "" {
-		return MaxBytes, f.bytes
+		return f.maxBytes(), f.bytes
 	}
 	return DiskBytes, f.used()
 }

@@ -55,8 +55,8 @@ func (r *runner) explainLimit(message string) {
 
 // noticeDataFile is called with each file that a utility reads.
 func (p *Process) noticeDataFile(name string) {
-	if name = p.Path(name); strings.Contains(name, "/member/snap/") || strings.HasSuffix(name, ".wal") {
-		p.Notice("data files have etcd's names, but the lab does not simulate the bbolt and WAL formats")
+	if name = p.Path(name); strings.HasSuffix(name, ".snap") || strings.HasSuffix(name, ".wal") {
+		p.Notice("this file has etcd's name, but the lab does not simulate the WAL and Raft snapshot formats")
 	} else if strings.HasPrefix(name, "/var/lib/kubelet/pki/") {
 		p.Notice("the kubelet uses the copy in kubelet.conf: the lab does not simulate rotation or a serving certificate")
 	}

@@ -2,14 +2,18 @@ package snapfile
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
+	"io"
 	"iter"
+	"slices"
 	"strconv"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/internal/bolt"
 )
 
 // File is a snapshot that was read. It keeps the bytes it was read from.
@@ -20,136 +24,73 @@ type File struct {
 	Keys     int64  // that are not deleted
 	Hash     uint32 // CRC-32C over all buckets: names, keys and values
 
-	records []byte // of bucket "key"
+	db *bolt.DB
 }
 
 // Latest is the revision a store has that holds this snapshot.
 func (f *File) Latest() int64 { return max(1, f.Revision, f.CompactRevision) }
 
-// Read parses a snapshot, with or without checksum, which it does not verify
-// (as etcdutl does not either). Errors are ErrInvalid and ErrDamaged.
+// Read parses a snapshot, with or without checksum, which it does not verify (as etcdutl does not either). Errors have
+// the texts of etcdutl, such as ErrInvalid and ErrDamaged.
 func Read(b []byte) (*File, error) {
-	if !hasMeta(b) {
-		return nil, ErrInvalid
-	}
-	if len(b) < recordsAt {
-		return nil, ErrDamaged
-	}
-	f := &File{}
-	s := scan{file: f, rest: b[recordsAt:], crc: crc32.New(castagnoli), live: map[string]bool{}}
-	if err := s.run(); err != nil {
+	db, err := bolt.Open(b)
+	if err != nil {
 		return nil, err
 	}
-	f.Size = sizeFor(int64(len(b) - len(s.rest))) // what follows the last page is nobody's
-	f.Hash, f.Keys = s.crc.Sum32(), int64(len(s.live))
-	return f, nil
-}
-
-// hasMeta tells whether one of the meta pages is whole.
-func hasMeta(b []byte) bool {
-	for page := range metaPages {
-		if at := page*PageBytes + magicAt; len(b) > at && bytes.HasPrefix(b[at:], []byte(magic)) {
-			return true
+	f := &File{Size: db.Size(), db: db}
+	s := scan{file: f, live: map[string]bool{}}
+	hash := func(b []byte) { f.Hash = crc32.Update(f.Hash, castagnoli, b) }
+	err = db.Walk(func(name []byte) bolt.Visit {
+		hash(name)
+		s.bucket = string(name)
+		return func(key, value []byte) error {
+			hash(key)
+			hash(value)
+			if !s.pair(key, value) {
+				return fmt.Errorf("error during bucket key iteration, name: %.64q err: cannot unmarshal value, key: %.64q",
+					name, key)
+			}
+			return nil
 		}
+	})
+	if err != nil {
+		return nil, err
 	}
-	return false
+	slices.SortFunc(f.Members, func(a, b *api.Member) int { return cmp.Compare(a.ID, b.ID) })
+	f.Keys = int64(len(s.live))
+	return f, nil
 }
 
 // CheckPages is what bbolt's own check finds first: a meta page that has another
 // page's number. To open the file does not need it.
 func CheckPages(b []byte) error {
-	for page := range uint64(metaPages) {
-		if is := binary.LittleEndian.Uint64(b[page*PageBytes:]); is != page {
-			return fmt.Errorf("assertion failed: Page expected to be: %d, but self identifies as %d", page, is)
-		}
+	db, err := bolt.Open(b)
+	if err != nil {
+		return err
 	}
-	return nil
-}
-
-// trailer is the last bytes before the checksum; nil if they are not there.
-func trailer(b []byte) []byte {
-	if HasSum(len(b)) {
-		b = b[:len(b)-SumBytes]
-	}
-	if len(b) < recordsAt+trailerBytes {
-		return nil
-	}
-	t := b[len(b)-trailerBytes:]
-	if string(t[:len(endMagic)]) != endMagic {
-		return nil
-	}
-	return t
+	return db.CheckMetaPages()
 }
 
 // Touch does to a file what opening it for writing does: the checksum fits no
 // longer. It reports whether b is a snapshot at all.
 func Touch(b []byte) bool {
-	t := trailer(b)
-	if t == nil {
-		return false
+	db, err := bolt.Open(b)
+	if err == nil {
+		db.Touch()
 	}
-	n := t[trailerBytes-8:]
-	binary.BigEndian.PutUint64(n, binary.BigEndian.Uint64(n)+1)
-	return true
+	return err == nil
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// scan walks over the records once.
+// scan reads the pairs of all buckets into a File.
 type scan struct {
 	file   *File
-	rest   []byte
 	bucket string
-	crc    interface {
-		Write([]byte) (int, error)
-		Sum32() uint32
-	}
-	live map[string]bool
+	live   map[string]bool
 }
 
-func (s *scan) run() error {
-	for {
-		if len(s.rest) == 0 {
-			return ErrDamaged
-		}
-		kind := s.rest[0]
-		s.rest = s.rest[1:]
-		ok := false
-		switch kind {
-		case 'E':
-			return nil
-		case 'B':
-			ok = s.startBucket()
-		case 'K':
-			ok = s.pair()
-		}
-		if !ok {
-			return ErrDamaged
-		}
-	}
-}
-
-func (s *scan) startBucket() bool {
-	name, ok := cut(&s.rest)
-	if !ok {
-		return false
-	}
-	_, _ = s.crc.Write(name)
-	s.bucket = string(name)
-	if s.bucket == "key" {
-		s.file.records = s.rest
-	}
-	return true
-}
-
-func (s *scan) pair() bool {
-	key, ok1 := cut(&s.rest)
-	value, ok2 := cut(&s.rest)
-	if !ok1 || !ok2 {
-		return false
-	}
-	_, _ = s.crc.Write(key)
-	_, _ = s.crc.Write(value)
+func (s *scan) pair(key, value []byte) bool {
 	f := s.file
 	switch s.bucket {
 	case "key":
@@ -211,8 +152,6 @@ func (s *scan) auth(key string, value []byte) bool {
 		a.Enabled = len(value) == 1 && value[0] == 1
 	case key == "authRevision" && len(value) == 8:
 		a.Revision = binary.BigEndian.Uint64(value)
-	default:
-		return false
 	}
 	return true
 }
@@ -229,9 +168,9 @@ func (s *scan) meta(key string, value []byte) bool {
 		} else {
 			s.file.Index = n
 		}
-	case "finishedCompactRev":
+	case "finishedCompactRev", "scheduledCompactRev": // etcd finishes a scheduled compaction when it starts
 		r, ok := parseKey(value)
-		s.file.CompactRevision = r.Main
+		s.file.CompactRevision = max(s.file.CompactRevision, r.Main)
 		return ok
 	case "storageVersion":
 		s.file.Version = string(value)
@@ -239,40 +178,60 @@ func (s *scan) meta(key string, value []byte) bool {
 	return true
 }
 
+// decode reads a revision whose key and value refer to the given bytes.
 func decode(key, value []byte) (Revision, bool) {
 	r, ok := parseKey(key)
-	if !ok {
+	r.KV = &api.KeyValue{}
+	if !ok || r.Main < 0 || r.Sub < 0 || api.Unmarshal(value, r.KV) != nil {
 		return r, false
 	}
-	r.KV = &api.KeyValue{}
-	return r, api.Unmarshal(value, r.KV) == nil
+	r.KV.Key, r.KV.Value = within(value, r.KV.Key), within(value, r.KV.Value)
+	return r, true
 }
 
-// cut takes one string off b.
-func cut(b *[]byte) ([]byte, bool) {
-	n, size := binary.Uvarint(*b)
-	if size <= 0 || n > uint64(len(*b)-size) {
-		return nil, false
+// within returns the part of an encoded KeyValue that equals a field, if it is where etcd puts it, or else the field.
+func within(encoded, field []byte) []byte {
+	const otherFields = 12 // at most before the key, and after the value
+	for gap := 0; len(field) > 0 && gap <= min(otherFields, len(encoded)-len(field)); gap++ {
+		for _, at := range [...]int{gap, len(encoded) - len(field) - gap} {
+			if part := encoded[at : at+len(field) : at+len(field)]; bytes.Equal(part, field) {
+				return part
+			}
+		}
 	}
-	s := (*b)[size : size+int(n)]
-	*b = (*b)[size+int(n):]
-	return s, true
+	return field
 }
 
 // Revisions goes through the key space in order. Each revision is decoded
 // afresh; it shares no memory with the file.
 func (f *File) Revisions() iter.Seq[Revision] {
 	return func(yield func(Revision) bool) {
-		rest := f.records
-		for len(rest) > 0 && rest[0] == 'K' {
-			rest = rest[1:]
-			key, _ := cut(&rest) // Read has checked them all
-			value, _ := cut(&rest)
-			r, ok := decode(key, value)
-			if !ok || !yield(r) {
+		for r := range f.SharedRevisions() {
+			r.KV.Key, r.KV.Value = bytes.Clone(r.KV.Key), bytes.Clone(r.KV.Value)
+			if !yield(r) {
 				return
 			}
 		}
+	}
+}
+
+// SharedRevisions is Revisions with keys and values that refer to the file, which must not change afterwards.
+func (f *File) SharedRevisions() iter.Seq[Revision] {
+	return func(yield func(Revision) bool) {
+		if f.db == nil {
+			return
+		}
+		_ = f.db.Walk(func(name []byte) bolt.Visit { // Read has checked everything
+			if string(name) != "key" {
+				return nil
+			}
+			return func(key, value []byte) error {
+				if r, _ := decode(key, value); !yield(r) {
+					return io.EOF
+				}
+				return nil
+			}
+		})
 	}
 }
 

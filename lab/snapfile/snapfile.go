@@ -1,18 +1,7 @@
 // Package snapfile is the format of snapshot files, as `etcdctl snapshot save`
 // writes and `etcdutl` reads them.
 //
-// A real one is a bbolt database followed by the SHA-256 of it. Ours has the
-// same outside and the same inside: whole pages of 4096 bytes, at least five,
-// then 32 bytes of SHA-256; buckets by etcd's names with etcd's keys and
-// values in them. Only the middle is ours: buckets lie one behind the other
-// instead of in a tree.
-//
-//	two meta pages      their number, and "quorumlab snap 2" at 16: one of them is enough
-//	two free pages      so that a small file has what it holds in its last page, as bbolt's
-//	records             'B' name | 'K' key value | 'E'; strings are a uvarint length and bytes
-//	zeros               up to 24 bytes before the end of a page
-//	trailer             "snap end", length of the records, times opened for writing (8 bytes each, big endian)
-//	SHA-256             of everything before it
+// A snapshot is a bbolt database with etcd's buckets, followed by its SHA-256.
 package snapfile
 
 import (
@@ -22,26 +11,21 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"hash"
 	"io"
 	"iter"
+	"maps"
+	"slices"
 	"strconv"
+	"strings"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/internal/bolt"
 )
 
 // Sizes in bytes.
 const (
-	PageBytes = 4096
+	PageBytes = bolt.PageBytes
 	SumBytes  = sha256.Size
-	pagesMin  = 5
-	metaPages = 2
-
-	magic        = "quorumlab snap 2"
-	magicAt      = 16
-	recordsAt    = 4 * PageBytes
-	endMagic     = "snap end"
-	trailerBytes = 24
 )
 
 // Revision is one change of one key: Main counts transactions from 2, Sub the
@@ -78,135 +62,83 @@ type Info struct {
 	SHA256   [SumBytes]byte
 }
 
-// Write streams a snapshot to w: meta and all revisions, in order. The only
-// errors are w's own.
-func Write(w io.Writer, meta Meta, revisions iter.Seq[Revision]) (Info, error) {
-	f := &writer{sum: sha256.New()}
-	f.out = bufio.NewWriterSize(io.MultiWriter(w, f.sum), 32<<10)
-	for page := range recordsAt / PageBytes {
-		var b [PageBytes]byte
-		if page < metaPages {
-			b[0] = byte(page)
-			copy(b[magicAt:], magic)
+// Write streams a snapshot to w. It iterates over the revisions twice. The only errors are w's own.
+func Write(w io.Writer, meta Meta, revisions iter.Seq[Revision]) (info Info, err error) {
+	buckets := []bolt.Bucket{{Name: "key", Pairs: func(yield func(key, value []byte) bool) {
+		var pair []byte
+		for r := range revisions {
+			pair = AppendKey(pair[:0], r)
+			n := len(pair)
+			pair, info.Revision = api.Append(pair, r.KV), r.Main
+			if !yield(pair[:n], pair[n:]) {
+				return
+			}
 		}
-		f.raw(string(b[:]))
+	}}}
+	for name, pairs := range meta.buckets() {
+		buckets = append(buckets, bolt.Bucket{Name: name, Pairs: pairs.sorted})
 	}
-	f.head(meta)
-	f.keys(revisions)
-	f.tail(meta)
-	f.raw("E")
-	f.trailer()
-	if err := f.out.Flush(); err != nil {
+	slices.SortFunc(buckets, func(a, b bolt.Bucket) int { return strings.Compare(a.Name, b.Name) })
+	sum := sha256.New()
+	out := bufio.NewWriterSize(io.MultiWriter(w, sum), 32<<10)
+	size, _ := bolt.Write(out, buckets) // Flush repeats the error
+	if err := out.Flush(); err != nil {
 		return Info{}, err
 	}
-	info := Info{Bytes: f.bytes + SumBytes, Revision: f.revision}
-	f.sum.Sum(info.SHA256[:0])
-	_, err := w.Write(info.SHA256[:])
+	info.Bytes = size + SumBytes
+	sum.Sum(info.SHA256[:0])
+	_, err = w.Write(info.SHA256[:])
 	return info, err
 }
 
-// writer counts what it writes; bufio keeps its first error.
-type writer struct {
-	out      *bufio.Writer
-	sum      hash.Hash
-	bytes    int64
-	revision int64
-	scratch  []byte
+type pairs map[string][]byte
+
+func (p pairs) sorted(yield func(key, value []byte) bool) {
+	for _, key := range slices.Sorted(maps.Keys(p)) {
+		if !yield([]byte(key), p[key]) {
+			return
+		}
+	}
 }
 
-func (f *writer) raw(s string) {
-	n, _ := f.out.WriteString(s)
-	f.bytes += int64(n)
-}
-
-func (f *writer) text(b []byte) {
-	var buf [binary.MaxVarintLen64]byte
-	n := binary.PutUvarint(buf[:], uint64(len(b)))
-	_, _ = f.out.Write(buf[:n])
-	_, _ = f.out.Write(b)
-	f.bytes += int64(n + len(b))
-}
-
-func (f *writer) bucket(name string) {
-	f.raw("B")
-	f.text([]byte(name))
-}
-
-func (f *writer) pair(key, value []byte) {
-	f.raw("K")
-	f.text(key)
-	f.text(value)
-}
-
-// head is the buckets whose names sort before "key".
-func (f *writer) head(meta Meta) {
-	f.bucket("alarm")
+// buckets returns all of etcd's buckets but "key".
+func (meta Meta) buckets() map[string]pairs {
+	b := map[string]pairs{
+		"alarm": {}, "auth": {}, "authRoles": {}, "authUsers": {}, "cluster": {}, "lease": {}, "members": {},
+		"members_removed": {}, "meta": {"consistent_index": big64(meta.Index), "term": big64(meta.Term)},
+	}
 	for _, a := range meta.Alarms {
-		f.pair(api.Marshal(a), nil)
+		b["alarm"][string(api.Marshal(a))] = nil
 	}
-	f.auth(meta.Auth)
-	f.bucket("cluster")
-	if meta.Version != "" {
-		f.pair([]byte("clusterVersion"), []byte(meta.Version))
+	if meta.Auth.Enabled {
+		b["auth"]["authEnabled"] = []byte{1}
 	}
-}
-
-// auth is users and roles as etcd stores them.
-func (f *writer) auth(a api.AuthState) {
-	f.bucket("auth")
-	if a.Enabled {
-		f.pair([]byte("authEnabled"), []byte{1})
+	if meta.Auth.Revision > 1 {
+		b["auth"]["authRevision"] = big64(meta.Auth.Revision)
 	}
-	if a.Revision > 1 {
-		f.pair([]byte("authRevision"), big64(a.Revision))
+	for _, r := range meta.Auth.Roles {
+		b["authRoles"][r.Name] = api.Marshal(r)
 	}
-	f.bucket("authRoles")
-	for _, r := range a.Roles {
-		f.pair([]byte(r.Name), api.Marshal(r))
+	for _, u := range meta.Auth.Users {
+		b["authUsers"][u.Name] = api.Marshal(u)
 	}
-	f.bucket("authUsers")
-	for _, u := range a.Users {
-		f.pair([]byte(u.Name), api.Marshal(u))
-	}
-}
-
-func (f *writer) keys(revisions iter.Seq[Revision]) {
-	f.bucket("key")
-	for r := range revisions {
-		f.scratch = AppendKey(f.scratch[:0], r)
-		n := len(f.scratch)
-		f.scratch = api.Append(f.scratch, r.KV)
-		f.pair(f.scratch[:n], f.scratch[n:])
-		f.revision = r.Main
-	}
-}
-
-// tail is the buckets whose names sort behind "key".
-func (f *writer) tail(meta Meta) {
-	f.bucket("lease")
 	for _, l := range meta.Leases {
-		f.pair(big64(uint64(l.ID)), api.Marshal(&l))
+		b["lease"][string(big64(uint64(l.ID)))] = api.Marshal(&l)
 	}
-	f.bucket("members")
 	for _, m := range meta.Members {
-		b, _ := json.Marshal(memberRecord{m.ID, m.PeerURLs, m.IsLearner, m.Name, m.ClientURLs})
-		f.pair(hexID(m.ID), b)
+		b["members"][hexID(m.ID)], _ = json.Marshal(memberRecord{m.ID, m.PeerURLs, m.IsLearner, m.Name, m.ClientURLs})
 	}
-	f.bucket("members_removed")
 	for _, id := range meta.Removed {
-		f.pair(hexID(id), []byte("removed"))
+		b["members_removed"][hexID(id)] = []byte("removed")
 	}
-	f.bucket("meta")
-	f.pair([]byte("consistent_index"), big64(meta.Index))
 	if meta.CompactRevision > 0 {
 		rev := AppendKey(nil, Revision{Main: meta.CompactRevision})
-		f.pair([]byte("finishedCompactRev"), rev)
-		f.pair([]byte("scheduledCompactRev"), rev)
+		b["meta"]["finishedCompactRev"], b["meta"]["scheduledCompactRev"] = rev, rev
 	}
 	if meta.Version != "" {
-		f.pair([]byte("storageVersion"), []byte(meta.Version))
+		b["cluster"]["clusterVersion"], b["meta"]["storageVersion"] = []byte(meta.Version), []byte(meta.Version)
 	}
-	f.pair([]byte("term"), big64(meta.Term))
+	return b
 }
 
 // memberRecord is a member as etcd stores it.
@@ -216,21 +148,6 @@ type memberRecord struct {
 	IsLearner  bool     `json:"isLearner,omitempty"`
 	Name       string   `json:"name,omitempty"`
 	ClientURLs []string `json:"clientURLs,omitempty"`
-}
-
-// sizeFor is the size of a file, in whole pages, whose magic and records take so
-// many bytes.
-func sizeFor(bytes int64) int64 {
-	return max(pagesMin, (bytes+trailerBytes+PageBytes-1)/PageBytes) * PageBytes
-}
-
-func (f *writer) trailer() {
-	content := f.bytes - recordsAt
-	zeros := sizeFor(f.bytes) - trailerBytes - f.bytes
-	f.raw(string(make([]byte, zeros)))
-	f.raw(endMagic)
-	f.raw(string(big64(uint64(content))))
-	f.raw(string(big64(0)))
 }
 
 // AppendKey writes a revision's key as etcd does: Main, '_', Sub, and 't' for
@@ -258,14 +175,14 @@ func parseKey(b []byte) (Revision, bool) {
 
 func big64(n uint64) []byte { return binary.BigEndian.AppendUint64(nil, n) }
 
-func hexID(id uint64) []byte { return strconv.AppendUint(nil, id, 16) }
+func hexID(id uint64) string { return strconv.FormatUint(id, 16) }
 
 // How a file can be wrong. Their texts are what etcdutl prints.
 var (
 	ErrShort       = errors.New("invalid argument") // no room for a checksum; etcdutl prints "seek NAME: " before it
 	ErrMissingHash = errors.New("snapshot missing hash but --skip-hash-check=false")
-	ErrInvalid     = errors.New("invalid database")
-	ErrDamaged     = errors.New("unexpected fault address") // a part is missing: the real etcdutl dies of SIGBUS
+	ErrInvalid     = bolt.ErrInvalid
+	ErrDamaged     = bolt.ErrFault // a part is missing: the real etcdutl dies of SIGBUS
 )
 
 // SumError is a checksum that does not fit.

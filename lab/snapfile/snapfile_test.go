@@ -79,7 +79,7 @@ func TestHashKVIgnoresWhatCompactionRemoves(t *testing.T) {
 func sample() (Meta, []Revision) {
 	return Meta{
 		Version: "3.6.0", CompactRevision: 3, Index: 11, Term: 2,
-		Members: []*api.Member{{ID: 0xb71f75320dc06a6c, Name: "m1", PeerURLs: []string{"http://10.0.0.11:2380"}, ClientURLs: []string{"http://10.0.0.11:2379"}}, {ID: 7, PeerURLs: []string{"x"}, IsLearner: true}},
+		Members: []*api.Member{{ID: 6, Name: "m1", PeerURLs: []string{"http://10.0.0.11:2380"}, ClientURLs: []string{"http://10.0.0.11:2379"}}, {ID: 7, PeerURLs: []string{"x"}, IsLearner: true}},
 		Removed: []uint64{9},
 		Leases:  []Lease{{ID: 5, TTL: 60}},
 		Auth: api.AuthState{
@@ -201,18 +201,47 @@ func TestWriteError(t *testing.T) {
 	}
 }
 
+func TestKeysOnly(t *testing.T) {
+	meta, _ := sample()
+	meta.Auth.Users[0].Password = []byte("SECRET")
+	b, _ := write(t, meta, history("a=SECRET", "SECRET=1", "a=SECRET2", "-SECRET"))
+	copy(b[3*PageBytes+100:], "SECRET") // a free page
+	f, err := Read(b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out bytes.Buffer
+	if err := f.WriteKeysOnly(&out); err != nil || bytes.Contains(out.Bytes(), []byte("SECRET")) {
+		t.Errorf("a value remains, or %v", err)
+	}
+	if f, err = Read(out.Bytes()); err != nil || f.Keys != 1 || f.Latest() != 5 || f.Auth.Users[0].Name != "alice" {
+		t.Errorf("%+v, %v", f, err)
+	}
+}
+
+// FuzzRead overwrites a part of a file that has branch, overflow and inline pages.
 func FuzzRead(f *testing.F) {
-	meta, revs := sample()
-	b, _ := write(f, meta, revs)
-	f.Add(b[:1000], uint16(20))
-	f.Fuzz(func(t *testing.T, head []byte, at uint16) {
-		c := bytes.Clone(b)
-		copy(c[min(int(at), len(c)):], head)
-		if x, err := Read(c); err == nil {
-			for range x.Revisions() {
-			}
+	meta, _ := sample()
+	b, _ := write(f, meta, history(append(puts("key%d=value%d", 200), "big="+strings.Repeat("x", 5000))...))
+	for at := 0; at < len(b); at += PageBytes {
+		for _, field := range []int{0, 8, 10, 12, 20, 24, 28} {
+			f.Add([]byte{2}, uint16(at+field))
+			f.Add([]byte{255, 255}, uint16(at+field))
 		}
-		_, _ = Read(head)
+	}
+	f.Fuzz(func(t *testing.T, patch []byte, at uint16) {
+		c := bytes.Clone(b)
+		copy(c[min(int(at), len(c)):], patch)
+		_, _ = Read(b[:min(int(at), len(b))])
+		_, _ = Read(patch)
+		x, err := Read(c)
+		if err != nil {
+			return
+		}
+		again, _ := write(t, x.Meta, slices.Collect(x.Revisions()))
+		if y, err := Read(again); err != nil || y.Keys != x.Keys {
+			t.Errorf("written again: %+v, %v", y, err)
+		}
 	})
 }
 

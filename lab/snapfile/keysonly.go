@@ -1,0 +1,28 @@
+package snapfile
+
+import (
+	"io"
+
+	"quorumlab/lab/api"
+)
+
+// WriteKeysOnly writes a new snapshot with the current keys, leases, roles and user names. It has no values, history,
+// password hashes, member addresses or free pages. Authentication is off, because no user could log in.
+func (f *File) WriteKeysOnly(w io.Writer) error {
+	meta := Meta{Version: f.Version, CompactRevision: f.Latest(), Index: f.Index, Term: f.Term, Leases: f.Leases}
+	meta.Auth = api.AuthState{Revision: f.Auth.Revision, Roles: f.Auth.Roles}
+	for _, u := range f.Auth.Users {
+		user := &api.AuthUser{Name: u.Name, Roles: u.Roles, Options: &api.UserAddOptions{NoPassword: true}}
+		meta.Auth.Users = append(meta.Auth.Users, user)
+	}
+	current := kept(f.SharedRevisions(), 0, 1)
+	_, err := Write(w, meta, func(yield func(Revision) bool) {
+		for r := range f.SharedRevisions() {
+			r.KV.Value = nil
+			if current[string(r.KV.Key)] == [2]int64{r.Main, r.Sub} && !yield(r) {
+				return
+			}
+		}
+	})
+	return err
+}
