@@ -3,7 +3,10 @@ package lab
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
+
+	"quorumlab/lab/internal/transfer"
 )
 
 // input is the union of the inputs the world itself takes.
@@ -26,12 +29,22 @@ func (w *World) parseInput(raw []byte) (func(), error) {
 	if len(raw) > maxInputBytes {
 		return nil, fmt.Errorf("input: %d bytes exceed the limit of %d", len(raw), maxInputBytes)
 	}
+	if transfer.IsPiece(raw) {
+		return w.importPiece(raw)
+	}
 	var kind struct {
 		Type string `json:"type"`
 	}
 	if err := json.Unmarshal(raw, &kind); err != nil {
 		return nil, fmt.Errorf("input: %w", err)
 	}
+	switch {
+	case kind.Type == "import":
+		return w.importPiece(raw)
+	case kind.Type == "exercise" && w.transfers.begun:
+		return nil, errors.New("exercise: a run with an imported snapshot cannot be graded")
+	}
+	w.transfers.closed = true
 	if handle := w.Extra[kind.Type]; handle != nil {
 		kept := bytes.Clone(raw)
 		return func() { w.refuse(handle(kept)) }, nil

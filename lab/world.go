@@ -66,6 +66,7 @@ type World struct {
 	filled chan struct{} // closed when etcd holds what the world begins with
 	inputs []func()
 
+	transfers  transfers
 	monitoring monitoring
 	why        *explain.Explainer
 
@@ -137,7 +138,7 @@ func (w *World) Input(raw []byte) error {
 // RunTick lets one tick of virtual time pass.
 func (w *World) RunTick() {
 	inputs := w.inputs
-	w.inputs = nil
+	w.inputs, w.transfers.closed = nil, true
 	for _, do := range inputs {
 		do()
 	}
@@ -190,7 +191,7 @@ func (w *World) emitLocked(e *event.Event) {
 		if w.OnLog != nil {
 			w.OnLog(&w.current)
 		}
-	case event.Output, event.Answer:
+	case event.Output, event.Answer, event.Import, event.Download:
 	default:
 		w.model.Observe(&w.current)
 		w.why.Observe(&w.current)

@@ -173,6 +173,8 @@ const (
 	Timeouts   Type = "timeouts"
 	Snapshot   Type = "snapshot"
 	File       Type = "file"
+	Import     Type = "import"
+	Download   Type = "download"
 	Log        Type = "log"
 	Prompt     Type = "prompt"
 	Echo       Type = "echo"

@@ -35,7 +35,8 @@ func init() {
 		killVerb, stopVerb, startVerb, pauseVerb, resumeVerb, wipeVerb,
 		partitionVerb, cutVerb, healVerb, latencyVerb, lossVerb, dropVerb, delayVerb,
 		powerVerb, diskVerb, firewallVerb, timeoutsVerb, // up to here: event.Faults
-		waitVerb, untilVerb, statusVerb, whyVerb, membersVerb, logsVerb, alertsVerb, metricsVerb, loadVerb, panicVerb,
+		waitVerb, untilVerb, statusVerb, whyVerb, membersVerb, logsVerb, alertsVerb, metricsVerb, loadVerb,
+		downloadVerb, panicVerb,
 	}
 }
 

@@ -44,6 +44,7 @@ type Options struct {
 	World    recording.World
 	Seed     uint64
 	Exercise *judge.Exercise // nil: none
+	Snapshot []byte          // a file to import; the run then uses no checkpoints
 	Host     host.Options    // its OnEvent is called before what follows
 
 	// Patience is how much virtual time one line may take; zero is ten
@@ -114,6 +115,9 @@ func Start(ctx context.Context, module *host.Module, options Options) (*Player, 
 	}
 	hostOptions, startup := options.Host, p.rec
 	hostOptions.OnEvent, startup.Ticks = p.see, bootTicks
+	if options.Snapshot != nil {
+		hostOptions.Checkpoints = nil
+	}
 	run, inputs, err := module.Resume(ctx, &startup, hostOptions)
 	if err != nil {
 		return nil, err
@@ -154,6 +158,7 @@ func newPlayer(lab string, options Options) (*Player, error) {
 	p.rec = recording.Recording{
 		Format: recording.Format, Lab: lab, World: options.World, Seed: options.Seed, Inputs: []recording.Input{},
 	}
+	p.rec.Inputs = append(p.rec.Inputs, recording.SnapshotInputs(options.Snapshot)...)
 	e := options.Exercise
 	if e == nil {
 		return p, nil

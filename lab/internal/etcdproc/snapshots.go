@@ -96,6 +96,19 @@ func (s *snapshots) look(rt *Runtime) []event.Event {
 	return told
 }
 
+// SavedSnapshot returns the saved snapshot that is at a path on any machine, or nil.
+func (rt *Runtime) SavedSnapshot(at string) []byte {
+	s := &rt.snapshots
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, file := range rt.files.OfSize(s.sizes) {
+		if onItsMachine(file.Path) == at && contentOf(file.Data) == s.paths[at] {
+			return slices.Clone(file.Data)
+		}
+	}
+	return nil
+}
+
 // onItsMachine is the path that a file of the world's filesystem has for whoever works
 // on its machine.
 func onItsMachine(whole string) string {

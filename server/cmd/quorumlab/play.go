@@ -26,21 +26,23 @@ import (
 
 // playing is one run of `quorumlab play`.
 type playing struct {
-	world    recording.World
-	seed     uint64
-	exercise string
-	incident string
-	explain  string // of an incident, shown after its debrief
-	learner  string
-	fill     func(line string) string // puts the exercise's words where a script has {{name}}
-	folders  []string
-	tls      bool
-	asJSON   bool
-	record   string
-	patience time.Duration
-	typed    bool // a person types at a terminal
-	out      io.Writer
-	errs     io.Writer
+	world     recording.World
+	seed      uint64
+	exercise  string
+	incident  string
+	explain   string // of an incident, shown after its debrief
+	learner   string
+	fill      func(line string) string // puts the exercise's words where a script has {{name}}
+	folders   []string
+	tls       bool
+	asJSON    bool
+	record    string
+	snapshot  string
+	downloads string
+	patience  time.Duration
+	typed     bool // a person types at a terminal
+	out       io.Writer
+	errs      io.Writer
 }
 
 func playCommand(source *labSource) *cobra.Command {
@@ -90,6 +92,8 @@ With --incident, it also waits for the verification of a repair to finish.`,
 	flags.StringVar(&p.world.Shell, "on", "workstation", "host that the shell runs on: workstation, or a member such as m1")
 	flags.BoolVar(&p.asJSON, "json", false, "print one JSON object per command")
 	flags.StringVar(&p.record, "record", "", "write the recording to `FILE`")
+	flags.StringVar(&p.snapshot, "snapshot", "", "import the etcd snapshot in `FILE` as snapshot.db, up to 128 MiB")
+	flags.StringVar(&p.downloads, "downloads", "", "save the files of lab download in `DIR`")
 	flags.StringVar(&p.exercise, "exercise", "", "run the script as an attempt at this exercise, and grade it")
 	flags.StringVar(&p.incident, "incident", "", "play the on-call incident with this `NUMBER`, and print its debrief")
 	flags.StringVar(&p.learner, "learner", "",
@@ -138,8 +142,8 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 		options.OnStart = p.showCommand
 		options.OnOutput = func(_, text string) { fmt.Fprint(p.out, text) }
 	}
-	if p.exercise == "" {
-		return options, nil
+	if err := p.transfers(&options); err != nil || p.exercise == "" {
+		return options, err
 	}
 	if membersAsked || p.tls {
 		return options, errors.New("--members and --tls cannot be used with --exercise, which defines its own cluster")
@@ -252,6 +256,9 @@ func (p *playing) prompt(player *play.Player) {
 func (p *playing) finish(player *play.Player, err error) error {
 	var crash *host.Crash
 	crashed := errors.As(err, &crash)
+	if crashed && p.record == "" && p.snapshot != "" {
+		return fmt.Errorf("the simulation crashed; no recording was saved, because it would contain the snapshot\n%s", crash.Text)
+	}
 	if crashed && p.record == "" {
 		p.record = fmt.Sprintf("quorumlab-crash-%d.json", p.seed)
 	}
