@@ -77,7 +77,7 @@ func (s *Store) CompactRev() int64 {
 	return s.compact
 }
 
-// Hash is the HashKV of the newest revision.
+// Hash covers every stored revision. Until the first compaction, it is the HashKV of the newest one.
 func (s *Store) Hash() uint32 {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -453,12 +453,19 @@ func (s *Store) HashAt(rev int64) (hash uint32, at int64, err error) {
 	if rev, err = s.check(rev); err != nil {
 		return 0, 0, err
 	}
-	if rev == s.rev {
+	if rev == s.rev && s.compact <= 0 {
 		return s.hash, rev, nil
 	}
+	// Of the compacted revisions, etcd hashes only those that are still current at rev, unless no key exists then.
+	anyKey := false
+	s.keys.Ascend(func(h *history) bool {
+		anyKey = h.at(rev) != nil
+		return !anyKey
+	})
 	hash = startHash()
 	for _, r := range s.log {
-		if r.Main <= rev {
+		skipped := r.Main <= s.compact && (anyKey && !s.visibleAt(r, rev) || r.Main == s.compact && r.Tombstone)
+		if r.Main <= rev && !skipped {
 			hash = hashAfter(hash, r)
 		}
 	}
