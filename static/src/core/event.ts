@@ -324,6 +324,26 @@ export interface FileEvent extends Base<"file"> {
   readonly member?: string;
 }
 
+/** A learner's snapshot has arrived. `n` counts its users, and `text` is its copy without values. */
+export interface ImportEvent extends Base<"import"> {
+  readonly state: "verified" | "unchecked" | "altered" | "unreadable";
+  readonly error?: string;
+  readonly bytes?: number;
+  readonly rev?: number;
+  readonly keys?: number;
+  readonly n?: number;
+  readonly text?: string;
+}
+
+/** The piece of a file of `bytes` that starts at `first`, in base64. */
+export interface DownloadEvent extends Base<"download"> {
+  readonly path: string;
+  readonly what?: "keys-only";
+  readonly bytes: number;
+  readonly first?: number;
+  readonly text: string;
+}
+
 /** Text is one etcd-like line of JSON. */
 export interface LogEvent extends Base<"log"> {
   readonly member?: string;
@@ -637,6 +657,8 @@ export type Event =
   | TimeoutsEvent
   | SnapshotEvent
   | FileEvent
+  | ImportEvent
+  | DownloadEvent
   | LogEvent
   | PromptEvent
   | EchoEvent

@@ -79,6 +79,8 @@ export type Input =
   | { readonly type: "open"; readonly session: number; readonly host: string }
   /** An editor over the terminal saves, or is left: without saved if nothing is to be written. */
   | { readonly type: "save"; readonly session: number; readonly saved?: string; readonly close?: boolean }
+  /** The next piece of a snapshot file, in base64. */
+  | { readonly type: "import"; readonly size: number; readonly data: string; readonly keysOnly?: true }
   | { readonly type: "lab"; readonly text: string }
   | { readonly type: "exercise"; readonly id: string; readonly sha256: string; readonly spec: Json }
   | { readonly type: "check" }

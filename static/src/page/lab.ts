@@ -45,6 +45,13 @@ export interface Explaining {
   permit(line: string): Promise<boolean> | null;
 }
 
+/** What snapshots/ needs of a page that can open a snapshot. */
+export interface Importer {
+  open(recording: Recording): void;
+  /** Types commands into the first terminal. */
+  run(script: string): void;
+}
+
 export class Lab extends Listeners {
   readonly runs: Runs;
   readonly pace = new Pace((request) => this.remote.tell(request));
@@ -62,6 +69,7 @@ export class Lab extends Listeners {
   /** Set while the page follows somebody else's run. */
   readonly following = signal<Following | null>(null);
   explainer: Explaining | null = null;
+  importer: Importer | null = null;
   /** Frames are few for now: the lab is being compiled. */
   sparing: () => boolean = () => false;
 

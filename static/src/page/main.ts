@@ -118,6 +118,9 @@ class Bench {
       }
     });
     this.sharing = new Sharing(this.lab, (recording, at) => (takenAlong() ? this.resume(recording) : this.openRun(recording, at)), config);
+    if (config.exam === undefined && !config.causes && !config.live) {
+      lab.importer = { open: (recording) => this.openSnapshot(recording), run: (script) => void this.run(script) };
+    }
     const projector = new Projector(part("lab"));
     projector.bindKey([part("stage"), part("time-row")]);
     const layout = new Layout(dock, part("bench"), part("lab"), config.exam !== undefined);
@@ -275,6 +278,16 @@ class Bench {
     this.keeper.look(recording.inputs.length);
     this.lab.runs.open(recording, at);
     showTab("lab");
+  }
+
+  /** Starts a run that begins with a snapshot. It belongs to no exercise. */
+  private openSnapshot(recording: Recording): void {
+    this.list?.adopt(null);
+    this.offered.value = null;
+    this.keeper.setAside();
+    this.resume(recording);
+    showTab("lab");
+    this.dock.show("snapshots");
   }
 
   /** showOwn shows the task of a run as it was for whoever did it. */

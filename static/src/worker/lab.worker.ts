@@ -4,6 +4,7 @@
  * storage of checkpoints.
  */
 
+import { isConfidential } from "../core/confidential.ts";
 import { OtherLab } from "../core/host.ts";
 import type { LabSource, Reply, Request, StartRequest } from "../core/protocol.ts";
 import { checkRecording, type ExerciseName, type Input } from "../core/recording.ts";
@@ -109,6 +110,9 @@ async function start(request: StartRequest): Promise<void> {
 }
 
 function find({ recording, untilTick = Infinity }: StartRequest): Promise<Found | undefined> | undefined {
+  if (isConfidential(recording?.inputs ?? [])) {
+    return undefined;
+  }
   return (
     recording &&
     Promise.race([
@@ -125,7 +129,8 @@ function boot(request: StartRequest, module: WebAssembly.Module, exercise: Input
   const speed = recording === undefined ? (request.speed ?? 1) : 0;
   const hashed = request.hashed ?? false;
   const options = { module, lab: lab.sha256, epoch: lab.epoch, world, seed, exercise: name, speed, hashed, post, clock };
-  const storage = request.transient ? undefined : { store: browserStore, gzip: gzipInWorker };
+  const transient = request.transient || isConfidential(recording?.inputs ?? []);
+  const storage = transient ? undefined : { store: browserStore, gzip: gzipInWorker };
   running = new Checkpointed(options, { storage, image, found });
   session = running.session;
   session.visibility(hidden);

@@ -5,6 +5,7 @@
  */
 
 import type { Checkpoint } from "../core/checkpoint.ts";
+import { isConfidential } from "../core/confidential.ts";
 import { decodeEvents, type Event } from "../core/event.ts";
 import { Crash, Host } from "../core/host.ts";
 import type { Phase, Reply } from "../core/protocol.ts";
@@ -522,7 +523,8 @@ export class Session {
 const RECORD_PAIR_BYTES = 16;
 
 function recordedBytes(input: Input): number {
-  return JSON.stringify(input).length + RECORD_PAIR_BYTES;
+  // A snapshot has its own limit. The page checks that a run with one fits before it saves that.
+  return isConfidential([[0, input]]) ? 0 : JSON.stringify(input).length + RECORD_PAIR_BYTES;
 }
 
 function isReady(event: Event): boolean {

@@ -12,7 +12,7 @@ import { read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
 import type { Console } from "../terminal/console.ts";
 
-const PANELS = ["logs", "messages", "keys", "objects", "raftlog", "charts", "alerts", "dashboard"] as const;
+const PANELS = ["logs", "messages", "keys", "objects", "raftlog", "charts", "alerts", "dashboard", "snapshots"] as const;
 export type Panel = (typeof PANELS)[number];
 /** Where members are alone there is no Kubernetes. */
 const PANELS_ALONE = PANELS.filter((panel) => panel !== "objects");
@@ -210,6 +210,8 @@ async function load(panel: Panel, lab: Lab, wanted: Signal<string>): Promise<Vie
       const charts = new Charts(lab);
       return () => <ChartsView charts={charts} />;
     }
+    case "snapshots":
+      return (await import("../snapshots/panel.tsx")).snapshotsView(lab);
     case "alerts":
     case "dashboard": {
       const { Monitoring, AlertsView, DashboardView } = await import("./monitoring.ts");

@@ -141,6 +141,16 @@ export class Presenter {
     }
     const recording = lab.journal.recording();
     if (recording === null) {
+      if (end) {
+        await this.deliver({
+          tab: this.tab,
+          end,
+          sequence: ++this.sequence,
+          run: this.sent.run,
+          ...this.lastPosition(),
+        });
+        this.finish("ended");
+      }
       return;
     }
     if (this.sent.generation !== lab.journal.generation) {
@@ -172,6 +182,11 @@ export class Presenter {
       }
       void this.send();
     }
+  }
+
+  /** Where the followers are. They stay there while a confidential run is shown. */
+  private lastPosition(): object {
+    return { from: this.sent.count ?? 0, inputs: [], ...JSON.parse(this.sent.time || "{}") };
   }
 
   private async deliver(update: unknown): Promise<boolean> {

@@ -37,7 +37,7 @@ export function Overlay({ lab, coming }: { lab: Lab; coming: ReadonlySignal<Comi
           <button type="button" class="button is-main" onClick={() => lab.runs.restart()}>
             {strings.restart}
           </button>
-          <button type="button" class="button" onClick={() => saveRecording(health.recording)}>
+          <button type="button" class="button" onClick={() => void saveCrash(lab, health.recording)}>
             {strings.saveRecording}
           </button>
         </Failure>
@@ -142,6 +142,14 @@ function Failure({ title, text, detail, detailTitle, children }: FailureProps) {
       </div>
     </div>
   );
+}
+
+async function saveCrash(lab: Lab, recording: Recording): Promise<void> {
+  if (lab.journal.confidential) {
+    await (await import("../snapshots/dialogs.ts")).release(lab, saveRecording);
+  } else {
+    saveRecording(recording);
+  }
 }
 
 /** saveRecording offers a recording as a file. */

@@ -30,7 +30,13 @@ export class Branches {
 
   /** keep puts the run that is shown among those that were left. */
   keep(recording: Recording): void {
-    this.left.value = [...this.left.value, { ...this.shown.value, recording }].slice(-MAX_BRANCHES);
+    // Branches share the pieces of a snapshot, which can be large.
+    const earlier = this.left.value.at(-1)?.recording.inputs ?? [];
+    const inputs = recording.inputs.map((now, i) => {
+      const [was, is] = [earlier[i], now[1]];
+      return was?.[1].type === "import" && is.type === "import" && was[1].data === is.data ? was : now;
+    });
+    this.left.value = [...this.left.value, { ...this.shown.value, recording: { ...recording, inputs } }].slice(-MAX_BRANCHES);
   }
 
   /** next shows a new run, which leaves the last one at an instant. */

@@ -4,6 +4,8 @@
  * has no time for an answer.
  */
 
+import { isConfidential } from "../../core/confidential.ts";
+import type { ImportEvent } from "../../core/event.ts";
 import type { Reply } from "../../core/protocol.ts";
 import { type ExerciseName, FORMAT, type Recording, type StampedInput, type World } from "../../core/recording.ts";
 
@@ -11,6 +13,9 @@ export class Journal {
   private begun: { readonly lab: string; readonly world: World; readonly seed: number; readonly exercise?: ExerciseName } | null = null;
   private inputs: StampedInput[] = [];
   ticks = 0;
+  /** The run contains the values of the learner's own snapshot. */
+  confidential = false;
+  imported: ImportEvent | null = null;
   /** Counts the worlds that have started. */
   generation = 0;
 
@@ -22,10 +27,16 @@ export class Journal {
         this.generation++;
         this.inputs = [];
         this.ticks = 0;
+        this.confidential = false;
+        this.imported = null;
         break;
       }
       case "events":
         this.inputs.push(...(reply.inputs ?? []));
+        this.confidential ||= isConfidential(reply.inputs ?? []);
+        if (this.inputs[0]?.[1].type === "import") {
+          this.imported ??= reply.events.find((event) => event.type === "import") ?? null;
+        }
         this.ticks = Math.max(this.ticks, reply.tick);
         break;
       case "status":
@@ -43,8 +54,8 @@ export class Journal {
     return this.inputs.length;
   }
 
-  /** recording is null before the first world. */
+  /** recording is null before the first world, and for a confidential run, so that nothing stores or uploads it. */
   recording(): Recording | null {
-    return this.begun === null ? null : { format: FORMAT, ...this.begun, inputs: [...this.inputs], ticks: this.ticks };
+    return this.begun === null || this.confidential ? null : { format: FORMAT, ...this.begun, inputs: [...this.inputs], ticks: this.ticks };
   }
 }

@@ -5,6 +5,7 @@
  * be felt, less often.
  */
 
+import { isConfidential } from "../../core/confidential.ts";
 import type { Recording } from "../../core/recording.ts";
 import type { Lab } from "../lab.ts";
 import { type Drafts, lastErasure } from "./drafts.ts";
@@ -105,6 +106,12 @@ export class Keeper implements Drafts {
     this.forget();
   }
 
+  /** Saves the run and leaves it stored, because the next one may never be. */
+  setAside(): void {
+    this.save();
+    this.forget();
+  }
+
   /** moveTo keeps what follows at another place. */
   moveTo(place: string): void {
     this.forget();
@@ -160,7 +167,8 @@ export class Keeper implements Drafts {
     const begun = performance.now();
     const edits = this.editsHere();
     const entry = (this.entry ??= entryOf(this.place, Date.now()));
-    const kept = { saved: Date.now(), run: { ...lab.runs.shown.value, recording }, branches: lab.runs.left.value, draft, over: lab.judged };
+    const branches = lab.runs.left.value.filter((branch) => !isConfidential(branch.recording.inputs));
+    const kept = { saved: Date.now(), run: { ...lab.runs.shown.value, recording }, branches, draft, over: lab.judged };
     const fits = (run: KeptRun): boolean => keep(shelf, this.place, entry, writeRun(run));
     const withDrafts = fits({ ...kept, edits }) || fits({ ...kept, edits, branches: [] });
     if (withDrafts || fits({ ...kept, branches: [] })) {

@@ -34,11 +34,17 @@ export async function readRecording(file: Blob): Promise<Recording> {
   }
 }
 
+/** Recognizes a snapshot by its name, or by the zero bytes of its page header, which no JSON or gzip file starts with. */
+export async function isSnapshot(file: Blob): Promise<boolean> {
+  const head = new Uint8Array(await file.slice(0, 8).arrayBuffer());
+  return (file instanceof File && /(^|\.)db$/.test(file.name)) || (head.length === 8 && head.every((byte) => byte === 0));
+}
+
 /** chooseFile asks for a file; nothing happens if none is chosen. */
-export function chooseFile(opened: (file: Blob) => void): void {
+export function chooseFile(opened: (file: Blob) => void, accept = ".json,.gz,application/json,application/gzip"): void {
   const input = document.createElement("input");
   input.type = "file";
-  input.accept = ".json,.gz,application/json,application/gzip";
+  input.accept = accept;
   input.addEventListener("change", () => {
     const file = input.files?.[0];
     if (file !== undefined) {

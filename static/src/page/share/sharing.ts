@@ -2,21 +2,24 @@
 
 import { h, render } from "preact";
 import { tell } from "../../core/chronicle.ts";
-import type { Event } from "../../core/event.ts";
+import { isConfidential } from "../../core/confidential.ts";
+import type { DownloadEvent, Event } from "../../core/event.ts";
 import { settled } from "../../core/grace.ts";
 import { type Recording, TICK_MICROS, writeRecording } from "../../core/recording.ts";
 import { copier } from "../copying.ts";
-import { element } from "../course/dialog.ts";
+import { element, tell as inform } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
 import { Reigns } from "../panels/reigns.tsx";
 import { stopwatch, strings } from "../strings.ts";
 import { ARCHIVE_NAME, isArchive, readArchive, writeArchive } from "./archive.ts";
 import { embedPart } from "./embedding.ts";
-import { chooseFile, readRecording, save as saveFile, saveRecording, takeDrops } from "./files.ts";
+import { chooseFile, isSnapshot, readRecording, save as saveFile, saveRecording, takeDrops } from "./files.ts";
 import { linkTo, MAX_LINK_CHARS, readFragment } from "./link.ts";
 
 /** Shows a run at an instant; null is its end. */
 export type OpenRun = (recording: Recording, at: number | null) => void;
+
+const snapshots = () => import("../snapshots/dialogs.ts").catch(() => inform(strings.dockTabs.snapshots, strings.panelFailed));
 
 export class Sharing {
   constructor(
@@ -26,6 +29,18 @@ export class Sharing {
   ) {
     takeDrops((file) => void this.take(file));
     addEventListener("hashchange", () => void this.openLink());
+    let pieces: DownloadEvent[] = [];
+    lab.onNews((event) => {
+      // A presenter's download is not for the followers.
+      if (event.type === "download" && lab.following.value === null) {
+        const all = event.first ? [...pieces, event] : [event];
+        const last = (event.first ?? 0) + atob(event.text).length === event.bytes;
+        pieces = last ? [] : all;
+        if (last) {
+          void snapshots().then((loaded) => loaded?.deliver(lab, all, event));
+        }
+      }
+    });
   }
 
   /** openLink shows the run in the address; false if there is none that can be shown. */
@@ -41,8 +56,17 @@ export class Sharing {
 
   /** dialog offers the run that is shown, up to its end, and takes another. */
   async dialog(): Promise<void> {
-    const at = this.lab.live.value ? null : this.lab.now;
-    const recording = settled(await this.lab.recording(), this.lab.history);
+    const recording = await this.lab.recording();
+    if (isConfidential(recording.inputs)) {
+      await (await snapshots())?.release(this.lab, (chosen, whole) => void this.offer(chosen, whole));
+    } else {
+      await this.offer(settled(recording, this.lab.history), true);
+    }
+  }
+
+  /** Unless the recording is that of the `shown` run, nothing of that run's events is offered. */
+  private async offer(recording: Recording, shown: boolean): Promise<void> {
+    const at = this.lab.live.value || !shown ? null : this.lab.now;
     const dialog = element("dialog", "dialog share");
     const title = element("h2", "dialog-title", strings.shareTitle);
     title.id = "share-title";
@@ -57,12 +81,12 @@ export class Sharing {
     const row = element("div", "share-more");
     row.append(
       ...(long ? [] : [button(strings.shareSave, () => saveRecording(recording), "link-button")]),
-      this.archiver(recording),
+      ...(shown ? [this.archiver(recording)] : []),
       button(strings.shareOpen, open, "link-button"),
     );
     row.lastElementChild?.setAttribute("title", strings.shareDrop);
     const main = long ? filePart(recording, link.length) : linkPart(link, at);
-    dialog.append(title, close, element("p", "dialog-text", strings.shareText), this.preview(), main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
+    dialog.append(title, close, element("p", "dialog-text", strings.shareText), shown ? this.preview() : "", main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
     document.body.append(dialog);
     dialog.addEventListener("close", () => dialog.remove());
     dialog.showModal();
@@ -109,7 +133,9 @@ export class Sharing {
 
   private async take(file: Blob): Promise<void> {
     try {
-      if (await isArchive(file)) {
+      if (await isSnapshot(file)) {
+        await (await snapshots())?.openSnapshot(this.lab, file);
+      } else if (await isArchive(file)) {
         const { recording, events } = await readArchive(file);
         this.show(recording, null, events);
       } else {

@@ -8,7 +8,7 @@ export const panels = {
   dock: "Terminal and panels",
   dockTabs: {
     terminal: "Terminal", logs: "Logs", messages: "Messages", keys: "Keys", objects: "Objects", raftlog: "Raft log",
-    charts: "Charts", alerts: "Alerts", dashboard: "Dashboard",
+    charts: "Charts", alerts: "Alerts", dashboard: "Dashboard", snapshots: "Snapshots",
   },
   terminalN: (n: number) => (n === 1 ? "Terminal" : `Terminal ${n}`),
   newTerminal: "New terminal",

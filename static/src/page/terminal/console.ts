@@ -70,7 +70,7 @@ export class Console {
         screen.unpaint();
         if (remember) {
           editor.remember(text);
-          keepHistory(editor.history);
+          keepHistory(editor.history, lab);
         }
         this.send(text);
       },
@@ -261,7 +261,7 @@ export class Console {
 
   /** What was pasted at a prompt waits for the next one, line by line; what is typed at a running command is its input. */
   private submit(text: string, wasIdle: boolean): void {
-    keepHistory(this.editor.history);
+    keepHistory(this.editor.history, this.lab);
     if (this.lab.arriving.value || (wasIdle && !this.idle)) {
       this.typist.add({ text, shown: false, entered: true });
     } else if (this.wouldOvertake) {
@@ -568,6 +568,14 @@ function keptHistory(): string[] {
   }
 }
 
-function keepHistory(history: readonly string[]): void {
-  write("history", JSON.stringify(history.slice(-KEPT_HISTORY)));
+/** Lines from confidential runs, which can contain real values and passwords. */
+const unkept = new Set<string>();
+
+function keepHistory(history: readonly string[], lab: Lab): void {
+  if (lab.journal.confidential) {
+    const kept = new Set(keptHistory());
+    history.filter((line) => !kept.has(line)).forEach((line) => unkept.add(line));
+  } else {
+    write("history", JSON.stringify(history.filter((line) => !unkept.has(line)).slice(-KEPT_HISTORY)));
+  }
 }

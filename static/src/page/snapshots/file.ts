@@ -1,0 +1,70 @@
+/** Turns snapshot files into inputs, and `download` events into files. It mirrors lab/recording/snapshot.go. */
+
+import type { DownloadEvent, ImportEvent } from "../../core/event.ts";
+import { FORMAT, type Recording, type StampedInput } from "../../core/recording.ts";
+
+export const MAX_SNAPSHOT_BYTES = 128 << 20;
+/** A multiple of three, so that base64 text can be cut at the same places. */
+const PIECE_BYTES = 180 << 10;
+const PIECE_CHARS = (PIECE_BYTES / 3) * 4;
+
+/** A shared run opens paused at its end, where the cluster should be ready. */
+const STARTUP_TICKS = 500;
+
+/** Reads a file as the inputs of tick 0. `proceed` hears the fraction that is done, and can cancel with false. */
+export async function inputsOf(file: Blob, proceed: (done: number) => boolean): Promise<StampedInput[] | null> {
+  const inputs: StampedInput[] = [];
+  for (let at = 0; at < file.size; at += PIECE_BYTES) {
+    const bytes = new Uint8Array(await file.slice(at, at + PIECE_BYTES).arrayBuffer());
+    let text = "";
+    for (let i = 0; i < bytes.length; i += 0x4000) {
+      text += Reflect.apply(String.fromCharCode, null, bytes.subarray(i, i + 0x4000));
+    }
+    inputs.push([0, { type: "import", size: file.size, data: btoa(text) }]);
+    if (!proceed((at + bytes.length) / file.size)) {
+      return null;
+    }
+  }
+  return inputs;
+}
+
+/** Returns a run that has only just begun. A real Kubernetes snapshot needs a cluster without an API server. */
+export function runOf(lab: string, inputs: readonly StampedInput[]): Recording {
+  return { format: FORMAT, lab, world: { members: 3 }, seed: 1, inputs, ticks: 0 };
+}
+
+/**
+ * Returns a new run with the copy that has no values, or null if the lab made none. It takes nothing else from the
+ * original run, because typed commands can contain values and passwords.
+ */
+export function keysOnlyRun(lab: string, imported: ImportEvent | null): Recording | null {
+  const text = imported?.text ?? "";
+  const size = atob(text).length;
+  const inputs: StampedInput[] = [];
+  for (let at = 0; at < text.length; at += PIECE_CHARS) {
+    inputs.push([0, { type: "import", size, data: text.slice(at, at + PIECE_CHARS), keysOnly: true }]);
+  }
+  return size === 0 ? null : { ...runOf(lab, inputs), ticks: STARTUP_TICKS };
+}
+
+export function fileOf(pieces: readonly DownloadEvent[]): Blob {
+  const parts = pieces.map(({ text }) => {
+    const letters = atob(text);
+    return new Uint8Array(letters.length).map((_, i) => letters.charCodeAt(i));
+  });
+  return new Blob(parts, { type: "application/octet-stream" });
+}
+
+/** Returns the commands that replace the cluster's data with the imported snapshot. */
+export function restoreScript(members: number, checked: boolean): string {
+  const peers = Array.from({ length: members }, (_, i) => `m${i + 1}=http://10.0.0.${11 + i}:2380`);
+  return [
+    "lab stop all && lab wipe all",
+    `ALL=${peers.join(",")}`,
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: these are the shell's expansions
+    "for m in ${ALL//,/ }; do etcdutl snapshot restore ~/snapshot.db --name ${m%=*} --data-dir ~/${m%=*}.etcd " +
+      `--initial-cluster $ALL --initial-advertise-peer-urls \${m#*=}${checked ? "" : " --skip-hash-check"}; done`,
+    "lab start all && lab until leader",
+    "etcdctl get '' --prefix --keys-only --limit 10",
+  ].join("\n");
+}

@@ -1,0 +1,91 @@
+/** The Snapshots panel: the learner's own snapshot, and those that can be downloaded. */
+
+import type { FileEvent, ImportEvent } from "../../core/event.ts";
+import { Gather } from "../../core/gather.ts";
+import type { Importer, Lab } from "../lab.ts";
+import { chooseFile } from "../share/files.ts";
+import { text } from "../strings/snapshots.ts";
+import { openSnapshot, requestDownload } from "./dialogs.ts";
+import { keysOnlyRun, restoreScript } from "./file.ts";
+
+export function snapshotsView(lab: Lab): () => preact.ComponentChildren {
+  const files = new Gather<FileEvent>(lab.history, (event) => (event.type === "file" ? event : null));
+  return () => <Snapshots lab={lab} files={files} />;
+}
+
+function Snapshots({ lab, files }: { lab: Lab; files: Gather<FileEvent> }) {
+  lab.watched();
+  const { importer, journal } = lab;
+  const paths = new Set<string>();
+  for (const { what, path = "" } of files.upTo(Infinity).all) {
+    if (what === "removed") {
+      paths.delete(path);
+    } else if (what === "saved" || what === "copied" || what === "moved") {
+      paths.add(path);
+    }
+  }
+  const live = lab.runs.made.value === null && lab.archive.value === null && !lab.concealed.value;
+  return (
+    <div class="panel">
+      <section class="snapshots" aria-label={text.saved}>
+        <div role="status">
+          {journal.imported !== null ? <Contents of={journal.imported} /> : journal.confidential && text.checking}
+        </div>
+        {journal.confidential && <p>{text.confidential}</p>}
+        {importer !== null && journal.imported === null && <p>{text.intro}</p>}
+        {importer !== null && <Actions lab={lab} importer={importer} imported={journal.imported} />}
+        {paths.size === 0 && <p>{text.noneSaved}</p>}
+        {[...paths].map((path) => (
+          <p key={path}>
+            <button
+              type="button"
+              class="button is-small"
+              aria-label={text.downloadOf(path)}
+              disabled={!live}
+              onClick={() => requestDownload(lab, path)}
+            >
+              {text.download}
+            </button>{" "}
+            <code>{path}</code>
+          </p>
+        ))}
+      </section>
+    </div>
+  );
+}
+
+function Contents({ of: { state, keys = 0, rev = 0, n = 0, error } }: { of: ImportEvent }) {
+  return (
+    <p>
+      {state !== "unreadable" && text.contents(keys, rev, n)} {text.states[state]} {error && <code>{error}</code>}
+    </p>
+  );
+}
+
+function Actions({ lab, importer, imported }: { lab: Lab; importer: Importer; imported: ImportEvent | null }) {
+  const restore = (): void => importer.run(restoreScript(lab.state.names.length, imported?.state === "verified"));
+  const strip = (): void => {
+    const run = keysOnlyRun(lab.labs.today.sha256, imported);
+    if (run !== null) {
+      importer.open(run);
+    }
+  };
+  const choose = (): void => chooseFile((file) => void openSnapshot(lab, file), "");
+  return (
+    <div class="button-row">
+      {imported !== null && imported.state !== "unreadable" && (
+        <button type="button" class="button is-small is-main" onClick={restore}>
+          {text.restore}
+        </button>
+      )}
+      {imported?.text && (
+        <button type="button" class="button is-small" onClick={strip}>
+          {text.continueKeysOnly}
+        </button>
+      )}
+      <button type="button" class="button is-small" onClick={choose}>
+        {text.open}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** A learner downloads a snapshot, opens it as their own backup, restores it and shares it without values. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { showPanel } from "./panels.ts";
+import { setSpeed, site, Visit } from "./visit.ts";
+
+const visit = new Visit();
+const button = (name: string | RegExp) => visit.page.getByRole("button", { name, exact: true });
+
+test("a downloaded snapshot is restored, stays out of storage, and is shared without values", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/lab/?members=1`);
+  await visit.prompt();
+  await visit.type("etcdctl put /app/token $((6000+42))secret && etcdctl snapshot save b.db");
+  await visit.shows("Snapshot saved");
+  await showPanel(page, "Snapshots");
+  const [download] = await Promise.all([page.waitForEvent("download"), button(/^Download .*b\.db$/).click()]);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button("Open a snapshot…").press("Enter")]);
+  await chooser.setFiles(await download.path());
+  await button("Open the snapshot").click();
+  await page.getByText("has 1 key at revision 2").waitFor();
+  assert.deepEqual(await visit.inBothThemes(), []);
+  await setSpeed(page, 5);
+  await button("Restore it").click();
+  await visit.shows("/app/token");
+  await showPanel(page, "Keys");
+  await page.getByText("6042secret").waitFor();
+  assert.doesNotMatch(await page.evaluate(() => Object.values(localStorage).join()), /"import"|snapshot restore/);
+
+  await button(/^Share/).click();
+  await page.getByRole("dialog", { name: "This run contains your snapshot" }).waitFor();
+  assert.deepEqual(await visit.inBothThemes(), []);
+  await button("Keys without values").click();
+  await page.goto(await page.locator(".share-link .share-field").inputValue());
+  await page.reload();
+  await showPanel(page, "Snapshots");
+  await button("Restore it").click();
+  await visit.shows("/app/token");
+  await showPanel(page, "Keys");
+  await button("/app/token").waitFor();
+  assert.equal(await page.getByText("6042secret").count(), 0);
+});
