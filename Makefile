@@ -174,6 +174,7 @@ endif
 prove: build native  ## Run the extended tests (PROOFS=1000 EXERCISE_SEEDS=200 ATTEMPTS=5000)
 	PROVE=1 $(GO) test -count=1 -timeout 90m -run 'TestUnsafeBuildsAreFound|TestLessonBlocks|Recordings|TestExercisesOfReleases' ./server/prove ./server/play ./server/transcript ./wasm
 	PROVE=1 $(GO) test -count=1 -timeout 60m -run 'TestWhyNames|TestWhyFinds' ./lab ./wasm
+	$(GO) test ./lab/snapfile -run '^$$' -fuzz FuzzRead -fuzztime 2m
 	dist/quorumlab prove --seeds $(PROOFS) --keep dist/failures
 	$(CHECK) --seeds $(EXERCISE_SEEDS) $(NATIVELY) --keep dist/prove-exercises.jsonl
 	$(CHECK) --seeds 10 $(NATIVELY) exercises/incidents
