@@ -64,9 +64,12 @@ func (h *Handle) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	for _, s := range h.dir.snapshots {
 		if s.Meta.ID == id {
 			meta := s.Meta
-			encoded := s.State.Encode()
-			meta.Size = int64(len(encoded))
-			return &meta, reader{bytes.NewReader(encoded), s.State}, nil
+			if sized, ok := s.State.(interface{ EncodedSize() int }); ok {
+				meta.Size = int64(sized.EncodedSize())
+			} else {
+				meta.Size = int64(len(s.State.Encode()))
+			}
+			return &meta, &reader{state: s.State}, nil
 		}
 	}
 	return nil, nil, fmt.Errorf("snapshot %s does not exist", id)
@@ -75,13 +78,21 @@ func (h *Handle) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 // Stateful is a reader of a snapshot whose state is at hand without decoding.
 type Stateful interface{ State() State }
 
+// reader encodes its state only if it is read, because a member that starts needs no bytes.
 type reader struct {
-	*bytes.Reader
-	state State
+	encoded *bytes.Reader
+	state   State
 }
 
-func (reader) Close() error   { return nil }
-func (r reader) State() State { return r.state }
+func (r *reader) Read(p []byte) (int, error) {
+	if r.encoded == nil {
+		r.encoded = bytes.NewReader(r.state.Encode())
+	}
+	return r.encoded.Read(p)
+}
+
+func (*reader) Close() error   { return nil }
+func (r *reader) State() State { return r.state }
 
 // ID implements raft.SnapshotSink.
 func (s *Sink) ID() string { return s.snap.Meta.ID }

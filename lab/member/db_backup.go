@@ -115,6 +115,9 @@ func Content(s disk.State, most int) (rev int64, ops []event.Op) {
 	if err != nil {
 		return 1, nil
 	}
+	if most == 0 { // which a range request takes for no limit
+		return content.Store.Rev, nil
+	}
 	store := mvcc.New()
 	store.Restore(content.Store)
 	resp, err := store.Range(&api.RangeRequest{Key: []byte{0}, RangeEnd: []byte{0}, Limit: int64(most)})

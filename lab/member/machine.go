@@ -2,6 +2,7 @@ package member
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"io"
 	"sync"
@@ -317,6 +318,14 @@ func (s state) Encode() []byte {
 		Index: s.Index, Store: s.Store.Encode(), Leases: s.Leases, Alarms: s.Alarms, Auth: s.Auth, Version: s.Version,
 		Roster: s.Roster,
 	})
+}
+
+// EncodedSize is the length of Encode's result, without its memory.
+func (s state) EncodedSize() int {
+	field := func(size int) int { return len(binary.AppendUvarint(nil, uint64(size))) + size }
+	store := s.Store.EncodedSize()
+	s.Store = mvcc.Snapshot{}
+	return len(s.Encode()) - field(s.Store.EncodedSize()) + field(store)
 }
 
 func decodeState(b []byte) (state, error) {

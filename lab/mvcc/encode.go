@@ -28,6 +28,19 @@ func (snap Snapshot) Encode() []byte {
 	return b
 }
 
+// EncodedSize is the length of Encode's result, without its memory.
+func (snap Snapshot) EncodedSize() (size int) {
+	var b []byte
+	for _, r := range snap.Revisions {
+		b = r.encode(b[:0])
+		size += len(b)
+	}
+	for _, n := range []int64{snap.Rev, snap.Compact, int64(len(snap.Revisions))} {
+		size += len(binary.AppendVarint(b[:0], n))
+	}
+	return size
+}
+
 func (r *Revision) encode(b []byte) []byte {
 	flags := byte(0)
 	if r.Tombstone {

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime/debug"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
@@ -17,6 +18,9 @@ import (
 
 // maxPackedBytes bounds the compressed copy without values, so that a run with it fits in a browser's storage.
 const maxPackedBytes = 1 << 20
+
+// softMemoryBytes makes the collector keep a run with a large file within the 1 GiB that hosts allow.
+const softMemoryBytes = 700 << 20
 
 // Import assembles a file from `import` inputs.
 type Import struct {
@@ -61,6 +65,7 @@ func (im *Import) Add(raw []byte) ([]byte, error) {
 	case p.Size <= 0 || p.Size > recording.MaxSnapshotBytes:
 		return nil, fmt.Errorf("the size must be between 1 and %d bytes, not %d", recording.MaxSnapshotBytes, p.Size)
 	case im.file == nil:
+		debug.SetMemoryLimit(softMemoryBytes)
 		im.Size, im.KeysOnly, im.file = p.Size, p.KeysOnly, make([]byte, 0, p.Size)
 	}
 	if p.Size != im.Size || p.KeysOnly != im.KeysOnly || len(p.Data) == 0 || len(im.file)+len(p.Data) > im.Size {
