@@ -129,12 +129,12 @@ func hasPrefix(path string, prefixes []string) bool {
 // labLayers lists the packages under lab/ from the bottom up, as ARCHITECTURE.md describes them.
 // A name includes its subdirectories, and the prefix internal/ is omitted.
 var labLayers = []struct{ name, packages string }{
-	{"formats", "event recording executable etcdversion memo"},
 	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire"},
+	{"formats", "event recording executable etcdversion bolt memo"},
 	{"Unix", "shell jq pcre program systemd cron nettools packages mirror options"},
 	{"machine", "machine"},
 	{"etcd", `api auth mvcc txn lease snapfile concurrency member client etcdctl etcdutl curl
-		etcdconfig bootstrap raftnet direct tool`},
+		etcdconfig bootstrap raftnet direct tool transfer`},
 	{"Kubernetes", "kube"},
 	{"node tools", "kubeadm kubelet manifest registry"},
 	{"observers", "condition explain inspect monitor scenario reference"},
