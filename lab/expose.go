@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"errors"
 	"path"
 
 	"quorumlab/lab/event"
@@ -17,6 +18,12 @@ func (w *World) buildTunnel() {
 	})
 	for _, name := range tunnel.InputTypes {
 		w.Extra[name] = w.tunnel.Input
+	}
+	w.Extra["expose"] = func(input []byte) error {
+		if !w.Ready() || w.config.HasComputers() {
+			return errors.New("expose: the cluster must be ready, and must not have a topology")
+		}
+		return w.tunnel.Input(input)
 	}
 }
 

@@ -79,7 +79,7 @@ func (w *World) action(in input) (func(), error) {
 		return func() { go w.click(in.Text) }, nil
 	}
 	return nil, fmt.Errorf("input: unknown type %q; expected line, interrupt, eof, complete, open, save, lab, "+
-		"exercise, check, hint or reveal", in.Type)
+		"exercise, check, hint, reveal, import, expose, connect, feed or hangup", in.Type)
 }
 
 func (w *World) open(in input) error {

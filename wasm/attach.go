@@ -76,6 +76,8 @@ func (a *attempt) begin(raw []byte) error {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}
 	a.grader, a.spec, a.inspector, a.recordBaseline = g, spec, inspector, inspector.RecordBaseline
+	// Rules that judge the learner's commands would not see a real client.
+	a.world.Extra["expose"] = func([]byte) error { return errors.New("expose: an exercise takes no real clients") }
 	a.world.RestrictWhy(lab.WhyRules{
 		Refused: spec.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
 	})

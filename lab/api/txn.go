@@ -67,7 +67,7 @@ func (r *ResponseOp) MarshalJSON() ([]byte, error) {
 // TxnResponse tells which of the two lists was carried out, and its answers in
 // order.
 type TxnResponse struct {
-	Header    Header        `pb:"1" json:"header"`
+	Header    Header        `pb:"1" json:"header" empty:"keep"` // empty in a nested transaction
 	Succeeded bool          `pb:"2" json:"succeeded,omitempty"`
 	Responses []*ResponseOp `pb:"3" json:"responses,omitempty"`
 }

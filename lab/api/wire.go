@@ -32,6 +32,8 @@ const (
 
 // field is one step of a plan.
 type field struct {
+	keepEmpty bool // a message is written even if it is empty
+
 	index  int // in the struct
 	number int
 	shape  shape
@@ -74,6 +76,7 @@ func newPlan(t reflect.Type) *plan {
 		x := newField(f.Type)
 		x.index = i
 		x.setNumber(number)
+		x.keepEmpty = f.Tag.Get("empty") == "keep"
 		x.name, _, _ = strings.Cut(f.Tag.Get("json"), ",")
 		if names := f.Tag.Get("enum"); names != "" {
 			x.setEnum(strings.Split(names, ","))
@@ -183,7 +186,7 @@ func (f *field) append(dst []byte, v reflect.Value, always bool) []byte {
 			dst = append(dst, s...)
 		}
 	case shapeMessage:
-		dst = f.appendMessage(dst, v, always)
+		dst = f.appendMessage(dst, v, always || f.keepEmpty)
 	case shapePointer, shapeOneof:
 		if !v.IsNil() {
 			if hot, ok := v.Interface().(appender); ok {

@@ -85,7 +85,9 @@ func (p *path) run(w *mvcc.Write) (*api.TxnResponse, error) {
 		case op.DeleteRange != nil:
 			answer.DeleteRange = Delete(w, op.DeleteRange)
 		case op.Txn != nil:
-			answer.Txn, err = nested[0].run(w)
+			if answer.Txn, err = nested[0].run(w); err == nil {
+				answer.Txn.Header = api.Header{} // etcd fills in only the outermost one
+			}
 			nested = nested[1:]
 		}
 		if err != nil {

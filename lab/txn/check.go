@@ -129,15 +129,14 @@ func (c *changes) deletesKey(key string) bool {
 	return false
 }
 
-// covers tells whether a deletion takes a key.
+// covers tells whether a deletion takes a key. As in etcd's check, one that runs to the end of the key space ("\x00")
+// takes none.
 func covers(d *api.DeleteRangeRequest, key []byte) bool {
 	switch {
 	case len(d.RangeEnd) == 0:
 		return bytes.Equal(d.Key, key)
 	case bytes.Compare(key, d.Key) < 0:
 		return false
-	case len(d.RangeEnd) == 1 && d.RangeEnd[0] == 0:
-		return true
 	}
 	return bytes.Compare(key, d.RangeEnd) < 0
 }

@@ -45,7 +45,7 @@ func TestCheck(t *testing.T) {
 		"put and deleted":                           {ops{put("a"), del("a", "")}, ErrDuplicateKey},
 		"deleted in a range and put":                {ops{del("a", "c"), put("b")}, ErrDuplicateKey},
 		"at the end of a range":                     {ops{del("a", "c"), put("c")}, nil},
-		"deleted from a key on":                     {ops{del("b", "\x00"), put("z")}, ErrDuplicateKey},
+		"deleted from a key on":                     {ops{del("b", "\x00"), put("z")}, nil},
 		"before that key":                           {ops{del("b", "\x00"), put("a")}, nil},
 		"deleted twice":                             {ops{del("a", "c"), del("b", "")}, nil},
 		"nested, put outside too":                   {ops{put("a"), either(ops{put("a")}, nil)}, ErrDuplicateKey},

@@ -298,6 +298,26 @@ export interface FirewallEvent extends Base<"firewall"> {
   readonly state?: "accept" | "drop";
 }
 
+/** Whether a member's port on the real machine accepts connections, in a session of `quorumlab up`. */
+export interface PortEvent extends Base<"port"> {
+  readonly member: string;
+  readonly port: number;
+  readonly ok?: boolean;
+}
+
+/** Bytes for a real client, in base64, or the end of its connection. */
+export interface AnswerEvent extends Base<"answer"> {
+  readonly id: number;
+  readonly body?: string;
+  readonly state?: "closed";
+}
+
+/** A PEM file that real clients need for TLS. */
+export interface CredentialEvent extends Base<"credential"> {
+  readonly path: string;
+  readonly text: string;
+}
+
 /** A member's election timeout, until its process ends. */
 export interface TimeoutsEvent extends Base<"timeouts"> {
   readonly member: string;
@@ -654,6 +674,9 @@ export type Event =
   | LinkEvent
   | DiskEvent
   | FirewallEvent
+  | PortEvent
+  | AnswerEvent
+  | CredentialEvent
   | TimeoutsEvent
   | SnapshotEvent
   | FileEvent

@@ -39,6 +39,6 @@ export function fold(state: State, event: Event): void {
 }
 
 /** Types that only move messages: they do not change State.version. */
-const silent: ReadonlySet<EventType> = new Set<EventType>(["send", "deliver", "drop", "resend", "delay", "request", "completion", "typing", "read", "log"]);
+const silent: ReadonlySet<EventType> = new Set<EventType>(["send", "deliver", "drop", "resend", "delay", "request", "answer", "completion", "typing", "read", "log"]);
 
 const handlers: Handlers = { ...world, ...members, ...messages, ...terminals, ...exercise };

@@ -83,6 +83,11 @@ export type Input =
   | { readonly type: "import"; readonly size: number; readonly data: string; readonly keysOnly?: true }
   | { readonly type: "lab"; readonly text: string }
   | { readonly type: "exercise"; readonly id: string; readonly sha256: string; readonly spec: Json }
+  /** These four carry the connections of real clients, for `quorumlab up`. */
+  | { readonly type: "expose"; readonly port: number }
+  | { readonly type: "connect"; readonly id: number; readonly host: string }
+  | { readonly type: "feed"; readonly id: number; readonly body: string }
+  | { readonly type: "hangup"; readonly id: number }
   | { readonly type: "check" }
   | { readonly type: "hint"; readonly step: string }
   | { readonly type: "reveal" };

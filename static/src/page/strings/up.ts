@@ -14,6 +14,8 @@ export const up = inLocale({
   full: "The recording is full, so this page ends here. The cluster still runs: use the terminal of quorumlab up.",
   unsent: "Your last action did not reach the cluster.",
   endpoints: "Client endpoints",
-  howTo: "Connect your application, and then break the cluster in the diagram or the terminal. Requests appear to come from the workstation.",
-  contents: "A run that you share or save from this page contains everything that clients sent, including values and passwords.",
+  howTo:
+    "Connect your application, and then break the cluster in the diagram or the terminal. Requests appear to come from the workstation.",
+  contents:
+    "A run that you share or save from this page contains everything that clients sent, including values and passwords.",
 } as const);

@@ -1,0 +1,50 @@
+/** The page of `quorumlab up` shows a real client's writes, and breaks the cluster under it. */
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { test } from "node:test";
+import { showPanel } from "./panels.ts";
+import { Visit } from "./visit.ts";
+
+const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
+const visit = new Visit();
+
+test("the page follows a real client, controls its cluster, and says when that has stopped", async (t) => {
+  const up = spawn(QUORUMLAB_BIN, ["up"], { stdio: ["ignore", "ignore", "pipe"] });
+  t.after(() => up.kill());
+  let origin = "";
+  for await (const line of createInterface(up.stderr)) {
+    origin = /^Watch it at (.*)\/$/.exec(line)?.[1] ?? "";
+    if (origin !== "") {
+      break;
+    }
+  }
+  const m1 = `http://127.0.0.1:${Number(new URL(origin).port) + 1}`;
+  const put = (value: string) =>
+    fetch(`${m1}/v3/kv/put`, { method: "POST", body: JSON.stringify({ key: btoa("real"), value: btoa(value) }) });
+  await put("before-the-page");
+
+  const page = await visit.open({}, origin);
+  await page.goto(origin);
+  await page.getByText(m1, { exact: true }).waitFor();
+  await visit.prompt();
+  await visit.type("etcdctl get real");
+  await visit.shows("before-the-page");
+  await visit.type("lab kill m1");
+  await visit.shows("m1 is killed");
+  await assert.rejects(put("refused"));
+  await visit.type("lab start m1 && lab until 'leader and m1.healthy' && echo $((6*7))back");
+  await visit.shows("42back");
+  assert.equal((await put("after-the-restart")).status, 200);
+  await showPanel(page, "Keys");
+  await page.getByText("after-the-restart").first().waitFor();
+  assert.deepEqual(await visit.inBothThemes(), []);
+
+  up.kill();
+  await once(up, "exit");
+  await page.getByText("The cluster has stopped.").waitFor();
+  await visit.context.close();
+  visit.complaints = visit.complaints.filter((text) => !/net::ERR_(CONNECTION|INCOMPLETE)/.test(text));
+});
