@@ -44,8 +44,8 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed \
-        bench bench-ratio bench-grading bench-waiting bench-class shots pictures lighthouse frames \
-        test test-all test-slow test-build test-go test-postgres test-node test-browser test-worker test-exercises \
+        bench bench-ratio bench-grading bench-waiting bench-up bench-class shots pictures lighthouse frames \
+        test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         lint lint-go lint-web lint-api local site-builder server-packages FORCE
 
 help:            ## List the targets
@@ -106,7 +106,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
 QUICK_STEPS := tools test-build lint-go lint-web test-exercises test-go test-node test-browser
-SLOW_STEPS  := tools test-build lint-go lint-api test-exercises test-go test-postgres test-node test-browser test-worker
+SLOW_STEPS  := tools test-build lint-go lint-api test-exercises test-go test-postgres test-conformance test-node test-browser test-worker
 QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
@@ -147,6 +147,12 @@ test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL s
 	export QUORUMLAB_TEST_DATABASE=postgres GOTEST_REPEAT='QUORUMLAB_TEST_DATABASE=postgres '; \
 	$(GO_TEST) ./server/class ./server/internal/workshop/...
 
+# These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
+CONFORMANCE := GOGC=400 $(GO) -C internal/conformance test -count=1 -ldflags=-w
+
+test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients
+	$(CONFORMANCE) -parallel 4 ./...
+
 test-node: test-build  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node
 
@@ -180,6 +186,7 @@ prove: build native  ## Run the extended tests (PROOFS=1000 EXERCISE_SEEDS=200 A
 	$(CHECK) --seeds 10 $(NATIVELY) exercises/incidents
 	dist/quorumlab exercise probe --seeds 20 --attempts $(ATTEMPTS) --player '$(PLAYER)'
 	$(GO) run ./server/cmd/keep -check
+	SEQUENCES=100 $(CONFORMANCE) -timeout 60m -run TestSameResponsesAsEtcd
 	cd lab/internal/etcdconfig/realetcd && $(GO) test -count=1 .
 	MOMENTS=20 node static/test/run.mjs browser run-recovery
 	PROVE=1 KILLS=50 TAMPERED=100 $(GO) test -count=1 -timeout 60m -run 'TestRandomTerm|TestNothingAcknowledgedIsLost|TestTamperedRunsAreReplayed' ./server/class ./server/internal/workshop/web
@@ -236,6 +243,10 @@ bench: build $(STATIC_NPM)  ## Measure simulation speed, frame times and page lo
 	@$(MAKE) -s bench-ratio
 	@$(MAKE) -s bench-grading
 	@$(MAKE) -s bench-waiting
+	@$(MAKE) -s bench-up
+
+bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs Linux
+	@$(CONFORMANCE) -run '^$$' -bench BesideEtcd -benchtime 1x
 
 BASELINE_77B := dist/quorumlab-77b16443
 $(BASELINE_77B):

@@ -50,6 +50,26 @@ func (m *machine) authorizeLease(who auth.Caller, id int64) error {
 	return nil
 }
 
+// mayUseLease refuses a caller who may not read, or else write, every key that a lease has.
+func (m *Member) mayUseLease(ctx context.Context, id int64, write bool) error {
+	if !m.machine.auth.Enabled() {
+		return nil
+	}
+	who, err := m.caller(ctx)
+	if err != nil {
+		return err
+	}
+	if write {
+		return m.machine.authorizeLease(who, id)
+	}
+	for _, key := range m.machine.leases.Keys(id) {
+		if err := m.machine.auth.CheckRange(who, []byte(key), nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // mayWatch refuses a watch of what its caller may not read.
 func (m *Member) mayWatch(ctx context.Context, r *api.WatchCreateRequest) error {
 	if !m.machine.auth.Enabled() {

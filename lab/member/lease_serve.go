@@ -25,9 +25,12 @@ func (m *Member) leaseRevoke(ctx context.Context, r *api.LeaseRevokeRequest) (an
 }
 
 // leaseLeases lists the leases that this member knows of; nobody else is asked.
-func (m *Member) leaseLeases(context.Context, *api.LeaseLeasesRequest) (any, error) {
+func (m *Member) leaseLeases(ctx context.Context, _ *api.LeaseLeasesRequest) (any, error) {
 	resp := &api.LeaseLeasesResponse{Header: m.header()}
 	for _, l := range m.machine.leases.Snapshot() {
+		if err := m.mayUseLease(ctx, l.ID, false); err != nil {
+			return nil, err
+		}
 		resp.Leases = append(resp.Leases, &api.LeaseStatus{ID: l.ID})
 	}
 	return resp, nil
@@ -35,6 +38,9 @@ func (m *Member) leaseLeases(context.Context, *api.LeaseLeasesRequest) (any, err
 
 // leaseKeepAlive renews a lease at the leader. That there is none is a TTL of 0.
 func (m *Member) leaseKeepAlive(ctx context.Context, r *api.LeaseKeepAliveRequest) (any, error) {
+	if err := m.mayUseLease(ctx, r.ID, true); err != nil {
+		return nil, err
+	}
 	resp := &api.LeaseKeepAliveResponse{ID: r.ID, Header: m.header()}
 	err := m.atLeader(ctx, methodLeaseRenew, r, resp, func(ctx context.Context) (any, error) { return m.renew(ctx, r.ID) })
 	if errors.Is(err, lease.ErrNotFound) {
@@ -47,6 +53,11 @@ func (m *Member) leaseKeepAlive(ctx context.Context, r *api.LeaseKeepAliveReques
 // leaseTimeToLive asks the leader, who alone knows. That there is no such lease
 // is a TTL of -1.
 func (m *Member) leaseTimeToLive(ctx context.Context, r *api.LeaseTimeToLiveRequest) (any, error) {
+	if r.Keys {
+		if err := m.mayUseLease(ctx, r.ID, false); err != nil {
+			return nil, err
+		}
+	}
 	resp := &api.LeaseTimeToLiveResponse{ID: r.ID}
 	err := m.atLeader(ctx, methodLeaseTTL, r, resp, func(ctx context.Context) (any, error) { return m.timeToLive(ctx, r) })
 	if errors.Is(err, lease.ErrNotFound) {
