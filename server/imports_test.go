@@ -129,8 +129,8 @@ func hasPrefix(path string, prefixes []string) bool {
 // labLayers lists the packages under lab/ from the bottom up, as ARCHITECTURE.md describes them.
 // A name includes its subdirectories, and the prefix internal/ is omitted.
 var labLayers = []struct{ name, packages string }{
-	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire"},
 	{"formats", "event recording executable etcdversion bolt memo"},
+	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire"},
 	{"Unix", "shell jq pcre program systemd cron nettools packages mirror options"},
 	{"machine", "machine"},
 	{"etcd", `api auth mvcc txn lease snapfile concurrency member client etcdctl etcdutl curl

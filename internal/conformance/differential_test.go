@@ -23,7 +23,8 @@ func TestSameResponsesAsEtcd(t *testing.T) {
 	t.Parallel()
 	const requests = 1200
 	sequences, _ := strconv.Atoi(os.Getenv("SEQUENCES"))
-	for seed := range uint64(max(sequences, 2)) {
+	// Seeds 3 and 4 reach the permission checks of leases, and a put that overlaps an open-ended deletion.
+	for seed := uint64(3); seed < 3+uint64(max(sequences, 2)); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			etcd, lab := newSide(t, startEtcd(t, 1), seed), newSide(t, startUp(t, "--seed", fmt.Sprint(seed)), seed)

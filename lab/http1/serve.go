@@ -21,7 +21,7 @@ type Handler func(ctx context.Context, w *Response, r *Request)
 // Serve answers the requests of a connection until it ends or ctx does. first
 // are bytes that were read from it already.
 func Serve(ctx context.Context, conn net.Conn, first []byte, handle Handler) {
-	serve(ctx, conn, first, handle, nil)
+	serveConn(ctx, conn, first, handle, nil)
 }
 
 // Filter sees a request before its body is read, and reports whether it has answered.
@@ -29,7 +29,7 @@ type Filter func(http.ResponseWriter, *http.Request) bool
 
 // ServeWithHTTP2 is like Serve, but also accepts a client that begins with HTTP/2's preface, as gRPC does.
 func ServeWithHTTP2(ctx context.Context, conn net.Conn, handle Handler, filter Filter) {
-	serve(ctx, conn, nil, handle, filter)
+	serveConn(ctx, conn, nil, handle, filter)
 }
 
 // http2Limits let the largest request arrive without waiting for a window update, each of which takes a tick.
@@ -37,7 +37,7 @@ var http2Limits = http.HTTP2Config{
 	MaxConcurrentStreams: 100_000, MaxReceiveBufferPerConnection: 4<<20 - 1, MaxReceiveBufferPerStream: 4<<20 - 1,
 }
 
-func serve(ctx context.Context, conn net.Conn, first []byte, handle Handler, filter Filter) {
+func serveConn(ctx context.Context, conn net.Conn, first []byte, handle Handler, filter Filter) {
 	defer conn.Close()
 	stop := context.AfterFunc(ctx, func() { conn.Close() })
 	defer stop()

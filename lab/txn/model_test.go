@@ -246,6 +246,7 @@ func (p *pending) run(r *api.TxnRequest, decided map[*api.TxnRequest]bool) *api.
 			answer.DeleteRange = p.del(op.DeleteRange)
 		case op.Txn != nil:
 			answer.Txn = p.run(op.Txn, decided)
+			answer.Txn.Header = api.Header{}
 		}
 		resp.Responses = append(resp.Responses, answer)
 	}

@@ -166,7 +166,7 @@ test("a draft does not appear in another branch, in a followed or shared run, or
   lab.runs.shown.value = { id: 2, from: 1 };
   assert.equal(keeper.editorDraft("a"), undefined);
   lab.runs.shown.value = first;
-  lab.following.value = { branch: () => undefined, confirm: () => undefined };
+  lab.following.value = { branch: () => undefined, confirm: () => undefined, controls: false };
   keeper.setEditorDraft("a", "typed into the presenter's editor");
   assert.equal(keeper.editorDraft("a"), undefined);
   lab.following.value = null;

@@ -199,7 +199,7 @@ test("nothing is counted without a hidden fault, in an incident, or in somebody 
   workshop.guest = true;
   hints.count(granted);
   workshop.guest = false;
-  lab.following.value = { branch: () => undefined, confirm: () => undefined };
+  lab.following.value = { branch: () => undefined, confirm: () => undefined, controls: false };
   hints.count(granted);
   assert.deepEqual(inputs(), []);
 });
