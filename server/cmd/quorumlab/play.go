@@ -43,6 +43,8 @@ type playing struct {
 	typed     bool // a person types at a terminal
 	out       io.Writer
 	errs      io.Writer
+
+	undelivered error // why files of `lab download` were not saved
 }
 
 func playCommand(source *labSource) *cobra.Command {
@@ -211,7 +213,7 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 			}
 		}
 	}
-	return p.finish(player, err)
+	return errors.Join(p.finish(player, err), p.undelivered)
 }
 
 func (p *playing) lines(player *play.Player, script io.Reader) error {

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
@@ -32,8 +33,12 @@ func (p *playing) transfers(options *play.Options) (err error) {
 			return
 		}
 		if file, _ = base64.StdEncoding.AppendDecode(file[:e.First], []byte(e.Text)); int64(len(file)) == e.Bytes {
-			if err := p.download(path.Base(e.Path), file); err != nil {
-				fmt.Fprintf(p.errs, "quorumlab: %s was not downloaded: %v\n", e.Path, err)
+			name := path.Base(e.Path)
+			if e.What == "keys-only" { // it must not be mistaken for a backup
+				name = strings.TrimSuffix(name, ".db") + "-keys-only.db"
+			}
+			if err := p.download(name, file); err != nil {
+				p.undelivered = errors.Join(p.undelivered, fmt.Errorf("%s was not downloaded: %w", e.Path, err))
 			}
 		}
 	}

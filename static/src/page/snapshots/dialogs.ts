@@ -4,6 +4,7 @@ import type { DownloadEvent } from "../../core/event.ts";
 import { MAX_BYTES, type Recording } from "../../core/recording.ts";
 import { ask, element, tell } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
+import { presentationPath } from "../live/presenting.ts";
 import { download } from "../share/files.ts";
 import { text } from "../strings/snapshots.ts";
 import { strings } from "../strings.ts";
@@ -17,6 +18,9 @@ export async function openSnapshot(lab: Lab, file: Blob): Promise<void> {
   const { importer } = lab;
   if (importer === null) {
     return tell(text.refused, text.notHere);
+  }
+  if (presentationPath() !== "" || (lab.state.exercise !== null && !lab.judged)) {
+    return tell(text.refused, presentationPath() === "" ? text.inExercise : text.presenting);
   }
   if (file.size === 0 || file.size > MAX_SNAPSHOT_BYTES) {
     return tell(text.refused, file.size === 0 ? text.empty : text.tooLarge(Math.ceil(file.size / 2 ** 20)));
