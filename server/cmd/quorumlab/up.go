@@ -95,6 +95,9 @@ func (o *upOptions) check() error {
 	if info, err := os.Stat(o.record); err == nil && info.IsDir() {
 		return fmt.Errorf("--record: %s is a directory", o.record)
 	} else if err == nil {
+		if script, err := os.Stat(o.script); err == nil && os.SameFile(info, script) {
+			return fmt.Errorf("--record: %s is the script", o.record)
+		}
 		return nil
 	}
 	if err := os.WriteFile(o.record, nil, 0o600); err != nil {

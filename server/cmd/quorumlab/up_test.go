@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/lab/recording"
 	"quorumlab/server/internal/up"
 )
 
@@ -112,6 +113,25 @@ func TestUpRunsACommand(t *testing.T) {
 	}
 }
 
+func TestAGradedRunTakesNoRealClients(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "run.json")
+	if _, _, err := quorumlab(t, "", "play", "--exercise", "put-and-get", "--record", file); err != nil {
+		t.Fatal(err)
+	}
+	rec, err := readRecording(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rec.Inputs = append(rec.Inputs, recording.Input{Tick: rec.Ticks - 1, Data: []byte(`{"type":"expose","port":23790}`)})
+	if err := writeRecording(file, rec); err != nil {
+		t.Fatal(err)
+	}
+	events, _, err := quorumlab(t, "", "replay", "--events", file)
+	if err != nil || !strings.Contains(events, "an exercise takes no real clients") {
+		t.Errorf("the lab did not refuse the input (%v)", err)
+	}
+}
+
 func TestUpRefusesBadArgumentsBeforeItStarts(t *testing.T) {
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -125,6 +145,7 @@ func TestUpRefusesBadArgumentsBeforeItStarts(t *testing.T) {
 		"--port: listen tcp 127.0.0.1:":        {"--port", belowTaken},
 		"--script: open none.sh":               {"--script", "none.sh"},
 		"--record: open none/run.json":         {"--record", "none/run.json"},
+		"--record: up.go is the script":        {"--script", "up.go", "--record", "up.go", "--port", "70000"},
 		`"nonesuch": executable file not`:      {"--", "nonesuch"},
 		`unexpected argument "faults.sh"; put`: {"faults.sh"},
 	} {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 
 	"quorumlab/server/host"
 	"quorumlab/server/internal/up"
@@ -137,13 +138,18 @@ func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, scrip
 	defer stop()
 	in := r.cmd.InOrStdin()
 	typed := in == os.Stdin && isatty.IsTerminal(os.Stdin.Fd())
+	if state, err := term.GetState(int(os.Stdin.Fd())); typed && err == nil {
+		defer term.Restore(int(os.Stdin.Fd()), state) // the session can end at a password prompt
+	}
 	go func() {
-		<-script
+		if <-script; ctx.Err() != nil {
+			return
+		}
 		var err error
 		if typed {
 			defer stop()
 			fmt.Fprintln(r.errs, "Type `lab help` for the faults. Ctrl-D stops the cluster.")
-			err = r.terminal.Interact(ctx, r.session, in)
+			err = r.terminal.Interact(ctx, r.session, os.Stdin)
 		} else {
 			err = r.terminal.Script(ctx, r.session, in, func(int, int) {})
 		}

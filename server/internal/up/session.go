@@ -229,8 +229,8 @@ func (s *Session) step() error {
 }
 
 // followed are the events that a session decodes.
-var followed = judge.Types(event.Answer, event.Port, event.Credential, event.Error,
-	event.Prompt, event.Read, event.Command, event.Output, event.Exit, event.Echo)
+var followed = judge.Types(event.Answer, event.Port, event.Credential, event.Error, event.Download,
+	event.Prompt, event.Read, event.Command, event.Output, event.Exit, event.Echo, event.Typing)
 
 func (s *Session) see(line []byte) {
 	if !judge.Is(line, followed) {
@@ -245,6 +245,8 @@ func (s *Session) see(line []byte) {
 		s.ports.set(e.Member, e.Port, e.OK)
 	case e.Type == event.Credential:
 		s.credentials[e.Path] = e.Text
+	case e.Type == event.Download && e.First == 0:
+		s.options.Warn("only an open page receives the file of `lab download`; a real etcdctl can also save a snapshot")
 	case e.Type == event.Error:
 		s.options.Warn("the lab rejected an input: " + e.Text)
 	case e.Session == terminalSession:

@@ -7,14 +7,26 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"sync"
+
+	"golang.org/x/term"
 
 	"quorumlab/lab/event"
 )
 
-// terminalSession is the shell that every cluster starts with. The page shows the same one.
-const terminalSession = 1
+const (
+	// terminalSession is the shell that every cluster starts with. The page shows the same one.
+	terminalSession = 1
+	continuation    = "> "
+)
+
+// The input of a [Terminal] can end elsewhere than at the prompt.
+var (
+	errIncomplete = errors.New("the last command is incomplete")
+	errWasReading = errors.New("the last command was still reading input")
+)
 
 // Terminal types lines into the cluster's shell and prints a transcript. It is safe for concurrent use.
 type Terminal struct {
@@ -22,10 +34,11 @@ type Terminal struct {
 
 	mu          sync.Mutex
 	waiting     chan struct{} // closed while the shell waits for a line
-	prompt      string
-	interactive bool // a person is typing, so prompts are shown
-	echoed      bool // the person's own terminal has shown the next command
-	status      int  // of the last command
+	prompt      string        // empty while a command reads a line
+	interactive bool          // a person is typing, so prompts are shown
+	echoed      bool          // the person's own terminal has shown the next command
+	hidden      bool          // a command is asking for a password
+	status      int           // of the last command
 }
 
 // NewTerminal returns a terminal that prints to out. Pass its See method as [Options.OnShell].
@@ -52,7 +65,12 @@ func (t *Terminal) See(e *event.Event) {
 			fmt.Fprint(t.out, t.prompt)
 		}
 	case event.Output:
+		if t.interactive {
+			e.Text = strings.TrimPrefix(e.Text, "^C") // the person's own terminal has shown it
+		}
 		fmt.Fprint(t.out, e.Text)
+	case event.Typing:
+		t.hidden = e.What == "hidden"
 	case event.Exit:
 		t.status = e.Code
 	}
@@ -123,27 +141,63 @@ func (t *Terminal) Script(ctx context.Context, s *Session, script io.Reader, fai
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.prompt == "> " {
+	switch {
+	case !t.isWaiting():
+	case t.prompt == continuation:
+		t.setBusy()
 		send(s, map[string]any{"type": "interrupt"})
-		return errors.New("the last command is incomplete")
+		return errIncomplete
+	case t.prompt == "":
+		t.setBusy()
+		send(s, map[string]any{"type": "eof"})
+		return errWasReading
 	}
 	return nil
 }
 
-// Interact is like Script for a person at a terminal, which echoes what they type.
-func (t *Terminal) Interact(ctx context.Context, s *Session, keyboard io.Reader) error {
+// Interact is like Script for a person at a terminal, which echoes what they type. It returns after Ctrl+D at the
+// prompt. Elsewhere, Ctrl+D ends only the input of the current command.
+func (t *Terminal) Interact(ctx context.Context, s *Session, tty *os.File) error {
 	t.mu.Lock()
 	t.interactive = true
 	fmt.Fprint(t.out, t.prompt)
 	t.mu.Unlock()
-	return t.Script(ctx, s, keyboard, func(int, int) {})
+	for {
+		err := t.Script(ctx, s, keyboard{t, tty}, func(int, int) {})
+		if err != errIncomplete && err != errWasReading {
+			return err
+		}
+		if err := t.awaitPrompt(ctx); err != nil {
+			return err
+		}
+	}
+}
+
+// keyboard reads from a terminal, without echo while the shell asks for a password.
+type keyboard struct {
+	terminal *Terminal
+	tty      *os.File
+}
+
+func (k keyboard) Read(p []byte) (int, error) {
+	k.terminal.mu.Lock()
+	hidden := k.terminal.hidden
+	k.terminal.mu.Unlock()
+	if !hidden {
+		return k.tty.Read(p)
+	}
+	password, err := term.ReadPassword(int(k.tty.Fd()))
+	if err != nil {
+		return 0, err
+	}
+	return copy(p, append(password, '\n')), nil
 }
 
 // Interrupt sends Ctrl+C to a command that a person has started, and reports whether one was running.
 func (t *Terminal) Interrupt(s *Session) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	running := t.interactive && (!t.isWaiting() || t.prompt == "" || t.prompt == "> ")
+	running := t.interactive && (!t.isWaiting() || t.prompt == "" || t.prompt == continuation)
 	if running {
 		send(s, map[string]any{"type": "interrupt"})
 	}

@@ -270,6 +270,7 @@ class Bench {
 
   /** openRun shows a run that somebody shared, with its exercise if this page has it. */
   openRun(recording: Recording, at: number | null): void {
+    this.lab.following.value = null; // a followed run would replace it
     this.playback?.stop();
     this.list?.adopt(recording.exercise?.id ?? null);
     void this.showOwn(recording);

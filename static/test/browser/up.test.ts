@@ -42,6 +42,13 @@ test("the page follows a real client, controls its cluster, and says when that h
   await page.getByText("after-the-restart").first().waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
 
+  await page.getByRole("button", { name: /^Share/ }).click();
+  const shared = await visit.context.newPage();
+  await shared.goto(await page.locator(".share-link .share-field").inputValue());
+  await shared.waitForURL(/\/lab\/#run=/);
+  await shared.close();
+  await page.keyboard.press("Escape");
+
   up.kill();
   await once(up, "exit");
   await page.getByText("The cluster has stopped.").waitFor();

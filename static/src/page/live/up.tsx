@@ -24,8 +24,19 @@ interface Props {
 
 export function followUp(bench: Workbench): preact.VNode {
   const { lab } = bench;
+  if (location.hash.startsWith("#run=")) {
+    location.replace(`/lab/${location.hash}`); // a shared run, not the live one
+    return <p>{text.connecting}</p>;
+  }
   const unsent = signal("");
+  let run = "";
   const stream: Stream<Session> = new Stream("/up/stream.json?", () => {
+    run ||= stream.cursor.run;
+    if (run !== stream.cursor.run && mirror.following) {
+      stream.stop();
+      location.reload(); // a new session has other terminals, and may have another lab
+      return;
+    }
     mirror.sync();
     if (mirror.following && lab.live.value && lab.aim === lab.now) {
       lab.playing.value = stream.state.value?.full === false;

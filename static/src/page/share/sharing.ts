@@ -32,7 +32,7 @@ export class Sharing {
     let pieces: DownloadEvent[] = [];
     lab.onNews((event) => {
       // A presenter's download is not for the followers.
-      if (event.type === "download" && lab.following.value === null) {
+      if (event.type === "download" && lab.following.value?.controls !== false) {
         const all = event.first ? [...pieces, event] : [event];
         const last = (event.first ?? 0) + atob(event.text).length === event.bytes;
         pieces = last ? [] : all;

@@ -8,7 +8,7 @@ export const up = inLocale({
   connecting: "Connecting…",
   live: "Live",
   rewound: "You have rewound. The cluster keeps running, and a command returns you to the present.",
-  copy: "This is a copy in your browser. Your clients are not connected to it.",
+  copy: "This run exists only in your browser. Your clients are not connected to it.",
   rejoin: "Back to the live cluster",
   unreachable: "The cluster has stopped. This page reconnects when you run quorumlab up on the same port.",
   full: "The recording is full, so this page ends here. The cluster still runs: use the terminal of quorumlab up.",
