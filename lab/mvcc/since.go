@@ -62,7 +62,7 @@ func (s *Store) event(r *Revision, prev bool) *api.Event {
 	if r.Tombstone {
 		e = &api.Event{Type: api.EventDelete, Kv: &api.KeyValue{Key: r.KV.Key, ModRevision: r.Main}}
 	}
-	if prev && r.Main > s.compact {
+	if created := e.Kv.CreateRevision == r.Main; prev && !created && r.Main > s.compact {
 		if h, ok := s.keys.Get(&history{key: r.KV.Key}); ok {
 			if was := h.at(r.Main - 1); was != nil {
 				e.PrevKv = &was.KV

@@ -438,7 +438,9 @@ func sameChanges(t *testing.T, m *model, s *mvcc.Store) {
 	}
 	for i, e := range events {
 		key := string(e.Kv.Key)
-		if was, there := state[key]; there != (e.PrevKv != nil) || there && text(was) != text(*e.PrevKv) {
+		// As in etcd, that is the key at the previous revision, also if the transaction changes it twice.
+		was, there := m.at[e.Kv.ModRevision-1][key]
+		if there = there && e.Kv.CreateRevision != e.Kv.ModRevision; there != (e.PrevKv != nil) || there && text(was) != text(*e.PrevKv) {
 			t.Fatalf("%s was %v before", text(e), was)
 		}
 		state[key] = *e.Kv
