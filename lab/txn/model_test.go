@@ -83,6 +83,10 @@ func (p *pending) read(r *api.RangeRequest) *api.RangeResponse {
 		}
 		resp.Kvs = append(resp.Kvs, &kv)
 	}
+	filtered := r.MinModRevision != 0 || r.MaxModRevision != 0 || r.MinCreateRevision != 0 || r.MaxCreateRevision != 0
+	if r.Limit > 0 && r.SortOrder == api.SortNone && !filtered { // etcd then sorts only the first keys
+		resp.Kvs = resp.Kvs[:min(int(r.Limit)+1, len(resp.Kvs))]
+	}
 	order := func(a, b *api.KeyValue) int {
 		return [...]int{
 			bytes.Compare(a.Key, b.Key), cmp.Compare(a.Version, b.Version), cmp.Compare(a.CreateRevision, b.CreateRevision),
