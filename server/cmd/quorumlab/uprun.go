@@ -138,9 +138,11 @@ func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, scrip
 	defer stop()
 	in := r.cmd.InOrStdin()
 	typed := in == os.Stdin && isatty.IsTerminal(os.Stdin.Fd())
+	restoreEcho := func() {} // after a password prompt that was interrupted
 	if state, err := term.GetState(int(os.Stdin.Fd())); typed && err == nil {
-		defer term.Restore(int(os.Stdin.Fd()), state) // the session can end at a password prompt
+		restoreEcho = func() { _ = term.Restore(int(os.Stdin.Fd()), state) }
 	}
+	defer restoreEcho()
 	go func() {
 		if <-script; ctx.Err() != nil {
 			return
@@ -165,6 +167,7 @@ func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, scrip
 			if received != os.Interrupt || !r.terminal.Interrupt(r.session) {
 				return
 			}
+			restoreEcho()
 		}
 	}
 }
