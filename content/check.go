@@ -70,7 +70,7 @@ var requirements = []requirement{
 // their links to each other to what is there. The pages that are no lessons
 // are named by their addresses, such as /lab/.
 func Check(lessons []*Lesson, pages ...string) Problems {
-	problems := append(sameOrder(lessons), partsApart(lessons)...)
+	problems := sameOrder(lessons)
 	for _, l := range lessons {
 		for _, r := range requirements {
 			if !r.met(l) {
@@ -79,20 +79,6 @@ func Check(lessons []*Lesson, pages ...string) Problems {
 		}
 		problems = append(problems, givenAway(l)...)
 		problems = append(problems, brokenLinks(l, lessons, pages)...)
-	}
-	return problems
-}
-
-// partsApart finds parts of the course that come back after another; lessons of
-// an instructor's own are put into their part wherever it is.
-func partsApart(lessons []*Lesson) Problems {
-	course := slices.DeleteFunc(slices.Clone(lessons), func(l *Lesson) bool { return l.Own })
-	slices.SortStableFunc(course, func(a, b *Lesson) int { return cmp.Compare(a.Order, b.Order) })
-	var problems Problems
-	for i, l := range course {
-		if i > 0 && slices.Index(Parts, l.Part) < slices.Index(Parts, course[i-1].Part) {
-			problems = append(problems, Problem{l.File, 1, fmt.Sprintf("part: %s comes before %s, which lesson %d belongs to", l.Part, course[i-1].Part, course[i-1].Order)})
-		}
 	}
 	return problems
 }

@@ -86,18 +86,6 @@ func TestLinksThatLeadSomewhere(t *testing.T) {
 	}
 }
 
-func TestPartsStandTogether(t *testing.T) {
-	first := &Lesson{ID: "a", File: "a.md", Meta: Meta{Part: "Operations", Order: 1}}
-	second := &Lesson{ID: "b", File: "b.md", Meta: Meta{Part: "Consensus", Order: 2}}
-	found := false
-	for _, problem := range Check([]*Lesson{first, second}) {
-		found = found || problem.Error() == "b.md:1: part: Consensus comes before Operations, which lesson 1 belongs to"
-	}
-	if !found {
-		t.Error("a part that comes back was not noticed")
-	}
-}
-
 func TestOutputBelongsToTheBlockBeforeIt(t *testing.T) {
 	const head = "---\ntitle: T\norder: 1\nminutes: 5\nsummary: S\n---\n\n"
 	for _, test := range []struct {
