@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/tunnel"
+	"quorumlab/lab/labctl"
 )
 
 // clientCredentials are the files under certs/ that a real client needs for TLS.
@@ -26,6 +27,9 @@ func (w *World) buildTunnel() {
 		return w.tunnel.Input(input)
 	}
 }
+
+// RealClients returns what `lab clients` acts on.
+func (w *World) RealClients() labctl.RealClients { return w.tunnel }
 
 func (w *World) emitCredentials() {
 	for _, name := range clientCredentials {

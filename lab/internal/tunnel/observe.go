@@ -9,14 +9,15 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
+	"quorumlab/lab/internal/etcdproc"
 	"quorumlab/lab/internal/grpcwire"
 	"quorumlab/lab/network"
 	"quorumlab/lab/rpc"
 )
 
 // observer returns the interceptor of a connection. It reports each call as the member decodes it, with the same
-// events as a simulated client, and replaces simulated addresses in responses.
-func (t *Tunnel) observer(wire *network.Conn, member string) grpcwire.Interceptor {
+// events as a simulated client, replaces simulated addresses in responses, and lets traps catch writes.
+func (t *Tunnel) observer(wire *network.Conn, node *etcdproc.Node) grpcwire.Interceptor {
 	return func(next rpc.Handler) rpc.Handler {
 		return func(
 			ctx context.Context, method string, body []byte, send func([]byte, network.Label) error,
@@ -28,16 +29,26 @@ func (t *Tunnel) observer(wire *network.Conn, member string) grpcwire.Intercepto
 			request, response := route.Request(), route.Response()
 			_ = api.Unmarshal(body, request) // the member reports a malformed request
 			asked := client.RequestEvent(request)
-			asked.ID, asked.Client, asked.Member = t.env.NextID(), t.env.Host.Name(), member
+			asked.ID, asked.Client, asked.Member = t.env.NextID(), t.env.Host.Name(), node.Name()
 			asked.Method = path.Base(method)
 			t.env.Emit(asked)
 			wire.Announce(network.Label{Msg: "request", Method: asked.Method, Key: asked.Key})
 
+			if process := t.env.Etcd.Process(node); t.spring(node, request, nil) {
+				if t.env.Etcd.Process(node) != process {
+					t.env.Emit(client.ReplyEvent(&asked, nil, context.Canceled))
+					return nil, network.Label{}, context.Canceled
+				}
+				ctx = context.WithoutCancel(ctx) // like a proposal that is already on its way to the leader
+			}
 			last, label, err := next(ctx, method, body, send)
 			if err == nil && api.Unmarshal(last, response) == nil && t.useLoopback(response) {
 				last = api.Marshal(response)
 			}
 			t.env.Emit(client.ReplyEvent(&asked, response, err))
+			if err == nil {
+				t.spring(node, request, response)
+			}
 			return last, label, err
 		}
 	}

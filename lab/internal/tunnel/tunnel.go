@@ -6,6 +6,7 @@
 package tunnel
 
 import (
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -40,15 +41,18 @@ type Environment struct {
 	Exposed func()
 }
 
-// Tunnel does nothing until it gets an expose input. Its methods are for the goroutine that ticks.
+// Tunnel does nothing until it gets an expose input. Input and Flush are for the goroutine that ticks.
 type Tunnel struct {
-	env      Environment
-	basePort int             // member N is at basePort+N on the real machine; 0 until exposed
-	open     map[string]bool // what the last port event said, by member
+	env  Environment
+	open map[string]bool // what the last port event said, by member
 
-	mu    sync.Mutex // guards conns, dirty and the fields of each connection
-	conns map[uint64]*connection
-	dirty map[uint64]*connection // with something to report at the end of the tick
+	mu       sync.Mutex // guards what follows, and the fields of each connection
+	basePort int        // member N is at basePort+N on the real machine; 0 until exposed
+	conns    map[uint64]*connection
+	dirty    map[uint64]*connection // with something to report at the end of the tick
+	paused   bool
+	traps    []*trap
+	released chan struct{} // closed to release the calls that traps have caught
 }
 
 // connection is one real client's connection.
@@ -63,7 +67,10 @@ type connection struct {
 
 // New returns a tunnel that is not exposed yet.
 func New(env Environment) *Tunnel {
-	return &Tunnel{env: env, open: map[string]bool{}, conns: map[uint64]*connection{}, dirty: map[uint64]*connection{}}
+	return &Tunnel{
+		env: env, open: map[string]bool{}, conns: map[uint64]*connection{}, dirty: map[uint64]*connection{},
+		released: make(chan struct{}),
+	}
 }
 
 // InputTypes are the inputs that [Tunnel.Input] handles.
@@ -106,7 +113,9 @@ func (t *Tunnel) expose(port int) error {
 	case port < 1 || port > highest:
 		return fmt.Errorf("port %d is not between 1 and %d", port, highest)
 	}
+	t.mu.Lock()
 	t.basePort = port
+	t.mu.Unlock()
 	t.env.Exposed()
 	return nil
 }
@@ -137,14 +146,25 @@ func (t *Tunnel) feed(id uint64, data []byte, hangUp bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	c := t.conns[id]
-	if c == nil {
+	if c == nil || c.closed {
 		return
 	}
 	c.queued, c.hungUp = append(c.queued, data...), c.hungUp || hangUp
 	if len(c.queued) > maxQueuedBytes {
-		c.queued, c.hungUp, c.closed, t.dirty[id] = nil, true, true, c
+		t.resetLocked(c)
 	}
 	c.wake.Signal()
+}
+
+// resetLocked closes a connection, and discards what is in transit.
+func (t *Tunnel) resetLocked(c *connection) {
+	c.queued, c.output, c.closed, t.dirty[c.id] = nil, nil, true, c
+	c.wake.Signal()
+}
+
+// sorted returns the connections in an order that does not depend on the map's.
+func (t *Tunnel) sorted() []*connection {
+	return slices.SortedFunc(maps.Values(t.conns), func(a, b *connection) int { return cmp.Compare(a.id, b.id) })
 }
 
 // forward connects to the member and writes what the client sends, until either side closes.
@@ -155,11 +175,11 @@ func (t *Tunnel) forward(c *connection, node *etcdproc.Node) {
 		return
 	}
 	defer wire.Close()
-	wire.Attach(t.observer(wire, node.Name()))
+	wire.Attach(t.observer(wire, node))
 	go t.drain(c, wire)
 	for {
 		t.mu.Lock()
-		for len(c.queued) == 0 && !c.hungUp && !c.closed {
+		for !c.closed && (t.paused || len(c.queued) == 0 && !c.hungUp) {
 			c.wake.Wait()
 		}
 		data := c.queued
@@ -185,6 +205,9 @@ func (t *Tunnel) drain(c *connection, wire *network.Conn) {
 func (t *Tunnel) received(c *connection, data []byte, closed bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if c.closed {
+		return
+	}
 	c.output, t.dirty[c.id] = append(c.output, data...), c
 	if closed {
 		c.closed = true
@@ -208,7 +231,7 @@ func (t *Tunnel) Flush() {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if len(t.dirty) == 0 {
+	if len(t.dirty) == 0 || t.paused {
 		return
 	}
 	for _, id := range slices.Sorted(maps.Keys(t.dirty)) {

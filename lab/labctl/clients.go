@@ -1,0 +1,81 @@
+package labctl
+
+import (
+	"context"
+	"errors"
+)
+
+var clientsVerb = &verb{
+	name: "clients",
+	args: "pause|resume|disconnect|hold …",
+	does: "inject a fault between the cluster and the real clients of quorumlab up",
+	more: `pause stops their traffic in both directions, as if their processes were frozen.
+disconnect resets their connections.
+hold request PREFIX waits for the next write to a key with that prefix, and stops it before it is applied.
+hold response PREFIX lets the write commit, and withholds its response. Both print the member's name.
+resume ends a pause and releases what is held. A released write is applied even if its client has
+given up, unless its member has stopped since.`,
+	examples: []string{
+		"lab kill $(lab clients hold response /orders/)",
+		"lab clients pause; sleep 10; lab clients resume",
+	},
+	run: (*call).clients,
+	offers: func(_ World, n int) []string {
+		switch n {
+		case 0:
+			return []string{"pause", "resume", "disconnect", "hold"}
+		case 1:
+			return []string{"request", "response"}
+		}
+		return nil
+	},
+}
+
+// RealClients are the connections of `quorumlab up`.
+type RealClients interface {
+	Hold(ctx context.Context, prefix string, response bool) (member string, err error)
+	Pause() error
+	Resume() error
+	Disconnect() error
+}
+
+func (c *call) clients() error {
+	world, ok := c.world.(interface{ RealClients() RealClients })
+	if !ok {
+		return errors.New("this cluster does not support real clients")
+	}
+	if err := c.counted(1, -1); err != nil {
+		return err
+	}
+	clients := world.RealClients()
+	if c.args[0] == "hold" {
+		return c.hold(clients)
+	}
+	apply := map[string]func() error{
+		"pause": clients.Pause, "resume": clients.Resume, "disconnect": clients.Disconnect,
+	}[c.args[0]]
+	if apply == nil {
+		return usagef("unknown action %q%s", c.args[0], didYouMean(c.args[0], c.verb.offers(c.world, 0)))
+	}
+	if err := c.counted(1, 1); err != nil {
+		return err
+	}
+	if err := apply(); err != nil {
+		return err
+	}
+	c.fault(nil, c.args...)
+	return nil
+}
+
+func (c *call) hold(clients RealClients) error {
+	if len(c.args) != 3 || c.args[1] != "request" && c.args[1] != "response" {
+		return usagef("expected hold request PREFIX or hold response PREFIX")
+	}
+	member, err := clients.Hold(c.Ctx, c.args[2], c.args[1] == "response")
+	if err != nil {
+		return err
+	}
+	c.printf("%s\n", member)
+	c.fault([]string{member}, c.args...)
+	return nil
+}
