@@ -9,6 +9,8 @@
 //	alternatives/*.sh    other good ways
 //	wrong/*.sh           attempts that must not pass; the first line of each is
 //	                     "# stops at: STEP"
+//
+// A programming exercise has starter.EXT and solution.EXT instead of the scripts.
 package exercises
 
 import (
@@ -28,7 +30,7 @@ import (
 	"quorumlab/lab/recording"
 )
 
-//go:embed */exercise.yaml */task.md */*.sh */*/*.sh
+//go:embed */exercise.yaml */task.md */*.sh */*/*.sh */starter.go */solution.go
 var embedded embed.FS
 
 // Embedded is the folder of exercises that this build was made with.
@@ -43,7 +45,7 @@ type Exercise struct {
 	Section string // anchor of the heading in Lesson that teaches it; may be empty
 	Minutes int
 	Level   int    // of difficulty: 1 to 4
-	Kind    string // Hands, Runbook, Exam or Incident
+	Kind    string // Hands, Runbook, Exam, Incident or Program
 	Cause   *Cause // nil unless it describes the cause of an incident
 	MayLose bool   // of a runbook: acknowledged writes may be gone in the end
 	Explain string // markdown, shown once it is solved
@@ -53,7 +55,10 @@ type Exercise struct {
 	// if they have none.
 	LessonLine, SectionLine, ExplainLine int
 
-	Solution     string
+	// Starter is the source of a client that fails, and StarterName its file name. Only a Program has them.
+	Starter, StarterName string
+
+	Solution     string // a shell script, or the source of a Program's client
 	Alternatives []Script
 	Wrong        []Script // with StopsAt
 
@@ -75,6 +80,7 @@ const (
 	Runbook  = "runbook"  // the learner writes a script, judged over many seeds
 	Exam     = "exam"     // a task of the mock exam: no hints
 	Incident = "incident" // a cause, or an incident built from causes
+	Program  = "program"  // the learner writes a real client, and runs it with `quorumlab up`
 )
 
 // Script is an attempt in the learner's shell.

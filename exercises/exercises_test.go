@@ -128,7 +128,7 @@ func TestMistakes(t *testing.T) {
 		change map[string]string
 		want   string
 	}{
-		{"unknown field", yaml("minutes:", "minuts:"), at + `3:1: an exercise has no field "minuts"; valid fields are title, lesson, section, minutes, level, version, kind, incident, may_lose, vary, cluster, start, fault, allow, steps, any_order, never, par, explain`},
+		{"unknown field", yaml("minutes:", "minuts:"), at + `3:1: an exercise has no field "minuts"; valid fields are title, lesson, section, minutes, level, version, kind, incident, may_lose, vary, cluster, start, fault, scenario, allow, steps, any_order, never, par, explain`},
 		{"missing field", yaml("lesson: some-lesson\n", ""), at + "1:1: an exercise: missing required field lesson"},
 		{"unknown field of a step", yaml("    hold:", "    holds:"), at + `10:5: a step has no field "holds"; valid fields are id, title, until, check, final, while, stays, hold, within, points, hint, hints, explain`},
 		{"field twice", yaml("minutes: 5", "minutes: 5\nminutes: 6"), at + "4:1: an exercise: duplicate field minutes"},
@@ -148,7 +148,7 @@ func TestMistakes(t *testing.T) {
 		{"condition in quotes", yaml("when: quorum_lost", `when: "quorum_lots"`), at + "21:12: unknown name quorum_lots; did you mean quorum_lost?"},
 		{"member there is not", yaml("quorum_lost", "up(m4)"), at + "21:11: there is no m4 in a cluster of 3 members; set cluster.machines to allow more"},
 		{"level", yaml("level: 2", "level: 5"), at + "25:8: level: expected 1 (introductory) to 4 (incident), not \"5\""},
-		{"kind", yaml("level: 2", "level: 2\nkind: quiz"), at + "26:7: kind: expected one of runbook, exam, incident (or omit the field), not \"quiz\""},
+		{"kind", yaml("level: 2", "level: 2\nkind: quiz"), at + "26:7: kind: expected one of runbook, exam, incident, program (or omit the field), not \"quiz\""},
 		{"hint of an exam task", yaml("level: 2", "level: 2\nkind: exam"), at + "11:11: a mock exam task must not have hints\n" + at + "19:12: a mock exam task must not have hints"},
 		{"one word", yaml("level: 2", "level: 2\nvary: {who: [Jane]}"), at + "26:13: vary: expected at least two values, such as who: [apples, pears]"},
 		{"no words", yaml("John", "{{who}}\nvary: {he: [a, b]}"), at + "5: {{who}} is not defined under vary"},

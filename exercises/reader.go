@@ -53,6 +53,11 @@ func (r *reader) read() {
 		return
 	}
 	r.exercise.Task = r.text("task.md", "the task description")
+	if r.exercise.Kind == Program {
+		r.readProgramFiles()
+		r.checkTask()
+		return
+	}
 	r.exercise.Solution = r.text("solution.sh", "a reference solution")
 	r.exercise.Alternatives = r.scripts("alternatives")
 	r.exercise.Wrong = r.scripts("wrong")

@@ -187,6 +187,7 @@ func (y *yamlReader) list(what string, item value) value {
 func (y *yamlReader) exercise(n *yaml.Node) {
 	y.fields(n, "an exercise", y.exerciseFields())
 	y.checkKind(n)
+	y.checkProgram(n)
 	y.checkMembers()
 	y.checkHints()
 	y.checkVersion()
@@ -204,7 +205,8 @@ func (y *yamlReader) exerciseFields() []field {
 		{"version", false, "Use 2, which enables check scripts, the default rules and the final check. The default is 1.", y.version()},
 		{"kind", false,
 			"Omit for an interactive exercise. Use runbook if the learner writes a script that is tested with many " +
-				"seeds, exam for a mock exam task without hints, or incident for the cause of an on-call incident.", y.kind()},
+				"seeds, exam for a mock exam task without hints, incident for the cause of an on-call incident, or " +
+				"program if the learner writes a real client.", y.kind()},
 		{"incident", false, "Describes a cause. Required if kind is incident.", y.cause()},
 		{"may_lose", false, "Allows a runbook, or the repair of an incident, to lose acknowledged writes.", y.boolean(&e.MayLose)},
 		{"vary", false,
@@ -216,6 +218,9 @@ func (y *yamlReader) exerciseFields() []field {
 			"A shell script that breaks the cluster after the start script. The default rules protect the data as it " +
 				"was before the fault.",
 			y.sinceVersion2(y.script(&e.Spec.Fault))},
+		{"scenario", false,
+			"A shell script that injects faults while the learner's client runs. Required if kind is program.",
+			y.script(&e.Spec.Scenario)},
 		{"allow", false, "Exceptions to the default rules.", y.sinceVersion2(y.allow())},
 		{"steps", true, "The steps that the learner must complete, in order.", y.list("steps", y.step())},
 		{"any_order", false, "Allows the learner to complete the steps in any order.", y.boolean(&e.Spec.AnyOrder)},
@@ -250,7 +255,7 @@ func (y *yamlReader) level() value {
 }
 
 // kinds are what kind may say; an exercise without it is Hands.
-var kinds = []string{Runbook, Exam, Incident}
+var kinds = []string{Runbook, Exam, Incident, Program}
 
 func (y *yamlReader) kind() value {
 	return value{oneOf(kinds), func(n *yaml.Node) {

@@ -137,6 +137,9 @@ func (g *Grader) RequestCheck() error {
 	if g.incident != nil {
 		return errors.New("check: not available in an incident; use lab resolve")
 	}
+	if g.spec.IsProgram() {
+		return errors.New("check: a programming exercise is checked when its client exits")
+	}
 	g.final.requested = true
 	for _, s := range g.steps {
 		if s.check != nil {

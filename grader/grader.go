@@ -49,6 +49,7 @@ type Grader struct {
 	judged     bool
 	begun      bool
 	done       bool
+	ended      bool  // the client of a programming exercise is to be judged
 	turnMicros int64 // when the last step that passed came true
 	wakes      int64 // a deadline before which nothing changes by time alone; 0 is none
 	shown      bool  // the solution was revealed
@@ -217,6 +218,10 @@ func (g *Grader) Tick(nowMicros int64) {
 	now := g.model.NowMicros()
 	if g.incident != nil {
 		g.tickIncident(now)
+		return
+	}
+	if g.spec.IsProgram() {
+		g.tickProgram(now)
 		return
 	}
 	due := g.wakes > 0 && now >= g.wakes || g.final.requested
@@ -524,11 +529,16 @@ func (g *Grader) decide(s *step, state string, now int64) {
 }
 
 func (g *Grader) setState(s *step, state string, now int64) {
-	s.state, s.saidMicros = state, now
-	s.seen = g.see(s)
+	s.state = state
+	g.announce(s, g.see(s), now)
+}
+
+// announce emits a step's state.
+func (g *Grader) announce(s *step, seen string, now int64) {
+	s.seen, s.saidMicros = seen, now
 	s.firstSeen = cmp.Or(s.firstSeen, s.seen)
 	e := event.Event{
-		Type: event.StepState, Step: s.ID, State: state, Expected: s.expected(), Seen: s.seen, At: now,
+		Type: event.StepState, Step: s.ID, State: s.state, Expected: s.expected(), Seen: s.seen, At: now,
 		UnavailableMs: g.model.UnavailableMicros() / 1000, OK: s.untouched(),
 	}
 	if len(s.credit) > 0 {

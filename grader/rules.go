@@ -22,7 +22,7 @@ type Allow struct {
 
 // Rules describes the default rules that apply to the exercise, for the learner. Backticks mark code.
 func (s *Spec) Rules() (rules []string) {
-	if s.Version < OutcomeVersion {
+	if s.Version < OutcomeVersion || s.IsProgram() {
 		return nil
 	}
 	if s.Incident != nil {

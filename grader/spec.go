@@ -5,6 +5,7 @@ package grader
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"regexp"
@@ -39,6 +40,8 @@ type Spec struct {
 	Exam bool `json:"exam,omitempty"`
 	// Incident is nil for other exercises.
 	Incident *Incident `json:"incident,omitempty"`
+	// Scenario is the script that runs while a real client works on a programming exercise.
+	Scenario string `json:"scenario,omitempty"`
 }
 
 // Step is one line of the checklist.
@@ -142,7 +145,7 @@ func (s *Spec) Check() error {
 		}
 		seen[step.ID] = true
 	}
-	return s.checkIncident()
+	return cmp.Or(s.checkProgram(), s.checkIncident())
 }
 
 func (s *Step) check() error {

@@ -184,6 +184,22 @@ func (w *World) click(text string) {
 
 func (w *World) runQuietly(script string) (int, string) { return w.runAs(shell.Author{}, script) }
 
+// RunShown runs a script without a session, and shows what it prints in the first terminal.
+func (w *World) RunShown(ctx context.Context, script string) {
+	w.shell.Run(ctx, script, shell.Stdio{Out: shown{w, "out"}, Err: shown{w, "err"}, Host: w.config.Shell})
+}
+
+// shown is one output stream of the first terminal.
+type shown struct {
+	world  *World
+	stream string
+}
+
+func (s shown) Write(text []byte) (int, error) {
+	s.world.Emit(event.Event{Type: event.Output, Session: 1, Stream: s.stream, Text: string(text)})
+	return len(text), nil
+}
+
 func (w *World) runAs(by shell.Author, script string) (int, string) {
 	var out strings.Builder
 	code := w.shell.Run(context.Background(), script, shell.Stdio{Out: &out, Err: &out, Host: w.config.Shell, Author: by})

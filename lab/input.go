@@ -58,8 +58,28 @@ func (w *World) parseInput(raw []byte) (func(), error) {
 	if in.Type != "lab" && in.Session == 0 {
 		in.Session = 1
 	}
-	return w.action(in)
+	act, err := w.action(in)
+	return func() {
+		if w.shellLock != "" {
+			w.refuse(errors.New(w.shellLock))
+			return
+		}
+		w.shellUsed = true
+		act()
+	}, err
 }
+
+// LockShell refuses the inputs of the terminals and the diagram, with a reason. It fails if one was accepted already.
+func (w *World) LockShell(reason string) error {
+	if w.shellUsed {
+		return errors.New("it must be the first input")
+	}
+	w.shellLock = reason
+	return nil
+}
+
+// UnlockShell ends [World.LockShell].
+func (w *World) UnlockShell() { w.shellLock = "" }
 
 func (w *World) action(in input) (func(), error) {
 	switch in.Type {
@@ -79,7 +99,7 @@ func (w *World) action(in input) (func(), error) {
 		return func() { go w.click(in.Text) }, nil
 	}
 	return nil, fmt.Errorf("input: unknown type %q; expected line, interrupt, eof, complete, open, save, lab, "+
-		"exercise, check, hint, reveal, import, expose, connect, feed or hangup", in.Type)
+		"exercise, check, hint, reveal, import, expose, connect, feed, hangup or finish", in.Type)
 }
 
 func (w *World) open(in input) error {

@@ -66,6 +66,9 @@ type World struct {
 	filled chan struct{} // closed when etcd holds what the world begins with
 	inputs []func()
 
+	shellUsed bool   // an input has reached the shell
+	shellLock string // why such inputs are refused; empty if they are not
+
 	transfers  transfers
 	monitoring monitoring
 	why        *explain.Explainer

@@ -21,6 +21,7 @@ type attempt struct {
 	inspector      grader.Inspector
 	recordBaseline func()
 	incident       *incident // nil for other exercises
+	program        *program  // nil for other exercises
 }
 
 // exerciseInput brings an exercise in; Spec is what package exercises compiled,
@@ -39,9 +40,12 @@ func attach(w *lab.World) {
 	w.Extra["check"] = a.check
 	w.Extra["hint"] = a.hint
 	w.Extra["reveal"] = a.reveal
+	w.Extra["finish"] = func([]byte) error { return errors.New("finish: there is no programming exercise") }
 	w.BeforeReady = a.start
 	w.AfterTick = func(nowMicros int64) {
-		if a.grader != nil {
+		if a.program != nil {
+			a.program.tick(nowMicros)
+		} else if a.grader != nil {
 			a.grader.Tick(nowMicros)
 		}
 	}
@@ -75,9 +79,12 @@ func (a *attempt) begin(raw []byte) error {
 	if err != nil {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}
+	if !spec.IsProgram() { // rules that judge the learner's commands would not see a real client
+		a.world.Extra["expose"] = func([]byte) error { return errors.New("expose: this exercise takes no real clients") }
+	} else if a.program, err = startProgram(a.world, g, spec.Scenario); err != nil {
+		return fmt.Errorf("exercise %s: %w", in.ID, err)
+	}
 	a.grader, a.spec, a.inspector, a.recordBaseline = g, spec, inspector, inspector.RecordBaseline
-	// Rules that judge the learner's commands would not see a real client.
-	a.world.Extra["expose"] = func([]byte) error { return errors.New("expose: an exercise takes no real clients") }
 	a.world.RestrictWhy(lab.WhyRules{
 		Refused: spec.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
 	})

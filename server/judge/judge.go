@@ -160,7 +160,7 @@ func checkInputs(rec *recording.Recording, known Exercise) error {
 	for i, in := range rec.Inputs {
 		var input struct {
 			Type   string `json:"type"`
-			ID     string `json:"id"`
+			ID     any    `json:"id"` // a number in the inputs of real clients
 			SHA256 string `json:"sha256"`
 			Spec   any    `json:"spec"`
 		}

@@ -70,7 +70,7 @@ func exerciseCommand(source *labSource) *cobra.Command {
 		Args:    noArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newExerciseCommand(), schemaCommand(), checkCommand(source), probeCommand(source))
+	cmd.AddCommand(newExerciseCommand(), schemaCommand(), checkCommand(source), probeCommand(source), starterCommand())
 	return cmd
 }
 
@@ -199,6 +199,10 @@ func (a *attempt) withSeed(seed uint64) *attempt {
 func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int) error {
 	var list []attempt
 	for _, e := range all {
+		if isProgram(e) {
+			fmt.Fprintf(c.progress, "skipping the runs: %v\n", errProgram(e))
+			continue
+		}
 		list = append(list, attempts(e)...)
 	}
 	list, err := onlyNamed(list, c.only)

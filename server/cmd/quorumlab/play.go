@@ -154,6 +154,9 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 	if err != nil {
 		return options, err
 	}
+	if isProgram(exercise) {
+		return options, errProgram(exercise)
+	}
 	if p.incident != "" {
 		exercise = exercise.ForIncident(p.seed)
 	} else if p.learner != "" {

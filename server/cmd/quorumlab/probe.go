@@ -79,7 +79,8 @@ built-in exercises. The same seeds always generate the same attempts.`,
 // exercisesToProbe finds exercises by their names, or in folders.
 func exercisesToProbe(args []string) ([]*exercises.Exercise, error) {
 	if len(args) == 0 {
-		return exercises.All()
+		all, err := exercises.All()
+		return slices.DeleteFunc(slices.Clone(all), isProgram), err
 	}
 	var all []*exercises.Exercise
 	for _, arg := range args {
@@ -97,9 +98,9 @@ func exercisesToProbe(args []string) ([]*exercises.Exercise, error) {
 		}
 		all = append(all, some...)
 	}
-	all = slices.DeleteFunc(all, func(e *exercises.Exercise) bool { return e.Kind == exercises.Incident })
+	all = slices.DeleteFunc(all, func(e *exercises.Exercise) bool { return e.Kind == exercises.Incident || isProgram(e) })
 	if len(all) == 0 {
-		return nil, errors.New("probe does not support incidents; use `quorumlab exercise check`")
+		return nil, errors.New("probe does not support incidents or programming exercises; use `quorumlab exercise check` or `up`")
 	}
 	return all, nil
 }

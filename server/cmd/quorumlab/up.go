@@ -40,6 +40,9 @@ type upOptions struct {
 	script  string
 	record  string
 	command []string
+
+	exercise string // an ID, or the file of an assignment
+	folders  []string
 }
 
 func upCommand(source *labSource) *cobra.Command {
@@ -53,10 +56,15 @@ whose address is printed. Ctrl-C or Ctrl-D stops it.
 
 With a COMMAND, up runs it with ETCDCTL_ENDPOINTS set, and exits with its status.
 If it fails, the recording of the session is saved. A recording contains
-everything that clients sent, including values and passwords.`,
+everything that clients sent, including values and passwords.
+
+With --exercise, COMMAND is your solution to a programming exercise. up injects
+the exercise's faults, prints the result and saves the recording. The exit status
+is 0 only if every step passes.`,
 		Example: `  quorumlab up --members 3
   quorumlab up --tls -- etcdctl endpoint health
-  quorumlab up --script faults.sh -- go test ./...`,
+  quorumlab up --script faults.sh -- go test ./...
+  quorumlab up --exercise exact-counter -- go run .`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 && cmd.ArgsLenAtDash() != 0 {
 				return fmt.Errorf("unexpected argument %q; put -- before a command, or pass a script with --script", args[0])
@@ -73,6 +81,9 @@ everything that clients sent, including values and passwords.`,
 	flags.BoolVar(&o.tls, "tls", false, "require TLS and client certificates, which up writes to a temporary directory")
 	flags.StringVar(&o.script, "script", "", "run the lab commands in `FILE`, in real time, once the cluster is ready")
 	flags.StringVar(&o.record, "record", "", "write the recording to `FILE` when the session ends")
+	flags.StringVar(&o.exercise, "exercise", "",
+		"grade COMMAND as an attempt at the programming exercise with this `ID`, or in a workshop's assignment file")
+	flags.StringSliceVar(&o.folders, "exercises", nil, "directories of exercises to load in addition to the built-in ones")
 	return cmd
 }
 
@@ -95,8 +106,10 @@ func (o *upOptions) check() error {
 	if info, err := os.Stat(o.record); err == nil && info.IsDir() {
 		return fmt.Errorf("--record: %s is a directory", o.record)
 	} else if err == nil {
-		if script, err := os.Stat(o.script); err == nil && os.SameFile(info, script) {
-			return fmt.Errorf("--record: %s is the script", o.record)
+		for what, file := range map[string]string{"script": o.script, "assignment": o.exercise} {
+			if input, err := os.Stat(file); err == nil && os.SameFile(info, input) {
+				return fmt.Errorf("--record: %s is the %s", o.record, what)
+			}
 		}
 		return nil
 	}
@@ -118,7 +131,7 @@ func (o *upOptions) world() recording.World {
 }
 
 func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
-	if err := o.check(); err != nil {
+	if err := cmp.Or(o.checkExercise(cmd), o.check()); err != nil {
 		return err
 	}
 	r := &upRun{upOptions: o, cmd: cmd, errs: cmd.ErrOrStderr()}
@@ -134,7 +147,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
 		return fmt.Errorf("--port: %w", err)
 	}
 	defer listener.Close()
-	module, err := source.module(cmd.Context())
+	module, options, err := o.cluster(cmd.Context(), source)
 	if err != nil {
 		return err
 	}
@@ -143,11 +156,8 @@ func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
 		transcript = r.errs // standard output belongs to the command
 	}
 	r.terminal = up.NewTerminal(transcript)
-	r.session, err = up.Start(context.WithoutCancel(cmd.Context()), module, up.Options{
-		World: o.world(), Seed: o.seed, BasePort: listener.Addr().(*net.TCPAddr).Port,
-		OnShell: r.terminal.See, Warn: r.warn,
-	})
-	if err != nil {
+	options.BasePort, options.OnShell, options.Warn = listener.Addr().(*net.TCPAddr).Port, r.terminal.See, r.warn
+	if r.session, err = up.Start(context.WithoutCancel(cmd.Context()), module, options); err != nil {
 		return err
 	}
 	defer r.session.Close()
@@ -159,7 +169,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
 	if r.env, err = clientEnvironment(r.session, dir); err != nil {
 		return err
 	}
-	fmt.Fprintf(r.errs, "The cluster is ready, with %s.\n", count(o.members, "member"))
+	fmt.Fprintf(r.errs, "The cluster is ready, with %s.\n", count(options.World.Size(), "member"))
 	for _, variable := range r.env {
 		fmt.Fprintln(r.errs, "  export", variable)
 	}
@@ -172,7 +182,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
 		fmt.Fprintf(r.errs, "Watch it at http://%s/\n", listener.Addr())
 	}
 	err = r.supervise()
-	if o.record != "" || err != nil {
+	if o.record != "" || o.exercise != "" || err != nil {
 		if failed := saveSession(r.errs, o.record, r.session.Recording()); err == nil {
 			return failed
 		} else if failed != nil {
@@ -200,7 +210,11 @@ func clientEnvironment(session *up.Session, dir string) ([]string, error) {
 
 // saveSession writes a recording that only its owner can read, and says what it contains.
 func saveSession(out io.Writer, file string, recorded up.Recorded) error {
-	file = cmp.Or(file, fmt.Sprintf("quorumlab-up-%s-%d.json", time.Now().Format("20060102-150405"), os.Getpid()))
+	name := "quorumlab-up"
+	if recorded.Exercise != nil {
+		name = recorded.Exercise.ID
+	}
+	file = cmp.Or(file, fmt.Sprintf("%s-%s-%d.json", name, time.Now().Format("20060102-150405"), os.Getpid()))
 	var text strings.Builder
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false) // escapes could take the file beyond the size that was counted

@@ -127,7 +127,7 @@ func TestAGradedRunTakesNoRealClients(t *testing.T) {
 		t.Fatal(err)
 	}
 	events, _, err := quorumlab(t, "", "replay", "--events", file)
-	if err != nil || !strings.Contains(events, "an exercise takes no real clients") {
+	if err != nil || !strings.Contains(events, "this exercise takes no real clients") {
 		t.Errorf("the lab did not refuse the input (%v)", err)
 	}
 }

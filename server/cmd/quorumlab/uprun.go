@@ -58,7 +58,9 @@ func (r *upRun) supervise() error {
 	}()
 
 	var err error
-	if len(r.command) > 0 {
+	if r.exercise != "" {
+		err = r.runAttempt(ctx, signals)
+	} else if len(r.command) > 0 {
 		err = r.runCommand(ctx, signals)
 	} else {
 		r.runTerminal(ctx, signals, script)
@@ -87,10 +89,10 @@ func (r *upRun) runScript(ctx context.Context) {
 	}
 }
 
-// runCommand passes the first signal on, so that the command can clean up while the cluster still runs.
-func (r *upRun) runCommand(ctx context.Context, signals <-chan os.Signal) error {
+// child returns the command, with the cluster's address in its environment.
+func (r *upRun) child(ctx context.Context) *exec.Cmd {
 	child := exec.CommandContext(ctx, r.command[0], r.command[1:]...)
-	child.Stdin, child.Stdout, child.Stderr = r.cmd.InOrStdin(), r.cmd.OutOrStdout(), r.errs
+	child.Stdout, child.Stderr = r.cmd.OutOrStdout(), r.errs
 	for _, variable := range os.Environ() {
 		// These would be meant for another cluster, and an inherited certificate would turn TLS on.
 		name, _, _ := strings.Cut(variable, "=")
@@ -99,6 +101,13 @@ func (r *upRun) runCommand(ctx context.Context, signals <-chan os.Signal) error 
 		}
 	}
 	child.Env = append(child.Env, r.env...)
+	return child
+}
+
+// runCommand passes the first signal on, so that the command can clean up while the cluster still runs.
+func (r *upRun) runCommand(ctx context.Context, signals <-chan os.Signal) error {
+	child := r.child(ctx)
+	child.Stdin = r.cmd.InOrStdin()
 	if err := child.Start(); err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@
 package up
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -36,6 +37,8 @@ const (
 type Options struct {
 	World recording.World
 	Seed  uint64
+	// Exercise is a programming exercise to grade, or nil.
+	Exercise *judge.Exercise
 	// BasePort is reserved by the caller. Member N listens on BasePort+N.
 	BasePort int
 	// OnShell gets the events of the first terminal, on the session's goroutine.
@@ -53,6 +56,8 @@ type Session struct {
 	endpoints   []string
 	credentials map[string]string
 	ready       bool
+	attempt     *attempt // nil without an exercise
+	rejected    string   // the first error event before the cluster was ready
 
 	mu           sync.Mutex
 	drained      sync.Cond // pending was emptied, or the session has ended
@@ -83,6 +88,11 @@ func Start(ctx context.Context, module *host.Module, options Options) (*Session,
 	s.log = newRecorder(recording.Recording{
 		Format: recording.Format, Lab: module.SHA256(), World: options.World, Seed: options.Seed,
 	}, options.Warn)
+	if options.Exercise != nil {
+		if err := s.load(options.Exercise); err != nil {
+			return nil, err
+		}
+	}
 	var err error
 	if s.run, err = module.Start(ctx, options.World, options.Seed, host.Options{OnEvent: s.see}); err != nil {
 		return nil, err
@@ -95,7 +105,10 @@ func Start(ctx context.Context, module *host.Module, options Options) (*Session,
 }
 
 func (s *Session) boot() error {
-	for !s.ready {
+	for !s.ready || s.rejected != "" {
+		if s.rejected != "" {
+			return errors.New(s.rejected)
+		}
 		if s.run.Ticks() == bootTicks {
 			return fmt.Errorf("the cluster was not ready after %s of simulated time", bootTicks*tick)
 		}
@@ -233,6 +246,7 @@ var followed = judge.Types(event.Answer, event.Port, event.Credential, event.Err
 	event.Prompt, event.Read, event.Command, event.Output, event.Exit, event.Echo, event.Typing)
 
 func (s *Session) see(line []byte) {
+	s.attempt.see(line)
 	if !judge.Is(line, followed) {
 		return
 	}
@@ -247,6 +261,8 @@ func (s *Session) see(line []byte) {
 		s.credentials[e.Path] = e.Text
 	case e.Type == event.Download && e.First == 0:
 		s.options.Warn("only an open page receives the file of `lab download`; a real etcdctl can also save a snapshot")
+	case e.Type == event.Error && !s.ready:
+		s.rejected = cmp.Or(s.rejected, e.Text)
 	case e.Type == event.Error:
 		s.options.Warn("the lab rejected an input: " + e.Text)
 	case e.Session == terminalSession:

@@ -88,6 +88,7 @@ export type Input =
   | { readonly type: "connect"; readonly id: number; readonly host: string }
   | { readonly type: "feed"; readonly id: number; readonly body: string }
   | { readonly type: "hangup"; readonly id: number }
+  | { readonly type: "finish" }
   | { readonly type: "check" }
   | { readonly type: "hint"; readonly step: string }
   | { readonly type: "reveal" };

@@ -1,0 +1,60 @@
+package exercises
+
+import (
+	"io/fs"
+	"path"
+	"strings"
+
+	"gopkg.in/yaml.v3"
+
+	"quorumlab/grader"
+)
+
+// ignoreTag keeps a Go starter out of the module that contains the exercise. Learners get the file without it.
+const ignoreTag = "//go:build ignore\n\n"
+
+// readProgramFiles reads starter.EXT and solution.EXT, which may be in any language.
+func (r *reader) readProgramFiles() {
+	e := r.exercise
+	e.Starter, e.StarterName = r.source("starter", "a client that fails")
+	e.Solution, _ = r.source("solution", "a client that passes")
+}
+
+// source returns the one file with a base name, and the name under which a learner saves it.
+func (r *reader) source(base, what string) (text, name string) {
+	found, _ := fs.Glob(r.folder.FS, r.file(base+".*"))
+	if len(found) != 1 {
+		r.mistake(r.where(base+".*"), "expected %s in exactly one file, such as %s.go, but found %d", what, base, len(found))
+		return "", ""
+	}
+	return strings.TrimPrefix(r.text(path.Base(found[0]), what), ignoreTag), "main" + path.Ext(found[0])
+}
+
+// checkProgram refuses the fields that have no effect when the steps are judged once and nobody types.
+func (y *yamlReader) checkProgram(root *yaml.Node) {
+	e := y.reader.exercise
+	refuse := func(in *yaml.Node, message string, names ...string) {
+		for _, name := range names {
+			if found := fieldValue(in, name); found != in {
+				y.mistake(found, "%s: %s", name, message)
+			}
+		}
+	}
+	if e.Kind != Program {
+		refuse(root, "requires `kind: program`", "scenario")
+		return
+	}
+	if !e.Spec.IsProgram() || e.Spec.Version < grader.OutcomeVersion {
+		y.mistake(fieldValue(root, "kind"), "a programming exercise requires a scenario and `version: 2`")
+	}
+	const unavailable = "not available in a programming exercise"
+	refuse(root, unavailable, "vary", "allow", "par", "may_lose")
+	if cluster := fieldValue(root, "cluster"); cluster != root {
+		refuse(cluster, unavailable, "topology", "tls")
+	}
+	if steps := fieldValue(root, "steps"); steps.Kind == yaml.SequenceNode {
+		for _, step := range steps.Content {
+			refuse(step, unavailable, "while", "stays", "hold", "within", "final", "credit", "hint", "hints")
+		}
+	}
+}

@@ -1,0 +1,190 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/exercises"
+	"quorumlab/grader"
+	"quorumlab/server/host"
+	"quorumlab/server/internal/up"
+	"quorumlab/server/judge"
+)
+
+// This file has `quorumlab up --exercise` and `quorumlab exercise starter`.
+
+func starterCommand() *cobra.Command {
+	var folders []string
+	cmd := &cobra.Command{
+		Use:   "starter ID",
+		Short: "Print the starter code of a programming exercise",
+		Long: `starter prints a client that works until the cluster fails, and the task on
+standard error. Correct the client, and test it with quorumlab up --exercise.`,
+		Example: `  quorumlab exercise starter exact-counter > main.go
+  go mod init client && go mod tidy
+  quorumlab up --exercise exact-counter -- go run .`,
+		Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			e, err := findProgram(args[0], folders)
+			if err != nil {
+				return err
+			}
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s\n\n%s\n", e.Title, strings.TrimSpace(e.Task))
+			_, err = fmt.Fprint(cmd.OutOrStdout(), e.Starter)
+			return err
+		},
+	}
+	cmd.Flags().StringSliceVar(&folders, "exercises", nil,
+		"directories of exercises to load in addition to the built-in ones")
+	return cmd
+}
+
+func isProgram(e *exercises.Exercise) bool { return e.Kind == exercises.Program }
+
+// errProgram is the error of a command that would type an attempt into the lab's shell.
+func errProgram(e *exercises.Exercise) error {
+	return fmt.Errorf("%s is a programming exercise; run a client with `quorumlab up --exercise %[1]s -- COMMAND`", e.ID)
+}
+
+func findProgram(id string, folders []string) (*exercises.Exercise, error) {
+	all, err := loadExercises(folders)
+	if err != nil {
+		return nil, err
+	}
+	var ids []string
+	for _, e := range all {
+		if isProgram(e) && e.ID == id {
+			return e, nil
+		} else if isProgram(e) {
+			ids = append(ids, e.ID)
+		}
+	}
+	return nil, fmt.Errorf("there is no programming exercise %q; expected one of: %s", id, strings.Join(ids, ", "))
+}
+
+// checkExercise refuses the flags that an exercise replaces.
+func (o *upOptions) checkExercise(cmd *cobra.Command) error {
+	changed := cmd.Flags().Changed
+	switch {
+	case !changed("exercise") && changed("exercises"):
+		return errors.New("--exercises requires --exercise")
+	case !changed("exercise"):
+		return nil
+	case changed("members") || changed("tls") || changed("script"):
+		return errors.New("--members, --tls and --script cannot be used with --exercise, which has its own cluster and faults")
+	case o.isAssignment() && changed("seed"):
+		return errors.New("--seed cannot be used with an assignment, which has its own")
+	case len(o.command) == 0:
+		return fmt.Errorf("--exercise needs the command that runs your client, as in: "+
+			"quorumlab up --exercise %s -- go run .", shellWord(o.exercise))
+	case o.exercise == "":
+		return errors.New("--exercise: expected an ID or a file")
+	}
+	return nil
+}
+
+// isAssignment reports whether --exercise names a file, which an ID cannot look like.
+func (o *upOptions) isAssignment() bool { return strings.ContainsAny(o.exercise, `./\`) }
+
+// cluster returns the lab and the cluster that the flags select.
+func (o *upOptions) cluster(ctx context.Context, source *labSource) (*host.Module, up.Options, error) {
+	options := up.Options{World: o.world(), Seed: o.seed}
+	if o.isAssignment() {
+		module, err := readAssignment(ctx, source, o.exercise, &options)
+		if err != nil {
+			err = fmt.Errorf("--exercise: %w", err)
+		}
+		return module, options, err
+	}
+	if o.exercise != "" {
+		e, err := findProgram(o.exercise, o.folders)
+		if err != nil {
+			return nil, options, fmt.Errorf("--exercise: %w", err)
+		}
+		judged := judgeable(e)
+		options.World, options.Exercise = e.World, &judged
+	}
+	module, err := source.module(ctx)
+	return module, options, err
+}
+
+// readAssignment takes the lab, the cluster, the seed and the exercise from a recording. A workshop gives each learner
+// one that has not started yet.
+func readAssignment(ctx context.Context, source *labSource, file string, options *up.Options) (*host.Module, error) {
+	rec, err := readRecording(file)
+	if err != nil {
+		return nil, err
+	}
+	var first struct{ Spec json.RawMessage }
+	if rec.Exercise == nil || len(rec.Inputs) == 0 || json.Unmarshal(rec.Inputs[0].Data, &first) != nil {
+		return nil, fmt.Errorf("%s: this recording has no exercise", file)
+	}
+	labs, err := source.all()
+	if err != nil {
+		return nil, err
+	}
+	if _, err := labs.Find(rec.Lab); err != nil {
+		return nil, fmt.Errorf("%s needs lab %.12s…, which this release does not have; "+
+			"use the same release of quorumlab as the workshop's server", file, rec.Lab)
+	}
+	spec, err := grader.Parse(first.Spec)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	if !spec.IsProgram() {
+		return nil, fmt.Errorf("%s: %s is not a programming exercise", file, spec.ID)
+	}
+	options.World, options.Seed = rec.World, rec.Seed
+	options.Exercise = &judge.Exercise{SHA256: rec.Exercise.SHA256, JSON: first.Spec, Spec: spec}
+	return labs.Module(ctx, rec.Lab)
+}
+
+// runAttempt runs the learner's client until it exits or the scenario ends, and prints the result.
+func (r *upRun) runAttempt(ctx context.Context, signals <-chan os.Signal) error {
+	fmt.Fprintln(r.errs, "The faults begin when your client connects. Ctrl-C stops it and shows the result.")
+	child := r.child(ctx)
+	killTreeOnCancel(child)
+	if err := child.Start(); err != nil {
+		return err
+	}
+	exited := make(chan error, 1)
+	go func() {
+		exited <- statusOf(child.Wait())
+		close(exited)
+	}()
+
+	select {
+	case <-r.session.Graded():
+		fmt.Fprintln(r.errs, "The scenario has ended, so your client is stopped.")
+	case <-signals:
+		fmt.Fprintln(r.errs, "Interrupted, so your client is stopped.")
+	case err := <-exited:
+		if err != nil {
+			fmt.Fprintf(r.errs, "Your client has failed: %v\n", err)
+		}
+	}
+	_ = child.Cancel() // it fails if no process is left
+	<-exited
+	r.session.Finish()
+	select {
+	case <-r.session.Graded():
+	case <-ctx.Done():
+		return nil // the simulation has failed, which supervise reports
+	}
+	verdict := r.session.Verdict()
+	if r.session.Recording().Full {
+		return errors.New("the run does not fit into a recording, so it cannot be graded; send fewer requests")
+	}
+	fmt.Fprintln(r.errs)
+	_ = (&grading{out: r.errs}).print(&graded{File: "Result", Verdict: &judge.Verdict{Verdict: verdict}})
+	if !verdict.Passed {
+		return exitStatus(1)
+	}
+	return nil
+}

@@ -1,0 +1,76 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"quorumlab/grader"
+	"quorumlab/lab"
+)
+
+const (
+	// scenarioLimit ends a scenario that waits for something that the client never does.
+	scenarioLimit = time.Minute
+	// exitGrace lets the scenario see the client's last requests.
+	exitGrace = time.Second
+	// leaderPatience bounds the wait for a leader, which check scripts need.
+	leaderPatience = 10 * time.Second
+)
+
+// program runs the scenario of a programming exercise, from the first connection of a real client. The attempt ends
+// with the scenario or with the client, whichever is first.
+type program struct {
+	world  *lab.World
+	grader *grader.Grader
+	ended  atomic.Bool
+}
+
+func startProgram(w *lab.World, g *grader.Grader, scenario string) (*program, error) {
+	// Otherwise a learner could undo the faults, or write the files that tell the steps what has happened.
+	if err := w.LockShell("the shell is locked until the client has been graded"); err != nil {
+		return nil, err
+	}
+	p := &program{world: w, grader: g}
+	ctx, stop := context.WithCancel(context.Background())
+	begin := sync.OnceFunc(func() { go p.run(ctx, scenario) })
+	connect := w.Extra["connect"]
+	w.Extra["connect"] = func(input []byte) error {
+		err := connect(input)
+		if err == nil {
+			begin()
+		}
+		return err
+	}
+	w.Extra["finish"] = func([]byte) error {
+		if !w.Ready() {
+			return errors.New("finish: the cluster is not ready")
+		}
+		time.AfterFunc(exitGrace, stop)
+		begin()
+		return nil
+	}
+	return p, nil
+}
+
+func (p *program) run(ctx context.Context, scenario string) {
+	ctx, stop := context.WithTimeout(ctx, scenarioLimit)
+	defer stop()
+	p.world.RunShown(ctx, scenario)
+	ctx, stop = context.WithTimeout(context.Background(), leaderPatience)
+	defer stop()
+	_, _ = p.world.Until(ctx, "leader") // without one, the checks fail and say so
+	p.ended.Store(true)
+}
+
+// tick takes the place of the grader's own.
+func (p *program) tick(nowMicros int64) {
+	if p.ended.Load() {
+		p.grader.EndProgram()
+	}
+	if p.grader.Tick(nowMicros); p.grader.Done() {
+		p.world.UnlockShell()
+	}
+}
