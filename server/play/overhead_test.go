@@ -24,7 +24,7 @@ func BenchmarkChecks(b *testing.B) {
 		b.Fatal(err)
 	}
 	checked := slices.DeleteFunc(slices.Clone(all), func(e *exercises.Exercise) bool {
-		return !slices.ContainsFunc(e.Spec.Steps, func(s grader.Step) bool { return s.Script != "" })
+		return e.Spec.IsProgram() || !slices.ContainsFunc(e.Spec.Steps, func(s grader.Step) bool { return s.Script != "" })
 	})
 	lab := testlab.Module(b)
 	var with, without time.Duration

@@ -45,6 +45,9 @@ prints the command that reproduces the failure.`,
 			if err != nil {
 				return err
 			}
+			if isProgram(exercise) {
+				return errProgram(exercise)
+			}
 			script, err := scriptOf(cmd, exercise, args[1:])
 			if err != nil {
 				return err
