@@ -73,7 +73,7 @@ func (u *utl) open(name string) (*snapfile.File, []byte, error) {
 	if errors.As(err, new(bolt.Panic)) {
 		return nil, nil, u.panics(err.Error())
 	}
-	if errors.Is(err, snapfile.ErrDamaged) {
+	if err == snapfile.ErrDamaged { // other damage has its own text
 		fmt.Fprintf(u.Stderr, "%v 0x7f409560f000\nfatal error: fault\n[signal SIGBUS: bus error code=0x2 addr=0x7f409560f000 pc=0xa10f2a]\n", err)
 		return nil, nil, &tool.Exit{Code: 2}
 	}

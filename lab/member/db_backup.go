@@ -64,7 +64,7 @@ func writeFile(w io.Writer, meta snapfile.Meta, content state) (snapfile.Info, e
 		meta.Leases = append(meta.Leases, snapfile.Lease{ID: l.ID, TTL: l.TTL})
 	}
 	meta.Members, meta.Removed = content.Roster.Members, content.Roster.Removed
-	return snapfile.Write(w, meta, func(yield func(snapfile.Revision) bool) {
+	return snapfile.Stream(w, meta, func(yield func(snapfile.Revision) bool) {
 		for _, r := range snap.Revisions {
 			if !yield(snapfile.Revision{Main: r.Main, Sub: r.Sub, Tombstone: r.Tombstone, KV: &r.KV}) {
 				return

@@ -16,7 +16,7 @@ func (f *File) WriteKeysOnly(w io.Writer) error {
 		meta.Auth.Users = append(meta.Auth.Users, user)
 	}
 	current := kept(f.SharedRevisions(), 0, 1)
-	_, err := Write(w, meta, func(yield func(Revision) bool) {
+	_, err := Stream(w, meta, func(yield func(Revision) bool) {
 		for r := range f.SharedRevisions() {
 			r.KV.Value = nil
 			if current[string(r.KV.Key)] == [2]int64{r.Main, r.Sub} && !yield(r) {

@@ -24,18 +24,46 @@ type File struct {
 	Keys     int64  // that are not deleted
 	Hash     uint32 // CRC-32C over all buckets: names, keys and values
 
-	db *bolt.DB
+	db database
+}
+
+// database is a bbolt file, or a legacy one.
+type database interface {
+	Walk(bucket func(name []byte) bolt.Visit) error
+	Size() int64
+	CheckMetaPages() error
+	Touch()
+}
+
+func open(b []byte) (database, error) {
+	if isLegacy(b) {
+		return openLegacy(b)
+	}
+	return bolt.Open(b)
+}
+
+// detailed has the text of a specific error, and also matches ErrInvalid or ErrDamaged.
+type detailed struct{ err, kind error }
+
+func (d detailed) Error() string   { return d.err.Error() }
+func (d detailed) Unwrap() []error { return []error{d.err, d.kind} }
+
+func ofKind(err, kind error) error {
+	if err == ErrInvalid || err == ErrDamaged {
+		return err
+	}
+	return detailed{err, kind}
 }
 
 // Latest is the revision a store has that holds this snapshot.
 func (f *File) Latest() int64 { return max(1, f.Revision, f.CompactRevision) }
 
 // Read parses a snapshot, with or without checksum, which it does not verify (as etcdutl does not either). Errors have
-// the texts of etcdutl, such as ErrInvalid and ErrDamaged.
+// the texts of etcdutl, and match ErrInvalid or ErrDamaged.
 func Read(b []byte) (*File, error) {
-	db, err := bolt.Open(b)
+	db, err := open(b)
 	if err != nil {
-		return nil, err
+		return nil, ofKind(err, ErrInvalid)
 	}
 	f := &File{Size: db.Size(), db: db}
 	s := scan{file: f, live: map[string]bool{}}
@@ -54,7 +82,7 @@ func Read(b []byte) (*File, error) {
 		}
 	})
 	if err != nil {
-		return nil, err
+		return nil, ofKind(err, ErrDamaged)
 	}
 	slices.SortFunc(f.Members, func(a, b *api.Member) int { return cmp.Compare(a.ID, b.ID) })
 	f.Keys = int64(len(s.live))
@@ -64,7 +92,7 @@ func Read(b []byte) (*File, error) {
 // CheckPages is what bbolt's own check finds first: a meta page that has another
 // page's number. To open the file does not need it.
 func CheckPages(b []byte) error {
-	db, err := bolt.Open(b)
+	db, err := open(b)
 	if err != nil {
 		return err
 	}
@@ -74,7 +102,7 @@ func CheckPages(b []byte) error {
 // Touch does to a file what opening it for writing does: the checksum fits no
 // longer. It reports whether b is a snapshot at all.
 func Touch(b []byte) bool {
-	db, err := bolt.Open(b)
+	db, err := open(b)
 	if err == nil {
 		db.Touch()
 	}

@@ -1,11 +1,13 @@
 // Package snapfile is the format of snapshot files, as `etcdctl snapshot save`
 // writes and `etcdutl` reads them.
 //
-// A snapshot is a bbolt database with etcd's buckets, followed by its SHA-256.
+// A snapshot is a bbolt database with etcd's buckets, followed by its SHA-256. Files in the format of earlier
+// releases can still be read.
 package snapfile
 
 import (
 	"bufio"
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
@@ -62,8 +64,22 @@ type Info struct {
 	SHA256   [SumBytes]byte
 }
 
-// Write streams a snapshot to w. It iterates over the revisions twice. The only errors are w's own.
-func Write(w io.Writer, meta Meta, revisions iter.Seq[Revision]) (info Info, err error) {
+// Write writes a snapshot to w: meta and all revisions, which must be in order. It iterates over them once, and holds
+// a copy of them in memory. The only errors are w's own.
+func Write(w io.Writer, meta Meta, revisions iter.Seq[Revision]) (Info, error) {
+	var all []Revision
+	for r := range revisions {
+		if r.KV != nil { // the sequence may reuse its memory
+			r.KV = new(*r.KV)
+			r.KV.Key, r.KV.Value = bytes.Clone(r.KV.Key), bytes.Clone(r.KV.Value)
+		}
+		all = append(all, r)
+	}
+	return Stream(w, meta, slices.Values(all))
+}
+
+// Stream is Write without the copy. It iterates over the revisions twice, and must get the same ones both times.
+func Stream(w io.Writer, meta Meta, revisions iter.Seq[Revision]) (info Info, err error) {
 	buckets := []bolt.Bucket{{Name: "key", Pairs: func(yield func(key, value []byte) bool) {
 		var pair []byte
 		for r := range revisions {

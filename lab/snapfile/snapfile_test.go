@@ -2,10 +2,12 @@ package snapfile
 
 import (
 	"bytes"
+	"compress/gzip"
 	"errors"
 	"fmt"
 	"io"
 	"iter"
+	"os"
 	"reflect"
 	"slices"
 	"strings"
@@ -128,6 +130,64 @@ func TestRoundTrip(t *testing.T) {
 	}
 }
 
+func TestWriteIteratesOnce(t *testing.T) {
+	meta, revs := sample()
+	want, _ := write(t, meta, revs)
+	var got bytes.Buffer
+	var reused api.KeyValue
+	_, err := Write(&got, meta, func(yield func(Revision) bool) {
+		for ; len(revs) > 0; revs = revs[1:] {
+			r, key, value := revs[0], reused.Key[:0], reused.Value[:0]
+			reused = *r.KV
+			reused.Key, reused.Value = append(key, r.KV.Key...), append(value, r.KV.Value...)
+			r.KV = &reused
+			yield(r)
+		}
+	})
+	if err != nil || !bytes.Equal(got.Bytes(), want) {
+		t.Errorf("the file differs, or %v", err)
+	}
+}
+
+// legacySample is what the Write of release 77b16443 makes of sample.
+func legacySample(t testing.TB) []byte {
+	packed, err := os.ReadFile("testdata/77b16443.db.gz")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, err := io.ReadAll(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+func TestLegacyFormat(t *testing.T) {
+	meta, revs := sample()
+	b := legacySample(t)
+	f, err := Read(b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !reflect.DeepEqual(f.Meta, meta) || !reflect.DeepEqual(slices.Collect(f.Revisions()), revs) ||
+		f.Size != 20480 || f.Keys != 1 || f.Hash != 2015536281 {
+		t.Errorf("%+v", f)
+	}
+	if _, err := Read(b[:4*PageBytes+50]); err != ErrDamaged {
+		t.Errorf("truncated: %v", err)
+	}
+	if Verify(b) != nil || !Touch(b) || Verify(b) == nil || CheckPages(b) != nil {
+		t.Error("Touch must change the checksum, and nothing else")
+	}
+	if b[PageBytes] = 7; CheckPages(b) == nil {
+		t.Error("a meta page has the wrong number")
+	}
+}
+
 func TestEmptyStore(t *testing.T) {
 	b, _ := write(t, Meta{}, nil)
 	f, err := Read(b)
@@ -219,7 +279,7 @@ func TestKeysOnly(t *testing.T) {
 	}
 }
 
-// FuzzRead overwrites a part of a file that has branch, overflow and inline pages.
+// FuzzRead overwrites a part of a file that has branch, overflow and inline pages, and of one in the legacy format.
 func FuzzRead(f *testing.F) {
 	meta, _ := sample()
 	b, _ := write(f, meta, history(append(puts("key%d=value%d", 200), "big="+strings.Repeat("x", 5000))...))
@@ -229,13 +289,25 @@ func FuzzRead(f *testing.F) {
 			f.Add([]byte{255, 255}, uint16(at+field))
 		}
 	}
+	legacy := legacySample(f)
 	f.Fuzz(func(t *testing.T, patch []byte, at uint16) {
-		c := bytes.Clone(b)
-		copy(c[min(int(at), len(c)):], patch)
-		_, _ = Read(b[:min(int(at), len(b))])
-		_, _ = Read(patch)
-		x, err := Read(c)
-		if err != nil {
+		read := func(b []byte) *File {
+			x, err := Read(b)
+			if err != nil && !errors.Is(err, ErrInvalid) && !errors.Is(err, ErrDamaged) {
+				t.Errorf("%v is neither ErrInvalid nor ErrDamaged", err)
+			}
+			return x
+		}
+		patched := func(b []byte) *File {
+			c := bytes.Clone(b)
+			copy(c[min(int(at), len(c)):], patch)
+			read(b[:min(int(at), len(b))])
+			return read(c)
+		}
+		read(patch)
+		patched(legacy)
+		x := patched(b)
+		if x == nil {
 			return
 		}
 		again, _ := write(t, x.Meta, slices.Collect(x.Revisions()))
@@ -245,7 +317,7 @@ func FuzzRead(f *testing.F) {
 	})
 }
 
-func BenchmarkWrite(b *testing.B) {
+func BenchmarkStream(b *testing.B) {
 	var seq iter.Seq[Revision] = func(yield func(Revision) bool) {
 		kv := &api.KeyValue{Value: make([]byte, 100)}
 		for i := range int64(100_000) {
@@ -256,7 +328,7 @@ func BenchmarkWrite(b *testing.B) {
 		}
 	}
 	for b.Loop() {
-		if _, err := Write(io.Discard, Meta{}, seq); err != nil {
+		if _, err := Stream(io.Discard, Meta{}, seq); err != nil {
 			b.Fatal(err)
 		}
 	}
