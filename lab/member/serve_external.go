@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"net/url"
 	"sync"
-	"time"
 
 	"quorumlab/lab/http1"
 	"quorumlab/lab/internal/grpcwire"
@@ -158,24 +157,6 @@ func answerEach(ctx context.Context, method string, incoming <-chan []byte, hand
 			}
 		}
 	}
-}
-
-// stopWithoutLeader ends a stream that requires a leader once the member has had none for a while.
-func (m *Member) stopWithoutLeader(ctx context.Context, stop context.CancelCauseFunc) {
-	looks := time.NewTicker(ElectionTimeout)
-	defer looks.Stop()
-	for missed := 0; missed < leaderLooks; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-looks.C:
-		}
-		m.cfg.Host.WaitWhilePaused()
-		if missed++; !m.leaderless() {
-			missed = 0
-		}
-	}
-	stop(errNoLeader)
 }
 
 // healthResponse is grpc.health.v1.HealthCheckResponse.

@@ -45,7 +45,7 @@ type watcher struct {
 	fragment bool  // the client accepts a large response in pieces
 
 	reading *sync.Mutex // the stream's; guards next, synced and ended
-	ended   bool        // the client has been told that the watch is over
+	ended   error       // what the client has been told is the end: errUnwatched or mvcc.ErrCompacted
 }
 
 func (m *Member) newWatcher(r *api.WatchCreateRequest, send sender) *watcher {
@@ -65,7 +65,7 @@ func (m *Member) newWatcher(r *api.WatchCreateRequest, send sender) *watcher {
 }
 
 // run tells what happens. The error says why it cannot go on: mvcc.ErrCompacted,
-// errNoLeader, or that of the connection or the context.
+// errUnwatched, errNoLeader, or that of the connection or the context.
 func (w *watcher) run(ctx context.Context, r *api.WatchCreateRequest) error {
 	if w.next <= w.m.machine.store.Rev() {
 		select {
@@ -74,8 +74,10 @@ func (w *watcher) run(ctx context.Context, r *api.WatchCreateRequest) error {
 			return ctx.Err()
 		}
 	}
-	looks, missed := ticks(r.RequireLeader, ElectionTimeout), 0
-	defer looks.Stop()
+	leaderless := make(chan error, 1)
+	if r.RequireLeader {
+		go w.m.stopWithoutLeader(ctx, func(err error) { leaderless <- err })
+	}
 	interval := max(cmp.Or(w.m.cfg.Settings.ProgressNotifyInterval, progressInterval), shortestPeriod)
 	idle := ticks(r.ProgressNotify, interval)
 	defer idle.Stop()
@@ -90,13 +92,7 @@ func (w *watcher) run(ctx context.Context, r *api.WatchCreateRequest) error {
 		}
 		select {
 		case <-changed:
-		case <-looks.C:
-			if missed++; !w.m.leaderless() {
-				missed = 0
-			}
-			if missed == leaderLooks {
-				return errNoLeader
-			}
+		case err = <-leaderless:
 		case <-idle.C:
 			err = w.notifyProgress()
 		case <-ctx.Done():
@@ -122,6 +118,24 @@ func (m *Member) leaderless() bool {
 	return leader == ""
 }
 
+// stopWithoutLeader ends a stream or watch that requires a leader once the member has had none for a while.
+func (m *Member) stopWithoutLeader(ctx context.Context, stop context.CancelCauseFunc) {
+	looks := time.NewTicker(ElectionTimeout)
+	defer looks.Stop()
+	for missed := 0; missed < leaderLooks; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-looks.C:
+		}
+		m.cfg.Host.WaitWhilePaused()
+		if missed++; !m.leaderless() {
+			missed = 0
+		}
+	}
+	stop(errNoLeader)
+}
+
 // catchUp tells what was applied since.
 func (w *watcher) catchUp() (told bool, err error) {
 	w.reading.Lock()
@@ -144,8 +158,8 @@ func (w *watcher) notifyProgress() error {
 }
 
 func (w *watcher) catchUpLocked() (told bool, err error) {
-	if w.ended {
-		return false, mvcc.ErrCompacted // after a cancellation, the stream ignores the error
+	if w.ended != nil {
+		return false, w.ended
 	}
 	for {
 		w.m.cfg.Host.WaitWhilePaused()
@@ -222,7 +236,7 @@ func (w *watcher) tellEvents(header api.Header, events []*api.Event) error {
 // compacted tells that what comes next is not kept any more.
 func (w *watcher) compacted() error {
 	h := w.m.header()
-	h.Revision, w.ended = 0, true
+	h.Revision, w.ended = 0, mvcc.ErrCompacted
 	resp := &api.WatchResponse{Header: h, Canceled: true, CompactRevision: w.m.machine.store.CompactRev()}
 	if err := w.tell(resp); err != nil {
 		return err

@@ -199,7 +199,7 @@ func (s *watchStream) cancel(id int64) error {
 	if one == nil {
 		return nil
 	}
-	one.ended = true
+	one.ended = errUnwatched
 	return s.tell(api.Marshal(&api.WatchResponse{Header: s.m.header(), WatchID: id, Canceled: true}), network.Label{Msg: "reply", Method: "Watch", OK: true})
 }
 
@@ -225,7 +225,7 @@ func (s *watchStream) progress() error {
 			if one.start > header.Revision {
 				return nil // as in etcd: the client would resume this watch from before its start
 			}
-			if _, err := one.catchUpLocked(); err != nil && !errors.Is(err, mvcc.ErrCompacted) {
+			if _, err := one.catchUpLocked(); err != nil && err != one.ended {
 				return err
 			}
 		}
