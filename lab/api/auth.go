@@ -80,7 +80,8 @@ type AuthUserDeleteRequest struct {
 	Name string `pb:"1" json:"name,omitempty"`
 }
 
-// AuthUserChangePasswordRequest is like AuthUserAddRequest for one that exists.
+// AuthUserChangePasswordRequest is like AuthUserAddRequest for one that exists. Instead of Password, a client may send
+// a bcrypt hash in base64 as HashedPassword.
 type AuthUserChangePasswordRequest struct {
 	Name           string `pb:"1" json:"name,omitempty"`
 	Password       string `pb:"2" json:"password,omitempty"`

@@ -2,6 +2,7 @@ package member
 
 import (
 	"context"
+	"encoding/base64"
 	"strings"
 	"sync"
 
@@ -91,6 +92,14 @@ func hashPassword(r any) (err error) {
 		}
 		r.Password = ""
 	case *api.AuthUserChangePasswordRequest:
+		if r.Password == "" { // only this call lets a client send the hash, in base64
+			hash, err := base64.StdEncoding.DecodeString(r.HashedPassword)
+			if err != nil {
+				return auth.ErrNoPasswordUser // as in etcd
+			}
+			r.HashedPassword = string(hash)
+			return nil
+		}
 		r.HashedPassword, err = auth.HashPassword(r.Password)
 		r.Password = ""
 	}
