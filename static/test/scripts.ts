@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { parseRecording, TICKS_PER_SECOND, type Input, type Recording, type World } from "../src/core/recording.ts";
 
 export interface Script {
@@ -11,6 +12,8 @@ export interface Script {
   readonly expect: readonly string[];
   /** Whether members come back from a snapshot file. */
   readonly restores: boolean;
+  /** Texts that must occur in the events. */
+  readonly shows: readonly string[];
 }
 
 const folder = "wasm/testdata/recordings";
@@ -25,7 +28,7 @@ export function readScripts(lab: string): Script[] {
 export function readScript(name: string, text: string, lab: string): Script {
   const lines = text.split("\n").filter((line) => line !== "");
   const head = new Map(lines.filter((line) => /^[a-z]/.test(line)).map(twoWords));
-  const inputs = lines.filter((line) => /^\d/.test(line)).map(stamped);
+  const inputs = [...imports(head.get("snapshot")), ...lines.filter((line) => /^\d/.test(line)).map(stamped)];
   const world = JSON.parse(head.get("world") ?? "{}") as World;
   const ticks = Number(head.get("seconds")) * TICKS_PER_SECOND;
   const recording = { format: 1, lab, world, seed: Number(head.get("seed")), inputs, ticks };
@@ -34,7 +37,16 @@ export function readScript(name: string, text: string, lab: string): Script {
     recording: parseRecording(JSON.stringify(recording)),
     expect: (head.get("expect") ?? "").split(" ").filter(Boolean),
     restores: head.has("restores"),
+    shows: lines.filter((line) => line.startsWith("shows ")).map((line) => twoWords(line)[1]),
   };
+}
+
+function* imports(name: string | undefined): Generator<[number, Input]> {
+  const file = name === undefined ? Buffer.alloc(0) : gunzipSync(readFileSync(join(folder, name)));
+  const piece = 128 << 10;
+  for (let at = 0; at < file.length; at += piece) {
+    yield [0, { type: "import", size: file.length, data: file.toString("base64", at, at + piece) }];
+  }
 }
 
 function twoWords(line: string): [string, string] {
@@ -48,6 +60,9 @@ function stamped(line: string): [number, Input] {
 }
 
 function input(what: string): Input {
+  if (what.startsWith('{"')) {
+    return JSON.parse(what) as Input;
+  }
   if (what === "^C") {
     return { type: "interrupt", session: 1 };
   }

@@ -29,14 +29,14 @@ export function testOnEveryHost(chosen: readonly Script[]): void {
   }
 }
 
-/** Also checks that the script causes the faults that it names. */
-function inNode({ recording, expect, restores }: Script): Result {
+const CHECKED = new Set(["fault", "snapshot", "output", "import", "download", "watch", "answer"]);
+
+/** Also checks that the script causes the faults, and shows the texts, that it names. */
+function inNode({ recording, expect, restores, shows }: Script): Result {
   const host = new Host(lab.module, recording.world, recording.seed);
   const events: Event[] = [];
   const keep = () => {
-    events.push(
-      ...decodeEvents(host.drain()).filter(({ type }) => type === "fault" || type === "snapshot" || type === "ready"),
-    );
+    events.push(...decodeEvents(host.drain()).filter(({ type }) => CHECKED.has(type)));
   };
   new Player(host, recording).run(recording.ticks, keep);
   keep();
@@ -50,5 +50,11 @@ function inNode({ recording, expect, restores }: Script): Result {
   );
   const restored = events.some((event) => event.type === "snapshot" && event.what === "restored");
   assert.equal(restored, restores, "members came back from a snapshot file");
+  const shown = JSON.stringify(events, (key, value) => (key === "body" ? atob(value) : value));
+  assert.deepEqual(
+    shows.filter((text) => !shown.includes(text)),
+    [],
+    "texts that were not shown",
+  );
   return { lab: lab.sha256, ticks: host.ticks, events: host.events, sha256: host.sha256() };
 }
