@@ -244,7 +244,11 @@ func (s *session) run(text, source string, file *syntax.File) {
 }
 
 func (s *session) ended(n int, r *runner) {
-	s.screen.show(event.Event{Type: event.Exit, N: n, Code: r.status})
+	exit := event.Event{Type: event.Exit, N: n, Code: r.status}
+	if r.flow.exit && len(s.outer) == 0 {
+		exit.What = "logout"
+	}
+	s.screen.show(exit)
 	switch {
 	case r.flow.exit && len(s.outer) > 0:
 		s.change(true)

@@ -13,7 +13,6 @@ import (
 
 	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"quorumlab/server/host"
 	"quorumlab/server/internal/up"
@@ -147,11 +146,7 @@ func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, scrip
 	defer stop()
 	in := r.cmd.InOrStdin()
 	typed := in == os.Stdin && isatty.IsTerminal(os.Stdin.Fd())
-	restoreEcho := func() {} // after a password prompt that was interrupted
-	if state, err := term.GetState(int(os.Stdin.Fd())); typed && err == nil {
-		restoreEcho = func() { _ = term.Restore(int(os.Stdin.Fd()), state) }
-	}
-	defer restoreEcho()
+	defer r.terminal.Release()
 	go func() {
 		if <-script; ctx.Err() != nil {
 			return
@@ -176,7 +171,6 @@ func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, scrip
 			if received != os.Interrupt || !r.terminal.Interrupt(r.session) {
 				return
 			}
-			restoreEcho()
 		}
 	}
 }

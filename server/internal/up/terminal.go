@@ -11,8 +11,6 @@ import (
 	"strings"
 	"sync"
 
-	"golang.org/x/term"
-
 	"quorumlab/lab/event"
 )
 
@@ -32,13 +30,13 @@ var (
 type Terminal struct {
 	out io.Writer
 
-	mu          sync.Mutex
-	waiting     chan struct{} // closed while the shell waits for a line
-	prompt      string        // empty while a command reads a line
-	interactive bool          // a person is typing, so prompts are shown
-	echoed      bool          // the person's own terminal has shown the next command
-	hidden      bool          // a command is asking for a password
-	status      int           // of the last command
+	mu      sync.Mutex
+	waiting chan struct{} // closed while the shell waits for a line
+	prompt  string        // empty while a command reads a line
+	tty     *os.File      // at which a person is typing, so prompts are shown; nil during a script
+	echoed  bool          // the person's own terminal has shown the next command
+	status  int           // of the last command
+	left    bool          // the last command has left the outermost shell
 }
 
 // NewTerminal returns a terminal that prints to out. Pass its See method as [Options.OnShell].
@@ -50,7 +48,7 @@ func (t *Terminal) See(e *event.Event) {
 	defer t.mu.Unlock()
 	switch e.Type {
 	case event.Prompt, event.Read:
-		if t.prompt = e.Text; t.interactive {
+		if t.prompt = e.Text; t.tty != nil {
 			fmt.Fprint(t.out, t.prompt)
 		}
 		if !t.isWaiting() {
@@ -61,23 +59,37 @@ func (t *Terminal) See(e *event.Event) {
 		t.echoed = false
 		t.setBusy()
 	case event.Echo: // an action in the page's diagram, which no prompt follows
-		if t.show(e.Text); t.interactive && t.isWaiting() {
+		if t.show(e.Text); t.tty != nil && t.isWaiting() {
 			fmt.Fprint(t.out, t.prompt)
 		}
 	case event.Output:
-		if t.interactive {
+		if t.tty != nil {
 			e.Text = strings.TrimPrefix(e.Text, "^C") // the person's own terminal has shown it
 		}
 		fmt.Fprint(t.out, e.Text)
 	case event.Typing:
-		t.hidden = e.What == "hidden"
+		t.echo(e.What != "hidden")
 	case event.Exit:
-		t.status = e.Code
+		t.status, t.left = e.Code, e.What == "logout"
 	}
 }
 
+func (t *Terminal) echo(on bool) {
+	if t.tty != nil {
+		_ = setEcho(t.tty, on) // it fails only if the terminal has hung up
+	}
+}
+
+// Release gives the person's terminal back with echo on, even during a password prompt.
+func (t *Terminal) Release() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.echo(true)
+	t.tty = nil
+}
+
 func (t *Terminal) show(command string) {
-	if !t.interactive {
+	if t.tty == nil {
 		fmt.Fprintln(t.out, "$ "+strings.ReplaceAll(command, "\n", "\n> "))
 	} else if !t.echoed {
 		fmt.Fprintln(t.out, command)
@@ -123,15 +135,18 @@ func (t *Terminal) Script(ctx context.Context, s *Session, script io.Reader, fai
 		}
 		t.mu.Lock()
 		t.setBusy()
-		t.status, t.echoed = 0, true
+		t.status, t.left, t.echoed = 0, false, true
 		t.mu.Unlock()
 		send(s, map[string]any{"type": "line", "text": lines.Text()})
 		if err := t.awaitPrompt(ctx); err != nil {
 			return fmt.Errorf("line %d: %w", number, err)
 		}
 		t.mu.Lock()
-		status := t.status
+		status, done := t.status, t.left && t.tty != nil
 		t.mu.Unlock()
+		if done {
+			return nil
+		}
 		if status != 0 {
 			failed(number, status)
 		}
@@ -139,6 +154,7 @@ func (t *Terminal) Script(ctx context.Context, s *Session, script io.Reader, fai
 	if err := lines.Err(); err != nil {
 		return fmt.Errorf("line %d: %w", number, err)
 	}
+	_ = t.awaitPrompt(ctx) // an interrupted command may still be ending
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch {
@@ -155,15 +171,15 @@ func (t *Terminal) Script(ctx context.Context, s *Session, script io.Reader, fai
 	return nil
 }
 
-// Interact is like Script for a person at a terminal, which echoes what they type. It returns after Ctrl+D at the
-// prompt. Elsewhere, Ctrl+D ends only the input of the current command.
+// Interact is like Script for a person at a terminal, which echoes what they type. It returns after `exit`, or Ctrl+D
+// at the prompt. Elsewhere, Ctrl+D ends only the input of the current command. The caller must call Release.
 func (t *Terminal) Interact(ctx context.Context, s *Session, tty *os.File) error {
 	t.mu.Lock()
-	t.interactive = true
+	t.tty = tty
 	fmt.Fprint(t.out, t.prompt)
 	t.mu.Unlock()
 	for {
-		err := t.Script(ctx, s, keyboard{t, tty}, func(int, int) {})
+		err := t.Script(ctx, s, tty, func(int, int) {})
 		if err != errIncomplete && err != errWasReading {
 			return err
 		}
@@ -173,32 +189,13 @@ func (t *Terminal) Interact(ctx context.Context, s *Session, tty *os.File) error
 	}
 }
 
-// keyboard reads from a terminal, without echo while the shell asks for a password.
-type keyboard struct {
-	terminal *Terminal
-	tty      *os.File
-}
-
-func (k keyboard) Read(p []byte) (int, error) {
-	k.terminal.mu.Lock()
-	hidden := k.terminal.hidden
-	k.terminal.mu.Unlock()
-	if !hidden {
-		return k.tty.Read(p)
-	}
-	password, err := term.ReadPassword(int(k.tty.Fd()))
-	if err != nil {
-		return 0, err
-	}
-	return copy(p, append(password, '\n')), nil
-}
-
 // Interrupt sends Ctrl+C to a command that a person has started, and reports whether one was running.
 func (t *Terminal) Interrupt(s *Session) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	running := t.interactive && (!t.isWaiting() || t.prompt == "" || t.prompt == continuation)
+	running := t.tty != nil && (!t.isWaiting() || t.prompt == "" || t.prompt == continuation)
 	if running {
+		t.setBusy()
 		send(s, map[string]any{"type": "interrupt"})
 	}
 	return running

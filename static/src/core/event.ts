@@ -467,6 +467,7 @@ export interface ExitEvent extends Base<"exit"> {
   readonly session: number;
   readonly n?: number;
   readonly code?: number;
+  readonly what?: "logout";
 }
 
 export interface ClearEvent extends Base<"clear"> {
