@@ -180,6 +180,7 @@ const (
 	Echo       Type = "echo"
 	Typing     Type = "typing"
 	Read       Type = "read"
+	Stdin      Type = "stdin"
 	Edit       Type = "edit"
 	Machine    Type = "machine"
 	Process    Type = "process"

@@ -79,6 +79,7 @@ func (p *Process) HideTyping(hidden bool) {
 	if hidden {
 		what = "hidden"
 	}
+	p.runner.session.tty.hidden.Store(hidden)
 	p.runner.session.screen.show(event.Event{Type: event.Typing, What: what})
 }
 

@@ -237,6 +237,7 @@ func (s *session) run(text, source string, file *syntax.File) {
 		fmt.Fprintln(out, "^C")
 	}
 	g.end()
+	s.tty.hidden.Store(false)
 	if !r.flow.exit {
 		s.dropped(r, err)
 	}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 	"unicode/utf8"
 
@@ -105,7 +106,8 @@ type tty struct {
 	bytes int
 	wake  chan struct{}
 
-	screen *screen // is told when a command waits for a line
+	screen *screen     // is told when a command waits for a line, and what it reads
+	hidden atomic.Bool // a command is reading a password
 }
 
 type key struct {
@@ -224,6 +226,9 @@ func (k *keyboard) Read(p []byte) (int, error) {
 		}
 		if typed.kind == keySave { // the editor has ended
 			return 0, nil
+		}
+		if !k.tty.hidden.Load() {
+			k.tty.screen.show(event.Event{Type: event.Stdin, Text: typed.text})
 		}
 		k.rest = []byte(typed.text + "\n")
 	}

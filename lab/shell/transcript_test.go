@@ -235,3 +235,20 @@ func (term *terminal) key(line string) {
 		synctest.Wait()
 	}
 }
+
+func TestInputIsReportedUnlessItIsHidden(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		term := newTerminal(t, nil)
+		defer term.shell.Close()
+		term.run("read a; read -s b; read c\nfirst\npassword\nlast")
+		var shown []string
+		for _, e := range term.events {
+			if e.Type == event.Stdin {
+				shown = append(shown, e.Text)
+			}
+		}
+		if got := strings.Join(shown, " "); got != "first last" {
+			t.Errorf("the stdin events have %q", got)
+		}
+	})
+}

@@ -395,6 +395,12 @@ export interface ReadEvent extends Base<"read"> {
   readonly session: number;
 }
 
+/** The running command has read a typed line that is not hidden. */
+export interface StdinEvent extends Base<"stdin"> {
+  readonly session: number;
+  readonly text?: string;
+}
+
 /**
  * A command waits for what an editor of the page saves; without one, lines are
  * typed behind a colon. It is told again after each save; without what, it has
@@ -688,6 +694,7 @@ export type Event =
   | EchoEvent
   | TypingEvent
   | ReadEvent
+  | StdinEvent
   | EditEvent
   | MachineEvent
   | ProcessEvent

@@ -180,7 +180,7 @@ export interface ClientRequest {
 export interface Piece {
   /** Counts up over all sessions, so that a reader can tell what is new. */
   readonly n: number;
-  readonly kind: "out" | "err" | "echo" | "prompt" | "command" | "clear";
+  readonly kind: "out" | "err" | "echo" | "prompt" | "command" | "stdin" | "clear";
   readonly text: string;
   /** The piece has no text, and marks the place of the explanation with this ID. */
   readonly explanation?: number;

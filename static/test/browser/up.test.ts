@@ -32,6 +32,18 @@ test("the page follows a real client, controls its cluster, and says when that h
   await visit.prompt();
   await visit.type("etcdctl get real");
   await visit.shows("before-the-page");
+  await visit.type("cat > f");
+  const delivered = page.waitForResponse((response) => /typed here/.test(response.request().postData() ?? ""));
+  await visit.type("typed here");
+  await delivered;
+  for (const input of [{ type: "line", text: "typed elsewhere" }, { type: "eof" }]) {
+    await fetch(`${origin}/up/input.json`, { method: "POST", body: JSON.stringify({ ...input, session: 1 }) });
+  }
+  const transcript = "$ cat > f,typed here,typed elsewhere,$";
+  const showsInput = () => visit.until(transcript, async () => (await visit.lines()).join().endsWith(transcript));
+  await showsInput();
+  await page.reload();
+  await showsInput();
   await visit.type("lab kill m1");
   await visit.shows("m1 is killed");
   await assert.rejects(put("refused"));

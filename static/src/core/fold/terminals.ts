@@ -40,6 +40,10 @@ export const terminals: Handlers = {
     sessionOf(state, event.session).reads = true;
   },
 
+  stdin(state, event) {
+    say(state, sessionOf(state, event.session), "stdin", event.text ?? "");
+  },
+
   output(state, event) {
     say(state, sessionOf(state, event.session), event.stream ?? "out", event.text ?? "");
   },

@@ -45,6 +45,8 @@ export class Console {
   private idle = false;
   /** Lines sent at a prompt whose `command` has not come: they are on the screen already. */
   private sent = 0;
+  /** Lines sent to a running command whose `stdin` has not come: they too are on the screen already. */
+  private unread: string[] = [];
   /** The running command waits for a line. */
   private reading = false;
   private escaped = false;
@@ -293,6 +295,8 @@ export class Console {
     const question = this.idle ? this.lab.explainer?.permit(text) : null;
     if (this.idle) {
       this.sent++;
+    } else if (!this.editor.secret) {
+      this.unread.push(text);
     }
     this.idle = false;
     this.reading = false;
@@ -368,6 +372,9 @@ export class Console {
       case "command":
         this.showCommand(event.text ?? "");
         break;
+      case "stdin":
+        this.showInput(event.text ?? "");
+        break;
       case "output":
         this.screen.print(coloured(event.text ?? "", event.stream ?? "out"), event.text ?? "", event.stream ?? "out");
         break;
@@ -417,6 +424,13 @@ export class Console {
       this.screen.print(`${this.prompt || "$ "}${text}\n`, `${text}\n`);
     }
     this.edit(() => (this.idle = false));
+  }
+
+  private showInput(text: string): void {
+    const typedHere = this.unread.splice(0, this.unread.indexOf(text) + 1).length > 0;
+    if (!typedHere) {
+      this.screen.print(`${text}\n`, `${text}\n`);
+    }
   }
 
   private offerExplanation(id: number): void {
@@ -526,6 +540,7 @@ export class Console {
     this.typist.forget();
     this.idle = false;
     this.sent = 0;
+    this.unread = [];
     this.prompt = "";
     this.editor.set("");
     this.editor.secret = false;
