@@ -50,6 +50,8 @@ export class Console {
   /** The running command waits for a line. */
   private reading = false;
   private escaped = false;
+  /** The history may have lines of a confidential run, which can contain real values and passwords. */
+  private confidential = false;
   /** The transcript has an explanation whose button is not shown. */
   private withheld = false;
   /** What was typed behind a Tab that the world has not answered; null when none waits. */
@@ -72,7 +74,7 @@ export class Console {
         screen.unpaint();
         if (remember) {
           editor.remember(text);
-          keepHistory(editor.history, lab);
+          this.keepHistory();
         }
         this.send(text);
       },
@@ -263,7 +265,7 @@ export class Console {
 
   /** What was pasted at a prompt waits for the next one, line by line; what is typed at a running command is its input. */
   private submit(text: string, wasIdle: boolean): void {
-    keepHistory(this.editor.history, this.lab);
+    this.keepHistory();
     if (this.lab.arriving.value || (wasIdle && !this.idle)) {
       this.typist.add({ text, shown: false, entered: true });
     } else if (this.wouldOvertake) {
@@ -271,6 +273,22 @@ export class Console {
     } else {
       this.send(text);
     }
+  }
+
+  private keepHistory(): void {
+    this.trackConfidentialRun();
+    if (!this.confidential) {
+      write("history", JSON.stringify(this.editor.history.slice(-KEPT_HISTORY)));
+    }
+  }
+
+  /** Returns to the stored history once a confidential run has been replaced. */
+  private trackConfidentialRun(): void {
+    const { confidential } = this.lab.journal;
+    if (this.confidential && !confidential) {
+      this.editor.setHistory(keptHistory());
+    }
+    this.confidential = confidential;
   }
 
   /** Whether a line sent now would run before those that wait. An earlier lab cannot say that it is input instead. */
@@ -406,6 +424,7 @@ export class Console {
   }
 
   private showPrompt(text: string): void {
+    this.trackConfidentialRun();
     this.edit(() => {
       this.screen.prompted();
       this.prompt = text;
@@ -580,17 +599,5 @@ function keptHistory(): string[] {
     return Array.isArray(kept) ? kept.filter((line): line is string => typeof line === "string") : [];
   } catch {
     return [];
-  }
-}
-
-/** Lines from confidential runs, which can contain real values and passwords. */
-const unkept = new Set<string>();
-
-function keepHistory(history: readonly string[], lab: Lab): void {
-  if (lab.journal.confidential) {
-    const kept = new Set(keptHistory());
-    history.filter((line) => !kept.has(line)).forEach((line) => unkept.add(line));
-  } else {
-    write("history", JSON.stringify(history.filter((line) => !unkept.has(line)).slice(-KEPT_HISTORY)));
   }
 }

@@ -32,8 +32,15 @@ export class LineEditor {
   private searched: { query: string; found: number } | null = null;
 
   constructor(history: readonly string[] = []) {
+    this.setHistory(history);
+  }
+
+  /** Replaces everything that keys can recall. */
+  setHistory(history: readonly string[]): void {
     this.past = [...history];
     this.place = this.past.length;
+    this.killed = [];
+    this.draft = "";
   }
 
   get text(): string {
