@@ -19,6 +19,7 @@ import { Worlds } from "./course/worlds.ts";
 import type { Recording } from "../core/recording.ts";
 import { WorkshopLesson } from "./class/lesson.ts";
 import { scoped } from "./class/member.ts";
+import { observed } from "./class/observed.ts";
 import { allowed, inRoom, watched } from "./class/room.ts";
 import { workerOf } from "./early.ts";
 import type { ExamActions } from "./exam/exam.ts";
@@ -105,6 +106,7 @@ class Bench {
     if (inRoom() && config.lesson !== undefined && presentationPath() === "") {
       this.workshop = new WorkshopLesson(config, lab, this.keeper, (recording) => this.showSaved(recording));
     }
+    lab.onJournal(() => (observed.confidential.value = lab.journal.confidential));
     this.choice = { world: config.world, script: "" };
     this.worlds = new Worlds(this.lab);
     const undo = new Undo(this.lab);

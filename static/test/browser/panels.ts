@@ -7,3 +7,11 @@ export async function showPanel(page: Page, name: string): Promise<void> {
   await tab.or(menu).waitFor();
   await ((await tab.count()) > 0 ? tab.click() : menu.selectOption({ label: name }));
 }
+
+/** Chooses a file in the Snapshots panel. */
+export async function chooseSnapshot(page: Page, buffer: Buffer): Promise<void> {
+  await showPanel(page, "Snapshots");
+  const open = page.getByRole("button", { name: "Open a snapshot…" });
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), open.press("Enter")]);
+  await chooser.setFiles({ name: "backup.db", mimeType: "application/octet-stream", buffer });
+}

@@ -5,8 +5,9 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { brotliDecompressSync } from "node:zlib";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import type { Recording } from "../../src/core/recording.ts";
+import { chooseSnapshot } from "./panels.ts";
 import { Host, setSpeed, site, Visit } from "./visit.ts";
 import {
   createWorkshop,
@@ -45,6 +46,10 @@ test("a learner is led from one exercise to the next, and the grades add up", as
   await instructor.getByRole("link", { name: "Grades" }).click();
   const total = await instructor.locator("td.total").innerText();
   await instructor.getByRole("columnheader", { name: `Total of ${total}`, exact: true }).waitFor();
+
+  await bob.goto(`${server.url}/lab/`);
+  await chooseSnapshot(bob, gunzipSync(readFileSync("wasm/testdata/recordings/3-import.db.gz")));
+  await bob.getByRole("button", { name: "Not saved", exact: true }).waitFor();
   ignoreComplaints(visit);
 });
 

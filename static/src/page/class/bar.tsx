@@ -59,6 +59,9 @@ function stateOf(uploads: readonly Waiting[]): State {
   if (uploads.some(({ kind, problem }) => problem || kind !== "work" || !observed.watched.value)) {
     return uploads.some(isRefused) ? "refused" : uploads.some(({ problem }) => problem) ? "waiting" : "saving";
   }
+  if (observed.confidential.value) {
+    return "confidential";
+  }
   const states = itemsOnPage().map(({ state }) => state);
   return (["verifying", "review", "saved", "verified"] as const).find((state) => states.includes(state)) ?? "saved";
 }

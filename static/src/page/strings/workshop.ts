@@ -13,6 +13,7 @@ export const workshop = {
   signedInAs: (name: string) => `You are ${name}.`,
   workStates: {
     saved: "Saved",
+    confidential: "Not saved",
     saving: "Saving…",
     waiting: "Waiting to send",
     refused: "Not sent",
@@ -24,6 +25,7 @@ export const workshop = {
   },
   workStateTexts: {
     saved: "The server has all your workshop work from this browser.",
+    confidential: "A run with your snapshot stays in this tab. The server has your earlier work.",
     saving: "Your work is being sent.",
     waiting: "Some work has not reached the server yet.",
     refused: "The server did not accept some work.",
