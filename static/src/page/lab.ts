@@ -47,6 +47,8 @@ export interface Explaining {
 
 /** What snapshots/ needs of a page that can open a snapshot. */
 export interface Importer {
+  /** The URL of the Worker's script. */
+  readonly worker: string;
   open(recording: Recording): void;
   /** Types commands into the first terminal. */
   run(script: string): void;

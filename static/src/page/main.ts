@@ -121,7 +121,7 @@ class Bench {
     });
     this.sharing = new Sharing(this.lab, (recording, at) => (takenAlong() ? this.resume(recording) : this.openRun(recording, at)), config);
     if (config.exam === undefined && !config.causes && !config.live) {
-      lab.importer = { open: (recording) => this.openSnapshot(recording), run: (script) => void this.run(script) };
+      lab.importer = { worker: config.worker, open: (recording) => this.openSnapshot(recording), run: (script) => void this.run(script) };
     }
     const projector = new Projector(part("lab"));
     projector.bindKey([part("stage"), part("time-row")]);

@@ -1,8 +1,9 @@
 /** A learner downloads a snapshot, opens it as their own backup, restores it and shares it without values. */
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { showPanel } from "./panels.ts";
+import { chooseSnapshot, showPanel } from "./panels.ts";
 import { setSpeed, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -16,8 +17,16 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   await visit.shows("Snapshot saved");
   await showPanel(page, "Snapshots");
   const [download] = await Promise.all([page.waitForEvent("download"), button(/^Download .*b\.db$/).click()]);
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button("Open a snapshot…").press("Enter")]);
-  await chooser.setFiles(await download.path());
+  const file = readFileSync(await download.path());
+  await chooseSnapshot(page, file.subarray(0, 10_000));
+  await button("Open the snapshot").click();
+  await page.getByRole("dialog", { name: "This snapshot cannot be opened" }).getByText("damaged").waitFor();
+  await button("Close").click();
+  await showPanel(page, "Terminal");
+  await visit.type("etcdctl get /app/token");
+  await visit.shows("6042secret");
+
+  await chooseSnapshot(page, file);
   await button("Open the snapshot").click();
   await page.getByText("has 1 key at revision 2").waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
@@ -32,7 +41,18 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   await page.getByRole("dialog", { name: "This run contains your snapshot" }).waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
   await button("Keys without values").click();
-  await page.goto(await page.locator(".share-link .share-field").inputValue());
+  const link = await page.locator(".share-link .share-field").inputValue();
+  await page.keyboard.press("Escape");
+
+  await showPanel(page, "Snapshots");
+  await button("Start over without values").click();
+  await page.getByText("Reloading the page discards it").waitFor({ state: "hidden" });
+  await showPanel(page, "Terminal");
+  await visit.until("the new run", async () => (await visit.lines()).join() === "$");
+  await page.locator(".xterm-helper-textarea").press("ArrowUp");
+  await visit.showsInput("etcdctl get /app/token"); // the last command before the snapshot
+
+  await page.goto(link);
   await page.reload();
   await showPanel(page, "Snapshots");
   await button("Restore it").click();

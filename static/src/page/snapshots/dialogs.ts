@@ -9,11 +9,12 @@ import { download } from "../share/files.ts";
 import { text } from "../strings/snapshots.ts";
 import { strings } from "../strings.ts";
 import { fileOf, inputsOf, keysOnlyRun, MAX_SNAPSHOT_BYTES, runOf } from "./file.ts";
+import { tryImport } from "./trial.ts";
 
 /** The progress dialog of the file that is being read. */
 let reading: HTMLDialogElement | undefined;
 
-/** Starts a new cluster with a file. The current run is untouched until the whole file has been read. */
+/** Starts a new cluster with a file. A run with any inputs is replaced only if the lab can open the file. */
 export async function openSnapshot(lab: Lab, file: Blob): Promise<void> {
   const { importer } = lab;
   if (importer === null) {
@@ -26,7 +27,8 @@ export async function openSnapshot(lab: Lab, file: Blob): Promise<void> {
     return tell(text.refused, file.size === 0 ? text.empty : text.tooLarge(Math.ceil(file.size / 2 ** 20)));
   }
   reading?.close();
-  if (lab.journal.length > 0 && !(await ask({ title: text.replaceTitle, text: text.replace, yes: text.replaceYes }))) {
+  const replacesWork = lab.journal.length > 0;
+  if (replacesWork && !(await ask({ title: text.replaceTitle, text: text.replace, yes: text.replaceYes }))) {
     return;
   }
   const progress = element("progress", "");
@@ -35,14 +37,23 @@ export async function openSnapshot(lab: Lab, file: Blob): Promise<void> {
   line.append(progress);
   const dialog = show(text.reading, [line], []);
   reading = dialog;
+  const closed = new AbortController();
+  dialog.addEventListener("close", () => closed.abort());
   try {
     const inputs = await inputsOf(file, (done) => {
       progress.value = done;
       return dialog.open;
     });
-    dialog.close();
-    if (inputs !== null) {
-      importer.open(runOf(lab.labs.today.sha256, inputs));
+    if (inputs === null) {
+      return;
+    }
+    const { today } = lab.labs;
+    const run = runOf(today.sha256, inputs);
+    progress.removeAttribute("value");
+    const problem = replacesWork ? await tryImport(importer.worker, today, run, closed.signal) : "";
+    if (dialog.open) {
+      dialog.close();
+      await (problem === "" ? importer.open(run) : tell(text.refused, problem));
     }
   } catch (error) {
     dialog.close();

@@ -13,6 +13,8 @@ export const text = inLocale({
   refused: "This snapshot cannot be opened",
   tooLarge: (mib: number) => `The file has ${mib} MiB, and the lab opens up to 128 MiB. Compact and defragment first.`,
   empty: "The file is empty.",
+  unreadable: (why: string) => `The file is damaged or incomplete, or is not an etcd snapshot: ${why}`,
+  unchecked: "The lab could not check the file.",
   replaceTitle: "Start a new cluster?",
   replace: "The snapshot opens in a new three-member cluster, in place of the current run.",
   replaceYes: "Open the snapshot",
