@@ -22,6 +22,7 @@ type File struct {
 	Size     int64  // of the database, without the checksum
 	Revision int64  // last in the file; 0 if there is none
 	Keys     int64  // that are not deleted
+	Entries  int    // revisions in the file, with earlier ones and tombstones
 	Hash     uint32 // CRC-32C over all buckets: names, keys and values
 
 	db database
@@ -155,6 +156,7 @@ func (s *scan) revision(key, value []byte) bool {
 		return false
 	}
 	s.file.Revision = r.Main
+	s.file.Entries++
 	if r.Tombstone {
 		delete(s.live, string(r.KV.Key))
 	} else {

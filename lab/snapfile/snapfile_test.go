@@ -119,7 +119,7 @@ func TestRoundTrip(t *testing.T) {
 	if !reflect.DeepEqual(f.Meta, meta) {
 		t.Errorf("got  %+v\nwant %+v", f.Meta, meta)
 	}
-	if f.Size != 20480 || f.Revision != 5 || f.Keys != 1 || f.Latest() != 5 {
+	if f.Size != 20480 || f.Revision != 5 || f.Keys != 1 || f.Entries != 4 || f.Latest() != 5 {
 		t.Errorf("%+v", f)
 	}
 	if got := slices.Collect(f.Revisions()); !reflect.DeepEqual(got, revs) {

@@ -99,7 +99,7 @@ func (im *Import) Describe(file []byte) event.Event {
 	} else if err != nil {
 		e.State, e.Error = "altered", err.Error()
 	}
-	e.Rev, e.Keys, e.N = f.Latest(), f.Keys, len(f.Auth.Users)
+	e.Rev, e.Keys, e.Entries, e.N = f.Latest(), f.Keys, f.Entries, len(f.Auth.Users)
 	var packed bytes.Buffer
 	if !im.KeysOnly {
 		out, _ := gzip.NewWriterLevel(&packed, 4) // the level is valid

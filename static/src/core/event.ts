@@ -351,6 +351,7 @@ export interface ImportEvent extends Base<"import"> {
   readonly bytes?: number;
   readonly rev?: number;
   readonly keys?: number;
+  readonly entries?: number;
   readonly n?: number;
   readonly text?: string;
 }

@@ -30,7 +30,7 @@ export async function readRecording(file: Blob): Promise<Recording> {
   try {
     return parseRecording(await file.text());
   } catch (error) {
-    throw new Error(strings.openedBroken(error instanceof Error ? error.message : String(error)));
+    throw new Error(strings.openedUnknown(error instanceof Error ? error.message : String(error)));
   }
 }
 

@@ -7,6 +7,7 @@ import { chooseFile } from "../share/files.ts";
 import { text } from "../strings/snapshots.ts";
 import { openSnapshot, requestDownload } from "./dialogs.ts";
 import { keysOnlyRun, restoreScript } from "./file.ts";
+import { summaryOf } from "./summary.ts";
 
 export function snapshotsView(lab: Lab): () => preact.ComponentChildren {
   const files = new Gather<FileEvent>(lab.history, (event) => (event.type === "file" ? event : null));
@@ -54,10 +55,10 @@ function Snapshots({ lab, files }: { lab: Lab; files: Gather<FileEvent> }) {
   );
 }
 
-function Contents({ of: { state, keys = 0, rev = 0, n = 0, error } }: { of: ImportEvent }) {
+function Contents({ of: imported }: { of: ImportEvent }) {
   return (
     <p>
-      {state !== "unreadable" && text.contents(keys, rev, n)} {text.states[state]} {error && <code>{error}</code>}
+      {summaryOf(imported)} {imported.error && <code>{imported.error}</code>}
     </p>
   );
 }

@@ -22,6 +22,8 @@ export const text = inLocale({
   checking: "Checking the snapshot…",
   contents: (keys: number, rev: number, users: number) =>
     `snapshot.db has ${count(keys, "key")} at revision ${rev}, and ${count(users, "user")}.`,
+  slow: (revisions: number) =>
+    `It stores ${count(revisions, "revision")}, so a restore can take many minutes, and may exhaust the lab’s memory.`,
   states: {
     verified: "Its checksum is correct.",
     unchecked: "It has no checksum, like a copy of member/snap/db, so a restore needs --skip-hash-check.",

@@ -91,7 +91,8 @@ export const time = {
   archiveTitle: (lab: string) => `Recorded by another version of the lab (${lab}): you can watch it, but not continue it`,
   archiveLeave: "Start your own run",
   openedBroken: (why: string) => `This isn’t a recording from the lab: ${why}`,
-  openedTooLong: "The file exceeds the 4 MB limit for recordings.",
+  openedUnknown: (why: string) => `This file is neither a recording from the lab nor an etcd snapshot: ${why}`,
+  openedTooLong: "This file is not an etcd snapshot, and exceeds the 4 MB limit for recordings.",
   showMe: "Show me",
   spotlightClose: "Close",
 } as const;
