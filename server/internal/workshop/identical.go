@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -27,7 +28,17 @@ const (
 
 // commandsHash is a hash of what was typed in a run, whatever names and values the learner's own
 // version has. It is empty for a run too short to say anything.
+//
+// For a program's run, it is a hash of the traffic with its exact ticks. Honest programs can send the same bytes at
+// nearly the same pace, which [SamePauses] would not tell apart.
 func commandsHash(rec *recording.Recording, e *Edition, own *Variant) string {
+	if sent := TrafficIn(rec); len(sent) >= leastDeeds {
+		sum := sha256.New()
+		for _, c := range sent {
+			fmt.Fprintln(sum, c.At-sent[0].At, c.Text)
+		}
+		return hex.EncodeToString(sum.Sum(nil))
+	}
 	words := own.words(&e.Variants[0])
 	if len(e.Incidents) > 0 { // the solutions of different causes do not correspond word for word
 		words = strings.NewReplacer()
@@ -67,10 +78,29 @@ func CommandsIn(rec *recording.Recording) (all []Command) {
 	for _, input := range rec.Inputs {
 		var one struct{ Type, Text string }
 		if json.Unmarshal(input.Data, &one) == nil && (one.Type == "line" || one.Type == "lab") {
-			all = append(all, Command{time.Duration(input.Tick) * recording.TickMicros * time.Microsecond, one.Text})
+			all = append(all, Command{timeOf(input), one.Text})
 		}
 	}
 	return all
+}
+
+// TrafficIn describes each piece of data that real clients sent in a run, in order.
+func TrafficIn(rec *recording.Recording) (all []Command) {
+	for _, input := range rec.Inputs {
+		var one struct {
+			Type string
+			Body []byte
+		}
+		if json.Unmarshal(input.Data, &one) == nil && one.Type == "feed" {
+			sum := sha256.Sum256(one.Body)
+			all = append(all, Command{timeOf(input), fmt.Sprintf("%d bytes, SHA-256 %x…", len(one.Body), sum[:8])})
+		}
+	}
+	return all
+}
+
+func timeOf(input recording.Input) time.Duration {
+	return time.Duration(input.Tick) * recording.TickMicros * time.Microsecond
 }
 
 // PausesIn returns the ticks between the first inputs of a run.

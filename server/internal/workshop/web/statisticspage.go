@@ -47,7 +47,7 @@ func bar(count, total int) template.HTML {
 		`aria-hidden="true"><path d="M0 0h%dv1H0z"/></svg>%[2]d</span>`, total, count))
 }
 
-// compareRuns shows the commands of several runs side by side.
+// compareRuns shows the traffic and the commands of several runs side by side.
 func (c *call) compareRuns() error {
 	ids := strings.Split(c.QueryParam("runs"), ",")
 	if len(ids) > maxSideBySide {
@@ -69,7 +69,7 @@ func (c *call) compareRuns() error {
 			return err
 		}
 		columns = append(columns, view{"Run": run, "Learner": l})
-		for n, line := range workshop.CommandsIn(rec) {
+		for n, line := range append(workshop.TrafficIn(rec), workshop.CommandsIn(rec)...) {
 			if n == len(rows) {
 				rows = append(rows, make([]workshop.Command, len(ids)))
 			}
