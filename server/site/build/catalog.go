@@ -18,7 +18,7 @@ type CatalogEntry struct {
 	CardExercise
 	Lesson, Part string // titles
 	LessonURL    string // of the section that teaches the exercise, if it names one
-	Kind         string // practice, runbook or exam
+	Kind         string // practice, runbook, program or exam
 	Cluster      string // etcd or machines
 }
 

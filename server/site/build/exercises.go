@@ -78,6 +78,11 @@ func (b *builder) addExercise(source *exercises.Exercise, own bool) error {
 			Solution: b.files.addHashed("solution-"+source.ID+".txt", []byte(source.Solution)).Path,
 		},
 	}
+	if source.Kind == exercises.Program {
+		starter := b.files.addHashed("starter-"+source.ID+".txt", []byte(source.Starter)).Path
+		e.config.Program = &ConfigProgram{starter, source.StarterName, own}
+		e.Program, e.commands = true, "" // its solution is not a shell script
+	}
 	e.section, e.own = source.Section, own
 	e.sectionAt = fmt.Sprintf("%s:%d", path.Join(source.Dir, "exercise.yaml"), source.SectionLine)
 	if e.config.Variants, err = b.addVariants(source); err != nil {

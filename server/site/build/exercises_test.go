@@ -42,3 +42,14 @@ func TestCourseMap(t *testing.T) {
 		t.Errorf("totals: %+v", totals)
 	}
 }
+
+func TestProgramsAreNoStepsOfAPackage(t *testing.T) {
+	b := &builder{parts: parts{exercises: map[string]*exercise{
+		"typed":   {Exercise: Exercise{ID: "typed"}, lesson: "one"},
+		"program": {Exercise: Exercise{ID: "program", Program: true}, lesson: "one"},
+	}}}
+	b.Kit, b.lessons = &Kit{}, []*content.Lesson{{ID: "one"}}
+	if steps := b.wholeCourse().Steps; len(steps) != 2 || steps[1].Exercise != "typed" {
+		t.Errorf("want the lesson and the typed exercise, got %+v", steps)
+	}
+}

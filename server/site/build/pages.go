@@ -142,6 +142,7 @@ type Exercise struct {
 	Minutes, Level    int
 	Personal          bool // there are variants of it
 	Runbook           bool // its script is tried on many seeds
+	Program           bool // the learner runs a client on their own machine, and opens its recording
 	Task              template.HTML
 	Explain           template.HTML // for those who have solved it
 	Steps             []Step
@@ -228,6 +229,14 @@ type ConfigExercise struct {
 	World    recording.World `json:"world"`
 	Par      *ConfigPar      `json:"par,omitempty"`
 	Section  *ConfigSection  `json:"section,omitempty"`
+	Program  *ConfigProgram  `json:"program,omitempty"`
+}
+
+// ConfigProgram is what a learner needs to begin a programming exercise.
+type ConfigProgram struct {
+	Starter     string `json:"starter"` // address of the source text
+	StarterName string `json:"starterName"`
+	Custom      bool   `json:"custom,omitempty"` // an instructor's, so the learner's quorumlab does not know its ID
 }
 
 // ConfigSection is the lesson section that teaches an exercise.

@@ -14,6 +14,8 @@ export interface Spec {
   /** The script that injects a hidden fault. */
   readonly fault?: string;
   readonly exam?: boolean;
+  /** Only a programming exercise has one. */
+  readonly scenario?: unknown;
   readonly steps?: readonly { readonly holdMicros?: number }[];
 }
 
@@ -23,6 +25,11 @@ export function specOf({ inputs }: Recording): Spec | null {
   return input?.type === "exercise" ? ((input.spec ?? null) as Spec | null) : null;
 }
 
+/** Reports whether a run is of a programming exercise. Such a run is made by `quorumlab up`, and a page only replays it. */
+export function isProgramRun(recording: Recording | null): boolean {
+  return recording !== null && Boolean(specOf(recording)?.scenario);
+}
+
 export function hasFinalCheck({ version = 1 }: Spec): boolean {
   return version >= 2;
 }
@@ -30,5 +37,5 @@ export function hasFinalCheck({ version = 1 }: Spec): boolean {
 /** Reports whether a run accepts the `check` input. Labs that predate version 2 exercises refuse it. */
 export function acceptsCheck(recording: Recording, currentLab: string): boolean {
   const spec = specOf(recording);
-  return spec !== null && spec.exam !== true && (recording.lab === currentLab || hasFinalCheck(spec));
+  return spec !== null && spec.exam !== true && !spec.scenario && (recording.lab === currentLab || hasFinalCheck(spec));
 }

@@ -25,6 +25,14 @@ export interface LessonLink {
   readonly minutes?: number;
 }
 
+export interface ProgramConfig {
+  /** Address of the source text to begin with. */
+  readonly starter: string;
+  readonly starterName: string;
+  /** An instructor's exercise, so the learner's quorumlab does not know its ID. */
+  readonly custom?: boolean;
+}
+
 export interface ExerciseConfig {
   readonly id: string;
   /** The id of the lesson it belongs to. */
@@ -32,8 +40,10 @@ export interface ExerciseConfig {
   /** The lesson section that teaches it. */
   readonly section?: { readonly title: string; readonly url: string };
   readonly points: number;
-  /** A script that is judged over many seeds; absent: done by hand, once. */
-  readonly kind?: "runbook" | "exam" | "incident";
+  /** A runbook is a script that is judged over many seeds. Absent: done by hand, once. */
+  readonly kind?: "runbook" | "program" | "exam" | "incident";
+  /** Set if the kind is "program". */
+  readonly program?: ProgramConfig;
   /** Of a runbook: acknowledged writes may be gone in the end. */
   readonly mayLose?: boolean;
   /** Address of all its variants, if there are any. */
@@ -109,7 +119,7 @@ export interface LabConfig {
 }
 
 /** The fields whose values are addresses from the site's root. */
-const ADDRESSES: ReadonlySet<string> = new Set(["url", "image", "worker", "trials", "variants", "solution", "releasedExercises"]);
+const ADDRESSES: ReadonlySet<string> = new Set(["url", "image", "worker", "trials", "variants", "solution", "starter", "releasedExercises"]);
 
 /** readConfig gives null on a page without a lab. */
 export function readConfig(): LabConfig | null {

@@ -478,8 +478,21 @@ class Bench {
     if (!(await this.list?.choose(id))) {
       return false;
     }
+    if (this.list?.exercise.value.kind === "program") {
+      this.list.showTask("auto");
+      return false;
+    }
     showTab("lab");
     return (await this.list?.start()) === true;
+  }
+
+  /** Loads the panels of the page's programming exercises, once the first run can no longer replace one of theirs. */
+  async bindPrograms(): Promise<void> {
+    const { list } = this;
+    if (list?.exercises.some(({ kind }) => kind === "program")) {
+      const { bindPrograms } = await import("./program/panel.tsx");
+      bindPrograms(list, this.sharing, { show: (recording) => this.openRun(recording, null), newSeed });
+    }
   }
 
   runbookActions(): RunbookActions {
@@ -627,7 +640,7 @@ async function main(): Promise<void> {
   } else if (config.live) {
     void (await import("./live/page.tsx")).bindLivePage(config, bench, dock);
   } else if (!goesOn) {
-    void bench.arrive(choice);
+    void bench.arrive(choice).then(() => bench.bindPrograms());
     if (exam === undefined && presentationPath() !== "") {
       (await import("./live/presenterview.tsx")).bindPresenter(config, bench, dock, presentationPath());
     }

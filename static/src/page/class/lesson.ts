@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
+import { isProgramRun } from "../../core/spec.ts";
 import type { LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
@@ -85,7 +86,8 @@ export class WorkshopLesson {
 
   private keyOf(recording: Recording): string | null {
     const key = this.itemKey(recording);
-    return isAssigned(key) && this.counts() && !this.keeper.isGuest(recording) ? key : null;
+    const madeHere = !this.keeper.isGuest(recording) && !isProgramRun(recording);
+    return isAssigned(key) && this.counts() && madeHere ? key : null;
   }
 
   private submit(): void {

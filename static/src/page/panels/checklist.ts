@@ -3,14 +3,14 @@
 import { effect, type Signal, signal } from "@preact/signals";
 import type { StepView, Verdict } from "../../core/state.ts";
 import type { Recording } from "../../core/recording.ts";
-import { acceptsCheck } from "../../core/spec.ts";
+import { acceptsCheck, isProgramRun } from "../../core/spec.ts";
 import type { ExerciseConfig, LessonLink } from "../config.ts";
 import type { Lab } from "../lab.ts";
 import type { WorkshopLesson } from "../class/lesson.ts";
 import { allowed, isAssigned } from "../class/room.ts";
 import { keepAttempt, onProgress, readProgress } from "../storage.ts";
 import { strings } from "../strings.ts";
-import { showInText } from "../tabs.ts";
+import { showInText, showTab } from "../tabs.ts";
 import { ask } from "../course/dialog.ts";
 import type { ExerciseProgress } from "../progress.ts";
 import { motionReduced } from "../appearance.ts";
@@ -92,7 +92,7 @@ export class Checklist {
       if (event.type === "step" && event.state === "active" && event.t === this.finalCheckAt) {
         this.open.value = true; // to show why the final check reopened it
       }
-      if (event.type === "verdict" && state.exercise?.verdict) {
+      if (event.type === "verdict" && state.exercise?.verdict && !isProgramRun(lab.journal.recording())) {
         this.decide(state.exercise.verdict);
       }
     });
@@ -149,8 +149,12 @@ export class Checklist {
     this.moment.value = false;
   }
 
-  /** start begins it; false if it did not arrive, which `problem` then says. */
+  /** start begins it; false if it did not arrive, which `problem` then says, or if it is not done in the page. */
   async start(exercise = this.exercise.value): Promise<boolean> {
+    if (exercise.kind === "program") {
+      await this.showProgram(exercise);
+      return false;
+    }
     this.problem.value = "";
     this.open.value = false;
     this.moment.value = false;
@@ -168,6 +172,19 @@ export class Checklist {
     this.begun.value = true;
     this.showTask(motionReduced() ? "auto" : "smooth");
     return true;
+  }
+
+  /** Leads to the panel of a programming exercise, or first to its task if the learner comes from another exercise. */
+  async showProgram(exercise: ExerciseConfig): Promise<void> {
+    const task = document.getElementById(anchor(exercise.id));
+    const panel = task?.querySelector<HTMLElement>("[data-program]") ?? null;
+    const first = exercise === this.exercise.value ? panel : task;
+    if (await this.choose(exercise.id)) {
+      this.open.value = false;
+      showTab("text");
+      showInText(first, "auto");
+      panel?.focus({ preventScroll: true });
+    }
   }
 
   showTask(behavior: ScrollBehavior): void {
@@ -200,6 +217,9 @@ export class Checklist {
   /** reveal plays the solution in a world of its own, once the learner is sure. */
   async reveal(): Promise<void> {
     const exercise = this.exercise.value;
+    if (exercise.kind === "program") {
+      return this.showProgram(exercise);
+    }
     const cost = isAssigned(exercise.id) ? ` ${strings.solutionCost(allowed(exercise.id).solutionCost)}` : "";
     const sure = await ask({ title: strings.revealTitle, text: strings.revealText + cost, yes: strings.revealYes });
     if (!sure) {

@@ -67,14 +67,14 @@ function Chooser({ list }: { list: Checklist }) {
 
 /** Before it is begun: how long, how well it can be done, how well it was, and the one button. */
 function Invitation({ list }: { list: Checklist }) {
-  const { id, par, minutes, variants } = list.exercise.value;
+  const { id, par, minutes, variants, kind } = list.exercise.value;
   const best = list.progress.value.exercises[id];
   const restoring = list.workshop?.restoring.value === true;
   const facts = [
     minutes === undefined ? "" : strings.minutes(minutes),
     par === undefined ? "" : strings.par(par.commands ?? 0, par.unavailableMs ?? 0),
     best !== undefined && best.bestSeconds > 0 ? strings.best(best.bestSeconds, best.bestCommands) : best?.passed === true ? strings.passedBefore : "",
-    list.who === "" || list.workshop ? "" : strings.yours(list.who, variants !== undefined),
+    list.who === "" || list.workshop || kind === "program" ? "" : strings.yours(list.who, variants !== undefined),
     list.workshop && !isAssigned(id) ? strings.practiceOnly : "",
   ].filter((fact) => fact !== "");
   return (
@@ -86,7 +86,7 @@ function Invitation({ list }: { list: Checklist }) {
         </span>
       </p>
       {list.begun.value && !list.lab.live.value && list.canCheck ? <CheckButton list={list} /> : null}
-      <button type="button" class="button is-small is-main" disabled={restoring || list.lab.health.value.is !== "running"} title={strings.startNote} onClick={() => void list.start()}>
+      <button type="button" class="button is-small is-main" disabled={restoring || list.lab.health.value.is !== "running"} title={kind === "program" ? undefined : strings.startNote} onClick={() => void list.start()}>
         {restoring ? strings.restoring : list.begun.value ? strings.restartExercise : strings.startExercise}
       </button>
     </>

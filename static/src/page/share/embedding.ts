@@ -5,6 +5,8 @@
  */
 
 import type { Recording } from "../../core/recording.ts";
+import { isProgramRun } from "../../core/spec.ts";
+import type { Verdict } from "../../core/state.ts";
 import { copier } from "../copying.ts";
 import { element } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
@@ -25,13 +27,21 @@ export type Told =
       readonly seconds: number;
     };
 
+const source = "quorumlab";
+
+function tell(told: Told): void {
+  if (parent !== window && document.body.classList.contains("is-embed")) {
+    parent.postMessage(told, "*");
+  }
+}
+
+/** Tells the page around this one, if there is one, how an exercise has ended. */
+export function tellVerdict(exercise: string, { passed, points, of, seconds }: Verdict): void {
+  tell({ source, type: "verdict", exercise, passed, points, of, seconds });
+}
+
 /** tellAround tells the page around this one, if there is one, how the exercise goes. */
 export function tellAround(lab: Lab): void {
-  if (parent === window || !document.body.classList.contains("is-embed")) {
-    return;
-  }
-  const tell = (told: Told): void => parent.postMessage(told, "*");
-  const source = "quorumlab";
   lab.onNews((event, { exercise }) => {
     if (event.type === "ready") {
       tell({ source, type: "ready" });
@@ -43,9 +53,8 @@ export function tellAround(lab: Lab): void {
       const step = exercise.steps.find(({ id }) => id === event.step);
       tell({ source, type: "step", exercise: exercise.id, step: event.step ?? "", title: step?.title ?? "", state: event.state });
     }
-    if (event.type === "verdict" && exercise.verdict !== null) {
-      const { passed, points, of, seconds } = exercise.verdict;
-      tell({ source, type: "verdict", exercise: exercise.id, passed, points, of, seconds });
+    if (event.type === "verdict" && exercise.verdict !== null && !isProgramRun(lab.journal.recording())) {
+      tellVerdict(exercise.id, exercise.verdict);
     }
   });
 }

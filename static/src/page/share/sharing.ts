@@ -22,6 +22,9 @@ export type OpenRun = (recording: Recording, at: number | null) => void;
 const snapshots = () => import("../snapshots/dialogs.ts").catch(() => inform(strings.dockTabs.snapshots, strings.panelFailed));
 
 export class Sharing {
+  /** Is offered each recording that the learner opens from a file, and returns true if it takes care of it. */
+  claim: (recording: Recording) => boolean = () => false;
+
   constructor(
     private readonly lab: Lab,
     private readonly open: OpenRun,
@@ -139,7 +142,10 @@ export class Sharing {
         const { recording, events } = await readArchive(file);
         this.show(recording, null, events);
       } else {
-        this.show(await readRecording(file), null);
+        const recording = await readRecording(file);
+        if (!this.claim(recording)) {
+          this.show(recording, null);
+        }
       }
     } catch (error) {
       this.refuse(error instanceof Error ? error.message : String(error), null);
