@@ -36,6 +36,14 @@ func (m *Member) serveGateway(ctx context.Context, w *http1.Response, r *http1.R
 			return
 		}
 	}
+	if r.Header.Get("Grpc-Metadata-Hasleader") == "true" {
+		if watch, ok := req.(*api.WatchRequest); ok && watch.Create != nil {
+			watch.Create.RequireLeader = true
+		} else if m.leaderless() {
+			writeFailure(w, asFailure(errNoLeader))
+			return
+		}
+	}
 	w.Header.Set("Grpc-Metadata-Content-Type", "application/grpc")
 	m.callGateway(rpc.WithToken(ctx, r.Header.Get("Authorization")), w, route, r.Remote, api.Marshal(req))
 }
