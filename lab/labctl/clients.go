@@ -3,6 +3,7 @@ package labctl
 import (
 	"context"
 	"errors"
+	"strings"
 )
 
 var clientsVerb = &verb{
@@ -13,6 +14,7 @@ var clientsVerb = &verb{
 disconnect resets their connections.
 hold request PREFIX waits for the next write to a key with that prefix, and stops it before it is applied.
 hold response PREFIX lets the write commit, and withholds its response. Both print the member's name.
+Without PREFIX, hold takes the next read or write of any key.
 resume ends a pause and releases what is held. A released write is applied even if its client has
 given up, unless its member has stopped since.`,
 	examples: []string{
@@ -68,10 +70,10 @@ func (c *call) clients() error {
 }
 
 func (c *call) hold(clients RealClients) error {
-	if len(c.args) != 3 || c.args[1] != "request" && c.args[1] != "response" {
-		return usagef("expected hold request PREFIX or hold response PREFIX")
+	if len(c.args) < 2 || len(c.args) > 3 || c.args[1] != "request" && c.args[1] != "response" {
+		return usagef("expected hold request [PREFIX] or hold response [PREFIX]")
 	}
-	member, err := clients.Hold(c.Ctx, c.args[2], c.args[1] == "response")
+	member, err := clients.Hold(c.Ctx, strings.Join(c.args[2:], ""), c.args[1] == "response")
 	if err != nil {
 		return err
 	}

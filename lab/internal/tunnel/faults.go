@@ -14,10 +14,10 @@ import (
 
 var errNotExposed = errors.New("this cluster has no real clients; run one with `quorumlab up`")
 
-// trap waits for one write.
+// trap waits for one request.
 type trap struct {
-	prefix   []byte
-	response bool        // it catches the write after the member has applied it
+	prefix   []byte      // empty for any request of the KV service, including reads
+	response bool        // it catches the request after the member has handled it
 	caught   chan string // receives the member's name
 }
 
@@ -32,8 +32,8 @@ func (t *Tunnel) change(apply func()) error {
 	return nil
 }
 
-// Hold waits for the next write to a key with a prefix, and returns the member that received it. The request, or its
-// response, then waits for [Tunnel.Resume].
+// Hold waits for the next write to a key with a prefix, or without a prefix for the next read or write, and returns the
+// member that received it. The request, or its response, then waits for [Tunnel.Resume].
 func (t *Tunnel) Hold(ctx context.Context, prefix string, response bool) (member string, err error) {
 	own := &trap{prefix: []byte(prefix), response: response, caught: make(chan string, 1)}
 	if err := t.change(func() { t.traps = append(t.traps, own) }); err != nil {
@@ -76,9 +76,7 @@ func (t *Tunnel) Disconnect() error {
 // has not handled the request yet.
 func (t *Tunnel) spring(node *etcdproc.Node, request, response any) bool {
 	t.mu.Lock()
-	i := slices.IndexFunc(t.traps, func(candidate *trap) bool {
-		return candidate.response == (response != nil) && writes(request, response, candidate.prefix)
-	})
+	i := slices.IndexFunc(t.traps, func(candidate *trap) bool { return candidate.catches(request, response) })
 	if i < 0 {
 		t.mu.Unlock()
 		return false
@@ -91,14 +89,26 @@ func (t *Tunnel) spring(node *etcdproc.Node, request, response any) bool {
 	return true
 }
 
-// writes reports whether a request puts or deletes a key with a prefix. Of a transaction that has a response, only
+func (t *trap) catches(request, response any) bool {
+	if t.response != (response != nil) {
+		return false
+	}
+	switch request.(type) {
+	case *api.RangeRequest, *api.PutRequest, *api.DeleteRangeRequest, *api.TxnRequest:
+		return len(t.prefix) == 0 || writes(request, response, t.prefix)
+	}
+	return false
+}
+
+// writes reports whether a request puts, or may delete, a key with a prefix. Of a transaction that has a response, only
 // the branch that was taken counts.
 func writes(request, response any, prefix []byte) bool {
 	switch r := request.(type) {
 	case *api.PutRequest:
 		return r != nil && bytes.HasPrefix(r.Key, prefix)
 	case *api.DeleteRangeRequest:
-		return r != nil && bytes.HasPrefix(r.Key, prefix)
+		return r != nil && (bytes.HasPrefix(r.Key, prefix) || bytes.Compare(r.Key, prefix) < 0 &&
+			(string(r.RangeEnd) == "\x00" || bytes.Compare(prefix, r.RangeEnd) < 0))
 	case *api.TxnRequest:
 		if r == nil {
 			return false

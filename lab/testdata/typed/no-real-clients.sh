@@ -3,6 +3,6 @@ lab clients hold request /orders/
 lab clients paws
 # want: ^lab clients: unknown action "paws"
 lab clients hold /orders/
-# want: ^lab clients: expected hold request PREFIX or hold response PREFIX
+# want: ^lab clients: expected hold request .PREFIX. or hold response .PREFIX.
 lab clients pause now
 # want: ^lab clients: unexpected "now"
