@@ -2,7 +2,7 @@ package grader
 
 import "errors"
 
-// A programming exercise is solved by a real client, while the spec's scenario injects faults. Its steps are judged
+// A programming exercise is solved by a real client, while the spec's scenario injects faults. Its steps are graded
 // once, when the attempt ends.
 
 // IsProgram reports whether the spec is of a programming exercise.
@@ -23,7 +23,7 @@ func (g *Grader) tickProgram(now int64) {
 		g.begun = true
 		for _, s := range g.steps {
 			s.armed, s.state = true, Active
-			g.announce(s, "the client is still running", now)
+			g.announce(s, "not graded, because the attempt has not ended", now)
 		}
 	}
 	blocked := g.judgeNevers()

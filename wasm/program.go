@@ -35,12 +35,13 @@ func startProgram(w *lab.World, g *grader.Grader, scenario string) (*program, er
 	}
 	p := &program{world: w, grader: g}
 	ctx, stop := context.WithCancel(context.Background())
-	begin := sync.OnceFunc(func() { go p.run(ctx, scenario) })
+	var once sync.Once
+	begin := func(script string) { once.Do(func() { go p.run(ctx, script) }) }
 	connect := w.Extra["connect"]
 	w.Extra["connect"] = func(input []byte) error {
 		err := connect(input)
 		if err == nil {
-			begin()
+			begin(scenario)
 		}
 		return err
 	}
@@ -49,7 +50,7 @@ func startProgram(w *lab.World, g *grader.Grader, scenario string) (*program, er
 			return errors.New("finish: the cluster is not ready")
 		}
 		time.AfterFunc(exitGrace, stop)
-		begin()
+		begin("echo Your client never connected. It must use the addresses in ETCDCTL_ENDPOINTS.")
 		return nil
 	}
 	return p, nil
@@ -59,6 +60,9 @@ func (p *program) run(ctx context.Context, scenario string) {
 	ctx, stop := context.WithTimeout(ctx, scenarioLimit)
 	defer stop()
 	p.world.RunShown(ctx, scenario)
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		p.world.RunShown(context.Background(), "echo The time limit of one minute has expired.")
+	}
 	ctx, stop = context.WithTimeout(context.Background(), leaderPatience)
 	defer stop()
 	_, _ = p.world.Until(ctx, "leader") // without one, the checks fail and say so

@@ -27,7 +27,9 @@ scenario: |
       have=$(etcdctl get /mirror/$name --print-value-only)
       [ "$want" = "$have" ] || break
     done
-    echo "after 10 seconds, /config/$name is ${want:-deleted}, but /mirror/$name is ${have:-missing}" > $1
+    [ -n "$want" ] && want="\"$want\"" || want=deleted
+    [ -n "$have" ] && have="\"$have\"" || have=missing
+    echo "after 10 seconds, /config/$name is $want, but /mirror/$name is $have" > $1
     exit
   }
 
@@ -86,7 +88,9 @@ steps:
       [ ! -s relisted ] || fail "$(cat relisted)"
       [ -f continued ] || fail "the client exited after it had repaired the copy"
       [ ! -s continued ] || fail "$(cat continued)"
-      expect "The values under /mirror/" "red payments 3" "$(echo $(etcdctl get /mirror/ --prefix --print-value-only))"
+      holds() { [ "$(echo $(etcdctl get $1 --prefix))" = "$1color red $1owner payments $1size 3" ]; }
+      holds /config/ || fail "the client has written under /config/"
+      holds /mirror/ || fail "/mirror/ has keys that /config/ does not have"
     points: 3
     explain: A new list does not report deletions. The client finds them by comparing the list with its copy.
 

@@ -9,9 +9,19 @@ level: 3
 cluster: {members: 3}
 start: etcdctl put /visits 0
 
-# The client is paused between two faults, so that a fast one cannot finish in the gap.
+# The client is paused between two faults, so that a fast one cannot finish in the gap. Faults 1 and 5 can each add 1 too
+# many, and faults 2 and 3 can each lose 1. With only one of the latter, two errors of a client could cancel out.
 scenario: |
-  visits() { etcdctl get /visits --print-value-only; }
+  others() {
+    sleep 0.3 # for the client's other requests in flight
+    for n in $(seq $1); do etcdctl put /visits $(($(etcdctl get /visits --print-value-only) + 1)) > /dev/null; done
+  }
+  # Without a successful write first, the next one could be a retry that changes nothing.
+  hold_new_write() {
+    lab clients hold response /visits > /dev/null
+    lab clients resume
+    lab clients hold request /visits
+  }
   restart() {
     lab kill $1
     lab until leader > /dev/null
@@ -26,28 +36,39 @@ scenario: |
   restart $member
   lab clients resume
 
-  member=$(lab clients hold request /visits)
+  for fault in 2 3; do
+    member=$(hold_new_write)
+    lab clients pause
+    echo "Fault $fault: $member crashes before it proposes your write, and the other client adds 1."
+    restart $member
+    others 1
+    lab clients resume
+  done
+
+  hold_new_write > /dev/null
   lab clients pause
-  echo "Fault 2: $member crashes before it proposes your write, and the other client adds 1."
-  restart $member
-  sleep 0.3 # for the client's other requests in flight
-  etcdctl put /visits $(($(visits) + 1)) > /dev/null
+  echo "Fault 4: the other client adds 2 just before your write arrives."
+  others 2
   lab clients resume
 
-  member=$(lab clients hold request /visits)
-  echo "Fault 3: your write is delayed on $member, and is applied after your next one."
+  member=$(hold_new_write)
+  echo "Fault 5: your write is delayed on $member, and is applied just after your next request."
   touch delayed
-  lab until "version('/visits') > $(etcdctl get /visits -w json | jq '.kvs[0].version')" --timeout 10s &> /dev/null || exit
+  timeout 10s lab clients hold response > /dev/null || exit
   lab clients resume
+  lab clients pause
   touch survived
-  sleep 30
+  sleep 0.2
+  lab clients resume
+  sleep 60
 
 steps:
   - id: survived
-    title: The client keeps writing through all three faults
+    title: The client keeps writing through all five faults
     check: |
-      [ -f delayed ] || fail "the client stopped writing to /visits before the third fault"
-      [ -f survived ] || fail "the client wrote nothing for 10 seconds after a request got no response"
+      [ "$(etcdctl get /visits --print-value-only)" != 0 ] || fail "/visits is still 0"
+      [ -f delayed ] || fail "the client stopped writing to /visits before the last fault"
+      [ -f survived ] || fail "after a write got no response, the client sent no other request within 10 seconds"
     explain: Every request needs a deadline, because a member can stay connected and never respond.
 
   - id: steady
@@ -59,7 +80,7 @@ steps:
 
   - id: exact
     title: The client adds exactly 20
-    check: expect "Increments by your client" 20 $(($(etcdctl get /visits --print-value-only) - 1))
+    check: expect "Increments by your client" 20 $(($(etcdctl get /visits --print-value-only) - 4))
     points: 3
     explain: Only a key that the same transaction creates can tell your write from that of another client.
 

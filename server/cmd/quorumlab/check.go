@@ -200,7 +200,7 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 	var list []attempt
 	for _, e := range all {
 		if isProgram(e) {
-			fmt.Fprintf(c.progress, "skipping the runs: %v\n", errProgram(e))
+			fmt.Fprintf(c.progress, "the files are valid, but nothing was run: %v\n", errProgram(e))
 			continue
 		}
 		list = append(list, attempts(e)...)

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"strings"
 
@@ -29,9 +30,9 @@ standard error. Correct the client, and test it with quorumlab up --exercise.`,
 		Example: `  quorumlab exercise starter exact-counter > main.go
   go mod init client && go mod tidy
   quorumlab up --exercise exact-counter -- go run .`,
-		Args: cobra.ExactArgs(1),
+		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			e, err := findProgram(args[0], folders)
+			e, err := findProgram(strings.Join(args, ""), folders)
 			if err != nil {
 				return err
 			}
@@ -65,7 +66,11 @@ func findProgram(id string, folders []string) (*exercises.Exercise, error) {
 			ids = append(ids, e.ID)
 		}
 	}
-	return nil, fmt.Errorf("there is no programming exercise %q; expected one of: %s", id, strings.Join(ids, ", "))
+	err = fmt.Errorf("expected one of: %s", strings.Join(ids, ", "))
+	if id == "" {
+		return nil, fmt.Errorf("missing exercise ID; %w", err)
+	}
+	return nil, fmt.Errorf("there is no programming exercise %q; %w", id, err)
 }
 
 // checkExercise refuses the flags that an exercise replaces.
@@ -166,7 +171,7 @@ func (r *upRun) runAttempt(ctx context.Context, signals <-chan os.Signal) error 
 		fmt.Fprintln(r.errs, "Interrupted, so your client is stopped.")
 	case err := <-exited:
 		if err != nil {
-			fmt.Fprintf(r.errs, "Your client has failed: %v\n", err)
+			fmt.Fprintf(r.errs, "Your client ended with %v.\n", err)
 		}
 	}
 	_ = child.Cancel() // it fails if no process is left
@@ -181,10 +186,33 @@ func (r *upRun) runAttempt(ctx context.Context, signals <-chan os.Signal) error 
 	if r.session.Recording().Full {
 		return errors.New("the run does not fit into a recording, so it cannot be graded; send fewer requests")
 	}
-	fmt.Fprintln(r.errs)
-	_ = (&grading{out: r.errs}).print(&graded{File: "Result", Verdict: &judge.Verdict{Verdict: verdict}})
-	if !verdict.Passed {
+	if printAttempt(r.errs, &verdict); !verdict.Passed {
 		return exitStatus(1)
 	}
 	return nil
+}
+
+// printAttempt omits the times and the command count that `grade` prints, which say nothing about a client.
+func printAttempt(out io.Writer, v *grader.Verdict) {
+	outcome := "not passed"
+	if v.Passed {
+		outcome = "passed"
+	}
+	fmt.Fprintf(out, "\n%s: %s, %d of %s\n", v.Exercise, outcome, v.Points, count(v.Of, "point"))
+	for _, s := range v.Steps {
+		state, detail := s.State, s.Seen
+		if !s.Begun() {
+			state, detail = "skipped", ""
+		} else if s.State == grader.Passed {
+			detail = s.Explain
+		}
+		fmt.Fprintf(out, "  %-8s %s (%d of %d)\n", state, s.Title, s.Points, s.Of)
+		if detail != "" {
+			fmt.Fprintf(out, "           %s\n", detail)
+		}
+	}
+	for _, broken := range v.Violations {
+		fmt.Fprintf(out, "  A rule was broken: %s\n", broken.Text)
+	}
+	fmt.Fprintln(out)
 }

@@ -146,7 +146,7 @@ func TestUpGradesAClient_slow(t *testing.T) {
 	if err != exitStatus(1) {
 		t.Errorf("up ended with %v", err)
 	}
-	expect(out, "Your client has failed: exit status 1", "twice: not passed, 0 of 2")
+	expect(out, "Your client ended with exit status 1", "never connected", "twice: not passed, 0 of 2")
 	saved, _ := filepath.Glob("twice-*.json")
 	if len(saved) != 1 {
 		t.Fatalf("the recordings are %v", saved)
