@@ -67,6 +67,7 @@ steps:
   - id: copied
     title: The first copy includes a change that is made meanwhile
     check: |
+      etcdctl get /mirror/ --prefix --keys-only | grep -q . || fail "the client wrote nothing under /mirror/"
       [ -f copied ] || fail "the client did not complete its first copy"
       [ ! -s copied ] || fail "$(cat copied)"
     explain: A list returns its revision. A watch that starts at the next one leaves no gap.

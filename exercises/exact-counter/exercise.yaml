@@ -54,11 +54,12 @@ scenario: |
   member=$(hold_new_write)
   echo "Fault 5: your write is delayed on $member, and is applied just after your next request."
   touch delayed
+  version=$(etcdctl get /visits -w json | jq '.kvs[0].version')
   timeout 10s lab clients hold response > /dev/null || exit
   lab clients resume
   lab clients pause
   touch survived
-  sleep 0.2
+  lab until "version('/visits') > $version" --timeout 200ms &> /dev/null
   lab clients resume
   sleep 60
 
@@ -75,7 +76,7 @@ steps:
     title: Every write to `/visits` adds exactly 1
     check: |
       writes=$(etcdctl get /visits -w json | jq '(.kvs[0].version // 1) - 1')
-      expect "The value of /visits after $writes writes" $writes "$(etcdctl get /visits --print-value-only)"
+      expect "The value of /visits after $writes writes by both clients" $writes "$(etcdctl get /visits --print-value-only)"
     explain: A comparison rejects a write that is based on an outdated read, however late it arrives.
 
   - id: exact

@@ -50,7 +50,11 @@ func isProgram(e *exercises.Exercise) bool { return e.Kind == exercises.Program 
 
 // errProgram is the error of a command that would type an attempt into the lab's shell.
 func errProgram(e *exercises.Exercise) error {
-	return fmt.Errorf("%s is a programming exercise; run a client with `quorumlab up --exercise %[1]s -- COMMAND`", e.ID)
+	flags := "--exercise " + e.ID
+	if builtIn, _ := exercises.Find(e.ID); builtIn != e {
+		flags = "--exercises " + shellWord(e.Dir) + " " + flags
+	}
+	return fmt.Errorf("%s is a programming exercise; run a client with `quorumlab up %s -- COMMAND`", e.ID, flags)
 }
 
 func findProgram(id string, folders []string) (*exercises.Exercise, error) {
@@ -166,7 +170,8 @@ func (r *upRun) runAttempt(ctx context.Context, signals <-chan os.Signal) error 
 
 	select {
 	case <-r.session.Graded():
-		fmt.Fprintln(r.errs, "The scenario has ended, so your client is stopped.")
+		fmt.Fprintln(r.errs, "The attempt has ended, so your client is stopped.")
+	case <-r.session.Full():
 	case <-signals:
 		fmt.Fprintln(r.errs, "Interrupted, so your client is stopped.")
 	case err := <-exited:
@@ -179,13 +184,15 @@ func (r *upRun) runAttempt(ctx context.Context, signals <-chan os.Signal) error 
 	r.session.Finish()
 	select {
 	case <-r.session.Graded():
+	case <-r.session.Full():
 	case <-ctx.Done():
 		return nil // the simulation has failed, which supervise reports
 	}
-	verdict := r.session.Verdict()
 	if r.session.Recording().Full {
-		return errors.New("the run does not fit into a recording, so it cannot be graded; send fewer requests")
+		return errors.New("the run does not fit into a recording, so it cannot be graded; " +
+			"wait between retries, and use deadlines of a second or more")
 	}
+	verdict := r.session.Verdict()
 	if printAttempt(r.errs, &verdict); !verdict.Passed {
 		return exitStatus(1)
 	}

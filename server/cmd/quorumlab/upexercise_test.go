@@ -41,6 +41,9 @@ func TestUpExerciseClient(*testing.T) {
 	if os.Getenv("UP_TEST_CLIENT") == "" {
 		return
 	}
+	for os.Getenv("UP_TEST_CLIENT") == "flood" { // bytes count even if the member refuses them
+		_, _ = http.Post(os.Getenv("ETCDCTL_ENDPOINTS")+"/none", "", bytes.NewReader(make([]byte, 200_000)))
+	}
 	for range 2 {
 		_, err := http.Post(os.Getenv("ETCDCTL_ENDPOINTS")+"/v3/kv/put", "", strings.NewReader(`{"key":"YQ=="}`))
 		fmt.Println("put:", err)
@@ -153,6 +156,12 @@ func TestUpGradesAClient_slow(t *testing.T) {
 	}
 	if rec, err := readRecording(saved[0]); err != nil || rec.Seed != 9 || *rec.Exercise != *passed.Exercise {
 		t.Errorf("the run is not that of the assignment: %+v, %v", rec, err)
+	}
+
+	t.Setenv("UP_TEST_CLIENT", "flood")
+	out, err = upOutput(t, "--exercise", "assignment.json", "--", self, "-test.run=^TestUpExerciseClient$")
+	if err == nil || !strings.Contains(err.Error(), "cannot be graded") || strings.Contains(out, "time limit") {
+		t.Errorf("a client that fills the recording must be stopped at once, but up ended with %v:\n%s", err, out)
 	}
 }
 

@@ -129,7 +129,7 @@ func (p *ports) accept(member string, listener net.Listener) {
 		id := p.lastID
 		p.conns[id], c.ended = c, p.closed
 		p.mu.Unlock()
-		p.session.enqueue(&input{Type: "connect", ID: id, Host: member})
+		p.session.connect(id, member)
 		go p.read(id, c)
 		go p.write(c)
 	}

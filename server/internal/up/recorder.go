@@ -27,6 +27,7 @@ type Recorded struct {
 // recorder keeps a session's inputs until one of a recording's limits is reached.
 type recorder struct {
 	warn  func(string)
+	full  chan struct{}
 	mu    sync.Mutex
 	state Recorded
 	bytes int
@@ -34,7 +35,7 @@ type recorder struct {
 
 func newRecorder(rec recording.Recording, warn func(string)) *recorder {
 	rec.Inputs = []recording.Input{}
-	return &recorder{warn: warn, state: Recorded{Recording: rec}, bytes: headerBytes}
+	return &recorder{warn: warn, full: make(chan struct{}), state: Recorded{Recording: rec}, bytes: headerBytes}
 }
 
 func (r *recorder) input(data json.RawMessage) {
@@ -66,6 +67,7 @@ func (r *recorder) ticked(run *host.Run) {
 
 func (r *recorder) fill(limit string) {
 	r.state.Full = true
+	close(r.full)
 	r.warn("the recording has reached its limit of " + limit + ". The cluster keeps running, " +
 		"but the recording and the page end here")
 }

@@ -31,6 +31,11 @@ const (
 	maxFeedBytes = 128 << 10
 	// maxPendingBytes is how much the clients may send ahead of the simulation before their sockets are left unread.
 	maxPendingBytes = 8 << 20
+	// maxConnects is how many connections one tick takes. Without a limit, clients that reconnect after each timeout make
+	// every tick slower than the last.
+	maxConnects = 16
+	// lossWarning is how much time the simulation may lose before the user is told.
+	lossWarning = 5 * time.Second
 )
 
 // Options configure a session.
@@ -64,6 +69,7 @@ type Session struct {
 	pending      []*input
 	feeding      map[uint64]*input // the pending feed of each connection, which later bytes join
 	pendingBytes int
+	connects     int // among the pending inputs
 	ended        bool
 	wake         chan struct{}
 }
@@ -139,13 +145,19 @@ func (s *Session) Credentials() map[string]string { return s.credentials }
 // Recording returns the session so far, or as much of it as fits into a recording.
 func (s *Session) Recording() Recorded { return s.log.snapshot() }
 
+// Full is closed when the recording has reached a limit.
+func (s *Session) Full() <-chan struct{} { return s.log.full }
+
 // Run ticks in real time until ctx ends, and then returns nil. Any error has ended the simulation.
 func (s *Session) Run(ctx context.Context) error {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
-	lastWarning := ""
+	lastWarning, lost := "", time.Duration(0)
 	for due := time.Now(); ; due = due.Add(tick) {
-		if time.Since(due) > maxLag {
+		if lag := time.Since(due); lag > maxLag {
+			if lost += lag; lost > lossWarning && lost-lag <= lossWarning {
+				s.options.Warn("the simulation cannot keep up, so its clock is slower than real time")
+			}
 			due = time.Now()
 		}
 		time.Sleep(time.Until(due) - maxLead)
@@ -193,6 +205,17 @@ func (s *Session) enqueueLocked(in *input) {
 	}
 }
 
+// connect queues a new connection. While it waits, further ones stay in the listener's backlog.
+func (s *Session) connect(id uint64, member string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for s.connects >= maxConnects && !s.ended {
+		s.drained.Wait()
+	}
+	s.connects++
+	s.enqueueLocked(&input{Type: "connect", ID: id, Host: member})
+}
+
 // feed queues a client's bytes. All that arrive before one tick become one input, which keeps the recording short.
 func (s *Session) feed(id uint64, data []byte) {
 	s.mu.Lock()
@@ -213,7 +236,7 @@ func (s *Session) feed(id uint64, data []byte) {
 func (s *Session) step() error {
 	s.mu.Lock()
 	inputs := s.pending
-	s.pending, s.pendingBytes = nil, 0
+	s.pending, s.pendingBytes, s.connects = nil, 0, 0
 	clear(s.feeding)
 	select {
 	case <-s.wake:
