@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/transfer"
 )
 
@@ -61,12 +62,21 @@ func (w *World) parseInput(raw []byte) (func(), error) {
 	act, err := w.action(in)
 	return func() {
 		if w.shellLock != "" {
-			w.refuse(errors.New(w.shellLock))
+			w.refuseShellInput(in)
 			return
 		}
 		w.shellUsed = true
 		act()
 	}, err
+}
+
+// refuseShellInput also answers a typed line in its terminal, which is waiting for the next prompt.
+func (w *World) refuseShellInput(in input) {
+	w.refuse(errors.New(w.shellLock))
+	if in.Type == "line" && w.Ready() {
+		w.Emit(event.Event{Type: event.Output, Session: in.Session, Stream: "err", Text: "lab: " + w.shellLock + "\n"})
+		w.refuse(w.shell.Line(in.Session, ""))
+	}
 }
 
 // LockShell refuses the inputs of the terminals and the diagram, with a reason. It fails if one was accepted already.

@@ -26,9 +26,9 @@ start: |
 # The other worker writes nothing, so a comparison on the report itself does not protect it.
 scenario: |
   freeze() {
-    lab clients hold request $1 > /dev/null
+    lab clients hold request $2 > /dev/null
     lab clients pause
-    echo "Fault: your worker freezes, and its write to $2 is delayed."
+    echo "Fault $1: your worker freezes, and its write to $3 is delayed."
   }
   intervene() {
     : > key
@@ -43,7 +43,7 @@ scenario: |
     echo "The other worker has released the lock."
   }
 
-  freeze /report/ "the report"
+  freeze 1 /report/ "the report"
   lease=$(etcdctl get /locks/report/ --prefix --sort-by CREATE --limit 1 -w fields | awk '$1 == "\"Lease\"" {print $3}')
   echo 0 > ttl
   [ "${lease:-0}" != 0 ] || exit
@@ -52,7 +52,7 @@ scenario: |
   intervene
 
   page=/report/$((RANDOM % 4 + 2))
-  freeze $page $page
+  freeze 2 $page $page
   intervene
   sleep 60
 

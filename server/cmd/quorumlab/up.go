@@ -173,7 +173,8 @@ func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
 	for _, variable := range r.env {
 		fmt.Fprintln(r.errs, "  export", variable)
 	}
-	if embedded, err := site.Embedded(); err == nil && embedded.List.Lab.SHA256 == module.SHA256() {
+	// An attempt is usually over before a page could load.
+	if embedded, err := site.Embedded(); o.exercise == "" && err == nil && embedded.List.Lab.SHA256 == module.SHA256() {
 		page := &http.Server{
 			Handler: r.session.Page(server.New(server.Config{Static: embedded})), ReadHeaderTimeout: time.Minute,
 		}
@@ -229,6 +230,9 @@ func saveSession(out io.Writer, file string, recorded up.Recorded) error {
 		part = fmt.Sprintf("the first %s of the session", at(int64(recorded.Ticks)*recording.TickMicros))
 	}
 	fmt.Fprintf(out, "Saved %s to %s: %s, SHA-256 %s.\n", part, file, count(recorded.Events, "event"), recorded.Hash)
+	if recorded.Exercise != nil {
+		fmt.Fprintln(out, "To watch it, or to submit it to a workshop, open it on the exercise's page.")
+	}
 	fmt.Fprintln(out, "It contains everything that clients sent, including values and passwords.")
 	return nil
 }

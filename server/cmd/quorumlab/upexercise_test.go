@@ -133,9 +133,12 @@ func TestUpGradesAClient_slow(t *testing.T) {
 	exercise, ready := passed.Inputs[0], passed.Inputs[1].Tick
 	byHand := []byte(`{"text":"etcdctl put a 1; touch twice","type":"line"}`)
 	expect(edited("typed.json", exercise, recording.Input{Tick: ready, Data: byHand}, finish), "0 of 2")
+	events, _, err := quorumlab(t, "", "replay", "--events", "typed.json")
+	check(err)
+	expect(events, `"text":"lab: the shell is locked`)
 	early := recording.Input{Data: []byte(`{"text":"status","type":"lab"}`)}
 	expect(edited("early.json", slices.Insert(slices.Clone(passed.Inputs), 0, early)...), "0 of 2")
-	events, _, err := quorumlab(t, "", "replay", "--events", "early.json")
+	events, _, err = quorumlab(t, "", "replay", "--events", "early.json")
 	check(err)
 	expect(events, "it must be the first input")
 	edited("after.json", append(slices.Clone(passed.Inputs), recording.Input{Tick: passed.Ticks, Data: byHand})...)

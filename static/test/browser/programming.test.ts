@@ -110,7 +110,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await solo.locator(`[data-program="${ID}"]:focus`).waitFor();
   const unknown = "0".repeat(64);
   const { exercise, inputs } = JSON.parse(other);
-  await open(solo, "package main", "isn’t a recording");
+  await open(solo, "package main", "neither a recording");
   await open(solo, changed(other, { exercise: undefined }), "not a run of an exercise");
   await open(solo, changed(other, { exercise: { ...exercise, id: "fenced-worker" } }), "another exercise");
   await open(solo, changed(other, { exercise: { ...exercise, sha256: unknown } }), "another version");
@@ -118,7 +118,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await open(solo, readFileSync(assignment, "utf8"), "an assignment file, not a run");
   assert.equal(await progress(solo), undefined);
   await drop(solo, other);
-  await panel(solo).getByText("Passed: 5 of 5 points.").waitFor();
+  await panel(solo).getByText("This recording passes, with 5 of 5 points.").waitFor();
   await solo.locator(".verdict.is-passed").waitFor();
   assert.equal((await progress(solo)).passed, true);
   await showSolution(solo);
@@ -148,10 +148,13 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   // In the workshop.
   await open(learner, other, "does not have your random seed");
   assert.deepEqual(uploads, []);
-  await open(learner, own, "Passed: 5 of 5 points.");
+  const wide = learner.viewportSize();
+  await learner.setViewportSize({ width: 360, height: 740 });
+  await open(learner, own, "This recording passes");
   await panel(learner)
-    .getByText(/Submitted, waiting for verification|verified: /)
+    .getByText(/In your workshop: .*(Submitted, waiting for verification|verified: )/)
     .waitFor();
+  await learner.setViewportSize(wide);
   await showSolution(learner);
   assert.deepEqual(await inBothThemes(learner), []);
   assert.deepEqual(uploads, [`/api/v1/class/runs/${ID}`]);

@@ -72,7 +72,7 @@ function Panel({ program }: { program: Program }) {
       </p>
       <div role="status">
         <p>{program.result.value}</p>
-        <p class="work-status">{assigned ? workStatus(exercise.id) : null}</p>
+        <p class="work-status">{assigned ? text.inWorkshop(workStatus(exercise.id)) : null}</p>
       </div>
       <Solution program={program} />
     </>

@@ -72,11 +72,8 @@ export class Program {
     });
   }
 
-  async openFile(file: Blob): Promise<void> {
-    await this.attempt(async () => this.grade(await readRecording(file)));
-    if (this.problem.value !== "") {
-      showTab("text"); // a replay turns a narrow screen to the lab
-    }
+  openFile(file: Blob): Promise<void> {
+    return this.attempt(async () => this.grade(await readRecording(file)));
   }
 
   /** Takes a recording that was dropped or opened in the share dialog. The panel may be out of sight. */
@@ -130,8 +127,12 @@ export class Program {
     if (refusal !== null) {
       throw new Error(refusal);
     }
+    if (own !== null) {
+      enqueue(id, { kind: "runs", body: recording }); // before the replay, which a reload would end
+    }
     this.result.value = text.replaying;
     this.actions.show(recording);
+    showTab("text"); // a replay turns a narrow screen to the lab, away from the focus and the status
     const verdict = await verdictOfReplay(list.lab);
     if (verdict === "replaced") {
       this.result.value = "";
@@ -140,9 +141,6 @@ export class Program {
     // Time and commands measure work at the shell, so they set no record here.
     keepAttempt(id, { ...verdict, seconds: 0, commands: 0 });
     tellVerdict(id, verdict);
-    if (own !== null && (verdict.passed || verdict.points > 0)) {
-      enqueue(id, { kind: "runs", body: recording });
-    }
     this.result.value = text.result(verdict.passed, verdict.points, verdict.of);
     list.refresh();
     list.open.value = true;

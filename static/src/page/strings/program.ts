@@ -18,7 +18,8 @@ export const program = inLocale({
   open: "Open a recording…",
   replaying: "Replaying the recording…",
   result: (passed: boolean, points: number, of: number) =>
-    `${passed ? "Passed" : "Not passed"}: ${points} of ${of} points.`,
+    `This recording ${passed ? "passes" : "does not pass"}, with ${points} of ${of} points.`,
+  inWorkshop: (status: string) => (status === "" ? "" : `In your workshop: ${status}`),
 
   solutionTitle: "Show the solution?",
   solutionText: "You will see the source code of a program that passes.",
@@ -40,5 +41,5 @@ export const program = inLocale({
   otherSeed: "This recording does not have your random seed. Run your program again with your assignment file.",
   noResult:
     "The recording ends before the exercise has a result. Run your program again, and let `quorumlab up` finish.",
-  replayFailed: "The recording could not be replayed, so it does not count. The lab shows the reason.",
+  replayFailed: "The recording could not be replayed here. The lab shows the reason.",
 });
