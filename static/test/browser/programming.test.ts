@@ -150,6 +150,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   assert.deepEqual(uploads, []);
   const wide = learner.viewportSize();
   await learner.setViewportSize({ width: 360, height: 740 });
+  await learner.getByRole("button", { name: "Lesson", exact: true }).click();
   await open(learner, own, "This recording passes");
   await panel(learner)
     .getByText(/In your workshop: .*(Submitted, waiting for verification|verified: )/)
