@@ -149,6 +149,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await open(learner, other, "does not have your random seed");
   assert.deepEqual(uploads, []);
   const wide = learner.viewportSize();
+  assert.ok(wide);
   await learner.setViewportSize({ width: 360, height: 740 });
   await learner.getByRole("button", { name: "Lesson", exact: true }).click();
   await open(learner, own, "This recording passes");
