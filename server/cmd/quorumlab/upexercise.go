@@ -90,8 +90,8 @@ func (o *upOptions) checkExercise(cmd *cobra.Command) error {
 	case o.isAssignment() && changed("seed"):
 		return errors.New("--seed cannot be used with an assignment, which has its own")
 	case len(o.command) == 0:
-		return fmt.Errorf("--exercise needs the command that runs your client, as in: "+
-			"quorumlab up --exercise %s -- go run .", shellWord(o.exercise))
+		return fmt.Errorf("--exercise needs the command that runs your client, as in "+
+			"`quorumlab up --exercise %s -- go run .`", shellWord(o.exercise))
 	case o.exercise == "":
 		return errors.New("--exercise: expected an ID or a file")
 	}
