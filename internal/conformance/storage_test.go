@@ -119,8 +119,10 @@ func transforming(run func(context.Context, *testing.T, st.InterfaceWithPrefixTr
 }
 
 // The tests mostly wait, so several clusters share them. Each test has a cluster to itself while it runs.
+//
+// It must not run in parallel with other tests. The subtests of Get read a key with a TTL of one second, and would
+// first wait for those tests to free a slot.
 func TestKubernetesStorage(t *testing.T) {
-	t.Parallel()
 	const clusters = 3
 	idle := make(chan *cluster, clusters)
 	for range clusters {
