@@ -7,7 +7,7 @@ import { Explanations, MAX_EXPLANATIONS } from "../src/core/explanations.ts";
 import type { Reply, Request } from "../src/core/protocol.ts";
 import type { Input } from "../src/core/recording.ts";
 import { Labs } from "../src/page/labs.ts";
-import { placePins } from "../src/page/timeline/placement.ts";
+import { covers, type Label, placePins } from "../src/page/timeline/placement.ts";
 import { WhyHints } from "../src/page/why/hints.ts";
 import { sectionOf } from "../src/page/why/lessons.ts";
 
@@ -79,6 +79,14 @@ test("crowded timeline buttons give way to the current explanation, and then to 
   const placed = (now: number) => placePins(all, scale, now * SECOND, 40).map((pin) => `${pin.sentence.id}@${pin.x}`);
   assert.deepEqual(placed(100), ["1@40", "3@380"]);
   assert.deepEqual(placed(11), ["2@44", "3@380"]);
+});
+
+test("a Why? button covers a time by the text's extent, not by its tick", () => {
+  const covered = (x: number, label: Label) => covers({ sentence: sentence({ id: 1 }), x }, 40, label);
+  const first: Label = { x: 3, anchor: "start", text: "0:00" };
+  assert.deepEqual([covered(42, first), covered(54, first)], [true, false]);
+  const zoomed: Label = { x: 200, anchor: "middle", text: "10:11.250" };
+  assert.deepEqual([covered(140, zoomed), covered(155, zoomed), covered(245, zoomed)], [false, true, true]);
 });
 
 test("a sentence links only to a lesson that the course has", () => {

@@ -26,3 +26,22 @@ export function placePins(sentences: readonly WhyEvent[], scale: Scale, now: num
   }
   return pins.sort((a, b) => a.x - b.x);
 }
+
+/** A time under the track. */
+export interface Label {
+  readonly x: number;
+  readonly anchor: "start" | "middle";
+  readonly text: string;
+}
+
+/** An upper bound for the width of a label's character. */
+const DIGIT_WIDTH = 6.5;
+/** On a touch screen, a button takes taps this far outside its border (why.css). */
+const TOUCH_MARGIN = 4;
+
+/** Reports whether a button of a width would hide any part of a label. */
+export function covers(pin: Pin, width: number, { x, anchor, text }: Label): boolean {
+  const half = (text.length * DIGIT_WIDTH) / 2;
+  const center = anchor === "start" ? x + half : x;
+  return Math.abs(pin.x - center) < width / 2 + TOUCH_MARGIN + half;
+}

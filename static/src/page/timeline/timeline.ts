@@ -16,6 +16,7 @@ import { read, write } from "../storage.ts";
 import { stopwatch, strings } from "../strings.ts";
 import { byWeight, markShapes } from "./marks.ts";
 import { PIN_WIDTH, Pins, pinsOf } from "./pins.tsx";
+import { covers, type Label } from "./placement.ts";
 import { following, moved, type Part, type Scale, scaleFor, ticks, toMicros, toX, zoomed } from "./scale.ts";
 
 /** Of the picture, in pixels where the root's size is 16: it grows with that. */
@@ -48,7 +49,7 @@ export class Timeline {
   /** Outside the track, because a slider cannot contain buttons. */
   private readonly pins = element("div", "timeline-pins");
   /** The times under the track. One that a button would cover is hidden. */
-  private labels: { readonly label: SVGElement; readonly x: number }[] = [];
+  private labels: (Label & { readonly shape: SVGElement })[] = [];
   private readonly toggle: HTMLButtonElement;
   private readonly nearer: HTMLButtonElement;
   private readonly wider: HTMLButtonElement;
@@ -168,8 +169,8 @@ export class Timeline {
     this.pins.style.width = `${this.width}px`;
     const pins = pinsOf(this.lab, this.scale);
     render(h(Pins, { lab: this.lab, pins, growth: this.growth }), this.pins);
-    for (const { label, x } of this.labels) {
-      set(label, { visibility: pins.some((pin) => Math.abs(pin.x - x) < PIN_WIDTH) ? "hidden" : "visible" });
+    for (const label of this.labels) {
+      set(label.shape, { visibility: pins.some((pin) => covers(pin, PIN_WIDTH, label)) ? "hidden" : "visible" });
     }
     this.tell();
   }
@@ -227,9 +228,10 @@ export class Timeline {
     for (const t of ticks(this.scale)) {
       const x = toX(this.scale, t);
       svg("path", this.drawn, { class: "timeline-tick", d: `M${x.toFixed(1)},${LABEL_Y - 10}v3` });
-      const label = svg("text", this.drawn, { class: "timeline-label", x: Math.max(3, x).toFixed(1), y: LABEL_Y, "text-anchor": x < 12 ? "start" : "middle" });
-      label.textContent = stopwatch(t).replace(/\.000$/, "");
-      this.labels.push({ label, x });
+      const label: Label = { x: Math.max(3, x), anchor: x < 12 ? "start" : "middle", text: stopwatch(t).replace(/\.000$/, "") };
+      const shape = svg("text", this.drawn, { class: "timeline-label", x: label.x.toFixed(1), y: LABEL_Y, "text-anchor": label.anchor });
+      shape.textContent = label.text;
+      this.labels.push({ ...label, shape });
     }
   }
 
