@@ -108,7 +108,7 @@ function Source({ source }: { source: string }) {
   const fill = (figure: HTMLElement | null): void => {
     if (figure?.childElementCount === 0) {
       const [pre, code] = [element("pre", ""), element("code", "")];
-      code.append(...source.split(/(?<=\n)/).map((line) => element("span", "line", line)));
+      code.append(...(source.match(/[^\n]*\n|[^\n]+/g) ?? []).map((line) => element("span", "line", line)));
       pre.tabIndex = 0;
       pre.append(code);
       figure.append(pre, copier(strings.copy, source, code, "is-small"));
