@@ -111,6 +111,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   const unknown = "0".repeat(64);
   const { exercise, inputs } = JSON.parse(other);
   await open(solo, "package main", "neither a recording");
+  await open(solo, "\0".repeat(4096), "This file is an etcd snapshot");
   await open(solo, changed(other, { exercise: undefined }), "not a run of an exercise");
   await open(solo, changed(other, { exercise: { ...exercise, id: "fenced-worker" } }), "another exercise");
   await open(solo, changed(other, { exercise: { ...exercise, sha256: unknown } }), "another version");

@@ -15,7 +15,7 @@ import type { Lab } from "../lab.ts";
 import type { Checklist } from "../panels/checklist.ts";
 import { plainText } from "../panels/code.tsx";
 import { tellVerdict } from "../share/embedding.ts";
-import { download, readRecording } from "../share/files.ts";
+import { download, isSnapshot, readRecording } from "../share/files.ts";
 import { keepAttempt } from "../storage.ts";
 import { program as text } from "../strings/program.ts";
 import { strings } from "../strings.ts";
@@ -73,7 +73,12 @@ export class Program {
   }
 
   openFile(file: Blob): Promise<void> {
-    return this.attempt(async () => this.grade(await readRecording(file)));
+    return this.attempt(async () => {
+      if (await isSnapshot(file)) {
+        throw new Error(text.snapshot);
+      }
+      await this.grade(await readRecording(file));
+    });
   }
 
   /** Takes a recording that was dropped or opened in the share dialog. The panel may be out of sight. */

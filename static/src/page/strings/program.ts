@@ -28,6 +28,7 @@ export const program = inLocale({
 
   downloadFailed: "The file could not load. Check your connection and try again.",
   noServer: "The workshop server is not responding, so your assignment is not available. Try again later.",
+  snapshot: "This file is an etcd snapshot. Open the recording that `quorumlab up` saved.",
   noExercise: "This recording is not a run of an exercise. Run your program with `--exercise`, as shown above.",
   otherExercise: (id: string) => `This recording is of another exercise, \`${id}\`.`,
   notRun:
