@@ -52,7 +52,7 @@ func upCommand(source *labSource) *cobra.Command {
 		Short: "Run a simulated cluster that real etcd clients can reach",
 		Long: `up runs a simulated cluster in real time. Real etcd clients reach its members on
 127.0.0.1. Break the cluster with lab commands, in this terminal or on the page
-whose address is printed. Ctrl-C or Ctrl-D stops it.
+whose address is printed. Ctrl+C or Ctrl+D stops it.
 
 With a COMMAND, up runs it with ETCDCTL_ENDPOINTS set, and exits with its status.
 If it fails, the recording of the session is saved. A recording contains

@@ -121,7 +121,9 @@ func TestUpTerminal(t *testing.T) {
 			if screen := p.press("secret\nsecret\n", "User x created\r"+prompt); strings.Contains(screen, "secret") {
 				p.t.Errorf("the screen shows %q", screen)
 			}
-			p.press("exit\n", stopped)
+			if screen := p.press("exit\n", stopped); strings.Contains(screen, "$ ") {
+				p.t.Errorf("a prompt follows the last command: %q", screen)
+			}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

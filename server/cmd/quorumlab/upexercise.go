@@ -156,7 +156,7 @@ func readAssignment(ctx context.Context, source *labSource, file string, options
 
 // runAttempt runs the learner's client until it exits or the scenario ends, and prints the result.
 func (r *upRun) runAttempt(ctx context.Context, signals <-chan os.Signal) error {
-	fmt.Fprintln(r.errs, "The faults begin when your client connects. Ctrl-C stops it and shows the result.")
+	fmt.Fprintln(r.errs, "The faults begin when your client connects. Ctrl+C stops it and shows the result.")
 	child := r.child(ctx)
 	killTreeOnCancel(child)
 	if err := child.Start(); err != nil {

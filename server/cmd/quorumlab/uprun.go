@@ -154,7 +154,7 @@ func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, scrip
 		var err error
 		if typed {
 			defer stop()
-			fmt.Fprintln(r.errs, "Type `lab help` for the faults. Ctrl-D stops the cluster.")
+			fmt.Fprintln(r.errs, "Type `lab help` for the faults. Ctrl+D stops the cluster.")
 			err = r.terminal.Interact(ctx, r.session, os.Stdin)
 		} else {
 			err = r.terminal.Script(ctx, r.session, in, func(int, int) {})

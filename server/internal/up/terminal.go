@@ -35,8 +35,9 @@ type Terminal struct {
 	prompt  string        // empty while a command reads a line
 	tty     *os.File      // at which a person is typing, so prompts are shown; nil during a script
 	echoed  bool          // the person's own terminal has shown the next command
+	own     bool          // the last command was typed here, not in the page
 	status  int           // of the last command
-	left    bool          // the last command has left the outermost shell
+	left    bool          // the last command was typed here, and has left the outermost shell
 }
 
 // NewTerminal returns a terminal that prints to out. Pass its See method as [Options.OnShell].
@@ -48,7 +49,7 @@ func (t *Terminal) See(e *event.Event) {
 	defer t.mu.Unlock()
 	switch e.Type {
 	case event.Prompt, event.Read:
-		if t.prompt = e.Text; t.tty != nil {
+		if t.prompt = e.Text; t.tty != nil && !t.left {
 			fmt.Fprint(t.out, t.prompt)
 		}
 		if !t.isWaiting() {
@@ -56,7 +57,7 @@ func (t *Terminal) See(e *event.Event) {
 		}
 	case event.Command:
 		t.show(e.Text)
-		t.echoed = false
+		t.own, t.echoed = t.echoed, false
 		t.setBusy()
 	case event.Echo: // an action in the page's diagram, which no prompt follows
 		if t.show(e.Text); t.tty != nil && t.isWaiting() {
@@ -70,7 +71,7 @@ func (t *Terminal) See(e *event.Event) {
 	case event.Typing:
 		t.echo(e.What != "hidden")
 	case event.Exit:
-		t.status, t.left = e.Code, e.What == "logout"
+		t.status, t.left = e.Code, t.own && e.What == "logout"
 	}
 }
 
