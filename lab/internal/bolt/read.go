@@ -117,13 +117,13 @@ func (db *DB) Walk(bucket func(name []byte) Visit) error {
 		case t.visit == nil:
 			return nil
 		case le.Uint64(value) != 0:
-			return t.page(le.Uint64(value), 0)
+			return t.page(le.Uint64(value), nil)
 		case len(value) < bucketBytes+headerBytes || le.Uint16(value[bucketBytes+8:]) != leafPage:
 			return ErrFault
 		}
-		return t.elements(value[bucketBytes:], 0, 0)
+		return t.elements(value[bucketBytes:], 0, nil)
 	}}
-	return root.page(le.Uint64(db.meta[rootAt:]), 0)
+	return root.page(le.Uint64(db.meta[rootAt:]), nil)
 }
 
 // tree walks one B+tree.
@@ -134,10 +134,12 @@ type tree struct {
 	last  []byte // key
 }
 
-func (t *tree) page(id uint64, depth int) error {
-	if id >= uint64(len(t.seen)) || depth > maxDepth {
+// page walks a page below its ancestors, which bbolt's errors list as a stack.
+func (t *tree) page(id uint64, ancestors []uint64) error {
+	if id >= uint64(len(t.seen)) || len(ancestors) > maxDepth {
 		return ErrFault
 	}
+	stack := append(ancestors, id)
 	page := t.db.file[id*t.db.pageBytes:]
 	if err := checkHeader(page, id); err != nil {
 		return err
@@ -147,20 +149,22 @@ func (t *tree) page(id uint64, depth int) error {
 	case id+pages > uint64(len(t.seen)):
 		return ErrFault
 	case id+pages > t.db.pages():
-		return unreachable("page %d: out of bounds: %d", id, t.db.pages())
-	case flags != branchPage && flags != leafPage:
-		return unreachable("page %d: invalid type: %x", id, flags)
+		return unreachable("page %d: out of bounds: %d (stack: %v)", id, t.db.pages(), stack)
+	case flags == metaPage:
+		return unreachable("page %d: invalid type: meta (stack: %v)", id, stack)
+	case flags == freelistPage:
+		return unreachable("page %d: invalid type: freelist (stack: %v)", id, stack)
 	}
 	for i := id; i < id+pages; i++ {
 		if t.seen[i] {
-			return unreachable("page %d: multiple references", i)
+			return unreachable("page %d: multiple references (stack: %v)", i, stack)
 		}
 		t.seen[i] = true
 	}
-	return t.elements(page[:pages*t.db.pageBytes], id, depth)
+	return t.elements(page[:pages*t.db.pageBytes], id, stack)
 }
 
-func (t *tree) elements(page []byte, id uint64, depth int) error {
+func (t *tree) elements(page []byte, id uint64, stack []uint64) error {
 	count, branch := uint64(le.Uint16(page[10:])), le.Uint16(page[8:]) == branchPage
 	end := headerBytes + count*elementBytes // of what has been read
 	if end > uint64(len(page)) {
@@ -170,7 +174,7 @@ func (t *tree) elements(page []byte, id uint64, depth int) error {
 		at := headerBytes + i*elementBytes
 		e := page[at:]
 		if branch {
-			if err := t.page(le.Uint64(e[8:]), depth+1); err != nil {
+			if err := t.page(le.Uint64(e[8:]), stack); err != nil {
 				return err
 			}
 			continue
@@ -182,9 +186,9 @@ func (t *tree) elements(page []byte, id uint64, depth int) error {
 			return ErrFault
 		}
 		key := page[keyAt:valueAt:valueAt]
-		if t.last != nil && bytes.Compare(key, t.last) <= 0 {
-			return unreachable("key[%d]=(hex)%.64x on leaf page(%d) needs to be > than previous element (hex)%.64x",
-				i, key, id, t.last)
+		if order := bytes.Compare(key, t.last); t.last != nil && order <= 0 {
+			return unreachable("key[%d]=(hex)%.64x on leaf page(%d) needs to be > (found %c) than previous element "+
+				"(hex)%.64x. Stack: %v", i, key, id, "<="[order+1], t.last, stack)
 		}
 		t.last = key
 		if err := t.visit(key, page[valueAt:end:end]); err != nil {
