@@ -109,7 +109,7 @@ func TestUpGradesAClient_slow(t *testing.T) {
 		}
 	}()
 	out, err := upOutput(t, "--exercises", "twice", "--exercise", "twice", "--seed", "9", "--record", "run.json", "--",
-		"sh", "-c", `"$0" -test.run=^TestUpExerciseClient$ 3> alive; true`, self)
+		"sh", "-c", `sleep 3; "$0" -test.run=^TestUpExerciseClient$ 3> alive; true`, self)
 	check(err)
 	expect(out, "held by m1\n", "EOF\n", "your client is stopped", "twice: passed, 2 of 2")
 	select {
@@ -120,6 +120,9 @@ func TestUpGradesAClient_slow(t *testing.T) {
 
 	passed, err := readRecording("run.json")
 	check(err)
+	if expose, connect := passed.Inputs[1], passed.Inputs[2]; connect.Tick != expose.Tick+1 {
+		t.Errorf("%d ticks passed between %s and %s", connect.Tick-expose.Tick, expose.Data, connect.Data)
+	}
 	finish := recording.Input{Tick: passed.Ticks, Data: []byte(`{"type":"finish"}`)}
 	edited := func(file string, inputs ...recording.Input) string {
 		rec := *passed

@@ -148,8 +148,16 @@ func (s *Session) Recording() Recorded { return s.log.snapshot() }
 // Full is closed when the recording has reached a limit.
 func (s *Session) Full() <-chan struct{} { return s.log.full }
 
-// Run ticks in real time until ctx ends, and then returns nil. Any error has ended the simulation.
+// Run ticks in real time until ctx ends, and then returns nil. Any error has ended the simulation. An attempt at an
+// exercise begins with its first input, so that the time to compile the client is not part of the recording.
 func (s *Session) Run(ctx context.Context) error {
+	if s.attempt != nil {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-s.wake:
+		}
+	}
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	lastWarning, lost := "", time.Duration(0)
