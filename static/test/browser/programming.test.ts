@@ -154,6 +154,13 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await learner.setViewportSize({ width: 360, height: 740 });
   await learner.getByRole("button", { name: "Lesson", exact: true }).click();
   await open(learner, own, "This recording passes");
+  await learner.locator(".verdict").waitFor();
+  await waitUntil("the focused button to be clear of the result", () =>
+    button(learner, "Open a recording").evaluate((focused) => {
+      const { x, y, width, height } = focused.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2) === focused;
+    }),
+  );
   await panel(learner)
     .getByText(/In your workshop: .*(Submitted, waiting for verification|verified: )/)
     .waitFor();

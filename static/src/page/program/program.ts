@@ -149,6 +149,8 @@ export class Program {
     this.result.value = text.result(verdict.passed, verdict.points, verdict.of);
     list.refresh();
     list.open.value = true;
+    // The result takes the lower part of the lesson, where the button that opened the file may be.
+    requestAnimationFrame(() => document.querySelector("[data-program] :focus")?.scrollIntoView({ block: "center" }));
   }
 }
 
