@@ -21,6 +21,13 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   await chooseSnapshot(page, file.subarray(0, 10_000));
   await button("Open the snapshot").click();
   await page.getByRole("dialog", { name: "This snapshot cannot be opened" }).getByText("damaged").waitFor();
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([], "empty.db"));
+    dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  });
+  await page.getByText("The file is empty.").waitFor();
+  assert.equal(await page.locator("dialog[open]").count(), 1, "the error about the earlier file has closed");
   await button("Close").click();
   await showPanel(page, "Terminal");
   await visit.type("etcdctl get /app/token");
@@ -31,8 +38,9 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   await page.getByText("has 1 key at revision 2").waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
   await setSpeed(page, 5);
-  await button("Restore it").click();
+  await button("Restore it").press("Enter");
   await visit.shows("/app/token");
+  assert.equal(await page.locator(".xterm-helper-textarea:focus").count(), 1);
   await showPanel(page, "Keys");
   await page.getByText("6042secret").waitFor();
   assert.doesNotMatch(await page.evaluate(() => Object.values(localStorage).join()), /"import"|snapshot restore/);

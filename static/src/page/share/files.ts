@@ -73,6 +73,10 @@ export function takeDrops(opened: (file: Blob) => void): void {
     const file = event.dataTransfer?.files[0];
     if (file !== undefined) {
       event.preventDefault();
+      // A question or an error about an earlier file would seem to be about this one.
+      for (const dialog of document.querySelectorAll<HTMLDialogElement>("dialog.dialog[open]")) {
+        dialog.close();
+      }
       opened(file);
     }
   });

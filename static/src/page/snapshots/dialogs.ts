@@ -112,7 +112,7 @@ function warning({ journal: { imported } }: Lab): HTMLElement {
 
 /** Shows a dialog with a Cancel button. A choice without an action is disabled. */
 function show(title: string, body: HTMLElement[], choices: [string, (() => void) | null][]): HTMLDialogElement {
-  const dialog = element("dialog", "dialog");
+  const dialog = element("dialog", choices.length > 1 ? "dialog is-wide" : "dialog");
   const row = element("div", "button-row");
   for (const [label, act] of [...choices, [strings.cancel, () => undefined] as const]) {
     const button = element("button", label === text.keysOnly ? "button is-main" : "button", label);
