@@ -49,22 +49,20 @@ func decide(w *mvcc.Write, r *api.TxnRequest) *path {
 	return p
 }
 
-// check makes sure that no request will fail.
+// check returns the error of the first request that would fail, in the order of execution.
 func (p *path) check(w *mvcc.Write, leases Leases) error {
+	nested := p.nested
 	for _, op := range p.ops {
+		var err error
 		switch {
-		case op.Put != nil:
-			if err := CanPut(w, leases, op.Put); err != nil {
-				return err
-			}
+		case op.Put != nil: // etcd checks in the opposite order outside a transaction
+			err = cmp.Or(checkKey(w, op.Put), checkLease(leases, op.Put))
 		case op.Range != nil:
-			if err := w.Check(op.Range.Revision); err != nil {
-				return err
-			}
+			err = w.Check(op.Range.Revision)
+		case op.Txn != nil:
+			err, nested = nested[0].check(w, leases), nested[1:]
 		}
-	}
-	for _, n := range p.nested {
-		if err := n.check(w, leases); err != nil {
+		if err != nil {
 			return err
 		}
 	}
@@ -102,9 +100,17 @@ func (p *path) run(w *mvcc.Write) (*api.TxnResponse, error) {
 // CanPut tells whether a put may be carried out: its lease exists, and the key
 // does if its value or lease shall stay.
 func CanPut(w *mvcc.Write, leases Leases, r *api.PutRequest) error {
+	return cmp.Or(checkLease(leases, r), checkKey(w, r))
+}
+
+func checkLease(leases Leases, r *api.PutRequest) error {
 	if r.Lease != 0 && !leases.Has(r.Lease) {
 		return ErrLeaseNotFound
 	}
+	return nil
+}
+
+func checkKey(w *mvcc.Write, r *api.PutRequest) error {
 	if (r.IgnoreValue || r.IgnoreLease) && w.Get(r.Key) == nil {
 		return ErrKeyNotFound
 	}

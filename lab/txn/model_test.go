@@ -210,28 +210,24 @@ func (p *pending) txn(r *api.TxnRequest, leases fixed) (*api.TxnResponse, error)
 }
 
 func (p *pending) refused(r *api.TxnRequest, decided map[*api.TxnRequest]bool, leases fixed) error {
-	var inner []*api.TxnRequest
 	for _, op := range pick(r, decided[r]) {
 		switch {
 		case op.Put != nil:
 			_, there := p.now[string(op.Put.Key)]
-			if op.Put.Lease != 0 && !leases.Has(op.Put.Lease) {
-				return ErrLeaseNotFound
-			}
 			if (op.Put.IgnoreLease || op.Put.IgnoreValue) && !there {
 				return ErrKeyNotFound
+			}
+			if op.Put.Lease != 0 && !leases.Has(op.Put.Lease) {
+				return ErrLeaseNotFound
 			}
 		case op.Range != nil:
 			if err := p.readable(op.Range.Revision); err != nil {
 				return err
 			}
 		case op.Txn != nil:
-			inner = append(inner, op.Txn)
-		}
-	}
-	for _, r := range inner {
-		if err := p.refused(r, decided, leases); err != nil {
-			return err
+			if err := p.refused(op.Txn, decided, leases); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
