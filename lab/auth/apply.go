@@ -3,7 +3,6 @@ package auth
 import (
 	"bytes"
 	"slices"
-	"sort"
 
 	"quorumlab/lab/api"
 )
@@ -277,11 +276,14 @@ func (s *Store) grantPermission(name string, p *api.Permission) (Change, error) 
 	r := *old
 	r.Permissions = slices.Clone(old.Permissions)
 	given := *p
-	if i := samePermission(old, p.Key, p.RangeEnd); i >= 0 {
+	// Like etcd, this updates only the first permission with the key, so a role can have an interval twice.
+	byKey := func(a, b *api.Permission) int { return bytes.Compare(a.Key, b.Key) }
+	i, found := slices.BinarySearchFunc(r.Permissions, p, byKey)
+	if found && bytes.Equal(r.Permissions[i].RangeEnd, p.RangeEnd) {
 		r.Permissions[i] = &given
 	} else {
-		at := sort.Search(len(r.Permissions), func(i int) bool { return bytes.Compare(r.Permissions[i].Key, p.Key) > 0 })
-		r.Permissions = slices.Insert(r.Permissions, at, &given)
+		r.Permissions = append(r.Permissions, &given)
+		slices.SortFunc(r.Permissions, byKey)
 	}
 	s.replaceRole(&r)
 	s.state.Revision++
@@ -304,12 +306,13 @@ func (s *Store) revokePermission(q *api.AuthRoleRevokePermissionRequest) (Change
 	if old == nil {
 		return Change{}, ErrRoleNotFound
 	}
-	i := samePermission(old, q.Key, q.RangeEnd)
-	if i < 0 {
+	r := *old
+	r.Permissions = slices.DeleteFunc(slices.Clone(old.Permissions), func(p *api.Permission) bool {
+		return bytes.Equal(p.Key, q.Key) && bytes.Equal(p.RangeEnd, q.RangeEnd)
+	})
+	if len(r.Permissions) == len(old.Permissions) {
 		return Change{}, ErrPermissionNotGranted
 	}
-	r := *old
-	r.Permissions = slices.Delete(slices.Clone(old.Permissions), i, i+1)
 	s.replaceRole(&r)
 	s.state.Revision++
 	return Change{Text: "revoked a permission on range", Fields: map[string]string{"role-name": q.Role, "key": string(q.Key), "range-end": string(q.RangeEnd)}}, nil

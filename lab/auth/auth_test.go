@@ -412,3 +412,16 @@ func TestTokenNamesItsEntry(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeatedGrantBehindAnotherInterval(t *testing.T) {
+	read, write := api.PermRead, api.PermWrite
+	s := enabled(t, perm(read, "a", "z"), perm(write, "a", ""), perm(read, "a", ""))
+	want := []*api.Permission{perm(read, "a", "z"), perm(write, "a", ""), perm(read, "a", "")}
+	if got := s.role("r").Permissions; !reflect.DeepEqual(got, want) {
+		t.Errorf("the role has %d permissions, want all 3 in the order of their grants", len(got))
+	}
+	must(t, s, &api.AuthRoleRevokePermissionRequest{Role: "r", Key: []byte("a")})
+	if got := s.role("r").Permissions; !reflect.DeepEqual(got, want[:1]) {
+		t.Errorf("%d permissions remain after the revocation, want only the range", len(got))
+	}
+}

@@ -1,7 +1,6 @@
 package auth
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 	"sync"
@@ -210,11 +209,4 @@ func (s *Store) permitted(u *api.AuthUser) *permitted {
 	p := &permitted{read: merge(read), write: merge(write)}
 	s.perms[u.Name] = p
 	return p
-}
-
-// samePermission finds a permission by its interval.
-func samePermission(r *api.AuthRole, key, end []byte) int {
-	return slices.IndexFunc(r.Permissions, func(p *api.Permission) bool {
-		return bytes.Equal(p.Key, key) && bytes.Equal(p.RangeEnd, end)
-	})
 }
