@@ -53,6 +53,8 @@ type side struct {
 	revision int64
 	tokens   map[string]string
 	watches  []*openWatch
+	// restricted is set while the caller is an authenticated user other than root.
+	restricted bool
 }
 
 func newSide(t *testing.T, c *cluster, seed uint64) *side {
@@ -73,6 +75,15 @@ func (s *side) one(in int) bool {
 	return s.IntN(in) == 0
 }
 
+// endFor avoids an empty range if permissions apply. Whether etcd permits one depends on the shape of its interval tree.
+func (s *side) endFor(key string) string {
+	end := s.end()
+	if s.restricted && end != "\x00" && end <= key {
+		return ""
+	}
+	return end
+}
+
 // nearRevision is sometimes compacted, and sometimes in the future.
 func (s *side) nearRevision() int64 { return max(0, s.revision+2-s.Int64N(16)) }
 
@@ -87,6 +98,7 @@ func (s *side) next(i, total int) (request, result string) {
 	if token := s.tokens[caller]; token != "" {
 		ctx = metadata.AppendToOutgoingContext(ctx, "token", token)
 	}
+	s.restricted = caller != "root" && s.tokens[caller] != ""
 	var sent, response any
 	var err error
 	switch {
@@ -143,7 +155,8 @@ func (s *side) kvRequest(ctx context.Context) (sent, response any, err error) {
 }
 
 func (s *side) op(depth int) *pb.RequestOp {
-	key, end := []byte(s.key()), []byte(s.end())
+	key := []byte(s.key())
+	end := []byte(s.endFor(string(key)))
 	if s.one(60) {
 		key = nil
 	}
@@ -182,7 +195,7 @@ func (s *side) op(depth int) *pb.RequestOp {
 			clientv3.Compare(clientv3.CreateRevision(key), is, pick(s, 0, s.nearRevision())),
 			clientv3.Compare(clientv3.ModRevision(key), is, s.nearRevision()),
 			clientv3.Compare(clientv3.LeaseValue(key), is, s.lease()),
-		).WithRange(s.end()))
+		).WithRange(s.endFor(key)))
 		txn.Compare = append(txn.Compare, &compare)
 	}
 	for _, branch := range []*[]*pb.RequestOp{&txn.Success, &txn.Failure} {
