@@ -36,7 +36,7 @@ var storageTests = []struct {
 	{"ListPaginationRareObject", func(ctx context.Context, t *testing.T, s *store) {
 		st.RunTestListPaginationRareObject(ctx, t, s, nil)
 	}},
-	{"WatchSemantics", plain(st.RunWatchSemantics)},
+	{"WatchSemantics", gated(st.RunWatchSemantics)},
 	{"DelayedWatchDelivery", plain(st.RunTestDelayedWatchDelivery)},
 	{"WatchDispatchBookmarkEvents", func(ctx context.Context, t *testing.T, s *store) {
 		st.RunTestWatchDispatchBookmarkEvents(ctx, t, s, false)
@@ -103,8 +103,8 @@ var storageTests = []struct {
 	{"ClusterScopedWatch", plain(st.RunTestClusterScopedWatch)},
 	{"NamespaceScopedWatch", plain(st.RunTestNamespaceScopedWatch)},
 	{"SendInitialEventsBackwardCompatibility", plain(st.RunSendInitialEventsBackwardCompatibility)},
-	{"WatchSemanticInitialEventsExtended", plain(st.RunWatchSemanticInitialEventsExtended)},
-	{"WatchListMatchSingle", plain(st.RunWatchListMatchSingle)},
+	{"WatchSemanticInitialEventsExtended", gated(st.RunWatchSemanticInitialEventsExtended)},
+	{"WatchListMatchSingle", gated(st.RunWatchListMatchSingle)},
 	{"WatchErrorIsBlockingFurtherEvents", transforming(st.RunWatchErrorIsBlockingFurtherEvents)},
 }
 
@@ -112,6 +112,17 @@ type storageTest func(context.Context, *testing.T, *store)
 
 func plain(run func(context.Context, *testing.T, storage.Interface)) storageTest {
 	return func(ctx context.Context, t *testing.T, s *store) { run(ctx, t, s) }
+}
+
+var featureGates sync.Mutex
+
+// gated is for a test that sets a feature gate of the process. Kubernetes fails two such tests that overlap.
+func gated(run func(context.Context, *testing.T, storage.Interface)) storageTest {
+	return func(ctx context.Context, t *testing.T, s *store) {
+		featureGates.Lock()
+		t.Cleanup(featureGates.Unlock) // after the cleanup that resets the gate
+		run(ctx, t, s)
+	}
 }
 
 func transforming(run func(context.Context, *testing.T, st.InterfaceWithPrefixTransformer)) storageTest {
