@@ -97,9 +97,12 @@ test("two learners share a browser, and one of them finishes on another device",
     names.filter((name) => !name.includes('"first"')),
     [],
   );
-  // The only database holds the lab itself, which is the same for everyone.
+  // The lab is the same for everyone. A run that is slow to compute also has checkpoints, which only its inputs find.
   const databases = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name));
-  assert.deepEqual(databases, ["quorumlab-downloads"]);
+  assert.deepEqual(
+    databases.filter((name) => name !== "quorumlab-checkpoints"),
+    ["quorumlab-downloads"],
+  );
   assert.deepEqual(await page.evaluate(() => navigator.serviceWorker.getRegistrations()), []);
 
   const second = await launch("second");
