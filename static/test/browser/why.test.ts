@@ -42,8 +42,18 @@ test("Why? counts as one hint, leads to the evidence and back, and survives a re
   await page.locator(".lab:not(.is-looking-back) .xterm-helper-textarea:focus").waitFor();
   await visit.runFor(200);
 
+  // The button appears while the run is still being replayed, and a click at that moment must not be lost.
+  await page.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      const first = document.querySelector<HTMLElement>(".why-button");
+      if (first !== null) {
+        observer.disconnect();
+        first.click();
+      }
+    }).observe(document, { childList: true, subtree: true });
+  });
   await page.reload();
-  await button("Why?").waitFor();
+  await explanation.getByRole("button", { name: "Close" }).click();
   await page.locator(".xterm-helper-textarea").press("Alt+y");
   await explanation.getByRole("button", { name: "Close" }).click();
   assert.deepEqual(await savedInputs(), ["line", "hint"]);

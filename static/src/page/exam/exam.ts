@@ -13,11 +13,12 @@ import { learner } from "../course/learner.ts";
 import { type Own, ownOf } from "../course/variants.ts";
 import type { Lab } from "../lab.ts";
 import type { Keeper } from "../runs/keeper.ts";
+import { loaded } from "../runs/loaded.ts";
 import { keepExam, read, write } from "../storage.ts";
 import { duration, strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
 import type { Sealed } from "./sealed.ts";
-import { isRunning, loaded, settle } from "./settle.ts";
+import { isRunning, settle } from "./settle.ts";
 import { end, follow, left, newSitting, percent, readSitting, type Sitting, total, withTask } from "./sitting.ts";
 import { isLost, isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
 

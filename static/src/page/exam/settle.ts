@@ -1,6 +1,5 @@
 /** Gives the cluster of an exam task its grace period. The time is recorded, so a replay earns the same points. */
 
-import { effect } from "@preact/signals";
 import { TICKS_PER_SECOND } from "../../core/recording.ts";
 import type { Lab } from "../lab.ts";
 import type { Sealed } from "./sealed.ts";
@@ -10,17 +9,6 @@ const MAX_ROUNDS = 100;
 
 export function isRunning(lab: Lab): boolean {
   return lab.health.value.is === "running" && !lab.arriving.value;
-}
-
-/** Resolves when the requested run has loaded, or has failed to load. */
-export function loaded(lab: Lab): Promise<void> {
-  return new Promise((resolve) => {
-    const stop = effect(() => {
-      if (!lab.arriving.value || lab.health.value.is === "failed") {
-        queueMicrotask(() => resolve(stop()));
-      }
-    });
-  });
 }
 
 /** Runs the simulation to the end of the grace period and leaves it paused. */

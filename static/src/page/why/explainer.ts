@@ -2,6 +2,7 @@
 
 import { ask, tell } from "../course/dialog.ts";
 import type { Explaining, Lab } from "../lab.ts";
+import { loaded } from "../runs/loaded.ts";
 import { strings } from "../strings.ts";
 import { type Rules, type Terms, WhyHints } from "./hints.ts";
 
@@ -17,13 +18,20 @@ export class Explainer implements Explaining {
     this.hints = new WhyHints(lab, rules);
   }
 
+  /** During a replay, the explanation opens when the replay ends, unless another run has taken its place. */
   async open(id: number): Promise<void> {
     const { lab, hints } = this;
     const explanation = lab.chronicle.explanations.get(id);
-    if (explanation === undefined || !lab.explains || lab.arriving.value || this.opening) {
+    if (explanation === undefined || !lab.explains || this.opening) {
       return;
     }
     this.opening = true;
+    const { generation } = lab.journal;
+    await loaded(lab);
+    if (lab.arriving.value || lab.journal.generation !== generation) {
+      this.opening = false;
+      return;
+    }
     // Loaded first, so that no hint is charged for an explanation that cannot be shown.
     const dialog = await import("./dialog.tsx").catch(() => tell(strings.why, strings.whyFailed));
     const accepted = dialog && (await accept(hints.termsFor(explanation[0])));
