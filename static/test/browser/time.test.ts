@@ -185,8 +185,16 @@ test("looked at quickly, the terminal still shows one instant only", async () =>
   }
   await slow.send("Emulation.setCPUThrottlingRate", { rate: 1 });
   await visit.page.keyboard.press("End");
-  await visit.until("all of it", async () => (await screen()).includes("is killed"));
-  assert.equal((await screen()).match(/put name before/g)?.length, 1);
+  // Earlier frames also have the last output, and blank ones follow them. Typed text is drawn after all of those.
+  await button("Back to now").waitFor({ state: "detached" });
+  await visit.page.locator("#terminal .xterm-helper-textarea").pressSequentially("marker");
+  let shown = "";
+  await visit.until("all of it", async () => {
+    shown = await screen();
+    return shown.includes("marker");
+  });
+  assert.match(shown, /is killed/);
+  assert.equal(shown.match(/put name before/g)?.length, 1);
 });
 
 test("less of a long run is shown nearer, and all of it again", async () => {
