@@ -5,6 +5,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"quorumlab/server/released"
 )
@@ -14,7 +16,7 @@ func (t *tree) sources() ([]byte, error) {
 	root := os.DirFS(filepath.Join(t.dir, "exercises"))
 	var all []byte
 	err := fs.WalkDir(root, ".", func(path string, d fs.DirEntry, err error) error {
-		if ext := filepath.Ext(path); err != nil || d.IsDir() || path == "README.md" || ext != ".yaml" && ext != ".md" && ext != ".sh" {
+		if err != nil || d.IsDir() || !isSource(path) {
 			return err
 		}
 		text, err := fs.ReadFile(root, path)
@@ -26,4 +28,13 @@ func (t *tree) sources() ([]byte, error) {
 		return err
 	})
 	return all, err
+}
+
+// isSource reports whether a file under exercises/ is part of an exercise. A program can be in any language.
+func isSource(path string) bool {
+	stem, _, _ := strings.Cut(filepath.Base(path), ".")
+	if strings.Contains(path, "/") && (stem == "starter" || stem == "solution") {
+		return true
+	}
+	return path != "README.md" && slices.Contains([]string{".yaml", ".md", ".sh"}, filepath.Ext(path))
 }
