@@ -72,7 +72,7 @@ func Course(folders ...Folder) ([]*Lesson, error) {
 	var all []*Lesson
 	var problems Problems
 	for _, folder := range folders {
-		if words.pattern == nil {
+		if words.longest == 0 {
 			var err error
 			if words, err = readTerms(folder); err != nil {
 				return nil, err

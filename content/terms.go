@@ -3,7 +3,6 @@ package content
 import (
 	"fmt"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -26,7 +25,7 @@ var plainWords = []string{"log", "unknown", "version", "watch"}
 
 // terms finds the glossary's words in a text. The zero value finds none.
 type terms struct {
-	pattern *regexp.Regexp
+	longest int               // the length of the longest form, in bytes
 	byForm  map[string]string // from a form in lower case to a term's ID
 }
 
@@ -41,22 +40,49 @@ func readTerms(lessons Folder) (terms, error) {
 
 func newTerms(glossary []Term) terms {
 	t := terms{byForm: map[string]string{}}
-	var all []string
 	for _, term := range glossary {
 		if slices.Contains(plainWords, strings.ToLower(term.Name)) {
 			continue
 		}
 		for _, form := range forms(strings.ToLower(term.Name)) {
 			t.byForm[form] = term.ID
-			all = append(all, regexp.QuoteMeta(form))
+			t.longest = max(t.longest, len(form))
 		}
 	}
-	if len(all) == 0 {
-		return t
-	}
-	slices.SortFunc(all, func(a, b string) int { return len(b) - len(a) }) // the longest wins
-	t.pattern = regexp.MustCompile(`(?i)\b(?:` + strings.Join(all, "|") + `)\b`)
 	return t
+}
+
+// find returns the byte ranges of the terms in a text. A term starts and ends at a word boundary, and the longest one
+// wins. A regular expression with hundreds of alternatives would take most of the time of rendering a lesson.
+func (t terms) find(text string) (found [][2]int) {
+	var boundaries []int
+	for i := range len(text) + 1 {
+		if (i > 0 && isWordByte(text[i-1])) != (i < len(text) && isWordByte(text[i])) {
+			boundaries = append(boundaries, i)
+		}
+	}
+	end := 0
+	for i, start := range boundaries {
+		if start < end {
+			continue
+		}
+		for _, stop := range boundaries[i+1:] {
+			if stop-start > t.longest {
+				break
+			}
+			if t.byForm[strings.ToLower(text[start:stop])] != "" {
+				end = stop
+			}
+		}
+		if end > start {
+			found = append(found, [2]int{start, end})
+		}
+	}
+	return found
+}
+
+func isWordByte(b byte) bool {
+	return b == '_' || '0' <= b && b <= '9' || 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z'
 }
 
 // forms are how a word may stand in a sentence: quorum, quorums; apply,
@@ -99,7 +125,7 @@ type termTransformer struct{ *rendering }
 
 // Transform implements parser.ASTTransformer.
 func (tt termTransformer) Transform(doc *ast.Document, _ text.Reader, _ parser.Context) {
-	if tt.terms.pattern == nil {
+	if tt.terms.longest == 0 {
 		return
 	}
 	seen := map[string]bool{}
@@ -133,7 +159,7 @@ func plainTexts(n ast.Node) []*ast.Text {
 
 // mark splits a text at each term that was not seen before.
 func (tt termTransformer) mark(t *ast.Text, seen map[string]bool) {
-	for _, at := range tt.terms.pattern.FindAllIndex(t.Segment.Value(tt.source), -1) {
+	for _, at := range tt.terms.find(string(t.Segment.Value(tt.source))) {
 		start, stop := t.Segment.Start+at[0], t.Segment.Start+at[1]
 		id := tt.terms.byForm[strings.ToLower(string(tt.source[start:stop]))]
 		if seen[id] {
