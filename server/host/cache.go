@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"time"
 
+	"github.com/gofrs/flock"
 	"github.com/tetratelabs/wazero"
 )
 
@@ -35,12 +37,26 @@ func (m *Module) kept(ctx context.Context, wasm []byte, dir string) error {
 	if err != nil {
 		return &CacheError{dir, err}
 	}
+	defer awaitTurn(ctx, dir)()
 	if err := m.compile(ctx, wasm, cache); err != nil {
 		return &CacheError{dir, errors.Join(err, os.RemoveAll(dir))}
 	}
 	now := time.Now()
 	_ = os.Chtimes(dir, now, now) // says only that it is in use
 	return nil
+}
+
+// awaitTurn waits while another process is filling the cache directory of a lab, because its result is quicker to load
+// than to compile again. The lock only saves work, so a lock that fails or takes too long is ignored.
+func awaitTurn(ctx context.Context, dir string) (release func()) {
+	if compiled, _ := fs.Glob(os.DirFS(dir), "wazero-*/*"); len(compiled) > 0 {
+		return func() {}
+	}
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	lock := flock.New(filepath.Join(dir, "lock"))
+	_, _ = lock.TryLockContext(ctx, 50*time.Millisecond)
+	return func() { _ = lock.Close() }
 }
 
 // sweep removes the machine code that nobody has used for long.

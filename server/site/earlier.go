@@ -2,9 +2,10 @@ package site
 
 import (
 	"bytes"
-	"compress/gzip"
 	"fmt"
 	"sync"
+
+	"github.com/klauspost/compress/gzip"
 
 	"quorumlab/server/headers"
 	"quorumlab/server/released"
@@ -105,7 +106,7 @@ func (l *earlierLab) zip() ([]byte, error) {
 		return nil, err
 	}
 	var out bytes.Buffer
-	w := gzip.NewWriter(&out)
+	w, _ := gzip.NewWriterLevel(&out, 6) // fails only for an unknown level
 	if _, err := w.Write(wasm); err != nil {
 		return nil, err
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -13,6 +12,7 @@ import (
 	"path/filepath"
 
 	"github.com/andybalholm/brotli"
+	"github.com/klauspost/compress/gzip"
 
 	"quorumlab/server/class"
 	"quorumlab/server/labs"
@@ -72,7 +72,7 @@ func compressLab(load func() ([]byte, error)) ([]byte, error) {
 		return nil, err
 	}
 	var compressed bytes.Buffer
-	w := gzip.NewWriter(&compressed)
+	w, _ := gzip.NewWriterLevel(&compressed, 6) // fails only for an unknown level
 	_, err = w.Write(wasm)
 	err = errors.Join(err, w.Close())
 	return compressed.Bytes(), err

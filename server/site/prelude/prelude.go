@@ -52,8 +52,8 @@ func Worlds() []recording.World {
 	return all
 }
 
-// Record records the beginnings of all Worlds. Both the recordings and the
-// compiled lab are kept in a folder, for the next time with the same lab.
+// Record records the beginnings of all Worlds. The recordings are cached in a
+// directory, for the next time with the same lab.
 func Record(wasm []byte, cache string) ([]build.Recorded, error) {
 	sum := sha256.Sum256(wasm)
 	kept := filepath.Join(cache, fmt.Sprintf("startups-%s-%d-%d.json", hex.EncodeToString(sum[:16]), seed, ticks))
@@ -62,7 +62,11 @@ func Record(wasm []byte, cache string) ([]build.Recorded, error) {
 		return all, nil
 	}
 	ctx := context.Background()
-	module, err := host.Compile(ctx, wasm, filepath.Join(cache, "wazero"))
+	compiled := filepath.Join(cache, "wazero")
+	if base, err := os.UserCacheDir(); err == nil {
+		compiled = filepath.Join(base, "quorumlab") // shared with the CLI and the tests
+	}
+	module, err := host.Compile(ctx, wasm, compiled)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +84,7 @@ func Record(wasm []byte, cache string) ([]build.Recorded, error) {
 	if err != nil {
 		return nil, err
 	}
-	return all, os.WriteFile(kept, text, 0o666)
+	return all, errors.Join(os.MkdirAll(cache, 0o777), os.WriteFile(kept, text, 0o666))
 }
 
 // record gives the beginning of a world. Its events are a JSON array, each on a
