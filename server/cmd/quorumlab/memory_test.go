@@ -1,21 +1,24 @@
 package main
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
+)
 
 func TestMemoryOfTheMachine(t *testing.T) {
-	const group, older, machine = "/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes", "/proc/meminfo"
+	unknown := func() (uint64, error) { return 0, memlimit.ErrNoLimit }
 	for _, test := range []struct {
-		name  string
-		files map[string]string
-		want  int64
+		name            string
+		cgroup, machine memlimit.Provider
+		want            int64
 	}{
-		{"a container with 1 GB on a larger machine", map[string]string{group: "1073741824\n", machine: "MemTotal:       24632188 kB\nMemFree: 1 kB\n"}, 1 << 30},
-		{"no limit", map[string]string{group: "max\n", machine: "MemTotal:        2097152 kB\n"}, 2 << 30},
-		{"the older control groups", map[string]string{older: "536870912\n", machine: "MemTotal:        2097152 kB\n"}, 512 << 20},
-		{"their word for no limit", map[string]string{older: "9223372036854771712\n", machine: "MemTotal:        2097152 kB\n"}, 2 << 30},
-		{"another system", nil, assumeMemory},
+		{"a container on a larger machine", memlimit.Limit(1 << 30), memlimit.Limit(24 << 30), 1 << 30},
+		{"a limit above physical memory", memlimit.Limit(1 << 63), memlimit.Limit(4 << 30), 4 << 30},
+		{"a system without control groups", unknown, memlimit.Limit(16 << 30), 16 << 30},
+		{"a system that reports nothing", unknown, unknown, assumeMemory},
 	} {
-		if got := memoryOf(func(name string) []byte { return []byte(test.files[name]) }); got != test.want {
+		if got := lowestLimit(test.cgroup, test.machine); got != test.want {
 			t.Errorf("%s: got %d, want %d", test.name, got, test.want)
 		}
 	}
