@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -171,7 +172,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
 	}
 	fmt.Fprintf(r.errs, "The cluster is ready, with %s.\n", count(options.World.Size(), "member"))
 	for _, variable := range r.env {
-		fmt.Fprintln(r.errs, "  export", variable)
+		fmt.Fprintln(r.errs, " ", assignment(variable, runtime.GOOS, os.Getenv("SHELL")))
 	}
 	// An attempt is usually over before a page could load.
 	if embedded, err := site.Embedded(); o.exercise == "" && err == nil && embedded.List.Lab.SHA256 == module.SHA256() {
