@@ -166,6 +166,21 @@ func legacySample(t testing.TB) []byte {
 	return b
 }
 
+func TestDownloadOf13b49b9a(t *testing.T) {
+	b, err := os.ReadFile("testdata/13b49b9a.db")
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := Read(b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	revs := slices.Collect(f.Revisions())
+	if len(revs) != 1 || string(revs[0].KV.Key) != "/a" || string(revs[0].KV.Value) != "1" || len(f.Members) != 3 {
+		t.Errorf("%+v has %+v", f, revs)
+	}
+}
+
 func TestLegacyFormat(t *testing.T) {
 	meta, revs := sample()
 	b := legacySample(t)

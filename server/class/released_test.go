@@ -132,15 +132,23 @@ func TestWorkshopOfC7c4cfd(t *testing.T) {
 const sampleOf77b16443 = "testdata/77b16443/"
 
 func TestWorkshopOf77b16443(t *testing.T) {
-	dir := t.TempDir()
-	_, err := Restore(t.Context(), dir, filepath.Join(sampleOf77b16443, "class.sqlite"))
-	NoError(t, err)
-	checkWorkshopOf77b16443(t, (*Store)(OpenStore(t, dir)))
+	checkWorkshopOf77b16443(t, restoreSample(t, sampleOf77b16443))
 }
 
 func TestPostgresDumpOf77b16443(t *testing.T) {
+	checkWorkshopOf77b16443(t, loadDump(t, sampleOf77b16443))
+}
+
+func restoreSample(t *testing.T, sample string) *Store {
+	dir := t.TempDir()
+	_, err := Restore(t.Context(), dir, filepath.Join(sample, "class.sqlite"))
+	NoError(t, err)
+	return (*Store)(OpenStore(t, dir))
+}
+
+func loadDump(t *testing.T, sample string) *Store {
 	database := EmptyDatabase(t)
-	dump, err := os.Open(filepath.Join(sampleOf77b16443, "class.postgres.sql.gz"))
+	dump, err := os.Open(filepath.Join(sample, "class.postgres.sql.gz"))
 	NoError(t, err)
 	defer dump.Close()
 	statements, err := gzip.NewReader(dump)
@@ -148,7 +156,7 @@ func TestPostgresDumpOf77b16443(t *testing.T) {
 	NoError(t, PostgresServer.Load(database, statements))
 	s, err := OpenPostgres(t.Context(), database, Discard)
 	NoError(t, err)
-	checkWorkshopOf77b16443(t, s)
+	return s
 }
 
 func checkWorkshopOf77b16443(t *testing.T, s *Store) {

@@ -47,6 +47,13 @@ test("the largest course that the packager accepts fits into suspend_data", () =
   assert.deepEqual(decode("{another format}", steps), { attempt: "", done: [], others: "" });
 });
 
+test("progress that release 13b49b9a stored in an LMS is read", () => {
+  const { steps } = trackOf("put-and-get", "kill-the-leader", "split-six");
+  const lesson = { lesson: "elections", title: "", url: "", minutes: 1 };
+  const stored = decode("1.Ab-_09.Zgo6Vw3BGGdZ", [...steps, lesson]);
+  assert.deepEqual(stored, { attempt: "Ab-_09", done: [steps[1], lesson], others: "" });
+});
+
 test("neither the score nor the status goes down in an updated package, or if progress is erased", () => {
   const first = launch(newBrowser());
   first.pass("a");
