@@ -43,10 +43,13 @@ func New(config Config) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Server{config, server}, nil
+	s := &Server{config, server}
+	server.Follow(s.Config.internal)
+	return s, nil
 }
 
-// Mount adds the routes of workshops to an app. Later changes to the server's Config have no effect.
+// Mount adds the routes of workshops to an app. Each request reads the server's Config, so a field can be set
+// afterwards, such as Listens once the port is known. Do not change it while requests are running.
 func (s *Server) Mount(app *echo.Echo) {
 	s.server.Config = s.Config.internal()
 	s.server.Mount(app)

@@ -19,7 +19,8 @@ import (
 
 func (s *Server) templateFuncs() template.FuncMap {
 	return template.FuncMap{
-		"root": s.subpath, "qr": qrCode, "bar": bar, "minutes": workshop.FormatMinutes,
+		"root": func() string { return s.configured().subpath() },
+		"qr":   qrCode, "bar": bar, "minutes": workshop.FormatMinutes,
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
 		"capital": capital, "provider": s.providerName, "site": s.siteName, "clock": formatClock,

@@ -67,6 +67,7 @@ type Server struct {
 	bodies  chan struct{}
 
 	addresses func() []net.IP // of this machine
+	followed  func() Config   // nil unless Follow was called
 }
 
 //go:embed templates/*.html
@@ -105,6 +106,21 @@ func New(config Config) (*Server, error) {
 	return s, err
 }
 
+// Follow makes each request use the configuration that current returns at that time. Call it before Mount. The frame
+// and the trusted origin remain those given to New.
+func (s *Server) Follow(current func() Config) { s.followed = current }
+
+// configured returns the server with its present configuration. Requests run concurrently, so it must not modify s.
+func (s *Server) configured() *Server {
+	if s.followed == nil {
+		return s
+	}
+	now := *s
+	now.Config = s.followed()
+	now.Log, now.Tool = cmp.Or(now.Log, s.Log), cmp.Or(now.Tool, s.Tool)
+	return &now
+}
+
 // call is one request, and who it comes from.
 type call struct {
 	echo.Context
@@ -126,7 +142,7 @@ const (
 // handle lets a handler answer whoever may ask. People read an error as a page, programs
 // as JSON.
 func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call) error) error {
-	c := &call{Context: ctx, Server: s}
+	c := &call{Context: ctx, Server: s.configured()}
 	cause := c.serve(may, handler)
 	if c.isSignInRefusal(cause) {
 		return c.renderSignInRefusal(cause, nil)
