@@ -3,12 +3,12 @@ package lab
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"quorumlab/internal/rotation"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -49,11 +49,8 @@ var toolInjectables = []injectable{
 // TestWhyNamesWhatBrokeWrites injects random faults until a write fails. The explanation must name only commands that
 // can do harm, and undoing those must restore writes. Faults hit different members, so that no repair undoes two.
 func TestWhyNamesWhatBrokeWrites(t *testing.T) {
-	seeds := 15
-	if os.Getenv("PROVE") != "" {
-		seeds = 500
-	}
-	for seed := range seeds {
+	from, to := rotation.Seeds(0, 15, 100)
+	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			world, faults := recording.World{Members: 3 + seed%3}, labInjectables
 			if seed%5 == 0 {

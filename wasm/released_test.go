@@ -21,6 +21,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/rotation"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 	"quorumlab/server/released"
@@ -42,13 +43,13 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 		var attempts sync.WaitGroup
 		turns := make(chan bool, runtime.NumCPU())
 		for i, e := range all {
-			if slices.Contains(departed, e.ID) {
+			if slices.Contains(departed, e.ID) || e.Kind == exercises.Program { // internal/conformance runs programs
 				continue
 			}
 			e := e.ForSeed(1)
 			scripts := scriptsOf(e)
-			if os.Getenv("PROVE") == "" && !strings.Contains(file, firstRelease) {
-				scripts = []exercises.Script{scripts[0], e.Wrong[i%len(e.Wrong)]}
+			if !strings.Contains(file, firstRelease) {
+				scripts = []exercises.Script{scripts[0], rotation.Pick(scripts[1:], i)}
 			}
 			for _, s := range scripts {
 				key := keyOf(t, e, s)
@@ -69,8 +70,8 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 	}
 }
 
-// firstRelease is always played in full. Later releases have slow Kubernetes exercises, so outside `make prove` only
-// the solution and one wrong attempt of each exercise are played.
+// firstRelease is always played in full. Later releases have slow Kubernetes exercises, so only the solution and one
+// other attempt of each exercise are played. `make prove` rotates through the others.
 const firstRelease = "9c589c7"
 
 // attemptKey identifies a script, the compiled exercise that grades it, and the expected result.

@@ -16,6 +16,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/rotation"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
@@ -142,46 +143,41 @@ var clusterWideIncidents = []string{
 	"apiserver-certificate-expired", "apiserver-wrong-endpoints", "fragmented-database", "runaway-writer",
 }
 
-// TestWhyFindsEveryIncidentCause_slow plays one variant of each cause, or all of them in `make prove`.
+// TestWhyFindsEveryIncidentCause_slow plays one variant of each cause. `make prove` rotates through the others.
 func TestWhyFindsEveryIncidentCause_slow(t *testing.T) {
 	_, byCause, err := exercises.OnCall(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i, cause := range byCause {
-		variants := cause.Variants
-		if os.Getenv("PROVE") == "" {
-			variants = variants[i%len(variants):][:1]
-		}
-		for _, variant := range variants {
-			t.Run(cause.ID, func(t *testing.T) {
-				t.Parallel()
-				want, text, found := incidentCauses[cause.ID], "", false
-				symptom := variant.Spec.Incident.Symptom
-				workloadFound := symptom != grader.APIErrors && symptom != grader.APISlow
-				var lines []string
-				if !workloadFound { // the request before the page can fall between two processes of an API server
-					lines = []string{"lab wait 8s"}
+		variant := rotation.Pick(cause.Variants, i)
+		t.Run(cause.ID, func(t *testing.T) {
+			t.Parallel()
+			want, text, found := incidentCauses[cause.ID], "", false
+			symptom := variant.Spec.Incident.Symptom
+			workloadFound := symptom != grader.APIErrors && symptom != grader.APISlow
+			var lines []string
+			if !workloadFound { // the request before the page can fall between two processes of an API server
+				lines = []string{"lab wait 8s"}
+			}
+			for _, e := range whyRun(t, variant.Spec, lines...) {
+				expected := slices.Contains(strings.Fields(want[0]), e.Why)
+				workloadFound = workloadFound || e.Verb == "workload" && expected
+				if e.Type != event.Why || e.Verb != "outage" {
+					continue
 				}
-				for _, e := range whyRun(t, variant.Spec, lines...) {
-					expected := slices.Contains(strings.Fields(want[0]), e.Why)
-					workloadFound = workloadFound || e.Verb == "workload" && expected
-					if e.Type != event.Why || e.Verb != "outage" {
-						continue
-					}
-					text += e.Text + "\n"
-					found = found || expected && strings.Contains(e.Text, want[1])
-					affected := variant.Spec.Incident.Reboot
-					innocent := e.Member != "" && affected != nil && !slices.Contains(affected, e.Member) &&
-						!slices.Contains(clusterWideIncidents, cause.ID)
-					if e.State == "cause" && (!expected || innocent) || e.Value != "" {
-						t.Errorf("it names something else, or quotes a script: %+v", e)
-					}
+				text += e.Text + "\n"
+				found = found || expected && strings.Contains(e.Text, want[1])
+				affected := variant.Spec.Incident.Reboot
+				innocent := e.Member != "" && affected != nil && !slices.Contains(affected, e.Member) &&
+					!slices.Contains(clusterWideIncidents, cause.ID)
+				if e.State == "cause" && (!expected || innocent) || e.Value != "" {
+					t.Errorf("it names something else, or quotes a script: %+v", e)
 				}
-				if t.Log("\n" + text); !found || !workloadFound {
-					t.Errorf("want %q; named at the page: %v, for the workload: %v", want, found, workloadFound)
-				}
-			})
-		}
+			}
+			if t.Log("\n" + text); !found || !workloadFound {
+				t.Errorf("want %q; named at the page: %v, for the workload: %v", want, found, workloadFound)
+			}
+		})
 	}
 }

@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/rotation"
+
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc/metadata"
@@ -24,7 +26,8 @@ func TestSameResponsesAsEtcd(t *testing.T) {
 	const requests = 1200
 	sequences, _ := strconv.Atoi(os.Getenv("SEQUENCES"))
 	// Seeds 3 and 4 reach the permission checks of leases, and a put that overlaps an open-ended deletion.
-	for seed := uint64(3); seed < 3+uint64(max(sequences, 2)); seed++ {
+	from, to := rotation.Seeds(3, 3+max(sequences, 2), max(sequences, 8))
+	for seed := uint64(from); seed < uint64(to); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			etcd, lab := newSide(t, startEtcd(t, 1), seed), newSide(t, startUp(t, "--seed", fmt.Sprint(seed)), seed)

@@ -17,6 +17,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/built"
+
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.etcd.io/etcd/server/v3/etcdmain"
 	"go.uber.org/zap"
@@ -59,7 +61,7 @@ type cluster struct {
 
 func startUp(t testing.TB, flags ...string) *cluster {
 	t.Helper()
-	must(os.Stat(binary)) // also makes Go's test cache depend on it
+	built.Path(t, "quorumlab") // also makes Go's test cache depend on it
 	cmd := exec.Command(binary, append([]string{"up"}, flags...)...)
 	c := &cluster{env: map[string]string{}, processes: []*exec.Cmd{cmd}, stdin: must(cmd.StdinPipe())}
 	reader, writer := io.Pipe()

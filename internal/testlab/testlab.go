@@ -3,12 +3,12 @@ package testlab
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"path/filepath"
 	"sync"
 	"testing"
 
+	"quorumlab/internal/built"
 	"quorumlab/server/host"
 )
 
@@ -25,23 +25,21 @@ func CacheDir() string {
 // Module returns dist/lab.wasm, compiled once per process. Do not close it.
 func Module(t testing.TB) *host.Module {
 	t.Helper()
-	module, err := compile()
-	if err != nil {
-		t.Fatal(err)
+	path := built.Path(t, "lab.wasm")
+	compile.Do(func() {
+		var wasm []byte
+		if wasm, compileErr = os.ReadFile(path); compileErr == nil {
+			module, compileErr = host.Compile(context.Background(), wasm, CacheDir())
+		}
+	})
+	if compileErr != nil {
+		t.Fatal(compileErr)
 	}
 	return module
 }
 
-var compile = sync.OnceValues(func() (*host.Module, error) {
-	root, err := os.Getwd()
-	for ; err == nil && root != filepath.Dir(root); root = filepath.Dir(root) {
-		if _, err := os.Stat(filepath.Join(root, "go.mod")); err == nil {
-			break
-		}
-	}
-	wasm, err := os.ReadFile(filepath.Join(root, "dist/lab.wasm"))
-	if err != nil {
-		return nil, fmt.Errorf("run `make lab` first: %w", err)
-	}
-	return host.Compile(context.Background(), wasm, CacheDir())
-})
+var (
+	compile    sync.Once
+	module     *host.Module
+	compileErr error
+)

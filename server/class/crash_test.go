@@ -13,13 +13,11 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/built"
 	"quorumlab/lab/recording"
 	"quorumlab/server/crowd"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
-
-// program is what `make build` builds; its lab is compiled in the cache that other tests use.
-const program = "../../dist/quorumlab"
 
 // times is how often something is tried: more under `make prove`.
 func times(t *testing.T, variable, usual string) int {
@@ -33,9 +31,6 @@ func times(t *testing.T, variable, usual string) int {
 // fullRoom is a workshop with people in it, and its server.
 func fullRoom(t *testing.T, names ...string) (*crowd.Room, *crowd.Server, []*crowd.Learner) {
 	t.Helper()
-	if _, err := os.Stat(program); err != nil {
-		t.Fatal("no dist/quorumlab: `make build` builds it")
-	}
 	room, err := crowd.Prepare(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
@@ -57,7 +52,7 @@ func fullRoom(t *testing.T, names ...string) (*crowd.Room, *crowd.Server, []*cro
 
 func start(t *testing.T, room *crowd.Room) *crowd.Server {
 	t.Helper()
-	server, err := crowd.Start(t.Context(), program, room.Folder)
+	server, err := crowd.Start(t.Context(), built.Path(t, "quorumlab"), room.Folder)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,7 +64,7 @@ const exercise = "kill-the-leader"
 // solved is a run that passes with every seed.
 func solved(t *testing.T) *recording.Recording {
 	t.Helper()
-	run, err := crowd.Play(t.Context(), program, exercise, time.Second)
+	run, err := crowd.Play(t.Context(), built.Path(t, "quorumlab"), exercise, time.Second)
 	if err != nil {
 		t.Fatal(err)
 	}

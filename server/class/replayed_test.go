@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/built"
+	"quorumlab/internal/rotation"
 	"quorumlab/lab/recording"
 	"quorumlab/server/class"
 	"quorumlab/server/crowd"
@@ -97,7 +99,7 @@ func TestTamperedRunsAreReplayed_slow(t *testing.T) {
 				t.Fatal(err)
 			}
 		} else {
-			text = tamper.With(rand.New(rand.NewPCG(11, uint64(i))), text)
+			text = tamper.With(rand.New(rand.NewPCG(uint64(11+rotation.Round()), uint64(i))), text)
 		}
 		var refused *crowd.Refused
 		if err := people[i].Send(t.Context(), exercise, text); errors.As(err, &refused) && refused.Status < 500 {
@@ -171,5 +173,5 @@ func solves(t *testing.T, own, changed *recording.Recording) bool {
 	if err := os.WriteFile(file, text, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	return exec.CommandContext(t.Context(), program, "grade", file).Run() == nil
+	return exec.CommandContext(t.Context(), built.Path(t, "quorumlab"), "grade", file).Run() == nil
 }

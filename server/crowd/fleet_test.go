@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/built"
 	"quorumlab/server/internal/pgtest"
 )
 
 const (
-	program       = "../../dist/quorumlab"
 	nginxConfig   = "../../docs/scaling/nginx.conf"
 	exercise      = "kill-the-leader"
 	maxFaultDelay = 300 * time.Millisecond // after the start of a burst
@@ -70,6 +70,7 @@ func TestFleetSurvivesKills(t *testing.T) {
 
 func startFaultTest(t *testing.T) *faultTest {
 	pgtest.Require(t)
+	program := built.Path(t, "quorumlab")
 	ctx, cancel := context.WithTimeout(t.Context(), 45*time.Minute)
 	t.Cleanup(cancel)
 	f := &faultTest{T: t}

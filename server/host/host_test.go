@@ -5,37 +5,32 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
-	"os"
 	"runtime"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"quorumlab/internal/built"
 	"quorumlab/lab/recording"
 )
 
-// probe is wasm/testdata/probe, a small reactor that behaves as badly as told.
-var probe = sync.OnceValues(func() (*Module, error) {
-	wasm, err := readProbe()
-	if err != nil {
-		return nil, err
-	}
-	return Compile(context.Background(), wasm, "")
-})
+var compiledProbe struct {
+	sync.Once
+	module *Module
+	err    error
+}
 
-func readProbe() ([]byte, error) {
-	wasm, err := os.ReadFile("../../dist/probe.wasm")
-	if err != nil {
-		return nil, fmt.Errorf("`make lab` builds it: %w", err)
-	}
-	return wasm, nil
+// probe is wasm/testdata/probe, a small reactor that behaves as badly as told.
+func probe(t *testing.T) (*Module, error) {
+	wasm, p := built.Read(t, "probe.wasm"), &compiledProbe
+	p.Do(func() { p.module, p.err = Compile(context.Background(), wasm, "") })
+	return p.module, p.err
 }
 
 func start(t *testing.T, world recording.World, seed uint64, opts Options) (*Run, error) {
 	t.Helper()
-	m, err := probe()
+	m, err := probe(t)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +121,7 @@ func TestVirtualTime(t *testing.T) {
 
 // TestAReleaseHasItsOwnEpoch: what today's worlds begin with changes no old run.
 func TestAReleaseHasItsOwnEpoch(t *testing.T) {
-	m, err := probe()
+	m, err := probe(t)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -251,10 +246,7 @@ func TestDeadline(t *testing.T) {
 // TestInterruptible: a loop without an end ends when it should, the program beside
 // it goes on meanwhile, and a world's history is what it is in other code.
 func TestInterruptible(t *testing.T) {
-	wasm, err := readProbe()
-	if err != nil {
-		t.Fatal(err)
-	}
+	wasm := built.Read(t, "probe.wasm")
 	m, err := CompileInterruptible(t.Context(), wasm, "")
 	if err != nil {
 		t.Fatal(err)
@@ -285,7 +277,7 @@ func TestInterruptible(t *testing.T) {
 
 // TestEnough: a replay that ends early is one of a shorter recording.
 func TestEnough(t *testing.T) {
-	m, err := probe()
+	m, err := probe(t)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -320,7 +312,7 @@ func spin(ctx context.Context, m *Module, opts Options) error {
 }
 
 func TestReplay(t *testing.T) {
-	m, err := probe()
+	m, err := probe(t)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -347,7 +339,7 @@ func TestReplay(t *testing.T) {
 
 func TestCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	m, err := probe()
+	m, err := probe(t)
 	if err != nil {
 		t.Fatal(err)
 	}

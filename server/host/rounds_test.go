@@ -1,9 +1,10 @@
 package host
 
 import (
-	"os"
 	"strings"
 	"testing"
+
+	"quorumlab/internal/built"
 )
 
 func TestCountRoundsRefuses(t *testing.T) {
@@ -27,10 +28,7 @@ func TestCountRoundsRefuses(t *testing.T) {
 }
 
 func TestTodaysLabCanBeInterrupted(t *testing.T) {
-	lab, err := os.ReadFile("../../dist/lab.wasm")
-	if err != nil {
-		t.Fatal("no dist/lab.wasm: `make lab` builds it: ", err)
-	}
+	lab := built.Read(t, "lab.wasm")
 	counting, err := countRounds(lab)
 	if err != nil {
 		t.Fatal(err)

@@ -3,7 +3,6 @@ package judge_test
 import (
 	"context"
 	"errors"
-	"os"
 	"reflect"
 	"runtime"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/built"
 	"quorumlab/internal/testlab"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
@@ -88,10 +88,7 @@ func wholeRun(ctx context.Context, module *host.Module, e *judge.Exercise, scrip
 // lab is what `make lab` builds: as a learner runs it, and as a server does.
 func lab(t *testing.T) (*host.Module, *labs.Labs) {
 	t.Helper()
-	wasm, err := os.ReadFile("../../dist/lab.wasm")
-	if err != nil {
-		t.Fatalf("`make lab` builds it: %v", err)
-	}
+	wasm := built.Read(t, "lab.wasm")
 	module, err := host.Compile(t.Context(), wasm, testlab.CacheDir())
 	if err != nil {
 		t.Fatal(err)

@@ -10,17 +10,20 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/rotation"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/released"
 )
 
-func TestOneGoldenRunOfEveryRelease(t *testing.T) { replayGoldenRuns(t, host.Compile, "exercise") }
-
 func TestGoldenRunsOfEveryRelease_slow(t *testing.T) {
-	t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, host.Compile, "") })
-	t.Run("server", func(t *testing.T) { replayGoldenRuns(t, host.CompileInterruptible, "") })
+	only := "exercise"
+	if rotation.Round() > 0 || os.Getenv("HOST_CHANGED") != "" {
+		only = ""
+	}
+	t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, host.Compile, only) })
+	t.Run("server", func(t *testing.T) { replayGoldenRuns(t, host.CompileInterruptible, only) })
 }
 
 // replayGoldenRuns replays each release's runs in its own lab, and expects the hashes that the release computed.

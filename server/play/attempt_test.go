@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/built"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
@@ -44,7 +45,7 @@ func node(t *testing.T, lab string) *Processes {
 // TestNodePlaysAsWazeroDoes_slow: the same attempt has the same events under both,
 // so the same verdict, to the hash.
 func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
-	here, v8 := Here{testlab.Module(t)}, node(t, labFile)
+	here, v8 := Here{testlab.Module(t)}, node(t, built.Path(t, "lab.wasm"))
 	for _, test := range []struct {
 		exercise, script string
 		seed             uint64
@@ -90,11 +91,7 @@ func attemptAt(t *testing.T, id, script string, seed uint64) *Attempt {
 // TestNodeEndsAsWazeroDoes_slow: what ends an attempt early has the same words under
 // both. The world is the probe, which crashes when it is told to.
 func TestNodeEndsAsWazeroDoes_slow(t *testing.T) {
-	const lab = "../../dist/probe.wasm"
-	wasm, err := os.ReadFile(lab)
-	if err != nil {
-		t.Fatalf("`make lab` builds it: %v", err)
-	}
+	lab, wasm := built.Path(t, "probe.wasm"), built.Read(t, "probe.wasm")
 	m, err := host.Compile(t.Context(), wasm, "")
 	if err != nil {
 		t.Fatal(err)

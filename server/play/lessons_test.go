@@ -2,19 +2,16 @@ package play
 
 import (
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"quorumlab/content"
+	"quorumlab/internal/rotation"
 	"quorumlab/internal/simtest/native"
 	"quorumlab/internal/testlab"
 )
-
-// labFile is what `make lab` builds.
-const labFile = "../../dist/lab.wasm"
 
 // TestLessonsHoldToTheirForm is what `quorumlab lesson check` says without a
 // world: parts, minutes, links.
@@ -49,20 +46,16 @@ func checkBlocks(t *testing.T, lesson *content.Lesson) {
 		return all
 	}
 	inWasm := func(seed uint64) []string { return messages(Lesson(t.Context(), testlab.Module(t), lesson, seed)) }
-	seeds := uint64(1)
-	if os.Getenv("PROVE") != "" {
-		seeds = 5
-	} else if !Measures(lesson) {
+	if rotation.Round() == 0 && !Measures(lesson) {
 		native.Confirm(t, func(t *testing.T) []string {
 			begin := func(o *Options, see func([]byte)) (Running, error) { return native.Start(t, o.World, o.Seed, see) }
 			return messages(LessonIn(begin, lesson, 1))
 		}, func() []string { return inWasm(1) })
 		return
 	}
-	for seed := range seeds {
-		for _, problem := range inWasm(seed + 1) {
-			t.Errorf("seed %d: %s", seed+1, problem)
-		}
+	seed := uint64(max(rotation.Round(), 1))
+	for _, problem := range inWasm(seed) {
+		t.Errorf("seed %d: %s", seed, problem)
 	}
 }
 

@@ -32,7 +32,7 @@ func TestEtcdRecordings(t *testing.T) {
 	}
 }
 
-func TestKubernetesRecordings(t *testing.T) {
+func TestKubernetesRecordings_slow(t *testing.T) {
 	for _, name := range recordingNames(t, kubernetesDir) {
 		t.Run(name, func(t *testing.T) { checkRecording(t, kubernetesDir, name) })
 	}

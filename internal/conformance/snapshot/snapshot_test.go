@@ -128,7 +128,6 @@ func hashKV(t *testing.T, c *clientv3.Client) string {
 }
 
 func TestRoundTrip(t *testing.T) {
-	t.Chdir("../../..") // testlab looks for dist/lab.wasm in the current module
 	ctx, dir := t.Context(), filepath.Join(t.TempDir(), "etcd")
 	first := startEtcd(t, dir, "", "")
 	fill(t, first)

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/built"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/pgtest"
@@ -158,7 +159,7 @@ func testErasureWithoutGrading(t *testing.T, server *pgtest.Server) {
 	file := filepath.Join(dir, "erased."+strings.Repeat("0", 64)+".1.checkpoint")
 	NoError(t, os.WriteFile(file, nil, 0o600))
 	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
-	cmd := exec.CommandContext(ctx, "../../../dist/quorumlab", "serve", "--addr", "127.0.0.1:0",
+	cmd := exec.CommandContext(ctx, built.Path(t, "quorumlab"), "serve", "--addr", "127.0.0.1:0",
 		"--database", database, "--no-grading", "--checkpoints", dir)
 	defer func() { stop(); _ = cmd.Wait() }()
 	NoError(t, cmd.Start())

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/built"
 	"quorumlab/server/internal/pgtest"
 )
 
@@ -65,7 +66,7 @@ func testServeWaitsForDatabase(t *testing.T, server *pgtest.Server) {
 		t.Fatal(err)
 	}
 	ctx, stop := context.WithTimeout(t.Context(), 10*time.Minute)
-	cmd := exec.CommandContext(ctx, "../../../dist/quorumlab", "serve", "--addr", "127.0.0.1:0")
+	cmd := exec.CommandContext(ctx, built.Path(t, "quorumlab"), "serve", "--addr", "127.0.0.1:0")
 	output, err := cmd.StdoutPipe()
 	cmd.Stderr = os.Stderr
 	defer func() { stop(); _ = cmd.Wait() }()

@@ -15,6 +15,12 @@ import (
 	"quorumlab/server/site"
 )
 
+// Tests replace these, so that the commands that they run in one process share their compiled labs.
+var (
+	compileLab              labs.Compiler = host.Compile
+	compileInterruptibleLab labs.Compiler = host.CompileInterruptible
+)
+
 // labSource is where lab.wasm comes from: a file, or the site in this binary.
 type labSource struct {
 	file string
@@ -69,11 +75,11 @@ func (s *labSource) today() (labs.Lab, error) {
 }
 
 // all are this lab and those of earlier releases, for recordings.
-func (s *labSource) all() (*labs.Labs, error) { return s.compiledBy(host.Compile) }
+func (s *labSource) all() (*labs.Labs, error) { return s.compiledBy(compileLab) }
 
 // strangers is all for recordings that anybody may send: a deadline stops even a
 // loop that never ends, which makes every run slower.
-func (s *labSource) strangers() (*labs.Labs, error) { return s.compiledBy(host.CompileInterruptible) }
+func (s *labSource) strangers() (*labs.Labs, error) { return s.compiledBy(compileInterruptibleLab) }
 
 func (s *labSource) compiledBy(compile labs.Compiler) (*labs.Labs, error) {
 	today, err := s.today()
@@ -90,7 +96,7 @@ func (s *labSource) module(ctx context.Context) (*host.Module, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.telling(host.Compile)(ctx, wasm, s.cacheDir())
+	return s.telling(compileLab)(ctx, wasm, s.cacheDir())
 }
 
 // telling shows a command's user that the lab is being compiled, and warns of machine code that cannot be kept.

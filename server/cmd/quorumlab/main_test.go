@@ -4,11 +4,12 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"quorumlab/internal/built"
 )
 
 // labFile is what `make lab` builds.
@@ -29,9 +30,7 @@ func quorumlab(t *testing.T, stdin string, args ...string) (stdout, stderr strin
 
 func withLab(t *testing.T, args ...string) []string {
 	t.Helper()
-	if _, err := os.Stat(labFile); errors.Is(err, fs.ErrNotExist) {
-		t.Fatal("no dist/lab.wasm: `make lab` builds it")
-	}
+	built.Path(t, "lab.wasm")
 	return append([]string{"--lab", labFile}, args...)
 }
 

@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"testing"
 
+	"quorumlab/internal/built"
 	"quorumlab/lab/recording"
 )
 
@@ -25,13 +26,7 @@ const capKiB = 1 << 20
 // cappedServer is `quorumlab serve` in a process of its own, once it judges.
 func cappedServer(t *testing.T) (url string) {
 	t.Helper()
-	program, err := filepath.Abs("../../../dist/quorumlab")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(program); err != nil {
-		t.Fatal("no dist/quorumlab: `make build` builds it")
-	}
+	program := built.Path(t, "quorumlab")
 	server := exec.Command("sh", "-c", fmt.Sprintf(`ulimit -d %d && exec "$0" "$@"`, capKiB),
 		program, "serve", "--addr", "127.0.0.1:0", "--replays", "2", "--memory", "512", "--proxy", "127.0.0.1/32")
 	server.Env = append(os.Environ(), "GOMEMLIMIT=512MiB") // as docs/operating.md says

@@ -7,14 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/built"
 	"quorumlab/server/wasmfile"
 )
 
 func TestSlim(t *testing.T) {
-	lab, err := os.ReadFile("../../../dist/lab.wasm")
-	if err != nil {
-		t.Fatal("no dist/lab.wasm: `make lab` builds it: ", err)
-	}
+	lab := built.Read(t, "lab.wasm")
 	again, err := slim(bytes.Clone(lab))
 	if err != nil || !bytes.Equal(again, lab) {
 		t.Errorf("lab.wasm is not as small as it gets: %d bytes, then %d (%v)", len(lab), len(again), err)
@@ -39,10 +37,7 @@ func TestNumbers(t *testing.T) {
 }
 
 func TestUnrecognizedModuleIsLeftUnchanged(t *testing.T) {
-	lab, err := os.ReadFile("../../../dist/lab.wasm")
-	if err != nil {
-		t.Fatal(err)
-	}
+	lab := built.Read(t, "lab.wasm")
 	for name, versions := range map[string]*strings.Replacer{
 		"unknown Go version": strings.NewReplacer("go1.2", "go1.9"),
 		"unexpected layout":  strings.NewReplacer("go1.26", "go1.27", "go1.27", "go1.26"),

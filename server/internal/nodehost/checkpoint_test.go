@@ -11,8 +11,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"quorumlab/internal/built"
+	"quorumlab/internal/rotation"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
@@ -32,8 +35,8 @@ type leg struct {
 
 const legVariable = "CHECKPOINT_TEST_LEG"
 
-func currentLab() labs.Lab {
-	wasm := must(os.ReadFile("../../../dist/lab.wasm"))
+func currentLab(t *testing.T) labs.Lab {
+	wasm := built.Read(t, "lab.wasm")
 	return labs.Lab{SHA256: fmt.Sprintf("%x", sha256.Sum256(wasm)), Wasm: func() ([]byte, error) { return wasm, nil }}
 }
 
@@ -45,7 +48,7 @@ func TestLeg(t *testing.T) {
 	var l leg
 	must(0, json.NewDecoder(os.Stdin).Decode(&l))
 	dir := &checkpoint.Dir{Path: l.Dir, MaxBytes: 1 << 30, Warn: func(err error) { t.Error(err) }}
-	all, opts := labs.New(currentLab(), host.Compile, testlab.CacheDir()), host.Options{Checkpoints: dir.For("test")}
+	all, opts := labs.New(currentLab(t), host.Compile, testlab.CacheDir()), host.Options{Checkpoints: dir.For("test")}
 	var sim interface {
 		Ticks() int
 		Tick() error
@@ -117,7 +120,11 @@ func TestRestoredRunsHaveTheSameEvents(t *testing.T) { relayCurrent(t, recording
 
 func TestRestoredRunsHaveTheSameEvents_slow(t *testing.T) {
 	relayCurrent(t, recording.World{Members: 3, Topology: "stacked"}, 2)
-	for i, file := range must(filepath.Glob("../../released/*/" + released.RunsFile)) {
+	files := must(filepath.Glob("../../released/*/" + released.RunsFile))
+	if rotation.Round() == 0 && os.Getenv("HOST_CHANGED") == "" {
+		files = slices.DeleteFunc(files, func(file string) bool { return !strings.Contains(file, "9c589c7") }) // the oldest
+	}
+	for i, file := range files {
 		for line := range bytes.Lines(must(os.ReadFile(file))) {
 			var golden released.Run
 			if must(0, json.Unmarshal(line, &golden)); golden.Name == "five-members" {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/built"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
@@ -36,7 +37,7 @@ func must[T any](value T, err error) T {
 
 // engines returns both engines for a file in dist/. Node finds it the way it finds a lab in a database.
 func engines(t *testing.T, file string) (*Engine, *host.Module) {
-	wasm := must(os.ReadFile("../../../dist/" + file))
+	wasm := built.Read(t, file)
 	module := must(host.CompileInterruptible(t.Context(), wasm, testlab.CacheDir()))
 	all := labs.New(labs.Lab{}, nil, "")
 	all.SetFallback(func(sum string) (labs.Lab, bool) {

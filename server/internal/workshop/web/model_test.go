@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/rotation"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
@@ -65,11 +65,8 @@ var modelItems = [...]string{ExerciseA, ExerciseB, ExamTask}
 func TestRandomTerm(t *testing.T) { randomTerms(t, 0, 1) }
 
 func TestRandomTerms_slow(t *testing.T) {
-	terms := 9
-	if os.Getenv("PROVE") != "" {
-		terms = 300
-	}
-	happened := randomTerms(t, 1, terms)
+	from, to := rotation.Seeds(1, 9, 40)
+	happened := randomTerms(t, from, to)
 	t.Log("events:", happened)
 	for _, event := range strings.Fields("start refused pause resume extend end reopen finish closing time " +
 		"accept late decline erase-attempts copy resend confirmed") {

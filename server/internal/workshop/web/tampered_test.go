@@ -18,6 +18,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/grader"
+	"quorumlab/internal/rotation"
 	"quorumlab/lab/recording"
 	"quorumlab/server/crowd/tamper"
 	"quorumlab/server/host"
@@ -102,7 +103,7 @@ func submitMutations(t *testing.T, mutations int) {
 		}
 		all.Go(func() {
 			for i := n; i < mutations; i += tamperers {
-				chance := rand.New(rand.NewPCG(7, uint64(i)))
+				chance := rand.New(rand.NewPCG(uint64(7+rotation.Round()), uint64(i)))
 				text := tamper.With(chance, honest)
 				status, err := handedIn(ctx, server, l, text)
 				if status != http.StatusAccepted && (status < 400 || status >= 500) {
