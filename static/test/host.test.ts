@@ -20,7 +20,7 @@ test("every WASI call is answered as under wazero", async () => {
   ] as unknown as Recording["inputs"];
   const world = { members: 3, epoch: "2030-01-02T03:04:05.5+01:00", token: "t" };
   const recording: Recording = { format: 1, lab: probe.sha256, world, seed: 2 ** 53 - 1, inputs, ticks: 100 };
-  assert.deepEqual(replay(probe.module, probe.sha256, recording), await wazero(probe, recording));
+  assert.deepEqual([replay(probe.module, probe.sha256, recording)], await wazero(probe, recording));
 });
 
 test("virtual time passes in ticks, and only there", () => {

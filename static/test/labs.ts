@@ -1,12 +1,14 @@
 /** The modules that tests run: the lab that was built, and the probe. */
 
 import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { labSha256, type Result } from "../src/core/host.ts";
+import type { Result } from "../src/core/host.ts";
 import { writeRecording, type Recording } from "../src/core/recording.ts";
+import { releasedLab } from "./releases.ts";
 
 export interface Lab {
   readonly path: string;
@@ -20,7 +22,21 @@ export function realLab(): Lab {
   if (path === undefined) {
     throw new Error("QUORUMLAB_LAB names no lab.wasm: run this by static/test/run.mjs");
   }
-  return load(path);
+  current ??= load(path);
+  return current;
+}
+
+let current: Lab | undefined;
+const released = new Map<string, WebAssembly.Module>();
+
+/** Returns the current lab or a released one, compiled once per process. */
+export function labByHash(sha256: string): WebAssembly.Module {
+  if (sha256 === realLab().sha256) {
+    return realLab().module;
+  }
+  const module = released.get(sha256) ?? releasedLab(sha256);
+  released.set(sha256, module);
+  return module;
 }
 
 /** probe is wasm/testdata/probe, which `make lab` builds. */
@@ -30,17 +46,19 @@ export function readProbe(): Lab {
 
 function load(path: string): Lab {
   const wasm = readFileSync(path);
-  return { path, module: new WebAssembly.Module(wasm), sha256: labSha256(wasm) };
+  return { path, module: new WebAssembly.Module(wasm), sha256: createHash("sha256").update(wasm).digest("hex") };
 }
 
-/** wazero replays a recording by `quorumlab replay` and gives what it prints. */
-export async function wazero(lab: Lab, recording: Recording): Promise<Result> {
+/** wazero replays recordings by `quorumlab replay` and gives what it prints for each. */
+export async function wazero(lab: Lab, ...recordings: Recording[]): Promise<Result[]> {
   const folder = mkdtempSync(join(tmpdir(), "recording-"));
   try {
-    const path = join(folder, "recording.json");
-    writeFileSync(path, writeRecording(recording));
-    const { stdout } = await run(process.env["QUORUMLAB_BIN"] ?? "dist/quorumlab", ["--lab", lab.path, "replay", path]);
-    return JSON.parse(stdout) as Result;
+    const paths = recordings.map((recording, i) => {
+      writeFileSync(join(folder, `${i}.json`), writeRecording(recording));
+      return join(folder, `${i}.json`);
+    });
+    const { stdout } = await run(process.env["QUORUMLAB_BIN"] ?? "dist/quorumlab", ["--lab", lab.path, "replay", ...paths]);
+    return stdout.trimEnd().split("\n").map((line) => JSON.parse(line) as Result);
   } finally {
     rmSync(folder, { recursive: true });
   }

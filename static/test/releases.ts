@@ -45,3 +45,9 @@ export function releasedLab(sha256: string): WebAssembly.Module {
   }
   return new WebAssembly.Module(brotliDecompressSync(readFileSync(join(folder, owner.name, "lab.wasm.br"))));
 }
+
+/** Returns the golden runs that every host replays: one of each release, or all after a change to a host. */
+export function chosenRuns({ runs }: Release): readonly GoldenRun[] {
+  const { PROVE, HOST_CHANGED } = process.env;
+  return PROVE || HOST_CHANGED ? runs : runs.filter(({ name }) => name === "exercise");
+}

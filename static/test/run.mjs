@@ -19,10 +19,11 @@
 // for the browser), QUORUMLAB_LAB (lab.wasm), QUORUMLAB_BIN and QUORUMLAB_CHROMIUM.
 
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { basename, delimiter, dirname, join, relative, resolve, sep } from "node:path";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { parseArgs } from "node:util";
+import { findChromium, findHeadlessShell } from "./find-chromium.mjs";
 
 const root = resolve(import.meta.dirname, "../..");
 const binary = join(root, "dist/quorumlab");
@@ -63,14 +64,7 @@ function run(command, args, options = {}) {
   return done;
 }
 
-const NO_CHROMIUM = "Chromium is not installed: `make tools` installs it on systems with apt-get";
-
-/** Prefers the full browser, which is what users run, to the headless shell. QUORUMLAB_CHROMIUM overrides the search. */
-function findChromium() {
-  const names = ["chromium", "chromium-browser", "google-chrome", "chromium-headless-shell"];
-  const paths = (process.env.PATH ?? "").split(delimiter);
-  return process.env.QUORUMLAB_CHROMIUM || names.flatMap((name) => paths.map((path) => join(path, name))).find(existsSync);
-}
+const NO_CHROMIUM = "Chrome or Chromium is not installed: run `make tools`, or set QUORUMLAB_CHROMIUM to its path";
 
 function chromium() {
   const found = findChromium();
@@ -112,23 +106,45 @@ function select(files, names, isQuick) {
   return LEVEL === "quick" || LEVEL === "slow" ? files.filter((file) => isQuick(file) === (LEVEL === "quick")) : files;
 }
 
-function test(files, env) {
-  // Below node_modules, where playwright-core is found.
-  const bundles = bundle(files, join(root, `static/node_modules/.tests-${what}`));
-  const sources = Object.fromEntries(bundles.map((path, i) => [path, relative(root, files[i])]));
+const JOBS = Number(process.env.JOBS || availableParallelism());
+
+/** Returns a directory for this run's bundles. It is under node_modules, where they find playwright-core. */
+function scratchDirectory() {
+  const directory = mkdtempSync(join(root, "static/node_modules/.tests-"));
+  process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
+  writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
+  return directory;
+}
+
+/** Runs Node with the reporters and more arguments. `sources` maps a script to the test file that it was bundled from. */
+function test(args, { sources = {}, env = {} }) {
   const reporters = ["spec", join(root, "static/test/reporter.mjs")];
   const flags = [
-    `--test-concurrency=${process.env.JOBS || availableParallelism()}`,
     ...reporters.flatMap((reporter) => [`--test-reporter=${reporter}`, "--test-reporter-destination=stdout"]),
     ...(options.name === undefined ? [] : [`--test-name-pattern=${options.name}`]),
   ];
   const suite = JSON.stringify({ suite: what, sources, pattern: options.name });
-  const child = spawn(process.execPath, ["--test", ...flags, ...bundles], {
+  const child = spawn(process.execPath, [...flags, ...args], {
     cwd: root,
     stdio: "inherit",
     env: { ...process.env, QUORUMLAB_LAB: lab, QUORUMLAB_BIN: binary, QUORUMLAB_SUITE: suite, ...env },
   });
   return new Promise((ended) => child.once("exit", (code) => ended(code ?? 1)));
+}
+
+/** Returns the script that each process of browser/harness/suite.ts runs. */
+function browserScript(files) {
+  // The longest files go first, so that all processes end at about the same time.
+  const weight = (text) => text.length * (/WorkshopServer|classroom|liveTest/.test(text) ? 4 : 1);
+  const ordered = files.toSorted((a, b) => weight(readFileSync(b, "utf8")) - weight(readFileSync(a, "utf8")));
+  const list = ordered.map((file) => `[${JSON.stringify(relative(root, file))}, () => import(${JSON.stringify(file)})]`);
+  const directory = scratchDirectory();
+  writeFileSync(
+    join(directory, "all.ts"),
+    `import { runFiles } from ${JSON.stringify(join(root, "static/test/browser/harness/suite.ts"))};
+    await runFiles([${list}], ${JSON.stringify(join(directory, "claims"))});`,
+  );
+  return bundle([join(directory, "all.ts")], directory)[0];
 }
 
 async function browser(names) {
@@ -140,8 +156,13 @@ async function browser(names) {
   }
   const { server, url } = serve();
   try {
-    const env = { QUORUMLAB_URL: await url, QUORUMLAB_CHROMIUM: chromium() };
-    return await test(files, env);
+    // A browser test waits for about a third of its time. With --name, one process reports whether any test matches.
+    const processes = options.name === undefined ? Math.min(files.length, Math.floor(JOBS * 1.5)) : 1;
+    const script = browserScript(files);
+    const browsers = { QUORUMLAB_CHROMIUM: chromium(), QUORUMLAB_HEADLESS_SHELL: findHeadlessShell() ?? chromium() };
+    const env = { QUORUMLAB_URL: await url, ...browsers };
+    // `node --test` would hold back the results of all but one process until the end.
+    return Math.max(...(await Promise.all(Array.from({ length: processes }, () => test([script], { env })))));
   } finally {
     server.kill("SIGTERM");
   }
@@ -152,7 +173,11 @@ function node(names) {
     ...["static/test", "static/test/slow"].flatMap((folder) => find(join(root, folder), ".test.ts", false)),
     ...find(join(root, "static/src"), ".test.ts", true),
   ];
-  return test(select(all, names, (file) => basename(dirname(file)) !== "slow"), {});
+  const files = select(all, names, (file) => basename(dirname(file)) !== "slow");
+  const directory = scratchDirectory();
+  const bundles = bundle(files, directory);
+  const sources = Object.fromEntries(bundles.map((path, i) => [path, relative(root, files[i])]));
+  return test(["--test", `--test-concurrency=${JOBS}`, ...bundles], { sources });
 }
 
 /** withSite runs a script of Node against the served site. */

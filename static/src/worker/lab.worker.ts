@@ -7,13 +7,14 @@
 import { isConfidential } from "../core/confidential.ts";
 import { OtherLab } from "../core/host.ts";
 import type { LabSource, Reply, Request, StartRequest } from "../core/protocol.ts";
-import { checkRecording, type ExerciseName, type Input } from "../core/recording.ts";
+import { checkRecording, type Input } from "../core/recording.ts";
 import { Checkpointed } from "./checkpoints/checkpointed.ts";
 import { type Found, findCheckpoint } from "./checkpoints/find.ts";
 import { answerGzip, COMPRESSOR, gzipInWorker } from "./checkpoints/gzip.ts";
 import { browserStore, watchErasure } from "./checkpoints/store.ts";
 import { type Image, Images } from "./images.ts";
 import { labModule } from "./module.ts";
+import { begin, forward, optionsOf } from "./requests.ts";
 import type { Session } from "./session.ts";
 
 /** What this file uses of its global scope; the page's types know no Worker's. */
@@ -123,29 +124,15 @@ function find({ recording, untilTick = Infinity }: StartRequest): Promise<Found 
 }
 
 function boot(request: StartRequest, module: WebAssembly.Module, exercise: Input | undefined, image?: Image, found?: Found): void {
-  const { recording, lab } = request;
-  const { world, seed } = recording ?? { world: request.world ?? { members: 3 }, seed: request.seed ?? 1 };
-  const name = recording?.exercise ?? exerciseName(request);
-  const speed = recording === undefined ? (request.speed ?? 1) : 0;
-  const hashed = request.hashed ?? false;
-  const options = { module, lab: lab.sha256, epoch: lab.epoch, world, seed, exercise: name, speed, hashed, post, clock };
-  const transient = request.transient || isConfidential(recording?.inputs ?? []);
+  const options = { ...optionsOf(request), module, post, clock };
+  const transient = request.transient || isConfidential(request.recording?.inputs ?? []);
   const storage = transient ? undefined : { store: browserStore, gzip: gzipInWorker };
   running = new Checkpointed(options, { storage, image, found });
   session = running.session;
   session.visibility(hidden);
-  if (recording !== undefined) {
-    session.play(recording.inputs, recording.ticks, request.untilTick ?? recording.ticks);
-  } else if (exercise !== undefined) {
-    session.exercise(exercise);
-  }
+  begin(session, request, exercise);
   waiting.forEach((input) => session?.input(input));
   waiting = [];
-}
-
-function exerciseName(request: StartRequest): ExerciseName | undefined {
-  const { exercise } = request;
-  return exercise && { id: exercise.id, sha256: exercise.sha256 };
 }
 
 /** exerciseInput is what enters at tick 0; a recording has it among its inputs. */
@@ -165,40 +152,22 @@ async function exerciseInput(request: StartRequest): Promise<Input | undefined> 
   return { type: "exercise", id, sha256, spec: await response.json() };
 }
 
-function input(input: Input): void {
-  if (session === undefined) {
-    waiting.push(input);
-  } else {
-    session.input(input);
-  }
-}
-
 /** answer meets a request that needs no download. */
 function answer(request: Exclude<Request, StartRequest>): void {
-  switch (request.type) {
-    case "load":
-      images.want(request.image);
-      return void load(request.lab).catch(() => undefined); // the start that follows asks again, and tells
-    case "input":
-      return input(request.input);
-    case "pace":
-      return session?.pace(request.speed);
-    case "step":
-      return request.by === "until" ? session?.runUntil(request.until) : session?.step(request.by);
-    case "seek":
-      return session?.forward(Math.floor(request.tick));
-    case "extend":
-      return session?.extend(request.inputs, request.tick, request.withinMs);
-    case "release":
-      return session?.release();
-    case "export":
-      return session?.export();
-    case "visibility":
-      hidden = request.hidden;
-      if (hidden) {
-        running?.hide();
-      }
-      return session?.visibility(hidden);
+  if (request.type === "load") {
+    images.want(request.image);
+    return void load(request.lab).catch(() => undefined); // the start that follows asks again, and tells
+  }
+  if (request.type === "visibility") {
+    hidden = request.hidden;
+    if (hidden) {
+      running?.hide();
+    }
+  }
+  if (session !== undefined) {
+    forward(session, request);
+  } else if (request.type === "input") {
+    waiting.push(request.input);
   }
 }
 

@@ -1,15 +1,16 @@
 /** Checkpoints in a real browser's storage. */
 
 import assert from "node:assert/strict";
-import test from "node:test";
 import { replay } from "../../src/core/host.ts";
 import { SplitMix64 } from "../../src/core/random.ts";
+import { lab, scripts } from "../determinism.ts";
 import { releases } from "../releases.ts";
-import { lab, scripts } from "./determinism.ts";
 import { relayInWorkers } from "./relay.ts";
 import { storedCheckpoints } from "./stored.ts";
+import { liveTest } from "./harness/live.ts";
 import { setSpeed, site, Visit } from "./visit.ts";
 
+const { PROVE } = process.env;
 const visit = new Visit();
 
 const script = scripts.find(({ name }) => name === "3-kill-the-leader") ?? assert.fail("the script is missing");
@@ -25,16 +26,17 @@ const runs = [
   }),
 ];
 
-for (const [seed, { name, recording, hash }] of runs.entries()) {
-  test(`a run of ${name} that is restored at random ticks has the same events`, async () => {
+/** Node's tests restore every released lab, with the same code. `make prove` repeats that in Chromium. */
+liveTest("a run that is restored at a random tick has the same events", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/licenses/`);
+  for (const [seed, { name, recording, hash }] of runs.slice(0, PROVE ? undefined : 1).entries()) {
     // A run is saved after its first prompt.
     const cuts = [500 + Number(new SplitMix64(seed).next() % BigInt(recording.ticks - 500))];
-    const page = await visit.open();
-    await page.goto(`${site}/licenses/`);
     const relayed = await page.evaluate(relayInWorkers, [`${site}/lab/`, JSON.stringify(recording), cuts] as const);
-    assert.deepEqual(relayed, { starts: [0, ...cuts], sha256: hash });
-  });
-}
+    assert.deepEqual(relayed, { starts: [0, ...cuts], sha256: hash }, name);
+  }
+});
 
 /** Sets `startTick` to the tick from which the page's latest run started. */
 function watchStarts(): void {
@@ -53,16 +55,29 @@ const startTick = () => visit.page.evaluate(() => (window as { startTick?: numbe
 
 const stored = (truncate = false) => storedCheckpoints(visit.page, truncate);
 
-async function playUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+/** Runs the simulation on, and hides the tab for a moment. The Worker then saves a checkpoint, if it may. */
+async function playAndHide(): Promise<void> {
+  const setHidden = (hidden: boolean) =>
+    visit.page.evaluate((value) => {
+      Object.defineProperty(document, "hidden", { value, configurable: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }, hidden);
   await setSpeed(visit.page, 100);
-  await visit.until(what, holds);
+  await visit.runFor(30_000);
   await setSpeed(visit.page, 1);
+  await setHidden(true);
+  await visit.pageTimer(1200); // the Worker waits for a second
+  await setHidden(false);
+}
+
+async function playUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+  await visit.until(what, async () => (await holds()) || playAndHide().then(holds));
 }
 
 async function startRun(): Promise<void> {
   const page = await visit.open();
   await visit.context.addInitScript(watchStarts);
-  await page.goto(`${site}/lab/`);
+  await page.goto(`${site}/lab/?members=1`);
   await visit.prompt();
   await visit.type("etcdctl put name Jane");
   await visit.shows("OK");
@@ -75,39 +90,42 @@ async function expectValue(marker: string): Promise<void> {
   await visit.shows(`${marker}-Jane`);
 }
 
-test("a reload and a branch start from a checkpoint, a truncated one is skipped, and erasing removes them", async () => {
-  await startRun();
-  await visit.page.reload();
-  await expectValue("reloaded");
-  assert.ok(Number(await startTick()) > 3000);
+liveTest(
+  "a reload and a branch start from a checkpoint, a truncated one is skipped, and erasing removes them",
+  async () => {
+    await startRun();
+    await visit.page.reload();
+    await expectValue("reloaded");
+    assert.ok(Number(await startTick()) > 3000);
 
-  await visit.page.getByRole("slider", { name: "Timeline" }).press("ArrowLeft");
-  await visit.page.locator("#lab.is-looking-back").waitFor();
-  await visit.page.keyboard.press("ArrowLeft");
-  await visit.type("echo $((6 * 7))");
-  await visit.shows("42");
-  await visit.page.getByRole("combobox", { name: "Runs" }).waitFor();
-  assert.ok(Number(await startTick()) > 3000);
+    await visit.page.getByRole("slider", { name: "Timeline" }).press("ArrowLeft");
+    await visit.page.locator("#lab.is-looking-back").waitFor();
+    await visit.page.keyboard.press("ArrowLeft");
+    await visit.type("echo $((6 * 7))");
+    await visit.shows("42");
+    await visit.page.getByRole("combobox", { name: "Runs" }).waitFor();
+    assert.ok(Number(await startTick()) > 3000);
 
-  await visit.page.goto(`${site}/licenses/`);
-  await stored(true);
-  await visit.page.goto(`${site}/lab/`);
-  await expectValue("truncated");
-  assert.equal(await startTick(), 0);
+    await visit.page.goto(`${site}/licenses/`);
+    await stored(true);
+    await visit.page.goto(`${site}/lab/?members=1`);
+    await expectValue("truncated");
+    assert.equal(await startTick(), 0);
 
-  await playUntil("a new checkpoint", async () => (await stored()) > 0);
-  const home = await visit.context.newPage();
-  await home.goto(`${site}/`);
-  await home.locator("#progress-forget").click();
-  await home.getByRole("button", { name: "Erase", exact: true }).click();
-  await visit.until("no checkpoints", async () => (await stored()) === 0);
-  await home.close();
-  const end = (await visit.instant()) + 600_000;
-  await playUntil("ten more minutes", async () => (await visit.instant()) > end);
-  assert.equal(await stored(), 0, "the tab that stayed open has saved a checkpoint");
-});
+    await playUntil("a new checkpoint", async () => (await stored()) > 0);
+    const home = await visit.context.newPage();
+    await home.goto(`${site}/`);
+    await home.locator("#progress-forget").click();
+    await home.getByRole("button", { name: "Erase", exact: true }).click();
+    await visit.until("no checkpoints", async () => (await stored()) === 0);
+    await home.close();
+    await playAndHide();
+    await playAndHide();
+    assert.equal(await stored(), 0, "the tab that stayed open has saved a checkpoint");
+  },
+);
 
-test("when the browser's storage is full, checkpoints go and the run stays", async () => {
+liveTest("when the browser's storage is full, checkpoints go and the run stays", async () => {
   await startRun();
   const cdp = await visit.context.newCDPSession(visit.page);
   await cdp.send("Storage.overrideQuotaForOrigin", { origin: site, quotaSize: 1 });

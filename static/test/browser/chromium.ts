@@ -3,7 +3,8 @@
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
 import { watchControls } from "./controls.ts";
 
-const { QUORUMLAB_CHROMIUM = "/usr/bin/chromium" } = process.env;
+const { PATIENCE = "120" } = process.env;
+const { QUORUMLAB_CHROMIUM = "/usr/bin/chromium", QUORUMLAB_HEADLESS_SHELL = QUORUMLAB_CHROMIUM } = process.env;
 
 /** room.test is an insecure origin, like a server in a classroom. Names outside this machine do not resolve. */
 const HOST_RULES = "MAP room.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost";
@@ -31,11 +32,43 @@ const DISABLED_FEATURES = [
   "PreconnectToSearch",
 ];
 
-export function launchChromium(args: readonly string[] = []): Promise<Browser> {
+/** Keeps a tab's renderer process across sites, and skips optimizations that short-lived pages never repay. */
+const SHELL_ARGS = [
+  "--renderer-process-limit=1",
+  "--disable-site-isolation-trials",
+  "--disable-software-rasterizer",
+  "--js-flags=--no-turbofan --max-lazy --no-flush-bytecode",
+];
+
+/** Most live tests end before optimizing the lab would pay off. */
+const LATE_OPTIMIZATION = "--js-flags=--wasm-tiering-budget=1000000000";
+
+const browsers = new Map<string, Promise<Browser>>();
+
+/**
+ * Returns this process's browser of a kind: the full Chromium with some additional arguments, or the headless shell,
+ * which is the same engine without a user interface to draw.
+ */
+export function browserFor(kind: readonly string[] | "shell"): Promise<Browser> {
+  const browser =
+    browsers.get(String(kind)) ??
+    (kind === "shell"
+      ? launch(QUORUMLAB_HEADLESS_SHELL, SHELL_ARGS)
+      : launch(QUORUMLAB_CHROMIUM, [LATE_OPTIMIZATION, ...kind]));
+  browsers.set(String(kind), browser);
+  return browser;
+}
+
+export async function closeBrowsers(): Promise<void> {
+  await Promise.allSettled([...browsers.values()].map(async (browser) => (await browser).close()));
+}
+
+function launch(executablePath: string, args: readonly string[]): Promise<Browser> {
   // Chromium disables a feature that is in both lists.
   const disabled = DISABLED_FEATURES.filter((feature) => !args.includes(`--enable-features=${feature}`));
   return chromium.launch({
-    executablePath: QUORUMLAB_CHROMIUM,
+    executablePath,
+    handleSIGTERM: false, // Playwright would close the browser, and leave the tests running
     args: [
       "--no-sandbox",
       "--disable-gpu",
@@ -48,19 +81,18 @@ export function launchChromium(args: readonly string[] = []): Promise<Browser> {
   });
 }
 
-/** Most tests end before optimizing the lab would pay off. Replays in replay.ts use V8's default instead. */
-export const LATE_OPTIMIZATION = "--js-flags=--wasm-tiering-budget=1000000000";
+export const VIEWPORT = { width: 1280, height: 800 };
 
 /** How long a test waits for anything. It only ends a test that has failed, so it allows for a very busy machine. */
-export const PATIENCE_MS = 120_000;
+export const PATIENCE_MS = 1000 * Number(PATIENCE);
 
 /**
  * Opens an empty profile, without service workers and with reduced motion. A test that is about animation passes
  * `reducedMotion: "no-preference"`, which also gives it the full frame rate.
  */
-export async function newProfile(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+export async function newContext(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
   const context = await browser.newContext({
-    viewport: { width: 1280, height: 800 },
+    viewport: VIEWPORT,
     reducedMotion: "reduce",
     serviceWorkers: "block",
     ...options,
@@ -73,16 +105,37 @@ export async function newProfile(browser: Browser, options: BrowserContextOption
   return context;
 }
 
-/** Without a GPU, drawing an idle cluster 60 times a second takes a third of a core. */
+/**
+ * Without a GPU, drawing an idle cluster 60 times a second takes a third of a core. With a timer instead, the browser
+ * draws only after a change. `drawn` in visit.ts waits for that.
+ */
 function limitFrameRate(): void {
-  const FRAME_MS = 66;
+  const FRAME_MS = 50;
   const { requestAnimationFrame, setTimeout } = window;
-  const pending = new Set<number>();
+  const pending = new Map<number, FrameRequestCallback>();
+  let lastId = 0;
+  let scheduled = false;
+  const frame = (): void => {
+    scheduled = false;
+    const time = performance.now();
+    for (const id of [...pending.keys()]) {
+      const callback = pending.get(id);
+      pending.delete(id);
+      try {
+        callback?.(time);
+      } catch (error) {
+        reportError(error);
+      }
+    }
+  };
   window.requestAnimationFrame = (callback) => {
-    const draw = () => requestAnimationFrame((time) => pending.delete(id) && callback(time));
-    const id = setTimeout(draw, FRAME_MS - (performance.now() % FRAME_MS));
-    pending.add(id);
-    return id;
+    if (!scheduled) {
+      scheduled = true;
+      setTimeout(frame, FRAME_MS - (performance.now() % FRAME_MS));
+    }
+    pending.set(++lastId, callback);
+    return lastId;
   };
   window.cancelAnimationFrame = (id) => pending.delete(id);
+  Object.assign(window, { requestRealFrame: requestAnimationFrame.bind(window) });
 }

@@ -5,7 +5,7 @@ import type { TestContext } from "node:test";
 import type { Page } from "playwright-core";
 import { waitUntil } from "./programs.ts";
 import { hasOutput, inBothThemes, type Visit } from "./visit.ts";
-import { createWorkshop, joinWorkshop, openDevice, WorkshopServer } from "./workshop.ts";
+import { createWorkshop, joinWorkshop, WorkshopServer } from "./workshop.ts";
 
 const { PICTURES } = process.env;
 
@@ -48,7 +48,7 @@ export async function classroom(t: TestContext, visit: Visit) {
   await instructor.addInitScript(recordEvents);
   const code = await createWorkshop(instructor, server);
   const join = async (name: string, base = server.url) => {
-    const page = await openDevice(t, visit, base);
+    const page = await visit.openDevice(base);
     await page.addInitScript(recordEvents);
     await joinWorkshop(page, base, code, name);
     return page;

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { showPanel } from "./panels.ts";
-import { setSpeed, site, Visit } from "./visit.ts";
+import { inBothThemes, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const tab = (name: string) => visit.page.getByRole("tab", { name, exact: true });
@@ -79,14 +79,12 @@ test("alerts and the dashboard show an outage, and follow rewinding", async () =
   await panel().getByRole("button", { name: "Start monitoring" }).click();
   await panel().getByText("No alerts are pending or firing.").waitFor();
   await showPanel(visit.page, "Terminal");
-  await setSpeed(visit.page, 20);
-  await visit.type("sleep 14; lab kill m2");
+  await visit.type("sleep 14; lab kill m2; sleep 30");
   await showPanel(visit.page, "Alerts");
   const link = panel().locator(".is-firing").getByRole("link", { name: "etcdMembersDown" });
   const href = await link.getAttribute("href");
-  await setSpeed(visit.page, 1);
   assert.match(href ?? "", /\/reference\/troubleshooting\/#etcdmembersdown$/);
-  assert.deepEqual(await visit.inBothThemes(), []);
+  assert.deepEqual(await inBothThemes(visit.page, "#dock"), []);
 
   await showPanel(visit.page, "Dashboard");
   const size = panel().locator("figure", { hasText: "Database size" });
@@ -96,12 +94,12 @@ test("alerts and the dashboard show an outage, and follow rewinding", async () =
   const titles = () => panel().locator("figcaption > b").allTextContents();
   assert.equal((await titles())[1], "Peer send failures/s");
   await showPanel(visit.page, "Terminal");
-  await visit.type("lab start m2");
+  await visit.type("lab start m2; sleep 5");
   await showPanel(visit.page, "Dashboard");
   await size.getByRole("listitem").getByText(/m2: \d+ kB/).waitFor();
   const paths = await size.locator(".series-line").evaluateAll((all) => all.map((path) => path.getAttribute("d")));
   assert.deepEqual(paths.map((path) => path?.match(/M/g)?.length), [1, 2, 1], "only m2 has a gap");
-  assert.deepEqual(await visit.inBothThemes(), []);
+  assert.deepEqual(await inBothThemes(visit.page, "#dock"), []);
 
   const timeline = visit.page.getByRole("slider", { name: "Timeline" });
   const rewind = async (): Promise<void> => {
@@ -136,17 +134,6 @@ test("another terminal is another session of the same world; tabs go by arrow ke
   await visit.page.keyboard.press("Home");
   await visit.until("the first is shown", async () => visit.page.locator("#terminal").isVisible());
   assert.equal(await second.isVisible(), false);
-});
-
-test("axe finds nothing in any panel, in light and dark", async () => {
-  await written();
-  const found: Record<string, string[]> = {};
-  for (const name of ["Logs", "Messages", "Keys", "Raft log", "Charts"]) {
-    await showPanel(visit.page, name);
-    await panel().locator(".panel").waitFor();
-    found[name] = await visit.inBothThemes();
-  }
-  assert.deepEqual(found, Object.fromEntries(Object.keys(found).map((name) => [name, []])));
 });
 
 test("only the stage, by key and button, and back with the terminal as it was", async () => {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import type { KeptRun } from "../../src/page/runs/store.ts";
 import { begin, finish, points, solution, solve, type Task, tasks } from "./exam.ts";
+import { liveTest } from "./harness/live.ts";
 import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -154,7 +155,7 @@ test("a task that does not arrive is asked for again", async () => {
   visit.complaints = visit.complaints.filter((text) => !text.includes("ERR_FAILED"));
 });
 
-test("a script is tried on many seeds, a bad one shows the seed on which it fails", async () => {
+liveTest("a script is tried on many seeds, a bad one shows the seed on which it fails", async () => {
   await visit.open();
   await visit.page.goto(`${site}/lessons/upgrades/`);
   const script = visit.page.getByLabel("Your script");

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, type TestContext, test } from "node:test";
 import { findProgram, freePort, requires, stop, waitForServer } from "./programs.ts";
+import { liveTest } from "./harness/live.ts";
 import { Visit } from "./visit.ts";
 
 const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
@@ -76,7 +77,7 @@ test("no file exceeds Cloudflare's limit of 25 MiB", () => {
   }
 });
 
-test("default nginx: the home page, service worker and lessons share one gzip download", needsNginx, async (t) => {
+liveTest("default nginx: the home page, service worker and lessons share one gzip download", needsNginx, async (t) => {
   const nginx = await startNginx(t);
   const page = await visit.open({ serviceWorkers: "allow" }, nginx.url);
   await page.goto(nginx.url);
@@ -87,7 +88,7 @@ test("default nginx: the home page, service worker and lessons share one gzip do
   await runLab(`${nginx.url}/lessons/odd-and-even/`);
 });
 
-test("plain HTTP without caching: lessons and runbook trials share one download", needsNginx, async (t) => {
+liveTest("plain HTTP without caching: lessons and runbook trials share one download", needsNginx, async (t) => {
   // The rate limit makes the trials start while the lab is still downloading.
   const nginx = await startNginx(t, "add_header Cache-Control no-store; limit_rate 2m;");
   const url = nginx.url.replace("127.0.0.1", "room.test");
@@ -103,13 +104,17 @@ test("plain HTTP without caching: lessons and runbook trials share one download"
   assert.deepEqual(new Set(nginx.downloads("image")), new Set([".wasm.gz 200"]));
 });
 
-test("an earlier release's lab loads from a host that adds Content-Encoding to .gz files", needsNginx, async (t) => {
-  const nginx = await startNginx(t, "location ~ \\.gz$ { add_header Content-Encoding gzip; }");
-  const page = await visit.open({}, nginx.url);
-  await page.goto(nginx.url + readFileSync("static/test/released/9c589c7/link.txt", "utf8").trim());
-  await visit.showsInput("etcdctl put name Jane");
-  assert.deepEqual(new Set(nginx.downloads("lab")), new Set([".wasm.gz 200"]));
-});
+liveTest(
+  "an earlier release's lab loads from a host that adds Content-Encoding to .gz files",
+  needsNginx,
+  async (t) => {
+    const nginx = await startNginx(t, "location ~ \\.gz$ { add_header Content-Encoding gzip; }");
+    const page = await visit.open({}, nginx.url);
+    await page.goto(nginx.url + readFileSync("static/test/released/9c589c7/link.txt", "utf8").trim());
+    await visit.showsInput("etcdctl put name Jane");
+    assert.deepEqual(new Set(nginx.downloads("lab")), new Set([".wasm.gz 200"]));
+  },
+);
 
 const [, documented] = /```nginx\n(.*?)```/s.exec(readFileSync("docs/static-hosting.md", "utf8")) ?? [];
 
@@ -123,7 +128,7 @@ test("the documented nginx settings let only embedded pages be framed", needsNgi
   }
 });
 
-test("the documented nginx settings send the lab in brotli", needsNginx, async (t) => {
+liveTest("the documented nginx settings send the lab in brotli", needsNginx, async (t) => {
   const nginx = await startNginx(t, documented);
   await visit.open({ serviceWorkers: "allow" }, nginx.url);
   await runLab(nginx.url + LESSON);
@@ -131,7 +136,7 @@ test("the documented nginx settings send the lab in brotli", needsNginx, async (
   assert.deepEqual(nginx.downloads("lab"), [".wasm.br 200"]);
 });
 
-test("a brotli lab that the HTTP cache does not retain is downloaded once", needsNginx, async (t) => {
+liveTest("a brotli lab that the HTTP cache does not retain is downloaded once", needsNginx, async (t) => {
   const headers = "add_header Content-Encoding br; add_header Cache-Control no-store;";
   const nginx = await startNginx(t, `location ~ \\.br$ { ${headers} }`);
   await visit.open({}, nginx.url);
@@ -140,7 +145,7 @@ test("a brotli lab that the HTTP cache does not retain is downloaded once", need
   assert.deepEqual(nginx.downloads("lab"), [".wasm.br 200"]);
 });
 
-test("a damaged stored lab is replaced", needsNginx, async (t) => {
+liveTest("a damaged stored lab is replaced", needsNginx, async (t) => {
   const nginx = await startNginx(t, "add_header Cache-Control no-store;");
   const page = await visit.open({}, nginx.url);
   await runLab(nginx.url + LESSON);

@@ -1,7 +1,8 @@
 /** When the lab is downloaded, and what the page shows meanwhile. */
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, before } from "node:test";
+import { liveTest } from "./harness/live.ts";
 import { Host, holdTimer, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -14,7 +15,7 @@ after(() => host.stop());
 const modules = () => host.asked.filter((file) => file.includes(".wasm"));
 const labs = () => modules().filter((file) => /\/lab-[^/]+$/.test(file));
 
-test("the home page fetches the lab ahead, and the lesson finds it", async () => {
+liveTest("the home page fetches the lab ahead, and the lesson finds it", async () => {
   const page = await visit.open({}, host.url);
   // The home page registers the service worker once its lab is running.
   await page.addInitScript(() => {
@@ -30,7 +31,7 @@ test("the home page fetches the lab ahead, and the lesson finds it", async () =>
   assert.equal(labs().length, 1);
 });
 
-test("where bytes cost something, nothing is fetched ahead", async () => {
+liveTest("where bytes cost something, nothing is fetched ahead", async () => {
   host.asked.length = 0;
   const page = await visit.open({}, host.url);
   await page.addInitScript(() =>
@@ -51,7 +52,7 @@ test("where bytes cost something, nothing is fetched ahead", async () => {
   assert.deepEqual(modules(), []);
 });
 
-test("a download counts what travels, says when nothing comes, gives up, and is tried again", async (t) => {
+liveTest("a download counts what travels, says when nothing comes, gives up, and is tried again", async (t) => {
   const page = await visit.open({}, host.url);
   const [lab = ""] = /\/assets\/lab-[^"]+\.wasm/.exec((host.read("/lab/index.html") ?? "").toString()) ?? [];
   host.stalled.add(`${lab}.gz`);
@@ -71,7 +72,7 @@ test("a download counts what travels, says when nothing comes, gives up, and is 
   await visit.prompt();
 });
 
-test("a policy without wasm-unsafe-eval is named as the cause, and the lab is not downloaded", async (t) => {
+liveTest("a policy without wasm-unsafe-eval is named as the cause, and the lab is not downloaded", async (t) => {
   host.asked.length = 0;
   host.headers["Content-Security-Policy"] = "script-src 'self'";
   t.after(() => delete host.headers["Content-Security-Policy"]);

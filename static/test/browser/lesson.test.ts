@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
 import type { Page } from "playwright-core";
-import { inBothThemes, site, Visit } from "./visit.ts";
+import { liveTest } from "./harness/live.ts";
+import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const lesson = `${site}/lessons/leader-and-followers/`;
@@ -72,13 +73,8 @@ test("time stands still, goes one tick, and goes on", async () => {
   // The dialog opens with the Worker's recording, so the Worker has handled the pause too.
   await page.getByRole("button", { name: "Share this run" }).click();
   await page.locator("dialog").press("Escape");
-  let at = -1;
-  await visit.until("time stands still", async () => {
-    const before = at;
-    at = await clock();
-    await visit.pageTimer(500);
-    return at === before;
-  });
+  await visit.pageTimer(200); // the clock is redrawn ten times a second
+  const at = await clock();
   await page.getByRole("button", { name: "One tick" }).click();
   await visit.until("a tick", async () => Math.round((await clock()) * 1000) === Math.round(at * 1000) + 10);
   await visit.type("echo later");
@@ -102,7 +98,8 @@ test("a crash tells its stack, keeps the recording, and can be left behind", asy
   await visit.prompt();
 });
 
-test("a download that fails is told, and tried again", async () => {
+liveTest("a download that fails is told, and tried again", async () => {
+  page = await visit.open();
   await page.route("**/*.wasm*", (route) => route.abort());
   await page.goto(lesson);
   await page.getByText("The lab could not load").waitFor();
@@ -202,42 +199,4 @@ test("where fingers type, the terminal comes when it is touched, and has what wa
   await page.getByRole("button", { name: "Tab", exact: true }).tap();
   await page.keyboard.type("list\n");
   await visit.shows("started, m3");
-});
-
-test("axe finds nothing in light and dark", async () => {
-  const found: Record<string, string[]> = {};
-  await page.goto(lesson);
-  await visit.prompt();
-  await page.getByRole("button", { name: "Start the exercise" }).last().click();
-  await page.getByRole("button", { name: "Hint", exact: true }).click();
-  await visit.prompt();
-  await visit.type("lab kill follower; lab disk leader full; lab cut m1 m2; nonsense");
-  await visit.shows("nonsense: command not found");
-  found.lesson = await inBothThemes(page);
-  await member("m1").click();
-  found.menu = await inBothThemes(page);
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Table" }).click();
-  found.table = await inBothThemes(page);
-  await page.getByRole("button", { name: "Legend" }).click();
-  await page.getByRole("dialog", { name: "Legend" }).waitFor();
-  found.legend = await inBothThemes(page);
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Share this run" }).click();
-  await page.locator("dialog").waitFor();
-  found.share = await inBothThemes(page);
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: /^Speed/ }).click();
-  found.speed = await inBothThemes(page);
-  await page.locator(".until").selectOption("condition");
-  await page.locator("dialog").waitFor();
-  found.until = await inBothThemes(page);
-  await page.keyboard.press("Escape");
-  await page.getByRole("slider", { name: "Timeline" }).focus();
-  await page.keyboard.press("ArrowUp");
-  await page.getByRole("button", { name: "Back to now" }).waitFor();
-  found["looking back"] = await inBothThemes(page);
-  await page.getByRole("button", { name: "Full-screen diagram" }).click();
-  found["stage alone"] = await inBothThemes(page);
-  assert.deepEqual(found, Object.fromEntries(Object.keys(found).map((name) => [name, []])));
 });

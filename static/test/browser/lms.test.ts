@@ -7,9 +7,9 @@ import { FakeLms, type Mode, Tool } from "./lti.ts";
 import { REGISTRATION_TOKEN, startOidcProvider } from "./oidc-provider.ts";
 import { requires, waitUntil } from "./programs.ts";
 import { inBothThemes, Visit } from "./visit.ts";
-import { ignoreComplaints, KILL_THE_LEADER, openDevice, submitted, typeLines, verified } from "./workshop.ts";
+import { ignoreComplaints, KILL_THE_LEADER, submitted, typeLines, verified } from "./workshop.ts";
 
-const visit = new Visit(undefined, [
+const visit = new Visit([
   "--ignore-certificate-errors",
   "--test-third-party-cookie-phaseout",
   // As in a user's browser. Without it, blocking third-party cookies also denies sessionStorage to frames.
@@ -45,8 +45,8 @@ async function setUp(t: TestContext, mode: Mode, subpath = ""): Promise<Setting>
 }
 
 /** Opens a page of the LMS in a fresh profile. */
-async function openLms({ t }: Setting, url: string): Promise<Page> {
-  const page = await openDevice(t, visit, "https://");
+async function openLms(url: string): Promise<Page> {
+  const page = await visit.openDevice("https://");
   await page.context().addCookies([{ ...THIRD_PARTY, sameSite: "None" }]);
   await page.goto(url);
   return page;
@@ -77,7 +77,7 @@ async function newWindow(page: Page, click: Promise<void>): Promise<Page> {
 }
 
 async function register(setting: Setting): Promise<void> {
-  const page = await openLms(setting, `${setting.lms.url}/admin`);
+  const page = await openLms(`${setting.lms.url}/admin`);
   await page.getByLabel("Registration URL").fill(setting.tool.registrationLink());
   await button(page, "Register").click();
   const frame = await toolFrame(page);
@@ -164,7 +164,7 @@ function framedEntries({ pages }: Tool): string[] {
 async function withoutCookies(setting: Setting): Promise<Page> {
   setting.tool.dropsLoginCookie = true;
   await register(setting);
-  return openLms(setting, setting.lms.coursePage("instructor-1"));
+  return openLms(setting.lms.coursePage("instructor-1"));
 }
 
 function blockSessionStorage(): void {
@@ -199,13 +199,13 @@ for (const { mode, subpath, restarts } of [
     const setting = await setUp(t, mode, subpath);
     const { tool, lms } = setting;
     await register(setting);
-    const course = await openLms(setting, lms.coursePage("instructor-1"));
+    const course = await openLms(lms.coursePage("instructor-1"));
     await connectCourse(course);
     const instructor = await launchInWindow(course, EXERCISE);
     await instructor.getByRole("heading", { name: "Course One" }).waitFor();
     assert.ok(instructor.url().startsWith(`${tool.url}/class/w/`), instructor.url());
 
-    const first = await launchFromFrame(await openLms(setting, lms.coursePage("learner-1")), EXERCISE);
+    const first = await launchFromFrame(await openLms(lms.coursePage("learner-1")), EXERCISE);
     await expectItem(setting, first, "#exercise-kill-the-leader", "Learner One");
     await first.locator("#steps-button").waitFor();
     await typeLines(first, ...KILL_THE_LEADER);
@@ -216,7 +216,7 @@ for (const { mode, subpath, restarts } of [
 
     await lms.setOutage(true);
     await overrideGrade(instructor, "Learner Two", "2.5"); // the roster has this learner before their first launch
-    const second = await launchInWindow(await openLms(setting, lms.coursePage("learner-2")), LESSON);
+    const second = await launchInWindow(await openLms(lms.coursePage("learner-2")), LESSON);
     await expectItem(setting, second, "", "Learner Two");
     await second.close();
 
@@ -259,7 +259,7 @@ test("moodle: without cookies, Deep Linking uses sessionStorage, and is refused 
 test("a replayed launch is refused, with advice on the page and the reason in the log", installed, async (t) => {
   const setting = await setUp(t, "moodle");
   await register(setting);
-  const course = await openLms(setting, setting.lms.coursePage("instructor-1"));
+  const course = await openLms(setting.lms.coursePage("instructor-1"));
   const [launch, frame] = await Promise.all([course.waitForRequest(/\/lti\/launch$/), addActivity(course)]);
   await arriveAt(frame, "Welcome, Instructor One");
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-import { hasOutput, setSpeed, site, Visit } from "./visit.ts";
+import { hasOutput, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const keys = "--cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key";
@@ -43,7 +43,6 @@ test("a learner saves, restores and edits the manifest in vi, and the kubelet br
   await visit.shows("path: /var/lib/etcd-new");
   assert.equal(await hasOutput(page, "passed"), false, "the value has only been typed so far");
   await visit.type(`sleep 15; etcdctl get exam ${keys}`);
-  await setSpeed(page, 20);
   await visit.shows("passed");
 });
 
@@ -81,7 +80,7 @@ test("a machine without power runs nothing, in the picture and in words", async 
   assert.deepEqual(await visit.inBothThemes(), []);
   await name.click();
   await page.getByRole("menuitem", { name: "Power on" }).click();
-  await setSpeed(page, 20);
+  await visit.runFor(30_000);
   await visit.until("it runs again", async () => (await plane.locator(".machine-programs li:not(.is-down)").count()) === 4);
 });
 

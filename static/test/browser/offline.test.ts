@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after, before, test } from "node:test";
+import { liveTest } from "./harness/live.ts";
 import { Host, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -12,7 +13,7 @@ after(() => host.stop());
 
 const lesson = "/lessons/leader-and-followers/";
 
-test("after one visit everything works without a network: lessons, lab, search", async () => {
+liveTest("after one visit everything works without a network: lessons, lab, search", async () => {
   const page = await visit.open({ serviceWorkers: "allow" });
   await page.goto(site + lesson);
   await visit.prompt();

@@ -14,7 +14,6 @@ import {
   createWorkshop,
   ignoreComplaints,
   joinWorkshop,
-  openDevice,
   savedRun,
   typeLines,
   verified,
@@ -85,7 +84,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   const alone = solve(ID, join(server.dir, "alone.json"));
   const instructor = await visit.open({}, server.url);
   const code = await createWorkshop(instructor, server, `[value="${ID}"]`);
-  const learner = await openDevice(t, visit, server.url);
+  const learner = await visit.openDevice(server.url);
   learner.on("filechooser", () => undefined);
   const uploads: string[] = [];
   learner.on("request", (request) => {
@@ -100,7 +99,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   const [own, other] = await Promise.all([solve(assignment, join(server.dir, "own.json")), alone]);
 
   // Alone.
-  const solo = await openDevice(t, visit, server.url);
+  const solo = await visit.openDevice(server.url);
   solo.on("filechooser", () => undefined);
   await solo.goto(`${server.url}${LESSON}#exercise-${ID}`);
   const starter = await download(solo, "Download main.go", server.dir);

@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { PATIENCE_MS } from "./chromium.ts";
 
 const { PATH = "", CI } = process.env;
 
@@ -36,10 +37,10 @@ export async function freePort(): Promise<number> {
 }
 
 export async function waitUntil(what: string, condition: () => Promise<unknown> | unknown): Promise<void> {
-  const deadline = Date.now() + 120_000;
+  const deadline = Date.now() + PATIENCE_MS;
   while (!(await condition())) {
     assert.ok(Date.now() < deadline, `timed out waiting for ${what}`);
-    await sleep(100);
+    await sleep(50);
   }
 }
 

@@ -13,7 +13,6 @@ import {
   ignoreComplaints,
   joinWorkshop,
   KILL_THE_LEADER,
-  openDevice,
   startExercise,
   submitted,
   typeLines,
@@ -21,7 +20,8 @@ import {
   WorkshopServer,
 } from "./workshop.ts";
 
-const visit = new Visit(undefined, ["--ignore-certificate-errors"]);
+const visit = new Visit();
+const SELF_SIGNED = { ignoreHTTPSErrors: true };
 const installed = requires("nginx", "openssl");
 
 const docs = readFileSync("docs/proxy.md", "utf8");
@@ -41,11 +41,11 @@ async function deploy(t: TestContext, flags: string, block: string) {
   await server.start(...args);
   const nginx = await startNginx(t, server, port, block);
 
-  const instructor = await visit.open({}, base);
+  const instructor = await visit.open(SELF_SIGNED, base);
   const code = await createWorkshop(instructor, server);
   await instructor.getByRole("link", { name: "Show the join code" }).click();
   await instructor.getByText(`${base}/join`).waitFor();
-  const learner = await openDevice(t, visit, base);
+  const learner = await visit.openDevice(base, SELF_SIGNED);
   const link = await joinWorkshop(learner, base, code, "Bob");
   assert.ok(link.startsWith(`${base}/join/`), link);
   const [cookie] = await learner.context().cookies();

@@ -1,16 +1,18 @@
 /** Runs of earlier releases, replayed in Chromium by the labs that the site gives out for them. */
 
 import assert from "node:assert/strict";
-import { test } from "node:test";
-import { releases } from "../releases.ts";
+import { chosenRuns, releases } from "../releases.ts";
+import { liveTest } from "./harness/live.ts";
 import { chromiumReplayer } from "./replay.ts";
+import { Visit } from "./visit.ts";
 
-const replayInChromium = chromiumReplayer();
+const visit = new Visit();
 
-for (const { name, runs } of releases()) {
-  for (const run of runs) {
-    test(`Chromium replays what release ${name} recorded: ${run.name}`, async () => {
-      assert.deepEqual(await replayInChromium(run.recording), run.result);
-    });
+liveTest("Chromium replays the golden runs of every release", async () => {
+  const replay = await chromiumReplayer(visit);
+  for (const release of releases()) {
+    for (const { name, recording, result } of chosenRuns(release)) {
+      assert.deepEqual(await replay(recording), result, `${release.name}: ${name}`);
+    }
   }
-}
+});

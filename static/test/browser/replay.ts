@@ -1,11 +1,9 @@
 /** Replays a recording in Chromium, by the Worker and the lab that the site gives out for it. */
 
-import { after, before } from "node:test";
-import type { Browser, Page } from "playwright-core";
 import type { Result } from "../../src/core/host.ts";
 import type { LabSource, Reply, Request } from "../../src/core/protocol.ts";
 import type { Recording } from "../../src/core/recording.ts";
-import { launchChromium } from "./chromium.ts";
+import { site, type Visit } from "./visit.ts";
 
 /** What the page tells the Worker; written out because it runs in the browser. */
 export async function replayInWorker([url, text]: readonly [url: string, recording: string]): Promise<Result> {
@@ -38,16 +36,9 @@ export async function replayInWorker([url, text]: readonly [url: string, recordi
   });
 }
 
-/** Starts Chromium for a file of tests, and returns a function that replays one recording at a time in it. */
-export function chromiumReplayer(): (recording: Recording) => Promise<Result> {
-  const site = process.env["QUORUMLAB_URL"];
-  let browser: Browser;
-  let page: Page;
-  before(async () => {
-    browser = await launchChromium();
-    page = await browser.newPage({ serviceWorkers: "block" });
-    await page.goto(`${site}/licenses/`);
-  });
-  after(() => browser.close());
+/** Opens a page, and returns a function that replays one recording at a time in it. It needs a live test. */
+export async function chromiumReplayer(visit: Visit): Promise<(recording: Recording) => Promise<Result>> {
+  const page = await visit.open();
+  await page.goto(`${site}/licenses/`);
   return (recording) => page.evaluate(replayInWorker, [`${site}/lab/`, JSON.stringify(recording)] as const);
 }

@@ -1,8 +1,8 @@
 // A run in the middle of an exercise outlives whatever befalls its tab.
 
 import assert from "node:assert/strict";
-import test from "node:test";
 import type { KeptRun } from "../../src/page/runs/store.ts";
+import { liveTest } from "./harness/live.ts";
 import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -50,7 +50,7 @@ async function kept(page = visit.page): Promise<KeptRun["run"]["recording"]["inp
 /** `make prove` takes more. */
 const MOMENTS = Number(process.env["MOMENTS"] ?? 3);
 
-test(`a run in the middle of an exercise outlives reload, Back and a dead tab at ${MOMENTS} moments`, async () => {
+liveTest(`a run in the middle of an exercise outlives reload, Back and a dead tab at ${MOMENTS} moments`, async () => {
   await visit.open();
   await visit.page.goto(site + lesson);
   await visit.prompt();

@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import test, { after, before } from "node:test";
 import type { Recording } from "../../src/core/recording.ts";
 import type { KeptRun } from "../../src/page/runs/store.ts";
+import { liveTest } from "./harness/live.ts";
 import { Host, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -59,7 +60,7 @@ async function returned(): Promise<void> {
   await visit.until("the terminal is there", async () => (await visit.lines()).length > 0);
 }
 
-test("a profile of the first release has its progress, its best times and its last run", async () => {
+liveTest("a profile of the first release has its progress, its best times and its last run", async () => {
   await visit.open({}, later.url);
   const storage = JSON.parse(released("browser-storage.json").toString()) as Record<string, string>;
   const fetched: string[] = [];
@@ -86,7 +87,7 @@ test("a profile of the first release has its progress, its best times and its la
   assert.deepEqual(progress.exercises["kill-the-leader"], { passed: true, attempts: 1, bestSeconds: 14, bestCommands: 3 });
 });
 
-test("a run is gone on with by the lab that made it; one typed afresh runs in today's", async () => {
+liveTest("a run is gone on with by the lab that made it; one typed afresh runs in today's", async () => {
   await visit.open();
   await visit.page.goto(`${site}/lab/`);
   await visit.prompt();

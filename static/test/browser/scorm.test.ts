@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { unzipSync } from "fflate";
 import { CONTENT, FakeLms } from "./lms.ts";
+import { liveTest } from "./harness/live.ts";
 import { axe, Visit } from "./visit.ts";
 
 const { QUORUMLAB_BIN = "dist/quorumlab" } = process.env;
@@ -57,7 +58,7 @@ function result(learner: string): string {
   return `${core.lesson_status} ${core.score.raw} ${core.lesson_location}`;
 }
 
-test("two learners share a browser, and one of them finishes on another device", async () => {
+liveTest("two learners share a browser, and one of them finishes on another device", async () => {
   let page = await visit.open({ serviceWorkers: "allow" }, lms.url);
   const first = await launch("first");
   const { bar, course } = first;

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { chooseSnapshot, showPanel } from "./panels.ts";
-import { setSpeed, site, Visit } from "./visit.ts";
+import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const button = (name: string | RegExp) => visit.page.getByRole("button", { name, exact: true });
@@ -37,7 +37,6 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   await button("Open the snapshot").click();
   await page.getByText("has 1 key at revision 2").waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
-  await setSpeed(page, 5);
   await button("Restore it").press("Enter");
   await visit.shows("/app/token");
   assert.equal(await page.locator(".xterm-helper-textarea:focus").count(), 1);

@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import test, { after, before } from "node:test";
+import { liveTest } from "./harness/live.ts";
+import { withholdLab } from "./harness/stepped-worker.ts";
 import { Host, holdTimer, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -9,7 +11,7 @@ const host = new Host("dist/site");
 before(() => host.start());
 after(() => host.stop());
 
-test("a press on the home page's leader makes an election, and one goes on from that very run", async () => {
+liveTest("a press on the home page's leader makes an election, and one goes on from that very run", async () => {
   const page = await visit.open({ reducedMotion: "no-preference" }, host.url);
   await page.goto(`${host.url}/`);
   const words = page.locator("[data-words]");
@@ -34,14 +36,12 @@ test("a press on the home page's leader makes an election, and one goes on from 
 
 test("a lesson's cluster lives while the lab is on its way, and says so to whoever asks for something", async () => {
   const page = await visit.open({}, host.url);
-  const [lab = ""] = /\/assets\/lab-[^"]+\.wasm/.exec((host.read("/lab/index.html") ?? "").toString()) ?? [];
-  host.stalled.add(`${lab}.gz`);
+  await withholdLab(page);
   await page.goto(`${host.url}/lessons/elections/`);
   await visit.prompt();
   await page.locator('.stage-svg .member[data-role="leader"]').waitFor();
   await visit.type("echo $((40 + 2))");
   await page.getByText("This action will run once the lab has loaded.").waitFor();
-  host.stalled.delete(`${lab}.gz`);
 });
 
 /** In the page: begun is the tick that the Worker's world first tells of. */
@@ -65,7 +65,7 @@ const FAST_NETWORK = `${holdTimer(300)} {
   WebAssembly.compileStreaming = (source) => compileStreaming(source).finally(() => delete performance.now);
 }`;
 
-test("a lesson's world starts from its image, and boots where that does not come", async () => {
+liveTest("a lesson's world starts from its image, and boots where that does not come", async () => {
   const begun = async (): Promise<number> => {
     const page = await visit.open({}, host.url);
     await page.addInitScript(noteBeginning);

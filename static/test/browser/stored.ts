@@ -21,3 +21,16 @@ export function storedCheckpoints(page: Page, truncate = false): Promise<number>
     return keys.length;
   }, truncate);
 }
+
+/** Stores an entry in the place of a checkpoint, because a stepped lab saves none. */
+export function storeCheckpoint(page: Page): Promise<void> {
+  return page.evaluate(async () => {
+    const request = indexedDB.open("quorumlab-checkpoints");
+    request.onupgradeneeded = () => request.result.createObjectStore("checkpoints");
+    await new Promise((opened) => request.addEventListener("success", opened));
+    const transaction = request.result.transaction("checkpoints", "readwrite");
+    transaction.objectStore("checkpoints").put({}, ["prefix", 1, "run", Date.now(), 1]);
+    await new Promise((stored) => transaction.addEventListener("complete", stored));
+    request.result.close();
+  });
+}

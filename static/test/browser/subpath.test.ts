@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
-import test, { after, before } from "node:test";
+import { after, before } from "node:test";
+import { liveTest } from "./harness/live.ts";
 import { Visit } from "./visit.ts";
 
 const BASE = "/~smith/course/lab";
@@ -34,7 +35,7 @@ after(() => {
   host.close();
 });
 
-test("the site works below any path, without its headers", async () => {
+liveTest("the site works below any path, without its headers", async () => {
   const page = await visit.open({ serviceWorkers: "allow" }, url);
   await page.goto(`${url}${BASE}/`);
   await page.locator("#start").click();

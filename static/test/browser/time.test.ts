@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { site, Visit } from "./visit.ts";
+import { site, stopAtPrompts, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const lesson = "/lessons/leader-and-followers/";
@@ -27,6 +27,7 @@ async function killed(options = {}): Promise<string> {
   await visit.open(options);
   await visit.page.goto(site + lesson);
   await visit.prompt();
+  await stopAtPrompts(visit.page);
   await visit.type("etcdctl put name before");
   await visit.shows("OK");
   const leader = (await visit.page.locator('#stage [data-role="leader"]').getAttribute("data-member")) ?? "";
@@ -153,7 +154,7 @@ test("a run goes on until something happens", async () => {
 
 test("a run goes on until a condition holds, and a wrong one says what is wrong", async () => {
   await visit.open();
-  await visit.page.goto(`${site}/lab/`);
+  await visit.page.goto(`${site}/lab/?members=1`);
   await visit.prompt();
   const ask = async (condition: string): Promise<void> => {
     await openPace();
@@ -199,13 +200,11 @@ test("looked at quickly, the terminal still shows one instant only", async () =>
 
 test("less of a long run is shown nearer, and all of it again", async () => {
   await visit.open();
-  await visit.page.goto(`${site}/lab/`);
+  await visit.page.goto(`${site}/lab/?members=1`);
   await visit.prompt();
   await visit.type("lab wait 5m");
   await visit.showsInput("$ lab wait 5m");
-  await openPace();
-  await visit.page.getByRole("slider", { name: "Speed" }).fill("200");
-  await visit.until("five minutes", async () => (await instant()) > 300_000);
+  await visit.runFor(300_000 - (await instant()));
   await button("Pause").click();
   const labels = () => visit.page.locator(".timeline-label").allTextContents();
   const whole = await labels();

@@ -1,14 +1,17 @@
-/** One browser for a file of tests, a fresh profile for each test, and what may not happen on any page. */
+/** An empty profile for each test, and what may not happen on any page. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { createRequire } from "node:module";
 import { extname, join } from "node:path";
-import { after, afterEach, before } from "node:test";
+import { afterEach } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Browser, BrowserContext, BrowserContextOptions, Frame, Page } from "playwright-core";
-import { LATE_OPTIMIZATION, launchChromium, newProfile, PATIENCE_MS } from "./chromium.ts";
+import type { BrowserContext, BrowserContextOptions, Frame, Page } from "playwright-core";
+import type { Event } from "../../src/core/event.ts";
+import { PATIENCE_MS } from "./chromium.ts";
+import { openProfile, type Profile } from "./harness/profiles.ts";
+import { control } from "./harness/stepped-worker.ts";
 
 // The bundled test lies outside static/, where the packages are.
 const packages = createRequire(`${process.cwd()}/static/package.json`);
@@ -20,41 +23,48 @@ export const site = process.env["QUORUMLAB_URL"] ?? "";
 export class Visit {
   page!: Page;
   context!: BrowserContext;
-  private browser!: Browser;
   /** What the console complained of, and requests that left for elsewhere. */
   complaints: string[] = [];
+  private main: Profile | undefined;
+  private readonly devices: Profile[] = [];
 
-  /** origin is where all requests must go to; from() may change it. */
-  constructor(
-    private origin = site,
-    args: readonly string[] = [],
-  ) {
-    before(async () => {
-      this.browser = await launchChromium([LATE_OPTIMIZATION, ...args]);
-    });
-    after(() => this.browser.close());
+  /** `args` are additional arguments for Chromium. */
+  constructor(private readonly args: readonly string[] = []) {
     afterEach(async () => {
-      await this.context?.close();
-      assert.deepEqual(this.complaints, []);
+      const { complaints, main, devices } = this;
+      this.complaints = [];
+      this.main = undefined;
+      await Promise.all([...devices.splice(0), main].map((profile) => profile?.release()));
+      assert.deepEqual(complaints, []);
     });
   }
 
   /** open begins with a browser that has kept nothing. Service workers are off unless a test is about them. */
   async open(options: BrowserContextOptions = {}, origin = site): Promise<Page> {
-    await this.context?.close();
-    this.origin = origin;
-    this.complaints = [];
-    this.context = await newProfile(this.browser, options);
-    this.page = await this.context.newPage();
-    this.page.on("console", (message) => message.type() === "error" && this.complaints.push(message.text()));
-    this.page.on("filechooser", () => undefined); // who listens only when a button is pressed may be late
-    this.page.on("pageerror", (error) => this.complaints.push(String(error)));
-    this.context.on("request", (request) => this.belongs(request.url()) || this.complaints.push(request.url()));
+    await this.main?.release();
+    this.main = await this.watchedProfile(options, origin);
+    this.context = this.main.context;
+    this.page = this.main.page;
     return this.page;
   }
 
-  private belongs(url: string): boolean {
-    return url.startsWith(this.origin) || /^(data|blob):/.test(url);
+  /** Opens a page in an additional profile, for another person or device. */
+  async openDevice(origin: string, options: BrowserContextOptions = {}): Promise<Page> {
+    const profile = await this.watchedProfile(options, origin);
+    this.devices.push(profile);
+    return profile.page;
+  }
+
+  /** Console errors, and requests that do not start with `origin`, become complaints. */
+  private async watchedProfile(options: BrowserContextOptions, origin: string): Promise<Profile> {
+    const profile = await openProfile(options, this.args);
+    const { context, page } = profile;
+    const belongs = (url: string) => url.startsWith(origin) || /^(data|blob):/.test(url);
+    page.on("filechooser", () => undefined); // who listens only when a button is pressed may be late
+    context.on("console", (message) => message.type() === "error" && this.complaints.push(message.text()));
+    context.on("weberror", (error) => this.complaints.push(String(error.error())));
+    context.on("request", (request) => belongs(request.url()) || this.complaints.push(request.url()));
+    return profile;
   }
 
   async openSearch(): Promise<void> {
@@ -77,9 +87,10 @@ export class Visit {
     return Number(await this.page.locator("#timeline [role=slider]").getAttribute("aria-valuenow"));
   }
 
-  /** Waits until the simulation has advanced. Unlike a sleep, this proves that the page and its Worker have run. */
+  /** Advances a stepped lab, or waits for a live one, until the page shows a later time. */
   async runFor(virtualMs: number): Promise<void> {
     const end = (await this.instant()) + virtualMs;
+    await control(this.page, { type: "advance", ms: virtualMs });
     await this.until(`${virtualMs} ms of virtual time`, async () => (await this.instant()) >= end);
   }
 
@@ -142,6 +153,26 @@ export async function setSpeed(page: Page, speed: number): Promise<void> {
   await slider.press("Escape");
 }
 
+/** Advances a page's stepped lab until the last input has led to an event of a type. */
+export async function runUntil(page: Page, type: Event["type"]): Promise<void> {
+  assert.ok(await control(page, { type: "advance", until: type }), "the page has no stepped lab");
+}
+
+/** Makes a page's stepped lab stop at the end of each command, before the cluster has reacted to it. */
+export async function stopAtPrompts(page: Page): Promise<void> {
+  assert.ok(await control(page, { type: "linger", ms: 0 }), "the page has no stepped lab");
+}
+
+/** Waits until the page has handled its latest change, and the browser has laid out and drawn the result. */
+export async function drawn(page: Page | Frame): Promise<void> {
+  await page.evaluate(async () => {
+    const { requestRealFrame = requestAnimationFrame } = window as { requestRealFrame?: typeof requestAnimationFrame };
+    for (const request of [requestAnimationFrame, requestRealFrame, requestRealFrame]) {
+      await new Promise((resolve) => request(resolve));
+    }
+  });
+}
+
 /** Ignores white space, because the terminal wraps long lines. */
 function contains(lines: readonly string[], text: string): boolean {
   return lines.join("").replaceAll(/\s/g, "").includes(text.replaceAll(/\s/g, ""));
@@ -154,20 +185,20 @@ export async function hasOutput(page: Page, text: string): Promise<boolean> {
 }
 
 /** inBothThemes are the violations in light, and in dark those of the rules on colours: the rest is the same page. */
-export async function inBothThemes(place: Page | Frame): Promise<string[]> {
+export async function inBothThemes(place: Page | Frame, within?: string): Promise<string[]> {
   const page = "page" in place ? place.page() : place;
-  const light = await violationsOf(place);
+  const light = await violationsOf(place, within);
   await page.emulateMedia({ colorScheme: "dark" });
   await transitionsEnded(place);
-  const dark = await violationsOf(place, COLOUR_RULES);
+  const dark = await violationsOf(place, within, COLOUR_RULES);
   await page.emulateMedia({ colorScheme: "light" });
   return [...light, ...dark.map((violation) => `dark: ${violation}`)];
 }
 
 /** Waits until the page has drawn its latest change, and the CSS transitions that it started are over. */
 async function transitionsEnded(page: Page | Frame): Promise<void> {
+  await drawn(page);
   await page.evaluate(async () => {
-    await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
     const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
     await Promise.allSettled(transitions.map(({ finished }) => finished));
   });
@@ -182,26 +213,26 @@ const COLOUR_RULES = ["color-contrast", "link-in-text-block"];
  * behind it has the contrast of neither, and so has a page whose theme is
  * changing.
  */
-async function violationsOf(page: Page | Frame, rules?: readonly string[]): Promise<string[]> {
-  const found = await look(page, rules);
+async function violationsOf(page: Page | Frame, within?: string, rules?: readonly string[]): Promise<string[]> {
+  const found = await look(page, within, rules);
   if (found.length === 0) {
     return [];
   }
   await transitionsEnded(page);
-  const again = await look(page, rules);
+  const again = await look(page, within, rules);
   return found.filter((violation) => again.includes(violation));
 }
 
-async function look(page: Page | Frame, rules?: readonly string[]): Promise<string[]> {
+async function look(page: Page | Frame, within?: string, rules?: readonly string[]): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) {
     await page.evaluate(axe);
   }
-  return page.evaluate(async (runOnly) => {
+  return page.evaluate(async ([context, runOnly]) => {
     // Every rule still runs. This only stops axe from describing each element that passes.
     const options = { resultTypes: ["violations"], ...(runOnly === null ? {} : { runOnly }) };
-    const found = await (window as unknown as { axe: { run(options: object): Promise<{ violations: { id: string; nodes: { target: string[] }[] }[] }> } }).axe.run(options);
+    const found = await (window as unknown as { axe: { run(context: unknown, options: object): Promise<{ violations: { id: string; nodes: { target: string[] }[] }[] }> } }).axe.run(context ?? document, options);
     return found.violations.map((violation) => `${violation.id}: ${violation.nodes.map((node) => node.target.join(" ")).join(", ")}`);
-  }, rules === undefined ? null : [...rules]);
+  }, [within, rules === undefined ? null : [...rules]] as const);
 }
 
 const mediaTypes: Readonly<Record<string, string>> = {

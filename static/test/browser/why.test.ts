@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setSpeed, site, Visit } from "./visit.ts";
+import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const button = (name: string | RegExp) => visit.page.getByRole("button", { name, exact: true });
@@ -20,7 +20,6 @@ test("Why? counts as one hint, leads to the evidence and back, and survives a re
   await button("Start the exercise").first().click();
   await page.locator(".exercise-row .is-active").first().waitFor();
   await visit.prompt();
-  await setSpeed(page, 5);
   await visit.type("etcdctl put name Jane");
 
   await button("Why?").click();

@@ -10,7 +10,6 @@ import {
   examSolution,
   ignoreComplaints,
   joinWorkshop,
-  openDevice,
   savedRun,
   typeLines,
   WorkshopServer,
@@ -49,7 +48,7 @@ test("three learners take an exam that is paused, closed, reopened and released"
     await staff.getByText("Your change was saved.").waitFor();
   };
   const open = async (name: string): Promise<Page> => {
-    const page = await openDevice(t, visit, server.url);
+    const page = await visit.openDevice(server.url);
     await joinWorkshop(page, server.url, code, name);
     await page.getByRole("link", { name: "Exam: " }).first().click();
     await press(page, "Begin the exam");

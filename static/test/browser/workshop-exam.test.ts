@@ -9,7 +9,6 @@ import {
   examSolution,
   ignoreComplaints,
   joinWorkshop,
-  openDevice,
   savedRun,
   typeLines,
   WorkshopServer,
@@ -27,7 +26,7 @@ test("an exam survives a crash, a second device and an early close", async (t) =
   const code = await createWorkshop(instructor, server, '[name="exam"]');
   const board = instructor.url();
 
-  const laptop = await openDevice(t, visit, server.url);
+  const laptop = await visit.openDevice(server.url);
   const link = await joinWorkshop(laptop, server.url, code, "Ana");
   await laptop.getByRole("link", { name: "Exam: " }).first().click();
   await press(laptop, "Begin the exam");
@@ -43,7 +42,7 @@ test("an exam survives a crash, a second device and an early close", async (t) =
   await laptop.context().close();
   await server.start();
 
-  const spare = await openDevice(t, visit, server.url);
+  const spare = await visit.openDevice(server.url);
   await spare.clock.setSystemTime(Date.now() + 5 * 3_600_000);
   await spare.goto(link);
   await spare.getByRole("link", { name: "Exam: " }).first().click();
@@ -78,7 +77,7 @@ test("an attempt that a restore has lost ends with an explanation, and its work 
   await server.start();
   const instructor = await visit.open({}, server.url);
   const code = await createWorkshop(instructor, server, '[name="exam"]');
-  const ana = await openDevice(t, visit, server.url);
+  const ana = await visit.openDevice(server.url);
   await joinWorkshop(ana, server.url, code, "Ana");
   const backup = join(server.dir, "backup.sqlite");
   server.admin("backup", backup);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { Visit } from "./visit.ts";
-import { createWorkshop, ignoreComplaints, joinWorkshop, openDevice, savedRun, WorkshopServer } from "./workshop.ts";
+import { createWorkshop, ignoreComplaints, joinWorkshop, savedRun, WorkshopServer } from "./workshop.ts";
 
 const visit = new Visit();
 
@@ -21,7 +21,7 @@ test("a workshop's incident moves to another device, follows the rules, and open
   await instructor.getByLabel("Cost of each hint").fill("10");
   await instructor.getByLabel("Cost of each hint").press("Enter");
 
-  const laptop = await openDevice(t, visit, server.url);
+  const laptop = await visit.openDevice(server.url);
   const link = await joinWorkshop(laptop, server.url, code, "Ana");
   const item = 'a[href$="#exercise-on-call-easy"]';
   await laptop.locator(item).click();
@@ -32,7 +32,7 @@ test("a workshop's incident moves to another device, follows the rules, and open
   await visit.until("the hint is saved", async () => (await savedRun(laptop, "on-call-easy"))?.inputs.length === 2);
   await laptop.close();
 
-  const phone = await openDevice(t, visit, server.url, { viewport: { width: 390, height: 800 } });
+  const phone = await visit.openDevice(server.url, { viewport: { width: 390, height: 800 } });
   await phone.goto(link);
   await phone.locator(item).click();
   assert.equal(await phone.locator(".hint").innerText(), hint);

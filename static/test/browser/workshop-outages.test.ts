@@ -3,8 +3,7 @@
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { test } from "node:test";
-import type { BrowserContext, BrowserContextOptions, Page, Route } from "playwright-core";
-import { newProfile } from "./chromium.ts";
+import type { BrowserContextOptions, Page, Route } from "playwright-core";
 import { Visit } from "./visit.ts";
 import { createWorkshop, ignoreComplaints, joinWorkshop, savedRun, typeLines, WorkshopServer } from "./workshop.ts";
 
@@ -13,11 +12,9 @@ const visit = new Visit();
 const laptop: BrowserContextOptions = {};
 const phone: BrowserContextOptions = { viewport: { width: 390, height: 780 }, isMobile: true, hasTouch: true };
 
-async function device(
-  options: BrowserContextOptions,
-): Promise<{ readonly context: BrowserContext; readonly page: Page }> {
-  const context = await newProfile(visit.context.browser() ?? assert.fail(), options);
-  return { context, page: await context.newPage() };
+async function device(base: string, options: BrowserContextOptions) {
+  const page = await visit.openDevice(base, options);
+  return { context: page.context(), page };
 }
 
 /** begin opens the exercise from the learner's list. */
@@ -42,12 +39,12 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   const code = await createWorkshop(page, server);
 
   // Bob's laptop dies after the first line; he goes on with another one, by his personal link.
-  const bob = await device(laptop);
+  const bob = await device(base, laptop);
   const link = await joinWorkshop(bob.page, base, code, "Bob");
   await begin(bob.page);
   await typeLines(bob.page, lines[0] ?? "");
   await visit.until("the server has Bob's line", async () => (await have(bob.page)) === 2);
-  const spare = await device(laptop);
+  const spare = await device(base, laptop);
   await spare.page.goto(link);
   // On a slow network, the page waits for the saved run instead of offering a new one.
   const slow = new EventEmitter();
@@ -62,10 +59,10 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   await visit.until("the server has the second line, of the same run", async () => (await have(spare.page)) === 3);
   await typeLines(bob.page, "etcdctl get name");
   await bob.page.getByText("You continued this on another device.").waitFor();
-  await bob.context.close();
+  await bob.page.goto("about:blank");
 
   // Eve's wifi is gone; she goes on, her tab is closed, and the run is handed in when it is back.
-  const eve = await device(laptop);
+  const eve = await device(base, laptop);
   await joinWorkshop(eve.page, base, code, "Eve");
   await begin(eve.page);
   await typeLines(eve.page, lines[0] ?? "");
@@ -95,10 +92,10 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   await again.goto(`${base}/reference/`); // any page sends waiting work
 
   // Ann joins late, on a phone.
-  const ann = await device(phone);
+  const ann = await device(base, phone);
   await joinWorkshop(ann.page, base, code, "Ann");
   await begin(ann.page);
-  await ann.context.close();
+  await ann.page.goto("about:blank");
 
   await page.goto(`${base}/class/`);
   await page.getByRole("link", { name: "etcd, Tuesday" }).click();
@@ -112,6 +109,5 @@ test("a room loses the network, a tab, a device and the server, and no work", as
     csv += String(chunk);
   }
   assert.match(csv, /Ann,,0,.*\r\nBob,(\d+),\1,.*\r\nEve,(\d+),\2,/);
-  ignoreComplaints(visit, "ERR_CONNECTION_REFUSED"); // while there was no server
-  await Promise.all([spare, eve].map(({ context }) => context.close()));
+  ignoreComplaints(visit, "net::ERR_"); // while there was no server
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { Visit } from "./visit.ts";
-import { ignoreComplaints, joinWorkshop, openDevice, WorkshopServer } from "./workshop.ts";
+import { ignoreComplaints, joinWorkshop, WorkshopServer } from "./workshop.ts";
 
 const visit = new Visit();
 const { SCREENSHOTS } = process.env;
@@ -246,7 +246,7 @@ test("filters apply as they change, and keep the focus and the address current",
   await shows(0);
   assert.equal(new URL(page.url()).search, "?show=deleted");
 
-  const plain = await openDevice(t, visit, server.url, {
+  const plain = await visit.openDevice(server.url, {
     javaScriptEnabled: false,
     storageState: await page.context().storageState(),
   });
@@ -292,7 +292,7 @@ test("the board updates in place and reports a lost connection", async (t) => {
   const table = page.getByRole("region", { name: "Progress" });
   await table.evaluate((box) => box.scrollTo(20, 0));
   await table.focus();
-  await joinWorkshop(await openDevice(t, visit, server.url), server.url, CODE, "Learner Seven");
+  await joinWorkshop(await visit.openDevice(server.url), server.url, CODE, "Learner Seven");
   await page.getByRole("link", { name: "Learner Seven", exact: true }).waitFor();
   assert.deepEqual(await table.evaluate((box) => [box.scrollLeft, box === document.activeElement]), [20, true]);
   assert.equal((await page.getByRole("rowheader").first().boundingBox())?.x, (await table.boundingBox())?.x);

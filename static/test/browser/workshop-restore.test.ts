@@ -3,14 +3,13 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { storedCheckpoints } from "./stored.ts";
-import { setSpeed, Visit } from "./visit.ts";
+import { storeCheckpoint, storedCheckpoints } from "./stored.ts";
+import { Visit } from "./visit.ts";
 import {
   createWorkshop,
   ignoreComplaints,
   joinWorkshop,
   KILL_THE_LEADER,
-  openDevice,
   savedRun,
   startExercise,
   submitted,
@@ -33,7 +32,7 @@ test("after a restore, browsers resend what the server lacks, or say that it doe
   const saved = instructor.waitForEvent("load");
   await approval.evaluate((box: HTMLInputElement) => box.form?.requestSubmit());
   await saved;
-  const device = () => openDevice(t, visit, base);
+  const device = () => visit.openDevice(base);
   const [ana, ben, cid] = [await device(), await device(), await device()];
   await joinWorkshop(ana, base, code, "Ana");
   await joinWorkshop(ben, base, code, "Ben");
@@ -42,8 +41,8 @@ test("after a restore, browsers resend what the server lacks, or say that it doe
 
   await joinWorkshop(cid, base, code, "Cid");
   await startExercise(cid, "kill-the-leader");
-  await setSpeed(cid, 100);
-  await visit.until("Cid has a checkpoint", async () => (await storedCheckpoints(cid)) > 0);
+  await storeCheckpoint(cid);
+  assert.equal(await storedCheckpoints(cid), 1);
   await cid.goto(`${base}/licenses/`);
   await startExercise(ana, "kill-the-leader");
   await typeLines(ana, ...KILL_THE_LEADER);

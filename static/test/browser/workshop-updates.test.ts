@@ -8,13 +8,13 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { waitUntil } from "./programs.ts";
+import { liveTest } from "./harness/live.ts";
 import { Visit } from "./visit.ts";
 import {
   createWorkshop,
   ignoreComplaints,
   joinWorkshop,
   KILL_THE_LEADER,
-  openDevice,
   savedRun,
   startExercise,
   submitted,
@@ -52,17 +52,17 @@ test("a learner finishes a run that release c7c4cfd saved", async (t) => {
   await server.start();
   await server.logged("database migrated");
   await visit.open({}, server.url);
-  await finishSavedRun(await openDevice(t, visit, server.url), server, RELEASED_LAB);
+  await finishSavedRun(await visit.openDevice(server.url), server, RELEASED_LAB);
   ignoreComplaints(visit);
 });
 
-test("a run in an unreleased lab survives a backup, a restore and an update", async (t) => {
+liveTest("a run in an unreleased lab survives a backup, a restore and an update", async (t) => {
   const server = new WorkshopServer(t);
   const [lab, backup] = [join(server.dir, "lab.wasm"), join(server.dir, "backup")];
   writeFileSync(lab, unreleased);
   await server.start("--lab", lab);
   const instructor = await visit.open({}, server.url);
-  const learner = await openDevice(t, visit, server.url);
+  const learner = await visit.openDevice(server.url);
   const link = await joinWorkshop(learner, server.url, await createWorkshop(instructor, server), "Bob");
   await startExercise(learner, "kill-the-leader");
   await typeLines(learner, KILL_THE_LEADER[0]);
@@ -77,7 +77,7 @@ test("a run in an unreleased lab survives a backup, a restore and an update", as
   server.admin("restore", backup);
   await server.start();
 
-  const spare = await openDevice(t, visit, server.url);
+  const spare = await visit.openDevice(server.url);
   await spare.goto(link);
   await spare.getByRole("link", { name: "Kill the leader" }).click();
   await spare.getByRole("button", { name: "Continue" }).click();
@@ -98,7 +98,7 @@ test("a run in an unreleased lab survives a backup, a restore and an update", as
   ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE");
 });
 
-test("the log and the pages report a missing lab until it is added", async (t) => {
+liveTest("the log and the pages report a missing lab until it is added", async (t) => {
   const server = new WorkshopServer(t);
   const [lab, backup] = [join(server.dir, "lab.wasm.gz"), join(server.dir, "backup")];
   writeFileSync(backup, readFileSync(RELEASED_DATABASE, "latin1").replaceAll(RELEASED_LAB, UNRELEASED_LAB), "latin1");

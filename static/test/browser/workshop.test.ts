@@ -8,12 +8,11 @@ import { test } from "node:test";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import type { Recording } from "../../src/core/recording.ts";
 import { chooseSnapshot } from "./panels.ts";
-import { Host, setSpeed, site, Visit } from "./visit.ts";
+import { Host, site, Visit } from "./visit.ts";
 import {
   createWorkshop,
   ignoreComplaints,
   joinWorkshop,
-  openDevice,
   startExercise,
   submitted,
   typeLines,
@@ -29,11 +28,10 @@ test("a learner is led from one exercise to the next, and the grades add up", as
   await server.start();
   const instructor = await visit.open({}, server.url);
   const code = await createWorkshop(instructor, server, exercises.map((id) => `[value="${id}"]`).join());
-  const bob = await openDevice(t, visit, server.url);
+  const bob = await visit.openDevice(server.url);
   await joinWorkshop(bob, server.url, code, "Bob");
   for (const [i, id] of exercises.entries()) {
     await startExercise(bob, id);
-    await setSpeed(bob, 10);
     await typeLines(bob, ...readFileSync(`exercises/${id}/solution.sh`, "utf8").trim().split("\n"));
     assert.match(
       (await bob.locator(".moment .next a").getAttribute("href")) ?? "",

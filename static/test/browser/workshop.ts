@@ -7,9 +7,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import type { TestContext } from "node:test";
-import type { BrowserContextOptions, Page } from "playwright-core";
-import { newProfile } from "./chromium.ts";
+import type { Page } from "playwright-core";
 import { waitUntil } from "./programs.ts";
 import type { Visit } from "./visit.ts";
 
@@ -86,22 +84,6 @@ export class WorkshopServer {
       await once(this.process, "close");
     }
   }
-}
-
-/** Opens a page in a fresh profile. Console errors and requests outside `base` become complaints of the visit. */
-export async function openDevice(t: TestContext, visit: Visit, base: string, options: BrowserContextOptions = {}) {
-  const browser = visit.context.browser();
-  assert.ok(browser);
-  const context = await newProfile(browser, options);
-  t.after(() => context.close());
-  context.on("weberror", (error) => visit.complaints.push(String(error.error())));
-  context.on("console", (message) => message.type() === "error" && visit.complaints.push(message.text()));
-  context.on("request", (request) => {
-    if (request.url().startsWith("http") && !request.url().startsWith(base)) {
-      visit.complaints.push(request.url());
-    }
-  });
-  return context.newPage();
 }
 
 /** Drops the expected complaints, and Chromium's notice that it ignores a header over plain HTTP. */

@@ -128,8 +128,7 @@ test("a file with every event ends with its recording, although time keeps runni
     return readFileSync(await download.path());
   };
   const endMs = JSON.parse((await save("Save as a file")).toString()).ticks * 10;
-  const nowMs = async () => Number(await page.locator("#timeline [role=slider]").getAttribute("aria-valuenow"));
-  await visit.until("time has passed", async () => (await nowMs()) > endMs + 1000);
+  await visit.runFor(1000);
   const lines = gunzipSync(await save("Save with every event"))
     .toString()
     .trim()

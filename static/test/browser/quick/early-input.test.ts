@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
+import { liveTest } from "../harness/live.ts";
+import { withholdLab } from "../harness/stepped-worker.ts";
 import { site, Visit } from "../visit.ts";
 
 const visit = new Visit();
@@ -28,6 +30,7 @@ async function hold(page: Page, urls: RegExp) {
 /** Opens a page whose text has arrived, but neither its modules nor the lab. */
 async function openSlowly(path: string) {
   const page = await visit.open();
+  await withholdLab(page);
   const [scripts, lab] = [await hold(page, SCRIPTS), await hold(page, LAB)];
   await page.goto(site + path, { waitUntil: "commit" });
   await page.waitForFunction(() => document.readyState !== "loading");
@@ -63,7 +66,7 @@ for (const [path, loaded] of Object.entries(pages)) {
   });
 }
 
-test("a shortcut before any module, and a start before the lab, take effect", async () => {
+liveTest("a shortcut before any module, and a start before the lab, take effect", async () => {
   const { page, scripts, lab } = await openSlowly(LESSON);
   const start = page.locator('[data-start-exercise="kill-the-leader"]');
   assert.ok(await start.isDisabled());

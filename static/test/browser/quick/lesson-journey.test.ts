@@ -1,12 +1,12 @@
 /** A learner reads a lesson, runs one of its blocks and passes its exercise. */
 
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { liveTest } from "../harness/live.ts";
 import { site, Visit } from "../visit.ts";
 
 const visit = new Visit();
 
-test("a lesson's block runs, its exercise is passed by keyboard alone, and the result is saved", async () => {
+liveTest("a lesson's block runs, its exercise is passed by keyboard alone, and the result is saved", async () => {
   const page = await visit.open();
   const leader = () => page.locator('#stage [data-role="leader"][data-state="up"]').getAttribute("data-member");
   await page.goto(`${site}/lessons/leader-and-followers/`);

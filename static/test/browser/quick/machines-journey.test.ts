@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setSpeed, site, Visit } from "../visit.ts";
+import { runUntil, site, Visit } from "../visit.ts";
 
 const visit = new Visit();
 const PHONE = { viewport: { width: 390, height: 750 }, hasTouch: true, isMobile: true };
@@ -50,6 +50,6 @@ test("a phone restores etcd with the key row and a full-screen editor", async ()
   await page.locator(".editor").waitFor({ state: "detached" });
   await visit.type("sleep 15; crictl stop $(crictl ps -q --name kube-apiserver)");
   await page.setViewportSize(PHONE.viewport);
-  await setSpeed(page, 20);
+  await runUntil(page, "verdict");
   await page.locator(".moment").waitFor();
 });

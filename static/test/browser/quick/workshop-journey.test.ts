@@ -7,7 +7,6 @@ import {
   ignoreComplaints,
   joinWorkshop,
   KILL_THE_LEADER,
-  openDevice,
   startExercise,
   submitted,
   typeLines,
@@ -36,7 +35,7 @@ test("over plain HTTP, a learner joins a workshop, passes an exercise and gets a
   await page.getByText("0 joined").waitFor();
   assert.deepEqual(await visit.violations(), []);
 
-  const bob = await openDevice(t, visit, server.url);
+  const bob = await visit.openDevice(server.url);
   const link = await joinWorkshop(bob, server.url, code.toLowerCase(), "Bob");
   assert.equal(await bob.evaluate(() => isSecureContext), false);
   await bob.getByRole("button", { name: "Copy" }).click();
@@ -53,10 +52,7 @@ test("over plain HTTP, a learner joins a workshop, passes an exercise and gets a
   await submitted(bob, server.url);
   await verified(bob);
   await page.getByRole("link", { name: "Board", exact: true }).click();
-  await page
-    .locator(".glance.is-passed")
-
-    .waitFor();
+  await page.locator(".glance.is-passed").waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
   await page.getByRole("link", { name: "Grades" }).click();
   const total = await page.locator("td.total").innerText();

@@ -1,15 +1,14 @@
 /**
- * One history, three hosts: each script of wasm/testdata/recordings is run in
- * Node, in the site's own Worker in Chromium, and under wazero. Events,
- * ticks and the hash over every byte that has left the world must be equal.
+ * Each script of wasm/testdata/recordings is run in Node and under wazero. Events, ticks and the hash over every byte
+ * that has left the world must be equal. browser/quick/determinism-sample.test.ts adds Chromium.
  */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { replay } from "../../src/core/host.ts";
 import { SplitMix64 } from "../../src/core/random.ts";
+import { inNode, lab, SAMPLE, scripts } from "../determinism.ts";
 import { wazero } from "../labs.ts";
-import { lab, SAMPLE, scripts, testOnEveryHost } from "./determinism.ts";
 
 test("there are scripts enough, of every size", () => {
   assert.ok(scripts.length >= 20, `${scripts.length} scripts`);
@@ -23,7 +22,15 @@ test("there are scripts enough, of every size", () => {
   }
 });
 
-testOnEveryHost(scripts.filter(({ name }) => !SAMPLE.includes(name)));
+const chosen = scripts.filter(({ name }) => !SAMPLE.includes(name));
+let inWazero: ReturnType<typeof wazero> | undefined;
+
+for (const [i, script] of chosen.entries()) {
+  test(`Node and wazero have the same events: ${script.name}`, async () => {
+    inWazero ??= wazero(lab, ...chosen.map(({ recording }) => recording));
+    assert.deepEqual(inNode(script), (await inWazero)[i]);
+  });
+}
 
 test("one random byte changed in one host gives another history", async () => {
   const script = scripts.find(({ name }) => name === "3-kill-the-leader") ?? assert.fail("the script is missing");
@@ -38,8 +45,8 @@ test("one random byte changed in one host gives another history", async () => {
   };
   try {
     const changed = replay(lab.module, lab.sha256, recording);
-    const unchanged = await wazero(lab, recording);
-    assert.notEqual(changed.sha256, unchanged.sha256);
+    const [unchanged] = await wazero(lab, recording);
+    assert.notEqual(changed.sha256, unchanged?.sha256 ?? assert.fail("no result"));
   } finally {
     SplitMix64.prototype.fill = fill;
   }

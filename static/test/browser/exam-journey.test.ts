@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { begin, finish, points, solve, tasks } from "../exam.ts";
-import { site, Visit } from "../visit.ts";
+import { begin, finish, points, solve, tasks } from "./exam.ts";
+import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const button = (name: string) => visit.page.getByRole("button", { name, exact: true });

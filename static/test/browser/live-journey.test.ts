@@ -1,12 +1,12 @@
 /** An instructor helps a learner who has raised a hand. */
 
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { classroom, clock, inspect, press, prints, sees } from "../classroom.ts";
-import { waitUntil } from "../programs.ts";
-import { Visit } from "../visit.ts";
-import { ignoreComplaints, KILL_THE_LEADER, savedRun, startExercise, typeLines } from "../workshop.ts";
+import { classroom, clock, inspect, press, prints, sees } from "./classroom.ts";
+import { waitUntil } from "./programs.ts";
+import { liveTest } from "./harness/live.ts";
+import { Visit } from "./visit.ts";
+import { ignoreComplaints, KILL_THE_LEADER, savedRun, startExercise, typeLines } from "./workshop.ts";
 
 const visit = new Visit();
 
@@ -15,7 +15,7 @@ async function messagesAreAbove(page: Page, messages: string, content: string): 
   assert.ok(above && below && above.y + above.height <= below.y + 1, JSON.stringify([above, below]));
 }
 
-test("an instructor watches a learner, tries a fix that earns nothing, and pins a note", async (t) => {
+liveTest("an instructor watches a learner, tries a fix that earns nothing, and pins a note", async (t) => {
   const { instructor, join } = await classroom(t, visit);
   const learner = await join("Learner 1");
   await startExercise(learner, "kill-the-leader");
