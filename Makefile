@@ -6,6 +6,7 @@ ADDR     ?= 127.0.0.1:8080
 SITE_URL ?= http://$(ADDR)
 JOBS     ?= $(shell getconf _NPROCESSORS_ONLN)
 SEEDS    ?= 1
+BUDGET   ?= 45m
 PROOFS   ?= 1000
 EXERCISE_SEEDS ?= 200
 ATTEMPTS ?= 5000
@@ -16,7 +17,8 @@ CHECK  := dist/quorumlab exercise check --jobs $(JOBS) --full-marks
 NATIVELY := --player '$(PLAYER)' --confirm
 
 # One way to compile, for the program, its tests and its checks: what one has compiled the others need not.
-export GOFLAGS += -trimpath
+# Debug information would add about 15% to the compile time. Stack traces and profiles do not need it.
+export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 
 WASM_FLAGS := -buildvcs=false -ldflags="-s -w -buildid="
 
@@ -46,7 +48,7 @@ WORKER_NPM := server/worker/node_modules/.package-lock.json
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed \
         bench bench-ratio bench-grading bench-waiting bench-up bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
-        lint lint-go lint-web lint-api local site-builder server-packages FORCE
+        lint lint-go lint-web lint-api local site-builder server-packages node-version FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -54,7 +56,7 @@ help:            ## List the targets
 run: local       ## Build and serve the site (ADDR=127.0.0.1:8080)
 	dist/quorumlab serve --addr $(ADDR)
 
-local:           ## Build dist/quorumlab quickly, with larger downloads than `make build`
+local: node-version  ## Build dist/quorumlab quickly, with larger downloads than `make build`
 	@echo "[1/3] Compiling with $$($(GO) env GOVERSION). The first build takes a few minutes."
 	@$(MAKE) -s -j3 dist/lab.wasm server-packages $(STATIC_NPM)
 	@echo '[2/3] Building the site'
@@ -94,7 +96,7 @@ dist/probe.wasm: FORCE
 	@GOOS=wasip1 GOARCH=wasm $(GO) build $(LAB_FLAGS) -o $@.new ./wasm/testdata/probe
 	@$(call replace,$@)
 
-site: dist/lab.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
+site: node-version dist/lab.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
 	dist/buildsite -url $(SITE_URL) $(if $(QUICK),-quick) $(if $(LIMITS),-limits)
 
 packed: dist/lab.wasm  ## Measure the exact compressed size of the lab; takes minutes
@@ -110,6 +112,8 @@ SLOW_STEPS  := tools test-build lint-go lint-api test-exercises test-go test-pos
 QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
+# If this is set, tests replay every golden run instead of one per release.
+test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
 
 # Servers that tests start must not use a real database.
 test test% prove bench bench-waiting bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
@@ -134,18 +138,20 @@ GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
 GO_TEST := GOGC=400 $(GO) run ./internal/cmd/gotest -p $(JOBS) -vet=off -timeout 30m
 # The go command starts packages in the given order, and a long one must not start last.
-GO_PACKAGES = ./lab ./server/transcript ./server/cmd/quorumlab ./server/labs ./server/judge ./...
+GO_PACKAGES = ./lab ./server/judge ./server/cmd/quorumlab ./server/internal/workshop/web ./server/play ./...
 ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
-GO_PACKAGES = $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
+GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/internal/nodehost ./internal/compat ./server/labs \
+              $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
 endif
 
 test-go: test-build  ## Run the Go tests
 	$(GO_TEST) $(GO_LEVEL_$(LEVEL)) $(GO_PACKAGES)
 	$(if $(filter quick,$(LEVEL)),,cd server/cmd/release && $(GO) test .)
 
+# The skipped test only adds seeds to TestRandomTerm, and `make prove` runs it on PostgreSQL.
 test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL server
 	export QUORUMLAB_TEST_DATABASE=postgres GOTEST_REPEAT='QUORUMLAB_TEST_DATABASE=postgres '; \
-	$(GO_TEST) ./server/class ./server/internal/workshop/...
+	$(GO_TEST) -skip TestRandomTerms_slow ./server/internal/workshop/web ./server/class ./server/internal/workshop/...
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
 CONFORMANCE := GOGC=400 $(GO) -C internal/conformance test -count=1 -ldflags=-w
@@ -177,20 +183,13 @@ ifneq ($(LEVEL),quick)
 	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 25 --player '$(PLAYER)'
 endif
 
-prove: build native  ## Run the extended tests (PROOFS=1000 EXERCISE_SEEDS=200 ATTEMPTS=5000)
-	PROVE=1 $(GO) test -count=1 -timeout 90m -run 'TestUnsafeBuildsAreFound|TestLessonBlocks|Recordings|TestExercisesOfReleases' ./server/prove ./server/play ./server/transcript ./wasm
-	PROVE=1 $(GO) test -count=1 -timeout 60m -run 'TestWhyNames|TestWhyFinds' ./lab ./wasm
-	$(GO) test ./lab/snapfile -run '^$$' -fuzz FuzzRead -fuzztime 2m
-	dist/quorumlab prove --seeds $(PROOFS) --keep dist/failures
-	$(CHECK) --seeds $(EXERCISE_SEEDS) $(NATIVELY) --keep dist/prove-exercises.jsonl
-	$(CHECK) --seeds 10 $(NATIVELY) exercises/incidents
-	dist/quorumlab exercise probe --seeds 20 --attempts $(ATTEMPTS) --player '$(PLAYER)'
-	$(GO) run ./server/cmd/keep -check
-	SEQUENCES=100 $(CONFORMANCE) -timeout 60m -run TestSameResponsesAsEtcd
-	cd lab/internal/etcdconfig/realetcd && $(GO) test -count=1 .
-	MOMENTS=20 node static/test/run.mjs browser run-recovery
-	PROVE=1 KILLS=50 TAMPERED=100 $(GO) test -count=1 -timeout 60m -run 'TestRandomTerm|TestNothingAcknowledgedIsLost|TestTamperedRunsAreReplayed' ./server/class ./server/internal/workshop/web
-	PROVE=1 KILLS=50 $(GO) test -count=1 -timeout 60m -v -run TestFleetSurvivesKills ./server/crowd
+# The build counts toward the budget. internal/cmd/prove/checks.go lists the checks.
+PROVE_FLAGS = -budget '$(BUDGET)' -seed '$(SEED)' -only '$(ONLY)' -jobs $(JOBS) \
+              -proofs $(PROOFS) -exercise-seeds $(EXERCISE_SEEDS) -attempts $(ATTEMPTS)
+
+prove:           ## Run the extended tests within a time budget (BUDGET=45m SEED=… ONLY=race,fuzz)
+	@$(GO) build -o dist/prove-runner ./internal/cmd/prove
+	@dist/prove-runner $(PROVE_FLAGS) -prepare '$(MAKE) -s tools test-build LEVEL= TOOLS=all'
 
 release: export GOTOOLCHAIN = go$(shell cat .go-version)
 release: site    ## Build archives, packages and images in dist/release (VERSION=… ONLY=linux-amd64)
@@ -198,6 +197,8 @@ release: site    ## Build archives, packages and images in dist/release (VERSION
 
 keep:            ## Store a release's lab, exercises and golden runs (COMMIT=…; see docs/releases.md)
 	$(GO) run ./server/cmd/keep $(if $(RUNS),-runs '$(RUNS)') '$(COMMIT)'
+	GO='$(GO)' .ci/record-release '$(COMMIT)'
+	@$(GO) run ./internal/cmd/checkapi
 	$(GO) test ./server/released ./server/labs
 
 player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
@@ -208,13 +209,13 @@ native:          ## Build the fastest exercise player, for --player 'dist/native
 
 lint: lint-go lint-web lint-api  ## Run all static checks
 
-# staticcheck first analyzes every dependency, which takes minutes.
+# vet and staticcheck first analyze every dependency, which takes minutes.
 lint-go:         ## Run gofmt, vet and staticcheck
 ifneq ($(LEVEL),slow)
 	@unformatted=$$($(GOFMT) -l $(GO_DIRS)) && test -z "$$unformatted" || { echo "FAIL gofmt:" $$unformatted; exit 1; }
-	GOGC=400 $(GO) vet ./...
 endif
 ifneq ($(LEVEL),quick)
+	GOGC=400 $(GO) vet ./...
 	GOGC=400 $(GO) tool staticcheck ./...
 	GOOS=wasip1 GOARCH=wasm $(GO) vet $(LAB_FLAGS) ./wasm
 	GOOS=js GOARCH=wasm $(GO) vet $(WASM_FLAGS) ./server/worker
@@ -222,7 +223,7 @@ ifneq ($(LEVEL),quick)
 endif
 
 lint-api:        ## Compare the exported Go API with every release
-	@GO='$(GO)' .ci/check-api
+	@$(GO) run ./internal/cmd/checkapi
 
 lint-web: $(STATIC_NPM)  ## Run tsc, and Biome on files created after release 20261224.1534
 	@.ci/biome
@@ -283,9 +284,12 @@ lighthouse: build $(STATIC_NPM)  ## Write mobile Lighthouse reports to dist/ligh
 	node static/test/run.mjs lighthouse
 
 tools: $(STATIC_NPM) $(if $(filter quick,$(LEVEL)),,$(WORKER_NPM))  ## Install the test dependencies
-	@.ci/install-tools $(if $(filter quick,$(LEVEL)),chromium)
+	@.ci/install-tools $(or $(TOOLS),$(LEVEL),slow)
 
-$(STATIC_NPM): static/package.json static/package-lock.json
+node-version:
+	@.ci/check-node
+
+$(STATIC_NPM): static/package.json static/package-lock.json | node-version
 	cd static && npm ci && touch node_modules/.package-lock.json
 
 $(WORKER_NPM): server/worker/package.json server/worker/package-lock.json

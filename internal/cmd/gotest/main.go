@@ -1,5 +1,6 @@
 // Command gotest runs `go test` with the given arguments, and prints the lines that .ci/steps collects: each failed
-// test with a command that repeats it, tests that lack a program, and notes of tests that passed.
+// test with a command that repeats it, tests that lack a program, notes of tests that passed, and the times of slow
+// tests.
 package main
 
 import (
@@ -31,7 +32,10 @@ func main() {
 }
 
 // event is a line of `go test -json`.
-type event struct{ Action, Package, Test, Output string }
+type event struct {
+	Action, Package, Test, Output string
+	Elapsed                       float64 // seconds
+}
 
 // id identifies a test, or a package if test is empty.
 type id struct{ pkg, test string }
@@ -45,7 +49,7 @@ var (
 func report(w io.Writer, events io.Reader, prefix string) {
 	output := map[id]string{}  // of the tests and packages that have not ended
 	explained := map[id]bool{} // a subtest's failure has been reported
-	counts := map[string]int{}
+	counts, times := map[string]int{}, longest{}
 	fail := func(t id) {
 		fmt.Fprint(w, output[t])
 		delete(output, t)
@@ -67,6 +71,7 @@ func report(w io.Writer, events io.Reader, prefix string) {
 			continue
 		}
 		t := id{e.Package, e.Test}
+		times.note(w, e)
 		switch {
 		case e.Action == "build-output":
 			fmt.Fprint(w, e.Output)
@@ -97,6 +102,20 @@ func report(w io.Writer, events io.Reader, prefix string) {
 	fmt.Fprintf(w, "go: %d passed, %d failed, %d skipped\n", counts["pass"], counts["fail"], counts["skip"])
 }
 
+// longest has the time in seconds of each top-level test, or of its longest subtest so far.
+type longest map[id]float64
+
+// note prints the time of a slow top-level test when it ends. That time excludes its parallel subtests, so it is
+// raised to that of the longest one.
+func (l longest) note(w io.Writer, e event) {
+	name, _, isSubtest := strings.Cut(e.Test, "/")
+	t := id{e.Package, name}
+	l[t] = max(l[t], e.Elapsed)
+	if name != "" && !isSubtest && (e.Action == "pass" || e.Action == "fail") && l[t] >= 1 {
+		fmt.Fprintf(w, "TIME %.1f %s: %s\n", l[t], strings.TrimPrefix(t.pkg, "quorumlab/"), name)
+	}
+}
+
 // unfinished returns the most deeply nested test of a package that is still running, or nil.
 func unfinished(output map[id]string, pkg string) (deepest *id) {
 	for t := range output {
@@ -107,8 +126,9 @@ func unfinished(output map[id]string, pkg string) (deepest *id) {
 	return deepest
 }
 
+// repeatCommand has the flags of the Makefile, so that it compiles nothing again.
 func repeatCommand(t id) string {
-	command := "go test -trimpath ." + strings.TrimPrefix(t.pkg, "quorumlab")
+	command := "go test -trimpath -gcflags=all=-dwarf=false ." + strings.TrimPrefix(t.pkg, "quorumlab")
 	if t.test == "" {
 		return command
 	}

@@ -43,7 +43,7 @@ func TestReportedCommandsRepeatOnlyTheFailedTest(t *testing.T) {
 		return out
 	}
 	var out strings.Builder
-	report(&out, bytes.NewReader(failing("go test -trimpath -json .")), "A=1 ")
+	report(&out, bytes.NewReader(failing("go test -trimpath -gcflags=all=-dwarf=false -json .")), "A=1 ")
 	got := out.String()
 	for _, want := range []string{
 		"NOTE they disagree\n", "SKIP TestSkips: nginx is not installed\n", "wrong value\n", "FAILED quorumlab TestDies/inner\n",
@@ -60,5 +60,16 @@ func TestReportedCommandsRepeatOnlyTheFailedTest(t *testing.T) {
 	if again := string(failing(commands[0][1] + " -v")); strings.Count(again, "=== RUN") != 2 ||
 		!strings.Contains(again, "wrong value") {
 		t.Errorf("%s printed:\n%s", commands[0][1], again)
+	}
+}
+
+func TestSlowTestsAreTimed(t *testing.T) {
+	var out strings.Builder
+	report(&out, strings.NewReader(`{"Action":"pass","Package":"quorumlab/a","Test":"TestQuick","Elapsed":0.2}
+{"Action":"pass","Package":"quorumlab/a","Test":"TestParallel/one","Elapsed":7}
+{"Action":"pass","Package":"quorumlab/a","Test":"TestParallel","Elapsed":0}
+{"Action":"pass","Package":"quorumlab/a","Elapsed":9}`), "")
+	if want := "TIME 7.0 a: TestParallel\ngo: 3 passed, 0 failed, 0 skipped\n"; out.String() != want {
+		t.Errorf("got %q", out.String())
 	}
 }

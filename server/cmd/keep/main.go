@@ -29,11 +29,14 @@ func main() {
 	flag.StringVar(&k.runs, "runs", "", "`DIR` of additional recordings (*.json) from this release to use as golden runs")
 	flag.StringVar(&k.cache, "cache", "dist/cache", "cache directory for compressed files")
 	flag.BoolVar(&check, "check", false, "rebuild the archived releases and compare them, without writing anything")
+	rotate := flag.Int("rotate", -1, "with -check, rebuild only one release: this `NUMBER` modulo their count")
 	flag.Parse()
 	err := errors.New("expected a commit: make keep COMMIT=…")
 	switch {
+	case check && flag.NArg() == 0 && *rotate >= 0:
+		err = checkAll(released.All()[*rotate%len(released.All()):][:1])
 	case check && flag.NArg() == 0:
-		err = checkAll()
+		err = checkAll(released.All())
 	case !check && flag.NArg() == 1 && flag.Arg(0) != "":
 		err = k.keep(flag.Arg(0))
 	}
@@ -133,10 +136,10 @@ func (k *keeping) write(made *release, to string) error {
 	return nil
 }
 
-// checkAll builds every release again.
-func checkAll() error {
+// checkAll builds releases again.
+func checkAll(releases []*released.Release) error {
 	var wrong []error
-	for _, r := range released.All() {
+	for _, r := range releases {
 		if _, err := resolve(r.Commit); err != nil {
 			say("%.7s cannot be checked: this clone does not contain the commit", r.Commit)
 			continue

@@ -1,0 +1,68 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+
+	"quorumlab/server/released"
+)
+
+// limits are the settings of `make prove` that bound its searches.
+type limits struct{ histories, exerciseSeeds, attempts, jobs int }
+
+// concurrentPackages have goroutines that share state, and run with the race detector.
+var concurrentPackages = []string{
+	"./server/internal/workshop/...", "./server", "./server/class", "./server/dev", "./server/host", "./server/judge",
+	"./server/turns", "./server/internal/checkpoint", "./server/internal/live", "./server/internal/lti/...",
+	"./server/internal/metrics", "./server/internal/nodehost", "./server/internal/replay",
+}
+
+// checks returns the extended tests, cheapest first. A round of each takes at most a few minutes, so that the default
+// budget reaches all of them.
+func checks(l limits) []check {
+	const (
+		goTest   = "go run ./internal/cmd/gotest -count=1 -vet=off -timeout 0 "
+		proving  = "PROVE={seed} " + goTest
+		natively = " --player 'dist/native.test -test.run=TestPlayer'"
+		browser  = "PROVE={seed} node static/test/run.mjs browser "
+	)
+	histories, historyRounds := inRounds(l.histories, 20)
+	attempts, attemptRounds := inRounds(l.attempts, 200)
+	jobs := fmt.Sprint(" --jobs ", l.jobs)
+	race := goTest + "-race -skip _slow$ "
+	return []check{
+		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
+		{"terms", 0, proving + "-run TestRandomTerms ./server/internal/workshop/web"},
+		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
+			"-run TestRandomTerms ./server/internal/workshop/web"},
+		{"fuzz", 4, "go test ./lab/snapfile -run '^$' -fuzz FuzzRead -fuzztime 30s"},
+		{"tampering", 0, "TAMPERED=100 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
+		{"crashes", 1, "KILLS=50 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
+		{"linearizability", historyRounds,
+			fmt.Sprintf("dist/quorumlab prove --first {seed*20} --seeds %d --keep dist/failures", histories) + jobs},
+		{"etcd-responses", 0, "PROVE={seed} go -C internal/conformance test -count=1 -timeout 0 -run TestSameResponsesAsEtcd"},
+		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
+		{"probe", attemptRounds,
+			fmt.Sprintf("dist/quorumlab exercise probe --first {seed} --seeds 1 --attempts %d", attempts) + jobs + natively},
+		{"node", 1, "PROVE=1 node static/test/run.mjs node releases"},
+		{"browsers", 1, "MOMENTS=20 " + browser + "determinism-sample release-replays checkpoints engines run-recovery"},
+		{"wazero", 1, proving + "-run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost"},
+		{"race", 1, race + strings.Join(concurrentPackages, " ") +
+			" && QUORUMLAB_TEST_DATABASE=postgres " + race + "./server/internal/workshop/grading ./server/internal/postgres" +
+			" && " + race + "-run 'TestUp|Serve' ./server/cmd/quorumlab"},
+		{"lessons", 0, proving + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},
+		{"transcripts", 1, proving + "-run Recordings ./server/transcript"},
+		{"exercises", max(l.exerciseSeeds, 1), "dist/quorumlab exercise check --full-marks --first {seed} --seeds 1" +
+			jobs + natively + " --confirm exercises exercises/incidents"},
+		{"old-exercises", 0, proving + "-run TestExercisesOfReleases ./wasm"},
+		{"unsafe-builds", 1, proving + "-run TestUnsafeBuildsAreFound ./server/prove"},
+		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
+		{"fleet", 1, "KILLS=50 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
+	}
+}
+
+// inRounds splits a total into rounds of at most size.
+func inRounds(total, size int) (perRound, rounds int) {
+	total = max(total, 1)
+	return min(total, size), (total + size - 1) / size
+}
