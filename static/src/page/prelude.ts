@@ -81,6 +81,8 @@ export class PreludeTransport implements Transport {
   private showing: Showing | null = null;
   private reply: (reply: Reply) => void = () => undefined;
   private begun = false;
+  /** The real world was asked to play and has not confirmed it yet, so a pause that it reports is outdated. */
+  private resuming = false;
 
   constructor(
     private readonly real: Transport,
@@ -110,6 +112,7 @@ export class PreludeTransport implements Transport {
 
   private start(request: StartRequest): void {
     const before = this.showing;
+    this.resuming = false;
     if (before?.failed === true && before.start.seed === request.seed && same(before.source.world, request.world)) {
       before.failed = false; // it is asked for once more: what was shown goes on
       this.real.send(before.start);
@@ -264,7 +267,10 @@ export class PreludeTransport implements Transport {
   private hear(said: Reply): void {
     const { showing } = this;
     if (showing === null) {
-      this.reply(said);
+      this.resuming &&= said.type !== "status" || said.speed === 0;
+      if (!this.resuming || said.type !== "status") {
+        this.reply(said);
+      }
       return;
     }
     if (said.type === "progress") {
@@ -342,6 +348,7 @@ export class PreludeTransport implements Transport {
   }
 
   private goOn({ speed, asked }: Showing): void {
+    this.resuming = speed > 0;
     this.real.send({ type: "pace", speed });
     asked.forEach((request) => this.real.send(request));
   }

@@ -29,5 +29,5 @@ test("a profile with confirmed exam work sends only the run in its outbox, which
   };
   await visit.until("a new total", async () => (await total()) !== 5);
   assert.equal(await total(), 9);
-  ignoreComplaints(visit);
+  ignoreComplaints(visit, "status of 409"); // the run belongs to a session that the sample has no cookie for
 });

@@ -109,5 +109,5 @@ test("a room loses the network, a tab, a device and the server, and no work", as
     csv += String(chunk);
   }
   assert.match(csv, /Ann,,0,.*\r\nBob,(\d+),\1,.*\r\nEve,(\d+),\2,/);
-  ignoreComplaints(visit, "net::ERR_"); // while there was no server
+  ignoreComplaints(visit, "net::ERR_", "status of 409"); // no server; a second device
 });

@@ -94,6 +94,7 @@ class ReusableProfile implements Profile {
     for (const target of [context, page]) {
       await target.unrouteAll({ behavior: "ignoreErrors" });
     }
+    await this.revert(); // a test's scripts may not expect a blank page
     await Promise.all(context.pages().map((tab) => tab !== page && tab.close()));
     await page.goto("about:blank"); // a page saves its run when it is left
     const devTools = await context.newCDPSession(page);
@@ -102,9 +103,13 @@ class ReusableProfile implements Profile {
     }
     await devTools.send("Page.resetNavigationHistory");
     await Promise.all([context.clearCookies(), context.setOffline(false), page.mouse.move(0, 0)]);
-    await Promise.all(this.undo.splice(0).map((undo) => undo()));
+    await this.revert();
     this.origins.clear();
     this.watchOrigins();
+  }
+
+  private async revert(): Promise<void> {
+    await Promise.all(this.undo.splice(0).map((undo) => undo()));
   }
 
   private watchOrigins(): void {
