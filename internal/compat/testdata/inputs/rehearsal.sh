@@ -1,0 +1,2 @@
+etcdutl snapshot status snapshot.db
+lab download snapshot.db
