@@ -108,9 +108,9 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
 QUICK_STEPS := tools test-build lint-go lint-web test-exercises test-go test-node test-browser
-SLOW_STEPS  := tools test-build lint-go lint-api test-exercises test-go test-postgres test-conformance test-node test-browser test-worker
+SLOW_STEPS  := test-exercises test-go test-postgres test-conformance test-node test-browser test-worker
 QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
-SLOW_STEPS  := $(SLOW_STEPS:%=slow-%)
+SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
 # If this is set, tests replay every golden run instead of one per release.
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
@@ -154,10 +154,13 @@ test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL s
 	$(GO_TEST) -skip TestRandomTerms_slow ./server/internal/workshop/web ./server/class ./server/internal/workshop/...
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
-CONFORMANCE := GOGC=400 $(GO) -C internal/conformance test -count=1 -ldflags=-w
+# They link 400 Kubernetes packages and run few of them, so those are not optimized.
+CONFORMANCE := GOGC=400 $(GO) -C internal/conformance
+CONFORMANCE_FLAGS := -count=1 -gcflags='k8s.io/...=-N -l -dwarf=false'
 
-test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients
-	$(CONFORMANCE) -parallel 4 ./...
+test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients (RUN=PATTERN)
+	$(CONFORMANCE) run quorumlab/internal/cmd/gotest $(CONFORMANCE_FLAGS) -parallel 4 -timeout 30m \
+	  $(if $(RUN),-run '$(RUN)') ./...
 
 test-node: test-build  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node
@@ -247,7 +250,7 @@ bench: build $(STATIC_NPM)  ## Measure simulation speed, frame times and page lo
 	@$(MAKE) -s bench-up
 
 bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs Linux
-	@$(CONFORMANCE) -run '^$$' -bench BesideEtcd -benchtime 1x
+	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench BesideEtcd -benchtime 1x
 
 BASELINE_77B := dist/quorumlab-77b16443
 $(BASELINE_77B):

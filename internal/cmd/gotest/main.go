@@ -128,7 +128,11 @@ func unfinished(output map[id]string, pkg string) (deepest *id) {
 
 // repeatCommand has the flags of the Makefile, so that it compiles nothing again.
 func repeatCommand(t id) string {
-	command := "go test -trimpath -gcflags=all=-dwarf=false ." + strings.TrimPrefix(t.pkg, "quorumlab")
+	const test = "test -trimpath -gcflags=all=-dwarf=false ."
+	command := "go " + test + strings.TrimPrefix(t.pkg, "quorumlab")
+	if dir, ok := strings.CutPrefix(t.pkg, "quorumlab/internal/conformance"); ok { // a module of its own
+		command = "go -C internal/conformance " + test + dir
+	}
 	if t.test == "" {
 		return command
 	}

@@ -40,7 +40,7 @@ func checks(l limits) []check {
 		{"crashes", 1, "KILLS=50 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
 		{"linearizability", historyRounds,
 			fmt.Sprintf("dist/quorumlab prove --first {seed*20} --seeds %d --keep dist/failures", histories) + jobs},
-		{"etcd-responses", 0, "PROVE={seed} go -C internal/conformance test -count=1 -timeout 0 -run TestSameResponsesAsEtcd"},
+		{"etcd-responses", 0, "PROVE={seed} make -o test-build test-conformance RUN=TestSameResponsesAsEtcd"},
 		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
 		{"probe", attemptRounds,
 			fmt.Sprintf("dist/quorumlab exercise probe --first {seed} --seeds 1 --attempts %d", attempts) + jobs + natively},

@@ -14,7 +14,7 @@ const host = new Host(join(folder, "site"));
 before(async () => {
   const built = spawnSync(
     "dist/buildsite",
-    ["-quick", "-locale", "en-XA", "-out", join(folder, "site"), "-embed", "", "-cache", "dist/cache"],
+    ["-local", "-locale", "en-XA", "-out", join(folder, "site"), "-embed", "", "-cache", "dist/cache"],
     { encoding: "utf8" },
   );
   assert.equal(built.status, 0, built.stderr);
