@@ -15,7 +15,7 @@ import (
 )
 
 func main() {
-	cmd := exec.Command("go", append([]string{"test", "-json"}, os.Args[1:]...)...)
+	cmd := exec.Command("go", append([]string{"test", "-json", wazeroVersionFlag()}, os.Args[1:]...)...)
 	cmd.Stderr = os.Stderr
 	events, err := cmd.StdoutPipe()
 	if err == nil {
@@ -29,6 +29,14 @@ func main() {
 		fmt.Fprintln(os.Stderr, "go test:", err)
 		os.Exit(1)
 	}
+}
+
+// wazeroVersionFlag tells wazero its version, which names its directory of machine code. It finds none in a test binary,
+// and would compile each lab again instead of sharing the code with dist/quorumlab.
+func wazeroVersionFlag() string {
+	const wazero = "github.com/tetratelabs/wazero"
+	version, _ := exec.Command("go", "list", "-m", "-f", "{{.Version}}", wazero).Output() // if empty, tests only take longer
+	return "-ldflags=-X=" + wazero + "/internal/version.version=" + strings.TrimSpace(string(version))
 }
 
 // event is a line of `go test -json`.
