@@ -107,9 +107,9 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 	GOOS=js GOARCH=wasm $(GO) build $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
-QUICK_STEPS := tools test-build lint-go lint-web test-exercises test-go test-node test-browser
+QUICK_STEPS := test-build lint-go test-exercises test-go test-node test-browser
 SLOW_STEPS  := test-exercises test-go test-postgres test-conformance test-node test-browser test-worker
-QUICK_STEPS := $(QUICK_STEPS:%=quick-%)
+QUICK_STEPS := quick-tools +quick-lint-web $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
 # If this is set, tests replay every golden run instead of one per release.

@@ -23,9 +23,9 @@ var (
 	scriptWant     = regexp.MustCompile(`(?m)^#.* want: (.*)$`)
 )
 
-// TestTypedScripts runs the scripts in testdata/typed, which follow public guides and incident reports. The first line
+// TestTypedScripts_slow runs the scripts in testdata/typed, which follow public guides and incident reports. The first line
 // of a script selects the cluster. Each "want:" comment is a regular expression, and the output must match them in order.
-func TestTypedScripts(t *testing.T) {
+func TestTypedScripts_slow(t *testing.T) {
 	names, err := filepath.Glob("testdata/typed/*.sh")
 	if err != nil || len(names) == 0 {
 		t.Fatalf("no scripts found: %v", err)

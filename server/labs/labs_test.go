@@ -21,8 +21,9 @@ func TestGoldenRunsOfEveryRelease_slow(t *testing.T) {
 	only := "exercise"
 	if rotation.Round() > 0 || os.Getenv("HOST_CHANGED") != "" {
 		only = ""
+		// Compiling every lab a second time is costly. Other tests always replay the oldest and the newest this way.
+		t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, host.Compile, only) })
 	}
-	t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, host.Compile, only) })
 	t.Run("server", func(t *testing.T) { replayGoldenRuns(t, host.CompileInterruptible, only) })
 }
 

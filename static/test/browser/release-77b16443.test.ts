@@ -21,6 +21,11 @@ async function assertOnCallHistory(): Promise<void> {
   await visit.page.getByRole("row", { name: /^4711 .* Went badly$/ }).waitFor();
 }
 
+test("a link replays to the same events", async () => {
+  await samples.openLink();
+  await samples.assertReplay(eventsOf(samples.read(RUN)));
+});
+
 test("a progress file is imported completely, with its on-call history", async () => {
   const page = await visit.open();
   await page.goto(site);

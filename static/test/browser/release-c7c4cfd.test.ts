@@ -19,6 +19,11 @@ async function assertProgress(): Promise<void> {
   await samples.assertProgress();
 }
 
+test("a link replays to the same events", async () => {
+  await samples.openLink();
+  await samples.assertReplay(eventsOf(samples.read(PAUSED_RUN)));
+});
+
 test("a progress file is imported completely", async () => {
   await (await visit.open()).goto(site);
   await samples.chooseFile("Load from a file", "progress.json");

@@ -1,8 +1,6 @@
-/** A link of each release still replays, event for event. ../release-*.test.ts open their other samples. */
+/** A link of the first release still replays, event for event. ../release-*.test.ts open the other samples. */
 
 import assert from "node:assert/strict";
-import { existsSync, readdirSync } from "node:fs";
-import { test } from "node:test";
 import type { Route } from "playwright-core";
 import { eventsOf, Samples } from "../samples.ts";
 import { liveTest } from "../harness/live.ts";
@@ -36,13 +34,3 @@ liveTest(
     assert.deepEqual(events, eventsOf(samples.read(RUN)).slice(0, events.length)); // the file was saved a moment later
   },
 );
-
-const hasLink = (release: string) => existsSync(`static/test/released/${release}/link.txt`);
-
-for (const release of readdirSync("static/test/released").filter((name) => name !== FIRST_RELEASE && hasLink(name))) {
-  test(`a link of release ${release} replays to the same events`, async () => {
-    const samples = new Samples(visit, release);
-    await samples.openLink();
-    await samples.assertReplay(eventsOf(samples.read(RUN)));
-  });
-}
