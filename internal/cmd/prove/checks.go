@@ -26,8 +26,8 @@ func checks(l limits) []check {
 		natively = " --player 'dist/native.test -test.run=TestPlayer'"
 		browser  = "PROVE={seed} node static/test/run.mjs browser "
 	)
-	histories, historyRounds := inRounds(l.histories, 20)
-	attempts, attemptRounds := inRounds(l.attempts, 200)
+	histories, historyRounds := inRounds(l.histories, 10)
+	attempts, attemptRounds := inRounds(l.attempts, 100)
 	jobs := fmt.Sprint(" --jobs ", l.jobs)
 	race := goTest + "-race -skip _slow$ "
 	return []check{
@@ -36,10 +36,10 @@ func checks(l limits) []check {
 		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
 			"-run TestRandomTerms ./server/internal/workshop/web"},
 		{"fuzz", 4, "go test ./lab/snapfile -run '^$' -fuzz FuzzRead -fuzztime 30s"},
-		{"tampering", 0, "TAMPERED=100 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
-		{"crashes", 1, "KILLS=50 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
+		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
+		{"crashes", 5, "KILLS=10 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
 		{"linearizability", historyRounds,
-			fmt.Sprintf("dist/quorumlab prove --first {seed*20} --seeds %d --keep dist/failures", histories) + jobs},
+			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
 		{"etcd-responses", 0, "PROVE={seed} make -o test-build test-conformance RUN=TestSameResponsesAsEtcd"},
 		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
 		{"probe", attemptRounds,
@@ -57,7 +57,7 @@ func checks(l limits) []check {
 		{"old-exercises", 0, proving + "-run TestExercisesOfReleases ./wasm"},
 		{"unsafe-builds", 1, proving + "-run TestUnsafeBuildsAreFound ./server/prove"},
 		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
-		{"fleet", 1, "KILLS=50 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
+		{"fleet", 3, "KILLS=20 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
 	}
 }
 

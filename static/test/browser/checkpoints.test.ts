@@ -55,13 +55,14 @@ const startTick = () => visit.page.evaluate(() => (window as { startTick?: numbe
 
 const stored = (truncate = false) => storedCheckpoints(visit.page, truncate);
 
+const setHidden = (hidden: boolean) =>
+  visit.page.evaluate((value) => {
+    Object.defineProperty(document, "hidden", { value, configurable: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, hidden);
+
 /** Runs the simulation on, and hides the tab for a moment. The Worker then saves a checkpoint, if it may. */
 async function playAndHide(): Promise<void> {
-  const setHidden = (hidden: boolean) =>
-    visit.page.evaluate((value) => {
-      Object.defineProperty(document, "hidden", { value, configurable: true });
-      document.dispatchEvent(new Event("visibilitychange"));
-    }, hidden);
   await setSpeed(visit.page, 100);
   await visit.runFor(30_000);
   await setSpeed(visit.page, 1);
@@ -81,6 +82,10 @@ async function startRun(): Promise<void> {
   await visit.prompt();
   await visit.type("etcdctl put name Jane");
   await visit.shows("OK");
+  await visit.runFor(2000);
+  await setHidden(true); // time stops, so no checkpoint becomes due for another reason
+  await visit.until("the hidden tab's checkpoint", async () => (await stored()) > 0);
+  await setHidden(false);
   await playUntil("two checkpoints", async () => (await stored()) >= 2);
 }
 
