@@ -29,7 +29,8 @@ func checks(l limits) []check {
 	histories, historyRounds := inRounds(l.histories, 10)
 	attempts, attemptRounds := inRounds(l.attempts, 100)
 	jobs := fmt.Sprint(" --jobs ", l.jobs)
-	race := goTest + "-race -skip _slow$ "
+	// Instrumenting SQLite, which is translated from C, would multiply the time and show nothing about our code.
+	race := "GOTEST_REPEAT='GOFLAGS=-race ' " + goTest + "-race -gcflags='modernc.org/...=-race=false -d=checkptr=0' -skip '_slow$' "
 	return []check{
 		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
 		{"terms", 0, proving + "-run TestRandomTerms ./server/internal/workshop/web"},
@@ -47,9 +48,10 @@ func checks(l limits) []check {
 		{"node", 1, "PROVE=1 node static/test/run.mjs node releases"},
 		{"browsers", 1, "MOMENTS=20 " + browser + "determinism-sample release-replays checkpoints engines run-recovery"},
 		{"wazero", 1, proving + "-run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost"},
-		{"race", 1, race + strings.Join(concurrentPackages, " ") +
-			" && QUORUMLAB_TEST_DATABASE=postgres " + race + "./server/internal/workshop/grading ./server/internal/postgres" +
-			" && " + race + "-run 'TestUp|Serve' ./server/cmd/quorumlab"},
+		{"race", 1, race + strings.Join(concurrentPackages, " ")},
+		{"race-postgres", 1, "QUORUMLAB_TEST_DATABASE=postgres " + race +
+			"./server/internal/workshop/grading ./server/internal/postgres"},
+		{"race-cli", 1, race + "-run 'TestUp|Serve' ./server/cmd/quorumlab"},
 		{"lessons", 0, proving + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},
 		{"transcripts", 1, proving + "-run Recordings ./server/transcript"},
 		{"exercises", max(l.exerciseSeeds, 1), "dist/quorumlab exercise check --full-marks --first {seed} --seeds 1" +

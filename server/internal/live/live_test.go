@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"net/http/httptest"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -102,13 +103,31 @@ func (blockedWriter) Write([]byte) (int, error) {
 	return 0, errors.New("timeout")
 }
 
+// sharedRecorder can be read while a stream is still open.
+type sharedRecorder struct {
+	*httptest.ResponseRecorder
+	mu sync.Mutex
+}
+
+func (w *sharedRecorder) Write(p []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.ResponseRecorder.Write(p)
+}
+
+func (w *sharedRecorder) String() string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.Body.String()
+}
+
 func TestSlowFollowerDelaysNobody(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		hub, l, request := &Hub{}, newLog(), httptest.NewRequest("GET", "/", nil)
 		go l.follow(t, hub, "slow", Cursor{}).Stream(blockedWriter{httptest.NewRecorder()}, request, Lifetime)
-		var streams []*httptest.ResponseRecorder
+		var streams []*sharedRecorder
 		for i := range 50 {
-			streams = append(streams, httptest.NewRecorder())
+			streams = append(streams, &sharedRecorder{ResponseRecorder: httptest.NewRecorder()})
 			go l.follow(t, hub, fmt.Sprint(i), Cursor{}).Stream(streams[i], request, Lifetime)
 		}
 		for _, input := range []bool{false, true, false} {
@@ -117,8 +136,8 @@ func TestSlowFollowerDelaysNobody(t *testing.T) {
 		}
 		synctest.Wait()
 		for _, w := range streams {
-			if !strings.HasSuffix(w.Body.String(), `"inputs":[2]}`+"\n\ndata:[3,0]\n\n") {
-				t.Fatalf("got %s", w.Body)
+			if !strings.HasSuffix(w.String(), `"inputs":[2]}`+"\n\ndata:[3,0]\n\n") {
+				t.Fatalf("got %s", w)
 			}
 		}
 		if reads := l.reads.Load(); reads > 3 {
@@ -126,7 +145,7 @@ func TestSlowFollowerDelaysNobody(t *testing.T) {
 		}
 		time.Sleep(2 * Lifetime)
 		synctest.Wait()
-		if !strings.Contains(streams[0].Body.String(), `"stalled":true`) {
+		if !strings.Contains(streams[0].String(), `"stalled":true`) {
 			t.Error("the presenter's silence was not reported")
 		}
 	})

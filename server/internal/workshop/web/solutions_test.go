@@ -5,10 +5,12 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -16,7 +18,11 @@ import (
 // TestClosedSolutions: while a workshop has them closed, nobody gets a solution from this
 // server, by whatever address.
 func TestClosedSolutions(t *testing.T) {
-	r := NewRoom(t, PassAll)
+	var ahead atomic.Int64 // each reading of the clock expires the cache
+	later := func() time.Time {
+		return time.Now().Add(time.Duration(ahead.Add(int64(web.ClosedCacheLife + time.Second))))
+	}
+	r := NewRoom(t, PassAll, func(s *store.Store) { s.SetClock(later) })
 	variants, err := json.Marshal([]workshop.Variant{{SHA256: "a", Spec: json.RawMessage(`{}`), Task: "Do it.", Solution: "the secret"}})
 	if err != nil {
 		t.Fatal(err)
@@ -28,8 +34,6 @@ func TestClosedSolutions(t *testing.T) {
 		closing.ServeHTTP(w, httptest.NewRequest("GET", "/assets/"+name, nil))
 		return w.Body.String()
 	}
-	later := time.Now()
-	r.Store.SetClock(func() time.Time { later = later.Add(web.ClosedCacheLife + time.Second); return later }) // it looks each time
 	ada := r.NewInstructor("Ada")
 	id, code := ada.NewWorkshop("W", "kill-the-leader") // the form's boxes are not ticked: hints and solutions are closed
 	bob := r.NewVisitor()

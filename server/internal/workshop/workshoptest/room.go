@@ -28,12 +28,17 @@ type Room struct {
 	Store *store.Store
 }
 
-// NewRoom starts a server with an empty database.
-func NewRoom(t *testing.T, judge grading.Judge) *Room { return NewRoomIn(t, t.TempDir(), judge) }
+// NewRoom starts a server with an empty database. prepare runs before anything else uses the store.
+func NewRoom(t *testing.T, judge grading.Judge, prepare ...func(*store.Store)) *Room {
+	return NewRoomIn(t, t.TempDir(), judge, prepare...)
+}
 
 // NewRoomIn starts a server on a data directory. It grades in the background until the test ends.
-func NewRoomIn(t *testing.T, dir string, judge grading.Judge) *Room {
+func NewRoomIn(t *testing.T, dir string, judge grading.Judge, prepare ...func(*store.Store)) *Room {
 	s := OpenStore(t, dir)
+	for _, apply := range prepare {
+		apply(s)
+	}
 	log := slog.New(slog.NewTextHandler(io.Discard, nil))
 	app, judging := Application(t, s, judge, log)
 	h := httptest.NewServer(app)
