@@ -4,10 +4,13 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"quorumlab/internal/built"
 )
 
 // `make keep` cannot archive a commit in which one of these scripts does not finish.
 func TestGoldenScriptsRun_slow(t *testing.T) {
+	built.Path(t, "quorumlab")
 	tree := &tree{dir: t.TempDir()}
 	dist, err := filepath.Abs("../../../dist")
 	if err != nil {

@@ -33,6 +33,7 @@ func brandedWith(t *testing.T, markdown string) (dir, lesson string) {
 }
 
 func TestBrandAndImagesAreServed(t *testing.T) {
+	needSite(t)
 	// Released versions accept these three kinds of image, so a server must still start with them.
 	dir, lesson := brandedWith(t,
 		"![a](https://example.org/a.png) ![b](/icon-192.png) ![c](data:image/gif;base64,R0lGODlh)")
@@ -80,6 +81,7 @@ func TestBrandAndImagesAreServed(t *testing.T) {
 }
 
 func TestAnImageOutsideItsLessonStopsTheServer(t *testing.T) {
+	needSite(t)
 	dir, lesson := brandedWith(t, "![a](../logo.svg)")
 	_, _, err := served(dir, "", slog.New(slog.DiscardHandler))
 	if want := lesson + ":39: image ../logo.svg: an image must be"; err == nil || !strings.Contains(err.Error(), want) {

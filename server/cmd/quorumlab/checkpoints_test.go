@@ -118,6 +118,7 @@ func (r *classroom) submit(run *Run) string {
 func noSteps(int) int { return 0 }
 
 func TestAPreparedRunGetsTheSameGradeAndIsErased_slow(t *testing.T) {
+	needSite(t)
 	r := newClassroom(t, compileEngine(t, "wazero"), "kill-the-leader", "")
 	rec, dir := r.solve(40*time.Second, 40*time.Second), r.compiled.checkpoints
 	run := r.work(rec, noSteps, func() { NoError(t, r.preparer.Drain(t.Context())) })

@@ -16,6 +16,7 @@ import (
 )
 
 func TestInvalidGradingFlags(t *testing.T) {
+	needSite(t)
 	t.Setenv("PATH", "")
 	t.Setenv("QUORUMLAB_DATABASE", "")
 	for line, want := range map[string]string{
@@ -34,6 +35,7 @@ func TestInvalidGradingFlags(t *testing.T) {
 
 // This also runs the engine script that is embedded in the binary.
 func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
+	needSite(t)
 	check := func(err error) {
 		t.Helper()
 		if err != nil {

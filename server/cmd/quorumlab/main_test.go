@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"quorumlab/internal/built"
+	"quorumlab/server/site"
 )
 
 // labFile is what `make lab` builds.
@@ -26,6 +27,14 @@ func quorumlab(t *testing.T, stdin string, args ...string) (stdout, stderr strin
 	cmd.SetArgs(args)
 	err = cmd.ExecuteContext(t.Context())
 	return out.String(), errs.String(), err
+}
+
+// needSite ends a test whose commands use the embedded site or lab, unless make has built them.
+func needSite(t *testing.T) {
+	t.Helper()
+	if _, err := site.Embedded(); errors.Is(err, site.ErrEmpty) {
+		built.Missing(t, "the site")
+	}
 }
 
 func withLab(t *testing.T, args ...string) []string {

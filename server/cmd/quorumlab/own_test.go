@@ -22,6 +22,7 @@ const ownDir = "testdata/own-course"
 
 // TestOwnCourseIsServed: page, map, search, offline, links from the course.
 func TestOwnCourseIsServed(t *testing.T) {
+	needSite(t)
 	files, _, err := served(ownDir, "", slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
@@ -123,6 +124,7 @@ func brokenCourse(t *testing.T, file, old, changed string) string {
 
 // TestMistakesAreToldBeforeItListens_slow, by serve and by site alike.
 func TestMistakesAreToldBeforeItListens_slow(t *testing.T) {
+	needSite(t)
 	const lesson, exercise = "lessons/our-backups/lesson.md", "exercises/save-before-you-break/exercise.yaml"
 	for _, test := range []struct{ file, old, changed, want string }{
 		{lesson, "[at hand](/lab/)", "[at hand](/lib/)", lesson + ":25: broken link to /lib/"},
@@ -142,6 +144,7 @@ func TestMistakesAreToldBeforeItListens_slow(t *testing.T) {
 }
 
 func TestSiteIsWritten_slow(t *testing.T) {
+	needSite(t)
 	out := filepath.Join(t.TempDir(), "public")
 	told, _, err := quorumlab(t, "", "site", "--out", out, "--content", ownDir, "--url", "https://lab.example/")
 	if err != nil || !strings.HasPrefix(told, out+": ") {

@@ -17,6 +17,7 @@ import (
 )
 
 func TestSCORMPackageOfTheWholeCourse_slow(t *testing.T) {
+	needSite(t)
 	file := filepath.Join(t.TempDir(), "course.zip")
 	out, warnings, err := quorumlab(t, "", "site", "--scorm", file)
 	if err != nil || warnings != "" {
@@ -88,6 +89,7 @@ func TestSCORMPackageOfTheWholeCourse_slow(t *testing.T) {
 }
 
 func TestSCORMFlagErrors(t *testing.T) {
+	needSite(t)
 	dir := t.TempDir()
 	file := filepath.Join(dir, "a.zip")
 	for want, args := range map[string][]string{
@@ -110,6 +112,7 @@ func TestSCORMFlagErrors(t *testing.T) {
 }
 
 func TestSCORMRefusals_slow(t *testing.T) {
+	needSite(t)
 	dir, lesson := brandedWith(t, "![a](https://example.org/a.png)")
 	missing := filepath.Join(dir, "none", "a.zip")
 	for want, args := range map[string][]string{
@@ -124,6 +127,7 @@ func TestSCORMRefusals_slow(t *testing.T) {
 }
 
 func TestALargeSCORMPackageIsWrittenWithAWarning_slow(t *testing.T) {
+	needSite(t)
 	dir, lesson := brandedWith(t, "![a](0.gif) ![a](1.gif) ![a](2.gif) ![a](3.gif)")
 	for i := range 4 {
 		noise := make([]byte, 1_900_000)

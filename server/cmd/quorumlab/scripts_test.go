@@ -68,6 +68,7 @@ func TestOnlyAScriptsOwnFailuresCostPoints(t *testing.T) {
 }
 
 func TestAnEndlessScriptGetsAResult_slow(t *testing.T) {
+	needSite(t)
 	for _, engine := range []string{"wazero", "node"} {
 		options := gradingOptions{replays: 1, engine: engine, timeout: class.DefaultGradingTimeout}
 		c := compileBehind(t.Context(), &labSource{}, nil, &known{}, options, slog.New(slog.DiscardHandler))

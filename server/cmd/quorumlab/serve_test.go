@@ -67,6 +67,7 @@ func TestStopping_slow(t *testing.T) {
 
 // Files that nobody would read, or not as they are meant, are named.
 func TestFilesAsAuthorsSaveThem_slow(t *testing.T) {
+	needSite(t)
 	const lesson = "lessons/our-backups/lesson.md"
 	text, err := os.ReadFile(filepath.Join(ownDir, lesson))
 	if err != nil {

@@ -99,6 +99,7 @@ func (p *pty) askForAPassword() {
 }
 
 func TestUpTerminal(t *testing.T) {
+	needSite(t)
 	const ctrlC, ctrlD, prompt, stopped = "\x03", "\x04", "\n$ ", "up has stopped"
 	for name, test := range map[string]func(*pty){
 		"Ctrl+D stops after an interrupted password prompt": func(p *pty) {

@@ -63,6 +63,7 @@ func TestUpClient(*testing.T) {
 }
 
 func TestUpRunsACommand(t *testing.T) {
+	needSite(t)
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)
@@ -114,6 +115,7 @@ func TestUpRunsACommand(t *testing.T) {
 }
 
 func TestAGradedRunTakesNoRealClients(t *testing.T) {
+	needSite(t)
 	file := filepath.Join(t.TempDir(), "run.json")
 	if _, _, err := quorumlab(t, "", "play", "--exercise", "put-and-get", "--record", file); err != nil {
 		t.Fatal(err)

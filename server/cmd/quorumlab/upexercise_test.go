@@ -74,6 +74,7 @@ func upOutput(t *testing.T, args ...string) (string, error) {
 }
 
 func TestUpGradesAClient_slow(t *testing.T) {
+	needSite(t)
 	check := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -172,6 +173,7 @@ func TestUpGradesAClient_slow(t *testing.T) {
 }
 
 func TestProgrammingExerciseCommands(t *testing.T) {
+	needSite(t)
 	starter, task, err := quorumlab(t, "", "exercise", "starter", "exact-counter")
 	if err != nil || !strings.HasPrefix(starter, "// This client") || !strings.Contains(task, "`/visits`") {
 		t.Errorf("starter: %v\n%s\n%s", err, starter, task)
