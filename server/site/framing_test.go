@@ -1,21 +1,25 @@
 package site
 
 import (
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"quorumlab/internal/built"
 	"quorumlab/server/headers"
 )
 
 func TestStaticHostsLetOnlyEmbeddedPagesBeFramed(t *testing.T) {
-	built, err := Embedded()
-	if err != nil {
+	embedded, err := Embedded()
+	if errors.Is(err, ErrEmpty) {
+		built.Missing(t, "the site")
+	} else if err != nil {
 		t.Fatal(err)
 	}
 	var files []string
-	for _, f := range built.List.Files {
+	for _, f := range embedded.List.Files {
 		files = append(files, f.Path)
 	}
 	rules := headers.FileFor(files)
@@ -24,7 +28,7 @@ func TestStaticHostsLetOnlyEmbeddedPagesBeFramed(t *testing.T) {
 	}
 	denying := regexp.MustCompile(`(?m)^(/.*)\n  X-Frame-Options: DENY$`).FindAllStringSubmatch(rules, -1)
 	pages := map[bool]int{}
-	for _, f := range built.List.Files {
+	for _, f := range embedded.List.Files {
 		if !strings.HasPrefix(f.Type, "text/html") {
 			continue
 		}
