@@ -17,8 +17,8 @@ var concurrentPackages = []string{
 	"./server/internal/metrics", "./server/internal/nodehost", "./server/internal/replay",
 }
 
-// checks returns the extended tests, cheapest first. A round of each takes at most a few minutes, so that the default
-// budget reaches all of them.
+// checks returns the extended tests, cheapest first. Keep a round of each to a few minutes, or the budget will not
+// reach the last ones.
 func checks(l limits) []check {
 	const (
 		goTest   = "go run ./internal/cmd/gotest -count=1 -vet=off -timeout 0 "
@@ -34,31 +34,31 @@ func checks(l limits) []check {
 	return []check{
 		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
 		{"terms", 0, proving + "-run TestRandomTerms ./server/internal/workshop/web"},
+		{"node", 1, "PROVE=1 node static/test/run.mjs node releases"},
+		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
 		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
 			"-run TestRandomTerms ./server/internal/workshop/web"},
-		{"fuzz", 4, "go test ./lab/snapfile -run '^$' -fuzz FuzzRead -fuzztime 30s"},
-		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
 		{"crashes", 5, "KILLS=10 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
-		{"linearizability", historyRounds,
-			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
+		{"fuzz", 4, "go test ./lab/snapfile -run '^$' -fuzz FuzzRead -fuzztime 30s"},
 		{"etcd-responses", 0, "PROVE={seed} make -o test-build test-conformance RUN=TestSameResponsesAsEtcd"},
-		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
 		{"probe", attemptRounds,
 			fmt.Sprintf("dist/quorumlab exercise probe --first {seed} --seeds 1 --attempts %d", attempts) + jobs + natively},
-		{"node", 1, "PROVE=1 node static/test/run.mjs node releases"},
-		{"browsers", 1, "MOMENTS=20 " + browser + "determinism-sample release-replays checkpoints engines run-recovery"},
+		{"linearizability", historyRounds,
+			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
+		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
+		{"old-exercises", 0, proving + "-run TestExercisesOfReleases ./wasm"},
+		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
 		{"wazero", 1, proving + "-run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost"},
+		{"lessons", 0, proving + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},
+		{"exercises", max(l.exerciseSeeds, 1), "dist/quorumlab exercise check --full-marks --first {seed} --seeds 1" +
+			jobs + natively + " --confirm exercises exercises/incidents"},
 		{"race", 1, race + strings.Join(concurrentPackages, " ")},
 		{"race-postgres", 1, "QUORUMLAB_TEST_DATABASE=postgres " + race +
 			"./server/internal/workshop/grading ./server/internal/postgres"},
 		{"race-cli", 1, race + "-run 'TestUp|Serve' ./server/cmd/quorumlab"},
-		{"lessons", 0, proving + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},
+		{"browsers", 1, "MOMENTS=20 " + browser + "determinism-sample release-replays checkpoints engines run-recovery"},
 		{"transcripts", 1, proving + "-run Recordings ./server/transcript"},
-		{"exercises", max(l.exerciseSeeds, 1), "dist/quorumlab exercise check --full-marks --first {seed} --seeds 1" +
-			jobs + natively + " --confirm exercises exercises/incidents"},
-		{"old-exercises", 0, proving + "-run TestExercisesOfReleases ./wasm"},
 		{"unsafe-builds", 1, proving + "-run TestUnsafeBuildsAreFound ./server/prove"},
-		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
 		{"fleet", 3, "KILLS=20 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
 	}
 }
