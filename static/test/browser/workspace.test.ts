@@ -165,7 +165,9 @@ test("unsaved text survives a switch of exam tasks and a reload, and nano saves 
   await page.locator(".editor").waitFor({ state: "detached" });
   await visit.type("cat a");
   await visit.shows("my-etcd-new");
-  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /edits/);
+  // The page delays a save that closely follows another one.
+  const hasDrafts = () => page.evaluate(() => JSON.stringify(localStorage).includes("edits"));
+  await visit.until("no draft is stored", async () => !(await hasDrafts()));
 });
 
 test("a reload returns to the exercise that the address names", async () => {
