@@ -44,6 +44,14 @@ test("a lesson's cluster lives while the lab is on its way, and says so to whoev
   await page.getByText("This action will run once the lab has loaded.").waitFor();
 });
 
+test("with reduced motion, a progress bar without a value stands still", async () => {
+  const page = await visit.open({}, host.url);
+  await withholdLab(page);
+  await page.goto(`${host.url}/on-call/?incident=1`);
+  const bar = page.locator("progress:not([value])").first();
+  assert.equal(await bar.evaluate((bar) => getComputedStyle(bar).animationIterationCount), "1");
+});
+
 /** In the page: begun is the tick that the Worker's world first tells of. */
 function noteBeginning(): void {
   globalThis.Worker = class extends Worker {
