@@ -67,7 +67,7 @@ func (s *labSource) today() (labs.Lab, error) {
 		if err != nil {
 			return labs.Lab{}, err
 		}
-		return labs.Lab{SHA256: embedded.List.Lab.SHA256, Wasm: embedded.LabWasm}, nil
+		return labs.Lab{SHA256: embedded.List.Lab.SHA256, Wasm: s.wasm}, nil
 	}
 	wasm, err := s.wasm()
 	sum := sha256.Sum256(wasm)
