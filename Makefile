@@ -34,8 +34,9 @@ LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv 
            crypto/tls
 LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcflags=%=)
 
-# The compiler runs faster with fewer garbage collections. Its output is the same.
-COMPILE := GOGC=400 $(GO) build
+# The compiler runs faster without garbage collections. Its output is the same.
+FAST_GO := GOGC=off GOMEMLIMIT=2GiB $(GO)
+COMPILE := $(FAST_GO) build
 GOFMT    = "$$($(GO) env GOROOT)/bin/gofmt"
 GO_DIRS := content docs exercises grader internal lab server static/bundle wasm
 
@@ -93,7 +94,7 @@ dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: FORCE
 	@echo 'Compiled $@'
 
 dist/probe.wasm: FORCE
-	@GOOS=wasip1 GOARCH=wasm $(GO) build $(LAB_FLAGS) -o $@.new ./wasm/testdata/probe
+	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) -o $@.new ./wasm/testdata/probe
 	@$(call replace,$@)
 
 site: node-version dist/lab.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
@@ -103,12 +104,12 @@ packed: dist/lab.wasm  ## Measure the exact compressed size of the lab; takes mi
 	@nice -n 19 $(GO) run ./server/cmd/buildsite -pack $<
 
 worker: site     ## Build the Cloudflare Worker in dist/worker
-	$(GO) tool workers-assets-gen -mode=go -o dist/worker
-	GOOS=js GOARCH=wasm $(GO) build $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
+	$(GO) run github.com/syumai/workers/cmd/workers-assets-gen -mode=go -o dist/worker
+	GOOS=js GOARCH=wasm $(COMPILE) $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
 QUICK_STEPS := test-build lint-go test-exercises test-go test-node test-browser
-SLOW_STEPS  := test-exercises test-go test-postgres test-conformance test-node test-browser test-worker
+SLOW_STEPS  := test-exercises test-node test-go test-postgres test-conformance test-worker test-browser
 QUICK_STEPS := quick-tools +quick-lint-web $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
@@ -136,7 +137,8 @@ dist/fakelms: FORCE
 
 GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
-GO_TEST := GOGC=400 $(GO) run ./internal/cmd/gotest -p $(JOBS) -vet=off -timeout 30m
+WITH_GC := -exec 'env -u GOMEMLIMIT GOGC=400'
+GO_TEST := $(FAST_GO) run ./internal/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=off -timeout 30m
 # The go command starts packages in the given order, and a long one must not start last.
 GO_PACKAGES = ./lab ./server/judge ./server/cmd/quorumlab ./server/internal/workshop/web ./server/play ./...
 ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
@@ -146,7 +148,7 @@ endif
 
 test-go: test-build  ## Run the Go tests
 	$(GO_TEST) $(GO_LEVEL_$(LEVEL)) $(GO_PACKAGES)
-	$(if $(filter quick,$(LEVEL)),,cd server/cmd/release && $(GO) test .)
+	$(if $(filter quick,$(LEVEL)),,cd server/cmd/release && $(FAST_GO) test $(WITH_GC) -vet=off .)
 
 # The skipped test only adds seeds to TestRandomTerm, and `make prove` runs it on PostgreSQL.
 test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL server
@@ -155,12 +157,14 @@ test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL s
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
 # They link 400 Kubernetes packages and run few of them, so those are not optimized.
-CONFORMANCE := GOGC=400 $(GO) -C internal/conformance
-CONFORMANCE_FLAGS := -count=1 -gcflags='k8s.io/...=-N -l -dwarf=false'
+CONFORMANCE := $(FAST_GO) -C internal/conformance
+K8S_FLAGS := -gcflags='k8s.io/...=-N -l -dwarf=false'
+CONFORMANCE_FLAGS := $(WITH_GC) -count=1 $(K8S_FLAGS)
 
 test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients (RUN=PATTERN)
-	$(CONFORMANCE) run quorumlab/internal/cmd/gotest $(CONFORMANCE_FLAGS) -parallel 4 -timeout 30m \
+	$(CONFORMANCE) run quorumlab/internal/cmd/gotest $(CONFORMANCE_FLAGS) -vet=off -parallel 4 -timeout 30m \
 	  $(if $(RUN),-run '$(RUN)') ./...
+	$(CONFORMANCE) vet $(OWN_ONLY) $(K8S_FLAGS) ./...
 
 test-node: test-build  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node
@@ -208,21 +212,25 @@ player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
 	$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/player.ts
 
 native:          ## Build the fastest exercise player, for --player 'dist/native.test -test.run=TestPlayer'
-	$(GO) test -c -vet=off -o dist/native.test ./wasm
+	$(FAST_GO) test -c -vet=off -o dist/native.test ./wasm
 
 lint: lint-go lint-web lint-api  ## Run all static checks
 
-# vet and staticcheck first analyze every dependency, which takes minutes.
+# vet and staticcheck first analyze every dependency, which takes minutes. Other targets and modules have little code
+# of ours, so there vet skips the dependencies.
+OWN_ONLY := -vettool='$(CURDIR)/.ci/vet-own'
+
+# `go tool` has flags of its own, and would compile the standard library again.
 lint-go:         ## Run gofmt, vet and staticcheck
 ifneq ($(LEVEL),slow)
 	@unformatted=$$($(GOFMT) -l $(GO_DIRS)) && test -z "$$unformatted" || { echo "FAIL gofmt:" $$unformatted; exit 1; }
 endif
 ifneq ($(LEVEL),quick)
-	GOGC=400 $(GO) vet ./...
-	GOGC=400 $(GO) tool staticcheck ./...
-	GOOS=wasip1 GOARCH=wasm $(GO) vet $(LAB_FLAGS) ./wasm
-	GOOS=js GOARCH=wasm $(GO) vet $(WASM_FLAGS) ./server/worker
-	cd server/cmd/release && $(GO) vet .
+	$(FAST_GO) vet ./...
+	GOGC=400 $(GO) run honnef.co/go/tools/cmd/staticcheck ./...
+	GOOS=wasip1 GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(LAB_FLAGS) ./wasm
+	GOOS=js GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(WASM_FLAGS) ./server/worker
+	cd server/cmd/release && $(FAST_GO) vet $(OWN_ONLY) .
 endif
 
 lint-api:        ## Compare the exported Go API with every release

@@ -151,14 +151,14 @@ func QuickCached(cache string) Packer {
 	return cachingPacker(filepath.Join(cache, "quick"), quickLevel, quickLevel, func(string, ...any) {})
 }
 
-// Hasty is Best for small files and for what that has packed before, and Quick for those that take
-// it most of its time: lab.wasm, which is another one after each change below lab/, and images of
-// its worlds.
+// Hasty is Best for scripts and style sheets, which have size limits, and for what Best has packed before. It is Quick
+// for the rest, such as pages, lab.wasm and the images of its worlds.
 func Hasty(cache string, log func(format string, args ...any)) Packer {
 	best := Best(cache, log)
 	quick := QuickCached(cache)
 	return func(f site.File, data []byte) (br, gz []byte, err error) {
-		if len(data) > 1<<18 && !Known(cache, f.SHA256) {
+		limited := strings.HasSuffix(f.Path, ".js") || strings.HasSuffix(f.Path, ".css")
+		if (!limited || len(data) > 1<<18) && !Known(cache, f.SHA256) {
 			return quick(f, data)
 		}
 		return best(f, data)
