@@ -36,12 +36,21 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-export async function waitUntil(what: string, condition: () => Promise<unknown> | unknown): Promise<void> {
-  const deadline = Date.now() + PATIENCE_MS;
+/** Reports whether a condition came true in time. Each look costs CPU time, so they get rarer as the wait goes on. */
+export async function comesTrue(condition: () => Promise<unknown> | unknown): Promise<boolean> {
+  const start = Date.now();
   while (!(await condition())) {
-    assert.ok(Date.now() < deadline, `timed out waiting for ${what}`);
-    await sleep(50);
+    const waited = Date.now() - start;
+    if (waited > PATIENCE_MS) {
+      return false;
+    }
+    await sleep(Math.min(50 + waited / 3, 500));
   }
+  return true;
+}
+
+export async function waitUntil(what: string, condition: () => Promise<unknown> | unknown): Promise<void> {
+  assert.ok(await comesTrue(condition), `timed out waiting for ${what}`);
 }
 
 /** Waits until a server that was just started responds at a URL. */

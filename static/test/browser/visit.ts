@@ -6,12 +6,11 @@ import { createServer, type Server } from "node:http";
 import { createRequire } from "node:module";
 import { extname, join } from "node:path";
 import { afterEach } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { BrowserContext, BrowserContextOptions, Frame, Page } from "playwright-core";
 import type { Event } from "../../src/core/event.ts";
-import { PATIENCE_MS } from "./chromium.ts";
 import { openProfile, type Profile } from "./harness/profiles.ts";
 import { control } from "./harness/stepped-worker.ts";
+import { comesTrue } from "./programs.ts";
 
 // The bundled test lies outside static/, where the packages are.
 const packages = createRequire(`${process.cwd()}/static/package.json`);
@@ -73,12 +72,8 @@ export class Visit {
   }
 
   async until(what: string, holds: () => Promise<boolean>): Promise<void> {
-    const end = Date.now() + PATIENCE_MS;
-    while (!(await holds())) {
-      if (Date.now() > end) {
-        assert.fail(`timed out waiting for: ${what}\nThe terminal shows:\n${(await this.lines()).join("\n")}`);
-      }
-      await sleep(50);
+    if (!(await comesTrue(holds))) {
+      assert.fail(`timed out waiting for: ${what}\nThe terminal shows:\n${(await this.lines()).join("\n")}`);
     }
   }
 

@@ -1,9 +1,9 @@
 /** The pages of a workshop. Set SCREENSHOTS to a directory to save a picture of each state. */
 
 import assert from "node:assert/strict";
-import { type TestContext, test } from "node:test";
+import { after, test } from "node:test";
 import { Visit } from "./visit.ts";
-import { ignoreComplaints, joinWorkshop, WorkshopServer } from "./workshop.ts";
+import { ignoreComplaints, joinWorkshop, type Scope, WorkshopServer } from "./workshop.ts";
 
 const visit = new Visit();
 const { SCREENSHOTS } = process.env;
@@ -14,11 +14,25 @@ const press = (name: string) => visit.page.getByRole("button", { name, exact: tr
 const follow = (name: string | RegExp) => visit.page.getByRole("link", { name, exact: true }).first().click();
 const fill = (label: string, text: string) => visit.page.getByLabel(label).last().fill(text);
 
-/** Signs in to the workshop that release c7c4cfd saved. */
-async function signIn(t: TestContext, beforehand = async () => {}) {
-  const server = new WorkshopServer(t);
+/** Starts a server with the workshop that release c7c4cfd saved. */
+async function startServer(scope: Scope): Promise<WorkshopServer> {
+  const server = new WorkshopServer(scope);
   server.admin("restore", "server/class/testdata/c7c4cfd/class.sqlite");
   await server.start();
+  return server;
+}
+
+/** Tests share this server unless they add, remove or rename the workshop's people. */
+let shared: Promise<WorkshopServer> | undefined;
+const cleanUps: (() => unknown)[] = [];
+after(() => Promise.all(cleanUps.map((cleanUp) => cleanUp())));
+
+function sharedServer(): Promise<WorkshopServer> {
+  shared ??= startServer({ after: (cleanUp) => cleanUps.push(cleanUp) });
+  return shared;
+}
+
+async function signIn(server: WorkshopServer, beforehand = async () => {}) {
   const page = await visit.open({ timezoneId: "America/New_York", locale: "en-US" }, server.url);
   await page.goto(`${server.url}/class/`);
   await beforehand();
@@ -54,7 +68,7 @@ async function inspect(name: string): Promise<void> {
 }
 
 test("every workshop page is accessible and fits a phone", async (t) => {
-  const { server, page } = await signIn(t, () => inspect("sign-in"));
+  const { server, page } = await signIn(await startServer(t), () => inspect("sign-in"));
   const open = async (path: string, name: string) => {
     await page.goto(server.url + path);
     await inspect(name);
@@ -141,7 +155,7 @@ test("every workshop page is accessible and fits a phone", async (t) => {
 });
 
 test("the pages of API tokens and certificates are accessible, and a certificate prints on one page", async (t) => {
-  const { server, page } = await signIn(t);
+  const { server, page } = await signIn(await startServer(t));
   await page.goto(`${server.url}${WORKSHOP}/settings`);
   await follow("API tokens");
   await inspect("no-tokens");
@@ -204,8 +218,8 @@ test("the pages of API tokens and certificates are accessible, and a certificate
   ignoreComplaints(visit, "status of 401", "status of 404");
 });
 
-test("a form error has the focus, and keeps the input and the page's address", async (t) => {
-  const { server, page } = await signIn(t);
+test("a form error has the focus, and keeps the input and the page's address", async () => {
+  const { server, page } = await signIn(await sharedServer());
   const address = `${server.url}${WORKSHOP}/items`;
   await page.goto(address);
   await page.getByText("Add a section").click();
@@ -225,8 +239,8 @@ test("a form error has the focus, and keeps the input and the page's address", a
   ignoreComplaints(visit, "status of 422");
 });
 
-test("filters apply as they change, and keep the focus and the address current", async (t) => {
-  const { server, page } = await signIn(t);
+test("filters apply as they change, and keep the focus and the address current", async () => {
+  const { server, page } = await signIn(await sharedServer());
   const rows = page.locator("tbody tr");
   const shows = (count: number) => visit.until(`${count} rows`, async () => (await rows.count()) === count);
   for (const path of ["", "/grades", "/people"]) {
@@ -258,8 +272,8 @@ test("filters apply as they change, and keep the focus and the address current",
   ignoreComplaints(visit);
 });
 
-test("the board of a full day fits the screen", async (t) => {
-  const { server, page } = await signIn(t);
+test("the board of a full day fits the screen", async () => {
+  const { server, page } = await signIn(await sharedServer());
   await page.goto(`${server.url}/class/new?plan=full-day`);
   await page.getByLabel("Name", { exact: true }).fill("A full day");
   await press("Create workshop");
@@ -285,7 +299,7 @@ test("the board of a full day fits the screen", async (t) => {
 });
 
 test("the board updates in place and reports a lost connection", async (t) => {
-  const { server, page } = await signIn(t);
+  const { server, page } = await signIn(await startServer(t));
   await page.setViewportSize({ width: 320, height: 800 }); // the table scrolls
   await page.goto(server.url + WORKSHOP);
   await page.getByText("Who counts as stuck?").click();
