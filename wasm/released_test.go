@@ -48,8 +48,12 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 			}
 			e := e.ForSeed(1)
 			scripts := scriptsOf(e)
-			if !strings.Contains(file, firstRelease) {
+			switch {
+			case strings.Contains(file, firstRelease):
+			case rotation.Round() > 0:
 				scripts = []exercises.Script{scripts[0], rotation.Pick(scripts[1:], i)}
+			default:
+				scripts = scripts[:1]
 			}
 			for _, s := range scripts {
 				key := keyOf(t, e, s)
@@ -70,17 +74,20 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 	}
 }
 
-// firstRelease is always played in full. Later releases have slow Kubernetes exercises, so only the solution and one
-// other attempt of each exercise are played. `make prove` rotates through the others.
+// firstRelease is always played in full. Later releases have slow Kubernetes exercises, so only their solutions are
+// played. `make prove` adds the other attempts in turn.
 const firstRelease = "9c589c7"
 
 // attemptKey identifies a script, the compiled exercise that grades it, and the expected result.
 type attemptKey struct{ exercise, script, stopsAt string }
 
-// keyOf ignores par, which does not affect the result.
+// keyOf ignores par and the texts for learners, which do not affect the result.
 func keyOf(t *testing.T, e *exercises.Exercise, s exercises.Script) attemptKey {
 	spec := e.Spec
-	spec.Par = grader.Par{}
+	spec.Par, spec.Title, spec.Steps = grader.Par{}, "", slices.Clone(spec.Steps)
+	for i := range spec.Steps {
+		spec.Steps[i].Title, spec.Steps[i].Hints, spec.Steps[i].Explain = "", nil, ""
+	}
 	compiled, err := json.Marshal(spec)
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"quorumlab/internal/rotation"
 	"quorumlab/internal/testlab"
 	"quorumlab/server/host"
 )
@@ -56,16 +57,22 @@ func (p *provoked) enough() bool {
 	return p.granted >= 5*p.worlds && p.renewed >= 10*p.worlds && p.gone >= p.worlds && p.changes >= 2
 }
 
-func TestOneHistoryIsLinearizable(t *testing.T) {
-	if v := judged(t, testlab.Module(t), 1); v.Result != porcupine.Ok || v.Operations < 50 || v.Faults < 5 {
-		t.Errorf("%d operations and %d faults: %s %s", v.Operations, v.Faults, v.Result, v.Reason)
+// Seed 3 has faults and changes of membership. `make prove` checks other seeds.
+func TestOneHistoryIsLinearizable_slow(t *testing.T) {
+	v := judged(t, testlab.Module(t), 3)
+	if v.Result != porcupine.Ok || v.Operations < 50 || v.Swapped < 3 || v.Faults < 5 || v.Granted == 0 {
+		t.Errorf("%d operations, %d swaps, %d leases and %d faults: %s %s",
+			v.Operations, v.Swapped, v.Granted, v.Faults, v.Result, v.Reason)
 	}
 }
 
 // Each lab has histories of its own, and in a few seeds of one there may be hardly
 // a change of the cluster. So more of those with changes are judged until enough has
 // happened.
-func TestHistoriesAreLinearizable_slow(t *testing.T) {
+func TestHistoriesProveEnough(t *testing.T) {
+	if rotation.Round() == 0 {
+		t.Skip("`make prove` runs it: PROVE=1")
+	}
 	module := testlab.Module(t)
 	var sum provoked
 	judge := func(t *testing.T, seed uint64) {

@@ -58,7 +58,7 @@ func checks(l limits) []check {
 		{"race-cli", 1, race + "-run 'TestUp|Serve' ./server/cmd/quorumlab"},
 		{"browsers", 1, "MOMENTS=20 " + browser + "determinism-sample release-replays checkpoints engines run-recovery"},
 		{"transcripts", 1, proving + "-run Recordings ./server/transcript"},
-		{"unsafe-builds", 1, proving + "-run TestUnsafeBuildsAreFound ./server/prove"},
+		{"unsafe-builds", 1, proving + "-run 'TestUnsafeBuildsAreFound|TestHistoriesProveEnough' ./server/prove"},
 		{"fleet", 3, "KILLS=20 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
 	}
 }

@@ -11,11 +11,9 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"quorumlab/internal/built"
-	"quorumlab/internal/rotation"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
@@ -120,11 +118,10 @@ func TestRestoredRunsHaveTheSameEvents(t *testing.T) { relayCurrent(t, recording
 
 func TestRestoredRunsHaveTheSameEvents_slow(t *testing.T) {
 	relayCurrent(t, recording.World{Members: 3, Topology: "stacked"}, 2)
-	files := must(filepath.Glob("../../released/*/" + released.RunsFile))
-	if rotation.Round() == 0 && os.Getenv("HOST_CHANGED") == "" {
-		files = slices.DeleteFunc(files, func(file string) bool { return !strings.Contains(file, "9c589c7") }) // the oldest
+	if !everyRelease() {
+		return
 	}
-	for i, file := range files {
+	for i, file := range must(filepath.Glob("../../released/*/" + released.RunsFile)) {
 		for line := range bytes.Lines(must(os.ReadFile(file))) {
 			var golden released.Run
 			if must(0, json.Unmarshal(line, &golden)); golden.Name == "five-members" {
@@ -138,7 +135,8 @@ func TestRestoredRunsHaveTheSameEvents_slow(t *testing.T) {
 
 func TestReplaysDoNotDependOnCheckpoints_slow(t *testing.T) {
 	node, module := engines(t, "probe.wasm")
-	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: recording.World{Members: 3}, Ticks: 2500}
+	world := recording.World{Members: 3, Token: "idle"} // the probe's busy goroutines would only take time
+	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: world, Ticks: 2500}
 	rec.Inputs = []recording.Input{{Tick: 1200, Data: []byte(`{"type":"line","text":"grow 40"}`)}}
 	want := must(module.Replay(t.Context(), rec, host.Options{}))
 	for name, engine := range map[string]judge.Engine{"wazero": module, "node": node} {

@@ -15,6 +15,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/internal/built"
+	"quorumlab/internal/rotation"
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
@@ -84,9 +85,16 @@ func TestResultsEqualWazeros_slow(t *testing.T) {
 	}
 }
 
+// everyRelease reports whether to repeat a test with every released lab: in `make prove`, or after a change to a host.
+func everyRelease() bool { return rotation.Round() > 0 || os.Getenv("HOST_CHANGED") != "" }
+
 func TestReleasedLabs_slow(t *testing.T) {
 	node, _ := engines(t, "probe.wasm")
-	for _, file := range must(filepath.Glob("../../released/*/" + released.RunsFile)) {
+	files := []string{"../../released/9c589c7/" + released.RunsFile, "../../released/c7c4cfd/" + released.RunsFile}
+	if everyRelease() {
+		files = must(filepath.Glob("../../released/*/" + released.RunsFile))
+	}
+	for _, file := range files {
 		var golden released.Run
 		must(0, json.NewDecoder(bytes.NewReader(must(os.ReadFile(file)))).Decode(&golden))
 		got := must(node.Replay(t.Context(), must(recording.Parse(golden.Recording)), host.Options{}))

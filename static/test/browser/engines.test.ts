@@ -15,7 +15,7 @@ import { relayInWorkers } from "./relay.ts";
 import { replayInWorker } from "./replay.ts";
 import { Host } from "./visit.ts";
 
-const { PROVE } = process.env;
+const { PROVE, HOST_CHANGED } = process.env;
 
 async function lessonExerciseAndReplay(t: TestContext, launch: (home: string) => Promise<Driver>): Promise<void> {
   const host = new Host("dist/site");
@@ -74,11 +74,13 @@ async function replaysAsNodeDoes(driver: Driver, site: string): Promise<void> {
   });
 }
 
-liveTest("Firefox passes an exercise, and replays it to Node's event hash", requires(FIREFOX), (t) =>
-  lessonExerciseAndReplay(t, launchFirefox),
-);
+// Further browsers repeat what Chromium has shown. `make prove` runs both, and a change to a host needs a second engine.
+if (PROVE || HOST_CHANGED) {
+  liveTest("Firefox passes an exercise, and replays it to Node's event hash", requires(FIREFOX), (t) =>
+    lessonExerciseAndReplay(t, launchFirefox),
+  );
+}
 
-// A further browser is repetition, so only `make prove` installs and runs this one.
 if (PROVE) {
   liveTest("WebKit passes an exercise, and replays it to Node's event hash", requires(...WEBKIT_PROGRAMS), (t) =>
     lessonExerciseAndReplay(t, launchWebKit),

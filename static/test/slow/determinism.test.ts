@@ -22,7 +22,10 @@ test("there are scripts enough, of every size", () => {
   }
 });
 
-const chosen = scripts.filter(({ name }) => !SAMPLE.includes(name));
+/** These repeat the faults of other scripts with more members and other seeds. `make prove` runs them. */
+const REPETITIONS = "4-even 5-restore 5-two-down 6-split 7-majority 7-rolling 8-loss 9-crowd 9-restore".split(" ");
+const { HOST_CHANGED } = process.env;
+const chosen = scripts.filter(({ name }) => !SAMPLE.includes(name) && (HOST_CHANGED || !REPETITIONS.includes(name)));
 let inWazero: ReturnType<typeof wazero> | undefined;
 
 for (const [i, script] of chosen.entries()) {

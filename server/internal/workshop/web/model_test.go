@@ -65,7 +65,7 @@ var modelItems = [...]string{ExerciseA, ExerciseB, ExamTask}
 func TestRandomTerm(t *testing.T) { randomTerms(t, 0, 1) }
 
 func TestRandomTerms_slow(t *testing.T) {
-	from, to := rotation.Seeds(1, 9, 10)
+	from, to := rotation.Seeds(1, 3, 10)
 	happened := randomTerms(t, from, to)
 	t.Log("events:", happened)
 	for _, event := range strings.Fields("start refused pause resume extend end reopen finish closing time " +

@@ -51,9 +51,13 @@ func (credulous) Replay(_ context.Context, rec *recording.Recording, opts host.O
 	return &host.Result{Lab: rec.Lab, Ticks: rec.Ticks}, nil
 }
 
-func TestTamperedRecordings(t *testing.T) { submitMutations(t, 1000) }
-
-func TestManyTamperedRecordings_slow(t *testing.T) { submitMutations(t, 10_000) }
+func TestTamperedRecordings(t *testing.T) {
+	if rotation.Round() > 0 {
+		submitMutations(t, 10_000)
+	} else {
+		submitMutations(t, 1000)
+	}
+}
 
 // submitMutations submits changed recordings to a lab that passes everything. A run that passes must have the learner's
 // own cluster and the unchanged exercise: only its inputs may differ, which a real replay would grade.
