@@ -109,9 +109,9 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
 QUICK_STEPS := test-build lint-go test-exercises test-go test-node test-browser
-SLOW_STEPS  := test-exercises test-node test-go test-postgres test-conformance test-worker test-browser
+SLOW_STEPS  := test-node test-go test-postgres test-conformance test-worker test-browser
 QUICK_STEPS := quick-tools +quick-lint-web $(QUICK_STEPS:%=quick-%)
-SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go $(SLOW_STEPS:%=slow-%)
+SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go +slow-test-exercises $(SLOW_STEPS:%=slow-%)
 export JOBS LEVEL
 # If this is set, tests replay every golden run instead of one per release.
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)

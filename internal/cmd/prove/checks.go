@@ -34,7 +34,7 @@ func checks(l limits) []check {
 	return []check{
 		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
 		{"terms", 0, proving + "-run TestRandomTerms ./server/internal/workshop/web"},
-		{"node", 1, "PROVE=1 node static/test/run.mjs node releases"},
+		{"node", 1, "PROVE=1 node static/test/run.mjs node releases prelude"},
 		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
 		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
 			"-run TestRandomTerms ./server/internal/workshop/web"},
