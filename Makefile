@@ -112,6 +112,9 @@ QUICK_STEPS := test-build lint-go test-exercises test-go test-node test-browser
 SLOW_STEPS  := test-node test-go test-postgres test-conformance test-worker test-browser
 QUICK_STEPS := quick-tools +quick-lint-web $(QUICK_STEPS:%=quick-%)
 SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go +slow-test-exercises $(SLOW_STEPS:%=slow-%)
+ifneq ($(filter-out quick slow,$(LEVEL)),)
+$(error LEVEL: expected quick or slow, not "$(LEVEL)")
+endif
 export JOBS LEVEL
 # If this is set, tests replay every golden run instead of one per release.
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
@@ -129,7 +132,7 @@ test-slow:       ## Run only what `make test-all` adds to `make test`
 	@.ci/steps $(SLOW_STEPS)
 
 # The quick tests use the binary of `make run`. The others also need the static site, the Worker and a fake LMS.
-test-build: $(STATIC_NPM)
+test-build: $(STATIC_NPM)  ## Build what the tests need (LEVEL=quick limits this and other test steps to `make test`)
 	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker dist/fakelms) native player dist/probe.wasm
 
 dist/fakelms: FORCE

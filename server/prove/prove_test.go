@@ -71,7 +71,7 @@ func TestOneHistoryIsLinearizable_slow(t *testing.T) {
 // happened.
 func TestHistoriesProveEnough(t *testing.T) {
 	if rotation.Round() == 0 {
-		t.Skip("`make prove` runs it: PROVE=1")
+		t.Skip("run it with `make prove ONLY=unsafe-builds`")
 	}
 	module := testlab.Module(t)
 	var sum provoked
@@ -134,7 +134,7 @@ func unsafe(t *testing.T, tag string) *host.Module {
 // it is a part of `make prove`.
 func TestUnsafeBuildsAreFound(t *testing.T) {
 	if os.Getenv("PROVE") == "" {
-		t.Skip("`make prove` builds them: PROVE=1")
+		t.Skip("run it with `make prove ONLY=unsafe-builds`")
 	}
 	for tag, reason := range map[string]string{"unsafereads": "keys: not linearizable", "unsafeleases": "leases: not linearizable"} {
 		t.Run(tag, func(t *testing.T) {

@@ -71,6 +71,10 @@ function chromium() {
   if (found === undefined) {
     throw new Error(NO_CHROMIUM);
   }
+  if (!existsSync(found)) {
+    console.error(`QUORUMLAB_CHROMIUM: there is no file at ${found}`);
+    process.exit(2);
+  }
   return found;
 }
 
@@ -110,8 +114,15 @@ const JOBS = Number(process.env.JOBS || availableParallelism());
 
 /** Returns a directory for this run's bundles. It is under node_modules, where they find playwright-core. */
 function scratchDirectory() {
+  if (![join(root, "static/node_modules"), binary, lab].every(existsSync)) {
+    console.error("the tests have not been built: run `make test-build`");
+    process.exit(2);
+  }
   const directory = mkdtempSync(join(root, "static/node_modules/.tests-"));
   process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
+  for (const signal of ["SIGINT", "SIGTERM"]) {
+    process.once(signal, () => process.exit(130));
+  }
   writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
   return directory;
 }
@@ -154,12 +165,12 @@ async function browser(names) {
     console.error(`${process.env.CI ? "FAIL" : "SKIP"} browser tests: ${NO_CHROMIUM}`);
     return process.env.CI ? 1 : 0;
   }
+  const script = browserScript(files);
+  const browsers = { QUORUMLAB_CHROMIUM: chromium(), QUORUMLAB_HEADLESS_SHELL: findHeadlessShell() ?? chromium() };
   const { server, url } = serve();
   try {
     // A browser test waits for about a third of its time. With --name, one process reports whether any test matches.
     const processes = options.name === undefined ? Math.min(files.length, Math.floor(JOBS * 1.5)) : 1;
-    const script = browserScript(files);
-    const browsers = { QUORUMLAB_CHROMIUM: chromium(), QUORUMLAB_HEADLESS_SHELL: findHeadlessShell() ?? chromium() };
     const env = { QUORUMLAB_URL: await url, ...browsers };
     // `node --test` would hold back the results of all but one process until the end.
     return Math.max(...(await Promise.all(Array.from({ length: processes }, () => test([script], { env })))));
@@ -246,6 +257,9 @@ function parseCommandLine() {
     RegExp(values.name ?? ""); // throws if it is invalid
     if (jobs[positionals[0]] !== undefined) {
       return [values, ...positionals];
+    }
+    if (positionals.length > 0) {
+      console.error(`unknown command ${positionals[0]}`);
     }
   } catch (error) {
     console.error(error.message.split(". ")[0]);

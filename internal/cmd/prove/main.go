@@ -26,6 +26,11 @@ const (
 	maxSeed = 1_000_000
 )
 
+var (
+	errInterrupted = errors.New("interrupted")
+	errNoTime      = errors.New("the budget ran out before any check had finished; raise BUDGET, or set it to 0")
+)
+
 func main() {
 	if err := prove(); err != nil {
 		fmt.Fprintln(os.Stderr, "prove:", err)
@@ -59,10 +64,15 @@ func prove() error {
 	defer stop()
 	s.run = func(name, command string, limit time.Duration) outcome { return run(ctx, name, command, limit) }
 
-	fmt.Printf("Running %d checks with SEED=%d and BUDGET=%s.\n", len(chosen), s.seed, *budget)
+	fmt.Printf("Running the extended tests with SEED=%d and BUDGET=%s.\n", s.seed, *budget)
 	start := time.Now()
-	if run(ctx, "prepare", *prepare, s.budget) != passed {
-		return fmt.Errorf("no check ran, because the build did not finish; see %s/prepare.log", logs)
+	switch prepared := run(ctx, "prepare", *prepare, s.budget); {
+	case ctx.Err() != nil:
+		return errInterrupted
+	case prepared == stopped:
+		return errNoTime
+	case prepared == failed:
+		return fmt.Errorf("no check ran, because the build failed; see %s/prepare.log", logs)
 	}
 	if s.budget > 0 {
 		s.budget = max(s.budget-time.Since(start), 1)
@@ -72,13 +82,21 @@ func prove() error {
 	failures, incomplete := summarize(os.Stdout, tallies, s.seed)
 	fmt.Printf("checks: %d passed, %d failed, %d skipped\n", len(chosen)-failures-len(incomplete), failures, len(incomplete))
 	if len(incomplete) > 0 {
-		fmt.Printf("To run the rest: make prove BUDGET=0 ONLY=%s\n", strings.Join(incomplete, ","))
+		fmt.Printf("To run the rest: make prove BUDGET=0 SEED=%d ONLY=%s\n", s.seed, strings.Join(incomplete, ","))
 	}
 	if ctx.Err() != nil {
-		return errors.New("interrupted")
+		return errInterrupted
 	}
-	if failures > 0 {
+	return conclude(len(chosen), failures, len(incomplete))
+}
+
+// conclude returns an error if a check has failed, or if nothing was verified.
+func conclude(checks, failures, incomplete int) error {
+	switch {
+	case failures > 0:
 		return errors.New("some checks failed")
+	case incomplete == checks:
+		return errNoTime
 	}
 	return nil
 }

@@ -92,7 +92,10 @@ func summarize(w io.Writer, tallies []*tally, seed int) (failures int, incomplet
 	for _, t := range tallies {
 		state, detail := "ok", ""
 		if t.passed > 0 && strings.Contains(t.command, "{seed") {
-			detail = fmt.Sprintf("seeds %d to %d", seed, seed+t.passed-1)
+			detail = fmt.Sprint("seed ", seed)
+			if t.passed > 1 {
+				detail = fmt.Sprintf("seeds %d to %d", seed, seed+t.passed-1)
+			}
 		}
 		switch {
 		case t.failure != "":
@@ -102,7 +105,7 @@ func summarize(w io.Writer, tallies []*tally, seed int) (failures int, incomplet
 			incomplete = append(incomplete, t.name)
 			state, detail = "----", "did not run"
 			if t.stopped {
-				detail = "was stopped"
+				detail = "did not finish"
 			}
 		}
 		line := fmt.Sprintf("  %-4s  %-18s %5.0f s  %s", state, t.name, t.total.Seconds(), detail)

@@ -36,13 +36,24 @@ func TestSchedule(t *testing.T) {
 		budget         time.Duration
 		order, summary string
 	}{
-		{0, "a7 bad7 b70 c7", "ok a 120 s seeds 7 to 7" + failure + "ok b 60 s seeds 7 to 7 ok c 600 s seeds 7 to 7"},
+		{0, "a7 bad7 b70 c7", "ok a 120 s seed 7" + failure + "ok b 60 s seed 7 ok c 600 s seed 7"},
 		{22 * time.Minute, "a7 bad7 b70 c7 a8 b80 a9 a10",
-			"ok a 480 s seeds 7 to 10" + failure + "ok b 120 s seeds 7 to 8 ok c 600 s seeds 7 to 7"},
-		{210 * time.Second, "a7 bad7 b70", "ok a 120 s seeds 7 to 7" + failure + "---- b 30 s was stopped ---- c 0 s did not run"},
+			"ok a 480 s seeds 7 to 10" + failure + "ok b 120 s seeds 7 to 8 ok c 600 s seed 7"},
+		{210 * time.Second, "a7 bad7 b70", "ok a 120 s seed 7" + failure + "---- b 30 s did not finish ---- c 0 s did not run"},
 	} {
 		if order, summary := simulate(test.budget, checks...); order != test.order || summary != test.summary {
 			t.Errorf("with %v:\n%s\n%s", test.budget, order, summary)
+		}
+	}
+}
+
+func TestSuccessNeedsACompletedCheck(t *testing.T) {
+	for _, test := range []struct {
+		failures, incomplete int
+		succeeds             bool
+	}{{0, 0, true}, {0, 1, true}, {0, 2, false}, {1, 0, false}} {
+		if err := conclude(2, test.failures, test.incomplete); (err == nil) != test.succeeds {
+			t.Errorf("%+v: %v", test, err)
 		}
 	}
 }
