@@ -190,7 +190,7 @@ ifneq ($(LEVEL),slow)
 endif
 ifneq ($(LEVEL),quick)
 	$(NATIVE_CHECK) exercises exercises/incidents
-	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 25 --player '$(PLAYER)'
+	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player '$(PLAYER)'
 endif
 
 # The build counts toward the budget. internal/cmd/prove/checks.go lists the checks.

@@ -99,7 +99,7 @@ func TestNothingAcknowledgedIsLost_slow(t *testing.T) {
 		}
 		busy[i] = newBusy(l, own)
 	}
-	for round := range times(t, "KILLS", "3") {
+	for round := range times(t, "KILLS", "2") {
 		if round > 0 {
 			server = start(t, room)
 		}

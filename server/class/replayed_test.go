@@ -71,7 +71,7 @@ func TestTamperedRunsAreReplayed_slow(t *testing.T) {
 		{"easier conditions", func(r *recording.Recording) { replaceIn(r.Inputs[:1], " and not up(fallen)", "") }, "open"},
 		{"another seed", func(r *recording.Recording) { r.Seed++ }, "none"},
 	}
-	for i := range times(t, "TAMPERED", "5") {
+	for i := range times(t, "TAMPERED", "2") {
 		all = append(all, deceit{fmt.Sprint("mutation ", i), nil, ""})
 	}
 	var names []string

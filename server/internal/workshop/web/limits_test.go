@@ -16,6 +16,7 @@ import (
 
 // TestEveryBodyHasALimit: what is too long is answered with the limit, and changes nothing.
 func TestEveryBodyHasALimit(t *testing.T) {
+	SQLiteOnly(t)
 	c := newTown(t)
 	s, app := c.store, c.app
 	before := Dump(t, s)

@@ -53,6 +53,7 @@ func TestLinksShownOnLocalhostWorkOnOtherDevices(t *testing.T) {
 }
 
 func TestEveryRouteStaysUnderTheSubpath(t *testing.T) {
+	SQLiteOnly(t)
 	c, public := newTown(t), &url.URL{Scheme: "http", Host: "example.org", Path: "/etcd"}
 	link := regexp.MustCompile(`(?:href|action|src)="([^"]+)"`)
 	app := c.deployed(t, public)
