@@ -30,7 +30,9 @@ func checks(l limits) []check {
 	attempts, attemptRounds := inRounds(l.attempts, 100)
 	jobs := fmt.Sprint(" --jobs ", l.jobs)
 	// Instrumenting SQLite, which is translated from C, would multiply the time and show nothing about our code.
-	race := "GOTEST_REPEAT='GOFLAGS=-race ' " + goTest + "-race -gcflags='modernc.org/...=-race=false -d=checkptr=0' -skip '_slow$' "
+	// Its driver must be instrumented. It uses sync.Map, and the linker can choose its copy for the whole program.
+	race := "GOTEST_REPEAT='GOFLAGS=-race ' " + goTest + "-race -skip '_slow$' " +
+		"-gcflags='modernc.org/...=-race=false -d=checkptr=0' -gcflags='modernc.org/sqlite=-d=checkptr=0' "
 	return []check{
 		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
 		{"terms", 0, proving + "-run TestRandomTerms ./server/internal/workshop/web"},
