@@ -60,9 +60,9 @@ func (p *provoked) enough() bool {
 // Seed 3 has faults and changes of membership. `make prove` checks other seeds.
 func TestOneHistoryIsLinearizable_slow(t *testing.T) {
 	v := judged(t, testlab.Module(t), 3)
-	if v.Result != porcupine.Ok || v.Operations < 50 || v.Swapped < 3 || v.Faults < 5 || v.Granted == 0 {
-		t.Errorf("%d operations, %d swaps, %d leases and %d faults: %s %s",
-			v.Operations, v.Swapped, v.Granted, v.Faults, v.Result, v.Reason)
+	if v.Result != porcupine.Ok || v.Operations < 50 || v.Swapped < 3 || v.Faults < 5 || v.Granted == 0 || v.Changes == 0 {
+		t.Errorf("%d operations, %d swaps, %d leases, %d membership changes and %d faults: %s %s",
+			v.Operations, v.Swapped, v.Granted, v.Changes, v.Faults, v.Result, v.Reason)
 	}
 }
 

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"os/signal"
 	"strings"
 	"testing"
 	"time"
@@ -74,6 +75,9 @@ func TestAStoppedCheckLeavesNoProcess(t *testing.T) {
 	if err := os.MkdirAll(logs, 0o777); err != nil {
 		t.Fatal(err)
 	}
+	// As prove does. If the test was started with SIGINT ignored, its commands would otherwise inherit that.
+	_, stop := signal.NotifyContext(t.Context(), os.Interrupt)
+	defer stop()
 	// The child ignores SIGINT, as background jobs do, and would write the file after a second.
 	if got := run(t.Context(), "slow", "(sleep 1; touch survived) >/dev/null 2>&1 & sleep 60", 100*time.Millisecond); got != stopped {
 		t.Errorf("got outcome %d", got)

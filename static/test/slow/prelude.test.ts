@@ -24,7 +24,7 @@ function of(members: number): PreludeSource {
   return found;
 }
 
-test("what is shown before the lab is there is what the lab does, byte for byte, in every world that pages begin with", () => {
+test("a recorded startup has the lab's own events, byte for byte", () => {
   assert.equal(preludes.length, 22);
   // Larger clusters repeat the same steps, so only `make prove` checks them.
   for (const prelude of preludes.filter(({ world }) => process.env["PROVE"] || world.members <= 3)) {
