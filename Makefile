@@ -169,6 +169,12 @@ test-conformance: test-build  ## Test `quorumlab up` and snapshots against real 
 	  $(if $(RUN),-run '$(RUN)') ./...
 	$(CONFORMANCE) vet $(OWN_ONLY) $(K8S_FLAGS) ./...
 
+# The versions of etcd's programs are in internal/conformance/go.mod.
+dist/real-etcd: FORCE
+	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/etcd go.etcd.io/etcd/server/v3
+	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/ go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
+	@$(CONFORMANCE) build -ldflags=-w -o ../../$@ ./cmd/real-etcd
+
 test-node: test-build  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node
 

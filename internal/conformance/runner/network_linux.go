@@ -1,0 +1,167 @@
+package runner
+
+import (
+	"encoding/binary"
+	"fmt"
+	"math/rand/v2"
+	"net/netip"
+	"os"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"quorumlab/lab/recording"
+)
+
+// The lab's ports and default one-way latencies.
+const (
+	clientPort         = 2379
+	peerPort           = 2380
+	peerLatency        = 5 * time.Millisecond
+	workstationLatency = time.Millisecond
+)
+
+// network is a switch that delays and drops the packets between hosts. TCP is the kernel's, with its retransmissions.
+// It uses a packet socket because many kernels lack netem, and a TUN device may need root.
+type network struct {
+	socket      int
+	workstation *host
+
+	mu     sync.Mutex
+	hosts  []*host
+	links  map[[2]netip.Addr]*link // by source and destination
+	closed map[firewallRule]bool
+}
+
+// link is one direction between two hosts. It never reorders packets.
+type link struct {
+	cut             bool
+	loss            float64 // from 0 to 1
+	latency, jitter time.Duration
+	queue           chan frame
+}
+
+type frame struct {
+	data []byte
+	due  time.Time
+}
+
+// firewallRule is `iptables -p tcp --dport PORT -j DROP` in a host's INPUT or OUTPUT chain.
+type firewallRule struct {
+	host   netip.Addr
+	port   uint16
+	output bool
+}
+
+// ipv4 is ETH_P_IP in network byte order.
+var ipv4 = binary.NativeEndian.Uint16([]byte{0x08, 0x00})
+
+func newNetwork() (*network, error) {
+	socket, err := unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, int(ipv4))
+	if err != nil {
+		return nil, fmt.Errorf("opening a packet socket: %w", err)
+	}
+	// The virtio header passes on that checksums and segmentation were left to the device.
+	if err := unix.SetsockoptInt(socket, unix.SOL_PACKET, unix.PACKET_VNET_HDR, 1); err != nil {
+		return nil, err
+	}
+	if err := unix.SetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_RCVBUF, 16<<20); err != nil {
+		return nil, err
+	}
+	n := &network{socket: socket, links: map[[2]netip.Addr]*link{}, closed: map[firewallRule]bool{}}
+	go n.receive()
+	n.workstation, err = n.addHost(recording.Workstation, address(0))
+	return n, err
+}
+
+func (n *network) addHost(name string, address netip.Addr) (*host, error) {
+	h, err := newHost(name, address)
+	if err != nil {
+		return nil, err
+	}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, other := range n.hosts {
+		latency := peerLatency
+		if other == n.workstation {
+			latency = workstationLatency
+		}
+		n.connect(h, other, latency)
+		n.connect(other, h, latency)
+	}
+	n.hosts = append(n.hosts, h)
+	return h, nil
+}
+
+func (n *network) connect(from, to *host, latency time.Duration) {
+	l := &link{latency: latency, queue: make(chan frame, 4096)}
+	n.links[[2]netip.Addr{from.address, to.address}] = l
+	go func() {
+		for f := range l.queue {
+			time.Sleep(time.Until(f.due))
+			// A failure is a lost packet, which TCP resends.
+			_ = unix.Sendto(n.socket, f.data, 0, &unix.SockaddrLinklayer{Protocol: ipv4, Ifindex: to.port})
+		}
+	}()
+}
+
+func (n *network) receive() {
+	socket, buffer := os.NewFile(uintptr(n.socket), "packet socket"), make([]byte, 128<<10)
+	for {
+		size, err := socket.Read(buffer)
+		exitOn(err, 1)
+		n.forward(buffer[:size])
+	}
+}
+
+// forward queues a frame that holds TCP, and drops any other.
+func (n *network) forward(data []byte) {
+	const virtioAndEthernet, ipHeader, tcpHeader = 10 + 14, 20, 20
+	packet := data[virtioAndEthernet:]
+	if len(packet) < ipHeader+tcpHeader || packet[9] != unix.IPPROTO_TCP {
+		return
+	}
+	from, to := netip.AddrFrom4([4]byte(packet[12:])), netip.AddrFrom4([4]byte(packet[16:]))
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	l := n.route(from, netip.AddrPortFrom(to, binary.BigEndian.Uint16(packet[ipHeader+2:])))
+	if l == nil || rand.Float64() < l.loss {
+		return
+	}
+	select {
+	case l.queue <- frame{slices.Clone(data), time.Now().Add(l.latency + rand.N(l.jitter+1))}:
+	default:
+	}
+}
+
+// route returns the link for a packet, or nil if it cannot pass. The caller holds n.mu.
+func (n *network) route(from netip.Addr, to netip.AddrPort) *link {
+	l := n.links[[2]netip.Addr{from, to.Addr()}]
+	input, output := firewallRule{to.Addr(), to.Port(), false}, firewallRule{from, to.Port(), true}
+	if l == nil || l.cut || n.closed[input] || n.closed[output] {
+		return nil
+	}
+	return l
+}
+
+// changeLinks calls change for both directions between all the members, with no packet in between.
+func (n *network) changeLinks(members []*member, change func(from, to *member, l *link)) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, from := range members {
+		for _, to := range members {
+			if from != to {
+				change(from, to, n.links[[2]netip.Addr{from.address, to.address}])
+			}
+		}
+	}
+}
+
+func (n *network) setFirewall(h *host, port uint16, dropInput, dropOutput bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.closed[firewallRule{h.address, port, false}] = dropInput
+	n.closed[firewallRule{h.address, port, true}] = dropOutput
+}

@@ -1,0 +1,33 @@
+// Package runner types a script into real bash, next to a cluster of real etcd processes with the lab's addresses.
+//
+// Each run is a sandbox: a copy of the calling program that is process 1 of new user, network, mount and PID
+// namespaces. When that process exits, the kernel removes everything that the run made.
+package runner
+
+import (
+	"errors"
+	"io"
+	"time"
+
+	"quorumlab/internal/realetcd"
+)
+
+// ErrUnavailable means that this system cannot isolate a run. There is no fallback.
+var ErrUnavailable = errors.New("cannot run real etcd here")
+
+// Options configure a run.
+type Options struct {
+	Programs map[string]string // the files of etcd, etcdctl and etcdutl, by those names
+	Timeout  time.Duration     // of the whole run; required
+	// NoHealWait makes a network repair return immediately. Otherwise it waits for TCP to retransmit, so that the next
+	// command finds what it would in the lab, where a repair resends at once.
+	NoHealWait bool
+	Output     io.Writer `json:"-"` // if set, receives the terminal's output after each line
+}
+
+// Result is a run in which every line finished.
+type Result struct {
+	Transcript realetcd.Transcript
+	// Stall is the longest delay of a timer during the script. A long one is a fault that the script did not ask for.
+	Stall time.Duration
+}
