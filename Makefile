@@ -46,7 +46,7 @@ replace = if cmp -s $(1).new $(1); then rm $(1).new; else mv $(1).new $(1); fi
 STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
-.PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed \
+.PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd \
         bench bench-ratio bench-grading bench-waiting bench-up bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         lint lint-go lint-web lint-api local site-builder server-packages node-version FORCE
@@ -174,6 +174,9 @@ dist/real-etcd: FORCE
 	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/etcd go.etcd.io/etcd/server/v3
 	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/ go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
 	@$(CONFORMANCE) build -ldflags=-w -o ../../$@ ./cmd/real-etcd
+
+real-etcd: dist/real-etcd  ## Record new and changed scripts on real etcd; needs Linux (ONLY=elections,scenarios AGAIN=1)
+	dist/real-etcd record -only '$(ONLY)' $(if $(AGAIN),-again) $(if $(CLUSTERS),-jobs '$(CLUSTERS)')
 
 test-node: test-build  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node

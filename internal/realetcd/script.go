@@ -3,6 +3,8 @@
 package realetcd
 
 import (
+	"crypto/sha256"
+	_ "embed"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -18,47 +20,63 @@ const Pause = time.Second
 // Script is typed line by line into one shell, next to a new cluster.
 type Script struct {
 	Name    string // such as lessons/elections
-	File    string // for messages
 	Members int
 	TLS     bool
 	Blocks  []Block
+	// Scenario means that only the script's RESULT line is compared, instead of the output of every command.
+	Scenario bool
+}
+
+// World returns the lab's cluster for the script.
+func (s *Script) World() recording.World {
+	world := recording.World{Members: s.Members}
+	if s.TLS {
+		world.TLS = &recording.TLS{}
+	}
+	return world
+}
+
+// Lines returns the lines to type.
+func (s *Script) Lines() (lines []string) {
+	for _, block := range s.Blocks {
+		lines = append(lines, block.Lines()...)
+	}
+	return lines
+}
+
+var commentLine = regexp.MustCompile(`(?m)^ *(#.*)?\n`)
+
+// hashes identifies each block and its cluster. The comments of a scenario can change without a new recording.
+func (s *Script) hashes() (hashes []string) {
+	for _, block := range s.Blocks {
+		if s.Scenario {
+			block.Text = commentLine.ReplaceAllString(block.Text, "")
+		}
+		hashes = append(hashes, fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendln(nil, s.Members, s.TLS, block.Text))))
+	}
+	return hashes
 }
 
 // Block is a sequence of complete commands.
 type Block struct {
 	Text  string
-	Line  int    // of the file
+	File  string
+	Line  int
 	Shown string // the output that a lesson shows, if any
 }
 
 // Lines returns the lines to type.
 func (b Block) Lines() []string { return strings.Split(strings.TrimSuffix(b.Text, "\n"), "\n") }
 
-// Reply is what the terminal showed between one typed line and the next prompt.
-type Reply struct {
-	Output      string
-	Exit        int    // $? at the prompt
-	Incomplete  bool   // the shell waits for the rest of a command
-	Unsupported string // what the line needed that real etcd's side does not have
-}
+//go:embed helpers.sh
+var helpers string
 
-// Transcript has one reply for each line of a script.
-type Transcript []Reply
+var setting = regexp.MustCompile(`\b(members|tls|helpers|topology)=(\S*)`)
 
-// Output returns everything that the terminal showed.
-func (t Transcript) Output() string {
-	var all strings.Builder
-	for _, reply := range t {
-		all.WriteString(reply.Output)
-	}
-	return all.String()
-}
-
-var setting = regexp.MustCompile(`\b(members|tls|topology)=(\S*)`)
-
-// Parse reads a script file. A comment in its first line may set the cluster, as in "# members=5 tls=true".
+// Parse reads a script file. A comment in its first line may have settings: "# members=5 tls=true helpers=true".
 func Parse(file, text string) (*Script, error) {
-	s := &Script{Name: file, File: file, Members: 3, Blocks: []Block{{Text: text, Line: 1}}}
+	s := &Script{Name: file, Members: 3, Blocks: []Block{{File: file, Line: 1, Text: text}}}
+	s.Scenario = strings.Contains(text, "RESULT ")
 	header, _, _ := strings.Cut(text, "\n")
 	if !strings.HasPrefix(header, "#") {
 		return s, nil
@@ -72,10 +90,15 @@ func Parse(file, text string) (*Script, error) {
 			if err != nil || s.Members < 1 || s.Members > recording.MaxMembers {
 				return nil, fmt.Errorf("%s:1: %s: expected 1 to %d members", file, match[0], recording.MaxMembers)
 			}
-		case "tls":
-			s.TLS, err = strconv.ParseBool(match[2])
-			if err != nil {
+		case "tls", "helpers":
+			on, err := strconv.ParseBool(match[2])
+			switch {
+			case err != nil:
 				return nil, fmt.Errorf("%s:1: %s: expected true or false", file, match[0])
+			case match[1] == "tls":
+				s.TLS = on
+			case on:
+				s.Blocks = []Block{{File: "helpers.sh", Line: 1, Text: helpers}, s.Blocks[0]}
 			}
 		default:
 			return nil, fmt.Errorf("%s:1: %s: only etcd runs on both sides, without machines", file, match[0])
@@ -88,11 +111,11 @@ func Parse(file, text string) (*Script, error) {
 func (s *Script) Position(index int) string {
 	for _, block := range s.Blocks {
 		if index < len(block.Lines()) {
-			return fmt.Sprintf("%s:%d", s.File, block.Line+index)
+			return fmt.Sprintf("%s:%d", block.File, block.Line+index)
 		}
 		index -= len(block.Lines())
 	}
-	return s.File
+	return s.Name
 }
 
 // CheckSupported returns an error if a line of a run needed something that real etcd's side does not have.

@@ -3,12 +3,12 @@ package play
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"quorumlab/content"
+	"quorumlab/internal/shown"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 )
@@ -113,33 +113,9 @@ func (r *lessonRun) block(block content.Block) error {
 	if r.player.Incomplete() {
 		return fmt.Errorf("the block ends in the middle of a command")
 	}
-	if block.Output != nil && !shows(r.shown.String(), block.Output.Text) {
+	if block.Output != nil && !shown.Matches(r.shown.String(), block.Output.Text) {
 		r.problem(block.Output.Line, "the lesson shows\n%s\nbut with seed %d the output was\n%s",
 			block.Output.Text, r.player.Recording().Seed, r.shown.String())
 	}
 	return nil
-}
-
-// labNotice matches a line about a known difference. A lesson need not quote it, so a new notice breaks no lesson.
-var labNotice = regexp.MustCompile(`(?m)^lab: .*the lab does not simulate.*\n`)
-
-// shows tells whether an output is what a lesson shows of it: … stands for
-// anything within a line, a line of … for any number of lines. Blanks at the
-// ends of lines do not count.
-func shows(output, shown string) bool {
-	var pattern strings.Builder
-	pattern.WriteString(`^`)
-	for line := range strings.Lines(strings.TrimSpace(shown)) {
-		line = strings.TrimRight(line, " \t\n")
-		if line == "…" {
-			pattern.WriteString(`(?:.*\n)*?`)
-			continue
-		}
-		pattern.WriteString(strings.ReplaceAll(regexp.QuoteMeta(line), "…", `.*`) + `[ \t]*\n`)
-	}
-	pattern.WriteString(`$`)
-	matches := func(text string) bool {
-		return regexp.MustCompile(pattern.String()).MatchString(strings.TrimSpace(text) + "\n")
-	}
-	return matches(output) || matches(labNotice.ReplaceAllString(output, ""))
 }

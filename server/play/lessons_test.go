@@ -8,7 +8,9 @@ import (
 	"testing"
 
 	"quorumlab/content"
+	"quorumlab/internal/realetcd"
 	"quorumlab/internal/rotation"
+	"quorumlab/internal/shown"
 	"quorumlab/internal/simtest/native"
 	"quorumlab/internal/testlab"
 )
@@ -34,41 +36,85 @@ func lessons(t *testing.T) []*content.Lesson {
 	return all
 }
 
-// checkBlocks types the blocks of a lesson, in order, and compares their output with what the lesson shows.
-func checkBlocks(t *testing.T, lesson *content.Lesson) {
-	messages := func(problems content.Problems, err error) (all []string) {
-		for _, problem := range problems {
-			all = append(all, fmt.Sprint(problem))
-		}
-		if err != nil {
-			all = append(all, err.Error())
-		}
-		return all
+// typeBlocks runs a lesson, and returns its transcript and where that is not what the lesson shows.
+func typeBlocks(begin Begin, lesson *content.Lesson, seed uint64) (realetcd.Transcript, []string, error) {
+	var observer realetcd.Observer
+	problems, err := LessonIn(func(o *Options, see func([]byte)) (Running, error) {
+		return begin(o, func(line []byte) { observer.See(line); see(line) })
+	}, lesson, seed)
+	var messages []string
+	for _, problem := range problems {
+		messages = append(messages, fmt.Sprintf("seed %d: %v", seed, problem))
 	}
-	inWasm := func(seed uint64) []string { return messages(Lesson(t.Context(), testlab.Module(t), lesson, seed)) }
+	return observer.Transcript, messages, err
+}
+
+// etcdRecord returns what real etcd did in a lesson, or nil if the lesson cannot be compared.
+func etcdRecord(t *testing.T, lesson *content.Lesson) *realetcd.Record {
+	script := realetcd.FromLesson(lesson)
+	if lesson.Topology != "" || realetcd.KnownToDiffer(script.Name) {
+		return nil
+	}
+	record, err := realetcd.Repository("../..").Record(script)
+	if err != nil {
+		t.Error(err)
+	}
+	return record
+}
+
+// checkBlocks types the blocks of a lesson, in order. It compares their output with what the lesson shows, and with
+// the record of real etcd if there is one.
+func checkBlocks(t *testing.T, lesson *content.Lesson, record *realetcd.Record) {
+	script, seed := realetcd.FromLesson(lesson), uint64(max(rotation.Round(), 1))
+	once := func(begin Begin) (problems, surprises []string) {
+		run, problems, err := typeBlocks(begin, lesson, seed)
+		if err != nil {
+			return append(problems, fmt.Sprintf("seed %d: %v", seed, err)), nil
+		}
+		if record != nil && reading(seed) == realetcd.Pause {
+			surprises = realetcd.Differences(record.Compare(script, run))
+		}
+		return problems, surprises
+	}
+	var suspected []string
+	inWasm := func() []string {
+		begin := Within(t.Context(), testlab.Module(t))
+		problems, surprises := once(begin)
+		if len(suspected)+len(surprises) == 0 {
+			return problems
+		}
+		comparisons, err := record.Judge(script, func(n uint64) (realetcd.Transcript, error) {
+			run, _, err := typeBlocks(begin, lesson, 2*n-1) // odd seeds pause as briefly as the recording did
+			return run, err
+		})
+		if err != nil {
+			return append(problems, err.Error())
+		}
+		return append(problems, realetcd.Differences(comparisons)...)
+	}
 	if rotation.Round() == 0 && !Measures(lesson) {
-		native.Confirm(t, func(t *testing.T) []string {
+		native.Confirm(t, func(t *testing.T) (problems []string) {
 			begin := func(o *Options, see func([]byte)) (Running, error) { return native.Start(t, o.World, o.Seed, see) }
-			return messages(LessonIn(begin, lesson, 1))
-		}, func() []string { return inWasm(1) })
+			problems, suspected = once(begin)
+			return append(problems, suspected...)
+		}, inWasm)
 		return
 	}
-	seed := uint64(max(rotation.Round(), 1))
-	for _, problem := range inWasm(seed) {
-		t.Errorf("seed %d: %s", seed, problem)
+	for _, problem := range inWasm() {
+		t.Error(problem)
 	}
 }
 
 func TestLessonBlocks(t *testing.T) {
 	for _, lesson := range slices.DeleteFunc(lessons(t), Measures) {
-		t.Run(lesson.ID, func(t *testing.T) { checkBlocks(t, lesson) })
+		t.Run(lesson.ID, func(t *testing.T) { checkBlocks(t, lesson, etcdRecord(t, lesson)) })
 	}
 }
 
 func TestLessonBlocksThatMeasureSpeed_slow(t *testing.T) {
 	for _, lesson := range lessons(t) {
 		if Measures(lesson) {
-			t.Run(lesson.ID, func(t *testing.T) { checkBlocks(t, lesson) })
+			t.Run(lesson.ID, func(t *testing.T) { checkBlocks(t, lesson, etcdRecord(t, lesson)) })
 		}
 	}
 }
@@ -83,7 +129,7 @@ func TestReferenceBlocksRun(t *testing.T) {
 	for _, r := range references {
 		t.Run(r.ID, func(t *testing.T) {
 			for _, page := range splitByCluster(r) {
-				checkBlocks(t, page)
+				checkBlocks(t, page, nil)
 			}
 		})
 	}
@@ -131,7 +177,7 @@ func TestOutputIsComparedWithWhatALessonShows(t *testing.T) {
 		{"OK\nlab: the lab does not simulate x\n", "OK\n", true},
 		{"OK\nlab: there is no member m9\n", "OK\n", false},
 	} {
-		if got := shows(test.output, test.shown); got != test.want {
+		if got := shown.Matches(test.output, test.shown); got != test.want {
 			t.Errorf("%q shown as %q: %v", test.output, test.shown, got)
 		}
 	}

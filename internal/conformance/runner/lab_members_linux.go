@@ -2,6 +2,7 @@ package runner
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -142,7 +143,11 @@ func (c *call) flipBit(m *member, key string) error {
 	last := bytes.LastIndexFunc(kv.Value, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 	kv.Value[max(last, 0)] ^= 1
 	damaged, _ := kv.Marshal()
-	return overwrite(m.flag("data-dir")+"/member/snap/db", intact, damaged)
+	// Hash commits the backend. That first writes the key to the file, and then drops the copies that readers hold.
+	commit := func() error {
+		return c.ask(context.Background(), m, "Maintenance/Hash", &pb.HashRequest{}, &pb.HashResponse{})
+	}
+	return cmp.Or(commit(), overwrite(m.flag("data-dir")+"/member/snap/db", intact, damaged), commit())
 }
 
 // overwrite replaces every copy in place, because bbolt's free pages hold older ones.
@@ -152,7 +157,7 @@ func overwrite(path string, intact, damaged []byte) error {
 		return err
 	}
 	if !bytes.Contains(data, intact) {
-		return fmt.Errorf("%w: etcd has not written the key to its database yet", errUnsupported)
+		return fmt.Errorf("%w: the key is not in %s", errUnsupported, path)
 	}
 	file, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {

@@ -33,6 +33,8 @@ func (c *call) status() error {
 		cancel()
 		if r.IsLearner {
 			s.role = "learner"
+		} else if s.paused {
+			s.role = ""
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%s\n", m.name, s, cmp.Or(s.role, "-"), s.term, rest)
 	}

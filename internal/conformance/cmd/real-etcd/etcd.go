@@ -8,6 +8,9 @@ import (
 	"sync"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/version"
+	"golang.org/x/sync/errgroup"
+
 	"quorumlab/internal/conformance/runner"
 	"quorumlab/internal/realetcd"
 )
@@ -51,4 +54,71 @@ func (e *etcdSide) run(ctx context.Context, script *realetcd.Script) (*runner.Re
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+}
+
+// A run is discarded, whatever its outcome, if the machine stalled for longer than maxStall.
+const (
+	maxStall    = 200 * time.Millisecond
+	maxDiscards = 8
+)
+
+func (e *etcdSide) undisturbedRun(ctx context.Context, script *realetcd.Script) (realetcd.Transcript, error) {
+	for range maxDiscards {
+		result, err := e.run(ctx, script)
+		if err != nil {
+			return nil, err
+		}
+		if result.Stall <= maxStall {
+			return result.Transcript, nil
+		}
+		fmt.Fprintf(os.Stderr, "%s: discarded a run: a timer was %v late\n", script.Name, result.Stall.Round(time.Millisecond))
+	}
+	return nil, fmt.Errorf("%s: the machine is too busy; try fewer -jobs", script.Name)
+}
+
+func (e *etcdSide) sample(ctx context.Context, script *realetcd.Script, count int) ([]realetcd.Transcript, error) {
+	return concurrently(ctx, count, count, func(ctx context.Context, _ int) (realetcd.Transcript, error) {
+		run, err := e.undisturbedRun(ctx, script)
+		if err != nil || !script.Scenario {
+			return run, err
+		}
+		if realetcd.Results(run)[realetcd.NoResult] > 0 {
+			return nil, fmt.Errorf("%s printed no RESULT line:\n%s", script.Name, run.Output())
+		}
+		return run, script.CheckSupported(run)
+	})
+}
+
+// record runs a script as often as the rule of comparison requires.
+func (e *etcdSide) record(ctx context.Context, script *realetcd.Script) (*realetcd.Record, error) {
+	count := realetcd.LessonRuns
+	if script.Scenario {
+		count = realetcd.FirstRuns
+	}
+	runs, err := e.sample(ctx, script, count)
+	if err == nil && script.Scenario && len(realetcd.Results(runs...)) > 1 {
+		var more []realetcd.Transcript
+		more, err = e.sample(ctx, script, realetcd.EtcdRuns-count)
+		runs = append(runs, more...)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return realetcd.NewRecord(script, version.Version, runs), nil
+}
+
+// concurrently returns f's results for 0 to count-1, computing at most limit at a time. The first error cancels the rest.
+func concurrently[T any](ctx context.Context, count, limit int, f func(context.Context, int) (T, error)) ([]T, error) {
+	results := make([]T, count)
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(limit)
+	for i := range count {
+		group.Go(func() (err error) {
+			if err = ctx.Err(); err == nil {
+				results[i], err = f(ctx, i)
+			}
+			return err
+		})
+	}
+	return results, group.Wait()
 }

@@ -5,13 +5,11 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"os/signal"
 	"syscall"
 
 	"quorumlab/internal/conformance/runner"
-	"quorumlab/internal/realetcd"
 )
 
 type command struct {
@@ -24,6 +22,11 @@ type action func(ctx context.Context, argument string) error
 
 var commands = []command{
 	{"run", "SCRIPT", "type a script into real bash and etcd, and print the output", runCommand},
+	{"compare", "SCRIPT", "run a script on real etcd and in the lab, and print both sets of outcomes", compareCommand},
+	{"show", "SCRIPT", "print a script with its helpers, for editing or for `quorumlab play`", showCommand},
+	{"record", "", "record the scenarios, lessons and exercises that are new or have changed", recordCommand},
+	{"check", "NAMES", "record what is missing, and count the scripts on which the lab agrees", checkCommand},
+	{"failover", "", "measure the time to a new leader on both sides", failoverCommand},
 }
 
 func main() {
@@ -37,7 +40,11 @@ func main() {
 	for _, c := range commands {
 		fmt.Fprintf(os.Stderr, "  %-16s%s\n", c.name+" "+c.argument, c.summary)
 	}
-	fmt.Fprint(os.Stderr, "\nSCRIPT is a file, or - for standard input. `real-etcd COMMAND -h` lists the flags.\n")
+	fmt.Fprint(os.Stderr, `
+SCRIPT is a file, - for standard input, or a name such as scenarios/control, lessons/elections or batch-1/07.
+NAMES is a comma-separated list of names, or of groups such as lessons or batch-1.
+"real-etcd COMMAND -h" lists the flags. See docs/real-etcd.md.
+`)
 	os.Exit(2)
 }
 
@@ -65,15 +72,4 @@ func (c command) run(args []string) (status int) {
 		return 1
 	}
 	return 0
-}
-
-func readScript(name string) (*realetcd.Script, error) {
-	text, err := os.ReadFile(name)
-	if name == "-" {
-		text, err = io.ReadAll(os.Stdin)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return realetcd.Parse(name, string(text))
 }

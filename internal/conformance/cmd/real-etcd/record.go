@@ -1,0 +1,109 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"sync"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/version"
+
+	"quorumlab/internal/realetcd"
+)
+
+func recordCommand(flags *flag.FlagSet) action {
+	etcd := newEtcdSide(flags)
+	only := flags.String("only", "", "the `names` to record, such as scenarios,lessons/elections,batch-1")
+	again := flags.Bool("again", false, "also record scripts that have not changed")
+	return func(ctx context.Context, _ string) error {
+		scripts, err := repository.Select(*only)
+		if err != nil {
+			return err
+		}
+		if err := updateRecords(ctx, etcd, scripts, *again); err != nil {
+			return err
+		}
+		return review(scripts)
+	}
+}
+
+// review updates what depends on the records, and prints each expected output that real etcd contradicts.
+func review(scripts []*realetcd.Script) error {
+	orphans, err := repository.Orphans()
+	if err != nil {
+		return err
+	}
+	for _, file := range orphans {
+		fmt.Fprintln(os.Stderr, "Removing", file)
+		if err := os.Remove(file); err != nil {
+			return err
+		}
+	}
+	for _, s := range scripts {
+		record, err := repository.Record(s)
+		if err != nil {
+			return err
+		}
+		for _, contradiction := range record.Contradictions(s) {
+			fmt.Println(contradiction)
+		}
+	}
+	list, err := repository.VerifiedLessons()
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(realetcd.VerifiedFile, []byte(list), 0o644)
+}
+
+// controlInterval is the number of scripts between two runs of the control.
+const controlInterval = 20
+
+// updateRecords saves each record as soon as it is complete, so an interrupted command continues where it stopped.
+func updateRecords(ctx context.Context, etcd *etcdSide, scripts []*realetcd.Script, again bool) error {
+	var due []*realetcd.Script
+	for _, s := range scripts {
+		record, err := repository.Record(s)
+		if err != nil && !errors.Is(err, realetcd.ErrOutdated) {
+			return err
+		}
+		if again || record == nil || record.Etcd != version.Version {
+			due = append(due, s)
+		}
+	}
+	fmt.Fprintf(os.Stderr, "%d of %d scripts need recording on etcd %s\n", len(due), len(scripts), version.Version)
+	var saving sync.Mutex
+	saved, begin := 0, time.Now()
+	_, err := concurrently(ctx, len(due), cap(etcd.slots())/3+1, func(ctx context.Context, i int) (any, error) {
+		if i%controlInterval == 0 {
+			if err := runControl(ctx, etcd); err != nil {
+				return nil, err
+			}
+		}
+		record, err := etcd.record(ctx, due[i])
+		if err != nil {
+			return nil, err
+		}
+		saving.Lock()
+		defer saving.Unlock()
+		saved++
+		fmt.Fprintf(os.Stderr, "[%d/%d] %v %s\n", saved, len(due), time.Since(begin).Round(time.Second), due[i].Name)
+		return nil, repository.Save(due[i], record)
+	})
+	return err
+}
+
+// runControl checks that a cluster without faults works under the present load.
+func runControl(ctx context.Context, etcd *etcdSide) error {
+	control, err := repository.Select("scenarios/control")
+	if err != nil {
+		return err
+	}
+	run, err := etcd.undisturbedRun(ctx, control[0])
+	if err == nil && realetcd.Results(run)["ok=10 terms=0"] == 0 {
+		return fmt.Errorf("a cluster without faults failed, so the machine is too busy; try fewer -jobs:\n%s", run.Output())
+	}
+	return err
+}

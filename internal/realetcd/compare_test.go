@@ -1,0 +1,73 @@
+package realetcd
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestRuleForScenarios(t *testing.T) {
+	for _, test := range []struct {
+		etcd, lab  Tally
+		difference string
+	}{
+		{Tally{"a=1 b=2": 5}, Tally{"a=1 b=2": 5}, ""},
+		{Tally{"a=1": 8, "a=2": 4}, Tally{"a=1": 9, "a=2": 11}, ""},
+		{Tally{"a=1 b=2": 5}, Tally{"a=1 b=3": 5}, "differs in b"},
+		{Tally{"a=no leader": 5}, Tally{"a=no space": 5}, "differs in a"},
+		{Tally{"a=1": 11, "a=2": 1}, Tally{"a=1": 2, "a=2": 18}, "differs in a"},
+		{Tally{"a=1": 5}, Tally{"a=1": 10, "a=2": 10}, "differs in a"},
+		{Tally{"a=1": 5}, Tally{NoResult: 5}, "differs in a"},
+		{Tally{"a=1 b=1": 6, "a=2 b=2": 6}, Tally{"a=1 b=2": 10, "a=2 b=1": 10}, "has no result in common"},
+	} {
+		if c := compareResults("test", test.etcd, test.lab); c.Difference != test.difference {
+			t.Errorf("want %q, got %v", test.difference, c)
+		}
+	}
+}
+
+func TestRuleForCommands(t *testing.T) {
+	status := func(first, second string) Reply {
+		return Reply{Output: "m1:2379 leader: " + first + "\nm2:2379 leader: " + second + "\n"}
+	}
+	for _, test := range []struct {
+		etcd, lab Reply
+		agree     bool
+	}{
+		{Reply{Output: "lease 6b2da2c0b262d303 took 3.1ms"}, Reply{Output: "lease 4b43a20846fe0003 took 1s"}, true},
+		{status("true term: 2", "false"), status("false", "true term: 3"), true},
+		{status("true", "false"), status("true", "true"), false},
+		{Reply{Exit: 1}, Reply{}, false},
+		{Reply{Output: "100"}, Reply{Output: "101"}, false},
+		{Reply{Output: "a\nb"}, Reply{Output: "b\na"}, false},
+		{Reply{Output: `"Revision" : 2`}, Reply{Output: `"Revision" : 3`}, false},
+		{Reply{Output: "Error: context deadline exceeded"}, Reply{Output: "Error: etcdserver: no leader"}, false},
+	} {
+		s := must(Parse("a.sh", "etcdctl\n"))
+		differences := Differences(NewRecord(s, "3", []Transcript{{test.etcd}}).Compare(s, Transcript{test.lab}))
+		if (len(differences) == 0) != test.agree {
+			t.Errorf("%+v and %+v: want agreement to be %t", test.etcd, test.lab, test.agree)
+		}
+	}
+}
+
+func TestWrongSettingsNameTheLine(t *testing.T) {
+	for _, setting := range []string{"members=0", "members=x", "tls=maybe", "topology=kubeadm"} {
+		if _, err := Parse("a.sh", "# "+setting+"\n"); err == nil || !strings.HasPrefix(err.Error(), "a.sh:1: "+setting) {
+			t.Errorf("%s: %v", setting, err)
+		}
+	}
+}
+
+func TestABatchHasEveryFaultAndRequest(t *testing.T) {
+	var text string
+	for _, s := range Batch(0) {
+		text += strings.Replace(s.Blocks[0].Text, generatedPrelude, "", 1)
+	}
+	for word := range strings.FieldsSeq(`members=3 members=5 kill stop pause partition --one-way --inbound 400ms 4s latency
+		move-leader out/add out/remove out/promote out/update --learner
+		put txn get serializable out/http grant revoke renew ttl watching holding`) {
+		if !strings.Contains(text, word) {
+			t.Errorf("no scenario has %q", word)
+		}
+	}
+}

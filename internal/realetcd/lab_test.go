@@ -1,0 +1,77 @@
+package realetcd_test
+
+import (
+	"hash/crc32"
+	"testing"
+	"time"
+
+	"quorumlab/internal/built"
+	"quorumlab/internal/realetcd"
+	"quorumlab/internal/realetcd/labrun"
+	"quorumlab/internal/rotation"
+	"quorumlab/internal/simtest/native"
+	"quorumlab/internal/testlab"
+	"quorumlab/server/play"
+)
+
+const repository = realetcd.Repository("../..")
+
+// comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
+var comparedBatches = []int{}
+
+// server/play compares the lessons, because it runs them anyway.
+func TestLabAgreesWithEtcd(t *testing.T) {
+	scripts, err := repository.Select("scenarios,exercises")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range scripts {
+		t.Run(s.Name, func(t *testing.T) { compare(t, s) })
+	}
+}
+
+// `make prove` compares all generated scenarios. Otherwise the lab's hash picks a sample, which is fixed for a commit.
+func TestLabAgreesOnGeneratedScenarios(t *testing.T) {
+	const oneIn = 20
+	for _, number := range comparedBatches {
+		sample := int(crc32.ChecksumIEEE(built.Read(t, "lab.wasm")) % oneIn)
+		for i, s := range realetcd.Batch(number) {
+			if rotation.Round() > 0 || i%oneIn == sample {
+				t.Run(s.Name, func(t *testing.T) { compare(t, s) })
+			}
+		}
+	}
+}
+
+// compare saves the runs of the full rule if the first has etcd's usual outcome, except in `make prove`.
+func compare(t *testing.T, s *realetcd.Script) {
+	if realetcd.KnownToDiffer(s.Name) {
+		t.Skip("known to differ")
+	}
+	record, err := repository.Record(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	judge := func(begin play.Begin) []string {
+		comparisons, err := record.Judge(s, func(seed uint64) (realetcd.Transcript, error) {
+			return labrun.Run(begin, s, seed)
+		})
+		if err != nil {
+			return []string{err.Error()}
+		}
+		return realetcd.Differences(comparisons)
+	}
+	native.Confirm(t, func(t *testing.T) []string {
+		defer time.Sleep(time.Minute) // virtual: a stalled fsync outlives its simulation, but must end in the bubble
+		begin := func(o *play.Options, see func([]byte)) (play.Running, error) {
+			return native.Start(t, o.World, o.Seed, see)
+		}
+		if rotation.Round() == 0 {
+			run, err := labrun.Run(begin, s, 1)
+			if err == nil && len(realetcd.Differences(record.Compare(s, run))) == 0 {
+				return nil
+			}
+		}
+		return judge(begin)
+	}, func() []string { return judge(play.Within(t.Context(), testlab.Module(t))) })
+}

@@ -1,0 +1,34 @@
+// Package labrun types a script into the lab, as the runner in internal/conformance types it into bash.
+package labrun
+
+import (
+	"quorumlab/internal/realetcd"
+	"quorumlab/server/host"
+	"quorumlab/server/play"
+)
+
+// Run runs a script in a new simulation.
+func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript, error) {
+	var observer realetcd.Observer
+	options := play.Options{World: s.World(), Seed: seed, Host: host.Options{OnEvent: observer.See}}
+	player, err := play.StartIn("", begin, options)
+	if player != nil {
+		defer player.Close()
+	}
+	if err != nil {
+		return nil, err
+	}
+	for i, block := range s.Blocks {
+		if i > 0 {
+			if err := player.Wait(realetcd.Pause, func() bool { return false }); err != nil {
+				return nil, err
+			}
+		}
+		for _, line := range block.Lines() {
+			if err := player.Line(line); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return observer.Transcript, nil
+}

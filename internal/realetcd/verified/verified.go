@@ -1,0 +1,37 @@
+// Package verified tells the site builder which lessons ran on real etcd, without embedding the records themselves.
+package verified
+
+import (
+	"crypto/sha256"
+	_ "embed"
+	"fmt"
+	"strings"
+
+	"quorumlab/content"
+)
+
+//go:embed lessons.txt
+var lessons string
+
+// Key identifies a lesson with its cluster, its blocks and their expected output.
+func Key(lesson *content.Lesson) string {
+	hash := sha256.New()
+	fmt.Fprintln(hash, lesson.Members, lesson.TLS, lesson.Topology)
+	for _, block := range content.Blocks(lesson) {
+		fmt.Fprintf(hash, "\n%q", block.Text)
+		if block.Output != nil {
+			fmt.Fprintf(hash, "%q", block.Output.Text)
+		}
+	}
+	return fmt.Sprintf("%s %.6x", lesson.ID, hash.Sum(nil))
+}
+
+// EtcdVersion returns the version of etcd on which all blocks of a built-in lesson ran as they are now, or "".
+func EtcdVersion(lesson *content.Lesson) string {
+	if lesson.Own {
+		return ""
+	}
+	_, rest, _ := strings.Cut(lessons, "\n"+Key(lesson)+" ")
+	version, _, _ := strings.Cut(rest, "\n")
+	return version
+}
