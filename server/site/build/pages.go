@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/realetcd/verified"
 	"quorumlab/lab/recording"
 	"quorumlab/server/licenses"
 	"quorumlab/server/play"
@@ -114,6 +115,7 @@ type Lesson struct {
 	Previous, Next *Card
 	Exercises      []*Exercise
 	Terms          []Term // of the glossary, that the text marks
+	EtcdVersion    string // of the real etcd on which all its blocks ran, if they did
 }
 
 // Term is a word of the glossary, explained.
@@ -516,6 +518,7 @@ func (b *builder) card(i int) Card {
 func (b *builder) lesson(i int) *Lesson {
 	l := b.lessons[i]
 	lesson := &Lesson{Card: b.card(i), Members: l.Members, HTML: template.HTML(l.HTML), Contents: l.Contents}
+	lesson.EtcdVersion = verified.EtcdVersion(l)
 	if i > 0 {
 		previous := b.card(i - 1)
 		lesson.Previous = &previous
