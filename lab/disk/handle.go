@@ -65,9 +65,13 @@ func (h *Handle) lock() {
 func (h *Handle) writable() {
 	h.on.Pause()
 	if _, full := h.disk.State(); full {
-		h.on.Failed("write: no space left on device")
-		runtime.Goexit()
+		h.failFull()
 	}
+}
+
+func (h *Handle) failFull() {
+	h.on.Failed("write: no space left on device")
+	runtime.Goexit()
 }
 
 // slowFsync is etcd's warnSyncDuration (storage/wal/wal.go).
@@ -130,6 +134,22 @@ func (h *Handle) StoreLogs(logs []*raft.Log) error {
 	h.writable()
 	h.lock()
 	d := h.dir
+	written := h.append(logs)
+	done := make(chan struct{})
+	h.syncing = done
+	d.mu.Unlock()
+	defer close(done)
+	h.fsync(written)
+	h.lock()
+	d.synced, h.syncing = len(d.log), nil
+	d.mu.Unlock()
+	h.announce(logs)
+	return nil
+}
+
+// append adds entries to the log without syncing them, and returns their size. It requires dir.mu.
+func (h *Handle) append(logs []*raft.Log) int {
+	d := h.dir
 	if len(d.log) == 0 {
 		d.first = logs[0].Index
 	}
@@ -145,16 +165,7 @@ func (h *Handle) StoreLogs(logs []*raft.Log) error {
 		h.on.Share(&copies[i])
 		d.log = append(d.log, &copies[i])
 	}
-	done := make(chan struct{})
-	h.syncing = done
-	d.mu.Unlock()
-	defer close(done)
-	h.fsync(written)
-	h.lock()
-	d.synced, h.syncing = len(d.log), nil
-	d.mu.Unlock()
-	h.announce(logs)
-	return nil
+	return written
 }
 
 // Syncing reports whether AwaitSync would wait.
@@ -191,34 +202,37 @@ func (h *Handle) announce(logs []*raft.Log) {
 // DeleteRange implements raft.LogStore.
 func (h *Handle) DeleteRange(low, high uint64) error {
 	h.writable()
+	if report := h.delete(low, high); report != nil {
+		h.fsync(0)
+		report()
+	}
+	return nil
+}
+
+// delete removes a prefix or a suffix of the log. It returns what tells the watcher, or nil if nothing has changed.
+func (h *Handle) delete(low, high uint64) (report func()) {
 	h.lock()
 	d := h.dir
+	defer d.mu.Unlock()
 	last := d.first + uint64(len(d.log)) - 1
 	switch {
 	case len(d.log) == 0 || high < d.first || low > last:
-		d.mu.Unlock()
 		return nil
 	case high >= last && low > d.first:
 		d.log = d.log[:low-d.first]
 		d.synced = min(d.synced, len(d.log))
-		d.mu.Unlock()
-		h.fsync(0)
-		h.on.Truncated(low, last)
-		return nil
+		return func() { h.on.Truncated(low, last) }
 	}
 	n := copy(d.log, d.log[min(high-d.first+1, uint64(len(d.log))):]) // in place: the log soon is as long again
 	clear(d.log[n:])
+	d.synced = max(0, d.synced-(len(d.log)-n))
 	d.log = d.log[:n]
 	d.first = high + 1
 	if len(d.log) == 0 {
 		d.first = 0
 	}
-	d.synced = len(d.log)
 	first := d.first
-	d.mu.Unlock()
-	h.fsync(0)
-	h.on.Compacted(first)
-	return nil
+	return func() { h.on.Compacted(first) }
 }
 
 // Set implements raft.StableStore.
