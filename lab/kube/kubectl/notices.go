@@ -6,8 +6,11 @@ import (
 	"quorumlab/lab/kube/object"
 )
 
-// noticePodSpec names what a manifest relies on that would behave differently on a real cluster.
-func (f *factory) noticePodSpec(o object.Object) {
+// noticeManifest names what a manifest relies on that would behave differently on a real cluster.
+func (f *factory) noticeManifest(o object.Object) {
+	if kind := o.Text("kind"); kind == "ValidatingWebhookConfiguration" || kind == "MutatingWebhookConfiguration" {
+		f.Notice("the lab does not simulate admission webhooks: it stores this configuration, but never calls the webhook")
+	}
 	spec := object.Object(podSpec(o))
 	if spec.Text("serviceAccountName") != "" {
 		f.Notice("the lab does not simulate service account tokens in Pods")

@@ -76,7 +76,7 @@ func (f *factory) load(s *sources) ([]*item, error) {
 			items = append(items, got...)
 			for _, i := range got {
 				if s.checked {
-					f.noticePodSpec(i.object)
+					f.noticeManifest(i.object)
 				}
 			}
 			if err != nil {
