@@ -42,7 +42,7 @@ func (w *World) buildShell() {
 		Commands: map[string]shell.Command{
 			"etcdctl": func(p *shell.Process) int {
 				t := tool.Of(p)
-				t.Preset, t.IsLeader = w.environment(p.Host), w.isLeader
+				t.Preset = w.environment(p.Host)
 				return w.runClient(p, func(dial client.Dialer) int { return etcdctl.Run(t, dial, w.etcd.Saved) })
 			},
 			"etcdutl": etcdutl.Command(w.etcd, w.Emit),
@@ -69,15 +69,6 @@ func (w *World) buildShell() {
 	w.shell, w.tools = shell.New(config), maps.Clone(config.Commands)
 	maps.Copy(w.tools, config.Binaries)
 	w.fleet.Shell = w.shell
-}
-
-func (w *World) isLeader(id uint64) bool {
-	for _, n := range w.etcd.Nodes() {
-		if p := w.etcd.Process(n); p != nil && p.ID() == id && p.Leads() {
-			return true
-		}
-	}
-	return false
 }
 
 // letTickEnd waits for the end of a tick in which a client had an answer. Whoever

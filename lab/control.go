@@ -39,6 +39,7 @@ func (w *World) describe(n *etcdproc.Node) labctl.Member {
 			m.Dropped = append(m.Dropped, port)
 		}
 	}
+	m.PeerInboundOnly = n.Machine.Host.Blocked(peerPort) && !n.Machine.Host.BlockedOutbound(peerPort)
 	p := state.Process
 	if p == nil {
 		return m
@@ -54,6 +55,9 @@ func (w *World) describe(n *etcdproc.Node) labctl.Member {
 	switch {
 	case state.Paused:
 		m.State = "paused"
+		if !p.Inspect().Ticking() { // scripts that look for the leader must not find a frozen one
+			m.Role, m.Leader = "", ""
+		}
 	case p.Joined():
 		m.State = "up"
 	default:

@@ -127,7 +127,8 @@ func TestASlowDiskOfTheLeader(t *testing.T) {
 					t.Errorf("after writes %s leads: %v", old, leads)
 				}
 				lines, _ := s.Logs(old)
-				if len(only(lines, "leader failed to send out heartbeat on time")) == 0 {
+				// A leader that is deposed during its fsync sends no further heartbeat.
+				if c.leads && len(only(lines, "leader failed to send out heartbeat on time")) == 0 {
 					t.Errorf("the log of %s does not say that heartbeats are late", old)
 				}
 			})

@@ -14,8 +14,18 @@ import (
 // one is an error. Each change is an event of its own; the `fault` event that
 // says what was asked for is the caller's.
 
-// Firewall drops or accepts packets to a port of a member.
+// Firewall drops or accepts packets to a port of a member. For the peer port, it does the same to the member's packets
+// to that port of its peers.
 func (w *World) Firewall(name string, port int, drop bool) error {
+	return w.firewall(name, port, drop, "")
+}
+
+// DropInbound is like Firewall, but leaves the connections that the member dials alone.
+func (w *World) DropInbound(name string, port int) error {
+	return w.firewall(name, port, true, "inbound")
+}
+
+func (w *World) firewall(name string, port int, drop bool, direction string) error {
 	n, err := w.etcd.Lookup(name)
 	if err != nil {
 		return err
@@ -24,11 +34,14 @@ func (w *World) Firewall(name string, port int, drop bool) error {
 		return fmt.Errorf("port %d: a member has ports %d (clients) and %d (peers)", port, clientPort, peerPort)
 	}
 	n.Machine.Host.Block(port, drop)
+	if port == peerPort {
+		n.Machine.Host.BlockOutbound(port, drop && direction == "")
+	}
 	state := "accept"
 	if drop {
 		state = "drop"
 	}
-	w.Emit(event.Event{Type: event.Firewall, Member: n.Name(), Port: port, State: state})
+	w.Emit(event.Event{Type: event.Firewall, Member: n.Name(), Port: port, State: state, What: direction})
 	return nil
 }
 

@@ -158,7 +158,7 @@ func TestLogOfALostPeer(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.ticks(3 * time.Second)
-		s.expectLog(heir, from, "info peer became active", "info established TCP streaming connection with remote peer", "info established TCP streaming connection with remote peer")
+		s.expectLog(heir, from, "info peer became active", "info established TCP streaming connection with remote peer")
 		if lines := s.said(leader, from); lines[0] != "info server has already been initialized" ||
 			lines[2] != "info restarting local member" || lines[3] != "info recovered/added member from store" {
 			t.Errorf("%s came back with %q", leader, lines)
@@ -176,7 +176,7 @@ func TestLogOfALeaderAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.ticks(6 * time.Second)
-		lines := s.said(leader, from)
+		lines := slices.DeleteFunc(s.said(leader, from), func(line string) bool { return strings.Contains(line, "prober") })
 		want := []string{
 			"warn *" + leader + " stepped down to follower since quorum is not active", "info *" + leader + " became follower at term T",
 			"info *raft.node: " + leader + " lost leader " + leader + " at term T",
@@ -193,10 +193,10 @@ func TestLogOfALeaderAlone(t *testing.T) {
 		}
 
 		from = len(s.events)
-		s.sh("curl -s -m 3 " + leader + ":2379/v3/kv/range -d '{\"key\":\"eA==\"}'")
+		s.sh("curl -s -m 2.9 " + leader + ":2379/v3/kv/range -d '{\"key\":\"eA==\"}'")
 		lines = s.said(leader, from)
 		if n := len(only(lines, "waiting for ReadIndex response took too long, retrying")); n != 5 {
-			t.Errorf("a read that waited for 3 s was told %d times; want every 500 ms", n)
+			t.Errorf("a read that waited for 2.9 s was told %d times; want every 500 ms", n)
 		}
 		for _, e := range s.events[from:] {
 			if e.Type != event.Log || !strings.Contains(e.Text, "took too long\",\"took") {

@@ -286,7 +286,7 @@ func TestUnhealthyClusterIsNotReconfigured(t *testing.T) {
 		dead := s.follower()
 		alive := slices.DeleteFunc(s.names(), func(name string) bool { return name == dead })
 		add := "etcdctl member add m4 --peer-urls=" + s.urlOf("m4")
-		s.ok("lab kill %s", dead)
+		s.ok("lab kill %s; sleep 0.1", dead) // until its peers have failed to dial it
 		s.refused("unhealthy cluster", "%s", add)
 		s.refused("unhealthy cluster", "%s --learner", add)
 		s.refused("unhealthy cluster", "etcdctl member remove %s", s.id(alive[0]))
@@ -413,7 +413,7 @@ func TestAMemberThatLostItsLog(t *testing.T) {
 				name = s.follower()
 			}
 			s.ok("etcdctl put k 1; etcdctl snapshot save b.db --endpoints=%s 2>/dev/null", s.node(s.leaderName()).ClientURL())
-			s.ok("for i in 2 3 4 5; do etcdctl put k $i; done; lab stop %s", name)
+			s.ok("for i in 2 3 4 5; do etcdctl put k $i; done; lab kill %s", name)
 			s.ticks(5 * time.Second)
 			how := fmt.Sprintf(c.how, name, s.urlOf(name))
 			if !c.leads {

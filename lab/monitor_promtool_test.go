@@ -21,7 +21,8 @@ const rulesFile = "../static/public/etcd-lab.rules.yml"
 // alertScenarios together make every rule fire. Each line of a script must finish within a minute.
 var alertScenarios = []struct{ name, flags, script, fires string }{
 	{"healthy", "--metrics=extensive", "write 12", ""},
-	{"partition", "", "lab partition follower; sleep 34; lab heal; sleep 14", "etcdMembersDown etcdNoLeader"},
+	// The leader's sends fail only once its stream has timed out.
+	{"partition", "", "lab partition follower; sleep 58\nsleep 58\nsleep 5; lab heal; sleep 14", "etcdMembersDown etcdNoLeader"},
 	{"quorum loss", "", "lab kill m2 m3; write 26; lab start m2 m3; sleep 14",
 		"etcdMembersDown etcdInsufficientMembers etcdNoLeader etcdHighNumberOfFailedProposals"},
 	{"elections", "", strings.Repeat("lab pause leader; sleep 5; lab resume all; sleep 2\n", 8),

@@ -13,7 +13,7 @@ import (
 
 // withoutMoment are the differences that no command or output reveals, with the reason.
 var withoutMoment = map[string]string{
-	"Consensus": "the library shows only in timings that vary on a real cluster too",
+	"Consensus": "the library shows only in log indexes, which vary on a real cluster too",
 	"Downloads come from a simulated mirror": "a download works as it does from the real site, and the next sentence " +
 		"has the visible difference",
 }
@@ -43,9 +43,10 @@ func moments() []moment {
 		{"`etcdutl migrate`", bare, run35 + "get 3.6.16; etcdutl migrate --data-dir default.etcd --target-version 3.6",
 			"^lab: the directory is unchanged"},
 		{"Processes", bare, install + "get 3.6.16; etcd grpc-proxy start", "does not simulate etcd grpc-proxy"},
-		{"Removing the leader", three, `sleep 6; remove() { etcdctl member remove $(etcdctl endpoint status 2> /dev/null |
-			awk -F', ' -v leads=$1 '$9 == leads {print $2; exit}'); }; remove false; sleep 6; remove true`,
-			`\AMember .* removed.*\nMember .* removed.*\nlab: .*election timeout`},
+		{"Stopping etcd on a machine", recording.World{Topology: recording.External},
+			`sleep 3; for i in 1 2 3; do ssh etcd-$i 'systemctl restart etcd; journalctl -u etcd -g watches'; done`,
+			"a real etcd now waits for its open watches"},
+		{"Rejoining after a network fault", one, "lab help heal", "Real TCP backs off"},
 		{"Purging `member/snap`", three, `lab stop all; lab start all --snapshot-count=3 --snapshot-catchup-entries=2
 			for i in 1 2 3 4 5 6; do etcdctl put k $i; done; sleep 21
 			lab stop m3; rm -r m3.etcd/member/snap; lab start m3; lab logs m3 -n 50`, "the data will come from the leader"},
@@ -56,7 +57,6 @@ func moments() []moment {
 		{"Defragmentation, snapshots and restores", one, "etcdctl defrag", "^lab: .*disk throughput"},
 		{"Metrics", one, "curl -s m1:2379/metrics | grep go_goroutines", "^lab: .*Go runtime"},
 
-		{"Port 2380 blocked in one direction", bare, "iptables -A INPUT -p tcp --dport 2380 -j DROP", "^lab: .*one direction"},
 		{"`iptables`", bare, "iptables -nL", "^lab: .*kube-proxy"},
 		{"`tc`", bare, "tc qdisc add dev eth0 root netem rate 1mbit", "^lab: .*only delay, jitter and loss"},
 		{"Addresses", bare, "ip addr add 10.0.1.5/24 dev eth0; ip addr del 10.0.0.11/24 dev eth0", "netplan.*\n.*routing"},
@@ -112,6 +112,8 @@ func moments() []moment {
 			kubectl patch cronjob c -p '{"spec": {"timeZone": "Asia/Tokyo"}}'`, "does not simulate spec.timeZone"},
 		{"kube-apiserver starts without", kube, `sed -i /--service-account-/d /etc/kubernetes/manifests/kube-apiserver.yaml
 			sleep 12; crictl logs $(crictl ps -q --name kube-apiserver)`, "a real API server exits"},
+		{"Admission webhooks", kube, `kubectl apply -f - <<< '{apiVersion: admissionregistration.k8s.io/v1,
+			kind: ValidatingWebhookConfiguration, metadata: {name: gate}}'`, "^lab: .*admission webhooks"},
 		{"HAProxy is", bare, `apt-get install -y haproxy; printf 'backend b\n balance leastconn\n' >> /etc/haproxy/haproxy.cfg
 			systemctl restart haproxy; sleep 1; journalctl -u haproxy`, "does not simulate some uses of: balance"},
 		{"keepalived elects", bare, "iptables -A INPUT -p vrrp -j DROP", "^lab: .*VRRP packets"},

@@ -52,6 +52,17 @@ var whyScenarios = []struct {
 	world recording.World
 	steps []whyStep
 }{
+	{"lost writes", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1),
+		explains("lab kill m1; etcdctl put a 1"+atM2, "command", "Your write timed out", "m2 forwarded the write to m1",
+			"`lab kill m1`", "only once", "!take effect later"),
+		askWhy("So far, it has not."),
+		typeLine("lab start m1; sleep 1; " + leadM1),
+		explains("lab pause m1; etcdctl put a 2"+atM2, "command", "forwarded the write to m1", "`lab pause m1`", "take effect later"),
+		typeLine("lab resume m1; sleep 1; " + leadM1),
+		typeLine("m3=$(etcdctl member list | grep ' m3,' | cut -d, -f1); lab kill m3"),
+		explains("etcdctl move-leader $m3"+atM1+" & sleep 0.3; etcdctl put a 3"+atM1, "command", "m1 was handing over", "!cannot know"),
+	}},
 	{"quorum", recording.World{Members: 6}, []whyStep{
 		askWhy("Nothing is wrong", "can lose 2 more members"),
 		explains("lab partition m1,m2,m3 m4,m5,m6; lab wait 3s", "outage", "needs 4 of the 6", "more than 3"),
@@ -100,9 +111,9 @@ var whyScenarios = []struct {
 		askWhy("can stop accepting writes if one more", "!can lose"),
 		typeLine("lab heal; lab disk m2 bitrot a"),
 		askWhy("The database of m2 is different", "!database of m1", "!Nothing is wrong"),
-		typeLine("lab firewall m1 2380 drop"),
-		askWhy("m2 still follows the leader, m1"),
-		typeLine("lab firewall m1 2380 accept; lab partition m3; lab kill m3"),
+		typeLine("lab firewall m2 2380 drop --inbound"),
+		askWhy("m2 still follows the leader, m1", "`lab firewall m2 2380 drop --inbound`"),
+		typeLine("lab firewall m2 2380 accept; lab partition m3; lab kill m3"),
 		askWhy("`lab partition m3`", "`lab kill m3`"),
 		typeLine("lab heal; lab start m3; lab wait 2s; lab kill m2 m3; lab partition m1 m2 m3; lab wait 3s"),
 		explains("etcdctl put a 1"+atM1, "command", "`lab kill m2 m3`", "`lab partition m1 m2 m3`"),

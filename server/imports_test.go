@@ -134,7 +134,7 @@ var labLayers = []struct{ name, packages string }{
 	{"Unix", "shell jq pcre program systemd cron nettools packages mirror options"},
 	{"machine", "machine"},
 	{"etcd", `api auth mvcc txn lease snapfile concurrency member client etcdctl etcdutl curl
-		etcdconfig bootstrap raftnet direct tool transfer`},
+		etcdconfig bootstrap raftnet raftnode direct tool transfer`},
 	{"Kubernetes", "kube"},
 	{"node tools", "kubeadm kubelet manifest registry"},
 	{"observers", "condition explain inspect monitor scenario reference"},

@@ -17,7 +17,7 @@ import (
 const (
 	// calmPeriod gives the dashboard and the workload a healthy baseline.
 	calmPeriod     = 3 * time.Second
-	symptomTimeout = 60 * time.Second
+	symptomTimeout = 150 * time.Second // etcd takes about 80 seconds to give up a stalled peer connection
 	pollInterval   = 100 * time.Millisecond
 
 	// Users complain when enough of the recent requests failed or were slow.

@@ -20,6 +20,7 @@ fault: |
   ETCDCTL_ENDPOINTS=http://10.0.0.1${BEST#m}:2379 etcdctl snapshot save nightly.db
   [ $FRESH = 1 ] || (sleep 8; touch .quiet; sleep 5)
   for m in $GONE; do lab kill $m; lab wipe $m; done
+  [ $FRESH = 0 ] || sleep 150 # until TCP has given up on the entries that were on their way to the survivor
   lab heal
   sleep 3
   rm .quiet

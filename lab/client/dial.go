@@ -489,7 +489,7 @@ func asError(err error) error {
 	var f *rpc.Failure
 	switch {
 	case errors.As(err, &f):
-		definite := f.Text != "etcdserver: request timed out" && f.Text != "etcdserver: server stopped"
+		definite := !strings.HasPrefix(f.Text, "etcdserver: request timed out") && f.Text != "etcdserver: server stopped"
 		return &Error{Code: Code(f.Code), Desc: f.Text, Definite: definite}
 	case errors.Is(err, context.DeadlineExceeded):
 		return &Error{Code: DeadlineExceeded, Desc: "context deadline exceeded"}

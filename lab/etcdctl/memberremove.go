@@ -21,14 +21,8 @@ func (c *ctl) runMemberRemove(command *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	leader := c.IsLeader != nil && c.IsLeader(id)
-	err = call(c, command, &api.MemberRemoveRequest{ID: id}, client.Client.MemberRemove,
+	return call(c, command, &api.MemberRemoveRequest{ID: id}, client.Client.MemberRemove,
 		func(p printer, r *api.MemberRemoveResponse) error { return p.memberRemove(id, r) })
-	if err == nil && leader {
-		c.Notice("a real cluster now has no leader for an election timeout, which the lab does not simulate; " +
-			"use move-leader first")
-	}
-	return err
 }
 
 func (p *simplePrinter) memberRemove(id uint64, r *api.MemberRemoveResponse) error {

@@ -3,10 +3,11 @@ package labctl
 import "github.com/spf13/pflag"
 
 var cutVerb = &verb{
-	name:     "cut",
-	args:     "MEMBER MEMBER [--one-way]",
-	does:     "cut the link between two members",
-	more:     "With --one-way, only traffic from the first member to the second is dropped.",
+	name: "cut",
+	args: "MEMBER MEMBER [--one-way]",
+	does: "cut the link between two members",
+	more: `With --one-way, only traffic from the first member to the second is dropped.
+That includes TCP acknowledgments, so the other direction stalls a moment later.`,
 	examples: []string{"lab cut m1 m2", "lab cut leader m3 --one-way"},
 	flags: func(f *pflag.FlagSet) {
 		f.Bool("one-way", false, "drop only traffic from the first member to the second")

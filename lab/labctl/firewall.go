@@ -3,17 +3,24 @@ package labctl
 import (
 	"strconv"
 	"strings"
+
+	"github.com/spf13/pflag"
 )
 
 var firewallVerb = &verb{
 	name: "firewall",
-	args: "MEMBER PORT drop|accept",
+	args: "MEMBER PORT drop|accept [--inbound]",
 	does: "block or open one of a member's ports",
 	more: `Port 2379 serves clients such as the workstation, and port 2380 serves peers.
 Packets are dropped silently, as with DROP in iptables. Dropping 2380 cuts the member off,
-which takes both an INPUT and an OUTPUT rule on a real machine.`,
-	examples: []string{"lab firewall m1 2379 drop", "lab firewall m1 2379 accept"},
-	run:      (*call).firewall,
+which takes both an INPUT and an OUTPUT rule on a real machine. With --inbound, drop is only the INPUT rule:
+the member still hears its peers, but they do not hear it until its stalled connections time out.
+accept removes both rules.`,
+	examples: []string{"lab firewall m1 2379 drop", "lab firewall m1 2379 accept", "lab firewall m1 2380 drop --inbound"},
+	flags: func(f *pflag.FlagSet) {
+		f.Bool("inbound", false, "drop only connections to the member")
+	},
+	run: (*call).firewall,
 	offers: func(w World, n int) []string {
 		switch n {
 		case 0:
@@ -41,12 +48,20 @@ func (c *call) firewall() error {
 	if state != "drop" && state != "accept" {
 		return usagef("the action must be drop or accept, not %q%s", state, didYouMean(state, []string{"drop", "accept"}))
 	}
+	apply, flag := func(name string, port int) error { return c.world.Firewall(name, port, state == "drop") }, ""
+	if inbound, _ := c.flags.GetBool("inbound"); inbound && state == "drop" {
+		world, ok := c.world.(interface{ DropInbound(string, int) error })
+		if !ok {
+			return usagef("this cluster does not support --inbound")
+		}
+		apply, flag = world.DropInbound, "--inbound"
+	}
 	for _, name := range names {
-		if err := c.world.Firewall(name, port, state == "drop"); err != nil {
+		if err := apply(name, port); err != nil {
 			return err
 		}
-		c.printf("port %d of %s: %s\n", port, name, state)
+		c.printf("port %d of %s: %s\n", port, name, strings.Join(words(state, flag), " "))
 	}
-	c.fault(names, strings.Join(names, ","), c.args[1], state)
+	c.fault(names, words(strings.Join(names, ","), c.args[1], state, flag)...)
 	return nil
 }

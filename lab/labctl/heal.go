@@ -1,10 +1,11 @@
 package labctl
 
 var healVerb = &verb{
-	name:     "heal",
-	args:     "[MEMBER MEMBER]",
-	does:     "repair a link, or all of them",
-	more:     "Restores cut links and removes packet loss. Latency settings do not change.",
+	name: "heal",
+	args: "[MEMBER MEMBER]",
+	does: "repair a link, or all of them",
+	more: `Restores cut links and removes packet loss. Latency settings do not change.
+Waiting messages are sent immediately. Real TCP backs off, and can take about as long again as the link was cut.`,
 	examples: []string{"lab heal", "lab heal m1 m2"},
 	run:      (*call).heal,
 	offers:   pair,

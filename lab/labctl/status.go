@@ -5,6 +5,8 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
+
+	"quorumlab/lab/recording"
 )
 
 var statusVerb = &verb{
@@ -75,6 +77,9 @@ func memberFaults(list []Member) []string {
 		}
 		for _, port := range m.Dropped {
 			lines = append(lines, fmt.Sprintf("firewall of %s: port %d is dropped", m.Name, port))
+			if port == recording.PeerPort && m.PeerInboundOnly {
+				lines[len(lines)-1] += " (inbound only)"
+			}
 		}
 	}
 	return lines

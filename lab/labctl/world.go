@@ -85,6 +85,7 @@ type Member struct {
 	Full, Corrupt     bool
 	Defragmenting     bool
 	Dropped           []int  // ports that the firewall drops
+	PeerInboundOnly   bool   // the peer port is dropped, but the member can still dial its peers
 	Command           string // line that started its process; "" if none runs
 }
 

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/rpc"
 )
@@ -105,9 +106,31 @@ func (m *machine) applyAlarm(r *api.AlarmRequest, told bool) outcome {
 		resp.Alarms = append(resp.Alarms, &one)
 	}
 	if told && what != "" {
-		m.emit(event.Event{Type: event.Alarm, What: what, Text: alarmNames[r.Alarm], Peer: fmt.Sprintf("%x", r.MemberID)})
+		m.emit(alarmEvent(what, &one))
 	}
 	return outcome{resp: resp}
+}
+
+func alarmEvent(what string, a *api.AlarmMember) event.Event {
+	return event.Event{Type: event.Alarm, What: what, Text: alarmNames[a.Alarm], Peer: FormatID(a.MemberID)}
+}
+
+// LostAlarms returns an event that ends each alarm of the exited members, unless a running member or the snapshot in a
+// directory still has it.
+func LostAlarms(exited, running []*Member, dir *disk.Dir) (events []event.Event) {
+	var known alarms
+	if snapshot := dir.LatestSnapshot(); snapshot != nil {
+		content, _ := stateOf(snapshot.State) // one that cannot be read has no alarms
+		known.restore(content.Alarms)
+	}
+	for i, m := range slices.Concat(running, exited) {
+		for _, a := range m.activeAlarms() {
+			if known.activate(*a) && i >= len(running) {
+				events = append(events, alarmEvent("disarmed", a))
+			}
+		}
+	}
+	return events
 }
 
 // capped refuses what would make the database grow while it is full, and every
@@ -129,7 +152,7 @@ func (m *Member) alarm(ctx context.Context, r *api.AlarmRequest) (any, error) {
 	if r.Action != alarmGet {
 		return m.write(ctx, &Command{Alarm: r})
 	}
-	if err := m.linearize(ctx); err != nil {
+	if err := m.passThroughLog(ctx); err != nil {
 		return nil, err
 	}
 	return &api.AlarmResponse{Header: m.header(), Alarms: m.machine.alarms.snapshot(r.Alarm)}, nil

@@ -1,7 +1,6 @@
 package member
 
 import (
-	"context"
 	"errors"
 	"testing"
 	"time"
@@ -33,7 +32,7 @@ func TestSlowCommit(t *testing.T) {
 			t.Errorf("a read before the commit took %s", took)
 		}
 		time.Sleep(2 * backendInterval)
-		if err := put("b"); !errors.Is(err, context.DeadlineExceeded) {
+		if err := put("b"); !errors.Is(err, errTimeout) {
 			t.Errorf("a write during the commit: %v", err)
 		}
 		if _, took := read(); took < 2*time.Second || took > 3*time.Second {

@@ -48,7 +48,7 @@ func (m *Member) unhealthy(ctx context.Context, r *http1.Request) string {
 		}
 	}
 	serializable := r.Value("serializable") == "true"
-	if _, leader := m.raft.LeaderWithID(); leader == "" && !serializable {
+	if m.leaderless() && !serializable {
 		m.limited("warn", "", "", "serving /health false; no leader")
 		return "RAFT NO LEADER"
 	}

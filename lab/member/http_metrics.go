@@ -9,8 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"quorumlab/lab/api"
 )
 
@@ -21,14 +19,14 @@ import (
 type metrics struct {
 	started time.Time
 
-	leaderChanges, heartbeatFailures      atomic.Int64
-	proposalsPending, proposalsFailed     atomic.Int64
-	slowApplies, slowReads, failedReads   atomic.Int64
-	healthSuccess, healthFailures         atomic.Int64
-	puts, ranges, deletes, txns           atomic.Int64
-	granted, revoked                      atomic.Int64 // leases
-	promotions                            atomic.Int64 // of learners, by this member as the leader
-	receivedBytes, sentBytes, disconnects atomic.Int64
+	leaderChanges, heartbeatFailures    atomic.Int64
+	proposalsPending, proposalsFailed   atomic.Int64
+	slowApplies, slowReads, failedReads atomic.Int64
+	healthSuccess, healthFailures       atomic.Int64
+	puts, ranges, deletes, txns         atomic.Int64
+	granted, revoked                    atomic.Int64 // leases
+	promotions                          atomic.Int64 // of learners, by this member as the leader
+	receivedBytes, sentBytes            atomic.Int64
 
 	mu      sync.Mutex
 	calls   map[callKind]int64
@@ -39,9 +37,8 @@ type metrics struct {
 	defrags histogram
 	rtt     map[string]*histogram
 
-	begun     map[string]int64        // calls, by method
-	durations map[string]*histogram   // of calls, by method
-	traffic   map[string]*peerTraffic // by member ID
+	begun     map[string]int64      // calls, by method
+	durations map[string]*histogram // of calls, by method
 }
 
 type callKind struct{ method, code string }
@@ -55,7 +52,7 @@ func newMetrics() *metrics {
 	return &metrics{
 		started: time.Now(), calls: map[callKind]int64{}, checks: map[checkKind]int64{}, latest: map[[2]string]bool{},
 		fsync: diskHistogram(), commits: diskHistogram(), defrags: defragHistogram(), rtt: map[string]*histogram{},
-		begun: map[string]int64{}, durations: map[string]*histogram{}, traffic: map[string]*peerTraffic{},
+		begun: map[string]int64{}, durations: map[string]*histogram{},
 	}
 }
 
@@ -163,8 +160,8 @@ func (m *Member) writeMetrics(w io.Writer) {
 
 func (m *Member) serverMetrics(p *page) {
 	x, s := m.metrics, m.Status()
-	p.gauge("etcd_server_has_leader", "Whether or not a leader exists. 1 is existence, 0 is not.", truth(s.LeaderID != 0))
-	p.gauge("etcd_server_is_leader", "Whether or not this member is a leader. 1 if is, 0 otherwise.", truth(s.Role == raft.Leader))
+	p.gauge("etcd_server_has_leader", "Whether or not a leader exists. 1 is existence, 0 is not.", truth(!m.leaderless()))
+	p.gauge("etcd_server_is_leader", "Whether or not this member is a leader. 1 if is, 0 otherwise.", truth(m.leads()))
 	p.gauge("etcd_server_is_learner", "Whether or not this member is a learner. 1 if is, 0 otherwise.", truth(m.isLearner()))
 	p.counter("etcd_server_leader_changes_seen_total", "The number of leader changes seen.", float64(x.leaderChanges.Load()))
 	p.counter("etcd_server_heartbeat_send_failures_total", "The total number of leader heartbeat send failures (likely overloaded from slow disk).", float64(x.heartbeatFailures.Load()))
@@ -261,10 +258,11 @@ func callType(name string) string {
 
 func (m *Member) peerMetrics(p *page) {
 	x := m.metrics
-	if active := m.contacts.active(); len(active) > 0 {
+	peers := m.transport.Peers()
+	if len(peers) > 0 {
 		gauge := p.family("etcd_network_active_peers", "gauge", "The current number of active peer connections.")
-		for _, peer := range slices.Sorted(maps.Keys(active)) {
-			gauge(`Local="`+m.id()+`",Remote="`+peer+`"`, truth(active[peer]))
+		for _, peer := range peers {
+			gauge(`Local="`+m.id()+`",Remote="`+FormatID(peer.ID)+`"`, truth(!peer.ActiveSince.IsZero()))
 		}
 	}
 	if m.version().Minor > 5 {
@@ -273,8 +271,7 @@ func (m *Member) peerMetrics(p *page) {
 			known(`Local="`+m.id()+`",Remote="`+FormatID(peer.ID)+`"`, 1)
 		}
 	}
-	x.trafficMetrics(p)
-	p.counter("etcd_network_disconnected_peers_total", "The total number of disconnected peers.", float64(x.disconnects.Load()))
+	trafficMetrics(p, peers)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if len(x.rtt) == 0 {

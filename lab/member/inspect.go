@@ -79,6 +79,9 @@ func (i Inspection) Listeners() (client, peer *tls.Config) { return i.m.ports.cl
 // PeerDialer returns the TLS configuration with which the member dials a peer, or nil for plain text.
 func (i Inspection) PeerDialer(host string, port int) *tls.Config { return i.m.dialConfig(host, port) }
 
+// Stream reports whether the member sends to a peer on a stream that the peer has dialed, and whether that is stalled.
+func (i Inspection) Stream(peer uint64) (open, stalled bool) { return i.m.transport.Stream(peer) }
+
 // CheckPeerAddress returns why the member would reject a peer that shows a certificate from an address.
 func (i Inspection) CheckPeerAddress(cert *x509.Certificate, ip string) error {
 	return i.m.checkSAN(tls.ConnectionState{PeerCertificates: []*x509.Certificate{cert}}, ip)
@@ -104,8 +107,11 @@ func (i Inspection) Quota() int64 { return i.m.quota() }
 
 // ElectionTimeout returns the timeout that is in force.
 func (i Inspection) ElectionTimeout() time.Duration {
-	return i.m.raft.ReloadableConfig().ElectionTimeout
+	return i.m.node.Status().ElectionTimeout
 }
+
+// Ticking reports whether raft's clock is running, which a pause or a slow fsync prevents.
+func (i Inspection) Ticking() bool { return i.m.node.Ticking() }
 
 // AnonymousURLs returns the client and peer listen URLs that accept a connection without a certificate.
 func (i Inspection) AnonymousURLs() (open []string) {

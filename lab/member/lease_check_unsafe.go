@@ -2,8 +2,9 @@
 
 package member
 
-// A new leader here takes leases to have begun long before its own election.
-const (
-	leaseCheck    = false
-	promotedExtra = -10 * ElectionTimeout
-)
+import "time"
+
+const leaseCheck = false
+
+// promotedExtra makes a new leader take leases to have begun long before its own election.
+func promotedExtra(time.Duration) time.Duration { return -10 * ElectionTimeout }

@@ -4,8 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"quorumlab/lab/api"
 )
 
@@ -20,15 +18,30 @@ const (
 // leaders committed is applied. It returns when that is so, or the member does
 // not lead any more.
 func (m *Member) lead() {
-	if m.awaitOwnTerm() != nil || m.awaitApplied(m.ctx, m.raft.CommitIndex()) != nil {
+	if m.awaitApplied(m.ctx, m.node.Status().Commit) != nil {
 		return
 	}
-	if m.raft.State() == raft.Leader {
-		m.machine.leases.Promote(promotedExtra)
+	if m.leads() {
+		m.machine.leases.Promote(promotedExtra(m.electionTimeout()))
 	}
-	if m.raft.State() != raft.Leader { // it was lost meanwhile
+	if !m.leads() { // it was lost meanwhile
 		m.machine.leases.Demote()
 	}
+	select {
+	case m.led <- struct{}{}:
+	default:
+	}
+}
+
+// stillLeads asks a quorum only if raft's clock has stood still. Otherwise raft would have stepped down in time. It
+// follows EtcdServer.ensureLeadership.
+func (m *Member) stillLeads() bool {
+	if !leaseCheck || m.node.Ticking() {
+		return true
+	}
+	ctx, cancel := context.WithTimeout(m.ctx, m.requestTimeout())
+	defer cancel()
+	return m.linearize(ctx) == nil && m.Leads()
 }
 
 // endLeases proposes to revoke leases whose time is over. A lessor without
@@ -57,7 +70,7 @@ func untilCheck(began, at time.Time) time.Duration {
 	return (looks+expiryCheck-1)/expiryCheck*expiryCheck - now
 }
 
-// revokeExpired revokes what is over, if a quorum confirms that this member may.
+// revokeExpired revokes what is over, if this member still leads.
 // What is over is asked again then: meanwhile it may have lost the lead and won it
 // back, and given each lease its whole time.
 func (m *Member) revokeExpired() {
@@ -65,7 +78,7 @@ func (m *Member) revokeExpired() {
 	if len(m.machine.leases.Expired(1)) == 0 {
 		return
 	}
-	if _, err := m.confirmed(m.ctx); err != nil {
+	if !m.stillLeads() {
 		return
 	}
 	ids := m.machine.leases.Expired(revokesAMost)
@@ -94,9 +107,11 @@ func (m *Member) revokeHere(id int64) {
 	c := &Command{ID: m.ids.Add(1), LeaseRevoke: &api.LeaseRevokeRequest{ID: id}, Expired: true}
 	own := m.machine.await(c.ID)
 	defer m.machine.forget(c.ID)
-	if _, f := m.proposeHere(api.Marshal(c), own); f == fateUnknown {
-		ctx, cancel := context.WithTimeout(m.ctx, RequestTimeout)
-		defer cancel()
-		m.awaitOwn(ctx, own)
+	if m.node.ProposeAsLeader(api.Marshal(c)) == nil {
+		select {
+		case <-own:
+		case <-time.After(expiryRetry):
+		case <-m.ctx.Done():
+		}
 	}
 }

@@ -3,14 +3,10 @@ package member
 import (
 	"context"
 	"errors"
-	"time"
-
-	"github.com/hashicorp/raft"
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/lease"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
 )
 
 func (m *Member) leaseGrant(ctx context.Context, r *api.LeaseGrantRequest) (any, error) {
@@ -41,8 +37,11 @@ func (m *Member) leaseKeepAlive(ctx context.Context, r *api.LeaseKeepAliveReques
 	if err := m.mayUseLease(ctx, r.ID, true); err != nil {
 		return nil, err
 	}
-	resp := &api.LeaseKeepAliveResponse{ID: r.ID, Header: m.header()}
-	err := m.atLeader(ctx, methodLeaseRenew, r, resp, func(ctx context.Context) (any, error) { return m.renew(ctx, r.ID) })
+	if m.leads() && !m.stillLeads() {
+		return nil, errNotPrimary
+	}
+	resp := &api.LeaseKeepAliveResponse{ID: r.ID}
+	err := m.atLeader(ctx, methodLeaseRenew, r, resp)
 	if errors.Is(err, lease.ErrNotFound) {
 		resp.TTL, err = 0, nil
 	}
@@ -59,7 +58,7 @@ func (m *Member) leaseTimeToLive(ctx context.Context, r *api.LeaseTimeToLiveRequ
 		}
 	}
 	resp := &api.LeaseTimeToLiveResponse{ID: r.ID}
-	err := m.atLeader(ctx, methodLeaseTTL, r, resp, func(ctx context.Context) (any, error) { return m.timeToLive(ctx, r) })
+	err := m.atLeader(ctx, methodLeaseTTL, r, resp)
 	if errors.Is(err, lease.ErrNotFound) {
 		resp.TTL, err = -1, nil
 	}
@@ -67,22 +66,11 @@ func (m *Member) leaseTimeToLive(ctx context.Context, r *api.LeaseTimeToLiveRequ
 	return resp, err
 }
 
-// renew renews a lease here, once a quorum has confirmed that this member leads
-// (server/etcdserver/v3_server.go, ensureLeadership): one that was frozen or cut
-// off while another one took over would promise what that one does not know of.
+// renew asks no quorum, like etcd's leaseHandler. A deposed leader may thus renew a lease without its successor knowing,
+// for which that one extends every lease.
 func (m *Member) renew(ctx context.Context, id int64) (any, error) {
-	if err := m.asLeader(ctx); err != nil {
-		return nil, err
-	}
 	ttl, err := m.machine.leases.Renew(ctx, id)
 	return &api.LeaseKeepAliveResponse{ID: id, TTL: ttl}, err
-}
-
-func (m *Member) timeToLive(ctx context.Context, r *api.LeaseTimeToLiveRequest) (any, error) {
-	if err := m.asLeader(ctx); err != nil {
-		return nil, err
-	}
-	return m.localTimeToLive(r)
 }
 
 // localTimeToLive is meaningful only on the leader.
@@ -97,73 +85,19 @@ func (m *Member) localTimeToLive(r *api.LeaseTimeToLiveRequest) (*api.LeaseTimeT
 	return resp, err
 }
 
-// asLeader returns when a quorum has confirmed that this member leads, and it has
-// applied what was committed by then.
-func (m *Member) asLeader(ctx context.Context) error {
-	if !leaseCheck {
-		return m.awaitApplied(ctx, m.raft.CommitIndex())
-	}
-	index, err := m.confirmed(ctx)
-	if err != nil {
-		return err
-	}
-	return m.awaitApplied(ctx, index)
-}
-
 // Calls that only the leader can answer, between members.
 const (
 	methodLeaseRenew = "lease-renew"
 	methodLeaseTTL   = "lease-time-to-live"
 )
 
-// leaderPause is how long is waited before the leader is asked again.
-const leaderPause = 50 * time.Millisecond
-
-// atLeader asks whoever leads, for RequestTimeout at most: this member by here,
-// another over the network. resp gets the answer. Errors are lease.ErrNotFound,
-// errNoLeader and errTimeout.
-func (m *Member) atLeader(ctx context.Context, method string, request, resp any, here func(context.Context) (any, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
-	defer cancel()
-	led := false
-	for {
-		leader, _ := m.raft.LeaderWithID()
-		led = leader != ""
-		answer, err := m.askLeader(ctx, string(leader), method, request, here)
-		switch {
-		case err == nil:
-			return api.Unmarshal(answer, resp)
-		case errors.Is(err, lease.ErrNotFound):
-			return err
-		}
-		select {
-		case <-time.After(leaderPause):
-		case <-ctx.Done():
-			if !led {
-				return errNoLeader
-			}
-			return errTimeout
-		}
+// atLeader decodes the leader's response into resp. Errors are lease.ErrNotFound, errNoLeader and errTimeout.
+func (m *Member) atLeader(ctx context.Context, method string, request, resp any) error {
+	encoded, err := m.callLeader(ctx, method, api.Marshal(request), lease.ErrNotFound)
+	if err != nil {
+		return err
 	}
-}
-
-func (m *Member) askLeader(ctx context.Context, leader, method string, request any, here func(context.Context) (any, error)) ([]byte, error) {
-	switch {
-	case m.raft.State() == raft.Leader:
-		resp, err := here(ctx)
-		if err != nil {
-			return nil, err
-		}
-		return api.Marshal(resp), nil
-	case leader == "":
-		return nil, errNoLeader
-	}
-	answer, err := m.peers.call(ctx, m, leader, method, api.Marshal(request), network.Label{Msg: "forward", Method: leaseMethods[method]})
-	var failed *rpc.Failure
-	if errors.As(err, &failed) && failed.Code == lease.ErrNotFound.Code {
-		err = lease.ErrNotFound
-	}
-	return answer, err
+	return api.Unmarshal(encoded, resp)
 }
 
 // leaseMethods are the calls of clients that lead to those between members, for
@@ -182,8 +116,11 @@ func (m *Member) serveLease(ctx context.Context, method string, body []byte) ([]
 }
 
 func (m *Member) leaseHere(ctx context.Context, method string, body []byte) (any, error) {
+	if err := m.awaitCommitted(ctx); err != nil {
+		return nil, err
+	}
 	if method == methodLeaseRenew {
 		return serve(body, func(r *api.LeaseKeepAliveRequest) (any, error) { return m.renew(ctx, r.ID) })
 	}
-	return serve(body, func(r *api.LeaseTimeToLiveRequest) (any, error) { return m.timeToLive(ctx, r) })
+	return serve(body, func(r *api.LeaseTimeToLiveRequest) (any, error) { return m.localTimeToLive(r) })
 }

@@ -49,8 +49,9 @@ func BindAddress(url string) (ip string, port int) {
 // listener is one open port. It may use TLS on some of its addresses and plain text on others.
 type listener struct {
 	*network.Listener
-	addresses map[string]*tls.Config // nil for plain text
-	serve     func(*network.Conn, *tls.Config)
+	addresses  map[string]*tls.Config // nil for plain text
+	serve      func(*network.Conn, *tls.Config)
+	forClients bool
 }
 
 // listen opens all ports, starting with a peer port. Kill closes them.
@@ -76,7 +77,7 @@ func (m *Member) listen() (all []*listener, err error) {
 				}
 				byPort[port], all = l, append(all, l)
 			}
-			l.addresses[ip] = nil
+			l.addresses[ip], l.forClients = nil, slices.Contains(urls.Clients, url)
 			if strings.HasPrefix(url, "https://") {
 				l.addresses[ip] = service.tls
 			}

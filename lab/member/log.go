@@ -3,7 +3,6 @@ package member
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"strconv"
 	"sync"
 	"time"
@@ -142,27 +141,3 @@ func (m *Member) limited(level, logger, caller, msg string, fields ...attr) {
 
 // id is this member's ID as log lines have it.
 func (m *Member) id() string { return FormatID(m.identity.MemberID) }
-
-// idOf is the ID of the member on a machine, or the machine's name if it is not
-// known.
-func (m *Member) idOf(name string) string {
-	for _, member := range m.machine.roster.list() {
-		if m.cfg.NameOf(ipOf(member.PeerURLs)) == name {
-			return FormatID(member.ID)
-		}
-	}
-	for _, info := range m.identity.Members {
-		if m.cfg.NameOf(ipOf(info.PeerURLs)) == name {
-			return FormatID(info.ID)
-		}
-	}
-	return name
-}
-
-// raftLog writes one of raft's own lines. Levels: "info" and "warn".
-func (m *Member) raftLog(level, caller string, format string, args ...any) {
-	if caller != "" {
-		caller = "v3@v3.6.0/" + caller
-	}
-	m.line(level, "raft", caller, fmt.Sprintf(format, args...))
-}

@@ -1,12 +1,8 @@
 package member
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
-	"time"
-
-	"github.com/hashicorp/raft"
 
 	"quorumlab/lab/disk"
 	"quorumlab/lab/internal/etcdconfig"
@@ -35,7 +31,7 @@ func (m *Member) tellStart(fresh bool) {
 	m.line("info", "", "embed/etcd.go:323", "starting an etcd server",
 		field("etcd-version", m.version().String()), field("member-initialized", !fresh), field("name", name),
 		field("heartbeat-interval", m.heartbeatInterval()),
-		field("election-timeout", cmp.Or(m.cfg.ElectionTimeout, ElectionTimeout)),
+		field("election-timeout", m.electionTimeout()),
 		field("snapshot-count", m.cfg.SnapshotCount), field("snapshot-catchup-entries", m.cfg.CatchUpEntries),
 		field("initial-advertise-peer-urls", m.peerURLs()), field("advertise-client-urls", m.cfg.AdvertiseClients),
 		field("max-request-bytes", m.maxRequestBytes()), field("pre-vote", m.cfg.Settings.PreVote))
@@ -78,7 +74,7 @@ func (m *Member) tellJoined() {
 	name := m.cfg.published()
 	m.line("info", "", "etcdserver/server.go:1834", "published local member to cluster through raft",
 		field("local-member-id", m.id()), field("local-member-attributes", fmt.Sprintf("{Name:%s ClientURLs:%v}", name, m.cfg.AdvertiseClients)),
-		field("cluster-id", FormatID(m.identity.ClusterID)), field("publish-timeout", RequestTimeout))
+		field("cluster-id", FormatID(m.identity.ClusterID)), field("publish-timeout", m.requestTimeout()))
 	m.line("info", "", "embed/serve.go:139", "ready to serve client requests")
 	for _, url := range m.cfg.listenURLs().Clients {
 		caller, served := "embed/serve.go:222", "serving client traffic insecurely; this is strongly discouraged!"
@@ -98,18 +94,7 @@ func (m *Member) tellStop() (handedOver func()) {
 	m.line("info", "", "osutil/interrupt_unix.go:65", "received signal; shutting down", field("signal", "terminated"))
 	m.line("info", "", "embed/etcd.go:426", "closing etcd server", field("name", name),
 		field("advertise-peer-urls", m.peerURLs()), field("advertise-client-urls", m.cfg.AdvertiseClients))
-	began := time.Now()
-	leads := m.raft.State() == raft.Leader
-	if !leads {
-		_, leader := m.raft.LeaderWithID()
-		m.line("info", "", "etcdserver/server.go:1288", "skipped leadership transfer; local server is not leader",
-			field("local-member-id", m.id()), field("current-leader-member-id", string(leader)))
-	}
 	return func() {
-		if _, leader := m.raft.LeaderWithID(); leads && leader != "" && string(leader) != m.id() {
-			m.line("info", "", "etcdserver/server.go:1274", "leadership transfer finished", field("local-member-id", m.id()),
-				field("old-leader-member-id", m.id()), field("new-leader-member-id", string(leader)), field("took", time.Since(began)))
-		}
 		m.line("info", "", "embed/etcd.go:428", "closed etcd server", field("name", name),
 			field("advertise-peer-urls", m.peerURLs()), field("advertise-client-urls", m.cfg.AdvertiseClients))
 	}

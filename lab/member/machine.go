@@ -68,6 +68,8 @@ type machine struct {
 	nameOf    func(ip string) string                        // the machine at an address
 	regrouped func(c *membershipChange, before *api.Member) // hears of a change of the membership
 
+	reconfigured func() // is called after every change of the roster
+
 	recovered uint64 // an earlier process applied the entries up to this index
 	override  *state // replaces the store when the log reaches its index; see db_file.go
 
@@ -86,8 +88,8 @@ func newMachine(name string, share *Share, emit func(event.Event), moved func(ui
 		roster: newRoster(), leases: lease.New(),
 		auth: auth.New(), tokens: auth.NewTokens(time.Now), version: newVersions(),
 		nameOf: func(ip string) string { return ip }, log: func(string, string, map[string]any) {},
-		regrouped: func(*membershipChange, *api.Member) {},
-		changed:   make(chan struct{}), waiting: map[uint64]chan outcome{},
+		regrouped: func(*membershipChange, *api.Member) {}, reconfigured: func() {},
+		changed: make(chan struct{}), waiting: map[uint64]chan outcome{},
 	}
 }
 
@@ -152,6 +154,7 @@ func (m *machine) ApplyBatch(logs []*raft.Log) []any {
 			m.apply(l)
 		case raft.LogConfiguration:
 			m.roster.configured(raft.DecodeConfiguration(l.Data))
+			m.reconfigured()
 		}
 	}
 	last := logs[len(logs)-1].Index
@@ -386,6 +389,7 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	m.auth.Restore(s.Auth)
 	m.version.restore(s.Version)
 	m.roster.restore(s.Roster)
+	m.reconfigured()
 	m.mu.Lock()
 	m.index = s.Index
 	close(m.changed)

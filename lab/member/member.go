@@ -9,24 +9,22 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io"
 	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/auth"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
-	"quorumlab/lab/http1"
 	"quorumlab/lab/internal/etcdconfig"
+	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/internal/raftnode"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
 	"quorumlab/lab/secure"
 )
 
@@ -34,12 +32,7 @@ import (
 // follower waits one to two election timeouts, a leader speaks every tenth.
 const (
 	ElectionTimeout = time.Second
-	longestLease    = 500 * time.Millisecond            // of raft's own; see heartbeat.go
-	commitTimeout   = 75 * time.Millisecond             // raft resends the commit index after one to two of these; announcer is usually sooner
-	peerTimeout     = 5 * time.Second                   // reads and writes between members
 	RequestTimeout  = 5*time.Second + 2*ElectionTimeout // etcd: config.ReqTimeout
-	snapshotCheck   = 10 * time.Second                  // how often the log's length is looked at
-	redial          = 100 * time.Millisecond            // between attempts to reach a lost peer
 	ServerVersion   = "3.6.16"
 	StorageVersion  = "3.6.0"
 	TrailingEntries = 5000 // kept for peers that were away, as etcd does
@@ -67,6 +60,7 @@ type Config struct {
 	QuotaBytes           int64         // --quota-backend-bytes; 0 is etcd's default, less is no limit
 	LaxReconfig          bool          // --strict-reconfig-check=false
 	ClientTLS, PeerTLS   *secure.Files // of the ports; nil: plain text
+	QuickStop            bool          // Stop does not wait for watches and other streams
 	PeerDialTLS          *tls.Config   // for connections to https peers if PeerTLS is nil
 	// Settings has the version and the options that have no field of their own here; nil means the defaults.
 	Settings *etcdconfig.Config
@@ -86,27 +80,23 @@ type Config struct {
 type Member struct {
 	cfg       Config
 	identity  disk.Identity
-	raft      *raft.Raft
-	beats     *transport
-	pulse     pulse
-	announcer announcer
+	node      *raftnode.Node
+	raft      *raft.Raft // that of node
+	transport *raftnet.Transport
 	machine   *machine
 	handle    *disk.Handle
 	packed    uint64 // up to where the log makes a database that was defragmented since; 0 once that is applied
-	lost      lost
-	peers     peers
+	peerConns peerConns
+	handoffs  handoffs
 	reads     readIndex
 	backend   backend
 	metrics   *metrics
-	contacts  contacts
-	ballot    ballot
 	throttle  throttle
 	ids       atomic.Uint64
-	touch     touch
-	asking    asking
-	places    sync.Map // IP addresses by the ID of the member that called from there
-	rejected  onceEach
+	electedAt atomic.Int64 // when this member last became the leader, in Unix nanoseconds
 	ports     ports
+	listeners []*listener
+	serving   serving
 	led       chan struct{} // gets a value when this member begins to lead
 
 	ctx  context.Context
@@ -123,7 +113,7 @@ type Member struct {
 	joined  chan struct{} // closed when clients are served
 
 	shown  shown
-	polled polled
+	polled uint64 // a commit index that Poll has reported as committed and applied
 }
 
 // shown is what was last told, to tell changes only.
@@ -131,7 +121,7 @@ type shown struct {
 	sync.Mutex
 	commit  uint64
 	applied uint64
-	role    string
+	role    raftnode.Role
 	term    uint64
 	leader  string
 
@@ -157,6 +147,7 @@ func Start(cfg Config) (*Member, error) {
 		cfg.Clock = func(string) time.Time { return time.Now() }
 	}
 	m := &Member{cfg: cfg, joined: make(chan struct{}), led: make(chan struct{}, 1), metrics: newMetrics()}
+	m.reads.news = make(chan struct{}, 1)
 	// A disk that fails ends the goroutine that uses it: it must not be the caller's.
 	result := make(chan error, 1)
 	go func() {
@@ -181,6 +172,7 @@ func Start(cfg Config) (*Member, error) {
 func (m *Member) start() error {
 	cfg := m.cfg
 	m.ctx, m.stop = context.WithCancel(context.Background())
+	m.serving.ctx, m.serving.stop = context.WithCancel(m.ctx)
 	m.machine = newMachine(cfg.Name, cfg.Share, m.emit, m.movedTo)
 	m.machine.seen = cfg.Changed
 	m.machine.nameOf, m.machine.log = cfg.NameOf, m.Log
@@ -208,9 +200,7 @@ func (m *Member) start() error {
 	if err != nil {
 		return err
 	}
-	local := listeners[0].Addr().String()
-	m.beats = &transport{Transport: m.newRaftTransport(local), m: m}
-	m.beats.streams.trans = m.newRaftTransport(local)
+	m.listeners, m.transport = listeners, m.newTransport()
 	if err := m.startRaft(fresh); err != nil {
 		return err
 	}
@@ -222,34 +212,27 @@ func (m *Member) start() error {
 }
 
 func (m *Member) startRaft(fresh bool) error {
-	c := raft.DefaultConfig()
-	c.LocalID = raft.ServerID(FormatID(m.identity.MemberID))
-	c.HeartbeatTimeout = cmp.Or(m.cfg.ElectionTimeout, ElectionTimeout)
-	c.ElectionTimeout = c.HeartbeatTimeout
-	c.LeaderLeaseTimeout = m.leaderLease()
-	c.CommitTimeout = commitTimeout
-	c.MaxAppendEntries = 128
-	c.BatchApplyCh = true
-	c.SnapshotInterval = snapshotCheck
-	c.SnapshotThreshold = m.cfg.SnapshotCount
-	c.TrailingLogs = m.cfg.CatchUpEntries
-	c.Logger = hclog.NewNullLogger()
-	c.NoLegacyTelemetry = true
-	c.PreVoteDisabled = !m.cfg.Settings.PreVote
-	c.ShutdownOnRemove = false // see lookRemoved
 	stored := m.storedHash()
 	if fresh && !m.cfg.Join {
-		if err := m.found(c); err != nil {
+		if err := m.found(); err != nil {
 			return err
 		}
 	}
-	r, err := raft.NewRaft(c, m.machine, m.handle, m.handle, m.handle, m.beats)
+	node, err := raftnode.New(m.ctx, raftnode.Config{
+		ID: m.identity.MemberID, Tick: m.heartbeatInterval(), ElectionTimeout: m.electionTimeout(),
+		PreVote: m.cfg.Settings.PreVote, SnapshotCount: m.cfg.SnapshotCount, CatchUpEntries: m.cfg.CatchUpEntries,
+		Committed: m.machine.recovered, Disk: m.handle, Machine: m.machine, Transport: m.transport,
+		Observer: raftObserver{m}, Pause: m.cfg.Host.WaitWhilePaused,
+	})
 	if err != nil {
 		return err
 	}
-	m.raft = r
-	r.RegisterObserver(raft.NewObserver(nil, false, m.observe))
-	m.showRole(raft.Follower)
+	m.node, m.raft = node, node.Raft
+	m.machine.reconfigured = m.updatePeers
+	node.Run()
+	m.updatePeers()
+	go m.advanceTicks()
+	go m.every(probeInterval, m.probePeers)
 	go m.join(stored)
 	go m.endLeases()
 	go m.reconfigure()
@@ -261,11 +244,14 @@ func (m *Member) startRaft(fresh bool) error {
 
 // found begins the log as every founder does: raft's configuration, and the
 // members as etcd knows them.
-func (m *Member) found(c *raft.Config) error {
-	if err := raft.BootstrapCluster(c, m.handle, m.handle, m.handle, m.beats, m.founders()); err != nil {
+func (m *Member) found() error {
+	if err := m.handle.SetUint64([]byte("CurrentTerm"), 1); err != nil {
 		return err
 	}
-	return m.handle.StoreLog(&raft.Log{Index: 2, Term: 1, Type: raft.LogCommand, Data: api.Marshal(founding(m.identity.Members))})
+	return m.handle.StoreLogs([]*raft.Log{
+		{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(m.founders())},
+		{Index: 2, Term: 1, Type: raft.LogCommand, Data: api.Marshal(founding(m.identity.Members))},
+	})
 }
 
 func (m *Member) founders() raft.Configuration {
@@ -303,33 +289,29 @@ func (m *Member) emit(e event.Event) {
 	}
 }
 
-// join waits until the member knows a leader, has applied what was committed,
-// and has published its name; only then it serves clients, as etcd does.
+// join publishes the member's name through the log, and so catches up. Only then it serves clients, as etcd does.
 func (m *Member) join(stored *api.HashKVResponse) {
 	if stored != nil && !m.initialCheck(stored) {
 		return
 	}
-	for m.ctx.Err() == nil {
-		if addr, _ := m.raft.LeaderWithID(); addr != "" && m.raft.CommitIndex() > 0 && m.caughtUp(m.raft.CommitIndex()) {
-			if !m.acceptClusterVersion() {
-				return
-			}
-			m.cfg.Dir.Annotate(rebuildingKey, nil)
-			m.publish()
-			if m.ctx.Err() != nil {
-				return
-			}
-			close(m.joined)
-			m.machine.version.changed()
-			m.tellJoined()
-			m.cfg.Joined()
+	// A member that is about to refuse the cluster's version must not publish its own.
+	for m.leaderID() == 0 || m.node.Status().CommitTerm != m.raft.CurrentTerm() || !m.caughtUp(m.node.Status().Commit) {
+		if !m.pauseFor(10 * time.Millisecond) {
 			return
 		}
-		select {
-		case <-time.After(10 * time.Millisecond):
-		case <-m.ctx.Done():
-		}
 	}
+	if !m.acceptClusterVersion() {
+		return
+	}
+	m.publish()
+	if m.ctx.Err() != nil {
+		return
+	}
+	m.cfg.Dir.Annotate(rebuildingKey, nil)
+	close(m.joined)
+	m.machine.version.changed()
+	m.tellJoined()
+	m.cfg.Joined()
 }
 
 // Joined tells whether the member serves clients.
@@ -342,8 +324,8 @@ func (m *Member) Joined() bool {
 	}
 }
 
-// Kill ends the process at once, as SIGKILL does: connections are reset and
-// what was not synced is lost. It returns immediately.
+// Kill ends the process at once, as SIGKILL does: connections end, and
+// what was not written is lost. It returns immediately.
 func (m *Member) Kill() {
 	if m.dead.Swap(true) {
 		return
@@ -352,39 +334,18 @@ func (m *Member) Kill() {
 	m.stop()
 	m.cfg.Host.Kill()
 	m.handle.Kill()
-	go m.shutdown()
 }
 
-func (m *Member) shutdown() {
-	if m.beats != nil {
-		m.beats.Close()
-		m.beats.streams.close()
-	}
-	if m.raft != nil {
-		_ = m.raft.Shutdown().Error() // it has none
-	}
-}
-
-// transferPatience bounds how long a stopping leader tries to hand over.
-const transferPatience = 3 * time.Second
-
-// Stop ends the process as SIGTERM does: a leader hands its leadership over
-// first. It returns when the process has ended.
+// Stop ends the process as SIGTERM does: it finishes its clients' calls, and a leader
+// then hands its leadership over. It returns when the process has ended.
 func (m *Member) Stop() {
-	handedOver := m.tellStop()
-	if m.raft.State() == raft.Leader && len(m.machine.roster.voters()) > 1 {
-		done := make(chan struct{})
-		go func() {
-			defer close(done)
-			m.raft.LeadershipTransfer().Error()
-		}()
-		select {
-		case <-done:
-		case <-time.After(transferPatience):
-		}
+	closed := m.tellStop()
+	m.drain()
+	if err := m.handOver(); err != nil {
+		m.line("warn", "", "", "leadership transfer failed", field("local-member-id", m.id()), field("error", err.Error()))
 	}
 	_ = m.awaitDefragment(m.ctx) // closing the database needs its lock; an error means that the process was killed
-	handedOver()
+	closed()
 	m.Kill()
 }
 
@@ -414,7 +375,6 @@ func (m *Member) failAs(level, logger, reason string) {
 func (m *Member) watcher() disk.Watcher {
 	return disk.Watcher{
 		Appended: func(first, last, term uint64) {
-			m.announcer.wake()
 			m.emit(event.Event{Type: event.Append, Member: m.cfg.Name, First: first, Index: last, Term: term, Entries: int(last - first + 1)})
 		},
 		Truncated: func(first, last uint64) {
@@ -424,8 +384,7 @@ func (m *Member) watcher() disk.Watcher {
 			m.emit(event.Event{Type: event.Compact, Member: m.cfg.Name, First: first})
 			m.tellCompacted(first)
 		},
-		Term:  m.newTerm,
-		Voted: m.voted,
+		Term: raftObserver{m}.TermChanged,
 		Snapshot: func(s *disk.Snapshot, installed bool) {
 			what := "taken"
 			if installed {
@@ -466,16 +425,16 @@ type Status struct {
 // Status tells how the member is.
 func (m *Member) Status() Status {
 	applied, _ := m.machine.applied()
-	at, leader := m.raft.LeaderWithID()
-	name := ""
-	if at != "" {
-		name = m.cfg.NameOf(ipOf([]string{dialAddress(string(at))}))
-	}
+	node := m.node.Status()
+	m.shown.Lock()
+	name := m.shown.leader
+	applied = max(applied, m.shown.applied)
+	m.shown.Unlock()
 	return Status{
 		ID: m.identity.MemberID, ClusterID: m.identity.ClusterID,
 		Role: m.raft.State(), Term: m.raft.CurrentTerm(),
-		Last: m.raft.LastIndex(), Commit: m.raft.CommitIndex(), Applied: max(applied, m.raft.AppliedIndex()),
-		LeaderID: parseID(string(leader)), Rev: m.machine.store.Rev(), Bytes: m.machine.store.Bytes(),
+		Last: m.raft.LastIndex(), Commit: node.Commit, Applied: applied,
+		LeaderID: node.Leader, Rev: m.machine.store.Rev(), Bytes: m.machine.store.Bytes(),
 		Leader: name, Learner: m.isLearner(), Defragmenting: m.defragmenting.Load() != nil,
 	}
 }
@@ -489,6 +448,15 @@ func parseID(s string) uint64 {
 // off a moment ago still does.
 func (m *Member) Leads() bool { return m.raft.State() == raft.Leader }
 
+// leaderID returns the leader that the server has heard of from raft, or 0. It is out of date during a slow fsync.
+func (m *Member) leaderID() uint64 { return m.node.Status().PublishedLeader }
+
+// leads reports whether the server takes itself for the leader.
+func (m *Member) leads() bool { return m.leaderID() == m.identity.MemberID }
+
+// term is the term that clients are told. It is that of the latest entry, so failed elections do not raise it.
+func (m *Member) term() uint64 { return m.node.Status().CommitTerm }
+
 // ID is the member's ID.
 func (m *Member) ID() uint64 { return m.identity.MemberID }
 
@@ -499,37 +467,4 @@ func splitAddress(address string) (string, int, error) {
 		return "", 0, fmt.Errorf("dial tcp: address %s: missing port in address", address)
 	}
 	return ip, port, nil
-}
-
-// routePeer tells raft's connections from the members' own by their first byte.
-func (m *Member) routePeer(wire *network.Conn, config *tls.Config) {
-	c, ok := m.secured(wire, config, "peer")
-	if !ok || !m.verifyPeerAddress(c) {
-		return
-	}
-	var first [1]byte
-	if _, err := io.ReadFull(c, first[:]); err != nil {
-		c.Close()
-		return
-	}
-	switch first[0] {
-	case rpc.PeerMagic:
-		m.heard(m.idOf(c.RemoteHost()), 0)
-		rpc.Serve(m.ctx, c, m.servePeer)
-		return
-	case rpc.Magic: // a client at the wrong port
-		_, _ = io.WriteString(c, "HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n")
-		c.Close()
-		return
-	}
-	if first[0] != introMagic && looksLikeHTTP(first[0]) {
-		http1.Serve(m.ctx, c, first[:], m.servePeerHTTP)
-		return
-	}
-	if first[0] != introMagic || !m.welcome(c) {
-		c.Close()
-		return
-	}
-	m.heard(m.idOf(c.RemoteHost()), 0)
-	m.beats.Serve(m.newPeerConn(c))
 }

@@ -2,121 +2,98 @@ package member
 
 import (
 	"fmt"
-	"strings"
+	"slices"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/raftnode"
 )
 
-// observe hears from raft, on raft's own goroutine.
-func (m *Member) observe(o *raft.Observation) bool {
-	if m.dead.Load() {
-		return false
+// raftObserver implements raftnode.Observer.
+type raftObserver struct{ *Member }
+
+func (m raftObserver) RoleChanged(role raftnode.Role, term uint64) {
+	m.shown.Lock()
+	same := m.shown.role == role && (m.shown.term == term || role == raftnode.Follower)
+	m.shown.role, m.shown.term = role, term
+	m.shown.Unlock()
+	if !same {
+		m.emit(event.Event{Type: event.Role, Member: m.cfg.Name, Role: string(role), Term: term})
 	}
-	switch d := o.Data.(type) {
-	case raft.RaftState:
-		m.showRole(d)
-		m.adaptTimeout(d)
-		m.announcer.wake()
-		if d == raft.Leader {
-			go m.lead()
-			select {
-			case m.led <- struct{}{}:
-			default:
-			}
-		} else {
-			m.machine.leases.Demote()
+}
+
+func (m raftObserver) TermChanged(term uint64) {
+	m.emit(event.Event{Type: event.Term, Member: m.cfg.Name, Term: term})
+}
+
+func (m raftObserver) Voted(candidate, term uint64) {
+	m.emit(event.Event{Type: event.Vote, Member: m.cfg.Name, Term: term, Peer: m.machineOf(candidate)})
+}
+
+func (m raftObserver) LeaderChanged(leader, term uint64) {
+	name := m.machineOf(leader)
+	m.shown.Lock()
+	m.shown.leader = name
+	m.shown.Unlock()
+	m.emit(event.Event{Type: event.Leader, Member: m.cfg.Name, Peer: name, Term: term})
+}
+
+func (m raftObserver) Logf(level, caller, format string, args ...any) {
+	m.line(level, "raft", "v3@v3.6.0/"+caller, fmt.Sprintf(format, args...))
+}
+
+// LeaderPublished follows updateLeadership in EtcdServer.run.
+func (m raftObserver) LeaderPublished(leader uint64) {
+	if leader == m.ID() {
+		m.electedAt.Store(time.Now().UnixNano())
+	} else {
+		m.machine.leases.Demote()
+	}
+	if leader != 0 {
+		m.metrics.leaderChanges.Add(1)
+		m.reads.update(func(r *readRound) { r.err = errLeaderChanged })
+	}
+}
+
+func (m raftObserver) FirstCommitInTerm() {
+	m.reads.update(func(r *readRound) { r.resend = true })
+	if m.leads() {
+		go m.lead()
+	}
+}
+
+func (m raftObserver) ReadConfirmed(id, index uint64) {
+	m.reads.update(func(r *readRound) {
+		if slices.Contains(r.ids, id) {
+			r.index = index
 		}
-	case raft.LeaderObservation:
-		m.showLeader(d)
-	case raft.RequestVoteRequest:
-		m.askedForVote(d)
+	})
+}
+
+func (m raftObserver) HeartbeatLate(to uint64, took time.Duration) {
+	interval := m.heartbeatInterval()
+	m.metrics.heartbeatFailures.Add(1)
+	m.limited("warn", "", "etcdserver/raft.go:372",
+		"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk",
+		field("to", FormatID(to)), field("heartbeat-interval", interval),
+		field("expected-duration", 2*interval), field("exceeded-duration", took-2*interval))
+}
+
+// LogLost follows raftLog.commitTo.
+func (m raftObserver) LogLost(commit, last uint64) bool {
+	if m.cfg.Dir.Annotation(rebuildingKey) != nil {
+		return true
 	}
+	m.panic(fmt.Sprintf("tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?",
+		commit, last))
 	return false
 }
 
-func (m *Member) showRole(s raft.RaftState) {
-	role := "follower"
-	switch s {
-	case raft.Candidate:
-		role = "pre-candidate" // it asks for pre-votes first; its term has not grown
-		if !m.cfg.Settings.PreVote {
-			return // newTerm reports the candidate
-		}
-	case raft.Leader:
-		role = "leader"
-	case raft.Shutdown:
-		return
-	}
-	m.setRole(role, m.raft.CurrentTerm())
-}
-
-func (m *Member) setRole(role string, term uint64) {
-	m.shown.Lock()
-	before, same := m.shown.role, m.shown.role == role && m.shown.term == term
-	m.shown.role, m.shown.term = role, term
-	m.shown.Unlock()
-	if same {
-		return
-	}
-	m.emit(event.Event{Type: event.Role, Member: m.cfg.Name, Role: role, Term: term})
-	m.tellRole(before, role, term)
-}
-
-// newTerm is called when a term is on disk. A candidate that raises its term
-// has won the pre-vote and asks for votes.
-func (m *Member) newTerm(term uint64) {
-	m.emit(event.Event{Type: event.Term, Member: m.cfg.Name, Term: term})
-	m.shown.Lock()
-	role := m.shown.role
-	m.shown.Unlock()
-	if m.raft == nil {
-		return
-	}
-	standing := m.raft.State() == raft.Candidate
-	if standing && (role == "pre-candidate" || !m.cfg.Settings.PreVote) {
-		m.setRole("candidate", term)
-	}
-	m.tellTerm(standing, term)
-}
-
-func (m *Member) voted(term uint64, candidate []byte) {
-	peer := m.cfg.NameOf(strings.Split(string(candidate), ":")[0])
-	m.emit(event.Event{Type: event.Vote, Member: m.cfg.Name, Term: term, Peer: peer})
-	m.tellVoted(term, m.idOf(peer))
-}
-
-func (m *Member) showLeader(o raft.LeaderObservation) {
-	leader := ""
-	if o.LeaderAddr != "" {
-		leader = m.cfg.NameOf(strings.Split(string(o.LeaderAddr), ":")[0])
-	}
-	m.shown.Lock()
-	before := m.shown.leader
-	m.shown.leader = leader
-	m.shown.Unlock()
-	if before == leader {
-		return
-	}
-	term := m.raft.CurrentTerm()
-	m.emit(event.Event{Type: event.Leader, Member: m.cfg.Name, Peer: leader, Term: term})
-	m.tellLeader(before, leader, term)
-}
-
-// Poll tells what raft does not announce: that the commit index moved, and that
-// entries of raft's own (a new leader's first, say), which the state machine
-// does not get to see, are applied. It also looks whether the member is in touch with its cluster. The world calls it once a tick.
+// Poll reports that the commit index has moved, and that entries of raft's own (a new leader's first, say), which the
+// state machine does not get to see, are applied. The world calls it once a tick.
 func (m *Member) Poll() {
-	if m.polled.count%lookEvery == 0 {
-		now := time.Now()
-		m.touch.look(now, m.leads(), m.raft.LastContact())
-		m.lookRemoved(now)
-	}
-	m.polled.count++
-	commit := m.raft.CommitIndex()
-	if commit == m.polled.applied {
+	commit := m.node.Status().Commit
+	if commit == m.polled {
 		return
 	}
 	m.shown.Lock()
@@ -128,21 +105,11 @@ func (m *Member) Poll() {
 		m.emit(event.Event{Type: event.Commit, Member: m.cfg.Name, Index: commit})
 	}
 	if !behind {
-		m.polled.applied = commit
+		m.polled = commit
 	} else if m.caughtUp(commit) {
 		m.showApplied(commit)
 	}
 }
-
-// polled is the state of Poll, whose calls must not overlap.
-type polled struct {
-	count   uint64
-	applied uint64 // a commit index that was reported as committed and applied
-}
-
-// lookEvery is the number of ticks between checks of a member's contact with its cluster. It equals askWhenRemoved,
-// the shortest interval that those checks measure.
-const lookEvery = 5
 
 // movedTo takes note that the state machine moved.
 func (m *Member) movedTo(index uint64) {
@@ -151,7 +118,6 @@ func (m *Member) movedTo(index uint64) {
 		m.packed = 0
 		m.machine.store.Defragment()
 	}
-	m.announcer.committed(index)
 	m.showApplied(index)
 }
 

@@ -25,7 +25,8 @@ func ForceNew(dir *disk.Dir, history string) error {
 		return err
 	}
 	content := m.content()
-	if slices.Contains(content.Roster.Removed, id.MemberID) { // etcd cannot add it back before it removes the others
+	// etcd neither adds the member back nor promotes it before it removes the others.
+	if self := m.roster.get(id.MemberID); m.roster.isRemoved(id.MemberID) || self != nil && self.IsLearner {
 		return errors.New("panic: removed all voters")
 	}
 	content.Index = index
@@ -84,7 +85,6 @@ func onlyMember(r rosterState, id *disk.Identity) rosterState {
 		known := *m
 		self = &known
 	}
-	self.IsLearner = false
 	slices.Sort(removed)
 	return rosterState{Members: []*api.Member{self}, Removed: removed, Servers: []uint64{self.ID}}
 }

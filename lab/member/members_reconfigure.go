@@ -1,7 +1,6 @@
 package member
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -53,7 +52,8 @@ func (m *Member) reconfigureOnce() bool {
 func (m *Member) upToDate() bool {
 	ctx, cancel := context.WithTimeout(m.ctx, RequestTimeout)
 	defer cancel()
-	return m.awaitOwnTerm() == nil && m.awaitApplied(ctx, m.raft.CommitIndex()) == nil
+	node := m.node.Status()
+	return node.CommitTerm == m.raft.CurrentTerm() && m.awaitApplied(ctx, node.Commit) == nil
 }
 
 func (m *Member) pauseFor(d time.Duration) bool {
@@ -75,7 +75,7 @@ func (m *Member) nextChange() func() error {
 	}
 	for _, s := range have {
 		if id := parseID(string(s.ID)); m.machine.roster.get(id) == nil {
-			return m.removal(s.ID)
+			return func() error { return m.raft.RemoveServer(s.ID, 0, 0).Error() }
 		}
 	}
 	for _, member := range want {
@@ -86,51 +86,21 @@ func (m *Member) nextChange() func() error {
 	return nil
 }
 
-// removal takes a server out. A removed leader does this itself before it hands over: its process may be stopped at any
-// moment, and electing a successor under the old configuration could need its vote.
-func (m *Member) removal(id raft.ServerID) func() error {
-	return func() error {
-		change := m.raft.RemoveServer(id, 0, 0)
-		if err := change.Error(); err != nil {
-			return err
-		}
-		if string(id) == m.id() {
-			m.nominateSuccessor()
-		}
-		return nil
-	}
-}
-
-// nominateSuccessor tells the most up-to-date voter to start an election without waiting for its timeout.
-func (m *Member) nominateSuccessor() {
-	voters := m.electorate() // raft refuses to remove the last one
-	m.pulse.mu.Lock()
-	request := &raft.TimeoutNowRequest{RPCHeader: m.pulse.beat.RPCHeader}
-	successor := slices.MaxFunc(voters, func(a, b raft.Server) int {
-		return cmp.Compare(m.pulse.peer(a.ID).match, m.pulse.peer(b.ID).match)
-	})
-	m.pulse.mu.Unlock()
-	_ = m.beats.TimeoutNow(successor.ID, successor.Address, request, &raft.TimeoutNowResponse{}) // or a timeout does it
-}
-
 // awaitRemoval waits until raft no longer counts a removed member, so that the caller can stop that member as soon as
 // the request succeeds.
 func (m *Member) awaitRemoval(id uint64) error {
-	led := false
-	for deadline := time.Now().Add(2 * ElectionTimeout); time.Now().Before(deadline); {
-		// A leader's configuration counts once it is committed; a follower's has already been replicated.
-		led = led || m.leads()
-		if m.machine.roster.isOut(id) || !led && !configured(m.raft.GetConfiguration().Configuration(), id) {
-			return nil
-		}
+	// A leader's configuration counts once it is committed; a follower's has already been replicated.
+	led := m.leads()
+	done := func() bool {
+		return m.machine.roster.isOut(id) || !led && (id == m.ID() || !configured(m.raft.GetConfiguration().Configuration(), id))
+	}
+	deadline := time.Now().Add(ElectionTimeout) // the removal may have cost the quorum
+	for !done() && time.Now().Before(deadline) {
 		if !m.pauseFor(time.Millisecond) {
 			return errServerStopped
 		}
 	}
-	if m.cfg.LaxReconfig { // the removal may have cost the quorum
-		return nil
-	}
-	return errTimeout
+	return nil
 }
 
 // adoption brings a member into the configuration as it is in the membership,

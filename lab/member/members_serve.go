@@ -2,15 +2,10 @@ package member
 
 import (
 	"context"
-	"slices"
 	"time"
-
-	"github.com/hashicorp/raft"
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/internal/bootstrap"
-	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
 )
 
 // learnerMay tells whether a learner answers a call: its status, a read of what
@@ -34,7 +29,7 @@ func (m *Member) isLearner() bool {
 
 // clusterHeader is the header of the Cluster service, which has no revision.
 func (m *Member) clusterHeader() api.Header {
-	return api.Header{ClusterID: m.identity.ClusterID, MemberID: m.identity.MemberID, RaftTerm: m.raft.CurrentTerm()}
+	return api.Header{ClusterID: m.identity.ClusterID, MemberID: m.identity.MemberID, RaftTerm: m.term()}
 }
 
 // change proposes a change of the membership and gives the membership after it.
@@ -53,7 +48,7 @@ func (m *Member) memberAdd(ctx context.Context, r *api.MemberAddRequest) (any, e
 	if err != nil || len(urls) == 0 {
 		return nil, errBadMemberURLs
 	}
-	if err := m.mayAdd(ctx, r.IsLearner); err != nil {
+	if err := m.mayAdd(r.IsLearner); err != nil {
 		return nil, err
 	}
 	added := api.Member{ID: api.AddedMemberID(urls, "", time.Now().Unix()), PeerURLs: urls, IsLearner: r.IsLearner}
@@ -65,7 +60,7 @@ func (m *Member) memberAdd(ctx context.Context, r *api.MemberAddRequest) (any, e
 }
 
 func (m *Member) memberRemove(ctx context.Context, r *api.MemberRemoveRequest) (any, error) {
-	if err := m.mayRemove(ctx, r.ID); err != nil {
+	if err := m.mayRemove(r.ID); err != nil {
 		return nil, err
 	}
 	members, err := m.change(ctx, changeRemove, api.Member{ID: r.ID})
@@ -86,39 +81,32 @@ func (m *Member) memberUpdate(ctx context.Context, r *api.MemberUpdateRequest) (
 	return &api.MemberUpdateResponse{Header: m.clusterHeader(), Members: members}, nil
 }
 
-// memberPromote is judged by the leader, who knows how far the learner is.
+// memberPromote is carried out by the leader, which knows how far the learner is.
 func (m *Member) memberPromote(ctx context.Context, r *api.MemberPromoteRequest) (any, error) {
-	if err := m.askMayPromote(ctx, r.ID); err != nil {
-		return nil, err
+	encoded, err := m.promoteHere(ctx, r.ID)
+	if err == errNotLeader {
+		encoded, err = m.callLeader(ctx, methodPromote, encode64(r.ID), errLearnerNotReady, errMemberNotFound, errNotLearner)
 	}
-	members, err := m.change(ctx, changePromote, api.Member{ID: r.ID})
 	if err != nil {
 		return nil, err
 	}
-	m.metrics.promotions.Add(int64(truth(m.leads())))
-	return &api.MemberPromoteResponse{Header: m.clusterHeader(), Members: members}, nil
+	var response api.MemberPromoteResponse
+	err = api.Unmarshal(encoded, &response)
+	response.Header = m.clusterHeader()
+	return &response, err
 }
 
-func (m *Member) askMayPromote(ctx context.Context, id uint64) error {
-	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
-	defer cancel()
-	for {
-		leader, _ := m.raft.LeaderWithID()
-		switch {
-		case m.leads():
-			return m.mayPromote(ctx, id)
-		case leader != "":
-			_, err := m.peers.call(ctx, m, dialAddress(string(leader)), methodMayPromote, encode64(id), network.Label{Msg: "forward"})
-			if refused, ok := err.(*rpc.Failure); err == nil || ok && refused.Code != codeNotLeader {
-				return err
-			}
-		}
-		select {
-		case <-time.After(redial):
-		case <-ctx.Done():
-			return ctx.Err()
-		}
+// promoteHere returns an encoded MemberPromoteResponse.
+func (m *Member) promoteHere(ctx context.Context, id uint64) ([]byte, error) {
+	if err := m.mayPromote(ctx, id); err != nil {
+		return nil, err
 	}
+	members, err := m.change(ctx, changePromote, api.Member{ID: id})
+	if err != nil {
+		return nil, err
+	}
+	m.metrics.promotions.Add(1)
+	return api.Marshal(&api.MemberPromoteResponse{Members: members}), nil
 }
 
 func (m *Member) memberList(ctx context.Context, r *api.MemberListRequest) (any, error) {
@@ -130,91 +118,16 @@ func (m *Member) memberList(ctx context.Context, r *api.MemberListRequest) (any,
 	return &api.MemberListResponse{Header: m.clusterHeader(), Members: m.machine.roster.list()}, nil
 }
 
-// moveLeader hands leadership over and waits until the other has it.
-func (m *Member) moveLeader(ctx context.Context, r *api.MoveLeaderRequest) (any, error) {
-	target := m.machine.roster.get(r.TargetID)
-	switch {
-	case !m.leads():
-		return nil, errNotLeader
-	case target == nil || target.IsLearner:
-		return nil, errBadTransferee
-	case target.ID == m.identity.MemberID:
-		return &api.MoveLeaderResponse{}, nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
-	defer cancel()
-	began := time.Now()
-	m.line("info", "", "", "leadership transfer starting", field("local-member-id", m.id()),
-		field("current-leader-member-id", m.id()), field("transferee-member-id", FormatID(target.ID)))
-	s := serverOf(target)
-	go m.raft.LeadershipTransferToServer(s.ID, s.Address)
-	if err := m.awaitLeader(ctx, target.ID); err != nil {
-		return nil, err
-	}
-	m.line("info", "", "etcdserver/server.go:1274", "leadership transfer finished", field("local-member-id", m.id()),
-		field("old-leader-member-id", m.id()), field("new-leader-member-id", FormatID(target.ID)), field("took", time.Since(began)))
-	return &api.MoveLeaderResponse{}, nil
-}
-
-func (m *Member) awaitLeader(ctx context.Context, id uint64) error {
-	for {
-		if _, leader := m.raft.LeaderWithID(); parseID(string(leader)) == id {
-			return nil
-		}
-		select {
-		case <-time.After(poll):
-		case <-ctx.Done():
-			return errTransferTimeout
-		case <-m.ctx.Done():
-			return errServerStopped
-		}
-	}
-}
-
 // publish tells the cluster this member's name, client URLs and version, until it is
 // heard.
 func (m *Member) publish() {
 	self := api.Member{ID: m.identity.MemberID, Name: m.cfg.published(), ClientURLs: m.cfg.AdvertiseClients}
-	for m.ctx.Err() == nil {
-		known := m.machine.roster.get(self.ID)
-		sameVersion := m.machine.version.snapshot().minorOf(self.ID) == m.version().Minor
-		if known != nil && sameVersion && known.Name == self.Name && slices.Equal(known.ClientURLs, self.ClientURLs) {
+	for {
+		_, err := m.change(m.ctx, changePublish, self)
+		if err == nil || !m.pauseFor(m.heartbeatInterval()) {
 			return
 		}
-		ctx, cancel := context.WithTimeout(m.ctx, RequestTimeout)
-		_, err := m.change(ctx, changePublish, self)
-		cancel()
-		if err != nil && !m.pauseFor(redial) {
-			return
-		}
+		m.limited("warn", "", "", "failed to publish local member to cluster through raft",
+			field("local-member-id", m.id()), field("publish-timeout", m.requestTimeout()), field("error", err.Error()))
 	}
 }
-
-// servePeerCluster answers what members ask each other about the membership.
-func (m *Member) servePeerCluster(ctx context.Context, method string, body []byte) (b []byte, served bool, err error) {
-	switch method {
-	case methodProbe:
-		return encode64(uint64(m.touch.steady(time.Now()).Microseconds())), true, nil
-	case methodProgress:
-		return encode64(m.raft.LastIndex()), true, nil
-	case methodRemoved:
-		return encode64(m.answerRemoved(body)), true, nil
-	case methodMayPromote:
-		if m.raft.State() != raft.Leader {
-			return nil, true, &rpc.Failure{Code: codeNotLeader, Text: raft.ErrNotLeader.Error()}
-		}
-		if err := m.mayPromote(ctx, decode64(body)); err != nil {
-			return nil, true, err
-		}
-		return []byte{}, true, nil
-	}
-	return nil, false, nil
-}
-
-// Methods between members that concern the membership.
-const (
-	methodProbe      = "probe"       // how long the member has been in touch with its cluster, in µs
-	methodProgress   = "progress"    // the last index of its log
-	methodRemoved    = "removed"     // whether a member is out
-	methodMayPromote = "may-promote" // whether the leader lets a learner be promoted
-)

@@ -247,6 +247,7 @@ func (m *machine) applyMembership(c *membershipChange, l *raft.Log, told bool) o
 		return outcome{err: err}
 	}
 	m.regrouped(c, before)
+	m.reconfigured()
 	m.trackServerVersions(c)
 	return outcome{resp: m.roster.list()}
 }
@@ -283,10 +284,4 @@ func ipOf(urls []string) string {
 // URLs, so that a change of them is one of the configuration.
 func address(urls []string) raft.ServerAddress {
 	return raft.ServerAddress(strings.Join(urls, ","))
-}
-
-// dialAddress is "ip:port" of an address of either form.
-func dialAddress(a string) string {
-	first, _, _ := strings.Cut(a, ",")
-	return hostPort([]string{first})
 }

@@ -29,7 +29,7 @@ func (i Inspection) Metrics() map[Series]Sample {
 	m, s := i.m, i.m.Status()
 	size, used := m.machine.store.Size()
 	samples := map[Series]Sample{
-		{Name: "etcd_server_has_leader"}:                  scalar(truth(s.LeaderID != 0)),
+		{Name: "etcd_server_has_leader"}:                  scalar(truth(!m.leaderless())),
 		{Name: "etcd_server_is_leader"}:                   scalar(truth(m.Leads())),
 		{Name: "etcd_server_leader_changes_seen_total"}:   scalar(m.metrics.leaderChanges.Load()),
 		{Name: "etcd_server_proposals_applied_total"}:     scalar(min(s.Applied, s.Commit)),
@@ -38,6 +38,13 @@ func (i Inspection) Metrics() map[Series]Sample {
 		{Name: "etcd_server_quota_backend_bytes"}:         scalar(m.quota()),
 		{Name: "etcd_mvcc_db_total_size_in_bytes"}:        scalar(size),
 		{Name: "etcd_mvcc_db_total_size_in_use_in_bytes"}: scalar(used),
+	}
+	for _, peer := range m.transport.Peers() {
+		id := FormatID(peer.ID)
+		samples[Series{Name: "etcd_network_peer_sent_bytes_total", To: id}] = scalar(peer.SentBytes)
+		if n := peer.SendFailures; n > 0 {
+			samples[Series{Name: "etcd_network_peer_sent_failures_total", To: id}] = scalar(n)
+		}
 	}
 	m.metrics.addSamples(samples)
 	return samples
@@ -50,12 +57,6 @@ func (x *metrics) addSamples(to map[Series]Sample) {
 	to[Series{Name: "etcd_disk_backend_commit_duration_seconds"}] = x.commits.cumulative()
 	for id, h := range x.rtt {
 		to[Series{Name: "etcd_network_peer_round_trip_time_seconds", To: id}] = h.cumulative()
-	}
-	for id, t := range x.traffic {
-		to[Series{Name: "etcd_network_peer_sent_bytes_total", To: id}] = scalar(t.sent.Load())
-		if n := t.failures.Load(); n > 0 {
-			to[Series{Name: "etcd_network_peer_sent_failures_total", To: id}] = scalar(n)
-		}
 	}
 	for method, n := range x.begun {
 		to[Series{Name: "grpc_server_started_total", Method: shortMethod(method)}] = scalar(n)

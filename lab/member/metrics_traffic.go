@@ -1,35 +1,26 @@
 package member
 
 import (
-	"sync/atomic"
 	"time"
+
+	"quorumlab/lab/internal/raftnet"
 )
 
-// peerTraffic counts the raft traffic with one peer.
-type peerTraffic struct{ sent, received, failures atomic.Int64 }
-
-func (x *metrics) peer(id string) *peerTraffic {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if x.traffic[id] == nil {
-		x.traffic[id] = &peerTraffic{}
-	}
-	return x.traffic[id]
-}
-
-func (x *metrics) trafficMetrics(p *page) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
+func trafficMetrics(p *page, peers []raftnet.Status) {
 	sent, received, failures := map[string]int64{}, map[string]int64{}, map[string]int64{}
-	for id, t := range x.traffic {
-		sent[`To="`+id+`"`], received[`From="`+id+`"`] = t.sent.Load(), t.received.Load()
-		if n := t.failures.Load(); n > 0 {
-			failures[`To="`+id+`"`] = n
+	var disconnects int64
+	for _, peer := range peers {
+		id := FormatID(peer.ID)
+		sent[`To="`+id+`"`], received[`From="`+id+`"`] = peer.SentBytes, peer.ReceivedBytes
+		if peer.SendFailures > 0 {
+			failures[`To="`+id+`"`] = peer.SendFailures
 		}
+		disconnects += peer.Disconnects
 	}
 	p.counters("etcd_network_peer_sent_bytes_total", "The total number of bytes sent to peers.", sent)
 	p.counters("etcd_network_peer_received_bytes_total", "The total number of bytes received from peers.", received)
 	p.counters("etcd_network_peer_sent_failures_total", "The total number of send failures from peers.", failures)
+	p.counter("etcd_network_disconnected_peers_total", "The total number of disconnected peers.", float64(disconnects))
 }
 
 func (x *metrics) callStarted(method string) {

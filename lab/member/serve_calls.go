@@ -2,7 +2,6 @@ package member
 
 import (
 	"context"
-	"errors"
 	"strconv"
 	"strings"
 	"time"
@@ -101,15 +100,4 @@ func describe(method string, body []byte) string {
 		add("range_end", r.RangeEnd)
 	}
 	return b.String()
-}
-
-// proposeCounted is propose with what /metrics tells of proposals.
-func (m *Member) proposeCounted(ctx context.Context, id uint64, data []byte) outcome {
-	m.metrics.proposalsPending.Add(1)
-	o := m.propose(ctx, id, data)
-	m.metrics.proposalsPending.Add(-1)
-	if errors.Is(o.err, context.DeadlineExceeded) || errors.Is(o.err, context.Canceled) || errors.Is(o.err, errServerStopped) || errors.Is(o.err, errNotProposed) {
-		m.metrics.proposalsFailed.Add(1)
-	}
-	return o
 }

@@ -63,3 +63,13 @@ func failure(err error) error {
 // that a request may take: it is in nobody's log, and the client may try again.
 // One that was given to a leader ends in errTimeout, and may happen yet.
 var errNotProposed = &rpc.Failure{Code: "DeadlineExceeded", Text: "context deadline exceeded"}
+
+// Those of requests that were in progress during a failure.
+var (
+	errTimeoutLeaderFailed   = &rpc.Failure{Code: "Unavailable", Text: errTimeout.Text + ", possibly due to previous leader failure"}
+	errTimeoutConnectionLost = &rpc.Failure{Code: "Unavailable", Text: errTimeout.Text + ", possibly due to connection lost"}
+	errTimeoutApplying       = &rpc.Failure{Code: "Unavailable", Text: errTimeout.Text + ", waiting for the applied index took too long"}
+	errLeaderChanged         = &rpc.Failure{Code: "Unavailable", Text: "etcdserver: leader changed"}
+	errNotPrimary            = &rpc.Failure{Code: "Unknown", Text: "not a primary lessor"}
+	errProposalDropped       = &rpc.Failure{Code: "Unknown", Text: "raft proposal dropped"}
+)

@@ -6,104 +6,47 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-
-	"quorumlab/lab/network"
 )
 
-// readIndex answers linearizable reads as in section 6.4 of Ongaro's
-// dissertation: the leader notes its commit index, makes sure by a round of
-// heartbeats that it still leads, and the reader waits until it has applied up
-// to there. Reads that arrive during a round share the next one.
+// readIndex serves linearizable reads in rounds. Each asks the leader for its commit index, and waits until that is
+// applied here. Reads that arrive during a round share the next one. It follows EtcdServer.linearizableReadLoop.
 type readIndex struct {
 	sync.Mutex
-	next    *readRound
-	running bool
-	told    time.Time // that reads wait
+	current, next *readRound
+	running       bool
+	news          chan struct{} // current was updated
 }
 
 type readRound struct {
-	done  chan struct{}
-	index uint64
-	err   error
+	done chan struct{}
+	err  error
+
+	ids    []uint64 // of its requests
+	index  uint64   // 0 until a leader has responded
+	resend bool
 }
 
-// poll is how often a wait looks again where raft announces nothing.
-const poll = 5 * time.Millisecond
+const (
+	// poll is how often a wait looks again where raft announces nothing.
+	poll = 5 * time.Millisecond
+	// readRetry is etcd's readIndexRetryTime.
+	readRetry = 500 * time.Millisecond
+)
 
-// confirmed returns a commit index that this member, as leader, was entitled
-// to when the call began. It fails if the member does not lead.
-func (m *Member) confirmed(ctx context.Context) (uint64, error) {
-	m.handle.AwaitSync(ctx) // etcd's raft says nothing while its log is being written
-	r := &m.reads
+// update changes the round that is waiting for the leader, if there is one.
+func (r *readIndex) update(change func(*readRound)) {
 	r.Lock()
-	round := r.next
-	if round == nil {
-		round = &readRound{done: make(chan struct{})}
-		r.next = round
-	}
-	if !r.running {
-		r.running = true
-		go m.confirmRounds()
-	}
-	r.Unlock()
-	select {
-	case <-round.done:
-		return round.index, round.err
-	case <-ctx.Done():
-		return 0, ctx.Err()
-	}
-}
-
-func (m *Member) confirmRounds() {
-	r := &m.reads
-	for {
-		r.Lock()
-		round := r.next
-		r.next = nil
-		if round == nil {
-			r.running = false
-			r.Unlock()
-			return
-		}
-		r.Unlock()
-		round.index, round.err = m.confirm()
-		close(round.done)
-	}
-}
-
-func (m *Member) confirm() (uint64, error) {
-	if err := m.awaitOwnTerm(); err != nil {
-		return 0, err
-	}
-	index := m.raft.CommitIndex()
-	if len(m.electorate()) == 0 { // etcd's rounds go on until that is applied
-		return index, m.awaitApplied(m.ctx, index)
-	}
-	return index, m.verify()
-}
-
-// awaitOwnTerm waits until the leader has committed an entry of its own term:
-// before that its commit index may lag behind what clients were told.
-func (m *Member) awaitOwnTerm() error {
-	for {
-		if m.raft.State() != raft.Leader {
-			return raft.ErrNotLeader
-		}
-		var l raft.Log
-		err := m.handle.GetLog(m.raft.CommitIndex(), &l)
-		if err == nil && l.Term == m.raft.CurrentTerm() || err != nil && m.raft.CommitIndex() > 0 && m.raft.LastIndex() == m.raft.CommitIndex() {
-			return nil
-		}
+	defer r.Unlock()
+	if r.current != nil {
+		change(r.current)
 		select {
-		case <-time.After(poll):
-		case <-m.ctx.Done():
-			return m.ctx.Err()
+		case r.news <- struct{}{}:
+		default:
 		}
 	}
 }
 
 // linearize returns when a read from this member's own store is linearizable.
-// It asks whoever leads, for RequestTimeout, and then waits as long as the client does.
 func (m *Member) linearize(ctx context.Context) error {
 	if request := inspectedFrom(ctx); request != nil {
 		return request.leaderErr
@@ -111,65 +54,100 @@ func (m *Member) linearize(ctx context.Context) error {
 	if !quorumCheck {
 		return nil
 	}
-	asking, cancel := context.WithTimeout(ctx, RequestTimeout)
-	defer cancel()
-	slow := m.watchRead()
-	defer slow.Stop()
-	for {
-		index, err := m.askReadIndex(asking)
+	r := &m.reads
+	r.Lock()
+	if r.next == nil {
+		r.next = &readRound{done: make(chan struct{})}
+	}
+	round := r.next
+	if !r.running {
+		r.running = true
+		go m.runReadRounds()
+	}
+	r.Unlock()
+	select {
+	case <-round.done:
+		return round.err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (m *Member) runReadRounds() {
+	r := &m.reads
+	r.Lock()
+	for r.next != nil {
+		round := r.next
+		r.current, r.next = round, nil
+		r.Unlock()
+		index, err := m.requestIndex(round)
 		if err == nil {
-			return m.awaitApplied(ctx, index)
+			err = m.awaitApplied(m.ctx, index)
 		}
+		r.Lock()
+		r.current, round.err = nil, err
+		close(round.done)
+	}
+	r.running = false
+	r.Unlock()
+}
+
+// requestIndex repeats its request until it has a response, unlike a write. A new leader ends it with an error, which
+// clients retry. It follows EtcdServer.requestCurrentIndex.
+func (m *Member) requestIndex(round *readRound) (uint64, error) {
+	r, began := &m.reads, time.Now()
+	retry := time.NewTimer(readRetry)
+	defer retry.Stop()
+	send := func() (id uint64) {
+		id = m.ids.Add(1)
+		r.Lock()
+		round.ids, round.resend = append(round.ids, id), false
+		r.Unlock()
+		m.node.ReadIndex(id)
+		return id
+	}
+	for id := send(); ; {
 		select {
-		case <-time.After(redial):
-		case <-asking.Done():
-			m.metrics.failedReads.Add(1)
-			return asking.Err()
-		}
-	}
-}
-
-// readRetry is etcd's readIndexRetryTime: after it a read index is asked for
-// anew, and the log says so. Here it is only said.
-const readRetry = 500 * time.Millisecond
-
-// watchRead says every 500 ms that a read still waits, once for all that do.
-func (m *Member) watchRead() *time.Timer {
-	var t *time.Timer
-	t = time.AfterFunc(readRetry, func() {
-		if m.dead.Load() {
-			return
-		}
-		now := time.Now()
-		m.reads.Lock()
-		told := now.Sub(m.reads.told) < readRetry
-		if !told {
-			m.reads.told = now
-		}
-		m.reads.Unlock()
-		if !told {
+		case <-m.ctx.Done():
+			return 0, errServerStopped
+		case <-r.news:
+			r.Lock()
+			state := *round
+			r.Unlock()
+			switch {
+			case state.err != nil:
+				m.metrics.failedReads.Add(1)
+				return 0, state.err
+			case state.index != 0:
+				return state.index, nil
+			case state.resend:
+				id = send()
+			}
+		case <-retry.C:
+			m.cfg.Host.WaitWhilePaused()
 			m.metrics.slowReads.Add(1)
+			if time.Since(began) >= m.requestTimeout() {
+				m.line("warn", "", "", "timed out waiting for read index response (local node might have slow network)",
+					field("timeout", m.requestTimeout()))
+				return 0, errTimeout
+			}
 			m.line("warn", "", "etcdserver/v3_server.go:1016", "waiting for ReadIndex response took too long, retrying",
-				field("sent-request-id", m.ids.Load()), field("retry-timeout", readRetry))
+				field("sent-request-id", id), field("retry-timeout", readRetry))
+			id = send()
+			retry.Reset(readRetry)
 		}
-		t.Reset(readRetry)
-	})
-	return t
+	}
 }
 
-func (m *Member) askReadIndex(ctx context.Context) (uint64, error) {
-	if m.raft.State() == raft.Leader {
-		return m.confirmed(ctx)
+// awaitCommitted waits a short time until what is known to be committed is applied. It follows
+// EtcdServer.waitAppliedIndex.
+func (m *Member) awaitCommitted(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	if m.awaitApplied(ctx, m.node.Status().Commit) != nil {
+		return errTimeoutApplying
 	}
-	leader, _ := m.raft.LeaderWithID()
-	if leader == "" {
-		return 0, errNoLeader
-	}
-	body, err := m.peers.call(ctx, m, dialAddress(string(leader)), methodReadIndex, nil, network.Label{Msg: "read-index", Method: "Range"})
-	if err != nil {
-		return 0, err
-	}
-	return decode64(body), nil
+	return nil
 }
 
 // awaitApplied waits until this member has applied up to index.
@@ -195,7 +173,7 @@ func (m *Member) caughtUp(index uint64) bool {
 	if applied >= index {
 		return true
 	}
-	if m.raft.AppliedIndex() < index {
+	if m.node.Status().Commit < index || m.dead.Load() {
 		return false
 	}
 	for i := applied + 1; i <= index; i++ {

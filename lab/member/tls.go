@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/internal/etcdconfig"
+	"quorumlab/lab/internal/raftnet"
 	"quorumlab/lab/network"
 	"quorumlab/lab/secure"
 )
@@ -79,30 +80,32 @@ func (m *Member) Admits(dialing *secure.Files, ip string) error {
 	return m.AdmitsPeer(config, "", ip)
 }
 
-// dialPeer makes a connection to another member's peer port, "ip:port".
-func (m *Member) dialPeer(address string, timeout time.Duration) (secure.Wire, error) {
-	if m.dead.Load() {
-		return nil, net.ErrClosed
-	}
-	ip, port, err := splitAddress(address)
+// dialPeer makes a connection to another member's peer URL.
+func (m *Member) dialPeer(url string) (raftnet.Conn, error) {
+	return m.dialPeerWithin(url, m.dialTimeout())
+}
+
+func (m *Member) dialPeerWithin(url string, timeout time.Duration) (c raftnet.Conn, err error) {
+	ip, port, err := splitAddress(hostPort([]string{url}))
 	if err != nil {
-		return nil, err
+		return c, err
 	}
-	wire, err := m.cfg.Host.Dial(ip, port, timeout)
-	if err != nil {
-		return nil, err
+	if c.TCP, err = m.cfg.Host.Dial(ip, port, timeout); err != nil {
+		return c, err
 	}
-	config := m.dialConfig(ip, port)
-	if config == nil {
-		return wire, nil
+	if m.dead.Load() { // Kill has closed the others
+		c.TCP.Close()
+		return c, net.ErrClosed
 	}
-	ctx, cancel := context.WithTimeout(m.ctx, timeout)
-	defer cancel()
-	safe, err := secure.Client(ctx, wire, config)
-	if err != nil {
-		return nil, err
+	c.Wire = c.TCP
+	if strings.HasPrefix(url, "https://") {
+		config := cmp.Or(m.ports.dial, secure.Stranger()).Clone()
+		config.ServerName = ip
+		ctx, cancel := context.WithTimeout(m.ctx, handshakePatience)
+		defer cancel()
+		c.Wire, err = secure.Client(ctx, c.TCP, config)
 	}
-	return safe, nil
+	return c, err
 }
 
 // dialConfig returns the TLS configuration for a peer's address, or nil for plain text. The peer URL determines the

@@ -20,12 +20,12 @@ type commonNameKey struct{}
 func (m *Member) withCommonName(c secure.Wire) context.Context {
 	encrypted, ok := c.(*secure.Conn)
 	if !ok || !m.cfg.ClientTLS.ClientAuth {
-		return m.ctx
+		return m.serving.ctx
 	}
 	for _, chain := range encrypted.ConnectionState().VerifiedChains {
-		return context.WithValue(m.ctx, commonNameKey{}, chain[0].Subject.CommonName)
+		return context.WithValue(m.serving.ctx, commonNameKey{}, chain[0].Subject.CommonName)
 	}
-	return m.ctx
+	return m.serving.ctx
 }
 
 func commonName(ctx context.Context) string {

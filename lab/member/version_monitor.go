@@ -1,6 +1,7 @@
 package member
 
 import (
+	"context"
 	"fmt"
 	"sync/atomic"
 	"time"
@@ -91,8 +92,10 @@ func (m *Member) settleVersion() {
 	if !m.pauseFor(versionCheck) || !m.leads() {
 		return
 	}
-	for _, peer := range m.probeAll(m.ctx, m.Members()) {
-		if !peer.active {
+	ctx, cancel := context.WithTimeout(m.ctx, m.requestTimeout())
+	defer cancel()
+	for _, peer := range m.otherMembers() {
+		if _, err := m.askPeer(ctx, peer.PeerURLs, methodProbe, nil); err != nil {
 			return
 		}
 	}

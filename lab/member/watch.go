@@ -113,10 +113,7 @@ func ticks(on bool, every time.Duration) *time.Ticker {
 	return t
 }
 
-func (m *Member) leaderless() bool {
-	leader, _ := m.raft.LeaderWithID()
-	return leader == ""
-}
+func (m *Member) leaderless() bool { return m.leaderID() == 0 }
 
 // stopWithoutLeader ends a stream or watch that requires a leader once the member has had none for a while.
 func (m *Member) stopWithoutLeader(ctx context.Context, stop context.CancelCauseFunc) {

@@ -26,3 +26,15 @@ func (c *Conn) Announce(label Label) {
 		n.tap.Delivered(n.ids)
 	}
 }
+
+// AnnounceLost reports a message that was dropped because the process has no connection to a machine.
+func (h *Host) AnnounceLost(to string, label Label) {
+	n := h.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.tap != nil && n.hosts[to] != nil {
+		n.ids++
+		n.tap.Sent(n.ids, h.name, to, label)
+		n.tap.Dropped(n.ids, WhyDown)
+	}
+}

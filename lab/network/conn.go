@@ -32,7 +32,9 @@ type Conn struct {
 	server        *Host // the listening side
 	port          int
 	seq           uint64
-	mesh          bool // this end dialled a peer; see Host.JoinMesh
+	dialed        bool          // this end opened the connection
+	buffered      bool          // see SetBuffered
+	keepAlive     time.Duration // see SetKeepAlive
 
 	wake sync.Cond // anything changed for a Read or Write here
 
@@ -59,6 +61,9 @@ type Conn struct {
 	rto         time.Duration
 	patience    time.Duration // SetUserTimeout; 0: no limit
 	out         *link         // from here to peer
+
+	unacked      int           // segments that were sent since acknowledgments stopped
+	unackedSince time.Duration // when the first of them was sent
 }
 
 type segment struct {
@@ -229,7 +234,7 @@ func (n *Network) established(d *dial, from, to *Host, l *Listener, ip string, p
 	}
 	a := n.newConn(from, to, port, Addr{localIP, ephemeral}, Addr{ip, port})
 	b := n.newConn(l.host, to, port, Addr{ip, port}, Addr{localIP, ephemeral})
-	a.peer, b.peer, a.mesh = b, a, from.meshes(port)
+	a.peer, b.peer, a.dialed = b, a, true
 	a.out, b.out = n.linkLocked(from, to), n.linkLocked(to, from)
 	l.backlog = append(l.backlog, b)
 	l.wake.Signal()
@@ -265,7 +270,6 @@ func (c *Conn) Gone() bool {
 func (c *Conn) Label(l Label) {
 	c.host.net.mu.Lock()
 	c.labels = append(c.labels, l)
-	c.mesh = c.mesh && l.Msg != "snapshot"
 	c.host.net.mu.Unlock()
 }
 
@@ -382,7 +386,7 @@ func (c *Conn) Write(p []byte) (int, error) {
 	defer n.mu.Unlock()
 	for {
 		switch {
-		case c.host.paused:
+		case c.host.paused && !c.buffered:
 			c.host.resumed.Wait()
 			continue
 		case c.closed:
@@ -391,7 +395,7 @@ func (c *Conn) Write(p []byte) (int, error) {
 			return 0, c.opError("write", c.err)
 		case c.expired(c.writeDeadline):
 			return 0, c.opError("write", os.ErrDeadlineExceeded)
-		case c.flightBytes+c.peer.inBytes >= window:
+		case c.flightBytes+c.peer.inBytes >= window && !c.buffered:
 			c.setAlarm(c.writeDeadline)
 			c.wake.Wait()
 			continue
@@ -429,10 +433,12 @@ func (c *Conn) transmit(s *segment) {
 // launch decides when a segment arrives, or that it is lost and when it is
 // sent again.
 func (c *Conn) launch(s *segment, now time.Duration) {
-	n := c.host.net
 	delay, why := c.filterSegment(s)
 	if why == "" {
-		why = n.hindrance(c.out, c.server, c.port)
+		why = c.host.net.hindrance(c.out, c.firewalled())
+	}
+	if why == "" && !s.rst {
+		why = c.awaitsAck(now)
 	}
 	if why != "" {
 		c.lose(s, why, now)
@@ -496,8 +502,11 @@ func (c *Conn) flightDue(now time.Duration) {
 		return
 	}
 	s.postponed = false
+	if s.lost && c.peer.keepAlive > 0 && now-s.since >= c.peer.keepAlive {
+		c.peer.timeOut()
+	}
 	switch {
-	case s.lost && s.last() && s.tries >= orphanTries:
+	case s.lost && s.last() && s.tries >= orphanTries && now-s.since >= c.peer.keepAlive:
 		c.flight = nil
 		c.peer.timeOut()
 	case s.lost && !s.last() && c.patience > 0 && now-s.since >= c.patience:
@@ -508,11 +517,11 @@ func (c *Conn) flightDue(now time.Duration) {
 		c.launch(s, now)
 		if !s.lost {
 			c.tapResent(s)
+			c.pushBack(now)
 		}
-		c.pushBack(now)
 	case c.out.Cut:
 		c.lose(s, WhyCut, now) // it was under way when the link was cut
-	case c.server.drops(c.port):
+	case c.firewalled():
 		c.lose(s, WhyFirewall, now)
 	default:
 		c.rto = rtoMin
@@ -544,7 +553,7 @@ func (c *Conn) timeOut() {
 func (c *Conn) pushBack(now time.Duration) {
 	for i := 1; i < len(c.flight); i++ {
 		s := c.flight[i]
-		if s.lost && !c.flight[0].lost {
+		if s.lost {
 			c.launch(s, now)
 			if !s.lost {
 				c.tapResent(s)
@@ -586,8 +595,13 @@ func (c *Conn) Close() error {
 	n := c.host.net
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	c.closeLocked()
+	return nil
+}
+
+func (c *Conn) closeLocked() {
 	if c.closed {
-		return nil
+		return
 	}
 	c.closed = true
 	if c.err == nil && !c.peer.closed {
@@ -595,7 +609,6 @@ func (c *Conn) Close() error {
 	}
 	c.forget()
 	c.wake.Broadcast()
-	return nil
 }
 
 // SetUserTimeout ends the connection, with all that is on its way, once something
@@ -635,8 +648,12 @@ func (c *Conn) sendReset() {
 			c.tapDropped(s, WhyReset)
 		}
 	}
+	reset := &segment{rst: true}
+	if len(c.flight) > 0 {
+		reset.since = c.flight[0].since // the other end has heard nothing since then
+	}
 	c.flight, c.flightBytes = nil, 0
-	c.transmit(&segment{rst: true})
+	c.transmit(reset)
 }
 
 func (c *Conn) forget() {

@@ -48,16 +48,10 @@ func (h *Host) SetFilter(f Filter) {
 	h.filter = f
 }
 
-// JoinMesh marks a process whose peers listen on the same port as it does, and can send their messages over a
-// connection that either side dialled. etcd's peer transport works this way, but the lab's raft transport always uses
-// the sender's connection. To get the same result, a filter stops the messages between two peers only if it also
-// prevents a connection in the opposite direction. Snapshots are the exception: etcd always dials to send one.
-func (h *Host) JoinMesh() { h.mesh = true }
-
-// meshes reports whether a connection that the process dials to a port belongs to its mesh.
-func (h *Host) meshes(port int) bool {
-	return h.mesh && h.listeners[port] != nil && h.listeners[port].host == h
-}
+// JoinMesh has no effect.
+//
+// Deprecated: members dial each other as etcd's do, so a filter needs no exception for them.
+func (h *Host) JoinMesh() {}
 
 // opening returns the first packet of a connection.
 func opening(from, to *Host, ip string, port int) Packet {
@@ -90,11 +84,6 @@ func filterRoundTrip(from, to *Host, p Packet) Verdict {
 	return v
 }
 
-// canDialBack reports whether the filters let the server of a connection dial the same port on its client.
-func canDialBack(client, server *Host, port int) bool {
-	return filterRoundTrip(server, client, opening(server, client, client.IP(), port)) == Accept
-}
-
 // impair applies the sender's traffic control to a packet.
 func (n *Network) impair(from *Host, p Packet) (delay time.Duration, lost bool) {
 	if from.filter == nil {
@@ -107,8 +96,7 @@ func (n *Network) impair(from *Host, p Packet) (delay time.Duration, lost bool) 
 // exchange filters and impairs a request and its reply. It returns the delay that they add to a round trip.
 func (n *Network) exchange(from, to *Host, p Packet) (time.Duration, Verdict) {
 	p.Bytes = headerBytes
-	port := p.Destination.Port
-	if v := filterRoundTrip(from, to, p); v != Accept && !(from.meshes(port) && canDialBack(from, to, port)) {
+	if v := filterRoundTrip(from, to, p); v != Accept {
 		return 0, v
 	}
 	out, requestLost := n.impair(from, p)
@@ -117,6 +105,12 @@ func (n *Network) exchange(from, to *Host, p Packet) (time.Duration, Verdict) {
 		return 0, Drop
 	}
 	return out + back, Accept
+}
+
+// packet returns a packet from this end with so many bytes of data.
+func (c *Conn) packet(bytes int) Packet {
+	loopback := c.host.machine == c.peer.host.machine
+	return Packet{Source: c.local, Destination: c.remote, Loopback: loopback, Bytes: headerBytes + bytes}
 }
 
 // filterSegment returns the additional delay of a segment, or why it is dropped.
@@ -128,9 +122,8 @@ func (c *Conn) filterSegment(s *segment) (delay time.Duration, why string) {
 	if from.filter == nil && to.filter == nil {
 		return 0, ""
 	}
-	p := Packet{Source: c.local, Destination: c.remote, Loopback: from.machine == to.machine, Bytes: headerBytes + len(s.data)}
-	v := filterRoundTrip(from, to, p)
-	if v != Accept && !(c.mesh && canDialBack(from, to, c.port) || c.peer.mesh && canDialBack(to, from, c.port)) {
+	p := c.packet(len(s.data))
+	if v := filterOneWay(from, to, p); v != Accept {
 		if v == Reset && !s.last() {
 			n.schedule(item{at: n.now(), run: func(*Network) { c.abortLocked() }})
 		}
@@ -151,7 +144,7 @@ func (h *Host) Probe(ip string, port int) (reachable, listening bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	to := n.lookup(h, ip, port)
-	if to == nil || to.drops(port) {
+	if to == nil || to.drops(port) || h.withholds(port) {
 		return false, false
 	}
 	severed := func(from, to *Host, p Packet) bool {

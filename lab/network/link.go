@@ -27,7 +27,12 @@ func (n *Network) LinkState(from, to string) LinkState {
 func (n *Network) SetLink(from, to string, change func(*LinkState)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	change(&n.linkLocked(n.hosts[from], n.hosts[to]).LinkState)
+	l := n.linkLocked(n.hosts[from], n.hosts[to])
+	wasCut := l.Cut
+	change(&l.LinkState)
+	if wasCut && !l.Cut {
+		n.resendSoon()
+	}
 }
 
 // loopback is the latency of a host to itself.
@@ -57,15 +62,15 @@ func (l *link) delay() time.Duration {
 // obstacle says why a segment from one host to a port of another (or back from
 // it) does not get through now; "" if it does.
 func (n *Network) obstacle(from, to *Host, server *Host, port int) string {
-	return n.hindrance(n.linkLocked(from, to), server, port)
+	return n.hindrance(n.linkLocked(from, to), server.drops(port) || to == server && from.withholds(port))
 }
 
 // hindrance is obstacle for a link that is known.
-func (n *Network) hindrance(l *link, server *Host, port int) string {
+func (n *Network) hindrance(l *link, firewalled bool) string {
 	switch {
 	case l.Cut:
 		return WhyCut
-	case server.drops(port):
+	case firewalled:
 		return WhyFirewall
 	case n.chance(l.LossPermille):
 		return WhyLoss

@@ -121,6 +121,7 @@ func (n *Network) AddHost(name, ip string) *Host {
 		panic(fmt.Sprintf("network: host %s or address %s is there already", name, ip))
 	}
 	m := &machine{net: n, name: name, ip: ip, listeners: map[int]*Listener{}, blocked: map[int]bool{}}
+	m.withheld = map[int]bool{}
 	h := m.process()
 	n.hosts[name], n.byIP[ip] = h, h
 	return h
@@ -132,7 +133,6 @@ type Host struct {
 	*machine
 	conns   map[*Conn]struct{}
 	paused  bool
-	mesh    bool // see JoinMesh
 	resumed sync.Cond
 }
 
@@ -142,7 +142,8 @@ type machine struct {
 	name, ip  string
 	listeners map[int]*Listener
 	blocked   map[int]bool
-	dark      bool // without power
+	withheld  map[int]bool // see BlockOutbound
+	dark      bool         // without power
 	nextPort  int
 
 	replacedIP  atomic.Pointer[string] // see SetIP; ip remains the address that AddHost assigned
@@ -181,7 +182,11 @@ func (h *Host) Kill() {
 		}
 	}
 	for _, c := range h.sortedConns() {
-		c.abortLocked()
+		if c.buffered && !h.dark {
+			c.closeLocked()
+		} else {
+			c.abortLocked()
+		}
 	}
 	h.paused = false
 	h.resumed.Broadcast()
@@ -218,8 +223,8 @@ func (h *Host) setPaused(paused bool) {
 	}
 }
 
-// Block drops every segment to or from a port of this machine; Unblock ends
-// that. Connections stay: what they carry waits for retransmission.
+// Block drops every packet to a port of this machine, including acknowledgments.
+// Connections stay: what they carry waits for retransmission.
 func (h *Host) Block(port int, blocked bool) {
 	h.net.mu.Lock()
 	defer h.net.mu.Unlock()
@@ -227,8 +232,30 @@ func (h *Host) Block(port int, blocked bool) {
 		h.blocked[port] = true
 	} else {
 		delete(h.blocked, port)
+		h.net.resendSoon()
 	}
 }
+
+// BlockOutbound drops every packet from this machine to a port of any machine.
+func (h *Host) BlockOutbound(port int, blocked bool) {
+	h.net.mu.Lock()
+	defer h.net.mu.Unlock()
+	if blocked {
+		h.withheld[port] = true
+	} else {
+		delete(h.withheld, port)
+		h.net.resendSoon()
+	}
+}
+
+// BlockedOutbound reports whether BlockOutbound is in effect for a port.
+func (h *Host) BlockedOutbound(port int) bool {
+	h.net.mu.Lock()
+	defer h.net.mu.Unlock()
+	return h.withholds(port)
+}
+
+func (h *Host) withholds(port int) bool { return len(h.withheld) > 0 && h.withheld[port] }
 
 func (h *Host) drops(port int) bool { return h.dark || len(h.blocked) > 0 && h.blocked[port] }
 
@@ -237,6 +264,9 @@ func (h *Host) Power(on bool) {
 	h.net.mu.Lock()
 	defer h.net.mu.Unlock()
 	h.dark = !on
+	if h.dark {
+		h.net.discardOrphans(h.machine)
+	}
 }
 
 // Blocked tells whether a port is blocked.

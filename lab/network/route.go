@@ -5,6 +5,7 @@ type Route struct {
 	Machine   string // "" if no machine has the address
 	Off       bool
 	Blocked   bool // by Host.Block
+	Withheld  bool // by Host.BlockOutbound of the sender
 	Listening bool
 	// Legs are the first packet of a connection and its reply.
 	Legs [2]Leg
@@ -38,6 +39,6 @@ func (h *Host) Trace(ip string, port int) Route {
 	p := opening(h, to, ip, port)
 	return Route{
 		Machine: to.name, Off: to.dark, Blocked: to.blocked[port], Listening: to.listenerAt(p.Destination) != nil,
-		Legs: [2]Leg{leg(h, to, p), leg(to, h, p.reply())},
+		Withheld: h.withholds(port), Legs: [2]Leg{leg(h, to, p), leg(to, h, p.reply())},
 	}
 }

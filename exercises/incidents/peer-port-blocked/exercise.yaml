@@ -7,7 +7,7 @@ minutes: 8
 level: 1
 incident:
   category: network
-  symptom: etcdMembersDown
+  symptom: etcdNoLeader
   reboot: "{{host}}"
   source:
     title: "etcd: health check for peer could not connect"

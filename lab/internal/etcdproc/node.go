@@ -173,11 +173,27 @@ func (rt *Runtime) tellContent(n *Node, h *history, dir *disk.Dir) {
 		h.share.Begin(s.Meta.Index)
 	}
 	member.TellOps(rt.Emit, event.Event{Type: event.KV, What: "state", Rev: rev}, ops)
+	rt.tellAlarmsLost(dir)
 	if rt.Replaced != nil {
 		rt.Replaced(dir)
 	}
 	if s := dir.LatestSnapshot(); s != nil {
 		rt.tellMembership(n, member.MembersOf(s.State), s.Meta.Index, s.Meta.Term)
+	}
+}
+
+// tellAlarmsLost reports the alarms that end because the cluster begins again from a directory without them.
+func (rt *Runtime) tellAlarmsLost(dir *disk.Dir) {
+	var exited, running []*member.Member
+	for _, n := range rt.Nodes() {
+		if state := rt.State(n); state.Process != nil {
+			running = append(running, state.Process)
+		} else if state.LastProcess != nil {
+			exited = append(exited, state.LastProcess)
+		}
+	}
+	for _, e := range member.LostAlarms(exited, running, dir) {
+		rt.Emit(e)
 	}
 }
 

@@ -121,7 +121,6 @@ func (rt *Runtime) newNode(number int, urls recording.Machine) *Node {
 		n.host = n.Machine.Host
 	} else {
 		n.host = n.Machine.Host.Process() // other programs keep their connections when etcd exits
-		n.host.JoinMesh()
 		n.Machine.OnPowerOff(func() { rt.emitState(n, "down", "no power") })
 		n.Machine.OnBoot(func() {
 			if rt.State(n).Why == "no power" {

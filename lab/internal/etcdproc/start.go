@@ -125,7 +125,7 @@ func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identit
 		Settings: s.Config, PublishedName: s.Name, AdvertiseClients: etcdconfig.Split(s.AdvertiseClientURLs),
 		Listen: s.listenURLs(), ClientPort: port, ClientTLS: s.clientTLS, PeerTLS: s.peerTLS, PeerDialTLS: s.dialTLS,
 		ElectionTimeout: s.ElectionTimeout, HeartbeatInterval: s.HeartbeatInterval,
-		QuotaBytes: s.QuotaBackendBytes, LaxReconfig: !s.StrictReconfigCheck,
+		QuotaBytes: s.QuotaBackendBytes, LaxReconfig: !s.StrictReconfigCheck, QuickStop: n.Machine.HasOS(),
 		SnapshotCount: s.SnapshotCount, CatchUpEntries: s.CatchUpEntries,
 		Share: &h.share, Emit: rt.Emit, Changed: rt.Changed, Clock: rt.Fleet.Clock,
 		NameOf:   func(ip string) string { return rt.nameOrFormerName(n, ip) },

@@ -41,6 +41,7 @@ type call struct {
 	config         *client.Config // nil for curl
 	began, ended   int64
 	revision       int64 // of the cluster when it began
+	pending        bool  // it has timed out, but may still reach a leader
 }
 
 // apiCall is a request to the API server that has ended.

@@ -53,11 +53,10 @@ func (s *survey) trace(from string, to address) (r route) {
 		return r
 	}
 	if r.Blocked {
-		r.severed = append(r.severed, cause{
-			kind: "firewall", lesson: onPorts, evidence: evidence{member: r.Machine},
-			clause: fmt.Sprintf("The firewall of %s {is} dropping traffic to port %d", r.Machine, to.port),
-			origin: s.originOf(r.Machine, settingPort, fmt.Sprint(to.port)),
-		})
+		r.filtered = append(r.filtered, s.firewall(r.Machine, to.port))
+	}
+	if r.Withheld {
+		r.filtered = append(r.filtered, s.firewall(from, to.port))
 	}
 	for _, leg := range r.Legs {
 		if leg.Link.Cut {
@@ -73,6 +72,14 @@ func (s *survey) trace(from string, to address) (r route) {
 		}
 	}
 	return r
+}
+
+func (s *survey) firewall(host string, port int) cause {
+	return cause{
+		kind: "firewall", lesson: onPorts, evidence: evidence{member: host},
+		clause: fmt.Sprintf("The firewall of %s {is} dropping traffic to port %d", host, port),
+		origin: s.originOf(host, settingPort, fmt.Sprint(port)),
+	}
 }
 
 func (s *survey) blockers(host, hook string, leg network.Leg, port int) (causes []cause) {

@@ -69,6 +69,10 @@ func (s *survey) etcdOutcome(u *Use, calls []*call) *chain {
 	if one := find(calls, (*call).mayHaveWritten); one != nil {
 		c.say(roleFact, onUnknownOutcome, evidence{member: one.reply.Member, what: "terminal"},
 			"The write was sent but not answered, so the client cannot know whether it took effect.")
+		if one.pending {
+			c.say(roleFact, onUnknownOutcome, evidence{member: one.reply.Member},
+				"It may still be waiting in a peer connection, so it can take effect later, even after a newer write.")
+		}
 	}
 	return c
 }
@@ -89,6 +93,13 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	}
 	if howItFailed(one.reply.Error) != "timed out" && !strings.Contains(one.reply.Error, "leader") {
 		r.took = 0
+	}
+	if strings.Contains(one.reply.Error, "raft proposal dropped") {
+		c.blame(s.transfer(asked))
+		return
+	}
+	if r.took > 0 {
+		one.pending = s.whyLost(c, one)
 	}
 	switch n := s.node(asked); {
 	case one.config != nil:
@@ -136,6 +147,9 @@ func (s *survey) conclude(c *chain, began int64) {
 			"The leader changed to %s at %s, while the request was waiting.",
 			s.history.leader, clock(s.elected))
 		s.whyLeaderLost(c, s.seat(s.formerLeader))
+	}
+	if len(c.causes) == 0 && s.reference != nil && s.elected < s.transferAsked && s.transferring(began) {
+		c.blame(s.transfer(s.history.leader))
 	}
 	if len(c.causes) == 0 {
 		s.blameRecentOutage(c, began)

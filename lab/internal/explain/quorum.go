@@ -48,7 +48,7 @@ func (s *survey) whyNoQuorum(c *chain, one *seat) {
 func (s *survey) sayLeaderLost(c *chain, one, leader *seat) {
 	format := "%s has no working connection to the leader, %s."
 	if s.wire(leader, one).obstacles == nil {
-		format = "%s still follows the leader, %s, but cannot connect to it to forward requests."
+		format = "%s still follows the leader, %s, but its own messages do not get there."
 	}
 	c.link(onPartitions, one.name, format, one.name, leader.name)
 }
@@ -60,7 +60,7 @@ func (s *survey) tolerance(leader *seat) int {
 	reaches := make([]uint, len(voters)) // sets of voters, one bit each
 	for i, from := range voters {
 		for _, to := range s.reach(from) {
-			if s.wire(leader, from).obstacles == nil {
+			if s.between(leader, from) == nil {
 				reaches[i] |= 1 << slices.Index(voters, to)
 			}
 		}

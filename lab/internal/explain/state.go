@@ -173,7 +173,7 @@ func (s *survey) whyClientsAreShutOut(c *chain) {
 	for _, one := range s.running() {
 		if one.node.Host.Blocked(recording.ClientPort) {
 			c.link(onPorts, one.name, "Clients cannot connect to %s.", one.name)
-			c.blame(s.trace(one.name, address{host: one.node.Address(), port: recording.ClientPort}).severed...)
+			c.blame(s.firewall(one.name, recording.ClientPort))
 		}
 	}
 }
@@ -184,7 +184,7 @@ func (s *survey) latent() []cause {
 	for _, from := range s.running() {
 		for _, to := range s.running() {
 			if from != to {
-				all = slices.Concat(all, s.wire(from, to).obstacles, s.peerHandshake(from, to))
+				all = slices.Concat(all, s.wire(from, to).obstacles, s.dial(from, to))
 			}
 		}
 		if from.node.Host.ClockOffset().Abs() > time.Second {

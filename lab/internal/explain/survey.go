@@ -164,30 +164,48 @@ func (s *survey) wasRestored() bool { return s.restored.at != 0 && s.restored.re
 
 func (s *survey) quorum() int { return s.voters/2 + 1 }
 
-// wire examines the connection that one running member dials to another.
+// wire examines the way of one running member's messages to another. They use the stream that the receiver has dialed,
+// for as long as that is open, and otherwise any connection that either can dial.
 func (s *survey) wire(from, to *seat) wire {
 	w, known := s.wires[[2]*seat{from, to}]
 	if known || from == to {
 		return w
 	}
-	r := s.trace(from.name, to.peerURL)
-	w = wire{s.peerObstacles(r, from, to), r.slow}
-	switch {
-	case r.Machine != to.name || !r.Listening:
-		w.obstacles = append(w.obstacles, cause{
-			kind: "peer-url", lesson: onPorts, evidence: evidence{member: to.name},
-			clause: fmt.Sprintf("%s {is} not listening at its peer URL, %s", to.name, to.peerURL),
-		})
-	case from.status.LeaderID == 0 || from.status.LeaderID != to.status.LeaderID:
-		// Members that share a leader are connected, and an open connection outlives its certificates.
-		w.obstacles = append(w.obstacles, s.peerHandshake(from, to)...)
+	w.slow = s.trace(from.name, to.peerURL).slow
+	switch open, stalled := from.node.Process.Inspect().Stream(to.node.ID); {
+	case open: // it outlives its certificates and its URL
+		w.obstacles = s.trace(to.name, from.peerURL).obstacles()
+		if stalled && w.obstacles == nil {
+			w.obstacles = slices.Concat(s.wrongPeerURL(to, from), s.wrongPeerURL(from, to))
+		}
+	case s.dial(from, to) != nil && s.dial(to, from) != nil:
+		w.obstacles = slices.Concat(s.dial(from, to), s.dial(to, from))
 	}
 	s.wires[[2]*seat{from, to}] = w
 	return w
 }
 
-// peerObstacles returns what blocks the route between two members' machines. Peers can use a connection that either
-// side dialed, so a filter must stop both.
+// dial returns why one running member cannot open a new connection to another.
+func (s *survey) dial(from, to *seat) []cause {
+	refused := s.wrongPeerURL(from, to)
+	if refused == nil {
+		refused = s.peerHandshake(from, to)
+	}
+	return slices.Concat(s.trace(from.name, to.peerURL).obstacles(), refused)
+}
+
+func (s *survey) wrongPeerURL(from, to *seat) []cause {
+	if r := s.Host(from.name).Trace(to.peerURL.host, to.peerURL.port); r.Machine == to.name && r.Listening {
+		return nil
+	}
+	return []cause{{
+		kind: "peer-url", lesson: onPorts, evidence: evidence{member: to.name},
+		clause: fmt.Sprintf("%s {is} not listening at its peer URL, %s", to.name, to.peerURL),
+	}}
+}
+
+// peerObstacles returns what blocks the route between two members' machines. New peers can use a connection that either
+// side dials, so a filter must stop both.
 func (s *survey) peerObstacles(r route, from, to *seat) []cause {
 	if r.filtered != nil && s.trace(to.name, from.peerURL).filtered != nil {
 		return r.obstacles()
@@ -220,10 +238,10 @@ func (s *survey) between(running, other *seat) []cause {
 	return slices.Concat(s.wire(running, other).obstacles, s.wire(other, running).obstacles)
 }
 
-// reach returns the voters that a running member can send to, including itself.
+// reach returns the voters that a running member can exchange messages with, including itself.
 func (s *survey) reach(from *seat) (reached []*seat) {
 	for _, to := range s.seats {
-		if !to.learner && to.absent == nil && s.wire(from, to).obstacles == nil {
+		if !to.learner && to.absent == nil && s.between(from, to) == nil {
 			reached = append(reached, to)
 		}
 	}

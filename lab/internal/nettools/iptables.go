@@ -69,9 +69,6 @@ func (r *request) notice(p *shell.Process) {
 	case r.action != "-A" && r.action != "-I", one.target != "DROP" && one.target != "REJECT":
 	case one.value("-p") == "vrrp":
 		p.Notice("the lab does not simulate VRRP packets, so this rule does not affect keepalived")
-	case strings.Contains(one.String(), "2380"):
-		p.Notice("if only one direction is blocked, members switch to the other immediately: " +
-			"the lab does not simulate the messages that real ones lose first")
 	}
 }
 

@@ -3,7 +3,6 @@ package raftnet
 import (
 	"encoding/binary"
 	"errors"
-	"fmt"
 
 	"github.com/hashicorp/raft"
 )
@@ -32,7 +31,7 @@ func (c *codec) uint(v *uint64) {
 }
 
 // integer handles the integer types other than uint64.
-func integer[T ~int | ~int64 | ~uint8](c *codec, v *T) {
+func integer[T ~uint8](c *codec, v *T) {
 	wide := uint64(*v)
 	if c.uint(&wide); c.decoding {
 		*v = T(wide)
@@ -70,13 +69,7 @@ func (c *codec) bytes(v *[]byte) {
 	}
 }
 
-func (c *codec) header(h *raft.RPCHeader) {
-	integer(c, &h.ProtocolVersion)
-	c.bytes(&h.ID)
-	c.bytes(&h.Addr)
-}
-
-// entries omits AppendedAt, which raft reads only for a gauge.
+// entries omits Extensions, which the lab does not use, and AppendedAt, which raft reads only for a gauge.
 func (c *codec) entries(entries *[]*raft.Log) {
 	if n := c.length(len(*entries)); c.decoding && n > 0 {
 		logs := make([]raft.Log, n)
@@ -90,70 +83,20 @@ func (c *codec) entries(entries *[]*raft.Log) {
 		c.uint(&entry.Term)
 		integer(c, &entry.Type)
 		c.bytes(&entry.Data)
-		c.bytes(&entry.Extensions)
 	}
 }
 
-// message handles a pointer to any of raft's requests and responses.
-func (c *codec) message(message any) {
-	switch m := message.(type) {
-	case *raft.AppendEntriesRequest:
-		c.header(&m.RPCHeader)
-		c.uint(&m.Term)
-		//lint:ignore SA1019 raft still fills in this field
-		c.bytes(&m.Leader)
-		c.uint(&m.PrevLogEntry)
-		c.uint(&m.PrevLogTerm)
-		c.uint(&m.LeaderCommitIndex)
-		c.entries(&m.Entries)
-	case *raft.AppendEntriesResponse:
-		c.header(&m.RPCHeader)
-		c.uint(&m.Term)
-		c.uint(&m.LastLog)
-		c.bool(&m.Success)
-		c.bool(&m.NoRetryBackoff)
-	case *raft.RequestVoteRequest:
-		c.header(&m.RPCHeader)
-		c.uint(&m.Term)
-		//lint:ignore SA1019 raft still fills in this field
-		c.bytes(&m.Candidate)
-		c.uint(&m.LastLogIndex)
-		c.uint(&m.LastLogTerm)
-		c.bool(&m.LeadershipTransfer)
-	case *raft.RequestVoteResponse:
-		c.header(&m.RPCHeader)
-		c.uint(&m.Term)
-		c.bytes(&m.Peers)
-		c.bool(&m.Granted)
-	case *raft.RequestPreVoteRequest:
-		c.header(&m.RPCHeader)
-		c.uint(&m.Term)
-		c.uint(&m.LastLogIndex)
-		c.uint(&m.LastLogTerm)
-	case *raft.RequestPreVoteResponse:
-		c.header(&m.RPCHeader)
-		c.uint(&m.Term)
-		c.bool(&m.Granted)
-	case *raft.InstallSnapshotRequest:
-		c.header(&m.RPCHeader)
-		integer(c, &m.SnapshotVersion)
-		c.uint(&m.Term)
-		c.bytes(&m.Leader)
-		c.uint(&m.LastLogIndex)
-		c.uint(&m.LastLogTerm)
-		c.bytes(&m.Peers)
-		c.bytes(&m.Configuration)
-		c.uint(&m.ConfigurationIndex)
-		integer(c, &m.Size)
-	case *raft.InstallSnapshotResponse:
-		c.header(&m.RPCHeader)
-		c.uint(&m.Term)
-		c.bool(&m.Success)
-	case *raft.TimeoutNowRequest:
-		c.header(&m.RPCHeader)
-	case *raft.TimeoutNowResponse:
-		c.header(&m.RPCHeader)
-	default:
-		c.err = fmt.Errorf("%T is not a raft message", message)
+// message omits To, which the connection implies, and State, which follows a snapshot's frame.
+func (c *codec) message(m *Message) {
+	integer(c, &m.Kind)
+	for _, field := range [...]*uint64{&m.From, &m.Term, &m.Index, &m.LogTerm, &m.Commit, &m.Hint, &m.Context} {
+		c.uint(field)
+	}
+	c.bool(&m.Reject)
+	c.bool(&m.Transfer)
+	c.entries(&m.Entries)
+	c.bytes(&m.Data)
+	if int(m.Kind) >= len(kindNames) {
+		c.err = errMalformed
 	}
 }

@@ -1,171 +1,189 @@
-// Package raftnet carries hashicorp/raft's RPCs over the simulated network.
+// Package raftnet carries Raft messages over the simulated network. It follows the package rafthttp of etcd 3.6.16.
 //
-// Unlike raft's NetworkTransport, it labels each write with the message that it contains, so the network can report
-// which message was sent, dropped or delivered. It also needs no reflection and fewer goroutine switches, which are
-// expensive in WebAssembly.
+// Each member dials a stream to each peer, and only reads from it. A message thus travels on the connection that its
+// receiver has opened. Without such a stream, the sender dials a connection itself, which etcd calls the pipeline. The
+// transport never sends a message twice, and never takes one back: it is lost if its connection ends, and late if its
+// connection stalls.
 package raftnet
 
 import (
-	"io"
+	"context"
+	"slices"
+	"strconv"
 	"sync"
 	"time"
-
-	"github.com/hashicorp/raft"
 )
 
-const (
-	maxIdleConns = 2 // per peer
-	// snapshotChunkBytes is the size of one write of snapshot data. Each chunk extends the deadline by one timeout.
-	snapshotChunkBytes = 256 << 10
-)
+const linkHeartbeatInterval = 5 * time.Second / 3
 
-// Transport implements raft.Transport except for AppendEntriesPipeline, which callers build on [Transport.OpenStream].
-// It is safe for concurrent use.
+// Config connects a Transport to its member. Log and Dropped are called with the transport locked.
+type Config struct {
+	ID, Cluster uint64
+	// Dial connects to a peer URL.
+	Dial func(url string) (Conn, error)
+	// Receive handles a message, which it must not retain. Calls for one connection do not overlap.
+	Receive func(*Message)
+	// IsRemoved reports whether a member has left the cluster.
+	IsRemoved func(id uint64) bool
+	// Removed is called when a peer says that this member has left the cluster.
+	Removed func()
+	// Dropped is called for a message that could not be written, with the name of the receiver's machine.
+	Dropped func(m *Message, machine string)
+	// Log writes a line of etcd's log. The fields alternate between names and values.
+	Log func(level, caller, text string, fields ...string)
+}
+
+// Transport is one member's end of all its peer connections. It is safe for concurrent use.
 type Transport struct {
-	local    raft.ServerAddress
-	encoded  []byte // local, which raft encodes for every message and never modifies
-	dial     func(raft.ServerAddress) (Conn, error)
-	timeout  time.Duration
-	requests chan raft.RPC
-	done     chan struct{}
+	cfg Config
+	ctx context.Context
 
-	mu          sync.Mutex
-	idle        map[raft.ServerAddress][]*framedConn // nil after Close
-	onHeartbeat func(raft.RPC)
+	mu    sync.Mutex
+	peers []*peer
 }
 
-// New returns a transport that reaches peers through dial and waits up to timeout for each response.
-// Pass incoming connections to [Transport.Serve].
-func New(local raft.ServerAddress, dial func(raft.ServerAddress) (Conn, error), timeout time.Duration) *Transport {
-	return &Transport{
-		local:    local,
-		encoded:  []byte(local),
-		dial:     dial,
-		timeout:  timeout,
-		requests: make(chan raft.RPC),
-		done:     make(chan struct{}),
-		idle:     map[raft.ServerAddress][]*framedConn{},
+// New returns a transport that dials its peers until ctx ends. Pass incoming connections to [Transport.Serve].
+func New(ctx context.Context, cfg Config) *Transport {
+	t := &Transport{cfg: cfg, ctx: ctx}
+	go t.sendLinkHeartbeats()
+	return t
+}
+
+// SetPeer adds a peer, or changes its URLs. New URLs apply only to the next connection.
+func (t *Transport) SetPeer(id uint64, urls []string) {
+	if id == t.cfg.ID || len(urls) == 0 || t.cfg.IsRemoved(id) {
+		return
 	}
-}
-
-// Close closes idle connections and stops handing requests to raft. It may be called more than once.
-func (t *Transport) Close() error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.idle == nil {
-		return nil
+	p := t.ensure(id)
+	if p.URLs == nil {
+		go p.keepReading()
+	} else if !slices.Equal(p.URLs, urls) {
+		p.retryNow()
 	}
-	for _, conns := range t.idle {
-		for _, c := range conns {
-			c.Close()
+	p.URLs = urls
+}
+
+// Prune closes the connections of removed peers. They learn of their removal when they dial again.
+func (t *Transport) Prune() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.peers = slices.DeleteFunc(t.peers, func(p *peer) bool {
+		if !t.cfg.IsRemoved(p.ID) {
+			return false
+		}
+		p.stop()
+		p.closeWriters()
+		return true
+	})
+}
+
+// Send sends a message without waiting, or drops it.
+func (t *Transport) Send(m *Message) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if p := t.find(m.To); p != nil {
+		p.send(m)
+	}
+}
+
+// Status is what a member remembers about a peer. It can be out of date for as long as a stalled connection lasts.
+type Status struct {
+	ID          uint64
+	URLs        []string  // nil if the peer has called, but is not yet known to be a member
+	Machine     string    // at the other end of the latest connection
+	ActiveSince time.Time // zero after a connection has failed, until another one succeeds
+	DialError   error     // why the stream from the peer cannot be opened
+
+	SentBytes, ReceivedBytes, SendFailures, Disconnects int64
+}
+
+// Peer returns the status of a peer, which is empty for an unknown one.
+func (t *Transport) Peer(id uint64) Status {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if p := t.find(id); p != nil {
+		return p.Status
+	}
+	return Status{}
+}
+
+// Peers returns the status of every peer.
+func (t *Transport) Peers() []Status {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	all := make([]Status, len(t.peers))
+	for i, p := range t.peers {
+		all[i] = p.Status
+	}
+	return all
+}
+
+// Stream reports whether messages to a peer use a stream that the peer has dialed, and whether that stream is stalled.
+func (t *Transport) Stream(id uint64) (open, stalled bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	p := t.find(id)
+	if p == nil || p.writers[messageStream] == nil || p.writers[messageStream].Gone() {
+		return false, false
+	}
+	_, since := p.writers[messageStream].TCP.Backlog()
+	return true, since > 0
+}
+
+// Age makes the active peers look as if they had connected so much earlier.
+func (t *Transport) Age(by time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, p := range t.peers {
+		if !p.ActiveSince.IsZero() {
+			p.ActiveSince = p.ActiveSince.Add(-by)
 		}
 	}
-	t.idle = nil
-	close(t.done)
+}
+
+func (t *Transport) find(id uint64) *peer {
+	for _, p := range t.peers {
+		if p.ID == id {
+			return p
+		}
+	}
 	return nil
 }
 
-// LocalAddr implements raft.Transport.
-func (t *Transport) LocalAddr() raft.ServerAddress { return t.local }
-
-// EncodePeer implements raft.Transport.
-func (t *Transport) EncodePeer(_ raft.ServerID, address raft.ServerAddress) []byte {
-	if address == t.local {
-		return t.encoded
+func (t *Transport) ensure(id uint64) *peer {
+	p := t.find(id)
+	if p == nil {
+		p = &peer{Status: Status{ID: id}, t: t, retry: make(chan struct{}, 1)}
+		p.ctx, p.stop = context.WithCancel(t.ctx)
+		t.peers = append(t.peers, p)
 	}
-	return []byte(address)
+	return p
 }
 
-// DecodePeer implements raft.Transport.
-func (t *Transport) DecodePeer(address []byte) raft.ServerAddress { return raft.ServerAddress(address) }
-
-// AppendEntries implements raft.Transport.
-func (t *Transport) AppendEntries(
-	_ raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse,
-) error {
-	return t.call(to, appendKind(req), req, resp)
+// sendLinkHeartbeats writes to idle streams, so that they stall and fail even between two followers.
+func (t *Transport) sendLinkHeartbeats() {
+	ticker := time.NewTicker(linkHeartbeatInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ticker.C:
+		case <-t.ctx.Done():
+			return
+		}
+		t.mu.Lock()
+		for _, p := range t.peers {
+			for _, use := range [...]purpose{messageStream, appendStream} {
+				if c := p.writers[use]; c != nil && c.idle {
+					p.write(use, &Message{})
+				} else if c != nil {
+					c.idle = true
+				}
+			}
+		}
+		t.mu.Unlock()
+	}
 }
 
-// RequestVote implements raft.Transport.
-func (t *Transport) RequestVote(
-	_ raft.ServerID, to raft.ServerAddress, req *raft.RequestVoteRequest, resp *raft.RequestVoteResponse,
-) error {
-	return t.call(to, kindVote, req, resp)
-}
-
-// RequestPreVote implements raft.WithPreVote.
-func (t *Transport) RequestPreVote(
-	_ raft.ServerID, to raft.ServerAddress, req *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
-) error {
-	return t.call(to, kindPreVote, req, resp)
-}
-
-// TimeoutNow implements raft.Transport.
-func (t *Transport) TimeoutNow(
-	_ raft.ServerID, to raft.ServerAddress, req *raft.TimeoutNowRequest, resp *raft.TimeoutNowResponse,
-) error {
-	return t.call(to, kindTimeoutNow, req, resp)
-}
-
-// InstallSnapshot implements raft.Transport. The data follows the request unframed, so the connection is not reused.
-func (t *Transport) InstallSnapshot(
-	_ raft.ServerID, to raft.ServerAddress,
-	req *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader,
-) error {
-	c, err := t.acquire(to)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	c.SetDeadline(time.Now().Add(t.timeout * time.Duration(max(1, req.Size/snapshotChunkBytes))))
-	if err := c.writeRequest(kindSnapshot, req); err != nil {
-		return err
-	}
-	if _, err := io.CopyBuffer(c, io.LimitReader(data, req.Size), make([]byte, snapshotChunkBytes)); err != nil {
-		return err
-	}
-	return c.readResponse(resp)
-}
-
-func (t *Transport) call(to raft.ServerAddress, k kind, request, response any) error {
-	c, err := t.acquire(to)
-	if err != nil {
-		return err
-	}
-	c.SetDeadline(time.Now().Add(t.timeout))
-	if err := c.writeRequest(k, request); err != nil {
-		c.Close()
-		return err
-	}
-	err = c.readResponse(response)
-	if _, remote := err.(remoteError); err == nil || remote {
-		t.release(to, c)
-	}
-	return err
-}
-
-// acquire returns the most recently used idle connection to a peer, or dials a new one.
-func (t *Transport) acquire(to raft.ServerAddress) (*framedConn, error) {
-	t.mu.Lock()
-	if idle := t.idle[to]; len(idle) > 0 {
-		defer t.mu.Unlock()
-		t.idle[to] = idle[:len(idle)-1]
-		return idle[len(idle)-1], nil
-	}
-	t.mu.Unlock()
-	c, err := t.dial(to)
-	if err != nil {
-		return nil, err
-	}
-	return newFramedConn(c), nil
-}
-
-func (t *Transport) release(to raft.ServerAddress, c *framedConn) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.idle == nil || len(t.idle[to]) >= maxIdleConns {
-		c.Close()
-		return
-	}
-	t.idle[to] = append(t.idle[to], c)
-}
+func hex(id uint64) string { return strconv.FormatUint(id, 16) }

@@ -53,8 +53,6 @@ type Process struct {
 
 	// Notices, if set, is shell.Process.Notice.
 	Notices func(text string)
-	// IsLeader, if set, reports whether a member leads. No real client knows that, so only notices may depend on it.
-	IsLeader func(member uint64) bool
 
 	// Exec runs another command with this one's output; env is added to the
 	// environment.

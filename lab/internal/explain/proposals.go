@@ -1,0 +1,61 @@
+package explain
+
+import (
+	"slices"
+	"time"
+)
+
+// proposingMethods go through the log, so a member hands them to its leader once.
+var proposingMethods = slices.Concat(writeMethods, []string{
+	"LeaseRevoke", "Compact", "Alarm", "MemberAdd", "MemberRemove", "MemberUpdate",
+})
+
+// whyLost explains a request that timed out because it went to a leader that has since been replaced. It adds nothing
+// for any other request. It reports whether the request may still be on its way.
+func (s *survey) whyLost(c *chain, one *call) (pending bool) {
+	asked, leader := s.seat(one.reply.Member), s.leader()
+	if asked == nil || asked.absent != nil || leader == nil || !slices.Contains(proposingMethods, one.reply.Method) {
+		return false
+	}
+	to := asked.node.Process.Inspect().ProposedTo(time.Now().Add(-micros(s.now - one.began)))
+	if to == "" || to == asked.name {
+		return false
+	}
+	former := s.seat(to)
+	if former != nil && former.node != nil {
+		_, stalled := asked.node.Process.Inspect().Stream(former.node.ID)
+		pending = former.node.Paused || stalled && former.absent == nil
+	}
+	if to == leader.name || s.between(leader, asked) != nil {
+		return pending
+	}
+	c.say(roleLink, onFailover, evidence{member: asked.name, at: one.began},
+		"%s forwarded the %s to %s, which it still took for the leader.", asked.name, one.noun(), to)
+	switch {
+	case former == nil:
+		c.blame(s.removed(to))
+	case s.between(asked, former) != nil:
+		c.blame(s.between(asked, former)...)
+	default:
+		s.whyLeaderLost(c, former)
+	}
+	if len(c.causes) == 0 && s.transferring(one.began) {
+		c.blame(s.transfer(to))
+	}
+	c.say(roleFact, onFailover, evidence{member: leader.name, at: s.elected},
+		"%s became the leader at %s, but etcd forwards a %s only once, so %s did not send it again.",
+		leader.name, clock(s.elected), one.noun(), asked.name)
+	return pending
+}
+
+// transferring reports whether a transfer of the leadership may have been in progress at a time.
+func (s *survey) transferring(at int64) bool {
+	return s.transferAsked != 0 && micros(at-s.transferAsked).Abs() < s.reference.Inspect().ElectionTimeout()
+}
+
+func (s *survey) transfer(leader string) cause {
+	return cause{
+		kind: "transfer", lesson: onTransfer, evidence: evidence{member: leader, at: s.transferAsked},
+		clause: leader + " was handing over its leadership, and a leader drops writes until that succeeds or times out",
+	}
+}

@@ -1,0 +1,35 @@
+package member
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+)
+
+// serving is the member's service to clients, which ends before the process does.
+type serving struct {
+	ctx            context.Context // of client connections
+	stop           context.CancelFunc
+	calls, streams atomic.Int64 // in progress
+}
+
+// drain refuses new clients, lets the calls in progress finish, and closes the connections. A watch never finishes, so
+// it delays a shutdown by the whole request timeout. It follows stopServers in etcd's package embed.
+func (m *Member) drain() {
+	for _, l := range m.listeners {
+		if l.forClients {
+			l.Close()
+		}
+	}
+	if m.cfg.QuickStop && m.serving.streams.Load() > 0 {
+		m.line("info", "", "", "a real etcd now waits for its open watches until the request timeout; "+
+			"the lab does not simulate that wait on machines", field("timeout", m.requestTimeout()))
+	}
+	deadline := time.Now().Add(m.requestTimeout())
+	for m.serving.calls.Load() > 0 || m.serving.streams.Load() > 0 && !m.cfg.QuickStop {
+		if !time.Now().Before(deadline) || !m.pauseFor(poll) {
+			break
+		}
+	}
+	m.serving.stop()
+}

@@ -1,0 +1,96 @@
+package network
+
+import (
+	"slices"
+	"time"
+)
+
+// A sender that gets no acknowledgments continues until its congestion window is full, or until its loss probe and its
+// first retransmission have timed out. After that, Linux only repeats the oldest segment.
+const (
+	congestionWindow = 10 // segments
+	ackTimeout       = 300 * time.Millisecond
+)
+
+// firewalled reports whether Block, BlockOutbound or a loss of power stops the packets from this end.
+func (c *Conn) firewalled() bool {
+	return c.server.dark || c.peer.host.dark || c.dialed && (c.server.drops(c.port) || c.host.withholds(c.port))
+}
+
+// awaitsAck returns why a segment cannot be sent although its own direction works, or "". This makes a fault in one
+// direction stop a connection in both.
+func (c *Conn) awaitsAck(now time.Duration) (why string) {
+	from, to := c.peer.host, c.host
+	switch {
+	case c.peer.out.Cut:
+		why = WhyCut
+	case c.peer.firewalled():
+		why = WhyFirewall
+	case (from.filter != nil || to.filter != nil) && filterOneWay(from, to, c.peer.packet(0)) != Accept:
+		why = WhyFirewall
+	case from.filter != nil && from.filter.Impairment(c.peer.packet(0)).LossPermille >= 1000:
+		why = WhyLoss
+	default:
+		c.unacked = 0
+		return ""
+	}
+	if c.unacked == 0 {
+		c.unackedSince = now
+	}
+	c.unacked++
+	if c.unacked <= congestionWindow && now-c.unackedSince < ackTimeout {
+		return ""
+	}
+	return why
+}
+
+// resendSoon ends the backoff of every stalled connection, so that a learner need not wait for it after a repair. The
+// short delay spans a few ticks, so that conditions see the repaired network before the repaired cluster.
+func (n *Network) resendSoon() {
+	soon := n.now() + 30*time.Millisecond
+	for i := range n.queue {
+		c := n.queue[i].c
+		if c != nil && len(c.flight) > 0 && c.flight[0].lost && !c.flight[0].postponed {
+			n.queue[i].at = min(n.queue[i].at, soon)
+		}
+	}
+	for i := len(n.queue)/2 - 1; i >= 0; i-- {
+		n.queue.sink(i)
+	}
+	n.arm()
+}
+
+// discardOrphans drops what a machine's kernel was still sending on connections that their processes have closed.
+func (n *Network) discardOrphans(m *machine) {
+	for _, it := range slices.Clone(n.queue) {
+		if c := it.c; c != nil && c.host.machine == m && c.closed && c.flightBytes > 0 {
+			c.sendReset()
+		}
+	}
+}
+
+// SetBuffered makes Write hand its data to the kernel without ever waiting, so the caller may hold a lock. The data is
+// delivered even if the process is then killed. The caller must bound it, with [Conn.Backlog].
+func (c *Conn) SetBuffered() {
+	c.host.net.mu.Lock()
+	defer c.host.net.mu.Unlock()
+	c.buffered = true
+}
+
+// Backlog returns how many written bytes the other end has not read, and for how long the oldest have been lost.
+func (c *Conn) Backlog() (bytes int, stalled time.Duration) {
+	n := c.host.net
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if len(c.flight) > 0 && c.flight[0].lost {
+		stalled = n.now() - c.flight[0].since
+	}
+	return c.flightBytes + c.peer.inBytes, stalled
+}
+
+// SetKeepAlive sets how long this end lasts while nothing that the other end sends arrives.
+func (c *Conn) SetKeepAlive(timeout time.Duration) {
+	c.host.net.mu.Lock()
+	defer c.host.net.mu.Unlock()
+	c.keepAlive = timeout
+}
