@@ -115,6 +115,9 @@ SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go +slow-test
 ifneq ($(filter-out quick slow,$(LEVEL)),)
 $(error LEVEL: expected quick or slow, not "$(LEVEL)")
 endif
+ifeq ($(shell echo '$(JOBS)' | grep -x '[1-9][0-9]*'),)
+$(error JOBS: expected a positive whole number, not "$(JOBS)")
+endif
 export JOBS LEVEL
 # If this is set, tests replay every golden run instead of one per release.
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)

@@ -16,7 +16,7 @@ import (
 func TestExampleRoom(t *testing.T) {
 	folder := os.Getenv("QUORUMLAB_ROOM")
 	if folder == "" {
-		t.Skip("it makes the room only for pictures")
+		t.Skip("run it with `make pictures`")
 	}
 	ctx := t.Context()
 	s, err := Open(ctx, folder)

@@ -19,7 +19,7 @@
 // for the browser), QUORUMLAB_LAB (lab.wasm), QUORUMLAB_BIN and QUORUMLAB_CHROMIUM.
 
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { parseArgs } from "node:util";
@@ -71,7 +71,7 @@ function chromium() {
   if (found === undefined) {
     throw new Error(NO_CHROMIUM);
   }
-  if (!existsSync(found)) {
+  if (!statSync(found, { throwIfNoEntry: false })?.isFile()) {
     console.error(`QUORUMLAB_CHROMIUM: there is no file at ${found}`);
     process.exit(2);
   }
@@ -111,6 +111,10 @@ function select(files, names, isQuick) {
 }
 
 const JOBS = Number(process.env.JOBS || availableParallelism());
+if (!Number.isInteger(JOBS) || JOBS < 1) {
+  console.error(`JOBS: expected a positive whole number, not "${process.env.JOBS}"`);
+  process.exit(2);
+}
 
 /** Returns a directory for this run's bundles. It is under node_modules, where they find playwright-core. */
 function scratchDirectory() {

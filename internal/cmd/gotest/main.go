@@ -6,6 +6,7 @@ package main
 import (
 	"bufio"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -22,8 +23,11 @@ func main() {
 		err = cmd.Start()
 	}
 	if err == nil {
-		report(os.Stdout, events, os.Getenv("GOTEST_REPEAT"))
+		tests := report(os.Stdout, events, os.Getenv("GOTEST_REPEAT"))
 		err = cmd.Wait()
+		if err == nil && tests == 0 {
+			err = errors.New("no test matches the pattern")
+		}
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "go test:", err)
@@ -53,8 +57,9 @@ var (
 	missing = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (.*not installed.*)$`)
 )
 
-// report reads events until EOF. The command that repeats a test starts with prefix, which may set variables.
-func report(w io.Writer, events io.Reader, prefix string) {
+// report reads events until EOF, and returns the number of tests. The command that repeats a test starts with prefix,
+// which may set variables.
+func report(w io.Writer, events io.Reader, prefix string) int {
 	output := map[id]string{}  // of the tests and packages that have not ended
 	explained := map[id]bool{} // a subtest's failure has been reported
 	counts, times := map[string]int{}, longest{}
@@ -108,6 +113,7 @@ func report(w io.Writer, events io.Reader, prefix string) {
 	}
 	_, _ = io.Copy(w, events) // what follows an overlong line; go test must not block
 	fmt.Fprintf(w, "go: %d passed, %d failed, %d skipped\n", counts["pass"], counts["fail"], counts["skip"])
+	return counts["pass"] + counts["fail"] + counts["skip"]
 }
 
 // longest has the time in seconds of each top-level test, or of its longest subtest so far.

@@ -122,6 +122,9 @@ func choose(all []check, list string) ([]check, error) {
 		names = append(names, c.name)
 	}
 	wanted := strings.Fields(strings.ReplaceAll(list, ",", " "))
+	if len(wanted) == 0 && list != "" {
+		wanted = []string{list}
+	}
 	for _, name := range wanted {
 		if !slices.Contains(names, name) {
 			return nil, fmt.Errorf("ONLY: no check is named %q; expected some of: %s", name, strings.Join(names, " "))

@@ -68,7 +68,9 @@ function launch(executablePath: string, args: readonly string[]): Promise<Browse
   const disabled = DISABLED_FEATURES.filter((feature) => !args.includes(`--enable-features=${feature}`));
   return chromium.launch({
     executablePath,
-    handleSIGTERM: false, // Playwright would close the browser, and leave the tests running
+    // Playwright would close the browser, and leave the tests running.
+    handleSIGINT: false,
+    handleSIGTERM: false,
     args: [
       "--no-sandbox",
       "--disable-gpu",

@@ -13,6 +13,7 @@ const FILE_TIMEOUT_MS = 15 * 60_000;
 
 /** `claims` is an empty directory that the processes share. */
 export async function runFiles(files: [path: string, load: () => Promise<unknown>][], claims: string): Promise<void> {
+  process.once("SIGINT", () => process.exit(130)); // unlike the signal, this makes Playwright kill its browsers
   for (const [i, [path, load]] of files.entries()) {
     if (mkdirSync(join(claims, String(i)), { recursive: true }) !== undefined) {
       await runFile(path, load);
