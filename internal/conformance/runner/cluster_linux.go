@@ -26,6 +26,9 @@ const (
 	raftTick = 100 * time.Millisecond
 	// maturity exceeds etcdserver.HealthInterval. The lab's cluster accepts membership changes from the first prompt.
 	maturity = 5500 * time.Millisecond
+	// linkHeartbeat is how often rafthttp writes to an idle stream. That decides when the stream retransmits after a
+	// partition, so scripts start at a random phase of it.
+	linkHeartbeat = 5 * time.Second / 3
 )
 
 // cluster has the lab's names, addresses and flags, and therefore its member and cluster IDs.
@@ -59,7 +62,7 @@ func bootCluster(network *network, script *realetcd.Script) (*cluster, error) {
 			return nil, err
 		}
 	}
-	mature := time.After(maturity + rand.N(raftTick))
+	mature := time.After(maturity + rand.N(linkHeartbeat))
 	for _, m := range c.members() {
 		if m.await(patience, memberState.up); !m.now().up() {
 			return nil, fmt.Errorf("%s did not join. %s", m.name, m.now().failure)
