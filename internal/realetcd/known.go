@@ -7,13 +7,7 @@ import (
 
 // knownToDiffer lists the scripts on which the lab, or a lesson's expected output, is still wrong. It only shrinks.
 const knownToDiffer = `
-lessons/consistency
 lessons/elections
-lessons/failure-scenarios
-lessons/leader-and-followers
-lessons/ports
-lessons/slow-disks
-lessons/space
 `
 
 // KnownToDiffer reports whether tests skip the comparison of a script with its record.

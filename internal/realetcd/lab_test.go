@@ -45,9 +45,6 @@ func TestLabAgreesOnGeneratedScenarios(t *testing.T) {
 
 // compare saves the runs of the full rule if the first has etcd's usual outcome, except in `make prove`.
 func compare(t *testing.T, s *realetcd.Script) {
-	if realetcd.KnownToDiffer(s.Name) {
-		t.Skip("known to differ")
-	}
 	record, err := repository.Record(s)
 	if err != nil {
 		t.Fatal(err)

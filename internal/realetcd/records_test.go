@@ -46,7 +46,7 @@ func TestRecordsAreCurrent(t *testing.T) {
 func TestLessonsShowWhatEtcdPrints(t *testing.T) {
 	for _, s := range must(repository.Select("lessons")) {
 		record, err := repository.Record(s)
-		if err != nil || KnownToDiffer(s.Name) {
+		if err != nil {
 			continue // TestRecordsAreCurrent reports the error
 		}
 		for _, contradiction := range record.Contradictions(s) {
