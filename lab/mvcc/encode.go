@@ -7,14 +7,14 @@ import (
 )
 
 // A snapshot as bytes, as it travels between members: its revision, that of the
-// last compaction and the number of revisions, then each revision. Numbers are
-// varints, strings their length and bytes.
+// last compaction and the number of revisions, then each revision, and Free unless it is empty.
+// Numbers are varints, strings their length and bytes.
 
 const flagTombstone = 1
 
 // Encode gives the snapshot as bytes.
 func (snap Snapshot) Encode() []byte {
-	room := 3 * binary.MaxVarintLen64
+	room := 4*binary.MaxVarintLen64 + len(snap.Free)
 	for _, r := range snap.Revisions {
 		room += len(r.KV.Key) + len(r.KV.Value) + 24 // numbers are mostly small
 	}
@@ -25,7 +25,14 @@ func (snap Snapshot) Encode() []byte {
 	for _, r := range snap.Revisions {
 		b = r.encode(b)
 	}
-	return b
+	return append(snap.appendFreeLength(b), snap.Free...)
+}
+
+func (snap Snapshot) appendFreeLength(b []byte) []byte {
+	if len(snap.Free) == 0 {
+		return b
+	}
+	return binary.AppendUvarint(b, uint64(len(snap.Free)))
 }
 
 // EncodedSize is the length of Encode's result, without its memory.
@@ -38,7 +45,7 @@ func (snap Snapshot) EncodedSize() (size int) {
 	for _, n := range []int64{snap.Rev, snap.Compact, int64(len(snap.Revisions))} {
 		size += len(binary.AppendVarint(b[:0], n))
 	}
-	return size
+	return size + len(snap.appendFreeLength(b[:0])) + len(snap.Free)
 }
 
 func (r *Revision) encode(b []byte) []byte {
@@ -121,6 +128,9 @@ func DecodeSnapshot(b []byte) (Snapshot, error) {
 		if d.err != nil {
 			return Snapshot{}, d.err
 		}
+	}
+	if len(d.rest) > 1 {
+		snap.Free = d.text()
 	}
 	if len(d.rest) > 0 {
 		return Snapshot{}, fmt.Errorf("mvcc: %d bytes behind a snapshot", len(d.rest))

@@ -1,5 +1,7 @@
 package mvcc
 
+import "bytes"
+
 // etcd's database file is made of pages and begins with five, one of them free.
 const (
 	pageBytes  = 4096
@@ -26,9 +28,26 @@ func (s *Store) grow(written int64) {
 	s.pages = max(s.pages, s.usedPages()+1+written/pageBytes)
 }
 
+// maxFreeBytes limits the memory for the content of free pages.
+const maxFreeBytes = 1 << 20
+
+// release leaves discarded revisions in the free pages. The newest ones overwrite the oldest.
+func (s *Store) release(discarded []*Revision) {
+	room := min(maxFreeBytes, (s.pages-s.usedPages())*pageBytes)
+	first := len(discarded)
+	for ; first > 0 && size(discarded[first-1]) <= room; first-- {
+		room -= size(discarded[first-1])
+	}
+	free := bytes.Clone(s.free[max(0, int64(len(s.free))-room):]) // snapshots share the old slice
+	for _, r := range discarded[first:] {
+		free = append(append(free, r.KV.Key...), r.KV.Value...)
+	}
+	s.free = free
+}
+
 // Defragment makes the file as small as it can be.
 func (s *Store) Defragment() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.pages = 0
+	s.pages, s.free = 0, nil
 }

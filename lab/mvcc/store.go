@@ -46,6 +46,7 @@ type Store struct {
 	probe   history     // a key to look for; used by the one who writes
 	bytes   int64       // of keys and values in log, roughly what a database file holds
 	pages   int64       // of the database file, see Size
+	free    []byte      // see Snapshot.Free
 }
 
 // history is the revisions of one key, oldest first.
@@ -401,15 +402,19 @@ func (s *Store) Compact(rev int64) error {
 		return ErrFuture
 	}
 	s.compact = rev
-	var kept []*Revision
+	var kept, discarded []*Revision
+	s.pages = max(s.pages, s.usedPages()+1)
 	s.bytes = 0
 	for _, r := range s.log {
 		if r.Main > rev || s.visibleAt(r, rev) {
 			kept = append(kept, r)
 			s.bytes += size(r)
+		} else {
+			discarded = append(discarded, r)
 		}
 	}
 	s.log = kept
+	s.release(discarded)
 	s.rebuild()
 	return nil
 }

@@ -176,3 +176,32 @@ func BenchmarkPut(b *testing.B) {
 		w.End()
 	}
 }
+
+func TestCompactedValuesStayUntilDefragmentation(t *testing.T) {
+	s := New()
+	run(t, s, "put k hunter2; put k encrypted; compact 3; put j 1; compact 4")
+	encoded := s.Snapshot().Encode()
+	snap, err := DecodeSnapshot(encoded)
+	if err != nil || snap.EncodedSize() != len(encoded) {
+		t.Fatalf("%d bytes decoded as %d: %v", len(encoded), snap.EncodedSize(), err)
+	}
+	s = New()
+	s.Restore(snap)
+	if free := string(s.Snapshot().Free); free != "khunter2" {
+		t.Errorf("after compaction, the free pages have %q", free)
+	}
+	s.Defragment()
+	if free := s.Snapshot().Free; len(free) > 0 {
+		t.Errorf("after defragmentation, the free pages have %q", free)
+	}
+}
+
+func TestFreePagesAreReused(t *testing.T) {
+	s := New()
+	for rev := 2; rev < 100; rev++ {
+		run(t, s, fmt.Sprintf("put k %s; compact %d", strings.Repeat("x", pageBytes), rev))
+	}
+	if file, used := s.Size(); int64(len(s.Snapshot().Free)) > file-used {
+		t.Errorf("%d bytes are in %d bytes of free pages", len(s.Snapshot().Free), file-used)
+	}
+}

@@ -55,6 +55,7 @@ type Meta struct {
 	Leases          []Lease
 	Alarms          []*api.AlarmMember
 	Auth            api.AuthState // users, roles and whether they matter
+	Free            []byte        // the content of free pages, which is written but not read
 }
 
 // Info describes a file that was written.
@@ -97,7 +98,7 @@ func Stream(w io.Writer, meta Meta, revisions iter.Seq[Revision]) (info Info, er
 	slices.SortFunc(buckets, func(a, b bolt.Bucket) int { return strings.Compare(a.Name, b.Name) })
 	sum := sha256.New()
 	out := bufio.NewWriterSize(io.MultiWriter(w, sum), 32<<10)
-	size, _ := bolt.Write(out, buckets) // Flush repeats the error
+	size, _ := bolt.Write(out, buckets, meta.Free) // Flush repeats the error
 	if err := out.Flush(); err != nil {
 		return Info{}, err
 	}

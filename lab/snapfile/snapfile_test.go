@@ -348,3 +348,16 @@ func BenchmarkStream(b *testing.B) {
 		}
 	}
 }
+
+func TestFreePagesAreInTheFileButNotInTheDatabase(t *testing.T) {
+	var file bytes.Buffer
+	free := bytes.Repeat([]byte("hunter2"), 1000)
+	_, _ = Write(&file, Meta{Free: free}, slices.Values(history("k=v")))
+	f, err := Read(file.Bytes())
+	if err = errors.Join(err, CheckPages(file.Bytes()), Verify(file.Bytes())); err != nil {
+		t.Fatal(err)
+	}
+	if found := bytes.Contains(file.Bytes(), free); !found || f.Latest() != 2 {
+		t.Errorf("found the free pages: %v; revision %d, want 2", found, f.Latest())
+	}
+}

@@ -12,7 +12,7 @@ func TestDamagedTreesGetBboltsText(t *testing.T) {
 	_, _ = Write(&sound, []Bucket{{Name: "b", Pairs: func(yield func(key, value []byte) bool) {
 		for i := 0; i < 6 && yield([]byte{byte(i + 1)}, make([]byte, 1000)); i++ {
 		}
-	}}})
+	}}}, nil)
 	const leaf, branch = 2 * PageBytes, 4 * PageBytes
 	const second = headerBytes + elementBytes
 	secondKey := leaf + second + int(le.Uint32(sound.Bytes()[leaf+second+4:]))

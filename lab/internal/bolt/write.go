@@ -37,14 +37,14 @@ type Bucket struct {
 }
 
 // Write streams a database whose buckets ascend by name, and returns its size. It iterates over them twice, because
-// the first pages say where the last one is.
-func Write(w io.Writer, buckets []Bucket) (int64, error) {
+// the first pages say where the last one is. free is the content of pages that nothing refers to.
+func Write(w io.Writer, buckets []Bucket, free []byte) (int64, error) {
 	counted := writer{out: io.Discard, next: 2}
-	root := counted.database(buckets)
+	root := counted.database(buckets, free)
 	f := writer{out: w}
 	f.meta(root, counted.next)
 	f.meta(root, counted.next)
-	f.database(buckets)
+	f.database(buckets, free)
 	return int64(f.next) * PageBytes, f.err
 }
 
@@ -92,7 +92,11 @@ func metaSum(page []byte) uint64 {
 }
 
 // database writes everything after the meta pages, and returns the root page.
-func (f *writer) database(buckets []Bucket) uint64 {
+func (f *writer) database(buckets []Bucket, free []byte) uint64 {
+	if len(free) > 0 {
+		f.page = append(appendHeader(f.page[:0], leafPage, 0), free...)
+		f.flush()
+	}
 	var root node
 	for _, b := range buckets {
 		root.add([]byte(b.Name), f.bucket(b.Pairs))
