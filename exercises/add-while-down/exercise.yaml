@@ -53,5 +53,5 @@ never:
 par: {commands: 5, unavailable: 4s}
 
 explain: >
-  `--strict-reconfig-check`, which is on by default, rejects a membership change that would leave the cluster without a
-  quorum.
+  `--strict-reconfig-check`, which is on by default, rejects a membership change that would leave the cluster without a quorum. It takes
+  minutes to notice a partitioned member, so check the health of all members yourself.

@@ -52,6 +52,9 @@ steps:
     points: 2
     hints:
       - "`kubectl -n kube-system create job NAME --from cronjob/etcd-defrag` starts a run immediately."
+    explain: >
+      With several members, check their health first and set `--command-timeout`. Otherwise `defrag --cluster` moves on
+      after five seconds, and large members are blocked together.
 
   - id: restored
     title: A backup is restored to `/var/lib/etcd-test`

@@ -41,7 +41,8 @@ steps:
       - when: any([(s.verified or s.restored) and s.rev >= first.revision for s in snapshots])
         points: 1
     explain: >
-      `snapshot status` and a trial restore both read the whole file. `Snapshot saved` only means that it was written.
+      `snapshot status` and a trial restore both read the file, but only a restore verifies its checksum. `Snapshot saved` only means that
+      it was written.
 
 never:
   - when: not m1.up

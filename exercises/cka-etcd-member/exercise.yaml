@@ -22,8 +22,8 @@ steps:
     until: not m{{n}}.voter and leader
     points: 2
     explain: >
-      A failed member counts toward the cluster size until you remove it. `kubeadm join` does not replace it, but
-      starts etcd without data under the old member ID. That etcd panics unless the leader has changed since the failure.
+      A failed member counts toward the cluster size until you remove it. `kubeadm join` does not replace it: depending on the patch
+      release, it fails its etcd health check, or starts an empty etcd under the old member ID, which usually panics.
 
   - id: joined
     title: "`controlplane-{{n}}` is `Ready` and runs an API server, and etcd has three healthy members"

@@ -67,5 +67,5 @@ never:
 par: {commands: 6}
 
 explain: >
-  After a restore, restart the API server, controller manager and scheduler. Alternatively, restore with
-  `--bump-revision` and `--mark-compacted`, which invalidates their caches.
+  After a restore, restart the API server, controller manager and scheduler. In production, also restore with
+  `--bump-revision 1000000000 --mark-compacted`, which invalidates the caches of all other clients too.

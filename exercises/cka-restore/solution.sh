@@ -1,4 +1,4 @@
-etcdutl snapshot restore {{file}} --data-dir {{folder}}
+etcdutl snapshot restore {{file}} --data-dir {{folder}} --bump-revision 1000000000 --mark-compacted
 mv /etc/kubernetes/manifests/kube-*.yaml /root/
 sed -i 's#path: /var/lib/etcd$#path: {{folder}}#' /etc/kubernetes/manifests/etcd.yaml
 lab until --timeout 2m 'm1.healthy and restored(m1)'

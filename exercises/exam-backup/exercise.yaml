@@ -40,8 +40,8 @@ steps:
       - when: any([s.verified for s in snapshots])
         points: 1
     explain: >
-      `etcdutl snapshot status` reads the whole file. `etcdctl snapshot status` was removed in 3.6: it now prints help
-      text and exits with status 0 without verifying anything.
+      `etcdutl snapshot status` reads the file, although only a restore verifies its checksum. `etcdctl snapshot status` was removed in 3.6:
+      it now prints help text and exits with status 0 without verifying anything.
 
   - id: recorded
     title: "`{{key}}` contains the snapshot's revision"

@@ -49,7 +49,7 @@ steps:
       - when: str(committed("{{folder}}/slow")).strip() in [m.name for m in [{{slow}}]]
         points: 1
     explain: >
-      The member passes health checks because reads do not write to disk. The fault shows in its log and in the metric
+      The member passes health checks as long as they finish within their timeout. The fault shows in its log and in the metric
       `etcd_disk_wal_fsync_duration_seconds`.
 
   - id: well

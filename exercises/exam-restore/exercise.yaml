@@ -51,8 +51,8 @@ steps:
       - when: leader and keys("/registry/{{what}}/") and count([m.healthy and m.rev == leader.rev for m in voters]) == 2
         points: 1
     explain: >
-      Restore the same file once per member, with that member's name and peer URL and the same member list. Do not reuse
-      a data directory from the old cluster, because its log is different.
+      Restore the same file once per member, with that member's name and peer URL and the same member list. Add a new
+      `--initial-cluster-token`, so that the cluster rejects a member that starts with its old directory.
 
   - id: written
     title: "`{{key}}` is set to `yes` in the restored cluster"

@@ -1,7 +1,7 @@
 etcdctl alarm list
-REV=$(etcdctl endpoint status -w fields | awk '/"Revision"/ {print $3}' | sort -n | head -n 1)
-etcdctl compaction $REV
-etcdctl defrag
+REV=$(etcdctl get a -w json | jq .header.revision)
+etcdctl compaction $REV --physical --command-timeout=10m
+etcdctl defrag --command-timeout=10m
 etcdctl alarm disarm
 etcdctl put {{key}} {{value}}
 sleep 6

@@ -63,4 +63,5 @@ par: {commands: 10, unavailable: 30s}
 
 explain: >
   Every acknowledged write was on at least two of the three members. This time the survivor had them all. If it had been
-  lagging, the latest writes would have been lost.
+  lagging, the latest writes would have been lost. In production, prefer to restore the survivor's snapshot with a new token and a revision
+  bump: etcd's documentation strongly discourages `--force-new-cluster`.

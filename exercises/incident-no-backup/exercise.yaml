@@ -42,7 +42,8 @@ steps:
       - Either restore `last.db` for all three members, or turn m2 into a single-member cluster and add the other two.
       - "Restoring needs empty data directories: `lab stop all`, `lab wipe all`, then `etcdutl snapshot restore` for each, as in the lesson on backups."
     explain: >
-      Both methods preserve the keys and their revisions.
+      Both methods preserve the keys and their revisions. Prefer the restore, with a new `--initial-cluster-token` and a
+      revision bump.
 
   - id: from-now-on
     title: "`first.db` includes the write to `/incident/over` and is verified"

@@ -37,7 +37,7 @@ steps:
     points: 2
     hints:
       - "`etcdctl put name Jane`, once there is a new leader."
-      - A write from before the election does not count, since the old leader handled it. Write again.
+      - A write from before the election went to the old leader, so it does not count and may be lost. Write again.
     explain: >
       The write was acknowledged even though a member is down, because the remaining two form a quorum.
 
@@ -48,5 +48,5 @@ never:
 par: {commands: 3, unavailable: 4s}
 
 explain: >
-  The cluster recovered automatically, and writes paused for only a second or two. It cannot tolerate another failure
-  until you bring the failed member back.
+  The cluster recovered automatically, within a second or two. Writes sent in that time can be lost, and time out. It cannot tolerate
+  another failure until you bring the failed member back.

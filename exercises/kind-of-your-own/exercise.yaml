@@ -41,8 +41,8 @@ steps:
       - "`apiVersion: ops.example.com/v1`, `kind: BackupPlan`, and `kubectl apply -f`."
       - If a field is missing afterward, the schema does not declare it. Check with `kubectl explain backupplan.spec`.
     explain: >
-      The API server prunes fields that the schema does not declare, and kubectl warns about them. A schema without
-      `properties` prunes every field.
+      The API server prunes fields that the schema does not declare, or rejects them if the client asks for strict validation, as kubectl
+      does by default. A schema without `properties` prunes every field.
 
   - id: found
     title: The ConfigMap `{{ns}}/where` contains the BackupPlan's etcd key

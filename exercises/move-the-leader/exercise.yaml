@@ -17,7 +17,8 @@ steps:
       - "`etcdctl member list` shows the member IDs, and `etcdctl endpoint status` shows the leader."
       - Run `etcdctl move-leader ID` with the ID of a follower.
     explain: >
-      The leader told its successor to start an election immediately, without waiting for a timeout.
+      The leader told its successor to start an election immediately, without waiting for a timeout. Writes that arrive
+      during the transfer are dropped, so clients must still handle errors.
 
   - id: serviced
     title: The former leader has been restarted

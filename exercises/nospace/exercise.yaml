@@ -18,7 +18,7 @@ steps:
     until: compacted >= first.revision
     hints:
       - Old revisions take up the space. `etcdctl endpoint status -w fields` shows the latest revision.
-      - "`etcdctl compaction REVISION`"
+      - "`etcdctl compaction REVISION --physical`"
     explain: >
       The old revisions are discarded. The database file is the same size, but now contains free space.
 
@@ -27,7 +27,7 @@ steps:
     until: all([m.defragmented for m in members])
     points: 2
     hints:
-      - "`etcdctl defrag` defragments all configured endpoints, one at a time."
+      - "`etcdctl defrag --command-timeout=10m` defragments all configured endpoints, one at a time."
     explain: >
       Defragmentation shrinks the files. It blocks requests to the member, so run it on one member at a time.
 

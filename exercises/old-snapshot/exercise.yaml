@@ -42,12 +42,12 @@ steps:
         Restore the same file once per member. Use that member's name and peer URL, and the same `--initial-cluster`
         each time.
       - >-
-        For m1: `etcdutl snapshot restore nightly.db --name m1 --initial-cluster
+        For m1: `etcdutl snapshot restore nightly.db --name m1 --initial-cluster-token restore-1 --initial-cluster
         m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-advertise-peer-urls
         http://10.0.0.11:2380 --data-dir m1.etcd`
     explain: >
-      The restore creates a new cluster with a new log. Never start one of its members with a data directory from the
-      old cluster.
+      The restore creates a new cluster with a new log. Only a new `--initial-cluster-token` makes sure that it
+      rejects a member with a data directory from the old cluster.
 
   - id: told
     title: "`/lost/orders` contains the number of lost orders"

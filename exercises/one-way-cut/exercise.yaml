@@ -22,10 +22,10 @@ steps:
     title: Another member is the leader
     until: leader and previous and cut(leader, previous)
     hints:
-      - Wait. It takes about three seconds.
+      - Wait. It takes a few seconds.
     explain: >
-      The old leader received no responses to its heartbeats, so it stepped down. Otherwise, its heartbeats would have
-      prevented an election, even though it could not commit any writes.
+      TCP needs acknowledgments, so the cut soon stalled the leader's heartbeats too, and the followers held an election.
+      The old leader received no responses, so it stepped down.
 
   - id: written
     title: "`heard` is written under the new leader while both cuts are in place"

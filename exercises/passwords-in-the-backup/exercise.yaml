@@ -1,7 +1,7 @@
 version: 2
 title: Encrypt Secrets at rest
 lesson: secrets-at-rest
-minutes: 8
+minutes: 10
 level: 3
 vary:
   ns: [shop, billing]
@@ -30,7 +30,7 @@ steps:
         If the API server does not start, read `crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. Its
         container mounts `/etc/kubernetes/pki`, but not the parent directory.
     explain: >
-      The API server does the encryption. etcd, its clients and its backups see only the value that `etcdctl get` shows.
+      The API server does the encryption. etcd stores the result, and never sees the key.
 
   - id: all
     title: Every Secret in etcd is encrypted and readable
@@ -49,6 +49,19 @@ steps:
       Replacing an object with an identical copy normally writes nothing. Here, the API server detects that the stored
       value does not use the current provider, and rewrites it.
 
+  - id: purged
+    title: A new snapshot would contain no unencrypted Secret
+    until: >
+      (all([mod(k) <= compacted for k in keys("/registry/secrets/") if create(k) <= first.revision]) or
+      unmet("etcd still has the Secrets' old revisions")) and all([m.defragmented > 0 for m in members])
+    points: 2
+    hints:
+      - A snapshot is a copy of the database file, with its old revisions and its free pages.
+      - Run `etcdctl compaction --physical` with the current revision, and then `etcdctl defrag`.
+    explain: >
+      Compaction discards the old revisions, and defragmentation removes their bytes from the file. With several
+      members, wait for the compaction on each one before you defragment it.
+
 never:
   - when: >
       any([create(k) == 0 or create(k) > first.revision for k in ["/registry/secrets/{{ns}}/{{name}}",
@@ -56,8 +69,8 @@ never:
     say: A Secret was deleted or re-created. Applications depend on the original.
     costs: 2
 
-par: {commands: 4}
+par: {commands: 8}
 
 explain: >
-  Old backups still contain the passwords, so delete those backups or change the passwords. Back up the encryption key,
+  Old backups and etcd's write-ahead log still contain the passwords, so change them. Back up the encryption key,
   and store it separately from the etcd backups.

@@ -14,3 +14,6 @@ sed -i 's#- --etcd-servers#- --encryption-provider-config=/etc/kubernetes/pki/en
 lab until --timeout 2m api
 sleep 12
 kubectl get secrets --all-namespaces -o json | kubectl replace -f -
+export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
+etcdctl compaction $(etcdctl get / -w json | jq .header.revision) --physical --command-timeout=10m
+etcdctl defrag --command-timeout=10m

@@ -24,7 +24,7 @@ steps:
       - >-
         For example, `ETCDCTL_ENDPOINTS=http://10.0.0.13:2379 etcdctl put /closed m2` writes the answer `m2` through m3.
     explain: >
-      Port 2379 is for clients, and port 2380 is for peers. With port 2380 blocked, a member keeps running but receives
+      Port 2379 is for clients, and port 2380 is for peers. With port 2380 blocked in both directions, a member keeps running but receives
       no heartbeats or log entries.
 
   - id: open

@@ -69,5 +69,5 @@ never:
 par: {commands: 7}
 
 explain: >
-  Restore into a new directory, point the `hostPath` at it, and restart the API server. Keep the old directory so that
-  you can roll back.
+  Restore into a new directory with `--bump-revision 1000000000 --mark-compacted`, point the `hostPath` at it, and restart the API server.
+  Keep the old directory so that you can roll back.

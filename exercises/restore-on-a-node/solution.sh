@@ -1,5 +1,5 @@
 etcdutl snapshot status {{file}} -w table
-etcdutl snapshot restore {{file}} --data-dir /var/lib/etcd-restored
+etcdutl snapshot restore {{file}} --data-dir /var/lib/etcd-restored --bump-revision 1000000000 --mark-compacted
 vi /etc/kubernetes/manifests/etcd.yaml
 /path: .var.lib.etcd$/s/$/-restored/
 wq

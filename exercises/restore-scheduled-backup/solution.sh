@@ -1,7 +1,7 @@
 for file in /opt/backup/*.db; do [ /root/incident.txt -nt $file ] && chosen=$file; done
 mv /etc/kubernetes/manifests/*.yaml /tmp/; sleep 8
 mv /var/lib/etcd /var/lib/etcd.old
-etcdutl snapshot restore $chosen --data-dir /var/lib/etcd --bump-revision 1000000 --mark-compacted
+etcdutl snapshot restore $chosen --data-dir /var/lib/etcd --bump-revision 1000000000 --mark-compacted
 mv /tmp/*.yaml /etc/kubernetes/manifests/; sleep 10
 systemctl start etcd-backup
 reboot

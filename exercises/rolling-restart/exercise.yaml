@@ -63,5 +63,5 @@ never:
 par: {commands: 9, unavailable: 500ms}
 
 explain: >
-  A rolling upgrade follows the same procedure, and replaces the binary while each member is stopped. Always wait for a
-  member to catch up before you stop the next.
+  A rolling upgrade follows the same procedure, and replaces the binary while each member is stopped. Before you stop a member, always check
+  that all of them are healthy.

@@ -35,7 +35,7 @@ steps:
         `etcdutl snapshot status backup.db -w json`.
       - >-
         With several endpoints, `etcdctl` can hang on one that accepts connections but never responds. Use one endpoint
-        at a time, with `timeout 5s etcdctl …`.
+        at a time, and test it with a `get` before you save.
     explain: >
       Read the cluster's revision before you take the snapshot. If the snapshot is older, try another member.
 

@@ -5,7 +5,7 @@ WANTED=$(awk '/^"Revision"/ {print $3}' now.txt)
 fresh() { [ -f backup.db ] && [ $(inside) -ge $WANTED ]; }
 until fresh; do
   for e in 1 2 3; do
-    ETCDCTL_ENDPOINTS=http://10.0.0.1$e:2379 timeout 5s etcdctl snapshot save backup.db && fresh && break
+    (export ETCDCTL_ENDPOINTS=http://10.0.0.1$e:2379; etcdctl get /shop/open && etcdctl snapshot save backup.db --command-timeout=10m) && fresh && break
   done
 done
 etcdutl snapshot status backup.db -w table

@@ -13,14 +13,14 @@ fault: |
   GONE=$(for m in m1 m2 m3; do [ $m = $LEFT ] || echo $m; done)
   FRESH=$((RANDOM % 2))
   sleep 4
-  [ $FRESH = 1 ] && lab partition $LEFT
+  # Without the restart, TCP would deliver the later entries to the survivor after `lab heal`.
+  [ $FRESH = 1 ] && lab partition $LEFT && lab kill $GONE && lab start $GONE
   sleep 4
   [ $FRESH = 1 ] && sleep 8 && touch .quiet && sleep 5
   BEST=$(lab status | awk '$3 == "leader" {print $8, $1}' | sort -n | tail -n 1 | cut -d ' ' -f 2)
   ETCDCTL_ENDPOINTS=http://10.0.0.1${BEST#m}:2379 etcdctl snapshot save nightly.db
   [ $FRESH = 1 ] || (sleep 8; touch .quiet; sleep 5)
   for m in $GONE; do lab kill $m; lab wipe $m; done
-  [ $FRESH = 0 ] || sleep 150 # until TCP has given up on the entries that were on their way to the survivor
   lab heal
   sleep 3
   rm .quiet
@@ -61,8 +61,8 @@ steps:
         Find out which of the two snapshots is newer. `etcdutl snapshot status FILE -w json` shows the revision of each
         file.
       - >-
-        Restore the newer file into `m1.etcd`, `m2.etcd` and `m3.etcd`, all with the same `--initial-cluster`. Restore
-        the two failed members first. Then wipe and restore the survivor.
+        Restore the newer file into `m1.etcd`, `m2.etcd` and `m3.etcd`, all with the same `--initial-cluster` and the same new
+        `--initial-cluster-token`. Restore the two failed members first. Then wipe and restore the survivor.
       - After `lab start all`, wait for an election. Retry `etcdctl endpoint health` until it succeeds.
 
 never:

@@ -4,7 +4,7 @@ until ETCDCTL_ENDPOINTS=http://10.0.0.1${LEFT#m}:2379 etcdctl snapshot save surv
 NEWER=survivor.db
 [ $(revision nightly.db) -gt $(revision survivor.db) ] && NEWER=nightly.db
 ALL=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380
-restore() { etcdutl snapshot restore $NEWER --name $1 --initial-cluster $ALL --initial-advertise-peer-urls http://10.0.0.1${1#m}:2380 --data-dir $1.etcd; }
+restore() { etcdutl snapshot restore $NEWER --name $1 --initial-cluster $ALL --initial-cluster-token restore-1 --initial-advertise-peer-urls http://10.0.0.1${1#m}:2380 --bump-revision 1000000000 --mark-compacted --data-dir $1.etcd; }
 for m in m1 m2 m3; do [ $m = $LEFT ] || restore $m; done
 lab stop $LEFT
 lab wipe $LEFT

@@ -45,7 +45,7 @@ steps:
     points: 2
     hints:
       - >-
-        `etcdctl defrag` processes endpoints in the order that you list them. List the leader last, or run the command
+        `etcdctl defrag --command-timeout=10m` processes endpoints in the order that you list them. List the leader last, or run the command
         once per member.
       - The IS LEADER column of `etcdctl endpoint status` identifies the leader. Look it up on every run.
     explain: >

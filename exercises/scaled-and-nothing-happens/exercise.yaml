@@ -59,5 +59,5 @@ steps:
 par: {commands: 7}
 
 explain: >
-  Restart the API server after you restore etcd. Alternatively, `etcdutl snapshot restore --bump-revision …
-  --mark-compacted` invalidates its cache automatically.
+  Restart the API server after you restore etcd. In production, also restore with
+  `--bump-revision 1000000000 --mark-compacted`, which invalidates the caches of all other clients too.

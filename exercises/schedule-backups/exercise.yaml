@@ -58,7 +58,7 @@ steps:
         fail "etcd was not defragmented within 10 seconds after each of the last two snapshots"
     final: false
     hints:
-      - Add `etcdctl defrag` to the script, after the snapshot, and wait for two more runs.
+      - Add `etcdctl defrag --command-timeout=10m` to the script, after the snapshot, and wait for two more runs.
 
   - id: rebooted
     title: The job has run automatically after a reboot
@@ -101,5 +101,5 @@ steps:
       - "`systemctl list-timers` shows when a timer runs next. `OnUnitActiveSec=` counts from a run that has not happened yet."
 
 explain: >
-  A schedule is verified only when it has produced a snapshot that `etcdutl snapshot status` can read. In production,
+  A schedule is verified only when it has produced a snapshot that you can restore. In production,
   defragment much less often than you back up, because a member serves no requests while it is being defragmented.

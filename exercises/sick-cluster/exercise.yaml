@@ -36,7 +36,7 @@ steps:
       str(committed("/sick/slow")).strip() in [m.name for m in members if m.fsync_ms > 100] and partitioned
     points: 2
     hints:
-      - A health check only reads, so it does not detect a slow disk. Time a write through each member.
+      - A member with a slow disk can still pass a health check. Time a write through each member.
       - >-
         `time ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl put x 1` writes through m2. A slow follower delays only
         the clients that connect to it.

@@ -50,10 +50,11 @@ steps:
       - >-
         `etcdutl snapshot restore` creates one data directory. Run it once per member, with the same file and that
         member's name and peer URL.
-      - "m1's directory is `m1.etcd` in your home directory: `etcdutl snapshot restore backup.db --name m1 --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-advertise-peer-urls http://10.0.0.11:2380 --data-dir m1.etcd`"
+      - "m1's directory is `m1.etcd` in your home directory: `etcdutl snapshot restore backup.db --name m1 --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://10.0.0.11:2380 --data-dir m1.etcd`"
       - You can use a `for` loop over `1 2 3`, because the addresses of m1 to m3 are 10.0.0.11 to 10.0.0.13.
     explain: >
-      Each directory contains the same keys and a new log that lists the three members.
+      Each directory contains the same keys and a new log that lists the three members. A new `--initial-cluster-token`
+      changes the cluster ID, which keeps out any member that still has its old data.
 
   - id: open-again
     title: The three members form one cluster with the restored keys, and `/shop/open` is `yes`

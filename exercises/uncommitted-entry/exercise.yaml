@@ -56,4 +56,4 @@ never:
 par: {commands: 8, unavailable: 4s}
 
 explain: >
-  A log entry is only a proposal until it is committed on a majority of members. Until then, it can be discarded.
+  A log entry is only a proposal until a leader commits it. Until then, it can be discarded.

@@ -16,8 +16,9 @@ steps:
         The write must reach a member that cannot complete it. A leader that has just been isolated accepts a write but
         cannot commit it.
       - >-
-        Run `lab partition leader`, immediately followed by `etcdctl put /payments/1 paid` with `ETCDCTL_ENDPOINTS` set
-        to that member's address.
+        Prepare a guarded write: `printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn`. Run
+        `lab partition leader`, immediately followed by `etcdctl txn < pay.txn` with `ETCDCTL_ENDPOINTS` set to that
+        member's address.
     explain: >
       `context deadline exceeded` means that the outcome is unknown. A client that treats it as a failure and retries
       can pay twice.
@@ -29,7 +30,7 @@ steps:
       - Run `lab heal`, wait a few seconds, and run `etcdctl get /payments/1`.
     explain: >
       A linearizable read returns the latest committed state. If the key does not exist, the write has not been applied
-      so far.
+      so far, but it may still be on its way.
 
   - id: once
     title: "`/payments/1` is `paid` and was written exactly once, and all members are healthy"
@@ -48,8 +49,8 @@ steps:
     points: 2
     hints:
       - >-
-        Write the key only if it does not exist. A transaction checks and writes atomically, so it is safe whether or
-        not the first write succeeded.
+        Write the key only if it does not exist. A transaction checks and writes atomically, so at most one such
+        attempt succeeds.
       - "`printf 'create(\"/payments/1\") = \"0\"\\n\\nput /payments/1 paid\\n\\n\\n' | etcdctl txn`"
     explain: >
       A write that is safe to repeat is called idempotent. A comparison in a transaction can make any write idempotent.
@@ -62,7 +63,8 @@ never:
     say: You paid twice.
     fatal: true
 
-par: {commands: 6, unavailable: 8s}
+par: {commands: 7, unavailable: 8s}
 
 explain: >
-  A write can succeed, fail or have an unknown outcome. After a timeout, read the key or make the retry idempotent.
+  A write can succeed, fail or have an unknown outcome. Reading before a retry is not enough, because the first write
+  can arrive later. Put the same comparison into every attempt.

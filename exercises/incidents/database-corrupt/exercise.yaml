@@ -53,7 +53,7 @@ steps:
 
 explain: |
   All members were running, but requests failed with `etcdserver: corrupt cluster`, and `etcdctl alarm list` showed
-  `CORRUPT`, not `NOSPACE`. At the same revision, `{{host}}` had a different hash from the other two members. Trust
+  `CORRUPT`, not `NOSPACE`. At the same revision and compact revision, `{{host}}` had a different hash from the other two members. Trust
   that majority: the alarm only names a member that differs from the leader.
 
   Disarming the alarm or disabling the check leaves the wrong data in place. Stop the corrupt member first, so that it

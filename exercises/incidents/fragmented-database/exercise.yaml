@@ -45,7 +45,7 @@ steps:
         `IN USE` is a small part of `DB SIZE`. The quota applies to the size of the file, and compaction does not
         shrink the file.
       - >-
-        Run `etcdctl defrag --cluster`, which defragments one member at a time. If an alarm is active, run `etcdctl
+        Run `etcdctl defrag --cluster --command-timeout=10m`, which defragments one member at a time. If an alarm is active, run `etcdctl
         alarm disarm` afterwards.
 
 explain: >

@@ -2,4 +2,4 @@
 etcdctl endpoint status -w table
 etcdctl alarm list
 # Defragment the members, one at a time.
-etcdctl defrag --cluster
+etcdctl defrag --cluster --command-timeout=10m

@@ -2,7 +2,7 @@ version: 2
 kind: incident
 title: Two members have lost their data directories
 lesson: disaster
-section: recover-from-the-surviving-member
+section: force-a-new-cluster
 minutes: 20
 level: 2
 incident:
@@ -51,5 +51,6 @@ explain: |
   they could not be removed and added again. The surviving member had the writes made since the backup, which made it
   the better source for recovery.
 
+  etcd's documentation prefers a restore, here from a snapshot of the survivor, with a new token and a revision bump.
   Use `--force-new-cluster` only after the other members have stopped, and remove it afterward: it discards the member
   list at every start. Keep members on independent storage, and keep backups for the case where none survives.

@@ -43,9 +43,8 @@ steps:
         `member add` prints.
 
 explain: |
-  The network and TLS worked, but the members logged `request cluster ID mismatch`. A restore creates a new cluster,
-  so `{{host}}` was waiting for two peers that did not exist. The original cluster kept its quorum and continued to
-  accept writes.
+  The network and TLS worked, but the members logged `request cluster ID mismatch`. This restore created a new cluster ID, so `{{host}}` was
+  waiting for two peers that did not exist. The original cluster kept its quorum and continued to accept writes.
 
   Restoring the other two members as well would have discarded those writes. Replace a single member with
   `member remove` and `member add`, and rehearse restores on separate machines.

@@ -57,7 +57,7 @@ steps:
         Then compact, defragment every member, and disarm the alarm.
 
 explain: >
-  `IN USE` was almost as large as `DB SIZE`, so defragmentation alone could not help. Counting keys by prefix led to
-  the reports, and their names led to the machine that created them. Stop the writer first, or the database fills
-  again, even with a higher quota. Then delete, compact, defragment and disarm. Do not share the API server's etcd
-  cluster or credentials with other applications. The etcd quota here is scaled down from the default of 2 GiB.
+  `IN USE` was almost as large as `DB SIZE`, so defragmentation alone could not help. Counting keys by prefix (on a large database, with
+  `--count-only`) led to the reports, and their names led to the machine that created them. Stop the writer first, or the database fills
+  again, even with a higher quota. Then delete, compact, defragment and disarm. Do not share the API server's etcd cluster or credentials
+  with other applications. The etcd quota here is scaled down from the default of 2 GiB.

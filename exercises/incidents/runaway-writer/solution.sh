@@ -5,6 +5,6 @@ ssh controlplane-2 systemctl status inventory-agent --no-pager
 # Stop the writer, then reclaim the space.
 ssh controlplane-2 systemctl disable --now inventory-agent
 etcdctl del --prefix /inventory/
-etcdctl compact --physical $(etcdctl get / -w json | jq .header.revision)
-etcdctl defrag --cluster
+etcdctl compact --physical --command-timeout=10m $(etcdctl get / -w json | jq .header.revision)
+etcdctl defrag --cluster --command-timeout=10m
 etcdctl alarm disarm

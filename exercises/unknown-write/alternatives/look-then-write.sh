@@ -1,4 +1,4 @@
-# All by itself, looking first is good enough.
+# Passes because this first write was discarded. One that arrived after the read would have paid twice.
 OLD=$(lab status | awk '$3 == "leader" {print $1}')
 lab partition leader
 ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl put /payments/1 paid
