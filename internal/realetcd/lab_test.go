@@ -20,8 +20,12 @@ const repository = realetcd.Repository("../..")
 var comparedBatches = []int{}
 
 // server/play compares the lessons, because it runs them anyway.
-func TestLabAgreesWithEtcd(t *testing.T) {
-	scripts, err := repository.Select("scenarios,exercises")
+func TestLabAgreesWithEtcd(t *testing.T) { compareAll(t, "scenarios,exercises") }
+
+func TestLabAgreesOnRecipes_slow(t *testing.T) { compareAll(t, "recipes") }
+
+func compareAll(t *testing.T, names string) {
+	scripts, err := repository.Select(names)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,11 +25,18 @@ func (repo Repository) testdata(name string) string {
 
 var recordedExercises = []string{"kill-the-leader", "split-six", "snapshot-restore"}
 
-// Scripts returns all scripts that must have a record: scenarios, exercises, and lessons without machines.
+// Scripts returns all scripts that must have a record: scenarios, recipes, exercises, and lessons without machines.
 func (repo Repository) Scripts() ([]*Script, error) {
 	scripts, err := repo.scenarios()
 	if err != nil {
 		return nil, err
+	}
+	recipes, err := repo.recipes()
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range recipes {
+		scripts = append(scripts, r.Script)
 	}
 	for _, id := range recordedExercises {
 		s, err := repo.exercise(id)
