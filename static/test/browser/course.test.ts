@@ -135,9 +135,9 @@ test("a prediction may be skipped, by keyboard, and by running its block", async
   await page.keyboard.press("Enter");
   await first.getByText("All three have it.").waitFor();
   assert.ok(await first.evaluate((element) => element === document.activeElement));
-  assert.equal(await second.getByText("and then it was acknowledged").isVisible(), false);
+  assert.equal(await second.getByText("forwarded it to the dead leader").isVisible(), false);
   await page.locator("[data-run]:has(+ .answer) .run-button").nth(1).click();
-  await second.getByText("and then it was acknowledged").waitFor();
+  await second.getByText("forwarded it to the dead leader").waitFor();
 });
 
 test("without scripts an answer opens by itself, and on paper it is there", async () => {
