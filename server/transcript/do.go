@@ -95,9 +95,9 @@ func (p *player) asked() map[string]*member {
 func (p *player) agreed() string {
 	leader := ""
 	asked := p.asked()
-	for name, m := range asked {
-		if m.leads && m.leader == name {
-			if leader != "" {
+	for name, m := range p.members { // an isolated leader may step down after its successor's election
+		if m.state == "up" && m.leads && m.leader == name {
+			if leader != "" || asked[name] == nil {
 				return ""
 			}
 			leader = name
