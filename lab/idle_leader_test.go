@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// An idle leader's sender sleeps until it is woken (pipeline.wake in lab/member). Each case starts from that sleep.
+// An idle leader's sender sleeps until it is woken (pipeline.AppendEntries in raftnode). Each case starts from that sleep.
 func TestAnIdleLeaderWakesUp(t *testing.T) {
 	const idle = 10 * time.Second
 	replicates := func(s *story, value string) {
@@ -31,7 +31,7 @@ func TestAnIdleLeaderWakesUp(t *testing.T) {
 			}
 		},
 		"it is deposed and elected again": func(s *story, leader, _ string) {
-			s.on(workstation, "lab isolate "+leader+"; sleep 5; lab heal; sleep 10")
+			s.on(workstation, "lab partition "+leader+"; sleep 5; lab heal; sleep 10")
 			id := "$(etcdctl member list | grep ', " + leader + ",' | cut -d, -f1)"
 			s.on(workstation, "etcdctl move-leader "+id)
 			s.until("it leads again", func() bool { return s.leaderName() == leader })

@@ -186,3 +186,18 @@ func TestSnapshotsAreKept(t *testing.T) {
 		}
 	})
 }
+
+func TestAnOlderSnapshotDoesNotReplaceANewerOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := NewDir()
+		h := d.Open(New(0), new(notes).watcher())
+		own, _ := h.Create(1, 60, 1, raft.Configuration{}, 1, nil)
+		received, _ := h.Create(1, 78, 1, raft.Configuration{}, 1, nil)
+		if err := received.Close(); err != nil {
+			t.Fatal(err)
+		}
+		if err := own.Close(); err == nil || d.LatestSnapshot().Meta.Index != 78 {
+			t.Errorf("Close returned %v, and the latest snapshot is at %d", err, d.LatestSnapshot().Meta.Index)
+		}
+	})
+}

@@ -2,6 +2,7 @@ package disk
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 
@@ -117,6 +118,11 @@ func (s *Sink) Close() error {
 	h.writable()
 	h.fsync(0)
 	h.lock()
+	// The leader's snapshot can overtake the member's own. After a success, raft would go back to the older index.
+	if n := len(h.dir.snapshots); n > 0 && h.dir.snapshots[n-1].Meta.Index > s.snap.Meta.Index {
+		h.dir.mu.Unlock()
+		return errors.New("a newer snapshot has been saved")
+	}
 	h.dir.snapshots = append(h.dir.snapshots, s.snap)
 	if n := len(h.dir.snapshots); n > keptSnapshots {
 		h.dir.snapshots = append([]*Snapshot(nil), h.dir.snapshots[n-keptSnapshots:]...)

@@ -3,6 +3,7 @@ package raftnode
 import (
 	"bytes"
 	"io"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -20,9 +21,14 @@ func (n *Node) compactPast(index uint64) bool {
 	}
 	n.mu.Unlock()
 	defer n.mu.Lock()
-	_ = n.Raft.Snapshot().Error() // without one, the log still has what the follower needs
-	term, _ := n.wal.Term(index + 1)
-	return term == 0
+	n.Raft.Snapshot() // its future is never completed if the process dies meanwhile
+	for pause := time.Millisecond; pause < time.Second && n.ctx.Err() == nil; pause *= 2 {
+		time.Sleep(pause)
+		if term, _ := n.wal.Term(index + 1); term == 0 {
+			return true
+		}
+	}
+	return false // the log still has what the follower needs
 }
 
 // InstallSnapshot sends a snapshot whenever the follower has been heard since the last attempt, until it is acknowledged.
