@@ -483,6 +483,7 @@ func (r *runner) script(name, text string, args []string) {
 	r.subshell(func(child *runner) {
 		child.name, child.params = name, args
 		child.options.aliases = false
+		child.tolerate = 0 // another process does not know that its status is being tested
 		child.variables.keepExported()
 		child.configure()
 		child.sourced(strings.TrimPrefix(text, "\ufeff"))

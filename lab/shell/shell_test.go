@@ -124,6 +124,7 @@ func TestRunWithoutSession(t *testing.T) {
 			{"read x; echo \"<$x>\"", "<>\n", 0},
 			{"echo )", "sh: syntax error at column 6: a command can only contain words and redirects; encountered `)`\n", 2},
 			{"set -e\nfalse\necho no", "", 1},
+			{"sh -ec 'false; echo no' || echo failed", "failed\n", 0},
 			{"sleep 1 &\nwait\necho done", "done\n", 0},
 		} {
 			var out bytes.Buffer
