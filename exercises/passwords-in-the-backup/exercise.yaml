@@ -1,7 +1,7 @@
 version: 2
 title: Encrypt Secrets at rest
 lesson: secrets-at-rest
-minutes: 10
+minutes: 8
 level: 3
 vary:
   ns: [shop, billing]
@@ -49,19 +49,6 @@ steps:
       Replacing an object with an identical copy normally writes nothing. Here, the API server detects that the stored
       value does not use the current provider, and rewrites it.
 
-  - id: purged
-    title: A new snapshot would contain no unencrypted Secret
-    until: >
-      (all([mod(k) <= compacted for k in keys("/registry/secrets/") if create(k) <= first.revision]) or
-      unmet("etcd still has the Secrets' old revisions")) and all([m.defragmented > 0 for m in members])
-    points: 2
-    hints:
-      - A snapshot is a copy of the database file, with its old revisions and its free pages.
-      - Run `etcdctl compaction --physical` with the current revision, and then `etcdctl defrag`.
-    explain: >
-      Compaction discards the old revisions, and defragmentation removes their bytes from the file. With several
-      members, wait for the compaction on each one before you defragment it.
-
 never:
   - when: >
       any([create(k) == 0 or create(k) > first.revision for k in ["/registry/secrets/{{ns}}/{{name}}",
@@ -72,5 +59,6 @@ never:
 par: {commands: 8}
 
 explain: >
-  Old backups and etcd's write-ahead log still contain the passwords, so change them. Back up the encryption key,
-  and store it separately from the etcd backups.
+  New backups still contain the passwords, in old revisions and free pages, until you compact etcd and defragment every
+  member. *Remove a password from new backups* practices that. Old backups keep them, so change the passwords too. Back up
+  the encryption key, and store it separately from the etcd backups.

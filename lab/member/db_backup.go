@@ -58,7 +58,7 @@ func encodeFile(meta snapfile.Meta, content state) []byte {
 // own.
 func writeFile(w io.Writer, meta snapfile.Meta, content state) (snapfile.Info, error) {
 	snap := content.Store
-	meta.CompactRevision, meta.Alarms = snap.Compact, content.Alarms
+	meta.CompactRevision, meta.Free, meta.Alarms = snap.Compact, snap.Free, content.Alarms
 	meta.Auth, meta.Version = content.Auth, content.Version.cluster()
 	for _, l := range content.Leases {
 		meta.Leases = append(meta.Leases, snapfile.Lease{ID: l.ID, TTL: l.TTL})

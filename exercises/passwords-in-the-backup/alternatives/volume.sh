@@ -21,6 +21,3 @@ sed -i 's#^  volumes:#&\n  - {name: enc, hostPath: {path: /etc/kubernetes/enc, t
 cp /root/new.yaml $M
 sleep 15
 for ns in $(kubectl get namespaces -o name | cut -d/ -f2); do kubectl get secrets -n $ns -o yaml | kubectl replace -f - 2> /dev/null; done
-export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
-etcdctl compaction $(etcdctl get / -w json | jq .header.revision)
-etcdctl defrag --cluster

@@ -1,4 +1,4 @@
-# stops at: purged
+# stops at: all
 # Overwrites a Secret to test the encryption.
 printf 'apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources:\n- resources: [secrets]\n  providers:\n  - aescbc:\n      keys:\n      - name: k1\n        secret: %s\n  - identity: {}\n' $(head -c 32 /dev/urandom | base64) > /etc/kubernetes/pki/enc.yaml
 sed -i 's#^    - kube-apiserver#&\n    - --encryption-provider-config=/etc/kubernetes/pki/enc.yaml#' /etc/kubernetes/manifests/kube-apiserver.yaml
@@ -6,6 +6,3 @@ sleep 60
 kubectl -n {{ns}} create secret generic {{name}} --from-literal test=test --dry-run=client -o yaml | kubectl replace -f -
 kubectl get secrets -A -o json | kubectl replace -f -
 kubectl -n {{ns}} get secret {{name}} -o yaml
-export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
-etcdctl compaction $(etcdctl get / -w json | jq .header.revision)
-etcdctl defrag

@@ -1,0 +1,3 @@
+etcdctl compaction --physical $(etcdctl get /secrets/db -w json | jq .header.revision)
+etcdctl defrag --cluster --command-timeout=10m
+ETCDCTL_ENDPOINTS=10.0.0.11:2379 etcdctl snapshot save clean.db
