@@ -30,7 +30,7 @@ LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv 
            vendor/golang.org/x/crypto/... \
            $(addprefix github.com/hashicorp/,raft go-metrics go-immutable-radix) \
            github.com/google/btree \
-           quorumlab/lab $(addprefix quorumlab/lab/,api client condition disk event internal/raftnet kube/apiserver kube/object kube/rest lease member mvcc network rpc secure) \
+           quorumlab/lab $(addprefix quorumlab/lab/,api client condition disk event internal/raftnet internal/raftnode kube/apiserver kube/object kube/rest lease member mvcc network rpc secure) \
            crypto/tls
 LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcflags=%=)
 

@@ -119,6 +119,11 @@ func currentAttempts(t *testing.T) map[attemptKey]bool {
 // whatever conditions say: under 9c589c7 a slow network alone lost its leader.
 var departed = []string{"split-the-vote"}
 
+// corrected lists wrong attempts that may now fail at another step: the exercise, the released step and the new one.
+var corrected = map[[3]string]bool{
+	{"dead-endpoint", "alone", "several"}: true, // as on etcd, a write that is forwarded to a killed leader fails
+}
+
 func replay(t *testing.T, executor play.Executor, e *exercises.Exercise, s exercises.Script) string {
 	outcome, err := executor.Play(t.Context(), &play.Attempt{
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: 1, Script: s.Text, Grace: play.Grace(&e.Spec),
@@ -126,7 +131,7 @@ func replay(t *testing.T, executor play.Executor, e *exercises.Exercise, s exerc
 	if err != nil {
 		return err.Error()
 	}
-	if v := outcome.Verdict; v.StopsAt() != s.StopsAt {
+	if v := outcome.Verdict; v.StopsAt() != s.StopsAt && !corrected[[3]string{e.ID, s.StopsAt, v.StopsAt()}] {
 		return fmt.Sprintf("stops at %q, and did at %q: %+v", v.StopsAt(), s.StopsAt, v.Steps)
 	}
 	return ""

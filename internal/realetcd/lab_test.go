@@ -2,6 +2,7 @@ package realetcd_test
 
 import (
 	"hash/crc32"
+	"slices"
 	"testing"
 	"time"
 
@@ -17,7 +18,14 @@ import (
 const repository = realetcd.Repository("../..")
 
 // comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
-var comparedBatches = []int{}
+var comparedBatches = []int{1}
+
+// closeRaces have two events within the time that a real process takes to start or reconnect. etcd has each order about
+// as often, and the lab only one. Each outcome of the lab must still have occurred on etcd.
+var closeRaces = map[string]string{
+	"batch-1/18": "a renewal arrives as its lease expires",
+	"batch-1/50": "a client redials as another reads",
+}
 
 // server/play compares the lessons, because it runs them anyway.
 func TestLabAgreesWithEtcd(t *testing.T) { compareAll(t, "scenarios,exercises") }
@@ -59,6 +67,9 @@ func compare(t *testing.T, s *realetcd.Script) {
 		})
 		if err != nil {
 			return []string{err.Error()}
+		}
+		if closeRaces[s.Name] != "" {
+			comparisons = slices.DeleteFunc(comparisons, func(c realetcd.Comparison) bool { return c.Unseen() == 0 })
 		}
 		return realetcd.Differences(comparisons)
 	}

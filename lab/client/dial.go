@@ -165,22 +165,22 @@ func (e *endpoint) start() {
 }
 
 func (e *endpoint) keepConnected() {
-	pause := redialPause
+	pause, limit := redialPause, cmp.Or(e.c.config.RedialMost, redialPauseMx)
 	for e.c.ctx.Err() == nil {
 		if e.connect() {
 			pause = redialPause
 			continue
 		}
+		wait := pause
+		if pause > redialPause { // gRPC varies all but the first by 20%
+			wait = min(pause*4/5+rand.N(pause*2/5), limit)
+		}
 		select {
-		case <-time.After(pause):
+		case <-time.After(wait):
 		case <-e.c.ctx.Done():
 			return
 		}
-		if most := e.c.config.RedialMost; most > 0 {
-			pause = min(pause*8/5, most)
-		} else {
-			pause = min(pause*2, redialPauseMx)
-		}
+		pause = min(pause*8/5, limit)
 	}
 }
 

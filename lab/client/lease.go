@@ -116,7 +116,12 @@ func pause(ctx context.Context, d time.Duration) error {
 }
 
 func (c *client) KeepAlive(ctx context.Context, id int64, each func(*api.LeaseKeepAliveResponse)) error {
-	deadline := time.Now().Add(c.config.DialTimeout + keepAliveFirst)
+	began := time.Now()
+	// The real client looks for expired leases once a second.
+	noticed := func(after time.Duration) time.Time {
+		return began.Add((time.Since(began) + after).Truncate(time.Second) + time.Second)
+	}
+	deadline := began.Add(c.config.DialTimeout + keepAliveFirst)
 	for from := 0; ; {
 		attempt, cancel := context.WithDeadline(ctx, deadline)
 		resp, err := c.renew(attempt, id, from)
@@ -132,7 +137,7 @@ func (c *client) KeepAlive(ctx context.Context, id int64, each func(*api.LeaseKe
 		default:
 			each(resp)
 			ttl := time.Duration(resp.TTL) * time.Second
-			deadline = time.Now().Add(ttl)
+			deadline = noticed(ttl)
 			wait = (ttl/3 + keepAliveCheck - 1) / keepAliveCheck * keepAliveCheck
 		}
 		if !time.Now().Before(deadline) {

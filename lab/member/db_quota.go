@@ -55,14 +55,32 @@ func (m *Member) quota() int64 { return cmp.Or(m.cfg.QuotaBytes, DefaultQuota) }
 // available refuses a command that would make this member's database outgrow its
 // quota, and raises the alarm, on every attempt, as etcd does.
 func (m *Member) available(ctx context.Context, c *Command) error {
-	cost := costOf(c)
-	size, _ := m.machine.store.Size()
-	if cost == 0 || m.quota() < 0 || size+cost < m.quota() {
+	if m.fits(c) {
 		return nil
 	}
+	m.raiseNoSpace(ctx)
+	return errNoSpace
+}
+
+func (m *Member) fits(c *Command) bool {
+	cost := costOf(c)
+	size, _ := m.machine.store.Size()
+	return cost == 0 || m.quota() < 0 || size+cost < m.quota()
+}
+
+func (m *Member) raiseNoSpace(ctx context.Context) {
 	raise := &api.AlarmRequest{Action: alarmActivate, MemberID: m.identity.MemberID, Alarm: alarmNoSpace}
 	if _, err := m.write(ctx, &Command{Alarm: raise}); err == nil {
 		m.Log("warn", "alarm raised", map[string]any{"alarm": "NOSPACE", "from": FormatID(m.identity.MemberID)})
 	}
-	return errNoSpace
+}
+
+// exceededQuota is called after a committed command was applied although it did not fit. Its client gets an error if
+// it is waiting at this member. It follows quotaApplierV3 and EtcdServer.applyEntryNormal.
+func (m *Member) exceededQuota(c *Command) {
+	m.line("warn", "", "", "message exceeded backend quota; raising alarm", field("quota-size-bytes", m.quota()))
+	go func() {
+		m.raiseNoSpace(m.ctx)
+		m.machine.tellWaiting(c.ID, outcome{err: errNoSpace})
+	}()
 }

@@ -70,6 +70,9 @@ type machine struct {
 
 	reconfigured func() // is called after every change of the roster
 
+	fits          func(*Command) bool // into the quota; may be nil
+	exceededQuota func(*Command)
+
 	recovered uint64 // an earlier process applied the entries up to this index
 	override  *state // replaces the store when the log reaches its index; see db_file.go
 
@@ -178,9 +181,14 @@ func (m *machine) apply(l *raft.Log) {
 		slot.command = &c
 	}
 	c := slot.command
+	tooLarge := m.fits != nil && l.Index > m.recovered && !m.fits(c)
 	o := m.carryOut(c, slot, l)
 	if m.count != nil {
 		m.count(c, o)
+	}
+	if tooLarge && o.err == nil {
+		m.exceededQuota(c)
+		return
 	}
 	m.tellWaiting(c.ID, o)
 }

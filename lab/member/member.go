@@ -181,6 +181,7 @@ func (m *Member) start() error {
 	m.machine.recovered, m.machine.override = cfg.Dir.AppliedIndex(), overrideIn(cfg.Dir)
 	m.watchVersion()
 	m.machine.count = m.metrics.applied
+	m.machine.fits, m.machine.exceededQuota = m.fits, m.exceededQuota
 	m.machine.free = func() { _ = m.backend.await(m.ctx) } // of a process that ends, nobody hears
 	m.handle, m.packed = cfg.Dir.Open(cfg.Disk, m.watcher()), cfg.Dir.Packed()
 	fresh := cfg.Dir.Empty()

@@ -47,7 +47,7 @@ func (m *Member) serveClient(wire *network.Conn, config *tls.Config) {
 	case n == 0 || err != nil:
 		c.Close()
 	case first[0] == rpc.Magic:
-		rpc.Serve(m.withCommonName(c), c, m.counted(c.RemoteAddr().String()))
+		m.serveCalls(c)
 	case looksLikeHTTP(first[0]):
 		http1.Serve(m.withCommonName(c), c, first[:], m.serveHTTP)
 	default:

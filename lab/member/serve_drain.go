@@ -2,8 +2,13 @@ package member
 
 import (
 	"context"
+	"sync"
 	"sync/atomic"
 	"time"
+
+	"quorumlab/lab/network"
+	"quorumlab/lab/rpc"
+	"quorumlab/lab/secure"
 )
 
 // serving is the member's service to clients, which ends before the process does.
@@ -13,8 +18,8 @@ type serving struct {
 	calls, streams atomic.Int64 // in progress
 }
 
-// drain refuses new clients, lets the calls in progress finish, and closes the connections. A watch never finishes, so
-// it delays a shutdown by the whole request timeout. It follows stopServers in etcd's package embed.
+// drain refuses new clients, lets the calls in progress finish, and closes the connections. A watch or a keep-alive
+// never finishes, so it delays a shutdown by the whole request timeout. It follows stopServers in etcd's package embed.
 func (m *Member) drain() {
 	for _, l := range m.listeners {
 		if l.forClients {
@@ -32,4 +37,21 @@ func (m *Member) drain() {
 		}
 	}
 	m.serving.stop()
+}
+
+// serveCalls serves a simulated client. That renews a lease with separate calls, whereas a real one keeps a stream open.
+func (m *Member) serveCalls(c secure.Wire) {
+	handle := m.counted(c.RemoteAddr().String())
+	open, closed := context.WithCancel(m.withCommonName(c))
+	defer closed()
+	openStream := sync.OnceFunc(func() {
+		m.serving.streams.Add(1)
+		context.AfterFunc(open, func() { m.serving.streams.Add(-1) })
+	})
+	rpc.Serve(open, c, func(ctx context.Context, method string, body []byte, send sender) ([]byte, network.Label, error) {
+		if shortMethod(method) == "LeaseKeepAlive" {
+			openStream()
+		}
+		return handle(ctx, method, body, send)
+	})
 }

@@ -86,6 +86,8 @@ type incomingKey struct{}
 
 // serveStream serves Watch or LeaseKeepAlive, on which the client sends any number of requests.
 func (m *Member) serveStream(ctx context.Context, call *grpcwire.Call, handle rpc.Handler, requireLeader bool) error {
+	m.serving.streams.Add(1)
+	defer m.serving.streams.Add(-1)
 	ctx, stop := context.WithCancelCause(ctx)
 	var sending sync.Mutex
 	send := func(message []byte, label network.Label) error {

@@ -5,11 +5,12 @@ import (
 	"time"
 )
 
-// A sender that gets no acknowledgments continues until its congestion window is full, or until its loss probe and its
-// first retransmission have timed out. After that, Linux only repeats the oldest segment.
+// A sender that gets no acknowledgments continues until its congestion window is full, or until its retransmission
+// timeout of 200 ms. After that, Linux only repeats the oldest segment. The timeout here is slightly shorter, because
+// it starts only with the first segment that is sent after the fault.
 const (
 	congestionWindow = 10 // segments
-	ackTimeout       = 300 * time.Millisecond
+	ackTimeout       = 180 * time.Millisecond
 )
 
 // firewalled reports whether Block, BlockOutbound or a loss of power stops the packets from this end.

@@ -52,7 +52,7 @@ func typeBlocks(begin Begin, lesson *content.Lesson, seed uint64) (realetcd.Tran
 // etcdRecord returns what real etcd did in a lesson, or nil if the lesson cannot be compared.
 func etcdRecord(t *testing.T, lesson *content.Lesson) *realetcd.Record {
 	script := realetcd.FromLesson(lesson)
-	if lesson.Topology != "" || realetcd.KnownToDiffer(script.Name) {
+	if lesson.Topology != "" {
 		return nil
 	}
 	record, err := realetcd.Repository("../..").Record(script)

@@ -13,6 +13,7 @@ type ballot struct {
 	kind    raftnet.Kind // PreVote or Vote
 	term    uint64       // that the node wants to lead
 	granted map[uint64]bool
+	won     bool // later replies are ignored while the library takes note
 	changed sync.Cond
 }
 
@@ -64,10 +65,11 @@ func (n *Node) count(from uint64, granted bool) (rejections int) {
 }
 
 func (n *Node) handleVoteReply(m *raftnet.Message) {
-	if b := n.ballot; b == nil || m.Kind != b.kind+1 || !m.Reject && m.Term != b.term {
+	if b := n.ballot; b == nil || b.won || m.Kind != b.kind+1 || !m.Reject && m.Term != b.term {
 		return
 	}
 	voters, rejections := len(n.voters()), n.count(m.From, !m.Reject)
+	n.ballot.won = len(n.ballot.granted)-rejections > voters/2
 	if voters-rejections <= voters/2 {
 		n.follow(n.term, 0)
 	}
