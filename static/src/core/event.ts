@@ -296,6 +296,7 @@ export interface FirewallEvent extends Base<"firewall"> {
   readonly member: string;
   readonly port?: number;
   readonly state?: "accept" | "drop";
+  readonly what?: "inbound";
 }
 
 /** Whether a member's port on the real machine accepts connections, in a session of `quorumlab up`. */

@@ -63,6 +63,7 @@ export function restoreScript(members: number, checked: boolean): string {
     `ALL=${peers.join(",")}`,
     // biome-ignore lint/suspicious/noTemplateCurlyInString: these are the shell's expansions
     "for m in ${ALL//,/ }; do etcdutl snapshot restore ~/snapshot.db --name ${m%=*} --data-dir ~/${m%=*}.etcd " +
+      "--initial-cluster-token restore-1 " +
       `--initial-cluster $ALL --initial-advertise-peer-urls \${m#*=}${checked ? "" : " --skip-hash-check"}; done`,
     "lab start all && lab until leader",
     "etcdctl get '' --prefix --keys-only --limit 10",

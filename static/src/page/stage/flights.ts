@@ -214,7 +214,7 @@ export class Flights {
     const kind = message.msg;
     const wanted =
       kind === "reply"
-        ? ["append-reply", "forward-reply", "request"]
+        ? ["append-reply", "append", "forward-reply", "request"]
         : kind === "forward-reply"
           ? ["append-reply", "forward"]
           : kind.endsWith("-reply")
