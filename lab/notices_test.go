@@ -46,6 +46,7 @@ func moments() []moment {
 		{"Stopping etcd on a machine", recording.World{Topology: recording.External},
 			`sleep 3; for i in 1 2 3; do ssh etcd-$i 'systemctl restart etcd; journalctl -u etcd -g watches'; done`,
 			"a real etcd now waits for its open watches"},
+		{"Starting a member", one, "lab help start", "A real member starts more slowly"},
 		{"Rejoining after a network fault", one, "lab help heal", "Real TCP backs off"},
 		{"Purging `member/snap`", three, `lab stop all; lab start all --snapshot-count=3 --snapshot-catchup-entries=2
 			for i in 1 2 3 4 5 6; do etcdctl put k $i; done; sleep 21

@@ -20,7 +20,9 @@ Put etcd flags, such as --data-dir, --initial-cluster or --config-file, after th
 The lab prints a notice for flags that it does not simulate.
 Flags are saved for later starts, as in a unit file, except for --force-new-cluster and the
 --initial-* flags. Environment variables such as ETCD_INITIAL_CLUSTER, which
-'etcdctl member add' prints, are treated as flags.`,
+'etcdctl member add' prints, are treated as flags.
+A real member starts more slowly, especially a new one that cannot reach a peer, and its clients
+can take minutes to redial.`,
 	examples: []string{
 		"lab start m1", "lab start all", "lab start m1 --data-dir=restored.etcd",
 		"lab start m4 --initial-cluster=m1=http://10.0.0.11:2380,m4=http://10.0.0.14:2380 --initial-cluster-state=existing",

@@ -65,6 +65,23 @@ func (m *Member) planCommit() {
 	}
 }
 
+// commitNow returns after a commit. etcd does not defer one that deletes a record, such as a lease. It follows
+// batchTxBuffered.Unlock.
+func (m *Member) commitNow() {
+	if !m.Joined() {
+		return
+	}
+	b, began := &m.backend, time.Now()
+	for range 2 {
+		fsync, _ := m.cfg.Disk.State()
+		b.mu.Lock()
+		b.from, b.until = time.Now(), time.Now().Add(fsync)
+		b.mu.Unlock()
+		_ = b.await(m.ctx) // an error means that the process was killed
+	}
+	m.metrics.commit(time.Since(began))
+}
+
 // readable returns when a read may look at this member's store: a linearizable one once
 // that is up to date.
 func (m *Member) readable(ctx context.Context, serializable bool) error {

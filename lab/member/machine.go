@@ -3,6 +3,7 @@ package member
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"sync"
@@ -72,6 +73,7 @@ type machine struct {
 
 	fits          func(*Command) bool // into the quota; may be nil
 	exceededQuota func(*Command)
+	commitNow     func() // may be nil
 
 	recovered uint64 // an earlier process applied the entries up to this index
 	override  *state // replaces the store when the log reaches its index; see db_file.go
@@ -181,6 +183,11 @@ func (m *machine) apply(l *raft.Log) {
 		slot.command = &c
 	}
 	c := slot.command
+	if c.LeaseRevoke != nil && m.commitNow != nil {
+		if _, _, _, err := m.leases.TTL(c.LeaseRevoke.ID); !errors.Is(err, lease.ErrNotFound) {
+			m.commitNow()
+		}
+	}
 	tooLarge := m.fits != nil && l.Index > m.recovered && !m.fits(c)
 	o := m.carryOut(c, slot, l)
 	if m.count != nil {

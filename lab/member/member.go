@@ -181,7 +181,7 @@ func (m *Member) start() error {
 	m.machine.recovered, m.machine.override = cfg.Dir.AppliedIndex(), overrideIn(cfg.Dir)
 	m.watchVersion()
 	m.machine.count = m.metrics.applied
-	m.machine.fits, m.machine.exceededQuota = m.fits, m.exceededQuota
+	m.machine.fits, m.machine.exceededQuota, m.machine.commitNow = m.fits, m.exceededQuota, m.commitNow
 	m.machine.free = func() { _ = m.backend.await(m.ctx) } // of a process that ends, nobody hears
 	m.handle, m.packed = cfg.Dir.Open(cfg.Disk, m.watcher()), cfg.Dir.Packed()
 	fresh := cfg.Dir.Empty()
@@ -212,6 +212,10 @@ func (m *Member) start() error {
 	return nil
 }
 
+// joinerStartup passes before a new member acknowledges entries, because a real process takes at least that long to
+// start. Without it, the next command could promote a learner that no exercise has seen running.
+const joinerStartup = 100 * time.Millisecond
+
 func (m *Member) startRaft(fresh bool) error {
 	stored := m.storedHash()
 	if fresh && !m.cfg.Join {
@@ -219,11 +223,19 @@ func (m *Member) startRaft(fresh bool) error {
 			return err
 		}
 	}
+	pause := m.cfg.Host.WaitWhilePaused
+	if fresh && m.cfg.Join {
+		ready := time.Now().Add(joinerStartup)
+		pause = func() {
+			time.Sleep(time.Until(ready))
+			m.cfg.Host.WaitWhilePaused()
+		}
+	}
 	node, err := raftnode.New(m.ctx, raftnode.Config{
 		ID: m.identity.MemberID, Tick: m.heartbeatInterval(), ElectionTimeout: m.electionTimeout(),
 		PreVote: m.cfg.Settings.PreVote, SnapshotCount: m.cfg.SnapshotCount, CatchUpEntries: m.cfg.CatchUpEntries,
 		Committed: m.machine.recovered, Disk: m.handle, Machine: m.machine, Transport: m.transport,
-		Observer: raftObserver{m}, Pause: m.cfg.Host.WaitWhilePaused,
+		Observer: raftObserver{m}, Pause: pause,
 	})
 	if err != nil {
 		return err

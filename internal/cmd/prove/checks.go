@@ -35,6 +35,7 @@ func checks(l limits) []check {
 		"-gcflags='modernc.org/...=-race=false -d=checkptr=0' -gcflags='modernc.org/sqlite=-d=checkptr=0' "
 	return []check{
 		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
+		{"faults", 0, proving + "-run TestMembersConvergeAfterRandomFaults ./lab"},
 		{"terms", 0, proving + "-run TestRandomTerms ./server/internal/workshop/web"},
 		{"node", 1, "PROVE=1 node static/test/run.mjs node releases prelude"},
 		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
