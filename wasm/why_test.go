@@ -171,7 +171,9 @@ func TestWhyFindsEveryIncidentCause_slow(t *testing.T) {
 				affected := variant.Spec.Incident.Reboot
 				innocent := e.Member != "" && affected != nil && !slices.Contains(affected, e.Member) &&
 					!slices.Contains(clusterWideIncidents, cause.ID)
-				if e.State == "cause" && (!expected || innocent) || e.Value != "" {
+				// If the kubelets replace all API servers at the same time, that is a short outage of its own.
+				replaced := cause.ID == "apiserver-wrong-endpoints" && e.Why == "stopped"
+				if e.State == "cause" && (!expected && !replaced || innocent) || e.Value != "" {
 					t.Errorf("it names something else, or quotes a script: %+v", e)
 				}
 			}

@@ -84,10 +84,11 @@ liveTest("a lesson's world starts from its image, and boots where that does not 
     return Number(await page.locator("html").getAttribute("data-begun"));
   };
   const unpatch = host.patchWorker(FAST_NETWORK);
-  assert.ok((await begun()) > 100, "the world need not boot");
+  const restoredAt = await begun();
   unpatch();
   const [image = ""] = /\/assets\/image-5-[^"]+\.wasm/.exec((host.read("/lessons/elections/index.html") ?? "").toString()) ?? [];
   host.stalled.add(`${image}.gz`);
-  assert.ok((await begun()) < 100);
+  const bootedFrom = await begun();
+  assert.ok(bootedFrom < restoredAt / 2, `the first events came at tick ${restoredAt} with the image, and ${bootedFrom} without`);
   host.stalled.delete(`${image}.gz`);
 });
