@@ -42,6 +42,7 @@ type call struct {
 	began, ended   int64
 	revision       int64 // of the cluster when it began
 	pending        bool  // it has timed out, but may still reach a leader
+	decided        bool  // if it has not been applied, it never will be
 }
 
 // apiCall is a request to the API server that has ended.

@@ -69,7 +69,10 @@ func (s *survey) etcdOutcome(u *Use, calls []*call) *chain {
 	if one := find(calls, (*call).mayHaveWritten); one != nil {
 		c.say(roleFact, onUnknownOutcome, evidence{member: one.reply.Member, what: "terminal"},
 			"The write was sent but not answered, so the client cannot know whether it took effect.")
-		if one.pending {
+		if s.wasWritten(one) {
+			c.say(roleFact, onUnknownOutcome, evidence{member: one.reply.Member},
+				"It was committed, but %s could not confirm that in time.", one.reply.Member)
+		} else if one.pending {
 			c.say(roleFact, onUnknownOutcome, evidence{member: one.reply.Member},
 				"It may still be waiting in a peer connection, so it can take effect later, even after a newer write.")
 		}
@@ -100,6 +103,9 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	}
 	if r.took > 0 {
 		one.pending = s.whyLost(c, one)
+		if one.reply.Method == "MoveLeader" {
+			s.whyNotTransferred(c)
+		}
 	}
 	switch n := s.node(asked); {
 	case one.config != nil:
@@ -185,6 +191,15 @@ func (s *survey) whyStale(c *chain, one *call) {
 	}
 }
 
+// wasWritten reports whether a call is a put whose key has received its value since.
+func (s *survey) wasWritten(put *call) bool {
+	if put.request.Method != "Put" || s.reference == nil {
+		return false
+	}
+	kvs := read(s.reference, put.request.Key, "", false)
+	return len(kvs) == 1 && kvs[0].ModRevision > put.revision && string(kvs[0].Value) == put.request.Value
+}
+
 // sayWhetherWritten tells what has become of a put with an unknown outcome.
 func (s *survey) sayWhetherWritten(c *chain, put *call) {
 	if put.request.Method != "Put" || s.reference == nil {
@@ -192,10 +207,14 @@ func (s *survey) sayWhetherWritten(c *chain, put *call) {
 	}
 	key := put.request.Key
 	switch kvs := read(s.reference, key, "", false); {
-	case len(kvs) == 1 && kvs[0].ModRevision > put.revision && string(kvs[0].Value) == put.request.Value:
+	case s.wasWritten(put):
 		c.say(roleFact, onUnknownOutcome, evidence{}, "%s has that value now, from revision %d.", code(key), kvs[0].ModRevision)
 	case len(kvs) == 1 && kvs[0].ModRevision <= put.revision, len(kvs) == 0 && s.revision.Load() == put.revision:
-		c.say(roleFact, onUnknownOutcome, evidence{}, "So far, it has not.")
+		if put.decided {
+			c.say(roleFact, onUnknownOutcome, evidence{}, "It did not: the new leader does not have the write, so it is lost.")
+		} else {
+			c.say(roleFact, onUnknownOutcome, evidence{}, "So far, it has not.")
+		}
 	}
 }
 

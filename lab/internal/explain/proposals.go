@@ -18,6 +18,13 @@ func (s *survey) whyLost(c *chain, one *call) (pending bool) {
 		return false
 	}
 	to := asked.node.Process.Inspect().ProposedTo(time.Now().Add(-micros(s.now - one.began)))
+	// Once a new leader has committed, an entry that it lacks can never be applied.
+	settled := micros(s.now-s.elected) > time.Second && s.slowEverywhere() == nil
+	if to == asked.name && asked != leader {
+		c.say(roleLink, onFailover, evidence{member: to, at: one.began},
+			"%s was the leader when the %s arrived, but has been replaced by %s.", to, one.noun(), leader.name)
+		one.decided = settled
+	}
 	if to == "" || to == asked.name {
 		return false
 	}
@@ -25,12 +32,13 @@ func (s *survey) whyLost(c *chain, one *call) (pending bool) {
 	if former != nil && former.node != nil {
 		_, stalled := asked.node.Process.Inspect().Stream(former.node.ID)
 		pending = former.node.Paused || stalled && former.absent == nil
+		one.decided = settled && former.node.Process == nil
 	}
 	if to == leader.name || s.between(leader, asked) != nil {
 		return pending
 	}
 	c.say(roleLink, onFailover, evidence{member: asked.name, at: one.began},
-		"%s forwarded the %s to %s, which it still took for the leader.", asked.name, one.noun(), to)
+		"%s forwarded the %s to %s, which it still considered the leader.", asked.name, one.noun(), to)
 	switch {
 	case former == nil:
 		c.blame(s.removed(to))
@@ -56,6 +64,14 @@ func (s *survey) transferring(at int64) bool {
 func (s *survey) transfer(leader string) cause {
 	return cause{
 		kind: "transfer", lesson: onTransfer, evidence: evidence{member: leader, at: s.transferAsked},
-		clause: leader + " was handing over its leadership, and a leader drops writes until that succeeds or times out",
+		clause: leader + " was transferring leadership, and a leader drops writes until that succeeds or times out",
+	}
+}
+
+// whyNotTransferred explains a move-leader that timed out.
+func (s *survey) whyNotTransferred(c *chain) {
+	if leader := s.leader(); leader != nil && len(s.reach(leader)) < s.voters {
+		c.link(onTransfer, leader.name, "%s can transfer leadership only to a member that it can reach.", leader.name)
+		s.blameUnreached(c, leader)
 	}
 }

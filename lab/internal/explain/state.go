@@ -48,6 +48,10 @@ func (s *survey) state() *chain {
 	c := s.outage()
 	if c != nil {
 		s.whatElseIsWrong(c)
+		if s.leading != nil && s.leader() == nil && slices.ContainsFunc(c.causes, isFirewall) {
+			c.say(roleFact, onFailover, evidence{member: s.leading.name}, "%s has not stepped down yet. A firewall "+
+				"takes a moment to stall a connection, so a write may still have succeeded.", s.leading.name)
+		}
 		c.note(s.latent()...)
 		return c
 	}
@@ -92,6 +96,8 @@ func (s *survey) state() *chain {
 	}
 	return c
 }
+
+func isFirewall(c cause) bool { return c.kind == "firewall" }
 
 func (s *survey) attendance(leader *seat) string {
 	switch reached := len(s.reach(leader)); {
