@@ -51,7 +51,7 @@ func TestRuleForCommands(t *testing.T) {
 }
 
 func TestWrongSettingsNameTheLine(t *testing.T) {
-	for _, setting := range []string{"members=0", "members=x", "tls=maybe", "topology=kubeadm"} {
+	for _, setting := range []string{"members=0", "members=x", "tls=maybe", "helper=true", "topology=kubeadm"} {
 		if _, err := Parse("a.sh", "# "+setting+"\n"); err == nil || !strings.HasPrefix(err.Error(), "a.sh:1: "+setting) {
 			t.Errorf("%s: %v", setting, err)
 		}
@@ -69,5 +69,19 @@ func TestABatchHasEveryFaultAndRequest(t *testing.T) {
 		if !strings.Contains(text, word) {
 			t.Errorf("no scenario has %q", word)
 		}
+	}
+}
+
+func TestAScriptSavedOnWindowsIsTheSame(t *testing.T) {
+	if s := must(Parse("a.sh", "\ufeff# members=5\r\ndate\r\n")); s.Members != 5 || s.Blocks[0].Lines()[1] != "date" {
+		t.Errorf("got %+v", s)
+	}
+}
+
+func TestFailedFaultsNameTheirLines(t *testing.T) {
+	s := must(Parse("a.sh", "lab kill m1\nlab kill m\n"))
+	got := s.FailedFaults(Transcript{{Output: "m1 is killed\n"}, {Output: "lab kill: no member\n"}})
+	if len(got) != 1 || got[0] != "a.sh:2: lab kill: no member" {
+		t.Errorf("got %q", got)
 	}
 }

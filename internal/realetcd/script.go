@@ -71,10 +71,11 @@ func (b Block) Lines() []string { return strings.Split(strings.TrimSuffix(b.Text
 //go:embed helpers.sh
 var helpers string
 
-var setting = regexp.MustCompile(`\b(members|tls|helpers|topology)=(\S*)`)
+var setting = regexp.MustCompile(`\b([a-z]+)=(\S*)`)
 
 // Parse reads a script file. A comment in its first line may have settings: "# members=5 tls=true helpers=true".
 func Parse(file, text string) (*Script, error) {
+	text = strings.ReplaceAll(strings.TrimPrefix(text, "\ufeff"), "\r\n", "\n")
 	s := &Script{Name: file, Members: 3, Blocks: []Block{{File: file, Line: 1, Text: text}}}
 	s.Scenario = strings.Contains(text, "RESULT ")
 	header, _, _ := strings.Cut(text, "\n")
@@ -82,6 +83,7 @@ func Parse(file, text string) (*Script, error) {
 		return s, nil
 	}
 	header, _, _ = strings.Cut(header, "want:")
+	header = strings.NewReplacer("--members ", " members=", `"`, " ").Replace(header) // as in flags="--members 5"
 	for _, match := range setting.FindAllStringSubmatch(header, -1) {
 		var err error
 		switch match[1] {
@@ -100,8 +102,11 @@ func Parse(file, text string) (*Script, error) {
 			case on:
 				s.Blocks = []Block{{File: "helpers.sh", Line: 1, Text: helpers}, s.Blocks[0]}
 			}
-		default:
+		case "seed", "flags": // notes on how to run the script with `quorumlab play`
+		case "topology":
 			return nil, fmt.Errorf("%s:1: %s: only etcd runs on both sides, without machines", file, match[0])
+		default:
+			return nil, fmt.Errorf("%s:1: %s: expected members, tls or helpers", file, match[0])
 		}
 	}
 	return s, nil
@@ -126,4 +131,16 @@ func (s *Script) CheckSupported(t Transcript) error {
 		}
 	}
 	return nil
+}
+
+var labError = regexp.MustCompile(`(?m)^lab [a-z]+: .*`)
+
+// FailedFaults returns the errors of `lab` in a run, with their lines. After a mistyped fault, two healthy clusters agree.
+func (s *Script) FailedFaults(t Transcript) (failures []string) {
+	for i, reply := range t {
+		if message := labError.FindString(reply.Output); message != "" {
+			failures = append(failures, s.Position(i)+": "+message)
+		}
+	}
+	return failures
 }

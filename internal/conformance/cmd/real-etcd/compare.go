@@ -71,6 +71,9 @@ func check(ctx context.Context, lab *labSide, scripts []*realetcd.Script) error 
 		}
 		comparisons, err := lab.judge(ctx, s, record)
 		differences := realetcd.Differences(comparisons)
+		for _, contradiction := range record.Contradictions(s) {
+			differences = append(differences, fmt.Sprintln(contradiction))
+		}
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		} else if err != nil { // a lab that hangs or crashes disagrees

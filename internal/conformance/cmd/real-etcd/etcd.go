@@ -104,6 +104,9 @@ func (e *etcdSide) record(ctx context.Context, script *realetcd.Script) (*realet
 	if err != nil {
 		return nil, err
 	}
+	for _, failure := range script.FailedFaults(runs[0]) {
+		fmt.Fprintln(os.Stderr, "Warning:", failure)
+	}
 	return realetcd.NewRecord(script, version.Version, runs), nil
 }
 

@@ -2,11 +2,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 
 	"quorumlab/internal/conformance/runner"
@@ -36,6 +38,12 @@ func main() {
 			os.Exit(c.run(os.Args[2:]))
 		}
 	}
+	status := 2
+	if len(os.Args) > 1 && slices.Contains([]string{"help", "-h", "--help"}, os.Args[1]) {
+		status = 0
+	} else if len(os.Args) > 1 {
+		fmt.Fprintf(os.Stderr, "real-etcd: unknown command %q\n", os.Args[1])
+	}
 	fmt.Fprint(os.Stderr, "Usage: real-etcd COMMAND [FLAGS] [ARGUMENT]\n\n")
 	for _, c := range commands {
 		fmt.Fprintf(os.Stderr, "  %-16s%s\n", c.name+" "+c.argument, c.summary)
@@ -45,7 +53,7 @@ SCRIPT is a file, - for standard input, or a name such as scenarios/control, les
 NAMES is a comma-separated list of names, or of groups such as lessons or batch-1.
 "real-etcd COMMAND -h" lists the flags. See docs/real-etcd.md.
 `)
-	os.Exit(2)
+	os.Exit(status)
 }
 
 func (c command) run(args []string) (status int) {
@@ -57,6 +65,7 @@ func (c command) run(args []string) (status int) {
 	action := c.define(flags)
 	_ = flags.Parse(args) // exits on an error
 	if flags.NArg() != min(len(c.argument), 1) {
+		fmt.Fprintf(os.Stderr, "real-etcd: expected %s after the flags, not %q\n", cmp.Or(c.argument, "nothing"), flags.Args())
 		flags.Usage()
 		return 2
 	}

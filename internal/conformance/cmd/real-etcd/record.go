@@ -42,6 +42,7 @@ func review(scripts []*realetcd.Script) error {
 			return err
 		}
 	}
+	var contradicted error
 	for _, s := range scripts {
 		record, err := repository.Record(s)
 		if err != nil {
@@ -49,13 +50,14 @@ func review(scripts []*realetcd.Script) error {
 		}
 		for _, contradiction := range record.Contradictions(s) {
 			fmt.Println(contradiction)
+			contradicted = errors.New("the records are saved, but etcd contradicts the expected output above")
 		}
 	}
 	list, err := repository.VerifiedLessons()
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(realetcd.VerifiedFile, []byte(list), 0o644)
+	return errors.Join(os.WriteFile(realetcd.VerifiedFile, []byte(list), 0o644), contradicted)
 }
 
 // controlInterval is the number of scripts between two runs of the control.
