@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: compacted
-    title: No revision has the unencrypted password
+    title: The revision with the password is compacted
     until: compacted >= first.revision
     hints:
       - "`etcdctl get /secrets/db --rev 2` still shows it."
@@ -19,7 +19,7 @@ steps:
       Clients can no longer read the old value, but its bytes remain in a free page of each member's database file.
 
   - id: defragmented
-    title: No member's database file has the unencrypted password
+    title: Every member was defragmented after the compaction
     until: all([m.defragmented > 0 for m in members])
     points: 2
     hints:
