@@ -167,6 +167,7 @@ func TestHealthWithoutQuorum(t *testing.T) {
 			}
 		}
 		s.until("they are back", func() bool { return s.leaderName() != "" })
+		s.ok("sleep 0.5") // a read fails if m1 learns of the leader during it
 		s.transcript(
 			[2]string{"curl -s 'm1:2379/readyz?verbose'", "[+]data_corruption ok\n[+]serializable_read ok\n[+]linearizable_read ok\n[+]non_learner ok\nok\n"},
 			[2]string{"curl -s m1:2379/health", `{"health":"true","reason":""}`},

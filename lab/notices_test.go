@@ -46,8 +46,8 @@ func moments() []moment {
 		{"Stopping etcd on a machine", recording.World{Topology: recording.External},
 			`sleep 3; for i in 1 2 3; do ssh etcd-$i 'systemctl restart etcd; journalctl -u etcd -g watches'; done`,
 			"a real etcd now waits for its open watches"},
-		{"Starting a member", one, "lab help start", "A real member starts more slowly"},
-		{"Rejoining after a network fault", one, "lab help heal", "Real TCP backs off"},
+		{"Starting a member", three, "lab start m4 --initial-cluster-state=existing", "^lab: .*waits for each peer"},
+		{"Rejoining after a network fault", three, "lab partition m1; lab heal", "^lab: .*TCP's backoff"},
 		{"Purging `member/snap`", three, `lab stop all; lab start all --snapshot-count=3 --snapshot-catchup-entries=2
 			for i in 1 2 3 4 5 6; do etcdctl put k $i; done; sleep 21
 			lab stop m3; rm -r m3.etcd/member/snap; lab start m3; lab logs m3 -n 50`, "the data will come from the leader"},

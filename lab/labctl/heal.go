@@ -24,6 +24,7 @@ func (c *call) heal() error {
 		verb = "are"
 	}
 	c.printf("%s %s healed\n", linkName(a, b, false), verb)
+	c.Notice("the lab does not simulate TCP's backoff here; a real member can take as long to rejoin as it was cut off")
 	c.fault(linkMembers(a, b), words(a, b)...)
 	return nil
 }

@@ -20,9 +20,7 @@ Put etcd flags, such as --data-dir, --initial-cluster or --config-file, after th
 The lab prints a notice for flags that it does not simulate.
 Flags are saved for later starts, as in a unit file, except for --force-new-cluster and the
 --initial-* flags. Environment variables such as ETCD_INITIAL_CLUSTER, which
-'etcdctl member add' prints, are treated as flags.
-A real member starts more slowly, especially a new one that cannot reach a peer, and its clients
-can take minutes to redial.`,
+'etcdctl member add' prints, are treated as flags.`,
 	examples: []string{
 		"lab start m1", "lab start all", "lab start m1 --data-dir=restored.etcd",
 		"lab start m4 --initial-cluster=m1=http://10.0.0.11:2380,m4=http://10.0.0.14:2380 --initial-cluster-state=existing",
@@ -67,6 +65,9 @@ func (c *call) start() error {
 		}
 		for _, line := range slices.Concat(config.Warnings, config.Notices) {
 			fmt.Fprintln(c.Stderr, line)
+		}
+		if config.Given["initial-cluster-state"] == "existing" {
+			c.Notice("the lab does not simulate startup time; a real new member first waits for each peer that does not respond")
 		}
 		return c.world.Start(name, ServerFlags{}.With(ServerFlags{Given: config.Given}))
 	})
