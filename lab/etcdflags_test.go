@@ -55,7 +55,7 @@ func etcdFlagEffects() map[string]etcdFlagEffect {
 		"max-learners": {"2", one, "restart; for x in a b; do etcdctl member add $x --learner --peer-urls=http://$x:1; done",
 			`ETCD_NAME="b"`},
 		"pre-vote": {"false", three, "restart; lab partition m1; sleep 20; lab logs m1 -n 50", `became candidate at term \d\d`},
-		"heartbeat-interval": {"200", three, "restart; lab disk leader slow 900ms; etcdctl put k v; " +
+		"heartbeat-interval": {"200", three, "restart; lab disk leader slow 600ms; etcdctl put k v; " +
 			"for m in m1 m2 m3; do lab logs $m; done", `heartbeat on time.*"expected-duration":"400ms"`},
 		"election-timeout":         {"20000", three, "restart; lab until leader; sleep 1; lab kill leader; sleep 5; etcdctl put k v", "deadline exceeded"},
 		"snapshot-count":           {"2", one, "restart; sleep 21; ls m1.etcd/member/snap", `\.snap`},

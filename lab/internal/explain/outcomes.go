@@ -99,6 +99,7 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	}
 	if strings.Contains(one.reply.Error, "raft proposal dropped") {
 		c.blame(s.transfer(asked))
+		s.whyNotTransferred(c)
 		return
 	}
 	if r.took > 0 {
@@ -156,6 +157,7 @@ func (s *survey) conclude(c *chain, began int64) {
 	}
 	if len(c.causes) == 0 && s.reference != nil && s.elected < s.transferAsked && s.transferring(began) {
 		c.blame(s.transfer(s.history.leader))
+		s.whyNotTransferred(c)
 	}
 	if len(c.causes) == 0 {
 		s.blameRecentOutage(c, began)

@@ -68,7 +68,7 @@ func (s *survey) transfer(leader string) cause {
 	}
 }
 
-// whyNotTransferred explains a move-leader that timed out.
+// whyNotTransferred names the members to which a transfer cannot succeed.
 func (s *survey) whyNotTransferred(c *chain) {
 	if leader := s.leader(); leader != nil && len(s.reach(leader)) < s.voters {
 		c.link(onTransfer, leader.name, "%s can transfer leadership only to a member that it can reach.", leader.name)

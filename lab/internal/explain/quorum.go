@@ -13,7 +13,7 @@ import (
 func (s *survey) whyNoQuorum(c *chain, one *seat) {
 	if leader := s.leader(); leader != nil {
 		if causes := s.between(leader, one); causes != nil {
-			c.link(onQuorum, one.name, "%s needs the leader for that.", one.name)
+			c.link(onQuorum, one.name, "%s needs the leader for that request.", one.name)
 			s.sayLeaderLost(c, one, leader)
 			c.blame(causes...)
 		}

@@ -13,7 +13,7 @@ import (
 	"quorumlab/internal/realetcd"
 )
 
-var errDiffers = errors.New("the lab differs from etcd")
+var errDiffers = errors.New("the lab or a lesson differs from etcd")
 
 func compareCommand(flags *flag.FlagSet) action {
 	etcd, lab := newEtcdSide(flags), newLabSide(flags)
