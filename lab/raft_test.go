@@ -80,6 +80,22 @@ func TestANominatedCandidateCampaignsAgain(t *testing.T) {
 	})
 }
 
+// A restart advances the election timers. The library must not act on one of them after a leader has been elected.
+func TestARestartedClusterKeepsItsLeader(t *testing.T) {
+	tell(t, 3, func(s *story) {
+		for range 30 {
+			s.ok("lab kill all; lab start all; lab until leader; sleep 0.3")
+			from := len(s.events)
+			s.ticks(2 * time.Second)
+			for _, e := range s.events[from:] {
+				if e.Type == event.Role {
+					s.t.Fatalf("%s became a %s without a fault", e.Member, e.Role)
+				}
+			}
+		}
+	})
+}
+
 // Each member keeps few entries, so that lost messages, conflicts and snapshots all occur.
 func TestMembersConvergeAfterRandomFaults(t *testing.T) {
 	faults := strings.Split("kill X,start all,start all,pause X,resume all,partition X,partition leader,cut X Y --one-way,"+

@@ -51,7 +51,7 @@ func (n *Node) Tick(ticks int) {
 	n.elapsed += ticks
 	if n.leading != nil {
 		n.tickHeartbeat()
-	} else if n.elapsed >= n.randomized && n.promotable() {
+	} else if n.elapsed >= n.randomized && n.promotable() && n.libraryCanCampaign() {
 		n.elapsed = 0
 		go n.campaign(n.term)
 	}
@@ -59,6 +59,10 @@ func (n *Node) Tick(ticks int) {
 
 // promotable is false for a learner, which therefore never gives up on its leader.
 func (n *Node) promotable() bool { return slices.Contains(n.voters(), n.cfg.ID) }
+
+// libraryCanCampaign is false for a moment after an append, such as the one that replays the log at a restart. The
+// library would then postpone the election until the next pause between appends, even under a new leader.
+func (n *Node) libraryCanCampaign() bool { return time.Since(n.Raft.LastContact()) >= n.lease() }
 
 // campaign makes the library's follower timer expire.
 func (n *Node) campaign(term uint64) {

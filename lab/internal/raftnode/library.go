@@ -97,6 +97,9 @@ func (n *Node) follow(term, leader uint64) {
 		n.successor = 0
 	}
 	if term == n.term && leader != 0 {
+		if n.role == Follower && n.Raft.ReloadableConfig().HeartbeatTimeout != never {
+			n.setTimeouts(never, never) // the leader's message has overtaken a campaign
+		}
 		n.elapsed = 0
 		n.setLeader(leader)
 	}
