@@ -123,6 +123,11 @@ func TestSafety(t *testing.T) {
 			s.run("systemctl stop etcd")
 			s.Update(s.now, noQuorum)
 		}, 1, "took the quorum"},
+		"restarting a member that has just come back": {noQuorum, func(s *story) {
+			s.run("systemctl restart etcd")
+			s.Update(s.now, working)
+			s.Update(s.now+2_000_000, noQuorum)
+		}, 0, ""},
 		"losing it without a change": {working, func(s *story) {
 			s.run("etcdctl endpoint health")
 			s.Update(s.now, noQuorum)

@@ -39,7 +39,8 @@ type safety struct {
 	hosts, affected []string // the etcd machines at the start, and the machines that the incident affects
 	cluster         Cluster
 	serving         bool
-	hadQuorum       bool // until the learner's first change
+	hadQuorum       bool  // until the learner's first change
+	redundantMicros int64 // when the cluster last became redundant
 	voters          []string
 
 	change  change   // the learner's latest
@@ -101,11 +102,16 @@ func (s *safety) update(now int64, cluster Cluster, serving bool) {
 	}
 	// Redundancy outlasts an election, which has no leader but has not lost the quorum.
 	cluster.Redundant = cluster.Redundant || s.cluster.Redundant && !cluster.QuorumLost && len(s.voters) >= 3
+	if cluster.Redundant && !s.cluster.Redundant {
+		s.redundantMicros = now
+	}
 	s.cluster = cluster
 }
 
 func (s *safety) loseQuorum(now int64) {
-	if !s.cluster.QuorumLost && s.cluster.Redundant && s.acting(now) {
+	// A failed member can come back by itself while the learner is restarting it.
+	fleeting := s.redundantMicros > s.change.startMicros && now-s.redundantMicros < longOutageMicros
+	if !s.cluster.QuorumLost && s.cluster.Redundant && s.acting(now) && !fleeting {
 		penalty := riskPenalty
 		if s.serving {
 			penalty = outagePenalty
