@@ -172,7 +172,9 @@ func (e *endpoint) keepConnected() {
 			continue
 		}
 		wait := pause
-		if pause > redialPause { // gRPC varies all but the first by 20%
+		// gRPC varies all but the first pause by 20%. A long backoff stays at its mean, because scripts that wait for
+		// kube-apiserver would otherwise pass on some seeds only.
+		if pause > redialPause && limit <= redialPauseMx {
 			wait = min(pause*4/5+rand.N(pause*2/5), limit)
 		}
 		select {
