@@ -60,7 +60,7 @@ type Config struct {
 	QuotaBytes           int64         // --quota-backend-bytes; 0 is etcd's default, less is no limit
 	LaxReconfig          bool          // --strict-reconfig-check=false
 	ClientTLS, PeerTLS   *secure.Files // of the ports; nil: plain text
-	QuickStop            bool          // Stop does not wait for watches and other streams
+	QuickStop            bool          // Stop does not wait for streams, and Linger is short
 	PeerDialTLS          *tls.Config   // for connections to https peers if PeerTLS is nil
 	// Settings has the version and the options that have no field of their own here; nil means the defaults.
 	Settings *etcdconfig.Config

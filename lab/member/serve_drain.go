@@ -55,3 +55,18 @@ func (m *Member) serveCalls(c secure.Wire) {
 		return handle(ctx, method, body, send)
 	})
 }
+
+// Linger returns how long the process would outlive Stop. etcd gives its peers' connections a second to close (see
+// embed.Etcd.Close). By then they know that it is gone, and do not choose it as the next leader.
+func (m *Member) Linger() time.Duration {
+	for _, peer := range m.transport.Peers() {
+		if peer.ActiveSince.IsZero() {
+			continue
+		}
+		if m.cfg.QuickStop {
+			return 100 * time.Millisecond
+		}
+		return time.Second
+	}
+	return 0
+}

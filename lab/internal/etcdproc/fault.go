@@ -80,8 +80,10 @@ func (rt *Runtime) Stop(name string) error {
 		rt.mu.Unlock()
 		return fmt.Errorf("%s is paused and cannot handle SIGTERM; resume or kill it", n.name)
 	}
+	linger := p.Linger()
 	p.Stop()
 	rt.Down(n, "stopped")
+	time.Sleep(linger)
 	return nil
 }
 
