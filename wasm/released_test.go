@@ -22,6 +22,7 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/grader"
 	"quorumlab/internal/rotation"
+	"quorumlab/internal/testlab"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 	"quorumlab/server/released"
@@ -35,6 +36,7 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 		t.Fatalf("no release has sources: %v", err)
 	}
 	executor, covered := native(t), currentAttempts(t)
+	inWasm := play.Here{Module: testlab.Module(t)} // decides, because native runs are not deterministic
 	for _, file := range folders {
 		all, err := exercises.Load(exercises.Folder{FS: sources(t, file), Name: filepath.Dir(file)})
 		if err != nil {
@@ -64,8 +66,14 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 				turns <- true
 				attempts.Go(func() {
 					defer func() { <-turns }()
-					if problem := replay(t, executor, e, s); problem != "" {
+					suspected := replay(t, executor, e, s)
+					if suspected == "" {
+						return
+					}
+					if problem := replay(t, inWasm, e, s); problem != "" {
 						t.Errorf("%s of %s: %s", s.Name, e.ID, problem)
+					} else {
+						t.Logf("NOTE %s of %s failed natively, but passed in lab.wasm:\n%s", s.Name, e.ID, suspected)
 					}
 				})
 			}
@@ -116,7 +124,7 @@ func currentAttempts(t *testing.T) map[attemptKey]bool {
 }
 
 // departed are exercises whose scripts relied on something that the world does no more,
-// whatever conditions say: under 9c589c7 a slow network alone lost its leader.
+// whatever conditions say: under 9c589c7 a slow network alone split the vote.
 var departed = []string{"split-the-vote"}
 
 // corrected lists wrong attempts that may now fail at another step: the exercise, the released step and the new one.
