@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/internal/rotation"
 	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
 )
 
 // These tests cover what raftnode must guarantee, because the library no longer waits for the disk or for its timers.
@@ -129,4 +130,16 @@ func TestMembersConvergeAfterRandomFaults(t *testing.T) {
 			})
 		})
 	}
+}
+
+// See the scenario stop-in-a-row. A leader that hands over to a stopped member waits seven seconds for it.
+func TestServicesStopInARowWithoutAFailedTransfer(t *testing.T) {
+	tellOf(t, recording.World{Topology: recording.External}, func(s *story) {
+		s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+		began := time.Now()
+		s.session("for i in 1 2 3; do ssh etcd-$i systemctl stop etcd; done")
+		if took := time.Since(began); took > 3*time.Second {
+			s.t.Errorf("stopping three members took %v", took)
+		}
+	})
 }

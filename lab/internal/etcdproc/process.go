@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"quorumlab/lab/internal/etcdconfig"
@@ -28,6 +29,8 @@ type etcdProcess struct {
 	once sync.Once
 	gone context.Context
 	end  context.CancelFunc
+
+	linger atomic.Int64 // nanoseconds by which a graceful exit is delayed; see member.Member.Linger
 }
 
 func (rt *Runtime) runEtcd(m *machine.Machine, s program.Start) program.Program {
@@ -41,7 +44,12 @@ func (rt *Runtime) runEtcd(m *machine.Machine, s program.Start) program.Program 
 func (p *etcdProcess) ended(exit int) {
 	p.once.Do(func() {
 		p.end()
-		go p.Ended(exit)
+		go func() {
+			if exit == 0 {
+				time.Sleep(time.Duration(p.linger.Load()))
+			}
+			p.Ended(exit)
+		}()
 	})
 }
 
@@ -173,7 +181,8 @@ func (p *etcdProcess) noteFailure(err error) {
 
 // Stop implements program.Program.
 func (p *etcdProcess) Stop() {
-	if p.node.kept == p && p.rt.Process(p.node) != nil {
+	if running := p.rt.Process(p.node); p.node.kept == p && running != nil {
+		p.linger.Store(int64(running.Linger()))
 		go func() { _ = p.rt.Stop(p.node.name) }() // a frozen process does not hear it
 		return
 	}
