@@ -270,3 +270,20 @@ func TestWhyLeavesNoTrace(t *testing.T) {
 		}
 	})
 }
+
+// After each restart, a member with a full disk runs until its first write. The cause is the same in those moments.
+func TestWhyNamesAFullDiskBetweenCrashes(t *testing.T) {
+	tellOf(t, recording.World{Topology: recording.External}, func(s *story) {
+		s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+		s.session("ssh etcd-1 systemctl stop etcd; ssh etcd-2 systemctl stop etcd; ssh etcd-3 fallocate -l 100G /var/big")
+		s.session("ssh etcd-3 systemctl restart --no-block etcd")
+		for range 5 {
+			from := len(s.events)
+			s.session("etcdctl put key value --endpoints=https://10.0.0.13:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt" +
+				" --cert=/etc/kubernetes/pki/apiserver-etcd-client.crt --key=/etc/kubernetes/pki/apiserver-etcd-client.key")
+			if got := textOf(s.explanation("command", from)); !strings.Contains(got, "The disk of etcd-3 has been full") {
+				s.t.Fatalf("the disk is missing from:\n%s", got)
+			}
+		}
+	})
+}

@@ -35,6 +35,8 @@ func (s *survey) whyDown(n *Node) []cause {
 			kind: "paused", lesson: onPauses, evidence: evidence{member: name},
 			clause: etcdOn(n) + " {is} paused", origin: s.changes[change{name, wasPaused}],
 		}}
+	case n.Process != nil && !n.Process.Joined():
+		return s.fullDisk(n) // it would exit at its first write
 	case n.Process != nil:
 		return nil
 	case n.Exit == member.ReasonRemoved:
