@@ -260,7 +260,8 @@ func (c *call) requests(prefix string) (all []string) {
 	default:
 		return nil
 	}
-	all = append(all, fmt.Sprintf(`printf '\n%s %s\n\n\n' | %setcdctl txn`, c.words[1], strings.Join(args, " "), prefix))
+	const txn = "timeout 5 etcdctl txn" // unlike the other commands, txn has no deadline of its own
+	all = append(all, fmt.Sprintf(`printf '\n%s %s\n\n\n' | %s`, c.words[1], strings.Join(args, " "), prefix+txn))
 	if url := c.endpoints(); strings.HasPrefix(url, "http://") && !strings.Contains(url, ",") {
 		all = append(all, fmt.Sprintf(`curl -s -m 5 %s/v3/kv/%s -d '%s'`, url, method, body))
 	}

@@ -62,7 +62,7 @@ func TestForms(t *testing.T) {
 		"ETCDCTL_ENDPOINTS=http://m2:2379 etcdctl put name Jane": {
 			"ETCDCTL_ENDPOINTS=http://m2:2379 etcdctl put name Jane --dial-timeout=2s",
 			"etcdctl --endpoints=http://m2:2379 put name Jane",
-			`printf '\nput name Jane\n\n\n' | ETCDCTL_ENDPOINTS=http://m2:2379 etcdctl txn`,
+			`printf '\nput name Jane\n\n\n' | ETCDCTL_ENDPOINTS=http://m2:2379 timeout 5 etcdctl txn`,
 			`curl -s -m 5 http://m2:2379/v3/kv/put -d '{"key":"bmFtZQ==","value":"SmFuZQ=="}'`,
 		},
 		"etcdctl get name --consistency=s": {"etcdctl get name --consistency=s --dial-timeout=2s"}, // no transaction reads so
@@ -115,7 +115,7 @@ func TestSurprises(t *testing.T) {
 		script string // the smallest that shows it
 	}{
 		{"a grader that does not care for the fault", judgeOf{wants: "Jane"}, Fails, "etcdctl put name Jane\n"},
-		{"a grader that knows one form", judgeOf{wants: "put name Jane", refuses: "txn"}, Passes, "lab status\nlab kill m1\nprintf '\\nput name Jane\\n\\n\\n' | etcdctl txn\n"},
+		{"a grader that knows one form", judgeOf{wants: "put name Jane", refuses: "txn"}, Passes, "lab status\nlab kill m1\nprintf '\\nput name Jane\\n\\n\\n' | timeout 5 etcdctl txn\n"},
 	} {
 		found := map[string]bool{}
 		for _, a := range attempts {
