@@ -127,9 +127,10 @@ func currentAttempts(t *testing.T) map[attemptKey]bool {
 // whatever conditions say: under 9c589c7 a slow network alone split the vote.
 var departed = []string{"split-the-vote"}
 
-// corrected lists wrong attempts that may now fail at another step: the exercise, the released step and the new one.
+// corrected lists wrong attempts that may now end differently: the exercise, the released step and the new one.
 var corrected = map[[3]string]bool{
 	{"dead-endpoint", "alone", "several"}: true, // as on etcd, a write that is forwarded to a killed leader fails
+	{"runbook-restore", "whole", ""}:      true, // as on etcd, TCP can update the survivor, so that neither file is older
 }
 
 func replay(t *testing.T, executor play.Executor, e *exercises.Exercise, s exercises.Script) string {
