@@ -8,6 +8,7 @@ import {
   createWorkshop,
   examSolution,
   ignoreComplaints,
+  SERVER_KILLED,
   joinWorkshop,
   savedRun,
   typeLines,
@@ -69,7 +70,7 @@ test("an exam survives a crash, a second device and an early close", async (t) =
   assert.equal(await instructor.locator("td.total").innerText(), "5");
   await spare.reload();
   await spare.getByText("You have no exam attempts left.").waitFor();
-  ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE");
+  ignoreComplaints(visit, ...SERVER_KILLED);
 });
 
 test("an attempt that a restore has lost ends with an explanation, and its work reaches staff", async (t) => {
@@ -99,5 +100,5 @@ test("an attempt that a restore has lost ends with an explanation, and its work 
     return review.includes("<td>0</td><td>5</td>");
   });
   assert.notEqual(await ana.locator(".work-state").innerText(), "Not sent");
-  ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE", "status of 409");
+  ignoreComplaints(visit, ...SERVER_KILLED, "status of 409");
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { Visit } from "./visit.ts";
-import { ignoreComplaints, joinWorkshop, type Scope, WorkshopServer } from "./workshop.ts";
+import { ignoreComplaints, SERVER_KILLED, joinWorkshop, type Scope, WorkshopServer } from "./workshop.ts";
 
 const visit = new Visit();
 const { SCREENSHOTS } = process.env;
@@ -318,5 +318,5 @@ test("the board updates in place and reports a lost connection", async (t) => {
   await lost.waitFor();
   await server.start();
   await lost.waitFor({ state: "detached" });
-  ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE");
+  ignoreComplaints(visit, ...SERVER_KILLED);
 });

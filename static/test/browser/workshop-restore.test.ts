@@ -8,6 +8,7 @@ import { Visit } from "./visit.ts";
 import {
   createWorkshop,
   ignoreComplaints,
+  SERVER_KILLED,
   joinWorkshop,
   KILL_THE_LEADER,
   savedRun,
@@ -77,5 +78,5 @@ test("after a restore, browsers resend what the server lacks, or say that it doe
   await ana.getByRole("button", { name: "Erase permanently" }).click();
   await ana.getByLabel("Your name").waitFor();
   assert.equal(await copies(), 0);
-  ignoreComplaints(visit, "ERR_CONNECTION", "ERR_EMPTY_RESPONSE", "status of 401", "status of 409", "status of 410");
+  ignoreComplaints(visit, ...SERVER_KILLED, "status of 401", "status of 409", "status of 410");
 });

@@ -13,6 +13,7 @@ import { Visit } from "./visit.ts";
 import {
   createWorkshop,
   ignoreComplaints,
+  SERVER_KILLED,
   joinWorkshop,
   KILL_THE_LEADER,
   savedRun,
@@ -97,7 +98,7 @@ liveTest("a run in an unreleased lab survives a backup, a restore and an update"
   // If the learner paused for long enough, the unfinished run was graded too.
   await instructor.getByText("Best run.").locator("..").getByRole("link", { name: "Watch the run" }).click();
   await visit.showsInput("etcdctl put name Jane");
-  ignoreComplaints(visit, "ERR_CONNECTION_", "ERR_EMPTY_RESPONSE");
+  ignoreComplaints(visit, ...SERVER_KILLED);
 });
 
 liveTest("the log and the pages report a missing lab until it is added", async (t) => {

@@ -86,6 +86,15 @@ export class WorkshopServer {
   }
 }
 
+/** What Chromium logs when a test kills the server. The error depends on how far the request had come. */
+export const SERVER_KILLED = [
+  "ERR_CONNECTION_",
+  "ERR_SOCKET_NOT_CONNECTED",
+  "ERR_EMPTY_RESPONSE",
+  "ERR_CONTENT_LENGTH_MISMATCH",
+  "ERR_INCOMPLETE_CHUNKED_ENCODING",
+];
+
 /** Drops the expected complaints, and Chromium's notice that it ignores a header over plain HTTP. */
 export function ignoreComplaints(visit: Visit, ...expected: string[]): void {
   const ignored = ["Cross-Origin-Opener-Policy header has been ignored", ...expected];
