@@ -20,6 +20,10 @@ func (w *World) RestrictWhy(rules WhyRules) { w.why.Restrict(rules) }
 // Why emits the explanation that a use of `lab why` asks for, and returns it as text.
 func (w *World) Why(by shell.Author) (string, error) { return w.why.Ask(by) }
 
+// Explanation returns the present causes as sentences, for feedback. It is empty if nothing is wrong, and in an exam.
+// With a hidden fault, it has only the causes that the learner made. Do not call it from an observer.
+func (w *World) Explanation() string { return w.why.Feedback() }
+
 func (w *World) newExplainer(latency, fsync time.Duration) *explain.Explainer {
 	return explain.New(explain.Environment{
 		Fleet: w.fleet, Emit: w.emitTogether, Micros: w.micros, Latency: latency, Fsync: fsync,

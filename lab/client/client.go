@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/event"
 )
 
 // Config is what a client is made with. Endpoints are etcd's: "host:port" or a
@@ -106,6 +107,8 @@ type Error struct {
 	Code     Code
 	Desc     string
 	Definite bool
+
+	cause event.Cause // set if the client itself found the failure
 }
 
 // Error gives the text as a gRPC status prints it.

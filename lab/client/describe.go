@@ -57,7 +57,7 @@ func ReplyEvent(asked *event.Event, response any, err error) event.Event {
 	}
 	if err != nil {
 		failed := asError(err).(*Error)
-		e.Error, e.Unknown = failed.Desc, !failed.Definite
+		e.Error, e.Unknown, e.Why = failed.Desc, !failed.Definite, string(failed.Cause())
 		return e
 	}
 	e.Rev = revision(response)

@@ -41,6 +41,9 @@ type Origin struct {
 	MemberAt func(ip string) string
 	Emit     func(event.Event)
 	NextID   func() uint64 // numbers requests in the whole world
+	// StreamFailed, if set, learns of a watch or a snapshot that failed without a reply event. reply is what that event
+	// would be, with the revision at which a watch wanted to start.
+	StreamFailed func(reply event.Event)
 }
 
 // NewDialer makes clients on a host of the simulated network.
@@ -212,7 +215,7 @@ func (e *endpoint) connect() bool {
 	if e.tls != nil {
 		safe, err := e.handshake(wire)
 		if err != nil {
-			e.fail(fmt.Errorf("transport: authentication handshake failed: %w", err))
+			e.fail(fmt.Errorf("transport: authentication handshake failed: %w", handshakeError{err}))
 			return false
 		}
 		carrier = safe
@@ -221,7 +224,7 @@ func (e *endpoint) connect() bool {
 	select {
 	case <-conn.Ready():
 	case <-conn.Done():
-		e.fail(fmt.Errorf("error reading server preface: %w", conn.Err()))
+		e.fail(fmt.Errorf("error reading server preface: %w", handshakeError{conn.Err()}))
 		return false
 	case <-e.c.ctx.Done():
 		conn.Close()
@@ -498,7 +501,7 @@ func asError(err error) error {
 	case errors.Is(err, context.Canceled):
 		return &Error{Code: Canceled, Desc: "context canceled"}
 	}
-	return &Error{Code: Unavailable, Desc: "error reading from server: EOF"}
+	return &Error{Code: Unavailable, Desc: "error reading from server: EOF", cause: event.CauseDisconnected}
 }
 
 func short(method string) string { return method[strings.LastIndexByte(method, '/')+1:] }
@@ -531,6 +534,9 @@ func (c *client) asked(id uint64, e *endpoint, method string, w what) {
 // unsent tells of a call that reached nobody: it was meant for the first
 // endpoint, and failed there.
 func (c *client) unsent(id uint64, method string, err error, w what) {
+	if failed, ok := errors.AsType[*Error](err); ok && failed.Code != Canceled {
+		failed.cause = c.endpoints[0].cause()
+	}
 	c.asked(id, c.endpoints[0], method, w)
 	c.told(id, c.endpoints[0], method, nil, err, w)
 }
@@ -540,7 +546,7 @@ func (c *client) told(id uint64, e *endpoint, method string, resp any, err error
 		OK: err == nil, Serializable: w.serializable}
 	var failed *Error
 	if errors.As(err, &failed) {
-		ev.Error, ev.Unknown = failed.Desc, !failed.Definite
+		ev.Error, ev.Unknown, ev.Why, ev.Port = failed.Desc, !failed.Definite, string(failed.Cause()), e.port
 	}
 	if err == nil {
 		ev.Rev = revision(resp)
@@ -625,11 +631,12 @@ func (c *client) Snapshot(ctx context.Context, chunk func(*api.SnapshotResponse)
 	if err := c.Authenticate(ctx); err != nil { // as the real one does before each stream
 		return err
 	}
+	const method = "/etcdserverpb.Maintenance/Snapshot"
 	e, conn, err := c.pick(ctx, 0)
 	if err != nil {
+		c.streamUnsent(method)
 		return err
 	}
-	const method = "/etcdserverpb.Maintenance/Snapshot"
 	ctx = c.as(ctx, method)
 	id := c.origin.NextID()
 	c.asked(id, e, method, what{serializable: true})

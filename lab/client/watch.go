@@ -34,8 +34,9 @@ func (c *client) Watch(ctx context.Context, r *api.WatchCreateRequest, each func
 	}
 	w := &watch{c: c, request: *r, each: each}
 	for from := 0; ; from++ {
-		_, conn, err := c.pick(ctx, from)
-		if err != nil {
+		e, conn, err := c.pick(ctx, from)
+		if w.at = e; err != nil {
+			c.streamUnsent(watchMethod)
 			return err
 		}
 		err = w.stream(ctx, conn)
@@ -48,7 +49,7 @@ func (c *client) Watch(ctx context.Context, r *api.WatchCreateRequest, each func
 			return w.refused
 		}
 		if reason := final(err); reason != "" {
-			return each(&api.WatchResponse{Canceled: true, CancelReason: reason})
+			return w.deliver(&api.WatchResponse{Canceled: true, CancelReason: reason})
 		}
 		if err := pause(ctx, roundPause); err != nil {
 			return err
@@ -68,6 +69,7 @@ func final(err error) string {
 // watch is one watch on its way; request is what asks for what is still to come.
 type watch struct {
 	c       *client
+	at      *endpoint
 	request api.WatchCreateRequest
 	each    func(*api.WatchResponse) error
 	refused error // by each
@@ -99,7 +101,7 @@ func (w *watch) take(b []byte) error {
 	case len(resp.Events) > 0:
 		w.request.StartRevision = resp.Events[len(resp.Events)-1].Kv.ModRevision + 1
 	}
-	if w.refused = w.each(&resp); w.refused != nil {
+	if w.refused = w.deliver(&resp); w.refused != nil {
 		return w.refused
 	}
 	if resp.Canceled {
@@ -142,4 +144,14 @@ func (c *client) Progress(ctx context.Context) (*api.WatchResponse, error) {
 		return nil, asError(err)
 	}
 	return resp, nil
+}
+
+// deliver hands a response to the caller, and reports a cancellation.
+func (w *watch) deliver(resp *api.WatchResponse) error {
+	if resp.CompactRevision != 0 {
+		w.c.streamFailed(w.at, watchMethod, w.request.StartRevision, &Error{Desc: textCompacted})
+	} else if resp.Canceled {
+		w.c.streamFailed(w.at, watchMethod, w.request.StartRevision, &Error{Desc: resp.CancelReason})
+	}
+	return w.each(resp)
 }

@@ -86,7 +86,10 @@ func (t *transfer) unreached(err error) {
 	_, body := t.request()
 	c := t.ask(body)
 	if c.method != "" {
-		t.Emit(event.Event{Type: event.Reply, ID: c.id, Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method, Error: err.Error()})
+		t.Emit(event.Event{
+			Type: event.Reply, ID: c.id, Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method,
+			Error: err.Error(), Why: string(t.causeOf(err, false)), Port: t.addr.port,
+		})
 	}
 }
 
@@ -123,6 +126,10 @@ func (c *call) told(err error, a *http1.Answer) {
 	default:
 		e.Error = cmp.Or(answer.Message, fmt.Sprint("HTTP status ", a.Status)) // --fail discards the body
 		e.Unknown = answer.Message == "" && a.Status >= 500 || answer.Message == "etcdserver: request timed out" || answer.Message == "etcdserver: server stopped"
+		e.Why = string(t.causeOfStatus(a.Status, answer.Message))
+	}
+	if !e.OK {
+		e.Why, e.Port = cmp.Or(e.Why, string(t.causeOf(err, true))), t.addr.port
 	}
 	t.Emit(e)
 }

@@ -124,5 +124,5 @@ func alerted(err error) (error, bool) {
 	if name := names[alert]; name != "" {
 		alert = "error:" + name
 	}
-	return failf(exitReceive, "OpenSSL SSL_read: %s, errno 0", alert), true
+	return alertError{failf(exitReceive, "OpenSSL SSL_read: %s, errno 0", alert)}, true
 }

@@ -251,3 +251,23 @@ func (x *Explainer) Ask(by shell.Author) (string, error) {
 	}
 	return text.String(), nil
 }
+
+// Feedback returns the first few of the present causes, without those that would give away a hidden fault.
+func (x *Explainer) Feedback() string {
+	const maxCauses = 3
+	if !x.enter() {
+		return ""
+	}
+	defer x.mu.Unlock()
+	shown := &chain{}
+	for _, one := range x.survey().state().causes {
+		if len(shown.causes) < maxCauses && (!x.rules.Hint || one.by.Line != "") {
+			shown.blame(one)
+		}
+	}
+	var text []string
+	for _, s := range shown.sentences {
+		text = append(text, s.Text)
+	}
+	return strings.Join(text, " ")
+}
