@@ -235,7 +235,7 @@ func (m *Member) startRaft(fresh bool) error {
 		ID: m.identity.MemberID, Tick: m.heartbeatInterval(), ElectionTimeout: m.electionTimeout(),
 		PreVote: m.cfg.Settings.PreVote, SnapshotCount: m.cfg.SnapshotCount, CatchUpEntries: m.cfg.CatchUpEntries,
 		Committed: m.machine.recovered, Disk: m.handle, Machine: m.machine, Transport: m.transport,
-		Observer: raftObserver{m}, Pause: pause,
+		Observer: raftObserver{m}, Configures: isConfChange, Pause: pause,
 	})
 	if err != nil {
 		return err

@@ -57,7 +57,8 @@ func (m *Member) serveCalls(c secure.Wire) {
 }
 
 // Linger returns how long the process would outlive Stop. etcd gives its peers' connections a second to close (see
-// embed.Etcd.Close). By then they know that it is gone, and do not choose it as the next leader.
+// embed.Etcd.Close). By then they know that it is gone, and do not choose it as the next leader. With QuickStop,
+// it waits only long enough for them to learn that.
 func (m *Member) Linger() time.Duration {
 	for _, peer := range m.transport.Peers() {
 		if peer.ActiveSince.IsZero() {

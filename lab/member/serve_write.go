@@ -34,7 +34,7 @@ func (m *Member) submit(ctx context.Context, c *Command) (any, error) {
 	if len(data) > m.maxRequestBytes() {
 		return nil, errTooLarge
 	}
-	configures := c.Membership != nil && c.Membership.Kind != changePublish
+	configures := c.Membership.configures()
 	if !configures {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, m.requestTimeout())
@@ -60,6 +60,17 @@ func (m *Member) submit(ctx context.Context, c *Command) (any, error) {
 		m.metrics.proposalsFailed.Add(1)
 		return nil, m.timeoutError(ctx.Err(), began)
 	}
+}
+
+// configures reports whether etcd proposes the change, which may be nil, as a change of Raft's configuration.
+func (c *membershipChange) configures() bool { return c != nil && c.Kind != changePublish }
+
+// isConfChange decodes only the part of a command that decides [membershipChange.configures].
+func isConfChange(command []byte) bool {
+	var c struct {
+		Membership *membershipChange `pb:"30"`
+	}
+	return api.Unmarshal(command, &c) == nil && c.Membership.configures()
 }
 
 // timeoutError guesses why a proposal was not applied in time. It follows EtcdServer.parseProposeCtxErr.

@@ -13,10 +13,12 @@ type leadership struct {
 	transferee uint64
 	proposals  [][]byte // for the next batch
 	reads      []read
+	// pendingConf is the last index that may hold a membership change. A new leader assumes that of its whole log.
+	pendingConf uint64
 }
 
 func (n *Node) beginLeadership() {
-	n.leading = &leadership{}
+	n.leading = &leadership{pendingConf: n.Raft.LastIndex()}
 	for _, id := range n.voters() {
 		if id != n.cfg.ID {
 			n.progressOf(id).active = false

@@ -44,6 +44,8 @@ type Config struct {
 	Machine   raft.BatchingFSM
 	Transport *raftnet.Transport
 	Observer  Observer
+	// Configures reports whether a command changes the membership. It may be nil.
+	Configures func(command []byte) bool
 	// Pause returns when the process is not paused.
 	Pause func()
 }

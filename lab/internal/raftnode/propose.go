@@ -87,6 +87,24 @@ func (n *Node) hasProposals() bool {
 	return len(n.forwarded) > 0 && n.lead.Load() != 0 || n.leading != nil && len(n.leading.proposals) > 0
 }
 
+// admit drops each membership change that overlaps an earlier one, because two at once could leave two majorities with
+// no member in common. Its proposer is not told. It follows stepLeader for MsgProp.
+func (n *Node) admit(proposals [][]byte) [][]byte {
+	admitted := proposals[:0]
+	for _, command := range proposals {
+		if n.cfg.Configures != nil && n.cfg.Configures(command) {
+			if n.leading.pendingConf > n.commit.Load() {
+				n.logf("raft.go:1332", "ignoring conf change: possible unapplied conf change at index %d (applied to %d)",
+					n.leading.pendingConf, n.commit.Load())
+				continue
+			}
+			n.leading.pendingConf = n.Raft.LastIndex() + uint64(len(admitted)) + 1
+		}
+		admitted = append(admitted, command)
+	}
+	return admitted
+}
+
 // appendProposals has the library append the proposals since the last batch, and prepare its messages for them.
 func (n *Node) appendProposals() {
 	var proposals [][]byte
@@ -95,7 +113,7 @@ func (n *Node) appendProposals() {
 	n.publish()
 	if n.leading != nil {
 		count := min(len(n.leading.proposals), maxBatch)
-		proposals, n.leading.proposals = n.leading.proposals[:count], n.leading.proposals[count:]
+		proposals, n.leading.proposals = n.admit(n.leading.proposals[:count]), n.leading.proposals[count:]
 	}
 	n.mu.Unlock()
 	for _, command := range proposals {
