@@ -114,6 +114,9 @@ func (r *restore) run() error {
 	if err := r.world.RestoreDataDir(dir, plan); err != nil {
 		return err
 	}
+	if snap.HasFreePages() {
+		r.Notice("a real restore keeps free pages, with their deleted data, until a defrag: the lab does not simulate that")
+	}
 	r.log("", "snapshot/v3_snapshot.go:333", "restored snapshot", r.fields()...)
 	r.emit(event.Event{
 		Type: event.File, What: "restored", From: r.Path(r.file), Path: dir, Member: r.name, Bytes: snap.Size,

@@ -56,6 +56,12 @@ func ofKind(err, kind error) error {
 	return detailed{err, kind}
 }
 
+// HasFreePages reports whether defragmentation would make the file smaller.
+func (f *File) HasFreePages() bool {
+	db, ok := f.db.(*bolt.DB)
+	return ok && db.HasFreePages()
+}
+
 // Latest is the revision a store has that holds this snapshot.
 func (f *File) Latest() int64 { return max(1, f.Revision, f.CompactRevision) }
 

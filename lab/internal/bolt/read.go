@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // Why a file does not open, in bbolt's words.
@@ -108,7 +109,17 @@ type Visit func(key, value []byte) error
 // Walk calls bucket for each bucket in order, and its result, unless that is nil, for each of the bucket's pairs. No
 // byte of the file is visited twice, so the work is bounded by its size.
 func (db *DB) Walk(bucket func(name []byte) Visit) error {
-	seen := make([]bool, uint64(len(db.file))/db.pageBytes)
+	return db.walk(bucket, make([]bool, uint64(len(db.file))/db.pageBytes))
+}
+
+// HasFreePages reports whether a valid file has pages that no bucket refers to.
+func (db *DB) HasFreePages() bool {
+	seen := make([]bool, min(db.pages(), uint64(len(db.file))/db.pageBytes))
+	err := db.walk(func([]byte) Visit { return func(_, _ []byte) error { return nil } }, seen)
+	return err == nil && len(seen) > 2 && slices.Contains(seen[2:], false)
+}
+
+func (db *DB) walk(bucket func(name []byte) Visit, seen []bool) error {
 	root := tree{db: db, seen: seen, visit: func(name, value []byte) error {
 		t := tree{db: db, seen: seen, visit: bucket(name)}
 		switch {

@@ -240,6 +240,9 @@ func (a *apiServer) EtcdTLS() (*tls.Config, error) {
 func (a *apiServer) lost(endpoint string, why error) {
 	klog(a.log, "W", "logging.go:55", fmt.Sprintf(`[core] [Channel #1 SubChannel #%d]grpc: addrConn.createTransport failed to connect to {Addr: %q, ServerName: %q, `+
 		`BalancerAttributes: {"<%%!p(pickfirstleaf.managedByPickfirstKeyType={})>": "<%%!p(bool=true)>" }}. Err: connection error: desc = %q`, a.tries.Add(1)+1, endpoint, endpoint, why))
+	if a.tries.Load() == 2 {
+		a.log("kube-apiserver: a real gRPC varies its pauses between attempts by 20%; the lab does not simulate that")
+	}
 }
 
 // encryption reads how etcd is to get the objects.
