@@ -19,7 +19,13 @@ func (c *call) each(done string, do func(name string) error) error {
 	var changed []string
 	var failed []error
 	for _, name := range names {
-		if err := do(name); err != nil {
+		err := do(name)
+		if errors.Is(err, errInterrupted) {
+			changed = append(changed, name)
+			c.fault(changed, strings.Join(changed, " "))
+			return err
+		}
+		if err != nil {
 			failed = append(failed, err)
 			continue
 		}

@@ -1,5 +1,7 @@
 package labctl
 
+import "slices"
+
 var healVerb = &verb{
 	name: "heal",
 	args: "[MEMBER MEMBER]",
@@ -16,6 +18,7 @@ func (c *call) heal() error {
 	if err != nil {
 		return err
 	}
+	before := c.world.Links()
 	if err := c.world.Heal(a, b); err != nil {
 		return err
 	}
@@ -24,7 +27,9 @@ func (c *call) heal() error {
 		verb = "are"
 	}
 	c.printf("%s %s healed\n", linkName(a, b, false), verb)
-	c.Notice("the lab does not simulate TCP's backoff here; a real member can take as long to rejoin as it was cut off")
+	if !slices.Equal(before, c.world.Links()) {
+		c.Notice("the lab does not simulate TCP's backoff here; a real member can take as long to rejoin as it was cut off")
+	}
 	c.fault(linkMembers(a, b), words(a, b)...)
 	return nil
 }
