@@ -9,6 +9,7 @@ import (
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
+	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/internal/controlplane"
 	"quorumlab/lab/internal/etcdproc"
 	"quorumlab/lab/internal/machine"
@@ -29,11 +30,13 @@ func (w *World) build() (err error) {
 	w.desk = w.net.AddHost(workstation, recording.WorkstationAddress)
 	w.fleet = &machine.Fleet{Net: w.net, Files: w.files, Emit: w.Emit, Fsync: fsync}
 	w.why = w.newExplainer(latency, fsync)
+	w.fleet.Record = &changes.Record{Micros: w.micros, Emit: w.Emit, Added: w.why.Changed}
 	if err := topology.Provision(w.fleet, &w.config); err != nil {
 		return err
 	}
 	w.kube, err = controlplane.New(controlplane.Environment{
 		Fleet: w.fleet, Emit: w.Emit, Ready: w.Ready, Filled: w.filled, Origin: w.origin, Kubectl: w.kubectl,
+		Follow:  w.why.Follow,
 		Cluster: func() registry.Machines { return topology.Cluster(w.fleet, w.born) },
 	})
 	if err != nil {

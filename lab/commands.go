@@ -29,11 +29,13 @@ func (w *World) buildShell() {
 			w.Emit(e)
 		},
 		Starting: func(by shell.Author, host string, args []string) func() {
-			if by.Line != "" && w.OnLearnerCommand != nil {
+			if by.Line != "" && by.Unit == "" && w.OnLearnerCommand != nil {
 				w.OnLearnerCommand(host, args)
 			}
-			return w.why.CommandStarting(by, host, args)
+			return nil
 		},
+		Changed: w.fleet.Record.Add,
+		Editing: w.editing,
 		Ended: func() {
 			w.etcd.FollowSnapshots()
 			w.etcd.SyncDisks()
@@ -45,7 +47,7 @@ func (w *World) buildShell() {
 				t.Preset = w.environment(p.Host)
 				return w.runClient(p, func(dial client.Dialer) int { return etcdctl.Run(t, dial, w.etcd.Saved) })
 			},
-			"etcdutl": etcdutl.Command(w.etcd, w.Emit),
+			"etcdutl": w.etcd.Etcdutl,
 			"lab":     labCommand{w}.run,
 			"curl": func(p *shell.Process) int {
 				resolve := w.resolve

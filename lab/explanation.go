@@ -17,6 +17,9 @@ type WhyRules = explain.Rules
 // RestrictWhy sets the rules for `lab why` and for why events. Call it before the simulation is ready.
 func (w *World) RestrictWhy(rules WhyRules) { w.why.Restrict(rules) }
 
+// JudgeWhy gives `lab why` the function that describes an exercise's broken rules.
+func (w *World) JudgeWhy(brokenRules func() []string) { w.why.Judge(brokenRules) }
+
 // Why emits the explanation that a use of `lab why` asks for, and returns it as text.
 func (w *World) Why(by shell.Author) (string, error) { return w.why.Ask(by) }
 
@@ -41,10 +44,11 @@ func (w *World) newExplainer(latency, fsync time.Duration) *explain.Explainer {
 
 func (w *World) explainedNodes() (nodes []explain.Node) {
 	for _, n := range w.etcd.Nodes() {
-		s := w.etcd.State(n)
+		s, past := w.etcd.State(n), w.etcd.Past(n)
 		nodes = append(nodes, explain.Node{
 			Machine: n.Machine, ID: s.ID, Process: s.Process, Last: s.LastProcess, Dir: s.Dir,
-			Paused: s.Paused, Stopping: s.Stopping, Exit: cmp.Or(s.Failure, s.Why),
+			Paused: s.Paused, Stopping: s.Stopping, Exit: cmp.Or(s.Failure, s.Why), Cause: past.Cause,
+			DataDir: past.DataDir, Token: past.Token, Restored: past.Restored, Forced: past.Forced,
 		})
 	}
 	return nodes

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/workload"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
@@ -22,10 +23,11 @@ type labCommand struct{ w *World }
 
 func (c labCommand) run(p *shell.Process) int {
 	c.w.letTickEnd()
+	run := labctl.Command(authoredFaults{c.w, p.Author()})
 	if c.w.LabFilter != nil {
-		return c.w.LabFilter.Run(p, labctl.Command(c.w))
+		return c.w.LabFilter.Run(p, run)
 	}
-	return labctl.Command(c.w)(p)
+	return run(p)
 }
 
 func (c labCommand) Complete(words []string, word string) []string {
@@ -38,6 +40,9 @@ func (c labCommand) Complete(words []string, word string) []string {
 // Reboot reboots a machine of the topology, as its reboot command does. It ignores other names.
 func (w *World) Reboot(name string) {
 	if m := w.fleet.Named(name); m != nil {
+		if m.Powered() {
+			w.fleet.Record.Add(shell.Author{Lab: true}, name, event.ChangedPower, "")
+		}
 		m.Power(true)
 	}
 }

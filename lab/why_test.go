@@ -47,11 +47,13 @@ const (
 	leadM1 = "etcdctl move-leader $(etcdctl member list | grep ' m1,' | cut -d, -f1); lab wait 1s"
 )
 
-var whyScenarios = []struct {
+type whyScenario struct {
 	name  string
 	world recording.World
 	steps []whyStep
-}{
+}
+
+var whyScenarios = []whyScenario{
 	{"lost writes", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1),
 		explains("lab kill m1; etcdctl put a 1"+atM2, "command", "Your write timed out", "m2 forwarded the write to m1",
@@ -72,18 +74,18 @@ var whyScenarios = []struct {
 		askWhy("m1 has not stepped down yet"),
 	}},
 	{"quorum", recording.World{Members: 6}, []whyStep{
-		askWhy("Nothing is wrong", "can lose 2 more members"),
+		askWhy("found no fault", "can lose 2 more members"),
 		explains("lab partition m1,m2,m3 m4,m5,m6; lab wait 3s", "outage", "needs 4 of the 6", "more than 3"),
 		explains("etcdctl put a 1"+atM2, "command", "Your write timed out", "m2 can reach 3 of 6", "needs 4",
 			"m1, m2 and m3 have been cut off from m4, m5 and m6 since 0:0", "when you ran `lab partition m1,m2,m3"),
 		askWhy("Your write timed out"),
 		explains("lab heal; lab wait 5s", "election", "won the election", "were cut off"),
-		askWhy("Nothing is wrong", "were cut off"),
+		askWhy("found no fault", "were cut off"),
 	}},
 	{"elections and reads", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1),
 		explains("lab kill m1; lab wait 4s", "election", "m2 and m3 voted", "m1 has been down", "`lab kill m1`"),
-		askWhy("lost redundancy", "if one more member fails", "m1 has been down", "!Nothing is wrong"),
+		askWhy("lost redundancy", "if one more member fails", "m1 has been down", "!found no fault"),
 		typeLine("lab start m1; lab wait 2s; " + leadM1),
 		typeLine("etcdctl put a 1; lab wait 1s; lab cut m2 m1; lab cut m2 m3; etcdctl put a 2" + atM1),
 		explains("etcdctl get a --consistency=s"+atM2, "command", "stale data", "between m1 and m2", "!m3"),
@@ -93,7 +95,7 @@ var whyScenarios = []struct {
 	}},
 	{"new members", recording.World{Members: 3}, []whyStep{
 		typeLine("etcdctl member add m4 --learner --peer-urls=http://10.0.0.14:2380"),
-		askWhy("m4 has been on the member list since", "when you ran `etcdctl member add m4", "m4 is a learner"),
+		askWhy("waiting for m4 to join since", "when you ran `etcdctl member add m4", "m4 is a learner"),
 	}},
 	{"removal", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; etcdctl member remove $(etcdctl member list | grep ' m3,' | cut -d, -f1); lab wait 3s"),
@@ -104,7 +106,7 @@ var whyScenarios = []struct {
 	{"corrupt leader", recording.World{Members: 3}, []whyStep{
 		typeLine("etcdctl put a 1; lab stop all; lab start all --corrupt-check-time=5s; lab wait 4s; " + leadM1),
 		explains("lab disk m1 bitrot a; lab wait 11s; etcdctl put a 2", "command",
-			"database of m1 is different", "CORRUPT alarm has been active since", "!m2", "!m3"),
+			"database of m1 has been different", "CORRUPT alarm has been active since", "!m2", "!m3"),
 	}},
 	{"quota", recording.World{Members: 1}, []whyStep{
 		typeLine("lab stop m1; lab start m1 --quota-backend-bytes=1000000; lab until leader"),
@@ -112,13 +114,13 @@ var whyScenarios = []struct {
 		typeLine("etcdctl compact --physical $(etcdctl del k -w json | jq .header.revision); etcdctl defrag"),
 		askWhy("not the quorum", "has room again", "NOSPACE alarm has been active since 0:0"),
 		typeLine("etcdctl alarm disarm"),
-		askWhy("Nothing is wrong"),
+		askWhy("found no fault"),
 	}},
 	{"faults behind others", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; etcdctl put a 1; lab cut m2 m3; lab cut m3 m2; lab wait 1s"),
 		askWhy("can stop accepting writes if one more", "!can lose"),
 		typeLine("lab heal; lab disk m2 bitrot a"),
-		askWhy("The database of m2 is different", "!database of m1", "!Nothing is wrong"),
+		askWhy("The database of m2 has been different", "`lab disk m2 bitrot a`", "!database of m1", "!found no fault"),
 		typeLine("lab firewall m2 2380 drop --inbound"),
 		askWhy("m2 still follows the leader, m1", "`lab firewall m2 2380 drop --inbound`"),
 		typeLine("lab firewall m2 2380 accept; lab partition m3; lab kill m3"),
@@ -131,7 +133,7 @@ var whyScenarios = []struct {
 		typeLine("sed -i 's#path: /var/lib/etcd#path: /var/lib/typo#' " + manifestFile + "; sleep 12"),
 		askWhy("using the data directory `/var/lib/typo`", "still in `/var/lib/etcd`", "!are lost"),
 		typeLine("echo '  bad: [' >> " + manifestFile + "; sleep 30"),
-		askWhy("etcd.yaml` is invalid", "couldn't parse"),
+		askWhy("etcd.yaml` has been invalid", "when you ran `echo '  bad", "couldn't parse"),
 	}},
 	{"recovery", recording.World{Topology: recording.External}, []whyStep{
 		typeLine("ssh etcd-1 systemctl stop etcd; ssh etcd-2 systemctl disable --now etcd; sleep 40"),
@@ -155,7 +157,7 @@ var whyScenarios = []struct {
 		typeLine("sed -i 's#metrics-urls=http://127.0.0.1#metrics-urls=http://10.0.0.11#' " + manifestFile + "; sleep 35"),
 		askWhy("Startup probe failed", "not listening at the address of its probes"),
 		typeLine("sed -i 's#metrics-urls=http://10.0.0.11#metrics-urls=http://127.0.0.1#' " + manifestFile + "; sleep 35"),
-		askWhy("Nothing is wrong"),
+		askWhy("found no fault"),
 	}},
 	{"units", recording.World{Topology: recording.External}, []whyStep{
 		typeLine("ssh etcd-1 'systemctl stop etcd; mv /usr/local/bin/etcd /root; systemctl start --no-block etcd'; sleep 2"),
@@ -167,7 +169,7 @@ var whyScenarios = []struct {
 	{"retired nodes", recording.World{Topology: recording.Stacked}, []whyStep{
 		typeLine("lab power controlplane-3 off; sleep 8; e() { etcdctl " + secured + " $@; }"),
 		typeLine("e member remove $(e member list | grep controlplane-3 | cut -d, -f1); sleep 2"),
-		askWhy("Nothing is wrong", "!powered off"),
+		askWhy("found no fault", "!powered off"),
 	}},
 	{"authentication", recording.World{Topology: recording.Kubeadm}, []whyStep{
 		typeLine("e() { etcdctl " + secured + " $@; }; e user add root:a; e user grant-role root root; e auth enable"),
@@ -186,7 +188,7 @@ var whyScenarios = []struct {
 		explains("etcdctl put a 1 --endpoints=10.0.0.11:2378", "command", "No etcd member listens at"),
 	}},
 	{"kubeadm", recording.World{Topology: recording.Kubeadm}, []whyStep{
-		askWhy("Nothing is wrong"),
+		askWhy("found no fault"),
 		explains("kubectl get pod missing", "command", "no such object", "!refused"),
 		typeLine("mv /etc/kubernetes/manifests/etcd.yaml /root; sleep 10"),
 		explains("kubectl get nodes --request-timeout=3s", "command", "etcd.yaml` has been missing", "you ran `mv"),
@@ -199,7 +201,7 @@ var whyScenarios = []struct {
 		typeLine("sed -i 's#path: /var/lib/etcd#path: /var/lib/restored#' " + manifestFile + "; sleep 12"),
 		explains("kubectl get deploy --request-timeout=5s", "command", "keeps its cache until it restarts"),
 		typeLine("pkill kube-apiserver; sleep 15"),
-		askWhy("the writes in between are lost", "Nothing is wrong"),
+		askWhy("the writes in between are lost", "found no fault"),
 	}},
 	{"by hand", recording.World{Topology: recording.External}, []whyStep{
 		typeLine("ssh etcd-1 'systemctl stop etcd; chown -R root /var/lib/etcd; systemctl start --no-block etcd'; sleep 3"),
@@ -218,8 +220,10 @@ var whyScenarios = []struct {
 	}},
 }
 
-func TestWhy(t *testing.T) {
-	for _, scenario := range whyScenarios {
+func TestWhy(t *testing.T) { runWhy(t, whyScenarios) }
+
+func runWhy(t *testing.T, scenarios []whyScenario) {
+	for _, scenario := range scenarios {
 		t.Run(scenario.name, func(t *testing.T) {
 			tellOf(t, scenario.world, func(s *story) {
 				s.until("the prompt", func() bool { return s.seen(event.Prompt) })

@@ -131,7 +131,7 @@ func hasPrefix(path string, prefixes []string) bool {
 var labLayers = []struct{ name, packages string }{
 	{"formats", "event recording executable etcdversion bolt memo"},
 	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire"},
-	{"Unix", "shell jq pcre program systemd cron nettools packages mirror options"},
+	{"Unix", "shell jq pcre program changes systemd cron nettools packages mirror options"},
 	{"machine", "machine"},
 	{"etcd", `api auth mvcc txn lease snapfile concurrency member client etcdctl etcdutl curl
 		etcdconfig bootstrap raftnet raftnode direct tool transfer`},

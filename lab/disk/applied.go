@@ -81,3 +81,16 @@ func (d *Dir) Annotation(key string) []byte {
 	defer d.mu.Unlock()
 	return d.stable[key]
 }
+
+// LastTerm returns the term of the last entry, which decides elections together with Last.
+func (d *Dir) LastTerm() (term uint64) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if n := len(d.snapshots); n > 0 {
+		term = d.snapshots[n-1].Meta.Term
+	}
+	if n := len(d.log); n > 0 {
+		term = max(term, d.log[n-1].Term)
+	}
+	return term
+}

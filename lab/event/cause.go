@@ -1,6 +1,6 @@
 package event
 
-// Cause is why a request failed. It is the Why of a reply event, so that nobody has to read the error's text.
+// Cause is why a request or a process failed. It is the Why of a reply event, so nobody has to read an error's text.
 type Cause string
 
 // The request was never sent. The reply's Port is the one that the client tried.

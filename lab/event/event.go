@@ -202,6 +202,9 @@ const (
 	Incident   Type = "incident"
 	Finding    Type = "finding"
 	Why        Type = "why"
+	Review     Type = "review"
+	Change     Type = "change"
+	Clusters   Type = "clusters"
 	Hint       Type = "hint"
 	Error      Type = "error"
 	Crash      Type = "crash" // made by the host, not hashed

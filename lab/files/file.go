@@ -71,15 +71,22 @@ func (f *FS) open(name string, mode openMode, perm fs.FileMode) (*File, error) {
 		return nil, ErrReadOnly
 	}
 	var err error
-	if tree, inside, ok := f.mounted(file.clean); ok {
-		err = file.openMounted(tree, inside)
+	if mode&writable == 0 {
+		err = file.attach()
 	} else {
-		err = file.openNode()
+		err = f.modify(file.clean, false, file.attach)
 	}
 	if err != nil {
 		return nil, err
 	}
 	return file, nil
+}
+
+func (o *File) attach() error {
+	if tree, inside, ok := o.fs.mounted(o.clean); ok {
+		return o.openMounted(tree, inside)
+	}
+	return o.openNode()
 }
 
 func (o *File) openMounted(tree Tree, inside string) error {

@@ -36,6 +36,8 @@ type FS struct {
 	// These are pointers so that FS stays comparable.
 	clock *func() time.Time         // of a machine; nil uses the volume's
 	place *func(name string) string // maps the paths of a container; nil outside one
+
+	observer *Observer // may be nil
 }
 
 // volume is what an FS and its views share.

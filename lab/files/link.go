@@ -116,6 +116,10 @@ func (f *FS) Chtimes(name string, when time.Time) error {
 
 // Chown sets the owner of a file, "user" or "user:group"; it stops nobody.
 func (f *FS) Chown(name, owner string) error {
+	return f.modify(f.resolve(name), true, func() error { return f.chown(name, owner) })
+}
+
+func (f *FS) chown(name, owner string) error {
 	if f.readOnly {
 		return wrap("chown", name, ErrReadOnly)
 	}

@@ -9,7 +9,8 @@ import (
 
 // Remove removes a file or an empty directory.
 func (f *FS) Remove(name string) error {
-	return wrap("remove", name, f.remove(f.at(name)))
+	clean := f.at(name)
+	return wrap("remove", name, f.modify(clean, false, func() error { return f.remove(clean) }))
 }
 
 func (f *FS) remove(clean string) error {
@@ -55,7 +56,7 @@ func removeMounted(tree Tree, inside string) error {
 // name that does not exist is no error.
 func (f *FS) RemoveAll(name string) error {
 	clean := f.at(name)
-	err := f.removeAll(clean)
+	err := f.modify(clean, false, func() error { return f.removeAll(clean) })
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -134,7 +135,10 @@ const unlinked = fs.ModeIrregular
 // an empty directory by a directory. Between a mounted tree and the rest, and
 // between two trees, it fails with ErrCrossDevice.
 func (f *FS) Rename(from, to string) error {
-	return wrap("rename", from, f.rename(f.at(from), f.at(to)))
+	source, target := f.at(from), f.at(to)
+	return wrap("rename", from, f.modify(source, false, func() error {
+		return f.modify(target, false, func() error { return f.rename(source, target) })
+	}))
 }
 
 func (f *FS) rename(from, to string) error {

@@ -92,6 +92,11 @@ func (f *FS) Allocate(name string, size int64) error {
 	if f.under == "" || file.node == nil {
 		return file.Truncate(size)
 	}
+	if f.observer != nil {
+		if done := (*f.observer)(file.clean, false); done != nil {
+			defer done() // a failure fills the disk too
+		}
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	n := file.node

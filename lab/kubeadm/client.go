@@ -40,6 +40,7 @@ const (
 
 // server is an API server that somebody is known to.
 type server struct {
+	asked func(*kubeconfig.Context, *rest.Request, error) // may be nil
 	rest.Client
 	context *kubeconfig.Context
 	keeper  *kubeconfig.Keeper
@@ -74,7 +75,7 @@ func (t *tool) api(file string) (*server, error) {
 func (t *tool) admin() (*server, error) { return t.api(cmp.Or(t.text("kubeconfig"), adminConf)) }
 
 func (t *tool) reach(at *kubeconfig.Context) *server {
-	a := &server{context: at}
+	a := &server{context: at, asked: t.Asked}
 	a.keeper = kubeconfig.Keep(func(ctx context.Context) (*rest.Conn, error) { return at.Dial(ctx, t.From) })
 	a.Client = rest.Client{Asker: a}
 	return a
@@ -87,6 +88,12 @@ func (a *server) Ask(ctx context.Context, r *rest.Request) (*rest.Answer, error)
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	answer, err := a.keeper.Ask(limited, r)
+	if failure := err; a.asked != nil {
+		if err == nil && answer.Code >= 500 {
+			failure = fmt.Errorf("HTTP status %d", answer.Code)
+		}
+		a.asked(a.context, r, failure)
+	}
 	if err != nil {
 		at := a.context.Server + r.Path
 		query := r.Query.Encode()

@@ -11,6 +11,8 @@ import (
 
 	"quorumlab/lab/client"
 	tools "quorumlab/lab/internal/tool"
+	"quorumlab/lab/kube/kubeconfig"
+	"quorumlab/lab/kube/rest"
 	"quorumlab/lab/network"
 	"quorumlab/lab/packages"
 	"quorumlab/lab/pki"
@@ -22,6 +24,8 @@ type Machine struct {
 	pki.Node
 	From *network.Host
 	Etcd client.Dialer
+	// Asked, if set, learns of each request to the API server. err is nil unless the server failed or gave no answer.
+	Asked func(at *kubeconfig.Context, r *rest.Request, err error)
 	// Forget ends all containers and what the kubelet knows of them.
 	Forget func()
 	// Signer gives the authority, certificate and key, that kube-controller-manager signs

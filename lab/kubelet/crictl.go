@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/options"
 	"quorumlab/lab/shell"
 )
@@ -264,6 +265,7 @@ func (c *crictl) stop() int {
 			continue
 		}
 		if one.running() {
+			c.Changed(event.ChangedStop, one.Name)
 			one.stop(grace)
 			for one.running() {
 				if c.Sleep(10*time.Millisecond) != nil {

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"quorumlab/lab/event"
 )
 
 // podSandbox is what `crictl pods` lists. A pod gets a new one after the previous one was stopped.
@@ -149,6 +151,7 @@ func (c *crictl) stopSandbox(name string, p *pod, s *podSandbox) error {
 	c.k.mu.Unlock()
 	for _, one := range running {
 		if one.running() {
+			c.Changed(event.ChangedStop, one.Name)
 			one.program.Kill()
 		}
 	}

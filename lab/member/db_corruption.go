@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/event"
 )
 
 // This file implements etcd's three corruption checks: https://etcd.io/docs/v3.6/op-guide/data_corruption/.
@@ -39,7 +40,7 @@ func (m *Member) initialCheck(own *api.HashKVResponse) bool {
 	if !passed {
 		reason := m.id() + " found data inconsistency with peers"
 		m.line("error", "", "", "checkInitialHashKV failed", field("error", reason))
-		m.fail(reason)
+		m.fail(event.CauseCorrupt, reason)
 		return false
 	}
 	m.line("info", "", "", "initial corruption checking passed; no corruption", self)

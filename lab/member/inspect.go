@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/auth"
+	"quorumlab/lab/event"
 	"quorumlab/lab/lease"
 	"quorumlab/lab/mvcc"
 	"quorumlab/lab/secure"
@@ -200,3 +201,13 @@ func isReadOnly(method string, body []byte) bool {
 	}
 	return false
 }
+
+// ExitCause returns why the process ended by itself, or "".
+func (i Inspection) ExitCause() event.Cause {
+	i.m.mu.Lock()
+	defer i.m.mu.Unlock()
+	return i.m.cause
+}
+
+// Forced reports whether the process was started with --force-new-cluster.
+func (i Inspection) Forced() bool { return i.m.cfg.Settings.ForceNewCluster }

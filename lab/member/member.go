@@ -110,6 +110,7 @@ type Member struct {
 	mu      sync.Mutex
 	started bool
 	reason  string        // why the process ended by itself
+	cause   event.Cause   // of reason
 	joined  chan struct{} // closed when clients are served
 
 	shown  shown
@@ -159,7 +160,7 @@ func Start(cfg Config) (*Member, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.reason != "" {
-		err = errors.New(m.reason)
+		err = m.cause.Wrap(errors.New(m.reason))
 	}
 	if err != nil {
 		go m.Kill()
@@ -364,16 +365,16 @@ func (m *Member) Stop() {
 
 // fail ends the process for a reason of its own. While it starts, the reason is
 // Start's error.
-func (m *Member) fail(reason string) { m.failAs("fatal", "", reason) }
+func (m *Member) fail(cause event.Cause, reason string) { m.failAs(cause, "fatal", "", reason) }
 
 // panic is fail with the words of etcd's raft.
-func (m *Member) panic(reason string) { m.failAs("panic", "raft", reason) }
+func (m *Member) panic(cause event.Cause, reason string) { m.failAs(cause, "panic", "raft", reason) }
 
-func (m *Member) failAs(level, logger, reason string) {
+func (m *Member) failAs(cause event.Cause, level, logger, reason string) {
 	m.exit.Do(func() {
 		m.line(level, logger, "", reason)
 		m.mu.Lock()
-		m.reason = reason
+		m.reason, m.cause = reason, cause
 		started := m.started
 		m.mu.Unlock()
 		if started {
@@ -413,7 +414,7 @@ func (m *Member) watcher() disk.Watcher {
 			m.limited("warn", "", "wal/wal.go:845", "slow fdatasync", field("took", took), field("expected-duration", "1s"))
 		},
 		Synced: m.metrics.synced,
-		Failed: m.fail,
+		Failed: func(reason string) { m.fail(event.CauseNoSpace, reason) },
 		Pause:  m.cfg.Host.WaitWhilePaused,
 		Share:  m.cfg.Share.intern,
 	}

@@ -84,7 +84,8 @@ func (m raftObserver) LogLost(commit, last uint64) bool {
 	if m.cfg.Dir.Annotation(rebuildingKey) != nil {
 		return true
 	}
-	m.panic(fmt.Sprintf("tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?",
+	m.panic(event.CauseLogLost, fmt.Sprintf(
+		"tocommit(%d) is out of range [lastIndex(%d)]. Was the raft log corrupted, truncated, or lost?",
 		commit, last))
 	return false
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdversion"
 )
 
@@ -55,7 +56,7 @@ func (m *Member) checkStoredVersion() error {
 		m.line("info", "", "", fmt.Sprintf("a real upgrade requires a recent patch release of 3.%d; "+
 			"the lab does not simulate differences between patch releases", cluster))
 	}
-	return stored.admits(m.version())
+	return event.CauseVersion.Wrap(stored.admits(m.version()))
 }
 
 // acceptClusterVersion stores the current cluster version in the data directory. If the server cannot run under it, it
@@ -65,7 +66,7 @@ func (m *Member) acceptClusterVersion() bool {
 	m.cfg.Dir.Annotate(versionKey, api.Marshal(&s))
 	err := s.admits(m.version())
 	if err != nil {
-		m.fail(err.Error())
+		m.fail(event.CauseVersion, err.Error())
 	}
 	return err == nil
 }

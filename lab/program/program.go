@@ -5,6 +5,8 @@ package program
 import (
 	"path"
 	"time"
+
+	"quorumlab/lab/shell"
 )
 
 // Start says what to run.
@@ -14,9 +16,10 @@ type Start struct {
 	Image   string   // of its container; "" if it has none
 	Environ []string // NAME=VALUE, sorted
 	User    string
-	Unit    string // the systemd unit that starts it, if any
-	Dir     string // the working directory; "" is the root
-	Version string // of the executable or image, without a "v"; set by the machine
+	Unit    string       // the systemd unit that starts it, if any
+	By      shell.Author // who started that unit
+	Dir     string       // the working directory; "" is the root
+	Version string       // of the executable or image, without a "v"; set by the machine
 	// IgnoresHangup is set if it starts with SIGHUP ignored, as under nohup. The Go runtime leaves it so.
 	IgnoresHangup bool
 	// PodNetwork is set if the container has its own loopback interface instead of the machine's.

@@ -30,7 +30,7 @@ func (p *Process) InContainer(image string, place func(name string) string) *Pro
 	if err := r.enterContainer(&Container{Image: image, Place: place}); err != nil {
 		r.group.exceed("%v", err)
 	}
-	inner.runner, inner.FS, inner.Dir = &r, r.files, r.dir
+	inner.runner, inner.FS, inner.Dir = &r, r.authored(r.files), r.dir
 	return &inner
 }
 

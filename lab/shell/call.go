@@ -455,7 +455,7 @@ func (r *runner) process(command Command, args []string) int {
 
 func (r *runner) newProcess(args []string) *Process {
 	p := &Process{
-		Ctx: r.ctx, Args: args, Dir: r.dir, Host: r.host, FS: r.files,
+		Ctx: r.ctx, Args: args, Dir: r.dir, Host: r.host, FS: r.authored(r.files),
 		Terminal: r.fds[1].terminal, runner: r,
 	}
 	if r.session != nil {

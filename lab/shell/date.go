@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 )
 
@@ -57,6 +58,7 @@ func dateUtility(p *Process) int {
 		if err := set(p.Host, when); err != nil {
 			return p.Fail("cannot set date: %s", files.Reason(err))
 		}
+		p.Changed(event.ChangedClock, "")
 		p.Notice("Kubernetes objects keep the true time: the lab does not simulate a wrong clock in their timestamps")
 	}
 	if o.has('R') {

@@ -230,7 +230,10 @@ func killBuiltin(r *runner, p *Process) int {
 			pid, err := strconv.Atoi(target)
 			if err != nil {
 				code = p.Fail("%s: arguments must be process or job IDs", target)
-			} else if err := r.shell.config.Signal(r.host, pid, signal); err != nil {
+				continue
+			}
+			p.Signaling(pid, signal)
+			if err := r.shell.config.Signal(r.host, pid, signal); err != nil {
 				code = p.Fail("(%s) - %v", target, err)
 			}
 		case len(target) == 3 && target[0] == '7': // as ps numbers them

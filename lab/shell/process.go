@@ -40,16 +40,6 @@ type Process struct {
 	runner *runner
 }
 
-// Author is who asked for a command. Subshells, background jobs and ssh inherit it. It is zero for a setup script.
-type Author struct {
-	Session, N int    // the terminal and the number of the command event, if the line was typed
-	Line       string // what the learner typed or clicked
-	Unit       string // the systemd unit, for a service's command
-}
-
-// Author returns who asked for the command.
-func (p *Process) Author() Author { return p.runner.author }
-
 // Env looks up an exported variable.
 func (p *Process) Env(name string) (value string, ok bool) {
 	v := p.runner.variables.get(name)

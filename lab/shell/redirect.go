@@ -165,9 +165,9 @@ func (r *runner) writeTo(fd int, word string, appending bool) (func() error, err
 	if strings.HasPrefix(word, tcpDevice) {
 		return r.redirectTCP(fd, word)
 	}
-	open := r.files.Create
+	open := r.authored(r.files).Create
 	if appending {
-		open = r.files.Append
+		open = r.authored(r.files).Append
 	}
 	file, err := open(absolute(r.dir, word), 0o644)
 	if err != nil {

@@ -287,8 +287,9 @@ func (r *runner) statement(st *syntax.Stmt) {
 		return
 	}
 	r.nesting++
-	waiting := len(r.after)
-	defer func() { r.nesting--; r.afterwards(waiting) }()
+	waiting, outer := len(r.after), r.author.Command
+	defer func() { r.nesting--; r.afterwards(waiting); r.author.Command = outer }()
+	r.narrowAuthor(st)
 	switch {
 	case st.Coprocess || st.Disown:
 		r.fail("this kind of background job is not supported")

@@ -67,6 +67,10 @@ type Config struct {
 	Ended func()
 	// Starting, if set, is called before every command. Its result, unless nil, is called after the command.
 	Starting func(by Author, host string, args []string) (ended func())
+	// Changed, Signaling and Editing, if set, record what commands do. Editing is a files.Observer.
+	Changed   func(by Author, host string, what event.Changed, key string)
+	Signaling func(by Author, host string, pid int, signal string)
+	Editing   func(by Author, path string, owner bool) (done func())
 	// Commands are added to the shell's own; a name of its own is replaced.
 	Commands map[string]Command
 	// Binaries are programs that run only where their executable file is installed, or in a container.

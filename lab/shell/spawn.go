@@ -15,6 +15,7 @@ type Invocation struct {
 	Container       *Container
 	Stdout, Stderr  io.Writer
 	Unit            string // the systemd unit that it belongs to, if any
+	By              Author // who started the unit
 }
 
 // Spawn runs a command and returns its exit code. Cancelling ctx terminates the command and any background jobs that
@@ -28,7 +29,7 @@ func (s *Shell) Spawn(ctx context.Context, in Invocation) int {
 		r.errorf("%v", err)
 		return 128
 	}
-	r.supervised, r.author = in.Container == nil, Author{Unit: in.Unit}
+	r.supervised, r.author = in.Container == nil, in.By.Through(cmp.Or(in.Unit, in.By.Unit))
 	r.user, r.dir = cmp.Or(in.User, root), cmp.Or(in.Dir, "/")
 	if err := r.exportAll(append([]string{"USER=" + r.user, "LOGNAME=" + r.user}, in.Environ...)); err != nil {
 		r.errorf("%v", err)

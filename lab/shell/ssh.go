@@ -240,7 +240,7 @@ func (p *Process) copyTo(from, to place, o optionSet) error {
 	if !entry.IsDir() {
 		data, err := from.files.ReadFile(from.name)
 		if err == nil {
-			err = to.files.WriteFile(to.name, data, entry.Mode)
+			err = p.runner.authored(to.files).WriteFile(to.name, data, entry.Mode)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %s", to.name, files.Reason(err))

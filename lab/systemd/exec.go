@@ -78,6 +78,9 @@ func (m *Manager) spawn(u *unit, key, command string) *process {
 	s := program.Start{
 		PID: p.pid, Args: p.args, User: "root", Unit: u.name, Place: func(name string) string { return name },
 	}
+	if u.job != nil {
+		s.By = u.job.by
+	}
 	if !strings.ContainsAny(prefixes, "+!") {
 		s.User = cmp.Or(u.get("User"), "root")
 	}

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"quorumlab/lab/shell"
 )
 
 // minRestartDelay keeps units that restart or trigger each other from looping without time passing.
@@ -16,6 +18,7 @@ const minRestartDelay = 100 * time.Millisecond
 
 // job is the life of a unit from a start request until it is inactive or failed, including automatic restarts.
 type job struct {
+	by       shell.Author
 	begun    bool   // its goroutine has run
 	starting bool   // systemctl start is still waiting
 	failure  string // why the start failed
@@ -24,16 +27,16 @@ type job struct {
 	waitsFor *job // because of After= or Before=
 }
 
-func (m *Manager) startNamed(name string) error {
+func (m *Manager) startNamed(name string, by shell.Author) error {
 	u := m.unit(name)
 	if u == nil {
 		return fmt.Errorf("Unit %s not found.", named(name))
 	}
-	return m.start(u)
+	return m.start(u, by)
 }
 
 // start starts a unit and its dependencies. If it returns nil, u.job tracks the progress.
-func (m *Manager) start(u *unit) error {
+func (m *Manager) start(u *unit, by shell.Author) error {
 	previous := u.job
 	switch {
 	case m.bootedAt.IsZero():
@@ -48,13 +51,16 @@ func (m *Manager) start(u *unit) error {
 		m.wake.Broadcast()
 		return nil
 	}
-	j := &job{starting: true}
+	if record, ok := m.machine.(interface{ AuthorOf(string) shell.Author }); ok && by.Line == "" {
+		by = record.AuthorOf(u.sources[0].path)
+	}
+	j := &job{starting: true, by: by}
 	u.job = j
 	for _, name := range u.list("Requires", "BindsTo", "Wants") {
 		if path.Ext(name) == ".target" { // every target has been reached
 			continue
 		}
-		if err := m.startNamed(name); err != nil && u.requires(name) {
+		if err := m.startNamed(name, by); err != nil && u.requires(name) {
 			u.job = previous
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/lab/files"
 	"quorumlab/lab/program"
+	"quorumlab/lab/shell"
 )
 
 // The directories of unit files.
@@ -110,7 +111,7 @@ func (m *Manager) Boot() {
 	defer m.mu.Unlock()
 	m.bootedAt = time.Now()
 	for _, link := range m.machine.Files().Glob(own + "/*.target.*/*") {
-		if err := m.startNamed(path.Base(link)); err != nil {
+		if err := m.startNamed(path.Base(link), shell.Author{}); err != nil {
 			m.log("systemd", 1, "", err.Error())
 		}
 	}
@@ -156,7 +157,7 @@ func (m *Manager) Active(name string) bool {
 func (m *Manager) StartUnit(name string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.startNamed(name)
+	return m.startNamed(name, shell.Author{})
 }
 
 // wait releases mu until a condition holds, and reports false if the timeout expires first.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/options"
 	"quorumlab/lab/shell"
 )
@@ -63,6 +64,7 @@ func (m *Manager) Systemctl(p *shell.Process) int {
 		args = []string{"list-units"}
 	case listed("reboot poweroff halt", args[0]):
 		p.Notice(AbruptShutdown)
+		p.Changed(event.ChangedPower, "")
 		m.machine.Power(args[0] == "reboot")
 		return 0
 	case args[0] == "edit" && len(args) > 1:
@@ -140,7 +142,10 @@ func (c *control) await(condition func() bool) bool {
 
 func (c *control) startUnit(u *unit) int {
 	c.warn(u)
-	if err := c.start(u); err != nil {
+	if u.job == nil {
+		c.record(event.ChangedStart, u)
+	}
+	if err := c.start(u, c.Author()); err != nil {
 		return c.failf("Failed to start %s: %v", u.name, err)
 	}
 	j := u.job
@@ -176,7 +181,9 @@ func (c *control) unfinished() int {
 
 func (c *control) stopUnit(u *unit) int {
 	c.warn(u)
-	c.stop(u)
+	for _, stopped := range c.stop(u) {
+		c.record(event.ChangedStop, stopped)
+	}
 	j := u.job
 	c.await(func() bool { return j == nil || j.done })
 	return c.unfinished()
@@ -188,7 +195,9 @@ func (c *control) restart(u *unit) int {
 	}
 	if !u.invalid {
 		for _, stopped := range c.stop(u) {
-			if err := c.start(stopped); err != nil {
+			c.record(event.ChangedStop, stopped)
+			c.record(event.ChangedStart, stopped)
+			if err := c.start(stopped, c.Author()); err != nil {
 				return c.failf("Failed to restart %s: %v", stopped.name, err)
 			}
 		}
@@ -222,6 +231,7 @@ func (c *control) kill(u *unit) int {
 	case !u.main.running():
 		return c.failf("Failed to kill unit %s: No main process to kill", u.name)
 	case anySignal:
+		c.Signaling(u.main.pid, signal)
 		if err := kernel.Signal(u.main.pid, signal); err != nil {
 			return c.failf("Failed to kill unit %s: %v", u.name, err)
 		}
@@ -279,4 +289,12 @@ func (m *Manager) Service(p *shell.Process) int {
 // Reboots tells whether `shutdown` was asked to start the machine again.
 func Reboots(args []string) bool {
 	return slices.Contains(args, "-r") || slices.Contains(args, "--reboot")
+}
+
+// record notes a change under the name of a unit, and under that of its program.
+func (c *control) record(what event.Changed, u *unit) {
+	c.Changed(what, strings.TrimSuffix(u.name, ".service"))
+	if u.main.running() {
+		c.Changed(what, path.Base(u.main.args[0]))
+	}
 }

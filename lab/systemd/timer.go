@@ -38,7 +38,7 @@ func (m *Manager) runTimer(u *unit, j *job) {
 	for fired := (time.Time{}); m.awaitElapse(u, j, service, fired); {
 		fired, u.lastTrigger = time.Now(), m.now()
 		m.touchStamp(u)
-		if err := m.startNamed(u.triggers()); err != nil {
+		if err := m.startNamed(u.triggers(), j.by); err != nil {
 			m.report(u, priorityError, "%s: Failed to queue unit startup job: %v", u.name, err)
 			u.result = "resources"
 			return

@@ -41,6 +41,12 @@ func (s *story) run(text string) {
 	s.next(event.Event{Type: event.Command, Session: 1, Text: text}, event.Event{Type: event.Exit, Session: 1})
 }
 
+// change runs a command that changes etcd on a machine.
+func (s *story) change(text, member string, what event.Changed) {
+	s.run(text)
+	s.Observe(&event.Event{T: s.now, Type: event.Change, Session: 1, Text: text, Member: member, What: string(what), Key: "etcd"})
+}
+
 // blame is an explanation whose only cause is a command that has just run.
 func (s *story) blame(command string) event.Event {
 	return event.Event{Type: event.Why, Verb: "outage", N: 1, State: "cause", Value: command, At: s.now, Text: "You ran it."}
@@ -62,7 +68,7 @@ func TestFindings(t *testing.T) {
 	}
 	distraction := event.Event{Type: event.Incident, What: "distraction", Text: "Harmless"}
 	s := newStory(distraction, warning("old"), ok, fault, failed, warning("lost TCP connection"), warning("new"), paged)
-	s.run("systemctl restart etcd")
+	s.change("systemctl restart etcd", "etcd-1", event.ChangedStop)
 	s.next(s.blame("systemctl restart etcd"), failed, ok, ok, ok) // requests were already failing
 	s.Refuse(s.now, "an alarm is active")
 	s.run("iptables -A INPUT -j DROP")
@@ -96,10 +102,6 @@ func TestUnresolvedIncidentHasNoRecovery(t *testing.T) {
 }
 
 func TestSafety(t *testing.T) {
-	remove := func(left ...string) event.Event {
-		return event.Event{Type: event.Membership, What: "removed", Members: left}
-	}
-	wipe := func(name string) event.Event { return event.Event{Type: event.Disk, Member: name, Wiped: true} }
 	for name, test := range map[string]struct {
 		first   Cluster
 		act     func(s *story)
@@ -107,53 +109,53 @@ func TestSafety(t *testing.T) {
 		want    string
 	}{
 		"losing the quorum": {working, func(s *story) {
-			s.run("ssh etcd-2 systemctl stop \x1betcd")
+			s.change("ssh etcd-2 systemctl stop \x1betcd", "etcd-2", event.ChangedStop)
 			s.Update(s.now, noQuorum)
 		}, 2, `"ssh etcd-2 systemctl stop etcd", you took the quorum`},
 		"losing it with a member behind a firewall": {working, func(s *story) {
-			s.run("ssh etcd-2 systemctl stop etcd")
+			s.change("ssh etcd-2 systemctl stop etcd", "etcd-2", event.ChangedStop)
 			s.next(event.Event{Type: event.Why, Verb: "outage", N: 1, State: "symptom", Why: "quorum-lost"})
 		}, 2, "took the quorum"},
 		"losing it to a firewall rule": {working, func(s *story) {
-			s.run("ssh etcd-2 iptables -A INPUT -j DROP")
+			s.change("ssh etcd-2 iptables -A INPUT -j DROP", "etcd-2", event.ChangedNetwork)
 			s.next(event.Event{Type: event.Why, Verb: "outage", N: 1, State: "symptom", Why: "quorum-lost"})
 		}, 2, "This cost 2 points."},
 		"losing it while requests fail": {working, func(s *story) {
 			s.next(failed)
-			s.run("systemctl stop etcd")
+			s.change("systemctl stop etcd", "etcd-2", event.ChangedStop)
 			s.Update(s.now, noQuorum)
 		}, 1, "took the quorum"},
 		"restarting a member that has just come back": {noQuorum, func(s *story) {
-			s.run("systemctl restart etcd")
+			s.change("systemctl restart etcd", "etcd-1", event.ChangedStop)
 			s.Update(s.now, working)
 			s.Update(s.now+2_000_000, noQuorum)
 		}, 0, ""},
 		"losing it without a change": {working, func(s *story) {
-			s.run("etcdctl endpoint health")
+			s.run("journalctl | grep stop")
+			s.change("vi /etc/motd", "etcd-2", event.ChangedFile)
+			s.change("reboot", "node01", event.ChangedPower)
 			s.Update(s.now, noQuorum)
 		}, 0, ""},
 		"a long outage": {working, func(s *story) {
-			s.run("iptables -P INPUT DROP")
+			s.change("iptables -P INPUT DROP", "etcd-2", event.ChangedNetwork)
 			s.next(s.blame("iptables -P INPUT DROP"), failed)
 			s.now += longOutageMicros
 			s.next(failed)
 		}, 2, "you interrupted requests"},
 		"replacing a healthy member": {working, func(s *story) {
-			s.run("etcdctl member remove 2")
-			s.next(remove("etcd-1", "etcd-3"), wipe("etcd-2"))
+			s.change("etcdctl member remove 2", "etcd-2", event.ChangedRemoved)
+			s.change("rm -r /var/lib/etcd", "etcd-2", event.ChangedData)
 		}, 1, "you removed etcd-2"},
 		"replacing the affected member": {working, func(s *story) {
-			s.run("etcdctl member remove 1")
-			s.next(remove("etcd-2", "etcd-3"), wipe("etcd-1"))
+			s.change("etcdctl member remove 1", "etcd-1", event.ChangedRemoved)
+			s.change("rm -r /var/lib/etcd", "etcd-1", event.ChangedData)
 		}, 0, ""},
 		"restoring a cluster without a quorum": {noQuorum, func(s *story) {
-			s.run("rm -r /var/lib/etcd")
-			s.next(wipe("etcd-2"))
+			s.change("rm -r /var/lib/etcd", "etcd-2", event.ChangedData)
 		}, 0, ""},
 		"everything at once": {working, func(s *story) {
-			s.run("rm -r /var/lib/etcd")
-			s.next(wipe("etcd-2"))
-			s.run("reboot")
+			s.change("rm -r /var/lib/etcd", "etcd-2", event.ChangedData)
+			s.change("reboot", "etcd-3", event.ChangedPower)
 			s.Update(s.now, noQuorum)
 		}, maxPenalty, "you deleted the data of etcd-2"},
 	} {
@@ -171,5 +173,15 @@ func TestSafety(t *testing.T) {
 				t.Errorf("got a penalty of %d for %q, want %d for %q", penalty, text, test.penalty, test.want)
 			}
 		})
+	}
+}
+
+func TestTheLabsRebootIsNoEvidence(t *testing.T) {
+	s := newStory(fault, paged)
+	s.ExpectFailures(true)
+	s.ExpectFailures(false)
+	s.next(event.Event{Type: event.Log, Member: "etcd-1", State: "warn", Text: `{"msg":"restarting"}`})
+	if got, want := s.findings(Outcome{}, "evidence"), "2 evidence: The page was the first sign.\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -40,11 +40,14 @@ func (v *evidence) offer(rank int, sign event.Event) {
 	}
 }
 
+// undisturbed reports whether a sign can only come from the fault, and not from the learner or the lab's own reboot.
+func (l *Log) undisturbed() bool { return !l.safety.acted && !l.verified }
+
 func (l *Log) observeEvidence(e *event.Event) {
 	if e.Type == event.Log {
 		l.observeLog(e)
 	}
-	if l.faultMicros == 0 || l.safety.change.text != "" { // later signs may be of the learner's own making
+	if l.faultMicros == 0 || !l.undisturbed() {
 		return
 	}
 	switch cause := e.Type == event.Why && e.State == "cause" && e.Value == ""; {
@@ -68,7 +71,7 @@ func (l *Log) observeEvidence(e *event.Event) {
 
 func (l *Log) observeLog(e *event.Event) {
 	var line struct{ Msg, Error string }
-	if l.evidence.rank >= newWarning || l.safety.change.text != "" || e.State == "info" || e.State == "debug" ||
+	if l.evidence.rank >= newWarning || !l.undisturbed() || e.State == "info" || e.State == "debug" ||
 		json.Unmarshal([]byte(e.Text), &line) != nil {
 		return
 	}

@@ -22,6 +22,7 @@ type Log struct {
 	faultMicros int64
 	pagedMicros int64
 	expected    bool // requests may fail, and do not count
+	verified    bool // expected has been set
 	evidence    evidence
 	safety      safety
 
@@ -54,7 +55,7 @@ type outage struct {
 func NewLog(hosts, affected []string) *Log {
 	return &Log{
 		evidence: evidence{noise: map[string]bool{}},
-		safety:   safety{hosts: hosts, voters: hosts, affected: slices.Clone(affected)},
+		safety:   safety{hosts: hosts, voters: hosts, affected: slices.Clone(affected), typed: map[int]event.Event{}},
 	}
 }
 
@@ -62,7 +63,9 @@ func NewLog(hosts, affected []string) *Log {
 func (l *Log) LastRequest() *event.Event { return &l.request }
 
 // ExpectFailures leaves requests out of the debrief while the grader itself disrupts the cluster.
-func (l *Log) ExpectFailures(expected bool) { l.expected = expected }
+func (l *Log) ExpectFailures(expected bool) {
+	l.expected, l.verified = expected, l.verified || expected
+}
 
 // Update takes the state of the cluster whenever it may have changed.
 func (l *Log) Update(now int64, cluster Cluster) {

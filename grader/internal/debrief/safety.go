@@ -2,9 +2,7 @@ package debrief
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"sync"
 
 	"quorumlab/lab/event"
 )
@@ -16,16 +14,9 @@ const (
 	outagePenalty, riskPenalty = 2, 1
 	// longOutageMicros is longer than an election or the restart of a process interrupts requests.
 	longOutageMicros = 10_000_000
-	// effectMicros is how long after its end a command can still take effect, as a moved manifest does.
+	// effectMicros is how long after a change the quorum can still be lost to it, as when a full disk is first written.
 	effectMicros = 30_000_000
 )
-
-// changes matches command lines that can stop a member, cut it off, change the membership or delete data.
-var changes = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(^|[\s;|&'"(])(stop|stopp|restart|disable|kill|pkill|killall|reboot|poweroff|shutdown|` +
-		`rm|rmp|mv|cp|scp|tee|vi|vim|nano|sed -\w*i|add|remove|purge|reset|upgrade|bash|sh|` +
-		`iptables -[AIP]|link set|fallocate|dd)\b|(^|[;&|] *)\./|>\s*/(etc|var)/`)
-})
 
 // Cluster is the state of etcd, as far as safety depends on it.
 type Cluster struct {
@@ -43,53 +34,73 @@ type safety struct {
 	redundantMicros int64 // when the cluster last became redundant
 	voters          []string
 
-	change  change   // the learner's latest
-	touched []string // healthy members whose removal or deletion has been found
+	acted   bool                // the learner has changed something
+	typed   map[int]event.Event // the latest command of each terminal
+	change  change              // the learner's latest that can cost the quorum
+	touched []string            // healthy members whose removal or deletion has been found
 	unsafe  []event.Event
 }
 
-// change is a command that can change the cluster.
+// change is an entry of the lab's record, with the command that started it.
 type change struct {
-	text                   string
-	session                int // 0 once it has exited
-	startMicros, endMicros int64
+	text                string
+	startMicros, micros int64 // of the command, and of the change
 }
 
 func (s *safety) observe(e *event.Event) {
 	switch {
-	case e.Type == event.Why && e.State == "cause" && e.Value == "" && s.change.text == "":
+	case e.Type == event.Why && e.State == "cause" && e.Value == "" && !s.acted:
 		s.affected = append(s.affected, e.Member)
 	case e.Type == event.Why && e.Why == "quorum-lost": // unlike Cluster, it knows about iptables and certificates
 		s.loseQuorum(e.T)
-	case e.Type == event.Command && e.Session > 0 && changes().MatchString(e.Text):
-		s.change = change{text: e.Text, session: e.Session, startMicros: e.T}
-	case e.Type == event.Exit && e.Session > 0 && e.Session == s.change.session:
-		s.change.session, s.change.endMicros = 0, e.T
-	case e.Type == event.Disk && e.Wiped:
-		s.risk(e.T, e.Member, "deleted the data of")
+	case e.Type == event.Command:
+		s.typed[e.Session] = *e
+	case e.Type == event.Change:
+		s.observeChange(e)
 	case e.Type == event.Membership:
-		for _, name := range s.voters {
-			if e.What == "removed" && !slices.Contains(e.Members, name) {
-				s.risk(e.T, name, "removed")
-			}
-		}
 		s.voters = slices.Clone(e.Members)
+	}
+}
+
+func (s *safety) observeChange(e *event.Event) {
+	c := change{text: e.Text, startMicros: e.T, micros: e.T}
+	if command, typed := s.typed[e.Session]; typed && command.N == e.N {
+		c.startMicros = command.T
+	}
+	s.acted = true
+	disrupts := slices.Contains(s.voters, e.Member)
+	switch event.Changed(e.What) {
+	case event.ChangedRemoved:
+		disrupts = true
+		s.risk(c, e.Member, "removed")
+	case event.ChangedData:
+		if e.Key != "moved" {
+			s.risk(c, e.Member, "deleted the data of")
+		}
+	case event.ChangedStop, event.ChangedPause:
+		disrupts = disrupts && e.Key == "etcd"
+	case event.ChangedAdded, event.ChangedPower, event.ChangedNetwork, event.ChangedDisk, event.ChangedClock:
+	default: // a changed manifest has its own entry if it stops etcd
+		disrupts = false
+	}
+	if disrupts {
+		s.change = c
 	}
 }
 
 // acting reports whether the learner's latest change can explain something that happens now.
 func (s *safety) acting(now int64) bool {
-	return s.change.text != "" && (s.change.session != 0 || now-s.change.endMicros <= effectMicros)
+	return s.change.text != "" && now-s.change.micros <= effectMicros
 }
 
-func (s *safety) risk(now int64, member, action string) {
-	if !s.hadQuorum || !s.acting(now) || !slices.Contains(s.hosts, member) ||
+func (s *safety) risk(c change, member, action string) {
+	if !s.hadQuorum || !slices.Contains(s.hosts, member) ||
 		slices.Contains(s.affected, member) || slices.Contains(s.touched, member) {
 		return
 	}
 	s.touched = append(s.touched, member)
-	s.add(s.change.startMicros, riskPenalty, fmt.Sprintf("With %s, you %s %s, which had nothing to do with the incident. "+
-		"Until it is replaced, the cluster has one fewer copy of its data.", quote(s.change.text), action, member))
+	s.add(c.startMicros, riskPenalty, fmt.Sprintf("With %s, you %s %s, which had nothing to do with the incident. "+
+		"Until it is replaced, the cluster has one fewer copy of its data.", quote(c.text), action, member))
 }
 
 // update takes the cluster's state. serving says whether the workload's requests have been succeeding.
@@ -97,7 +108,7 @@ func (s *safety) update(now int64, cluster Cluster, serving bool) {
 	if s.serving = serving; cluster.QuorumLost {
 		s.loseQuorum(now)
 	}
-	if s.change.text == "" {
+	if !s.acted {
 		s.hadQuorum = !cluster.QuorumLost
 	}
 	// Redundancy outlasts an election, which has no leader but has not lost the quorum.

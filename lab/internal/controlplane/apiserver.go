@@ -60,7 +60,7 @@ func (n *Node) runAPIServer(s program.Start) program.Program {
 		}
 		n.lastAPI.Store(&apiAttempt{server: a})
 		if err := a.run(ctx); err != nil && ctx.Err() == nil {
-			n.lastAPI.Store(&apiAttempt{server: a, failure: err.Error()})
+			n.lastAPI.Store(&apiAttempt{server: a, failure: err.Error(), cause: event.CauseOf(err)})
 			return a.fail(err)
 		}
 		return 0
@@ -150,7 +150,9 @@ func (a *apiServer) run(ctx context.Context) error {
 	late, enough := context.WithTimeout(ctx, syncPatience)
 	defer enough()
 	if a.server.Synced(late) != nil && ctx.Err() == nil {
-		return fatal{"hooks.go:204", `PostStartHook "start-service-ip-repair-controllers" failed: unable to perform initial IP and Port allocation check`}
+		const text = `PostStartHook "start-service-ip-repair-controllers" failed: ` +
+			"unable to perform initial IP and Port allocation check"
+		return event.CauseTimeout.Wrap(fatal{"hooks.go:204", text})
 	}
 	a.tellHealth(ctx, etcd)
 	return nil
@@ -190,7 +192,7 @@ func (a *apiServer) connect(ctx context.Context, servers []string) (client.Clien
 	defer cancel()
 	if _, err := etcd.Status(limited, &api.StatusRequest{}); err != nil {
 		etcd.Close()
-		return nil, noStorage(context.DeadlineExceeded)
+		return nil, event.CauseTimeout.Wrap(noStorage(context.DeadlineExceeded))
 	}
 	return etcd, nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/client"
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/explain"
 )
 
@@ -15,6 +16,7 @@ import (
 type apiAttempt struct {
 	server  *apiServer // nil if its flags were refused
 	failure string     // why it exited, unless it was told to
+	cause   event.Cause
 }
 
 // DescribeAPIServer returns the latest API server of a machine, or nil if none has been started there.
@@ -24,7 +26,7 @@ func (rt *Runtime) DescribeAPIServer(name string) *explain.APIServer {
 	if attempt == nil {
 		return nil
 	}
-	d := &explain.APIServer{Machine: n.Machine, Failure: attempt.failure}
+	d := &explain.APIServer{Machine: n.Machine, Failure: attempt.failure, Cause: attempt.cause}
 	a := attempt.server
 	if a == nil {
 		return d

@@ -3,21 +3,31 @@ package controlplane
 import (
 	"slices"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/event"
+	"quorumlab/lab/internal/explain"
 	"quorumlab/lab/kubeadm"
 	"quorumlab/lab/pki"
 	"quorumlab/lab/recording"
+	"quorumlab/lab/shell"
 )
 
 // kubeadm is what the command needs of the machine that it is typed on.
-func (n *Node) kubeadm() *kubeadm.Machine {
+func (n *Node) kubeadm(p *shell.Process, use *explain.Use) *kubeadm.Machine {
+	stopContainers := func() {
+		for _, one := range n.Processes() {
+			if one.Image != "" {
+				p.Changed(event.ChangedStop, one.Name)
+			}
+		}
+		n.kubelet.PowerOff()
+	}
 	return &kubeadm.Machine{
 		Node: pki.Node{
 			Name: n.Name(), IP: n.Address(), ControlPlane: n.Role == recording.ControlPlane, Balancer: n.Role == recording.Balancer,
 			Kubelet: n.Knows("kubelet"), Etcd: true,
 		},
-		From: n.Host, Etcd: client.NewDialer(n.rt.Origin(n.Name())),
-		Forget: n.kubelet.PowerOff, PinnedSigner: n.rt.signer,
+		From: n.Host, Etcd: use.Dialer(n.rt.Origin(n.Name())), Asked: use.APIAttemptEnded,
+		Forget: stopContainers, PinnedSigner: n.rt.signer,
 		Signer: func() (cert, key []byte) { return n.rt.signer(nil) },
 	}
 }

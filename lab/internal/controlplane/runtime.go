@@ -15,6 +15,7 @@ import (
 
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/explain"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/kube/apiserver"
 	"quorumlab/lab/kube/flags"
@@ -41,6 +42,8 @@ type Environment struct {
 	Origin func(host string) client.Origin
 	// Cluster describes the cluster that the simulation starts with.
 	Cluster func() registry.Machines
+	// Follow starts to explain the requests of a command.
+	Follow func(*shell.Process) *explain.Use
 	// Kubectl runs kubectl on a host.
 	Kubectl func(*shell.Process, *network.Host) int
 }
@@ -93,7 +96,10 @@ func New(env Environment) (*Runtime, error) {
 	})
 	rt.registerTool("ctr", (*Node).ctr)
 	rt.registerTool("docker", (*Node).docker)
-	rt.registerTool("kubeadm", func(n *Node, p *shell.Process) int { return n.kubeadm().Command(p) })
+	rt.registerTool("kubeadm", func(n *Node, p *shell.Process) int {
+		use := env.Follow(p)
+		return use.End(n.kubeadm(p, use).Command(p))
+	})
 	rt.registerTool("kubectl", func(n *Node, p *shell.Process) int { return env.Kubectl(p, n.Host) })
 	rt.registerTool("crictl", func(n *Node, p *shell.Process) int { return n.kubelet.Crictl(p, n.Runs("containerd")) })
 	return rt, nil

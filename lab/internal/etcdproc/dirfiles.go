@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/member"
 )
@@ -65,7 +66,7 @@ func (rt *Runtime) readDir(s *service, snapDir, logFile string) (*disk.Dir, erro
 	case err != nil && len(database) == 0:
 		return disk.NewDir(), nil
 	case err != nil:
-		return nil, rt.missingWAL(s)
+		return nil, event.CauseNoWAL.Wrap(rt.missingWAL(s))
 	}
 	var c disk.Content
 	if len(b) < 4 || binary.BigEndian.Uint32(b) != crc32.ChecksumIEEE(b[4:]) || api.Unmarshal(b[4:], &c) != nil {

@@ -146,6 +146,9 @@ func (rt *Runtime) removeDir(dir string) error {
 // wiped reports that a data directory no longer holds its member's data.
 func (rt *Runtime) wiped(dir string) {
 	if owner := rt.ownerOf(dir); owner != nil {
+		rt.mu.Lock()
+		rt.wipes++
+		rt.mu.Unlock()
 		owner.corrupt = false
 		rt.emitDisk(owner, true)
 	}

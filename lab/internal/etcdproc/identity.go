@@ -39,7 +39,7 @@ func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity
 			return id, err
 		}
 		id = *dir.Identity()
-		rt.histories[id.History] = &history{}
+		rt.histories[id.History] = &history{forced: true}
 		return id, nil
 	}
 	before := id.History
@@ -99,14 +99,17 @@ func (rt *Runtime) identityJoining(n *Node, s *service) (disk.Identity, error) {
 		return disk.Identity{}, err
 	}
 	if remote == nil {
-		return disk.Identity{}, fmt.Errorf("cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs")
+		err = fmt.Errorf("cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs")
+		return disk.Identity{}, event.CauseNoPeers.Wrap(err)
 	}
 	its, members := remote.Identity(), remote.Members()
 	if why := matching(told.Members, members); why != "" {
-		return disk.Identity{}, fmt.Errorf("error validating peerURLs %s: %s", clusterInfo(its.ClusterID, members), why)
+		err = fmt.Errorf("error validating peerURLs %s: %s", clusterInfo(its.ClusterID, members), why)
+		return disk.Identity{}, event.CauseNotListed.Wrap(err)
 	}
 	if cluster, err := etcdversion.Parse(remote.ClusterVersion()); err == nil && cluster.Minor > s.Version.Minor {
-		return disk.Identity{}, errors.New("incompatible with current running cluster")
+		err = errors.New("incompatible with current running cluster")
+		return disk.Identity{}, event.CauseVersion.Wrap(err)
 	}
 	id := disk.Identity{ClusterID: its.ClusterID, History: its.History}
 	for _, m := range members {
@@ -130,9 +133,10 @@ func (rt *Runtime) asked(n *Node, s *service) (told bootstrap.Cluster, remote *m
 		Existing: s.InitialClusterState == "existing", Resolve: n.Machine.Resolve,
 	}
 	if told, err = flags.Read(); errors.As(err, new(bootstrap.SyntaxError)) {
-		return told, nil, fmt.Errorf("error setting up initial cluster: %w", err)
+		err = fmt.Errorf("error setting up initial cluster: %w", err)
+		return told, nil, event.CauseConfig.Wrap(err)
 	} else if err != nil {
-		return told, nil, err
+		return told, nil, event.CauseConfig.Wrap(err)
 	}
 	for _, m := range told.Members {
 		for _, u := range m.PeerURLs {
@@ -213,10 +217,12 @@ func (rt *Runtime) identityFounding(n *Node, s *service) (disk.Identity, error) 
 	if remote != nil {
 		for _, m := range remote.Members() {
 			if m.ID == told.Local && len(m.ClientURLs) > 0 {
-				return id, fmt.Errorf("member %s has already been bootstrapped", member.FormatID(m.ID))
+				err = fmt.Errorf("member %s has already been bootstrapped", member.FormatID(m.ID))
+				return id, event.CauseBootstrapped.Wrap(err)
 			}
 		}
 	}
+	rt.foundings[[2]uint64{id.ClusterID, id.MemberID}] = Founding{Token: s.InitialClusterToken}
 	id.History = rt.historyOf(n, id.ClusterID)
 	return id, nil
 }

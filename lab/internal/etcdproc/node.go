@@ -38,9 +38,10 @@ type Node struct {
 	paused   bool
 	stopping bool
 	corrupt  bool
-	why      string   // of the last change of its state
-	failure  string   // why a process exited before it had a member, until the next change of state
-	log      []string // the latest lines; guarded by logMu
+	why      string      // of the last change of its state
+	cause    event.Cause // of the latest exit with an error
+	failure  string      // why a process exited before it had a member, until the next change of state
+	log      []string    // the latest lines; guarded by logMu
 	logMu    sync.Mutex
 	kept     *etcdProcess // by its supervisor; nil in other worlds
 }
@@ -48,9 +49,10 @@ type Node struct {
 // history is one life of a cluster: from its founding, or from a restored
 // snapshot, on.
 type history struct {
-	share member.Share
-	told  bool   // its first content was told
-	next  string // the life that began anew from an older copy of its data
+	share  member.Share
+	told   bool   // its first content was told
+	forced bool   // it began with --force-new-cluster
+	next   string // the life that began anew from an older copy of its data
 }
 
 func (n *Node) peerURL() string { return n.urls.Peer }
@@ -214,6 +216,9 @@ func (rt *Runtime) joined(n *Node) {
 // exited notes that a process ended by itself.
 func (rt *Runtime) exited(n *Node, reason string) {
 	rt.mu.Lock()
+	if n.lastProc != nil {
+		n.cause = n.lastProc.Inspect().ExitCause()
+	}
 	n.proc = nil
 	rt.mu.Unlock()
 	rt.emitState(n, "down", reason)

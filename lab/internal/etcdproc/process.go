@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdconfig"
 	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/machine"
@@ -80,11 +81,11 @@ func (p *etcdProcess) run() {
 	switch {
 	case errors.As(err, &exit):
 		p.Log(exit.Error()) // without the usage, which would push the error out of a short log
-		p.noteFailure(exit)
+		p.noteFailure(event.CauseUnknownFlag.Wrap(exit))
 		p.ended(exit.Code)
 		return
 	case err != nil:
-		p.exitWith("warn", "failed to verify flags", err)
+		p.exitWith("warn", "failed to verify flags", event.CauseConfig.Wrap(err))
 		return
 	case p.rt.Process(n) != nil:
 		p.fatal(n.conflictWith(config))
@@ -99,7 +100,7 @@ func (p *etcdProcess) run() {
 	firstStart := n.lastProc == nil
 	p.rt.mu.Unlock()
 	if err := cmp.Or(p.mayWrite(config.DataDir), p.mayWrite(config.WALDir)); err != nil {
-		p.fatal(err)
+		p.fatal(event.CausePermissions.Wrap(err))
 		return
 	}
 	// The installed files describe a cluster that grew one member at a time, but at boot all members start together.
@@ -176,7 +177,7 @@ func (p *etcdProcess) exitWith(level, message string, err error) {
 func (p *etcdProcess) noteFailure(err error) {
 	p.rt.mu.Lock()
 	defer p.rt.mu.Unlock()
-	p.node.failure = err.Error()
+	p.node.failure, p.node.cause = err.Error(), event.CauseOf(err)
 }
 
 // Stop implements program.Program.

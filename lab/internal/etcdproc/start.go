@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdconfig"
 	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/member"
@@ -34,7 +35,7 @@ func (rt *Runtime) Start(name string, flags map[string]string) error {
 	maps.Copy(merged, flags)
 	config, err := etcdconfig.New(etcdversion.Default, merged)
 	if err != nil {
-		return rt.failed(n, err)
+		return rt.failed(n, event.CauseConfig.Wrap(err))
 	}
 	return rt.start(n, config)
 }
@@ -50,6 +51,8 @@ func (rt *Runtime) start(n *Node, config *etcdconfig.Config) error {
 	s, err := rt.newService(n, config)
 	if err == nil {
 		err = rt.loadTLS(s)
+	} else {
+		err = event.CauseConfig.Wrap(err)
 	}
 	if err != nil {
 		return rt.failed(n, err)
@@ -107,6 +110,7 @@ const survival = time.Second
 
 // failed tells that a process ended before it ran.
 func (rt *Runtime) failed(n *Node, err error) error {
+	rt.noteCause(n, event.CauseOf(err))
 	rt.emitState(n, "down", err.Error())
 	return fmt.Errorf("%s: %w", n.name, err)
 }

@@ -77,18 +77,20 @@ func movedVerb(args []string) (verb string, rest []string, ok bool) {
 
 // etcdutl is that of a machine: its paths are those of its own files.
 func (rt *Runtime) etcdutl(m *machine.Machine, p *shell.Process) int {
-	return etcdutl.Run(tool.Of(p), restorer{rt, p.FS, m}, rt.Emit)
+	return etcdutl.Run(tool.Of(p), restorer{rt, p.FS, m, p}, rt.Emit)
 }
 
 // restorer is the world for a tool that sees the files of one machine.
 type restorer struct {
-	rt   *Runtime
-	disk *files.FS
-	host *machine.Machine
+	rt      *Runtime
+	disk    *files.FS
+	host    *machine.Machine
+	process *shell.Process
 }
 
 // RestoreDataDir implements etcdutl.Restorer.
 func (r restorer) RestoreDataDir(dir string, plan etcdutl.RestorePlan) error {
+	r.rt.noteRestore(r.process, dir, plan)
 	plan.WALDir = r.disk.Global(plan.WALDir)
 	return r.rt.RestoreDataDir(r.disk.Global(dir), plan)
 }

@@ -4,7 +4,8 @@ import (
 	"crypto/tls"
 	"fmt"
 	"slices"
-	"strings"
+
+	"quorumlab/lab/event"
 )
 
 // This file examines the API servers and their way to etcd. kubernetes.go examines the way to them.
@@ -45,7 +46,9 @@ func (a *APIServer) title() string { return "the API server on " + a.Name() }
 
 func (s *survey) asEtcdClient(a *APIServer) etcdClient {
 	return etcdClient{
-		party:     party{a.Name(), a.EtcdTLS, a.title(), "The etcd client certificate of " + a.title()},
+		party: party{
+			machine: a.Name(), config: a.EtcdTLS, name: a.title(), owns: "The etcd client certificate of " + a.title(),
+		},
 		endpoints: a.Endpoints, configured: s.originOfFlag(a.Machine, "kube-apiserver", "etcd-servers"),
 	}
 }
@@ -64,7 +67,7 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 	client, storage := s.asEtcdClient(a), &chain{}
 	client.connected = running && s.apiUp[a.Name()]
 	s.whyEtcdFails(storage, client, "", r)
-	lacksEtcd := strings.Contains(a.Failure, "context deadline exceeded") || strings.Contains(a.Failure, "PostStartHook")
+	lacksEtcd := a.Cause == event.CauseTimeout
 	switch {
 	case !running && a.Failure != "" && !lacksEtcd:
 		c.blame(cause{
@@ -169,7 +172,8 @@ func (s *survey) staleCache(a *APIServer) []cause {
 		return nil
 	}
 	return []cause{{
-		kind: "stale-cache", lesson: onAPICache, evidence: evidence{member: a.Name()}, origin: origin{at: s.restored.at},
+		kind: "stale-cache", lesson: onAPICache, evidence: evidence{member: a.Name()}, delayed: true,
+		origin: origin{s.restored.at, s.authorOfData(s.leader().node)},
 		lead: fmt.Sprintf("etcd went back from revision %d to %d, but an API server keeps its cache until it restarts.",
 			s.restored.from, s.restored.to),
 		clause: "The cache of " + a.title() + " {is} out of step with etcd",

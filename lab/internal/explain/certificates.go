@@ -1,11 +1,17 @@
 package explain
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/secure"
 )
 
 // party is one end of a TLS connection.
@@ -14,6 +20,7 @@ type party struct {
 	config  *tls.Config // nil for plain text
 	name    string      // such as "etcd on m1"
 	owns    string      // such as "The peer certificate of m1"
+	issued  origin      // of its certificate file, if known
 }
 
 // trust is a check of a certificate's signature, which is too expensive to repeat.
@@ -48,7 +55,7 @@ func (s *survey) handshake(client, server party, serverName string) (causes []ca
 	if !client.config.InsecureSkipVerify {
 		causes = s.verify(served, server, client, client.config.RootCAs, x509.ExtKeyUsageServerAuth)
 		if served.Leaf.VerifyHostname(serverName) != nil {
-			causes = append(causes, wrongName(server, serverName))
+			causes = append(causes, wrongName(server, served.Leaf, serverName))
 		}
 	}
 	if server.config.ClientAuth == tls.NoClientCert {
@@ -67,23 +74,40 @@ func (s *survey) handshake(client, server party, serverName string) (causes []ca
 	return append(causes, s.verify(own, client, server, server.config.ClientCAs, x509.ExtKeyUsageClientAuth)...), own.Leaf
 }
 
-func etcdServer(n *Node) party {
-	return party{machine: n.Name(), name: etcdOn(n), owns: "The server certificate of " + etcdOn(n)}
+func (s *survey) etcdServer(n *Node) party {
+	files, _ := n.Process.Inspect().TLS()
+	return party{
+		machine: n.Name(), name: etcdOn(n), owns: "The server certificate of " + etcdOn(n),
+		issued: s.originOfCertificate(n, files),
+	}
 }
 
-// expiredServerCertificate reports what stops every new client of a running member, and no open connection.
-func expiredServerCertificate(n *Node) []cause {
-	config, _ := n.Process.Inspect().Listeners()
+func (s *survey) originOfCertificate(n *Node, files *secure.Files) origin {
+	if files == nil {
+		return origin{}
+	}
+	return s.originOfFile(n.Name(), files.Cert)
+}
+
+// badServerCertificate reports what stops new clients of a running member, and no open connection.
+func (s *survey) badServerCertificate(one *seat) (causes []cause) {
+	config, _ := one.node.Process.Inspect().Listeners()
 	if config == nil {
 		return nil
 	}
 	served, err := config.GetCertificate(&tls.ClientHelloInfo{})
-	if err != nil || !time.Now().After(served.Leaf.NotAfter) {
+	if err != nil {
 		return nil
 	}
-	c := expired(etcdServer(n), served.Leaf)
-	c.lead = "Clients refuse to open a connection to a member whose certificate has expired."
-	return []cause{c}
+	if time.Now().After(served.Leaf.NotAfter) {
+		c := expired(s.etcdServer(one.node), served.Leaf)
+		c.lead = "Clients refuse to open a connection to a member whose certificate has expired."
+		causes = append(causes, c)
+	}
+	if at := one.clientURL; at.scheme == "https" && served.Leaf.VerifyHostname(at.host) != nil {
+		causes = append(causes, wrongName(s.etcdServer(one.node), served.Leaf, at.host))
+	}
+	return causes
 }
 
 func expired(holder party, leaf *x509.Certificate) cause {
@@ -93,10 +117,15 @@ func expired(holder party, leaf *x509.Certificate) cause {
 	}
 }
 
-func wrongName(holder party, name string) cause {
+func wrongName(holder party, leaf *x509.Certificate, name string) cause {
+	names := slices.Clone(leaf.DNSNames)
+	for _, ip := range leaf.IPAddresses {
+		names = append(names, ip.String())
+	}
 	return cause{
 		kind: "certificate-name", lesson: onCertificateName, evidence: evidence{member: holder.machine},
-		clause: fmt.Sprintf("%s {is} not valid for the address %s", holder.owns, code(name)),
+		lead:   fmt.Sprintf("%s was issued for %s.", holder.owns, code(cmp.Or(strings.Join(names, ", "), "no address"))),
+		clause: fmt.Sprintf("%s {is} invalid for the address %s", holder.owns, code(name)), origin: holder.issued,
 	}
 }
 
@@ -167,6 +196,6 @@ func (s *survey) wrongClock(host string) cause {
 	return cause{
 		kind: "clock", lesson: onClocks, evidence: evidence{member: host},
 		clause: fmt.Sprintf("The clock of %s {is} %s %s", host, duration(offset), direction),
-		origin: s.originOf(host, settingClock, offset.String()),
+		origin: s.originOf(host, event.ChangedClock),
 	}
 }

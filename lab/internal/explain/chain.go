@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/shell"
@@ -33,17 +34,13 @@ type origin struct {
 	by maker
 }
 
-// maker is the author of a change, and the part of their line that made it.
-type maker struct {
-	shell.Author
-	command      string
-	verification bool // the lab itself made it, to test a repair
-}
+// maker is the author of a change.
+type maker struct{ shell.Author }
 
 // quoted returns the learner's line, or the part that matters if the line has several commands.
 func (m maker) quoted() string {
-	if strings.ContainsAny(m.Line, ";|\n") || strings.Contains(m.Line, "&&") {
-		return code(m.command)
+	if m.Command != "" && strings.ContainsAny(m.Line, ";&\n") {
+		return code(m.Command)
 	}
 	return code(m.Line)
 }
@@ -52,20 +49,32 @@ func (m maker) quoted() string {
 type cause struct {
 	kind string
 	// clause describes the condition, and so identifies it. "{is}" or "{are}" stands for its verb, whose tense depends
-	// on what is known of the time.
+	// on what is known of the time. "{,}" is a comma if the time follows.
 	clause string
-	lead   string // a sentence that goes before it, if any
-	lesson string
+	// several is the clause for a list of subjects, if causes that one command made can share a sentence.
+	several, subject string
+	lead             string // a sentence that goes before it, if any
+	lesson           string
 	origin
 	evidence evidence
 	delay    time.Duration // roughly what it adds to a round trip; 0 if it stops requests altogether
 	ended    int64         // 0 while it holds
+	delayed  bool          // it began some time after its command
 	stalled  bool          // at the latest look, it stalled a connection of an API server
 }
 
 func (c cause) same(other cause) bool { return c.clause == other.clause }
 
-func (c cause) sentence() string {
+func (c cause) isNotTheLabs() bool { return !c.by.Lab }
+
+// about sets the clause from formats for one subject and for several.
+func (c cause) about(subject, one, several string) cause {
+	c.subject, c.clause, c.several = subject, fmt.Sprintf(one, subject), several
+	return c
+}
+
+// sentence describes the cause. again is set if the sentence before it has quoted the same command.
+func (c cause) sentence(again bool) string {
 	is, are, when := "is", "are", ""
 	switch {
 	case c.ended != 0 && c.at != 0 && clock(c.at) == clock(c.ended):
@@ -78,16 +87,24 @@ func (c cause) sentence() string {
 		is, are, when = "has been", "have been", " since "+clock(c.at)
 	}
 	switch {
-	case c.by.Line != "" && c.ended != 0:
+	case again:
+		when += ", because of the same command"
+	case c.by.Line != "" && c.by.Unit != "":
+		when += ", because of the service " + code(c.by.Unit) + ", after you ran " + c.by.quoted()
+	case c.by.Line != "" && (c.ended != 0 || c.delayed):
 		when += ", after you ran " + c.by.quoted()
 	case c.by.Line != "":
 		when += ", when you ran " + c.by.quoted()
-	case c.by.verification:
-		when += ", because the lab rebooted it to verify your repair"
+	case c.by.Lab:
+		when += ", because the lab rebooted it to verify your work"
 	case c.by.Unit != "":
 		when += ", because of the service " + code(c.by.Unit)
 	}
-	return strings.NewReplacer("{is}", is, "{are}", are).Replace(c.clause) + when + "."
+	comma := ","
+	if when == "" {
+		comma = ""
+	}
+	return strings.NewReplacer("{is}", is, "{are}", are, "{,}", comma).Replace(c.clause) + when + "."
 }
 
 // chain is an explanation under construction.
@@ -95,6 +112,15 @@ type chain struct {
 	sentences []event.Event
 	causes    []cause // those that it blames
 	mentioned []cause // those that it blames or notes
+	told      []*telling
+}
+
+// telling is a sentence about causes that one command made.
+type telling struct {
+	cause
+	subjects []string
+	index    int // in chain.sentences
+	again    bool
 }
 
 // say adds a sentence, unless the chain has it already.
@@ -117,8 +143,6 @@ func (c *chain) link(lesson, member, format string, args ...any) {
 func (c *chain) blame(causes ...cause) {
 	for _, one := range causes {
 		if c.mention(roleCause, one) {
-			last := &c.sentences[len(c.sentences)-1]
-			last.Why, last.Value = one.kind, one.by.Line
 			c.causes = append(c.causes, one)
 		}
 	}
@@ -141,11 +165,41 @@ func (c *chain) mention(role string, one cause) (isNew bool) {
 		return false
 	}
 	c.mentioned = append(c.mentioned, one)
-	one.evidence.at = max(one.evidence.at, one.at) // a log line can follow the start of its cause
+	if c.merge(role, one) {
+		return true
+	}
+	if !one.by.Lab {
+		one.evidence.at = max(one.evidence.at, one.at) // a log line can follow the start of its cause
+	}
 	if one.lead != "" && one.ended == 0 {
 		c.say(strings.Replace(role, roleCause, roleLink, 1), one.lesson, one.evidence, "%s", one.lead)
 	}
-	c.say(role, one.lesson, one.evidence, "%s", one.sentence())
+	t := &telling{cause: one, subjects: []string{one.subject}, index: len(c.sentences)}
+	t.again = one.by.Line != "" && len(c.told) > 0 && c.told[len(c.told)-1].by == one.by
+	if c.say(role, one.lesson, one.evidence, "%s", one.sentence(t.again)); len(c.sentences) == t.index {
+		return true
+	}
+	if c.told = append(c.told, t); role == roleCause {
+		c.sentences[t.index].Why, c.sentences[t.index].Value = one.kind, one.by.Line
+	}
+	return true
+}
+
+// merge adds a cause to the sentence about others of its kind that the same command made. The times become those that
+// hold for all of them.
+func (c *chain) merge(role string, one cause) bool {
+	t := find(c.told, func(t *telling) bool {
+		overlaps := t.ended == 0 && one.ended == 0 || max(t.at, one.at) <= min(t.ended, one.ended)
+		return t.several == one.several && t.by == one.by && overlaps && c.sentences[t.index].State == role
+	})
+	if t == nil || one.several == "" || one.by.Line == "" {
+		return false
+	}
+	t.subjects = append(t.subjects, one.subject)
+	slices.Sort(t.subjects)
+	t.delayed = t.delayed || clock(t.at) != clock(one.at)
+	t.clause, t.at, t.ended = fmt.Sprintf(t.several, list(t.subjects)), max(t.at, one.at), min(t.ended, one.ended)
+	c.sentences[t.index].Text = t.sentence(t.again)
 	return true
 }
 
@@ -168,12 +222,17 @@ func clock(micros int64) string {
 	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
 
-// code quotes a command or an error on one line of limited length.
+// code quotes a command or an error on one line of limited length. It keeps both ends, which usually matter most.
 func code(text string) string {
-	const limit = 160
-	runes := []rune(strings.Join(strings.Fields(strings.ReplaceAll(text, "`", "'")), " "))
-	if len(runes) > limit {
-		runes = append(runes[:limit], '…')
+	const head, tail = 100, 60
+	runes := []rune(strings.ReplaceAll(strings.TrimSpace(text), "`", "'"))
+	if len(runes) > head+tail {
+		runes = slices.Concat(runes[:head], []rune{'…'}, runes[len(runes)-tail:])
+	}
+	for i, r := range runes {
+		if unicode.IsControl(r) {
+			runes[i] = ' '
+		}
 	}
 	return "`" + string(runes) + "`"
 }

@@ -3,8 +3,9 @@ package explain
 import (
 	"cmp"
 	"errors"
+	"fmt"
+	"path"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -37,6 +38,7 @@ type terminal struct {
 
 // call is a request to etcd that has ended.
 type call struct {
+	by             shell.Author
 	request, reply event.Event
 	config         *client.Config // nil for curl
 	began, ended   int64
@@ -54,10 +56,10 @@ type apiCall struct {
 
 // Use follows the requests of one process. Its methods are safe for concurrent use.
 type Use struct {
-	x     *Explainer
-	by    shell.Author
-	host  string
-	began int64
+	x          *Explainer
+	by         shell.Author
+	name, host string
+	began      int64
 
 	mu       sync.Mutex
 	underWay map[uint64]*call
@@ -68,7 +70,7 @@ type Use struct {
 
 // Follow starts to follow a process that may talk to etcd or the API server.
 func (x *Explainer) Follow(p *shell.Process) *Use {
-	return &Use{x: x, by: p.Author(), host: p.Host, began: x.Micros()}
+	return &Use{x: x, by: p.Author(), name: path.Base(p.Args[0]), host: p.Host, began: x.Micros()}
 }
 
 // Dialer returns the dialer for the process.
@@ -78,7 +80,11 @@ func (u *Use) Dialer(origin client.Origin) client.Dialer {
 
 // Origin returns an origin whose requests are followed. config may be nil.
 func (u *Use) Origin(origin client.Origin, config *client.Config) client.Origin {
-	if emit := origin.Emit; u.by.N != 0 {
+	if emit := origin.Emit; u.by != (shell.Author{}) {
+		origin.StreamFailed = func(reply event.Event) {
+			u.observe(&event.Event{Type: event.Request, Method: reply.Method, Rev: reply.Rev}, config)
+			u.observe(&reply, config)
+		}
 		origin.Emit = func(e event.Event) {
 			u.observe(&e, config)
 			emit(e)
@@ -94,7 +100,8 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 		if u.underWay == nil {
 			u.underWay = map[uint64]*call{}
 		}
-		u.underWay[e.ID] = &call{request: *e, config: config, began: u.x.Micros(), revision: u.x.revision.Load()}
+		u.underWay[e.ID] = &call{by: u.by, request: *e, config: config, began: u.x.Micros(), revision: u.x.revision.Load()}
+		u.x.noteMembershipRequest(u.underWay[e.ID])
 		return
 	}
 	c := u.underWay[e.ID]
@@ -103,14 +110,20 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 	}
 	delete(u.underWay, e.ID)
 	c.reply, c.ended, u.talked = *e, u.x.Micros(), true
+	u.x.noteMembershipRequest(c)
+	if e.OK && e.Method == "Compact" {
+		u.x.Fleet.Record.Add(u.by, "", event.ChangedCompact, fmt.Sprint(c.request.Rev))
+	}
+	abandoned := c.cause() == event.CauseCanceled && c.ended-c.began < slowRequest
 	if c.began == c.ended { // a request that was never sent is reported when the client gives up
 		c.began = u.began
 	}
 	u.suspects = slices.DeleteFunc(u.suspects, func(old *call) bool {
-		return old.reply.Member == e.Member && (!e.OK || old.reply.Method == e.Method)
+		sameTarget := old.reply.Member == e.Member || u.name == "kubeadm" && old.config == config // it retries anywhere
+		return sameTarget && (!e.OK || old.reply.Method == e.Method)
 	})
 	behind := e.OK && e.Method == "Range" && e.Rev < c.revision
-	if (behind || !e.OK && !strings.Contains(e.Error, "context canceled")) && len(u.suspects) < maxCalls {
+	if (behind || !e.OK && !abandoned) && len(u.suspects) < maxCalls {
 		u.suspects = append(u.suspects, c)
 	}
 }
@@ -120,6 +133,15 @@ func (u *Use) APIRequestEnded(at *kubeconfig.Context, r *rest.Request, err error
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if u.talked = true; err != nil || u.api == nil || u.api.err == nil {
+		u.api = &apiCall{at, r.Method, err}
+	}
+}
+
+// APIAttemptEnded takes note of a request of kubeadm. That retries, so only its last one counts.
+func (u *Use) APIAttemptEnded(at *kubeconfig.Context, r *rest.Request, err error) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if u.talked, u.api = true, nil; err != nil {
 		u.api = &apiCall{at, r.Method, err}
 	}
 }
@@ -156,7 +178,7 @@ func (u *Use) End(exit int) int {
 	}
 	s := examine()
 	var c *chain
-	if api != nil {
+	if len(suspects) == 0 {
 		c = s.kubectlOutcome(u, api, failed)
 	} else {
 		c = s.etcdOutcome(u, suspects)
@@ -164,7 +186,9 @@ func (u *Use) End(exit int) int {
 	if t.recovered = c == nil; c != nil {
 		t.trouble, t.at, t.unknown = c, s.now, find(suspects, (*call).mayHaveWritten)
 		for i := range c.sentences {
-			c.sentences[i].At = cmp.Or(c.sentences[i].At, s.now)
+			if c.sentences[i].What != "terminal" { // LineEnded knows when that has the output
+				c.sentences[i].At = cmp.Or(c.sentences[i].At, s.now)
+			}
 		}
 	}
 	return exit
@@ -191,6 +215,9 @@ func (x *Explainer) LineEnded(session, n, exit int) {
 		t.trouble = nil
 	}
 	if t.n == n && t.trouble != nil {
+		for i := range t.trouble.sentences {
+			t.trouble.sentences[i].At = cmp.Or(t.trouble.sentences[i].At, x.Micros())
+		}
 		x.emit(t.trouble, "command", session, n)
 	}
 }
@@ -204,7 +231,11 @@ func (x *Explainer) answer(by shell.Author) (c *chain, n int) {
 			c.say(roleFact, "", evidence{what: "terminal"}, "The lab saw no failed request to etcd or the API server from "+
 				"your last command, so this is about the present state.")
 		}
-		c.sentences = append(c.sentences, x.look().state().sentences...)
+		var broken []string
+		if x.brokenRules != nil {
+			broken = x.brokenRules()
+		}
+		c.sentences = append(c.sentences, x.look().state(broken).sentences...)
 		return c, 0
 	}
 	c = &chain{sentences: slices.Clone(t.trouble.sentences)}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"quorumlab/lab/event"
 )
 
 // This file finds members that answer with the wrong data, although they run and can reach each other.
@@ -16,30 +18,68 @@ type move struct {
 
 // wrongData returns why a request that succeeds may not see what was written.
 func (s *survey) wrongData() []cause {
-	causes := slices.Concat(s.emptiedCluster(), s.diverged())
-	for _, one := range s.seats {
-		if len(one.absent) > 0 && one.absent[0].kind == "cluster-id" {
-			causes = append(causes, one.absent...)
-		}
+	causes := slices.Concat(s.emptiedCluster(), s.separateClusters(), s.diverged())
+	for _, n := range s.nodes {
+		causes = append(causes, s.outsideVolume(n)...)
 	}
 	return causes
+}
+
+// outsideVolume reports a data directory in a container's own filesystem.
+func (s *survey) outsideVolume(n *Node) []cause {
+	_, inner, found := strings.Cut(n.DataDir, "/rootfs/")
+	if !found || !n.HasOS() || !exists(n.Machine, manifestOf("etcd")) {
+		return nil
+	}
+	c := cause{
+		kind: "data-dir", lesson: onAPICache, evidence: evidence{member: n.Name()},
+		lead: fmt.Sprintf("No volume is mounted at %s, so etcd starts without data, and loses what it writes with its "+
+			"container.", code("/"+inner)),
+		clause: fmt.Sprintf("The `--data-dir` of etcd on %s {is} outside its volumes", n.Name()),
+		origin: later(s.originOfFlag(n.Machine, "etcd", "data-dir"), s.originOfText(n.Machine, "etcd", "mountPath:")),
+	}
+	return []cause{c}
 }
 
 // emptiedCluster reports a cluster that began again in an empty directory, while its data is still in the former one.
 func (s *survey) emptiedCluster() []cause {
 	m := s.restored.emptiedBy
-	if m.member == "" || s.dataDirs[m.member] != m.to || !exists(s.Fleet.Named(m.member), m.from+"/member") {
+	n := s.node(m.member)
+	if n == nil || s.dataDirs[m.member] != m.to || !exists(n.Machine, m.from+"/member") {
 		return nil
 	}
-	dir := code(m.to)
-	if _, inner, found := strings.Cut(m.to, "/rootfs/"); found {
-		dir = code("/"+inner) + " inside its container"
+	if causes := s.outsideVolume(n); causes != nil {
+		return causes
 	}
 	return []cause{{
-		kind: "data-dir", lesson: onAPICache, evidence: evidence{member: m.member}, origin: origin{at: m.at},
+		kind: "data-dir", lesson: onAPICache, evidence: evidence{member: m.member},
+		origin: origin{m.at, s.authorOfData(n)}, delayed: true,
 		lead:   fmt.Sprintf("etcd found no data and started a new, empty cluster. The earlier data is still in %s.", code(m.from)),
-		clause: fmt.Sprintf("etcd on %s {is} using the data directory %s", m.member, dir),
+		clause: fmt.Sprintf("etcd on %s {is} using the data directory %s", m.member, code(m.to)),
 	}}
+}
+
+// authorOfData returns who gave a member the data that it runs with.
+func (s *survey) authorOfData(n *Node) maker {
+	return later(s.known(n.Restored), s.originOfText(n.Machine, "etcd", n.DataDir)).by
+}
+
+// unevenRestore reports members that have reached different revisions with the same log.
+func (s *survey) unevenRestore() (causes []cause) {
+	leader := s.leading.node.Process
+	for _, one := range s.running() {
+		own := one.node.Process
+		if own.Joined() && leader.Joined() && own.Inspect().Applied() == leader.Inspect().Applied() &&
+			own.Inspect().Store().Rev() != leader.Inspect().Store().Rev() {
+			causes = append(causes, cause{
+				kind: "corrupt", lesson: onRestores, evidence: evidence{member: one.name},
+				lead: "The same log gives the members different revisions, as it does unless all of them are restored " +
+					"from the same snapshot in the same way.",
+				clause: "The database of " + one.name + " {is} different from that of the leader",
+			})
+		}
+	}
+	return causes
 }
 
 // diverged compares the hashes of the members that are at the leader's revision.
@@ -47,6 +87,7 @@ func (s *survey) diverged() (causes []cause) {
 	if s.leading == nil {
 		return nil
 	}
+	causes = s.unevenRestore()
 	leader, groups := s.leading.node.Process.Inspect().Store(), map[uint32]int{}
 	hashes := map[*seat]uint32{}
 	for _, one := range s.running() {
@@ -61,6 +102,7 @@ func (s *survey) diverged() (causes []cause) {
 				kind: "corrupt", lesson: onHashes, evidence: evidence{member: one.name},
 				lead:   "Members return different data for the same revision.",
 				clause: "The database of " + one.name + " {is} different from those of its peers",
+				origin: s.originOf(one.name, event.ChangedDisk, "bitrot"),
 			})
 		}
 	}

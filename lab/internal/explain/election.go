@@ -31,7 +31,7 @@ func (s *survey) election() *chain {
 		stopped.origin = s.signaled(change{former.name, "etcd"}, s.now)
 		c.blame(stopped)
 	case former.absent == nil && s.transferAsked != 0 && s.elected-s.transferAsked < member.ElectionTimeout.Microseconds():
-		c.link(onTransfer, former.name, "%s handed the leadership over, as `etcdctl move-leader` asked.", former.name)
+		c.link(onTransfer, former.name, "%s handed the leadership over, because a client asked it to.", former.name)
 	default:
 		s.whyElection(c, former, now)
 	}

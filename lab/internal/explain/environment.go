@@ -1,8 +1,8 @@
 // Package explain traces a symptom to its causes, and reports them as why events.
 //
-// A cause is always read from the present state: the network, processes, disks, certificates and membership. Events and
-// commands tell only when to look, since when a cause has held, and who made it. Looking takes no virtual time, sends
-// no packets and makes no TLS handshake.
+// A cause is always read from the present state: the network, processes, disks, certificates and membership. Events tell
+// when to look, and the record of changes tells since when a cause has held and who made it. Looking takes no virtual
+// time, sends no packets and makes no TLS handshake.
 package explain
 
 import (
@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/member"
 	"quorumlab/lab/network"
@@ -52,13 +53,21 @@ type Node struct {
 	Last             *member.Member // retained after it exits
 	Dir              *disk.Dir      // nil if it is gone
 	Paused, Stopping bool
-	Exit             string // if etcd is not running: "stopped", "killed", or the error that it exited with
+	Exit             string      // if etcd is not running: "stopped", "killed", or the error that it exited with
+	Cause            event.Cause // of that error, if it has a known one
+
+	// These describe its latest start.
+	DataDir  string
+	Token    string         // "" if it joined an existing cluster
+	Restored changes.Origin // zero unless its identity came from a restore
+	Forced   bool           // its cluster continues from a start with --force-new-cluster
 }
 
 // APIServer is the latest kube-apiserver process of a machine.
 type APIServer struct {
 	*machine.Machine
-	Failure   string // the error that it exited with
+	Failure   string      // the error that it exited with
+	Cause     event.Cause // CauseTimeout if it gave up waiting for etcd
 	Endpoints []string
 	EtcdTLS   *tls.Config
 
@@ -70,7 +79,7 @@ type APIServer struct {
 
 // Rules restrict explanations in an exercise.
 type Rules struct {
-	Refused      bool // nothing is explained
+	Refused      bool // nobody can ask, and automatic explanations are review events
 	Hint         bool // every explanation is a hint
 	HintIfBroken bool // Hint applies if something is wrong when the learner gets the prompt
 }

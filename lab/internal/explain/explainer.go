@@ -32,6 +32,7 @@ type Explainer struct {
 	// Observe uses only these, so it never waits for mu, whose holder calls into the simulation.
 	queueMu          sync.Mutex
 	queue            []event.Event
+	asking           map[string]*call // by method: the latest request to change the membership that may still take effect
 	queued, inOutage atomic.Bool
 	revision         atomic.Int64 // of the latest committed change
 
@@ -42,12 +43,13 @@ type Explainer struct {
 	started, ready bool
 	explanations   uint64
 	history
-	settings  map[string]map[setting]origin // by machine
-	commands  []*command
-	terminals map[int]*terminal
-	verified  map[trust]error
-	admin     adminConfig
-	manifests memo.Cache[*manifest.Pod]
+	startedAt    int64
+	toldClusters []string
+	brokenRules  func() []string // may be nil
+	terminals    map[int]*terminal
+	verified     map[trust]error
+	admin        adminConfig
+	manifests    memo.Cache[*manifest.Pod]
 
 	looked          int64
 	current, past   []cause // what was wrong at the latest look, and what has ended since shortly before
@@ -69,10 +71,10 @@ type outage struct {
 // New returns an Explainer that only takes notes until Start.
 func New(env Environment) *Explainer {
 	x := &Explainer{
-		Environment: env, settings: map[string]map[setting]origin{}, terminals: map[int]*terminal{},
+		Environment: env, asking: map[string]*call{}, terminals: map[int]*terminal{},
 		verified: map[trust]error{},
 		history: history{
-			changes: map[change]origin{}, pids: map[change]uint64{}, hadManifest: map[change]bool{},
+			changes: map[change]origin{}, running: map[change]int64{}, hadManifest: map[change]bool{},
 			dataDirs: map[string]string{}, votes: map[string]event.Event{}, apiUp: map[string]bool{},
 			failures: map[string]failure{},
 		},
@@ -88,20 +90,29 @@ func (x *Explainer) Restrict(rules Rules) {
 	x.rules = rules
 }
 
-// Start declares that the cluster has booted. Settings that change from now on have an origin.
+// Judge sets the function that describes an exercise's broken rules, so that `lab why` never contradicts the grader.
+func (x *Explainer) Judge(brokenRules func() []string) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.brokenRules = brokenRules
+}
+
+// Changed makes the next tick look at the cluster. It never blocks.
+func (x *Explainer) Changed() { x.enqueue(event.Event{Type: event.Change}) }
+
+// Start declares that the cluster has booted. Changes from now on have an origin.
 func (x *Explainer) Start() {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.catchUp()
-	x.started = true
-	x.sampleAll()
+	x.started, x.startedAt = true, x.Micros()
 }
 
 // enter locks mu and catches up with the events. It returns false, unlocked, if there is nothing to explain.
 func (x *Explainer) enter() bool {
 	x.mu.Lock()
 	x.catchUp()
-	if !x.started || x.rules.Refused {
+	if !x.started {
 		x.mu.Unlock()
 		return false
 	}
@@ -115,7 +126,7 @@ func (x *Explainer) Ready() {
 	}
 	defer x.mu.Unlock()
 	s := x.look()
-	c := s.state()
+	c := s.state(nil)
 	x.ready = true
 	x.rules.Hint = x.rules.Hint || x.rules.HintIfBroken && len(c.causes) > 0
 	if len(c.causes) > 0 {
@@ -158,6 +169,7 @@ func (x *Explainer) Tick() {
 // look surveys the cluster, notes which causes have ended, and explains an outage that is new or has new causes.
 func (x *Explainer) look() *survey {
 	s := x.survey()
+	s.tellClusters()
 	x.looked = s.now
 	x.due.Store(math.MaxInt64)
 	wrong := s.everythingWrong()
@@ -167,7 +179,8 @@ func (x *Explainer) look() *survey {
 	for _, c := range x.current {
 		// What was wrong with a former member is no longer examined, but it need not have ended.
 		n := s.node(c.evidence.member)
-		if former := n != nil && n.Last != nil && s.seat(n.Name()) == nil; !former && !slices.ContainsFunc(wrong, c.same) {
+		former := n != nil && n.Last != nil && s.seat(n.Name()) == nil
+		if !former && !c.by.Lab && !slices.ContainsFunc(wrong, c.same) {
 			c.ended = s.now
 			x.past = append(x.past, c)
 		}
@@ -212,6 +225,9 @@ func (x *Explainer) explainWorkload(result *event.Event) {
 }
 
 func (x *Explainer) emit(c *chain, verb string, session, index int) {
+	if session == 0 && verb != "asked" && len(c.causes) > 0 && !slices.ContainsFunc(c.causes, cause.isNotTheLabs) {
+		return
+	}
 	x.explanations++
 	events := slices.Clone(c.sentences)
 	for i := range events {
@@ -222,6 +238,9 @@ func (x *Explainer) emit(c *chain, verb string, session, index int) {
 			e.What, e.Key = "diagram", ""
 		}
 		e.At = cmp.Or(e.At, x.Micros())
+		if x.rules.Refused {
+			e.Type = event.Review
+		}
 	}
 	x.Emit(events)
 }
@@ -229,9 +248,12 @@ func (x *Explainer) emit(c *chain, verb string, session, index int) {
 // Ask emits the explanation for a use of `lab why`, and returns it as text.
 func (x *Explainer) Ask(by shell.Author) (string, error) {
 	if !x.enter() {
-		return "", errors.New("not available in an exam")
+		return "", errors.New("the cluster is still starting")
 	}
 	defer x.mu.Unlock()
+	if x.rules.Refused {
+		return "", errors.New("not available in an exam")
+	}
 	var text strings.Builder
 	if x.rules.Hint && !x.solved {
 		text.WriteString("This exercise has a hidden fault, so lab why counts as a hint.\n\n")
@@ -254,14 +276,19 @@ func (x *Explainer) Ask(by shell.Author) (string, error) {
 
 // Feedback returns the first few of the present causes, without those that would give away a hidden fault.
 func (x *Explainer) Feedback() string {
-	const maxCauses = 3
+	const maxSentences = 3
 	if !x.enter() {
 		return ""
 	}
 	defer x.mu.Unlock()
-	shown := &chain{}
-	for _, one := range x.survey().state().causes {
-		if len(shown.causes) < maxCauses && (!x.rules.Hint || one.by.Line != "") {
+	if x.rules.Refused {
+		return ""
+	}
+	all, shown := x.survey().state(nil), &chain{}
+	for _, one := range all.mentioned {
+		own := one.by.Line != ""
+		if one.ended == 0 && len(shown.sentences) < maxSentences &&
+			(own || !x.rules.Hint && slices.ContainsFunc(all.causes, one.same)) {
 			shown.blame(one)
 		}
 	}

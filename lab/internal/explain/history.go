@@ -2,16 +2,16 @@ package explain
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/member"
+	"quorumlab/lab/shell"
 )
 
 // history is what events have told about the past.
 type history struct {
 	changes  map[change]origin
-	pids     map[change]uint64 // of the latest process
+	running  map[change]int64 // when the latest process started
 	dataDirs map[string]string
 	votes    map[string]event.Event // the latest of each member
 	apiUp    map[string]bool
@@ -27,24 +27,16 @@ type history struct {
 	life                 string   // of the cluster at the latest survey
 	restored             restore
 	moved                move
-	verifying            string // the machine that the lab is about to reboot
-	solved               bool   // the learner has passed the exercise
+	forced               forcedStart
+	solved               bool // the learner has passed the exercise
 }
 
-// change is something that happened on a machine: the exit of a program, or one of the constants below. Without a
-// machine, it is the raising of the alarm with that name.
+// change is a program on a machine, whose exit has an origin. Without a machine, it is the alarm with that name.
 type change struct{ machine, what string }
-
-const (
-	wentOff   = "(off)"
-	wasPaused = "(paused)"
-	wasAdded  = "(added)"   // machine is a name or an address
-	wasOusted = "(removed)" // from the member list
-)
 
 // failure is the first of a member's exits in a row with one kind of error.
 type failure struct {
-	kind *startError
+	kind event.Cause
 	at   int64
 }
 
@@ -79,7 +71,7 @@ func (x *Explainer) Observe(e *event.Event) {
 			x.enqueue(*e)
 		}
 	case event.Member, event.Machine, event.Membership, event.Vote, event.API, event.Alarm, event.Link, event.Disk,
-		event.Firewall, event.Verdict, event.Incident:
+		event.Firewall, event.Verdict:
 		x.enqueue(*e)
 	}
 }
@@ -93,8 +85,7 @@ func (x *Explainer) enqueue(e event.Event) {
 	x.queued.Store(true)
 }
 
-// catchUp processes the queued events. Commands start and end only after it, so those that are running now were
-// running when the events happened.
+// catchUp processes the queued events.
 func (x *Explainer) catchUp() {
 	if !x.queued.Swap(false) {
 		return
@@ -140,18 +131,6 @@ func (x *Explainer) learn(e *event.Event) {
 		x.solved = x.solved || e.Passed
 	case event.API:
 		x.apiUp[e.Member] = e.State == "up"
-	case event.Machine:
-		by, _ := x.author(changePower, e.Member, func(c *command) bool {
-			return c.switchesPower() && (c.tool != "lab" || c.has(e.Member) && c.has("off"))
-		})
-		if e.Member == x.verifying {
-			by, x.verifying = maker{verification: true}, ""
-		}
-		x.changes[change{e.Member, wentOff}] = origin{e.T, by}
-	case event.Incident:
-		if e.What == "reboot" {
-			x.verifying = e.Key
-		}
 	case event.Membership:
 		x.learnMembership(e)
 	case event.Member:
@@ -160,25 +139,20 @@ func (x *Explainer) learn(e *event.Event) {
 	case event.Process:
 		x.learnProcess(e)
 		x.learnFailure(e)
-	case event.Disk:
-		if x.started {
-			x.sampleAll()
-		}
 	}
 	x.lookSoon()
 }
 
 func (x *Explainer) learnMembership(e *event.Event) {
-	by, _ := x.author(changeMembers, "", nil)
 	now := slices.Concat(e.Members, e.Learners)
 	for _, name := range now {
 		if e.What == "added" && !slices.Contains(x.listed, name) {
-			x.changes[change{name, wasAdded}] = origin{e.T, by}
+			x.Fleet.Record.Add(x.whoAsked("MemberAdd"), name, event.ChangedAdded, "")
 		}
 	}
 	for _, name := range x.listed {
 		if e.What == "removed" && !slices.Contains(now, name) {
-			x.changes[change{name, wasOusted}] = origin{e.T, by}
+			x.Fleet.Record.Add(x.whoAsked("MemberRemove"), name, event.ChangedRemoved, "")
 		}
 	}
 	x.listed = now
@@ -196,8 +170,8 @@ func (x *Explainer) learnMember(e *event.Event) {
 	case e.State == "up":
 		delete(x.changes, exit)
 		delete(x.failures, e.Member)
-	case e.State == "paused":
-		x.changes[change{e.Member, wasPaused}] = x.signaled(exit, e.T)
+	case e.State == "starting" && e.Why == "started":
+		x.running[exit] = e.T
 	case e.State == "down" && (e.Why == "stopped" || e.Why == "killed"):
 		x.changes[exit] = x.signaled(exit, e.T)
 	case e.State == "down" && (!wasDown || e.Why == member.ReasonRemoved): // a crash loop began with its first crash
@@ -209,7 +183,7 @@ func (x *Explainer) learnProcess(e *event.Event) {
 	process := change{e.Member, e.What}
 	switch {
 	case e.State == "up":
-		x.pids[process] = e.ID
+		x.running[process] = e.T
 		if m := x.Fleet.Named(e.Member); m != nil && exists(m, manifestOf(e.What)) {
 			x.hadManifest[process] = true
 		}
@@ -223,20 +197,35 @@ func (x *Explainer) learnFailure(e *event.Event) {
 		return
 	}
 	for _, n := range x.Nodes() {
-		if n.Name() == e.Member && n.hasFailed() && x.failures[e.Member].kind != classify(n.Exit) {
-			x.failures[e.Member] = failure{classify(n.Exit), e.T}
+		if n.Name() == e.Member && n.hasFailed() && (x.failures[e.Member].at == 0 || x.failures[e.Member].kind != n.Cause) {
+			x.failures[e.Member] = failure{n.Cause, e.T}
 		}
 	}
 }
 
-// signaled returns the origin of a signal that has just reached a process.
-func (x *Explainer) signaled(process change, at int64) origin {
-	by, _ := x.author(changeProcess, process.machine, func(c *command) bool {
-		named := c.tool != "lab" || strings.Contains(strings.Join(c.args, " "), process.machine) ||
-			slices.ContainsFunc(c.args, func(arg string) bool {
-				return strings.Contains(arg, "leader") || strings.Contains(arg, "follower") || arg == "all"
-			})
-		return named && c.targets(process.what, x.pids[process])
-	})
-	return origin{at, by}
+// noteMembershipRequest follows the requests that can change the membership, which happens on another member. While one
+// is in progress, etcd ignores a second.
+func (x *Explainer) noteMembershipRequest(c *call) {
+	method := c.request.Method
+	if method != "MemberAdd" && method != "MemberRemove" {
+		return
+	}
+	x.queueMu.Lock()
+	defer x.queueMu.Unlock()
+	switch first := x.asking[method]; {
+	case c.ended == 0 && (first == nil || first.ended != 0):
+		x.asking[method] = c
+	case first == c && !c.reply.OK && !c.reply.Unknown:
+		delete(x.asking, method)
+	}
+}
+
+func (x *Explainer) whoAsked(method string) (by shell.Author) {
+	x.queueMu.Lock()
+	defer x.queueMu.Unlock()
+	if c := x.asking[method]; c != nil {
+		by = c.by
+	}
+	delete(x.asking, method)
+	return by
 }

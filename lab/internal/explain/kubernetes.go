@@ -96,7 +96,9 @@ func (s *survey) whyBackendFails(c *chain, from party, at address, way route, r 
 		return
 	}
 	if a.Listener != nil && from.config != nil {
-		server := party{a.Name(), a.Listener, a.title(), "The serving certificate of " + a.title()}
+		server := party{
+			machine: a.Name(), config: a.Listener, name: a.title(), owns: "The serving certificate of " + a.title(),
+		}
 		refused, _ := s.handshake(from, server, at.host)
 		c.blame(refused...)
 	}
@@ -106,7 +108,7 @@ func (s *survey) whyBackendFails(c *chain, from party, at address, way route, r 
 // kubeClient returns the client that a kubeconfig describes. Credentials that cannot be loaded are not examined.
 func kubeClient(name, host string, at *kubeconfig.Context) party {
 	config, _ := at.TLS(parseAddress(at.Server).host)
-	return party{host, config, name, "The client certificate in the kubeconfig"}
+	return party{machine: host, config: config, name: name, owns: "The client certificate in the kubeconfig"}
 }
 
 // adminContext returns the administrator's kubeconfig and the machine that has it, or nil.
@@ -162,7 +164,7 @@ func (s *survey) workloadRequest(result *event.Event) *chain {
 		c.say(roleSymptom, onAPIPath, evidence{member: workloadHost}, "A request of the application took %s.", duration(took))
 	} else {
 		c.say(roleSymptom, onAPIPath, evidence{member: workloadHost}, "A request of the application %s.",
-			howItFailed(result.Error))
+			howItFailed(event.Cause(result.Why), result.Error))
 	}
 	if at, _ := s.adminContext(); at != nil {
 		// It has its own copy of the credentials, and it reads and writes, so a delay hits it twice as often.

@@ -38,5 +38,9 @@ const (
 	onSilentEndpoints = "/lessons/kube-apiserver/#unresponsive-endpoints"
 	onAPICache        = "/lessons/kubeadm-troubleshooting/#symptoms-of-a-wrong-data-directory"
 	onAPIPath         = "/lessons/topologies/#the-path-from-kubectl-to-etcd"
+	onForcedStarts    = "/lessons/disaster/#force-a-new-cluster"
+	onDisasters       = "/lessons/disaster/#choose-a-recovery-source"
+	onCompaction      = "/lessons/watches/#watches-and-compaction"
+	onWatches         = "/lessons/watches/#watches-during-a-failover"
 	onHealth          = "/lessons/health/#endpoint-health"
 )

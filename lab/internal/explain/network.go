@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/nettools"
 	"quorumlab/lab/network"
 )
@@ -75,11 +76,11 @@ func (s *survey) trace(from string, to address) (r route) {
 }
 
 func (s *survey) firewall(host string, port int) cause {
+	what := fmt.Sprint(" dropping traffic to port ", port)
 	return cause{
 		kind: "firewall", lesson: onPorts, evidence: evidence{member: host},
-		clause: fmt.Sprintf("The firewall of %s {is} dropping traffic to port %d", host, port),
-		origin: s.originOf(host, settingPort, fmt.Sprint(port)),
-	}
+		origin: s.originOf(host, event.ChangedNetwork, "port", fmt.Sprint(port)),
+	}.about(host, "The firewall of %s {is}"+what, "The firewalls of %s {are}"+what)
 }
 
 func (s *survey) blockers(host, hook string, leg network.Leg, port int) (causes []cause) {
@@ -90,7 +91,7 @@ func (s *survey) blockers(host, hook string, leg network.Leg, port int) (causes 
 	for _, b := range m.Network().Blockers(hook, leg.Packet) {
 		c := cause{
 			kind: "interface", lesson: onPartitions, evidence: evidence{member: host},
-			origin: s.originOf(host, string(b.Kind), b.Text),
+			origin: s.originOf(host, event.ChangedNetwork, string(b.Kind), b.Text),
 		}
 		switch b.Kind {
 		case nettools.Rule:
@@ -114,8 +115,9 @@ func (s *survey) shaping(leg network.Leg) []cause {
 		return nil
 	}
 	setting := nettools.ShapingOf(leg.Shaping)
-	return impairments(leg.Shaping, leg.From, func(string, string) (string, origin) {
-		return "A `tc` rule on " + leg.From + " {is}", s.originOf(leg.From, string(setting.Kind), setting.Text)
+	return impairments(leg.Shaping, leg.From, func(string) (string, origin) {
+		return "A `tc` rule on " + leg.From + " {is}",
+			s.originOf(leg.From, event.ChangedNetwork, string(setting.Kind), setting.Text)
 	})
 }
 
@@ -125,9 +127,9 @@ func (s *survey) impairedLink(leg network.Leg) []cause {
 	if state.Latency+state.Jitter <= s.Latency {
 		state.Latency, state.Jitter = 0, 0
 	}
-	return impairments(state, leg.From, func(kind, value string) (string, origin) {
-		o := s.originOf(leg.From, kind, leg.To+" "+value)
-		links := s.linksWith(kind, " "+value, o)
+	return impairments(state, leg.From, func(kind string) (string, origin) {
+		o := s.originOf(leg.From, event.ChangedNetwork, kind, leg.To)
+		links := s.linksWith(kind, o)
 		if len(links) > 2 {
 			return "The network between " + list(endsOf(links)) + " {is}", o
 		}
@@ -136,30 +138,33 @@ func (s *survey) impairedLink(leg network.Leg) []cause {
 }
 
 // impairments describes a delay and a loss. subject returns how the clause starts.
-func impairments(l network.LinkState, host string, subject func(kind, value string) (string, origin)) (all []cause) {
-	add := func(kind, setting string, value any, delay time.Duration, effect string) {
-		start, o := subject(setting, fmt.Sprint(value))
+func impairments(l network.LinkState, host string, subject func(kind string) (string, origin)) (all []cause) {
+	add := func(kind string, delay time.Duration, effect string) {
+		start, o := subject(kind)
 		all = append(all, cause{
 			kind: kind, clause: start + effect, origin: o, delay: delay, lesson: onSlowNetworks,
 			evidence: evidence{member: host, what: "chart", key: "peer-rtt"},
 		})
 	}
 	if d := l.Latency + l.Jitter; d >= notableDelay {
-		add("latency", settingLatency, d, d, " delaying packets by "+duration(d))
+		add("latency", d, " delaying packets by "+duration(d))
 	}
 	if l.LossPermille >= notableLossPermille {
 		retransmissions := time.Duration(l.LossPermille%1000) * 5 * time.Millisecond
-		add("loss", settingLoss, l.LossPermille, retransmissions,
+		add("loss", retransmissions,
 			fmt.Sprintf(" dropping %g%% of the packets", float64(l.LossPermille)/10))
 	}
 	return all
 }
 
 // linksWith returns the directed links between members that got a setting at the same time.
-func (s *survey) linksWith(kind, suffix string, o origin) (links [][2]string) {
+func (s *survey) linksWith(kind string, o origin) (links [][2]string) {
 	for _, a := range s.nodes {
 		for _, b := range s.nodes {
-			if other, set := s.settings[a.Name()][setting{kind, b.Name() + suffix}]; set && other == o {
+			l := s.Fleet.Net.LinkState(a.Name(), b.Name())
+			holds := kind == "cut" && l.Cut || kind == "loss" && l.LossPermille > 0 ||
+				kind == "latency" && l.Latency+l.Jitter > s.Latency
+			if a != b && holds && s.originOf(a.Name(), event.ChangedNetwork, kind, b.Name()) == o {
 				links = append(links, [2]string{a.Name(), b.Name()})
 			}
 		}
@@ -177,12 +182,12 @@ func endsOf(links [][2]string) (names []string) {
 
 // cut describes a cut link. Links that one command cut are one cause, if they split the members into groups.
 func (s *survey) cut(leg network.Leg) cause {
-	o := s.originOf(leg.From, settingCut, leg.To)
+	o := s.originOf(leg.From, event.ChangedNetwork, "cut", leg.To)
 	if c, known := s.partitions[o]; known {
 		return c
 	}
 	c := cause{kind: "partition", lesson: onPartitions, origin: o, evidence: evidence{member: leg.From}}
-	links := s.linksWith(settingCut, "", o)
+	links := s.linksWith("cut", o)
 	switch groups := groupsOf(links); {
 	case len(links) > 2 && len(groups) == 2:
 		c.clause = fmt.Sprintf("%s {are} cut off from %s", groups[0], groups[1])

@@ -1,20 +1,23 @@
 package explain
 
 import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
 	"slices"
-	"strings"
+	"syscall"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/auth"
+	"quorumlab/lab/event"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/recording"
 )
 
 var (
 	growingMethods = []string{"Put", "Txn", "LeaseGrant"}
 	writeMethods   = append([]string{"DeleteRange"}, growingMethods...)
 	localMethods   = []string{"Status", "HashKV", "Defragment", "Snapshot", "Watch"}
-	// symptomErrors are parts of etcd's errors that describe the cluster. Its other errors describe the request.
-	symptomErrors = []string{"timed out", "leader", "space exceeded", "corrupt", "stopped", "too many requests"}
 )
 
 func (c *call) mayHaveWritten() bool {
@@ -27,27 +30,46 @@ func (c *call) noun() string {
 		return "write"
 	case c.reply.Method == "Range":
 		return "read"
+	case c.reply.Method == "Watch":
+		return "watch"
 	}
 	return "request"
 }
 
-func (c *call) wasRefused() bool {
-	has := func(part string) bool { return strings.Contains(c.reply.Error, part) }
-	return (has("etcdserver: ") || has("auth: ") || has("HTTP status 40")) && (has("learner") || !slices.ContainsFunc(symptomErrors, has))
+func (c *call) cause() event.Cause { return event.Cause(c.reply.Why) }
+
+// waited reports whether a delay or a change of the leader can explain the failure.
+func (c *call) waited() bool {
+	why := c.cause()
+	return why == event.CauseTimeout || why == event.CauseNoAnswer || why == event.CauseNoLeader || why == event.CauseCanceled
 }
 
-func howItFailed(err string) string {
-	if strings.Contains(err, "deadline exceeded") || strings.Contains(err, "timed out") ||
-		strings.HasPrefix(err, "no response within") {
-		return "timed out"
+var failureWords = map[event.Cause]string{
+	event.CauseTimeout:  "timed out",
+	event.CauseNoAnswer: "got no connection in time",
+	event.CauseRefused:  "failed because the connection was refused",
+	event.CauseAddress:  "was not sent, because its endpoint is not a valid address",
+	event.CausePeerPort: "did not reach etcd's client API",
+	event.CauseTLS:      "failed while the connection was being set up",
+	event.CauseCanceled: "was still waiting when it was interrupted",
+}
+
+func howItFailed(why event.Cause, err string) string {
+	return cmp.Or(failureWords[why], "failed with "+code(err))
+}
+
+// causeOfAPIError returns why a request to the API server failed, as far as the wording depends on it.
+func causeOfAPIError(err error) event.Cause {
+	status, answered := errors.AsType[*object.Status](err)
+	switch {
+	case errors.Is(err, context.DeadlineExceeded):
+		return event.CauseTimeout
+	case errors.Is(err, syscall.ECONNREFUSED):
+		return event.CauseRefused
+	case answered && status.Message == auth.ErrPermissionDenied.Error(): // the API server passes etcd's error on
+		return event.CauseAuth
 	}
-	if strings.Contains(err, "connection refused") {
-		return "failed because the connection was refused"
-	}
-	if _, detail, found := strings.Cut(err, `desc = "`); found { // gRPC's wrapping says nothing
-		err = strings.TrimSuffix(detail, `"`)
-	}
-	return "failed with " + code(err)
+	return ""
 }
 
 // etcdOutcome explains requests that failed or were answered from an old revision. It returns nil if all is well.
@@ -82,11 +104,15 @@ func (s *survey) etcdOutcome(u *Use, calls []*call) *chain {
 
 func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	asked, subject := one.reply.Member, "Your "+one.noun()
+	if u.name == "kubeadm" {
+		subject = "kubeadm's etcd request"
+	}
 	if nameMember && asked != "" {
 		subject += " to " + asked
 	}
-	c.say(roleSymptom, "", evidence{member: asked, what: "terminal"}, "%s %s.", subject, howItFailed(one.reply.Error))
-	if one.wasRefused() {
+	c.say(roleSymptom, "", evidence{member: asked, what: "terminal"}, "%s %s.", subject,
+		howItFailed(one.cause(), one.reply.Error))
+	if one.cause().Rejected() {
 		s.whyRefused(c, one)
 		return
 	}
@@ -94,10 +120,14 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 		local: one.request.Serializable || slices.Contains(localMethods, one.reply.Method),
 		grows: slices.Contains(growingMethods, one.reply.Method), took: micros(one.ended - one.began),
 	}
-	if howItFailed(one.reply.Error) != "timed out" && !strings.Contains(one.reply.Error, "leader") {
+	if one.reply.Method == "Watch" && one.cause() == event.CauseNoLeader {
+		r.local = false
+		c.link(onWatches, asked, "A member without a leader cancels such a watch, because it would miss new writes.")
+	}
+	if !one.waited() {
 		r.took = 0
 	}
-	if strings.Contains(one.reply.Error, "raft proposal dropped") {
+	if one.cause() == event.CauseDropped {
 		c.blame(s.transfer(asked))
 		s.whyNotTransferred(c)
 		return
@@ -111,40 +141,41 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	switch n := s.node(asked); {
 	case one.config != nil:
 		client := etcdClient{endpoints: one.config.Endpoints}
-		client.party = party{u.host, one.config.TLS, "etcdctl", "The client certificate of etcdctl"}
+		client.party = party{
+			machine: u.host, config: one.config.TLS, name: u.name, owns: "The client certificate of " + u.name,
+		}
 		s.whyEtcdFails(c, client, asked, r)
 		if n != nil && len(c.causes) == 0 && s.whyDown(n) != nil && one.reply.Unknown {
 			c.link(onUnknownOutcome, asked, "%s received the request, but never answered.", asked)
 			c.blame(s.whyDown(n)...)
 		}
-	case n != nil: // curl's events do not tell its TLS settings
-		c.blame(s.whyDown(n)...)
-		c.blame(s.trace(u.host, address{host: n.Address(), port: recording.ClientPort}).obstacles()...)
-		if len(c.causes) == 0 {
-			s.whyMemberFails(c, n, r)
-		}
+	case n != nil:
+		s.whyCurlFails(c, u, one, n, r)
 	}
 }
 
-func (s *survey) whyRefused(c *chain, one *call) {
-	asked := one.reply.Member
-	refused := cause{
-		kind: "refused", evidence: evidence{member: asked, what: "terminal"},
-		clause: asked + " received the request and refused it, for the reason in that error",
+// whyCurlFails goes by the cause alone where TLS matters, because curl's events do not tell its settings.
+func (s *survey) whyCurlFails(c *chain, u *Use, one *call, n *Node, r request) {
+	curl := etcdClient{party: party{machine: u.host, name: u.name}, connected: true}
+	_, obstacles, _ := s.connect(curl, fmt.Sprint(n.Address(), ":", one.reply.Port))
+	switch {
+	case obstacles != nil:
+		c.blame(obstacles...)
+	case one.cause() == event.CauseTLS:
+		c.blame(cause{
+			kind: "tls", lesson: onTLS, evidence: evidence{member: n.Name(), what: "terminal"},
+			clause: "The TLS handshake with " + n.Name() + " ended with " + code(one.reply.Error),
+		})
+	case one.cause() == event.CauseDisconnected && one.ended-one.began < slowRequest &&
+		n.Process.Inspect().ClientScheme(n.Address(), one.reply.Port) == "https":
+		c.blame(cause{
+			kind: "tls", lesson: onTLS, evidence: evidence{member: n.Name()},
+			clause: "The port of " + etcdOn(n) + " requires TLS, and closes a connection that uses `http://`",
+		})
+	default:
+		r.grows = r.grows || one.cause() == event.CauseUnhealthy
+		s.whyMemberFails(c, n, r)
 	}
-	switch leader := s.leader(); {
-	case strings.Contains(one.reply.Error, "not supported for learner"):
-		refused.clause, refused.lesson = asked+" {is} a learner, which does not serve such requests", onLearners
-	case leader != nil && (strings.Contains(one.reply.Error, "unhealthy cluster") ||
-		strings.Contains(one.reply.Error, "not enough started members")):
-		c.link(onUnsafeChanges, asked, "etcd refuses a membership change that could cost it the quorum.")
-		s.blameUnreached(c, leader)
-		if len(c.causes) > 0 {
-			return
-		}
-		refused.clause, refused.lesson = "It requires that the members have been connected for five seconds", onUnsafeChanges
-	}
-	c.blame(refused)
 }
 
 // conclude completes the explanation of a request for which the present state shows no cause.
@@ -235,19 +266,20 @@ func (s *survey) kubectlOutcome(u *Use, last *apiCall, failed bool) *chain {
 		c.blame(slices.Concat(s.emptiedCluster(), stale)...)
 		return c
 	}
-	c.say(roleSymptom, "", terminal, "Your kubectl request %s.", howItFailed(last.err.Error()))
+	why := causeOfAPIError(last.err)
+	c.say(roleSymptom, "", terminal, "Your %s request %s.", u.name, howItFailed(why, last.err.Error()))
 	if isRefusal(last.err) {
 		answer := "refused it, for the reason in that error"
 		if object.IsReason(last.err, "NotFound") {
 			answer = "found no such object"
 		}
 		c.blame(cause{kind: "refused", evidence: terminal, clause: "The API server received the request and " + answer})
-		c.note(slices.Concat(s.wrongData(), stale)...)
+		c.note(slices.Concat(s.wrongData(), stale, s.unusedRestores(u.host), s.duplicateManifests(u.host))...)
 		return c
 	}
 	r := request{grows: last.method != "GET", took: micros(s.now - u.began)}
-	s.whyAPIFails(c, kubeClient("kubectl", u.host, last.context), last.context.Server, r)
-	if strings.Contains(last.err.Error(), "etcdserver: permission denied") {
+	s.whyAPIFails(c, kubeClient(u.name, u.host, last.context), last.context.Server, r)
+	if why == event.CauseAuth {
 		c.blame(s.lacksPermission()...)
 	}
 	s.concludeAPI(c, u.began)

@@ -8,20 +8,22 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/manifest"
 	"quorumlab/lab/member"
 )
 
 func (n *Node) lostData() bool {
-	return n.Process == nil && n.Last != nil && (n.Dir == nil || n.Dir.Empty())
+	return n.Process == nil && n.Last != nil && (n.Dir == nil || n.Dir.Empty()) &&
+		!exists(n.Machine, n.DataDir+"/member/wal")
 }
 
 func (s *survey) poweredOff(name string) cause {
 	return cause{
 		kind: "power", lesson: onFailover, evidence: evidence{member: name},
-		clause: "The machine " + name + " {is} powered off", origin: s.changes[change{name, wentOff}],
-	}
+		origin: s.originOf(name, event.ChangedPower),
+	}.about(name, "The machine %s {is} powered off", "The machines %s {are} powered off")
 }
 
 // whyDown returns why etcd on a node does nothing, or nil if it runs.
@@ -31,10 +33,9 @@ func (s *survey) whyDown(n *Node) []cause {
 	case n.HasOS() && !n.Powered():
 		return []cause{s.poweredOff(name)}
 	case n.Process != nil && n.Paused:
-		return []cause{{
-			kind: "paused", lesson: onPauses, evidence: evidence{member: name},
-			clause: etcdOn(n) + " {is} paused", origin: s.changes[change{name, wasPaused}],
-		}}
+		c := cause{kind: "paused", lesson: onPauses, evidence: evidence{member: name}}
+		c.origin = s.originOf(name, event.ChangedPause, "etcd")
+		return []cause{c.aboutEtcd(n, "paused")}
 	case n.Process != nil && !n.Process.Joined():
 		return s.fullDisk(n) // it would exit at its first write
 	case n.Process != nil:
@@ -45,11 +46,14 @@ func (s *survey) whyDown(n *Node) []cause {
 	causes := slices.Concat(s.unsupervised(n.Machine, "etcd"), notExecuted(n))
 	signaled := n.Exit == "stopped" || n.Exit == "killed"
 	if signaled && len(causes) == 0 {
-		causes = append(causes, s.exited(name, "etcd", etcdOn(n), n.Exit))
+		causes = append(causes, s.exited(name, "etcd", "", n.Exit).aboutEtcd(n, exitStates[n.Exit]))
 	}
 	damage := s.damage(n)
 	if n.hasFailed() && len(damage) > 0 {
 		damage[0].lead, damage[0].evidence = exitSentence(etcdOn(n), n.Exit), s.exitEvidence(n)
+		if n.Cause == event.CauseBootstrapped {
+			damage[0].lead += " A member that has lost its data must be removed and added again."
+		}
 	} else if !signaled && len(causes) == 0 {
 		causes = append(causes, s.failure(n))
 	}
@@ -64,27 +68,25 @@ func etcdOn(n *Node) string {
 	return n.Name()
 }
 
+// aboutEtcd sets the clause for a state of a member's process.
+func (c cause) aboutEtcd(n *Node, state string) cause {
+	if n.HasOS() {
+		return c.about(n.Name(), "etcd on %s {is} "+state, "etcd on %s {is} "+state)
+	}
+	return c.about(n.Name(), "%s {is} "+state, "%s {are} "+state)
+}
+
+var exitStates = map[string]string{"stopped": "stopped", "killed": "down"}
+
 func exitSentence(process, err string) string {
 	firstLine, _, _ := strings.Cut(err, "\n")
 	return fmt.Sprintf("%s exited with the error %s.", process, code(firstLine))
 }
 
 func (s *survey) exited(host, program, subject, kind string) cause {
-	state := "down"
-	if kind == "stopped" {
-		state = "stopped"
-	}
 	return cause{
 		kind: kind, lesson: onFailover, evidence: evidence{member: host},
-		clause: subject + " {is} " + state, origin: s.changes[change{host, program}],
-	}
-}
-
-func (s *survey) removed(name string) cause {
-	return cause{
-		kind: "removed", lesson: onRemoval, evidence: evidence{member: name},
-		lead:   name + " was removed from the cluster, so its etcd has shut down.",
-		clause: name + " {is} missing from the member list", origin: s.changes[change{name, wasOusted}],
+		clause: subject + " {is} " + exitStates[kind], origin: s.changes[change{host, program}],
 	}
 }
 
@@ -95,20 +97,26 @@ func (s *survey) unsupervised(m *machine.Machine, program string) (causes []caus
 	}
 	lead := fmt.Sprintf("The kubelet on %s is not running %s.", m.Name(), program)
 	if !exists(m, manifestOf(program)) {
+		clause := "The manifest " + code(manifestOf(program)) + " {is} missing on %s"
 		causes = append(causes, cause{
 			kind: "manifest", lesson: onStaticPods, evidence: evidence{member: m.Name()}, lead: lead,
-			clause: fmt.Sprintf("The manifest %s {is} missing on %s", code(manifestOf(program)), m.Name()),
-			origin: s.originOf(m.Name(), settingNoManifest, program),
-		})
+			origin: s.originOfFile(m.Name(), manifestOf(program)),
+		}.about(m.Name(), clause, clause))
 	}
 	if text, err := m.Files().ReadFile(manifestOf(program)); err == nil {
 		file := path.Base(manifestOf(program))
-		read := func() (*manifest.Pod, error) { return manifest.Read(text, file, m.Name()) }
-		if _, err := s.manifests.Get(read, text, []byte(file), []byte(m.Name())); err != nil {
+		check := func(text []byte) error {
+			read := func() (*manifest.Pod, error) { return manifest.Read(text, file, m.Name()) }
+			_, err := s.manifests.Get(read, text, []byte(file), []byte(m.Name()))
+			return err
+		}
+		invalid := func(text []byte) bool { return check(text) != nil }
+		if err := check(text); err != nil {
 			causes = append(causes, cause{
 				kind: "manifest", lesson: onStaticPods, evidence: evidence{member: m.Name()},
 				lead:   fmt.Sprintf("The kubelet on %s cannot start %s: %s.", m.Name(), program, code(err.Error())),
 				clause: fmt.Sprintf("The manifest %s {is} invalid on %s", code(manifestOf(program)), m.Name()),
+				origin: s.known(s.Fleet.Record.OfState(m.Name(), manifestOf(program), invalid)),
 			})
 		}
 	}
@@ -136,38 +144,44 @@ func notExecuted(n *Node) []cause {
 func (s *survey) damage(n *Node) []cause {
 	name := n.Name()
 	causes := s.fullDisk(n)
-	add := func(kind, lesson, clause string, o origin) {
-		causes = append(causes, cause{kind: kind, lesson: lesson, clause: clause, origin: o, evidence: evidence{member: name}})
+	add := func(kind, lesson, one, several string, o origin) {
+		c := cause{kind: kind, lesson: lesson, origin: o, evidence: evidence{member: name}}
+		causes = append(causes, c.about(name, one, several))
 	}
-	switch {
-	case strings.Contains(n.Exit, "permission denied") && strings.Contains(n.Exit, "cannot access"):
-		add("permissions", onStartErrors, "The data directory on "+name+" {is} owned by the wrong user",
-			s.originOf(name, settingOwner, ownerOf(n.Machine, s.dataDirs[name])))
-	case n.lostData() && !strings.Contains(n.Exit, "has a database"): // its log is expected in another directory
-		add("data-lost", onReplacement, "The data directory of "+name+" {is} empty", s.originOf(name, settingNoData, ""))
-	case n.Dir != nil && n.Dir.Check() != nil:
-		add("wal-corrupt", onReplacement, "The write-ahead log of "+name+" {is} damaged", origin{})
+	switch failed := n.hasFailed(); {
+	case failed && n.Cause == event.CausePermissions:
+		add("permissions", onStartErrors, "The data directory on %s {is} owned by the wrong user", "",
+			later(s.originOf(name, event.ChangedOwner, n.DataDir), s.originOf(name, event.ChangedRestore, n.DataDir)))
+	case failed && !slices.Contains(needingData, n.Cause): // it would fail with its data too
+	case failed && n.Cause == event.CauseNotListed && s.originOf(name, event.ChangedRemoved).at != 0: // wiped on purpose
+	case n.lostData():
+		add("data-lost", onReplacement, "The data directory of %s {is} empty", "The data directories of %s {are} empty",
+			later(s.originOf(name, event.ChangedData, "deleted"), s.originOf(name, event.ChangedData, "moved")))
+	}
+	if n.Dir != nil && n.Dir.Check() != nil {
+		add("wal-corrupt", onReplacement, "The write-ahead log of %s {is} damaged", "",
+			s.originOf(name, event.ChangedDisk, "corrupt"))
 	}
 	return causes
 }
 
-type startError struct{ text, kind, lesson, clause string }
+// needingData are the causes of an exit that a member's own data would have prevented.
+var needingData = []event.Cause{event.CauseBootstrapped, event.CauseNoPeers, event.CauseNotListed, event.CauseLogLost}
 
-// startErrors classify the errors with which etcd exits. The first match applies, and the last matches all.
-var startErrors = []startError{
-	{"no space left", "crashed", onFullDisks, "%s {is} down"},
-	{"downgrade", "version", onVersions, "The version of %s {is} older than its cluster allows"},
-	{"is not supported", "version", onVersions, "The version of %s {is} incompatible with its data"},
-	{"incompatible with", "version", onVersions, "The version of %s {is} incompatible with its cluster"},
-	{"flag provided but not defined", "config", onVersions, "%s {is} configured with an unknown flag"},
-	{"tocommit", "data-lost", onReplacement, "%s {is} missing log entries that it had acknowledged"},
-	{"data inconsistency", "corrupt", onCorruptAlarm, "The database of %s {is} different from those of its peers"},
-	{"--", "config", onStartErrors, "The configuration of %s {is} invalid"},
-	{"", "start-failed", onStartErrors, "%s {is} down because of that error"},
-}
-
-func classify(exit string) *startError {
-	return &startErrors[slices.IndexFunc(startErrors, func(e startError) bool { return strings.Contains(exit, e.text) })]
+// startErrors describe the causes of etcd's exits. The one for "" stands for any other.
+var startErrors = map[event.Cause]struct{ kind, lesson, clause string }{
+	event.CauseNoSpace:     {"crashed", onFullDisks, "%s {is} down"},
+	event.CauseVersion:     {"version", onVersions, "The version of %s {is} incompatible with its cluster or its data"},
+	event.CauseUnknownFlag: {"config", onVersions, "%s {is} configured with a flag that it does not accept"},
+	event.CauseConfig:      {"config", onStartErrors, "The configuration of %s {is} invalid"},
+	event.CauseLogLost:     {"data-lost", onReplacement, "%s {is} missing log entries that it had acknowledged"},
+	event.CauseCorrupt:     {"corrupt", onCorruptAlarm, "The database of %s {is} different from those of its peers"},
+	event.CauseNotListed:   {"config", onNewMembers, "The `--initial-cluster` of %s {is} different from the member list"},
+	event.CauseNoPeers:     {"start-failed", onNewMembers, "%s {is} unable to reach a running cluster that it could join"},
+	event.CauseBootstrapped: {
+		"data-lost", onReplacement, "%s {is} configured with a data directory that lacks the data of its earlier start",
+	},
+	"": {"start-failed", onStartErrors, "%s {is} down because of that error"},
 }
 
 const unitDir = "/etc/systemd/system/"
@@ -180,14 +194,14 @@ func (s *survey) failure(n *Node) cause {
 	}
 	if !n.hasFailed() {
 		c.kind, c.lesson, c.lead = "stopped", onFailover, n.Name()+" has rebooted, and nothing has started etcd since."
-		if exists(n.Machine, unitDir+"etcd.service") && !exists(n.Machine, unitDir+"multi-user.target.wants/etcd.service") {
+		if isDisabled(n) {
 			c.lead = n.Name() + " has rebooted, and `etcd.service` is not enabled, so it did not start."
 		}
-		c.clause = etcdOn(n) + " {is} down"
+		c.clause, c.evidence.at = etcdOn(n)+" {is} down", s.now // the reboot itself shows nothing
 		return c
 	}
 	c.lead = exitSentence(etcdOn(n), n.Exit)
-	e := classify(n.Exit)
+	e := cmp.Or(startErrors[n.Cause], startErrors[""])
 	c.kind, c.lesson, c.clause = e.kind, e.lesson, fmt.Sprintf(e.clause, etcdOn(n))
 	c.at = s.failures[n.Name()].at
 	if c.kind == "crashed" {
@@ -195,6 +209,9 @@ func (s *survey) failure(n *Node) cause {
 	}
 	if c.kind == "config" && n.HasOS() {
 		c.origin = cmp.Or(s.originOfFlag(n.Machine, "etcd", n.Exit), c.origin)
+	}
+	if start := s.originOf(n.Name(), event.ChangedStart, "etcd"); c.kind == "config" && !n.HasOS() {
+		c.origin = start
 	}
 	return c
 }
@@ -206,14 +223,6 @@ func (n *Node) hasFailed() bool {
 
 // uneventful are the values of Node.Exit that are not errors.
 var uneventful = []string{"", "stopped", "killed", "started", "new", "not installed", "no power", "not started since the boot"}
-
-func (s *survey) neverStarted(name string) cause {
-	return cause{
-		kind: "never-started", lesson: onNewMembers, evidence: evidence{member: name},
-		lead:   name + " was added as a member, but its etcd has never joined the cluster.",
-		clause: name + " {is} on the member list", origin: s.changes[change{name, wasAdded}],
-	}
-}
 
 // exitEvidence points to the log if its last line is the reason for the exit.
 func (s *survey) exitEvidence(n *Node) evidence {

@@ -88,6 +88,14 @@ func (s *survey) blameUnreached(c *chain, from *seat) {
 
 // whyNoElection explains why there is no leader although a quorum could elect one.
 func (s *survey) whyNoElection(c *chain) {
+	if behind := s.unelectable(); behind != nil {
+		c.link(onFailover, behind[0].name, "Only %s can reach a quorum, but members do not vote for a candidate whose log "+
+			"is behind their own, so no election can succeed.", list(names(behind)))
+		for _, one := range s.runningVoters() {
+			s.blameUnreached(c, one)
+		}
+		return
+	}
 	c.link(onFailover, "", "Enough members can reach each other to elect a leader, but no election has succeeded yet.")
 	s.whyLeaderLost(c, s.seat(s.history.leader))
 	for _, one := range s.running() {
@@ -99,6 +107,28 @@ func (s *survey) whyNoElection(c *chain) {
 		}
 	}
 	c.blame(atLeast(s.slowEverywhere(), member.ElectionTimeout/4)...)
+}
+
+// unelectable returns the members that reach a quorum, if none of them has the log to win its votes (Raft, 5.4.1).
+func (s *survey) unelectable() (behind []*seat) {
+	position := func(one *seat) []uint64 {
+		if one.node.Dir == nil {
+			return nil
+		}
+		return []uint64{one.node.Dir.LastTerm(), one.node.Dir.Last()}
+	}
+	for _, candidate := range s.runningVoters() {
+		reached := s.reach(candidate)
+		if len(reached) < s.quorum() {
+			continue
+		}
+		isAhead := func(voter *seat) bool { return slices.Compare(position(voter), position(candidate)) > 0 }
+		if len(slices.DeleteFunc(reached, isAhead)) >= s.quorum() {
+			return nil
+		}
+		behind = append(behind, candidate)
+	}
+	return behind
 }
 
 // whyLeaderLost explains why a former leader cannot lead. It adds nothing if it could.
@@ -147,6 +177,13 @@ func (s *survey) whyNoLeader(c *chain) {
 	}
 	for _, one := range running {
 		s.blameUnreached(c, one)
+	}
+	intact := slices.DeleteFunc(slices.Clone(s.seats), func(one *seat) bool {
+		return one.learner || one.node != nil && one.node.lostData()
+	})
+	if len(intact) > 0 && len(intact) < s.quorum() && len(running) > 0 {
+		c.say(roleFact, onDisasters, evidence{}, "Too few members have their data to form a quorum. If that data is gone, "+
+			"restore a snapshot, or start a survivor with `--force-new-cluster`.")
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/recording"
 	"quorumlab/lab/secure"
 )
 
@@ -27,6 +28,8 @@ type etcdClient struct {
 	connected bool
 }
 
+const peerPortLead = "Port 2380 is the peer port, which members use to talk to each other. Clients use port 2379."
+
 // connect returns the node behind an endpoint, or why a client cannot connect to it.
 func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles, slow []cause) {
 	at := parseAddress(endpoint)
@@ -35,6 +38,13 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 		kind: "endpoint", lesson: onAPIEndpoints, origin: client.configured, evidence: evidence{member: client.machine},
 		lead:   fmt.Sprintf("No etcd member listens at %s.", at),
 		clause: fmt.Sprintf("%s {is} configured with the endpoint %s", capitalized(client.name), at),
+	}
+	switch at.port {
+	case 0:
+		wrong.lead = "An endpoint needs a host and a port, such as 2379."
+		wrong.clause = fmt.Sprintf("%s {is} configured with the endpoint %s", capitalized(client.name), code(endpoint))
+	case recording.PeerPort:
+		wrong.lead, wrong.lesson = peerPortLead, onPorts
 	}
 	if n = s.node(r.Machine); n == nil {
 		return nil, []cause{wrong}, nil
@@ -52,7 +62,7 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 	if client.connected {
 		return n, r.obstacles(), r.slow
 	}
-	server := etcdServer(n)
+	server := s.etcdServer(n)
 	if scheme == "https" {
 		server.config, _ = n.Process.Inspect().Listeners()
 	}
@@ -88,7 +98,7 @@ func (s *survey) whyEtcdFails(c *chain, client etcdClient, asked string, r reque
 	}
 	if len(reached) == 0 && len(obstacles) > 0 {
 		target := "any of its etcd endpoints"
-		if len(client.endpoints) == 1 {
+		if len(client.endpoints) == 1 && parseAddress(client.endpoints[0]).port != 0 {
 			target = "etcd at " + parseAddress(client.endpoints[0]).String()
 		}
 		c.link(onPorts, client.machine, "%s gets no answer from %s.", capitalized(client.name), target)
@@ -133,8 +143,9 @@ func (s *survey) blameAlarms(c *chain, r request) {
 func (s *survey) whyMemberFails(c *chain, n *Node, r request) {
 	one := s.seat(n.Name())
 	switch {
-	case one == nil && n.Process.Identity().ClusterID != s.reference.Identity().ClusterID:
-		return // nothing is known about its cluster
+	case s.isOutsider(n):
+		c.blame(s.separateClusters()...)
+		return
 	case one == nil:
 		c.blame(s.removed(n.Name()))
 		return
@@ -153,7 +164,11 @@ func (s *survey) whyMemberFails(c *chain, n *Node, r request) {
 	s.whyNoQuorum(c, one)
 	s.blameAlarms(c, r)
 	if slow := atLeast(s.slowPath(one), r.took/roundTrips); r.took > 0 && c.lacksAny(slow) {
-		c.link(onReplication, one.name, "Each write must reach the disks of a quorum, and that is slow.")
+		if leader := s.leader(); leader != nil && len(atLeast(s.slowQuorum(leader), r.took/roundTrips)) == 0 {
+			c.link(onReplication, one.name, "The other members commit quickly, but %s must catch up before it answers.", one.name)
+		} else {
+			c.link(onReplication, one.name, "Each write must reach the disks of a quorum, and that is slow.")
+		}
 		c.blame(slow...)
 	}
 }

@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"quorumlab/lab/member"
@@ -43,8 +44,8 @@ func (s *survey) outage() *chain {
 	return c
 }
 
-// state explains everything that is wrong now, or says that nothing is.
-func (s *survey) state() *chain {
+// state explains everything that is wrong now, or says what it checked. broken describes the exercise's broken rules.
+func (s *survey) state(broken []string) *chain {
 	c := s.outage()
 	if c != nil {
 		s.whatElseIsWrong(c)
@@ -52,7 +53,7 @@ func (s *survey) state() *chain {
 			c.say(roleFact, onFailover, evidence{member: s.leading.name}, "%s has not stepped down yet. A firewall "+
 				"takes a moment to stall a connection, so a write may still have succeeded.", s.leading.name)
 		}
-		c.note(s.latent()...)
+		c.note(slices.Concat(s.latent(), s.remarks())...)
 		return c
 	}
 	wrong := &chain{}
@@ -61,17 +62,23 @@ func (s *survey) state() *chain {
 	c = &chain{causes: wrong.causes, mentioned: wrong.mentioned}
 	leader := s.leader()
 	switch {
+	case len(s.clusters) > 1:
+		c.say(roleSymptom, onRestores, evidence{}, "The running members do not form one cluster, so a write to one of "+
+			"them does not reach all the others.")
 	case leader == nil && len(wrong.causes) > 0:
 		c.say(roleSymptom, onStartErrors, evidence{}, "The cluster has not formed yet.")
 	case leader == nil:
 		c.say(roleFact, onStartErrors, evidence{}, "No etcd cluster is running yet.")
+	case len(wrong.causes) == 0 && len(broken) > 0:
+		c.say(roleSymptom, "", evidence{member: leader.name}, "etcd has a leader, %s, but a rule of this exercise is "+
+			"broken. %s", leader.name, strings.Join(broken, " "))
+	case len(wrong.causes) == 0 && s.wasRestored() && s.restored.to <= 1 && s.now-s.restored.at < 10*remembered:
+		c.say(roleSymptom, onRestores, evidence{member: leader.name}, "etcd has a leader, %s, but it started without "+
+			"data, as a new and empty cluster.", leader.name)
 	case len(wrong.sentences) == 0:
-		scope := ""
-		if len(s.apiServers()) > 0 { // other parts of Kubernetes are not examined
-			scope = " with etcd or the way to it"
-		}
-		c.say(roleHealthy, onHealth, evidence{member: leader.name}, "Nothing is wrong%s: %s is the leader, and %s.",
-			scope, leader.name, s.attendance(leader))
+		c.say(roleHealthy, onHealth, evidence{member: leader.name}, "%s is the leader, and %s.", leader.name,
+			s.attendance(leader))
+		s.sayChecked(c)
 	case len(wrong.causes) == 0:
 		c.say(roleHealthy, onHealth, evidence{member: leader.name}, "The cluster is working despite a fault: %s is the "+
 			"leader, and %s.", leader.name, s.attendance(leader))
@@ -83,7 +90,7 @@ func (s *survey) state() *chain {
 		c.say(roleSymptom, onHealth, evidence{member: leader.name}, "There is a problem, but it is not the quorum: %s is "+
 			"the leader, and %s.", leader.name, s.attendance(leader))
 	}
-	if leader != nil && len(wrong.causes) == 0 {
+	if c.sentences[0].State == roleHealthy {
 		s.sayTolerance(c, leader)
 	}
 	c.sentences = append(c.sentences, wrong.sentences...)
@@ -91,10 +98,22 @@ func (s *survey) state() *chain {
 		c.say(roleFact, onRestores, evidence{at: r.at}, "At %s, etcd went back from revision %d to %d, so the writes in "+
 			"between are lost.", clock(r.at), r.from, r.to)
 	}
-	if len(c.mentioned) == 0 {
-		c.note(s.past[max(0, len(s.past)-3):]...)
+	if c.note(s.remarks()...); len(c.mentioned) == 0 {
+		c.note(s.recentPast()...)
 	}
 	return c
+}
+
+func (s *survey) sayChecked(c *chain) {
+	checked := []string{"processes", "connections", "disks", "alarms", "copies of the data"}
+	if client, _ := s.reference.Inspect().TLS(); client != nil {
+		checked = append(checked, "certificates")
+	}
+	rest := "It did not check what the keys contain."
+	if len(s.apiServers()) > 0 {
+		rest = "It also checked the API servers and the way to them, but not nodes, controllers or workloads."
+	}
+	c.say(roleHealthy, onHealth, evidence{}, "The lab found no fault in the members' %s. %s", list(checked), rest)
 }
 
 func isFirewall(c cause) bool { return c.kind == "firewall" }
@@ -150,18 +169,20 @@ func (s *survey) whatElseIsWrong(c *chain) {
 		}
 	}
 	for _, n := range s.nodes {
-		switch {
+		switch c.blame(s.forgottenFlag(n)...); {
 		case s.seat(n.Name()) != nil:
 		case n.Exit == member.ReasonRemoved && s.voters < min(3, s.Founders): // otherwise the cluster shrank as planned
 			c.blame(s.removed(n.Name()))
-		case n.Last == nil && (n.hasFailed() || notExecuted(n) != nil):
+		case n.Exit != member.ReasonRemoved && (n.hasFailed() || notExecuted(n) != nil):
 			c.blame(s.whyDown(n)...)
+		case n.Process != nil && n.Process.Joined() && !s.isOutsider(n) && leader != nil: // it has not heard of its removal
+			c.blame(s.removed(n.Name()))
 		}
 	}
 	noSpace, corrupt := s.alarms()
 	c.blame(slices.Concat(noSpace, corrupt, s.wrongData())...)
 	for _, one := range s.running() {
-		c.blame(expiredServerCertificate(one.node)...)
+		c.blame(s.badServerCertificate(one)...)
 		c.blame(s.crowdedDatabase(one.node)...)
 	}
 	s.whatIsWrongWithKubernetes(c)
@@ -254,5 +275,13 @@ func (s *survey) admitIgnorance(c *chain) {
 		c.say(roleFact, onHealth, evidence{}, "The running members are %s.", list(names(running)))
 	}
 	c.note(s.everythingWrong()...)
-	c.note(s.past[max(0, len(s.past)-3):]...)
+	c.note(s.recentPast()...)
+}
+
+// recentPast returns the last few causes that have ended, and the others that the same commands made.
+func (s *survey) recentPast() []cause {
+	last := s.past[max(0, len(s.past)-3):]
+	return slices.DeleteFunc(slices.Clone(s.past), func(c cause) bool {
+		return !slices.ContainsFunc(last, func(l cause) bool { return c.same(l) || c.by.Line != "" && c.by == l.by })
+	})
 }

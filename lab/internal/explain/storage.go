@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/event"
 	"quorumlab/lab/member"
 )
 
@@ -16,10 +17,11 @@ func (s *survey) fullDisk(n *Node) []cause {
 	if _, full := n.Disk.State(); !full {
 		return nil
 	}
-	return []cause{{
+	c := cause{
 		kind: "disk-full", lesson: onFullDisks, evidence: evidence{member: n.Name()},
-		clause: "The disk of " + n.Name() + " {is} full", origin: s.originOf(n.Name(), settingFull, ""),
-	}}
+		origin: s.originOf(n.Name(), event.ChangedDisk, "full"),
+	}
+	return []cause{c.about(n.Name(), "The disk of %s {is} full", "The disks of %s {are} full")}
 }
 
 func (s *survey) slowDisk(n *Node) []cause {
@@ -29,12 +31,14 @@ func (s *survey) slowDisk(n *Node) []cause {
 	}
 	c := cause{
 		kind: "disk-slow", lesson: onSlowDisks, delay: fsync, evidence: evidence{member: n.Name(), what: "chart", key: "fsync"},
-		clause: fmt.Sprintf("The disk of %s {is} taking %s for each sync", n.Name(), duration(fsync)),
-		origin: s.originOf(n.Name(), settingFsync, fsync.String()),
+		origin: s.originOf(n.Name(), event.ChangedDisk, "slow"),
 	}
+	what := " taking " + duration(fsync) + " for each sync"
+	c = c.about(n.Name(), "The disk of %s {is}"+what, "The disks of %s {are}"+what)
 	if n.Runs("dd") {
 		c.kind, c.lead = "disk-busy", fmt.Sprintf("The disk of %s takes %s for each sync.", n.Name(), duration(fsync))
-		c.clause, c.origin = "A `dd` process {is} saturating the disk of "+n.Name(), s.originOf(n.Name(), settingBusy, "")
+		c = c.about(n.Name(), "A `dd` process {is} saturating the disk of %s", "")
+		c.origin = s.originOf(n.Name(), event.ChangedDisk, "busy")
 	}
 	return []cause{c}
 }

@@ -12,8 +12,9 @@ import (
 // survey is the state of the cluster at one instant. It is valid while mu is held.
 type survey struct {
 	*Explainer
-	now   int64
-	nodes []*Node
+	now      int64
+	nodes    []*Node
+	clusters [][]*Node
 	// reference is the member whose view of the cluster counts. It is nil if etcd has never run.
 	reference  *member.Member
 	seats      []*seat
@@ -26,26 +27,27 @@ type survey struct {
 
 // seat is an entry in the member list.
 type seat struct {
-	name    string
-	peerURL address
-	learner bool
-	node    *Node   // nil if no machine with etcd has its address
-	absent  []cause // why no process takes part in the cluster
-	status  member.Status
+	name               string
+	peerURL, clientURL address
+	learner            bool
+	node               *Node   // nil if no machine with etcd has its address
+	absent             []cause // why no process takes part in the cluster
+	status             member.Status
 }
 
 // wire is what hinders one running member's messages to another.
 type wire struct{ obstacles, slow []cause }
 
 func (x *Explainer) survey() *survey {
-	x.sampleAll()
 	s := &survey{
 		Explainer: x, now: x.Micros(),
 		partitions: map[origin]cause{}, wires: map[[2]*seat]wire{}, servers: map[string]*APIServer{},
 	}
 	for _, n := range x.Nodes() {
 		s.nodes = append(s.nodes, &n)
+		x.learnForcedStart(&n)
 	}
+	s.clusters = clustersOf(s.nodes)
 	if s.reference = s.chooseReference(); s.reference == nil {
 		return s
 	}
@@ -89,6 +91,9 @@ func (s *survey) chooseReference() (best *member.Member) {
 		if n.Exit != member.ReasonRemoved {
 			rank[2] = 1
 		}
+		if n.Process != nil && len(s.clusters) > 1 {
+			rank[2] = 2
+		}
 		if slices.Compare(rank, bestRank) > 0 {
 			best, bestRank = n.Last, rank
 		}
@@ -101,6 +106,9 @@ func (s *survey) seatOf(m *api.Member) *seat {
 	if len(m.PeerURLs) > 0 {
 		one.peerURL = parseAddress(m.PeerURLs[0])
 	}
+	if len(m.ClientURLs) > 0 {
+		one.clientURL = parseAddress(m.ClientURLs[0])
+	}
 	one.name = cmp.Or(s.Host(s.nodes[0].Name()).Trace(one.peerURL.host, one.peerURL.port).Machine, s.NameAt(one.peerURL.host))
 	if one.node == nil {
 		one.node = s.node(one.name)
@@ -112,8 +120,8 @@ func (s *survey) seatOf(m *api.Member) *seat {
 	}
 	one.name = n.Name()
 	switch {
-	case n.Process != nil && n.Process.Identity().ClusterID != s.reference.Identity().ClusterID:
-		one.absent = []cause{s.otherCluster(n)}
+	case s.isOutsider(n):
+		one.absent = s.separateClusters()
 	case n.ID != m.ID && (n.Process != nil || n.Exit == member.ReasonRemoved || !n.hasFailed() && n.Last != nil &&
 		!n.Last.Inspect().HasMember(m.ID) && n.Last.Identity().ClusterID == s.reference.Identity().ClusterID):
 		one.absent = []cause{s.neverStarted(one.name)}
@@ -126,16 +134,12 @@ func (s *survey) seatOf(m *api.Member) *seat {
 	return one
 }
 
-func (s *survey) otherCluster(n *Node) cause {
-	lead := fmt.Sprintf("The other members ignore %s, because its cluster ID is %x and theirs is %x.",
-		n.Name(), n.Process.Identity().ClusterID, s.reference.Identity().ClusterID)
-	if n.Process.Leads() {
-		lead += " It leads a cluster of its own, and answers requests from its own data."
-	}
-	return cause{
-		kind: "cluster-id", lesson: onRestores, evidence: evidence{member: n.Name()}, lead: lead,
-		clause: n.Name() + " {is} running with the data directory of a different cluster",
-	}
+// isOutsider reports whether a node runs a member of another cluster than the reference's.
+func (s *survey) isOutsider(n *Node) bool {
+	return slices.ContainsFunc(s.clusters, func(g []*Node) bool {
+		isReference := func(other *Node) bool { return other.Process == s.reference }
+		return n.Process != nil && slices.ContainsFunc(g, isReference) && !slices.Contains(g, n)
+	})
 }
 
 func (s *survey) node(name string) *Node {
@@ -215,14 +219,18 @@ func (s *survey) peerObstacles(r route, from, to *seat) []cause {
 
 func (s *survey) peerHandshake(from, to *seat) []cause {
 	peer := func(one *seat) party {
-		return party{machine: one.name, name: one.name, owns: "The peer certificate of " + one.name}
+		_, files := one.node.Process.Inspect().TLS()
+		return party{
+			machine: one.name, name: one.name, owns: "The peer certificate of " + one.name,
+			issued: s.originOfCertificate(one.node, files),
+		}
 	}
 	client, server := peer(from), peer(to)
 	client.config = from.node.Process.Inspect().PeerDialer(to.peerURL.host, to.peerURL.port)
 	_, server.config = to.node.Process.Inspect().Listeners()
 	causes, shown := s.handshake(client, server, to.peerURL.host)
 	if shown != nil && to.node.Process.Inspect().CheckPeerAddress(shown, from.node.Address()) != nil {
-		causes = append(causes, wrongName(client, from.node.Address()))
+		causes = append(causes, wrongName(client, shown, from.node.Address()))
 	}
 	return causes
 }

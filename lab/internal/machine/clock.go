@@ -38,6 +38,7 @@ func (f *Fleet) setClock(host string, now time.Time) error {
 func (m *Machine) setClockOffset(offset time.Duration) {
 	m.Host.SetClockOffset(offset)
 	m.Fleet.changes.Add(1)
+	m.Fleet.Record.Undone()
 	m.mu.Lock()
 	close(m.clockSet)
 	m.clockSet = make(chan struct{})

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/program"
 	"quorumlab/lab/shell"
 )
@@ -46,7 +47,7 @@ func (m *Machine) runCommand(s program.Start) program.Program {
 	}
 	in := shell.Invocation{
 		Host: m.Name(), User: s.User, Dir: s.Dir, Args: s.Args, Environ: s.Environ, Stdout: stdout, Stderr: stderr,
-		Unit: s.Unit,
+		Unit: s.Unit, By: s.By,
 	}
 	if s.Image != "" {
 		in.Container = &shell.Container{Image: s.Image, Place: s.Place, PodNetwork: s.PodNetwork}
@@ -128,6 +129,7 @@ func (m *Machine) Foreground(p *shell.Process) int {
 	if c := p.Container(); c != nil {
 		s.Image, s.Place = c.Image, c.Place
 	}
+	p.Changed(event.ChangedStart, p.Args[0])
 	daemon := m.spawn(p.Args[0], s, m.Fleet.programs[p.Args[0]].Start)
 	if parent, ok := p.Ctx.Value(commandKey{}).(*command); ok {
 		parent.daemon.Store(&daemon)

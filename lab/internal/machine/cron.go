@@ -100,12 +100,12 @@ func (d *cronDaemon) startJobs(due func(cron.Job) bool) {
 				d.noticed = true
 				d.log(cronEnvironment)
 			}
-			d.startJob(job)
+			d.startJob(job, d.Fleet.Record.OfText(d.Name(), file, job.Command).By)
 		}
 	}
 }
 
-func (d *cronDaemon) startJob(job cron.Job) {
+func (d *cronDaemon) startJob(job cron.Job, by shell.Author) {
 	pid := d.PID()
 	log := func(text string) { d.Systemd.Log("CRON", pid, "cron.service", text) }
 	log(fmt.Sprintf("(%s) CMD (%s)", job.User, job.Command))
@@ -116,6 +116,7 @@ func (d *cronDaemon) startJob(job cron.Job) {
 	var discard sync.Once
 	d.Run(program.Start{
 		PID: pid, Args: args, User: job.User, Dir: "/root", Environ: job.Environ, Ended: func(int) {},
+		By:  by.Through("cron.service"),
 		Log: func(string) { discard.Do(func() { log("(CRON) info (No MTA installed, discarding output)") }) },
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/program"
 	"quorumlab/lab/shell"
@@ -69,6 +70,9 @@ func (f *Fleet) bulkWrite(p *shell.Process, write shell.Command) int {
 	})
 	if ended == nil {
 		return program.ExitFailed
+	}
+	if busy := f.Record.Latest(p.Host, event.ChangedDisk, "busy"); busy.At == 0 || busy.By != p.Author() {
+		p.Changed(event.ChangedDisk, "busy") // a loop counts as one write
 	}
 	child, stop := *p, m.Disk.StartBulkWrite()
 	child.Ctx = ctx

@@ -11,6 +11,7 @@ import (
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
+	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/internal/nettools"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
@@ -24,11 +25,12 @@ const Root = "/machines"
 // Fleet is the machines of one simulation and what they share. Set its fields, provision the machines and register
 // the programs before the first machine boots. After that it is safe for concurrent use.
 type Fleet struct {
-	Net   *network.Network
-	Files *files.FS
-	Shell *shell.Shell
-	Emit  func(event.Event)
-	Fsync time.Duration // of a healthy disk
+	Net    *network.Network
+	Files  *files.FS
+	Shell  *shell.Shell
+	Record *changes.Record
+	Emit   func(event.Event)
+	Fsync  time.Duration // of a healthy disk
 
 	machines []*Machine
 	programs map[string]Program

@@ -49,6 +49,7 @@ func (m *Machine) pgrep(p *shell.Process) int {
 			line += " " + one.Name
 		}
 		if lines = append(lines, line); kills {
+			p.Signaling(one.PID, shell.SignalNamed(signal))
 			if err := one.signal(shell.SignalNamed(signal)); err != nil {
 				return p.Fail("%v", err)
 			}

@@ -122,7 +122,7 @@ func (p *Process) signal(signal string) error {
 	if signal == "HUP" && p.IgnoresHangup {
 		return nil
 	}
-	if exit := goSignalExits[signal]; exit != 0 && (p.Name == "etcd" || strings.HasPrefix(p.Name, "kube")) {
+	if exit := goSignalExits[signal]; exit != 0 && p.isGo() {
 		if signal == "QUIT" {
 			p.Log("SIGQUIT: quit")
 			p.Log("the lab does not simulate the stack traces that follow")
@@ -145,9 +145,12 @@ func (p *Process) signal(signal string) error {
 		if reloadable, ok := p.Program.(Reloadable); ok {
 			reloadable.Reload()
 		}
-	case "EXIT", "HUP", "USR1", "CHLD", "WINCH", "URG": // the process keeps running
 	default:
-		p.Program.Stop()
+		if p.effectOf(signal) == event.ChangedStop {
+			p.Program.Stop()
+		}
 	}
 	return nil
 }
+
+func (p *Process) isGo() bool { return p.Name == "etcd" || strings.HasPrefix(p.Name, "kube") }

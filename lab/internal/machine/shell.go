@@ -9,6 +9,7 @@ import (
 	"maps"
 	"strings"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/nettools"
 	"quorumlab/lab/packages"
 	"quorumlab/lab/shell"
@@ -29,11 +30,11 @@ var baseCommands = map[string]func(*Machine, *shell.Process) int{
 	"poweroff":         (*Machine).shutdown,
 	"shutdown":         (*Machine).shutdown,
 	"ping":             onStack((*nettools.Stack).Ping),
-	"ip":               onStack((*nettools.Stack).IP),
-	"iptables":         onStack((*nettools.Stack).Iptables),
+	"ip":               reconfiguring((*nettools.Stack).IP),
+	"iptables":         reconfiguring((*nettools.Stack).Iptables),
 	"iptables-save":    onStack((*nettools.Stack).Save),
-	"iptables-restore": onStack((*nettools.Stack).Restore),
-	"tc":               onStack((*nettools.Stack).Tc),
+	"iptables-restore": reconfiguring((*nettools.Stack).Restore),
+	"tc":               reconfiguring((*nettools.Stack).Tc),
 	"nc":               onStack((*nettools.Stack).Netcat),
 	"ncat":             onStack((*nettools.Stack).Netcat),
 	"netcat":           onStack((*nettools.Stack).Netcat),
@@ -59,7 +60,7 @@ func onStack(run func(*nettools.Stack, *shell.Process) int) func(*Machine, *shel
 func (f *Fleet) ConfigureShell(config *shell.Config) {
 	config.Login, config.Reach, config.Connect = f.Login, f.reach, f.connect
 	config.Clock, config.SetClock = f.Clock, f.setClock
-	config.BulkWrite = f.bulkWrite
+	config.BulkWrite, config.Signaling = f.bulkWrite, f.signaling
 	config.Uptime = func(host string) context.Context {
 		m := f.Named(host)
 		if m == nil {
@@ -145,6 +146,7 @@ func (f *Fleet) reach(from, name string) (host string, err error) {
 
 func (m *Machine) shutdown(p *shell.Process) int {
 	p.Notice(systemd.AbruptShutdown)
+	p.Changed(event.ChangedPower, "")
 	m.Power(p.Args[0] == "reboot" || systemd.Reboots(p.Args))
 	return 0
 }

@@ -42,14 +42,14 @@ func Run(api API, emit func(event.Event)) {
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
 		err := w.place(ctx, n)
 		if err != nil && ctx.Err() != nil {
-			err = fmt.Errorf("no response within %v", timeout)
+			err = event.CauseTimeout.Wrap(fmt.Errorf("no response within %v", timeout))
 		}
 		cancel()
 		result := event.Event{
 			Type: event.Workload, N: n, OK: err == nil, Keys: int64(w.lost), LatencyMicros: time.Since(start).Microseconds(),
 		}
 		if err != nil {
-			result.Error = err.Error()
+			result.Error, result.Why = err.Error(), string(event.CauseOf(err))
 			api.Close() // a load balancer may choose a healthier server next time
 		}
 		emit(result)

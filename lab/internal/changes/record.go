@@ -1,0 +1,111 @@
+// Package changes records what changed in a simulation, when, and which command started it. The code that makes a
+// change adds it, so nobody has to guess from the names of commands.
+package changes
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/shell"
+)
+
+const (
+	// maxSubjects bounds the record for each kind of change. Further subjects have an unknown origin.
+	maxSubjects = 4096
+	// maxQuotedBytes bounds the command line in an event.
+	maxQuotedBytes = 1024
+)
+
+// Origin is when a change was made, and by whom. It is zero if that is unknown.
+type Origin struct {
+	At int64 // microseconds since boot
+	By shell.Author
+}
+
+// Later returns the most recent of some origins.
+func Later(origins ...Origin) (latest Origin) {
+	for _, o := range origins {
+		if o.At > latest.At {
+			latest = o
+		}
+	}
+	return latest
+}
+
+type subject struct{ host, key string }
+
+// Record has the latest change of each subject. It is safe for concurrent use. A nil Record records nothing.
+type Record struct {
+	Micros func() int64
+	// Emit receives an event for each of the learner's changes. Those of an exercise's scripts stay hidden.
+	Emit func(event.Event)
+	// Added is called after each change, except those of ordinary files. It must not block.
+	Added func()
+
+	mu       sync.Mutex
+	latest   map[event.Changed]map[subject]Origin
+	versions map[subject][]version
+}
+
+// Add records a change on a machine.
+func (r *Record) Add(by shell.Author, host string, what event.Changed, key string) {
+	if r == nil {
+		return
+	}
+	now, s := Origin{r.Micros(), by}, subject{host, key}
+	r.mu.Lock()
+	if r.latest == nil {
+		r.latest = map[event.Changed]map[subject]Origin{}
+	}
+	if r.latest[what] == nil {
+		r.latest[what] = map[subject]Origin{}
+	}
+	before, known := r.latest[what][s]
+	if known || len(r.latest[what]) < maxSubjects {
+		r.latest[what][s] = now
+	}
+	r.mu.Unlock()
+	ofFile := what == event.ChangedFile || what == event.ChangedOwner
+	if before == now || ofFile && !isConfiguration(key) {
+		return
+	}
+	r.Added()
+	if by.Line != "" {
+		r.Emit(event.Event{
+			Type: event.Change, What: string(what), Member: host, Key: key, Session: by.Session, N: by.N,
+			Text: strings.ToValidUTF8(by.Line[:min(len(by.Line), maxQuotedBytes)], ""),
+		})
+	}
+}
+
+// Latest returns the origin of a subject's latest change.
+func (r *Record) Latest(host string, what event.Changed, key string) Origin {
+	if r == nil {
+		return Origin{}
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.latest[what][subject{host, key}]
+}
+
+// Keys returns the sorted keys of a machine's changes of one kind.
+func (r *Record) Keys(host string, what event.Changed) (keys []string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for s := range r.latest[what] {
+		if s.host == host {
+			keys = append(keys, s.key)
+		}
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// Undone reports that a change no longer holds. Its origin stays, because readers go by the present state.
+func (r *Record) Undone() {
+	if r != nil {
+		r.Added()
+	}
+}

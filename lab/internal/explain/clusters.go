@@ -1,0 +1,210 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"quorumlab/lab/disk"
+	"quorumlab/lab/event"
+)
+
+// This file finds running members that do not form one cluster, and the starts and restores that lead to that.
+
+// together reports whether two running members belong to one cluster. Equal cluster IDs are not enough: restores with
+// default flags and --force-new-cluster both make separate clusters that share one.
+func together(a, b *Node) bool {
+	x, y := a.Process.Identity(), b.Process.Identity()
+	return x.ClusterID == y.ClusterID && x.MemberID != y.MemberID && (x.History == y.History || !a.Forced && !b.Forced)
+}
+
+// clustersOf groups the running members, the largest cluster first.
+func clustersOf(nodes []*Node) (groups [][]*Node) {
+	for _, n := range nodes {
+		if n.Process == nil {
+			continue
+		}
+		i := slices.IndexFunc(groups, func(g []*Node) bool {
+			return !slices.ContainsFunc(g, func(other *Node) bool { return !together(n, other) })
+		})
+		if i < 0 {
+			i, groups = len(groups), append(groups, nil)
+		}
+		groups[i] = append(groups[i], n)
+	}
+	slices.SortStableFunc(groups, func(a, b []*Node) int { return len(b) - len(a) })
+	return groups
+}
+
+func nodeNames(nodes []*Node) (all []string) {
+	for _, n := range nodes {
+		all = append(all, n.Name())
+	}
+	return all
+}
+
+// tellClusters emits the grouping for the diagram if it has changed.
+func (s *survey) tellClusters() {
+	var groups []string
+	for _, g := range s.clusters {
+		groups = append(groups, strings.Join(nodeNames(g), ","))
+	}
+	if len(groups) < 2 {
+		groups = nil
+	}
+	if slices.Sort(groups); !slices.Equal(groups, s.toldClusters) {
+		s.toldClusters = groups
+		s.Emit([]event.Event{{Type: event.Clusters, Members: groups}})
+	}
+}
+
+// separateClusters returns one cause for all of the clusters, or nil if there is only one.
+func (s *survey) separateClusters() []cause {
+	if len(s.clusters) < 2 {
+		return nil
+	}
+	var described []string
+	var odd []*Node // those outside a cluster that is clearly the main one
+	for i, g := range s.clusters {
+		described = append(described, "("+list(nodeNames(g))+")")
+		if i > 0 || len(g) == len(s.clusters[1]) {
+			odd = append(odd, g...)
+		}
+	}
+	c := cause{
+		kind: "cluster-id", lesson: onRestores, evidence: evidence{member: odd[0].Name()}, lead: s.whySeparate(odd),
+		clause: fmt.Sprintf("The data directories {are} those of %d separate clusters: %s{,}",
+			len(described), strings.Join(described, ", ")),
+	}
+	for _, n := range odd {
+		c.origin = later(c.origin, s.known(n.Restored))
+		c.evidence.at = max(c.evidence.at, s.Explainer.running[change{n.Name(), "etcd"}]+lookGap)
+	}
+	if forced := find(slices.Concat(s.clusters...), func(n *Node) bool { return n.Forced }); forced != nil {
+		c.origin, c.lesson = later(c.origin, s.forced.origin), onForcedStarts
+	}
+	c.evidence.at = min(c.evidence.at, s.now)
+	return []cause{c}
+}
+
+// whySeparate compares what the members were founded with.
+func (s *survey) whySeparate(odd []*Node) string {
+	a, b := s.clusters[0][0], s.clusters[1][0]
+	x, y := a.Process.Identity(), b.Process.Identity()
+	alone := slices.DeleteFunc(slices.Clone(odd), func(n *Node) bool { return len(n.Process.Identity().Members) != 1 })
+	switch {
+	case x.ClusterID == y.ClusterID && (a.Forced || b.Forced):
+		return "A start with `--force-new-cluster` made " + s.forced.member + " a cluster of its own, without telling " +
+			"the other members."
+	case len(alone) > 0 && alone[0].Restored.At != 0:
+		return "The snapshot was restored for " + list(nodeNames(alone)) + " without an `--initial-cluster` that lists " +
+			"all members. Each such restore makes a new cluster of one."
+	case len(alone) > 0:
+		return list(nodeNames(alone)) + " started without data, and with no other member in `--initial-cluster`. Each " +
+			"such start makes a new cluster of one."
+	case x.MemberID == y.MemberID:
+		return a.Name() + " and " + b.Name() + " have the same member ID, so their data directories were made for the " +
+			"same member."
+	case a.Token != b.Token && a.Token != "" && b.Token != "":
+		return fmt.Sprintf("The `--initial-cluster-token` was %s for %s and %s for %s. Different tokens give different "+
+			"cluster IDs, so the members ignore each other.", code(a.Token), a.Name(), code(b.Token), b.Name())
+	case a.Token != "" && b.Token != "" && !slices.Equal(peerURLs(x), peerURLs(y)) && b.Restored.At+a.Restored.At != 0:
+		return a.Name() + " and " + b.Name() + " were given different lists in `--initial-cluster`. Those give different " +
+			"cluster IDs, so the members ignore each other."
+	case b.Token != "" && b.Restored.At == 0:
+		return b.Name() + " founded a new cluster instead of joining that of " + a.Name() + ". Founding members need " +
+			"the same `--initial-cluster`, and a later one needs `--initial-cluster-state=existing`."
+	}
+	return fmt.Sprintf("The cluster ID is %x on %s and %x on %s, so the members ignore each other.",
+		x.ClusterID, a.Name(), y.ClusterID, b.Name())
+}
+
+func peerURLs(id disk.Identity) (urls []string) {
+	for _, m := range id.Members {
+		urls = append(urls, m.PeerURLs...)
+	}
+	slices.Sort(urls)
+	return urls
+}
+
+// forcedStart is the latest start with --force-new-cluster.
+type forcedStart struct {
+	member string
+	origin
+}
+
+// forcingLine returns the line of a machine's configuration that sets --force-new-cluster, or nil.
+func forcingLine(n *Node) *configLine {
+	for _, line := range configLines(n.Machine, "etcd") {
+		_, rest, found := strings.Cut(strings.ReplaceAll(strings.ToLower(line.text), "_", "-"), "force-new-cluster")
+		if found && !strings.HasPrefix(strings.TrimLeft(rest, `="'`), "false") {
+			return &line
+		}
+	}
+	return nil
+}
+
+// learnForcedStart notes whether a member that has just started forced a new cluster.
+func (x *Explainer) learnForcedStart(n *Node) {
+	if n.Process == nil || !n.Process.Inspect().Forced() || x.forced.at >= x.running[change{n.Name(), "etcd"}] {
+		return
+	}
+	by := x.originOf(n.Name(), event.ChangedStart, "etcd").by
+	if line := forcingLine(n); line != nil && line.file == manifestOf("etcd") {
+		by = x.originOfText(n.Machine, "etcd", line.text).by
+	}
+	x.forced = forcedStart{n.Name(), origin{x.running[change{n.Name(), "etcd"}], by}}
+}
+
+// forgottenFlag reports a --force-new-cluster that would apply again at the next start.
+func (s *survey) forgottenFlag(n *Node) []cause {
+	if !n.HasOS() || n.Last == nil || !n.Last.Inspect().Forced() {
+		return nil
+	}
+	line := forcingLine(n)
+	if line == nil {
+		return nil
+	}
+	return []cause{{
+		kind: "force-new-cluster", lesson: onForcedStarts, evidence: evidence{member: n.Name()},
+		lead:   "With `--force-new-cluster`, etcd removes all other members each time it starts.",
+		clause: fmt.Sprintf("That flag {is} in %s on %s", code(line.file), n.Name()),
+		origin: s.originOfText(n.Machine, "etcd", line.text),
+	}}
+}
+
+func (s *survey) removed(name string) cause {
+	c := cause{
+		kind: "removed", lesson: onRemoval, evidence: evidence{member: name},
+		lead:   "A member that is removed from the cluster shuts down, and cannot rejoin with its old data.",
+		origin: s.originOf(name, event.ChangedRemoved),
+	}
+	if s.forced.at > c.at {
+		c.lead = s.forced.member + " was started with `--force-new-cluster`, which removed all other members."
+		c.origin, c.lesson = s.forced.origin, onForcedStarts
+	}
+	return c.about(name, "%s {is} missing from the member list", "%s {are} missing from the member list")
+}
+
+func (s *survey) neverStarted(name string) cause {
+	c := cause{
+		kind: "never-started", lesson: onNewMembers, evidence: evidence{member: name},
+		lead:   name + " is on the member list, but its etcd has never joined the cluster.",
+		clause: "The cluster {is} waiting for " + name + " to join", origin: s.originOf(name, event.ChangedAdded),
+	}
+	if n := s.node(name); n != nil && n.Last != nil && !n.lostData() && c.at != 0 {
+		c.lead = name + " was added as a new member, but its data directory still belongs to the former one. A new " +
+			"member must start without data."
+	}
+	c.lead = cmp.Or(s.sharedMachine(name), c.lead)
+	return c
+}
+
+// sharedMachine explains a new member whose peer URL leads to the machine of a working one.
+func (s *survey) sharedMachine(name string) string {
+	if n := s.node(name); n != nil && n.Process != nil && s.reference.Inspect().HasMember(n.ID) {
+		return "The member list has a second entry with a peer URL on " + name + ", and no etcd runs for that entry."
+	}
+	return ""
+}

@@ -1,0 +1,100 @@
+package explain
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/manifest"
+	"quorumlab/lab/recording"
+)
+
+// remarks returns work that is only half done. It harms nothing now, but explains why a change shows no effect.
+func (s *survey) remarks() (all []cause) {
+	for _, one := range s.running() {
+		if one.learner {
+			all = append(all, cause{
+				lesson: onLearners, evidence: evidence{member: one.name},
+				clause: one.name + " is a learner, so it does not vote or count toward the quorum until it is promoted",
+			})
+		}
+		all = append(all, s.unappliedService(one.node)...)
+	}
+	for _, host := range append(s.Fleet.Names(), recording.Workstation) {
+		all = slices.Concat(all, s.unusedRestores(host), s.duplicateManifests(host))
+	}
+	return all
+}
+
+// unappliedService reports a member under systemd that would come back differently, or not at all.
+func (s *survey) unappliedService(n *Node) (all []cause) {
+	if !n.HasOS() || !n.Systemd.Active("etcd") {
+		return nil
+	}
+	about := cause{lesson: onStartErrors, evidence: evidence{member: n.Name()}}
+	if isDisabled(n) {
+		about.clause = "`etcd.service` on " + n.Name() + " is not enabled, so it will not start after a reboot"
+		all = append(all, about)
+	}
+	for _, file := range configFiles(n.Machine, "etcd") {
+		about.origin = s.originOfFile(n.Name(), file)
+		if about.by.Line != "" && about.at > s.Explainer.running[change{n.Name(), "etcd"}] {
+			about.lead = "etcd reads its configuration only when it starts."
+			about.clause = fmt.Sprintf("%s on %s {is} newer than the running etcd", code(file), n.Name())
+			all = append(all, about)
+		}
+	}
+	return all
+}
+
+func isDisabled(n *Node) bool {
+	return exists(n.Machine, unitDir+"etcd.service") && n.Files().Glob(unitDir+"*.target.*/etcd.service") == nil
+}
+
+// unusedRestores reports the directories that the learner has restored, but no member has started from.
+func (s *survey) unusedRestores(host string) (all []cause) {
+	for _, dir := range s.Fleet.Record.Keys(host, event.ChangedRestore) {
+		restored := s.originOf(host, event.ChangedRestore, dir)
+		_, err := s.Fleet.Login(host).Files.Stat(dir + "/member")
+		used := slices.ContainsFunc(s.nodes, func(n *Node) bool {
+			return (!n.HasOS() || n.Name() == host) && (n.DataDir == dir || n.HasOS() && n.Restored.At >= restored.at)
+		})
+		if err == nil && !used && restored.by.Line != "" {
+			where := ""
+			if host != recording.Workstation {
+				where = " on " + host
+			}
+			all = append(all, cause{
+				lesson: onRestores, origin: restored,
+				lead:   "A restore only creates a directory. It takes effect when a member starts with that data directory.",
+				clause: "The restored directory " + code(dir) + where + " {is} unused",
+			})
+		}
+	}
+	return all
+}
+
+// duplicateManifests reports a copy of a manifest that competes with the original.
+func (s *survey) duplicateManifests(host string) (all []cause) {
+	m := s.Fleet.Named(host)
+	if m == nil {
+		return nil
+	}
+	for _, file := range m.Files().Glob(manifestDir + "*") {
+		if s.originOfFile(host, file).at == 0 {
+			continue
+		}
+		text, _ := m.Files().ReadFile(file) // a directory defines no Pod
+		pod, err := manifest.Read(text, path.Base(file), host)
+		if err == nil && slices.Contains(staticPods, pod.Metadata.Name) && file != manifestOf(pod.Metadata.Name) &&
+			exists(m, manifestOf(pod.Metadata.Name)) {
+			all = append(all, cause{
+				lesson: onStaticPods, evidence: evidence{member: host}, origin: s.originOfFile(host, file),
+				lead:   "The kubelet reads backup files in its manifest directory too, and runs only one Pod of each name.",
+				clause: fmt.Sprintf("%s on %s {is} a second manifest for %s", code(file), host, pod.Metadata.Name),
+			})
+		}
+	}
+	return all
+}

@@ -1,0 +1,125 @@
+package lab
+
+import (
+	"slices"
+	"testing"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
+)
+
+const (
+	saveAndWipe = "etcdctl put a 1" + atM1 + "; etcdctl snapshot save s.db" + atM1 + "; lab stop all; lab wipe all"
+	restoreEach = "for i in 1 2 3; do etcdutl snapshot restore s.db --data-dir m$i.etcd"
+	asMember    = " --name m$i --initial-advertise-peer-urls http://10.0.0.1$i:2380" +
+		" --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380"
+	thenStart = "; done; lab start all; sleep 4"
+)
+
+var mistakes = []whyScenario{
+	{"restores", recording.World{Members: 3}, []whyStep{
+		typeLine(saveAndWipe),
+		askWhy("m1, m2 and m3 have been stopped", "The data directories of m1, m2 and m3 have been empty"),
+		typeLine(restoreEach + thenStart),
+		askWhy("3 separate clusters: (m1), (m2), (m3)", "without an `--initial-cluster`", "--data-dir m$i.etcd`", "!no fault"),
+		typeLine("lab kill all; lab wipe all; " + restoreEach + asMember + " --initial-cluster-token t$i" + thenStart),
+		explains("etcdctl put a 2", "command", "`t1` for m1 and `t2` for m2"),
+		typeLine("lab kill all; lab wipe all; etcdutl snapshot restore s.db; lab start all; sleep 4"),
+		askWhy("new and empty cluster", "`/home/learner/default.etcd` has been unused", "!no fault"),
+	}},
+	{"requests", recording.World{Members: 3}, []whyStep{
+		explains("etcdctl get a --endpoints=10.0.0.11:2380", "command", "is the peer port"),
+		explains("curl -f m1:2380/health", "command", "is the peer port"),
+		explains("etcdctl get a --endpoints=10.0.0.11", "command", "needs a host and a port"),
+		typeLine("etcdctl put a 1; etcdctl put a 2; etcdctl compact 3; sleep 1"),
+		explains("etcdctl get a --rev=2", "command", "before revision 3 has been compacted", "`etcdctl compact 3`"),
+		explains("etcdctl watch a --rev=2", "command", "Your watch", "`etcdctl compact 3`"),
+		explains("etcdctl get a --rev=9", "command", "only at revision 3"),
+		explains("timeout 1 etcdctl watch a", "command"),
+		explains(leadM1+"; lab partition m2; etcdctl watch a"+atM2, "command", "Your watch", "`lab partition m2`"),
+		explains("lab heal; sleep 2; lab kill m1; etcdctl put a 3"+atM2+" & sleep 3; kill -INT $!; wait $!", "command",
+			"interrupted", "forwarded"),
+	}},
+	{"one stalled disk", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1 + "; lab disk m1 slow 30s; etcdctl put a b" + atM2 + "; sleep 5; etcdctl put a c" + atM2),
+		explains("etcdctl get a"+atM1+"; lab disk m1 ok; sleep 30", "command", "The disk of m1", "!disks of a quorum"),
+	}},
+	{"impossible election", recording.World{Members: 5}, []whyStep{
+		typeLine(leadM1 + "; lab cut m1 m2; etcdctl put a b" + atM1 + "; sleep 0.2"),
+		typeLine("lab kill m1; lab cut m3 m4; lab cut m3 m5; lab cut m4 m5; sleep 5"),
+		askWhy("Only m2 can reach a quorum", "!Enough members"),
+	}},
+	{"replacement", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1 + "; sleep 5; lab kill m3; lab wipe m3; lab start m3"),
+		askWhy("must be removed and added again", "`lab wipe m3`"),
+		typeLine("etcdctl member remove $(etcdctl member list | grep ' m3,' | cut -d, -f1)"),
+		typeLine("lab start m3 --initial-cluster-state=existing"),
+		askWhy("different from the member list"),
+		typeLine("etcdctl member add m3 --peer-urls=http://10.0.0.13:2380; sleep 1"),
+		typeLine("lab start m3 --initial-cluster-state=existing; sleep 3"),
+		askWhy("found no fault", "!was on the member list"),
+	}},
+	{"scripts and services", recording.World{Topology: recording.External}, []whyStep{
+		typeLine("echo 'ssh etcd-1 pkill -STOP etcd' > s.sh"),
+		typeLine("date; bash s.sh"),
+		askWhy("when you ran `bash s.sh`", "!pkill"),
+		typeLine(`printf '[Service]\nExecStart=/bin/sh -c "sleep 2; ssh etcd-2 systemctl stop etcd"\n' > ` +
+			"/etc/systemd/system/job.service"),
+		typeLine("systemctl start job"),
+		typeLine("ssh etcd-3 systemctl stop cron; ssh etcd-3 'echo ETCD_LOG_LEVEL=warn >> /etc/etcd/etcd.env'; sleep 11"),
+		askWhy("because of the service `job.service`, after you ran `systemctl start job`", "!cron",
+			"newer than the running etcd"),
+	}},
+	{"volume", recording.World{Topology: recording.Kubeadm}, []whyStep{
+		typeLine("sed -i 's#--data-dir=.*#--data-dir=/var/lib/new#' " + manifestFile),
+		typeLine("echo '# note' >> " + manifestFile + "; sleep 8; cp " + manifestFile + "{,.bak}"),
+		askWhy("No volume is mounted at `/var/lib/new`", "when you ran `sed", "!note", "second manifest"),
+	}},
+	{"stacked", recording.World{Topology: recording.Stacked}, []whyStep{
+		typeLine("scp /etc/kubernetes/pki/etcd/server.* controlplane-2:/etc/kubernetes/pki/etcd/"),
+		askWhy("issued for `controlplane-1", "invalid for the address `10.0.0.12`", "when you ran `scp"),
+		typeLine(`sed -i '/--data-dir/a\    - --force-new-cluster' ` + manifestFile + "; sleep 12"),
+		askWhy("controlplane-2 and controlplane-3 have been missing", "each time it starts"),
+		typeLine("mv " + manifestFile + " /root; sleep 3"),
+		explains("kubeadm token list", "command", "Your kubeadm request", "etcd.yaml` has been missing"),
+	}},
+	{"reset", recording.World{Topology: recording.Kubeadm}, []whyStep{
+		typeLine("kubeadm reset -f; sleep 2"),
+		askWhy("you ran `kubeadm reset -f`", "because of the same command", "!systemctl"),
+	}},
+}
+
+func TestWhyExplainsMistakes(t *testing.T) { runWhy(t, mistakes) }
+
+func TestClustersEventFollowsTheGrouping(t *testing.T) {
+	tell(t, 3, func(s *story) {
+		s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+		s.session("lab partition m1; lab kill m1; lab start m1 --force-new-cluster; sleep 1; lab kill m1; sleep 1")
+		var got [][]string
+		for _, e := range s.events {
+			if e.Type == event.Clusters {
+				got = append(got, e.Members)
+			}
+		}
+		if want := [][]string{{"m1", "m2,m3"}, nil}; !slices.EqualFunc(got, want, slices.Equal) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	})
+}
+
+func TestChangeEventsAreTheLearnersOwn(t *testing.T) {
+	tellOf(t, recording.World{Topology: recording.Kubeadm}, func(s *story) {
+		s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+		s.on("controlplane", "iptables -A INPUT -p tcp --dport 80 -j DROP")
+		s.session("echo stop > notes; rm -f /etc/none; iptables -L; pkill -CONT etcd; mv " + manifestFile + " .; sleep 3")
+		var got []string
+		for _, e := range s.events {
+			if e.Type == event.Change {
+				got = append(got, e.What+" "+e.Key)
+			}
+		}
+		if want := []string{"file " + manifestFile, "stop etcd"}; !slices.Equal(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	})
+}
