@@ -47,7 +47,8 @@ func moments() []moment {
 			`sleep 3; for i in 1 2 3; do ssh etcd-$i 'systemctl restart etcd; journalctl -u etcd -g watches'; done`,
 			"a real etcd now waits for its open watches"},
 		{"kube-apiserver reconnecting to etcd", kube,
-			`lab kill all; sleep 9; crictl logs $(crictl ps -q --name kube-apiserver) 2>&1`, "gRPC varies its pauses"},
+			`mv /etc/kubernetes/manifests/etcd.yaml .; sleep 9
+			crictl logs $(crictl ps -q --name kube-apiserver) 2>&1`, "gRPC varies its pauses"},
 		{"Free pages", one, `etcdctl put k $(seq -s, 3000); etcdctl put k new; etcdctl compact 3
 			etcdctl snapshot save s.db; etcdutl snapshot restore s.db`, "^lab: .*free pages"},
 		{"Starting a member", three, "lab start m4 --initial-cluster-state=existing", "^lab: .*waits for each peer"},

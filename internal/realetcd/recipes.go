@@ -18,6 +18,9 @@ type recipe struct {
 
 var conditions = []string{"healthy", "large", "isolated"}
 
+const clientCertificate = "export ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt " +
+	"ETCDCTL_KEY=certs/client.key\n"
+
 //go:embed recipes.sh
 var recipeHelpers string
 
@@ -35,11 +38,15 @@ func (repo Repository) recipes() (recipes []recipe, err error) {
 				return nil, fmt.Errorf(`%s: no line starts with "# want %s: "`, file, condition)
 			}
 			name := "recipes/" + strings.TrimSuffix(filepath.Base(file), ".sh") + "-" + condition
-			recipes = append(recipes, recipe{&Script{Name: name, Members: 3, Scenario: true, Blocks: []Block{
-				{File: "helpers.sh", Line: 1, Text: helpers},
-				{File: "recipes.sh", Line: 1, Text: recipeHelpers + "condition=" + condition + "\n"},
-				{File: file, Line: 1, Text: text},
-			}}, want[1]})
+			script := &Script{Name: name, Members: 3, Scenario: true, TLS: strings.HasPrefix(text, "# tls=true\n")}
+			if script.TLS {
+				script.Blocks = []Block{{File: file, Line: 1, Text: clientCertificate}}
+			}
+			script.Blocks = append(script.Blocks,
+				Block{File: "helpers.sh", Line: 1, Text: helpers},
+				Block{File: "recipes.sh", Line: 1, Text: recipeHelpers + "condition=" + condition + "\n"},
+				Block{File: file, Line: 1, Text: text})
+			recipes = append(recipes, recipe{script, want[1]})
 		}
 	}
 	return recipes, nil
