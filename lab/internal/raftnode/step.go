@@ -50,6 +50,7 @@ func (n *Node) Step(m *raftnet.Message) {
 	case raftnet.ReadIndex:
 		n.handleRead(m.From, m.Context)
 	case raftnet.ReadIndexReply:
+		n.publish() // as in a Ready, the news of a leader comes first, and fails the read
 		n.send(raftnet.Message{Kind: m.Kind, To: n.cfg.ID, Context: m.Context, Index: m.Index})
 	}
 }
