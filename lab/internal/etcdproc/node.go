@@ -158,6 +158,9 @@ const contentShown = 10_000
 func (rt *Runtime) tellContent(n *Node, h *history, dir *disk.Dir) {
 	rt.mu.Lock()
 	told, back := h.told, h.told && rt.telling != h && !rt.lives(h)
+	if back && rt.telling.forced && rt.lives(rt.telling) { // a removed member that its supervisor keeps restarting
+		back = false
+	}
 	if !told || back {
 		rt.telling = h
 	}
@@ -174,7 +177,8 @@ func (rt *Runtime) tellContent(n *Node, h *history, dir *disk.Dir) {
 		rev, ops = member.Content(s.State, contentShown)
 		h.share.Begin(s.Meta.Index)
 	}
-	member.TellOps(rt.Emit, event.Event{Type: event.KV, What: "state", Rev: rev}, ops)
+	_, last := dir.Extent()
+	member.TellOps(rt.Emit, event.Event{Type: event.KV, What: "state", Rev: rev, Commit: last}, ops)
 	rt.tellAlarmsLost(dir)
 	if rt.Replaced != nil {
 		rt.Replaced(dir)

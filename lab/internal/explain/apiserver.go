@@ -171,11 +171,14 @@ func (s *survey) staleCache(a *APIServer) []cause {
 	if cached <= revision && !ahead && !(differs && cached == revision) {
 		return nil
 	}
+	replaced := fmt.Sprintf("etcd went back from revision %d to %d", s.restored.from, s.restored.to)
+	if s.restored.to == 0 {
+		replaced = "etcd was started with other data"
+	}
 	return []cause{{
 		kind: "stale-cache", lesson: onAPICache, evidence: evidence{member: a.Name()}, delayed: true,
 		origin: origin{s.restored.at, s.authorOfData(s.leader().node)},
-		lead: fmt.Sprintf("etcd went back from revision %d to %d, but an API server keeps its cache until it restarts.",
-			s.restored.from, s.restored.to),
+		lead:   replaced + ", but an API server keeps its cache until it restarts.",
 		clause: "The cache of " + a.title() + " {is} out of step with etcd",
 	}}
 }

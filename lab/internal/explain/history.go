@@ -42,7 +42,7 @@ type failure struct {
 
 // restore is the latest time that the key space was replaced with an older one.
 type restore struct {
-	at, from, to int64
+	at, from, to int64  // to is 0 if a log had to be replayed, which may have led past from
 	replaced     string // the life of the cluster until then, as in disk.Identity
 	emptiedBy    move   // zero unless it began again in a new, empty directory
 }
@@ -54,7 +54,7 @@ func (x *Explainer) Observe(e *event.Event) {
 	case event.KV:
 		before := x.revision.Swap(e.Rev)
 		if e.What == "state" && e.First == 0 {
-			x.enqueue(event.Event{T: e.T, Type: e.Type, What: e.What, Rev: e.Rev, Index: uint64(before)})
+			x.enqueue(event.Event{T: e.T, Type: e.Type, What: e.What, Rev: e.Rev, Index: uint64(before), Commit: e.Commit})
 		}
 	case event.Request:
 		if e.Method == "MoveLeader" {
@@ -112,7 +112,9 @@ func (x *Explainer) learn(e *event.Event) {
 	case event.KV:
 		if before := int64(e.Index); x.started && e.Rev < before {
 			x.restored = restore{at: e.T, from: before, to: e.Rev, replaced: x.life}
-			if e.Rev <= 1 && e.T-x.moved.at < recoveryTime {
+			if e.Commit > 0 {
+				x.restored.to = 0
+			} else if e.Rev <= 1 && e.T-x.moved.at < recoveryTime {
 				x.restored.emptiedBy = x.moved
 			}
 		}
