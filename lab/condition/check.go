@@ -7,6 +7,8 @@ import (
 
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
+
+	"quorumlab/lab/event"
 )
 
 var memberNames = map[string]bool{"m1": true, "m2": true, "m3": true, "m4": true, "m5": true, "m6": true, "m7": true, "m8": true, "m9": true}
@@ -123,7 +125,8 @@ func (ck *checker) suggest(wrong string) string {
 
 // isWord tells whether a text is part of the vocabulary.
 func isWord(s string) bool {
-	return enumerations[s] || slices.Contains(choices[aKind], s) || slices.Contains(choices[aVerb], s)
+	return enumerations[s] || causeWords[event.Cause(s)] != "" ||
+		slices.Contains(choices[aKind], s) || slices.Contains(choices[aVerb], s)
 }
 
 func (ck *checker) literal(lit *syntax.Literal) {

@@ -232,6 +232,17 @@ func (c *Condition) Seen(m *Model) string {
 	return x.facts.String()
 }
 
+// Progress returns how many of the clauses that `and` joins are true before the one that Seen describes.
+func (c *Condition) Progress(m *Model) int {
+	x := explainer{Condition: c, model: m}
+	clauses := operands(c.expr, syntax.AND)
+	n := 0
+	for n < len(clauses)-1 && x.holds(clauses[n]) {
+		n++
+	}
+	return n
+}
+
 // errorAt turns a position in the flattened text into one in the file.
 func (c *Condition) errorAt(pos syntax.Position, text string) *Error {
 	line, col := int(pos.Line), int(pos.Col)

@@ -27,8 +27,9 @@ type asked struct {
 	traits       string    // the event's what
 	down         []*member // the members that were down or paused at the time
 	outcome      string
-	held         bool    // its comparisons
-	parts        []*deed // of a transaction
+	cause        event.Cause // of a failure
+	held         bool        // its comparisons
+	parts        []*deed     // of a transaction
 	atMicros     int64
 	doneMicros   int64 // 0: not answered yet
 }
@@ -107,6 +108,7 @@ func (m *Model) noteAnswered(e *event.Event) {
 		return
 	}
 	a.outcome, a.held, a.doneMicros = outcomeOf(e), e.Granted, e.T
+	a.cause = m.causeOf(e)
 	if e.Member != "" {
 		a.member = e.Member
 	}
@@ -194,7 +196,7 @@ func askedOf(m *Model, a arguments) starlark.Value {
 			"member": m.memberOrNone(m.byName[d.member]), "asked_rev": number(d.rev), "compares": starlark.Bool(d.compares),
 			"serializable": starlark.Bool(d.serializable), "at": seconds(d.atMicros),
 			"client_cert": has("client-cert"), "insecure": has("insecure"), "keys_only": has("keys-only"),
-			"down": starlark.NewList(down),
+			"down": starlark.NewList(down), "cause": stringOrNone(string(d.cause), d.cause != ""),
 		}})
 	}
 	return starlark.NewList(all)

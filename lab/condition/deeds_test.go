@@ -108,3 +108,42 @@ func TestFlags(t *testing.T) {
 		h.expectAll(t, map[string]bool{`m1.reconfigured`: flags != ""})
 	}
 }
+
+func TestUnservedCountsOnlyFailuresOfTheCluster(t *testing.T) {
+	for _, test := range []struct {
+		why, member string
+		port        int
+		want        string
+	}{
+		{"timeout", "m1", 2379, `unserved("put") and r.cause == "timeout"`},
+		{"refused", "m1", 2379, `unserved("put", "k", m1)`},
+		{"canceled", "m1", 2379, `unserved("put")`},
+		{"refused", "m1", 2397, `not unserved("put") and r.cause == "address"`},
+		{"no-answer", "", 2379, `not unserved("put") and r.cause == "address"`},
+		{"peer-port", "m1", 2380, `not unserved("put")`},
+		{"tls", "m1", 2379, `not unserved("put")`},
+		{"auth", "m1", 2379, `not unserved("put")`},
+	} {
+		h := newHistory(3)
+		h.ask(1, event.Event{Method: "Put", Key: "k", Member: test.member}, event.Event{Why: test.why, Port: test.port})
+		h.all(t, `failed("put")`, "any(["+test.want+` for r in asked("put")])`)
+	}
+}
+
+func TestRepeatingAnActionDoesNotRepairTheOrder(t *testing.T) {
+	h := newHistory(3)
+	restart := func() {
+		h.now += 10_000_000
+		h.down("m2", "killed")
+		h.emit(event.Event{Type: event.Member, Member: "m2", State: "up", Why: "started"})
+	}
+	restart()
+	h.now += 60_000_000
+	h.emit(event.Event{Type: event.File, What: "saved", Path: "a.db"})
+	restart()
+	h.all(t, `before(m2.changed_at, m3.changed_at)`, `not before(m3.changed_at, m1.changed_at)`)
+	h.expectSeen(t, map[string]string{
+		`snapshots and before(saved("a.db").at, m2.changed_at)`: "the order is wrong; m2 was started at 0:13; " +
+			"a.db was saved at 1:13",
+	})
+}

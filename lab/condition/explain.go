@@ -168,6 +168,10 @@ func (x *explainer) call(e *syntax.CallExpr) {
 		phrase(&x.facts, x.model, args, v)
 		return
 	}
+	if name == "before" {
+		x.order(e)
+		return
+	}
 	if (name == "all" || name == "any") && len(e.Args) == 1 {
 		if list, ok := e.Args[0].(*syntax.Comprehension); ok {
 			x.quantifier(list, name == "any", x.holds(e))

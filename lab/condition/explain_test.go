@@ -53,13 +53,13 @@ func TestSeenDescribesTheLatestRequest(t *testing.T) {
 	h := newHistory(3)
 	h.ask(1, event.Event{Method: "Put", Key: "k", Value: "v", Member: "m3"}, event.Event{OK: true})
 	h.expectSeen(t, map[string]string{
-		`all([succeeded("put", "k", m) for m in members])`: `m1 and m2 have received no write to "k"`,
+		`all([succeeded("put", "k", m) for m in members])`: `m1 and m2 have received no write to "k"; the latest one went to m3`,
 		`failed("put", "k")`: `the write to "k" was acknowledged`,
 		`any([r.done and r.compares for r in asked("put", "k")])`: `the write to "k" was not guarded by a comparison`,
 	})
 	h.model.Since(h.now)
 	h.expectSeen(t, map[string]string{
-		`succeeded("put", "k")`: `the cluster has received no write to "k" since this step began (earlier ones do not count)`,
+		`succeeded("put", "k")`: `the cluster has received no write to "k" since this step began (the one at 0:03 came too early)`,
 	})
 }
 
@@ -75,7 +75,7 @@ func TestEveryWordHasASentence(t *testing.T) {
 		"object(kind, name)", `object("pods", "k")`, "(kind,", `("put",`, "(verb,", `("kill",`, "(method,", `("Put",`,
 		"(machine, name)", `("k", "etcd")`, "(a, b)", "(m1, m2)", " m)", " m1)", "(m)", "(m1)", "key,", `"k",`,
 		"(key)", `("k")`, "(prefix)", `("k")`, "(name)", `("k")`, "(machine)", `("k")`, "(message)", `("a message")`,
-		"(path)", `("/k")`, "(code)", "(1)", "(list)", "([m1.up])",
+		"(path)", `("/k")`, "(code)", "(1)", "(earlier, later)", "(m1.wiped_at, fallen_at)", "(list)", "([m1.up])",
 		"request.", `asked("put", "k")[0].`, "watch.", `watches_on("k")[0].`, "process.", `process("k", "etcd").`,
 	)
 	code := regexp.MustCompile(`\w\(|_|%|\{|\||\b(True|False|None)\b`)

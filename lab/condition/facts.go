@@ -78,8 +78,8 @@ func (f fact) String() string {
 	return strings.TrimSpace(strings.Join(f.subjects[:last], ", ") + " and " + f.subjects[last] + " " + verb + rest)
 }
 
-// fill puts a value into a template: %s quotes a text, %v does not, and %t is a number of times. The part after a | is
-// used instead if the value is false, zero or empty.
+// fill puts a value into a template: %s quotes a text, %v does not, %t is a number of times, and %c a time.
+// The part after a | is used instead if the value is false, zero or empty.
 func fill(template string, v starlark.Value) string {
 	text, otherwise, found := strings.Cut(template, "|")
 	if found && !bool(v.Truth()) {
@@ -88,6 +88,10 @@ func fill(template string, v starlark.Value) string {
 	if strings.Contains(text, "%t") {
 		n, _ := starlark.AsInt32(v)
 		return strings.Replace(text, "%t", times(n), 1)
+	}
+	if strings.Contains(text, "%c") {
+		at, _ := starlark.AsFloat(v)
+		return strings.Replace(text, "%c", Clock(int64(at*1e6)), 1)
 	}
 	if strings.Contains(text, "%v") {
 		return strings.Replace(text, "%v", words0(v), 1)

@@ -1,6 +1,7 @@
 package condition
 
 import (
+	"cmp"
 	"path"
 	"slices"
 
@@ -18,14 +19,14 @@ type files struct {
 
 // snapshot is a file that `etcdctl snapshot save` wrote, or a copy of one.
 type snapshot struct {
-	path     string
-	hash     string
-	rev      int64
-	keys     int64
-	bytes    int64
-	atMicros int64
-	verified bool // etcdutl snapshot status has read it whole
-	restored bool // etcdutl snapshot restore has made a data directory from it
+	path           string
+	hash           string
+	rev            int64
+	keys           int64
+	bytes          int64
+	atMicros       int64
+	verifiedMicros int64 // when etcdutl snapshot status first read it whole; 0 if it has not
+	restored       bool  // etcdutl snapshot restore has made a data directory from it
 }
 
 func absolute(p string) string {
@@ -61,8 +62,10 @@ func (m *Model) copyFile(p string, e *event.Event) {
 		return
 	}
 	duplicate := *original
-	duplicate.path, duplicate.verified = p, original.verified && e.What == "moved"
-	duplicate.restored = original.restored && e.What == "moved"
+	duplicate.path = p
+	if e.What != "moved" {
+		duplicate.verifiedMicros, duplicate.restored = 0, false
+	}
 	m.files.byPath[p] = &duplicate
 }
 
@@ -79,14 +82,14 @@ func (m *Model) saveFile(p string, e *event.Event) {
 func (m *Model) verifyFile(p string, e *event.Event) {
 	original := m.files.byHash[e.Hash]
 	if s := m.files.byPath[p]; s != nil && (s.hash == e.Hash || e.Hash == "") {
-		s.verified = true
+		s.verifiedMicros = cmp.Or(s.verifiedMicros, e.T, 1)
 		return
 	}
 	if original == nil || e.Hash == "" {
 		return
 	}
 	duplicate := *original
-	duplicate.path, duplicate.verified = p, true
+	duplicate.path, duplicate.verifiedMicros = p, max(e.T, 1)
 	m.files.byPath[p] = &duplicate
 }
 

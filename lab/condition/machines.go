@@ -91,6 +91,8 @@ func processOf(m *Model, a arguments) starlark.Value {
 	p := m.known(a.text(0)).processes[a.text(1)]
 	if p == nil {
 		p, r.subject, r.summary = &process{}, a.text(1), "has not run on "+a.text(0)
+	} else if booted := m.known(a.text(0)).bootedMicros; !p.up && p.sinceMicros < booted {
+		r.summary = "has not started since the boot at " + Clock(booted)
 	} else if !p.up {
 		r.summary = fmt.Sprintf("exited with code %d", p.exit)
 	}

@@ -43,6 +43,10 @@ type member struct {
 	promoted            bool  // it was a learner, and got its vote since ready
 
 	peerPortClosed, clientPortClosed bool
+
+	electedMicros              int64 // most recently
+	wipedMicros, changedMicros int64 // for the first time since ready; see noteChange
+	change                     string
 }
 
 // restored says which snapshot a member's data directory was made from; nil
@@ -110,6 +114,7 @@ func (m *Model) observeMember(e *event.Event) {
 	if e.Why == "started" && mb.state != e.State && (mb.state == "down" || mb.state == "") {
 		mb.starts++
 		mb.startedMicros = e.T
+		m.noteChange(mb, "started")
 	}
 	if e.State == "starting" && e.Why == "started" {
 		mb.flags = e.What
@@ -137,6 +142,7 @@ func (m *Model) observeRole(e *event.Event) {
 	m.noteCandidacy(e)
 	if e.Role == "leader" && mb.role != "leader" {
 		mb.led++
+		mb.electedMicros = e.T
 		m.elections++
 	}
 	if mb.role == "leader" && e.Role != "leader" {
@@ -194,6 +200,10 @@ func (m *Model) wipe(mb *member) {
 	mb.votedFor, mb.hash, mb.restored = "", "", nil
 	mb.empty = true
 	mb.wipes++
+	if m.ready && mb.wipedMicros == 0 {
+		mb.wipedMicros = m.nowMicros
+	}
+	m.noteChange(mb, "wiped")
 	if m.every(func(mb *member) bool { return mb.empty }) {
 		m.keys.clear()
 	}
@@ -225,6 +235,7 @@ func (m *Model) observeSnapshot(e *event.Event) {
 	case "restored":
 		mb.index, mb.rev = e.Index, e.Rev
 		mb.restored, mb.empty = &restored{rev: e.Rev, atMicros: e.T}, false
+		m.noteChange(mb, "restored")
 	}
 }
 

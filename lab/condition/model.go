@@ -180,7 +180,7 @@ func (m *Model) observeMembership(e *event.Event) {
 func (m *Model) observeReady(e *event.Event) {
 	m.ready, m.readyMicros = true, e.T
 	m.unavailableMicros, m.cluster.downMicros = 0, 0
-	m.fallen, m.deeds.by = nil, map[[2]string][]*deed{}
+	m.fallen, m.fallenMicros, m.deeds.by = nil, 0, map[[2]string][]*deed{}
 	m.elections, m.faults, m.ran, m.tally = 0, nil, ran{}, newTally()
 	for _, mb := range m.machines {
 		mb.defragmented, mb.defragmentedLeading, mb.firstFlags = 0, false, mb.flags

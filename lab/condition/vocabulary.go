@@ -79,6 +79,8 @@ var names = sync.OnceValue(func() map[string]name {
 			"it has not", of: func(m *Model) starlark.Value { return number(m.compacted()) }},
 		"fallen": {doc: "the last member that went down or was paused while it was the leader, since the first " +
 			"prompt; None if there is none", of: func(m *Model) starlark.Value { return m.memberOrNone(m.fallen) }},
+		"fallen_at": {doc: "when the member in fallen went down or was paused, in simulated seconds; None if there is none",
+			of: func(m *Model) starlark.Value { return moment(m.fallenMicros) }},
 		"previous": {doc: "the leader before the current or most recent one; None if the leader has not changed " +
 			"since the first prompt", of: func(m *Model) starlark.Value { return m.memberOrNone(m.previous) }},
 		"alarms": {doc: "the active alarms, such as NOSPACE, with one entry per affected member", of: alarmsOf},
@@ -162,7 +164,8 @@ func (s *snapshot) value() starlark.Value {
 		"keys":     number(s.keys),
 		"bytes":    number(s.bytes),
 		"at":       seconds(s.atMicros),
-		"verified": starlark.Bool(s.verified), "restored": starlark.Bool(s.restored),
+		"verified": starlark.Bool(s.verifiedMicros > 0), "restored": starlark.Bool(s.restored),
+		"verified_at": moment(s.verifiedMicros),
 	}}
 }
 
@@ -222,6 +225,10 @@ var recordFields = map[string]string{
 	"watch.told":           "the latest revision that the watch delivered",
 	"watch.survived":       "whether the watch started before the most recent leader failure",
 	"watch.past":           "whether the watch started from a past revision",
+
+	"saved(path).verified_at": "when the snapshot was first verified, in simulated seconds; None if it was not",
+	"request.cause": "why the request failed, or None: " + causeNames() + `. "address" includes an unanswered ` +
+		"request to anything but port 2379 of an etcd machine",
 
 	"machine(name).on":    "whether the machine is powered on",
 	"machine(name).boots": "the number of boots since the first prompt",
@@ -288,6 +295,13 @@ var memberAttributes = sync.OnceValue(func() map[string]attribute {
 		"corrupt":              {"True while its log is damaged", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(mb.corrupt) }},
 		"client_port":          {"True unless a firewall drops its port 2379", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(!mb.clientPortClosed) }},
 		"peer_port":            {"True unless a firewall drops its port 2380", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(!mb.peerPortClosed) }},
+
+		"elected_at": {"when it last became leader, in simulated seconds; None if it never did",
+			func(_ *Model, mb *member) starlark.Value { return moment(mb.electedMicros) }},
+		"wiped_at": {"when its disk was first wiped since the first prompt, in simulated seconds, or None",
+			func(_ *Model, mb *member) starlark.Value { return moment(mb.wipedMicros) }},
+		"changed_at": {"when it was first started, wiped or restored since the first prompt, in simulated seconds, or None",
+			func(_ *Model, mb *member) starlark.Value { return moment(mb.changedMicros) }},
 	}
 })
 
@@ -300,6 +314,7 @@ const (
 	aString      argument = "string"
 	aList        argument = "list"
 	aNumber      argument = "number"
+	aTime        argument = "time"
 	aKeyOrMember argument = "key or member"
 	aKind        argument = "kind"
 	aVerb        argument = "lab subcommand" // one that makes a fault
@@ -393,9 +408,17 @@ var functions = sync.OnceValue(func() map[string]function {
 				`request), or a method such as "MemberAdd". The key and the responding member m are optional`, []argument{aString, aKeyOrMember, aMember}, 1, countDeeds((*deed).carriedOut)},
 		"failed": {"failed(kind, key, m)",
 			"like succeeded(), but counts requests that were rejected, timed out or reached no member", []argument{aString, aKeyOrMember, aMember}, 1, countDeeds((*deed).failed)},
+		"unserved": {"unserved(kind, key, m)",
+			"like failed(), but counts only requests that the cluster could not serve, as when the member is down, " +
+				"blocked or has no quorum. A wrong address or port, a TLS error and an invalid request do not count",
+			[]argument{aString, aKeyOrMember, aMember}, 1, countDeeds((*deed).unserved)},
+		"before": {"before(earlier, later)",
+			"True if the first time is not after the second. None means that something has not happened yet, so only " +
+				`the second may be None: before(saved("a.db").verified_at, m1.wiped_at)`,
+			[]argument{aTime, aTime}, 0, beforeOf},
 		"asked": {"asked(kind, key, m)",
 			"like succeeded(), but lists all matching requests, successful or not, with their arguments and results: " +
-				"r.done, r.outcome, r.value, r.member, r.asked_rev, r.compares, r.serializable, r.at", []argument{aString, aKeyOrMember, aMember}, 1, askedOf},
+				"r.done, r.outcome, r.cause, r.value, r.member, r.asked_rev, r.compares, r.serializable, r.at", []argument{aString, aKeyOrMember, aMember}, 1, askedOf},
 		"retried": {"retried(key)",
 			"the number of times a write with an unknown outcome was retried without first reading the key or using " +
 				"a comparison", []argument{aString}, 0, retriedOf},
@@ -451,7 +474,7 @@ func outcomeOfKey(m *Model, a arguments) starlark.Value {
 
 func verifiedOf(m *Model, a arguments) starlark.Value {
 	s := m.saved(a.text(0))
-	return starlark.Bool(s != nil && s.verified)
+	return starlark.Bool(s != nil && s.verifiedMicros > 0)
 }
 
 func faultOf(m *Model, a arguments) starlark.Value {
@@ -514,6 +537,10 @@ func (want argument) check(v starlark.Value) error {
 	case aNumber:
 		if _, ok := v.(starlark.Int); !ok {
 			return fmt.Errorf("expected an integer, not %s", words1(v))
+		}
+	case aTime:
+		if _, ok := starlark.AsFloat(v); !ok && v != starlark.None {
+			return fmt.Errorf("expected a time, such as m1.wiped_at, not %s", words1(v))
 		}
 	case aList:
 		if _, ok := v.(starlark.Iterable); !ok {

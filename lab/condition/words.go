@@ -9,6 +9,8 @@ import (
 	"sync"
 
 	"go.starlark.net/starlark"
+
+	"quorumlab/lab/event"
 )
 
 // The tables in this file give every name of the vocabulary a sentence, so that feedback never quotes a condition.
@@ -24,6 +26,7 @@ var nameWords = map[string]string{
 	"elapsed":     "%s s since the first prompt",
 	"elections":   "a leader was elected %t|there has been no election",
 	"fallen":      "%s went down while it was the leader|no leader has gone down",
+	"fallen_at":   "the leader went down at %c|no leader has gone down",
 	"faults":      "faults injected: %s|no fault was injected",
 	"leader":      "%s leads|no member leads a quorum",
 	"leaders":     "acting as leader: %s|no member is acting as leader",
@@ -56,6 +59,7 @@ var attributeWords = map[string]string{
 	"defragmented":         "was defragmented|has not been defragmented since the last compaction",
 	"defragmented_leading": "was defragmented as the leader|was not defragmented as the leader",
 	"defragmenting":        "is defragmenting|is not defragmenting",
+	"elected_at":           "was elected at %c|has not been elected",
 	"fsync_ms":             "has an fsync latency of %s ms|has the default fsync latency",
 	"full":                 "has a full disk|has free disk space",
 	"hash":                 "has data with the hash %v|has no data",
@@ -68,13 +72,14 @@ var attributeWords = map[string]string{
 	"reconfigured":         "has different flags than at the start|has the same flags as at the start",
 	"rev":                  "is at revision %s",
 	"role":                 "has the role %v|is down",
-	"started_at":           "was last started at second %s",
+	"started_at":           "was last started at %c",
 	"starts":               "was started %t|has not been started or restarted",
 	"term":                 "is in term %s",
 	"truncated":            "has discarded log entries|has not discarded a log entry",
 	"voted_for":            "has voted for %s|has not voted",
 	"voter":                "is among the voting members|is not among the voting members",
 	"wiped":                "has an empty disk|has data on disk",
+	"wiped_at":             "was wiped at %c|has not been wiped",
 }
 
 // fieldWords follow the subject of a record, if it has one.
@@ -96,9 +101,9 @@ var fieldWords = map[string]string{
 	"object.state":         "is %v|has no status",
 	"object.there":         "exists",
 	"object.wanted":        "is scaled to %s",
-	"process.at_boot":      "was started by the latest boot|was not started by a reboot, or has failed since",
+	"process.at_boot":      "was started by the latest boot|was not started by a reboot, or failed afterwards",
 	"process.exit":         "last exited with status %s",
-	"process.since":        "last started or exited at second %s",
+	"process.since":        "last started or exited at %c",
 	"process.starts":       "was started %t|has not been started or restarted",
 	"process.up":           "is running|is not running",
 	"ran.failed":           "commands that failed: %s|no command has failed",
@@ -107,7 +112,7 @@ var fieldWords = map[string]string{
 	"reads.ok":             "reads that succeeded: %s|no read has succeeded",
 	"reads.unknown":        "reads that timed out: %s|no read has timed out",
 	"request.asked_rev":    "asked for revision %s|asked for the latest revision",
-	"request.at":           "was sent at second %s",
+	"request.at":           "was sent at %c",
 	"request.client_cert":  "used a client certificate|used no client certificate",
 	"request.compares":     "was guarded by a comparison|was not guarded by a comparison",
 	"request.down":         "was sent while these members were down: %s|was sent while no member was down",
@@ -116,16 +121,17 @@ var fieldWords = map[string]string{
 	"request.member":       "went to %s|reached no member",
 	"request.serializable": "was serializable|was linearizable",
 	"request.value":        "had the value %s",
-	"restore.at":           "was restored at second %s",
+	"restore.at":           "was restored at %c",
 	"restore.rev":          "was restored to revision %s",
-	"snapshot.at":          "was saved at second %s",
+	"snapshot.at":          "was saved at %c",
 	"snapshot.bytes":       "has %s bytes",
 	"snapshot.keys":        "has %s keys",
 	"snapshot.path":        "is a snapshot",
 	"snapshot.restored":    "has been restored|has not been restored",
 	"snapshot.rev":         "is a snapshot of revision %s",
 	"snapshot.verified":    "is verified|has not been verified",
-	"watch.began":          "began at second %s",
+	"snapshot.verified_at": "was verified at %c|has not been verified",
+	"watch.began":          "began at %c",
 	"watch.from_rev":       "began at revision %s",
 	"watch.past":           "replayed earlier changes|did not replay earlier changes",
 	"watch.survived":       "began before the leader failed|did not begin before a leader failed",
@@ -143,7 +149,7 @@ var keyWords = map[string]string{
 	"acked":      "was last acknowledged with the value %s|has no acknowledged write",
 	"create":     "was created at revision %s|does not exist",
 	"lease_of":   "has a lease|has no lease",
-	"leased_at":  "has a lease that was granted at second %s|has no lease",
+	"leased_at":  "has a lease that was granted at %c|has no lease",
 	"missing":    "has deleted or changed keys: %s|has no deleted or changed keys",
 	"mod":        "was last modified at revision %s|does not exist",
 	"retried":    "was written again without a check|was not written again without a check",
@@ -166,10 +172,15 @@ var outcomeWords = map[string]string{
 func (f *facts) addAttribute(v memberValue, name string) {
 	m, mb := v.model, v.member
 	attribute := memberAttributes()[name].of
+	_, inner, inContainer := strings.Cut(mb.dataDir, "/rootfs/")
 	switch {
 	case name == "name" || attribute == nil:
+	case name == "data_dir" && inContainer:
+		f.add(mb.name, "uses the data directory /"+inner+" inside its container, where no volume is mounted")
 	case attributeWords[name] != "":
 		f.add(mb.name, fill(attributeWords[name], attribute(m, mb)))
+	case name == "changed_at":
+		f.add(mb.name, fill("was "+mb.change+" at %c|has not been started, wiped or restored", attribute(m, mb)))
 	case mb.state == "down" && mb.why != "":
 		f.add(mb.name, "is down ("+mb.why+")")
 	case mb.state == "starting":
@@ -197,8 +208,8 @@ func (f *facts) addField(r record, name string) {
 		f.add(r.subject, fmt.Sprintf("has %s of %s ready", r.fields["ready"], r.fields["wanted"]))
 	case name == "done" && outcome == acknowledged && !bool(r.fields[name].Truth()):
 		f.add(r.subject, "was skipped, because its transaction took the other branch")
-	case name == "done" || name == "outcome":
-		f.add(r.subject, outcomeWords[outcome])
+	case name == "done" || name == "outcome" || name == "cause":
+		f.add(r.subject, cmp.Or(causeWords[event.Cause(words0(r.fields["cause"]))], outcomeWords[outcome]))
 	default:
 		f.add(r.subject, fill(fieldWords[r.kind+"."+name], r.fields[name]))
 	}
@@ -207,7 +218,7 @@ func (f *facts) addField(r record, name string) {
 // phrase describes the result v of a call.
 type phrase func(f *facts, m *Model, a arguments, v starlark.Value)
 
-// callWords has a phrase for every function except count, whose list is explained instead.
+// callWords has a phrase for every function except count and before, whose arguments are explained instead.
 var callWords = sync.OnceValue(func() map[string]phrase {
 	// of is for a function whose first argument is the subject. {} stands for the second argument.
 	of := func(template string) phrase {
@@ -219,7 +230,8 @@ var callWords = sync.OnceValue(func() map[string]phrase {
 		return func(f *facts, _ *Model, _ arguments, v starlark.Value) { f.addField(v.(record), name) }
 	}
 	all := map[string]phrase{
-		"asked": describeRequests, "succeeded": countedRequests(true), "failed": countedRequests(false),
+		"asked": describeRequests, "succeeded": countedRequests((*deed).carriedOut, "succeeded"),
+		"failed": countedRequests((*deed).failed, "failed"), "unserved": countedRequests((*deed).unserved, "failed"),
 		"called": countedCalls("served"), "refused": countedCalls("refused"),
 		"outcome": latestRequest("write to"), "read": latestRequest("read of"),
 		"machine": field("on"), "process": field("up"), "object": field("there"),
@@ -228,7 +240,7 @@ var callWords = sync.OnceValue(func() map[string]phrase {
 		"latency":   of("has a latency of %s ms to {}|has the default latency"),
 		"rebooted":  describeReboot,
 		"restored":  of("was restored from a snapshot|has not been restored from a snapshot"),
-		"saved":     of("is a snapshot|is not a saved snapshot"),
+		"saved":     describeSaved,
 		"verified":  of("is verified|has not been verified"),
 		"wiped":     of("was wiped|has not been wiped"),
 		"unmet":     func(f *facts, _ *Model, a arguments, _ starlark.Value) { f.add("", a.text(0)) },
@@ -254,7 +266,7 @@ var callWords = sync.OnceValue(func() map[string]phrase {
 			if groups := m.groups(m.connected); len(groups) == 1 {
 				f.addf("all running members (%s) can reach each other", words1(v))
 			} else {
-				f.add("", fill("the connected groups are %s|no member is running", v))
+				f.add("", fill("the members form "+groupSizes(groups)+" (%s)|no member is running", v))
 			}
 		},
 		"keys": counted("key", "under"),
@@ -272,12 +284,44 @@ func replaceArgument(template string, argument starlark.Value) string {
 	return strings.ReplaceAll(template, "{}", argument.String())
 }
 
+// groupSizes describes a partition, as in "3 groups of 2" or "groups of 4 and 2".
+func groupSizes(groups [][]*member) string {
+	var sizes []string
+	for _, group := range groups {
+		sizes = append(sizes, strconv.Itoa(len(group)))
+	}
+	last := len(sizes) - 1
+	switch {
+	case last < 0:
+		return "no groups"
+	case sizes[0] == sizes[last]: // they are sorted by size
+		return several(len(sizes), "group") + " of " + sizes[0]
+	}
+	return "groups of " + strings.Join(sizes[:last], ", ") + " and " + sizes[last]
+}
+
+// describeSaved also names the learner's latest snapshot, which may have gone to the wrong path.
+func describeSaved(f *facts, m *Model, a arguments, v starlark.Value) {
+	f.add(a.text(0), fill("is a snapshot|is not a saved snapshot", v))
+	all := m.snapshots()
+	if v == starlark.None && len(all) > 0 && all[len(all)-1].atMicros > m.readyMicros {
+		f.addField(all[len(all)-1].value().(record), "at")
+	}
+}
+
 func describeReboot(f *facts, m *Model, a arguments, v starlark.Value) {
 	switch machine := machineOf(m, a).(record); {
 	case !bool(machine.fields["on"].Truth()):
 		f.addField(machine, "on")
-	case bool(v.Truth()) || !bool(machine.fields["boots"].Truth()):
+	case bool(v.Truth()):
 		f.addField(machine, "boots")
+	case !bool(machine.fields["boots"].Truth()):
+		f.addField(machine, "boots")
+		for _, name := range sortedKeys(m.computers) { // the learner may have rebooted the wrong one
+			if other := m.computers[name]; other.boots > 0 {
+				f.add(name, "was rebooted at "+Clock(other.bootedMicros))
+			}
+		}
 	default:
 		f.add(machine.subject, "was rebooted too early to count for this step")
 	}
@@ -346,11 +390,7 @@ func describeRequests(f *facts, m *Model, a arguments, _ starlark.Value) {
 	describeLatest(f, m, a, func(*deed) bool { return true })
 }
 
-func countedRequests(succeeded bool) phrase {
-	counts, outcome := (*deed).failed, "failed"
-	if succeeded {
-		counts, outcome = (*deed).carriedOut, "succeeded"
-	}
+func countedRequests(counts func(*deed) bool, outcome string) phrase {
 	return func(f *facts, m *Model, a arguments, v starlark.Value) {
 		if v.Truth() {
 			f.add("a "+requestName(a)+through(a), outcome+fill(" %t", v))
@@ -360,17 +400,30 @@ func countedRequests(succeeded bool) phrase {
 	}
 }
 
-// describeLatest says what became of the latest matching request. Without one, it tells a learner who sent a request
-// that counts before its step was active to send it again.
+// describeLatest says what became of the latest matching request. Without one, it describes the nearest: a request
+// that went elsewhere, or one that would have counted if its step had been active.
 func describeLatest(f *facts, m *Model, a arguments, counts func(*deed) bool) {
 	if list := askedOf(m, a).(*starlark.List); list.Len() > 0 {
 		f.addField(list.Index(list.Len()-1).(record), "done")
 		return
 	}
-	none := "has received no " + requestName(a)
+	key, _ := a.named()
+	none, elsewhere := "has received no "+requestName(a), m.find(a.text(0), key, nil)
 	defer m.Since(m.sinceMicros)
-	if m.Since(0); slices.ContainsFunc(deedsOf(m, a), counts) {
-		none += " since this step began (earlier ones do not count)"
+	m.Since(0)
+	for _, d := range slices.Backward(deedsOf(m, a)) {
+		if counts(d) {
+			f.add(server(a), none+" since this step began (the one at "+Clock(d.atMicros)+" came too early)")
+			return
+		}
 	}
 	f.add(server(a), none)
+	if len(elsewhere) == 0 {
+		return
+	}
+	if latest := elsewhere[len(elsewhere)-1]; latest.misdirected() {
+		f.add("the latest one", causeWords[latest.cause])
+	} else if latest.member != "" {
+		f.add("the latest one", "went to "+latest.member)
+	}
 }

@@ -1,0 +1,48 @@
+package condition
+
+import (
+	"fmt"
+
+	"go.starlark.net/starlark"
+	"go.starlark.net/syntax"
+)
+
+// Clock formats a time since boot as the timeline does, such as 0:12.
+func Clock(micros int64) string {
+	s := micros / 1e6
+	if s >= 3600 {
+		return fmt.Sprintf("%d:%02d:%02d", s/3600, s/60%60, s%60)
+	}
+	return fmt.Sprintf("%d:%02d", s/60, s%60)
+}
+
+// moment is the time of something that may not have happened, which 0 stands for.
+func moment(micros int64) starlark.Value {
+	if micros == 0 {
+		return starlark.None
+	}
+	return seconds(micros)
+}
+
+// noteChange keeps the first start, wipe or restore of a member. With the latest one, repeating an action would make
+// an earlier one look as if it had come in order.
+func (m *Model) noteChange(mb *member, participle string) {
+	if m.ready && mb.changedMicros == 0 {
+		mb.changedMicros, mb.change = m.nowMicros, participle
+	}
+}
+
+func beforeOf(_ *Model, a arguments) starlark.Value {
+	first, happened := starlark.AsFloat(a[0])
+	second, followed := starlark.AsFloat(a[1])
+	return starlark.Bool(happened && (!followed || first <= second))
+}
+
+// order explains before(a, b). It mentions b only once that has happened.
+func (x *explainer) order(e *syntax.CallExpr) {
+	if !x.holds(e) && x.holds(e.Args[1]) {
+		x.facts.add("", "the order is wrong")
+		x.explain(e.Args[1])
+	}
+	x.explain(e.Args[0])
+}
