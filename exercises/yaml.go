@@ -362,6 +362,9 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 		{"final", false,
 			"Whether the step is checked again when the learner finishes. Defaults to true if the step has a check.",
 			y.sinceVersion2(y.boolean(&step.Final))},
+		{"reboot", false,
+			"The machines that the step asks the learner to reboot. If nothing else remains at a check, the lab reboots them.",
+			y.sinceVersion2(y.texts(&step.Reboot))},
 		{"while", false,
 			"A condition that must be true at the same time as until. Client requests count from the moment it " +
 				"became true, even if the step was not active yet.", y.condition(&step.While, true)},

@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -27,9 +28,11 @@ const RuleBroken = "a rule is broken: "
 type activity struct {
 	session    int   // in which it is running; 0 once it has exited
 	lastMicros int64 // when it started or exited
+	acted      bool  // a command has exited or injected a fault since the last tick
 }
 
 func (a *activity) observe(e *event.Event) {
+	a.acted = a.acted || e.Type == event.Exit || e.Type == event.Fault
 	switch {
 	case e.Session == 0:
 	case e.Type == event.Command:
@@ -68,7 +71,9 @@ func (g *Grader) finalDue() int64 {
 func (g *Grader) finish(now int64) bool {
 	if slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed && !s.withheld }) {
 		g.setWaiting(false)
-		if due := g.activity.idleAt(partialSettleMicros); g.final.requested || now >= due && g.final.partialMicros < due {
+		due := g.activity.idleAt(partialSettleMicros)
+		rebooting := g.proof.step != nil // the lab's own reboot must not cost points
+		if !rebooting && (g.final.requested || now >= due && g.final.partialMicros < due) {
 			g.final.partialMicros = now
 			g.recheck(now)
 		}
@@ -108,7 +113,7 @@ func (g *Grader) finish(now int64) bool {
 func (g *Grader) recheck(now int64) bool {
 	intact := true
 	for _, s := range g.steps {
-		if s.Final && s.state == Passed && !g.holdsNow(s) {
+		if s.Final && !s.settled && s.state == Passed && !g.holdsNow(s) {
 			s.holdMicros, s.reopened, intact = -1, true, false
 			g.setState(s, Active, now)
 		}
@@ -129,7 +134,8 @@ func (g *Grader) setWaiting(waiting bool) {
 }
 
 // RequestCheck is "Check my work". At the end of the tick the grader rechecks the attempt, without waiting for the
-// learner to be idle, and emits a check event that lists the unmet requirements.
+// learner to be idle, and emits a check event that lists the unmet requirements. If only a reboot
+// remains, that event is "waiting", and the verdict or a second event follows the reboot.
 func (g *Grader) RequestCheck() error {
 	if g.spec.Exam {
 		return errors.New("check: not available in an exam")
@@ -149,8 +155,8 @@ func (g *Grader) RequestCheck() error {
 	return nil
 }
 
-// answerRequest emits one line for each unmet requirement.
-func (g *Grader) answerRequest() {
+// answerRequest emits one line for each unmet requirement, and the explanation after a preface.
+func (g *Grader) answerRequest(preface string) {
 	g.final.requested = false
 	var lines []string
 	for _, s := range g.steps {
@@ -167,11 +173,17 @@ func (g *Grader) answerRequest() {
 	// While steps are open, a violation may be the fault itself, which the learner is meant to find.
 	spoiler := g.spec.Fault != "" && len(lines) > 0
 	lines = append(lines, g.activeNevers()...)
-	if !spoiler {
+	if !spoiler && g.proof.step == nil { // a reboot makes the data unavailable
 		lines = append(lines, g.brokenRules()...)
 	}
 	for i, line := range lines {
 		lines[i] = strings.ReplaceAll(line, "\n", " ")
 	}
-	g.say(event.Event{Type: event.Check, What: "requested", OK: len(lines) == 0, Text: strings.Join(lines, "\n")})
+	answer := event.Event{Type: event.Check, What: "requested", OK: len(lines) == 0, Text: strings.Join(lines, "\n")}
+	if g.proof.step != nil && !g.done {
+		answer.State = "waiting"
+	} else if !answer.OK && g.explain != nil {
+		answer.Why = strings.TrimSpace(preface + cmp.Or(g.explain(), g.futileRepairs()))
+	}
+	g.say(answer)
 }

@@ -33,6 +33,9 @@ type Options struct {
 	Emit func(event.Event)
 	// Inspector is required for check scripts. Without it, the default rules are not enforced.
 	Inspector Inspector
+	// Explain returns what is wrong with the cluster, without revealing a hidden fault. It is called once for each check
+	// that finds an unmet requirement, and may be nil.
+	Explain func() string
 }
 
 // Grader follows one attempt. It is not safe for concurrent use: give it every
@@ -59,6 +62,8 @@ type Grader struct {
 	inspector  Inspector
 	activity   activity
 	final      finalCheck
+	proof      rebootProof
+	explain    func() string
 	incident   *incidentState // nil for other exercises
 }
 
@@ -82,6 +87,9 @@ type step struct {
 	check       *check // nil: none
 	reopened    bool   // it was passed and then failed a recheck, so later steps do not wait for it
 	withheld    bool   // it was passed, and is shown as active because the attempt breaks a rule
+	settled     bool   // it passed just before the lab's reboot, which ends background jobs, so it is not checked again
+	nearest     nearestMiss
+	tried       []string // see noteChange
 }
 
 // credit is a part of a step's points; like the step, it has to be seen false
@@ -101,7 +109,7 @@ type never struct {
 // New compiles an exercise's conditions and announces the exercise. A mistake
 // in a condition is an error that names the step.
 func New(spec *Spec, o Options) (*Grader, error) {
-	g := &Grader{spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector}
+	g := &Grader{spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector, explain: o.Explain}
 	hasScript := slices.ContainsFunc(spec.Steps, func(s Step) bool { return s.Script != "" })
 	if g.inspector == nil && hasScript {
 		return nil, errors.New("an exercise with check scripts needs Options.Inspector")
@@ -161,7 +169,7 @@ func (g *Grader) compile() error {
 	if g.spec.Incident != nil {
 		return g.compileIncident()
 	}
-	return nil
+	return g.compileProof()
 }
 
 func (g *Grader) compileCredit(s *step) error {
@@ -187,6 +195,8 @@ func (g *Grader) Done() bool { return g.done }
 // does not matter whether they come back.
 func (g *Grader) Observe(e *event.Event) {
 	g.activity.observe(e)
+	g.proof.observe(e)
+	g.noteChange(e)
 	if g.incident != nil && !g.done {
 		g.incident.observe(e)
 	}
@@ -231,8 +241,12 @@ func (g *Grader) Tick(nowMicros int64) {
 	g.judged, g.version = true, g.model.Version()
 	g.begin(now)
 	g.judge(now)
+	g.activity.acted = false
 	if g.final.requested {
-		g.answerRequest()
+		g.startProof(now)
+		g.answerRequest("")
+	} else if g.proof.step != nil && !g.done {
+		g.followProof(now)
 	}
 }
 
@@ -321,45 +335,10 @@ func (g *Grader) holds(s *step) (bool, error) {
 	return holds && (s.check == nil || g.passes(s.check)), err
 }
 
-// see says what is seen of a step.
-func (g *Grader) see(s *step) string {
-	if s.skipped {
-		return noTurn
-	}
-	if s.withheld {
-		return s.seen
-	}
-	defer g.model.Since(0)
-	if s.while != nil && s.whileMicros == 0 {
-		return s.while.Seen(g.model) + ", so this step cannot pass now"
-	}
-	g.model.Since(s.since())
-	seen := s.until.Seen(g.model)
-	if is, err := s.until.Holds(g.model); !is || err != nil {
-		return seen
-	}
-	if s.check != nil && !g.passes(s.check) {
-		return s.check.found
-	}
-	if s.Until == "" {
-		seen = "the check passed"
-	}
-	switch {
-	case s.state == Passed || s.state == Holding:
-	case len(g.activeNevers()) > 0 && s.state == Failed:
-		return "a rule was broken"
-	case len(g.activeNevers()) > 0:
-		return "the step can pass once the warning is resolved"
-	case !s.armed:
-		return "this was already true at the start, so it must become false and then true again"
-	}
-	return seen
-}
-
 // reopen takes back steps that have to stay true and do not.
 func (g *Grader) reopen(now int64) {
 	for _, s := range g.steps {
-		if s.Stays && s.state == Passed {
+		if s.Stays && !s.settled && s.state == Passed {
 			if holds, _ := g.holds(s); !holds {
 				s.holdMicros = -1
 				g.setState(s, Active, now)
@@ -512,8 +491,14 @@ func (g *Grader) heldLongEnough(s *step, now int64) {
 
 // notYet says what is seen instead, when that is news.
 func (g *Grader) notYet(s *step, now int64) {
+	if s.state == Holding {
+		s.noteBrokenHold(now)
+	}
 	s.holdMicros = -1
 	if s.state == Active && now < s.saidMicros+seenEveryMicros {
+		if g.activity.acted && !s.Final {
+			g.see(s) // the next command may undo a near miss
+		}
 		return
 	}
 	if s.state == Active && g.see(s) == s.seen {

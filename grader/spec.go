@@ -54,6 +54,9 @@ type Step struct {
 	Script string `json:"check,omitempty"`
 	// Final marks an end state, which is checked again before the exercise passes.
 	Final bool `json:"final,omitempty"`
+	// Reboot lists the machines that the step asks the learner to reboot. If nothing else remains at a check, the lab
+	// reboots them.
+	Reboot []string `json:"reboot,omitempty"`
 	// While has to be the case all the time: what was done before it came to be,
 	// or before it was so again, does not count.
 	While string `json:"while,omitempty"`
@@ -144,6 +147,11 @@ func (s *Spec) Check() error {
 			return fmt.Errorf("steps[%d].id: duplicate step ID %s", i, step.ID)
 		}
 		seen[step.ID] = true
+		for _, name := range step.Reboot {
+			if !s.World.HasComputers() || !slices.Contains(s.World.MachineNames(), name) {
+				return fmt.Errorf("steps[%d].reboot: %q is not a machine of the topology", i, name)
+			}
+		}
 	}
 	return cmp.Or(s.checkProgram(), s.checkIncident())
 }

@@ -22,6 +22,8 @@ type Verdict struct {
 	Steps         []StepReport `json:"steps"`
 	Violations    []Violation  `json:"violations,omitempty"`
 	Debrief       []Finding    `json:"debrief,omitempty"` // of an incident that has ended; only a [Report] sets it
+	// Explanation is what was wrong with the cluster at a check after the last command. Only a [Report] sets it.
+	Explanation string `json:"explanation,omitempty"`
 }
 
 // StepReport is what came of one step.
@@ -137,7 +139,7 @@ func (v *Verdict) score(lostBy int) {
 // Report makes a verdict of what a grader said, for a host that replays a
 // recording: the grading was done inside lab.wasm, and the host only reads
 // along. Give it every event of type ready, command, echo, exercise, step,
-// violation, finding and verdict, then End, then ask for the Verdict.
+// violation, check, finding and verdict, then End, then ask for the Verdict.
 type Report struct {
 	spec        *Spec
 	verdict     Verdict
@@ -165,6 +167,10 @@ func (r *Report) Observe(e *event.Event) {
 		r.ready, r.readyMicros = true, e.T
 	case event.Command, event.Echo:
 		r.observeCommand(e)
+	case event.Check:
+		if !r.verdict.Complete {
+			r.verdict.Explanation = e.Why
+		}
 	case event.StepState:
 		r.observeStep(e)
 	case event.Violation:
@@ -182,6 +188,7 @@ func (r *Report) Observe(e *event.Event) {
 func (r *Report) observeCommand(e *event.Event) {
 	if r.ready && e.Session > 0 && !r.verdict.Complete {
 		r.verdict.Commands++
+		r.verdict.Explanation = ""
 	}
 }
 
@@ -198,6 +205,9 @@ func (r *Report) observeStep(e *event.Event) {
 		return
 	}
 	s := &r.verdict.Steps[i]
+	if s.State != e.State {
+		r.verdict.Explanation = ""
+	}
 	s.State, s.Expected, s.Seen, s.AtMicros = e.State, e.Expected, e.Seen, e.At
 	s.Points, r.untouched[s.ID] = e.Points, e.OK
 	r.verdict.UnavailableMs = e.UnavailableMs

@@ -37,13 +37,13 @@ func (c labCommand) Complete(words []string, word string) []string {
 	return labctl.Completer(c.w).Complete(words, word)
 }
 
-// Reboot reboots a machine of the topology, as its reboot command does. It ignores other names.
+// Reboot reboots a machine of the topology, as its reboot command does, or boots it if it is off. It ignores other names.
 func (w *World) Reboot(name string) {
-	if m := w.fleet.Named(name); m != nil {
-		if m.Powered() {
-			w.fleet.Record.Add(shell.Author{Lab: true}, name, event.ChangedPower, "")
-		}
+	if m := w.fleet.Named(name); m != nil && m.Powered() {
+		w.fleet.Record.Add(shell.Author{Lab: true}, name, event.ChangedPower, "")
 		m.Power(true)
+	} else if m != nil {
+		m.Boot()
 	}
 }
 

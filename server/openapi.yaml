@@ -586,6 +586,9 @@ components:
               step: { type: string }
               text: { type: string }
               seen: { type: string }
+        explanation:
+          description: What was wrong with the cluster at a check after the last command.
+          type: string
         debrief:
           description: The debrief of an incident that has ended.
           type: array

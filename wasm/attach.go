@@ -56,6 +56,9 @@ func attach(w *lab.World) {
 		if a.incident != nil {
 			a.incident.observe(e)
 		}
+		if e.Type == event.Incident && e.What == "reboot" {
+			go w.Reboot(e.Key) // an observer must not emit events
+		}
 	})
 }
 
@@ -75,7 +78,9 @@ func (a *attempt) begin(raw []byte) error {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}
 	inspector := a.world.NewInspector()
-	g, err := grader.New(spec, grader.Options{Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector})
+	g, err := grader.New(spec, grader.Options{
+		Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector, Explain: a.world.Explanation,
+	})
 	if err != nil {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}

@@ -57,7 +57,6 @@ func (in *incident) observe(e *event.Event) {
 		in.poweredOff = append(in.poweredOff, e.Member)
 	case e.Type == event.Incident && e.What == "reboot":
 		in.verified = e.Key
-		go in.world.Reboot(e.Key) // an observer must not emit events
 	case e.Type == event.Incident && e.What != "touched":
 		in.rebootFailed = e.What == "reboot-failed"
 	case e.Type == event.Verdict:

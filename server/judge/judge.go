@@ -305,6 +305,7 @@ func (f *Follower) See(line []byte) {
 // Followed are the types of events that a Follower has to see, in order.
 var Followed = []event.Type{
 	event.Ready, event.Command, event.Echo, event.Exercise, event.StepState, event.Violation, event.Finding, event.Verdict,
+	event.Check,
 }
 
 var kinds = Types(Followed...)
