@@ -83,6 +83,7 @@ type job struct {
 	BootTicks  int             `json:"bootTicks"`
 	LineTicks  int             `json:"lineTicks"`
 	GraceTicks int             `json:"graceTicks"`
+	CheckTicks int             `json:"checkTicks"`
 	Keep       []string        `json:"keep"`
 }
 
@@ -102,6 +103,7 @@ type typist struct {
 	keep           [][]byte
 	answer         answer
 	ready, decided bool
+	checked        bool
 	prompt         string
 }
 
@@ -139,7 +141,10 @@ func (j *job) play() *answer {
 			return &p.answer
 		}
 	}
-	p.until(j.GraceTicks, func() bool { return p.decided })
+	if !p.until(j.GraceTicks, func() bool { return p.decided }) && j.CheckTicks > 0 {
+		_ = w.Input([]byte(`{"type":"check"}`))
+		p.until(j.CheckTicks, func() bool { return p.decided || p.checked })
+	}
 	p.answer.Incomplete = p.prompt == "> "
 	return &p.answer
 }
@@ -162,6 +167,10 @@ func (p *typist) see(line []byte) {
 		if e, err := event.Decode(line); err == nil && e.Session == 1 {
 			p.prompt = e.Text
 		}
+	}
+	if bytes.Contains(head, []byte(`"type":"check"`)) {
+		e, _ := event.Decode(line)
+		p.checked = p.checked || e.What == "requested" && e.State == ""
 	}
 	for _, kind := range p.keep {
 		if bytes.Contains(head, kind) {

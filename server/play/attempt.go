@@ -34,6 +34,28 @@ func Grace(spec *grader.Spec) time.Duration {
 	return settling + time.Duration(hold)*time.Microsecond
 }
 
+// checkTicks bounds the wait for the check at the end of a script. It is 0 if the exercise has no such check.
+func checkTicks(spec *grader.Spec) int {
+	if spec.Version < grader.OutcomeVersion || spec.Exam || spec.Incident != nil || spec.IsProgram() {
+		return 0
+	}
+	return ticksOf(patience)
+}
+
+// Finish ends a script in an exercise. If there is no result after the grace period, it selects "Check my work" and
+// waits for the answer, which may take a reboot.
+func (p *Player) Finish(grace time.Duration) error {
+	ticks := checkTicks(p.Exercise().Spec)
+	if err := p.Wait(grace, p.Decided); err != nil || p.Decided() || ticks == 0 {
+		return err
+	}
+	p.checked = false
+	if err := p.input(map[string]any{"type": "check"}); err != nil {
+		return err
+	}
+	return p.until(ticks, func() bool { return p.checked || p.Decided() }, nil)
+}
+
 func (a *Attempt) lines() []string {
 	lines := []string{}
 	for line := range strings.Lines(a.Script) {
@@ -72,7 +94,7 @@ func (h Here) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
 			return nil, err
 		}
 	}
-	if err := player.Wait(a.Grace, player.Decided); err != nil {
+	if err := player.Finish(a.Grace); err != nil {
 		return nil, err
 	}
 	return &Outcome{Verdict: player.Verdict(), Incomplete: player.Incomplete()}, nil

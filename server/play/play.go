@@ -54,6 +54,7 @@ type Options struct {
 	OnStart   func(text string)         // a command begins
 	OnOutput  func(stream, text string) // out or err, as it comes
 	OnCommand func(Command)             // a command has ended
+	OnReboot  func(machine string)      // the lab reboots a machine to verify the work
 	OnError   func(text string)         // the world refused an input, and goes on
 }
 
@@ -65,6 +66,7 @@ type Player struct {
 	commands map[int]*open
 	follower *judge.Follower // nil without an exercise
 	ready    bool
+	checked  bool   // the grader has given its last answer to a check
 	prompt   string // shown and not yet answered; empty while a command runs
 }
 

@@ -92,6 +92,7 @@ type job struct {
 	BootTicks  int             `json:"bootTicks"`
 	LineTicks  int             `json:"lineTicks"`
 	GraceTicks int             `json:"graceTicks"`
+	CheckTicks int             `json:"checkTicks"`
 	Keep       []event.Type    `json:"keep"`
 }
 
@@ -99,6 +100,7 @@ func jobOf(a *Attempt) *job {
 	return &job{
 		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: exerciseInput(&a.Exercise), Lines: a.lines(),
 		BootTicks: bootTicks, LineTicks: ticksOf(cmp.Or(a.Patience, patience)), GraceTicks: ticksOf(a.Grace), Keep: judge.Followed,
+		CheckTicks: checkTicks(a.Exercise.Spec),
 	}
 }
 

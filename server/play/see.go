@@ -6,7 +6,8 @@ import (
 )
 
 // kinds are the events that a player has to see. The others are most of all.
-var kinds = judge.Types(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error)
+var kinds = judge.Types(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error,
+	event.Check, event.Incident)
 
 // see takes one event's line.
 func (p *Player) see(line []byte) {
@@ -28,6 +29,12 @@ func (p *Player) take(e *event.Event) {
 	switch e.Type {
 	case event.Ready:
 		p.ready = true
+	case event.Check:
+		p.checked = p.checked || e.What == "requested" && e.State == ""
+	case event.Incident:
+		if e.What == "reboot" && p.options.OnReboot != nil {
+			p.options.OnReboot(e.Key)
+		}
 	case event.Error:
 		if p.options.OnError != nil {
 			p.options.OnError(e.Text)

@@ -167,6 +167,9 @@ func (g *grading) print(r *graded) error {
 		}
 	}
 	g.printRules(&v.Verdict)
+	if v.Explanation != "" {
+		fmt.Fprintf(g.out, "  why     %8s  %s\n", "", v.Explanation)
+	}
 	if len(v.Debrief) > 0 {
 		fmt.Fprintln(g.out, "Debrief:")
 	}

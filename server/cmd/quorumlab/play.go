@@ -199,6 +199,9 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 	if err != nil {
 		return err
 	}
+	if e := options.Exercise; e != nil && e.Spec.Incident == nil { // `lab resolve` reports its own reboots
+		options.OnReboot = func(machine string) { fmt.Fprintf(p.errs, "The lab is rebooting %s to verify your work.\n", machine) }
+	}
 	player, err := play.Start(ctx, module, options)
 	if player == nil {
 		return err
@@ -242,7 +245,7 @@ func (p *playing) lines(player *play.Player, script io.Reader) error {
 	if e == nil {
 		return nil
 	}
-	if err := player.Wait(play.Grace(e.Spec), player.Decided); err != nil || e.Spec.Incident == nil {
+	if err := player.Finish(play.Grace(e.Spec)); err != nil || e.Spec.Incident == nil {
 		return err
 	}
 	// The repair step holds throughout its verification, whose reboots can outlast the grace period.

@@ -18,6 +18,8 @@ export interface Script {
   readonly lineTicks: number;
   /** Until the verdict, after the last line. */
   readonly graceTicks: number;
+  /** Until the answer to a check, which follows if there is still no verdict. Without it, there is no check. */
+  readonly checkTicks?: number;
 }
 
 /** Ten minutes for a line and a minute for the rest, as in server/play. */
@@ -31,12 +33,14 @@ export abstract class Attempt {
   readonly inputs: StampedInput[] = [];
   protected ready = false;
   protected decided = false;
+  /** The grader has given its last answer to a check. */
+  protected checked = false;
   /** Shown and not yet answered; empty while a command runs. */
   protected prompt = "";
 
   constructor(protected readonly host: Host) {}
 
-  /** look reads the events that have come since it last did, and sets ready, decided and prompt. */
+  /** look reads the events that have come since it last did, and sets ready, decided, checked and prompt. */
   protected abstract look(): void;
 
   /** The shell waits for the rest of a command. */
@@ -56,7 +60,7 @@ export abstract class Attempt {
   }
 
   /** goOn types the lines of a script into a world that has begun. */
-  protected goOn({ lines, lineTicks, graceTicks }: Script): Early | null {
+  protected goOn({ lines, lineTicks, graceTicks, checkTicks = 0 }: Script): Early | null {
     for (const [stuck, text] of lines.entries()) {
       this.prompt = "";
       this.input({ type: "line", session: SESSION, text });
@@ -64,7 +68,10 @@ export abstract class Attempt {
         return { stuck };
       }
     }
-    this.until(graceTicks, () => this.decided);
+    if (!this.until(graceTicks, () => this.decided) && checkTicks > 0) {
+      this.input({ type: "check" });
+      this.until(checkTicks, () => this.decided || this.checked);
+    }
     return null;
   }
 

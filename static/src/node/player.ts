@@ -120,6 +120,10 @@ class Played extends Attempt {
     if (this.#keep.has(type)) {
       this.#kept.push(bytes.toString("utf8", from, to));
     }
+    if (type === "check") {
+      const { what, state } = JSON.parse(bytes.toString("utf8", from, to)) as { what?: string; state?: string };
+      this.checked ||= what === "requested" && state === undefined;
+    }
     if (type === "prompt") {
       const { session, text } = JSON.parse(bytes.toString("utf8", from, to)) as { session?: number; text?: string };
       this.prompt = session === SESSION ? (text ?? "") : this.prompt;
