@@ -50,6 +50,9 @@ test("a check result becomes outdated after a command or a step", () => {
   assert.deepEqual(after(checked("X\nY")).lastCheck, { at: 3, unmet: ["X", "Y"], outdated: false });
   assert.equal(after(checked("X"), { t: 4, type: "command", session: 1 }).lastCheck?.outdated, true);
   assert.equal(after(checked("X"), passed).lastCheck?.outdated, true);
+  const rebooting: Event = { t: 3, type: "check", what: "requested", state: "waiting" };
+  assert.deepEqual(after(rebooting, passed).lastCheck, { at: 3, unmet: [], outdated: false, rebooting: true });
+  assert.equal(after(rebooting, { t: 9, type: "check", what: "requested", why: "Y" }).lastCheck?.why, "Y");
 });
 
 test("checks are recorded, and offered only where the lab accepts them", () => {

@@ -539,6 +539,8 @@ export interface CheckEvent extends Base<"check"> {
   readonly ok?: boolean;
   /** The unmet requirements, one per line. */
   readonly text?: string;
+  /** What is wrong with the cluster. */
+  readonly why?: string;
 }
 
 export interface VerdictEvent extends Base<"verdict"> {

@@ -252,6 +252,10 @@ export interface ViolationView {
 export interface CheckResult {
   readonly at: number;
   readonly unmet: readonly string[];
+  /** What is wrong with the cluster, if that reveals no hidden fault. */
+  readonly why?: string;
+  /** The lab is rebooting machines, and another result follows. */
+  readonly rebooting?: boolean;
   /** A command has run or a step has changed state since. */
   outdated: boolean;
 }

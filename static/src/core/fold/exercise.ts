@@ -63,7 +63,8 @@ export const exercise: Handlers = {
       return;
     }
     const unmet = lines(event.text);
-    state.exercise.lastCheck = { at: event.t, unmet, outdated: false };
+    const details = event.state === "waiting" ? { rebooting: true } : event.why ? { why: event.why } : {};
+    state.exercise.lastCheck = { at: event.t, unmet, outdated: false, ...details };
     outdateViolations(state, (old) => !unmet.join(" ").includes(old.text.replaceAll("\n", " ")));
     notice(state, event.t, "check", "requested", { text: event.text ?? "" });
   },
@@ -103,7 +104,7 @@ export const exercise: Handlers = {
 };
 
 export function outdateCheck({ exercise }: State): void {
-  if (exercise?.lastCheck) {
+  if (exercise?.lastCheck && !exercise.lastCheck.rebooting) {
     exercise.lastCheck.outdated = true;
   }
 }

@@ -52,6 +52,8 @@ export class Checklist {
   /** The best attempt before the one that was just judged. */
   before: ExerciseProgress | undefined;
   private finalCheckAt: number | null = null;
+  /** The learner has asked for a check in this page, and it has not been answered. */
+  private checking = false;
 
   constructor(
     readonly lab: Lab,
@@ -88,6 +90,12 @@ export class Checklist {
       }
       if (event.type === "check" && event.what === "final") {
         this.finalCheckAt = event.state === "waiting" ? null : event.t;
+      }
+      if (event.type === "check" && event.what === "requested") {
+        if (this.checking && event.state === "waiting") {
+          queueMicrotask(() => lab.play()); // a paused simulation would never finish the reboot
+        }
+        this.checking = false;
       }
       if (event.type === "step" && event.state === "active" && event.t === this.finalCheckAt) {
         this.open.value = true; // to show why the final check reopened it
@@ -245,6 +253,7 @@ export class Checklist {
   check(): void {
     const { lab } = this;
     lab.toNow();
+    this.checking = true;
     lab.input({ type: "check" });
     if (!lab.playing.value || lab.pace.rushing) {
       lab.step("tick"); // the grader responds at the end of a tick

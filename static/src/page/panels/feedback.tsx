@@ -52,18 +52,20 @@ export function CheckButton({ list }: { list: Checklist }) {
 }
 
 /** The announcer reads the result aloud, so this is not a live region. */
-export function CheckReport({ at, unmet, outdated }: CheckResult) {
+export function CheckReport({ at, unmet, why, rebooting, outdated }: CheckResult) {
   const report = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     report.current?.parentElement?.scrollTo(0, 0);
   }, [at]);
+  const summary = rebooting ? strings.checkRebooting : strings.checkSummary(unmet.length);
   return (
     <div ref={report} class={`check-result${outdated ? " is-outdated" : ""}`}>
       <p>
-        <strong>{outdated ? strings.checkOutdated : strings.checkSummary(unmet.length)}</strong>
+        <strong>{outdated ? strings.checkOutdated : summary}</strong>
         <span class="figure">{stopwatch(at)}</span>
       </p>
-      <Lines lines={unmet} />
+      {rebooting ? null : <Lines lines={unmet} />}
+      {why ? <div>{withCode(why)}</div> : null}
     </div>
   );
 }

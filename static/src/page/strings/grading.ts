@@ -8,6 +8,7 @@ export const grading = {
     unmet === 0
       ? "All requirements are met"
       : `${unmet} ${unmet === 1 ? "requirement is" : "requirements are"} not met`,
+  checkRebooting: "Only the reboot remains, so the lab is performing it",
   checkOutdated: "Earlier result. Check again to update it.",
   finalCheckPending: "All steps are done. The final check runs a few seconds after your last command exits.",
   finalCheckPaused: "All steps are done. Resume the simulation to run the final check.",
