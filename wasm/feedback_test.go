@@ -22,6 +22,10 @@ func builtInExercises(t *testing.T) []*exercises.Exercise {
 	return all
 }
 
+func exerciseNamed(all []*exercises.Exercise, id string) *exercises.Exercise {
+	return all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == id })].ForSeed(1)
+}
+
 // stoppedStep plays a script and returns the first step that it does not pass.
 func stoppedStep(t *testing.T, executor play.Executor, e *exercises.Exercise, script string) grader.StepReport {
 	outcome, err := executor.Play(t.Context(), &play.Attempt{
@@ -44,14 +48,17 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		attempt, want string
 		suggests      bool
 	}{
-		{"kill-the-leader/write-first", `no write to "name" since this step began (earlier ones do not count)`, true},
+		{"kill-the-leader/write-first", `no write to "name" since this step began (the one at 0:0`, true},
 		{"snapshot-restore/three-separate-clusters", "the members do not follow one leader, so they are not one cluster", false},
 		{"split-six/wrote-after-healing", "all running members (m1, m2, m3, m4, m5, m6) can reach each other, so this " +
 			"step cannot pass now", false},
+		{"split-six/three-groups-of-two", "the members form 3 groups of 2 (m1, m2 | m3, m4 | m5, m6). Now all", false},
+		{"stale-read/default-read-wrong-port", "through m3 went to the peer port", false},
+		{"pre-vote/too-short", " of the required 9.9 s. Now ", false},
 		{"cka-certificate/only-admin", ".conf has no valid certificate for system:kube-", false},
 	} {
 		id, name, _ := strings.Cut(test.attempt, "/")
-		e := all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == id })].ForSeed(1)
+		e := exerciseNamed(all, id)
 		script := e.Wrong[slices.IndexFunc(e.Wrong, func(s exercises.Script) bool { return s.Name == name })]
 		step := stoppedStep(t, executor, e, script.Text)
 		if !strings.Contains(step.Seen, test.want) || strings.Contains(step.Seen, "; ") || (step.Try != "") != test.suggests {

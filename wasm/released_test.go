@@ -82,6 +82,26 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 	}
 }
 
+// These exercises gained a reboot step after their release. The lab performs it at the end of the released solution.
+func TestReleasedSolutionsWithoutAReboot_slow(t *testing.T) {
+	files, _ := filepath.Glob("../server/released/*77b1644*/" + released.SourcesFile)
+	if len(files) != 1 {
+		t.Fatalf("the sources of the release are in %v", files)
+	}
+	old, current, executor := sources(t, files[0]), builtInExercises(t), native(t)
+	for _, id := range []string{
+		"install-etcd", "kubeadm-shrink", "restore-scheduled-backup", "schedule-backups", "upgrade-etcd",
+	} {
+		e, solution := exerciseNamed(current, id), exercises.Script{Text: string(old[id+"/solution.sh"].Data)}
+		if replay(t, executor, e, solution) == "" {
+			continue
+		}
+		if problem := replay(t, play.Here{Module: testlab.Module(t)}, e, solution); problem != "" {
+			t.Errorf("%s: %s", id, problem)
+		}
+	}
+}
+
 // firstRelease is always played in full. Later releases have slow Kubernetes exercises, so only their solutions are
 // played. `make prove` adds the other attempts in turn.
 const firstRelease = "9c589c7"
@@ -129,8 +149,9 @@ var departed = []string{"split-the-vote"}
 
 // corrected lists wrong attempts that may now end differently: the exercise, the released step and the new one.
 var corrected = map[[3]string]bool{
-	{"dead-endpoint", "alone", "several"}: true, // as on etcd, a write that is forwarded to a killed leader fails
-	{"runbook-restore", "whole", ""}:      true, // as on etcd, TCP can update the survivor, so that neither file is older
+	{"dead-endpoint", "alone", "several"}:     true, // as on etcd, a write that is forwarded to a killed leader fails
+	{"runbook-restore", "whole", ""}:          true, // as on etcd, TCP can update the survivor, so that neither file is older
+	{"kubeadm-shrink", "rebooted", "deleted"}: true, // the check at the end finds the API server that has returned
 }
 
 func replay(t *testing.T, executor play.Executor, e *exercises.Exercise, s exercises.Script) string {

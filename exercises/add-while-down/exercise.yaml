@@ -15,7 +15,7 @@ steps:
   - id: refused
     title: The cluster rejected a new member while m2 was down
     while: not up(m2) and len(members) == 3
-    until: failed("MemberAdd")
+    until: any([r.cause == "unsafe-change" for r in asked("MemberAdd")])
     hints:
       - "`etcdctl member add m4 --peer-urls=http://10.0.0.14:2380`"
     explain: >

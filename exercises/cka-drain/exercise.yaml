@@ -33,7 +33,9 @@ steps:
 
   - id: rebooted
     title: "`{{node}}` was rebooted while it was drained"
-    until: not machine("{{node}}").on and "SchedulingDisabled" in object("nodes", "{{node}}").state
+    while: >
+      "SchedulingDisabled" in object("nodes", "{{node}}").state or unmet("{{node}} is not cordoned")
+    until: rebooted("{{node}}") or not machine("{{node}}").on
     points: 1
 
   - id: open

@@ -39,7 +39,12 @@ steps:
 
   - id: works
     title: "`shop/{{app}}` has 4 ready replicas"
-    until: object("deployments", "shop/{{app}}").wanted == 4 and object("deployments", "shop/{{app}}").ready == 4
+    until: >
+      object("deployments", "shop/{{app}}").wanted == 4 and
+      (object("deployments", "shop/{{app}}").ready == 4 or not restored(m1) or
+      before(restored(m1).at, process("controlplane", "kube-apiserver").since) or
+      unmet("the replicas are not ready, and the API server has not been restarted since the restore to clear its cache"))
+      and object("deployments", "shop/{{app}}").ready == 4
     check: |
       expect "Ready replicas of {{app}} in kubectl get deployments -n shop" 4/4 \
         "$(kubectl --kubeconfig /root/.kube/config -n shop get deployments | awk '$1 == "{{app}}" {print $2}')"

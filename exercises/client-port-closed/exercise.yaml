@@ -12,7 +12,7 @@ fault: lab firewall m2 2379 drop
 steps:
   - id: seen
     title: A write to `/through/m2` through m2 fails
-    until: not m2.client_port and failed("put", "/through/m2", m2)
+    until: not m2.client_port and unserved("put", "/through/m2", m2)
     hints:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl put /through/m2 1`"
     explain: >

@@ -25,7 +25,10 @@ steps:
 
   - id: gone
     title: A read of `config` at the earlier revision is rejected
-    until: any([r.outcome == "failed" and r.asked_rev > 0 and r.asked_rev < compacted for r in asked("get", "config")])
+    # With curl --fail, the cause is only "rejected".
+    until: >
+      any([r.cause in ("compacted", "rejected") and r.asked_rev > 0 and r.asked_rev < compacted
+      for r in asked("get", "config")])
     points: 2
     hints:
       - Use the same command as before.

@@ -7,7 +7,7 @@ vary:
   item: [lamp, chair, kettle]
 cluster: {members: 3}
 start: etcdctl put /stock/{{item}} 1
-allow: {change: "/stock/{{item}}"}
+allow: {delete: "/stock/{{item}}"}
 
 steps:
   - id: anna

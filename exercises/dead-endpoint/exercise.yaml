@@ -12,7 +12,7 @@ steps:
   - id: alone
     title: A write to `/try` with m1 as the only endpoint fails
     while: not up(m1)
-    until: failed("put", "/try", m1)
+    until: unserved("put", "/try", m1)
     hints:
       - "`ETCDCTL_ENDPOINTS` lists the members that `etcdctl` connects to. You can override it for a single command."
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl put /try 1`"

@@ -20,7 +20,7 @@ steps:
   - id: outage
     title: A read of `config` fails while all three members are defragmenting
     while: all([m.defragmenting for m in members])
-    until: failed("get", "config")
+    until: unserved("get", "config")
     hints:
       - Run `sh defrag-all.sh &`, and then `etcdctl get config`.
     explain: >

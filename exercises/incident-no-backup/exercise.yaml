@@ -16,9 +16,9 @@ steps:
   - id: saved
     title: Before the recovery, a snapshot of m2 is saved in `last.db` and verified
     until: >
-      saved("last.db") and saved("last.db").rev >= first.revision and (m2.starts == 0 or saved("last.db").at <=
-      m2.started_at or unmet("the snapshot was saved after m2 had been restarted")) and (verified("last.db") or
-      (saved("last.db").restored and m2.up and not any([restored(m) for m in machines])) or
+      saved("last.db") and saved("last.db").rev >= first.revision and before(saved("last.db").at, m2.changed_at) and
+      (before(saved("last.db").verified_at, m2.changed_at) or
+      (saved("last.db").restored and m2.up and not m2.changed_at and not any([restored(m) for m in machines])) or
       unmet("last.db was not verified before the recovery"))
     points: 2
     hints:

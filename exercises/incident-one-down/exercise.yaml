@@ -25,9 +25,8 @@ steps:
   - id: backup
     title: A snapshot is saved in `before.db` before any member is started
     until: >
-      saved("before.db") and saved("before.db").rev >= first.revision and (all([m.starts == 0 or (m.starts == 1 and
-      m.started_at >= saved("before.db").at) for m in members]) or
-      unmet("a member was started before the snapshot was saved"))
+      saved("before.db") and saved("before.db").rev >= first.revision and
+      all([before(saved("before.db").at, m.changed_at) for m in members if m.starts])
     points: 2
     hints:
       - Another failure would stop all writes, so take a backup first. It takes only a second.

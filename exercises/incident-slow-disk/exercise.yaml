@@ -43,7 +43,9 @@ steps:
 
   - id: out
     title: The member with the slow disk is removed
-    until: str(committed("/incident")).strip() not in [m.name for m in members] and all([m.fsync_ms < 50 for m in voters])
+    until: >
+      (str(committed("/incident")).strip() not in [m.name for m in members] or
+      unmet("the member named in /incident has not been removed")) and all([m.fsync_ms < 50 for m in voters])
     hints:
       - The disk is failing. Remove its member with `etcdctl member remove ID`.
 

@@ -15,8 +15,8 @@ steps:
   - id: copied
     title: A snapshot of m1 is saved in `survivor.db` before the recovery
     until: >
-      saved("survivor.db") and saved("survivor.db").rev >= first.revision and (m2.starts == 0 or saved("survivor.db").at
-      <= m2.started_at or unmet("the snapshot was saved after m2 had been started"))
+      saved("survivor.db") and saved("survivor.db").rev >= first.revision and
+      before(saved("survivor.db").at, m2.changed_at)
     points: 2
     hints:
       - A member without quorum rejects writes, but you can still save a snapshot from it.

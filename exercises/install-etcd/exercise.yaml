@@ -46,6 +46,7 @@ steps:
 
   - id: rebooted
     title: Each member has come back automatically after a reboot
+    reboot: [server-3, server-2, server-1]
     until: >
       all([process(name, "etcd").at_boot for name in ["server-1", "server-2", "server-3"]]) and
       all([m.healthy for m in voters])

@@ -5,7 +5,7 @@ level: 1
 version: 2
 cluster: {members: 3}
 start: etcdctl put name John
-allow: {change: name}
+allow: {delete: name}
 
 steps:
   - id: leader-down
@@ -21,7 +21,8 @@ steps:
 
   - id: new-leader
     title: The other two elect a leader
-    until: fallen and leader and leader != fallen
+    # `within` alone is not enough: this step does not begin while the quorum is lost.
+    until: fallen and leader and leader != fallen and leader.elected_at - fallen_at <= 10
     within: 10s
     hints:
       - The election starts automatically after a timeout of one to two seconds.

@@ -27,6 +27,7 @@ steps:
 
   - id: rebooted
     title: Both retired machines stay out of the cluster after a reboot
+    reboot: [controlplane-2, controlplane-3]
     while: >
       all([(not object("nodes", name).there or unmet(name + " has a Node object")) and
       not process(name, "kube-apiserver").up for name in ["controlplane-2", "controlplane-3"]])

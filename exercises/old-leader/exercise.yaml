@@ -20,7 +20,9 @@ steps:
   - id: old-side
     title: A write to `old` and a read of `name` fail on the old leader's side
     while: "[len(g) for g in groups()] == [3, 2]"
-    until: any([failed("put", "old", m) for m in members if m.term < term]) and any([failed("get", "name", m) for m in members if m.term < term])
+    until: >
+      any([unserved("put", "old", m) for m in members if m.term < term]) and
+      any([unserved("get", "name", m) for m in members if m.term < term])
     points: 2
     hints:
       - With the old leader as the only endpoint, run a `put` and then a `get`. Each times out after a few seconds.

@@ -19,7 +19,7 @@ steps:
   - id: over
     title: A write to `over` fails while four members are down
     while: count([not m.up for m in members]) == 4
-    until: failed("put", "over")
+    until: unserved("put", "over")
     hints:
       - Take down one more member, and run `etcdctl put over 3`. It times out after five seconds.
     explain: >

@@ -49,6 +49,7 @@ steps:
 
   - id: rebooted
     title: The restored cluster and the timer have started automatically after a reboot
+    reboot: controlplane
     until: machine("controlplane").boots > 0 and process("controlplane", "etcd").at_boot and api
     check: |
       expect etcd-backup.timer active "$(systemctl is-active etcd-backup.timer)"

@@ -29,10 +29,11 @@ steps:
   - id: copied
     title: Before the recovery, a snapshot of the survivor is saved in `survivor.db` and verified
     until: >
-      saved("survivor.db") and (saved("survivor.db").at > saved("nightly.db").at or
-      unmet("survivor.db is not a new snapshot")) and (all([m.starts == 0 or m.started_at >= saved("survivor.db").at for
-      m in machines]) or unmet("a member was started before the snapshot was saved")) and (verified("survivor.db") or
-      (saved("survivor.db").restored and any([m.up for m in machines]) and not any([restored(m) for m in machines])) or
+      saved("survivor.db") and
+      (saved("survivor.db").at > saved("nightly.db").at or unmet("survivor.db is not a new snapshot")) and
+      all([before(saved("survivor.db").at, m.changed_at) for m in machines]) and
+      (all([before(saved("survivor.db").verified_at, m.changed_at) for m in machines]) or
+      (saved("survivor.db").restored and any([m.up for m in machines]) and not any([m.changed_at for m in machines])) or
       unmet("survivor.db was not verified before the recovery"))
     points: 2
     hints:

@@ -62,6 +62,7 @@ steps:
 
   - id: rebooted
     title: The job has run automatically after a reboot
+    reboot: controlplane
     until: machine("controlplane").boots > 0 and m1.defragmented > 0
     check: |
       times() { journalctl -q -b -o json "$@" | jq -r '.__REALTIME_TIMESTAMP[:-6]'; }

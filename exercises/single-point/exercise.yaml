@@ -19,7 +19,7 @@ steps:
   - id: refused
     title: A write to `/registry/pods/web-2` fails
     while: not up(m1)
-    until: failed("put", "/registry/pods/web-2")
+    until: unserved("put", "/registry/pods/web-2")
     hints:
       - "`etcdctl put /registry/pods/web-2 running` times out after 5 seconds."
     explain: >

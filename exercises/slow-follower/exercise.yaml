@@ -8,7 +8,9 @@ cluster: {members: 3}
 steps:
   - id: slow
     title: One follower's disk takes at least 200 ms per fsync, and the other two are fast
-    until: leader and count([m.fsync_ms >= 200 for m in members]) == 1 and leader.fsync_ms < 50
+    until: >
+      leader and count([m.fsync_ms >= 200 for m in members]) == 1 and
+      (leader.fsync_ms < 50 or unmet("the leader has a slow disk"))
     hints:
       - "`lab disk follower slow 400ms` makes the first follower slow."
     explain: >

@@ -24,10 +24,11 @@ steps:
       A snapshot contains the data that one member has applied. If that member is lagging, the snapshot is out of date.
 
   - id: verified
-    title: "`backup.db` is verified"
+    title: "`backup.db` is verified before any disk is wiped"
     until: >
-      verified("backup.db") or (saved("backup.db") and saved("backup.db").restored and leader and not any([wiped(m) for
-      m in machines])) or unmet("backup.db was not verified before the disks were wiped")
+      saved("backup.db") and
+      (saved("backup.db").restored if saved("backup.db").restored and leader and not any([wiped(m) for m in machines])
+      else all([before(saved("backup.db").verified_at, m.wiped_at) for m in machines]))
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
     explain: >

@@ -21,7 +21,7 @@ steps:
   - id: refused
     title: A write to `during` fails
     while: "[len(g) for g in groups()] == [3, 3, 3]"
-    until: failed("put", "during")
+    until: unserved("put", "during")
     hints:
       - "`etcdctl put during split`"
 

@@ -32,7 +32,7 @@ steps:
   - id: minority
     title: A write to `minority` fails in the group of three
     while: "[len(g) for g in groups()] == [4, 3]"
-    until: any([failed("put", "minority", m) for m in groups()[-1]])
+    until: any([unserved("put", "minority", m) for m in groups()[-1]])
     points: 2
     hints:
       - If `ETCDCTL_ENDPOINTS` lists all seven members, `etcdctl` may send the write to the larger group.

@@ -30,7 +30,7 @@ steps:
   - id: write-fails
     title: A write to the key `during` fails while the partition is in place
     while: "[len(g) for g in groups()] == [3, 3]"
-    until: failed("put", "during")
+    until: unserved("put", "during")
     hints:
       - During the partition, run `etcdctl put during split`. It times out after 5 seconds.
     explain: >

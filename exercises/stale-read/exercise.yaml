@@ -9,7 +9,7 @@ cluster: {members: 3}
 start: |
   etcdctl put /stock/{{item}} 10
   sleep 1
-allow: {change: "/stock/{{item}}"}
+allow: {delete: "/stock/{{item}}"}
 
 steps:
   - id: moved-on
@@ -39,8 +39,8 @@ steps:
     title: A linearizable read fails on the isolated member
     while: partitioned
     until: >
-      any([failed("get", "/stock/{{item}}", m) and not m.healthy for m in members]) or
-      unmet("no linearizable read has failed on the isolated member")
+      any([m.up and any([not r.serializable for r in asked("get", "/stock/{{item}}", m)]) and
+      unserved("get", "/stock/{{item}}", m) for m in members if not m.healthy])
     hints:
       - Run the same `etcdctl get` without `--consistency=s`. It times out after 5 seconds.
     explain: >

@@ -11,8 +11,9 @@ steps:
   - id: why
     title: You reproduced the TLS error
     until: >
-      failed("get") or failed("health") or failed("MemberList") or exits(60) or failed("put") > failed("put", "/pulse") or
-      unmet("none of your requests has failed yet")
+      any([r.cause == "tls" for r in asked("get") + asked("health") + asked("MemberList")]) or exits(60) or
+      count([r.cause == "tls" for r in asked("put")]) > count([r.cause == "tls" for r in asked("put", "/pulse")]) or
+      unmet("none of your requests has failed in the TLS handshake with a member's client port")
     hints:
       - "`export ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key`, then `etcdctl get /pulse`, and read the warning above the last line."
     explain: >

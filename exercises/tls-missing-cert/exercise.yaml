@@ -8,7 +8,7 @@ cluster: {members: 3, tls: true}
 steps:
   - id: refused
     title: A write to `/secure` without a client certificate fails
-    until: any([r.outcome in ("failed", "unknown") and not r.client_cert for r in asked("put", "/secure")])
+    until: any([r.cause == "tls" and not r.client_cert for r in asked("put", "/secure")])
     hints:
       - Run `etcdctl put /secure 1` without TLS flags. It times out after 5 seconds.
     explain: >

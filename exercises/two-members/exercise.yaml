@@ -16,7 +16,7 @@ steps:
   - id: refused
     title: A write to `half` fails
     while: len(voters) == 2 and count([not m.up for m in voters]) == 1
-    until: failed("put", "half")
+    until: unserved("put", "half")
     hints:
       - "`etcdctl put half no`"
     explain: >

@@ -16,7 +16,7 @@ steps:
   - id: refused
     title: A write to `alone` fails while only one member is running
     while: count([m.up for m in members]) == 1
-    until: failed("put", "alone")
+    until: unserved("put", "alone")
     hints:
       - Run `etcdctl put alone no`. It times out after a few seconds.
     explain: >

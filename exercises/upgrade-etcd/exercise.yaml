@@ -62,6 +62,7 @@ steps:
 
   - id: rebooted
     title: Each member has come back with the new version after a reboot
+    reboot: [etcd-1, etcd-2, etcd-3]
     until: all([process(m.name, "etcd").at_boot and m.healthy for m in voters])
     check: |
       for m in etcd-1 etcd-2 etcd-3; do

@@ -1,4 +1,4 @@
-# stops at: rebooted
+# stops at: deleted
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
 export ETCDCTL_CERT=/etc/kubernetes/pki/apiserver-etcd-client.crt ETCDCTL_KEY=/etc/kubernetes/pki/apiserver-etcd-client.key
 for host in controlplane-2 controlplane-3; do

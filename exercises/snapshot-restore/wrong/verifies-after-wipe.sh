@@ -1,0 +1,10 @@
+# stops at: verified
+# Wipes the disks before it verifies the snapshot.
+ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl snapshot save backup.db
+lab stop all
+lab wipe all
+etcdutl snapshot status backup.db
+for i in 1 2 3; do etcdutl snapshot restore backup.db --name m$i --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-advertise-peer-urls http://10.0.0.1$i:2380 2>/dev/null; done
+lab start all
+sleep 6
+etcdctl put /shop/open yes
