@@ -201,7 +201,9 @@ ifneq ($(LEVEL),slow)
 	changed=$$(.ci/changed-exercises) && if [ -n "$$changed" ]; then $(NATIVE_CHECK) $$changed; fi
 endif
 ifneq ($(LEVEL),quick)
-	$(NATIVE_CHECK) exercises exercises/incidents
+	: > dist/why-audit.txt
+	WHY_AUDIT=dist/why-audit.txt $(NATIVE_CHECK) exercises exercises/incidents
+	if grep ^FAULT dist/why-audit.txt; then rm dist/cache/exercises-native.jsonl; exit 1; fi
 	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player '$(PLAYER)'
 endif
 

@@ -95,3 +95,6 @@ func (g *Grader) activeNevers() (messages []string) {
 	}
 	return messages
 }
+
+// BrokenRules describes the default rules that the cluster breaks now.
+func (g *Grader) BrokenRules() []string { return g.brokenRules() }

@@ -34,7 +34,7 @@ type exerciseInput struct {
 }
 
 // attach lets the world take exercises.
-func attach(w *lab.World) {
+func attach(w *lab.World) *attempt {
 	a := &attempt{world: w}
 	w.Extra["exercise"] = a.begin
 	w.Extra["check"] = a.check
@@ -60,6 +60,7 @@ func attach(w *lab.World) {
 			go w.Reboot(e.Key) // an observer must not emit events
 		}
 	})
+	return a
 }
 
 func (a *attempt) begin(raw []byte) error {
@@ -93,6 +94,7 @@ func (a *attempt) begin(raw []byte) error {
 	a.world.RestrictWhy(lab.WhyRules{
 		Refused: spec.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
 	})
+	a.world.JudgeWhy(g.BrokenRules)
 	if spec.Incident != nil {
 		a.incident = &incident{attempt: a, Incident: spec.Incident}
 		a.world.LabFilter, a.world.OnLog = a.incident, g.Observe

@@ -99,6 +99,7 @@ type answer struct {
 // typist is what a player knows of its world. Events come from any goroutine, one at
 // a time, and it looks between ticks.
 type typist struct {
+	audit          *audit
 	world          *lab.World
 	keep           [][]byte
 	answer         answer
@@ -121,7 +122,7 @@ func (j *job) play() *answer {
 	j.World.Seed = j.Seed
 	w, err := lab.New(j.World, p.see)
 	if err == nil {
-		attach(w)
+		p.audit = newAudit(attach(w), j.Lines)
 		p.world = w
 		err = w.Input([]byte(unescape.Replace(string(j.Exercise))))
 	}
@@ -146,7 +147,11 @@ func (j *job) play() *answer {
 		p.until(j.CheckTicks, func() bool { return p.decided || p.checked })
 	}
 	p.answer.Incomplete = p.prompt == "> "
-	return &p.answer
+	played := p.answer // without the events of the audit
+	if err := p.audit.finish(); err != nil {
+		panic(err)
+	}
+	return &played
 }
 
 func (p *typist) until(ticks int, done func() bool) bool {
