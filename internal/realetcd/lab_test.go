@@ -27,7 +27,6 @@ var timingDifferences = map[string]string{
 	"batch-1/50": "serializable5", // one client redials as another reads
 	"batch-2/06": "keep-alive",    // like batch-1/18
 	"batch-2/19": "revoke2",       // a new member waits for an unreachable peer, which delays the repair
-	"batch-2/77": "http3",         // a link is repaired as a follower's election timer expires
 }
 
 // server/play compares the lessons, because it runs them anyway.
