@@ -32,6 +32,8 @@ func (w *World) editing(by shell.Author, file string, owner bool) (done func()) 
 		edited()
 		if hadRoom && m.LacksRoom() {
 			record.Add(by, host, event.ChangedDisk, "full")
+		} else if m != nil && !hadRoom && !m.LacksRoom() {
+			record.Add(by, host, event.ChangedUndone, "full")
 		}
 		dataChanged()
 	}

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"math/rand/v2"
-	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -59,29 +58,12 @@ func (in *incident) observe(e *event.Event) {
 		in.verified = e.Key
 	case e.Type == event.Incident && e.What != "touched":
 		in.rebootFailed = e.What == "reboot-failed"
+	case e.Type == event.Change && e.Session > 0 && e.Member == in.verified && in.verified != "" && !in.ended:
+		// A loop or a background job is repairing the machine again during the test of its reboot.
+		go in.emit("touched", in.verified, "") // an observer must not emit events
+		in.verified = ""
 	case e.Type == event.Verdict:
 		in.ended = true
-	}
-}
-
-var (
-	repairTools = strings.Fields("iptables iptables-restore tc ip systemctl crictl kill pkill killall rm mv cp sed tee " +
-		"truncate chown chmod timedatectl")
-	readingArgs = strings.Fields("-L -S -nL -vnL -nvL show status cat is-active is-enabled list-units ps logs")
-)
-
-// noteCommand reports a command that may repair a machine again during the test of its reboot. Unlike a typed line,
-// one in a loop or a background job has no event of its own.
-func (in *incident) noteCommand(host string, args []string) {
-	reads := slices.ContainsFunc(args, func(arg string) bool { return slices.Contains(readingArgs, arg) })
-	in.mu.Lock()
-	touched := host == in.verified && !in.ended && slices.Contains(repairTools, path.Base(args[0])) && !reads
-	if touched {
-		in.verified = ""
-	}
-	in.mu.Unlock()
-	if touched {
-		in.emit("touched", host, "")
 	}
 }
 
@@ -91,7 +73,6 @@ func (in *incident) emit(what, key, text string) {
 
 // stage prepares the cluster, breaks it, and returns once the learner has been paged.
 func (in *incident) stage() {
-	in.world.OnLearnerCommand = in.noteCommand
 	in.runScript("start", in.spec.Start)
 	in.distract()
 	in.recordBaseline()

@@ -14,6 +14,7 @@ const (
 	ChangedClock   Changed = "clock"
 	ChangedNetwork Changed = "network" // a new rule, route or fault of a link
 	ChangedDisk    Changed = "disk"    // slow, busy, full, corrupt or bitrot
+	ChangedUndone  Changed = "undone"  // a network rule that was removed, or "full" for a disk that has room again
 	ChangedData    Changed = "data"    // deleted or moved, of a member's data directory
 	ChangedRestore Changed = "restore" // the data directory that was created from a snapshot
 	ChangedAdded   Changed = "added"   // to the member list

@@ -13,8 +13,8 @@ import (
 
 // These bound the earlier contents that the record keeps.
 const (
-	maxVersionedFiles = 128
-	maxVersions       = 16
+	maxVersionedFiles = 512
+	maxVersions       = 8
 	maxVersionBytes   = 8 << 10
 )
 
@@ -30,7 +30,7 @@ func isConfiguration(file string) bool {
 
 // Editing is called before a command modifies a file on a machine's disk. Call the result if that succeeds.
 func (r *Record) Editing(by shell.Author, host string, disk *files.FS, file string) (done func()) {
-	versioned := isConfiguration(file) && path.Ext(file) != ".crt" && path.Ext(file) != ".key"
+	versioned := isConfiguration(file) && path.Ext(file) != ".key"
 	var before []byte
 	if versioned {
 		entry, _ := disk.Stat(file) // it need not exist
@@ -47,7 +47,11 @@ func (r *Record) Editing(by shell.Author, host string, disk *files.FS, file stri
 		if all := r.versions[s]; !versioned {
 			delete(r.versions, s)
 		} else if all != nil || len(r.versions) < maxVersionedFiles {
-			r.versions[s] = append(all[max(0, len(all)+1-maxVersions):], version{Origin{r.Micros(), by}, before})
+			if len(all) == maxVersions {
+				all = all[1:]
+				all[0].Origin = Origin{} // what came before it is no longer known
+			}
+			r.versions[s] = append(all, version{Origin{r.Micros(), by}, before})
 		}
 		r.mu.Unlock()
 		r.Add(by, host, event.ChangedFile, file)

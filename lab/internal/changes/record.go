@@ -67,8 +67,7 @@ func (r *Record) Add(by shell.Author, host string, what event.Changed, key strin
 		r.latest[what][s] = now
 	}
 	r.mu.Unlock()
-	ofFile := what == event.ChangedFile || what == event.ChangedOwner
-	if before == now || ofFile && !isConfiguration(key) {
+	if before == now || what == event.ChangedFile && !isConfiguration(key) {
 		return
 	}
 	r.Added()
@@ -101,11 +100,4 @@ func (r *Record) Keys(host string, what event.Changed) (keys []string) {
 	}
 	slices.Sort(keys)
 	return keys
-}
-
-// Undone reports that a change no longer holds. Its origin stays, because readers go by the present state.
-func (r *Record) Undone() {
-	if r != nil {
-		r.Added()
-	}
 }

@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -11,16 +10,17 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/pki"
 	"quorumlab/lab/secure"
 )
 
 // party is one end of a TLS connection.
 type party struct {
 	machine string
-	config  *tls.Config // nil for plain text
-	name    string      // such as "etcd on m1"
-	owns    string      // such as "The peer certificate of m1"
-	issued  origin      // of its certificate file, if known
+	config  *tls.Config   // nil for plain text
+	name    string        // such as "etcd on m1"
+	owns    string        // such as "The peer certificate of m1"
+	files   *secure.Files // may be nil
 }
 
 // trust is a check of a certificate's signature, which is too expensive to repeat.
@@ -55,7 +55,7 @@ func (s *survey) handshake(client, server party, serverName string) (causes []ca
 	if !client.config.InsecureSkipVerify {
 		causes = s.verify(served, server, client, client.config.RootCAs, x509.ExtKeyUsageServerAuth)
 		if served.Leaf.VerifyHostname(serverName) != nil {
-			causes = append(causes, wrongName(server, served.Leaf, serverName))
+			causes = append(causes, s.wrongName(server, served.Leaf, serverName))
 		}
 	}
 	if server.config.ClientAuth == tls.NoClientCert {
@@ -78,15 +78,19 @@ func (s *survey) etcdServer(n *Node) party {
 	files, _ := n.Process.Inspect().TLS()
 	return party{
 		machine: n.Name(), name: etcdOn(n), owns: "The server certificate of " + etcdOn(n),
-		issued: s.originOfCertificate(n, files),
+		files: files,
 	}
 }
 
-func (s *survey) originOfCertificate(n *Node, files *secure.Files) origin {
-	if files == nil {
+// originOfName returns when a party's certificate file stopped being valid for a name. A renewal keeps the names.
+func (s *survey) originOfName(holder party, name string) origin {
+	if holder.files == nil {
 		return origin{}
 	}
-	return s.originOfFile(n.Name(), files.Cert)
+	return s.known(s.Fleet.Record.OfState(holder.machine, holder.files.Cert, func(content []byte) bool {
+		leaf, err := pki.Parse(content)
+		return err == nil && leaf.VerifyHostname(name) != nil
+	}))
 }
 
 // badServerCertificate reports what stops new clients of a running member, and no open connection.
@@ -105,7 +109,7 @@ func (s *survey) badServerCertificate(one *seat) (causes []cause) {
 		causes = append(causes, c)
 	}
 	if at := one.clientURL; at.scheme == "https" && served.Leaf.VerifyHostname(at.host) != nil {
-		causes = append(causes, wrongName(s.etcdServer(one.node), served.Leaf, at.host))
+		causes = append(causes, s.wrongName(s.etcdServer(one.node), served.Leaf, at.host))
 	}
 	return causes
 }
@@ -117,15 +121,20 @@ func expired(holder party, leaf *x509.Certificate) cause {
 	}
 }
 
-func wrongName(holder party, leaf *x509.Certificate, name string) cause {
+func (s *survey) wrongName(holder party, leaf *x509.Certificate, name string) cause {
 	names := slices.Clone(leaf.DNSNames)
 	for _, ip := range leaf.IPAddresses {
 		names = append(names, ip.String())
 	}
+	lead := holder.owns + " was issued for " + code(strings.Join(names, ", ")) + "."
+	if len(names) == 0 {
+		lead = holder.owns + " has no subject alternative names."
+	}
 	return cause{
 		kind: "certificate-name", lesson: onCertificateName, evidence: evidence{member: holder.machine},
-		lead:   fmt.Sprintf("%s was issued for %s.", holder.owns, code(cmp.Or(strings.Join(names, ", "), "no address"))),
-		clause: fmt.Sprintf("%s {is} invalid for the address %s", holder.owns, code(name)), origin: holder.issued,
+		lead:   lead,
+		clause: fmt.Sprintf("%s {is} invalid for the address %s", holder.owns, code(name)),
+		origin: s.originOfName(holder, name),
 	}
 }
 

@@ -41,6 +41,7 @@ type Explainer struct {
 	mu             sync.Mutex
 	rules          Rules
 	started, ready bool
+	bare           bool // no member had data when the learner got the prompt
 	explanations   uint64
 	history
 	startedAt    int64
@@ -128,6 +129,7 @@ func (x *Explainer) Ready() {
 	s := x.look()
 	c := s.state(nil)
 	x.ready = true
+	x.bare = !slices.ContainsFunc(s.nodes, func(n *Node) bool { return n.Last != nil && !n.lostData() })
 	x.rules.Hint = x.rules.Hint || x.rules.HintIfBroken && len(c.causes) > 0
 	if len(c.causes) > 0 {
 		x.emit(c, "outage", 0, 0)

@@ -72,7 +72,7 @@ func (s *survey) state(broken []string) *chain {
 	case len(wrong.causes) == 0 && len(broken) > 0:
 		c.say(roleSymptom, "", evidence{member: leader.name}, "etcd has a leader, %s, but a rule of this exercise is "+
 			"broken. %s", leader.name, strings.Join(broken, " "))
-	case len(wrong.causes) == 0 && s.wasRestored() && s.restored.to == 1 && s.now-s.restored.at < 10*remembered:
+	case len(wrong.causes) == 0 && s.lostWritesRecently() && s.restored.to == 1:
 		c.say(roleSymptom, onRestores, evidence{member: leader.name}, "etcd has a leader, %s, but it started without "+
 			"data, as a new and empty cluster.", leader.name)
 	case len(wrong.sentences) == 0:
@@ -94,7 +94,7 @@ func (s *survey) state(broken []string) *chain {
 		s.sayTolerance(c, leader)
 	}
 	c.sentences = append(c.sentences, wrong.sentences...)
-	if r := s.restored; s.wasRestored() && r.to > 0 && s.now-r.at < 10*remembered && s.emptiedCluster() == nil {
+	if r := s.restored; s.lostWritesRecently() && s.emptiedCluster() == nil {
 		c.say(roleFact, onRestores, evidence{at: r.at}, "At %s, etcd went back from revision %d to %d, so the writes in "+
 			"between are lost.", clock(r.at), r.from, r.to)
 	}
@@ -114,6 +114,12 @@ func (s *survey) sayChecked(c *chain) {
 		rest = "It also checked the API servers and the way to them, but not nodes, controllers or workloads."
 	}
 	c.say(roleHealthy, onHealth, evidence{}, "The lab found no fault in the members' %s. %s", list(checked), rest)
+}
+
+// lostWritesRecently leaves out the cluster that an exercise tore down so that the learner can build one.
+func (s *survey) lostWritesRecently() bool {
+	r := s.restored
+	return s.wasRestored() && r.to > 0 && s.now-r.at < 10*remembered && (!s.bare || r.to > 1)
 }
 
 func isFirewall(c cause) bool { return c.kind == "firewall" }

@@ -222,7 +222,7 @@ func (s *survey) peerHandshake(from, to *seat) []cause {
 		_, files := one.node.Process.Inspect().TLS()
 		return party{
 			machine: one.name, name: one.name, owns: "The peer certificate of " + one.name,
-			issued: s.originOfCertificate(one.node, files),
+			files: files,
 		}
 	}
 	client, server := peer(from), peer(to)
@@ -230,7 +230,7 @@ func (s *survey) peerHandshake(from, to *seat) []cause {
 	_, server.config = to.node.Process.Inspect().Listeners()
 	causes, shown := s.handshake(client, server, to.peerURL.host)
 	if shown != nil && to.node.Process.Inspect().CheckPeerAddress(shown, from.node.Address()) != nil {
-		causes = append(causes, wrongName(client, shown, from.node.Address()))
+		causes = append(causes, s.wrongName(client, shown, from.node.Address()))
 	}
 	return causes
 }

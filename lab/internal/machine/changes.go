@@ -14,8 +14,10 @@ func reconfiguring(run func(*nettools.Stack, *shell.Process) int) func(*Machine,
 		before := m.stack.Settings()
 		exit := run(m.stack, p)
 		after := m.stack.Settings()
-		if len(after) < len(before) {
-			m.Fleet.Record.Undone()
+		for _, s := range before {
+			if !slices.Contains(after, s) {
+				p.Changed(event.ChangedUndone, string(s.Kind)+" "+s.Text)
+			}
 		}
 		for _, s := range after {
 			if !slices.Contains(before, s) {

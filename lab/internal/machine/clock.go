@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/program"
 	"quorumlab/lab/shell"
@@ -38,7 +39,6 @@ func (f *Fleet) setClock(host string, now time.Time) error {
 func (m *Machine) setClockOffset(offset time.Duration) {
 	m.Host.SetClockOffset(offset)
 	m.Fleet.changes.Add(1)
-	m.Fleet.Record.Undone()
 	m.mu.Lock()
 	close(m.clockSet)
 	m.clockSet = make(chan struct{})
@@ -52,6 +52,7 @@ func (m *Machine) runTimesync(s program.Start) program.Program {
 		for running := true; running; running = Sleep(ctx, timesyncInterval) {
 			if m.Host.ClockOffset() != 0 {
 				m.setClockOffset(0)
+				m.Fleet.Record.Add(s.By.Through(s.Unit), m.Name(), event.ChangedClock, "")
 				s.Log("Initial clock synchronization to " + m.Now().UTC().Format(clockLayout) + ".")
 			}
 		}

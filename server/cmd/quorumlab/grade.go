@@ -168,7 +168,7 @@ func (g *grading) print(r *graded) error {
 	}
 	g.printRules(&v.Verdict)
 	if v.Explanation != "" {
-		fmt.Fprintf(g.out, "  why     %8s  %s\n", "", v.Explanation)
+		fmt.Fprintf(g.out, "                    Why: %s\n", v.Explanation) // a detail line, because scripts read the rows
 	}
 	if len(v.Debrief) > 0 {
 		fmt.Fprintln(g.out, "Debrief:")
