@@ -64,7 +64,7 @@ func TestWhyInExercises(t *testing.T) {
 		explained, hint bool
 		prints          string
 	}{
-		{"healthy", func(*grader.Spec) {}, true, false, "m2 has been down"},
+		{"healthy", func(*grader.Spec) {}, true, false, "m1 and m2 have been down"},
 		{"fault script", func(s *grader.Spec) { s.Fault = "true" }, true, true, "counts as a hint"},
 		{"broken at the start", func(s *grader.Spec) { s.Start = "lab pause m3" }, true, true, "counts as a hint"},
 		{"exam", func(s *grader.Spec) { s.Exam = true }, false, false, "not available in an exam"},
