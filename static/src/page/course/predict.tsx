@@ -21,7 +21,7 @@ const MAX_ANSWER_CHARS = 400;
 type RunBlock = (text: string, figure: HTMLElement) => Promise<Ran>;
 
 type Stage =
-  | { readonly is: "open"; readonly missing: boolean }
+  | { readonly is: "open"; readonly problem: string }
   | { readonly is: "running"; readonly answer: string; readonly choice: number }
   /** ran is null where nothing was to run, where it was run on an earlier visit, or where the block shows its output. */
   | { readonly is: "compared"; readonly answer: string; readonly choice: number; readonly ran: Ran | null; readonly outcome: Outcome };
@@ -34,7 +34,7 @@ export function bindPredictions(lesson: string, run: RunBlock): void {
 }
 
 class PredictionBlock {
-  readonly stage = signal<Stage>({ is: "open", missing: false });
+  readonly stage = signal<Stage>({ is: "open", problem: "" });
   readonly draft = signal("");
   readonly choices: readonly HTMLElement[];
   readonly right: number;
@@ -83,14 +83,19 @@ class PredictionBlock {
     const choice = this.choices.findIndex((item) => item.querySelector("input")?.checked === true);
     const answer = this.choices.length > 0 ? (this.choices[choice]?.textContent?.trim() ?? "") : this.draft.value.trim().slice(0, MAX_ANSWER_CHARS);
     if (answer === "") {
-      this.stage.value = { is: "open", missing: true };
+      this.stage.value = { is: "open", problem: strings.predictMissing };
       return;
     }
     this.stage.value = { is: "running", answer, choice };
     const ran = await this.runBlock();
+    if (ran?.whole === false) {
+      this.stage.value = { is: "open", problem: strings.predictStopped };
+      return;
+    }
     const outcome: Outcome = this.choices.length === 0 ? null : choice === this.right ? "yes" : "no";
     keepPrediction(this.id, { answer, outcome });
-    this.stage.value = { is: "compared", answer, choice, ran, outcome };
+    const shownInPlace = this.block?.querySelector(".run-output") != null;
+    this.stage.value = { is: "compared", answer, choice, ran: shownInPlace ? null : ran, outcome };
   }
 
   judge(outcome: Outcome): void {
@@ -105,7 +110,7 @@ class PredictionBlock {
     this.draft.value = "";
     this.choices.forEach((item) => item.querySelector("input")?.toggleAttribute("checked", false));
     this.told?.removeAttribute("open");
-    this.stage.value = { is: "open", missing: false };
+    this.stage.value = { is: "open", problem: "" };
   }
 
   /** Whoever asks for the answer, or runs the block without a guess, reads on. */
@@ -133,8 +138,7 @@ class PredictionBlock {
       return null;
     }
     this.block.classList.add("was-run");
-    const ran = await this.run(this.block.querySelector("code")?.textContent ?? "", this.block);
-    return this.block.querySelector(".run-output") === null ? ran : null;
+    return this.run(this.block.querySelector("code")?.textContent ?? "", this.block);
   }
 
   /** Once committed, a choice stays; once compared, the right one shows. */
@@ -180,7 +184,7 @@ function PredictView({ block }: { block: PredictionBlock }) {
   const stage = block.stage.value;
   switch (stage.is) {
     case "open":
-      return <Open block={block} missing={stage.missing} />;
+      return <Open block={block} problem={stage.problem} />;
     case "running":
       return (
         <div class="compare" role="status">
@@ -193,7 +197,7 @@ function PredictView({ block }: { block: PredictionBlock }) {
   }
 }
 
-function Open({ block, missing }: { block: PredictionBlock; missing: boolean }) {
+function Open({ block, problem }: { block: PredictionBlock; problem: string }) {
   const name = `predict-${block.id}`;
   return (
     <form
@@ -228,7 +232,7 @@ function Open({ block, missing }: { block: PredictionBlock; missing: boolean }) 
           {block.runs ? strings.predictCommitRun : strings.predictCommit}
         </button>
         <span class="predict-missing" role="alert">
-          {missing ? strings.predictMissing : ""}
+          {problem}
         </span>
       </div>
     </form>
@@ -272,7 +276,6 @@ function Happened({ ran }: { ran: Ran }) {
       <dt>{strings.predictHappened}</dt>
       <dd>
         {text === "" ? <p>{strings.predictSilent}</p> : <pre tabIndex={0} dir="ltr">{lines.length > SHOWN_LINES ? `…\n${text}` : text}</pre>}
-        {ran.whole ? null : <p>{strings.predictStopped}</p>}
       </dd>
     </dl>
   );

@@ -89,7 +89,7 @@ export const course = {
   predictVerdicts: { yes: "Yes", partly: "Partly", no: "No" },
   predictKept: { yes: "You were right.", partly: "You were partly right.", no: "Not this time. That’s how you learn." },
   predictAgain: "Predict again",
-  predictStopped: "The commands were interrupted.",
+  predictStopped: "The commands were interrupted, so your prediction was not checked.",
 
   // Exercises.
   chooseExercise: "Exercise",
