@@ -67,6 +67,12 @@ export interface MembershipEvent extends Base<"membership"> {
   readonly term?: number;
 }
 
+/** The grouping of the running members into clusters has changed. */
+export interface ClustersEvent extends Base<"clusters"> {
+  /** The comma-separated members of each cluster. Absent if there is at most one. */
+  readonly members?: readonly string[];
+}
+
 export interface RoleEvent extends Base<"role"> {
   readonly member: string;
   readonly role: RoleName;
@@ -681,6 +687,7 @@ export type Event =
   | RequestEvent
   | ReplyEvent
   | MembershipEvent
+  | ClustersEvent
   | FaultEvent
   | LinkEvent
   | DiskEvent

@@ -11,6 +11,7 @@ import { emptyState, type State } from "./state.ts";
 import { exercise, outdateCheck } from "./fold/exercise.ts";
 import type { Handlers } from "./fold/handlers.ts";
 import { members } from "./fold/members.ts";
+import { membership } from "./fold/membership.ts";
 import { messages } from "./fold/messages.ts";
 import { terminals } from "./fold/terminals.ts";
 import { world } from "./fold/world.ts";
@@ -41,4 +42,4 @@ export function fold(state: State, event: Event): void {
 /** Types that only move messages: they do not change State.version. */
 const silent: ReadonlySet<EventType> = new Set<EventType>(["send", "deliver", "drop", "resend", "delay", "request", "answer", "completion", "typing", "read", "log"]);
 
-const handlers: Handlers = { ...world, ...members, ...messages, ...terminals, ...exercise };
+const handlers: Handlers = { ...world, ...members, ...membership, ...messages, ...terminals, ...exercise };

@@ -73,6 +73,11 @@ export interface MemberView {
   state: MemberState;
   /** Why it is in that state: "killed", "started", or a failure in words. */
   why: string;
+  /** The voters of its cluster. Null if no membership has listed it yet, or if it has been removed. */
+  voters: readonly string[] | null;
+  removed: boolean;
+  /** Its place in `State.clusters`, counted from 1, or 0. */
+  cluster: number;
   role: RoleName;
   term: number;
   /** The persisted vote of a term. */
@@ -282,7 +287,7 @@ export interface ExerciseView {
   verdict: Verdict | null;
 }
 
-export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "fault" | "step" | "violation" | "check" | "verdict" | "snapshot" | "error" | "crash";
+export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "clusters" | "fault" | "step" | "violation" | "check" | "verdict" | "snapshot" | "error" | "crash";
 
 /** Something worth saying aloud; `what` names it for the catalogue of sentences. */
 export interface Notice {
@@ -315,6 +320,8 @@ export interface State {
   /** Those whose member has a vote, and those that learn. */
   voters: string[];
   learners: string[];
+  /** The running members of each cluster. Empty unless there are several. */
+  clusters: string[][];
   members: Map<string, MemberView>;
   /** Those with processes of their own; empty in worlds whose members are all there is. */
   machines: Map<string, MachineView>;
@@ -348,6 +355,7 @@ export function emptyState(): State {
     names: [],
     voters: [],
     learners: [],
+    clusters: [],
     members: new Map(),
     machines: new Map(),
     objects: new Map(),

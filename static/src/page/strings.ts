@@ -4,6 +4,7 @@
  * business, hence functions.
  */
 
+import { votersOf } from "../core/clusters.ts";
 import type { MemberView, Message, Notice, State, Verdict } from "../core/state.ts";
 import { leaderOf, quorumOf, sidesOf } from "../core/state.ts";
 import { course } from "./strings/course.ts";
@@ -86,6 +87,8 @@ const english = {
   ...time,
   roles,
   states,
+  removed: "removed",
+  stateOf: (m: MemberView) => (m.removed ? `removed, ${states[m.state]}` : states[m.state]),
   themeToLight: "Use the light theme",
   themeToDark: "Use the dark theme",
 
@@ -310,11 +313,11 @@ function memberFacts(m: MemberView): string {
     m.state === "up"
       ? [roles[m.role], `term ${m.term}`, `log ${m.log.last}`, `commit ${m.log.committed}`]
       : [states[m.state], m.why === m.state ? "" : m.why, `log ${m.log.last}`];
-  return [...facts, faults].filter((fact) => fact !== "").join(" · ");
+  return [m.removed ? strings.removed : "", ...facts, faults].filter((fact) => fact !== "").join(" · ");
 }
 
 function memberFaults(m: MemberView): string {
-  const faults: string[] = [];
+  const faults = m.cluster > 0 ? [`separate cluster ${m.cluster}`] : [];
   if (m.disk.full) {
     faults.push(strings.diskFull);
   }
@@ -333,11 +336,19 @@ function memberFaults(m: MemberView): string {
 
 /** summary is the cluster in one line: leader, term, who is up, the sides of a partition. */
 function summary(state: State): { leader: string; facts: string[]; sides: string } {
+  const list = (groups: string[][]): string => groups.map((names) => names.join(" ")).join(" | ");
+  if (state.clusters.length > 1) {
+    return { leader: `${state.clusters.length} separate clusters`, facts: [], sides: list(state.clusters) };
+  }
   const leader = leaderOf(state);
-  const up = state.voters.filter((name) => state.members.get(name)?.state === "up").length;
-  const quorum = quorumOf(state.voters.length);
+  const voters = votersOf(state);
+  const up = voters.filter((name) => state.members.get(name)?.state === "up").length;
+  const removed = [...state.members.values()].filter((member) => member.removed).length;
   const sides = sidesOf(state);
-  const facts = [`${up} of ${state.voters.length} up, majority ${quorum}`];
+  const facts = [`${up} of ${voters.length} up, majority ${quorumOf(voters.length)}`];
+  if (removed > 0) {
+    facts.push(`${removed} removed`);
+  }
   if (leader !== null) {
     facts.unshift(`term ${leader.term}`);
     facts.push(`commit ${leader.log.committed}`);
@@ -345,7 +356,7 @@ function summary(state: State): { leader: string; facts: string[]; sides: string
   return {
     leader: leader === null ? strings.noLeader : leader.name,
     facts,
-    sides: sides.length > 1 ? sides.map((side) => side.join(" ")).join(" | ") : "",
+    sides: sides.length > 1 ? list(sides) : "",
   };
 }
 
@@ -357,6 +368,8 @@ function notice(n: Notice): string {
       return `${n.member} is the leader in term ${n.term}`;
     case "member":
       return `${n.member} is ${states[n.what as keyof typeof states] ?? n.what}${n.text === "" || n.text === n.what ? "" : `: ${n.text}`}`;
+    case "clusters":
+      return n.text === "" ? "Separate clusters are no longer running" : `The members form separate clusters: ${n.text}`;
     case "machine":
       return n.what === "on" ? `${n.member} is powered on` : `${n.member} is powered off`;
     case "node":

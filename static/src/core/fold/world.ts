@@ -61,11 +61,6 @@ export const world: Handlers = {
 
   process: foldProcess,
 
-  membership(state, event) {
-    state.voters = [...(event.members ?? [])];
-    state.learners = [...(event.learners ?? [])];
-  },
-
   fault(state, event) {
     notice(state, event.t, "fault", event.verb, {
       member: event.members?.[0] ?? "",

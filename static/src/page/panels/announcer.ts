@@ -9,7 +9,7 @@ const GATHER_MS = 900;
 /** Of what is gathered, the newest so many are said. */
 const MAX_SENTENCES = 4;
 
-const spoken: ReadonlySet<Notice["kind"]> = new Set<Notice["kind"]>(["leader", "member", "node", "api", "fault", "step", "violation", "check", "verdict", "error", "crash"]);
+const spoken: ReadonlySet<Notice["kind"]> = new Set<Notice["kind"]>(["leader", "member", "clusters", "node", "api", "fault", "step", "violation", "check", "verdict", "error", "crash"]);
 
 /** announce writes sentences into a live region; what happens before the world is ready is not news. */
 export function announce(lab: Lab, region: HTMLElement): void {

@@ -71,7 +71,7 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
 function Glance({ state }: { state: State }) {
   return (
     <div class="glance" aria-hidden="true">
-      {[...state.members.values()].map(({ name, role, state: is, term }) => (
+      {[...state.members.values()].filter(({ removed }) => !removed).map(({ name, role, state: is, term }) => (
         <i key={name} class={is === "up" ? `is-${role}` : "is-down"} data-term={term % TERM_COLOURS}>
           {name}
         </i>
@@ -166,7 +166,7 @@ function row(m: MemberView, state: State) {
   return (
     <tr key={m.name}>
       <th scope="row">{m.name}</th>
-      <td>{strings.states[m.state]}</td>
+      <td>{strings.stateOf(m)}</td>
       <td>{alive ? strings.roles[m.role] : "–"}</td>
       <td class="figure">{m.term}</td>
       <td>{alive && m.leader !== "" ? m.leader : "–"}</td>

@@ -46,8 +46,8 @@ export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: La
   );
 }
 
-function memberState({ state, role }: MemberView): string {
-  return state === "up" ? strings.roles[role] : strings.states[state];
+function memberState(member: MemberView): string {
+  return member.removed ? strings.removed : member.state === "up" ? strings.roles[member.role] : strings.states[member.state];
 }
 
 function problemsOf(state: State, name: string): string[] {

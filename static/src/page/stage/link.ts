@@ -1,5 +1,6 @@
 /** The two directions between a pair of members, drawn as one line. */
 
+import { areApart } from "../../core/clusters.ts";
 import { DEFAULT_LATENCY_MICROS, linkKey, type State } from "../../core/state.ts";
 import { strings } from "../strings.ts";
 import { along, type Layout, MEMBER_RADIUS, type Point, shortened } from "./geometry.ts";
@@ -51,11 +52,16 @@ export class LinkGlyph {
     const cut = `${ab?.up === false ? ">" : ""}${ba?.up === false ? "<" : ""}`;
     const latency = Math.max(ab?.latencyMicros ?? 0, ba?.latencyMicros ?? 0);
     const loss = Math.max(ab?.lossPermille ?? 0, ba?.lossPermille ?? 0);
-    const key = `${cut} ${latency} ${loss} ${divided} ${leading}`;
+    // A cut stays visible, because it will matter when the two share a cluster again.
+    const unused = cut === "" && areApart(state.members.get(this.a), state.members.get(this.b));
+    const key = `${unused} ${cut} ${latency} ${loss} ${divided} ${leading}`;
     if (key === this.key) {
       return;
     }
     this.key = key;
+    for (const part of [this.line, this.hit, this.label]) {
+      set(part, { display: unused ? "none" : "inline" });
+    }
     const kind = divided ? " is-divided" : cut === "" ? (leading ? " is-leading" : "") : cut === "><" ? " is-cut" : " is-half-cut";
     this.line.setAttribute("class", `link${kind}`);
     this.drawMark(divided && cut === "><" ? "" : cut);

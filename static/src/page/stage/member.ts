@@ -1,5 +1,6 @@
 /** One member on the stage. */
 
+import { areApart } from "../../core/clusters.ts";
 import { type MemberView, termAt } from "../../core/state.ts";
 import { strings } from "../strings.ts";
 import type { Layout, Point } from "./geometry.ts";
@@ -31,10 +32,10 @@ export const lightShapes: Readonly<Record<Agreement, string>> = {
   unknown: "",
 };
 
-/** agreementOf compares revision and hash with the newest revision that a running member has. */
+/** agreementOf compares revision and hash with the newest revision that a running member of its cluster has. */
 export function agreementOf(member: MemberView, members: Iterable<MemberView>): Agreement {
-  const running = [...members].filter((other) => other.state === "up" || other.state === "paused");
-  if (!running.includes(member) || member.hash === "") {
+  const running = [...members].filter((other) => (other.state === "up" || other.state === "paused") && !areApart(member, other));
+  if (member.removed || !running.includes(member) || member.hash === "") {
     return "unknown";
   }
   const newest = Math.max(...running.map((other) => other.rev));
@@ -124,6 +125,7 @@ export class MemberGlyph {
   draw(member: MemberView, stripEnd: number, names: readonly string[], agreement: Agreement): void {
     const state = member.state;
     set(this.group, { "data-state": state, "data-role": member.role, "data-term": member.term % TERM_COLOURS });
+    this.group.classList.toggle("is-removed", member.removed);
     this.write(this.shape, "d", state === "up" || state === "paused" ? roleShapes[member.role] : roleShapes.follower);
     // These texts, in this order, are also the button's accessible name.
     this.text(this.term, member.term === 0 ? "" : strings.termShort(member.term));
@@ -131,19 +133,23 @@ export class MemberGlyph {
     const faults = strings.memberFaults(member); // there is room for one line: the strip shows the log, too
     this.text(this.figures, faults === "" ? this.figuresOf(member) : "");
     this.text(this.faults, this.beside && faults.length > MAX_BESIDE_CHARS ? `${faults.slice(0, MAX_BESIDE_CHARS - 1)}…` : faults);
-    if (state === "up") {
+    const badge = member.removed ? "removed" : state;
+    if (badge === "up") {
       this.badge.setAttribute("visibility", "hidden");
     } else {
       this.badge.setAttribute("visibility", "visible");
-      this.write(this.badgeMark, "d", badgeShapes[state]);
+      this.write(this.badgeMark, "d", badgeShapes[badge]);
     }
-    this.drawBallot(member, names);
+    this.drawBallot(member, member.voters ?? names);
     this.drawStrip(member, stripEnd);
     set(this.light, { "data-agreement": agreement });
     this.write(this.light, "d", lightShapes[agreement]);
   }
 
   private words(member: MemberView): string {
+    if (member.removed) {
+      return member.state === "down" ? strings.removed : strings.stateOf(member);
+    }
     if (member.state === "up") {
       return strings.roles[member.role];
     }
@@ -157,10 +163,10 @@ export class MemberGlyph {
     return member.state === "up" || member.state === "paused" ? strings.logText(last, committed, this.beside ? committed : applied) : strings.logDown(last);
   }
 
-  /** One dot per member, filled where it has granted its vote. */
+  /** One dot per voter, filled where it has granted its vote. */
   private drawBallot(member: MemberView, names: readonly string[]): void {
     const ballot = member.ballot;
-    const key = ballot === null ? "" : `${ballot.kind}/${ballot.granted.join()}/${ballot.refused.join()}`;
+    const key = ballot === null ? "" : `${names.join()}/${ballot.kind}/${ballot.granted.join()}/${ballot.refused.join()}`;
     if (!this.changed(this.ballot, key)) {
       return;
     }

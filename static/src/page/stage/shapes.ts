@@ -101,6 +101,7 @@ export function isKubernetes({ msg, method }: Message): boolean {
 /** The small marks in a badge at a member's shoulder. */
 export const badgeShapes = {
   down: "M-3,-3L3,3M3,-3L-3,3",
+  removed: "M-3.5,0H3.5",
   paused: "M-2,-3.2V3.2M2,-3.2V3.2",
   starting: "M-3.5,0h.01M0,0h.01M3.5,0h.01",
 } as const;

@@ -3,13 +3,14 @@
  * second. It draws the State and the messages between frames; whatever it
  * shows has an event behind it. The table beside it says the same in words.
  *
- * Members of one side of a partition stand together, on a ground of their own;
+ * Members of one cluster and one side of a partition stand together, on a ground of their own;
  * a member may be dragged elsewhere. Gestures over the picture (gestures.ts)
  * and presses are handed on: the stage changes nothing in the world.
  */
 
 import { effect, signal } from "@preact/signals";
 import { h, render } from "preact";
+import { groupsOf } from "../../core/clusters.ts";
 import type { Event } from "../../core/event.ts";
 import { waiting } from "../../core/kubernetes.ts";
 import { leaderOf, type Message, sidesOf, type State, WORKSTATION } from "../../core/state.ts";
@@ -50,6 +51,8 @@ export class Stage {
   private links: { glyph: LinkGlyph; a: string; b: string }[] = [];
   private names: readonly string[] = [];
   private sides: readonly (readonly string[])[] = [];
+  /** The number of separate clusters when the members were last arranged. */
+  private clusters = 0;
   private placed: Layout | null = null;
   /** Where each member stands now, on its way to where it belongs. */
   private points = new Map<string, Point>();
@@ -333,7 +336,9 @@ export class Stage {
     this.sides.forEach((side, i) => {
       const points = side.map((name) => this.points.get(name)).filter((point) => point !== undefined);
       const [first, ...rest] = points;
-      if (first !== undefined) {
+      const { clusters } = this.lab.state;
+      const stopped = clusters.length > 0 && !clusters.flat().includes(side[0] ?? "");
+      if (first !== undefined && !stopped) {
         const d = `M${first.x.toFixed(1)},${(first.y + 14).toFixed(1)}${rest.map((point) => `L${point.x.toFixed(1)},${(point.y + 14).toFixed(1)}`).join("")}${rest.length > 1 ? "Z" : "h0.01"}`;
         svg("path", this.grounds, { class: "ground", "data-side": i % 4, d, "stroke-width": (2 * MEMBER_RADIUS * GROUND * placed.scale).toFixed(1) });
       }
@@ -382,7 +387,7 @@ export class Stage {
   }
 
   private draw(state: State): void {
-    const sides = sidesOf(state);
+    const sides = groupsOf(state);
     const waits = waiting(state).length > 0;
     const roles = Array.from(state.machines.values(), ({ role }) => role).join();
     if (this.frame === undefined && (roles !== this.roles || state.machines.size !== (this.racked.value?.boxes.length ?? 0) || waits !== this.waits)) {
@@ -391,7 +396,8 @@ export class Stage {
       this.arrange(false);
       this.drawnVersion = state.version;
     }
-    if (sides.map((side) => side.join()).join("|") !== this.sides.map((side) => side.join()).join("|")) {
+    if (sides.join("|") !== this.sides.join("|") || state.clusters.length !== this.clusters) {
+      this.clusters = state.clusters.length;
       this.sides = sides;
       this.arrange(true);
       this.drawnVersion = state.version;
@@ -403,7 +409,7 @@ export class Stage {
     this.logEnd = end;
     this.stale = new Set([...this.stale, ...this.members.keys()]);
     const leader = leaderOf(state)?.name ?? "";
-    const sideOf = new Map(sides.flatMap((side, i) => side.map((name) => [name, i] as const)));
+    const sideOf = new Map(sidesOf(state).flatMap((side, i) => side.map((name) => [name, i] as const)));
     for (const { glyph, a, b } of this.links) {
       glyph.draw(state, sideOf.get(a) !== sideOf.get(b), a === leader || b === leader);
     }
