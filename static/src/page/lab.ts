@@ -155,8 +155,9 @@ export class Lab extends Listeners {
     return this.view.complete();
   }
 
-  /** input gives something to the world; while time stands still it waits, and the page says so. While looking back it branches the run. */
+  /** input gives something to the world; while time stands still it waits, and the page says so. While looking back it branches the run, except from evidence. */
   input(input: Input): void {
+    this.leaveEvidence();
     if (this.following.value !== null) {
       this.following.value.confirm(input);
       return;
@@ -243,6 +244,19 @@ export class Lab extends Listeners {
   /** toNow shows the head of the run again, where time stands still until somebody plays. */
   toNow(): void {
     this.view.toHead();
+  }
+
+  /** Returns to the present if evidence is shown. Time continues if only the look at evidence had paused it. */
+  leaveEvidence(): void {
+    const spotlight = this.spotlight.peek();
+    if (spotlight?.evidence === undefined || this.runs.replay.holds) {
+      return; // in the second case, the learner has just chosen to branch from it
+    }
+    this.toNow();
+    this.spotlight.value = null;
+    if (spotlight.resume === true && this.following.value === null) {
+      this.play();
+    }
   }
 
   /** Delivers all received events now, instead of over the next frames. */

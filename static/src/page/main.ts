@@ -56,6 +56,7 @@ import { focusEarly, handOver, showPrompt, typesOnGlass, whenTouched } from "./t
 import { bindKeyRow } from "./terminal/keyrow.ts";
 import { LookBack } from "./timeline/lookback.tsx";
 import { Timeline } from "./timeline/timeline.ts";
+import { EvidenceCaption } from "./why/caption.tsx";
 import { Explainer } from "./why/explainer.ts";
 import { bindEvidence } from "./why/panels.ts";
 
@@ -151,6 +152,7 @@ class Bench {
       () => render(h(DockTabs, { dock }, h(DockTools, { dock, layout })), part("dock-tabs")),
       () => render(h(CompactDiagram, { lab, layout, openMenu: (...at) => this.menu.show(...at) }), part("stage-compact")),
       () => render(h(Fragment, null, h(Welcome, { lab: this.lab, returning }), h(LookBack, { lab: this.lab, wentOn: () => this.focusTerminal() })), part("lookback")),
+      () => render(h(EvidenceCaption, { lab, wentOn: () => this.focusTerminal() }), part("evidence")),
       () => render(h(TimeNote, { lab: this.lab }), part("time-note")),
       () => render(h(MenuView, { menu: this.menu }), part("menu")),
       () => render(h(StageTwin, { lab: this.lab }), part("stage-twin")),
@@ -343,6 +345,7 @@ class Bench {
 
   /** run types a block into the terminal, as soon as there is one, and gives what it printed. */
   async run(text: string, observer?: BlockObserver): Promise<Ran> {
+    this.lab.leaveEvidence();
     if (observer === undefined) {
       showTab("lab");
     } else {

@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo } from "preact/hooks";
 import type { Lab } from "../lab.ts";
-import { backOnEscape } from "../timeline/lookback.tsx";
+import { backOnEscape } from "../why/caption.tsx";
 
 export interface EvidenceProps {
   readonly ref: (element: HTMLElement | null) => void;

@@ -19,6 +19,7 @@ export function Timeline({ shift, report }: { shift: Shift; report: Report }) {
   const [selected, select] = useState(-1);
   const jump = (index: number, line: Line): void => {
     select(index);
+    shift.lab.spotlight.value = null; // typing at evidence would return to the present, instead of branching
     showTab("lab");
     if (line.what === "evidence" && line.state !== undefined) {
       void openEvidence(shift, { ...line, what: line.state });

@@ -214,6 +214,7 @@ export class Console {
   }
 
   private type(data: string): void {
+    this.lab.leaveEvidence(); // before the key is read, because the prompt of the past may not be that of the present
     if (this.lab.following.value?.controls === false) {
       this.lab.following.value.confirm();
       return;

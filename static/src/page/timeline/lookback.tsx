@@ -1,6 +1,5 @@
 /** What one can do about time beyond play and pause: run until something, come back to now, branch, change between runs, see what is pointed at. */
 
-import { useLayoutEffect, useRef } from "preact/hooks";
 import { UNTILS, type Until } from "../../core/until.ts";
 import type { Lab } from "../lab.ts";
 import type { Spotlight } from "../runs/view.ts";
@@ -40,9 +39,10 @@ export function RunUntil({ lab, off }: { lab: Lab; off: boolean }) {
 
 /** LookBack is the bar over the time controls while an earlier instant is shown, while there are other runs, or while an earlier release's lab runs. */
 export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
-  const back = !lab.live.value;
+  const evidence = lab.spotlight.value?.evidence !== undefined; // it has its own caption and buttons
+  const back = !lab.live.value && !evidence;
   const branches = lab.runs.left.value;
-  const spotlight = lab.spotlight.value;
+  const spotlight = evidence ? null : lab.spotlight.value;
   const archive = lab.archive.value;
   const made = lab.runs.made.value;
   const wordy = spotlight !== null || archive !== null || made !== null;
@@ -51,7 +51,7 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
   }
   const short = !wordy && !(back && branches.length > 0);
   return (
-    <div class={`lookback${spotlight?.evidence ? " has-evidence" : back ? " is-back" : ""}${short ? " is-short" : ""}`}>
+    <div class={`lookback${back ? " is-back" : ""}${short ? " is-short" : ""}`}>
       {spotlight === null ? null : <Caption lab={lab} spotlight={spotlight} />}
       {archive === null ? null : (
         <p class="lookback-why">
@@ -64,14 +64,10 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
       {back ? (
         <>
           <span class="lookback-title">{strings.lookingBack}</span>
-          <button type="button" class="button is-small is-main" onClick={() => returnToNow(lab)}>
+          <button type="button" class="button is-small is-main" onClick={() => lab.toNow()}>
             {strings.toNow}
           </button>
-          {archive === null && !lab.oneWay.value ? (
-            <button type="button" class="button is-small lookback-branch" title={strings.branchHereTitle} onClick={() => goOn(lab, wentOn)}>
-              {strings.branchHere}
-            </button>
-          ) : null}
+          <BranchButton lab={lab} wentOn={wentOn} />
         </>
       ) : null}
       {branches.length === 0 ? null : <Runs lab={lab} />}
@@ -80,47 +76,24 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
   );
 }
 
-/** Says what is highlighted. For evidence it takes the focus, until a panel moves that to a log line or a chart. */
+/** Says what is highlighted. */
 function Caption({ lab, spotlight }: { lab: Lab; spotlight: Spotlight }) {
-  const { evidence, back } = spotlight;
-  const caption = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => {
-    if (evidence !== undefined) {
-      caption.current?.focus();
-    }
-  }, [evidence]);
   return (
-    <p class="lookback-why" role="status" tabIndex={-1} ref={caption} onKeyDown={(event) => backOnEscape(lab, event)}>
-      <span title={spotlight.text}>{spotlight.text}</span>
-      {back === undefined ? (
-        <button type="button" class="text-button" onClick={() => (lab.spotlight.value = null)}>
-          {strings.spotlightClose}
-        </button>
-      ) : (
-        <button type="button" class="text-button" onClick={back}>
-          {strings.backToExplanation}
-        </button>
-      )}
+    <p class="lookback-why" role="status">
+      <span>{spotlight.text}</span>
+      <button type="button" class="text-button" onClick={() => (lab.spotlight.value = null)}>
+        {strings.spotlightClose}
+      </button>
     </p>
   );
 }
 
-/** Handles a key on the evidence or its caption. */
-export function backOnEscape(lab: Lab, event: KeyboardEvent): void {
-  const back = lab.spotlight.value?.back;
-  if (event.key === "Escape" && back !== undefined) {
-    event.preventDefault(); // or the same key would close the explanation again
-    back();
-  }
-}
-
-/** Returns to the present. Time continues if only a look at evidence had paused it. */
-export function returnToNow(lab: Lab): void {
-  const resume = lab.spotlight.value?.resume === true && lab.following.value === null;
-  lab.toNow();
-  if (resume) {
-    lab.play();
-  }
+export function BranchButton({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
+  return lab.archive.value !== null || lab.oneWay.value ? null : (
+    <button type="button" class="button is-small lookback-branch" title={strings.branchHereTitle} onClick={() => goOn(lab, wentOn)}>
+      {strings.branchHere}
+    </button>
+  );
 }
 
 function goOn(lab: Lab, wentOn: () => void): void {

@@ -18,7 +18,7 @@ export type { Evidence };
  */
 export function showEvidence(lab: Lab, evidence: Evidence, back?: () => void): void {
   const { at = 0, member, text = "" } = evidence;
-  const resume = lab.live.value ? lab.playing.value : lab.spotlight.value?.resume === true;
+  const resume = (lab.live.value && lab.playing.value) || lab.spotlight.value?.resume === true;
   if (!lab.turnTo(at)) {
     return;
   }

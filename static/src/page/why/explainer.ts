@@ -8,7 +8,7 @@ import { type Rules, type Terms, WhyHints } from "./hints.ts";
 
 export class Explainer implements Explaining {
   private readonly hints: WhyHints;
-  /** A second click while the dialog's script loads must not open a second dialog. */
+  /** A second click while the panel's script loads must not ask about the hint twice. */
   private opening = false;
 
   constructor(
@@ -33,12 +33,12 @@ export class Explainer implements Explaining {
       return;
     }
     // Loaded first, so that no hint is charged for an explanation that cannot be shown.
-    const dialog = await import("./dialog.tsx").catch(() => tell(strings.why, strings.whyFailed));
-    const accepted = dialog && (await accept(hints.termsFor(explanation[0])));
+    const panel = await import("./explanation.tsx").catch(() => tell(strings.why, strings.whyFailed));
+    const accepted = panel && (await accept(hints.termsFor(explanation[0])));
     this.opening = false;
-    if (dialog && accepted && lab.chronicle.explanations.get(id) === explanation) {
+    if (panel && accepted && lab.chronicle.explanations.get(id) === explanation) {
       hints.count(explanation[0]);
-      dialog.showExplanation(lab, explanation);
+      panel.showExplanation(lab, explanation);
     }
   }
 

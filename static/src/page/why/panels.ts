@@ -15,7 +15,9 @@ export function bindEvidence(dock: Dock, layout: Layout): void {
         dock.show(spotlight.evidence.panel);
       }
     } else if (before !== null) {
-      dock.show(before);
+      if (document.activeElement?.closest(".terminal") == null) {
+        dock.show(before); // unless the learner has left by typing, and needs that terminal
+      }
       before = null;
       requestAnimationFrame(() => rescueFocus(dock));
     }

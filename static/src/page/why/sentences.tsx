@@ -15,7 +15,7 @@ import { sectionOf } from "./lessons.ts";
 interface Props {
   readonly lab: Lab;
   readonly sentences: readonly WhyEvent[];
-  /** Replaces `showEvidence`, for a caller that must first close a dialog or switch to another run. */
+  /** Replaces `showEvidence`, for a caller that offers a way back, or must first switch to another run. */
   readonly show?: (sentence: WhyEvent) => void;
   /** Called before a link moves the focus to the lesson on this page. */
   readonly leave?: () => void;

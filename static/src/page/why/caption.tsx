@@ -1,0 +1,41 @@
+/** Says what the evidence shows, and offers the ways back. It is in the dock, so the diagram keeps its size. */
+
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { Lab } from "../lab.ts";
+import { strings } from "../strings.ts";
+import { BranchButton } from "../timeline/lookback.tsx";
+
+/** Takes the focus, until a panel moves that to a log line or a chart. */
+export function EvidenceCaption({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
+  const { evidence, back, text } = lab.spotlight.value ?? {};
+  const caption = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => caption.current?.focus(), [evidence]);
+  if (evidence === undefined) {
+    return null;
+  }
+  return (
+    <div class="why-caption" role="status" onKeyDown={(event) => backOnEscape(lab, event)}>
+      <p tabIndex={-1} ref={caption}>
+        {text}
+      </p>
+      <button type="button" class="button is-small is-main" onClick={() => lab.leaveEvidence()}>
+        {strings.toNow}
+      </button>
+      {back && (
+        <button type="button" class="button is-small" onClick={back}>
+          {strings.backToExplanation}
+        </button>
+      )}
+      {!lab.live.value && <BranchButton lab={lab} wentOn={wentOn} />}
+    </div>
+  );
+}
+
+/** Handles a key on the evidence or its caption. */
+export function backOnEscape(lab: Lab, event: KeyboardEvent): void {
+  const back = lab.spotlight.value?.back;
+  if (event.key === "Escape" && back !== undefined) {
+    event.preventDefault();
+    back();
+  }
+}
