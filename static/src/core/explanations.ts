@@ -7,7 +7,7 @@ import type { History } from "./history.ts";
 export type Explanation = readonly [WhyEvent, ...WhyEvent[]];
 
 /** Where to look. `text` is the claim that the evidence supports. */
-export type Evidence = Pick<WhyEvent, "at" | "member" | "what" | "key"> & { readonly text?: string };
+export type Evidence = Pick<WhyEvent, "at" | "member" | "what" | "key" | "session"> & { readonly text?: string };
 
 /** Beyond this, the oldest are dropped. A terminal retains fewer commands. */
 export const MAX_EXPLANATIONS = 5_000;

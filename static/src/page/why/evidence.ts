@@ -49,18 +49,32 @@ export function evidenceOf(history: History, sentence: WhyEvent): WhyEvent {
 
 /** Returns null if the diagram is the best that the run has: monitoring, for example, may not have been started. */
 export function panelFor(history: History, evidence: Evidence): NonNullable<Spotlight["evidence"]>["panel"] {
-  const { at = 0, what, member } = evidence;
+  const { at = 0, what, member, session } = evidence;
   const last = (matches: (event: Event) => boolean) => lastEvent(history, at, matches);
   switch (what) {
     case "log":
       return last((event) => event.type === "log" && (member ?? event.member) === event.member) ? "logs" : null;
     case "chart":
       return last(({ type }) => type === "scrape") ? "dashboard" : null;
-    case "terminal": {
-      const typed = last((event) => (event.type === "command" || event.type === "echo") && event.session > 0);
-      return typed?.type === "command" || typed?.type === "echo" ? typed.session : null;
-    }
+    case "terminal":
+      return terminalAt(history, at, session);
     default:
       return null;
   }
+}
+
+/** Returns the wanted terminal, or without one the last that was used. Returns null if it shows no command. */
+function terminalAt(history: History, at: number, wanted: number | undefined): number | null {
+  const cleared = new Set<number>();
+  for (let i = history.indexAfter(at) - 1; i >= 0; i--) {
+    const event = history.at(i);
+    if (event.type === "clear") {
+      cleared.add(event.session);
+    } else if (event.type === "command" || event.type === "echo") {
+      if (event.session > 0 && event.session === (wanted ?? event.session)) {
+        return cleared.has(event.session) ? null : event.session;
+      }
+    }
+  }
+  return null;
 }
