@@ -5,6 +5,7 @@ import { render } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Lab } from "../lab.ts";
 import { blocks as text } from "../strings/blocks.ts";
+import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
 import { type BlockObserver, type BlockProgress, hasEnded, type Ran } from "./runner.ts";
 
@@ -82,7 +83,7 @@ class BlockOutput {
   }
 
   private change(progress: BlockProgress): void {
-    if (hasEnded(progress) && progress.output !== "") {
+    if (hasEnded(progress) && (progress.output !== "" || progress.explanation !== undefined)) {
       this.generation = Math.min(this.generation, this.host.lab.journal.generation);
     }
     this.progress.value = progress;
@@ -104,7 +105,7 @@ function stateOf({ host, progress, unavailable, active }: BlockOutput): keyof ty
 function OutputView({ output }: { output: BlockOutput }) {
   const { lab } = output.host;
   const state = stateOf(output);
-  const { status = 0, output: printed = "" } = output.progress.value ?? {};
+  const { status = 0, output: printed = "", explanation } = output.progress.value ?? {};
   const failed = state === "finished" && status !== 0;
   const silent = state === "finished" && printed === "";
   const outdated = !lab.arriving.value && lab.journal.generation > output.generation;
@@ -135,6 +136,16 @@ function OutputView({ output }: { output: BlockOutput }) {
         </button>
       </div>
       {printed !== "" && <Printed printed={printed} />}
+      {explanation !== undefined && !outdated && lab.explains && (
+        <button
+          type="button"
+          class="button is-small run-why"
+          aria-haspopup="dialog"
+          onClick={() => void lab.explainer?.open(explanation)}
+        >
+          {lab.chronicle.explanations.get(explanation)?.[0].verb === "asked" ? strings.whyEvidence : strings.why}
+        </button>
+      )}
     </>
   );
 }

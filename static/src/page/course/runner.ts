@@ -28,6 +28,8 @@ export interface BlockProgress {
   readonly output: string;
   /** The exit status of the last command that failed, or 0. */
   readonly status: number;
+  /** The ID of the latest explanation of one of its commands. */
+  readonly explanation?: number;
 }
 
 export interface BlockObserver {
@@ -161,6 +163,8 @@ export class Runner {
       this.current = event.type === "command" ? null : block;
     } else if (event.type === "command") {
       block.began = true;
+    } else if (event.type === "why") {
+      block.update({ explanation: event.id });
     } else if (event.type === "clear") {
       block.update({ output: "" });
     } else if (event.type === "read") {

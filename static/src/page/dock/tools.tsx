@@ -82,7 +82,7 @@ function toggleMaximized(dock: Dock, layout: Layout): void {
   }
 }
 
-/** Handles Alt+M and Alt+W in the capture phase, before the terminal or an editor consumes them. */
+/** Handles Alt+M, Alt+W and Alt+Y in the capture phase, before the terminal or an editor consumes them. */
 export function bindDockKeys(dock: Dock, layout: Layout): void {
   const onKey = (event: KeyboardEvent): void => {
     const letter = altLetter(event);
@@ -96,6 +96,8 @@ export function bindDockKeys(dock: Dock, layout: Layout): void {
       own ? own.click() : toggleMaximized(dock, layout);
     } else if (letter === "w" && table) {
       showTable(table);
+    } else if (letter === "y") {
+      explainLatest(dock);
     } else {
       return;
     }
@@ -103,4 +105,13 @@ export function bindDockKeys(dock: Dock, layout: Layout): void {
     event.stopPropagation();
   };
   addEventListener("keydown", onKey, true);
+}
+
+/** Opens the latest explanation of the visible terminal, or of the first one if a panel has its place. */
+function explainLatest({ lab, shown }: Dock): void {
+  const pieces = lab.state.sessions.get(typeof shown.value === "number" ? shown.value : 1)?.pieces;
+  const id = pieces?.findLast(({ explanation }) => explanation !== undefined)?.explanation;
+  if (id !== undefined) {
+    void lab.explainer?.open(id);
+  }
 }

@@ -13,7 +13,6 @@ import { element } from "../course/dialog.ts";
 import { linesOf } from "../course/runner.ts";
 import type { Lab } from "../lab.ts";
 import type { Drafts } from "../runs/drafts.ts";
-import { altLetter } from "../shortcuts.ts";
 import { read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
 import { coloured } from "./levels.ts";
@@ -199,11 +198,6 @@ export class Console {
     if (event.shiftKey && (event.key === "ArrowLeft" || event.key === "ArrowRight")) {
       event.preventDefault();
       this.screen.scrollSideways(event.key === "ArrowLeft" ? -1 : 1);
-      return false;
-    }
-    if (altLetter(event) === "y") {
-      event.preventDefault();
-      this.explainLatest();
       return false;
     }
     const leaves = event.key === "Tab" && (event.shiftKey || this.escaped);
@@ -466,14 +460,6 @@ export class Console {
     button.addEventListener("click", () => void lab.explainer?.open(id));
     this.screen.printButton(button);
     this.screen.speak(strings.whySpoken);
-  }
-
-  private explainLatest(): void {
-    const pieces = this.lab.state.sessions.get(this.session)?.pieces;
-    const id = pieces?.findLast(({ explanation }) => explanation !== undefined)?.explanation;
-    if (id !== undefined) {
-      void this.lab.explainer?.open(id);
-    }
   }
 
   private showEcho(text: string): void {
