@@ -47,6 +47,11 @@ export class Explanations {
   }
 }
 
+/** Turns an exam's `review` event into a sentence that the page shows. After the exam, it is no longer a hint. */
+export function disclose(event: Event): Event {
+  return event.type === "review" ? ({ ...event, type: "why", granted: false } as WhyEvent) : event;
+}
+
 /** Returns the last event at or before an instant that matches. */
 export function lastEvent(history: History, micros: number, matches: (event: Event) => boolean): Event | undefined {
   for (let i = history.indexAfter(micros) - 1; i >= 0; i--) {

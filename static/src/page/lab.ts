@@ -66,6 +66,8 @@ export class Lab extends Listeners {
   private readonly beat = new Beat();
   /** Nobody begins another run from an earlier instant: what is typed while looking back goes to the head. */
   readonly oneWay = signal(false);
+  /** An exam is in progress, or its results are withheld. */
+  readonly sealed = signal(false);
   /** An incident's cause is still hidden: the page shows only what an operator could see, and does not rewind. */
   readonly concealed = signal(false);
   /** Set while the page follows somebody else's run. */
@@ -140,9 +142,9 @@ export class Lab extends Listeners {
     return exercise !== null && exercise.verdict !== null;
   }
 
-  /** Whether explanations may be shown: not during an exam or an open incident. */
+  /** Whether explanations may be shown: not while an exam is sealed or an incident is open. */
   get explains(): boolean {
-    return !this.concealed.value && !this.oneWay.value;
+    return !this.concealed.value && !this.sealed.value;
   }
 
   /** recording asks the Worker for the run so far. */

@@ -191,7 +191,7 @@ class Bench {
     this.choice = choice;
     const [linked, run] = await Promise.all([this.sharing.openLink(), watched()]);
     if (run !== null) {
-      this.openRun(run, null);
+      this.openRun(run, null, true); // only staff can fetch it, and results are never withheld from them
     } else if (!linked && !(await this.workshop?.restore())) {
       this.enter(choice);
     }
@@ -276,8 +276,8 @@ class Bench {
     }
   }
 
-  /** openRun shows a run that somebody shared, with its exercise if this page has it. */
-  openRun(recording: Recording, at: number | null): void {
+  /** openRun shows a run that somebody shared, with its exercise if this page has it. `review` shows an exam's explanations. */
+  openRun(recording: Recording, at: number | null, review = false): void {
     this.lab.following.value = null; // a followed run would replace it
     this.playback?.stop();
     this.list?.adopt(recording.exercise?.id ?? null);
@@ -285,7 +285,7 @@ class Bench {
     this.offered.value = null;
     this.keeper.save();
     this.keeper.look(recording.inputs.length);
-    this.lab.runs.open(recording, at);
+    this.lab.runs.open(recording, at, review);
     showTab("lab");
   }
 
@@ -571,7 +571,7 @@ function actionsOf(bench: Bench): ExamActions {
       bench.focusTerminal();
     },
     resume: (recording) => bench.resume(recording),
-    watch: (recording, at) => bench.openRun(recording, at),
+    watch: (recording, at) => bench.openRun(recording, at, true),
     play: (own, script) => {
       bench.openOwn(own);
       bench.lab.input({ type: "reveal" });

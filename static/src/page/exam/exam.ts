@@ -27,7 +27,7 @@ export interface ExamActions {
   begin(own: Own): void;
   /** Goes on at the end of a run of this sitting. */
   resume(recording: Recording): void;
-  /** Shows a run, at an instant in microseconds or at its end. */
+  /** Shows a finished run with its explanations, at an instant in microseconds or at its end. */
   watch(recording: Recording, at: number | null): void;
   /** Begins a world and types a script into it. */
   play(own: Own, script: string): void;
@@ -424,6 +424,7 @@ export class Exam {
   /** While a sitting goes on the grader is not heard, and what is done is done: nobody goes back in time to do it better. */
   private lock(on: boolean): void {
     this.seal.open = !on && !(this.sitting.peek()?.managed && isWithheld());
+    this.lab.sealed.value = !this.seal.open;
     this.lab.oneWay.value = on;
   }
 

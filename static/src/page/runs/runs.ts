@@ -6,6 +6,7 @@
 
 import { batch, signal } from "@preact/signals";
 import type { Event } from "../../core/event.ts";
+import { disclose } from "../../core/explanations.ts";
 import type { ExerciseSource, Reply, StartRequest } from "../../core/protocol.ts";
 import { type Input, type Recording, TICK_MICROS, type World } from "../../core/recording.ts";
 import type { Labs } from "../labs.ts";
@@ -49,6 +50,8 @@ export class Runs {
   readonly shown = this.branches.shown;
   /** The inputs that every new branch starts with. */
   branchInputs: readonly Input[] = [];
+  /** The run and its branches are the replay of an exam whose results the viewer may see. */
+  private reviewing = false;
   /** What restart begins again. */
   private fresh: Fresh | null = null;
   /** Asks once more for what was asked for last. */
@@ -81,6 +84,7 @@ export class Runs {
 
   private boot(what: Fresh): void {
     this.fresh = what;
+    this.reviewing = false;
     this.again = () => this.boot(what);
     this.replay.forget();
     this.pace.playing.value = true;
@@ -88,9 +92,9 @@ export class Runs {
     this.ask({ type: "start", lab: (made === undefined ? null : this.labs.of(made)) ?? this.labs.today, ...fresh, speed: this.pace.speed.value });
   }
 
-  /** open replays a recording to its end and shows an instant of it, or its end. */
-  open(recording: Recording, lookAt: number | null): void {
-    this.recall({ id: 1, from: 0, recording }, [], { play: false, look: lookAt });
+  /** open replays a recording to its end and shows an instant of it, or its end. `review` shows an exam's explanations. */
+  open(recording: Recording, lookAt: number | null, review = false): void {
+    this.recall({ id: 1, from: 0, recording }, [], { play: false, look: lookAt }, review);
   }
 
   /** resume replays a recording and goes on where it ends. */
@@ -189,13 +193,13 @@ export class Runs {
         this.made.value = this.labs.made(reply.lab);
         break;
       case "past":
-        this.view.fillIn(reply.events, reply.last);
+        this.view.fillIn(this.disclosed(reply.events), reply.last);
         break;
       case "events":
         if (reply.outline) {
           this.view.expectPast(reply.events.length);
         }
-        this.view.playhead.push(reply.events, reply.now);
+        this.view.playhead.push(this.disclosed(reply.events), reply.now);
         if (this.replay.running) {
           this.view.leap();
         }
@@ -235,7 +239,12 @@ export class Runs {
     this.health.value = { is: "failed", text };
   }
 
-  private recall(run: Branch, branches: readonly Branch[], after: After): void {
+  private disclosed(events: readonly Event[]): readonly Event[] {
+    return this.reviewing ? events.map(disclose) : events;
+  }
+
+  private recall(run: Branch, branches: readonly Branch[], after: After, review = false): void {
+    this.reviewing = review;
     const { world, seed } = run.recording;
     this.fresh = { world, seed, ...exerciseOf(run.recording) };
     this.replay.forget();

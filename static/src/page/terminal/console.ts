@@ -5,7 +5,7 @@
  * Keyboard: Tab completes; Shift-Tab, or Escape and then Tab, leaves.
  */
 
-import { effect } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import type { Event, EventOf } from "../../core/event.ts";
 import type { Piece, State } from "../../core/state.ts";
 import { motionReduced } from "../appearance.ts";
@@ -51,8 +51,6 @@ export class Console {
   private escaped = false;
   /** The history may have lines of a confidential run, which can contain real values and passwords. */
   private confidential = false;
-  /** The transcript has an explanation whose button is not shown. */
-  private withheld = false;
   /** What was typed behind a Tab that the world has not answered; null when none waits. */
   private behind: string[] | null = null;
 
@@ -87,11 +85,14 @@ export class Console {
     lab.onEvent((event) => this.happen(event));
     lab.onReset(() => this.reset());
     this.awaitWorlds();
-    // The commands that failed during an incident get their buttons when it ends.
-    lab.concealed.subscribe((concealed) => {
-      if (!concealed && this.withheld) {
+    // Failed commands get their buttons when an incident ends, and lose them if an exam's results are withheld again.
+    let offered = lab.explains;
+    computed(() => lab.explains).subscribe((explains) => {
+      const pieces = lab.state.sessions.get(session)?.pieces;
+      if (explains !== offered && pieces?.some(({ explanation }) => explanation !== undefined)) {
         this.redraw();
       }
+      offered = explains;
     });
   }
 
@@ -450,7 +451,6 @@ export class Console {
   private offerExplanation(id: number): void {
     const { lab } = this;
     if (!lab.explains) {
-      this.withheld = true;
       return;
     }
     const asked = lab.chronicle.explanations.get(id)?.[0].verb === "asked";
@@ -539,7 +539,6 @@ export class Console {
 
   private blank(): void {
     this.behind = null;
-    this.withheld = false;
     if (!this.lab.arriving.value) {
       this.typist.drop();
     }
