@@ -42,7 +42,7 @@ function goKind(type: string): Kind {
 
 /** tsEvents has, of each type of event, the type of each field as it is written. */
 const tsEvents = new Map(
-  [...ts.matchAll(/^export interface \w+ extends Base<"([\w-]+)"> \{\n([\s\S]*?)^\}/gm)].map(([, type, body]) => [
+  [...ts.matchAll(/^export interface \w+ extends Base<"([\w-]+)">(?:, .+ \{\}| \{\n([\s\S]*?)^\})/gm)].map(([, type, body]) => [
     type ?? "",
     new Map([...(body ?? "").matchAll(/^ {2}readonly (\w+)\??: (.+);$/gm)].map((match) => [match[1] ?? "", match[2] ?? ""])),
   ]),

@@ -646,6 +646,20 @@ export interface WhyEvent extends Base<"why"> {
   readonly granted?: boolean;
 }
 
+/** A sentence in an exam. Nothing reads it until `disclose` has turned it into a `why` event. */
+export interface ReviewEvent extends Base<"review">, Omit<WhyEvent, "type"> {}
+
+/** A learner's command changed something on a machine. lab/event/change.go lists the values of `what` and `key`. */
+export interface ChangeEvent extends Base<"change"> {
+  readonly what: string;
+  readonly member?: string;
+  readonly key?: string;
+  /** The command. A click or a service has only the text. */
+  readonly session?: number;
+  readonly n?: number;
+  readonly text: string;
+}
+
 /** `lab why` ran in an exercise with a hidden fault. */
 export interface HintEvent extends Base<"hint"> {
   readonly step: string;
@@ -727,6 +741,8 @@ export type Event =
   | IncidentEvent
   | FindingEvent
   | WhyEvent
+  | ReviewEvent
+  | ChangeEvent
   | HintEvent
   | ErrorEvent
   | CrashEvent;

@@ -49,7 +49,7 @@ export class Explanations {
 
 /** Turns an exam's `review` event into a sentence that the page shows. After the exam, it is no longer a hint. */
 export function disclose(event: Event): Event {
-  return event.type === "review" ? ({ ...event, type: "why", granted: false } as WhyEvent) : event;
+  return event.type === "review" ? { ...event, type: "why", granted: false } : event;
 }
 
 /** Returns the last event at or before an instant that matches. */
