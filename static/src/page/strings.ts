@@ -185,7 +185,7 @@ const english = {
     same: "up-to-date data",
     behind: "older data",
     other: "diverged data",
-    side: "one side of a partition",
+    side: "partition side or separate cluster",
   } as Record<string, string>,
 
   leads: (name: string) => `${name} is the leader`,

@@ -47,7 +47,11 @@ export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: La
 }
 
 function memberState(member: MemberView): string {
-  return member.removed ? strings.removed : member.state === "up" ? strings.roles[member.role] : strings.states[member.state];
+  return member.removed
+    ? strings.removed
+    : member.state === "up"
+      ? strings.roles[member.role]
+      : strings.states[member.state];
 }
 
 function problemsOf(state: State, name: string): string[] {
