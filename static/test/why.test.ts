@@ -14,7 +14,7 @@ import { sectionOf } from "../src/page/why/lessons.ts";
 const document = { addEventListener: () => undefined, getElementById: () => null, hidden: false };
 Object.assign(globalThis, { document, requestAnimationFrame: () => undefined });
 const { Lab } = await import("../src/page/lab.ts");
-const { evidenceOf, showEvidence } = await import("../src/page/why/evidence.ts");
+const { evidenceOf, panelFor, showEvidence } = await import("../src/page/why/evidence.ts");
 
 const SECOND = 1_000_000;
 const source = { url: "/lab.wasm", sha256: "ab".repeat(32), bytes: 1 };
@@ -56,7 +56,8 @@ function exercise(spec: Record<string, string | boolean | Record<string, never>>
   const speed = { speed: 1, actual: 1, behind: false, ahead: 0, memoryBytes: 0 };
   say({ type: "status", phase: "running", tick: 1000, now: 10 * SECOND, ...speed });
   const inputs = () => sent.flatMap((request) => (request.type === "input" ? [request.input] : []));
-  return { lab, hints, workshop, happen, sent, inputs };
+  const restarted = () => say({ type: "started", lab: source.sha256, world: { members: 3 }, seed: 1, exercise: name });
+  return { lab, hints, workshop, happen, restarted, sent, inputs };
 }
 
 test("sentences are grouped by explanation, and only the oldest explanations are dropped", () => {
@@ -116,6 +117,48 @@ test("evidence opens the panel that has it, or else the diagram, and sends the s
   assert.deepEqual([panel("diagram", 6), panel("log", 3, "m1"), panel("chart", 5)], [null, null, null]);
   assert.equal(lab.spotlight.value?.resume, true, "time was running before the first of these");
   assert.deepEqual(inputs(), []);
+});
+
+test("terminal evidence is in the explanation's terminal, and never in a blank one", () => {
+  const { lab, happen } = exercise();
+  happen([
+    { type: "command", t: 2 * SECOND, session: 1, text: "put" },
+    { type: "command", t: 3 * SECOND, session: 2, text: "get" },
+    { type: "clear", t: 4 * SECOND, session: 1 },
+  ]);
+  const panel = (session: number, s: number) => panelFor(lab.history, { what: "terminal", session, at: s * SECOND });
+  assert.deepEqual([panel(1, 3), panel(2, 2), panel(1, 4), panel(2, 4)], [1, null, null, 2]);
+});
+
+test("an input at evidence goes to the present, where time continues", () => {
+  for (const seconds of [2, 10]) {
+    const { lab, inputs } = exercise();
+    showEvidence(lab, { what: "diagram", at: seconds * SECOND });
+    lab.act("heal");
+    assert.deepEqual(inputs(), [{ type: "lab", text: "heal" }]);
+    assert.deepEqual([lab.now, lab.playing.value, lab.spotlight.value], [10 * SECOND, true, null]);
+  }
+});
+
+test("an exam's explanations appear only in a run that is opened for review, and are not hints", () => {
+  const { lab, happen, restarted } = exercise({ exam: true });
+  const recording = lab.journal.recording() ?? assert.fail("no recording");
+  const explained = () => {
+    restarted();
+    happen([{ ...sentence({ granted: true }), type: "review" }]);
+    assert.equal(lab.chronicle.explanations.hasHints, false);
+    return lab.chronicle.explanations.get(1) !== undefined;
+  };
+  for (const leave of [
+    () => lab.runs.open(recording, null),
+    () => lab.runs.resume(recording),
+    () => lab.runs.start({ world: { members: 3 }, seed: 1 }),
+  ]) {
+    lab.runs.open(recording, null, true);
+    assert.equal(explained(), true);
+    leave();
+    assert.equal(explained(), false, String(leave));
+  }
 });
 
 test("an open incident shows no evidence", () => {

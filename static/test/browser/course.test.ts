@@ -104,6 +104,20 @@ test("a prediction is committed, its block runs, both stand side by side, and it
   assert.equal(await question.getByRole("textbox").inputValue(), "");
 });
 
+test("a prediction whose block is interrupted stays open", async () => {
+  const { page } = visit;
+  await page.goto(lesson);
+  await visit.prompt();
+  const question = page.locator("[data-predict]", { hasText: "succeed immediately" });
+  await question.locator("+ [data-run] code").first().evaluate((code) => code.replaceChildren("echo waiting; cat"));
+  await question.locator("[data-right] input").check();
+  await question.getByRole("button", { name: "Submit and run" }).click();
+  await visit.shows("waiting");
+  await page.locator(".xterm-helper-textarea").press("Control+c");
+  await question.getByText("The commands were interrupted").waitFor();
+  assert.equal(await question.locator(".compare-outcome, .is-right").count(), 0);
+});
+
 test("what answers a prediction is not there before it: not to read, to hear or to find", async () => {
   const { page } = visit;
   await page.goto(lesson);

@@ -55,6 +55,8 @@ async function debriefRewindsAndBranches(page: Page): Promise<void> {
     await page.locator(".is-evidence").waitFor();
     await page.getByRole("tab", { name: "Terminal", exact: true }).click();
   }
+  await screenshots(page, "debrief-evidence");
+  await fits(page, "evidence");
   await rewindToPage();
   await fitsEverywhere(page, "debrief", ROWS.reading);
   await visit.type("lab status >/dev/null; echo exit=$?");

@@ -161,6 +161,23 @@ test("a cluster with faults, with each menu and dialog", async () => {
   await isAccessible(page, "full-screen diagram");
 });
 
+test("a removed member, and then separate clusters", async () => {
+  const page = await openLab(LESSON);
+  const links = page.locator('#stage .link:not([display="none"])');
+  await visit.type("lab stop m3; sleep 6; etcdctl member remove $(etcdctl member list | grep m3 | cut -d, -f1)");
+  await page
+    .locator("#stage")
+    .getByRole("button", { name: /m3.*removed/ })
+    .waitFor();
+  assert.equal(await links.count(), 1);
+  await screenshots(page, "removed");
+  await visit.type("lab stop m1 m2; for m in m1 m2; do lab start $m --force-new-cluster; done");
+  await page.locator(".summary", { hasText: "2 separate clusters" }).waitFor();
+  await fitsEverywhere(page, "clusters", ROWS.reading);
+  assert.deepEqual([await links.count(), await page.locator("#stage .ground").count()], [0, 2]);
+  await isAccessible(page, "clusters", "#lab");
+});
+
 test("each panel", async () => {
   const page = await openLab("/lab/?members=3");
   await visit.type("etcdctl put /shop/apple red && etcdctl put /shop/apple green");

@@ -1,7 +1,9 @@
-/** A learner asks why a command failed, in an exercise with a hidden fault, and follows the evidence. */
+/** A learner asks why a command failed, and follows the evidence. */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { begin, finish } from "./exam.ts";
+import { fits, isAccessible, LAPTOP, screenshots, settle } from "./inspect.ts";
 import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -15,7 +17,7 @@ async function savedInputs(): Promise<string[]> {
 
 test("Why? counts as one hint, leads to the evidence and back, and survives a reload", async () => {
   const page = await visit.open();
-  const explanation = page.locator(".why-dialog");
+  const explanation = page.locator(".why-panel");
   await page.goto(`${site}/embed/exercises/incident-two-down/`);
   await button("Start the exercise").first().click();
   await page.locator(".exercise-row .is-active").first().waitFor();
@@ -33,10 +35,10 @@ test("Why? counts as one hint, leads to the evidence and back, and survives a re
 
   await explanation.locator(".is-cause button").first().press("Enter");
   await page.locator(".is-looking-back .member.is-lit").waitFor();
-  await page.locator(".lookback-why:focus, .is-evidence:focus").waitFor();
+  await page.locator(".why-caption :focus, .is-evidence:focus").waitFor();
   await button("Back to the explanation").press("Enter");
   await explanation.locator(".is-cause button").first().press("Enter");
-  await page.locator(".lookback-why:focus, .is-evidence:focus").press("Escape");
+  await page.locator(".why-caption :focus, .is-evidence:focus").press("Escape");
   await explanation.getByRole("heading").press("Escape");
   await page.locator(".lab:not(.is-looking-back) .xterm-helper-textarea:focus").waitFor();
   await visit.runFor(200);
@@ -61,4 +63,76 @@ test("Why? counts as one hint, leads to the evidence and back, and survives a re
     .last()
     .click();
   await explanation.waitFor();
+});
+
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
+const LESSON = "/lessons/leader-and-followers/";
+
+for (const [name, path, device] of [
+  ["lesson", LESSON, { viewport: LAPTOP }],
+  ["sandbox", "/lab/", { viewport: LAPTOP }],
+  ["phone", LESSON, { viewport: PHONE.viewport }],
+] as const) {
+  test(`${name}: an explanation and its evidence leave the diagram alone, and typing returns to now`, async () => {
+    const page = await visit.open(device);
+    await page.goto(site + path);
+    if (name === "phone") {
+      await button("Lab").click();
+    }
+    await visit.prompt();
+    await visit.type("lab kill m1 m2");
+    await visit.shows("m2 is killed");
+    await visit.type("etcdctl put name Jane");
+    await button("Why?").waitFor();
+    await settle(page);
+    const diagram = await page.locator("#stage").boundingBox();
+    const inspect = async (state: string, part: string): Promise<void> => {
+      await page.locator(part).waitFor();
+      await screenshots(page, `why-${name}-${state}`);
+      await fits(page, state);
+      await isAccessible(page, state, part);
+      assert.deepEqual(await page.locator("#stage").boundingBox(), diagram, state);
+    };
+
+    await button("Legend").press("Alt+y");
+    await inspect("explanation", ".why-panel");
+    await page.locator(".is-cause button").first().click();
+    await inspect("evidence", ".why-caption");
+    await visit.type("echo status-$?");
+    await visit.shows("status-1");
+    assert.equal(await page.locator(".runs, .why-caption, #dock .why-panel").count(), 0);
+  });
+}
+
+test("on a phone, a block's output offers Why?, and Run after its evidence does not branch", async () => {
+  const page = await visit.open(PHONE);
+  await page.goto(site + LESSON);
+  const block = page.locator("[data-run]", { hasText: "lab kill leader" }).first();
+  await block.locator(".run-button").click();
+  await block.locator(".is-finished, .is-failed").waitFor();
+  await block.locator(".run-button").click(); // the second leader takes the quorum with it
+  await block.getByText("Failed with exit status 1").waitFor();
+  await block.getByRole("button", { name: "Why?" }).click();
+  await page.locator(".reader .why-panel").waitFor();
+  await screenshots(page, "why-inline");
+  await page.locator(".why-links button").last().click();
+  await screenshots(page, "why-inline-evidence");
+  await page.locator('[data-tab-for="text"]').click();
+  await page.locator(".run-button").first().click();
+  await page.locator("[data-run]").first().locator(".is-failed").waitFor();
+  assert.equal(await page.locator(".runs, .why-caption").count(), 0);
+});
+
+test("an exam has Why? only in the replay from its report", async () => {
+  await begin(visit);
+  await visit.type("etcdctl --endpoints 127.0.0.1:1 get name");
+  await visit.shows("Error:");
+  await visit.prompt();
+  assert.equal(await visit.page.locator(".why-button").count(), 0);
+  await finish(visit);
+  await visit.page.locator(".exam-report summary").first().click();
+  await button("Replay your run").first().click();
+  await button("Why?").click();
+  await visit.page.locator(".why-panel .is-symptom").waitFor();
+  await screenshots(visit.page, "why-exam");
 });

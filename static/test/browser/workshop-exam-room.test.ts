@@ -69,12 +69,13 @@ test("three learners take an exam that is paused, closed, reopened and released"
   // Ana passes a task and ends her attempt.
   const ana = await begin(await open("Ana"));
   const lines = await examSolution(ana, TASK);
-  await typeLines(ana, ...lines);
-  await saved(ana, 1 + lines.length);
+  await typeLines(ana, ...lines, "etcdctl --endpoints 127.0.0.1:1 --command-timeout 1s get name");
+  await saved(ana, 2 + lines.length);
   await press(ana, "End the exam");
   await press(ana, "End it");
   await ana.getByText("when staff release the results").waitFor();
   assert.doesNotMatch(await ana.locator("#exam").innerText(), /\d \/ \d|points/);
+  assert.equal(await ana.locator(".why-button").count(), 0);
 
   // Cy starts shortly before the group's closing date, after its due date, and then closes the tab.
   const inMinutes = (minutes: number): string => new Date(Date.now() + minutes * 60_000).toISOString().slice(0, 16);
@@ -141,5 +142,18 @@ test("three learners take an exam that is paused, closed, reopened and released"
   await picture(ben, "released");
   await staff.goto(`${board}/grades`);
   assert.deepEqual(await staff.locator("td.total").allInnerTexts(), ["5", "5", "0"]);
+
+  // Ana's replay explains her failed command while the results are released. That of staff always does.
+  await ana.locator(".exam-report summary").first().click();
+  await press(ana, "Replay your run");
+  await press(ana, "Why?");
+  await ana.locator(".why-panel").waitFor();
+  await staff.goto(`${board}/exam`);
+  await press(staff, "Withhold results");
+  await ana.locator(".why-panel, .why-button").first().waitFor({ state: "detached" });
+  await staff.goto(`${board}/grades`);
+  await staff.locator(`tbody a[href*="${TASK}"]`).first().click();
+  await staff.getByRole("link", { name: "Watch the run" }).first().click();
+  await staff.locator(".xterm .why-button").waitFor();
   ignoreComplaints(visit);
 });

@@ -1,0 +1,55 @@
+// What the diagram and its text say about separate clusters and removed members.
+
+import assert from "node:assert/strict";
+import test from "node:test";
+import { areApart, groupsOf } from "../src/core/clusters.ts";
+import type { Event, MembershipEvent } from "../src/core/event.ts";
+import { project } from "../src/core/projection.ts";
+import { strings } from "../src/page/strings.ts";
+
+const NAMES = ["m1", "m2", "m3"];
+
+function listed(what: NonNullable<MembershipEvent["what"]>, ...members: string[]): Event {
+  return { type: "membership", t: 0, what, members };
+}
+
+function after(...events: Event[]) {
+  const state = project([
+    { type: "world", t: 0, members: NAMES, epoch: "", addresses: {} },
+    ...NAMES.map((member): Event => ({ type: "member", t: 0, member, state: "up" })),
+    listed("founded", ...NAMES),
+    ...events,
+  ]);
+  const members = [...state.members.values()];
+  return { state, members, removed: members.filter(({ removed }) => removed).map(({ name }) => name) };
+}
+
+const split: Event[] = [
+  listed("restored", "m1", "m3"),
+  listed("restored", "m2"),
+  { type: "clusters", t: 0, members: ["m1,m3", "m2"] },
+];
+
+test("separate clusters are grouped, named and announced", () => {
+  const { state, members, removed } = after(...split);
+  const [m1, m2, m3] = members;
+  assert.deepEqual(groupsOf(state), [["m1", "m3"], ["m2"]]);
+  assert.deepEqual([areApart(m1, m2), areApart(m1, m3), removed], [true, false, []]);
+  assert.deepEqual(strings.summary(state), { leader: "2 separate clusters", facts: [], sides: "m1 m3 | m2" });
+  assert.equal(members.map(strings.memberFaults)[1], "separate cluster 2");
+  assert.equal(state.notices.map(strings.notice).at(-1), "The members form separate clusters: m1, m3; m2");
+});
+
+test("when one cluster remains, the headline counts its voters", () => {
+  const { state } = after(...split, { type: "member", t: 0, member: "m2", state: "down" }, { type: "clusters", t: 0 });
+  assert.deepEqual([groupsOf(state), strings.summary(state).facts], [[NAMES], ["2 of 2 up, majority 2"]]);
+});
+
+test("a member is removed only by its own cluster, and until it is listed again", () => {
+  const removal = listed("removed", "m1", "m2");
+  const learner: Event = { type: "membership", t: 0, what: "added", members: ["m1", "m2"], learners: ["m3"] };
+  assert.deepEqual(after(removal).members.map(strings.stateOf), ["up", "up", "removed, up"]);
+  assert.deepEqual(after(removal, learner).removed, []);
+  assert.deepEqual(after(removal, learner, removal).removed, ["m3"]);
+  assert.deepEqual(after(...split, listed("removed", "m1")).removed, ["m3"]);
+});
