@@ -264,6 +264,9 @@ export interface ReplyEvent extends Base<"reply"> {
   readonly method?: string;
   readonly ok?: boolean;
   readonly error?: string;
+  /** Of a failure: its cause (lab/event/cause.go), and the port that the client used. */
+  readonly why?: string;
+  readonly port?: number;
   readonly unknown?: boolean;
   /** Of a transaction: its comparisons held. */
   readonly granted?: boolean;
