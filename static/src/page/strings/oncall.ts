@@ -94,7 +94,7 @@ export const text = inLocale({
   timeline: "Timeline",
   timelineNote:
     "Select a line to rewind to that instant. Type a command there to try something else in a new branch. " +
-    "A branch cannot start before the page.",
+    "At evidence, select “Continue from here” first. A branch cannot start before the page.",
   findings: {
     cause: "What broke",
     distraction: "Unrelated change",
