@@ -11,10 +11,11 @@ import (
 func TestReferenceListsEveryInputAndEvent(t *testing.T) {
 	for _, test := range []struct{ section, source, declaration, field string }{
 		{"Inputs", "static/src/core/recording.ts", `\| \{ readonly type: "(\w+)"(.*)`, `readonly (\w+)`},
-		{"Events", "static/src/core/event.ts", `(?s)extends Base<"(\w+)"> \{(.*?)\n\}`, `\n  readonly (\w+)`},
+		{"Events", "static/src/core/event.ts", `(?s)extends Base<"(\w+)">(, [^\n]*\{\}| \{.*?\n\})`, `\n  readonly (\w+)`},
 	} {
 		_, section, _ := strings.Cut(read(t, repository, "docs/events.md"), "\n## "+test.section+"\n")
 		section, _, _ = strings.Cut(section, "\n## ")
+		section = strings.ReplaceAll(section, "Those of `why`", "") // its declaration inherits them too
 		documented := fieldsByType(section, "\n\\| `(\\w+)` \\|([^|]*)", `(\w+)`)
 		declared := fieldsByType(read(t, repository, test.source), test.declaration, test.field)
 		if len(declared) == 0 || len(documented) != len(declared) {

@@ -196,6 +196,8 @@ export interface Op {
 /** A committed entry's changes, when it is first applied anywhere; or what a history begins with. */
 export interface KvEvent extends Base<"kv"> {
   readonly what?: "state";
+  /** For `state`: the last entry of a log that is still to be replayed. */
+  readonly commit?: number;
   /** How many changes there are in all, and how many were told before, if several events tell them. */
   readonly entries?: number;
   readonly first?: number;
@@ -590,6 +592,7 @@ export interface WorkloadEvent extends Base<"workload"> {
   readonly n: number;
   readonly ok?: boolean;
   readonly error?: string;
+  readonly why?: "timeout";
   readonly latencyMicros?: number;
   /** The number of acknowledged writes that are currently missing. */
   readonly keys?: number;
