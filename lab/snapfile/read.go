@@ -56,7 +56,7 @@ func ofKind(err, kind error) error {
 	return detailed{err, kind}
 }
 
-// HasFreePages reports whether defragmentation would make the file smaller.
+// HasFreePages reports whether the file has deleted data that defragmentation would remove.
 func (f *File) HasFreePages() bool {
 	db, ok := f.db.(*bolt.DB)
 	return ok && db.HasFreePages()

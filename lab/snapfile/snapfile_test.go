@@ -361,3 +361,13 @@ func TestFreePagesAreInTheFileButNotInTheDatabase(t *testing.T) {
 		t.Errorf("found the free pages: %v; revision %d, want 2", found, f.Latest())
 	}
 }
+
+func TestHasFreePages(t *testing.T) {
+	for _, free := range []string{"", "deleted"} {
+		var file bytes.Buffer
+		_, _ = Write(&file, Meta{Free: []byte(free)}, slices.Values(history("k=v")))
+		if f, err := Read(file.Bytes()); err != nil || f.HasFreePages() != (free != "") {
+			t.Errorf("wrong result for the free content %q; error: %v", free, err)
+		}
+	}
+}

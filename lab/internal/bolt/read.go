@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"slices"
 )
 
 // Why a file does not open, in bbolt's words.
@@ -112,11 +111,16 @@ func (db *DB) Walk(bucket func(name []byte) Visit) error {
 	return db.walk(bucket, make([]bool, uint64(len(db.file))/db.pageBytes))
 }
 
-// HasFreePages reports whether a valid file has pages that no bucket refers to.
+// HasFreePages reports whether a valid file has data in pages that no bucket refers to.
 func (db *DB) HasFreePages() bool {
 	seen := make([]bool, min(db.pages(), uint64(len(db.file))/db.pageBytes))
 	err := db.walk(func([]byte) Visit { return func(_, _ []byte) error { return nil } }, seen)
-	return err == nil && len(seen) > 2 && slices.Contains(seen[2:], false)
+	for id := uint64(2); err == nil && id < uint64(len(seen)); id++ {
+		if !seen[id] && len(bytes.Trim(db.file[id*db.pageBytes+headerBytes:(id+1)*db.pageBytes], "\x00")) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (db *DB) walk(bucket func(name []byte) Visit, seen []bool) error {
