@@ -25,7 +25,8 @@ steps:
     until: >
       m4.promoted and m4.voter and len(voters) == 4 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+    check: |
+      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
     points: 2
     hints:
       - "`etcdctl member promote ID`, with the ID of m4 in `etcdctl member list`."

@@ -30,7 +30,8 @@ steps:
     until: >
       not learners and len(voters) == 3 and leader and
       all([m.healthy and m.applied >= leader.applied - 3 for m in voters])
-    final: true
+    check: |
+      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
     hold: 3s
     points: 3
     hints:

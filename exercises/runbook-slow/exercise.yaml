@@ -48,7 +48,8 @@ steps:
     until: >
       m4.voter and not learners and len(voters) == 3 and leader and
       all([m.healthy and m.fsync_ms < 100 and m.applied >= leader.applied - 3 for m in voters]) and unavailable < 0.5
-    final: true
+    check: |
+      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
     hold: 3s
     points: 3
     credit:
