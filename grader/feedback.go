@@ -151,5 +151,5 @@ func (g *Grader) futileRepairs() string {
 	if g.spec.Fault == "" || i < 0 || len(g.steps[i].tried) == 0 || !g.steps[i].untouched() {
 		return ""
 	}
-	return "So far, the result is the same as before you ran `" + strings.Join(g.steps[i].tried, "`, `") + "`."
+	return "This step is still not met after you ran `" + strings.Join(g.steps[i].tried, "`, `") + "`."
 }

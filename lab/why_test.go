@@ -209,7 +209,7 @@ var whyScenarios = []whyScenario{
 		typeLine("ssh etcd-2 dd if=/dev/zero of=/var/tmp/x bs=1M count=8192 conv=fsync & sleep 3"),
 		askWhy("saturating the disk of etcd-2 since", "when you ran"),
 		explains("ssh etcd-3 pkill -STOP etcd; sleep 9", "outage", "only 1 can take part", "etcd-3 has been paused", "!dd"),
-		explains("kubectl create ns a --request-timeout=5s", "command", "wrong user", "`pkill -STOP etcd`"),
+		explains("kubectl create ns a --request-timeout=5s", "command", "wrong user", "`ssh etcd-3 pkill -STOP etcd`"),
 	}},
 	{"load balancer", recording.World{Topology: recording.Stacked}, []whyStep{
 		typeLine("lb=$(grep -o 'server: https://[^:]*' /etc/kubernetes/admin.conf | cut -d/ -f3); ssh $lb systemctl stop haproxy"),

@@ -24,6 +24,7 @@ var (
 		"etcdserver: rpc not supported for learner": event.CauseLearner,
 		"etcdserver: unhealthy cluster":             event.CauseUnsafeChange,
 		"etcdserver: corrupt cluster":               event.CauseCorrupt,
+		"etcdserver: requested lease not found":     event.CauseNoLease,
 		textUserEmpty:                               event.CauseAuth,
 		textOldRevision:                             event.CauseAuth,
 

@@ -25,6 +25,7 @@ var causeWords = map[event.Cause]string{
 	event.CauseUnhealthy:    "found the member unhealthy",
 	event.CauseCompacted:    "asked for a compacted revision",
 	event.CauseFuture:       "asked for a future revision",
+	event.CauseNoLease:      "named a lease that does not exist",
 	event.CauseLearner:      "was rejected by a learner",
 	event.CauseUnsafeChange: "was rejected to protect the quorum",
 	event.CauseAuth:         "failed authentication or authorization",

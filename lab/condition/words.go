@@ -273,8 +273,12 @@ var callWords = sync.OnceValue(func() map[string]phrase {
 		"pods": counted("Pod", "with the prefix"),
 	}
 	for name, template := range keyWords {
-		all[name] = func(f *facts, _ *Model, a arguments, v starlark.Value) {
-			f.add(strconv.Quote(a.text(0)), fill(template, v))
+		all[name] = func(f *facts, m *Model, a arguments, v starlark.Value) {
+			text := fill(template, v)
+			if _, exists := m.keys.committed(a.text(0)); !exists && text == "has no lease" {
+				text = "does not exist"
+			}
+			f.add(strconv.Quote(a.text(0)), text)
 		}
 	}
 	return all

@@ -27,6 +27,7 @@ const (
 const (
 	CauseCompacted    Cause = "compacted"
 	CauseFuture       Cause = "future-revision"
+	CauseNoLease      Cause = "no-lease"
 	CauseLearner      Cause = "learner"
 	CauseUnsafeChange Cause = "unsafe-change" // of the membership
 	CauseAuth         Cause = "auth"
@@ -44,5 +45,5 @@ func (c Cause) Unsent() bool {
 // Rejected reports whether a member understood the request, and rejected it.
 func (c Cause) Rejected() bool {
 	return c == CauseCompacted || c == CauseFuture || c == CauseLearner || c == CauseUnsafeChange || c == CauseAuth ||
-		c == CauseRejected
+		c == CauseNoLease || c == CauseRejected
 }

@@ -2,7 +2,7 @@ package event
 
 import "errors"
 
-// The causes of an etcd process's exit, in addition to CauseNoSpace and CauseCorrupt.
+// The causes of an etcd process's exit, in addition to CauseAddress, CauseNoSpace and CauseCorrupt.
 const (
 	CauseUnknownFlag  Cause = "unknown-flag" // or one whose value cannot be parsed
 	CauseConfig       Cause = "config"

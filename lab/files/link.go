@@ -119,6 +119,17 @@ func (f *FS) Chown(name, owner string) error {
 	return f.modify(f.resolve(name), true, func() error { return f.chown(name, owner) })
 }
 
+// ChownEntry is Chown for one entry. Chown gives away all of a mounted tree.
+func (f *FS) ChownEntry(name, owner string) error {
+	clean := f.resolve(name)
+	tree, inside, _ := f.mounted(clean)
+	owned, ok := tree.(interface{ ChownEntry(name, owner string) })
+	if !ok || f.readOnly {
+		return f.Chown(name, owner)
+	}
+	return f.modify(clean, true, func() error { owned.ChownEntry(inside, owner); return nil })
+}
+
 func (f *FS) chown(name, owner string) error {
 	if f.readOnly {
 		return wrap("chown", name, ErrReadOnly)

@@ -53,7 +53,10 @@ func (r *runner) narrowAuthor(st *syntax.Stmt) {
 		return
 	}
 	text, _, _ := strings.Cut(r.textOf(st), "\n")
-	if text = strings.TrimRight(text, ";&\\ "); strings.Contains(r.author.Line, text) {
+	text = strings.TrimRight(text, ";&\\ ")
+	outer := strings.TrimRight(r.author.Command, `'"`)
+	wrapped := strings.HasSuffix(outer, text) && !strings.ContainsAny(outer, ";&") // `ssh HOST` says where it ran
+	if !wrapped && strings.Contains(r.author.Line, text) {
 		r.author.Command = text
 	}
 }

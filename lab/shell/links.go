@@ -155,7 +155,7 @@ func chownUtility(p *Process) int {
 		} else if strings.HasPrefix(owner, ":") {
 			owner = ownerOf(entry) + owner
 		}
-		_ = p.FS.Chown(p.Path(name), strings.TrimSuffix(owner, ":"))
+		_ = p.FS.ChownEntry(p.Path(name), strings.TrimSuffix(owner, ":"))
 		if !o.has('R') || !entry.IsDir() {
 			return
 		}

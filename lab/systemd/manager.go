@@ -289,3 +289,11 @@ func (m *Manager) report(u *unit, priority int, format string, args ...any) {
 
 // label returns the name and description of a unit.
 func (u *unit) label() string { return strings.TrimSuffix(u.name+" - "+u.get("Description"), " - ") }
+
+// NeedsReload reports whether a loaded unit's files have changed since systemd read them.
+func (m *Manager) NeedsReload(name string) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	u := m.units[named(name)]
+	return u != nil && m.changed(u)
+}

@@ -14,6 +14,7 @@ import (
 type Founding struct {
 	Token    string
 	Restored changes.Origin // zero unless it came from a snapshot
+	Started  changes.Origin // zero unless a command started it without data
 }
 
 // Etcdutl runs etcdutl on the workstation.
@@ -37,7 +38,7 @@ func (rt *Runtime) noteRestore(p *shell.Process, dir string, plan etcdutl.Restor
 	origin := rt.Fleet.Record.Latest(p.Host, event.ChangedRestore, dir)
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
-	rt.foundings[[2]uint64{plan.ClusterID, plan.ID}] = Founding{plan.Token, origin}
+	rt.foundings[[2]uint64{plan.ClusterID, plan.ID}] = Founding{Token: plan.Token, Restored: origin}
 }
 
 // Past is what explanations need to know about a node's latest start.

@@ -1,6 +1,7 @@
 package etcdproc
 
 import (
+	"cmp"
 	"io/fs"
 	"path"
 	"time"
@@ -17,19 +18,31 @@ type dataDir struct {
 	path string // guarded by rt.mu
 	wal  string // the --wal-dir, or "" for the default location
 	user string // whom it belongs to; guarded by rt.mu
+
+	others map[string]string // the entries with another owner; guarded by rt.mu
 }
 
 // Chown implements files.Owned.
 func (d *dataDir) Chown(owner string) {
 	d.rt.mu.Lock()
 	defer d.rt.mu.Unlock()
-	d.user = owner
+	d.user, d.others = owner, nil
 }
 
-func (d *dataDir) owner() string {
+// ChownEntry changes the owner of one entry, so that chown without -R leaves the rest as it is.
+func (d *dataDir) ChownEntry(name, owner string) {
 	d.rt.mu.Lock()
 	defer d.rt.mu.Unlock()
-	return d.user
+	if d.others == nil {
+		d.others = map[string]string{}
+	}
+	d.others[name] = owner
+}
+
+func (d *dataDir) owner(name string) string {
+	d.rt.mu.Lock()
+	defer d.rt.mu.Unlock()
+	return cmp.Or(d.others[name], d.user)
 }
 
 // mountDir shows a data directory in the filesystem. wal is its separate WAL directory, or "".
@@ -124,13 +137,13 @@ func (d *dataDir) Stat(name string) (files.Entry, error) {
 		return files.Entry{}, fs.ErrNotExist
 	}
 	if _, ok := dirs[name]; ok && (name != defaultWAL || d.wal == "") {
-		return files.Entry{Name: path.Base(name), Mode: fs.ModeDir | 0o700, Time: time.Now(), Owner: d.owner()}, nil
+		return files.Entry{Name: path.Base(name), Mode: fs.ModeDir | 0o700, Time: time.Now(), Owner: d.owner(name)}, nil
 	}
 	if name == "member/snap/"+dbFile {
-		return files.Entry{Name: dbFile, Mode: 0o600, Bytes: d.databaseSize(), Time: time.Now(), Owner: d.owner()}, nil
+		return files.Entry{Name: dbFile, Mode: 0o600, Bytes: d.databaseSize(), Time: time.Now(), Owner: d.owner(name)}, nil
 	}
 	if make := all[name]; make != nil {
-		return files.Entry{Name: path.Base(name), Mode: 0o600, Bytes: int64(len(make())), Time: time.Now(), Owner: d.owner()}, nil
+		return files.Entry{Name: path.Base(name), Mode: 0o600, Bytes: int64(len(make())), Time: time.Now(), Owner: d.owner(name)}, nil
 	}
 	return files.Entry{}, fs.ErrNotExist
 }
@@ -175,7 +188,7 @@ func (d *dataDir) RemoveAll(name string) error {
 	if name == "." {
 		return d.rt.removeDir(at)
 	}
-	owner := d.owner()
+	owner := d.owner(".")
 	d.rt.forget(at)
 	d.rt.wiped(at)
 	return d.rt.files.Chown(at, owner)

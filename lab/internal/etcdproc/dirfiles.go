@@ -103,7 +103,7 @@ func (d *dataDir) takeApart() error {
 	for name, make := range all {
 		held[name] = make()
 	}
-	at, owner := d.at(), d.owner()
+	at, owner := d.at(), d.owner(".")
 	dir := d.rt.dirAt(at)
 	d.rt.forget(at)
 	if d.wal != "" {
@@ -121,7 +121,7 @@ func (d *dataDir) takeApart() error {
 			return err
 		}
 		for name != "." && owner != "" {
-			_ = d.rt.files.Chown(path.Join(at, name), owner) // it was made above
+			_ = d.rt.files.Chown(path.Join(at, name), d.owner(name)) // it was made above
 			name = path.Dir(name)
 		}
 	}

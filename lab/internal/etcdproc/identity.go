@@ -222,7 +222,9 @@ func (rt *Runtime) identityFounding(n *Node, s *service) (disk.Identity, error) 
 			}
 		}
 	}
-	rt.foundings[[2]uint64{id.ClusterID, id.MemberID}] = Founding{Token: s.InitialClusterToken}
+	rt.foundings[[2]uint64{id.ClusterID, id.MemberID}] = Founding{
+		Token: s.InitialClusterToken, Started: rt.Fleet.Record.Latest(n.name, event.ChangedStart, "etcd"),
+	}
 	id.History = rt.historyOf(n, id.ClusterID)
 	return id, nil
 }

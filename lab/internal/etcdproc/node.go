@@ -1,7 +1,6 @@
 package etcdproc
 
 import (
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -49,10 +48,11 @@ type Node struct {
 // history is one life of a cluster: from its founding, or from a restored
 // snapshot, on.
 type history struct {
-	share  member.Share
-	told   bool   // its first content was told
-	forced bool   // it began with --force-new-cluster
-	next   string // the life that began anew from an older copy of its data
+	share    member.Share
+	told     bool   // its first content was told
+	outvoted bool   // it came back, but events still describe another life
+	forced   bool   // it began with --force-new-cluster
+	next     string // the life that began anew from an older copy of its data
 }
 
 func (n *Node) peerURL() string { return n.urls.Peer }
@@ -157,9 +157,11 @@ const contentShown = 10_000
 // the first time, and when one goes back to it after another was told of.
 func (rt *Runtime) tellContent(n *Node, h *history, dir *disk.Dir) {
 	rt.mu.Lock()
-	told, back := h.told, h.told && rt.telling != h && !rt.lives(h)
-	if back && rt.telling.forced && rt.lives(rt.telling) { // a removed member that its supervisor keeps restarting
-		back = false
+	told, back := h.told, h.told && rt.telling != h && (rt.processesOf(h) == 0 || h.outvoted)
+	if back { // a single member on its old data, or a removed one that is restarted, does not speak for the cluster
+		others := rt.processesOf(rt.telling)
+		h.outvoted = others > rt.processesOf(h)+1 || others > 0 && rt.telling.forced
+		back = !h.outvoted
 	}
 	if !told || back {
 		rt.telling = h
@@ -203,9 +205,14 @@ func (rt *Runtime) tellAlarmsLost(dir *disk.Dir) {
 	}
 }
 
-// lives tells whether a member runs in a history; mu is held.
-func (rt *Runtime) lives(h *history) bool {
-	return slices.ContainsFunc(rt.Nodes(), func(n *Node) bool { return n.proc != nil && rt.histories[n.proc.Identity().History] == h })
+// processesOf counts the running members of a life of the cluster. rt.mu is held.
+func (rt *Runtime) processesOf(h *history) (count int) {
+	for _, n := range rt.Nodes() {
+		if n.proc != nil && rt.histories[n.proc.Identity().History] == h {
+			count++
+		}
+	}
+	return count
 }
 
 func (rt *Runtime) joined(n *Node) {

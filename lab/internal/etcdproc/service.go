@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdconfig"
 	"quorumlab/lab/member"
 	"quorumlab/lab/program"
@@ -127,7 +128,7 @@ func (n *Node) canListen(urls []string, standard int) error {
 	for _, url := range urls {
 		switch ip, port := member.BindAddress(url); {
 		case !slices.Contains(append(n.host.Addresses(), "0.0.0.0", "127.0.0.1"), ip):
-			return fmt.Errorf("listen tcp %s:%d: bind: cannot assign requested address", ip, port)
+			return event.CauseAddress.Wrap(fmt.Errorf("listen tcp %s:%d: bind: cannot assign requested address", ip, port))
 		case port < 1 || port > math.MaxUint16:
 			return fmt.Errorf("listen tcp: address %d: invalid port", port)
 		case !n.Machine.HasOS() && standard != 0 && port != standard:

@@ -1,6 +1,7 @@
 package etcdproc
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"time"
@@ -52,7 +53,7 @@ func (rt *Runtime) start(n *Node, config *etcdconfig.Config) error {
 	if err == nil {
 		err = rt.loadTLS(s)
 	} else {
-		err = event.CauseConfig.Wrap(err)
+		err = cmp.Or(event.CauseOf(err), event.CauseConfig).Wrap(err)
 	}
 	if err != nil {
 		return rt.failed(n, err)

@@ -70,12 +70,12 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 	lacksEtcd := a.Cause == event.CauseTimeout
 	switch {
 	case !running && a.Failure != "" && !lacksEtcd:
-		c.blame(cause{
+		c.blame(s.orUnmounted(cause{
 			kind: "config", lesson: onAPIStart, evidence: evidence{member: a.Name()},
 			lead:   exitSentence(capitalized(a.title()), a.Failure),
 			clause: capitalized(a.title()) + " {is} unable to start because of that error",
 			origin: s.originOfFlag(a.Machine, "kube-apiserver", a.Failure),
-		})
+		}, a.Machine, "kube-apiserver", a.Failure))
 	case len(storage.causes) > 0:
 		if c.lacksAny(storage.causes) {
 			c.link(onAPIPath, a.Name(), "%s cannot work without etcd, which holds all of its data.", capitalized(a.title()))

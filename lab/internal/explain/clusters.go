@@ -74,18 +74,38 @@ func (s *survey) separateClusters() []cause {
 	}
 	c := cause{
 		kind: "cluster-id", lesson: onRestores, evidence: evidence{member: odd[0].Name()}, lead: s.whySeparate(odd),
-		clause: fmt.Sprintf("The data directories {are} those of %d separate clusters: %s{,}",
+		clause: fmt.Sprintf("The running members {are} in %d separate clusters: %s{,}",
 			len(described), strings.Join(described, ", ")),
+		delayed: true,
 	}
+	if a, b := s.twins(); a != nil {
+		c.lead = a.Name() + " and " + b.Name() + " have data directories of the same member. Peers cannot tell them " +
+			"apart, so requests to any member can fail."
+		c.clause = a.Name() + " and " + b.Name() + " {are} running with one member ID"
+	}
+	var started int64
 	for _, n := range odd {
-		c.origin = later(c.origin, s.known(n.Restored))
-		c.evidence.at = max(c.evidence.at, s.Explainer.running[change{n.Name(), "etcd"}]+lookGap)
+		c.origin = later(c.origin, later(s.known(n.Restored), s.known(n.Founded)))
+		started = max(started, s.Explainer.running[change{n.Name(), "etcd"}])
+	}
+	if odd[0].Restored.At == 0 {
+		c.lesson = onStartErrors
 	}
 	if forced := find(slices.Concat(s.clusters...), func(n *Node) bool { return n.Forced }); forced != nil {
 		c.origin, c.lesson = later(c.origin, s.forced.origin), onForcedStarts
 	}
-	c.evidence.at = min(c.evidence.at, s.now)
+	c.at = max(c.at, started)
+	c.evidence.at = min(c.at+lookGap, s.now) // when the diagram shows them
 	return []cause{c}
+}
+
+// twins returns two running members that claim one place in a cluster of several, or nil.
+func (s *survey) twins() (a, b *Node) {
+	b = s.clusters[1][0]
+	id := b.Process.Identity()
+	return find(s.clusters[0], func(n *Node) bool {
+		return n.ID == b.ID && n.Process.Identity().ClusterID == id.ClusterID && len(id.Members) > 1
+	}), b
 }
 
 // whySeparate compares what the members were founded with.
@@ -103,9 +123,12 @@ func (s *survey) whySeparate(odd []*Node) string {
 	case len(alone) > 0:
 		return list(nodeNames(alone)) + " started without data, and with no other member in `--initial-cluster`. Each " +
 			"such start makes a new cluster of one."
-	case x.MemberID == y.MemberID:
-		return a.Name() + " and " + b.Name() + " have the same member ID, so their data directories were made for the " +
-			"same member."
+	case (a.Restored.At == 0) != (b.Restored.At == 0):
+		if a.Restored.At == 0 {
+			a, b = b, a
+		}
+		return a.Name() + " runs with a restored data directory, and " + b.Name() + " does not. A restore makes a new " +
+			"cluster, so it must include all members. To repair a single member, replace it."
 	case a.Token != b.Token && a.Token != "" && b.Token != "":
 		return fmt.Sprintf("The `--initial-cluster-token` was %s for %s and %s for %s. Different tokens give different "+
 			"cluster IDs, so the members ignore each other.", code(a.Token), a.Name(), code(b.Token), b.Name())
@@ -114,7 +137,8 @@ func (s *survey) whySeparate(odd []*Node) string {
 			"cluster IDs, so the members ignore each other."
 	case b.Token != "" && b.Restored.At == 0:
 		return b.Name() + " founded a new cluster instead of joining that of " + a.Name() + ". Founding members need " +
-			"the same `--initial-cluster`, and a later one needs `--initial-cluster-state=existing`."
+			"the same `--initial-cluster`, and a later one needs `--initial-cluster-state=existing`. Correcting those " +
+			"flags has no effect until the data directory is empty."
 	}
 	return fmt.Sprintf("The cluster ID is %x on %s and %x on %s, so the members ignore each other.",
 		x.ClusterID, a.Name(), y.ClusterID, b.Name())

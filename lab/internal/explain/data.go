@@ -3,7 +3,6 @@ package explain
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"quorumlab/lab/event"
 )
@@ -23,22 +22,6 @@ func (s *survey) wrongData() []cause {
 		causes = append(causes, s.outsideVolume(n)...)
 	}
 	return causes
-}
-
-// outsideVolume reports a data directory in a container's own filesystem.
-func (s *survey) outsideVolume(n *Node) []cause {
-	_, inner, found := strings.Cut(n.DataDir, "/rootfs/")
-	if !found || !n.HasOS() || !exists(n.Machine, manifestOf("etcd")) {
-		return nil
-	}
-	c := cause{
-		kind: "data-dir", lesson: onAPICache, evidence: evidence{member: n.Name()},
-		lead: fmt.Sprintf("No volume is mounted at %s, so etcd starts without data, and loses what it writes with its "+
-			"container.", code("/"+inner)),
-		clause: fmt.Sprintf("The `--data-dir` of etcd on %s {is} outside its volumes", n.Name()),
-		origin: later(s.originOfFlag(n.Machine, "etcd", "data-dir"), s.originOfText(n.Machine, "etcd", "mountPath:")),
-	}
-	return []cause{c}
 }
 
 // emptiedCluster reports a cluster that began again in an empty directory, while its data is still in the former one.

@@ -60,6 +60,7 @@ type Node struct {
 	DataDir  string
 	Token    string         // "" if it joined an existing cluster
 	Restored changes.Origin // zero unless its identity came from a restore
+	Founded  changes.Origin // of the start without data that gave it its identity, if any
 	Forced   bool           // its cluster continues from a start with --force-new-cluster
 }
 

@@ -182,7 +182,9 @@ func (x *Explainer) look() *survey {
 		// What was wrong with a former member is no longer examined, but it need not have ended.
 		n := s.node(c.evidence.member)
 		former := n != nil && n.Last != nil && s.seat(n.Name()) == nil
-		if !former && !c.by.Lab && !slices.ContainsFunc(wrong, c.same) {
+		stillDown := n != nil && n.Process == nil && c.several != "" && exitStates[c.kind] != ""
+		staged := c.by.Lab || x.bare && c.by.Line == ""
+		if !former && !stillDown && !staged && !slices.ContainsFunc(wrong, c.same) {
 			c.ended = s.now
 			x.past = append(x.past, c)
 		}

@@ -28,7 +28,8 @@ type history struct {
 	restored             restore
 	moved                move
 	forced               forcedStart
-	solved               bool // the learner has passed the exercise
+	expired, watched     *event.Event // the latest of a lease and of a new watch; may be nil
+	solved               bool         // the learner has passed the exercise
 }
 
 // change is a program on a machine, whose exit has an origin. Without a machine, it is the alarm with that name.
@@ -42,7 +43,7 @@ type failure struct {
 
 // restore is the latest time that the key space was replaced with an older one.
 type restore struct {
-	at, from, to int64  // to is 0 if a log had to be replayed, which may have led past from
+	at, from, to int64  // to is 0 if the new data may reach from, as after the replay of a log
 	replaced     string // the life of the cluster until then, as in disk.Identity
 	emptiedBy    move   // zero unless it began again in a new, empty directory
 }
@@ -62,6 +63,10 @@ func (x *Explainer) Observe(e *event.Event) {
 		}
 	case event.Role:
 		if e.Role != "pre-candidate" || !x.inOutage.Load() { // those repeat for as long as it lasts
+			x.enqueue(*e)
+		}
+	case event.Lease, event.Watch:
+		if len(x.Fleet.All()) == 0 && (e.What == "expired" || e.What == "created") { // Kubernetes has many of its own
 			x.enqueue(*e)
 		}
 	case event.Workload:
@@ -104,6 +109,12 @@ func (x *Explainer) learn(e *event.Event) {
 	case event.Workload:
 		x.workload = e
 		return
+	case event.Lease:
+		x.expired = e
+		return
+	case event.Watch:
+		x.watched = e
+		return
 	case event.Vote:
 		x.votes[e.Member] = *e
 		return
@@ -116,6 +127,10 @@ func (x *Explainer) learn(e *event.Event) {
 				x.restored.to = 0
 			} else if e.Rev <= 1 && e.T-x.moved.at < recoveryTime {
 				x.restored.emptiedBy = x.moved
+			}
+		} else if r := &x.restored; r.at != 0 { // the data was replaced again, which may have undone the loss
+			if r.at, r.to, r.emptiedBy = e.T, e.Rev, (move{}); e.Commit > 0 || e.Rev >= r.from {
+				r.to = 0
 			}
 		}
 	case event.Role:

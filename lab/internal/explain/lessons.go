@@ -42,5 +42,6 @@ const (
 	onDisasters       = "/lessons/disaster/#choose-a-recovery-source"
 	onCompaction      = "/lessons/watches/#watches-and-compaction"
 	onWatches         = "/lessons/watches/#watches-during-a-failover"
+	onLeases          = "/lessons/leases-and-locks/#leases-during-a-failover"
 	onHealth          = "/lessons/health/#endpoint-health"
 )

@@ -40,10 +40,10 @@ func (x *Explainer) originOfText(m *machine.Machine, program, text string) (late
 	return latest
 }
 
-// originOfFlag returns the origin of the line in a program's configuration whose flag a text mentions.
+// originOfFlag returns the origin of the line in a program's configuration whose flag or value a text mentions.
 func (x *Explainer) originOfFlag(m *machine.Machine, program, text string) (latest origin) {
 	for _, line := range configLines(m, program) {
-		if line.flag != "" && strings.Contains(text, line.flag) {
+		if line.flag != "" && (strings.Contains(text, line.flag) || line.isIn(text)) {
 			latest = later(latest, x.known(x.Fleet.Record.OfText(m.Name(), line.file, line.text)))
 		}
 	}
@@ -88,6 +88,20 @@ func exists(m *machine.Machine, file string) bool {
 type configLine struct {
 	file, text string
 	flag       string // the one that it starts with, if any, without hyphens in front
+}
+
+func (l configLine) value() string {
+	_, value, _ := strings.Cut(l.text, "=")
+	return strings.Trim(value, "\"' \\\n")
+}
+
+// isIn reports whether a text has the path or the address that the line sets.
+func (l configLine) isIn(text string) bool {
+	value := l.value()
+	if _, address, isURL := strings.Cut(value, "://"); isURL {
+		return strings.Contains(text, address)
+	}
+	return strings.HasPrefix(value, "/") && strings.Contains(text, value+":")
 }
 
 // configFiles returns where a program's flags usually are.

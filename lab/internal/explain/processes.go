@@ -150,8 +150,13 @@ func (s *survey) damage(n *Node) []cause {
 	}
 	switch failed := n.hasFailed(); {
 	case failed && n.Cause == event.CausePermissions:
-		add("permissions", onStartErrors, "The data directory on %s {is} owned by the wrong user", "",
-			later(s.originOf(name, event.ChangedOwner, n.DataDir), s.originOf(name, event.ChangedRestore, n.DataDir)))
+		dir := n.DataDir
+		if strings.Contains(n.Exit, dir+"/member") { // as after chown without -R
+			dir += "/member"
+		}
+		add("permissions", onStartErrors, "The directory "+strings.ReplaceAll(code(dir), "%", "%%")+
+			" on %s {is} owned by the wrong user", "",
+			later(s.originOf(name, event.ChangedOwner, dir), s.originOf(name, event.ChangedRestore, n.DataDir)))
 	case failed && !slices.Contains(needingData, n.Cause): // it would fail with its data too
 	case failed && n.Cause == event.CauseNotListed && s.originOf(name, event.ChangedRemoved).at != 0: // wiped on purpose
 	case n.lostData():
@@ -172,8 +177,9 @@ var needingData = []event.Cause{event.CauseBootstrapped, event.CauseNoPeers, eve
 var startErrors = map[event.Cause]struct{ kind, lesson, clause string }{
 	event.CauseNoSpace:     {"crashed", onFullDisks, "%s {is} down"},
 	event.CauseVersion:     {"version", onVersions, "The version of %s {is} incompatible with its cluster or its data"},
-	event.CauseUnknownFlag: {"config", onVersions, "%s {is} configured with a flag that it does not accept"},
+	event.CauseUnknownFlag: {"config", onStartErrors, "%s {is} configured with a flag that it does not accept"},
 	event.CauseConfig:      {"config", onStartErrors, "The configuration of %s {is} invalid"},
+	event.CauseAddress:     {"config", onStartErrors, "%s {is} configured with an address that its machine lacks"},
 	event.CauseLogLost:     {"data-lost", onReplacement, "%s {is} missing log entries that it had acknowledged"},
 	event.CauseCorrupt:     {"corrupt", onCorruptAlarm, "The database of %s {is} different from those of its peers"},
 	event.CauseNotListed:   {"config", onNewMembers, "The `--initial-cluster` of %s {is} different from the member list"},
@@ -207,13 +213,13 @@ func (s *survey) failure(n *Node) cause {
 	if c.kind == "crashed" {
 		c.lead += " Its disk has room again."
 	}
-	if c.kind == "config" && n.HasOS() {
+	if (c.kind == "config" || n.Cause == "") && n.HasOS() {
 		c.origin = cmp.Or(s.originOfFlag(n.Machine, "etcd", n.Exit), c.origin)
 	}
 	if start := s.originOf(n.Name(), event.ChangedStart, "etcd"); c.kind == "config" && !n.HasOS() {
 		c.origin = start
 	}
-	return c
+	return s.orUnmounted(c, n.Machine, "etcd", n.Exit)
 }
 
 // hasFailed reports whether etcd on a node is down because of an error.

@@ -28,6 +28,10 @@ func (s *survey) whyRefused(c *chain, one *call) {
 	case why == event.CauseFuture && current > 0 && one.request.Rev > current:
 		refused.clause = fmt.Sprintf("It asked for revision %d, but %s {is} only at revision %d",
 			one.request.Rev, asked, current)
+	case why == event.CauseNoLease:
+		refused.lesson = onLeases
+		refused.lead = "A lease is named by the ID that it got when it was granted, not by its TTL. The ID is no longer " +
+			"valid after the lease has expired or been revoked."
 	case why == event.CauseAuth && s.reference != nil && s.reference.Inspect().AuthEnabled():
 		refused.lead = "Authentication is enabled, so a request needs a valid user (`--user`) whose roles allow it."
 	case why == event.CauseUnsafeChange && leader != nil:

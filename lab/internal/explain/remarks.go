@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/manifest"
@@ -19,20 +20,46 @@ func (s *survey) remarks() (all []cause) {
 				clause: one.name + " is a learner, so it does not vote or count toward the quorum until it is promoted",
 			})
 		}
-		all = append(all, s.unappliedService(one.node)...)
 	}
+	for _, n := range s.nodes {
+		all = append(all, s.unappliedService(n)...)
+	}
+	all = append(all, s.quietClients()...)
 	for _, host := range append(s.Fleet.Names(), recording.Workstation) {
 		all = slices.Concat(all, s.unusedRestores(host), s.duplicateManifests(host))
 	}
 	return all
 }
 
+// quietClients reports recent surprises that produce no error.
+func (s *survey) quietClients() (all []cause) {
+	if e := s.expired; e != nil && s.now-e.T < remembered {
+		all = append(all, cause{
+			lesson: onLeases, evidence: evidence{at: e.T},
+			clause: fmt.Sprintf("At %s, the lease %s expired because no renewal arrived in time, so etcd deleted its keys",
+				clock(e.T), code(e.Text)),
+		})
+	}
+	if e := s.watched; e != nil && s.now-e.T < remembered && e.End == "" && strings.HasSuffix(e.Key, "/") {
+		all = append(all, cause{
+			lesson: onWatches, evidence: evidence{member: e.Member, at: e.T},
+			clause: "The latest watch covers only the exact key " + code(e.Key) + ", because it has no `--prefix`",
+		})
+	}
+	return all
+}
+
 // unappliedService reports a member under systemd that would come back differently, or not at all.
 func (s *survey) unappliedService(n *Node) (all []cause) {
+	about := cause{lesson: onStartErrors, evidence: evidence{member: n.Name()}}
+	if n.HasOS() && n.Systemd.NeedsReload("etcd") {
+		about.clause = "systemd on " + n.Name() + " still uses an earlier version of `etcd.service`, because there has " +
+			"been no daemon-reload since the unit changed"
+		return []cause{about}
+	}
 	if !n.HasOS() || !n.Systemd.Active("etcd") {
 		return nil
 	}
-	about := cause{lesson: onStartErrors, evidence: evidence{member: n.Name()}}
 	if isDisabled(n) {
 		about.clause = "`etcd.service` on " + n.Name() + " is not enabled, so it will not start after a reboot"
 		all = append(all, about)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/member"
 	"quorumlab/lab/recording"
 )
@@ -69,12 +70,17 @@ func (s *survey) state(broken []string) *chain {
 		c.say(roleSymptom, onStartErrors, evidence{}, "The cluster has not formed yet.")
 	case leader == nil:
 		c.say(roleFact, onStartErrors, evidence{}, "No etcd cluster is running yet.")
-	case len(wrong.causes) == 0 && len(broken) > 0:
-		c.say(roleSymptom, "", evidence{member: leader.name}, "etcd has a leader, %s, but a rule of this exercise is "+
-			"broken. %s", leader.name, strings.Join(broken, " "))
 	case len(wrong.causes) == 0 && s.lostWritesRecently() && s.restored.to == 1:
 		c.say(roleSymptom, onRestores, evidence{member: leader.name}, "etcd has a leader, %s, but it started without "+
 			"data, as a new and empty cluster.", leader.name)
+		c.blame(cause{
+			kind: "data-lost", lesson: onRestores, evidence: evidence{member: leader.name}, delayed: true,
+			clause: "The cluster {is} running without its earlier data",
+			origin: origin{s.restored.at, s.originOf(leader.name, event.ChangedData, "deleted").by},
+		})
+	case len(wrong.causes) == 0 && len(broken) > 0:
+		c.say(roleSymptom, "", evidence{member: leader.name}, "etcd has a leader, %s, but a rule of this exercise is "+
+			"broken. %s", leader.name, strings.Join(broken, " "))
 	case len(wrong.sentences) == 0:
 		c.say(roleHealthy, onHealth, evidence{member: leader.name}, "%s is the leader, and %s.", leader.name,
 			s.attendance(leader))

@@ -89,7 +89,7 @@ func (s *survey) crowdedDatabase(n *Node) []cause {
 	switch {
 	case slices.ContainsFunc(s.nodes, hasMore):
 		c.kind, c.evidence.key = "quota", "quota"
-		c.clause = fmt.Sprintf("The quota of %s {is} only %s, too little for its database", n.Name(), size(quota))
+		c.clause = fmt.Sprintf("The quota of %s {is} only %s, too little for its database{,}", n.Name(), size(quota))
 		if n.HasOS() {
 			c.origin = s.originOfFlag(n.Machine, "etcd", "quota-backend-bytes")
 		}
@@ -99,7 +99,9 @@ func (s *survey) crowdedDatabase(n *Node) []cause {
 			"defragmentation releases", size(quota))
 	default:
 		c.kind, c.clause = "database-full", fmt.Sprintf("The database {is} filling its quota of %s", size(quota))
-		if prefix, bytes := largestPrefix(n.Last); bytes > used/2 {
+		if prefix, bytes := largestPrefix(n.Last); used < file/4*3 {
+			c.clause += ", partly with free pages that only defragmentation releases"
+		} else if bytes > used/2 {
 			c.clause += ", mostly with keys under " + code(prefix)
 		} else if prefix == "" {
 			c.clause += ", mostly with old revisions that only compaction removes"

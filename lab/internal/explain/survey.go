@@ -148,7 +148,7 @@ func (s *survey) node(name string) *Node {
 
 // nodeWithID prefers a running process: a copied data directory gives two nodes one ID.
 func (s *survey) nodeWithID(id uint64) *Node {
-	return cmp.Or(find(s.nodes, func(n *Node) bool { return n.ID == id && n.Process != nil }),
+	return cmp.Or(find(s.nodes, func(n *Node) bool { return n.ID == id && n.Process != nil && !s.isOutsider(n) }),
 		find(s.nodes, func(n *Node) bool { return n.ID == id }))
 }
 
@@ -199,12 +199,16 @@ func (s *survey) dial(from, to *seat) []cause {
 }
 
 func (s *survey) wrongPeerURL(from, to *seat) []cause {
+	problem := "not listening"
 	if r := s.Host(from.name).Trace(to.peerURL.host, to.peerURL.port); r.Machine == to.name && r.Listening {
-		return nil
+		if to.node.Process.Inspect().ClientScheme(to.node.Address(), to.peerURL.port) == "" {
+			return nil
+		}
+		problem = "serving clients instead of peers"
 	}
 	return []cause{{
 		kind: "peer-url", lesson: onPorts, evidence: evidence{member: to.name},
-		clause: fmt.Sprintf("%s {is} not listening at its peer URL, %s", to.name, to.peerURL),
+		clause: fmt.Sprintf("%s {is} %s at its peer URL, %s", to.name, problem, to.peerURL),
 	}}
 }
 
