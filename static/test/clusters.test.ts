@@ -53,3 +53,11 @@ test("a member is removed only by its own cluster, and until it is listed again"
   assert.deepEqual(after(removal, learner, removal).removed, ["m3"]);
   assert.deepEqual(after(...split, listed("removed", "m1")).removed, ["m3"]);
 });
+
+test("a forced start removes the stopped members, and a running one when it exits", () => {
+  const down = (member: string, why: string) => ({ t: 0, type: "member", member, state: "down", why }) as const;
+  const forced = [down("m2", "killed"), { ...listed("restored", "m1"), why: "forced" }] as Parameters<typeof after>;
+  assert.deepEqual(after(...forced).removed, ["m2"]);
+  const exit = down("m3", "the member has been permanently removed from the cluster");
+  assert.deepEqual(after(...forced, exit).removed, ["m2", "m3"]);
+});

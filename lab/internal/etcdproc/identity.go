@@ -253,8 +253,11 @@ func (rt *Runtime) historyOf(n *Node, cluster uint64) (name string) {
 }
 
 // tellMembership tells, with the first content of a history, who belongs to it.
-func (rt *Runtime) tellMembership(n *Node, members []*api.Member, index, term uint64) {
+func (rt *Runtime) tellMembership(n *Node, h *history, members []*api.Member, index, term uint64) {
 	e := event.Event{Type: event.Membership, What: "restored", Index: index, Term: term}
+	if h.forced {
+		e.Why = "forced"
+	}
 	for _, m := range members {
 		name := rt.nameFrom(n, hostOf(m.PeerURLs))
 		if m.IsLearner {

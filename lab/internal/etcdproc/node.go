@@ -186,7 +186,7 @@ func (rt *Runtime) tellContent(n *Node, h *history, dir *disk.Dir) {
 		rt.Replaced(dir)
 	}
 	if s := dir.LatestSnapshot(); s != nil {
-		rt.tellMembership(n, member.MembersOf(s.State), s.Meta.Index, s.Meta.Term)
+		rt.tellMembership(n, h, member.MembersOf(s.State), s.Meta.Index, s.Meta.Term)
 	}
 }
 

@@ -59,6 +59,7 @@ export interface MemberEvent extends Base<"member"> {
 
 /** Who belongs to the cluster, by the machines they run on: told when it begins and whenever it changes. */
 export interface MembershipEvent extends Base<"membership"> {
+  readonly why?: "forced";
   readonly what?: "founded" | "added" | "removed" | "updated" | "promoted" | "restored";
   /** Members with a vote. */
   readonly members?: readonly string[];

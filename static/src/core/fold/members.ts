@@ -6,6 +6,9 @@ import { type Ballot, DEFAULT_FSYNC_MICROS, ELECTION_TIMEOUT_MICROS, type Member
 import type { Handlers } from "./handlers.ts";
 import { notice } from "./notices.ts";
 
+/** member.ReasonRemoved. After a forced start, no other event tells of a running member's removal. */
+const REMOVED = "the member has been permanently removed from the cluster";
+
 export const members: Handlers = {
   member(state, event) {
     arrived(state, event);
@@ -17,6 +20,9 @@ export const members: Handlers = {
     member.state = event.state;
     member.why = event.why ?? "";
     member.id = event.text ?? member.id;
+    if (event.why === REMOVED || (event.state === "up" && was === "starting")) {
+      member.removed = event.why === REMOVED;
+    }
     if (event.state === "down" || event.state === "starting") {
       forgetVolatile(member, event.t);
     }
