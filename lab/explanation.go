@@ -38,6 +38,7 @@ func (w *World) newExplainer(latency, fsync time.Duration) *explain.Explainer {
 		Logs:         func(name string) ([]string, error) { return w.etcd.Logs(name) },
 		APIServer:    func(name string) *explain.APIServer { return w.kube.DescribeAPIServer(name) },
 		ProbeRefusal: func(name, container string) string { return w.kube.ProbeRefusal(name, container) },
+		StartProblem: func(name, container string) string { return w.kube.StartProblem(name, container) },
 		Backends:     func(name string, port int) ([]string, bool) { return w.kube.Backends(name, port) },
 	})
 }

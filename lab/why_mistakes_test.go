@@ -40,7 +40,7 @@ var mistakes = []whyScenario{
 		explains("etcdctl get a --rev=2", "command", "before revision 3 has been compacted", "`etcdctl compact 3`"),
 		explains("etcdctl watch a --rev=2", "command", "Your watch", "`etcdctl compact 3`"),
 		explains("etcdctl get a --rev=9", "command", "only at revision 3"),
-		explains("etcdctl put a 1 --lease=60", "command", "not by its TTL"),
+		explains("etcdctl put a 1 --lease=60", "command", "No lease has that ID"),
 		explains("etcdctl lease grant 2; timeout 4 etcdctl watch a/", "command"),
 		askWhy("has no `--prefix`", "expired because no renewal"),
 		explains(leadM1+"; lab partition m2; etcdctl watch a"+atM2, "command", "Your watch", "`lab partition m2`"),
@@ -61,7 +61,7 @@ var mistakes = []whyScenario{
 		askWhy("must be removed and added again", "`lab wipe m3`"),
 		typeLine("etcdctl member remove $(etcdctl member list | grep ' m3,' | cut -d, -f1)"),
 		typeLine("lab start m3 --initial-cluster-state=existing"),
-		askWhy("different from the member list"),
+		askWhy("must be added to the member list first"),
 		typeLine("etcdctl member add m3 --peer-urls=http://10.0.0.13:2380; sleep 1"),
 		typeLine("lab start m3 --initial-cluster-state=existing; sleep 3"),
 		askWhy("found no fault", "!was on the member list"),
@@ -94,6 +94,18 @@ var mistakes = []whyScenario{
 	{"unmounted file", recording.World{Topology: recording.Kubeadm}, []whyStep{
 		typeLine("sed -i 's#path: /etc/kubernetes/pki/etcd#path: /var/lib/new#' " + manifestFile + "; sleep 5"),
 		askWhy("exists on the machine", "outside the volumes of etcd", "you ran `sed"),
+	}},
+	{"manifest", recording.World{Topology: recording.Kubeadm}, []whyStep{
+		typeLine(`printf '[Service]\nExecStart=etcdctl get a\n' > /etc/systemd/system/job.service; systemctl start job; sleep 6`),
+		askWhy("etcdctl failed in `job.service`", "was connecting without it"),
+		typeLine("sed -i '/listen-client/s/2379/2479/g' " + manifestFile + "; sleep 6"),
+		askWhy("`--listen-client-urls` of controlplane are `https://127.0.0.1:2479", "you ran `sed -i '/listen"),
+		typeLine("sed -i 's/etcd:3.*/etcd:3.66-0/' " + manifestFile + "; sleep 5"),
+		askWhy("ErrImagePull", "etcd:3.66-0`"),
+	}},
+	{"tiny quota", recording.World{Members: 1}, []whyStep{
+		explains("lab kill m1; lab start m1 --quota-backend-bytes=2048; sleep 2; etcdctl put a 1", "command", "only 2 KiB",
+			"!compaction"),
 	}},
 	{"stacked", recording.World{Topology: recording.Stacked}, []whyStep{
 		typeLine("scp /etc/kubernetes/pki/etcd/server.* controlplane-2:/etc/kubernetes/pki/etcd/"),

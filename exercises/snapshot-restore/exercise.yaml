@@ -31,6 +31,7 @@ steps:
       else all([before(saved("backup.db").verified_at, m.wiped_at) for m in machines]))
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
+      - If you have already wiped a disk, it is too late to verify the backup. Start over.
     explain: >
       `etcdutl` read the file and counted its keys. It works directly on files and does not need a running cluster.
 

@@ -156,3 +156,19 @@ func (l *pull) news(container *manifest.Container) []object.Happening {
 		{Warning: true, Reason: "Failed", Message: "Error: ErrImagePull", Field: at},
 	}
 }
+
+// StartProblem returns why the kubelet cannot create a static Pod's container, such as a missing image or volume.
+func (k *Kubelet) StartProblem(container string) string {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	for _, p := range k.pods {
+		switch failed := p.pulls[container]; {
+		case !p.Static() || p.ending || p.Metadata.Name != container:
+		case p.workload != nil && p.workload.problem != nil:
+			return p.workload.problem.Error()
+		case failed != nil:
+			return failed.reason + ": " + failed.image
+		}
+	}
+	return ""
+}

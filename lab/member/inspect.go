@@ -211,3 +211,6 @@ func (i Inspection) ExitCause() event.Cause {
 
 // Forced reports whether the process was started with --force-new-cluster.
 func (i Inspection) Forced() bool { return i.m.cfg.Settings.ForceNewCluster }
+
+// ClientURLs returns the URLs at which the member listens for clients.
+func (i Inspection) ClientURLs() []string { return i.m.cfg.listenURLs().Clients }

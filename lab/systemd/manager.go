@@ -99,6 +99,9 @@ func New(machine Machine) *Manager {
 func (m *Manager) StartProblem(name string) string {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if u := m.peek(name); u != nil && u.invalid && !u.masked && len(u.warnings) > 0 {
+		return u.warnings[len(u.warnings)-1]
+	}
 	if u := m.units[name]; u != nil && u.state != "inactive" {
 		return u.problem
 	}

@@ -48,6 +48,11 @@ func (rt *Runtime) ProbeRefusal(name, container string) string {
 	return rt.Node(name).kubelet.ProbeRefusal(container)
 }
 
+// StartProblem is kubelet.Kubelet.StartProblem on a machine.
+func (rt *Runtime) StartProblem(name, container string) string {
+	return rt.Node(name).kubelet.StartProblem(container)
+}
+
 // Backends returns the addresses to which HAProxy on a machine forwards a port. ok is false unless its latest
 // configuration has that port.
 func (rt *Runtime) Backends(name string, port int) (addresses []string, ok bool) {

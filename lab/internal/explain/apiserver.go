@@ -76,6 +76,8 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 			clause: capitalized(a.title()) + " {is} unable to start because of that error",
 			origin: s.originOfFlag(a.Machine, "kube-apiserver", a.Failure),
 		}, a.Machine, "kube-apiserver", a.Failure))
+	case len(storage.causes) == 1 && storage.causes[0].kind == "cluster-id": // its member may answer, from other data
+		c.blame(storage.causes...)
 	case len(storage.causes) > 0:
 		if c.lacksAny(storage.causes) {
 			c.link(onAPIPath, a.Name(), "%s cannot work without etcd, which holds all of its data.", capitalized(a.title()))

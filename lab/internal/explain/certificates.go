@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"bytes"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -163,10 +164,34 @@ func (s *survey) verify(
 	err := s.checkSignature(pair, authorities, usage)
 	if _, unknown := errors.AsType[x509.UnknownAuthorityError](err); unknown {
 		add("certificate-authority", onTLS, "signed by a CA that "+verifier.name+" does not trust")
+		causes = append(causes, s.replacedAuthority(holder, leaf)...)
 	} else if invalid, ok := errors.AsType[x509.CertificateInvalidError](err); ok && invalid.Reason == x509.IncompatibleUsage {
 		add("certificate-usage", onTLS, "not issued for this use ("+code(err.Error())+")")
 	}
 	return causes
+}
+
+// replacedAuthority reports a member's own CA file that no longer has the issuer of its certificate.
+func (s *survey) replacedAuthority(holder party, leaf *x509.Certificate) []cause {
+	m := s.Fleet.Named(holder.machine)
+	if m == nil || holder.files == nil {
+		return nil
+	}
+	file, hadIssuer := holder.files.TrustedCA, false
+	lacksIssuer := func(content []byte) bool {
+		ca, err := pki.Parse(content)
+		has := err == nil && leaf.CheckSignatureFrom(ca) == nil
+		hadIssuer = hadIssuer || has
+		return !has
+	}
+	replaced := s.known(s.Fleet.Record.OfState(m.Name(), file, lacksIssuer))
+	if now, _ := m.Files().ReadFile(file); !hadIssuer || bytes.Count(now, []byte("BEGIN")) != 1 || !lacksIssuer(now) {
+		return nil
+	}
+	return []cause{{
+		kind: "certificate-authority", lesson: onTLS, evidence: evidence{member: m.Name()}, origin: replaced,
+		clause: fmt.Sprintf("%s on %s {is} a different CA", code(file), m.Name()),
+	}}
 }
 
 func (s *survey) checkSignature(pair *tls.Certificate, authorities *x509.CertPool, usage x509.ExtKeyUsage) error {

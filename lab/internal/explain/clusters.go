@@ -86,6 +86,9 @@ func (s *survey) separateClusters() []cause {
 	var started int64
 	for _, n := range odd {
 		c.origin = later(c.origin, later(s.known(n.Restored), s.known(n.Founded)))
+		if n.HasOS() && n.Restored.At == 0 {
+			c.origin = later(c.origin, s.originOfText(n.Machine, "etcd", "--initial-cluster="))
+		}
 		started = max(started, s.Explainer.running[change{n.Name(), "etcd"}])
 	}
 	if odd[0].Restored.At == 0 {
@@ -115,11 +118,15 @@ func (s *survey) whySeparate(odd []*Node) string {
 	alone := slices.DeleteFunc(slices.Clone(odd), func(n *Node) bool { return len(n.Process.Identity().Members) != 1 })
 	switch {
 	case x.ClusterID == y.ClusterID && (a.Forced || b.Forced):
-		return "A start with `--force-new-cluster` made " + s.forced.member + " a cluster of its own, without telling " +
-			"the other members."
+		forced := slices.DeleteFunc(slices.Concat(s.clusters...), func(n *Node) bool { return !n.Process.Inspect().Forced() })
+		return "Each start with `--force-new-cluster` makes a cluster of one, without telling the other members. That " +
+			"happened on " + cmp.Or(list(nodeNames(forced)), s.forced.member) + "."
 	case len(alone) > 0 && alone[0].Restored.At != 0:
 		return "The snapshot was restored for " + list(nodeNames(alone)) + " without an `--initial-cluster` that lists " +
 			"all members. Each such restore makes a new cluster of one."
+	case len(alone) > 0 && exists(alone[0].Machine, manifestOf("etcd")):
+		return list(nodeNames(alone)) + " started without data, from a manifest that lists no other member. kubeadm " +
+			"writes that for the first node of a new cluster. Further nodes must join instead."
 	case len(alone) > 0:
 		return list(nodeNames(alone)) + " started without data, and with no other member in `--initial-cluster`. Each " +
 			"such start makes a new cluster of one."
@@ -231,4 +238,19 @@ func (s *survey) sharedMachine(name string) string {
 		return "The member list has a second entry with a peer URL on " + name + ", and no etcd runs for that entry."
 	}
 	return ""
+}
+
+// notListed refines the cause of a failed join. Either side of the comparison may be the wrong one, so it shows the list.
+func (s *survey) notListed(c cause, n *Node) cause {
+	var urls []string
+	for _, m := range s.reference.Members() {
+		urls = append(urls, m.PeerURLs...)
+	}
+	slices.Sort(urls)
+	c.lead += " The member list has the peer URLs " + code(strings.Join(urls, ",")) + "."
+	leadsHere := func(url string) bool { return s.trace(n.Name(), parseAddress(url)).Machine == n.Name() }
+	if !slices.ContainsFunc(urls, leadsHere) {
+		c.clause = n.Name() + " {is} unable to join, because it must be added to the member list first{,}"
+	}
+	return c
 }

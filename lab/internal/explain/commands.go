@@ -153,10 +153,15 @@ func (u *Use) End(exit int) int {
 	suspects, api, talked := slices.Clone(u.suspects), u.api, u.talked
 	u.mu.Unlock()
 	x := u.x
-	if u.by.N == 0 || !talked || !x.enter() {
+	isJob := u.by.Unit != "" && u.by.Line != ""
+	if u.by.N == 0 && !isJob || !talked || !x.enter() {
 		return exit
 	}
 	defer x.mu.Unlock()
+	if isJob {
+		x.jobEnded(u, suspects, exit)
+		return exit
+	}
 	t := x.terminal(u.by.Session)
 	if u.by.N < t.n { // a background job
 		return exit
@@ -229,7 +234,7 @@ func (x *Explainer) answer(by shell.Author) (c *chain, n int) {
 		c = &chain{}
 		if by.N > 1 && t.failed == by.N-1 {
 			c.say(roleFact, "", evidence{what: "terminal"}, "The lab saw no failed request to etcd or the API server from "+
-				"your last command, so this is about the present state.")
+				"your last command, so read its own output for the reason. This is the present state.")
 		}
 		var broken []string
 		if x.brokenRules != nil {

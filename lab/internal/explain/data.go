@@ -56,8 +56,8 @@ func (s *survey) unevenRestore() (causes []cause) {
 			own.Inspect().Store().Rev() != leader.Inspect().Store().Rev() {
 			causes = append(causes, cause{
 				kind: "corrupt", lesson: onRestores, evidence: evidence{member: one.name},
-				lead: "The same log gives the members different revisions, as it does unless all of them are restored " +
-					"from the same snapshot in the same way.",
+				lead: "The members have applied the same log, but are at different revisions. All members must be restored " +
+					"from the same snapshot, with the same revision bump.",
 				clause: "The database of " + one.name + " {is} different from that of the leader",
 			})
 		}

@@ -41,6 +41,8 @@ type Environment struct {
 	APIServer func(machine string) *APIServer
 	// ProbeRefusal returns the message of a static Pod's latest probe, if it found nothing listening.
 	ProbeRefusal func(machine, container string) string
+	// StartProblem returns why the kubelet cannot create a static Pod's container, or "".
+	StartProblem func(machine, container string) string
 	// Backends returns where a machine's load balancer forwards a port, if it is configured for that port.
 	Backends func(machine string, port int) (addresses []string, ok bool)
 }

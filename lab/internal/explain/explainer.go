@@ -45,6 +45,7 @@ type Explainer struct {
 	explanations   uint64
 	history
 	startedAt    int64
+	failedJob    failedJob
 	toldClusters []string
 	brokenRules  func() []string // may be nil
 	terminals    map[int]*terminal
@@ -292,7 +293,7 @@ func (x *Explainer) Feedback() string {
 	for _, one := range all.mentioned {
 		own := one.by.Line != ""
 		if one.ended == 0 && len(shown.sentences) < maxSentences &&
-			(own || !x.rules.Hint && slices.ContainsFunc(all.causes, one.same)) {
+			(own || !x.rules.Hint && slices.ContainsFunc(slices.Concat(all.causes, x.failedJob.causes), one.same)) {
 			shown.blame(one)
 		}
 	}

@@ -120,6 +120,14 @@ func (s *survey) unsupervised(m *machine.Machine, program string) (causes []caus
 			})
 		}
 	}
+	if problem := s.StartProblem(m.Name(), program); problem != "" && causes == nil {
+		causes = append(causes, cause{
+			kind: "manifest", lesson: onStaticPods, evidence: evidence{member: m.Name()},
+			lead:   fmt.Sprintf("The kubelet on %s reports %s.", m.Name(), code(problem)),
+			clause: fmt.Sprintf("%s on %s {is} without a container", program, m.Name()),
+			origin: s.changes[change{m.Name(), program}], delayed: true,
+		})
+	}
 	if !m.Runs("kubelet") {
 		c := s.exited(m.Name(), "kubelet", "The kubelet on "+m.Name(), "stopped")
 		c.lead, c.lesson = fmt.Sprintf("%s on %s is not running, and only the kubelet starts it.", program, m.Name()), onStaticPods
@@ -218,6 +226,9 @@ func (s *survey) failure(n *Node) cause {
 	}
 	if start := s.originOf(n.Name(), event.ChangedStart, "etcd"); c.kind == "config" && !n.HasOS() {
 		c.origin = start
+	}
+	if n.Cause == event.CauseNotListed && s.reference != nil {
+		return s.notListed(c, n)
 	}
 	return s.orUnmounted(c, n.Machine, "etcd", n.Exit)
 }

@@ -30,8 +30,10 @@ func (s *survey) whyRefused(c *chain, one *call) {
 			one.request.Rev, asked, current)
 	case why == event.CauseNoLease:
 		refused.lesson = onLeases
-		refused.lead = "A lease is named by the ID that it got when it was granted, not by its TTL. The ID is no longer " +
-			"valid after the lease has expired or been revoked."
+		refused.lead = "No lease has that ID. Either the lease has expired or been revoked, or the value is not the ID " +
+			"that its grant printed."
+		c.blame(refused)
+		c.note(s.expiredLease()...)
 	case why == event.CauseAuth && s.reference != nil && s.reference.Inspect().AuthEnabled():
 		refused.lead = "Authentication is enabled, so a request needs a valid user (`--user`) whose roles allow it."
 	case why == event.CauseUnsafeChange && leader != nil:

@@ -57,6 +57,11 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 	}
 	scheme := n.Process.Inspect().ClientScheme(r.Legs[0].Packet.Destination.IP, at.port)
 	if scheme == "" {
+		urls := code(strings.Join(n.Process.Inspect().ClientURLs(), ","))
+		wrong.lead += fmt.Sprintf(" The `--listen-client-urls` of %s are %s.", n.Name(), urls)
+		if moved := s.originOfFlag(n.Machine, "etcd", "listen-client-urls"); moved.at > wrong.at && at.port == recording.ClientPort {
+			wrong.clause, wrong.origin = etcdOn(n)+" {is} configured to listen there", moved
+		}
 		return n, []cause{wrong}, nil
 	}
 	if client.connected {

@@ -125,7 +125,8 @@ func (s *survey) sayChecked(c *chain) {
 // lostWritesRecently leaves out the cluster that an exercise tore down so that the learner can build one.
 func (s *survey) lostWritesRecently() bool {
 	r := s.restored
-	return s.wasRestored() && r.to > 0 && s.now-r.at < 10*remembered && (!s.bare || r.to > 1)
+	return s.wasRestored() && r.to > 0 && s.now-r.at < 10*remembered && (!s.bare || r.to > 1) &&
+		len(s.clusters) < 2 && s.diverged() == nil // otherwise some members may still have them
 }
 
 func isFirewall(c cause) bool { return c.kind == "firewall" }

@@ -13,6 +13,9 @@ import (
 // nearlyFullPercent of its quota is the size at which a database is mentioned.
 const nearlyFullPercent = 90
 
+// emptyDatabaseBytes is a size that no compaction or defragmentation gets a database below.
+const emptyDatabaseBytes = 20 << 10
+
 func (s *survey) fullDisk(n *Node) []cause {
 	if _, full := n.Disk.State(); !full {
 		return nil
@@ -87,7 +90,7 @@ func (s *survey) crowdedDatabase(n *Node) []cause {
 	c := cause{lesson: onDatabaseGrowth, evidence: evidence{member: n.Name(), what: "chart", key: "db-size"}}
 	hasMore := func(other *Node) bool { return other.Last != nil && other.Last.Inspect().Quota()/2 > quota }
 	switch {
-	case slices.ContainsFunc(s.nodes, hasMore):
+	case slices.ContainsFunc(s.nodes, hasMore), quota <= emptyDatabaseBytes:
 		c.kind, c.evidence.key = "quota", "quota"
 		c.clause = fmt.Sprintf("The quota of %s {is} only %s, too little for its database{,}", n.Name(), size(quota))
 		if n.HasOS() {

@@ -199,16 +199,16 @@ func (s *survey) dial(from, to *seat) []cause {
 }
 
 func (s *survey) wrongPeerURL(from, to *seat) []cause {
-	problem := "not listening"
+	clause := "%s {is} not listening at its peer URL, %s"
 	if r := s.Host(from.name).Trace(to.peerURL.host, to.peerURL.port); r.Machine == to.name && r.Listening {
 		if to.node.Process.Inspect().ClientScheme(to.node.Address(), to.peerURL.port) == "" {
 			return nil
 		}
-		problem = "serving clients instead of peers"
+		clause = "The peer URL of %s in the member list {is} %s, which is its client port"
 	}
 	return []cause{{
 		kind: "peer-url", lesson: onPorts, evidence: evidence{member: to.name},
-		clause: fmt.Sprintf("%s {is} %s at its peer URL, %s", to.name, problem, to.peerURL),
+		clause: fmt.Sprintf(clause, to.name, to.peerURL),
 	}}
 }
 
