@@ -107,11 +107,16 @@ var mistakes = []whyScenario{
 		explains("lab kill m1; lab start m1 --quota-backend-bytes=2048; sleep 2; etcdctl put a 1", "command", "only 2 KiB",
 			"!compaction"),
 	}},
+	{"forced start", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1 + "; sleep 5; etcdctl member remove $(etcdctl member list | grep ' m3,' | cut -d, -f1); sleep 1"),
+		typeLine("lab kill m1; lab start m1 --force-new-cluster; sleep 4"),
+		askWhy("m2 has been missing", "you ran `lab start m1 --force", "you ran `etcdctl member remove"),
+	}},
 	{"stacked", recording.World{Topology: recording.Stacked}, []whyStep{
 		typeLine("scp /etc/kubernetes/pki/etcd/server.* controlplane-2:/etc/kubernetes/pki/etcd/"),
 		askWhy("issued for `controlplane-1", "invalid for the address `10.0.0.12`", "when you ran `scp"),
 		typeLine(`sed -i '/--data-dir/a\    - --force-new-cluster' ` + manifestFile + "; sleep 12"),
-		askWhy("controlplane-2 and controlplane-3 have been missing", "each time it starts", "!went back"),
+		askWhy("controlplane-2 and controlplane-3 have been missing", "each time it starts", "! to 1,"),
 	}},
 	{"reset", recording.World{Topology: recording.Kubeadm}, []whyStep{
 		typeLine("mv " + manifestFile + " /root; sleep 3"),

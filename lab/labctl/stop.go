@@ -18,6 +18,7 @@ func (c *call) stop(name string) error {
 	case err := <-exited:
 		return err
 	case <-c.Ctx.Done():
+		c.Notice(name + " already has the signal, and will still stop")
 		return errInterrupted
 	}
 }

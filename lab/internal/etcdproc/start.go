@@ -26,6 +26,9 @@ func (rt *Runtime) Start(name string, flags map[string]string) error {
 	if flags["initial-cluster-state"] == "existing" {
 		time.Sleep(joinAfter)
 	}
+	if state := rt.State(n); state.Stopping && state.Process != nil {
+		return fmt.Errorf("%s is still stopping; start it when it is down", n.name)
+	}
 	if rt.Process(n) != nil {
 		return fmt.Errorf("%s is already running", n.name)
 	}

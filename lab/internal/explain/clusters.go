@@ -211,9 +211,9 @@ func (s *survey) removed(name string) cause {
 		lead:   "A member that is removed from the cluster shuts down, and cannot rejoin with its old data.",
 		origin: s.originOf(name, event.ChangedRemoved),
 	}
-	if s.forced.at > c.at {
+	if s.forcedOut[name] > c.at {
 		c.lead = s.forced.member + " was started with `--force-new-cluster`, which removed all other members."
-		c.origin, c.lesson = s.forced.origin, onForcedStarts
+		c.origin, c.lesson = origin{s.forcedOut[name], s.forced.by}, onForcedStarts
 	}
 	return c.about(name, "%s {is} missing from the member list", "%s {are} missing from the member list")
 }

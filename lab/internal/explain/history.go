@@ -10,12 +10,13 @@ import (
 
 // history is what events have told about the past.
 type history struct {
-	changes  map[change]origin
-	running  map[change]int64 // when the latest process started
-	dataDirs map[string]string
-	votes    map[string]event.Event // the latest of each member
-	apiUp    map[string]bool
-	failures map[string]failure
+	changes   map[change]origin
+	running   map[change]int64 // when the latest process started
+	dataDirs  map[string]string
+	votes     map[string]event.Event // the latest of each member
+	forcedOut map[string]int64       // when a forced start dropped a member
+	apiUp     map[string]bool
+	failures  map[string]failure
 	// hadManifest has the programs that the kubelet has run on a machine.
 	hadManifest map[change]bool
 
@@ -168,6 +169,9 @@ func (x *Explainer) learnMembership(e *event.Event) {
 		}
 	}
 	for _, name := range x.listed {
+		if e.Why == "forced" && !slices.Contains(now, name) {
+			x.forcedOut[name] = e.T
+		}
 		if e.What == "removed" && !slices.Contains(now, name) {
 			x.Fleet.Record.Add(x.whoAsked("MemberRemove"), name, event.ChangedRemoved, "")
 		}

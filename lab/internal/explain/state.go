@@ -295,6 +295,9 @@ func (s *survey) admitIgnorance(c *chain) {
 func (s *survey) recentPast() []cause {
 	last := s.past[max(0, len(s.past)-3):]
 	return slices.DeleteFunc(slices.Clone(s.past), func(c cause) bool {
+		if c.at != 0 && c.at <= s.restored.at {
+			return true // it concerned the cluster that was replaced
+		}
 		return !slices.ContainsFunc(last, func(l cause) bool { return c.same(l) || c.by.Line != "" && c.by == l.by })
 	})
 }
