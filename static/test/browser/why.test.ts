@@ -98,7 +98,10 @@ for (const [name, path, device] of [
     await inspect("explanation", ".why-panel");
     await page.locator(".is-cause button").first().click();
     await inspect("evidence", ".why-caption");
-    await visit.type("echo status-$?");
+    if (name === "lesson") {
+      await page.locator(".why-caption p").press("e");
+    }
+    await visit.type(name === "lesson" ? "cho status-$?" : "echo status-$?");
     await visit.shows("status-1");
     assert.equal(await page.locator(".runs, .why-caption, #dock .why-panel").count(), 0);
   });

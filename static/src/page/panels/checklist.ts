@@ -73,6 +73,9 @@ export class Checklist {
         document.getElementById(anchor(exercise.id))?.classList.toggle("is-running", running);
       }
     });
+    lab.explained.subscribe(() => {
+      this.open.value = false;
+    });
     onProgress(() => this.refresh());
     lab.onReset(() => {
       if (lab.history.count === 0) {

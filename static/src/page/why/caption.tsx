@@ -13,8 +13,15 @@ export function EvidenceCaption({ lab, wentOn }: { lab: Lab; wentOn: () => void 
   if (evidence === undefined) {
     return null;
   }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (/^[\w./]$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey) {
+      lab.leaveEvidence();
+      wentOn(); // the character follows the focus into the terminal
+    }
+    backOnEscape(lab, event);
+  };
   return (
-    <div class="why-caption" role="status" onKeyDown={(event) => backOnEscape(lab, event)}>
+    <div class="why-caption" role="status" onKeyDown={onKeyDown}>
       <p tabIndex={-1} ref={caption}>
         {text}
       </p>

@@ -18,6 +18,7 @@ let current: ExplanationPanel | null = null;
 export function showExplanation(lab: Lab, explanation: Explanation): void {
   current?.close();
   lab.leaveEvidence();
+  lab.explained.value++;
   current = new ExplanationPanel(lab, explanation);
 }
 
