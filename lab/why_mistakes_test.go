@@ -2,6 +2,7 @@ package lab
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"quorumlab/lab/event"
@@ -29,8 +30,11 @@ var mistakes = []whyScenario{
 		askWhy("new and empty cluster", "`/home/learner/default.etcd` has been unused", "!no fault"),
 		typeLine("lab kill all; lab wipe all; " + restoreEach + asMember + thenStart),
 		askWhy("found no fault", "!are lost"),
-		typeLine("lab kill m3; lab wipe m3; cp -r m1.etcd m3.etcd; lab start m3; sleep 1"),
+		typeLine("lab kill all; lab wipe m3; cp -r m1.etcd m3.etcd; lab start m1 m3; sleep 1"),
 		askWhy("m1 and m3 have been running with one member ID"),
+		typeLine("lab kill all; lab wipe all; lab start m2 m3; " + strings.Replace(restoreEach, "1 2 3", "1", 1) + asMember +
+			thenStart),
+		askWhy("All members must be restored", "database of m1 ", "!no fault"),
 	}},
 	{"requests", recording.World{Members: 3}, []whyStep{
 		explains("etcdctl get a --endpoints=10.0.0.11:2380", "command", "is the peer port"),

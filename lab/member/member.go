@@ -256,6 +256,9 @@ func (m *Member) startRaft(fresh bool) error {
 	return nil
 }
 
+// FoundingEntries is the length of a new cluster's log.
+const FoundingEntries = 2
+
 // found begins the log as every founder does: raft's configuration, and the
 // members as etcd knows them.
 func (m *Member) found() error {

@@ -32,11 +32,14 @@ func (rt *Runtime) RestoreDataDir(path string, plan etcdutl.RestorePlan) error {
 	for r := range plan.Revisions {
 		store.Revisions = append(store.Revisions, &mvcc.Revision{Main: r.Main, Sub: r.Sub, Tombstone: r.Tombstone, KV: *r.KV})
 	}
-	index := uint64(len(plan.Members))
+	// As in etcd, the log ends where a founder's first entries do. A restored member therefore follows members that have
+	// the same cluster ID but other data, and nothing notices.
+	const index = member.FoundingEntries
 	dir := disk.NewDir()
 	dir.Put(id, &disk.Snapshot{
 		Meta: raft.SnapshotMeta{
-			Version: raft.SnapshotVersionMax, ID: fmt.Sprintf("%016x-%016x", 1, index), Index: index, Term: 1,
+			Version: raft.SnapshotVersionMax, ID: fmt.Sprintf("%016x-%016x", 1, len(plan.Members)),
+			Index: index, Term: 1,
 			Configuration: servers, ConfigurationIndex: 1,
 		},
 		State: member.RestoredState(index, store, plan.Meta),

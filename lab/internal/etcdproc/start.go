@@ -2,6 +2,7 @@ package etcdproc
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"time"
@@ -96,10 +97,10 @@ func (rt *Runtime) start(n *Node, config *etcdconfig.Config) error {
 func (rt *Runtime) survives(n *Node) error {
 	for range survival / tick {
 		rt.mu.Lock()
-		p, why := n.proc, n.why
+		p, why, cause := n.proc, n.why, n.cause
 		rt.mu.Unlock()
 		if p == nil {
-			return fmt.Errorf("%s: %s", n.name, why)
+			return fmt.Errorf("%s: %w", n.name, cause.Wrap(errors.New(why)))
 		}
 		if p.Joined() {
 			return nil

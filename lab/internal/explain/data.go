@@ -47,18 +47,23 @@ func (s *survey) authorOfData(n *Node) maker {
 	return later(s.known(n.Restored), s.originOfText(n.Machine, "etcd", n.DataDir)).by
 }
 
-// unevenRestore reports members that have reached different revisions with the same log.
+// unevenRestore reports the members whose revision differs from that of most others with the same log.
 func (s *survey) unevenRestore() (causes []cause) {
-	leader := s.leading.node.Process
-	for _, one := range s.running() {
-		own := one.node.Process
-		if own.Joined() && leader.Joined() && own.Inspect().Applied() == leader.Inspect().Applied() &&
-			own.Inspect().Store().Rev() != leader.Inspect().Store().Rev() {
+	applied := s.leading.node.Process.Inspect().Applied()
+	current := slices.DeleteFunc(s.running(), func(one *seat) bool {
+		return !one.node.Process.Joined() || one.node.Process.Inspect().Applied() != applied
+	})
+	counts := map[int64]int{}
+	for _, one := range current {
+		counts[one.status.Rev]++
+	}
+	for _, one := range current {
+		if counts[one.status.Rev]*2 <= len(current) {
 			causes = append(causes, cause{
-				kind: "corrupt", lesson: onRestores, evidence: evidence{member: one.name},
+				kind: "corrupt", lesson: onRestores, evidence: evidence{member: one.name}, origin: s.known(one.node.Restored),
 				lead: "The members have applied the same log, but are at different revisions. All members must be restored " +
 					"from the same snapshot, with the same revision bump.",
-				clause: "The database of " + one.name + " {is} different from that of the leader",
+				clause: "The database of " + one.name + " {is} different from those of its peers",
 			})
 		}
 	}

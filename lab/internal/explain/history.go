@@ -27,6 +27,7 @@ type history struct {
 	listed               []string // the member list
 	life                 string   // of the cluster at the latest survey
 	restored             restore
+	replacedAt           int64 // when the key space last came from another data directory
 	moved                move
 	forced               forcedStart
 	expired, watched     *event.Event // the latest of a lease and of a new watch; may be nil
@@ -122,6 +123,7 @@ func (x *Explainer) learn(e *event.Event) {
 	case event.Request:
 		x.transferAsked = e.T
 	case event.KV:
+		x.replacedAt = e.T
 		if before := int64(e.Index); x.started && e.Rev < before {
 			x.restored = restore{at: e.T, from: before, to: e.Rev, replaced: x.life}
 			if e.Commit > 0 {

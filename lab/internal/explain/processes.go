@@ -11,7 +11,6 @@ import (
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/manifest"
-	"quorumlab/lab/member"
 )
 
 func (n *Node) lostData() bool {
@@ -40,7 +39,7 @@ func (s *survey) whyDown(n *Node) []cause {
 		return s.fullDisk(n) // it would exit at its first write
 	case n.Process != nil:
 		return nil
-	case n.Exit == member.ReasonRemoved:
+	case s.wasOusted(n):
 		return []cause{s.removed(name)}
 	}
 	causes := slices.Concat(s.unsupervised(n.Machine, "etcd"), notExecuted(n))

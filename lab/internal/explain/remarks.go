@@ -37,7 +37,7 @@ func (s *survey) expiredLease() (all []cause) {
 	if e := s.expired; e != nil && s.now-e.T < remembered {
 		all = append(all, cause{
 			lesson: onLeases, evidence: evidence{at: e.T},
-			clause: fmt.Sprintf("At %s, the lease %s expired because no renewal arrived in time, so etcd deleted its keys",
+			clause: fmt.Sprintf("At %s, the lease %s expired because no renewal arrived in time, which deletes any keys on it",
 				clock(e.T), code(e.Text)),
 		})
 	}

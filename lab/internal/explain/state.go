@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/member"
 	"quorumlab/lab/recording"
 )
 
@@ -184,9 +183,9 @@ func (s *survey) whatElseIsWrong(c *chain) {
 	for _, n := range s.nodes {
 		switch c.blame(s.forgottenFlag(n)...); {
 		case s.seat(n.Name()) != nil:
-		case n.Exit == member.ReasonRemoved && s.voters < min(3, s.Founders): // otherwise the cluster shrank as planned
+		case s.wasOusted(n) && s.voters < min(3, s.Founders): // otherwise the cluster shrank as planned
 			c.blame(s.removed(n.Name()))
-		case n.Exit != member.ReasonRemoved && (n.hasFailed() || notExecuted(n) != nil):
+		case !s.wasOusted(n) && (n.hasFailed() || notExecuted(n) != nil):
 			c.blame(s.whyDown(n)...)
 		case n.Process != nil && n.Process.Joined() && !s.isOutsider(n) && leader != nil: // it has not heard of its removal
 			c.blame(s.removed(n.Name()))
@@ -226,6 +225,12 @@ func (s *survey) latent() []cause {
 			if from != to {
 				all = slices.Concat(all, s.wire(from, to).obstacles, s.dial(from, to))
 			}
+		}
+		if leader := s.leader(); leader != nil && s.isLateToJoin(from.node) && s.between(leader, from) == nil {
+			all = append(all, cause{
+				kind: "starting", lesson: onNewMembers, evidence: evidence{member: from.name},
+				clause: etcdOn(from.node) + " {is} running, but not yet serving clients",
+			})
 		}
 		if from.node.Host.ClockOffset().Abs() > time.Second {
 			all = append(all, s.wrongClock(from.name))
@@ -295,7 +300,7 @@ func (s *survey) admitIgnorance(c *chain) {
 func (s *survey) recentPast() []cause {
 	last := s.past[max(0, len(s.past)-3):]
 	return slices.DeleteFunc(slices.Clone(s.past), func(c cause) bool {
-		if c.at != 0 && c.at <= s.restored.at {
+		if c.at != 0 && c.at <= s.replacedAt {
 			return true // it concerned the cluster that was replaced
 		}
 		return !slices.ContainsFunc(last, func(l cause) bool { return c.same(l) || c.by.Line != "" && c.by == l.by })

@@ -1,0 +1,116 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/member"
+)
+
+// This file explains why a member is off the member list, or on it without taking part.
+
+// forcedStart is the latest start with --force-new-cluster.
+type forcedStart struct {
+	member string
+	origin
+}
+
+// forcingLine returns the line of a machine's configuration that sets --force-new-cluster, or nil.
+func forcingLine(n *Node) *configLine {
+	for _, line := range configLines(n.Machine, "etcd") {
+		_, rest, found := strings.Cut(strings.ReplaceAll(strings.ToLower(line.text), "_", "-"), "force-new-cluster")
+		if found && !strings.HasPrefix(strings.TrimLeft(rest, `="'`), "false") {
+			return &line
+		}
+	}
+	return nil
+}
+
+// learnForcedStart notes whether a member that has just started forced a new cluster.
+func (x *Explainer) learnForcedStart(n *Node) {
+	if n.Process == nil || !n.Process.Inspect().Forced() || x.forced.at >= x.running[change{n.Name(), "etcd"}] {
+		return
+	}
+	by := x.originOf(n.Name(), event.ChangedStart, "etcd").by
+	if line := forcingLine(n); line != nil && line.file == manifestOf("etcd") {
+		by = x.originOfText(n.Machine, "etcd", line.text).by
+	}
+	x.forced = forcedStart{n.Name(), origin{x.running[change{n.Name(), "etcd"}], by}}
+}
+
+// forgottenFlag reports a --force-new-cluster that would apply again at the next start.
+func (s *survey) forgottenFlag(n *Node) []cause {
+	if !n.HasOS() || n.Last == nil || !n.Last.Inspect().Forced() {
+		return nil
+	}
+	line := forcingLine(n)
+	if line == nil {
+		return nil
+	}
+	return []cause{{
+		kind: "force-new-cluster", lesson: onForcedStarts, evidence: evidence{member: n.Name()},
+		lead:   "With `--force-new-cluster`, etcd removes all other members each time it starts.",
+		clause: fmt.Sprintf("That flag {is} in %s on %s", code(line.file), n.Name()),
+		origin: s.originOfText(n.Machine, "etcd", line.text),
+	}}
+}
+
+func (s *survey) removed(name string) cause {
+	c := cause{
+		kind: "removed", lesson: onRemoval, evidence: evidence{member: name},
+		lead:   "A member that is removed from the cluster shuts down, and cannot rejoin with its old data.",
+		origin: s.originOf(name, event.ChangedRemoved),
+	}
+	if s.forcedOut[name] > c.at {
+		c.lead = s.forced.member + " was started with `--force-new-cluster`, which removed all other members."
+		c.origin, c.lesson = origin{s.forcedOut[name], s.forced.by}, onForcedStarts
+	}
+	return c.about(name, "%s {is} missing from the member list", "%s {are} missing from the member list")
+}
+
+func (s *survey) neverStarted(name string) cause {
+	c := cause{
+		kind: "never-started", lesson: onNewMembers, evidence: evidence{member: name},
+		lead:   name + " is on the member list, but its etcd has never joined the cluster.",
+		clause: "The cluster {is} waiting for " + name + " to join", origin: s.originOf(name, event.ChangedAdded),
+	}
+	if n := s.node(name); n != nil && n.Last != nil && !n.lostData() && c.at != 0 {
+		c.lead = name + " was added as a new member, but its data directory still belongs to the former one. A new " +
+			"member must start without data."
+	}
+	c.lead = cmp.Or(s.sharedMachine(name), c.lead)
+	return c
+}
+
+// sharedMachine explains a new member whose peer URL leads to the machine of a working one.
+func (s *survey) sharedMachine(name string) string {
+	if n := s.node(name); n != nil && n.Process != nil && s.reference.Inspect().HasMember(n.ID) {
+		return "The member list has a second entry with a peer URL on " + name + ", and no etcd runs for that entry."
+	}
+	return ""
+}
+
+// notListed refines the cause of a failed join. Either side of the comparison may be the wrong one, so it shows the list.
+func (s *survey) notListed(c cause, n *Node) cause {
+	var urls []string
+	for _, m := range s.reference.Members() {
+		urls = append(urls, m.PeerURLs...)
+	}
+	slices.Sort(urls)
+	c.lead += " The member list has the peer URLs " + code(strings.Join(urls, ",")) + "."
+	leadsHere := func(url string) bool { return s.trace(n.Name(), parseAddress(url)).Machine == n.Name() }
+	if !slices.ContainsFunc(urls, leadsHere) {
+		c.clause = n.Name() + " {is} unable to join, because it must be added to the member list first{,}"
+	}
+	return c
+}
+
+// wasOusted reports whether a member is down because it was removed. If it restarts after another member's forced
+// start, its initial corruption check may fail before it hears of that.
+func (s *survey) wasOusted(n *Node) bool {
+	return n.Exit == member.ReasonRemoved || n.hasFailed() && n.Cause == event.CauseCorrupt &&
+		s.forcedOut[n.Name()] != 0 && !s.reference.Inspect().HasMember(n.ID)
+}
