@@ -3,6 +3,7 @@ package realetcd_test
 import (
 	"hash/crc32"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,13 +21,14 @@ const repository = realetcd.Repository("../..")
 // comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
 var comparedBatches = []int{1, 2}
 
-// timingDifferences names the one field in which a scenario may differ, because it depends on how long a real process
+// timingDifferences names the fields in which a scenario may differ, because they depend on how long a real process
 // takes to start or reconnect. The lab shortens both; see lab/testdata/differences.md.
 var timingDifferences = map[string]string{
-	"batch-1/18": "keep-alive",    // a renewal arrives as its lease expires
-	"batch-1/50": "serializable5", // one client redials as another reads
-	"batch-2/06": "keep-alive",    // like batch-1/18
-	"batch-2/19": "revoke2",       // a new member waits for an unreachable peer, which delays the repair
+	"batch-1/12": "leader",          // the peer that connected first succeeds a stopped leader; either does on both sides
+	"batch-1/18": "keep-alive",      // a renewal arrives as its lease expires
+	"batch-1/50": "serializable5",   // one client redials as another reads
+	"batch-2/06": "keep-alive",      // like batch-1/18
+	"batch-2/19": "leader, revoke2", // a new member waits for an unreachable peer, which delays the repair
 }
 
 // server/play compares the lessons, because it runs them anyway.
@@ -71,7 +73,10 @@ func compare(t *testing.T, s *realetcd.Script) {
 			return []string{err.Error()}
 		}
 		return realetcd.Differences(slices.DeleteFunc(comparisons, func(c realetcd.Comparison) bool {
-			return c.Difference == "differs in "+timingDifferences[s.Name]
+			fields, ok := strings.CutPrefix(c.Difference, "differs in ")
+			return ok && !slices.ContainsFunc(strings.Split(fields, ", "), func(field string) bool {
+				return !slices.Contains(strings.Split(timingDifferences[s.Name], ", "), field)
+			})
 		}))
 	}
 	native.Confirm(t, func(t *testing.T) []string {
