@@ -49,7 +49,7 @@ func TestCheckNamesARepairThatDidNotHelp(t *testing.T) {
 		r.Observe(&event.Event{T: r.now, Type: event.Change, Text: "renew other"})
 	}
 	r.requestCheck()
-	if got := r.report.Verdict().Explanation; !strings.HasSuffix(got, "before you ran `renew other`.") {
+	if got := r.report.Verdict().Explanation; !strings.HasSuffix(got, "after you ran `renew other`.") {
 		t.Errorf("got %q", got)
 	}
 }
