@@ -103,6 +103,7 @@ liveTest(
     await expectValue("reloaded");
     assert.ok(Number(await startTick()) > 3000);
 
+    await visit.runFor(1000); // the two steps back must end after the checkpoint
     await visit.page.getByRole("slider", { name: "Timeline" }).press("ArrowLeft");
     await visit.page.locator("#lab.is-looking-back").waitFor();
     await visit.page.keyboard.press("ArrowLeft");
