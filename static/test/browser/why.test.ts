@@ -126,6 +126,22 @@ test("on a phone, a block's output offers Why?, and Run after its evidence does 
   assert.equal(await page.locator(".runs, .why-caption").count(), 0);
 });
 
+test("typing after Show me at a failed goal returns to now", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/embed/exercises/kill-the-leader/`);
+  await button("Start the exercise").first().click();
+  await page.locator(".exercise-row .is-active").first().waitFor();
+  await visit.prompt();
+  await visit.type("lab kill leader; sleep 0.2; lab kill all; sleep 15; echo $((6 * 7))");
+  await visit.shows("42");
+  await button("Show me").first().click();
+  await page.locator(".lab.is-looking-back").waitFor();
+  await screenshots(page, "show-me");
+  await visit.type("echo status-$?");
+  await visit.shows("status-0");
+  assert.equal(await page.locator(".runs, .why-caption").count(), 0);
+});
+
 test("an exam has Why? only in the replay from its report", async () => {
   await begin(visit);
   await visit.type("etcdctl --endpoints 127.0.0.1:1 get name");

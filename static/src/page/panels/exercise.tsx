@@ -2,12 +2,12 @@
 
 import type { ExerciseView, StepView } from "../../core/state.ts";
 import { stopwatch, strings } from "../strings.ts";
-import { showTab } from "../tabs.ts";
 import { workStatus } from "../class/outbox.ts";
 import { allowed, isAssigned } from "../class/room.ts";
 import { itemOf } from "../class/status.ts";
+import { showEvidence } from "../why/evidence.ts";
 import type { Checklist } from "./checklist.ts";
-import { plainText, withCode } from "./code.tsx";
+import { withCode } from "./code.tsx";
 import { CheckButton, CheckReport, finalCheckStatus, Rules } from "./feedback.tsx";
 import { Moment, NextButton, VerdictCard } from "./verdict.tsx";
 
@@ -280,9 +280,7 @@ function ShowMe({ list, at, text }: { list: Checklist; at: number; text: string 
   const { lab } = list;
   const show = (): void => {
     const members = lab.state.names.filter((name) => new RegExp(`\\b${name}\\b`).test(text));
-    showTab("lab");
-    lab.look(at);
-    lab.spotlight.value = { members, messages: [], text: `${stopwatch(at)}  ${plainText(text)}` };
+    showEvidence(lab, { at, text, members });
   };
   return (
     <button type="button" class="link-button" onClick={show}>

@@ -13,10 +13,10 @@ import { showTab } from "../tabs.ts";
 export type { Evidence };
 
 /**
- * Rewinds to the evidence, highlights its member, and opens its panel at the log line or chart. `back` adds a button
+ * Rewinds to the evidence, highlights its members, and opens its panel at the log line or chart. `back` adds a button
  * that returns to the explanation. Does nothing while an incident is open.
  */
-export function showEvidence(lab: Lab, evidence: Evidence, back?: () => void): void {
+export function showEvidence(lab: Lab, evidence: Evidence & { members?: readonly string[] }, back?: () => void): void {
   const { at = 0, member, text = "" } = evidence;
   const resume = (lab.live.value && lab.playing.value) || lab.spotlight.value?.resume === true;
   if (!lab.turnTo(at)) {
@@ -24,7 +24,7 @@ export function showEvidence(lab: Lab, evidence: Evidence, back?: () => void): v
   }
   showTab("lab");
   lab.spotlight.value = {
-    members: member === undefined ? [] : [member],
+    members: member === undefined ? (evidence.members ?? []) : [member],
     messages: [],
     text: `${stopwatch(at)}  ${plainText(text)}`,
     evidence: { ...evidence, at, panel: panelFor(lab.history, evidence) },
