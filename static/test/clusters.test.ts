@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
+import { Chronicle } from "../src/core/chronicle.ts";
 import { areApart, groupsOf } from "../src/core/clusters.ts";
 import type { Event, MembershipEvent } from "../src/core/event.ts";
 import { project } from "../src/core/projection.ts";
@@ -38,6 +39,20 @@ test("separate clusters are grouped, named and announced", () => {
   assert.deepEqual(strings.summary(state), { leader: "2 separate clusters", facts: [], sides: "m1 m3 | m2" });
   assert.equal(members.map(strings.memberFaults)[1], "separate cluster 2");
   assert.equal(state.notices.map(strings.notice).at(-1), "The members form separate clusters: m1, m3; m2");
+});
+
+test("the timeline names the leader of each separate cluster", () => {
+  const chronicle = new Chronicle();
+  for (const [i, member] of NAMES.entries()) {
+    chronicle.hear({ type: "member", t: i, member, state: "up" });
+    chronicle.hear({ type: "role", t: i, member, role: "leader", term: i + 2 });
+  }
+  chronicle.hear({ type: "clusters", t: 5, members: ["m1,m3", "m2"] });
+  chronicle.hear({ type: "clusters", t: 6 });
+  assert.deepEqual(
+    chronicle.reigns.slice(-3).map(({ leader }) => leader),
+    ["m3", "m3 and m2", "m3"],
+  );
 });
 
 test("when one cluster remains, the headline counts its voters", () => {

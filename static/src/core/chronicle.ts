@@ -25,7 +25,7 @@ export interface Stretch {
   readonly term: number;
 }
 
-/** Who led from an instant on; "" is nobody. */
+/** Who led from an instant on; "" is nobody. With separate clusters, it names the leader of each. */
 export interface Reign {
   readonly t: number;
   readonly leader: string;
@@ -62,6 +62,8 @@ export class Chronicle {
   readonly reigns: Reign[] = [];
   readonly explanations = new Explanations();
   private readonly lives = new Map<string, Life>();
+  /** The members of each separate cluster. It is empty while there is only one. */
+  private clusters: string[][] = [];
   /** Of the exercise's steps. */
   private readonly titles = new Map<string, string>();
 
@@ -71,6 +73,7 @@ export class Chronicle {
     this.lanes.clear();
     this.explanations.clear();
     this.lives.clear();
+    this.clusters = [];
     this.titles.clear();
   }
 
@@ -89,6 +92,10 @@ export class Chronicle {
         if (event.role === "leader" || event.role === "candidate") {
           this.mark(event.t, event.role === "leader" ? "leader" : "election", event.member, event.term ?? 0);
         }
+        break;
+      case "clusters":
+        this.clusters = (event.members ?? []).map((cluster) => cluster.split(","));
+        this.reign(event.t);
         break;
       case "fault":
         this.mark(event.t, "fault", event.text ?? `${event.verb} ${(event.members ?? []).join(" ")}`.trim());
@@ -157,14 +164,21 @@ export class Chronicle {
     this.reign(t);
   }
 
-  private reign(t: number): void {
+  private leaderAmong(names?: readonly string[]): Omit<Reign, "t"> {
     let leader = "";
     let term = 0;
     for (const [name, life] of this.lives) {
-      if (life.role === "leader" && life.state === "up" && life.term >= term) {
+      if (life.role === "leader" && life.state === "up" && life.term >= term && (names?.includes(name) ?? true)) {
         [leader, term] = [name, life.term];
       }
     }
+    return { leader, term };
+  }
+
+  private reign(t: number): void {
+    const { leader: latest, term } = this.leaderAmong();
+    const separate = this.clusters.map((names) => this.leaderAmong(names).leader).filter((name) => name !== "");
+    const leader = separate.join(" and ") || latest;
     const last = this.reigns[this.reigns.length - 1];
     if (last === undefined || last.leader !== leader || last.term !== term) {
       this.reigns.push({ t, leader, term });
