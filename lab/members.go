@@ -57,7 +57,7 @@ func (w *World) SetTimeout(name string, d time.Duration) (time.Duration, error) 
 
 // RestoreDataDir implements etcdutl.Restorer.
 func (w *World) RestoreDataDir(path string, plan etcdutl.RestorePlan) error {
-	return w.etcd.RestoreDataDir(path, plan)
+	return w.etcd.Restore(path, plan, 0)
 }
 
 // Defragmented implements etcdutl.Restorer.

@@ -10,12 +10,17 @@ import (
 )
 
 const (
-	saveAndWipe = "etcdctl put a 1" + atM1 + "; etcdctl snapshot save s.db" + atM1 + "; lab stop all; lab wipe all"
-	restoreEach = "for i in 1 2 3; do etcdutl snapshot restore s.db --data-dir m$i.etcd"
-	asMember    = " --name m$i --initial-advertise-peer-urls http://10.0.0.1$i:2380" +
+	saveAndWipe  = "etcdctl put a 1" + atM1 + "; etcdctl snapshot save s.db" + atM1 + "; lab stop all; lab wipe all"
+	saveAndWrite = "etcdctl put a 1; etcdctl snapshot save s.db" + atM1 + "; etcdctl put a 2; etcdctl put b 2; sleep 1"
+	restoreEach  = "for i in 1 2 3; do etcdutl snapshot restore s.db --data-dir m$i.etcd"
+	asMember     = " --name m$i --initial-advertise-peer-urls http://10.0.0.1$i:2380" +
 		" --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380"
 	thenStart = "; done; lab start all; sleep 4"
 )
+
+func restoreOf(numbers string) string {
+	return strings.Replace(restoreEach, "1 2 3", numbers, 1) + asMember
+}
 
 var mistakes = []whyScenario{
 	{"restores", recording.World{Members: 3}, []whyStep{
@@ -32,9 +37,28 @@ var mistakes = []whyScenario{
 		askWhy("found no fault", "!are lost"),
 		typeLine("lab kill all; lab wipe m3; cp -r m1.etcd m3.etcd; lab start m1 m3; sleep 1"),
 		askWhy("m1 and m3 have been running with one member ID"),
-		typeLine("lab kill all; lab wipe all; lab start m2 m3; " + strings.Replace(restoreEach, "1 2 3", "1", 1) + asMember +
-			thenStart),
-		askWhy("All members must be restored", "database of m1 ", "!no fault"),
+		typeLine("lab kill all; lab wipe all; lab start m2 m3; " + restoreOf("1") + thenStart),
+		askWhy("restore on m1, but not on m2 and m3", "databases are different", "!no fault"),
+	}},
+	{"one member restored", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1 + "; " + saveAndWrite + "; lab kill m3; mv m3.etcd old; " + restoreOf("3") + "; done"),
+		askWhy("restore on m3, but not on m1 and m2"),
+		typeLine("lab start m3; sleep 2"),
+		askWhy("tocommit", "replace a broken member", "m3 has been holding restored data", "ran `etcdutl snapshot restore"),
+		typeLine("mv m3.etcd new; cp -r old m3.etcd; lab start m3; sleep 2; lab kill m3"),
+		askWhy("!from a restore"),
+		typeLine("lab kill all; lab wipe m3; cp -r new m3.etcd; lab start all; sleep 5"),
+		askWhy("databases are different", "restore on m3, but not on", "!revision bump"),
+	}},
+	{"two members restored", recording.World{Members: 3}, []whyStep{
+		// m1 gets the longer log and the lower term, so it follows the restored members.
+		typeLine(saveAndWrite + "; for i in $(seq 30); do etcdctl put a $i; done; lab kill all; lab wipe m2 m3"),
+		typeLine(restoreOf("2 3") + "; done; for i in 1 2 3; do lab kill m2; lab kill m3; lab start m2 m3; sleep 4; done"),
+		typeLine("lab start m1; sleep 4"),
+		askWhy("restore on m2 and m3, but not on m1", "!are lost", "!database of m1"),
+		explains("etcdctl get a"+atM1, "command", "its leader lacks", "but not on m1", "!cannot tell"),
+		typeLine("lab kill all; lab wipe m2 m3; " + restoreOf("2 3") + " --initial-cluster-token new" + thenStart),
+		askWhy("restore on m2 and m3, but not on m1", "2 separate clusters", "ran `etcdutl snapshot restore"),
 	}},
 	{"requests", recording.World{Members: 3}, []whyStep{
 		explains("etcdctl get a --endpoints=10.0.0.11:2380", "command", "is the peer port"),

@@ -20,6 +20,7 @@ type Content struct {
 	Snapshot  *Meta        `pb:"8"` // the newest
 	Log       []Record     `pb:"9"`
 	Packed    uint64       `pb:"10"`
+	Founding  uint64       `pb:"11"`
 }
 
 // Setting is an entry of raft's stable store.
@@ -52,6 +53,7 @@ func (d *Dir) Content() *Content {
 	c := &Content{Applied: d.applied, Corrupt: d.corrupt, Packed: d.packed}
 	if id := d.identity; id != nil {
 		c.ClusterID, c.MemberID, c.Members, c.History = id.ClusterID, id.MemberID, id.Members, id.History
+		c.Founding = id.Founding
 	}
 	for key, value := range d.stable {
 		c.Stable = append(c.Stable, Setting{key, value})
@@ -70,7 +72,7 @@ func (d *Dir) Content() *Content {
 // DirOf makes a data directory of its content and the state in its snapshot.
 func DirOf(c *Content, state State) *Dir {
 	d := NewDir()
-	d.identity = &Identity{ClusterID: c.ClusterID, MemberID: c.MemberID, Members: c.Members, History: c.History}
+	d.identity = &Identity{ClusterID: c.ClusterID, MemberID: c.MemberID, Members: c.Members, History: c.History, Founding: c.Founding}
 	d.applied, d.corrupt, d.packed = c.Applied, c.Corrupt, c.Packed
 	for _, s := range c.Stable {
 		d.stable[s.Key] = s.Value

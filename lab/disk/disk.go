@@ -69,6 +69,7 @@ type Identity struct {
 	MemberID  uint64
 	Members   []MemberInfo // the membership the directory was made with
 	History   string       // names this life of the cluster: two with one ID may have begun apart
+	Founding  uint64       // numbers the start or restore that made the directory, and stays with a copy; 0 if unknown
 }
 
 // MemberInfo is one member of Identity.Members.

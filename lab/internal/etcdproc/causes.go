@@ -12,9 +12,18 @@ import (
 
 // Founding is how a member got its identity.
 type Founding struct {
+	Number   uint64 // counts from 1, in the order of time
+	Joined   bool   // it was added to an existing cluster
 	Token    string
 	Restored changes.Origin // zero unless it came from a snapshot
 	Started  changes.Origin // zero unless a command started it without data
+}
+
+// addFounding returns the number for disk.Identity. The caller holds the lock.
+func (rt *Runtime) addFounding(f Founding) uint64 {
+	f.Number = uint64(len(rt.foundings) + 1)
+	rt.foundings[f.Number] = f
+	return f.Number
 }
 
 // Etcdutl runs etcdutl on the workstation.
@@ -28,17 +37,16 @@ type workstationRestorer struct {
 }
 
 func (r workstationRestorer) RestoreDataDir(dir string, plan etcdutl.RestorePlan) error {
-	r.noteRestore(r.process, dir, plan)
-	return r.Runtime.RestoreDataDir(dir, plan)
+	return r.Restore(dir, plan, r.noteRestore(r.process, dir, plan))
 }
 
-// noteRestore goes by the IDs, which stay with a directory that is moved or copied.
-func (rt *Runtime) noteRestore(p *shell.Process, dir string, plan etcdutl.RestorePlan) {
+// noteRestore records who restored a directory, and returns the number of that founding.
+func (rt *Runtime) noteRestore(p *shell.Process, dir string, plan etcdutl.RestorePlan) uint64 {
 	p.Changed(event.ChangedRestore, dir)
 	origin := rt.Fleet.Record.Latest(p.Host, event.ChangedRestore, dir)
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
-	rt.foundings[[2]uint64{plan.ClusterID, plan.ID}] = Founding{Token: plan.Token, Restored: origin}
+	return rt.addFounding(Founding{Token: plan.Token, Restored: origin})
 }
 
 // Past is what explanations need to know about a node's latest start.
@@ -60,7 +68,10 @@ func (rt *Runtime) Past(n *Node) Past {
 	if n.lastProc != nil {
 		id := n.lastProc.Identity()
 		h := rt.histories[id.History]
-		past.Founding, past.Forced = rt.foundings[[2]uint64{id.ClusterID, id.MemberID}], h != nil && h.forced
+		past.Founding, past.Forced = rt.foundings[id.Founding], h != nil && h.forced
+	}
+	if dir := rt.dirs[n.dataDir]; n.proc == nil && dir != nil && dir.Identity() != nil {
+		past.Founding = rt.foundings[dir.Identity().Founding] // what it would start with
 	}
 	return past
 }

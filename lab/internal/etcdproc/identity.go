@@ -111,7 +111,7 @@ func (rt *Runtime) identityJoining(n *Node, s *service) (disk.Identity, error) {
 		err = errors.New("incompatible with current running cluster")
 		return disk.Identity{}, event.CauseVersion.Wrap(err)
 	}
-	id := disk.Identity{ClusterID: its.ClusterID, History: its.History}
+	id := disk.Identity{ClusterID: its.ClusterID, History: its.History, Founding: rt.addFounding(Founding{Joined: true})}
 	for _, m := range members {
 		info := disk.MemberInfo{ID: m.ID, Name: nameAmong(told.Members, m), PeerURLs: m.PeerURLs}
 		id.Members = append(id.Members, info)
@@ -222,9 +222,9 @@ func (rt *Runtime) identityFounding(n *Node, s *service) (disk.Identity, error) 
 			}
 		}
 	}
-	rt.foundings[[2]uint64{id.ClusterID, id.MemberID}] = Founding{
+	id.Founding = rt.addFounding(Founding{
 		Token: s.InitialClusterToken, Started: rt.Fleet.Record.Latest(n.name, event.ChangedStart, "etcd"),
-	}
+	})
 	id.History = rt.historyOf(n, id.ClusterID)
 	return id, nil
 }

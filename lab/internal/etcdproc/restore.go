@@ -14,12 +14,11 @@ import (
 	"quorumlab/lab/mvcc"
 )
 
-// RestoreDataDir implements etcdutl.Restorer: the directory becomes that of a
-// member whose raft log begins with a snapshot of the restored key space, as
-// etcdutl leaves one (term 1, an index for each founding member).
-func (rt *Runtime) RestoreDataDir(path string, plan etcdutl.RestorePlan) error {
+// Restore makes the data directory of a member whose raft log begins with a snapshot of the restored key space, as
+// etcdutl leaves one (term 1, an index for each founding member). founding goes into its identity.
+func (rt *Runtime) Restore(path string, plan etcdutl.RestorePlan, founding uint64) error {
 	id := disk.Identity{
-		ClusterID: plan.ClusterID, MemberID: plan.ID,
+		ClusterID: plan.ClusterID, MemberID: plan.ID, Founding: founding,
 		History: fmt.Sprintf("%x"+restoredMark+"%x", plan.ClusterID, plan.Hash),
 	}
 	var servers raft.Configuration

@@ -65,8 +65,8 @@ type Runtime struct {
 	mu        sync.Mutex
 	dirs      map[string]*disk.Dir // by absolute path
 	histories map[string]*history
-	telling   *history               // the one whose changes were emitted last
-	foundings map[[2]uint64]Founding // by cluster ID and member ID
+	telling   *history            // the one whose changes were emitted last
+	foundings map[uint64]Founding // by number
 	founded   int
 	wipes     int // counts the deletions of members' data
 }
@@ -75,7 +75,7 @@ type Runtime struct {
 func New(config *recording.World, env Environment) *Runtime {
 	rt := &Runtime{
 		Environment: env, config: config, net: env.Fleet.Net, files: env.Fleet.Files,
-		dirs: map[string]*disk.Dir{}, histories: map[string]*history{}, foundings: map[[2]uint64]Founding{},
+		dirs: map[string]*disk.Dir{}, histories: map[string]*history{}, foundings: map[uint64]Founding{},
 	}
 	env.Fleet.Register("etcd", machine.Program{Start: rt.runEtcd, Command: rt.etcd, Listening: rt.listening})
 	env.Fleet.Register("etcdctl", machine.Program{Command: rt.etcdctl})

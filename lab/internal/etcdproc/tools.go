@@ -90,9 +90,8 @@ type restorer struct {
 
 // RestoreDataDir implements etcdutl.Restorer.
 func (r restorer) RestoreDataDir(dir string, plan etcdutl.RestorePlan) error {
-	r.rt.noteRestore(r.process, dir, plan)
 	plan.WALDir = r.disk.Global(plan.WALDir)
-	return r.rt.RestoreDataDir(r.disk.Global(dir), plan)
+	return r.rt.Restore(r.disk.Global(dir), plan, r.rt.noteRestore(r.process, dir, plan))
 }
 
 // DataDirExists implements etcdutl.Restorer.

@@ -91,7 +91,11 @@ func (s *survey) separateClusters() []cause {
 		}
 		started = max(started, s.Explainer.running[change{n.Name(), "etcd"}])
 	}
-	if odd[0].Restored.At == 0 {
+	if restored, _ := s.splitByRestore(); restored != nil {
+		for _, n := range restored {
+			c.origin = later(c.origin, s.known(n.Restored))
+		}
+	} else if odd[0].Restored.At == 0 {
 		c.lesson = onStartErrors
 	}
 	if forced := find(slices.Concat(s.clusters...), func(n *Node) bool { return n.Forced }); forced != nil {
@@ -130,12 +134,8 @@ func (s *survey) whySeparate(odd []*Node) string {
 	case len(alone) > 0:
 		return list(nodeNames(alone)) + " started without data, and with no other member in `--initial-cluster`. Each " +
 			"such start makes a new cluster of one."
-	case (a.Restored.At == 0) != (b.Restored.At == 0):
-		if a.Restored.At == 0 {
-			a, b = b, a
-		}
-		return a.Name() + " runs with a restored data directory, and " + b.Name() + " does not. A restore makes a new " +
-			"cluster, so it must include all members. To repair a single member, replace it."
+	case (a.Restored.At == 0) != (b.Restored.At == 0) && s.partialRestore() != nil:
+		return s.partialRestore()[0].lead
 	case a.Token != b.Token && a.Token != "" && b.Token != "":
 		return fmt.Sprintf("The `--initial-cluster-token` was %s for %s and %s for %s. Different tokens give different "+
 			"cluster IDs, so the members ignore each other.", code(a.Token), a.Name(), code(b.Token), b.Name())

@@ -20,6 +20,9 @@ func (s *survey) wrongData() []cause {
 	causes := slices.Concat(s.emptiedCluster(), s.separateClusters(), s.diverged())
 	for _, n := range s.nodes {
 		causes = append(causes, s.outsideVolume(n)...)
+		if s.isAheadOfLeader(n) {
+			causes = append(causes, s.partialRestore()...)
+		}
 	}
 	return causes
 }
@@ -47,7 +50,7 @@ func (s *survey) authorOfData(n *Node) maker {
 	return later(s.known(n.Restored), s.originOfText(n.Machine, "etcd", n.DataDir)).by
 }
 
-// unevenRestore reports the members whose revision differs from that of most others with the same log.
+// unevenRestore reports the members whose revision differs from that of most others at the same log index.
 func (s *survey) unevenRestore() (causes []cause) {
 	applied := s.leading.node.Process.Inspect().Applied()
 	current := slices.DeleteFunc(s.running(), func(one *seat) bool {
@@ -61,7 +64,7 @@ func (s *survey) unevenRestore() (causes []cause) {
 		if counts[one.status.Rev]*2 <= len(current) {
 			causes = append(causes, cause{
 				kind: "corrupt", lesson: onRestores, evidence: evidence{member: one.name}, origin: s.known(one.node.Restored),
-				lead: "The members have applied the same log, but are at different revisions. All members must be restored " +
+				lead: "The members are at the same log index, but at different revisions. A restore must start all members " +
 					"from the same snapshot, with the same revision bump.",
 				clause: "The database of " + one.name + " {is} different from those of its peers",
 			})
@@ -76,6 +79,7 @@ func (s *survey) diverged() (causes []cause) {
 		return nil
 	}
 	causes = s.unevenRestore()
+	rotted := false
 	leader, groups := s.leading.node.Process.Inspect().Store(), map[uint32]int{}
 	hashes := map[*seat]uint32{}
 	for _, one := range s.running() {
@@ -92,7 +96,12 @@ func (s *survey) diverged() (causes []cause) {
 				clause: "The database of " + one.name + " {is} different from those of its peers",
 				origin: s.originOf(one.name, event.ChangedDisk, "bitrot"),
 			})
+			rotted = rotted || causes[len(causes)-1].at != 0
 		}
+	}
+	if partial := s.partialRestore(); causes != nil && partial != nil && !rotted {
+		// The member that differs from the majority can be the only one with all writes, so none is singled out.
+		return append([]cause{{kind: "corrupt", lesson: onHashes, clause: "The members' databases {are} different"}}, partial...)
 	}
 	return causes
 }

@@ -58,11 +58,13 @@ type Node struct {
 	Exit             string      // if etcd is not running: "stopped", "killed", or the error that it exited with
 	Cause            event.Cause // of that error, if it has a known one
 
-	// These describe its latest start.
+	// These describe its latest start. If it is not running, its identity is that in its data directory.
 	DataDir  string
 	Token    string         // "" if it joined an existing cluster
 	Restored changes.Origin // zero unless its identity came from a restore
 	Founded  changes.Origin // of the start without data that gave it its identity, if any
+	Founding uint64         // higher for an identity that was made later
+	Added    bool           // it got its identity by joining an existing cluster
 	Forced   bool           // its cluster continues from a start with --force-new-cluster
 }
 

@@ -56,6 +56,9 @@ func (s *survey) whyDown(n *Node) []cause {
 	} else if !signaled && len(causes) == 0 {
 		causes = append(causes, s.failure(n))
 	}
+	if n.lostLog() {
+		causes = append(causes, s.partialRestore()...)
+	}
 	return append(causes, damage...)
 }
 
@@ -187,7 +190,7 @@ var startErrors = map[event.Cause]struct{ kind, lesson, clause string }{
 	event.CauseUnknownFlag: {"config", onStartErrors, "%s {is} configured with a flag that it does not accept"},
 	event.CauseConfig:      {"config", onStartErrors, "The configuration of %s {is} invalid"},
 	event.CauseAddress:     {"config", onStartErrors, "%s {is} configured with an address that its machine lacks"},
-	event.CauseLogLost:     {"data-lost", onReplacement, "%s {is} missing log entries that it had acknowledged"},
+	event.CauseLogLost:     {"data-lost", onReplacement, "%s {is} missing acknowledged log entries"},
 	event.CauseCorrupt:     {"corrupt", onCorruptAlarm, "The database of %s {is} different from those of its peers"},
 	event.CauseNotListed:   {"config", onNewMembers, "The `--initial-cluster` of %s {is} different from the member list"},
 	event.CauseNoPeers:     {"start-failed", onNewMembers, "%s {is} unable to reach a running cluster that it could join"},

@@ -25,7 +25,7 @@ func (s *survey) remarks() (all []cause) {
 	for _, n := range s.nodes {
 		all = slices.Concat(all, s.unappliedService(n), s.suspectEdit(n))
 	}
-	all = slices.Concat(all, s.expiredLease(), s.narrowWatch(), s.failedJob.causes)
+	all = slices.Concat(all, s.pendingRestore(), s.expiredLease(), s.narrowWatch(), s.failedJob.causes)
 	for _, host := range append(s.Fleet.Names(), recording.Workstation) {
 		all = slices.Concat(all, s.unusedRestores(host), s.duplicateManifests(host))
 	}

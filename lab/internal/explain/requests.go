@@ -163,6 +163,10 @@ func (s *survey) whyMemberFails(c *chain, n *Node, r request) {
 			clause: one.name + " {is} defragmenting its database, which blocks its requests",
 		})
 	}
+	if s.isAheadOfLeader(n) {
+		c.link(onRestores, one.name, "%s has not joined the cluster, and has revisions that its leader lacks.", one.name)
+		c.blame(s.partialRestore()...)
+	}
 	if r.local && n.Process.Joined() {
 		return
 	}

@@ -125,7 +125,7 @@ func (s *survey) sayChecked(c *chain) {
 func (s *survey) lostWritesRecently() bool {
 	r := s.restored
 	return s.wasRestored() && r.to > 0 && s.now-r.at < 10*remembered && (!s.bare || r.to > 1) &&
-		len(s.clusters) < 2 && s.diverged() == nil // otherwise some members may still have them
+		len(s.clusters) < 2 && s.diverged() == nil && s.partialRestore() == nil // otherwise some members may still have them
 }
 
 func isFirewall(c cause) bool { return c.kind == "firewall" }

@@ -1,0 +1,65 @@
+package explain
+
+import (
+	"slices"
+
+	"quorumlab/lab/event"
+)
+
+// This file finds restores that left some members out.
+
+// splitByRestore returns the members with a restored data directory, and those that were left out of that restore. Both
+// are nil unless there are some of each. Members that are stopped, or were added afterwards, are not left out.
+func (s *survey) splitByRestore() (restored, leftOut []*Node) {
+	inUse := func(n *Node) bool { return n.Dir != nil && !n.Dir.Empty() && (n.Process != nil || !s.wasOusted(n)) }
+	for _, n := range s.nodes {
+		if n.Restored.At != 0 && inUse(n) {
+			restored = append(restored, n)
+		}
+	}
+	for _, n := range s.nodes {
+		missed := slices.ContainsFunc(restored, func(r *Node) bool { return !n.Added || n.Founding < r.Founding })
+		if missed && n.Restored.At == 0 && inUse(n) && (n.Process != nil || n.lostLog()) {
+			leftOut = append(leftOut, n)
+		}
+	}
+	if leftOut == nil {
+		return nil, nil
+	}
+	return restored, leftOut
+}
+
+func (n *Node) lostLog() bool { return n.hasFailed() && n.Cause == event.CauseLogLost }
+
+// partialRestore returns a cause for each member that was restored without the others. Ask only when there is a
+// symptom: a snapshot from the leader may have replaced the restored data since.
+func (s *survey) partialRestore() (causes []cause) {
+	restored, leftOut := s.splitByRestore()
+	for _, n := range restored {
+		causes = append(causes, cause{
+			kind: "corrupt", lesson: onRestores, evidence: evidence{member: n.Name()}, origin: s.known(n.Restored),
+			lead: "The data comes from a restore on " + list(nodeNames(restored)) + ", but not on " + list(nodeNames(leftOut)) +
+				". A restore must include all members, and discards the writes after the snapshot. While a cluster " +
+				"still has its data and a quorum, replace a broken member instead.",
+		}.about(n.Name(), "%s {is} holding restored data", "%s {are} holding restored data"))
+	}
+	return causes
+}
+
+// pendingRestore reports a partial restore whose member is stopped, and would not be repaired by starting it.
+func (s *survey) pendingRestore() []cause {
+	restored, leftOut := s.splitByRestore()
+	for _, n := range restored {
+		unused := n.Last == nil || n.Last.Identity().Founding != n.Founding
+		if n.Process == nil && (unused || n.Dir.Identity().ClusterID != leftOut[0].Dir.Identity().ClusterID) {
+			return s.partialRestore()
+		}
+	}
+	return nil
+}
+
+// isAheadOfLeader reports a member that cannot join, and has revisions that its leader lacks.
+func (s *survey) isAheadOfLeader(n *Node) bool {
+	return s.leading != nil && n.Process != nil && together(n, s.leading.node) && s.isLateToJoin(n) &&
+		n.Process.Status().Rev > s.leading.status.Rev
+}
