@@ -32,7 +32,7 @@ var mistakes = []whyScenario{
 		typeLine("lab kill all; lab wipe all; " + restoreEach + asMember + " --initial-cluster-token t$i" + thenStart),
 		explains("etcdctl put a 2", "command", "`t1` for m1 and `t2` for m2"),
 		typeLine("lab kill all; lab wipe all; etcdutl snapshot restore s.db; lab start all; sleep 4"),
-		askWhy("new and empty cluster", "`/home/learner/default.etcd` has been unused", "!no fault"),
+		askWhy("new and empty cluster", "`/home/learner/default.etcd` is not in use", "!no fault"),
 		typeLine("lab kill all; lab wipe all; " + restoreEach + asMember + thenStart),
 		askWhy("found no fault", "!are lost"),
 		typeLine("lab kill all; lab wipe m3; cp -r m1.etcd m3.etcd; lab start m1 m3; sleep 1"),
@@ -49,6 +49,16 @@ var mistakes = []whyScenario{
 		askWhy("!from a restore"),
 		typeLine("lab kill all; lab wipe m3; cp -r new m3.etcd; lab start all; sleep 5"),
 		askWhy("databases are different", "restore on m3, but not on", "!revision bump"),
+	}},
+	{"wiped after a restore", recording.World{Members: 3}, []whyStep{
+		typeLine(saveAndWipe + "; " + restoreOf("1 2 3") + " --initial-cluster-token new" + thenStart),
+		typeLine("lab kill m3; lab wipe m3; lab start m3; sleep 4"),
+		askWhy("m3 founded a new cluster", "!from a restore"),
+	}},
+	{"added and started as a founder", recording.World{Members: 3}, []whyStep{
+		typeLine("lab kill m3; lab wipe m3; sleep 9; etcdctl member remove $(etcdctl member list | grep m3 | cut -d, -f1)"),
+		typeLine("etcdctl member add m3 --peer-urls http://10.0.0.13:2380; lab start m3; sleep 4"),
+		askWhy("without `--initial-cluster-state=existing`", "`lab start m3`", "!former one"),
 	}},
 	{"two members restored", recording.World{Members: 3}, []whyStep{
 		// m1 gets the longer log and the lower term, so it follows the restored members.

@@ -136,10 +136,10 @@ func (s *survey) whySeparate(odd []*Node) string {
 			"such start makes a new cluster of one."
 	case (a.Restored.At == 0) != (b.Restored.At == 0) && s.partialRestore() != nil:
 		return s.partialRestore()[0].lead
-	case a.Token != b.Token && a.Token != "" && b.Token != "":
+	case a.Token != b.Token && a.Token != "" && b.Token != "" && (a.Restored.At == 0 || b.Restored.At != 0):
 		return fmt.Sprintf("The `--initial-cluster-token` was %s for %s and %s for %s. Different tokens give different "+
 			"cluster IDs, so the members ignore each other.", code(a.Token), a.Name(), code(b.Token), b.Name())
-	case a.Token != "" && b.Token != "" && !slices.Equal(peerURLs(x), peerURLs(y)) && b.Restored.At+a.Restored.At != 0:
+	case a.Token != "" && b.Token != "" && !slices.Equal(peerURLs(x), peerURLs(y)) && b.Restored.At != 0:
 		return a.Name() + " and " + b.Name() + " were given different lists in `--initial-cluster`. Those give different " +
 			"cluster IDs, so the members ignore each other."
 	case b.Token != "" && b.Restored.At == 0:

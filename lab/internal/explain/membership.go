@@ -80,6 +80,11 @@ func (s *survey) neverStarted(name string) cause {
 	if n := s.node(name); n != nil && n.Last != nil && !n.lostData() && c.at != 0 {
 		c.lead = name + " was added as a new member, but its data directory still belongs to the former one. A new " +
 			"member must start without data."
+		if n.Founded.At >= c.at {
+			c.lead = name + " started without data and without `--initial-cluster-state=existing`, so it took the ID of " +
+				"a founding member. Remove it, add it again, and start it with that flag and an empty data directory."
+			c.clause, c.origin = "The member ID of "+name+" {is} different from that on the member list", s.known(n.Founded)
+		}
 	}
 	c.lead = cmp.Or(s.sharedMachine(name), c.lead)
 	return c

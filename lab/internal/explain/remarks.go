@@ -129,7 +129,7 @@ func isDisabled(n *Node) bool {
 	return exists(n.Machine, unitDir+"etcd.service") && n.Files().Glob(unitDir+"*.target.*/etcd.service") == nil
 }
 
-// unusedRestores reports the directories that the learner has restored, but no member has started from.
+// unusedRestores reports the directories that the learner has restored, but no member uses.
 func (s *survey) unusedRestores(host string) (all []cause) {
 	for _, dir := range s.Fleet.Record.Keys(host, event.ChangedRestore) {
 		restored := s.originOf(host, event.ChangedRestore, dir)
@@ -143,9 +143,9 @@ func (s *survey) unusedRestores(host string) (all []cause) {
 				where = " on " + host
 			}
 			all = append(all, cause{
-				lesson: onRestores, origin: restored,
+				lesson: onRestores, origin: origin{by: restored.by}, delayed: true, evidence: evidence{at: restored.at},
 				lead:   "A restore only creates a directory. It takes effect when a member starts with that data directory.",
-				clause: "The restored directory " + code(dir) + where + " {is} unused",
+				clause: "The restored directory " + code(dir) + where + " {is} not in use",
 			})
 		}
 	}

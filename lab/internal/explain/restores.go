@@ -9,7 +9,7 @@ import (
 // This file finds restores that left some members out.
 
 // splitByRestore returns the members with a restored data directory, and those that were left out of that restore. Both
-// are nil unless there are some of each. Members that are stopped, or were added afterwards, are not left out.
+// are nil unless there are some of each. A stopped member is not left out, because its turn may still come.
 func (s *survey) splitByRestore() (restored, leftOut []*Node) {
 	inUse := func(n *Node) bool { return n.Dir != nil && !n.Dir.Empty() && (n.Process != nil || !s.wasOusted(n)) }
 	for _, n := range s.nodes {
@@ -18,7 +18,7 @@ func (s *survey) splitByRestore() (restored, leftOut []*Node) {
 		}
 	}
 	for _, n := range s.nodes {
-		missed := slices.ContainsFunc(restored, func(r *Node) bool { return !n.Added || n.Founding < r.Founding })
+		missed := slices.ContainsFunc(restored, func(r *Node) bool { return s.missedRestore(n, r) })
 		if missed && n.Restored.At == 0 && inUse(n) && (n.Process != nil || n.lostLog()) {
 			leftOut = append(leftOut, n)
 		}
@@ -27,6 +27,12 @@ func (s *survey) splitByRestore() (restored, leftOut []*Node) {
 		return nil, nil
 	}
 	return restored, leftOut
+}
+
+// missedRestore is false for a member that was added after a restore, or wiped while the restored member was running.
+func (s *survey) missedRestore(n, restored *Node) bool {
+	wiped := s.originOf(n.Name(), event.ChangedData, "deleted").at
+	return n.Founding < restored.Founding || !n.Added && wiped <= s.Explainer.running[change{restored.Name(), "etcd"}]
 }
 
 func (n *Node) lostLog() bool { return n.hasFailed() && n.Cause == event.CauseLogLost }
