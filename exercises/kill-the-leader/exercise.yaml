@@ -22,7 +22,9 @@ steps:
   - id: new-leader
     title: The other two elect a leader
     # `within` alone is not enough: this step does not begin while the quorum is lost.
-    until: fallen and leader and leader != fallen and leader.elected_at - fallen_at <= 10
+    until: >
+      fallen and leader and leader != fallen and leader.elected_at - fallen_at <= 10 and
+      (len(voters) > 1 or unmet("the leader elected itself, in a cluster of one"))
     within: 10s
     hints:
       - The election starts automatically after a timeout of one to two seconds.
@@ -44,7 +46,7 @@ steps:
 
 never:
   - when: quorum_lost
-    say: Two of the three members are unreachable, so no leader can be elected. Bring one of them back.
+    say: The cluster has lost its quorum. Two of its three members must be running and connected to elect a leader.
 
 par: {commands: 3, unavailable: 4s}
 
