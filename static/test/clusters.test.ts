@@ -51,7 +51,7 @@ test("the timeline names the leader of each separate cluster", () => {
   chronicle.hear({ type: "clusters", t: 6 });
   assert.deepEqual(
     chronicle.reigns.slice(-3).map(({ leader }) => leader),
-    ["m3", "m3 and m2", "m3"],
+    ["m3", "m3, m2", "m3"],
   );
 });
 

@@ -178,7 +178,7 @@ export class Chronicle {
   private reign(t: number): void {
     const { leader: latest, term } = this.leaderAmong();
     const separate = this.clusters.map((names) => this.leaderAmong(names).leader).filter((name) => name !== "");
-    const leader = separate.join(" and ") || latest;
+    const leader = separate.join(", ") || latest;
     const last = this.reigns[this.reigns.length - 1];
     if (last === undefined || last.leader !== leader || last.term !== term) {
       this.reigns.push({ t, leader, term });

@@ -152,7 +152,7 @@ class Bench {
       () => render(h(DockTabs, { dock }, h(DockTools, { dock, layout })), part("dock-tabs")),
       () => render(h(CompactDiagram, { lab, layout, openMenu: (...at) => this.menu.show(...at) }), part("stage-compact")),
       () => render(h(Fragment, null, h(Welcome, { lab: this.lab, returning }), h(LookBack, { lab: this.lab, wentOn: () => this.focusTerminal() })), part("lookback")),
-      () => render(h(EvidenceCaption, { lab, wentOn: () => this.focusTerminal() }), part("evidence")),
+      () => render(h(EvidenceCaption, { lab, wentOn: (typing) => this.focusTerminal(typing) }), part("evidence")),
       () => render(h(TimeNote, { lab: this.lab }), part("time-note")),
       () => render(h(MenuView, { menu: this.menu }), part("menu")),
       () => render(h(StageTwin, { lab: this.lab }), part("stage-twin")),
@@ -437,9 +437,9 @@ class Bench {
   }
 
   /** Not where a keyboard would rise over the screen. */
-  focusTerminal(): void {
+  focusTerminal(typing = false): void {
     this.dock.show(1);
-    if (matchMedia("(pointer: fine)").matches) {
+    if (typing || matchMedia("(pointer: fine)").matches) {
       focusEarly();
       this.console?.focus();
     }

@@ -126,18 +126,20 @@ test("on a phone, a block's output offers Why?, and Run after its evidence does 
   assert.equal(await page.locator(".runs, .why-caption").count(), 0);
 });
 
-test("typing after Show me at a failed goal returns to now", async () => {
-  const page = await visit.open();
+test("on a tablet with a keyboard, typing after Show me returns to now", async () => {
+  const page = await visit.open({ viewport: LAPTOP, hasTouch: true });
   await page.goto(`${site}/embed/exercises/kill-the-leader/`);
   await button("Start the exercise").first().click();
   await page.locator(".exercise-row .is-active").first().waitFor();
+  await page.locator("#dock").tap(); // a touch device loads the terminal on demand
   await visit.prompt();
   await visit.type("lab kill leader; sleep 0.2; lab kill all; sleep 15; echo $((6 * 7))");
   await visit.shows("42");
   await button("Show me").first().click();
   await page.locator(".lab.is-looking-back").waitFor();
   await screenshots(page, "show-me");
-  await visit.type("echo status-$?");
+  await page.locator(".why-caption p").press("e");
+  await visit.type("cho status-$?");
   await visit.shows("status-0");
   assert.equal(await page.locator(".runs, .why-caption").count(), 0);
 });

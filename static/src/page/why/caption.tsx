@@ -6,7 +6,7 @@ import { strings } from "../strings.ts";
 import { BranchButton } from "../timeline/lookback.tsx";
 
 /** Takes the focus, until a panel moves that to a log line or a chart. */
-export function EvidenceCaption({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
+export function EvidenceCaption({ lab, wentOn }: { lab: Lab; wentOn: (typing?: boolean) => void }) {
   const { evidence, back, text } = lab.spotlight.value ?? {};
   const caption = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => caption.current?.focus(), [evidence]);
@@ -16,7 +16,7 @@ export function EvidenceCaption({ lab, wentOn }: { lab: Lab; wentOn: () => void 
   const onKeyDown = (event: KeyboardEvent): void => {
     if (/^[\w./]$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey) {
       lab.leaveEvidence();
-      wentOn(); // the character follows the focus into the terminal
+      wentOn(true); // the character follows the focus into the terminal
     }
     backOnEscape(lab, event);
   };
