@@ -74,6 +74,16 @@ test("what happens while one looks back enters the head and is not shown", () =>
   assert.equal(termOf(view, "m3"), 3);
 });
 
+test("while time stands still, panels are never behind the events that are shown", () => {
+  const { view, pace, told } = second();
+  pace.hear({ type: "status", phase: "paused", tick: 0, now: 0, speed: 0, actual: 0, behind: false, ahead: 0, memoryBytes: 0 });
+  view.playhead.push([leads("m3", 61_000_000, 3)], 61_000_000);
+  while (told.length === 0) {
+    view.advance(16);
+  }
+  assert.equal(view.readings.clock.value, 61_000_000);
+});
+
 test("panels are told ten times a second, and of another State even if its version is the same", () => {
   const source = { now: 0, end: 0, state: { version: 1 } };
   const readings = new Readings(source);

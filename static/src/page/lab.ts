@@ -9,7 +9,7 @@
  * the inputs up to that instant, and the run that was left is kept.
  *
  * Whoever draws sixty times a second asks onFrame; panels read the signals,
- * which change ten times a second at most.
+ * which change ten times a second at most while time runs.
  */
 
 import { signal } from "@preact/signals";

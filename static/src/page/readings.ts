@@ -1,6 +1,6 @@
 /**
- * What panels read of the run: signals that change ten times a second at most,
- * however often frames are drawn.
+ * What panels read of the run: signals that change ten times a second at most
+ * while time runs, however often frames are drawn.
  */
 
 import { batch, signal } from "@preact/signals";

@@ -138,6 +138,9 @@ export class View {
       this.turn(this.wanted);
       return false;
     }
+    if (!playing.value && !rushing) {
+      this.readings.update(); // the end of a step can pass seconds in one frame, and the clock must not trail its output
+    }
     const { now } = this.past;
     const next = Math.min(now + elapsedMs * 1000 * speed.value, Math.max(now, this.pace.stopAt));
     return !live.value && playing.value && this.pass(next);
