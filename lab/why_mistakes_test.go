@@ -85,6 +85,23 @@ var mistakes = []whyScenario{
 		explains("lab heal; sleep 2; lab kill m1; etcdctl put a 3"+atM2+" & sleep 3; kill -INT $!; wait $!", "command",
 			"interrupted", "forwarded"),
 	}},
+	{"waiting clients", recording.World{Members: 1}, []whyStep{
+		typeLine("etcdctl lock job sleep 5 & sleep 1; timeout 1 etcdctl lock job"),
+		askWhy("wait for the lock or election `job`", "The key `job/"),
+		typeLine("wait"),
+		askWhy("!lock"),
+		typeLine("timeout 1 etcdctl watch a --rev=7"),
+		askWhy("starts at revision 7", "was at revision 5"),
+		typeLine("timeout 1 etcdctl watch a --rev=6"),
+		askWhy("!starts at"),
+	}},
+	{"cron", recording.World{Topology: recording.Kubeadm}, []whyStep{
+		typeLine("echo '* * * * * touch /tmp/$(date +%F)' | crontab -"),
+		typeLine("cd /etc/cron.d; echo '* * * * * root true' > job.sh; echo '* * * * * date -u' > job"),
+		askWhy("cut off after `touch /tmp/$(date +`", "`/etc/cron.d/job.sh`", "only letters", "bad username", "you ran `echo"),
+		typeLine(`mv job.sh job; echo '* * * * * touch /tmp/$(date +\%F)' | crontab -`),
+		askWhy("!cron"),
+	}},
 	{"one stalled disk", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; lab disk m1 slow 30s; etcdctl put a b" + atM2 + "; sleep 5; etcdctl put a c" + atM2),
 		explains("etcdctl get a"+atM1+"; lab disk m1 ok; sleep 30", "command", "The disk of m1", "!disks of a quorum"),

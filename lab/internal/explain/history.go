@@ -30,7 +30,7 @@ type history struct {
 	replacedAt           int64 // when the key space last came from another data directory
 	moved                move
 	forced               forcedStart
-	expired, watched     *event.Event // the latest of a lease and of a new watch; may be nil
+	expired, watched     *event.Event // the latest of a lease and of a new watch, with the cluster's Rev; may be nil
 	solved               bool         // the learner has passed the exercise
 }
 
@@ -69,7 +69,9 @@ func (x *Explainer) Observe(e *event.Event) {
 		}
 	case event.Lease, event.Watch:
 		if len(x.Fleet.All()) == 0 && (e.What == "expired" || e.What == "created") { // Kubernetes has many of its own
-			x.enqueue(*e)
+			noted := *e
+			noted.Rev = x.revision.Load()
+			x.enqueue(noted)
 		}
 	case event.Workload:
 		x.enqueue(*e)

@@ -43,5 +43,7 @@ const (
 	onCompaction      = "/lessons/watches/#watches-and-compaction"
 	onWatches         = "/lessons/watches/#watches-during-a-failover"
 	onLeases          = "/lessons/leases-and-locks/#leases-during-a-failover"
+	onLocks           = "/lessons/leases-and-locks/#how-locks-work"
+	onCron            = "/lessons/scheduled-backups/#defragment-from-cron"
 	onHealth          = "/lessons/health/#endpoint-health"
 )

@@ -4,12 +4,10 @@ import (
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/manifest"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // remarks returns work that is only half done. It harms nothing now, but explains why a change shows no effect.
@@ -25,32 +23,13 @@ func (s *survey) remarks() (all []cause) {
 	for _, n := range s.nodes {
 		all = slices.Concat(all, s.unappliedService(n), s.suspectEdit(n))
 	}
-	all = slices.Concat(all, s.pendingRestore(), s.expiredLease(), s.narrowWatch(), s.failedJob.causes)
+	all = slices.Concat(all, s.pendingRestore(), s.expiredLease(), s.narrowWatch(), s.futureWatch(), s.heldLock(),
+		s.failedJob.causes)
+	for _, m := range s.Fleet.All() {
+		all = append(all, s.cronMistakes(m)...)
+	}
 	for _, host := range append(s.Fleet.Names(), recording.Workstation) {
 		all = slices.Concat(all, s.unusedRestores(host), s.duplicateManifests(host))
-	}
-	return all
-}
-
-// expiredLease reports a recent expiry, which produces no error.
-func (s *survey) expiredLease() (all []cause) {
-	if e := s.expired; e != nil && s.now-e.T < remembered {
-		all = append(all, cause{
-			lesson: onLeases, evidence: evidence{at: e.T},
-			clause: fmt.Sprintf("At %s, the lease %s expired because no renewal arrived in time, which deletes any keys on it",
-				clock(e.T), code(e.Text)),
-		})
-	}
-	return all
-}
-
-// narrowWatch reports a recent watch that was probably meant for a prefix.
-func (s *survey) narrowWatch() (all []cause) {
-	if e := s.watched; e != nil && s.now-e.T < remembered && e.End == "" && strings.HasSuffix(e.Key, "/") {
-		all = append(all, cause{
-			lesson: onWatches, evidence: evidence{member: e.Member, at: e.T},
-			clause: "The latest watch covers only the exact key " + code(e.Key) + ", because it has no `--prefix`",
-		})
 	}
 	return all
 }
@@ -70,33 +49,6 @@ func (s *survey) suspectEdit(n *Node) (all []cause) {
 		}
 	}
 	return all
-}
-
-// failedJob is the latest failure of a client in a service or cron job of the learner's, which no terminal shows.
-type failedJob struct {
-	by     shell.Author
-	at     int64
-	causes []cause
-}
-
-// jobEnded explains a job's failed requests now, and forgets that when a later run succeeds.
-func (x *Explainer) jobEnded(u *Use, suspects []*call, exit int) {
-	switch last := x.failedJob; {
-	case last.at != 0 && x.Micros()-last.at < retryGap: // the same run
-	case exit == 0 && last.by == u.by:
-		x.failedJob = failedJob{}
-	case exit != 0 && len(suspects) > 0:
-		c := x.survey().etcdOutcome(u, suspects)
-		if c == nil || len(c.causes) == 0 {
-			return
-		}
-		why := c.causes[0]
-		x.failedJob = failedJob{u.by, x.Micros(), []cause{{
-			lesson: why.lesson, evidence: evidence{member: u.host, at: x.Micros()},
-			clause: fmt.Sprintf("At %s, %s failed in %s on %s. %s", clock(x.Micros()), u.name, code(u.by.Unit), u.host,
-				strings.NewReplacer("{is}", "was", "{are}", "were", "{,}", "").Replace(why.clause)),
-		}}}
-	}
 }
 
 // unappliedService reports a member under systemd that would come back differently, or not at all.

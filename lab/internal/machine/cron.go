@@ -77,17 +77,28 @@ func (m *Machine) awaitNextMinute(ctx context.Context) bool {
 	}
 }
 
+// Crontabs returns the files that cron reads.
+func (m *Machine) Crontabs() []string {
+	return slices.Concat([]string{"/etc/crontab"}, m.parts("/etc/cron.d"), m.parts(crontabDir))
+}
+
+// CronJobs returns the jobs of one of the Crontabs, or why cron ignores the whole file.
+func (m *Machine) CronJobs(file string) ([]cron.Job, error) {
+	user := ""
+	if path.Dir(file) == crontabDir {
+		user = path.Base(file)
+	}
+	text, _ := m.files.ReadFile(file) // a missing file has no jobs
+	jobs, err := cron.ParseTable(string(text), user)
+	if slices.ContainsFunc(jobs, func(job cron.Job) bool { return !shell.HasUser(m.files, job.User) }) {
+		return nil, errors.New(" bad username")
+	}
+	return jobs, err
+}
+
 func (d *cronDaemon) startJobs(due func(cron.Job) bool) {
-	for _, file := range slices.Concat([]string{"/etc/crontab"}, d.parts("/etc/cron.d"), d.parts(crontabDir)) {
-		user := ""
-		if path.Dir(file) == crontabDir {
-			user = path.Base(file)
-		}
-		text, _ := d.files.ReadFile(file) // a missing file has no jobs
-		jobs, err := cron.ParseTable(string(text), user)
-		if err == nil && slices.ContainsFunc(jobs, func(job cron.Job) bool { return !shell.HasUser(d.files, job.User) }) {
-			jobs, err = nil, errors.New(" bad username")
-		}
+	for _, file := range d.Crontabs() {
+		jobs, err := d.CronJobs(file)
 		if err != nil && d.errors[file] != err.Error() {
 			d.log(fmt.Sprintf("ERROR (Syntax error, this crontab file will be ignored): %s:%v", file, err))
 		}

@@ -1,0 +1,72 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/shell"
+)
+
+// This file explains the learner's services and cron jobs, whose failures no terminal shows.
+
+// failedJob is the latest failure of a client in a service or cron job.
+type failedJob struct {
+	by     shell.Author
+	at     int64
+	causes []cause
+}
+
+// jobEnded explains a job's failed requests now, and forgets that when a later run succeeds.
+func (x *Explainer) jobEnded(u *Use, suspects []*call, exit int) {
+	switch last := x.failedJob; {
+	case last.at != 0 && x.Micros()-last.at < retryGap: // the same run
+	case exit == 0 && last.by == u.by:
+		x.failedJob = failedJob{}
+	case exit != 0 && len(suspects) > 0:
+		c := x.survey().etcdOutcome(u, suspects)
+		if c == nil || len(c.causes) == 0 {
+			return
+		}
+		why := c.causes[0]
+		x.failedJob = failedJob{u.by, x.Micros(), []cause{{
+			lesson: why.lesson, evidence: evidence{member: u.host, at: x.Micros()},
+			clause: fmt.Sprintf("At %s, %s failed in %s on %s. %s", clock(x.Micros()), u.name, code(u.by.Unit), u.host,
+				strings.NewReplacer("{is}", "was", "{are}", "were", "{,}", "").Replace(why.clause)),
+		}}}
+	}
+}
+
+// cronMistakes reports the learner's crontabs that cron ignores, and the commands that it cuts short.
+func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
+	report := func(file, lead, clause string) {
+		if edit := s.originOfFile(m.Name(), file); edit.by.Line != "" {
+			all = append(all, cause{
+				lesson: onCron, evidence: evidence{member: m.Name(), at: edit.at}, origin: origin{by: edit.by}, delayed: true,
+				lead: lead, clause: "On " + m.Name() + ", " + clause,
+			})
+		}
+	}
+	tables := m.Crontabs()
+	for _, file := range m.Files().Glob("/etc/cron.d/*") {
+		if !slices.Contains(tables, file) {
+			report(file, "The name of a file in `/etc/cron.d` may have only letters, digits, hyphens and underscores.",
+				"cron ignores "+code(file))
+		}
+	}
+	for _, file := range tables {
+		jobs, err := m.CronJobs(file)
+		if err != nil {
+			report(file, "Each cron job needs five time fields, a user if its file is under `/etc`, a command and a newline.",
+				"cron ignores a file with the error "+code(file+":"+err.Error()))
+		}
+		for _, job := range jobs {
+			if job.Input != "" {
+				report(file, "In a crontab, `%` ends the command, and the rest is its input. Write `\\%` for a percent sign.",
+					"a cron job is cut off after "+code(job.Command))
+			}
+		}
+	}
+	return all
+}
