@@ -1,7 +1,7 @@
 // How a page keeps its run, and finds it again: with a Worker and a browser's storage that are played by hand.
 
 import assert from "node:assert/strict";
-import test from "node:test";
+import test, { mock } from "node:test";
 import type { Reply } from "../src/core/protocol.ts";
 import type { StampedInput } from "../src/core/recording.ts";
 import { Labs } from "../src/page/labs.ts";
@@ -39,6 +39,7 @@ Object.assign(globalThis, {
   location: { pathname: "/lab/", search: "" },
   history: { state: null, replaceState: (_: unknown, __: string, address: string) => addresses.push(address) },
 });
+mock.method(performance, "now", () => 0); // or a slow save would delay the next one
 const { Lab } = await import("../src/page/lab.ts");
 const { Keeper } = await import("../src/page/runs/keeper.ts");
 const { editId, eraseDrafts } = await import("../src/page/runs/drafts.ts");

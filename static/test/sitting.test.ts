@@ -1,7 +1,7 @@
 // A sitting of the exam on its page: tasks are left and come back to with their runs, one that an earlier release has kept goes on with its own tasks, and what was done before is no part of another.
 
 import assert from "node:assert/strict";
-import test from "node:test";
+import test, { mock } from "node:test";
 import type { Reply, Request } from "../src/core/protocol.ts";
 import type { Recording } from "../src/core/recording.ts";
 import type { ExamConfig, LabConfig } from "../src/page/config.ts";
@@ -28,6 +28,8 @@ Object.assign(globalThis, {
   localStorage: shelf,
   sessionStorage: { getItem: () => null, setItem: () => undefined },
 });
+// The Keeper delays a save in proportion to the duration of the last one, which a busy machine lengthens.
+mock.method(performance, "now", () => 0);
 const { Lab } = await import("../src/page/lab.ts");
 const { Keeper } = await import("../src/page/runs/keeper.ts");
 const { Exam } = await import("../src/page/exam/exam.ts");
