@@ -23,7 +23,7 @@ test("what was done before the page was closed counts, and the clock ends the ex
   assert.ok(first !== undefined);
   await solve(visit, first);
   await button("Next task").click();
-  assert.ok((await inputsKept(first)).some((inputs) => inputs > 1), "what was done is kept");
+  await visit.until("what was done is kept", async () => (await inputsKept(first)).some((inputs) => inputs > 1));
   await visit.page.reload();
   await visit.page.locator(".exam-sheet .prose").waitFor();
   await visit.page.evaluate(() => {
