@@ -72,7 +72,7 @@ type ctl struct {
 // finish turns how a command ended into an exit code and prints what the real
 // one prints then.
 func (c *ctl) finish(command *cobra.Command, err error) int {
-	if c.caught {
+	if c.caught && !wasKilled(c.Ctx) {
 		return c.caughtExit(err)
 	}
 	if c.Ctx.Err() != nil {

@@ -35,7 +35,7 @@ func (c *ctl) runElect(command *cobra.Command, args []string, listen bool) error
 		return err
 	}
 	defer cli.Close()
-	s, err := concurrency.NewSession(c.Ctx, cli, concurrency.TTL)
+	s, err := concurrency.NewSession(c.Ctx, killableClient{cli, c.Ctx}, concurrency.TTL)
 	if err == nil {
 		defer s.Orphan()
 		if listen {

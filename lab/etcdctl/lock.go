@@ -40,7 +40,7 @@ func (c *ctl) runLock(command *cobra.Command, args []string, ttl int) error {
 
 // underLock runs a command while it holds the lock, or holds it until Ctrl-C.
 func (c *ctl) underLock(cli client.Client, name string, command []string, ttl int) error {
-	s, err := concurrency.NewSession(c.Ctx, cli, c.sessionTTL(ttl))
+	s, err := concurrency.NewSession(c.Ctx, killableClient{cli, c.Ctx}, c.sessionTTL(ttl))
 	if err != nil {
 		return err
 	}

@@ -2,9 +2,13 @@ package etcdctl
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
+	"quorumlab/lab/api"
+	"quorumlab/lab/client"
 	"quorumlab/lab/internal/tool"
 )
 
@@ -21,6 +25,32 @@ func (c *ctl) catch() (last context.Context, done func()) {
 		stop()
 		cancel()
 	}
+}
+
+// wasKilled reports whether a signal that etcdctl does not catch has ended the process.
+func wasKilled(process context.Context) bool {
+	var by interface{ Signal() string }
+	return errors.As(context.Cause(process), &by) && slices.Contains([]string{"KILL", "HUP", "QUIT"}, by.Signal())
+}
+
+// killableClient does not unlock or resign once its process is killed, so the key stays until its lease expires.
+type killableClient struct {
+	client.Client
+	process context.Context
+}
+
+func (k killableClient) DeleteRange(ctx context.Context, r *api.DeleteRangeRequest) (*api.DeleteRangeResponse, error) {
+	if wasKilled(k.process) {
+		return nil, context.Canceled
+	}
+	return k.Client.DeleteRange(ctx, r)
+}
+
+func (k killableClient) Txn(ctx context.Context, r *api.TxnRequest) (*api.TxnResponse, error) {
+	if wasKilled(k.process) {
+		return nil, context.Canceled
+	}
+	return k.Client.Txn(ctx, r)
 }
 
 // caughtReason is why a command ended that catches signals, of which every one

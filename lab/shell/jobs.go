@@ -99,6 +99,9 @@ type killedBy struct{ signal string }
 
 func (k *killedBy) Error() string { return "killed by SIG" + k.signal }
 
+// Signal lets a program find out from its context's cause whether it may clean up.
+func (k *killedBy) Signal() string { return k.signal }
+
 // kill ends a group with a signal, unless it ignores that signal.
 func (g *group) kill(signal string) {
 	if signal != "HUP" || g.nohup.Load() == 0 {

@@ -165,7 +165,12 @@ func timeoutBuiltin(r *runner, p *Process) int {
 	if limit == 0 {
 		limit = 1 << 62
 	}
-	ctx, cancel := context.WithTimeout(r.ctx, limit)
+	signal, _ := o.value('s')
+	var cause error
+	if signal = signalName(signal); signal == "KILL" || signal == "HUP" || signal == "QUIT" {
+		cause = Signalled(signal)
+	}
+	ctx, cancel := context.WithTimeoutCause(r.ctx, limit, cause)
 	defer cancel()
 	status := 0
 	r.within(ctx, func() {
@@ -182,8 +187,7 @@ func timeoutBuiltin(r *runner, p *Process) int {
 	if ctx.Err() == nil || r.ctx.Err() != nil {
 		return status
 	}
-	signal, _ := o.value('s')
-	switch signal = signalName(signal); {
+	switch {
 	case signal == "KILL":
 		return 137
 	case o.has('p'):
