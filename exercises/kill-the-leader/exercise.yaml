@@ -10,7 +10,9 @@ allow: {delete: name}
 steps:
   - id: leader-down
     title: The leader is down
-    until: fallen and not up(fallen)
+    until: >
+      (fallen and not up(fallen)) if fallen or leader == first.leader and len(voters) > 1 else
+      unmet("no member has gone down while it was leading a quorum" if len(voters) > 1 else "there is a cluster of one")
     hints:
       - >-
         `etcdctl endpoint status -w table` has an IS LEADER column, far to the right. To print only the endpoints and that
@@ -45,8 +47,10 @@ steps:
       The write was acknowledged even though a member is down, because the remaining two form a quorum.
 
 never:
-  - when: quorum_lost
+  - when: quorum_lost and len(voters) > 1
     say: The cluster has lost its quorum. Two of its three members must be running and connected to elect a leader.
+  - when: len(voters) == 1
+    say: You made a cluster of one, where no other member can take over. Restart the exercise.
 
 par: {commands: 3, unavailable: 4s}
 
