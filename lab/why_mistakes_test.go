@@ -53,12 +53,12 @@ var mistakes = []whyScenario{
 	{"wiped after a restore", recording.World{Members: 3}, []whyStep{
 		typeLine(saveAndWipe + "; " + restoreOf("1 2 3") + " --initial-cluster-token new" + thenStart),
 		typeLine("lab kill m3; lab wipe m3; lab start m3; sleep 4"),
-		askWhy("m3 founded a new cluster", "!from a restore"),
+		askWhy("m3 founded a new cluster", "removed and added again", "!from a restore"),
 	}},
 	{"added and started as a founder", recording.World{Members: 3}, []whyStep{
 		typeLine("lab kill m3; lab wipe m3; sleep 9; etcdctl member remove $(etcdctl member list | grep m3 | cut -d, -f1)"),
 		typeLine("etcdctl member add m3 --peer-urls http://10.0.0.13:2380; lab start m3; sleep 4"),
-		askWhy("without `--initial-cluster-state=existing`", "`lab start m3`", "!former one"),
+		askWhy("without `--initial-cluster-state=existing`", "`lab start m3`", "m3 exited", "!former one"),
 	}},
 	{"two members restored", recording.World{Members: 3}, []whyStep{
 		// m1 gets the longer log and the lower term, so it follows the restored members.
@@ -91,14 +91,15 @@ var mistakes = []whyScenario{
 		typeLine("wait"),
 		askWhy("!lock"),
 		typeLine("timeout 1 etcdctl watch a --rev=7"),
-		askWhy("starts at revision 7", "was at revision 5"),
+		askWhy("start at revision 7", "was at revision 5"),
 		typeLine("timeout 1 etcdctl watch a --rev=6"),
-		askWhy("!starts at"),
+		askWhy("!start at"),
 	}},
 	{"cron", recording.World{Topology: recording.Kubeadm}, []whyStep{
 		typeLine("echo '* * * * * touch /tmp/$(date +%F)' | crontab -"),
 		typeLine("cd /etc/cron.d; echo '* * * * * root true' > job.sh; echo '* * * * * date -u' > job"),
-		askWhy("cut off after `touch /tmp/$(date +`", "`/etc/cron.d/job.sh`", "only letters", "bad username", "you ran `echo"),
+		typeLine("echo '# note' | tee -a job job.sh; (crontab -l; echo '* * * * * true # note 1% more') | crontab -"),
+		askWhy("cut off after `touch /tmp/$(date +`", "`/etc/cron.d/job.sh`", "only letters", "bad username", "!note", "!tee"),
 		typeLine(`mv job.sh job; echo '* * * * * touch /tmp/$(date +\%F)' | crontab -`),
 		askWhy("!cron"),
 	}},
@@ -166,6 +167,15 @@ var mistakes = []whyScenario{
 		typeLine(leadM1 + "; sleep 5; etcdctl member remove $(etcdctl member list | grep ' m3,' | cut -d, -f1); sleep 1"),
 		typeLine("lab kill m1; lab start m1 --force-new-cluster; sleep 4"),
 		askWhy("m2 has been missing", "you ran `lab start m1 --force", "you ran `etcdctl member remove"),
+	}},
+	{"two forced starts", recording.World{Members: 3}, []whyStep{
+		typeLine("lab kill m1; lab start m1 --force-new-cluster; sleep 4"),
+		typeLine("lab start m2 --force-new-cluster; sleep 4"),
+		askWhy("m3 has been missing", "when you ran `lab start m1 --force"),
+	}},
+	{"data moved back", recording.World{Members: 3}, []whyStep{
+		typeLine("lab kill m2; mv m2.etcd old; lab start m2; sleep 1; rm -rf m2.etcd; mv old m2.etcd"),
+		askWhy("has data again", "!lacks the data"),
 	}},
 	{"stacked", recording.World{Topology: recording.Stacked}, []whyStep{
 		typeLine("scp /etc/kubernetes/pki/etcd/server.* controlplane-2:/etc/kubernetes/pki/etcd/"),

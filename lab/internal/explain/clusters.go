@@ -142,6 +142,10 @@ func (s *survey) whySeparate(odd []*Node) string {
 	case a.Token != "" && b.Token != "" && !slices.Equal(peerURLs(x), peerURLs(y)) && b.Restored.At != 0:
 		return a.Name() + " and " + b.Name() + " were given different lists in `--initial-cluster`. Those give different " +
 			"cluster IDs, so the members ignore each other."
+	case b.Token != "" && b.Restored.At == 0 && a.Process.Joined() && s.wasWipedAfter(b, a):
+		return b.Name() + " founded a new cluster instead of joining that of " + a.Name() + ", because it started " +
+			"without data. A member that has lost its data must be removed and added again, and then start with an " +
+			"empty data directory and `--initial-cluster-state=existing`."
 	case b.Token != "" && b.Restored.At == 0:
 		return b.Name() + " founded a new cluster instead of joining that of " + a.Name() + ". Founding members need " +
 			"the same `--initial-cluster`, and a later one needs `--initial-cluster-state=existing`. Correcting those " +

@@ -78,7 +78,7 @@ func New(env Environment) *Explainer {
 		history: history{
 			changes: map[change]origin{}, running: map[change]int64{}, hadManifest: map[change]bool{},
 			dataDirs: map[string]string{}, votes: map[string]event.Event{}, apiUp: map[string]bool{},
-			failures: map[string]failure{}, forcedOut: map[string]int64{},
+			failures: map[string]failure{}, forcedOut: map[string]forcedStart{},
 		},
 	}
 	x.due.Store(math.MaxInt64)

@@ -14,7 +14,7 @@ type history struct {
 	running   map[change]int64 // when the latest process started
 	dataDirs  map[string]string
 	votes     map[string]event.Event // the latest of each member
-	forcedOut map[string]int64       // when a forced start dropped a member
+	forcedOut map[string]forcedStart // the one that dropped a member
 	apiUp     map[string]bool
 	failures  map[string]failure
 	// hadManifest has the programs that the kubelet has run on a machine.
@@ -174,7 +174,7 @@ func (x *Explainer) learnMembership(e *event.Event) {
 	}
 	for _, name := range x.listed {
 		if e.Why == "forced" && !slices.Contains(now, name) {
-			x.forcedOut[name] = e.T
+			x.learnForcedOut(name, now, e.T)
 		}
 		if e.What == "removed" && !slices.Contains(now, name) {
 			x.Fleet.Record.Add(x.whoAsked("MemberRemove"), name, event.ChangedRemoved, "")

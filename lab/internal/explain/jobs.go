@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -40,8 +41,8 @@ func (x *Explainer) jobEnded(u *Use, suspects []*call, exit int) {
 
 // cronMistakes reports the learner's crontabs that cron ignores, and the commands that it cuts short.
 func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
-	report := func(file, lead, clause string) {
-		if edit := s.originOfFile(m.Name(), file); edit.by.Line != "" {
+	report := func(file, lead, clause string, hasMistake func(text []byte) bool) {
+		if edit := s.known(s.Fleet.Record.OfState(m.Name(), file, hasMistake)); edit.by.Line != "" {
 			all = append(all, cause{
 				lesson: onCron, evidence: evidence{member: m.Name(), at: edit.at}, origin: origin{by: edit.by}, delayed: true,
 				lead: lead, clause: "On " + m.Name() + ", " + clause,
@@ -52,19 +53,24 @@ func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
 	for _, file := range m.Files().Glob("/etc/cron.d/*") {
 		if !slices.Contains(tables, file) {
 			report(file, "The name of a file in `/etc/cron.d` may have only letters, digits, hyphens and underscores.",
-				"cron ignores "+code(file))
+				"cron ignores "+code(file), func([]byte) bool { return true })
 		}
 	}
 	for _, file := range tables {
-		jobs, err := m.CronJobs(file)
+		text, _ := m.Files().ReadFile(file) // a missing file has no jobs
+		jobs, err := m.CronJobs(file, text)
 		if err != nil {
 			report(file, "Each cron job needs five time fields, a user if its file is under `/etc`, a command and a newline.",
-				"cron ignores a file with the error "+code(file+":"+err.Error()))
+				"cron ignores a file with the error "+code(file+":"+err.Error()), func(text []byte) bool {
+					_, earlier := m.CronJobs(file, text)
+					return earlier != nil
+				})
 		}
 		for _, job := range jobs {
-			if job.Input != "" {
+			if job.Input != "" && !strings.Contains(job.Command, " #") { // a comment may be cut
+				typed := []byte(strings.ReplaceAll(job.Command, "%", `\%`) + "%")
 				report(file, "In a crontab, `%` ends the command, and the rest is its input. Write `\\%` for a percent sign.",
-					"a cron job is cut off after "+code(job.Command))
+					"a cron job is cut off after "+code(job.Command), func(text []byte) bool { return bytes.Contains(text, typed) })
 			}
 		}
 	}

@@ -12,7 +12,7 @@ import (
 
 // This file explains why a member is off the member list, or on it without taking part.
 
-// forcedStart is the latest start with --force-new-cluster.
+// forcedStart is a start with --force-new-cluster.
 type forcedStart struct {
 	member string
 	origin
@@ -34,11 +34,24 @@ func (x *Explainer) learnForcedStart(n *Node) {
 	if n.Process == nil || !n.Process.Inspect().Forced() || x.forced.at >= x.running[change{n.Name(), "etcd"}] {
 		return
 	}
+	x.forced = x.forcedStartOf(n, x.running[change{n.Name(), "etcd"}])
+}
+
+// learnForcedOut notes that a member was dropped by the forced start of the one that remains.
+func (x *Explainer) learnForcedOut(name string, remaining []string, at int64) {
+	for _, n := range x.Nodes() {
+		if slices.Contains(remaining, n.Name()) {
+			x.forcedOut[name] = x.forcedStartOf(&n, at)
+		}
+	}
+}
+
+func (x *Explainer) forcedStartOf(n *Node, at int64) forcedStart {
 	by := x.originOf(n.Name(), event.ChangedStart, "etcd").by
 	if line := forcingLine(n); line != nil && line.file == manifestOf("etcd") {
 		by = x.originOfText(n.Machine, "etcd", line.text).by
 	}
-	x.forced = forcedStart{n.Name(), origin{x.running[change{n.Name(), "etcd"}], by}}
+	return forcedStart{n.Name(), origin{at, by}}
 }
 
 // forgottenFlag reports a --force-new-cluster that would apply again at the next start.
@@ -64,9 +77,9 @@ func (s *survey) removed(name string) cause {
 		lead:   "A member that is removed from the cluster shuts down, and cannot rejoin with its old data.",
 		origin: s.originOf(name, event.ChangedRemoved),
 	}
-	if s.forcedOut[name] > c.at {
-		c.lead = s.forced.member + " was started with `--force-new-cluster`, which removed all other members."
-		c.origin, c.lesson = origin{s.forcedOut[name], s.forced.by}, onForcedStarts
+	if forced := s.forcedOut[name]; forced.at > c.at {
+		c.lead = forced.member + " was started with `--force-new-cluster`, which removed all other members."
+		c.origin, c.lesson = forced.origin, onForcedStarts
 	}
 	return c.about(name, "%s {is} missing from the member list", "%s {are} missing from the member list")
 }
@@ -84,6 +97,9 @@ func (s *survey) neverStarted(name string) cause {
 			c.lead = name + " started without data and without `--initial-cluster-state=existing`, so it took the ID of " +
 				"a founding member. Remove it, add it again, and start it with that flag and an empty data directory."
 			c.clause, c.origin = "The member ID of "+name+" {is} different from that on the member list", s.known(n.Founded)
+			if n.hasFailed() {
+				c.lead = exitSentence(etcdOn(n), n.Exit) + " " + c.lead
+			}
 		}
 	}
 	c.lead = cmp.Or(s.sharedMachine(name), c.lead)
@@ -117,5 +133,5 @@ func (s *survey) notListed(c cause, n *Node) cause {
 // start, its initial corruption check may fail before it hears of that.
 func (s *survey) wasOusted(n *Node) bool {
 	return n.Exit == member.ReasonRemoved || n.hasFailed() && n.Cause == event.CauseCorrupt &&
-		s.forcedOut[n.Name()] != 0 && !s.reference.Inspect().HasMember(n.ID)
+		s.forcedOut[n.Name()].at != 0 && !s.reference.Inspect().HasMember(n.ID)
 }

@@ -218,6 +218,9 @@ func (s *survey) failure(n *Node) cause {
 	}
 	c.lead = exitSentence(etcdOn(n), n.Exit)
 	e := cmp.Or(startErrors[n.Cause], startErrors[""])
+	if n.Cause == event.CauseBootstrapped && n.Last != nil && !n.lostData() {
+		e, c.lead = startErrors[""], c.lead+" Its data directory has data again, but it has not started since."
+	}
 	c.kind, c.lesson, c.clause = e.kind, e.lesson, fmt.Sprintf(e.clause, etcdOn(n))
 	c.at = s.failures[n.Name()].at
 	if c.kind == "crashed" {

@@ -31,8 +31,12 @@ func (s *survey) splitByRestore() (restored, leftOut []*Node) {
 
 // missedRestore is false for a member that was added after a restore, or wiped while the restored member was running.
 func (s *survey) missedRestore(n, restored *Node) bool {
-	wiped := s.originOf(n.Name(), event.ChangedData, "deleted").at
-	return n.Founding < restored.Founding || !n.Added && wiped <= s.Explainer.running[change{restored.Name(), "etcd"}]
+	return n.Founding < restored.Founding || !n.Added && !s.wasWipedAfter(n, restored)
+}
+
+// wasWipedAfter reports whether a member's data was deleted after another member's latest start.
+func (s *survey) wasWipedAfter(n, other *Node) bool {
+	return s.originOf(n.Name(), event.ChangedData, "deleted").at > s.Explainer.running[change{other.Name(), "etcd"}]
 }
 
 func (n *Node) lostLog() bool { return n.hasFailed() && n.Cause == event.CauseLogLost }

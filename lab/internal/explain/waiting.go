@@ -39,8 +39,8 @@ func (s *survey) futureWatch() (all []cause) {
 	if e := s.watched; e != nil && s.now-e.T < remembered && int64(e.Index) > e.Rev+1 {
 		all = append(all, cause{
 			lesson: onWatches, evidence: evidence{member: e.Member, at: e.T},
-			clause: fmt.Sprintf("The latest watch starts at revision %d, but the cluster was at revision %d when it was "+
-				"created, so it skips any changes in between", e.Index, e.Rev),
+			clause: fmt.Sprintf("The latest watch asked to start at revision %d while the cluster was at revision %d. "+
+				"Such a watch skips any changes in between", e.Index, e.Rev),
 		})
 	}
 	return all

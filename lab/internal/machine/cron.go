@@ -82,13 +82,12 @@ func (m *Machine) Crontabs() []string {
 	return slices.Concat([]string{"/etc/crontab"}, m.parts("/etc/cron.d"), m.parts(crontabDir))
 }
 
-// CronJobs returns the jobs of one of the Crontabs, or why cron ignores the whole file.
-func (m *Machine) CronJobs(file string) ([]cron.Job, error) {
+// CronJobs returns the jobs in the text of one of the Crontabs, or why cron ignores the whole file.
+func (m *Machine) CronJobs(file string, text []byte) ([]cron.Job, error) {
 	user := ""
 	if path.Dir(file) == crontabDir {
 		user = path.Base(file)
 	}
-	text, _ := m.files.ReadFile(file) // a missing file has no jobs
 	jobs, err := cron.ParseTable(string(text), user)
 	if slices.ContainsFunc(jobs, func(job cron.Job) bool { return !shell.HasUser(m.files, job.User) }) {
 		return nil, errors.New(" bad username")
@@ -98,7 +97,8 @@ func (m *Machine) CronJobs(file string) ([]cron.Job, error) {
 
 func (d *cronDaemon) startJobs(due func(cron.Job) bool) {
 	for _, file := range d.Crontabs() {
-		jobs, err := d.CronJobs(file)
+		text, _ := d.files.ReadFile(file) // a missing file has no jobs
+		jobs, err := d.CronJobs(file, text)
 		if err != nil && d.errors[file] != err.Error() {
 			d.log(fmt.Sprintf("ERROR (Syntax error, this crontab file will be ignored): %s:%v", file, err))
 		}
