@@ -32,6 +32,7 @@ func Compare(rule, released, current string) error {
 	case "text":
 		return compareText(released, current)
 	case "layout":
+		current = strings.ReplaceAll(current, " (modified)\n", "\n") // the version of a build with uncommitted changes
 		return compareText(generated.ReplaceAllString(released, "#"), generated.ReplaceAllString(current, "#"))
 	case "lines":
 		return compareLines(released, current)
