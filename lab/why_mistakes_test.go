@@ -99,7 +99,9 @@ var mistakes = []whyScenario{
 		typeLine("echo '* * * * * touch /tmp/$(date +%F)' | crontab -"),
 		typeLine("cd /etc/cron.d; echo '* * * * * root true' > job.sh; echo '* * * * * date -u' > job"),
 		typeLine("echo '# note' | tee -a job job.sh; (crontab -l; echo '* * * * * true # note 1% more') | crontab -"),
-		askWhy("cut off after `touch /tmp/$(date +`", "`/etc/cron.d/job.sh`", "only letters", "bad username", "!note", "!tee"),
+		askWhy("cut off after `touch /tmp/$(date +`", "`/etc/cron.d/job.sh`", "only letters", "line `* * * * * date -u`", "!note", "!tee"),
+		typeLine(`echo '* * * * * ls -l' > job; echo '* * * * * echo "a # 5% b"' | crontab -`),
+		askWhy("you ran `echo '* * * * * ls -l'", "cut off after `echo \"a # 5`"),
 		typeLine(`mv job.sh job; echo '* * * * * touch /tmp/$(date +\%F)' | crontab -`),
 		askWhy("!cron"),
 	}},
@@ -176,6 +178,15 @@ var mistakes = []whyScenario{
 	{"data moved back", recording.World{Members: 3}, []whyStep{
 		typeLine("lab kill m2; mv m2.etcd old; lab start m2; sleep 1; rm -rf m2.etcd; mv old m2.etcd"),
 		askWhy("has data again", "!lacks the data"),
+		typeLine("lab start m2; sleep 3"),
+		askWhy("because of an error", "!that error"),
+	}},
+	{"silent repair", recording.World{Members: 3}, []whyStep{
+		typeLine("lab kill m2; mv m2.etcd old; sleep 5"),
+		typeLine("mv old m2.etcd"),
+		typeLine("sleep 35"),
+		typeLine("sleep 35; lab start m2; sleep 3"),
+		askWhy("m2 was down", "!was empty"), // that ended more than a minute ago
 	}},
 	{"stacked", recording.World{Topology: recording.Stacked}, []whyStep{
 		typeLine("scp /etc/kubernetes/pki/etcd/server.* controlplane-2:/etc/kubernetes/pki/etcd/"),

@@ -73,7 +73,7 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 		c.blame(s.orUnmounted(cause{
 			kind: "config", lesson: onAPIStart, evidence: evidence{member: a.Name()},
 			lead:   exitSentence(capitalized(a.title()), a.Failure),
-			clause: capitalized(a.title()) + " {is} unable to start because of that error",
+			clause: capitalized(a.title()) + " {is} unable to start because of {that} error",
 			origin: s.originOfFlag(a.Machine, "kube-apiserver", a.Failure),
 		}, a.Machine, "kube-apiserver", a.Failure))
 	case len(storage.causes) == 1 && storage.causes[0].kind == "cluster-id": // its member may answer, from other data

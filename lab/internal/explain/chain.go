@@ -49,7 +49,7 @@ func (m maker) quoted() string {
 type cause struct {
 	kind string
 	// clause describes the condition, and so identifies it. "{is}" or "{are}" stands for its verb, whose tense depends
-	// on what is known of the time. "{,}" is a comma if the time follows.
+	// on what is known of the time. "{,}" is a comma if the time follows. "{that}" refers to the error in lead.
 	clause string
 	// several is the clause for a list of subjects, if causes that one command made can share a sentence.
 	several, subject string
@@ -104,7 +104,11 @@ func (c cause) sentence(again bool) string {
 	if when == "" {
 		comma = ""
 	}
-	return strings.NewReplacer("{is}", is, "{are}", are, "{,}", comma).Replace(c.clause) + when + "."
+	that := "that"
+	if c.ended != 0 { // it has no lead to refer to
+		that = "an"
+	}
+	return strings.NewReplacer("{is}", is, "{are}", are, "{,}", comma, "{that}", that).Replace(c.clause) + when + "."
 }
 
 // chain is an explanation under construction.

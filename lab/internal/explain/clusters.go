@@ -145,7 +145,7 @@ func (s *survey) whySeparate(odd []*Node) string {
 	case b.Token != "" && b.Restored.At == 0 && a.Process.Joined() && s.wasWipedAfter(b, a):
 		return b.Name() + " founded a new cluster instead of joining that of " + a.Name() + ", because it started " +
 			"without data. A member that has lost its data must be removed and added again, and then start with an " +
-			"empty data directory and `--initial-cluster-state=existing`."
+			"empty data directory, `--initial-cluster-state=existing` and the `--initial-cluster` that `member add` prints."
 	case b.Token != "" && b.Restored.At == 0:
 		return b.Name() + " founded a new cluster instead of joining that of " + a.Name() + ". Founding members need " +
 			"the same `--initial-cluster`, and a later one needs `--initial-cluster-state=existing`. Correcting those " +

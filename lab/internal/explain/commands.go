@@ -212,6 +212,9 @@ func (x *Explainer) LineEnded(session, n, exit int) {
 		return
 	}
 	defer x.mu.Unlock()
+	if len(x.current) > 0 { // a repair need not produce an event, as when a directory is moved back
+		x.lookSoon()
+	}
 	t := x.terminal(session)
 	if exit != 0 {
 		t.failed = n

@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,15 +33,15 @@ func (x *Explainer) jobEnded(u *Use, suspects []*call, exit int) {
 		x.failedJob = failedJob{u.by, x.Micros(), []cause{{
 			lesson: why.lesson, evidence: evidence{member: u.host, at: x.Micros()},
 			clause: fmt.Sprintf("At %s, %s failed in %s on %s. %s", clock(x.Micros()), u.name, code(u.by.Unit), u.host,
-				strings.NewReplacer("{is}", "was", "{are}", "were", "{,}", "").Replace(why.clause)),
+				strings.NewReplacer("{is}", "was", "{are}", "were", "{,}", "", "{that}", "an").Replace(why.clause)),
 		}}}
 	}
 }
 
 // cronMistakes reports the learner's crontabs that cron ignores, and the commands that it cuts short.
 func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
-	report := func(file, lead, clause string, hasMistake func(text []byte) bool) {
-		if edit := s.known(s.Fleet.Record.OfState(m.Name(), file, hasMistake)); edit.by.Line != "" {
+	report := func(file, mistake, lead, clause string) {
+		if edit := s.known(s.Fleet.Record.OfText(m.Name(), file, mistake)); edit.by.Line != "" {
 			all = append(all, cause{
 				lesson: onCron, evidence: evidence{member: m.Name(), at: edit.at}, origin: origin{by: edit.by}, delayed: true,
 				lead: lead, clause: "On " + m.Name() + ", " + clause,
@@ -52,27 +51,29 @@ func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
 	tables := m.Crontabs()
 	for _, file := range m.Files().Glob("/etc/cron.d/*") {
 		if !slices.Contains(tables, file) {
-			report(file, "The name of a file in `/etc/cron.d` may have only letters, digits, hyphens and underscores.",
-				"cron ignores "+code(file), func([]byte) bool { return true })
+			report(file, "", "The name of a file in `/etc/cron.d` may have only letters, digits, hyphens and underscores.",
+				"cron ignores "+code(file))
 		}
 	}
 	for _, file := range tables {
 		text, _ := m.Files().ReadFile(file) // a missing file has no jobs
-		jobs, err := m.CronJobs(file, text)
-		if err != nil {
-			report(file, "Each cron job needs five time fields, a user if its file is under `/etc`, a command and a newline.",
-				"cron ignores a file with the error "+code(file+":"+err.Error()), func(text []byte) bool {
-					_, earlier := m.CronJobs(file, text)
-					return earlier != nil
-				})
-		}
-		for _, job := range jobs {
-			if job.Input != "" && !strings.Contains(job.Command, " #") { // a comment may be cut
-				typed := []byte(strings.ReplaceAll(job.Command, "%", `\%`) + "%")
-				report(file, "In a crontab, `%` ends the command, and the rest is its input. Write `\\%` for a percent sign.",
-					"a cron job is cut off after "+code(job.Command), func(text []byte) bool { return bytes.Contains(text, typed) })
+		_, fileErr := m.CronJobs(file, text)
+		for line := range strings.Lines(string(text)) {
+			switch jobs, err := m.CronJobs(file, []byte(line)); {
+			case err != nil:
+				report(file, line, "Each cron job needs five time fields, a user if its file is under `/etc`, a command "+
+					"and a newline.", "cron ignores "+code(file)+" because of the line "+code(line))
+			case fileErr == nil && jobs != nil && jobs[0].Input != "" && !endsInComment(jobs[0].Command):
+				report(file, strings.ReplaceAll(jobs[0].Command, "%", `\%`)+"%",
+					"In a crontab, `%` ends the command, and the rest is its input. Write `\\%` for a percent sign.",
+					"a cron job is cut off after "+code(jobs[0].Command))
 			}
 		}
 	}
 	return all
+}
+
+func endsInComment(command string) bool {
+	before, _, found := strings.Cut(command, " #")
+	return found && strings.Count(before, `"`)%2 == 0 && strings.Count(before, "'")%2 == 0
 }

@@ -197,7 +197,7 @@ var startErrors = map[event.Cause]struct{ kind, lesson, clause string }{
 	event.CauseBootstrapped: {
 		"data-lost", onReplacement, "%s {is} configured with a data directory that lacks the data of its earlier start",
 	},
-	"": {"start-failed", onStartErrors, "%s {is} down because of that error"},
+	"": {"start-failed", onStartErrors, "%s {is} down because of {that} error"},
 }
 
 const unitDir = "/etc/systemd/system/"
