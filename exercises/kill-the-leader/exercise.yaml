@@ -50,7 +50,8 @@ never:
   - when: quorum_lost and len(voters) > 1
     say: The cluster has lost its quorum. Two of its three members must be running and connected to elect a leader.
   - when: len(voters) == 1
-    say: You made a cluster of one, where no other member can take over. Add the others again, or restart the exercise.
+    say: You made a cluster of one, where no other member can take over. Restart the exercise.
+    fatal: true
 
 par: {commands: 3, unavailable: 4s}
 
