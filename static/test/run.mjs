@@ -131,6 +131,12 @@ function scratchDirectory() {
   return directory;
 }
 
+/**
+ * By default, V8 spends longer on optimizing the lab than a test runs it, and collects garbage whenever a simulation's
+ * memory grows.
+ */
+const V8_FLAGS = ["--wasm-tiering-budget=500000000", "--max-semi-space-size=64", "--initial-old-space-size=1000"];
+
 /** Runs Node with the reporters and more arguments. `sources` maps a script to the test file that it was bundled from. */
 function test(args, { sources = {}, env = {} }) {
   const reporters = ["spec", join(root, "static/test/reporter.mjs")];
@@ -139,7 +145,7 @@ function test(args, { sources = {}, env = {} }) {
     ...(options.name === undefined ? [] : [`--test-name-pattern=${options.name}`]),
   ];
   const suite = JSON.stringify({ suite: what, sources, pattern: options.name });
-  const child = spawn(process.execPath, [...flags, ...args], {
+  const child = spawn(process.execPath, [...V8_FLAGS, ...flags, ...args], {
     cwd: root,
     stdio: "inherit",
     env: { ...process.env, QUORUMLAB_LAB: lab, QUORUMLAB_BIN: binary, QUORUMLAB_SUITE: suite, ...env },

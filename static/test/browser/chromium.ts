@@ -32,16 +32,16 @@ const DISABLED_FEATURES = [
   "PreconnectToSearch",
 ];
 
+/** Most pages close before optimizing the lab would pay off. */
+const LATE_OPTIMIZATION = "--wasm-tiering-budget=1000000000";
+
 /** Keeps a tab's renderer process across sites, and skips optimizations that short-lived pages never repay. */
 const SHELL_ARGS = [
   "--renderer-process-limit=1",
   "--disable-site-isolation-trials",
   "--disable-software-rasterizer",
-  "--js-flags=--no-turbofan --max-lazy --no-flush-bytecode",
+  `--js-flags=--no-turbofan --max-lazy --no-flush-bytecode ${LATE_OPTIMIZATION}`,
 ];
-
-/** Most live tests end before optimizing the lab would pay off. */
-const LATE_OPTIMIZATION = "--js-flags=--wasm-tiering-budget=1000000000";
 
 const browsers = new Map<string, Promise<Browser>>();
 
@@ -54,7 +54,7 @@ export function browserFor(kind: readonly string[] | "shell"): Promise<Browser> 
     browsers.get(String(kind)) ??
     (kind === "shell"
       ? launch(QUORUMLAB_HEADLESS_SHELL, SHELL_ARGS)
-      : launch(QUORUMLAB_CHROMIUM, [LATE_OPTIMIZATION, ...kind]));
+      : launch(QUORUMLAB_CHROMIUM, [`--js-flags=${LATE_OPTIMIZATION}`, ...kind]));
   browsers.set(String(kind), browser);
   return browser;
 }
