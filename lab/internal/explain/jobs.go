@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"mvdan.cc/sh/v3/syntax"
+
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/shell"
 )
@@ -73,7 +75,16 @@ func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
 	return all
 }
 
-func endsInComment(command string) bool {
-	before, _, found := strings.Cut(command, " #")
-	return found && strings.Count(before, `"`)%2 == 0 && strings.Count(before, "'")%2 == 0
+// endsInComment reports whether a line of shell is complete and has a comment, so that cutting it loses nothing.
+func endsInComment(line string) (found bool) {
+	file, err := syntax.NewParser(syntax.KeepComments(true)).Parse(strings.NewReader(line), "")
+	if err != nil {
+		return false
+	}
+	syntax.Walk(file, func(node syntax.Node) bool {
+		_, isComment := node.(*syntax.Comment)
+		found = found || isComment
+		return !found
+	})
+	return found
 }
