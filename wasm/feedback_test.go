@@ -66,3 +66,17 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		}
 	}
 }
+
+func TestKillTheLeaderSaysWhyNoLeaderFell(t *testing.T) {
+	e, executor := exerciseNamed(builtInExercises(t), "kill-the-leader"), native(t)
+	for script, want := range map[string]string{
+		"lab kill follower; lab kill follower; sleep 5; lab kill all": "no member has gone down while it was leading a quorum",
+		`sleep 6
+		for id in $(etcdctl endpoint status | awk -F', ' '$9 == "false" {print $2}'); do etcdctl member remove $id; sleep 6; done
+		lab kill leader`: "there is a cluster of one",
+	} {
+		if step := stoppedStep(t, executor, e, script); !strings.Contains(step.Seen, want) {
+			t.Errorf("%s\nthe feedback is %q, want %q", script, step.Seen, want)
+		}
+	}
+}
