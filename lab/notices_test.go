@@ -43,6 +43,8 @@ func moments() []moment {
 		{"`etcdutl migrate`", bare, run35 + "get 3.6.16; etcdutl migrate --data-dir default.etcd --target-version 3.6",
 			"^lab: the directory is unchanged"},
 		{"Processes", bare, install + "get 3.6.16; etcd grpc-proxy start", "does not simulate etcd grpc-proxy"},
+		{"Killing `etcdctl lock NAME COMMAND`", one, "etcdctl lock job sleep 9 & sleep 1; kill $!; wait",
+			"^lab: .*`kill PID` leaves it running"},
 		{"Stopping etcd on a machine", recording.World{Topology: recording.External},
 			`sleep 3; for i in 1 2 3; do ssh etcd-$i 'systemctl restart etcd; journalctl -u etcd -g watches'; done`,
 			"a real etcd now waits for its open watches"},

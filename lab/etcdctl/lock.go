@@ -97,6 +97,9 @@ func (c *ctl) execUnder(m *concurrency.Mutex, command []string) error {
 	case err != nil:
 		return err
 	case c.Ctx.Err() != nil:
+		if signalOf(c.Ctx) != "" {
+			c.Notice("the signal also ended the command under the lock; on a real machine, `kill PID` leaves it running")
+		}
 		return tool.Fail(255, "signal: interrupt") // as the command that it ran
 	case code != 0:
 		return tool.Fail(code, "exit status %d", code)

@@ -27,10 +27,18 @@ func (c *ctl) catch() (last context.Context, done func()) {
 	}
 }
 
+// signalOf returns the signal that another process has sent, such as "TERM", or "" if there was none.
+func signalOf(process context.Context) string {
+	var by interface{ Signal() string }
+	if errors.As(context.Cause(process), &by) {
+		return by.Signal()
+	}
+	return ""
+}
+
 // wasKilled reports whether a signal that etcdctl does not catch has ended the process.
 func wasKilled(process context.Context) bool {
-	var by interface{ Signal() string }
-	return errors.As(context.Cause(process), &by) && slices.Contains([]string{"KILL", "HUP", "QUIT"}, by.Signal())
+	return slices.Contains([]string{"KILL", "HUP", "QUIT"}, signalOf(process))
 }
 
 // killableClient does not unlock or resign once its process is killed, so the key stays until its lease expires.
