@@ -78,8 +78,9 @@ func TestAStoppedCheckLeavesNoProcess(t *testing.T) {
 	// As prove does. If the test was started with SIGINT ignored, its commands would otherwise inherit that.
 	_, stop := signal.NotifyContext(t.Context(), os.Interrupt)
 	defer stop()
-	// The child ignores SIGINT, as background jobs do, and would write the file after a second.
-	if got := run(t.Context(), "slow", "(sleep 1; touch survived) >/dev/null 2>&1 & sleep 60", 100*time.Millisecond); got != stopped {
+	// The child ignores SIGINT, and would write the file after a second. Without the trap, SIGINT would end its sleep.
+	const script = "(trap '' INT; sleep 1; touch survived) >/dev/null 2>&1 & sleep 60"
+	if got := run(t.Context(), "slow", script, 100*time.Millisecond); got != stopped {
 		t.Errorf("got outcome %d", got)
 	}
 	if got := run(t.Context(), "after", "sleep 1.2; test ! -e survived", 0); got != passed {
