@@ -343,6 +343,7 @@ func parseMetrics(t *testing.T, page string) map[string]float64 {
 // A put by curl is a request as etcdctl's is: conditions can ask about it.
 func TestCurlIsAClient(t *testing.T) {
 	tell(t, 3, func(s *story) {
+		s.keepMessages = true
 		s.sh(`curl -s m2:2379/v3/kv/put -d '{"key":"Zm9v","value":"YmFy"}'`)
 		var got []string
 		for _, e := range s.events {

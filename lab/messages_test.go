@@ -47,6 +47,7 @@ func TestAppendsDroppedAndDelayed(t *testing.T) {
 	tell(t, 3, func(s *story) {
 		leader := s.leaderName()
 		others := slices.DeleteFunc(s.names(), func(name string) bool { return name == leader })
+		s.keepMessages = true
 		since := len(s.events)
 		if err := s.Next("append", leader, others[0], 0); err != nil {
 			t.Fatal(err)

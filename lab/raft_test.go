@@ -39,6 +39,7 @@ func TestAcknowledgmentsWaitForTheDisk(t *testing.T) {
 
 func TestVotesWaitForTheDisk(t *testing.T) {
 	tell(t, 3, func(s *story) {
+		s.keepMessages = true
 		s.ok("sleep 1; lab disk all slow 200ms")
 		from := len(s.events)
 		s.ok("lab kill leader; lab until leader")

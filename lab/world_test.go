@@ -1,8 +1,10 @@
 package lab
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"runtime"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -22,6 +24,19 @@ type story struct {
 	*World
 	t      *testing.T
 	events []event.Event
+	// keepMessages adds send and deliver events to events. They outnumber all others, and are costly to decode.
+	keepMessages bool
+}
+
+// A simulation has one thread in WebAssembly. On several, its goroutines mostly wake each other.
+func TestMain(m *testing.M) {
+	runtime.GOMAXPROCS(1)
+	m.Run()
+}
+
+func isMessage(line []byte) bool {
+	_, fields, _ := bytes.Cut(line, []byte(`"type":`))
+	return bytes.HasPrefix(fields, []byte(`"send"`)) || bytes.HasPrefix(fields, []byte(`"deliver"`))
 }
 
 // tell runs a test in a fresh world, in virtual time.
@@ -34,6 +49,9 @@ func tellOf(t *testing.T, world recording.World, test func(s *story)) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &story{t: t}
 		w, err := New(world, func(line []byte) {
+			if !s.keepMessages && isMessage(line) {
+				return
+			}
 			e, err := event.Decode(line)
 			if err != nil {
 				t.Errorf("an event that cannot be read: %v in %s", err, line)
