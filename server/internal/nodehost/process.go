@@ -30,6 +30,10 @@ type process struct {
 	stopped bool
 }
 
+// optimizeHotCodeOnly keeps V8 from optimizing the many large functions that run only while a cluster boots. That
+// shortens the first runs of a process, and later ones are no slower.
+const optimizeHotCodeOnly = "--wasm-tiering-budget=100000000"
+
 func (e *Engine) spawn(ctx context.Context, sha256 string) (*process, error) {
 	lab, err := e.config.Find(sha256)
 	if err != nil {
@@ -40,7 +44,8 @@ func (e *Engine) spawn(ctx context.Context, sha256 string) (*process, error) {
 		return nil, err
 	}
 	// Neither the script nor the lab is written to a file, so a read-only file system works.
-	cmd := exec.Command(e.node, "--expose-gc", fmt.Sprint("--wasm-max-mem-pages=", e.config.MemoryBytes/wasmPageBytes),
+	cmd := exec.Command(e.node, "--expose-gc", optimizeHotCodeOnly,
+		fmt.Sprint("--wasm-max-mem-pages=", e.config.MemoryBytes/wasmPageBytes),
 		"--eval", `new Function("require", process.env.QUORUMLAB_ENGINE)(require)`)
 	cmd.Env = []string{"QUORUMLAB_ENGINE=" + e.config.Script}
 	for _, name := range inherited {
