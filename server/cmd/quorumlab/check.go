@@ -55,6 +55,7 @@ type checking struct {
 	confirm   play.Executor // repeats the executor's failures, and decides; nil: nothing is repeated
 	kept      *keptTrials   // nil: nothing is kept
 	only      []string      // the names of the attempts to run; empty: all
+	skip      []string      // the names of attempts not to run
 	fullMarks bool          // solutions must earn every point
 	seeds     int
 	first     uint64 // seed
@@ -136,6 +137,7 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 		"if a run fails with --player, repeat it without the player and use that result")
 	cmd.Flags().StringArrayVar(&c.only, "attempt", nil,
 		"run only the attempts with this `NAME`, such as solution, wrong/too-early or EXERCISE:solution (repeatable)")
+	cmd.Flags().StringArrayVar(&c.skip, "skip", nil, "do not run the attempts with this `NAME` (repeatable)")
 	cmd.Flags().BoolVar(&c.fullMarks, "full-marks", false,
 		"also fail a solution that passes but loses points, for example for an unsafe action")
 	cmd.Flags().StringVar(&keep, "keep", "",
@@ -205,7 +207,7 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 		}
 		list = append(list, attempts(e)...)
 	}
-	list, err := onlyNamed(list, c.only)
+	list, err := selectAttempts(list, c.only, c.skip)
 	if err != nil {
 		return err
 	}
@@ -224,16 +226,28 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 	return nil
 }
 
-// onlyNamed returns the attempts with one of the names, or all of them if there are no names.
-func onlyNamed(list []attempt, names []string) ([]attempt, error) {
+// selectAttempts returns the attempts that are named in only, or all if it is empty, except those named in skip.
+func selectAttempts(list []attempt, only, skip []string) ([]attempt, error) {
+	if err := errors.Join(checkNames("--attempt", only, list), checkNames("--skip", skip, list)); err != nil {
+		return nil, err
+	}
+	selected := slices.DeleteFunc(list, func(a attempt) bool {
+		return len(only) > 0 && !slices.ContainsFunc(only, a.isNamed) || slices.ContainsFunc(skip, a.isNamed)
+	})
+	if len(selected) == 0 && len(skip) > 0 {
+		return nil, errors.New("--skip: no attempt is left to run")
+	}
+	return selected, nil
+}
+
+func checkNames(flag string, names []string, list []attempt) error {
 	for _, name := range names {
 		if !slices.ContainsFunc(list, func(a attempt) bool { return a.isNamed(name) }) {
-			return nil, fmt.Errorf(`--attempt: no attempt is named %q; expected solution, "empty attempt", `+
-				"alternatives/NAME or wrong/NAME, without .sh", name)
+			return fmt.Errorf(`%s: no attempt is named %q; expected solution, "empty attempt", `+
+				"alternatives/NAME or wrong/NAME, without .sh", flag, name)
 		}
 	}
-	other := func(a attempt) bool { return len(names) > 0 && !slices.ContainsFunc(names, a.isNamed) }
-	return slices.DeleteFunc(list, other), nil
+	return nil
 }
 
 // fullName also names the exercise, because the directory of an incident's cause includes its pairs with other causes.

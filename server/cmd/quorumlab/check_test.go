@@ -57,12 +57,24 @@ func TestCheckValidatesAttemptAndConfirm(t *testing.T) {
 		{name: "solution", exercise: &exercises.Exercise{ID: "a"}},
 		{name: "solution", exercise: &exercises.Exercise{ID: "a+b"}},
 	}
-	if one, err := onlyNamed(slices.Clone(list), []string{"a:solution"}); err != nil || !slices.Equal(one, list[:1]) {
-		t.Errorf("a:solution selects %v: %v", one, err)
-	}
-	_, err := onlyNamed(list, []string{"solution", "wrong/typo"})
-	if err == nil || !strings.Contains(err.Error(), `no attempt is named "wrong/typo"`) {
-		t.Errorf("an unknown attempt: %v", err)
+	solution, first := []string{"solution"}, []string{"a:solution"}
+	for _, test := range []struct {
+		only, skip []string
+		want       []attempt
+		problem    string
+	}{
+		{only: first, want: list[:1]},
+		{skip: first, want: list[1:]},
+		{only: solution, skip: first, want: list[1:]},
+		{only: []string{"solution", "wrong/typo"}, problem: `--attempt: no attempt is named "wrong/typo"`},
+		{skip: []string{"wrong/typo"}, problem: `--skip: no attempt is named "wrong/typo"`},
+		{skip: solution, problem: "no attempt is left"},
+	} {
+		got, err := selectAttempts(slices.Clone(list), test.only, test.skip)
+		if !slices.Equal(got, test.want) || (err == nil) != (test.problem == "") ||
+			err != nil && !strings.Contains(err.Error(), test.problem) {
+			t.Errorf("only %q, skip %q: got %v, %v", test.only, test.skip, got, err)
+		}
 	}
 }
 
