@@ -15,6 +15,10 @@ tests:
 	@echo 'FAILED TestOne'; echo '    repeat: go test -run One'; seq 100; exit 1
 other:
 	@seq 100; echo 'no such file' >&2; exit 2
+install:
+	@sleep 0.2; touch installed
+use:
+	@rm installed
 interrupted:
 	@kill -INT $$STEPS_PID
 test-build:
@@ -31,8 +35,10 @@ func TestSummaryOfMakeTest(t *testing.T) {
 		t.Fatal(err)
 	}
 	for steps, wants := range map[string][]string{
-		"quick-good":                            {"ok    quick-good", " s\n", "SKIP needs nginx", "NOTE level quick", "1 passed, 0 failed"},
-		"quick-tests quick-good":                {"FAIL  quick-tests", "TestOne", "repeat: go test -run One", "1 passed, 1 failed"},
+		"quick-good":             {"ok    quick-good", " s\n", "SKIP needs nginx", "NOTE level quick", "1 passed, 0 failed"},
+		"quick-tests quick-good": {"FAIL  quick-tests", "TestOne", "repeat: go test -run One", "1 passed, 1 failed"},
+		"+quick-install quick-install quick-use quick-tests": {"after running in the background", "2 passed, 1 failed"},
+		"quick-test-build +quick-install quick-install":      {"0 passed, 2 failed"},
 		"slow-other":                            {"no such file", "repeat: make other LEVEL=slow"},
 		"quick-test-build quick-good slow-good": {"did not run", "1 passed, 2 failed"},
 	} {
