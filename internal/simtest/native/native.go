@@ -6,6 +6,7 @@ package native
 import (
 	"cmp"
 	"encoding/json"
+	"runtime"
 	"strings"
 	"testing"
 	"testing/cryptotest"
@@ -49,7 +50,11 @@ func (r *Run) Hash() string                     { return "" }
 func Confirm(t *testing.T, natively func(t *testing.T) []string, inWasm func() []string) {
 	t.Helper()
 	var suspected []string
-	synctest.Test(t, func(t *testing.T) { suspected = natively(t) })
+	func() {
+		// A simulation has one thread in WebAssembly. On several, its goroutines mostly wake each other.
+		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+		synctest.Test(t, func(t *testing.T) { suspected = natively(t) })
+	}()
 	if len(suspected) == 0 {
 		return
 	}
