@@ -33,8 +33,9 @@ var here = target{"linux", "amd64"}
 
 // TestPackageRuns in a folder that stands for a machine's root.
 func TestPackageRuns(t *testing.T) {
-	r, program := begin(t)
-	if err := r.packages(here, program); err != nil {
+	r, _ := begin(t)
+	// Compressing the real program takes many seconds, and the container's test runs it.
+	if err := r.packages(here, []byte("#!/bin/sh\necho \"$1 of the package\"\n")); err != nil {
 		t.Fatal(err)
 	}
 	unpack, err := exec.LookPath("dpkg-deb")
@@ -45,10 +46,7 @@ func TestPackageRuns(t *testing.T) {
 	if out, err := exec.Command(unpack, "-x", r.file("-linux-amd64.deb"), root).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	want, err := exec.Command(built, "version").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
+	want := []byte("version of the package\n")
 	if got, err := exec.Command(filepath.Join(root, "usr/bin/quorumlab"), "version").Output(); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("got %q, %v; expected %q", got, err, want)
 	}
