@@ -108,10 +108,13 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 	GOOS=js GOARCH=wasm $(COMPILE) $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
 
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
-QUICK_STEPS := test-build lint-go test-exercises test-go test-node test-browser
-SLOW_STEPS  := test-node test-go test-postgres test-conformance test-worker test-browser
-QUICK_STEPS := quick-tools +quick-lint-web $(QUICK_STEPS:%=quick-%)
-SLOW_STEPS  := slow-tools slow-test-build slow-lint-api +slow-lint-go +slow-test-exercises $(SLOW_STEPS:%=slow-%)
+# A step with a + starts in the background, and naming it again waits for it.
+QUICK_STEPS := test-build +tools +lint-web lint-go test-exercises test-go test-node tools test-browser
+SLOW_STEPS  := test-build +tools lint-api +lint-go +test-exercises test-node tools test-go test-postgres \
+               test-conformance test-worker test-browser
+at-level = $(patsubst $(1)-+%,+$(1)-%,$(2:%=$(1)-%))
+QUICK_STEPS := $(call at-level,quick,$(QUICK_STEPS))
+SLOW_STEPS  := $(call at-level,slow,$(SLOW_STEPS))
 ifneq ($(filter-out quick slow,$(LEVEL)),)
 $(error LEVEL: expected quick or slow, not "$(LEVEL)")
 endif
@@ -193,16 +196,21 @@ test-worker: test-build $(WORKER_NPM)  ## Test the Cloudflare Worker in workerd
 # A saved result is reused until the lab, the exercise or the script changes.
 NATIVE_CHECK := $(CHECK) --seeds $(SEEDS) $(NATIVELY) --keep dist/cache/exercises-native.jsonl
 
+# Two generated attempts are the same script for every cause of an incident. `make prove` runs them for all causes.
+SAME_FOR_EVERY_CAUSE := wrong/restart-everything wrong/destroy-data
+SAMPLE_CAUSES := invalid-timeouts member-restored-alone
+
 test-exercises: test-build  ## Run every exercise's solutions and wrong attempts (SEEDS=1)
 ifneq ($(LEVEL),slow)
 	$(NATIVE_CHECK) --attempt solution exercises exercises/incidents
-	$(CHECK) --seeds $(SEEDS) --keep dist/cache/exercises-wasm.jsonl \
+	$(CHECK) --seeds $(SEEDS) --keep dist/cache/exercises-wasm.jsonl --attempt solution \
 	  exercises/kill-the-leader exercises/split-six exercises/snapshot-restore
 	changed=$$(.ci/changed-exercises) && if [ -n "$$changed" ]; then $(NATIVE_CHECK) $$changed; fi
 endif
 ifneq ($(LEVEL),quick)
 	: > dist/why-audit.txt
-	WHY_AUDIT=dist/why-audit.txt $(NATIVE_CHECK) exercises exercises/incidents
+	WHY_AUDIT=dist/why-audit.txt $(NATIVE_CHECK) $(SAME_FOR_EVERY_CAUSE:%=--skip %) exercises exercises/incidents
+	WHY_AUDIT=dist/why-audit.txt $(NATIVE_CHECK) $(SAMPLE_CAUSES:%=exercises/incidents/%)
 	if grep ^FAULT dist/why-audit.txt; then rm dist/cache/exercises-native.jsonl; exit 1; fi
 	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player '$(PLAYER)'
 endif

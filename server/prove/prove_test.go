@@ -57,9 +57,12 @@ func (p *provoked) enough() bool {
 	return p.granted >= 5*p.worlds && p.renewed >= 10*p.worlds && p.gone >= p.worlds && p.changes >= 2
 }
 
-// Seed 6 has faults and changes of membership. `make prove` checks other seeds.
+// Seed 6 has faults and a change of membership. `make prove` checks other seeds, with longer histories.
 func TestOneHistoryIsLinearizable_slow(t *testing.T) {
-	v := judged(t, testlab.Module(t), 6)
+	v, err := Seed(t.Context(), testlab.Module(t), 6, Options{Members: 3, Clients: 4, Time: 15 * time.Second})
+	if err != nil {
+		t.Fatal(err)
+	}
 	if v.Result != porcupine.Ok || v.Operations < 50 || v.Swapped < 3 || v.Faults < 5 || v.Granted == 0 || v.Changes == 0 {
 		t.Errorf("%d operations, %d swaps, %d leases, %d membership changes and %d faults: %s %s",
 			v.Operations, v.Swapped, v.Granted, v.Changes, v.Faults, v.Result, v.Reason)

@@ -48,6 +48,7 @@ func checks(l limits) []check {
 			fmt.Sprintf("dist/quorumlab exercise probe --first {seed} --seeds 1 --attempts %d", attempts) + jobs + natively},
 		{"linearizability", historyRounds,
 			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
+		{"golden-scripts", 1, proving + "-run TestGoldenScriptsRun ./server/cmd/keep"},
 		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
 		{"old-exercises", 0, proving + "-run TestExercisesOfReleases ./wasm"},
 		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},

@@ -6,10 +6,14 @@ import (
 	"testing"
 
 	"quorumlab/internal/built"
+	"quorumlab/internal/rotation"
 )
 
 // `make keep` cannot archive a commit in which one of these scripts does not finish.
-func TestGoldenScriptsRun_slow(t *testing.T) {
+func TestGoldenScriptsRun(t *testing.T) {
+	if rotation.Round() == 0 {
+		t.Skip("run it with `make prove ONLY=golden-scripts`")
+	}
 	built.Path(t, "quorumlab")
 	tree := &tree{dir: t.TempDir()}
 	dist, err := filepath.Abs("../../../dist")
