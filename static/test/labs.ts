@@ -6,9 +6,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { exportGlobals } from "../src/core/globals.ts";
 import type { Result } from "../src/core/host.ts";
 import { writeRecording, type Recording } from "../src/core/recording.ts";
-import { releasedLab } from "./releases.ts";
+import { releasedWasm } from "./releases.ts";
 
 export interface Lab {
   readonly path: string;
@@ -16,26 +17,31 @@ export interface Lab {
   readonly sha256: string;
 }
 
-/** realLab is the lab.wasm that QUORUMLAB_LAB names. */
-export function realLab(): Lab {
+function realLabPath(): string {
   const path = process.env["QUORUMLAB_LAB"];
   if (path === undefined) {
     throw new Error("QUORUMLAB_LAB names no lab.wasm: run this by static/test/run.mjs");
   }
-  current ??= load(path);
+  return path;
+}
+
+/** realLab is the lab.wasm that QUORUMLAB_LAB names. */
+export function realLab(): Lab {
+  current ??= load(realLabPath());
   return current;
 }
 
 let current: Lab | undefined;
-const released = new Map<string, WebAssembly.Module>();
+const restorable = new Map<string, WebAssembly.Module>();
 
-/** Returns the current lab or a released one, compiled once per process. */
+/** Returns the current lab or a released one, compiled once per process. It supports checkpoints. */
 export function labByHash(sha256: string): WebAssembly.Module {
-  if (sha256 === realLab().sha256) {
-    return realLab().module;
-  }
-  const module = released.get(sha256) ?? releasedLab(sha256);
-  released.set(sha256, module);
+  const read = () => {
+    const wasm = readFileSync(realLabPath());
+    return sha256Of(wasm) === sha256 ? wasm : releasedWasm(sha256);
+  };
+  const module = restorable.get(sha256) ?? new WebAssembly.Module(exportGlobals(read()));
+  restorable.set(sha256, module);
   return module;
 }
 
@@ -46,7 +52,11 @@ export function readProbe(): Lab {
 
 function load(path: string): Lab {
   const wasm = readFileSync(path);
-  return { path, module: new WebAssembly.Module(wasm), sha256: createHash("sha256").update(wasm).digest("hex") };
+  return { path, module: new WebAssembly.Module(wasm), sha256: sha256Of(wasm) };
+}
+
+function sha256Of(wasm: Uint8Array): string {
+  return createHash("sha256").update(wasm).digest("hex");
 }
 
 /** wazero replays recordings by `quorumlab replay` and gives what it prints for each. */

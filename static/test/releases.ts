@@ -37,13 +37,13 @@ function readRun(line: string): GoldenRun {
   return { name, recording: parseRecording(JSON.stringify(recording)), result: { lab: recording.lab, ticks, events, sha256 } };
 }
 
-/** releasedLab compiles the lab of a hash; releases that share one keep it once. */
-export function releasedLab(sha256: string): WebAssembly.Module {
+/** Returns the lab of a hash. Releases that share one store it once. */
+export function releasedWasm(sha256: string): Uint8Array<ArrayBuffer> {
   const owner = releases().find(({ name, lab }) => lab.sha256 === sha256 && existsSync(join(folder, name, "lab.wasm.br")));
   if (owner === undefined) {
     throw new Error(`no folder of ${folder} has lab ${sha256}`);
   }
-  return new WebAssembly.Module(brotliDecompressSync(readFileSync(join(folder, owner.name, "lab.wasm.br"))));
+  return brotliDecompressSync(readFileSync(join(folder, owner.name, "lab.wasm.br")));
 }
 
 /** Returns the golden runs that every host replays: one of each release, or all after a change to a host. */

@@ -10,6 +10,7 @@ import type { Input } from "../../../src/core/recording.ts";
 import { begin, forward, optionsOf } from "../../../src/worker/requests.ts";
 import { Session } from "../../../src/worker/session.ts";
 import { labByHash } from "../../labs.ts";
+import { findBoot, saveBoot } from "./boots.ts";
 
 /** What a test, unlike a page, can ask for. */
 export type Control =
@@ -44,6 +45,8 @@ export class SteppedLab {
   /** The types of the events since the last input or advance. */
   private readonly seen = new Set<Event["type"]>();
 
+  /** Set until the first prompt of a run that has no checkpoint yet. */
+  private booting: { request: StartRequest; lines: Uint8Array[] } | undefined;
   /** Set while a status would only be a side effect of asking for the events. */
   private flushing = false;
 
@@ -96,14 +99,13 @@ export class SteppedLab {
     const post = (reply: Reply) => this.hear(reply);
     this.busy.clear();
     this.nowMs = this.lastEffectMs = 0;
-    this.session = new Session({
-      ...optionsOf(request),
-      module: labByHash(lab.sha256),
-      post,
-      clock: () => this.clockMs,
-    });
+    const boot = findBoot(request);
+    this.booting = boot === undefined && request.recording === undefined ? { request, lines: [] } : undefined;
+    const onLines = (lines: Uint8Array) => this.booting?.lines.push(lines);
+    const options = { ...optionsOf(request), module: labByHash(lab.sha256), post, clock: () => this.clockMs, onLines };
+    this.session = new Session(options, boot);
     this.session.visibility(this.hidden);
-    begin(this.session, request, exercise && ({ type: "exercise", ...exercise } as Input));
+    begin(this.session, request, exercise && !boot ? ({ type: "exercise", ...exercise } as Input) : undefined);
   }
 
   private advance(request: Extract<Control, { type: "advance" }>): void {
@@ -129,6 +131,10 @@ export class SteppedLab {
       this.flushing = true;
       session.visibility(this.hidden); // posts the events, which a slice does only once per frame
       this.flushing = false;
+      if (this.booting !== undefined && session.canSave) {
+        saveBoot(this.booting.request, session, this.booting.lines);
+        this.booting = undefined;
+      }
     }
   }
 
