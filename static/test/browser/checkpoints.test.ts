@@ -63,9 +63,7 @@ const setHidden = (hidden: boolean) =>
 
 /** Runs the simulation on, and hides the tab for a moment. The Worker then saves a checkpoint, if it may. */
 async function playAndHide(): Promise<void> {
-  await setSpeed(visit.page, 100);
-  await visit.runFor(30_000);
-  await setSpeed(visit.page, 1);
+  await visit.runFor(2100); // a checkpoint needs two seconds since the last one
   await setHidden(true);
   await visit.pageTimer(1200); // the Worker waits for a second
   await setHidden(false);
@@ -86,7 +84,6 @@ async function startRun(): Promise<void> {
   await setHidden(true); // time stops, so no checkpoint becomes due for another reason
   await visit.until("the hidden tab's checkpoint", async () => (await stored()) > 0);
   await setHidden(false);
-  await playUntil("two checkpoints", async () => (await stored()) >= 2);
 }
 
 async function expectValue(marker: string): Promise<void> {
@@ -99,6 +96,10 @@ liveTest(
   "a reload and a branch start from a checkpoint, a truncated one is skipped, and erasing removes them",
   async () => {
     await startRun();
+    await setSpeed(visit.page, 10);
+    await visit.runFor(30_000);
+    await setSpeed(visit.page, 1);
+    await playUntil("two checkpoints", async () => (await stored()) >= 2);
     await visit.page.reload();
     await expectValue("reloaded");
     assert.ok(Number(await startTick()) > 3000);

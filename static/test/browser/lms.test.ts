@@ -191,52 +191,61 @@ async function expectRefusal({ tool }: Setting, frame: Frame, reason: string, ad
   ignoreComplaints(visit, "status of 403");
 }
 
-for (const { mode, subpath, restarts } of [
-  { mode: "moodle", subpath: "", restarts: true },
-  { mode: "canvas", subpath: "/labs/etcd", restarts: false },
-] as const) {
-  test(`${mode}: a course goes from registration to grades in the LMS, across an outage`, installed, async (t) => {
-    const setting = await setUp(t, mode, subpath);
-    const { tool, lms } = setting;
-    await register(setting);
-    const course = await openLms(lms.coursePage("instructor-1"));
-    await connectCourse(course);
-    const instructor = await launchInWindow(course, EXERCISE);
-    await instructor.getByRole("heading", { name: "Course One" }).waitFor();
-    assert.ok(instructor.url().startsWith(`${tool.url}/class/w/`), instructor.url());
+/** Registers the tool and connects the course. Returns the instructor's board, and a learner's exercise. */
+async function launchBothRoles(setting: Setting): Promise<{ instructor: Page; learner: Page }> {
+  const { tool, lms } = setting;
+  await register(setting);
+  const course = await openLms(lms.coursePage("instructor-1"));
+  await connectCourse(course);
+  const instructor = await launchInWindow(course, EXERCISE);
+  await instructor.getByRole("heading", { name: "Course One" }).waitFor();
+  assert.ok(instructor.url().startsWith(`${tool.url}/class/w/`), instructor.url());
 
-    const first = await launchFromFrame(await openLms(lms.coursePage("learner-1")), EXERCISE);
-    await expectItem(setting, first, "#exercise-kill-the-leader", "Learner One");
-    await first.locator("#steps-button").waitFor();
-    await typeLines(first, ...KILL_THE_LEADER);
-    await submitted(first, tool.url);
-    await verified(first);
-    await first.close();
-    await expectGradebook(setting, `learner-1, ${EXERCISE}: 4 of 4`);
-
-    await lms.setOutage(true);
-    await overrideGrade(instructor, "Learner Two", "2.5"); // the roster has this learner before their first launch
-    const second = await launchInWindow(await openLms(lms.coursePage("learner-2")), LESSON);
-    await expectItem(setting, second, "", "Learner Two");
-    await second.close();
-
-    await link(instructor, "LMS").click();
-    await instructor.getByText(/Grades are waiting: .*503/).waitFor();
-    await instructor.getByRole("row", { name: /Learner Two.*2\.5 of 4.*Waiting/ }).waitFor();
-    await arriveAt(instructor, "Course One localhost");
-    const tab = instructor.url();
-    await instructor.goto("about:blank");
-    const endOutage = () => lms.setOutage(false);
-    await (restarts ? tool.restart(endOutage) : endOutage());
-    await expectGradebook(setting, `learner-1, ${EXERCISE}: 4 of 4`, `learner-2, ${EXERCISE}: 2.5 of 4`);
-    await instructor.goto(tab);
-    await instructor.getByRole("row", { name: /Learner Two.*Sent/ }).waitFor();
-    assert.equal(await instructor.getByText("Grades are waiting").count(), 0);
-
-    assertThirdPartyCookiesBlocked(tool);
-    assert.match(framedEntries(tool)[0] ?? "", /quorumlab_sign_in_/, "the frame has the partitioned cookie");
-  });
+  const learner = await launchFromFrame(await openLms(lms.coursePage("learner-1")), EXERCISE);
+  await expectItem(setting, learner, "#exercise-kill-the-leader", "Learner One");
+  await learner.locator("#steps-button").waitFor();
+  assertThirdPartyCookiesBlocked(tool);
+  assert.match(framedEntries(tool)[0] ?? "", /quorumlab_sign_in_/, "the frame has the partitioned cookie");
+  return { instructor, learner };
 }
+
+test("moodle: a course goes from registration to grades in the LMS, across an outage", installed, async (t) => {
+  const setting = await setUp(t, "moodle");
+  const { tool, lms } = setting;
+  const { instructor, learner } = await launchBothRoles(setting);
+  await typeLines(learner, ...KILL_THE_LEADER);
+  await submitted(learner, tool.url);
+  await verified(learner);
+  await learner.close();
+  await expectGradebook(setting, `learner-1, ${EXERCISE}: 4 of 4`);
+
+  await lms.setOutage(true);
+  await overrideGrade(instructor, "Learner Two", "2.5"); // the roster has this learner before their first launch
+  const second = await launchInWindow(await openLms(lms.coursePage("learner-2")), LESSON);
+  await expectItem(setting, second, "", "Learner Two");
+  await second.close();
+
+  await link(instructor, "LMS").click();
+  await instructor.getByText(/Grades are waiting: .*503/).waitFor();
+  await instructor.getByRole("row", { name: /Learner Two.*2\.5 of 4.*Waiting/ }).waitFor();
+  await arriveAt(instructor, "Course One localhost");
+  const tab = instructor.url();
+  await instructor.goto("about:blank");
+  await tool.restart(() => lms.setOutage(false));
+  await expectGradebook(setting, `learner-1, ${EXERCISE}: 4 of 4`, `learner-2, ${EXERCISE}: 2.5 of 4`);
+  await instructor.goto(tab);
+  await instructor.getByRole("row", { name: /Learner Two.*Sent/ }).waitFor();
+  assert.equal(await instructor.getByText("Grades are waiting").count(), 0);
+});
+
+/** Grading and outages look the same in a browser for both LMSs. server/internal/workshop/lms tests them on each. */
+test("canvas: under a subpath, a course goes from registration to a grade in the LMS", installed, async (t) => {
+  const setting = await setUp(t, "canvas", "/labs/etcd");
+  const { instructor, learner } = await launchBothRoles(setting);
+  await learner.close();
+  await overrideGrade(instructor, "Learner Two", "2.5");
+  await expectGradebook(setting, `learner-2, ${EXERCISE}: 2.5 of 4`);
+});
 
 test("canvas: without cookies and sessionStorage, Deep Linking uses the LMS's storage", installed, async (t) => {
   const setting = await setUp(t, "canvas");

@@ -40,7 +40,9 @@ liveTest("after one visit everything works without a network: lessons, lab, sear
 /** publish puts another home page on the host, and a service worker that names it. */
 function publish(version: string, title: string): void {
   const home = Buffer.from((host.read("/index.html") ?? Buffer.alloc(0)).toString().replace(/<h1[^>]*>.*?<\/h1>/s, `<h1>${title}</h1>`));
-  const worker = (host.read("/sw.js") ?? Buffer.alloc(0)).toString();
+  // Most files belong to exercises. They would only make each of this test's updates slower.
+  const exercises = /\{"url":"\/assets\/(exercise|solution|variants|prelude)-[^}]*\},/g;
+  const worker = (host.read("/sw.js") ?? Buffer.alloc(0)).toString().replaceAll(exercises, "");
   const integrity = `sha256-${createHash("sha256").update(home).digest("base64")}`;
   host.changed.set("/index.html", home);
   host.changed.set("/sw.js", Buffer.from(worker.replace(/"version":"[^"]*"/, `"version":"${version}"`).replace(/("url":"\/","integrity":")[^"]*/, `$1${integrity}`)));

@@ -64,6 +64,19 @@ function queueLargeRun(page: Page, base: string): Promise<void> {
   }, `${base}/api/v1/class/exercises/kill-the-leader`);
 }
 
+async function presentationArrivesAsEvents(instructor: Page, learner: Page): Promise<void> {
+  await instructor.getByRole("link", { name: "Live", exact: true }).click();
+  await instructor.getByRole("button", { name: "Start presenting" }).click();
+  const network = await learner.context().newCDPSession(learner);
+  let events = 0;
+  network.on("Network.eventSourceMessageReceived", () => events++);
+  await network.send("Network.enable");
+  await learner.getByRole("link", { name: "Follow", exact: true }).click();
+  await waitUntil("several events", () => events > 5);
+  await typeLines(instructor, "echo $((6 * 7))");
+  await waitUntil("the presenter's command", () => hasOutput(learner, "42"));
+}
+
 test("behind nginx, a workshop works on its own host name and accepts a large run", installed, async (t) => {
   const { base, learner } = await deploy(t, rootFlags, rootConfig);
   await queueLargeRun(learner, base);
@@ -72,10 +85,11 @@ test("behind nginx, a workshop works on its own host name and accepts a large ru
   assert.match((await learner.reload())?.headers()["strict-transport-security"] ?? "", /max-age/);
 });
 
-test("under a subpath, a run that nginx rejects is saved and does not block the next one", installed, async (t) => {
+test("under a subpath, a run that nginx rejects blocks no other, and a presentation streams", installed, async (t) => {
   const config = rootConfig.replace(/location \/ \{.*?\}/s, () => subpathLocation);
   const defaultLimit = config.replace(/client_max_body_size.*/, "");
   const { server, nginx, port, base, instructor, learner } = await deploy(t, subpathFlags, defaultLimit);
+  const board = instructor.url();
   await instructor.goto(`${base}/reference`);
   assert.equal(instructor.url(), `${base}/reference/`);
   assert.equal((await instructor.goto(`${base}/no/such/page`))?.status(), 404);
@@ -94,20 +108,9 @@ test("under a subpath, a run that nginx rejects is saved and does not block the 
   const resent = learner.waitForResponse(`${base}/api/v1/class/runs/kill-the-leader`);
   await learner.goto(`${base}/lessons/leader-and-followers/`);
   assert.equal((await resent).status(), 202);
-  ignoreComplaints(visit, "status of 413");
-});
 
-test("behind nginx and under a subpath, a presentation arrives as server-sent events", installed, async (t) => {
-  const config = rootConfig.replace(/location \/ \{.*?\}/s, () => subpathLocation);
-  const { instructor, learner } = await deploy(t, subpathFlags, config);
-  await instructor.getByRole("link", { name: "Live", exact: true }).click();
-  await instructor.getByRole("button", { name: "Start presenting" }).click();
-  const network = await learner.context().newCDPSession(learner);
-  let events = 0;
-  network.on("Network.eventSourceMessageReceived", () => events++);
-  await network.send("Network.enable");
-  await learner.getByRole("link", { name: "Follow", exact: true }).click();
-  await waitUntil("several events", () => events > 5);
-  await typeLines(instructor, "echo $((6 * 7))");
-  await waitUntil("the presenter's command", () => hasOutput(learner, "42"));
+  await learner.goto(`${base}/my/`);
+  await instructor.goto(board);
+  await presentationArrivesAsEvents(instructor, learner);
+  ignoreComplaints(visit, "status of 413");
 });
