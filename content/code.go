@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -121,9 +122,9 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 var formatter = html.New(html.WithClasses(true), html.WithPreWrapper(preWrapper{}))
 
 func highlight(w util.BufWriter, block Block) error {
-	lexer := lexers.Get(block.Lang)
-	if lexer == nil || block.Lang == "" {
-		lexer = lexers.Fallback
+	lexer := lexers.Fallback
+	if block.Lang != "" { // to find no lexer, Get tries every pattern of file names
+		lexer = cmp.Or(lexers.Get(block.Lang), lexer)
 	}
 	tokens, err := chroma.Coalesce(lexer).Tokenise(nil, block.Text)
 	if err != nil {
