@@ -73,6 +73,24 @@ func TestStates(t *testing.T) {
 	h.expectAll(t, map[string]bool{`fallen == m2 and not up(fallen)`: true, `previous == m1`: true})
 }
 
+func TestSurvivors(t *testing.T) {
+	h := newHistory(3)
+	h.emit(event.Event{Type: event.Ready, Leader: "m1"})
+	h.expectAll(t, map[string]bool{`survivors`: false})
+	for _, step := range []struct{ member, state, want string }{
+		{"m1", "paused", "[m2, m3]"},
+		{"m2", "paused", "[m3]"},
+		{"m2", "up", "[m3]"},
+		{"m1", "down", "[m3]"},
+		{"m1", "up", "[]"},
+		{"m1", "down", "[]"},
+	} {
+		h.now += 1_000_000
+		h.emit(event.Event{Type: event.Member, Member: step.member, State: step.state})
+		h.expectAll(t, map[string]bool{"survivors == " + step.want: true})
+	}
+}
+
 // TestWatches: one that goes on at another member is the same watch.
 func TestWatches(t *testing.T) {
 	h := newHistory(3)

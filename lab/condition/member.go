@@ -38,6 +38,7 @@ type member struct {
 	led                 int   // times it became leader since ready
 	starts              int   // times its process was started since ready
 	startedMicros       int64 // when its process was last started
+	upMicros            int64 // when it last came up, after a start or a pause
 	truncated           int   // times entries were taken off the end of its log since ready
 	installed           int   // raft snapshots it got from a leader since ready
 	promoted            bool  // it was a learner, and got its vote since ready
@@ -68,6 +69,15 @@ func (m *Model) members() []*member { return m.which((*member).belongs) }
 
 // voters are the members that a quorum is made of.
 func (m *Model) voters() []*member { return m.which(func(mb *member) bool { return mb.voter }) }
+
+// survivors are the voters that have been up throughout the outage of the fallen leader. There are none once it has
+// come back, even if it is down again, because a later election was not caused by that outage.
+func (m *Model) survivors() []*member {
+	if m.fallen == nil || m.fallen.up() || m.fallen.upMicros > m.fallenMicros {
+		return nil
+	}
+	return m.which(func(mb *member) bool { return mb.voter && mb.up() && mb.upMicros <= m.fallenMicros })
+}
 
 func (m *Model) which(is func(*member) bool) (all []*member) {
 	for _, mb := range m.machines {
@@ -122,6 +132,9 @@ func (m *Model) observeMember(e *event.Event) {
 	handedOver := e.Why == "stopped" && mb.ledMicros > 0 && e.T-mb.ledMicros < handOverMicros
 	if m.ready && e.State != "up" && mb.state == "up" && (mb == m.leader() || handedOver) {
 		m.fallen, m.fallenMicros = mb, e.T
+	}
+	if e.State == "up" && !mb.up() {
+		mb.upMicros = e.T
 	}
 	mb.state, mb.why = e.State, e.Why
 	if e.Path != "" {

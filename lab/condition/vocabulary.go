@@ -79,6 +79,10 @@ var names = sync.OnceValue(func() map[string]name {
 			"it has not", of: func(m *Model) starlark.Value { return number(m.compacted()) }},
 		"fallen": {doc: "the last member that went down or was paused while it was the leader, since the first " +
 			"prompt; None if there is none", of: func(m *Model) starlark.Value { return m.memberOrNone(m.fallen) }},
+		"survivors": {
+			members: true, of: func(m *Model) starlark.Value { return m.memberList(m.survivors()) },
+			doc: "the voters that have stayed up since the member in fallen went down; empty once that member has come back",
+		},
 		"fallen_at": {doc: "when the member in fallen went down or was paused, in simulated seconds; None if there is none",
 			of: func(m *Model) starlark.Value { return moment(m.fallenMicros) }},
 		"previous": {doc: "the leader before the current or most recent one; None if the leader has not changed " +

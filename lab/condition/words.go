@@ -42,6 +42,7 @@ var nameWords = map[string]string{
 	"revision":    "the current revision is %s",
 	"snapshots":   "snapshots: %s|no snapshot has been saved",
 	"split_votes": "the vote was split %t|there has been no split vote",
+	"survivors":   "%s kept running|no member has kept running throughout a leader's outage",
 	"stale_reads": "a read returned stale data %t|no read has returned stale data",
 	"term":        "the term is %s",
 	"unavailable": "there was no leader for %s s",
