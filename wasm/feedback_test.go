@@ -49,6 +49,10 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		suggests      bool
 	}{
 		{"kill-the-leader/write-first", `no write to "name" since this step began (the one at 0:0`, true},
+		{"kill-the-leader/hand-over", "or the leader came back", false},
+		{"kill-the-leader/kill-all", "the other members went down too", false},
+		{"kill-the-leader/wipe-everything", "the other members went down too", false},
+		{"kill-the-leader/follower-first", "more than 10 seconds after the leader went down", true},
 		{"snapshot-restore/three-separate-clusters", "the members do not follow one leader, so they are not one cluster", false},
 		{"split-six/wrote-after-healing", "all running members (m1, m2, m3, m4, m5, m6) can reach each other, so this " +
 			"step cannot pass now", false},

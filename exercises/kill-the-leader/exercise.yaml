@@ -11,7 +11,9 @@ steps:
   - id: leader-down
     title: The leader is down
     until: >
-      (fallen and not up(fallen)) if fallen or leader == first.leader and len(voters) > 1 else
+      (fallen and (not up(fallen) or unmet("the old leader is running again. Bring all members up and try again")) and
+      (survivors or unmet("the other members went down too, or the leader came back. Bring all members up and try again")))
+      if fallen or leader == first.leader and len(voters) > 1 else
       unmet("no member has gone down while it was leading a quorum" if len(voters) > 1 else "there is a cluster of one")
     hints:
       - >-
@@ -23,11 +25,13 @@ steps:
 
   - id: new-leader
     title: The other two elect a leader
-    # `within` alone is not enough: this step does not begin while the quorum is lost.
+    # The limit counts from the latest leader's failure, so the learner can try again. `within` would allow one try.
     until: >
-      fallen and leader and leader != fallen and leader.elected_at - fallen_at <= 10 and
-      (len(voters) > 1 or unmet("the leader elected itself, in a cluster of one"))
-    within: 10s
+      fallen and (not up(fallen) or unmet("the old leader is running again. Bring all members up and try again")) and
+      leader and (len(voters) > 1 or unmet("the leader elected itself, in a cluster of one")) and
+      (survivors or unmet("the other members went down too, or the leader came back. Bring all members up and try again")) and
+      (leader.elected_at - fallen_at <= 10 or
+      unmet("the election came more than 10 seconds after the leader went down. Bring all members up and try again"))
     hints:
       - The election starts automatically after a timeout of one to two seconds.
       - "`lab until leader` waits until there is a leader."
@@ -48,7 +52,7 @@ steps:
 
 never:
   - when: quorum_lost and len(voters) > 1
-    say: The cluster has lost its quorum. Two of its three members must be running and connected to elect a leader.
+    say: The cluster lost its quorum. A majority of its members must be running and connected to elect a leader.
   - when: len(voters) == 1
     say: You made a cluster of one, where no other member can take over. Restart the exercise.
     fatal: true
