@@ -65,7 +65,7 @@ never:
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost
-    say: Two members were down at the same time. Restart the exercise.
+    say: Two members were down or still starting at the same time. Restart the exercise.
     fatal: true
   - when: >
       count([m.starts > 0 and m.rev >= first.revision for m in members]) == 2 and

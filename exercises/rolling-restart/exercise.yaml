@@ -44,7 +44,7 @@ steps:
 
 never:
   - when: count([not m.up for m in members]) > 1
-    say: Two members were down at the same time. Restart the exercise.
+    say: Two members were down or still starting at the same time. Restart the exercise.
     fatal: true
   - when: writes.failed > 0 or writes.unknown > 0
     say: A write was not acknowledged, so a client saw an error. Restart the exercise.

@@ -36,7 +36,7 @@ steps:
 
 never:
   - when: quorum_lost
-    say: Two members were down at the same time.
+    say: Two members were down or still starting at the same time.
     fatal: true
 
 par: {commands: 40, unavailable: 500ms}

@@ -163,7 +163,7 @@ liveTest("a script is tried on many seeds, a bad one shows the seed on which it 
   await visit.page.getByLabel("Number of random seeds").selectOption("10");
   await button("Run it on 10 seeds").click();
   await visit.page.getByText("Passes on 0 of 10: see seed 1").waitFor();
-  await visit.page.getByText("safety: Two members were down at the same time.").first().waitFor();
+  await visit.page.getByText("safety: Two members were down or still starting at the same time.").first().waitFor();
   assert.deepEqual(await visit.violations(), []);
   await visit.page.getByRole("button", { name: "Replay" }).first().click();
   await visit.showsInput("lab stop m1 m2");
