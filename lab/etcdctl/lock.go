@@ -1,6 +1,7 @@
 package etcdctl
 
 import (
+	"context"
 	"errors"
 	"fmt"
 
@@ -99,6 +100,9 @@ func (c *ctl) execUnder(m *concurrency.Mutex, command []string) error {
 	case c.Ctx.Err() != nil:
 		if signalOf(c.Ctx) != "" {
 			c.Notice("the signal also ended the command under the lock; on a real machine, `kill PID` leaves it running")
+		}
+		if signalOf(c.Ctx) == "TERM" || errors.Is(context.Cause(c.Ctx), context.DeadlineExceeded) { // from `timeout`
+			return tool.Fail(255, "signal: terminated")
 		}
 		return tool.Fail(255, "signal: interrupt") // as the command that it ran
 	case code != 0:

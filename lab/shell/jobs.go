@@ -222,6 +222,8 @@ func killBuiltin(r *runner, p *Process) int {
 		case one != nil:
 			if number := signals[signal]; number > 0 && number < 17 {
 				one.group.kill(signal)
+			} else if signal == "STOP" || signal == "TSTP" {
+				p.Notice("the job keeps running: the lab does not simulate suspending it; use `lab pause` for a member")
 			}
 		case target == strconv.FormatInt(r.pid, 10):
 			if signal != "EXIT" {

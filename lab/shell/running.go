@@ -167,7 +167,7 @@ func timeoutBuiltin(r *runner, p *Process) int {
 	}
 	signal, _ := o.value('s')
 	var cause error
-	if signal = signalName(signal); signal == "KILL" || signal == "HUP" || signal == "QUIT" {
+	if signal = signalName(signal); signal != "" && signal != "EXIT" && signal != "TERM" {
 		cause = Signalled(signal)
 	}
 	ctx, cancel := context.WithTimeoutCause(r.ctx, limit, cause)
