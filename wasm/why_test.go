@@ -73,7 +73,7 @@ func TestWhyInExercises(t *testing.T) {
 		test.change(&spec)
 		var output string
 		var explained, hint bool
-		for _, e := range whyRun(t, spec, "lab kill m2 m1; etcdctl put a b", "lab why") {
+		for _, e := range whyRun(t, spec, "lab kill m2 m1; etcdctl put a b", "lab why", "lab why") {
 			switch e.Type {
 			case event.Output, event.Error:
 				output += e.Text
@@ -85,7 +85,8 @@ func TestWhyInExercises(t *testing.T) {
 				}
 			}
 		}
-		if explained != test.explained || hint != test.hint || !strings.Contains(output, test.prints) {
+		repeated := strings.Count(output, "counts as a hint") > 1
+		if explained != test.explained || hint != test.hint || !strings.Contains(output, test.prints) || repeated {
 			t.Errorf("%s: explained: %v, hint: %v, output:\n%s", test.name, explained, hint, output)
 		}
 	}

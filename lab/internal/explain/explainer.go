@@ -261,7 +261,10 @@ func (x *Explainer) Ask(by shell.Author) (string, error) {
 	}
 	var text strings.Builder
 	if x.rules.Hint && !x.solved {
-		text.WriteString("This exercise has a hidden fault, so lab why counts as a hint.\n\n")
+		if !x.hinted {
+			text.WriteString("This exercise has a hidden fault, so lab why counts as a hint.\n\n")
+		}
+		x.hinted = true
 		x.Emit([]event.Event{{Type: event.Hint, Step: "why"}})
 	}
 	c, index := x.answer(by)

@@ -32,6 +32,7 @@ type history struct {
 	forced               forcedStart
 	expired, watched     *event.Event // the latest of a lease and of a new watch, with the cluster's Rev; may be nil
 	solved               bool         // the learner has passed the exercise
+	hinted               bool         // `lab why` has said that it counts as a hint
 }
 
 // change is a program on a machine, whose exit has an origin. Without a machine, it is the alarm with that name.
@@ -114,7 +115,10 @@ func (x *Explainer) learn(e *event.Event) {
 		x.workload = e
 		return
 	case event.Lease:
-		x.expired = e
+		// Every `etcdctl lock` leaves an empty lease behind, which must not hide an expiry that deleted keys.
+		if last := x.expired; last == nil || e.Keys > 0 || last.Keys == 0 || e.T-last.T >= remembered {
+			x.expired = e
+		}
 		return
 	case event.Watch:
 		x.watched = e

@@ -66,9 +66,9 @@ func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
 				report(file, line, "Each cron job needs five time fields, a user if its file is under `/etc`, a command "+
 					"and a newline.", "cron ignores "+code(file)+" because of the line "+code(line))
 			case fileErr == nil && jobs != nil && jobs[0].Input != "" && !endsInComment(jobs[0].Command):
-				report(file, strings.ReplaceAll(jobs[0].Command, "%", `\%`)+"%",
+				report(file, line,
 					"In a crontab, `%` ends the command, and the rest is its input. Write `\\%` for a percent sign.",
-					"a cron job is cut off after "+code(jobs[0].Command))
+					"a job in "+code(file)+" is cut off after "+code(jobs[0].Command))
 			}
 		}
 	}

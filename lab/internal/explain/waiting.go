@@ -14,10 +14,13 @@ import (
 // expiredLease reports a recent expiry, which produces no error.
 func (s *survey) expiredLease() (all []cause) {
 	if e := s.expired; e != nil && s.now-e.T < remembered {
+		effect := "because no renewal arrived in time, which deleted the keys on it"
+		if e.Keys == 0 {
+			effect = "with no keys on it, so nothing was deleted"
+		}
 		all = append(all, cause{
 			lesson: onLeases, evidence: evidence{at: e.T},
-			clause: fmt.Sprintf("At %s, the lease %s expired because no renewal arrived in time, which deletes any keys on it",
-				clock(e.T), code(e.Text)),
+			clause: fmt.Sprintf("At %s, the lease %s expired %s", clock(e.T), code(e.Text), effect),
 		})
 	}
 	return all
