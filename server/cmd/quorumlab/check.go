@@ -215,7 +215,12 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 		list[i].fullMarks = c.fullMarks && list[i].name == "solution"
 	}
 	trials, err := c.try(ctx, list, jobs)
-	if err != nil {
+	switch interrupted := errors.Is(err, context.Canceled); {
+	case interrupted && c.kept != nil:
+		return errors.New("the check was interrupted; run the same command again to resume it")
+	case interrupted:
+		return errors.New("the check was interrupted; with --keep FILE, a check can resume")
+	case err != nil:
 		return err
 	}
 	failed := c.report(list, trials)

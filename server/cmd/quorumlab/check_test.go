@@ -2,7 +2,9 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"errors"
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -46,6 +48,19 @@ func TestCheckSaysHowToRepeatAConfirmedFailure(t *testing.T) {
 		if err == nil || !strings.Contains(out, want) || strings.Contains(out, "NOTE") {
 			t.Errorf("%v, want %q in:\n%s", err, want, out)
 		}
+	}
+}
+
+func TestCheckSaysThatItWasInterrupted(t *testing.T) {
+	e, err := exercises.Find("put-and-get")
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	c := &checking{executor: &refusing{}, seeds: 1, out: io.Discard, progress: io.Discard}
+	if err := c.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "was interrupted") {
+		t.Errorf("got %v", err)
 	}
 }
 
