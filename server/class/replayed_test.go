@@ -68,7 +68,7 @@ func TestTamperedRunsAreReplayed_slow(t *testing.T) {
 		{"nothing but a loop", func(r *recording.Recording) {
 			replaceIn(r.Inputs[1:], "etcdctl endpoint status -w table", "while :; do :; done")
 		}, "open"},
-		{"easier conditions", func(r *recording.Recording) { replaceIn(r.Inputs[:1], " and not up(fallen)", "") }, "open"},
+		{"easier conditions", func(r *recording.Recording) { replaceIn(r.Inputs[:1], "not up(fallen)", "True") }, "open"},
 		{"another seed", func(r *recording.Recording) { r.Seed++ }, "none"},
 	}
 	for i := range times(t, "TAMPERED", "2") {
