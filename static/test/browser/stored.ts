@@ -5,12 +5,18 @@ import type { Page } from "playwright-core";
 /** Returns how many checkpoints are stored, after cutting each of them short if asked to. */
 export function storedCheckpoints(page: Page, truncate = false): Promise<number> {
   return page.evaluate(async (truncate) => {
-    if (!(await indexedDB.databases()).some(({ name }) => name === "quorumlab-checkpoints")) {
+    // The page can delete the database at any time. Opening a missing one would create it, without the store.
+    const database = await new Promise<IDBDatabase | undefined>((done, failed) => {
+      const request = indexedDB.open("quorumlab-checkpoints");
+      request.onupgradeneeded = () => request.transaction?.abort();
+      request.onsuccess = () => done(request.result);
+      request.onerror = () => (request.error?.name === "AbortError" ? done(undefined) : failed(request.error));
+    });
+    if (!database) {
       return 0;
     }
     const result = <T>(request: IDBRequest<T>) =>
       new Promise<T>((done) => (request.onsuccess = () => done(request.result)));
-    const database = await result(indexedDB.open("quorumlab-checkpoints"));
     const store = database.transaction("checkpoints", "readwrite").objectStore("checkpoints");
     const keys = await result(store.getAllKeys());
     for (const key of truncate ? keys : []) {
