@@ -109,7 +109,7 @@ func (g *Grader) see(s *step) string {
 	switch {
 	case found.progress < stageMet && s.state != "" && !s.Final && !s.Stays:
 		s.nearest.note(found, g.model.NowMicros())
-		return s.nearest.describe()
+		found.text = s.nearest.describe()
 	case found.progress < stageMet || s.state == Passed || s.state == Holding:
 	case len(g.activeNevers()) > 0 && s.state == Failed:
 		return "a rule was broken"
@@ -117,6 +117,9 @@ func (g *Grader) see(s *step) string {
 		return "the step can pass once the warning is resolved"
 	case !s.armed:
 		return "this was already true at the start, so it must become false and then true again"
+	}
+	if s.cutShort { // the run may go on, and the text does not follow it
+		return found.text + " (when a broken rule ended the attempt)"
 	}
 	return found.text
 }
@@ -129,17 +132,21 @@ func (s *step) noteBrokenHold(now int64) {
 	s.nearest.note(brief, now)
 }
 
-// The feedback quotes only a few short commands.
+// The feedback quotes only the beginning of a few commands.
 const maxTried, maxTriedBytes = 3, 160
 
 // noteChange remembers, for each active step, the latest commands that changed something.
 func (g *Grader) noteChange(e *event.Event) {
-	if e.Type != event.Change || e.Text == "" || len(e.Text) > maxTriedBytes || strings.ContainsAny(e.Text, "`\n") {
+	if e.Type != event.Change || e.Text == "" || strings.ContainsAny(e.Text, "`\n") {
 		return
 	}
+	line := e.Text
+	if len(line) > maxTriedBytes {
+		line = strings.ToValidUTF8(line[:maxTriedBytes], "") + "…"
+	}
 	for _, s := range g.steps {
-		if s.state == Active && !slices.Contains(s.tried, e.Text) {
-			s.tried = append(s.tried[max(0, len(s.tried)-maxTried+1):], e.Text)
+		if s.state == Active && !slices.Contains(s.tried, line) {
+			s.tried = append(s.tried[max(0, len(s.tried)-maxTried+1):], line)
 		}
 	}
 }

@@ -84,6 +84,7 @@ type step struct {
 	saidMicros  int64
 	credit      []*credit
 	skipped     bool   // the attempt ended before its turn
+	cutShort    bool   // a fatal rule ended the attempt before it was decided
 	check       *check // nil: none
 	reopened    bool   // it was passed and then failed a recheck, so later steps do not wait for it
 	withheld    bool   // it was passed, and is shown as active because the attempt breaks a rule
@@ -389,6 +390,7 @@ func (g *Grader) giveUp() {
 	for _, s := range g.steps {
 		if s.state != Passed && s.state != Failed {
 			s.skipped = s.state == ""
+			s.cutShort = true
 			g.decide(s, Failed, g.model.NowMicros())
 		}
 	}
