@@ -26,8 +26,13 @@ func exerciseNamed(all []*exercises.Exercise, id string) *exercises.Exercise {
 	return all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == id })].ForSeed(1)
 }
 
-// stoppedStep plays a script and returns the first step that it does not pass.
-func stoppedStep(t *testing.T, executor play.Executor, e *exercises.Exercise, script string) grader.StepReport {
+func wrongAttempt(all []*exercises.Exercise, attempt string) (*exercises.Exercise, string) {
+	id, name, _ := strings.Cut(attempt, "/")
+	e := exerciseNamed(all, id)
+	return e, e.Wrong[slices.IndexFunc(e.Wrong, func(s exercises.Script) bool { return s.Name == name })].Text
+}
+
+func verdictOf(t *testing.T, executor play.Executor, e *exercises.Exercise, script string) *grader.Verdict {
 	outcome, err := executor.Play(t.Context(), &play.Attempt{
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
 		Seed:     1, Script: script, Grace: play.Grace(&e.Spec),
@@ -35,11 +40,17 @@ func stoppedStep(t *testing.T, executor play.Executor, e *exercises.Exercise, sc
 	if err != nil {
 		t.Fatal(err)
 	}
-	stop := e.Spec.StepIndex(outcome.Verdict.StopsAt())
+	return &outcome.Verdict.Verdict
+}
+
+// stoppedStep plays a script and returns the first step that it does not pass.
+func stoppedStep(t *testing.T, executor play.Executor, e *exercises.Exercise, script string) grader.StepReport {
+	verdict := verdictOf(t, executor, e, script)
+	stop := e.Spec.StepIndex(verdict.StopsAt())
 	if stop < 0 {
 		t.Fatalf("%s: the attempt passes", e.ID)
 	}
-	return outcome.Verdict.Steps[stop]
+	return verdict.Steps[stop]
 }
 
 func TestFeedbackNamesTheUnmetClause(t *testing.T) {
@@ -59,12 +70,12 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		{"split-six/three-groups-of-two", "the members form 3 groups of 2 (m1, m2 | m3, m4 | m5, m6). Now all", false},
 		{"stale-read/default-read-wrong-port", "through m3 went to the peer port", false},
 		{"pre-vote/too-short", " of the required 9.9 s. Now ", false},
+		{"tls-rotation/let-it-expire", "midnight yet (when a broken rule ended the attempt)", false},
+		{"backup-cronjob/no-host-network", "Without hostNetwork", false},
 		{"cka-certificate/only-admin", ".conf has no valid certificate for system:kube-", false},
 	} {
-		id, name, _ := strings.Cut(test.attempt, "/")
-		e := exerciseNamed(all, id)
-		script := e.Wrong[slices.IndexFunc(e.Wrong, func(s exercises.Script) bool { return s.Name == name })]
-		step := stoppedStep(t, executor, e, script.Text)
+		e, script := wrongAttempt(all, test.attempt)
+		step := stoppedStep(t, executor, e, script)
 		if !strings.Contains(step.Seen, test.want) || strings.Contains(step.Seen, "; ") || (step.Try != "") != test.suggests {
 			t.Errorf("%s: the feedback is %q with the suggestion %q, want only %q", test.attempt, step.Seen, step.Try, test.want)
 		}
@@ -82,5 +93,26 @@ func TestKillTheLeaderSaysWhyNoLeaderFell(t *testing.T) {
 		if step := stoppedStep(t, executor, e, script); !strings.Contains(step.Seen, want) {
 			t.Errorf("%s\nthe feedback is %q, want %q", script, step.Seen, want)
 		}
+	}
+}
+
+func TestFeedbackDoesNotBlameWhatTheTaskRequires(t *testing.T) {
+	all, executor := builtInExercises(t), native(t)
+	for attempt, want := range map[string]string{
+		"kubeadm-external/stacked":                 "a `--config` that sets `etcd.external`",
+		"stacked-to-external/api-server-unchanged": "still has the endpoint `127.0.0.1:2379` of a former member",
+	} {
+		e, script := wrongAttempt(all, attempt)
+		if got := verdictOf(t, executor, e, script).Explanation; !strings.Contains(got, want) {
+			t.Errorf("%s: the explanation is %q, want %q", attempt, got, want)
+		}
+	}
+}
+
+func TestFeedbackShortensALongRepair(t *testing.T) {
+	e, executor := exerciseNamed(builtInExercises(t), "peer-port-closed"), native(t)
+	got := verdictOf(t, executor, e, "etcdctl compact 1 # "+strings.Repeat("é", 100)).Explanation
+	if !strings.Contains(got, "still not met after you ran `etcdctl compact 1 # é") || !strings.HasSuffix(got, "é…`.") {
+		t.Errorf("the explanation is %q", got)
 	}
 }

@@ -40,6 +40,11 @@ type Storage interface {
 	TransferTime(dir string, bytes int64) time.Duration
 }
 
+// restoreWatcher is what a Restorer also implements if it wants to know of a restore that failed.
+type restoreWatcher interface {
+	RestoreFailed(dir string, err error)
+}
+
 // Command makes the etcdutl command of a world. emit takes its `file` events
 // (a snapshot verified, a directory restored) and may be nil.
 func Command(world Restorer, emit func(event.Event)) shell.Command {

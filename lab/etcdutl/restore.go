@@ -76,6 +76,9 @@ func (u *utl) runRestore(args []string, o *restoreOptions) error {
 	}
 	r := &restore{utl: u, restoreOptions: o, file: args[0]}
 	if err := r.run(); err != nil {
+		if watcher, ok := u.world.(restoreWatcher); ok {
+			watcher.RestoreFailed(r.Path(r.dataDir), err)
+		}
 		if _, ok := tool.AsExit(err); ok {
 			return err
 		}

@@ -131,8 +131,20 @@ func (f *Files) pair() (*tls.Certificate, error) {
 	if err != nil {
 		return nil, err
 	}
-	return KeyPair(cert, key)
+	pair, err := KeyPair(cert, key)
+	if err != nil {
+		return nil, &PairError{err, f.Cert, f.Key}
+	}
+	return pair, nil
 }
+
+// PairError is the error of two readable files that are not a certificate and its key. Its text omits their names.
+type PairError struct {
+	error
+	Cert, Key string
+}
+
+func (e *PairError) Unwrap() error { return e.error }
 
 var keyPairs memo.Cache[*tls.Certificate]
 

@@ -156,6 +156,14 @@ func (m *Manager) Active(name string) bool {
 	return u != nil && u.state == "active"
 }
 
+// Failed reports whether a unit is in the failed state.
+func (m *Manager) Failed(name string) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	u := m.units[named(name)]
+	return u != nil && u.state == "failed"
+}
+
 // StartUnit starts a unit without waiting for it.
 func (m *Manager) StartUnit(name string) error {
 	m.mu.Lock()

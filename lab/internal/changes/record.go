@@ -47,6 +47,7 @@ type Record struct {
 	mu       sync.Mutex
 	latest   map[event.Changed]map[subject]Origin
 	versions map[subject][]version
+	failures map[event.Changed]Failure
 }
 
 // Add records a change on a machine.
@@ -62,6 +63,7 @@ func (r *Record) Add(by shell.Author, host string, what event.Changed, key strin
 	if r.latest[what] == nil {
 		r.latest[what] = map[subject]Origin{}
 	}
+	delete(r.failures, what)
 	before, known := r.latest[what][s]
 	if known || len(r.latest[what]) < maxSubjects {
 		r.latest[what][s] = now
@@ -100,4 +102,32 @@ func (r *Record) Keys(host string, what event.Changed) (keys []string) {
 	}
 	slices.Sort(keys)
 	return keys
+}
+
+// Failure is an attempt at a change that ended with an error.
+type Failure struct {
+	Origin
+	Host, Key string
+	Err       error
+}
+
+// Fail records a failed attempt. Nothing has changed, so it emits no event.
+func (r *Record) Fail(by shell.Author, host string, what event.Changed, key string, err error) {
+	if r == nil {
+		return
+	}
+	failure := Failure{Origin{r.Micros(), by}, host, key, err}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.failures == nil {
+		r.failures = map[event.Changed]Failure{}
+	}
+	r.failures[what] = failure
+}
+
+// LatestFailure returns the latest failed attempt at a kind of change. It is zero if such a change was made since.
+func (r *Record) LatestFailure(what event.Changed) Failure {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.failures[what]
 }

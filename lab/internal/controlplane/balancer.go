@@ -11,9 +11,11 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/program"
+	"quorumlab/lab/shell"
 )
 
 // readConfig returns the name and content of the file that -f selects.
@@ -78,6 +80,9 @@ func (n *Node) loadBalancerConfig(s program.Start) *balancerConfig {
 	}
 	if config.ignored != nil {
 		s.Log("haproxy: the lab does not simulate some uses of: " + strings.Join(config.ignored, ", "))
+	}
+	if !slices.Contains(s.Args, "-c") {
+		n.Fleet.Record.Add(shell.Author{}, n.Name(), event.ChangedStart, file)
 	}
 	return config
 }

@@ -40,6 +40,10 @@ func (r workstationRestorer) RestoreDataDir(dir string, plan etcdutl.RestorePlan
 	return r.Restore(dir, plan, r.noteRestore(r.process, dir, plan))
 }
 
+func (r workstationRestorer) RestoreFailed(dir string, err error) {
+	r.Fleet.Record.Fail(r.process.Author(), r.process.Host, event.ChangedRestore, dir, err)
+}
+
 // noteRestore records who restored a directory, and returns the number of that founding.
 func (rt *Runtime) noteRestore(p *shell.Process, dir string, plan etcdutl.RestorePlan) uint64 {
 	p.Changed(event.ChangedRestore, dir)
@@ -55,13 +59,14 @@ type Past struct {
 	DataDir string      // as the machine names it
 	Forced  bool        // its cluster continues from a start with --force-new-cluster
 	Cause   event.Cause // of its exit, if it failed
+	Err     error       // nil unless it failed while starting
 }
 
 // Past returns how a node came to its state.
 func (rt *Runtime) Past(n *Node) Past {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
-	past := Past{DataDir: n.starting, Cause: n.cause}
+	past := Past{DataDir: n.starting, Cause: n.cause, Err: n.startErr}
 	if n.Machine.HasOS() {
 		past.DataDir = strings.TrimPrefix(n.starting, n.Machine.Files().Global("/"))
 	}
@@ -103,8 +108,8 @@ func (rt *Runtime) Editing(by shell.Author, path string) (done func()) {
 	}
 }
 
-func (rt *Runtime) noteCause(n *Node, cause event.Cause) {
+func (rt *Runtime) noteStartError(n *Node, err error) {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
-	n.cause = cause
+	n.cause, n.startErr = event.CauseOf(err), err
 }

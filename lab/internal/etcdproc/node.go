@@ -39,6 +39,7 @@ type Node struct {
 	corrupt  bool
 	why      string      // of the last change of its state
 	cause    event.Cause // of the latest exit with an error
+	startErr error       // of the latest start that failed, until a process exits
 	failure  string      // why a process exited before it had a member, until the next change of state
 	log      []string    // the latest lines; guarded by logMu
 	logMu    sync.Mutex
@@ -228,7 +229,7 @@ func (rt *Runtime) joined(n *Node) {
 func (rt *Runtime) exited(n *Node, reason string) {
 	rt.mu.Lock()
 	if n.lastProc != nil {
-		n.cause = n.lastProc.Inspect().ExitCause()
+		n.cause, n.startErr = n.lastProc.Inspect().ExitCause(), nil
 	}
 	n.proc = nil
 	rt.mu.Unlock()

@@ -177,7 +177,7 @@ func (p *etcdProcess) exitWith(level, message string, err error) {
 func (p *etcdProcess) noteFailure(err error) {
 	p.rt.mu.Lock()
 	defer p.rt.mu.Unlock()
-	p.node.failure, p.node.cause = err.Error(), event.CauseOf(err)
+	p.node.failure, p.node.cause, p.node.startErr = err.Error(), event.CauseOf(err), err
 }
 
 // Stop implements program.Program.

@@ -115,7 +115,7 @@ const survival = time.Second
 
 // failed tells that a process ended before it ran.
 func (rt *Runtime) failed(n *Node, err error) error {
-	rt.noteCause(n, event.CauseOf(err))
+	rt.noteStartError(n, err)
 	rt.emitState(n, "down", err.Error())
 	return fmt.Errorf("%s: %w", n.name, err)
 }

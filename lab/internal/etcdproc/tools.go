@@ -94,6 +94,11 @@ func (r restorer) RestoreDataDir(dir string, plan etcdutl.RestorePlan) error {
 	return r.rt.Restore(r.disk.Global(dir), plan, r.rt.noteRestore(r.process, dir, plan))
 }
 
+// RestoreFailed records the failure for explanations.
+func (r restorer) RestoreFailed(dir string, err error) {
+	r.rt.Fleet.Record.Fail(r.process.Author(), r.process.Host, event.ChangedRestore, dir, err)
+}
+
 // DataDirExists implements etcdutl.Restorer.
 func (r restorer) DataDirExists(dir string) bool { return r.rt.DataDirExists(r.disk.Global(dir)) }
 

@@ -53,6 +53,14 @@ func (s *survey) asEtcdClient(a *APIServer) etcdClient {
 	}
 }
 
+// stillHasEndpoint reports whether a cause blames an endpoint that its API server has kept. If such a cause has ended,
+// the endpoint was right, and its member had not started yet.
+func (s *survey) stillHasEndpoint(c cause) bool {
+	return c.kind == "endpoint" && slices.ContainsFunc(s.apiServers(), func(a *APIServer) bool {
+		return a.Name() == c.evidence.member && slices.Contains(a.Endpoints, c.subject)
+	})
+}
+
 // whyAPIServerFails explains why an API server does not serve a request that reaches its machine.
 func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 	if !a.Powered() {

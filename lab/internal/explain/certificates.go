@@ -51,7 +51,7 @@ func (s *survey) handshake(client, server party, serverName string) (causes []ca
 	}
 	served, err := server.config.GetCertificate(&tls.ClientHelloInfo{})
 	if err != nil {
-		return mismatch("%s {is} unreadable (%s)", server.owns, code(err.Error())), nil
+		return []cause{s.unusable(server, err)}, nil
 	}
 	if !client.config.InsecureSkipVerify {
 		causes = s.verify(served, server, client, client.config.RootCAs, x509.ExtKeyUsageServerAuth)
@@ -70,9 +70,41 @@ func (s *survey) handshake(client, server party, serverName string) (causes []ca
 	}
 	own, err := client.config.GetClientCertificate(&tls.CertificateRequestInfo{})
 	if err != nil {
-		return append(causes, mismatch("%s {is} unreadable (%s)", client.owns, code(err.Error()))...), nil
+		return append(causes, s.unusable(client, err)), nil
 	}
 	return append(causes, s.verify(own, client, server, server.config.ClientCAs, x509.ExtKeyUsageClientAuth)...), own.Leaf
+}
+
+// unusable describes a certificate that its holder cannot load.
+func (s *survey) unusable(holder party, err error) cause {
+	c := cause{
+		kind: "tls", lesson: onTLS, evidence: evidence{member: holder.machine},
+		clause: fmt.Sprintf("%s {is} unreadable (%s)", holder.owns, code(err.Error())),
+	}
+	if pair, ok := errors.AsType[*secure.PairError](err); ok {
+		c.lead = fmt.Sprintf("Loading the certificate fails with %s.", code(err.Error()))
+		c.clause, c.origin = s.notAPair(holder.machine, pair)
+	}
+	return c
+}
+
+// notAPair returns the clause for two files that are not a certificate and its key, and the later change of the two.
+func (s *survey) notAPair(host string, pair *secure.PairError) (string, origin) {
+	clause := fmt.Sprintf("%s {is} without a matching key in %s", code(pair.Cert), code(pair.Key))
+	if m := s.Fleet.Named(host); m == nil || !m.HasOS() { // such members share the workstation's files
+		return clause, origin{}
+	}
+	return "On " + host + ", " + clause, later(s.originOfFile(host, pair.Cert), s.originOfFile(host, pair.Key))
+}
+
+// startedWithWrongPair refines the cause of a failed start.
+func startedWithWrongPair(c cause, n *Node, pair *secure.PairError) cause {
+	c.lesson = onTLS
+	c.clause = fmt.Sprintf("%s {is} unable to load %s with the key %s", etcdOn(n), code(pair.Cert), code(pair.Key))
+	if !n.HasOS() {
+		c.lead += " `lab start` keeps the earlier flags that you do not give again."
+	}
+	return c
 }
 
 func (s *survey) etcdServer(n *Node) party {
@@ -106,7 +138,7 @@ func (s *survey) badServerCertificate(one *seat) (causes []cause) {
 	}
 	if time.Now().After(served.Leaf.NotAfter) {
 		c := expired(s.etcdServer(one.node), served.Leaf)
-		c.lead = "Clients refuse to open a connection to a member whose certificate has expired."
+		c.lead = strings.TrimSpace("Clients refuse to connect to a member whose certificate has expired. " + c.lead)
 		causes = append(causes, c)
 	}
 	if at := one.clientURL; at.scheme == "https" && served.Leaf.VerifyHostname(at.host) != nil {
@@ -116,8 +148,12 @@ func (s *survey) badServerCertificate(one *seat) (causes []cause) {
 }
 
 func expired(holder party, leaf *x509.Certificate) cause {
+	lead := ""
+	if f := holder.files; f != nil && f.ClientCert == "" { // otherwise it may be either of two files
+		lead = "The expired certificate is in " + code(f.Cert) + "."
+	}
 	return cause{
-		kind: "certificate-expired", lesson: onExpiry, evidence: evidence{member: holder.machine},
+		kind: "certificate-expired", lesson: onExpiry, evidence: evidence{member: holder.machine}, lead: lead,
 		clause: holder.owns + " {is} past its expiry date, " + leaf.NotAfter.UTC().Format("2006-01-02 15:04 UTC"),
 	}
 }

@@ -128,6 +128,10 @@ func (s *survey) whySeparate(odd []*Node) string {
 	case len(alone) > 0 && alone[0].Restored.At != 0:
 		return "The snapshot was restored for " + list(nodeNames(alone)) + " without an `--initial-cluster` that lists " +
 			"all members. Each such restore makes a new cluster of one."
+	case len(alone) > 0 && exists(alone[0].Machine, manifestOf("kube-apiserver")) && !slices.Contains(alone, a) &&
+		!slices.ContainsFunc(s.clusters[0], func(n *Node) bool { return exists(n.Machine, manifestOf("kube-apiserver")) }):
+		return list(nodeNames(alone)) + " started a new cluster of one beside the external etcd. `kubeadm init` " +
+			"creates such a local member unless it gets a `--config` that sets `etcd.external`."
 	case len(alone) > 0 && exists(alone[0].Machine, manifestOf("etcd")):
 		return list(nodeNames(alone)) + " started without data, from a manifest that lists no other member. kubeadm " +
 			"writes that for the first node of a new cluster. Further nodes must join instead."

@@ -60,6 +60,7 @@ type Use struct {
 	by         shell.Author
 	name, host string
 	began      int64
+	typedTxn   bool // the learner wrote its comparisons, unlike those of a lock
 
 	mu       sync.Mutex
 	underWay map[uint64]*call
@@ -70,7 +71,10 @@ type Use struct {
 
 // Follow starts to follow a process that may talk to etcd or the API server.
 func (x *Explainer) Follow(p *shell.Process) *Use {
-	return &Use{x: x, by: p.Author(), name: path.Base(p.Args[0]), host: p.Host, began: x.Micros()}
+	return &Use{
+		x: x, by: p.Author(), name: path.Base(p.Args[0]), host: p.Host, began: x.Micros(),
+		typedTxn: p.Author().Line != "" && slices.Contains(p.Args, "txn"),
+	}
 }
 
 // Dialer returns the dialer for the process.
@@ -111,6 +115,9 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 	delete(u.underWay, e.ID)
 	c.reply, c.ended, u.talked = *e, u.x.Micros(), true
 	u.x.noteMembershipRequest(c)
+	if e.OK && e.Method == "Txn" && u.typedTxn {
+		u.x.latestTxn.Store(c)
+	}
 	if e.OK && e.Method == "Compact" {
 		u.x.Fleet.Record.Add(u.by, "", event.ChangedCompact, fmt.Sprint(c.request.Rev))
 	}

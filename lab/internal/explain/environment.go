@@ -57,6 +57,7 @@ type Node struct {
 	Paused, Stopping bool
 	Exit             string      // if etcd is not running: "stopped", "killed", or the error that it exited with
 	Cause            event.Cause // of that error, if it has a known one
+	StartErr         error       // that error, if it occurred while starting
 
 	// These describe its latest start. If it is not running, its identity is that in its data directory.
 	DataDir  string

@@ -34,7 +34,8 @@ type Explainer struct {
 	queue            []event.Event
 	asking           map[string]*call // by method: the latest request to change the membership that may still take effect
 	queued, inOutage atomic.Bool
-	revision         atomic.Int64 // of the latest committed change
+	revision         atomic.Int64         // of the latest committed change
+	latestTxn        atomic.Pointer[call] // of `etcdctl txn`
 
 	due atomic.Int64 // when Tick must look at the cluster
 
@@ -185,7 +186,7 @@ func (x *Explainer) look() *survey {
 		former := n != nil && n.Last != nil && s.seat(n.Name()) == nil
 		stillDown := n != nil && n.Process == nil && c.several != "" && exitStates[c.kind] != ""
 		staged := c.by.Lab || x.bare && c.by.Line == ""
-		if !former && !stillDown && !staged && !slices.ContainsFunc(wrong, c.same) {
+		if !former && !stillDown && !staged && !s.stillHasEndpoint(c) && !slices.ContainsFunc(wrong, c.same) {
 			c.ended = s.now
 			x.past = append(x.past, c)
 		}

@@ -2,6 +2,7 @@ package explain
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -38,6 +39,36 @@ func (x *Explainer) jobEnded(u *Use, suspects []*call, exit int) {
 				strings.NewReplacer("{is}", "was", "{are}", "were", "{,}", "", "{that}", "an").Replace(why.clause)),
 		}}}
 	}
+}
+
+// unitMistakes reports the learner's timers that do not elapse, and services that fail. whyDown covers etcd's own.
+func (s *survey) unitMistakes(m *machine.Machine) (all []cause) {
+	if !m.HasOS() || !m.Powered() {
+		return nil
+	}
+	for _, file := range m.Files().Glob(unitDir + "*") {
+		unit, state := path.Base(file), ""
+		switch isTimer := path.Ext(unit) == ".timer"; {
+		case unit == "etcd.service" || !isTimer && path.Ext(unit) != ".service":
+		case s.originOfFile(m.Name(), file).by.Line == "":
+		case m.Systemd.StartProblem(unit) != "":
+			state = "cannot run: " + code(m.Systemd.StartProblem(unit))
+		case isTimer && !isEnabled(m, unit) && m.Systemd.Active(unit):
+			state = "is not enabled, so it will not start after a reboot"
+		case isTimer && !isEnabled(m, unit):
+			state = "is neither running nor enabled, so it starts nothing, now or after a reboot"
+		case isTimer && !m.Systemd.Active(unit):
+			state = "is enabled but not running, so it starts nothing yet"
+		case m.Systemd.Failed(unit) && s.failedJob.by.Unit != unit:
+			state = "failed at its latest run. Its journal has the output"
+		}
+		if state != "" {
+			all = append(all, cause{
+				lesson: onTimers, evidence: evidence{member: m.Name()}, clause: code(unit) + " on " + m.Name() + " " + state,
+			})
+		}
+	}
+	return all
 }
 
 // cronMistakes reports the learner's crontabs that cron ignores, and the commands that it cuts short.

@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/member"
+	"quorumlab/lab/recording"
 )
 
 // This file explains why a member is off the member list, or on it without taking part.
@@ -125,6 +126,14 @@ func (s *survey) notListed(c cause, n *Node) cause {
 	leadsHere := func(url string) bool { return s.trace(n.Name(), parseAddress(url)).Machine == n.Name() }
 	if !slices.ContainsFunc(urls, leadsHere) {
 		c.clause = n.Name() + " {is} unable to join, because it must be added to the member list first{,}"
+	}
+	for _, url := range urls {
+		if leadsHere(url) && parseAddress(url).port == recording.ClientPort {
+			c.lead += " Peers use port 2380. `etcdctl member update` corrects a peer URL."
+			c.clause = fmt.Sprintf("The peer URL of %s in the member list {is} %s, which is its client port{,}",
+				n.Name(), code(url))
+			c.kind, c.lesson, c.origin = "peer-url", onPorts, s.originOf(n.Name(), event.ChangedAdded)
+		}
 	}
 	return c
 }

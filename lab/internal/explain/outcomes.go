@@ -269,12 +269,14 @@ func (s *survey) kubectlOutcome(u *Use, last *apiCall, failed bool) *chain {
 	why := causeOfAPIError(last.err)
 	c.say(roleSymptom, "", terminal, "Your %s request %s.", u.name, howItFailed(why, last.err.Error()))
 	if isRefusal(last.err) {
+		var restored []cause
 		answer := "refused it, for the reason in that error"
 		if object.IsReason(last.err, "NotFound") {
-			answer = "found no such object"
+			answer, restored = "found no such object", s.restoredData()
 		}
 		c.blame(cause{kind: "refused", evidence: terminal, clause: "The API server received the request and " + answer})
-		c.note(slices.Concat(s.wrongData(), stale, s.unusedRestores(u.host), s.duplicateManifests(u.host))...)
+		c.note(slices.Concat(s.wrongData(), stale, restored, s.failedRestore(), s.unusedRestores(u.host),
+			s.duplicateManifests(u.host))...)
 		return c
 	}
 	r := request{grows: last.method != "GET", took: micros(s.now - u.began)}

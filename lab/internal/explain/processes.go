@@ -3,6 +3,7 @@ package explain
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/manifest"
+	"quorumlab/lab/secure"
 )
 
 func (n *Node) lostData() bool {
@@ -231,6 +233,9 @@ func (s *survey) failure(n *Node) cause {
 	}
 	if start := s.originOf(n.Name(), event.ChangedStart, "etcd"); c.kind == "config" && !n.HasOS() {
 		c.origin = start
+	}
+	if pair, ok := errors.AsType[*secure.PairError](n.StartErr); ok {
+		return startedWithWrongPair(c, n, pair)
 	}
 	if n.Cause == event.CauseNotListed && s.reference != nil {
 		return s.notListed(c, n)

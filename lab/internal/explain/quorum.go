@@ -179,7 +179,8 @@ func (s *survey) whyNoLeader(c *chain) {
 		s.blameUnreached(c, one)
 	}
 	intact := slices.DeleteFunc(slices.Clone(s.seats), func(one *seat) bool {
-		return one.learner || one.node != nil && one.node.lostData()
+		isNew := len(one.absent) > 0 && one.absent[0].kind == "never-started" // it needs a start, not data
+		return one.learner || one.node != nil && one.node.lostData() && !isNew
 	})
 	if len(intact) > 0 && len(intact) < s.quorum() && len(running) > 0 {
 		c.say(roleFact, onDisasters, evidence{}, "Too few members have their data to form a quorum. If that data is gone, "+

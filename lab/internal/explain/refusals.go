@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 
 	"quorumlab/lab/event"
@@ -36,9 +37,9 @@ func (s *survey) whyRefused(c *chain, one *call) {
 		c.note(s.expiredLease()...)
 	case why == event.CauseAuth && s.reference != nil && s.reference.Inspect().AuthEnabled():
 		refused.lead = "Authentication is enabled, so a request needs a valid user (`--user`) whose roles allow it."
-	case why == event.CauseUnsafeChange && leader != nil:
+	case why == event.CauseUnsafeChange && s.runningSeat(asked) != nil:
 		c.link(onUnsafeChanges, asked, "etcd refuses a membership change that could cost it the quorum.")
-		if s.blameUnreached(c, leader); len(c.causes) > 0 {
+		if s.blameUnreached(c, cmp.Or(leader, s.runningSeat(asked))); len(c.causes) > 0 {
 			return
 		}
 		refused.clause, refused.lesson = "It requires that the members have been connected for five seconds", onUnsafeChanges

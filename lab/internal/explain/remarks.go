@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/manifest"
 	"quorumlab/lab/recording"
 )
@@ -21,12 +22,12 @@ func (s *survey) remarks() (all []cause) {
 		}
 	}
 	for _, n := range s.nodes {
-		all = slices.Concat(all, s.unappliedService(n), s.suspectEdit(n))
+		all = slices.Concat(all, s.unappliedService(n), s.suspectEdit(n), s.nestedData(n))
 	}
-	all = slices.Concat(all, s.pendingRestore(), s.expiredLease(), s.narrowWatch(), s.futureWatch(), s.heldLock(),
-		s.failedJob.causes)
+	all = slices.Concat(all, s.pendingRestore(), s.failedRestore(), s.expiredLease(), s.narrowWatch(), s.futureWatch(),
+		s.lateWatch(), s.heldLock(), s.falseComparison(), s.failedJob.causes)
 	for _, m := range s.Fleet.All() {
-		all = append(all, s.cronMistakes(m)...)
+		all = slices.Concat(all, s.cronMistakes(m), s.unitMistakes(m), s.unappliedBalancer(m))
 	}
 	for _, host := range append(s.Fleet.Names(), recording.Workstation) {
 		all = slices.Concat(all, s.unusedRestores(host), s.duplicateManifests(host))
@@ -78,7 +79,25 @@ func (s *survey) unappliedService(n *Node) (all []cause) {
 }
 
 func isDisabled(n *Node) bool {
-	return exists(n.Machine, unitDir+"etcd.service") && n.Files().Glob(unitDir+"*.target.*/etcd.service") == nil
+	return exists(n.Machine, unitDir+"etcd.service") && !isEnabled(n.Machine, "etcd.service")
+}
+
+func isEnabled(m *machine.Machine, unit string) bool {
+	return m.Files().Glob(unitDir+"*.target.*/"+unit) != nil
+}
+
+// unappliedBalancer reports the learner's edit of a load balancer's configuration that it has not read.
+func (s *survey) unappliedBalancer(m *machine.Machine) []cause {
+	const file = "/etc/haproxy/haproxy.cfg"
+	edit := s.originOfFile(m.Name(), file)
+	if edit.by.Line == "" || !m.Runs("haproxy") || edit.at <= s.originOf(m.Name(), event.ChangedStart, file).at {
+		return nil
+	}
+	return []cause{{
+		lesson: onAPIPath, evidence: evidence{member: m.Name()}, origin: edit,
+		lead:   "HAProxy reads its configuration only when it is started or reloaded.",
+		clause: fmt.Sprintf("%s on %s {is} newer than the running HAProxy", code(file), m.Name()),
+	}}
 }
 
 // unusedRestores reports the directories that the learner has restored, but no member uses.

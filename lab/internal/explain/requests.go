@@ -36,7 +36,7 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 	r := s.trace(client.machine, at)
 	wrong := cause{
 		kind: "endpoint", lesson: onAPIEndpoints, origin: client.configured, evidence: evidence{member: client.machine},
-		lead:   fmt.Sprintf("No etcd member listens at %s.", at),
+		subject: endpoint, lead: fmt.Sprintf("No etcd member listens at %s.", at),
 		clause: fmt.Sprintf("%s {is} configured with the endpoint %s", capitalized(client.name), at),
 	}
 	switch at.port {
@@ -52,6 +52,9 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 	if down := s.whyDown(n); down != nil {
 		if one := s.seat(n.Name()); one != nil {
 			down = one.absent
+		} else if s.wasOusted(n) { // the removal may have been intended
+			down[0].lead = fmt.Sprintf("%s still has the endpoint %s of a former member. %s", capitalized(client.name), at,
+				down[0].lead)
 		}
 		return n, slices.Concat(down, r.obstacles()), nil
 	}

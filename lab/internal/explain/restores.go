@@ -1,12 +1,15 @@
 package explain
 
 import (
+	"fmt"
+	"path"
 	"slices"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
 )
 
-// This file finds restores that left some members out.
+// This file finds restores that failed or left some members out.
 
 // splitByRestore returns the members with a restored data directory, and those that were left out of that restore. Both
 // are nil unless there are some of each. A stopped member is not left out, because its turn may still come.
@@ -72,4 +75,49 @@ func (s *survey) pendingRestore() []cause {
 func (s *survey) isAheadOfLeader(n *Node) bool {
 	return s.leading != nil && n.Process != nil && together(n, s.leading.node) && s.isLateToJoin(n) &&
 		n.Process.Status().Rev > s.leading.status.Rev
+}
+
+// failedRestore reports the learner's latest restore if it failed, because the error may have gone unnoticed.
+func (s *survey) failedRestore() []cause {
+	f := s.Fleet.Record.LatestFailure(event.ChangedRestore)
+	if f.By.Line == "" || s.now-f.At >= 10*remembered {
+		return nil
+	}
+	where := ""
+	if f.Host != recording.Workstation {
+		where = " on " + f.Host
+	}
+	return []cause{{
+		lesson: onRestores, origin: origin{by: maker{f.By}}, evidence: evidence{what: "terminal", at: f.At},
+		lead:   fmt.Sprintf("At %s, your latest restore failed with %s.", clock(f.At), code(f.Err.Error())),
+		clause: "The snapshot was not restored into " + code(f.Key) + where,
+	}}
+}
+
+// restoredData reports that the leader's data comes from the learner's recent restore, which can explain a missing key.
+func (s *survey) restoredData() []cause {
+	if s.leading == nil || s.leading.node.Restored.By.Line == "" || s.now-s.leading.node.Restored.At >= 10*remembered {
+		return nil
+	}
+	n := s.leading.node
+	return append([]cause{{
+		lesson: onRestores, evidence: evidence{member: n.Name()}, origin: origin{by: maker{n.Restored.By}}, delayed: true,
+		lead:   "A restore brings back only what existed when the snapshot was saved.",
+		clause: etcdOn(n) + " is using restored data",
+	}}, s.nestedData(n)...)
+}
+
+// nestedData reports a data directory that has been moved or copied into the one that a member uses.
+func (s *survey) nestedData(n *Node) (all []cause) {
+	if n.DataDir == "" {
+		return nil
+	}
+	for _, inner := range n.Files().Glob(n.DataDir + "/*/member") {
+		all = append(all, cause{
+			lesson: onRestores, evidence: evidence{member: n.Name()},
+			lead:   "If the target of `mv` or `cp -r` is an existing directory, the source goes inside it.",
+			clause: fmt.Sprintf("%s ignores the data in %s", etcdOn(n), code(path.Dir(inner))),
+		})
+	}
+	return all
 }

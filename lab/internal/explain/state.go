@@ -101,7 +101,7 @@ func (s *survey) state(broken []string) *chain {
 	c.sentences = append(c.sentences, wrong.sentences...)
 	if r := s.restored; s.lostWritesRecently() && s.emptiedCluster() == nil {
 		c.say(roleFact, onRestores, evidence{at: r.at}, "At %s, etcd went back from revision %d to %d, so the writes in "+
-			"between are lost.", clock(r.at), r.from, r.to)
+			"between are lost to this cluster.", clock(r.at), r.from, r.to)
 	}
 	if c.note(s.remarks()...); len(c.mentioned) == 0 {
 		c.note(s.recentPast()...)

@@ -80,12 +80,22 @@ func (s *survey) alarms() (noSpace, corrupt []cause) {
 	return noSpace, corrupt
 }
 
+func (n *Node) isCrowded() bool {
+	quota := n.Last.Inspect().Quota()
+	file, _ := n.Last.Inspect().Store().Size()
+	return quota >= 0 && file >= quota/100*nearlyFullPercent
+}
+
 // crowdedDatabase returns why a node's database is at or near its quota, or nil if it is not.
 func (s *survey) crowdedDatabase(n *Node) []cause {
+	if !n.isCrowded() {
+		return nil
+	}
 	quota := n.Last.Inspect().Quota()
 	file, used := n.Last.Inspect().Store().Size()
-	if quota < 0 || file < quota/100*nearlyFullPercent {
-		return nil
+	whose := ""
+	if slices.ContainsFunc(s.running(), func(one *seat) bool { return !one.node.isCrowded() }) {
+		whose = " of " + n.Name()
 	}
 	c := cause{lesson: onDatabaseGrowth, evidence: evidence{member: n.Name(), what: "chart", key: "db-size"}}
 	hasMore := func(other *Node) bool { return other.Last != nil && other.Last.Inspect().Quota()/2 > quota }
@@ -98,10 +108,10 @@ func (s *survey) crowdedDatabase(n *Node) []cause {
 		}
 	case used < file/2:
 		c.kind, c.lesson = "fragmented", onNoSpace
-		c.clause = fmt.Sprintf("The database file {is} filling its quota of %s, mostly with free pages that only "+
-			"defragmentation releases", size(quota))
+		c.clause = fmt.Sprintf("The database file%s {is} filling its quota of %s, mostly with free pages that only "+
+			"defragmentation releases", whose, size(quota))
 	default:
-		c.kind, c.clause = "database-full", fmt.Sprintf("The database {is} filling its quota of %s", size(quota))
+		c.kind, c.clause = "database-full", fmt.Sprintf("The database%s {is} filling its quota of %s", whose, size(quota))
 		if prefix, bytes := largestPrefix(n.Last); used < file/4*3 {
 			c.clause += ", partly with free pages that only defragmentation releases"
 		} else if bytes > used/2 {

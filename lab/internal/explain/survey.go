@@ -91,7 +91,7 @@ func (s *survey) chooseReference() (best *member.Member) {
 		if n.Exit != member.ReasonRemoved {
 			rank[2] = 1
 		}
-		if n.Process != nil && len(s.clusters) > 1 {
+		if n.Process != nil && (len(s.clusters) > 1 || n.Forced) { // the others may be ahead, but have been dropped
 			rank[2] = 2
 		}
 		if slices.Compare(rank, bestRank) > 0 {
@@ -125,6 +125,8 @@ func (s *survey) seatOf(m *api.Member) *seat {
 	case n.ID != m.ID && (n.Process != nil || n.Exit == member.ReasonRemoved || !n.hasFailed() && n.Last != nil &&
 		!n.Last.Inspect().HasMember(m.ID) && n.Last.Identity().ClusterID == s.reference.Identity().ClusterID):
 		one.absent = []cause{s.neverStarted(one.name)}
+	case n.ID != m.ID && n.Dir != nil && n.Dir.Check() != nil: // the log of its predecessor
+		one.absent = append(s.whyDown(n), s.neverStarted(one.name))
 	default:
 		one.absent = s.whyDown(n)
 	}
@@ -154,6 +156,10 @@ func (s *survey) nodeWithID(id uint64) *Node {
 
 func (s *survey) seat(name string) *seat {
 	return find(s.seats, func(one *seat) bool { return one.name == name })
+}
+
+func (s *survey) runningSeat(name string) *seat {
+	return find(s.running(), func(one *seat) bool { return one.name == name })
 }
 
 func find[T any](all []*T, is func(*T) bool) *T {
