@@ -40,6 +40,8 @@ func (w *World) newExplainer(latency, fsync time.Duration) *explain.Explainer {
 		ProbeRefusal: func(name, container string) string { return w.kube.ProbeRefusal(name, container) },
 		StartProblem: func(name, container string) string { return w.kube.StartProblem(name, container) },
 		Backends:     func(name string, port int) ([]string, bool) { return w.kube.Backends(name, port) },
+
+		BalancerConfig: func(name string) string { return w.kube.BalancerConfig(name) },
 	})
 }
 

@@ -7,7 +7,7 @@ type Changed string
 const (
 	ChangedFile    Changed = "file"  // a path that was written, moved or removed
 	ChangedOwner   Changed = "owner" // a path
-	ChangedStart   Changed = "start" // a program or service, or the file that it has loaded
+	ChangedStart   Changed = "start" // a program or service
 	ChangedStop    Changed = "stop"  // a program or service that was told to exit
 	ChangedPause   Changed = "pause" // a program
 	ChangedPower   Changed = "power" // the machine was switched off or rebooted

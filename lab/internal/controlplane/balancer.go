@@ -11,11 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
 )
 
 // readConfig returns the name and content of the file that -f selects.
@@ -82,7 +80,7 @@ func (n *Node) loadBalancerConfig(s program.Start) *balancerConfig {
 		s.Log("haproxy: the lab does not simulate some uses of: " + strings.Join(config.ignored, ", "))
 	}
 	if !slices.Contains(s.Args, "-c") {
-		n.Fleet.Record.Add(shell.Author{}, n.Name(), event.ChangedStart, file)
+		n.balancerText.Store(&text)
 	}
 	return config
 }

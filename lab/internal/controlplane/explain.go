@@ -34,7 +34,7 @@ func (rt *Runtime) DescribeAPIServer(name string) *explain.APIServer {
 	if servers := a.flags["etcd-servers"]; servers != "" {
 		d.Endpoints = strings.Split(servers, ",")
 	}
-	d.EtcdTLS, _ = a.EtcdTLS() // a server that cannot read them exits, and Failure says so
+	d.EtcdTLS, d.EtcdTLSErr = a.EtcdTLS()
 	if n.api.Load() == a {
 		d.Connected = client.Connected(a.etcd)
 		d.Cached, d.Listener = a.server.Cached, a.tls.Clone()
@@ -69,4 +69,12 @@ func (rt *Runtime) Backends(name string, port int) (addresses []string, ok bool)
 		}
 	}
 	return nil, false
+}
+
+// BalancerConfig returns the text that HAProxy on a machine has loaded last, or "".
+func (rt *Runtime) BalancerConfig(name string) string {
+	if text := rt.Node(name).balancerText.Load(); text != nil {
+		return *text
+	}
+	return ""
 }

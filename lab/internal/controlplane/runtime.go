@@ -65,8 +65,9 @@ type Node struct {
 
 	lastAPI atomic.Pointer[apiAttempt]
 
-	balancing atomic.Pointer[[]string] // the addresses on which HAProxy listens
-	proxies   atomic.Pointer[[]*proxy]
+	balancing    atomic.Pointer[[]string] // the addresses on which HAProxy listens
+	proxies      atomic.Pointer[[]*proxy]
+	balancerText atomic.Pointer[string] // the configuration that HAProxy has loaded last
 }
 
 // New registers the Kubernetes programs with a fleet whose machines are provisioned.

@@ -2,10 +2,12 @@ package explain
 
 import (
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"slices"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/secure"
 )
 
 // This file examines the API servers and their way to etcd. kubernetes.go examines the way to them.
@@ -48,6 +50,7 @@ func (s *survey) asEtcdClient(a *APIServer) etcdClient {
 	return etcdClient{
 		party: party{
 			machine: a.Name(), config: a.EtcdTLS, name: a.title(), owns: "The etcd client certificate of " + a.title(),
+			unloadable: a.EtcdTLSErr,
 		},
 		endpoints: a.Endpoints, configured: s.originOfFlag(a.Machine, "kube-apiserver", "etcd-servers"),
 	}
@@ -84,6 +87,9 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 			clause: capitalized(a.title()) + " {is} unable to start because of {that} error",
 			origin: s.originOfFlag(a.Machine, "kube-apiserver", a.Failure),
 		}, a.Machine, "kube-apiserver", a.Failure))
+		if _, mismatched := errors.AsType[*secure.PairError](a.EtcdTLSErr); mismatched {
+			c.blame(s.unusable(client.party, a.EtcdTLSErr))
+		}
 	case len(storage.causes) == 1 && storage.causes[0].kind == "cluster-id": // its member may answer, from other data
 		c.blame(storage.causes...)
 	case len(storage.causes) > 0:

@@ -17,11 +17,12 @@ import (
 
 // party is one end of a TLS connection.
 type party struct {
-	machine string
-	config  *tls.Config   // nil for plain text
-	name    string        // such as "etcd on m1"
-	owns    string        // such as "The peer certificate of m1"
-	files   *secure.Files // may be nil
+	machine    string
+	config     *tls.Config   // nil for plain text
+	name       string        // such as "etcd on m1"
+	owns       string        // such as "The peer certificate of m1"
+	files      *secure.Files // may be nil
+	unloadable error         // why it has no config, although it is meant to use TLS
 }
 
 // trust is a check of a certificate's signature, which is too expensive to repeat.
@@ -42,6 +43,9 @@ func (s *survey) handshake(client, server party, serverName string) (causes []ca
 		}}
 	}
 	switch {
+	case client.unloadable != nil:
+		client.owns = "A TLS file of " + client.name
+		return []cause{s.unusable(client, client.unloadable)}, nil
 	case client.config == nil && server.config == nil:
 		return nil, nil
 	case client.config == nil:
@@ -90,7 +94,7 @@ func (s *survey) unusable(holder party, err error) cause {
 
 // notAPair returns the clause for two files that are not a certificate and its key, and the later change of the two.
 func (s *survey) notAPair(host string, pair *secure.PairError) (string, origin) {
-	clause := fmt.Sprintf("%s {is} without a matching key in %s", code(pair.Cert), code(pair.Key))
+	clause := fmt.Sprintf("%s and %s {are} mismatched", code(pair.Cert), code(pair.Key))
 	if m := s.Fleet.Named(host); m == nil || !m.HasOS() { // such members share the workstation's files
 		return clause, origin{}
 	}
@@ -102,7 +106,7 @@ func startedWithWrongPair(c cause, n *Node, pair *secure.PairError) cause {
 	c.lesson = onTLS
 	c.clause = fmt.Sprintf("%s {is} unable to load %s with the key %s", etcdOn(n), code(pair.Cert), code(pair.Key))
 	if !n.HasOS() {
-		c.lead += " `lab start` keeps the earlier flags that you do not give again."
+		c.lead += " `lab start` keeps those flags of the last successful start that you do not give again."
 	}
 	return c
 }
@@ -154,7 +158,7 @@ func expired(holder party, leaf *x509.Certificate) cause {
 	}
 	return cause{
 		kind: "certificate-expired", lesson: onExpiry, evidence: evidence{member: holder.machine}, lead: lead,
-		clause: holder.owns + " {is} past its expiry date, " + leaf.NotAfter.UTC().Format("2006-01-02 15:04 UTC"),
+		clause: holder.owns + " {is} past its expiry date, " + leaf.NotAfter.UTC().Format("2006-01-02 15:04 UTC") + "{,}",
 	}
 }
 

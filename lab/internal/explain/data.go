@@ -99,6 +99,9 @@ func (s *survey) diverged() (causes []cause) {
 			rotted = rotted || causes[len(causes)-1].at != 0
 		}
 	}
+	if rotted && len(causes) == len(hashes) { // no majority tells which is wrong, but the record does
+		causes = slices.DeleteFunc(causes, func(c cause) bool { return c.at == 0 })
+	}
 	if partial := s.partialRestore(); causes != nil && partial != nil && !rotted {
 		// The member that differs from the majority can be the only one with all writes, so none is singled out.
 		return append([]cause{{kind: "corrupt", lesson: onHashes, clause: "The members' databases {are} different"}}, partial...)

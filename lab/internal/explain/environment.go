@@ -45,6 +45,8 @@ type Environment struct {
 	StartProblem func(machine, container string) string
 	// Backends returns where a machine's load balancer forwards a port, if it is configured for that port.
 	Backends func(machine string, port int) (addresses []string, ok bool)
+	// BalancerConfig returns the text that a machine's load balancer has loaded last.
+	BalancerConfig func(machine string) string
 }
 
 // Node is the state of etcd on one machine.
@@ -72,10 +74,11 @@ type Node struct {
 // APIServer is the latest kube-apiserver process of a machine.
 type APIServer struct {
 	*machine.Machine
-	Failure   string      // the error that it exited with
-	Cause     event.Cause // CauseTimeout if it gave up waiting for etcd
-	Endpoints []string
-	EtcdTLS   *tls.Config
+	Failure    string      // the error that it exited with
+	Cause      event.Cause // CauseTimeout if it gave up waiting for etcd
+	Endpoints  []string
+	EtcdTLS    *tls.Config
+	EtcdTLSErr error // why its files cannot be loaded now; then EtcdTLS is nil
 
 	// These are nil unless it is serving. Cached is apiserver.Server.Cached.
 	Connected []string // the endpoints to which it sends requests

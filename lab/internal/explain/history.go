@@ -25,12 +25,14 @@ type history struct {
 	term                 uint64
 	transferAsked        int64
 	listed               []string // the member list
+	listedAt             int64    // when it last changed
 	life                 string   // of the cluster at the latest survey
 	restored             restore
 	replacedAt           int64 // when the key space last came from another data directory
 	moved                move
 	forced               forcedStart
 	expired, watched     *event.Event // the latest of a lease and of a new watch, with the cluster's Rev; may be nil
+	expiredEmpty         *event.Event // a later expiry than expired that deleted no keys; may be nil
 	solved               bool         // the learner has passed the exercise
 	hinted               bool         // `lab why` has said that it counts as a hint
 }
@@ -42,6 +44,7 @@ type change struct{ machine, what string }
 type failure struct {
 	kind event.Cause
 	at   int64
+	last int64 // the latest of those exits
 }
 
 // restore is the latest time that the key space was replaced with an older one.
@@ -117,7 +120,9 @@ func (x *Explainer) learn(e *event.Event) {
 	case event.Lease:
 		// Every `etcdctl lock` leaves an empty lease behind, which must not hide an expiry that deleted keys.
 		if last := x.expired; last == nil || e.Keys > 0 || last.Keys == 0 || e.T-last.T >= remembered {
-			x.expired = e
+			x.expired, x.expiredEmpty = e, nil
+		} else {
+			x.expiredEmpty = e
 		}
 		return
 	case event.Watch:
@@ -184,7 +189,7 @@ func (x *Explainer) learnMembership(e *event.Event) {
 			x.Fleet.Record.Add(x.whoAsked("MemberRemove"), name, event.ChangedRemoved, "")
 		}
 	}
-	x.listed = now
+	x.listed, x.listedAt = now, e.T
 }
 
 func (x *Explainer) learnMember(e *event.Event) {
@@ -226,9 +231,15 @@ func (x *Explainer) learnFailure(e *event.Event) {
 		return
 	}
 	for _, n := range x.Nodes() {
-		if n.Name() == e.Member && n.hasFailed() && (x.failures[e.Member].at == 0 || x.failures[e.Member].kind != n.Cause) {
-			x.failures[e.Member] = failure{n.Cause, e.T}
+		if n.Name() != e.Member || !n.hasFailed() {
+			continue
 		}
+		f := x.failures[e.Member]
+		if f.at == 0 || f.kind != n.Cause {
+			f = failure{kind: n.Cause, at: e.T}
+		}
+		f.last = e.T
+		x.failures[e.Member] = f
 	}
 }
 

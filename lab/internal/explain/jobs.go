@@ -52,7 +52,7 @@ func (s *survey) unitMistakes(m *machine.Machine) (all []cause) {
 		case unit == "etcd.service" || !isTimer && path.Ext(unit) != ".service":
 		case s.originOfFile(m.Name(), file).by.Line == "":
 		case m.Systemd.StartProblem(unit) != "":
-			state = "cannot run: " + code(m.Systemd.StartProblem(unit))
+			state = "could not run at its latest start: " + code(m.Systemd.StartProblem(unit))
 		case isTimer && !isEnabled(m, unit) && m.Systemd.Active(unit):
 			state = "is not enabled, so it will not start after a reboot"
 		case isTimer && !isEnabled(m, unit):

@@ -123,6 +123,10 @@ func (s *survey) notListed(c cause, n *Node) cause {
 	}
 	slices.Sort(urls)
 	c.lead += " The member list has the peer URLs " + code(strings.Join(urls, ",")) + "."
+	if s.listedAt > s.failures[n.Name()].last {
+		c.lead += " It has changed since that attempt."
+		c.clause, c.origin = etcdOn(n)+" {is} down after a failed attempt to join", origin{at: c.at}
+	}
 	leadsHere := func(url string) bool { return s.trace(n.Name(), parseAddress(url)).Machine == n.Name() }
 	if !slices.ContainsFunc(urls, leadsHere) {
 		c.clause = n.Name() + " {is} unable to join, because it must be added to the member list first{,}"

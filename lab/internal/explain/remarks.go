@@ -90,13 +90,16 @@ func isEnabled(m *machine.Machine, unit string) bool {
 func (s *survey) unappliedBalancer(m *machine.Machine) []cause {
 	const file = "/etc/haproxy/haproxy.cfg"
 	edit := s.originOfFile(m.Name(), file)
-	if edit.by.Line == "" || !m.Runs("haproxy") || edit.at <= s.originOf(m.Name(), event.ChangedStart, file).at {
+	if edit.by.Line == "" || !m.Runs("haproxy") {
+		return nil
+	}
+	if text, err := m.Files().ReadFile(file); err != nil || string(text) == s.BalancerConfig(m.Name()) {
 		return nil
 	}
 	return []cause{{
 		lesson: onAPIPath, evidence: evidence{member: m.Name()}, origin: edit,
 		lead:   "HAProxy reads its configuration only when it is started or reloaded.",
-		clause: fmt.Sprintf("%s on %s {is} newer than the running HAProxy", code(file), m.Name()),
+		clause: fmt.Sprintf("%s on %s {is} different from what HAProxy has loaded", code(file), m.Name()),
 	}}
 }
 

@@ -83,6 +83,15 @@ func (s *survey) failedRestore() []cause {
 	if f.By.Line == "" || s.now-f.At >= 10*remembered {
 		return nil
 	}
+	restored := s.originOf(f.Host, event.ChangedRestore, f.Key).at
+	for _, n := range s.nodes {
+		if n.DataDir == f.Key && n.filesHost() == f.Host {
+			restored = max(restored, n.Restored.At)
+		}
+	}
+	if restored != 0 && f.At-restored < remembered { // it only repeated one that had succeeded
+		return nil
+	}
 	where := ""
 	if f.Host != recording.Workstation {
 		where = " on " + f.Host
@@ -90,7 +99,7 @@ func (s *survey) failedRestore() []cause {
 	return []cause{{
 		lesson: onRestores, origin: origin{by: maker{f.By}}, evidence: evidence{what: "terminal", at: f.At},
 		lead:   fmt.Sprintf("At %s, your latest restore failed with %s.", clock(f.At), code(f.Err.Error())),
-		clause: "The snapshot was not restored into " + code(f.Key) + where,
+		clause: "That attempt restored nothing into " + code(f.Key) + where,
 	}}
 }
 
@@ -102,7 +111,7 @@ func (s *survey) restoredData() []cause {
 	n := s.leading.node
 	return append([]cause{{
 		lesson: onRestores, evidence: evidence{member: n.Name()}, origin: origin{by: maker{n.Restored.By}}, delayed: true,
-		lead:   "A restore brings back only what existed when the snapshot was saved.",
+		lead:   "One possible reason is that it did not exist when the snapshot was saved.",
 		clause: etcdOn(n) + " is using restored data",
 	}}, s.nestedData(n)...)
 }
@@ -113,6 +122,9 @@ func (s *survey) nestedData(n *Node) (all []cause) {
 		return nil
 	}
 	for _, inner := range n.Files().Glob(n.DataDir + "/*/member") {
+		if s.originOf(n.filesHost(), event.ChangedRestore, path.Dir(inner)).at != 0 {
+			continue // unusedRestores reports it
+		}
 		all = append(all, cause{
 			lesson: onRestores, evidence: evidence{member: n.Name()},
 			lead:   "If the target of `mv` or `cp -r` is an existing directory, the source goes inside it.",
@@ -120,4 +132,12 @@ func (s *survey) nestedData(n *Node) (all []cause) {
 		})
 	}
 	return all
+}
+
+// filesHost returns where the learner works on a member's files.
+func (n *Node) filesHost() string {
+	if n.HasOS() {
+		return n.Name()
+	}
+	return recording.Workstation
 }

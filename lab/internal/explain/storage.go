@@ -100,7 +100,7 @@ func (s *survey) crowdedDatabase(n *Node) []cause {
 	c := cause{lesson: onDatabaseGrowth, evidence: evidence{member: n.Name(), what: "chart", key: "db-size"}}
 	hasMore := func(other *Node) bool { return other.Last != nil && other.Last.Inspect().Quota()/2 > quota }
 	switch {
-	case slices.ContainsFunc(s.nodes, hasMore), quota <= emptyDatabaseBytes:
+	case slices.ContainsFunc(s.nodes, hasMore) && used >= quota/4*3, quota <= emptyDatabaseBytes:
 		c.kind, c.evidence.key = "quota", "quota"
 		c.clause = fmt.Sprintf("The quota of %s {is} only %s, too little for its database{,}", n.Name(), size(quota))
 		if n.HasOS() {
@@ -109,11 +109,11 @@ func (s *survey) crowdedDatabase(n *Node) []cause {
 	case used < file/2:
 		c.kind, c.lesson = "fragmented", onNoSpace
 		c.clause = fmt.Sprintf("The database file%s {is} filling its quota of %s, mostly with free pages that only "+
-			"defragmentation releases", whose, size(quota))
+			"defragmentation releases{,}", whose, size(quota))
 	default:
 		c.kind, c.clause = "database-full", fmt.Sprintf("The database%s {is} filling its quota of %s", whose, size(quota))
 		if prefix, bytes := largestPrefix(n.Last); used < file/4*3 {
-			c.clause += ", partly with free pages that only defragmentation releases"
+			c.clause += ", partly with free pages that only defragmentation releases{,}"
 		} else if bytes > used/2 {
 			c.clause += ", mostly with keys under " + code(prefix)
 		} else if prefix == "" {

@@ -7,19 +7,25 @@ import (
 	"strings"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/event"
 )
 
 // This file explains leases, watches, locks and transactions that surprise a client without an error.
 
 // expiredLease reports a recent expiry, which produces no error.
 func (s *survey) expiredLease() (all []cause) {
-	if e := s.expired; e != nil && s.now-e.T < remembered {
+	for _, e := range []*event.Event{s.expired, s.expiredEmpty} {
+		if e == nil || s.now-e.T >= remembered {
+			continue
+		}
 		effect := "because no renewal arrived in time, which deleted the keys on it"
 		if e.Keys == 0 {
 			effect = "with no keys on it, so nothing was deleted"
 			if kv := s.detachedFrom(e.Text); kv != nil {
 				effect += fmt.Sprintf(". A write without that lease had detached %s from it at revision %d",
 					code(string(kv.Key)), kv.ModRevision)
+			} else if e == s.expiredEmpty {
+				continue
 			}
 		}
 		all = append(all, cause{
