@@ -279,6 +279,10 @@ var mistakes = []whyScenario{
 		typeLine("cd /etc/kubernetes/pki; cp etcd/peer.key apiserver-etcd-client.key"),
 		askWhy("apiserver-etcd-client.key` have been mismatched", "you ran `cp", "!does not trust", "!sending none"),
 	}},
+	{"new certificates", recording.World{Topology: recording.External}, []whyStep{
+		typeLine("kubeadm reset -f; sleep 3; kubeadm init phase certs all"),
+		askWhy("!does not trust"),
+	}},
 	{"reset", recording.World{Topology: recording.Kubeadm}, []whyStep{
 		typeLine("mv " + manifestFile + " /root; sleep 3"),
 		explains("timeout 12 kubeadm token create", "command",

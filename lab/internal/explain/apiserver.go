@@ -76,7 +76,8 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 		return
 	}
 	client, storage := s.asEtcdClient(a), &chain{}
-	client.connected = running && s.apiUp[a.Name()]
+	// The certificates of one that was told to stop explain nothing, and kubeadm may be replacing them.
+	client.connected = running && s.apiUp[a.Name()] || !running && a.Failure == ""
 	s.whyEtcdFails(storage, client, "", r)
 	lacksEtcd := a.Cause == event.CauseTimeout
 	switch {

@@ -86,7 +86,7 @@ func (s *survey) unusable(holder party, err error) cause {
 		clause: fmt.Sprintf("%s {is} unreadable (%s)", holder.owns, code(err.Error())),
 	}
 	if pair, ok := errors.AsType[*secure.PairError](err); ok {
-		c.lead = fmt.Sprintf("Loading the certificate fails with %s.", code(err.Error()))
+		c.lead = fmt.Sprintf("%s fails to load with %s.", holder.owns, code(err.Error()))
 		c.clause, c.origin = s.notAPair(holder.machine, pair)
 	}
 	return c
@@ -104,7 +104,7 @@ func (s *survey) notAPair(host string, pair *secure.PairError) (string, origin) 
 // startedWithWrongPair refines the cause of a failed start.
 func startedWithWrongPair(c cause, n *Node, pair *secure.PairError) cause {
 	c.lesson = onTLS
-	c.clause = fmt.Sprintf("%s {is} unable to load %s with the key %s", etcdOn(n), code(pair.Cert), code(pair.Key))
+	c.lead += fmt.Sprintf(" It had tried to load %s with the key %s.", code(pair.Cert), code(pair.Key))
 	if !n.HasOS() {
 		c.lead += " `lab start` keeps those flags of the last successful start that you do not give again."
 	}
@@ -203,7 +203,7 @@ func (s *survey) verify(
 	}
 	err := s.checkSignature(pair, authorities, usage)
 	if _, unknown := errors.AsType[x509.UnknownAuthorityError](err); unknown {
-		add("certificate-authority", onTLS, "signed by a CA that "+verifier.name+" does not trust")
+		add("certificate-authority", onTLS, "signed by a CA that "+verifier.name+" does not trust{,}")
 		causes = append(causes, s.replacedAuthority(holder, leaf)...)
 	} else if invalid, ok := errors.AsType[x509.CertificateInvalidError](err); ok && invalid.Reason == x509.IncompatibleUsage {
 		add("certificate-usage", onTLS, "not issued for this use ("+code(err.Error())+")")

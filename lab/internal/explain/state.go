@@ -238,6 +238,9 @@ func (s *survey) latent() []cause {
 	}
 	for _, a := range s.apiServers() {
 		for _, endpoint := range a.Endpoints {
+			if !a.Runs("kube-apiserver") { // its next start may have other flags
+				break
+			}
 			if n, obstacles, _ := s.connect(s.asEtcdClient(a), endpoint); n == nil || n.Process != nil {
 				all = append(all, obstacles...)
 			}
