@@ -121,6 +121,9 @@ var mistakes = []whyScenario{
 		typeLine("etcdctl member update $(etcdctl member list | grep 13:2379 | cut -d, -f1)" +
 			" --peer-urls=http://10.0.0.13:2380"),
 		askWhy("changed since that attempt", "!`--initial-cluster` of m3 has been different"),
+		typeLine("etcdctl member update $(etcdctl member list | grep 13:2380 | cut -d, -f1)" +
+			" --peer-urls=http://10.0.0.13:2379"),
+		askWhy("which is its client port", "!you ran `etcdctl member add"),
 	}},
 	{"added after a forced start", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; lab partition m1; sleep 3; for i in $(seq 30); do etcdctl put a $i" + atM2 + "; done"),

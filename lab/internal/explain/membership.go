@@ -137,6 +137,9 @@ func (s *survey) notListed(c cause, n *Node) cause {
 			c.clause = fmt.Sprintf("The peer URL of %s in the member list {is} %s, which is its client port{,}",
 				n.Name(), code(url))
 			c.kind, c.lesson, c.origin = "peer-url", onPorts, s.originOf(n.Name(), event.ChangedAdded)
+			if s.listedAt > c.at { // the URL may come from a later update
+				c.origin = origin{}
+			}
 		}
 	}
 	return c

@@ -237,10 +237,10 @@ func (s *survey) latent() []cause {
 		}
 	}
 	for _, a := range s.apiServers() {
+		if !a.Runs("kube-apiserver") { // its next start may have other flags
+			continue
+		}
 		for _, endpoint := range a.Endpoints {
-			if !a.Runs("kube-apiserver") { // its next start may have other flags
-				break
-			}
 			if n, obstacles, _ := s.connect(s.asEtcdClient(a), endpoint); n == nil || n.Process != nil {
 				all = append(all, obstacles...)
 			}
