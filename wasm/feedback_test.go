@@ -111,8 +111,8 @@ func TestFeedbackDoesNotBlameWhatTheTaskRequires(t *testing.T) {
 
 func TestFeedbackShortensALongRepair(t *testing.T) {
 	e, executor := exerciseNamed(builtInExercises(t), "peer-port-closed"), native(t)
-	got := verdictOf(t, executor, e, "etcdctl compact 1 # "+strings.Repeat("é", 100)).Explanation
-	if !strings.Contains(got, "still not met after you ran `etcdctl compact 1 # é") || !strings.HasSuffix(got, "é…`.") {
+	got := verdictOf(t, executor, e, "lab disk m1 slow 1ms # "+strings.Repeat("é", 100)).Explanation
+	if !strings.Contains(got, "not met after you ran `lab disk m1 slow 1ms # é") || !strings.HasSuffix(got, "é…`.") {
 		t.Errorf("the explanation is %q", got)
 	}
 }
