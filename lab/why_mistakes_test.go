@@ -111,6 +111,11 @@ var mistakes = []whyScenario{
 		typeLine("lab kill m1; lab start m1 --cert-file=certs/client.crt"),
 		askWhy("`certs/client.crt` with the key `certs/server.key`", "the last successful start"),
 	}},
+	{"stopped and removed", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1 + "; sleep 5; lab stop m2"),
+		typeLine("etcdctl member remove $(etcdctl member list | grep ' m2,' | cut -d, -f1); sleep 1"),
+		explains("etcdctl get a"+atM2, "command", "of a former member", "you ran `etcdctl member remove"),
+	}},
 	{"added again", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; sleep 5; lab kill m3; lab disk m3 corrupt; lab start m3"),
 		typeLine("etcdctl member remove $(etcdctl member list | grep ' m3,' | cut -d, -f1)"),

@@ -52,9 +52,11 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 	if down := s.whyDown(n); down != nil {
 		if one := s.seat(n.Name()); one != nil {
 			down = one.absent
-		} else if s.wasOusted(n) { // the removal may have been intended
-			down[0].lead = fmt.Sprintf("%s still has the endpoint %s of a former member. %s", capitalized(client.name), at,
-				down[0].lead)
+		} else if former := s.removed(n.Name()); s.wasOusted(n) || former.at != 0 {
+			// The removal may have been intended, and the member may have been stopped before it heard of it.
+			former.lead = fmt.Sprintf("%s still has the endpoint %s of a former member. %s", capitalized(client.name), at,
+				former.lead)
+			down = append([]cause{former}, down...)
 		}
 		return n, slices.Concat(down, r.obstacles()), nil
 	}
