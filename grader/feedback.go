@@ -111,6 +111,7 @@ func (g *Grader) see(s *step) string {
 		s.nearest.note(found, g.model.NowMicros())
 		found.text = s.nearest.describe()
 	case found.progress < stageMet || s.state == Passed || s.state == Holding:
+	case g.spec.Sealed && s.armed: // no rule holds a step back
 	case len(g.activeNevers()) > 0 && s.state == Failed:
 		return "a rule was broken"
 	case len(g.activeNevers()) > 0:

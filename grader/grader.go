@@ -52,7 +52,7 @@ type Grader struct {
 	judged     bool
 	begun      bool
 	done       bool
-	ended      bool  // the client of a programming exercise is to be judged
+	ended      bool  // a programming exercise or a sealed task is to be judged
 	turnMicros int64 // when the last step that passed came true
 	wakes      int64 // a deadline before which nothing changes by time alone; 0 is none
 	shown      bool  // the solution was revealed
@@ -65,6 +65,7 @@ type Grader struct {
 	proof      rebootProof
 	explain    func() string
 	incident   *incidentState // nil for other exercises
+	sealed     sealedState
 }
 
 type step struct {
@@ -227,12 +228,20 @@ func (g *Grader) Tick(nowMicros int64) {
 		return
 	}
 	now := g.model.NowMicros()
+	if g.spec.Sealed {
+		g.noteDamage()
+	}
 	if g.incident != nil {
 		g.tickIncident(now)
 		return
 	}
 	if g.spec.IsProgram() {
 		g.tickProgram(now)
+		return
+	}
+	if g.ended {
+		g.begin(now)
+		g.judgeEnd(now)
 		return
 	}
 	due := g.wakes > 0 && now >= g.wakes || g.final.requested
@@ -264,6 +273,9 @@ func (g *Grader) begin(now int64) {
 		if s.armed = !holds; s.check != nil {
 			s.startSeen = g.see(s)
 		}
+		if g.spec.Sealed {
+			g.sealed.givenSteps[s] = holds
+		}
 	}
 	g.activate(now)
 }
@@ -282,7 +294,7 @@ func (g *Grader) activate(now int64) {
 }
 
 func (g *Grader) judge(now int64) {
-	blocked := g.judgeNevers()
+	blocked := g.judgeNevers() && !g.spec.Sealed
 	if g.done {
 		return
 	}
@@ -295,7 +307,7 @@ func (g *Grader) judge(now int64) {
 	for g.judgeSteps(now, blocked) {
 		g.activate(now)
 	}
-	if g.spec.Version < OutcomeVersion || g.finish(now) {
+	if !g.spec.Sealed && (g.spec.Version < OutcomeVersion || g.finish(now)) {
 		g.conclude()
 	}
 	g.wakes = g.nextDeadline(now)
@@ -362,6 +374,11 @@ func (g *Grader) judgeNevers() (blocked bool) {
 
 func (g *Grader) violate(n *never) {
 	v := Violation{AtMicros: g.model.NowMicros(), Step: g.current(), Text: n.Say, Seen: n.when.Seen(g.model)}
+	if g.spec.Sealed {
+		g.noteBreach(n, v)
+		return
+	}
+	v.Points = n.Costs
 	g.broken = append(g.broken, v)
 	g.lostBy += n.Costs
 	g.say(event.Event{Type: event.Violation, Text: v.Text, Step: v.Step, Expected: "never: " + n.when.Source(), Seen: v.Seen, Points: n.Costs})

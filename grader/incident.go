@@ -3,6 +3,7 @@ package grader
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -111,6 +112,10 @@ func (g *Grader) tickIncident(now int64) {
 		g.endIncident(cmp.Or(in.problem, escalatedEarly))
 		return
 	}
+	if g.spec.Sealed {
+		g.verifySealed(now)
+		return
+	}
 	if in.named == nil {
 		return
 	}
@@ -135,6 +140,20 @@ func (g *Grader) tickIncident(now int64) {
 	if in.unanswered || state != repair.state || feedback != repair.seen {
 		in.unanswered = false
 		g.reportStep(repair, state, feedback)
+	}
+}
+
+// verifySealed does for a sealed incident what `lab resolve` does otherwise, but only at the end, and only once.
+func (g *Grader) verifySealed(now int64) {
+	in, hold := g.incident, g.steps[1].HoldMicros
+	switch {
+	case !g.ended:
+	case in.reboots.failed != "":
+		g.endIncident("after the reboot of " + in.reboots.failed + ", " + cmp.Or(in.problem, "the cluster was not stable"))
+	case in.problem == "" && now >= in.recoveredMicros+hold && g.isRepaired():
+		g.rebootNext(in.reboots.targets(g.spec.Incident), now)
+	case now >= g.sealed.endMicros+incidentPatienceMicros:
+		g.endIncident(cmp.Or(in.problem, in.broken, "the cluster did not stay healthy"))
 	}
 }
 
@@ -208,11 +227,18 @@ func (g *Grader) endIncident(problem string) {
 	} else {
 		g.reportStep(g.steps[1], Failed, problem)
 	}
+	limit := math.MaxInt
+	if g.spec.Sealed { // no attempt at a repair may score less than leaving the cluster alone
+		limit = g.steps[1].points()
+		g.deductBreaches(false, 0, limit)
+	}
 	for _, finding := range in.log.Findings(outcome) {
 		if g.say(finding); finding.What == "unsafe" {
-			g.broken = append(g.broken, Violation{AtMicros: g.model.NowMicros(), Text: finding.Text})
-			g.lostBy += finding.N
-			g.say(event.Event{Type: event.Violation, Text: finding.Text, Points: finding.N})
+			v := Violation{AtMicros: g.model.NowMicros(), Text: finding.Text, Points: min(finding.N, limit-g.lostBy)}
+			if g.spec.Sealed {
+				v.AtMicros = finding.At
+			}
+			g.deduct(v)
 		}
 	}
 	g.conclude()

@@ -68,7 +68,10 @@ func exceptions(verb string, patterns []string) string {
 const maxViolations = 3
 
 // brokenRules describes the current violations of the default rules.
-func (g *Grader) brokenRules() (found []string) {
+func (g *Grader) brokenRules() []string { return abridge(g.ruleViolations()) }
+
+// ruleViolations is brokenRules without a limit.
+func (g *Grader) ruleViolations() (found []string) {
 	if g.spec.Version < OutcomeVersion || g.inspector == nil {
 		return nil
 	}
@@ -79,7 +82,10 @@ func (g *Grader) brokenRules() (found []string) {
 	if !allow.Insecure {
 		found = append(found, g.inspector.SecurityViolations()...)
 	}
-	found = append(found, g.inspector.DataViolations(allow.Change, allow.Delete)...)
+	return append(found, g.inspector.DataViolations(allow.Change, allow.Delete)...)
+}
+
+func abridge(found []string) []string {
 	if more := len(found) - maxViolations; more > 1 {
 		found = append(found[:maxViolations], fmt.Sprintf("There are %d more violations.", more))
 	}

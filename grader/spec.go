@@ -38,6 +38,8 @@ type Spec struct {
 	Allow Allow  `json:"allow,omitzero"`
 	// Exam refuses checks on demand.
 	Exam bool `json:"exam,omitempty"`
+	// Sealed postpones the verdict until [Grader.EndSealed]. Only [Spec.Seal] sets it.
+	Sealed bool `json:"sealed,omitempty"`
 	// Incident is nil for other exercises.
 	Incident *Incident `json:"incident,omitempty"`
 	// Scenario is the script that runs while a real client works on a programming exercise.

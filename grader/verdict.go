@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"cmp"
 	"fmt"
 
 	"quorumlab/lab/event"
@@ -46,6 +47,7 @@ type Violation struct {
 	Step     string `json:"step,omitempty"`
 	Text     string `json:"text"`
 	Seen     string `json:"seen,omitempty"`
+	Points   int    `json:"points,omitempty"` // what it costs
 }
 
 // StopsAt is the first step that was not passed; "" if all were.
@@ -96,7 +98,7 @@ func (g *Grader) Verdict() Verdict {
 	}
 	v.awaitFinalCheck(g.spec)
 	v.advise(g.spec, untouched)
-	v.score(g.lostBy)
+	v.score(g.spec, g.lostBy)
 	if g.done {
 		g.verdict = &v
 	}
@@ -127,13 +129,16 @@ func (v *Verdict) awaitFinalCheck(spec *Spec) {
 }
 
 // score adds up the steps and takes off what violations cost.
-func (v *Verdict) score(lostBy int) {
+func (v *Verdict) score(spec *Spec, lostBy int) {
 	v.Passed = v.Complete && !v.Revealed
 	for _, s := range v.Steps {
 		v.Points += s.Points
 		v.Passed = v.Passed && s.State == Passed
 	}
 	v.Points = max(v.Points-lostBy, 0)
+	if spec.Sealed {
+		v.scoreSealed()
+	}
 }
 
 // Report makes a verdict of what a grader said, for a host that replays a
@@ -174,7 +179,9 @@ func (r *Report) Observe(e *event.Event) {
 	case event.StepState:
 		r.observeStep(e)
 	case event.Violation:
-		r.verdict.Violations = append(r.verdict.Violations, Violation{AtMicros: e.T, Step: e.Step, Text: e.Text, Seen: e.Seen})
+		r.verdict.Violations = append(r.verdict.Violations, Violation{
+			AtMicros: cmp.Or(e.At, e.T), Step: e.Step, Text: e.Text, Seen: e.Seen, Points: e.Points,
+		})
 		r.lostBy += e.Points
 	case event.Finding:
 		r.verdict.Debrief = append(r.verdict.Debrief, Finding{Kind: e.What, AtMicros: e.At, Text: e.Text})
@@ -233,7 +240,7 @@ func (r *Report) Verdict() Verdict {
 	}
 	v.awaitFinalCheck(r.spec)
 	v.advise(r.spec, r.untouched)
-	v.score(r.lostBy)
+	v.score(r.spec, r.lostBy)
 	return v
 }
 

@@ -95,11 +95,25 @@ func (a *attempt) begin(raw []byte) error {
 		Refused: spec.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
 	})
 	a.world.JudgeWhy(g.BrokenRules)
+	if spec.Sealed {
+		a.seal()
+	}
 	if spec.Incident != nil {
 		a.incident = &incident{attempt: a, Incident: spec.Incident}
 		a.world.LabFilter, a.world.OnLog = a.incident, g.Observe
 	}
 	return nil
+}
+
+// seal leaves one input that concerns the grader: the end of the attempt, which the workshop server adds.
+func (a *attempt) seal() {
+	for _, name := range []string{"hint", "reveal"} {
+		a.world.Extra[name] = func([]byte) error { return errors.New(name + ": not available in an exam") }
+	}
+	a.world.Extra["finish"] = func([]byte) error {
+		a.grader.EndSealed()
+		return nil
+	}
 }
 
 // start runs the exercise's start script, before the learner gets the prompt.

@@ -29,11 +29,22 @@ const onCallHelp = `During an incident, lab has only these commands:
   escalate [CAUSE...]     give up and end the incident now
 `
 
+// sealedHelp replaces the description of resolve and escalate in a sealed exam.
+const sealedHelp = `  resolve CAUSE...        name the cause; you can change it until the exam ends
+`
+
 var (
 	// operatorVerbs are the standard lab commands that neither reveal nor change the cause.
 	operatorVerbs = []string{"alerts", "metrics", "wait"}
 	incidentVerbs = []string{"workload", "causes", "resolve", "escalate"}
 )
+
+func (in *incident) help() string {
+	if common, _, _ := strings.Cut(onCallHelp, "  resolve "); in.spec.Sealed {
+		return common + sealedHelp
+	}
+	return onCallHelp
+}
 
 func (in *incident) status() (repair event.Event, ended, locked bool) {
 	ready := in.world.Ready()
@@ -77,7 +88,7 @@ func (in *incident) Run(p *shell.Process, unfiltered shell.Command) int {
 		fmt.Fprintln(p.Stderr, "lab: during an incident, 'lab power MACHINE on' works only for a machine that you powered off")
 		return 1
 	case verb == "help" || verb == "--help" || verb == "-h":
-		fmt.Fprint(p.Stdout, onCallHelp)
+		fmt.Fprint(p.Stdout, in.help())
 	default:
 		fmt.Fprintf(p.Stderr, "lab: %q is not available during an incident\nRun 'lab help' for a list of commands.\n", verb)
 		return 1
@@ -134,7 +145,7 @@ func (in *incident) finish(p *shell.Process, verb string) int {
 	}
 	switch _, ended, _ := in.status(); {
 	case errors.Is(err, pflag.ErrHelp):
-		fmt.Fprint(p.Stdout, onCallHelp)
+		fmt.Fprint(p.Stdout, in.help())
 		return 0
 	case err != nil:
 		fmt.Fprintf(p.Stderr, "lab %s: %v\nRun 'lab causes' for a list of causes.\n", verb, err)
@@ -142,8 +153,15 @@ func (in *incident) finish(p *shell.Process, verb string) int {
 	case ended:
 		fmt.Fprintln(p.Stdout, "The incident has already ended.")
 		return 0
+	case in.spec.Sealed && verb == "escalate":
+		fmt.Fprintln(p.Stderr, "lab escalate: not available in an exam. Name a cause with 'lab resolve', or go to another task.")
+		return 1
 	}
 	in.emit(verb, "", strings.Join(named, " "))
+	if in.spec.Sealed {
+		fmt.Fprintln(p.Stdout, "Your diagnosis is saved. You can change it until the exam ends, when the repair is verified.")
+		return 0
+	}
 	return in.awaitEnd(p, time.Now().Add(*wait))
 }
 

@@ -146,6 +146,10 @@ func (j *job) play() *answer {
 		_ = w.Input([]byte(`{"type":"check"}`))
 		p.until(j.CheckTicks, func() bool { return p.decided || p.checked })
 	}
+	if spec := p.audit.spec; spec.Sealed {
+		_ = w.Input([]byte(`{"type":"finish"}`))
+		p.until(int(spec.EndMicros()/recording.TickMicros), func() bool { return p.decided })
+	}
 	p.answer.Incomplete = p.prompt == "> "
 	played := p.answer // without the events of the audit
 	if err := p.audit.finish(); err != nil {

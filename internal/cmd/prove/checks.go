@@ -36,11 +36,11 @@ func checks(l limits) []check {
 	return []check{
 		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
 		{"faults", 0, proving + "-run TestMembersConvergeAfterRandomFaults ./lab"},
-		{"terms", 0, proving + "-run TestRandomTerms ./server/internal/workshop/web"},
+		{"terms", 0, proving + "-run 'TestRandomTerms|TestRandomSealedExams' ./server/internal/workshop/web"},
 		{"node", 1, "PROVE=1 node static/test/run.mjs node releases prelude"},
 		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
 		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
-			"-run TestRandomTerms ./server/internal/workshop/web"},
+			"-run 'TestRandomTerms|TestRandomSealedExams' ./server/internal/workshop/web"},
 		{"crashes", 5, "KILLS=10 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
 		{"fuzz", 4, "go test ./lab/snapfile -run '^$' -fuzz FuzzRead -fuzztime 30s"},
 		{"etcd-responses", 0, "PROVE={seed} make -o test-build test-conformance RUN=TestSameResponsesAsEtcd"},
@@ -51,6 +51,7 @@ func checks(l limits) []check {
 		{"golden-scripts", 1, proving + "-run TestGoldenScriptsRun ./server/cmd/keep"},
 		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
 		{"old-exercises", 0, proving + "-run TestExercisesOfReleases ./wasm"},
+		{"sealed", 1, proving + "-run TestSealedExercises ./wasm"},
 		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
 		{"wazero", 1, proving + "-run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost"},
 		{"lessons", 0, proving + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},

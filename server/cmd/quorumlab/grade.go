@@ -191,6 +191,9 @@ func (g *grading) printRules(v *grader.Verdict) {
 		inDebrief := slices.ContainsFunc(v.Debrief, func(f grader.Finding) bool { return f.Text == broken.Text })
 		if !inDebrief && !strings.Contains(current, broken.Text) {
 			fmt.Fprintf(g.out, "  never   %8s  %s\n", at(broken.AtMicros), broken.Text)
+			if broken.Points > 0 {
+				fmt.Fprintf(g.out, "                    deduction: %s\n", count(broken.Points, "point"))
+			}
 		}
 	}
 	if current != "" {

@@ -1,0 +1,212 @@
+package grader
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"quorumlab/lab/event"
+)
+
+// A sealed exam task has no result until [Grader.EndSealed]. The steps that describe an end state are then judged on the
+// cluster alone, whatever happened before. The other steps describe an action, and stay passed once it was performed.
+
+// incidentPatienceMicros is how long after the end of a sealed incident the cluster may take to count as recovered.
+const incidentPatienceMicros = 30_000_000
+
+// sealedState is the grader's state for a sealed task.
+type sealedState struct {
+	endMicros  int64            // when the judgment of the end state began; 0 until then
+	unmet      map[*step]string // the end states that were false since then, with what was seen
+	givenSteps map[*step]bool   // those that were true before the learner did anything
+	givenRules []string         // the default rules that the task's own setup breaks
+
+	commands int  // how many had started at the last tick
+	warned   bool // a `never` condition was true when the latest command started
+	damaged  bool // the learner had broken a default rule by then
+	breaches []breach
+}
+
+// breach is the first time that a `never` condition became true.
+type breach struct {
+	Violation
+	rule *never
+	// Either is true if there was damage before the command that caused it, which may thus have been a repair.
+	afterWarning, afterDamage bool
+}
+
+// Seal returns the spec of an exercise as a task of a sealed exam, under another ID. It has no hints or explanations.
+func (s *Spec) Seal(id string) *Spec {
+	sealed := *s
+	sealed.ID, sealed.Exam, sealed.Sealed, sealed.Par, sealed.Steps = id, true, true, Par{}, slices.Clone(s.Steps)
+	for i := range sealed.Steps {
+		sealed.Steps[i].Hints, sealed.Steps[i].Explain = nil, ""
+	}
+	return &sealed
+}
+
+// IsEndState reports whether a sealed task judges the step on the cluster as it is at the end.
+func (s *Step) IsEndState() bool { return s.Final || s.Stays }
+
+// EndMicros returns an upper bound on the time between [Grader.EndSealed] and the verdict.
+func (s *Spec) EndMicros() int64 {
+	micros := int64(0)
+	for _, step := range s.Steps {
+		micros = max(micros, step.HoldMicros)
+	}
+	if s.Incident != nil { // any machine may have become an etcd member, and the first reboot may be repeated
+		reboots := int64(len(s.World.MachineNames()) + 1)
+		micros += incidentPatienceMicros + reboots*(rebootPatienceMicros+rebootSteadyMicros)
+	}
+	return micros + 2*pollMicros
+}
+
+// EndSealed ends the attempt at a sealed task. The verdict follows within [Spec.EndMicros].
+func (g *Grader) EndSealed() { g.ended = true }
+
+// noteDamage runs at each tick of a sealed task, before any rule is judged.
+func (g *Grader) noteDamage() {
+	st := &g.sealed
+	if st.unmet == nil {
+		st.unmet, st.givenSteps, st.givenRules = map[*step]string{}, map[*step]bool{}, g.ruleViolations()
+	}
+	if g.ended && st.endMicros == 0 {
+		st.endMicros = g.model.NowMicros()
+	}
+	if commands := g.model.Commands(); commands != st.commands && len(st.breaches) < len(g.nevers) {
+		st.commands, st.warned = commands, len(g.activeNevers()) > 0
+		st.damaged = !st.warned && len(g.newViolations()) > 0
+	}
+}
+
+// newViolations describes how the learner has broken the default rules.
+func (g *Grader) newViolations() []string {
+	given := func(text string) bool { return slices.Contains(g.sealed.givenRules, text) }
+	return slices.DeleteFunc(g.ruleViolations(), given)
+}
+
+// noteBreach defers the cost of a `never` condition to the end, where it is charged once.
+func (g *Grader) noteBreach(n *never, v Violation) {
+	st := &g.sealed
+	if !slices.ContainsFunc(st.breaches, func(b breach) bool { return b.rule == n }) {
+		st.breaches = append(st.breaches, breach{v, n, st.warned, st.damaged})
+	}
+}
+
+// judgeEnd watches each end state for as long as it must hold, and then gives the verdict.
+func (g *Grader) judgeEnd(now int64) {
+	st, watching := &g.sealed, false
+	g.judgeNevers()
+	for _, s := range g.steps {
+		g.follow(s, now)
+		if _, failed := st.unmet[s]; failed || !s.IsEndState() || now > st.endMicros+s.HoldMicros {
+			continue
+		}
+		if now == st.endMicros && s.check != nil {
+			s.check.stale = nil
+		}
+		if holds, err := g.holds(s); !holds || err != nil {
+			st.unmet[s] = g.examine(s).text
+		} else {
+			watching = watching || now < st.endMicros+s.HoldMicros
+		}
+	}
+	if !watching {
+		g.decideEnd(now)
+		g.deductAtEnd()
+		g.conclude()
+	}
+}
+
+// decideEnd decides every step that is not a performed action.
+func (g *Grader) decideEnd(now int64) {
+	acted, allPassed := true, true // of the steps so far
+	for _, s := range g.steps {
+		seen, unmet := g.sealed.unmet[s]
+		switch {
+		case s.state == Failed: // it missed its time limit
+		case !s.IsEndState() && s.state != Passed:
+			s.skipped = s.state == ""
+			g.decide(s, Failed, now)
+		case !s.IsEndState():
+		case !acted || !unmet && g.sealed.givenSteps[s] && !allPassed:
+			s.credit = nil
+			g.reportStep(s, Failed, "this counts only after the steps before it")
+		case unmet:
+			for _, c := range s.credit {
+				holds, err := c.when.Holds(g.model)
+				c.earned = c.armed && holds && err == nil
+			}
+			g.reportStep(s, Failed, seen)
+		case !s.armed:
+			g.reportStep(s, Failed, "this was already true at the start, and did not change")
+		default:
+			g.reportStep(s, Passed, g.examine(s).text)
+		}
+		if s.state != Passed && !g.spec.AnyOrder {
+			acted, allPassed = acted && s.IsEndState(), false
+		}
+	}
+}
+
+// damageCost is the deduction for damage that has no cost of its own: the step that practice would withhold.
+func (g *Grader) damageCost() int { return max(1, g.steps[len(g.steps)-1].Points) }
+
+// deductAtEnd charges the breaches, and the damage that is left. A breach that was part of a successful repair adds no
+// more than leaving the damage would have cost.
+func (g *Grader) deductAtEnd() {
+	solved := !slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed })
+	damage, warnings := g.newViolations(), g.activeNevers()
+	left := Violation{AtMicros: g.sealed.endMicros}
+	if len(damage)+len(warnings) > 0 {
+		left.Points = g.damageCost()
+	} else if solved { // the steps are met, but not by undoing what the setup broke
+		damage = g.ruleViolations()
+		left.Points = min(1, len(damage))
+	}
+	repaired := len(damage) == 0 && (solved || len(warnings) == 0)
+	g.deductBreaches(repaired, g.damageCost()-left.Points, g.spec.Points())
+	if left.Points > 0 {
+		left.Text = "Still broken at the end: " + strings.Join(append(warnings, abridge(damage)...), " ")
+		g.deduct(left)
+	}
+}
+
+// deductBreaches charges each breach, up to a total of limit. If the damage was repaired, those that followed a broken
+// default rule share the allowance, and those that followed another breach are free.
+func (g *Grader) deductBreaches(repaired bool, allowance, limit int) {
+	for _, b := range g.sealed.breaches {
+		full := b.rule.Costs
+		if b.rule.Fatal {
+			full = cmp.Or(full, g.damageCost())
+		}
+		b.Points = full
+		if repaired && b.afterWarning {
+			b.Points = 0
+		} else if repaired && b.afterDamage {
+			b.Points = min(full, allowance)
+			allowance -= b.Points
+		}
+		if b.Points < full {
+			b.Text += " The deduction is reduced, because this was part of a repair."
+		}
+		b.Points = min(b.Points, max(0, limit-g.lostBy))
+		g.deduct(b.Violation)
+	}
+}
+
+// deduct records a violation that may have happened earlier.
+func (g *Grader) deduct(v Violation) {
+	g.broken = append(g.broken, v)
+	g.lostBy += v.Points
+	g.say(event.Event{Type: event.Violation, At: v.AtMicros, Text: v.Text, Step: v.Step, Seen: v.Seen, Points: v.Points})
+}
+
+// scoreSealed follows [Verdict.score]. A recording that stops before the end was judged earns nothing, because its
+// steps may have been undone.
+func (v *Verdict) scoreSealed() {
+	if !v.Complete {
+		v.Points = 0
+	}
+	v.Passed = v.Passed && v.Points == v.Of
+}
