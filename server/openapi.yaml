@@ -163,6 +163,7 @@ paths:
           content:
             application/json: { schema: { $ref: "#/components/schemas/Assigned" } }
         "401": { $ref: "#/components/responses/SignedOut" }
+        "403": { description: "It is a task of a sealed exam, and the learner's attempt is not running.", $ref: "#/components/responses/Error" }
         "404": { $ref: "#/components/responses/NotInWorkshop" }
         default: { $ref: "#/components/responses/Error" }
   /api/v1/class/solutions/{exercise}:
@@ -311,6 +312,7 @@ paths:
             application/json: { schema: { $ref: "#/components/schemas/Work" } }
         "204": { description: The learner has not started a run. }
         "401": { $ref: "#/components/responses/SignedOut" }
+        "403": { description: "It is a task of a sealed exam, and the learner's attempt is not running.", $ref: "#/components/responses/Error" }
         "404": { $ref: "#/components/responses/NotInWorkshop" }
         default: { $ref: "#/components/responses/Error" }
     post:
@@ -336,6 +338,11 @@ paths:
                 required: [have]
                 properties:
                   have: { $ref: "#/components/schemas/Have" }
+                  relation:
+                    enum: [main, behind, held, fork]
+                    description: >-
+                      Only for a task of a sealed exam: the run is the one that counts, is only its start, continues it
+                      after the attempt, or contradicts it. After `behind` or `fork`, get the latest run and continue that.
               example: { have: 12 }
         "401": { $ref: "#/components/responses/SignedOut" }
         "403": { $ref: "#/components/responses/OtherSite" }
@@ -586,6 +593,7 @@ components:
               step: { type: string }
               text: { type: string }
               seen: { type: string }
+              points: { type: integer, description: "The deduction, if there is one." }
         explanation:
           description: What was wrong with the cluster at a check after the last command.
           type: string
@@ -650,6 +658,7 @@ components:
               most: { type: integer }
               done: { type: boolean, description: "The exercise is passed, or the lesson was read." }
               minutes: { type: integer }
+              report: { type: string, description: "The address of an exam task's report, once the learner may see it." }
         exam:
           description: Present if the workshop includes the exam.
           type: object
@@ -662,6 +671,7 @@ components:
             closesInMs: { type: integer, description: The same for the closing date. }
             latePercent: { type: integer, description: What work after the due date keeps of its points. }
             withheld: { type: boolean, description: "Staff have not released the results, so exam tasks show no points." }
+            sealed: { type: boolean, description: "Present if the exam is sealed. Its tasks then have random keys and numbers as titles." }
             attempt:
               description: The latest attempt.
               type: object
@@ -673,6 +683,7 @@ components:
                 number: { type: integer, description: "Its place among the stored attempts, from 1." }
                 overLimit: { type: boolean, description: "It is beyond the allowed attempts, so its work needs approval." }
                 reopenings: { type: integer, description: How often staff have reopened it. }
+                breaks: { type: integer, description: How often it has been resumed or reopened. }
                 opened: { type: array, items: { type: string }, description: The tasks that have saved work. }
       example: { workshop: "etcd for operators", name: Ada, exercises: { kill-the-leader: passed, put-and-get: none }, hints: true, solutions: false }
     Assigned:
@@ -689,6 +700,8 @@ components:
         solution: { type: string, description: Missing if solutions are closed or have a cost. }
         hints: { type: boolean }
         solutions: { type: boolean }
+        title: { type: string, description: Only for a task of a sealed exam. }
+        attempt: { type: string, description: The ID of the attempt that a task of a sealed exam is for. }
     Work:
       type: object
       required: [run, here, over, age, recording]
@@ -713,6 +726,7 @@ components:
         hints: { type: integer, minimum: 0, maximum: 1000 }
         take: { type: boolean, description: Transfers ownership of the run to this session. }
         superseded: { type: boolean, description: "Another device continued instead. The run is stored and graded, but not resumed." }
+        breaks: { type: integer, description: "In a sealed exam, the attempt's `breaks` when the first of these inputs was entered. If that is too low, the work is flagged." }
       example: { run: 0f3k9d1m7q5w2e8r, from: 1, inputs: [[430, { type: line, session: 1, text: etcdctl member list }]], ticks: 500, passed: 1, steps: 3, hints: 0 }
     Roster:
       type: object

@@ -18,6 +18,7 @@ import (
 	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/server/class"
+	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/publicurl"
@@ -297,8 +298,7 @@ func exercisesOf(own *ownCourse) ([]*exercises.Exercise, error) {
 	return exercises.WithIncidents(all)
 }
 
-// tasksOf are the exercises as a workshop may have them: tasks of an exam only if it has
-// them now.
+// tasksOf are the exercises as a workshop may have them.
 func tasksOf(all []*exercises.Exercise, exam *content.Exam) []class.Task {
 	all = slices.SortedFunc(slices.Values(all), func(a, b *exercises.Exercise) int {
 		if exam != nil && a.Kind == exercises.Exam && b.Kind == exercises.Exam {
@@ -308,10 +308,12 @@ func tasksOf(all []*exercises.Exercise, exam *content.Exam) []class.Task {
 	})
 	var tasks []class.Task
 	for _, e := range all {
-		if e.Kind == exercises.Exam && (exam == nil || !slices.Contains(exam.Tasks, e.ID)) {
-			continue
-		}
-		tasks = append(tasks, class.Task{ID: e.ID, Title: e.Title, Lesson: e.Lesson, Minutes: e.Minutes, Level: e.Level, Exam: e.Kind == exercises.Exam, Script: e.Kind == exercises.Runbook, Edition: func() (*class.Edition, error) { return edition(e) }})
+		tasks = append(tasks, class.Task{
+			ID: e.ID, Title: e.Title, Lesson: e.Lesson, Minutes: e.Minutes, Level: e.Level, Kind: e.Kind,
+			Exam: e.Kind == exercises.Exam, Script: e.Kind == exercises.Runbook,
+			Unlisted: e.Kind == exercises.Exam && (exam == nil || !slices.Contains(exam.Tasks, e.ID)),
+			Edition:  func() (*class.Edition, error) { return edition.Of(e) },
+		})
 	}
 	return tasks
 }
@@ -328,25 +330,6 @@ func readingsOf(own *ownCourse) (all []class.Reading, err error) {
 		all = append(all, class.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes})
 	}
 	return all, err
-}
-
-// edition takes an exercise as it is now.
-func edition(e *exercises.Exercise) (*class.Edition, error) {
-	variants, err := build.Variants(e)
-	if err != nil {
-		return nil, err
-	}
-	one := &class.Edition{ID: e.ID, Title: e.Title, Lesson: e.Lesson, Minutes: e.Minutes, Points: e.Spec.Points(), Script: e.Kind == exercises.Runbook, MayLose: e.MayLose, Exam: e.Kind == exercises.Exam}
-	for _, step := range e.Spec.Steps {
-		one.Steps = append(one.Steps, step.Title)
-	}
-	for i, v := range variants {
-		if e.Kind == exercises.Incident {
-			one.Incidents = append(one.Incidents, exercises.IncidentKey(&e.Variants[i].Spec))
-		}
-		one.Variants = append(one.Variants, class.Variant(v))
-	}
-	return one, nil
 }
 
 var errNoData = errors.New("--data is required: use the same directory as for `serve --data`. " +

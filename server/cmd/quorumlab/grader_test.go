@@ -10,6 +10,7 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
 	"quorumlab/server/class"
+	"quorumlab/server/internal/edition"
 	"quorumlab/server/labs"
 	"quorumlab/server/play"
 	"quorumlab/server/wasmfile"
@@ -52,7 +53,7 @@ func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 	check(c.wait(ctx))
 	all, err := exercises.All()
 	check(err)
-	current, err := edition(all[0])
+	current, err := edition.Of(all[0])
 	check(err)
 	begin, err := c.engine.runbooks(ctx, c.labs.Today())
 	check(err)

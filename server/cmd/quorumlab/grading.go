@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"time"
 
 	"quorumlab/exercises"
@@ -15,6 +16,7 @@ import (
 	"quorumlab/server/host"
 	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/internal/metrics"
+	"quorumlab/server/internal/workshop"
 	queue "quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
@@ -132,7 +134,11 @@ func (c *compiling) judgeClass(ctx context.Context, client string, edition *clas
 		return judgeables([]*exercises.Exercise{e}), err
 	}
 	lab := c.labs.Today()
-	engine := checkpointed{c.engine, c.checkpoints.For(queue.LearnerOf(client))}
+	var engine judge.Engine = checkpointed{c.engine, c.checkpoints.For(queue.LearnerOf(client))}
+	transcribes, transcript := edition.Exam && strings.HasPrefix(client, class.ClientPrefix), &workshop.Transcript{}
+	if transcribes {
+		engine = withTranscript{engine, transcript}
+	}
 	result, err := judge.New(engine, known, c.class).Queue(c.order).Judge(ctx, client, func() (*recording.Recording, error) {
 		rec, err := decode()
 		if err == nil {
@@ -140,6 +146,9 @@ func (c *compiling) judgeClass(ctx context.Context, client string, edition *clas
 		}
 		return rec, err
 	})
+	if transcribes && err == nil {
+		return examResult{result, transcript}, nil
+	}
 	return result, c.blameLab(lab, err)
 }
 

@@ -202,7 +202,9 @@ func TestAWorkshopHasTheTasksOfTodaysExam(t *testing.T) {
 	all := []*exercises.Exercise{{ID: "now", Kind: exercises.Exam}, {ID: "earlier", Kind: exercises.Exam}, {ID: "other"}}
 	var got []string
 	for _, task := range tasksOf(all, &content.Exam{ExamMeta: content.ExamMeta{Tasks: []string{"now"}}}) {
-		got = append(got, task.ID)
+		if !task.Unlisted {
+			got = append(got, task.ID)
+		}
 	}
 	if strings.Join(got, " ") != "other now" {
 		t.Errorf("got %q", got)

@@ -12,6 +12,7 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/server/class"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/edition"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
 	"quorumlab/server/play"
@@ -25,7 +26,7 @@ func idleEdition(t *testing.T) *class.Edition {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := edition(all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == "kill-the-leader" })])
+	e, err := edition.Of(all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == "kill-the-leader" })])
 	if err != nil {
 		t.Fatal(err)
 	}

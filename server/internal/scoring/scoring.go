@@ -54,6 +54,8 @@ type Run struct {
 	Entry    string // the learner entry that it was stored for
 	Attempt  string // the exam attempt, if any
 	Decision Decision
+	Most     int  // the points that its replay could earn
+	Apart    bool // it is not the one run of a sealed exam task
 }
 
 // Gap is a time during which work on an exam attempt does not count. A zero Before means that it has not ended.
@@ -78,6 +80,7 @@ type Policy struct {
 	Attempts        map[string][]Gap // for each exam attempt that is within the limit
 	AttemptRequired bool
 	Decided         []DecidedWork
+	Worth           int // unless 0, a run's points are scaled to this maximum
 }
 
 // MissedSince returns why a run needs staff approval to count, and the first moment at which that applied. If the run
@@ -132,6 +135,9 @@ func (p *Policy) decisionOn(run Run) Decision {
 func (p *Policy) Score(run Run) Score {
 	s := Score{Decision: p.decisionOn(run)}
 	_, s.Missed = p.MissedSince(run.Received, run.Attempt)
+	if run.Apart && s.Missed == "" {
+		s.Missed = "not a continuation of the task's run"
+	}
 	s.Late = s.Decision == AcceptedLate ||
 		s.Decision != AcceptedOnTime && (p.Late(run.Received) || s.Missed != "" && s.Decision != Migrated)
 	s.Counts = s.Decision != Declined && (s.Missed == "" || s.Decision != Undecided)
@@ -146,6 +152,9 @@ func (p *Policy) Score(run Run) Score {
 	}
 	s.HelpCost = min(s.HelpCost, 100)
 	hundredths := run.Points * (100 - s.HelpCost)
+	if p.Worth > 0 && run.Most > 0 {
+		hundredths = (hundredths*p.Worth + run.Most/2) / run.Most
+	}
 	s.OnTime = float64(hundredths) / 100
 	if s.Late {
 		hundredths = (hundredths*p.LatePercent + 50) / 100

@@ -24,6 +24,8 @@ type Edition struct {
 	Variants []Variant `json:"variants"`
 	// Incidents has the exercises.IncidentKey of each variant, if they are incidents.
 	Incidents []string `json:"incidents,omitempty"`
+	// Pool is only set for a task of a sealed exam.
+	Pool *Pool `json:"pool,omitempty"`
 	// ScriptLab is only set for a [grading.JudgeScript]: the lab of the server that received the script, if known.
 	ScriptLab string `json:"-"`
 }
@@ -59,7 +61,7 @@ func (e *Edition) AssignedRun(rec *recording.Recording, l *Learner, attempts Exa
 		}
 	}
 	for _, id := range l.EntryIDs() {
-		if variant := match(id); variant != nil {
+		if variant := match(id); variant != nil && e.Pool == nil {
 			return variant, ExamAttempt{}
 		}
 	}

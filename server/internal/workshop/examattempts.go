@@ -114,10 +114,13 @@ func (a *ExamAttempt) StopAt(at time.Time, reason StopReason) {
 	}
 }
 
-// gaps returns the times at which work does not count. The last gap has no end.
-func (a ExamAttempt) gaps(l *Learner) (all []scoring.Gap) {
+// gaps returns the times at which work does not count. The last gap has no end. A sealed exam flags the work of a
+// pause instead.
+func (a ExamAttempt) gaps(l *Learner, sealed bool) (all []scoring.Gap) {
 	for _, b := range a.Breaks {
-		all = append(all, scoring.Gap{After: b.Cutoff, Before: b.Resumed})
+		if !sealed || b.Reason != Paused {
+			all = append(all, scoring.Gap{After: b.Cutoff, Before: b.Resumed})
+		}
 	}
 	if a.Stopped.IsZero() {
 		a.Cutoff = scoring.Earliest(a.Cutoff, a.Expires(l).Add(examLatency))

@@ -3,6 +3,8 @@ package workshop
 import (
 	"cmp"
 	"fmt"
+	"html"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -47,4 +49,11 @@ func FormatDate(t time.Time) string {
 		return "no date"
 	}
 	return t.UTC().Format("2 Jan 2006 15:04 UTC")
+}
+
+var codeSpan = regexp.MustCompile("`([^`]+)`")
+
+// CodeHTML escapes a text in which backticks mark code, such as a step's title.
+func CodeHTML(text string) string {
+	return codeSpan.ReplaceAllString(html.EscapeString(text), "<code>$1</code>")
 }

@@ -88,7 +88,7 @@ func (b *Gradebook) SheetWithSubtotals() (*sheet.Book, error) {
 	return out, nil
 }
 
-// HeldRun is a grade that would rise if staff accepted a run.
+// HeldRun is a grade with a run for staff to review.
 type HeldRun struct {
 	Learner *Learner
 	Edition *Edition
@@ -96,10 +96,17 @@ type HeldRun struct {
 }
 
 // Held returns the grades that wait for a decision by staff.
-func (b *Gradebook) Held() (all []HeldRun) {
+func (b *Gradebook) Held() []HeldRun { return b.grades((*Standing).NeedsReview) }
+
+// Flagged returns the grades that count work which may have been done during a pause.
+func (b *Gradebook) Flagged() []HeldRun {
+	return b.grades(func(cell *Standing) bool { return cell.Flagged != nil })
+}
+
+func (b *Gradebook) grades(matches func(*Standing) bool) (all []HeldRun) {
 	for _, row := range b.Rows {
 		for i, cell := range row.Cells {
-			if cell.NeedsReview() {
+			if matches(cell) {
 				all = append(all, HeldRun{row.Learner, b.Editions[i], cell})
 			}
 		}

@@ -40,7 +40,8 @@ func commandsHash(rec *recording.Recording, e *Edition, own *Variant) string {
 		return hex.EncodeToString(sum.Sum(nil))
 	}
 	words := own.words(&e.Variants[0])
-	if len(e.Incidents) > 0 { // the solutions of different causes do not correspond word for word
+	if len(e.Incidents) > 0 || e.Pool != nil && (len(e.Pool.Tasks) > 1 || len(e.Pool.Tasks[0].Incidents) > 0) {
+		// The solutions of different causes or tasks do not correspond word for word.
 		words = strings.NewReplacer()
 	}
 	var typed []string

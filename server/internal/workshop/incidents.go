@@ -12,6 +12,10 @@ func (e *Edition) Page() string {
 
 // ForEntry returns the variant and the seed for one of a person's entries or exam attempts.
 func (e *Edition) ForEntry(l *Learner, id string) (*Variant, uint64) {
+	if e.Pool != nil {
+		_, variant, seed := e.Drawn(id)
+		return variant, seed
+	}
 	if len(e.Incidents) == 0 {
 		return e.Own(id)
 	}

@@ -26,10 +26,17 @@ type Item struct {
 	Kind, ID, Section string
 	Lab               string
 	Edition           *Edition // only set on an exercise that is being added
+	Worth             int      // the points of a sealed exam's task, to which those of its runs are scaled; otherwise 0
 }
+
+// Sealed reports whether the item is a task of a sealed exam.
+func (it Item) Sealed() bool { return it.Worth > 0 }
 
 // ItemOf returns the item that adds an exercise or exam task to a workshop, to be run in a lab.
 func ItemOf(e *Edition, lab string) *Item {
+	if e.Pool != nil {
+		return &Item{Kind: ExamItem, ID: e.ID, Lab: lab, Edition: e, Worth: e.Points}
+	}
 	if e.Exam {
 		return &Item{Kind: ExamItem, ID: e.ID, Lab: lab, Edition: e}
 	}

@@ -81,7 +81,10 @@ func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
 	w, it := p.workshop, p.items[exercise]
 	policy := &scoring.Policy{
 		Window: w.Window(it.Section, l), LatePercent: w.Late, HintCost: w.HintCost, SolutionCost: w.SolutionCost,
-		Decided: p.decided[cellKey{l.ID, exercise}],
+		Decided: p.decided[cellKey{l.ID, exercise}], Worth: it.Worth,
+	}
+	if it.Sealed() { // it offers no help
+		policy.HintCost, policy.SolutionCost = 0, 0
 	}
 	for what, opened := range p.help[cellKey{l.ID, exercise}] {
 		if what == SolutionHelp {
@@ -93,9 +96,9 @@ func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
 	if it.Kind == ExamItem {
 		// After a merge, a person can have more attempts than the limit. The first ones count.
 		attempts := p.attempts[l.ID]
-		policy.AttemptRequired, policy.Attempts = w.ExamAttempts > 0, map[string][]scoring.Gap{}
+		policy.AttemptRequired, policy.Attempts = w.ExamAttempts > 0 || it.Sealed(), map[string][]scoring.Gap{}
 		for _, a := range attempts[:min(len(attempts), w.AttemptLimit(l))] {
-			policy.Attempts[a.ID] = a.gaps(l)
+			policy.Attempts[a.ID] = a.gaps(l, it.Sealed())
 		}
 	}
 	return policy
@@ -111,6 +114,7 @@ func (p *Policies) Score(l *Learner, run *Submission) bool {
 	*run = p.WithDecision(l, *run)
 	run.Score = p.Of(l, run.Exercise).Score(scoring.Run{
 		Points: run.Points, Received: run.Sent, Entry: run.Learner, Attempt: run.Attempt, Decision: run.Decision,
+		Most: run.Most, Apart: run.Role == SideRun,
 	})
-	return !run.Unfinished || p.GradesUnfinished(run.Exercise)
+	return run.Role != ReplacedRun && (!run.Unfinished || p.GradesUnfinished(run.Exercise))
 }

@@ -47,6 +47,8 @@ type Standing struct {
 
 	// Held is the best run that does not count, if accepting it would raise the grade. Undecided runs come first.
 	Held *Submission
+	// Flagged is the best run, if it has work that may have been done during a pause and staff have not decided on it.
+	Flagged *Submission
 	// Withheld is set in a learner's view of a result that staff have not released; see [Workshop.Withhold].
 	Withheld bool
 
@@ -90,6 +92,9 @@ func (st *Standing) Add(run Submission) {
 		if st.Best == "" || score.Points > st.Points || score.Points == st.Points && run.Passed && !st.Passed {
 			st.Best, st.Points, st.Most, st.Sent = run.ID, score.Points, run.Most, run.Sent
 			st.Late, st.HelpCost, st.Unfinished = score.Points < score.OnTime, score.HelpCost, run.Unfinished && !run.Passed
+			if st.Flagged = nil; run.Role == FlaggedRun && score.Decision == scoring.Undecided {
+				st.Flagged = new(run)
+			}
 		}
 		st.Passed, st.Refusal = st.Passed || run.Passed, ""
 	}
@@ -116,7 +121,7 @@ func (w *Workshop) Withhold(results map[string]*Standing) {
 // Override applies the latest override of a grade, after all runs were added. One that was removed changes nothing.
 func (st *Standing) Override(m Mark) {
 	if m.Points >= 0 {
-		st.Points, st.Reason, st.Late, st.Held = m.Value(), m.Reason, false, nil
+		st.Points, st.Reason, st.Late, st.Held, st.Flagged = m.Value(), m.Reason, false, nil, nil
 	}
 }
 
@@ -171,6 +176,7 @@ func (st *Standing) Summary(most int, started bool) string {
 		parts = append(parts, "Rejected: "+st.Refusal)
 	}
 	say(st.Late, "Late")
+	say(st.Flagged != nil, "Flagged, because some of the work may have been done while the exam was stopped")
 	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))
 	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")
 	say(st.Failed, "A run is saved but could not be verified. Staff can retry it")

@@ -62,6 +62,9 @@ type Submission struct {
 
 	Decided     time.Time // zero if there is no decision, or an earlier release stored it
 	MissedSince time.Time // see [scoring.Policy.MissedSince]; as it was when staff decided
+
+	Role  RunRole
+	Trace string // equal for submissions with the same inputs
 }
 
 // ErrTries says that there were too many.

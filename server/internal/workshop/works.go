@@ -26,6 +26,9 @@ type Work struct {
 	Bytes       int       // of the stored inputs
 	GradedSteps int       // Passed when the run was last graded
 	GradeAt     time.Time // when to grade the run, or zero
+
+	Attempt string // the exam attempt, if any
+	Joined  int    // how many of its inputs have joined the main run of a sealed task; see [TaskRuns]
 }
 
 // News is what a browser says of a run.
@@ -41,6 +44,7 @@ type News struct {
 	Take   bool              `json:"take,omitempty"` // this device writes from now on
 
 	Superseded bool `json:"superseded,omitempty"` // another device continued instead: store the run, but do not resume it
+	Breaks     *int `json:"breaks,omitempty"`     // see [Arrival]
 }
 
 // Reasons why an update of a run is refused.
@@ -51,6 +55,7 @@ var (
 	ErrRunTooLong = fmt.Errorf("this run is too long to store: the limits are %d MB, %d inputs and %d hours",
 		recording.MaxBytes>>20, recording.MaxInputs, recording.MaxTicks/360_000)
 	ErrTooManyStarts = fmt.Errorf("you can start an exercise at most %d times", MaxWorks)
+	ErrTooManyRuns   = fmt.Errorf("an exam task can be continued in a new window at most %d times", MaxTaskRuns)
 	ErrInvalidUpdate = errors.New("this is not a valid update of a run")
 )
 

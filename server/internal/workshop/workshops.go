@@ -31,6 +31,7 @@ type Rules struct {
 	RosterOnly     bool // only people on the roster can join
 	ApproveErasure bool // learners can only request the erasure of their data
 	WithholdExam   bool // learners see their exam results only once staff release them
+	Sealed         bool // the exam is composed in the workshop, and each task has one run; see [Pool] and [TaskRuns]
 
 	SignInOnly  bool   // learners must come from an LMS or sign in with the identity provider
 	EmailDomain string // if set, the identity provider must have verified an address there
@@ -72,6 +73,7 @@ func (r *Rules) Switches() []SwitchSetting {
 		{"roster-only", "admitting only people on the roster", &r.RosterOnly},
 		{"approve-erasure", "approval of erasures", &r.ApproveErasure},
 		{"withhold-exam", "withholding of exam results", &r.WithholdExam},
+		{"sealed", "sealing of the exam", &r.Sealed},
 		{"sign-in-only", "admitting only people who sign in", &r.SignInOnly},
 	}
 }

@@ -105,16 +105,19 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 }
 
 // FreeSpace erases the saved inputs of a person's runs, and their rejected submissions. Graded runs
-// and the record of hints stay, so no grade changes.
+// and the record of hints stay, so no grade changes. So do the runs of a sealed exam, which could otherwise start again.
 func (s *Store) FreeSpace(ctx context.Context, w *workshop.Workshop, id string) error {
 	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		const erasable = "learner IN " + personEntries + ` AND exercise NOT IN
+			(SELECT exercise FROM tasks WHERE worth > 0 AND workshop = (SELECT workshop FROM learners WHERE id = ?1))`
 		return erasedRunsOf + l.Name, execAll(tx, []string{
-			"DELETE FROM inputs WHERE work IN (SELECT id FROM works WHERE learner IN " + personEntries + ")",
-			"DELETE FROM works WHERE learner IN " + personEntries,
+			"DELETE FROM inputs WHERE work IN (SELECT id FROM works WHERE " + erasable + ")",
+			"DELETE FROM works WHERE " + erasable,
 			"DELETE FROM submissions WHERE state = 'refused' AND learner IN " + personEntries,
 			`UPDATE learners SET
 				bytes = (SELECT coalesce(sum(length(recording)), 0) FROM submissions WHERE learner = learners.id)
 					+ (SELECT coalesce(sum(octet_length(body)), 0) FROM drafts WHERE learner = learners.id)
+					+ (SELECT coalesce(sum(bytes), 0) FROM works WHERE learner = learners.id)
 				WHERE id IN ` + personEntries,
 		}, l.ID)
 	})

@@ -81,7 +81,7 @@ func (s *Store) StartExam(ctx context.Context, l *workshop.Learner, minutes int)
 				return err
 			}
 			_, err := tx.Exec("INSERT INTO exam_attempts (id, learner, began, minutes, finished) VALUES (?, ?, ?, ?, 0)",
-				workshop.NewID(), l.EntryID(), s.micros(), minutes)
+				w.NewAttemptID(l, attempts), l.EntryID(), s.micros(), minutes)
 			return err
 		})
 }

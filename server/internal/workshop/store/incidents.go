@@ -28,6 +28,7 @@ func recordDebrief(tx *sql.Tx, run *workshop.Submission) error {
 		return nil
 	}
 	_, err := tx.Exec(`INSERT INTO help (learner, exercise, what, opened)
-		SELECT learner, exercise, ?, sent + 1 FROM submissions WHERE id = ? ON CONFLICT DO NOTHING`, workshop.SolutionHelp, run.ID)
+		SELECT learner, exercise, ?, sent + 1 FROM submissions WHERE id = ? AND attempt = '' ON CONFLICT DO NOTHING`,
+		workshop.SolutionHelp, run.ID)
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"database/sql"
 	"slices"
+	"strings"
 
 	"quorumlab/server/internal/workshop"
 )
@@ -17,9 +18,9 @@ func loadItems(ctx context.Context, db querier, w *workshop.Workshop) (err error
 		return err
 	}
 	w.Items, err = selectAll(ctx, db, func(it *workshop.Item) []any {
-		return []any{&it.Kind, &it.ID, &it.Section, &it.Lab, new(int)}
-	}, `SELECT kind, exercise, section, lab, place FROM tasks WHERE workshop = ?1 AND removed = 0
-		UNION ALL SELECT 'lesson', lesson, section, '', place FROM readings WHERE workshop = ?1 AND removed = 0
+		return []any{&it.Kind, &it.ID, &it.Section, &it.Lab, new(int), &it.Worth}
+	}, `SELECT kind, exercise, section, lab, place, worth FROM tasks WHERE workshop = ?1 AND removed = 0
+		UNION ALL SELECT 'lesson', lesson, section, '', place, 0 FROM readings WHERE workshop = ?1 AND removed = 0
 		ORDER BY 5, 2`, w.ID)
 	slices.SortStableFunc(w.Items, func(a, b *workshop.Item) int { return w.SectionIndex(a.Section) - w.SectionIndex(b.Section) })
 	for _, it := range w.Items {
@@ -65,9 +66,13 @@ func insertItem(tx *sql.Tx, workshopID string, it *workshop.Item, place int) err
 	if err != nil {
 		return err
 	}
-	_, err = tx.Exec(`INSERT INTO tasks (workshop, exercise, place, section, kind, lab, edition)
-		VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (workshop, exercise)`+restore,
-		workshopID, it.ID, place, it.Section, it.Kind, it.Lab, edition)
+	var conceals []string
+	if it.Edition != nil && it.Edition.Pool != nil {
+		conceals = it.Edition.Pool.Conceals
+	}
+	_, err = tx.Exec(`INSERT INTO tasks (workshop, exercise, place, section, kind, lab, edition, worth, conceals)
+		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (workshop, exercise)`+restore,
+		workshopID, it.ID, place, it.Section, it.Kind, it.Lab, edition, it.Worth, strings.Join(conceals, " "))
 	if err == nil && it.Lab != "" {
 		_, err = tx.Exec("INSERT INTO run_labs (workshop, lab) VALUES (?, ?) ON CONFLICT DO NOTHING", workshopID, it.Lab)
 	}
@@ -109,14 +114,16 @@ func (s *Store) RemoveUnit(ctx context.Context, w *workshop.Workshop, unit, titl
 
 // ArrangeItems stores the order and the sections of items.
 func (s *Store) ArrangeItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, what string) error {
-	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (_ string, err error) {
-		for place, it := range items {
-			if err == nil {
-				err = updateItem(tx, w.ID, it, "place = ?, section = ?", place, it.Section)
-			}
+	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) { return what, placeItems(tx, w.ID, items) })
+}
+
+func placeItems(tx *sql.Tx, workshopID string, items []*workshop.Item) (err error) {
+	for place, it := range items {
+		if err == nil {
+			err = updateItem(tx, workshopID, it, "place = ?, section = ?", place, it.Section)
 		}
-		return what, err
-	})
+	}
+	return err
 }
 
 // CheckLesson returns ErrNone unless a workshop has a lesson, or had it before staff removed it.

@@ -73,9 +73,9 @@ func (s *Store) DecideRun(
 		if err := s.saveDecision(tx, decided); err != nil {
 			return "", err
 		}
-		// Later work may not have been graded while this run could still count.
-		_, err = tx.Exec("UPDATE works SET grade_at = ?3 WHERE inputs > 1 AND exercise = ?2 AND typed > ?4 AND learner IN "+
-			personEntries, l.ID, e.ID, s.micros(), microsOf(run.Sent))
+		// Later work may not have been graded while this run could still count. A decision can change a sealed task's run.
+		_, err = tx.Exec("UPDATE works SET grade_at = ?3 WHERE inputs > 1 AND exercise = ?2 AND (typed > ?4 OR ?5 = 1) "+
+			"AND learner IN "+personEntries, l.ID, e.ID, s.micros(), microsOf(run.Sent), bit(e.Pool != nil))
 		return fmt.Sprintf("%s, %s. The run of %s is %s", l.Name, e.Title, workshop.FormatDate(run.Sent),
 			workshop.DecisionTexts[decision]), err
 	})

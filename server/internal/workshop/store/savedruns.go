@@ -11,12 +11,13 @@ import (
 )
 
 const workColumns = `id, learner, exercise, device, inputs, passed, steps, hints, typed, moved, began, seen,
-	bytes, graded_steps, grade_at`
+	bytes, graded_steps, grade_at, attempt, joined`
 
 func workFields(w *workshop.Work) []any {
 	return []any{
 		&w.ID, &w.Learner, &w.Exercise, &w.Device, &w.Inputs, &w.Passed, &w.Steps, &w.Hints, timeColumn{&w.Typed},
 		timeColumn{&w.Moved}, timeColumn{&w.Began}, timeColumn{&w.Seen}, &w.Bytes, &w.GradedSteps, timeColumn{&w.GradeAt},
+		&w.Attempt, &w.Joined,
 	}
 }
 
@@ -123,4 +124,16 @@ func (s *Store) StartedItems(ctx context.Context, l *workshop.Learner) ([]string
 func (s *Store) StartedInAttempt(ctx context.Context, l *workshop.Learner, attempt string) ([]string, error) {
 	return s.selectStrings(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries+" AND attempt = ?2",
 		l.ID, attempt)
+}
+
+// SavedRunOf returns one of a person's saved runs of an exercise, or [workshop.ErrNone].
+func (s *Store) SavedRunOf(
+	ctx context.Context, l *workshop.Learner, exercise, id string,
+) (*workshop.Work, *recording.Recording, error) {
+	work, err := first(s.works(ctx, s.read, "learner IN "+personEntries+" AND exercise = ?2 AND id = ?3", l.ID, exercise, id))
+	if err != nil {
+		return nil, nil, err
+	}
+	rec, _, err := loadRecording(ctx, s.read, id)
+	return work, rec, err
 }

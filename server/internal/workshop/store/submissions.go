@@ -23,12 +23,12 @@ func (s *Store) RunFigures(ctx context.Context, submission string) (seconds floa
 }
 
 const submissionColumns = `id, exercise, sent, state, passed, points, most, unfinished, decision, attempt,
-	CASE WHEN state = 'refused' THEN verdict ELSE '' END, learner, decided, missed_since`
+	CASE WHEN state = 'refused' THEN verdict ELSE '' END, learner, decided, missed_since, role, trace`
 
 func submissionFields(s *workshop.Submission) []any {
 	return []any{
 		&s.ID, &s.Exercise, timeColumn{&s.Sent}, &s.State, &s.Passed, &s.Points, &s.Most, &s.Unfinished, &s.Decision,
-		&s.Attempt, &s.Verdict, &s.Learner, timeColumn{&s.Decided}, timeColumn{&s.MissedSince},
+		&s.Attempt, &s.Verdict, &s.Learner, timeColumn{&s.Decided}, timeColumn{&s.MissedSince}, &s.Role, &s.Trace,
 	}
 }
 
@@ -124,4 +124,10 @@ func (s *Store) submissions(ctx context.Context, db querier, where string, args 
 // Submission finds a run in a workshop.
 func (s *Store) Submission(ctx context.Context, w *workshop.Workshop, id string) (*workshop.Submission, error) {
 	return first(s.submissions(ctx, s.read, "id = ?2 AND learner IN "+workshopEntries, w.ID, id))
+}
+
+// Result returns what grading stored for a run, as JSON if it was judged.
+func (s *Store) Result(ctx context.Context, run *workshop.Submission) (text []byte, err error) {
+	err = s.read.QueryRowContext(ctx, "SELECT verdict FROM submissions WHERE id = ?", run.ID).Scan(&text)
+	return text, translateNoRows(err)
 }

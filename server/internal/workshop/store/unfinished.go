@@ -39,8 +39,14 @@ func (s *Store) regradePerson(tx *sql.Tx, id string) error {
 	return s.regrade(tx, "began < typed AND learner IN "+personEntries, id)
 }
 
-// regradeAcrossDeadlines schedules the runs that were in progress at any deadline of a workshop.
+// regradeAcrossDeadlines schedules the runs that were in progress at any deadline of a workshop, and the sealed tasks
+// that were graded at a deadline which may have moved.
 func (s *Store) regradeAcrossDeadlines(tx *sql.Tx, workshopID string) error {
+	err := s.regrade(tx, "joined > 0 AND learner IN "+workshopEntries+` AND EXISTS (SELECT 1 FROM submissions AS s
+		WHERE s.learner = works.learner AND s.exercise = works.exercise AND role IN ('earlier', 'flagged'))`, workshopID)
+	if err != nil {
+		return err
+	}
 	return s.regrade(tx, "learner IN "+workshopEntries+` AND EXISTS (
 		WITH deadlines (at) AS MATERIALIZED (
 			SELECT due FROM workshops WHERE id = ?1 UNION SELECT closes FROM workshops WHERE id = ?1
@@ -111,6 +117,9 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 		return scoring.Earliest(w.ClockOf(s.now(), l, workshop.ExamAttempts{attempt}).Ends, s.now().Add(GradeAfterLeaving)), nil
 	}
 	policy := rules.Of(l, e.ID)
+	if e.Pool != nil {
+		return retry, s.submitSealed(ctx, l, e, policy, attempt.ID)
+	}
 	// The first input only loads the exercise.
 	for n := 2; n <= len(received); n++ {
 		at := received[n-1]

@@ -29,53 +29,66 @@ func (s *Store) AppendInputs(
 		return 0, err
 	}
 	added := 0
-	err = s.transactIfReady(ctx, lockLearner(learner), func(tx *sql.Tx) error {
-		now := s.now()
-		var previous string
-		err := tx.QueryRow("UPDATE learners SET seen = ? WHERE id = ? RETURNING last_work", microsOf(now), learner).
-			Scan(&previous)
-		if err != nil {
-			return translateNoRows(err)
-		}
-		work, err := first(s.works(ctx, tx, "id = ?", news.Run))
-		if errors.Is(err, workshop.ErrNone) {
-			work = &workshop.Work{ID: news.Run, Learner: learner, Exercise: exercise, Device: device, Typed: now, Moved: now}
-			err = s.beginWork(tx, work, attempt, news)
-		}
-		if err != nil {
-			return err
-		}
-		if work.Learner != learner || work.Exercise != exercise {
-			return workshop.ErrNone
-		}
-		if have = work.Inputs; work.Device != device && !news.Take {
-			return workshop.ErrDevice
-		}
-		if err := s.insertInputs(ctx, tx, work, news, now); err != nil {
-			return err
-		}
-		if news.Passed != work.Passed {
-			work.Moved = now
-		}
-		if work.Inputs > max(have, 1) && !workshop.IsLesson(exercise) || work.GradeAt.After(now) {
-			pause := GradeAfterIdle
-			if news.Passed > work.GradedSteps {
-				pause = gradeAfterStep
-			}
-			work.GradeAt = scoring.Earliest(now.Add(GradeAfterLeaving), work.Typed.Add(pause))
-		}
-		have, added = work.Inputs, work.Inputs-have
-		_, err = tx.Exec(`UPDATE works SET ticks = CASE WHEN ticks > ?2 THEN ticks ELSE ?2 END, device = ?3, inputs = ?4,
-			bytes = ?5, typed = ?6, passed = ?7, moved = ?8, steps = ?9, hints = ?10, seen = ?11, grade_at = ?12 WHERE id = ?1`,
-			work.ID, news.Ticks, device, have, work.Bytes, microsOf(work.Typed), news.Passed, microsOf(work.Moved),
-			news.Steps, news.Hints, microsOf(now), microsOf(work.GradeAt))
-		if err == nil && previous != work.ID && !news.Superseded {
-			_, err = tx.Exec("UPDATE learners SET last_work = ?, revision = revision + 1 WHERE id = ?", work.ID, learner)
-		}
+	err = s.transactIfReady(ctx, lockLearner(learner), func(tx *sql.Tx) (err error) {
+		have, err = s.appendInputs(ctx, tx, learner, exercise, device, attempt, news, &added)
 		return err
 	})
+	return have, countInputs(added, err)
+}
+
+// countInputs counts the inputs of a transaction that has committed, and returns its error.
+func countInputs(added int, err error) error {
 	if err == nil {
 		metrics.Inputs.Add(float64(added))
+	}
+	return err
+}
+
+// appendInputs sets added to the number of new inputs.
+func (s *Store) appendInputs(
+	ctx context.Context, tx *sql.Tx, learner, exercise, device, attempt string, news *workshop.News, added *int,
+) (have int, err error) {
+	now := s.now()
+	var previous string
+	err = tx.QueryRow("UPDATE learners SET seen = ? WHERE id = ? RETURNING last_work", microsOf(now), learner).
+		Scan(&previous)
+	if err != nil {
+		return have, translateNoRows(err)
+	}
+	work, err := first(s.works(ctx, tx, "id = ?", news.Run))
+	if errors.Is(err, workshop.ErrNone) {
+		work = &workshop.Work{ID: news.Run, Learner: learner, Exercise: exercise, Device: device, Typed: now, Moved: now}
+		err = s.beginWork(tx, work, attempt, news)
+	}
+	if err != nil {
+		return have, err
+	}
+	if work.Learner != learner || work.Exercise != exercise {
+		return have, workshop.ErrNone
+	}
+	if have = work.Inputs; work.Device != device && !news.Take {
+		return have, workshop.ErrDevice
+	}
+	if err := s.insertInputs(ctx, tx, work, news, now); err != nil {
+		return have, err
+	}
+	if news.Passed != work.Passed {
+		work.Moved = now
+	}
+	if work.Inputs > max(have, 1) && !workshop.IsLesson(exercise) || work.GradeAt.After(now) {
+		pause := GradeAfterIdle
+		if news.Passed > work.GradedSteps {
+			pause = gradeAfterStep
+		}
+		work.GradeAt = scoring.Earliest(now.Add(GradeAfterLeaving), work.Typed.Add(pause))
+	}
+	have, *added = work.Inputs, work.Inputs-have
+	_, err = tx.Exec(`UPDATE works SET ticks = CASE WHEN ticks > ?2 THEN ticks ELSE ?2 END, device = ?3, inputs = ?4,
+		bytes = ?5, typed = ?6, passed = ?7, moved = ?8, steps = ?9, hints = ?10, seen = ?11, grade_at = ?12 WHERE id = ?1`,
+		work.ID, news.Ticks, device, have, work.Bytes, microsOf(work.Typed), news.Passed, microsOf(work.Moved),
+		news.Steps, news.Hints, microsOf(now), microsOf(work.GradeAt))
+	if err == nil && previous != work.ID && !news.Superseded {
+		_, err = tx.Exec("UPDATE learners SET last_work = ?, revision = revision + 1 WHERE id = ?", work.ID, learner)
 	}
 	return have, err
 }

@@ -40,8 +40,9 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 func (s *Store) insertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
 	_, err := tx.Exec(`INSERT INTO workshops
 		(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
-		archived, certificate_score) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?)`,
-		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight, w.CertificateScore)
+		archived, certificate_score, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?, ?)`,
+		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight, w.CertificateScore,
+		bit(w.Sealed))
 	if err != nil {
 		return err
 	}
@@ -72,12 +73,12 @@ func loadWorkshops(ctx context.Context, db querier, learners, where string, args
 			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn{&w.Closed},
 			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.RosterOnly, &w.ApproveErasure, &w.WithholdExam,
 			timeColumn{&w.ExamReleased}, timeColumn{&w.ExamPaused}, &w.Weight, &w.ExamWeight, &w.SignInOnly, &w.EmailDomain,
-			&w.CertificateScore, &w.Learners,
+			&w.CertificateScore, &w.Sealed, &w.Learners,
 		}
 	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
 		partial_credit, hint_cost, solution_cost, exam_minutes, exam_attempts, closed, opened_early, reopened, plan,
 		revision, roster_only, approve_erasure, withhold_exam, exam_released, exam_paused, weight, exam_weight,
-		sign_in_only, email_domain, certificate_score, (`+learners+") FROM workshops "+where, args...)
+		sign_in_only, email_domain, certificate_score, sealed, (`+learners+") FROM workshops "+where, args...)
 	for _, w := range all {
 		if err == nil {
 			err = loadItems(ctx, db, w)
@@ -135,10 +136,24 @@ func (s *Store) SetRules(ctx context.Context, w *workshop.Workshop, rules worksh
 // SetRulesAndDuration is [Store.SetRules]. Unless minutes is 0, it also becomes the duration of the exam attempts that
 // are in progress.
 func (s *Store) SetRulesAndDuration(ctx context.Context, w *workshop.Workshop, rules workshop.Rules, minutes int) error {
+	rules.Sealed = w.Sealed
+	return s.SetRulesAndExam(ctx, w, rules, minutes, nil)
+}
+
+// SetRulesAndExam is [Store.SetRulesAndDuration], and can also change the Sealed setting. exam then replaces the exam's
+// tasks.
+func (s *Store) SetRulesAndExam(
+	ctx context.Context, w *workshop.Workshop, rules workshop.Rules, minutes int, exam []*workshop.Item,
+) error {
 	if err := rules.Check(); err != nil {
 		return err
 	}
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
+		if rules.Sealed != w.Sealed {
+			if err := s.switchSealed(tx, w, rules.Sealed, exam); err != nil {
+				return "", err
+			}
+		}
 		costsChanged := rules.HintCost != w.HintCost || rules.SolutionCost != w.SolutionCost
 		if rules.PartialCredit && (costsChanged || !w.PartialCredit) {
 			if err := s.regrade(tx, "learner IN "+workshopEntries, w.ID); err != nil {

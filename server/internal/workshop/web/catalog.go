@@ -2,12 +2,12 @@ package web
 
 import (
 	"fmt"
-	"html/template"
 	"net/http"
 	"net/url"
 	"slices"
 	"strings"
 
+	"quorumlab/grader"
 	"quorumlab/server/internal/workshop"
 )
 
@@ -57,7 +57,7 @@ func (s *Server) currentItems(unit, section string) (items []*workshop.Item, err
 		items = append(items, &workshop.Item{Kind: workshop.LessonItem, ID: id, Section: section})
 	}
 	for _, t := range s.Tasks {
-		if t.ID == unit || t.Exam && unit == workshop.ExamUnit {
+		if t.ID == unit || t.Exam && !t.Unlisted && unit == workshop.ExamUnit {
 			e, err := t.Edition()
 			if err != nil {
 				return nil, err
@@ -101,6 +101,9 @@ func (s *Server) catalog(w *workshop.Workshop, form url.Values) []topic {
 	}
 	examTasks := 0
 	for _, t := range s.Tasks {
+		if t.Unlisted {
+			continue
+		}
 		index, detail := s.lessonIndex(t.Lesson), fmt.Sprintf("level %d, %d min", t.Level, t.Minutes)
 		if index < 0 {
 			index = other
@@ -163,11 +166,33 @@ func (c *call) showPreview() (err error) {
 				return err
 			}
 		}
-		// The site builder rendered this HTML from the operator's own files.
-		task := strings.ReplaceAll(e.Variants[0].Task, ` href="/`, ` href="`+c.subpath()+"/")
-		tasks = append(tasks, view{"Edition": e, "Task": template.HTML(task)})
+		more, err := c.previewsOf(e)
+		if err != nil {
+			return err
+		}
+		tasks = append(tasks, more...)
 	}
 	return c.render(http.StatusOK, "preview", "Preview", tasks)
+}
+
+// previewsOf describes the first variant of an exercise, or of each task in a pool if this is its first draw.
+func (s *Server) previewsOf(e *workshop.Edition) (tasks []view, err error) {
+	if e.Pool == nil {
+		return []view{{"Edition": e, "Task": s.taskHTML(e.Variants[0].Task)}}, nil
+	}
+	for variants, i := e.Variants, 0; e.Pool.Draw == 0 && i < len(e.Pool.Tasks); i++ {
+		spec, err := grader.Parse(variants[0].Spec)
+		if err != nil {
+			return nil, err
+		}
+		task := &workshop.Edition{Title: e.Pool.Tasks[i].Title, Minutes: e.Minutes, Points: e.Points}
+		for _, step := range spec.Steps {
+			task.Steps = append(task.Steps, step.Title)
+		}
+		tasks = append(tasks, view{"Edition": task, "Task": s.taskHTML(variants[0].Task)})
+		variants = variants[e.Pool.Tasks[i].Variants:]
+	}
+	return tasks, nil
 }
 
 // itemKey returns the item in the address, whose colon may be escaped.

@@ -11,7 +11,7 @@ import (
 func (s *Server) defaultRules() workshop.Rules {
 	return workshop.Rules{
 		Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: s.ExamMinutes, ExamAttempts: 1,
-		ApproveErasure: true, WithholdExam: true,
+		ApproveErasure: true, WithholdExam: true, Sealed: true,
 	}
 }
 
@@ -32,6 +32,9 @@ func (c *call) createWorkshop() error {
 	w := &workshop.Workshop{Rules: rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: form.Get("plan")}
 	if err == nil {
 		err = c.fillDraft(w, form)
+	}
+	if err == nil {
+		w.Items, err = c.fitExam(w, w.Items)
 	}
 	if err == nil {
 		c.workshop, err = c.Store.CreateWorkshop(c.ctx(), w)

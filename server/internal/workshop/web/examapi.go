@@ -22,6 +22,9 @@ func (c *call) examStatus(w *workshop.Workshop, l *workshop.Learner) (map[string
 	}
 	now, dates := c.Store.Now(), w.ExamWindow(l)
 	status := map[string]any{"minutes": c.examMinutes(w) + l.ExtraMinutes, "latePercent": w.Late, "withheld": w.ExamWithheld()}
+	if w.Sealed {
+		status["sealed"] = true
+	}
 	for field, date := range map[string]time.Time{"dueInMs": dates.Due, "closesInMs": dates.Closes} {
 		if !date.IsZero() {
 			status[field] = date.Sub(now).Milliseconds()
@@ -48,7 +51,7 @@ func (c *call) examStatus(w *workshop.Workshop, l *workshop.Learner) (map[string
 	status["attempt"] = map[string]any{
 		"id": a.ID, "elapsedMs": a.Elapsed(now).Milliseconds(), "leftMs": left.Milliseconds(),
 		"opened": append([]string{}, opened...), "stopped": a.Reason, "reopenings": a.Reopenings(),
-		"number": len(attempts), "overLimit": len(attempts) > w.AttemptLimit(l),
+		"number": len(attempts), "overLimit": len(attempts) > w.AttemptLimit(l), "breaks": len(a.Breaks),
 	}
 	if a.InProgress() {
 		_ = c.Store.RecordContact(c.ctx(), l) // the learner needs their clock even if the server cannot write

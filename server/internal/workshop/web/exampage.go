@@ -86,9 +86,38 @@ var examQuestions = map[string]question{
 	workshop.ReopenExam: {
 		Title: "Reopen the exam", Yes: "Reopen",
 		Text: "Clocks start now, with the unused time and the added minutes. Unless results are withheld, learners may " +
-			"have seen their scores and the solutions. They continue with their saved work, including any that arrived " +
-			"late or was declined: it counts once they enter another command in that task.",
+			"have seen their scores and the solutions.",
 	},
+}
+
+// reopenedWork says what learners continue with, by whether the exam is sealed.
+var reopenedWork = map[bool]string{
+	false: " They continue with their saved work, including any that arrived late or was declined: it counts once they " +
+		"enter another command in that task.",
+	true: " Each task continues from its last accepted input. If work that arrived after the end should be kept, accept " +
+		"it under Grades first.",
+}
+
+// endedCount is how many of the attempts that an action is meant for have ended, and whether they all have.
+type endedCount struct {
+	count int
+	only  bool
+}
+
+// endedAttempts is zero unless a form asks to add time.
+func (c *call) endedAttempts(act workshop.ExamAction) (ended endedCount, err error) {
+	if act.Kind != workshop.ExtendExam || act.Minutes <= 0 || !c.wantsConfirmation() {
+		return ended, nil
+	}
+	all, err := c.Store.Candidates(c.ctx(), c.workshop)
+	inProgress := false
+	for _, one := range all {
+		if act.Includes(one.Learner) {
+			ended.count, inProgress = ended.count+bit(one.Clock.State == "ended"), inProgress || one.Clock.InProgress()
+		}
+	}
+	ended.only = ended.count > 0 && !inProgress
+	return ended, err
 }
 
 // changeAttempts pauses, resumes, extends, ends or reopens the attempts of one person, a group or everyone.
@@ -111,7 +140,22 @@ func (c *call) changeAttempts() (err error) {
 	} else if act.Group != "" {
 		whom = "group " + act.Group
 	}
+	ended, err := c.endedAttempts(act)
+	if err != nil {
+		return err
+	}
+	notice := ""
+	if ended.only {
+		act.Kind, notice = workshop.ReopenExam, "Nothing was changed yet. An attempt that has ended stays ended when you add "+
+			"time. You can reopen it instead, with "+workshop.Count(act.Minutes, "added minute")+"."
+		c.Request().PostForm.Set("change", act.Kind)
+	} else if ended.count > 0 {
+		notice = workshop.Count(ended.count, "attempt") + " will stay ended. To give those learners time, select Reopen."
+	}
 	q := examQuestions[act.Kind]
+	if q.Notice = notice; act.Kind == workshop.ReopenExam {
+		q.Text += reopenedWork[c.workshop.Sealed]
+	}
 	if act.Kind == workshop.PauseExam && act.ForEveryone() {
 		q.Text += " No one can begin until you resume."
 	} else if act.Kind == workshop.ReopenExam && act.Learner == "" {

@@ -47,11 +47,7 @@ type assignment struct {
 	passed    bool
 }
 
-func (c *call) assignment() (*assignment, error) {
-	e, err := c.edition()
-	if err != nil {
-		return nil, err
-	}
+func (c *call) assignment(e *workshop.Edition) (*assignment, error) {
 	if workshop.IsLesson(e.ID) {
 		return nil, errNotAssigned
 	}
@@ -72,20 +68,20 @@ func (c *call) assignment() (*assignment, error) {
 	}
 	a.Variant, a.seed = e.ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
 	if e.Exam {
-		canRetake := len(attempts) < w.AttemptLimit(l) && !w.Window(w.Item(e.ID).Section, l).Closed(now)
-		if w.CurrentAttempt(now, l, attempts).InProgress() || canRetake && w.ExamAttempts > 0 && !l.Trial {
-			a.solutions = false
-		}
-		if w.ExamWithheld() {
-			a.solutions, a.passed = false, false
-		}
+		a.solutions, a.passed = w.ExamSolutionsShown(now, l, attempts), a.passed && !w.ExamWithheld()
 	}
 	return a, nil
 }
 
 // getExercise responds with the learner's version of an exercise. It omits a solution that has a cost.
 func (c *call) getExercise() error {
-	a, err := c.assignment()
+	e, err := c.edition()
+	if err != nil {
+		return err
+	} else if e.Pool != nil {
+		return c.getSealedTask(e)
+	}
+	a, err := c.assignment(e)
 	if err != nil {
 		return err
 	}
@@ -107,7 +103,13 @@ func (c *call) revealSolution() error {
 	if err := c.readJSON(&struct{}{}); err != nil {
 		return err
 	}
-	a, err := c.assignment()
+	e, err := c.edition()
+	if err != nil {
+		return err
+	} else if e.Pool != nil {
+		return workshop.Invalid("the solution of a sealed task is only in its report")
+	}
+	a, err := c.assignment(e)
 	if err != nil {
 		return err
 	}
@@ -131,6 +133,8 @@ func (c *call) getWork() error {
 	e, err := c.edition()
 	if err != nil {
 		return err
+	} else if e.Pool != nil {
+		return c.getMainRun(e)
 	}
 	attempts, err := c.attemptsFor(e)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
 )
@@ -20,6 +21,8 @@ type progressFile struct {
 	Lessons   map[string]string         `json:"lessons"`
 	Drafts    map[string]string         `json:"drafts"` // the scripts of runbooks
 	Notes     []*store.Note             `json:"notes,omitempty"`
+	// ExamCommands replaces the runs of sealed tasks, because a run contains its task.
+	ExamCommands map[string][]string `json:"examCommands,omitempty"`
 
 	Certificate *exportedCertificate `json:"certificate,omitempty"`
 }
@@ -78,6 +81,11 @@ func (c *call) exportMyWork() error {
 		}
 		if e.Script {
 			text = nil
+		} else if e.Pool != nil {
+			if err := file.addExamCommands(e.ID, text); err != nil {
+				return err
+			}
+			text = nil
 		}
 		result := progressResult{Passed: st.Passed, Attempts: st.Tries}
 		if st.Passed {
@@ -96,4 +104,16 @@ func (c *call) exportMyWork() error {
 	}
 	c.Response().Header().Set("Content-Disposition", `attachment; filename="quorum-lab.json"`)
 	return c.JSON(http.StatusOK, file)
+}
+
+func (file *progressFile) addExamCommands(task string, run []byte) error {
+	var rec recording.Recording
+	if file.ExamCommands == nil {
+		file.ExamCommands = map[string][]string{}
+	}
+	err := json.Unmarshal(run, &rec)
+	for _, command := range workshop.CommandsIn(&rec) {
+		file.ExamCommands[task] = append(file.ExamCommands[task], command.Text)
+	}
+	return err
 }

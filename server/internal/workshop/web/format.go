@@ -23,7 +23,7 @@ func (s *Server) templateFuncs() template.FuncMap {
 		"qr":   qrCode, "bar": bar, "minutes": workshop.FormatMinutes,
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
-		"capital": capital, "provider": s.providerName, "site": s.siteName, "clock": formatClock,
+		"capital": capital, "provider": s.providerName, "site": s.siteName, "clock": formatClock, "moment": momentLink,
 		"inc":      func(n int) int { return n + 1 },
 		"decision": func(d scoring.Decision) string { return workshop.DecisionTexts[d] },
 		"spaced":   func(code string) string { return code[:len(code)/2] + " " + code[len(code)/2:] },
@@ -41,11 +41,16 @@ func capital(text string) string {
 	return string(unicode.ToUpper(initial)) + text[width:]
 }
 
-var codeSpan = regexp.MustCompile("`([^`]+)`")
-
 // withCode renders the code spans in a step's title.
-func withCode(title string) template.HTML {
-	return template.HTML(codeSpan.ReplaceAllString(template.HTMLEscapeString(title), "<code>$1</code>"))
+func withCode(title string) template.HTML { return template.HTML(workshop.CodeHTML(title)) }
+
+// momentLink links an instant of a run to its replay. An instant of 0 is unknown.
+func momentLink(replay string, micros int64) template.HTML {
+	if micros == 0 {
+		return ""
+	}
+	return template.HTML(fmt.Sprintf(`<a class="figure" href="%s&amp;at=%d" aria-label="Replay at %s">%[3]s</a>`,
+		template.HTMLEscapeString(replay), micros, formatClock(time.Duration(micros/1e6)*time.Second)))
 }
 
 // timeElement writes a time in UTC. The page's script converts it to the reader's time zone.

@@ -54,6 +54,7 @@ func (c *call) showGrades() error {
 		}
 	}
 	data := view{"Book": book, "Columns": columns, "Unknown": len(unknown), "Held": len(book.Held()), "Pending": pending}
+	data["Flagged"] = len(book.Flagged())
 	data["Stalled"], data["Export"] = len(stalled), c.exportQuery(book)
 	if data["Requests"], err = c.Store.ErasureRequests(c.ctx(), c.workshop.ID); err != nil {
 		return err
@@ -107,7 +108,7 @@ func (c *call) showGrade() error {
 	if err != nil {
 		return err
 	}
-	runs, err := c.Store.Submissions(ctx, l.ID, e.ID)
+	runs, err := c.scoredRuns(rules, l, e.ID, results.Of(l.ID, e.ID).Best)
 	if err != nil {
 		return err
 	}
@@ -119,7 +120,10 @@ func (c *call) showGrade() error {
 	slices.SortFunc(policy.Hints, time.Time.Compare)
 	data := view{
 		"Learner": l, "Edition": e, "Standing": result, "Summary": result.Summary(e.Points, work != nil), "Work": work,
-		"Policy": policy, "Runs": slices.DeleteFunc(runs, func(run *workshop.Submission) bool { return !rules.Score(l, run) }),
+		"Policy": policy, "Runs": runs, "Watch": c.subpath() + e.Page() + "?watch=" + w.ID + "/",
+	}
+	if e.Exam { // its lesson's page does not have the task
+		data["Watch"] = c.replayAddress(staffQuery(w, l), e.ID, "")
 	}
 	if data["Changes"], err = c.Store.Marks(ctx, l.ID, e.ID); err != nil {
 		return err

@@ -87,6 +87,9 @@ func (c *call) addItems() error {
 		return workshop.ErrNone
 	}
 	items, titles, err := c.chosenItems(c.catalog(c.workshop, c.Request().Form), section)
+	if err == nil {
+		items, err = c.fitExam(c.workshop, items)
+	}
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/workshop"
 )
 
@@ -32,6 +33,9 @@ func readForm(c echo.Context) error {
 	most, wrong := int64(maxForm), fmt.Sprintf("A form can be at most %d kB.", maxForm>>10)
 	if strings.HasSuffix(c.Path(), "/roster") {
 		most, wrong = maxRosterForm, sentence(errRosterTooLarge)
+	} else if strings.HasSuffix(c.Path(), composePage) {
+		most = edition.MaxArchiveBytes + maxForm
+		wrong = fmt.Sprintf("A ZIP file of tasks can be at most %d MB.", edition.MaxArchiveBytes>>20)
 	}
 	body := r.Body
 	r.Body = http.MaxBytesReader(nil, body, most)

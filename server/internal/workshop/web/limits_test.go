@@ -30,6 +30,8 @@ func TestEveryBodyHasALimit(t *testing.T) {
 			says = "4 MB"
 		case strings.HasSuffix(row.route, "/roster"):
 			says = "A roster can be at most 2 MB"
+		case strings.HasSuffix(row.route, "/exam/tasks"):
+			says = "A ZIP file of tasks can be at most 2 MB"
 		}
 		if w := c.ask(app, who, row.route, strings.Repeat("x", recording.MaxBytes+1), c.adas); w.Code != http.StatusRequestEntityTooLarge || !strings.Contains(w.Body.String(), says) || Dump(t, s) != before {
 			t.Errorf("%s, %s: %d %s", row.route, who, w.Code, w.Body)

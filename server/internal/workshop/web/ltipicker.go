@@ -90,6 +90,9 @@ func (c *call) linkChosenItems(s *staffLaunch) (links []lti.Link, err error) {
 	case len(links) > 1 && !s.Launch.AcceptsSeveral():
 		return nil, workshop.Invalid("the LMS accepts only one activity here")
 	case len(added) > 0:
+		if added, err = c.fitExam(c.workshop, added); err != nil {
+			return nil, err
+		}
 		if err := c.Store.AddItems(c.ctx(), c.workshop, added, strings.Join(titles, "; ")); err != nil {
 			return nil, err
 		}

@@ -213,6 +213,7 @@ func (c *call) chosenWorkshop(s *staffLaunch) (w *workshop.Workshop, err error) 
 	id, copied := strings.CutPrefix(c.FormValue("workshop"), "copy:")
 	if id == "new" {
 		w = &workshop.Workshop{Rules: c.defaultRules(), Lab: c.Lab}
+		w.Sealed = c.FormValue("sealed") == "1"
 	} else if w, err = c.managedWorkshop(s.account, id); err != nil || !copied {
 		return w, err
 	} else if w, err = c.draftCopy(w); err != nil {
@@ -221,6 +222,9 @@ func (c *call) chosenWorkshop(s *staffLaunch) (w *workshop.Workshop, err error) 
 	w.Instructor, w.Title, w.SignInOnly, w.RosterOnly = s.account, c.FormValue("title"), true, true
 	if unit := s.Launch.Item(); !slices.ContainsFunc(w.Items, func(it *workshop.Item) bool { return it.Unit() == unit }) {
 		items, err := c.currentItems(unit, "")
+		if err == nil {
+			items, err = c.fitExam(w, items)
+		}
 		w.Items = append(w.Items, items...)
 		return w, err
 	}

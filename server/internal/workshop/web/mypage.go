@@ -13,7 +13,11 @@ import (
 
 // learnerWorkshop returns the learner's workshop, without its number of people.
 func (c *call) learnerWorkshop() (*workshop.Workshop, error) {
-	return c.Store.WorkshopOf(c.ctx(), c.who.Learner)
+	w, err := c.Store.WorkshopOf(c.ctx(), c.who.Learner)
+	if err == nil && w.Sealed && c.who.Learner.Trial { // staff preview their tasks to see how they are graded
+		w.WithholdExam = false
+	}
+	return w, err
 }
 
 // learnerResults returns the learner's workshop, and their results as they may see them.
@@ -40,6 +44,7 @@ type itemProgress struct {
 	Most    int     `json:"most"`
 	Done    bool    `json:"done"`
 	Minutes int     `json:"minutes"`
+	Report  string  `json:"report,omitempty"` // its address, if the learner can open it
 
 	Heading string         `json:"-"` // on the first item of a section
 	Dates   scoring.Window `json:"-"`
@@ -63,13 +68,23 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 	if err != nil {
 		return nil, err
 	}
+	reports, err := c.hasReports(w, l)
+	if err != nil {
+		return nil, err
+	}
 	all := []itemProgress{}
 	for i, it := range items {
+		if forLearner && it.Sealed() {
+			it.Title, it.Minutes = w.TaskNumber(it.ID), 0
+		}
 		st, dates := results.Of(l.ID, it.Key()), w.Window(it.Section, l)
 		line := itemProgress{
 			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Open: !c.Store.Now().Before(dates.Opens),
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
+		}
+		if reports && it.Kind == workshop.ExamItem {
+			line.Report = "/my/reports/" + it.ID + "?learner=" + l.EntryID()
 		}
 		if s := w.Section(it.Section); s != nil && (i == 0 || items[i-1].Section != s.ID) {
 			line.Heading = s.Title
@@ -77,6 +92,15 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 		all = append(all, line)
 	}
 	return all, nil
+}
+
+// hasReports reports whether a learner has taken the exam, and may see how it was graded.
+func (c *call) hasReports(w *workshop.Workshop, l *workshop.Learner) (bool, error) {
+	if !w.HasExam() || w.ExamWithheld() {
+		return false, nil
+	}
+	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
+	return len(attempts) > 0 && w.ReportBlocked(c.Store.Now(), l, attempts) == nil, err
 }
 
 // path returns the page on which a learner works on an item.

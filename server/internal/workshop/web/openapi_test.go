@@ -182,6 +182,13 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		broken   = "{broken}"
 	)
 	long := strings.Repeat(" ", recording.MaxBytes+1)
+	ada, err := s.WorkshopByID(t.Context(), c.adas["{id}"])
+	NoError(t, err)
+	task, _ := ExamEdition()
+	items, err := workshop.Composition{Sources: []workshop.TaskSource{{Edition: task}}}.Items(ada, nil, ada.Lab)
+	NoError(t, err)
+	NoError(t, s.AddItems(t.Context(), ada, items, "a sealed task"))
+	sealed := items[0].ID
 	seen := map[string]bool{}
 	for _, ask := range []struct {
 		who, route, body string
@@ -231,7 +238,8 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"Bob", runs, broken, 503, ""},
 		{"Bob", runs, "{recording}", 429, `DELETE FROM submissions WHERE state = 'waiting'; WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 500)
 			INSERT INTO submissions (id, learner, exercise, sent, sha256, recording, state, passed, points, most, verdict, deeds)
-			SELECT 'x' || i, learner, exercise, sent, 'x' || i, recording, state, passed, points, most, verdict, deeds FROM n, (SELECT * FROM submissions WHERE learner = '{learner}' LIMIT 1) AS one`},
+			SELECT 'x' || i, learner, exercise, sent, 'x' || i, recording, state, passed, points, most, verdict, deeds FROM n,
+			(SELECT * FROM submissions WHERE learner = '{learner}' AND exercise = 'kill-the-leader' LIMIT 1) AS one`},
 		{"", scripts, "", 401, ""},
 		{"other site", scripts, "", 403, ""},
 		{"Bob", "POST /api/v1/class/scripts/none", "", 404, ""},
@@ -265,6 +273,8 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"Bob", runs, "{recording}", 202, "UPDATE learners SET bytes = 0; UPDATE workshops SET closes = 1, solutions = 0"},
 		{"Bob", exam, "{}", 422, ""},
 		{"Bob", solution, "{}", 422, ""},
+		{"Bob", "GET /api/v1/class/exercises/" + sealed, "", 403, ""},
+		{"Bob", "GET /api/v1/class/work/" + sealed, "", 403, ""},
 		{"guesser", "GET /api/v1/workshop/grades", "", 429, ""},
 		{"guesser", "GET /api/v1/workshop/roster", "", 429, ""},
 	} {

@@ -88,9 +88,24 @@ func (c *call) setExamAllowance() error {
 	if err != nil {
 		return err
 	}
-	return c.saveForPerson(func(ctx context.Context) error {
+	do := func(ctx context.Context) error {
 		return c.Store.SetExamAllowance(ctx, c.workshop, c.Param("learner"), extraMinutes, extraAttempts)
-	})
+	}
+	l, err := c.addressedPerson()
+	if err != nil {
+		return err
+	}
+	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
+	if err != nil {
+		return err
+	}
+	ended := c.workshop.ClockOf(c.Store.Now(), l, attempts).State == "ended"
+	if !ended || !c.wantsConfirmation() || extraMinutes <= l.ExtraMinutes || extraAttempts < l.ExtraAttempts {
+		return c.saveForPerson(do)
+	} else if err := do(c.ctx()); err != nil {
+		return err
+	}
+	return c.redirectTo(c.personPath() + "?saved=1&ended=1")
 }
 
 func (c *call) mergePerson() error {

@@ -12,7 +12,7 @@ func (c *call) showReview() error {
 		return err
 	}
 	held, pages := paginate(book.Held(), c.QueryParams())
-	return c.renderInWorkshop(http.StatusOK, "review", view{"Held": held, "Pager": pages})
+	return c.renderInWorkshop(http.StatusOK, "review", view{"Held": held, "Pager": pages, "Flagged": book.Flagged()})
 }
 
 // reviewRuns accepts or declines the selected runs.

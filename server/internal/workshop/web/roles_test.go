@@ -83,6 +83,14 @@ var access = []struct{ route, body, comes string }{
 	{"GET /class/w/{id}/exam", "", staffRead},
 	{"POST /class/w/{id}/exam/attempts", "change=pause", staffChange},
 	{"POST /class/w/{id}/exam/attempts", "change=end&person={other}", staffChange},
+	{"GET /class/w/{id}/exam/tasks", "", staffRead},
+	// This exam has begun. compose_test.go has the changes that succeed.
+	{"POST /class/w/{id}/exam/tasks", "task=put-and-get", "/class/ /class/ /class/ /class/ 422 404 403 422"},
+	{"POST /class/w/{id}/exam/tasks/change", "remove=all", "/class/ /class/ /class/ /class/ 422 404 403 422"},
+	{"GET /class/w/{id}/grades/{learner}/kill-the-leader/report", "", staffRead},
+	{"GET /class/w/{id}/grades/{learner}/kill-the-leader/report/run.json?run={run}", "", staffRead},
+	{"GET /my/reports/exam-task", "", "/join page 403 page /join /join /join /join"},
+	{"GET /my/reports/exam-task/run.json?run={exam-run}", "", "/join page 403 404 /join /join /join /join"},
 	{"POST /class/w/{id}/exam/results", "", instructorsChange},
 	{"POST /class/w/{id}/announcements", "message=Hello", staffChange},
 	{"POST /class/w/{id}/announcements/withdraw", "announcement={announcement}", staffChange},
@@ -254,6 +262,10 @@ func newTown(t *testing.T) *town {
 			must(err)
 			one.State, one.Verdict = workshop.StateJudged, "{}"
 			must(s.Judged(ctx, one))
+			examRun, err := s.Submit(ctx, l.ID, exam.ID, []byte(RecordingText(exam.ID, 1, 1)), "")
+			must(err)
+			examRun.State, examRun.Verdict, ids["{exam-run}"] = workshop.StateJudged, "{}", examRun.ID
+			must(s.Judged(ctx, examRun))
 			ids["{learner}"], ids["{link}"], ids["{run}"], ids["{recording}"] = l.ID, word, one.ID, RecordingText(e.ID, seed, 2)
 		}
 		for _, name := range []string{"merged", "deleted"} {

@@ -31,6 +31,9 @@ type Task struct {
 	Exam              bool                              // of the mock exam, which has all of its tasks or none
 	Script            bool                              // a runbook
 	Edition           func() (*workshop.Edition, error) // as it is now
+
+	Kind     string // as in package exercises; may be empty
+	Unlisted bool   // an exam task that the course's exam does not have, which only a sealed exam can include
 }
 
 // Reading is a lesson that a workshop may name.

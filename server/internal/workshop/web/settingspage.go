@@ -76,7 +76,13 @@ func (c *call) settingsChange(rules workshop.Rules) staffChange {
 			"as shown here, or keep theirs. %s", c.workshop.ExamMinutes, minutes, q.Text)
 		q.Without = "Save, but use the new duration only for later attempts"
 	}
-	do := func(ctx context.Context) error { return c.Store.SetRulesAndDuration(ctx, c.workshop, rules, minutes) }
+	do := func(ctx context.Context) error {
+		exam, err := c.examFor(rules)
+		if err != nil {
+			return err
+		}
+		return c.Store.SetRulesAndExam(ctx, c.workshop, rules, minutes, exam)
+	}
 	return staffChange{q, store.Everyone, do, (*workshop.Impact).Any}
 }
 
@@ -191,6 +197,9 @@ func (c *call) previewAsLearner() error {
 	}
 	if err := c.Store.Become(c.ctx(), c.cookie, l); err != nil {
 		return err
+	}
+	if c.FormValue("page") == "exam" {
+		return c.Redirect(http.StatusSeeOther, "/exam/?learner="+l.EntryID()+"&class=1")
 	}
 	return c.Redirect(http.StatusSeeOther, "/my/")
 }

@@ -36,7 +36,10 @@ var tabGroups = []struct {
 		{Name: "Groups", Path: "/groups", templates: "groups"},
 		{Name: "Staff", Path: "/staff", templates: "staff"},
 	}},
-	{"Content", []tab{{Name: "Content", Path: "/items", templates: "items add-items"}}},
+	{"Content", []tab{
+		{Name: "Items", Path: "/items", templates: "items add-items"},
+		{Name: "Exam tasks", Path: composePage, templates: "exam-tasks"},
+	}},
 	{"Settings", []tab{
 		{Name: "General", Path: "/settings", templates: "settings storage"},
 		{Name: "Certificates", Path: "/certificates", templates: "certificates"},
@@ -57,7 +60,7 @@ func navigationOf(w *workshop.Workshop, template string) navigation {
 	n := navigation{title: w.Title}
 	for _, group := range tabGroups {
 		tabs := slices.DeleteFunc(slices.Clone(group.tabs), func(t tab) bool {
-			return t.templates == "exam" && w.Item(workshop.ExamUnit).Kind == ""
+			return t.templates == "exam" && !w.HasExam() || t.Path == composePage && !w.Sealed && template != t.templates
 		})
 		i := slices.IndexFunc(tabs, func(t tab) bool { return slices.Contains(strings.Fields(t.templates), template) })
 		n.Groups = append(n.Groups, tab{Name: group.name, Path: tabs[0].Path, Current: i >= 0})

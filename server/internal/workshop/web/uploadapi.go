@@ -55,7 +55,7 @@ func (c *call) appendInputs() error {
 	if err != nil {
 		return err
 	}
-	have := 0
+	have, relation := 0, workshop.Relation("")
 	err = c.withBody(func(body []byte) (err error) {
 		var news workshop.News
 		if json.Unmarshal(body, &news) != nil {
@@ -65,7 +65,11 @@ func (c *call) appendInputs() error {
 		if begun := new(recording.Recording); e.Exam && json.Unmarshal(news.Begun, begun) == nil {
 			_, attempt = e.AssignedRun(begun, c.who.Learner, attempts)
 		}
-		have, err = c.Store.AppendInputs(c.ctx(), c.who.Learner.EntryID(), e.ID, c.session.Device, attempt.ID, &news)
+		if l := c.who.Learner; e.Pool != nil {
+			have, relation, err = c.Store.AppendSealed(c.ctx(), l, e.ID, c.session.Device, attempt.ID, &news)
+		} else {
+			have, err = c.Store.AppendInputs(c.ctx(), l.EntryID(), e.ID, c.session.Device, attempt.ID, &news)
+		}
 		var last recording.Input
 		if n := len(news.Inputs); err == nil && n > 0 && json.Unmarshal(news.Inputs[n-1], &last) == nil {
 			c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptInputs, ID: news.Run, Count: news.From + n, Mark: int64(last.Tick)})
@@ -78,13 +82,26 @@ func (c *call) appendInputs() error {
 				map[string]any{"code": code, "message": sentence(err), "definite": code != "gap", "have": have})
 		}
 	}
-	if errors.Is(err, workshop.ErrInvalidUpdate) || errors.Is(err, workshop.ErrRunTooLong) ||
-		errors.Is(err, workshop.ErrTooManyStarts) {
-		return workshop.Invalid("%v", err)
-	} else if err != nil {
-		return err
+	if err != nil {
+		return refusedUpdate(err)
 	}
-	return c.JSON(http.StatusOK, map[string]any{"have": have})
+	response := view{"have": have}
+	if relation != "" {
+		response["relation"] = relation
+	}
+	return c.JSON(http.StatusOK, response)
+}
+
+// refusedUpdate marks the errors that repeating an upload cannot fix.
+func refusedUpdate(err error) error {
+	for _, refusal := range []error{
+		workshop.ErrInvalidUpdate, workshop.ErrRunTooLong, workshop.ErrTooManyStarts, workshop.ErrTooManyRuns,
+	} {
+		if errors.Is(err, refusal) {
+			return workshop.Invalid("%v", err)
+		}
+	}
+	return err
 }
 
 // submitRun stores a finished run for grading.
@@ -97,6 +114,7 @@ func (c *call) submitRun() error {
 	if err != nil {
 		return err
 	}
+	stored := attempts
 	// A restore may have lost the attempt that gave the run its seed. The run then counts only if staff accept it.
 	if id := c.QueryParam("attempt"); workshop.BrowserID.MatchString(id) {
 		attempts = append(attempts, workshop.ExamAttempt{ID: id})
@@ -116,6 +134,9 @@ func (c *call) submitRun() error {
 		variant, attempt := e.AssignedRun(rec, c.who.Learner, attempts)
 		if variant == nil {
 			return workshop.Invalid("this run is not of your own version of the exercise. Open it from your workshop list")
+		}
+		if e.Pool != nil {
+			return c.submitSealedRun(e, rec, variant, attempt.ID, stored)
 		}
 		return c.submit(workshop.NewRecordingUpload(c.who.Learner.EntryID(), rec, e, variant, attempt.ID))
 	})

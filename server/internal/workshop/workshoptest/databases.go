@@ -31,6 +31,8 @@ var Discard = slog.New(slog.DiscardHandler)
 
 // database is a store's database with a connection for the test, so that the store need not expose its own.
 type database struct {
+	hasSnapshot bool
+
 	*sql.DB
 	url    string   // on PostgreSQL
 	tables []string // of data, as opposed to migrations
@@ -204,10 +206,15 @@ func (db *database) dataTables(t *testing.T) []string {
 	return db.tables
 }
 
-// Snapshot saves the rows of a store from [OpenStore], and returns a function that puts them back. Call it once.
+// Snapshot saves the rows of a store from [OpenStore], and returns a function that puts them back. It replaces
+// the store's previous snapshot.
 func Snapshot(t *testing.T, s *store.Store) (restore func()) {
 	db := connections[s]
 	save, load := "ATTACH ':memory:' AS saved;", "BEGIN;"
+	if db.hasSnapshot {
+		save = "DETACH saved;" + save
+	}
+	db.hasSnapshot = true
 	if OnPostgres { // a replica does not check foreign keys
 		save = "DROP SCHEMA IF EXISTS saved CASCADE; CREATE SCHEMA saved;"
 		load = "BEGIN; SET LOCAL session_replication_role = replica;"

@@ -31,8 +31,10 @@ func PassAll(_ context.Context, _ string, _ *workshop.Edition, decode func() (*r
 // EditionFunc returns the loader of an exercise with two steps and one variant.
 func EditionFunc(id, title string) func() (*workshop.Edition, error) {
 	return func() (*workshop.Edition, error) {
+		spec := json.RawMessage(`{"id":"` + id + `","title":"Task","world":{"members":3},"version":2,` +
+			`"steps":[{"id":"one","title":"One","until":"leader","final":true,"points":6}]}`)
 		return &workshop.Edition{ID: id, Title: title, Lesson: "elections", Minutes: 5, Points: 6, Steps: []string{"One", "Two"},
-			Variants: []workshop.Variant{{SHA256: strings.Repeat("a", 64), Spec: json.RawMessage(`{"id":"` + id + `"}`),
+			Variants: []workshop.Variant{{SHA256: strings.Repeat("a", 64), Spec: spec,
 				Task: "<p>Do it.</p>", Explain: "<p>Why.</p>", Solution: "etcdctl put a b"}}}, nil
 	}
 }
