@@ -49,11 +49,14 @@ document.querySelectorAll<HTMLElement>("[data-live]").forEach(keepFresh);
 filterForms(document).forEach(bindFilters);
 document.querySelectorAll<HTMLElement>("[data-catalog]").forEach(bindCatalog);
 
-onClick(document.querySelector("[data-check-all]"), () => {
-  for (const box of document.querySelectorAll<HTMLInputElement>('input[name="run"]')) {
-    box.checked = true;
-  }
-});
+for (const button of document.querySelectorAll<HTMLButtonElement>("[data-check-all]")) {
+  onClick(button, () => {
+    for (const box of button.form?.querySelectorAll<HTMLInputElement>('input[name="run"]') ?? []) {
+      box.checked = true;
+    }
+  });
+}
+onClick(document.querySelector("[data-print]"), () => print());
 
 // After signing out, this browser's pages no longer belong to the workshop.
 for (const form of document.querySelectorAll<HTMLFormElement>('form[data-confirmation], form[action$="/sign-out"]')) {

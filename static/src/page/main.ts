@@ -641,7 +641,7 @@ async function main(): Promise<void> {
     void import("./runbook/runbook.tsx").then(({ bindRunbooks }) => bindRunbooks(config, bench.runbookActions()));
   }
   const choice = bindSandbox((chosen) => bench.open(chosen)) ?? { world: config.world, script: "" };
-  const goesOn = exam !== undefined && parts !== null && seal !== null && parts.bindExam({ ...config, exam }, bench.lab, seal, bench.keeper, actionsOf(bench));
+  const goesOn = exam !== undefined && parts !== null && seal !== null && parts.bindExam({ ...config, exam }, bench.lab, seal, bench.keeper, actionsOf(bench), dock, bench.layout);
   if (onCall) {
     onCall.bindOnCall(config, bench, dock, bench.layout);
   } else if (config.live) {

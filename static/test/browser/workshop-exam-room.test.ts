@@ -71,6 +71,7 @@ test("three learners take an exam that is paused, closed, reopened and released"
   const lines = await examSolution(ana, TASK);
   await typeLines(ana, ...lines, "etcdctl --endpoints 127.0.0.1:1 --command-timeout 1s get name");
   await saved(ana, 2 + lines.length);
+  assert.equal(await ana.getByRole("button", { name: /^Share/ }).count(), 0);
   await press(ana, "End the exam");
   await press(ana, "End it");
   await ana.getByText("when staff release the results").waitFor();
@@ -155,5 +156,6 @@ test("three learners take an exam that is paused, closed, reopened and released"
   await staff.locator(`tbody a[href*="${TASK}"]`).first().click();
   await staff.getByRole("link", { name: "Watch the run" }).first().click();
   await staff.locator(".xterm .why-button").waitFor();
+  await staff.getByRole("heading", { name: "Back up etcd", level: 2 }).waitFor();
   ignoreComplaints(visit);
 });

@@ -106,6 +106,7 @@ export async function createWorkshop(
   page: Page,
   server: WorkshopServer,
   choice = '[value="kill-the-leader"]',
+  { sealed = false } = {},
 ): Promise<string> {
   await page.goto(await server.setupLink());
   await page.getByLabel("Password").fill("correct horse");
@@ -115,6 +116,10 @@ export async function createWorkshop(
   await page.locator(choice).first().waitFor();
   for (const box of await page.locator(choice).all()) {
     await box.check();
+  }
+  if (!sealed) {
+    await page.getByText("Dates, grading and exam settings").click();
+    await page.getByLabel("Sealed").uncheck();
   }
   await page.getByRole("button", { name: "Create workshop" }).click();
   return page.locator(".room-code").innerText();

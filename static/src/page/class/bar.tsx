@@ -131,10 +131,12 @@ function Bar() {
 }
 
 function Unsent({ upload }: { upload: Waiting }) {
+  const exam = itemOf(upload.key)?.kind === "exam" ? status.value?.exam : undefined;
   const save = async (): Promise<void> => {
     const { download } = await import("../share/files.ts");
     const content = upload.kind === "work" ? upload.body.recording : upload.body;
-    download(`${upload.key}.json`, new Blob([JSON.stringify(content)], { type: "application/json" }));
+    const text = JSON.stringify(content, (name, value) => (exam?.sealed && name === "spec" ? undefined : value));
+    download(`${upload.key}.json`, new Blob([text], { type: "application/json" }));
     if (isRefused(upload)) {
       discard(upload.id);
     }
@@ -142,9 +144,11 @@ function Unsent({ upload }: { upload: Waiting }) {
   return (
     <p class="dialog-text">
       <strong>{itemOf(upload.key)?.title ?? upload.key}:</strong> {upload.problem?.text}{" "}
-      <button type="button" class="button is-small" onClick={() => void save()}>
-        {isRefused(upload) ? strings.uploadRemove : strings.uploadDownload}
-      </button>
+      {(exam?.attempt?.leftMs ?? 0) <= 0 && (
+        <button type="button" class="button is-small" onClick={() => void save()}>
+          {isRefused(upload) ? strings.uploadRemove : strings.uploadDownload}
+        </button>
+      )}
     </p>
   );
 }

@@ -16,6 +16,8 @@ export interface Item {
   readonly points: number;
   readonly most: number;
   readonly done: boolean;
+  /** The address of an exam task's report, once the learner may see it. */
+  readonly report?: string;
 }
 
 export interface ExamStatus {
@@ -29,6 +31,7 @@ export interface ExamStatus {
   readonly latePercent?: number;
   /** Staff have not released the results. */
   readonly withheld?: boolean;
+  readonly sealed?: boolean;
   readonly attempt?: Attempt;
 }
 
@@ -43,6 +46,8 @@ export interface Attempt {
   readonly reopenings?: number;
   readonly number?: number;
   readonly overLimit?: boolean;
+  /** How often it has been resumed or reopened. */
+  readonly breaks?: number;
 }
 
 export interface Status {

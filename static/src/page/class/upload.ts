@@ -17,6 +17,8 @@ export interface RunUpdate {
   readonly take: boolean;
   /** Another device has continued the run instead. Only set in a copy that is sent again. */
   readonly superseded?: boolean;
+  /** In an exam: how many breaks the page knew of when the oldest of the unsent inputs was entered. */
+  readonly breaks?: number | undefined;
 }
 
 /** Each kind is named after its API path. */
@@ -41,6 +43,8 @@ export type Upload = Payload & {
 export const stored = new Map<string, { run: string; have: number; superseded: boolean }>();
 /** The ID of the latest upload whose run another device has taken over. */
 export const takenOver = signal("");
+/** The latest upload whose run is not the main run of its sealed exam task, or only a part of that. */
+export const outrun = signal<{ readonly id: string } | null>(null);
 
 export function deliver(upload: Upload): Promise<Reply<unknown>> {
   const { kind, key, learner, body } = upload;
@@ -67,7 +71,7 @@ export function deliver(upload: Upload): Promise<Reply<unknown>> {
 
 /** Sends the inputs that the server lacks. If its copy has taken another course, both versions are stored. */
 async function deliverRun({ id, key, learner }: Upload, update: RunUpdate): Promise<Reply<unknown>> {
-  const { recording, passed, steps, hints } = update;
+  const { recording, passed, steps, hints, breaks } = update;
   const { inputs, ticks } = recording;
   const take = update.take && !stored.has(id);
   let target = stored.get(id) ?? { run: update.run, have: update.have, superseded: update.superseded === true };
@@ -75,10 +79,14 @@ async function deliverRun({ id, key, learner }: Upload, update: RunUpdate): Prom
     const { run, have: from, superseded } = target;
     const begun = { ...recording, inputs: [], ticks: 0 };
     const news = { run, begun, from, inputs: inputs.slice(from), ticks, passed, steps, hints, take, superseded };
-    const reply = await request(`work/${key}`, news, learner);
+    const reply = await request<{ have: number; relation?: string }>(`work/${key}`, { ...news, breaks }, learner);
     const code = reply.error?.unassigned ? undefined : reply.error?.code;
     if (reply.body !== null) {
       stored.set(id, { ...target, have: inputs.length });
+      const { relation, have } = reply.body;
+      if (relation === "fork" || relation === "behind" || (relation === "main" && have > inputs.length)) {
+        outrun.value = { id };
+      }
     } else if (code === "device") {
       takenOver.value = id;
       if (from === inputs.length) {

@@ -9,8 +9,9 @@ import { showTab } from "../tabs.ts";
 import { randomId } from "./api.ts";
 import { scoped } from "./member.ts";
 import { observed } from "./observed.ts";
-import { enqueue } from "./outbox.ts";
+import { enqueue, waiting } from "./outbox.ts";
 import type { Elsewhere } from "./room.ts";
+import { status } from "./status.ts";
 import { continues, readTold, type Told, toldOf } from "./told.ts";
 import { stored, takenOver } from "./upload.ts";
 
@@ -21,7 +22,8 @@ const WATCHED_MS = 400;
 const toldName = (key: string): string => scoped(`class.told.${key}`);
 
 export class Work {
-  private readonly current = signal<string | null>(null);
+  /** The ID of the latest upload. */
+  readonly current = signal<string | null>(null);
   /** The learner has continued this run on another device. */
   readonly moved = computed(() => takenOver.value === this.current.value);
   private readonly told = new Map<string, Told | null>();
@@ -83,15 +85,20 @@ export class Work {
     return this.exercise()?.steps.filter(({ state }) => state === "passed").length ?? 0;
   }
 
-  private save(): void {
+  /** Queues the page's run as it is now. */
+  save(): void {
     const { lab } = this;
     const passed = this.passed();
     this.last = { at: performance.now(), passed };
     const recording = lab.arriving.value || lab.archive.value !== null ? null : lab.journal.recording();
     const key = recording?.inputs.length ? this.keyOf(recording) : null;
-    if (recording === null || key === null) {
-      return;
+    if (recording !== null && key !== null) {
+      this.upload(key, recording, passed, this.exercise()?.steps.length ?? 0);
     }
+  }
+
+  /** Queues a run of an item. `passed` and `steps` are for the board. */
+  upload(key: string, recording: Recording, passed: number, steps: number): void {
     const { inputs, seed } = recording;
     const before = this.previous(key);
     const same = before !== null && (before.seed ?? seed) === seed && continues(before, inputs);
@@ -105,7 +112,8 @@ export class Work {
     this.current.value = id;
     this.remember(key, { ...toldOf(run, confirmed.run === run ? confirmed.have : have, inputs), seed });
     const hints = inputs.filter(([, input]) => input.type === "hint").length;
-    const steps = this.exercise()?.steps.length ?? 0;
-    enqueue(key, { kind: "work", body: { run, have, recording, passed, steps, hints, take } }, id);
+    const unsent = waiting.peek().find((upload) => upload.id === id);
+    const breaks = unsent?.kind === "work" ? unsent.body.breaks : status.peek()?.exam?.attempt?.breaks;
+    enqueue(key, { kind: "work", body: { run, have, recording, passed, steps, hints, take, breaks } }, id);
   }
 }

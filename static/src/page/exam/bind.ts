@@ -3,18 +3,21 @@ import { h, render } from "preact";
 import { status } from "../class/status.ts";
 import type { LabConfig } from "../config.ts";
 import { element } from "../course/dialog.ts";
+import type { Dock } from "../dock/dock.tsx";
+import type { Layout } from "../dock/layout.ts";
 import { strings } from "../strings.ts";
 import type { Lab } from "../lab.ts";
 import type { Keeper } from "../runs/keeper.ts";
 import { showTab } from "../tabs.ts";
 import { Exam, type ExamActions } from "./exam.ts";
+import { bindIncidents } from "./incident.tsx";
 import type { Sealed } from "./sealed.ts";
 import { ExamBar, ExamView } from "./views.tsx";
 
 export { Sealed } from "./sealed.ts";
 
 /** bindExam puts the exam into its page; true if a sitting goes on, and has the lab. */
-export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, lab: Lab, seal: Sealed, keeper: Keeper, actions: ExamActions): boolean {
+export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, lab: Lab, seal: Sealed, keeper: Keeper, actions: ExamActions, dock: Dock, layout: Layout): boolean {
   const exam = new Exam(config, lab, seal, keeper, actions);
   const intro = document.getElementById("exam-intro");
   const [bar, place] = [document.getElementById("exam-bar"), document.getElementById("exam")];
@@ -29,17 +32,20 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
     if (status.value?.exam !== undefined) {
       intro?.querySelector("h1")?.replaceChildren(strings.examWorkshopTitle);
     }
+    for (const practiceOnly of intro?.querySelectorAll(".lede, .prose") ?? []) {
+      practiceOnly.toggleAttribute("hidden", status.value?.exam?.sealed === true);
+    }
     intro?.toggleAttribute("hidden", exam.sitting.value !== null);
   });
   effect(() => {
     const changing = exam.going && exam.sitting.value?.managed === true && exam.own.value === null;
     // The grace period is for the cluster, not extra time to type.
-    document.getElementById("lab")?.toggleAttribute("inert", exam.busy.value || exam.ending.value || changing || exam.paused);
+    document.getElementById("lab")?.toggleAttribute("inert", exam.busy.value || exam.ending.value || changing || exam.hidesCluster);
   });
   // During a pause, the cluster is hidden and its time does not pass.
   let held = false;
   effect(() => {
-    document.getElementById("lab")?.classList.toggle("is-exam-paused", exam.paused);
+    document.getElementById("lab")?.classList.toggle("is-exam-paused", exam.hidesCluster);
     if (exam.paused && lab.playing.value) {
       held = true;
       queueMicrotask(() => lab.pause());
@@ -56,6 +62,9 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
     const left = exam.paused ? strings.examPausedShort : strings.examMinutesLeft(Math.ceil(exam.left.value / 60_000));
     clock.textContent = exam.going ? left : "";
   });
+  // A dialog that was opened before the attempt started on another device could otherwise be used during it.
+  lab.confined.subscribe((confined) => confined && document.querySelector<HTMLDialogElement>("dialog.share")?.close());
+  bindIncidents(dock, layout);
   exam.goOn();
   exam.followServer();
   return exam.going;

@@ -2,24 +2,27 @@
 
 import { signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
+import type { Spec } from "../../core/spec.ts";
 import { impatient } from "../class/api.ts";
 import { scoped } from "../class/member.ts";
 import { inRoom, runToResume, viewSolution } from "../class/room.ts";
 import { refreshStatus, status } from "../class/status.ts";
+import { outrun } from "../class/upload.ts";
 import { Work } from "../class/work.ts";
 import type { ExerciseConfig, LabConfig, LessonLink } from "../config.ts";
 import { ask } from "../course/dialog.ts";
 import { learner } from "../course/learner.ts";
 import { type Own, ownOf } from "../course/variants.ts";
 import type { Lab } from "../lab.ts";
-import type { Keeper } from "../runs/keeper.ts";
+import type { Found, Keeper } from "../runs/keeper.ts";
 import { loaded } from "../runs/loaded.ts";
 import { keepExam, read, write } from "../storage.ts";
 import { duration, strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
 import type { Sealed } from "./sealed.ts";
+import { askContinuation, forgetSealedTasks, sealedTask } from "./sealedtasks.ts";
 import { isRunning, settle } from "./settle.ts";
-import { end, follow, left, newSitting, percent, readSitting, type Sitting, total, withTask } from "./sitting.ts";
+import { end, follow, left, newSitting, percent, readSitting, type Sitting, type Task, total, withTask } from "./sitting.ts";
 import { isLost, isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
 
 /** What the exam asks of the page. */
@@ -46,6 +49,8 @@ export class Exam {
   /** The text of the task that is worked on; null while it is on its way. */
   readonly own = signal<Own | null>(null);
   readonly problem = signal("");
+  /** The task continues without some inputs that this browser had. */
+  readonly setAside = signal(false);
   /** Something is being put away or fetched: the next thing waits. */
   readonly busy = signal(false);
   /** The exam is over, and its clusters are settling before the report. */
@@ -56,6 +61,8 @@ export class Exam {
   private readonly known: readonly ExerciseConfig[];
   readonly work: Work | null = null;
   private confirmingEnd = false;
+  /** Counts the calls of enter, of which only the latest may take effect. */
+  private entries = 0;
 
   constructor(
     readonly config: LabConfig & Required<Pick<LabConfig, "exam">>,
@@ -72,6 +79,12 @@ export class Exam {
     if (inRoom()) {
       const atTask = () => this.going && this.sitting.value?.managed && this.own.value !== null;
       this.work = new Work(lab, ({ exercise }) => (atTask() && exercise?.id) || null, () => seal.attempt);
+      outrun.subscribe((upload) => {
+        if (upload?.id === this.work?.current.peek() && atTask() && !this.busy.peek() && !this.ending.peek()) {
+          this.keeper.save();
+          this.retry();
+        }
+      });
     }
   }
 
@@ -82,6 +95,11 @@ export class Exam {
   /** Staff have stopped the clock. */
   get paused(): boolean {
     return this.going && this.sitting.value?.paused !== undefined;
+  }
+
+  /** A sealed task's cluster is only for the attempt: staff may reopen that. */
+  get hidesCluster(): boolean {
+    return this.paused || (this.sitting.value?.sealed === true && !this.going);
   }
 
   /** goOn returns to a sitting that this browser has kept; false if there is none that goes on. */
@@ -126,6 +144,7 @@ export class Exam {
 
   /** Follows the server's attempt, which may have started or ended on another device, or been changed by staff. */
   followServer(): void {
+    let breaks: number | undefined;
     status.subscribe(() => {
       const attempt = serverAttempt();
       const { value } = this.sitting;
@@ -146,10 +165,14 @@ export class Exam {
       this.change(follow(value, attempt, Date.now()));
       this.lock(this.going);
       this.tick();
-      if (this.going && value.ended !== null) {
+      const resumed = value.sealed && value.paused !== undefined && !this.paused && this.own.value === null;
+      if (this.going && (value.ended !== null || resumed)) {
         prefetchTasks(attempt);
         void this.enter(value.at);
+      } else if (value.sealed && breaks !== status.value?.exam?.attempt?.breaks) {
+        this.work?.save(); // shows the server that nothing was entered during the break
       }
+      breaks = status.value?.exam?.attempt?.breaks;
     });
   }
 
@@ -160,7 +183,9 @@ export class Exam {
   }
 
   private open(sitting: Sitting): void {
-    this.known.forEach(({ id }) => this.keeper.clear(placeOf(id))); // those of a sitting before are no part of this one
+    for (const { id } of [...this.known, ...sitting.tasks, ...(this.sitting.value?.tasks ?? [])]) {
+      this.keeper.clear(placeOf(id)); // those of a sitting before are no part of this one
+    }
     this.change(sitting);
     this.lock(this.going);
     if (this.going) {
@@ -256,6 +281,11 @@ export class Exam {
   async ownOf(id: string): Promise<Own | null> {
     const config = this.taskOf(id);
     const { value } = this.sitting;
+    if (value?.sealed) {
+      const own = await sealedTask(value.name, id);
+      this.problem.value = own === null && !this.paused ? strings.examTaskFailed : "";
+      return own;
+    }
     if (config === undefined || value === null) {
       return null;
     }
@@ -284,6 +314,9 @@ export class Exam {
     this.change({ ...value, at });
     this.own.value = null;
     const found = task.result === null ? null : this.keeper.find(placeOf(task.id));
+    if (value.sealed) {
+      return this.enterSealed(at, task, found);
+    }
     const resumable = value.managed ? runToResume(task.id, found?.kept.run.recording) : null;
     const [own, saved] = await Promise.all([this.ownOf(task.id), resumable]);
     if (own === null || this.sitting.value?.at !== at || !this.going || this.ending.value) {
@@ -307,6 +340,43 @@ export class Exam {
     }
   }
 
+  /** Continues a task where the server says, after offering it this browser's run. Offline, that run continues. */
+  private async enterSealed(at: number, { id, result }: Task, found: Found | null): Promise<void> {
+    const entry = ++this.entries;
+    const local = found?.kept.run.recording;
+    const steps = result?.steps ?? [];
+    const upload = (run: Recording): void =>
+      this.work?.upload(id, run, steps.filter(({ state }) => state === "passed").length, steps.length);
+    this.setAside.value = false;
+    if (local !== undefined) {
+      upload(local);
+    }
+    const [own, continuation] = await Promise.all([this.ownOf(id), askContinuation(id, local)]);
+    const { value } = this.sitting;
+    if (own === null || value === null || entry !== this.entries || !this.going || this.paused || this.ending.value) {
+      return;
+    }
+    if (continuation === null && found === null && openedAnywhere(id)) {
+      this.problem.value = strings.examTaskFailed;
+      return;
+    }
+    const run = continuation?.run ?? "local";
+    this.setAside.value = continuation?.setAside === true;
+    this.own.value = own;
+    this.lab.concealed.value = (own.variant?.spec as Spec | undefined)?.incident !== undefined;
+    this.change(withTask(value, at, { result: result ?? { steps: [], violations: [] } }));
+    this.keeper.moveTo(placeOf(id));
+    if (run === "local" && found !== null) {
+      this.keeper.goOn(found);
+      this.actions.resume(found.kept.run.recording);
+    } else if (typeof run === "string") {
+      this.actions.begin(own);
+    } else {
+      upload(run); // before anything is typed ahead, which would then be in doubt after a pause
+      this.actions.resume(run);
+    }
+  }
+
   /** Lets the current task settle and saves its run. A run that is still loading settles when the exam ends. */
   private async putAway(): Promise<void> {
     if (!this.going || !isRunning(this.lab)) {
@@ -320,11 +390,11 @@ export class Exam {
     }
   }
 
-  /** Replays and settles a task that a reload interrupted. If its lab does not load, the saved result stands. */
+  /** Replays and settles a task that a reload interrupted. If its lab does not load, the saved result stands. The server settles sealed tasks. */
   private async settleSaved(at: number): Promise<void> {
     const { value } = this.sitting;
     const task = value?.tasks[at];
-    if (value === null || task?.unsettled !== true || !this.going || this.lab.health.value.is === "failed") {
+    if (value === null || value.sealed || task?.unsettled !== true || !this.going || this.lab.health.value.is === "failed") {
       return;
     }
     const found = this.keeper.find(placeOf(task.id));
@@ -417,13 +487,16 @@ export class Exam {
     if (!ended.managed) {
       keepExam(new Date(ended.began).toISOString(), { ...score, seconds: Math.round(((ended.ended ?? 0) - ended.began) / 1000), passed: percent(score) >= this.config.exam.pass });
     }
+    forgetSealedTasks();
     submitAttempt(ended, (id) => this.recordingOf(id));
     showTab("text");
   }
 
   /** While a sitting goes on the grader is not heard, and what is done is done: nobody goes back in time to do it better. */
   private lock(on: boolean): void {
-    this.seal.open = !on && !(this.sitting.peek()?.managed && isWithheld());
+    const { managed = false, sealed = false } = this.sitting.peek() ?? {};
+    this.seal.open = !on && !sealed && !(managed && isWithheld());
+    this.lab.confined.value = sealed || (on && managed);
     this.lab.sealed.value = !this.seal.open;
     this.lab.oneWay.value = on;
   }

@@ -34,6 +34,8 @@ export interface Sitting {
   readonly tasks: readonly Task[];
   /** A workshop server owns the attempt, whose ID is `name`. */
   readonly managed?: boolean;
+  /** Its tasks come only from the server, and each has one run. */
+  readonly sealed?: boolean;
   /** While staff have paused the attempt: the time left, in milliseconds. */
   readonly paused?: number | undefined;
   /** How often staff have reopened the attempt. */
@@ -106,7 +108,7 @@ export function percent({ points, of }: Score): number {
 export function readSitting(text: string | null, ids: readonly string[]): Sitting | null {
   try {
     const kept = JSON.parse(text ?? "null") as Sitting | null;
-    return kept?.version === 1 && kept.tasks.length > 0 && kept.tasks.every(({ id }) => ids.includes(id)) ? kept : null;
+    return kept?.version === 1 && kept.tasks.length > 0 && (kept.sealed || kept.tasks.every(({ id }) => ids.includes(id))) ? kept : null;
   } catch {
     return null;
   }

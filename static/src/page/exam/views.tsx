@@ -8,9 +8,11 @@ import { connection, itemOf, status } from "../class/status.ts";
 import type { Variant } from "../course/variants.ts";
 import { withCode } from "../panels/code.tsx";
 import { readProgress } from "../storage.ts";
-import { linked } from "../site.ts";
+import { at as rooted, linked } from "../site.ts";
 import { duration, stopwatch, strings } from "../strings.ts";
+import { sealed } from "../strings/sealed.ts";
 import type { Exam } from "./exam.ts";
+import { sealedTitle } from "./sealedtasks.ts";
 import { percent, scoreOfTask, type Sitting, type Task, total } from "./sitting.ts";
 import { termsOf } from "./terms.ts";
 import { examItems, gradedScore, isLost, isWithheld, openedAnywhere, pendingResult } from "./workshop.ts";
@@ -64,6 +66,10 @@ function TaskButton({ exam, sitting, task, at }: { exam: Exam; sitting: Sitting;
 }
 
 function titleOf(exam: Exam, id: string): string {
+  const sitting = exam.sitting.value;
+  if (sitting?.sealed) {
+    return sealedTitle(sitting.name, id) ?? sealed.task(1 + sitting.tasks.findIndex((task) => task.id === id));
+  }
   return exam.taskOf(id)?.title ?? id;
 }
 
@@ -101,6 +107,13 @@ function Way({ exam }: { exam: Exam }) {
   const earlier = exam.config.exam.earlier?.length ?? 0;
   return (
     <>
+      {status.value?.exam?.sealed && (
+        <ul class="exam-rules">
+          {sealed.rules.map((rule) => (
+            <li key={rule}>{rule}</li>
+          ))}
+        </ul>
+      )}
       <Begin exam={exam} label={strings.examBegin} note={status.value?.exam ? "" : strings.examBeginNote(exam.config.exam.minutes)} off={off} />
       <p class="problem" role="alert">
         {exam.problem.value}
@@ -168,6 +181,11 @@ function TaskView({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
     <section class="exam-sheet" aria-labelledby="exam-task-title">
       <p class="eyebrow">{strings.examEyebrow(at + 1, tasks.length, task.points)}</p>
       {status.value?.exam?.attempt?.overLimit && <p class="problem">{strings.examOverLimit}</p>}
+      {exam.setAside.value && (
+        <p class="problem" role="alert">
+          {sealed.setAside}
+        </p>
+      )}
       <h1 id="exam-task-title">{titleOf(exam, task.id)}</h1>
       {own?.variant ? <div class="prose" dangerouslySetInnerHTML={{ __html: linked(own.variant.task) }} /> : exam.problem.value === "" ? <p role="status">{strings.examLoading}</p> : <Problem exam={exam} />}
       <div class="button-row exam-moves">
@@ -234,6 +252,7 @@ function Report({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
   const { pass } = exam.config.exam;
   const describe = sitting.managed ? strings.examWorkshopScore : strings.examScore; // a workshop has no pass mark
   const ended = sitting.ended ?? sitting.ends;
+  const Result = sitting.sealed ? SealedResult : TaskReport;
   return (
     <section class="exam-report" aria-labelledby="exam-report-title">
       <p class="eyebrow">{strings.examReport}</p>
@@ -257,12 +276,36 @@ function Report({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
       </p>
       <ol class="exam-results">
         {sitting.tasks.map((task) => (
-          <TaskReport exam={exam} task={task} key={task.id} />
+          <Result exam={exam} task={task} key={task.id} />
         ))}
       </ol>
       <Begin exam={exam} label={strings.examAgain} note={strings.examAgainNote} />
       <Past />
     </section>
+  );
+}
+
+/** Only the server has graded a sealed task. */
+function SealedResult({ exam, task }: { exam: Exam; task: Task }) {
+  const item = itemOf(task.id);
+  const title = titleOf(exam, task.id);
+  return (
+    <li class="exam-result">
+      <h2>
+        {title} <span class="exam-points figure">{`${item?.points ?? 0} / ${task.points}`}</span>
+      </h2>
+      <p class="work-status">{workStatus(task.id) || (task.result === null ? strings.examNotOpened : strings.examNothing)}</p>
+      <ReportLink id={task.id} title={title} />
+    </li>
+  );
+}
+
+function ReportLink({ id, title }: { id: string; title: string }) {
+  const report = itemOf(id)?.report;
+  return report === undefined ? null : (
+    <a class="button is-small" href={rooted(report)} aria-label={sealed.reportOn(title)}>
+      {sealed.report}
+    </a>
   );
 }
 
@@ -283,6 +326,7 @@ function TaskReport({ exam, task }: { exam: Exam; task: Task }) {
         </p>
       ) : null}
       <div class="button-row">
+        {item && <ReportLink id={task.id} title={titleOf(exam, task.id)} />}
         {exam.recordingOf(task.id) === null ? null : (
           <button type="button" class="button is-small" onClick={() => exam.seeRun(task.id, null)}>
             {strings.examSeeRun}

@@ -8,6 +8,7 @@ import { assigned, forgetAssignments, isAssigned } from "../class/room.ts";
 import { type Item, refreshStatus, status } from "../class/status.ts";
 import { ask } from "../course/dialog.ts";
 import { strings } from "../strings.ts";
+import { sealedTask } from "./sealedtasks.ts";
 import { newSitting, type Sitting } from "./sitting.ts";
 import { termsOf } from "./terms.ts";
 
@@ -36,7 +37,13 @@ export function serverAttempt(): Sitting | null {
     paused: stopped === "paused" ? leftMs : undefined,
     reopenings,
   };
-  return { ...newSitting(id, tasks, 0, received - elapsedMs), ...clock, number, managed: true };
+  return {
+    ...newSitting(id, tasks, 0, received - elapsedMs),
+    ...clock,
+    number,
+    managed: true,
+    ...(exam.sealed && { sealed: true }),
+  };
 }
 
 /** Reports whether the server no longer has this browser's attempt, because it was restored from an older backup. */
@@ -80,10 +87,10 @@ export async function startAttempt(): Promise<string> {
 }
 
 /** Fetches the attempt's version of every task, so that the learner can change tasks during an outage. */
-export function prefetchTasks({ tasks }: Sitting): void {
+export function prefetchTasks({ tasks, name, sealed }: Sitting): void {
   forgetAssignments();
   for (const { id } of tasks) {
-    void assigned(id);
+    void (sealed ? sealedTask(name, id) : assigned(id));
   }
 }
 

@@ -12,10 +12,11 @@ import { FollowStatus, FollowView } from "./followview.tsx";
 import type { Workbench } from "./mirror.ts";
 import { showOnLabTab } from "./parts.tsx";
 import { replay, showNote } from "./replay.tsx";
+import { showReportedRun } from "./report.tsx";
 import { watch } from "./watch.tsx";
 
 function parameter(name: string): string {
-  return /^[a-z0-9]+$/.exec(new URLSearchParams(location.search).get(name) ?? "")?.[0] ?? "";
+  return /^[a-z0-9-]+$/.exec(new URLSearchParams(location.search).get(name) ?? "")?.[0] ?? "";
 }
 
 export async function bindLivePage(config: LabConfig, bench: Workbench, dock: Dock): Promise<void> {
@@ -34,6 +35,14 @@ async function openView(config: LabConfig, bench: Workbench, dock: Dock): Promis
     return (await import("./up.tsx")).followUp(bench);
   }
   const [workshop, learner, note] = [parameter("workshop"), parameter("watch"), parameter("note")];
+  const task = parameter("task");
+  if (task && parameter("run")) {
+    const report = workshop
+      ? `/class/w/${workshop}/grades/${parameter("person")}/${task}/report`
+      : `/my/reports/${task}`;
+    await loadLabs();
+    return showReportedRun(bench, report, parameter("run"), Number(parameter("at")) || null);
+  }
   const id = parameter("follow") || parameter("replay");
   if (!id && !note && !(workshop && learner)) {
     return <p>{text.nothingSelected}</p>;

@@ -32,9 +32,10 @@ export function offerPanels(dock: Dock, layout: Layout): void {
   });
 }
 
-export function Monitors({ shift, dock, layout }: { shift: Shift; dock: Dock; layout: Layout }) {
+/** Without a shift, as in an exam, the workload is only shown by `lab workload`. */
+export function Monitors({ shift, dock, layout }: { shift?: Shift; dock: Dock; layout: Layout }) {
   const [shown, show] = useState<Panel>("alerts");
-  if (!shift.lab.concealed.value || shift.incident.identity.value === null || layout.maximized.value) {
+  if (!dock.lab.concealed.value || shift?.incident.identity.value === null || layout.maximized.value) {
     return null;
   }
   const maximize = (): void => {
@@ -48,7 +49,7 @@ export function Monitors({ shift, dock, layout }: { shift: Shift; dock: Dock; la
         {PANELS.map((panel) => (
           <ViewButton key={panel} label={strings.dockTabs[panel]} shown={panel === shown} show={() => show(panel)} />
         ))}
-        <Workload shift={shift} />
+        {shift && <Workload shift={shift} />}
         <MaximizeButton panel={shown} pressed={false} toggle={maximize} />
       </div>
       <div class="dock-panel">

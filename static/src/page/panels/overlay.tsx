@@ -37,9 +37,11 @@ export function Overlay({ lab, coming }: { lab: Lab; coming: ReadonlySignal<Comi
           <button type="button" class="button is-main" onClick={() => lab.runs.restart()}>
             {strings.restart}
           </button>
-          <button type="button" class="button" onClick={() => void saveCrash(lab, health.recording)}>
-            {strings.saveRecording}
-          </button>
+          {!lab.confined.value && (
+            <button type="button" class="button" onClick={() => void saveCrash(lab, health.recording)}>
+              {strings.saveRecording}
+            </button>
+          )}
         </Failure>
       );
   }

@@ -39,7 +39,7 @@ export class Sharing {
         const all = event.first ? [...pieces, event] : [event];
         const last = (event.first ?? 0) + atob(event.text).length === event.bytes;
         pieces = last ? [] : all;
-        if (last) {
+        if (last && !this.refusesInExam()) {
           void snapshots().then((loaded) => loaded?.deliver(lab, all, event));
         }
       }
@@ -50,7 +50,7 @@ export class Sharing {
   async openLink(): Promise<boolean> {
     try {
       const shared = await readFragment(location.hash);
-      return shared !== null && this.show(shared.recording, shared.at);
+      return shared !== null && !this.refusesInExam() && this.show(shared.recording, shared.at);
     } catch (error) {
       this.refuse(strings.openedBroken(error instanceof Error ? error.message : String(error)), null);
       return false;
@@ -134,7 +134,17 @@ export class Sharing {
     return save;
   }
 
+  private refusesInExam(): boolean {
+    if (this.lab.confined.value) {
+      void inform(strings.examConfinedTitle, strings.examConfined);
+    }
+    return this.lab.confined.value;
+  }
+
   private async take(file: Blob): Promise<void> {
+    if (this.refusesInExam()) {
+      return;
+    }
     try {
       if (await isSnapshot(file)) {
         await (await snapshots())?.openSnapshot(this.lab, file);

@@ -35,6 +35,8 @@ export const live = inLocale({
   notNow: "Not now",
 
   live: "Live",
+  runOf: (name: string) => `The run of ${name}. Anything that you enter here stays in this tab.`,
+  backToReport: "Back to the report",
   concealed: "This is an exam task or an incident. You see results and causes that are hidden from the learner.",
   noRun: "This learner has not run a command in one of the workshop's lessons or exercises yet.",
   idle: (minutes: number) =>

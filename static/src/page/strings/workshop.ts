@@ -84,6 +84,8 @@ export const workshop = {
     "accept it. Tell your instructor before you begin again.",
   examPaused: "The exam is paused",
   examPausedText: "Your clock is stopped and your work is saved. This page continues when staff resume the exam.",
+  examConfinedTitle: "Not available in an exam",
+  examConfined: "You cannot save or open runs and files here.",
   examPausedShort: "Paused",
   examEndedBy: { time: "Time ran out.", staff: "Staff ended this attempt.", closing: "The exam closed." },
   examSubmitted: "Your exam is submitted",
