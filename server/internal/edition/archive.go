@@ -63,7 +63,7 @@ func ReadArchive(name string, data []byte) (all []*workshop.Edition, err error) 
 		}
 	}
 	if more := len(mistakes) - maxMistakes; more > 0 {
-		mistakes = append(mistakes[:maxMistakes], fmt.Sprintf("and %d more, which `quorumlab check` lists", more))
+		mistakes = append(mistakes[:maxMistakes], fmt.Sprintf("and %d more, which `quorumlab exercise check` lists", more))
 	}
 	if len(mistakes) > 0 {
 		return nil, workshop.Invalid("nothing was added, because of these errors: %s", strings.Join(mistakes, "; "))
