@@ -98,6 +98,20 @@ test("review and browse modes show progress, and change neither the LMS nor the 
   }
 });
 
+test("the review of a passed attempt keeps its work in the browser, and a new attempt starts empty", () => {
+  const earlier = launch(newBrowser());
+  earlier.pass("a");
+  earlier.pass("b");
+  const browser = newBrowser();
+  const core = { lesson_mode: "review", lesson_status: "passed", score: { raw: "100" } };
+  const reopen = () => launch(browser, core, earlier.api.cmi.suspend_data);
+  const review = reopen();
+  review.pass("optional");
+  assert.equal(review.api.cmi.suspend_data, earlier.api.cmi.suspend_data);
+  assert.deepEqual(Object.keys(reopen().progress().exercises).sort(), ["a", "b", "optional"]);
+  assert.equal(launch(browser).result(), "incomplete 0");
+});
+
 test("progress is reported if the browser refuses storage, or runs out of it", () => {
   const refuse = (): never => assert.fail("refused");
   const blocked = launch(Object.defineProperty(newBrowser(), "localStorage", { get: refuse }));

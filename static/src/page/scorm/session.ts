@@ -13,8 +13,21 @@ const CONFIRMED_KEY = "confirmed";
 /** A learner can be in several activities with one package. Each is an attempt, and the oldest ones give way. */
 const MAX_ATTEMPTS = 4;
 
-/** "review" includes the LMS's browse mode. Nothing is recorded in it, or when "disconnected". */
-export type State = "saved" | "unsaved" | "review" | "disconnected";
+/**
+ * Only "saved" and "unsaved" report to the LMS. "passed" is the review of a passed attempt, whose work stays in the
+ * browser. Nothing is stored in any other "review", which includes the LMS's browse mode, or when "disconnected".
+ */
+export type State = "saved" | "unsaved" | "passed" | "review" | "disconnected";
+
+const isPassed = (status: string): boolean => /^(passed|completed)$/.test(status);
+
+/** Moodle's scorm_check_mode reopens every passed attempt in review mode. */
+function initialState(mode: string, status: string): State {
+  if (mode === "review" && isPassed(status)) {
+    return "passed";
+  }
+  return /^(review|browse)$/.test(mode) ? "review" : "saved";
+}
 
 export class Session {
   state: State;
@@ -40,17 +53,17 @@ export class Session {
   ) {
     const get = (element: string): string => lms?.get(element) ?? "";
     const { attempt, done, others = "" } = decode(get("cmi.suspend_data"), course.steps);
-    this.state =
-      lms === null ? "disconnected" : /^(review|browse)$/.test(get("cmi.core.lesson_mode")) ? "review" : "saved";
+    this.earlierStatus = get("cmi.core.lesson_status");
+    this.state = lms === null ? "disconnected" : initialState(get("cmi.core.lesson_mode"), this.earlierStatus);
     this.attempt = attempt || newAttempt();
     this.done = new Set(done);
     this.others = others;
     this.earlierScore = Number(get("cmi.core.score.raw")) || 0;
-    this.earlierStatus = get("cmi.core.lesson_status");
     this.lesson = get("cmi.core.lesson_location");
 
-    // Work that is not recorded must not be stored either, or the next launch would report it.
-    const student = this.records ? get("cmi.core.student_id") : "";
+    // Work that is not recorded must not be stored either, or the next launch would report it. After a pass, that
+    // changes nothing.
+    const student = this.records || this.state === "passed" ? get("cmi.core.student_id") : "";
     const { localStorage, sessionStorage } =
       (student && this.openBrowser(browser, student, attempt)) || this.openMemory();
     this.shelves = { localStorage: within(localStorage, "", (name, text) => this.hear(name, text)), sessionStorage };
@@ -89,13 +102,13 @@ export class Session {
         "cmi.core.score.max": "100",
         // An updated package can have more steps than the one in which the learner earned the score.
         "cmi.core.score.raw": String(Math.max(score, this.earlierScore)),
-        "cmi.core.lesson_status": /^(passed|completed)$/.test(this.earlierStatus) ? this.earlierStatus : status,
+        "cmi.core.lesson_status": isPassed(this.earlierStatus) ? this.earlierStatus : status,
         "cmi.core.session_time": timespan(performance.now() - this.started),
         "cmi.core.exit": "suspend",
       });
       this.state = saved ? "saved" : "unsaved";
     }
-    if (this.state === "saved") {
+    if (this.state === "saved" || this.state === "passed") {
       this.confirmAttempt();
     }
     this.onChange();

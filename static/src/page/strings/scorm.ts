@@ -9,6 +9,7 @@ export const scorm = inLocale({
   unsaved:
     "Your learning platform has not saved your latest progress. Check your connection. If this message stays, " +
     "open the course again from the platform, in this browser.",
+  passed: "You have passed this course. Further work is saved in this browser, and does not change your result.",
   review: "Your learning platform opened this course for review or preview, so nothing that you do now is recorded.",
   disconnected:
     "This course is not connected to a learning platform, so your progress is not recorded. To record it, " +
