@@ -87,6 +87,8 @@ func (t *Tool) SendScore(ctx context.Context, p *Platform, lineItem, subject str
 	body := map[string]any{
 		"userId": subject, "timestamp": at.UTC().Format(layout), "activityProgress": "Initialized",
 		"gradingProgress": "NotReady",
+		// Canvas would count each update as an attempt, and refuse those beyond the assignment's limit.
+		"https://canvas.instructure.com/lti/submission": map[string]bool{"new_submission": false},
 	}
 	if s.Maximum > 0 {
 		body["scoreGiven"], body["scoreMaximum"] = s.Points, s.Maximum

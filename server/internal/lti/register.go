@@ -36,8 +36,14 @@ func (t *Tool) Discover(ctx context.Context, address, token string) (*Offer, err
 	if err := o.platform("pending").Check(); err != nil {
 		return nil, fmt.Errorf("the configuration of the LMS is invalid: %w", err)
 	}
-	if remote.Origin(o.Registration) != remote.Origin(address) {
-		return nil, fmt.Errorf("the LMS has no registration endpoint on its own host: %.100q", o.Registration)
+	if err := remote.CheckURL(o.Registration); err != nil {
+		return nil, fmt.Errorf("the LMS's registration_endpoint is invalid: %w", err)
+	}
+	// Hosted Canvas serves the configuration on its issuer's host, and registers on the school's. No other host may send
+	// the registration token elsewhere.
+	if origin := remote.Origin(address); origin != remote.Origin(o.Issuer) && origin != remote.Origin(o.Registration) {
+		return nil, fmt.Errorf("the configuration is from %s, which is neither its issuer (%.100q) nor the host of its "+
+			"registration endpoint (%.100q)", origin, o.Issuer, o.Registration)
 	}
 	return o, nil
 }

@@ -61,6 +61,13 @@ func IsRejection(err error) bool {
 	return !throttled && e.Status != http.StatusRequestTimeout
 }
 
+// IsCrash reports whether a platform failed while it handled one request. Unlike a gateway's error, that says nothing
+// about other requests.
+func IsCrash(err error) bool {
+	e, ok := errors.AsType[*StatusError](err)
+	return ok && e.Status == http.StatusInternalServerError
+}
+
 // request is a GET, or a POST if it has a body.
 type request struct {
 	url, scope          string

@@ -81,7 +81,7 @@ async function register(setting: Setting): Promise<void> {
   await page.getByLabel("Registration URL").fill(setting.tool.registrationLink());
   await button(page, "Register").click();
   const frame = await toolFrame(page);
-  await arriveAt(frame, "Register https://localhost");
+  await arriveAt(frame, "Register https://");
   await button(frame, "Register").click();
   await arriveAt(frame, "localhost is registered");
   await button(frame, "Finish").click();

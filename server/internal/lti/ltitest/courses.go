@@ -6,24 +6,6 @@ import (
 	"slices"
 )
 
-// Role is a role in a course.
-type Role string
-
-const (
-	Learner    Role = "Learner"
-	Instructor Role = "Instructor"
-	Assistant  Role = "TeachingAssistant" // a sub-role: sent together with Instructor
-)
-
-// Member is a user in a course. The ID is the sub claim.
-type Member struct {
-	ID       string `json:"id"`
-	Name     string `json:"name"`
-	Email    string `json:"email"`
-	Role     Role   `json:"role"`
-	Inactive bool   `json:"inactive"`
-}
-
 // Link is a resource link: an activity in a course.
 type Link struct {
 	ID                   string // assigned by the platform
@@ -39,6 +21,7 @@ type course struct {
 	id, title string
 	history   []string // the courses that it was copied from, latest first
 	members   []Member
+	groups    []string // a Moodle group's ID is its position, from 1
 	links     []Link
 	items     []*lineItem
 }
@@ -65,6 +48,25 @@ func (p *Platform) CopyCourse(courseID string) string {
 		p.addLink(c, link)
 	}
 	return c.id
+}
+
+// ResetCourse is Moodle's course reset: the course keeps its ID and links, and loses its students and grades.
+func (p *Platform) ResetCourse(courseID string) {
+	defer p.lock()()
+	c := p.course(courseID)
+	c.members = slices.DeleteFunc(c.members, func(m Member) bool { return m.Role == Learner })
+	for _, item := range c.items {
+		clear(item.points)
+	}
+}
+
+// EndEnrollments makes all students inactive, as at the end of a term.
+func (p *Platform) EndEnrollments(courseID string) {
+	defer p.lock()()
+	members := p.course(courseID).members
+	for i, m := range members {
+		members[i].Inactive = m.Inactive || m.Role == Learner
+	}
 }
 
 // SetMember adds a member, or replaces the one with the same ID.

@@ -1,6 +1,6 @@
 // Package ltitest is a fake LTI 1.3 platform for tests. It shares no code with the tool that it tests, and it is as
-// strict as Moodle or Canvas, depending on its [Mode]. A refusal gives the reason in its body. It has no sign-in and
-// no cookies, so serve it on loopback only.
+// strict as Moodle or Canvas, depending on its [Mode]. Comments name the source that a behavior follows; neither
+// system was run. A refusal gives the reason in its body. It has no sign-in and no cookies, so serve it on loopback only.
 //
 // # Without a browser
 //
@@ -37,7 +37,7 @@
 // # Modes
 //
 //	                       Moodle                             Canvas
-//	Issuer                 the base URL                       [CanvasIssuer]
+//	Issuer                 the base URL                       on [CanvasHost], like the configuration
 //	Discovery              open                               needs the registration token
 //	Registration response  application_type is an array       no deployment_id
 //	Names and addresses    sent                               sent only as privacy_level allows
@@ -45,7 +45,11 @@
 //	Service URLs           need ?type_id=                     need a User-Agent
 //	Next page              rel=next                           rel="next"
 //	Roles in a roster      short names                        URIs
+//	Assistant              Instructor, but listed as Learner  Instructor and TeachingAssistant
+//	Manager                Instructor, and not listed         the institution's Administrator, and not listed
+//	Sections               IDs, in a launch                   names, in a launch and in a roster with rlid
 //	Stale score            409 unless newer in whole seconds  400 if older
-//	Not FullyGraded        blanks the grade                   ignored, unless PendingManual
+//	Not FullyGraded        blanks the grade                   the same, unless PendingManual
+//	Each score             replaces the grade                 uses an attempt, unless new_submission is false
 //	Not a student          400                                422, as for an unpublished item
 package ltitest

@@ -22,6 +22,8 @@ type lineItem struct {
 	unpublished  bool
 	updated      map[string]time.Time // by user: the timestamp of the last accepted score
 	points       map[string]float64   // by user
+	attempts     map[string]int       // by user
+	allowed      int                  // attempts; 0 for no limit
 }
 
 // Score is a score as a tool sent it.
@@ -36,11 +38,17 @@ type Score struct {
 	Submission       struct {
 		SubmittedAt time.Time `json:"submittedAt"`
 	} `json:"submission"`
+	Canvas struct {
+		NewSubmission *bool `json:"new_submission"`
+	} `json:"https://canvas.instructure.com/lti/submission"`
 
 	// The platform adds these.
 	LineItem string `json:"lineItem"` // its URL
 	Refused  string `json:"refused"`  // the reason, or empty if the score was accepted
 }
+
+// usesAttempt follows new_submission? in Canvas's app/controllers/lti/ims/scores_controller.rb.
+func (s Score) usesAttempt() bool { return s.Canvas.NewSubmission == nil || *s.Canvas.NewSubmission }
 
 // Grade is a filled cell of the gradebook. The points are scaled to the line item's maximum.
 type Grade struct {
@@ -84,10 +92,18 @@ func (p *Platform) SetPublished(courseID, linkID string, published bool) {
 	}
 }
 
+// LimitAttempts sets the allowed attempts of every assignment in a course. Only Canvas mode checks it.
+func (p *Platform) LimitAttempts(courseID string, allowed int) {
+	defer p.lock()()
+	for _, item := range p.course(courseID).items {
+		item.allowed = allowed
+	}
+}
+
 func (p *Platform) addLineItem(c *course, clientID string, item *lineItem) {
 	item.id, item.clientID = p.newID("item"), clientID
 	item.URL = p.serviceURL(c, "lineitems/"+item.id)
-	item.updated, item.points = map[string]time.Time{}, map[string]float64{}
+	item.updated, item.points, item.attempts = map[string]time.Time{}, map[string]float64{}, map[string]int{}
 	c.items = append(c.items, item)
 }
 
@@ -153,11 +169,13 @@ func (p *Platform) serveScore(w http.ResponseWriter, r *http.Request, c *course,
 	}
 	item.updated[s.UserID] = s.Timestamp
 	graded := s.GradingProgress == "FullyGraded" || p.mode == Canvas && s.GradingProgress == "PendingManual"
-	switch {
-	case s.Given != nil && graded:
+	if s.Given != nil && graded {
 		item.points[s.UserID] = *s.Given * item.Maximum / s.Maximum
-	case s.Given == nil || p.mode == Moodle:
+	} else { // reset_score? in Canvas
 		delete(item.points, s.UserID)
+	}
+	if s.usesAttempt() {
+		item.attempts[s.UserID]++
 	}
 	if p.mode == Canvas {
 		return writeJSON(w, http.StatusOK, "application/json", object{"resultUrl": item.URL + "/results/" + s.UserID})
@@ -179,11 +197,16 @@ func (p *Platform) checkScore(c *course, item *lineItem, s Score) error {
 	member, _ := c.member(s.UserID)
 	last := item.updated[s.UserID]
 	switch {
-	case member.Role != Learner || member.Inactive:
+	case s.UserID == p.options.FailsFor:
+		return refusal{http.StatusInternalServerError, "Internal Server Error"}
+	case !member.has(Learner):
 		status := byMode(p, http.StatusBadRequest, http.StatusUnprocessableEntity)
 		return refusal{status, "User not found in course or is not a student"}
 	case p.mode == Canvas && item.unpublished:
 		return refusal{http.StatusUnprocessableEntity, "This assignment is still unpublished"}
+	case p.mode == Canvas && s.usesAttempt() && item.allowed > 0 && item.attempts[s.UserID] >= item.allowed:
+		// verify_attempts_for_online_upload
+		return refusal{http.StatusUnprocessableEntity, "The maximum number of allowed attempts has been reached"}
 	case p.mode == Canvas && s.Timestamp.Before(last):
 		return refusal{http.StatusBadRequest, "Provided timestamp is before the last updated timestamp"}
 	case p.mode == Moodle && s.Timestamp.Unix() <= last.Unix():

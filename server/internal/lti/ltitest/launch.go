@@ -125,19 +125,14 @@ func (p *Platform) authorize(query url.Values) (Form, error) {
 
 func (p *Platform) claims(m message, nonce string) object {
 	c, now := m.course, p.options.Now().Unix()
-	member, enrolled := c.member(m.userID)
-	// Everyone teaches somewhere in the institution, which says nothing about this course.
-	roles := []string{vocabulary + "institution/person#Instructor", vocabulary + "system/person#User"}
-	if enrolled && !member.Inactive {
-		roles = append(roles, member.Role.uris()...)
-	}
+	member, _ := c.member(m.userID)
 	claims := object{
 		"iss": p.endpoints().Issuer, "aud": m.tool.ClientID, "sub": m.userID, "nonce": nonce, "iat": now, "exp": now + 300,
 		ltiClaim + "version":         "1.3.0",
 		ltiClaim + "deployment_id":   m.tool.DeploymentID,
 		ltiClaim + "target_link_uri": m.target,
-		ltiClaim + "roles":           roles,
-		ltiClaim + "custom":          m.custom(),
+		ltiClaim + "roles":           p.launchRoles(member, m.link.ID != ""),
+		ltiClaim + "custom":          p.custom(c, member, m.tool.Custom, m.link.Custom),
 		ltiClaim + "context":         object{"id": c.id, "label": c.id, "title": c.title},
 		ltiClaim + "tool_platform":   object{"guid": "lms.test", "name": "Test LMS", "product_family_code": p.mode},
 	}
@@ -180,12 +175,13 @@ func (p *Platform) serviceClaims(m message) object {
 }
 
 // custom returns the custom parameters. An unknown variable is sent unchanged.
-func (m message) custom() object {
-	custom := object{}
-	for _, parameters := range []map[string]string{m.tool.Custom, m.link.Custom} {
+func (p *Platform) custom(c *course, m Member, sets ...map[string]string) object {
+	custom, variables := object{}, p.variables(c, m)
+	for _, parameters := range sets {
 		for name, value := range parameters {
-			if custom[name] = value; value == "$Context.id.history" {
-				custom[name] = strings.Join(m.course.history, ",")
+			custom[name] = value
+			if substitute, known := variables[value]; known {
+				custom[name] = substitute
 			}
 		}
 	}
@@ -206,11 +202,4 @@ func (p *Platform) personal(tool Tool, m Member) object {
 		fields["email"] = m.Email
 	}
 	return fields
-}
-
-func (r Role) uris() []string {
-	if r == Assistant {
-		return append(Instructor.uris(), vocabulary+"membership/Instructor#TeachingAssistant")
-	}
-	return []string{vocabulary + "membership#" + string(r)}
 }

@@ -19,21 +19,24 @@ const (
 	Canvas Mode = "canvas"
 )
 
-// CanvasIssuer is the issuer in Canvas mode. As with hosted Canvas, no endpoint is on its host.
-const CanvasIssuer = "https://canvas.lms.test"
+// CanvasHost is the issuer's host in Canvas mode, unless Options.Issuer is set. As with hosted Canvas, it serves only
+// the OpenID configuration.
+const CanvasHost = "canvas.lms.test"
 
 // Options are the settings and faults of a platform. Its functions must not call the platform.
 type Options struct {
 	URL      string           // the base URL, without a path
+	Issuer   string           // in Canvas mode: the base URL of another host that leads to the platform
 	Client   *http.Client     // fetches the keys of tools
 	Now      func() time.Time // the platform's clock
 	PageSize int              // of rosters and line item lists; initially 2
 
-	Outage       bool // the token endpoint, AGS and NRPS return 503
-	Throttle     int  // the next Throttle requests to them return 403, as Canvas does
-	OmitLineItem bool // launches have no lineitem claim
-	OmitNames    bool // launches and rosters have no names or email addresses
-	SingleItem   bool // Deep Linking has accept_multiple set to false
+	Outage       bool   // the token endpoint, AGS and NRPS return 503
+	Throttle     int    // the next Throttle requests to them return 403, as Canvas does
+	FailsFor     string // the scores of this user return 500
+	OmitLineItem bool   // launches have no lineitem claim
+	OmitNames    bool   // launches and rosters have no names or email addresses
+	SingleItem   bool   // Deep Linking has accept_multiple set to false
 
 	AlterClaims func(claims map[string]any) // changes each ID token before it is signed
 	WrongKey    bool                        // ID tokens name the published key, but another key signs them
@@ -116,7 +119,8 @@ func (p *Platform) Endpoints() Endpoints {
 
 func (p *Platform) endpoints() Endpoints {
 	base := p.options.URL
-	return Endpoints{byMode(p, base, CanvasIssuer), base + "/authorize", base + "/token", base + "/jwks"}
+	issuer := byMode(p, base, cmp.Or(p.options.Issuer, "https://"+CanvasHost))
+	return Endpoints{issuer, base + "/authorize", base + "/token", base + "/jwks"}
 }
 
 func (p *Platform) lock() (unlock func()) {

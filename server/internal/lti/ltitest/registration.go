@@ -76,7 +76,9 @@ func (p *Platform) registrationURL(link string) string {
 	if strings.Contains(link, "?") {
 		separator = "&"
 	}
-	configuration := p.options.URL + "/.well-known/openid-configuration"
+	// Canvas's DynamicRegistrationController#oidc_configuration_url uses the issuer's host, while
+	// SecurityController#openid_configuration names a registration endpoint on the school's.
+	configuration := p.endpoints().Issuer + "/.well-known/openid-configuration"
 	return link + separator + url.Values{"openid_configuration": {configuration}, "registration_token": {token}}.Encode()
 }
 

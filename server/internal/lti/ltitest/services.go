@@ -127,18 +127,21 @@ func page[T any](p *Platform, w http.ResponseWriter, r *http.Request, list []T, 
 
 func (p *Platform) serveRoster(w http.ResponseWriter, r *http.Request, c *course, tool Tool) error {
 	const mediaType = "application/vnd.ims.lti-nrps.v2.membershipcontainer+json"
-	members, err := page(p, w, r, c.members, mediaType)
+	// Canvas's MembershipsProvider accepts the course's own ID as a resource link. Moodle looks it up as an activity.
+	link := r.URL.Query().Get("rlid")
+	if link != "" && (p.mode == Moodle || link != c.id) {
+		return refusal{byMode(p, http.StatusNotFound, http.StatusBadRequest), "unknown rlid"}
+	}
+	unlisted := func(m Member) bool { return !m.listed() }
+	members, err := page(p, w, r, slices.DeleteFunc(slices.Clone(c.members), unlisted), mediaType)
 	if err != nil {
 		return err
 	}
 	listed := []object{}
 	for _, m := range members {
-		entry := object{"user_id": m.ID, "status": "Active", "roles": m.Role.uris()}
-		if p.mode == Moodle && m.Role != Assistant { // a sub-role has no short name
-			entry["roles"] = []Role{m.Role}
-		}
-		if m.Inactive {
-			entry["status"] = "Inactive"
+		entry := object{"user_id": m.ID, "status": "Active", "roles": p.rosterRoles(m)}
+		if link != "" { // NamesAndRolesSerializer#message
+			entry["message"] = []object{{ltiClaim + "custom": p.custom(c, m, tool.Custom)}}
 		}
 		maps.Copy(entry, p.personal(tool, m))
 		listed = append(listed, entry)

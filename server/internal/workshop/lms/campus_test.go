@@ -41,6 +41,7 @@ func runbookEdition() (*workshop.Edition, error) {
 type campus struct {
 	*ltitest.Platform
 	t       *testing.T
+	mode    ltitest.Mode
 	dir     string
 	sites   Sites
 	clock   atomic.Int64
@@ -73,8 +74,8 @@ var toolKeys = sync.OnceValue(func() (keys lti.Keys) {
 
 // newCampus registers the platform dynamically.
 func newCampus(t *testing.T, mode ltitest.Mode) *campus {
-	c := &campus{Platform: ltitest.New(mode), t: t, dir: t.TempDir()}
-	c.sites = Sites{"lms.test": c.Platform}
+	c := &campus{Platform: ltitest.New(mode), t: t, mode: mode, dir: t.TempDir()}
+	c.sites = Sites{"lms.test": c.Platform, ltitest.CanvasHost: c.Platform}
 	c.clock.Store(time.Now().UnixMicro())
 	c.Set(func(o *ltitest.Options) {
 		o.URL, o.Client, o.Now = "https://lms.test", &http.Client{Transport: c.sites}, c.now

@@ -166,14 +166,17 @@ func TestRegistrationNeedsAnUnusedLink(t *testing.T) {
 	b.Open(c.RegistrationURL(link)).Submit("", "registration_token=wrong").Expect(422, "401")
 	impostor := ltitest.New(ltitest.Moodle)
 	impostor.Set(func(o *ltitest.Options) { o.URL = "https://other.test" })
+	registration := "https://other.test/"
 	c.sites["other.test"] = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		own := "https://other.test/"
 		w.Write([]byte(JSONText(Object{
 			"issuer": c.Endpoints().Issuer, "authorization_endpoint": own, "token_endpoint": own, "jwks_uri": own,
-			"registration_endpoint": own,
+			"registration_endpoint": registration,
 		})))
 	})
 	b.Open(impostor.RegistrationURL(link)).Submit("").Expect(422, "already registered with other keys")
+	registration = "https://lms.test/register"
+	b.Open(impostor.RegistrationURL(link)).Submit("").Expect(422, "neither its issuer")
 
 	action, fields := b.Open(c.RegistrationURL(link)).Form("")
 	b.Send(action, fields).Expect(200, "is registered").Send(action, fields).Expect(404, "no longer works")

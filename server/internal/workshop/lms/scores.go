@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// An outage is retried for as long as it lasts, with a pause that doubles.
+	// An outage, or a score on which the LMS crashes, is retried for as long as that lasts, with a pause that doubles.
 	firstOutagePause = 5 * time.Second
 	maxOutagePause   = 10 * time.Minute
 	// A rejected score is tried MaxRejections times, with a pause that quadruples.
@@ -43,10 +43,9 @@ func (s *Syncer) sendScores(ctx context.Context, c *store.Course, w *workshop.Wo
 		failure := s.Tool.SendScore(ctx, c.Platform, columns[i].URL, o.Subject, score, now)
 		if ctx.Err() != nil {
 			return ctx.Err()
-		} else if failure != nil && !lti.IsRejection(failure) {
+		} else if failure != nil && !lti.IsRejection(failure) && !lti.IsCrash(failure) {
 			s.Log.Warn("grades are waiting for an LMS", "platform", c.Platform.ID, "workshop", w.ID, "error", failure.Error())
-			wait := min(firstOutagePause<<min(c.Failures, 10), maxOutagePause)
-			return s.Store.RecordOutage(ctx, c, fmt.Sprintf("%.500s", failure), s.Store.Now().Add(wait))
+			return s.Store.RecordOutage(ctx, c, fmt.Sprintf("%.500s", failure), s.Store.Now().Add(outagePause(c.Failures)))
 		}
 		if err := s.recordResponse(ctx, c, o, failure); err != nil {
 			return err
@@ -55,8 +54,12 @@ func (s *Syncer) sendScores(ctx context.Context, c *store.Course, w *workshop.Wo
 	return nil
 }
 
-// recordResponse stores that the LMS has accepted or rejected a score. Either ends an outage.
-func (s *Syncer) recordResponse(ctx context.Context, c *store.Course, o *store.OutgoingScore, rejection error) error {
+func outagePause(failures int) time.Duration {
+	return min(firstOutagePause<<min(failures, 10), maxOutagePause)
+}
+
+// recordResponse stores the LMS's response to one score. Any response ends an outage.
+func (s *Syncer) recordResponse(ctx context.Context, c *store.Course, o *store.OutgoingScore, failure error) error {
 	if c.Problem != "" {
 		if err := s.Store.RecordOutage(ctx, c, "", time.Time{}); err != nil {
 			return err
@@ -64,11 +67,16 @@ func (s *Syncer) recordResponse(ctx context.Context, c *store.Course, o *store.O
 		c.Problem, c.Failures = "", 0
 	}
 	o.State, o.Problem = workshop.DeliverySent, ""
-	if rejection != nil {
-		s.Log.Warn("an LMS rejected a grade", "platform", c.Platform.ID, "learner", o.Learner, "error", rejection.Error())
-		o.State, o.Problem = workshop.DeliveryWaiting, rejection.Error()
-		o.RetryAt = s.Store.Now().Add(firstRejectionPause << (2 * o.Failures))
-		if o.Failures++; o.Failures >= MaxRejections {
+	if failure != nil {
+		s.Log.Warn("an LMS rejected a grade", "platform", c.Platform.ID, "learner", o.Learner, "error", failure.Error())
+		o.State, o.Problem = workshop.DeliveryWaiting, failure.Error()
+		wait := outagePause(o.Failures)
+		if !lti.IsCrash(failure) {
+			wait = firstRejectionPause << (2 * min(o.Failures, MaxRejections))
+		}
+		o.RetryAt = s.Store.Now().Add(wait)
+		o.Failures++
+		if o.Failures >= MaxRejections && !lti.IsCrash(failure) {
 			o.State = workshop.DeliveryFailed
 		}
 	}

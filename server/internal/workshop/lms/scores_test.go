@@ -324,3 +324,26 @@ func TestAnotherWorkshopRemovesNoGrades(t *testing.T) {
 	c.earn("two", ExerciseA, 1)
 	c.expectGrades(time.Hour, "one Kill the leader 3/6", "two Kill the leader 1/6")
 }
+
+func TestAChangedGradeUsesNoCanvasAttempt(t *testing.T) {
+	c := newCampus(t, ltitest.Canvas).connect(ExerciseA)
+	c.LimitAttempts(c.course, 1)
+	for points := 1; points <= 3; points++ {
+		c.earn("one", ExerciseA, points)
+		c.expectGrades(0, fmt.Sprintf("one Kill the leader %d/6", points))
+	}
+}
+
+func TestAServerErrorDelaysOnlyItsScore(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.Set(func(o *ltitest.Options) { o.FailsFor = "one" })
+	c.earn("one", ExerciseA, 6)
+	for round := range 2 * lms.MaxRejections {
+		c.settle(time.Hour)
+		c.override("two", ExerciseA, fmt.Sprint(round%2))
+		c.expectGrades(0, fmt.Sprintf("two Kill the leader %d/6", round%2))
+	}
+	ExpectNoText(t, c.page("/lms").Expect(200, "500", "Next try").Body, "Grades are waiting")
+	c.Set(func(o *ltitest.Options) { o.FailsFor = "" })
+	c.expectGrades(10*time.Minute, "one Kill the leader 6/6", "two Kill the leader 1/6")
+}

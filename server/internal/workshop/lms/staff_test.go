@@ -73,9 +73,12 @@ func TestStaffRolesFollowTheCourse(t *testing.T) {
 		base := site + "/class/w/" + c.workshop().ID
 		b := c.launch(c.browser(), "colleague", ExerciseA).Submit("/lti/account")
 		b.Send(base+"/tokens", url.Values{"name": {"Script"}}).Expect(200)
-		c.enroll("colleague", ltitest.Assistant)
-		c.settle(time.Hour)
-		b.Open(base + "/grades").Expect(200).Open(base + "/items/add").Expect(403)
+		c.settle(0)
+		if c.mode == ltitest.Canvas { // Moodle reports no assistants
+			c.enroll("colleague", ltitest.Assistant)
+			c.settle(time.Hour)
+			b.Open(base + "/grades").Expect(200).Open(base + "/items/add").Expect(403)
+		}
 		c.DropMember(c.course, "colleague")
 		c.DropMember(c.course, "teacher")
 		c.settle(time.Hour)

@@ -19,7 +19,7 @@ type OutgoingScore struct {
 	Column, Subject, Learner string
 	State                    workshop.Delivery
 	Attempted, RetryAt       time.Time
-	Failures                 int // rejections of this grade
+	Failures                 int // how often the LMS has not accepted this grade
 	Problem                  string
 }
 

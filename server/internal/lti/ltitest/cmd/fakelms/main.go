@@ -55,7 +55,9 @@ func serve(mode ltitest.Mode, addr, certFile, keyFile, public string) error {
 	}
 
 	p := ltitest.New(mode)
-	p.Set(func(o *ltitest.Options) { o.URL, o.Client = "https://"+base.Host, loopbackClient(cert.Leaf) })
+	p.Set(func(o *ltitest.Options) {
+		o.URL, o.Issuer, o.Client = "https://"+base.Host, "https://"+listener.Addr().String(), loopbackClient(cert.Leaf)
+	})
 	course := p.AddCourse("Course One")
 	for _, m := range []ltitest.Member{
 		{ID: "instructor-1", Name: "Instructor One", Role: ltitest.Instructor},
