@@ -746,6 +746,7 @@ components:
               lms: { type: object, additionalProperties: { type: string }, description: As in the gradebook. }
               group: { type: string }
               joined: { type: boolean, description: False for a person on the roster who has not signed in yet. }
+              enrollment: { enum: [left, test], description: "Present if the person has left their LMS course, or is its test user." }
     Gradebook:
       type: object
       required: [title, exercises, people]
@@ -786,6 +787,7 @@ components:
               group: { type: string }
               subtotals: { type: array, items: { type: number }, description: "In the same order as `parts`." }
               weighted: { type: number, description: "In percent, if the workshop has weights." }
+              enrollment: { enum: [left, test], description: "Present if the person has left their LMS course, or is its test user." }
         parts:
           description: Sections and the exam, if the request asks for subtotals.
           type: array

@@ -1,7 +1,11 @@
 package class
 
 import (
+	"database/sql"
+	"errors"
 	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -64,4 +68,26 @@ func checkWorkshopsOf13b49b9a(t *testing.T, s *Store) {
 	learner.expect("/api/v1/class/runs", `"attemptsLeft":0`)
 	learner.expect("/join/z3fdtmamkaxd4jqtldzy5nosdr", "You are Learner Delta")
 	learner.expect("/api/v1/class/runs", `"stopped":"paused"`, `"leftMs":2638374`)
+}
+
+// That release deleted a person who left an LMS course. One whom staff deleted afterwards has another time there.
+func TestPeopleWhomARosterDeletedReturnWithoutAccess(t *testing.T) {
+	SQLiteOnly(t)
+	sample := t.TempDir()
+	file := filepath.Join(sample, "class.sqlite")
+	NoError(t, os.WriteFile(file, []byte(ReadFile(t, sampleOf13b49b9a, "class.sqlite")), 0o600))
+	db, err := sql.Open("sqlite", file)
+	NoError(t, err)
+	_, err = db.Exec(`UPDATE learners SET dropped = 5, deleted = CASE name WHEN 'Learner Alpha' THEN 5 ELSE 6 END
+		WHERE name IN ('Learner Alpha', 'Learner Beta')`)
+	NoError(t, errors.Join(err, db.Close()))
+
+	site := serveSample(t, restoreSample(t, sample))
+	owner := newBrowser(t, site).signIn("instructor", "fixture open password")
+	ExpectNoText(t, owner.expect("/class/w/pludhxowqhdghgj3/grades", "Learner Alpha", "left the course"), "Learner Beta")
+	visitor := newBrowser(t, site)
+	visitor.expect("/certificate/cp7rurfr2uf4hkcdbsjthuh3am", "Learner Alpha", "25.16")
+	if _, page := visitor.read(visitor.client.Get(site + "/join/dn6ataarz3zslpr4cz3l44z5x4")); strings.Contains(page, "You are") {
+		t.Errorf("their personal link works:\n%s", page)
+	}
 }

@@ -34,6 +34,8 @@ type Row struct {
 	Group     string
 	Subtotals []float64 // one for each of the book's parts
 	Weighted  float64   // percent; written if any part has a weight
+
+	Enrollment string // "left" or "test" for such a person from an LMS course, and otherwise empty
 }
 
 // Cell is a mark.
@@ -49,6 +51,12 @@ func (b *Book) CSV(w io.Writer) error {
 	lines := [][]string{slices.Concat([]string{"Name"}, b.headings(), summaryHeadings, rosterHeadings, b.partHeadings())}
 	for _, r := range b.Rows {
 		lines = append(lines, slices.Concat([]string{quote(r.Name)}, r.marks(""), r.summary(), r.roster(), b.partCells(r)))
+	}
+	if slices.ContainsFunc(b.Rows, func(r Row) bool { return r.Enrollment != "" }) {
+		lines[0] = append(lines[0], "Enrollment")
+		for i, r := range b.Rows {
+			lines[i+1] = append(lines[i+1], r.Enrollment)
+		}
 	}
 	return write(w, lines)
 }

@@ -37,6 +37,8 @@ type (
 		Group     string    `json:"group,omitempty"`
 		Subtotals []float64 `json:"subtotals,omitempty"` // in the order of the parts
 		Weighted  *float64  `json:"weighted,omitempty"`
+
+		Enrollment string `json:"enrollment,omitempty"`
 	}
 	jsonCell struct {
 		Exercise string   `json:"exercise"`         // its id
@@ -57,6 +59,7 @@ func (b *Book) JSON(w io.Writer) error {
 	}
 	for _, r := range b.Rows {
 		row := jsonRow{ID: r.ID, Name: r.Name, Key: r.Key, Email: r.Email, LMS: r.LMS, Marks: []jsonCell{}, Total: r.Total}
+		row.Enrollment = r.Enrollment
 		if row.Group, row.Subtotals = r.Group, r.Subtotals; b.weighted() {
 			row.Weighted = &r.Weighted
 		}

@@ -465,6 +465,7 @@ restore that file to undo the restore.`,
 		},
 	}
 	cmd.PersistentFlags().StringVar(&folder, "data", "", "`DIR` that contains the workshop database")
-	cmd.AddCommand(link, backup, restore, add, moveCommand(database), ltiCommands{with, publicURL}.command())
+	signIn := ltiCommands{with, publicURL}
+	cmd.AddCommand(link, backup, restore, add, moveCommand(database), signIn.command(), signIn.testSignIn())
 	return cmd
 }

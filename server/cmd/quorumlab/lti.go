@@ -90,12 +90,15 @@ Login URL:                 %s
 Deep Linking URL:          %s
 Key set URL:               %s
 Custom parameter:          %s
+Sections, in Canvas:       %s
+Groups, in Moodle:         %s
 
 If the LMS cannot reach the key set, paste the current key in one of these forms:
 
 %s
 
-%s`, base+lti.LaunchPath, base+lti.LoginPath, base+lti.DeepLinkPath, base+lti.KeySetPath, lti.HistorySetting, asJWK, asPEM)
+%s`, base+lti.LaunchPath, base+lti.LoginPath, base+lti.DeepLinkPath, base+lti.KeySetPath, lti.HistorySetting,
+			lti.CanvasSectionsSetting, lti.MoodleSectionsSetting, asJWK, asPEM)
 		return nil
 	})
 }

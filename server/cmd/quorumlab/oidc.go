@@ -19,6 +19,7 @@ const oidcSecretVariable = "QUORUMLAB_OIDC_CLIENT_SECRET"
 type oidcOptions struct {
 	issuer, clientID, secretFile string
 	instructors                  []string
+	trustEmail                   bool
 }
 
 func (o *oidcOptions) register(flags *pflag.FlagSet) {
@@ -28,6 +29,8 @@ func (o *oidcOptions) register(flags *pflag.FlagSet) {
 		"`FILE` that contains the client secret (default: the value of $"+oidcSecretVariable+")")
 	flags.StringSliceVar(&o.instructors, "oidc-instructor", nil,
 		"give this verified email `ADDRESS`, or everyone at @DOMAIN, an instructor account when they sign in")
+	flags.BoolVar(&o.trustEmail, "oidc-trust-email", false,
+		"accept the email addresses of --oidc-issuer even if it does not mark them as verified")
 }
 
 var addressOrDomain = regexp.MustCompile(`^[^@\s]*@[^@\s]+$`)
@@ -35,7 +38,7 @@ var addressOrDomain = regexp.MustCompile(`^[^@\s]*@[^@\s]+$`)
 // provider returns nil if single sign-on is off.
 func (o *oidcOptions) provider(hasWorkshops bool) (*sso.Provider, error) {
 	switch {
-	case o.issuer == "" && (o.clientID != "" || o.secretFile != "" || len(o.instructors) > 0):
+	case o.issuer == "" && (o.clientID != "" || o.secretFile != "" || len(o.instructors) > 0 || o.trustEmail):
 		return nil, errors.New("the other --oidc flags require --oidc-issuer")
 	case o.issuer == "":
 		return nil, nil
@@ -64,5 +67,7 @@ func (o *oidcOptions) provider(hasWorkshops bool) (*sso.Provider, error) {
 		return nil, errors.New("--oidc-issuer requires the client secret, as one line of UTF-8 in --oidc-client-secret-file or in $" +
 			oidcSecretVariable)
 	}
-	return &sso.Provider{Issuer: o.issuer, ClientID: o.clientID, ClientSecret: secret, Instructors: o.instructors}, nil
+	return &sso.Provider{
+		Issuer: o.issuer, ClientID: o.clientID, ClientSecret: secret, Instructors: o.instructors, TrustEmail: o.trustEmail,
+	}, nil
 }

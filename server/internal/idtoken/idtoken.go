@@ -106,7 +106,7 @@ func (e Expected) Verify(ctx context.Context, raw string, now time.Time) (*oidc.
 	case age > MaxAge || age < -maxSkew:
 		return nil, Refuse(Expired, "the token was issued at %s; check both clocks", token.IssuedAt.UTC().Format(time.RFC3339))
 	case token.Subject == "" || len(token.Subject) > 255:
-		return nil, Refuse(Misconfigured, "the token does not identify a user")
+		return nil, Refuse(Misconfigured, "the token does not identify a user: the claim sub is missing or too long")
 	}
 	return token, nil
 }

@@ -111,3 +111,6 @@ func (l *Launch) LineItemsScope() string {
 	}
 	return ""
 }
+
+// AcceptsScores reports whether a launch allows sending grades.
+func (l *Launch) AcceptsScores() bool { return slices.Contains(l.Grades.Scope, scoreScope) }

@@ -23,6 +23,13 @@ const (
 	historyVariable  = "$Context.id.history"
 	// HistorySetting is the custom parameter for a registration by hand.
 	HistorySetting = historyParameter + "=" + historyVariable
+
+	sectionsParameter = "quorumlab_sections"
+	canvasSections    = "$com.instructure.User.sectionNames"
+	moodleGroups      = "$Moodle.Person.userGroupIds"
+	// The custom parameters with which a platform reports sections.
+	CanvasSectionsSetting = sectionsParameter + "=" + canvasSections
+	MoodleSectionsSetting = sectionsParameter + "=" + moodleGroups
 )
 
 const (
@@ -33,14 +40,19 @@ const (
 // Launch is a verified message from a platform. It can be stored as JSON.
 type Launch struct {
 	User
+	Claims map[string]any `json:"-"` // all that the token had
+
 	Nonce      string   `json:"nonce"`
 	Type       string   `json:"https://purl.imsglobal.org/spec/lti/claim/message_type"`
 	Version    string   `json:"https://purl.imsglobal.org/spec/lti/claim/version"`
 	Deployment string   `json:"https://purl.imsglobal.org/spec/lti/claim/deployment_id"`
 	Roles      []string `json:"https://purl.imsglobal.org/spec/lti/claim/roles"`
 
-	Context struct{ ID, Label, Title string } `json:"https://purl.imsglobal.org/spec/lti/claim/context"`
-	Link    struct{ ID string }               `json:"https://purl.imsglobal.org/spec/lti/claim/resource_link"`
+	Context  struct{ ID, Label, Title string } `json:"https://purl.imsglobal.org/spec/lti/claim/context"`
+	Link     struct{ ID string }               `json:"https://purl.imsglobal.org/spec/lti/claim/resource_link"`
+	Platform struct {
+		Product string `json:"product_family_code"`
+	} `json:"https://purl.imsglobal.org/spec/lti/claim/tool_platform"`
 	// Custom is any JSON, because PHP encodes an empty object as an array.
 	Custom any `json:"https://purl.imsglobal.org/spec/lti/claim/custom"`
 	LIS    struct {
@@ -69,7 +81,20 @@ func (l *Launch) AcceptsSeveral() bool {
 }
 
 // Member returns the user as the course's roster would list them.
-func (l *Launch) Member() Member { return l.User.member(l.Subject, l.LIS.SourcedID, l.Roles) }
+func (l *Launch) Member() Member { return l.User.member(l.Subject, l.LIS.SourcedID, l.Roles, l.Custom) }
+
+// RosterURL is "" if the platform shares no roster. Canvas adds custom parameters, and so sections, to the roster of a
+// resource link, for which it also accepts the course's own ID.
+func (l *Launch) RosterURL() string {
+	address, err := url.Parse(l.Roster.URL)
+	if err != nil || l.Roster.URL == "" || l.Platform.Product != "canvas" || sectionsIn(l.Custom) == nil {
+		return l.Roster.URL
+	}
+	query := address.Query()
+	query.Set("rlid", l.Context.ID)
+	address.RawQuery = query.Encode()
+	return address.String()
+}
 
 // CourseTitle is never empty.
 func (l *Launch) CourseTitle() string { return cmp.Or(l.Context.Title, l.Context.Label, "LMS course") }
@@ -130,7 +155,7 @@ func (t *Tool) Verify(ctx context.Context, p *Platform, raw string) (*Launch, er
 		return nil, err
 	}
 	l := &Launch{}
-	if err := token.Claims(l); err != nil {
+	if err := cmp.Or(token.Claims(l), token.Claims(&l.Claims)); err != nil {
 		return nil, idtoken.Refuse(idtoken.Misconfigured, "cannot read the LTI claims: %w", err)
 	}
 	switch {
@@ -139,7 +164,7 @@ func (t *Tool) Verify(ctx context.Context, p *Platform, raw string) (*Launch, er
 	case l.Deployment == "" || len(p.Deployments) > 0 && !slices.Contains(p.Deployments, l.Deployment):
 		return nil, p.UnknownDeployment(l.Deployment)
 	case l.Context.ID == "" || len(l.Context.ID) > 255:
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "the launch is not from a course; place the tool in a course")
+		return nil, idtoken.Refuse(idtoken.Misconfigured, "the launch is not from a course (no context claim); place the tool in a course")
 	case l.IsDeepLinking() && remote.CheckURL(l.DeepLinking.ReturnURL) != nil:
 		return nil, idtoken.Refuse(idtoken.Misconfigured, "deep_link_return_url: %w", remote.CheckURL(l.DeepLinking.ReturnURL))
 	}

@@ -3,19 +3,8 @@ package lti
 import (
 	"cmp"
 	"context"
-	"errors"
+	"encoding/json"
 	"strings"
-)
-
-// Role is a person's role in a course, in ascending order of rights.
-type Role int
-
-// Roles. They are stored, so their values must not change.
-const (
-	NoRole Role = iota
-	Learner
-	Assistant
-	Instructor
 )
 
 // User is what a launch or a roster says about a person. A platform's privacy settings can omit the names and address.
@@ -31,38 +20,37 @@ type User struct {
 type Member struct {
 	Subject, Name, Email string
 	StudentID            string
-	Role                 Role
+	Roles                []string // URIs or short names
+	Sections             []string // nil if the platform does not say
 }
 
-func (u User) member(subject, studentID string, roles []string) Member {
+func (u User) member(subject, studentID string, roles []string, custom any) Member {
 	name := cmp.Or(strings.TrimSpace(u.Name), strings.TrimSpace(u.GivenName+" "+u.FamilyName))
 	if strings.HasPrefix(studentID, "$") { // Canvas leaves the variable if there is no ID
 		studentID = ""
 	}
-	return Member{Subject: subject, Name: name, Email: u.Email, StudentID: studentID, Role: roleOf(roles)}
+	return Member{subject, name, u.Email, studentID, roles, sectionsIn(custom)}
 }
 
-// roleOf considers only course roles. A student can be an instructor at the institution, and an assistant also has the
-// role Instructor, of which theirs is a sub-role.
-func roleOf(roles []string) Role {
-	const membership = "http://purl.imsglobal.org/vocab/lis/v2/membership"
-	has := map[string]bool{}
-	for _, role := range roles {
-		has[strings.TrimLeft(strings.TrimPrefix(role, membership), "#/")] = true
+// sectionsIn reads the custom parameter for sections. Canvas sends names as a JSON array, and Moodle the IDs of groups,
+// separated by commas. Either leaves a variable that it does not know unchanged.
+func sectionsIn(custom any) []string {
+	all, _ := custom.(map[string]any)
+	text, sent := all[sectionsParameter].(string)
+	names := []string{}
+	if !sent || strings.HasPrefix(text, "$") {
+		return nil
+	} else if strings.HasPrefix(text, "[") && json.Unmarshal([]byte(text), &names) == nil {
+		return names
 	}
-	switch {
-	case has["Instructor#TeachingAssistant"] || has["TeachingAssistant"]:
-		return Assistant
-	case has["Instructor"]:
-		return Instructor
-	case has["Learner"]:
-		return Learner
+	for _, id := range strings.FieldsFunc(text, func(r rune) bool { return r == ',' }) {
+		names = append(names, "Group "+id)
 	}
-	return NoRole
+	return names
 }
 
-// Members returns the active members of a course who have a role. It returns all of them or an error, because the
-// caller removes everyone who is missing.
+// Members returns the active members of a course. It returns all of them or an error, because the caller removes
+// everyone who is missing.
 func (t *Tool) Members(ctx context.Context, p *Platform, address string) (all []Member, err error) {
 	type page struct {
 		Members []struct {
@@ -71,6 +59,9 @@ func (t *Tool) Members(ctx context.Context, p *Platform, address string) (all []
 			SourcedID string   `json:"lis_person_sourcedid"`
 			Status    string   `json:"status"`
 			Roles     []string `json:"roles"`
+			Message   []struct {
+				Custom any `json:"https://purl.imsglobal.org/spec/lti/claim/custom"`
+			} `json:"message"`
 		} `json:"members"`
 	}
 	get := request{url: address, scope: rosterScope, accept: "application/vnd.ims.lti-nrps.v2.membershipcontainer+json"}
@@ -80,14 +71,14 @@ func (t *Tool) Members(ctx context.Context, p *Platform, address string) (all []
 	}
 	for _, one := range pages {
 		for _, m := range one.Members {
-			member := m.member(m.ID, m.SourcedID, m.Roles)
-			if member.Role != NoRole && m.ID != "" && len(m.ID) <= 255 && cmp.Or(m.Status, "Active") == "Active" {
-				all = append(all, member)
+			var custom any
+			if len(m.Message) > 0 {
+				custom = m.Message[0].Custom
+			}
+			if m.ID != "" && len(m.ID) <= 255 && cmp.Or(m.Status, "Active") == "Active" {
+				all = append(all, m.member(m.ID, m.SourcedID, m.Roles, custom))
 			}
 		}
-	}
-	if len(all) == 0 {
-		return nil, errors.New("the LMS returned an empty roster, which was ignored")
 	}
 	return all, nil
 }

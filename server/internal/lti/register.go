@@ -83,8 +83,13 @@ func (t *Tool) Register(ctx context.Context, o *Offer, token, base, name string)
 func registration(o *Offer, base, name string) map[string]any {
 	public, _ := url.Parse(base)
 	deepLinking := map[string]any{"type": deepLinkingRequest, "target_link_uri": base + DeepLinkPath, "label": name}
-	if o.Platform.Product == "canvas" {
+	custom := map[string]string{historyParameter: historyVariable}
+	switch o.Platform.Product {
+	case "canvas":
 		deepLinking["placements"] = []string{"assignment_selection", "link_selection"}
+		custom[sectionsParameter] = canvasSections
+	case "moodle":
+		custom[sectionsParameter] = moodleGroups
 	}
 	return map[string]any{
 		"application_type": "web", "client_name": name,
@@ -95,7 +100,7 @@ func registration(o *Offer, base, name string) map[string]any {
 		"https://purl.imsglobal.org/spec/lti-tool-configuration": map[string]any{
 			"domain": public.Host, "target_link_uri": base + LaunchPath, "messages": []any{deepLinking},
 			"claims":            []string{"iss", "sub", "name", "given_name", "family_name", "email"},
-			"custom_parameters": map[string]string{historyParameter: historyVariable},
+			"custom_parameters": custom,
 			// Canvas would otherwise omit names and email addresses.
 			"https://canvas.instructure.com/lti/privacy_level": "public",
 		},

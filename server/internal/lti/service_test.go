@@ -102,17 +102,14 @@ func TestOnlyTheNextLinkIsFollowed(t *testing.T) {
 	}
 }
 
-func TestOnlyCourseRolesCount(t *testing.T) {
-	const vocabulary = "http://purl.imsglobal.org/vocab/lis/v2/"
-	for roles, want := range map[string]Role{
-		"institution/person#Instructor system/person#Administrator": NoRole,
-		"institution/person#Instructor membership#Learner":          Learner,
-		"membership#Mentor": NoRole,
-		"membership#Instructor membership/Instructor#TeachingAssistant": Assistant,
-		"membership#Learner membership#Instructor":                      Instructor,
+func TestSections(t *testing.T) {
+	for value, want := range map[any]string{
+		`["A, Monday","B"]`: `["A, Monday" "B"]`, "7,12": `["Group 7" "Group 12"]`, "": "[]", "[]": "[]",
+		canvasSections: "unknown", 7: "unknown",
 	} {
-		if got := roleOf(strings.Fields(vocabulary + strings.ReplaceAll(roles, " ", " "+vocabulary))); got != want {
-			t.Errorf("%s: role %d, want %d", roles, got, want)
+		names := sectionsIn(map[string]any{sectionsParameter: value})
+		if got := fmt.Sprintf("%q", names); got != want && (names != nil || want != "unknown") || names == nil && want == "[]" {
+			t.Errorf("%v: %#v, want %s", value, names, want)
 		}
 	}
 }

@@ -2,11 +2,11 @@
 package sso
 
 import (
-	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
-	"slices"
+	"net/url"
 	"strings"
 	"sync"
 	"time"
@@ -16,6 +16,7 @@ import (
 
 	"quorumlab/server/internal/idtoken"
 	"quorumlab/server/internal/remote"
+	"quorumlab/server/internal/workshop"
 )
 
 // CallbackPath is the redirect URI, under the server's public URL.
@@ -27,31 +28,33 @@ const discoveryLife = time.Hour
 // Provider is this server's registration with an identity provider. It is safe for concurrent use.
 type Provider struct {
 	Issuer, ClientID, ClientSecret string
-	// Instructors are the email addresses, and the domains after an @, that get an instructor account by signing in.
-	Instructors []string
+	Instructors                    []string // see [workshop.SignInPolicy]
+	TrustEmail                     bool
 
 	mu    sync.Mutex
 	known *discovered
 }
 
 type discovered struct {
-	endpoint oauth2.Endpoint
-	keys     oidc.KeySet
-	at       time.Time
+	*oidc.Provider
+	keys oidc.KeySet
+	at   time.Time
 }
 
-// Person is who has signed in. Issuer and Subject identify them; the rest can change.
-type Person struct {
-	Issuer, Subject, Name string
-	Email                 string // in lower case, and empty unless the provider has verified it
+// userInfoTimeout is short, because a sign-in continues without the response.
+const userInfoTimeout = 5 * time.Second
+
+// Result is who has signed in, and what that was concluded from.
+type Result struct {
+	workshop.Identity
+	Token, UserInfo workshop.Claims // UserInfo is nil if it was not needed or could not be used
+	UserInfoProblem string
 }
 
-// MayInstruct reports whether the operator allows a person to create an instructor account.
-func (p *Provider) MayInstruct(who Person) bool {
-	return who.Email != "" && slices.ContainsFunc(p.Instructors, func(allowed string) bool {
-		allowed = strings.ToLower(allowed)
-		return allowed == who.Email || strings.HasPrefix(allowed, "@") && strings.HasSuffix(who.Email, allowed)
-	})
+// Policy returns the operator's decisions.
+func (p *Provider) Policy() workshop.SignInPolicy {
+	issuer, _ := url.Parse(p.Issuer) // the operator's flag has been checked
+	return workshop.SignInPolicy{Issuer: p.Issuer, Source: issuer.Hostname(), Instructors: p.Instructors, TrustEmail: p.TrustEmail}
 }
 
 func withClient(ctx context.Context) context.Context {
@@ -80,7 +83,7 @@ func (p *Provider) discover(ctx context.Context) (*discovered, error) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.known = &discovered{provider.Endpoint(), oidc.NewRemoteKeySet(withClient(context.Background()), config.JWKSURL),
+	p.known = &discovered{provider, oidc.NewRemoteKeySet(withClient(context.Background()), config.JWKSURL),
 		time.Now()}
 	return p.known, nil
 }
@@ -93,7 +96,7 @@ func (p *Provider) Check(ctx context.Context) error {
 
 func (p *Provider) config(d *discovered, base string) *oauth2.Config {
 	return &oauth2.Config{
-		ClientID: p.ClientID, ClientSecret: p.ClientSecret, Endpoint: d.endpoint, RedirectURL: base + CallbackPath,
+		ClientID: p.ClientID, ClientSecret: p.ClientSecret, Endpoint: d.Endpoint(), RedirectURL: base + CallbackPath,
 		Scopes: []string{oidc.ScopeOpenID, "profile", "email"},
 	}
 }
@@ -113,34 +116,52 @@ func (p *Provider) AuthRequest(ctx context.Context, base string, proof idtoken.P
 }
 
 // Exchange returns the person for whom a code was issued. Every error is an [idtoken.Refusal].
-func (p *Provider) Exchange(ctx context.Context, base, code string, proof idtoken.Proof, now time.Time) (Person, error) {
+func (p *Provider) Exchange(ctx context.Context, base, code string, proof idtoken.Proof, now time.Time) (*Result, error) {
 	d, err := p.discover(ctx)
 	if err != nil {
-		return Person{}, err
+		return nil, err
 	}
 	response, err := p.config(d, base).Exchange(withClient(ctx), code, oauth2.VerifierOption(proof.Derive("verifier")))
 	if err != nil {
-		return Person{}, p.exchangeRefusal(err)
+		return nil, p.exchangeRefusal(err)
 	}
 	raw, _ := response.Extra("id_token").(string)
 	token, err := idtoken.Expected{Issuer: p.Issuer, ClientID: p.ClientID, Keys: d.keys}.Verify(ctx, raw, now)
 	if err != nil {
-		return Person{}, err
+		return nil, err
 	}
-	var claims struct {
-		Name     string `json:"name"`
-		Username string `json:"preferred_username"`
-		Email    string `json:"email"`
-		Verified any    `json:"email_verified"` // a boolean, or a string at some providers
+	result := &Result{}
+	if err := token.Claims(&result.Token); err != nil {
+		return nil, idtoken.Refuse(idtoken.Misconfigured, "cannot read the claims: %w", err)
+	} else if err := proof.Check(token.Nonce); err != nil {
+		return nil, err
 	}
-	if err := token.Claims(&claims); err != nil {
-		return Person{}, idtoken.Refuse(idtoken.Misconfigured, "cannot read the claims: %w", err)
+	if p.Policy().NeedsUserInfo(result.Token) && d.UserInfoEndpoint() != "" {
+		if err := result.readUserInfo(ctx, d, response, token.Subject); err != nil {
+			return nil, err
+		}
 	}
-	who := Person{Issuer: p.Issuer, Subject: token.Subject, Name: cmp.Or(claims.Name, claims.Username)}
-	if claims.Verified == true || claims.Verified == "true" {
-		who.Email = strings.ToLower(claims.Email)
+	result.Identity = p.Policy().Identify(result.Token, result.UserInfo)
+	return result, nil
+}
+
+// readUserInfo fails only if the response is about someone else; see OpenID Connect Core, section 5.3.2. People whom the
+// server knows need no profile, and must not depend on this endpoint.
+func (r *Result) readUserInfo(ctx context.Context, d *discovered, access *oauth2.Token, subject string) error {
+	ctx, cancel := context.WithTimeout(withClient(ctx), userInfoTimeout)
+	defer cancel()
+	info, err := d.UserInfo(ctx, oauth2.StaticTokenSource(access))
+	switch {
+	case err != nil: // the provider's text can quote the token
+		r.UserInfoProblem = fmt.Sprintf("UserInfo could not be read: %.200s", strings.ReplaceAll(err.Error(), access.AccessToken, "…"))
+	case info.Subject == "":
+		r.UserInfoProblem = "UserInfo was ignored, because its claim sub is missing"
+	case info.Subject != subject:
+		return idtoken.Refuse(idtoken.Untrusted, "the claim sub of UserInfo differs from that of the ID token")
+	default:
+		return info.Claims(&r.UserInfo) // the library has already parsed them
 	}
-	return who, proof.Check(token.Nonce)
+	return nil
 }
 
 // exchangeRefusal omits the provider's description, which can quote the code or the client secret.

@@ -178,6 +178,8 @@ func (w *Workshop) ExamBlocked(now time.Time, l *Learner, attempts ExamAttempts)
 	switch dates := w.ExamWindow(l); {
 	case dates.Closed(now):
 		return Invalid("the exam is closed")
+	case w.ExamAwaitsDates() && !l.Trial:
+		return Invalid("the exam is not open yet. Your instructor has to set its dates")
 	case now.Before(dates.Opens):
 		return Invalid("the exam opens on %s", FormatDate(dates.Opens))
 	case len(attempts) >= w.AttemptLimit(l):

@@ -58,6 +58,7 @@ func (b *Gradebook) Sheet() (*sheet.Book, error) {
 	}
 	for _, row := range b.Rows {
 		one := sheet.Row{ID: row.ID, Name: row.Name, Key: row.Key, Email: row.Email, Total: row.Points}
+		one.Enrollment = row.Enrollment()
 		if row.LMS != "" {
 			if err := json.Unmarshal([]byte(row.LMS), &one.LMS); err != nil {
 				return nil, err

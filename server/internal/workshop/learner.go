@@ -30,6 +30,10 @@ type Learner struct {
 	ErasedAttempts   int       // exam attempts that were used before the person erased their data
 	ErasureRequested time.Time // zero unless a request waits for staff
 
+	Left      time.Time // when they left their LMS course, which ends their access; see [Learner.Access]
+	Test      bool      // an LMS's stand-in for a student
+	NotSameAs string    // the entries that staff have told apart from this one, separated by spaces
+
 	Entry       string          // the entry by which the person was looked up
 	RosterEntry string          // the entry that has Key, Email and LMS
 	Parent      string          // the entry that this one was merged into directly
@@ -94,6 +98,10 @@ func (l *Learner) absorb(alias *Learner) {
 	l.Until, l.Seen = latest(l.Until, alias.Until), latest(l.Seen, alias.Seen)
 	l.ExtraMinutes, l.ExtraAttempts = max(l.ExtraMinutes, alias.ExtraMinutes), max(l.ExtraAttempts, alias.ExtraAttempts)
 	l.Group, l.ErasureRequested = cmp.Or(l.Group, alias.Group), latest(l.ErasureRequested, alias.ErasureRequested)
+	if alias.Left.IsZero() { // leaving marks all entries, so one without the mark was enrolled when it was merged
+		l.Left = time.Time{}
+	}
+	l.Test = l.Test && alias.Test
 	l.ErasedAttempts += alias.ErasedAttempts
 	l.Bytes += alias.Bytes
 	l.Revision += alias.Revision

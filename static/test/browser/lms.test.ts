@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, type TestContext, test } from "node:test";
 import type { Frame, Page } from "playwright-core";
 import { FakeLms, type Mode, Tool } from "./lti.ts";
-import { REGISTRATION_TOKEN, startOidcProvider } from "./oidc-provider.ts";
+import { REGISTRATION_TOKEN, startIdentityProvider, startOidcProvider } from "./oidc-provider.ts";
 import { requires, waitUntil } from "./programs.ts";
 import { inBothThemes, Visit } from "./visit.ts";
 import { ignoreComplaints, KILL_THE_LEADER, submitted, typeLines, verified } from "./workshop.ts";
@@ -105,7 +105,10 @@ async function connectCourse(page: Page): Promise<void> {
   await arriveAt(frame, "Choose activities");
   await frame.locator('[value="kill-the-leader"]').check();
   await frame.locator('[value*="leader-and-followers"]').check();
+  await frame.locator('[value="exam:"]').check();
   await button(frame, "Add to the course").click();
+  await arriveAt(frame, "When does the exam open?");
+  await button(frame, "Decide later").click();
   await link(page, EXERCISE).waitFor();
 }
 
@@ -131,7 +134,7 @@ async function expectItem({ tool }: Setting, page: Page, hash: string, name: str
 
 async function overrideGrade(page: Page, name: string, points: string): Promise<void> {
   await link(page, "Grades").click();
-  await page.getByRole("row", { name }).getByRole("link", { name: "no grade" }).click();
+  await page.getByRole("row", { name }).getByRole("link", { name: "no grade" }).first().click();
   await page.getByLabel("Points").fill(points);
   await page.getByLabel("Reason").fill("Shown in class");
   await button(page, "Save").click();
@@ -311,4 +314,23 @@ test("oidc-provider registers the tool, launches it, and gives it a roster token
   await page.waitForURL(/\/people$/);
   const learners = page.getByRole("link", { name: /^Learner (One|Two)$/ });
   assert.deepEqual(await learners.allInnerTexts(), ["Learner One", "Learner Two"]);
+});
+
+test("a sign-in with oidc-provider's defaults is explained by a test, and then works", installed, async (t) => {
+  const tool = await sharedTool();
+  const client = { id: "lab", secret: "a secret" };
+  const issuer = await startIdentityProvider(t, tool, client);
+  tool.server.env = { ...tool.server.env, QUORUMLAB_OIDC_CLIENT_SECRET: client.secret };
+  const flags = ["--oidc-issuer", issuer, "--oidc-client-id", client.id, "--oidc-instructor", "@example.edu"];
+  await tool.restart(() => Promise.resolve(), ...flags);
+  const page = await visit.open({}, "https://");
+  await page.goto(tool.server.admin("test-sign-in").trim());
+  await arriveAt(page, "Test a sign-in");
+  await button(page, "Test signing in with localhost").click();
+  await arriveAt(page, "Test result");
+  await page.getByRole("row", { name: 'email UserInfo "teacher@example.edu"' }).waitFor();
+
+  await page.goto(`${tool.url}/class/`);
+  await page.getByRole("button", { name: /^Sign in with/ }).click();
+  await page.getByText("Signed in as Teacher One").waitFor();
 });

@@ -70,10 +70,10 @@ export class Tool {
   }
 
   /** The server stops gracefully, because a killed one could hold a course's lease for two more minutes. */
-  async restart(meanwhile: () => Promise<void>): Promise<void> {
+  async restart(meanwhile: () => Promise<void>, ...flags: string[]): Promise<void> {
     await this.server.kill("SIGTERM");
     await meanwhile();
-    await this.server.start("--url", this.url);
+    await this.server.start("--url", this.url, ...flags);
   }
 
   /** Forgets what an earlier test has set or observed. Its registration stays. */

@@ -1,4 +1,4 @@
-/** npm's oidc-provider as an LTI platform. Unlike the fake LMS, it is an independent implementation of OpenID Connect. */
+/** npm's oidc-provider as an LTI platform and an identity provider: an independent OpenID Connect implementation. */
 
 import { generateKeyPairSync, randomUUID } from "node:crypto";
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
@@ -30,6 +30,11 @@ interface Provider {
 
 interface GrantContext {
   oidc: { provider: Provider; client: { clientId: string }; session: { accountId: string } };
+}
+
+async function newProvider(issuer: string, settings: object): Promise<Provider> {
+  const unbundled = "oidc-provider"; // the bundler leaves a computed import alone
+  return new (await import(unbundled)).Provider(issuer, settings);
 }
 
 function launchClaims(issuer: string, tool: Tool) {
@@ -121,10 +126,34 @@ export async function startOidcProvider(t: TestContext, tool: Tool) {
     }
   });
   const issuer = `https://localhost:${port}`;
-  const unbundled = "oidc-provider"; // the bundler leaves a computed import alone
-  const provider: Provider = new (await import(unbundled)).Provider(issuer, await configuration(issuer, tool));
+  const provider = await newProvider(issuer, await configuration(issuer, tool));
   for (const event of ["registration_create.error", "authorization.error", "grant.error", "server_error"]) {
     provider.on(event, (_, error) => t.diagnostic(`${event}: ${error.error_description ?? error.stack}`));
   }
   return { issuer, rosterReaders };
+}
+
+/**
+ * Serves oidc-provider for single sign-on. It keeps its defaults, so the profile is only at UserInfo. Its sign-in page
+ * would load a font from the internet, and is replaced by a sign-in and a consent that always succeed.
+ */
+export async function startIdentityProvider(t: TestContext, tool: Tool, client: { id: string; secret: string }) {
+  const port = await tool.certificate.serve(t, async (request, response) => {
+    if (request.url?.startsWith("/interaction/")) {
+      const grant = new provider.Grant({ clientId: client.id, accountId: "teacher-1" });
+      grant.addOIDCScope("openid profile email");
+      const result = { login: { accountId: "teacher-1" }, consent: { grantId: await grant.save() } };
+      await provider.interactionFinished(request, response, result);
+    } else {
+      provider.callback()(request, response);
+    }
+  });
+  const issuer = `https://localhost:${port}`;
+  const profile = { sub: "teacher-1", name: "Teacher One", email: "teacher@example.edu", email_verified: true };
+  const provider = await newProvider(issuer, {
+    clients: [{ client_id: client.id, client_secret: client.secret, redirect_uris: [`${tool.url}/oidc/callback`] }],
+    claims: { profile: ["name"], email: ["email", "email_verified"] },
+    findAccount: (_context: unknown, accountId: string) => ({ accountId, claims: () => profile }),
+  });
+  return issuer;
 }

@@ -41,7 +41,10 @@ func (p *Platform) addCourse(title string) *course {
 // CopyCourse returns the ID of a new course with the same links under new IDs, and without members or grades.
 func (p *Platform) CopyCourse(courseID string) string {
 	defer p.lock()()
-	from := p.course(courseID)
+	return p.copyCourse(p.course(courseID))
+}
+
+func (p *Platform) copyCourse(from *course) string {
 	c := p.addCourse(from.title + " (copy)")
 	c.history = append([]string{from.id}, from.history...)
 	for _, link := range from.links {

@@ -32,6 +32,7 @@
 //	GET    /control/scores                           a JSON array of [Score]
 //	PUT    /control/courses/{course}/members/{user}  a [Member] as JSON: adds or replaces it
 //	DELETE /control/courses/{course}/members/{user}
+//	POST   /control/courses/{course}/copy            responds with the ID of a copy that has no members
 //	PUT    /control/outage                           true or false
 //
 // # Modes

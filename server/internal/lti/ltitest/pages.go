@@ -28,7 +28,7 @@ func (p *Platform) serveCoursePage(w http.ResponseWriter, r *http.Request, c *co
 	member, _ := c.member(r.FormValue("user"))
 	return render(w, "course", object{
 		"ID": c.id, "Title": c.title, "Links": c.links, "User": r.FormValue("user"),
-		"CanAdd": member.Role == Instructor, "Storage": p.mode == Canvas,
+		"CanAdd": member.has(Instructor, Manager, Designer), "Storage": p.mode == Canvas,
 	})
 }
 
@@ -65,6 +65,10 @@ func serveSetMember(_ http.ResponseWriter, r *http.Request, c *course) error {
 	}
 	c.setMember(m)
 	return nil
+}
+
+func (p *Platform) serveCopy(w http.ResponseWriter, _ *http.Request, c *course) error {
+	return writeJSON(w, http.StatusOK, "application/json", p.copyCourse(c))
 }
 
 func serveDropMember(_ http.ResponseWriter, r *http.Request, c *course) error {

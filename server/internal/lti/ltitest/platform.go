@@ -89,6 +89,7 @@ func New(mode Mode) *Platform {
 		"GET /control/courses/{course}/gradebook":         p.inCourse(p.serveGradebook),
 		"PUT /control/courses/{course}/members/{user}":    p.inCourse(serveSetMember),
 		"DELETE /control/courses/{course}/members/{user}": p.inCourse(serveDropMember),
+		"POST /control/courses/{course}/copy":             p.inCourse(p.serveCopy),
 		"GET /control/scores":                             p.serveScoreLog,
 		"PUT /control/outage":                             p.serveOutage,
 	} {

@@ -156,6 +156,9 @@ func (c *campus) connect(items ...string) *campus {
 	c.t.Helper()
 	c.deepLink(c.teacher, "teacher").Submit("/lti/account").Submit("/lti/connect", "workshop=new&title=Course")
 	c.teacher.Submit("/lti/pick", "item="+strings.Join(items, "&item=")).Expect(200)
+	if slices.Contains(items, workshop.ExamUnit) {
+		c.teacher.Submit("/lti/pick", "now=1").Expect(200)
+	}
 	c.launch(c.teacher, "teacher", items[0]).Expect(200, "Course")
 	return c
 }
@@ -232,13 +235,16 @@ func (c *campus) expectGrades(after time.Duration, want ...string) {
 	}
 }
 
+// expectPeople compares those who have access.
 func (c *campus) expectPeople(want ...string) {
 	c.t.Helper()
 	people, err := c.store.Learners(c.t.Context(), c.workshop().ID)
 	NoError(c.t, err)
 	var got []string
 	for _, l := range people {
-		got = append(got, l.Name)
+		if l.Left.IsZero() {
+			got = append(got, l.Name)
+		}
 	}
 	if !slices.Equal(got, want) {
 		c.t.Fatalf("the workshop has %q, want %q", got, want)

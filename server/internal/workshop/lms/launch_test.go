@@ -1,6 +1,7 @@
 package lms_test
 
 import (
+	"maps"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -10,6 +11,8 @@ import (
 
 	"quorumlab/server/internal/lti/ltitest"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -84,7 +87,7 @@ func TestBadLaunchesAreRefused(t *testing.T) {
 		"other version":    {Object{claim + "version": "1.1"}, "Tell the administrator", "unsupported"},
 		"no course":        {Object{claim + "context": Object{}}, "Tell the administrator", "not from a course"},
 		"no course role": {Object{claim + "roles": []string{"http://purl.imsglobal.org/vocab/lis/v2/institution/person#Instructor"}},
-			"Enroll in the course", "not-admitted"},
+			"Enroll in the course", `in the course, and has [\"http`},
 	} {
 		t.Log(name)
 		c.Set(func(o *ltitest.Options) {
@@ -215,4 +218,25 @@ func TestALaunchStartsAnExerciseUntilItIsPassed(t *testing.T) {
 		c.submit(b, ExerciseA, FullMarks)
 		c.settle(0)
 	}
+}
+
+func TestATestExplainsALaunchAndSignsNoOneIn(t *testing.T) {
+	c := newCampus(t, ltitest.Canvas).connect(ExerciseA)
+	c.browser().Open(site + web.SignInTestPath + "wrong").Expect(404)
+	word, err := c.store.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	NoError(t, err)
+	b := c.browser()
+	test := func(user string, changed Object) *Browser {
+		c.Set(func(o *ltitest.Options) { o.AlterClaims = func(claims Object) { maps.Copy(claims, changed) } })
+		return c.launch(b.Open(site+web.SignInTestPath+word).Submit("", "test=launch"), user, ExerciseA)
+	}
+	test("one", Object{"name": "<b>", "custom_token": "secret"}).
+		Expect(200, "Enters as a learner", "membership#Learner", "custom_token", "Can be sent")
+	ExpectNoText(t, b.Body, "secret", "eyJ", "<b>")
+	test("stranger", nil).Expect(200, "Refused: You are not", "It needs the role Learner", "share names")
+	test("one", Object{claim + "deployment_id": "other"}).Expect(200, "Refused as misconfigured", "--deployment")
+	b.Open("/api/v1/class/runs").Expect(401)
+	c.expectPeople()
+	c.Set(func(o *ltitest.Options) { o.AlterClaims = nil })
+	c.launch(b, "one", ExerciseA).Open("/my/").Expect(200, "You are User one")
 }

@@ -28,9 +28,9 @@ func (s *Store) apiTokens(ctx context.Context, where string, args ...any) ([]*AP
 	return selectAll(ctx, s.read, func(t *APIToken) []any {
 		return []any{&t.ID, &t.Workshop, &t.Name, &t.Creator, timeColumn{&t.Created}, timeColumn{&t.Used}, &t.Active}
 	}, `SELECT t.id, t.workshop, t.name, i.name, t.created, t.used, t.creator = w.instructor OR EXISTS
-			(SELECT 1 FROM staff WHERE workshop = w.id AND instructor = t.creator AND role = 'co-instructor')
+			(SELECT 1 FROM staff WHERE workshop = w.id AND instructor = t.creator AND role = 'co-instructor' AND `+unexpired+`?)
 		FROM api_tokens AS t JOIN workshops AS w ON w.id = t.workshop JOIN instructors AS i ON i.id = t.creator
-		WHERE `+where+" ORDER BY t.created, t.id", args...)
+		WHERE `+where+" ORDER BY t.created, t.id", append([]any{s.micros()}, args...)...)
 }
 
 // APITokens returns a workshop's tokens, the oldest first.

@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"slices"
 
 	"quorumlab/server/internal/workshop"
 )
@@ -26,6 +27,7 @@ func (s *Store) BoardOutline(ctx context.Context, w *workshop.Workshop) (_ *work
 	if err != nil {
 		return nil, err
 	}
+	people = slices.DeleteFunc(people, func(l *workshop.Learner) bool { return !l.Left.IsZero() })
 	active, err := s.activeWork(ctx, w, people)
 	if err != nil {
 		return nil, err

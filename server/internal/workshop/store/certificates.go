@@ -68,7 +68,11 @@ func (s *Store) ByCertificateLink(ctx context.Context, secret string) (*workshop
 	if err != nil {
 		return nil, translateNoRows(err)
 	}
-	return s.Learner(ctx, entry)
+	l, err := s.Person(ctx, entry)
+	if err == nil && !l.Deleted.IsZero() {
+		return nil, workshop.ErrNone
+	}
+	return l, err
 }
 
 // NameIsFromRoster is false for a person on the roster who entered their own name, or who kept it in a merge.

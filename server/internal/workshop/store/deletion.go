@@ -7,7 +7,8 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data.
+// SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data. Restoring a
+// person who is not deleted gives back the access that they lost by leaving their LMS course.
 func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string, deleted bool) error {
 	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		at, verb := int64(0), "Restored "
@@ -17,7 +18,11 @@ func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string,
 		if l.Trial {
 			return "", workshop.ErrNone
 		}
-		if _, err := tx.Exec("UPDATE learners SET deleted = ?2 WHERE id IN "+personEntries, l.ID, at); err != nil {
+		column := "deleted"
+		if !deleted && l.Deleted.IsZero() && !l.Left.IsZero() {
+			column, verb = "left_course", "Restored the access of "
+		}
+		if _, err := tx.Exec("UPDATE learners SET "+column+" = ?2 WHERE id IN "+personEntries, l.ID, at); err != nil {
 			return "", err
 		}
 		return verb + l.Name, checkCapacity(tx, w.ID)

@@ -80,7 +80,11 @@ func (s *Store) StartExam(ctx context.Context, l *workshop.Learner, minutes int)
 			if err := w.ExamBlocked(s.now(), l, attempts); err != nil {
 				return err
 			}
-			_, err := tx.Exec("INSERT INTO exam_attempts (id, learner, began, minutes, finished) VALUES (?, ?, ?, ?, 0)",
+			pairs, err := loadDuplicates(ctx, tx, w.ID)
+			if err := cmp.Or(err, w.CheckDuplicates(l, pairs)); err != nil {
+				return err
+			}
+			_, err = tx.Exec("INSERT INTO exam_attempts (id, learner, began, minutes, finished) VALUES (?, ?, ?, ?, 0)",
 				w.NewAttemptID(l, attempts), l.EntryID(), s.micros(), minutes)
 			return err
 		})

@@ -18,7 +18,11 @@ type Group struct {
 
 // Groups returns a workshop's groups, sorted by name.
 func (s *Store) Groups(ctx context.Context, workshopID string) ([]*Group, error) {
-	return selectAll(ctx, s.read, func(g *Group) []any { return []any{&g.Name, &g.People} },
+	return loadGroups(ctx, s.read, workshopID)
+}
+
+func loadGroups(ctx context.Context, db querier, workshopID string) ([]*Group, error) {
+	return selectAll(ctx, db, func(g *Group) []any { return []any{&g.Name, &g.People} },
 		`SELECT group_name, count(DISTINCT person) FROM (
 			SELECT group_name, coalesce(nullif(merged, ''), id) AS person FROM learners WHERE workshop = ?1 AND deleted = 0
 			UNION ALL SELECT group_name, NULL FROM group_dates WHERE workshop = ?1) AS named
@@ -32,12 +36,17 @@ func (s *Store) SetGroup(ctx context.Context, w *workshop.Workshop, id, group st
 		return err
 	}
 	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
-		if _, err := tx.Exec("UPDATE learners SET group_name = ?2 WHERE id IN "+personEntries, l.ID, group); err != nil {
-			return "", err
-		}
-		return fmt.Sprintf("Changed the group of %s from %s to %s", l.Name, cmp.Or(l.Group, "none"), cmp.Or(group, "none")),
-			s.regradePerson(tx, l.ID)
+		return s.moveToGroup(tx, l, group)
 	})
+}
+
+// moveToGroup returns the text for the history.
+func (s *Store) moveToGroup(tx *sql.Tx, l *workshop.Learner, group string) (string, error) {
+	if _, err := tx.Exec("UPDATE learners SET group_name = ?2 WHERE id IN "+personEntries, l.ID, group); err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("Changed the group of %s from %s to %s", l.Name, cmp.Or(l.Group, "none"), cmp.Or(group, "none")),
+		s.regradePerson(tx, l.ID)
 }
 
 // SetGroupDates replaces a group's dates for one section. Without any date, it removes them.

@@ -111,7 +111,7 @@ const countPeople = "SELECT count(*) FROM learners WHERE merged = '' AND trial =
 
 // checkCapacity fails a transaction that has added too many people.
 func checkCapacity(tx *sql.Tx, workshopID string) error {
-	return checkCount(tx, workshop.MaxLearners, workshop.ErrFull, countPeople+"?", workshopID)
+	return checkCount(tx, workshop.MaxLearners, workshop.ErrFull, countPeople+"? AND left_course = 0", workshopID)
 }
 
 // CountJoined counts the people who have joined a workshop, without previews and deleted people.

@@ -18,10 +18,11 @@ func loadPeople(ctx context.Context, db querier, where string, args ...any) ([]*
 			&l.ID, &l.Workshop, &l.Name, &l.Key, &l.Email, &l.LMS, timeColumn{&l.Until}, &l.Trial, &l.Merged,
 			timeColumn{&l.Joined}, timeColumn{&l.Seen}, timeColumn{&l.Deleted}, timeColumn{&l.MergedAt}, &l.Parent,
 			&l.ExtraMinutes, &l.ExtraAttempts, &l.Bytes, &l.Revision, &l.Seat, &l.Group, &l.ErasedAttempts,
-			timeColumn{&l.ErasureRequested},
+			timeColumn{&l.ErasureRequested}, timeColumn{&l.Left}, &l.Test, &l.NotSameAs,
 		}
 	}, `SELECT id, workshop, name, key, email, lms, until, trial, merged, joined, seen, deleted, merged_at, parent,
-		extra_minutes, extra_attempts, bytes, revision, seat, group_name, erased_attempts, erasure_requested
+		extra_minutes, extra_attempts, bytes, revision, seat, group_name, erased_attempts, erasure_requested,
+		left_course, test_user, not_same_as
 		FROM learners WHERE `+where+" ORDER BY merged, merged_at", args...)
 	if err != nil {
 		return nil, err
@@ -70,10 +71,10 @@ func (s *Store) changePerson(
 	})
 }
 
-// Learner finds a person who is not deleted, by the ID of any of their entries.
+// Learner finds a person who has access, by the ID of any of their entries.
 func (s *Store) Learner(ctx context.Context, id string) (*workshop.Learner, error) {
 	l, err := loadPerson(ctx, s.read, id)
-	if err == nil && !l.Deleted.IsZero() {
+	if err == nil && l.Access() != nil {
 		return nil, workshop.ErrNone
 	}
 	return l, err

@@ -6,7 +6,6 @@ import (
 	"database/sql"
 	"errors"
 	"slices"
-	"strings"
 
 	"quorumlab/server/internal/workshop"
 )
@@ -56,19 +55,13 @@ func (p *openPlaces) take(ctx context.Context, tx *sql.Tx, who workshop.Identity
 	return l, nil
 }
 
-// enroll gives a new identity its place on the roster, or else a new entry. The caller must check the capacity.
-func (s *Store) enroll(ctx context.Context, tx *sql.Tx, places *openPlaces, who workshop.Identity) (*workshop.Learner, error) {
-	l, err := places.take(ctx, tx, who)
-	switch {
-	case err != nil:
-	case l == nil:
-		l = &workshop.Learner{Workshop: places.workshop, Name: who.DisplayName(), Email: workshop.FitName(who.Email, maxEmail)}
-		if who.FromLMS() {
-			l.Key = strings.ToLower(workshop.FitName(cmp.Or(who.StudentID, who.Email, who.Subject), maxEmail))
-		}
+// enroll gives a new identity its place on the roster or, if that is nil, a new entry. The caller must check the capacity.
+func (s *Store) enroll(tx *sql.Tx, workshopID string, place *workshop.Learner, who workshop.Identity) (l *workshop.Learner, err error) {
+	if l = place; l == nil {
+		l = who.NewEntry(workshopID)
 		_, err = s.admit(tx, l)
-	case l.Unnamed() && who.Name != "":
-		err = setName(tx, l.ID, who.DisplayName())
+	} else if _, err = tx.Exec("UPDATE learners SET joined = ? WHERE id = ?", s.micros(), l.ID); err == nil {
+		err = improveName(tx, l, who)
 	}
 	if err != nil {
 		return nil, err
@@ -76,67 +69,55 @@ func (s *Store) enroll(ctx context.Context, tx *sql.Tx, places *openPlaces, who 
 	return l, linkLearner(tx, l, who)
 }
 
-const maxEmail = 254
-
-// The errors of someone who signs in to the workshop of an LMS course.
-var (
-	errUseLMS = workshop.Invalid("someone with your address belongs, or belonged, to this workshop's LMS course. " +
-		"Open the workshop from your LMS course. You can then select “Link an account” to use single sign-on")
-	errNotInCourse = workshop.Invalid("this workshop admits only the members of its LMS course. " +
-		"If you are one, open it from your LMS course")
-)
+func improveName(tx *sql.Tx, l *workshop.Learner, who workshop.Identity) error {
+	if name := who.BetterName(l); name != "" {
+		return setName(tx, l.ID, name)
+	}
+	return nil
+}
 
 // JoinSignedIn returns the person whom an identity signs in as, and adds them if the workshop admits them.
 func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who workshop.Identity) (l *workshop.Learner, err error) {
-	err = s.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) (err error) {
-		if l, err = identifiedPerson(ctx, tx, w.ID, who); errors.Is(err, workshop.ErrNone) {
-			l, err = s.admitSignedIn(ctx, tx, w, who)
-		} else if err == nil {
-			err = checkDomain(tx, w, l, who)
+	err = s.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
+		facts, err := loadSignInFacts(ctx, tx, w, who)
+		if err != nil {
+			return err
+		} else if err := w.AdmitSignedIn(who, facts, s.now()); err != nil {
+			return err
 		}
-		return err
+		if l = facts.Person; !facts.IsNew {
+			return improveName(tx, l, who)
+		} else if l, err = s.enroll(tx, w.ID, l, who); err != nil {
+			return err
+		}
+		return checkCapacity(tx, w.ID)
 	})
-	if err == nil && !l.Deleted.IsZero() {
-		return nil, workshop.ErrDeleted
-	}
 	return l, err
 }
 
-func (s *Store) admitSignedIn(
-	ctx context.Context, tx *sql.Tx, w *workshop.Workshop, who workshop.Identity,
-) (*workshop.Learner, error) {
-	// An address does not make this the person from the LMS, but a second entry for them would send no grades.
-	err := checkCount(tx, 0, errUseLMS, `SELECT count(*) FROM learners AS l JOIN learner_identities ON learner = l.id
-		WHERE l.workshop = ? AND email <> '' AND lower(email) = ? AND `+issuedByLMS, w.ID, who.Email)
-	if err := cmp.Or(err, w.CheckDomain(who)); err != nil {
-		return nil, err
+func loadSignInFacts(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, who workshop.Identity) (f workshop.SignInFacts, err error) {
+	f.Person, err = identifiedPerson(ctx, tx, w.ID, who)
+	if f.IsNew = errors.Is(err, workshop.ErrNone); f.IsNew {
+		f.Person, err = (&openPlaces{workshop: w.ID}).take(ctx, tx, who)
 	}
-	l, err := s.enroll(ctx, tx, &openPlaces{workshop: w.ID}, who)
 	if err != nil {
-		return nil, err
-	} else if w.RosterOnly && !l.OnRoster() {
-		err := checkCount(tx, 0, errNotInCourse, "SELECT count(*) FROM lti_courses WHERE workshop = ? AND disconnected = 0", w.ID)
-		return nil, cmp.Or(err, workshop.Invalid("only people on the roster can join this workshop, and %s is not on it. "+
-			"Use your personal link, or ask your instructor", who.Label()))
+		return f, err
 	}
-	return l, cmp.Or(w.Open(s.now(), l), checkCapacity(tx, w.ID))
-}
-
-// checkDomain exempts a person whom an LMS course has admitted.
-func checkDomain(tx *sql.Tx, w *workshop.Workshop, l *workshop.Learner, who workshop.Identity) error {
-	var fromLMS bool
-	err := tx.QueryRow("SELECT count(*) > 0 FROM learner_identities WHERE "+issuedByLMS+" AND learner IN "+personEntries, l.ID).
-		Scan(&fromLMS)
-	if err != nil || fromLMS {
-		return err
-	}
-	return w.CheckDomain(who)
+	err = tx.QueryRow(`SELECT EXISTS (SELECT 1 FROM learner_identities WHERE `+issuedByLMS+` AND learner IN `+personEntries+`),
+		EXISTS (SELECT 1 FROM learners AS l JOIN learner_identities ON learner = l.id
+			WHERE l.workshop = ?2 AND email <> '' AND lower(email) = ?3 AND `+issuedByLMS+`),
+		EXISTS (SELECT 1 FROM lti_courses WHERE workshop = ?2 AND disconnected = 0)`,
+		cmp.Or(f.Person, &workshop.Learner{ID: "none"}).ID, w.ID, who.Email).Scan(&f.FromLMS, &f.AddressInLMS, &f.FollowsCourse)
+	return f, err
 }
 
 // LinkLearner lets an identity sign in as a person. The caller must have proof that one person holds both.
 func (s *Store) LinkLearner(ctx context.Context, w *workshop.Workshop, l *workshop.Learner, who workshop.Identity) error {
 	return s.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
-		if err := checkDomain(tx, w, l, who); err != nil {
+		var fromLMS bool
+		err := tx.QueryRow("SELECT count(*) > 0 FROM learner_identities WHERE "+issuedByLMS+" AND learner IN "+personEntries, l.ID).
+			Scan(&fromLMS)
+		if err := cmp.Or(err, w.AdmitSignedIn(who, workshop.SignInFacts{Person: l, FromLMS: fromLMS}, s.now())); err != nil {
 			return err
 		}
 		if known, err := identifiedPerson(ctx, tx, w.ID, who); err == nil && known.ID != l.ID {
@@ -145,7 +126,7 @@ func (s *Store) LinkLearner(ctx context.Context, w *workshop.Workshop, l *worksh
 		} else if !errors.Is(err, workshop.ErrNone) {
 			return err
 		}
-		err := checkCount(tx, 0, workshop.Invalid("%s signs in with another account. Use that one, or ask your instructor", l.Name),
+		err = checkCount(tx, 0, workshop.Invalid("%s signs in with another account. Use that one, or ask your instructor", l.Name),
 			"SELECT count(*) FROM learner_identities WHERE issuer = ?2 AND learner IN "+personEntries, l.ID, who.Issuer)
 		if err == nil {
 			err = requireRow(tx, "learners", l.EntryID())

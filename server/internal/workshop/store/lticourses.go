@@ -14,6 +14,9 @@ type Course struct {
 	ID, Workshop, Title string
 	Platform            *lti.Platform
 	Disconnected        bool
+	TermBegan           time.Time // when staff chose the workshop; zero if they did so in an earlier release
+	NewTerm             bool      // see [workshop.RosterPlan]
+	MakesGroups         bool      // from its sections
 
 	RosterURL, LineItemsURL, LineItemsScope string // from the latest launch; empty if the LMS does not offer the service
 
@@ -29,12 +32,13 @@ type Course struct {
 	resend int
 }
 
-// Identity returns who a member of a platform is.
-func Identity(p *lti.Platform, m lti.Member) workshop.Identity {
-	return workshop.Identity{
+// CourseMember interprets what a platform says about a person.
+func CourseMember(p *lti.Platform, m lti.Member) workshop.CourseMember {
+	who := workshop.Identity{
 		Issuer: workshop.LMSIssuerPrefix + p.Issuer, Subject: m.Subject, Source: p.Name,
 		Name: m.Name, Email: m.Email, StudentID: m.StudentID,
 	}
+	return workshop.CourseMember{Identity: who, CourseRoles: workshop.ReadRoles(m.Roles), Sections: m.Sections}
 }
 
 func (s *Store) courses(ctx context.Context, where string, args ...any) ([]*Course, error) {
@@ -44,9 +48,11 @@ func (s *Store) courses(ctx context.Context, where string, args ...any) ([]*Cour
 			&c.ID, &c.Workshop, &c.Title, &c.Platform.ID, &c.RosterURL, &c.LineItemsURL, &c.LineItemsScope,
 			timeColumn{&c.Launched}, timeColumn{&c.SyncAt}, timeColumn{&c.Synced}, &c.SyncProblem, &c.Revision,
 			&c.Failures, timeColumn{&c.RetryAt}, &c.Problem, &c.lease, &c.resend, &c.Disconnected,
+			timeColumn{&c.TermBegan}, &c.NewTerm, &c.MakesGroups,
 		}
 	}, `SELECT id, workshop, title, platform, roster_url, line_items_url, line_items_scope, launched, sync_at, synced,
-		sync_problem, revision, failures, retry_at, problem, leased_until, resend, disconnected
+		sync_problem, revision, failures, retry_at, problem, leased_until, resend, disconnected,
+		term_began, new_term, makes_groups
 		FROM lti_courses WHERE `+where+" ORDER BY title, id", args...)
 	for _, c := range all {
 		if err == nil {
@@ -64,6 +70,9 @@ func (s *Store) Course(ctx context.Context, p *lti.Platform, deployment, context
 
 // Connected is false for nil.
 func (c *Course) Connected() bool { return c != nil && !c.Disconnected }
+
+// NeedsWorkshop reports whether an instructor has to choose the course's workshop. It is true for nil.
+func (c *Course) NeedsWorkshop() bool { return !c.Connected() || c.NewTerm }
 
 // Courses returns the connected courses of a workshop.
 func (s *Store) Courses(ctx context.Context, workshopID string) ([]*Course, error) {
@@ -87,14 +96,15 @@ func (s *Store) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launc
 			return err
 		}
 		// Another workshop must not remove the grades that the previous one has sent.
-		const previous = "platform = ?1 AND deployment = ?2 AND context = ?3 AND workshop <> ?4 AND disconnected = 1"
+		const previous = "platform = ?1 AND deployment = ?2 AND context = ?3 AND workshop <> ?4 AND disconnected + new_term > 0"
 		if err := deleteCourses(tx, previous, p.ID, l.Deployment, l.Context.ID, w.ID); err != nil {
 			return err
 		}
-		err := tx.QueryRow(`INSERT INTO lti_courses (id, platform, deployment, context, workshop, title)
-			VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (platform, deployment, context) DO UPDATE SET disconnected = 0
-			WHERE lti_courses.disconnected = 1 RETURNING id`,
-			workshop.NewID(), p.ID, l.Deployment, l.Context.ID, w.ID, courseTitle(l)).Scan(new(string))
+		err := tx.QueryRow(`INSERT INTO lti_courses (id, platform, deployment, context, workshop, title, term_began)
+			VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT (platform, deployment, context)
+			DO UPDATE SET disconnected = 0, new_term = 0, term_began = ?7
+			WHERE lti_courses.disconnected + lti_courses.new_term > 0 RETURNING id`,
+			workshop.NewID(), p.ID, l.Deployment, l.Context.ID, w.ID, courseTitle(l), s.micros()).Scan(new(string))
 		if err == nil && isNew {
 			err = s.insertWorkshop(tx, w)
 		}
@@ -113,7 +123,8 @@ func (s *Store) DisconnectCourse(ctx context.Context, w *workshop.Workshop, c *C
 		}
 		// After a reconnection, a staff role counts only once the LMS has confirmed it. The rows stay, so that a sync
 		// notices who has left.
-		_, err := tx.Exec("UPDATE lti_members SET role = ? WHERE course = ? AND learner = ''", int(lti.NoRole), c.ID)
+		_, err := tx.Exec("UPDATE lti_members SET role = ?1, launch_role = ?1 WHERE course = ?2 AND learner = ''",
+			int(workshop.NoCourseRole), c.ID)
 		if err != nil {
 			return err
 		}
@@ -144,25 +155,27 @@ func (s *Store) changeCourse(ctx context.Context, c *Course, do func(*sql.Tx) er
 // RecordLaunch stores what a launch says about its course, its column and its user. It returns the user's learner,
 // which is nil if they have another role.
 func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (person *workshop.Learner, err error) {
+	m := CourseMember(c.Platform, l.Member())
 	err = s.changeCourse(ctx, c, func(tx *sql.Tx) (err error) {
-		m := l.Member()
-		// A launch by staff often follows a change in the LMS. One by a learner only resumes a paused sync.
+		known, err := loadEnrollments(ctx, tx, "WHERE course = ? AND subject = ?", c.ID, m.Subject)
+		if err != nil {
+			return err
+		}
+		before := *append(known, &workshop.Enrollment{})[0]
+		// A launch by staff, or in another role, often follows a change in the LMS. Any other only resumes a paused sync.
 		_, err = tx.Exec(`UPDATE lti_courses SET title = ?2, launched = ?3,
 			roster_url = coalesce(nullif(?4, ''), roster_url), line_items_url = coalesce(nullif(?5, ''), line_items_url),
 			line_items_scope = coalesce(nullif(?6, ''), line_items_scope),
 			sync_at = CASE WHEN sync_at = 0 OR ?7 = 1 THEN ?3 ELSE sync_at END WHERE id = ?1`,
-			c.ID, courseTitle(l), s.micros(), l.Roster.URL, l.Grades.LineItems, l.LineItemsScope(), bit(m.Role > lti.Learner))
+			c.ID, courseTitle(l), s.micros(), l.RosterURL(), l.Grades.LineItems, l.LineItemsScope(),
+			bit(max(m.Role, before.Role) > workshop.CourseLearner))
 		if err != nil {
 			return err
 		} else if err := s.recordColumn(ctx, tx, c, l); err != nil {
 			return err
 		}
-		roster := s.updateRoster(ctx, tx, c)
-		if person, err = roster.apply(m); err != nil {
-			return err
-		}
-		if _, err := tx.Exec("UPDATE lti_members SET launched = ? WHERE course = ? AND subject = ?", s.micros(), c.ID,
-			m.Subject); err != nil {
+		roster, after := s.updateRoster(ctx, tx, c), before.AfterLaunch(m, s.now(), !c.Synced.IsZero() && c.RosterURL != "")
+		if person, err = roster.apply(workshop.EnrollmentChange{Who: m.Identity, Before: before, After: after}); err != nil {
 			return err
 		}
 		// Whoever can launch is enrolled in a published activity, which removes the usual reasons for a rejection.
@@ -179,7 +192,17 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 		roster.added = 0 // like joining, this is not in the history
 		return roster.finish()
 	})
-	return person, err
+	if err != nil {
+		return nil, err
+	}
+	return person, s.followSections(ctx, c)
+}
+
+// IsNewcomer reports whether an identity has never been a learner in a workshop.
+func (s *Store) IsNewcomer(ctx context.Context, workshopID string, who workshop.Identity) (is bool, err error) {
+	err = s.read.QueryRowContext(ctx, "SELECT count(*) = 0 FROM learner_identities WHERE issuer = ? AND subject = ? AND workshop = ?",
+		who.Issuer, who.Subject, workshopID).Scan(&is)
+	return is, err
 }
 
 // LeaseCourse returns a course that has work to do, and reserves it for this process for a time. It returns

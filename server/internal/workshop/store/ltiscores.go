@@ -148,7 +148,7 @@ func (s *Store) changedScores(
 		for _, m := range members {
 			o := stored[[2]string{column.ID, m.subject}]
 			o.Column, o.Subject, o.Learner = column.ID, m.subject, m.learner
-			if row := rows[m.learner]; open && row != nil {
+			if row := rows[m.learner]; open && row != nil && !row.Test {
 				score := book.ScoreOf(row, column.Item)
 				if !score.Equal(o.UnitScore) || o.State == workshop.DeliveryHeld || c.resend > 0 {
 					o.UnitScore, o.State = score, workshop.DeliveryWaiting

@@ -89,7 +89,7 @@ func (s *Store) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempt
 	// The link in hash may have been sent to the person on the roster, and must not lead them to someone else's work.
 	return fresh, execAll(tx, []string{
 		`UPDATE learners SET key = '', email = '', lms = '', group_name = '', until = 0, extra_minutes = 0, extra_attempts = 0,
-			erased_attempts = 0, hash = 'none of ' || id WHERE id IN ` + personEntries,
+			erased_attempts = 0, left_course = 0, test_user = 0, hash = 'none of ' || id WHERE id IN ` + personEntries,
 		"DELETE FROM extensions WHERE learner IN " + personEntries,
 	}, l.ID)
 }
@@ -104,8 +104,10 @@ func (s *Store) copyRosterEntry(
 		return nil, err
 	}
 	_, err := tx.Exec(`UPDATE learners SET until = ?, extra_minutes = ?, extra_attempts = ?, erased_attempts = ?,
+		left_course = ?, test_user = ?, not_same_as = ?,
 		typed_name = (SELECT CASE WHEN typed_name = name THEN name ELSE '' END FROM learners WHERE id = ?) WHERE id = ?`,
-		microsOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, cmp.Or(l.RosterEntry, l.ID), fresh.ID)
+		microsOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, microsOf(l.Left), bit(l.Test), l.NotSameAs,
+		cmp.Or(l.RosterEntry, l.ID), fresh.ID)
 	for section, until := range extensions {
 		if err == nil {
 			_, err = tx.Exec("INSERT INTO extensions (learner, section, until) VALUES (?, ?, ?)", fresh.ID, section, microsOf(until))

@@ -10,8 +10,8 @@ import (
 var errExamBegun = workshop.Invalid("a learner has started the exam, so its tasks and the Sealed setting can no longer " +
 	"change. To run a different exam, copy the workshop")
 
-// examWork counts what the learners of the workshop ?1 have done in its exam. Previews do not count.
-const examWork = `SELECT count(*) FROM learners AS l WHERE workshop = ?1 AND trial = 0 AND (
+// examWork counts what the learners of the workshop ?1 have done in its exam. Previews and test users do not count.
+const examWork = `SELECT count(*) FROM learners AS l WHERE workshop = ?1 AND trial = 0 AND test_user = 0 AND (
 	EXISTS (SELECT 1 FROM exam_attempts WHERE learner = l.id)
 	OR EXISTS (SELECT 1 FROM submissions AS s JOIN tasks AS t ON t.workshop = ?1 AND t.exercise = s.exercise
 		WHERE s.learner = l.id AND t.kind = 'exam')

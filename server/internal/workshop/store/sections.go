@@ -22,10 +22,13 @@ func (s *Store) SaveSection(ctx context.Context, w *workshop.Workshop, changed w
 	all := slices.DeleteFunc(slices.Clone(w.Sections), func(s *workshop.Section) bool { return s.ID == changed.ID })
 	all = slices.Insert(all, max(0, min(index, len(all))), &changed)
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
-		return fmt.Sprintf("Saved section %s (opens: %s; due: %s; closes: %s)", changed.Title,
-				workshop.FormatDate(changed.Opens), workshop.FormatDate(changed.Due), workshop.FormatDate(changed.Closes)),
-			writeSections(tx, w.ID, all)
+		return "Saved section " + changed.Title + " " + describeDates(changed), writeSections(tx, w.ID, all)
 	})
+}
+
+func describeDates(s workshop.Section) string {
+	return fmt.Sprintf("(opens: %s; due: %s; closes: %s)", workshop.FormatDate(s.Opens), workshop.FormatDate(s.Due),
+		workshop.FormatDate(s.Closes))
 }
 
 func writeSections(tx *sql.Tx, workshopID string, all []*workshop.Section) error {

@@ -173,5 +173,6 @@ func (s *Store) Memberships(ctx context.Context, of Session) ([]*Membership, err
 	return selectAll(ctx, s.read, func(m *Membership) []any { return []any{&m.Entry, &m.Name, &m.Workshop, &m.Title} },
 		`SELECT l.id, coalesce(main.name, l.name), w.id, w.title FROM memberships
 		JOIN learners AS l ON l.id = learner LEFT JOIN learners AS main ON main.id = l.merged
-		JOIN workshops AS w ON w.id = l.workshop WHERE session = ? AND l.deleted = 0 ORDER BY w.title`, of.hash)
+		JOIN workshops AS w ON w.id = l.workshop WHERE session = ? AND l.deleted = 0 AND l.left_course = 0
+		ORDER BY w.title`, of.hash)
 }

@@ -14,6 +14,9 @@ const (
 	maxStaff       = 100 // per workshop, including invitations
 )
 
+// unexpired is followed by the current time. A row can outlast its role, because only a roster read removes it.
+const unexpired = "staff.expires NOT BETWEEN 1 AND "
+
 // StaffMember is a member of a workshop's staff, or an invitation if Expires is set.
 type StaffMember struct {
 	ID, Name, Role string
@@ -24,7 +27,7 @@ type StaffMember struct {
 func (s *Store) StaffMembers(ctx context.Context, w *workshop.Workshop) ([]*StaffMember, error) {
 	return selectAll(ctx, s.read, func(m *StaffMember) []any { return []any{&m.ID, &m.Name, &m.Role, timeColumn{&m.Expires}} },
 		`SELECT id, name, 'owner', 0 FROM instructors WHERE id = ?2
-		UNION ALL SELECT id, name, role, 0 FROM staff JOIN instructors ON id = instructor WHERE workshop = ?1
+		UNION ALL SELECT id, name, role, 0 FROM staff JOIN instructors ON id = instructor WHERE workshop = ?1 AND `+unexpired+`?3
 		UNION ALL SELECT id, name, role, expires FROM invitations WHERE workshop = ?1 AND expires > ?3
 		ORDER BY 4, 3 DESC, 2`, w.ID, w.Instructor, s.micros())
 }
@@ -123,7 +126,8 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 			}
 		}
 		_, err := tx.Exec(`INSERT INTO staff (workshop, instructor, role) VALUES (?, ?, ?)
-			ON CONFLICT (workshop, instructor) DO UPDATE SET role = excluded.role, from_lms = 0`, i.Workshop, a.ID, i.Role)
+			ON CONFLICT (workshop, instructor) DO UPDATE SET role = excluded.role, from_lms = 0, expires = 0`,
+			i.Workshop, a.ID, i.Role)
 		if err != nil {
 			return err
 		}

@@ -16,6 +16,7 @@ type TicketKind string
 const (
 	RegistrationTicket TicketKind = "registration"
 	LaunchTicket       TicketKind = "launch"
+	SignInTestTicket   TicketKind = "sign-in test"
 	nonceTicket        TicketKind = "nonce"
 )
 

@@ -40,9 +40,9 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 func (s *Store) insertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
 	_, err := tx.Exec(`INSERT INTO workshops
 		(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
-		archived, certificate_score, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?, ?)`,
+		archived, certificate_score, sealed, exam_undated) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?, ?, ?)`,
 		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight, w.CertificateScore,
-		bit(w.Sealed))
+		bit(w.Sealed), bit(w.ExamUndated))
 	if err != nil {
 		return err
 	}
@@ -73,12 +73,12 @@ func loadWorkshops(ctx context.Context, db querier, learners, where string, args
 			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn{&w.Closed},
 			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.RosterOnly, &w.ApproveErasure, &w.WithholdExam,
 			timeColumn{&w.ExamReleased}, timeColumn{&w.ExamPaused}, &w.Weight, &w.ExamWeight, &w.SignInOnly, &w.EmailDomain,
-			&w.CertificateScore, &w.Sealed, &w.Learners,
+			&w.CertificateScore, &w.Sealed, &w.ExamUndated, &w.Learners,
 		}
 	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
 		partial_credit, hint_cost, solution_cost, exam_minutes, exam_attempts, closed, opened_early, reopened, plan,
 		revision, roster_only, approve_erasure, withhold_exam, exam_released, exam_paused, weight, exam_weight,
-		sign_in_only, email_domain, certificate_score, sealed, (`+learners+") FROM workshops "+where, args...)
+		sign_in_only, email_domain, certificate_score, sealed, exam_undated, (`+learners+") FROM workshops "+where, args...)
 	for _, w := range all {
 		if err == nil {
 			err = loadItems(ctx, db, w)
@@ -101,8 +101,8 @@ func (s *Store) oneWorkshop(ctx context.Context, where string, args ...any) (*wo
 
 // Workshops returns the workshops that somebody owns or is on the staff of, the newest first.
 func (s *Store) Workshops(ctx context.Context, of string) ([]*workshop.Workshop, error) {
-	return s.workshops(ctx,
-		"WHERE instructor = ?1 OR id IN (SELECT workshop FROM staff WHERE instructor = ?1) ORDER BY created DESC", of)
+	return s.workshops(ctx, "WHERE instructor = ?1 OR id IN (SELECT workshop FROM staff WHERE instructor = ?1 AND "+
+		unexpired+"?2) ORDER BY created DESC", of, s.micros())
 }
 
 // Workshop loads a workshop for a staff member. It returns ErrNone for anyone else.
@@ -114,7 +114,8 @@ func (s *Store) Workshop(ctx context.Context, of, id string) (*workshop.Workshop
 	w.StaffID, w.Role = of, workshop.RoleOwner
 	if w.Instructor != of {
 		var name string
-		err := s.read.QueryRowContext(ctx, "SELECT role FROM staff WHERE workshop = ? AND instructor = ?", id, of).Scan(&name)
+		err := s.read.QueryRowContext(ctx, "SELECT role FROM staff WHERE workshop = ? AND instructor = ? AND "+unexpired+"?",
+			id, of, s.micros()).Scan(&name)
 		if err != nil {
 			return nil, translateNoRows(err)
 		}

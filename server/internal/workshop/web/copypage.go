@@ -26,6 +26,7 @@ func (c *call) draftCopy(source *workshop.Workshop) (*workshop.Workshop, error) 
 	w := &workshop.Workshop{
 		Rules: source.Rules, Instructor: c.who.Instructor, Lab: c.Lab, Plan: source.Plan,
 		Weight: source.Weight, ExamWeight: source.ExamWeight, CertificateScore: source.CertificateScore,
+		ExamUndated: source.ExamAwaitsDates(),
 	}
 	w.Title = c.FormValue("title")
 	dates, sectionIDs := []*time.Time{&w.Opens, &w.Due, &w.Closes}, map[string]string{}

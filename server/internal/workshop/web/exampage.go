@@ -29,7 +29,7 @@ func (c *call) showExam() error {
 	var rows []candidateRow
 	counts, show := map[string]int{}, c.QueryParam("show")
 	for _, candidate := range all {
-		if !c.inSelectedGroup(candidate.Learner) {
+		if !c.inSelectedGroup(candidate.Learner) || !candidate.Left.IsZero() && candidate.Attempts == 0 {
 			continue
 		}
 		row, clock := candidateRow{Candidate: candidate, Left: candidate.Clock.Unused}, candidate.Clock
@@ -57,6 +57,9 @@ func (c *call) showExam() error {
 		"Dates": w.ExamWindow(&workshop.Learner{Group: c.QueryParam("group")}),
 	}
 	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
+	if data["Duplicates"], err = c.Store.Duplicates(c.ctx(), w.ID); err != nil {
+		return err
+	}
 	if data["Announcements"], err = c.Store.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
 		return err
 	}

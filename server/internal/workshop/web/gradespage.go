@@ -55,6 +55,9 @@ func (c *call) showGrades() error {
 	}
 	data := view{"Book": book, "Columns": columns, "Unknown": len(unknown), "Held": len(book.Held()), "Pending": pending}
 	data["Flagged"] = len(book.Flagged())
+	if data["Duplicates"], err = c.Store.Duplicates(c.ctx(), c.workshop.ID); err != nil {
+		return err
+	}
 	data["Stalled"], data["Export"] = len(stalled), c.exportQuery(book)
 	if data["Requests"], err = c.Store.ErasureRequests(c.ctx(), c.workshop.ID); err != nil {
 		return err
@@ -139,6 +142,9 @@ func (c *call) exportGradesAs(format string) error {
 	gradebook, err := c.gradebookOfGroup()
 	if err != nil {
 		return err
+	}
+	if format == "moodle.csv" || format == "canvas.csv" { // they are for importing the grades of students
+		gradebook.Rows = slices.DeleteFunc(gradebook.Rows, func(row *workshop.Row) bool { return row.Test })
 	}
 	convert := gradebook.Sheet
 	if c.QueryParam("subtotals") != "" {

@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,7 +13,8 @@ import (
 
 type courseView struct {
 	*store.Course
-	Columns []columnView
+	Columns    []columnView
+	InSections int
 }
 
 // columnView is a column of the LMS gradebook. Note says why it receives no grades, if that is so.
@@ -69,6 +71,9 @@ func (c *call) showLMS() error {
 			byColumn[o.Column] = append(byColumn[o.Column], o)
 		}
 		shown := courseView{Course: course}
+		if shown.InSections, err = c.Store.CountInSections(c.ctx(), course); err != nil {
+			return err
+		}
 		for _, g := range columns {
 			column := columnView{Title: book.TitleOf(g.Item), Note: columnNote(book, course, g)}
 			for _, o := range byColumn[g.ID] {
@@ -131,6 +136,22 @@ func (c *call) retryCourse() error {
 		return err
 	}
 	return c.redirectTo("/lms?queued=1")
+}
+
+// setCourseGroups asks first if the dates of a group would change a grade.
+func (c *call) setCourseGroups() error {
+	course, err := c.addressedCourse()
+	if err != nil {
+		return err
+	}
+	do := func(ctx context.Context) error {
+		return c.Store.SetMakesGroups(ctx, c.workshop, course, c.FormValue("on") == "1")
+	}
+	q := question{
+		Title: "Use the sections of " + course.Title + " as groups?", Yes: "Use sections as groups", Cancel: "/lms",
+		Text: "People who have no group join that of their section, and get its dates.",
+	}
+	return c.saveChange(staffChange{q, store.Everyone, do, (*workshop.Impact).Any})
 }
 
 func (c *call) disconnectCourse() error {

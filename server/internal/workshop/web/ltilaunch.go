@@ -2,7 +2,9 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -128,33 +130,72 @@ func (c *call) completeLaunch() error {
 		return err
 	} else if err := c.Store.UseNonce(c.ctx(), launch.Nonce); err != nil {
 		return err
+	}
+	course, err := c.Store.Course(c.ctx(), p, launch.Deployment, launch.Context.ID)
+	if err != nil {
+		return err
+	}
+	m := store.CourseMember(p, launch.Member())
+	if c.pendingTest() != "" {
+		return c.explainLaunch(course, launch, m)
 	} else if err := c.Store.PinDeployment(c.ctx(), p, launch.Deployment); err != nil {
 		return err
 	}
-	role := launch.Member().Role
-	course, err := c.Store.Course(c.ctx(), p, launch.Deployment, launch.Context.ID)
+	entrance, err := m.Entrance(launch.CourseTitle(), launch.IsDeepLinking(), course.Connected())
+	if missing, ok := errors.AsType[workshop.RoleError](err); ok {
+		c.refusalDetail = fmt.Sprintf("it needs the role %s, and has %.400q", missing.Needs, launch.Roles)
+	}
 	switch {
 	case err != nil:
 		return err
-	case role == lti.NoRole:
-		return workshop.Invalid("you are not a learner, assistant or instructor in %s. Enroll in the course first",
-			launch.CourseTitle())
-	case role != lti.Instructor && launch.IsDeepLinking():
-		return workshop.Invalid("only an instructor of the course can add activities")
-	case role != lti.Instructor && !course.Connected():
-		return workshop.Invalid("%s is not connected to a workshop. Ask an instructor, who can connect it by opening this activity", launch.CourseTitle())
-	case role == lti.Learner:
-		return c.launchLearner(course, launch)
+	case entrance == workshop.AsLearner:
+		return c.launchLearner(course, launch, m)
+	case entrance == workshop.AsDesigner && !launch.IsDeepLinking():
+		return c.renderForDesigner(course, launch)
 	}
 	return c.beginStaffLaunch(p, launch)
 }
 
-func (c *call) launchLearner(course *store.Course, launch *lti.Launch) error {
+// checkTerm refuses a member of a new class. They may arrive before the roster that shows the old one leaving, so it
+// reads that first. If the LMS does not provide it, the launch is trusted.
+func (c *call) checkTerm(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
+	isNew, err := c.Store.IsNewcomer(c.ctx(), course.Workshop, m.Identity)
+	if err != nil || !isNew || m.Test {
+		return err
+	}
+	w, err := c.Store.WorkshopByID(c.ctx(), course.Workshop)
+	if err != nil {
+		return err
+	}
+	hadClass := course.RosterURL != "" && !course.Synced.IsZero() && (w.HasExam() || w.HasPastDates(c.Store.Now()))
+	if hadClass && !course.NewTerm && w.Archived.IsZero() {
+		ctx, cancel := context.WithTimeout(c.ctx(), remote.Timeout)
+		defer cancel()
+		requested := c.Store.Now()
+		members, err := c.Tool.Members(ctx, course.Platform, course.RosterURL)
+		if err == nil && c.Store.SyncRoster(c.ctx(), course, members, requested) == nil {
+			if course, err = c.Store.Course(c.ctx(), course.Platform, launch.Deployment, launch.Context.ID); err != nil {
+				return err
+			}
+		}
+	}
+	if course.NeedsWorkshop() {
+		return workshop.ErrNewTerm
+	}
+	return nil
+}
+
+func (c *call) launchLearner(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
+	if err := c.checkTerm(course, launch, m); err != nil {
+		return err
+	}
 	l, err := c.Store.RecordLaunch(c.ctx(), course, launch)
 	if err != nil {
 		return err
-	} else if !l.Deleted.IsZero() {
-		return workshop.ErrDeleted
+	} else if err := l.Access(); err != nil {
+		return err
+	} else if err := c.adoptLinks(course, launch.Item()); err != nil {
+		return err
 	}
 	w, err := c.Store.WorkshopOf(c.ctx(), l)
 	if err != nil {

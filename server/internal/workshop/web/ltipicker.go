@@ -3,10 +3,10 @@ package web
 import (
 	"net/http"
 	"slices"
-	"strings"
 
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // pickerCatalog lists everything that an LMS activity can open, and checks what the form selects.
@@ -36,26 +36,57 @@ func (c *call) renderPicker(status int, s *staffLaunch, problem error) error {
 	})
 }
 
+// pickerWorkshop returns the workshop to which a launch adds content. A designer can come before any, and then gets a
+// draft that is not stored.
+func (c *call) pickerWorkshop(s *staffLaunch) (*workshop.Workshop, error) {
+	switch {
+	case !s.designs():
+		return c.managedWorkshop(s.account, s.course.Workshop)
+	case s.course.NeedsWorkshop():
+		return &workshop.Workshop{Rules: workshop.Rules{Title: workshop.FitName(s.Launch.CourseTitle(), workshop.MaxName)}}, nil
+	}
+	return c.Store.WorkshopByID(c.ctx(), s.course.Workshop)
+}
+
 // pickItems adds the chosen items to the workshop, and returns links to them to the LMS.
 func (c *call) pickItems() error {
 	s, err := c.loadStaffLaunch(c.FormValue("ticket"))
 	switch {
 	case err != nil:
 		return err
-	case s.account == "" || !s.course.Connected() || !s.Launch.IsDeepLinking():
+	case !s.Launch.IsDeepLinking() || !s.designs() && (s.account == "" || s.course.NeedsWorkshop()):
 		return c.continueStaffLaunch(s.ticket)
 	}
-	if c.workshop, err = c.managedWorkshop(s.account, s.course.Workshop); err != nil {
+	if c.workshop, err = c.pickerWorkshop(s); err != nil {
 		return err
 	}
-	var links []lti.Link
-	if c.FormValue("cancel") == "" {
-		if links, err = c.linkChosenItems(s); workshop.IsInvalid(err) {
-			return c.renderPicker(http.StatusUnprocessableEntity, s, err)
-		} else if err != nil {
-			return err
-		}
+	if c.FormValue("cancel") != "" {
+		return c.returnLinks(s, nil)
 	}
+	links, err := c.chosenLinks(s)
+	if err != nil {
+		return c.renderPicker(http.StatusUnprocessableEntity, s, err)
+	}
+	asks, err := c.asksForExamDates(s)
+	switch {
+	case err != nil:
+		return err
+	case asks && c.FormValue("dates") == "":
+		return c.renderExamDates(http.StatusOK, s, nil)
+	}
+	saves := asks && c.FormValue("later") == ""
+	if _, err := c.readExamDates(); saves && err != nil {
+		return c.renderExamDates(http.StatusUnprocessableEntity, s, err)
+	}
+	if err := c.addChosenItems(s, links, saves); workshop.IsInvalid(err) {
+		return c.renderPicker(http.StatusUnprocessableEntity, s, err)
+	} else if err != nil {
+		return err
+	}
+	return c.returnLinks(s, links)
+}
+
+func (c *call) returnLinks(s *staffLaunch, links []lti.Link) error {
 	response, err := c.Tool.DeepLinkResponse(c.ctx(), s.platform, s.Launch, c.publicBase(), links)
 	if err != nil {
 		return err
@@ -66,22 +97,11 @@ func (c *call) pickItems() error {
 	})
 }
 
-func (c *call) linkChosenItems(s *staffLaunch) (links []lti.Link, err error) {
-	var added []*workshop.Item
-	var titles []string
-	for _, t := range c.pickerCatalog(s.Launch) {
-		for _, one := range slices.DeleteFunc(t.Choices, func(one choice) bool { return !one.Checked }) {
-			if workshop.IsLesson(one.unit) {
-				one.Title += ": " + t.Title
-			}
+// chosenLinks returns the form's links, without their points.
+func (c *call) chosenLinks(s *staffLaunch) (links []lti.Link, err error) {
+	for _, one := range append([]choice{{Title: c.workshop.Title, unit: workshop.WholeWorkshop}}, c.choices()...) {
+		if slices.Contains(c.Request().PostForm["item"], one.unit) {
 			links = append(links, lti.Link{Item: one.unit, Title: one.Title})
-			if one.unit != workshop.WholeWorkshop && c.workshop.Item(one.unit).Kind == "" {
-				items, err := c.currentItems(one.unit, "")
-				if err != nil {
-					return nil, err
-				}
-				added, titles = append(added, items...), append(titles, one.Title)
-			}
 		}
 	}
 	switch {
@@ -89,26 +109,76 @@ func (c *call) linkChosenItems(s *staffLaunch) (links []lti.Link, err error) {
 		return nil, workshop.Invalid("choose an activity")
 	case len(links) > 1 && !s.Launch.AcceptsSeveral():
 		return nil, workshop.Invalid("the LMS accepts only one activity here")
-	case len(added) > 0:
-		if added, err = c.fitExam(c.workshop, added); err != nil {
-			return nil, err
-		}
-		if err := c.Store.AddItems(c.ctx(), c.workshop, added, strings.Join(titles, "; ")); err != nil {
-			return nil, err
-		}
 	}
-	w, err := c.Store.WorkshopByID(c.ctx(), c.workshop.ID)
-	if err != nil {
-		return nil, err
+	return links, nil
+}
+
+// asksForExamDates reports whether an instructor is linking to an exam that has no opening date, and has not begun.
+func (c *call) asksForExamDates(s *staffLaunch) (bool, error) {
+	if !c.wantsConfirmation() || s.designs() || !slices.Contains(c.Request().PostForm["item"], workshop.ExamUnit) {
+		return false, nil
 	}
-	book, err := c.Store.EmptyGradebook(c.ctx(), w)
+	begun, err := c.Store.ExamBegun(c.ctx(), c.workshop.ID)
+	return !begun && c.workshop.ExamDates().Opens.IsZero(), err
+}
+
+func (c *call) renderExamDates(status int, s *staffLaunch, problem error) error {
+	return c.render(status, "lti-dates", "Exam dates", view{
+		"Ticket": s.ticket, "Items": c.Request().PostForm["item"], "Dates": c.workshop.ExamDates(), "Problem": problem,
+		"CanWait": !c.workshop.HasExam() || c.workshop.ExamAwaitsDates(),
+	})
+}
+
+// addChosenItems also gives the links their points. With dated, the form has the exam's dates.
+func (c *call) addChosenItems(s *staffLaunch, links []lti.Link, dated bool) error {
+	items, titles, err := c.itemsToLink(c.workshop, c.Request().PostForm["item"])
 	if err != nil {
-		return nil, err
+		return err
+	}
+	var book *workshop.Gradebook
+	if c.workshop.ID == "" {
+		book = draftGradebook(c.workshop, items)
+	} else if book, err = c.storeChosenItems(s, items, titles, dated); err != nil {
+		return err
 	}
 	for i, link := range links {
 		if links[i].Points = book.MaximumOf(link.Item); link.Item == workshop.WholeWorkshop {
 			links[i].Points = 100 // the total changes with the content, and an LMS scales each score
 		}
 	}
-	return links, nil
+	return nil
+}
+
+func draftGradebook(w *workshop.Workshop, items []*workshop.Item) *workshop.Gradebook {
+	book := &workshop.Gradebook{Workshop: w}
+	for _, it := range items {
+		if it.Edition != nil {
+			book.Editions = append(book.Editions, it.Edition)
+		}
+	}
+	return book
+}
+
+func (c *call) storeChosenItems(s *staffLaunch, items []*workshop.Item, titles string, dated bool) (*workshop.Gradebook, error) {
+	add := store.LinkedItems{Items: items, What: "Added " + titles, Restore: true, Undated: c.wantsConfirmation() || s.designs()}
+	if s.designs() {
+		add.What += ", which a designer or administrator chose in " + s.course.Title
+	}
+	err := c.Store.AddLinkedItems(c.ctx(), c.workshop, add)
+	if err == nil {
+		c.workshop, err = c.pickerWorkshop(s)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if dated {
+		section, err := c.readExamDates()
+		if err == nil {
+			err = c.Store.SetExamDates(c.ctx(), c.workshop, section)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return c.Store.EmptyGradebook(c.ctx(), c.workshop)
 }

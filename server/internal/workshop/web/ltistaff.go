@@ -16,7 +16,7 @@ import (
 
 const staffLaunchLife = time.Hour
 
-// staffLaunch is a verified launch by an instructor or assistant. Its forms can be in a frame without cookies, so each
+// staffLaunch is a verified launch by staff or a designer. Its forms can be in a frame without cookies, so each
 // has a ticket instead of a session.
 type staffLaunch struct {
 	PlatformID string
@@ -28,8 +28,16 @@ type staffLaunch struct {
 	course   *store.Course // may be nil
 }
 
-func (s *staffLaunch) identity() workshop.Identity {
-	return store.Identity(s.platform, s.Launch.Member())
+func (s *staffLaunch) member() workshop.CourseMember {
+	return store.CourseMember(s.platform, s.Launch.Member())
+}
+func (s *staffLaunch) identity() workshop.Identity { return s.member().Identity }
+func (s *staffLaunch) instructs() bool             { return s.member().Role == workshop.CourseInstructor }
+
+// designs reports whether the launch may only add content. It then needs no account, and gets none.
+func (s *staffLaunch) designs() bool {
+	entrance, _ := s.member().Entrance("", s.Launch.IsDeepLinking(), true)
+	return entrance == workshop.AsDesigner
 }
 
 func (c *call) beginStaffLaunch(p *lti.Platform, launch *lti.Launch) error {
@@ -72,6 +80,11 @@ func (c *call) continueStaffLaunch(ticket string) error {
 	switch {
 	case err != nil:
 		return err
+	case s.designs():
+		if c.workshop, err = c.pickerWorkshop(s); err != nil {
+			return err
+		}
+		return c.renderPicker(http.StatusOK, s, nil)
 	case s.account == "":
 		return c.renderAccountChoice(http.StatusOK, s, nil)
 	case !s.course.Connected():
@@ -80,16 +93,37 @@ func (c *call) continueStaffLaunch(ticket string) error {
 	if _, err := c.Store.RecordLaunch(c.ctx(), s.course, s.Launch); err != nil {
 		return err
 	}
+	if s.course.NewTerm && s.instructs() { // the launch has made them staff of the workshop that they can copy
+		return c.renderWorkshopChoice(http.StatusOK, s, nil)
+	} else if err := c.adoptLinks(s.course, s.Launch.Item()); err != nil {
+		return err
+	}
 	if c.workshop, err = c.Store.Workshop(c.ctx(), s.account, s.course.Workshop); err != nil {
 		return err
 	} else if s.Launch.IsDeepLinking() {
 		return c.renderPicker(http.StatusOK, s, nil)
 	}
-	path := "/class/w/" + c.workshop.ID
-	if !opensWholeWorkshop(s.Launch) && c.workshop.Item(s.Launch.Item()).Kind == "" {
-		path += "/items?launched=missing"
+	page, err := c.firstStaffPage(s)
+	if err != nil {
+		return err
 	}
-	return c.enter(workshop.Person{Instructor: s.account}, path)
+	return c.enter(workshop.Person{Instructor: s.account}, "/class/w/"+c.workshop.ID+page)
+}
+
+// firstStaffPage returns the page of the workshop that needs attention, or "" for the board.
+func (c *call) firstStaffPage(s *staffLaunch) (string, error) {
+	w := c.workshop
+	pairs, err := c.Store.Duplicates(c.ctx(), w.ID)
+	switch {
+	case !opensWholeWorkshop(s.Launch) && w.Item(s.Launch.Item()).Kind == "":
+		return "/items?launched=missing", err
+	case w.Role < workshop.RoleInstructor:
+	case w.ExamAwaitsDates() && (c.Path() == "/lti/connect" || s.Launch.Item() == workshop.ExamUnit):
+		return "/exam/dates", err
+	case len(pairs) > 0:
+		return "/people", err
+	}
+	return "", err
 }
 
 func (c *call) renderAccountChoice(status int, s *staffLaunch, problem error) (err error) {
@@ -109,9 +143,9 @@ func (c *call) chooseAccount() error {
 		return err
 	}
 	switch choice := c.FormValue("account"); {
-	case s.account != "":
+	case s.account != "" || s.designs():
 	case choice == "new":
-		_, err = c.Store.EnsureAccount(c.ctx(), s.identity(), s.Launch.Member().Role == lti.Instructor)
+		_, err = c.Store.EnsureAccount(c.ctx(), s.identity(), s.instructs())
 	case choice == "password":
 		if s.account, err = c.checkPassword(); err == nil {
 			err = c.Store.LinkAccount(c.ctx(), s.account, s.identity())
@@ -139,7 +173,7 @@ func (c *call) managedWorkshop(account, id string) (*workshop.Workshop, error) {
 var errNotInstructor = workshop.Invalid("only an instructor of the course can do this")
 
 func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) error {
-	if s.Launch.Member().Role != lti.Instructor {
+	if !s.instructs() {
 		return errNotInstructor
 	}
 	all, err := c.Store.Workshops(c.ctx(), s.account)
@@ -147,7 +181,7 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 		return err
 	}
 	earlier := map[string]bool{}
-	history := s.Launch.EarlierContexts()
+	history := append([]string{s.Launch.Context.ID}, s.Launch.EarlierContexts()...) // a course that is reset keeps its ID
 	for _, id := range history[:min(len(history), 20)] {
 		if course, err := c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, id); err != nil {
 			return err
@@ -169,6 +203,8 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 	}
 	title, suggested := workshop.FitName(s.Launch.CourseTitle(), workshop.MaxName), "new"
 	switch {
+	case s.course.Connected():
+		suggested = "copy:" + s.course.Workshop
 	case s.course != nil:
 		suggested = s.course.Workshop
 	case len(originals) > 0:
@@ -178,7 +214,7 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 	}
 	return c.render(status, "lti-connect", "Connect this course", view{
 		"Ticket": s.ticket, "Title": title, "Existing": existing, "Originals": originals, "Suggested": suggested,
-		"Problem": problem,
+		"Problem": problem, "NewTerm": s.course.Connected(),
 	})
 }
 
@@ -188,9 +224,9 @@ func (c *call) connectCourse() error {
 	switch {
 	case err != nil:
 		return err
-	case s.Launch.Member().Role != lti.Instructor:
+	case !s.instructs():
 		return errNotInstructor
-	case s.account == "" || s.course.Connected():
+	case s.account == "" || !s.course.NeedsWorkshop():
 		return c.continueStaffLaunch(s.ticket)
 	}
 	w, err := c.chosenWorkshop(s)
@@ -220,13 +256,10 @@ func (c *call) chosenWorkshop(s *staffLaunch) (w *workshop.Workshop, err error) 
 		return nil, err
 	}
 	w.Instructor, w.Title, w.SignInOnly, w.RosterOnly = s.account, c.FormValue("title"), true, true
-	if unit := s.Launch.Item(); !slices.ContainsFunc(w.Items, func(it *workshop.Item) bool { return it.Unit() == unit }) {
-		items, err := c.currentItems(unit, "")
-		if err == nil {
-			items, err = c.fitExam(w, items)
-		}
-		w.Items = append(w.Items, items...)
-		return w, err
-	}
-	return w, nil
+	// The other links of the course follow when they are opened. Those with a grade column are known now.
+	units := append(c.linkedUnits(s), s.Launch.Item())
+	items, _, err := c.itemsToLink(w, units)
+	w.Items = append(w.Items, items...)
+	w.ExamUndated = w.HasExam() && c.wantsConfirmation()
+	return w, err
 }

@@ -18,13 +18,19 @@ func (c *call) showPeople() error {
 	if err != nil {
 		return err
 	}
-	absent := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return !l.Seen.IsZero() })
+	absent := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return !l.Seen.IsZero() || !l.Left.IsZero() })
+	left := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return l.Left.IsZero() })
 	requests := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return l.ErasureRequested.IsZero() })
 	data := view{
-		"Absent": len(absent), "Deleted": len(deleted), "Requests": requests,
+		"Absent": len(absent), "Deleted": len(deleted), "Left": len(left), "Requests": requests,
 		"HasRoster": slices.ContainsFunc(people, (*workshop.Learner).OnRoster),
 	}
+	if data["Pairs"], err = c.Store.Duplicates(c.ctx(), c.workshop.ID); err != nil {
+		return err
+	}
 	switch c.QueryParam("show") {
+	case "left":
+		people = left
 	case "absent":
 		people = absent
 	case "deleted":
@@ -35,6 +41,14 @@ func (c *call) showPeople() error {
 	})
 	data["People"], data["Pager"] = paginate(people, c.QueryParams())
 	return c.renderInWorkshop(http.StatusOK, "people", data)
+}
+
+func (c *call) markDifferent() error {
+	l, err := c.addressedPerson()
+	if err != nil {
+		return err
+	}
+	return c.saved(c.Store.MarkDifferent(c.ctx(), c.workshop, c.FormValue("into"), l.ID), "/people")
 }
 
 // exportLinks gives the personal links of all who have not come yet, for a letter to each.

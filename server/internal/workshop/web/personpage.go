@@ -131,6 +131,9 @@ func (c *call) mergePerson() error {
 	if asked, err := c.confirmOrChange(staffChange{question: q, scope: store.People(l.ID, into.ID), do: change}); asked || err != nil {
 		return err
 	}
+	if c.FormValue("from") == "people" {
+		return c.saved(nil, "/people")
+	}
 	return c.saved(nil, "/people/"+into.ID)
 }
 

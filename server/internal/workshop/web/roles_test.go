@@ -110,6 +110,13 @@ var access = []struct{ route, body, comes string }{
 	{"GET /class/w/{id}/storage", "", staffRead},
 	{"GET /class/w/{id}/lms", "", staffRead},
 	{"POST /class/w/{id}/lms/{course}/retry", "", staffChange},
+	{"POST /class/w/{id}/lms/{course}/groups", "on=1", instructorsChange},
+	{"GET /class/w/{id}/exam/dates", "", staffRead},
+	{"POST /class/w/{id}/exam/dates", "now=1", instructorsChange},
+	// The two are not a likely duplicate. The tests of package lms have one.
+	{"POST /class/w/{id}/people/{learner}/different", "into={other}", "/class/ /class/ /class/ /class/ 422 404 403 422"},
+	{"GET /class/test-sign-in/{test}", "", "page page page page page page page page"},
+	{"POST /class/test-sign-in/{test}", "test=launch", "page page page page page page page page"},
 	{"POST /class/w/{id}/lms/{course}/disconnect", "", instructorsChange},
 	{"POST /class/w/{id}/people/{learner}/unlink", "", instructorsChange},
 	{"POST /class/unlink", "issuer=provider&subject={owner}", "/class/ /class/ /class/ /class/ done 404 404 404"},

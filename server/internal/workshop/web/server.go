@@ -134,6 +134,8 @@ type call struct {
 	session  store.Session
 	workshop *workshop.Workshop // of a staff page that has one in its address
 	captured *page              // if set, it receives the page instead of the response
+
+	refusalDetail string // for the log, if a sign-in is refused: the claim or role that it lacks
 }
 
 const (

@@ -84,9 +84,12 @@ func (c *call) renderSignInRefusal(cause error, retry url.Values) error {
 	if reason == idtoken.Unreachable {
 		status = http.StatusBadGateway
 	}
+	if c.pendingTest() != "" {
+		return c.renderTestResult([]finding{{"Access", "Refused as " + string(reason), sentence(fmt.Errorf("%.600s", cause))}}, nil)
+	}
 	reference := workshop.NewID()[:8]
 	c.Log.Warn("sign-in refused", "reference", reference, "path", c.Path(), "reason", string(reason),
-		"error", fmt.Sprintf("%.600s", cause))
+		"error", strings.TrimSuffix(fmt.Sprintf("%.600s; %.800s", cause, c.refusalDetail), "; "))
 	title := "You are not signed in"
 	if strings.HasPrefix(retry.Get("for"), "own-") {
 		title = "Nothing was linked"

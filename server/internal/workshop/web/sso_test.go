@@ -1,7 +1,9 @@
 package web_test
 
 import (
+	"encoding/json"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -269,6 +271,59 @@ func TestTheServerWorksWhileTheProviderIsDown(t *testing.T) {
 	s.asLearner("a", "", s.code).Expect(200, "You are a.")
 }
 
+// profile is a person whose ID token and UserInfo response have only the given claims.
+type profile struct{ token, userInfo Object }
+
+func (p profile) ID() string                        { return "subject" }
+func (p profile) Userinfo([]string) ([]byte, error) { return json.Marshal(p.userInfo) }
+
+func (p profile) Claims(_ []string, standard *mockoidc.IDTokenClaims) (jwt.Claims, error) {
+	claims := jwt.MapClaims(maps.Clone(p.token))
+	return claims, json.Unmarshal([]byte(JSONText(standard)), &claims)
+}
+
+func (s *signOn) joinWith(token, userInfo Object) *Browser {
+	s.provider.QueueUser(profile{token, userInfo})
+	return s.open("/join").Send("/oidc/sign-in", url.Values{"for": {"code"}, "code": {s.code}})
+}
+
+func TestTheProfileCanComeFromUserInfo(t *testing.T) {
+	s := newSignOn(t)
+	s.joinWith(Object{}, Object{"sub": "other", "name": "Other"}).Expect(403, "could not verify")
+	ExpectText(t, s.log.String(), "sub of UserInfo differs")
+	s.joinWith(Object{}, Object{"name": "Without Subject"}).Expect(200, "You are User ")
+	s.joinWith(Object{}, Object{"sub": "subject", "given_name": "Ada", "family_name": "Example"}).Expect(200, "You are Ada Example")
+}
+
+func TestAnEntraAddressNeedsItsClaimOrTheFlag(t *testing.T) {
+	for _, trusted := range []bool{false, true} {
+		s := newSignOn(t)
+		s.staff("/people/roster", "sure=1&text=Name,Email\nListed,ada@example.edu")
+		s.staff("/people/admission", "roster-only=1")
+		token := Object{"name": "Ada", "email": "ada@example.edu"}
+		s.joinWith(token, Object{"sub": "subject"}).Expect(403, "is not on it")
+		ExpectText(t, s.log.String(), "email_verified and xms_edov are missing", "--oidc-trust-email")
+		if s.config.TrustEmail = trusted; !trusted {
+			token["xms_edov"] = true
+		}
+		s.joinWith(token, nil).Expect(200, "You are Listed")
+	}
+}
+
+func TestATestExplainsASignIn(t *testing.T) {
+	s := newSignOn(t)
+	word, err := s.store.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	NoError(t, err)
+	s.provider.QueueUser(profile{Object{"email": "allowed@example.edu", "aio": "secret"}, Object{"sub": "subject", "name": "Ada"}})
+	b := s.open(web.SignInTestPath+word).Submit("", "test=sign-in").
+		Expect(200, "Ada", "UserInfo", "aio", "None that counts", "--oidc-trust-email", "Gets no staff account")
+	ExpectNoText(t, b.Body, "secret", "eyJ")
+	s.next("allowed", "allowed@example.edu")
+	b.Open(web.SignInTestPath+word).Submit("", "test=sign-in").Expect(200, "can create workshops").Open("/class/").Expect(200, "Password")
+	s.next("allowed", "allowed@example.edu")
+	b.Send("/oidc/sign-in", url.Values{"for": {"test"}}).Expect(403, "test has expired")
+}
+
 // addSignIns gives a workshop of the table of roles an LMS course, and its owner an identity.
 func addSignIns(t *testing.T, s *store.Store, w *workshop.Workshop, ids map[string]string) {
 	const lms = "https://lms.test"
@@ -281,6 +336,8 @@ func addSignIns(t *testing.T, s *store.Store, w *workshop.Workshop, ids map[stri
 	_, err := s.LTIKeys(t.Context())
 	NoError(t, err)
 	ids["{registration}"], err = s.NewTicket(t.Context(), store.RegistrationTicket, "", time.Hour)
+	NoError(t, err)
+	ids["{test}"], err = s.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	ids["{owner}"], ids["{course}"] = w.Instructor, Column(t, s, "SELECT id FROM lti_courses WHERE workshop = ?", w.ID)[0]
 }

@@ -1,9 +1,11 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"net/url"
+	"strings"
 
 	"quorumlab/server/internal/idtoken"
 	"quorumlab/server/internal/sso"
@@ -12,13 +14,14 @@ import (
 
 // purposes are what happens once the provider has identified a person. The browser stores the purpose and its argument
 // in the meantime, so each function checks its argument as if it came from a form.
-var purposes = map[string]func(c *call, who sso.Person, argument string) error{
+var purposes = map[string]func(c *call, who *sso.Result, argument string) error{
 	"staff":         (*call).signInStaff,
 	"invitation":    (*call).acceptInvitationSignedIn,
 	"code":          (*call).joinSignedIn,
 	"personal-link": (*call).linkByPersonalLink,
 	"own-account":   (*call).linkOwnAccount,
 	"own-entry":     (*call).linkOwnEntry,
+	"test":          (*call).explainSignIn,
 }
 
 // providerName is "" if the server has no single sign-on.
@@ -26,13 +29,7 @@ func (s *Server) providerName() string {
 	if s.SignIn == nil {
 		return ""
 	}
-	issuer, _ := url.Parse(s.SignIn.Issuer) // the operator's flag has been checked
-	return issuer.Hostname()
-}
-
-func (s *Server) identityOf(who sso.Person) workshop.Identity {
-	return workshop.Identity{Issuer: who.Issuer, Subject: who.Subject, Source: s.providerName(), Name: who.Name,
-		Email: who.Email}
+	return s.SignIn.Policy().Source
 }
 
 // startSignIn reads the purpose from the field "for", and its argument from the field of that name.
@@ -100,6 +97,10 @@ func (c *call) finishSignIn() error {
 	} else if err := c.Store.UseNonce(c.ctx(), proof.Nonce()); err != nil {
 		return err
 	}
+	c.refusalDetail = strings.Trim(who.Doubt+"; "+who.UserInfoProblem, "; ")
+	if who.Name == "" {
+		c.refusalDetail = strings.TrimSuffix("the claim name is missing; "+c.refusalDetail, "; ")
+	}
 	if err = purposes[purpose](c, who, pending.Get("argument")); workshop.IsInvalid(err) {
 		retry := url.Values{"for": {purpose}, purpose: {pending.Get("argument")}, "reauthenticate": {"1"}}
 		return c.renderSignInRefusal(err, retry)
@@ -107,13 +108,14 @@ func (c *call) finishSignIn() error {
 	return err
 }
 
-func (c *call) signInStaff(person sso.Person, _ string) error {
-	who := c.identityOf(person)
+func (c *call) signInStaff(person *sso.Result, _ string) error {
+	who := person.Identity
 	id, err := c.Store.AccountOf(c.ctx(), who)
-	if c.SignIn.MayInstruct(person) {
+	if c.SignIn.Policy().MayInstruct(person.Identity) {
 		id, err = c.Store.EnsureAccount(c.ctx(), who, true)
 	}
 	if errors.Is(err, workshop.ErrNone) {
+		c.refusalDetail = cmp.Or(c.refusalDetail, "the claim email does not match --oidc-instructor")
 		return workshop.Invalid("there is no staff account for %s. If you have a password, sign in with it and link "+
 			"the two. Otherwise, ask an instructor for an invitation. Learners join with a code", who.Label())
 	} else if err != nil {
@@ -122,14 +124,14 @@ func (c *call) signInStaff(person sso.Person, _ string) error {
 	return c.enter(workshop.Person{Instructor: id}, "/class/")
 }
 
-func (c *call) acceptInvitationSignedIn(person sso.Person, word string) error {
+func (c *call) acceptInvitationSignedIn(person *sso.Result, word string) error {
 	i, err := c.Store.Invitation(c.ctx(), word)
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
 	}
-	id, err := c.Store.EnsureAccount(c.ctx(), c.identityOf(person), c.SignIn.MayInstruct(person))
+	id, err := c.Store.EnsureAccount(c.ctx(), person.Identity, c.SignIn.Policy().MayInstruct(person.Identity))
 	if err != nil {
 		return err
 	}
@@ -144,8 +146,8 @@ func (c *call) acceptInvitationSignedIn(person sso.Person, word string) error {
 }
 
 // joinSignedIn joins the workshop with a code. Without one, it signs in to every workshop that the person has joined.
-func (c *call) joinSignedIn(person sso.Person, code string) error {
-	who := c.identityOf(person)
+func (c *call) joinSignedIn(person *sso.Result, code string) error {
+	who := person.Identity
 	if code != "" {
 		w, err := c.workshopOfCode(code)
 		if err != nil {
@@ -190,7 +192,7 @@ func (c *call) addToSession(l *workshop.Learner) error {
 	return c.Store.Become(c.ctx(), c.renewed, l)
 }
 
-func (c *call) linkByPersonalLink(person sso.Person, word string) error {
+func (c *call) linkByPersonalLink(person *sso.Result, word string) error {
 	l, err := c.Store.ByLink(c.ctx(), word)
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
@@ -200,7 +202,7 @@ func (c *call) linkByPersonalLink(person sso.Person, word string) error {
 	return c.linkLearner(l, person)
 }
 
-func (c *call) linkOwnEntry(person sso.Person, entry string) error {
+func (c *call) linkOwnEntry(person *sso.Result, entry string) error {
 	own, err := c.Store.Identify(c.ctx(), c.session, entry)
 	if err != nil {
 		return err
@@ -210,10 +212,10 @@ func (c *call) linkOwnEntry(person sso.Person, entry string) error {
 	return c.linkLearner(own.Learner, person)
 }
 
-func (c *call) linkLearner(l *workshop.Learner, person sso.Person) error {
+func (c *call) linkLearner(l *workshop.Learner, person *sso.Result) error {
 	w, err := c.Store.WorkshopOf(c.ctx(), l)
 	if err == nil {
-		err = c.Store.LinkLearner(c.ctx(), w, l, c.identityOf(person))
+		err = c.Store.LinkLearner(c.ctx(), w, l, person.Identity)
 	}
 	if err != nil {
 		return err
@@ -221,10 +223,10 @@ func (c *call) linkLearner(l *workshop.Learner, person sso.Person) error {
 	return c.enter(workshop.Person{Learner: l}, "/my/?learner="+l.EntryID())
 }
 
-func (c *call) linkOwnAccount(person sso.Person, _ string) error {
+func (c *call) linkOwnAccount(person *sso.Result, _ string) error {
 	if c.who.Instructor == "" {
 		return workshop.Invalid("sign in with your password first, and then link your account")
-	} else if err := c.Store.LinkAccount(c.ctx(), c.who.Instructor, c.identityOf(person)); err != nil {
+	} else if err := c.Store.LinkAccount(c.ctx(), c.who.Instructor, person.Identity); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/")

@@ -21,7 +21,7 @@ var tabGroups = []struct {
 }{
 	{"Board", []tab{
 		{Name: "Progress", templates: "board"},
-		{Name: "Exam", Path: "/exam", templates: "exam"},
+		{Name: "Exam", Path: "/exam", templates: "exam exam-dates"},
 		{Name: "Live", Path: "/live", templates: "live"},
 		{Name: "Join", Path: "/wall", templates: "wall"},
 	}},
@@ -60,7 +60,7 @@ func navigationOf(w *workshop.Workshop, template string) navigation {
 	n := navigation{title: w.Title}
 	for _, group := range tabGroups {
 		tabs := slices.DeleteFunc(slices.Clone(group.tabs), func(t tab) bool {
-			return t.templates == "exam" && !w.HasExam() || t.Path == composePage && !w.Sealed && template != t.templates
+			return t.Path == "/exam" && !w.HasExam() || t.Path == composePage && !w.Sealed && template != t.templates
 		})
 		i := slices.IndexFunc(tabs, func(t tab) bool { return slices.Contains(strings.Fields(t.templates), template) })
 		n.Groups = append(n.Groups, tab{Name: group.name, Path: tabs[0].Path, Current: i >= 0})

@@ -66,6 +66,8 @@ type rosterEntry struct {
 	LMS    json.RawMessage `json:"lms,omitempty"`
 	Group  string          `json:"group,omitempty"`
 	Joined bool            `json:"joined"`
+
+	Enrollment string `json:"enrollment,omitempty"`
 }
 
 func (c *call) getRoster() error {
@@ -77,7 +79,7 @@ func (c *call) getRoster() error {
 	for _, l := range learners {
 		if c.inSelectedGroup(l) {
 			people = append(people, rosterEntry{l.ID, l.Name, l.Key, l.Email, json.RawMessage(l.LMS), l.Group,
-				!l.Seen.IsZero()})
+				!l.Seen.IsZero(), l.Enrollment()})
 		}
 	}
 	return c.JSON(http.StatusOK, map[string]any{"title": c.workshop.Title, "people": people})

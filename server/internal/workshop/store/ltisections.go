@@ -1,0 +1,83 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"slices"
+
+	"quorumlab/server/internal/workshop"
+)
+
+// regrouping selects the learners of the course ?1 whose sections have changed since their group was chosen.
+const regrouping = `FROM lti_members WHERE course = ?1 AND learner <> '' AND sections <> grouped_by
+	AND (SELECT makes_groups FROM lti_courses WHERE id = ?1) = 1`
+
+// SetMakesGroups sets whether a course's sections become groups. Turning that off keeps the groups.
+func (s *Store) SetMakesGroups(ctx context.Context, w *workshop.Workshop, c *Course, on bool) error {
+	what := map[bool]string{true: "Groups follow", false: "Groups no longer follow"}[on] + " the sections of " + c.Title
+	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+		if _, err := tx.Exec("UPDATE lti_courses SET makes_groups = ? WHERE id = ?", bit(on), c.ID); err != nil {
+			return err
+		}
+		if err := s.recordChange(tx, w, what); err != nil {
+			return err
+		}
+		return s.regroup(ctx, tx, c)
+	})
+}
+
+// followSections is a change like one by staff, because a group has dates. It takes that lock only if it has work.
+func (s *Store) followSections(ctx context.Context, c *Course) error {
+	var due bool
+	if err := s.read.QueryRowContext(ctx, "SELECT count(*) > 0 "+regrouping, c.ID).Scan(&due); err != nil || !due {
+		return err
+	}
+	return s.changeByStaff(ctx, c.Workshop, func(tx *sql.Tx) error { return s.regroup(ctx, tx, c) })
+}
+
+func (s *Store) regroup(ctx context.Context, tx *sql.Tx, c *Course) error {
+	type change struct{ entry, before, after string }
+	changes, err := selectAll(ctx, tx, func(c *change) []any { return []any{&c.entry, &c.before, &c.after} },
+		"SELECT learner, grouped_by, sections "+regrouping+" ORDER BY subject", c.ID)
+	if err != nil {
+		return err
+	}
+	groups, err := loadGroups(ctx, tx, c.Workshop)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for _, g := range groups {
+		names = append(names, g.Name)
+	}
+	for _, one := range changes {
+		l, err := loadPerson(ctx, tx, one.entry)
+		if err != nil {
+			return err
+		}
+		group := l.GroupFor(one.before, one.after, names)
+		if !slices.Contains(names, group) {
+			names = append(names, group)
+		}
+		if group == l.Group {
+			continue
+		}
+		what, err := s.moveToGroup(tx, l, group)
+		if err == nil {
+			err = s.recordChange(tx, &workshop.Workshop{ID: c.Workshop}, what+", following the LMS", l.ID)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	_, err = tx.Exec("UPDATE lti_members SET grouped_by = sections WHERE course = ?1 AND subject IN (SELECT subject "+
+		regrouping+")", c.ID)
+	return err
+}
+
+// CountInSections counts a course's learners for whom the LMS has named a section.
+func (s *Store) CountInSections(ctx context.Context, c *Course) (n int, err error) {
+	const query = "SELECT count(*) FROM lti_members WHERE course = ? AND learner <> '' AND sections <> ''"
+	err = s.read.QueryRowContext(ctx, query, c.ID).Scan(&n)
+	return n, err
+}

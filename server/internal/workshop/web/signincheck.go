@@ -1,0 +1,157 @@
+package web
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"quorumlab/server/internal/lti"
+	"quorumlab/server/internal/sso"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
+)
+
+// With a link from the operator, a browser can have its next sign-in or launch explained instead of performed.
+
+// SignInTestPath is followed by the secret of a [store.SignInTestTicket].
+const SignInTestPath = "/class/test-sign-in/"
+
+// finding is one conclusion. Change says what would lead to another, if that may be wanted.
+type finding struct{ Topic, Result, Change string }
+
+// claimRow has no value if the server does not use the claim, because an unknown one could be a credential.
+type claimRow struct{ Name, Source, Value string }
+
+var shownClaims = strings.Fields(`iss aud azp sub name given_name family_name preferred_username email email_verified
+	xms_edov hd message_type version deployment_id roles context`)
+
+func claimRows(source string, claims workshop.Claims) (rows []claimRow) {
+	for _, name := range slices.Sorted(maps.Keys(claims)) {
+		row := claimRow{Name: name, Source: source}
+		if slices.Contains(shownClaims, strings.TrimPrefix(name, "https://purl.imsglobal.org/spec/lti/claim/")) {
+			text, _ := json.MarshalIndent(claims[name], "", " ") // it was decoded from JSON
+			row.Value = fmt.Sprintf("%.2000s", text)
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// testCookie also arrives with the requests that an LMS starts.
+func (c *call) testCookie(word string) *http.Cookie {
+	cookie := c.proofCookie("test", word)
+	if cookie.Partitioned = false; cookie.Secure {
+		cookie.SameSite = http.SameSiteNoneMode
+	}
+	return cookie
+}
+
+// pendingTest returns the secret of the link with which this browser has started a test, or "".
+func (c *call) pendingTest() string {
+	cookie, err := c.Cookie(c.testCookie("").Name)
+	if err == nil {
+		_, err = c.Store.Ticket(c.ctx(), store.SignInTestTicket, cookie.Value)
+	}
+	if err != nil {
+		return ""
+	}
+	return cookie.Value
+}
+
+// serveSignInTest shows the choice of tests, and starts one when it is posted.
+func (c *call) serveSignInTest() error {
+	word := c.Param("word")
+	if _, err := c.Store.Ticket(c.ctx(), store.SignInTestTicket, word); errors.Is(err, workshop.ErrNone) {
+		return c.renderDeadLink()
+	} else if err != nil {
+		return err
+	}
+	test := c.Request().PostForm.Get("test")
+	switch test {
+	case "sign-in":
+		c.SetCookie(c.testCookie(word))
+		return c.sendToProvider("test", "")
+	case "launch":
+		c.SetCookie(c.testCookie(word))
+	case "cancel":
+		c.SetCookie(c.testCookie(""))
+	}
+	return c.render(http.StatusOK, "sign-in-test", "Test a sign-in", view{"Word": word, "Waiting": test == "launch"})
+}
+
+// renderTestResult ends the test.
+func (c *call) renderTestResult(findings []finding, claims []claimRow) error {
+	word := c.pendingTest()
+	c.SetCookie(c.testCookie(""))
+	return c.render(http.StatusOK, "sign-in-test", "Test result", view{"Word": word, "Findings": findings, "Claims": claims})
+}
+
+// unless returns text if a condition is false.
+func unless(condition bool, text string) string {
+	if condition {
+		return ""
+	}
+	return text
+}
+
+func (c *call) explainSignIn(result *sso.Result, _ string) error {
+	if c.pendingTest() == "" {
+		return workshop.Invalid("the test has expired. Open its link again")
+	}
+	who := result.Identity
+	_, err := c.Store.AccountOf(c.ctx(), who)
+	if workshop.IgnoreNone(err) != nil {
+		return err
+	}
+	doubt := unless(who.Doubt == "", capital(who.Doubt)+".")
+	findings := []finding{
+		{"Profile", cmp.Or(result.UserInfoProblem, unless(result.UserInfo == nil, "From the ID token and UserInfo"),
+			"From the ID token"), ""},
+		{"Name", who.DisplayName(), unless(who.Name != "", "Have the provider release the claim name, with the scope profile.")},
+		{"Email address", cmp.Or(who.Email, "None that counts. Roster entries that have an address do not match."),
+			unless(who.Email != "", doubt)},
+		{"Email domain", "Admitted where a workshop requires the domain of this address", ""},
+		{"Staff", "Gets an account that can create workshops", ""},
+	}
+	if who.Doubt != "" {
+		findings[3] = finding{"Email domain", "Refused where a workshop requires a domain", doubt}
+	}
+	if !c.SignIn.Policy().MayInstruct(who) {
+		findings[4].Result = cmp.Or(unless(err == nil, "Gets no staff account"), "Signs in to an existing staff account")
+		findings[4].Change = "To allow creating workshops, the address must count, and match --oidc-instructor."
+	}
+	return c.renderTestResult(findings, append(claimRows("ID token", result.Token), claimRows("UserInfo", result.UserInfo)...))
+}
+
+func (c *call) explainLaunch(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
+	entrance, err := m.Entrance(launch.CourseTitle(), launch.IsDeepLinking(), course.Connected())
+	access := finding{Topic: "Access", Result: map[workshop.Entrance]string{
+		workshop.AsLearner:  "Enters as a learner" + unless(!m.Test, ", marked as a test user"),
+		workshop.AsStaff:    "Enters as staff, with the role " + m.Role.String(),
+		workshop.AsDesigner: "Can add activities, and sees no learners or grades",
+	}[entrance]}
+	if missing, ok := errors.AsType[workshop.RoleError](err); ok {
+		access.Result, access.Change = "Refused: "+sentence(err), "It needs the role "+missing.Needs+"."
+	}
+	const privacy = "In the tool's privacy settings, share names and email addresses."
+	sections := unless(m.Sections == nil, cmp.Or(strings.Join(m.Sections, ", "), "None"))
+	return c.renderTestResult([]finding{
+		access,
+		{"Course", launch.CourseTitle() + unless(course.Connected(), " (not connected to a workshop)"),
+			unless(!course.NeedsWorkshop(), "An instructor chooses its workshop by opening an activity.")},
+		{"Name", m.DisplayName(), unless(m.Name != "", privacy)},
+		{"Email address", cmp.Or(m.Email, "Not sent"), unless(m.Email != "", privacy)},
+		{"Activity", cmp.Or(launch.Item(), unless(!launch.IsDeepLinking(), "Choosing content"), "The learner's list"), ""},
+		{"Roster", cmp.Or(unless(launch.Roster.URL != "", "Not shared, so no one ever leaves"), "Shared"),
+			unless(launch.Roster.URL != "", "Turn on the tool's service for names and roles.")},
+		{"Grades", cmp.Or(unless(launch.AcceptsScores(), "Cannot be sent"), "Can be sent"),
+			unless(launch.AcceptsScores(), "Turn on the tool's service for assignments and grades.")},
+		{"Sections", cmp.Or(sections, "Not sent"), unless(m.Sections != nil, "Add the custom parameter "+
+			lti.CanvasSectionsSetting+" in Canvas, or "+lti.MoodleSectionsSetting+" in Moodle.")},
+	}, claimRows("ID token", launch.Claims))
+}
