@@ -168,6 +168,7 @@ func (g *Grader) deductAtEnd() {
 	g.deductBreaches(repaired, g.damageCost()-left.Points, g.spec.Points())
 	if left.Points > 0 {
 		left.Text = "Still broken at the end: " + strings.Join(append(warnings, abridge(damage)...), " ")
+		left.Text = strings.ReplaceAll(left.Text, ", or start over", "") // advice for practice
 		g.deduct(left)
 	}
 }

@@ -42,7 +42,7 @@ func (f textFS) ReadFile(name string) ([]byte, error) {
 func ReadArchive(name string, data []byte) (all []*workshop.Edition, err error) {
 	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // nothing is extracted
-		return nil, workshop.Invalid("%s is not a ZIP file. Compress the directory that contains %s, and upload that",
+		return nil, workshop.Invalid("the file %s is not a ZIP file. Compress the directory that contains %s, and upload that",
 			name, definition)
 	}
 	for _, f := range archive.File { // Windows can write backslashes
@@ -74,14 +74,14 @@ func ReadArchive(name string, data []byte) (all []*workshop.Edition, err error) 
 // exerciseDirs also checks the sizes, which the ZIP reader then enforces.
 func exerciseDirs(name string, archive *zip.Reader) (dirs []string, err error) {
 	if len(archive.File) > maxFiles {
-		return nil, workshop.Invalid("%s has more than %d files. Include only the exercises", name, maxFiles)
+		return nil, workshop.Invalid("the file %s has more than %d files. Include only the exercises", name, maxFiles)
 	}
 	sizes, misnamed := map[string]uint64{}, ""
 	for _, f := range archive.File {
 		file := path.Clean("/" + f.Name)[1:]
 		switch base := path.Base(file); {
 		case f.Flags&1 != 0:
-			return nil, workshop.Invalid("%s is protected by a password. Upload it without one", name)
+			return nil, workshop.Invalid("the file %s is protected by a password. Upload it without one", name)
 		case base == definition:
 			dirs = append(dirs, path.Dir(file))
 			fallthrough
@@ -96,9 +96,9 @@ func exerciseDirs(name string, archive *zip.Reader) (dirs []string, err error) {
 	case misnamed != "":
 		return nil, workshop.Invalid("in %s, %s must be named exactly %s", name, misnamed, definition)
 	case len(dirs) == 0:
-		return nil, workshop.Invalid("%s has no %s. Each task is a directory with that file", name, definition)
+		return nil, workshop.Invalid("the file %s has no %s. Each task is a directory with that file", name, definition)
 	case len(dirs) > workshop.MaxPoolTasks:
-		return nil, workshop.Invalid("%s has more than %d exercises", name, workshop.MaxPoolTasks)
+		return nil, workshop.Invalid("the file %s has more than %d exercises", name, workshop.MaxPoolTasks)
 	}
 	return dirs, checkSizes(name, dirs, sizes)
 }

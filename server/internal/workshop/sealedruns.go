@@ -146,6 +146,7 @@ type Arrival struct {
 	Attempt              ExamAttempt // as it is now
 	Now                  time.Time
 	Since                time.Time // of the device's previous upload of this run, or zero
+	Contact              time.Time // of its previous upload of any task, or zero
 	KnownBreaks          *int      // how many of the attempt's breaks the page knew of, if it says
 }
 
@@ -181,8 +182,12 @@ func (t TaskRuns) Admit(u Arrival) Admission {
 }
 
 // overlapsStop reports whether the clock was stopped at any time at which the upload's new inputs can have been
-// entered. A connected page uploads its run when a break ends, so that its later inputs are beyond doubt.
+// entered. A connected page uploads its run when a break ends, so that its later inputs are beyond doubt. If it
+// says which breaks it knew of, that also clears the tasks that it did not have open.
 func (u Arrival) overlapsStop() bool {
+	if u.KnownBreaks != nil {
+		u.Since = latest(u.Since, u.Contact)
+	}
 	for i, b := range u.Attempt.Breaks {
 		unknown := u.KnownBreaks != nil && *u.KnownBreaks <= i
 		if b.Resumed.After(b.Cutoff) && (unknown || u.Since.Before(b.Resumed)) {

@@ -91,6 +91,19 @@ func (c Composition) Items(w *Workshop, taken []string, lab string) (items []*It
 	return items, nil
 }
 
+// CheckAgainst refuses a private task that a pool of the exam already has. The exam locks once it has begun, so a
+// duplicate that goes unnoticed would stay.
+func (c Composition) CheckAgainst(pool *Pool) error {
+	for _, source := range c.Sources {
+		same := func(t PoolTask) bool { return t.Private && t.Title == source.Title }
+		if source.Private && slices.ContainsFunc(pool.Tasks, same) {
+			return InField("file", Invalid("the exam already has the private task “%s”. Remove that one first, or give "+
+				"the new one another title", source.Title))
+		}
+	}
+	return nil
+}
+
 // titleOfPool returns a name for gradebooks and exports that no other task has. A private task's own title stays out of
 // them.
 func titleOfPool(sources []TaskSource, taken []string) string {

@@ -180,12 +180,21 @@ func (st *Standing) Summary(most int, started bool) string {
 	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))
 	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")
 	say(st.Failed, "A run is saved but could not be verified. Staff can retry it")
-	if st.Held != nil {
+	if st.Held != nil && st.Held.Role == FlaggedRun && st.Held.Score.Missed == "" {
+		parts = append(parts, "Staff declined work that may have been done while the exam was stopped")
+	} else if st.Held != nil {
 		parts = append(parts, "A saved run was "+cmp.Or(st.Held.Score.Missed, "received after a deadline"))
 		say(st.NeedsReview(), "It counts if staff accept it")
 		say(!st.NeedsReview(), "Staff declined it")
 	}
 	say(st.Pending && !st.Passed && st.Waiting == 0, "Latest work saved, not verified yet")
-	say(len(parts) == 0 && (started || st.Draft), "In progress, saved")
+	say(len(parts) == 0 && (started || st.Draft), inProgress)
 	return strings.Join(parts, ". ")
+}
+
+const inProgress = "In progress, saved"
+
+// SummaryAfterExam is [Standing.Summary] for an exam task while no attempt is in progress.
+func (st *Standing) SummaryAfterExam(most int, started bool) string {
+	return strings.Replace(st.Summary(most, started), inProgress, "Opened, but no command was entered", 1)
 }

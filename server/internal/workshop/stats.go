@@ -19,6 +19,7 @@ type Outcome struct {
 	Stat
 	Steps    []StepStop
 	AllSteps int // people who did every step, but whose run is not verified, failed a check or missed a deadline
+	Others   int // people who have not passed a sealed task, if no step can be named
 }
 
 // StepStop is a step of an exercise, with the number of people who got no further.
@@ -28,8 +29,9 @@ type StepStop struct {
 }
 
 // Outcomes summarizes each exercise. works has the latest runs by person and exercise. first has the time at which a
-// person first started an exercise, under both IDs joined by a space.
-func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string]time.Time) (all []*Outcome) {
+// person first started an exercise, under both IDs joined by a space. A browser does not know the steps of a sealed
+// task, so unmet has the index of the first that the server found unmet, or -1, by the ID of the run that counts.
+func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string]time.Time, unmet map[string]int) (all []*Outcome) {
 	for i, e := range b.Editions {
 		o, took := &Outcome{Stat: Stat{Title: e.Title}}, []time.Duration(nil)
 		for _, title := range e.Steps {
@@ -45,6 +47,8 @@ func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string
 					took = append(took, cell.Sent.Sub(began))
 				}
 			case work == nil:
+			case e.Pool != nil:
+				o.countSealed(unmet[cell.Best], cell.Best != "")
 			case work.Passed < len(o.Steps):
 				o.Steps[work.Passed].People++
 			default:
@@ -63,4 +67,15 @@ func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string
 		all = append(all, o)
 	}
 	return all
+}
+
+func (o *Outcome) countSealed(unmet int, graded bool) {
+	switch {
+	case !graded || unmet >= len(o.Steps):
+		o.Others++
+	case unmet < 0:
+		o.AllSteps++
+	default:
+		o.Steps[unmet].People++
+	}
 }

@@ -542,6 +542,8 @@ export interface ViolationEvent extends Base<"violation"> {
   readonly seen?: string;
   /** What it costs. */
   readonly points?: number;
+  /** When it happened, if a sealed task reports it later. */
+  readonly at?: number;
 }
 
 /** The final check starts or stops waiting, or the grader responds to a `check` input. */

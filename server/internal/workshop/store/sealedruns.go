@@ -77,6 +77,11 @@ func (s *Store) AppendSealed(
 			} else if workshop.IgnoreNone(err) != nil {
 				return err
 			}
+			err := tx.QueryRow("SELECT coalesce(max(seen), 0) FROM works WHERE learner IN "+personEntries+
+				" AND device = ?2 AND attempt = ?3", l.ID, device, attempt).Scan(timeColumn{&arrival.Contact})
+			if err != nil {
+				return err
+			}
 			before, err := s.loadTaskRuns(ctx, tx, l, task, attempt)
 			if err != nil {
 				return err

@@ -10,6 +10,9 @@ import (
 var errExamBegun = workshop.Invalid("a learner has started the exam, so its tasks and the Sealed setting can no longer " +
 	"change. To run a different exam, copy the workshop")
 
+// ErrExamChanged refuses to add tasks from an outdated page.
+var ErrExamChanged = workshop.Invalid("tasks have just been added, so this request added none. Check the list")
+
 // examWork counts what the learners of the workshop ?1 have done in its exam. Previews and test users do not count.
 const examWork = `SELECT count(*) FROM learners AS l WHERE workshop = ?1 AND trial = 0 AND test_user = 0 AND (
 	EXISTS (SELECT 1 FROM exam_attempts WHERE learner = l.id)
@@ -43,6 +46,10 @@ func (s *Store) ComposeExam(ctx context.Context, w *workshop.Workshop, add, remo
 		if err == nil {
 			err = checkCount(tx, 0, workshop.Invalid("only a sealed exam can be composed"),
 				"SELECT 1 - sealed FROM workshops WHERE id = ?", w.ID)
+		}
+		if err == nil && len(add) > 0 { // so that a double click adds them once
+			err = checkCount(tx, int64(len(w.ExamItems())), ErrExamChanged,
+				"SELECT count(*) FROM tasks WHERE workshop = ? AND kind = 'exam' AND removed = 0", w.ID)
 		}
 		for _, it := range remove {
 			if err == nil {

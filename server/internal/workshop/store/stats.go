@@ -2,6 +2,8 @@ package store
 
 import (
 	"context"
+	"encoding/json"
+	"slices"
 	"time"
 
 	"quorumlab/server/internal/workshop"
@@ -26,7 +28,28 @@ func (s *Store) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*work
 	if err != nil {
 		return nil, err
 	}
-	return book.Outcomes(works, first), nil
+	unmet := map[string]int{}
+	for _, row := range book.Rows {
+		for i, cell := range row.Cells {
+			if err == nil && book.Editions[i].Pool != nil && cell.Best != "" && !cell.Passed {
+				unmet[cell.Best], err = s.firstUnmetStep(ctx, cell.Best)
+			}
+		}
+	}
+	return book.Outcomes(works, first, unmet), err
+}
+
+func (s *Store) firstUnmetStep(ctx context.Context, run string) (int, error) {
+	type step struct{ State string }
+	var result struct{ Steps []step }
+	text, err := s.Result(ctx, &workshop.Submission{ID: run})
+	if err == nil {
+		err = json.Unmarshal(text, &result)
+	}
+	if len(result.Steps) == 0 {
+		return 0, err
+	}
+	return slices.IndexFunc(result.Steps, func(s step) bool { return s.State != "passed" }), err
 }
 
 // beginnings tells when each learner first began each exercise.

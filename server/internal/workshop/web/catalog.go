@@ -172,7 +172,11 @@ func (c *call) showPreview() (err error) {
 		}
 		tasks = append(tasks, more...)
 	}
-	return c.render(http.StatusOK, "preview", "Preview", tasks)
+	data := view{"Tasks": tasks}
+	if items[0].Sealed() {
+		data["Back"] = "/class/w/" + c.workshop.ID + composePage
+	}
+	return c.render(http.StatusOK, "preview", "Preview", data)
 }
 
 // previewsOf describes the first variant of an exercise, or of each task in a pool if this is its first draw.
@@ -187,9 +191,15 @@ func (s *Server) previewsOf(e *workshop.Edition) (tasks []view, err error) {
 		}
 		task := &workshop.Edition{Title: e.Pool.Tasks[i].Title, Minutes: e.Minutes, Points: e.Points}
 		for _, step := range spec.Steps {
-			task.Steps = append(task.Steps, step.Title)
+			if !strings.Contains(variants[0].Task, "<li>"+workshop.CodeHTML(step.Title)+"</li>") { // as sealing lists them
+				task.Steps = append(task.Steps, step.Title)
+			}
 		}
-		tasks = append(tasks, view{"Edition": task, "Task": s.taskHTML(variants[0].Task)})
+		shown := view{"Edition": task, "Task": s.taskHTML(variants[0].Task)}
+		if len(e.Pool.Tasks) > 1 {
+			shown["Pool"] = strings.TrimSuffix(e.Title, ", task 1")
+		}
+		tasks = append(tasks, shown)
 		variants = variants[e.Pool.Tasks[i].Variants:]
 	}
 	return tasks, nil

@@ -63,6 +63,9 @@ func TestComposingAnExam(t *testing.T) {
 		"draws=2&points=9&task="+ExerciseA); status != 303 {
 		t.Fatalf("status %d: %s", status, body)
 	}
+	_, body := c.UploadTasks(Zip(PrivateTask("a/", "first")), "")
+	ExpectText(t, body, "already has the private task")
+	refuse(c, "/exam/tasks", "tasks=1&task="+ExerciseB, "have just been added")
 	c.Staff("/exam/tasks/change", "up="+poolIDs(c)[1])
 	ExpectText(t, c.Page("/exam/tasks"), "3 tasks worth 24 points", "2 of 3 for each learner", "first-title", "Kill the leader")
 	ExpectText(t, c.Page("/preview/exam:"), "first-text", "second-step", "You earn points for the following:")
@@ -126,6 +129,8 @@ func TestUploadsAsPeopleMakeThem(t *testing.T) {
 			t.Errorf("%s: status %d adds %d tasks, want %d: %s", test.want, status, added, test.status,
 				regexp.MustCompile(`id="form-problem".*`).FindString(body))
 		}
-		ExpectText(t, body, test.want)
+		if ExpectText(t, body, test.want); status == 303 {
+			c.Staff("/exam/tasks/change", "remove=all")
+		}
 	}
 }

@@ -7,11 +7,13 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/exercises"
 	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 const composePage = "/exam/tasks"
@@ -69,6 +71,14 @@ type poolRow struct {
 	Title  string
 	Points int // of each draw
 	items  []*workshop.Item
+}
+
+// Label is the name that staff know.
+func (r *poolRow) Label() string {
+	if len(r.Tasks) == 1 {
+		return r.Tasks[0].Title
+	}
+	return r.Title
 }
 
 // pools returns the parts of a sealed exam, in order.
@@ -143,8 +153,20 @@ func (c *call) addExamTasks() error {
 	if err != nil {
 		return err
 	}
+	if shown, err := strconv.Atoi(c.FormValue("tasks")); err == nil && shown < len(w.ExamItems()) {
+		return store.ErrExamChanged
+	}
 	if add.Sources, err = c.chosenSources(); err != nil {
 		return err
+	}
+	rows, err := c.pools()
+	if err != nil {
+		return err
+	}
+	for _, row := range rows {
+		if err := add.CheckAgainst(row.Pool); err != nil {
+			return err
+		}
 	}
 	described, err := c.describeItems(w)
 	if err != nil {
@@ -205,11 +227,11 @@ func (c *call) changeExamTasks() error {
 	i := slices.IndexFunc(rows, func(row *poolRow) bool { return row.ID == id })
 	switch {
 	case remove == "all" && len(rows) > 0:
-		return c.removeExamTasks("all tasks", w.ExamItems())
+		return c.removeExamTasks("all tasks", "all tasks", w.ExamItems())
 	case i < 0:
 		return workshop.Invalid("the exam no longer has this task")
 	case remove != "":
-		return c.removeExamTasks("“"+rows[i].Title+"”", rows[i].items)
+		return c.removeExamTasks("“"+rows[i].Title+"”", "“"+rows[i].Label()+"”", rows[i].items)
 	}
 	other := min(max(i+bit(c.FormValue("down") != "")-bit(c.FormValue("up") != ""), 0), len(rows)-1)
 	rows[i], rows[other] = rows[other], rows[i]
@@ -224,10 +246,11 @@ func (c *call) changeExamTasks() error {
 	return c.redirectTo(composePage + "#pool-" + id)
 }
 
-func (c *call) removeExamTasks(what string, items []*workshop.Item) error {
+// removeExamTasks describes them as what in the history, which has no private titles, and as label in the question.
+func (c *call) removeExamTasks(what, label string, items []*workshop.Item) error {
 	if c.wantsConfirmation() {
 		return c.confirm(question{
-			Title: "Remove " + what + " from the exam?", Yes: "Remove", Cancel: composePage,
+			Title: "Remove " + label + " from the exam?", Yes: "Remove", Cancel: composePage,
 			Text: "You can add tasks again. To add a private task again, you need its ZIP file.",
 		})
 	}

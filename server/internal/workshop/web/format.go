@@ -41,6 +41,14 @@ func capital(text string) string {
 	return string(unicode.ToUpper(initial)) + text[width:]
 }
 
+// unless returns text if a condition is false.
+func unless(condition bool, text string) string {
+	if condition {
+		return ""
+	}
+	return text
+}
+
 // withCode renders the code spans in a step's title.
 func withCode(title string) template.HTML { return template.HTML(workshop.CodeHTML(title)) }
 

@@ -125,6 +125,11 @@ func (c *call) showGrade() error {
 		"Learner": l, "Edition": e, "Standing": result, "Summary": result.Summary(e.Points, work != nil), "Work": work,
 		"Policy": policy, "Runs": runs, "Watch": c.subpath() + e.Page() + "?watch=" + w.ID + "/",
 	}
+	if over, err := c.hasTakenExam(w, l); err != nil {
+		return err
+	} else if over && e.Exam {
+		data["Summary"] = result.SummaryAfterExam(e.Points, work != nil)
+	}
 	if e.Exam { // its lesson's page does not have the task
 		data["Watch"] = c.replayAddress(staffQuery(w, l), e.ID, "")
 	}

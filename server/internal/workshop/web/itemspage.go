@@ -103,10 +103,17 @@ func (c *call) removeItem() error {
 		return cmp.Or(err, workshop.ErrNone)
 	}
 	if c.wantsConfirmation() {
-		return c.confirm(question{
+		q := question{
 			Title: "Remove “" + units[i].Label() + "”?", Yes: "Remove", Cancel: "/items",
 			Text: "It will no longer count toward totals. Learners' work stays stored, and counts again if you add it back.",
-		})
+		}
+		taking, err := c.countTakingExam()
+		if err != nil {
+			return err
+		} else if taking > 0 && units[i].Unit() == workshop.ExamUnit {
+			q.Notice = "The exam is in progress for " + workshop.Count(taking, "person") + ". Removing it does not end their attempts."
+		}
+		return c.confirm(q)
 	}
 	return c.saved(c.Store.RemoveUnit(c.ctx(), c.workshop, units[i].Unit(), units[i].Label()), "/items")
 }

@@ -68,7 +68,7 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 	if err != nil {
 		return nil, err
 	}
-	reports, err := c.hasReports(w, l)
+	over, err := c.hasTakenExam(w, l)
 	if err != nil {
 		return nil, err
 	}
@@ -83,8 +83,9 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
 		}
-		if reports && it.Kind == workshop.ExamItem {
-			line.Report = "/my/reports/" + it.ID + "?learner=" + l.EntryID()
+		if over && it.Kind == workshop.ExamItem {
+			line.Status = st.SummaryAfterExam(it.Points, slices.Contains(started, it.Key()))
+			line.Report = unless(w.ExamWithheld(), "/my/reports/"+it.ID+"?learner="+l.EntryID())
 		}
 		if s := w.Section(it.Section); s != nil && (i == 0 || items[i-1].Section != s.ID) {
 			line.Heading = s.Title
@@ -94,13 +95,13 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 	return all, nil
 }
 
-// hasReports reports whether a learner has taken the exam, and may see how it was graded.
-func (c *call) hasReports(w *workshop.Workshop, l *workshop.Learner) (bool, error) {
-	if !w.HasExam() || w.ExamWithheld() {
+// hasTakenExam reports whether a learner has used an attempt, and has none in progress.
+func (c *call) hasTakenExam(w *workshop.Workshop, l *workshop.Learner) (bool, error) {
+	if !w.HasExam() {
 		return false, nil
 	}
 	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
-	return len(attempts) > 0 && w.ReportBlocked(c.Store.Now(), l, attempts) == nil, err
+	return len(attempts) > 0 && !w.CurrentAttempt(c.Store.Now(), l, attempts).InProgress(), err
 }
 
 // path returns the page on which a learner works on an item.

@@ -48,7 +48,11 @@ func (c *call) markDifferent() error {
 	if err != nil {
 		return err
 	}
-	return c.saved(c.Store.MarkDifferent(c.ctx(), c.workshop, c.FormValue("into"), l.ID), "/people")
+	member, err := c.Store.Member(c.ctx(), c.workshop.ID, c.FormValue("into"))
+	if err != nil {
+		return err
+	}
+	return c.saved(c.Store.MarkDifferent(c.ctx(), c.workshop, member.ID, l.ID), "/people")
 }
 
 // exportLinks gives the personal links of all who have not come yet, for a letter to each.

@@ -330,3 +330,28 @@ func sealedRoutes(c *Course, staff bool, learner, task, run string) (all []seale
 	}
 	return all
 }
+
+func TestATaskOpenedOfflineAfterAKnownPauseIsNotFlagged(t *testing.T) {
+	for breaks, flagged := range map[string]bool{`"breaks":1,`: false, `"breaks":0,`: true, "": true} {
+		c := NewCourse(t, "exam=1&"+sealedSettings)
+		c.Staff("/exam/tasks", "task="+ExerciseA)
+		c.Judge = lastCommandCounts
+		ana := c.NewClient().Join("Ana")
+		ana.Do(200, examRoute, "{}")
+		open, later := ana.Save(startSealed(ana, examKeys(c)[0])), startSealed(ana, examKeys(c)[1])
+		c.Staff("/exam/attempts", "change=pause")
+		c.Wait(time.Minute)
+		c.Staff("/exam/attempts", "change=resume")
+		c.Wait(time.Second)
+		ana.Save(open)
+		route, body := earn(later, 3).Update()
+		ana.Do(200, route, "{"+breaks+body[1:])
+		c.Staff("/exam/attempts", "change=end")
+		c.Grade()
+		if strings.Contains(c.Page("/review"), "Flagged work") != flagged {
+			t.Errorf("with %q, flagged is not %v", breaks, flagged)
+		}
+		ExpectText(t, c.Page("/grades/"+ana.Learner+"/"+examKeys(c)[0]), "Opened, but no command was entered")
+		ExpectNoText(t, c.Page("/statistics"), "All steps done")
+	}
+}

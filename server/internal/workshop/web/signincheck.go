@@ -91,14 +91,6 @@ func (c *call) renderTestResult(findings []finding, claims []claimRow) error {
 	return c.render(http.StatusOK, "sign-in-test", "Test result", view{"Word": word, "Findings": findings, "Claims": claims})
 }
 
-// unless returns text if a condition is false.
-func unless(condition bool, text string) string {
-	if condition {
-		return ""
-	}
-	return text
-}
-
 func (c *call) explainSignIn(result *sso.Result, _ string) error {
 	if c.pendingTest() == "" {
 		return workshop.Invalid("the test has expired. Open its link again")

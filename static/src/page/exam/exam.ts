@@ -7,7 +7,7 @@ import { impatient } from "../class/api.ts";
 import { scoped } from "../class/member.ts";
 import { inRoom, runToResume, viewSolution } from "../class/room.ts";
 import { refreshStatus, status } from "../class/status.ts";
-import { outrun } from "../class/upload.ts";
+import { held, outrun } from "../class/upload.ts";
 import { Work } from "../class/work.ts";
 import type { ExerciseConfig, LabConfig, LessonLink } from "../config.ts";
 import { ask } from "../course/dialog.ts";
@@ -155,7 +155,9 @@ export class Exam {
       if (attempt === null || this.ending.value) {
         return;
       }
-      if (attempt.name !== value?.name) {
+      const ids = (sitting: Sitting): string => sitting.tasks.map(({ id }) => id).join();
+      // Staff can change a sealed exam's tasks after their preview.
+      if (attempt.name !== value?.name || (value.sealed && !this.going && ids(attempt) !== ids(value) && attempt.tasks.length > 0)) {
         if (attempt.ended === null) {
           prefetchTasks(attempt);
         }
@@ -499,6 +501,7 @@ export class Exam {
     this.lab.confined.value = sealed || (on && managed);
     this.lab.sealed.value = !this.seal.open;
     this.lab.oneWay.value = on;
+    held.value = held.peek() && !on;
   }
 
   private change(sitting: Sitting): void {

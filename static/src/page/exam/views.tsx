@@ -5,6 +5,7 @@ import type { StepView } from "../../core/state.ts";
 import { workStatus } from "../class/outbox.ts";
 import { allowed, inRoom } from "../class/room.ts";
 import { connection, itemOf, status } from "../class/status.ts";
+import { held } from "../class/upload.ts";
 import type { Variant } from "../course/variants.ts";
 import { withCode } from "../panels/code.tsx";
 import { readProgress } from "../storage.ts";
@@ -231,16 +232,19 @@ function endNote(): string {
   return stopped === "time" || stopped === "staff" || stopped === "closing" ? strings.examEndedBy[stopped] : "";
 }
 
+const againNote = (exam: Exam): string => (exam.sitting.value?.sealed ? sealed.again : strings.examAgainNote);
+
 /** Replaces the report until staff release the results, or if the server has lost the attempt. */
 function Receipt({ exam, lost }: { exam: Exam; lost: boolean }) {
   return (
     <section class="exam-report" aria-labelledby="exam-report-title">
       <h1 id="exam-report-title">{lost ? strings.examLost : pendingResult() || strings.examSubmitted}</h1>
       <p class="lede">{lost ? strings.examLostText : `${endNote()} ${strings.examWithheld}`}</p>
+      {held.value && !lost && <p class="exam-note">{sealed.held}</p>}
       <p class="problem" role="alert">
         {exam.problem.value}
       </p>
-      <Begin exam={exam} label={strings.examAgain} note={strings.examAgainNote} />
+      <Begin exam={exam} label={strings.examAgain} note={againNote(exam)} />
     </section>
   );
 }
@@ -260,7 +264,7 @@ function Report({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
         {sitting.managed ? pending || strings.examWorkshopResult : reached >= pass ? strings.examPassed : strings.examNotPassed}
       </h1>
       <p class="lede">{describe(reached, score.points, score.of, pass)}</p>
-      {sitting.managed && <p class="exam-note">{strings.examBestAttempt}</p>}
+      {sitting.managed && <p class="exam-note">{sitting.sealed ? sealed.bestAttempt : strings.examBestAttempt}</p>}
       <div class="exam-meter" aria-hidden="true">
         <svg viewBox="0 0 100 6" preserveAspectRatio="none">
           <rect class="exam-meter-track" width="100" height="6" />
@@ -279,7 +283,7 @@ function Report({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
           <Result exam={exam} task={task} key={task.id} />
         ))}
       </ol>
-      <Begin exam={exam} label={strings.examAgain} note={strings.examAgainNote} />
+      <Begin exam={exam} label={strings.examAgain} note={againNote(exam)} />
       <Past />
     </section>
   );

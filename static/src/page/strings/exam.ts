@@ -6,7 +6,7 @@ export const exam = {
   examBegin: "Begin the exam",
   examBeginEarlier: (tasks: number) => `Take the other set of ${tasks} tasks`,
   examBeginEarlierNote: "These are from an earlier version of the exam. The time limit is the same.",
-  examBeginNote: (minutes: number) => `The timer starts immediately and runs for ${minutes} minutes.`,
+  examBeginNote: (minutes: number) => `The timer starts immediately and runs for ${count(minutes, "minute", "minutes")}.`,
   examPast: "Your attempts",
   examPastRow: (date: string, percent: number, points: number, of: number) => `${date}: ${percent}%, ${points} of ${count(of, "point", "points")}`,
   examBest: (percent: number) => `best ${percent}%`,
