@@ -164,7 +164,8 @@ func (t *Tool) Verify(ctx context.Context, p *Platform, raw string) (*Launch, er
 	case l.Deployment == "" || len(p.Deployments) > 0 && !slices.Contains(p.Deployments, l.Deployment):
 		return nil, p.UnknownDeployment(l.Deployment)
 	case l.Context.ID == "" || len(l.Context.ID) > 255:
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "the launch is not from a course (no context claim); place the tool in a course")
+		return nil, idtoken.Refuse(idtoken.Misconfigured,
+			"the launch is not from a course (no context claim); place the tool in a course")
 	case l.IsDeepLinking() && remote.CheckURL(l.DeepLinking.ReturnURL) != nil:
 		return nil, idtoken.Refuse(idtoken.Misconfigured, "deep_link_return_url: %w", remote.CheckURL(l.DeepLinking.ReturnURL))
 	}

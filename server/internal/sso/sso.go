@@ -153,7 +153,8 @@ func (r *Result) readUserInfo(ctx context.Context, d *discovered, access *oauth2
 	info, err := d.UserInfo(ctx, oauth2.StaticTokenSource(access))
 	switch {
 	case err != nil: // the provider's text can quote the token
-		r.UserInfoProblem = fmt.Sprintf("UserInfo could not be read: %.200s", strings.ReplaceAll(err.Error(), access.AccessToken, "…"))
+		text := strings.ReplaceAll(err.Error(), access.AccessToken, "…")
+		r.UserInfoProblem = fmt.Sprintf("UserInfo could not be read: %.200s", text)
 	case info.Subject == "":
 		r.UserInfoProblem = "UserInfo was ignored, because its claim sub is missing"
 	case info.Subject != subject:

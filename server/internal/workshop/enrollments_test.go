@@ -133,7 +133,8 @@ func TestRosterPlans(t *testing.T) {
 			if strings.Contains(test.left, subject) {
 				l.Left = termStart
 			} else {
-				facts.Enrollments = append(facts.Enrollments, &Enrollment{Subject: subject, Role: CourseLearner, Listed: CourseLearner})
+				enrolled := &Enrollment{Subject: subject, Role: CourseLearner, Listed: CourseLearner}
+				facts.Enrollments = append(facts.Enrollments, enrolled)
 			}
 		}
 		roster := []CourseMember{memberAs("teacher", CourseInstructor)}
@@ -186,7 +187,8 @@ func TestGroupsFromSections(t *testing.T) {
 		{"Lab A", "Lab A", "", ""},
 		{"Extra time", "Lab A", "Lab B", "Extra time"},
 	} {
-		if got := (&Learner{Group: test.group}).GroupFor(test.before, test.after, []string{"Extra time", "Lab A"}); got != test.want {
+		l := &Learner{Group: test.group}
+		if got := l.GroupFor(test.before, test.after, []string{"Extra time", "Lab A"}); got != test.want {
 			t.Errorf("%+v: %q", test, got)
 		}
 	}

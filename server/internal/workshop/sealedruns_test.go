@@ -117,7 +117,8 @@ func TestAdmit(t *testing.T) {
 			arrival.KnownBreaks = &test.known
 		}
 		a := savedRuns(test.runs).Admit(arrival)
-		if got := string(a.Relation) + strings.Repeat(" grows", bit(a.Grows)) + strings.Repeat(" doubted", bit(a.Doubted)); got != test.want {
+		got := string(a.Relation) + strings.Repeat(" grows", bit(a.Grows)) + strings.Repeat(" doubted", bit(a.Doubted))
+		if got != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}
 	}

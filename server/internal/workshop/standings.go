@@ -49,6 +49,8 @@ type Standing struct {
 	Held *Submission
 	// Flagged is the best run, if it has work that may have been done during a pause and staff have not decided on it.
 	Flagged *Submission
+	// FirstUnmet is the index of the first step that the best run did not meet, or -1. Only statistics load it.
+	FirstUnmet int
 	// Withheld is set in a learner's view of a result that staff have not released; see [Workshop.Withhold].
 	Withheld bool
 

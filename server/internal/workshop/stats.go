@@ -30,8 +30,8 @@ type StepStop struct {
 
 // Outcomes summarizes each exercise. works has the latest runs by person and exercise. first has the time at which a
 // person first started an exercise, under both IDs joined by a space. A browser does not know the steps of a sealed
-// task, so unmet has the index of the first that the server found unmet, or -1, by the ID of the run that counts.
-func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string]time.Time, unmet map[string]int) (all []*Outcome) {
+// task, so its cells need [Standing.FirstUnmet].
+func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string]time.Time) (all []*Outcome) {
 	for i, e := range b.Editions {
 		o, took := &Outcome{Stat: Stat{Title: e.Title}}, []time.Duration(nil)
 		for _, title := range e.Steps {
@@ -48,7 +48,7 @@ func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string
 				}
 			case work == nil:
 			case e.Pool != nil:
-				o.countSealed(unmet[cell.Best], cell.Best != "")
+				o.countSealed(cell.FirstUnmet, cell.Best != "")
 			case work.Passed < len(o.Steps):
 				o.Steps[work.Passed].People++
 			default:

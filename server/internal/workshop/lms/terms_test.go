@@ -188,7 +188,8 @@ func TestDesignersAddContentWithoutSeeingGrades(t *testing.T) {
 		c.enroll("designer", role)
 		b := c.deepLink(c.browser(), "designer").Submit("/lti/pick", "item="+ExerciseA, "item=lesson:put-and-get").Expect(200)
 		c.launch(b, "designer", ExerciseA).Expect(200, "an instructor must", "/lessons/elections/")
-		c.launch(c.teacher, "teacher", "lesson:put-and-get").Submit("/lti/account").Submit("/lti/connect", "workshop=new&title=Course")
+		c.launch(c.teacher, "teacher", "lesson:put-and-get").Submit("/lti/account").
+			Submit("/lti/connect", "workshop=new&title=Course")
 		c.earn("one", ExerciseA, 6)
 
 		_, ticket := c.deepLink(b, "designer").Form("/lti/pick")
@@ -259,7 +260,8 @@ func TestDuplicatesAreResolvedBeforeAnAttempt(t *testing.T) {
 	c := newCampus(t, ltitest.Canvas)
 	owner, id := c.passwordAccount("Owner")
 	base := site + "/class/w/" + id
-	owner.Open(base+"/items/add").Submit("/items/add", "exam=1").Open(base+"/settings").Submit("/settings", "title=Earlier&exam-attempts=1")
+	owner.Open(base+"/items/add").Submit("/items/add", "exam=1").
+		Open(base+"/settings").Submit("/settings", "title=Earlier&exam-attempts=1")
 	code := Column(t, c.store, "SELECT code FROM workshops")[0]
 	startExam(c.browser().Open(site+"/join").Submit("/join", "code="+code, "name=One, User")).Expect(200)
 	namesake := c.browser().Open(site+"/join").Submit("/join", "code="+code, "name=two")

@@ -56,7 +56,9 @@ func (p *openPlaces) take(ctx context.Context, tx *sql.Tx, who workshop.Identity
 }
 
 // enroll gives a new identity its place on the roster or, if that is nil, a new entry. The caller must check the capacity.
-func (s *Store) enroll(tx *sql.Tx, workshopID string, place *workshop.Learner, who workshop.Identity) (l *workshop.Learner, err error) {
+func (s *Store) enroll(
+	tx *sql.Tx, workshopID string, place *workshop.Learner, who workshop.Identity,
+) (l *workshop.Learner, err error) {
 	if l = place; l == nil {
 		l = who.NewEntry(workshopID)
 		_, err = s.admit(tx, l)
@@ -95,7 +97,9 @@ func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who work
 	return l, err
 }
 
-func loadSignInFacts(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, who workshop.Identity) (f workshop.SignInFacts, err error) {
+func loadSignInFacts(
+	ctx context.Context, tx *sql.Tx, w *workshop.Workshop, who workshop.Identity,
+) (f workshop.SignInFacts, err error) {
 	f.Person, err = identifiedPerson(ctx, tx, w.ID, who)
 	if f.IsNew = errors.Is(err, workshop.ErrNone); f.IsNew {
 		f.Person, err = (&openPlaces{workshop: w.ID}).take(ctx, tx, who)

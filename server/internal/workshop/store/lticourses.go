@@ -200,7 +200,8 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 
 // IsNewcomer reports whether an identity has never been a learner in a workshop.
 func (s *Store) IsNewcomer(ctx context.Context, workshopID string, who workshop.Identity) (is bool, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT count(*) = 0 FROM learner_identities WHERE issuer = ? AND subject = ? AND workshop = ?",
+	err = s.read.QueryRowContext(ctx,
+		"SELECT count(*) = 0 FROM learner_identities WHERE issuer = ? AND subject = ? AND workshop = ?",
 		who.Issuer, who.Subject, workshopID).Scan(&is)
 	return is, err
 }

@@ -65,8 +65,8 @@ func (u *rosterUpdate) loadFacts() (f workshop.CourseFacts, err error) {
 			f.People[subject].Entry = entry
 		}
 		return err
-	}, "SELECT subject, learner FROM learner_identities WHERE issuer = ? AND learner IN (SELECT id FROM learners WHERE workshop = ?)",
-		workshop.LMSIssuerPrefix+c.Platform.Issuer, c.Workshop)
+	}, "SELECT subject, learner FROM learner_identities WHERE issuer = ?2 AND learner IN "+workshopEntries,
+		c.Workshop, workshop.LMSIssuerPrefix+c.Platform.Issuer)
 	if err != nil {
 		return f, err
 	}

@@ -28,15 +28,14 @@ func (s *Store) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*work
 	if err != nil {
 		return nil, err
 	}
-	unmet := map[string]int{}
 	for _, row := range book.Rows {
 		for i, cell := range row.Cells {
 			if err == nil && book.Editions[i].Pool != nil && cell.Best != "" && !cell.Passed {
-				unmet[cell.Best], err = s.firstUnmetStep(ctx, cell.Best)
+				cell.FirstUnmet, err = s.firstUnmetStep(ctx, cell.Best)
 			}
 		}
 	}
-	return book.Outcomes(works, first, unmet), err
+	return book.Outcomes(works, first), err
 }
 
 func (s *Store) firstUnmetStep(ctx context.Context, run string) (int, error) {

@@ -111,7 +111,8 @@ func (c *call) removeItem() error {
 		if err != nil {
 			return err
 		} else if taking > 0 && units[i].Unit() == workshop.ExamUnit {
-			q.Notice = "The exam is in progress for " + workshop.Count(taking, "person") + ". Removing it does not end their attempts."
+			q.Notice = "The exam is in progress for " + workshop.Count(taking, "person") +
+				". Removing it does not end their attempts."
 		}
 		return c.confirm(q)
 	}

@@ -18,7 +18,9 @@ func (c *call) showPeople() error {
 	if err != nil {
 		return err
 	}
-	absent := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return !l.Seen.IsZero() || !l.Left.IsZero() })
+	absent := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool {
+		return !l.Seen.IsZero() || !l.Left.IsZero()
+	})
 	left := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return l.Left.IsZero() })
 	requests := slices.DeleteFunc(slices.Clone(people), func(l *workshop.Learner) bool { return l.ErasureRequested.IsZero() })
 	data := view{

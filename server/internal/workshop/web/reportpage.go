@@ -92,7 +92,8 @@ func (c *call) loadReport(w *workshop.Workshop, l *workshop.Learner) (*report, e
 func (c *call) describeTask(r *report, attempt string) {
 	e := r.Edition
 	if r.recording != nil && r.recording.Exercise != nil {
-		if i := slices.IndexFunc(e.Variants, func(v workshop.Variant) bool { return v.SHA256 == r.recording.Exercise.SHA256 }); i >= 0 {
+		recorded := func(v workshop.Variant) bool { return v.SHA256 == r.recording.Exercise.SHA256 }
+		if i := slices.IndexFunc(e.Variants, recorded); i >= 0 {
 			r.variant = &e.Variants[i]
 		}
 	} else if e.Exam && attempt != "" {

@@ -319,7 +319,8 @@ func TestATestExplainsASignIn(t *testing.T) {
 		Expect(200, "Ada", "UserInfo", "aio", "None that counts", "--oidc-trust-email", "Gets no staff account")
 	ExpectNoText(t, b.Body, "secret", "eyJ")
 	s.next("allowed", "allowed@example.edu")
-	b.Open(web.SignInTestPath+word).Submit("", "test=sign-in").Expect(200, "can create workshops").Open("/class/").Expect(200, "Password")
+	b.Open(web.SignInTestPath+word).Submit("", "test=sign-in").Expect(200, "can create workshops").
+		Open("/class/").Expect(200, "Password")
 	s.next("allowed", "allowed@example.edu")
 	b.Send("/oidc/sign-in", url.Values{"for": {"test"}}).Expect(403, "test has expired")
 }

@@ -157,7 +157,8 @@ export class Exam {
       }
       const ids = (sitting: Sitting): string => sitting.tasks.map(({ id }) => id).join();
       // Staff can change a sealed exam's tasks after their preview.
-      if (attempt.name !== value?.name || (value.sealed && !this.going && ids(attempt) !== ids(value) && attempt.tasks.length > 0)) {
+      const recomposed = value?.sealed && !this.going && attempt.tasks.length > 0 && ids(attempt) !== ids(value);
+      if (attempt.name !== value?.name || recomposed) {
         if (attempt.ended === null) {
           prefetchTasks(attempt);
         }
@@ -392,7 +393,10 @@ export class Exam {
     }
   }
 
-  /** Replays and settles a task that a reload interrupted. If its lab does not load, the saved result stands. The server settles sealed tasks. */
+  /**
+   * Replays and settles a task that a reload interrupted. If its lab does not load, the saved result stands. The server
+   * settles sealed tasks.
+   */
   private async settleSaved(at: number): Promise<void> {
     const { value } = this.sitting;
     const task = value?.tasks[at];
