@@ -7,18 +7,18 @@ import (
 	"quorumlab/server/internal/personname"
 )
 
-// Duplicate is a person from an LMS course who may have joined the workshop earlier in another way.
+// Duplicate is a person from an LMS course who may also have joined the workshop in another way.
 type Duplicate struct {
-	Member, Earlier *Learner
-	Reason          string
+	Member, Other *Learner
+	Reason        string
 }
 
 // ErrDuplicate keeps someone from using the exam attempts of two people.
 var ErrDuplicate = Invalid("you may be in this workshop twice. Ask your instructor to check that under People, " +
 	"and then begin the exam")
 
-// FindDuplicates pairs the people who came from an LMS with those who had joined before them without one. It omits the
-// pairs that staff have called different. Later arrivals do not count, or a typed name could block someone's exam.
+// FindDuplicates pairs the people who came from an LMS with those who have joined without one. It omits the pairs that
+// staff have called different.
 func FindDuplicates(members, others []*Learner) (all []Duplicate) {
 	words := map[*Learner][]string{}
 	for _, l := range slices.Concat(members, others) {
@@ -27,20 +27,20 @@ func FindDuplicates(members, others []*Learner) (all []Duplicate) {
 	within := func(part, whole *Learner) bool {
 		return !slices.ContainsFunc(words[part], func(word string) bool { return !slices.Contains(words[whole], word) })
 	}
-	for _, earlier := range others {
+	for _, other := range others {
 		for _, m := range members {
 			reason := ""
 			switch {
-			case earlier.Seen.IsZero() || m.Access() != nil || m.Test || earlier.Joined.After(m.Joined):
-			case sameText(m.Email, earlier.Email):
+			case other.Seen.IsZero() || m.Access() != nil || m.Test:
+			case sameText(m.Email, other.Email):
 				reason = "the same email address"
-			case sameText(m.RosterID(), earlier.RosterID()):
+			case sameText(m.RosterID(), other.RosterID()):
 				reason = "the same ID"
-			case within(earlier, m) || within(m, earlier):
+			case within(other, m) || within(m, other):
 				reason = "a similar name"
 			}
-			if reason != "" && !m.differsFrom(earlier) {
-				all = append(all, Duplicate{m, earlier, reason})
+			if reason != "" && !m.differsFrom(other) {
+				all = append(all, Duplicate{m, other, reason})
 			}
 		}
 	}
@@ -55,9 +55,12 @@ func (l *Learner) differsFrom(other *Learner) bool {
 	})
 }
 
-// CheckDuplicates returns [ErrDuplicate] if a person could gain an exam attempt by being one of the pairs.
+// CheckDuplicates returns [ErrDuplicate] if a person could gain an exam attempt by being one of the pairs. Someone
+// who joins after a course's member does not block them, or a typed name could keep a classmate out of the exam.
 func (w *Workshop) CheckDuplicates(l *Learner, pairs []Duplicate) error {
-	includes := func(d Duplicate) bool { return d.Member.ID == l.ID || d.Earlier.ID == l.ID }
+	includes := func(d Duplicate) bool {
+		return d.Other.ID == l.ID || d.Member.ID == l.ID && !d.Other.Joined.After(d.Member.Joined)
+	}
 	if w.ExamAttempts > 0 && slices.ContainsFunc(pairs, includes) {
 		return ErrDuplicate
 	}

@@ -258,7 +258,7 @@ func (l *Learner) Access() error {
 	switch {
 	case !l.Deleted.IsZero():
 		return ErrDeleted
-	case !l.Left.IsZero():
+	case !l.Left.IsZero() && !l.Readmitted:
 		return Invalid("you are no longer enrolled in this workshop's course. Staff still have your work and grades")
 	}
 	return nil

@@ -195,12 +195,12 @@ func TestGroupsFromSections(t *testing.T) {
 }
 
 func TestLikelyDuplicates(t *testing.T) {
-	member := &Learner{ID: "member", Name: "Zoë van Dijk", Email: "z@example.edu", Key: "s1", Joined: termStart, NotSameAs: "known"}
+	member := &Learner{ID: "member", Name: "Zoë van Dijk", Email: "z@example.edu", Key: "s1", NotSameAs: "known"}
 	for want, others := range map[string][]Learner{
 		"a similar name":         {{Name: "van Dijk, Zoe"}, {Name: "zoë"}, {Name: "Zoë Maria van Dijk"}},
 		"the same email address": {{Name: "Z", Email: "Z@example.edu"}},
 		"the same ID":            {{Name: "Z", Key: "s1"}},
-		"":                       {{Name: "Zoë Smit"}, {Name: "Zoë", ID: "known"}, {Name: "Zoë", Joined: termStart.Add(time.Hour)}},
+		"":                       {{Name: "Zoë Smit"}, {Name: "Zoë", ID: "known"}},
 	} {
 		for _, other := range others {
 			other.ID, other.Seen = cmp.Or(other.ID, "other"), termStart

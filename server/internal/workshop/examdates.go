@@ -7,9 +7,17 @@ import (
 	"quorumlab/server/internal/scoring"
 )
 
-// ExamAwaitsDates reports whether the exam came from an LMS course, and staff have yet to say when it opens.
-func (w *Workshop) ExamAwaitsDates() bool {
-	return w.ExamUndated && w.HasExam() && w.ExamDates().Opens.IsZero()
+// ExamAwaitsDates reports whether the exam came from an LMS course, and staff have yet to say when it opens. The
+// dates of a copy do not count, because they were only shifted.
+func (w *Workshop) ExamAwaitsDates() bool { return w.ExamUndated && w.HasExam() }
+
+// FirstDate returns the earliest date of the workshop and its sections, or zero.
+func (w *Workshop) FirstDate() time.Time {
+	dates := []*time.Time{&w.Opens, &w.Due, &w.Closes}
+	for _, s := range w.Sections {
+		dates = append(dates, &s.Opens, &s.Due, &s.Closes)
+	}
+	return earliestOf(dates)
 }
 
 // ExamDates returns the dates of the exam's section.

@@ -30,9 +30,10 @@ type Learner struct {
 	ErasedAttempts   int       // exam attempts that were used before the person erased their data
 	ErasureRequested time.Time // zero unless a request waits for staff
 
-	Left      time.Time // when they left their LMS course, which ends their access; see [Learner.Access]
-	Test      bool      // an LMS's stand-in for a student
-	NotSameAs string    // the entries that staff have told apart from this one, separated by spaces
+	Left       time.Time // when they left their LMS course, which ends their access; see [Learner.Access]
+	Readmitted bool      // staff have given them access after they left
+	Test       bool      // an LMS's stand-in for a student
+	NotSameAs  string    // the entries that staff have told apart from this one, separated by spaces
 
 	Entry       string          // the entry by which the person was looked up
 	RosterEntry string          // the entry that has Key, Email and LMS
@@ -101,6 +102,7 @@ func (l *Learner) absorb(alias *Learner) {
 	if alias.Left.IsZero() { // leaving marks all entries, so one without the mark was enrolled when it was merged
 		l.Left = time.Time{}
 	}
+	l.Readmitted = l.Readmitted || alias.Readmitted
 	l.Test = l.Test && alias.Test
 	l.ErasedAttempts += alias.ErasedAttempts
 	l.Bytes += alias.Bytes

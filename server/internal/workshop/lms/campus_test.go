@@ -242,7 +242,7 @@ func (c *campus) expectPeople(want ...string) {
 	NoError(c.t, err)
 	var got []string
 	for _, l := range people {
-		if l.Left.IsZero() {
+		if l.Access() == nil {
 			got = append(got, l.Name)
 		}
 	}

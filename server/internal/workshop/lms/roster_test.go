@@ -36,6 +36,11 @@ func TestTheRosterFollowsTheCourse(t *testing.T) {
 		c.staff("/people/"+c.entry("one")+"/restore", "")
 		c.settle(time.Hour)
 		c.expectPeople("User one")
+		learner.Open("/api/v1/class/runs").Expect(200)
+		c.page("/grades").Expect(200, "left the course")
+		c.page("/lms").Expect(200, "later changes are not sent")
+		c.staff("/people/"+c.entry("one")+"/end-access", "")
+		learner.Open("/my/").Expect(200, "You have left its course")
 	})
 }
 

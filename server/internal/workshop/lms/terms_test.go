@@ -128,11 +128,12 @@ func TestTwoTerms(t *testing.T) {
 		c.enrollIn("four")
 		c.launch(c.browser(), "four", workshop.ExamUnit).Expect(403, "Ask an instructor")
 		c.launch(c.teacher, "teacher", ExerciseA).Expect(200, `value="copy:`+first+`" checked`).
-			Submit("/lti/connect", "workshop=copy:"+first, "title=Second term").Expect(200, "When does the exam open")
+			Submit("/lti/connect", "workshop=copy:"+first, "title=Second term", "day="+c.date(0)[:10]).
+			Expect(200, "When does the exam open", "cannot start it")
 		c.enrollIn("two") // who repeats the course
 		four := c.earn("four", ExerciseA, 5)
 		startExam(four).Expect(422, "has to set its dates")
-		c.teacher.Submit("/exam/dates", "now=1").Expect(200)
+		c.teacher.Submit("/exam/dates", "now=1").Expect(200, "was saved")
 		c.sitExam("four", 6)
 		startExam(c.sitExam("two", 5)).Expect(422, "no exam attempts left")
 		c.expectGrades(0, "four Kill the leader 5/6") // the results are withheld again
@@ -279,8 +280,13 @@ func TestDuplicatesAreResolvedBeforeAnAttempt(t *testing.T) {
 	c.launch(c.teacher, "teacher", workshop.ExamUnit).Expect(200, "Likely duplicates").Submit("/merge").Submit("")
 	startExam(one).Expect(422, "no exam attempts left")
 	action, fields := c.teacher.Form("/merge")
-	c.teacher.Send(action[:len(action)-len("merge")]+"different", fields).Expect(200)
+	c.teacher.Send(action[:len(action)-len("merge")]+"different", fields).Submit("").Expect(200)
 	ExpectNoText(t, c.teacher.Body, "duplicate")
 	startExam(two).Expect(200)
 	startExam(namesake).Expect(200)
+
+	c.enroll("three", ltitest.Learner)
+	c.settle(time.Hour)
+	startExam(c.browser().Open(site+"/join").Submit("/join", "code="+code, "name=three")).Expect(422, "twice")
+	startExam(c.launch(c.browser(), "three", workshop.ExamUnit)).Expect(200)
 }

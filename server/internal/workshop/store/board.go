@@ -27,7 +27,7 @@ func (s *Store) BoardOutline(ctx context.Context, w *workshop.Workshop) (_ *work
 	if err != nil {
 		return nil, err
 	}
-	people = slices.DeleteFunc(people, func(l *workshop.Learner) bool { return !l.Left.IsZero() })
+	people = slices.DeleteFunc(people, func(l *workshop.Learner) bool { return l.Access() != nil })
 	active, err := s.activeWork(ctx, w, people)
 	if err != nil {
 		return nil, err

@@ -7,8 +7,7 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data. Restoring a
-// person who is not deleted gives back the access that they lost by leaving their LMS course.
+// SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data.
 func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string, deleted bool) error {
 	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		at, verb := int64(0), "Restored "
@@ -18,14 +17,21 @@ func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string,
 		if l.Trial {
 			return "", workshop.ErrNone
 		}
-		column := "deleted"
-		if !deleted && l.Deleted.IsZero() && !l.Left.IsZero() {
-			column, verb = "left_course", "Restored the access of "
-		}
-		if _, err := tx.Exec("UPDATE learners SET "+column+" = ?2 WHERE id IN "+personEntries, l.ID, at); err != nil {
+		if _, err := tx.Exec("UPDATE learners SET deleted = ?2 WHERE id IN "+personEntries, l.ID, at); err != nil {
 			return "", err
 		}
 		return verb + l.Name, checkCapacity(tx, w.ID)
+	})
+}
+
+// SetReadmitted gives access to a person who has left their LMS course, or ends it again.
+func (s *Store) SetReadmitted(ctx context.Context, w *workshop.Workshop, id string, allowed bool) error {
+	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+		if l.Left.IsZero() {
+			return "", workshop.Invalid("%s has not left an LMS course", l.Name)
+		}
+		_, err := tx.Exec("UPDATE learners SET readmitted = ?2 WHERE id IN "+personEntries, l.ID, bit(allowed))
+		return map[bool]string{true: "Restored", false: "Ended"}[allowed] + " the access of " + l.Name, err
 	})
 }
 

@@ -35,17 +35,17 @@ func loadDuplicates(ctx context.Context, db querier, workshopID string) ([]works
 }
 
 // MarkDifferent records that two people are not duplicates. They can still be merged.
-func (s *Store) MarkDifferent(ctx context.Context, w *workshop.Workshop, member, earlier string) error {
+func (s *Store) MarkDifferent(ctx context.Context, w *workshop.Workshop, member, other string) error {
 	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		pairs, err := loadDuplicates(ctx, tx, w.ID)
-		i := slices.IndexFunc(pairs, func(d workshop.Duplicate) bool { return d.Member.ID == member && d.Earlier.ID == earlier })
+		i := slices.IndexFunc(pairs, func(d workshop.Duplicate) bool { return d.Member.ID == member && d.Other.ID == other })
 		if err != nil || i < 0 {
 			return cmp.Or(err, workshop.Invalid("these two are no longer listed as likely duplicates"))
 		}
-		if _, err := tx.Exec("UPDATE learners SET not_same_as = not_same_as || ? WHERE id = ?", " "+earlier, member); err != nil {
+		if _, err := tx.Exec("UPDATE learners SET not_same_as = not_same_as || ? WHERE id = ?", " "+other, member); err != nil {
 			return err
 		}
-		what := "Confirmed that " + pairs[i].Member.Name + " and " + pairs[i].Earlier.Name + " are different people"
-		return s.recordChange(tx, w, what, member, earlier)
+		what := "Confirmed that " + pairs[i].Member.Name + " and " + pairs[i].Other.Name + " are different people"
+		return s.recordChange(tx, w, what, member, other)
 	})
 }

@@ -18,11 +18,11 @@ func loadPeople(ctx context.Context, db querier, where string, args ...any) ([]*
 			&l.ID, &l.Workshop, &l.Name, &l.Key, &l.Email, &l.LMS, timeColumn{&l.Until}, &l.Trial, &l.Merged,
 			timeColumn{&l.Joined}, timeColumn{&l.Seen}, timeColumn{&l.Deleted}, timeColumn{&l.MergedAt}, &l.Parent,
 			&l.ExtraMinutes, &l.ExtraAttempts, &l.Bytes, &l.Revision, &l.Seat, &l.Group, &l.ErasedAttempts,
-			timeColumn{&l.ErasureRequested}, timeColumn{&l.Left}, &l.Test, &l.NotSameAs,
+			timeColumn{&l.ErasureRequested}, timeColumn{&l.Left}, &l.Readmitted, &l.Test, &l.NotSameAs,
 		}
 	}, `SELECT id, workshop, name, key, email, lms, until, trial, merged, joined, seen, deleted, merged_at, parent,
 		extra_minutes, extra_attempts, bytes, revision, seat, group_name, erased_attempts, erasure_requested,
-		left_course, test_user, not_same_as
+		left_course, readmitted, test_user, not_same_as
 		FROM learners WHERE `+where+" ORDER BY merged, merged_at", args...)
 	if err != nil {
 		return nil, err

@@ -169,7 +169,7 @@ func (u *rosterUpdate) admitLearner(who workshop.Identity, test bool) (*workshop
 		_, err = u.tx.Exec("UPDATE learners SET email = coalesce(nullif(?, ''), email), test_user = ? WHERE id = ?",
 			profile.Email, bit(test), l.EntryID())
 	}
-	if err != nil || l.Access() == nil {
+	if err != nil || l.Left.IsZero() && l.Deleted.IsZero() {
 		return l, err
 	}
 	_, err = u.tx.Exec("UPDATE learners SET left_course = 0, deleted = CASE WHEN deleted = dropped THEN 0 ELSE deleted END "+
@@ -192,7 +192,7 @@ func (u *rosterUpdate) depart(entry string, role workshop.CourseRole) error {
 			WHERE c.disconnected = 0 AND m.learner IN `+personEntries+`),
 		EXISTS (SELECT 1 FROM marks WHERE learner IN `+personEntries+")", l.ID).Scan(&facts.InAnother, &facts.Graded)
 	set := map[workshop.Departure]string{
-		workshop.Leaves: "left_course = ?2", workshop.Hides: "deleted = ?2, dropped = ?2",
+		workshop.Leaves: "left_course = ?2, readmitted = 0", workshop.Hides: "deleted = ?2, dropped = ?2",
 	}[l.Departure(facts)]
 	if err != nil || set == "" {
 		return err

@@ -66,7 +66,7 @@ func (s *Store) Invite(ctx context.Context, w *workshop.Workshop) (people []*wor
 		}
 		people, words = nil, nil
 		for _, l := range all {
-			if !l.Seen.IsZero() || !l.Left.IsZero() {
+			if !l.Seen.IsZero() || l.Access() != nil {
 				continue
 			}
 			word, hash := workshop.NewSecret()

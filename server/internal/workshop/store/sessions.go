@@ -166,13 +166,18 @@ func (s *Store) Leave(ctx context.Context, of Session, l *workshop.Learner) erro
 }
 
 // Membership is a workshop that a session has joined.
-type Membership struct{ Entry, Name, Workshop, Title string }
+type Membership struct {
+	Entry, Name, Workshop, Title string
+	Ended                        bool // the person has left its LMS course
+}
 
 // Memberships returns the workshops that a session has joined, sorted by title.
 func (s *Store) Memberships(ctx context.Context, of Session) ([]*Membership, error) {
-	return selectAll(ctx, s.read, func(m *Membership) []any { return []any{&m.Entry, &m.Name, &m.Workshop, &m.Title} },
-		`SELECT l.id, coalesce(main.name, l.name), w.id, w.title FROM memberships
+	return selectAll(ctx, s.read, func(m *Membership) []any {
+		return []any{&m.Entry, &m.Name, &m.Workshop, &m.Title, &m.Ended}
+	},
+		`SELECT l.id, coalesce(main.name, l.name), w.id, w.title,
+		l.left_course > 0 AND l.readmitted = 0 AND coalesce(main.left_course, 1) > 0 FROM memberships
 		JOIN learners AS l ON l.id = learner LEFT JOIN learners AS main ON main.id = l.merged
-		JOIN workshops AS w ON w.id = l.workshop WHERE session = ? AND l.deleted = 0 AND l.left_course = 0
-		ORDER BY w.title`, of.hash)
+		JOIN workshops AS w ON w.id = l.workshop WHERE session = ? AND l.deleted = 0 ORDER BY w.title`, of.hash)
 }

@@ -21,14 +21,18 @@ const unexpired = "staff.expires NOT BETWEEN 1 AND "
 type StaffMember struct {
 	ID, Name, Role string
 	Expires        time.Time
+	Until          time.Time // when a role from an LMS ends, unless the person launches again
 }
 
 // StaffMembers returns a workshop's owner and staff, followed by the invitations that are still valid.
 func (s *Store) StaffMembers(ctx context.Context, w *workshop.Workshop) ([]*StaffMember, error) {
-	return selectAll(ctx, s.read, func(m *StaffMember) []any { return []any{&m.ID, &m.Name, &m.Role, timeColumn{&m.Expires}} },
-		`SELECT id, name, 'owner', 0 FROM instructors WHERE id = ?2
-		UNION ALL SELECT id, name, role, 0 FROM staff JOIN instructors ON id = instructor WHERE workshop = ?1 AND `+unexpired+`?3
-		UNION ALL SELECT id, name, role, expires FROM invitations WHERE workshop = ?1 AND expires > ?3
+	return selectAll(ctx, s.read, func(m *StaffMember) []any {
+		return []any{&m.ID, &m.Name, &m.Role, timeColumn{&m.Expires}, timeColumn{&m.Until}}
+	},
+		`SELECT id, name, 'owner', 0, 0 FROM instructors WHERE id = ?2
+		UNION ALL SELECT id, name, role, 0, expires FROM staff JOIN instructors ON id = instructor
+			WHERE workshop = ?1 AND `+unexpired+`?3
+		UNION ALL SELECT id, name, role, expires, 0 FROM invitations WHERE workshop = ?1 AND expires > ?3
 		ORDER BY 4, 3 DESC, 2`, w.ID, w.Instructor, s.micros())
 }
 

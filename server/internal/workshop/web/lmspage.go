@@ -26,6 +26,7 @@ type columnView struct {
 type scoreView struct {
 	*store.OutgoingScore
 	Name, Title string
+	Left        bool // later changes are not sent
 	Course      *store.Course
 }
 
@@ -81,7 +82,7 @@ func (c *call) showLMS() error {
 				column.Waiting += bit(o.State == workshop.DeliveryWaiting)
 				column.Failed += bit(o.State == workshop.DeliveryFailed)
 				if l := owners[o.Learner]; l != nil && l.Matches(c.QueryParam("q")) {
-					scores = append(scores, scoreView{o, l.EntryByID(o.Learner).Name, column.Title, course})
+					scores = append(scores, scoreView{o, l.EntryByID(o.Learner).Name, column.Title, !l.Left.IsZero(), course})
 				}
 			}
 			shown.Columns = append(shown.Columns, column)

@@ -142,8 +142,9 @@ func (c *call) completeLaunch() error {
 		return err
 	}
 	entrance, err := m.Entrance(launch.CourseTitle(), launch.IsDeepLinking(), course.Connected())
+	c.refusalDetail = fmt.Sprintf("sub %q, context %q", m.Subject, launch.Context.ID)
 	if missing, ok := errors.AsType[workshop.RoleError](err); ok {
-		c.refusalDetail = fmt.Sprintf("it needs the role %s, and has %.400q", missing.Needs, launch.Roles)
+		c.refusalDetail = fmt.Sprintf("it needs the role %s, and has %.200q; %s", missing.Needs, launch.Roles, c.refusalDetail)
 	}
 	switch {
 	case err != nil:

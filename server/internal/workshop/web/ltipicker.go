@@ -113,13 +113,14 @@ func (c *call) chosenLinks(s *staffLaunch) (links []lti.Link, err error) {
 	return links, nil
 }
 
-// asksForExamDates reports whether an instructor is linking to an exam that has no opening date, and has not begun.
+// asksForExamDates reports whether an instructor is linking to an exam that waits for its dates, or that has no
+// opening date and has not begun.
 func (c *call) asksForExamDates(s *staffLaunch) (bool, error) {
 	if !c.wantsConfirmation() || s.designs() || !slices.Contains(c.Request().PostForm["item"], workshop.ExamUnit) {
 		return false, nil
 	}
 	begun, err := c.Store.ExamBegun(c.ctx(), c.workshop.ID)
-	return !begun && c.workshop.ExamDates().Opens.IsZero(), err
+	return c.workshop.ExamAwaitsDates() || !begun && c.workshop.ExamDates().Opens.IsZero(), err
 }
 
 func (c *call) renderExamDates(status int, s *staffLaunch, problem error) error {

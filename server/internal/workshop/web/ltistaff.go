@@ -205,6 +205,7 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 	switch {
 	case s.course.Connected():
 		suggested = "copy:" + s.course.Workshop
+		title = workshop.FitName(title, workshop.MaxName-20) + c.Store.Now().Format(", January 2006") // the course keeps its name
 	case s.course != nil:
 		suggested = s.course.Workshop
 	case len(originals) > 0:

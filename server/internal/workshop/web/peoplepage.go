@@ -54,6 +54,12 @@ func (c *call) markDifferent() error {
 	if err != nil {
 		return err
 	}
+	if c.wantsConfirmation() {
+		return c.confirm(question{
+			Title: "Are " + l.Name + " and " + member.Name + " different people?", Yes: "They are different", Cancel: "/people",
+			Text: "Each gets their own exam attempts, and they are not listed again. You can still merge them on either one's page.",
+		})
+	}
 	return c.saved(c.Store.MarkDifferent(c.ctx(), c.workshop, member.ID, l.ID), "/people")
 }
 

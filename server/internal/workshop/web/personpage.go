@@ -204,7 +204,17 @@ func (c *call) deletePerson() error {
 	return c.saved(c.Store.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), true), c.personPath())
 }
 
+func (c *call) endAccess() error {
+	return c.saved(c.Store.SetReadmitted(c.ctx(), c.workshop, c.Param("learner"), false), c.personPath())
+}
+
+// restorePerson undoes a deletion, or else gives access to a person who has left their course.
 func (c *call) restorePerson() error {
+	if l, err := c.addressedPerson(); err != nil {
+		return err
+	} else if l.Deleted.IsZero() && !l.Left.IsZero() {
+		return c.saved(c.Store.SetReadmitted(c.ctx(), c.workshop, l.ID, true), c.personPath())
+	}
 	return c.saved(c.Store.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), false), c.personPath())
 }
 

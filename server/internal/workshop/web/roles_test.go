@@ -113,7 +113,8 @@ var access = []struct{ route, body, comes string }{
 	{"POST /class/w/{id}/lms/{course}/groups", "on=1", instructorsChange},
 	{"GET /class/w/{id}/exam/dates", "", staffRead},
 	{"POST /class/w/{id}/exam/dates", "now=1", instructorsChange},
-	// The two are not a likely duplicate. The tests of package lms have one.
+	// The tests of package lms have a person who has left, and a likely duplicate.
+	{"POST /class/w/{id}/people/{learner}/end-access", "", "/class/ /class/ /class/ /class/ 422 404 403 422"},
 	{"POST /class/w/{id}/people/{learner}/different", "into={other}", "/class/ /class/ /class/ /class/ 422 404 403 422"},
 	{"GET /class/test-sign-in/{test}", "", "page page page page page page page page"},
 	{"POST /class/test-sign-in/{test}", "test=launch", "page page page page page page page page"},

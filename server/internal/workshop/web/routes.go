@@ -120,6 +120,7 @@ var routes = []route{
 	{"POST", "/class/w/:id/people/:learner/unmerge", workshop.RoleInstructor, (*call).unmergePerson},
 	{"POST", "/class/w/:id/people/:learner/delete", workshop.RoleInstructor, (*call).deletePerson},
 	{"POST", "/class/w/:id/people/:learner/restore", workshop.RoleInstructor, (*call).restorePerson},
+	{"POST", "/class/w/:id/people/:learner/end-access", workshop.RoleInstructor, (*call).endAccess},
 	{"POST", "/class/w/:id/people/:learner/erase", workshop.RoleInstructor, (*call).erasePerson},
 	{"POST", "/class/w/:id/people/:learner/free-space", workshop.RoleInstructor, (*call).freeSpace},
 	{"POST", "/class/w/:id/people/:learner/lower-hand", workshop.RoleAssistant, (*call).lowerLearnersHand},

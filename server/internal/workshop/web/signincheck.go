@@ -115,7 +115,7 @@ func (c *call) explainSignIn(result *sso.Result, _ string) error {
 	}
 	if !c.SignIn.Policy().MayInstruct(who) {
 		findings[4].Result = cmp.Or(unless(err == nil, "Gets no staff account"), "Signs in to an existing staff account")
-		findings[4].Change = "To allow creating workshops, the address must count, and match --oidc-instructor."
+		findings[4].Change = cmp.Or(doubt, "To allow creating workshops, list the address in --oidc-instructor.")
 	}
 	return c.renderTestResult(findings, append(claimRows("ID token", result.Token), claimRows("UserInfo", result.UserInfo)...))
 }
@@ -123,8 +123,9 @@ func (c *call) explainSignIn(result *sso.Result, _ string) error {
 func (c *call) explainLaunch(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
 	entrance, err := m.Entrance(launch.CourseTitle(), launch.IsDeepLinking(), course.Connected())
 	access := finding{Topic: "Access", Result: map[workshop.Entrance]string{
-		workshop.AsLearner:  "Enters as a learner" + unless(!m.Test, ", marked as a test user"),
-		workshop.AsStaff:    "Enters as staff, with the role " + m.Role.String(),
+		workshop.AsLearner: "Enters as a learner" + unless(!m.Test, ", marked as a test user, whose grades are not sent"),
+		workshop.AsStaff: "Enters as staff, as the course's " + m.Role.String() +
+			". If the roster does not confirm that role, it lasts for 24 hours after each launch",
 		workshop.AsDesigner: "Can add activities, and sees no learners or grades",
 	}[entrance]}
 	if missing, ok := errors.AsType[workshop.RoleError](err); ok {
@@ -137,11 +138,11 @@ func (c *call) explainLaunch(course *store.Course, launch *lti.Launch, m worksho
 		{"Course", launch.CourseTitle() + unless(course.Connected(), " (not connected to a workshop)"),
 			unless(!course.NeedsWorkshop(), "An instructor chooses its workshop by opening an activity.")},
 		{"Name", m.DisplayName(), unless(m.Name != "", privacy)},
-		{"Email address", cmp.Or(m.Email, "Not sent"), unless(m.Email != "", privacy)},
+		{"Email address", cmp.Or(m.Email, "Not sent"), unless(m.Email != "" || m.Test, privacy)},
 		{"Activity", cmp.Or(launch.Item(), unless(!launch.IsDeepLinking(), "Choosing content"), "The learner's list"), ""},
 		{"Roster", cmp.Or(unless(launch.Roster.URL != "", "Not shared, so no one ever leaves"), "Shared"),
 			unless(launch.Roster.URL != "", "Turn on the tool's service for names and roles.")},
-		{"Grades", cmp.Or(unless(launch.AcceptsScores(), "Cannot be sent"), "Can be sent"),
+		{"Grades", cmp.Or(unless(launch.AcceptsScores(), "Cannot be sent to this course"), "Can be sent to this course"),
 			unless(launch.AcceptsScores(), "Turn on the tool's service for assignments and grades.")},
 		{"Sections", cmp.Or(sections, "Not sent"), unless(m.Sections != nil, "Add the custom parameter "+
 			lti.CanvasSectionsSetting+" in Canvas, or "+lti.MoodleSectionsSetting+" in Moodle.")},

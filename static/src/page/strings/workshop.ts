@@ -80,8 +80,8 @@ export const workshop = {
   examOverLimit: "This attempt is beyond your allowed attempts. It counts only if staff accept it. Tell them now.",
   examLost: "The server has lost this attempt",
   examLostText:
-    "The server was probably restored from a backup. This browser sends your work, which counts if staff " +
-    "accept it. Tell your instructor before you begin again.",
+    "The server was probably restored from a backup, or staff have undone a merge. This browser sends your work, " +
+    "which counts if staff accept it. Tell your instructor before you begin again.",
   examPaused: "The exam is paused",
   examPausedText: "Your clock is stopped and your work is saved. This page continues when staff resume the exam.",
   examConfinedTitle: "Not available in an exam",

@@ -1,5 +1,6 @@
 -- +goose Up
 ALTER TABLE learners ADD COLUMN left_course BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE learners ADD COLUMN readmitted BIGINT NOT NULL DEFAULT 0; -- see type Learner
 ALTER TABLE learners ADD COLUMN test_user BIGINT NOT NULL DEFAULT 0;
 ALTER TABLE learners ADD COLUMN not_same_as TEXT NOT NULL DEFAULT ''; -- entries, separated by spaces
 
