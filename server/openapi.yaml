@@ -659,6 +659,7 @@ components:
               done: { type: boolean, description: "The exercise is passed, or the lesson was read." }
               minutes: { type: integer }
               report: { type: string, description: "The address of an exam task's report, once the learner may see it." }
+              setAside: { type: boolean, description: "While results are withheld: a run of this sealed task waits for staff." }
         exam:
           description: Present if the workshop includes the exam.
           type: object

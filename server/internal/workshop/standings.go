@@ -53,6 +53,8 @@ type Standing struct {
 	FirstUnmet int
 	// Withheld is set in a learner's view of a result that staff have not released; see [Workshop.Withhold].
 	Withheld bool
+	// SetAside is set in such a view if a run of a sealed task waits for staff, whatever it would earn.
+	SetAside bool
 
 	held [2]*Submission // the best undecided run, and the best declined one
 }
@@ -115,6 +117,7 @@ func (w *Workshop) Withhold(results map[string]*Standing) {
 		if st := results[it.Key()]; st != nil && it.Kind == ExamItem && w.ExamWithheld() {
 			*st = Standing{
 				Tries: st.Tries, Waiting: st.Waiting, Pending: st.Pending, Withheld: st.Graded() || st.Held != nil || st.Tries > 0,
+				SetAside: it.Sealed() && st.held[0] != nil,
 			}
 		}
 	}
@@ -162,6 +165,8 @@ func (st *Standing) Summary(most int, started bool) string {
 		return points + ", set by staff: " + st.Reason
 	case st.Read:
 		return "Read"
+	case st.SetAside:
+		return "Submitted. Some commands count only if staff accept them. Results are not released yet"
 	case st.Withheld && st.Tries == 0 && !started:
 		return "Results are not released yet"
 	case st.Withheld:

@@ -122,6 +122,7 @@ test("a sealed task has one run across an offline pause and two devices, and a r
   await inspect(phone, "incident");
   await proctor("End", "End the exam");
   await phone.getByText("when staff release the results").waitFor();
+  await phone.getByText("They count only if staff accept them.").waitFor({ timeout: 240_000 });
   await proctor("Release results");
 
   const result = phone.getByText(/verified: 3 of 5 points. Flagged/);

@@ -33,18 +33,19 @@ func (c *call) learnerResults() (*workshop.Workshop, map[string]*workshop.Standi
 
 // itemProgress is a line of a learner's list.
 type itemProgress struct {
-	Key     string  `json:"key"`
-	Kind    string  `json:"kind"`
-	Title   string  `json:"title"`
-	URL     string  `json:"url"`
-	Open    bool    `json:"open"`
-	Status  string  `json:"status"`
-	State   string  `json:"state"`
-	Points  float64 `json:"points"`
-	Most    int     `json:"most"`
-	Done    bool    `json:"done"`
-	Minutes int     `json:"minutes"`
-	Report  string  `json:"report,omitempty"` // its address, if the learner can open it
+	Key      string  `json:"key"`
+	Kind     string  `json:"kind"`
+	Title    string  `json:"title"`
+	URL      string  `json:"url"`
+	Open     bool    `json:"open"`
+	Status   string  `json:"status"`
+	State    string  `json:"state"`
+	Points   float64 `json:"points"`
+	Most     int     `json:"most"`
+	Done     bool    `json:"done"`
+	Minutes  int     `json:"minutes"`
+	Report   string  `json:"report,omitempty"` // its address, if the learner can open it
+	SetAside bool    `json:"setAside,omitempty"`
 
 	Heading string         `json:"-"` // on the first item of a section
 	Dates   scoring.Window `json:"-"`
@@ -82,6 +83,7 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Open: !c.Store.Now().Before(dates.Opens),
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
+			SetAside: st.SetAside,
 		}
 		if over && it.Kind == workshop.ExamItem {
 			line.Status = st.SummaryAfterExam(it.Points, slices.Contains(started, it.Key()))
@@ -198,7 +200,7 @@ func (c *call) leave() error {
 			return err
 		}
 		for _, m := range memberships {
-			if m.Workshop != c.who.Learner.Workshop {
+			if m.Workshop != c.who.Learner.Workshop && !m.Ended {
 				text += fmt.Sprintf(" This browser stays signed in to “%s” as %s.", m.Title, m.Name)
 			}
 		}

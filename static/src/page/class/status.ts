@@ -18,6 +18,8 @@ export interface Item {
   readonly done: boolean;
   /** The address of an exam task's report, once the learner may see it. */
   readonly report?: string;
+  /** While results are withheld: some of its inputs count only if staff accept them. */
+  readonly setAside?: boolean;
 }
 
 export interface ExamStatus {

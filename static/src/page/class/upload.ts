@@ -46,9 +46,6 @@ export const takenOver = signal("");
 /** The latest upload whose run is not the main run of its sealed exam task, or only a part of that. */
 export const outrun = signal<{ readonly id: string } | null>(null);
 
-/** Whether this page has uploaded inputs of a sealed task that came too late to count. */
-export const held = signal(false);
-
 export function deliver(upload: Upload): Promise<Reply<unknown>> {
   const { kind, key, learner, body } = upload;
   switch (kind) {
@@ -87,7 +84,6 @@ async function deliverRun({ id, key, learner }: Upload, update: RunUpdate): Prom
     if (reply.body !== null) {
       stored.set(id, { ...target, have: inputs.length });
       const { relation, have } = reply.body;
-      held.value ||= relation === "held";
       if (relation === "fork" || relation === "behind" || (relation === "main" && have > inputs.length)) {
         outrun.value = { id };
       }

@@ -7,7 +7,7 @@ import { impatient } from "../class/api.ts";
 import { scoped } from "../class/member.ts";
 import { inRoom, runToResume, viewSolution } from "../class/room.ts";
 import { refreshStatus, status } from "../class/status.ts";
-import { held, outrun } from "../class/upload.ts";
+import { outrun } from "../class/upload.ts";
 import { Work } from "../class/work.ts";
 import type { ExerciseConfig, LabConfig, LessonLink } from "../config.ts";
 import { ask } from "../course/dialog.ts";
@@ -505,7 +505,6 @@ export class Exam {
     this.lab.confined.value = sealed || (on && managed);
     this.lab.sealed.value = !this.seal.open;
     this.lab.oneWay.value = on;
-    held.value = held.peek() && !on;
   }
 
   private change(sitting: Sitting): void {

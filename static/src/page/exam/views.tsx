@@ -5,7 +5,6 @@ import type { StepView } from "../../core/state.ts";
 import { workStatus } from "../class/outbox.ts";
 import { allowed, inRoom } from "../class/room.ts";
 import { connection, itemOf, status } from "../class/status.ts";
-import { held } from "../class/upload.ts";
 import type { Variant } from "../course/variants.ts";
 import { withCode } from "../panels/code.tsx";
 import { readProgress } from "../storage.ts";
@@ -240,7 +239,7 @@ function Receipt({ exam, lost }: { exam: Exam; lost: boolean }) {
     <section class="exam-report" aria-labelledby="exam-report-title">
       <h1 id="exam-report-title">{lost ? strings.examLost : pendingResult() || strings.examSubmitted}</h1>
       <p class="lede">{lost ? strings.examLostText : `${endNote()} ${strings.examWithheld}`}</p>
-      {held.value && !lost && <p class="exam-note">{sealed.held}</p>}
+      {examItems().some(({ setAside }) => setAside) && <p class="exam-note">{sealed.held}</p>}
       <p class="problem" role="alert">
         {exam.problem.value}
       </p>

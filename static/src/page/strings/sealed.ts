@@ -16,7 +16,9 @@ export const sealed = {
     "it, because the task continued elsewhere or they arrived too late. They are saved for staff to review.",
   bestAttempt: "Each task’s points are from your best verified attempt.",
   again: "Each task starts again on a new cluster. Names and values may differ.",
-  held: "Some of your commands reached the server after the attempt had ended. They count only if staff accept them.",
+  held:
+    "Some of your commands reached the server too late, or after the task had continued elsewhere. They count only " +
+    "if staff accept them.",
   report: "Open the report",
   reportOn: (title: string) => `Open the report on ${title}`,
 } as const;
