@@ -154,10 +154,15 @@ func (e Enrollment) equal(other Enrollment) bool {
 // classHasLeft reports whether most of those who worked in this term are gone, and the workshop has seen a term through.
 // Either alone is normal: a small class can change in its first week, and someone can enroll after the first due date.
 func (f CourseFacts) classHasLeft(listed map[string]CourseMember, now time.Time) bool {
-	gone, here := 0, 0
+	gone, here, began := 0, 0, f.TermBegan
+	for subject, l := range f.People { // whoever had left when the present class was admitted is from an earlier term
+		if listed[subject].Role == CourseLearner && !l.Seen.IsZero() {
+			began = latest(began, l.Joined)
+		}
+	}
 	for subject, l := range f.People {
 		switch {
-		case l.Seen.IsZero() || l.Test || !l.Deleted.IsZero() || !l.Left.IsZero() && l.Left.Before(f.TermBegan):
+		case l.Seen.IsZero() || l.Test || !l.Deleted.IsZero() || !l.Left.IsZero() && l.Left.Before(began):
 		case listed[subject].Role == CourseLearner:
 			here++
 		case !l.Left.IsZero() || slices.ContainsFunc(f.Enrollments, func(e *Enrollment) bool { return e.Subject == subject }):

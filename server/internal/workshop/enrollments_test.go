@@ -109,7 +109,7 @@ func TestStaffSeats(t *testing.T) {
 func TestRosterPlans(t *testing.T) {
 	now := termStart.Add(time.Hour)
 	for name, test := range map[string]struct {
-		enrolled, left, listed string // a letter is a learner, who has worked unless it is x or y
+		enrolled, left, listed string // a letter is a learner, who has worked unless it is x or y; n joined recently
 		over, pending          bool
 		want                   string
 	}{
@@ -120,6 +120,7 @@ func TestRosterPlans(t *testing.T) {
 		"one of three repeats":      {left: "abc", listed: "ad", over: true, want: "+a new term"},
 		"a late enrollment":         {enrolled: "ab", listed: "ac", over: true, want: "-b +c"},
 		"the first week":            {enrolled: "ab", listed: "c", want: "-a -b +c"},
+		"an earlier reset":          {enrolled: "n", left: "ab", listed: "nc", over: true, want: "+c"},
 		"only the idle leave":       {enrolled: "axy", listed: "ac", over: true, want: "+c -x -y"},
 		"staff have not chosen yet": {enrolled: "ab", listed: "abc", pending: true, want: "new term"},
 	} {
@@ -129,6 +130,9 @@ func TestRosterPlans(t *testing.T) {
 			l := &Learner{}
 			if facts.People[subject] = l; subject < "x" {
 				l.Seen = termStart
+			}
+			if subject == "n" {
+				l.Joined = termStart.Add(time.Minute)
 			}
 			if strings.Contains(test.left, subject) {
 				l.Left = termStart

@@ -222,7 +222,7 @@ func TestAllLinksOfAnInheritedCourseWork(t *testing.T) {
 	if b := c.launch(c.browser(), "one", "lesson:put-and-get"); b.URL.Path != "/lessons/put-and-get/" {
 		t.Errorf("the link without a column opens %s", b.URL)
 	}
-	startExam(c.launch(c.browser(), "one", workshop.ExamUnit)).Expect(422, "has to set its dates")
+	startExam(c.launch(c.browser(), "one", workshop.ExamUnit).Expect(200, "not open yet")).Expect(422, "has to set its dates")
 }
 
 func TestAPickerRequestWithoutAskOpensTheExam(t *testing.T) {

@@ -85,6 +85,9 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
 			SetAside: st.SetAside,
 		}
+		if it.Kind == workshop.ExamItem && w.ExamAwaitsDates() && !l.Trial {
+			line.Open, line.Dates = false, scoring.Window{}
+		}
 		if over && it.Kind == workshop.ExamItem {
 			line.Status = st.SummaryAfterExam(it.Points, slices.Contains(started, it.Key()))
 			line.Report = unless(w.ExamWithheld(), "/my/reports/"+it.ID+"?learner="+l.EntryID())

@@ -56,7 +56,8 @@ func (c *call) markDifferent() error {
 	}
 	if c.wantsConfirmation() {
 		return c.confirm(question{
-			Title: "Are " + l.Name + " and " + member.Name + " different people?", Yes: "They are different", Cancel: "/people",
+			Title: "Is " + l.Name + " a different person from " + member.Name + " in the LMS?",
+			Yes:   "They are different", Cancel: "/people",
 			Text: "Each gets their own exam attempts, and they are not listed again. You can still merge them on either one's page.",
 		})
 	}

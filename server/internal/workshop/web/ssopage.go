@@ -1,10 +1,11 @@
 package web
 
 import (
-	"cmp"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"quorumlab/server/internal/idtoken"
@@ -97,10 +98,9 @@ func (c *call) finishSignIn() error {
 	} else if err := c.Store.UseNonce(c.ctx(), proof.Nonce()); err != nil {
 		return err
 	}
-	c.refusalDetail = strings.Trim(who.Doubt+"; "+who.UserInfoProblem, "; ")
-	if who.Name == "" {
-		c.refusalDetail = strings.TrimSuffix("the claim name is missing; "+c.refusalDetail, "; ")
-	}
+	details := []string{unless(who.Name != "", "the claim name is missing"), who.Doubt, who.UserInfoProblem}
+	details = slices.DeleteFunc(details, func(text string) bool { return text == "" })
+	c.refusalDetail = strings.Join(append(details, fmt.Sprintf("sub %q", who.Subject)), "; ")
 	if err = purposes[purpose](c, who, pending.Get("argument")); workshop.IsInvalid(err) {
 		retry := url.Values{"for": {purpose}, purpose: {pending.Get("argument")}, "reauthenticate": {"1"}}
 		return c.renderSignInRefusal(err, retry)
@@ -115,7 +115,7 @@ func (c *call) signInStaff(person *sso.Result, _ string) error {
 		id, err = c.Store.EnsureAccount(c.ctx(), who, true)
 	}
 	if errors.Is(err, workshop.ErrNone) {
-		c.refusalDetail = cmp.Or(c.refusalDetail, "the claim email does not match --oidc-instructor")
+		c.refusalDetail = "--oidc-instructor does not match the claim email; " + c.refusalDetail
 		return workshop.Invalid("there is no staff account for %s. If you have a password, sign in with it and link "+
 			"the two. Otherwise, ask an instructor for an invitation. Learners join with a code", who.Label())
 	} else if err != nil {
