@@ -13,6 +13,7 @@ const mine: Progress = {
   lessons: { one: "opened", two: "read" },
   predictions: { "one.1": { answer: "mine", outcome: "yes" } },
   exams: { "2026-11-01T10:00:00.000Z": { points: 40, of: 60, seconds: 2400, passed: true } },
+  answers: { "one.1": { right: true, at: 90, missed: 10, passes: 1, due: 200 } },
 };
 const theirs: Progress = {
   version: 3,
@@ -20,6 +21,7 @@ const theirs: Progress = {
   lessons: { one: "read", two: "opened", three: "opened" },
   predictions: { "one.1": { answer: "theirs", outcome: "no" }, "one.2": { answer: "theirs", outcome: null } },
   exams: { "2026-10-01T10:00:00.000Z": { points: 10, of: 60, seconds: 2700, passed: false } },
+  answers: { "one.1": { right: true, at: 99, missed: 0, passes: 0, due: 0 } },
 };
 
 test("progress: the better of two is kept, whichever comes first", () => {
@@ -30,6 +32,7 @@ test("progress: the better of two is kept, whichever comes first", () => {
   assert.deepEqual(joined.lessons, merge(theirs, mine).lessons);
   assert.equal(joined.predictions["one.1"]?.answer, "mine");
   assert.equal(joined.predictions["one.2"]?.answer, "theirs");
+  assert.deepEqual(joined.answers, mine.answers, "a later answer on a device that never saw the miss is no review");
 });
 
 /** A small chance of its own, so that a failure can be had again. */
@@ -56,6 +59,7 @@ function anyProgress(seed: number): Progress {
     lessons: rows(() => (below(2) > 0 ? "read" : "opened")),
     predictions: rows(() => ({ ...extra(), answer: `answer ${below(3)}`, outcome: ([null, "no", "partly", "yes"] as const)[below(4)] as Outcome })),
     exams: rows(() => ({ points: below(4), of: 4, seconds: below(5), passed: below(2) > 0 })),
+    answers: rows(() => ({ right: below(2) > 0, at: below(3), missed: below(3), passes: below(3), due: below(3) })),
   };
 }
 
@@ -120,6 +124,12 @@ const damages: { name: string; fields: Record<string, unknown>; damaged: string;
   { name: "an exercise that is a word", fields: { exercises: { a: "passed" } }, damaged: "exercises.a" },
   { name: "a lesson that was eaten", fields: { lessons: { one: "read", two: "eaten" } }, damaged: "lessons.two" },
   { name: "a prediction without an answer", fields: { predictions: { "one.1": { outcome: "yes" } } }, damaged: "predictions.one.1" },
+  { name: "an answer without dates", fields: { answers: { "one.1": { right: false } } }, damaged: "answers.one.1" },
+  {
+    name: "an answer whose date does not exist",
+    fields: { answers: { "one.1": { right: false, at: 1, missed: 1, passes: 0, due: 1e300 } } },
+    damaged: "answers.one.1",
+  },
   { name: "without a version", fields: { version: "two" }, damaged: "version" },
 ];
 
@@ -150,7 +160,7 @@ test("progress: what another version wrote survives being read and written by th
   const kept = { version: 4, streak: 7, exercises: { a: { passed: true, attempts: 1, bestSeconds: 9, bestCommands: 2, stars: 3 } }, lessons: { one: "mastered" } };
   const { progress } = take(kept);
   const written = fill({ ...progress, lessons: { ...progress.lessons, two: "read" } }, kept);
-  assert.deepEqual(written, { ...kept, lessons: { one: "mastered", two: "read" }, predictions: {}, exams: {} });
+  assert.deepEqual(written, { ...kept, lessons: { one: "mastered", two: "read" }, predictions: {}, exams: {}, answers: {} });
 });
 
 test("progress: what the release of December 2026 left in a browser is read whole", () => {

@@ -1,5 +1,7 @@
 /** What counts as progress: passed exercises, best attempts, lessons opened and read, predictions made; and the better of two. */
 
+import { type Answer, answered, UNDATED } from "./review/schedule.ts";
+
 /** How far a learner has come with one exercise. */
 export interface ExerciseProgress {
   readonly passed: boolean;
@@ -33,6 +35,11 @@ export interface Progress {
   readonly predictions: Readonly<Record<string, Prediction>>;
   /** Sittings of the exam, by when they began (ISO 8601). */
   readonly exams: Readonly<Record<string, ExamProgress>>;
+  /**
+   * By the ID of a marked question, or by exerciseKey. Earlier releases retain this as an unknown field.
+   * Read it with answerOf to include their misses.
+   */
+  readonly answers: Readonly<Record<string, Answer>>;
   /** Finished incidents, which oncall/history.ts validates. Earlier releases retain this as an unknown field. */
   readonly incidents?: unknown;
 }
@@ -48,7 +55,7 @@ export interface ExamProgress {
 /** Version 1 had no predictions, version 2 no exams. */
 export const VERSION = 3;
 
-export const nothing: Progress = { version: VERSION, exercises: {}, lessons: {}, predictions: {}, exams: {} };
+export const nothing: Progress = { version: VERSION, exercises: {}, lessons: {}, predictions: {}, exams: {}, answers: {} };
 
 /** An attempt at an exercise that has come to its verdict. */
 export interface Attempt {
@@ -74,6 +81,29 @@ export function withAttempt(progress: Progress, id: string, attempt: Attempt): P
   return { ...progress, exercises: { ...progress.exercises, [id]: after } };
 }
 
+const EXERCISE = "exercise:";
+
+export const exerciseKey = (id: string): string => EXERCISE + id;
+
+/** Returns an item's record. A wrong prediction or a failed exercise that has none is an undated miss. */
+export function answerOf({ answers, predictions, exercises }: Progress, key: string): Answer | undefined {
+  const missed = key.startsWith(EXERCISE)
+    ? exercises[key.slice(EXERCISE.length)]?.passed === false
+    : ["no", "partly"].includes(predictions[key]?.outcome ?? "");
+  return answers[key] ?? (missed ? UNDATED : undefined);
+}
+
+export function withAnswer(progress: Progress, key: string, right: boolean, now: number): Progress {
+  return { ...progress, answers: { ...progress.answers, [key]: answered(answerOf(progress, key), right, now) } };
+}
+
+/** Replaces a prediction. An undated miss moves to the answers, because only the old prediction records it. */
+export function withPrediction(progress: Progress, id: string, prediction: Prediction): Progress {
+  const answer = answerOf(progress, id);
+  const answers = answer === undefined ? progress.answers : { ...progress.answers, [id]: answer };
+  return { ...progress, answers, predictions: { ...progress.predictions, [id]: prediction } };
+}
+
 /** least leaves out what is 0: there was no attempt. */
 function least(before: number, now: number): number {
   return before === 0 || now === 0 ? before + now : Math.min(before, now);
@@ -91,6 +121,8 @@ export function merge(one: Progress, other: Progress): Progress {
     lessons: both(one.lessons, other.lessons, (a, b) => (a === "read" ? a : b)),
     predictions: both(one.predictions, other.predictions, higher(({ outcome }) => [[null, "no", "partly", "yes"].indexOf(outcome)])),
     exams: both(one.exams, other.exams, higher(({ passed, points, of, seconds }) => [Number(passed), of === 0 ? 0 : points / of, -seconds])),
+    // Only a review on a device that knew of a miss can make up for it.
+    answers: both(one.answers, other.answers, higher(({ missed, passes, at }) => [missed, passes, at])),
   };
 }
 

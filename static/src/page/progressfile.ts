@@ -2,6 +2,7 @@
 
 import { checkRecording, type Recording } from "../core/recording.ts";
 import { type ExamProgress, type ExerciseProgress, isObject, type LessonProgress, type Outcome, type Prediction, type Progress, VERSION } from "./progress.ts";
+import type { Answer } from "./review/schedule.ts";
 
 /** What a file of progress says it is. */
 const KIND = "quorum-lab-progress";
@@ -55,8 +56,9 @@ export function readFile(text: string): Taken & { readonly runs: readonly TakenR
   if (taken.progress.version > VERSION) {
     throw new FileError("newer", String(taken.progress.version));
   }
-  const { exercises, lessons, predictions, exams } = taken.progress;
-  if (taken.damaged.length > 0 && [exercises, lessons, predictions, exams].every((rows) => Object.keys(rows).length === 0)) {
+  const { exercises, lessons, predictions, exams, answers } = taken.progress;
+  const tables = [exercises, lessons, predictions, exams, answers];
+  if (taken.damaged.length > 0 && tables.every((rows) => Object.keys(rows).length === 0)) {
     throw new FileError("damaged", taken.damaged[0]);
   }
   const all = Array.isArray(runs) ? runs.map(runOf) : [];
@@ -98,6 +100,7 @@ export function take(value: Readonly<Record<string, unknown>>): Taken {
     lessons: rows("lessons", isLesson, (row) => (isLesson(row) ? row : null)),
     predictions: rows("predictions", isPrediction, mendPrediction),
     exams: rows("exams", isExam, (row) => (isExam(row) ? row : null)),
+    answers: rows("answers", isAnswer, (row) => (isAnswer(row) ? row : null)),
   };
   return { progress, damaged };
 }
@@ -139,6 +142,15 @@ function mendPrediction(row: unknown): Prediction | null {
     return null;
   }
   return { ...row, answer: row["answer"], outcome: isOutcome(row["outcome"]) ? row["outcome"] : null };
+}
+
+/** The year 5000. Much later times are not valid dates. */
+const MAX_TIME = 1e14;
+
+function isAnswer(row: unknown): row is Answer {
+  const fits = (value: unknown): boolean => isFigure(value) && Number.isInteger(value) && value < MAX_TIME;
+  const figures = ["at", "missed", "passes", "due"];
+  return isObject(row) && typeof row["right"] === "boolean" && figures.every((name) => fits(row[name]));
 }
 
 function isExam(row: unknown): row is ExamProgress {

@@ -4,7 +4,20 @@
  * full disks, policies); then all of this lasts as long as the page.
  */
 
-import { type Attempt, type ExamProgress, type ExerciseProgress, isObject, merge, nothing, type Prediction, type Progress, withAttempt } from "./progress.ts";
+import {
+  type Attempt,
+  type ExamProgress,
+  type ExerciseProgress,
+  exerciseKey,
+  isObject,
+  merge,
+  nothing,
+  type Prediction,
+  type Progress,
+  withAnswer,
+  withAttempt,
+  withPrediction,
+} from "./progress.ts";
 import { fill, take } from "./progressfile.ts";
 import { dropCopy, makeRoom } from "./runs/store.ts";
 
@@ -166,7 +179,8 @@ let asked = false;
 
 /** keepAttempt adds an attempt to the progress that is kept. */
 export function keepAttempt(id: string, attempt: Attempt): ExerciseProgress {
-  const progress = withAttempt(readProgress(), id, attempt);
+  const scheduled = withAnswer(readProgress(), exerciseKey(id), attempt.passed && !attempt.revealed, Date.now());
+  const progress = withAttempt(scheduled, id, attempt);
   writeProgress(progress);
   if (attempt.passed) {
     askToKeep();
@@ -184,8 +198,12 @@ export function keepLesson(id: string, how: "opened" | "read"): void {
 
 /** keepPrediction notes what a learner has predicted, and how it turned out. */
 export function keepPrediction(id: string, prediction: Prediction): void {
-  const progress = readProgress();
-  writeProgress({ ...progress, predictions: { ...progress.predictions, [id]: prediction } });
+  writeProgress(withPrediction(readProgress(), id, prediction));
+}
+
+/** Records the answer to a marked question. A miss schedules it for review. */
+export function keepAnswer(id: string, right: boolean): void {
+  writeProgress(withAnswer(readProgress(), id, right, Date.now()));
 }
 
 /** keepExam notes what came of a sitting of the exam. */
