@@ -1,4 +1,4 @@
-set -- $(lab status | awk '$3 == "follower" {print $1}')
+set -- $(lab status | grep -w follower | cut -d' ' -f1)
 lab kill $1 $2
 etcdctl put edge yes
 lab start $1 $2
