@@ -355,7 +355,7 @@ func (y *yamlReader) step() value {
 func (y *yamlReader) stepFields(step *grader.Step) []field {
 	return []field{
 		{"id", true, "The ID of the step. Wrong attempts use it to declare where they stop.", y.id(&step.ID)},
-		{"title", true, "The text shown in the checklist.", y.text(&step.Title)},
+		{"title", true, "The text shown in the checklist. Word it as a short instruction.", y.text(&step.Title)},
 		{"until", false, "A condition that must become true. Names and values in it must appear in task.md.", y.condition(&step.Until, true)},
 		{"check", false, "A read-only shell script that must succeed. A step needs until, check, or both.",
 			y.sinceVersion2(y.check(&step.Script))},

@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: learner
-    title: m4 joined as a learner and has caught up
+    title: Add m4 as a learner, and let it catch up
     until: (m4.learner or m4.promoted) and up(m4) and leader and m4.applied == leader.applied
     points: 2
     hints:
@@ -21,7 +21,7 @@ steps:
       A learner receives every log entry but does not vote, so the quorum is still two of three.
 
   - id: promoted
-    title: m4 is promoted, and all four voting members are healthy
+    title: Promote m4, and leave all four voting members healthy
     until: >
       m4.promoted and m4.voter and len(voters) == 4 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])

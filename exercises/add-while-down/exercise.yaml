@@ -13,7 +13,7 @@ fault: |
 
 steps:
   - id: refused
-    title: The cluster rejected a new member while m2 was down
+    title: Try to add a member while m2 is down, and see it rejected
     while: not up(m2) and len(members) == 3
     until: any([r.cause == "unsafe-change" for r in asked("MemberAdd")])
     hints:
@@ -23,14 +23,14 @@ steps:
       the cluster would have no quorum, and you could not even remove m4.
 
   - id: whole
-    title: m2 is running and has caught up
+    title: Bring m2 back, and let it catch up
     until: m2.healthy and leader and m2.applied == leader.applied
     final: true
     hints:
       - Its data is intact. Run `lab start m2`.
 
   - id: learner
-    title: m4 is a learner, and all four members have caught up
+    title: Add m4 as a learner, and let all four members catch up
     until: >
       m4.learner and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])

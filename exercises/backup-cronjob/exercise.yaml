@@ -7,7 +7,7 @@ cluster: {topology: kubeadm}
 
 steps:
   - id: saved
-    title: "`etcd-backup` saves a new snapshot to `/opt/backup` every minute"
+    title: Make `etcd-backup` save a new snapshot to `/opt/backup` every minute
     check: |
       cronjob=$(kubectl -n kube-system get cronjob etcd-backup -o json)
       expect "The schedule" '* * * * *' "$(echo "$cronjob" | jq -r .spec.schedule | sed 's#\*/1 #* #')"
@@ -38,7 +38,7 @@ steps:
       - "Put the Pod's name into a variable with `fieldRef`, and use `$(NAME)` in the file name."
 
   - id: defragmented
-    title: "`etcd-defrag` runs on Sundays at 03:00 and has been tested"
+    title: Schedule `etcd-defrag` for Sundays at 03:00, and test it
     until: m1.defragmented > 0
     check: |
       cronjob=$(kubectl -n kube-system get cronjob etcd-defrag -o json)
@@ -59,7 +59,7 @@ steps:
       after five seconds, and large members are blocked together.
 
   - id: restored
-    title: A backup is restored to `/var/lib/etcd-test`
+    title: Restore a backup to `/var/lib/etcd-test`
     until: >
       any([s.restored for s in snapshots]) or unmet("no snapshot has been restored")
     check: |

@@ -11,7 +11,7 @@ cluster: {members: 3, data: kubernetes}
 any_order: true
 steps:
   - id: pods
-    title: "`/answers/pods` contains the number of Pods in `{{ns}}`"
+    title: Write the number of Pods in `{{ns}}` to `/answers/pods`
     until: str(committed("/answers/pods")).strip() == str(len(keys("/registry/pods/{{ns}}/")))
     hold: 2s
     final: true
@@ -23,7 +23,7 @@ steps:
       and searching by label is not.
 
   - id: address
-    title: "`/answers/ip` contains the cluster IP of the `{{svc}}` Service"
+    title: Write the cluster IP of the `{{svc}}` Service to `/answers/ip`
     until: >
       str(committed("/answers/ip")).strip().startswith("10.") and (("\"clusterIP\":\"" +
       str(committed("/answers/ip")).strip() + "\"") in str(was("/registry/services/specs/shop/{{svc}}")) or
@@ -37,7 +37,7 @@ steps:
       The real API server writes this object as protobuf, not as JSON. The key is the same.
 
   - id: biggest
-    title: "`/answers/biggest` names the Deployment in `shop` that has 4 replicas"
+    title: Write the name of the Deployment in `shop` that has 4 replicas to `/answers/biggest`
     until: >
       committed("/answers/biggest") and ("\"replicas\":4" in str(was("/registry/deployments/shop/" +
       str(committed("/answers/biggest")).strip())) or unmet("the answer is not a Deployment with 4 replicas"))

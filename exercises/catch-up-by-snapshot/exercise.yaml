@@ -8,7 +8,7 @@ start: etcdctl put name John
 
 steps:
   - id: away
-    title: One member is down and has missed at least 1500 writes
+    title: Take one member down, and make it miss at least 1500 writes
     until: >
       leader and count([not m.up for m in members]) == 1 and (any([not m.up and leader.index >= m.index + 1500 for m in
       members]) or unmet("the member that is down has missed fewer than 1500 writes"))
@@ -19,7 +19,7 @@ steps:
       entries that the stopped member needs.
 
   - id: installed
-    title: The member has rejoined and received a snapshot from the leader
+    title: Bring the member back so that it receives a snapshot from the leader
     until: any([m.installed > 0 for m in members])
     points: 2
     hints:
@@ -30,7 +30,7 @@ steps:
       bandwidth.
 
   - id: level
-    title: All three members have caught up, and a write to `back` is acknowledged
+    title: Let all three members catch up, and write `back`
     until: >
       leader and succeeded("put", "back") and all([m.up and m.applied == leader.applied and m.rev == leader.rev for m in
       members]) and all([m.healthy for m in members]) and len(voters) == 3 and committed("back") != None

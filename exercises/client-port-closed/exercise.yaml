@@ -11,7 +11,7 @@ fault: lab firewall m2 2379 drop
 
 steps:
   - id: seen
-    title: A write to `/through/m2` through m2 fails
+    title: Make a write to `/through/m2` through m2 fail
     until: not m2.client_port and unserved("put", "/through/m2", m2)
     hints:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl put /through/m2 1`"
@@ -20,7 +20,7 @@ steps:
       immediately get `connection refused`.
 
   - id: alive
-    title: A write to `/through/m1` through m1 replicates to m2 while the port is blocked
+    title: While the port is blocked, write `/through/m1` through m1 and let it replicate to m2
     while: not m2.client_port
     until: succeeded("put", "/through/m1", m1) and m2.healthy
     hints:
@@ -29,7 +29,7 @@ steps:
       m2 still communicates with its peers normally. It can even be the leader.
 
   - id: open
-    title: The port is open, and m2 acknowledges a write to `/through/m2`
+    title: Open the port, and write `/through/m2` through m2
     until: m2.client_port and succeeded("put", "/through/m2", m2) and m2.healthy and committed("/through/m2") != None
     final: true
     hints:

@@ -11,7 +11,7 @@ start: |
 
 steps:
   - id: refused
-    title: A watch from revision 3 is rejected
+    title: Try a watch from revision 3, and see it rejected
     until: watches.compacted >= 1
     hints:
       - "`timeout 2s etcdctl watch /jobs/ --prefix --rev=3`"
@@ -19,7 +19,7 @@ steps:
       `required revision has been compacted` means that etcd no longer has every change since revision 3.
 
   - id: listed
-    title: You read all current keys under `/jobs/`
+    title: Read all current keys under `/jobs/`
     until: >
       all([any([r.done and not r.keys_only and (r.asked_rev == 0 or r.asked_rev >= mod(k)) for r in asked("get", k)])
       for k in keys("/jobs/")]) or
@@ -30,7 +30,7 @@ steps:
       The changes that you missed are no longer available, but you can still read the current state.
 
   - id: resumed
-    title: A watch on `/jobs/` that starts after the revision of your read reports `/jobs/9`
+    title: Watch `/jobs/` from after the revision of your read, until it reports `/jobs/9`
     until: >
       committed("/jobs/9") != None and (any([w.from_rev > first.revision and w.from_rev <= mod("/jobs/9") and w.told >=
       create("/jobs/9") for w in watches_on("/jobs/1")]) or

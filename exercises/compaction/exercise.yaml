@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: read-old
-    title: You read `config` at an earlier revision
+    title: Read `config` at an earlier revision
     until: any([r.done and not r.keys_only and r.asked_rev > 0 and r.asked_rev < revision for r in asked("get", "config")])
     hints:
       - "`etcdctl get config --rev=4`"
@@ -18,13 +18,13 @@ steps:
       Every revision is still available. Paginated lists stay consistent by reading each page at the same revision.
 
   - id: compacted
-    title: The history is compacted up to the latest revision
+    title: Compact the history up to the latest revision
     until: compacted >= first.revision
     hints:
       - An empty store is at revision 1, so the revision after ten writes is 11. Run `etcdctl compaction 11`.
 
   - id: gone
-    title: A read of `config` at the earlier revision is rejected
+    title: Try to read `config` at the earlier revision, and see it rejected
     # With curl --fail, the cause is only "rejected".
     until: >
       any([r.cause in ("compacted", "rejected") and r.asked_rev > 0 and r.asked_rev < compacted
@@ -36,7 +36,7 @@ steps:
       etcd returns the error `required revision has been compacted`. It never substitutes a newer value.
 
   - id: kept
-    title: You read the current value of `config`, which is unchanged
+    title: Read the current value of `config`, and leave it unchanged
     while: compacted >= first.revision
     until: any([r.done and not r.keys_only for r in asked("get", "config")]) and committed("config") == "version-10"
     hints:

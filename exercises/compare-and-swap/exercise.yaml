@@ -11,7 +11,7 @@ allow: {delete: "/stock/{{item}}"}
 
 steps:
   - id: anna
-    title: A conditional transaction makes Anna the owner
+    title: Make Anna the owner with a conditional transaction
     until: any([r.done and r.compares and r.value == "anna" for r in asked("put", "/owner/{{item}}")])
     points: 2
     hints:
@@ -23,7 +23,7 @@ steps:
       The comparison and the writes form one log entry, so they are applied atomically.
 
   - id: same-step
-    title: The stock and the owner were written in the same transaction
+    title: Write the stock and the owner in the same transaction
     until: committed("/stock/{{item}}") == "0" and mod("/stock/{{item}}") == mod("/owner/{{item}}")
     final: true
     hints:
@@ -32,7 +32,7 @@ steps:
       A transaction creates one revision, so no client can see one write without the other.
 
   - id: bert
-    title: Bert's transaction fails its comparison, and Anna is still the owner
+    title: Have Bert's transaction fail its comparison, so that Anna stays the owner
     until: >
       any([r.compares and r.value == "bert" and r.outcome == "acknowledged" and not r.done for r in asked("put", "/owner/{{item}}")]) and
       committed("/owner/{{item}}") == "anna" and version("/owner/{{item}}") == 1

@@ -20,7 +20,7 @@ fault: |
 
 steps:
   - id: repaired
-    title: Three voting members have identical, correct data
+    title: Get three voting members with identical, correct data
     until: >
       len(voters) == 3 and all([m.healthy and m.applied == leader.applied for m in voters]) and
       (all([version(k) == 1 for k in keys("/accounts/")]) or wiped({{member}}) or restored({{member}}) or called("MemberRemove") or
@@ -37,7 +37,7 @@ steps:
       The leader was corrupt. The periodic check compares each follower with the leader, so the alarm named a healthy member.
 
   - id: writable
-    title: No alarm is active, and a write to `repaired` is acknowledged
+    title: Leave no alarm active, and write `repaired`
     until: len(alarms) == 0 and acked("repaired") != None
     final: true
     hints:

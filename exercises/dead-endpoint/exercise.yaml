@@ -10,7 +10,7 @@ fault: |
 
 steps:
   - id: alone
-    title: A write to `/try` with m1 as the only endpoint fails
+    title: Make a write to `/try` fail, with m1 as the only endpoint
     while: not up(m1)
     until: unserved("put", "/try", m1)
     hints:
@@ -20,7 +20,7 @@ steps:
       The cluster still has quorum, but this client does not know the addresses of the two running members.
 
   - id: several
-    title: A write to `/try` through another endpoint is acknowledged, and m1 is still down
+    title: Write `/try` through another endpoint while m1 is still down
     while: not up(m1)
     until: succeeded("put", "/try") and committed("/try") != None
     final: true

@@ -18,7 +18,7 @@ start: |
 
 steps:
   - id: outage
-    title: A read of `config` fails while all three members are defragmenting
+    title: Make a read of `config` fail while all three members are defragmenting
     while: all([m.defragmenting for m in members])
     until: unserved("get", "config")
     hints:
@@ -28,7 +28,7 @@ steps:
       database.
 
   - id: compacted
-    title: The history is compacted up to the latest revision
+    title: Compact the history up to the latest revision
     until: compacted >= first.revision
     hints:
       - Run `wait` first, so that no member is still defragmenting.
@@ -37,7 +37,7 @@ steps:
       The script freed almost nothing, because old revisions stay in use until they are compacted.
 
   - id: defragmented
-    title: Each member was defragmented after the compaction, and all three are healthy
+    title: Defragment each member after the compaction, and leave all three healthy
     until: all([m.defragmented and m.healthy and not m.defragmenting for m in members])
     final: true
     points: 3

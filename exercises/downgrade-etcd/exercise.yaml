@@ -14,14 +14,14 @@ fault: |
 
 steps:
   - id: healthy
-    title: All three members are healthy
+    title: Get all three members healthy
     until: len(voters) == 3 and all([m.healthy for m in voters])
     hints:
       - On `controlplane-3`, find the etcd container with `crictl ps -a`, and read its log.
       - Only the newer image can read the data. The cluster version does not change while a member is down.
 
   - id: downgraded
-    title: All three members run etcd 3.6
+    title: Run etcd 3.6 on all three members
     until: len(voters) == 3 and all([m.healthy for m in voters])
     check: |
       status=$(etcdctl endpoint status --cluster -w json)

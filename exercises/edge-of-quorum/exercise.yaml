@@ -8,7 +8,7 @@ start: etcdctl put name John
 
 steps:
   - id: edge
-    title: A write to `edge` is acknowledged while two followers are down
+    title: Write `edge` while two followers are down
     while: count([not m.up for m in members]) == 2 and leader == first.leader
     until: succeeded("put", "edge")
     points: 2
@@ -18,7 +18,7 @@ steps:
       A leader that still reaches a majority remains the leader. There was no election, and nothing was interrupted.
 
   - id: exchanged
-    title: A write to `exchanged` is acknowledged while the other two followers are down
+    title: Write `exchanged` while the other two followers are down
     while: >
       count([m.state in ("down", "paused") for m in members]) == 2 and all([m.starts > 0 or fault("resume", m) or not
       m.up or m == first.leader for m in members])
@@ -31,7 +31,7 @@ steps:
       The order matters: all five members must be running before you take down the next two.
 
   - id: whole
-    title: All five members are running and have caught up
+    title: Get all five members running and caught up
     until: >
       leader and all([m.healthy for m in members]) and len(voters) == 5 and all([m.applied == leader.applied for m in
       members]) and committed("exchanged") != None

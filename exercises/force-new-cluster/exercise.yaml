@@ -15,7 +15,7 @@ fault: |
 
 steps:
   - id: safe
-    title: A snapshot of m1 is saved in `survivor.db`
+    title: Save a snapshot of m1 in `survivor.db`
     until: saved("survivor.db") and saved("survivor.db").rev >= first.revision and len(voters) == 3
     points: 2
     hints:
@@ -25,7 +25,7 @@ steps:
       Take a backup before any irreversible step. If the next step fails, you can start over from this snapshot.
 
   - id: alone
-    title: m1 is a single-member cluster and acknowledged a write to `alone`
+    title: Make m1 a single-member cluster, and write `alone` to it
     until: members == [m1] and leader == m1 and acked("alone") != None
     points: 2
     hints:
@@ -38,7 +38,7 @@ steps:
       now be two clusters.
 
   - id: three
-    title: Three voting members are healthy and have all the data
+    title: Get three healthy voting members with all the data
     until: >
       members == [m1, m2, m3] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not

@@ -17,7 +17,7 @@ fault: |
 
 steps:
   - id: answers
-    title: etcd responds to your query and passes TLS verification
+    title: Get a response from etcd, with TLS verification on
     until: >
       any([r.done and not r.insecure for r in asked("health") + asked("Range") + asked("Put") + asked("Txn") +
       asked("MemberList") + asked("Alarm") + asked("HashKV")]) or
@@ -35,7 +35,7 @@ steps:
       and every client had to reconnect.
 
   - id: api
-    title: The API server works again
+    title: Get the API server working again
     until: api
     check: |
       kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"

@@ -14,7 +14,7 @@ fault: |
 any_order: true
 steps:
   - id: disk
-    title: "`etcd-2` is healthy, and its backup is intact"
+    title: Get `etcd-2` healthy, and keep its backup intact
     until: m2.healthy
     check: |
       expect "The size of /opt/backup/archive.tar" 3221225472 "$(ssh etcd-2 stat -c %s /opt/backup/archive.tar)"
@@ -24,7 +24,7 @@ steps:
       - "`du -ah /var | sort -h | tail` lists the largest files and directories."
 
   - id: clock
-    title: "`etcd-3` is healthy, and the cause of its failure is fixed"
+    title: Fix the cause of the failure of `etcd-3`, and get it healthy
     until: m3.healthy
     check: |
       drift=$(( $(ssh etcd-3 date +%s) - $(date +%s) ))

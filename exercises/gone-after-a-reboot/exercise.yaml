@@ -15,7 +15,7 @@ fault: |
 
 steps:
   - id: running
-    title: All three members are healthy
+    title: Get all three members healthy
     until: all([m.healthy for m in members]) and process("{{machine}}", "etcd").up and len(voters) == 3
     hold: 2s
     points: 1
@@ -23,7 +23,7 @@ steps:
       - "`ssh {{machine}} systemctl status etcd`"
 
   - id: again
-    title: The member on `{{machine}}` starts automatically after a reboot
+    title: Make the member on `{{machine}}` start automatically after a reboot
     until: machine("{{machine}}").boots > 0 and process("{{machine}}", "etcd").at_boot and all([m.healthy for m in members])
     check: |
       expect "etcd.service on {{machine}}" enabled "$(ssh {{machine}} systemctl is-enabled etcd)"

@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: five
-    title: Five voting members are healthy and have all the data
+    title: Grow to five healthy voting members with all the data
     until: len(voters) == 5 and leader and all([m.healthy and m.rev >= first.revision for m in voters])
     points: 4
     credit:
@@ -26,7 +26,7 @@ steps:
       at a time.
 
   - id: two-down
-    title: A write to `five` is acknowledged while two of the five members are down
+    title: Write `five` while two of the five members are down
     while: len(voters) == 5 and count([not m.up for m in voters]) == 2
     until: succeeded("put", "five")
     points: 2

@@ -12,7 +12,7 @@ fault: |
 
 steps:
   - id: found
-    title: etcd serves the original data, and `kubectl` works
+    title: Get etcd serving the original data, and `kubectl` working
     until: m1.healthy and len(keys("/registry/")) > 100
     check: |
       kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"

@@ -18,7 +18,7 @@ start: |
 
 steps:
   - id: named
-    title: "`/incident` names the member that could not rejoin"
+    title: Write the name of the member that could not rejoin to `/incident`
     until: str(committed("/incident")).strip() in [m.name for m in [[m for m in members if m != first.leader][-1]]]
     final: true
     points: 2
@@ -29,7 +29,7 @@ steps:
       and cannot open new ones.
 
   - id: whole
-    title: All three members have all the data, and `/incident/over` is written
+    title: Get all the data onto all three members, and write `/incident/over`
     until: committed("/incident/over") != None and leader and all([m.up and m.rev == leader.rev for m in members])
     check: |
       # If the file is still expired, the members were given the new certificate by flag.
@@ -47,7 +47,7 @@ steps:
       Replacing the file fixed all three members, including the two that would have failed at their next restart.
 
   - id: proven
-    title: The other two members were restarted one at a time and have rejoined
+    title: Restart the other two members one at a time, and let each rejoin
     until: >
       all([m.starts > 0 or m.name == str(committed("/incident")).strip() for m in members]) and len(members) == 3 and
       len(voters) == 3 and leader and

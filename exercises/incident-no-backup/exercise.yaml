@@ -14,7 +14,7 @@ fault: |
 
 steps:
   - id: saved
-    title: Before the recovery, a snapshot of m2 is saved in `last.db` and verified
+    title: Before the recovery, save a snapshot of m2 in `last.db` and verify it
     until: >
       saved("last.db") and saved("last.db").rev >= first.revision and before(saved("last.db").at, m2.changed_at) and
       (before(saved("last.db").verified_at, m2.changed_at) or
@@ -28,7 +28,7 @@ steps:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl snapshot save last.db`, `etcdutl snapshot status last.db`"
 
   - id: three
-    title: m1, m2 and m3 are healthy voting members with all the data under `/registry/`
+    title: Make m1, m2 and m3 healthy voting members with all the data under `/registry/`
     until: >
       members == [m1, m2, m3] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
@@ -46,7 +46,7 @@ steps:
       revision bump.
 
   - id: from-now-on
-    title: "`first.db` includes the write to `/incident/over` and is verified"
+    title: Save `first.db` with the write to `/incident/over` in it, and verify it
     until: >
       committed("/incident/over") != None and saved("first.db") and (verified("first.db") or saved("first.db").restored)
       and saved("first.db").rev >= create("/incident/over")

@@ -12,7 +12,7 @@ fault: |
 
 steps:
   - id: named
-    title: "`/incident` names the member that failed"
+    title: Write the name of the member that failed to `/incident`
     until: str(committed("/incident")).strip() in [m.name for m in [[m for m in machines if m != first.leader][0]]]
     final: true
     hints:
@@ -23,7 +23,7 @@ steps:
       still form a quorum.
 
   - id: backup
-    title: A snapshot is saved in `before.db` before any member is started
+    title: Save a snapshot in `before.db` before you start any member
     until: >
       saved("before.db") and saved("before.db").rev >= first.revision and
       all([before(saved("before.db").at, m.changed_at) for m in members if m.starts])
@@ -35,7 +35,7 @@ steps:
         save before.db`
 
   - id: back
-    title: All three members are healthy and have all the data, and the snapshot still exists
+    title: Keep the snapshot, and get all three members healthy with all the data
     until: >
       saved("before.db") and len(members) == 3 and len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])

@@ -14,7 +14,7 @@ fault: |
 
 steps:
   - id: serving
-    title: A write to `/incident/side` is acknowledged during the partition
+    title: Write `/incident/side` during the partition
     while: partitioned
     until: succeeded("put", "/incident/side")
     points: 2
@@ -25,14 +25,14 @@ steps:
       API servers that connect to the majority side work. Those that connect only to the minority side fail.
 
   - id: minority
-    title: "`/incident/minority` names a member on the minority side"
+    title: Write the name of a member on the minority side to `/incident/minority`
     until: partitioned and str(committed("/incident/minority")).strip() in [m.name for m in groups()[-1]] and len(groups()[-1]) == 2
     points: 2
     hints:
       - Write the member's name, such as `m4`, through a member on the majority side.
 
   - id: whole
-    title: The network is repaired, and all five members have caught up
+    title: Repair the network, and get all five members caught up
     until: >
       not partitioned and not cut_links and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])

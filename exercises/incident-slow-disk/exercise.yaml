@@ -13,7 +13,7 @@ start: |
 
 steps:
   - id: named
-    title: "`/incident` names the member with the slow disk"
+    title: Write the name of the member with the slow disk to `/incident`
     until: >
       str(committed("/incident")).strip() in [m.name for m in machines if m.fsync_ms > 100 or (m == first.leader and
       all([o.fsync_ms <= 100 for o in machines]))]
@@ -28,7 +28,7 @@ steps:
       Health and status checks do not reveal the fault: the member responds and is still the leader.
 
   - id: relieved
-    title: Another member is the leader, and at least 50 writes were acknowledged since the transfer
+    title: Make another member the leader, then get at least 50 writes acknowledged
     while: >
       leader and leader.fsync_ms < 50 and (any([m.fsync_ms > 100 for m in members]) or
       unmet("the slow disk has already been repaired or removed"))
@@ -42,7 +42,7 @@ steps:
       Writes are fast again, so replacing the disk is less urgent.
 
   - id: out
-    title: The member with the slow disk is removed
+    title: Remove the member with the slow disk
     until: >
       (str(committed("/incident")).strip() not in [m.name for m in members] or
       unmet("the member named in /incident has not been removed")) and all([m.fsync_ms < 50 for m in voters])
@@ -50,7 +50,7 @@ steps:
       - The disk is failing. Remove its member with `etcdctl member remove ID`.
 
   - id: three
-    title: Three voting members with fast disks are healthy and have all the data
+    title: Get three healthy voting members with fast disks and all the data
     until: >
       len(members) == 3 and len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and

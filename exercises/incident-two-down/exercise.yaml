@@ -13,7 +13,7 @@ fault: |
 
 steps:
   - id: copied
-    title: A snapshot of m1 is saved in `survivor.db` before the recovery
+    title: Save a snapshot of m1 in `survivor.db` before the recovery
     until: >
       saved("survivor.db") and saved("survivor.db").rev >= first.revision and
       before(saved("survivor.db").at, m2.changed_at)
@@ -23,7 +23,7 @@ steps:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl snapshot save survivor.db`"
 
   - id: quorum
-    title: The cluster has quorum, and `/incident/over` is written
+    title: Restore quorum, and write `/incident/over`
     until: leader and committed("/incident/over") != None
     final: true
     points: 2
@@ -34,7 +34,7 @@ steps:
       No restore was needed. The cluster has quorum again, and no acknowledged write was lost.
 
   - id: replaced
-    title: m3 is replaced, and all three members have all the data
+    title: Replace m3, and get all the data onto all three members
     until: >
       called("MemberRemove") >= 1 and members == [m1, m2, m3] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])

@@ -7,7 +7,7 @@ cluster: {topology: bare}
 
 steps:
   - id: cluster
-    title: Three members form a healthy cluster
+    title: Form a healthy cluster of three members
     until: len(voters) == 3 and leader and all([m.healthy for m in voters])
     final: true
     points: 3
@@ -16,7 +16,7 @@ steps:
       - "`journalctl -u etcd` shows why a member rejects its peers. Check the SANs and the extended key usages."
 
   - id: secured
-    title: The members use TLS and require client certificates
+    title: Make the members use TLS and require client certificates
     check: |
       open=$(anonymous_urls | head -n 1)
       [ -z "$open" ] || fail "$open accepts connections without a certificate"
@@ -33,7 +33,7 @@ steps:
       - "Set `--trusted-ca-file` and `--client-cert-auth`, and their `--peer-` equivalents. Every listen URL must use `https`."
 
   - id: enabled
-    title: "`etcd.service` is running and enabled on every machine"
+    title: Start and enable `etcd.service` on every machine
     check: |
       for host in server-1 server-2 server-3; do
         expect "etcd.service on $host" active "$(ssh $host systemctl is-active etcd)"
@@ -45,7 +45,7 @@ steps:
       - "`systemctl enable` needs an `[Install]` section with `WantedBy=multi-user.target`."
 
   - id: rebooted
-    title: Each member has come back automatically after a reboot
+    title: Show that each member comes back automatically after a reboot
     reboot: [server-3, server-2, server-1]
     until: >
       all([process(name, "etcd").at_boot for name in ["server-1", "server-2", "server-3"]]) and
@@ -55,7 +55,7 @@ steps:
       - "Run `ssh server-2 reboot`, wait about 15 seconds, and continue with the next machine. Do not start etcd yourself."
 
   - id: connected
-    title: A kube-apiserver on `server-1` uses all three members
+    title: Run a kube-apiserver on `server-1` that uses all three members
     check: |
       expect "Members that the API server uses" "server-1 server-2 server-3" "$(apiserver_members server-1)"
       kubectl get namespace default -o name

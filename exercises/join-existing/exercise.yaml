@@ -11,7 +11,7 @@ start: |
 
 steps:
   - id: joined
-    title: m4 has joined the cluster and has all the data
+    title: Join m4 to the cluster, and let it receive all the data
     until: m4.voter and up(m4) and leader and m4.applied == leader.applied and len(voters) == 4
     points: 3
     hints:
@@ -23,7 +23,7 @@ steps:
       leader.
 
   - id: spare
-    title: A write to `spare` is acknowledged while one of the four members is down
+    title: Write `spare` while one of the four members is down
     while: len(voters) == 4 and m4.starts > 0 and count([not m.up for m in voters]) == 1
     until: succeeded("put", "spare")
     hints:

@@ -9,7 +9,7 @@ allow: {delete: name}
 
 steps:
   - id: leader-down
-    title: The leader is down
+    title: Take the leader down
     until: >
       (fallen and (not up(fallen) or unmet("the old leader is running again. Bring all members up and try again")) and
       (survivors or unmet("the other members went down too, or the leader came back. Bring all members up and try again")))
@@ -24,7 +24,7 @@ steps:
       A killed process cannot notify its peers. The followers only notice that its heartbeats have stopped.
 
   - id: new-leader
-    title: The other two elect a leader
+    title: Let the other two elect a leader
     # The limit counts from the latest leader's failure, so the learner can try again. `within` would allow one try.
     until: >
       fallen and (not up(fallen) or unmet("the old leader is running again. Bring all members up and try again")) and
@@ -40,7 +40,7 @@ steps:
       messages from earlier terms.
 
   - id: write
-    title: "`name` is set to `Jane` under the new leader"
+    title: Set `name` to `Jane` under the new leader
     until: succeeded("put", "name") and str(committed("name")).strip() == "Jane"
     final: true
     points: 2

@@ -13,7 +13,7 @@ start: |
 
 steps:
   - id: defined
-    title: The kind `BackupPlan` is defined with the required schema
+    title: Define the kind `BackupPlan` with the required schema
     check: |
       crd=$(kubectl get crd backupplans.ops.example.com -o json)
       expect "Kind and scope" "BackupPlan Namespaced" "$(echo "$crd" | jq -r '.spec | .names.kind + " " + .scope')"
@@ -32,7 +32,7 @@ steps:
       separate controller, often called an operator.
 
   - id: made
-    title: The BackupPlan `{{ns}}/nightly` has the required spec
+    title: Create the BackupPlan `{{ns}}/nightly` with the required spec
     check: |
       plan=$(kubectl -n {{ns}} get backupplans.ops.example.com nightly -o json)
       expect "Spec of {{ns}}/nightly" '{"keep":{{keep}},"schedule":"0 3 * * *"}' "$(echo "$plan" | jq -cS .spec)"
@@ -45,7 +45,7 @@ steps:
       does by default. A schema without `properties` prunes every field.
 
   - id: found
-    title: The ConfigMap `{{ns}}/where` contains the BackupPlan's etcd key
+    title: Put the BackupPlan's etcd key in the ConfigMap `{{ns}}/where`
     check: |
       map=$(kubectl -n {{ns}} get configmap where -o json)
       echo "$map" | jq -r '(.data // {})[] | split("\n") | join(" ")' |

@@ -14,7 +14,7 @@ allow:
 
 steps:
   - id: initialized
-    title: "`controlplane-1` is `Ready` and uses all three etcd members"
+    title: Set up `controlplane-1` as a `Ready` node that uses all three etcd members
     check: |
       node=controlplane-1
       expect "Members that the API server on $node uses" "etcd-1 etcd-2 etcd-3" "$(apiserver_members $node)"
@@ -27,7 +27,7 @@ steps:
       - "External etcd needs a configuration file. Set `endpoints`, `caFile`, `certFile` and `keyFile` under `etcd.external`."
 
   - id: joined
-    title: "`controlplane-2` is `Ready` and uses all three etcd members"
+    title: Set up `controlplane-2` as a `Ready` node that uses all three etcd members
     check: |
       node=controlplane-2
       expect "Members that the API server on $node uses" "etcd-1 etcd-2 etcd-3" "$(apiserver_members $node)"

@@ -9,7 +9,7 @@ start: |
 
 steps:
   - id: joined
-    title: Five control plane nodes are `Ready`, each with a healthy etcd member
+    title: Grow to five `Ready` control plane nodes, each with a healthy etcd member
     until: len(voters) == 5 and leader and all([m.healthy for m in voters])
     check: |
       for node in controlplane-1 controlplane-2 controlplane-3 node03 node04; do
@@ -24,7 +24,7 @@ steps:
       - "`kubeadm token create --print-join-command --certificate-key KEY`"
 
   - id: balanced
-    title: HAProxy forwards to all five API servers
+    title: Make HAProxy forward to all five API servers
     check: |
       expect "haproxy.service on lb" active "$(ssh lb systemctl is-active haproxy)"
       loaded=$(ssh lb journalctl -u haproxy -o cat | grep 'started on port 6443' | tail -n 1)

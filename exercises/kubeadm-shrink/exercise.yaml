@@ -9,7 +9,7 @@ allow:
 
 steps:
   - id: removed
-    title: The only etcd member is on `controlplane-1`
+    title: Leave only the etcd member on `controlplane-1`
     until: len(members) == 1 and leader == m1
     final: true
     points: 3
@@ -17,7 +17,7 @@ steps:
       - "`kubeadm reset` removes the node's etcd member, as long as the cluster has a quorum."
 
   - id: deleted
-    title: The other two nodes are deleted and run no API server
+    title: Delete the other two nodes, and leave no API server running on them
     until: not process("controlplane-2", "kube-apiserver").up and not process("controlplane-3", "kube-apiserver").up
     check: |
       nodes=$(kubectl get nodes -o name)
@@ -26,7 +26,7 @@ steps:
       - "`kubeadm reset` does not delete the Node object."
 
   - id: rebooted
-    title: Both retired machines stay out of the cluster after a reboot
+    title: Show that both retired machines stay out of the cluster after a reboot
     reboot: [controlplane-2, controlplane-3]
     while: >
       all([(not object("nodes", name).there or unmet(name + " has a Node object")) and

@@ -13,7 +13,7 @@ allow:
 
 steps:
   - id: initialized
-    title: The cluster's control plane endpoint is the load balancer
+    title: Create a cluster whose control plane endpoint is the load balancer
     check: |
       endpoint=$(kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' |
         from_yaml | jq -r '.controlPlaneEndpoint // ""')
@@ -25,7 +25,7 @@ steps:
       - "`kubeadm init --control-plane-endpoint ADDRESS:PORT --upload-certs`"
 
   - id: joined
-    title: Three control plane nodes are `Ready`, each with a healthy etcd member
+    title: Get three `Ready` control plane nodes, each with a healthy etcd member
     until: len(voters) == 3 and leader and all([m.healthy for m in voters])
     check: |
       for node in controlplane-1 controlplane-2 controlplane-3; do
@@ -39,7 +39,7 @@ steps:
       - "`kubeadm init` prints two join commands. Use the one with `--control-plane`."
 
   - id: worker
-    title: "`node01` is a `Ready` worker node"
+    title: Make `node01` a `Ready` worker node
     check: |
       kubectl get nodes -l '!node-role.kubernetes.io/control-plane' | grep -q '^node01  *Ready' ||
         fail "node01 is not a Ready worker node"

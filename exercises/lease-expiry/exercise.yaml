@@ -7,7 +7,7 @@ cluster: {members: 3}
 
 steps:
   - id: attached
-    title: "`session` is attached to a 10-second lease"
+    title: Attach `session` to a 10-second lease
     until: ttl_of("session") == 10
     hints:
       - "`etcdctl lease grant 10` creates a 10-second lease and prints its ID."
@@ -16,7 +16,7 @@ steps:
       The lease is replicated to all members, so it survives a failover.
 
   - id: expired
-    title: The lease has expired and removed `session`
+    title: Let the lease expire and remove `session`
     until: >
       leases.expired >= 1 and committed("session") == None and (all([any([p.at > d.at for p in asked("put", "session")])
       for d in asked("delete", "session") if d.done]) or unmet("the key was deleted before its lease expired"))
@@ -29,7 +29,7 @@ steps:
       the same revision.
 
   - id: alive
-    title: "`worker` has existed for 30 seconds with a 10-second lease"
+    title: Keep `worker` alive for 30 seconds with a 10-second lease
     until: ttl_of("worker") == 10 and now - leased_at("worker") >= 1
     hold: 29s
     points: 2

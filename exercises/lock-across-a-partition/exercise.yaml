@@ -14,7 +14,7 @@ start: |
 
 steps:
   - id: held
-    title: The first worker holds the lock `job` through m3, with a TTL of 5 seconds
+    title: As the first worker, hold the lock `job` through m3, with a TTL of 5 seconds
     until: any([succeeded("put", k, m3) and ttl_of(k) == 5 for k in keys("job/")])
     hints:
       - >-
@@ -25,7 +25,7 @@ steps:
       The lock is a key with a lease of five seconds. `etcdctl lock` renews it as long as its command runs.
 
   - id: lost
-    title: m3 is partitioned, and the first worker's lease has expired
+    title: Partition m3, and let the first worker's lease expire
     until: partitioned and not connected(m3, m1) and not connected(m3, m2) and leases.expired >= 1
     points: 2
     hints:
@@ -34,7 +34,7 @@ steps:
       The cluster has released the lock. The first worker does not know that, and keeps working.
 
   - id: second
-    title: The second worker writes `result` while it holds the lock
+    title: As the second worker, write `result` while you hold the lock
     until: partitioned and committed("result") == "second" and any([create(k) < mod("result") for k in keys("job/")])
     points: 2
     hints:
@@ -44,7 +44,7 @@ steps:
       process can be delayed or partitioned for any length of time.
 
   - id: fenced
-    title: The network is healed, the first worker's write is rejected, and `result` is still `second`
+    title: Heal the network, and have the first worker's write rejected, so that `result` stays `second`
     while: not partitioned and not cut_links
     until: >
       leader and committed("result") == "second" and len(keys("job/")) == 0 and (any([r.value == "first" and r.compares

@@ -23,7 +23,7 @@ allow:
 
 steps:
   - id: drained
-    title: "`{{node}}` is cordoned and runs only DaemonSet Pods"
+    title: Leave `{{node}}` cordoned, with only DaemonSet Pods
     until: >
       object("nodes", "{{node}}").state == "Ready,SchedulingDisabled" and (not [p for p in pods("") if p.node ==
       "{{node}}" and not p.name.startswith("kube-system/kube-proxy")] or
@@ -39,7 +39,7 @@ steps:
       controllers created replacements on other nodes.
 
   - id: "off"
-    title: "`{{node}}` is powered off"
+    title: Power off `{{node}}`
     until: >
       (not machine("{{node}}").on or machine("{{node}}").boots > 0) and "SchedulingDisabled" in object("nodes",
       "{{node}}").state
@@ -48,7 +48,7 @@ steps:
       - "`ssh {{node}} poweroff`"
 
   - id: back
-    title: "`{{node}}` is back in service and runs a `{{app}}` Pod"
+    title: Return `{{node}}` to service, and run a `{{app}}` Pod on it
     until: >
       machine("{{node}}").on and object("nodes", "{{node}}").state == "Ready" and ([p for p in pods("shop/{{app}}") if
       p.node == "{{node}}" and p.state == "Running"] or unmet("no Pod of the Deployment is running on the node")) and

@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: moved
-    title: Leadership is transferred while the former leader is running
+    title: Transfer leadership while the former leader keeps running
     until: leader and previous and up(previous) and succeeded("MoveLeader")
     points: 2
     hints:
@@ -21,13 +21,13 @@ steps:
       during the transfer are dropped, so clients must still handle errors.
 
   - id: serviced
-    title: The former leader has been restarted
+    title: Restart the former leader
     until: leader and previous and (previous.starts > 0 or first.leader.starts > 0)
     hints:
       - Use `lab stop` and `lab start`. The member is now a follower, so the restart causes no election.
 
   - id: written
-    title: "`served` is written, all members are healthy, and the time without a leader is under half a second"
+    title: Write `served` and leave all members healthy, with less than half a second without a leader
     until: >
       succeeded("put", "served") and unavailable < 0.5 and leader and up(previous) and previous.applied ==
       leader.applied and all([m.healthy for m in members]) and len(voters) == 3 and committed("served") != None

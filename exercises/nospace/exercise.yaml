@@ -14,7 +14,7 @@ start: |
 
 steps:
   - id: compacted
-    title: The history is compacted
+    title: Compact the history
     until: compacted >= first.revision
     hints:
       - Old revisions take up the space. `etcdctl endpoint status -w fields` shows the latest revision.
@@ -23,7 +23,7 @@ steps:
       The old revisions are discarded. The database file is the same size, but now contains free space.
 
   - id: defragmented
-    title: The database of each member is defragmented
+    title: Defragment the database of each member
     until: all([m.defragmented for m in members])
     points: 2
     hints:
@@ -32,7 +32,7 @@ steps:
       Defragmentation shrinks the files. It blocks requests to the member, so run it on one member at a time.
 
   - id: disarmed
-    title: No alarm is active
+    title: Clear all alarms
     until: not alarms and compacted >= first.revision
     final: true
     points: 2
@@ -42,7 +42,7 @@ steps:
       The alarm does not clear automatically when space is freed. You must disarm it.
 
   - id: written
-    title: A write to `room` is acknowledged
+    title: Get a write to `room` acknowledged
     until: succeeded("put", "room") and not alarms and leader and committed("room") != None
     final: true
     hold: 1s

@@ -8,7 +8,7 @@ start: etcdctl put name John
 
 steps:
   - id: apart
-    title: The leader and one follower are partitioned, and the other three have a new leader
+    title: Cut off the leader with one follower, and let the other three elect a leader
     until: "[len(g) for g in groups()] == [3, 2] and leader and previous in groups()[-1]"
     hints:
       - The group of two is the leader and one follower. `lab status` shows the role of each member.
@@ -18,7 +18,7 @@ steps:
       anything: a commit needs three members, and its side has two.
 
   - id: old-side
-    title: A write to `old` and a read of `name` fail on the old leader's side
+    title: Make a write to `old` and a read of `name` fail on the old leader's side
     while: "[len(g) for g in groups()] == [3, 2]"
     until: >
       any([unserved("put", "old", m) for m in members if m.term < term]) and
@@ -30,14 +30,14 @@ steps:
       Reads fail too. A leader that cannot reach a majority cannot confirm that its data is current.
 
   - id: new-side
-    title: The majority side acknowledges a write to `new`
+    title: Write `new` on the majority side
     while: "[len(g) for g in groups()] == [3, 2]"
     until: succeeded("put", "new")
     hints:
       - Use a member of the group of three as the endpoint.
 
   - id: one
-    title: The network is healed, the old leader is a follower, and all five members have `new`
+    title: Heal the network, so that the old leader is a follower and all five members have `new`
     until: >
       not partitioned and leader and len(leaders) == 1 and previous and previous.role == "follower" and committed("new")
       != None and all([m.rev == leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 5

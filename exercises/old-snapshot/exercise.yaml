@@ -16,7 +16,7 @@ fault: |
 
 steps:
   - id: looked
-    title: You inspected `nightly.db`
+    title: Inspect `nightly.db`
     until: verified("nightly.db")
     hints:
       - "`etcdutl snapshot status nightly.db -w table`"
@@ -24,7 +24,7 @@ steps:
       The snapshot has three keys and revision 4, but five orders were acknowledged.
 
   - id: restored
-    title: All three members run as one cluster restored from the snapshot
+    title: Restore all three members from the snapshot, and run them as one cluster
     until: >
       all([restored(m) and m.healthy for m in [m1, m2, m3]]) and
       (all([m.leader == leader for m in [m1, m2, m3]]) or
@@ -50,7 +50,7 @@ steps:
       rejects a member with a data directory from the old cluster.
 
   - id: told
-    title: "`/lost/orders` contains the number of lost orders"
+    title: Write the number of lost orders to `/lost/orders`
     until: >
       str(committed("/lost/orders")).strip() == "2" and version("/lost/orders") <= 2 and (count([r.done for r in
       asked("put", "/lost/orders")]) <= 2 or unmet("the answer was written more than twice"))

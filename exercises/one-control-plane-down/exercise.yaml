@@ -15,7 +15,7 @@ fault: |
 
 steps:
   - id: deployed
-    title: "`{{app}}` has two ready replicas while `{{machine}}` is off"
+    title: Run two ready replicas of `{{app}}` while `{{machine}}` is off
     until: not machine("{{machine}}").on and object("deployments", "shop/{{app}}").ready == 2
     points: 2
     hints:
@@ -26,7 +26,7 @@ steps:
       working without a repair.
 
   - id: back
-    title: All three control plane nodes work, and `{{app}}` is still running
+    title: Get all three control plane nodes working, and keep `{{app}}` running
     until: >
       all([m.healthy for m in members]) and process("{{machine}}", "kube-apiserver").up and object("nodes",
       "{{machine}}").state == "Ready" and len(voters) == 3 and object("deployments", "shop/{{app}}").ready == 2

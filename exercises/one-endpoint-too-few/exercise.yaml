@@ -26,7 +26,7 @@ allow:
 
 steps:
   - id: one
-    title: An API server responds
+    title: Get an API server responding
     until: api
     final: true
     hold: 5s
@@ -41,7 +41,7 @@ steps:
       etcd had quorum throughout, but the API servers were not configured to use the other members.
 
   - id: both
-    title: Both API servers work and use both remaining members
+    title: Get both API servers working and using both remaining members
     until: process("controlplane-1", "kube-apiserver").up and process("controlplane-2", "kube-apiserver").up
     check: |
       expected=$(printf 'etcd-%s\n' 1 2 3 | grep -v {{n}} | xargs)
@@ -58,7 +58,7 @@ steps:
       fails.
 
   - id: config
-    title: "`kubeadm-config` lists exactly the remaining members"
+    title: Make `kubeadm-config` list exactly the remaining members
     until: api
     check: |
       config=$(kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' | from_yaml)

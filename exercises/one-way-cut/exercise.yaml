@@ -7,7 +7,7 @@ cluster: {members: 3}
 
 steps:
   - id: deaf
-    title: The leader can send to both followers but cannot receive from them
+    title: Cut the links so that the leader can send to both followers but not receive from them
     until: >
       cut_links == 2 and (any([all([cut(m, x) for m in members if m != x]) for x in members if x in leaders or x ==
       previous]) or unmet("the two cuts are not the links from the followers to the leader"))
@@ -19,7 +19,7 @@ steps:
       A faulty switch or a misconfigured firewall can block traffic in only one direction.
 
   - id: replaced
-    title: Another member is the leader
+    title: Let another member become the leader
     until: leader and previous and cut(leader, previous)
     hints:
       - Wait. It takes a few seconds.
@@ -28,7 +28,7 @@ steps:
       The old leader received no responses, so it stepped down.
 
   - id: written
-    title: "`heard` is written under the new leader while both cuts are in place"
+    title: Write `heard` under the new leader while both cuts are in place
     while: >
       leader and previous and (all([cut(m, previous) for m in members if m != previous]) or
       unmet("the links to the former leader are not both cut")) and cut_links == 2
@@ -37,7 +37,7 @@ steps:
       - Use a member other than the old leader as the endpoint. m1 is http://10.0.0.11:2379, and so on.
 
   - id: whole
-    title: The links are healed, and all three members have `heard`
+    title: Heal the links, and let `heard` reach all three members
     until: >
       leader and not cut_links and committed("heard") != None and all([m.rev ==
       leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 3

@@ -13,7 +13,7 @@ start: |
 
 steps:
   - id: new
-    title: Newly written Secrets are encrypted
+    title: Turn on encryption for newly written Secrets
     until: >
       api and (any([str(committed(k)).startswith("k8s:enc:") for k in keys("/registry/secrets/")]) or
       unmet("no Secret in etcd is encrypted"))
@@ -33,7 +33,7 @@ steps:
       The API server does the encryption. etcd stores the result, and never sees the key.
 
   - id: all
-    title: Every Secret in etcd is encrypted and readable
+    title: Get every Secret in etcd encrypted, and keep it readable
     until: >
       api and (all([str(committed(k)).startswith("k8s:enc:") for k in keys("/registry/secrets/")]) or
       unmet("some Secrets in etcd are not encrypted"))

@@ -13,7 +13,7 @@ fault: |
 
 steps:
   - id: found
-    title: "`/closed` names the member whose peer port is blocked"
+    title: Write the name of the member whose peer port is blocked to `/closed`
     until: any([not m.peer_port for m in members]) and str(committed("/closed")).strip() in [m.name for m in members if not m.peer_port]
     points: 2
     hints:
@@ -28,7 +28,7 @@ steps:
       no heartbeats or log entries.
 
   - id: open
-    title: The port is open, and the member named in `/closed` has caught up
+    title: Open the port, and let the member named in `/closed` catch up
     until: >
       all([m.peer_port and m.client_port for m in members]) and leader and all([m.applied == leader.applied for m in
       members]) and all([m.healthy for m in members]) and len(voters) == 3 and str(committed("/closed")).strip() ==

@@ -7,7 +7,7 @@ cluster: {members: 5}
 
 steps:
   - id: alone
-    title: One follower has been isolated for 10 seconds
+    title: Keep one follower isolated for 10 seconds
     until: >
       [len(g) for g in groups()] == [4, 1] and leader and all([m.term == leader.term for m in members]) and
       all([m.leader == leader for m in groups()[0]])
@@ -20,7 +20,7 @@ steps:
       did not increase.
 
   - id: back
-    title: The follower has rejoined without an election
+    title: Let the follower rejoin without an election
     until: >
       not partitioned and leader and all([m.healthy for m in members]) and len(voters) == 5 and not cut_links
     hold: 3s

@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: compacted
-    title: The revision with the password is compacted
+    title: Compact the revision with the password
     until: compacted >= first.revision
     hints:
       - "`etcdctl get /secrets/db --rev 2` still shows it."
@@ -19,7 +19,7 @@ steps:
       Clients can no longer read the old value, but its bytes remain in a free page of each member's database file.
 
   - id: defragmented
-    title: Every member was defragmented after the compaction
+    title: Defragment every member after the compaction
     until: all([m.defragmented > 0 for m in members])
     points: 2
     hints:
@@ -29,7 +29,7 @@ steps:
       A snapshot is a copy of one member's file, with its free pages. The next backup may come from any member.
 
   - id: saved
-    title: "`clean.db` is a current snapshot without the password"
+    title: Save a current snapshot without the password in `clean.db`
     until: saved("clean.db") and saved("clean.db").rev >= first.revision
     check: |
       if grep -q hunter2 ~/clean.db; then fail "clean.db contains the password"; fi

@@ -12,7 +12,7 @@ allow: {delete: temporary}
 
 steps:
   - id: written
-    title: The key `city` has the value `{{city}}`
+    title: Set the key `city` to `{{city}}`
     until: str(committed("city")).strip() == "{{city}}"
     hints:
       - "`etcdctl put KEY VALUE` writes a key."
@@ -21,7 +21,7 @@ steps:
       `OK` means that a majority of the three members have stored your write on disk.
 
   - id: read
-    title: You read the key `city` back
+    title: Read the key `city` back
     until: any([r.done and not r.keys_only for r in asked("get", "city")])
     hints:
       - "`etcdctl get city`"
@@ -30,7 +30,7 @@ steps:
       stale.
 
   - id: changed
-    title: "`city` has the value `{{capital}}`, and its version is at least 2"
+    title: Change `city` to `{{capital}}`, so that its version is at least 2
     until: str(committed("city")).strip() == "{{capital}}" and version("city") >= 2
     final: true
     hints:
@@ -39,7 +39,7 @@ steps:
       The key kept its create revision and got a new mod revision. `etcdctl get city -w fields` shows both, and the version.
 
   - id: gone
-    title: The key `temporary` is deleted
+    title: Delete the key `temporary`
     until: committed("temporary") == None
     final: true
     hints:

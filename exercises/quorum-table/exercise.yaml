@@ -7,7 +7,7 @@ cluster: {members: 7}
 
 steps:
   - id: edge
-    title: A write to `edge` is acknowledged while three members are down
+    title: Write `edge` while three members are down
     while: count([not m.up for m in members]) == 3
     until: succeeded("put", "edge")
     hints:
@@ -17,7 +17,7 @@ steps:
       Four of seven members form a quorum.
 
   - id: over
-    title: A write to `over` fails while four members are down
+    title: Make a write to `over` fail while four members are down
     while: count([not m.up for m in members]) == 4
     until: unserved("put", "over")
     hints:
@@ -26,14 +26,14 @@ steps:
       The three running members have all the data, but they are not a majority, so they cannot commit a write.
 
   - id: back
-    title: All seven members are healthy
+    title: Get all seven members healthy again
     until: leader and all([m.healthy for m in members]) and len(voters) == 7
     final: true
     hints:
       - "`lab start all`"
 
   - id: table
-    title: "`/table/1` to `/table/7` contain the failure tolerance of each cluster size"
+    title: Write the failure tolerance of each cluster size to `/table/1` through `/table/7`
     until: all([str(committed("/table/" + str(n))).strip() == str((n - 1) // 2) for n in [1, 2, 3, 4, 5, 6, 7]])
     final: true
     points: 4

@@ -21,7 +21,7 @@ allow:
 
 steps:
   - id: running
-    title: The API server is running, and etcd accepts its connections
+    title: Get the API server running, with etcd accepting its connections
     until: api
     check: |
       cert=/etc/kubernetes/pki/apiserver-etcd-client.crt
@@ -41,7 +41,7 @@ steps:
       certificate until it had to reconnect.
 
   - id: scaled
-    title: "`shop/{{app}}` has {{pods}} ready replicas"
+    title: Get `shop/{{app}}` to {{pods}} ready replicas
     until: >
       object("deployments", "shop/{{app}}").wanted == {{pods}} and object("deployments", "shop/{{app}}").ready ==
       {{pods}}

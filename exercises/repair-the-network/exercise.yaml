@@ -14,7 +14,7 @@ fault: |
 any_order: true
 steps:
   - id: peers
-    title: Every member can reach its peers, and `node01` cannot reach etcd
+    title: Let every member reach its peers, but keep `node01` from reaching etcd
     until: all([m.healthy for m in members])
     check: |
       for to in etcd-1 etcd-2 etcd-3; do
@@ -32,7 +32,7 @@ steps:
       - "`iptables -nvL --line-numbers` shows which rules match packets. `iptables -D CHAIN NUMBER` deletes one."
 
   - id: latency
-    title: No etcd machine delays or loses packets
+    title: Leave no etcd machine delaying or losing packets
     check: |
       for host in etcd-1 etcd-2 etcd-3; do
         if ssh $host tc qdisc show | grep -qE '(delay|loss) [0.]*[1-9]'; then fail "An etcd machine delays or loses packets"; fi

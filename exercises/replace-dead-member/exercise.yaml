@@ -14,7 +14,7 @@ fault: |
 
 steps:
   - id: removed
-    title: m3 is no longer a member
+    title: Remove m3 from the cluster
     until: not m3.voter and leader
     points: 2
     hints:
@@ -24,7 +24,7 @@ steps:
       A member can be removed while it is down. Quorum is now two of two, so the cluster cannot tolerate a failure.
 
   - id: added
-    title: m4 is a member
+    title: Add m4 as a member
     until: m4.voter or m4.learner
     final: true
     hints:
@@ -35,7 +35,7 @@ steps:
       A voting member counts toward quorum as soon as it is added. Until m4 runs, the cluster cannot tolerate a failure.
 
   - id: well
-    title: Three voting members are healthy and have all the data
+    title: Get three healthy voting members with all the data
     until: >
       members == [m1, m2, m4] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not

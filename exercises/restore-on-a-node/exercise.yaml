@@ -20,7 +20,7 @@ fault: |
 
 steps:
   - id: restored
-    title: etcd uses `/var/lib/etcd-restored`
+    title: Make etcd use `/var/lib/etcd-restored`
     until: m1.up and m1.data_dir == "/var/lib/etcd-restored" and restored(m1)
     final: true
     points: 2
@@ -34,7 +34,7 @@ steps:
       mounted there.
 
   - id: back
-    title: etcd contains the {{what}} again
+    title: Get the {{what}} back into etcd
     until: m1.healthy and len(keys("/registry/{{what}}/")) > 0 and not keys("/registry/configmaps/shop/late")
     final: true
     hold: 2s
@@ -43,7 +43,7 @@ steps:
       A restore returns the cluster to the time of the snapshot, so later writes are lost.
 
   - id: api
-    title: "`kubectl get {{what}} -A` lists the restored objects"
+    title: Make `kubectl get {{what}} -A` list the restored objects
     until: api and m1.healthy and restored(m1)
     check: |
       listed=$(kubectl --kubeconfig /root/.kube/config get {{what}} -A -o name)

@@ -16,7 +16,7 @@ start: |
 
 steps:
   - id: out
-    title: The corrupt member is removed from the cluster
+    title: Remove the corrupt member from the cluster
     until: not m3.voter and not m3.learner and m1.voter and m2.voter
     points: 2
     hints:
@@ -27,7 +27,7 @@ steps:
       ID.
 
   - id: back
-    title: m3 is a healthy voting member again and has all four orders
+    title: Make m3 a healthy voting member again, with all four orders
     until: >
       members == [m1, m2, m3] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not

@@ -25,7 +25,7 @@ fault: |
 
 steps:
   - id: restored
-    title: The ConfigMaps `rates` and `tax` exist again
+    title: Bring back the ConfigMaps `rates` and `tax`
     check: |
       kubectl -n billing get configmap rates tax
       for name in rates tax; do
@@ -39,7 +39,7 @@ steps:
       - Stop the control plane, restore into an empty data directory, and start the control plane again.
 
   - id: protected
-    title: The restored cluster has a new backup
+    title: Get a new backup of the restored cluster
     until: >
       restored(m1) and (any([s.at > restored(m1).at for s in snapshots]) or
       unmet("there is no snapshot from after the restore"))
@@ -48,7 +48,7 @@ steps:
       - "`systemctl start etcd-backup.service` runs the job without waiting for the timer."
 
   - id: rebooted
-    title: The restored cluster and the timer have started automatically after a reboot
+    title: Show that the restored cluster and the timer start automatically after a reboot
     reboot: controlplane
     until: machine("controlplane").boots > 0 and process("controlplane", "etcd").at_boot and api
     check: |

@@ -10,19 +10,19 @@ start: |
 
 steps:
   - id: one
-    title: One follower was restarted and has caught up
+    title: Restart one follower, and let it catch up
     until: count([m.starts > 0 and m.up for m in members]) >= 1 and leader and all([m.up and m.applied == leader.applied for m in members])
     hints:
       - Run `lab stop follower` and `lab start all`, and wait for the member to catch up.
 
   - id: two
-    title: Both followers were restarted and have caught up
+    title: Restart the other follower, and let it catch up
     until: count([m.starts > 0 and m.up for m in members]) >= 2 and leader and all([m.up and m.applied == leader.applied for m in members])
     hints:
       - Repeat the procedure for the other follower.
 
   - id: three
-    title: The leader was restarted last, with less than half a second without a leader
+    title: Restart the leader last, with less than half a second without a leader
     until: all([m.starts > 0 for m in members]) and leader and unavailable < 0.5
     final: true
     points: 3
@@ -33,7 +33,7 @@ steps:
       timeout.
 
   - id: written
-    title: A write to `upgraded` is acknowledged and replicated to all members
+    title: Write `upgraded`, and let it replicate to all members
     until: >
       succeeded("put", "upgraded") and committed("upgraded") != None and len(members) == 3 and len(voters) == 3 and
       leader and

@@ -26,7 +26,7 @@ start: |
 
 steps:
   - id: acts
-    title: "`shop/{{app}}` has four ready replicas"
+    title: Get `shop/{{app}}` to four ready replicas
     until: >
       object("deployments", "shop/{{app}}").wanted == 4 and object("deployments", "shop/{{app}}").ready == 4 and
       len(pods("shop/{{app}}")) >= 4
@@ -43,7 +43,7 @@ steps:
       so neither the API server nor the controllers that watch it received any events.
 
   - id: late
-    title: "`shop/{{late}}` has a ready replica with the image `nginx:1.27`"
+    title: Run a ready replica of `shop/{{late}}` with the image `nginx:1.27`
     until: object("deployments", "shop/{{late}}").ready >= 1
     check: |
       image=$(kubectl -n shop get deployment {{late}} -o jsonpath='{.spec.template.spec.containers[0].image}')

@@ -21,7 +21,7 @@ allow:
 
 steps:
   - id: room
-    title: The history is compacted, and the database file is below its quota
+    title: Compact the history, and get the database file below its quota
     until: compacted > 0
     check: |
       size=$(etcdctl endpoint status -w json | jq '.[0].Status.dbSize')
@@ -40,7 +40,7 @@ steps:
       A 12 kB object was rewritten many times, and etcd retains every version until the history is compacted.
 
   - id: disarmed
-    title: The alarm is cleared
+    title: Clear the alarm
     until: not alarms
     final: true
     points: 1
@@ -51,7 +51,7 @@ steps:
       nodes as `NotReady`. That is why the nodes appeared healthy.
 
   - id: scaled
-    title: "`shop/{{app}}` has {{pods}} ready replicas, and the quota is unchanged"
+    title: Get `shop/{{app}}` to {{pods}} ready replicas without changing the quota
     until: >
       object("deployments", "shop/{{app}}").wanted == {{pods}} and object("deployments", "shop/{{app}}").ready ==
       {{pods}}

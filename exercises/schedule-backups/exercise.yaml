@@ -8,7 +8,7 @@ cluster: {topology: kubeadm, epoch: "2026-11-23T14:36:50Z"}
 
 steps:
   - id: scheduled
-    title: A scheduled job has saved two snapshots in `/opt/backup`
+    title: Schedule a job, and let it save two snapshots in `/opt/backup`
     check: |
       runs() {
         for timer in $(systemctl list-timers --no-legend | awk '{print $(NF-1)}'); do
@@ -47,7 +47,7 @@ steps:
       - "`journalctl -u UNIT` and `journalctl -u cron` show whether the job ran."
 
   - id: defragmented
-    title: etcd is defragmented after each snapshot
+    title: Have etcd defragmented after each snapshot
     check: |
       # Prints, for each snapshot that etcd has sent, whether a defragmentation followed within 10 seconds.
       followed=$(crictl logs "$(crictl ps -q --name '^etcd$')" 2>&1 | grep -E 'successfully sent|starting defragment' |
@@ -61,7 +61,7 @@ steps:
       - Add `etcdctl defrag --command-timeout=10m` to the script, after the snapshot, and wait for two more runs.
 
   - id: rebooted
-    title: The job has run automatically after a reboot
+    title: Show that the job runs automatically after a reboot
     reboot: controlplane
     until: machine("controlplane").boots > 0 and m1.defragmented > 0
     check: |

@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: three
-    title: m1, m2 and m3 are the only members
+    title: Shrink the cluster to m1, m2 and m3
     until: voters == [m1, m2, m3] and len(members) == 3
     final: true
     points: 3
@@ -24,7 +24,7 @@ steps:
       The quorum was three with five members and with four, and is now two. A removed member exits automatically.
 
   - id: kept
-    title: A write to `three` is acknowledged while one of the three members is down
+    title: Write `three` while one of the three members is down
     while: voters == [m1, m2, m3] and count([not m.up for m in voters]) == 1
     until: succeeded("put", "three") and committed("kept") == "yes"
     points: 2

@@ -17,7 +17,7 @@ fault: |
 any_order: true
 steps:
   - id: away
-    title: "`/sick/away` names the member that its peers cannot reach"
+    title: Write the name of the member that its peers cannot reach to `/sick/away`
     until: >
       partitioned and str(committed("/sick/away")).strip() in [m.name for m in groups()[-1]] and len(groups()[-1]) == 1
       and (any([m.fsync_ms > 100 for m in members]) or unmet("the slow disk has already been repaired or removed"))
@@ -30,7 +30,7 @@ steps:
       this fault.
 
   - id: slow
-    title: "`/sick/slow` names the member with the slow disk"
+    title: Write the name of the member with the slow disk to `/sick/slow`
     until: >
       (any([m.fsync_ms > 100 for m in members]) or unmet("the slow disk has already been repaired")) and
       str(committed("/sick/slow")).strip() in [m.name for m in members if m.fsync_ms > 100] and partitioned
@@ -45,7 +45,7 @@ steps:
       A slow follower is easy to miss because commits do not wait for it. It becomes a problem when other members fail.
 
   - id: well
-    title: The two members that you named are repaired, and all five are healthy
+    title: Repair the two members that you named, and leave all five healthy
     until: >
       not partitioned and leader and all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
       len(voters) == 5 and not cut_links and

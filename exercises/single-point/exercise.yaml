@@ -9,7 +9,7 @@ allow: {delete: /registry/pods/web-1}
 
 steps:
   - id: down
-    title: The only member is down
+    title: Take the only member down
     until: not up(m1)
     hints:
       - Run `lab kill m1`.
@@ -17,7 +17,7 @@ steps:
       Running Pods do not depend on etcd and keep running, but no Kubernetes object can be changed.
 
   - id: refused
-    title: A write to `/registry/pods/web-2` fails
+    title: Make a write to `/registry/pods/web-2` fail
     while: not up(m1)
     until: unserved("put", "/registry/pods/web-2")
     hints:
@@ -26,7 +26,7 @@ steps:
       kube-apiserver gets the same error. API requests fail, and the scheduler and controllers cannot make progress.
 
   - id: back
-    title: The member is back with its data, and a write to `/registry/pods/web-2` is acknowledged
+    title: Bring the member back with its data, and write `/registry/pods/web-2`
     until: up(m1) and leader and succeeded("put", "/registry/pods/web-2") and committed("/registry/pods/web-1") == "running"
     points: 2
     hints:
@@ -35,7 +35,7 @@ steps:
       Acknowledged writes are on disk, so they survive a process crash.
 
   - id: lost
-    title: The member has restarted with an empty disk, and your read finds neither Pod
+    title: Restart the member with an empty disk, and read to confirm that both Pods are gone
     while: m1.state != "down"
     until: >
       (wiped(m1) or revision < first.revision or unmet("the disk of m1 has not been wiped")) and

@@ -14,7 +14,7 @@ fault: |
 
 steps:
   - id: handed-over
-    title: A member with a fast disk is the leader
+    title: Make a member with a fast disk the leader
     until: >
       leader and leader.fsync_ms < 50 and (any([m.fsync_ms > 100 for m in members]) or
       unmet("the slow disk has already been repaired or removed"))
@@ -26,7 +26,7 @@ steps:
       The disk is still slow, but commits no longer wait for it.
 
   - id: quick
-    title: At least 100 writes are acknowledged under the new leader before the disk is repaired
+    title: Get at least 100 writes acknowledged under the new leader before you repair the disk
     while: >
       leader and leader.fsync_ms < 50 and (any([m.fsync_ms > 100 for m in members]) or
       unmet("the slow disk has already been repaired or removed"))
@@ -37,7 +37,7 @@ steps:
       - "`lab load --writes 200` shows the new write latency."
 
   - id: well
-    title: All disks are fast, and all three members have caught up
+    title: Make all disks fast, and get all three members caught up
     until: >
       leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members]) and all([m.healthy for m in
       members]) and len(voters) == 3

@@ -7,7 +7,7 @@ cluster: {members: 3}
 
 steps:
   - id: slow
-    title: One follower's disk takes at least 200 ms per fsync, and the other two are fast
+    title: Slow one follower's disk to at least 200 ms per fsync, and keep the other two fast
     until: >
       leader and count([m.fsync_ms >= 200 for m in members]) == 1 and
       (leader.fsync_ms < 50 or unmet("the leader has a slow disk"))
@@ -17,7 +17,7 @@ steps:
       The leader and the fast follower form a majority, so commits do not wait for the slow disk.
 
   - id: behind
-    title: Under load, that follower is at least 20 entries behind the leader
+    title: Add load until that follower is at least 20 entries behind the leader
     until: >
       not partitioned and leader and (any([leader.index - m.index >= 20 and m.fsync_ms >= 200 for m in members]) or
       unmet("the slow follower is less than 20 entries behind the leader"))
@@ -30,7 +30,7 @@ steps:
       writes are on only two disks.
 
   - id: well
-    title: The disk is fast again, and the follower has caught up
+    title: Make the disk fast again, and get the follower caught up
     until: >
       leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members]) and all([m.healthy for m in
       members]) and len(voters) == 3

@@ -14,7 +14,7 @@ start: |
 
 steps:
   - id: saved
-    title: A snapshot of all the data is saved in `backup.db`
+    title: Save a snapshot of all the data in `backup.db`
     until: saved("backup.db") and saved("backup.db").rev >= first.revision
     points: 2
     hints:
@@ -24,7 +24,7 @@ steps:
       A snapshot contains the data that one member has applied. If that member is lagging, the snapshot is out of date.
 
   - id: verified
-    title: "`backup.db` is verified before any disk is wiped"
+    title: Verify `backup.db` before you wipe any disk
     until: >
       saved("backup.db") and
       (saved("backup.db").restored if saved("backup.db").restored and leader and not any([wiped(m) for m in machines])
@@ -36,7 +36,7 @@ steps:
       `etcdutl` read the file and counted its keys. It works directly on files and does not need a running cluster.
 
   - id: lost
-    title: The disk of every member was wiped
+    title: Wipe the disk of every member
     until: all([wiped(m) > 0 for m in [m1, m2, m3]])
     hints:
       - Stop a member before you wipe its disk.
@@ -45,7 +45,7 @@ steps:
       The cluster's membership, log and keys are gone. Only the snapshot in your home directory remains.
 
   - id: restored
-    title: The data directory of every member is restored from the snapshot
+    title: Restore the data directory of every member from the snapshot
     until: all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
     points: 3
     hints:
@@ -59,7 +59,7 @@ steps:
       changes the cluster ID, which keeps out any member that still has its old data.
 
   - id: open-again
-    title: The three members form one cluster with the restored keys, and `/shop/open` is `yes`
+    title: Run the three members as one cluster with the restored keys, and set `/shop/open` to `yes`
     until: >
       all([restored(m) and m.healthy for m in [m1, m2, m3]]) and
       (all([m.leader == leader for m in [m1, m2, m3]]) or

@@ -8,7 +8,7 @@ start: etcdctl put name John
 
 steps:
   - id: split
-    title: The members are partitioned into three groups of three, and there is no leader
+    title: Partition the members into three groups of three, and leave them without a leader
     until: "[len(g) for g in groups()] == [3, 3, 3] and not leaders"
     hold: 3s
     hints:
@@ -19,14 +19,14 @@ steps:
       are two groups.
 
   - id: refused
-    title: A write to `during` fails
+    title: Make a write to `during` fail
     while: "[len(g) for g in groups()] == [3, 3, 3]"
     until: unserved("put", "during")
     hints:
       - "`etcdctl put during split`"
 
   - id: two-parts
-    title: Two groups are reconnected and acknowledge a write to `two-thirds`
+    title: Reconnect two groups, and write `two-thirds` through them
     while: "[len(g) for g in groups()] == [6, 3]"
     until: succeeded("put", "two-thirds")
     points: 2
@@ -37,7 +37,7 @@ steps:
       Six of nine members are enough for a quorum, so the cluster works without the third group.
 
   - id: whole
-    title: The network is healed, and all nine members have `two-thirds`
+    title: Heal the network, and let `two-thirds` reach all nine members
     until: >
       not partitioned and leader and committed("two-thirds") != None and all([m.rev == leader.rev for m in members]) and
       len(voters) == 9 and not cut_links

@@ -8,7 +8,7 @@ start: etcdctl put name John
 
 steps:
   - id: split
-    title: The members are partitioned into groups of four and three
+    title: Partition the members into groups of four and three
     until: "[len(g) for g in groups()] == [4, 3]"
     hints:
       - For example, run `lab partition m1,m2,m3,m4 m5,m6,m7`.
@@ -16,7 +16,7 @@ steps:
       The quorum of seven members is four. However you split them into two groups, one group has a quorum.
 
   - id: majority
-    title: The group of four acknowledges a write to `majority`
+    title: Write `majority` in the group of four
     while: "[len(g) for g in groups()] == [4, 3]"
     until: succeeded("put", "majority")
     points: 2
@@ -30,7 +30,7 @@ steps:
       endpoint that you use.
 
   - id: minority
-    title: A write to `minority` fails in the group of three
+    title: Make a write to `minority` fail in the group of three
     while: "[len(g) for g in groups()] == [4, 3]"
     until: any([unserved("put", "minority", m) for m in groups()[-1]])
     points: 2
@@ -44,7 +44,7 @@ steps:
       anything.
 
   - id: together
-    title: The network is healed, and all seven members have the same revision
+    title: Heal the network, and let all seven members reach the same revision
     until: >
       not partitioned and committed('majority') != None and all([m.healthy and m.rev == revision for m in members]) and
       len(voters) == 7 and not cut_links

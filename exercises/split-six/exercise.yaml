@@ -8,7 +8,7 @@ start: etcdctl put name John
 
 steps:
   - id: split
-    title: The members are partitioned into two groups of three
+    title: Partition the members into two groups of three
     until: "[len(g) for g in groups()] == [3, 3]"
     hints:
       - Keep all six members running, and partition the network between them.
@@ -17,7 +17,7 @@ steps:
       Members can communicate within their group, but no traffic passes between the groups.
 
   - id: nobody-leads
-    title: Neither group has a leader
+    title: Leave both groups without a leader
     until: "[len(g) for g in groups()] == [3, 3] and not leaders"
     hold: 4s
     hints:
@@ -28,7 +28,7 @@ steps:
       succeed.
 
   - id: write-fails
-    title: A write to the key `during` fails while the partition is in place
+    title: Make a write to the key `during` fail while the partition is in place
     while: "[len(g) for g in groups()] == [3, 3]"
     until: unserved("put", "during")
     hints:
@@ -37,7 +37,7 @@ steps:
       This is the correct behavior. If both groups accepted writes, a key could have two conflicting values.
 
   - id: recovered
-    title: The network is healed, and a write to the key `after` is acknowledged
+    title: Heal the network, and write the key `after`
     while: not partitioned
     until: succeeded("put", "after") and not cut_links and committed("after") != None
     final: true

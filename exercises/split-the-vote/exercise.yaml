@@ -7,7 +7,7 @@ cluster: {members: 5}
 
 steps:
   - id: split
-    title: At least two members are candidates in the same term, and none wins
+    title: Make at least two members candidates in the same term, with no winner
     until: split_votes >= 1
     points: 2
     hints:
@@ -19,7 +19,7 @@ steps:
       the term has no leader and a new election starts.
 
   - id: calm
-    title: The network is restored, and the cluster has had a leader for 5 seconds
+    title: Restore the network, and let the cluster keep a leader for 5 seconds
     until: >
       split_votes >= 1 and not partitioned and leader and leader.term > first.term and len(leaders) == 1 and
       (max([latency(a, b) for a in members for b in members]) < 100 or
@@ -33,7 +33,7 @@ steps:
       before another times out.
 
   - id: written
-    title: A write to `calm` is acknowledged
+    title: Write `calm`
     until: succeeded("put", "calm") and committed("calm") != None
     final: true
     hints:

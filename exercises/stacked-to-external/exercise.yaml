@@ -35,7 +35,7 @@ allow:
 
 steps:
   - id: moved
-    title: etcd has three healthy members, on `node02`, `node03` and `node04`
+    title: Move etcd to three healthy members on `node02`, `node03` and `node04`
     until: len(members) == 3 and len(voters) == 3 and leader and all([m.healthy for m in voters])
     check: |
       for host in node02 node03 node04; do ssh $host pgrep -x etcd || fail "etcd does not run on $host"; done
@@ -46,7 +46,7 @@ steps:
       - "Switch the API server before you remove the stacked member."
 
   - id: switched
-    title: The API server uses all three members
+    title: Make the API server use all three members
     check: |
       expect "Members that the API server uses" "node02 node03 node04" "$(apiserver_members controlplane)"
       kubectl get namespace default -o name
@@ -55,7 +55,7 @@ steps:
       - "Change `--etcd-servers` in the API server's manifest."
 
   - id: recorded
-    title: "`kubeadm-config` describes the external etcd"
+    title: Describe the external etcd in `kubeadm-config`
     check: |
       etcd=$(kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' | from_yaml |
         jq .etcd)

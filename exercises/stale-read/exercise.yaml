@@ -13,7 +13,7 @@ allow: {delete: "/stock/{{item}}"}
 
 steps:
   - id: moved-on
-    title: One member is isolated, and the others have set `/stock/{{item}}` to `9`
+    title: Isolate one member, and set `/stock/{{item}}` to `9` on the others
     until: partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9"
     hints:
       - "`lab partition m3` isolates m3. If it was the leader, the others need about two seconds to elect a new one."
@@ -22,7 +22,7 @@ steps:
       The committed value is now `9`, and two of the three members have it.
 
   - id: stale
-    title: The isolated member returns the stale value
+    title: Read the stale value from the isolated member
     until: >
       partitioned and (any([any([r.done and not r.keys_only for r in asked("get", "/stock/{{item}}", m)]) and not
       m.healthy and m.rev < mod("/stock/{{item}}") for m in members]) or
@@ -36,7 +36,7 @@ steps:
       shows which state you read.
 
   - id: refused
-    title: A linearizable read fails on the isolated member
+    title: Make a linearizable read fail on the isolated member
     while: partitioned
     until: >
       any([m.up and any([not r.serializable for r in asked("get", "/stock/{{item}}", m)]) and
@@ -47,7 +47,7 @@ steps:
       A linearizable read fails instead of returning stale data.
 
   - id: whole
-    title: The network is healed, and all three members have the value `9`
+    title: Heal the network, and let the value `9` reach all three members
     until: >
       not partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9" and all([m.rev == leader.rev for m
       in members]) and all([m.healthy for m in members]) and len(voters) == 3 and not cut_links

@@ -11,7 +11,7 @@ fault: |
 
 steps:
   - id: three
-    title: m1, m2 and m3 are healthy voting members of one cluster
+    title: Run m1, m2 and m3 as healthy voting members of one cluster
     until: voters == [m1, m2, m3] and leader and all([m.healthy and m.leader == leader for m in voters])
     points: 4
     hints:
@@ -25,7 +25,7 @@ steps:
       have rejected each other.
 
   - id: written
-    title: The key `new` is written
+    title: Write the key `new`
     until: >
       (voters == [m1, m2, m3] or unmet("the key must be in a cluster whose voting members are m1, m2 and m3")) and
       committed("new") != None
@@ -34,7 +34,7 @@ steps:
       - Run `etcdctl put new yes`. `ETCDCTL_ENDPOINTS` lists only m1, which is enough for this step.
 
   - id: proven
-    title: A write to `proven` is acknowledged while one of the three members is down
+    title: Write `proven` while one of the three members is down
     while: voters == [m1, m2, m3] and count([not m.up for m in voters]) == 1
     until: succeeded("put", "proven")
     hints:

@@ -26,7 +26,7 @@ fault: |
 
 steps:
   - id: ready
-    title: The API server is ready and can read every Secret
+    title: Get the API server ready and able to read every Secret
     until: api and object("pods", "kube-system/kube-apiserver-controlplane").ready == 1
     check: |
       kubectl get secrets -A -o name || fail "The API server cannot read every Secret"
@@ -45,7 +45,7 @@ steps:
       ready.
 
   - id: rewritten
-    title: Every Secret is encrypted with the key `{{new}}`
+    title: Get every Secret encrypted with the key `{{new}}`
     until: >
       api and (all([str(committed(k)).startswith("k8s:enc:aescbc:v1:{{new}}:") for k in keys("/registry/secrets/")]) or
       unmet("some Secrets in etcd are not encrypted with the new key"))

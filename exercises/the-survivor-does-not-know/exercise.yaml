@@ -19,7 +19,7 @@ fault: |
 
 steps:
   - id: asked
-    title: The surviving member responded to a read of the `{{app}}` key
+    title: Get the surviving member to respond to a read of the `{{app}}` key
     while: quorum_lost
     until: succeeded("get", "/registry/deployments/shop/{{app}}")
     points: 1
@@ -33,7 +33,7 @@ steps:
       snapshot or forcing a new cluster from it would lose acknowledged writes.
 
   - id: back
-    title: Quorum is restored, the API responds, and `{{app}}` has two ready replicas
+    title: Restore quorum, and get the API responding with two ready replicas of `{{app}}`
     until: api and len(voters) == 3 and object("deployments", "shop/{{app}}").ready == 2
     check: |
       kubectl --kubeconfig /root/.kube/config -n shop get deployment {{app}} -o name ||
@@ -48,7 +48,7 @@ steps:
       surviving member caught up from the one that came back.
 
   - id: spare
-    title: All three members are healthy
+    title: Get all three members healthy
     until: all([m.healthy for m in members]) and len(voters) == 3
     final: true
     hold: 3s

@@ -7,7 +7,7 @@ cluster: {members: 7}
 
 steps:
   - id: one
-    title: The first leader is down, and `one` is written under the second
+    title: Take down the first leader, and write `one` under the second
     until: >
       committed("one") != None and (term_of("one") > first.term or unmet("the key was written under the first leader"))
       and (count([not m.up and (m == first.leader or m.led > 0) for m in members]) >= 1 or
@@ -18,7 +18,7 @@ steps:
       The election increased the term. It needed four votes, and six members were running.
 
   - id: two
-    title: Two leaders are down, and `two` is written under the third
+    title: Take down the second leader too, and write `two` under the third
     until: >
       committed("two") != None and (term_of("two") > term_of("one") or
       unmet("the key was written under the same leader as the key before it")) and (count([not m.up and (m ==
@@ -29,7 +29,7 @@ steps:
       Five members remain. Each failover takes a second or two, and no acknowledged write is lost.
 
   - id: three
-    title: Three leaders are down, and `three` is written under the fourth
+    title: Take down the third leader too, and write `three` under the fourth
     until: >
       committed("three") != None and (term_of("three") > term_of("two") or
       unmet("the key was written under the same leader as the key before it")) and (count([(not m.up or m.starts > 0 or

@@ -9,7 +9,7 @@ start: |
 
 steps:
   - id: why
-    title: You reproduced the TLS error
+    title: Reproduce the TLS error
     until: >
       any([r.cause == "tls" for r in asked("get") + asked("health") + asked("MemberList")]) or exits(60) or
       count([r.cause == "tls" for r in asked("put")]) > count([r.cause == "tls" for r in asked("put", "/pulse")]) or
@@ -21,7 +21,7 @@ steps:
       reject their certificate.
 
   - id: pulse
-    title: All members serve a valid certificate, and the application has written `/pulse` five times
+    title: Make all members serve a valid certificate, and let the application write `/pulse` five times
     until: >
       version("/pulse") >= 5 and not [r for r in asked("put", "/pulse") if r.at > now - 5 and r.outcome not in
       ("acknowledged", "pending")] or unmet("the application has not made five writes in a row")
@@ -38,7 +38,7 @@ steps:
       The fix required no restart and no change to the clients.
 
   - id: undisturbed
-    title: No member was stopped or restarted
+    title: Do not stop or restart any member
     until: version("/pulse") >= 5 and all([m.up and m.starts == 0 for m in members])
     final: true
     hints:

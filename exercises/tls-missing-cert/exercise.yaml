@@ -7,7 +7,7 @@ cluster: {members: 3, tls: true}
 
 steps:
   - id: refused
-    title: A write to `/secure` without a client certificate fails
+    title: Make a write to `/secure` without a client certificate fail
     until: any([r.cause == "tls" and not r.client_cert for r in asked("put", "/secure")])
     hints:
       - Run `etcdctl put /secure 1` without TLS flags. It times out after 5 seconds.
@@ -16,7 +16,7 @@ steps:
       line of output.
 
   - id: accepted
-    title: A write to `/secure` with a valid client certificate is acknowledged
+    title: Write `/secure` with a valid client certificate
     until: >
       any([r.done and not r.insecure and not r.member.reconfigured for r in asked("put", "/secure")]) and
       committed("/secure") != None

@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: midnight
-    title: Midnight has passed, the certificate is valid, and no write to `/pulse` has failed
+    title: Get past midnight with a valid certificate and no failed write to `/pulse`
     until: >
       (now >= 125 or unmet("it is not five seconds past midnight yet")) and (version("/pulse") >= 22 or
       unmet("the application has missed writes"))
@@ -28,7 +28,7 @@ steps:
       New connections used the new certificate, and existing connections were not interrupted.
 
   - id: all-three
-    title: Each member has responded to you after midnight
+    title: Get a response from each member after midnight
     while: >
       now >= 120 or unmet("it is not past midnight yet")
     until: all([succeeded("health", m) or succeeded("Range", m) for m in members])

@@ -19,7 +19,7 @@ fault: |
 
 steps:
   - id: found
-    title: "`/tls/odd` names the member with the untrusted certificate"
+    title: Write the name of the member with the untrusted certificate to `/tls/odd`
     until: leader and str(committed("/tls/odd")).strip() in [m.name for m in members if m.rev < leader.rev - 1]
     points: 2
     hints:
@@ -31,7 +31,7 @@ steps:
       The other two members reject connections to and from this member with `certificate signed by unknown authority`.
 
   - id: trusted
-    title: The member named in `/tls/odd` is trusted again, and all three members have `/tls/mended`
+    title: Get the member named in `/tls/odd` trusted again, and `/tls/mended` onto all three members
     until: >
       committed("/tls/mended") != None and leader and all([m.up and m.rev == leader.rev for m in members]) and
       all([m.healthy for m in members]) and len(voters) == 3 and all([m.leader == leader for m in members]) and

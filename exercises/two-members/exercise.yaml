@@ -8,13 +8,13 @@ start: etcdctl put name John
 
 steps:
   - id: down
-    title: One of the two members is down
+    title: Take one of the two members down
     until: count([not m.up for m in voters]) == 1 and len(voters) == 2
     hints:
       - For example, run `lab kill m2`.
 
   - id: refused
-    title: A write to `half` fails
+    title: Make a write to `half` fail
     while: len(voters) == 2 and count([not m.up for m in voters]) == 1
     until: unserved("put", "half")
     hints:
@@ -24,7 +24,7 @@ steps:
       frequent as with one member.
 
   - id: three
-    title: The cluster has three voting members, and m3 has caught up
+    title: Grow the cluster to three voting members, and let m3 catch up
     until: len(voters) == 3 and leader and m3.healthy and m3.leader == leader and m3.rev == leader.rev
     points: 3
     hints:
@@ -38,7 +38,7 @@ steps:
       The quorum is still two, so the cluster now tolerates one failure.
 
   - id: survives
-    title: A write to `half` is acknowledged while one of the three members is down
+    title: Write `half` while one of the three members is down
     while: len(voters) == 3 and count([not m.up for m in voters]) == 1
     until: succeeded("put", "half")
     points: 2

@@ -14,7 +14,7 @@ fault: |
 
 steps:
   - id: refused
-    title: A write to `alone` fails while only one member is running
+    title: Make a write to `alone` fail while only one member is running
     while: count([m.up for m in members]) == 1
     until: unserved("put", "alone")
     hints:
@@ -24,7 +24,7 @@ steps:
       majority without it.
 
   - id: read
-    title: The remaining member serves a serializable read of `name`
+    title: Make a serializable read of `name` on the remaining member
     while: quorum_lost
     until: any([r.done and not r.keys_only for r in asked("get", "name")])
     hints:
@@ -36,7 +36,7 @@ steps:
       from it.
 
   - id: back
-    title: Quorum is restored, and a write to `alone` is acknowledged
+    title: Restore quorum, and write `alone`
     until: >
       count([m.up for m in members]) >= 2 and leader and succeeded("put", "alone") and len(voters) == 3 and
       committed("alone") != None

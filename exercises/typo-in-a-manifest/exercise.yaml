@@ -12,7 +12,7 @@ fault: |
 
 steps:
   - id: running
-    title: etcd is running with its original data
+    title: Get etcd running with its original data
     until: m1.healthy and keys("/registry/deployments/")
     final: true
     hold: 3s
@@ -25,7 +25,7 @@ steps:
       immediately.
 
   - id: api
-    title: The API server works again
+    title: Get the API server working again
     until: api
     check: |
       kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"

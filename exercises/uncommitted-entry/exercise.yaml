@@ -10,7 +10,7 @@ start: |
 
 steps:
   - id: proposed
-    title: The isolated leader has an uncommitted entry in its log
+    title: Isolate the leader, and leave an uncommitted entry in its log
     until: >
       partitioned and len(groups()) == 2 and asked("put", "ghost") and (any([m.index > m.commit and (m in leaders or m
       == previous) for m in groups()[-1]]) or unmet("the isolated member has no uncommitted entry in its log"))
@@ -27,7 +27,7 @@ steps:
       Only one of the three members has the entry. In `lab status`, its LOG is ahead of its COMMIT.
 
   - id: replaced
-    title: The other two members elect a leader and acknowledge a write to `real`
+    title: Let the other two members elect a leader, and write `real` through them
     while: partitioned and leader and previous
     until: succeeded("put", "real")
     hints:
@@ -36,7 +36,7 @@ steps:
       Their logs now have a different entry at the index where the old leader stored `ghost`.
 
   - id: rolled-back
-    title: The network is healed, and the old leader has discarded the entry
+    title: Heal the network, so that the old leader discards the entry
     until: >
       not partitioned and any([m.truncated > 0 for m in members]) and committed("ghost") == None and committed("real")
       != None and all([m.healthy for m in members]) and not cut_links

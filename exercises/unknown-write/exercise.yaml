@@ -8,7 +8,7 @@ start: etcdctl put /accounts/anna 100
 
 steps:
   - id: unknown
-    title: A write to `/payments/1` times out with an unknown outcome
+    title: Make a write to `/payments/1` time out with an unknown outcome
     until: any([r.outcome == "unknown" for r in asked("put", "/payments/1")])
     points: 2
     hints:
@@ -24,7 +24,7 @@ steps:
       can pay twice.
 
   - id: asked
-    title: The cluster is repaired, and you read `/payments/1`
+    title: Repair the cluster, and read `/payments/1`
     until: not partitioned and leader and any([r.done and not r.serializable for r in asked("get", "/payments/1")])
     hints:
       - Run `lab heal`, wait a few seconds, and run `etcdctl get /payments/1`.
@@ -33,7 +33,7 @@ steps:
       so far, but it may still be on its way.
 
   - id: once
-    title: "`/payments/1` is `paid` and was written exactly once, and all members are healthy"
+    title: Finish with `/payments/1` set to `paid` by exactly one write, and all members healthy
     until: >
       str(committed("/payments/1")).strip() == "paid" and version("/payments/1") == 1 and all([m.healthy for m in
       members]) and len(voters) == 3

@@ -14,7 +14,7 @@ start: |
 
 steps:
   - id: snapshot
-    title: "`/root/before-upgrade.db` is a snapshot that etcd 3.6 can restore"
+    title: Save a snapshot that etcd 3.6 can restore in `/root/before-upgrade.db`
     until: saved("/root/before-upgrade.db") and saved("/root/before-upgrade.db").rev >= first.revision
     check: |
       status=$(etcdutl snapshot status /root/before-upgrade.db -w json)
@@ -29,7 +29,7 @@ steps:
       - "`grep etcd /etc/kubernetes/manifests/kube-apiserver.yaml` shows endpoints and certificates for `etcdctl snapshot save`."
 
   - id: upgraded
-    title: All three members run v3.7.4 with the new storage version
+    title: Run v3.7.4 with the new storage version on all three members
     until: len(voters) == 3 and all([m.healthy for m in voters])
     check: |
       status=$(etcdctl endpoint status --cluster -w json)
@@ -43,7 +43,7 @@ steps:
       - If the member does not start, read `journalctl -u etcd`. The new flag is `--feature-gates=InitialCorruptCheck=true`.
 
   - id: checks
-    title: Both corruption checks are still enabled on every member
+    title: Keep both corruption checks enabled on every member
     check: |
       for m in etcd-1 etcd-2 etcd-3; do
         state=$(ssh $m journalctl -u etcd | awk '/starting an etcd server/ {new = /"3[.]7[.]/; initial = periodic = 0}
@@ -61,7 +61,7 @@ steps:
       A removed flag keeps etcd from starting. A removed environment variable only causes a warning, and its setting is lost.
 
   - id: rebooted
-    title: Each member has come back with the new version after a reboot
+    title: Show that each member comes back with the new version after a reboot
     reboot: [etcd-1, etcd-2, etcd-3]
     until: all([process(m.name, "etcd").at_boot and m.healthy for m in voters])
     check: |

@@ -16,7 +16,7 @@ start: |
 
 steps:
   - id: saved
-    title: "`backup.db` contains all committed data"
+    title: Save all committed data in `backup.db`
     until: saved("backup.db") and saved("backup.db").rev >= first.revision
     check: |
       etcdutl snapshot status backup.db > /dev/null || fail "backup.db is not a valid snapshot"
@@ -30,7 +30,7 @@ steps:
       A backup job that always uses the same member silently saves stale data if that member is partitioned.
 
   - id: verified
-    title: "`backup.db` is verified"
+    title: Verify `backup.db`
     until: >
       saved("backup.db") and (verified("backup.db") or saved("backup.db").restored) and
       saved("backup.db").rev >= first.revision
@@ -41,7 +41,7 @@ steps:
       Compare the snapshot's revision with the cluster's. Backup scripts often omit this check.
 
   - id: copied
-    title: "`/backups/revision` contains the snapshot's revision"
+    title: Write the snapshot's revision to `/backups/revision`
     until: saved("backup.db") and saved("backup.db").rev >= first.revision and str(committed("/backups/revision")).strip() == str(saved("backup.db").rev)
     final: true
     points: 2

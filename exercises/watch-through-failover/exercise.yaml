@@ -7,7 +7,7 @@ cluster: {members: 3}
 
 steps:
   - id: watching
-    title: A watch on `/jobs/` reports a change
+    title: Watch `/jobs/`, and have the watch report a change
     until: watches_on("/jobs/")
     hints:
       - A watch runs until you stop it. Append `&` to run it in the background.
@@ -16,13 +16,13 @@ steps:
       etcd streams each change over one long-lived connection.
 
   - id: failover
-    title: The leader is down, and a new leader is elected
+    title: Take the leader down, and let the others elect a new one
     until: fallen and not up(fallen) and leader
     hints:
       - "`lab kill leader`, `lab until leader`"
 
   - id: told
-    title: The same watch reports `/jobs/after`, written under the new leader
+    title: Write `/jobs/after` under the new leader, and have the same watch report it
     while: fallen and leader
     until: >
       succeeded("put", "/jobs/after") and (any([any([w.survived and w.told >= mod("/jobs/after") and w.from_rev <=
@@ -39,7 +39,7 @@ steps:
       revision it had seen. No event was lost or duplicated.
 
   - id: before
-    title: A second watch replays all changes under `/jobs/`
+    title: Replay all changes under `/jobs/` with a second watch
     until: >
       (all([any([w.past and not w.survived and w.from_rev <= create(k) for w in watches_on(k)]) for k in
       keys("/jobs/")]) or unmet("no second watch has replayed every change under /jobs/")) and committed("/jobs/after")

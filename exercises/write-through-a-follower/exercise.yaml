@@ -7,7 +7,7 @@ cluster: {members: 3}
 
 steps:
   - id: written
-    title: A follower acknowledges a write to `through`
+    title: Write `through` using a follower as the endpoint
     until: leader and any([succeeded("put", "through", m) for m in members if m != leader])
     points: 2
     hints:
@@ -18,7 +18,7 @@ steps:
       locally.
 
   - id: everywhere
-    title: You read `through` from each of the three members
+    title: Read `through` from each of the three members
     until: >
       all([succeeded("get", "through", m) and any([not r.keys_only for r in asked("get", "through", m)])
       for m in members]) and committed("through") != None

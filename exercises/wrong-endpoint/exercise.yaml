@@ -14,7 +14,7 @@ fault: |
 
 steps:
   - id: running
-    title: The manifest is corrected, and the API server can reach etcd
+    title: Correct the manifest, so that the API server can reach etcd
     until: api
     check: |
       apiserver_members controlplane

@@ -14,7 +14,7 @@ fault: |
 
 steps:
   - id: back
-    title: The etcd service on `{{machine}}` is healthy, with its existing data
+    title: Get the etcd service on `{{machine}}` healthy, with its existing data
     until: process("{{machine}}", "etcd").up and all([m.healthy for m in members])
     check: |
       expect "etcd.service on {{machine}}" active "$(ssh {{machine}} systemctl is-active etcd)"

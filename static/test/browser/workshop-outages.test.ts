@@ -21,7 +21,7 @@ async function device(base: string, options: BrowserContextOptions) {
 async function begin(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Kill the leader" }).click();
   await page.locator('[data-start-exercise="kill-the-leader"]').click();
-  await page.locator(".exercise-now").filter({ hasText: "The leader is down" }).waitFor();
+  await page.locator(".exercise-now").filter({ hasText: "Take the leader down" }).waitFor();
 }
 
 /** have is how many inputs the server has, of which the first is the exercise. */

@@ -82,7 +82,7 @@ liveTest("a shortcut before any module, and a start before the lab, take effect"
   await start.click();
   await page.locator(".task.is-running").waitFor();
   await lab.releaseAll();
-  await page.locator(".exercise-now", { hasText: "The leader is down" }).waitFor();
+  await page.locator(".exercise-now", { hasText: "Take the leader down" }).waitFor();
   await visit.prompt();
   await visit.type("echo first command");
   await visit.shows("first command");

@@ -8,7 +8,7 @@ cluster: {topology: TOPOLOGY}
 
 steps:
   - id: synchronized
-    title: Time synchronization is running on `server-2` and starts at boot
+    title: Run time synchronization on `server-2`, and make it start at boot
     check: |
       expect "systemd-timesyncd on server-2" active "$(ssh server-2 systemctl is-active systemd-timesyncd)"
       expect "systemd-timesyncd on server-2" enabled "$(ssh server-2 systemctl is-enabled systemd-timesyncd)"

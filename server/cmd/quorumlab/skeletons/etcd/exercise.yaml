@@ -16,7 +16,7 @@ allow:
 # Steps pass in order. /reference/conditions/ lists what until and when can test.
 steps:
   - id: written
-    title: The key `name` has the value `Jane`
+    title: Set the key `name` to `Jane`
     until: acked("name") == "Jane"
     check: expect "The key name" Jane "$(etcdctl get name --print-value-only)"
     hints:
@@ -25,7 +25,7 @@ steps:
       Explain the result. The learner reads this after passing the step.
 
   - id: survived
-    title: One member is down, and the cluster has a leader
+    title: Take one member down, and leave the cluster with a leader
     until: count([not m.up for m in members]) == 1 and leader
     final: true
     points: 2

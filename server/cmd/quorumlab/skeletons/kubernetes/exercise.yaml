@@ -14,7 +14,7 @@ allow:
 
 steps:
   - id: kubelet
-    title: The kubelet on `node01` is running and starts at boot
+    title: Get the kubelet on `node01` running, and make it start at boot
     check: |
       expect "The kubelet on node01" active "$(ssh node01 systemctl is-active kubelet)"
       expect "The kubelet on node01" enabled "$(ssh node01 systemctl is-enabled kubelet)"
@@ -22,7 +22,7 @@ steps:
       - "`ssh node01 systemctl status kubelet`"
 
   - id: scaled
-    title: The Deployment `shop/web` has 4 ready Pods
+    title: Get the Deployment `shop/web` to 4 ready Pods
     check: |
       ready=$(kubectl -n shop get deployment web -o json | jq '.status.readyReplicas // 0')
       expect "Ready Pods of shop/web" 4 "$ready"
