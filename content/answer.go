@@ -1,6 +1,7 @@
 package content
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -63,37 +64,44 @@ func (answerRenderer) RegisterFuncs(reg renderer.NodeRendererFuncRegisterer) {
 	})
 }
 
-// Unanswered cuts a page's HTML in two: what is in sight while no prediction
-// has been made, and what the answers say.
+// concealed matches the start tag of an element that [Unanswered] removes.
+var concealed = regexp.MustCompile(strings.Join([]string{answerOpens, choicesOpen, keyOpens, puzzleOpens}, "|"))
+
+// Unanswered cuts a page's HTML in two: what may be quoted to a reader who has
+// answered nothing yet, and what the answers say. Choices count as answers,
+// because a wrong one would read as a fact outside its question.
 func Unanswered(html string) (open, answers string) {
 	var inSight, folded strings.Builder
 	for {
-		start := strings.Index(html, answerOpens)
-		if start < 0 {
+		found := concealed.FindStringIndex(html)
+		if found == nil {
 			inSight.WriteString(html)
 			return inSight.String(), strings.ReplaceAll(folded.String(), answerSummary, "")
 		}
+		start := found[0]
 		inSight.WriteString(html[:start])
-		end := start + endOfDetails(html[start:])
+		end := start + endOfElement(html[start:])
 		folded.WriteString(html[start:end])
 		html = html[end:]
 	}
 }
 
-// endOfDetails is where the element ends that html begins with; others like it
-// may lie inside.
-func endOfDetails(html string) int {
+// endOfElement is where the element ends that html begins with; others like it
+// may lie inside. Its start tag must have an attribute.
+func endOfElement(html string) int {
+	opening, _, _ := strings.Cut(html, " ")
+	closing := "</" + opening[1:] + ">"
 	at, depth := 0, 0
 	for {
-		opens, closes := strings.Index(html[at:], "<details"), strings.Index(html[at:], answerCloses)
+		opens, closes := strings.Index(html[at:], opening), strings.Index(html[at:], closing)
 		switch {
 		case closes < 0:
 			return len(html)
 		case opens >= 0 && opens < closes:
-			at += opens + len("<details")
+			at += opens + len(opening)
 			depth++
 		default:
-			at += closes + len(answerCloses)
+			at += closes + len(closing)
 			if depth--; depth == 0 {
 				return at
 			}

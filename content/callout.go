@@ -21,6 +21,9 @@ var calloutNames = map[string]string{
 	"DANGER":  "Danger",
 	"SUCCESS": "Success",
 	"PREDICT": "", // depends on what stands behind it
+
+	"QUESTION": "", // these two are numbered
+	"PUZZLE":   "",
 }
 
 var calloutMark = regexp.MustCompile(`^\[!([A-Za-z]*)\][ \t]*`)
@@ -32,7 +35,11 @@ type callout struct {
 	kind   string // lower case, of calloutNames
 	line   int    // of its mark
 	folded bool   // the page shows its title only, until somebody opens it
+	key    string // of a prediction, question or puzzle; see Question.Key
 }
+
+// mark is how the author wrote the callout's kind, for messages.
+func (c *callout) mark() string { return "[!" + strings.ToUpper(c.kind) + "]" }
 
 var kindCallout = ast.NewNodeKind("Callout")
 
@@ -83,7 +90,8 @@ func (ct calloutTransformer) transformQuote(quote *ast.Blockquote) {
 	name := strings.ToUpper(string(mark[1]))
 	usual, known := calloutNames[name]
 	if !known {
-		ct.problem(ct.lineAt(line.Start), "[!%s]: expected NOTE, TIP, WARNING, DANGER, SUCCESS or PREDICT", mark[1])
+		ct.problem(ct.lineAt(line.Start), "[!%s]: expected NOTE, TIP, WARNING, DANGER, SUCCESS, PREDICT, QUESTION or PUZZLE",
+			mark[1])
 		return
 	}
 	title := takeTitle(first, line.Start+len(mark[0]))
@@ -139,7 +147,7 @@ func replaceQuote(quote *ast.Blockquote, c *callout, title *calloutTitle) {
 }
 
 // calloutRenderer writes callouts as asides.
-type calloutRenderer struct{}
+type calloutRenderer struct{ *rendering }
 
 // RegisterFuncs implements renderer.NodeRenderer.
 func (cr calloutRenderer) RegisterFuncs(reg renderer.NodeRendererFuncRegisterer) {
@@ -147,6 +155,9 @@ func (cr calloutRenderer) RegisterFuncs(reg renderer.NodeRendererFuncRegisterer)
 		c := n.(*callout)
 		if c.folded {
 			return writeTag(w, fmt.Sprintf("<details class=\"callout %s\">\n", c.kind), "</details>\n", entering)
+		}
+		if !entering {
+			_, _ = w.WriteString(cr.calloutEnd(c))
 		}
 		return writeTag(w, fmt.Sprintf("<div class=\"callout %s\" role=\"note\"%s>\n", c.kind, attributes(c)), "</div>\n", entering)
 	})

@@ -43,6 +43,7 @@ var (
 	prediction = regexp.MustCompile(`(?m)^> \[!PREDICT\]`)
 	answers    = regexp.MustCompile(`(?m)^> \[!SUCCESS\] Answers`)
 	question   = regexp.MustCompile(`(?m)^\d\. `)
+	marked     = regexp.MustCompile(`(?mi)^> ?\[!(QUESTION|PUZZLE)\]`)
 	webSource  = regexp.MustCompile(`(?m)^- .*<https://[^>]+>`)
 )
 
@@ -57,9 +58,11 @@ var requirements = []requirement{
 		wordsToFirstBlock), actsEarly},
 	{"prediction", "the lesson must ask for a prediction before a block runs: > [!PREDICT]",
 		func(l *Lesson) bool { return prediction.MatchString(l.Text) }},
-	{"check", "## Check yourself must have at least two numbered questions, followed by > [!SUCCESS] Answers", func(l *Lesson) bool {
+	{"check", "## Check yourself must have at least two numbered questions, followed by > [!SUCCESS] Answers, " +
+		"or at least two > [!QUESTION] or > [!PUZZLE] callouts", func(l *Lesson) bool {
 		part := section(l.Text, "Check yourself")
-		return answers.MatchString(part) && len(question.FindAllString(part, -1)) >= 2
+		numbered := answers.MatchString(part) && len(question.FindAllString(part, -1)) >= 2
+		return numbered || len(marked.FindAllString(part, -1)) >= 2
 	}},
 	{"production", "## In production must explain how the lesson applies to a real cluster", func(l *Lesson) bool { return section(l.Text, "In production") != "" }},
 	{"sources", "## Sources must list one source per line: - etcd, *Title*: <https://…>",

@@ -45,7 +45,7 @@ func (cr codeRenderer) render(w util.BufWriter, source []byte, n ast.Node, enter
 	switch {
 	case block.Run:
 		open, closing = `<figure class="run" data-run>`, "</figure>\n"
-	case block.Lang == "sh":
+	case block.Lang == "sh" && !inQuestion(n):
 		open, closing = `<figure class="run" data-copy>`, "</figure>\n"
 	case cr.showsOutput(n):
 		open, closing = "<details class=\"shown\"><summary>Expected output</summary>\n", "</details>\n"

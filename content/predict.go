@@ -18,6 +18,7 @@ import (
 //	> After which one does the write fail?
 //	> - [ ] after the third
 //	> - [x] after the fourth
+//	>   - Why: an optional explanation, as in a question
 //
 // Without choices the learner answers in words. The page has the learner
 // commit to an answer, runs the block that stands right behind, and compares.
@@ -27,9 +28,6 @@ const predictKind = "predict"
 const (
 	predictRun  = "Predict before you run"
 	predictRead = "Predict before you read on" // no block stands behind
-
-	minChoices = 2
-	maxChoices = 6
 )
 
 // predictTransformer numbers the predictions of a text and reads their choices.
@@ -52,7 +50,8 @@ func (pt predictTransformer) Transform(doc *ast.Document, _ text.Reader, _ parse
 }
 
 func (pt predictTransformer) prediction(c *callout, n int) {
-	c.SetAttributeString("data-predict", []byte(strconv.Itoa(n)))
+	c.key = strconv.Itoa(n)
+	c.SetAttributeString("data-predict", []byte(c.key))
 	title := predictRead
 	if next, ok := c.NextSibling().(*ast.FencedCodeBlock); ok && runs(next, pt.source) {
 		title = predictRun
@@ -66,29 +65,8 @@ func (pt predictTransformer) prediction(c *callout, n int) {
 	}
 	for child := c.FirstChild(); child != nil; child = child.NextSibling() {
 		if list, ok := child.(*ast.List); ok {
-			pt.choices(list)
+			pt.choices(c, list)
 		}
-	}
-}
-
-// choices turns the boxes of a list into attributes of its items.
-func (pt predictTransformer) choices(list *ast.List) {
-	list.SetAttributeString("class", []byte("choices"))
-	right := 0
-	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
-		box, ok := item.FirstChild().FirstChild().(*extension.TaskCheckBox)
-		if !ok {
-			pt.problem(pt.lineOf(item.FirstChild()), "[!PREDICT]: start each choice with [ ], and the correct one with [x]")
-			continue
-		}
-		if box.IsChecked {
-			right++
-			item.SetAttributeString("data-right", []byte(""))
-		}
-		box.Parent().RemoveChild(box.Parent(), box)
-	}
-	if n := list.ChildCount(); n < minChoices || n > maxChoices || right != 1 {
-		pt.problem(pt.lineOf(list.FirstChild().FirstChild()), "[!PREDICT]: expected %d to %d choices and one [x], not %d and %d", minChoices, maxChoices, n, right)
 	}
 }
 
@@ -96,7 +74,7 @@ func (pt predictTransformer) choices(list *ast.List) {
 func (pt predictTransformer) strayBoxes(doc ast.Node) {
 	_ = ast.Walk(doc, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if box, ok := n.(*extension.TaskCheckBox); ok && entering {
-			pt.problem(pt.lineOf(box.NextSibling()), "checkboxes are only allowed in a [!PREDICT] block")
+			pt.problem(pt.lineOf(box.NextSibling()), "checkboxes are only allowed in a [!PREDICT] block or a [!QUESTION]")
 		}
 		return ast.WalkContinue, nil
 	})

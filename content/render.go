@@ -28,6 +28,8 @@ type Page struct {
 	Images   []Image   // the files from a lesson's directory that it shows
 	Terms    []string  // IDs of the glossary's words that are marked in it
 
+	Questions []Question // the marked ones, in order
+
 	linkedImages   []Link            // those of Links that are images
 	unparsedImages []int             // their lines
 	predictions    []asked           // for Check
@@ -74,6 +76,7 @@ func render(
 		meta = run.meta(frontmatter.Get(pc))
 	}
 	run.inspect(doc)
+	run.collectQuestions(doc)
 	run.page.Contents = contents(doc, source)
 	run.redirectAnchors(doc)
 	var out bytes.Buffer
@@ -92,6 +95,7 @@ type rendering struct {
 	dir        fs.FS // where its images are; nil if it cannot have any
 	wideImages []*ast.Image
 	terms      terms
+	excerpts   renderer.Renderer // created by the first call of excerpt
 	page       Page
 	problems   Problems
 }
@@ -112,13 +116,15 @@ func (r *rendering) markdown(lesson bool) goldmark.Markdown {
 			parser.WithInlineParsers(util.Prioritized(extension.NewTaskCheckBoxParser(), 0)),
 			parser.WithASTTransformers(
 				util.Prioritized(calloutTransformer{r}, 200),
+				util.Prioritized(questionTransformer{r, lesson}, 205),
 				util.Prioritized(predictTransformer{r}, 210),
 				util.Prioritized(termTransformer{r}, 220),
 			),
 		),
 		goldmark.WithRendererOptions(renderer.WithNodeRenderers(
 			util.Prioritized(codeRenderer{r}, 100),
-			util.Prioritized(calloutRenderer{}, 100),
+			util.Prioritized(calloutRenderer{r}, 100),
+			util.Prioritized(questionRenderer{}, 100),
 			util.Prioritized(answerRenderer{}, 100),
 			util.Prioritized(termRenderer{}, 100),
 			util.Prioritized(tableRenderer{}, 100),

@@ -42,16 +42,16 @@ func predictions(doc ast.Node, r *rendering) []asked {
 }
 
 func (a *asked) readChoices(c *callout, source []byte) {
-	_ = ast.Walk(c, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if item, ok := n.(*ast.ListItem); ok && entering {
-			if _, right := item.AttributeString("data-right"); right {
-				a.right = textOf(item, source)
+	for _, list := range choiceLists(c) {
+		for _, choice := range children(list) {
+			says, _ := choiceParts(choice)
+			if isRight(choice) {
+				a.right = textOfAll(says, source)
 			} else {
-				a.wrong = append(a.wrong, textOf(item, source))
+				a.wrong = append(a.wrong, textOfAll(says, source))
 			}
 		}
-		return ast.WalkContinue, nil
-	})
+	}
 }
 
 // printed is what the text shows as the output of the block behind a prediction.

@@ -147,6 +147,12 @@ func plainTexts(n ast.Node) []*ast.Text {
 		switch n := n.(type) {
 		case *ast.CodeSpan, *ast.Link, *ast.AutoLink, *ast.Image, *ast.Heading, *ast.FencedCodeBlock, *calloutTitle:
 			return ast.WalkSkipChildren, nil
+		case *explanation: // hidden at first, so a term's first use there would leave the visible text without a mark
+			return ast.WalkSkipChildren, nil
+		case *callout:
+			if n.kind == questionKind { // a definition could reveal the answer
+				return ast.WalkSkipChildren, nil
+			}
 		case *ast.Text:
 			if entering {
 				texts = append(texts, n)

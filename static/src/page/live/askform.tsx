@@ -11,12 +11,18 @@ const CORRECT = /^\*\s+/;
 
 const plain = (node: Element): string => node.textContent?.replace(/\s+/g, " ").trim() ?? "";
 
+function choiceText(item: Element): string {
+  const copy = item.cloneNode(true) as Element;
+  copy.querySelector(".choice-why")?.remove();
+  return plain(copy);
+}
+
 /** Returns the lesson's prediction questions, as the form's fields. */
 function lessonQuestions(): { question: string; choices: string; command: string }[] {
   return [...document.querySelectorAll("[data-predict]")].map((callout) => ({
     question: [...callout.querySelectorAll(":scope > p:not([class])")].map(plain).join(" "),
     choices: [...callout.querySelectorAll(".choices > li")]
-      .map((item) => (item.hasAttribute("data-right") ? "* " : "") + plain(item))
+      .map((item) => (item.hasAttribute("data-right") ? "* " : "") + choiceText(item))
       .join("\n"),
     command:
       (callout.hasAttribute("data-runs") && callout.nextElementSibling?.querySelector("code")?.textContent) || "",
