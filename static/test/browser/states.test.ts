@@ -87,7 +87,7 @@ test("a lesson, with its search, a term and a prediction", async () => {
 test("an exercise, from the first goal to the result and a second run", async () => {
   const page = await openLab(LESSON);
   await startExercise("kill-the-leader");
-  await page.locator(".goal", { hasText: "Goal 1 of 3 not met yet The leader is down" }).waitFor();
+  await page.locator(".goal", { hasText: "Goal 1 of 3 not met yet Take the leader down" }).waitFor();
   await visit.type("etcdctl endpoint status -w table");
   await button(/^View table: all 16 columns/).waitFor();
   await fitsEverywhere(page, "exercise");
