@@ -184,7 +184,10 @@ func (r *rendering) collectQuestions(doc ast.Node) {
 			if _, runs := c.AttributeString("data-runs"); runs {
 				asks = append(asks, c.NextSibling())
 			}
-			q.HTML, q.Choices = r.excerpt(asks), r.renderChoices(lists[0])
+			q.HTML = keepWhole(r.excerpt(asks))
+			for _, choice := range r.renderChoices(lists[0]) {
+				q.Choices = append(q.Choices, Choice{keepWhole(choice.HTML), keepWhole(choice.Why), choice.Right})
+			}
 		default:
 			return ast.WalkContinue, nil // the learner assesses this prediction
 		}

@@ -60,12 +60,32 @@ function bindPage(): void {
   }
 
   bindCopyButtons(alone ? "[data-copy], [data-run]" : "[data-copy]");
+  const loadQuestions = watchQuestions(lesson, text);
   if (alone) {
+    loadQuestions();
     void import("./course/offline.ts").then(({ keepOffline }) => keepOffline(false));
   } else {
-    import("./main.ts").then(({ started }) => started).catch(() => tellMissing());
+    import("./main.ts").then(({ started }) => started).catch(() => tellMissing()).finally(loadQuestions);
     requestAnimationFrame(() => setTimeout(loadTerminal)); // once the page is laid out: before, to ask what is seen lays it out once more
   }
+}
+
+/**
+ * Binds the lesson's questions when one comes near the viewport, or when the returned function is called. Until then,
+ * and if their script fails to load, they are text with a folded answer.
+ */
+function watchQuestions(lesson: string | undefined, root: HTMLElement | null): () => void {
+  const unbound = [...document.querySelectorAll<HTMLElement>("[data-question], [data-puzzle]")];
+  const load = (): void => {
+    observer.disconnect();
+    if (lesson !== undefined && unbound.length > 0) {
+      import("./questions/lesson.tsx").then(({ bindQuestions }) => bindQuestions(lesson, unbound.splice(0)), () => undefined);
+    }
+  };
+  const near = { root, rootMargin: "50%" };
+  const observer = new IntersectionObserver((seen) => seen.some((one) => one.isIntersecting) && load(), near);
+  unbound.forEach((callout) => observer.observe(callout));
+  return load;
 }
 
 function noteProgress(lesson: string, progress: "opened" | "read"): void {
