@@ -44,6 +44,9 @@ type Meta struct {
 	Topology string `yaml:"topology"` // its world is one of Topologies, which says how many members there are
 	Workers  int    `yaml:"workers"`  // of the topology; 0 is its default
 	Summary  string `yaml:"summary"`  // one sentence for the course map
+
+	// HiddenControls names the controls that the field `controls` omits, separated by spaces.
+	HiddenControls string `yaml:"-"`
 }
 
 // Topologies are the worlds with Kubernetes' machines, and how many members of etcd each

@@ -49,17 +49,19 @@ func (r *rendering) meta(data *frontmatter.Data) Meta {
 		return meta
 	}
 	fields := struct {
-		*Meta   `yaml:",inline"`
-		Anchors map[string]string `yaml:"anchors"` // not in Meta, which must stay comparable
+		*Meta    `yaml:",inline"`
+		Anchors  map[string]string `yaml:"anchors"` // not in Meta, which must stay comparable
+		Controls yaml.Node         `yaml:"controls"`
 	}{Meta: &meta}
 	if err := data.Decode(&fields); err != nil {
-		r.problems = append(r.problems, metaProblems(r.file, err, "title, part, order, minutes, members, tls, topology, workers, exercise, summary, anchors")...)
+		r.problems = append(r.problems, metaProblems(r.file, err, "title, part, order, minutes, members, tls, topology, workers, exercise, summary, anchors, controls")...)
 		return meta
 	}
 	if meta.Topology != "" {
 		meta.Members = Topologies[meta.Topology]
 	}
 	r.page.formerAnchors = fields.Anchors
+	meta.HiddenControls = strings.Join(r.hiddenControls(fields.Controls), " ")
 	r.checkMeta(&meta)
 	return meta
 }
