@@ -397,6 +397,7 @@ func (b *builder) funcs() template.FuncMap {
 		"heading":   func(title string) template.HTML { return template.HTML(content.TitleHTML(title)) },
 		"lab":       func() string { return b.Kit.Lab.Path },
 		"lowest":    lowest,
+		"questions": func() string { return b.questions },
 		"t":         b.messages.text,
 	}
 }
