@@ -8,11 +8,12 @@ import (
 	"quorumlab/grader"
 )
 
-const rulesStart = `<div class="callout task-rules"><p class="callout-title">Also checked when you finish</p><ul>`
+const rulesStart = `<details class="callout task-rules">` +
+	`<summary class="callout-title">Also checked when you finish</summary><ul>`
 
 var ruleCode = regexp.MustCompile("`([^`]*)`")
 
-// withRules appends the default rules to the HTML of a task, so that learners can read them before a run starts.
+// withRules appends the default rules to the HTML of a task, folded, so that learners can read them before a run.
 func withRules(task string, spec *grader.Spec) string {
 	rules := spec.Rules()
 	if len(rules) == 0 {
@@ -21,7 +22,7 @@ func withRules(task string, spec *grader.Spec) string {
 	for i, rule := range rules {
 		rules[i] = "<li>" + ruleCode.ReplaceAllString(html.EscapeString(rule), "<code>$1</code>") + "</li>"
 	}
-	return task + rulesStart + strings.Join(rules, "") + "</ul></div>"
+	return task + rulesStart + strings.Join(rules, "") + "</ul></details>"
 }
 
 // withoutRules undoes withRules. In the search index, the rules would match every exercise.

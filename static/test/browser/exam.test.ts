@@ -49,7 +49,7 @@ async function solveAtTheLastMoment(separator: string): Promise<{ task: Task; at
   await visit.page.locator(".exam-task").nth(at).click();
   await visit.until("the task has started", async () => (await inputsKept(task)).length > 0);
   await visit.prompt();
-  assert.match(await visit.page.locator(".exam-sheet .task-rules").innerText(), /must form one cluster/);
+  assert.match((await visit.page.locator(".exam-sheet .task-rules").textContent()) ?? "", /must form one cluster/);
   assert.equal(await button("Check my work").count(), 0);
   await visit.page.getByRole("button", { name: /^Pause/ }).click();
   const script = (await solution(visit, task)).split("\n").filter((line) => /^[^#]/.test(line)).join(separator);

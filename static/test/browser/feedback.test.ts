@@ -83,6 +83,7 @@ test("the final check reopens undone work and names a broken rule until it is re
   await shows(".violation[role=alert]", "precious");
   await shows(".check-result", "precious");
   await shows(".exercise-now", "Fix the rule violation");
+  await shows(".steps-rules[open]", "Existing keys must not");
 
   await page.locator(".xterm-helper-textarea").press("Control+c");
   await visit.prompt();
@@ -104,6 +105,9 @@ test("exercises and runbooks show their rules before they start", async () => {
     ["upgrades", "runbook-roll"],
   ]) {
     await page.goto(`${site}/lessons/${lesson}/`);
-    assert.match(await page.locator(`#exercise-${id} .task-rules`).innerText(), /must form one cluster/);
+    const rules = page.locator(`#exercise-${id} .task-rules`);
+    assert.equal(await rules.innerText(), "Also checked when you finish");
+    await rules.locator("summary").click();
+    assert.match(await rules.innerText(), /must form one cluster/);
   }
 });

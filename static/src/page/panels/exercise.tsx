@@ -192,7 +192,7 @@ function Panel({ list, run }: { list: Checklist; run: ExerciseView }) {
         ))}
       </ol>
       {list.workshop && <p class="work-status">{workStatus(list.exercise.value.id)}</p>}
-      <Rules rules={run.rules} />
+      <Rules rules={run.rules} broken={run.violations.some(({ expected, outdated }) => expected === "" && !outdated)} />
       <div class="steps-foot">
         <button type="button" class="link-button" onClick={() => void list.start()}>
           {strings.restartExercise}

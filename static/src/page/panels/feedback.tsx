@@ -17,9 +17,10 @@ function Lines({ lines }: { lines: readonly string[] }) {
   );
 }
 
-export function Rules({ rules }: { rules: readonly string[] }) {
+/** The list unfolds when one of its rules is broken. */
+export function Rules({ rules, broken = false }: { rules: readonly string[]; broken?: boolean }) {
   return rules.length === 0 ? null : (
-    <details class="steps-rules">
+    <details class="steps-rules" open={broken}>
       <summary>{strings.rulesTitle}</summary>
       <Lines lines={rules} />
     </details>
