@@ -1,8 +1,9 @@
 /**
  * Runs before the first paint: a learner who has chosen light or dark must not
  * see the other one flash, and nothing jumps: borders that were moved
- * (dividers.ts), the sandbox's choices (course/sandbox.ts). A script of its own, since the rest comes later, and
- * in the words of ES5, as needs.ts. It also receives the input that can arrive before any other script.
+ * (dividers.ts), the sandbox's choices (course/sandbox.ts), hidden controls (panels/visibility.ts).
+ * A script of its own, since the rest comes later, and in the words of ES5, as needs.ts.
+ * It also receives the input that can arrive before any other script.
  */
 
 try {
@@ -16,6 +17,9 @@ try {
     if (percent > 0) {
       document.documentElement.style.setProperty("--" + shares[i], percent + "%");
     }
+  }
+  if (localStorage.getItem("quorumlab.controls") === "all") {
+    document.documentElement.classList.add("all-controls");
   }
   var asked = /[?&]machines=(\w+)/.exec(location.search);
   var machines = asked ? asked[1] : localStorage.getItem("quorumlab.sandbox.machines");

@@ -101,10 +101,25 @@ export async function newContext(browser: Browser, options: BrowserContextOption
   });
   context.setDefaultTimeout(PATIENCE_MS);
   await context.addInitScript(watchControls);
+  await context.addInitScript(showAllControls);
   if (options.reducedMotion !== "no-preference") {
     await context.addInitScript(limitFrameRate);
   }
   return context;
+}
+
+/**
+ * Turns on "Show all controls" as theme.ts would, but leaves the storage empty. A test gets a lesson's own controls if
+ * an init script sets `window.lessonControls`.
+ */
+function showAllControls(): void {
+  const observer = new MutationObserver(() => {
+    if (document.documentElement !== null) {
+      observer.disconnect();
+      document.documentElement.classList.toggle("all-controls", !("lessonControls" in window));
+    }
+  });
+  observer.observe(document, { childList: true });
 }
 
 /**

@@ -7,6 +7,7 @@ import type { Lab } from "../lab.ts";
 import { blocks as text } from "../strings/blocks.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
+import { FoldedOutput } from "./folded.tsx";
 import { type BlockObserver, type BlockProgress, hasEnded, type Ran } from "./runner.ts";
 
 interface Host {
@@ -163,7 +164,7 @@ function Printed({ printed }: { printed: string }) {
   return (
     // biome-ignore lint/a11y: a box that scrolls must be reachable by keyboard, and needs a name
     <pre ref={box} tabIndex={0} dir="ltr" role="group" aria-label={text.output}>
-      {printed.trimEnd()}
+      <FoldedOutput output={printed.trimEnd()} />
     </pre>
   );
 }

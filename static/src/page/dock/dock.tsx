@@ -8,6 +8,7 @@ import { h, render } from "preact";
 import { computed, effect, type Signal, signal } from "@preact/signals";
 import { type State, WORKSTATION } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
+import { type Control, isShown, reveal } from "../panels/visibility.ts";
 import { read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
 import type { Console } from "../terminal/console.ts";
@@ -16,6 +17,8 @@ const PANELS = ["logs", "messages", "keys", "objects", "raftlog", "charts", "ale
 export type Panel = (typeof PANELS)[number];
 /** Where members are alone there is no Kubernetes. */
 const PANELS_ALONE = PANELS.filter((panel) => panel !== "objects");
+
+const controlOf = (panel: Panel): Control => (panel === "raftlog" ? "raft-log" : panel);
 
 /** What is shown: a panel, or a terminal by its session. */
 export type Shown = Panel | number;
@@ -39,7 +42,9 @@ export class Dock {
   /** Restricts the panels that have a tab. Null offers all that the cluster supports. */
   readonly offered = signal<readonly Panel[] | null>(null);
   private readonly supported = signal<readonly Panel[]>(PANELS_ALONE);
-  readonly panels = computed(() => this.supported.value.filter((panel) => this.offered.value?.includes(panel) ?? true));
+  readonly panels = computed(() =>
+    this.supported.value.filter((panel) => isShown(controlOf(panel)) && (this.offered.value?.includes(panel) ?? true)),
+  );
   private readonly chosen = signal<Shown>(1);
   /** What was chosen, if this world has it. */
   readonly shown = computed<Shown>(() => (typeof this.chosen.value === "number" || this.panels.value.includes(this.chosen.value) ? this.chosen.value : 1));
@@ -57,7 +62,7 @@ export class Dock {
     private readonly first: HTMLElement,
   ) {
     const kept = read("dock") as Panel | null;
-    if (kept !== null && PANELS.includes(kept) && innerWidth >= 860) {
+    if (kept !== null && PANELS.includes(kept) && isShown(controlOf(kept)) && innerWidth >= 860) {
       this.show(kept);
     }
     effect(() => {
@@ -93,6 +98,9 @@ export class Dock {
     if (typeof what !== "number" && arrivals.peek()[what] === "failed") {
       const { [what]: _, ...others } = arrivals.peek();
       arrivals.value = others;
+    }
+    if (typeof what !== "number") {
+      reveal(controlOf(what));
     }
     this.chosen.value = what;
     write("dock", typeof what === "number" ? "terminal" : what);

@@ -2,6 +2,7 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import { ONE_PANE } from "../blocks.ts";
+import { setNeeded } from "../panels/visibility.ts";
 import { rowsOf } from "../stage/racks.ts";
 import { showTab } from "../tabs.ts";
 import type { Dock } from "./dock.tsx";
@@ -60,6 +61,7 @@ export class Layout {
     this.working.subscribe(() => {
       this.chosen.value = null;
     });
+    effect(() => setNeeded("layout", this.maximized.value || this.compact.value));
     effect(() => {
       const rows = lab.concealed.value ? 0 : this.machineRows.value;
       area.style.setProperty("--machine-rows", rows > 0 ? String(rows) : null);

@@ -1,5 +1,6 @@
 /** The buttons and shortcuts at the end of the dock's tab bar. */
 
+import { isShown } from "../panels/visibility.ts";
 import { altLetter } from "../shortcuts.ts";
 import { strings } from "../strings.ts";
 import { showTable } from "../terminal/table.ts";
@@ -20,7 +21,7 @@ export function DockTools({ dock, layout }: { dock: Dock; layout: Layout }) {
   const maximized = layout.maximized.value;
   return (
     <div class="dock-tools">
-      {!dock.full && (
+      {!dock.full && isShown("terminals") && (
         <button
           type="button"
           class="icon-button"
@@ -32,17 +33,21 @@ export function DockTools({ dock, layout }: { dock: Dock; layout: Layout }) {
           <Icon name="add" />
         </button>
       )}
-      <button
-        type="button"
-        class="icon-button diagram-toggle"
-        aria-label={strings.showDiagram}
-        title={strings.showDiagram}
-        aria-pressed={!maximized && !layout.compact.value}
-        onClick={() => layout.toggleDiagram()}
-      >
-        <Icon name="diagram" />
-      </button>
-      <MaximizeButton panel={dock.shown.value} pressed={maximized} toggle={() => toggleMaximized(dock, layout)} />
+      {isShown("layout") && (
+        <>
+          <button
+            type="button"
+            class="icon-button diagram-toggle"
+            aria-label={strings.showDiagram}
+            title={strings.showDiagram}
+            aria-pressed={!maximized && !layout.compact.value}
+            onClick={() => layout.toggleDiagram()}
+          >
+            <Icon name="diagram" />
+          </button>
+          <MaximizeButton panel={dock.shown.value} pressed={maximized} toggle={() => toggleMaximized(dock, layout)} />
+        </>
+      )}
     </div>
   );
 }
@@ -82,7 +87,7 @@ function toggleMaximized(dock: Dock, layout: Layout): void {
   }
 }
 
-/** Handles Alt+M, Alt+W and Alt+Y in the capture phase, before the terminal or an editor consumes them. */
+/** Handles Alt+L, Alt+M, Alt+W and Alt+Y in the capture phase, before the terminal or an editor consumes them. */
 export function bindDockKeys(dock: Dock, layout: Layout): void {
   const onKey = (event: KeyboardEvent): void => {
     const letter = altLetter(event);
@@ -98,7 +103,7 @@ export function bindDockKeys(dock: Dock, layout: Layout): void {
       showTable(table);
     } else if (letter === "y") {
       explainLatest(dock);
-    } else {
+    } else if (letter !== "l" || dock.terminal?.warnings.showLatest() !== true) {
       return;
     }
     event.preventDefault();

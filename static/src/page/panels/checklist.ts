@@ -15,6 +15,7 @@ import { ask } from "../course/dialog.ts";
 import type { ExerciseProgress } from "../progress.ts";
 import { motionReduced } from "../appearance.ts";
 import { tableShown } from "./summary.tsx";
+import { setNeeded, showControlsFor } from "./visibility.ts";
 
 /** What the checklist asks of the page. */
 export interface ExerciseActions {
@@ -51,6 +52,7 @@ export class Checklist {
   readonly problem = signal("");
   /** The best attempt before the one that was just judged. */
   before: ExerciseProgress | undefined;
+  private readonly taskInView = signal(false);
   private finalCheckAt: number | null = null;
   /** The learner has asked for a check in this page, and it has not been answered. */
   private checking = false;
@@ -71,6 +73,12 @@ export class Checklist {
       for (const exercise of exercises) {
         const running = this.begun.value && exercise === this.exercise.value;
         document.getElementById(anchor(exercise.id))?.classList.toggle("is-running", running);
+      }
+    });
+    effect(() => {
+      setNeeded("exercise-bar", this.begun.value || this.taskInView.value || this.problem.value !== "");
+      if (this.begun.value) {
+        showControlsFor(this.exercise.value.id);
       }
     });
     lab.explained.subscribe(() => {
@@ -128,6 +136,7 @@ export class Checklist {
           read.delete(target.id);
         }
       }
+      this.taskInView.value = read.size > 0;
       if (!this.begun.value && !this.host.contains(document.activeElement)) {
         this.exercise.value = this.exercises.findLast(({ id }) => read.has(anchor(id))) ?? this.firstToDo();
       }

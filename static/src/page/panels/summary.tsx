@@ -10,6 +10,7 @@ import type { Tool } from "../stage/gestures.ts";
 import { TERM_COLOURS } from "../stage/member.ts";
 import type { Undo } from "../stage/undo.ts";
 import { Columns } from "./columns.tsx";
+import { isShown } from "./visibility.ts";
 
 /** The table replaces the picture. */
 export const tableShown = signal(false);
@@ -55,10 +56,12 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
       </p>
       <div class="stage-tools">
         <UndoButton undo={undo} />
-        <Tools tool={tool} />
-        <button type="button" class="tool" aria-expanded={tableShown.value} aria-controls="stage-table" onClick={() => (tableShown.value = !tableShown.value)}>
-          {strings.table}
-        </button>
+        {isShown("network") && <Tools tool={tool} />}
+        {(isShown("table") || tableShown.value) && (
+          <button type="button" class="tool" aria-expanded={tableShown.value} aria-controls="stage-table" onClick={() => (tableShown.value = !tableShown.value)}>
+            {strings.table}
+          </button>
+        )}
         <button type="button" class="tool" aria-haspopup="dialog" onClick={legend}>
           {strings.legend}
         </button>

@@ -44,6 +44,7 @@ export const course = {
         ["Ctrl+R", "Search the command history"],
         ["Ctrl+C", "Interrupt"],
         ["Alt+W", "View every column of the last table"],
+        ["Alt+L", "Show the latest etcdctl warnings in full"],
         ["Shift+← Shift+→", "Scroll wide output sideways"],
         ["Shift+Tab", "Leave the terminal"],
       ],

@@ -13,6 +13,8 @@ export const workspace = {
   viewTable: (columns: number) => `View table: all ${columns} columns`,
   viewTableTitle: "Show every column of the last table (Alt+W)",
   tableTitle: "Command output",
+  warning: (cause: string) => `warning: ${cause}`,
+  warningTitle: "Show the full warning (Alt+L)",
   goal: (n: number, of: number) => (of === 1 ? "Goal" : `Goal ${n} of ${of}`),
   editorOpenTitle: "Close the editor first",
   editorOpenText: "The terminal has a file open. Save or discard it, and then run the commands again.",

@@ -7,7 +7,7 @@ export class LineButtons {
 
   constructor(private readonly term: Terminal) {}
 
-  /** Places a button on the line where the cursor is after the pending output. The caller leaves that line empty. */
+  /** Places a button on the line where the cursor is after the pending output. The caller leaves that line to it. */
   add(button: HTMLButtonElement): void {
     // Otherwise the terminal would start a selection and take the focus.
     for (const type of ["mousedown", "click"]) {

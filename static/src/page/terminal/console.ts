@@ -17,6 +17,7 @@ import { read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
 import { coloured } from "./levels.ts";
 import { EditorOverlay } from "./editing.ts";
+import { WarningFolds } from "./folds.ts";
 import { type Key, sequenceOf, takeCtrl } from "./keyrow.ts";
 import { type Effect, LineEditor } from "./editor.ts";
 import type { Edited, Screen } from "./screen.ts";
@@ -34,6 +35,7 @@ const accent = (text: string): string => `\x1b[34m${text}\x1b[39m`;
 export class Console {
   /** Called when the learner types or presses a key: who plays something into the terminal steps back. */
   onTyped: (() => void) | null = null;
+  readonly warnings: WarningFolds;
   private readonly editor = new LineEditor(keptHistory());
   private readonly typist: Typist;
   private readonly overlay: EditorOverlay;
@@ -61,6 +63,7 @@ export class Console {
     private readonly session = 1,
   ) {
     const { editor } = this;
+    this.warnings = new WarningFolds(screen);
     this.typist = new Typist({
       ready: () => this.idle && !lab.arriving.value,
       get text() {
@@ -379,6 +382,12 @@ export class Console {
     }
     const before = this.shownPiece;
     this.shownPiece = this.lastPiece();
+    // An exam or an incident shows what a real terminal would.
+    if (event.type === "output" && event.stream === "err" && this.lab.explains) {
+      this.warnings.print(event.text ?? "");
+      return;
+    }
+    this.warnings.close();
     switch (event.type) {
       case "prompt":
         this.showPrompt(event.text ?? "");
@@ -423,6 +432,7 @@ export class Console {
     this.trackConfidentialRun();
     this.edit(() => {
       this.screen.prompted();
+      this.warnings.endCommand();
       this.prompt = text;
       this.editor.secret = false;
       this.idle = true;
@@ -550,6 +560,7 @@ export class Console {
     this.editor.set("");
     this.editor.secret = false;
     this.screen.blank();
+    this.warnings.forget();
   }
 }
 

@@ -1,6 +1,6 @@
 /** A line's colour says how grave it is, whatever stream it came by: etcd's tools log their success to stderr, too. */
 
-const faint = (text: string): string => `\x1b[90m${text}\x1b[39m`;
+export const faint = (text: string): string => `\x1b[90m${text}\x1b[39m`;
 const amber = (text: string): string => `\x1b[33m${text}\x1b[39m`;
 const red = (text: string): string => `\x1b[31m${text}\x1b[39m`;
 

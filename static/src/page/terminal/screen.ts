@@ -133,12 +133,12 @@ export class Screen {
     }
   }
 
-  /** Shows a button on a line of its own, above the edited line. */
-  printButton(button: HTMLButtonElement): void {
+  /** Shows a button on a line of its own, above the edited line. It covers `text`. */
+  printButton(button: HTMLButtonElement, text = ""): void {
     this.unpaint();
     this.freshLine();
     this.buttons.add(button);
-    this.put("\n");
+    this.put(`${text}\n`);
     this.paint();
   }
 

@@ -42,11 +42,16 @@ export function showTable([header = [], ...rows]: Table): void {
     const cells = rows.map((row) => cellOf(row[column] ?? ""));
     table.insertRow().append(Object.assign(element("th", "", name), { scope: "row" }), ...cells);
   });
+  showOutput(table);
+}
+
+/** Shows a part of a command's output in a dialog. */
+export function showOutput(content: HTMLElement): void {
   const dialog = element("dialog", "dialog table-dialog");
   const close = element("button", "button is-small", strings.close);
   close.addEventListener("click", () => dialog.close());
   dialog.setAttribute("aria-label", strings.tableTitle);
-  dialog.append(close, element("h2", "dialog-title", strings.tableTitle), table);
+  dialog.append(close, element("h2", "dialog-title", strings.tableTitle), content);
   dialog.addEventListener("close", () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();
