@@ -55,6 +55,7 @@ func checks(l limits) []check {
 		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
 		{"wazero", 1, proving + "-run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost"},
 		{"lessons", 0, proving + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},
+		{"steps", 0, "PROVE={seed} node static/test/run.mjs node static/test/slow/steps.test.ts"},
 		{"etcd-records", 1, proving + "-run TestLabAgrees ./internal/realetcd"},
 		{"exercises", max(l.exerciseSeeds, 1), "dist/quorumlab exercise check --full-marks --first {seed} --seeds 1" +
 			jobs + natively + " --confirm exercises exercises/incidents"},

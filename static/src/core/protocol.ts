@@ -51,6 +51,8 @@ export interface StartRequest {
    */
   readonly recording?: Recording;
   readonly untilTick?: number;
+  /** Blocks of a lesson, as lines, to type after the recording has ended and before it pauses. */
+  readonly blocks?: readonly (readonly string[])[];
   /** Address of an image of the world as it stands ready: it starts from there, if that is sooner. */
   readonly image?: string | undefined;
   /** Virtual seconds per real second once ready; 1 if absent. Ignored with a recording. */
@@ -81,6 +83,8 @@ export type Request =
   | { readonly type: "extend"; readonly inputs: readonly StampedInput[]; readonly tick: number; readonly withinMs: number }
   /** Stops following, and pauses. */
   | { readonly type: "release" }
+  /** Saves a checkpoint, because the page may return to this instant. */
+  | { readonly type: "checkpoint" }
   /** Answered by `recording`. */
   | { readonly type: "export" }
   /** document.visibilityState: time stands still while nobody looks. */

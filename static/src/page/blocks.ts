@@ -15,10 +15,7 @@ export function bindRunButtons(run: (text: string, figure: HTMLElement) => void)
     button.textContent = strings.run;
     button.title = strings.runTitle;
     button.setAttribute("aria-label", `${strings.run}: ${text.trim().split("\n")[0] ?? ""}`);
-    button.addEventListener("click", () => {
-      run(text, figure);
-      figure.classList.add("was-run");
-    });
+    button.addEventListener("click", () => run(text, figure));
     figure.append(button);
   }
 }

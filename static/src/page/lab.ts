@@ -202,8 +202,8 @@ export class Lab extends Listeners {
     }
   }
 
-  /** Extends or leaves the run that the page follows. */
-  tell(request: Extract<Request, { type: "extend" | "release" }>): void {
+  /** Extends or leaves the run that the page follows, or asks for a checkpoint. */
+  tell(request: Extract<Request, { type: "extend" | "release" | "checkpoint" }>): void {
     this.remote.tell(request);
   }
 

@@ -9,7 +9,6 @@ import { keepOffline } from "./course/offline.ts";
 import { removeOutput, runInPlace } from "./course/output.tsx";
 import { Playback } from "./course/playback.ts";
 import { PlayBar } from "./course/playbar.tsx";
-import { bindPredictions } from "./course/predict.tsx";
 import { type BlockObserver, type Ran, Runner } from "./course/runner.ts";
 import { learner } from "./course/learner.ts";
 import { trackPosition } from "./course/trackpage.ts";
@@ -49,6 +48,7 @@ import { Gestures } from "./stage/gestures.ts";
 import { Projector } from "./stage/projector.ts";
 import { Stage } from "./stage/stage.ts";
 import { Undo } from "./stage/undo.ts";
+import { bindSteps } from "./steps/bind.ts";
 import { strings } from "./strings.ts";
 import { showTab } from "./tabs.ts";
 import type { Console } from "./terminal/console.ts";
@@ -56,6 +56,7 @@ import { focusEarly, handOver, showPrompt, typesOnGlass, whenTouched } from "./t
 import { bindKeyRow } from "./terminal/keyrow.ts";
 import { LookBack } from "./timeline/lookback.tsx";
 import { Timeline } from "./timeline/timeline.ts";
+import { when } from "./when.ts";
 import { EvidenceCaption } from "./why/caption.tsx";
 import { Explainer } from "./why/explainer.ts";
 import { bindEvidence } from "./why/panels.ts";
@@ -369,6 +370,24 @@ class Bench {
     return runner.run(text, observer);
   }
 
+  /** Resolves when the lab shows the instant at which a block would enter it; to false if an exercise has started since. */
+  async readyForBlock(): Promise<boolean> {
+    const started = this.exercisesStarted;
+    await when(() => this.arrived.value);
+    await this.worlds.ready();
+    await runShown(this.lab);
+    this.lab.leaveEvidence();
+    if (matchMedia(ONE_PANE).matches) {
+      this.lab.toNow();
+    }
+    return started === this.exercisesStarted;
+  }
+
+  stopTyping(): void {
+    this.playback?.stop();
+    this.console?.stop();
+  }
+
   /** Runs a block of the text. If the terminal is on another tab, the output appears under the block. */
   runBlock(text: string, figure: HTMLElement): Promise<Ran> {
     if (!matchMedia(ONE_PANE).matches) {
@@ -469,6 +488,13 @@ class Bench {
     void showOwnTasks(exercises, learner());
     const list = new Checklist(this.lab, [first, ...others], route, actions, host, learner(), this.workshop);
     this.list = list;
+    // After a lesson's step was restored, some branches are attempts at an exercise and others are not.
+    this.lab.arriving.subscribe((arriving) => {
+      const id = this.lab.journal.recording()?.exercise?.id ?? null;
+      if (!arriving && this.lab.runs.left.value.length > 0 && id !== (list.begun.value ? list.exercise.value.id : null)) {
+        list.adopt(id);
+      }
+    });
     render(h(ChecklistView, { list }), host);
     for (const button of document.querySelectorAll<HTMLButtonElement>("[data-start-exercise]")) {
       button.addEventListener("click", () => void this.startTask(button.dataset["startExercise"] ?? ""));
@@ -581,15 +607,8 @@ function actionsOf(bench: Bench): ExamActions {
 }
 
 /** Resolves when the download of the lab has finished or failed. */
-function labLoaded(lab: Lab, prelude: PreludeTransport): Promise<void> {
-  return new Promise((resolve) => {
-    const stop = effect(() => {
-      const { is } = lab.health.value;
-      if (is === "failed" || (is !== "loading" && prelude.coming.value === null)) {
-        queueMicrotask(() => resolve(stop()));
-      }
-    });
-  });
+function labLoaded({ health }: Lab, prelude: PreludeTransport): Promise<void> {
+  return when(() => health.value.is === "failed" || (health.value.is !== "loading" && prelude.coming.value === null));
 }
 
 /** Resolves when no run is being replayed. Playing before that would keep the replay from ending. */
@@ -631,10 +650,11 @@ async function main(): Promise<void> {
   const stage = new Stage(part("stage"), lab, (subject, anchor) => bench.menu.show(subject, anchor), (name) => dock.showObjects(name));
   await turn();
   const bench = new Bench(config, prelude, lab, dock, stage, timeline);
-  bindRunButtons((block, figure) => void bench.runBlock(block, figure));
-  if (config.lesson !== undefined) {
-    bindPredictions(config.lesson, (block, figure) => bench.runBlock(block, figure));
-  }
+  const steps = config.lesson === undefined ? null : bindSteps(config.lesson, config, bench, cameBack());
+  bindRunButtons((block, figure) => {
+    const step = steps?.find(figure);
+    void (step === undefined ? bench.runBlock(block, figure) : steps?.run(step));
+  });
   bench.bindExercises();
   tellAround(bench.lab);
   if (config.trials !== undefined) {

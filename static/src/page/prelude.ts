@@ -242,6 +242,8 @@ export class PreludeTransport implements Transport {
       case "pace":
         showing.speed = request.speed;
         break;
+      case "checkpoint":
+        break; // the image of the first prompt is one
       case "visibility":
         showing.hidden = request.hidden;
         this.real.send(request);

@@ -158,6 +158,10 @@ function answer(request: Exclude<Request, StartRequest>): void {
     images.want(request.image);
     return void load(request.lab).catch(() => undefined); // the start that follows asks again, and tells
   }
+  if (request.type === "checkpoint") {
+    void running?.save();
+    return;
+  }
   if (request.type === "visibility") {
     hidden = request.hidden;
     if (hidden) {

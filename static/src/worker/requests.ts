@@ -5,7 +5,7 @@ import type { Input } from "../core/recording.ts";
 import type { Session, SessionOptions } from "./session.ts";
 
 /** A request about the session that is already running. */
-export type SessionRequest = Exclude<Request, { type: "start" | "load" }>;
+export type SessionRequest = Exclude<Request, { type: "start" | "load" | "checkpoint" }>;
 
 /** Returns the options of the session that a request starts. A recording overrides the request's own cluster. */
 export function optionsOf(request: StartRequest): Omit<SessionOptions, "module" | "post" | "clock"> {
@@ -23,8 +23,11 @@ export function optionsOf(request: StartRequest): Omit<SessionOptions, "module" 
 }
 
 /** Gives a new session its recording or, without one, the input that loads its exercise. */
-export function begin(session: Session, { recording, untilTick }: StartRequest, exercise: Input | undefined): void {
-  if (recording !== undefined) {
+export function begin(session: Session, request: StartRequest, exercise: Input | undefined): void {
+  const { recording, untilTick, blocks } = request;
+  if (recording !== undefined && blocks !== undefined) {
+    session.playAndType(recording.inputs, recording.ticks, blocks);
+  } else if (recording !== undefined) {
     session.play(recording.inputs, recording.ticks, untilTick ?? recording.ticks);
   } else if (exercise !== undefined) {
     session.exercise(exercise);

@@ -4,6 +4,7 @@
  * calls `slice` when `wait` says, so tests need no Worker and no real time.
  */
 
+import { SESSION } from "../core/attempt.ts";
 import type { Checkpoint } from "../core/checkpoint.ts";
 import { isConfidential } from "../core/confidential.ts";
 import { decodeEvents, type Event } from "../core/event.ts";
@@ -22,6 +23,7 @@ import {
   type StampedInput,
   type World,
 } from "../core/recording.ts";
+import { Typing } from "./typing.ts";
 
 /** A slice of work leaves room for messages between two frames. */
 const SLICE_MILLIS = 14;
@@ -91,6 +93,10 @@ export class Session {
   #target: number | undefined;
   /** While set with a target, the first event of this kind ends the run. */
   #until: Until | undefined;
+  /** While set, blocks are typed after the recording's end, and the last of them ends the run. */
+  #typing: Typing | undefined;
+  /** The first terminal waits for a line. */
+  #prompting = false;
   /** Ticks owed to real time. */
   #owed = 0;
   #behind = false;
@@ -130,6 +136,12 @@ export class Session {
     this.#booting = false;
     this.#feed();
     this.forward(untilTick);
+  }
+
+  /** Plays a recording to its end, types blocks of lines after it, and pauses when they have run. */
+  playAndType(inputs: readonly StampedInput[], end: number, blocks: readonly (readonly string[])[]): void {
+    this.#typing = new Typing(blocks);
+    this.play(inputs, end, MAX_TICKS);
   }
 
   /** Follows another run up to a tick. Throws if an input belongs to a tick that has passed. */
@@ -352,7 +364,22 @@ export class Session {
       this.#feed();
       this.#arrive();
     }
+    if (going && this.#typing !== undefined && this.#end === undefined) {
+      this.#type(this.#typing);
+    }
     return going && !this.#over;
+  }
+
+  #type(typing: Typing): void {
+    this.#collect();
+    const text = typing.next(this.#ready && this.#prompting);
+    if (text !== null) {
+      this.#prompting = false;
+      this.#give({ type: "line", session: SESSION, text });
+    } else if (typing.done) {
+      this.#typing = undefined;
+      this.#target = undefined;
+    }
   }
 
   /** feed gives the recorded inputs of the tick that the world is at. */
@@ -435,6 +462,7 @@ export class Session {
   #stop(text: string): void {
     this.#speed = 0;
     this.#target = undefined;
+    this.#typing = undefined;
     this.#options.post({ type: "failed", during: "input", text });
   }
 
@@ -482,6 +510,8 @@ export class Session {
     }
     const events = decodeEvents(lines);
     this.#events = this.#events.length === 0 ? events : this.#events.concat(events);
+    const turn = events.findLast(isTurnOfShell);
+    this.#prompting = turn === undefined ? this.#prompting : turn.type === "prompt";
     if (!this.#ready && events.some(isReady)) {
       this.#ready = true;
       this.#booting = false;
@@ -525,6 +555,10 @@ const RECORD_PAIR_BYTES = 16;
 function recordedBytes(input: Input): number {
   // A snapshot has its own limit. The page checks that a run with one fits before it saves that.
   return isConfidential([[0, input]]) ? 0 : JSON.stringify(input).length + RECORD_PAIR_BYTES;
+}
+
+function isTurnOfShell(event: Event): boolean {
+  return (event.type === "prompt" || event.type === "command") && event.session === SESSION;
 }
 
 function isReady(event: Event): boolean {

@@ -111,9 +111,13 @@ test("on a phone, a block's output offers Why?, and Run after its evidence does 
   const page = await visit.open(PHONE);
   await page.goto(site + LESSON);
   const block = page.locator("[data-run]", { hasText: "lab kill leader" }).first();
-  await block.locator(".run-button").click();
-  await block.locator(".is-finished, .is-failed").waitFor();
-  await block.locator(".run-button").click(); // the second leader takes the quorum with it
+  const runAnyway = async (figure: typeof block) => {
+    await figure.locator(".run-button").click();
+    await figure.getByRole("button", { name: "Run anyway" }).click();
+  };
+  await runAnyway(block);
+  await block.locator(".run-state:is(.is-finished, .is-failed)").waitFor();
+  await runAnyway(block); // the second leader takes the quorum with it
   await block.getByText("Failed with exit status 1").waitFor();
   await block.getByRole("button", { name: "Why?" }).click();
   await page.locator(".reader .why-panel").waitFor();
@@ -121,8 +125,8 @@ test("on a phone, a block's output offers Why?, and Run after its evidence does 
   await page.locator(".why-links button").last().click();
   await screenshots(page, "why-inline-evidence");
   await page.locator('[data-tab-for="text"]').click();
-  await page.locator(".run-button").first().click();
-  await page.locator("[data-run]").first().locator(".is-failed").waitFor();
+  await runAnyway(page.locator("[data-run]").first());
+  await page.locator("[data-run]").first().locator(".run-state.is-failed").waitFor();
   assert.equal(await page.locator(".runs, .why-caption").count(), 0);
 });
 

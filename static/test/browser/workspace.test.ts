@@ -82,6 +82,7 @@ test("vi takes the full height, accepts :set and keeps the keyboard after errors
   await page.keyboard.type(":wq other.yaml\n");
   await page.getByText("cannot write to another file").waitFor();
   await page.locator(".run-button:visible").first().click();
+  await button("Run anyway").click();
   await page.getByRole("dialog", { name: "Close the editor first" }).getByRole("button").click();
   await page.getByRole("tab", { name: "Logs" }).click();
   await button("Pause").click();

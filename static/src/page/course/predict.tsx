@@ -2,118 +2,173 @@
  * Predict, then run: the learner commits to an answer, the block behind the
  * question runs in the terminal, and what was said stands beside what
  * happened. What the text says of it is folded until then, or until the
- * learner skips the question. Without this script the question is text, the
+ * learner skips the question. It is marked only after a run that starts and
+ * ends as the text says. Without this script the question is text, the
  * block has its Run button, and the answer opens by itself.
  */
 
 import { render } from "preact";
 import { signal } from "@preact/signals";
 import type { Outcome } from "../progress.ts";
+import { recordAnswer } from "../questions/answers.ts";
+import type { Result, Step, Steps } from "../steps/steps.ts";
 import { keepPrediction, readProgress } from "../storage.ts";
+import { steps as stepText } from "../strings/steps.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
-import type { Ran } from "./runner.ts";
 
 /** Of what a block has printed, the last so many lines stand beside the prediction. */
 const SHOWN_LINES = 14;
 const MAX_ANSWER_CHARS = 400;
 
-type RunBlock = (text: string, figure: HTMLElement) => Promise<Ran>;
-
 type Stage =
   | { readonly is: "open"; readonly problem: string }
-  | { readonly is: "running"; readonly answer: string; readonly choice: number }
-  /** ran is null where nothing was to run, where it was run on an earlier visit, or where the block shows its output. */
-  | { readonly is: "compared"; readonly answer: string; readonly choice: number; readonly ran: Ran | null; readonly outcome: Outcome };
+  /** An unmarked prediction waits for a run of its block that is the case which the text describes. */
+  | { readonly is: "running" | "unmarked"; readonly answer: string; readonly choice: number }
+  /** output is null where nothing was to run, where it was run on an earlier visit, or where the block shows its output. */
+  | { readonly is: "compared"; readonly answer: string; readonly choice: number; readonly output: string | null; readonly outcome: Outcome };
 
-/** bindPredictions makes every question of a lesson ask; run types a block into the terminal. */
-export function bindPredictions(lesson: string, run: RunBlock): void {
+/** bindPredictions makes every question of a lesson ask. */
+export function bindPredictions(lesson: string, steps: Steps): void {
   for (const callout of document.querySelectorAll<HTMLElement>("[data-predict]")) {
-    new PredictionBlock(callout, `${lesson}.${callout.dataset["predict"] ?? ""}`, run);
+    new PredictionBlock(callout, `${lesson}.${callout.dataset["predict"] ?? ""}`, steps);
   }
 }
 
 class PredictionBlock {
   readonly stage = signal<Stage>({ is: "open", problem: "" });
   readonly draft = signal("");
+  /** The explanations of all choices are shown, instead of those of the chosen and the right one. */
+  readonly explained = signal(false);
   readonly choices: readonly HTMLElement[];
   readonly right: number;
-  /** The block to run; null where the text goes on. */
-  private readonly block: HTMLElement | null;
+  /** The block to run; undefined where the text goes on. */
+  private readonly step: Step | undefined;
   /** What the text says behind the question; null if that is nothing. */
   private readonly told: HTMLDetailsElement | null;
 
   constructor(
-    callout: HTMLElement,
+    private readonly callout: HTMLElement,
     readonly id: string,
-    private readonly run: RunBlock,
+    private readonly steps: Steps,
   ) {
     this.choices = [...callout.querySelectorAll<HTMLElement>(".choices > li")];
     this.right = this.choices.findIndex((item) => "right" in item.dataset);
     this.choices.forEach((item, i) => choosable(item, id, i));
-    const next = callout.nextElementSibling;
-    this.block = "runs" in callout.dataset && next instanceof HTMLElement && "run" in next.dataset ? next : null;
-    this.told = answerBehind(this.block ?? callout);
+    this.step = "runs" in callout.dataset ? steps.find(callout.nextElementSibling) : undefined;
+    this.told = answerBehind(this.step?.figure ?? callout);
     this.bindSkipping();
     callout.removeAttribute("role");
+    callout.tabIndex = -1;
     const list = callout.querySelector(".choices");
     list?.setAttribute("role", "radiogroup");
     list?.setAttribute("aria-label", strings.predictAnswer);
     const kept = readProgress().predictions[id];
-    if (kept !== undefined) {
-      const choice = this.choices.findIndex((item) => item.textContent?.trim() === kept.answer);
-      this.stage.value = { is: "compared", answer: kept.answer, choice, ran: null, outcome: kept.outcome };
+    const choice = this.choices.findIndex((item) => wordsOf(item) === kept?.answer);
+    // The question may have been given choices, or other ones, since it was answered.
+    if (kept !== undefined && (choice >= 0 || this.choices.length === 0)) {
+      const outcome = choice < 0 ? kept.outcome : choice === this.right ? "yes" : "no";
+      this.stage.value = { is: "compared", answer: kept.answer, choice, output: null, outcome };
     }
     const place = element("div", "predict-answer");
     callout.append(place);
     render(<PredictView block={this} />, place);
+    this.explained.subscribe(() => this.showChoices(this.stage.value));
     this.stage.subscribe((stage) => {
       this.showChoices(stage);
       if (stage.is === "compared") {
         this.readOn();
       }
     });
+    this.step?.result.subscribe((result) => result !== null && this.hear(result));
   }
 
   get runs(): boolean {
-    return this.block !== null;
+    return this.step !== undefined;
   }
 
-  async commit(): Promise<void> {
+  /** Whether a choice has an explanation that is not shown. */
+  get hasMore(): boolean {
+    return !this.explained.value && this.callout.querySelector(".choice-why[hidden]") !== null;
+  }
+
+  commit(): void {
     const choice = this.choices.findIndex((item) => item.querySelector("input")?.checked === true);
-    const answer = this.choices.length > 0 ? (this.choices[choice]?.textContent?.trim() ?? "") : this.draft.value.trim().slice(0, MAX_ANSWER_CHARS);
+    const chosen = this.choices.length > 0;
+    const answer = chosen ? wordsOf(this.choices[choice]) : this.draft.value.trim().slice(0, MAX_ANSWER_CHARS);
     if (answer === "") {
-      this.stage.value = { is: "open", problem: strings.predictMissing };
+      this.stage.value = { is: "open", problem: chosen ? stepText.chooseFirst : strings.predictMissing };
       return;
     }
+    this.holdFocus();
     this.stage.value = { is: "running", answer, choice };
-    const ran = await this.runBlock();
-    if (ran?.whole === false) {
-      this.stage.value = { is: "open", problem: strings.predictStopped };
+    if (this.step === undefined) {
+      this.hear("as stated");
+    } else {
+      void this.steps.run(this.step);
+    }
+  }
+
+  /** Takes the result of a run of the block, whichever button started it. */
+  private hear(result: Result): void {
+    const stage = this.stage.value;
+    if (stage.is === "open" && result !== "canceled") {
+      this.readOn(); // it was run without a prediction
+    }
+    if (stage.is === "open" || stage.is === "compared") {
       return;
     }
-    const outcome: Outcome = this.choices.length === 0 ? null : choice === this.right ? "yes" : "no";
+    const { answer, choice } = stage;
+    if (result === "as stated") {
+      this.mark(answer, choice);
+    } else if (result === "otherwise") {
+      this.stage.value = { is: "unmarked", answer, choice };
+    } else if (stage.is === "running") {
+      this.stage.value = { is: "open", problem: result === "interrupted" ? strings.predictStopped : "" };
+    }
+  }
+
+  private mark(answer: string, choice: number): void {
+    const outcome: Outcome = choice < 0 ? null : choice === this.right ? "yes" : "no";
+    if (outcome !== null) {
+      recordAnswer(this.id, outcome === "yes", choice);
+    }
     keepPrediction(this.id, { answer, outcome });
-    const shownInPlace = this.block?.querySelector(".run-output") != null;
-    this.stage.value = { is: "compared", answer, choice, ran: shownInPlace ? null : ran, outcome };
+    const inPlace = this.step?.figure.querySelector(".run-output") !== null;
+    this.stage.value = { is: "compared", answer, choice, output: inPlace ? null : (this.step?.output ?? null), outcome };
   }
 
   judge(outcome: Outcome): void {
     const stage = this.stage.value;
     if (stage.is === "compared") {
+      this.holdFocus();
       keepPrediction(this.id, { answer: stage.answer, outcome });
       this.stage.value = { ...stage, outcome };
     }
   }
 
+  explain(): void {
+    this.holdFocus();
+    this.explained.value = true;
+  }
+
   again(): void {
+    this.holdFocus();
     this.draft.value = "";
-    this.choices.forEach((item) => item.querySelector("input")?.toggleAttribute("checked", false));
+    this.explained.value = false;
+    for (const input of this.callout.querySelectorAll("input")) {
+      input.checked = false;
+    }
     this.told?.removeAttribute("open");
     this.stage.value = { is: "open", problem: "" };
   }
 
-  /** Whoever asks for the answer, or runs the block without a guess, reads on. */
+  /** Keeps the focus at the question, because the control that has it is about to be removed. */
+  private holdFocus(): void {
+    this.callout.focus({ preventScroll: true });
+  }
+
+  /** Whoever asks for the answer reads on. */
   private bindSkipping(): void {
     const summary = this.told?.querySelector("summary");
     summary?.replaceChildren(strings.predictSkip);
@@ -122,23 +177,10 @@ class PredictionBlock {
       this.readOn();
       this.told?.focus(); // for the line that was clicked is gone
     });
-    this.block?.addEventListener("click", ({ target }) => {
-      if (target instanceof Element && target.closest(".run-button") !== null) {
-        this.readOn();
-      }
-    });
   }
 
   private readOn(): void {
     this.told?.setAttribute("open", "");
-  }
-
-  private async runBlock(): Promise<Ran | null> {
-    if (this.block === null) {
-      return null;
-    }
-    this.block.classList.add("was-run");
-    return this.run(this.block.querySelector("code")?.textContent ?? "", this.block);
   }
 
   /** Once committed, a choice stays; once compared, the right one shows. */
@@ -151,8 +193,14 @@ class PredictionBlock {
       }
       item.classList.toggle("is-right", stage.is === "compared" && i === this.right);
       item.classList.toggle("is-wrong", stage.is === "compared" && i === stage.choice && i !== this.right);
+      const explained = stage.is === "compared" && (this.explained.peek() || i === this.right || i === stage.choice);
+      item.querySelector(".choice-why")?.toggleAttribute("hidden", !explained);
     });
   }
+}
+
+function wordsOf(choice: HTMLElement | undefined): string {
+  return choice?.querySelector(".choice-label")?.textContent?.trim() ?? "";
 }
 
 /** answerBehind is the folded part that follows an element, made ready to take the focus. */
@@ -175,9 +223,10 @@ function choosable(item: HTMLElement, group: string, i: number): void {
   input.value = String(i);
   const words = element("span", "");
   item.setAttribute("role", "none");
-  words.append(...item.childNodes);
+  const why = item.querySelector(".choice-why");
+  words.append(...[...item.childNodes].filter((node) => node !== why));
   label.append(input, words);
-  item.append(label);
+  item.prepend(label);
 }
 
 function PredictView({ block }: { block: PredictionBlock }) {
@@ -192,6 +241,13 @@ function PredictView({ block }: { block: PredictionBlock }) {
           <p class="compare-wait">{strings.predictRunning}</p>
         </div>
       );
+    case "unmarked":
+      return (
+        <div class="compare" role="status">
+          <Said answer={stage.answer} hidden={block.choices.length > 0} />
+          <p class="compare-wait">{stepText.notMarked}</p>
+        </div>
+      );
     case "compared":
       return <Compared block={block} stage={stage} />;
   }
@@ -203,7 +259,7 @@ function Open({ block, problem }: { block: PredictionBlock; problem: string }) {
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        void block.commit();
+        block.commit();
       }}
     >
       {block.choices.length > 0 ? null : (
@@ -221,7 +277,7 @@ function Open({ block, problem }: { block: PredictionBlock; problem: string }) {
             onKeyDown={(event) => {
               if (event.key === "Enter" && !event.shiftKey) {
                 event.preventDefault();
-                void block.commit();
+                block.commit();
               }
             }}
           />
@@ -253,23 +309,30 @@ function Compared({ block, stage }: { block: PredictionBlock; stage: Extract<Sta
   return (
     <div class="compare" role="status">
       <Said answer={stage.answer} hidden={chosen} />
-      {stage.ran === null ? null : <Happened ran={stage.ran} />}
+      {stage.output === null ? null : <Happened output={stage.output} />}
       {chosen ? (
         <p class={`compare-outcome is-${stage.outcome ?? "no"}`}>
-          {stage.outcome === "yes" ? strings.predictRight : <>{strings.predictWrong} {block.choices[block.right]?.textContent?.trim()}</>}
+          {stage.outcome === "yes" ? strings.predictRight : <>{strings.predictWrong} {wordsOf(block.choices[block.right])}</>}
         </p>
       ) : (
         <Judgement block={block} outcome={stage.outcome} />
       )}
-      <button type="button" class="text-button" onClick={() => block.again()}>
-        {strings.predictAgain}
-      </button>
+      <div class="button-row">
+        <button type="button" class="text-button" onClick={() => block.again()}>
+          {strings.predictAgain}
+        </button>
+        {block.hasMore && (
+          <button type="button" class="text-button" onClick={() => block.explain()}>
+            {stepText.otherChoices}
+          </button>
+        )}
+      </div>
     </div>
   );
 }
 
-function Happened({ ran }: { ran: Ran }) {
-  const lines = ran.output.trimEnd().split("\n");
+function Happened({ output }: { output: string }) {
+  const lines = output.trimEnd().split("\n");
   const text = lines.slice(-SHOWN_LINES).join("\n");
   return (
     <dl>

@@ -42,7 +42,7 @@ export interface BlockObserver {
 export const hasEnded = ({ state }: BlockProgress): boolean => state === "finished" || state === "stopped";
 
 /** Only so much of the end of the output is kept. */
-const MAX_OUTPUT_CHARS = 20_000;
+export const MAX_OUTPUT_CHARS = 20_000;
 const INTERRUPTED = 130;
 /** Terminal control sequences, such as the colors of jq. */
 const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]/g;
@@ -157,7 +157,7 @@ export class Runner {
 
   private apply(block: Block, event: Event): void {
     if (event.type === "output") {
-      const text = (event.text ?? "").replace(ESCAPES, "");
+      const text = withoutEscapes(event.text ?? "");
       block.update({ output: (block.progress.output + text).slice(-MAX_OUTPUT_CHARS) });
     } else if (hasEnded(block.progress)) {
       this.current = event.type === "command" ? null : block;
@@ -195,6 +195,10 @@ export class Runner {
     }
     this.current = null;
   }
+}
+
+export function withoutEscapes(output: string): string {
+  return output.replace(ESCAPES, "");
 }
 
 export function linesOf(block: string): string[] {

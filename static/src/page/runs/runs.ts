@@ -34,6 +34,9 @@ export interface Fresh {
   readonly made?: string;
 }
 
+/** How a replay reaches a step of a lesson. */
+type Shortcut = Pick<StartRequest, "blocks" | "image">;
+
 export class Runs {
   readonly health = signal<Health>({ is: "loading", loaded: 0, total: 0 });
   /** A world is on its way, or a recording is being replayed: whoever types now is heard when it is there. */
@@ -144,6 +147,17 @@ export class Runs {
     await this.keep();
     this.branches.next(recording.ticks * TICK_MICROS);
     this.run(recording, { play: false, look: null });
+  }
+
+  /** Replays a recording, types the request's blocks after it, and plays. With `keep`, the current run becomes a branch. */
+  async restore({ recording, ...more }: { readonly recording: Recording } & Shortcut, keep: boolean): Promise<void> {
+    if (keep) {
+      await this.keep();
+      this.branches.next(recording.ticks * TICK_MICROS);
+    }
+    this.fresh = { world: recording.world, seed: recording.seed };
+    this.replay.forget();
+    this.run(recording, { play: true, look: null }, more);
   }
 
   /** switchTo shows the end of a run that was left; the one that is left now is kept too. */
@@ -259,9 +273,9 @@ export class Runs {
   }
 
   /** run replays a recording in the lab that made it, and fails if this page does not have that lab. */
-  private run(recording: Recording, after: After): void {
+  private run(recording: Recording, after: After, more: Shortcut = {}): void {
     const lab = this.labs.of(recording.lab);
-    this.again = () => this.run(recording, after);
+    this.again = () => this.run(recording, after, more);
     if (lab === null) {
       this.pace.pause();
       this.arriving.value = true; // the previous run must not be saved in place of this one
@@ -271,7 +285,7 @@ export class Runs {
     }
     this.replay.begin(recording.ticks, after);
     this.pace.playing.value = false;
-    this.ask({ type: "start", lab, recording, untilTick: recording.ticks });
+    this.ask({ type: "start", lab, recording, untilTick: recording.ticks, ...more });
   }
 
   /** ask asks for another world. */

@@ -53,11 +53,14 @@ export class Checkpointed {
   /** Saves a checkpoint, because browsers discard hidden tabs. It waits first, since a page that closes is also hidden. */
   hide(): void {
     clearTimeout(this.#hiddenTimer);
-    this.#hiddenTimer = setTimeout(() => {
-      if (this.#saver?.isBehind(this.session)) {
-        void this.#saver.save(this.session);
-      }
-    }, HIDDEN_MS);
+    this.#hiddenTimer = setTimeout(() => this.save(), HIDDEN_MS);
+  }
+
+  /** Saves a checkpoint, unless there is a recent one. */
+  async save(): Promise<void> {
+    if (this.#saver?.isBehind(this.session)) {
+      await this.#saver.save(this.session);
+    }
   }
 
   /** Stops sending the past. A checkpoint that is being saved is still stored. */

@@ -80,7 +80,7 @@ export class SteppedLab {
       this.advance(request);
     } else if (request.type === "start") {
       this.start(request);
-    } else if (request.type !== "load") {
+    } else if (request.type !== "load" && request.type !== "checkpoint") {
       this.hidden = request.type === "visibility" ? request.hidden : this.hidden;
       if (this.session !== undefined) {
         forward(this.session, request);
@@ -89,7 +89,7 @@ export class SteppedLab {
         this.lastEffectMs = this.nowMs;
       }
     }
-    if (request.type !== "linger" && request.type !== "advance") {
+    if (request.type !== "linger" && request.type !== "advance" && request.type !== "checkpoint") {
       this.run(() => isLast && (request.type === "extend" || this.isActive()));
     }
   }

@@ -1,0 +1,23 @@
+/** Joins the blocks and predictions of a lesson's page to its lab. */
+
+import type { LabConfig } from "../config.ts";
+import { bindPredictions } from "../course/predict.tsx";
+import { when } from "../when.ts";
+import { bindNotice } from "./notice.tsx";
+import { bindPlace, showReached } from "./place.ts";
+import { type Host, Steps } from "./steps.ts";
+
+/** `returning` is true after a reload or the Back button. */
+export function bindSteps(lesson: string, config: LabConfig, host: Host, returning: boolean): Steps {
+  const steps = new Steps(config, host);
+  for (const step of steps.all) {
+    bindNotice(steps, step);
+  }
+  bindPredictions(lesson, steps);
+  const text = document.getElementById("text") as HTMLElement;
+  const placed = bindPlace(text, returning);
+  const { arriving } = host.lab;
+  // The run of an earlier visit takes a moment to arrive, and a reader who has scrolled since must not be moved.
+  void when(() => !arriving.value).then(() => showReached(steps, !placed && !location.hash && text.scrollTop === 0));
+  return steps;
+}

@@ -1,0 +1,248 @@
+/** Runs the blocks of a lesson from the state that their text assumes, and restores that state on request. */
+
+import { type Signal, signal } from "@preact/signals";
+import { type Recording, FORMAT } from "../../core/recording.ts";
+import { type Deviation, deviationAt, type Lesson, positionOf, routeTo } from "../../core/steps/position.ts";
+import { matchesShown } from "../../core/steps/shown.ts";
+import type { LabConfig } from "../config.ts";
+import { linesOf, MAX_OUTPUT_CHARS, type Ran } from "../course/runner.ts";
+import type { Lab } from "../lab.ts";
+import { when } from "../when.ts";
+
+/** What a step says under its block. `own` is the ID of the run that a restore has replaced. */
+export type Notice =
+  | { readonly is: "loading" | "restoring" | "failed" | "differs" | "disturbed" }
+  | { readonly is: "question"; readonly deviation: Deviation; answer(choice: Answer): void }
+  | { readonly is: "restored"; readonly own: number | null };
+
+export type Answer = "restore" | "anyway" | "cancel";
+
+/** Only `as stated` ran from the step's starting state, undisturbed, and printed what the lesson shows. */
+export type Result = "as stated" | "otherwise" | "interrupted" | "canceled";
+
+export interface Step {
+  readonly index: number;
+  readonly figure: HTMLElement;
+  readonly notice: Signal<Notice | null>;
+  /** The result of the latest request to run it, or null while one is in progress and before the first. */
+  readonly result: Signal<Result | null>;
+  /** What its latest run printed. */
+  output: string;
+}
+
+/** What the steps need of the page. */
+export interface Host {
+  readonly lab: Lab;
+  /** Resolves when the lab shows the run that a block would enter, and to false if the block is no longer wanted. */
+  readyForBlock(): Promise<boolean>;
+  runBlock(text: string, figure: HTMLElement): Promise<Ran>;
+  /** Withdraws the lines that wait for a prompt. */
+  stopTyping(): void;
+}
+
+/** A notice that would disappear sooner is not shown. */
+const LOADING_NOTICE_MS = 300;
+
+export class Steps {
+  readonly lab: Lab;
+  readonly all: readonly Step[];
+  readonly lesson: Lesson;
+  private readonly active = new Set<Step>();
+  /** The steps that the terminal is typing, in order, and whether each started as its text assumes. */
+  private typing: { readonly step: Step; readonly assumed: boolean }[] = [];
+  /** The restore in progress. It resolves to whether it reached its step. */
+  private restoring: { readonly done: Promise<boolean>; cancel(): void } | null = null;
+
+  constructor(
+    private readonly config: LabConfig,
+    private readonly host: Host,
+  ) {
+    this.lab = host.lab;
+    const figures = [...document.querySelectorAll<HTMLElement>(".text > .prose [data-run]")];
+    this.all = figures.map((figure, index) => ({
+      index,
+      figure,
+      notice: signal(null),
+      result: signal(null),
+      output: "",
+    }));
+    this.lesson = { world: config.world, blocks: figures.map((figure) => linesOf(codeOf(figure))) };
+  }
+
+  /** Returns undefined for a block that is not a step, such as one in an exercise's task. */
+  find(figure: Element | null): Step | undefined {
+    return this.all.find((step) => step.figure === figure);
+  }
+
+  /** How many blocks the shown run has entered in order. */
+  get reached(): number {
+    const recording = this.recording();
+    return recording === null ? 0 : positionOf(this.lesson, recording).ends.length;
+  }
+
+  /**
+   * Runs a step, and first asks if the cluster is not in its starting state. With `afresh`, it restores that state
+   * without asking, and without any part of the learner's run, whose timing may be why the output differed.
+   */
+  async run(step: Step, afresh = false): Promise<void> {
+    if (this.active.has(step)) {
+      return; // a double click
+    }
+    this.active.add(step);
+    step.result.value = null;
+    try {
+      step.result.value = await this.perform(step, afresh);
+    } catch {
+      step.notice.value = null; // the terminal could not be loaded, which the lab reports
+      step.result.value = "interrupted";
+    } finally {
+      this.active.delete(step);
+    }
+  }
+
+  cancelRestore(): void {
+    this.restoring?.cancel();
+  }
+
+  /** Shows the run that a restore has replaced. */
+  returnTo(own: number): void {
+    this.clearNotices();
+    this.host.stopTyping();
+    void this.lab.runs.switchTo(own);
+  }
+
+  private async perform(step: Step, afresh: boolean): Promise<Result> {
+    const timer = setTimeout(() => {
+      step.notice.value = { is: "loading" };
+    }, LOADING_NOTICE_MS);
+    await this.restoring?.done;
+    const wanted = await this.host.readyForBlock();
+    clearTimeout(timer);
+    this.clearNotices();
+    if (!wanted) {
+      return "canceled";
+    }
+    const deviation = this.deviation(step.index);
+    const answer = afresh ? "restore" : deviation === null ? null : await ask(step, deviation);
+    if (answer === "cancel" || (answer === "restore" && !(await this.restore(step, afresh)))) {
+      return "canceled";
+    }
+    return this.type(step, answer !== "anyway");
+  }
+
+  private clearNotices(): void {
+    for (const { notice } of this.all) {
+      if (notice.value?.is === "question") {
+        notice.value.answer("cancel");
+      }
+      notice.value = null;
+    }
+  }
+
+  private deviation(index: number): Deviation | null {
+    const last = this.typing.at(-1);
+    if (last?.assumed) {
+      // The run does not have all of that step's lines yet.
+      return deviationAt(this.lesson, index, { ends: this.all.slice(0, last.step.index + 1).map(() => 0), left: null });
+    }
+    const recording = this.recording();
+    return recording === null
+      ? { is: "other cluster" }
+      : deviationAt(this.lesson, index, positionOf(this.lesson, recording));
+  }
+
+  /** Returns the run that a command would continue, which ends earlier while the lab is rewound. */
+  private recording(): Recording | null {
+    const { lab } = this;
+    const whole = lab.archive.value === null ? lab.journal.recording() : null;
+    if (whole === null || lab.live.value) {
+      return whole;
+    }
+    const ticks = lab.runs.branchTick;
+    return { ...whole, inputs: whole.inputs.filter(([tick]) => tick <= ticks), ticks };
+  }
+
+  private async type(step: Step, assumed: boolean): Promise<Result> {
+    const entry = { step, assumed };
+    this.typing.push(entry);
+    step.figure.classList.add("was-run");
+    if (assumed && this.lab.live.value) {
+      this.lab.tell({ type: "checkpoint" });
+    }
+    const ran = await this.host.runBlock(codeOf(step.figure), step.figure).finally(() => {
+      this.typing = this.typing.filter((other) => other !== entry);
+    });
+    step.output = ran.output;
+    if (!ran.whole) {
+      return "interrupted";
+    }
+    const recording = this.recording();
+    const { ends = [], left = null } = recording === null ? {} : positionOf(this.lesson, recording);
+    // The next step may have begun already, which looks like an interruption.
+    const undisturbed = assumed && ends.length > step.index && (left === null || left.is === "interrupted");
+    const shown = shownOutputOf(step.figure);
+    const differs = shown !== null && ran.output.length < MAX_OUTPUT_CHARS && !matchesShown(ran.output, shown);
+    if (differs || !undisturbed) {
+      step.notice.value = { is: differs ? "differs" : "disturbed" };
+      return "otherwise";
+    }
+    return "as stated";
+  }
+
+  /** Brings the lab to a step's starting state. Resolves to false if that fails or is canceled. */
+  private async restore(step: Step, afresh: boolean): Promise<boolean> {
+    const { lab, lesson } = this;
+    const prelude = this.config.preludes[0];
+    const seed = prelude?.seed ?? 1;
+    const start = { format: FORMAT, lab: lab.labs.today.sha256, world: lesson.world, seed, inputs: [], ticks: 0 };
+    const current = lab.journal.recording();
+    const others = lab.runs.left.value.map(({ recording }) => recording).reverse();
+    const route = routeTo(lesson, step.index, afresh ? [] : [current ?? start, ...others], start);
+    // A run that the route continues, or that is empty, has nothing that the learner could want back.
+    const continued = current?.inputs.every((input, i) => input === route.recording.inputs[i]) === true;
+    const own = continued ? null : lab.runs.shown.value.id;
+    const image = route.recording.seed === seed ? prelude?.image : undefined;
+
+    let canceled = false;
+    const cancel = (): void => {
+      canceled = true;
+      void (own === null ? lab.runs.restore({ recording: current ?? start }, false) : lab.runs.switchTo(own));
+    };
+    step.notice.value = { is: "restoring" };
+    this.host.stopTyping();
+    this.typing = [];
+    const done = lab.runs.restore({ ...route, image }, !continued).then(() => settled(lab));
+    this.restoring = { done, cancel };
+    const reached = (await done) && !canceled && this.deviation(step.index) === null;
+    this.restoring = null;
+    step.notice.value = canceled ? null : reached ? { is: "restored", own } : { is: "failed" };
+    return reached;
+  }
+}
+
+function ask({ notice }: Step, deviation: Deviation): Promise<Answer> {
+  return new Promise((resolve) => {
+    const answer = (choice: Answer): void => {
+      notice.value = null;
+      resolve(choice);
+    };
+    notice.value = { is: "question", deviation, answer };
+  });
+}
+
+/** Resolves when the run that was requested is shown, and to false if the lab fails first. */
+async function settled({ arriving, health }: Lab): Promise<boolean> {
+  await when(() => !arriving.value || health.value.is === "failed");
+  return health.value.is === "running";
+}
+
+function codeOf(element: Element): string {
+  return element.querySelector("code")?.textContent ?? "";
+}
+
+/** Returns the expected output after a block. After a prediction, it is the first part of the folded answer. */
+function shownOutputOf(figure: HTMLElement): string | null {
+  const next = figure.nextElementSibling;
+  const shown = next?.matches(".shown") ? next : next?.querySelector(".answer:scope > summary + .shown");
+  return shown ? codeOf(shown) : null;
+}

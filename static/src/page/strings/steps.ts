@@ -1,0 +1,33 @@
+/** The text under a lesson's block about the state that it starts from, and the text of a prediction's result. */
+
+import { inLocale } from "./locale.ts";
+
+export const steps = inLocale({
+  left: "The cluster is not in the state that this step assumes.",
+  because: {
+    exercise: "An exercise is running in it.",
+    "other cluster": "The lab shows a different cluster.",
+    repeat: "This step has already run.",
+    interrupted: "An earlier step did not finish.",
+    change: "You changed it outside the lesson’s steps.",
+  },
+  skipped: (blocks: number) =>
+    blocks === 1 ? "One earlier step has not run." : `${blocks} earlier steps have not run.`,
+  ran: "It may have changed when you ran",
+  kept: "Restoring keeps your own run.",
+  restoreAndRun: "Restore and run",
+  runAnyway: "Run anyway",
+  cancel: "Cancel",
+  loading: "Waiting for the lab to load…",
+  restoring: (done: number, of: number) =>
+    done < of ? `Restoring: running earlier step ${done + 1} of ${of}…` : "Restoring…",
+  restored: "Restored to the start of this step.",
+  backToOwn: "Back to my own run",
+  failed: "This step could not be restored, because the lab stopped or an earlier step did not finish.",
+  differs: "The output differs from what the lesson describes.",
+  disturbed: "This step ran from a different state, so its result may differ from the text.",
+  restoreAndRepeat: "Restore and run again",
+  notMarked: "Your prediction was not marked, because this run is not the case that it asks about.",
+  otherChoices: "Explain the other choices",
+  chooseFirst: "Select an answer first. A guess is fine.",
+} as const);

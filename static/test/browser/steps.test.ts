@@ -1,0 +1,114 @@
+/** A lesson's blocks when a learner repeats them, skips them, experiments or reloads. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Locator, Page } from "playwright-core";
+import { drawn, site, Visit } from "./visit.ts";
+
+const visit = new Visit();
+const LESSON = `${site}/lessons/leader-and-followers/`;
+const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
+const { SHOTS } = process.env;
+
+const press = (place: Locator, name: string) => place.getByRole("button", { name, exact: true }).click();
+const running = (page: Page) => page.locator('#stage .member[data-state="up"]').count();
+
+function partsOf(page: Page) {
+  const question = page.locator("[data-predict]", {
+    has: page.locator("+ [data-run]", { hasText: "lab kill leader" }),
+  });
+  return { question, block: question.locator("+ [data-run]") };
+}
+
+async function shot(page: Page, name: string): Promise<void> {
+  if (SHOTS !== undefined) {
+    await page.screenshot({ path: `${SHOTS}/steps-${name}.png` });
+  }
+}
+
+test("a prediction is marked only from its step's state, which can be restored after a skip and a repeat", async () => {
+  const page = await visit.open({ viewport: { width: 1366, height: 650 } });
+  await page.goto(LESSON);
+  await visit.prompt();
+  const { question, block } = partsOf(page);
+  const predict = async () => {
+    await question.locator("[data-right] input").check();
+    await press(question, "Submit and run");
+  };
+  await predict();
+  await block.getByText(/\d earlier steps have not run/).waitFor();
+  await page.keyboard.press("Escape");
+  assert.equal(await running(page), 3);
+  await predict();
+  await block.getByRole("button", { name: "Restore and run" }).waitFor();
+  await page.keyboard.press("Enter");
+  await question.getByText("You got it.").waitFor();
+  assert.equal(await page.locator(".runs").count(), 0, "an empty run is not worth a branch");
+
+  await press(question, "Predict again");
+  await predict();
+  await block.getByText("This step has already run.").waitFor();
+  await shot(page, "question");
+  assert.deepEqual(await visit.inBothThemes(), []);
+  await press(block, "Run anyway");
+  await question.getByText("Your prediction was not marked").waitFor();
+  await visit.until("a second member is down", async () => (await running(page)) === 1);
+  assert.equal(await question.locator(".is-right, .compare-outcome").count(), 0);
+  await shot(page, "unmarked");
+
+  await press(block, "Restore and run again");
+  await question.getByText("You got it.").waitFor();
+  assert.equal(await running(page), 2);
+  await shot(page, "restored");
+  await press(block, "Back to my own run");
+  await visit.until("the learner's own run", async () => (await running(page)) === 1);
+});
+
+test("looking around changes nothing, an experiment is named, and a reload returns to the step", async () => {
+  const page = await visit.open({ viewport: { width: 1366, height: 650 } });
+  await page.goto(LESSON);
+  await visit.prompt();
+  const [first, second] = [page.locator("[data-run]").nth(0), page.locator("[data-run]").nth(1)];
+  await visit.type("etcdctl member list");
+  await visit.shows("started, m3");
+  await first.locator(".run-button").dblclick();
+  await visit.shows("OK");
+  await second.locator(".run-button").click();
+  await second.locator("+ .answer[open]").waitFor();
+  assert.equal(await page.locator(".step-notice").count(), 0);
+
+  const third = page.locator("[data-run]").nth(2);
+  await third.evaluate((figure) => figure.scrollIntoView({ block: "center" }));
+  await drawn(page);
+  const top = async () => Math.round((await third.boundingBox())?.y ?? -1);
+  const before = await top();
+  await visit.type("lab kill m1; echo '<b>'");
+  await visit.shows("m1 is killed");
+  await page.reload();
+  await page.getByText("Welcome back").waitFor();
+  assert.ok(Math.abs((await top()) - before) <= 2, `from ${before} to ${await top()}`);
+  assert.equal(await page.locator(".was-run").count(), 2);
+  await third.locator(".run-button").click();
+  assert.equal(await third.locator("kbd").innerText(), "lab kill m1; echo '<b>'");
+  await press(third, "Restore and run");
+  await third.getByText("Restored to the start of this step.").waitFor();
+  await visit.until("all members run", async () => (await running(page)) === 3);
+});
+
+test("on a phone, restoring a step keeps the attempt at an exercise", async () => {
+  const page = await visit.open(PHONE);
+  await page.goto(LESSON);
+  await page.locator('[data-start-exercise="kill-the-leader"]:enabled').tap();
+  await page.locator(".task.is-running").waitFor({ state: "attached" });
+  await page.getByRole("button", { name: "Lesson", exact: true }).tap();
+  const first = page.locator("[data-run]").first();
+  await first.locator(".run-button").tap();
+  await first.getByText("An exercise is running").waitFor();
+  await shot(page, "phone");
+  await press(first, "Restore and run");
+  await first.getByText("Finished", { exact: true }).waitFor();
+  assert.equal(await page.locator(".task.is-running").count(), 0);
+  await shot(page, "phone-restored");
+  await press(first, "Back to my own run");
+  await page.locator(".task.is-running").waitFor({ state: "attached" });
+});
