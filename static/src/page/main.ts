@@ -200,9 +200,9 @@ class Bench {
       this.workshop.restoring.value = false;
     }
     this.arrived.value = true;
-    // Someone who opens an exercise from an LMS would otherwise type into the lesson's lab, which earns no grade.
+    // Someone who opens an exercise from an LMS or the review would otherwise type into the lesson's lab.
     const launched = new URLSearchParams(location.search).get("start");
-    if (launched !== null && this.workshop !== null && this.list?.begun.value === false && !cameBack()) {
+    if (launched !== null && this.list?.begun.value === false && !cameBack()) {
       void this.startTask(launched);
     }
   }
