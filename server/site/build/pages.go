@@ -116,6 +116,8 @@ type Lesson struct {
 	Exercises      []*Exercise
 	Terms          []Term // of the glossary, that the text marks
 	EtcdVersion    string // of the real etcd on which all its blocks ran, if they did
+	HiddenControls string // see [content.Meta]
+	MainExercise   string // the ID of the exercise for which its controls were also chosen
 }
 
 // Term is a word of the glossary, explained.
@@ -520,6 +522,7 @@ func (b *builder) lesson(i int) *Lesson {
 	l := b.lessons[i]
 	lesson := &Lesson{Card: b.card(i), Members: l.Members, HTML: template.HTML(l.HTML), Contents: l.Contents}
 	lesson.EtcdVersion = verified.EtcdVersion(l)
+	lesson.HiddenControls, lesson.MainExercise = l.HiddenControls, l.Exercise
 	if i > 0 {
 		previous := b.card(i - 1)
 		lesson.Previous = &previous
