@@ -234,12 +234,12 @@ export class Lab extends Listeners {
   }
 
   /** Like look, but without waiting for the next frame. Returns false if the run cannot be rewound now. */
-  turnTo(micros: number): boolean {
+  turnTo(micros: number, upTo?: number): boolean {
     if (!this.canRewind) {
       return false;
     }
     this.pause();
-    this.view.turn(micros);
+    this.view.turn(micros, upTo);
     return true;
   }
 

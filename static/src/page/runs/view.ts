@@ -151,15 +151,15 @@ export class View {
     this.wanted = Math.max(this.history.begin, micros);
   }
 
-  /** turn shows an instant at once; from the end on it is the head. */
-  turn(micros: number): void {
+  /** turn shows an instant at once; from the end on it is the head. `upTo` stops within the instant, after that many events. */
+  turn(micros: number, upTo?: number): void {
     this.wanted = null;
     const now = Math.max(this.history.begin, micros);
     if (now >= this.end) {
       this.toHead();
       return;
     }
-    const count = this.history.indexAfter(now);
+    const count = upTo ?? this.history.indexAfter(now);
     this.past = { now, count };
     this.state = this.history.stateAt(count);
     this.pace.toPast();

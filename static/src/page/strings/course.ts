@@ -70,6 +70,14 @@ export const course = {
         ["Home End", "Start and end of the run"],
       ],
     },
+    {
+      where: "In Walk me through it",
+      keys: [
+        ["← →", "Previous or next step"],
+        ["Home End", "First or last step"],
+        ["Esc", "Return to the present"],
+      ],
+    },
   ],
 
   // Predictions.
