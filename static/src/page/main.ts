@@ -32,6 +32,7 @@ import { MemberMenu, MenuView } from "./panels/menu.tsx";
 import { Overlay } from "./panels/overlay.tsx";
 import { StageHead, StageTwin } from "./panels/summary.tsx";
 import { bindTimeKeys, TimeBar, TimeEnd, TimeNote } from "./panels/timebar.tsx";
+import { bindControls, showAllControls } from "./panels/visibility.ts";
 import { PreludeTransport } from "./prelude.ts";
 import type { RunbookActions } from "./runbook/runbook.tsx";
 import { type Found, Keeper } from "./runs/keeper.ts";
@@ -135,6 +136,7 @@ class Bench {
     this.layout = layout;
     bindDockKeys(dock, layout);
     bindEvidence(dock, layout);
+    bindControls(lab);
     const returning = {
       offered: this.offered,
       openOffered: () => this.openOffered(),
@@ -280,6 +282,7 @@ class Bench {
   /** openRun shows a run that somebody shared, with its exercise if this page has it. `review` shows an exam's explanations. */
   openRun(recording: Recording, at: number | null, review = false): void {
     this.lab.following.value = null; // a followed run would replace it
+    showAllControls();
     this.playback?.stop();
     this.list?.adopt(recording.exercise?.id ?? null);
     void this.showOwn(recording);

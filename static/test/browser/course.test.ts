@@ -82,9 +82,18 @@ test("a word of the glossary explains itself by focus, pointer and click, and Es
   assert.equal(page.url(), lesson);
 });
 
+/** Opens the lesson as if its first prediction had no choices, as in many custom lessons. */
+async function openWithFreeTextPrediction(): Promise<void> {
+  await visit.page.route(lesson, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: (await response.text()).replace(/<ul class="choices">.*?<\/ul>/s, "") });
+  });
+  await visit.page.goto(lesson);
+}
+
 test("a prediction is committed, its block runs, both stand side by side, and it is kept", async () => {
   const { page } = visit;
-  await page.goto(lesson);
+  await openWithFreeTextPrediction();
   await visit.prompt();
   await visit.type("etcdctl put name John");
   await visit.shows("OK");
@@ -95,7 +104,7 @@ test("a prediction is committed, its block runs, both stand side by side, and it
   await question.getByRole("textbox").press("Enter");
   await question.getByRole("button", { name: "Yes" }).waitFor();
   assert.match((await question.locator(".compare dl").first().textContent()) ?? "", /on all three/);
-  assert.match((await question.locator(".compare pre").textContent()) ?? "", /m1:\nname\nJohn\nm2:\nname\nJohn\nm3:\nname\nJohn/);
+  assert.match((await question.locator(".compare pre").textContent()) ?? "", /name\nJohn\nname\nJohn\nname\nJohn/);
   await question.getByRole("button", { name: "Yes" }).click();
   await page.reload();
   await question.getByText("You were right.").waitFor();
@@ -120,7 +129,7 @@ test("a prediction whose block is interrupted stays open", async () => {
 
 test("what answers a prediction is not there before it: not to read, to hear or to find", async () => {
   const { page } = visit;
-  await page.goto(lesson);
+  await openWithFreeTextPrediction();
   await visit.prompt();
   const question = page.locator("[data-predict]").first();
   const answer = page.locator("[data-run] + .answer").first();
@@ -186,6 +195,7 @@ test("the exercise that is read is the one that the button beside the lab starts
   await page.goto(`${site}/lessons/certificates/#exercise-tls-rotation`);
   const shown = async (id: string) => page.waitForFunction((id) => document.querySelector<HTMLSelectElement>(".checklist-choice")?.value === id, id);
   await shown("tls-rotation");
+  await page.locator(".toc summary").click();
   await page.locator(".toc a[href='#exercise-tls-expired']").click();
   await shown("tls-expired");
   await page.locator("h1").scrollIntoViewIfNeeded();

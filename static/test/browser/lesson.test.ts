@@ -147,15 +147,15 @@ test("a phone has text, lab and exercise in turn, and nothing sticks out", async
   await page.getByRole("button", { name: "Lesson", exact: true }).tap();
   await page.getByText("Skip the prediction").first().tap();
   assert.deepEqual(await page.evaluate(brokenWords), []);
-  const block = page.locator("[data-run]", { hasText: "endpoint status" }).first();
+  const block = page.locator("[data-run]", { hasText: "lab status" }).first();
   await block.locator(".run-button").tap();
   await block.getByText("Finished", { exact: true }).waitFor();
   const output = block.getByRole("group", { name: "Output" });
-  assert.match(await output.innerText(), /leader: true/);
+  assert.match(await output.innerText(), /up +leader/);
   assert.ok(await output.evaluate((box) => box.scrollWidth > box.clientWidth && box.clientWidth < 360));
   assert.deepEqual(await visit.violations(), []);
   await block.getByRole("button", { name: "Open the Lab tab" }).tap();
-  await visit.shows("10.0.0.13");
+  await visit.shows("no faults");
 
   // A block must not become the rest of an unfinished command.
   await visit.type("for i in 1 2; do");
