@@ -217,6 +217,34 @@ paths:
         "422": { description: "The text is not valid for this item.", $ref: "#/components/responses/Error" }
         "507": { description: "The disk or a quota is full.", $ref: "#/components/responses/Error" }
         default: { $ref: "#/components/responses/Error" }
+  /api/v1/class/answers/{exercise}:
+    parameters: [{ $ref: "#/components/parameters/Exercise" }]
+    post:
+      summary: Report an answer to a question of a lesson
+      description: >-
+        The item is `lesson:` and a lesson's ID. Only the learner's first answer to each question is stored, and none is graded.
+        A written question needs `choice`, which the server marks. A generated puzzle needs `right`.
+      operationId: saveAnswer
+      tags: [workshops]
+      security: [{ session: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [question]
+              properties:
+                question: { type: string, description: "The question's ID, without the lesson and the dot." }
+                choice: { type: integer, description: "Counted from 0, in the order of the lesson's source." }
+                right: { type: boolean }
+      responses:
+        "200":
+          description: This answer or an earlier one is stored.
+          content:
+            application/json: { schema: { type: object, properties: { saved: { const: true } } } }
+        "422": { description: "The lesson has no such question or choice.", $ref: "#/components/responses/Error" }
+        default: { $ref: "#/components/responses/Error" }
   /api/v1/class/exam:
     post:
       summary: Start or end an exam attempt
@@ -432,7 +460,7 @@ components:
     token: { type: http, scheme: bearer }
     session: { type: apiKey, in: cookie, name: quorumlab_class }
   parameters:
-    Exercise: { name: exercise, in: path, required: true, description: "The exercise's ID. Work and drafts also accept `lesson:` and a lesson's ID.", schema: { type: string }, example: kill-the-leader }
+    Exercise: { name: exercise, in: path, required: true, description: "The exercise's ID. Work, drafts and answers also accept `lesson:` and a lesson's ID.", schema: { type: string }, example: kill-the-leader }
   responses:
     Error:
       description: The request failed.

@@ -1,12 +1,15 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import type { Recording } from "../src/core/recording.ts";
+import type { Status } from "../src/page/class/status.ts";
 
 Object.assign(globalThis, {
   document: { baseURI: "http://lab/", documentElement: { lang: "en", getAttribute: () => null } },
   location: { search: "?class=1&learner=ana" },
 });
 const { discard, enqueue, flush, retryAll, waiting } = await import("../src/page/class/outbox.ts");
+const { reportAnswer } = await import("../src/page/class/answers.ts");
+const { status } = await import("../src/page/class/status.ts");
 test.mock.timers.enable({ apis: ["setTimeout"] });
 
 type Sent = { path: string; learner: string | null; run: string; from: number; superseded: boolean };
@@ -64,6 +67,30 @@ test("an exam ends only after its work has arrived", async () => {
     sent.map(({ path }) => path),
     ["scripts/task", "exam"],
   );
+});
+
+const assignElections = () => (status.value = { items: [{ key: "lesson:elections" }] } as unknown as Status);
+
+test("the first answer in an assigned lesson waits for the server, and does not delay the end of an exam", async () => {
+  serve(({ path }) => (path === "exam" ? undefined : failure(503)));
+  assignElections();
+  reportAnswer("elections.q1", false, 2);
+  reportAnswer("elections.q1", true, 0);
+  reportAnswer("watches.q1", true, 0);
+  enqueue("exam", { kind: "exam", body: { finish: "attempt" } });
+  await flush();
+  assert.deepEqual(keys(), ["lesson:elections"]);
+  serve(() => undefined);
+  await retryAll();
+  assert.deepEqual(sent, [{ path: "answers/lesson:elections", learner: "ana", question: "q1", choice: 2, right: false }]);
+});
+
+test("an answer that an older server refuses is dropped", async () => {
+  serve(() => failure(404));
+  assignElections();
+  reportAnswer("elections.q1", false, 2);
+  await flush();
+  assert.deepEqual([sent.length, keys()], [1, []]);
 });
 
 for (const code of ["device", "diverged", "gap"]) {

@@ -130,7 +130,7 @@ func (r *rooms) start(
 	if err != nil {
 		return err
 	}
-	lessons, err := readingsOf(own)
+	lessons, questions, err := readingsOf(own)
 	if err != nil {
 		return err
 	}
@@ -144,6 +144,7 @@ func (r *rooms) start(
 	server, err := web.New(web.Config{
 		Store: database, Judging: (*queue.Judging)(judging), Lab: current.SHA256, Tasks: tasksOf(all, exam), Lessons: lessons,
 		ExamMinutes: examMinutes, Frame: frame, Listens: r.listens, URL: r.public, Log: r.log, Tool: syncer.Tool, SignIn: r.signIn,
+		Questions: questions,
 	})
 	if err != nil {
 		return err
@@ -323,13 +324,15 @@ func lessonsOf(own *ownCourse) []content.Folder {
 	return append([]content.Folder{{FS: content.Embedded(), Name: "content"}}, own.lessons...)
 }
 
-// readingsOf are the lessons that a workshop may name.
-func readingsOf(own *ownCourse) (all []class.Reading, err error) {
+// readingsOf are the lessons that a workshop may name, and their marked questions by lesson ID.
+func readingsOf(own *ownCourse) (all []class.Reading, questions map[string][]content.Question, err error) {
 	lessons, err := content.Course(lessonsOf(own)...)
+	questions = map[string][]content.Question{}
 	for _, l := range lessons {
 		all = append(all, class.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes})
+		questions[l.ID] = l.Questions
 	}
-	return all, err
+	return all, questions, err
 }
 
 var errNoData = errors.New("--data is required: use the same directory as for `serve --data`. " +

@@ -80,7 +80,7 @@ func (s *Store) eraseRows(ctx context.Context, workshopID string, do func(*sql.T
 	return err
 }
 
-// deleteEntries deletes the learner entries that a subquery selects, with all their rows.
+// deleteEntries deletes the learner entries that a subquery selects, with all their rows. Their answers cascade.
 func deleteEntries(tx *sql.Tx, entries, id string) error {
 	statements := []string{
 		"DELETE FROM inputs WHERE work IN (SELECT id FROM works WHERE learner IN " + entries + ")",

@@ -21,6 +21,8 @@ type progressFile struct {
 	Lessons   map[string]string         `json:"lessons"`
 	Drafts    map[string]string         `json:"drafts"` // the scripts of runbooks
 	Notes     []*store.Note             `json:"notes,omitempty"`
+	// FirstAnswers is not the site's "answers", which are a review schedule.
+	FirstAnswers []workshop.Answer `json:"firstAnswers,omitempty"`
 	// ExamCommands replaces the runs of sealed tasks, because a run contains its task.
 	ExamCommands map[string][]string `json:"examCommands,omitempty"`
 
@@ -97,6 +99,9 @@ func (c *call) exportMyWork() error {
 		}
 	}
 	if file.Notes, err = c.Store.Notes(c.ctx(), c.who.Learner); err != nil {
+		return err
+	}
+	if file.FirstAnswers, err = c.Store.FirstAnswers(c.ctx(), c.who.Learner); err != nil {
 		return err
 	}
 	if file.Certificate, err = c.exportCertificate(); err != nil {

@@ -178,6 +178,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		exam     = "POST /api/v1/class/exam"
 		solution = "POST /api/v1/class/solutions/kill-the-leader"
 		draft    = "/api/v1/class/drafts/a-runbook"
+		answer   = "POST /api/v1/class/answers/lesson:elections"
 		receipts = "POST /api/v1/class/receipts"
 		broken   = "{broken}"
 	)
@@ -266,6 +267,8 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"Bob", "GET " + draft, "", 200, ""},
 		{"Bob", "POST " + draft, `{"text":"x"}`, 200, ""},
 		{"Bob", "POST " + draft, `{"text":7}`, 422, ""},
+		{"Bob", answer, `{"question":"1","choice":0}`, 200, ""},
+		{"Bob", answer, `{"question":"1","choice":9}`, 422, ""},
 		{"Bob", runs, "{recording}", 507, "UPDATE learners SET bytes = 1000000000"},
 		{"Bob", scripts, `{"script":"more"}`, 507, "DELETE FROM submissions WHERE id LIKE 'x%'"},
 		{"Bob", "POST " + work, `{"run":"` + RunID + `","from":3,"take":true,"inputs":[[99,{"type":"eof"}]]}`, 507, ""},

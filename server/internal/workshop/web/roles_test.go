@@ -151,6 +151,8 @@ var access = []struct{ route, body, comes string }{
 	{"GET /class/w/{id}/staff", "", staffRead},
 	{"GET /class/w/{id}/review", "", staffRead},
 	{"GET /class/w/{id}/statistics", "", staffRead},
+	{"GET /class/w/{id}/questions", "", staffRead},
+	{"POST /api/v1/class/answers/lesson:elections", `{"question":"1","choice":0}`, "401 done done done 401 401 401 401"},
 	{"GET /class/w/{id}/compare?runs={run}", "", staffRead},
 	{"GET /class/w/{id}/people/{learner}", "", staffRead},
 	{"GET /class/w/{id}/runs/{work}", "", staffRead},
@@ -249,7 +251,8 @@ func newTown(t *testing.T) *town {
 		script.Script = true
 		exam, err := ExamEdition()
 		must(err)
-		w, err := s.NewWorkshop(ctx, of, workshop.Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64), nil, []*workshop.Edition{e, script, exam})
+		w, err := s.NewWorkshop(ctx, of, workshop.Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64),
+			[]string{"elections"}, []*workshop.Edition{e, script, exam})
 		must(err)
 		must(s.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
 		ids := map[string]string{"{id}": w.ID, "{code}": w.Code}

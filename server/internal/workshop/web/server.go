@@ -16,6 +16,7 @@ import (
 
 	"github.com/labstack/echo/v4"
 
+	"quorumlab/content"
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/internal/sso"
@@ -57,6 +58,8 @@ type Config struct {
 
 	Tool   *lti.Tool     // if nil, the server makes its own
 	SignIn *sso.Provider // nil without single sign-on
+
+	Questions map[string][]content.Question // the marked questions, by lesson ID
 }
 
 // Server answers below /class/, /join, /my/, /lti/ and /oidc/.

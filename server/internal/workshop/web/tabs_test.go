@@ -21,10 +21,10 @@ func TestTabsShowTheCurrentGroup(t *testing.T) {
 			t.Errorf("%q has the tabs %q, want %q", page, got, want)
 		}
 	}
-	expect("", "*Board Grades People Content Settings *Progress Live Join")
+	expect("", "*Board Grades People Content Settings *Progress Questions Live Join")
 	expect("/review", "Board *Grades People Content Settings *Gradebook Weights LMS Statistics")
 	expect("/staff", "Board Grades *People Content Settings Learners Groups *Staff")
 	expect("/items", "Board Grades People *Content Settings")
 	c.Staff("/items/add", "exam=1")
-	expect("/wall", "*Board Grades People Content Settings Progress Exam Live *Join")
+	expect("/wall", "*Board Grades People Content Settings Progress Questions Exam Live *Join")
 }

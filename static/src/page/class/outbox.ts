@@ -88,7 +88,8 @@ function reload(): void {
 
 /** The end of an exam waits for the work before it, which would otherwise arrive too late to count. */
 function isReady(upload: Waiting, index: number, all: readonly Waiting[]): boolean {
-  const blocks = (earlier: Waiting): boolean => earlier.learner === upload.learner && !isRefused(earlier);
+  const blocks = (earlier: Waiting): boolean =>
+    earlier.learner === upload.learner && earlier.kind !== "answers" && !isRefused(earlier);
   return !paused.has(upload.id) && !(upload.kind === "exam" && all.slice(0, index).some(blocks));
 }
 
@@ -118,7 +119,7 @@ async function send(id: string): Promise<void> {
   }
   // An upload counts as waiting until the status reflects it, so the page never shows an outdated result as final.
   const item = upload?.learner === member() ? itemOf(upload.key) : undefined;
-  const routine = upload?.kind === "work" || upload?.kind === "drafts";
+  const routine = upload?.kind === "work" || upload?.kind === "drafts" || upload?.kind === "answers";
   const outdated = item?.status === "" || (item?.state === "verified" && !item.done) || problems.has(id);
   if (upload?.learner === member() && (!routine || outdated)) {
     await refreshStatus();

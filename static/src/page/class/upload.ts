@@ -27,6 +27,7 @@ export type Payload =
   | { readonly kind: "runs"; readonly body: Recording; readonly attempt?: string | undefined }
   | { readonly kind: "scripts"; readonly body: { script: string } }
   | { readonly kind: "drafts"; readonly body: { text: string; edited: number } }
+  | { readonly kind: "answers"; readonly body: { question: string; choice: number; right: boolean } }
   | { readonly kind: "exam"; readonly body: { finish: string; reopenings?: number } };
 
 export type Upload = Payload & {
@@ -63,6 +64,10 @@ export function deliver(upload: Upload): Promise<Reply<unknown>> {
     case "exam": // an attempt that the server has lost needs no end
       return request(kind, body, learner).then((reply) =>
         reply.error?.code === "not-found" ? { status: 200, body: {}, error: null } : reply,
+      );
+    case "answers": // not graded, so one that an older server or a changed lesson refuses is dropped
+      return request(`${kind}/${key}`, body, learner).then((reply) =>
+        [404, 405, 422].includes(reply.status) ? { status: 200, body: {}, error: null } : reply,
       );
     default:
       return request(`${kind}/${key}`, body, learner);
