@@ -47,7 +47,7 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd \
-        bench bench-ratio bench-grading bench-waiting bench-up bench-class shots pictures lighthouse frames \
+        bench bench-ratio bench-grading bench-waiting bench-steps bench-up bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         lint lint-go lint-web lint-api local site-builder server-packages node-version FORCE
 
@@ -126,7 +126,7 @@ export JOBS LEVEL
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
 
 # Servers that tests start must not use a real database.
-test test% prove bench bench-waiting bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% prove bench bench-waiting bench-steps bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
@@ -286,8 +286,9 @@ bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs 
 	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench BesideEtcd -benchtime 1x
 
 BASELINE_77B := dist/quorumlab-77b16443
-$(BASELINE_77B):
-	tree=$$(mktemp -d) && git archive 77b16443 | tar -x -C $$tree && $(MAKE) -s -C $$tree build QUICK=1 && \
+BASELINE_13B := dist/quorumlab-13b49b9a
+$(BASELINE_77B) $(BASELINE_13B): dist/quorumlab-%:
+	tree=$$(mktemp -d) && git archive $* | tar -x -C $$tree && $(MAKE) -s -C $$tree build QUICK=1 && \
 	  mv $$tree/dist/quorumlab $@ && rm -rf $$tree
 
 bench-waiting: build $(BASELINE_77B)  ## Measure reloads, branches, grading and play, as ratios; needs Linux
@@ -295,6 +296,9 @@ bench-waiting: build $(BASELINE_77B)  ## Measure reloads, branches, grading and 
 	@cd server/cmd/quorumlab && BASELINE=$(abspath $(BASELINE_77B)) $(GO) test -count=1 -timeout 30m -run '^TestWaiting$$'
 	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
 	@node dist/compare.js dist/lab.wasm server/released/77b1644/lab.wasm.br
+
+bench-steps: build $(BASELINE_13B)  ## Measure a lesson's first prompt and the restore of a step, as ratios
+	@node static/test/run.mjs restoring $(BASELINE_13B)
 
 bench-grading: dist/lab.wasm $(STATIC_NPM)  ## Compare the grading engines in runs per CPU-second
 	@$(GO) run ./server/cmd/benchgrading

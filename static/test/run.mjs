@@ -11,6 +11,7 @@
 //   node static/test/run.mjs opening     test/opening.mjs, on the served site
 //   node static/test/run.mjs paging      test/paging.mjs, on the served site
 //   node static/test/run.mjs waiting     test/waiting.mjs, on the served site
+//   node static/test/run.mjs restoring   test/restoring.mjs, on the served site
 //
 // More words select test files, by name without .test.ts or by path. --name PATTERN selects tests in them.
 // Without files, LEVEL=quick or LEVEL=slow runs one level (docs/building.md). JOBS files run at a time.
@@ -243,6 +244,10 @@ function paging(numbers) {
   return withSite(join(root, "static/test/paging.mjs"), numbers);
 }
 
+function restoring(baseline) {
+  return withSite(join(root, "static/test/restoring.mjs"), baseline);
+}
+
 function waiting(baseline) {
   return withSite(join(root, "static/test/waiting.mjs"), baseline);
 }
@@ -259,7 +264,7 @@ function bench() {
   return 0;
 }
 
-const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting };
+const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting, restoring };
 
 function parseCommandLine() {
   try {

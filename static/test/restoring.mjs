@@ -1,0 +1,60 @@
+// Measures a lesson's first prompt, and the wait for one of its steps to be restored:
+//
+//   node static/test/run.mjs restoring BASELINE
+//
+// BASELINE is the quorumlab binary whose first prompt is compared.
+
+import { median, print, repeat, withBaseline, withLearner } from "./learner.mjs";
+
+const site = process.env.QUORUMLAB_URL;
+const FIRST_LESSON = "/lessons/leader-and-followers/";
+const LESSONS = { "three members": FIRST_LESSON, "three control plane nodes": "/lessons/topologies/" };
+const VISITS = 9;
+const READING_MS = 3000;
+
+/** Returns the milliseconds until a block's starting state is restored. */
+async function restore(page, block) {
+  await page.waitForTimeout(READING_MS);
+  await block.locator(".run-button").dispatchEvent("click");
+  const button = block.getByRole("button", { name: "Restore and run", exact: true });
+  return button.evaluate(async (element) => {
+    const [figure, start] = [element.closest("figure"), performance.now()];
+    element.click();
+    while (figure.querySelector(".is-restored") === null) {
+      await new Promise(requestAnimationFrame);
+    }
+    return performance.now() - start;
+  });
+}
+
+for (const [name, lesson] of Object.entries(LESSONS)) {
+  await withLearner(site + lesson, async (learner) => {
+    await learner.firstPrompt(); // fills the browser's cache
+    const first = await repeat(() => learner.firstPrompt());
+    const { page } = learner;
+    await page.evaluate(() => {
+      for (const answer of document.querySelectorAll(".answer")) {
+        answer.open = true;
+      }
+    });
+    const last = page.locator(".text > .prose [data-run]").last();
+    const again = async () => {
+      const ms = await restore(page, last);
+      await page.waitForTimeout(READING_MS);
+      await page.locator(".xterm-helper-textarea").press("Control+C");
+      await learner.command(); // its $(( )) also counts as leaving the lesson's steps
+      return ms;
+    };
+    print(`Restore an unvisited last step, ${name}`, await again(), first, "ms", "first prompt");
+    print(`Restore a visited step, ${name}`, await repeat(again), first, "ms", "first prompt");
+  });
+}
+
+await withBaseline(process.argv[2], async (baseline) => {
+  const [now, before] = [[], []];
+  for (let visit = 0; visit < VISITS; visit++) {
+    now.push(await withLearner(site + FIRST_LESSON, (learner) => learner.firstPrompt()));
+    before.push(await withLearner(baseline + FIRST_LESSON, (learner) => learner.firstPrompt()));
+  }
+  print("First prompt of a first visit", median(now), median(before), "ms", "baseline");
+});
