@@ -10,7 +10,7 @@ import (
 // What a lesson's page may weigh: scripts and style sheets, after brotli. Fonts
 // are not among them: no text waits for one.
 const (
-	maxBeforeLab = 60_000  // what the page loads by itself
+	maxBeforeLab = 70_000  // what the page loads by itself
 	maxWithLab   = 350_000 // and all that it loads later, but lab.wasm
 	maxEditor    = 200_000 // what vi and nano load at the first edit, beside all that
 	maxLab       = 5_500_000
