@@ -121,6 +121,7 @@ test("a prediction whose block is interrupted stays open", async () => {
   await question.locator("+ [data-run] code").first().evaluate((code) => code.replaceChildren("echo waiting; cat"));
   await question.locator("[data-right] input").check();
   await question.getByRole("button", { name: "Submit and run" }).click();
+  await page.getByRole("button", { name: "Run anyway" }).click();
   await visit.shows("waiting");
   await page.locator(".xterm-helper-textarea").press("Control+c");
   await question.getByText("The commands were interrupted").waitFor();
@@ -139,6 +140,7 @@ test("what answers a prediction is not there before it: not to read, to hear or 
   assert.equal(await page.evaluate(() => (window as unknown as { find(text: string): boolean }).find("All three have it")), false);
   await question.getByRole("textbox").fill("on two");
   await question.getByRole("button", { name: "Submit and run" }).click();
+  await page.getByRole("button", { name: "Restore and run" }).click();
   await question.getByRole("button", { name: "No", exact: true }).waitFor();
   await told.waitFor();
   assert.match(await page.locator("#text").ariaSnapshot(), /All three have it/);
@@ -160,6 +162,7 @@ test("a prediction may be skipped, by keyboard, and by running its block", async
   assert.ok(await first.evaluate((element) => element === document.activeElement));
   assert.equal(await second.getByText("forwarded it to the dead leader").isVisible(), false);
   await page.locator("[data-run]:has(+ .answer) .run-button").nth(1).click();
+  await page.getByRole("button", { name: "Restore and run" }).click();
   await second.getByText("forwarded it to the dead leader").waitFor();
 });
 
@@ -184,7 +187,11 @@ test("a choice is judged by the page", async () => {
   const right = await question.locator(".choices > li").evaluateAll((items) => items.findIndex((item) => "right" in (item as HTMLElement).dataset));
   await choices.nth(right === 0 ? 1 : 0).check();
   await question.getByRole("button", { name: /Submit/ }).click();
+  await page.getByRole("button", { name: "Restore and run" }).click();
   await question.getByText("Not this time").waitFor();
+  assert.equal(await question.locator(".choice-why:visible").count(), 2);
+  await question.getByRole("button", { name: "Explain the other choices" }).click();
+  assert.equal(await question.locator(".choice-why:visible").count(), await choices.count());
   assert.equal(await question.locator(".is-wrong").count(), 1);
   assert.equal(await question.locator(".is-right").count(), 1);
   assert.ok(await choices.first().isDisabled());
@@ -321,7 +328,7 @@ test("on paper a lesson is its text, with what was folded, and without the lab",
   await page.emulateMedia({ media: "print" });
   assert.equal(await page.locator("#lab").isVisible(), false);
   assert.equal(await page.locator(".top").isVisible(), false);
-  assert.ok(await page.getByText("No guarantee is broken").isVisible());
+  assert.ok(await page.locator(".question-key dd").first().isVisible());
   const pdf = await page.pdf({ format: "A4" });
   assert.ok(pdf.length > 20_000);
 });

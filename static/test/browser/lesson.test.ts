@@ -149,6 +149,7 @@ test("a phone has text, lab and exercise in turn, and nothing sticks out", async
   assert.deepEqual(await page.evaluate(brokenWords), []);
   const block = page.locator("[data-run]", { hasText: "lab status" }).first();
   await block.locator(".run-button").tap();
+  await block.getByRole("button", { name: "Restore and run" }).tap();
   await block.getByText("Finished", { exact: true }).waitFor();
   const output = block.getByRole("group", { name: "Output" });
   assert.match(await output.innerText(), /up +leader/);
@@ -162,6 +163,7 @@ test("a phone has text, lab and exercise in turn, and nothing sticks out", async
   await visit.until("the continuation prompt", async () => (await visit.lines()).at(-1) === ">");
   await page.getByRole("button", { name: "Lesson", exact: true }).tap();
   await block.locator(".run-button").tap();
+  await block.getByRole("button", { name: "Run anyway" }).tap();
   await block.getByText(/^Finished/).waitFor();
   assert.equal(await block.locator(".run-state p").innerText(), "Finished");
 });

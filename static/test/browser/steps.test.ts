@@ -58,7 +58,7 @@ test("a prediction is marked only from its step's state, which can be restored a
 
   await press(block, "Restore and run again");
   await question.getByText("You got it.").waitFor();
-  assert.equal(await running(page), 2);
+  await visit.until("one member is down", async () => (await running(page)) === 2);
   await shot(page, "restored");
   await press(block, "Back to my own run");
   await visit.until("the learner's own run", async () => (await running(page)) === 1);
@@ -91,7 +91,7 @@ test("looking around changes nothing, an experiment is named, and a reload retur
   await third.locator(".run-button").click();
   assert.equal(await third.locator("kbd").innerText(), "lab kill m1; echo '<b>'");
   await press(third, "Restore and run");
-  await third.getByText("Restored to the start of this step.").waitFor();
+  await third.getByText("starting state was restored").waitFor();
   await visit.until("all members run", async () => (await running(page)) === 3);
 });
 

@@ -16,6 +16,7 @@ import { keepPrediction, readProgress } from "../storage.ts";
 import { steps as stepText } from "../strings/steps.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
+import { FoldedOutput } from "./folded.tsx";
 
 /** Of what a block has printed, the last so many lines stand beside the prediction. */
 const SHOWN_LINES = 14;
@@ -85,6 +86,11 @@ class PredictionBlock {
 
   get runs(): boolean {
     return this.step !== undefined;
+  }
+
+  /** Whether its block waits for the learner to choose the state that it runs from. */
+  get asks(): boolean {
+    return this.step?.notice.value?.is === "question";
   }
 
   /** Whether a choice has an explanation that is not shown. */
@@ -238,7 +244,7 @@ function PredictView({ block }: { block: PredictionBlock }) {
       return (
         <div class="compare" role="status">
           <Said answer={stage.answer} hidden={block.choices.length > 0} />
-          <p class="compare-wait">{strings.predictRunning}</p>
+          <p class="compare-wait">{block.asks ? stepText.chooseBelow : strings.predictRunning}</p>
         </div>
       );
     case "unmarked":
@@ -338,7 +344,7 @@ function Happened({ output }: { output: string }) {
     <dl>
       <dt>{strings.predictHappened}</dt>
       <dd>
-        {text === "" ? <p>{strings.predictSilent}</p> : <pre tabIndex={0} dir="ltr">{lines.length > SHOWN_LINES ? `…\n${text}` : text}</pre>}
+        {text === "" ? <p>{strings.predictSilent}</p> : <pre tabIndex={0} dir="ltr"><FoldedOutput output={lines.length > SHOWN_LINES ? `…\n${text}` : text} /></pre>}
       </dd>
     </dl>
   );

@@ -21,13 +21,14 @@ export const steps = inLocale({
   loading: "Waiting for the lab to load…",
   restoring: (done: number, of: number) =>
     done < of ? `Restoring: running earlier step ${done + 1} of ${of}…` : "Restoring…",
-  restored: "Restored to the start of this step.",
+  restored: "The step’s starting state was restored.",
   backToOwn: "Back to my own run",
   failed: "This step could not be restored, because the lab stopped or an earlier step did not finish.",
   differs: "The output differs from what the lesson describes.",
   disturbed: "This step ran from a different state, so its result may differ from the text.",
   restoreAndRepeat: "Restore and run again",
   notMarked: "Your prediction was not marked, because this run is not the case that it asks about.",
+  chooseBelow: "Choose below how to run the step.",
   otherChoices: "Explain the other choices",
   chooseFirst: "Select an answer first. A guess is fine.",
 } as const);
