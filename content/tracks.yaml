@@ -8,6 +8,37 @@
     - lesson: log-replication
     - lesson: quorum-table
 
+- id: consensus
+  title: Consensus in depth
+  summary: Cause elections and partitions, and learn why Raft loses no acknowledged write.
+  steps:
+    - lesson: put-and-get
+    - lesson: single-point-of-failure
+    - lesson: leader-and-followers
+    - lesson: ask-any-member
+    # Elections, logs and reads
+    - lesson: elections
+    - exercise: pre-vote
+    - lesson: log-replication
+    - lesson: consistency
+    - exercise: stale-read
+    # Majorities and safety
+    - lesson: quorum-table
+    - lesson: two-members
+    - lesson: quorum-and-partitions
+    - exercise: split-six
+    - lesson: odd-and-even
+    - lesson: no-split-brain
+    - exercise: unknown-write
+    - lesson: raft-safety
+    # Clients
+    - lesson: transactions
+    - exercise: compare-and-swap
+    - lesson: watches
+    - lesson: leases-and-locks
+    - exercise: lease-expiry
+    - lesson: failover-clients
+
 - id: cka
   title: Control planes for the CKA
   summary: >-
@@ -30,6 +61,9 @@
     - exercise: friday-certificate
     - lesson: deployments
     - lesson: node-maintenance
+    # Upgrading and extending a cluster
+    - lesson: upgrades
+    - lesson: custom-resources
     # Recovering a control plane
     - lesson: backup-and-restore
     - exercise: verified-backup
@@ -49,6 +83,8 @@
     - exercise: replace-dead-member
     - lesson: grow-and-shrink
     - exercise: add-a-learner
+    - lesson: ports
+    - lesson: start-a-member
     - lesson: certificates
     - exercise: tls-rotation
     - lesson: install-etcd
@@ -71,6 +107,8 @@
     - exercise: upgrade-etcd
     - lesson: kubeadm-ha
     - exercise: kubeadm-stacked
+    - lesson: kubeadm-external-etcd
+    - lesson: secrets-at-rest
     - lesson: scheduled-backups
     - exercise: schedule-backups
     - lesson: failure-scenarios

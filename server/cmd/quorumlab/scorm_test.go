@@ -99,7 +99,7 @@ func TestSCORMFlagErrors(t *testing.T) {
 		"--track: expected the ID of a track":  {"--scorm", file, "--track", ""},
 		"a file name that ends in .zip":        {"--scorm", "--track=raft"},
 
-		`--track: unknown track "none"; the tracks are raft, cka, production`: {"--scorm", file, "--track", "none"},
+		`--track: unknown track "none"; the tracks are raft, consensus, cka, production`: {"--scorm", file, "--track", "none"},
 	} {
 		_, _, err := quorumlab(t, "", append([]string{"site"}, args...)...)
 		if err == nil || !strings.Contains(err.Error(), want) {
