@@ -2,7 +2,9 @@
 
 import type { World } from "../../core/recording.ts";
 import { enable, onClick } from "../controls.ts";
+import { readScenario, scriptOf } from "../puzzles/scenario.ts";
 import { read, write } from "../storage.ts";
+import { badCase } from "../strings/sandbox.ts";
 import { data, type DataName, greetings, topologyOf, type TransportName, worldOf } from "./presets.ts";
 
 export interface Choice {
@@ -21,10 +23,13 @@ export function bindSandbox(open: (choice: Choice) => void): Choice | null {
   const [keys, transport, machines] = ["data", "transport", "machines"].map((id) => document.getElementById(id)) as [HTMLSelectElement, HTMLSelectElement, HTMLSelectElement];
   const selects = { size, data: keys, transport, machines };
   const asked = new URLSearchParams(location.search);
-  set(machines, asked.get("machines") ?? read("sandbox.machines"));
+  const scenario = readScenario(asked);
+  if (scenario === null) {
+    set(machines, asked.get("machines") ?? read("sandbox.machines"));
+    set(keys, asked.get("data") ?? read("sandbox.data"));
+    set(transport, asked.get("transport") ?? read("sandbox.transport"));
+  }
   set(size, asked.get("members") ?? read("size"));
-  set(keys, asked.get("data") ?? read("sandbox.data"));
-  set(transport, asked.get("transport") ?? read("sandbox.transport"));
   const choose = (): Choice => choice(selects);
   const settle = (): void => {
     const alone = topologyOf(machines.value) === null;
@@ -45,7 +50,12 @@ export function bindSandbox(open: (choice: Choice) => void): Choice | null {
   form.addEventListener("submit", (event) => event.preventDefault());
   enable(machines);
   onClick(document.getElementById("fresh"), () => open(choose()));
-  return choose();
+  if (scenario === null) {
+    return choose();
+  }
+  return "invalid" in scenario
+    ? { ...choose(), script: `echo '${badCase(scenario.invalid)}'` }
+    : { world: { members: scenario.members }, script: scriptOf(scenario) };
 }
 
 function choice(selects: Readonly<Record<"size" | "data" | "transport" | "machines", HTMLSelectElement>>): Choice {

@@ -109,7 +109,9 @@ export function commitCase(draw: Draw): CommitCase {
       ["minority", storedOn(logs, log, QUORUM - 1)],
       ["next", storedOn(logs, log, QUORUM + 1)],
     ]);
-    return (figure8 ? isFigure8(logs, leader) : commit > 1) ? { ask: "commit", ...history, leader, options } : null;
+    // In figure 8, only counting a bare majority may lead past the commit index, or an explanation would not apply.
+    const fits = figure8 ? isFigure8(logs, leader) && storedOn(logs, log, QUORUM + 1) === commit : commit > 1;
+    return fits ? { ask: "commit", ...history, leader, options } : null;
   });
 }
 

@@ -62,11 +62,11 @@ export interface PartitionCase {
 
 export function partitionCase(draw: Draw): PartitionCase {
   const survives = draw.between(1, 5) <= 3;
-  const sides = draw.pick([2, 2, 3]);
-  const failures = draw.pick([0, 0, 1, 2]);
+  const members = draw.pick([4, 5, 5, 6, 6, 7, 7, 9]);
+  const all = range(1, members);
   for (;;) {
-    const members = draw.between(4, 9);
-    const all = range(1, members);
+    const sides = draw.pick([2, 2, 3]);
+    const failures = draw.pick([0, 0, 1, 2]);
     const ends = [...sorted(draw.shuffled(range(1, members - 1)).slice(0, sides - 1)), members];
     const groups = ends.map((end, i) => all.slice(ends[i - 1] ?? 0, end));
     const down = sorted(draw.shuffled(all).slice(0, failures));
