@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { tell } from "../src/core/chronicle.ts";
 import type { Event } from "../src/core/event.ts";
-import { nextOf } from "../src/page/course/map.ts";
+import { nextOf } from "../src/page/course/next.ts";
 import { Playhead } from "../src/page/playhead.ts";
 import { layout } from "../src/page/stage/geometry.ts";
 import { nothing, withAttempt } from "../src/page/progress.ts";

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import test from "node:test";
 import { Scorm12API } from "scorm-again";
 import type { Track } from "../src/page/course/tracks.ts";
-import { nothing, withAttempt } from "../src/page/progress.ts";
+import { nothing, withAnswer, withAttempt } from "../src/page/progress.ts";
 import { findApi, Lms } from "../src/page/scorm/lms.ts";
 import { Session } from "../src/page/scorm/session.ts";
 import { inMemory, namesIn, type Shelves } from "../src/page/scorm/shelves.ts";
@@ -45,6 +45,17 @@ test("the largest course that the packager accepts fits into suspend_data", () =
   assert.ok(steps.length > 0 && text.length <= 4096, `${text.length} characters`);
   assert.deepEqual(decode(text, steps).done, steps);
   assert.deepEqual(decode("{another format}", steps), { attempt: "", done: [], others: "" });
+});
+
+test("answers stay in the browser, and take no room in suspend_data", () => {
+  const browser = newBrowser();
+  const { api, session, progress, pass } = launch(browser);
+  const ids = Array.from({ length: 500 }, (_, i) => `lesson.${i}`);
+  const answered = ids.reduce((before, id) => withAnswer(before, id, false, 1), progress());
+  session.shelves.localStorage.setItem(PROGRESS_KEY, JSON.stringify(answered));
+  pass("a");
+  assert.equal(api.cmi.suspend_data.length, "1.ATTEMP.KEYKEY".length);
+  assert.deepEqual(launch(browser, {}, api.cmi.suspend_data).progress().answers, progress().answers);
 });
 
 test("progress that release 13b49b9a stored in an LMS is read", () => {

@@ -37,6 +37,8 @@ func (b *builder) addOnCall() error {
 	for _, cause := range causes {
 		errs = append(errs, b.checkCause(cause))
 		config.Causes = append(config.Causes, ConfigCause{cause.ID, cause.Title, cause.Cause.Symptom, cause.Level})
+		section := sectionAnchor(b.lessonByID(cause.Lesson), cause.Section)
+		b.causes = append(b.causes, outlineTask{ID: cause.ID, Lesson: cause.Lesson, Section: section})
 	}
 	if err := errors.Join(errs...); err != nil {
 		return err

@@ -26,6 +26,7 @@ type parts struct {
 	exam       *content.Exam         // nil: there is none
 	exercises  map[string]*exercise  // by id
 	ownCauses  []*exercises.Exercise // an instructor's causes of incidents
+	causes     []outlineTask         // of all incidents; set by addOnCall
 	tracks     []Track
 	packaged   *Track // what a learner must complete; nil unless the site is packaged
 	brand      content.Brand
@@ -333,9 +334,10 @@ func address(lesson *content.Lesson) string { return "/lessons/" + lesson.ID + "
 var pageNames = []string{
 	"home.html", "lesson.html", "lab.html", "exam.html", "embed.html", "references.html", "reference.html",
 	"404.html", "class.html", "licenses.html", catalogTemplate, onCallTemplate, liveTemplate, launchTemplate,
+	reviewTemplate,
 }
 
-var optionalPages = []string{catalogTemplate, onCallTemplate, liveTemplate, launchTemplate}
+var optionalPages = []string{catalogTemplate, onCallTemplate, liveTemplate, launchTemplate, reviewTemplate}
 
 // loadTemplates parses the templates, each page with all the parts.
 func (b *builder) loadTemplates() error {
@@ -401,6 +403,10 @@ func (b *builder) funcs() template.FuncMap {
 		"lowest":    lowest,
 		"questions": func() string { return b.questions },
 		"t":         b.messages.text,
+
+		"outline":    b.outline,
+		"firstTrack": b.firstTrack,
+		"hasQuiz":    b.hasQuiz,
 	}
 }
 
@@ -408,6 +414,7 @@ func (b *builder) addPages() error {
 	var errs []error
 	t := b.messages.must
 	add := func(file string, page Page) { errs = append(errs, b.addPage(file, page)) }
+	errs = append(errs, b.addOnCall()) // first, because the outline on other pages lists its causes
 	add("/index.html", Page{Kind: "home", Address: "/", Title: t("site.title"), Description: t("home.description"), Config: b.homeConfig()})
 	add("/lab/index.html", Page{Kind: "lab", Address: "/lab/", Title: t("lab.title"), Description: t("lab.description"), Config: b.config(nil)})
 	add(missingAddress, Page{Kind: "404", Address: missingAddress, Title: t("missing.title"), Description: t("missing.description")})
@@ -421,7 +428,7 @@ func (b *builder) addPages() error {
 			Lesson: b.lesson(i), Config: b.config(lesson),
 		})
 	}
-	errs = append(errs, b.addExam(), b.addEmbedded(), b.addReferences(), b.addCatalog(), b.addOnCall(), b.addLive())
+	errs = append(errs, b.addExam(), b.addEmbedded(), b.addReferences(), b.addCatalog(), b.addReview(), b.addLive())
 	errs = append(errs, b.addLaunch())
 	if err := errors.Join(errs...); err != nil {
 		return err

@@ -5,24 +5,19 @@ import { bindWorkshop } from "./class/bind.ts";
 import { readConfig } from "./config.ts";
 import { bindCopyButtons } from "./copying.ts";
 import { metered, whenIdle } from "./course/ahead.ts";
+import { showProgress } from "./course/homepage.ts";
 import { bindLearner } from "./course/learner.ts";
-import { showMap } from "./course/map.ts";
 import { keepOffline } from "./course/offline.ts";
 import { bindSearch } from "./course/searchkey.ts";
-import { showTracks } from "./course/trackcards.ts";
 import { bindTransfer } from "./course/transfer.ts";
+import { readOutline } from "./review/stored.ts";
 import { onProgress } from "./storage.ts";
 
 bindThemeButton();
 bindSearch();
 bindWorkshop();
-showProgress();
-bindTransfer(showProgress);
 bindLearner();
 bindCopyButtons("[data-copy], [data-run]");
-onProgress(showProgress);
-// A page that comes back by the Back button shows what was done meanwhile.
-addEventListener("pageshow", (event) => event.persisted && showProgress());
 addEventListener("load", () => void prepare());
 
 const filters = document.querySelector<HTMLFormElement>("#catalog-filters");
@@ -30,9 +25,15 @@ if (filters !== null) {
   void import("./course/catalog.ts").then(({ bindCatalog }) => bindCatalog(filters));
 }
 
-function showProgress(): void {
-  showMap();
-  showTracks(readConfig()?.tracks ?? []);
+const outline = readOutline();
+if (outline !== null && document.getElementById("tracks") !== null) {
+  const show = (): void => showProgress(outline);
+  show();
+  bindTransfer(outline, show);
+  onProgress(show);
+  // After the Back button, or in a tab that was left open overnight, the next step may be another one.
+  addEventListener("pageshow", (event) => event.persisted && show());
+  addEventListener("visibilitychange", () => document.hidden || show());
 }
 
 /** The cluster lives as soon as its script is there; a browser that cannot run the lab keeps the picture. */

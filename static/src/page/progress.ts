@@ -1,6 +1,6 @@
 /** What counts as progress: passed exercises, best attempts, lessons opened and read, predictions made; and the better of two. */
 
-import { type Answer, answered, UNDATED } from "./review/schedule.ts";
+import { type Answer, answered, isDue, UNDATED } from "./review/schedule.ts";
 
 /** How far a learner has come with one exercise. */
 export interface ExerciseProgress {
@@ -68,7 +68,7 @@ export interface Attempt {
 const noAttempt: ExerciseProgress = { passed: false, attempts: 0, bestSeconds: 0, bestCommands: 0 };
 
 /** withAttempt is progress after one more attempt; a revealed solution earns nothing. */
-export function withAttempt(progress: Progress, id: string, attempt: Attempt): Progress {
+export function withAttempt(progress: Progress, id: string, attempt: Attempt, now = Date.now()): Progress {
   const before = progress.exercises[id] ?? noAttempt;
   const counts = attempt.passed && !attempt.revealed;
   const after: ExerciseProgress = {
@@ -78,7 +78,11 @@ export function withAttempt(progress: Progress, id: string, attempt: Attempt): P
     bestSeconds: counts ? least(before.bestSeconds, attempt.seconds) : before.bestSeconds,
     bestCommands: counts ? least(before.bestCommands, attempt.commands) : before.bestCommands,
   };
-  return { ...progress, exercises: { ...progress.exercises, [id]: after } };
+  // Watching the solution of a passed exercise is no miss, unless the exercise was due for review.
+  const answer = answerOf(progress, exerciseKey(id));
+  const curious = before.passed && attempt.revealed && !(answer !== undefined && isDue(answer, now));
+  const scheduled = curious ? progress : withAnswer(progress, exerciseKey(id), counts, now);
+  return { ...scheduled, exercises: { ...progress.exercises, [id]: after } };
 }
 
 const EXERCISE = "exercise:";

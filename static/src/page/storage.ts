@@ -8,7 +8,6 @@ import {
   type Attempt,
   type ExamProgress,
   type ExerciseProgress,
-  exerciseKey,
   isObject,
   merge,
   nothing,
@@ -179,8 +178,7 @@ let asked = false;
 
 /** keepAttempt adds an attempt to the progress that is kept. */
 export function keepAttempt(id: string, attempt: Attempt): ExerciseProgress {
-  const scheduled = withAnswer(readProgress(), exerciseKey(id), attempt.passed && !attempt.revealed, Date.now());
-  const progress = withAttempt(scheduled, id, attempt);
+  const progress = withAttempt(readProgress(), id, attempt);
   writeProgress(progress);
   if (attempt.passed) {
     askToKeep();

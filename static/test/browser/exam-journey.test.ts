@@ -45,4 +45,9 @@ test("a task is left, come back to and finished; the report has its points and l
   await visit.page.locator(".exam-report").waitFor();
   await visit.page.goto(`${site}/`);
   await visit.page.getByText(/^best \d+%$/).waitFor();
+  // Only the task that was opened and failed is a miss.
+  await visit.page.getByRole("link", { name: /^1 exam task will come back/ }).click();
+  await button("Review early").click();
+  await visit.page.getByText(/^You missed the mock exam task/).waitFor();
+  await visit.page.getByRole("radio").first().waitFor();
 });

@@ -61,6 +61,7 @@ test("every text of the frame is in the catalogue, and nothing breaks when it is
     "/lab/",
     "/exam/",
     "/on-call/",
+    "/review/",
     "/reference/",
     "/reference/glossary/",
     "/licenses/",

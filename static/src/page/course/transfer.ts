@@ -3,14 +3,18 @@
 import { merge, type Progress } from "../progress.ts";
 import { FileError, readFile, type TakenRun, writeFile } from "../progressfile.ts";
 import { eraseCheckpoints } from "../../download/database.ts";
+import { eraseReview } from "../review/stored.ts";
 import { eraseDrafts } from "../runs/drafts.ts";
 import { entryOf, keep, writeRun } from "../runs/store.ts";
 import { forgetProgress, readProgress, writeProgress } from "../storage.ts";
+import { text as words } from "../strings/progress.ts";
 import { strings } from "../strings.ts";
 import { ask } from "./dialog.ts";
+import type { Outline } from "./outline.ts";
+import { standingOf } from "./standing.ts";
 
 /** bindTransfer makes the buttons below the course map work; changed is called after progress has been replaced. */
-export function bindTransfer(changed: () => void): void {
+export function bindTransfer(outline: Outline, changed: () => void): void {
   const answer = document.getElementById("progress-answer");
   const say = (text: string, failed = false): void => {
     if (answer !== null) {
@@ -25,7 +29,7 @@ export function bindTransfer(changed: () => void): void {
   on("progress-import", () => {
     void pick().then(async (file) => {
       if (file !== null) {
-        load(await file.text(), say);
+        load(outline, await file.text(), say);
         changed();
       }
     });
@@ -33,6 +37,7 @@ export function bindTransfer(changed: () => void): void {
   on("progress-forget", () => {
     void ask({ title: strings.forgetTitle, text: strings.forgetText, yes: strings.forgetYes, danger: true }).then((sure) => {
       if (sure) {
+        eraseReview(); // first, because other tabs redraw when the progress changes
         forgetProgress();
         eraseDrafts();
         eraseCheckpoints();
@@ -75,17 +80,19 @@ function shelve({ place, recording }: TakenRun): void {
   keep(localStorage, place, entryOf(place, saved), writeRun({ saved, run: { id: 1, from: 0, recording }, branches: [], draft: "", over: true }));
 }
 
-function load(text: string, say: (text: string, failed?: boolean) => void): void {
+function load(outline: Outline, text: string, say: (text: string, failed?: boolean) => void): void {
   try {
     const { progress, damaged, runs } = readFile(text);
     writeProgress(merge(readProgress(), progress));
     runs.forEach(shelve);
-    say(strings.imported(Object.keys(progress.exercises).length, Object.keys(progress.lessons).length, damaged));
+    const { lessons, exercises, questions } = standingOf(outline, progress);
+    const loaded = words.imported(lessons.done, exercises.done, questions.done);
+    say(damaged.length === 0 ? loaded : `${loaded} ${words.damaged(damaged)}`);
   } catch (error) {
     if (!(error instanceof FileError)) {
       throw error;
     }
-    const words = strings.importErrors[error.why];
-    say(typeof words === "function" ? words(error.detail) : words, true);
+    const reason = strings.importErrors[error.why];
+    say(typeof reason === "function" ? reason(error.detail) : reason, true);
   }
 }

@@ -16,13 +16,13 @@ import { type Own, ownOf } from "../course/variants.ts";
 import type { Lab } from "../lab.ts";
 import type { Found, Keeper } from "../runs/keeper.ts";
 import { loaded } from "../runs/loaded.ts";
-import { keepExam, read, write } from "../storage.ts";
+import { keepAttempt, keepExam, read, write } from "../storage.ts";
 import { duration, strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
 import type { Sealed } from "./sealed.ts";
 import { askContinuation, forgetSealedTasks, sealedTask } from "./sealedtasks.ts";
 import { isRunning, settle } from "./settle.ts";
-import { end, follow, left, newSitting, percent, readSitting, type Sitting, type Task, total, withTask } from "./sitting.ts";
+import { end, follow, left, newSitting, percent, readSitting, type Sitting, scoreOfTask, type Task, total, withTask } from "./sitting.ts";
 import { isLost, isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
 
 /** What the exam asks of the page. */
@@ -492,6 +492,11 @@ export class Exam {
     const score = total(ended);
     if (!ended.managed) {
       keepExam(new Date(ended.began).toISOString(), { ...score, seconds: Math.round(((ended.ended ?? 0) - ended.began) / 1000), passed: percent(score) >= this.config.exam.pass });
+      // The catalog shows these results, and the review schedules the misses. An unopened task was not missed.
+      for (const task of ended.tasks.filter(({ result }) => result !== null)) {
+        const passed = scoreOfTask(task).points >= task.points;
+        keepAttempt(task.id, { passed, revealed: false, seconds: 0, commands: 0 });
+      }
     }
     forgetSealedTasks();
     submitAttempt(ended, (id) => this.recordingOf(id));

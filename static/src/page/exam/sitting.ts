@@ -105,10 +105,10 @@ export function percent({ points, of }: Score): number {
 }
 
 /** readSitting takes what was kept; null if there is none, it is of another version, or one of its tasks is not among those that are known. A later release may have others besides. */
-export function readSitting(text: string | null, ids: readonly string[]): Sitting | null {
+export function readSitting(text: string | null, ids?: readonly string[]): Sitting | null {
   try {
     const kept = JSON.parse(text ?? "null") as Sitting | null;
-    return kept?.version === 1 && kept.tasks.length > 0 && (kept.sealed || kept.tasks.every(({ id }) => ids.includes(id))) ? kept : null;
+    return kept?.version === 1 && kept.tasks.length > 0 && (kept.sealed || kept.tasks.every(({ id }) => ids?.includes(id) ?? true)) ? kept : null;
   } catch {
     return null;
   }

@@ -18,9 +18,17 @@ const rowsOf = ({ incidents }: Progress) => (isObject(incidents) ? incidents : {
 
 /** Returns the valid entries, newest first. */
 export function historyOf(progress: Progress): Entry[] {
+  return incidentsOf(progress)
+    .map(([, entry]) => entry)
+    .reverse();
+}
+
+/** Returns the valid entries, oldest first, with the times at which they ended. A damaged time is NaN. */
+export function incidentsOf(progress: Progress): [number, Entry][] {
   const rows = rowsOf(progress);
-  const times = Object.keys(rows).sort().reverse();
-  return times.map((time) => rows[time]).filter(isEntry);
+  return Object.keys(rows)
+    .sort()
+    .flatMap((time) => (isEntry(rows[time]) ? [[Date.parse(time), rows[time]] as [number, Entry]] : []));
 }
 
 function isEntry(row: unknown): row is Entry {

@@ -1,8 +1,6 @@
 /** Messages about tracks and the exercise catalog. */
 
 export const navigation = {
-  trackStart: "Start",
-  trackComplete: "Complete. Browse more exercises",
   trackExam: "Take the mock exam",
   trackEnd: "Choose your next track",
   trackOverview: "Review your progress",

@@ -1,0 +1,73 @@
+/** How far a learner is in the course. Every count of progress comes from here, so that they all agree. */
+
+import { percent } from "../exam/sitting.ts";
+import type { Progress } from "../progress.ts";
+import { type Item, outstanding } from "../review/items.ts";
+import type { Outline } from "./outline.ts";
+import { isDone } from "./tracks.ts";
+
+/** A lesson is done when it is read and all exercises on its page are passed. */
+export type LessonState = "" | "opened" | "read" | "done";
+
+export interface Count {
+  readonly done: number;
+  readonly of: number;
+}
+
+export interface Standing {
+  /** In course order. */
+  readonly states: ReadonlyMap<string, LessonState>;
+  readonly lessons: Count;
+  readonly exercises: Count;
+  readonly questions: Count;
+  /** These count lessons and exercises together, as a track counts its steps. The parts add up to the course. */
+  readonly course: Count;
+  readonly parts: ReadonlyMap<number, Count>;
+  /** Whether each step is done, by track. */
+  readonly steps: ReadonlyMap<string, readonly boolean[]>;
+  /** Missed items that have not retired. */
+  readonly missed: readonly Item[];
+  /** Null before the first attempt. */
+  readonly exam: { readonly best: number; readonly passed: boolean } | null;
+}
+
+export const countOf = (done: readonly boolean[]): Count => ({ done: done.filter(Boolean).length, of: done.length });
+
+/** Rows of the progress whose IDs are not in the course count for nothing. */
+export function standingOf(outline: Outline, stored: Progress): Standing {
+  const passed = (id: string): boolean => stored.exercises[id]?.passed === true;
+  // Learners move on from a passed exercise without scrolling to the end of its lesson.
+  const credited = outline.exercises.filter(({ id }) => passed(id)).map(({ lesson }) => [lesson, "read"] as const);
+  const progress = { ...stored, lessons: { ...stored.lessons, ...Object.fromEntries(credited) } };
+  const read = (id: string): boolean => progress.lessons[id] === "read";
+
+  const states = new Map<string, LessonState>();
+  const parts = new Map<number, boolean[]>();
+  const counted = new Set<string>();
+  for (const { id, part, exercises } of outline.lessons) {
+    const opened = progress.lessons[id] === "opened" || exercises.some(passed);
+    states.set(id, read(id) ? (exercises.every(passed) ? "done" : "read") : opened ? "opened" : "");
+    // A shared exercise counts for its first lesson, as in the figures that the build states.
+    const first = exercises.filter((exercise) => !counted.has(exercise));
+    for (const exercise of first) {
+      counted.add(exercise);
+    }
+    parts.set(part, [...(parts.get(part) ?? []), read(id), ...first.map(passed)]);
+  }
+
+  const questions = outline.lessons.flatMap((lesson) => lesson.questions);
+  const exams = outline.pass === undefined ? [] : Object.values(progress.exams);
+  // An LMS credits a lesson only for the exercises in its track, and the card must show what the LMS does.
+  const tracked = outline.oneTrack ? stored : progress;
+  return {
+    states,
+    lessons: countOf(outline.lessons.map(({ id }) => read(id))),
+    exercises: countOf([...counted].map(passed)),
+    questions: countOf(questions.map((id) => id in progress.answers || Boolean(progress.predictions[id]?.outcome))),
+    course: countOf([...parts.values()].flat()),
+    parts: new Map([...parts].map(([part, done]) => [part, countOf(done)])),
+    steps: new Map(outline.tracks.map((track) => [track.id, track.steps.map((step) => isDone(track, step, tracked))])),
+    missed: outstanding(outline, progress),
+    exam: exams.length > 0 ? { best: Math.max(...exams.map(percent)), passed: exams.some((e) => e.passed) } : null,
+  };
+}

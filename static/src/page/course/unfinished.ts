@@ -1,0 +1,53 @@
+/** Finds the work that a learner left in the middle, in what the exam, on-call and lesson pages have stored. */
+
+import { left, readSitting } from "../exam/sitting.ts";
+import { newest, readRun, type Shelf } from "../runs/store.ts";
+import type { Unfinished } from "./next.ts";
+import type { Outline } from "./outline.ts";
+import type { Standing } from "./standing.ts";
+
+/** Older work was abandoned, and must not displace the review and the track forever. */
+const MAX_AGE_MS = 7 * 24 * 3_600_000;
+
+interface Browser {
+  readonly shelf: Shelf;
+  /** Turns a page's name into the name under which it stores this learner's work. */
+  readonly scoped: (name: string) => string;
+  /** When the learner last erased their progress, which leaves the runs in place. */
+  readonly erased: number;
+}
+
+/** An exam attempt comes first, because its clock is running. Otherwise returns the latest work. */
+export function unfinishedOf(outline: Outline, { states }: Standing, browser: Browser, now: number): Unfinished | null {
+  const { shelf, scoped, erased } = browser;
+  const recent = (time: number): boolean => time > erased && Math.abs(now - time) < MAX_AGE_MS;
+  const sitting = outline.pass === undefined ? null : readSitting(shelf.getItem(`quorumlab.${scoped("exam")}`));
+  if (sitting?.ended === null && recent(sitting.began)) {
+    return { is: "exam", minutesLeft: Math.ceil(left(sitting, now) / 60_000) };
+  }
+
+  const found: { readonly saved: number; readonly work: Unfinished }[] = [];
+  const openRun = (place: string) => {
+    const name = newest(shelf, scoped(place));
+    const kept = name === null ? null : readRun(shelf.getItem(name) ?? "");
+    const revealed = kept?.run.recording.inputs.some(([, input]) => input.type === "reveal");
+    return kept !== null && !kept.over && !revealed && recent(kept.saved) ? kept : null;
+  };
+  const incident = outline.causes.length > 0 ? openRun("on-call") : null;
+  // A later branch is a rewind from the debrief.
+  if (incident?.run.id === 1) {
+    found.push({ saved: incident.saved, work: { is: "incident" } });
+  }
+  for (const lesson of outline.lessons.filter(({ id }) => states.get(id))) {
+    const kept = openRun(lesson.id);
+    const exercise = outline.exercises.find(({ id }) => id === kept?.run.recording.exercise?.id);
+    if (kept !== null && exercise !== undefined) {
+      // Without a fragment, the lesson page returns to the exercise in progress.
+      const link = { title: exercise.title ?? lesson.title, url: lesson.url };
+      found.push({ saved: kept.saved, work: { is: "exercise", link } });
+    } else if (kept !== null && states.get(lesson.id) === "opened") {
+      found.push({ saved: kept.saved, work: { is: "lesson", link: lesson } });
+    }
+  }
+  return found.sort((a, b) => b.saved - a.saved)[0]?.work ?? null;
+}

@@ -1,0 +1,117 @@
+/** The page of the placement quiz. Its answers stay out of the progress, so a miss schedules no review. */
+
+import { useState } from "preact/hooks";
+import type { Outline } from "../course/outline.ts";
+import { QuestionView } from "../questions/view.tsx";
+import { at } from "../site.ts";
+import { text } from "../strings/review.ts";
+import { Heading, Position, questionOf, WithBank } from "./parts.tsx";
+import { drawQuiz, type Suggestion, suggest } from "./placement.ts";
+import { type QuizState, readQuiz, writeQuiz, writeStart } from "./stored.ts";
+
+function newQuiz(): QuizState {
+  const state = { seed: Math.floor(Math.random() * 1_000_000), right: [] };
+  writeQuiz(state);
+  return state;
+}
+
+export function Quiz({ outline }: { outline: Outline }) {
+  const [{ seed, right }, setState] = useState(() => readQuiz() ?? newQuiz());
+  /** Stays behind the answers while an explanation is shown. */
+  const [index, setIndex] = useState(right.length);
+  const [focus, setFocus] = useState(false);
+  const asked = drawQuiz(outline, seed);
+  const moveTo = (next: number): void => {
+    setIndex(next);
+    setFocus(true);
+  };
+  const current = asked[index];
+  if (current === undefined) {
+    const again = (): void => {
+      setState(newQuiz());
+      moveTo(0);
+    };
+    return <Result suggestion={suggest(outline, asked, right)} of={asked.length} focus={focus} again={again} />;
+  }
+
+  const answered = right.length > index;
+  const answer = (isRight: boolean): void => {
+    const next = { seed, right: [...right, isRight] };
+    writeQuiz(next);
+    setState(next);
+  };
+  const move = (): void => {
+    if (!answered) {
+      answer(false);
+    }
+    moveTo(index + 1);
+  };
+  return (
+    <WithBank>
+      {(bank) => {
+        const entry = bank.find(({ id }) => id === current.id);
+        const question = entry && questionOf(entry, seed);
+        return (
+          <>
+            <Position index={index} of={asked.length} />
+            <div class="review-card">
+              {question ? <QuestionView {...{ question, focus }} seed={seed + index} onAnswer={answer} /> : text.gone}
+            </div>
+            <div class="review-moves">
+              <button type="button" class={answered ? "button is-main" : "button"} onClick={move}>
+                {!answered ? text.dontKnow : index + 1 < asked.length ? text.next : text.seeSuggestion}
+              </button>
+            </div>
+          </>
+        );
+      }}
+    </WithBank>
+  );
+}
+
+interface ResultProps {
+  readonly suggestion: Suggestion;
+  readonly of: number;
+  readonly focus: boolean;
+  again(): void;
+}
+
+function Result({ suggestion: { track, lesson, why, missed }, of, focus, again }: ResultProps) {
+  const id = track?.id ?? "";
+  const accept = (): void => writeStart({ track: id, lesson: lesson.id });
+  return (
+    <>
+      <section class="review-card">
+        <Heading focus={focus}>{text.suggestion(track?.title)}</Heading>
+        <p>
+          {text.quizScore(of - missed.length, of)} {text.why[why](lesson.title)}
+        </p>
+        <div class="button-row">
+          {/* theme.ts makes the link select the track. */}
+          <a class="button is-main" href={lesson.url} data-track={id} onClick={accept} onAuxClick={accept}>
+            {text.startAt(lesson.title)}
+          </a>
+          <a class="button" href={at("/#tracks")}>
+            {text.allTracks}
+          </a>
+          <button type="button" class="button is-quiet" onClick={again}>
+            {text.again}
+          </button>
+        </div>
+        <p class="review-note">{text.quizNote}</p>
+      </section>
+      {missed.length > 0 && (
+        <>
+          <h3>{text.missedLessons}</h3>
+          <ul class="review-list">
+            {missed.map(({ title, url }) => (
+              <li key={url}>
+                <a href={url}>{title}</a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+    </>
+  );
+}

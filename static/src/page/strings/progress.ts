@@ -1,0 +1,77 @@
+/** Messages about progress and the next step, on the home and review pages. */
+
+import type { Count } from "../course/standing.ts";
+import type { Item } from "../review/items.ts";
+import { startOfDay } from "../review/schedule.ts";
+import { inLocale } from "./locale.ts";
+
+export const count = (n: number, one: string): string => `${n} ${one}${n === 1 ? "" : "s"}`;
+
+export const list = (parts: readonly string[]): string => parts.join(", ").replace(/, (?=[^,]*$)/, " and ");
+
+const KINDS = { question: "question", exam: "exam task", exercise: "exercise", incident: "incident" };
+
+/** Such as "6 questions and 1 exercise". */
+export function kinds(items: readonly Item[]): string {
+  const counts = Object.entries(KINDS).map(
+    ([kind, name]) => [items.filter((i) => i.kind === kind).length, name] as const,
+  );
+  return list(counts.filter(([n]) => n > 0).map(([n, name]) => count(n, name)));
+}
+
+/** Such as "in 3 days". */
+export function when(time: number, now: number): string {
+  const days = Math.round((startOfDay(time) - startOfDay(now)) / 86_400_000);
+  return days < 1 ? "later today" : days === 1 ? "tomorrow" : `in ${days} days`;
+}
+
+const are = (items: readonly Item[]): string => `${kinds(items)} ${items.length === 1 ? "is" : "are"}`;
+
+export const text = inLocale({
+  lessonStates: { "": "", opened: "started", read: "read", done: "done" },
+  done: ({ done, of }: Count) => `${done} of ${of} done`,
+  figures: (lessons: Count, exercises: Count, questions: Count) =>
+    [
+      `${lessons.done} of ${count(lessons.of, "lesson")} read`,
+      `${exercises.done} of ${count(exercises.of, "exercise")} passed`,
+      ...(questions.of > 0 ? [`${questions.done} of ${count(questions.of, "question")} answered`] : []),
+    ].join(" · "),
+  imported: (lessons: number, exercises: number, questions: number) =>
+    `Loaded ${count(lessons, "read lesson")}, ${count(exercises, "passed exercise")} and ` +
+    `${count(questions, "answered question")}, and merged them with the progress in this browser.`,
+  damaged: (places: readonly string[]) =>
+    `The file is damaged at “${places.slice(0, 3).join("”, “")}”` +
+    `${places.length > 3 ? ` and ${count(places.length - 3, "more place")}` : ""}; everything else was loaded.`,
+
+  // The label of a step.
+  start: "Start",
+  continueWith: (title: string) => `Continue: ${title}`,
+  returnToExam: "Return to the mock exam",
+  returnToIncident: "Return to the incident",
+  review: "Review what you missed",
+  continueReview: "Continue your review",
+  takeExam: "Take the mock exam",
+  retakeExam: "Retake the mock exam",
+  reviewMissed: (n: number) => `Review ${count(n, "missed item")}`,
+  nextTrack: (title: string | undefined) => (title === undefined ? "Continue with the full course" : `Next: ${title}`),
+  complete: "Complete. Browse more exercises",
+  browse: "Browse more exercises",
+
+  // Why it is the next one.
+  whyExam: (minutes: number) =>
+    minutes > 0 ? `Your attempt has ${count(minutes, "minute")} left.` : "Time is up, and your result is waiting.",
+  whyIncident: "You left an incident unresolved.",
+  whyExercise: "You left this exercise unfinished.",
+  whyLesson: "You left this lesson unfinished.",
+  whyReview: (due: readonly Item[], quick: boolean) =>
+    `${are(due)} due.${quick ? " A review takes about five minutes." : ""}`,
+  whyStart: (track: string | undefined) => `Begin with ${track === undefined ? "the first lesson" : `“${track}”`}.`,
+  whyContinue: (track: string | undefined, { done, of }: Count) =>
+    `Next in ${track === undefined ? "the full course" : `“${track}”`}, with ${done} of ${of} done.`,
+  whyFinished: (track: string | undefined) =>
+    `You have done every step of ${track === undefined ? "the course" : `“${track}”`}.`,
+  examFailed: (best: number, pass: number) => `Your best mock exam score is ${best}%, and ${pass}% passes.`,
+  alsoDue: (due: readonly Item[]) => `${are(due)} due for review.`,
+  comingBack: (items: readonly Item[], next: number, now: number) =>
+    `${kinds(items)} will come back for review, starting ${when(next, now)}.`,
+});
