@@ -128,18 +128,8 @@ export const course = {
   playbackHint: "Or press any key in the terminal to stop.",
 
   // Progress.
-  lessonRead: "read",
-  lessonOpened: "started",
-  lessonDone: "done",
-  partProgress: (done: number, of: number) => `${done} of ${of} done`,
-  figures: (lessons: number, ofLessons: number, exercises: number, ofExercises: number, predictions: number) =>
-    [`${lessons} of ${count(ofLessons, "lesson", "lessons")} read`, `${exercises} of ${count(ofExercises, "exercise", "exercises")} passed`, ...(predictions > 0 ? [count(predictions, "prediction", "predictions")] : [])].join(" · "),
-  continueWith: (title: string) => `Continue: ${title}`,
   exportName: (date: string) => `quorum-lab-progress-${date}.json`,
   exported: "Saved. Load this file in another browser to merge your progress there.",
-  imported: (exercises: number, lessons: number, damaged: readonly string[]) =>
-    `Loaded ${count(exercises, "exercise", "exercises")} and ${count(lessons, "lesson", "lessons")}. If an exercise already had a result, the better one was kept.` +
-    (damaged.length === 0 ? "" : ` The file is damaged at “${damaged.slice(0, 3).join("”, “")}”${damaged.length > 3 ? ` and ${count(damaged.length - 3, "more place", "more places")}` : ""}; everything else was loaded.`),
   importErrors: {
     size: "That file is too large to be a progress file.",
     json: "That isn’t a progress file: it isn’t JSON.",
@@ -148,7 +138,7 @@ export const course = {
     damaged: (where: string) => `That file is damaged at “${where}”. Nothing was changed.`,
   },
   forgetTitle: "Erase all progress?",
-  forgetText: "This erases your progress, best attempts, predictions, unsaved editor text and cached cluster states from this browser. Saved runs and command history stay until you clear the site’s data. If you might want your progress back, save it to a file first.",
+  forgetText: "This erases your progress, best attempts, answers, review schedule, unsaved editor text and cached cluster states from this browser. Saved runs and command history stay until you clear the site’s data. If you might want your progress back, save it to a file first.",
   forgetYes: "Erase",
   forgotten: "Erased. You’re starting fresh.",
 
