@@ -82,7 +82,9 @@ test("the first answer in an assigned lesson waits for the server, and does not 
   assert.deepEqual(keys(), ["lesson:elections"]);
   serve(() => undefined);
   await retryAll();
-  assert.deepEqual(sent, [{ path: "answers/lesson:elections", learner: "ana", question: "q1", choice: 2, right: false }]);
+  assert.deepEqual(sent, [
+    { path: "answers/lesson:elections", learner: "ana", question: "q1", choice: 2, right: false },
+  ]);
 });
 
 test("an answer that an older server refuses is dropped", async () => {

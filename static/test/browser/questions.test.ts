@@ -79,6 +79,8 @@ test("a question is marked and explained, and the instructor sees the first answ
   await staff.getByRole("link", { name: "Questions" }).click();
   const row = await staff.getByRole("row", { name: /five-member/ }).innerText();
   assert.match(row, /1 of 1 wrong\s+1 learner chose: It fails until a member returns\s+Three of five/);
+  await staff.setViewportSize({ width: 390, height: 844 });
+  assert.equal(await staff.evaluate(() => document.documentElement.scrollWidth), 390);
   assert.deepEqual(await visit.inBothThemes(), []);
   ignoreComplaints(visit);
 });

@@ -7,6 +7,9 @@ import { keepAnswer } from "../storage.ts";
 export function recordAnswer(id: string, right: boolean, choiceIndex: number): void {
   keepAnswer(id, right);
   if (member() !== "") {
-    import("../class/answers.ts").then(({ reportAnswer }) => reportAnswer(id, right, choiceIndex), () => undefined);
+    import("../class/answers.ts").then(
+      ({ reportAnswer }) => reportAnswer(id, right, choiceIndex),
+      () => undefined,
+    );
   }
 }

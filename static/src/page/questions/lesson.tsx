@@ -20,8 +20,13 @@ export function bindQuestions(lesson: string, callouts: Iterable<HTMLElement>): 
     const ask = (seed: number): Question => written ?? generate(puzzle as PuzzleKind, seed);
     const place = document.createElement("div");
     callout.firstElementChild?.after(place);
-    render(<LessonQuestion id={`${lesson}.${key ?? puzzle}`} ask={ask} varies={written === null} focus={focus} />, place);
-    replaced.forEach((part) => part.remove());
+    render(
+      <LessonQuestion id={`${lesson}.${key ?? puzzle}`} ask={ask} varies={written === null} focus={focus} />,
+      place,
+    );
+    for (const part of replaced) {
+      part.remove();
+    }
     callout.removeAttribute("role");
     callout.classList.add("is-bound"); // the key remains for printing
   }

@@ -50,7 +50,13 @@ function Attempt({ question, seed, onAnswer, focus = false, children }: Question
   };
   return (
     <form class="question-view" onSubmit={check}>
-      <div class="question-prompt" id={id} ref={prompt} tabIndex={-1} dangerouslySetInnerHTML={{ __html: question.html }} />
+      <div
+        class="question-prompt"
+        id={id}
+        ref={prompt}
+        tabIndex={-1}
+        dangerouslySetInnerHTML={{ __html: question.html }}
+      />
       <div class="question-choices" role="radiogroup" aria-labelledby={id}>
         {shuffledOrder(choices.length, seed).map((i) => (
           <ChoiceView
@@ -76,7 +82,12 @@ function Attempt({ question, seed, onAnswer, focus = false, children }: Question
             {chosen === right ? text.right : text.wrong}
           </p>
           {choices.some(({ why }, i) => why !== "" && !decisive.includes(i)) && (
-            <button type="button" class="text-button" aria-expanded={explainAll} onClick={() => setExplainAll(!explainAll)}>
+            <button
+              type="button"
+              class="text-button"
+              aria-expanded={explainAll}
+              onClick={() => setExplainAll(!explainAll)}
+            >
               {text.explainOthers}
             </button>
           )}
