@@ -57,6 +57,7 @@ import { focusEarly, handOver, showPrompt, typesOnGlass, whenTouched } from "./t
 import { bindKeyRow } from "./terminal/keyrow.ts";
 import { LookBack } from "./timeline/lookback.tsx";
 import { Timeline } from "./timeline/timeline.ts";
+import { bindWalks } from "./walk/button.tsx";
 import { when } from "./when.ts";
 import { EvidenceCaption } from "./why/caption.tsx";
 import { Explainer } from "./why/explainer.ts";
@@ -105,7 +106,8 @@ class Bench {
     timeline: Timeline,
   ) {
     this.keeper = new Keeper(this.lab, placeOf(config));
-    lab.explainer = new Explainer(lab, { allowed, isGuest: (recording) => this.keeper.isGuest(recording) });
+    const explainer = new Explainer(lab, { allowed, isGuest: (recording) => this.keeper.isGuest(recording) });
+    lab.explainer = explainer;
     if (inRoom() && config.lesson !== undefined && presentationPath() === "") {
       this.workshop = new WorkshopLesson(config, lab, this.keeper, (recording) => this.showSaved(recording));
     }
@@ -156,6 +158,7 @@ class Bench {
       () => render(h(CompactDiagram, { lab, layout, openMenu: (...at) => this.menu.show(...at) }), part("stage-compact")),
       () => render(h(Fragment, null, h(Welcome, { lab: this.lab, returning }), h(LookBack, { lab: this.lab, wentOn: () => this.focusTerminal() })), part("lookback")),
       () => render(h(EvidenceCaption, { lab, wentOn: (typing) => this.focusTerminal(typing) }), part("evidence")),
+      () => bindWalks({ lab, stage, area: part("lab"), focusTerminal: () => this.focusTerminal(true) }, explainer),
       () => render(h(TimeNote, { lab: this.lab }), part("time-note")),
       () => render(h(MenuView, { menu: this.menu }), part("menu")),
       () => render(h(StageTwin, { lab: this.lab }), part("stage-twin")),

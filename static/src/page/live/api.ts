@@ -32,7 +32,7 @@ export interface Scene {
   readonly page: string;
   readonly playing: boolean;
   readonly speed: number;
-  /** A panel's name or a terminal's number. */
+  /** A panel's name, a terminal's number, or the address of a step in a walkthrough. */
   readonly panel: string;
   readonly highlight: readonly string[];
   readonly poll?: Poll | undefined;

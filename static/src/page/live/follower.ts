@@ -6,6 +6,7 @@ import type { Dock } from "../dock/dock.tsx";
 import { read, remove, write } from "../storage.ts";
 import { live as text } from "../strings/live.ts";
 import { showTab } from "../tabs.ts";
+import { isWalk, walkPresented } from "../walk/address.ts";
 import type { Presentation, Scene } from "./api.ts";
 import { Mirror, type Workbench } from "./mirror.ts";
 import { Stream } from "./stream.ts";
@@ -71,6 +72,7 @@ export class Follower {
     const state = this.stream.state.value;
     if (state === null || !this.mirror.following || lab.arriving.value) {
       this.shown = { look: 0, highlight: "", panel: "" };
+      walkPresented.value = "";
       return;
     }
     const { scene, ended } = state;
@@ -79,6 +81,11 @@ export class Follower {
       this.wantedPanel = scene.panel;
     }
     if (scene.turn !== undefined && scene.turn.id !== this.turn && !ended && this.takeTurn(scene)) {
+      return;
+    }
+    walkPresented.value = isWalk(scene.panel) && !ended ? scene.panel : "";
+    if (walkPresented.value !== "") {
+      this.shown.look = -1; // the walkthrough chooses the instant and the highlight
       return;
     }
     this.showTime(scene, ended);

@@ -7,6 +7,7 @@ import { continues, type Told, toldOf } from "../class/told.ts";
 import type { Dock } from "../dock/dock.tsx";
 import type { Lab } from "../lab.ts";
 import { readJson, remove, write } from "../storage.ts";
+import { walkShown } from "../walk/address.ts";
 import { call, type Poll, type Presentation, type Scene, type Turn } from "./api.ts";
 import { stopPresenting } from "./presenting.ts";
 import { Stream } from "./stream.ts";
@@ -121,7 +122,7 @@ export class Presenter {
       page: this.page.id,
       playing: lab.playing.value,
       speed: lab.pace.speed.value,
-      panel: String(this.dock.shown.value),
+      panel: walkShown.value || String(this.dock.shown.value),
       highlight: lab.spotlight.value?.members ?? [],
       poll: this.poll.value,
       turn: this.turn.value,

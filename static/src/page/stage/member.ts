@@ -198,7 +198,7 @@ export class MemberGlyph {
       const term = termAt(log, index);
       const written = !running ? "stored" : index <= log.committed ? "committed" : "open";
       const kind = index > log.last ? "none" : term === 0 ? "snapshot" : written;
-      set(box, { class: `cell cell-${kind}`, "data-term": term % TERM_COLOURS });
+      set(box, { class: `cell cell-${kind}`, "data-term": term % TERM_COLOURS, "data-index": index });
       applied.setAttribute("visibility", kind !== "none" && index <= log.applied ? "visible" : "hidden");
     });
     const at = matched - start;

@@ -136,6 +136,11 @@ export class Stage {
     if (box !== undefined && (isKubernetes(message) || !this.points.has(name))) {
       return { at: isKubernetes(message) ? box.port : { x: box.x + box.width, y: box.port.y }, radius: ENVELOPE };
     }
+    return this.rimOf(name);
+  }
+
+  /** rimOf is the circle at which lines to a member or the workstation end. */
+  rimOf(name: string): { at: Point; radius: number } | null {
     const at = this.locate(name);
     return at === null ? null : { at, radius: name === WORKSTATION ? WORKSTATION_RADIUS : MEMBER_RADIUS * (this.placed?.scale ?? 1) };
   }

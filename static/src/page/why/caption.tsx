@@ -10,8 +10,8 @@ export function EvidenceCaption({ lab, wentOn }: { lab: Lab; wentOn: (typing?: b
   const { evidence, back, text } = lab.spotlight.value ?? {};
   const caption = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => caption.current?.focus(), [evidence]);
-  if (evidence === undefined) {
-    return null;
+  if (evidence === undefined || text === "") {
+    return null; // a walkthrough has no text here, because it has its own panel
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     if (/^[\w./]$/.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey) {

@@ -42,6 +42,11 @@ export class Explainer implements Explaining {
     }
   }
 
+  /** Whether the page must not volunteer what has happened in the run. */
+  get withholds(): boolean {
+    return !this.lab.explains || this.hints.guardsRun();
+  }
+
   permit(line: string): Promise<boolean> | null {
     const terms = this.hints.termsForLine(line);
     return terms === "free" || (terms !== "off" && terms.cost === 0) ? null : accept(terms);

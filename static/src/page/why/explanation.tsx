@@ -8,6 +8,7 @@ import { element } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
 import { text } from "../strings/why.ts";
 import { stopwatch, strings } from "../strings.ts";
+import { WalkElection } from "../walk/button.tsx";
 import { showEvidence } from "./evidence.ts";
 import { isDocked, keepBesideDiagram } from "./placement.ts";
 import { Sentences } from "./sentences.tsx";
@@ -82,6 +83,7 @@ class ExplanationPanel {
         <div class="why-body">
           <p class="why-time">{text.asOf(stopwatch(at).slice(0, -2))}</p>
           <Sentences lab={this.lab} sentences={this.explanation} show={(one) => this.follow(one)} leave={close} />
+          {verb === "election" && <WalkElection micros={t} leave={close} />}
         </div>
       </>
     );

@@ -2,7 +2,7 @@
 
 import type { WhyEvent } from "../../core/event.ts";
 import type { Recording } from "../../core/recording.ts";
-import { specOf } from "../../core/spec.ts";
+import { type Spec, specOf } from "../../core/spec.ts";
 import type { Lab } from "../lab.ts";
 
 /** What it takes to see an explanation: nothing, a hint that costs a percentage of the points, or it is refused. */
@@ -42,9 +42,19 @@ export class WhyHints {
   termsForLine(line: string): Terms {
     const recording = ASKS_WHY.test(line) ? this.lab.journal.recording() : null;
     const spec = recording && specOf(recording);
-    // If it was the start script that broke the cluster, the lab says so by explaining that outage as a hint.
-    const hidden = spec && !spec.exam && (spec.fault || this.lab.chronicle.explanations.hasHints);
-    return hidden ? this.terms(true) : "free";
+    return spec && !spec.exam && this.hidesFault(spec) ? this.terms(true) : "free";
+  }
+
+  /** Reports whether the run is an exam task, or has a hidden fault whose explanation would still be a hint. */
+  guardsRun(): boolean {
+    const recording = this.lab.archive.value ?? this.lab.journal.recording();
+    const spec = recording && specOf(recording);
+    return spec !== null && (spec.exam === true || (this.hidesFault(spec) && this.terms() !== "free"));
+  }
+
+  /** If it was the start script that broke the cluster, the lab says so by explaining that outage as a hint. */
+  private hidesFault(spec: Spec): boolean {
+    return Boolean(spec.fault) || this.lab.chronicle.explanations.hasHints;
   }
 
   /** Records that the learner has seen an explanation, if that is a hint. Does nothing the second time. */
