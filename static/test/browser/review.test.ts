@@ -50,7 +50,8 @@ async function answer(page: Page): Promise<void> {
 test("home leads to a review that survives a reload, and then back to the tracks", async () => {
   const page = await comeBack(({ tracks, lessons }) => {
     const steps = tracks[0]?.steps ?? [];
-    const [first = "", second = ""] = lessons.flatMap(({ questions }) => questions);
+    const ids = lessons.flatMap(({ questions }) => questions);
+    const [first = "", second = ""] = [ids[0], ids.find((id) => id.endsWith(".election"))];
     return {
       lessons: Object.fromEntries(steps.map(({ lesson }) => [lesson, "read"])),
       exercises: {
@@ -80,6 +81,7 @@ test("home leads to a review that survives a reload, and then back to the tracks
   await page.reload();
   await page.getByText("2 of 3").waitFor();
   await answer(page);
+  await screenshots(page, "review-puzzle");
   await button(page, "Next").click();
   await page.getByRole("link", { name: "Start the exercise" }).waitFor();
   await screenshots(page, "review-exercise");
@@ -119,7 +121,7 @@ test("the quiz recovers from a failed download, suggests a start and records no 
   await page.route("**/questions-*.json", (route) => route.fulfill({ body: "<html>" }), { times: 1 });
   await page.goto(site);
   await page.locator("#track-raft progress").waitFor();
-  await check(page, "home-new");
+  await screenshots(page, "home-new");
   await page.getByRole("link", { name: "short quiz" }).click();
   await button(page, "Try again").click();
   await page.getByText("1 of 8").waitFor();

@@ -28,7 +28,7 @@ export const text = inLocale({
     incident: (number: string) => `Incident like number ${number}`,
   },
   aboutExercise: (minutes: number) =>
-    `You failed this exercise or used its solution. Pass it again without help. It takes about ${count(minutes, "minute")}.`,
+    `You failed this exercise or used its solution. Pass it without the solution. It takes about ${count(minutes, "minute")}.`,
   aboutIncident: "You did not resolve that incident. This one has the same cause.",
   startExercise: "Start the exercise",
   startIncident: "Start the incident",
