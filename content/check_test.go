@@ -26,6 +26,17 @@ func sample(t *testing.T) string {
 	return text.String()
 }
 
+// numberedQuestions is the form of "Check yourself" that released versions require.
+const numberedQuestions = "1. A question?\n2. Another one?\n\n> [!SUCCESS] Answers\n> 1. An answer.\n"
+
+// sampleChecking is the sample with another text under "Check yourself".
+func sampleChecking(t *testing.T, body string) string {
+	t.Helper()
+	head, rest, _ := strings.Cut(sample(t), "## Check yourself\n")
+	_, tail, _ := strings.Cut(rest, "\n## ")
+	return head + "## Check yourself\n\n" + body + "\n## " + tail
+}
+
 func check(t *testing.T, text string) Problems {
 	t.Helper()
 	lesson, err := Read("sample", "sample/lesson.md", []byte(text), false)
@@ -56,8 +67,7 @@ func TestEveryRequirementIsLookedFor(t *testing.T) {
 		{"first action", "Begin with one:", "\n\n## Begin with one"},
 		{"first action", "Begin with one:", strings.Repeat("word ", wordsToFirstBlock)},
 		{"prediction", "[!PREDICT]", "[!NOTE]"},
-		{"check", "2. Another one?", ""},
-		{"check", "[!SUCCESS] Answers", "[!SUCCESS] Well done"},
+		{"check", "> [!PUZZLE] quorum", ""},
 		{"production", "## In production", "## Elsewhere"},
 		{"sources", "<https://etcd.io/docs/v3.6/learning/data_model/>", "a book"},
 		{"link to /lessons/none/", "a real cluster", "[a real cluster](/lessons/none/)"},
@@ -109,7 +119,7 @@ func TestOutputBelongsToTheBlockBeforeIt(t *testing.T) {
 }
 
 func TestOutputAndAnswersAreFolded(t *testing.T) {
-	lesson, err := Read("sample", "sample/lesson.md", []byte(sample(t)), false)
+	lesson, err := Read("sample", "sample/lesson.md", []byte(sampleChecking(t, numberedQuestions)), false)
 	if err != nil {
 		t.Fatal(err)
 	}

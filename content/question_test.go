@@ -138,12 +138,19 @@ func TestQuestionsAndExplanationsHaveNoGlossaryLinks(t *testing.T) {
 	}
 }
 
-func TestCheckYourselfAcceptsMarkedQuestions(t *testing.T) {
-	head, rest, _ := strings.Cut(sample(t), "## Check yourself\n")
-	_, tail, _ := strings.Cut(rest, "\n## ")
-	for body, want := range map[string]int{oneQuestion: 1, oneQuestion + "\n> [!PUZZLE] quorum\n": 0} {
-		if problems := check(t, head+"## Check yourself\n\n"+body+"\n## "+tail); len(problems) != want {
-			t.Errorf("%s\ngot %v", body, problems)
+func TestCheckYourselfAcceptsBothForms(t *testing.T) {
+	for _, test := range []struct {
+		body     string
+		problems int
+	}{
+		{oneQuestion + "\n> [!PUZZLE] quorum\n", 0},
+		{oneQuestion, 1},
+		{numberedQuestions, 0},
+		{strings.Replace(numberedQuestions, "2. Another one?", "", 1), 1},
+		{strings.Replace(numberedQuestions, "Answers", "Well done", 1), 1},
+	} {
+		if problems := check(t, sampleChecking(t, test.body)); len(problems) != test.problems {
+			t.Errorf("%s\ngot %v", test.body, problems)
 		}
 	}
 }
