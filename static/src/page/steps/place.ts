@@ -22,13 +22,15 @@ export function bindPlace(text: HTMLElement, returning: boolean): boolean {
     (part?.getBoundingClientRect().top ?? 0) - text.getBoundingClientRect().top;
 
   let position = { part: -1, offset: 0 };
-  text.addEventListener("scroll", () => {
+  const measure = (): void => {
     // On a phone, the text has no layout while another tab is shown.
     if (text.clientHeight > 0) {
       const part = parts.findLastIndex((one) => !one.closest(".answer:not([open]) > *") && topOf(one) <= 0);
       position = { part, offset: part < 0 ? text.scrollTop : -topOf(parts[part]) };
     }
-  });
+  };
+  measure(); // the address may already have scrolled to a heading
+  text.addEventListener("scroll", measure);
   addEventListener("pagehide", () => {
     save(key, { ...position, open: answers.flatMap(({ open }, i) => (open ? [i] : [])) });
   });
