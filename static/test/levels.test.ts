@@ -12,6 +12,8 @@ const table: [stream: "out" | "err", line: string, colour: keyof typeof colours 
   ["err", "Error: context deadline exceeded", "red"],
   ["err", "http://10.0.0.12:2379 is unhealthy: failed to commit proposal", "red"],
   ["err", "http://10.0.0.13:2379 is healthy: successfully committed proposal: took = 16ms", "none"],
+  ["err", "usage: lab members [-l]", "red"],
+  ["err", "lab: the lab does not simulate CPU or memory usage", "none"],
   ["out", "Error handling is a chapter", "none"],
   ["out", '{"key":"level","value":"error"}', "none"],
 ];

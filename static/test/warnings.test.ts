@@ -38,7 +38,12 @@ test("repeated warnings are joined, and the text around them is unchanged", () =
 });
 
 test("other log lines and incomplete ones are not folded", () => {
-  for (const line of [warning("a", "raft"), warning(1), warning("a").slice(0, -1), warning("a").replace("warn", "fatal")]) {
+  for (const line of [
+    warning("a", "raft"),
+    warning(1),
+    warning("a").slice(0, -1),
+    warning("a").replace("warn", "fatal"),
+  ]) {
     assert.deepEqual(splitWarnings(line), [line]);
   }
 });

@@ -13,7 +13,13 @@ const button = (name: string) => visit.page.getByRole("button", { name, exact: t
 
 /** How many inputs each run has that the browser keeps of a task; the exercise is one. */
 async function inputsKept({ id }: Task): Promise<number[]> {
-  const texts = await visit.page.evaluate((prefix) => Object.keys(localStorage).filter((name) => name.startsWith(prefix)).map((name) => localStorage.getItem(name) ?? ""), `quorumlab.run.exam.${id}.`);
+  const texts = await visit.page.evaluate(
+    (prefix) =>
+      Object.keys(localStorage)
+        .filter((name) => name.startsWith(prefix))
+        .map((name) => localStorage.getItem(name) ?? ""),
+    `quorumlab.run.exam.${id}.`,
+  );
   return texts.map((text) => (JSON.parse(text) as KeptRun).run.recording.inputs.length);
 }
 
@@ -36,7 +42,10 @@ test("what was done before the page was closed counts, and the clock ends the ex
   assert.equal((await points(visit))[0], `${first.points} / ${first.points}`);
   await button("Take it again").click();
   await visit.page.locator(".exam-sheet .prose").waitFor();
-  assert.ok((await inputsKept(first)).every((inputs) => inputs === 1), "what was done before is no part of another sitting");
+  assert.ok(
+    (await inputsKept(first)).every((inputs) => inputs === 1),
+    "what was done before is no part of another sitting",
+  );
 });
 
 /** Enters the solution of the Deployment task while paused, so that it can only take effect in the grace period. */
@@ -52,7 +61,10 @@ async function solveAtTheLastMoment(separator: string): Promise<{ task: Task; at
   assert.match((await visit.page.locator(".exam-sheet .task-rules").textContent()) ?? "", /must form one cluster/);
   assert.equal(await button("Check my work").count(), 0);
   await visit.page.getByRole("button", { name: /^Pause/ }).click();
-  const script = (await solution(visit, task)).split("\n").filter((line) => /^[^#]/.test(line)).join(separator);
+  const script = (await solution(visit, task))
+    .split("\n")
+    .filter((line) => /^[^#]/.test(line))
+    .join(separator);
   await visit.page.locator(".xterm-helper-textarea").evaluate((terminal, text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", text);
@@ -85,12 +97,16 @@ async function endAndReload(): Promise<void> {
 }
 
 const endings: [name: string, separator: string, endExam: () => Promise<void>][] = [
-  ["the candidate pastes several lines, leaves the task and reloads", "\r", async () => {
-    await visit.page.locator(".exam-task").first().click();
-    await visit.page.getByText(/^Task 1 of/).waitFor();
-    await visit.page.reload();
-    await finish(visit);
-  }],
+  [
+    "the candidate pastes several lines, leaves the task and reloads",
+    "\r",
+    async () => {
+      await visit.page.locator(".exam-task").first().click();
+      await visit.page.getByText(/^Task 1 of/).waitFor();
+      await visit.page.reload();
+      await finish(visit);
+    },
+  ],
   ["the candidate ends the exam and reloads before the report", "; ", endAndReload],
   ["the exam expires while the page is closed", "; ", () => returnWith("ends")],
 ];
@@ -138,8 +154,15 @@ test("the tasks that the exam had earlier are a second set to practise with", as
   await visit.page.getByRole("button", { name: "Take the other set of 8 tasks" }).click();
   await visit.page.locator(".exam-sheet .prose").waitFor();
   assert.equal(await visit.page.locator(".exam-task").count(), 8);
-  const earlier = await visit.page.evaluate(() => (JSON.parse(localStorage.getItem("quorumlab.exam") ?? "{}") as { tasks: { id: string }[] }).tasks.map(({ id }) => id));
-  assert.ok(earlier.every((id) => id.startsWith("exam-")), earlier.join());
+  const earlier = await visit.page.evaluate(() =>
+    (JSON.parse(localStorage.getItem("quorumlab.exam") ?? "{}") as { tasks: { id: string }[] }).tasks.map(
+      ({ id }) => id,
+    ),
+  );
+  assert.ok(
+    earlier.every((id) => id.startsWith("exam-")),
+    earlier.join(),
+  );
   await visit.prompt();
 });
 

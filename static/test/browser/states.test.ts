@@ -78,9 +78,9 @@ test("a lesson, with its search, a term and a prediction", async () => {
   await page.locator("#term-card").waitFor();
   await isAccessible(page, "term");
   await pressEscape();
-  await page.locator("[data-predict] textarea").first().fill("two");
+  await page.locator("[data-predict] input").first().check();
   await button("Submit and run").first().click();
-  await page.locator(".judge").first().waitFor();
+  await page.locator(".compare-outcome").first().waitFor();
   await isAccessible(page, "prediction", "[data-predict]");
 });
 

@@ -32,7 +32,7 @@ export type Control =
 const BRIEF_PAUSE_MS = 250;
 
 const bench = document.getElementById("bench");
-const unused = (bench?.dataset["hiddenControls"]?.split(" ").filter((name) => name !== "") ?? []) as Control[];
+const unused = (bench?.dataset.hiddenControls?.split(" ").filter((name) => name !== "") ?? []) as Control[];
 const all = signal(document.documentElement.classList.contains("all-controls"));
 /** The learner has used these, so they stay: a control must not vanish from under the pointer or the focus. */
 const used = signal<readonly Control[]>([]);
@@ -66,7 +66,7 @@ export function showAllControls(): void {
 
 /** A lesson's controls suffice only for its main exercise: anyone can add others to it. */
 export function showControlsFor(exercise: string): void {
-  if (exercise !== bench?.dataset["mainExercise"]) {
+  if (exercise !== bench?.dataset.mainExercise) {
     showAllControls();
   }
 }
@@ -86,7 +86,7 @@ export function bindControls(lab: Lab): void {
     }
   });
   effect(() => {
-    bench.dataset["hiddenControls"] = hidden.value.join(" ");
+    bench.dataset.hiddenControls = hidden.value.join(" ");
   });
 }
 
@@ -112,9 +112,11 @@ function bindSwitches(): void {
   });
 }
 
-/** The timeline is the way back to normal time, unless a caption with its own buttons has stopped it. */
+/** The timeline is the way back to normal time, unless a caption or a reload, which have their own buttons, has stopped it. */
 function bindTimeline(lab: Lab): void {
-  const stopped = computed(() => !(lab.playing.value && lab.live.value) && lab.spotlight.value === null);
+  const stopped = computed(
+    () => !(lab.playing.value && lab.live.value) && lab.spotlight.value === null && !lab.pace.returned.value,
+  );
   effect(() => {
     if (!stopped.value || lab.arriving.value) {
       setNeeded("timeline", false);

@@ -17,7 +17,7 @@ const levels: Readonly<Record<string, (text: string) => string>> = {
 /** A line of etcd's log: a JSON object that tells its level. */
 const logged = /^\s*\{.*?"level"\s*:\s*"(\w+)"/;
 /** What people's tools say on stderr when something went wrong. */
-const complaint = /\b(?:error|fail(?:ed|ure)?|fatal|panic|cannot|can't|could not|unable|denied|refused|invalid|unknown|unhealthy|not found|no such|missing|usage)\b/i;
+const complaint = /\b(?:error|fail(?:ed|ure)?|fatal|panic|cannot|can't|could not|unable|denied|refused|invalid|unknown|unhealthy|not found|no such|missing|usage(?=:))\b/i;
 
 /** coloured marks each line of a command's output by its level. */
 export function coloured(text: string, stream: "out" | "err"): string {
