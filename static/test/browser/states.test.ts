@@ -78,6 +78,8 @@ test("a lesson, with its search, a term and a prediction", async () => {
   await page.locator("#term-card").waitFor();
   await isAccessible(page, "term");
   await pressEscape();
+  await page.locator(".run-button").first().click();
+  await visit.shows("OK");
   await page.locator("[data-predict] input").first().check();
   await button("Submit and run").first().click();
   await page.locator(".compare-outcome").first().waitFor();
