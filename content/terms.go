@@ -149,6 +149,10 @@ func plainTexts(n ast.Node) []*ast.Text {
 			return ast.WalkSkipChildren, nil
 		case *explanation: // hidden at first, so a term's first use there would leave the visible text without a mark
 			return ast.WalkSkipChildren, nil
+		case *ast.List:
+			if c, ok := n.Parent().(*callout); ok && c.kind == predictKind { // a link would take the click from its choice
+				return ast.WalkSkipChildren, nil
+			}
 		case *callout:
 			if n.kind == questionKind { // a definition could reveal the answer
 				return ast.WalkSkipChildren, nil

@@ -56,6 +56,19 @@ func TestTermsAreMarkedOnTheirFirstUseInASection(t *testing.T) {
 	}
 }
 
+func TestChoicesHaveNoTerms(t *testing.T) {
+	lessons, err := Load(fstest.MapFS{
+		"reference/glossary.md": {Data: []byte(glossary)},
+		"x/lesson.md":           {Data: []byte(predictHead + "> [!PREDICT]\n> What is lost?\n> - [x] the quorum\n> - [ ] nothing\n")},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(lessons[0].Terms) > 0 {
+		t.Errorf("a choice has a link: %s", lessons[0].HTML)
+	}
+}
+
 func TestForms(t *testing.T) {
 	for word, want := range map[string]string{
 		"quorum": "quorum quorums quorumed",

@@ -21,6 +21,8 @@ const { PROVE } = process.env;
 const SEED = Number(PROVE ?? 1);
 /** Lessons with machines take minutes together, so only `make prove` runs the others. */
 const SAMPLE_WITH_MACHINES = "static-pods";
+/** The page takes this long to type a line, whereas `lesson check` enters it immediately. */
+const TYPING_TICKS = 30;
 const { sha256 } = realLab();
 
 const BLOCK =
@@ -79,6 +81,7 @@ class Run {
   type(lines: readonly string[]): string {
     this.output = "";
     for (const text of lines) {
+      this.wait(TYPING_TICKS);
       const { prompts } = this;
       this.session.input({ type: "line", session: SESSION, text });
       for (const end = this.session.ticks + 600 * TICKS_PER_SECOND; this.prompts === prompts; this.wait(5)) {
