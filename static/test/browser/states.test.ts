@@ -99,7 +99,7 @@ test("an exercise, from the first goal to the result and a second run", async ()
   await fitsEverywhere(page, "passed");
   await button("Try again").click();
   await page.locator(".goal", { hasText: "Goal 1 of 3" }).waitFor();
-  await page.getByLabel("Runs").waitFor();
+  await page.locator(".runs select").waitFor();
   await button("Hint").click();
   await page.locator(".hint").waitFor();
   await visit.prompt();
@@ -112,7 +112,7 @@ test("an exercise, from the first goal to the result and a second run", async ()
   assert.ok((await terminalRows(page)) >= ROWS.working);
   await page.keyboard.press("Alt+m");
 
-  await page.getByLabel("Runs").selectOption("Run 1");
+  await page.locator(".runs select").selectOption("Run 1");
   await button(/^View table/).waitFor(); // also under replayed output
 });
 

@@ -105,7 +105,7 @@ test("a restart keeps the earlier run, leaving asks first, and a reload returns 
   await button("Cancel").click();
   await button("Show all steps").click();
   await button("Start over").click();
-  await page.getByLabel("Runs").waitFor();
+  await page.locator(".runs select").waitFor();
   await visit.type("echo sec''ond");
   await visit.shows("second");
   assert.ok(!(await visit.lines()).includes("first"));
@@ -114,7 +114,7 @@ test("a restart keeps the earlier run, leaving asks first, and a reload returns 
   await page.reload();
   await button("Continue").waitFor();
   await taskIsInView("put-and-get");
-  await page.getByLabel("Runs").selectOption("Run 1");
+  await page.locator(".runs select").selectOption("Run 1");
   await visit.until("the first run", async () => (await visit.lines()).includes("first"));
 });
 
