@@ -61,6 +61,7 @@ var variable = []rule{
 	replaceIn(`fsync_duration`, `(^|[ (])(m\d: )?\d[\d.]*\b`, `${1}N`),
 	replace(`\b([0-9a-f]{13,16}|\d{17,20})\b`, `ID`),
 	replace(`\b(term:? |log: |index:? |raft_term":|Raft(Term|Index|AppliedIndex)" : )\d+`, `${1}N`),
+	replaceIn(`lab status`, `^(m\d \S+ \S+) \d+ (\S+) \S+ \d+ \d+ (\d+)$`, `$1 N $2 N N N $3`),
 	replaceIn(`snapshot status`, `^(\| )?[0-9a-f]+( \||,)`, `${1}HASH$2`),
 	// How many writes fit a quota, and so the revision then, depends on the pages.
 	replaceIn(`compaction .*\$`, `^(compacted revision) \d+`, `$1 N`),
