@@ -17,7 +17,7 @@ export function loadBank(): Promise<readonly BankEntry[]> {
 }
 
 async function download(): Promise<readonly BankEntry[]> {
-  const response = await fetch(at(document.documentElement.dataset["questions"] ?? ""));
+  const response = await fetch(at(document.documentElement.dataset.questions ?? ""));
   if (!response.ok) {
     throw new Error(`question bank: HTTP ${response.status}`);
   }

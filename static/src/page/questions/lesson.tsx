@@ -36,7 +36,7 @@ function readQuestion(callout: HTMLElement, parts: readonly Element[]): Question
   const choices: Choice[] = [];
   callout.querySelectorAll<HTMLElement>(".question-key [data-choice]").forEach((term, position) => {
     const [html = "", why = ""] = [term.lastElementChild?.innerHTML, term.nextElementSibling?.innerHTML];
-    choices[Number(term.dataset["choice"])] = { html, why, right: position === 0 };
+    choices[Number(term.dataset.choice)] = { html, why, right: position === 0 };
   });
   return { html: parts.map((part) => (part.matches(".choices") ? "" : part.outerHTML)).join(""), choices };
 }

@@ -41,7 +41,7 @@ export class Overlay {
     const members = step === null ? [] : involved(step);
     const { first = 0, last = -1 } = step?.entries ?? {};
     for (const cell of stage.root.querySelectorAll<SVGElement>(".cell")) {
-      const index = Number(cell.dataset["index"]);
+      const index = Number(cell.dataset.index);
       const member = cell.closest("[data-member]")?.getAttribute("data-member") ?? "";
       cell.toggleAttribute("data-lit", first <= index && index <= last && members.includes(member));
     }
