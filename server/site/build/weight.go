@@ -19,8 +19,8 @@ const (
 // editorScript begins the address of the script with the editor over the terminal.
 const editorScript = "/assets/pane-"
 
-// onCallScript begins the address of a script that only the on-call page loads.
-const onCallScript = "/assets/oncall-"
+// otherPageScript matches the scripts that only the on-call page and /live/ load.
+var otherPageScript = regexp.MustCompile(`^/assets/(oncall|page)-`)
 
 var assetIn = regexp.MustCompile(`(?:src|href)="[./]*(/assets/[^"]+\.(?:js|css))"`)
 
@@ -117,7 +117,7 @@ func (b *Built) follow(name string, seen map[string]bool, dynamic bool) {
 		if strings.HasPrefix(of.Path, editorScript) && !strings.HasPrefix(name, editorScript) {
 			continue
 		}
-		if !of.Later || dynamic && !strings.HasPrefix(of.Path, onCallScript) {
+		if !of.Later || dynamic && !otherPageScript.MatchString(of.Path) {
 			b.follow(of.Path, seen, dynamic)
 		}
 	}
