@@ -101,7 +101,7 @@ test("a warning in the terminal shows its cause, and opens by mouse and keyboard
   await page.locator(".run-button").first().click();
   await visit.shows("Error: context deadline exceeded");
   assert.ok((await visit.lines()).includes("[+] warning: connection refused (10.0.0.11:2379)"));
-  assert.match((await page.locator("#terminal-log").textContent()) ?? "", /"logger":"etcd-client"/);
+  assert.match((await page.locator("#terminal-log").textContent()) ?? "", /killed\s*warning: connection refused/);
   for (const expand of [() => button(/warning: connection refused/).click(), () => page.keyboard.press("Alt+l")]) {
     await expand();
     await page.getByRole("dialog").getByText('"logger":"etcd-client"').waitFor();

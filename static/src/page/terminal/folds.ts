@@ -16,7 +16,7 @@ export class WarningFolds {
 
   constructor(private readonly screen: Screen) {}
 
-  /** Prints a piece of standard error. The log for screen readers gets it unchanged. */
+  /** Prints a piece of standard error. */
   print(text: string): void {
     for (const part of splitWarnings(text)) {
       if (typeof part === "string") {
@@ -24,7 +24,6 @@ export class WarningFolds {
         this.close();
       } else {
         this.fold(part);
-        this.screen.speak(part.lines, "err");
       }
     }
   }
@@ -68,6 +67,7 @@ export class WarningFolds {
     button.setAttribute("aria-haspopup", "dialog");
     button.addEventListener("click", () => show([warning]));
     this.screen.printButton(button, faint(label));
+    this.screen.speak(`${strings.warning(warning.cause)}\n`, "err");
   }
 }
 
