@@ -9,7 +9,8 @@ import { matchesShown } from "../src/core/steps/shown.ts";
 import { Typing } from "../src/worker/typing.ts";
 
 const [PUT, GET, KILL, RETRY] = ["etcdctl put a 1", "etcdctl get a", "lab kill leader", "etcdctl put a 2"];
-const lesson: Lesson = { world: { members: 3 }, blocks: [[PUT], [GET], ["# fail over", KILL, "", RETRY], [GET]] };
+const blocks = [[PUT], [GET], ["# fail over", KILL, "", RETRY], [GET]];
+const lesson: Lesson = { world: { members: 3 }, blocks, typos: new Set(["asdf"]) };
 const start: Recording = { format: FORMAT, lab: "today", world: lesson.world, seed: 1, inputs: [], ticks: 0 };
 const interrupt: Input = { type: "interrupt", session: 1 };
 
@@ -31,6 +32,9 @@ test("a step deviates exactly when the run has not just finished the steps befor
     ["after a read-only step ran twice", [PUT, GET, GET], 2, null],
     ["a step again", [PUT, GET, KILL, RETRY], 2, { is: "repeat" }],
     ["a read from before a change", [PUT, GET, KILL, RETRY], 1, { is: "repeat" }],
+    ["skipping a read-only step", [PUT], 2, null],
+    ["after skipping it", [PUT, KILL, RETRY], 3, null],
+    ["after a typo", [PUT, "asdf", GET], 2, null],
     ["skipped", [PUT], 3, { is: "skip", blocks: 2 }],
     ["an experiment", [PUT, "etcdctl del a", GET], 2, change("etcdctl del a")],
     ["a click in the diagram", [PUT, { type: "lab", text: "kill m2" }], 1, change("lab kill m2")],
@@ -45,6 +49,8 @@ test("a step deviates exactly when the run has not just finished the steps befor
   const at = (more: Partial<Recording>) => deviationAt(lesson, 0, positionOf(lesson, runOf([], more)))?.is;
   assert.equal(at({ exercise: { id: "x", sha256: "" } }), "exercise");
   assert.equal(at({ world: { members: 5 } }), "other cluster");
+  const waiting = { ...lesson, blocks: [["lab wait 3s"], [PUT]] };
+  assert.deepEqual(deviationAt(waiting, 1, positionOf(waiting, start)), { is: "skip", blocks: 1 });
 });
 
 test("a route keeps the longest usable part of a run, and types the rest", () => {
@@ -55,6 +61,7 @@ test("a route keeps the longest usable part of a run, and types the rest", () =>
     return [recording.seed, recording.inputs.length, recording.ticks, blocks.length];
   };
   assert.deepEqual(route(3, strayed), [7, 1, 200, 2]);
+  assert.deepEqual(route(3, runOf([PUT, KILL, RETRY])), [1, 1, 200, 2]);
   assert.deepEqual(route(2, strayed, further), [8, 2, 300, 0]);
   assert.deepEqual(route(3, strayed, further), [8, 4, 5000, 0]);
   assert.deepEqual(route(1, strayed, further), [7, 1, 200, 0]);

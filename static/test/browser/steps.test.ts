@@ -62,6 +62,8 @@ test("a prediction is marked only from its step's state, which can be restored a
   await shot(page, "restored");
   await press(block, "Back to my own run");
   await visit.until("the learner's own run", async () => (await running(page)) === 1);
+  await visit.type("echo not paused");
+  await visit.shows("not paused");
 });
 
 test("looking around changes nothing, an experiment is named, and a reload returns to the step", async () => {
@@ -71,6 +73,8 @@ test("looking around changes nothing, an experiment is named, and a reload retur
   const [first, second] = [page.locator("[data-run]").nth(0), page.locator("[data-run]").nth(1)];
   await visit.type("etcdctl member list");
   await visit.shows("started, m3");
+  await visit.type("asdf qwer");
+  await visit.shows("command not found");
   await first.locator(".run-button").dblclick();
   await visit.shows("OK");
   await second.locator(".run-button").click();

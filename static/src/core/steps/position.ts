@@ -11,6 +11,8 @@ import { isReadOnly } from "./readonly.ts";
 export interface Lesson {
   readonly world: World;
   readonly blocks: readonly (readonly string[])[];
+  /** Command lines that are known to have done nothing, because the shell did not find their command. */
+  readonly typos?: ReadonlySet<string>;
 }
 
 /** Why a run is not in the state that a step assumes. */
@@ -21,13 +23,15 @@ export type Deviation =
   | { readonly is: "change"; readonly command: string };
 
 export interface Position {
-  /** For each block that has been entered in order, how many inputs the run had after its last line. */
+  /** For each block that is behind the run, how many inputs it had after the block's last line, or SKIPPED. */
   readonly ends: readonly number[];
   /** Set if the run has done something that the lesson does not. */
   readonly left: Deviation | null;
 }
 
-/** Returns how far a run has followed a lesson. Read-only commands between the blocks make no difference. */
+const SKIPPED = -1;
+
+/** Returns how far a run has followed a lesson. Additional read-only commands, or missing ones, make no difference. */
 export function positionOf(lesson: Lesson, { world, exercise, inputs }: Recording): Position {
   if (exercise !== undefined || !sameWorld(world, lesson.world)) {
     return { ends: [], left: { is: exercise === undefined ? "other cluster" : "exercise" } };
@@ -47,8 +51,16 @@ export function positionOf(lesson: Lesson, { world, exercise, inputs }: Recordin
     if (command === null || (looking && (input.type === "interrupt" || input.type === "eof"))) {
       continue;
     }
-    const expected = input.type === "line" && input.session === SESSION && command === blocks[ends.length]?.[entered];
-    looking = !expected && isReadOnly(command);
+    const typed = input.type === "line" && input.session === SESSION;
+    if (typed && command !== blocks[ends.length]?.[entered]) {
+      const later = blocks.findIndex((block, step) => step > ends.length && block[0] === command);
+      if (later >= 0 && blocks.slice(ends.length, later).every(isOptional)) {
+        ends.push(...Array<number>(later - ends.length).fill(SKIPPED));
+        entered = 0;
+      }
+    }
+    const expected = typed && command === blocks[ends.length]?.[entered];
+    looking = !expected && (isReadOnly(command) || lesson.typos?.has(command) === true);
     if (expected) {
       entered++;
       finishBlocks(i + 1);
@@ -66,7 +78,8 @@ export function deviationAt(lesson: Lesson, step: number, { ends, left }: Positi
   if (!since.every((block) => commandsOf(block).every(isReadOnly))) {
     return { is: "repeat" };
   }
-  return left ?? (ends.length < step ? { is: "skip", blocks: step - ends.length } : null);
+  const skipped = lesson.blocks.slice(ends.length, step);
+  return left ?? (skipped.map(commandsOf).every(isOptional) ? null : { is: "skip", blocks: skipped.length });
 }
 
 /** A way to a step's starting state: replay `recording`, and then type `blocks`. */
@@ -82,7 +95,8 @@ export interface Route {
 export function routeTo(lesson: Lesson, step: number, runs: readonly Recording[], start: Recording): Route {
   let best: Route = { recording: start, blocks: lesson.blocks.slice(0, step) };
   for (const run of runs.filter(({ lab }) => lab === start.lab)) {
-    const ends = positionOf(lesson, run).ends.slice(0, step);
+    const behind = [...positionOf(lesson, run).ends.slice(0, step), SKIPPED];
+    const ends = behind.slice(0, behind.indexOf(SKIPPED)); // a restored step gets the time that a skipped block takes
     const end = ends.at(-1) ?? 0;
     if (step - ends.length < best.blocks.length) {
       const recording = { ...run, inputs: run.inputs.slice(0, end), ticks: run.inputs[end]?.[0] ?? run.ticks };
@@ -92,12 +106,18 @@ export function routeTo(lesson: Lesson, step: number, runs: readonly Recording[]
   return best;
 }
 
+/** Reports whether later blocks work without a block: it changes nothing, and waits for nothing. */
+function isOptional(commands: readonly string[]): boolean {
+  return commands.every((command) => isReadOnly(command) && !/\b(wait|until|sleep)\b/.test(command));
+}
+
 /** Leaves out blank lines and comments, which a learner who types a block by hand also does. */
 function commandsOf(block: readonly string[]): string[] {
   return block.map(normalize).filter((line) => line !== null);
 }
 
-function normalize(line: string): string | null {
+/** Returns a line as it is compared, or null if it has no command. */
+export function normalize(line: string): string | null {
   const text = line.trim().replace(/\s+/g, " ");
   return text === "" || text.startsWith("#") ? null : text;
 }

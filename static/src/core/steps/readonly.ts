@@ -8,7 +8,7 @@ const READERS = [
   /^crictl (ps|pods|logs|inspect)( |$)/,
   /^(cat|clear|column|cut|df|du|echo|grep|head|help|history|jq|ls|man|pwd|sleep|tail|wc|which|whoami)( |$)/,
   /^(etcdctl|etcdutl|kubectl|kubeadm|lab)( [a-z-]+)*? (--help|-h)$/,
-  /^(etcdctl|etcdutl|kubectl|kubeadm|lab)$/,
+  /^(etcdctl|etcdutl|kubectl|kubeadm|lab|date|env|hostname|id|uname)$/,
 ];
 
 /** Variables that are set for one command. */

@@ -161,14 +161,14 @@ export class Runs {
   }
 
   /** switchTo shows the end of a run that was left; the one that is left now is kept too. */
-  async switchTo(id: number): Promise<void> {
+  async switchTo(id: number, play = false): Promise<void> {
     const branch = this.left.value.find((candidate) => candidate.id === id);
     if (branch === undefined) {
       return;
     }
     await this.keep();
     this.branches.take(branch);
-    this.run(branch.recording, { play: false, look: null });
+    this.run(branch.recording, { play, look: null });
   }
 
   /**

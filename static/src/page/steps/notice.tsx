@@ -57,10 +57,12 @@ function NoticeView({ steps, step, notice }: { steps: Steps; step: Step; notice:
 type Button = readonly [label: string, act: () => void, kind?: "is-main" | "is-quiet"];
 
 function partsOf(steps: Steps, step: Step, notice: Notice): [ComponentChildren, ...Button[]] {
-  const { lab } = steps;
+  const { lab, own } = steps;
+  const back: Button[] = own === null ? [] : [[text.backToOwn, () => steps.returnTo(own)]];
   switch (notice.is) {
     case "loading":
-      return [text.loading];
+    case "canceling":
+      return [text[notice.is]];
     case "question":
       return [
         <>
@@ -73,13 +75,12 @@ function partsOf(steps: Steps, step: Step, notice: Notice): [ComponentChildren, 
     case "restoring":
       lab.watched();
       return [text.restoring(steps.reached, step.index), [text.cancel, () => steps.cancelRestore()]];
-    case "restored": {
-      const { own } = notice;
-      const kept = own !== null && lab.runs.left.value.some(({ id }) => id === own);
-      return kept ? [text.restored, [text.backToOwn, () => steps.returnTo(own)]] : [text.restored];
+    case "restored":
+      return [text.restored, ...back];
+    default: {
+      const again = (): void => void steps.run(step, notice.is === "disturbed" ? "restore" : "afresh");
+      return [text[notice.is], [text.restoreAndRepeat, again, "is-main"], ...back];
     }
-    default:
-      return [text[notice.is], [text.restoreAndRepeat, () => void steps.run(step, true), "is-main"]];
   }
 }
 

@@ -1,21 +1,22 @@
 /** Runs the blocks of a lesson from the state that their text assumes, and restores that state on request. */
 
 import { type Signal, signal } from "@preact/signals";
+import { SESSION } from "../../core/attempt.ts";
 import { type Recording, FORMAT } from "../../core/recording.ts";
-import { type Deviation, deviationAt, type Lesson, positionOf, routeTo } from "../../core/steps/position.ts";
+import { type Deviation, deviationAt, type Lesson, normalize, positionOf, routeTo } from "../../core/steps/position.ts";
 import { matchesShown } from "../../core/steps/shown.ts";
 import type { LabConfig } from "../config.ts";
 import { linesOf, MAX_OUTPUT_CHARS, type Ran } from "../course/runner.ts";
 import type { Lab } from "../lab.ts";
 import { when } from "../when.ts";
 
-/** What a step says under its block. `own` is the ID of the run that a restore has replaced. */
+/** What a step says under its block. */
 export type Notice =
-  | { readonly is: "loading" | "restoring" | "failed" | "differs" | "disturbed" }
-  | { readonly is: "question"; readonly deviation: Deviation; answer(choice: Answer): void }
-  | { readonly is: "restored"; readonly own: number | null };
+  | { readonly is: "loading" | "restoring" | "canceling" | "restored" | "failed" | "differs" | "disturbed" }
+  | { readonly is: "question"; readonly deviation: Deviation; answer(choice: Answer): void };
 
-export type Answer = "restore" | "anyway" | "cancel";
+/** `afresh` restores without any part of the learner's run, whose timing may be why the output differed. */
+export type Answer = "restore" | "afresh" | "anyway" | "cancel";
 
 /** Only `as stated` ran from the step's starting state, undisturbed, and printed what the lesson shows. */
 export type Result = "as stated" | "otherwise" | "interrupted" | "canceled";
@@ -42,11 +43,14 @@ export interface Host {
 
 /** A notice that would disappear sooner is not shown. */
 const LOADING_NOTICE_MS = 300;
+const NOT_FOUND = 127;
 
 export class Steps {
   readonly lab: Lab;
   readonly all: readonly Step[];
   readonly lesson: Lesson;
+  /** The ID of the latest run that a restore has replaced, unless the learner had only followed the lesson in it. */
+  private replaced: number | null = null;
   private readonly active = new Set<Step>();
   /** The steps that the terminal is typing, in order, and whether each started as its text assumes. */
   private typing: { readonly step: Step; readonly assumed: boolean }[] = [];
@@ -66,7 +70,11 @@ export class Steps {
       result: signal(null),
       output: "",
     }));
-    this.lesson = { world: config.world, blocks: figures.map((figure) => linesOf(codeOf(figure))) };
+    this.lesson = {
+      world: config.world,
+      blocks: figures.map((figure) => linesOf(codeOf(figure))),
+      typos: typosOf(this.lab),
+    };
   }
 
   /** Returns undefined for a block that is not a step, such as one in an exercise's task. */
@@ -80,18 +88,20 @@ export class Steps {
     return recording === null ? 0 : positionOf(this.lesson, recording).ends.length;
   }
 
-  /**
-   * Runs a step, and first asks if the cluster is not in its starting state. With `afresh`, it restores that state
-   * without asking, and without any part of the learner's run, whose timing may be why the output differed.
-   */
-  async run(step: Step, afresh = false): Promise<void> {
+  /** The ID of the learner's own run, while another one is shown in its place. */
+  get own(): number | null {
+    return this.lab.runs.left.value.find(({ id }) => id === this.replaced)?.id ?? null;
+  }
+
+  /** Runs a step. If the cluster is not in its starting state, it first asks, unless it is given the answer. */
+  async run(step: Step, given?: Answer): Promise<void> {
     if (this.active.has(step)) {
       return; // a double click
     }
     this.active.add(step);
     step.result.value = null;
     try {
-      step.result.value = await this.perform(step, afresh);
+      step.result.value = await this.perform(step, given);
     } catch {
       step.notice.value = null; // the terminal could not be loaded, which the lab reports
       step.result.value = "interrupted";
@@ -108,10 +118,10 @@ export class Steps {
   returnTo(own: number): void {
     this.clearNotices();
     this.host.stopTyping();
-    void this.lab.runs.switchTo(own);
+    void this.lab.runs.switchTo(own, true);
   }
 
-  private async perform(step: Step, afresh: boolean): Promise<Result> {
+  private async perform(step: Step, given: Answer | undefined): Promise<Result> {
     const timer = setTimeout(() => {
       step.notice.value = { is: "loading" };
     }, LOADING_NOTICE_MS);
@@ -123,8 +133,9 @@ export class Steps {
       return "canceled";
     }
     const deviation = this.deviation(step.index);
-    const answer = afresh ? "restore" : deviation === null ? null : await ask(step, deviation);
-    if (answer === "cancel" || (answer === "restore" && !(await this.restore(step, afresh)))) {
+    const answer = given ?? (deviation === null ? null : await ask(step, deviation));
+    const restores = answer === "restore" || answer === "afresh";
+    if (answer === "cancel" || (restores && !(await this.restore(step, answer === "afresh")))) {
       return "canceled";
     }
     return this.type(step, answer !== "anyway");
@@ -183,7 +194,7 @@ export class Steps {
     const shown = shownOutputOf(step.figure);
     const differs = shown !== null && ran.output.length < MAX_OUTPUT_CHARS && !matchesShown(ran.output, shown);
     if (differs || !undisturbed) {
-      step.notice.value = { is: differs ? "differs" : "disturbed" };
+      step.notice.value = { is: undisturbed ? "differs" : "disturbed" };
       return "otherwise";
     }
     return "as stated";
@@ -201,12 +212,16 @@ export class Steps {
     // A run that the route continues, or that is empty, has nothing that the learner could want back.
     const continued = current?.inputs.every((input, i) => input === route.recording.inputs[i]) === true;
     const own = continued ? null : lab.runs.shown.value.id;
+    if (own !== null && (this.own === null || current === null || positionOf(lesson, current).left !== null)) {
+      this.replaced = own;
+    }
     const image = route.recording.seed === seed ? prelude?.image : undefined;
 
     let canceled = false;
     const cancel = (): void => {
       canceled = true;
-      void (own === null ? lab.runs.restore({ recording: current ?? start }, false) : lab.runs.switchTo(own));
+      step.notice.value = { is: "canceling" };
+      void (own === null ? lab.runs.restore({ recording: current ?? start }, false) : lab.runs.switchTo(own, true));
     };
     step.notice.value = { is: "restoring" };
     this.host.stopTyping();
@@ -215,9 +230,23 @@ export class Steps {
     this.restoring = { done, cancel };
     const reached = (await done) && !canceled && this.deviation(step.index) === null;
     this.restoring = null;
-    step.notice.value = canceled ? null : reached ? { is: "restored", own } : { is: "failed" };
+    step.notice.value = canceled ? null : { is: reached ? "restored" : "failed" };
     return reached;
   }
+}
+
+/** Returns the simple command lines whose command the shell could not find the last time. The set stays up to date. */
+function typosOf(lab: Lab): ReadonlySet<string> {
+  const typos = new Set<string>();
+  let command = "";
+  lab.onEvent((event) => {
+    if (event.type === "command" && event.session === SESSION) {
+      command = normalize(event.text ?? "") ?? "";
+    } else if (event.type === "exit" && event.session === SESSION && !/[;&|<>`$(]/.test(command)) {
+      typos[event.code === NOT_FOUND ? "add" : "delete"](command);
+    }
+  });
+  return typos;
 }
 
 function ask({ notice }: Step, deviation: Deviation): Promise<Answer> {

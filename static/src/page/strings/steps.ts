@@ -21,6 +21,7 @@ export const steps = inLocale({
   loading: "Waiting for the lab to load…",
   restoring: (done: number, of: number) =>
     done < of ? `Restoring: running earlier step ${done + 1} of ${of}…` : "Restoring…",
+  canceling: "Returning to your run…",
   restored: "The step’s starting state was restored.",
   backToOwn: "Back to my own run",
   failed: "This step could not be restored, because the lab stopped or an earlier step did not finish.",
