@@ -115,7 +115,10 @@ class Run {
           holds(member(fact.member).log.last >= fact.index);
           break;
         case "caughtUp":
-          holds(member(fact.member).log.applied >= fact.index);
+          holds(member(fact.member).log.applied >= fact.index && member(fact.member).role === "follower");
+          break;
+        case "catchingUp":
+          holds(member(fact.member).log.applied < fact.index);
           break;
       }
     }
@@ -242,4 +245,17 @@ test("a slow follower, a transfer, a learner and a snapshot", () => {
   run.type(`lab disk ${slow} slow 50ms`, `lab disk ${leader} slow 50ms`, put(heir, "b"));
   tells(run.walk("write"), "request appended replicate learnerStored stored committed … (succeeded|applied)");
   assert.equal(factOf(run.walk("write"), "stored").of, 3);
+});
+
+test("a member that applies its entries before it has synced them catches up, and later events change nothing", () => {
+  const run = new Run(3, 2);
+  const { leader, followers } = run;
+  const [away = ""] = followers;
+  run.type(`lab kill ${away}`, put(leader, "a"), put(leader, "b"), "lab wait 5ms", `lab start ${away}`, "lab wait 1s");
+  const facts = run.walk("catchUp");
+  tells(facts, "back behind found probe mismatch entries confirmed caughtUp");
+  assert.ok(factOf(facts, "entries").last > factOf(facts, "behind").leaderLast);
+  assert.match(text.sentence(factOf(facts, "entries")), /has grown/);
+  run.type("lab partition leader", "lab wait 4s");
+  assert.deepEqual(run.walk("catchUp"), facts);
 });

@@ -2,7 +2,7 @@
 
 import type { SendEvent } from "../event.ts";
 import { type MemberView, termAt } from "../state.ts";
-import { only, type Step } from "./step.ts";
+import { type Fact, only, type Step } from "./step.ts";
 import type { TopicOf } from "./topics.ts";
 import type { Found, Trace } from "./trace.ts";
 
@@ -31,20 +31,13 @@ export function catchUpSteps(trace: Trace, { t, member }: TopicOf<"catchUp">): S
   const leader = source.name;
   const pair = { member, leader };
   const target = Math.max(source.log.committed, first.type === "snapshot" ? (first.index ?? 0) : (first.first ?? 0));
-  const done = trace.first(
-    "apply",
-    first.place,
-    trace.end,
-    (event) => event.member === member && (event.index ?? 0) >= target,
-  );
-  const stop = trace.first(
-    "member",
-    first.place,
-    done?.place ?? trace.end,
-    (event) => event.member === member && event.state === "down",
-  );
+  // What follows a crash or the loss of this leader is another episode.
+  const over =
+    trace.first(["member", "leader"], first.place, trace.end, (event) => {
+      return event.member === member && (event.type === "leader" || event.state === "down");
+    })?.place ?? trace.end;
   const changes: Found<"append" | "truncate" | "snapshot">[] = [];
-  for (const change of trace.all(["append", "truncate", "snapshot"], first.place, stop?.place ?? trace.end, isNews)) {
+  for (const change of trace.all(["append", "truncate", "snapshot"], first.place, over, isNews)) {
     changes.push(change);
     if (change.type !== "truncate" && (change.index ?? 0) >= target) {
       break;
@@ -61,16 +54,29 @@ export function catchUpSteps(trace: Trace, { t, member }: TopicOf<"catchUp">): S
   }
   const begun = Math.min(first.place, ...exchange.map(({ place }) => place)) - 1;
   const last = Math.max(first.place, ...exchange.map(({ place }) => place));
-  const members = [member];
-  const end: Step =
-    done === undefined || stop !== undefined
-      ? { place: last, fact: { kind: "catchingUp", member, index: target }, members }
-      : {
-          place: Math.max(last, done.place),
-          fact: { kind: "caughtUp", member, index: done.index ?? 0, rev: done.rev ?? 0 },
-          members,
-        };
-  return [...(back && back.place <= begun ? [back] : []), ...gapStep(trace, pair, begun), ...exchange, end];
+  // A member can apply committed entries before it has synced them, so the `apply` event may precede the `append`.
+  const early = (state.members.get(member)?.log.applied ?? 0) >= target;
+  const done = trace.first("apply", first.place, early ? 0 : over, (event) => {
+    return event.member === member && (event.index ?? 0) >= target;
+  });
+  const place = Math.max(last, done?.place ?? 0);
+  const { log, rev = 0 } = trace.memberAt(place, member) ?? {};
+  const index = log?.applied ?? 0;
+  const end: Fact =
+    index < target ? { kind: "catchingUp", member, index: target } : { kind: "caughtUp", member, index, rev };
+  const known = trace.memberAt(begun, leader)?.log.last ?? 0;
+  for (const { fact } of exchange) {
+    if (fact.kind === "entries" && fact.last > known) {
+      Object.assign(fact, { grown: true });
+      break;
+    }
+  }
+  return [
+    ...(back && back.place <= begun ? [back] : []),
+    ...gapStep(trace, pair, begun),
+    ...exchange,
+    { place, fact: end, members: [member] },
+  ];
 }
 
 /** Returns the restart or the repair that let the leader reach a member again. */
@@ -81,7 +87,9 @@ function returnOf(trace: Trace, { member, leader }: Pair, first: { t: number; pl
     if (event.type === "link") {
       return event.from === leader && event.to === member && event.state === "up";
     }
-    return event.member === member && ["starting", "up", "accept"].includes(event.state ?? "");
+    // A member that has started reports "up" in the course of its catch-up.
+    const serves = event.type === "member" && event.state === "up" && event.why === "started";
+    return event.member === member && !serves && ["starting", "up", "accept"].includes(event.state ?? "");
   });
   const before = event && trace.stateAt(event.place - 1);
   if (event === undefined || before === undefined) {

@@ -74,7 +74,8 @@ export interface Facts {
   found: { member: string; leader: string; term: number };
   probe: { member: string; leader: string; index: number; term: number };
   mismatch: { member: string; hint: number };
-  entries: Span & { member: string; leader: string };
+  /** `grown`: the first message with entries that the leader did not have when the logs were compared. */
+  entries: Span & { member: string; leader: string; grown?: boolean };
   overwritten: Span & { member: string };
   confirmed: { member: string; index: number };
   batches: Span & { member: string };

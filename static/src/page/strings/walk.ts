@@ -180,7 +180,8 @@ const sentences: Wording = {
     `${leader} checks whether ${member} has entry ${index} from term ${term}, to continue from there.`,
   mismatch: ({ member, hint }) =>
     `${member} does not have that entry, so it asks the leader to go back to ${hint === 0 ? "the start of the log" : `entry ${hint}`}.`,
-  entries: (f) => `${f.leader} sends ${span(f)} to ${f.member}.`,
+  entries: (f) =>
+    `${f.leader}${f.grown ? ", whose log has grown in the meantime," : ""} sends ${span(f)} to ${f.member}.`,
   overwritten: (f) =>
     `The leader’s log wins a conflict, so ${f.member} discards its own ${span(f)}, which ${f.first === f.last ? "was" : "were"} never committed.`,
   confirmed: ({ member, index }) => `${member} confirms that its log now matches the leader’s up to entry ${index}.`,
