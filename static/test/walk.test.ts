@@ -82,9 +82,9 @@ class Run {
       switch (fact.kind) {
         case "granted":
           holds(fact.count <= fact.need && (fact.pre || member(fact.member).ballot?.granted.length === fact.count));
-          holds(
-            fact.pre || (member(fact.voter).votedFor === fact.member && member(fact.voter).votedTerm === fact.term),
-          );
+          for (const voter of fact.pre ? [] : fact.voters) {
+            holds(member(voter).votedFor === fact.member && member(voter).votedTerm === fact.term);
+          }
           break;
         case "won":
           holds(
@@ -113,6 +113,9 @@ class Run {
         case "confirmed":
         case "installed":
           holds(member(fact.member).log.last >= fact.index);
+          break;
+        case "rejoined":
+          holds(member(fact.leader).role === "leader");
           break;
         case "caughtUp":
           holds(member(fact.member).log.applied >= fact.index && member(fact.member).role === "follower");
@@ -161,12 +164,12 @@ for (const seed of SEEDS) {
     const { leader, followers } = run;
     const [ally, ...others] = followers;
     run.type(`lab partition ${leader},${ally} ${others}`, put(leader, "lost"), put(others[0] ?? "", "kept"));
-    tells(run.walk("election"), "heartbeat leaderLost timeout … granted granted won announce settled");
-    assert.equal(factOf(run.walk("election"), "leaderLost").how, "cut");
+    tells(run.walk("election"), "heartbeat partitioned … granted granted won announce settled");
+    assert.deepEqual(factOf(run.walk("election"), "partitioned").far, others);
     tells(run.walk("campaign"), ".* timeout ask lost … short( retries)?");
     run.type("lab heal", "lab wait 2s");
     tells(run.walk("write", 1), "request appended replicate lost stored uncommitted superseded failed discarded");
-    tells(run.walk("catchUp"), "back diverged … overwritten … caughtUp");
+    tells(run.walk("catchUp"), "healed diverged … overwritten … caughtUp");
   });
 }
 
@@ -203,6 +206,7 @@ test("a stale member is refused, and a write without a quorum commits after the 
   run.type(`lab kill ${stale}`, put(leader, "a"), `lab kill ${other}`, put(leader, "b"));
   tells(run.walk("write"), "request appended … absent uncommitted failed");
   tells(run.walk("campaign"), "steppedDown timeout absent short");
+  assert.match(text.sentence(factOf(run.walk("campaign"), "steppedDown")), /majority/);
   run.type(put(leader, "c"));
   tells(run.walk("write"), "request leaderless failed");
   run.type(`lab timeouts ${leader} 4s`, `lab start ${stale}`, "lab wait 10s");
@@ -258,4 +262,31 @@ test("a member that applies its entries before it has synced them catches up, an
   assert.match(text.sentence(factOf(facts, "entries")), /has grown/);
   run.type("lab partition leader", "lab wait 4s");
   assert.deepEqual(run.walk("catchUp"), facts);
+});
+
+for (const seed of SEEDS) {
+  test(`after an even partition, only the deciding attempt is told in detail, with seed ${seed}`, () => {
+    const run = new Run(6, seed);
+    const sides = [
+      ["m1", "m2", "m3"],
+      ["m4", "m5", "m6"],
+    ];
+    const [near, far] = sides[0]?.includes(run.leader) ? sides : sides.toReversed();
+    run.type(`lab partition ${near} ${far}`, put(run.leader, "a"), "lab wait 3s");
+    run.type("lab heal", "lab until leader", "lab wait 1s");
+    const facts = run.walk("election");
+    tells(facts, "heartbeat partitioned steppedDown retries … healed … won announce settled");
+    assert.ok(facts.length <= 18 && facts.every(({ kind }) => !["ignored", "split", "short"].includes(kind)));
+    assert.deepEqual(factOf(facts, "partitioned"), { kind: "partitioned", near, far });
+    assert.deepEqual(factOf(facts, "healed").peers, near?.includes(run.leader) ? far : near);
+    // Heartbeats that the partition has delayed come from a member that no longer leads, and end no campaign.
+    assert.ok(topicsOf(run.history, Infinity).every(({ kind }) => kind !== "campaign"));
+    tells(run.walk("write"), "request .* uncommitted failed (committed|superseded).*");
+  });
+}
+
+test("sentences name the member that is down, join two entries with “and”, and state the commit rule", () => {
+  assert.match(text.sentence({ kind: "lost", from: "m1", to: ["m2", "m3"], why: "down" }), /m2 and m3 are down/);
+  assert.match(text.sentence({ kind: "batches", member: "m1", first: 11, last: 12 }), /entries 11 and 12/);
+  assert.match(text.sentence({ kind: "committed", leader: "m1", index: 18, inherited: true }), /its own term/);
 });

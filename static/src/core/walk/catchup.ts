@@ -101,10 +101,13 @@ function returnOf(trace: Trace, { member, leader }: Pair, first: { t: number; pl
   ) {
     return undefined;
   }
-  const how = event.type !== "member" ? "reconnected" : resumed ? "resumed" : "started";
+  const fact: Fact =
+    event.type === "member"
+      ? { kind: "back", member, how: resumed ? "resumed" : "started" }
+      : { kind: "healed", member, peers: [leader] };
   // A repair changes several links in one instant, and a member that starts reads its disk.
-  const place = how === "resumed" ? event.place : Math.min(first.place, trace.after(event.t)) - 1;
-  return { place, fact: { kind: "back", member, how }, members: [member] };
+  const place = event.type === "member" && resumed ? event.place : Math.min(first.place, trace.after(event.t)) - 1;
+  return { place, fact, members: [member] };
 }
 
 /** Compares the two logs. */

@@ -1,8 +1,8 @@
 /** The steps of an election, from its cause to the new leader's first heartbeat, or of a campaign that fails. */
 
-import { linkUp } from "../state.ts";
+import { linkUp, sidesOf } from "../state.ts";
 import { ballotSteps, type Round, requestsOf, roundsIn } from "./round.ts";
-import { only, type Step } from "./step.ts";
+import { type Fact, only, type Step } from "./step.ts";
 import type { TopicOf } from "./topics.ts";
 import { arrowOf, type Found, type Trace, tally, votersOf } from "./trace.ts";
 
@@ -35,10 +35,12 @@ export function electionSteps(trace: Trace, { t, member, term, since }: TopicOf<
   const voters = votersOf(trace.stateAt(win.place), member);
   const count = final === undefined ? 1 : ballotSteps(trace, final).count;
   const told = final !== undefined && transferTo(trace, final) !== undefined ? [final] : rounds;
+  const repairs = repairSteps(trace, member, told[0]?.place ?? win.place, win.place);
+  const healed = repairs.find(({ fact }) => fact.kind === "healed")?.place;
   return [
-    ...repairSteps(trace, member, told[0]?.place ?? win.place, win.place),
+    ...repairs,
     // A rival's round can outlast the election.
-    ...attemptsSteps(trace, told, member).filter(({ place }) => place < win.place),
+    ...attemptsSteps(trace, told, member, healed).filter(({ place }) => place < win.place),
     { place: win.place, fact: { kind: "won", member, term, ...tally(count, voters) }, members: [member] },
     ...leadershipSteps(trace, win),
   ];
@@ -46,9 +48,12 @@ export function electionSteps(trace: Trace, { t, member, term, since }: TopicOf<
 
 export function campaignSteps(trace: Trace, { t, member }: TopicOf<"campaign">): Step[] {
   const from = trace.after(t - 1);
-  const over = trace.first(["leader", "member"], trace.after(t), trace.end, (event) => {
-    return event.member === member && (event.type === "leader" ? event.peer !== undefined : event.state === "down");
-  });
+  const over = [...trace.all(["leader", "member"], trace.after(t), trace.end, (event) => event.member === member)].find(
+    (event) =>
+      event.type === "leader"
+        ? event.peer !== undefined && trace.memberAt(event.place, event.peer)?.role === "leader"
+        : event.state === "down",
+  );
   const rounds = roundsIn(trace, from, over?.place ?? trace.end);
   const rivals = (round: Round) =>
     !round.pre && rounds.some((own) => own.member === member && !own.pre && own.term === round.term);
@@ -59,7 +64,11 @@ export function campaignSteps(trace: Trace, { t, member }: TopicOf<"campaign">):
   );
   if (over?.type === "leader" && over.peer !== undefined) {
     const fact = { kind: "rejoined", member, leader: over.peer, term: over.term ?? 0 } as const;
-    steps.push({ place: over.place, fact, arrows: [{ from: over.peer, to: member }] });
+    steps.push(...repairSteps(trace, member, from, over.place), {
+      place: over.place,
+      fact,
+      arrows: [{ from: over.peer, to: member }],
+    });
   }
   return steps;
 }
@@ -74,8 +83,11 @@ function attemptsOf(rounds: readonly Round[]): Round[][] {
   return [...attempts.values()];
 }
 
-/** Tells the attempt that `hero` won, and the most instructive of those that failed. The others are only counted. */
-function attemptsSteps(trace: Trace, rounds: readonly Round[], hero: string): Step[] {
+/**
+ * Tells the attempt that `hero` won, and the most instructive of those that failed. The others are only counted. If the
+ * network was repaired at the place `healed`, the partition explains the failures, and all of them are only counted.
+ */
+function attemptsSteps(trace: Trace, rounds: readonly Round[], hero: string, healed = 0): Step[] {
   const [first] = rounds;
   if (first === undefined) {
     return [];
@@ -100,9 +112,9 @@ function attemptsSteps(trace: Trace, rounds: readonly Round[], hero: string): St
   const wasRefused = refused?.some((round) =>
     ballotSteps(trace, round).steps.some(({ fact }) => fact.kind === "refused"),
   );
-  const told = [won, ...(voted === undefined ? [failed[0], wasRefused && refused] : [voted])];
+  const told = [won, ...(healed > 0 ? [] : voted === undefined ? [failed[0], wasRefused && refused] : [voted])];
 
-  const steps = causeSteps(trace, first);
+  const steps = causeSteps(trace, first, Math.max(first.place, healed));
   const timedOut = new Set<string>();
   let skipped: Round[][] = [];
   const countSkipped = (before: number): void => {
@@ -116,6 +128,9 @@ function attemptsSteps(trace: Trace, rounds: readonly Round[], hero: string): St
     skipped = [];
   };
   for (const attempt of won === undefined ? failed : [...failed, won]) {
+    if ((skipped[0]?.[0]?.place ?? healed) < healed && (attempt[0]?.place ?? 0) > healed) {
+      countSkipped(healed - 1);
+    }
     if (told.includes(attempt)) {
       countSkipped((attempt[0]?.place ?? 0) - 1);
       steps.push(...attemptSteps(trace, attempt, hero, timedOut));
@@ -197,17 +212,21 @@ function splitOf(trace: Trace, attempt: readonly Round[]): Step | undefined {
   return { place: cast.at(-1)?.place ?? first.place, fact: { kind: "split", term, votes, need }, members };
 }
 
-/** Tells the restarts and the repair that gave a winner its majority after earlier attempts had failed. */
-function repairSteps(trace: Trace, winner: string, from: number, to: number): Step[] {
+/** Tells the restarts and the repair that let a member reach others again after its earlier attempts had failed. */
+function repairSteps(trace: Trace, member: string, from: number, to: number): Step[] {
+  const step = ({ t }: { t: number }, fact: Fact & { member: string }): Step => {
+    return { place: Math.min(to, trace.after(t)) - 1, fact, members: [fact.member] };
+  };
   const starts = [...trace.all("member", from, to, ({ state }) => state === "starting")];
-  const healed = trace.last("link", from, to, (link) => link.to === winner && link.state === "up");
-  const wasCut = healed !== undefined && !linkUp(trace.stateAt(healed.place - 1), healed.from, winner);
-  const repairs = [...new Map(starts.map((start) => [start.member, start])).values(), ...(wasCut ? [healed] : [])];
-  return repairs.map((event) => {
-    const [member, how] =
-      event.type === "member" ? [event.member, "started" as const] : [winner, "reconnected" as const];
-    return { place: Math.min(to, trace.after(event.t)) - 1, fact: { kind: "back", member, how }, members: [member] };
-  });
+  const steps = [...new Map(starts.map((start) => [start.member, start])).values()].map((start) =>
+    step(start, { kind: "back", member: start.member, how: "started" }),
+  );
+  const links = [...trace.all("link", from, to, (link) => link.to === member && link.state === "up")].filter(
+    (link) => !linkUp(trace.stateAt(link.place - 1), link.from, member),
+  );
+  const healed = links.at(-1);
+  const peers = links.flatMap((link) => (link.t === healed?.t ? link.from : [])).sort();
+  return healed === undefined ? steps : [...steps, step(healed, { kind: "healed", member, peers })];
 }
 
 /** Returns the leader's message that made a member start a round, if there was one. */
@@ -219,8 +238,8 @@ function transferTo(trace: Trace, { member, pre, term, place }: Round) {
   return message !== undefined && message.arrival < place ? message : undefined;
 }
 
-/** Tells why a member had no leader when it began a round. */
-function causeSteps(trace: Trace, round: Round): Step[] {
+/** Tells why a member had no leader when it began a round, and whether that leader had stepped down by `until`. */
+function causeSteps(trace: Trace, round: Round, until: number): Step[] {
   const { member, place } = round;
   const transfer = transferTo(trace, round);
   if (transfer !== undefined) {
@@ -246,31 +265,47 @@ function causeSteps(trace: Trace, round: Round): Step[] {
     return up === undefined ? [] : [{ place: up.place, fact, members: founding ? voters : [member] }];
   }
   const leader = known.peer;
-  if (leader === member) {
-    const down = trace.first(
-      "role",
-      known.place,
-      place,
-      (event) => event.member === member && event.role === "follower",
-    );
-    return down === undefined ? [] : [{ place: down.place, fact: { kind: "steppedDown", member }, members: [member] }];
-  }
   const stop = trace.first("member", known.place, place, ({ member, state }) => member === leader && state === "down");
   const paused = state.members.get(leader)?.state === "paused";
   const halt =
     stop ?? (paused ? trace.last("member", known.place, place, ({ member }) => member === leader) : undefined);
-  const cut = linkUp(state, leader, member)
-    ? undefined
-    : trace.last("link", known.place, place, ({ from, to }) => from === leader && to === member);
-  const how = stop ? "down" : halt ? "paused" : cut ? "cut" : "silent";
-  // One fault changes several links in the same instant.
-  const lost = halt?.place ?? (cut ? Math.min(place, trace.after(cut.t)) - 1 : place - 1);
-  const members = how === "down" || how === "paused" ? [leader] : [leader, member];
-  const before = halt?.place ?? cut?.place ?? known.place + 1;
-  return [
-    ...reignStep(trace, leader, before - 1),
-    { place: lost, fact: { kind: "leaderLost", leader, member, how }, members },
-  ];
+  const voters = votersOf(state, member);
+  // A leader that has been removed also becomes a follower.
+  const down =
+    halt === undefined && voters.includes(leader)
+      ? trace.first("role", known.place, until, (event) => event.member === leader && event.role === "follower")
+      : undefined;
+  const near =
+    sidesOf(state)
+      .find((side) => side.includes(leader))
+      ?.filter((name) => voters.includes(name)) ?? [];
+  const far = voters.filter((name) => !near.includes(name));
+  const parted = near.length > 0 && (far.includes(member) || (down !== undefined && far.length > 0));
+  const cut =
+    parted || !linkUp(state, leader, member)
+      ? trace.last("link", known.place, place, (link) => link.state === "cut" && [link.from, link.to].includes(leader))
+      : undefined;
+  const steps: Step[] = [];
+  if (halt !== undefined || cut !== undefined || (down === undefined && leader !== member)) {
+    const how = stop ? "down" : halt ? "paused" : cut ? "cut" : "silent";
+    // One fault changes several links in the same instant.
+    const lost = halt?.place ?? (cut ? Math.min(place, trace.after(cut.t)) - 1 : place - 1);
+    steps.push(
+      ...reignStep(trace, leader, (halt?.place ?? cut?.place ?? known.place + 1) - 1),
+      how === "cut" && parted
+        ? { place: lost, fact: { kind: "partitioned", near, far }, members: voters }
+        : {
+            place: lost,
+            fact: { kind: "leaderLost", leader, member, how },
+            members: halt ? [leader] : [leader, member],
+          },
+    );
+  }
+  if (down !== undefined) {
+    const term = down.term === known.term ? 0 : (down.term ?? 0);
+    steps.push({ place: down.place, fact: { kind: "steppedDown", member: leader, term }, members: [leader] });
+  }
+  return steps;
 }
 
 /** Shows the cluster as it was before it lost its leader. */

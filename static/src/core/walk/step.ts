@@ -27,12 +27,15 @@ export interface Facts {
   started: { member: string };
   heartbeat: { leader: string; term: number };
   leaderLost: { leader: string; member: string; how: "down" | "paused" | "cut" | "silent" };
-  steppedDown: { member: string };
+  /** `near` is the leader's side. */
+  partitioned: { near: Names; far: Names };
+  /** `term` is the later term that it has learned of, or 0 if it has lost its majority. */
+  steppedDown: { member: string; term: number };
   transfer: { leader: string; member: string };
   timeout: { member: string; again: boolean };
   candidate: { member: string; term: number; after: "pre-vote" | "race" | "timeout" | "transfer" };
   ask: { member: string; to: Names; term: number; pre: boolean };
-  granted: Tally & { member: string; voter: string; term: number; pre: boolean };
+  granted: Tally & { member: string; voters: Names; term: number; pre: boolean };
   refused: Refusal & { member: string; voters: Names; pre: boolean };
   ignored: { voters: Names; leader: string };
   short: Tally & { member: string; pre: boolean; open: boolean };
@@ -68,7 +71,8 @@ export interface Facts {
   pending: { member: string };
 
   // Catching up.
-  back: { member: string; how: "started" | "resumed" | "reconnected" };
+  back: { member: string; how: "started" | "resumed" };
+  healed: { member: string; peers: Names };
   behind: { member: string; leader: string; last: number; leaderLast: number };
   diverged: { member: string; leader: string; index: number; term: number; leaderTerm: number };
   found: { member: string; leader: string; term: number };

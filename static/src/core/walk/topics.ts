@@ -129,7 +129,8 @@ class Finder {
     const member = this.member(name);
     const { campaign } = member;
     member.leader = leader;
-    if (leader !== "" && campaign !== null) {
+    // A delayed heartbeat can come from a member that has stepped down since.
+    if (leader !== "" && campaign !== null && this.member(leader).leader === leader) {
       member.campaign = null;
       if (this.member(leader).wonAt >= campaign.t) {
         this.all = this.all.filter((topic) => topic !== campaign); // it is a part of that election

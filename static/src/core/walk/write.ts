@@ -201,8 +201,12 @@ function entrySteps(trace: Trace, proposal: Proposal, answered: number): Step[] 
     ...(own ? [own] : []),
   ];
   holders.sort((a, b) => a.place - b.place);
+  // A confirmation that arrives after the leader has stepped down commits nothing.
+  const deposed =
+    trace.first("role", place + 1, decided, (event) => event.member === leader && event.role !== "leader")?.place ??
+    decided;
   const counted: typeof holders = [];
-  for (const holder of holders.filter(({ place }) => place < decided)) {
+  for (const holder of holders.filter(({ place }) => place < deposed)) {
     const { member } = holder;
     const step = {
       place: holder.place,

@@ -11,7 +11,8 @@ const list = (names: Names) =>
   names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 /** Chooses the form that agrees with a list of names. */
 const by = (names: Names, one: string, many: string) => (names.length === 1 ? one : many);
-const span = ({ first, last }: Span) => (first === last ? `entry ${first}` : `entries ${first} to ${last}`);
+const span = ({ first, last }: Span) =>
+  first === last ? `entry ${first}` : `entries ${first} ${last > first + 1 ? "to" : "and"} ${last}`;
 const votes = (count: number) => (count === 1 ? "1 vote" : `${count} votes`);
 const verdict = ({ count, need }: Tally) => (count >= need ? ": a majority" : `, but a majority is ${need}`);
 
@@ -19,7 +20,6 @@ const LOSSES: Readonly<Record<string, string>> = {
   cut: ", because the network is cut",
   loss: ", because the network loses packets",
   firewall: ", because a firewall blocks it",
-  down: ", because the receiver is down",
   reset: ", because the connection has broken",
   hand: ", because you dropped it",
 };
@@ -76,7 +76,9 @@ const sentences: Wording = {
       cut: `The network is cut between ${leader} and ${member}, so the heartbeats no longer arrive.`,
       silent: `${member} stops hearing from ${leader}.`,
     })[how],
-  steppedDown: ({ member }) => `${member} gives up its leadership and becomes a follower.`,
+  partitioned: ({ near, far }) => `A network partition separates ${list(near)} from ${list(far)}.`,
+  steppedDown: ({ member, term }) =>
+    `${member} ${term > 0 ? `learns that term ${term} has begun` : "no longer hears from a majority"}, so it steps down as the leader.`,
   transfer: ({ leader, member }) =>
     `${leader} hands over its leadership by telling ${member} to start an election immediately.`,
   timeout: ({ member, again }) =>
@@ -98,8 +100,8 @@ const sentences: Wording = {
       : `${member} asks ${list(to)} for ${by(to, "its vote", "their votes")} in term ${term}.`,
   granted: (f) =>
     f.pre
-      ? `${f.voter} says yes, so ${f.member} can count on ${f.count} of ${f.of} members including itself${verdict(f)}.`
-      : `${f.voter} gives its one vote in term ${f.term} to ${f.member}, which now has ${f.count} of ${f.of} votes${verdict(f)}.`,
+      ? `${list(f.voters)} ${by(f.voters, "says", "say")} yes, so ${f.member} can count on ${f.count} of ${f.of} members including itself${verdict(f)}.`
+      : `${list(f.voters)} gives its one vote in term ${f.term} to ${f.member}, which now has ${f.count} of ${f.of} votes${verdict(f)}.`,
   refused: (f) => `${list(f.voters)} ${by(f.voters, "says", "say")} no to ${f.member}${reasonOf(f)}.`,
   ignored: ({ voters, leader }) =>
     `${list(voters)} ${by(voters, "ignores", "ignore")} the request, because ${by(voters, "it still regards", "they still regard")} ${list(voters) === leader ? "itself" : leader} as the leader.`,
@@ -123,7 +125,8 @@ const sentences: Wording = {
     `${list(followers)} now ${by(followers, "follows", "follow")} ${leader}, whose heartbeats keep resetting ${by(followers, "its election timer", "their election timers")}.`,
   rejoined: ({ member, leader, term }) => `${member} hears from ${leader}, the leader of term ${term}, and follows it.`,
 
-  lost: ({ from, to, why }) => `${from}’s message does not reach ${list(to)}${LOSSES[why] ?? ""}.`,
+  lost: ({ from, to, why }) =>
+    `${from}’s message does not reach ${list(to)}${why === "down" ? `, because ${list(to)} ${by(to, "is", "are")} down` : (LOSSES[why] ?? "")}.`,
   absent: ({ members, from }) =>
     `${list(members)} ${by(members, "is", "are")} not running, and cannot respond to ${from}.`,
   offline: ({ member }) => `${member} is not running, so the request never arrives.`,
@@ -147,7 +150,7 @@ const sentences: Wording = {
     `The commit did not wait for ${list(members)}, whose ${by(members, "confirmation arrives", "confirmations arrive up to")} ${ms} ms later.`,
   committed: ({ leader, index, inherited }) =>
     inherited
-      ? `${leader} leads a later term with entry ${index} in its log, so the write is committed after all.`
+      ? `${leader}, the leader of a later term, commits an entry of its own term, which also commits entry ${index} before it.`
       : `A majority has entry ${index}, so ${leader} commits it and applies it to its key-value store.`,
   applied: ({ leader, members, index }) =>
     `${leader} tells ${list(members)} that entry ${index} is committed, and ${by(members, "it applies", "they apply")} the write too.`,
@@ -166,11 +169,8 @@ const sentences: Wording = {
   pending: ({ member }) => `The client is still waiting for ${member} to respond.`,
 
   back: ({ member, how }) =>
-    ({
-      started: `${member} starts, with only what is on its own disk.`,
-      resumed: `${member} continues after its pause.`,
-      reconnected: `The network is repaired, so messages can reach ${member} again.`,
-    })[how],
+    how === "started" ? `${member} starts, with only what is on its own disk.` : `${member} continues after its pause.`,
+  healed: ({ member, peers }) => `The network is repaired, so ${list(peers)} can reach ${member} again.`,
   behind: ({ member, leader, last, leaderLast }) =>
     `${member} is behind: its log ${last === 0 ? "is empty" : `ends at entry ${last}`}, but the leader, ${leader}, has reached entry ${leaderLast}.`,
   diverged: ({ member, leader, index, term, leaderTerm }) =>
