@@ -264,6 +264,16 @@ test("a member that applies its entries before it has synced them catches up, an
   assert.deepEqual(run.walk("catchUp"), facts);
 });
 
+test("a catch-up tells of every missing entry, including one that arrived during a pause", () => {
+  const run = new Run(3, 1);
+  const { leader } = run;
+  const [other = ""] = run.followers;
+  run.type(`lab pause ${leader}`, "lab wait 4s", put(other, "a"), `lab resume ${leader}`, "lab wait 1s");
+  const facts = run.walk("catchUp");
+  assert.equal(facts.find((fact) => fact.kind === "entries")?.first, factOf(facts, "behind").last + 1);
+  assert.equal(factOf(facts, "caughtUp").index, factOf(facts, "entries").last);
+});
+
 for (const seed of SEEDS) {
   test(`after an even partition, only the deciding attempt is told in detail, with seed ${seed}`, () => {
     const run = new Run(6, seed);
@@ -275,10 +285,9 @@ for (const seed of SEEDS) {
     run.type(`lab partition ${near} ${far}`, put(run.leader, "a"), "lab wait 3s");
     run.type("lab heal", "lab until leader", "lab wait 1s");
     const facts = run.walk("election");
-    tells(facts, "heartbeat partitioned steppedDown retries … healed … won announce settled");
+    tells(facts, "heartbeat partitioned steppedDown retries (timeout )?healed … won announce settled");
     assert.ok(facts.length <= 18 && facts.every(({ kind }) => !["ignored", "split", "short"].includes(kind)));
     assert.deepEqual(factOf(facts, "partitioned"), { kind: "partitioned", near, far });
-    assert.deepEqual(factOf(facts, "healed").peers, near?.includes(run.leader) ? far : near);
     // Heartbeats that the partition has delayed come from a member that no longer leads, and end no campaign.
     assert.ok(topicsOf(run.history, Infinity).every(({ kind }) => kind !== "campaign"));
     tells(run.walk("write"), "request .* uncommitted failed (committed|superseded).*");

@@ -55,22 +55,19 @@ export function catchUpSteps(trace: Trace, { t, member }: TopicOf<"catchUp">): S
   const begun = Math.min(first.place, ...exchange.map(({ place }) => place)) - 1;
   const last = Math.max(first.place, ...exchange.map(({ place }) => place));
   // A member can apply committed entries before it has synced them, so the `apply` event may precede the `append`.
-  const early = (state.members.get(member)?.log.applied ?? 0) >= target;
-  const done = trace.first("apply", first.place, early ? 0 : over, (event) => {
-    return event.member === member && (event.index ?? 0) >= target;
-  });
+  const applying = (index: number) =>
+    (state.members.get(member)?.log.applied ?? 0) >= index
+      ? first
+      : trace.first("apply", first.place, over, (event) => event.member === member && (event.index ?? 0) >= index);
+  const done = applying(Math.max(target, changes.at(-1)?.index ?? 0)) ?? applying(target);
   const place = Math.max(last, done?.place ?? 0);
   const { log, rev = 0 } = trace.memberAt(place, member) ?? {};
   const index = log?.applied ?? 0;
   const end: Fact =
     index < target ? { kind: "catchingUp", member, index: target } : { kind: "caughtUp", member, index, rev };
   const known = trace.memberAt(begun, leader)?.log.last ?? 0;
-  for (const { fact } of exchange) {
-    if (fact.kind === "entries" && fact.last > known) {
-      Object.assign(fact, { grown: true });
-      break;
-    }
-  }
+  const grown = exchange.find(({ fact }) => fact.kind === "entries" && fact.last > known);
+  Object.assign(grown?.fact ?? {}, { grown: true });
   return [
     ...(back && back.place <= begun ? [back] : []),
     ...gapStep(trace, pair, begun),
@@ -104,7 +101,7 @@ function returnOf(trace: Trace, { member, leader }: Pair, first: { t: number; pl
   const fact: Fact =
     event.type === "member"
       ? { kind: "back", member, how: resumed ? "resumed" : "started" }
-      : { kind: "healed", member, peers: [leader] };
+      : { kind: "healed", member };
   // A repair changes several links in one instant, and a member that starts reads its disk.
   const place = event.type === "member" && resumed ? event.place : Math.min(first.place, trace.after(event.t)) - 1;
   return { place, fact, members: [member] };
@@ -218,14 +215,19 @@ function transferSteps(
         { place: message?.arrival ?? place, fact: { kind: "snapshot", ...pair, index }, arrows: there },
         { place, fact: { kind: "installed", member, index }, members, entries: only(index) },
       );
-    } else if (message !== undefined) {
-      // A slow disk saves the entries of several messages together.
+    } else {
+      // A slow disk saves the entries of several messages together. One that arrived during a pause is not found.
       const entries = {
         first: Math.max(covered + 1, change.first ?? 0),
-        last: (message.index ?? 0) + (message.entries ?? 0),
+        last: message ? (message.index ?? 0) + (message.entries ?? 0) : index,
       };
       covered = entries.last;
-      steps.push({ place: message.arrival, fact: { kind: "entries", ...pair, ...entries }, arrows: there, entries });
+      steps.push({
+        place: message?.arrival ?? place,
+        fact: { kind: "entries", ...pair, ...entries },
+        arrows: there,
+        entries,
+      });
       const reply = trace.message(place, trace.end, (send) => {
         return (
           send.msg === "append-reply" &&

@@ -119,7 +119,12 @@ function attemptsSteps(trace: Trace, rounds: readonly Round[], hero: string, hea
   let skipped: Round[][] = [];
   const countSkipped = (before: number): void => {
     const members = [...new Set(skipped.flat().map(({ member }) => member))];
-    const place = Math.min(before, Math.max(skipped.at(-1)?.[0]?.place ?? 0, ...steps.map((step) => step.place)));
+    const latest = Math.max(
+      before > healed ? healed : 0,
+      skipped.at(-1)?.at(-1)?.place ?? 0,
+      ...steps.map((step) => step.place),
+    );
+    const place = Math.min(before, latest);
     const fact = { kind: "retries", count: skipped.length, more: timedOut.size > 0 } as const;
     steps.push(...(skipped.length > 0 ? [{ place, fact, members }] : []));
     for (const member of members) {
@@ -128,7 +133,7 @@ function attemptsSteps(trace: Trace, rounds: readonly Round[], hero: string, hea
     skipped = [];
   };
   for (const attempt of won === undefined ? failed : [...failed, won]) {
-    if ((skipped[0]?.[0]?.place ?? healed) < healed && (attempt[0]?.place ?? 0) > healed) {
+    if ((skipped[0]?.at(-1)?.place ?? healed) < healed && (attempt.at(-1)?.place ?? 0) > healed) {
       countSkipped(healed - 1);
     }
     if (told.includes(attempt)) {
@@ -221,12 +226,9 @@ function repairSteps(trace: Trace, member: string, from: number, to: number): St
   const steps = [...new Map(starts.map((start) => [start.member, start])).values()].map((start) =>
     step(start, { kind: "back", member: start.member, how: "started" }),
   );
-  const links = [...trace.all("link", from, to, (link) => link.to === member && link.state === "up")].filter(
-    (link) => !linkUp(trace.stateAt(link.place - 1), link.from, member),
-  );
-  const healed = links.at(-1);
-  const peers = links.flatMap((link) => (link.t === healed?.t ? link.from : [])).sort();
-  return healed === undefined ? steps : [...steps, step(healed, { kind: "healed", member, peers })];
+  const healed = trace.last("link", from, to, (link) => link.to === member && link.state === "up");
+  const wasCut = healed !== undefined && !linkUp(trace.stateAt(healed.place - 1), healed.from, member);
+  return wasCut ? [...steps, step(healed, { kind: "healed", member })] : steps;
 }
 
 /** Returns the leader's message that made a member start a round, if there was one. */

@@ -100,28 +100,25 @@ export function ballotSteps(trace: Trace, round: Round): { steps: Step[]; count:
   const exchanges = arrived.map((request) => ({ request, reply: replyTo(trace, request, end) }));
   const replies = exchanges.flatMap(({ request, reply }) => (reply && reply.arrival < end ? [{ request, reply }] : []));
   const refusals = new Map<string, { refusal: Refusal; replies: Sent[] }>();
-  const granted: Sent[] = [];
+  let granted: Sent[] = [];
   let count = 1;
   for (const { request, reply } of replies.sort((a, b) => a.reply.arrival - b.reply.arrival)) {
     if (count >= tally(count, voters).need) {
       break;
     }
     if (reply.granted) {
-      count++;
-      granted.push(reply);
+      // Votes are told one by one, and pre-votes together.
+      granted = pre ? [...granted, reply] : [reply];
+      const names = granted.map(({ from }) => from).sort();
+      const fact = { kind: "granted", member, voters: names, term, pre, ...tally(++count, voters) } as const;
+      if (granted.length > 1) {
+        steps.pop();
+      }
+      steps.push({ place: reply.arrival, fact, arrows: granted.map(arrowOf) });
     } else {
       const refusal = refusalOf(trace.memberAt(reply.place, reply.from), request);
       const key = JSON.stringify(refusal);
       refusals.set(key, { refusal, replies: [...(refusals.get(key)?.replies ?? []), reply] });
-    }
-  }
-  // Votes are told one by one, and pre-votes together.
-  for (const [i, reply] of granted.entries()) {
-    if (!pre || reply === granted.at(-1)) {
-      const told = pre ? granted : [reply];
-      const names = told.map(({ from }) => from).sort();
-      const fact = { kind: "granted", member, voters: names, term, pre, ...tally(i + 2, voters) } as const;
-      steps.push({ place: reply.arrival, fact, arrows: told.map(arrowOf) });
     }
   }
   for (const { refusal, replies } of refusals.values()) {

@@ -72,7 +72,7 @@ export interface Facts {
 
   // Catching up.
   back: { member: string; how: "started" | "resumed" };
-  healed: { member: string; peers: Names };
+  healed: { member: string };
   behind: { member: string; leader: string; last: number; leaderLast: number };
   diverged: { member: string; leader: string; index: number; term: number; leaderTerm: number };
   found: { member: string; leader: string; term: number };

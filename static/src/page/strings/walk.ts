@@ -170,7 +170,7 @@ const sentences: Wording = {
 
   back: ({ member, how }) =>
     how === "started" ? `${member} starts, with only what is on its own disk.` : `${member} continues after its pause.`,
-  healed: ({ member, peers }) => `The network is repaired, so ${list(peers)} can reach ${member} again.`,
+  healed: () => "The network is repaired.",
   behind: ({ member, leader, last, leaderLast }) =>
     `${member} is behind: its log ${last === 0 ? "is empty" : `ends at entry ${last}`}, but the leader, ${leader}, has reached entry ${leaderLast}.`,
   diverged: ({ member, leader, index, term, leaderTerm }) =>
