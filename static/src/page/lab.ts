@@ -76,6 +76,8 @@ export class Lab extends Listeners {
   readonly concealed = signal(false);
   /** Set while the page follows somebody else's run. */
   readonly following = signal<Following | null>(null);
+  /** Set while the terminal types a lesson's block. Rewinding would drop the lines that remain. */
+  typingBlock = false;
   explainer: Explaining | null = null;
   importer: Importer | null = null;
   /** Frames are few for now: the lab is being compiled. */

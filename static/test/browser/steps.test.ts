@@ -77,8 +77,9 @@ test("looking around changes nothing, an experiment is named, and a reload retur
   await visit.shows("command not found");
   await first.locator(".run-button").dblclick();
   await visit.shows("OK");
-  await second.locator(".run-button").click();
-  await second.locator("+ .answer[open]").waitFor();
+  await page.locator("[data-predict] [data-right] input").first().check();
+  await second.locator(".run-button").click(); // instead of Submit and run
+  await page.getByText("You got it.").waitFor();
   assert.equal(await page.locator(".step-notice").count(), 0);
 
   const third = page.locator("[data-run]").nth(2);
@@ -97,6 +98,21 @@ test("looking around changes nothing, an experiment is named, and a reload retur
   await press(third, "Restore and run");
   await third.getByText("starting state was restored").waitFor();
   await visit.until("all members run", async () => (await running(page)) === 3);
+});
+
+test("a walkthrough does not cut a running block short", async () => {
+  const page = await visit.open();
+  await page.goto(LESSON);
+  await visit.prompt();
+  const first = page.locator("[data-run]").first();
+  await first.locator("code").evaluate((code) => code.replaceChildren("echo waiting; cat\necho rest"));
+  await first.locator(".run-button").click();
+  await visit.shows("waiting");
+  await press(page.locator("#lab"), "Walk me through it");
+  await page.getByText("A block of the lesson is still running").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator(".xterm-helper-textarea").press("Control+d");
+  await visit.shows("rest");
 });
 
 test("on a phone, restoring a step keeps the attempt at an exercise", async () => {

@@ -81,6 +81,7 @@ class PredictionBlock {
         this.readOn();
       }
     });
+    this.step?.figure.addEventListener("click", ({ target }) => this.submitWith(target), { capture: true });
     this.step?.result.subscribe((result) => result !== null && this.hear(result));
   }
 
@@ -115,6 +116,14 @@ class PredictionBlock {
     }
   }
 
+  /** The block's own Run button also submits an answer that has been selected or written. */
+  private submitWith(clicked: EventTarget | null): void {
+    const answered = this.draft.value.trim() !== "" || this.callout.querySelector("input:checked") !== null;
+    if (answered && this.stage.value.is === "open" && clicked instanceof Element && clicked.matches(".run-button")) {
+      this.commit();
+    }
+  }
+
   /** Takes the result of a run of the block, whichever button started it. */
   private hear(result: Result): void {
     const stage = this.stage.value;
@@ -142,6 +151,15 @@ class PredictionBlock {
     keepPrediction(this.id, { answer, outcome });
     const inPlace = this.step?.figure.querySelector(".run-output") !== null;
     this.stage.value = { is: "compared", answer, choice, output: inPlace ? null : (this.step?.output ?? null), outcome };
+    requestAnimationFrame(() => this.showResult());
+  }
+
+  /** The explanations can push the result out of view. A reader who has scrolled away from the question is not moved. */
+  private showResult(): void {
+    const { top, bottom } = this.callout.getBoundingClientRect();
+    if (top < innerHeight && bottom > innerHeight) {
+      this.callout.querySelector(".compare")?.scrollIntoView({ block: "nearest" });
+    }
   }
 
   judge(outcome: Outcome): void {

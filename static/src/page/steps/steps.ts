@@ -176,12 +176,14 @@ export class Steps {
   private async type(step: Step, assumed: boolean): Promise<Result> {
     const entry = { step, assumed };
     this.typing.push(entry);
+    this.lab.typingBlock = true;
     step.figure.classList.add("was-run");
     if (assumed && this.lab.live.value) {
       this.lab.tell({ type: "checkpoint" });
     }
     const ran = await this.host.runBlock(codeOf(step.figure), step.figure).finally(() => {
       this.typing = this.typing.filter((other) => other !== entry);
+      this.lab.typingBlock = this.typing.length > 0;
     });
     step.output = ran.output;
     if (!ran.whole) {

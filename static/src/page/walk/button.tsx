@@ -20,11 +20,12 @@ export function bindWalks(around: Surroundings, explainer: { readonly withholds:
       await start(walker);
     }
   };
+  const request: typeof use = (start) => (lab.typingBlock ? tell(text.button, text.busy) : use(start));
   computed(() => {
     lab.watched();
     return lab.chronicle.marks.some(({ kind }) => kind === "leader" || kind === "election") && !explainer.withholds;
   }).subscribe((offered) => {
-    starter.value = offered ? use : null;
+    starter.value = offered ? request : null;
   });
   walkPresented.subscribe((address) => {
     if (walker !== undefined) {
