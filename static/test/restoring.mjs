@@ -9,7 +9,7 @@ import { median, print, repeat, withBaseline, withLearner } from "./learner.mjs"
 const site = process.env.QUORUMLAB_URL;
 const FIRST_LESSON = "/lessons/leader-and-followers/";
 const LESSONS = { "three members": FIRST_LESSON, "three control plane nodes": "/lessons/topologies/" };
-const VISITS = 9;
+const VISITS = 7;
 const READING_MS = 3000;
 
 /** Returns the milliseconds until a block's starting state is restored. */
@@ -21,6 +21,9 @@ async function restore(page, block) {
     const [figure, start] = [element.closest("figure"), performance.now()];
     element.click();
     while (figure.querySelector(".is-restored") === null) {
+      if (figure.querySelector(".step-notice.is-failed") !== null) {
+        throw new Error("the step was not restored");
+      }
       await new Promise(requestAnimationFrame);
     }
     return performance.now() - start;

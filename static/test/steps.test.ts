@@ -2,11 +2,15 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
+import type { Reply, StartRequest } from "../src/core/protocol.ts";
 import { FORMAT, type Input, type Recording } from "../src/core/recording.ts";
 import { type Deviation, deviationAt, type Lesson, positionOf, routeTo } from "../src/core/steps/position.ts";
 import { isReadOnly } from "../src/core/steps/readonly.ts";
 import { matchesShown } from "../src/core/steps/shown.ts";
+import { begin, optionsOf } from "../src/worker/requests.ts";
+import { Session, type Start } from "../src/worker/session.ts";
 import { Typing } from "../src/worker/typing.ts";
+import { labByHash, realLab } from "./labs.ts";
 
 const [PUT, GET, KILL, RETRY] = ["etcdctl put a 1", "etcdctl get a", "lab kill leader", "etcdctl put a 2"];
 const blocks = [[PUT], [GET], ["# fail over", KILL, "", RETRY], [GET]];
@@ -123,4 +127,25 @@ test("blocks are typed a second apart, and a command that never ends stops the t
     assert.equal(stuck.next(false), null);
   }
   assert.equal(tick, 60_001);
+});
+
+test("a restore that starts past its recording's end reports no pause before its blocks have run", () => {
+  const lab = { url: "", sha256: realLab().sha256, bytes: 0 };
+  const request: StartRequest = { type: "start", lab, recording: start, blocks: [] };
+  const lines: Uint8Array[] = [];
+  const restore = (blocks: string[][], image?: Start) => {
+    const pauses: number[] = [];
+    const post = (reply: Reply) => reply.type === "status" && reply.phase === "paused" && pauses.push(reply.tick);
+    const more = { module: labByHash(lab.sha256), post, clock: () => 0, onLines: lines.push.bind(lines) };
+    const session = new Session({ ...optionsOf(request), ...more }, image);
+    begin(session, { ...request, blocks }, undefined, false);
+    while (session.wait() !== undefined) {
+      session.slice();
+    }
+    return { session, pauses };
+  };
+  const state = restore([]).session.state();
+  const { session, pauses } = restore([[PUT]], { state, events: Buffer.concat(lines) });
+  assert.equal(session.recording().inputs.length, 1);
+  assert.deepEqual(pauses, [session.ticks]);
 });

@@ -129,8 +129,7 @@ function boot(request: StartRequest, module: WebAssembly.Module, exercise: Input
   const storage = transient ? undefined : { store: browserStore, gzip: gzipInWorker };
   running = new Checkpointed(options, { storage, image, found });
   session = running.session;
-  session.visibility(hidden);
-  begin(session, request, exercise);
+  begin(session, request, exercise, hidden);
   waiting.forEach((input) => session?.input(input));
   waiting = [];
 }

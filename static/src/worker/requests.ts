@@ -23,7 +23,7 @@ export function optionsOf(request: StartRequest): Omit<SessionOptions, "module" 
 }
 
 /** Gives a new session its recording or, without one, the input that loads its exercise. */
-export function begin(session: Session, request: StartRequest, exercise: Input | undefined): void {
+export function begin(session: Session, request: StartRequest, exercise: Input | undefined, hidden: boolean): void {
   const { recording, untilTick, blocks } = request;
   if (recording !== undefined && blocks !== undefined) {
     session.playAndType(recording.inputs, recording.ticks, blocks);
@@ -32,6 +32,8 @@ export function begin(session: Session, request: StartRequest, exercise: Input |
   } else if (exercise !== undefined) {
     session.exercise(exercise);
   }
+  // This posts a status. Any earlier, that would be a pause, which the page takes for the end of the replay.
+  session.visibility(hidden);
 }
 
 /** Passes a request on to a session, which posts the replies. */

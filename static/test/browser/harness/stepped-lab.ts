@@ -104,8 +104,8 @@ export class SteppedLab {
     const onLines = (lines: Uint8Array) => this.booting?.lines.push(lines);
     const options = { ...optionsOf(request), module: labByHash(lab.sha256), post, clock: () => this.clockMs, onLines };
     this.session = new Session(options, boot);
-    this.session.visibility(this.hidden);
-    begin(this.session, request, exercise && !boot ? ({ type: "exercise", ...exercise } as Input) : undefined);
+    const first = exercise && !boot ? ({ type: "exercise", ...exercise } as Input) : undefined;
+    begin(this.session, request, first, this.hidden);
   }
 
   private advance(request: Extract<Control, { type: "advance" }>): void {
