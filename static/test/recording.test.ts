@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { canonicalJson, type Json } from "../src/core/json.ts";
-import { bootJson, epochNanos, parseRecording, writeRecording } from "../src/core/recording.ts";
+import { bootJson, epochNanos, parseRecording, sameWorld, writeRecording } from "../src/core/recording.ts";
 
 const lab = "0123456789abcdef".repeat(4);
+const east = { name: "east", machines: ["m1", "m2"] };
 const good = {
   format: 1,
   lab,
@@ -50,6 +51,12 @@ const bad: [name: string, change: object | string, says: RegExp][] = [
   ["a topology of another size", { world: { members: 5, topology: "stacked" } }, /^world\.members: the topology stacked has 3, not 5$/],
   ["a topology with certificates", { world: { members: 1, topology: "kubeadm", tls: {} } }, /^world\.topology: cannot be combined/],
   ["workers of nothing", { world: { members: 1, workers: 1 } }, /^world\.workers: 1 is not a whole number between 0 and 0$/],
+  ["ten sites", { world: { members: 3, sites: Array(10).fill(east) } }, /^world\.sites: 10 are over the limit of 9$/],
+  ["a site named twice", { world: { members: 3, sites: [east, east] } }, /^world\.sites\[1\]\.name: east is taken$/],
+  ["a machine in two sites", { world: { members: 3, sites: [east, { ...east, name: "west" }] } }, /^world\.sites\[1\]\.machines: m1 is taken$/],
+  ["a round trip to an unknown site", { world: { members: 3, sites: [east], roundTrips: [{ between: ["east", "west"], micros: 1000 }] } }, /^world\.roundTrips\[0\]\.between: .*"west"/],
+  ["a negative round trip", { world: { members: 3, sites: [east], roundTrips: [{ micros: -1 }] } }, /^world\.roundTrips\[0\]\.micros: -1 /],
+  ["timeouts in a topology", { world: { members: 3, topology: "stacked", electionMillis: 2000 } }, /^world\.electionMillis: /],
   ["data that there is not", { world: { members: 3, data: "docker" } }, /^world\.data: expected kubernetes or nothing, not "docker"$/],
   ["a date that is none", { world: { members: 3, epoch: "2026-02-29T00:00:00Z" } }, /^world\.epoch: expected a time such/],
   ["an instant before 1970", { world: { members: 3, epoch: "1969-12-31T23:59:59Z" } }, /^world\.epoch: .* 1970/],
@@ -85,6 +92,19 @@ test("a world's machines are written as they are listed", () => {
   const boots = '"machines":[{"client":"http://127.0.0.1:2379","name":"m1","peer":"http://127.0.0.1:2380"},{"client":"https://127.0.0.2:2379","peer":"https://127.0.0.2:2380"}],"members":2}';
   assert.equal(bootJson({ members: 2, machines }, 0), `{"epoch":"2026-11-23T12:00:00Z",${boots}`);
   parseRecording(JSON.stringify({ ...good, world: { members: 1, machines, shell: "m2" } }));
+});
+
+test("sites and timeouts are booted from, and a link leaves the world the same", () => {
+  const world = { members: 3, sites: [east], roundTrips: [{ micros: 900, between: ["east", "east"] }], electionMillis: 2000 };
+  assert.equal(
+    bootJson(world, 0),
+    '{"electionMillis":2000,"epoch":"2026-11-23T12:00:00Z","members":3,' +
+      '"roundTrips":[{"between":["east","east"],"micros":900}],"sites":[{"machines":["m1","m2"],"name":"east"}]}',
+  );
+  assert.equal(bootJson({ members: 3, sites: [], roundTrips: [] }, 0), bootJson({ members: 3 }, 0));
+  const shared = parseRecording(writeRecording(parseRecording(JSON.stringify({ ...good, world })))).world;
+  assert.ok(sameWorld(shared, world));
+  assert.ok(!sameWorld(shared, { ...world, sites: [{ ...east, machines: ["m1"] }] }));
 });
 
 test("an epoch is nanoseconds since 1970", () => {

@@ -296,6 +296,23 @@ export interface LinkEvent extends Base<"link"> {
   readonly lossPermille?: number;
 }
 
+/** A site is created or has changed. `what` is its name. Without members, it is removed. */
+export interface SiteEvent extends Base<"site"> {
+  readonly what: string;
+  /** Its machines. */
+  readonly members?: readonly string[];
+  readonly state?: "on" | "off";
+}
+
+/** The link between two sites, in both directions, or the network within one site. */
+export interface RouteEvent extends Base<"route"> {
+  readonly from: string;
+  readonly to: string;
+  /** The round-trip time. */
+  readonly latencyMicros?: number;
+  readonly state?: "up" | "cut";
+}
+
 export interface DiskEvent extends Base<"disk"> {
   readonly member: string;
   readonly fsyncMicros?: number;
@@ -713,6 +730,8 @@ export type Event =
   | ClustersEvent
   | FaultEvent
   | LinkEvent
+  | SiteEvent
+  | RouteEvent
   | DiskEvent
   | FirewallEvent
   | PortEvent

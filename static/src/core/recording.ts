@@ -39,7 +39,28 @@ export interface World {
   readonly topology?: Topology;
   /** Its machines that run no control plane. */
   readonly workers?: number;
+  readonly sites?: readonly Site[];
+  readonly roundTrips?: readonly RoundTrip[];
+  /** Every member's --heartbeat-interval and --election-timeout. */
+  readonly heartbeatMillis?: number;
+  readonly electionMillis?: number;
 }
+
+/** A failure domain. Its machines may be spare, or part of a topology. */
+export interface Site {
+  readonly name: string;
+  readonly machines: readonly string[];
+}
+
+/** The round-trip time between two sites, or within one that is named twice. Without `between`: of every other pair. */
+export interface RoundTrip {
+  readonly between?: readonly string[];
+  readonly micros: number;
+}
+
+export const MAX_SITES = 9;
+/** The name of a site or a machine. */
+export const NAME = /^[a-z][a-z0-9-]{0,15}$/;
 
 /** How the machines of a world are laid out, and how many members of etcd it has. */
 export const TOPOLOGIES = { kubeadm: 1, stacked: 3, external: 3, bare: 3 } as const;
@@ -163,10 +184,14 @@ export function checkWorld(value: unknown): World {
     "data",
     "topology",
     "workers",
+    "sites",
+    "roundTrips",
+    "heartbeatMillis",
+    "electionMillis",
   ]);
   const members = integer(world["members"] ?? 0, "world.members", 0, MAX_MEMBERS) || 3;
   checkTopology(world);
-  checkShell(world["shell"] ?? "", checkMachines(world["machines"] ?? [], members));
+  checkShell(world["shell"] ?? "", checkMachines(list(world["machines"], "world.machines"), members));
   if (typeof (world["token"] ?? "") !== "string") {
     throw new RecordingError(`world.token: expected text, not ${show(world["token"])}`);
   }
@@ -174,6 +199,7 @@ export function checkWorld(value: unknown): World {
   integer(world["fsyncMicros"] ?? 0, "world.fsyncMicros", 0, 60_000_000);
   integer(world["snapshotCount"] ?? 0, "world.snapshotCount", 0, MAX_SEED);
   checkTls(world["tls"]);
+  checkSites(world);
   epochNanos(world["epoch"] || DEFAULT_EPOCH);
   if ((world["data"] ?? "") !== "" && world["data"] !== KUBERNETES) {
     throw new RecordingError(`world.data: expected ${KUBERNETES} or nothing, not ${show(world["data"])}`);
@@ -188,9 +214,8 @@ export function checkWorld(value: unknown): World {
  */
 export function bootJson(world: World, seed: number, epoch = DEFAULT_EPOCH): string {
   const boot: Record<string, Json> = { members: world.members, epoch: world.epoch || epoch };
-  for (const name of ["shell", "token", "latencyMicros", "fsyncMicros", "snapshotCount", "data", "topology", "workers"] as const) {
-    const value = world[name];
-    if (value) {
+  for (const [name, value] of Object.entries(world) as [string, Json][]) {
+    if (Array.isArray(value) ? value.length > 0 : value) {
       boot[name] = value;
     }
   }
@@ -205,6 +230,11 @@ export function bootJson(world: World, seed: number, epoch = DEFAULT_EPOCH): str
     boot["seed"] = seed;
   }
   return canonicalJson(boot);
+}
+
+/** Reports whether two worlds have the same fields, in any order. */
+export function sameWorld(a: World, b: World): boolean {
+  return canonicalJson(a as unknown as Json) === canonicalJson(b as unknown as Json);
 }
 
 // RFC 3339; the fraction is cut at nanoseconds as Go does.
@@ -257,6 +287,43 @@ function checkTopology({ topology = "", workers = 0, members = 0, machines = [],
   }
 }
 
+/** The lab refuses a machine that it lacks, and timeouts that etcd would refuse, when it boots. */
+function checkSites(world: Record<string, unknown>): void {
+  const names = new Set<unknown>();
+  const placed = new Set<unknown>([WORKSTATION]);
+  list(world["sites"], "world.sites", MAX_SITES).forEach((one, i) => {
+    const field = `world.sites[${i}]`;
+    const { name, machines } = object(one, field, ["name", "machines"]);
+    claim(name, `${field}.name`, names);
+    list(machines, `${field}.machines`).forEach((machine) => claim(machine, `${field}.machines`, placed));
+  });
+  list(world["roundTrips"], "world.roundTrips").forEach((one, i) => {
+    const field = `world.roundTrips[${i}]`;
+    const { between, micros } = object(one, field, ["between", "micros"]);
+    const pair = list(between, `${field}.between`, 2);
+    if (pair.length === 1 || pair.some((name) => !names.has(name))) {
+      throw new RecordingError(`${field}.between: expected two names from world.sites, not ${show(between)}`);
+    }
+    integer(micros, `${field}.micros`, 1, 10_000_000);
+  });
+  for (const field of ["heartbeatMillis", "electionMillis"]) {
+    integer(world[field] ?? 0, `world.${field}`, 0, world["topology"] ? 0 : 50_000);
+  }
+}
+
+/** Checks the name of a site or a machine, and adds it to those that are taken. */
+function claim(name: unknown, field: string, taken: Set<unknown>): void {
+  if (typeof name !== "string" || !NAME.test(name)) {
+    throw new RecordingError(
+      `${field}: expected a lower-case letter and up to 15 more letters, digits and hyphens, not ${show(name)}`,
+    );
+  }
+  if (taken.has(name)) {
+    throw new RecordingError(`${field}: ${name} is taken`);
+  }
+  taken.add(name);
+}
+
 function checkTls(value: unknown): void {
   if (value === undefined) {
     return;
@@ -279,10 +346,7 @@ function checkShell(value: unknown, names: readonly string[]): void {
 }
 
 /** checkMachines holds the list of machines to its limits and gives their names. */
-function checkMachines(value: unknown, members: number): string[] {
-  if (!Array.isArray(value)) {
-    throw new RecordingError(`world.machines: expected a list, not ${show(value)}`);
-  }
+function checkMachines(value: readonly unknown[], members: number): string[] {
   if (value.length === 0) {
     return Array.from({ length: members }, (_, i) => `m${i + 1}`);
   }
@@ -303,22 +367,13 @@ function checkMachine(machine: Record<string, unknown>, i: number, names: Set<un
   const field = `world.machines[${i}]`;
   const client = address(machine["client"], `${field}.client`, CLIENT_PORT);
   const peer = address(machine["peer"], `${field}.peer`, PEER_PORT);
-  const name = machine["name"] || `m${i + 1}`;
-  if (typeof name !== "string" || !/^[a-z][a-z0-9-]{0,15}$/.test(name)) {
-    throw new RecordingError(
-      `${field}.name: expected a lower-case letter and up to 15 more letters, digits and hyphens, not ${show(name)}`,
-    );
-  }
-  if (names.has(name)) {
-    throw new RecordingError(`${field}.name: ${name} is taken`);
-  }
+  claim(machine["name"] || `m${i + 1}`, `${field}.name`, names);
   if (client !== peer) {
     throw new RecordingError(`${field}.peer: a machine has one address; ${peer} is not ${client}`);
   }
   if (addresses.has(client)) {
     throw new RecordingError(`${field}.client: ${client} is taken`);
   }
-  names.add(name);
   addresses.add(client);
 }
 
@@ -380,6 +435,18 @@ function object(value: unknown, name: string, fields: readonly string[]): Record
     throw new RecordingError(`${name}: unknown field "${unknown}"; it has ${fields.join(", ")}`);
   }
   return value as Record<string, unknown>;
+}
+
+/** An absent list is empty. */
+function list(value: unknown, name: string, max = Infinity): unknown[] {
+  const items = value ?? [];
+  if (!Array.isArray(items)) {
+    throw new RecordingError(`${name}: expected a list, not ${show(value)}`);
+  }
+  if (items.length > max) {
+    throw new RecordingError(`${name}: ${items.length} are over the limit of ${max}`);
+  }
+  return items;
 }
 
 function integer(value: unknown, name: string, min: number, max: number): number {

@@ -14,7 +14,7 @@
 import { signal } from "@preact/signals";
 import type { Event } from "../core/event.ts";
 import type { Reply, Request, StartRequest } from "../core/protocol.ts";
-import { TICK_MICROS, TICKS_PER_SECOND, type World } from "../core/recording.ts";
+import { sameWorld, TICK_MICROS, TICKS_PER_SECOND, type World } from "../core/recording.ts";
 import type { PreludeSource } from "./config.ts";
 import { readEvents } from "./early.ts";
 import type { Transport } from "./transport.ts";
@@ -379,11 +379,7 @@ function nowOf({ tick, source }: Showing): number {
 }
 
 function same(a: World, b: World = { members: 3 }): boolean {
-  return JSON.stringify(sorted(a)) === JSON.stringify(sorted(b));
-}
-
-function sorted(world: World): [string, unknown][] {
-  return Object.entries(world).sort(([a], [b]) => (a < b ? -1 : 1));
+  return sameWorld(a, b);
 }
 
 const browser: Surroundings = {

@@ -4,7 +4,7 @@
  */
 
 import { SESSION } from "../attempt.ts";
-import type { Input, Recording, World } from "../recording.ts";
+import { type Input, type Recording, sameWorld, type World } from "../recording.ts";
 import { isReadOnly } from "./readonly.ts";
 
 /** The runnable blocks of a lesson, each as its lines, and the cluster that they are written for. */
@@ -135,9 +135,4 @@ function commandOf(input: Input): string | null {
     default:
       return "";
   }
-}
-
-function sameWorld(a: World, b: World): boolean {
-  const text = (world: World): string => JSON.stringify(Object.entries(world).sort());
-  return text(a) === text(b);
 }
