@@ -28,7 +28,8 @@ func (w *World) build() (err error) {
 	fsync := cmp.Or(time.Duration(w.config.FsyncMicros)*time.Microsecond, defaultFsync)
 	w.net, w.files = network.New(network.LinkState{Latency: latency}, tap{w}), files.New(time.Now)
 	w.desk = w.net.AddHost(workstation, recording.WorkstationAddress)
-	w.fleet = &machine.Fleet{Net: w.net, Files: w.files, Emit: w.Emit, Fsync: fsync}
+	w.sites = w.newSites()
+	w.fleet = &machine.Fleet{Net: w.net, Files: w.files, Emit: w.Emit, Fsync: fsync, Sites: w.sites}
 	w.why = w.newExplainer(latency, fsync)
 	w.fleet.Record = &changes.Record{Micros: w.micros, Emit: w.Emit, Added: w.why.Changed}
 	if err := topology.Provision(w.fleet, &w.config); err != nil {
@@ -57,6 +58,7 @@ func (w *World) build() (err error) {
 	w.Emit(event.Event{
 		Type: event.World, Members: w.etcd.Names(), Addresses: addresses, Epoch: w.config.Epoch, Seed: w.config.Seed,
 	})
+	w.sites.Connect(w.presentMachines()...)
 	w.etcd.Boot()
 	for _, m := range w.fleet.All() {
 		m.Boot()

@@ -53,6 +53,7 @@ func (w *World) change(from, to *etcdproc.Node, do func(*network.LinkState)) {
 	if before == after {
 		return
 	}
+	w.reportedLinks.Store([2]string{from.Name(), to.Name()}, true)
 	state := "up"
 	if after.Cut {
 		state = "cut"
@@ -81,6 +82,7 @@ func (w *World) Partition(groups [][]string) error {
 	w.eachPair(func(a, b *etcdproc.Node) {
 		w.change(a, b, func(l *network.LinkState) { l.Cut = group[a.Name()] != group[b.Name()] })
 	})
+	w.sites.Refresh()
 	return nil
 }
 
@@ -99,6 +101,7 @@ var errSelf = errors.New("a link needs two different members")
 // Link changes the link between two members: one way from a to b, or both ways.
 // Empty names stand for every link between members.
 func (w *World) Link(a, b string, oneWay bool, do func(*network.LinkState)) error {
+	defer w.sites.Refresh()
 	if a == "" && b == "" {
 		w.eachPair(func(a, b *etcdproc.Node) { w.change(a, b, do) })
 		return nil
@@ -129,6 +132,9 @@ func (w *World) Cut(a, b string, oneWay bool) error {
 // Heal mends a link, or all of them for empty names: nothing is cut, nothing
 // lost any more. Latencies stay.
 func (w *World) Heal(a, b string) error {
+	if a == "" {
+		w.sites.SetCut("", "", false)
+	}
 	return w.Link(a, b, false, func(l *network.LinkState) { l.Cut, l.LossPermille = false, 0 })
 }
 

@@ -32,9 +32,9 @@ func (c labCommand) run(p *shell.Process) int {
 
 func (c labCommand) Complete(words []string, word string) []string {
 	if c.w.LabFilter != nil {
-		return c.w.LabFilter.Complete(words, word, labctl.Completer(c.w))
+		return c.w.LabFilter.Complete(words, word, labctl.Completer(authoredFaults{World: c.w}))
 	}
-	return labctl.Completer(c.w).Complete(words, word)
+	return labctl.Completer(authoredFaults{World: c.w}).Complete(words, word)
 }
 
 // Reboot reboots a machine of the topology, as its reboot command does, or boots it if it is off. It ignores other names.

@@ -81,6 +81,7 @@ func (w *World) Power(name string, on bool) error {
 		return fmt.Errorf("there is no machine %s; the machines are %s", name, strings.Join(w.Computers(), ", "))
 	case on:
 		m.Boot()
+		return w.sites.RequirePower(name)
 	default:
 		m.PowerOff()
 	}

@@ -16,6 +16,7 @@ import (
 	"quorumlab/lab/internal/etcdproc"
 	"quorumlab/lab/internal/explain"
 	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/internal/sites"
 	"quorumlab/lab/internal/tunnel"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
@@ -72,6 +73,9 @@ type World struct {
 	transfers  transfers
 	monitoring monitoring
 	why        *explain.Explainer
+
+	sites         *sites.Map
+	reportedLinks sync.Map // the pairs of members that have had a link event
 
 	mu        sync.Mutex
 	requestID uint64

@@ -130,7 +130,7 @@ func hasPrefix(path string, prefixes []string) bool {
 // A name includes its subdirectories, and the prefix internal/ is omitted.
 var labLayers = []struct{ name, packages string }{
 	{"formats", "event recording executable etcdversion bolt memo"},
-	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire"},
+	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire sites"},
 	{"Unix", "shell jq pcre program changes systemd cron nettools packages mirror options"},
 	{"machine", "machine"},
 	{"etcd", `api auth mvcc txn lease snapfile concurrency member client etcdctl etcdutl curl

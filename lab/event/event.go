@@ -11,7 +11,7 @@ import (
 
 // Faults are the verbs of `lab` that change what a cluster lives on: a fault event has one, and
 // conditions can ask for them.
-var Faults = strings.Fields("kill stop start pause resume wipe partition cut heal latency loss drop delay power disk firewall timeouts clients")
+var Faults = strings.Fields("kill stop start pause resume wipe partition cut heal latency loss drop delay power disk firewall timeouts clients site")
 
 // AlertNames are the alerts of etcd's monitoring mixin. An alert event has one of them.
 var AlertNames = []string{
@@ -168,6 +168,8 @@ const (
 	Credential Type = "credential"
 	Fault      Type = "fault"
 	Link       Type = "link"
+	Site       Type = "site"
+	Route      Type = "route"
 	Disk       Type = "disk"
 	Firewall   Type = "firewall"
 	Timeouts   Type = "timeouts"

@@ -34,7 +34,7 @@ func init() {
 	verbs = []*verb{
 		killVerb, stopVerb, startVerb, pauseVerb, resumeVerb, wipeVerb,
 		partitionVerb, cutVerb, healVerb, latencyVerb, lossVerb, dropVerb, delayVerb,
-		powerVerb, diskVerb, firewallVerb, timeoutsVerb, clientsVerb, // up to here: event.Faults
+		powerVerb, diskVerb, firewallVerb, timeoutsVerb, clientsVerb, siteVerb, // up to here: event.Faults
 		waitVerb, untilVerb, statusVerb, whyVerb, membersVerb, logsVerb, alertsVerb, metricsVerb, loadVerb,
 		downloadVerb, panicVerb,
 	}

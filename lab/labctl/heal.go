@@ -27,9 +27,14 @@ func (c *call) heal() error {
 		verb = "are"
 	}
 	c.printf("%s %s healed\n", linkName(a, b, false), verb)
+	c.noticeBackoff(before)
+	c.fault(linkMembers(a, b), words(a, b)...)
+	return nil
+}
+
+// noticeBackoff names a difference from real networks, if a repair has changed the links.
+func (c *call) noticeBackoff(before []Link) {
 	if !slices.Equal(before, c.world.Links()) {
 		c.Notice("the lab does not simulate TCP's backoff here; a real member can take as long to rejoin as it was cut off")
 	}
-	c.fault(linkMembers(a, b), words(a, b)...)
-	return nil
 }

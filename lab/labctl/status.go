@@ -2,10 +2,12 @@ package labctl
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
 
+	"quorumlab/lab/internal/sites"
 	"quorumlab/lab/recording"
 )
 
@@ -28,7 +30,8 @@ func (c *call) status() error {
 		fmt.Fprintf(t, "%s\t%s\t%s\t%d\t%s\t%d\t%d\t%d\t%d\n", m.Name, stateText(m), dash(m.Role), m.Term, dash(m.Leader), m.Last, m.Commit, m.Applied, m.Revision)
 	}
 	_ = t.Flush()
-	lines := append(memberFaults(list), linkFaults(c.world.Links())...)
+	placed := sitesOf(c.world)
+	lines := slices.Concat(siteFaults(placed), memberFaults(list, placed), linkFaults(c.world.Links(), placed))
 	if len(lines) == 0 {
 		b.WriteString("no faults\n")
 	}
@@ -57,10 +60,10 @@ func dash(s string) string {
 const defaultFsync = time.Millisecond
 
 // memberFaults lists what is wrong with disks, ports and processes.
-func memberFaults(list []Member) []string {
+func memberFaults(list []Member, placed *sites.Map) []string {
 	var lines []string
 	for _, m := range list {
-		if m.State == "down" && strings.Contains(m.Why, " ") {
+		if m.State == "down" && strings.Contains(m.Why, " ") && !placed.Off(placed.Of(m.Name)) {
 			lines = append(lines, fmt.Sprintf("%s is down: %s", m.Name, m.Why))
 		}
 		if m.Defragmenting {
@@ -86,9 +89,12 @@ func memberFaults(list []Member) []string {
 }
 
 // linkFaults lists links that are cut or lossy, and latencies unless they are the
-// same everywhere.
-func linkFaults(links []Link) []string {
-	usual := usualLatency(links)
+// same everywhere. It omits what the sites account for.
+func linkFaults(links []Link, placed *sites.Map) []string {
+	common := usualLatency(slices.DeleteFunc(slices.Clone(links), func(l Link) bool {
+		_, known := placed.Latency(l.From, l.To)
+		return known
+	}))
 	var lines []string
 	for _, l := range links {
 		back, ok := reverse(links, l)
@@ -97,7 +103,11 @@ func linkFaults(links []Link) []string {
 			continue
 		}
 		var what []string
-		if l.Cut {
+		usual, known := placed.Latency(l.From, l.To)
+		if !known {
+			usual = common
+		}
+		if l.Cut && !(known && placed.Cut(placed.Of(l.From), placed.Of(l.To))) {
 			what = append(what, "cut")
 		}
 		if l.LossPermille > 0 {

@@ -59,6 +59,13 @@ type World struct {
 	Workers  int    `json:"workers,omitempty"` // machines of a topology that run no control plane (1; 2 if it is stacked)
 	// Layout lists such machines one by one, for a world that is like none of the topologies.
 	Layout []Computer `json:"computers,omitempty"`
+
+	// Sites group machines into failure domains. Between machines that are in a site, RoundTrips replace LatencyMicros.
+	Sites      []Site      `json:"sites,omitempty"`
+	RoundTrips []RoundTrip `json:"roundTrips,omitempty"`
+
+	HeartbeatMillis int `json:"heartbeatMillis,omitempty"` // --heartbeat-interval of every member (100)
+	ElectionMillis  int `json:"electionMillis,omitempty"`  // --election-timeout of every member (1000)
 }
 
 // Kubernetes is the Data of a world that holds a /registry.
@@ -214,7 +221,7 @@ func (w *World) Check() error {
 	if w.Data != "" && w.Data != Kubernetes {
 		return fmt.Errorf("world.data: must be %s or empty, not %.40q", Kubernetes, w.Data)
 	}
-	return w.checkTLS()
+	return cmp.Or(w.checkTLS(), w.checkSites(), w.checkTimeouts())
 }
 
 // EpochTime is the wall clock at boot.

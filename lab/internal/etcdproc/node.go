@@ -44,6 +44,8 @@ type Node struct {
 	log      []string    // the latest lines; guarded by logMu
 	logMu    sync.Mutex
 	kept     *etcdProcess // by its supervisor; nil in other worlds
+
+	interrupted bool // its process was running when SetPower switched the machine off
 }
 
 // history is one life of a cluster: from its founding, or from a restored

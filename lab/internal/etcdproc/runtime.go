@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/internal/etcdconfig"
+	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/member"
 	"quorumlab/lab/network"
@@ -96,11 +98,32 @@ func (rt *Runtime) Boot() {
 		if !rt.preinstalled(n) {
 			rt.emitState(n, "down", "not installed")
 		} else if !n.Machine.HasOS() {
-			if err := rt.start(n, etcdconfig.Default()); err != nil {
+			if err := rt.start(n, rt.initialConfig(n)); err != nil {
 				panic(fmt.Sprintf("a fresh member does not start: %v", err))
 			}
 		}
 	}
+}
+
+// initialConfig returns the configuration of a founder that has no supervisor.
+func (rt *Runtime) initialConfig(n *Node) *etcdconfig.Config {
+	if len(n.flags) == 0 {
+		return etcdconfig.Default()
+	}
+	config, _ := etcdconfig.New(etcdversion.Default, n.flags) // the world's timeouts have been checked
+	return config
+}
+
+// timeoutFlags returns the flags for the timeouts that the world sets.
+func (rt *Runtime) timeoutFlags() map[string]string {
+	flags := map[string]string{}
+	if millis := rt.config.HeartbeatMillis; millis != 0 {
+		flags["heartbeat-interval"] = strconv.Itoa(millis)
+	}
+	if millis := rt.config.ElectionMillis; millis != 0 {
+		flags["election-timeout"] = strconv.Itoa(millis)
+	}
+	return flags
 }
 
 // preinstalled reports whether a node belongs to the cluster that the simulation starts with.
@@ -130,7 +153,7 @@ func (rt *Runtime) newNode(number int, urls recording.Machine) *Node {
 			}
 		})
 	}
-	n.dataDir = path.Join(Home, n.name+".etcd")
+	n.dataDir, n.flags = path.Join(Home, n.name+".etcd"), rt.timeoutFlags()
 	n.id = api.MemberID([]string{n.peerURL()}, rt.config.Token)
 	for _, pair := range [][2]string{{recording.Workstation, n.name}, {n.name, recording.Workstation}} {
 		rt.net.SetLink(pair[0], pair[1], func(l *network.LinkState) { l.Latency = workstationLatency })
@@ -150,6 +173,9 @@ func (rt *Runtime) ensureNode(number int, urls recording.Machine) *Node {
 		n = rt.newNode(number, urls)
 		rt.emitState(n, "down", "new")
 		rt.emitDisk(n, false)
+		if !n.Machine.HasOS() {
+			rt.Fleet.Sites.Connect(n.name)
+		}
 	}
 	return n
 }

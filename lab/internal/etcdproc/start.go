@@ -17,6 +17,9 @@ import (
 // Start starts a member's process, on a machine that may be put up for it. An
 // error is what it printed before it exited.
 func (rt *Runtime) Start(name string, flags map[string]string) error {
+	if err := rt.Fleet.Sites.RequirePower(name); err != nil {
+		return err
+	}
 	n, err := rt.nodeToStart(name)
 	if err != nil {
 		return err

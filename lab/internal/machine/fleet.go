@@ -13,6 +13,7 @@ import (
 	"quorumlab/lab/files"
 	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/internal/nettools"
+	"quorumlab/lab/internal/sites"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"
@@ -29,6 +30,7 @@ type Fleet struct {
 	Files  *files.FS
 	Shell  *shell.Shell
 	Record *changes.Record
+	Sites  *sites.Map // nil if there are none
 	Emit   func(event.Event)
 	Fsync  time.Duration // of a healthy disk
 

@@ -126,8 +126,12 @@ func (m *Machine) bootCount() int {
 	return m.boots
 }
 
-// Boot powers the machine on and starts its enabled services. It does nothing if the machine is on.
+// Boot powers the machine on and starts its enabled services. It does nothing if the machine is on, or if its site has
+// no power.
 func (m *Machine) Boot() {
+	if m.Fleet.Sites.RequirePower(m.Name()) != nil {
+		return
+	}
 	m.mu.Lock()
 	if m.powered {
 		m.mu.Unlock()
