@@ -235,6 +235,8 @@ func (ck *checker) call(e *syntax.CallExpr) {
 func (ck *checker) callName(fn *syntax.Ident, e *syntax.CallExpr) {
 	f, known := functions()[fn.Name]
 	switch {
+	case known && slices.Contains(ck.bound, fn.Name):
+		ck.problem(fn.NamePos, "%s is a variable here: choose another name for it to call %s", fn.Name, f.usage)
 	case known:
 		ck.arity(fn, f, e)
 	case isValueName(fn.Name):
@@ -298,7 +300,7 @@ func (ck *checker) comprehension(e *syntax.Comprehension) {
 func (ck *checker) bind(vars syntax.Expr) {
 	syntax.Walk(vars, func(n syntax.Node) bool {
 		id, ok := n.(*syntax.Ident)
-		if ok && (isValueName(id.Name) || functions()[id.Name].call != nil) {
+		if ok && (isValueName(id.Name) || functions()[id.Name].call != nil) && !slices.Contains(shadowable, id.Name) {
 			ck.problem(id.NamePos, "%s is already defined: choose another name for the variable", id.Name)
 		}
 		if ok {

@@ -3,6 +3,7 @@ package condition
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"go.starlark.net/starlark"
@@ -132,6 +133,7 @@ func assemble(source string, variables ...string) (program, error) {
 	}
 	p.fn = fn
 	p.keepUsed(source)
+	p.names = slices.DeleteFunc(p.names, func(name string) bool { return slices.Contains(variables, name) })
 	return p, nil
 }
 

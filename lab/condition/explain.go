@@ -84,7 +84,7 @@ func (x *explainer) explain(exprs ...syntax.Expr) {
 		case *syntax.BinaryExpr:
 			x.binary(e)
 		case *syntax.Ident:
-			if words := nameWords[e.Name]; words != "" {
+			if words := nameWords[e.Name]; words != "" && !x.vars.Has(e.Name) {
 				x.facts.add("", fill(words, x.value(e)))
 			}
 		case *syntax.DotExpr:

@@ -76,6 +76,7 @@ func TestEveryWordHasASentence(t *testing.T) {
 		"(machine, name)", `("k", "etcd")`, "(a, b)", "(m1, m2)", " m)", " m1)", "(m)", "(m1)", "key,", `"k",`,
 		"(key)", `("k")`, "(prefix)", `("k")`, "(name)", `("k")`, "(machine)", `("k")`, "(message)", `("a message")`,
 		"(path)", `("/k")`, "(code)", "(1)", "(earlier, later)", "(m1.wiped_at, fallen_at)", "(list)", "([m1.up])",
+		"(site)", `("k")`, "(site, site)", `("k", "k")`, "(site,", `("k",`,
 		"request.", `asked("put", "k")[0].`, "watch.", `watches_on("k")[0].`, "process.", `process("k", "etcd").`,
 	)
 	code := regexp.MustCompile(`\w\(|_|%|\{|\||\b(True|False|None)\b`)

@@ -269,6 +269,9 @@ func (m *Model) observeLink(e *event.Event) {
 	}
 	link := [2]string{e.From, e.To}
 	m.latencyMicros[link] = e.LatencyMicros
+	if r, known := m.routes[[2]string{m.siteOf(e.From), m.siteOf(e.To)}]; known && e.LatencyMicros == r.roundTripMicros/2 {
+		delete(m.latencyMicros, link) // distance is not a latency that was set
+	}
 	if e.State == "cut" || e.LossPermille >= 1000 {
 		m.cut[link] = true
 	} else {

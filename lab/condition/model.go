@@ -26,6 +26,8 @@ type Model struct {
 	cut           map[[2]string]bool // directed
 	latencyMicros map[[2]string]int64
 
+	geography
+
 	ready       bool
 	readyMicros int64
 	first       first
@@ -64,6 +66,7 @@ type first struct {
 	revision int64
 	acked    int
 	values   map[string]value
+	layout   string
 }
 
 // fault is one thing done to the world by hand.
@@ -137,6 +140,8 @@ var observers = map[event.Type]func(*Model, *event.Event){
 	event.Reply:      (*Model).observeReply,
 	event.Fault:      (*Model).observeFault,
 	event.Link:       (*Model).observeLink,
+	event.Site:       (*Model).observeSite,
+	event.Route:      (*Model).observeRoute,
 	event.Alarm:      (*Model).observeAlarm,
 	event.Lease:      (*Model).observeLease,
 	event.Watch:      (*Model).observeWatch,
@@ -193,6 +198,7 @@ func (m *Model) observeReady(e *event.Event) {
 		}
 	}
 	m.first = first{term: m.term(), revision: m.keys.revision, acked: m.requests.acknowledged, values: maps.Clone(m.keys.values)}
+	m.first.layout = m.layout()
 	if leader := m.leader(); leader != nil {
 		m.first.leader = leader.name
 	} else {

@@ -100,6 +100,10 @@ var names = sync.OnceValue(func() map[string]name {
 		"ran": {doc: "the number of commands that the user has completed: ran.ok (exit code 0), ran.failed " +
 			"(any other exit code)", of: ranOf},
 
+		"sites": {doc: "the names of the sites, in order", of: func(m *Model) starlark.Value { return stringList(m.siteNames()) }},
+		"sites_changed": {doc: "True while a machine's site or a round trip differs from what it was at the first prompt",
+			of: func(m *Model) starlark.Value { return starlark.Bool(m.ready && m.layout() != m.first.layout) }},
+
 		"api":      {doc: "True if a Kubernetes API server is responding and can reach etcd", of: func(m *Model) starlark.Value { return starlark.Bool(m.cluster.answers()) }},
 		"api_down": {doc: "seconds without a working API server since the first prompt", timed: true, of: func(m *Model) starlark.Value { return seconds(m.cluster.downMicros) }},
 
@@ -234,6 +238,10 @@ var recordFields = map[string]string{
 	"request.cause": "why the request failed, or None: " + causeNames() + `. "address" includes an unanswered ` +
 		"request to anything but port 2379 of an etcd machine",
 
+	"site(name).on":       "whether the site has power",
+	"site(name).cut_from": "the names of the sites to which all of its links are cut",
+	"site(name).voters":   "the voting members in the site, running or not",
+
 	"machine(name).on":    "whether the machine is powered on",
 	"machine(name).boots": "the number of boots since the first prompt",
 	"process.up":          "whether the process is running",
@@ -300,6 +308,8 @@ var memberAttributes = sync.OnceValue(func() map[string]attribute {
 		"client_port":          {"True unless a firewall drops its port 2379", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(!mb.clientPortClosed) }},
 		"peer_port":            {"True unless a firewall drops its port 2380", func(_ *Model, mb *member) starlark.Value { return starlark.Bool(!mb.peerPortClosed) }},
 
+		"site": {"the name of its site; empty if it is in none",
+			func(m *Model, mb *member) starlark.Value { return starlark.String(m.siteOf(mb.name)) }},
 		"elected_at": {"when it last became leader, in simulated seconds; None if it never did",
 			func(_ *Model, mb *member) starlark.Value { return moment(mb.electedMicros) }},
 		"wiped_at": {"when its disk was first wiped since the first prompt, in simulated seconds, or None",
@@ -363,7 +373,8 @@ var functions = sync.OnceValue(func() map[string]function {
 			return starlark.Bool(m.cut[[2]string{a.member(0).name, a.member(1).name}])
 		}},
 		"latency": {"latency(a, b)",
-			"the latency that was set on the link from a to b, in milliseconds; 0 if none was set", []argument{aMember, aMember}, 0, func(m *Model, a arguments) starlark.Value {
+			"the latency that was set on the link from a to b, in milliseconds; 0 if none was set. The " +
+				"distance between sites does not count", []argument{aMember, aMember}, 0, func(m *Model, a arguments) starlark.Value {
 				return starlark.Float(float64(m.latencyMicros[[2]string{a.member(0).name, a.member(1).name}]) / 1e3)
 			}},
 		"groups": {"groups()",
@@ -448,6 +459,27 @@ var functions = sync.OnceValue(func() map[string]function {
 			"the Pods whose namespace/name starts with the prefix, in order, in the form that object() returns", []argument{aString}, 0, podsOf},
 		"rebooted": {"rebooted(machine)",
 			"True if the machine is on and has booted since the step became active", []argument{aString}, 0, rebootedOf},
+		"site": {"site(name)", `a site, by name: site("east").on, .cut_from, .voters`, []argument{aString}, 0, siteRecord},
+		"round_trip": {"round_trip(site, site)",
+			"the round-trip time between two sites, or within one, in milliseconds; infinite if there is no such site",
+			[]argument{aString, aString}, 0, func(m *Model, a arguments) starlark.Value {
+				return starlark.Float(m.roundTrip(a.text(0), a.text(1)))
+			}},
+		"survives": {"survives(site)", "True if the voters outside the site form a quorum, whether or not they are running",
+			[]argument{aString}, 0, func(m *Model, a arguments) starlark.Value { return starlark.Bool(m.survives(a.text(0))) }},
+		"write_ms": {"write_ms(site, m)",
+			"the network time of a write from a site, in milliseconds, if m is the leader and all voters are running: a " +
+				"round trip to m, and one from m to its nearest quorum. Disks and faults do not count",
+			[]argument{aString, aMember}, 0, func(m *Model, a arguments) starlark.Value {
+				return starlark.Float(m.writeMillis(a.text(0), a.member(1), m.voters()))
+			}},
+		"slowest_write_ms": {"slowest_write_ms(site)",
+			"the highest write_ms after the loss of this site, for every possible leader and every remaining site with a " +
+				"voter; infinite if no quorum remains",
+			[]argument{aString}, 0, func(m *Model, a arguments) starlark.Value {
+				millis, _, _ := m.slowestWrite(a.text(0))
+				return starlark.Float(millis)
+			}},
 		"unmet": {"unmet(message)",
 			`always False. In CLAUSE or unmet("…"), the message is the feedback while the clause is false`,
 			[]argument{aString}, 0, func(*Model, arguments) starlark.Value { return starlark.False }},

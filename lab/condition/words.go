@@ -40,6 +40,7 @@ var nameWords = map[string]string{
 	"quorum":      "the quorum is %s",
 	"quorum_lost": "no member is connected to a quorum|a quorum is connected",
 	"revision":    "the current revision is %s",
+	"sites":       "sites: %s|there are no sites",
 	"snapshots":   "snapshots: %s|no snapshot has been saved",
 	"split_votes": "the vote was split %t|there has been no split vote",
 	"survivors":   "%s kept running|no member has kept running throughout a leader's outage",
@@ -47,6 +48,8 @@ var nameWords = map[string]string{
 	"term":        "the term is %s",
 	"unavailable": "there was no leader for %s s",
 	"voters":      "voting members: %s|there are no voting members",
+
+	"sites_changed": "a machine's site or a round trip was changed|the sites and round trips are unchanged",
 }
 
 // attributeWords follow the name of a member. addAttribute has the others.
@@ -73,6 +76,7 @@ var attributeWords = map[string]string{
 	"reconfigured":         "has different flags than at the start|has the same flags as at the start",
 	"rev":                  "is at revision %s",
 	"role":                 "has the role %v|is down",
+	"site":                 "is in site %v|is not in a site",
 	"started_at":           "was last started at %c",
 	"starts":               "was started %t|has not been started or restarted",
 	"term":                 "is in term %s",
@@ -124,6 +128,9 @@ var fieldWords = map[string]string{
 	"request.value":        "had the value %s",
 	"restore.at":           "was restored at %c",
 	"restore.rev":          "was restored to revision %s",
+	"site.cut_from":        "is cut off from %s|is not cut off from any site",
+	"site.on":              "has power|has no power",
+	"site.voters":          "has these voting members: %s|has no voting member",
 	"snapshot.at":          "was saved at %c",
 	"snapshot.bytes":       "has %s bytes",
 	"snapshot.keys":        "has %s keys",
@@ -272,6 +279,18 @@ var callWords = sync.OnceValue(func() map[string]phrase {
 		},
 		"keys": counted("key", "under"),
 		"pods": counted("Pod", "with the prefix"),
+
+		"site": field("on"), "survives": describeSurvival, "slowest_write_ms": describeSlowestWrite,
+		"round_trip": func(f *facts, m *Model, a arguments, v starlark.Value) {
+			if _, known := m.routes[[2]string{a.text(0), a.text(1)}]; known {
+				f.addf("the round trip between %s and %s is %s ms", a.text(0), a.text(1), words1(v))
+			} else {
+				f.addf("there is no route between %s and %s", a.text(0), a.text(1))
+			}
+		},
+		"write_ms": func(f *facts, m *Model, a arguments, v starlark.Value) {
+			f.add("", m.writeWords(a.text(0), a.member(1), float64(v.(starlark.Float))))
+		},
 	}
 	for name, template := range keyWords {
 		all[name] = func(f *facts, m *Model, a arguments, v starlark.Value) {
