@@ -47,6 +47,8 @@ type Meta struct {
 
 	// HiddenControls names the controls that the field `controls` omits, separated by spaces.
 	HiddenControls string `yaml:"-"`
+	// Sites and RoundTrips are the declarations in the fields `sites` and `rtt`, separated by semicolons.
+	Sites, RoundTrips string `yaml:"-"`
 }
 
 // Topologies are the worlds with Kubernetes' machines, and how many members of etcd each

@@ -52,13 +52,23 @@ func (r *rendering) meta(data *frontmatter.Data) Meta {
 		*Meta    `yaml:",inline"`
 		Anchors  map[string]string `yaml:"anchors"` // not in Meta, which must stay comparable
 		Controls yaml.Node         `yaml:"controls"`
+		Sites    yaml.Node         `yaml:"sites"`
+		RTT      yaml.Node         `yaml:"rtt"`
 	}{Meta: &meta}
 	if err := data.Decode(&fields); err != nil {
-		r.problems = append(r.problems, metaProblems(r.file, err, "title, part, order, minutes, members, tls, topology, workers, exercise, summary, anchors, controls")...)
+		r.problems = append(r.problems, metaProblems(r.file, err, "title, part, order, minutes, members, tls, topology, workers, sites, rtt, exercise, summary, anchors, controls")...)
 		return meta
 	}
 	if meta.Topology != "" {
 		meta.Members = Topologies[meta.Topology]
+	}
+	if !fields.Sites.IsZero() || !fields.RTT.IsZero() {
+		var given struct {
+			Members *int           `yaml:"members"`
+			Others  map[string]any `yaml:",inline"`
+		}
+		_ = data.Decode(&given) // it has just been decoded
+		r.placeSites(&meta, given.Members != nil, fields.Sites, fields.RTT)
 	}
 	r.page.formerAnchors = fields.Anchors
 	meta.HiddenControls = strings.Join(r.hiddenControls(fields.Controls), " ")

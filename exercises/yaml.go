@@ -1,6 +1,7 @@
 package exercises
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/sites"
 	"quorumlab/lab/condition"
 	"quorumlab/lab/recording"
 )
@@ -280,6 +282,7 @@ func (y *yamlReader) id(into *string) value {
 func (y *yamlReader) cluster() value {
 	w := &y.reader.exercise.World
 	var snapshotCount int
+	var siteSpecs, rttSpecs []string
 	fields := []field{
 		{"members", false, "The initial number of etcd members. Required unless topology is set.", y.number(&w.Members, 1, recording.MaxMembers)},
 		{"topology", false,
@@ -289,6 +292,11 @@ func (y *yamlReader) cluster() value {
 		{"workers", false, "The number of worker nodes in the topology. Defaults to 1, or 2 for stacked.", y.number(&w.Workers, 1, recording.MaxWorkers)},
 		{"machines", false,
 			"The total number of machines (m1, m2, …), including those for members that are added later.", y.number(&y.reader.machines, 1, recording.MaxMembers)},
+		{"sites", false,
+			"Failure domains, such as east=2 for the next two members, or cloud=m5,m6 for named machines.", y.texts(&siteSpecs)},
+		{"rtt", false,
+			"Round trips between sites, such as 80ms for all of them, or east,west=4ms for one pair. Defaults to 10ms.",
+			y.texts(&rttSpecs)},
 		{"token", false, "The value of --initial-cluster-token. Defaults to etcd-cluster.", y.text(&w.Token)},
 		{"epoch", false, "The date and time at which the simulation starts, such as " + recording.DefaultEpoch + ".", y.text(&w.Epoch)},
 		{"shell", false, "The host that the learner's shell runs on: workstation (the default), or a member such as m1.", y.text(&w.Shell)},
@@ -311,8 +319,23 @@ func (y *yamlReader) cluster() value {
 		checked := *w
 		if err := checked.Check(); err != nil {
 			y.mistake(n, "%v", err)
+		} else if err := sites.Apply(w, siteSpecs, rttSpecs); err != nil {
+			y.mistake(declaration(n, err), "%v", err)
 		}
 	}}
+}
+
+// declaration returns the node of the site or round trip that an error is about, or the cluster itself.
+func declaration(cluster *yaml.Node, err error) *yaml.Node {
+	invalid, ok := errors.AsType[*sites.Error](err)
+	for _, field := range cluster.Content {
+		for _, n := range append([]*yaml.Node{field}, field.Content...) {
+			if ok && n.Value == invalid.Spec {
+				return n
+			}
+		}
+	}
+	return cluster
 }
 
 // tls reads true, or which certificates members show at first.

@@ -33,7 +33,8 @@ var importRules = []struct {
 		why: "the world is a pure function of its inputs and knows none of its users",
 	},
 	{
-		packages: "./content", mustNot: []string{"quorumlab/"}, but: []string{"quorumlab/content"},
+		packages: "./content", mustNot: []string{"quorumlab/"},
+		but: []string{"quorumlab/content", "quorumlab/internal/sites", "quorumlab/lab/recording"},
 		why: "lessons are data; what a block does when it runs is for others",
 	},
 	{

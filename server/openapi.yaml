@@ -587,6 +587,27 @@ components:
               ip: { type: string }
               role: { enum: [control-plane, etcd, worker, load-balancer] }
               member: { type: integer, minimum: 0, maximum: 9 }
+        sites:
+          type: array
+          maxItems: 9
+          description: Failure domains. A machine is in at most one.
+          items:
+            type: object
+            required: [name, machines]
+            properties:
+              name: { type: string }
+              machines: { type: array, minItems: 1, items: { type: string } }
+        roundTrips:
+          type: array
+          description: Round trips between two sites, or within one. An entry without `between` applies to the other pairs.
+          items:
+            type: object
+            required: [micros]
+            properties:
+              between: { type: array, minItems: 2, maxItems: 2, items: { type: string } }
+              micros: { type: integer, minimum: 100, maximum: 20000000 }
+        heartbeatMillis: { type: integer, minimum: 0, maximum: 10000, description: Every member's --heartbeat-interval. }
+        electionMillis: { type: integer, minimum: 0, maximum: 50000, description: Every member's --election-timeout. }
     Verdict:
       type: object
       required: [exercise, title, passed, complete, points, of, seconds, commands, unavailableMs, revealed, steps, exerciseSha256, lab, ticks, events, eventsSha256]

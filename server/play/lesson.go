@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/internal/shown"
+	"quorumlab/internal/sites"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 )
@@ -35,6 +36,8 @@ func WorldOf(lesson *content.Lesson) recording.World {
 	if lesson.TLS {
 		world.TLS = &recording.TLS{}
 	}
+	split := func(specs string) []string { return strings.FieldsFunc(specs, func(r rune) bool { return r == ';' }) }
+	_ = sites.Apply(&world, split(lesson.Sites), split(lesson.RoundTrips)) // loading the lesson has checked them
 	return world
 }
 

@@ -17,6 +17,7 @@ var lessons string
 func Key(lesson *content.Lesson) string {
 	hash := sha256.New()
 	fmt.Fprintln(hash, lesson.Members, lesson.TLS, lesson.Topology)
+	fmt.Fprint(hash, lesson.Sites, lesson.RoundTrips)
 	for _, block := range content.Blocks(lesson) {
 		fmt.Fprintf(hash, "\n%q", block.Text)
 		if block.Output != nil {

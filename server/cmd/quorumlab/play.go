@@ -27,6 +27,7 @@ import (
 // playing is one run of `quorumlab play`.
 type playing struct {
 	world     recording.World
+	sites     siteFlags
 	seed      uint64
 	exercise  string
 	incident  string
@@ -63,6 +64,7 @@ With --incident, it also waits for the verification of a repair to finish.`,
 		Example: `  quorumlab play solution.sh
   echo 'etcdctl put name John && etcdctl get name' | quorumlab play
   quorumlab play --members 5 --seed 7 --json --record run.json script.sh
+  quorumlab play --site east=2 --site west=1 --rtt 30ms
   quorumlab play --exercise kill-the-leader --record run.json attempt.sh && quorumlab grade run.json
   quorumlab play --incident 42 --record run.json`,
 		Args: cobra.MaximumNArgs(1),
@@ -90,6 +92,7 @@ With --incident, it also waits for the verification of a repair to finish.`,
 	flags.StringVar(&p.world.Data, "data", "", "initial etcd data: kubernetes for sample /registry keys (default: no keys)")
 	flags.StringVar(&p.world.Topology, "topology", "", "machines to simulate: kubeadm, stacked, external or bare")
 	flags.IntVar(&p.world.Workers, "workers", 0, "number of worker nodes in the topology (default 1, or 2 for stacked)")
+	p.sites.register(flags)
 	flags.BoolVar(&p.tls, "tls", false, "enable TLS, with the certificates under certs/")
 	flags.StringVar(&p.world.Shell, "on", "workstation", "host that the shell runs on: workstation, or a member such as m1")
 	flags.BoolVar(&p.asJSON, "json", false, "print one JSON object per command")
@@ -131,6 +134,12 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 		if p.world.Shell == recording.Workstation {
 			p.world.Shell = ""
 		}
+	}
+	if p.exercise != "" && p.sites.given() {
+		return play.Options{}, errors.New("--site and --rtt cannot be used with an exercise, which defines its own cluster")
+	}
+	if err := p.sites.apply(&p.world, membersAsked); err != nil {
+		return play.Options{}, err
 	}
 	options := play.Options{World: p.world, Seed: p.seed, Patience: p.patience}
 	options.Host.Checkpoints = startups()

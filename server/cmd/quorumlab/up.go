@@ -35,6 +35,7 @@ const (
 // upOptions are the flags and arguments of `quorumlab up`.
 type upOptions struct {
 	members int
+	sites   siteFlags
 	seed    uint64
 	port    int
 	tls     bool
@@ -44,6 +45,8 @@ type upOptions struct {
 
 	exercise string // an ID, or the file of an assignment
 	folders  []string
+
+	placed recording.World // holds the sites, once they have been checked
 }
 
 func upCommand(source *labSource) *cobra.Command {
@@ -76,6 +79,7 @@ is 0 only if every step passes.`,
 	}
 	flags := cmd.Flags()
 	flags.IntVar(&o.members, "members", 3, "number of etcd members, 1 to 9")
+	o.sites.register(flags)
 	flags.Uint64Var(&o.seed, "seed", 1, "random seed for the simulation")
 	flags.IntVar(&o.port, "port", 0, fmt.Sprintf(
 		"`PORT` of the page; member N listens on PORT+N (default %d, or the next free block of ten)", up.DefaultPort))
@@ -123,6 +127,7 @@ func (o *upOptions) check() error {
 func (o *upOptions) world() recording.World {
 	world := recording.World{
 		Members: o.members, LatencyMicros: upLatencyMicros, FsyncMicros: upFsyncMicros,
+		Sites: o.placed.Sites, RoundTrips: o.placed.RoundTrips,
 		Epoch: time.Now().UTC().Format(time.RFC3339), // real clients check certificates against the real clock
 	}
 	if o.tls {
@@ -135,6 +140,11 @@ func (o *upOptions) run(cmd *cobra.Command, source *labSource) error {
 	if err := cmp.Or(o.checkExercise(cmd), o.check()); err != nil {
 		return err
 	}
+	o.placed.Members = o.members
+	if err := o.sites.apply(&o.placed, cmd.Flags().Changed("members")); err != nil {
+		return err
+	}
+	o.members = o.placed.Members
 	r := &upRun{upOptions: o, cmd: cmd, errs: cmd.ErrOrStderr()}
 	if o.script != "" {
 		script, err := openScript(cmd, []string{o.script})

@@ -85,6 +85,8 @@ func (o *upOptions) checkExercise(cmd *cobra.Command) error {
 		return errors.New("--exercises requires --exercise")
 	case !changed("exercise"):
 		return nil
+	case o.sites.given():
+		return errors.New("--site and --rtt cannot be used with an exercise, which defines its own cluster")
 	case changed("members") || changed("tls") || changed("script"):
 		return errors.New("--members, --tls and --script cannot be used with --exercise, which has its own cluster and faults")
 	case o.isAssignment() && changed("seed"):
