@@ -15,7 +15,7 @@ export interface Question {
   readonly run?: string;
 }
 
-/** The kinds of question that `core/puzzles` generates. */
+/** The kinds of question that `page/puzzles` generates. */
 export type PuzzleKind = "quorum" | "partition" | "election" | "commit" | "overwrite";
 
 /** An entry of the site's question bank. */

@@ -1,4 +1,4 @@
-/** How far a learner is in the course. Every count of progress comes from here, so that they all agree. */
+/** How far a learner is in the course, derived from its outline and the stored progress. */
 
 import { percent } from "../exam/sitting.ts";
 import type { Progress } from "../progress.ts";
