@@ -10,6 +10,8 @@ const (
 	CauseVersion      Cause = "version"
 	CauseLogLost      Cause = "log-lost" // it lacks entries that it had acknowledged
 	CauseNoWAL        Cause = "no-wal"
+	CauseDamagedWAL   Cause = "damaged-wal"
+	CauseDamagedDB    Cause = "damaged-db"   // or one that is missing, or older than its Raft snapshot
 	CauseBootstrapped Cause = "bootstrapped" // it has no data, but the cluster knows that it has started before
 	CauseNotListed    Cause = "not-listed"   // its --initial-cluster differs from the member list
 	CauseNoPeers      Cause = "no-peers"     // it has no data, and reaches no member to join
