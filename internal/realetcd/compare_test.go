@@ -1,6 +1,7 @@
 package realetcd
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -73,8 +74,25 @@ func TestABatchHasEveryFaultAndRequest(t *testing.T) {
 }
 
 func TestAScriptSavedOnWindowsIsTheSame(t *testing.T) {
-	if s := must(Parse("a.sh", "\ufeff# members=5\r\ndate\r\n")); s.Members != 5 || s.Blocks[0].Lines()[1] != "date" {
+	if s := must(Parse("a.sh", "\ufeff# members=5\r\ndate\r\n")); s.World.Members != 5 || s.Blocks[0].Lines()[1] != "date" {
 		t.Errorf("got %+v", s)
+	}
+}
+
+func TestTheHeaderDeclaresALayout(t *testing.T) {
+	const want = "# members=3 tls=false site=a=m1,m2 site=b=m3 rtt=80ms rtt=a,a=0.2ms fsync=9ms election-timeout=2000"
+	s := must(Parse("a.sh", "# site=a=2 site=b=1 rtt=80ms rtt=a,a=200us fsync=9ms election-timeout=2000\necho RESULT a\n"))
+	if got := s.Header(); got != want || must(Parse("a.sh", got)).Header() != want {
+		t.Errorf("got %s", got)
+	}
+	if slices.Equal(s.hashes(), must(Parse("a.sh", "echo RESULT a\n")).hashes()) {
+		t.Error("a scenario keeps its record when its layout changes")
+	}
+	for _, setting := range []string{"site=a=0", "rtt=80ms", "fsync=9", "election-timeout=2s"} {
+		name, _, _ := strings.Cut(setting, "=")
+		if _, err := Parse("a.sh", "# "+setting); err == nil || !strings.HasPrefix(err.Error(), "a.sh:1: "+name) {
+			t.Errorf("%s: %v", setting, err)
+		}
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+
+	"quorumlab/lab/recording"
 )
 
 // BatchSize is the number of generated scenarios in a batch.
@@ -21,7 +23,8 @@ func Batch(number int) (scripts []*Script) {
 		name, body := fmt.Sprintf("batch-%d/%02d", number, i), g.scenario()
 		text := fmt.Sprintf("# members=%d\n%s\n# %s\n%s", len(g.voters), generatedPrelude, name, body)
 		scripts = append(scripts, &Script{
-			Name: name, Members: len(g.voters), Scenario: true, Blocks: []Block{{File: name, Line: 1, Text: text}},
+			Name: name, World: recording.World{Members: len(g.voters)}, Scenario: true,
+			Blocks: []Block{{File: name, Line: 1, Text: text}},
 		})
 	}
 	return scripts

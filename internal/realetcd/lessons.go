@@ -10,6 +10,8 @@ import (
 	"quorumlab/content"
 	"quorumlab/internal/realetcd/verified"
 	"quorumlab/internal/shown"
+	"quorumlab/internal/sites"
+	"quorumlab/lab/recording"
 )
 
 func (repo Repository) lessons() ([]*content.Lesson, error) {
@@ -18,7 +20,12 @@ func (repo Repository) lessons() ([]*content.Lesson, error) {
 
 // FromLesson returns the blocks of a built-in lesson that has no topology.
 func FromLesson(lesson *content.Lesson) *Script {
-	s := &Script{Name: "lessons/" + lesson.ID, Members: lesson.Members, TLS: lesson.TLS}
+	s := &Script{Name: "lessons/" + lesson.ID, World: recording.World{Members: lesson.Members}}
+	if lesson.TLS {
+		s.World.TLS = &recording.TLS{}
+	}
+	specs := func(list string) []string { return strings.FieldsFunc(list, func(r rune) bool { return r == ';' }) }
+	_ = sites.Apply(&s.World, specs(lesson.Sites), specs(lesson.RoundTrips)) // content.Load has checked them
 	for _, b := range content.Blocks(lesson) {
 		block := Block{File: "content/" + lesson.File, Line: b.Line, Text: b.Text}
 		if b.Output != nil {

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"quorumlab/lab/recording"
 )
 
 // recipe is a scenario that runs a lesson's production advice under one condition. content/README.md has the format.
@@ -38,8 +40,9 @@ func (repo Repository) recipes() (recipes []recipe, err error) {
 				return nil, fmt.Errorf(`%s: no line starts with "# want %s: "`, file, condition)
 			}
 			name := "recipes/" + strings.TrimSuffix(filepath.Base(file), ".sh") + "-" + condition
-			script := &Script{Name: name, Members: 3, Scenario: true, TLS: strings.HasPrefix(text, "# tls=true\n")}
-			if script.TLS {
+			script := &Script{Name: name, World: recording.World{Members: defaultMembers}, Scenario: true}
+			if strings.HasPrefix(text, "# tls=true\n") {
+				script.World.TLS = &recording.TLS{}
 				script.Blocks = []Block{{File: file, Line: 1, Text: clientCertificate}}
 			}
 			script.Blocks = append(script.Blocks,

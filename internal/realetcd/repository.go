@@ -12,6 +12,9 @@ import (
 	"strings"
 
 	"gopkg.in/yaml.v3"
+
+	"quorumlab/internal/sites"
+	"quorumlab/lab/recording"
 )
 
 // Repository is the top directory of a checkout, which has the scripts and their records.
@@ -107,13 +110,20 @@ func (repo Repository) exercise(id string) (*Script, error) {
 	definition, definitionErr := os.ReadFile(repo.path(name + "/exercise.yaml"))
 	solution, solutionErr := os.ReadFile(repo.path(name + "/solution.sh"))
 	var spec struct {
-		Cluster struct{ Members int }
-		Start   yaml.Node
+		Cluster struct {
+			Members    int
+			Sites, RTT []string
+		}
+		Start yaml.Node
 	}
 	if err := cmp.Or(definitionErr, solutionErr, yaml.Unmarshal(definition, &spec)); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	return &Script{Name: name, Members: cmp.Or(spec.Cluster.Members, 3), Blocks: []Block{
+	world := recording.World{Members: cmp.Or(spec.Cluster.Members, defaultMembers)}
+	if err := sites.Apply(&world, spec.Cluster.Sites, spec.Cluster.RTT); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return &Script{Name: name, World: world, Blocks: []Block{
 		{File: name + "/exercise.yaml", Line: spec.Start.Line, Text: spec.Start.Value},
 		{File: name + "/solution.sh", Line: 1, Text: strings.TrimSpace(string(solution)) + "\netcdctl get '' --prefix\n"},
 	}}, nil

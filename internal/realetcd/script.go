@@ -7,7 +7,6 @@ import (
 	_ "embed"
 	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -19,21 +18,11 @@ const Pause = time.Second
 
 // Script is typed line by line into one shell, next to a new cluster.
 type Script struct {
-	Name    string // such as lessons/elections
-	Members int
-	TLS     bool
-	Blocks  []Block
+	Name   string          // such as lessons/elections
+	World  recording.World // real etcd has only the fields that Header shows
+	Blocks []Block
 	// Scenario means that only the script's RESULT line is compared, instead of the output of every command.
 	Scenario bool
-}
-
-// World returns the lab's cluster for the script.
-func (s *Script) World() recording.World {
-	world := recording.World{Members: s.Members}
-	if s.TLS {
-		world.TLS = &recording.TLS{}
-	}
-	return world
 }
 
 // Lines returns the lines to type.
@@ -52,7 +41,8 @@ func (s *Script) hashes() (hashes []string) {
 		if s.Scenario {
 			block.Text = commentLine.ReplaceAllString(block.Text, "")
 		}
-		hashes = append(hashes, fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendln(nil, s.Members, s.TLS, block.Text))))
+		identity := fmt.Appendln(nil, s.World.Members, s.World.TLS != nil, block.Text+s.layoutSettings())
+		hashes = append(hashes, fmt.Sprintf("%.6x", sha256.Sum256(identity)))
 	}
 	return hashes
 }
@@ -71,44 +61,19 @@ func (b Block) Lines() []string { return strings.Split(strings.TrimSuffix(b.Text
 //go:embed helpers.sh
 var helpers string
 
-var setting = regexp.MustCompile(`\b([a-z]+)=(\S*)`)
-
 // Parse reads a script file. A comment in its first line may have settings: "# members=5 tls=true helpers=true".
 func Parse(file, text string) (*Script, error) {
 	text = strings.ReplaceAll(strings.TrimPrefix(text, "\ufeff"), "\r\n", "\n")
-	s := &Script{Name: file, Members: 3, Blocks: []Block{{File: file, Line: 1, Text: text}}}
-	s.Scenario = strings.Contains(text, "RESULT ")
-	header, _, _ := strings.Cut(text, "\n")
-	if !strings.HasPrefix(header, "#") {
-		return s, nil
+	line, _, _ := strings.Cut(text, "\n")
+	h, err := parseHeader(line)
+	if err != nil {
+		return nil, fmt.Errorf("%s:1: %w", file, err)
 	}
-	header, _, _ = strings.Cut(header, "want:")
-	header = strings.NewReplacer("--members ", " members=", `"`, " ").Replace(header) // as in flags="--members 5"
-	for _, match := range setting.FindAllStringSubmatch(header, -1) {
-		var err error
-		switch match[1] {
-		case "members":
-			s.Members, err = strconv.Atoi(match[2])
-			if err != nil || s.Members < 1 || s.Members > recording.MaxMembers {
-				return nil, fmt.Errorf("%s:1: %s: expected 1 to %d members", file, match[0], recording.MaxMembers)
-			}
-		case "tls", "helpers":
-			on, err := strconv.ParseBool(match[2])
-			switch {
-			case err != nil:
-				return nil, fmt.Errorf("%s:1: %s: expected true or false", file, match[0])
-			case match[1] == "tls":
-				s.TLS = on
-			case on:
-				s.Blocks = []Block{{File: "helpers.sh", Line: 1, Text: helpers}, s.Blocks[0]}
-			}
-		case "seed", "flags": // notes on how to run the script with `quorumlab play`
-		case "topology":
-			return nil, fmt.Errorf("%s:1: %s: only etcd runs on both sides, without machines", file, match[0])
-		default:
-			return nil, fmt.Errorf("%s:1: %s: expected members, tls or helpers", file, match[0])
-		}
+	s := &Script{Name: file, World: h.world, Scenario: strings.Contains(text, "RESULT ")}
+	if h.helpers {
+		s.Blocks = []Block{{File: "helpers.sh", Line: 1, Text: helpers}}
 	}
+	s.Blocks = append(s.Blocks, Block{File: file, Line: 1, Text: text})
 	return s, nil
 }
 

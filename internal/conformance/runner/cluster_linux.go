@@ -17,7 +17,6 @@ import (
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 
-	"quorumlab/internal/realetcd"
 	"quorumlab/lab/pki"
 	"quorumlab/lab/recording"
 )
@@ -34,7 +33,8 @@ const (
 // cluster has the lab's names, addresses and flags, and therefore its member and cluster IDs.
 type cluster struct {
 	network     *network
-	founders    int
+	world       recording.World // as it was declared
+	sites       *siteMap
 	scheme      string
 	credentials credentials.TransportCredentials // of the runner's own requests
 	firstLeader *member
@@ -43,21 +43,22 @@ type cluster struct {
 	byNumber [recording.MaxMembers + 1]*member
 }
 
-func bootCluster(network *network, script *realetcd.Script) (*cluster, error) {
-	c := &cluster{network: network, founders: script.Members, scheme: "http", credentials: insecure.NewCredentials()}
-	if script.TLS {
+func bootCluster(network *network, world recording.World) (*cluster, error) {
+	c := &cluster{network: network, world: world, scheme: "http", credentials: insecure.NewCredentials()}
+	c.sites = newSiteMap(network, world)
+	if world.TLS != nil {
 		if err := c.useTLS(); err != nil {
 			return nil, err
 		}
 	}
-	for i := range c.founders {
+	for i := range c.world.Members {
 		if err := c.provision(i + 1); err != nil {
 			return nil, err
 		}
 	}
 	// Members that start together tick together, and split their votes more often than separate machines do.
-	for _, i := range rand.Perm(c.founders) {
-		time.Sleep(rand.N(raftTick))
+	for _, i := range rand.Perm(c.world.Members) {
+		time.Sleep(rand.N(cmp.Or(time.Duration(world.HeartbeatMillis)*time.Millisecond, raftTick)))
 		if err := c.members()[i].start(nil); err != nil {
 			return nil, err
 		}
@@ -106,7 +107,7 @@ func (c *cluster) provision(number int) error {
 		return err
 	}
 	var founders []string
-	for i := 1; i <= c.founders; i++ {
+	for i := 1; i <= c.world.Members; i++ {
 		founders = append(founders, fmt.Sprintf("m%d=%s", i, c.url(i, peerPort)))
 	}
 	client, peer := c.url(number, clientPort), c.url(number, peerPort)
@@ -121,7 +122,15 @@ func (c *cluster) provision(number int) error {
 			flags[prefix+"trusted-ca-file"], flags[prefix+"client-cert-auth"] = "certs/ca.crt", "true"
 		}
 	}
-	c.byNumber[number] = &member{host: h, defaults: flags}
+	for name, millis := range map[string]int{
+		"heartbeat-interval": c.world.HeartbeatMillis, "election-timeout": c.world.ElectionMillis,
+	} {
+		if millis != 0 {
+			flags[name] = fmt.Sprint(millis)
+		}
+	}
+	fsync := cmp.Or(time.Duration(c.world.FsyncMicros)*time.Microsecond, defaultFsync)
+	c.byNumber[number] = &member{host: h, disk: disk{healthy: fsync}, defaults: flags}
 	return nil
 }
 
@@ -131,7 +140,7 @@ func (c *cluster) url(number, port int) string {
 
 func (c *cluster) endpoints() string {
 	var urls []string
-	for i := range c.founders {
+	for i := range c.world.Members {
 		urls = append(urls, c.url(i+1, clientPort))
 	}
 	return strings.Join(urls, ",")

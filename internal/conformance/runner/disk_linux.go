@@ -16,7 +16,8 @@ const defaultFsync = time.Millisecond
 // disk delays the fsync and fdatasync calls of a member, with seccomp_unotify(2). Unlike a tracer, that slows no other
 // call, and a change applies immediately. As in the lab, a call in progress keeps the delay that it began with.
 type disk struct {
-	fsync atomic.Int64 // a time.Duration; 0 is the default
+	healthy time.Duration
+	fsync   atomic.Int64 // a time.Duration; 0 while the disk is healthy
 }
 
 // The kernel's seccomp_notif and seccomp_notif_resp.
@@ -69,10 +70,14 @@ func (d *disk) serve(listener uintptr) {
 		if !ioctl(listener, unix.SECCOMP_IOCTL_NOTIF_RECV, unsafe.Pointer(&call)) {
 			continue
 		}
-		time.AfterFunc(cmp.Or(time.Duration(d.fsync.Load()), defaultFsync), func() {
+		due := time.Now().Add(cmp.Or(time.Duration(d.fsync.Load()), d.healthy))
+		go func() {
+			timer := newPreciseTimer()
+			defer timer.close()
+			timer.sleep(time.Until(due))
 			response := notificationResponse{id: call.id, flags: unix.SECCOMP_USER_NOTIF_FLAG_CONTINUE}
 			ioctl(listener, unix.SECCOMP_IOCTL_NOTIF_SEND, unsafe.Pointer(&response))
-		})
+		}()
 	}
 }
 

@@ -55,6 +55,7 @@ var subcommands = map[string]func(*call) error{
 	"heal": (*call).heal, "latency": (*call).latency, "loss": (*call).loss, "firewall": (*call).firewall,
 	"wait": (*call).wait, "until": (*call).until, "load": (*call).load,
 	"status": (*call).status, "members": (*call).list, "logs": (*call).logs,
+	"site": (*call).site, "measure": (*call).measure,
 }
 
 // errUnsupported is for anything that the runner does not understand, since the lab may. It reaches the run's result

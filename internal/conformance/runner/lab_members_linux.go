@@ -54,6 +54,9 @@ func (c *call) start() error {
 		}
 	}
 	return c.each("started", func(m *member) error {
+		if err := c.sites.requirePower(m.name); err != nil {
+			return err
+		}
 		flags := c.environmentFlags(m)
 		for name, value := range given {
 			if _, both := flags[name]; both {

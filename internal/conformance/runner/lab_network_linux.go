@@ -100,6 +100,9 @@ func (c *call) heal() error {
 	if err != nil {
 		return err
 	}
+	if verb == "are" {
+		c.network.eachLink(func(_, _ string, l *link) { l.cut = false }) // a site's cut includes its spare machines
+	}
 	c.network.changeLinks(ends, func(_, _ *member, l *link) { l.cut, l.loss = false, 0 })
 	c.printf("%s %s healed\n", name, verb)
 	return c.settle(true)

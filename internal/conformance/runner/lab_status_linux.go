@@ -11,7 +11,8 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
 
-// status has the lab's columns, with "-" for what etcd does not tell, such as the end of its log. It lists no faults.
+// status has the lab's columns, with "-" for what etcd does not tell, such as the end of its log. Of the faults, it lists
+// only those of sites.
 func (c *call) status() error {
 	if err := c.parse(0, 0); err != nil {
 		return err
@@ -37,6 +38,9 @@ func (c *call) status() error {
 			s.role = ""
 		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%d\t%s\n", m.name, s, cmp.Or(s.role, "-"), s.term, rest)
+	}
+	for _, fault := range c.sites.faults() {
+		fmt.Fprintln(table, fault)
 	}
 	for _, m := range c.members() {
 		if s := m.now(); s.process == nil && s.failure != "" {

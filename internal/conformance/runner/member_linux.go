@@ -14,6 +14,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
@@ -28,6 +29,8 @@ type member struct {
 	*host
 	disk     disk
 	defaults map[string]string // etcd's flags
+	// interrupted means that it was running when its site lost power.
+	interrupted atomic.Bool
 
 	mu    sync.Mutex
 	state memberState

@@ -40,11 +40,15 @@ type link struct {
 	cut             bool
 	loss            float64 // from 0 to 1
 	latency, jitter time.Duration
-	queue           chan frame
+
+	// These are nil until both hosts exist. The settings above can be made before that.
+	from, to *host
+	queue    chan frame
 }
 
 type frame struct {
 	data []byte
+	port int
 	due  time.Time
 }
 
@@ -77,32 +81,41 @@ func newNetwork() (*network, error) {
 }
 
 func (n *network) addHost(name string, address netip.Addr) (*host, error) {
-	h, err := newHost(name, address)
-	if err != nil {
+	h := &host{name: name, address: address}
+	if err := h.boot(); err != nil {
 		return nil, err
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for _, other := range n.hosts {
-		latency := peerLatency
-		if other == n.workstation {
-			latency = workstationLatency
-		}
-		n.connect(h, other, latency)
-		n.connect(other, h, latency)
+		n.connect(h, other)
+		n.connect(other, h)
 	}
 	n.hosts = append(n.hosts, h)
 	return h, nil
 }
 
-func (n *network) connect(from, to *host, latency time.Duration) {
-	l := &link{latency: latency, queue: make(chan frame, 4096)}
-	n.links[[2]netip.Addr{from.address, to.address}] = l
+// link returns the link between two addresses, which need not have hosts yet. The caller holds n.mu.
+func (n *network) link(from, to netip.Addr) *link {
+	key := [2]netip.Addr{from, to}
+	if n.links[key] == nil {
+		n.links[key] = &link{latency: peerLatency}
+		if from == address(0) || to == address(0) {
+			n.links[key].latency = workstationLatency
+		}
+	}
+	return n.links[key]
+}
+
+func (n *network) connect(from, to *host) {
+	l := n.link(from.address, to.address)
+	l.from, l.to, l.queue = from, to, make(chan frame, 4096)
 	go func() {
+		timer := newPreciseTimer()
 		for f := range l.queue {
-			time.Sleep(time.Until(f.due))
+			timer.sleep(time.Until(f.due))
 			// A failure is a lost packet, which TCP resends.
-			_ = unix.Sendto(n.socket, f.data, 0, &unix.SockaddrLinklayer{Protocol: ipv4, Ifindex: to.port})
+			_ = unix.Sendto(n.socket, f.data, 0, &unix.SockaddrLinklayer{Protocol: ipv4, Ifindex: f.port})
 		}
 	}()
 }
@@ -131,7 +144,7 @@ func (n *network) forward(data []byte) {
 		return
 	}
 	select {
-	case l.queue <- frame{slices.Clone(data), time.Now().Add(l.latency + rand.N(l.jitter+1))}:
+	case l.queue <- frame{slices.Clone(data), l.to.kernel.Load().port, time.Now().Add(l.latency + rand.N(l.jitter+1))}:
 	default:
 	}
 }
@@ -140,7 +153,7 @@ func (n *network) forward(data []byte) {
 func (n *network) route(from netip.Addr, to netip.AddrPort) *link {
 	l := n.links[[2]netip.Addr{from, to.Addr()}]
 	input, output := firewallRule{to.Addr(), to.Port(), false}, firewallRule{from, to.Port(), true}
-	if l == nil || l.cut || n.closed[input] || n.closed[output] {
+	if l == nil || l.queue == nil || l.cut || l.from.off.Load() || l.to.off.Load() || n.closed[input] || n.closed[output] {
 		return nil
 	}
 	return l
@@ -153,7 +166,20 @@ func (n *network) changeLinks(members []*member, change func(from, to *member, l
 	for _, from := range members {
 		for _, to := range members {
 			if from != to {
-				change(from, to, n.links[[2]netip.Addr{from.address, to.address}])
+				change(from, to, n.link(from.address, to.address))
+			}
+		}
+	}
+}
+
+// eachLink is like changeLinks for all machines that can run a member, including those that are not in use yet.
+func (n *network) eachLink(visit func(from, to string, l *link)) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for from := 1; from <= recording.MaxMembers; from++ {
+		for to := 1; to <= recording.MaxMembers; to++ {
+			if from != to {
+				visit(fmt.Sprint("m", from), fmt.Sprint("m", to), n.link(address(from), address(to)))
 			}
 		}
 	}

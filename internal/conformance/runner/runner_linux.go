@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"quorumlab/internal/realetcd"
+	"quorumlab/lab/recording"
 )
 
 const (
@@ -108,6 +109,8 @@ func Init() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
 		os.Exit(1)
 	}()
+	// Each disk waits in a system call, which holds one of Go's processors until the scheduler notices.
+	runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + recording.MaxMembers)
 	exitOn(enterRoot(j.Options.Programs), exitUnavailable)
 	exitOn(findTools(), exitUnavailable)
 	network, err := newNetwork()
@@ -124,7 +127,7 @@ func exitOn(err error, code int) {
 }
 
 func (j *job) run(network *network) error {
-	c, err := bootCluster(network, j.Script)
+	c, err := bootCluster(network, j.Script.World)
 	if err != nil {
 		return fmt.Errorf("starting the cluster: %w", err)
 	}

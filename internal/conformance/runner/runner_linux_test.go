@@ -40,13 +40,17 @@ func run(t *testing.T, cloneFlags uintptr, timeout time.Duration, text string) (
 	return result, err
 }
 
+type step struct {
+	line string
+	exit int
+}
+
+const definePut = `put() { curl -fs -m $1 m1:2379/v3/kv/put -d '{"key":"aw=="}'; }`
+
 func TestFaultsAreReal(t *testing.T) {
 	t.Parallel()
-	steps := []struct {
-		line string
-		exit int
-	}{
-		{`put() { curl -fs -m $1 m1:2379/v3/kv/put -d '{"key":"aw=="}'; }; put 10`, 0},
+	checkSteps(t, []step{
+		{definePut + `; put 10`, 0},
 		{`lab disk all slow 500ms; put 0.3`, 28},
 		{`lab disk all ok; put 10`, 0},
 		{`lab latency 200ms; put 0.3`, 28},
@@ -58,7 +62,26 @@ func TestFaultsAreReal(t *testing.T) {
 		{`test -w /usr/bin -o -w /opt/bin/etcd -o -e /run -o -e ` + t.TempDir(), 1},
 		{`grep -E '^CapPrm:\s0+$' /proc/self/status`, 0},
 		{`lab alerts 2>/dev/null || true`, 0},
-	}
+	})
+}
+
+func TestSitesAreReal(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, []step{
+		{`# site=east=1 site=west=2 rtt=400ms election-timeout=2000`, 0},
+		{definePut + `; put 0.3`, 28},
+		{`lab logs m1 -n 1000 | grep -q '"election-timeout":"2s"'`, 0},
+		{`lab site rtt 2ms; lab measure --leader m2 && lab until leader == m2`, 0},
+		{`lab site east off; curl -m 0.3 m1:2379/version`, 28}, // a reset would give 7
+		{`lab start m1`, 1},
+		{`lab site east on && lab until 'up(m1)' && put 10`, 0},
+		{`lab site east west cut; put 0.3`, 28},
+		{`lab site west off; lab measure --timeout 300ms`, 1},
+	})
+}
+
+func checkSteps(t *testing.T, steps []step) {
+	t.Helper()
 	var text string
 	for _, step := range steps {
 		text += step.line + "\n"

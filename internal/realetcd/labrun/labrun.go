@@ -10,7 +10,7 @@ import (
 // Run runs a script in a new simulation.
 func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript, error) {
 	var observer realetcd.Observer
-	options := play.Options{World: s.World(), Seed: seed, Host: host.Options{OnEvent: observer.See}}
+	options := play.Options{World: s.World, Seed: seed, Host: host.Options{OnEvent: observer.See}}
 	player, err := play.StartIn("", begin, options)
 	if player != nil {
 		defer player.Close()

@@ -40,7 +40,7 @@ func showCommand(*flag.FlagSet) action {
 		if err != nil {
 			return err
 		}
-		fmt.Printf("# members=%d tls=%t\n", script.Members, script.TLS)
+		fmt.Println(script.Header())
 		for i, block := range script.Blocks {
 			if i > 0 {
 				fmt.Println("sleep", realetcd.Pause.Seconds())

@@ -1,0 +1,190 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"sync"
+	"text/tabwriter"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+)
+
+// The lab times three writes per site. Short ones are noisy on a real machine, so it times more of those.
+const (
+	fewestTimedWrites = 3
+	mostTimedWrites   = 15
+	timingBudget      = 300 * time.Millisecond
+)
+
+// probe is the part of `lab measure` for one site.
+type probe struct {
+	site    string
+	writers []writer // one for each running member
+
+	first         *writer // the one that was acknowledged first, or nil
+	wait, latency time.Duration
+}
+
+// writer is a client on a member's own host.
+type writer struct {
+	member *member
+	kv     pb.KVClient
+}
+
+func (w *writer) put(ctx context.Context) error {
+	_, err := w.kv.Put(ctx, &pb.PutRequest{Key: []byte("measure"), Value: []byte(w.member.name)})
+	return err
+}
+
+// measure takes the same steps as the lab's command, which `lab help measure` describes.
+func (c *call) measure() error {
+	leader, timeoutText := c.flags.String("leader", "", ""), c.flags.String("timeout", "10s", "")
+	if err := c.parse(0, 0); err != nil {
+		return err
+	}
+	timeout, err := duration(*timeoutText)
+	if err != nil {
+		return err
+	}
+	if *leader != "" {
+		if err := c.moveLeader(*leader, timeout); err != nil {
+			return err
+		}
+	}
+	probes := c.probes()
+	for _, p := range probes {
+		for i, w := range p.writers {
+			conn, err := c.connect(w.member.host, w.member)
+			if err != nil {
+				return err
+			}
+			defer conn.Close()
+			conn.Connect()
+			p.writers[i].kv = pb.NewKVClient(conn)
+		}
+	}
+	awaitFirstWrites(probes, timeout)
+	for _, p := range probes {
+		p.timeWrites(timeout)
+	}
+	return c.reportProbes(probes)
+}
+
+// moveLeader fails only for an invalid name. A measurement reports the leader that it had.
+func (c *call) moveLeader(name string, timeout time.Duration) error {
+	target, err := c.resolve(name)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	leader := c.leader()
+	for ; leader == nil && ctx.Err() == nil; leader = c.leader() {
+		time.Sleep(pollInterval)
+	}
+	if id, _ := strconv.ParseUint(target[0].now().id, 16, 64); leader != nil && leader != target[0] {
+		_ = c.ask(ctx, leader, "Maintenance/MoveLeader", &pb.MoveLeaderRequest{TargetID: id}, &pb.MoveLeaderResponse{})
+	}
+	return nil
+}
+
+// probes returns one probe for each site that has a member, and a last one for the members that are in no site.
+func (c *call) probes() (probes []*probe) {
+	for _, site := range append(c.sites.names(), "") {
+		p, members := &probe{site: site}, c.membersIn(site)
+		for _, m := range members {
+			if m.now().process != nil {
+				p.writers = append(p.writers, writer{member: m})
+			}
+		}
+		if len(members) > 0 {
+			probes = append(probes, p)
+		}
+	}
+	return probes
+}
+
+// awaitFirstWrites sends writes from all sites until each has an acknowledgment, or the time is up.
+func awaitFirstWrites(probes []*probe, timeout time.Duration) {
+	begin := time.Now()
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	limitTheRest := sync.OnceFunc(func() { time.AfterFunc(timeout*3/10, cancel) })
+	var all sync.WaitGroup
+	for _, p := range probes {
+		all.Go(func() {
+			acknowledged := make(chan *writer, 1)
+			for i := 0; len(p.writers) > 0; i++ {
+				go func(w *writer) {
+					if w.put(ctx) == nil {
+						select {
+						case acknowledged <- w:
+						default:
+						}
+					}
+				}(&p.writers[i%len(p.writers)])
+				select {
+				case p.first = <-acknowledged:
+					p.wait = time.Since(begin)
+					limitTheRest()
+					return
+				case <-ctx.Done():
+					return
+				case <-time.After(max(timeout/200, time.Since(begin)/20)):
+				}
+			}
+		})
+	}
+	all.Wait()
+}
+
+// timeWrites sets the latency, or clears p.first if a write fails.
+func (p *probe) timeWrites(timeout time.Duration) {
+	if p.first == nil {
+		return
+	}
+	var took []time.Duration
+	for begin := time.Now(); len(took) < fewestTimedWrites || len(took) < mostTimedWrites && time.Since(begin) < timingBudget; {
+		ctx, cancel := context.WithTimeout(context.Background(), timeout)
+		sent := time.Now()
+		err := p.first.put(ctx)
+		cancel()
+		if err != nil {
+			p.first = nil
+			return
+		}
+		took = append(took, time.Since(sent))
+	}
+	slices.Sort(took)
+	p.latency = took[(len(took)-1)/2]
+}
+
+func (c *call) reportProbes(probes []*probe) error {
+	table := tabwriter.NewWriter(&c.out, 0, 8, 2, ' ', 0)
+	fmt.Fprintln(table, "SITE\tWRITES\tVIA\tWAIT\tLATENCY")
+	for _, p := range probes {
+		switch site := cmp.Or(p.site, "-"); {
+		case p.first != nil:
+			fmt.Fprintf(table, "%s\tyes\t%s\t%.1fms\t%.1fms\n",
+				site, p.first.member.name, p.wait.Seconds()*1000, p.latency.Seconds()*1000)
+		case len(p.writers) == 0:
+			fmt.Fprintf(table, "%s\tdown\t-\t-\t-\n", site)
+		default:
+			fmt.Fprintf(table, "%s\tno\t-\t-\t-\n", site)
+		}
+	}
+	leader := "none"
+	if m := c.leader(); m != nil {
+		leader = m.name
+	}
+	fmt.Fprintln(table, "leader:", leader)
+	if err := table.Flush(); err != nil || slices.ContainsFunc(probes, func(p *probe) bool { return p.first != nil }) {
+		return err
+	}
+	return errors.New("the cluster is not writable")
+}
