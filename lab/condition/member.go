@@ -25,6 +25,7 @@ type member struct {
 
 	fsyncMicros         int64
 	full, corrupt       bool
+	electionMicros      int64
 	flags, firstFlags   string // etcd's, that it was started with last, and when the prompt appeared
 	dataDir             string // where its data lies, on a machine with files of its own
 	empty               bool   // the disk was wiped and nothing has been written to it since
@@ -119,6 +120,11 @@ func (m *Model) numberedMember(name string) *member {
 // over: it led when it was told to stop.
 const handOverMicros = 2_000_000
 
+// defaultElectionMicros is the election timeout of a process until a timeouts event says otherwise.
+const defaultElectionMicros = 1_000_000
+
+func (m *Model) observeTimeouts(e *event.Event) { m.member(e.Member).electionMicros = e.TimeoutMicros }
+
 func (m *Model) observeMember(e *event.Event) {
 	mb := m.member(e.Member)
 	if e.Why == "started" && mb.state != e.State && (mb.state == "down" || mb.state == "") {
@@ -127,7 +133,7 @@ func (m *Model) observeMember(e *event.Event) {
 		m.noteChange(mb, "started")
 	}
 	if e.State == "starting" && e.Why == "started" {
-		mb.flags = e.What
+		mb.flags, mb.electionMicros = e.What, defaultElectionMicros
 	}
 	handedOver := e.Why == "stopped" && mb.ledMicros > 0 && e.T-mb.ledMicros < handOverMicros
 	if m.ready && e.State != "up" && mb.state == "up" && (mb == m.leader() || handedOver) {

@@ -142,6 +142,7 @@ var observers = map[event.Type]func(*Model, *event.Event){
 	event.Link:       (*Model).observeLink,
 	event.Site:       (*Model).observeSite,
 	event.Route:      (*Model).observeRoute,
+	event.Timeouts:   (*Model).observeTimeouts,
 	event.Alarm:      (*Model).observeAlarm,
 	event.Lease:      (*Model).observeLease,
 	event.Watch:      (*Model).observeWatch,

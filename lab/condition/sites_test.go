@@ -98,3 +98,13 @@ func TestVariablesMayHaveTheNamesOfSiteWords(t *testing.T) {
 		t.Error("a variable was called")
 	}
 }
+
+func TestElectionTimeoutLastsUntilARestart(t *testing.T) {
+	h := newHistory(3)
+	start := event.Event{Type: event.Member, Member: "m1", State: "starting", Why: "started"}
+	h.emit(start)
+	h.emit(event.Event{Type: event.Timeouts, Member: "m1", TimeoutMicros: 3_600_000})
+	h.all(t, `m1.election_ms == 3600`)
+	h.emit(start)
+	h.all(t, `m1.election_ms == 1000`)
+}

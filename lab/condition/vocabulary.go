@@ -310,6 +310,8 @@ var memberAttributes = sync.OnceValue(func() map[string]attribute {
 
 		"site": {"the name of its site; empty if it is in none",
 			func(m *Model, mb *member) starlark.Value { return starlark.String(m.siteOf(mb.name)) }},
+		"election_ms": {"the election timeout of its latest process, in milliseconds",
+			func(_ *Model, mb *member) starlark.Value { return starlark.Float(float64(mb.electionMicros) / 1e3) }},
 		"elected_at": {"when it last became leader, in simulated seconds; None if it never did",
 			func(_ *Model, mb *member) starlark.Value { return moment(mb.electedMicros) }},
 		"wiped_at": {"when its disk was first wiped since the first prompt, in simulated seconds, or None",

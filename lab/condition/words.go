@@ -64,6 +64,7 @@ var attributeWords = map[string]string{
 	"defragmented_leading": "was defragmented as the leader|was not defragmented as the leader",
 	"defragmenting":        "is defragmenting|is not defragmenting",
 	"elected_at":           "was elected at %c|has not been elected",
+	"election_ms":          "has an election timeout of %s ms|has never been started",
 	"fsync_ms":             "has an fsync latency of %s ms|has the default fsync latency",
 	"full":                 "has a full disk|has free disk space",
 	"hash":                 "has data with the hash %v|has no data",
