@@ -47,7 +47,7 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd \
-        bench bench-ratio bench-grading bench-waiting bench-steps bench-up bench-class shots pictures lighthouse frames \
+        bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         lint lint-go lint-web lint-api local site-builder server-packages node-version FORCE
 
@@ -59,7 +59,7 @@ run: local       ## Build and serve the site (ADDR=127.0.0.1:8080)
 
 local: node-version  ## Build dist/quorumlab quickly, with larger downloads than `make build`
 	@echo "[1/3] Compiling with $$($(GO) env GOVERSION). The first build takes a few minutes."
-	@$(MAKE) -s -j3 dist/lab.wasm server-packages $(STATIC_NPM)
+	@$(MAKE) -s -j3 dist/lab.wasm dist/layout.wasm server-packages $(STATIC_NPM)
 	@echo '[2/3] Building the site'
 	@dist/buildsite -local -out '' -url $(SITE_URL)
 	@echo '[3/3] Linking dist/quorumlab'
@@ -75,7 +75,7 @@ server-packages: site-builder
 	@$(COMPILE) ./server/class
 	@echo 'Compiled the server'
 
-dev: dist/lab.wasm $(STATIC_NPM)  ## Serve the site and reload pages on changes (CONTENT=DIR adds a custom course)
+dev: dist/lab.wasm dist/layout.wasm $(STATIC_NPM)  ## Serve the site and reload pages on changes (CONTENT=DIR adds a custom course)
 	$(GO) run ./server/cmd/dev -addr $(ADDR) $(if $(CONTENT),-content '$(CONTENT)')
 
 build: site      ## Build dist/quorumlab, which embeds the site and the lab
@@ -93,11 +93,15 @@ dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: FORCE
 	@$(call replace,$@)
 	@echo 'Compiled $@'
 
+dist/layout.wasm: FORCE
+	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) -o $@.new ./wasm/internal/layoutwasm
+	@$(call replace,$@)
+
 dist/probe.wasm: FORCE
 	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) -o $@.new ./wasm/testdata/probe
 	@$(call replace,$@)
 
-site: node-version dist/lab.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
+site: node-version dist/lab.wasm dist/layout.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
 	dist/buildsite -url $(SITE_URL) $(if $(QUICK),-quick) $(if $(LIMITS),-limits)
 
 packed: dist/lab.wasm  ## Measure the exact compressed size of the lab; takes minutes
@@ -126,7 +130,7 @@ export JOBS LEVEL
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
 
 # Servers that tests start must not use a real database.
-test test% prove bench bench-waiting bench-steps bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% prove bench bench-waiting bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
@@ -253,7 +257,7 @@ endif
 ifneq ($(LEVEL),quick)
 	$(FAST_GO) vet ./...
 	GOGC=400 $(GO) run honnef.co/go/tools/cmd/staticcheck ./...
-	GOOS=wasip1 GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(LAB_FLAGS) ./wasm
+	GOOS=wasip1 GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(LAB_FLAGS) ./wasm ./wasm/internal/layoutwasm
 	GOOS=js GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(WASM_FLAGS) ./server/worker
 	cd server/cmd/release && $(FAST_GO) vet $(OWN_ONLY) .
 endif
@@ -299,6 +303,10 @@ bench-waiting: build $(BASELINE_77B)  ## Measure reloads, branches, grading and 
 
 bench-steps: build $(BASELINE_13B)  ## Measure a lesson's first prompt and the restore of a step, as ratios
 	@node static/test/run.mjs restoring $(BASELINE_13B)
+
+bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browser and the CLI, relative to a first prompt
+	@node static/test/run.mjs layout
+	@$(GO) test -run '^$$' -bench Layout -benchtime 5x ./server/cmd/quorumlab
 
 bench-grading: dist/lab.wasm $(STATIC_NPM)  ## Compare the grading engines in runs per CPU-second
 	@$(GO) run ./server/cmd/benchgrading

@@ -1,0 +1,165 @@
+package layout
+
+import (
+	"fmt"
+	"math"
+	"slices"
+)
+
+// Advice is one conclusion from a report's rows.
+type Advice struct {
+	Kind  string `json:"kind"` // stops or survives, change, links, leader, timeouts, disk
+	Text  string `json:"text"`
+	Flags string `json:"flags,omitempty"` // for etcd
+
+	// A layout that follows the advice, to test next.
+	Layout  *Layout `json:"layout,omitempty"`
+	Link    string  `json:"link,omitempty"`
+	Command string  `json:"command,omitempty"`
+}
+
+func (a Advice) with(l Layout) Advice {
+	a.Layout, a.Link, a.Command = &l, l.Link(), l.Command()
+	return a
+}
+
+func advise(r *Report, fix *change) []Advice {
+	all := []Advice{stopAdvice(r), changeAdvice(fix), linkAdvice(r), leaderAdvice(r), timeoutAdvice(r.Layout), diskAdvice(r.Layout)}
+	return slices.DeleteFunc(all, func(a Advice) bool { return a.Text == "" })
+}
+
+func stopAdvice(r *Report) Advice {
+	if !r.Healthy.Writable {
+		return Advice{Kind: "stops", Text: "Writes stop even without a failure: " + r.Layout.healthy().whyStopped(*r.Healthy) + "."}
+	}
+	failures, row := stopped(r)
+	if failures == nil {
+		return Advice{Kind: "survives", Text: "Writes continue after every tested failure, including the loss of a site during maintenance."}
+	}
+	f := failures[0]
+	text := fmt.Sprintf("Losing %s stops writes: %s.", f.phrase(), f.whyStopped(row))
+	switch {
+	case f.kind == Maintenance:
+		text = "Writes survive the loss of any one member, site or link. " + text
+		if len(failures) > 1 {
+			text += fmt.Sprintf(" In all, %d combinations of a lost site and maintenance stop writes.", len(failures))
+		}
+	case len(failures) > 1:
+		var others []string
+		for _, other := range failures[1:] {
+			others = append(others, other.phrase())
+		}
+		text += " The same goes for " + list(others) + "."
+	}
+	return Advice{Kind: "stops", Text: text}
+}
+
+func changeAdvice(c *change) Advice {
+	if c == nil {
+		return Advice{}
+	}
+	var text string
+	if c.kind == SiteLoss && len(c.from.Sites) < 3 {
+		text = "No placement in one or two sites survives the loss of every site, because one always has at least half the members. "
+	}
+	goal := map[Kind]string{MemberLoss: "any member", SiteLoss: "any site", Maintenance: "a site during maintenance"}[c.kind]
+	text += fmt.Sprintf("To survive the loss of %s, the smallest change is to %s. ", goal, c.steps())
+	result := c.to.shape()
+	if len(c.to.Sites) == 1 {
+		result += " members"
+	}
+	if len(c.newSites()) > 0 {
+		result += fmt.Sprintf(", assuming a round trip of %s to a new site", Duration(c.to.roundTrip(0, len(c.to.Sites)-1)))
+	}
+	if slices.ContainsFunc(c.rows, func(row Row) bool { return !row.Writable }) {
+		text += "The result (" + result + ") keeps a quorum, but with these timeouts it did not elect a leader in the simulation."
+	} else {
+		text += "The result (" + result + ") survived in the simulation."
+	}
+	if c.kind == Maintenance {
+		text += " Otherwise, keep maintenance short."
+	}
+	return Advice{Kind: "change", Text: text}.with(c.to)
+}
+
+// linkAdvice warns of a cut after which the cluster is writable, but a site that still reaches a third one is not.
+func linkAdvice(r *Report) Advice {
+	for _, row := range r.Rows {
+		if row.Kind == LinkLoss && row.Writable && r.Healthy.Writable && len(r.Layout.Sites) > 2 &&
+			len(row.WritableFrom) < len(r.Healthy.WritableFrom) {
+			return Advice{Kind: "links", Text: fmt.Sprintf("If a link fails, such as the one between %s, members that cannot reach "+
+				"the leader stop serving writes, although the cluster has a quorum. Give clients endpoints in other sites too.",
+				list(row.Sites))}
+		}
+	}
+	return Advice{}
+}
+
+// leaderAdvice names the site whose latency depends most on the leader, if it can double and grow by 10 ms.
+func leaderAdvice(r *Report) Advice {
+	advice, ratio := Advice{Kind: "leader"}, 2.0
+	cases := slices.DeleteFunc(slices.Clone(r.Healthy.Cases), func(c Case) bool { return c.Leader == "" })
+	for _, near := range cases {
+		for _, far := range cases {
+			for i, site := range r.Layout.Sites {
+				fast, slow := near.Latency[i].After, far.Latency[i].After
+				if fast == nil || slow == nil || slow.MedianMs < fast.MedianMs+10 || slow.MedianMs <= ratio*fast.MedianMs {
+					continue
+				}
+				ratio = slow.MedianMs / fast.MedianMs
+				advice.Text = fmt.Sprintf("A write from %s takes %s with the leader in %s, but %s with the leader in %s. "+
+					"Any member can win an election, so check afterward, and use etcdctl move-leader.",
+					site.Name, Duration(fast.MedianMs), near.Leader, Duration(slow.MedianMs), far.Leader)
+			}
+		}
+	}
+	return advice
+}
+
+// tuned returns the layout with the timeouts of https://etcd.io/docs/v3.6/tuning/: a heartbeat interval near the longest
+// round trip, and an election timeout of ten times that. The guide counts a slow disk as latency too. The result is
+// never below etcd's defaults, which leave room for stalls that a layout does not describe.
+func (l Layout) tuned() Layout {
+	roundUp := func(ms float64) float64 { return max(Default().HeartbeatMs, 10*math.Ceil(ms/10)) }
+	l.HeartbeatMs = roundUp(l.longestTrip())
+	l.ElectionMs = 10 * max(l.HeartbeatMs, roundUp(l.FsyncMs))
+	return l
+}
+
+func timeoutAdvice(l Layout) Advice {
+	tuned, trip := l.tuned(), l.longestTrip()
+	basis := "the longest round trip (" + Duration(trip) + ")"
+	if l.FsyncMs > trip {
+		basis = "the fsync time (" + Duration(l.FsyncMs) + ")"
+	}
+	flags := func(l Layout) string {
+		return "--heartbeat-interval=" + number(l.HeartbeatMs) + " --election-timeout=" + number(l.ElectionMs)
+	}
+	a := Advice{Kind: "timeouts", Flags: flags(tuned)}
+	switch {
+	case l.ElectionMs < 10*max(trip, l.FsyncMs):
+		a.Text = "The election timeout is too short: by etcd's tuning guide, it must be at least 10 times " + basis + "."
+	case l.HeartbeatMs < trip/2:
+		a.Text = "The heartbeat interval is too short: by etcd's tuning guide, it should be near the longest round trip (" +
+			Duration(trip) + ")."
+	case l.ElectionMs > tuned.ElectionMs:
+		a.Text = "The election timeout is longer than etcd's tuning guide requires for " + basis +
+			". If round trips and disks are steady, a shorter one shortens the pauses."
+	case l.HeartbeatMs > max(Default().HeartbeatMs, 1.5*trip):
+		a.Text = "The heartbeat interval is longer than etcd's tuning guide suggests for the longest round trip (" + Duration(trip) + ")."
+	default:
+		a.Flags = flags(l)
+		a.Text = "The timeouts meet etcd's tuning guide for " + basis + ". Keep " + a.Flags + " on every member."
+		return a
+	}
+	a.Text += " Set " + a.Flags + " on every member."
+	return a.with(tuned)
+}
+
+func diskAdvice(l Layout) Advice {
+	if l.FsyncMs <= 10 {
+		return Advice{}
+	}
+	return Advice{Kind: "disk", Text: "An fsync takes " + Duration(l.FsyncMs) +
+		", and every write waits for it. etcd's FAQ asks for a p99 below 10 ms, so use faster disks."}
+}

@@ -1,0 +1,175 @@
+package layout
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"quorumlab/lab/recording"
+)
+
+// change is a layout that keeps a quorum through every failure of a kind.
+type change struct {
+	from, to Layout
+	kind     Kind
+	rows     []Row // the results of its checks
+}
+
+// stopped returns the simplest failures that stop writes, which are all of one kind, and the row of the first.
+func stopped(r *Report) (failures []failure, first Row) {
+	for i, f := range r.Layout.failures() {
+		if row := r.Rows[i]; !row.Writable && (failures == nil || f.kind == first.Kind) {
+			if failures == nil {
+				first = row
+			}
+			failures = append(failures, f)
+		}
+	}
+	return failures, first
+}
+
+// suggest returns the smallest change for the simplest failure that stops writes. It returns nil if there is none, or
+// if the cause is not the placement.
+func suggest(r *Report) *change {
+	failures, _ := stopped(r)
+	if !r.Healthy.Writable || failures == nil || failures[0].keepsQuorum() {
+		return nil
+	}
+	kind := failures[0].kind
+	if kind == LinkLoss { // a cut that leaves no quorum means that the loss of either end leaves none
+		kind = SiteLoss
+	}
+	return smallestChange(r.Layout, kind)
+}
+
+// smallestChange searches all layouts that result from moving and adding members. Five sites with one member each
+// survive every kind, and so do larger clusters with enough sites, so there always is one.
+func smallestChange(l Layout, kind Kind) *change {
+	var best *change
+	var search func(sizes []int, total int)
+	search = func(sizes []int, total int) {
+		if len(sizes) >= len(l.Sites) && total >= l.size() && survives(sizes, total, kind) {
+			c := &change{from: l, to: l.resized(sizes), kind: kind}
+			if best == nil || slices.Compare(c.cost(), best.cost()) < 0 {
+				best = c
+			}
+		}
+		for n := recording.MaxMembers - total; n > 0; n-- {
+			search(append(slices.Clone(sizes), n), total+n)
+		}
+	}
+	search(nil, 0)
+	best.to = best.to.complete()
+	return best
+}
+
+// survives reports whether sites of these sizes keep a quorum through the worst failure of a kind.
+func survives(sizes []int, total int, kind Kind) bool {
+	lost := 1
+	if kind == SiteLoss {
+		lost = slices.Max(sizes)
+	} else if kind == Maintenance {
+		lost = slices.Max(sizes) + 1
+	}
+	return total-lost > total/2
+}
+
+// resized returns a complete layout with other numbers of members. A new site is as far away as the farthest one.
+func (l Layout) resized(sizes []int) Layout {
+	to := l
+	to.Sites = slices.Clone(l.Sites)
+	if len(l.Sites) > 1 {
+		to.RoundTrips = append(slices.Clone(l.RoundTrips), RoundTrip{Ms: l.longestTrip()})
+	}
+	for n := len(l.Sites) + 1; len(to.Sites) < len(sizes); n++ {
+		if name := "site-" + strconv.Itoa(n); l.site(name) < 0 {
+			to.Sites = append(to.Sites, Site{Name: name})
+		}
+	}
+	for i, size := range sizes {
+		to.Sites[i].Members = size
+	}
+	return to
+}
+
+func (c *change) newSites() []string { return c.to.names()[len(c.from.Sites):] }
+
+// gain returns how many members a site gains, which is negative if it loses some.
+func (c *change) gain(site int) int {
+	if site >= len(c.from.Sites) {
+		return c.to.Sites[site].Members
+	}
+	return c.to.Sites[site].Members - c.from.Sites[site].Members
+}
+
+// cost orders changes. Each new site and each moved or added member is one step. Ties go to fewer new sites, an odd
+// number of members, fewer members, and members that are closer together, in that order.
+func (c *change) cost() []float64 {
+	steps, distance := len(c.newSites()), 0.0
+	for site := range c.to.Sites {
+		steps += max(0, c.gain(site))
+	}
+	for _, pair := range c.from.pairs() {
+		distance += c.from.roundTrip(pair[0], pair[1]) * float64(c.to.Sites[pair[0]].Members*c.to.Sites[pair[1]].Members)
+	}
+	size := c.to.size()
+	return []float64{float64(steps), float64(len(c.newSites())), float64(1 - size%2), float64(size), distance}
+}
+
+// checks returns the failures that verify the change in the simulation: one of its kind for each site.
+func (c *change) checks() (checks []failure) {
+	seen := map[int]bool{}
+	for _, f := range c.to.failures() {
+		if f.kind != c.kind {
+			continue
+		}
+		var site int
+		if f.kind == MemberLoss {
+			site = f.siteOf(f.member)
+		} else {
+			site = f.sites[0]
+		}
+		if !seen[site] {
+			seen[site], checks = true, append(checks, f)
+		}
+	}
+	return checks
+}
+
+// steps returns the change as instructions, such as "move 1 member from east to a new site".
+func (c *change) steps() string {
+	var sources []string // one entry for each member that leaves a site
+	for site, s := range c.from.Sites {
+		sources = append(sources, slices.Repeat([]string{s.Name}, max(0, -c.gain(site)))...)
+	}
+	var steps []string
+	for site, s := range c.to.Sites {
+		target := s.Name
+		if site >= len(c.from.Sites) {
+			target = "a new site (" + s.Name + ")"
+		}
+		need := max(0, c.gain(site))
+		for need > 0 && len(sources) > 0 {
+			n := 1
+			for n < min(need, len(sources)) && sources[n] == sources[0] {
+				n++
+			}
+			steps = append(steps, fmt.Sprintf("move %s from %s to %s", count(n, "member"), sources[0], target))
+			need, sources, target = need-n, sources[n:], s.Name
+		}
+		if need > 0 {
+			steps = append(steps, fmt.Sprintf("add %s in %s", count(need, "member"), target))
+		}
+	}
+	return list(steps)
+}
+
+// shape returns the sizes of the sites, such as 2+2+1.
+func (l Layout) shape() string {
+	var sizes []string
+	for _, s := range l.Sites {
+		sizes = append(sizes, strconv.Itoa(s.Members))
+	}
+	return strings.Join(sizes, "+")
+}
