@@ -201,6 +201,7 @@ const (
 	Scrape     Type = "scrape"
 	Alert      Type = "alert"
 	Workload   Type = "workload"
+	Measure    Type = "measure"
 	Incident   Type = "incident"
 	Finding    Type = "finding"
 	Why        Type = "why"

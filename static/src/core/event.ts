@@ -313,6 +313,19 @@ export interface RouteEvent extends Base<"route"> {
   readonly state?: "up" | "cut";
 }
 
+/** The result of `lab measure` for one site. */
+export interface MeasureEvent extends Base<"measure"> {
+  readonly what?: string;
+  readonly ok?: boolean;
+  readonly state?: "down";
+  readonly member?: string;
+  /** The microseconds until `member` acknowledged the first write. */
+  readonly at?: number;
+  readonly latencyMicros?: number;
+  readonly leader?: string;
+  readonly term?: number;
+}
+
 export interface DiskEvent extends Base<"disk"> {
   readonly member: string;
   readonly fsyncMicros?: number;
@@ -732,6 +745,7 @@ export type Event =
   | LinkEvent
   | SiteEvent
   | RouteEvent
+  | MeasureEvent
   | DiskEvent
   | FirewallEvent
   | PortEvent

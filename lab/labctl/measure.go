@@ -1,0 +1,203 @@
+package labctl
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"text/tabwriter"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"quorumlab/lab/event"
+)
+
+var measureVerb = &verb{
+	name: "measure",
+	args: "[--leader MEMBER] [--timeout DURATION]",
+	does: "measure whether, how soon and how fast each site can write",
+	more: `A client in each site writes the key measure through that site's members. A write that is forwarded to a dead leader is lost,
+so the client keeps sending new ones. WAIT is the time until one is acknowledged. LATENCY is the median of three more.
+Once one site has written, the others have 30% of the timeout left at most. The exit status is 1 if no site can write.`,
+	examples: []string{"lab measure", "lab measure --leader m1", "lab site east off; lab measure"},
+	flags: func(f *pflag.FlagSet) {
+		f.String("leader", "", "first transfer leadership to this member")
+		f.String("timeout", "10s", "maximum time to wait for a write")
+	},
+	run: (*call).measure,
+}
+
+// measured is a World with a client on each member's machine.
+type measured interface {
+	WriterAt(member string) (put putter, done func())
+	MoveLeader(ctx context.Context, from, to string) error
+}
+
+// probe is the client of one site.
+type probe struct {
+	event.Event          // the result
+	members     []string // those that are running
+	puts        []putter // one for each of them
+}
+
+func (c *call) measure() error {
+	if err := c.counted(0, 0); err != nil {
+		return err
+	}
+	world, ok := c.world.(measured)
+	if !ok {
+		return errors.New("this cluster does not support measurements")
+	}
+	text, _ := c.flags.GetString("timeout")
+	timeout, err := duration(text)
+	if err != nil || timeout < 10*time.Millisecond {
+		return usagef("--timeout must be a duration from 10ms to 24h, not %q", text)
+	}
+	if err := c.placeLeader(world, timeout); err != nil {
+		return err
+	}
+	probes := c.probes()
+	for _, p := range probes {
+		for _, name := range p.members {
+			put, done := world.WriterAt(name)
+			defer done()
+			p.puts = append(p.puts, put)
+		}
+	}
+	c.awaitWrites(probes, timeout)
+	for _, p := range probes {
+		if p.Member != "" {
+			c.timeWrites(p, timeout)
+		}
+	}
+	if c.Ctx.Err() != nil {
+		return errInterrupted
+	}
+	return c.reportProbes(probes)
+}
+
+// placeLeader handles --leader. A failed transfer is only a warning, because the result names the actual leader.
+func (c *call) placeLeader(world measured, timeout time.Duration) error {
+	if !c.flags.Changed("leader") {
+		return nil
+	}
+	word, _ := c.flags.GetString("leader")
+	to, err := c.one(word)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(c.Ctx, timeout)
+	defer cancel()
+	if _, err = c.world.Until(ctx, "leader"); err == nil {
+		if from := leaderOf(c.world.Members()); from != to {
+			err = world.MoveLeader(ctx, from, to)
+		}
+	}
+	if err != nil && c.Ctx.Err() == nil {
+		fmt.Fprintf(c.Stderr, "lab measure: could not make %s the leader\n", to)
+	}
+	return nil
+}
+
+// probes returns one probe for each site that has a member, and a last one for the members that are in no site.
+func (c *call) probes() (probes []*probe) {
+	sites, members := sitesOf(c.world), c.world.Members()
+	for _, site := range append(slices.Clone(sites.Names()), "") {
+		p, used := &probe{Event: event.Event{Type: event.Measure, What: site, State: "down"}}, false
+		for _, m := range members {
+			if sites.Of(m.Name) != site {
+				continue
+			}
+			if used = true; m.State != "down" {
+				p.members, p.State = append(p.members, m.Name), ""
+			}
+		}
+		if used {
+			probes = append(probes, p)
+		}
+	}
+	return probes
+}
+
+// awaitWrites sends overlapping writes until each site has one acknowledged, and sets At and Member. The interval
+// grows with the wait, which keeps the error of a long wait within 5% and bounds the number of writes.
+func (c *call) awaitWrites(probes []*probe, timeout time.Duration) {
+	type ack struct {
+		probe  *probe
+		member string
+	}
+	ctx, cancel := context.WithTimeout(c.Ctx, timeout)
+	defer cancel()
+	waiting := slices.DeleteFunc(slices.Clone(probes), func(p *probe) bool { return p.puts == nil })
+	begin, acks, next := c.Now(), make(chan ack), time.After(0)
+	for round := 0; len(waiting) > 0; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-next:
+			for _, p := range waiting {
+				i := round % len(p.puts)
+				go func() {
+					if p.puts[i](ctx, "measure", p.members[i]) == nil {
+						select {
+						case acks <- ack{p, p.members[i]}:
+						case <-ctx.Done():
+						}
+					}
+				}()
+			}
+			round++
+			next = time.After(max(timeout/200, c.Now().Sub(begin)/20))
+		case a := <-acks:
+			if i := slices.Index(waiting, a.probe); i >= 0 {
+				waiting = slices.Delete(waiting, i, i+1)
+				a.probe.Member, a.probe.At = a.member, c.Now().Sub(begin).Microseconds()
+				defer time.AfterFunc(timeout*3/10, cancel).Stop() // there is a leader, so the others need no election
+			}
+		}
+	}
+}
+
+// timeWrites sets the latency and OK, unless a write fails.
+func (c *call) timeWrites(p *probe, timeout time.Duration) {
+	var took [3]int64
+	for i := range took {
+		ctx, cancel := context.WithTimeout(c.Ctx, timeout)
+		begin := c.Now()
+		err := p.puts[slices.Index(p.members, p.Member)](ctx, "measure", p.Member)
+		cancel()
+		if err != nil {
+			return
+		}
+		took[i] = c.Now().Sub(begin).Microseconds()
+	}
+	slices.Sort(took[:])
+	p.OK, p.LatencyMicros = true, took[1]
+}
+
+func (c *call) reportProbes(probes []*probe) error {
+	members := c.world.Members()
+	leader := Member{}
+	if i := slices.IndexFunc(members, func(m Member) bool { return m.Name == leaderOf(members) }); i >= 0 {
+		leader = members[i]
+	}
+	t := tabwriter.NewWriter(c.Stdout, 0, 8, 2, ' ', 0)
+	fmt.Fprintln(t, "SITE\tWRITES\tVIA\tWAIT\tLATENCY")
+	for _, p := range probes {
+		p.Leader, p.Term = leader.Name, leader.Term
+		c.world.Emit(p.Event)
+		if p.OK {
+			fmt.Fprintf(t, "%s\tyes\t%s\t%.1fms\t%.1fms\n", dash(p.What), p.Member, float64(p.At)/1000, float64(p.LatencyMicros)/1000)
+		} else {
+			fmt.Fprintf(t, "%s\t%s\t-\t-\t-\n", dash(p.What), cmp.Or(p.State, "no"))
+		}
+	}
+	fmt.Fprintln(t, "leader:", cmp.Or(leader.Name, "none"))
+	_ = t.Flush() // a closed pipe ends the command anyway
+	if !slices.ContainsFunc(probes, func(p *probe) bool { return p.OK }) {
+		return errors.New("the cluster is not writable")
+	}
+	return nil
+}
