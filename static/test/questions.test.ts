@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shuffledOrder } from "../src/page/questions/order.ts";
+import { Draw } from "../src/page/puzzles/draw.ts";
 
 const root = (name: string) => (name === "data-root" ? "../" : null);
 Object.assign(globalThis, {
@@ -14,7 +14,7 @@ const { loadBank } = await import("../src/page/questions/bank.ts");
 test("consecutive seeds give every order of the choices equally often", () => {
   const counts = new Map<string, number>();
   for (let seed = 0; seed < 6000; seed++) {
-    const order = shuffledOrder(3, seed).join("");
+    const order = new Draw(seed).shuffled([0, 1, 2]).join("");
     counts.set(order, (counts.get(order) ?? 0) + 1);
   }
   assert.deepEqual([...counts.keys()].sort(), ["012", "021", "102", "120", "201", "210"]);

@@ -1,6 +1,6 @@
 import { SplitMix64 } from "../../core/random.ts";
 
-/** The random choices behind one puzzle. The same seed gives the same choices in every browser. */
+/** The random choices behind one puzzle, or the order of a question's choices. They depend only on the seed. */
 export class Draw {
   private readonly bits: SplitMix64;
 

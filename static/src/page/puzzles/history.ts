@@ -1,7 +1,8 @@
 /** Raft's rules for logs, and random histories that follow them, so that every puzzle shows a reachable state. */
 
+import { quorumOf } from "../../core/state.ts";
 import type { Draw } from "./draw.ts";
-import { quorumOf, range } from "./options.ts";
+import { range } from "./options.ts";
 
 /** The term of each entry. Indexes start at 1, so `log[0]` is index 1. */
 export type Log = readonly number[];

@@ -1,5 +1,6 @@
 /** The cases of the log puzzles. internal/raftpuzzles checks their answers against hashicorp/raft. */
 
+import { quorumOf } from "../../core/state.ts";
 import type { Draw } from "./draw.ts";
 import {
   commitIndex,
@@ -13,7 +14,7 @@ import {
   QUORUM,
   storedOn,
 } from "./history.ts";
-import { MIN_OPTIONS, type Option, optionsOf, quorumOf, range } from "./options.ts";
+import { MIN_OPTIONS, type Option, optionsOf, range } from "./options.ts";
 
 export type ElectionBelief = "longest" | "length" | "running" | "best" | "anyone";
 export type CommitBelief = "majority" | "anyTerm" | "appended" | "everyone" | "minority" | "next";

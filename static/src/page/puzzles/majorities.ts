@@ -1,7 +1,8 @@
 /** The cases of the quorum and partition puzzles. */
 
+import { quorumOf } from "../../core/state.ts";
 import type { Draw } from "./draw.ts";
-import { MIN_OPTIONS, type Option, optionsOf, quorumOf, range, sorted } from "./options.ts";
+import { MIN_OPTIONS, type Option, optionsOf, range, sorted } from "./options.ts";
 import type { Scenario } from "./scenario.ts";
 
 export type QuorumBelief = "learner" | "removed" | "running" | "half" | "roundsUp" | "everyone" | "lastOne";

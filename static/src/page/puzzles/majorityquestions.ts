@@ -1,9 +1,9 @@
 /** Puts quorum and partition cases into words. */
 
 import type { Choice, Question } from "../../core/question.ts";
+import { quorumOf } from "../../core/state.ts";
 import { text } from "../strings/puzzles.ts";
 import { type PartitionCase, type QuorumCase, STOPPED } from "./majorities.ts";
-import { quorumOf } from "./options.ts";
 import { linkOf } from "./scenario.ts";
 
 export function quorumQuestion({ scenario, voters, running, options }: QuorumCase): Question {

@@ -25,8 +25,6 @@ export function optionsOf<Value, Belief extends string>(
   return [...options.values()].slice(0, MAX_OPTIONS);
 }
 
-export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;
-
 /** Returns the integers from `first` to `last`, inclusive. */
 export const range = (first: number, last: number): number[] =>
   Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);

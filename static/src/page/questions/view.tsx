@@ -3,9 +3,9 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Choice, Question } from "../../core/question.ts";
+import { Draw } from "../puzzles/draw.ts";
 import { at, packaged } from "../site.ts";
 import { text } from "../strings/questions.ts";
-import { shuffledOrder } from "./order.ts";
 
 export interface QuestionProps {
   readonly question: Question;
@@ -39,6 +39,8 @@ function Attempt({ question, seed, onAnswer, focus = false, children }: Question
   useLayoutEffect(() => (checked ? result.current : focus ? prompt.current : null)?.focus(), [checked]);
 
   const { choices } = question;
+  // A puzzle is drawn from the seed itself, and its numbers must not reveal where the right choice is.
+  const order = new Draw(seed + 1).shuffled([...choices.keys()]);
   const right = choices.findIndex((choice) => choice.right);
   const decisive = [...new Set([chosen, right])];
   const check = (event: Event): void => {
@@ -58,7 +60,7 @@ function Attempt({ question, seed, onAnswer, focus = false, children }: Question
         dangerouslySetInnerHTML={{ __html: question.html }}
       />
       <div class="question-choices" role="radiogroup" aria-labelledby={id}>
-        {shuffledOrder(choices.length, seed).map((i) => (
+        {order.map((i) => (
           <ChoiceView
             key={i}
             group={id}

@@ -1,6 +1,6 @@
 /** The sentences of the mock exam. */
 
-const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
+import { count } from "./grammar.ts";
 
 export const exam = {
   examBegin: "Begin the exam",

@@ -1,6 +1,6 @@
 /** The sentences of the dock: terminals, logs, messages, keys, raft logs, charts. */
 
-const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
+import { count } from "./grammar.ts";
 
 const objectKinds = { nodes: "Nodes", deployments: "Deployments", statefulsets: "StatefulSets", daemonsets: "DaemonSets", replicasets: "ReplicaSets", pods: "Pods", leases: "Leases" } as const;
 

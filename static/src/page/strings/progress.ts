@@ -3,11 +3,8 @@
 import type { Count } from "../course/standing.ts";
 import type { Item } from "../review/items.ts";
 import { startOfDay } from "../review/schedule.ts";
+import { count, list } from "./grammar.ts";
 import { inLocale } from "./locale.ts";
-
-export const count = (n: number, one: string): string => `${n} ${one}${n === 1 ? "" : "s"}`;
-
-export const list = (parts: readonly string[]): string => parts.join(", ").replace(/, (?=[^,]*$)/, " and ");
 
 const KINDS = { question: "question", exam: "exam task", exercise: "exercise", incident: "incident" };
 

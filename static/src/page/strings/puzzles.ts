@@ -1,11 +1,10 @@
 /** The wording of generated questions. Every text is plain, without markup. Members are passed as numbers. */
 
+import { list } from "./grammar.ts";
 import { inLocale } from "./locale.ts";
 
 type Numbers = readonly number[];
 
-const list = (items: readonly string[]): string =>
-  items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
 const names = (members: Numbers): string => list(members.map((m) => `m${m}`));
 const are = (count: number): string => (count === 1 ? "is" : "are");
 const have = (count: number): string => (count === 1 ? "has" : "have");

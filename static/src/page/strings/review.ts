@@ -2,8 +2,9 @@
 
 import type { Item } from "../review/items.ts";
 import { INTERVALS } from "../review/schedule.ts";
+import { count, list } from "./grammar.ts";
 import { inLocale } from "./locale.ts";
-import { count, kinds, list, when } from "./progress.ts";
+import { kinds, when } from "./progress.ts";
 
 export const text = inLocale({
   position: (n: number, of: number) => `${n} of ${of}`,

@@ -1,8 +1,7 @@
 /** The sentences of runbooks: a script that is tried on many seeds. */
 
 import type { Summary, Why } from "../../core/runbook.ts";
-
-const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
+import { count } from "./grammar.ts";
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 

@@ -2,13 +2,12 @@
 
 import type { Fact, Facts, Span, Tally } from "../../core/walk/step.ts";
 import type { Topic } from "../../core/walk/topics.ts";
+import { list } from "./grammar.ts";
 import { inLocale } from "./locale.ts";
 
 type Wording = { readonly [Kind in keyof Facts]: (fact: Facts[Kind]) => string };
 type Names = readonly string[];
 
-const list = (names: Names) =>
-  names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 /** Chooses the form that agrees with a list of names. */
 const by = (names: Names, one: string, many: string) => (names.length === 1 ? one : many);
 const span = ({ first, last }: Span) =>
