@@ -7,6 +7,7 @@
 
 import type { Event } from "./event.ts";
 import { Explanations } from "./explanations.ts";
+import { definesSites } from "./sites.ts";
 
 export type MarkKind = "election" | "leader" | "fault" | "command" | "passed" | "failed" | "violation" | "verdict" | "crash";
 
@@ -98,7 +99,9 @@ export class Chronicle {
         this.reign(event.t);
         break;
       case "fault":
-        this.mark(event.t, "fault", event.text ?? `${event.verb} ${(event.members ?? []).join(" ")}`.trim());
+        if (!definesSites(event.text)) {
+          this.mark(event.t, "fault", event.text ?? `${event.verb} ${(event.members ?? []).join(" ")}`.trim());
+        }
         break;
       case "command":
         this.mark(event.t, "command", event.text ?? "");

@@ -59,6 +59,9 @@ export interface RoundTrip {
 }
 
 export const MAX_SITES = 9;
+/** In microseconds. */
+export const MIN_ROUND_TRIP = 100;
+export const MAX_ROUND_TRIP = 20_000_000;
 /** The name of a site or a machine. */
 export const NAME = /^[a-z][a-z0-9-]{0,15}$/;
 
@@ -287,7 +290,7 @@ function checkTopology({ topology = "", workers = 0, members = 0, machines = [],
   }
 }
 
-/** The lab refuses a machine that it lacks, and timeouts that etcd would refuse, when it boots. */
+/** Checks the structure and the limits. The lab checks the rest when it boots, such as whether the machines exist. */
 function checkSites(world: Record<string, unknown>): void {
   const names = new Set<unknown>();
   const placed = new Set<unknown>([WORKSTATION]);
@@ -304,7 +307,7 @@ function checkSites(world: Record<string, unknown>): void {
     if (pair.length === 1 || pair.some((name) => !names.has(name))) {
       throw new RecordingError(`${field}.between: expected two names from world.sites, not ${show(between)}`);
     }
-    integer(micros, `${field}.micros`, 1, 10_000_000);
+    integer(micros, `${field}.micros`, MIN_ROUND_TRIP, MAX_ROUND_TRIP);
   });
   for (const field of ["heartbeatMillis", "electionMillis"]) {
     integer(world[field] ?? 0, `world.${field}`, 0, world["topology"] ? 0 : 50_000);

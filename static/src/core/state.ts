@@ -149,6 +149,21 @@ export interface Link {
   lossPermille: number;
 }
 
+export interface SiteView {
+  readonly name: string;
+  /** Includes spare machines, which run no member yet. */
+  readonly machines: readonly string[];
+  readonly on: boolean;
+}
+
+/** The link between two sites, or the network within one. It is the same in both directions. */
+export interface Route {
+  readonly from: string;
+  readonly to: string;
+  readonly up: boolean;
+  readonly roundTripMicros: number;
+}
+
 export interface Message {
   readonly id: number;
   readonly from: string;
@@ -329,6 +344,10 @@ export interface State {
   objects: Map<string, ObjectView>;
   /** Keyed "m1>m2". */
   links: Map<string, Link>;
+  /** In the order of their declaration. */
+  sites: Map<string, SiteView>;
+  /** Keyed both "east>west" and "west>east". */
+  routes: Map<string, Route>;
   messages: Map<number, Message>;
   requests: Map<number, ClientRequest>;
   sessions: Map<number, Session>;
@@ -360,6 +379,8 @@ export function emptyState(): State {
     machines: new Map(),
     objects: new Map(),
     links: new Map(),
+    sites: new Map(),
+    routes: new Map(),
     messages: new Map(),
     requests: new Map(),
     sessions: new Map(),

@@ -13,7 +13,7 @@ import { type BlockObserver, type Ran, Runner } from "./course/runner.ts";
 import { learner } from "./course/learner.ts";
 import { trackPosition } from "./course/trackpage.ts";
 import { type Own, ownOf, showOwnTasks, showVariant, solutionOf, variantsOf } from "./course/variants.ts";
-import { bindSandbox, type Choice } from "./course/sandbox.ts";
+import { type Choice, sandbox } from "./course/choice.ts";
 import { Worlds } from "./course/worlds.ts";
 import type { Recording } from "../core/recording.ts";
 import { WorkshopLesson } from "./class/lesson.ts";
@@ -666,7 +666,7 @@ async function main(): Promise<void> {
   if (config.trials !== undefined) {
     void import("./runbook/runbook.tsx").then(({ bindRunbooks }) => bindRunbooks(config, bench.runbookActions()));
   }
-  const choice = bindSandbox((chosen) => bench.open(chosen)) ?? { world: config.world, script: "" };
+  const choice = sandbox.bind?.((chosen) => bench.open(chosen)) ?? { world: config.world, script: "" };
   const goesOn = exam !== undefined && parts !== null && seal !== null && parts.bindExam({ ...config, exam }, bench.lab, seal, bench.keeper, actionsOf(bench), dock, bench.layout);
   if (onCall) {
     onCall.bindOnCall(config, bench, dock, bench.layout);

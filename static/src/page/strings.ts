@@ -11,6 +11,7 @@ import { course } from "./strings/course.ts";
 import { exam } from "./strings/exam.ts";
 import { explain } from "./strings/explain.ts";
 import { grading } from "./strings/grading.ts";
+import { count } from "./strings/grammar.ts";
 import { home } from "./strings/home.ts";
 import { inLocale } from "./strings/locale.ts";
 import { machines } from "./strings/machines.ts";
@@ -18,11 +19,10 @@ import { navigation } from "./strings/navigation.ts";
 import { panels } from "./strings/panels.ts";
 import { runbook } from "./strings/runbook.ts";
 import { runs } from "./strings/runs.ts";
+import { siteFault, sites } from "./strings/sites.ts";
 import { time } from "./strings/time.ts";
 import { workshop } from "./strings/workshop.ts";
 import { workspace } from "./strings/workspace.ts";
-
-const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
 
 /** stopwatch writes microseconds of virtual time as people read a stopwatch: 1:02.345. */
 export function stopwatch(micros: number): string {
@@ -84,6 +84,7 @@ const english = {
   ...navigation,
   ...panels,
   ...machines,
+  ...sites,
   ...time,
   roles,
   states,
@@ -156,7 +157,7 @@ const english = {
       .filter((part) => part !== "")
       .join(" · "),
   legend: "Legend",
-  legendNote: "A message takes about 5 ms. Except at the slowest speeds, it is drawn in slow motion so that you can see it. Each dot is an actual message.",
+  legendNote: "Most messages take a few milliseconds. Except at the slowest speeds, they are drawn in slow motion so that you can see them. Each dot is an actual message.",
   table: "Table",
   tableCaption: "Current cluster state",
   columns: ["Member", "State", "Role", "Term", "Known leader", "Log", "Commit", "Applied", "Revision", "Faults"],
@@ -377,7 +378,7 @@ function notice(n: Notice): string {
     case "api":
       return n.what === "up" ? `The API server on ${n.member} is responding again` : `The API server on ${n.member} is not responding`;
     case "fault":
-      return `Fault: ${n.text}`;
+      return siteFault(n.text) || `Fault: ${n.text}`;
     case "snapshot":
       return `${n.member}: snapshot ${n.what} at ${n.text}`;
     case "step":

@@ -1,7 +1,7 @@
 /**
  * Runs before the first paint: a learner who has chosen light or dark must not
  * see the other one flash, and nothing jumps: borders that were moved
- * (dividers.ts), the sandbox's choices (course/sandbox.ts), hidden controls (panels/visibility.ts).
+ * (dividers.ts), the sandbox's choices (sandbox/bar.ts), hidden controls (panels/visibility.ts).
  * A script of its own, since the rest comes later, and in the words of ES5, as needs.ts.
  * It also receives the input that can arrive before any other script.
  */

@@ -180,6 +180,18 @@ test("a removed member, and then separate clusters", async () => {
   await isAccessible(page, "clusters", "#lab");
 });
 
+test("sites, with a fault, a menu, and the sandbox's dialog", async () => {
+  const page = await openLab(LESSON);
+  await visit.type("lab site east add m1,m2; lab site west add m3; lab site cloud add m4; lab site west off");
+  await page.locator("#stage .site.is-off").waitFor();
+  await fitsEverywhere(page, "sites", ROWS.reading);
+  await page.locator("#stage .site-tag").first().click();
+  await isAccessible(page, "sites");
+  await page.goto(`${site}/lab/?site=east=12`);
+  await page.locator(DIALOG).getByText("east=12: The number of members must be from 1 to 9.").waitFor();
+  await isAccessible(page, "sites dialog", DIALOG);
+});
+
 test("each panel", async () => {
   const page = await openLab("/lab/?members=3");
   await visit.type("etcdctl put /shop/apple red && etcdctl put /shop/apple green");

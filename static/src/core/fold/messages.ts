@@ -1,7 +1,8 @@
 /** Messages on their way, and requests of clients. */
 
 import type { SendEvent } from "../event.ts";
-import { ANSWERED_MICROS, DEFAULT_LATENCY_MICROS, FORGOTTEN_MICROS, linkKey, MAX_MESSAGES, MAX_REQUESTS, type MemberView, type Message, type State, WORKSTATION } from "../state.ts";
+import { latencyOf } from "../sites.ts";
+import { ANSWERED_MICROS, FORGOTTEN_MICROS, MAX_MESSAGES, MAX_REQUESTS, type MemberView, type Message, type State, WORKSTATION } from "../state.ts";
 import type { Handlers } from "./handlers.ts";
 
 export const messages: Handlers = {
@@ -98,10 +99,6 @@ function positive(event: SendEvent): boolean | null {
     return event.granted ?? false;
   }
   return event.msg === "append-reply" ? (event.ok ?? false) : null;
-}
-
-function latencyOf(state: State, from: string, to: string): number {
-  return state.links.get(linkKey(from, to))?.latencyMicros ?? DEFAULT_LATENCY_MICROS;
 }
 
 /** A message has reached its receiver: a vote counts, a leader was heard. */

@@ -80,6 +80,20 @@ export const world: Handlers = {
     });
   },
 
+  site(state, { what: name, members: machines, state: power }) {
+    if (machines === undefined) {
+      state.sites.delete(name);
+    } else {
+      state.sites.set(name, { name, machines, on: power !== "off" });
+    }
+  },
+
+  route(state, event) {
+    for (const [from, to] of [[event.from, event.to], [event.to, event.from]] as const) {
+      state.routes.set(linkKey(from, to), { from, to, up: event.state !== "cut", roundTripMicros: event.latencyMicros ?? 0 });
+    }
+  },
+
   disk(state, event) {
     const member = state.members.get(event.member);
     if (member === undefined) {

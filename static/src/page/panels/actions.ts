@@ -1,6 +1,7 @@
 /** What can be done to a member, a link or a message, and the `lab …` line that does it. */
 
-import { DEFAULT_FSYNC_MICROS, linkUp, type MachineView, type MemberView, type Message, sidesOf, type State } from "../../core/state.ts";
+import { distanceOf, isCutOff, routesFrom } from "../../core/sites.ts";
+import { DEFAULT_FSYNC_MICROS, linkUp, type MachineView, type MemberView, type Message, type Route, sidesOf, type SiteView, type State } from "../../core/state.ts";
 import { strings } from "../strings.ts";
 
 export interface Action {
@@ -34,9 +35,35 @@ export function actionsFor(state: State, member: MemberView): ActionGroup[] {
 
 /** machineActions are for a machine with power of its own. */
 export function machineActions({ name, on }: MachineView): ActionGroup[] {
+  return [powerActions(`power ${name}`, on)];
+}
+
+function powerActions(command: string, on: boolean): ActionGroup {
   const { actions } = strings;
-  const power = on ? { label: actions.unplug, text: `power ${name} off`, danger: true } : { label: actions.plugIn, text: `power ${name} on` };
-  return [{ title: strings.menuGroups.power, actions: [power] }];
+  const power = on ? { label: actions.unplug, text: `${command} off`, danger: true } : { label: actions.plugIn, text: `${command} on` };
+  return { title: strings.menuGroups.power, actions: [power] };
+}
+
+/** Includes each of the site's links, because not all of them have a label in the diagram. */
+export function siteActions(state: State, site: SiteView): ActionGroup[] {
+  const { cutOff, reconnect, repair } = strings.siteActions;
+  const command = `site ${site.name}`;
+  const routes = routesFrom(state, site.name);
+  const cut = { label: cutOff, text: `${command} cut` };
+  const heal = { label: reconnect, text: `${command} heal` };
+  // The cuts of a lone site may affect only machines without a member, which no event reports.
+  const whole = isCutOff(state, site) ? [heal] : routes.length === 0 ? [cut, heal] : [cut];
+  const links = routes.map((route) => routeAction(route, route.up ? strings.actions.cut(route.to) : repair(route.to)));
+  return [powerActions(command, site.on), { title: strings.menuGroups.network, actions: [...whole, ...links] }];
+}
+
+export function routeActions(route: Route): ActionGroup[] {
+  const label = route.up ? strings.actions.cutBoth : strings.actions.healLink;
+  return [{ title: strings.menuGroups.link, actions: [routeAction(route, label)] }];
+}
+
+function routeAction({ from, to, up }: Route, label: string): Action {
+  return { label, text: `site ${from} ${to} ${up ? "cut" : "heal"}` };
 }
 
 /** linkActions are for the two directions between a pair of members. */
@@ -55,10 +82,13 @@ export function linkActions(state: State, a: string, b: string): ActionGroup[] {
     list.push({ label: actions.cutOneWay(b, a), text: `cut ${b} ${a} --one-way` });
   }
   if (there && back) {
+    // `lab latency` replaces the distance, which may be longer than these.
+    const usual = distanceOf(state, a, b) / 1000;
+    const atLeast = (millis: number): number => Math.max(millis, 2 * usual);
     list.push(
-      { label: actions.slowLink, text: `latency ${a} ${b} 200ms` },
-      { label: actions.jitterLink, text: `latency ${a} ${b} 50ms --jitter 40ms` },
-      { label: actions.usualLink, text: `latency ${a} ${b} 5ms` },
+      { label: actions.slowLink, text: `latency ${a} ${b} ${atLeast(200)}ms` },
+      { label: actions.jitterLink, text: `latency ${a} ${b} ${atLeast(50)}ms --jitter 40ms` },
+      { label: actions.usualLink, text: `latency ${a} ${b} ${usual}ms` },
       { label: actions.lossyLink, text: `loss ${a} ${b} 20` },
     );
   }

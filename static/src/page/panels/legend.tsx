@@ -17,7 +17,7 @@ const pods: readonly PodLook[] = ["running", "pending", "failing", "terminating"
 const standings = ["unready", "cordoned"] as const;
 
 /** Opens over the text, so that the diagram stays in view. Kubernetes says that there are machines with pods. */
-export function showLegend(kubernetes: boolean): void {
+export function showLegend(kubernetes: boolean, sites: boolean): void {
   const dialog = element("dialog", "dialog legend-dialog");
   dialog.setAttribute("aria-label", strings.legend);
   render(
@@ -26,7 +26,7 @@ export function showLegend(kubernetes: boolean): void {
         {strings.close}
       </button>
       <h2 class="dialog-title">{strings.legend}</h2>
-      <Legend kubernetes={kubernetes} />
+      <Legend kubernetes={kubernetes} sites={sites} />
     </div>,
     dialog,
   );
@@ -36,7 +36,7 @@ export function showLegend(kubernetes: boolean): void {
   dialog.showModal();
 }
 
-function Legend({ kubernetes }: { kubernetes: boolean }) {
+function Legend({ kubernetes, sites }: { kubernetes: boolean; sites: boolean }) {
   return (
     <div class="legend">
       <ul>
@@ -94,6 +94,7 @@ function Legend({ kubernetes }: { kubernetes: boolean }) {
         </Item>
       </ul>
       {kubernetes ? <KubernetesLegend /> : null}
+      {sites && <p>{strings.siteLegend}</p>}
       <p>{strings.legendNote}</p>
     </div>
   );

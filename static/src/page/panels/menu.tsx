@@ -2,17 +2,18 @@
 
 import { signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { DEFAULT_LATENCY_MICROS, linkKey, linkUp } from "../../core/state.ts";
+import { latencyOf, routeOf, routesFrom } from "../../core/sites.ts";
+import { linkKey, linkUp } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import type { Subject } from "../stage/subject.ts";
 import { strings } from "../strings.ts";
-import { type Action, actionsFor, type ActionGroup, linkActions, machineActions, messageActions } from "./actions.ts";
+import { type Action, actionsFor, type ActionGroup, linkActions, machineActions, messageActions, routeActions, siteActions } from "./actions.ts";
 
 const MARGIN = 8;
 
 export class MemberMenu {
   readonly open = signal<{ readonly subject: Subject; readonly anchor: DOMRect } | null>(null);
-  /** The tile of the compact diagram that opened the menu. */
+  /** The tile of the compact diagram, or the label of a site or link, that opened the menu. */
   private tile: HTMLElement | null = null;
 
   constructor(
@@ -31,7 +32,7 @@ export class MemberMenu {
   }
 
   show(subject: Subject, anchor: DOMRect): void {
-    this.tile = document.querySelector(".tile:focus");
+    this.tile = document.querySelector(":is(.tile, .site-tag, .route):focus");
     this.open.value = { subject, anchor };
   }
 
@@ -121,10 +122,27 @@ function describe(lab: Lab, subject: Subject): Description | null {
         ? null
         : { label: strings.menuFor(machine.name), name: machine.name, facts: strings.machineFacts(machine), fields: [], groups: machineActions(machine) };
     }
+    case "site": {
+      const site = state.sites.get(subject.name);
+      if (site === undefined) {
+        return null;
+      }
+      const { name, machines } = site;
+      const trips = routesFrom(state, name).map(strings.routeTo);
+      const facts = [strings.siteTrouble(state, site), machines.join(", "), ...trips].filter(Boolean).join(" · ");
+      return { label: strings.menuFor(name), name, facts, fields: [], groups: siteActions(state, site) };
+    }
+    case "route": {
+      const { a, b } = subject;
+      const route = routeOf(state, a, b);
+      return route === undefined
+        ? null
+        : { label: strings.menuFor2(a, b), name: `${a} – ${b}`, facts: strings.routeFacts(route), fields: [], groups: routeActions(route) };
+    }
     case "link": {
       const { a, b } = subject;
       const link = state.links.get(linkKey(a, b));
-      const facts = strings.linkFacts(linkUp(state, a, b) && linkUp(state, b, a), link?.latencyMicros || DEFAULT_LATENCY_MICROS, link?.lossPermille ?? 0);
+      const facts = strings.linkFacts(linkUp(state, a, b) && linkUp(state, b, a), latencyOf(state, a, b), link?.lossPermille ?? 0);
       return { label: strings.menuFor2(a, b), name: `${a} – ${b}`, facts, fields: [], groups: linkActions(state, a, b) };
     }
     case "message": {

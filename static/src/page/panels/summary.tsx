@@ -3,6 +3,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { balancedBy, holderOf, podsByNode } from "../../core/kubernetes.ts";
+import { routesFrom } from "../../core/sites.ts";
 import type { MachineView, MemberView, ObjectView, State } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
@@ -33,7 +34,7 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
   }, []);
   const { leader, facts, sides } = strings.summary(state);
   const term = state.members.get(leader)?.term ?? 0;
-  const legend = (): void => void import("./legend.tsx").then(({ showLegend }) => showLegend(state.objects.size > 0), () => undefined);
+  const legend = (): void => void import("./legend.tsx").then(({ showLegend }) => showLegend(state.objects.size > 0, state.sites.size > 0), () => undefined);
   return (
     <div class="stage-head">
       <Glance state={state} />
@@ -123,6 +124,22 @@ export function StageTwin({ lab }: { lab: Lab }) {
         <Columns names={strings.columns} />
         <tbody>{[...state.members.values()].map((member) => row(member, state))}</tbody>
       </table>
+      {state.sites.size === 0 ? null : (
+        <table class="is-wordy">
+          <caption>{strings.sitesCaption}</caption>
+          <Columns names={strings.siteColumns} />
+          <tbody>
+            {[...state.sites.values()].map((site) => (
+              <tr key={site.name}>
+                <th scope="row">{site.name}</th>
+                <td>{strings.siteTrouble(state, site) || strings.power(true)}</td>
+                <td>{site.machines.join(", ")}</td>
+                <td>{routesFrom(state, site.name).map(strings.routeTo).join(", ") || "–"}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
       {state.machines.size === 0 ? null : (
         <table class="is-wordy">
           <caption>{strings.machinesCaption}</caption>

@@ -1,12 +1,14 @@
 /** The compact cluster diagram: one row with a tile per machine, or per member if there are no machines. */
 
 import { standingOf } from "../../core/kubernetes.ts";
+import { bySite, isRouteCut } from "../../core/sites.ts";
 import type { MemberView, State } from "../../core/state.ts";
 import type { Layout } from "../dock/layout.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { TERM_COLOURS } from "./member.ts";
-import type { OpenMenu } from "./subject.ts";
+import { SiteTag } from "./sites.tsx";
+import { type OpenMenu, opener } from "./subject.ts";
 
 export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: Layout; openMenu: OpenMenu }) {
   if (!layout.compact.value) {
@@ -23,11 +25,9 @@ export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: La
     return (
       <li key={name}>
         <button
-          type="button"
+          {...opener(openMenu, subject)}
           class={`tile${problems === "" ? "" : " has-problem"}${lit.includes(name) ? " is-lit" : ""}`}
           title={[name, role, problems].join("\n").trim()}
-          aria-haspopup="menu"
-          onClick={(event) => openMenu(subject, event.currentTarget.getBoundingClientRect())}
         >
           <strong>{name}</strong>{" "}
           <span>
@@ -41,7 +41,16 @@ export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: La
   };
   return (
     <ul class="tiles" aria-label={strings.compactDiagram}>
-      {[...new Set([...state.machines.keys(), ...state.names])].map(tile)}
+      {bySite(state, [...new Set([...state.machines.keys(), ...state.names])]).map(({ site, names }) =>
+        site === "" ? (
+          names.map(tile)
+        ) : (
+          <li key={site} class="tile-site">
+            <SiteTag state={state} name={site} trips={names.length > 1 ? "each" : "range"} openMenu={openMenu} />
+            <ul class="tiles">{names.map(tile)}</ul>
+          </li>
+        ),
+      )}
     </ul>
   );
 }
@@ -68,6 +77,6 @@ function problemsOf(state: State, name: string): string[] {
     down.length > 0 && strings.programsDown(down),
     machine?.answers === false && !down.includes("apiserver") && strings.apiNotReady,
     member && strings.memberFaults(member),
-    state.names.some((peer) => state.links.get(`${name}>${peer}`)?.up === false) && strings.linksCut,
+    state.names.some((peer) => state.links.get(`${name}>${peer}`)?.up === false && !isRouteCut(state, name, peer)) && strings.linksCut,
   ].flatMap((problem) => problem || []);
 }

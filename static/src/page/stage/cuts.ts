@@ -17,7 +17,7 @@ export function crossed(state: State, stroke: readonly Point[], locate: (name: s
   return pairs;
 }
 
-function cutsWay(stroke: readonly Point[], from: Point, to: Point): boolean {
+export function cutsWay(stroke: readonly Point[], from: Point, to: Point): boolean {
   return stroke.some((point, i) => {
     const before = stroke[i - 1];
     return before !== undefined && crosses(before, point, from, to);
@@ -77,6 +77,10 @@ export function undoLine(line: string): string | null {
       return words[1] === "ok" ? null : `disk ${words[0] ?? ""} ok`;
     case "firewall":
       return `firewall ${words.slice(0, 2).join(" ")} ${words[2] === "drop" ? "accept" : "drop"}`;
+    case "site": {
+      const opposite = { off: "on", on: "off", cut: "heal", heal: "cut" }[words.pop() ?? ""];
+      return opposite === undefined ? null : `site ${words.join(" ")} ${opposite}`;
+    }
     case "timeouts":
       return "timeouts default";
     default:

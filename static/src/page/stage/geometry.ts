@@ -29,7 +29,7 @@ export interface Layout {
 }
 
 /** The natural extent of a member round its centre. */
-interface Extent {
+export interface Extent {
   readonly detail: Detail;
   readonly half: number;
   readonly top: number;
@@ -39,7 +39,7 @@ interface Extent {
 }
 
 /** The largest scale of members on a stage of common size. */
-const NATURAL = 1.3;
+export const NATURAL = 1.3;
 const EXTENTS: readonly Extent[] = [
   { detail: "full", half: 68, top: 58, bottom: 98, from: NATURAL, to: 0.78 },
   { detail: "compact", half: 56, top: 57, bottom: 91, from: 1, to: 0.66 },
@@ -75,19 +75,31 @@ export function layout(sides: readonly number[], width: number, height: number, 
   const n = sides.reduce((sum, side) => sum + side, 0);
   const ring = places(sides);
   const turns = n < 4 && sides.length < 2 ? [0] : [0, 0.5, 0.25, 0.75].map((part) => (part * 2 * Math.PI) / n);
-  for (const extent of bare ? [BARE] : EXTENTS) {
-    const most = extent.detail === "full" ? Math.max(extent.from, Math.min(LARGEST, width / LARGE.x, height / LARGE.y)) : extent.from;
-    for (let scale = most; scale >= extent.to; scale -= STEP) {
-      for (const turn of turns) {
-        const placed = place(ring, turn, width, height, scale, extent);
-        if (fits(placed, width, height, scale, extent)) {
-          return { ...placed, width, height, scale, growth: Math.max(1, scale / NATURAL), detail: extent.detail };
-        }
+  for (const [extent, scale] of sizes(width, height, bare)) {
+    for (const turn of turns) {
+      const placed = place(ring, turn, width, height, scale, extent);
+      if (fits(placed, width, height, scale, extent)) {
+        return { ...placed, width, height, scale, growth: Math.max(1, scale / NATURAL), detail: extent.detail };
       }
     }
   }
   const last = EXTENTS[EXTENTS.length - 1] as Extent;
   return { ...place(ring, turns[1] ?? 0, width, height, last.to, last), width, height, scale: last.to, growth: 1, detail: last.detail };
+}
+
+/** Yields each level of detail and scale that members may have, the best first. */
+export function* sizes(width: number, height: number, bare = false): Generator<[Extent, number]> {
+  for (const extent of bare ? [BARE] : EXTENTS) {
+    const most = extent.detail === "full" ? Math.max(extent.from, Math.min(LARGEST, width / LARGE.x, height / LARGE.y)) : extent.from;
+    for (let scale = most; scale >= extent.to; scale -= STEP) {
+      yield [extent, scale];
+    }
+  }
+}
+
+/** Returns half the workstation's width and height. */
+export function workstationHalf({ detail }: Extent): Point {
+  return detail === "tiny" ? WORKSTATION_TINY : WORKSTATION_HALF;
 }
 
 /** places are the members' places on the ring, each a fraction of a turn. */
@@ -137,7 +149,7 @@ function fits(placed: Placed, width: number, height: number, scale: number, exte
   const { members, workstation } = placed;
   const half = extent.half * scale;
   const tall = (extent.top + extent.bottom) * scale;
-  const box = extent.detail === "tiny" ? WORKSTATION_TINY : WORKSTATION_HALF;
+  const box = workstationHalf(extent);
   const apart = members.every((a, i) =>
     members.slice(i + 1).every((b) => Math.abs(a.x - b.x) >= 2 * half || Math.abs(a.y - b.y) >= tall),
   );
@@ -159,6 +171,12 @@ function fits(placed: Placed, width: number, height: number, scale: number, exte
 export function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   const left = (p: Point, q: Point, r: Point): boolean => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x) >= 0;
   return left(a, b, c) !== left(a, b, d) && left(c, d, a) !== left(c, d, b);
+}
+
+/** Reports whether a point is on the straight line between two others, and is neither of them. */
+export function isBetween(point: Point, from: Point, to: Point): boolean {
+  const length = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+  return point !== from && point !== to && length(from, point) + length(point, to) - length(from, to) < 1;
 }
 
 /** along is the point a fraction of the way between two, moved aside (to the right of the way) by some pixels. */

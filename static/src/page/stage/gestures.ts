@@ -6,8 +6,10 @@
  */
 
 import { type Signal, signal } from "@preact/signals";
+import { routeOf } from "../../core/sites.ts";
 import type { Lab } from "../lab.ts";
-import { crossed, cutLines, isolateLine } from "./cuts.ts";
+import { crossed, cutLines, cutsWay, isolateLine } from "./cuts.ts";
+import type { RouteLine } from "./frames.ts";
 import type { Point } from "./geometry.ts";
 import { set, svg } from "./shapes.ts";
 import type { Stage } from "./stage.ts";
@@ -105,8 +107,8 @@ export class Gestures {
       return;
     }
     svg("path", this.trace, { class: "trace-stroke", d: `M${drag.points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join("L")}` });
-    for (const [a, b] of this.cuts(drag)) {
-      const [from, to] = [this.stage.locate(a), this.stage.locate(b)];
+    const links = this.cuts(drag).map(([a, b]) => ({ from: this.stage.locate(a), to: this.stage.locate(b) }));
+    for (const { from, to } of [...links, ...this.routeCuts(drag)]) {
       if (from !== null && to !== null) {
         set(svg("line", this.trace, { class: "trace-link" }), { x1: from.x, y1: from.y, x2: to.x, y2: to.y });
       }
@@ -114,7 +116,12 @@ export class Gestures {
   }
 
   private cuts(drag: Drag): [string, string][] {
-    return crossed(this.lab.state, drag.points, (name) => this.stage.locate(name));
+    return crossed(this.lab.state, drag.points, (name) => this.stage.locate(name)).filter(([a, b]) => !this.stage.isRouted(a, b));
+  }
+
+  /** Returns the links between sites that a stroke crosses, unless they are already cut. */
+  private routeCuts({ points }: Drag): RouteLine[] {
+    return this.stage.routes.filter(({ a, b, from, to }) => routeOf(this.lab.state, a, b)?.up && cutsWay(points, from, to));
   }
 
   private release(event: PointerEvent): void {
@@ -145,7 +152,7 @@ export class Gestures {
       const line = isolateLine(state, this.inside(drag.from, this.at(event)));
       this.act(line === null ? [] : [line]);
     } else {
-      this.act(cutLines(state, this.cuts(drag)));
+      this.act([...this.routeCuts(drag).map(({ a, b }) => `site ${a} ${b} cut`), ...cutLines(state, this.cuts(drag))]);
     }
   }
 

@@ -1,7 +1,8 @@
 /** The two directions between a pair of members, drawn as one line. */
 
 import { areApart } from "../../core/clusters.ts";
-import { DEFAULT_LATENCY_MICROS, linkKey, type State } from "../../core/state.ts";
+import { distanceOf, isRouteCut } from "../../core/sites.ts";
+import { linkKey, type State } from "../../core/state.ts";
 import { strings } from "../strings.ts";
 import { along, type Layout, MEMBER_RADIUS, type Point, shortened } from "./geometry.ts";
 import { set, svg } from "./shapes.ts";
@@ -9,16 +10,19 @@ import { set, svg } from "./shapes.ts";
 /** Opposite members' links cross in the middle, where the workstation stands: marks keep away from it. */
 const MARK_AT = 0.5;
 const MARK_AT_OPPOSITE = 0.3;
+const BEND = 54;
 
 export class LinkGlyph {
-  private readonly line: SVGLineElement;
+  private readonly line: SVGPathElement;
   /** What a pointer hits: wider than the line. */
-  private readonly hit: SVGLineElement;
+  private readonly hit: SVGPathElement;
   private readonly mark: SVGGElement;
   private readonly label: SVGTextElement;
   private from: Point = { x: 0, y: 0 };
   private to: Point = { x: 0, y: 0 };
   private markAt = MARK_AT;
+  /** How far the middle of the line is moved aside, to pass a member. */
+  private bend = 0;
   private key = "";
 
   constructor(
@@ -27,47 +31,55 @@ export class LinkGlyph {
     private readonly a: string,
     private readonly b: string,
   ) {
-    this.line = svg("line", lines, { class: "link" });
-    this.hit = svg("line", lines, { class: "link-hit", "data-link": `${a}>${b}` });
+    this.line = svg("path", lines, { class: "link" });
+    this.hit = svg("path", lines, { class: "link-hit", "data-link": `${a}>${b}` });
     this.mark = svg("g", marks, { class: "link-mark" });
     this.label = svg("text", marks, { class: "link-label" });
   }
 
-  place(a: Point, b: Point, layout: Layout): void {
+  /** `blocked` says that a member stands between the two. */
+  place(a: Point, b: Point, layout: Layout, blocked: boolean): void {
     const rim = MEMBER_RADIUS * layout.scale;
     [this.from, this.to] = shortened(a, b, rim, rim);
     const middle = along(this.from, this.to, 0.5, 0);
     const near = Math.hypot(middle.x - layout.workstation.x, middle.y - layout.workstation.y) < 60;
     this.markAt = near ? MARK_AT_OPPOSITE : MARK_AT;
+    this.bend = blocked ? -BEND * layout.scale : 0;
+    const control = along(this.from, this.to, 0.5, 2 * this.bend);
+    const [from, via, to] = [this.from, control, this.to].map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
     for (const line of [this.line, this.hit]) {
-      set(line, { x1: this.from.x.toFixed(1), y1: this.from.y.toFixed(1), x2: this.to.x.toFixed(1), y2: this.to.y.toFixed(1) });
+      set(line, { d: `M${from}Q${via} ${to}` });
     }
     this.key = "";
   }
 
-  /** divided: its ends are on two sides of a partition; leading: one end is the leader. */
-  draw(state: State, divided: boolean, leading: boolean): void {
+  /**
+   * divided: its ends are on two sides of a partition; leading: one end is the leader. routed: the link between their
+   * sites stands for it, so it is drawn only if it has a fault of its own.
+   */
+  draw(state: State, divided: boolean, leading: boolean, routed: boolean): void {
     const ab = state.links.get(linkKey(this.a, this.b));
     const ba = state.links.get(linkKey(this.b, this.a));
     const cut = `${ab?.up === false ? ">" : ""}${ba?.up === false ? "<" : ""}`;
-    const latency = Math.max(ab?.latencyMicros ?? 0, ba?.latencyMicros ?? 0);
+    const distance = distanceOf(state, this.a, this.b);
+    const latency = Math.max(0, ...[ab, ba].map((link) => (link?.latencyMicros === distance ? 0 : (link?.latencyMicros ?? 0))));
     const loss = Math.max(ab?.lossPermille ?? 0, ba?.lossPermille ?? 0);
     // A cut stays visible, because it will matter when the two share a cluster again.
-    const unused = cut === "" && areApart(state.members.get(this.a), state.members.get(this.b));
+    const apart = cut === "" && areApart(state.members.get(this.a), state.members.get(this.b));
+    const unused = apart || (routed && (isRouteCut(state, this.a, this.b) || (cut === "" && latency + loss === 0)));
     const key = `${unused} ${cut} ${latency} ${loss} ${divided} ${leading}`;
     if (key === this.key) {
       return;
     }
     this.key = key;
-    for (const part of [this.line, this.hit, this.label]) {
+    for (const part of [this.line, this.hit, this.mark, this.label]) {
       set(part, { display: unused ? "none" : "inline" });
     }
     const kind = divided ? " is-divided" : cut === "" ? (leading ? " is-leading" : "") : cut === "><" ? " is-cut" : " is-half-cut";
     this.line.setAttribute("class", `link${kind}`);
     this.drawMark(divided && cut === "><" ? "" : cut);
-    const unusual = latency > 0 && latency !== DEFAULT_LATENCY_MICROS ? latency : 0;
-    const at = along(this.from, this.to, this.markAt, 0);
-    this.label.textContent = strings.linkText(unusual, loss);
+    const at = along(this.from, this.to, this.markAt, this.bend);
+    this.label.textContent = strings.linkText(latency, loss);
     set(this.label, { x: at.x, y: at.y - 8 });
   }
 
@@ -79,7 +91,7 @@ export class LinkGlyph {
     }
     const oneWay = cut !== "><";
     const [from, to] = cut === "<" ? [this.to, this.from] : [this.from, this.to];
-    const at = oneWay ? along(from, to, 0.72, 0) : along(this.from, this.to, this.markAt, 0);
+    const at = oneWay ? along(this.from, this.to, cut === "<" ? 0.28 : 0.72, 0.8 * this.bend) : along(this.from, this.to, this.markAt, this.bend);
     const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
     this.mark.setAttribute("transform", `translate(${at.x},${at.y}) rotate(${oneWay ? angle : 0})`);
     svg("circle", this.mark, { r: 8 });

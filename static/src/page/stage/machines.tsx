@@ -8,7 +8,7 @@ import { strings } from "../strings.ts";
 import { PodDots } from "./pods.tsx";
 import type { Box, Racks, Wire } from "./racks.ts";
 import { fitsBeside, labelsThatFit, PADDING, type Room, roomIn, SMALL_LETTER } from "./room.ts";
-import type { OpenMenu } from "./subject.ts";
+import { type OpenMenu, opener } from "./subject.ts";
 
 /** Of these programs one works, by a lease; the others like it wait. */
 const LEADING = ["kube-scheduler", "kube-controller-manager"] as const;
@@ -86,7 +86,7 @@ function MachineBox({ state, machine, box, unit, pods, lit, openMenu, showObject
   return (
     <div class={`machine is-${room.shape}${on ? "" : " is-off"}${trouble}${lit ? " is-lit" : ""}`} style={place}>
       <p class="machine-head">
-        <button type="button" class="machine-name" aria-haspopup="menu" onClick={(event) => openMenu({ is: "machine", name }, event.currentTarget.getBoundingClientRect())}>
+        <button {...opener(openMenu, { is: "machine", name })} class="machine-name">
           {name}
         </button>
         {on ? null : <span class="machine-dark">{strings.noPower}</span>}

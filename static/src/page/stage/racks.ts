@@ -2,11 +2,13 @@
  * Where things stand in a world whose machines have processes of their own: a
  * box for each, workers on the left, then control planes, then machines that
  * etcd has for itself; a member stands in the box of its machine. A load
- * balancer has a wire to each control plane. Lengths are CSS pixels.
+ * balancer has a wire to each control plane. Each site is a band across the
+ * columns. Lengths are CSS pixels.
  */
 
-import type { MachineView } from "../../core/state.ts";
-import type { Layout, Point } from "./geometry.ts";
+import type { MachineView, SiteView } from "../../core/state.ts";
+import type { SiteFrame, SiteLayout } from "./frames.ts";
+import type { Point } from "./geometry.ts";
 
 export interface Box {
   readonly name: string;
@@ -29,7 +31,7 @@ export interface Wire {
   readonly end: Point;
 }
 
-export interface Racks extends Layout {
+export interface Racks extends SiteLayout {
   readonly boxes: readonly Box[];
   readonly wires: readonly Wire[];
 }
@@ -64,6 +66,10 @@ const STRIP = 46;
 const PROGRAMS = { line: 352, lines: 205, lowBox: 84 };
 /** A letter of a machine's name, and the padding around the name. */
 const NAME = { letter: 8.5, padding: 28 };
+/** A site's frame: its padding, and the room for its label, which is above the boxes where it is narrow. */
+const BAND = { padding: 3, margin: 100, head: 22 };
+/** The part of a narrow width that workers would like, if sites keep them out of the strip. */
+const NARROW_ASIDE = 0.17;
 /** A member with its election window, at scale 1. */
 const MEMBER = 88;
 const LARGEST = 1.3;
@@ -77,9 +83,9 @@ const STAGGER = { least: 52, most: 120 };
  * racks finds the largest size at which every member fits its box. The foot is a part of the height that boxes leave
  * free. Text is `unit` times as large as at a root font size of 16 pixels.
  */
-export function racks(machines: readonly MachineView[], members: readonly string[], width: number, height: number, foot = 0, unit = 1): Racks {
+export function racks(machines: readonly MachineView[], members: readonly string[], width: number, height: number, foot = 0, unit = 1, sites: readonly SiteView[] = []): Racks {
   const idle = ({ name, role }: MachineView): boolean => role === "server" && !members.includes(name);
-  const boxes = place(machines.map((one) => (idle(one) ? { ...one, role: "worker" } : one)), width, height - foot, unit);
+  const { boxes, frames } = place(machines.map((one) => (idle(one) ? { ...one, role: "worker" } : one)), width, height - foot, unit, sites);
   const homes = members.map((name) => boxes.find((box) => box.name === name) ?? (boxes[0] as Box));
   const words = (box: Box): number => {
     const programs = box.height / unit < PROGRAMS.lowBox ? PROGRAMS.line : PROGRAMS.lines;
@@ -100,6 +106,8 @@ export function racks(machines: readonly MachineView[], members: readonly string
   return {
     boxes: boxes.map((box) => ({ ...box, words: members.includes(box.name) ? box.width - taken + EDGE : box.width })),
     wires: wires(machines, boxes),
+    frames,
+    routes: [],
     members: points,
     workstation: { x: -100, y: -100 },
     width,
@@ -116,38 +124,72 @@ export function rowsOf(machines: readonly MachineView[]): number {
   return Math.max(...COLUMNS.map(([roles]) => machines.filter(({ role }) => roles.includes(role)).length));
 }
 
-function place(machines: readonly MachineView[], width: number, height: number, unit: number): Box[] {
+function place(machines: readonly MachineView[], width: number, height: number, unit: number, sites: readonly SiteView[]) {
   const narrow = width < NARROW;
   const wired = machines.some(({ role }) => role === "load-balancer");
-  const beside = COLUMNS.map(([roles, part]) => ({ roles, part, all: machines.filter((one) => roles.includes(one.role)) })).filter(
-    ({ roles, all }) => all.length > 0 && !(narrow && roles === aside),
-  );
+  const siteOf = ({ name }: MachineView): string => sites.find((site) => site.machines.includes(name))?.name ?? "";
+  const asides = machines.filter((one) => aside.includes(one.role));
+  const below = narrow && !asides.some(siteOf) ? asides : [];
+  const beside = COLUMNS.map(([roles, part]) => ({
+    splits: roles === aside && !narrow,
+    part: roles === aside && narrow ? NARROW_ASIDE : part,
+    all: machines.filter((one) => roles.includes(one.role) && !below.includes(one)),
+  })).filter(({ all }) => all.length > 0);
+  // Bands begin at the first column that has a machine in a site.
+  const first = beside.findIndex(({ all }) => all.some(siteOf));
+  const banded = first < 0 ? [] : beside.slice(first);
+  const bands = [...sites.map(({ name }) => name), ""]
+    .map((site) => {
+      const counts = banded.map(({ all, splits }) => all.filter((one) => siteOf(one) === site).length / (splits ? 2 : 1));
+      return { site, rows: Math.ceil(Math.max(0, ...counts)) };
+    })
+    .filter(({ rows }) => rows > 0);
+  const rows = bands.reduce((sum, band) => sum + band.rows, 0);
+  const margin = rows === 0 ? 0 : narrow ? BAND.padding : BAND.margin * unit;
+  const heightOf = (count: number): number => count * (TALLEST * unit + GAP) - GAP;
   const parts = beside.reduce((sum, { part }) => sum + part, 0);
-  const below = narrow ? machines.filter((one) => aside.includes(one.role)) : [];
   const free = height - 2 * EDGE - (below.length > 0 ? STRIP + GAP : 0);
-  const tall = Math.min(free, Math.max(...beside.map(({ all }) => all.length * (TALLEST * unit + GAP) - GAP)));
+  const tall = Math.min(free, heightOf(Math.max(rows, ...beside.map(({ all }) => all.length))));
   const top = EDGE + (free - tall) / 2;
-  const left = EDGE + (narrow && wired ? MARGIN : 0);
-  const gutter = narrow ? GAP : GUTTER;
-  const gaps = (beside.length - 1) * gutter;
-  const boxes: Box[] = [];
-  const across = Math.min(width - left - EDGE - gaps, WIDEST * unit * parts);
-  let x = left + (width - left - EDGE - gaps - across) / 2;
-  for (const { roles, part, all } of beside) {
-    const wide = (across * part) / parts;
-    const high = Math.min(tall, all.length * (TALLEST * unit + GAP) - GAP);
-    boxes.push(...stack(all, { x, y: top + (tall - high) / 2 }, wide, high, roles === aside));
-    x += wide + gutter;
+  const left = EDGE + (narrow && wired && below.length > 0 ? MARGIN : 0);
+  const gutter = narrow && !(wired && below.length === 0) ? GAP : GUTTER;
+  const room = width - left - EDGE - margin - (beside.length - 1) * gutter;
+  const across = Math.min(room, WIDEST * unit * parts);
+  let x = left + (room - across) / 2;
+  const columns = beside.map((column) => {
+    const placed = { ...column, x, wide: (across * column.part) / parts };
+    x += placed.wide + gutter;
+    return placed;
+  });
+  const boxes = columns.slice(0, first < 0 ? undefined : first).flatMap((column) => {
+    const high = Math.min(tall, heightOf(column.all.length));
+    return stack(column.all, { x: column.x, y: top + (tall - high) / 2 }, column.wide, high, column.splits);
+  });
+  const frames: SiteFrame[] = [];
+  const head = narrow ? BAND.head * unit : BAND.padding;
+  const row = (tall + GAP - bands.length * (head + BAND.padding + GAP)) / rows;
+  const start = (columns[first]?.x ?? 0) - BAND.padding;
+  let y = top;
+  for (const { site, rows: count } of bands) {
+    for (const column of columns.slice(first)) {
+      const inside = column.all.filter((one) => siteOf(one) === site);
+      boxes.push(...stack(inside, { x: column.x, y: y + head }, column.wide, count * row, column.splits));
+    }
+    const high = head + count * row + BAND.padding;
+    if (site !== "") {
+      frames.push({ site, tag: narrow ? "above" : "margin", x: start, y, width: x - gutter + margin - start, height: high });
+    }
+    y += high + GAP;
   }
   const strip = (width - left - EDGE - GAP * (below.length - 1)) / below.reduce((sum, one) => sum + partOf(one, below), 0);
-  const y = top + tall + GAP;
+  y = top + tall + GAP;
   x = left;
   for (const one of below) {
     const wide = strip * partOf(one, below);
     boxes.push({ name: one.name, x, y, width: wide, height: STRIP, words: wide, port: { x: x === left ? x : x + wide / 2, y } });
     x += wide + GAP;
   }
-  return boxes;
+  return { boxes, frames };
 }
 
 /** partOf is the room that a machine wants beside others. */

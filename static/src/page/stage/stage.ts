@@ -4,26 +4,29 @@
  * shows has an event behind it. The table beside it says the same in words.
  *
  * Members of one cluster and one side of a partition stand together, on a ground of their own;
- * a member may be dragged elsewhere. Gestures over the picture (gestures.ts)
- * and presses are handed on: the stage changes nothing in the world.
+ * a member may be dragged elsewhere. With sites, members stay in their site's frame instead.
+ * Gestures over the picture (gestures.ts) and presses are handed on: the stage changes nothing in the world.
  */
 
 import { effect, signal } from "@preact/signals";
-import { h, render } from "preact";
+import { Fragment, h, render } from "preact";
 import { groupsOf } from "../../core/clusters.ts";
 import type { Event } from "../../core/event.ts";
 import { waiting } from "../../core/kubernetes.ts";
+import { bySite, type Group, siteOf } from "../../core/sites.ts";
 import { leaderOf, type Message, sidesOf, type State, WORKSTATION } from "../../core/state.ts";
 import { motionReduced } from "../appearance.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { Flights } from "./flights.ts";
-import { layout, type Layout, MEMBER_RADIUS, type Point, WORKSTATION_RADIUS } from "./geometry.ts";
+import { framed, type RouteLine, type SiteLayout } from "./frames.ts";
+import { isBetween, layout, type Layout, MEMBER_RADIUS, type Point, WORKSTATION_RADIUS } from "./geometry.ts";
 import { LinkGlyph } from "./link.ts";
 import { FOOT, MachineBoxes, type Placed } from "./machines.tsx";
 import { agreementOf, MemberGlyph, STRIP_CELLS } from "./member.ts";
 import { racks } from "./racks.ts";
 import { isKubernetes, set, svg } from "./shapes.ts";
+import { SiteFrames } from "./sites.tsx";
 import type { OpenMenu, Subject } from "./subject.ts";
 
 export interface Frame {
@@ -71,9 +74,12 @@ export class Stage {
   private focused = "";
   /** Of a world whose machines have processes of their own. */
   private readonly racked = signal<Placed | null>(null);
+  /** The members of each site when they were last arranged. Empty without sites. */
+  private groups: readonly Group[] = [];
+  private readonly sited = signal<Pick<SiteLayout, "frames" | "routes"> | null>(null);
   /** Pods wait for a node, and are shown at the foot. */
   private waits = false;
-  /** The roles of the machines when they were last arranged. */
+  /** The roles and sites of the machines when they were last arranged. */
   private roles = "";
   /** Says that a cluster is starting, until there is one. */
   private readonly starting: Element | null;
@@ -95,7 +101,8 @@ export class Stage {
       const under = document.createElement("div");
       under.className = "machines";
       container.append(under);
-      render(h(MachineBoxes, { lab, placed: this.racked, openMenu, showObjects }), under);
+      const sites = h(SiteFrames, { lab, placed: this.sited, openMenu });
+      render(h(Fragment, null, sites, h(MachineBoxes, { lab, placed: this.racked, openMenu, showObjects })), under);
     }
     this.root = svg("svg", container, { class: "stage-svg", role: "group", "aria-label": strings.stage, "aria-describedby": "stage-help" });
     this.grounds = svg("g", this.root, { class: "grounds", "aria-hidden": "true" });
@@ -150,6 +157,17 @@ export class Stage {
     return this.placed?.members[this.sides.flat().indexOf(name)] ?? null;
   }
 
+  /** The links between sites that are drawn. */
+  get routes(): readonly RouteLine[] {
+    return this.sited.value?.routes ?? [];
+  }
+
+  /** Reports whether the link between two members is drawn as part of the link between their sites. */
+  isRouted(a: string, b: string): boolean {
+    const [from, to] = [a, b].map((name) => siteOf(this.lab.state, name));
+    return this.routes.length > 0 && from !== to && from !== "" && to !== "";
+  }
+
   /** subjectOf is what stands at an element of the picture: a member, a link, a message, or nothing. */
   subjectOf(target: EventTarget | null): Subject | null {
     if (!(target instanceof Element)) {
@@ -180,7 +198,7 @@ export class Stage {
 
   /** move puts a member at a point of the picture; null lets it stand where it belongs again. */
   move(name: string, point: Point | null): void {
-    if (this.placed === null) {
+    if (this.placed === null || this.groups.length > 0) {
       return;
     }
     if (point === null) {
@@ -247,6 +265,7 @@ export class Stage {
     const keepFocus = this.ring.contains(document.activeElement);
     this.names = names;
     this.sides = [names];
+    this.groups = [];
     this.points = new Map([...this.points].filter(([name]) => names.includes(name)));
     this.ring.replaceChildren();
     this.lines.replaceChildren();
@@ -276,10 +295,15 @@ export class Stage {
   private arrange(drifting: boolean): void {
     const { clientWidth, clientHeight } = this.size;
     const machines = this.frame === undefined ? [...this.lab.state.machines.values()] : [];
-    const unit = machines.length > 0 ? parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 : 1;
-    const racked = machines.length > 0 ? racks(machines, this.sides.flat(), clientWidth, clientHeight, this.waits ? FOOT * unit : 0, unit) : null;
-    const placed = racked ?? layout(this.sides.map((side) => side.length), clientWidth, clientHeight, this.frame !== undefined);
+    const { groups } = this;
+    const sites = groups.length > 0 ? [...this.lab.state.sites.values()] : [];
+    const unit = machines.length + groups.length > 0 ? parseFloat(getComputedStyle(document.documentElement).fontSize) / 16 : 1;
+    const racked = machines.length > 0 ? racks(machines, this.sides.flat(), clientWidth, clientHeight, this.waits ? FOOT * unit : 0, unit, sites) : null;
+    const sited = groups.length > 0 ? (racked ?? framed(groups, clientWidth, clientHeight, unit)) : null;
+    const placed = racked ?? sited ?? layout(this.sides.map((side) => side.length), clientWidth, clientHeight, this.frame !== undefined);
     this.placed = placed;
+    this.sited.value = sited;
+    this.root.classList.toggle("has-sites", sited !== null);
     this.racked.value = racked === null ? null : { boxes: racked.boxes, wires: racked.wires, unit };
     this.root.classList.toggle("has-machines", racked !== null);
     set(this.workstation, { transform: `translate(${placed.workstation.x},${placed.workstation.y}) scale(${placed.growth})`, visibility: racked === null ? "visible" : "hidden", "data-detail": placed.detail });
@@ -293,7 +317,7 @@ export class Stage {
     }
     this.targets = new Map(
       this.sides.flat().map((name, i) => {
-        const at = this.moved.get(name);
+        const at = this.groups.length > 0 ? undefined : this.moved.get(name);
         return [name, at === undefined ? (placed.members[i] as Point) : { x: at.x * placed.width, y: at.y * placed.height }];
       }),
     );
@@ -325,7 +349,9 @@ export class Stage {
     for (const { glyph, a, b } of this.links) {
       const [from, to] = [this.points.get(a), this.points.get(b)];
       if (from !== undefined && to !== undefined) {
-        glyph.place(from, to, placed);
+        // In a frame, three members may stand in a row or a column.
+        const blocked = this.groups.length > 0 && [...this.points.values()].some((point) => isBetween(point, from, to));
+        glyph.place(from, to, placed, blocked && this.racked.value === null);
       }
     }
     this.drawGrounds(placed);
@@ -334,8 +360,9 @@ export class Stage {
 
   private drawGrounds(placed: Layout): void {
     this.grounds.replaceChildren();
-    this.root.classList.toggle("has-sides", this.sides.length > 1);
-    if (this.sides.length < 2) {
+    const divided = this.sides.length > 1 && this.groups.length === 0;
+    this.root.classList.toggle("has-sides", divided);
+    if (!divided) {
       return;
     }
     this.sides.forEach((side, i) => {
@@ -392,19 +419,22 @@ export class Stage {
   }
 
   private draw(state: State): void {
-    const sides = groupsOf(state);
+    const groups = state.sites.size > 0 && this.frame === undefined ? bySite(state, state.names) : [];
+    const sides = groups.length > 0 ? groups.map(({ names }) => names) : groupsOf(state);
     const waits = waiting(state).length > 0;
-    const roles = Array.from(state.machines.values(), ({ role }) => role).join();
+    const roles = Array.from(state.machines.values(), ({ name, role }) => role + siteOf(state, name)).join();
     if (this.frame === undefined && (roles !== this.roles || state.machines.size !== (this.racked.value?.boxes.length ?? 0) || waits !== this.waits)) {
       this.waits = waits;
       this.roles = roles;
       this.arrange(false);
       this.drawnVersion = state.version;
     }
-    if (sides.join("|") !== this.sides.join("|") || state.clusters.length !== this.clusters) {
+    const regrouped = JSON.stringify(groups) !== JSON.stringify(this.groups);
+    if (regrouped || sides.join("|") !== this.sides.join("|") || state.clusters.length !== this.clusters) {
+      this.groups = groups;
       this.clusters = state.clusters.length;
       this.sides = sides;
-      this.arrange(true);
+      this.arrange(!regrouped); // frames do not drift
       this.drawnVersion = state.version;
     }
     let end = STRIP_CELLS;
@@ -416,7 +446,9 @@ export class Stage {
     const leader = leaderOf(state)?.name ?? "";
     const sideOf = new Map(sidesOf(state).flatMap((side, i) => side.map((name) => [name, i] as const)));
     for (const { glyph, a, b } of this.links) {
-      glyph.draw(state, sideOf.get(a) !== sideOf.get(b), a === leader || b === leader);
+      // Within a frame, nothing else shows a partition, so each cut keeps its cross.
+      const together = groups.some(({ names }) => names.includes(a) && names.includes(b));
+      glyph.draw(state, !together && sideOf.get(a) !== sideOf.get(b), a === leader || b === leader, this.isRouted(a, b));
     }
   }
 

@@ -1,6 +1,6 @@
 /** The sentences of the course's frame: search, glossary, predictions, exercises, progress, versions. */
 
-const count = (n: number, one: string, many: string): string => `${n} ${n === 1 ? one : many}`;
+import { count } from "./grammar.ts";
 
 const tenth = (n: number): string => String(Math.round(n * 10) / 10);
 
@@ -53,7 +53,7 @@ export const course = {
       where: "In the cluster diagram and its controls",
       keys: [
         ["← →", "Move between members"],
-        ["Enter", "Open a member’s menu"],
+        ["Enter", "Open the menu of a member or a site"],
         ["Ctrl+Z", "Undo the last fault"],
         ["p", "Play or pause"],
         [". n", "Run one tick, or to the next event"],

@@ -2,11 +2,12 @@
 
 import type { Mark } from "../../core/chronicle.ts";
 import type { UNTILS } from "../../core/until.ts";
+import { siteFault } from "./sites.ts";
 
 const marks: Readonly<Record<Mark["kind"], (mark: Mark) => string>> = {
   election: ({ text, term }) => `${text} starts an election in term ${term}`,
   leader: ({ text, term }) => `${text} is the leader in term ${term}`,
-  fault: ({ text }) => `Fault: lab ${text}`,
+  fault: ({ text }) => siteFault(text) || `Fault: lab ${text}`,
   command: ({ text }) => `$ ${text}`,
   passed: ({ text }) => `Step done: ${text}`,
   failed: ({ text }) => `Step failed: ${text}`,

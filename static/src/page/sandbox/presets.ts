@@ -28,6 +28,15 @@ export const data: Readonly<Record<DataName, string>> = {
   ].join("\n"),
 };
 
+/** Their round trips are examples. */
+export const sitePresets = {
+  none: { site: "", rtt: "" },
+  zones: { site: "zone-a=1 zone-b=1 zone-c=1", rtt: "2ms" },
+  two: { site: "east=3 west=2", rtt: "20ms" },
+  tiebreaker: { site: "east=2 west=2 cloud=1", rtt: "80ms east,west=4ms" },
+  regions: { site: "us=3 europe=3 asia=3", rtt: "us,europe=80ms us,asia=160ms europe,asia=220ms" },
+} as const;
+
 /** Typed before anything else: with TLS, etcdctl has to be told whom to trust and who it is. */
 export const greetings: Readonly<Record<TransportName, string>> = {
   plain: "",

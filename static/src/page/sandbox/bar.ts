@@ -1,0 +1,113 @@
+/**
+ * The bar above the sandbox: how many members, with which keys, how they talk, and in which sites. The choice is
+ * kept, and a link may make it: /lab/?members=5&data=shop, /lab/?machines=kubeadm or /lab/?site=east=2&site=west=1&rtt=80ms
+ */
+
+import type { World } from "../../core/recording.ts";
+import { enable, onClick } from "../controls.ts";
+import type { Choice } from "../course/choice.ts";
+import { readScenario, scriptOf } from "../puzzles/scenario.ts";
+import { read, write } from "../storage.ts";
+import { badCase, text } from "../strings/sandbox.ts";
+import { data, type DataName, greetings, sitePresets, topologyOf, type TransportName, worldOf } from "./presets.ts";
+import { type Declaration, errorOf, withSites } from "./sites.ts";
+import { askSites } from "./sitesdialog.ts";
+
+/** bindSandbox gives the choice to begin with and calls open for each one made later. */
+export function bindSandbox(open: (choice: Choice) => void): Choice {
+  const form = document.getElementById("sandbox") as HTMLFormElement;
+  const size = document.getElementById("size") as HTMLSelectElement;
+  const sitesButton = document.getElementById("sites") as HTMLButtonElement;
+  const [keys, transport, machines] = ["data", "transport", "machines"].map((id) => document.getElementById(id)) as [HTMLSelectElement, HTMLSelectElement, HTMLSelectElement];
+  const selects = { size, data: keys, transport, machines };
+  const asked = new URLSearchParams(location.search);
+  const scenario = readScenario(asked);
+  if (scenario === null) {
+    set(machines, asked.get("machines") ?? (asked.has("site") ? null : read("sandbox.machines")));
+    set(keys, asked.get("data") ?? read("sandbox.data"));
+    set(transport, asked.get("transport") ?? read("sandbox.transport"));
+  }
+  set(size, asked.get("members") ?? read("size"));
+  const plain = (): World => choice(selects).world;
+  const first = firstSites(asked);
+  let sites = first;
+  const choose = (): Choice => {
+    const { world, script } = choice(selects);
+    // With fewer members than the sites name, the other machines are spare. With more, the others are in no site.
+    return { world: { ...withSites(world, sites), members: world.members }, script };
+  };
+  const fitSize = (): void => {
+    if (plain().topology === undefined) {
+      size.value = String(withSites(plain(), sites).members);
+    }
+  };
+  const settle = (): void => {
+    if (errorOf(plain(), sites) !== null) {
+      sites = sitePresets.none; // they were declared for other machines
+    }
+    sitesButton.textContent = text.button(choose().world.sites?.map((site) => site.machines.length) ?? []);
+    const alone = topologyOf(machines.value) === null;
+    for (const select of [size, keys, transport]) {
+      select.disabled = !alone; // the machines say what there is
+    }
+    document.documentElement.classList.toggle("machines-chosen", !alone);
+  };
+  const change = (): void => {
+    settle();
+    write("sandbox.machines", machines.value);
+    write("size", size.value);
+    write("sandbox.data", keys.value);
+    write("sandbox.transport", transport.value);
+    write("sandbox.site", sites.site);
+    write("sandbox.rtt", sites.rtt);
+    open(choose());
+  };
+  const editSites = (shown: Declaration): void =>
+    askSites(plain(), shown, (declared) => {
+      sites = declared;
+      fitSize();
+      change();
+    });
+  settle();
+  if (asked.has("site") && !asked.has("members")) {
+    fitSize();
+  }
+  if (sites !== first && (asked.has("site") || asked.has("rtt"))) {
+    editSites(first); // shows what is wrong with the link
+  }
+  form.addEventListener("change", change);
+  onClick(sitesButton, () => editSites(sites));
+  form.addEventListener("submit", (event) => event.preventDefault());
+  enable(machines);
+  onClick(document.getElementById("fresh"), () => open(choose()));
+  if (scenario === null) {
+    return choose();
+  }
+  return "invalid" in scenario
+    ? { ...choose(), script: `echo '${badCase(scenario.invalid)}'` }
+    : { world: { members: scenario.members }, script: scriptOf(scenario) };
+}
+
+/** A link that describes a cluster does not get the sites of an earlier visit. */
+function firstSites(asked: URLSearchParams): Declaration {
+  const linked = ["site", "rtt", "members", "machines"].some((name) => asked.has(name));
+  const field = (name: string): string => (linked ? asked.getAll(name).join(" ") : (read(`sandbox.${name}`) ?? ""));
+  return { site: field("site"), rtt: field("rtt") };
+}
+
+function choice(selects: Readonly<Record<"size" | "data" | "transport" | "machines", HTMLSelectElement>>): Choice {
+  const machines = topologyOf(selects.machines.value);
+  if (machines !== null) {
+    return { world: machines, script: "" };
+  }
+  const members = Number(selects.size.value) || 3;
+  const transport = (selects.transport.value || "plain") as TransportName;
+  const lines = [greetings[transport], data[selects.data.value as DataName] ?? ""];
+  return { world: worldOf(members, transport) ?? { members }, script: lines.filter((line) => line !== "").join("\n") };
+}
+
+function set(select: HTMLSelectElement, value: string | null): void {
+  if (value !== null && [...select.options].some((option) => option.value === value)) {
+    select.value = value;
+  }
+}
