@@ -19,7 +19,7 @@ import { PreludeTransport } from "./prelude.ts";
 import { linkTo } from "./share/link.ts";
 import { TERM_COLOURS } from "./stage/member.ts";
 import { Stage } from "./stage/stage.ts";
-import { strings } from "./strings.ts";
+import { home } from "./strings/home.ts";
 import type { Transport } from "./transport.ts";
 
 /** The size that templates/home.html draws the same cluster in. */
@@ -170,7 +170,6 @@ export class Hero {
   }
 
   private words(state: State, leader: string | null): readonly [string, string] {
-    const { home } = strings;
     const coming = this.prelude.coming.value;
     const health = this.lab.health.value;
     if (health.is === "failed") {

@@ -12,7 +12,6 @@ import { exam } from "./strings/exam.ts";
 import { explain } from "./strings/explain.ts";
 import { grading } from "./strings/grading.ts";
 import { count } from "./strings/grammar.ts";
-import { home } from "./strings/home.ts";
 import { inLocale } from "./strings/locale.ts";
 import { machines } from "./strings/machines.ts";
 import { navigation } from "./strings/navigation.ts";
@@ -80,7 +79,6 @@ const english = {
   ...workshop,
   ...workspace,
   ...explain,
-  home,
   ...navigation,
   ...panels,
   ...machines,

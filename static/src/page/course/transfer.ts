@@ -8,7 +8,6 @@ import { eraseDrafts } from "../runs/drafts.ts";
 import { entryOf, keep, writeRun } from "../runs/store.ts";
 import { forgetProgress, readProgress, writeProgress } from "../storage.ts";
 import { text as words } from "../strings/progress.ts";
-import { strings } from "../strings.ts";
 import { ask } from "./dialog.ts";
 import type { Outline } from "./outline.ts";
 import { standingOf } from "./standing.ts";
@@ -24,7 +23,7 @@ export function bindTransfer(outline: Outline, changed: () => void): void {
   };
   on("progress-export", () => {
     save(readProgress());
-    say(strings.exported);
+    say(words.exported);
   });
   on("progress-import", () => {
     void pick().then(async (file) => {
@@ -35,13 +34,13 @@ export function bindTransfer(outline: Outline, changed: () => void): void {
     });
   });
   on("progress-forget", () => {
-    void ask({ title: strings.forgetTitle, text: strings.forgetText, yes: strings.forgetYes, danger: true }).then((sure) => {
+    void ask({ title: words.forgetTitle, text: words.forgetText, yes: words.forgetYes, danger: true }).then((sure) => {
       if (sure) {
         eraseReview(); // first, because other tabs redraw when the progress changes
         forgetProgress();
         eraseDrafts();
         eraseCheckpoints();
-        say(strings.forgotten);
+        say(words.forgotten);
         changed();
       }
     });
@@ -57,7 +56,7 @@ function save(progress: Progress): void {
   const url = URL.createObjectURL(new Blob([writeFile(progress, now)], { type: "application/json" }));
   const link = document.createElement("a");
   link.href = url;
-  link.download = strings.exportName(now.toISOString().slice(0, 10));
+  link.download = words.exportName(now.toISOString().slice(0, 10));
   link.click();
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
@@ -92,7 +91,7 @@ function load(outline: Outline, text: string, say: (text: string, failed?: boole
     if (!(error instanceof FileError)) {
       throw error;
     }
-    const reason = strings.importErrors[error.why];
+    const reason = words.importErrors[error.why];
     say(typeof reason === "function" ? reason(error.detail) : reason, true);
   }
 }

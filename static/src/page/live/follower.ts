@@ -4,7 +4,7 @@ import { TICK_MICROS } from "../../core/recording.ts";
 import { scoped } from "../class/member.ts";
 import type { Dock } from "../dock/dock.tsx";
 import { read, remove, write } from "../storage.ts";
-import { live as text } from "../strings/live.ts";
+import { text } from "../strings/livepage.ts";
 import { showTab } from "../tabs.ts";
 import { isWalk, walkPresented } from "../walk/address.ts";
 import type { Presentation, Scene } from "./api.ts";

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { scoped } from "../class/member.ts";
 import type { LessonLink } from "../config.ts";
 import { readJson, write } from "../storage.ts";
-import { live as text } from "../strings/live.ts";
+import { text } from "../strings/livepage.ts";
 import { call, LIMITS, type Poll, type Presentation } from "./api.ts";
 import type { Follower } from "./follower.ts";
 import { Action, Field, Form, Heading, PollQuestion, PollResults, Status, Steps } from "./parts.tsx";

@@ -6,7 +6,7 @@ import { loadLabs } from "../class/labs.ts";
 import { scoped } from "../class/member.ts";
 import type { LabConfig } from "../config.ts";
 import type { Dock } from "../dock/dock.tsx";
-import { live as text } from "../strings/live.ts";
+import { text } from "../strings/livepage.ts";
 import { Follower } from "./follower.ts";
 import { FollowStatus, FollowView } from "./followview.tsx";
 import type { Workbench } from "./mirror.ts";

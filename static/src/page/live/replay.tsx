@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import { type Recording, type StampedInput, TICK_MICROS } from "../../core/recording.ts";
 import type { Dock } from "../dock/dock.tsx";
-import { live as text } from "../strings/live.ts";
+import { text } from "../strings/livepage.ts";
 import { showTab } from "../tabs.ts";
 import { type Cue, call, type Note, type Poll } from "./api.ts";
 import { Director } from "./director.ts";

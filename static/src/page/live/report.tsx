@@ -2,7 +2,7 @@
 
 import type { Recording } from "../../core/recording.ts";
 import { at } from "../site.ts";
-import { live as text } from "../strings/live.ts";
+import { text } from "../strings/livepage.ts";
 import { call } from "./api.ts";
 import type { Workbench } from "./mirror.ts";
 import { Heading, Steps } from "./parts.tsx";

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { randomId } from "../class/api.ts";
 import { at } from "../site.ts";
-import { live as text } from "../strings/live.ts";
+import { text } from "../strings/livepage.ts";
 import { call, type Hand, LIMITS, type Note } from "./api.ts";
 import { Mirror, type Workbench } from "./mirror.ts";
 import { Action, Field, Form, Heading, Status, Steps, timeOf } from "./parts.tsx";

@@ -6,7 +6,7 @@ import { element } from "../course/dialog.ts";
 import { withCode } from "../panels/code.tsx";
 import { download } from "../share/files.ts";
 import { at, linked } from "../site.ts";
-import { text } from "../strings/oncall.ts";
+import { text } from "../strings/oncallpage.ts";
 import { strings } from "../strings.ts";
 import { Sentences } from "../why/sentences.tsx";
 import type { Debrief, Identity } from "./incident.ts";

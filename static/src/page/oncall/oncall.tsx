@@ -7,7 +7,7 @@ import type { LabConfig } from "../config.ts";
 import { element } from "../course/dialog.ts";
 import type { Dock } from "../dock/dock.tsx";
 import type { Layout } from "../dock/layout.ts";
-import { text } from "../strings/oncall.ts";
+import { text } from "../strings/oncallpage.ts";
 import { showTab } from "../tabs.ts";
 import { DebriefView } from "./debrief.tsx";
 import { Monitors, offerPanels } from "./monitors.tsx";

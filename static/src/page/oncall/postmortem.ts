@@ -1,6 +1,6 @@
 /** Writes a debrief as Markdown. */
 
-import { text } from "../strings/oncall.ts";
+import { text } from "../strings/oncallpage.ts";
 import { clockTime, compare, type Report } from "./report.ts";
 
 export interface Postmortem {

@@ -1,7 +1,7 @@
 /** The transcript of the reference repair. */
 
 import { withCode } from "../panels/code.tsx";
-import { text } from "../strings/oncall.ts";
+import { text } from "../strings/oncallpage.ts";
 import { strings } from "../strings.ts";
 import { Button, Problem } from "./parts.tsx";
 import type { Reference } from "./reference.ts";

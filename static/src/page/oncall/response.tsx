@@ -6,7 +6,7 @@ import type { IncidentSpec } from "../../core/spec.ts";
 import { ask } from "../course/dialog.ts";
 import { withCode } from "../panels/code.tsx";
 import { Rules } from "../panels/feedback.tsx";
-import { text } from "../strings/oncall.ts";
+import { text } from "../strings/oncallpage.ts";
 import { showTab } from "../tabs.ts";
 import type { Identity } from "./incident.ts";
 import { Button, Byline, Prose } from "./parts.tsx";

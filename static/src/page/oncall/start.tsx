@@ -2,7 +2,7 @@
 
 import { useEffect } from "preact/hooks";
 import { readProgress } from "../storage.ts";
-import { text } from "../strings/oncall.ts";
+import { text } from "../strings/oncallpage.ts";
 import { strings } from "../strings.ts";
 import { historyOf } from "./history.ts";
 import { exerciseId, LEVELS } from "./numbers.ts";

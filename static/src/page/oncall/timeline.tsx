@@ -3,7 +3,7 @@
 import { useState } from "preact/hooks";
 import { TICK_MICROS } from "../../core/recording.ts";
 import { withCode } from "../panels/code.tsx";
-import { text } from "../strings/oncall.ts";
+import { text } from "../strings/oncallpage.ts";
 import { showTab } from "../tabs.ts";
 import { type Evidence, showEvidence } from "../why/evidence.ts";
 import { clockTime, type Line, type Report } from "./report.ts";

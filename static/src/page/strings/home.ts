@@ -1,5 +1,7 @@
 /** The sentences beside the cluster of the home page: what is so now, and what it means. */
 
+import { inLocale } from "./locale.ts";
+
 const numbers = ["none", "one", "two", "three", "four", "five"];
 
 const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
@@ -7,7 +9,7 @@ const capital = (word: string): string => word.charAt(0).toUpperCase() + word.sl
 /** Two parts: what is seen, and what follows from it. */
 type Words = readonly [string, string];
 
-export const home = {
+export const home = inLocale({
   leads: (name: string, term: number, gapSeconds: number | null): Words => [
     `${name} is the leader in term ${term}.`,
     gapSeconds === null ? "The followers receive its heartbeats." : `There was no leader for ${gapSeconds.toFixed(1)} seconds.`,
@@ -21,4 +23,4 @@ export const home = {
   onItsWay: (progress: string): Words => ["Loading the lab.", `${progress === "" ? "" : `${progress}. `}Your click will take effect once the lab has loaded.`],
   forbidden: ["This site’s security policy blocks the lab.", "Its script-src needs 'wasm-unsafe-eval'."] as Words,
   missing: ["The lab could not load.", "Select a member to try again."] as Words,
-} as const;
+} as const);

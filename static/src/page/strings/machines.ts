@@ -27,7 +27,6 @@ export const machines = {
   etcdOn: "etcd",
   noPower: "powered off",
   standing: standings,
-  podLooks: looks,
   podTitle: ({ name, state, ready, wanted, restarts }: ObjectView) => `${name}: ${state}, ${ready}/${wanted} ready${restarts > 0 ? `, ${restarts} ${restarts === 1 ? "restart" : "restarts"}` : ""}`,
   podsOf: (name: string, standing: Standing | null, pods: readonly ObjectView[]) => [name, standingWords(standing), podCounts(pods)].filter((part) => part !== "").join(", "),
   podsWaiting: (n: number) => (n === 1 ? "1 unscheduled pod" : `${n} unscheduled pods`),

@@ -24,7 +24,6 @@ export const panels = {
   logsFilter: "Contains",
   logsNone: "No log lines match at this point in the run.",
   logsShown: (shown: number, of: number) => (shown === of ? count(of, "line", "lines") : `the newest ${shown} of ${count(of, "line", "lines")}`),
-  logsFollow: "Newest",
 
   messagesWindow: "Window",
   messagesKinds: "Show",

@@ -32,7 +32,6 @@ export const time = {
   timeline: "Timeline",
   timelineHelp: "Drag to rewind. The left and right arrow keys move 0.1 seconds, or one tick with Shift. The up and down arrow keys move between markers. Home and End go to the start and end of the run. Plus and minus zoom, and zero shows the whole run.",
   timelineAt: (at: string, mark: string) => (mark === "" ? at : `${at}, after: ${mark}`),
-  noLeaderThen: "no leader",
   mark: (mark: Mark) => marks[mark.kind](mark),
   lanesShow: "Show a lane for each member",
   lanesHide: "Hide the members’ lanes",
