@@ -47,7 +47,10 @@ test("members are grouped by site, including those that join later or are in non
 test("a message is expected after its distance, and resetting a link returns to it", () => {
   const send = (id: number, to: string): Event => ({ t: 1, type: "send", id, from: "m2", to, msg: "heartbeat" });
   const state = project([...start, send(1, "m1"), send(2, "m3"), send(3, "m4")]);
-  assert.deepEqual([...state.messages.values()].map(({ latencyMicros }) => latencyMicros), [40_000, 250, 5000]);
+  assert.deepEqual(
+    [...state.messages.values()].map(({ latencyMicros }) => latencyMicros),
+    [40_000, 250, 5000],
+  );
   assert.ok(linkActions(state, "m1", "m2")[0]?.actions.some(({ text }) => text === "latency m1 m2 40ms"));
 });
 
@@ -106,24 +109,44 @@ const divisions = (n: number, most = n): number[][] =>
       );
 
 // A lesson on a laptop, the sandbox, a phone and a projector.
-const STAGES = [[790, 210], [820, 475], [390, 300], [1900, 900]] as const;
+const STAGES = [
+  [790, 210],
+  [820, 475],
+  [390, 300],
+  [1900, 900],
+] as const;
 
 for (const [width, height] of STAGES) {
   test(`one to nine members in any sites fit ${width} × ${height}`, () => {
-    for (const sizes of [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((n) => divisions(n)).concat([[1, 3, 1], [2, 0, 1]])) {
+    for (const sizes of [1, 2, 3, 4, 5, 6, 7, 8, 9]
+      .flatMap((n) => divisions(n))
+      .concat([
+        [1, 3, 1],
+        [2, 0, 1],
+      ])) {
       const groups = sizes.map((size, i) => ({ site: `site-${i}`, names: Array<string>(size).fill("m") }));
       const { frames, routes, members, scale, workstation } = framed(groups, width, height);
       const labels = routes.flatMap(({ label }) => (label === null ? [] : square(label, 12)));
       assertApart([...frames, ...labels, square(workstation, 16)], width, height, sizes.join("+"));
       const bodies = members.map((member) => square(member, 42 * scale));
       assertApart(bodies, width, height, sizes.join("+"));
-      assert.deepEqual(frames.map((frame) => bodies.filter((body) => contains(frame, body)).length), sizes);
+      assert.deepEqual(
+        frames.map((frame) => bodies.filter((body) => contains(frame, body)).length),
+        sizes,
+      );
       assert.equal(labels.length, sizes.length <= 3 ? routes.length : 0);
     }
   });
 
   test(`each site of a stacked topology has its machines in one band of ${width} × ${height}`, () => {
-    const roles = { cp1: "control-plane", cp2: "control-plane", cp3: "control-plane", lb: "load-balancer", n1: "worker", n2: "worker" } as const;
+    const roles = {
+      cp1: "control-plane",
+      cp2: "control-plane",
+      cp3: "control-plane",
+      lb: "load-balancer",
+      n1: "worker",
+      n2: "worker",
+    } as const;
     const machines = Object.entries(roles).map(
       ([name, role]): MachineView => ({ name, role, address: "", on: true, answers: null, programs: new Map() }),
     );
@@ -134,7 +157,12 @@ for (const [width, height] of STAGES) {
       assertApart(boxes, width, height, layout);
       assertApart(frames, width, height, layout);
       assert.deepEqual(
-        frames.map((frame) => boxes.filter((box) => overlap(frame, box)).map(({ name }) => name).sort()),
+        frames.map((frame) =>
+          boxes
+            .filter((box) => overlap(frame, box))
+            .map(({ name }) => name)
+            .sort(),
+        ),
         sites.map((site) => site.machines.toSorted()),
       );
     }
@@ -144,7 +172,10 @@ for (const [width, height] of STAGES) {
 test("the sandbox reads sites as the command line does", () => {
   assert.deepEqual(withSites({ members: 3 }, { site: "east=2 cloud = m2, m6", rtt: "0.5 s cloud,east=4ms" }), {
     members: 6,
-    sites: [{ name: "east", machines: ["m1", "m3"] }, { name: "cloud", machines: ["m2", "m6"] }],
+    sites: [
+      { name: "east", machines: ["m1", "m3"] },
+      { name: "cloud", machines: ["m2", "m6"] },
+    ],
     roundTrips: [{ micros: 500_000 }, { between: ["cloud", "east"], micros: 4000 }],
   });
   for (const preset of Object.values(sitePresets)) {

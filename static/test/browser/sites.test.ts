@@ -10,7 +10,8 @@ const button = (name: string) => visit.page.getByRole("button", { name, exact: t
 const item = (name: string) => visit.page.getByRole("menuitem", { name });
 
 async function shows(selector: string, expected: string[]): Promise<void> {
-  const texts = async () => (await stage().locator(selector).allTextContents()).map((text) => text.trim()).filter(Boolean);
+  const texts = async () =>
+    (await stage().locator(selector).allTextContents()).map((text) => text.trim()).filter(Boolean);
   await visit.until(`${selector}: ${expected}`, async () => (await texts()).join() === expected.join());
 }
 

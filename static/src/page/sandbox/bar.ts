@@ -18,7 +18,11 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   const form = document.getElementById("sandbox") as HTMLFormElement;
   const size = document.getElementById("size") as HTMLSelectElement;
   const sitesButton = document.getElementById("sites") as HTMLButtonElement;
-  const [keys, transport, machines] = ["data", "transport", "machines"].map((id) => document.getElementById(id)) as [HTMLSelectElement, HTMLSelectElement, HTMLSelectElement];
+  const [keys, transport, machines] = ["data", "transport", "machines"].map((id) => document.getElementById(id)) as [
+    HTMLSelectElement,
+    HTMLSelectElement,
+    HTMLSelectElement,
+  ];
   const selects = { size, data: keys, transport, machines };
   const asked = new URLSearchParams(location.search);
   const scenario = readScenario(asked);

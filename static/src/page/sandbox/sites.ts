@@ -63,7 +63,12 @@ export function withSites(world: World, declaration: Declaration): World {
 }
 
 function entriesOf(field: string): string[] {
-  return field.replace(/\s*([=,])\s*/g, "$1").replace(/(\d) +(?=[muµ]?s(\s|$))/g, "$1").match(/\S+/g) ?? [];
+  return (
+    field
+      .replace(/\s*([=,])\s*/g, "$1")
+      .replace(/(\d) +(?=[muµ]?s(\s|$))/g, "$1")
+      .match(/\S+/g) ?? []
+  );
 }
 
 /** A count takes the first members that no site names. */
@@ -98,7 +103,9 @@ function readSites(world: World, entries: readonly string[]): Site[] {
   const members = world.topology ? all.slice(0, world.members) : all;
   const free = members.filter((name) => !taken.has(name));
   return declared.map(({ name, machines, count, fail }) =>
-    count > free.length ? fail(text.tooManyMembers(members.length)) : { name, machines: [...machines, ...free.splice(0, count)] },
+    count > free.length
+      ? fail(text.tooManyMembers(members.length))
+      : { name, machines: [...machines, ...free.splice(0, count)] },
   );
 }
 

@@ -77,6 +77,7 @@ function problemsOf(state: State, name: string): string[] {
     down.length > 0 && strings.programsDown(down),
     machine?.answers === false && !down.includes("apiserver") && strings.apiNotReady,
     member && strings.memberFaults(member),
-    state.names.some((peer) => state.links.get(`${name}>${peer}`)?.up === false && !isRouteCut(state, name, peer)) && strings.linksCut,
+    state.names.some((peer) => state.links.get(`${name}>${peer}`)?.up === false && !isRouteCut(state, name, peer)) &&
+      strings.linksCut,
   ].flatMap((problem) => problem || []);
 }

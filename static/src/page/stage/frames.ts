@@ -144,7 +144,10 @@ function connect(a: SiteFrame, b: SiteFrame, frames: readonly Rect[], labeled: b
   const bottom = Math.min(a.y + a.height, b.y + b.height);
   const others = frames.filter((frame) => frame !== a && frame !== b);
   const levels = bottom - top < 2 * LABEL.y ? [] : [(top + bottom) / 2, bottom - LABEL.y - EDGE];
-  const horizontal = levels.map((y): [Point, Point] => [{ x: a.x + a.width, y }, { x: b.x, y }]);
+  const horizontal = levels.map((y): [Point, Point] => [
+    { x: a.x + a.width, y },
+    { x: b.x, y },
+  ]);
   const [from, to] = horizontal.find((ends) => isClear(strip(...ends), others)) ?? [edge(a, b), edge(b, a)];
   return { a: a.site, b: b.site, from, to, label: labeled ? along(from, to, 0.5, 0) : null };
 }

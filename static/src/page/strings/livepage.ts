@@ -64,7 +64,6 @@ const own = inLocale({
   emptyRecording: "Nothing was recorded in this presentation.",
   part: (number: number, title: string, times: string) => `Part ${number}: ${title} (${times})`,
 
-
   answer: "Your answer",
   sendAnswer: "Send answer",
   answered: (answer: string) => `You answered “${answer}”.`,

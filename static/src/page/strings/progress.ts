@@ -31,11 +31,13 @@ export const text = inLocale({
     size: "That file is too large to be a progress file.",
     json: "That isn’t a progress file: it isn’t JSON.",
     other: "That file is JSON, but it isn’t progress from Quorum Lab.",
-    newer: (version: string) => `That file comes from a newer version of this page (${version}). Reload the page, then load the file again.`,
+    newer: (version: string) =>
+      `That file comes from a newer version of this page (${version}). Reload the page, then load the file again.`,
     damaged: (where: string) => `That file is damaged at “${where}”. Nothing was changed.`,
   },
   forgetTitle: "Erase all progress?",
-  forgetText: "This erases your progress, best attempts, answers, review schedule, unsaved editor text and cached cluster states from this browser. Saved runs and command history stay until you clear the site’s data. If you might want your progress back, save it to a file first.",
+  forgetText:
+    "This erases your progress, best attempts, answers, review schedule, unsaved editor text and cached cluster states from this browser. Saved runs and command history stay until you clear the site’s data. If you might want your progress back, save it to a file first.",
   forgetYes: "Erase",
   forgotten: "Erased. You’re starting fresh.",
 

@@ -8,9 +8,11 @@ export const badCase = inLocale(
 
 export const text = inLocale({
   /** The bar's button, with the number of machines in each site. */
-  button: (sizes: readonly number[]) => (sizes.length === 0 ? "Sites" : `Sites: ${sizes.length > 4 ? sizes.length : sizes.join("+")}`),
+  button: (sizes: readonly number[]) =>
+    sizes.length === 0 ? "Sites" : `Sites: ${sizes.length > 4 ? sizes.length : sizes.join("+")}`,
   title: "Sites",
-  intro: "A site is a failure domain, such as a data center or a zone. In the diagram, you can power it off or cut it off.",
+  intro:
+    "A site is a failure domain, such as a data center or a zone. In the diagram, you can power it off or cut it off.",
   presetsLabel: "Presets",
   presets: {
     none: "No sites",
