@@ -25,6 +25,8 @@ const (
 	raftTick = 100 * time.Millisecond
 	// maturity exceeds etcdserver.HealthInterval. The lab's cluster accepts membership changes from the first prompt.
 	maturity = 5500 * time.Millisecond
+	// streamSetup lets all members connect. One that has joined may have reached only the leader.
+	streamSetup = 500 * time.Millisecond
 	// linkHeartbeat is how often rafthttp writes to an idle stream. That decides when the stream retransmits after a
 	// partition, so scripts start at a random phase of it.
 	linkHeartbeat = 5 * time.Second / 3
@@ -43,7 +45,7 @@ type cluster struct {
 	byNumber [recording.MaxMembers + 1]*member
 }
 
-func bootCluster(network *network, world recording.World) (*cluster, error) {
+func bootCluster(network *network, world recording.World, awaitMaturity bool) (*cluster, error) {
 	c := &cluster{network: network, world: world, scheme: "http", credentials: insecure.NewCredentials()}
 	c.sites = newSiteMap(network, world)
 	if world.TLS != nil {
@@ -68,6 +70,9 @@ func bootCluster(network *network, world recording.World) (*cluster, error) {
 		if m.await(patience, memberState.up); !m.now().up() {
 			return nil, fmt.Errorf("%s did not join. %s", m.name, m.now().failure)
 		}
+	}
+	if !awaitMaturity {
+		mature = time.After(streamSetup)
 	}
 	<-mature
 	c.firstLeader = c.leader()

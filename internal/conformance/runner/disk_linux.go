@@ -74,7 +74,7 @@ func (d *disk) serve(listener uintptr) {
 		go func() {
 			timer := newPreciseTimer()
 			defer timer.close()
-			timer.sleep(time.Until(due))
+			timer.sleepUntil(due)
 			response := notificationResponse{id: call.id, flags: unix.SECCOMP_USER_NOTIF_FLAG_CONTINUE}
 			ioctl(listener, unix.SECCOMP_IOCTL_NOTIF_SEND, unsafe.Pointer(&response))
 		}()

@@ -10,10 +10,13 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/spf13/pflag"
+
+	"quorumlab/internal/layout"
 )
 
 // labProgram sends its arguments and exported ETCD_ variables to the labServer, as two counted lists. A shell script
@@ -34,6 +37,9 @@ type labServer struct {
 	*cluster
 	healWait    bool
 	unsupported atomic.Value // string
+
+	measuring    sync.Mutex
+	measurements []layout.Measurement // since the last prompt
 }
 
 // call is one use of `lab`.

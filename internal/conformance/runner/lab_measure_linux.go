@@ -12,13 +12,16 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
+	"quorumlab/internal/layout"
 )
 
-// The lab times three writes per site. Short ones are noisy on a real machine, so it times more of those.
+// The lab times three writes per site. Other processes disturb short writes on a real machine, so the runner times more
+// of those, and uses the three during which its own packets and fsyncs were most punctual.
 const (
-	fewestTimedWrites = 3
-	mostTimedWrites   = 15
-	timingBudget      = 300 * time.Millisecond
+	timedWrites     = 3
+	mostTimedWrites = 20
+	timingBudget    = 300 * time.Millisecond
 )
 
 // probe is the part of `lab measure` for one site.
@@ -148,26 +151,38 @@ func (p *probe) timeWrites(timeout time.Duration) {
 	if p.first == nil {
 		return
 	}
-	var took []time.Duration
-	for begin := time.Now(); len(took) < fewestTimedWrites || len(took) < mostTimedWrites && time.Since(begin) < timingBudget; {
+	type write struct{ took, late time.Duration }
+	var writes []write
+	for begin := time.Now(); len(writes) < timedWrites || len(writes) < mostTimedWrites && time.Since(begin) < timingBudget; {
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
-		sent := time.Now()
+		sent, lateBefore := time.Now(), lateness.Load()
 		err := p.first.put(ctx)
 		cancel()
 		if err != nil {
 			p.first = nil
 			return
 		}
-		took = append(took, time.Since(sent))
+		writes = append(writes, write{time.Since(sent), time.Duration(lateness.Load() - lateBefore)})
 	}
-	slices.Sort(took)
-	p.latency = took[(len(took)-1)/2]
+	slices.SortFunc(writes, func(a, b write) int { return cmp.Compare(a.late, b.late) })
+	slices.SortFunc(writes[:timedWrites], func(a, b write) int { return cmp.Compare(a.took, b.took) })
+	p.latency = writes[timedWrites/2].took
 }
 
 func (c *call) reportProbes(probes []*probe) error {
+	leader, term := "", 0
+	if m := c.leader(); m != nil {
+		leader, term = m.name, m.now().term
+	}
+	c.measuring.Lock()
+	defer c.measuring.Unlock()
 	table := tabwriter.NewWriter(&c.out, 0, 8, 2, ' ', 0)
 	fmt.Fprintln(table, "SITE\tWRITES\tVIA\tWAIT\tLATENCY")
 	for _, p := range probes {
+		c.measurements = append(c.measurements, layout.Measurement{
+			Site: p.site, OK: p.first != nil, WaitMicros: p.wait.Microseconds(), LatencyMicros: p.latency.Microseconds(),
+			Leader: leader, Term: uint64(term),
+		})
 		switch site := cmp.Or(p.site, "-"); {
 		case p.first != nil:
 			fmt.Fprintf(table, "%s\tyes\t%s\t%.1fms\t%.1fms\n",
@@ -178,13 +193,16 @@ func (c *call) reportProbes(probes []*probe) error {
 			fmt.Fprintf(table, "%s\tno\t-\t-\t-\n", site)
 		}
 	}
-	leader := "none"
-	if m := c.leader(); m != nil {
-		leader = m.name
-	}
-	fmt.Fprintln(table, "leader:", leader)
+	fmt.Fprintln(table, "leader:", cmp.Or(leader, "none"))
 	if err := table.Flush(); err != nil || slices.ContainsFunc(probes, func(p *probe) bool { return p.first != nil }) {
 		return err
 	}
 	return errors.New("the cluster is not writable")
+}
+
+func (s *labServer) takeMeasurements() (taken []layout.Measurement) {
+	s.measuring.Lock()
+	defer s.measuring.Unlock()
+	taken, s.measurements = s.measurements, nil
+	return taken
 }

@@ -74,6 +74,9 @@ func newNetwork() (*network, error) {
 	if err := unix.SetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_RCVBUF, 16<<20); err != nil {
 		return nil, err
 	}
+	if err := unix.SetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_TIMESTAMPNS_NEW, 1); err != nil {
+		return nil, err
+	}
 	n := &network{socket: socket, links: map[[2]netip.Addr]*link{}, closed: map[firewallRule]bool{}}
 	go n.receive()
 	n.workstation, err = n.addHost(recording.Workstation, address(0))
@@ -113,7 +116,7 @@ func (n *network) connect(from, to *host) {
 	go func() {
 		timer := newPreciseTimer()
 		for f := range l.queue {
-			timer.sleep(time.Until(f.due))
+			timer.sleepUntil(f.due)
 			// A failure is a lost packet, which TCP resends.
 			_ = unix.Sendto(n.socket, f.data, 0, &unix.SockaddrLinklayer{Protocol: ipv4, Ifindex: f.port})
 		}
@@ -121,16 +124,31 @@ func (n *network) connect(from, to *host) {
 }
 
 func (n *network) receive() {
-	socket, buffer := os.NewFile(uintptr(n.socket), "packet socket"), make([]byte, 128<<10)
-	for {
-		size, err := socket.Read(buffer)
-		exitOn(err, 1)
-		n.forward(buffer[:size])
-	}
+	socket, err := os.NewFile(uintptr(n.socket), "packet socket").SyscallConn()
+	exitOn(err, 1)
+	buffer, control := make([]byte, 128<<10), make([]byte, unix.CmsgSpace(16))
+	exitOn(socket.Read(func(uintptr) (done bool) {
+		for {
+			size, _, _, _, err := unix.Recvmsg(n.socket, buffer, control, 0)
+			if err == unix.EAGAIN {
+				return false
+			}
+			exitOn(err, 1)
+			n.forward(buffer[:size], sentAt(control[unix.CmsgLen(0):]))
+		}
+	}), 1)
+}
+
+// sentAt converts the kernel's timestamp of a packet. Counting from there excludes the time that the switch took to
+// wake up. The bounds hide a step of the wall clock.
+func sentAt(timespec []byte) time.Time {
+	stamp := time.Unix(int64(binary.NativeEndian.Uint64(timespec)), int64(binary.NativeEndian.Uint64(timespec[8:])))
+	now := time.Now()
+	return now.Add(-min(max(now.Sub(stamp), 0), 50*time.Millisecond))
 }
 
 // forward queues a frame that holds TCP, and drops any other.
-func (n *network) forward(data []byte) {
+func (n *network) forward(data []byte, sent time.Time) {
 	const virtioAndEthernet, ipHeader, tcpHeader = 10 + 14, 20, 20
 	packet := data[virtioAndEthernet:]
 	if len(packet) < ipHeader+tcpHeader || packet[9] != unix.IPPROTO_TCP {
@@ -144,7 +162,7 @@ func (n *network) forward(data []byte) {
 		return
 	}
 	select {
-	case l.queue <- frame{slices.Clone(data), l.to.kernel.Load().port, time.Now().Add(l.latency + rand.N(l.jitter+1))}:
+	case l.queue <- frame{slices.Clone(data), l.to.kernel.Load().port, sent.Add(l.latency + rand.N(l.jitter+1))}:
 	default:
 	}
 }

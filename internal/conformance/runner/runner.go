@@ -9,6 +9,7 @@ import (
 	"io"
 	"time"
 
+	"quorumlab/internal/layout"
 	"quorumlab/internal/realetcd"
 )
 
@@ -22,12 +23,15 @@ type Options struct {
 	// NoHealWait makes a network repair return immediately. Otherwise it waits for TCP to retransmit, so that the next
 	// command finds what it would in the lab, where a repair resends at once.
 	NoHealWait bool
+	// NoMaturity starts the script five seconds earlier, before etcd accepts membership changes.
+	NoMaturity bool
 	Output     io.Writer `json:"-"` // if set, receives the terminal's output after each line
 }
 
 // Result is a run in which every line finished.
 type Result struct {
-	Transcript realetcd.Transcript
+	Transcript   realetcd.Transcript
+	Measurements []layout.Measurement // of every `lab measure`, like the lab's events
 	// Stall is the longest delay of a timer during the script. A long one is a fault that the script did not ask for.
 	Stall time.Duration
 }

@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"time"
 
+	"quorumlab/internal/layout"
 	"quorumlab/internal/realetcd"
 	"quorumlab/lab/recording"
 )
@@ -34,8 +35,9 @@ type job struct {
 
 // progress is what a sandbox reports after each line.
 type progress struct {
-	Reply realetcd.Reply
-	Stall time.Duration
+	Reply        realetcd.Reply
+	Measurements []layout.Measurement
+	Stall        time.Duration
 }
 
 // Run runs a script in a new sandbox. The program must have called [Init]. It is safe for concurrent use.
@@ -63,6 +65,7 @@ func runIn(ctx context.Context, cloneFlags uintptr, script *realetcd.Script, opt
 	if err := cmd.Start(); err != nil {
 		return nil, fmt.Errorf("%w: creating user, network, mount and PID namespaces: %v", ErrUnavailable, err)
 	}
+	passOnPriority(cmd.Process.Pid)
 	_ = json.NewEncoder(stdin).Encode(job{script, options, namespaces()}) // Wait reports a sandbox that has exited
 	result := collect(stdout, cmp.Or(options.Output, io.Discard))
 	err := cmd.Wait()
@@ -78,6 +81,15 @@ func runIn(ctx context.Context, cloneFlags uintptr, script *realetcd.Script, opt
 	return nil, fmt.Errorf("%s: %w", script.Position(len(result.Transcript)), cmp.Or(context.Cause(ctx), err))
 }
 
+// passOnPriority makes nice(1) apply to a sandbox. Where the kernel groups processes by session, a nice value counts
+// only within the session, and a sandbox has its own. See "The autogroup feature" in sched(7).
+func passOnPriority(pid int) {
+	if priority, err := syscall.Getpriority(syscall.PRIO_PROCESS, 0); err == nil && priority != 20 {
+		nice := fmt.Append(nil, 20-priority)
+		_ = os.WriteFile(fmt.Sprintf("/proc/%d/autogroup", pid), nice, 0) // without autogroups, nothing is needed
+	}
+}
+
 func collect(reports io.Reader, output io.Writer) *Result {
 	result := &Result{}
 	for decoder := json.NewDecoder(reports); ; {
@@ -87,6 +99,7 @@ func collect(reports io.Reader, output io.Writer) *Result {
 		}
 		fmt.Fprint(output, p.Reply.Output)
 		result.Transcript, result.Stall = append(result.Transcript, p.Reply), p.Stall
+		result.Measurements = append(result.Measurements, p.Measurements...)
 	}
 }
 
@@ -127,7 +140,7 @@ func exitOn(err error, code int) {
 }
 
 func (j *job) run(network *network) error {
-	c, err := bootCluster(network, j.Script.World)
+	c, err := bootCluster(network, j.Script.World, !j.Options.NoMaturity)
 	if err != nil {
 		return fmt.Errorf("starting the cluster: %w", err)
 	}
@@ -156,7 +169,7 @@ func (j *job) run(network *network) error {
 				return errors.New("the text ends in the middle of a command")
 			}
 			reply.Unsupported = lab.takeUnsupported()
-			if err := reports.Encode(progress{reply, time.Duration(stall.Load())}); err != nil {
+			if err := reports.Encode(progress{reply, lab.takeMeasurements(), time.Duration(stall.Load())}); err != nil {
 				return err
 			}
 		}

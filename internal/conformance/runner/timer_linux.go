@@ -2,6 +2,7 @@ package runner
 
 import (
 	"os"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -20,14 +21,17 @@ func newPreciseTimer() preciseTimer {
 	return preciseTimer{fd, os.NewFile(uintptr(fd), "timer")}
 }
 
-func (t preciseTimer) sleep(d time.Duration) {
-	if d <= 0 {
-		return
+// lateness adds up how late this sandbox's packets and fsyncs have been, as a time.Duration.
+var lateness atomic.Int64
+
+func (t preciseTimer) sleepUntil(due time.Time) {
+	if d := time.Until(due); d > 0 {
+		exitOn(unix.TimerfdSettime(t.fd, 0, &unix.ItimerSpec{Value: unix.NsecToTimespec(int64(d))}, nil), 1)
+		var expirations [8]byte
+		_, err := t.file.Read(expirations[:])
+		exitOn(err, 1)
 	}
-	exitOn(unix.TimerfdSettime(t.fd, 0, &unix.ItimerSpec{Value: unix.NsecToTimespec(int64(d))}, nil), 1)
-	var expirations [8]byte
-	_, err := t.file.Read(expirations[:])
-	exitOn(err, 1)
+	lateness.Add(int64(time.Since(due)))
 }
 
 func (t preciseTimer) close() { t.file.Close() }
