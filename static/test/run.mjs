@@ -12,6 +12,7 @@
 //   node static/test/run.mjs paging      test/paging.mjs, on the served site
 //   node static/test/run.mjs waiting     test/waiting.mjs, on the served site
 //   node static/test/run.mjs restoring   test/restoring.mjs, on the served site
+//   node static/test/run.mjs layout      test/layout.mjs, on the served site
 //
 // More words select test files, by name without .test.ts or by path. --name PATTERN selects tests in them.
 // Without files, LEVEL=quick or LEVEL=slow runs one level (docs/building.md). JOBS files run at a time.
@@ -248,6 +249,10 @@ function restoring(baseline) {
   return withSite(join(root, "static/test/restoring.mjs"), baseline);
 }
 
+function layout(picture) {
+  return withSite(join(root, "static/test/layout.mjs"), picture);
+}
+
 function waiting(baseline) {
   return withSite(join(root, "static/test/waiting.mjs"), baseline);
 }
@@ -264,7 +269,7 @@ function bench() {
   return 0;
 }
 
-const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting, restoring };
+const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting, restoring, layout };
 
 function parseCommandLine() {
   try {

@@ -67,6 +67,9 @@ type Page struct {
 	OnCall      bool   // the site has the on-call page
 	Package     *Track // see [Built.Package]
 
+	HasLayout bool          // the site has the page that tests layouts
+	Layout    *ConfigLayout // only on that page
+
 	// Of a page that stands in another.
 	Whole string    // the address of what it is a part of
 	Task  *Exercise // nil: there is the lab alone
@@ -334,10 +337,12 @@ func address(lesson *content.Lesson) string { return "/lessons/" + lesson.ID + "
 var pageNames = []string{
 	"home.html", "lesson.html", "lab.html", "exam.html", "embed.html", "references.html", "reference.html",
 	"404.html", "class.html", "licenses.html", catalogTemplate, onCallTemplate, liveTemplate, launchTemplate,
-	reviewTemplate,
+	reviewTemplate, layoutTemplate,
 }
 
-var optionalPages = []string{catalogTemplate, onCallTemplate, liveTemplate, launchTemplate, reviewTemplate}
+var optionalPages = []string{
+	catalogTemplate, onCallTemplate, liveTemplate, launchTemplate, reviewTemplate, layoutTemplate,
+}
 
 // loadTemplates parses the templates, each page with all the parts.
 func (b *builder) loadTemplates() error {
@@ -429,7 +434,7 @@ func (b *builder) addPages() error {
 		})
 	}
 	errs = append(errs, b.addExam(), b.addEmbedded(), b.addReferences(), b.addCatalog(), b.addReview(), b.addLive())
-	errs = append(errs, b.addLaunch())
+	errs = append(errs, b.addLayout(), b.addLaunch())
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
@@ -489,7 +494,7 @@ func (b *builder) addPage(file string, page Page) error {
 	page.Exam, page.OnCall, page.Brand = b.examPage(), b.hasOnCall(), b.brand
 	page.Parts, page.Totals = courseMap(page.Lessons)
 	page.Totals.ExamTasks = len(b.publicExamTasks())
-	page.Root, page.Package = b.root(page.Address), b.packaged
+	page.Root, page.Package, page.HasLayout = b.root(page.Address), b.packaged, b.hasLayout()
 	page.Lang, page.Dir = b.messages.lang, b.messages.dir
 	name := page.Kind + ".html"
 	var out bytes.Buffer

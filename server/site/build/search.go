@@ -42,6 +42,9 @@ func (b *builder) addSearch() error {
 	if b.hasOnCall() {
 		pages = append(pages, b.onCallSearchPage())
 	}
+	if b.hasLayout() {
+		pages = append(pages, b.layoutSearchPage())
+	}
 	for _, r := range b.references {
 		pages = append(pages, searchPage{URL: r.Address(), Kind: "reference", Title: r.Title, Parts: searchParts(r.Summary, r.Page.HTML)})
 	}

@@ -66,6 +66,11 @@ func (m *making) find(name string) string {
 // TypeScript and CSS go through esbuild; anything else is copied.
 func (m *making) bundle() error {
 	scripts, styles, classic, workers := []string{}, []string{}, []string{}, []string{build.WorkerAsset, build.TrialsAsset}
+	// A script that is bundled with the others splits their shared chunks further, which makes every lesson heavier.
+	var separate []string
+	if m.Layout != "" {
+		workers = append(workers, build.LayoutWorkerAsset)
+	}
 	for _, name := range m.names {
 		switch {
 		case name == codeCSS:
@@ -74,6 +79,8 @@ func (m *making) bundle() error {
 			}
 		case m.classic[name]:
 			classic = append(classic, name)
+		case name == build.LayoutScript:
+			separate = append(separate, name)
 		case path.Ext(name) == ".ts":
 			scripts = append(scripts, name)
 		case path.Ext(name) == ".css":
@@ -90,7 +97,8 @@ func (m *making) bundle() error {
 	}
 	return errors.Join(
 		m.esbuild(scripts, api.FormatESModule, api.DefaultTarget), m.esbuild(styles, api.FormatDefault, api.DefaultTarget),
-		m.esbuild(workers, api.FormatIIFE, api.DefaultTarget), m.esbuild(classic, api.FormatIIFE, api.ES5))
+		m.esbuild(workers, api.FormatIIFE, api.DefaultTarget), m.esbuild(classic, api.FormatIIFE, api.ES5),
+		m.esbuild(separate, api.FormatESModule, api.DefaultTarget))
 }
 
 // engines are the browsers that everything is compiled for; a page's classic

@@ -22,6 +22,7 @@ import (
 type Options struct {
 	Root   string // of the repository
 	Lab    string // lab.wasm
+	Layout string // layout.wasm; empty: the site has no page that tests layouts
 	Locale string // language of the site: en, or en-XA, which shows what is not in the catalogue
 
 	// Notices are those of all that is handed on, the npm packages named
@@ -37,7 +38,8 @@ type Options struct {
 func Make(options Options) (*build.Kit, error) {
 	m := &making{Options: options, kit: build.NewKit(options.Locale)}
 	for _, step := range []func() error{
-		m.addLab, m.readMessages, m.readTemplates, m.bundle, m.addOffline, m.addEngine, m.addNotices, m.addPublic,
+		m.addLab, m.addLayout, m.readMessages, m.readTemplates, m.bundle, m.addOffline, m.addEngine, m.addNotices,
+		m.addPublic,
 	} {
 		if err := step(); err != nil {
 			return nil, err
@@ -78,6 +80,21 @@ func (m *making) addLab() error {
 		m.kit.AddPrelude(prelude)
 	}
 	return err
+}
+
+func (m *making) addLayout() error {
+	if m.Layout == "" {
+		return nil
+	}
+	wasm, err := os.ReadFile(m.Layout)
+	if os.IsNotExist(err) {
+		return fmt.Errorf("%s is missing: `make dist/layout.wasm` builds it", m.Layout)
+	}
+	if err != nil {
+		return err
+	}
+	m.kit.AddLayout(wasm)
+	return nil
 }
 
 func (m *making) readMessages() error {

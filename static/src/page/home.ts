@@ -40,6 +40,9 @@ if (outline !== null && document.getElementById("tracks") !== null) {
 const config = document.documentElement.classList.contains("no-lab") ? null : readConfig();
 const hero = config && import("./hero.ts").then(({ Hero }) => new Hero(element("cluster"), config)).catch(() => null);
 
+/** The page that tests layouts downloads the lab itself, and the service worker then takes that copy. */
+const downloaded = element("layout-config") && new Promise((done) => addEventListener("lab-loaded", done));
+
 /** What lessons will need: the lab first, which the cluster runs meanwhile, then all the rest. */
 async function prepare(): Promise<void> {
   const kept = navigator.serviceWorker?.controller != null;
@@ -48,6 +51,7 @@ async function prepare(): Promise<void> {
     return;
   }
   await (await hero)?.wake();
+  await downloaded;
   await keepOffline(false);
 }
 

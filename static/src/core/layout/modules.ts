@@ -1,0 +1,77 @@
+/** The two synchronous steps of testing a layout: a call of layout.wasm, and a part of a trial in lab.wasm. */
+
+import { SESSION } from "../attempt.ts";
+import { Host } from "../host.ts";
+import { MAX_TICKS, type StampedInput, type World } from "../recording.ts";
+import type { Answer, Question } from "./types.ts";
+
+const decoder = new TextDecoder();
+
+/** layout.wasm, which validates a layout, plans its trials and writes the report. It keeps no state between calls. */
+export class Planner {
+  private readonly host: Host;
+
+  constructor(module: WebAssembly.Module) {
+    this.host = new Host(module, { members: 1 }, 0, false);
+    this.host.discard();
+  }
+
+  ask<Q extends Question>(question: Q): Answer<Q> {
+    this.host.inputJson(JSON.stringify(question));
+    return JSON.parse(decoder.decode(this.host.drain()));
+  }
+}
+
+/** A trial as far as it has run. The shell is at a prompt. */
+export interface Run {
+  readonly inputs: readonly StampedInput[];
+  readonly ticks: number;
+  /** The `measure` events so far. */
+  readonly measures: readonly unknown[];
+  /** The state of a checkpoint, if the leg asked for one. */
+  readonly state?: Uint8Array;
+}
+
+/** A part of a trial. */
+export interface Leg {
+  readonly world: World;
+  readonly seed: number;
+  /** A saved run to continue. Without one, the cluster boots. */
+  readonly from?: Run;
+  readonly lines: readonly string[];
+  readonly save: boolean;
+}
+
+/** Types each line at a prompt, and waits for the next. `lab` must export its globals. Throws what Host throws. */
+export function simulate(lab: WebAssembly.Module, { world, seed, from, lines, save }: Leg): Run {
+  const checkpoint = from?.state && { state: from.state, events: new Uint8Array() };
+  const host = new Host(lab, world, seed, false, undefined, checkpoint);
+  const inputs = [...(from?.inputs ?? [])];
+  const measures = [...(from?.measures ?? [])];
+  if (checkpoint === undefined) {
+    runToPrompt(host);
+  }
+  for (const text of lines) {
+    const input = { type: "line", session: SESSION, text } as const;
+    inputs.push([host.ticks, input]);
+    host.input(input);
+    measures.push(...runToPrompt(host));
+  }
+  return { inputs, ticks: host.ticks, measures, ...(save && { state: host.state() }) };
+}
+
+/** Returns the `measure` events on the way. Parsing every event would take a large share of a trial's time. */
+function runToPrompt(host: Host): unknown[] {
+  const measures: unknown[] = [];
+  for (; host.ticks < MAX_TICKS; host.tick()) {
+    const events = host.pendingBytes > 0 ? decoder.decode(host.drain()) : "";
+    if (events.includes('"type":"measure"')) {
+      const lines = events.split("\n").filter((line) => line.includes('"type":"measure"'));
+      measures.push(...lines.map((line) => JSON.parse(line)));
+    }
+    if (events.includes('"type":"prompt"')) {
+      return measures;
+    }
+  }
+  throw new Error("a command did not finish");
+}

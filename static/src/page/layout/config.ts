@@ -1,0 +1,16 @@
+/** What the site builder tells the page, from the JSON in #layout-config. */
+
+import type { LabSource } from "../../core/protocol.ts";
+import { at } from "../site.ts";
+
+export interface LayoutConfig {
+  readonly lab: LabSource;
+  /** layout.wasm. */
+  readonly module: LabSource;
+  readonly worker: string;
+}
+
+export function readConfig(): LayoutConfig {
+  const text = document.getElementById("layout-config")?.textContent ?? "";
+  return JSON.parse(text, (name, value) => (name === "url" || name === "worker" ? at(value) : value));
+}

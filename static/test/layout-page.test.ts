@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import type { Outcome } from "../src/core/layout/loop.ts";
+import type { Layout } from "../src/core/layout/types.ts";
+import { addSite, changeSite, draftOf, layoutOf, removeSite } from "../src/page/layout/draft.ts";
+import { linesOf } from "../src/page/layout/lines.ts";
+
+const layout: Layout = {
+  sites: ["a", "b", "site4"].map((name) => ({ name, members: 1 })),
+  roundTrips: [
+    { between: ["a", "b"], ms: 4 },
+    { between: ["a", "site4"], ms: 80 },
+    { between: ["b", "site4"], ms: 70 },
+    { between: ["site4", "site4"], ms: 0.2 },
+  ],
+  fsyncMs: 2.5,
+  heartbeatMs: 200,
+  electionMs: 2000,
+  seeds: 2,
+};
+const draft = draftOf(layout);
+const trips = (changed: typeof draft) => layoutOf(changed).roundTrips.map(({ between, ms }) => `${between} ${ms}`);
+
+test("the form loses nothing of a layout", () => {
+  assert.deepEqual(layoutOf(draft), layout);
+});
+
+test("round trips follow their sites", () => {
+  assert.deepEqual(trips(removeSite(draft, 0)), ["b,site4 70", "site4,site4 0.2"]);
+  assert.deepEqual(trips(removeSite(changeSite(draft, 2, { name: "c" }), 1)), ["a,c 80", "c,c 0.2"]);
+  assert.deepEqual(trips(removeSite(removeSite(addSite(draft), 2), 1)), ["a,site5 10"]);
+});
+
+test("an empty field does not become a default", () => {
+  assert.equal(layoutOf({ ...draft, fsyncMs: "" }).fsyncMs, 0);
+});
+
+test("a comparison pairs failures by kind, and members in maintenance by their site", () => {
+  const column = (member: string, failures: string[]) => {
+    const report = { members: [{ name: member, site: "b" }], rows: [], failures };
+    return { letter: "", outcome: { report } as unknown as Outcome };
+  };
+  const lines = linesOf([
+    column("m2", ["member m2", "site a", "site a during maintenance of m2"]),
+    column("m3", ["member m2", "member m3", "site a during maintenance of m3"]),
+  ]);
+  assert.deepEqual(
+    lines.slice(1).map(({ failure, cells }) => `${failure}: ${cells}`),
+    [
+      "member m2: pending,pending",
+      "member m3: absent,pending",
+      "site a: pending,absent",
+      "site a during maintenance in b: pending,pending",
+    ],
+  );
+});
