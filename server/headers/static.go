@@ -40,8 +40,8 @@ func rules(files []string) []rule {
 // A test in package site fails if the site's pages need other rules.
 var builtIn = []string{
 	"/404.html", "/class.html", "/index.html", "/exam/index.html", "/exercises/index.html", "/lab/index.html",
-	"/lessons/NAME/index.html", "/licenses/index.html", "/live/index.html", "/on-call/index.html",
-	"/reference/index.html", "/review/index.html",
+	"/layout/index.html", "/lessons/NAME/index.html", "/licenses/index.html", "/live/index.html",
+	"/on-call/index.html", "/reference/index.html", "/review/index.html",
 }
 
 // File is [FileFor] for the built-in site.

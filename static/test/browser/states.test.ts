@@ -1,6 +1,7 @@
 /**
  * The list of states that the site can be in. Each is visited once, and checked for accessibility and layout.
  * Incidents and workshops need their own servers; incident.test.ts and workshop-pages.test.ts have their states.
+ * layout.test.ts has those of a tested layout.
  */
 
 import assert from "node:assert/strict";
@@ -25,6 +26,7 @@ const PAGES = [
   "/lessons/upgrades/",
   "/lab/",
   "/exam/",
+  "/layout/",
 ];
 /** A phone, a tablet, a laptop and a projector. */
 const WIDTHS = [360, 768, 1280, 1920];
@@ -52,6 +54,8 @@ for (const path of PAGES) {
     await page.goto(site + path);
     if ((await page.locator("#lab").count()) > 0) {
       await visit.prompt();
+    } else if (path === "/layout/") {
+      await page.locator(".layout-form").waitFor();
     }
     await isAccessible(page, path);
     for (const width of WIDTHS) {
