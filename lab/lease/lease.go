@@ -37,6 +37,9 @@ var (
 
 // Lessor is one member's leases. It is safe for concurrent use.
 type Lessor struct {
+	// MinTTL is the least TTL that it grants, in seconds. It is TTLMin unless it is set before the first use.
+	MinTTL int64
+
 	mu      sync.Mutex
 	leases  map[int64]*held
 	byKey   map[string]*held
@@ -54,7 +57,7 @@ type held struct {
 
 // New makes a lessor without leases.
 func New() *Lessor {
-	return &Lessor{leases: map[int64]*held{}, byKey: map[string]*held{}, changed: make(chan struct{}, 1)}
+	return &Lessor{MinTTL: TTLMin, leases: map[int64]*held{}, byKey: map[string]*held{}, changed: make(chan struct{}, 1)}
 }
 
 // Lease is a lease as it is replicated.
@@ -117,7 +120,7 @@ func (l *Lessor) Grant(id, ttl int64) (int64, error) {
 	case l.leases[id] != nil:
 		return 0, ErrExists
 	}
-	return l.add(Lease{id, max(ttl, TTLMin)}).ttl, nil
+	return l.add(Lease{id, max(ttl, l.MinTTL)}).ttl, nil
 }
 
 // Has tells whether there is such a lease.

@@ -85,7 +85,7 @@ func (m *Member) answering(ctx context.Context, serializable bool) error {
 
 // Healthy answers a probe of /livez or /readyz without the way over the network.
 func (m *Member) Healthy(path string) bool {
-	ctx, cancel := context.WithTimeout(m.ctx, RequestTimeout)
+	ctx, cancel := context.WithTimeout(m.ctx, m.requestTimeout())
 	defer cancel()
 	_, failed := m.runChecks(ctx, path[1:], checks[path], nil)
 	return !failed && m.ctx.Err() == nil

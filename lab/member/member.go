@@ -175,7 +175,7 @@ func (m *Member) start() error {
 	m.ctx, m.stop = context.WithCancel(context.Background())
 	m.serving.ctx, m.serving.stop = context.WithCancel(m.ctx)
 	m.machine = newMachine(cfg.Name, cfg.Share, m.emit, m.movedTo)
-	m.machine.seen = cfg.Changed
+	m.machine.seen, m.machine.leases.MinTTL = cfg.Changed, m.minLeaseTTL()
 	m.machine.nameOf, m.machine.log = cfg.NameOf, m.Log
 	m.machine.regrouped = m.tellMembership
 	m.machine.tokens.TTL = cmp.Or(time.Duration(cfg.Settings.AuthTokenSeconds)*time.Second, auth.TokenTTL)

@@ -22,6 +22,12 @@ func (m *Member) requestTimeout() time.Duration { return 5*time.Second + 2*m.ele
 // dialTimeout follows ServerConfig.PeerDialTimeout.
 func (m *Member) dialTimeout() time.Duration { return time.Second + m.electionTimeout() }
 
+// minLeaseTTL follows etcdserver.NewServer: one and a half election timeouts, in whole heartbeats, rounded up to seconds.
+func (m *Member) minLeaseTTL() int64 {
+	ticks := m.electionTimeout() / m.heartbeatInterval()
+	return int64((3*ticks/2*m.heartbeatInterval() + time.Second - 1) / time.Second)
+}
+
 // Tune changes the election timeout of the running process, and returns it; 0 is the one that it was started with. It
 // fails for a timeout that is too short for the leader's lease, which raft keeps from its start.
 func (m *Member) Tune(timeout time.Duration) (time.Duration, error) {

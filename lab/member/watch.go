@@ -117,7 +117,7 @@ func (m *Member) leaderless() bool { return m.leaderID() == 0 }
 
 // stopWithoutLeader ends a stream or watch that requires a leader once the member has had none for a while.
 func (m *Member) stopWithoutLeader(ctx context.Context, stop context.CancelCauseFunc) {
-	looks := time.NewTicker(ElectionTimeout)
+	looks := time.NewTicker(m.electionTimeout())
 	defer looks.Stop()
 	for missed := 0; missed < leaderLooks; {
 		select {
