@@ -1,0 +1,80 @@
+title: Tune the timeouts for a stalling disk
+lesson: timeouts-and-disks
+minutes: 10
+level: 3
+version: 2
+cluster:
+  members: 3
+  sites: ["east=1", "west=1", "north=1"]
+  rtt: ["120ms", "east,west=60ms"]
+start: |
+  etcdctl put name John
+  sleep 1
+
+steps:
+  - id: rolled-out
+    title: Run all three members with the same new election timeout
+    until: >
+      (unavailable < 1 or unmet("the cluster has been without a leader for a second, so you must restart the exercise")) and
+      all([m.election_ms != 1000 or unmet(m.name + " still has the default election timeout") for m in members]) and
+      (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
+      leader and all([m.healthy and m.leader == leader for m in members])
+    hints:
+      - The timeout must be longer than the stall. A failover takes up to two timeouts, plus two round trips for the election.
+      - Wait until `etcdctl endpoint health` succeeds, run `lab stop m1` and `lab start m1 --election-timeout=MILLISECONDS`, and repeat for m2 and m3.
+
+  - id: stalled
+    title: Keep the leader while a write to `stall` waits 2.5 s for its disk
+    while: >
+      (outcome("stall") == None or all([m.election_ms > 2500 for m in members]) or
+      unmet("the election timeout is too short: a follower's timer can expire during a stall of 2.5 s")) and
+      leader and (leader.fsync_ms >= 2500 or unmet("a sync on the leader's disk takes less than 2.5 s")) and
+      all([m.healthy for m in members])
+    until: succeeded("put", "stall")
+    points: 2
+    hints:
+      - "`lab disk leader slow 2500ms; etcdctl put stall 1; lab disk all ok`"
+      - If the leader changed, the timeout is too short. Repair the disk, and roll out a longer one.
+    explain: >
+      The leader kept its role, but the write still waited for the disk.
+
+  - id: failed-over
+    title: Kill the leader, and get a new one within 10 seconds
+    until: >
+      fallen and (fallen.why == "killed" or unmet("the last leader that went down was not killed, or is running again")) and
+      leader and (leader.elected_at - fallen_at <= 10 or unmet("the failover took more than 10 seconds")) and
+      (all([m.election_ms <= 4880 for m in members]) or
+      unmet("this failover was lucky: two election timeouts and two round trips are more than 10 seconds"))
+    points: 2
+    hints:
+      - "`lab kill leader; lab until leader`"
+      - A follower can wait for up to twice its election timeout. If that is too long, start the member, and roll out a shorter timeout.
+
+  - id: recovered
+    title: Get all three members healthy, with fast disks and a timeout that meets both requirements
+    until: >
+      len(voters) == 3 and leader and all([m.healthy and m.leader == leader and m.fsync_ms < 10 for m in members]) and
+      (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
+      (all([2500 < m.election_ms and m.election_ms <= 4880 for m in members]) or
+      unmet("the election timeout no longer meets both requirements"))
+    final: true
+    hints:
+      - "`lab disk all ok; lab start all`. A member keeps the flags of its last start."
+
+never:
+  - when: count([not m.up for m in members]) > 1
+    say: Two members were down or still starting at the same time. Restart the exercise.
+    fatal: true
+  - when: sites_changed or fault("latency") > 0
+    say: You changed the network, but the task is to tune etcd for it. Restart the exercise.
+    fatal: true
+  - when: fault("timeouts") > 0
+    say: A real etcd cannot change its timeout while it runs. Restart the exercise, and use the flag.
+    fatal: true
+
+par: {commands: 10}
+
+explain: >
+  The longest stall sets the lower limit of the election timeout, and the failover requirement sets the upper one: here, more than 2500 and at most 4880 ms.
+  A value such as 3600 leaves a margin on both sides, and is more than the ten round trips of etcd's tuning guide. The guide suggests a heartbeat interval
+  near the longest round trip, 120 ms. If no value lies between the two limits, only better storage meets both requirements.

@@ -1,0 +1,11 @@
+# stops at: failed-over
+for m in m1 m2 m3; do
+  until etcdctl endpoint health; do sleep 1; done
+  lab stop $m
+  lab start $m --election-timeout=6000
+done
+until etcdctl endpoint health; do sleep 1; done
+lab disk leader slow 2500ms
+etcdctl put stall 1
+lab disk all ok
+lab kill leader

@@ -1,0 +1,8 @@
+# stops at: rolled-out
+lab site rtt 1ms
+for m in m1 m2 m3; do
+  until etcdctl endpoint health; do sleep 1; done
+  lab stop $m
+  lab start $m --heartbeat-interval=120 --election-timeout=3600
+done
+until etcdctl endpoint health; do sleep 1; done
