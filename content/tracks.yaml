@@ -91,6 +91,8 @@
     - exercise: install-etcd
     - lesson: slow-disks
     - exercise: slow-disk
+    - lesson: timeouts-and-disks
+    - exercise: tune-the-timeouts
     - lesson: space
     - exercise: nospace
     - exercise: defrag-outage
