@@ -20,7 +20,7 @@ const (
 
 // Pages are the addresses of the site that a lesson may link to beside other
 // lessons and the pages to look things up in.
-var Pages = []string{"/", "/lab/", ExamAddress, "/licenses/", "/reference/", "/on-call/", "/etcd-lab.rules.yml"}
+var Pages = []string{"/", "/lab/", ExamAddress, "/licenses/", "/reference/", "/on-call/", "/layout/", "/etcd-lab.rules.yml"}
 
 // AllPages are Pages and the pages to look things up in.
 func AllPages() ([]string, error) {
