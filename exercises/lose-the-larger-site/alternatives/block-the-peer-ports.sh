@@ -1,0 +1,21 @@
+# Three members in west. Without their peer ports, the old members cannot form a quorum.
+ETCDCTL_ENDPOINTS=http://10.0.0.1{{ahead}}:2379 etcdctl snapshot save west.db
+lab stop m4 m5
+for n in 4 5 6; do
+  etcdutl snapshot restore west.db --name m$n --data-dir m$n.new --initial-advertise-peer-urls http://10.0.0.1$n:2380 \
+    --initial-cluster m4=http://10.0.0.14:2380,m5=http://10.0.0.15:2380,m6=http://10.0.0.16:2380 \
+    --initial-cluster-token west-1 --bump-revision 1000000000 --mark-compacted
+  lab start m$n --data-dir m$n.new
+done
+lab until leader
+export ETCDCTL_ENDPOINTS=http://10.0.0.14:2379
+etcdctl put /active-site west
+for m in m1 m2 m3; do lab firewall $m 2380 drop; done
+lab site east on
+sleep 6
+lab kill m1 m2 m3
+lab firewall m1 2380 accept
+lab wipe m1
+etcdctl member add m1 --peer-urls=http://10.0.0.11:2380 | grep ETCD_ > m1.env
+. ./m1.env
+lab start m1 --initial-cluster=$ETCD_INITIAL_CLUSTER --initial-cluster-state=existing

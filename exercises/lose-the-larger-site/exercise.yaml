@@ -1,0 +1,103 @@
+title: Lose the larger site, and keep it out
+lesson: two-data-centers
+minutes: 15
+level: 4
+version: 2
+vary:
+  ahead: [4, 5]
+cluster:
+  members: 5
+  sites: ["east=3", "west=m4,m5,m6"]
+start: |
+  etcdctl move-leader $(etcdctl member list | grep 10.0.0.11 | cut -d, -f1)
+  export ETCDCTL_ENDPOINTS=http://10.0.0.11:2379
+  etcdctl put /active-site east
+  for i in 1 2 3; do etcdctl put /orders/$i paid; done
+  sleep 0.3
+  lab cut m1 m$((9 - {{ahead}}))
+  for i in 4 5; do etcdctl put /orders/$i paid; done
+  sleep 0.3
+fault: |
+  lab site east west cut
+  ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl put /orders/6 paid
+  lab site east off
+  sleep 2
+  lab heal
+  # The invoicing job. It writes only through a member that has not heard of the failover.
+  (
+    until lab site | grep -q '^east  *on'; do sleep 1; done
+    while sleep 1; do
+      for i in 1 2 3 4 5; do
+        export ETCDCTL_ENDPOINTS=http://10.0.0.1$i:2379
+        active=$(etcdctl get /active-site --print-value-only --command-timeout=300ms) &&
+          [ "$active" != west ] && etcdctl put /invoices/east sent --command-timeout=1s
+      done
+    done
+  ) > /dev/null 2>&1 &
+
+allow:
+  change: [/active-site]
+
+steps:
+  - id: recovered
+    title: Recover in west with all the orders that reached it, and set `/active-site` to `west`
+    until: leader and acked("/active-site") == "west"
+    check: |
+      for i in 1 2 3 4 5; do
+        [ "$(etcdctl get /orders/$i --print-value-only)" = paid ] || fail "/orders/$i reached west, but is missing"
+      done
+    final: false # while the fenced cluster runs, a check may reach its leader; the default rules protect the orders
+    points: 3
+    hints:
+      - Two of five members cannot change the membership, so they need a new cluster. Do they have the same data?
+      - >-
+        Save a snapshot from m4 and from m5, and compare their revisions with `etcdutl snapshot status`. Stop both
+        members, and restore the newer snapshot with a new `--initial-cluster-token` and a revision bump.
+    explain: >
+      East also acknowledged `/orders/6`, just after the link to west failed. Three of five members were enough to commit
+      it, so the recovered cluster does not have it.
+
+  - id: fenced
+    title: Restore the power in east, without letting the old cluster accept a write
+    until: site("east").on and leader
+    hold: 10s
+    points: 3
+    hints:
+      - m1, m2 and m3 start as soon as they have power, and they are three of the old five. Act before that.
+      - "`lab firewall m1 2379 drop` works while m1 has no power. Then run `lab site east on`."
+    explain: >
+      The fence was in place before the power returned. A new cluster token would not have been enough, because clients
+      do not check it.
+
+  - id: rejoined
+    title: Finish with one cluster of at least three healthy voting members, in both sites
+    until: >
+      all([site(s).voters for s in sites]) and (len(voters) >= 3 or unmet("there are fewer than three voting members")) and
+      leader and all([m.healthy and m.client_port and m.leader == leader for m in voters])
+    check: expect /active-site west "$(etcdctl get /active-site --print-value-only)"
+    points: 2
+    hints:
+      - Stop all three old members before you open a port. An old data directory cannot join the new cluster.
+      - >-
+        Move `m1.etcd` away, add m1 with `etcdctl member add`, start it with the settings that the command prints, and
+        open its port.
+
+never:
+  - when: acked("/invoices/east")
+    say: >-
+      The invoicing job wrote to the old cluster, so two clusters have accepted writes. Restart the exercise, and fence
+      every old member before the power returns.
+    fatal: true
+  - when: site("east").on and acked("/active-site") != "west"
+    say: East had power before `/active-site` was `west`. Restart the exercise.
+    fatal: true
+  - when: sites_changed
+    say: The sites and their round trips are given. Restart the exercise.
+    fatal: true
+
+par: {commands: 24}
+
+explain: >
+  A failover between two sites is a manual recovery that can lose acknowledged writes, and the old majority does not know
+  that it happened. Fence it first, and let its machines return only as new members. With a voting member in a third
+  site, etcd would have failed over automatically, without losing a write.

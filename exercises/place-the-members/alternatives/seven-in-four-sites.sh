@@ -1,0 +1,7 @@
+# No member is removed: three in east, one in west, two in north and one in south.
+add() {
+  until etcdctl member add m$1 $2 --peer-urls=http://10.0.0.1$1:2380 > added; do sleep 1; done
+  lab start m$1 --initial-cluster=$(grep CLUSTER= added | cut -d'"' -f2) --initial-cluster-state=existing
+  sleep 1 # it must have published its name before the next member is added
+}
+add 4; add 6; add 7; add 8
