@@ -103,6 +103,10 @@
     - exercise: snapshot-restore
     - lesson: disaster
     - exercise: force-new-cluster
+    - lesson: placement
+    - exercise: place-the-members
+    - lesson: two-data-centers
+    - exercise: lose-the-larger-site
     - lesson: corruption
     - exercise: corrupt-member
     - lesson: etcd-upgrades
