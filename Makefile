@@ -185,7 +185,7 @@ dist/real-etcd: FORCE
 	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/ go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
 	@$(CONFORMANCE) build -ldflags=-w -o ../../$@ ./cmd/real-etcd
 
-real-etcd: dist/real-etcd  ## Record new and changed scripts on real etcd; needs Linux (ONLY=elections,scenarios AGAIN=1)
+real-etcd: dist/real-etcd lab  ## Record new and changed scripts on real etcd; needs Linux (ONLY=elections,layouts AGAIN=1)
 	dist/real-etcd record -only '$(ONLY)' $(if $(AGAIN),-again) $(if $(CLUSTERS),-jobs '$(CLUSTERS)')
 
 test-node: test-build  ## Run the TypeScript tests in Node

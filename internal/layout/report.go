@@ -97,7 +97,13 @@ type Accuracy struct {
 	WritableAgree int    `json:"writableAgree"`
 	LatencyError  Error  `json:"latencyError"`
 	PauseError    Error  `json:"pauseError"`
+
+	LatencyGapMs     float64 `json:"latencyGapMs"`     // the median of how much longer a real write took
+	LongLatencyError Error   `json:"longLatencyError"` // of the latencies that the lab puts over LongLatencyMs
 }
+
+// LongLatencyMs separates the latencies in which CPU time is a large part from the others.
+const LongLatencyMs = 10
 
 // Error is a relative error over the compared values.
 type Error struct {
@@ -119,9 +125,11 @@ func measuredAccuracy() *Accuracy {
 		return nil
 	}
 	a.Text = fmt.Sprintf("Compared with real etcd %s on %d layouts, %d of %d rows agreed on whether writes continue. "+
-		"Latencies typically differed by %.0f%% (at most %.0f%%), and median pauses by %.0f%% (at most %.0f%%).",
-		a.Etcd, a.Layouts, a.WritableAgree, a.Rows,
-		100*a.LatencyError.Median, 100*a.LatencyError.Worst, 100*a.PauseError.Median, 100*a.PauseError.Worst)
+		"Median pauses typically differed by %.0f%% (at most %.0f%%), and latencies by %.0f%%. "+
+		"Real writes took about %.1f ms longer, because the lab does not simulate CPU time. "+
+		"Latencies over %d ms were therefore off by at most %.0f%%, but shorter ones by up to %.0f%%.",
+		a.Etcd, a.Layouts, a.WritableAgree, a.Rows, 100*a.PauseError.Median, 100*a.PauseError.Worst,
+		100*a.LatencyError.Median, a.LatencyGapMs, LongLatencyMs, 100*a.LongLatencyError.Worst, 100*a.LatencyError.Worst)
 	return &a
 }
 
