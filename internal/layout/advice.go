@@ -64,17 +64,14 @@ func changeAdvice(c *change) Advice {
 	}
 	goal := map[Kind]string{MemberLoss: "any member", SiteLoss: "any site", Maintenance: "a site during maintenance"}[c.kind]
 	text += fmt.Sprintf("To survive the loss of %s, the smallest change is to %s. ", goal, c.steps())
-	result := c.to.shape()
-	if len(c.to.Sites) == 1 {
-		result += " members"
-	}
+	result := c.to.shape() + " members"
 	if len(c.newSites()) > 0 {
-		result += fmt.Sprintf(", assuming a round trip of %s to a new site", Duration(c.to.roundTrip(0, len(c.to.Sites)-1)))
+		result += " and " + Duration(c.to.roundTrip(0, len(c.to.Sites)-1)) + " to a new site"
 	}
-	if slices.ContainsFunc(c.rows, func(row Row) bool { return !row.Writable }) {
-		text += "The result (" + result + ") keeps a quorum, but with these timeouts it did not elect a leader in the simulation."
+	if c.survived {
+		text += "With " + result + ", the simulated cluster survived the worst such loss."
 	} else {
-		text += "The result (" + result + ") survived in the simulation."
+		text += "With " + result + ", a quorum remains, but these timeouts are too short to elect a leader."
 	}
 	if c.kind == Maintenance {
 		text += " Otherwise, keep maintenance short."

@@ -13,7 +13,7 @@ import (
 type change struct {
 	from, to Layout
 	kind     Kind
-	rows     []Row // the results of its checks
+	survived bool // the result of its check
 }
 
 // stopped returns the simplest failures that stop writes, which are all of one kind, and the row of the first.
@@ -37,7 +37,7 @@ func suggest(r *Report) *change {
 		return nil
 	}
 	kind := failures[0].kind
-	if kind == LinkLoss { // a cut that leaves no quorum means that the loss of either end leaves none
+	if kind != Maintenance && len(r.Layout.Sites) > 1 { // then some site loss stops writes too, and its fix covers both
 		kind = SiteLoss
 	}
 	return smallestChange(r.Layout, kind)
@@ -117,24 +117,10 @@ func (c *change) cost() []float64 {
 	return []float64{float64(steps), float64(len(c.newSites())), float64(1 - size%2), float64(size), distance}
 }
 
-// checks returns the failures that verify the change in the simulation: one of its kind for each site.
-func (c *change) checks() (checks []failure) {
-	seen := map[int]bool{}
-	for _, f := range c.to.failures() {
-		if f.kind != c.kind {
-			continue
-		}
-		var site int
-		if f.kind == MemberLoss {
-			site = f.siteOf(f.member)
-		} else {
-			site = f.sites[0]
-		}
-		if !seen[site] {
-			seen[site], checks = true, append(checks, f)
-		}
-	}
-	return checks
+// check returns the failure that verifies the change in the simulation: the one of its kind that leaves the fewest members.
+func (c *change) check() failure {
+	failures := slices.DeleteFunc(c.to.failures(), func(f failure) bool { return f.kind != c.kind })
+	return slices.MinFunc(failures, func(a, b failure) int { return a.remaining() - b.remaining() })
 }
 
 // steps returns the change as instructions, such as "move 1 member from east to a new site".

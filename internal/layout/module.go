@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// request is an input of layout.wasm. docs/layouts.md lists the types.
+// request is an input of layout.wasm.
 type request struct {
 	Type    string          `json:"type"`
 	Link    string          `json:"link"`

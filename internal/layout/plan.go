@@ -89,9 +89,10 @@ func Test(l Layout, results [][]Measurement) (*Progress, error) {
 
 	fix := suggest(report)
 	if fix != nil {
-		if fix.rows, err = t.batch(fix.checks(), failure.worstTrial); err != nil || len(t.Trials) > 0 {
+		if rows, err = t.batch([]failure{fix.check()}, failure.worstTrial); len(rows) == 0 {
 			return &t.Progress, err
 		}
+		fix.survived = rows[0].Writable
 	}
 	report.Advice, report.Complete = advise(report, fix), true
 	return &t.Progress, nil
@@ -140,8 +141,12 @@ func (t *test) batch(failures []failure, plan func(failure) []Trial) ([]Row, err
 // seed. The other cases take the seeds in turn, until each seed has been used.
 func (f failure) trials() (trials []Trial) {
 	leaders, turn := f.leaders(), 0
+	if !f.keepsQuorum() { // each trial takes the whole wait, so only the leader's best and worst locations get one
+		slices.SortStableFunc(leaders, f.byReach)
+		return []Trial{f.trial(leaders[len(leaders)-1], 0), f.trial(leaders[0], 1%f.Seeds)}[:min(2, len(leaders)*f.Seeds)]
+	}
 	for _, leader := range leaders {
-		if f.keepsQuorum() && f.reach(leader) < f.quorum() {
+		if f.reach(leader) < f.quorum() {
 			for seed := range f.Seeds {
 				trials = append(trials, f.trial(leader, seed))
 			}
@@ -159,8 +164,10 @@ func (f failure) trials() (trials []Trial) {
 
 // worstTrial is a single trial, with the leader where the failure isolates it most.
 func (f failure) worstTrial() []Trial {
-	return []Trial{f.trial(slices.MinFunc(f.leaders(), func(a, b int) int { return f.reach(a) - f.reach(b) }), 0)}
+	return []Trial{f.trial(slices.MinFunc(f.leaders(), f.byReach), 0)}
 }
+
+func (f failure) byReach(a, b int) int { return f.reach(a) - f.reach(b) }
 
 func (f failure) trial(leader, seed int) Trial {
 	timeout := ""

@@ -19,7 +19,7 @@ var measureVerb = &verb{
 	args: "[--leader MEMBER] [--timeout DURATION]",
 	does: "measure whether, how soon and how fast each site can write",
 	more: `A client in each site writes the key measure through that site's members. A write that is forwarded to a dead leader is lost,
-so the client keeps sending new ones. WAIT is the time until one is acknowledged. LATENCY is the median of three more.
+so the client keeps sending new ones. WAIT is the time until one is acknowledged. LATENCY is that of the writes that follow it.
 Once one site has written, the others have 30% of the timeout left at most. The exit status is 1 if no site can write.`,
 	examples: []string{"lab measure", "lab measure --leader m1", "lab site east off; lab measure"},
 	flags: func(f *pflag.FlagSet) {
@@ -40,6 +40,7 @@ type probe struct {
 	event.Event          // the result
 	members     []string // those that are running
 	puts        []putter // one for each of them
+	first       int64    // microseconds that the first acknowledged write took
 }
 
 func (c *call) measure() error {
@@ -121,12 +122,21 @@ func (c *call) probes() (probes []*probe) {
 	return probes
 }
 
-// awaitWrites sends overlapping writes until each site has one acknowledged, and sets At and Member. The interval
-// grows with the wait, which keeps the error of a long wait within 5% and bounds the number of writes.
+// probeInterval returns the time until the next write, which bounds the error of a wait. A timeout is about ten election
+// timeouts, so writes are sparse until an election can have ended, and then keep that error within 5%.
+func probeInterval(waited, timeout time.Duration) time.Duration {
+	if waited < timeout*8/100 {
+		return timeout / 50
+	}
+	return max(timeout/200, waited/20)
+}
+
+// awaitWrites sends overlapping writes until each site has one acknowledged, and sets At, Member and first.
 func (c *call) awaitWrites(probes []*probe, timeout time.Duration) {
 	type ack struct {
 		probe  *probe
 		member string
+		sent   time.Time
 	}
 	ctx, cancel := context.WithTimeout(c.Ctx, timeout)
 	defer cancel()
@@ -138,32 +148,35 @@ func (c *call) awaitWrites(probes []*probe, timeout time.Duration) {
 			return
 		case <-next:
 			for _, p := range waiting {
-				i := round % len(p.puts)
+				i, sent := round%len(p.puts), c.Now()
 				go func() {
 					if p.puts[i](ctx, "measure", p.members[i]) == nil {
 						select {
-						case acks <- ack{p, p.members[i]}:
+						case acks <- ack{p, p.members[i], sent}:
 						case <-ctx.Done():
 						}
 					}
 				}()
 			}
 			round++
-			next = time.After(max(timeout/200, c.Now().Sub(begin)/20))
+			next = time.After(probeInterval(c.Now().Sub(begin), timeout))
 		case a := <-acks:
 			if i := slices.Index(waiting, a.probe); i >= 0 {
 				waiting = slices.Delete(waiting, i, i+1)
 				a.probe.Member, a.probe.At = a.member, c.Now().Sub(begin).Microseconds()
+				a.probe.first = c.Now().Sub(a.sent).Microseconds()
 				defer time.AfterFunc(timeout*3/10, cancel).Stop() // there is a leader, so the others need no election
 			}
 		}
 	}
 }
 
-// timeWrites sets the latency and OK, unless a write fails.
+// timeWrites sets the latency and OK, unless a write fails. It takes the median of three writes, but stops as soon as
+// one takes as long as the one before: without jitter or a backlog, the rest would too.
 func (c *call) timeWrites(p *probe, timeout time.Duration) {
-	var took [3]int64
-	for i := range took {
+	const sameMicros = 250 // the first write also opened the connection
+	var took []int64
+	for previous := p.first; len(took) < 3; {
 		ctx, cancel := context.WithTimeout(c.Ctx, timeout)
 		begin := c.Now()
 		err := p.puts[slices.Index(p.members, p.Member)](ctx, "measure", p.Member)
@@ -171,10 +184,14 @@ func (c *call) timeWrites(p *probe, timeout time.Duration) {
 		if err != nil {
 			return
 		}
-		took[i] = c.Now().Sub(begin).Microseconds()
+		latest := c.Now().Sub(begin).Microseconds()
+		if took = append(took, latest); max(latest-previous, previous-latest) <= sameMicros {
+			break
+		}
+		previous = latest
 	}
-	slices.Sort(took[:])
-	p.OK, p.LatencyMicros = true, took[1]
+	slices.Sort(took)
+	p.OK, p.LatencyMicros = true, took[len(took)/2]
 }
 
 func (c *call) reportProbes(probes []*probe) error {

@@ -29,6 +29,7 @@ type Run struct {
 	ctx      context.Context
 	options  Options
 	linear   *linear
+	spare    region // zeroed memory for the next instance
 	instance api.Module
 	exports  struct{ buffer, boot, input, tick api.Function }
 	boot     []byte // the world as it was booted
@@ -120,6 +121,7 @@ const maxEpochSeconds = 9_223_372_036 - 2*86_400
 
 func (r *Run) instantiate() error {
 	r.linear = &linear{limit: cmp.Or(r.options.MemoryLimitBytes, DefaultMemoryLimitBytes), budget: r.options.Memory}
+	r.linear.region, r.spare = r.spare, region{}
 	ctx := experimental.WithMemoryAllocator(r.ctx, r.linear)
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
 	instance, err := r.module.runtime.InstantiateModule(ctx, r.module.compiled, config)

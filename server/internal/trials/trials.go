@@ -2,20 +2,17 @@
 package trials
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"sync"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/internal/layout"
-	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
-	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
 
@@ -25,14 +22,8 @@ type Runner struct {
 	Jobs     int                   // trials that run concurrently
 	Progress func(done, total int) // optional; calls do not overlap
 
-	mu     sync.Mutex
-	states map[string]func() (*state, error) // by world, seed and the lines typed so far
-}
-
-// state is a checkpoint at a prompt, with the measurements before it.
-type state struct {
-	bytes    []byte
-	measured []layout.Measurement
+	mu    sync.Mutex
+	boots sync.Map // of func() (*checkpoint, error), by world and seed
 }
 
 // Test returns the report for a layout. The error for an invalid one is [layout.Problems].
@@ -54,140 +45,80 @@ func (r *Runner) Test(ctx context.Context, l layout.Layout) (*layout.Report, err
 	}
 }
 
-// Run returns the measurements of some trials, in their order.
-func (r *Runner) Run(ctx context.Context, trials []layout.Trial) ([][]layout.Measurement, error) {
-	return r.batch(ctx, &layout.Progress{Trials: trials, Total: len(trials)})
-}
-
 func (r *Runner) batch(ctx context.Context, p *layout.Progress) ([][]layout.Measurement, error) {
 	results := make([][]layout.Measurement, len(p.Trials))
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(max(1, r.Jobs))
-	for i, trial := range p.Trials {
-		group.Go(func() (err error) {
-			if results[i], err = r.run(ctx, trial); err != nil {
-				return fmt.Errorf("%s, seed %d: %w", trial.Failure, trial.Seed, err)
-			}
-			r.mu.Lock()
-			defer r.mu.Unlock()
-			if p.Done++; r.Progress != nil {
-				r.Progress(p.Done, p.Total)
+	groups := groupByStart(p.Trials)
+	queue := make(chan []int, len(groups))
+	for _, group := range groups {
+		queue <- group
+	}
+	close(queue)
+	workers, ctx := errgroup.WithContext(ctx)
+	for range min(max(1, r.Jobs), len(groups)) {
+		workers.Go(func() error {
+			s := &session{ctx: ctx, module: r.Module}
+			defer s.close()
+			for group := range queue {
+				if err := r.runGroup(s, p, group, results); err != nil {
+					return err
+				}
 			}
 			return nil
 		})
 	}
-	return results, group.Wait()
+	return results, workers.Wait()
 }
 
-// run continues from the checkpoint after a trial's first line, which many trials share.
-func (r *Runner) run(ctx context.Context, trial layout.Trial) ([]layout.Measurement, error) {
-	from, err := r.after(ctx, trial, 1)
-	if err != nil {
-		return nil, err
+// groupByStart returns the indexes of the trials that share a world, a seed and a first line. The largest group is
+// first, so that the workers finish together.
+func groupByStart(trials []layout.Trial) (groups [][]int) {
+	index := map[string]int{}
+	for i, trial := range trials {
+		key := bootKey(trial) + trial.Lines[0]
+		if _, ok := index[key]; !ok {
+			index[key], groups = len(groups), append(groups, nil)
+		}
+		groups[index[key]] = append(groups[index[key]], i)
 	}
-	if len(trial.Lines) == 1 {
-		return from.measured, nil
-	}
-	s, err := r.play(ctx, trial, from, trial.Lines[1:])
-	if err != nil {
-		return nil, err
-	}
-	return s.measured, s.run.Close()
+	slices.SortStableFunc(groups, func(a, b []int) int { return len(b) - len(a) })
+	return groups
 }
 
-// after returns the checkpoint after some lines of a trial. Only the first caller simulates it.
-func (r *Runner) after(ctx context.Context, trial layout.Trial, lines int) (*state, error) {
-	key, _ := json.Marshal([]any{trial.World, trial.Seed, trial.Lines[:lines]}) // plain data
-	r.mu.Lock()
-	if r.states == nil {
-		r.states = map[string]func() (*state, error){}
-	}
-	get := r.states[string(key)]
-	if get == nil {
-		get = sync.OnceValues(func() (*state, error) { return r.save(ctx, trial, lines) })
-		r.states[string(key)] = get
-	}
-	r.mu.Unlock()
-	return get()
+func bootKey(trial layout.Trial) string {
+	key, _ := json.Marshal([]any{trial.World, trial.Seed}) // plain data
+	return string(key)
 }
 
-func (r *Runner) save(ctx context.Context, trial layout.Trial, lines int) (from *state, err error) {
-	if lines > 0 {
-		if from, err = r.after(ctx, trial, 0); err != nil {
-			return nil, err
+// runGroup simulates the first line once, and continues from there for each trial.
+func (r *Runner) runGroup(s *session, p *layout.Progress, group []int, results [][]layout.Measurement) error {
+	first := p.Trials[group[0]]
+	boot, _ := r.boots.LoadOrStore(bootKey(first), sync.OnceValues(func() (*checkpoint, error) { return s.boot(first) }))
+	from, err := boot.(func() (*checkpoint, error))()
+	typed := 0
+	if err == nil && len(group) > 1 {
+		if typed, err = 1, s.play(from, first.Lines[:1]); err == nil {
+			from, err = s.save(first)
 		}
 	}
-	s, err := r.play(ctx, trial, from, trial.Lines[:lines])
-	if err != nil {
-		return nil, err
-	}
-	defer s.run.Close()
-	var saved bytes.Buffer
-	err = s.run.WriteState(&saved)
-	return &state{saved.Bytes(), s.measured}, err
-}
-
-// session is a run with what its events have shown so far.
-type session struct {
-	run      *host.Run
-	prompt   bool
-	measured []layout.Measurement
-}
-
-// play restores a checkpoint, or boots if there is none, and types lines at the same ticks as a [play.Player].
-func (r *Runner) play(ctx context.Context, trial layout.Trial, from *state, lines []string) (s *session, err error) {
-	s = &session{}
-	if options := (host.Options{OnEvent: s.see}); from == nil {
-		s.run, err = r.Module.Start(ctx, trial.World, trial.Seed, options)
-	} else {
-		s.prompt, s.measured = true, append(s.measured, from.measured...)
-		s.run, err = r.Module.Restore(ctx, trial.World, trial.Seed, bytes.NewReader(from.bytes), options)
-	}
-	if err != nil {
-		return nil, err
-	}
-	err = s.awaitPrompt()
-	for _, line := range lines {
+	for _, i := range group {
+		trial := p.Trials[i]
 		if err == nil {
-			err = s.line(line)
+			err = s.play(from, trial.Lines[typed:])
 		}
-	}
-	if err != nil {
-		s.run.Close()
-	}
-	return s, err
-}
-
-func (s *session) line(text string) error {
-	input, _ := json.Marshal(map[string]any{"type": "line", "session": 1, "text": text})
-	s.prompt = false
-	if err := s.run.Input(input); err != nil {
-		return err
-	}
-	return s.awaitPrompt()
-}
-
-func (s *session) awaitPrompt() error {
-	for !s.prompt {
-		if s.run.Ticks() >= recording.MaxTicks {
-			return fmt.Errorf("the trial did not finish within %v of simulated time", patience)
+		if err != nil {
+			return fmt.Errorf("%s, seed %d: %w", trial.Failure, trial.Seed, err)
 		}
-		if err := s.run.Tick(); err != nil {
-			return err
-		}
+		results[i] = s.measured
+		r.count(p)
 	}
 	return nil
 }
 
-const patience = recording.MaxTicks * recording.TickMicros * time.Microsecond
-
-var prompts, measures = judge.Types(event.Prompt), judge.Types(event.Measure)
-
-func (s *session) see(line []byte) {
-	if judge.Is(line, prompts) {
-		s.prompt = true
-	} else if m := (layout.Measurement{}); judge.Is(line, measures) && json.Unmarshal(line, &m) == nil {
-		s.measured = append(s.measured, m)
+func (r *Runner) count(p *layout.Progress) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if p.Done++; r.Progress != nil {
+		r.Progress(p.Done, p.Total)
 	}
 }
 

@@ -1,0 +1,176 @@
+package layout
+
+import (
+	"encoding/json"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// PlannedTrials returns the trials of every failure, for the tests that simulate.
+func PlannedTrials(l Layout) (trials []Trial) {
+	for _, f := range l.failures() {
+		trials = append(trials, f.trials()...)
+	}
+	return trials
+}
+
+func parse(t *testing.T, link string) Layout {
+	t.Helper()
+	l, err := Parse(link)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l
+}
+
+func TestErrorsNameTheValue(t *testing.T) {
+	for link, want := range map[string]string{
+		"":                                    "--site: a layout needs at least one site",
+		"site=a":                              "--site a: expected a name and a number",
+		"site=a=0":                            "--site a=0: a site must have 1 to 9 members",
+		"site=a=-1":                           "--site a=-1: a site must have",
+		"site=a=5&site=b=5":                   "--site b=5: the sites have 10 members",
+		"site=a=1&site=a=2":                   "--site a=2: there is already a site named a",
+		"site=A%20b=1":                        `"A b" is not a site name`,
+		"site=off=1":                          `"off" is an action`,
+		"site=a=1&rtt=a,mars=4ms":             `--rtt a,mars=4ms: there is no site "mars"`,
+		"site=a=1&rtt=a=4ms":                  "--rtt a=4ms: a round trip is between exactly two sites",
+		"site=a=1&rtt=80":                     `--rtt 80: "80" is not a duration`,
+		"site=a=1&rtt=-4ms":                   "--rtt -4ms: a round trip must be from",
+		"site=a=1&rtt=1ms&rtt=2ms":            "--rtt 2ms: this round trip is given twice",
+		"preset=tiebreaker&rtt=east,west=0ms": "--rtt east,west=0ms: a round trip must be from",
+		"site=a=1&fsync=0s":                   "--fsync 0ms: the fsync time must be",
+		"site=a=1&heartbeat-interval=0":       "--heartbeat-interval 0: ",
+		"site=a=1&heartbeat-interval=201":     "--election-timeout 1000: etcd refuses an election timeout below 1005 ms",
+		"site=a=1&election-timeout=50001":     "--election-timeout 50001: ",
+		"site=a=1&seeds=0":                    "--seeds 0: ",
+		"site=a=1&color=red":                  `"color" is not a setting`,
+		"preset=moon":                         `there is no preset "moon"`,
+		"preset=one-site&site=a=1":            "--site a=1: cannot be combined with a preset",
+	} {
+		if _, err := Parse(link); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", link, err, want)
+		}
+	}
+}
+
+func TestModuleNamesEveryInvalidField(t *testing.T) {
+	line, ok := Respond([]byte(`{"type":"test","layout":{"sites":[{"name":"a","members":1},{"name":"a"}],"roundTrips":[{"ms":0}],"seeds":0}}`))
+	var got struct{ Problems Problems }
+	if err := json.Unmarshal(line, &got); err != nil || ok {
+		t.Fatalf("%v, %v: %s", ok, err, line)
+	}
+	var fields []string
+	for _, p := range got.Problems {
+		fields = append(fields, p.Field)
+	}
+	if want := []string{"sites.1.name", "sites.1.members", "roundTrips.0", "seeds"}; !slices.Equal(fields, want) {
+		t.Errorf("got %v, want %v", fields, want)
+	}
+	for _, request := range []string{`{`, `{"type":"test"}`, `{"type":"parse","link":"site=%"}`, `{"type":"test","layout":{"sites":[{"name":"a","members":1}]},"results":[[],[],[]]}`} {
+		if line, ok := Respond([]byte(request)); ok || !strings.HasPrefix(string(line), `{"t":0,"type":"error"`) {
+			t.Errorf("%s: %s", request, line)
+		}
+	}
+}
+
+func TestLinksKeepTheLayout(t *testing.T) {
+	layouts := []Layout{parse(t, "site=a=2&site=b=1&rtt=a,a=1.25ms&fsync=500us&heartbeat-interval=1s&election-timeout=5000&seeds=20")}
+	for _, preset := range Presets() {
+		layouts = append(layouts, preset.Layout)
+	}
+	for _, l := range layouts {
+		if got := parse(t, l.Link()); !reflect.DeepEqual(got, l) {
+			t.Errorf("%s: got %v, want %v", l.Link(), got, l)
+		}
+		if world := l.world(); world.Check() != nil {
+			t.Errorf("%s: %v", l.Link(), world.Check())
+		}
+	}
+	if got := parse(t, "preset=tiebreaker&rtt=west,east=9ms").Link(); !strings.HasSuffix(got, "&rtt=80ms&rtt=east,west=9ms") {
+		t.Errorf("overriding one round trip of a preset gives %s", got)
+	}
+}
+
+func TestSmallestChange(t *testing.T) {
+	for _, test := range []struct {
+		link string
+		kind Kind
+		want string
+	}{
+		{"site=a=2", MemberLoss, "add 1 member in a"},
+		{"site=a=1&site=b=1", SiteLoss, "add 1 member in a new site (site-3)"},
+		{"site=a=3", SiteLoss, "move 1 member from a to a new site (site-2) and move 1 member from a to a new site (site-3)"},
+		{"site=a=2&site=site-3=2", SiteLoss, "add 1 member in a new site (site-4)"},
+		{"site=a=3&site=b=2", SiteLoss, "move 1 member from a to a new site (site-3)"},
+		{"site=a=3&site=b=1&site=c=1&rtt=a,c=2ms", SiteLoss, "move 1 member from a to c"},
+		{"site=a=2&site=b=2&site=c=1", Maintenance, "add 2 members in a new site (site-4)"},
+		{"site=a=3&site=b=3&site=c=2", Maintenance, "add 1 member in c"},
+	} {
+		if got := smallestChange(parse(t, test.link), test.kind).steps(); got != test.want {
+			t.Errorf("%s, %s: got %q, want %q", test.link, test.kind, got, test.want)
+		}
+	}
+}
+
+func TestEveryLayoutHasAChangeThatKeepsAQuorum(t *testing.T) {
+	var visit func(sizes []int, total int)
+	visit = func(sizes []int, total int) {
+		for n := 1; total+n <= 9 && (sizes == nil || n <= sizes[len(sizes)-1]); n++ {
+			visit(append(slices.Clone(sizes), n), total+n)
+		}
+		if sizes == nil {
+			return
+		}
+		l := Default().resized(sizes).complete()
+		i := slices.IndexFunc(l.failures(), func(f failure) bool { return !f.keepsQuorum() })
+		if i < 0 {
+			return
+		}
+		c := smallestChange(l, l.failures()[i].kind)
+		if err := c.to.Check(); err != nil || !c.check().keepsQuorum() || c.steps() == "" {
+			t.Errorf("%s becomes %s: %v", l.shape(), c.to.shape(), err)
+		}
+	}
+	visit(nil, 0)
+}
+
+func TestTimeoutAdvice(t *testing.T) {
+	for flags, want := range map[string]string{
+		"rtt=2ms":                             "Keep --heartbeat-interval=100 --election-timeout=1000",
+		"rtt=100ms":                           "Keep --heartbeat-interval=100 --election-timeout=1000",
+		"rtt=135ms":                           "Set --heartbeat-interval=140 --election-timeout=1400",
+		"rtt=300ms&election-timeout=3000":     "Set --heartbeat-interval=300 --election-timeout=3000",
+		"rtt=2ms&election-timeout=5000":       "Set --heartbeat-interval=100 --election-timeout=1000",
+		"rtt=2ms&heartbeat-interval=200":      "Set --heartbeat-interval=100 --election-timeout=1000",
+		"rtt=2ms&fsync=250ms":                 "Set --heartbeat-interval=100 --election-timeout=2500",
+		"rtt=2ms&election-timeout=500":        "Keep --heartbeat-interval=100 --election-timeout=500",
+		"rtt=5s&heartbeat-interval=1&seeds=1": "Set --heartbeat-interval=5000 --election-timeout=50000",
+	} {
+		a := timeoutAdvice(parse(t, "site=a=1&site=b=1&"+flags))
+		if !strings.Contains(a.Text, want) {
+			t.Errorf("%s: got %q, want %q", flags, a.Text, want)
+		}
+		if a.Layout != nil && (a.Layout.Check() != nil || timeoutAdvice(*a.Layout).Layout != nil) {
+			t.Errorf("%s: the suggested timeouts are invalid, or need tuning again", flags)
+		}
+	}
+}
+
+func TestPauseIgnoresTrialsWithoutAnElection(t *testing.T) {
+	l := parse(t, "site=a=3")
+	trial := func(before, after string, waitMicros int64) []Measurement {
+		return []Measurement{{OK: true, Leader: before}, {OK: true, Leader: after, WaitMicros: waitMicros}}
+	}
+	row, err := Summarize(l, "member m1", []Trial{{Seed: 1}, {Seed: 2}, {Seed: 3}, {Seed: 4}, {Seed: 5}}, [][]Measurement{
+		trial("m1", "m2", 1900e3), trial("m2", "m2", 5e3), trial("m1", "m3", 1300e3), trial("m3", "m3", 5e3), trial("m1", "m2", 1100e3),
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if *row.Pause != (Pause{1300, 1900}) || row.Run.Seed != 3 || len(row.Cases) != 2 || *row.Cases[1].Pause != (Pause{}) {
+		t.Errorf("got %+v with a pause of %v", row, row.Pause)
+	}
+}
