@@ -36,6 +36,7 @@ func checks(l limits) []check {
 	return []check{
 		{"why", 0, proving + "-run 'TestWhyNames|TestWhyFinds' ./lab ./wasm"},
 		{"faults", 0, proving + "-run TestMembersConvergeAfterRandomFaults ./lab"},
+		{"sites", 0, proving + "-run TestSiteLossesFollowQuorumArithmetic ./internal/layout"},
 		{"terms", 0, proving + "-run 'TestRandomTerms|TestRandomSealedExams' ./server/internal/workshop/web"},
 		{"node", 1, "PROVE=1 node static/test/run.mjs node releases prelude"},
 		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
