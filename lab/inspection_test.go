@@ -165,6 +165,8 @@ func TestChecksInspectMachines(t *testing.T) {
 			t.Error("a firewall rule did not make the check stale")
 		}
 		w.check(`apiserver_members controlplane-1`, "cannot use its endpoint https://10.0.0.13:2379")
+		w.learner(`ssh etcd-3 iptables -I INPUT -s 192.0.2.0/24 -j ACCEPT`)
+		w.check(`nc -z -s 192.0.2.9 etcd-3 2379; nc -z -s 192.0.3.9 etcd-3 2379 || fail blocked`, "blocked")
 		w.learner(`ssh etcd-3 'iptables -F; sed -i "/LISTEN_CLIENT/s#https://127#http://127#" /etc/etcd/etcd.env
 			systemctl restart etcd'; sleep 3`)
 		w.check(`fail "$(anonymous_urls)"`, "http://127.0.0.1:2379 on etcd-3")

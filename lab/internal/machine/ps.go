@@ -49,24 +49,3 @@ func (m *Machine) ps(p *shell.Process) int {
 	p.Notice(estimatedUsage)
 	return 0
 }
-
-// ss is ss and netstat -tlnp: who listens on this machine.
-func (m *Machine) ss(p *shell.Process) int {
-	if !strings.ContainsAny(strings.Join(p.Args[1:], ""), "la") {
-		p.Fail("the lab does not simulate the list of connections, and shows the listening sockets")
-	}
-	format := "%-7s%-7d%-7d%21s%18s %s\n"
-	fmt.Fprintf(p.Stdout, "%-7s%-7s%-7s%21s%18s %s\n", "State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process")
-	fmt.Fprintf(p.Stdout, format, "LISTEN", 0, 128, "0.0.0.0:22", "0.0.0.0:*", `users:(("sshd",pid=612,fd=3))`)
-	for _, one := range m.Processes() {
-		name := one.Name
-		listening := m.Fleet.programs[name].Listening
-		if listening == nil {
-			continue
-		}
-		for i, at := range listening(m) {
-			fmt.Fprintf(p.Stdout, format, "LISTEN", 0, 4096, at, "0.0.0.0:*", fmt.Sprintf("users:((%q,pid=%d,fd=%d))", name, one.PID, 3+i))
-		}
-	}
-	return 0
-}

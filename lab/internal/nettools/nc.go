@@ -25,10 +25,11 @@ const (
 	connectTimeout = 127 * time.Second
 )
 
-// Netcat is the nc command. In a check script, nc -z answers without sending packets or waiting.
+// Netcat is the nc command. In a check script, nc -z answers without sending packets or waiting, and -s can name
+// any source address.
 func (s *Stack) Netcat(p *shell.Process) int {
 	instant := p.FS.IsReadOnly()
-	given, args, err := options.Parse(p.Args[1:], "z", "v", "n", "4", "l", "k", "h,help", "w=", "p=")
+	given, args, err := options.Parse(p.Args[1:], "z", "v", "n", "4", "l", "k", "h,help", "w=", "p=", "s=")
 	if err != nil {
 		return p.Fail("%v (the lab does not simulate other options)\n%s", err, ncUsage)
 	}
@@ -38,6 +39,8 @@ func (s *Stack) Netcat(p *shell.Process) int {
 		return p.Fail("timeout invalid: %s", given["w"])
 	case instant && (!given.Has("z") || given.Has("l")):
 		return p.Fail("only -z is available in checks")
+	case given.Has("s") && !instant:
+		return report(p, notSimulated("-s"))
 	case given.Has("l"):
 		return s.listen(p, given, args)
 	case given.Has("p"):
@@ -64,7 +67,7 @@ func (s *Stack) Netcat(p *shell.Process) int {
 			return p.Fail("port number invalid: %s", ports)
 		}
 		for port := first; port <= last && p.Ctx.Err() == nil; port++ {
-			conn, err := s.connect(p.Ctx, ip, port, cmp.Or(timeout, connectTimeout), instant)
+			conn, err := s.connect(p.Ctx, given["s"], ip, port, cmp.Or(timeout, connectTimeout), instant)
 			if err != nil {
 				problem := "failed: " + err.Error()
 				if err == errTimedOut && timeout > 0 {
@@ -94,7 +97,7 @@ func (s *Stack) Connect(ctx context.Context, name, port string) (io.ReadWriteClo
 	if !known || err != nil {
 		return nil, errors.New("Name or service not known")
 	}
-	return s.connect(ctx, ip, int(number), connectTimeout, false)
+	return s.connect(ctx, "", ip, int(number), connectTimeout, false)
 }
 
 // silentConn is a connection whose protocol the lab does not simulate. It discards writes and has nothing to read.
@@ -104,11 +107,11 @@ func (silentConn) Read([]byte) (int, error)    { return 0, io.EOF }
 func (silentConn) Write(p []byte) (int, error) { return len(p), nil }
 func (silentConn) Close() error                { return nil }
 
-// connect dials a port. If instant is set, it only predicts the outcome.
+// connect dials a port. If instant is set, it only predicts the outcome, for the source address if there is one.
 func (s *Stack) connect(
-	ctx context.Context, ip string, port int, timeout time.Duration, instant bool,
+	ctx context.Context, source, ip string, port int, timeout time.Duration, instant bool,
 ) (io.ReadWriteCloser, error) {
-	switch reachable, listening := s.host.Probe(ip, port); {
+	switch reachable, listening := s.host.ProbeFrom(source, ip, port); {
 	case instant && listening, reachable && !listening && s.implicit(ip, port):
 		return silentConn{}, nil
 	case instant:
