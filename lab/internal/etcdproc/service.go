@@ -100,8 +100,8 @@ func (rt *Runtime) useLabDefaults(s *service) {
 	s.orDefault("initial-advertise-peer-urls", &s.AdvertisePeerURLs, n.urls.Peer)
 	s.orDefault("initial-cluster", &s.InitialCluster, rt.foundingText())
 	if rt.config.Secure() {
-		useLabCertificate(&s.Client, rt.shown().Server)
-		useLabCertificate(&s.Peer, rt.shown().Peer)
+		s.useLabCertificate(&s.Client, "", rt.shown().Server)
+		s.useLabCertificate(&s.Peer, "peer-", rt.shown().Peer)
 	}
 }
 

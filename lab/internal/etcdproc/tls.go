@@ -51,13 +51,15 @@ func (rt *Runtime) makeCertificates() {
 	}
 }
 
-// useLabCertificate completes the settings of a port with a certificate from the certs directory.
-func useLabCertificate(port *etcdconfig.TLS, name string) {
+// useLabCertificate completes the settings of a port with a certificate from the certs directory. Flags that
+// are set keep their value, even an empty one, so that the check of certificates can be turned off.
+func (s *service) useLabCertificate(port *etcdconfig.TLS, flagPrefix, name string) {
 	if port.CertFile == "" && port.KeyFile == "" && !port.Auto {
 		port.CertFile, port.KeyFile = path.Join(certs, name+".crt"), path.Join(certs, name+".key")
 	}
-	if port.TrustedCAFile == "" {
-		port.TrustedCAFile, port.ClientCertAuth = path.Join(certs, "ca.crt"), true
+	if _, given := s.Given[flagPrefix+"trusted-ca-file"]; !given {
+		port.TrustedCAFile = path.Join(certs, "ca.crt")
+		port.ClientCertAuth = port.ClientCertAuth || !s.IsSet(flagPrefix+"client-cert-auth")
 	}
 }
 
