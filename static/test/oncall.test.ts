@@ -31,8 +31,8 @@ test("every cause has a number at every difficulty", () => {
 });
 
 test("only whole numbers in range are incident numbers", () => {
-  assert.deepEqual(["1", " #42 ", "999999999"].map(parseNumber), [1, 42, 999_999_999]);
-  for (const typed of ["", "0", "-1", "1.5", "1e3", "0x10", "1000000000", "12 3"]) {
+  assert.deepEqual(["1", " #42 ", "999999999", "2000000000"].map(parseNumber), [1, 42, 999_999_999, 2_000_000_000]);
+  for (const typed of ["", "0", "-1", "1.5", "1e3", "0x10", "1000000000", "3000000000", "12 3"]) {
     assert.equal(parseNumber(typed), null, typed);
   }
 });

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
-	"strings"
 	"text/tabwriter"
 
 	"github.com/spf13/cobra"
@@ -83,9 +81,9 @@ func (p *playing) selectIncident(cmd *cobra.Command) error {
 			return fmt.Errorf("--%s cannot be used with --incident, because the number determines the whole incident", name)
 		}
 	}
-	number, err := strconv.ParseUint(strings.TrimPrefix(strings.TrimSpace(p.incident), "#"), 10, 64)
-	if err != nil || number < 1 || number > exercises.MaxIncident {
-		return fmt.Errorf("--incident: expected a number from 1 to %d, not %q", exercises.MaxIncident, p.incident)
+	number, err := exercises.ParseIncident(p.incident)
+	if err != nil {
+		return fmt.Errorf("--incident: %w", err)
 	}
 	p.exercise, p.seed = exercises.IncidentLevel(number), number
 	return nil

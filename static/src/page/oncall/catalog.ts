@@ -7,7 +7,17 @@ import { type Own, type Variant, variantsOf } from "../course/variants.ts";
 import { readProgress } from "../storage.ts";
 import { text } from "../strings/oncall.ts";
 import { chooseKey, historyOf } from "./history.ts";
-import { exerciseId, LEVELS, type Level, levelOf, MAX_NUMBER, numberFor, parseNumber, pickVariant } from "./numbers.ts";
+import {
+  exerciseId,
+  FIRST_SERIES,
+  LATER_SERIES,
+  LEVELS,
+  type Level,
+  levelOf,
+  numberFor,
+  parseNumber,
+  pickVariant,
+} from "./numbers.ts";
 
 /** An error whose message is written for the learner. */
 export class Unavailable extends Error {}
@@ -34,7 +44,7 @@ export class Catalog {
   async byNumber(typed: string): Promise<Own> {
     const number = parseNumber(typed);
     if (number === null) {
-      throw new Unavailable(text.badNumber(MAX_NUMBER));
+      throw new Unavailable(text.badNumber(FIRST_SERIES[1]));
     }
     const variants = await this.variants(levelOf(number));
     return incidentOf(levelOf(number), number, variants[pickVariant(variants.map(keyOf), number)] as Variant);
