@@ -123,6 +123,7 @@ var incidentCauses = map[string][2]string{
 	"majority-data-lost":            {"data-lost"},
 	"member-removed":                {"removed"},
 	"member-restored-alone":         {"cluster-id"},
+	"members-restored-separately":   {"cluster-id", "3 separate clusters"},
 	"network-latency":               {"latency", "region-test"},
 	"noisy-neighbor":                {"disk-busy", "burn-in"},
 	"packet-loss":                   {"loss", "drill-profile"},
