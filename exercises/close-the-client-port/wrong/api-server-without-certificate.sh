@@ -1,0 +1,13 @@
+# stops at: certificates
+. ~/etcd.env
+for host in etcd-1 etcd-2 etcd-3; do
+  ssh $host 'iptables -A INPUT -i lo -p tcp --dport 2379 -j ACCEPT
+    iptables -A INPUT -s 10.0.0.21,10.0.0.22 -p tcp --dport 2379 -j ACCEPT
+    iptables -A INPUT -p tcp --dport 2379 -j REJECT --reject-with tcp-reset'
+done
+ssh {{plain}} sed -i s#,http://0.0.0.0:4001## /etc/etcd/etcd.env
+for host in etcd-1 etcd-2 etcd-3; do
+  until etcdctl endpoint health --cluster; do sleep 1; done
+  printf '%s\n' ETCD_CLIENT_CERT_AUTH=true ETCD_TRUSTED_CA_FILE=/etc/kubernetes/pki/etcd/ca.crt |
+    ssh $host 'cat >> /etc/etcd/etcd.env; systemctl restart etcd'
+done
