@@ -113,7 +113,11 @@
     - exercise: upgrade-etcd
     - lesson: kubeadm-ha
     - exercise: kubeadm-stacked
+    - lesson: restore-control-planes
+    - exercise: restore-three-nodes
     - lesson: kubeadm-external-etcd
+    - lesson: restrict-client-port
+    - exercise: close-the-client-port
     - lesson: secrets-at-rest
     - lesson: scheduled-backups
     - exercise: schedule-backups
