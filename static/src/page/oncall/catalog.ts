@@ -44,7 +44,7 @@ export class Catalog {
   async byNumber(typed: string): Promise<Own> {
     const number = parseNumber(typed);
     if (number === null) {
-      throw new Unavailable(text.badNumber(FIRST_SERIES[1]));
+      throw new Unavailable(text.badNumber(FIRST_SERIES[1], ...LATER_SERIES));
     }
     const variants = await this.variants(levelOf(number));
     return incidentOf(levelOf(number), number, variants[pickVariant(variants.map(keyOf), number)] as Variant);

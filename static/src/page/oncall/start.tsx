@@ -63,7 +63,7 @@ function NumberForm({ shift }: { shift: Shift }) {
       }}
     >
       <label>
-        {text.number} <input name="number" class="figure" inputMode="numeric" autocomplete="off" size={9} required />
+        {text.number} <input name="number" class="figure" inputMode="numeric" autocomplete="off" size={10} required />
       </label>
       <button type="submit" class="button" disabled={shift.busy.value}>
         {text.open}

@@ -4,7 +4,8 @@ import { inLocale } from "./locale.ts";
 
 export const text = inLocale({
   levels: { easy: "Easy", medium: "Medium", hard: "Hard" },
-  badNumber: (most: number) => `An incident number is a whole number from 1 to ${most}.`,
+  badNumber: (most: number, from: number, to: number) =>
+    `An incident number is a whole number from 1 to ${most}, or from ${from} to ${to}.`,
   noMatch: "This site has no incident that matches the link. Choose a difficulty instead.",
   loadFailed: "The incident could not load. Check your connection and try again.",
   notAssigned: "Your workshop’s incident is not available. Check that the item is open and the server is reachable.",
