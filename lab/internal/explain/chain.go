@@ -54,6 +54,7 @@ type cause struct {
 	// several is the clause for a list of subjects, if causes that one command made can share a sentence.
 	several, subject string
 	lead             string // a sentence that goes before it, if any
+	tail             string // a sentence that goes after it while it holds, if any
 	lesson           string
 	origin
 	evidence evidence
@@ -108,7 +109,11 @@ func (c cause) sentence(again bool) string {
 	if c.ended != 0 { // it has no lead to refer to
 		that = "an"
 	}
-	return strings.NewReplacer("{is}", is, "{are}", are, "{,}", comma, "{that}", that).Replace(c.clause) + when + "."
+	text := strings.NewReplacer("{is}", is, "{are}", are, "{,}", comma, "{that}", that).Replace(c.clause) + when + "."
+	if c.tail != "" && c.ended == 0 {
+		text += " " + c.tail
+	}
+	return text
 }
 
 // chain is an explanation under construction.

@@ -95,7 +95,7 @@ func (s *survey) separateClusters() []cause {
 		for _, n := range restored {
 			c.origin = later(c.origin, s.known(n.Restored))
 		}
-	} else if odd[0].Restored.At == 0 {
+	} else if odd[0].Restored.At == 0 && !s.predatesRestore() {
 		c.lesson = onStartErrors
 	}
 	if forced := find(slices.Concat(s.clusters...), func(n *Node) bool { return n.Forced }); forced != nil {
@@ -104,6 +104,14 @@ func (s *survey) separateClusters() []cause {
 	c.at = max(c.at, started)
 	c.evidence.at = min(c.at+lookGap, s.now) // when the diagram shows them
 	return []cause{c}
+}
+
+// predatesRestore reports whether the second cluster existed before the restore that made the largest one.
+func (s *survey) predatesRestore() bool {
+	restored := find(s.clusters[0], func(n *Node) bool { return n.Restored.At != 0 })
+	return restored != nil && !slices.ContainsFunc(s.clusters[1], func(n *Node) bool {
+		return n.Restored.At != 0 || n.Founding > restored.Founding
+	})
 }
 
 // twins returns two running members that claim one place in a cluster of several, or nil.
@@ -140,6 +148,9 @@ func (s *survey) whySeparate(odd []*Node) string {
 			"such start makes a new cluster of one."
 	case (a.Restored.At == 0) != (b.Restored.At == 0) && s.partialRestore() != nil:
 		return s.partialRestore()[0].lead
+	case s.predatesRestore():
+		return "The cluster from before the restore is still running on " + list(nodeNames(s.clusters[1])) + ". An old " +
+			"member must be stopped, and can join the restored cluster only as a new member, with an empty data directory."
 	case a.Token != b.Token && a.Token != "" && b.Token != "" && (a.Restored.At == 0 || b.Restored.At != 0):
 		return fmt.Sprintf("The `--initial-cluster-token` was %s for %s and %s for %s. Different tokens give different "+
 			"cluster IDs, so the members ignore each other.", code(a.Token), a.Name(), code(b.Token), b.Name())

@@ -48,7 +48,7 @@ func (s *survey) whyElection(c *chain, former, winner *seat) {
 		s.blameRecentOutage(c, s.elected-lookGap)
 	}
 	if len(c.causes) == 0 {
-		if slow := atLeast(s.slowEverywhere(), member.ElectionTimeout/4); len(slow) > 0 {
+		if slow := atLeast(s.slowEverywhere(), s.disruptiveDelay()); len(slow) > 0 {
 			c.link(onTimeouts, former.name, "Heartbeats and their replies can arrive too late.")
 			c.blame(slow...)
 		}

@@ -124,7 +124,7 @@ func (s *survey) shaping(leg network.Leg) []cause {
 // impairedLink returns the effects of `lab latency` and `lab loss` on a leg.
 func (s *survey) impairedLink(leg network.Leg) []cause {
 	state := leg.Link
-	if state.Latency+state.Jitter <= s.Latency {
+	if state.Latency+state.Jitter <= s.healthyLatency(leg.From, leg.To) {
 		state.Latency, state.Jitter = 0, 0
 	}
 	return impairments(state, leg.From, func(kind string) (string, origin) {
@@ -163,7 +163,7 @@ func (s *survey) linksWith(kind string, o origin) (links [][2]string) {
 		for _, b := range s.nodes {
 			l := s.Fleet.Net.LinkState(a.Name(), b.Name())
 			holds := kind == "cut" && l.Cut || kind == "loss" && l.LossPermille > 0 ||
-				kind == "latency" && l.Latency+l.Jitter > s.Latency
+				kind == "latency" && l.Latency+l.Jitter > s.healthyLatency(a.Name(), b.Name())
 			if a != b && holds && s.originOf(a.Name(), event.ChangedNetwork, kind, b.Name()) == o {
 				links = append(links, [2]string{a.Name(), b.Name()})
 			}
@@ -182,6 +182,9 @@ func endsOf(links [][2]string) (names []string) {
 
 // cut describes a cut link. Links that one command cut are one cause, if they split the members into groups.
 func (s *survey) cut(leg network.Leg) cause {
+	if whole := s.siteCut(s.Fleet.Sites.Of(leg.From), s.Fleet.Sites.Of(leg.To)); len(whole) > 0 {
+		return whole[0]
+	}
 	o := s.originOf(leg.From, event.ChangedNetwork, "cut", leg.To)
 	if c, known := s.partitions[o]; known {
 		return c

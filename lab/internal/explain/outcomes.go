@@ -152,6 +152,9 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	case n != nil:
 		s.whyCurlFails(c, u, one, n, r)
 	}
+	if len(c.causes) == 0 && s.elected < one.began && one.cause() == event.CauseTimeout {
+		s.blameShortDeadline(c, u.host, s.seat(asked), r)
+	}
 }
 
 // whyCurlFails goes by the cause alone where TLS matters, because curl's events do not tell its settings.

@@ -21,6 +21,9 @@ func (n *Node) lostData() bool {
 }
 
 func (s *survey) poweredOff(name string) cause {
+	if site := s.Fleet.Sites.Of(name); s.Fleet.Sites.Off(site) {
+		return s.siteWithoutPower(site)
+	}
 	return cause{
 		kind: "power", lesson: onFailover, evidence: evidence{member: name},
 		origin: s.originOf(name, event.ChangedPower),
@@ -31,7 +34,7 @@ func (s *survey) poweredOff(name string) cause {
 func (s *survey) whyDown(n *Node) []cause {
 	name := n.Name()
 	switch {
-	case n.HasOS() && !n.Powered():
+	case s.isOff(n):
 		return []cause{s.poweredOff(name)}
 	case n.Process != nil && n.Paused:
 		c := cause{kind: "paused", lesson: onPauses, evidence: evidence{member: name}}

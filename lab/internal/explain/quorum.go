@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"fmt"
 	"math/bits"
 	"slices"
 	"time"
@@ -98,15 +97,11 @@ func (s *survey) whyNoElection(c *chain) {
 	}
 	c.link(onFailover, "", "Enough members can reach each other to elect a leader, but no election has succeeded yet.")
 	s.whyLeaderLost(c, s.seat(s.history.leader))
-	for _, one := range s.running() {
-		if timeout := one.node.Process.Inspect().ElectionTimeout(); timeout > 2*member.ElectionTimeout {
-			c.blame(cause{
-				kind: "timeout", lesson: onTimeouts, evidence: evidence{member: one.name},
-				clause: fmt.Sprintf("The election timeout of %s {is} %s", one.name, duration(timeout)),
-			})
-		}
+	if !s.blameShortTimeouts(c) {
+		isUsual := func(one *seat) bool { return one.electionTimeout() <= 2*member.ElectionTimeout }
+		c.blame(timeouts(slices.DeleteFunc(s.running(), isUsual), "")...)
 	}
-	c.blame(atLeast(s.slowEverywhere(), member.ElectionTimeout/4)...)
+	c.blame(atLeast(s.slowEverywhere(), s.disruptiveDelay())...)
 }
 
 // unelectable returns the members that reach a quorum, if none of them has the log to win its votes (Raft, 5.4.1).
@@ -143,10 +138,11 @@ func (s *survey) whyLeaderLost(c *chain, former *seat) {
 			former.name, len(s.reach(former)), s.voters)
 		s.blameUnreached(c, former)
 	default:
-		if slow := atLeast(s.slowQuorum(former), member.ElectionTimeout/4); len(slow) > 0 {
+		if slow := atLeast(s.slowQuorum(former), s.disruptiveDelay()); len(slow) > 0 {
 			c.link(onTimeouts, former.name, "The previous leader, %s, cannot reach a quorum quickly enough.", former.name)
 			c.blame(slow...)
 		}
+		s.blameShortTimeouts(c)
 	}
 }
 

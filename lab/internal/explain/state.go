@@ -99,6 +99,9 @@ func (s *survey) state(broken []string) *chain {
 		s.sayTolerance(c, leader)
 	}
 	c.sentences = append(c.sentences, wrong.sentences...)
+	if leader != nil && len(s.clusters) < 2 {
+		s.sayDistance(c, leader)
+	}
 	if r := s.restored; s.lostWritesRecently() && s.emptiedCluster() == nil {
 		c.say(roleFact, onRestores, evidence{at: r.at}, "At %s, etcd went back from revision %d to %d, so the writes in "+
 			"between are lost to this cluster.", clock(r.at), r.from, r.to)
@@ -147,6 +150,7 @@ func (s *survey) sayTolerance(c *chain, leader *seat) {
 	if spare := s.tolerance(leader); spare > 0 {
 		c.say(roleHealthy, onQuorum, evidence{}, "A quorum is %d, so the cluster can lose %s and keep working.",
 			s.quorum(), count(spare, "more member"))
+		s.sayVitalSites(c)
 	} else if s.voters == 1 {
 		c.say(roleFact, onQuorum, evidence{}, "The cluster cannot tolerate any failure: it stops if that member does.")
 	} else if len(s.runningVoters()) > s.quorum() {
@@ -246,7 +250,7 @@ func (s *survey) latent() []cause {
 			}
 		}
 	}
-	return append(all, s.slowEverywhere()...)
+	return slices.Concat(all, s.slowEverywhere(), s.siteFaults())
 }
 
 // everythingWrong returns every present cause.
@@ -292,6 +296,7 @@ func (s *survey) admitIgnorance(c *chain) {
 	c.say(roleFact, onHealth, evidence{}, "The lab cannot tell what caused this.")
 	if leader := s.leader(); leader != nil {
 		c.say(roleFact, onHealth, evidence{member: leader.name}, "%s is the leader now, and %s.", leader.name, s.attendance(leader))
+		s.sayDistance(c, leader)
 	} else if running := s.running(); len(running) > 0 {
 		c.say(roleFact, onHealth, evidence{}, "The running members are %s.", list(names(running)))
 	}

@@ -21,6 +21,7 @@ type survey struct {
 	voters     int
 	leading    *seat // nil if no running member leads
 	partitions map[origin]cause
+	siteCuts   map[[2]string][]cause
 	wires      map[[2]*seat]wire
 	servers    map[string]*APIServer
 }
@@ -40,7 +41,7 @@ type wire struct{ obstacles, slow []cause }
 
 func (x *Explainer) survey() *survey {
 	s := &survey{
-		Explainer: x, now: x.Micros(),
+		Explainer: x, now: x.Micros(), siteCuts: map[[2]string][]cause{},
 		partitions: map[origin]cause{}, wires: map[[2]*seat]wire{}, servers: map[string]*APIServer{},
 	}
 	for _, n := range x.Nodes() {
@@ -69,6 +70,11 @@ func (x *Explainer) survey() *survey {
 		}
 	}
 	slices.SortStableFunc(s.seats, func(a, b *seat) int { return cmp.Compare(a.name, b.name) })
+	for _, one := range s.seats {
+		if one.absent != nil && one.absent[0].kind == kindSitePower { // it counts the voters, which are known only now
+			one.absent[0] = s.poweredOff(one.name)
+		}
+	}
 	return s
 }
 
@@ -248,7 +254,7 @@ func (s *survey) peerHandshake(from, to *seat) []cause {
 // between returns why a running member and another cannot work together.
 func (s *survey) between(running, other *seat) []cause {
 	switch {
-	case other.absent != nil && (other.node == nil || other.node.HasOS() && !other.node.Powered()):
+	case other.absent != nil && (other.node == nil || s.isOff(other.node)):
 		return other.absent
 	case other.absent != nil: // starting it again may not be enough
 		return slices.Concat(other.absent, s.peerObstacles(s.trace(running.name, other.peerURL), running, other))
