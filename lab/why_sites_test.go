@@ -40,6 +40,14 @@ func TestWhySpeaksOfSites(t *testing.T) {
 			typeLine("lab heal; lab wait 3s; lab partition m1,m3; lab wait 3s"),
 			askWhy("m1 and m3 have been cut off from m2, m4 and m5", "!Site", "!the sites"),
 		}},
+		{"two sites", recording.World{Members: 3, Sites: []recording.Site{
+			{Name: "east", Machines: []string{"m1", "m2"}}, {Name: "west", Machines: []string{"m3"}},
+		}}, []whyStep{
+			typeLine(leadM1 + "; lab site west cut; lab wait 1s"),
+			askWhy("The link between the sites east", "!cut off"),
+			typeLine("lab heal; lab kill m2; lab site east off; lab site east on; lab wait 4s"),
+			askWhy("m2 has been down", "when you ran `lab kill m2`"),
+		}},
 		{"distance", oneInEachSite(), []whyStep{
 			typeLine(leadM1),
 			askWhy("found no fault", "longest round trip is 200 ms", "!delaying"),

@@ -61,7 +61,10 @@ func later(a, b origin) origin {
 // changed manifest, that goes into the record, because no command is running any longer.
 func (x *Explainer) signaled(process change, at int64) origin {
 	host, since := process.machine, x.running[process]
-	told := later(x.originOf(host, event.ChangedStop, process.what), x.originOf(host, event.ChangedPower))
+	told := x.originOf(host, event.ChangedStop, process.what)
+	if off := x.originOf(host, event.ChangedPower); off.at <= at { // the exit may be examined after a later loss of power
+		told = later(told, off)
+	}
 	if told.at > since {
 		return origin{at, told.by}
 	}

@@ -110,7 +110,7 @@ func (s *survey) separated(a, b string) (last origin, is bool) {
 func (s *survey) siteCut(a, b string) []cause {
 	a, b = max(a, b), min(a, b) // only b can be empty
 	causes, known := s.siteCuts[[2]string{a, b}]
-	if known || a == b {
+	if known || a == b || len(s.machinesIn(a)) == 0 || len(s.machinesIn(b)) == 0 {
 		return causes
 	}
 	sinceA, isolatedA := s.separated(a, "")
