@@ -43,7 +43,7 @@ func TestDataDirectoriesAreTheirFiles(t *testing.T) {
 // What is damaged or incomplete is said, and no member starts empty on it.
 func TestDamagedDataDirectories(t *testing.T) {
 	for _, row := range [][2]string{
-		{"echo x >> m1.etcd/member/wal/0000000000000000-0000000000000000.wal", "crc mismatch"},
+		{"sed -i s/colour/colonr/ m1.etcd/member/wal/*.wal", "crc mismatch"},
 		{"lab start m1 --snapshot-count=1; sleep 21; lab stop m1; rm m1.etcd/member/snap/db", "failed to recover v3 backend"},
 		{"echo x > m1.etcd/member/snap/db", "failed to open database"},
 		{"rm -r m1.etcd/member/wal", "has a database but no write-ahead log"},

@@ -61,6 +61,7 @@ func moments() []moment {
 		{"Purging `member/snap`", three, `lab stop all; lab start all --snapshot-count=3 --snapshot-catchup-entries=2
 			for i in 1 2 3 4 5 6; do etcdctl put k $i; done; sleep 21
 			lab stop m3; rm -r m3.etcd/member/snap; lab start m3; lab logs m3 -n 50`, "the data will come from the leader"},
+		{"A database without a WAL", one, "lab stop m1; rm -r m1.etcd/member/wal; lab start m1", "does not simulate starting"},
 		{"Data files", one, "hexdump -C m1.etcd/member/wal/*.wal | head -1", "^lab: .*WAL and Raft snapshot formats"},
 		{"Data files", one, "echo x >> m1.etcd/member/snap/db", "^lab: .*files of a running etcd"},
 		{"Unknown keys in `--config-file`", one, "echo 'nmae: a' > c; lab stop m1; lab start m1 --config-file c",

@@ -64,6 +64,13 @@ func (d *Dir) AppliedIndex() uint64 {
 	return d.applied
 }
 
+// LowerApplied forgets that the entries after an index were committed.
+func (d *Dir) LowerApplied(index uint64) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.applied = min(d.applied, index)
+}
+
 // Annotate stores a fact about the database that the log does not imply. It takes no time. A nil value deletes the fact.
 func (d *Dir) Annotate(key string, value []byte) {
 	d.mu.Lock()

@@ -74,7 +74,7 @@ func (u *utl) open(name string) (*snapfile.File, []byte, error) {
 		return nil, nil, u.panics(err.Error())
 	}
 	if err == snapfile.ErrDamaged { // other damage has its own text
-		fmt.Fprintf(u.Stderr, "%v 0x7f409560f000\nfatal error: fault\n[signal SIGBUS: bus error code=0x2 addr=0x7f409560f000 pc=0xa10f2a]\n", err)
+		fmt.Fprintln(u.Stderr, tool.BusError)
 		return nil, nil, &tool.Exit{Code: 2}
 	}
 	if err != nil {
@@ -92,7 +92,7 @@ func tooShort(b []byte, name string) error {
 	switch {
 	case len(b) == 0:
 		return fmt.Errorf("write %s: bad file descriptor", name)
-	case len(b) < pageBytes:
+	case len(b) <= pageBytes/2:
 		return snapfile.ErrInvalid
 	case len(b) < 2*pageBytes:
 		return fmt.Errorf("file size too small %d", len(b))

@@ -2,6 +2,7 @@ package member
 
 import (
 	"bytes"
+	"encoding/binary"
 	"io"
 
 	"quorumlab/lab/api"
@@ -19,12 +20,18 @@ func (m *Member) Database() []byte {
 	return file[:len(file)-snapfile.SumBytes]
 }
 
-// DatabaseOf is Database for a directory that no process has open: what is
-// known there to be committed.
+// DatabaseOf is Database for a directory that no process has open. After a kill, it lacks the entries that were applied
+// since the last commit of the file: only the log has those.
 func DatabaseOf(dir *disk.Dir) []byte {
-	content := state{Store: mvcc.New().Snapshot()}
-	if m, _, _, err := replay(dir); err == nil {
+	content, saved := state{Store: mvcc.New().Snapshot()}, dir.AppliedIndex()
+	if killed := dir.Annotation(killedKey); len(killed) == 8 {
+		saved = binary.BigEndian.Uint64(killed)
+	}
+	if m, _, _, err := replayTo(dir, saved); err == nil {
 		content = m.content()
+	}
+	if ahead := overrideIn(dir); ahead != nil && ahead.Index > content.Index {
+		content.Index, content.Store = ahead.Index, ahead.Store
 	}
 	file := encodeFile(snapfile.Meta{Index: content.Index}, content)
 	return file[:len(file)-snapfile.SumBytes]

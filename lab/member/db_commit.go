@@ -2,6 +2,7 @@ package member
 
 import (
 	"context"
+	"encoding/binary"
 	"sync"
 	"time"
 )
@@ -16,6 +17,26 @@ const backendInterval = 100 * time.Millisecond
 type backend struct {
 	mu          sync.Mutex
 	from, until time.Time
+
+	applied, saved uint64 // the log index that the store has reached, and the one that the file has until then
+}
+
+// inFile returns the log index that the file has reached. The caller holds the lock.
+func (b *backend) inFile() uint64 {
+	if !time.Now().Before(b.until) {
+		b.saved = b.applied
+	}
+	return b.saved
+}
+
+// noteKill records what the database file holds when the process ends without closing it.
+func (m *Member) noteKill() {
+	if !m.Joined() {
+		return
+	}
+	m.backend.mu.Lock()
+	defer m.backend.mu.Unlock()
+	m.cfg.Dir.Annotate(killedKey, binary.BigEndian.AppendUint64(nil, m.backend.inFile()))
 }
 
 // changed plans a commit, if none is to come: bbolt syncs its pages, and then the one
@@ -55,7 +76,10 @@ func (b *backend) await(ctx context.Context) error {
 
 // planCommit has what was just applied committed. A member that has not joined yet reads
 // its log again, and finds in the database what that says.
-func (m *Member) planCommit() {
+func (m *Member) planCommit(index uint64) {
+	m.backend.mu.Lock()
+	m.backend.saved, m.backend.applied = m.backend.inFile(), index
+	m.backend.mu.Unlock()
 	if !m.Joined() {
 		return
 	}
@@ -72,6 +96,9 @@ func (m *Member) commitNow() {
 		return
 	}
 	b, began := &m.backend, time.Now()
+	b.mu.Lock()
+	b.saved = b.inFile()
+	b.mu.Unlock()
 	for range 2 {
 		fsync, _ := m.cfg.Disk.State()
 		b.mu.Lock()

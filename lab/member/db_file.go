@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
-	"fmt"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/event"
+	"quorumlab/lab/internal/bolt"
 	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/mvcc"
 	"quorumlab/lab/snapfile"
 )
@@ -20,11 +22,25 @@ const (
 	overrideKey   = "DatabaseOverride"
 	rebuildingKey = "Rebuilding" // the log was discarded on purpose, and the leader must send it again
 	gapKey        = "LogGap"     // the member once skipped entries by installing a snapshot from the leader
+	killedKey     = "Killed"     // the process was killed when its database file had reached this index
 	versionKey    = "ClusterVersion"
 )
 
-var errNoDatabase = errors.New("failed to recover v3 backend from snapshot: " +
-	"failed to find database snapshot file (snap: snapshot file doesn't exist)")
+var errNoDatabase = event.CauseDamagedDB.Wrap(tool.Crash{
+	Level: "panic", Caller: "etcdserver/bootstrap.go:420", Message: "failed to recover v3 backend from snapshot",
+	Err: "failed to find database snapshot file (snap: snapshot file doesn't exist)",
+})
+
+// unreadable is how etcd exits at an error of snapfile.Read.
+func unreadable(err error) error {
+	crash := tool.Crash{Level: "panic", Caller: "backend/backend.go:205", Message: "failed to open database", Err: err.Error()}
+	if errors.As(err, new(bolt.Panic)) {
+		crash = tool.Crash{Message: "panic: " + err.Error()}
+	} else if errors.Is(err, bolt.ErrFault) {
+		crash = tool.Crash{Message: tool.BusError}
+	}
+	return event.CauseDamagedDB.Wrap(crash)
+}
 
 func overrideIn(dir *disk.Dir) *state {
 	if encoded := dir.Annotation(overrideKey); encoded != nil {
@@ -86,16 +102,28 @@ func OpenDir(version etcdversion.Version, wal *disk.Content, snapshot, database 
 	switch {
 	case len(database) == 0 && wal.Snapshot != nil:
 		return nil, errNoDatabase
-	case len(database) == 0, bytes.Equal(database, DatabaseOf(dir)):
+	case len(database) == 0:
+		forgetLastCommit(dir, 0)
+		return dir, nil
+	case bytes.Equal(database, DatabaseOf(dir)):
 		return dir, nil
 	}
 	return dir, overrideWith(dir, database)
 }
 
+// forgetLastCommit is for a directory whose database file has gone back to an index. etcd flushes its commit index to
+// the log only with the next entry, so after a kill, only the database showed that the last entry was committed.
+func forgetLastCommit(dir *disk.Dir, index uint64) {
+	if dir.Annotation(killedKey) != nil && dir.Last() > 0 {
+		dir.LowerApplied(max(index, dir.Last()-1))
+	}
+	dir.Annotate(killedKey, nil)
+}
+
 func overrideWith(dir *disk.Dir, database []byte) error {
 	file, err := snapfile.Read(database)
 	if err != nil {
-		return fmt.Errorf("failed to open database: %w", err)
+		return unreadable(err)
 	}
 	if s := dir.LatestSnapshot(); s != nil {
 		if base, err := stateOf(s.State); err != nil || file.Index < base.Index {
@@ -106,6 +134,7 @@ func overrideWith(dir *disk.Dir, database []byte) error {
 	for r := range file.Revisions() {
 		store.Revisions = append(store.Revisions, &mvcc.Revision{Main: r.Main, Sub: r.Sub, Tombstone: r.Tombstone, KV: *r.KV})
 	}
+	forgetLastCommit(dir, file.Index)
 	dir.Annotate(overrideKey, state{Index: file.Index, Store: store}.Encode())
 	return nil
 }

@@ -129,7 +129,7 @@ func (m *Member) showApplied(index uint64) {
 	m.shown.applied = max(m.shown.applied, index)
 	m.shown.Unlock()
 	if !again {
-		m.planCommit()
+		m.planCommit(index)
 		m.emit(event.Event{Type: event.Apply, Member: m.cfg.Name, Index: index, Rev: m.machine.store.Rev(), Hash: fmt.Sprintf("%08x", m.machine.store.Hash())})
 		m.showSize()
 	}

@@ -24,6 +24,9 @@ func ForceNew(dir *disk.Dir, history string) error {
 	if err != nil {
 		return err
 	}
+	if m.override != nil && m.override.Index > dir.Last() { // the log has lost entries that the database has applied
+		return fmt.Errorf("panic: %x state.commit %d is out of range [%d, %d]", id.MemberID, m.override.Index, index, dir.Last())
+	}
 	content := m.content()
 	// etcd neither adds the member back nor promotes it before it removes the others.
 	if self := m.roster.get(id.MemberID); m.roster.isRemoved(id.MemberID) || self != nil && self.IsLearner {
@@ -46,6 +49,11 @@ func ForceNew(dir *disk.Dir, history string) error {
 // replay makes the state machine of a data directory that no process has open,
 // as far as it is known to be committed.
 func replay(dir *disk.Dir) (m *machine, index, term uint64, err error) {
+	return replayTo(dir, dir.AppliedIndex())
+}
+
+// replayTo is replay without the entries after an index.
+func replayTo(dir *disk.Dir, last uint64) (m *machine, index, term uint64, err error) {
 	m = newMachine("", &Share{}, func(event.Event) {}, func(uint64) {})
 	m.recovered, m.override = dir.AppliedIndex(), overrideIn(dir)
 	if s := dir.LatestSnapshot(); s != nil {
@@ -57,6 +65,9 @@ func replay(dir *disk.Dir) (m *machine, index, term uint64, err error) {
 		}
 	}
 	for _, l := range dir.Committed(index) {
+		if l.Index > last {
+			break
+		}
 		m.ApplyBatch([]*raft.Log{l})
 		if index, term = l.Index, l.Term; index <= dir.Packed() {
 			m.store.Defragment()

@@ -2,32 +2,20 @@ package etcdproc
 
 import (
 	"cmp"
-	"encoding/binary"
-	"errors"
 	"fmt"
-	"hash/crc32"
 	"io/fs"
 	"path"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
+	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/member"
 )
 
 // A data directory is its files: while a member has it open, and as long as nobody
 // changes anything in it, it is mounted (datadir.go); else it lies in the world's
 // filesystem like any other directory, and the next start reads it there.
-
-var errCRC = errors.New("walpb: crc mismatch")
-
-// encodeLog is the file of a write-ahead log: a checksum, and what the directory
-// holds beside the states in its snapshots.
-func encodeLog(dir *disk.Dir) []byte {
-	b := api.Marshal(dir.Content())
-	return append(binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE(b)), b...)
-}
 
 // dirFor mounts and returns the data directory of a service, which may be new.
 func (rt *Runtime) dirFor(s *service, at string) (*disk.Dir, error) {
@@ -68,15 +56,21 @@ func (rt *Runtime) readDir(s *service, snapDir, logFile string) (*disk.Dir, erro
 	case err != nil:
 		return nil, event.CauseNoWAL.Wrap(rt.missingWAL(s))
 	}
-	var c disk.Content
-	if len(b) < 4 || binary.BigEndian.Uint32(b) != crc32.ChecksumIEEE(b[4:]) || api.Unmarshal(b[4:], &c) != nil {
-		return nil, errCRC
+	c, torn, err := decodeLog(b)
+	if err != nil {
+		return nil, err
+	}
+	if torn {
+		rt.logEntry(s.node, tool.Entry{
+			Level: "info", Caller: "etcdserver/bootstrap.go:636", Text: "repaired WAL",
+			Fields: []tool.Field{{Key: "error", Value: "unexpected EOF"}},
+		})
 	}
 	var snapshot []byte
 	if c.Snapshot != nil {
 		snapshot, _ = rt.files.ReadFile(path.Join(snapDir, c.Snapshot.ID+".snap"))
 	}
-	return member.OpenDir(s.Version, &c, snapshot, database)
+	return member.OpenDir(s.Version, c, snapshot, database)
 }
 
 // missingWAL explains why a database without a log does not start. etcd treats it as a new member.

@@ -260,6 +260,9 @@ func (rt *Runtime) tellMembership(n *Node, h *history, members []*api.Member, in
 	}
 	for _, m := range members {
 		name := rt.nameFrom(n, hostOf(m.PeerURLs))
+		if h.forced && len(members) == 1 { // its peer URL may be that of a machine that it has left
+			name = n.name
+		}
 		if m.IsLearner {
 			e.Learners = append(e.Learners, name)
 		} else {

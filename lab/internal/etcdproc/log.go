@@ -1,5 +1,12 @@
 package etcdproc
 
+import (
+	"strings"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/internal/tool"
+)
+
 // logLinesKept is how many log lines of each member can be read in the lab.
 const logLinesKept = 500
 
@@ -29,5 +36,27 @@ func (rt *Runtime) KeepLog(name, line string) {
 	n.log = append(n.log, line)
 	if n.kept != nil {
 		n.kept.Log(line)
+	}
+}
+
+// logEntry logs for a process that has no member yet.
+func (rt *Runtime) logEntry(n *Node, entry tool.Entry) {
+	var b strings.Builder
+	entry.JSON(&b, n.host.Now())
+	rt.Emit(event.Event{Type: event.Log, Member: n.name, State: entry.Level, Text: strings.TrimSuffix(b.String(), "\n")})
+}
+
+// logCrash logs the end of a process's output, without the stack trace. Only JSON lines are events.
+func (rt *Runtime) logCrash(n *Node, crash tool.Crash) {
+	if crash.Level == "" {
+		for line := range strings.SplitSeq(crash.Message, "\n") {
+			rt.KeepLog(n.name, line)
+		}
+		return
+	}
+	fields := []tool.Field{{Key: "error", Value: crash.Err}}
+	rt.logEntry(n, tool.Entry{Level: crash.Level, Caller: crash.Caller, Text: crash.Message, Fields: fields})
+	if crash.Level == "panic" {
+		rt.KeepLog(n.name, "panic: "+crash.Message)
 	}
 }

@@ -163,7 +163,22 @@ func (p *etcdProcess) noticeUnreadable(keys ...string) {
 }
 
 // fatal logs why a process could not start, as etcd does, and ends it.
-func (p *etcdProcess) fatal(err error) { p.exitWith("fatal", "discovery failed", err) }
+func (p *etcdProcess) fatal(err error) {
+	crash, logged := errors.AsType[tool.Crash](err)
+	if !logged {
+		p.exitWith("fatal", "discovery failed", err)
+		return
+	}
+	p.noteFailure(err)
+	if crash.Level == "fatal" {
+		p.ended(program.ExitFailed)
+		return
+	}
+	p.ended(exitPanic)
+}
+
+// exitPanic is the status with which the Go runtime ends a process.
+const exitPanic = 2
 
 func (p *etcdProcess) exitWith(level, message string, err error) {
 	var b strings.Builder

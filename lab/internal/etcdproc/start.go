@@ -11,6 +11,7 @@ import (
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdconfig"
 	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/member"
 )
 
@@ -118,6 +119,9 @@ const survival = time.Second
 
 // failed tells that a process ended before it ran.
 func (rt *Runtime) failed(n *Node, err error) error {
+	if crash, ok := errors.AsType[tool.Crash](err); ok {
+		rt.logCrash(n, crash)
+	}
 	rt.noteStartError(n, err)
 	rt.emitState(n, "down", err.Error())
 	return fmt.Errorf("%s: %w", n.name, err)
@@ -131,6 +135,9 @@ func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identit
 	}
 	rt.tellContent(n, h, dir)
 	n.listen.Store(s.listenURLs())
+	if err := dir.Check(); err != nil {
+		return unreadableLog(err)
+	}
 	_, port := member.BindAddress(s.listenURLs().Clients[0])
 	p, err := member.Start(member.Config{
 		Name: n.name, Host: n.host, Disk: n.Machine.Disk, Dir: dir, Identity: identity, Join: join,
