@@ -1,0 +1,12 @@
+# stops at: copied
+# Copies the directories only after the repair.
+set -- {{roles}}; cp $1.etcd/member/snap/db best.db
+lab wipe all
+ALL=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380
+for i in 1 2 3; do
+  etcdutl snapshot restore best.db --skip-hash-check --name m$i --data-dir m$i.etcd \
+    --initial-cluster $ALL --initial-advertise-peer-urls http://10.0.0.1$i:2380 \
+    --initial-cluster-token salvaged --bump-revision 1000000000 --mark-compacted
+done
+lab start all
+mkdir saved && cp -a m1.etcd m2.etcd m3.etcd saved/
