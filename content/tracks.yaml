@@ -109,6 +109,9 @@
     - exercise: lose-the-larger-site
     - lesson: corruption
     - exercise: corrupt-member
+    - lesson: no-member-starts
+    - exercise: after-a-power-cut
+    - exercise: new-addresses
     - lesson: etcd-upgrades
     - exercise: upgrade-etcd
     - lesson: kubeadm-ha

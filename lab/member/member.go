@@ -185,6 +185,7 @@ func (m *Member) start() error {
 	m.machine.fits, m.machine.exceededQuota, m.machine.commitNow = m.fits, m.exceededQuota, m.commitNow
 	m.machine.free = func() { _ = m.backend.await(m.ctx) } // of a process that ends, nobody hears
 	m.handle, m.packed = cfg.Dir.Open(cfg.Disk, m.watcher()), cfg.Dir.Packed()
+	cfg.Dir.Annotate(killedKey, nil)
 	fresh := cfg.Dir.Empty()
 	if fresh {
 		cfg.Dir.SetIdentity(cfg.Identity)
@@ -351,6 +352,7 @@ func (m *Member) Kill() {
 	m.stop()
 	m.cfg.Host.Kill()
 	m.handle.Kill()
+	m.noteKill()
 }
 
 // Stop ends the process as SIGTERM does: it finishes its clients' calls, and a leader
@@ -363,7 +365,11 @@ func (m *Member) Stop() {
 	}
 	_ = m.awaitDefragment(m.ctx) // closing the database needs its lock; an error means that the process was killed
 	closed()
+	graceful := !m.dead.Load()
 	m.Kill()
+	if graceful {
+		m.cfg.Dir.Annotate(killedKey, nil)
+	}
 }
 
 // fail ends the process for a reason of its own. While it starts, the reason is

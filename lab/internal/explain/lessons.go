@@ -44,6 +44,8 @@ const (
 	onAPIPath          = "/lessons/topologies/#the-path-from-kubectl-to-etcd"
 	onForcedStarts     = "/lessons/disaster/#force-a-new-cluster"
 	onDisasters        = "/lessons/disaster/#choose-a-recovery-source"
+	onDamagedFiles     = "/lessons/no-member-starts/#damaged-data-directories"
+	onPeerURLs         = "/lessons/no-member-starts/#update-the-peer-urls"
 	onCompaction       = "/lessons/watches/#watches-and-compaction"
 	onWatches          = "/lessons/watches/#watches-during-a-failover"
 	onEarlierRevisions = "/lessons/watches/#watching-from-an-earlier-revision"

@@ -196,6 +196,8 @@ var startErrors = map[event.Cause]struct{ kind, lesson, clause string }{
 	event.CauseConfig:      {"config", onStartErrors, "The configuration of %s {is} invalid"},
 	event.CauseAddress:     {"config", onStartErrors, "%s {is} configured with an address that its machine lacks"},
 	event.CauseLogLost:     {"data-lost", onReplacement, "%s {is} missing acknowledged log entries"},
+	event.CauseDamagedWAL:  {"start-failed", onDamagedFiles, "%s {is} down because of {that} error"},
+	event.CauseDamagedDB:   {"start-failed", onDamagedFiles, "%s {is} down because of {that} error"},
 	event.CauseCorrupt:     {"corrupt", onCorruptAlarm, "The database of %s {is} different from those of its peers"},
 	event.CauseNotListed:   {"config", onNewMembers, "The `--initial-cluster` of %s {is} different from the member list"},
 	event.CauseNoPeers:     {"start-failed", onNewMembers, "%s {is} unable to reach a running cluster that it could join"},

@@ -211,15 +211,17 @@ func (s *survey) dial(from, to *seat) []cause {
 }
 
 func (s *survey) wrongPeerURL(from, to *seat) []cause {
-	clause := "%s {is} not listening at its peer URL, %s"
+	clause, lesson := "%s {is} not listening at its peer URL, %s", onPorts
 	if r := s.Host(from.name).Trace(to.peerURL.host, to.peerURL.port); r.Machine == to.name && r.Listening {
 		if to.node.Process.Inspect().ClientScheme(to.node.Address(), to.peerURL.port) == "" {
 			return nil
 		}
 		clause = "The peer URL of %s in the member list {is} %s, which is its client port"
+	} else if r.Machine != to.name {
+		lesson = onPeerURLs
 	}
 	return []cause{{
-		kind: "peer-url", lesson: onPorts, evidence: evidence{member: to.name},
+		kind: "peer-url", lesson: lesson, evidence: evidence{member: to.name},
 		clause: fmt.Sprintf(clause, to.name, to.peerURL),
 	}}
 }
