@@ -174,3 +174,13 @@ func TestPauseIgnoresTrialsWithoutAnElection(t *testing.T) {
 		t.Errorf("got %+v with a pause of %v", row, row.Pause)
 	}
 }
+
+func TestEachSiteOfTheLeaderCountsOnceInALatency(t *testing.T) {
+	var measurements []Measurement
+	for leader, micros := range map[string]int64{"m1": 5e3, "m2": 9e3, "m3": 160e3, "m4": 161e3, "m5": 162e3} {
+		measurements = append(measurements, Measurement{OK: true, Leader: leader, LatencyMicros: micros})
+	}
+	if got := parse(t, "site=a=1&site=b=1&site=c=3").latency(measurements); *got != (Spread{5, 9, 162}) {
+		t.Errorf("got %v", got)
+	}
+}

@@ -83,7 +83,13 @@ func Test(l Layout, results [][]Measurement) (*Progress, error) {
 	if !slices.ContainsFunc(report.Healthy.Cases, func(c Case) bool { return c.Leader != "" }) {
 		plan = failure.worstTrial // there is no leader to place, and each trial waits for one
 	}
-	if report.Rows, err = t.batch(l.failures(), plan); err != nil || len(t.Trials) > 0 {
+	report.Rows, err = t.batch(l.failures(), plan)
+	for _, row := range report.Rows { // not every row has trials with the leader in each site
+		for i := range row.Latency {
+			row.Latency[i].Before = report.Healthy.Latency[i].Before
+		}
+	}
+	if err != nil || len(t.Trials) > 0 {
 		return &t.Progress, err
 	}
 

@@ -116,17 +116,12 @@ func (f failure) cases(samples []sample) (cases []Case) {
 func (l Layout) outcome(samples []sample) Outcome {
 	o := Outcome{Writable: !slices.ContainsFunc(samples, func(s sample) bool { return s.writers() == 0 }), WritableFrom: []string{}}
 	for i, site := range l.Sites {
-		var before, after []float64
+		var before, after []Measurement
 		for _, s := range samples {
-			if s.before[i].OK {
-				before = append(before, millis(s.before[i].LatencyMicros))
-			}
-			if s.after[i].OK {
-				after = append(after, millis(s.after[i].LatencyMicros))
-			}
+			before, after = append(before, s.before[i]), append(after, s.after[i])
 		}
-		o.Latency = append(o.Latency, Latency{site.Name, spread(before), spread(after)})
-		if len(after) == len(samples) {
+		o.Latency = append(o.Latency, Latency{site.Name, l.latency(before), l.latency(after)})
+		if !slices.ContainsFunc(after, func(m Measurement) bool { return !m.OK }) {
 			o.WritableFrom = append(o.WritableFrom, site.Name)
 		}
 	}
@@ -139,6 +134,30 @@ func (l Layout) outcome(samples []sample) Outcome {
 		o.Pause = &Pause{all.MedianMs, all.MaxMs}
 	}
 	return o
+}
+
+// latency summarizes one site's measurements. In the median, each site of the leader counts once, however many trials
+// had the leader there.
+func (l Layout) latency(measurements []Measurement) *Spread {
+	var all, medians []float64
+	byLeader := map[int][]float64{}
+	for _, m := range measurements {
+		site := -1
+		if leader := l.member(m.Leader); leader >= 0 {
+			site = l.siteOf(leader)
+		}
+		if m.OK {
+			all, byLeader[site] = append(all, millis(m.LatencyMicros)), append(byLeader[site], millis(m.LatencyMicros))
+		}
+	}
+	for _, values := range byLeader {
+		medians = append(medians, spread(values).MedianMs)
+	}
+	result := spread(all)
+	if result != nil {
+		result.MedianMs = spread(medians).MedianMs
+	}
+	return result
 }
 
 // paused returns the samples that have a pause, shortest first.
