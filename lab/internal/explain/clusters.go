@@ -97,6 +97,8 @@ func (s *survey) separateClusters() []cause {
 		}
 	} else if odd[0].Restored.At == 0 && !s.predatesRestore() {
 		c.lesson = onStartErrors
+	} else if odd[0].HasOS() && len(odd[0].Process.Identity().Members) == 1 {
+		c.lesson = onSeparateRestores
 	}
 	if forced := find(slices.Concat(s.clusters...), func(n *Node) bool { return n.Forced }); forced != nil {
 		c.origin, c.lesson = later(c.origin, s.forced.origin), onForcedStarts

@@ -37,6 +37,7 @@ const (
 	onVersions         = "/lessons/etcd-upgrades/#removed-flags-and-skipped-versions"
 	onStaticPods       = "/lessons/static-pods/#change-or-remove-a-static-pod"
 	onRestores         = "/lessons/backup-and-restore/#restore-the-cluster"
+	onSeparateRestores = "/lessons/restore-control-planes/#recognize-separate-clusters"
 	onAPIStart         = "/lessons/kube-apiserver/#diagnosing-an-api-server-that-does-not-start"
 	onAPIEndpoints     = "/lessons/kube-apiserver/#unreachable-endpoints"
 	onSilentEndpoints  = "/lessons/kube-apiserver/#unresponsive-endpoints"
