@@ -34,7 +34,7 @@ const NEWLINE = 10;
  */
 export function writeState(header: Header, initial: ArrayBuffer, memory: ArrayBuffer): Uint8Array<ArrayBuffer> {
   const line = new TextEncoder().encode(`${JSON.stringify(header)}\n`);
-  const ranges = changedRanges(new Int32Array(initial), new Int32Array(memory));
+  const ranges = changedRanges(new Int32Array(initial), new Int32Array(memory, 0, header.memoryBytes / 4));
   const state = new Uint8Array(ranges.reduce((sum, range) => sum + RANGE_HEAD_BYTES + range.byteLength, line.length));
   const view = new DataView(state.buffer);
   state.set(line);
@@ -72,11 +72,11 @@ function differs(before: Int32Array, after: Int32Array, start: number): boolean 
   return false;
 }
 
-/** Reads a state into the memory of a new instance. Throws if it is malformed. */
+/** Reads a state into a memory that is like that of a new instance, or larger. Throws if it is malformed. */
 export function readState(state: Uint8Array, memory: WebAssembly.Memory): Header {
   let at = state.indexOf(NEWLINE) + 1;
   const header = JSON.parse(new TextDecoder().decode(state.subarray(0, at))) as Header;
-  memory.grow((header.memoryBytes - memory.buffer.byteLength) / PAGE_BYTES);
+  memory.grow(Math.max(0, header.memoryBytes - memory.buffer.byteLength) / PAGE_BYTES);
   const bytes = new Uint8Array(memory.buffer);
   const view = new DataView(state.buffer, state.byteOffset, state.length);
   while (at < state.length) {

@@ -18,6 +18,9 @@ export const MAX_INPUT_BYTES = 1 << 20;
 /** A world whose linear memory outgrows this has ended; it keeps the tab alive. */
 export const MEMORY_LIMIT_BYTES = 1 << 30;
 
+/** A memory cannot shrink, so each `reuse` leaves it larger. */
+const MAX_SPARE_BYTES = 128 << 20;
+
 const NEWLINE = 10;
 
 /** Crash says that the world has ended; text is what the program last wrote: a Go stack. */
@@ -57,7 +60,7 @@ export class Host {
   readonly #wasi: Wasi;
   readonly #exports: Exports;
   readonly #module: WebAssembly.Module;
-  readonly #boot: string;
+  #boot: string;
   readonly #hash: ReturnType<typeof sha256.create> | undefined;
   readonly #encoder = new TextEncoder();
   #lines = new Uint8Array(1 << 16);
@@ -68,6 +71,8 @@ export class Host {
   #ticks = 0;
   #events = 0;
   #crash: Crash | undefined;
+  /** Zeros at the end of the memory, left by `reuse`. Go counts the pages that it has asked for, and never sees these. */
+  #spareBytes = 0;
 
   /**
    * Boots a world. Throws Refused, RecordingError (a bad world) or Crash. The
@@ -112,7 +117,7 @@ export class Host {
 
   /** Size of the linear memory. */
   get memoryBytes(): number {
-    return this.#exports.memory.buffer.byteLength;
+    return this.#exports.memory.buffer.byteLength - this.#spareBytes;
   }
 
   /** Set once the world has ended. */
@@ -150,8 +155,6 @@ export class Host {
 
   /** Returns the state of a checkpoint. The module must export its globals (globals.ts), and must not have crashed. */
   state(): Uint8Array<ArrayBuffer> {
-    const initial = initialMemories.get(this.#module) ?? this.#instantiate().memory.buffer;
-    initialMemories.set(this.#module, initial);
     const header = {
       boot: this.#boot,
       ticks: this.#ticks,
@@ -161,7 +164,28 @@ export class Host {
       globals: this.#globals().map(({ value }) => unsigned(value)),
       memoryBytes: this.memoryBytes,
     };
-    return writeState(header, initial, this.#exports.memory.buffer);
+    return writeState(header, this.#initialMemory(), this.#exports.memory.buffer);
+  }
+
+  /**
+   * Continues from a checkpoint of any simulation with the same epoch, in this instance, which is much faster than a new
+   * Host. The event hash becomes meaningless. Returns false and changes nothing if the instance cannot be used again.
+   */
+  reuse(world: World, seed: number, checkpoint: Checkpoint): boolean {
+    if (this.#crash !== undefined || this.#spareBytes > MAX_SPARE_BYTES) {
+      return false;
+    }
+    const initial = new Uint8Array(this.#initialMemory());
+    this.#memory().fill(0, initial.length, this.memoryBytes).set(initial);
+    this.#boot = bootJson(world, seed);
+    this.#restore(checkpoint);
+    return true;
+  }
+
+  #initialMemory(): ArrayBuffer {
+    const initial = initialMemories.get(this.#module) ?? this.#instantiate().memory.buffer;
+    initialMemories.set(this.#module, initial);
+    return initial;
   }
 
   #instantiate(): Exports {
@@ -178,6 +202,7 @@ export class Host {
       throw new TypeError("the checkpoint does not fit this simulation");
     }
     globals.forEach((global, i) => (global.value = (typeof global.value === "bigint" ? BigInt : Number)(header.globals[i]!)));
+    this.#spareBytes = this.#exports.memory.buffer.byteLength - header.memoryBytes;
     this.#wasi.clock.now = header.nowNanos;
     this.#wasi.random.state = BigInt(header.random);
     this.#ticks = header.ticks;

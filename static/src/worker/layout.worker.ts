@@ -1,6 +1,6 @@
 /** A Worker of the page /layout/. One downloads both modules and runs layout.wasm, and the others run trials. */
 
-import { Planner, simulate } from "../core/layout/modules.ts";
+import { Planner, type Run, Simulator } from "../core/layout/modules.ts";
 import type { Reply, Request } from "../core/layout/protocol.ts";
 import type { LabSource } from "../core/protocol.ts";
 import { loadLab } from "../download/store.ts";
@@ -12,8 +12,13 @@ const CACHE = "quorumlab.layout";
 const DOWNLOAD_TIMEOUT_MS = 120_000;
 
 let planner: Planner | undefined;
+let simulator: Simulator | undefined;
 
-const reply = (message: Reply): void => postMessage(message);
+/** A checkpoint has about 10 MB, so it is moved instead of copied. */
+function reply(message: Reply): void {
+  const state = "result" in message ? (message.result as Partial<Run> | null)?.state : undefined;
+  postMessage(message, state === undefined ? [] : [state.buffer]);
+}
 
 addEventListener("message", ({ data }: MessageEvent<Request & { readonly id: number }>) => {
   handle(data).then(
@@ -32,7 +37,8 @@ async function handle(request: Request): Promise<unknown> {
     case "lab":
       return labModule(request.source, (loaded) => reply({ loaded }));
     case "simulate":
-      return simulate(request.lab, request.leg);
+      simulator ??= new Simulator(request.lab);
+      return simulator.run(request.leg);
   }
 }
 

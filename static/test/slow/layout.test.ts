@@ -7,7 +7,7 @@ import test from "node:test";
 import { promisify } from "node:util";
 import { Host, Player } from "../../src/core/host.ts";
 import { type Modules, testLayout } from "../../src/core/layout/loop.ts";
-import { type Leg, Planner, simulate } from "../../src/core/layout/modules.ts";
+import { type Leg, Planner, Simulator } from "../../src/core/layout/modules.ts";
 import { FORMAT } from "../../src/core/recording.ts";
 import { labByHash, realLab } from "../labs.ts";
 
@@ -19,13 +19,14 @@ test("the page's loop gives the report of `quorumlab layout`, and its runs are t
   const { sha256 } = realLab();
   const lab = labByHash(sha256);
   const planner = new Planner(new WebAssembly.Module(readFileSync("dist/layout.wasm")));
+  const simulator = new Simulator(lab);
   const boots: Leg[] = [];
   const modules: Modules = {
     ask: async (question) => planner.ask(question),
     simulate: async (leg) => {
       await new Promise(setImmediate); // as with a Worker, the loop sees one result before the next
       boots.push(...(leg.from === undefined ? [leg] : []));
-      return simulate(lab, leg);
+      return simulator.run(leg);
     },
   };
   const parsed = planner.ask({ type: "parse", link: FLAGS.join("&") });

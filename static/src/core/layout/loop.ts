@@ -14,6 +14,9 @@ export interface Outcome extends Omit<Progress, "trials"> {
   readonly runs: readonly Run[];
 }
 
+/** A checkpoint has about 10 MB, and a large test needs hundreds. Five members on three seeds need 15. */
+const MAX_CHECKPOINTS = 18;
+
 /** Calls `show` after each trial. Rejects if the layout is invalid, or if a call of `modules` does. */
 export async function testLayout(layout: Layout, modules: Modules, show: (outcome: Outcome) => void): Promise<Outcome> {
   const starts = new Starts(modules);
@@ -32,45 +35,54 @@ export async function testLayout(layout: Layout, modules: Modules, show: (outcom
       return { done, total, report, runs };
     }
     show({ done, total, report, runs });
-    // Once every checkpoint exists, the trials can run row by row, so that the first rows appear early.
-    await Promise.all(trials.map((trial) => starts.of(trial)));
+    // Once their checkpoints exist, trials can run row by row, so that the first rows appear early.
+    const ready = await starts.prepare(trials);
     const runTrial = async (trial: Trial): Promise<void> => {
       const { id, world, seed, lines } = trial;
-      runs[id] = await modules.simulate({
-        world,
-        seed,
-        from: await starts.of(trial),
-        lines: lines.slice(1),
-        save: false,
-      });
+      const from = await starts.of(trial);
+      runs[id] = await modules.simulate({ world, seed, from, lines: lines.slice(1), save: false });
       show({ done: ++done, total, report, runs });
     };
-    const runRow = async (failure: string): Promise<void> => {
-      await Promise.all(trials.filter((trial) => trial.failure === failure).map(runTrial));
+    const runRow = async (row: readonly Trial[]): Promise<void> => {
+      await Promise.all(row.map(runTrial));
       ({ report } = await ask());
       show({ done, total, report, runs });
     };
-    const failures = new Set([...report.failures, ...trials.map((trial) => trial.failure)]);
-    await Promise.all([...failures].filter((name) => trials.some((trial) => trial.failure === name)).map(runRow));
+    const failures = new Set([...report.failures, ...ready.map((trial) => trial.failure)]);
+    const rows = [...failures].map((failure) => ready.filter((trial) => trial.failure === failure));
+    await Promise.all(rows.filter((row) => row.length > 0).map(runRow));
   }
 }
 
+const bootKey = ({ world, seed }: Trial): string => JSON.stringify([world, seed]);
+const startKey = ({ world, seed, lines }: Trial): string => JSON.stringify([world, seed, lines[0]]);
+
 /** Checkpoints that trials share: one for each cluster and seed, and one after each first line. */
 class Starts {
-  private readonly saved = new Map<string, Promise<Run>>();
+  private saved = new Map<string, Promise<Run>>();
 
   constructor(private readonly modules: Modules) {}
 
+  /** Makes the checkpoints of as many trials as the limit allows, drops all others, and returns those trials. */
+  async prepare(trials: readonly Trial[]): Promise<Trial[]> {
+    const keys = [...new Set(trials.map(startKey))].slice(0, MAX_CHECKPOINTS);
+    const chosen = trials.filter((trial) => keys.includes(startKey(trial)));
+    const needed = new Set([...keys, ...chosen.map(bootKey)]);
+    this.saved = new Map([...this.saved].filter(([key]) => needed.has(key)));
+    await Promise.all(chosen.map((trial) => this.of(trial)));
+    return chosen;
+  }
+
   /** Returns the checkpoint after a trial's first line. */
-  of({ world, seed, lines }: Trial): Promise<Run> {
-    const booted = this.once([world, seed], () => this.modules.simulate({ world, seed, lines: [], save: true }));
-    return this.once([world, seed, lines[0]], async () =>
+  of(trial: Trial): Promise<Run> {
+    const { world, seed, lines } = trial;
+    const booted = this.once(bootKey(trial), () => this.modules.simulate({ world, seed, lines: [], save: true }));
+    return this.once(startKey(trial), async () =>
       this.modules.simulate({ world, seed, from: await booted, lines: lines.slice(0, 1), save: true }),
     );
   }
 
-  private once(name: unknown, make: () => Promise<Run>): Promise<Run> {
-    const key = JSON.stringify(name);
+  private once(key: string, make: () => Promise<Run>): Promise<Run> {
     const run = this.saved.get(key) ?? make();
     this.saved.set(key, run);
     return run;

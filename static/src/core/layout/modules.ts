@@ -42,22 +42,36 @@ export interface Leg {
   readonly save: boolean;
 }
 
-/** Types each line at a prompt, and waits for the next. `lab` must export its globals. Throws what Host throws. */
-export function simulate(lab: WebAssembly.Module, { world, seed, from, lines, save }: Leg): Run {
-  const checkpoint = from?.state && { state: from.state, events: new Uint8Array() };
-  const host = new Host(lab, world, seed, false, undefined, checkpoint);
-  const inputs = [...(from?.inputs ?? [])];
-  const measures = [...(from?.measures ?? [])];
-  if (checkpoint === undefined) {
-    runToPrompt(host);
+/** lab.wasm, which runs one leg after another in the same instance. The module must export its globals. */
+export class Simulator {
+  private host: Host | undefined;
+
+  constructor(private readonly lab: WebAssembly.Module) {}
+
+  /** Types each line at a prompt, and waits for the next. Throws what Host throws. */
+  run(leg: Leg): Run {
+    const host = this.start(leg);
+    const inputs = [...(leg.from?.inputs ?? [])];
+    const measures = [...(leg.from?.measures ?? [])];
+    for (const text of leg.lines) {
+      const input = { type: "line", session: SESSION, text } as const;
+      inputs.push([host.ticks, input]);
+      host.input(input);
+      measures.push(...runToPrompt(host));
+    }
+    return { inputs, ticks: host.ticks, measures, ...(leg.save && { state: host.state() }) };
   }
-  for (const text of lines) {
-    const input = { type: "line", session: SESSION, text } as const;
-    inputs.push([host.ticks, input]);
-    host.input(input);
-    measures.push(...runToPrompt(host));
+
+  private start({ world, seed, from }: Leg): Host {
+    const checkpoint = from?.state && { state: from.state, events: new Uint8Array() };
+    if (checkpoint === undefined) {
+      this.host = new Host(this.lab, world, seed, false);
+      runToPrompt(this.host);
+    } else if (!this.host?.reuse(world, seed, checkpoint)) {
+      this.host = new Host(this.lab, world, seed, false, undefined, checkpoint);
+    }
+    return this.host;
   }
-  return { inputs, ticks: host.ticks, measures, ...(save && { state: host.state() }) };
 }
 
 /** Returns the `measure` events on the way. Parsing every event would take a large share of a trial's time. */

@@ -37,6 +37,7 @@ export interface Latency {
 
 export interface Row {
   readonly failure: string;
+  readonly kind: "none" | "member" | "site" | "link" | "maintenance";
   readonly writable: boolean;
   readonly writableFrom: readonly string[];
   /** Sites that could write in only some trials. */
@@ -50,11 +51,9 @@ export interface Row {
 }
 
 export interface Advice {
-  readonly kind: string;
   readonly text: string;
   /** A suggested layout. */
   readonly layout?: Layout;
-  readonly flags?: string;
 }
 
 export interface Report {
