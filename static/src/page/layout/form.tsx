@@ -89,9 +89,13 @@ function Presets({ comparison, form }: { comparison: Comparison; form: Form }) {
     form.edit(preset === undefined ? form.draft : draftOf(preset.layout));
   };
   return (
-    <label class="layout-preset">
-      <span>{text.preset}</span>
-      <select value={chosen?.id ?? ""} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+    <div class="layout-preset">
+      <label for={`${form.id}preset`}>{text.preset}</label>
+      <select
+        id={`${form.id}preset`}
+        value={chosen?.id ?? ""}
+        onChange={({ currentTarget }) => choose(currentTarget.value)}
+      >
         <option value="" disabled>
           {text.custom}
         </option>
@@ -101,7 +105,7 @@ function Presets({ comparison, form }: { comparison: Comparison; form: Form }) {
           </option>
         ))}
       </select>
-    </label>
+    </div>
   );
 }
 

@@ -162,10 +162,11 @@ function Results({ comparison }: Props) {
             ))}
           </div>
           <Chart columns={columns} lines={lines} />
+          <Limits columns={columns} />
           <h3 id="layout-table-title">{text.table}</h3>
           <p class="layout-note">{text.tableNote}</p>
           <Table columns={columns} lines={lines} lab={comparison.workers.config.lab.sha256} />
-          <Method columns={columns} link={link} />
+          <Commands columns={columns} link={link} />
         </div>
       )}
     </section>
@@ -222,13 +223,20 @@ function Introduction() {
   );
 }
 
-function Method({ columns, link }: { columns: readonly Column[]; link: string }) {
+function Limits({ columns }: { columns: readonly Column[] }) {
   const report = columns[0]?.outcome.report;
   return (
     <section class="layout-method">
       <h3>{text.method}</h3>
       <p lang="en">{report?.limits}</p>
       {report?.accuracy !== undefined && <p lang="en">{report.accuracy.text}</p>}
+    </section>
+  );
+}
+
+function Commands({ columns, link }: { columns: readonly Column[]; link: string }) {
+  return (
+    <section class="layout-method">
       <h3>{text.commandLine}</h3>
       {columns.map(({ letter, outcome: { report } }) => (
         <div class="layout-command" key={letter}>

@@ -28,14 +28,9 @@ export function Table({ columns, lines, lab }: Props) {
         <thead>
           <tr>
             <th scope="col">{text.failure}</th>
-            {columns.flatMap(({ letter }) =>
-              [text.writes, text.pause, text.latencyColumn].map((title, i) => (
-                <th scope="col" key={letter + title} class={i === 0 ? "is-first" : undefined}>
-                  {letter !== "" && <b class="layout-letter">{letter}</b>}
-                  {title}
-                </th>
-              )),
-            )}
+            {columns.map(({ letter }) => (
+              <Headers key={letter} letter={letter} />
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -52,6 +47,27 @@ export function Table({ columns, lines, lab }: Props) {
         </tbody>
       </table>
     </section>
+  );
+}
+
+function Headers({ letter }: { letter: string }) {
+  const hidden = <span class="visually-hidden">{letter}</span>;
+  return (
+    <>
+      <th scope="col" class="is-first">
+        {letter !== "" && <b class="layout-letter">{letter}</b>}
+        {text.writes}
+      </th>
+      <th scope="col">
+        {hidden} {text.pause}
+      </th>
+      <th scope="col">
+        {hidden}
+        <div class="site-latencies">
+          <span>{text.latencyColumn}</span> <span>{text.when.before}</span> <span>{text.when.after}</span>
+        </div>
+      </th>
+    </>
   );
 }
 
@@ -82,9 +98,9 @@ function Cells({ cell, column, failure, lab }: { cell: Cell; column: Column; fai
         {!cell.writable && text.untilRepaired}
       </td>
       <td>
-        <div class="site-latencies figure">
+        <div class="figure">
           {cell.latency.map(({ site, before, after }) => (
-            <div key={site}>
+            <div class="site-latencies" key={site}>
               <span translate={false}>{site}</span> <Figure latency={before} when="before" />
               {failure !== null && <Figure latency={after} when="after" />}
             </div>

@@ -5,6 +5,8 @@ import { text } from "../strings/layout.ts";
 import type { Column } from "./lines.ts";
 import { Icon } from "./parts.tsx";
 
+const FLAG = /(--[a-z-]+=\d+)/;
+
 interface Props {
   readonly column: Column;
   /** Tests a suggested layout next to this one. */
@@ -14,17 +16,11 @@ interface Props {
 export function Verdict({ column: { letter, outcome }, compare }: Props) {
   const { report } = outcome;
   const [result, ...advice] = report.advice;
-  const survives = result?.kind === "survives";
   return (
     <section class="layout-verdict" aria-label={text.verdict(letter)}>
       {letter !== "" && <h3>{text.layout(letter)}</h3>}
       <Tested report={report} />
-      {result !== undefined && (
-        <p class={survives ? "verdict-result is-good" : "verdict-result is-bad"} lang="en">
-          <Icon name={survives ? "check" : "cross"} />
-          {result.text}
-        </p>
-      )}
+      {result !== undefined && <Result report={report} advice={result} />}
       <ul class="verdict-advice">
         {advice.map((item) => (
           <Item
@@ -39,11 +35,29 @@ export function Verdict({ column: { letter, outcome }, compare }: Props) {
   );
 }
 
+/** The sign tells a layout that only needs care during maintenance from one that a single failure stops. */
+function Result({ report, advice }: { report: Report; advice: Advice }) {
+  const stopped = report.rows.filter((row) => !row.writable);
+  const onlyInMaintenance = stopped.every((row) => row.kind === "maintenance") ? "warning" : "cross";
+  const sign = stopped.length === 0 ? "check" : onlyInMaintenance;
+  const [first, ...rest] = advice.text.split(/(?<=\.) /);
+  return (
+    <p class={`verdict-result is-${sign}`} lang="en">
+      <Icon name={sign} />
+      <span>
+        <b>{first}</b> {rest.join(" ")}
+      </span>
+    </p>
+  );
+}
+
 function Item({ advice, label, compare }: { advice: Advice; label: string } & Pick<Props, "compare">) {
-  const { flags, layout } = advice;
+  const { layout } = advice;
   return (
     <li>
-      <span lang="en">{advice.text}</span> {flags !== undefined && !advice.text.includes(flags) && <code>{flags}</code>}{" "}
+      <span lang="en">
+        {advice.text.split(FLAG).map((part, i) => (i % 2 === 0 ? part : <code key={part}>{part}</code>))}
+      </span>{" "}
       {layout !== undefined && (
         <button type="button" class="button is-small" onClick={() => compare(layout)}>
           {label}

@@ -100,7 +100,7 @@ export const text = inLocale({
     "Figures are medians. A pause counts only the trials that needed an election. " +
     "The range in parentheses shows how a latency depends on where the leader is.",
   writes: "Writes",
-  latencyColumn: "Latency before and after (ms)",
+  latencyColumn: "Latency (ms)",
   longest: (ms: number) => `up to ${duration(ms)}`,
   untilRepaired: "until repaired",
   when: { before: "before", after: "after" },
