@@ -16,7 +16,7 @@ import (
 	"quorumlab/internal/layout"
 )
 
-// The lab times three writes per site. Other processes disturb short writes on a real machine, so the runner times more
+// The lab times up to three writes per site. Other processes disturb short writes on a real machine, so the runner times more
 // of those, and uses the three during which its own packets and fsyncs were most punctual.
 const (
 	timedWrites     = 3
@@ -112,6 +112,14 @@ func (c *call) probes() (probes []*probe) {
 	return probes
 }
 
+// probeInterval is the lab's time until the next write. Writes are sparse until an election can have ended.
+func probeInterval(waited, timeout time.Duration) time.Duration {
+	if waited < timeout*8/100 {
+		return timeout / 50
+	}
+	return max(timeout/200, waited/20)
+}
+
 // awaitFirstWrites sends writes from all sites until each has an acknowledgment, or the time is up.
 func awaitFirstWrites(probes []*probe, timeout time.Duration) {
 	begin := time.Now()
@@ -138,7 +146,7 @@ func awaitFirstWrites(probes []*probe, timeout time.Duration) {
 					return
 				case <-ctx.Done():
 					return
-				case <-time.After(max(timeout/200, time.Since(begin)/20)):
+				case <-time.After(probeInterval(time.Since(begin), timeout)):
 				}
 			}
 		})

@@ -2,6 +2,10 @@
 package labrun
 
 import (
+	"bytes"
+	"encoding/json"
+
+	"quorumlab/internal/layout"
 	"quorumlab/internal/realetcd"
 	"quorumlab/server/host"
 	"quorumlab/server/play"
@@ -31,4 +35,24 @@ func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript
 		}
 	}
 	return observer.Transcript, nil
+}
+
+// Measure runs a layout's trial in a new simulation, and returns its `measure` events.
+func Measure(begin play.Begin, trial layout.Trial) (measured []layout.Measurement, err error) {
+	see := func(line []byte) {
+		var m layout.Measurement
+		if bytes.Contains(line, []byte(`"type":"measure"`)) && json.Unmarshal(line, &m) == nil {
+			measured = append(measured, m)
+		}
+	}
+	player, err := play.StartIn("", begin, play.Options{World: trial.World, Seed: trial.Seed, Host: host.Options{OnEvent: see}})
+	if player != nil {
+		defer player.Close()
+	}
+	for _, line := range trial.Lines {
+		if err == nil {
+			err = player.Line(line)
+		}
+	}
+	return measured, err
 }

@@ -62,14 +62,14 @@ const (
 	maxDiscards = 8
 )
 
-func (e *etcdSide) undisturbedRun(ctx context.Context, script *realetcd.Script) (realetcd.Transcript, error) {
+func (e *etcdSide) undisturbedRun(ctx context.Context, script *realetcd.Script) (*runner.Result, error) {
 	for range maxDiscards {
 		result, err := e.run(ctx, script)
 		if err != nil {
 			return nil, err
 		}
 		if result.Stall <= maxStall {
-			return result.Transcript, nil
+			return result, nil
 		}
 		fmt.Fprintf(os.Stderr, "%s: discarded a run: a timer was %v late\n", script.Name, result.Stall.Round(time.Millisecond))
 	}
@@ -78,9 +78,13 @@ func (e *etcdSide) undisturbedRun(ctx context.Context, script *realetcd.Script) 
 
 func (e *etcdSide) sample(ctx context.Context, script *realetcd.Script, count int) ([]realetcd.Transcript, error) {
 	return concurrently(ctx, count, count, func(ctx context.Context, _ int) (realetcd.Transcript, error) {
-		run, err := e.undisturbedRun(ctx, script)
-		if err != nil || !script.Scenario {
-			return run, err
+		result, err := e.undisturbedRun(ctx, script)
+		if err != nil {
+			return nil, err
+		}
+		run := result.Transcript
+		if !script.Scenario {
+			return run, nil
 		}
 		if realetcd.Results(run)[realetcd.NoResult] > 0 {
 			return nil, fmt.Errorf("%s printed no RESULT line:\n%s", script.Name, run.Output())

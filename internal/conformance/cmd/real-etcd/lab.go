@@ -24,6 +24,9 @@ func newLabSide(flags *flag.FlagSet) *labSide {
 }
 
 func (l *labSide) load(ctx context.Context) error {
+	if l.module != nil {
+		return nil
+	}
 	wasm, err := os.ReadFile(*l.file)
 	if err == nil {
 		l.module, err = host.Compile(ctx, wasm, testlab.CacheDir())

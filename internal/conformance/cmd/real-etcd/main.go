@@ -26,9 +26,10 @@ var commands = []command{
 	{"run", "SCRIPT", "type a script into real bash and etcd, and print the output", runCommand},
 	{"compare", "SCRIPT", "run a script on real etcd and in the lab, and print both sets of outcomes", compareCommand},
 	{"show", "SCRIPT", "print a script with its helpers, for editing or for `quorumlab play`", showCommand},
-	{"record", "", "record the scenarios, lessons and exercises that are new or have changed", recordCommand},
+	{"record", "", "record the scenarios, lessons, exercises and layouts that are new or have changed", recordCommand},
 	{"check", "NAMES", "record what is missing, and count the scripts on which the lab agrees", checkCommand},
 	{"failover", "", "measure the time to a new leader on both sides", failoverCommand},
+	{"layouts", "", "compare the recorded layouts, and update the error that reports state", layoutsCommand},
 }
 
 func main() {

@@ -6,27 +6,33 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"strings"
 	"sync"
 	"time"
 
 	"go.etcd.io/etcd/api/v3/version"
 
 	"quorumlab/internal/realetcd"
+	"quorumlab/internal/realetcd/layouts"
 )
 
 func recordCommand(flags *flag.FlagSet) action {
-	etcd := newEtcdSide(flags)
-	only := flags.String("only", "", "the `names` to record, such as scenarios,lessons/elections,batch-1")
+	etcd, lab := newEtcdSide(flags), newLabSide(flags)
+	only := flags.String("only", "", "the `names` to record, such as scenarios,lessons/elections,batch-1,layouts")
 	again := flags.Bool("again", false, "also record scripts that have not changed")
 	return func(ctx context.Context, _ string) error {
-		scripts, err := repository.Select(*only)
+		selected, others := layouts.Select(*only)
+		if *only != "" && len(others) == 0 {
+			return recordLayouts(ctx, *etcd, lab, selected, *again)
+		}
+		scripts, err := repository.Select(strings.Join(others, ","))
 		if err != nil {
 			return err
 		}
 		if err := updateRecords(ctx, etcd, scripts, *again); err != nil {
 			return err
 		}
-		return review(scripts)
+		return errors.Join(review(scripts), recordLayouts(ctx, *etcd, lab, selected, *again))
 	}
 }
 
@@ -104,8 +110,9 @@ func runControl(ctx context.Context, etcd *etcdSide) error {
 		return err
 	}
 	run, err := etcd.undisturbedRun(ctx, control[0])
-	if err == nil && realetcd.Results(run)["ok=10 terms=0"] == 0 {
-		return fmt.Errorf("a cluster without faults failed, so the machine is too busy; try fewer -jobs:\n%s", run.Output())
+	if err == nil && realetcd.Results(run.Transcript)["ok=10 terms=0"] == 0 {
+		return fmt.Errorf("a cluster without faults failed, so the machine is too busy; try fewer -jobs:\n%s",
+			run.Transcript.Output())
 	}
 	return err
 }
