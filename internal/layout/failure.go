@@ -1,6 +1,7 @@
 package layout
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -114,5 +115,27 @@ func (f failure) leaders() (leaders []int) {
 			leaders = append(leaders, others[0])
 		}
 	}
-	return leaders
+	if f.kind == None || len(f.Sites) <= manySites {
+		return leaders
+	}
+	involved := func(m int) bool { return m == f.member || slices.Contains(f.sites, f.siteOf(m)) }
+	distances := f.distances()
+	byDistance := func(a, b int) int { return cmp.Compare(distances[f.siteOf(a)], distances[f.siteOf(b)]) }
+	others := slices.SortedStableFunc(slices.Values(slices.DeleteFunc(slices.Clone(leaders), involved)), byDistance)
+	return slices.DeleteFunc(leaders, func(m int) bool { return slices.Contains(others[1:len(others)-1], m) })
+}
+
+// With more than manySites, the number of trials would grow with the cube of the sites. Of those that a failure does
+// not involve, only the most central and the most remote one then get the leader.
+const manySites = 5
+
+// distances returns the sum of each site's round trips to the others, in microseconds.
+func (l Layout) distances() []int64 {
+	w, sums := l.world(), make([]int64, len(l.Sites))
+	for _, pair := range l.pairs() {
+		trip := w.RoundTrip(l.Sites[pair[0]].Name, l.Sites[pair[1]].Name).Microseconds()
+		sums[pair[0]] += trip
+		sums[pair[1]] += trip
+	}
+	return sums
 }

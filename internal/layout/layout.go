@@ -205,10 +205,11 @@ func (l Layout) roundTrip(a, b int) float64 {
 
 // longestTrip returns the longest round trip between two members, or 0 for a single member.
 func (l Layout) longestTrip() (ms float64) {
+	w := l.world() // once, because every trial asks
 	for a := range l.Sites {
 		for b := a; b < len(l.Sites); b++ {
 			if a != b || l.Sites[a].Members > 1 {
-				ms = max(ms, l.roundTrip(a, b))
+				ms = max(ms, millis(w.RoundTrip(l.Sites[a].Name, l.Sites[b].Name).Microseconds()))
 			}
 		}
 	}

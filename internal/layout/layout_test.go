@@ -184,3 +184,10 @@ func TestEachSiteOfTheLeaderCountsOnceInALatency(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+func TestManySitesGetFewLeaders(t *testing.T) {
+	l := parse(t, "site=a=1&site=b=1&site=c=1&site=d=1&site=e=1&site=f=1&rtt=a,e=1ms&rtt=a,d=90ms")
+	if got := (failure{l, LinkLoss, []int{0, 1}, -1}).leaders(); !slices.Equal(got, []int{0, 1, 3, 4}) {
+		t.Errorf("got %v, want both ends, the remote d and the central e", got)
+	}
+}
