@@ -37,8 +37,8 @@ export class Comparison {
   readonly sides = signal<readonly Side[]>([]);
   /** Why the address could not be opened. */
   readonly badLink = signal<string | null>(null);
-  /** The side whose trials are running. */
-  readonly current = signal<Side | null>(null);
+  /** The running test. It changes with every trial, so the chart and the table do not depend on it. */
+  readonly current = signal<{ readonly side: Side; readonly done: number; readonly total: number } | null>(null);
   /** Complete results, by key. A test is deterministic, so going back to a layout need not repeat it. */
   private readonly finished = new Map<string, Outcome>();
   /** Aborts the running test. */
@@ -198,13 +198,15 @@ export class Comparison {
       for (const { side, draft, key } of tests) {
         const show = (outcome: Outcome): void => {
           stopped.throwIfAborted();
-          side.tested.value = { key, outcome };
+          this.current.value = { side, done: outcome.done, total: outcome.total };
+          if (outcome.report !== side.tested.value?.outcome.report) {
+            side.tested.value = { key, outcome };
+          }
         };
         let outcome = this.finished.get(key);
         if (outcome === undefined) {
           pool ??= await this.workers.openPool();
           stopped.throwIfAborted();
-          this.current.value = side;
           const modules = { ask: this.workers.ask.bind(this.workers), simulate: pool.simulate.bind(pool) };
           outcome = await testLayout(layoutOf(draft), modules, show);
           this.finished.set(key, outcome);

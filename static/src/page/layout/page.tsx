@@ -177,19 +177,18 @@ function Results({ comparison }: Props) {
 function Progress({ comparison, outdated }: Props & { outdated: boolean }) {
   const { is } = comparison.status.value;
   const downloaded = comparison.workers.downloaded.value;
-  const side = comparison.current.value;
-  const outcome = side?.tested.value?.outcome;
+  const current = comparison.current.value;
   const cancel = (): void => {
     comparison.cancel();
     focusSoon("#layout-results-title");
   };
   let phase = is === "finished" || is === "canceled" ? text.phases[is] : "";
   if (is === "running") {
-    phase = downloaded === null ? text.testing(side === null ? "" : letterOf(comparison, side)) : text.downloading;
+    phase = downloaded === null ? text.testing(current ? letterOf(comparison, current.side) : "") : text.downloading;
   } else if (outdated) {
     phase = text.outdated;
   }
-  const share = downloaded ?? (outcome === undefined ? 0 : outcome.done / outcome.total);
+  const share = downloaded ?? (current ? current.done / current.total : 0);
   return (
     <div class={outdated && is !== "running" ? "layout-status is-outdated" : "layout-status"}>
       <p role="status">{phase}</p>
@@ -198,7 +197,7 @@ function Progress({ comparison, outdated }: Props & { outdated: boolean }) {
           <progress aria-label={phase} value={share} />
           <span class="figure">
             {downloaded !== null && text.percent(downloaded)}
-            {downloaded === null && outcome !== undefined && text.trials(outcome.done, outcome.total)}
+            {downloaded === null && current && text.trials(current.done, current.total)}
           </span>
           <button type="button" class="button is-small" onClick={cancel}>
             {text.cancel}

@@ -36,13 +36,13 @@ class Remote {
     });
   }
 
-  call<T>(request: Request): Promise<T> {
+  call<T>(request: Request, transfer: Transferable[] = []): Promise<T> {
     return new Promise((resolve, reject) => {
       if (this.ended !== undefined) {
         throw this.ended;
       }
       this.pending.set(++this.requests, { resolve, reject });
-      this.worker.postMessage({ ...request, id: this.requests });
+      this.worker.postMessage({ ...request, id: this.requests }, transfer);
     });
   }
 
@@ -73,7 +73,10 @@ export class Pool {
   async simulate(leg: Leg): Promise<Run> {
     const worker = this.idle.pop() ?? (await new Promise<Remote>((resolve) => this.waiting.push(resolve)));
     try {
-      return await worker.call<Run>({ type: "simulate", lab: this.lab, leg });
+      // Moving a copy of the checkpoint copies it once, and sending it would do so twice.
+      const state = leg.from?.state?.slice();
+      const moved = leg.from && state ? { ...leg, from: { ...leg.from, state } } : leg;
+      return await worker.call<Run>({ type: "simulate", lab: this.lab, leg: moved }, state ? [state.buffer] : []);
     } finally {
       const next = this.waiting.shift();
       if (next === undefined) {
