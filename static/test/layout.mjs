@@ -26,7 +26,7 @@ async function testLayout(page) {
 await withLearner(`${site}/lessons/leader-and-followers/`, async (learner) => {
   const { page } = learner;
   if (picture !== undefined) {
-    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.setViewportSize({ width: 1366, height: 960 }); // the whole chart
     await testLayout(page);
     await page.screenshot({ path: picture });
     return;

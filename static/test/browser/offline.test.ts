@@ -13,13 +13,18 @@ after(() => host.stop());
 
 const lesson = "/lessons/leader-and-followers/";
 
-liveTest("after one visit everything works without a network: lessons, lab, search", async () => {
+liveTest("after one visit everything works without a network: lessons, lab, search, layouts", async () => {
   const page = await visit.open({ serviceWorkers: "allow" });
   await page.goto(site + lesson);
   await visit.prompt();
   await visit.offlineReady();
+  assert.doesNotMatch(String(host.read("/sw.js")), /layout-\w+\.wasm/, "only its own page downloads layout.wasm");
+  await page.goto(`${site}/layout/`);
+  await page.locator(".layout-form").waitFor();
   await visit.context.setOffline(true);
-  await page.reload();
+  await page.goto(`${site}/layout/?offline#site=a=1&seeds=1`);
+  await page.locator('[data-status="finished"]').waitFor();
+  await page.goto(site + lesson);
   await visit.prompt();
   await visit.type("etcdctl put name offline");
   await visit.shows("OK");

@@ -30,7 +30,8 @@ const CONTENT = `
   .prose, .xterm, .lesson-head h1, .lesson-head .lede, .card h4 a, .card-body > p, .track h3, .track-about,
   .track ol, .tab-title, .part-head h3, .part-about, .course-title, .turn, .task h2, .toc, code, kbd, select,
   .terminal-keys, .notices, .shelf, .desk-contents, .desk-text > :not(.eyebrow), svg, .step-text,
-  .run-button[aria-label], .exercise-row h2, .exercise-now, .next h3, .term-card, title, noscript, script, template`;
+  .run-button[aria-label], .exercise-row h2, .exercise-now, .next h3, .term-card, title, noscript, script, template,
+  .layout-page [lang="en"], .layout-page [translate="no"]`;
 
 /** untranslated are texts on the page that did not come out of the catalogue. */
 const untranslated = () =>
@@ -62,6 +63,7 @@ test("every text of the frame is in the catalogue, and nothing breaks when it is
     "/exam/",
     "/on-call/",
     "/review/",
+    "/layout/#site=a=1&seeds=1",
     "/reference/",
     "/reference/glossary/",
     "/licenses/",
@@ -73,6 +75,8 @@ test("every text of the frame is in the catalogue, and nothing breaks when it is
       assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).direction), "rtl");
       if (path === "/on-call/") {
         await page.locator(".incident-start > button:enabled").waitFor();
+      } else if (path.startsWith("/layout/")) {
+        await page.locator('[data-status="finished"]').waitFor();
       } else if (width === 1280 && (await page.locator("#lab").count()) > 0) {
         await visit.prompt();
       }
