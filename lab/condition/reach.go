@@ -82,7 +82,7 @@ func (m *Model) groups(joined func(a, b *member) bool) [][]*member {
 			groups = append(groups, m.group(mb, joined, seen))
 		}
 	}
-	slices.SortStableFunc(groups, func(a, b []*member) int { return len(b) - len(a) })
+	sorting.Stable(groups, func(a, b []*member) int { return len(b) - len(a) })
 	return groups
 }
 

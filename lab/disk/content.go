@@ -1,10 +1,11 @@
 package disk
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/raft"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // Content is what a data directory holds, but for the states in its snapshots, in a
@@ -58,7 +59,7 @@ func (d *Dir) Content() *Content {
 	for key, value := range d.stable {
 		c.Stable = append(c.Stable, Setting{key, value})
 	}
-	slices.SortFunc(c.Stable, func(a, b Setting) int { return strings.Compare(a.Key, b.Key) })
+	sorting.Func(c.Stable, func(a, b Setting) int { return strings.Compare(a.Key, b.Key) })
 	if n := len(d.snapshots); n > 0 {
 		m := d.snapshots[n-1].Meta
 		c.Snapshot = &Meta{m.ID, m.Index, m.Term, raft.EncodeConfiguration(m.Configuration), m.ConfigurationIndex}

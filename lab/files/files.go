@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // The limits of a filesystem.
@@ -248,7 +250,7 @@ func (f *FS) ReadDir(name string) ([]Entry, error) {
 	for i := range entries {
 		entries[i] = f.owned(entries[i])
 	}
-	slices.SortFunc(entries, func(a, b Entry) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Func(entries, func(a, b Entry) int { return strings.Compare(a.Name, b.Name) })
 	return entries, nil
 }
 

@@ -2,8 +2,9 @@ package files
 
 import (
 	"path"
-	"slices"
 	"strings"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // Changes counts the changes of regular files, of their times and of where they are,
@@ -38,6 +39,6 @@ func (f *FS) OfSize(sizes map[int]bool) []Found {
 		}
 	}
 	down("/", f.root)
-	slices.SortFunc(all, func(a, b Found) int { return strings.Compare(a.Path, b.Path) })
+	sorting.Func(all, func(a, b Found) int { return strings.Compare(a.Path, b.Path) })
 	return all
 }

@@ -4,6 +4,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // Mover is a Tree that can be moved as a directory can.
@@ -66,7 +68,7 @@ func (f *FS) remount(from, to string) {
 			moved[f.mounts[i].path] = mover
 		}
 	}
-	slices.SortStableFunc(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
+	sorting.Stable(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
 	f.mu.Unlock()
 	for at, tree := range moved {
 		tree.Moved(at)

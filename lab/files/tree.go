@@ -5,6 +5,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // Tree is a directory whose content is made by its owner. Names are relative to
@@ -85,7 +87,7 @@ func (f *FS) Mount(name string, tree Tree) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.mounts = append(f.mounts, mountAt(clean, tree))
-	slices.SortStableFunc(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
+	sorting.Stable(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
 	return nil
 }
 

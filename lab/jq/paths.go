@@ -3,6 +3,8 @@ package jq
 import (
 	"slices"
 	"strings"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // get gives what is at a key, null where nothing is.
@@ -158,7 +160,7 @@ func setPath(v value, path []any, to value) (value, error) {
 // deletePaths gives a value without what is at some paths, the last ones first.
 func deletePaths(v value, paths []any) (value, error) {
 	paths = slices.Clone(paths)
-	slices.SortFunc(paths, func(a, b any) int { return compare(b, a) })
+	sorting.Func(paths, func(a, b any) int { return compare(b, a) })
 	for _, one := range paths {
 		path, ok := one.([]any)
 		if !ok {

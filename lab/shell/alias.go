@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // maxAliases bounds how many aliases one command may take the place of.
@@ -58,7 +60,7 @@ func replaceAliases(text string, aliases map[string]string, left *int) string {
 		}
 		return true
 	})
-	slices.SortFunc(places, func(a, b place) int { return int(b.word.Pos().Offset()) - int(a.word.Pos().Offset()) })
+	sorting.Func(places, func(a, b place) int { return int(b.word.Pos().Offset()) - int(a.word.Pos().Offset()) })
 	for _, one := range places {
 		if *left--; *left < 0 || len(text) > MaxLineBytes {
 			return text

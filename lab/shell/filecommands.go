@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"quorumlab/lab/files"
+	"quorumlab/lab/internal/sorting"
 )
 
 func mkdirUtility(p *Process) int {
@@ -317,9 +318,9 @@ func (l *lister) directory(name string, titled bool) {
 func (l *lister) print(entries []files.Entry) {
 	switch {
 	case l.o.has('t'):
-		slices.SortStableFunc(entries, func(a, b files.Entry) int { return b.Time.Compare(a.Time) })
+		sorting.Stable(entries, func(a, b files.Entry) int { return b.Time.Compare(a.Time) })
 	case l.o.has('S'):
-		slices.SortStableFunc(entries, func(a, b files.Entry) int { return int(b.Bytes - a.Bytes) })
+		sorting.Stable(entries, func(a, b files.Entry) int { return int(b.Bytes - a.Bytes) })
 	}
 	if l.o.has('r') {
 		slices.Reverse(entries)

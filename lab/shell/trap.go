@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // signals by name; EXIT and ERR are the shell's own.
@@ -73,7 +75,7 @@ func trapBuiltin(r *runner, p *Process) int {
 
 func listSignals(p *Process) int {
 	names := slices.Collect(maps.Keys(signals))
-	slices.SortFunc(names, func(a, b string) int { return signals[a] - signals[b] })
+	sorting.Func(names, func(a, b string) int { return signals[a] - signals[b] })
 	for _, name := range names[1:] {
 		fmt.Fprintf(p.Stdout, "%2d) SIG%s\n", signals[name], name)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/lab/internal/sorting"
 )
 
 // Flag describes one flag of the etcd server.
@@ -65,7 +66,7 @@ func (c *Config) table() []Flag {
 		table = append(table, f)
 	}
 	table = append(table, c.gateFlags()...)
-	slices.SortFunc(table, func(a, b Flag) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Func(table, func(a, b Flag) int { return strings.Compare(a.Name, b.Name) })
 	return table
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/sorting"
 )
 
 // This file finds running members that do not form one cluster, and the starts and restores that lead to that.
@@ -33,7 +34,7 @@ func clustersOf(nodes []*Node) (groups [][]*Node) {
 		}
 		groups[i] = append(groups[i], n)
 	}
-	slices.SortStableFunc(groups, func(a, b []*Node) int { return len(b) - len(a) })
+	sorting.Stable(groups, func(a, b []*Node) int { return len(b) - len(a) })
 	return groups
 }
 

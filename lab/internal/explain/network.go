@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/nettools"
+	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/network"
 )
 
@@ -228,7 +229,7 @@ func groupsOf(cut [][2]string) (described []string) {
 			}
 		}
 	}
-	slices.SortStableFunc(groups, func(a, b []string) int { return len(a) - len(b) })
+	sorting.Stable(groups, func(a, b []string) int { return len(a) - len(b) })
 	for _, g := range groups {
 		described = append(described, list(g))
 	}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/shell"
 )
 
@@ -199,7 +200,7 @@ func (s *Stack) addCondition(r *request, option, argument string, negated bool) 
 		c.negated = negated
 		for _, one := range r.rules {
 			one.conditions = append(slices.Clone(one.conditions), c)
-			slices.SortFunc(one.conditions, func(a, b condition) int { return kindIndex(a.option) - kindIndex(b.option) })
+			sorting.Func(one.conditions, func(a, b condition) int { return kindIndex(a.option) - kindIndex(b.option) })
 			expanded = append(expanded, one)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/network"
 	"quorumlab/lab/shell"
 )
@@ -276,7 +277,7 @@ func (s *Stack) addClassifier(q *queue, priority int, args words) error {
 		return errNoParent
 	}
 	q.filters = append(q.filters, f)
-	slices.SortStableFunc(q.filters, func(a, b classifier) int { return cmp.Compare(a.priority, b.priority) })
+	sorting.Stable(q.filters, func(a, b classifier) int { return cmp.Compare(a.priority, b.priority) })
 	return nil
 }
 

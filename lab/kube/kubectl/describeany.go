@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/kube/object"
 )
 
@@ -272,7 +273,7 @@ func (p *page) rules() {
 	sorted := func(k key) string {
 		return fmt.Sprintf("%v[%s]%s[%s]%s", verbs[k], k.group, k.resource, k.names, k.urls)
 	}
-	slices.SortStableFunc(keys, func(a, b key) int { return strings.Compare(sorted(a), sorted(b)) })
+	sorting.Stable(keys, func(a, b key) int { return strings.Compare(sorted(a), sorted(b)) })
 	for _, k := range keys {
 		p.put(1, "%s\t[%s]\t[%s]\t%v", k.resource, k.urls, k.names, verbs[k])
 	}

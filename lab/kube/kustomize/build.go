@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/files"
+	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/kube/object"
 )
 
@@ -91,7 +92,7 @@ func Build(fs *files.FS, working, folder string, warnings io.Writer) ([]object.O
 	}
 	refer(all)
 	if k.SortOptions.Order != "fifo" {
-		slices.SortStableFunc(all, inOrder)
+		sorting.Stable(all, inOrder)
 	}
 	objects := make([]object.Object, len(all))
 	for i, t := range all {

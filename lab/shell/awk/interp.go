@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"quorumlab/lab/internal/sorting"
 )
 
 // Config is what a program runs with.
@@ -589,7 +591,7 @@ func (in *interp) each(s *eachStmt) flow {
 	for key := range in.arrayOf(s.array) {
 		keys = append(keys, key)
 	}
-	slices.SortFunc(keys, byNumber)
+	sorting.Func(keys, byNumber)
 	for _, key := range keys {
 		in.setVariable(s.name, input(key))
 		switch f := in.statements(s.body); f {
