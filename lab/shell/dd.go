@@ -1,8 +1,10 @@
 package shell
 
 import (
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"strings"
 	"time"
 
@@ -45,19 +47,29 @@ func ddUtility(p *Process) int {
 	defer done()
 	out := p.Stdout
 	if name := set["of"]; name != "" {
-		open := p.FS.Create
-		if strings.Contains(set["conv"], "notrunc") || strings.Contains(set["oflag"], "append") {
+		keeps := strings.Contains(set["conv"], "notrunc")
+		offset := min(min(numbers["seek"], files.MaxFileBytes)*min(size, files.MaxFileBytes), files.MaxFileBytes)
+		open, old := p.FS.Create, []byte(nil)
+		if strings.Contains(set["oflag"], "append") || keeps && fills {
 			open = p.FS.Append
+		} else if (keeps || offset > 0) && !strings.HasPrefix(p.Path(name), "/dev/") {
+			if old, err = p.FS.ReadFile(p.Path(name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return p.Fail("failed to open '%s': %s", name, files.Reason(err))
+			}
 		}
 		file, err := open(p.Path(name), 0o644)
 		if err != nil {
 			return p.Fail("failed to open '%s': %s", name, files.Reason(err))
 		}
 		defer file.Close()
-		if numbers["seek"] > 0 {
-			_, _ = file.Write(make([]byte, min(numbers["seek"]*size, files.MaxFileBytes)))
+		head := make([]byte, offset)
+		overlay := &overwriter{out: file, rest: old[copy(head, old):]}
+		if offset > 0 {
+			_, _ = file.Write(head) // the next write reports a full disk
 		}
-		out = file
+		if out = overlay; keeps {
+			defer overlay.finish()
+		}
 	}
 	if fills {
 		write := func(p *Process) int { return ddFill(p, numbers, set) }
@@ -67,6 +79,24 @@ func ddUtility(p *Process) int {
 		return write(p)
 	}
 	return ddCopy(p, in, out, numbers, set)
+}
+
+// overwriter writes over the rest of a file's former content.
+type overwriter struct {
+	out  io.Writer
+	rest []byte
+}
+
+func (o *overwriter) Write(data []byte) (int, error) {
+	o.rest = o.rest[min(len(data), len(o.rest)):]
+	return o.out.Write(data)
+}
+
+// finish writes what has not been overwritten. The file had room for it before.
+func (o *overwriter) finish() {
+	if len(o.rest) > 0 {
+		_, _ = o.out.Write(o.rest)
+	}
 }
 
 func ddCopy(p *Process, in io.Reader, out io.Writer, numbers map[string]int64, set map[string]string) int {
