@@ -1,6 +1,10 @@
 package condition
 
-import "slices"
+import (
+	"slices"
+
+	"quorumlab/lab/internal/sorting"
+)
 
 // quorum is the smallest majority of the members with a vote.
 func (m *Model) quorum() int { return len(m.voters())/2 + 1 }
