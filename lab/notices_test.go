@@ -57,6 +57,7 @@ func moments() []moment {
 		{"Free pages", one, `etcdctl put k $(seq -s, 3000); etcdctl put k new; etcdctl compact 3
 			etcdctl snapshot save s.db; etcdutl snapshot restore s.db`, "^lab: .*free pages"},
 		{"Starting a member", three, "lab start m4 --initial-cluster-state=existing", "^lab: .*waits for each peer"},
+		{"After a site's power returns", three, "lab site a add m1; lab site a off; lab site a on", "^lab: .*dead connections"},
 		{"Rejoining after a network fault", three, "lab partition m1; lab heal", "^lab: .*TCP's backoff"},
 		{"Purging `member/snap`", three, `lab stop all; lab start all --snapshot-count=3 --snapshot-catchup-entries=2
 			for i in 1 2 3 4 5 6; do etcdctl put k $i; done; sleep 21

@@ -156,6 +156,9 @@ func (c *call) powerSite(world sited, site, state string) error {
 	machines := world.Sites().Machines(site)
 	c.printf("site %s is %s (%s)\n", site, state, strings.Join(machines, ", "))
 	c.fault(machines, site, state)
+	if state == "on" {
+		c.Notice("real members keep their dead connections to this site for about 30 seconds, which can slow writes")
+	}
 	return world.PowerSite(site, state == "on")
 }
 
