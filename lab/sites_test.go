@@ -100,7 +100,13 @@ func TestSiteCuts(t *testing.T) {
 		if s.sites.Cut("east", "west") {
 			t.Error("the sites are still cut, although a link between them works")
 		}
-		s.types("lab heal", "lab partition m5")
+		s.types("lab heal", "lab site west cut", "lab site cloud cut", "lab site cloud heal")
+		s.expectFaults("sites east <-> west: cut\nsites west <-> cloud: cut")
+		s.types("lab site west heal")
+		s.expectFaults("no faults")
+		s.types("lab site west cut", "lab heal", "lab site cloud cut", "lab site cloud heal")
+		s.expectFaults("no faults")
+		s.types("lab partition m5")
 		s.expectFaults("sites east <-> cloud: cut\nsites west <-> cloud: cut")
 
 		s.runQuietly("lab start m6") // whether or not it joins, its machine is now on the network

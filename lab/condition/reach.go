@@ -1,10 +1,6 @@
 package condition
 
-import (
-	"slices"
-
-	"quorumlab/lab/internal/sorting"
-)
+import "slices"
 
 // quorum is the smallest majority of the members with a vote.
 func (m *Model) quorum() int { return len(m.voters())/2 + 1 }
@@ -86,7 +82,7 @@ func (m *Model) groups(joined func(a, b *member) bool) [][]*member {
 			groups = append(groups, m.group(mb, joined, seen))
 		}
 	}
-	sorting.Stable(groups, func(a, b []*member) int { return len(b) - len(a) })
+	slices.SortStableFunc(groups, func(a, b []*member) int { return len(b) - len(a) })
 	return groups
 }
 

@@ -16,6 +16,8 @@ type siteMap struct {
 	mu    sync.Mutex
 	world recording.World // with the present Sites and RoundTrips, whose slices are replaced and never modified
 	off   map[string]bool
+
+	isolated sync.Map // the names of the sites that were cut off as a whole
 }
 
 // sitePair is two sites in alphabetical order. The empty name stands for the machines that are in no site.
@@ -107,12 +109,26 @@ func (s *siteMap) setRoundTrip(a, b string, d time.Duration) {
 
 // setCut cuts or heals the links between two sites or, without b, all links that leave a.
 func (s *siteMap) setCut(a, b string, cut bool) {
+	for pair, isCut := range s.cuts() {
+		if !isCut && pair[0] != "" && pair[0] != pair[1] {
+			s.isolated.Delete(pair[0])
+			s.isolated.Delete(pair[1])
+		}
+	}
+	selects := func(x, y string) bool {
+		_, staysCut := s.isolated.Load(y)
+		return x == a && y != a && (y == b || b == "" && !staysCut)
+	}
 	s.network.eachLink(func(from, to string, l *link) {
-		x, y := s.of(from), s.of(to)
-		if x != y && (between(x, y) == between(a, b) || b == "" && (x == a || y == a)) {
+		if x, y := s.of(from), s.of(to); selects(x, y) || selects(y, x) {
 			l.cut = cut
 		}
 	})
+	if b == "" && cut {
+		s.isolated.Store(a, true)
+	} else if b == "" {
+		s.isolated.Delete(a)
+	}
 }
 
 // cuts returns the pairs of sites whose links are all cut. Spare machines count only if a pair has no other link.

@@ -45,27 +45,28 @@ func (m *Map) Connect(machines ...string) {
 }
 
 // SetCut cuts or heals the links between two sites. Without b, it applies to all links that leave a, and without both
-// to all links that leave any site.
+// to all links that leave any site. Healing a alone does not reconnect another site that was cut off by its own name.
 func (m *Map) SetCut(a, b string, cut bool) {
 	names := m.Names()
 	if len(names) == 0 {
 		return
 	}
-	selected := func(x, y string) bool {
-		return x != y && (a == "" || between(x, y) == between(a, b) || b == "" && (x == a || y == a))
-	}
+	selected := map[pair]bool{}
 	m.mu.Lock()
 	for _, x := range names {
 		for _, y := range append(names, "") {
-			if selected(x, y) {
-				m.cut[between(x, y)] = cut
+			if x != y && (a == "" || x == a && (y == b || b == "" && !m.isolated[y])) {
+				selected[between(x, y)], m.cut[between(x, y)] = true, cut
 			}
 		}
+	}
+	if b == "" && a != "" {
+		m.isolated[a] = cut
 	}
 	m.mu.Unlock()
 	m.announce()
 	m.eachLink(func(from, to string) {
-		if selected(m.Of(from), m.Of(to)) {
+		if selected[between(m.Of(from), m.Of(to))] {
 			m.env.SetLink(from, to, func(l *network.LinkState) { l.Cut = cut })
 		}
 	})
@@ -104,6 +105,10 @@ func (m *Map) announce() {
 			e := event.Event{Type: event.Route, From: a, To: b, LatencyMicros: m.RoundTrip(a, b).Microseconds(), State: "up"}
 			if m.Cut(a, b) {
 				e.State = "cut"
+			} else if a != b {
+				m.mu.Lock()
+				m.isolated[a], m.isolated[b] = false, false
+				m.mu.Unlock()
 			}
 			m.emitChanged(between(a, b), e)
 		}

@@ -32,6 +32,8 @@ type Map struct {
 	off   map[string]bool
 	cut   map[pair]bool
 	told  map[pair]string // the latest event of each route, and of each site under its name alone
+
+	isolated map[string]bool // the sites that SetCut has cut off as a whole, until one of their links works again
 }
 
 // pair is two sites in alphabetical order. The empty name stands for the machines that are in no site.
@@ -41,7 +43,10 @@ func between(a, b string) pair { return pair{min(a, b), max(a, b)} }
 
 // New returns the sites that a world declares. Call Connect once its machines exist.
 func New(world recording.World, env Environment) *Map {
-	return &Map{env: env, world: world, off: map[string]bool{}, cut: map[pair]bool{}, told: map[pair]string{}}
+	return &Map{
+		env: env, world: world,
+		off: map[string]bool{}, cut: map[pair]bool{}, told: map[pair]string{}, isolated: map[string]bool{},
+	}
 }
 
 // layout returns a copy of the declarations. Its slices are replaced, never modified.
@@ -181,6 +186,7 @@ func (m *Map) Place(site string, machines []string) error {
 // forget removes what is known about a site that no longer exists.
 func (m *Map) forget(site string) {
 	m.mu.Lock()
+	delete(m.isolated, site)
 	for key := range m.told {
 		if key[0] == site || key[1] == site {
 			delete(m.told, key)

@@ -50,7 +50,7 @@ func TestOwnCourseIsServed(t *testing.T) {
 		{"page", get("/lessons/our-backups/"), "<h1>Our backups</h1>"},
 		{"words of the glossary", get("/lessons/our-backups/"), `data-term="quorum"`},
 		{"exercise", get("/lessons/our-backups/"), `data-start-exercise="save-before-you-break"`},
-		{"the lesson before", get("/lessons/exam-practice/"), `rel="next" href="../../lessons/our-backups/"`},
+		{"the lesson before", get("/lessons/restrict-client-port/"), `rel="next" href="../../lessons/our-backups/"`},
 		{"map", home, `<a href="./lessons/our-backups/" title=`},
 		{"catalog", get("/exercises/"), `data-exercise="save-before-you-break"`},
 		{"part of the map", home, "At our house"},
