@@ -22,10 +22,11 @@ fault: |
   ETCDCTL_ENDPOINTS=http://10.0.0.11:2379 etcdctl put /orders/6 paid
   lab site east off
   sleep 2
-  lab heal
-  # The invoicing job. It writes only through a member that has not heard of the failover.
   (
     until lab site | grep -q '^east  *on'; do sleep 1; done
+    # With the link up, a member that --force-new-cluster removed would exit before the job finds it.
+    (sleep 5; lab site east west heal) &
+    # The invoicing job. It writes only through a member that has not heard of the failover.
     while sleep 1; do
       for i in 1 2 3 4 5; do
         export ETCDCTL_ENDPOINTS=http://10.0.0.1$i:2379
@@ -67,7 +68,7 @@ steps:
       - "`lab firewall m1 2379 drop` works while m1 has no power. Then run `lab site east on`."
     explain: >
       The fence was in place before the power returned. A new cluster token would not have been enough, because clients
-      do not check it.
+      do not check it. Nor would `--force-new-cluster`: the old members keep running until they reach west.
 
   - id: rejoined
     title: Finish with one cluster of at least three healthy voting members, in both sites
@@ -91,6 +92,14 @@ never:
   - when: site("east").on and acked("/active-site") != "west"
     say: East had power before `/active-site` was `west`. Restart the exercise.
     fatal: true
+  - when: not site("east").on and m1.starts == 0 and not site("east").cut_from
+    say: The link between the sites cannot work before east has power. It must stay cut, as `lab site east west cut` leaves it.
+  - when: >
+      not site("east").cut_from and
+      any([m.starts == 1 and not (m.reconfigured or restored(m)) for m in [m1, m2, m3]]) and
+      all([m.starts == 0 or m.starts == 1 and now - m.started_at < 4.5 for m in [m1, m2, m3]])
+    say: You healed the link early, but a fence must also work while west is unreachable. Restart the exercise.
+    fatal: true
   - when: sites_changed
     say: The sites and their round trips are given. Restart the exercise.
     fatal: true
@@ -98,6 +107,6 @@ never:
 par: {commands: 24}
 
 explain: >
-  A failover between two sites is a manual recovery that can lose acknowledged writes, and the old majority does not know
-  that it happened. Fence it first, and let its machines return only as new members. With a voting member in a third
-  site, etcd would have failed over automatically, without losing a write.
+  A failover between two sites is a manual recovery that can lose acknowledged writes, and the old majority can return
+  without knowing that it happened. Fence it first, and let its machines return only as new members. With a voting member
+  in a third site, etcd would have failed over automatically, without losing a write.
