@@ -20,14 +20,14 @@ steps:
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
       leader and all([m.healthy and m.leader == leader for m in members])
     hints:
-      - The timeout must be longer than the stall. A failover takes up to two timeouts, plus two round trips for the election.
+      - The timeout must be longer than the stall and its margin. A failover takes up to two timeouts, plus two round trips for the election.
       - Wait until `etcdctl endpoint health` succeeds, run `lab stop m1` and `lab start m1 --election-timeout=MILLISECONDS`, and repeat for m2 and m3.
 
   - id: stalled
     title: Keep the leader while a write to `stall` waits 2.5 s for its disk
     while: >
-      (outcome("stall") == None or all([m.election_ms > 2500 for m in members]) or
-      unmet("the election timeout is too short: a follower's timer can expire during a stall of 2.5 s")) and
+      (outcome("stall") == None or all([m.election_ms >= 3000 for m in members]) or
+      unmet("the election timeout is too short: it must be at least 20% longer than the stall of 2.5 s")) and
       leader and (leader.fsync_ms >= 2500 or unmet("a sync on the leader's disk takes less than 2.5 s")) and
       all([m.healthy for m in members])
     until: succeeded("put", "stall")
@@ -41,10 +41,14 @@ steps:
   - id: failed-over
     title: Kill the leader, and get a new one within 10 seconds
     until: >
-      fallen and (fallen.why == "killed" or unmet("the last leader that went down was not killed, or is running again")) and
-      leader and (leader.elected_at - fallen_at <= 10 or unmet("the failover took more than 10 seconds")) and
-      (all([m.election_ms <= 4880 for m in members]) or
-      unmet("this failover was lucky: two election timeouts and two round trips are more than 10 seconds"))
+      fallen and (all([m.election_ms <= 4880 for m in members]) or
+      unmet("the election timeout is too long: a failover can take two timeouts and two round trips, which is more than 10 seconds. " +
+      "Get all members running, roll out a shorter timeout, and test again")) and
+      (fault("kill", fallen) > 0 and fallen.why != "stopped" or unmet("the last leader that went down was not killed")) and leader and
+      (fallen.why == "killed" or fallen_at + 1 < leader.elected_at and leader.elected_at <= fallen.started_at or
+      unmet("the old leader was running again before a failover ended. Test again")) and
+      (leader.elected_at - fallen_at <= 10 or
+      unmet("the failover took more than 10 seconds, as it can after a split vote. Start the member, and test again"))
     points: 2
     hints:
       - "`lab kill leader; lab until leader`"
@@ -55,7 +59,7 @@ steps:
     until: >
       len(voters) == 3 and leader and all([m.healthy and m.leader == leader and m.fsync_ms < 10 for m in members]) and
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
-      (all([2500 < m.election_ms and m.election_ms <= 4880 for m in members]) or
+      (all([3000 <= m.election_ms and m.election_ms <= 4880 for m in members]) or
       unmet("the election timeout no longer meets both requirements"))
     final: true
     hints:
@@ -75,6 +79,7 @@ never:
 par: {commands: 10}
 
 explain: >
-  The longest stall sets the lower limit of the election timeout, and the failover requirement sets the upper one: here, more than 2500 and at most 4880 ms.
-  A value such as 3600 leaves a margin on both sides, and is more than the ten round trips of etcd's tuning guide. The guide suggests a heartbeat interval
+  The longest stall sets the lower limit of the election timeout, and the failover requirement sets the upper one: here, 3000 to 4880 ms.
+  The margin matters, because etcd counts the timeout in whole heartbeat intervals: 2990 ms with a heartbeat of 500 ms is only 2500 ms.
+  A value such as 3600 leaves room on both sides, and is more than the ten round trips of etcd's tuning guide. The guide suggests a heartbeat interval
   near the longest round trip, 120 ms. If no value lies between the two limits, only better storage meets both requirements.
