@@ -29,7 +29,8 @@ steps:
   - id: cluster
     title: Run one restored etcd cluster with a voting member on each control plane node
     until: >
-      (any([restored(m) for m in machines]) or unmet("no member has been restored from a snapshot")) and
+      (any([restored(m) for m in machines]) or
+      unmet("no member has started from a restored data directory. A running etcd keeps its old data until it restarts")) and
       (len(voters) == 3 or unmet("the member list does not have three voting members")) and
       leader and all([m.healthy for m in voters])
     check: |
@@ -67,7 +68,8 @@ steps:
         etcdctl --endpoints $node:2379 endpoint status -w json | jq '.[0].Status.header.revision'
       done | sort -n)
       lowest=$(echo "$revisions" | head -n 1)
-      [ $lowest -gt 1000000 ] || fail "A member is at revision $lowest, which is not above 1000000"
+      [ $lowest -gt 1000000 ] ||
+        fail "A member is at revision $lowest, which is not above 1000000. Restore again, with --bump-revision and --mark-compacted."
       [ $(($(echo "$revisions" | tail -n 1) - lowest)) -lt 100 ] || fail "The members are at different revisions:" $revisions
     hints:
       - Restore with `--bump-revision 1000000000 --mark-compacted` on every node.
@@ -86,11 +88,12 @@ steps:
           "$(kubectl -s https://$node:6443 -n billing get configmaps -o name | cut -d/ -f2 | grep -x -e ledger -e rates | xargs)"
       done
     hints:
-      - Move the other manifests back. An API server that kept running during the restore may need a restart.
+      - Move the other manifests back. Restart an API server that still lists the old objects.
 
 par: {commands: 14}
 
 explain: >
   Stop the API servers and etcd everywhere. Restore one file on every node, each with its own name and peer URL, and with
   the same member list, token and revision bump. Check for one leader and three members, then start the other components
-  and restart the kubelets.
+  and restart the kubelets. An API server that you leave running recovers only because of the revision bump, and serves
+  old data until it does.
