@@ -42,7 +42,11 @@ steps:
 
   - id: fast
     title: Keep writes from east within 15 ms while all sites are up
-    until: all([survives(s) for s in sites]) and leader and write_ms("east", leader) <= 15
+    until: >
+      all([survives(s) for s in sites]) and leader and
+      (write_ms("east", leader) <= 15 or all([write_ms("east", m) > 15 for m in voters]) or
+      unmet("the layout is fast enough, but not with " + leader.name + " in " + leader.site + " as the leader. Use `etcdctl move-leader`")) and
+      write_ms("east", leader) <= 15
     final: true
     points: 2
     hints:
@@ -54,7 +58,7 @@ steps:
 
 never:
   - when: sites_changed
-    say: The sites and their round trips are given. Undo the change that you made with `lab site`, or restart the exercise.
+    say: A site or a round trip was changed with `lab site`. No step passes while it differs from the task.
 
 par: {commands: 18}
 
