@@ -16,6 +16,16 @@ func TestMeasure(t *testing.T) {
 	})
 }
 
+// A write that follows another too soon would wait for the database commit, which takes two more fsyncs.
+func TestMeasureLetsSlowDisksSettle(t *testing.T) {
+	tell(t, 3, func(s *story) {
+		s.expects(workstation,
+			[]string{"for m in m1 m2 m3; do lab disk $m slow 50ms; done; lab measure --leader m1", "  60.1ms\n"},
+			[]string{"lab kill m3; lab measure", "  60.1ms\n"},
+		)
+	})
+}
+
 func TestMeasureWithoutSites(t *testing.T) {
 	tell(t, 3, func(s *story) {
 		s.expects(workstation, []string{"lab kill m1; lab measure", "-     yes     m"})

@@ -68,9 +68,10 @@ func (c *call) measure() error {
 		}
 	}
 	c.awaitWrites(probes, timeout)
+	rest := c.settle(probes, timeout)
 	for _, p := range probes {
 		if p.Member != "" {
-			c.timeWrites(p, timeout)
+			c.timeWrites(p, rest, timeout)
 		}
 	}
 	if c.Ctx.Err() != nil {
@@ -171,12 +172,35 @@ func (c *call) awaitWrites(probes []*probe, timeout time.Duration) {
 	}
 }
 
+// settle waits for the writes that are still in flight, and returns the rest that an idle cluster needs between writes.
+// Within 100 ms of a write, etcd commits its database with two fsyncs, and applies nothing meanwhile. With fast disks,
+// that delay is too small to wait for.
+func (c *call) settle(probes []*probe, timeout time.Duration) (rest time.Duration) {
+	var fsync, inFlight time.Duration
+	for _, m := range c.world.Members() {
+		if m.State != "down" {
+			fsync = max(fsync, m.Fsync)
+		}
+	}
+	for _, p := range probes {
+		inFlight = max(inFlight, time.Duration(p.first)*time.Microsecond)
+	}
+	if fsync <= 2*time.Millisecond || inFlight == 0 {
+		return 0
+	}
+	_ = c.Sleep(min(inFlight+4*fsync, timeout)) // measure reports an interrupt
+	return min(100*time.Millisecond+2*fsync, timeout)
+}
+
 // timeWrites sets the latency and OK, unless a write fails. It takes the median of three writes, but stops as soon as
 // one takes as long as the one before: without jitter or a backlog, the rest would too.
-func (c *call) timeWrites(p *probe, timeout time.Duration) {
+func (c *call) timeWrites(p *probe, rest, timeout time.Duration) {
 	const sameMicros = 250 // the first write also opened the connection
 	var took []int64
 	for previous := p.first; len(took) < 3; {
+		if rest > 0 && c.Sleep(rest) != nil {
+			return
+		}
 		ctx, cancel := context.WithTimeout(c.Ctx, timeout)
 		begin := c.Now()
 		err := p.puts[slices.Index(p.members, p.Member)](ctx, "measure", p.Member)

@@ -30,6 +30,7 @@ type probe struct {
 	writers []writer // one for each running member
 
 	first         *writer // the one that was acknowledged first, or nil
+	firstTook     time.Duration
 	wait, latency time.Duration
 }
 
@@ -72,8 +73,9 @@ func (c *call) measure() error {
 		}
 	}
 	awaitFirstWrites(probes, timeout)
+	rest := settle(probes, timeout)
 	for _, p := range probes {
-		p.timeWrites(timeout)
+		p.timeWrites(rest, timeout)
 	}
 	return c.reportProbes(probes)
 }
@@ -129,19 +131,23 @@ func awaitFirstWrites(probes []*probe, timeout time.Duration) {
 	var all sync.WaitGroup
 	for _, p := range probes {
 		all.Go(func() {
-			acknowledged := make(chan *writer, 1)
+			type ack struct {
+				writer *writer
+				took   time.Duration
+			}
+			acknowledged := make(chan ack, 1)
 			for i := 0; len(p.writers) > 0; i++ {
 				go func(w *writer) {
-					if w.put(ctx) == nil {
+					if sent := time.Now(); w.put(ctx) == nil {
 						select {
-						case acknowledged <- w:
+						case acknowledged <- ack{w, time.Since(sent)}:
 						default:
 						}
 					}
 				}(&p.writers[i%len(p.writers)])
 				select {
-				case p.first = <-acknowledged:
-					p.wait = time.Since(begin)
+				case a := <-acknowledged:
+					p.first, p.firstTook, p.wait = a.writer, a.took, time.Since(begin)
 					limitTheRest()
 					return
 				case <-ctx.Done():
@@ -154,14 +160,32 @@ func awaitFirstWrites(probes []*probe, timeout time.Duration) {
 	all.Wait()
 }
 
+// settle waits as the lab does for writes that are still in flight, and returns the rest between timed writes, in which
+// etcd commits its database to a slow disk.
+func settle(probes []*probe, timeout time.Duration) (rest time.Duration) {
+	var fsync, inFlight time.Duration
+	for _, p := range probes {
+		inFlight = max(inFlight, p.firstTook)
+		for _, w := range p.writers {
+			fsync = max(fsync, cmp.Or(time.Duration(w.member.disk.fsync.Load()), w.member.disk.healthy))
+		}
+	}
+	if fsync <= 2*time.Millisecond || inFlight == 0 {
+		return 0
+	}
+	time.Sleep(min(inFlight+4*fsync, timeout))
+	return min(100*time.Millisecond+2*fsync, timeout)
+}
+
 // timeWrites sets the latency, or clears p.first if a write fails.
-func (p *probe) timeWrites(timeout time.Duration) {
+func (p *probe) timeWrites(rest, timeout time.Duration) {
 	if p.first == nil {
 		return
 	}
 	type write struct{ took, late time.Duration }
 	var writes []write
 	for begin := time.Now(); len(writes) < timedWrites || len(writes) < mostTimedWrites && time.Since(begin) < timingBudget; {
+		time.Sleep(rest)
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
 		sent, lateBefore := time.Now(), lateness.Load()
 		err := p.first.put(ctx)
