@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 )
 
 // Advice is one conclusion from a report's rows.
 type Advice struct {
-	Kind  string `json:"kind"` // stops or survives, change, links, leader, timeouts, disk
+	Kind  string `json:"kind"` // stops or survives, change, untested, links, leader, timeouts, disk
 	Text  string `json:"text"`
 	Flags string `json:"flags,omitempty"` // for etcd
 
@@ -24,7 +25,9 @@ func (a Advice) with(l Layout) Advice {
 }
 
 func advise(r *Report, fix *change) []Advice {
-	all := []Advice{stopAdvice(r), changeAdvice(fix), linkAdvice(r), leaderAdvice(r), timeoutAdvice(r.Layout), diskAdvice(r.Layout)}
+	all := []Advice{
+		stopAdvice(r), changeAdvice(fix), untestedAdvice(r), linkAdvice(r), leaderAdvice(r), timeoutAdvice(r.Layout), diskAdvice(r.Layout),
+	}
 	return slices.DeleteFunc(all, func(a Advice) bool { return a.Text == "" })
 }
 
@@ -32,26 +35,43 @@ func stopAdvice(r *Report) Advice {
 	if !r.Healthy.Writable {
 		return Advice{Kind: "stops", Text: "Writes stop even without a failure: " + r.Layout.healthy().whyStopped(*r.Healthy) + "."}
 	}
-	failures, row := stopped(r)
-	if failures == nil {
+	all := stops(r)
+	if all == nil {
 		return Advice{Kind: "survives", Text: "Writes continue after every tested failure, including the loss of a site during maintenance."}
 	}
-	f := failures[0]
-	text := fmt.Sprintf("Losing %s stops writes: %s.", f.phrase(), f.whyStopped(row))
-	switch {
-	case f.kind == Maintenance:
-		text = "Writes survive the loss of any one member, site or link. " + text
-		if len(failures) > 1 {
-			text += fmt.Sprintf(" In all, %d combinations of a lost site and maintenance stop writes.", len(failures))
-		}
-	case len(failures) > 1:
-		var others []string
-		for _, other := range failures[1:] {
-			others = append(others, other.phrase())
-		}
-		text += " The same goes for " + list(others) + "."
+	var sentences []string
+	if all[0].first.Kind == Maintenance {
+		sentences = append(sentences, "Writes survive the loss of any one member, site or link.")
 	}
-	return Advice{Kind: "stops", Text: text}
+	for _, s := range all {
+		sentences = append(sentences, s.String())
+	}
+	return Advice{Kind: "stops", Text: strings.Join(sentences, " ")}
+}
+
+func (s stop) String() string {
+	f := s.failures[0]
+	text := fmt.Sprintf("Losing %s stops writes: %s.", f.phrase(), f.whyStopped(s.first))
+	if len(s.failures) == 1 {
+		return text
+	}
+	if f.kind == Maintenance {
+		return text + fmt.Sprintf(" In all, %d combinations of a lost site and maintenance stop writes.", len(s.failures))
+	}
+	var others []string
+	for _, other := range s.failures[1:] {
+		others = append(others, other.phrase())
+	}
+	return text + " The same goes for " + list(others) + "."
+}
+
+// untestedAdvice names the sites that could not take over leadership in the healthy cluster.
+func untestedAdvice(r *Report) Advice {
+	if !r.Healthy.Writable || r.Healthy.unplaced == nil {
+		return Advice{}
+	}
+	return Advice{Kind: "untested", Text: "With these timeouts, the lab could not move the leader to " + list(r.Healthy.unplaced) +
+		", so the results can lack the cases with the leader there."}
 }
 
 func changeAdvice(c *change) Advice {
@@ -105,7 +125,7 @@ func leaderAdvice(r *Report) Advice {
 				}
 				ratio = slow.MedianMs / fast.MedianMs
 				advice.Text = fmt.Sprintf("A write from %s takes %s with the leader in %s, but %s with the leader in %s. "+
-					"Any member can win an election, so check afterward, and use etcdctl move-leader.",
+					"Any member can win an election, so monitor where the leader is, and move it near your clients with etcdctl move-leader.",
 					site.Name, Duration(fast.MedianMs), near.Leader, Duration(slow.MedianMs), far.Leader)
 			}
 		}

@@ -16,27 +16,36 @@ type change struct {
 	survived bool // the result of its check
 }
 
-// stopped returns the simplest failures that stop writes, which are all of one kind, and the row of the first.
-func stopped(r *Report) (failures []failure, first Row) {
-	for i, f := range r.Layout.failures() {
-		if row := r.Rows[i]; !row.Writable && (failures == nil || f.kind == first.Kind) {
-			if failures == nil {
-				first = row
-			}
-			failures = append(failures, f)
-		}
-	}
-	return failures, first
+// stop is the simplest failures that stop writes for one reason. They are all of one kind.
+type stop struct {
+	failures []failure
+	first    Row
 }
 
-// suggest returns the smallest change for the simplest failure that stops writes. It returns nil if there is none, or
-// if the cause is not the placement.
+// stops returns at most two, the simpler one first: one for a lost quorum, and one for a quorum that cannot keep a leader.
+func stops(r *Report) (all []stop) {
+	for i, f := range r.Layout.failures() {
+		if r.Rows[i].Writable {
+			continue
+		}
+		same := slices.IndexFunc(all, func(s stop) bool { return s.failures[0].keepsQuorum() == f.keepsQuorum() })
+		if same < 0 {
+			all = append(all, stop{[]failure{f}, r.Rows[i]})
+		} else if all[same].first.Kind == f.kind {
+			all[same].failures = append(all[same].failures, f)
+		}
+	}
+	return all
+}
+
+// suggest returns the smallest change for the simplest failure that leaves no quorum. It returns nil if there is none, or
+// if the cluster cannot write even without a failure.
 func suggest(r *Report) *change {
-	failures, _ := stopped(r)
-	if !r.Healthy.Writable || failures == nil || failures[0].keepsQuorum() {
+	lost := slices.DeleteFunc(stops(r), func(s stop) bool { return s.failures[0].keepsQuorum() })
+	if !r.Healthy.Writable || len(lost) == 0 {
 		return nil
 	}
-	kind := failures[0].kind
+	kind := lost[0].first.Kind
 	if kind != Maintenance && len(r.Layout.Sites) > 1 { // then some site loss stops writes too, and its fix covers both
 		kind = SiteLoss
 	}
@@ -129,26 +138,51 @@ func (c *change) steps() string {
 	for site, s := range c.from.Sites {
 		sources = append(sources, slices.Repeat([]string{s.Name}, max(0, -c.gain(site)))...)
 	}
-	var steps []string
+	var steps []step
 	for site, s := range c.to.Sites {
-		target := s.Name
-		if site >= len(c.from.Sites) {
-			target = "a new site (" + s.Name + ")"
-		}
-		need := max(0, c.gain(site))
-		for need > 0 && len(sources) > 0 {
-			n := 1
-			for n < min(need, len(sources)) && sources[n] == sources[0] {
-				n++
+		for need := c.gain(site); need > 0; {
+			next := step{members: need, to: []string{s.Name}, newSites: site >= len(c.from.Sites) && need == c.gain(site)}
+			if len(sources) > 0 {
+				next.from, next.members = sources[0], 1
+				for next.members < min(need, len(sources)) && sources[next.members] == next.from {
+					next.members++
+				}
+				sources = sources[next.members:]
 			}
-			steps = append(steps, fmt.Sprintf("move %s from %s to %s", count(n, "member"), sources[0], target))
-			need, sources, target = need-n, sources[n:], s.Name
-		}
-		if need > 0 {
-			steps = append(steps, fmt.Sprintf("add %s in %s", count(need, "member"), target))
+			need -= next.members
+			if last := len(steps) - 1; last >= 0 && steps[last].newSites && next.newSites && steps[last].from == next.from {
+				steps[last].members, steps[last].to = steps[last].members+next.members, append(steps[last].to, s.Name)
+			} else {
+				steps = append(steps, next)
+			}
 		}
 	}
-	return list(steps)
+	var texts []string
+	for _, s := range steps {
+		texts = append(texts, s.String())
+	}
+	return list(texts)
+}
+
+// step moves members, or adds them if from is empty. Only new sites share a step.
+type step struct {
+	members  int
+	from     string
+	to       []string
+	newSites bool
+}
+
+func (s step) String() string {
+	target := list(s.to)
+	if len(s.to) > 1 {
+		target = fmt.Sprintf("%d new sites (%s)", len(s.to), target)
+	} else if s.newSites {
+		target = "a new site (" + target + ")"
+	}
+	if s.from == "" {
+		return fmt.Sprintf("add %s in %s", count(s.members, "member"), target)
+	}
+	return fmt.Sprintf("move %s from %s to %s", count(s.members, "member"), s.from, target)
 }
 
 // shape returns the sizes of the sites, such as 2+2+1.

@@ -75,6 +75,9 @@ func (f failure) phrase() string {
 	if f.kind == LinkLoss {
 		return "the link between " + list(f.siteNames())
 	}
+	if f.kind == Maintenance {
+		return f.name() + " in " + f.Sites[f.siteOf(f.member)].Name
+	}
 	return f.name()
 }
 

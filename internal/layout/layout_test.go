@@ -102,7 +102,8 @@ func TestSmallestChange(t *testing.T) {
 	}{
 		{"site=a=2", MemberLoss, "add 1 member in a"},
 		{"site=a=1&site=b=1", SiteLoss, "add 1 member in a new site (site-3)"},
-		{"site=a=3", SiteLoss, "move 1 member from a to a new site (site-2) and move 1 member from a to a new site (site-3)"},
+		{"site=a=3", SiteLoss, "move 2 members from a to 2 new sites (site-2 and site-3)"},
+		{"site=a=1&site=b=1&site=c=1", Maintenance, "add 2 members in 2 new sites (site-4 and site-5)"},
 		{"site=a=2&site=site-3=2", SiteLoss, "add 1 member in a new site (site-4)"},
 		{"site=a=3&site=b=2", SiteLoss, "move 1 member from a to a new site (site-3)"},
 		{"site=a=3&site=b=1&site=c=1&rtt=a,c=2ms", SiteLoss, "move 1 member from a to c"},
@@ -175,13 +176,40 @@ func TestPauseIgnoresTrialsWithoutAnElection(t *testing.T) {
 	}
 }
 
-func TestEachSiteOfTheLeaderCountsOnceInALatency(t *testing.T) {
+func TestEachMemberCountsOnceAsTheLeaderInALatency(t *testing.T) {
 	var measurements []Measurement
-	for leader, micros := range map[string]int64{"m1": 5e3, "m2": 9e3, "m3": 160e3, "m4": 161e3, "m5": 162e3} {
+	for leader, micros := range map[string]int64{"m1": 5e3, "m4": 160e3, "m5": 162e3} {
 		measurements = append(measurements, Measurement{OK: true, Leader: leader, LatencyMicros: micros})
 	}
-	if got := parse(t, "site=a=1&site=b=1&site=c=3").latency(measurements); *got != (Spread{5, 9, 162}) {
+	if got := parse(t, "site=a=3&site=b=2").healthy().latency(measurements); *got != (Spread{5, 5, 162}) {
 		t.Errorf("got %v", got)
+	}
+}
+
+// Site b is too far away to lead, or to help elect a leader in time.
+func TestShortTimeoutsHideNeitherACaseNorALostQuorum(t *testing.T) {
+	report, err := Run(parse(t, "site=a=2&site=b=1&rtt=1500ms&seeds=1"), func(trials []Trial) (results [][]Measurement, _ error) {
+		for _, trial := range trials {
+			sites := len(trial.World.Sites)
+			result := slices.Repeat([]Measurement{{OK: true, Leader: "m1"}}, sites)
+			if trial.Failure != "none" {
+				result = append(result, slices.Repeat([]Measurement{{OK: trial.Failure == "site b", Leader: "m1"}}, sites)...)
+			}
+			results = append(results, result)
+		}
+		return results, nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, _ := json.Marshal(report)
+	for _, want := range []string{
+		"Losing member m1 stops writes: a quorum is running", "Losing site a stops writes: that leaves 1 of 3",
+		"To survive the loss of any site", "could not move the leader to b,", "The leader could not be moved to b for",
+	} {
+		if !strings.Contains(string(text), want) {
+			t.Errorf("the report lacks %q: %+v", want, report.Advice)
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"quorumlab/lab/recording"
@@ -175,12 +176,23 @@ func (f failure) worstTrial() []Trial {
 
 func (f failure) byReach(a, b int) int { return f.reach(a) - f.reach(b) }
 
+// placeLeader, followed by a member, begins every trial.
+const placeLeader = "lab measure --leader "
+
+// leader returns the member to which the trial moves the leader, which can fail.
+func (t Trial) leader() (member string) {
+	if len(t.Lines) > 0 {
+		member, _, _ = strings.Cut(strings.TrimPrefix(t.Lines[0], placeLeader), " ")
+	}
+	return member
+}
+
 func (f failure) trial(leader, seed int) Trial {
 	timeout := ""
 	if wait := f.wait(); wait != defaultWait {
 		timeout = " --timeout " + wait.String()
 	}
-	lines := []string{"lab measure --leader " + memberName(leader) + timeout}
+	lines := []string{placeLeader + memberName(leader) + timeout}
 	inject := func(format string, args ...any) { // in one line, so that the clock starts with the failure
 		lines = append(lines, fmt.Sprintf(format, args...)+"; lab measure"+timeout)
 	}

@@ -40,6 +40,8 @@ type Row struct {
 	Summary         string   `json:"summary"`
 	Run             Trial    `json:"run"` // the trial that best shows the failure
 	Cases           []Case   `json:"cases"`
+
+	unplaced []string // sites to which the trials failed to move the leader
 }
 
 // Case is the outcome of a failure for one location of the leader.

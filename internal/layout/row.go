@@ -65,7 +65,7 @@ func (f failure) summarize(trials []Trial, results [][]Measurement) (Row, error)
 	}
 	row := Row{
 		Failure: f.name(), Kind: f.kind, Sites: f.siteNames(), Outcome: f.outcome(samples), DependsOnLeader: []string{},
-		Run: representative(samples).Trial, Cases: f.cases(samples),
+		Run: representative(samples).Trial, Cases: f.cases(samples), unplaced: f.unplaced(samples),
 	}
 	if f.member >= 0 {
 		row.Member = memberName(f.member)
@@ -113,14 +113,26 @@ func (f failure) cases(samples []sample) (cases []Case) {
 	return cases
 }
 
-func (l Layout) outcome(samples []sample) Outcome {
-	o := Outcome{Writable: !slices.ContainsFunc(samples, func(s sample) bool { return s.writers() == 0 }), WritableFrom: []string{}}
+// unplaced returns the sites that were to have the leader in some sample, but had it in none.
+func (l Layout) unplaced(samples []sample) (sites []string) {
 	for i, site := range l.Sites {
+		isHere := func(member string) bool { return slices.Contains(l.membersOf(i), l.member(member)) }
+		if slices.ContainsFunc(samples, func(s sample) bool { return isHere(s.leader()) }) &&
+			!slices.ContainsFunc(samples, func(s sample) bool { return isHere(s.before[0].Leader) }) {
+			sites = append(sites, site.Name)
+		}
+	}
+	return sites
+}
+
+func (f failure) outcome(samples []sample) Outcome {
+	o := Outcome{Writable: !slices.ContainsFunc(samples, func(s sample) bool { return s.writers() == 0 }), WritableFrom: []string{}}
+	for i, site := range f.Sites {
 		var before, after []Measurement
 		for _, s := range samples {
 			before, after = append(before, s.before[i]), append(after, s.after[i])
 		}
-		o.Latency = append(o.Latency, Latency{site.Name, l.latency(before), l.latency(after)})
+		o.Latency = append(o.Latency, Latency{site.Name, f.healthy().latency(before), f.latency(after)})
 		if !slices.ContainsFunc(after, func(m Measurement) bool { return !m.OK }) {
 			o.WritableFrom = append(o.WritableFrom, site.Name)
 		}
@@ -136,22 +148,26 @@ func (l Layout) outcome(samples []sample) Outcome {
 	return o
 }
 
-// latency summarizes one site's measurements. In the median, each site of the leader counts once, however many trials
-// had the leader there.
-func (l Layout) latency(measurements []Measurement) *Spread {
+// latency summarizes one site's measurements. Any member can be the leader, so in the median, each site of the leader
+// counts once for each of its running members, however many trials had the leader there.
+func (f failure) latency(measurements []Measurement) *Spread {
 	var all, medians []float64
 	byLeader := map[int][]float64{}
 	for _, m := range measurements {
 		site := -1
-		if leader := l.member(m.Leader); leader >= 0 {
-			site = l.siteOf(leader)
+		if leader := f.Layout.member(m.Leader); leader >= 0 {
+			site = f.siteOf(leader)
 		}
 		if m.OK {
 			all, byLeader[site] = append(all, millis(m.LatencyMicros)), append(byLeader[site], millis(m.LatencyMicros))
 		}
 	}
-	for _, values := range byLeader {
-		medians = append(medians, spread(values).MedianMs)
+	for site, values := range byLeader {
+		weight := 1
+		if site >= 0 {
+			weight = max(1, len(slices.DeleteFunc(f.membersOf(site), f.takes)))
+		}
+		medians = append(medians, slices.Repeat([]float64{spread(values).MedianMs}, weight)...)
 	}
 	result := spread(all)
 	if result != nil {

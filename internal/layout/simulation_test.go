@@ -150,6 +150,7 @@ func TestReports_slow(t *testing.T) {
 		},
 		"site=a=1&site=b=1&site=c=1": {
 			"link a,b": "from c without a pause. Whether a and b can write depends on where the leader is.",
+			"stops":    "Losing site a during maintenance of m2 in b stops writes",
 			"links":    "between a and b", "change": "With 1+1+1+1+1 members and 10 ms to a new site, the simulated cluster survived",
 		},
 		"site=a=1&site=b=1&rtt=5s": {

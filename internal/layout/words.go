@@ -31,6 +31,9 @@ func (f failure) describe(row Row) string {
 	if len(row.DependsOnLeader) > 0 {
 		text += " Whether " + list(row.DependsOnLeader) + " can write depends on where the leader is."
 	}
+	if row.unplaced != nil {
+		text += " The leader could not be moved to " + list(row.unplaced) + " for this test."
+	}
 	return text
 }
 
