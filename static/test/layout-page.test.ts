@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import type { Outcome } from "../src/core/layout/loop.ts";
 import type { Layout } from "../src/core/layout/types.ts";
-import { addSite, changeSite, draftOf, layoutOf, removeSite } from "../src/page/layout/draft.ts";
+import { addSite, changeSite, draftOf, layoutOf, nonNumbers, removeSite } from "../src/page/layout/draft.ts";
 import { linesOf } from "../src/page/layout/lines.ts";
 
 const layout: Layout = {
@@ -35,13 +35,20 @@ test("an empty field does not become a default", () => {
   assert.equal(layoutOf({ ...draft, fsyncMs: "" }).fsyncMs, 0);
 });
 
+test("a time is never read as another number", () => {
+  assert.equal(layoutOf({ ...draft, fsyncMs: "0,5" }).fsyncMs, 0.5);
+  assert.deepEqual(nonNumbers({ ...draft, fsyncMs: " .5 ", heartbeatMs: "" }), []);
+  const typed = changeSite({ ...draft, electionMs: "1,000" }, 1, { trips: ["2s", ""] });
+  assert.deepEqual(nonNumbers(typed), ["roundTrips.0", "electionMs"]);
+});
+
 test("a comparison pairs failures by kind, and members in maintenance by their site", () => {
   const column = (member: string, failures: string[]) => {
     const report = { members: [{ name: member, site: "b" }], rows: [], failures };
     return { letter: "", outcome: { report } as unknown as Outcome };
   };
   const lines = linesOf([
-    column("m2", ["member m2", "site a", "site a during maintenance of m2"]),
+    column("m2", ["member m2", "site a", "site a during maintenance of m2", "site c during maintenance of m2"]),
     column("m3", ["member m2", "member m3", "site a during maintenance of m3"]),
   ]);
   assert.deepEqual(
@@ -51,6 +58,7 @@ test("a comparison pairs failures by kind, and members in maintenance by their s
       "member m3: absent,pending",
       "site a: pending,absent",
       "site a during maintenance in b: pending,pending",
+      "site c during maintenance in b: pending,absent",
     ],
   );
 });

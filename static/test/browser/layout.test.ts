@@ -44,6 +44,15 @@ test("a damaged link, invalid fields, and downloads that fail", async () => {
   await page.locator(".layout-field:has(:focus)", { hasText: "paris to cloud" }).getByRole("alert").waitFor();
   await inspect("invalid");
 
+  await field("paris to cloud").fill("2s");
+  await page.getByRole("alert").getByText("Enter milliseconds").waitFor();
+  await field("paris to cloud").fill("35");
+  await button("Compare").click();
+  await page.waitForURL(/=35ms.*&vs&/);
+  await field("paris to cloud").first().fill("");
+  await button("Remove layout B").click();
+  await page.waitForURL((url) => !url.hash.includes("&vs&"));
+
   await field("paris to cloud").fill("35");
   await button("Test this layout").click();
   await page.getByRole("alert").getByText("download of lab.wasm failed").waitFor();
@@ -59,6 +68,7 @@ liveTest("a layout is tested, compared, printed and opened as a run", async () =
   await page.goto(SMALL);
   await status("finished");
   await page.getByRole("row", { name: /^site east \D*stop/i }).waitFor();
+  await page.locator(".chart-line", { hasText: "No failure" }).getByText("21–41 ms").waitFor();
   await page.getByText(/not predict throughput or memory/).waitFor();
 
   await field("Preset").selectOption("three-regions");
@@ -82,7 +92,11 @@ liveTest("a layout is tested, compared, printed and opened as a run", async () =
   await page.getByText(page.url()).waitFor();
   await page.emulateMedia({ media: null });
 
+  const opened = visit.context.waitForEvent("page");
   await page.getByRole("link", { name: "Open the run: site east, layout A" }).click();
+  visit.page = await opened;
   await button("Back to now").waitFor();
   await visit.showsInput("lab site east off");
+  await visit.page.close();
+  await page.locator('[data-status="finished"]').waitFor();
 });

@@ -15,7 +15,7 @@ export function Chart({ columns, lines }: { columns: readonly Column[]; lines: r
   const rows = lines.flatMap(({ cells }) => cells.filter((cell) => typeof cell !== "string"));
   const scales = {
     pauseMs: Math.max(1, ...rows.map((row) => row.pause?.longestMs ?? 0)),
-    latencyMs: Math.max(1, ...rows.flatMap((row) => [...medians(row, "before"), ...medians(row, "after")])),
+    latencyMs: Math.max(1, ...rows.flatMap((row) => [...extremes(row, "before"), ...extremes(row, "after")])),
   };
   return (
     <figure class="layout-chart">
@@ -135,31 +135,33 @@ function PauseMark({ median, longest }: { median: string; longest: string }) {
   );
 }
 
-/** Returns the median latency of each site that could write. */
-function medians(row: Row, when: "before" | "after"): number[] {
-  return row.latency.flatMap((site) => site[when]?.medianMs ?? []);
+/** Returns the lowest and the highest latency over all sites and locations of the leader, or nothing without writes. */
+function extremes(row: Row, when: "before" | "after"): number[] {
+  const all = row.latency.flatMap(({ [when]: latency }) => (latency ? [latency.minMs, latency.maxMs] : []));
+  return all.length > 0 ? [Math.min(...all), Math.max(...all)] : [];
 }
 
 function Latencies({ row, scaleMs }: { row: Row; scaleMs: number }) {
-  const [before, after] = [medians(row, "before"), medians(row, "after")];
+  const [before, after] = [extremes(row, "before"), extremes(row, "after")];
   const shown = after.length > 0 ? after : before;
   return (
     <span class="chart-plot is-latency">
       <span>{shown.length > 0 && text.range(Math.min(...shown), Math.max(...shown))}</span>
       <svg aria-hidden="true">
-        <Dots kind="before" y="27%" values={before} scaleMs={scaleMs} />
-        <Dots kind="after" y="73%" values={after} scaleMs={scaleMs} />
+        <RangeMark kind="before" y="27%" ends={before} scaleMs={scaleMs} />
+        <RangeMark kind="after" y="73%" ends={after} scaleMs={scaleMs} />
       </svg>
     </span>
   );
 }
 
-function Dots({ kind, y, values, scaleMs }: { kind: string; y: string; values: number[]; scaleMs: number }) {
+function RangeMark({ kind, y, ends, scaleMs }: { kind: string; y: string; ends: number[]; scaleMs: number }) {
+  const xs = ends.map((ms) => percent(ms, scaleMs));
   return (
     <g class={`latency-mark is-${kind}`}>
-      {values.length > 0 && <line x2={percent(Math.max(...values), scaleMs)} y1={y} y2={y} />}
-      {[...new Set(values)].map((value) => (
-        <circle key={value} cx={percent(value, scaleMs)} cy={y} r="3" />
+      {xs.length > 0 && <line x1={xs[0]} x2={xs[1]} y1={y} y2={y} />}
+      {xs.map((x, i) => (
+        <circle key={i} cx={x} cy={y} r="3" />
       ))}
     </g>
   );
@@ -180,7 +182,7 @@ function Legend() {
       {(["before", "after"] as const).map((kind) => (
         <span key={kind}>
           <svg class="legend-mark" aria-hidden="true">
-            <Dots kind={kind} y="50%" values={[0.8]} scaleMs={1} />
+            <RangeMark kind={kind} y="50%" ends={[0.15, 0.85]} scaleMs={1} />
           </svg>
           {text.latencyLegend[kind]}
         </span>

@@ -4,7 +4,7 @@ import { batch, computed, signal } from "@preact/signals";
 import { type Outcome, testLayout } from "../../core/layout/loop.ts";
 import type { Layout, Preset, Problem } from "../../core/layout/types.ts";
 import { text } from "../strings/layout.ts";
-import { type Draft, draftOf, keyOf, layoutOf, nonIntegers } from "./draft.ts";
+import { type Draft, draftOf, keyOf, layoutOf, nonIntegers, nonNumbers } from "./draft.ts";
 import type { Pool, Workers } from "./workers.ts";
 
 /** Separates two layouts in a link. */
@@ -20,9 +20,12 @@ export class Side {
   /** The latest test, finished or not, and the key of the draft that it tested. */
   readonly tested = signal<{ readonly key: string; readonly outcome: Outcome } | null>(null);
   readonly outdated = computed(() => this.tested.value !== null && this.tested.value.key !== keyOf(this.draft.value));
+  /** The link of the latest valid draft, once that is known. */
+  link: string | undefined;
 
-  constructor(layout: Layout) {
+  constructor(layout: Layout, link?: string) {
     this.draft = signal(draftOf(layout));
+    this.link = link;
   }
 }
 
@@ -86,7 +89,8 @@ export class Comparison {
     this.keepAddress = true;
     batch(() => {
       this.badLink.value = problem ?? null;
-      this.sides.value = (layouts.length > 0 ? layouts : [preset.layout]).map((layout) => new Side(layout));
+      this.sides.value =
+        layouts.length > 0 ? layouts.map((of, i) => new Side(of, links[i])) : [new Side(preset.layout)];
       this.status.value = { is: "idle" };
     });
     if (layouts.length > 0) {
@@ -107,13 +111,14 @@ export class Comparison {
 
   /** Adds a copy of the only layout. */
   duplicate(side: Side): void {
-    const copy = new Side(layoutOf(side.draft.value));
+    const copy = new Side(layoutOf(side.draft.value), side.link);
     copy.draft.value = side.draft.value;
     this.replaceSides([side, copy]);
   }
 
   remove(side: Side): void {
     this.replaceSides(this.sides.value.filter((other) => other !== side));
+    void this.check();
   }
 
   /** Starts to test the layouts in the forms. Returns false if one is invalid. */
@@ -144,30 +149,35 @@ export class Comparison {
     this.checking = setTimeout(() => void this.check(), CHECK_AFTER_MS);
   }
 
-  /** Validates the forms, and writes them to the address if they are valid. */
+  /** Validates the forms, and writes the latest valid state of each to the address. */
   private async check(): Promise<boolean> {
     clearTimeout(this.checking);
     const sides = this.sides.value;
-    const links = await Promise.all(sides.map((side) => this.linkOf(side)));
-    if (links.includes(null) || sides !== this.sides.value) {
+    const valid = (await Promise.all(sides.map((side) => this.validate(side)))).every(Boolean);
+    if (sides !== this.sides.value) {
       return false;
     }
-    const hash = `#${links.join(VERSUS)}`;
-    if (hash !== location.hash) {
+    const hash = `#${sides.map(({ link }) => link).join(VERSUS)}`;
+    if (hash !== location.hash && sides.every(({ link }) => link !== undefined)) {
       history[this.keepAddress ? "pushState" : "replaceState"](null, "", hash);
       this.keepAddress = false;
     }
-    this.badLink.value = null;
-    return true;
+    if (valid) {
+      this.badLink.value = null;
+    }
+    return valid;
   }
 
-  /** Returns null for an invalid layout, and sets the side's problems. */
-  private async linkOf(side: Side): Promise<string | null> {
+  /** Sets the side's problems, or its link if the draft is valid. */
+  private async validate(side: Side): Promise<boolean> {
     const layout = layoutOf(side.draft.value);
-    const fractions = nonIntegers(layout).map((field) => ({ field, text: text.notWhole }));
+    const unreadable = [
+      ...nonIntegers(layout).map((field) => ({ field, text: text.notWhole })),
+      ...nonNumbers(side.draft.value).map((field) => ({ field, text: text.notMillis })),
+    ];
     const refuse = (problems: readonly Problem[]) => ({ type: "error" as const, problems });
-    const answer = await (fractions.length > 0
-      ? refuse(fractions)
+    const answer = await (unreadable.length > 0
+      ? refuse(unreadable)
       : this.workers
           .ask({ type: "test", layout, results: [] })
           .catch((error: Error) => refuse([{ field: "", text: error.message }])));
@@ -175,7 +185,8 @@ export class Comparison {
     // Round trips refer to sites by name, so a wrong name makes them look wrong too.
     const badName = problems.some(({ field }) => field.endsWith(".name"));
     side.problems.value = problems.filter(({ field }) => !(badName && field.startsWith("roundTrips")));
-    return answer.type === "error" ? null : answer.report.link;
+    side.link = answer.type === "error" ? side.link : answer.report.link;
+    return answer.type !== "error";
   }
 
   private async run(): Promise<void> {

@@ -43,9 +43,14 @@ export function draftOf(layout: Layout): Draft {
   };
 }
 
+/** Returns NaN unless the text is empty or a plain number. A comma is a decimal point, unless it could group thousands. */
+function parse(text: string): number {
+  return /^-?\d*(\.\d*|,(?!\d{3}$)\d+)?$/.test(text.trim()) ? Number(text.replace(",", ".")) : NaN;
+}
+
 /** An empty field becomes 0, which layout.wasm rejects. An absent one would silently get its default. */
 export function layoutOf(draft: Draft): Layout {
-  const number = (text: string): number => Number(text) || 0;
+  const number = (text: string): number => parse(text) || 0;
   return {
     sites: draft.sites.map(({ name, members }) => ({ name: name.trim(), members: number(members) })),
     roundTrips: givenTrips(draft).map(({ between, ms }) => ({ between, ms: number(ms) })),
@@ -63,6 +68,15 @@ export function nonIntegers({ sites, seeds }: Layout): string[] {
     ["seeds", seeds] as const,
   ];
   return counts.filter(([, count]) => !Number.isSafeInteger(count)).map(([field]) => field);
+}
+
+/** Lists the times that are not numbers, such as `2s`. */
+export function nonNumbers(draft: Draft): string[] {
+  const times = [
+    ...givenTrips(draft).map(({ ms }, i) => [`roundTrips.${i}`, ms] as const),
+    ...SETTINGS.filter((name) => name !== "seeds").map((name) => [name, draft[name]] as const),
+  ];
+  return times.filter(([, text]) => Number.isNaN(parse(text))).map(([field]) => field);
 }
 
 /** Equal for drafts of the same layout. */

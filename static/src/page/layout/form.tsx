@@ -51,16 +51,16 @@ export function LayoutForm({ comparison, side }: { comparison: Comparison; side:
       )}
       <fieldset>
         <legend>{text.timing}</legend>
-        <SettingField form={form} name="fsyncMs" step="any" />
-        <SettingField form={form} name="heartbeatMs" step="1" />
-        <SettingField form={form} name="electionMs" step="1" />
+        <SettingField form={form} name="fsyncMs" />
+        <SettingField form={form} name="heartbeatMs" />
+        <SettingField form={form} name="electionMs" />
       </fieldset>
       <details ref={(details) => void (hasHiddenError && details?.setAttribute("open", ""))}>
         <summary>{text.more}</summary>
         {within.map((trip) => (
           <TripField key={trip.from} {...{ form, trip }} />
         ))}
-        <SettingField form={form} name="seeds" step="1" />
+        <SettingField form={form} name="seeds" />
       </details>
       <FieldError form={form} path="" />
     </div>
@@ -177,7 +177,6 @@ function TripField({ form, trip }: { form: Form; trip: Trip }) {
       form={form}
       label={within ? text.within(a) : text.between(a, b)}
       path={pathOf(form.draft, trip)}
-      step="any"
       placeholder={within ? text.byDefault : ""}
       value={trip.ms}
       change={(value) => changeTrip(form.draft, trip, value)}
@@ -185,13 +184,13 @@ function TripField({ form, trip }: { form: Form; trip: Trip }) {
   );
 }
 
-function SettingField({ form, name, step }: { form: Form; name: Setting; step: string }) {
+function SettingField({ form, name }: { form: Form; name: Setting }) {
   const { draft } = form;
   const change = (value: string): Draft => ({ ...draft, [name]: value });
-  return <Field {...{ form, step, change }} label={text.settings[name]} path={name} value={draft[name]} />;
+  return <Field {...{ form, change }} label={text.settings[name]} path={name} value={draft[name]} />;
 }
 
-interface InputProps extends Pick<InputHTMLAttributes, "aria-label" | "autocapitalize" | "spellcheck"> {
+interface InputProps extends Pick<InputHTMLAttributes, "aria-label" | "autocapitalize" | "inputMode" | "spellcheck"> {
   readonly form: Form;
   readonly path: string;
   readonly value: string;
@@ -199,17 +198,17 @@ interface InputProps extends Pick<InputHTMLAttributes, "aria-label" | "autocapit
   readonly id?: string;
   readonly type?: "text";
   readonly placeholder?: string;
-  readonly step?: string;
   readonly min?: string;
   readonly max?: number;
 }
 
+/** A number input would drop what it cannot read, and turn `2s` into 2 without a message. */
 function Field({ label, ...input }: InputProps & { label: string }) {
   const id = useId();
   return (
     <div class="layout-field">
       <label for={id}>{label}</label>
-      <Input id={id} min="0" {...input} />
+      <Input id={id} type="text" inputMode="decimal" {...input} />
       <FieldError form={input.form} path={input.path} />
     </div>
   );

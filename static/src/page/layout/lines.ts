@@ -30,15 +30,14 @@ export function linesOf(columns: readonly Column[]): Line[] {
   const keys = [...new Set(named.flatMap((names) => [...names.keys()]))].sort((a, b) => kind(a) - kind(b));
   const lineOf = (key: string): Line => {
     const names = named.map((of) => of.get(key));
-    const [name, other] = new Set(names.filter((known) => known !== undefined));
     const cellOf = ({ rows }: Report, i: number): Cell =>
       names[i] === undefined ? "absent" : (rows.find((row) => row.failure === names[i]) ?? "pending");
-    return { failure: other === undefined ? (name ?? key) : key, cells: reports.map(cellOf) };
+    return { failure: reports.length > 1 ? key : (names[0] ?? key), cells: reports.map(cellOf) };
   };
   return [{ failure: null, cells: reports.map((report) => report.healthy ?? "pending") }, ...keys.map(lineOf)];
 }
 
-/** Two layouts number their members differently, so a member in maintenance is matched by its site. */
+/** Two layouts number their members differently, so a member in maintenance is matched and named by its site. */
 function keyOf({ members }: Report, failure: string): string {
   return failure.replace(
     / maintenance of (\S+)$/,

@@ -112,12 +112,10 @@ function Cells({ cell, column, failure, lab }: { cell: Cell; column: Column; fai
 }
 
 function Figure({ latency, when }: { latency: Latency | undefined; when: "before" | "after" }) {
-  const varies = latency !== undefined && text.millis(latency.minMs) !== text.millis(latency.maxMs);
   return (
     <span>
       <span class="visually-hidden">{text.when[when]} </span>
-      {latency === undefined ? <small>{text.noWrites}</small> : text.millis(latency.medianMs)}{" "}
-      {varies && <small>{text.spread(latency.minMs, latency.maxMs)}</small>}
+      {latency === undefined ? <small>{text.noWrites}</small> : text.spread(latency.minMs, latency.maxMs)}
     </span>
   );
 }
@@ -130,7 +128,10 @@ interface RunLinkProps {
   readonly failure: string | null;
 }
 
-/** Links to the sandbox with exactly the trial that was measured. Its last line causes the failure. */
+/**
+ * Links to the sandbox with exactly the trial that was measured. Its last line causes the failure. The link opens a new
+ * tab, because the results exist only in this page's memory.
+ */
 function RunLink({ row, run, lab, name, failure }: RunLinkProps) {
   const [link, setLink] = useState<{ run: Run; href: string }>();
   useEffect(() => {
@@ -141,7 +142,7 @@ function RunLink({ row, run, lab, name, failure }: RunLinkProps) {
     void linkTo(new URL(at("/lab/"), location.href).href, shared).then((href) => setLink({ run, href }));
   }, [run]);
   return link?.run !== run ? null : (
-    <a class="run-link" href={link.href} aria-label={name}>
+    <a class="run-link" href={link.href} target="_blank" rel="noopener" aria-label={name}>
       {text.openRun}
     </a>
   );

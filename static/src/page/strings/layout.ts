@@ -40,6 +40,7 @@ export const text = inLocale({
     seeds: "Seeds",
   },
   notWhole: "Enter a whole number.",
+  notMillis: "Enter milliseconds as a plain number, such as 0.5 or 2000.",
   more: "More settings",
   test: "Test this layout",
   testBoth: "Test both layouts",
@@ -90,22 +91,21 @@ export const text = inLocale({
   noPause: "none",
   states: { writes: "can write", depends: "depends on where the leader is", stops: "cannot write" },
   pauseLegend: "median and longest pause",
-  latencyLegend: { before: "a site’s latency before", after: "and after the failure" },
+  latencyLegend: { before: "latency range before", after: "and after the failure" },
   duration,
-  millis,
   range: (min: number, max: number) => `${range(min, max)} ms`,
 
   table: "Each failure in detail",
   tableNote:
-    "Figures are medians. A pause counts only the trials that needed an election. " +
-    "The range in parentheses shows how a latency depends on where the leader is.",
+    "A pause is the median of the trials that needed an election. " +
+    "A latency is a range if it depends on where the leader is. Runs open in a new tab.",
   writes: "Writes",
   latencyColumn: "Latency (ms)",
   longest: (ms: number) => `up to ${duration(ms)}`,
   untilRepaired: "until repaired",
   when: { before: "before", after: "after" },
   noWrites: "no writes",
-  spread: (min: number, max: number) => `(${range(min, max)})`,
+  spread: range,
   openRun: "Open the run",
   runName: (failure: string, letter: string) => `Open the run: ${failure}${letter === "" ? "" : `, layout ${letter}`}`,
 
