@@ -126,7 +126,9 @@ func addRoundTrip(w *recording.World, spec string) error {
 		}
 	}
 	d, err := time.ParseDuration(strings.TrimSpace(value))
-	if err != nil {
+	if err != nil && slices.Contains(names(w), value) {
+		return errors.New(`expected SITE,SITE=DURATION; in a YAML list, quote it, as in "east,west=4ms"`)
+	} else if err != nil {
 		return fmt.Errorf("%.40q is not a duration; write a number and a unit, such as 80ms", value)
 	} else if err := recording.CheckRoundTrip(d); err != nil {
 		return err

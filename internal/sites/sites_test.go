@@ -36,6 +36,7 @@ func TestApply(t *testing.T) {
 		{rtts: "4ms", want: "needs sites"},
 		{sites: "a=1", rtts: "a,north=4ms", want: `rtt "a,north=4ms": there is no site "north"`},
 		{sites: "a=1", rtts: "a=4ms", want: "SITE,SITE=DURATION"},
+		{sites: "a=1 b=1", rtts: "a b=4ms", want: "quote it"},
 		{sites: "a=1", rtts: "80", want: "not a duration"},
 		{sites: "a=1", rtts: "-1ms", want: "from 0.1ms to 20s"},
 		{sites: "a=1 b=1", rtts: "a,b=1ms b,a=2ms", want: "declared twice"},

@@ -170,7 +170,7 @@ for (const [width, height] of STAGES) {
 }
 
 test("the sandbox reads sites as the command line does", () => {
-  assert.deepEqual(withSites({ members: 3 }, { site: "east=2 cloud = m2, m6", rtt: "0.5 s cloud,east=4ms" }), {
+  assert.deepEqual(withSites({ members: 3 }, { site: "east=2, cloud = m2, m6", rtt: "0.5 s, cloud,east=4ms" }), {
     members: 6,
     sites: [
       { name: "east", machines: ["m1", "m3"] },

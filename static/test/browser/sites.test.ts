@@ -60,6 +60,11 @@ test("sites are declared, failed from the diagram, repaired, and shared", async 
   const field = page.locator("dialog .share-field").first();
   await visit.until("a link", async () => (await field.inputValue()).includes("#run="));
   const link = await field.inputValue();
-  await (await visit.open()).goto(link);
+  await (await visit.open()).goto(link.replace("?members=1", ""));
   await shows(".route", ["4 ms", "60 ms", "60 ms"]);
+
+  // The bar describes an opened run, and starts its cluster again.
+  await button("Sites: 2+2+1").waitFor();
+  await button("Fresh cluster").click();
+  await shows(".route", ["4 ms", "80 ms", "80 ms"]);
 });

@@ -8,5 +8,9 @@ export interface Choice {
   readonly script: string;
 }
 
-/** page/sandbox.ts sets `bind`. It returns the first choice, and calls `open` for each later one. */
-export const sandbox: { bind?: (open: (choice: Choice) => void) => Choice } = {};
+export const sandbox: {
+  /** page/sandbox.ts sets this. It returns the first choice, and calls `open` for each later one. */
+  bind?: (open: (choice: Choice) => void) => Choice;
+  /** `bind` sets this. It takes the world of each run that the lab shows. */
+  show?: (world: World | undefined) => void;
+} = {};

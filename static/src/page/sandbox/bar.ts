@@ -3,14 +3,14 @@
  * kept, and a link may make it: /lab/?members=5&data=shop, /lab/?machines=kubeadm or /lab/?site=east=2&site=west=1&rtt=80ms
  */
 
-import type { World } from "../../core/recording.ts";
+import { sameWorld, type World } from "../../core/recording.ts";
 import { enable, onClick } from "../controls.ts";
-import type { Choice } from "../course/choice.ts";
+import { type Choice, sandbox } from "../course/choice.ts";
 import { readScenario, scriptOf } from "../puzzles/scenario.ts";
 import { read, write } from "../storage.ts";
 import { badCase, text } from "../strings/sandbox.ts";
 import { data, type DataName, greetings, sitePresets, topologyOf, type TransportName, worldOf } from "./presets.ts";
-import { type Declaration, errorOf, withSites } from "./sites.ts";
+import { type Declaration, declarationOf, errorOf, machinesOf, withSites } from "./sites.ts";
 import { askSites } from "./sitesdialog.ts";
 
 /** bindSandbox gives the choice to begin with and calls open for each one made later. */
@@ -35,8 +35,13 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   const plain = (): World => choice(selects).world;
   const first = firstSites(asked);
   let sites = first;
+  /** The world of a run with sites that came from elsewhere. It can have timeouts that the bar does not offer. */
+  let opened: World | null = null;
   const choose = (): Choice => {
     const { world, script } = choice(selects);
+    if (opened !== null) {
+      return { world: opened, script };
+    }
     // With fewer members than the sites name, the other machines are spare. With more, the others are in no site.
     return { world: { ...withSites(world, sites), members: world.members }, script };
   };
@@ -49,7 +54,10 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     if (errorOf(plain(), sites) !== null) {
       sites = sitePresets.none; // they were declared for other machines
     }
-    sitesButton.textContent = text.button(choose().world.sites?.map((site) => site.machines.length) ?? []);
+    const { world } = choose();
+    const spare = world.topology === undefined ? machinesOf(world).slice(world.members) : [];
+    const sizes = world.sites?.map((site) => site.machines.filter((name) => !spare.includes(name)).length);
+    sitesButton.textContent = text.button(sizes ?? []);
     const alone = topologyOf(machines.value) === null;
     for (const select of [size, keys, transport]) {
       select.disabled = !alone; // the machines say what there is
@@ -57,6 +65,7 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     document.documentElement.classList.toggle("machines-chosen", !alone);
   };
   const change = (): void => {
+    opened = null;
     settle();
     write("sandbox.machines", machines.value);
     write("size", size.value);
@@ -79,6 +88,16 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   if (sites !== first && (asked.has("site") || asked.has("rtt"))) {
     editSites(first); // shows what is wrong with the link
   }
+  sandbox.show = (world) => {
+    if (world?.sites !== undefined && !sameWorld(world, choose().world)) {
+      set(machines, world.topology ?? "alone");
+      set(size, String(world.members));
+      set(transport, world.tls === undefined ? "plain" : "tls");
+      set(keys, "none");
+      [opened, sites] = [world, declarationOf(world)];
+      settle();
+    }
+  };
   form.addEventListener("change", change);
   onClick(sitesButton, () => editSites(sites));
   form.addEventListener("submit", (event) => event.preventDefault());

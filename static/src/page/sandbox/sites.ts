@@ -62,9 +62,19 @@ export function withSites(world: World, declaration: Declaration): World {
   return { ...world, members, sites, ...(roundTrips.length > 0 && { roundTrips }) };
 }
 
+/** Returns the declaration of a world's sites. */
+export function declarationOf({ sites = [], roundTrips = [] }: World): Declaration {
+  return {
+    site: sites.map(({ name, machines }) => `${name}=${machines.join()}`).join(" "),
+    rtt: roundTrips.map(({ between, micros }) => `${between ? `${between.join()}=` : ""}${micros / 1000}ms`).join(" "),
+  };
+}
+
 function entriesOf(field: string): string[] {
   return (
     field
+      // A comma after a count or a duration separates entries.
+      .replace(/(=\s*\d+|(?:^|[=\s])[\d.]+\s*[muµ]?s)\s*,/g, "$1 ")
       .replace(/\s*([=,])\s*/g, "$1")
       .replace(/(\d) +(?=[muµ]?s(\s|$))/g, "$1")
       .match(/\S+/g) ?? []
