@@ -46,7 +46,7 @@ test("one that does not says which step it misses, and what was seen", () => {
 });
 
 test("damage on the way is told before what is missing, with its instant", () => {
-  const broken = outcome("lab stop m1 m2\n");
+  const broken = outcome("lab stop followers\n");
   assert.deepEqual(broken.why, { is: "violation", text: "Two were down at once." });
   assert.ok(broken.at !== null && broken.at > 0);
 });
