@@ -52,7 +52,7 @@ func (w *World) explainedNodes() (nodes []explain.Node) {
 			Machine: n.Machine, ID: s.ID, Process: s.Process, Last: s.LastProcess, Dir: s.Dir,
 			Paused: s.Paused, Stopping: s.Stopping, Exit: cmp.Or(s.Failure, s.Why), Cause: past.Cause,
 			DataDir: past.DataDir, Token: past.Token, Restored: past.Restored, Founded: past.Started, Forced: past.Forced,
-			Founding: past.Number, Added: past.Joined, StartErr: past.Err,
+			Founding: past.Number, Added: past.Joined, StartErr: past.Err, Replaced: past.Replaced,
 		})
 	}
 	return nodes

@@ -56,10 +56,11 @@ func (rt *Runtime) noteRestore(p *shell.Process, dir string, plan etcdutl.Restor
 // Past is what explanations need to know about a node's latest start.
 type Past struct {
 	Founding
-	DataDir string      // as the machine names it
-	Forced  bool        // its cluster continues from a start with --force-new-cluster
-	Cause   event.Cause // of its exit, if it failed
-	Err     error       // nil unless it failed while starting
+	DataDir  string      // as the machine names it
+	Forced   bool        // its cluster continues from a start with --force-new-cluster
+	Cause    event.Cause // of its exit, if it failed
+	Err      error       // nil unless it failed while starting
+	Replaced bool        // it is running, and DataDir now holds the data of another founding
 }
 
 // Past returns how a node came to its state.
@@ -77,6 +78,9 @@ func (rt *Runtime) Past(n *Node) Past {
 	}
 	if dir := rt.dirs[n.dataDir]; n.proc == nil && dir != nil && dir.Identity() != nil {
 		past.Founding = rt.foundings[dir.Identity().Founding] // what it would start with
+	}
+	if dir := rt.dirs[n.starting]; n.proc != nil && dir != nil && dir.Identity() != nil {
+		past.Replaced = dir.Identity().Founding != n.proc.Identity().Founding
 	}
 	return past
 }

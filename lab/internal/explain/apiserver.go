@@ -170,12 +170,9 @@ func (s *survey) lacksPermission() (causes []cause) {
 	return causes
 }
 
-// staleCache reports an API server whose cache has what etcd no longer has. Only a restore can cause that.
-func (s *survey) staleCache(a *APIServer) []cause {
-	if !s.wasRestored() || a.Cached == nil || s.leader() == nil {
-		return nil
-	}
-	store := s.leader().node.Process
+// cacheContradicts reports whether an API server's cache has what a running member does not.
+func (a *APIServer) cacheContradicts(n *Node) bool {
+	store := n.Process
 	revision, stored := store.Inspect().Store().Rev(), map[string]int64{}
 	for _, kv := range read(store, "\x00", "\x00", true) {
 		stored[string(kv.Key)] = kv.ModRevision
@@ -185,7 +182,19 @@ func (s *survey) staleCache(a *APIServer) []cause {
 		differs = differs || stored[key] != written
 		ahead = ahead || stored[key] != 0 && stored[key] < written
 	})
-	if cached <= revision && !ahead && !(differs && cached == revision) {
+	return cached > revision || ahead || differs && cached == revision
+}
+
+// staleCache reports an API server whose cache has what etcd no longer has. Only a restore can cause that.
+func (s *survey) staleCache(a *APIServer) []cause {
+	if !s.wasRestored() || a.Cached == nil || s.leader() == nil || !a.cacheContradicts(s.leader().node) {
+		return nil
+	}
+	// After a wrong restore, the members that fill the cache can differ from the leader.
+	if !slices.ContainsFunc(a.Endpoints, func(endpoint string) bool {
+		n := s.node(s.trace(a.Name(), parseAddress(endpoint)).Machine)
+		return n != nil && n.Process != nil && a.cacheContradicts(n)
+	}) {
 		return nil
 	}
 	replaced := fmt.Sprintf("etcd went back from revision %d to %d", s.restored.from, s.restored.to)

@@ -9,6 +9,7 @@ import (
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab/recording"
 )
 
 // This file finds running members that do not form one cluster, and the starts and restores that lead to that.
@@ -105,16 +106,60 @@ func (s *survey) separateClusters() []cause {
 		c.origin, c.lesson = later(c.origin, s.forced.origin), onForcedStarts
 	}
 	c.at = max(c.at, started)
+	s.blameReturnOfPower(&c)
+	if fenced := s.fenced(); fenced != nil {
+		c.lead, c.lesson = oldClusterRuns(fenced)+" Until then, the firewall on port 2379 keeps clients away from it.", onSiteLoss
+	}
 	c.evidence.at = min(c.at+lookGap, s.now) // when the diagram shows them
 	return []cause{c}
 }
 
+// blameReturnOfPower corrects the origin of a split if one of its clusters started only when a site's power returned.
+func (s *survey) blameReturnOfPower(c *cause) {
+	for _, g := range s.clusters {
+		site := s.Fleet.Sites.Of(g[0].Name())
+		back := s.powered[site]
+		if back > 0 && c.at-back < recoveryTime && !slices.ContainsFunc(g, func(n *Node) bool {
+			started := s.Explainer.running[change{n.Name(), "etcd"}]
+			return started < back || started-back > recoveryTime || s.originOf(n.Name(), event.ChangedStart, "etcd").at > back
+		}) {
+			c.origin, c.lesson = origin{at: max(c.at, back)}, onSiteLoss
+			c.tail = list(nodeNames(g)) + " started when the power returned to site " + site + "."
+			if s.isOld(g) {
+				c.lead = oldClusterRuns(g)
+			}
+		}
+	}
+}
+
 // predatesRestore reports whether the second cluster existed before the restore that made the largest one.
-func (s *survey) predatesRestore() bool {
-	restored := find(s.clusters[0], func(n *Node) bool { return n.Restored.At != 0 })
-	return restored != nil && !slices.ContainsFunc(s.clusters[1], func(n *Node) bool {
+func (s *survey) predatesRestore() bool { return predates(s.clusters[1], s.clusters[0]) }
+
+// predates reports whether a cluster existed before the restore that made another.
+func predates(old, other []*Node) bool {
+	restored := find(other, func(n *Node) bool { return n.Restored.At != 0 })
+	return restored != nil && !slices.ContainsFunc(old, func(n *Node) bool {
 		return n.Restored.At != 0 || n.Founding > restored.Founding
 	})
+}
+
+func (s *survey) isOld(g []*Node) bool {
+	return slices.ContainsFunc(s.clusters, func(other []*Node) bool { return predates(g, other) })
+}
+
+// fenced returns the cluster from before a restore if clients cannot connect to any of its members, or nil.
+func (s *survey) fenced() []*Node {
+	for _, g := range s.clusters {
+		if s.isOld(g) && !slices.ContainsFunc(g, func(n *Node) bool { return !n.Host.Blocked(recording.ClientPort) }) {
+			return g
+		}
+	}
+	return nil
+}
+
+func oldClusterRuns(old []*Node) string {
+	return "The cluster from before the restore is still running on " + list(nodeNames(old)) + ". An old member must be " +
+		"stopped, and can join the restored cluster only as a new member, with an empty data directory."
 }
 
 // twins returns two running members that claim one place in a cluster of several, or nil.
@@ -129,8 +174,13 @@ func (s *survey) twins() (a, b *Node) {
 // whySeparate compares what the members were founded with.
 func (s *survey) whySeparate(odd []*Node) string {
 	a, b := s.clusters[0][0], s.clusters[1][0]
+	if a.Restored.At == 0 && b.Restored.At != 0 && a.Founding > b.Founding { // b must be the one that failed to join
+		a, b = b, a
+	}
 	x, y := a.Process.Identity(), b.Process.Identity()
-	alone := slices.DeleteFunc(slices.Clone(odd), func(n *Node) bool { return len(n.Process.Identity().Members) != 1 })
+	alone := slices.DeleteFunc(slices.Clone(odd), func(n *Node) bool {
+		return len(n.Process.Identity().Members) != 1 || len(n.Process.Members()) > 1
+	})
 	switch {
 	case x.ClusterID == y.ClusterID && (a.Forced || b.Forced):
 		forced := slices.DeleteFunc(slices.Concat(s.clusters...), func(n *Node) bool { return !n.Process.Inspect().Forced() })
@@ -152,8 +202,7 @@ func (s *survey) whySeparate(odd []*Node) string {
 	case (a.Restored.At == 0) != (b.Restored.At == 0) && s.partialRestore() != nil:
 		return s.partialRestore()[0].lead
 	case s.predatesRestore():
-		return "The cluster from before the restore is still running on " + list(nodeNames(s.clusters[1])) + ". An old " +
-			"member must be stopped, and can join the restored cluster only as a new member, with an empty data directory."
+		return oldClusterRuns(s.clusters[1])
 	case a.Token != b.Token && a.Token != "" && b.Token != "" && (a.Restored.At == 0 || b.Restored.At != 0):
 		return fmt.Sprintf("The `--initial-cluster-token` was %s for %s and %s for %s. Different tokens give different "+
 			"cluster IDs, so the members ignore each other.", code(a.Token), a.Name(), code(b.Token), b.Name())

@@ -34,6 +34,7 @@ type terminal struct {
 	recovered bool   // a later command of the line succeeded
 	unknown   *call  // the write in trouble whose outcome is unknown
 	failed    int    // the latest line that exited with an error
+	measured  bool   // that line's `lab measure` could not write
 }
 
 // call is a request to etcd that has ended.
@@ -174,7 +175,7 @@ func (u *Use) End(exit int) int {
 		return exit
 	}
 	if u.by.N > t.n {
-		*t = terminal{n: u.by.N, failed: t.failed}
+		*t = terminal{n: u.by.N, failed: t.failed, measured: t.measured}
 	}
 	failed := exit != 0 && api != nil && api.err != nil
 	if len(suspects) == 0 && !failed && (api == nil || x.restored.at == 0) {
@@ -224,8 +225,9 @@ func (x *Explainer) LineEnded(session, n, exit int) {
 	}
 	t := x.terminal(session)
 	if exit != 0 {
-		t.failed = n
+		t.failed, t.measured = n, x.measured.Type != "" && !x.measured.OK
 	}
+	x.measured = event.Event{}
 	if t.n == n && t.recovered && exit == 0 {
 		t.trouble = nil
 	}
@@ -242,7 +244,9 @@ func (x *Explainer) answer(by shell.Author) (c *chain, n int) {
 	t := x.terminal(by.Session)
 	if by.N == 0 || t.trouble == nil || t.n < by.N-1 {
 		c = &chain{}
-		if by.N > 1 && t.failed == by.N-1 {
+		if failed := by.N > 1 && t.failed == by.N-1; failed && t.measured {
+			c.say(roleFact, "", evidence{what: "terminal"}, "`lab measure` could not write. This is the present state.")
+		} else if failed {
 			c.say(roleFact, "", evidence{what: "terminal"}, "The lab saw no failed request to etcd or the API server from "+
 				"your last command, so read its own output for the reason. This is the present state.")
 		}

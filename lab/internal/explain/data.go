@@ -20,6 +20,7 @@ func (s *survey) wrongData() []cause {
 	causes := slices.Concat(s.emptiedCluster(), s.separateClusters(), s.diverged())
 	for _, n := range s.nodes {
 		causes = append(causes, s.outsideVolume(n)...)
+		causes = append(causes, s.replacedUnderProcess(n)...)
 		if s.isAheadOfLeader(n) {
 			causes = append(causes, s.partialRestore()...)
 		}

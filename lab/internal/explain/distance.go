@@ -123,7 +123,7 @@ func (s *survey) blameShortDeadline(c *chain, client string, asked *seat, r requ
 func (s *survey) sayDistance(c *chain, leader *seat) {
 	if t := s.quorumTrip(leader); t.Duration > 0 {
 		c.say(roleFact, onDistance, evidence{member: leader.name}, "Each write waits for the round trip from the leader "+
-			"to its nearest quorum: %v.", t)
+			"to its nearest quorum: %v. A write through a follower also waits for that member's round trip to the leader.", t)
 	}
 	var longest trip
 	voters := s.runningVoters()

@@ -38,6 +38,21 @@ func (s *survey) election() *chain {
 	return c
 }
 
+// sayStalledLeader connects the latest election to a disk that was slow by then, and still is.
+func (s *survey) sayStalledLeader(c *chain, leader *seat) {
+	former := s.runningSeat(s.formerLeader)
+	if former == nil || former == leader {
+		return
+	}
+	for _, slow := range atLeast(s.slowDisk(former.node), leader.electionTimeout()) {
+		if slow.at < s.elected && slow.at > max(s.transferAsked, s.Explainer.running[change{former.name, "etcd"}]) {
+			c.say(roleFact, onTuning, evidence{member: leader.name, at: s.elected}, "%s lost the leadership at %s. A leader "+
+				"sends no heartbeats while it waits for its disk, and the election timeout of %s is %s.", former.name,
+				clock(s.elected), leader.name, duration(leader.electionTimeout()))
+		}
+	}
+}
+
 func (s *survey) whyElection(c *chain, former, winner *seat) {
 	s.whyLeaderLost(c, former)
 	if len(c.causes) == 0 && winner != nil && winner.absent == nil && s.between(winner, former) != nil {

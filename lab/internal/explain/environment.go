@@ -69,6 +69,7 @@ type Node struct {
 	Founding uint64         // higher for an identity that was made later
 	Added    bool           // it got its identity by joining an existing cluster
 	Forced   bool           // its cluster continues from a start with --force-new-cluster
+	Replaced bool           // it is running, and other data has been put in DataDir
 }
 
 // APIServer is the latest kube-apiserver process of a machine.

@@ -79,7 +79,7 @@ func New(env Environment) *Explainer {
 		history: history{
 			changes: map[change]origin{}, running: map[change]int64{}, hadManifest: map[change]bool{},
 			dataDirs: map[string]string{}, votes: map[string]event.Event{}, apiUp: map[string]bool{},
-			failures: map[string]failure{}, forcedOut: map[string]forcedStart{},
+			failures: map[string]failure{}, forcedOut: map[string]forcedStart{}, powered: map[string]int64{},
 		},
 	}
 	x.due.Store(math.MaxInt64)

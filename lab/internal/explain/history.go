@@ -17,6 +17,7 @@ type history struct {
 	forcedOut map[string]forcedStart // the one that dropped a member
 	apiUp     map[string]bool
 	failures  map[string]failure
+	powered   map[string]int64 // when a site's power last returned; -1 while it is off
 	// hadManifest has the programs that the kubelet has run on a machine.
 	hadManifest map[change]bool
 
@@ -33,6 +34,7 @@ type history struct {
 	forced               forcedStart
 	expired, watched     *event.Event // the latest of a lease and of a new watch, with the cluster's Rev; may be nil
 	expiredEmpty         *event.Event // a later expiry than expired that deleted no keys; may be nil
+	measured             event.Event  // of the running line's latest `lab measure`: OK if any site could write
 	solved               bool         // the learner has passed the exercise
 	hinted               bool         // `lab why` has said that it counts as a hint
 }
@@ -84,7 +86,7 @@ func (x *Explainer) Observe(e *event.Event) {
 			x.enqueue(*e)
 		}
 	case event.Member, event.Machine, event.Membership, event.Vote, event.API, event.Alarm, event.Link, event.Disk,
-		event.Firewall, event.Verdict:
+		event.Firewall, event.Verdict, event.Measure, event.Site:
 		x.enqueue(*e)
 	}
 }
@@ -127,6 +129,17 @@ func (x *Explainer) learn(e *event.Event) {
 		return
 	case event.Watch:
 		x.watched = e
+		return
+	case event.Measure:
+		e.OK = e.OK || x.measured.OK && x.measured.T == e.T
+		x.measured = *e
+		return
+	case event.Site:
+		if e.State == "off" {
+			x.powered[e.What] = -1
+		} else if x.powered[e.What] < 0 {
+			x.powered[e.What] = e.T
+		}
 		return
 	case event.Vote:
 		x.votes[e.Member] = *e

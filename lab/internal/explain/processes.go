@@ -230,6 +230,10 @@ func (s *survey) failure(n *Node) cause {
 	}
 	c.kind, c.lesson, c.clause = e.kind, e.lesson, fmt.Sprintf(e.clause, etcdOn(n))
 	c.at = s.failures[n.Name()].at
+	if change := s.changeSinceExit(n); change != "" && (c.kind == "config" || n.Cause == "") {
+		c.lead, c.clause = c.lead+" "+change+", but it has not started since.", etcdOn(n)+" {is} down"
+		return c
+	}
 	if c.kind == "crashed" {
 		c.lead += " Its disk has room again."
 	}
@@ -246,6 +250,24 @@ func (s *survey) failure(n *Node) cause {
 		return s.notListed(c, n)
 	}
 	return s.orUnmounted(c, n.Machine, "etcd", n.Exit)
+}
+
+// changeSinceExit says why the error of a member's latest exit may no longer apply, or returns "".
+func (s *survey) changeSinceExit(n *Node) string {
+	exited := s.failures[n.Name()].last
+	if !n.HasOS() || exited == 0 {
+		return ""
+	}
+	for _, file := range configFiles(n.Machine, "etcd") {
+		if s.originOfFile(n.Name(), file).at > exited {
+			return "Its configuration has changed"
+		}
+	}
+	_, listener, _ := strings.Cut(n.Exit, "listen tcp ")
+	if ip, _, _ := strings.Cut(listener, ":"); n.Cause == event.CauseAddress && n.Host.Trace(ip, 0).Machine == n.Name() {
+		return "Its machine has that address now"
+	}
+	return ""
 }
 
 // hasFailed reports whether etcd on a node is down because of an error.

@@ -185,6 +185,9 @@ func (s *survey) whyMemberFails(c *chain, n *Node, r request) {
 		}
 		c.blame(slow...)
 	}
+	if r.took > 0 && len(c.causes) == 0 {
+		c.blame(s.notServing(one)...)
+	}
 }
 
 // capitalized starts a sentence with a noun phrase. Names of programs and machines keep their case.

@@ -71,6 +71,20 @@ func (s *survey) pendingRestore() []cause {
 	return nil
 }
 
+// replacedUnderProcess reports a member that kept running while other data was put in the place of its own.
+func (s *survey) replacedUnderProcess(n *Node) []cause {
+	if !n.Replaced || n.Stopping {
+		return nil
+	}
+	c := cause{
+		kind: "data-dir", lesson: onRestores, evidence: evidence{member: n.Name()}, delayed: true,
+		origin: s.originOf(n.filesHost(), event.ChangedRestore, n.DataDir),
+		lead: "The data directory was replaced while etcd was running. etcd keeps the files that it has opened, and reads " +
+			"the new ones only when it starts.",
+	}
+	return []cause{c.aboutEtcd(n, "ignoring the new data")}
+}
+
 // isAheadOfLeader reports a member that cannot join, and has revisions that its leader lacks.
 func (s *survey) isAheadOfLeader(n *Node) bool {
 	return s.leading != nil && n.Process != nil && together(n, s.leading.node) && s.isLateToJoin(n) &&

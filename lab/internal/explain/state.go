@@ -78,8 +78,8 @@ func (s *survey) state(broken []string) *chain {
 			origin: origin{s.restored.at, s.originOf(leader.name, event.ChangedData, "deleted").by},
 		})
 	case len(wrong.causes) == 0 && len(broken) > 0:
-		c.say(roleSymptom, "", evidence{member: leader.name}, "etcd has a leader, %s, but a rule of this exercise is "+
-			"broken. %s", leader.name, strings.Join(broken, " "))
+		c.say(roleSymptom, "", evidence{member: leader.name}, "etcd has a leader, %s, but a rule for the final state of "+
+			"this exercise is not met. %s", leader.name, strings.Join(broken, " "))
 	case len(wrong.sentences) == 0:
 		c.say(roleHealthy, onHealth, evidence{member: leader.name}, "%s is the leader, and %s.", leader.name,
 			s.attendance(leader))
@@ -100,6 +100,7 @@ func (s *survey) state(broken []string) *chain {
 	}
 	c.sentences = append(c.sentences, wrong.sentences...)
 	if leader != nil && len(s.clusters) < 2 {
+		s.sayStalledLeader(c, leader)
 		s.sayDistance(c, leader)
 	}
 	if r := s.restored; s.lostWritesRecently() && s.emptiedCluster() == nil {
@@ -117,9 +118,10 @@ func (s *survey) sayChecked(c *chain) {
 	if client, _ := s.reference.Inspect().TLS(); client != nil {
 		checked = append(checked, "certificates")
 	}
-	rest := "It did not check what the keys contain."
+	rest := "It did not check what the keys contain, or who can access them."
 	if len(s.apiServers()) > 0 {
-		rest = "It also checked the API servers and the way to them, but not nodes, controllers or workloads."
+		rest = "It also checked the API servers and the way to them, but not nodes, controllers, workloads or who " +
+			"else can access etcd."
 	}
 	c.say(roleHealthy, onHealth, evidence{}, "The lab found no fault in the members' %s. %s", list(checked), rest)
 }
@@ -214,7 +216,7 @@ func (s *survey) whatElseIsWrong(c *chain) {
 // whyClientsAreShutOut blames `lab firewall` on a client port, which no member notices.
 func (s *survey) whyClientsAreShutOut(c *chain) {
 	for _, one := range s.running() {
-		if one.node.Host.Blocked(recording.ClientPort) {
+		if one.node.Host.Blocked(recording.ClientPort) && !slices.Contains(s.fenced(), one.node) {
 			c.link(onPorts, one.name, "Clients cannot connect to %s.", one.name)
 			c.blame(s.firewall(one.name, recording.ClientPort))
 		}
@@ -230,12 +232,7 @@ func (s *survey) latent() []cause {
 				all = slices.Concat(all, s.wire(from, to).obstacles, s.dial(from, to))
 			}
 		}
-		if leader := s.leader(); leader != nil && s.isLateToJoin(from.node) && s.between(leader, from) == nil {
-			all = append(all, cause{
-				kind: "starting", lesson: onNewMembers, evidence: evidence{member: from.name},
-				clause: etcdOn(from.node) + " {is} running, but not yet serving clients",
-			})
-		}
+		all = append(all, s.notServing(from)...)
 		if from.node.Host.ClockOffset().Abs() > time.Second {
 			all = append(all, s.wrongClock(from.name))
 		}
@@ -251,6 +248,22 @@ func (s *survey) latent() []cause {
 		}
 	}
 	return slices.Concat(all, s.slowEverywhere(), s.siteFaults())
+}
+
+// notServing reports a running member that is late to join, although nothing separates it from the leader.
+func (s *survey) notServing(one *seat) []cause {
+	leader := s.leader()
+	if leader == nil || !s.isLateToJoin(one.node) || s.between(leader, one) != nil {
+		return nil
+	}
+	c := cause{
+		kind: "starting", lesson: onNewMembers, evidence: evidence{member: one.name},
+		clause: etcdOn(one.node) + " {is} running, but not yet serving clients",
+	}
+	if t := s.trip(one.name, leader.name); t.Duration >= s.disruptiveDelay() {
+		c.lesson, c.tail = onDistance, fmt.Sprintf("It must first register with the leader, and that round trip is %v.", t)
+	}
+	return []cause{c}
 }
 
 // everythingWrong returns every present cause.
