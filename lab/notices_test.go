@@ -70,7 +70,8 @@ func moments() []moment {
 		{"Defragmentation, snapshots and restores", one, "etcdctl defrag", "^lab: .*disk throughput"},
 		{"Metrics", one, "curl -s m1:2379/metrics | grep go_goroutines", "^lab: .*Go runtime"},
 
-		{"`iptables`", bare, "iptables -nL", "^lab: .*kube-proxy"},
+		{"`iptables`", kube, "iptables -nL", "^lab: .*kube-proxy"},
+		{"`iptables`", bare, "iptables -nL FORWARD; iptables-save; echo end", "destination *\n[^l](.*\n)*COMMIT\n(#.*\n)?end$"},
 		{"`tc`", bare, "tc qdisc add dev eth0 root netem rate 1mbit", "^lab: .*only delay, jitter and loss"},
 		{"Addresses", bare, "ip addr add 10.0.1.5/24 dev eth0; ip addr del 10.0.0.11/24 dev eth0", "netplan.*\n.*routing"},
 		{"File permissions", recording.World{Topology: recording.External}, `ssh etcd-1 'journalctl -u etcd | grep -c "cannot read"

@@ -57,6 +57,7 @@ func (f *Fleet) Provision(name, ip string, role recording.Role) (*Machine, error
 	}
 	m.Role, m.Systemd = role, systemd.New(m)
 	m.stack, m.clockSet = nettools.New(m.Host, m.Resolve, m.serves), make(chan struct{})
+	m.stack.KubernetesNode = role == recording.ControlPlane || role == recording.Worker
 	m.files.SetClock(m.Now)
 	m.Host.SetResolver(m.Resolve)
 	f.machines = append(f.machines, m)

@@ -55,7 +55,7 @@ type request struct {
 func (s *Stack) Iptables(p *shell.Process) int {
 	code := s.configure(p, func(out io.Writer) error { return s.iptables(&s.firewall, p.Args[1:], out) })
 	if r, err := s.parseRequest(p.Args[1:]); err == nil && code == 0 {
-		r.notice(p)
+		s.notice(r, p)
 	}
 	return code
 }
@@ -63,9 +63,9 @@ func (s *Stack) Iptables(p *shell.Process) int {
 const noKubeProxyRules = "a real Kubernetes node also has the rules of kube-proxy, which the lab does not simulate"
 
 // notice says where the outcome of a request differs from that on a real machine.
-func (r *request) notice(p *shell.Process) {
+func (s *Stack) notice(r *request, p *shell.Process) {
 	switch one := &r.rules[0]; {
-	case r.action == "-L", r.action == "-S":
+	case s.KubernetesNode && (r.action == "-L" || r.action == "-S"):
 		p.Notice(noKubeProxyRules)
 	case r.action != "-A" && r.action != "-I", one.target != "DROP" && one.target != "REJECT":
 	case one.value("-p") == "vrrp":

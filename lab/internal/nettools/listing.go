@@ -71,7 +71,9 @@ func (f firewall) printRules(out io.Writer) {
 
 // Save is the iptables-save command.
 func (s *Stack) Save(p *shell.Process) int {
-	defer p.Notice(noKubeProxyRules)
+	if s.KubernetesNode {
+		defer p.Notice(noKubeProxyRules)
+	}
 	return s.configure(p, func(out io.Writer) error {
 		if args := strings.Join(p.Args[1:], " "); args != "" && args != "-t filter" {
 			return notSimulated(args)

@@ -27,6 +27,9 @@ const maxEntries = 256
 
 // Stack is the network configuration of one machine. It implements network.Filter and is safe for concurrent use.
 type Stack struct {
+	// KubernetesNode is set before the first command if a real machine would also have the rules of kube-proxy.
+	KubernetesNode bool
+
 	host     *network.Host
 	bootIP   string // the address that the machine has after a boot
 	resolve  func(name string) (ip string, ok bool)
