@@ -157,7 +157,7 @@ func (c *call) powerSite(world sited, site, state string) error {
 	c.printf("site %s is %s (%s)\n", site, state, strings.Join(machines, ", "))
 	c.fault(machines, site, state)
 	if state == "on" {
-		c.Notice("real members keep their dead connections to this site for about 30 seconds, which can slow writes")
+		c.Notice("the lab does not simulate how dead connections to this site can slow real writes for about 30 seconds")
 	}
 	return world.PowerSite(site, state == "on")
 }
