@@ -80,7 +80,7 @@ func changeAdvice(c *change) Advice {
 	}
 	var text string
 	if c.kind == SiteLoss && len(c.from.Sites) < 3 {
-		text = "No placement in one or two sites survives the loss of every site, because one always has at least half the members. "
+		text = "With one or two sites, one always has at least half the members, so its loss stops writes. "
 	}
 	goal := map[Kind]string{MemberLoss: "any member", SiteLoss: "any site", Maintenance: "a site during maintenance"}[c.kind]
 	text += fmt.Sprintf("To survive the loss of %s, the smallest change is to %s. ", goal, c.steps())

@@ -146,7 +146,7 @@ func TestReports_slow(t *testing.T) {
 		"site=a=2&site=b=1&rtt=40ms": {
 			"member m3": "if m3 was the leader", "site a": "that leaves 1 of 3 members, and a quorum is 2",
 			"link a,b": "Writes continue from a. They pause for", "stops": "Losing site a stops writes",
-			"change": "No placement in one or two sites", "leader": "move-leader",
+			"change": "With one or two sites", "leader": "move-leader",
 		},
 		"site=a=1&site=b=1&site=c=1": {
 			"link a,b": "from c without a pause. Whether a and b can write depends on where the leader is.",

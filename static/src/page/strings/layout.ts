@@ -98,7 +98,7 @@ export const text = inLocale({
   table: "Each failure in detail",
   tableNote:
     "A pause is the median of the trials that needed an election. " +
-    "A latency is a range if it depends on where the leader is. Runs open in a new tab.",
+    "A latency is a range if it depends on where the leader is.",
   writes: "Writes",
   latencyColumn: "Latency (ms)",
   longest: (ms: number) => `up to ${duration(ms)}`,
