@@ -107,7 +107,8 @@ export const text = inLocale({
   noWrites: "no writes",
   spread: range,
   openRun: "Open the run",
-  runName: (failure: string, letter: string) => `Open the run: ${failure}${letter === "" ? "" : `, layout ${letter}`}`,
+  runName: (failure: string, letter: string) =>
+    `Open the run: ${failure}${letter === "" ? "" : `, layout ${letter}`} (new tab)`,
 
   method: "Limits and accuracy",
   commandLine: "The same test on the command line",
