@@ -433,10 +433,11 @@ func whichBuiltin(r *runner, p *Process) int {
 }
 
 func execBuiltin(r *runner, p *Process) int {
-	if len(p.Args) > 1 {
-		r.executeCommand(p.Args[1:])
-		r.flow.exit = true
+	if len(p.Args) == 1 {
+		return 0
 	}
+	r.executeCommand(p.Args[1:])
+	r.flow.exit = true
 	return r.status
 }
 

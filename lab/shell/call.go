@@ -18,8 +18,9 @@ import (
 	"quorumlab/lab/internal/executable"
 )
 
-// call runs a simple command.
-func (r *runner) call(c *syntax.CallExpr) {
+// call runs a simple command. As in bash, its words are expanded before its files are opened, so that
+// `echo $(cat f) > f` still reads the old contents.
+func (r *runner) call(st *syntax.Stmt, c *syntax.CallExpr) {
 	if !r.step() {
 		return
 	}
@@ -27,10 +28,12 @@ func (r *runner) call(c *syntax.CallExpr) {
 	if !r.trapping {
 		r.line = int(c.Pos().Line())
 	}
-	args, ok := r.fields(c.Args)
-	if !ok {
-		return
+	if args, ok := r.fields(c.Args); ok {
+		r.withRedirections(st, func() { r.callExpanded(c, args) })
 	}
+}
+
+func (r *runner) callExpanded(c *syntax.CallExpr, args []string) {
 	if len(args) == 0 {
 		r.assignments(c.Assigns)
 		return

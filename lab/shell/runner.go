@@ -338,8 +338,17 @@ func judged(cmd syntax.Command) bool {
 }
 
 func (r *runner) redirected(st *syntax.Stmt) {
+	if call, ok := st.Cmd.(*syntax.CallExpr); ok {
+		r.call(st, call)
+	} else {
+		r.withRedirections(st, func() { r.command(st.Cmd) })
+	}
+}
+
+// withRedirections calls run unless a redirection of the statement fails.
+func (r *runner) withRedirections(st *syntax.Stmt, run func()) {
 	if len(st.Redirs) == 0 {
-		r.command(st.Cmd)
+		run()
 		return
 	}
 	saved := r.fds
@@ -348,7 +357,7 @@ func (r *runner) redirected(st *syntax.Stmt) {
 		if keeps(st.Cmd) || r.log != nil {
 			r.watchFiles(keeps(st.Cmd))
 		}
-		r.command(st.Cmd)
+		run()
 		if keeps(st.Cmd) {
 			r.held = append(r.held, closers...)
 			return
@@ -372,8 +381,6 @@ func (r *runner) command(cmd syntax.Command) {
 	switch cmd := cmd.(type) {
 	case nil:
 		r.status = 0
-	case *syntax.CallExpr:
-		r.call(cmd)
 	case *syntax.BinaryCmd:
 		r.binary(cmd)
 	case *syntax.Block:

@@ -1,0 +1,13 @@
+echo 1 > count
+echo $(($(cat count) + 1)) > count
+cat count
+echo * > listing
+cat listing
+cat <(echo piped) > copy
+cat copy
+{ echo "[$(cat count)]"; } > count
+cat count
+{ echo "$(echo inner >&2)outer" 2>/dev/null; } 2>&1
+false
+exec 3> log
+echo $?
