@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
 )
 
 // A sealed exam task has no result until [Grader.EndSealed]. The steps that describe an end state are then judged on the
@@ -59,6 +60,11 @@ func (s *Spec) EndMicros() int64 {
 		micros += incidentPatienceMicros + reboots*(rebootPatienceMicros+rebootSteadyMicros)
 	}
 	return micros + 2*pollMicros
+}
+
+// LastInputTick is the latest tick at which a sealed task can end and still get its verdict within a recording.
+func (s *Spec) LastInputTick() int {
+	return recording.MaxTicks - int(s.EndMicros()/recording.TickMicros) - 1
 }
 
 // EndSealed ends the attempt at a sealed task. The verdict follows within [Spec.EndMicros].

@@ -91,6 +91,9 @@ func (w *World) LockShell(reason string) error {
 	return nil
 }
 
+// CloseShell is like [World.LockShell], but also works after the shell has been used. Running commands continue.
+func (w *World) CloseShell(reason string) { w.shellLock = reason }
+
 // UnlockShell ends [World.LockShell].
 func (w *World) UnlockShell() { w.shellLock = "" }
 

@@ -22,6 +22,7 @@ type attempt struct {
 	recordBaseline func()
 	incident       *incident // nil for other exercises
 	program        *program  // nil for other exercises
+	lastInputTick  int       // of a sealed task; 0 for other exercises
 }
 
 // exerciseInput brings an exercise in; Spec is what package exercises compiled,
@@ -42,7 +43,13 @@ func attach(w *lab.World) *attempt {
 	w.Extra["reveal"] = a.reveal
 	w.Extra["finish"] = func([]byte) error { return errors.New("finish: there is no programming exercise") }
 	w.BeforeReady = a.start
+	ticks := 0
 	w.AfterTick = func(nowMicros int64) {
+		ticks++
+		// The server needs the rest of the recording for grading, so a later command must not appear to count.
+		if a.lastInputTick > 0 && ticks > a.lastInputTick {
+			w.CloseShell("this task has reached its limit of simulated time; your earlier work will be graded")
+		}
 		if a.program != nil {
 			a.program.tick(nowMicros)
 		} else if a.grader != nil {
@@ -107,6 +114,7 @@ func (a *attempt) begin(raw []byte) error {
 
 // seal leaves one input that concerns the grader: the end of the attempt, which the workshop server adds.
 func (a *attempt) seal() {
+	a.lastInputTick = a.spec.LastInputTick()
 	for _, name := range []string{"hint", "reveal"} {
 		a.world.Extra[name] = func([]byte) error { return errors.New(name + ": not available in an exam") }
 	}

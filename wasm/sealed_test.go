@@ -9,11 +9,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
 	"quorumlab/internal/rotation"
+	"quorumlab/lab"
+	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
@@ -60,6 +63,41 @@ func TestSealedTaskOnACluster(t *testing.T) {
 			t.Errorf("%s: got %+v, want %d points", test.name, v, test.want)
 		}
 	}
+}
+
+func TestSealedTaskRefusesInputsThatCannotBeGraded(t *testing.T) {
+	spec := exerciseNamed(builtInExercises(t), "put-and-get").Spec.Seal("sealed")
+	spec.Steps = slices.Clone(spec.Steps)
+	spec.Steps[0].HoldMicros = (2*time.Hour - 12*time.Second).Microseconds() // leaves ten seconds for inputs
+	text, _ := json.Marshal(spec)
+	synctest.Test(t, func(t *testing.T) {
+		output := ""
+		w, err := lab.New(spec.World, func(line []byte) {
+			if e, _ := event.Decode(line); e.Type == event.Output {
+				output += e.Text
+			}
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer w.Close()
+		attach(w)
+		inputs := map[int]string{
+			0:    fmt.Sprintf(`{"type":"exercise","sha256":"%x","spec":%s}`, sha256.Sum256(text), text),
+			999:  `{"type":"line","text":"echo in time"}`,
+			1000: `{"type":"line","text":"echo too late"}`,
+		}
+		for tick := range 1010 {
+			if input, ok := inputs[tick]; ok {
+				_ = w.Input([]byte(input)) // the output shows whether it was accepted
+			}
+			w.RunTick()
+		}
+		if spec.LastInputTick() != 999 || !strings.HasPrefix(output, "in time\nlab: this task has reached its limit") ||
+			strings.Contains(output, "too late") {
+			t.Errorf("the last tick is %d, and the terminal shows:\n%s", spec.LastInputTick(), output)
+		}
+	})
 }
 
 func TestSealedIncident_slow(t *testing.T) {

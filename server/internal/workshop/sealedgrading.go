@@ -101,8 +101,8 @@ func NewSealedUpload(entry string, rec recording.Recording, e *Edition, own *Var
 	if err != nil {
 		return nil, err
 	}
-	judging := int(spec.EndMicros()/recording.TickMicros) + 1
-	end := min(rec.Ticks, recording.MaxTicks-judging)
+	// The lab has refused any later input, and told the learner so.
+	end, judging := min(rec.Ticks, spec.LastInputTick()), recording.MaxTicks-spec.LastInputTick()
 	inputs := slices.DeleteFunc(slices.Clone(rec.Inputs), func(in recording.Input) bool { return in.Tick > end })
 	inputs = inputs[:min(len(inputs), MaxSealedInputs)] // earlier releases stored one more
 	rec.Inputs = append(inputs, recording.Input{Tick: end, Data: json.RawMessage(`{"type":"finish"}`)})
