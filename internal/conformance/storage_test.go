@@ -24,7 +24,8 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// storageTests are the tests of k8s.io/apiserver/pkg/storage/testing, longest first. These are left out:
+// storageTests are the tests of k8s.io/apiserver/pkg/storage/testing, longest first, except for WatchSemantics.
+// These are left out:
 //
 //   - RunTestWatchWithUnsafeDelete needs an error type that package etcd3 does not export.
 //   - RunTestOptionalWatchBookmarksWithCorrectResourceVersion tests the watch cache. Kubernetes does not run it
@@ -36,7 +37,6 @@ var storageTests = []struct {
 	{"ListPaginationRareObject", func(ctx context.Context, t *testing.T, s *store) {
 		st.RunTestListPaginationRareObject(ctx, t, s, nil)
 	}},
-	{"WatchSemantics", gated(st.RunWatchSemantics)},
 	{"DelayedWatchDelivery", plain(st.RunTestDelayedWatchDelivery)},
 	{"WatchDispatchBookmarkEvents", func(ctx context.Context, t *testing.T, s *store) {
 		st.RunTestWatchDispatchBookmarkEvents(ctx, t, s, false)
@@ -141,6 +141,13 @@ func TestKubernetesStorage(t *testing.T) {
 		c.lab(t, "lab stop m1 && lab start m1 --watch-progress-notify-interval=1s && lab until 'leader and m1.healthy'")
 		idle <- c
 	}
+	// This test needs a cluster without history, and allows each event only 150 ms of real time, so it runs first and
+	// does not share the processors with the other clusters' tests.
+	t.Run("WatchSemantics", func(t *testing.T) {
+		c := <-idle
+		t.Cleanup(func() { idle <- c })
+		st.RunWatchSemantics(context.Background(), t, newStore(t, c.endpoints[0]))
+	})
 	var running sync.WaitGroup
 	defer running.Wait()
 	for _, test := range storageTests {
