@@ -49,7 +49,7 @@ WORKER_NPM := server/worker/node_modules/.package-lock.json
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd \
         bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
-        lint lint-go lint-web lint-api local site-builder server-packages node-version FORCE
+        verify-hosts lint lint-go lint-web lint-api local site-builder server-packages node-version FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -130,7 +130,7 @@ export JOBS LEVEL
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
 
 # Servers that tests start must not use a real database.
-test test% prove bench bench-waiting bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% verify-hosts prove bench bench-waiting bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
@@ -193,6 +193,15 @@ test-node: test-build  ## Run the TypeScript tests in Node
 
 test-browser: test-build  ## Run the browser tests
 	node static/test/run.mjs browser
+
+# CI turns a missing browser into a failure, so that a skipped test is never recorded as passed.
+verify-hosts: export HOST_CHANGED = yes
+verify-hosts: export CI = true
+verify-hosts: tools test-build  ## Replay every golden run after a change to a host, and record that they passed
+	$(GO_TEST) -run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost
+	node static/test/run.mjs node releases determinism
+	node static/test/run.mjs browser engines
+	.ci/host-changed --record
 
 test-worker: test-build $(WORKER_NPM)  ## Test the Cloudflare Worker in workerd
 	cd server/worker && node --test test/
