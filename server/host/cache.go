@@ -52,7 +52,7 @@ func awaitTurn(ctx context.Context, dir string) (release func()) {
 	if compiled, _ := fs.Glob(os.DirFS(dir), "wazero-*/*"); len(compiled) > 0 {
 		return func() {}
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute) // compiling can take over a minute on a busy machine
 	defer cancel()
 	lock := flock.New(filepath.Join(dir, "lock"))
 	_, _ = lock.TryLockContext(ctx, 50*time.Millisecond)
