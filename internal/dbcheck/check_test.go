@@ -26,8 +26,10 @@ import (
 const page = bolt.PageBytes
 
 // kubernetesSnapshot is from etcd 3.6.16 under kube-apiserver 1.34.3. Its ten Secrets have made-up passwords.
-func kubernetesSnapshot(t testing.TB) []byte {
-	compressed, err := os.ReadFile("testdata/kubernetes.db.gz")
+func kubernetesSnapshot(t testing.TB) []byte { return fixture(t, "kubernetes") }
+
+func fixture(t testing.TB, name string) []byte {
+	compressed, err := os.ReadFile("testdata/" + name + ".db.gz")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -82,6 +84,21 @@ func TestKubernetesSnapshot(t *testing.T) {
 	i := slices.IndexFunc(r.Space.Groups, func(g Group) bool { return g.Resource == "configmaps" })
 	if g := r.Space.Groups[i]; g.Keys != 10 || g.HistoryRevisions != 2 { // one was deleted
 		t.Errorf("%+v", g)
+	}
+}
+
+// Each file was saved after a compaction, a deletion, a lease, a removed learner and `auth enable`. The hash, the
+// revision and the number of keys are those of `etcdutl snapshot status`.
+func TestSnapshotsOfEarlierVersions(t *testing.T) {
+	for version, hash := range map[string]string{"3.4.23": "f0c6914d", "3.5.21": "d154a38a"} {
+		r := check(t, fixture(t, "etcd-"+version))
+		if !r.Intact || len(r.Warnings) > 0 {
+			t.Fatalf("%s: %+v %+v", version, r.Problems, r.Warnings)
+		}
+		got := fmt.Sprintln(r.Hash, r.Revision, r.Keys, r.CompactedRevision, r.Leases, len(r.Members), r.AuthEnabled)
+		if want := hash + " 23 8 10 1 1 true\n"; got != want || !strings.Contains(output(r), "etcd version "+version[:3]) {
+			t.Errorf("%s: want %s%s", version, want, output(r))
+		}
 	}
 }
 
