@@ -166,7 +166,12 @@ func (r *runner) substitute(w io.Writer, cs *syntax.CmdSubst) error {
 	child.fds[1] = stream{w: &substituteWriter{r, w}}
 	child.subst = -1
 	r.substituting = true
-	child.statements(cs.Stmts)
+	if readsFile(cs) {
+		child.withRedirections(cs.Stmts[0], func() { child.executeCommand([]string{"cat"}) })
+		child.reportFailure(cs.Stmts[0])
+	} else {
+		child.statements(cs.Stmts)
+	}
 	child.leave()
 	r.substituting = false
 	r.subst = child.status
@@ -175,6 +180,15 @@ func (r *runner) substitute(w io.Writer, cs *syntax.CmdSubst) error {
 		return errSubstitution
 	}
 	return nil
+}
+
+// readsFile reports whether a substitution is $(< FILE), which bash expands to the file's contents.
+func readsFile(cs *syntax.CmdSubst) bool {
+	if len(cs.Stmts) != 1 {
+		return false
+	}
+	st := cs.Stmts[0]
+	return st.Cmd == nil && len(st.Redirs) == 1 && st.Redirs[0].Op == syntax.RdrIn && st.Redirs[0].N == nil
 }
 
 // substituteWriter collects a command substitution within the budget.

@@ -69,6 +69,7 @@ func TestFailuresCannotHide(t *testing.T) {
 			{"lab kil m1 && true; true", "line 1: " + typo},
 			{"lab kil m1 | cat", "line 1: " + typo},
 			{"echo $(lab kil m1)", "line 1: " + typo},
+			{"echo $(< none)", "line 1: `< none` exited with status 1"},
 			{"export x=$(lab kil m1)", "line 1: " + typo},
 			{"cat <(lab kil m1)", "line 1: " + typo},
 			{"(lab kil m1; true)", "line 1: " + typo},

@@ -11,3 +11,7 @@ cat count
 false
 exec 3> log
 echo $?
+echo "$(< copy) again" > copy
+echo `<copy`
+{ x=$(< none); } 2>/dev/null
+echo "$? [$x]"
