@@ -79,7 +79,7 @@ func (r *upRun) strictResult(command error) error {
 	script := r.test.Result(when)
 	if command == nil {
 		if script == nil && r.session.Unnoticed() {
-			r.warn("no client used the cluster after the script's first fault")
+			r.warn("no client got a response after the script's first fault")
 		}
 		return script
 	}

@@ -76,7 +76,7 @@ func TestUpStrict_slow(t *testing.T) {
 			if (err == nil) != (c.want == "") || status != c.status || !strings.Contains(string(text), c.want) {
 				t.Errorf("got %v, want status %d and %q in:\n%s", err, c.status, c.want, text)
 			}
-			if warned := strings.Contains(string(text), "no client used the cluster"); warned != (c.want == "") {
+			if warned := strings.Contains(string(text), "no client got a response"); warned != (c.want == "") {
 				t.Errorf("only a run that passes without a client needs the warning:\n%s", text)
 			}
 			if saved, _ := filepath.Glob("quorumlab-up-*.json"); (len(saved) == 1) != (c.want != "") {

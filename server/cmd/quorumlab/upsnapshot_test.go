@@ -83,6 +83,22 @@ func TestUpServesASnapshot_slow(t *testing.T) {
 	}
 }
 
+func TestARestoreIsNotAFaultOfTheScript_slow(t *testing.T) {
+	needSite(t)
+	snapshot, script := tempFileOf(t, testsnapshot.Shape{Keys: 1}.File()), tempFileOf(t, []byte("echo FINISHED$?"))
+	t.Chdir(t.TempDir())
+	stderr, _ := os.Create("stderr") // a real file, which the command reads
+	defer stderr.Close()
+	cmd := root()
+	cmd.SetErr(stderr)
+	cmd.SetArgs([]string{"up", "--members", "1", "--snapshot", snapshot, "--strict", "--script", script,
+		"--", "sh", "-c", "until grep -q FINISHED0 stderr; do sleep 0.05; done"})
+	err := cmd.ExecuteContext(t.Context())
+	if text, _ := os.ReadFile("stderr"); err != nil || bytes.Contains(text, []byte("first fault")) {
+		t.Errorf("up ended with %v:\n%s", err, text)
+	}
+}
+
 func TestUpRefusesASnapshotBeforeStarting(t *testing.T) {
 	needSite(t)
 	file := testsnapshot.Shape{Keys: 100, ValueBytes: 100}.File()

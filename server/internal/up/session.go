@@ -140,6 +140,7 @@ func (s *Session) boot() error {
 	if err := s.restoreSnapshot(); err != nil {
 		return err
 	}
+	s.faulted = false // a restore stops and starts the members
 	s.enqueue(&input{Type: "expose", Port: s.options.BasePort, Held: s.options.Exercise == nil})
 	if err := s.step(); err != nil {
 		return err
