@@ -136,6 +136,9 @@ func (c Composition) seal(sources []TaskSource, pool Pool) (*Edition, error) {
 				return nil, fmt.Errorf("exercise %s: %w", source.ID, err)
 			} else if source.Script || spec.IsProgram() {
 				return nil, Invalid("“%s” is a runbook or a programming exercise, which an exam cannot include", source.Title)
+			} else if slices.ContainsFunc(spec.Steps, holdsTooLong) {
+				return nil, Invalid("“%s” has a step with a hold of more than %d minutes, which an exam cannot include",
+					source.Title, maxHoldMinutes)
 			}
 			if v, err = sealVariant(v, spec.Seal(e.ID), source.Exam); err != nil {
 				return nil, err
@@ -252,3 +255,9 @@ func (w *Workshop) ExamSolutionsShown(now time.Time, l *Learner, attempts ExamAt
 	canRetake := len(attempts) < w.AttemptLimit(l) && !w.ExamWindow(l).Closed(now)
 	return w.Solutions && w.ReportBlocked(now, l, attempts) == nil && (!canRetake || w.ExamAttempts == 0 || l.Trial)
 }
+
+// maxHoldMinutes protects a task's two simulated hours: its longest hold passes whenever the learner leaves the task,
+// and once more for grading.
+const maxHoldMinutes = 5
+
+func holdsTooLong(s grader.Step) bool { return s.HoldMicros > maxHoldMinutes*60_000_000 }

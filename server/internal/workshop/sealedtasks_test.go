@@ -122,3 +122,14 @@ func TestWhatALearnerMayFetch(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExamRefusesALongHold(t *testing.T) {
+	for seconds, want := range map[int]string{300: "<nil>", 301: "a hold of more than 5 minutes"} {
+		tasks := sources(5)
+		v := &tasks[0].Variants[1]
+		v.Spec = []byte(strings.Replace(string(v.Spec), `"until"`, fmt.Sprintf(`"holdMicros":%d000000,"until"`, seconds), 1))
+		if _, err := (Composition{Sources: tasks}).Items(&Workshop{}, nil, "lab"); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%d s: got %v, want %s", seconds, err, want)
+		}
+	}
+}
