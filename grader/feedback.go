@@ -104,6 +104,10 @@ func (g *Grader) see(s *step) string {
 		return s.seen
 	case s == g.proof.step && s.state == Active:
 		return g.proof.status()
+	case s == g.proof.refused && s.state == Active:
+		if broken := g.brokenRules(); len(broken) > 0 {
+			return "the lab did not reboot, because a rule is broken: " + broken[0]
+		}
 	}
 	found := g.examine(s)
 	switch {

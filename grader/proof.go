@@ -17,6 +17,7 @@ const proofPatienceMicros = 90_000_000
 type rebootProof struct {
 	healthy     *condition.Condition // must be true before each reboot, so that the lab never causes a loss of quorum
 	ownedMicros map[string]int64     // of each machine's latest boot that the learner caused
+	refused     *step                // whose reboots a broken rule prevented at the latest check
 
 	step        *step    // nil unless the proof is running
 	pending     []string // machines whose reboot has not started
@@ -57,6 +58,7 @@ func (p *rebootProof) status() string {
 // running, because that command may be rebooting another member.
 func (g *Grader) startProof(now int64) {
 	p := &g.proof
+	p.refused = nil
 	i := slices.IndexFunc(g.steps, func(s *step) bool { return s.state != Passed })
 	if p.step != nil || i < 0 || g.activity.session != 0 {
 		return
@@ -70,7 +72,14 @@ func (g *Grader) startProof(now int64) {
 		return
 	}
 	open := func(s *step) bool { return s.state != Passed && (!s.armed || s.HoldMicros > 0 || !g.holdsNow(s)) }
-	if slices.ContainsFunc(later, open) || len(g.brokenRules()) > 0 {
+	if slices.ContainsFunc(later, open) {
+		return
+	}
+	if len(g.brokenRules()) > 0 {
+		if g.spec.Fault == "" { // otherwise the rule may reveal the fault
+			p.refused = s
+			g.setState(s, Active, now)
+		}
 		return
 	}
 	for _, next := range later {

@@ -72,6 +72,20 @@ func TestCheckLeavesTheLearnersRebootsAlone(t *testing.T) {
 	r.expectReboots("y")
 }
 
+func TestAStepNamesTheRuleThatPreventsItsReboots(t *testing.T) {
+	r := newProofRun(t)
+	r.damage = []string{"a key is lost"}
+	r.set("b", true)
+	r.requestCheck()
+	r.expectReboots("")
+	if seen := r.report.Verdict().Steps[1].Seen; !strings.Contains(seen, "a rule is broken: a key is lost") {
+		t.Errorf("the step says %q", seen)
+	}
+	r.damage = nil
+	r.requestCheck()
+	r.expectReboots("x")
+}
+
 func TestRebootsStopAtAMemberThatStaysDown(t *testing.T) {
 	r := newProofRun(t)
 	r.set("b", true)
