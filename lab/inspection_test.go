@@ -166,6 +166,7 @@ func TestChecksInspectMachines(t *testing.T) {
 		}
 		w.check(`apiserver_members controlplane-1`, "cannot use its endpoint https://10.0.0.13:2379")
 		w.learner(`ssh etcd-3 iptables -I INPUT -s 192.0.2.0/24 -j ACCEPT`)
+		w.check(`ssh etcd-3 'printf "*filter\n-A INPUT -s 192.0.2.7 -j DROP\nCOMMIT" | iptables-restore' | grep 7/32`, "")
 		w.check(`nc -z -s 192.0.2.9 etcd-3 2379; nc -z -s 192.0.3.9 etcd-3 2379 || fail blocked`, "blocked")
 		w.learner(`ssh etcd-3 'iptables -F; sed -i "/LISTEN_CLIENT/s#https://127#http://127#" /etc/etcd/etcd.env
 			systemctl restart etcd'; sleep 3`)
@@ -173,6 +174,9 @@ func TestChecksInspectMachines(t *testing.T) {
 		w.check(`ssh etcd-3 'p=/etc/kubernetes/pki/etcd
 			etcdctl --endpoints https://127.0.0.1:2379 --cacert $p/ca.crt --cert $p/peer.crt --key $p/peer.key get none'`,
 			"does not use TLS")
+		w.learner(`ssh etcd-3 'sed -i "/LISTEN_CLIENT/s#http://127#https://127.0.0.1:2379,&#" /etc/etcd/etcd.env
+			systemctl restart etcd'`)
+		w.check(`expect sockets 1 "$(ssh etcd-3 ss -ltn | grep -c 127.0.0.1:2379)"`, "")
 
 		const absent = `if kubectl get nodes | grep -q node01; then fail; fi`
 		w.learner(`for i in 1 2; do ssh etcd-$i systemctl stop etcd; done; sleep 5`)

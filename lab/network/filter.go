@@ -1,6 +1,9 @@
 package network
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Packet is what a packet filter sees of a segment.
 type Packet struct {
@@ -139,11 +142,11 @@ func (c *Conn) filterSegment(s *segment) (delay time.Duration, why string) {
 // Probe reports what a Dial would find, without sending anything: whether packets can travel both ways, and if so
 // whether something listens on the port. It disregards delay and partial loss.
 func (h *Host) Probe(ip string, port int) (reachable, listening bool) {
-	return h.ProbeFrom("", ip, port)
+	return h.ProbeFrom(Addr{}, ip, port)
 }
 
-// ProbeFrom is Probe for packets with another source address, which no machine needs to have.
-func (h *Host) ProbeFrom(source, ip string, port int) (reachable, listening bool) {
+// ProbeFrom is Probe for packets with another source, which no machine needs to have. Its zero fields are ignored.
+func (h *Host) ProbeFrom(source Addr, ip string, port int) (reachable, listening bool) {
 	ip = h.resolve(ip)
 	n := h.net
 	n.mu.Lock()
@@ -156,9 +159,7 @@ func (h *Host) ProbeFrom(source, ip string, port int) (reachable, listening bool
 		return n.linkLocked(from, to).Cut || from.filter != nil && from.filter.Impairment(p).LossPermille >= 1000
 	}
 	p := opening(h, to, ip, port)
-	if source != "" {
-		p.Source.IP = source
-	}
+	p.Source = Addr{cmp.Or(source.IP, p.Source.IP), cmp.Or(source.Port, p.Source.Port)}
 	reachable = !severed(h, to, p) && !severed(to, h, p.reply()) && filterRoundTrip(h, to, p) == Accept
 	return reachable, reachable && to.listenerAt(p.Destination) != nil
 }

@@ -254,7 +254,10 @@ func (rt *Runtime) listening(m *machine.Machine) (addresses []string) {
 	if urls := rt.nodeOn(m).listen.Load(); urls != nil {
 		for _, url := range slices.Concat(urls.Clients, urls.Peers, urls.Metrics) {
 			ip, port := member.BindAddress(url)
-			addresses = append(addresses, fmt.Sprintf("%s:%d", ip, port))
+			address := fmt.Sprintf("%s:%d", ip, port)
+			if !slices.Contains(addresses, address) { // http:// and https:// can share a socket
+				addresses = append(addresses, address)
+			}
 		}
 	}
 	return addresses

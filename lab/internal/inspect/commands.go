@@ -31,6 +31,8 @@ var readOnlyTools = map[string][]string{
 	"pgrep":       nil,
 	"pidof":       nil,
 	"ss":          nil,
+
+	"iptables-restore": nil, // only prints the rules
 }
 
 func (r *run) commands() map[string]shell.Command {

@@ -89,6 +89,7 @@ func (s *Stack) Save(p *shell.Process) int {
 }
 
 // Restore is the iptables-restore command. It replaces the table at COMMIT, so an error changes nothing.
+// In a check script, it prints the table as iptables -S would, and does not install it.
 func (s *Stack) Restore(p *shell.Process) int {
 	var text []byte
 	var err error
@@ -112,6 +113,9 @@ func (s *Stack) Restore(p *shell.Process) int {
 				table = newFirewall()
 			case table == nil:
 				err = notSimulated("tables other than *filter")
+			case args[0] == "COMMIT" && p.FS.IsReadOnly():
+				table.printCommands(out)
+				table = nil
 			case args[0] == "COMMIT":
 				s.firewall, table = table, nil
 			case line[0] == ':' && len(args) > 1 && args[1] == "-":

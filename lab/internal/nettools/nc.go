@@ -25,8 +25,8 @@ const (
 	connectTimeout = 127 * time.Second
 )
 
-// Netcat is the nc command. In a check script, nc -z answers without sending packets or waiting, and -s can name
-// any source address.
+// Netcat is the nc command. In a check script, nc -z answers without sending packets or waiting, and -s and -p can
+// name any source address and port.
 func (s *Stack) Netcat(p *shell.Process) int {
 	instant := p.FS.IsReadOnly()
 	given, args, err := options.Parse(p.Args[1:], "z", "v", "n", "4", "l", "k", "h,help", "w=", "p=", "s=")
@@ -43,13 +43,17 @@ func (s *Stack) Netcat(p *shell.Process) int {
 		return report(p, notSimulated("-s"))
 	case given.Has("l"):
 		return s.listen(p, given, args)
-	case given.Has("p"):
+	case given.Has("p") && !instant:
 		return report(p, notSimulated("-p without -l"))
 	case len(args) < 2:
 		fmt.Fprintln(p.Stderr, ncUsage)
 		return 1
 	}
-	name := args[0]
+	sourcePort, err := strconv.ParseUint(cmp.Or(given["p"], "0"), 10, 16)
+	if err != nil {
+		return p.Fail("port number invalid: %s", given["p"])
+	}
+	source, name := network.Addr{IP: given["s"], Port: int(sourcePort)}, args[0]
 	ip, ok := s.resolve(name)
 	if !ok || given.Has("n") && ip != name {
 		return p.Fail("getaddrinfo for host %q port %s: Name or service not known", name, args[1])
@@ -67,7 +71,7 @@ func (s *Stack) Netcat(p *shell.Process) int {
 			return p.Fail("port number invalid: %s", ports)
 		}
 		for port := first; port <= last && p.Ctx.Err() == nil; port++ {
-			conn, err := s.connect(p.Ctx, given["s"], ip, port, cmp.Or(timeout, connectTimeout), instant)
+			conn, err := s.connect(p.Ctx, source, ip, port, cmp.Or(timeout, connectTimeout), instant)
 			if err != nil {
 				problem := "failed: " + err.Error()
 				if err == errTimedOut && timeout > 0 {
@@ -97,7 +101,7 @@ func (s *Stack) Connect(ctx context.Context, name, port string) (io.ReadWriteClo
 	if !known || err != nil {
 		return nil, errors.New("Name or service not known")
 	}
-	return s.connect(ctx, "", ip, int(number), connectTimeout, false)
+	return s.connect(ctx, network.Addr{}, ip, int(number), connectTimeout, false)
 }
 
 // silentConn is a connection whose protocol the lab does not simulate. It discards writes and has nothing to read.
@@ -109,7 +113,7 @@ func (silentConn) Close() error                { return nil }
 
 // connect dials a port. If instant is set, it only predicts the outcome, for the source address if there is one.
 func (s *Stack) connect(
-	ctx context.Context, source, ip string, port int, timeout time.Duration, instant bool,
+	ctx context.Context, source network.Addr, ip string, port int, timeout time.Duration, instant bool,
 ) (io.ReadWriteCloser, error) {
 	switch reachable, listening := s.host.ProbeFrom(source, ip, port); {
 	case instant && listening, reachable && !listening && s.implicit(ip, port):
