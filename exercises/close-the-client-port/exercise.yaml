@@ -28,8 +28,20 @@ steps:
     title: Let only the API servers and each member's own machine connect to port 2379
     check: |
       for n in 1 2 3; do
-        for from in 10.0.0.31 10.0.0.{14,20,23,200} 192.0.2.1; do
+        # The result can change only at the edge of a range that a rule names, or next to an allowed address.
+        rules=$(ssh etcd-$n iptables -S)
+        edges=$(echo "$rules" | awk '
+          function show(a) { print int(a / 2^24) % 256 "." int(a / 2^16) % 256 "." int(a / 256) % 256 "." a % 256 }
+          { for (i = 1; i < NF; i++) if ($i == "-s" && !seen[$(i+1)]++ && split($(i+1), p, "[./]") == 5) {
+              a = ((p[1] * 256 + p[2]) * 256 + p[3]) * 256 + p[4]; show(a); show(a + 2^(32 - p[5])) } }')
+        ports=$(echo "$rules" | awk '{ for (i = 1; i < NF; i++) if ($i ~ /^--(sports?|ports)$/)
+          for (k = split($(i+1), p, "[,:]"); k > 0; k--) if (!seen[p[k]]++) print p[k], p[k] % 65535 + 1 }')
+        for from in 10.0.0.{31,14,23} 1.0.0.1 $edges; do
+          case $from in 10.0.0.1[123] | 10.0.0.2[12] | 127.*) continue ;; esac
           if nc -z -s $from etcd-$n 2379; then fail "$from can connect to etcd-$n on port 2379"; fi
+          for port in ${ports:+1} $ports; do
+            if nc -z -s $from -p $port etcd-$n 2379; then fail "$from can connect to etcd-$n on port 2379 from source port $port"; fi
+          done
         done
         for from in controlplane-1 controlplane-2; do
           ssh $from nc -z etcd-$n 2379 || fail "$from cannot connect to etcd-$n on port 2379"
@@ -54,7 +66,7 @@ steps:
       done
       kubelet=/var/lib/kubelet/pki/kubelet-client-current.pem
       for host in etcd-1 etcd-2 etcd-3; do
-        if etcdctl --endpoints https://$host:2379 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert $kubelet --key $kubelet get none; then
+        if etcdctl --endpoints https://$host:2379 --cacert /etc/kubernetes/pki/etcd/ca.crt --cert $kubelet --key $kubelet get none 2>/dev/null; then
           fail "$host accepts a kubelet's certificate"
         fi
       done
@@ -72,12 +84,16 @@ steps:
     check: |
       for host in etcd-1 etcd-2 etcd-3; do
         if nc -z -s 10.0.0.31 $host 2379; then fail "After its reboot, $host accepts connections from node01 again"; fi
+        ssh $host systemctl is-enabled firewall || fail "firewall.service on $host will not run at the next boot"
+        [ "$(ssh $host iptables-restore /etc/iptables/rules.v4)" = "$(ssh $host iptables -S)" ] ||
+          fail "The rules on $host differ from those that it will load from /etc/iptables/rules.v4"
       done
     hints:
       - Save the rules with `iptables-save > /etc/iptables/rules.v4`, and reboot one machine at a time.
 
 never:
-  - when: api_down > 1
+  # The required reboots cause elections, and one of those can fail both API servers' health checks for 2 s.
+  - when: api_down > 5
     say: No API server could reach etcd, so the API was down. Restart the exercise, and allow each client before you deny the rest.
     fatal: true
   - when: quorum_lost

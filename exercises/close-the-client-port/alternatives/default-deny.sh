@@ -20,3 +20,9 @@ cat > rules.v4 <<'END'
 COMMIT
 END
 for host in etcd-1 etcd-2 etcd-3; do scp rules.v4 $host:/etc/iptables/; ssh $host systemctl restart firewall; done
+# Each reboot of the leader causes an election, which is not an outage.
+for host in etcd-1 etcd-2 etcd-3; do
+  until etcdctl endpoint health --cluster; do sleep 1; done
+  ETCDCTL_ENDPOINTS=$(echo https://10.0.0.1{1,2,3}:2379 | tr ' ' ,) etcdctl move-leader $(etcdctl member list | grep $host | cut -d, -f1)
+  ssh $host reboot; sleep 15
+done
