@@ -188,7 +188,11 @@ func readsFile(cs *syntax.CmdSubst) bool {
 		return false
 	}
 	st := cs.Stmts[0]
-	return st.Cmd == nil && len(st.Redirs) == 1 && st.Redirs[0].Op == syntax.RdrIn && st.Redirs[0].N == nil
+	if st.Cmd != nil || len(st.Redirs) != 1 || st.Redirs[0].Op != syntax.RdrIn {
+		return false
+	}
+	fd, err := descriptor(st.Redirs[0])
+	return err == nil && fd == 0
 }
 
 // substituteWriter collects a command substitution within the budget.

@@ -12,7 +12,7 @@ import (
 // TestRecordedScripts compares the output of testdata/recorded/NAME.sh with NAME.out, which is what the script
 // printed as root in an empty directory with bash, OpenSSL 3.0, GNU coreutils 9.1 and GNU tar 1.34.
 func TestRecordedScripts(t *testing.T) {
-	for _, name := range []string{"certificates", "copies"} {
+	for _, name := range []string{"certificates", "copies", "redirections"} {
 		t.Run(name, func(t *testing.T) {
 			script, scriptErr := os.ReadFile("testdata/recorded/" + name + ".sh")
 			want, wantErr := os.ReadFile("testdata/recorded/" + name + ".out")

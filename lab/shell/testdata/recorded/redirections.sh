@@ -12,6 +12,6 @@ false
 exec 3> log
 echo $?
 echo "$(< copy) again" > copy
-echo `<copy`
+echo `0<copy`
 { x=$(< none); } 2>/dev/null
 echo "$? [$x]"
