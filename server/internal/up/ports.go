@@ -173,21 +173,22 @@ func (p *ports) write(c *connection) {
 	}
 }
 
-// answer passes an answer event to its client.
-func (p *ports) answer(e *event.Event) {
+// answer passes an answer event to its client, and reports whether the client was still connected.
+func (p *ports) answer(e *event.Event) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	c := p.conns[e.ID]
 	if c == nil {
-		return
+		return false
 	}
 	unread, err := base64.StdEncoding.AppendDecode(c.unread, []byte(e.Body))
 	if err != nil || len(unread) > maxUnreadBytes {
 		c.Close()
-		return
+		return true
 	}
 	c.unread, c.ended = unread, c.ended || e.State == "closed"
 	c.wake.Signal()
+	return true
 }
 
 func (p *ports) close() {

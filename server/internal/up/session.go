@@ -322,8 +322,9 @@ func (s *Session) see(line []byte) {
 	switch {
 	case err != nil:
 	case e.Type == event.Answer:
-		s.reached = s.faulted
-		s.ports.answer(&e)
+		if s.ports.answer(&e) {
+			s.reached = s.faulted
+		}
 	case e.Type == event.Fault: // a script may use `lab clients` only to wait for a request
 		s.faulted = s.faulted || e.Verb != "clients"
 	case e.Type == event.Port:
