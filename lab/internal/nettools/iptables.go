@@ -69,8 +69,8 @@ func (s *Stack) notice(r *request, p *shell.Process) {
 		p.Notice(noKubeProxyRules)
 	case r.action != "-A" && r.action != "-I":
 	case strings.Contains(one.value("--ctstate")+one.value("--state"), "ESTABLISHED"):
-		p.Notice("the lab does not simulate when connection tracking starts, so every open connection matches " +
-			"ESTABLISHED; on a real machine, one that was opened before the first conntrack rule may not match")
+		p.Notice("the lab does not simulate untracked connections; on a real machine, a connection that is older than " +
+			"the first conntrack rule may not match ESTABLISHED, so also allow your clients by address")
 	case one.target != "DROP" && one.target != "REJECT":
 	case one.value("-p") == "vrrp":
 		p.Notice("the lab does not simulate VRRP packets, so this rule does not affect keepalived")
