@@ -46,6 +46,16 @@ type Spec struct {
 	Scenario string `json:"scenario,omitempty"`
 	// ScenarioMicros ends a scenario that waits for something that the client never does. 0 means one minute.
 	ScenarioMicros int64 `json:"scenarioMicros,omitempty"`
+	// Files are written before Start, in any version.
+	Files []File `json:"files,omitempty"`
+}
+
+// File is one that an exercise brings. Without Machines, it goes to the learner's first machine.
+type File struct {
+	Path     string   `json:"path"`
+	Machines []string `json:"machines,omitempty"`
+	Mode     int      `json:"mode"`
+	Data     []byte   `json:"data,omitempty"`
 }
 
 // Step is one line of the checklist.

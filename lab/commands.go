@@ -1,7 +1,11 @@
 package lab
 
 import (
+	"bytes"
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"maps"
 	"strings"
 	"time"
@@ -176,6 +180,29 @@ func (w *World) click(text string) {
 }
 
 func (w *World) runQuietly(script string) (int, string) { return w.runAs(shell.Author{}, script) }
+
+// TraceScript is RunScript, and also emits a script event for each command that fails.
+func (w *World) TraceScript(name, script string) (code int, output string) {
+	var out strings.Builder
+	stdio := shell.Stdio{Out: &out, Err: &out, Host: w.config.Shell}
+	code = w.shell.RunTraced(context.Background(), script, stdio, func(e event.Event) {
+		e.What = name
+		w.Emit(e)
+	})
+	return code, out.String()
+}
+
+// PlaceFile writes a file and its directories as a setup script would. An empty host is the learner's first one.
+func (w *World) PlaceFile(host, path string, mode int, data []byte) error {
+	var out strings.Builder
+	script := fmt.Sprintf(`f='%s'; mkdir -p -- "$(dirname -- "$f")" && cat > "$f" && chmod %03o "$f"`,
+		strings.ReplaceAll(path, "'", `'\''`), mode)
+	stdio := shell.Stdio{In: bytes.NewReader(data), Err: &out, Host: cmp.Or(host, w.config.Shell)}
+	if w.shell.Run(context.Background(), script, stdio) != 0 {
+		return errors.New(strings.TrimSpace(out.String()))
+	}
+	return nil
+}
 
 // RunShown runs a script without a session, and shows what it prints in the first terminal.
 func (w *World) RunShown(ctx context.Context, script string) {

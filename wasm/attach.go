@@ -20,6 +20,7 @@ type attempt struct {
 
 	inspector      grader.Inspector
 	recordBaseline func()
+	traced         bool
 	incident       *incident // nil for other exercises
 	program        *program  // nil for other exercises
 	lastInputTick  int       // of a sealed task; 0 for other exercises
@@ -32,6 +33,7 @@ type exerciseInput struct {
 	ID     string          `json:"id"`
 	SHA256 string          `json:"sha256"`
 	Spec   json.RawMessage `json:"spec"`
+	Trace  bool            `json:"trace"` // emit script events, for the author
 }
 
 // attach lets the world take exercises.
@@ -86,6 +88,9 @@ func (a *attempt) begin(raw []byte) error {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}
 	inspector := a.world.NewInspector()
+	if in.Trace && !spec.Sealed {
+		a.traced, inspector.Trace = true, a.emitAfterTick()
+	}
 	g, err := grader.New(spec, grader.Options{
 		Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector, Explain: a.world.Explanation,
 	})
@@ -129,6 +134,7 @@ func (a *attempt) start() {
 	if a.spec == nil {
 		return
 	}
+	a.placeFiles()
 	if a.incident != nil {
 		a.incident.stage()
 		return
@@ -140,11 +146,33 @@ func (a *attempt) start() {
 	}
 }
 
+func (a *attempt) placeFiles() {
+	for _, f := range a.spec.Files {
+		if len(f.Machines) == 0 {
+			f.Machines = []string{""}
+		}
+		for _, machine := range f.Machines {
+			err := a.world.PlaceFile(machine, f.Path, f.Mode, f.Data)
+			if err != nil {
+				a.setupFailed("its file was not written: %v", err)
+			}
+			if err != nil && a.traced {
+				a.world.Emit(event.Event{Type: event.Script, What: "files", State: "misused", Body: f.Path, N: 1, Text: err.Error()})
+			}
+		}
+	}
+}
+
 func (a *attempt) runScript(name, script string) (output string) {
 	if script == "" {
 		return ""
 	}
-	code, output := a.world.RunScript(script)
+	var code int
+	if a.traced {
+		code, output = a.world.TraceScript(name, script)
+	} else {
+		code, output = a.world.RunScript(script)
+	}
 	if code != 0 {
 		a.setupFailed("its %s script exited with status %d: %s", name, code, output)
 	}

@@ -31,7 +31,7 @@ func whyRun(t *testing.T, spec grader.Spec, lines ...string) (events []event.Eve
 		t.Fatal(err)
 	}
 	compiled := bytes.TrimSpace(text.Bytes())
-	input, _ := json.Marshal(exerciseInput{"exercise", spec.ID, fmt.Sprintf("%x", sha256.Sum256(compiled)), compiled})
+	input, _ := json.Marshal(exerciseInput{"exercise", spec.ID, fmt.Sprintf("%x", sha256.Sum256(compiled)), compiled, false})
 	const patience = int(10 * time.Minute / lab.Tick)
 	request, _ := json.Marshal(job{
 		World: spec.World, Seed: 1, Exercise: input, Lines: lines, BootTicks: patience, LineTicks: patience,

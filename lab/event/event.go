@@ -193,6 +193,8 @@ const (
 	Output     Type = "output"
 	Exit       Type = "exit"
 	Strict     Type = "strict"
+	Mark       Type = "mark"
+	Script     Type = "script"
 	Clear      Type = "clear"
 	Completion Type = "completion"
 	Exercise   Type = "exercise"

@@ -36,7 +36,7 @@ func init() {
 		partitionVerb, cutVerb, healVerb, latencyVerb, lossVerb, dropVerb, delayVerb,
 		powerVerb, diskVerb, firewallVerb, timeoutsVerb, clientsVerb, siteVerb, // up to here: event.Faults
 		waitVerb, untilVerb, statusVerb, whyVerb, membersVerb, logsVerb, alertsVerb, metricsVerb, loadVerb,
-		measureVerb, downloadVerb, panicVerb,
+		measureVerb, downloadVerb, markVerb, panicVerb,
 	}
 }
 

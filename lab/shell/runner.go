@@ -53,6 +53,7 @@ type runner struct {
 	loops    int
 	tolerate int // failures that `set -e` forgives
 	handling handling
+	traced   *tracedStatement // nil outside RunTraced
 	flow     flow
 	source   string
 	utility  string // the one whose script runs: errors bear its name
@@ -292,6 +293,9 @@ func (r *runner) statement(st *syntax.Stmt) {
 	waiting, outer := len(r.after), r.author.Command
 	defer func() { r.nesting--; r.afterwards(waiting); r.author.Command = outer }()
 	r.narrowAuthor(st)
+	if r.traced != nil {
+		defer r.traceStatement(st)()
+	}
 	switch {
 	case st.Coprocess || st.Disown:
 		r.fail("this kind of background job is not supported")

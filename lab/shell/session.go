@@ -193,7 +193,7 @@ func (s *session) print(text string) {
 }
 
 // begin counts and remembers a complete command.
-func (s *session) begin(text string) int {
+func (s *session) begin(text, expanded string) int {
 	s.mu.Lock()
 	s.n++
 	n := s.n
@@ -202,13 +202,13 @@ func (s *session) begin(text string) int {
 		s.history = slices.Delete(s.history, 0, 1)
 	}
 	s.mu.Unlock()
-	s.screen.show(event.Event{Type: event.Command, N: n, Text: text})
+	s.screen.show(event.Event{Type: event.Command, N: n, Text: text, Value: expanded})
 	return n
 }
 
 // reject answers a command that is not understood.
 func (s *session) reject(typed string, err error) {
-	n := s.begin(strings.TrimRight(typed, "\n"))
+	n := s.begin(strings.TrimRight(typed, "\n"), "")
 	fmt.Fprintln(s.screen.writer(n, "err"), "sh:", err)
 	s.main.status = 2
 	s.screen.show(event.Event{Type: event.Exit, N: n, Code: 2})
@@ -216,7 +216,11 @@ func (s *session) reject(typed string, err error) {
 
 // run runs a complete command to its end.
 func (s *session) run(text, source string, file *syntax.File) {
-	n := s.begin(text)
+	expanded := strings.TrimRight(source, "\n")
+	if expanded == text {
+		expanded = ""
+	}
+	n := s.begin(text, expanded)
 	g := newGroup(s.shell, s.shell.ctx)
 	out, err := s.screen.writer(n, "out"), s.screen.writer(n, "err")
 	r := s.main

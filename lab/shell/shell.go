@@ -216,6 +216,10 @@ type Stdio struct {
 // Run runs a script without a session and gives its exit code: 2 for a syntax
 // error, 130 if ctx is cancelled. The bounds are those of one command.
 func (s *Shell) Run(ctx context.Context, script string, stdio Stdio) int {
+	return s.run(ctx, script, stdio, nil)
+}
+
+func (s *Shell) run(ctx context.Context, script string, stdio Stdio, traced *tracedStatement) int {
 	if stdio.In == nil {
 		stdio.In = empty{}
 	}
@@ -232,9 +236,12 @@ func (s *Shell) Run(ctx context.Context, script string, stdio Stdio) int {
 	file, err := parse(script, false)
 	if err != nil {
 		fmt.Fprintln(stdio.Err, "sh:", err)
+		if traced != nil {
+			traced.failToParse()
+		}
 		return 2
 	}
-	r.source, r.author = script, stdio.Author
+	r.source, r.author, r.traced = script, stdio.Author, traced
 	r.file(file)
 	r.leave()
 	return g.verdict(r, stdio.Err)

@@ -146,7 +146,7 @@ func (r *runner) on(host, user, text string) int {
 	there := newRunner(r.shell, r.session, host, r.group)
 	defer there.variables.free()
 	there.logIn(user)
-	there.author, there.handling = r.author, r.handling
+	there.author, there.handling, there.traced = r.author, r.handling, r.traced
 	there.fds, there.ctx, there.depth, there.notices, there.log = r.fds, r.ctx, r.depth, r.notices, r.log
 	there.deeper(func() { there.sourced(text) })
 	there.leave()

@@ -62,6 +62,9 @@ func (r *runner) reportFailure(st *syntax.Stmt) {
 // Misused tells a strict terminal that the command did not understand its command line. Like any typo, that counts in
 // a condition too, whatever the exit status.
 func (p *Process) Misused() {
+	if p.runner != nil && p.runner.traced != nil {
+		p.runner.traced.misused.Store(true)
+	}
 	if p.Strict() {
 		p.runner.report(event.Event{What: "misused", Text: quoteAll(p.Args)})
 	}

@@ -73,7 +73,14 @@ func (r *runner) edit(p *Process, e *ex) int {
 	}
 	if atTerminal {
 		show(nil)
-		defer r.session.screen.show(event.Event{Type: event.Edit})
+		opened := e.saved
+		defer func() {
+			ended := event.Event{Type: event.Edit}
+			if text := (&ex{lines: e.saved}).text(); !slices.Equal(opened, e.saved) && len(text) <= maxEdited {
+				ended.Key, ended.Value = e.name, text
+			}
+			r.session.screen.show(ended)
+		}()
 	}
 	input := lineReader{raw: true, end: '\n', most: MaxValueBytes + 1}
 	for !e.ended {

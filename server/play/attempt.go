@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"quorumlab/grader"
+	"quorumlab/lab/event"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
 )
@@ -18,6 +19,11 @@ type Attempt struct {
 	Script   string
 	Patience time.Duration // virtual: how long a line may take; zero is ten minutes
 	Grace    time.Duration // virtual: how long it may still come true after its last line
+
+	// OnScript, if set, gets the script events, which tell an author what failed in the exercise's own scripts.
+	OnScript func(*event.Event)
+	// OnCommand, if set, is told of each command that has ended. Only [Here] calls it.
+	OnCommand func(Command)
 }
 
 // settling is how long elections, retries and repairs take at most.
@@ -82,7 +88,10 @@ type Here struct{ Module *host.Module }
 
 // Play implements Executor.
 func (h Here) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
-	player, err := Start(ctx, h.Module, Options{World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: &a.Exercise, Patience: a.Patience})
+	player, err := Start(ctx, h.Module, Options{
+		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: &a.Exercise, Patience: a.Patience,
+		OnScript: a.OnScript, OnCommand: a.OnCommand,
+	})
 	if player != nil {
 		defer player.Close()
 	}

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
@@ -56,6 +57,7 @@ type Options struct {
 	OnCommand func(Command)             // a command has ended
 	OnReboot  func(machine string)      // the lab reboots a machine to verify the work
 	OnError   func(text string)         // the world refused an input, and goes on
+	OnScript  func(*event.Event)        // see Attempt.OnScript
 }
 
 // Player is one world with somebody typing. For one goroutine at a time.
@@ -165,7 +167,7 @@ func newPlayer(lab string, options Options) (*Player, error) {
 	if e == nil {
 		return p, nil
 	}
-	text, err := json.Marshal(exerciseInput(e))
+	text, err := json.Marshal(exerciseInput(e, options.OnScript != nil))
 	p.follower, p.rec.Exercise = judge.Follow(e.Spec), &recording.Exercise{ID: e.Spec.ID, SHA256: e.SHA256}
 	p.rec.Inputs = append(p.rec.Inputs, recording.Input{Data: text})
 	return p, err
@@ -181,8 +183,12 @@ func (p *Player) boot(inputs []recording.Input) error {
 	return p.until(bootTicks, func() bool { return p.ready && p.prompt != "" }, errLate)
 }
 
-func exerciseInput(e *judge.Exercise) map[string]any {
-	return map[string]any{"type": "exercise", "id": e.Spec.ID, "sha256": e.SHA256, "spec": json.RawMessage(e.JSON)}
+func exerciseInput(e *judge.Exercise, trace bool) map[string]any {
+	input := map[string]any{"type": "exercise", "id": e.Spec.ID, "sha256": e.SHA256, "spec": json.RawMessage(e.JSON)}
+	if trace {
+		input["trace"] = true
+	}
+	return input
 }
 
 var errLate = fmt.Errorf("the simulation was not ready after %s", virtual(bootTicks))

@@ -98,9 +98,9 @@ type job struct {
 
 func jobOf(a *Attempt) *job {
 	return &job{
-		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: exerciseInput(&a.Exercise), Lines: a.lines(),
-		BootTicks: bootTicks, LineTicks: ticksOf(cmp.Or(a.Patience, patience)), GraceTicks: ticksOf(a.Grace), Keep: judge.Followed,
-		CheckTicks: checkTicks(a.Exercise.Spec),
+		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: exerciseInput(&a.Exercise, a.OnScript != nil), Lines: a.lines(),
+		BootTicks: bootTicks, LineTicks: ticksOf(cmp.Or(a.Patience, patience)), GraceTicks: ticksOf(a.Grace),
+		CheckTicks: checkTicks(a.Exercise.Spec), Keep: append([]event.Type{event.Script}, judge.Followed...),
 	}
 }
 
@@ -118,6 +118,11 @@ type answer struct {
 }
 
 func (got *answer) outcome(a *Attempt, lab string) (*Outcome, error) {
+	for _, line := range got.Kept {
+		if e, err := event.Decode([]byte(line)); err == nil && e.Type == event.Script && a.OnScript != nil {
+			a.OnScript(&e)
+		}
+	}
 	switch end := got.End; {
 	case end.Late:
 		return nil, errLate

@@ -7,7 +7,7 @@ import (
 
 // kinds are the events that a player has to see. The others are most of all.
 var kinds = judge.Types(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error,
-	event.Check, event.Incident)
+	event.Check, event.Incident, event.Script)
 
 // see takes one event's line.
 func (p *Player) see(line []byte) {
@@ -34,6 +34,10 @@ func (p *Player) take(e *event.Event) {
 	case event.Incident:
 		if e.What == "reboot" && p.options.OnReboot != nil {
 			p.options.OnReboot(e.Key)
+		}
+	case event.Script:
+		if p.options.OnScript != nil {
+			p.options.OnScript(e)
 		}
 	case event.Error:
 		if p.options.OnError != nil {

@@ -53,7 +53,7 @@ func (i *Inspector) RunCheck(script string) (passed bool, found string, stale fu
 
 	sh := r.newShell(i.host)
 	var stdout, stderr tail
-	code := sh.Run(ctx, "set -e; "+script, shell.Stdio{Out: &stdout, Err: &stderr, Host: i.host})
+	code := i.runScript(ctx, sh, "set -e; "+script, shell.Stdio{Out: &stdout, Err: &stderr, Host: i.host})
 	cause := context.Cause(ctx)
 	sh.Close()
 
@@ -69,6 +69,22 @@ func (i *Inspector) RunCheck(script string) (passed bool, found string, stale fu
 		found = cause.Error()
 	}
 	return false, shorten(found, maxMessageRunes), stale
+}
+
+// runScript runs a check, and tells Trace which command ended it, if any.
+func (i *Inspector) runScript(ctx context.Context, sh *shell.Shell, script string, stdio shell.Stdio) int {
+	if i.Trace == nil {
+		return sh.Run(ctx, script, stdio)
+	}
+	var last atomic.Pointer[event.Event]
+	code := sh.RunTraced(ctx, script, stdio, func(e event.Event) { last.Store(&e) })
+	result := event.Event{Type: event.Script, Body: script}
+	if failed := last.Load(); failed != nil && code != 0 && ctx.Err() == nil {
+		result = *failed
+	}
+	result.What = "check"
+	i.Trace(result)
+	return code
 }
 
 func (r *run) watch(changed func() bool) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/api"
+	"quorumlab/lab/event"
 )
 
 // baseline is the state that the default rules protect.
@@ -85,12 +86,16 @@ func (i *Inspector) DataViolations(mayChange, mayDelete []string) (violations []
 			}
 			is = &entry{kv, i.cluster.Decrypt(kv.Key, kv.Value)}
 		}
-		compare := compareKey
+		compare, name := compareKey, string(was.Key)
 		if kubernetes && bytes.HasPrefix(was.Key, []byte(registryPrefix)) {
-			compare = compareObject
+			compare, name = compareObject, objectName(name)
 		}
 		if text := compare(was, is, mayChange, mayDelete); text != "" {
 			violations = append(violations, shorten(text, maxMessageRunes))
+			if i.Trace != nil {
+				changed := compare(was, is, []string{name}, nil) == ""
+				i.Trace(event.Event{Type: event.Script, What: "allow", Key: name, OK: changed})
+			}
 		}
 	}
 	return violations

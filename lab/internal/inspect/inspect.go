@@ -9,6 +9,7 @@ import (
 	"crypto/tls"
 	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
@@ -67,6 +68,9 @@ type APIServer interface {
 
 // Inspector examines one cluster. It is not safe for concurrent use.
 type Inspector struct {
+	// Trace, if set, gets a script event for each run of a check, and for each violation of the rule about data.
+	Trace func(event.Event)
+
 	cluster  Cluster
 	host     string // where checks start
 	baseline baseline

@@ -471,6 +471,9 @@ export interface EditEvent extends Base<"edit"> {
   readonly what?: string;
   readonly path?: string;
   readonly text?: string;
+  /** At the end, the name and the text of a file that was changed. */
+  readonly key?: string;
+  readonly value?: string;
   /** Why the last save failed. */
   readonly error?: string;
 }
@@ -516,6 +519,8 @@ export interface APIEvent extends Base<"api"> {
 
 /** A complete command, number n of its session, begins. */
 export interface CommandEvent extends Base<"command"> {
+  /** The text with aliases and `!!` expanded, if that differs. */
+  readonly value?: string;
   readonly session: number;
   readonly n?: number;
   readonly text?: string;
@@ -533,6 +538,25 @@ export interface ExitEvent extends Base<"exit"> {
   readonly n?: number;
   readonly code?: number;
   readonly what?: "logout";
+}
+
+/** `lab mark`: an exercise that is made from this run starts here. */
+export interface MarkEvent extends Base<"mark"> {
+  readonly session?: number;
+  readonly n?: number;
+}
+
+/** What failed in an exercise's own scripts. Only a traced exercise has these. */
+export interface ScriptEvent extends Base<"script"> {
+  readonly what: "start" | "fault" | "distraction" | "files" | "check" | "allow";
+  readonly state?: "failed" | "misused";
+  readonly body?: string;
+  readonly n?: number;
+  readonly value?: string;
+  readonly code?: number;
+  readonly text?: string;
+  readonly key?: string;
+  readonly ok?: boolean;
 }
 
 /** What the exit status of a line hides, in a terminal that runs a script with `--strict`. */
@@ -797,6 +821,8 @@ export type Event =
   | OutputEvent
   | ExitEvent
   | StrictEvent
+  | MarkEvent
+  | ScriptEvent
   | ClearEvent
   | CompletionEvent
   | ExerciseEvent

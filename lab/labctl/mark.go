@@ -1,0 +1,24 @@
+package labctl
+
+import "quorumlab/lab/event"
+
+var markVerb = &verb{
+	name: "mark",
+	does: "mark where the repair begins, to make an exercise from this run",
+	more: `Break the cluster, run lab mark, repair the cluster, and save the run as a file.
+quorumlab exercise new DIR --from FILE then writes an exercise that starts at the mark.
+If a run has several marks, the last one counts.`,
+	examples: []string{"lab mark"},
+	run:      (*call).mark,
+}
+
+func (c *call) mark() error {
+	if err := c.counted(0, 0); err != nil {
+		return err
+	}
+	by := c.Author()
+	c.world.Emit(event.Event{Type: event.Mark, Session: by.Session, N: by.N})
+	c.printf("The exercise will start here. Repair the cluster, save the run as a file, and run on your computer:\n" +
+		"  quorumlab exercise new DIR --from FILE\n")
+	return nil
+}
