@@ -63,6 +63,7 @@ func (c *composer) compose(level int, parts ...*Exercise) *Exercise {
 	}
 	for _, part := range slices.Backward(parts) {
 		e.Explain += explainCause(part)
+		e.sources = append(e.sources, part.sources...)
 	}
 	c.addAttempts(e, parts)
 	c.errs = append(c.errs, e.compile())
@@ -90,6 +91,7 @@ func (c *composer) spec(level int, parts []*Exercise) grader.Spec {
 			}
 		}
 		spec.Start += subshell(part.Spec.Start, " || exit")
+		spec.Files = append(spec.Files, part.Spec.Files...)
 		spec.Never = append(spec.Never, part.Spec.Never...)
 		spec.Allow = grader.Allow{
 			Change: append(spec.Allow.Change, allow.Change...), Delete: append(spec.Allow.Delete, allow.Delete...),

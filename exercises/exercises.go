@@ -71,7 +71,11 @@ type Exercise struct {
 	// itself first. They share the id, and differ in all that a word stands in.
 	Variants []*Exercise
 
-	choice choice
+	// Untested says what is missing from its wrong attempts, or is nil. A draft can be played without them.
+	Untested error
+
+	choice  choice
+	sources []source
 }
 
 // The kinds of exercise.

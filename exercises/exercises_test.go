@@ -163,7 +163,10 @@ func TestMistakes(t *testing.T) {
 		{"wrong with another step", map[string]string{"wrong/a.sh": "# stops at: up\n"}, "some-exercise/wrong/a.sh:1: up is not a step; the steps are down, write"},
 		{"one wrong attempt", map[string]string{"wrong/a.sh": "-"}, "some-exercise/wrong: expected at least two wrong attempts, not 1\nsome-exercise/wrong: no wrong attempt stops at step down"},
 	} {
-		_, err := Load(Folder{FS: folder(test.change)})
+		all, err := Load(Folder{FS: folder(test.change)})
+		if strings.HasPrefix(test.want, "some-exercise/wrong") { // a draft loads
+			err = all[0].Untested
+		}
 		if err == nil || !strings.HasPrefix(err.Error(), test.want) {
 			t.Errorf("%s:\n got: %v\nwant: %s", test.name, err, test.want)
 		}
@@ -191,7 +194,7 @@ func TestMistakesNameTheFolder(t *testing.T) {
 		{"exercise.yaml", strings.Replace(good, "not up(first.leader)", "not up(leder)", 1), "../my/some-exercise/exercise.yaml:9:19: unknown name leder"},
 		{"exercise.yaml", strings.Replace(good, "John", "{{who}}\nvary: {he: [a, b]}", 1), "../my/some-exercise/exercise.yaml:5: {{who}}"},
 		{"task.md", "\n", "../my/some-exercise/task.md:1: expected"},
-		{"wrong/a.sh", "lab kill m1\n", "../my/some-exercise/wrong/a.sh:1: the first line must be"},
+		{"solution.sh", "\n", "../my/some-exercise/solution.sh:1: expected"},
 	} {
 		_, err := Load(Folder{FS: folder(map[string]string{test.name: test.text}), Name: "../my"})
 		if err == nil || !strings.HasPrefix(err.Error(), test.want) {

@@ -1,6 +1,7 @@
 package exercises
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"path"
@@ -38,13 +39,22 @@ func (r *reader) mistake(where, format string, args ...any) {
 	r.mistakes = append(r.mistakes, fmt.Errorf("%s: %s", where, fmt.Sprintf(format, args...)))
 }
 
+// unreadable reports why a file could not be read. Some filesystems name the file and the line themselves.
+func (r *reader) unreadable(where string, err error) {
+	_, cause, named := strings.Cut(err.Error(), path.Base(where)+":")
+	if !named {
+		cause = " " + err.Error()
+	}
+	r.mistakes = append(r.mistakes, fmt.Errorf("%s:%s", where, cause))
+}
+
 func (r *reader) read() {
 	if !grader.ValidID(r.exercise.ID) {
 		r.mistake(r.where("."), "the directory name is the exercise ID and must be lowercase words joined by hyphens")
 	}
 	text, err := r.readFile(r.file("exercise.yaml"))
 	if err != nil {
-		r.mistake(r.where("exercise.yaml"), "%v", err)
+		r.unreadable(r.where("exercise.yaml"), err)
 		return
 	}
 	r.readYAML(text)
@@ -62,13 +72,17 @@ func (r *reader) read() {
 	r.exercise.Alternatives = r.scripts("alternatives")
 	r.exercise.Wrong = r.scripts("wrong")
 	r.checkTask()
+	before := len(r.mistakes)
 	r.checkWrong()
+	r.exercise.Untested, r.mistakes = errors.Join(r.mistakes[before:]...), r.mistakes[:before]
 }
 
 func (r *reader) text(name, what string) string {
 	text, err := r.readFile(r.file(name))
-	if err != nil {
+	if errors.Is(err, fs.ErrNotExist) {
 		r.mistake(r.where(name), "expected %s in this file", what)
+	} else if err != nil {
+		r.unreadable(r.where(name), err)
 	} else if strings.TrimSpace(string(text)) == "" {
 		r.mistake(r.where(name)+":1", "expected %s, but the file is empty", what)
 	}
@@ -82,7 +96,7 @@ func (r *reader) scripts(dir string) []Script {
 	for _, file := range found {
 		text, err := r.readFile(file)
 		if err != nil {
-			r.mistake(path.Join(r.folder.Name, file), "%v", err)
+			r.unreadable(path.Join(r.folder.Name, file), err)
 			continue
 		}
 		all = append(all, Script{Name: strings.TrimSuffix(path.Base(file), ".sh"), Text: string(text)})
@@ -92,6 +106,9 @@ func (r *reader) scripts(dir string) []Script {
 
 // checkTask holds the task to naming every name that counts.
 func (r *reader) checkTask() {
+	if r.exercise.Task == "" {
+		return // already reported
+	}
 	for _, t := range r.texts {
 		if t.text != "" && !strings.Contains(r.exercise.Task, t.text) {
 			r.mistake(t.where, "grading depends on %q, but task.md does not mention it", t.text)

@@ -26,6 +26,7 @@ type yamlReader struct {
 	hints []*yaml.Node // those of all steps
 
 	version2 []*yaml.Node // values of fields that need version 2
+	brought  []*yaml.Node // one for each of Spec.Files
 }
 
 var yamlErrorLine = regexp.MustCompile(`^yaml: line (\d+): `)
@@ -191,6 +192,7 @@ func (y *yamlReader) exercise(n *yaml.Node) {
 	y.checkKind(n)
 	y.checkProgram(n)
 	y.checkMembers()
+	y.checkFiles()
 	y.checkHints()
 	y.checkVersion()
 }
@@ -215,11 +217,12 @@ func (y *yamlReader) exerciseFields() []field {
 			"Variables and their possible values, substituted for {{name}}. Each combination is a variant of the " +
 				"exercise, and each learner gets one variant.", y.vary()},
 		{"cluster", false, "The initial cluster. Required unless kind is incident.", y.cluster()},
-		{"start", false, "Shell commands that run before the learner gets a prompt.", y.text(&e.Spec.Start)},
+		{"files", false, "Files to copy to the machines before the start script.", y.list("files", y.broughtFile())},
+		{"start", false, "Shell commands that run before the learner gets a prompt.", y.located("start", y.text(&e.Spec.Start))},
 		{"fault", false,
 			"A shell script that breaks the cluster after the start script. The default rules protect the data as it " +
 				"was before the fault.",
-			y.sinceVersion2(y.script(&e.Spec.Fault))},
+			y.sinceVersion2(y.located("fault", y.script(&e.Spec.Fault)))},
 		{"scenario", false,
 			"A shell script that injects faults while the learner's client runs. Required if kind is program.",
 			y.script(&e.Spec.Scenario)},
@@ -383,7 +386,7 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 		{"title", true, "The text shown in the checklist. Word it as a short instruction.", y.text(&step.Title)},
 		{"until", false, "A condition that must become true. Names and values in it must appear in task.md.", y.condition(&step.Until, true)},
 		{"check", false, "A read-only shell script that must succeed. A step needs until, check, or both.",
-			y.sinceVersion2(y.check(&step.Script))},
+			y.sinceVersion2(y.located("check", y.check(&step.Script)))},
 		{"final", false,
 			"Whether the step is checked again when the learner finishes. Defaults to true if the step has a check.",
 			y.sinceVersion2(y.boolean(&step.Final))},

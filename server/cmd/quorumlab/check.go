@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/server/internal/authoring"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
@@ -48,6 +50,8 @@ type trial struct {
 	problem string // what was not as expected; empty if all was
 	known   bool   // the lab has decided it: not a process that died, or ^C
 	refuted string // the player's problem, if lab.wasm had none
+
+	warnings []string // about the setup
 }
 
 type checking struct {
@@ -71,7 +75,7 @@ func exerciseCommand(source *labSource) *cobra.Command {
 		Args:    noArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(newExerciseCommand(), schemaCommand(), checkCommand(source), probeCommand(source), starterCommand())
+	cmd.AddCommand(newExerciseCommand(source), schemaCommand(), checkCommand(source), probeCommand(source), starterCommand())
 	return cmd
 }
 
@@ -79,7 +83,7 @@ func checkCommand(source *labSource) *cobra.Command {
 	c := &checking{}
 	with := executing{source: source}
 	var keep string
-	var confirm bool
+	var confirm, draft bool
 	cmd := &cobra.Command{
 		Use:   "check [flags] [DIR...]",
 		Short: "Test exercises by running their solutions and wrong attempts",
@@ -89,6 +93,9 @@ pass. A wrong attempt must stop at the step named in its first line
 tests the built-in exercises. For the cause of an incident, check also tests that
 the symptom appears, and tries doing nothing, restarting everything and destroying
 the data.
+
+A mistyped command in start or fault is an error, and any other command that fails
+there is a warning. Both name the file and the line.
 
 With --player, the lab runs in separate processes, for example in Node.js, which
 takes about half the time. With --keep, results are saved so that an interrupted
@@ -110,6 +117,9 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 			all, err := exercisesToCheck(args)
 			if err != nil {
 				return err
+			}
+			if err := untested(all); err != nil && !draft {
+				return fmt.Errorf("%w\nTo run the attempts that exist, add --draft", err)
 			}
 			if err := with.start(cmd.Context()); err != nil {
 				return err
@@ -140,6 +150,7 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 	cmd.Flags().StringArrayVar(&c.skip, "skip", nil, "do not run the attempts with this `NAME` (repeatable)")
 	cmd.Flags().BoolVar(&c.fullMarks, "full-marks", false,
 		"also fail a solution that passes but loses points, for example for an unsafe action")
+	cmd.Flags().BoolVar(&draft, "draft", false, "do not require a wrong attempt for every step")
 	cmd.Flags().StringVar(&keep, "keep", "",
 		"save results in `FILE`, one line per run, and skip the runs that it already lists")
 	return cmd
@@ -163,6 +174,14 @@ func exercisesToCheck(folders []string) ([]*exercises.Exercise, error) {
 		return nil, err
 	}
 	return playableCauses(all)
+}
+
+// untested says what the wrong attempts of drafts lack.
+func untested(all []*exercises.Exercise) (err error) {
+	for _, e := range all {
+		err = errors.Join(err, e.Untested)
+	}
+	return err
 }
 
 func attempts(e *exercises.Exercise) []attempt {
@@ -327,8 +346,15 @@ const progressEvery = 10 * time.Second
 // follow keeps what is done, and tells of it.
 func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err error) {
 	start, told, n := time.Now(), time.Now(), 0
+	warned := map[string]bool{}
 	for t := range done {
 		n++
+		for _, warning := range t.warnings {
+			if where, _, _ := strings.Cut(warning, ": "); !warned[where] {
+				warned[where] = true
+				fmt.Fprintf(c.progress, "warning: %s (add `|| true` if it may fail)\n", warning)
+			}
+		}
 		a := list[t.attempt].withSeed(t.seed)
 		if t.known && err == nil {
 			err = c.kept.add(a, t)
@@ -350,25 +376,35 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 
 // tryOne runs one attempt and notes what was not as expected.
 func (c *checking) tryOne(ctx context.Context, a *attempt, t *trial) {
-	t.problem, t.known = playAttempt(ctx, c.executor, a, t.seed)
+	t.play(ctx, c.executor, a)
 	if suspected := t.problem; suspected != "" && c.confirm != nil && ctx.Err() == nil {
-		if t.problem, t.known = playAttempt(ctx, c.confirm, a, t.seed); t.problem == "" {
+		t.play(ctx, c.confirm, a)
+		if t.problem == "" {
 			t.refuted = suspected
 		}
 	}
 }
 
-// playAttempt returns what was not as expected, and whether the lab decided that.
-func playAttempt(ctx context.Context, executor play.Executor, a *attempt, seed uint64) (problem string, known bool) {
+// play notes what was not as expected, and whether the lab decided that.
+func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
+	trace := authoring.Trace{Exercise: a.exercise}
 	outcome, err := executor.Play(ctx, &play.Attempt{
-		Exercise: judgeable(a.exercise), Seed: seed, Script: a.script, Grace: play.Grace(&a.exercise.Spec),
+		Exercise: judgeable(a.exercise), Seed: t.seed, Script: a.script, Grace: play.Grace(&a.exercise.Spec),
+		OnScript: trace.See,
 	})
 	var lost *play.Lost
-	known = ctx.Err() == nil && !errors.As(err, &lost)
-	if err != nil {
-		return err.Error(), known
+	t.known, t.warnings = ctx.Err() == nil && !errors.As(err, &lost), trace.Warnings()
+	switch {
+	case len(trace.Errors()) > 0:
+		t.problem = strings.Join(trace.Errors(), "; ")
+	case err != nil:
+		t.problem = err.Error()
+	default:
+		t.problem = judgeAttempt(a, outcome)
+		if checks := trace.Checks(outcome.Verdict); t.problem != "" && len(checks) > 0 {
+			t.problem += " (" + strings.Join(checks, "; ") + ")"
+		}
 	}
-	return judgeAttempt(a, outcome), known
 }
 
 func judgeAttempt(a *attempt, outcome *play.Outcome) string {
@@ -396,6 +432,8 @@ func judgeAttempt(a *attempt, outcome *play.Outcome) string {
 		return fmt.Sprintf("stops at %s: %s%s", v.Steps[i].ID, v.Steps[i].Reason(), violated(v))
 	case v.Passed:
 		return "passes, but should fail"
+	case a.kind == wrong && a.stopsAt == "": // of a draft
+		return ""
 	case a.kind == untouched:
 		return untouchedProblem(v)
 	case i < 0:
@@ -451,7 +489,7 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 		case untouched:
 			what = "passes no step"
 		case wrong:
-			what = "stops at " + a.stopsAt
+			what = "stops at " + cmp.Or(a.stopsAt, "any step")
 		}
 		fmt.Fprintf(c.out, "  %-34s %-28s %d of %s\n", a.name, what, c.seeds-len(problems[i]), count(c.seeds, "seed"))
 		for _, t := range problems[i][:min(len(problems[i]), 3)] {

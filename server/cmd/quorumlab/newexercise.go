@@ -50,17 +50,24 @@ func writeSkeleton(dir, title, topology string, incident bool) error {
 	return os.WriteFile(filepath.Join(dir, "exercise.yaml"), []byte(filled), 0o666)
 }
 
-func newExerciseCommand() *cobra.Command {
+func newExerciseCommand(source *labSource) *cobra.Command {
+	from := fromRun{source: source}
 	var title, topology string
 	var incident bool
 	cmd := &cobra.Command{
 		Use:   "new [flags] DIR",
-		Short: "Create an exercise from a working template",
+		Short: "Create an exercise from a working template or from a run",
 		Long: "new creates DIR with a small exercise: steps, a task, a solution and two wrong\n" +
 			"attempts. The exercise already passes `quorumlab exercise check DIR`, so you can\n" +
-			"edit it in small steps and check it after each one. DIR must not exist yet.",
+			"edit it in small steps and check it after each one. DIR must not exist yet.\n\n" +
+			"With --from, the exercise repeats a run in which you broke a cluster, ran\n" +
+			"`lab mark` and repaired it. The commands before the mark become its setup, and\n" +
+			"those after it its solution. What was false at the mark and true at the end\n" +
+			"becomes its goals. If the solution fails with some seed, or doing nothing passes,\n" +
+			"new still writes DIR, says why and exits with status 1.",
 		Example: "  quorumlab exercise new course/exercises/lose-a-disk --title 'Lose a disk'\n" +
-			"  quorumlab exercise check course/exercises/lose-a-disk",
+			"  quorumlab exercise check course/exercises/lose-a-disk\n" +
+			"  quorumlab exercise new course/exercises/our-outage --from run.json",
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			dir := args[0]
@@ -75,6 +82,12 @@ func newExerciseCommand() *cobra.Command {
 			if title == "" {
 				title = strings.ToUpper(id[:1]) + strings.ReplaceAll(id[1:], "-", " ")
 			}
+			if cmd.Flags().Changed("from") {
+				return from.create(cmd, filepath.Clean(dir), title)
+			}
+			if cmd.Flags().Changed("seeds") || cmd.Flags().Changed("lesson") {
+				return errors.New("--seeds and --lesson require --from")
+			}
 			if topology != "" && !slices.Contains(recording.Topologies, topology) {
 				return fmt.Errorf("--topology: expected %s, not %q", strings.Join(recording.Topologies, ", "), topology)
 			}
@@ -88,7 +101,12 @@ func newExerciseCommand() *cobra.Command {
 	cmd.Flags().StringVar(&title, "title", "", "title of the exercise (default: derived from the directory name)")
 	cmd.Flags().StringVar(&topology, "topology", "", "create an exercise with this topology: kubeadm, stacked, external or bare")
 	cmd.Flags().BoolVar(&incident, "incident", false, "create the cause of an on-call incident")
+	cmd.Flags().StringVar(&from.file, "from", "", "create the exercise from the saved run in `FILE`")
+	cmd.Flags().StringVar(&from.lesson, "lesson", "failure-scenarios", "with --from, the `ID` of the lesson that shows it")
+	cmd.Flags().IntVar(&from.seeds, "seeds", 5, "with --from, the number of seeds to test it with")
 	cmd.MarkFlagsMutuallyExclusive("topology", "incident")
+	cmd.MarkFlagsMutuallyExclusive("from", "topology")
+	cmd.MarkFlagsMutuallyExclusive("from", "incident")
 	return cmd
 }
 

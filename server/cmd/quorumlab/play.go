@@ -20,6 +20,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/authoring"
 	"quorumlab/server/internal/strict"
 	"quorumlab/server/play"
 	"quorumlab/server/saved"
@@ -39,7 +40,8 @@ type playing struct {
 	tls       bool
 	asJSON    bool
 	strict    bool
-	test      *strict.Test // nil without --strict
+	test      *strict.Test    // nil without --strict
+	trace     authoring.Trace // of a custom exercise
 	record    string
 	snapshot  string
 	imported  importedSnapshot
@@ -195,6 +197,10 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 	if exercise.Kind == exercises.Incident {
 		p.explain = exercise.Explain
 	}
+	// A recording must have the same inputs as a learner's.
+	if len(p.folders) > 0 && p.record == "" && p.incident == "" {
+		p.trace.Exercise, options.OnScript = exercise, p.trace.See
+	}
 	p.showTask(exercise)
 	judged := judgeable(exercise)
 	options.Exercise, options.World = &judged, exercise.World
@@ -233,6 +239,7 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 		return err
 	}
 	defer player.Close()
+	p.warn(append(p.trace.Errors(), p.trace.Warnings()...))
 	if err == nil {
 		err = p.imported.refusal
 	}
@@ -241,6 +248,9 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 		if player.Exercise() != nil {
 			fmt.Fprintln(p.errs)
 			_ = (&grading{out: p.errs}).print(&graded{File: "Result", Verdict: player.Verdict()}) // fails only without a result
+			if p.trace.Exercise != nil {
+				p.warn(p.trace.Checks(player.Verdict()))
+			}
 			if p.explain != "" && player.Decided() {
 				fmt.Fprint(p.errs, "\n"+p.explain)
 			} else if p.explain != "" {
@@ -249,6 +259,12 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 		}
 	}
 	return errors.Join(p.finish(player, err), p.undelivered)
+}
+
+func (p *playing) warn(failures []string) {
+	for _, text := range failures {
+		fmt.Fprintln(p.errs, "warning:", text)
+	}
 }
 
 // typeScript types the lines, whether their commands fail or not.

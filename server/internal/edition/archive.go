@@ -32,8 +32,8 @@ type textFS struct{ fs.FS }
 
 func (f textFS) ReadFile(name string) ([]byte, error) {
 	data, err := fs.ReadFile(f.FS, name)
-	if err != nil {
-		return nil, err
+	if err != nil || !slices.Contains([]string{".md", ".yaml", ".sh"}, path.Ext(name)) { // an exercise may bring binary files
+		return data, err
 	}
 	return saved.Text(data)
 }

@@ -90,6 +90,11 @@ export class Sharing {
     row.lastElementChild?.setAttribute("title", strings.shareDrop);
     const main = long ? filePart(recording, link.length) : linkPart(link, at);
     dialog.append(title, close, element("p", "dialog-text", strings.shareText), shown ? this.preview() : "", main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
+    if (shown && recording.exercise === undefined) {
+      const note = element("p", "share-note", strings.shareExercise);
+      note.append(element("code", "", "quorumlab exercise new DIR --from FILE"));
+      row.after(note);
+    }
     document.body.append(dialog);
     dialog.addEventListener("close", () => dialog.remove());
     dialog.showModal();

@@ -67,6 +67,7 @@ export const time = {
   shareInstant: (at: string) => `It opens at ${at}, the moment you are looking at.`,
   shareTooLong: (kilobytes: number) => `The link would be ${kilobytes} kB long, and many apps truncate long links. Save the run as a file instead.`,
   shareSave: "Save as a file",
+  shareExercise: "To make an exercise, break the cluster, run “lab mark”, repair it and save the file. Then run: ",
   shareArchive: "Save with every event",
   shareArchiving: "Saving…",
   shareArchiveFailed: "Saving failed. Use “Save as a file”.",

@@ -1,0 +1,57 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
+	const start = "  etcdctl put city Oslo\n"
+	for _, test := range []struct {
+		old, now string
+		fails    bool
+		want     []string
+	}{
+		{"start: |\n", "fault: lab disk m2 slwo 200ms\nstart: |\n  etcdclt put a 1\n  etcdctl member lsit\n", true, []string{
+			"yaml:8: fault: `lab disk m2 slwo 200ms` exited with status 2", "yaml:10: start: `etcdclt put a 1` exited with status 127",
+			"yaml:11: start: `etcdctl member lsit` has an unknown subcommand",
+		}},
+		{start, start + "  echo )\n", true, []string{"yaml:10: start: sh: "}},
+		{start, "  false || true\n  if false; then :; fi\n  for f in a b; do\n    cat $f\n  done\n" + start, false, []string{
+			"yaml:12: start: `cat $f` exited with status 1: cat: a: No such file",
+		}},
+		{"check: expect", "check: |\n      echo fine\n      echo a | grep -q b\n      expect", true, []string{
+			"yaml:23: check: `grep -q b` exited with status 1 and printed nothing",
+		}},
+		{"start: |\n", "files: [{from: task.md, to: a}, {from: task.md, to: a/b}]\nstart: |\n", true, []string{"yaml:8: files: mkdir"}},
+	} {
+		dir, edit := newExercise(t)
+		edit(test.old, test.now)
+		_, errs, err := quorumlab(t, "", withLab(t, "exercise", "check", "--seeds", "1", "--attempt", "solution", dir)...)
+		for _, want := range test.want {
+			if !strings.Contains(errs, want) || (err != nil) != test.fails || strings.Count(errs, ".yaml:") != len(test.want) {
+				t.Errorf("want %q, got %v:\n%s", want, err, errs)
+			}
+		}
+	}
+}
+
+func TestADraftWithFilesCanBePlayed(t *testing.T) {
+	dir, edit := newExercise(t, "--topology", "bare")
+	edit("steps:", "files: [{from: hi, to: \"/opt/it's/\", machines: server-2}, {from: hi, to: ~/key, mode: 600}]\nsteps:")
+	if os.RemoveAll(filepath.Join(dir, "wrong")) != nil ||
+		os.WriteFile(filepath.Join(dir, "hi"), []byte("#!/bin/sh\r\necho on $(hostname)\r\n"), 0o600) != nil {
+		t.Fatal("cannot edit the exercise")
+	}
+	args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir)
+	out, _, err := quorumlab(t, "ssh server-2 '/opt/*/hi'; stat -c %a key\n", args...)
+	if err != nil || !strings.HasSuffix(out, "\non server-2\n600\n") {
+		t.Errorf("%v\n%s", err, out)
+	}
+	_, _, err = quorumlab(t, "", "exercise", "check", dir)
+	if err == nil || !strings.Contains(err.Error(), "expected at least two wrong attempts") {
+		t.Errorf("the check of a draft: %v", err)
+	}
+}

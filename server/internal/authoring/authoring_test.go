@@ -1,0 +1,148 @@
+package authoring
+
+import (
+	"encoding/json"
+	"io/fs"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"quorumlab/internal/testlab"
+	"quorumlab/lab/files"
+	"quorumlab/lab/recording"
+	"quorumlab/lab/shell"
+	"quorumlab/server/host"
+)
+
+// converted types each line a second after the previous one, and returns the draft's files and messages as one text.
+// A line in braces is an input, and a line of dots is a pause of ten seconds for each.
+func converted(t *testing.T, world recording.World, lines string, seeds ...uint64) string {
+	t.Helper()
+	module := testlab.Module(t)
+	rec := recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: world, Seed: seeds[0], Ticks: 1500}
+	for line := range strings.SplitSeq(lines, "\n") {
+		line = strings.TrimSpace(line)
+		data := []byte(line)
+		if strings.Trim(line, ".") == "" {
+			rec.Ticks += 1000 * len(line)
+			continue
+		} else if line[0] != '{' {
+			data, _ = json.Marshal(map[string]string{"type": "line", "text": line})
+		}
+		rec.Inputs = append(rec.Inputs, recording.Input{Tick: rec.Ticks, Data: data})
+		rec.Ticks += 100
+	}
+	var run Run
+	if _, err := module.Replay(t.Context(), &rec, host.Options{OnEvent: run.See}); err != nil {
+		t.Fatal(err)
+	}
+	d, err := run.Draft(world)
+	if err != nil {
+		return err.Error()
+	}
+	d.Dir, d.Title, d.Lesson = "x", "Outage: one", "health"
+	problems, err := Verifier{module, seeds, func(string) {}}.Verify(t.Context(), d)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := strings.Join(d.Notes, "\n")
+	for _, name := range []string{"exercise.yaml", "task.md", "solution.sh"} {
+		data, _ := fs.ReadFile(d.Files(), "x/"+name)
+		text += "\n" + name + ":\n" + string(data)
+	}
+	return text + "problems: [" + strings.Join(problems, "\n") + "]"
+}
+
+func TestOutages_slow(t *testing.T) {
+	three := recording.World{Members: 3}
+	for name, test := range map[string]struct {
+		world recording.World
+		seeds []uint64
+		lines string
+		want  []string // or, after !, unwanted
+	}{
+		"no mark":   {three, []uint64{1}, "lab kill m1", []string{"the run has no mark"}},
+		"no repair": {three, []uint64{1}, "lab mark\nlab kill m1\nlab mark\nlab status", []string{"no repair after its last"}},
+		"no goal":   {three, []uint64{1}, "lab mark\ntouch a", []string{"No goal was found"}},
+		"no outage": {three, []uint64{1}, "lab kill leader; lab mark\nsleep 1\n.", []string{"passes without any input"}},
+		"roles, clicks and mistakes": {three, []uint64{1, 2, 3}, `
+			lab kil leader
+			etcdctl watch a
+			{"type":"interrupt"}
+			lab kill leader
+			..
+			{"type":"lab","text":"disk m3 slow 200ms"}
+			lab mark
+			lab start m1
+			lab disk m3 ok
+			.`, []string{
+			"`lab kil leader` is left out", "It is now `lab kill m1`", "!watch", "!sleep 2", "m.fsync_ms <= 10", "problems: []",
+		}},
+		"a restore": {recording.World{Members: 1}, []uint64{1}, `
+			B=backup.db; etcdctl put order secret; etcdctl snapshot save $B
+			etcdctl put late 1
+			etcdctl del order; lab mark
+			lab kill m1; lab wipe m1; U=http://10.0.0.11:2380
+			etcdutl snapshot restore $B --name m1 --initial-cluster m1=$U --initial-advertise-peer-urls $U
+			lab start m1
+			.`, []string{
+			"fault: |\n  etcdctl del order\n", "delete:\n    - late", "!`late`", "`order` must be as it was", "problems: []",
+		}},
+		"editors and other machines": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
+			k cordon node01
+			cd /etc/kubernetes/manifests
+			vi kube-scheduler.yaml
+			%s/leader-elect/leader-select/
+			wq
+			{"type":"open","session":2,"host":"node01"}
+			{"type":"line","session":2,"text":"systemctl stop kubelet"}
+			..
+			lab mark
+			sed -i s/leader-select/leader-elect/ kube-scheduler.yaml
+			ssh node01
+			nano fix.sh
+			{"type":"save","saved":"systemctl start kubelet\n","close":true}
+			sh fix.sh
+			exit
+			k uncordon node01
+			..`, []string{
+			"ssh node01 'systemctl stop kubelet'", "`kube-scheduler` must be running", "`kubelet` must be running on `node01`",
+			"`node01` must be `Ready`", "!allow", "problems: []",
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := converted(t, test.world, test.lines, test.seeds...)
+			for _, want := range test.want {
+				if text, unwanted := strings.CutPrefix(want, "!"); strings.Contains(got, text) == unwanted {
+					t.Fatalf("want %q in:\n%s", want, got)
+				}
+			}
+		})
+	}
+}
+
+func TestEditsGiveTheSavedText(t *testing.T) {
+	disk := files.New(time.Now)
+	sh := shell.New(shell.Config{
+		Files: disk, Now: time.Now, Sleep: func(time.Duration) {},
+		Reach: func(_, name string) (string, error) { return name, nil }, // only machines have editors
+	})
+	defer sh.Close()
+	random := rand.New(rand.NewPCG(1, 2))
+	lines := []string{"a", "ab", "a.b", "axb", "  - a", "", ".", "END", "wq", `$x & \1 #`, `b: "/c"`, "\td "}
+	text := func() (s string) {
+		for range random.IntN(7) {
+			s += lines[random.IntN(len(lines))] + "\n"
+		}
+		return s
+	}
+	for range 2000 {
+		before, after := text(), text()
+		script := hereDocument("cat > /f", "", before) + hereDocument("vi /f", "", edits(before, after)+"wq\n")
+		sh.Run(t.Context(), script, shell.Stdio{})
+		if got, _ := disk.ReadFile("/f"); string(got) != after {
+			t.Fatalf("got %q, want %q from:\n%s", got, after, script)
+		}
+	}
+}

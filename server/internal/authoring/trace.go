@@ -1,0 +1,98 @@
+// Package authoring helps the authors of exercises. It turns a recorded run into a draft, and explains the failures of
+// an exercise's own scripts.
+package authoring
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"quorumlab/exercises"
+	"quorumlab/grader"
+	"quorumlab/internal/readable"
+	"quorumlab/lab/event"
+	"quorumlab/server/judge"
+)
+
+// usageError recognizes a typo in the tools whose exit status does not tell it from a failure, such as systemctl.
+var usageError = regexp.MustCompile(
+	`(?im)\b(unknown|unrecognized|invalid) (command|flag|option|shorthand flag)\b|^usage: |^sh: .*syntax error`)
+
+// Trace collects the script events of one run.
+type Trace struct {
+	Exercise *exercises.Exercise
+
+	setup   []failure               // one per line
+	checks  map[string]*event.Event // the latest run of each script
+	changed []event.Event           // the latest violations of the rule about data
+}
+
+type failure struct {
+	where, text string
+	mistyped    bool
+}
+
+// See is a play.Attempt's OnScript.
+func (t *Trace) See(e *event.Event) {
+	switch e.What {
+	case "check":
+		if t.checks == nil {
+			t.checks = map[string]*event.Event{}
+		}
+		t.checks[strings.TrimPrefix(e.Body, "set -e; ")] = e
+	case "allow":
+		if len(t.changed) > 0 && t.changed[0].T != e.T {
+			t.changed = nil
+		}
+		t.changed = append(t.changed, *e)
+	default:
+		f := failure{t.Exercise.Locate(e), describe(e), e.State == "misused" || usageError.MatchString(e.Text)}
+		at := slices.IndexFunc(t.setup, func(other failure) bool { return other.where == f.where })
+		if at < 0 && f.where != "" {
+			t.setup = append(t.setup, f)
+		} else if at >= 0 && f.mistyped && !t.setup[at].mistyped {
+			t.setup[at] = f
+		}
+	}
+}
+
+// Errors describes the setup commands that cannot have done what the author meant.
+func (t *Trace) Errors() []string { return t.failures(true) }
+
+// Warnings describes the other failed setup commands. A fault may make a command fail on purpose.
+func (t *Trace) Warnings() []string { return t.failures(false) }
+
+func (t *Trace) failures(mistyped bool) (all []string) {
+	for _, f := range t.setup {
+		if f.mistyped == mistyped {
+			all = append(all, f.where+": "+f.text)
+		}
+	}
+	return all
+}
+
+// Checks describes the command that ended the check of each step that has not passed. It leaves out the checks that gave
+// their own reason, with expect or fail.
+func (t *Trace) Checks(v *judge.Verdict) (all []string) {
+	for i, step := range v.Steps {
+		e := t.checks[t.Exercise.Spec.Steps[i].Script]
+		if step.State != grader.Passed && e != nil && t.Exercise.Locate(e) != "" {
+			all = append(all, t.Exercise.Locate(e)+": "+describe(e))
+		}
+	}
+	return all
+}
+
+func describe(e *event.Event) string {
+	output := strings.Join(strings.Fields(e.Text), " ")
+	switch {
+	case e.Value == "":
+		return readable.Text(output)
+	case e.Code == 0:
+		return readable.Text(fmt.Sprintf("`%s` has an unknown subcommand", e.Value))
+	case output == "":
+		return readable.Text(fmt.Sprintf("`%s` exited with status %d and printed nothing", e.Value, e.Code))
+	}
+	return fmt.Sprintf("`%s` exited with status %d: %s", readable.Text(e.Value), e.Code, readable.Text(output))
+}
