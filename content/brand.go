@@ -1,7 +1,6 @@
 package content
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -47,15 +46,10 @@ func ReadBrand(folders ...Folder) (Brand, error) {
 func (f Folder) readBrand(text []byte) (Brand, error) {
 	file := path.Join(f.Name, BrandFile)
 	var fields struct{ Name, Logo yaml.Node } // nodes know their lines
-	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	decoder.KnownFields(true)
-	if err := decoder.Decode(&fields); err != nil && !errors.Is(err, io.EOF) {
+	if err := decodeYAML(text, &fields); err != nil && !errors.Is(err, io.EOF) {
 		problems := metaProblems(file, err, "name, logo")
 		for i, p := range problems { // undoes what is specific to front matter
 			problems[i] = Problem{file, max(1, p.Line-1), strings.TrimPrefix(p.Text, "front matter: ")}
-			if strings.Contains(p.Text, "mapping values") {
-				problems[i].Text += "; put a value that contains a colon in quotes"
-			}
 		}
 		return Brand{}, problems
 	}

@@ -3,24 +3,34 @@ package content
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
 
 	"go.abhg.dev/goldmark/frontmatter"
 	"gopkg.in/yaml.v3"
+
+	"quorumlab/internal/yamlerror"
 )
 
 // strictYAML refuses fields that Meta does not have: a misspelt one would
 // otherwise be lost without a word.
 var strictYAML = frontmatter.Format{
-	Name:  "YAML",
-	Delim: '-',
-	Unmarshal: func(text []byte, into any) error {
-		dec := yaml.NewDecoder(bytes.NewReader(text))
-		dec.KnownFields(true)
-		return dec.Decode(into)
-	},
+	Name:      "YAML",
+	Delim:     '-',
+	Unmarshal: decodeYAML,
+}
+
+// decodeYAML refuses unknown fields. Its errors name their lines in the form that metaProblems reads.
+func decodeYAML(text []byte, into any) error {
+	if err := yaml.Unmarshal(text, new(yaml.Node)); err != nil {
+		line, message := yamlerror.Explain(text, err)
+		return fmt.Errorf("line %d: %s", line, message)
+	}
+	dec := yaml.NewDecoder(bytes.NewReader(text))
+	dec.KnownFields(true)
+	return dec.Decode(into)
 }
 
 // fenceLine is one that front matter begins or ends with, and spaces behind it that
@@ -87,6 +97,8 @@ func metaProblems(file string, err error, fields string) Problems {
 			text = "unknown field " + unknown[1] + "; valid fields are " + fields
 		} else if other := yamlType.FindStringSubmatch(text); other != nil {
 			text = "expected " + cmp.Or(yamlKinds[other[2]], "a different type") + ", not " + other[1]
+		} else if strings.HasSuffix(text, " into string") {
+			text = "expected text, not a list or a mapping; put quotes around the value"
 		}
 		problems = append(problems, Problem{file, line + 1, "front matter: " + text})
 	}

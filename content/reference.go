@@ -6,8 +6,6 @@ import (
 	"io/fs"
 	"path"
 	"strings"
-
-	"gopkg.in/yaml.v3"
 )
 
 // Reference is one page to look things up in: not a part of the course's
@@ -88,9 +86,7 @@ func readFrontMatter(file string, text []byte, fields string, meta any) ([]byte,
 	if !found {
 		return nil, Problems{{file, 1, "the file must start with front matter between two --- lines: " + fields}}
 	}
-	dec := yaml.NewDecoder(bytes.NewReader(head))
-	dec.KnownFields(true)
-	if err := dec.Decode(meta); err != nil {
+	if err := decodeYAML(head, meta); err != nil {
 		return nil, metaProblems(file, err, fields)
 	}
 	above := bytes.Count(text[:len(text)-len(rest)], []byte("\n"))

@@ -14,11 +14,15 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/yamlerror"
 )
 
 const tracksFile = "tracks.yaml"
 
 var trackID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
+
+// goType matches the end of an error of yaml.v3 that names a type of this package, which authors do not know.
+var goType = regexp.MustCompile(` (in type|into) \S*build\.\w+$`)
 
 // Track is an ordered selection of lessons and exercises.
 type Track struct {
@@ -54,34 +58,57 @@ func (b *builder) loadTracks() error {
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		if err == nil {
-			err = b.parseTracks(text, dir.Own || len(b.Exercises) < 2)
-		}
 		if err != nil {
-			return fmt.Errorf("%s: %w", path.Join(dir.Name, tracksFile), err)
+			return err
 		}
-		break
+		return b.parseTracks(path.Join(dir.Name, tracksFile), text, dir.Own || len(b.Exercises) < 2)
 	}
 	return nil
 }
 
-// parseTracks skips invalid steps unless strict is set: a custom course may have turned an exercise of a built-in
-// track into an exam task.
-func (b *builder) parseTracks(text []byte, strict bool) error {
-	var sources []trackSource
+// decodeTracks also returns the node of each track, which knows its line.
+func decodeTracks(file string, text []byte) (sources []trackSource, nodes []yaml.Node, err error) {
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	decoder.KnownFields(true)
-	if err := decoder.Decode(&sources); err != nil && !errors.Is(err, io.EOF) {
+	if err = decoder.Decode(&sources); err == nil || errors.Is(err, io.EOF) {
+		err = yaml.Unmarshal(text, &nodes)
+		return sources, nodes, err
+	}
+	hint := ""
+	if mismatch, ok := errors.AsType[*yaml.TypeError](err); ok {
+		err = errors.New(goType.ReplaceAllString(mismatch.Errors[0], ""))
+		hint = "; expected a list of tracks with id, title, summary, exam and steps, " +
+			"and `lesson: ID` or `exercise: ID` as each step"
+	}
+	line, message := yamlerror.Explain(text, err)
+	return nil, nil, content.Problem{File: file, Line: line, Text: message + hint}
+}
+
+// stepLine returns the line of a track's step with index n.
+func stepLine(track yaml.Node, n int) int {
+	var fields struct{ Steps []yaml.Node }
+	if track.Decode(&fields) != nil || n >= len(fields.Steps) {
+		return track.Line
+	}
+	return fields.Steps[n].Line
+}
+
+// parseTracks skips invalid steps unless strict is set: a custom course may have turned an exercise of a built-in
+// track into an exam task.
+func (b *builder) parseTracks(file string, text []byte, strict bool) error {
+	sources, nodes, err := decodeTracks(file, text)
+	if err != nil {
 		return err
 	}
 	for i, source := range sources {
+		at := fmt.Sprintf("%s:%d", file, nodes[i].Line)
 		switch {
 		case !trackID.MatchString(source.ID):
-			return fmt.Errorf("track %d: id must consist of lowercase letters, digits and hyphens", i+1)
+			return fmt.Errorf("%s: track %d: id must consist of lowercase letters, digits and hyphens", at, i+1)
 		case slices.ContainsFunc(b.tracks, func(t Track) bool { return t.ID == source.ID }):
-			return fmt.Errorf("track %q is defined twice", source.ID)
+			return fmt.Errorf("%s: track %q is defined twice", at, source.ID)
 		case source.Title == "" || len(source.Steps) == 0:
-			return fmt.Errorf("track %q: title and steps are required", source.ID)
+			return fmt.Errorf("%s: track %q: title and steps are required", at, source.ID)
 		}
 		track := Track{ID: source.ID, Title: source.Title, Summary: source.Summary, Exam: source.Exam && b.exam != nil}
 		for n, s := range source.Steps {
@@ -90,7 +117,7 @@ func (b *builder) parseTracks(text []byte, strict bool) error {
 				err = track.add(step)
 			}
 			if err != nil && strict {
-				return fmt.Errorf("track %q, step %d: %w", source.ID, n+1, err)
+				return fmt.Errorf("%s:%d: track %q, step %d: %w", file, stepLine(nodes[i], n), source.ID, n+1, err)
 			}
 		}
 		b.tracks = append(b.tracks, track)

@@ -9,17 +9,18 @@ func TestInvalidTracks(t *testing.T) {
 	const head = "- id: a\n  title: A\n  steps: "
 	const valid = head + "[lesson: one]\n"
 	for text, want := range map[string]string{
-		head + "[lesson: two]":                `track "a", step 1: lesson "two" does not exist`,
+		head + "[lesson: two]":                `:3: track "a", step 1: lesson "two" does not exist`,
 		head + "[lesson: one, exercise: x]":   `step 2: exercise "x" does not exist`,
 		head + "[lesson: one, lesson: one]":   "step 2: the step is listed twice",
 		head + "[{lesson: one, exercise: x}]": "set either lesson or exercise",
-		head + "[leson: one]":                 "line 3: field leson not found",
+		head + "[leson: one]":                 ":3: field leson not found; expected",
 		head + "[]":                           "title and steps are required",
-		valid + valid:                         `track "a" is defined twice`,
+		valid + valid:                         `:4: track "a" is defined twice`,
+		"- id: a\n  title: A: b":              ":2: YAML reads the punctuation",
 		"- id: A b":                           "track 1: id must",
 	} {
 		_, err := makeSite(t, repository(t, map[string]string{"content/tracks.yaml": text}))
-		if err == nil || !strings.HasPrefix(err.Error(), "content/tracks.yaml: ") || !strings.Contains(err.Error(), want) {
+		if err == nil || !strings.HasPrefix(err.Error(), "content/tracks.yaml:") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %q", text, err, want)
 		}
 	}

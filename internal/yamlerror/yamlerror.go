@@ -1,0 +1,71 @@
+// Package yamlerror explains YAML syntax errors to the authors of a course.
+package yamlerror
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"gopkg.in/yaml.v3"
+)
+
+// maxWork bounds a text's lines times its bytes, because brokenLine takes quadratic time and files can be uploaded.
+const maxWork = 16 << 20
+
+var (
+	reported = regexp.MustCompile(`(?s)^(?:yaml: )?(?:line (\d+): )?(.*)`)
+	// entry splits a line into its indentation, dashes and key, and its value.
+	entry = regexp.MustCompile(`^( *(?:- +)*(?:[\w.-]+:[ \t]+)?)(.*)`)
+	// delimited matches a value that is meant as a list, a mapping or a quoted string, so more quotes would not help.
+	delimited = regexp.MustCompile(`^([\[{](.*[\]},]|[^\]}]*)|"[^"]*"?|'[^']*'?)(\s+#.*)?$`)
+)
+
+// Explain returns the line, from 1, of the syntax error that yaml.v3 returned for text, and a message that includes
+// the fix if it is known.
+func Explain(text []byte, err error) (line int, message string) {
+	match := reported.FindStringSubmatch(err.Error())
+	line, _ = strconv.Atoi(match[1]) // yaml.v3 omits line 1
+	message = match[2]
+	if lines := strings.SplitAfter(string(text), "\n"); len(lines)*len(text) <= maxWork && !parses(string(text)) {
+		i := brokenLine(lines)
+		if fixed := quoteValue(lines[i]); fixed != "" && parses(strings.Join(lines[:i], "")+fixed) {
+			return i + 1, "YAML reads the punctuation in this value as syntax; put quotes around it: " +
+				strings.TrimSpace(fixed)
+		}
+		line = max(line, i+1) // inside brackets or quotes that span lines, yaml.v3 is more precise
+	}
+	switch {
+	case strings.Contains(message, "mapping values"):
+		message += "; check the indentation, and put quotes around a value that contains a colon"
+	case strings.Contains(message, "expected ','"):
+		message += "; check the brackets, and put quotes around a value that contains a colon"
+	case strings.Contains(message, "expected alphabetic or numeric"), strings.Contains(message, "unknown anchor"):
+		message += "; put quotes around a value that starts with * or &"
+	}
+	return max(line, 1), message
+}
+
+// brokenLine returns the index of the line after the longest valid beginning of an invalid text. yaml.v3 often names
+// the start of the enclosing block instead, or no line.
+func brokenLine(lines []string) int {
+	i := len(lines) - 1
+	for i > 0 && !parses(strings.Join(lines[:i], "")) {
+		i--
+	}
+	return i
+}
+
+// quoteValue returns the line with its value in quotes, or "" if the value is not text that needs them.
+func quoteValue(line string) string {
+	match := entry.FindStringSubmatch(line)
+	head, value := match[1], strings.TrimSpace(match[2])
+	if strings.TrimSpace(head) == "" || delimited.MatchString(value) || parses("key: "+value) {
+		return ""
+	}
+	if len(value) > 1 && value[0] == '\'' && strings.HasSuffix(value, "'") { // as in 'It's down'
+		value = value[1 : len(value)-1]
+	}
+	return head + strconv.Quote(value)
+}
+
+func parses(text string) bool { return yaml.Unmarshal([]byte(text), new(yaml.Node)) == nil }
