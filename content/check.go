@@ -40,11 +40,12 @@ type requirement struct {
 }
 
 var (
-	prediction = regexp.MustCompile(`(?m)^> \[!PREDICT\]`)
-	answers    = regexp.MustCompile(`(?m)^> \[!SUCCESS\] Answers`)
+	prediction = regexp.MustCompile(`(?mi)^> *\[!PREDICT\]`)
+	answers    = regexp.MustCompile(`(?mi)^> *\[!SUCCESS\] +Answers`)
 	question   = regexp.MustCompile(`(?m)^\d\. `)
-	marked     = regexp.MustCompile(`(?mi)^> ?\[!(QUESTION|PUZZLE)\]`)
-	webSource  = regexp.MustCompile(`(?m)^- .*<https://[^>]+>`)
+	marked     = regexp.MustCompile(`(?mi)^> *\[!(QUESTION|PUZZLE)\]`)
+	webSource  = regexp.MustCompile(`(?m)^ *[-*+][ \t].*<https://[^>]+>`)
+	runFence   = regexp.MustCompile("\n(```+|~~~+)[ \t]*sh[\\pZ\t]*\n")
 )
 
 // requirements are checked in this order, and all that fail are told.
@@ -97,19 +98,23 @@ func body(text string) string {
 
 func firstParagraph(text string) string {
 	first, _, _ := strings.Cut(body(text), "\n\n")
-	return strings.ReplaceAll(first, "\n", " ")
+	return strings.Join(strings.Fields(first), " ")
 }
 
-// section is what stands below a heading of level two, without it.
+// section is what stands below a heading of level two, without it. Case and spacing in the heading do not matter.
 func section(text, heading string) string {
-	_, rest, _ := strings.Cut(text, "\n## "+heading+"\n")
-	part, _, _ := strings.Cut(rest, "\n## ")
+	words := strings.ReplaceAll(regexp.QuoteMeta(heading), " ", `[\pZ\t]+`)
+	at := regexp.MustCompile(`(?i)\n {0,3}##[ \t]+` + words + `[\pZ\t#]*\n`).FindStringIndex(text)
+	if at == nil {
+		return ""
+	}
+	part, _, _ := strings.Cut(text[at[1]:], "\n## ")
 	return part
 }
 
 func actsEarly(l *Lesson) bool {
-	start, _, found := strings.Cut(body(l.Text), "\n```sh\n")
-	return found && !strings.Contains(start, "\n## ") && len(strings.Fields(start)) <= wordsToFirstBlock
+	parts := runFence.Split(body(l.Text), 2)
+	return len(parts) == 2 && !strings.Contains(parts[0], "\n## ") && len(strings.Fields(parts[0])) <= wordsToFirstBlock
 }
 
 // External are the addresses outside of the site that a lesson points to.

@@ -136,3 +136,20 @@ func TestOutputAndAnswersAreFolded(t *testing.T) {
 		t.Errorf("expected two outputs, what follows a prediction, and the answers to be folded:\n%s", lesson.HTML)
 	}
 }
+
+func TestSpacingDoesNotHideARequiredPart(t *testing.T) {
+	for _, change := range [][2]string{
+		{"\n", " \n"},
+		{"## Sources", "## Sources\u00a0"},
+		{"## In production", " ##  In Production ##"},
+		{"this lesson you", "this lesson \nyou"},
+		{"```sh", "``` sh"},
+		{"> [!", ">[!"},
+		{"- etcd,", "* etcd,"},
+	} {
+		lesson, err := Read("x", "x.md", []byte(strings.ReplaceAll(sample(t), change[0], change[1])), false)
+		if problems := Check([]*Lesson{lesson}); err != nil || len(problems) > 0 {
+			t.Errorf("%q: %v, %v", change, err, problems)
+		}
+	}
+}

@@ -24,6 +24,7 @@ func TestText(t *testing.T) {
 		{"UTF-16 without a mark", "#\x00 \x00\xe4\x00\n\x00", "# ä\n", ""},
 		{"UTF-16, cut off", "\xff\xfe#\x00 ", "", "truncated"},
 		{"Windows-1252", "# Die\nW\xe4hler\n", "", `line 2: the character after "W" is not valid UTF-8 (it may be Windows-1252)`},
+		{"Windows-1252 in the last byte", "caf\xe9", "", "not saved as UTF-8"},
 		{"UTF-8, cut off", "eins\nzwei \xe2\x82", "", "line 2: the file is truncated in the middle of a character"},
 		{"no text", "\x89PNG\r\n", "", "line 1"},
 		{"zero bytes", "abc\n\x00\x00", "", "line 2: this is not a text file"},

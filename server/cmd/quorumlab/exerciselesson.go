@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -12,6 +11,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/server/saved"
 )
 
 // checkLessonsExist reports exercises whose lesson is neither built in nor part of the exercise's own course,
@@ -38,8 +38,8 @@ func checkLessonsExist(all []*exercises.Exercise) error {
 func lessonSources(e *exercises.Exercise) []content.Folder {
 	own, repository := filepath.Join(e.Dir, "..", "..", "lessons"), filepath.Join(e.Dir, "..", "..", "content")
 	return []content.Folder{
-		{FS: os.DirFS(own), Name: own, Own: true},
-		{FS: os.DirFS(repository), Name: repository},
+		{FS: saved.Folder(own), Name: own, Own: true},
+		{FS: saved.Folder(repository), Name: repository},
 		{FS: content.Embedded()},
 	}
 }
@@ -51,8 +51,10 @@ func checkSection(e *exercises.Exercise) error {
 	file := path.Join(e.Lesson, "lesson.md")
 	for _, folder := range lessonSources(e) {
 		text, err := fs.ReadFile(folder.FS, file)
-		if err != nil {
+		if _, unopened := errors.AsType[*fs.PathError](err); unopened {
 			continue
+		} else if err != nil {
+			return err
 		}
 		lesson, err := content.Read(e.Lesson, filepath.Join(folder.Name, file), text, folder.Own)
 		if err != nil {
