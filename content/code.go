@@ -112,7 +112,7 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 		cr.problem(fence, "expected a language or `sh norun` after ```, not %q", strings.Join(words, " "))
 	}
 	if block.Lang != "" && lexers.Get(block.Lang) == nil {
-		cr.problem(fence, "```%s: unknown language; use sh, console, yaml, json or text", block.Lang)
+		cr.problem(fence, "```%s: unknown language; use sh, yaml, json or text", block.Lang)
 	}
 	if block.Run && strings.TrimSpace(block.Text) == "" {
 		cr.problem(fence, "an empty block cannot be run")

@@ -30,10 +30,11 @@ type Page struct {
 
 	Questions []Question // the marked ones, in order
 
-	linkedImages   []Link            // those of Links that are images
-	unparsedImages []int             // their lines
-	predictions    []asked           // for Check
-	formerAnchors  map[string]string // the current anchor for each former one
+	linkedImages     []Link            // those of Links that are images
+	unparsedImages   []int             // their lines
+	unparsedHeadings []int             // their lines
+	predictions      []asked           // for Check
+	formerAnchors    map[string]string // the current anchor for each former one
 }
 
 // Heading is one line of a table of contents.
@@ -190,6 +191,7 @@ func (r *rendering) inspectNode(n ast.Node) {
 		}
 	case *ast.Paragraph, *ast.TextBlock:
 		r.noteUnparsedImage(n)
+		r.noteUnparsedHeadings(n)
 	case *ast.Image:
 		r.image(n)
 	case *ast.Link:

@@ -162,7 +162,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 		for _, problem := range problems {
 			fmt.Fprintln(c.out, problem)
 		}
-		warn(c.out, l.ImageWarnings(l.File))
+		warn(c.out, l.Warnings(l.File))
 	}
 	if failed > 0 {
 		return &failure{"some lessons failed the check"}

@@ -37,7 +37,7 @@ func writePackage(cmd *cobra.Command, file, track, dir string) error {
 	if problems := built.ImageWarnings(); len(problems) > 0 {
 		return fmt.Errorf("found errors in %s:\n%w", dir, problems)
 	}
-	warn(cmd.ErrOrStderr(), brandWarnings(dir))
+	warn(cmd.ErrOrStderr(), append(brandWarnings(dir), built.Warnings()...))
 	course := built.Package()
 	archive, err := scorm.Zip(built.Site(), course)
 	if err != nil {

@@ -60,7 +60,7 @@ func siteCommand() *cobra.Command {
 			if err := built.Write(out); err != nil {
 				return err
 			}
-			warn(cmd.ErrOrStderr(), append(brandWarnings(dir), built.ImageWarnings()...))
+			warn(cmd.ErrOrStderr(), append(brandWarnings(dir), built.Warnings()...))
 			lessons, exercises := built.Count()
 			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s\n", out, count(lessons, "lesson"), count(exercises, "exercise"))
 			return nil

@@ -50,6 +50,7 @@ func Site(options Options) (*Built, error) {
 	built.packaged = b.packaged
 	for _, text := range b.texts {
 		built.imageWarnings = append(built.imageWarnings, text.page.ImageWarnings(text.file)...)
+		built.warnings = append(built.warnings, text.page.Warnings(text.file)...)
 	}
 	return built, nil
 }
@@ -72,7 +73,11 @@ type Built struct {
 
 	packaged      *Track
 	imageWarnings content.Problems
+	warnings      content.Problems
 }
+
+// Warnings lists the [content.Page.Warnings] of all pages. They include [Built.ImageWarnings].
+func (b *Built) Warnings() content.Problems { return b.warnings }
 
 // ImageWarnings lists the images that pages do not show; see [content.Page.ImageWarnings].
 func (b *Built) ImageWarnings() content.Problems { return b.imageWarnings }

@@ -1,0 +1,32 @@
+package content
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestWarnings(t *testing.T) {
+	for first, want := range map[string]string{
+		"```bash":         "x.md:3: a `bash` block has no Run button",
+		"```console":      "only `sh` runs",
+		"```shell":        "only `sh` runs",
+		"```SH":           "only `sh` runs",
+		"##Sources":       "x.md:3: this heading is shown as text",
+		"##\u00a0Sources": "x.md:3: this heading is shown as text",
+		"```sh":           "",
+		"```sh norun":     "",
+		"```yaml":         "",
+		"```\n##comment":  "",
+	} {
+		page, err := Markdown("x.md", []byte("Text.\n\n"+first+"\nls\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := page.Warnings("x.md").Error(); !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%q: got %q, want %q", first, got, want)
+		}
+		if got := page.ImageWarnings("x.md"); len(got) > 0 {
+			t.Errorf("%q would stop a SCORM export: %v", first, got)
+		}
+	}
+}
