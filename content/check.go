@@ -72,19 +72,40 @@ var requirements = []requirement{
 
 // Check holds lessons of one course to what every lesson of it must have, and
 // their links to each other to what is there. The pages that are no lessons
-// are named by their addresses, such as /lab/.
+// are named by their addresses, such as /lab/. An instructor's lessons need not follow
+// the style of the built-in ones: see [Advice].
 func Check(lessons []*Lesson, pages ...string) Problems {
 	problems := sameOrder(lessons)
 	for _, l := range lessons {
-		for _, r := range requirements {
-			if !r.met(l) {
-				problems = append(problems, Problem{l.File, 1, r.name + ": " + r.fix})
-			}
+		if !l.Own {
+			problems = append(problems, styleProblems(l)...)
 		}
-		problems = append(problems, givenAway(l)...)
 		problems = append(problems, brokenLinks(l, lessons, pages)...)
 	}
 	return problems
+}
+
+// Advice lists where an instructor's lesson departs from the style that [Check] requires of built-in lessons.
+func Advice(l *Lesson) Problems {
+	if !l.Own {
+		return nil
+	}
+	return styleProblems(l)
+}
+
+func styleProblems(l *Lesson) Problems {
+	var problems Problems
+	for _, r := range requirements {
+		if r.met(l) {
+			continue
+		}
+		fix := r.fix
+		if l.Own {
+			fix = strings.Replace(fix, " must ", " should ", 1)
+		}
+		problems = append(problems, Problem{l.File, 1, r.name + ": " + fix})
+	}
+	return append(problems, givenAway(l)...)
 }
 
 // body is a lesson's text without its front matter.

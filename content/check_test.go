@@ -153,3 +153,16 @@ func TestSpacingDoesNotHideARequiredPart(t *testing.T) {
 		}
 	}
 }
+
+func TestStyleIsAdviceForCustomLessons(t *testing.T) {
+	const text = "---\ntitle: T\npart: Operations\norder: 1\nminutes: 30\nsummary: S\n---\n\n[Broken](/none/)\n"
+	for own, want := range map[bool][2]int{true: {1, 7}, false: {8, 0}} {
+		lesson, err := Read("x", "x.md", []byte(text), own)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := [2]int{len(Check([]*Lesson{lesson})), len(Advice(lesson))}; got != want {
+			t.Errorf("own %v: got %v errors and pieces of advice, want %v", own, got, want)
+		}
+	}
+}

@@ -49,6 +49,9 @@ It also checks the links between lessons. Then it runs the shell blocks in a new
 simulation for each seed, and compares the output of each block with the text
 block that follows it.
 
+For your own lessons, in a directory named lessons, a missing part is only
+advice and does not fail the check.
+
 DIR is a lesson directory or a directory of lessons. Without DIR, check tests the
 built-in lessons.`,
 		Example: `  quorumlab lesson check
@@ -163,6 +166,9 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 			fmt.Fprintln(c.out, problem)
 		}
 		warn(c.out, l.Warnings(l.File))
+		for _, advice := range content.Advice(l) {
+			fmt.Fprintln(c.out, "advice:", advice)
+		}
 	}
 	if failed > 0 {
 		return &failure{"some lessons failed the check"}
