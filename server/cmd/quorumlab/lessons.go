@@ -128,9 +128,9 @@ func loadLessons(folder string) ([]*content.Lesson, error) {
 	files := saved.Folder(folder)
 	source := content.Folder{FS: files, Name: folder, Own: filepath.Base(absolute) == ownFolder}
 	many, err := content.Course(source)
-	brand, brandErr := content.ReadBrand(source)
+	brand, brandErr := content.ReadBrand(content.Folder{FS: content.Embedded()}, source)
 	err = errors.Join(err, brandErr, misnamed(files, folder, "lesson.md"))
-	if err == nil && len(many) == 0 && brand.Name == "" && brand.Logo == nil {
+	if err == nil && len(many) == 0 && brand.Name == "" && brand.Logo == nil && brand.Lessons == nil {
 		err = fmt.Errorf("%s: no lesson.md found in this directory or its direct subdirectories", folder)
 	}
 	return many, err

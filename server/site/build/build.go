@@ -38,7 +38,7 @@ type Options struct {
 func Site(options Options) (*Built, error) {
 	b := &builder{Options: options, files: options.Kit.files.clone()}
 	for _, step := range []func() error{
-		b.loadMessages, b.loadCourse, b.checkExercises, b.loadTracks, b.preparePackage, b.loadTemplates,
+		b.loadMessages, b.loadCourse, b.checkExercises, b.selectLessons, b.preparePackage, b.loadTemplates,
 		b.packLab, b.packTools, b.addSearch, b.addQuestions, b.addPages, b.addFurniture, b.checkLinks, b.addOffline,
 		b.compress,
 	} {

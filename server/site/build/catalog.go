@@ -28,9 +28,9 @@ func (b *builder) addCatalog() error {
 		return nil
 	}
 	var listed []*exercise
-	for _, l := range b.lessons {
+	for _, l := range b.listed() {
 		for _, e := range b.ofLesson(l) {
-			if e.lesson == l.ID { // a lesson can also show another lesson's exercise
+			if b.listedUnder(e) == l.ID { // a lesson can also show another lesson's exercise
 				listed = append(listed, e)
 			}
 		}
@@ -40,13 +40,13 @@ func (b *builder) addCatalog() error {
 		Kind: "catalog", Address: catalogAddress, Title: t("catalog.title"), Description: t("catalog.description"),
 	}
 	for _, e := range append(listed, b.publicExamTasks()...) {
-		l := b.lessonByID(e.lesson)
+		l := b.lessonByID(b.listedUnder(e))
 		entry := CatalogEntry{
-			CardExercise: CardExercise{e.ID, e.Title, e.address(), e.Minutes, e.Level},
+			CardExercise: CardExercise{e.ID, e.Title, e.address(l.ID), e.Minutes, e.Level},
 			Lesson:       l.Title, Part: l.Part, LessonURL: address(l),
 			Kind: cmp.Or(e.config.Kind, "practice"), Cluster: "etcd",
 		}
-		if e.config.Section != nil {
+		if e.config.Section != nil && l.ID == e.lesson {
 			entry.LessonURL = e.config.Section.URL
 		}
 		if e.config.World.Topology != "" {
@@ -70,10 +70,10 @@ func (b *builder) publicExamTasks() (tasks []*exercise) {
 	return tasks
 }
 
-// address returns where a learner can start the exercise.
-func (e *exercise) address() string {
+// address returns where a learner can start the exercise, given a lesson that shows it.
+func (e *exercise) address(lesson string) string {
 	if e.config.Kind == exercises.Exam {
 		return content.ExamAddress
 	}
-	return "/lessons/" + e.lesson + "/#" + e.Anchor
+	return "/lessons/" + lesson + "/#" + e.Anchor
 }

@@ -44,7 +44,7 @@ func (b *builder) addEmbedded() error {
 			config.Trials = b.Kit.Assets[TrialsAsset]
 		}
 		add(prefix+"exercises/"+id+"/", Page{
-			Title: e.Title, Description: t("lab.description"), Whole: e.address(), Task: &e.Exercise, Config: config,
+			Title: e.Title, Description: t("lab.description"), Whole: e.address(e.lesson), Task: &e.Exercise, Config: config,
 		})
 	}
 	return errors.Join(errs...)

@@ -63,14 +63,14 @@ func (b *builder) preparePackage() error {
 	return nil
 }
 
-// wholeCourse has every lesson and every exercise on a lesson's page. Programming exercises do not count: they
+// wholeCourse has every listed lesson and the exercises on its page. Programming exercises do not count: they
 // need quorumlab and a compiler on the learner's machine, and a package passes only when every step is complete.
 func (b *builder) wholeCourse() *Track {
 	course := &Track{Title: cmp.Or(b.brand.Name, b.Kit.Messages["site.name"])}
-	for _, l := range b.lessons {
+	for _, l := range b.listed() {
 		sources := []stepSource{{Lesson: l.ID}}
 		for _, e := range b.ofLesson(l) {
-			if e.lesson == l.ID && !e.Program { // a lesson can also show another lesson's exercise
+			if b.listedUnder(e) == l.ID && !e.Program { // a lesson can also show another lesson's exercise
 				sources = append(sources, stepSource{Exercise: e.ID})
 			}
 		}

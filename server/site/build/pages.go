@@ -21,6 +21,7 @@ import (
 // parts are what the steps of a build hand to each other.
 type parts struct {
 	lessons    []*content.Lesson
+	unlisted   map[string]bool // by lesson ID; see selectLessons
 	references []*content.Reference
 	glossary   map[string]Term       // by ID
 	exam       *content.Exam         // nil: there is none
@@ -98,7 +99,7 @@ type Card struct {
 	Minutes   int            `json:"minutes"`
 	Part      string         `json:"-"`
 	Summary   string         `json:"-"`
-	Number    int            `json:"-"` // place in the course, from 1
+	Number    int            `json:"-"` // place in the course, from 1; 0 if the course does not list it
 	Current   bool           `json:"-"` // it is this page's own
 	Exercises []CardExercise `json:"-"`
 	Figures   Figures        `json:"-"` // of the lesson with its exercises; set only in a [Part]
@@ -428,10 +429,10 @@ func (b *builder) addPages() error {
 	add("/licenses/index.html", Page{
 		Kind: "licenses", Address: "/licenses/", Title: t("licences.title"), Description: t("licences.description"), Notices: b.Kit.Notices,
 	})
-	for i, lesson := range b.lessons {
+	for _, lesson := range b.lessons {
 		add(address(lesson)+"index.html", Page{
 			Kind: "lesson", Address: address(lesson), Title: lesson.Title, Description: lesson.Summary,
-			Lesson: b.lesson(i), Config: b.config(lesson),
+			Lesson: b.lesson(lesson), Config: b.config(lesson),
 		})
 	}
 	errs = append(errs, b.addExam(), b.addEmbedded(), b.addReferences(), b.addCatalog(), b.addReview(), b.addLive())
@@ -491,7 +492,7 @@ func (b *builder) addReferences() error {
 }
 
 func (b *builder) addPage(file string, page Page) error {
-	page.Lessons, page.References, page.Search = b.cards(page.Address), b.references, b.search
+	page.Lessons, page.References, page.Search = b.cards(b.listed(), page.Address), b.references, b.search
 	page.Exam, page.OnCall, page.Brand = b.examPage(), b.hasOnCall(), b.brand
 	page.Parts, page.Totals = courseMap(page.Lessons)
 	page.Totals.ExamTasks = len(b.publicExamTasks())
@@ -513,17 +514,16 @@ func (b *builder) addPage(file string, page Page) error {
 	return nil
 }
 
-func (b *builder) cards(current string) []Card {
-	cards := make([]Card, len(b.lessons))
-	for i := range b.lessons {
-		cards[i] = b.card(i)
+func (b *builder) cards(lessons []*content.Lesson, current string) []Card {
+	cards := make([]Card, len(lessons))
+	for i, l := range lessons {
+		cards[i] = b.card(l, i)
 		cards[i].Current = cards[i].URL == current
 	}
 	return cards
 }
 
-func (b *builder) card(i int) Card {
-	l := b.lessons[i]
+func (b *builder) card(l *content.Lesson, i int) Card {
 	card := Card{ID: l.ID, Title: l.Title, URL: address(l), Minutes: l.Minutes, Part: l.Part, Summary: l.Summary, Number: i + 1}
 	for _, e := range b.ofLesson(l) {
 		card.Exercises = append(card.Exercises, CardExercise{e.ID, e.Title, card.URL + "#" + e.Anchor, e.Minutes, e.Level})
@@ -531,17 +531,18 @@ func (b *builder) card(i int) Card {
 	return card
 }
 
-func (b *builder) lesson(i int) *Lesson {
-	l := b.lessons[i]
-	lesson := &Lesson{Card: b.card(i), Members: l.Members, HTML: template.HTML(l.HTML), Contents: l.Contents}
+func (b *builder) lesson(l *content.Lesson) *Lesson {
+	listed := b.listed()
+	i := slices.Index(listed, l)
+	lesson := &Lesson{Card: b.card(l, i), Members: l.Members, HTML: template.HTML(l.HTML), Contents: l.Contents}
 	lesson.EtcdVersion = verified.EtcdVersion(l)
 	lesson.HiddenControls, lesson.MainExercise = l.HiddenControls, l.Exercise
 	if i > 0 {
-		previous := b.card(i - 1)
+		previous := b.card(listed[i-1], i-1)
 		lesson.Previous = &previous
 	}
-	if i < len(b.lessons)-1 {
-		next := b.card(i + 1)
+	if i >= 0 && i < len(listed)-1 {
+		next := b.card(listed[i+1], i+1)
 		lesson.Next = &next
 	}
 	for _, e := range b.ofLesson(l) {
@@ -563,7 +564,7 @@ func (b *builder) config(lesson *content.Lesson) *Config {
 		Checker: b.checkerConfig(),
 		Classic: "classic",
 		World:   recording.World{Members: 3},
-		Lessons: b.cards(""),
+		Lessons: b.cards(b.lessons, ""), // explanations, exam reports and presenters also name unlisted ones
 	}
 	config.LiveStyles = b.Kit.Assets["css/live.css"]
 	if lab := b.files[b.Kit.Lab.Path]; lab != nil {

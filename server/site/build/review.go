@@ -59,7 +59,7 @@ func (b *builder) outline() *outline {
 	if b.exam != nil {
 		o.Pass = &b.exam.Pass
 	}
-	parts, _ := courseMap(b.cards(""))
+	parts, _ := courseMap(b.cards(b.listed(), ""))
 	for _, part := range parts {
 		for _, card := range part.Lessons {
 			lesson := outlineLesson{card.ID, card.Title, card.URL, part.Number, []string{}, []string{}}
@@ -74,7 +74,8 @@ func (b *builder) outline() *outline {
 	}
 	for _, id := range slices.Sorted(maps.Keys(b.exercises)) {
 		e := b.exercises[id]
-		task := outlineTask{id, e.Title, e.lesson, sectionAnchor(b.lessonByID(e.lesson), e.section), e.Minutes}
+		lesson := b.listedUnder(e)
+		task := outlineTask{id, e.Title, lesson, sectionAnchor(b.lessonByID(lesson), e.section), e.Minutes}
 		if e.config.Kind != exercises.Exam {
 			o.Exercises = append(o.Exercises, task)
 		} else if !e.own { // an instructor's own tasks are not advertised before the exam
@@ -102,7 +103,7 @@ func (b *builder) firstTrack() *Track {
 	if b.packaged != nil || len(b.tracks) == 0 || len(b.tracks[0].Steps) == 0 {
 		return nil
 	}
-	if first := b.lessons[0]; first.Own && !b.tracks[0].visits(first.ID) {
+	if first := b.listed()[0]; first.Own && !b.tracks[0].visits(first.ID) {
 		return nil
 	}
 	return &b.tracks[0]
@@ -111,7 +112,7 @@ func (b *builder) firstTrack() *Track {
 // hasQuiz is false in a package, because the LMS decides where a learner starts.
 func (b *builder) hasQuiz() bool {
 	marked := 0
-	for _, l := range b.lessons {
+	for _, l := range b.listed() {
 		marked += b2i(len(l.Questions) > 0)
 	}
 	return b.packaged == nil && marked >= minQuizLessons

@@ -27,17 +27,17 @@ type searchPart struct {
 	Answers string `json:"y,omitempty"` // found by its words, and never shown: what answers a prediction
 }
 
-// addSearch makes the index of every lesson, exercise and reference page.
+// addSearch makes the index of every listed lesson, exercise and reference page.
 func (b *builder) addSearch() error {
 	var pages []searchPage
-	for _, l := range b.lessons {
+	for _, l := range b.listed() {
 		pages = append(pages, searchPage{URL: address(l), Kind: "lesson", Title: l.Title, Parts: searchParts(l.Summary, l.HTML)})
 		for _, e := range b.ofLesson(l) {
 			pages = append(pages, e.searchPage(address(l)+"#"+e.Anchor, "exercise"))
 		}
 	}
 	for _, e := range b.publicExamTasks() {
-		pages = append(pages, e.searchPage(e.address(), "exam"))
+		pages = append(pages, e.searchPage(content.ExamAddress, "exam"))
 	}
 	if b.hasOnCall() {
 		pages = append(pages, b.onCallSearchPage())

@@ -61,7 +61,11 @@ func (b *builder) loadTracks() error {
 		if err != nil {
 			return err
 		}
-		return b.parseTracks(path.Join(dir.Name, tracksFile), text, dir.Own || len(b.Exercises) < 2)
+		if err := b.parseTracks(path.Join(dir.Name, tracksFile), text, dir.Own); err != nil {
+			return err
+		}
+		b.reconcileTracks(dir.Own)
+		break
 	}
 	return nil
 }
@@ -93,9 +97,10 @@ func stepLine(track yaml.Node, n int) int {
 	return fields.Steps[n].Line
 }
 
-// parseTracks skips invalid steps unless strict is set: a custom course may have turned an exercise of a built-in
-// track into an exam task.
-func (b *builder) parseTracks(file string, text []byte, strict bool) error {
+// parseTracks skips invalid steps of a built-in track in a custom course, which may have turned an exercise into an
+// exam task, or listed it under another lesson.
+func (b *builder) parseTracks(file string, text []byte, own bool) error {
+	strict := own || len(b.Exercises) < 2 && b.brand.Lessons == nil
 	sources, nodes, err := decodeTracks(file, text)
 	if err != nil {
 		return err
@@ -112,6 +117,9 @@ func (b *builder) parseTracks(file string, text []byte, strict bool) error {
 		}
 		track := Track{ID: source.ID, Title: source.Title, Summary: source.Summary, Exam: source.Exam && b.exam != nil}
 		for n, s := range source.Steps {
+			if own {
+				delete(b.unlisted, s.Lesson) // now, so that the exercises after it stay on its page
+			}
 			step, err := b.trackStep(s)
 			if err == nil {
 				err = track.add(step)
@@ -160,7 +168,8 @@ func (b *builder) trackStep(s stepSource) (TrackStep, error) {
 	if e.config.Kind == exercises.Exam {
 		return TrackStep{}, fmt.Errorf("%q is an exam task; set exam: true to end the track with the exam", e.ID)
 	}
-	return TrackStep{Lesson: e.lesson, Exercise: e.ID, Title: e.Title, URL: e.address(), Minutes: e.Minutes}, nil
+	lesson := b.listedUnder(e)
+	return TrackStep{Lesson: lesson, Exercise: e.ID, Title: e.Title, URL: e.address(lesson), Minutes: e.Minutes}, nil
 }
 
 func (b *builder) lessonByID(id string) *content.Lesson {
