@@ -29,12 +29,12 @@ type lessonChecking struct {
 func lessonCommand(source *labSource) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "lesson",
-		Short:   "Test lessons",
+		Short:   "Create and test lessons",
 		Example: "  quorumlab lesson check content/leader-and-followers",
 		Args:    noArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
-	cmd.AddCommand(lessonCheckCommand(source))
+	cmd.AddCommand(newLessonCommand(), lessonCheckCommand(source))
 	return cmd
 }
 
