@@ -51,7 +51,7 @@ func TestBrokenCausesNameFileAndLine(t *testing.T) {
 		{"'{{stop}}'", "'", "13: shell syntax"},
 		{"id: repair", "id: fix", "15:3: a cause has exactly one step"},
 		{"It runs", "It runs\n    within: 5s", "17:13: the step of a cause cannot have within"},
-		{"minutes: 5", "minutes: 5: 6", "5: mapping values"},
+		{"minutes: 5", "minutes: 5: 6", "5: YAML reads the punctuation"},
 	} {
 		t.Run(c.to, func(t *testing.T) {
 			_, err := withCause(strings.Replace(causeYAML, c.from, c.to, 1))

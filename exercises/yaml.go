@@ -3,7 +3,6 @@ package exercises
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/internal/sites"
+	"quorumlab/internal/yamlerror"
 	"quorumlab/lab/condition"
 	"quorumlab/lab/recording"
 )
@@ -29,8 +29,6 @@ type yamlReader struct {
 	brought  []*yaml.Node // one for each of Spec.Files
 }
 
-var yamlErrorLine = regexp.MustCompile(`^yaml: line (\d+): `)
-
 func (r *reader) readYAML(text []byte) {
 	y := &yamlReader{reader: r, file: r.where("exercise.yaml"), lines: strings.Split(string(text), "\n")}
 	var doc yaml.Node
@@ -44,14 +42,8 @@ func (r *reader) readYAML(text []byte) {
 		}
 	}(len(r.mistakes))
 	if err != nil {
-		where, message := y.file+":1", err.Error() // of the first line yaml says no number
-		if m := yamlErrorLine.FindStringSubmatch(message); m != nil {
-			where, message = y.file+":"+m[1], strings.TrimPrefix(message, m[0])
-		}
-		if strings.Contains(message, "expected alphabetic or numeric character") || strings.Contains(message, "unknown anchor") {
-			message += "; put quotes around a value that starts with * or &"
-		}
-		r.mistake(where, "%s", message)
+		line, message := yamlerror.Explain(text, err)
+		r.mistake(fmt.Sprintf("%s:%d", y.file, line), "%s", message)
 		return
 	}
 	if len(doc.Content) == 0 {
@@ -116,6 +108,10 @@ func fieldNames(fields []field) string {
 
 func (y *yamlReader) text(into *string) value {
 	return value{textForm, func(n *yaml.Node) {
+		if n.Kind == yaml.MappingNode || n.Kind == yaml.SequenceNode {
+			y.mistake(n, "expected a string; put quotes around text that has a colon or starts with a bracket")
+			return
+		}
 		if n.Kind != yaml.ScalarNode || strings.TrimSpace(n.Value) == "" {
 			y.mistake(n, "expected a string")
 			return

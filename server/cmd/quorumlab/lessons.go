@@ -19,6 +19,7 @@ import (
 )
 
 type lessonChecking struct {
+	strict bool // advice fails the check
 	module *host.Module
 	seeds  int
 	jobs   int
@@ -50,7 +51,7 @@ simulation for each seed, and compares the output of each block with the text
 block that follows it.
 
 For your own lessons, in a directory named lessons, a missing part is only
-advice and does not fail the check.
+advice and does not fail the check, unless you add --strict.
 
 DIR is a lesson directory or a directory of lessons. Without DIR, check tests the
 built-in lessons.`,
@@ -80,6 +81,7 @@ built-in lessons.`,
 	}
 	cmd.Flags().IntVar(&c.seeds, "seeds", 3, "number of seeds to run each lesson with, starting at seed 1")
 	cmd.Flags().IntVar(&c.jobs, "jobs", runtime.NumCPU(), "number of simulations to run in parallel")
+	cmd.Flags().BoolVar(&c.strict, "strict", false, "hold your own lessons to the style of the built-in ones")
 	cmd.Flags().BoolVar(&c.links, "links", false, "only list the external links")
 	return cmd
 }
@@ -157,7 +159,10 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 	ran := c.runAll(ctx, lessons)
 	failed := 0
 	for i, l := range lessons {
-		problems := append(form[l.File], ran[i]...)
+		problems, advice := append(form[l.File], ran[i]...), content.Advice(l)
+		if c.strict {
+			problems, advice = append(advice, problems...), nil
+		}
 		failed += min(len(problems), 1)
 		blocks, shown := c.count(l)
 		fmt.Fprintf(c.out, "%-28s %2d min  %9s, %10s  %s  %s\n", l.ID, l.Minutes,
@@ -166,8 +171,8 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 			fmt.Fprintln(c.out, problem)
 		}
 		warn(c.out, l.Warnings(l.File))
-		for _, advice := range content.Advice(l) {
-			fmt.Fprintln(c.out, "advice:", advice)
+		for _, problem := range advice {
+			fmt.Fprintln(c.out, "advice:", problem)
 		}
 	}
 	if failed > 0 {
