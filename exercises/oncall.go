@@ -39,8 +39,24 @@ func WithIncidents(loaded []*Exercise) ([]*Exercise, error) {
 
 // OnCall builds all incidents from the built-in causes and the causes among loaded, which replace built-in causes with
 // the same ID. It returns them grouped in two ways: as the variants of one exercise per difficulty, and as the variants
-// of one exercise per cause.
+// of one exercise per cause. As with [All], callers may share the exercises, and must not change them.
 func OnCall(loaded []*Exercise) (byLevel, byCause []*Exercise, err error) {
+	if slices.ContainsFunc(loaded, func(e *Exercise) bool { return e.Cause != nil }) {
+		return composeIncidents(loaded)
+	}
+	b := &builtInIncidents
+	b.once.Do(func() { b.byLevel, b.byCause, b.err = composeIncidents(nil) })
+	return slices.Clone(b.byLevel), slices.Clone(b.byCause), b.err
+}
+
+// builtInIncidents are composed once, because a server needs them for its site, its grader and its workshops.
+var builtInIncidents struct {
+	once             sync.Once
+	byLevel, byCause []*Exercise
+	err              error
+}
+
+func composeIncidents(loaded []*Exercise) (byLevel, byCause []*Exercise, err error) {
 	causes, err := Causes()
 	if err != nil {
 		return nil, nil, err

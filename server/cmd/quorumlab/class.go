@@ -227,7 +227,7 @@ func (r *rooms) prepare(ctx context.Context) error {
 	if _, err := r.store.ShareSite(ctx, r.files, r.lab.SHA256); err != nil {
 		return err
 	}
-	if err := syncLabs(ctx, r.store, r.lab, r.files, r.log); err != nil {
+	if err := syncLabs(ctx, (*store.Store)(r.store), r.lab, r.files, r.log); err != nil {
 		return err
 	}
 	word, err := r.store.FirstSetupLink(ctx, firstInstructor)
@@ -322,17 +322,6 @@ func tasksOf(all []*exercises.Exercise, exam *content.Exam) []class.Task {
 // lessonsOf are the folders of this binary's lessons and of an instructor's.
 func lessonsOf(own *ownCourse) []content.Folder {
 	return append([]content.Folder{{FS: content.Embedded(), Name: "content"}}, own.lessons...)
-}
-
-// readingsOf are the lessons that a workshop may name, and their marked questions by lesson ID.
-func readingsOf(own *ownCourse) (all []class.Reading, questions map[string][]content.Question, err error) {
-	lessons, err := content.Course(lessonsOf(own)...)
-	questions = map[string][]content.Question{}
-	for _, l := range lessons {
-		all = append(all, class.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes})
-		questions[l.ID] = l.Questions
-	}
-	return all, questions, err
 }
 
 var errNoData = errors.New("--data is required: use the same directory as for `serve --data`. " +

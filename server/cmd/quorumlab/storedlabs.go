@@ -15,6 +15,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"quorumlab/server/class"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
 	"quorumlab/server/site"
@@ -25,7 +26,7 @@ const maxLabBytes = 256 << 20
 
 // syncLabs makes the database hold the current lab, the site's lab (which differs with --lab)
 // and every lab that a workshop uses, and no others. It logs the labs that are unavailable.
-func syncLabs(ctx context.Context, store *class.Store, current labs.Lab, files *site.Site, log *slog.Logger) error {
+func syncLabs(ctx context.Context, store *store.Store, current labs.Lab, files *site.Site, log *slog.Logger) error {
 	embedded := files.List.Lab
 	if err := store.PruneLabs(ctx, current.SHA256, embedded.SHA256); err != nil {
 		return err
@@ -56,7 +57,9 @@ func syncLabs(ctx context.Context, store *class.Store, current labs.Lab, files *
 				"effect", "its runs cannot be continued or graded", "fix", "quorumlab class add-lab --help")
 			continue
 		}
-		if err == nil {
+		if err == nil && sum == embedded.SHA256 {
+			err = store.AddTrustedLab(ctx, compressed, sum, embedded.Bytes)
+		} else if err == nil {
 			err = store.AddLab(ctx, compressed)
 		}
 		if err != nil {

@@ -37,8 +37,14 @@ func (s *Store) AddLab(ctx context.Context, compressed []byte) error {
 	if err != nil {
 		return err
 	}
+	return s.AddTrustedLab(ctx, compressed, sum, size)
+}
+
+// AddTrustedLab is [Store.AddLab] for a lab whose SHA-256 and uncompressed size are known, so it need not be unpacked.
+// [Store.LabGzip] still verifies it before use.
+func (s *Store) AddTrustedLab(ctx context.Context, compressed []byte, sum string, size int64) error {
 	host := released.HostOf(sum)
-	_, err = s.exec(ctx, `INSERT INTO labs (sha256, bytes, epoch, rules, stored, gzip) VALUES (?, ?, ?, ?, ?, ?)
+	_, err := s.exec(ctx, `INSERT INTO labs (sha256, bytes, epoch, rules, stored, gzip) VALUES (?, ?, ?, ?, ?, ?)
 		ON CONFLICT (sha256) DO UPDATE SET gzip = excluded.gzip`,
 		sum, size, host.Epoch, host.Rules, s.micros(), compressed)
 	return err

@@ -25,11 +25,11 @@ func (c *call) saveAnswer() error {
 		return err
 	}
 	lesson, isLesson := strings.CutPrefix(e.ID, workshop.LessonPrefix)
-	i := slices.IndexFunc(c.Questions[lesson], func(q content.Question) bool { return q.Key == request.Question })
+	i := slices.IndexFunc(c.questionsOf(lesson), func(q content.Question) bool { return q.Key == request.Question })
 	if !isLesson || i < 0 {
 		return workshop.Invalid("this item has no such question")
 	}
-	q := c.Questions[lesson][i]
+	q := c.questionsOf(lesson)[i]
 	answer := workshop.Answer{Lesson: lesson, Question: q.Key, Choice: workshop.NoChoice}
 	switch {
 	case q.Puzzle != "" && request.Right == nil:
@@ -45,4 +45,11 @@ func (c *call) saveAnswer() error {
 		return err
 	}
 	return c.JSON(http.StatusOK, map[string]bool{"saved": true})
+}
+
+func (s *Server) questionsOf(lesson string) []content.Question {
+	if s.Questions == nil {
+		return nil
+	}
+	return s.Questions(lesson)
 }

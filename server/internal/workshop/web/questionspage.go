@@ -49,11 +49,11 @@ func (c *call) showQuestions() error {
 	var unanswered []string
 	for _, it := range c.workshop.Items {
 		i := c.lessonIndex(it.ID)
-		if it.Kind != workshop.LessonItem || i < 0 || len(c.Questions[it.ID]) == 0 || !c.inSelectedSection(it.Section) {
+		if it.Kind != workshop.LessonItem || i < 0 || len(c.questionsOf(it.ID)) == 0 || !c.inSelectedSection(it.Section) {
 			continue
 		}
 		lesson := lessonResults{Title: c.Lessons[i].Title}
-		for _, q := range c.Questions[it.ID] {
+		for _, q := range c.questionsOf(it.ID) {
 			if given := byQuestion[[2]string{it.ID, q.Key}]; len(given) > 0 {
 				lesson.Questions = append(lesson.Questions, c.tally(it.ID, q, given))
 			}

@@ -59,7 +59,7 @@ type Config struct {
 	Tool   *lti.Tool     // if nil, the server makes its own
 	SignIn *sso.Provider // nil without single sign-on
 
-	Questions map[string][]content.Question // the marked questions, by lesson ID
+	Questions func(lesson string) []content.Question // returns the marked questions; may be nil
 }
 
 // Server answers below /class/, /join, /my/, /lti/ and /oidc/.

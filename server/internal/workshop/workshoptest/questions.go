@@ -12,3 +12,5 @@ var questions = map[string][]content.Question{"elections": {
 	}},
 	{Key: "quorum", Puzzle: "quorum"},
 }}
+
+func questionsOf(lesson string) []content.Question { return questions[lesson] }

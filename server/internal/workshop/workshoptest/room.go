@@ -62,7 +62,7 @@ func Application(
 		{ID: "exam-task", Title: "Exam task", Lesson: "elections", Exam: true, Edition: ExamEdition},
 		{ID: IncidentItem, Title: "Incident", Lesson: "monitoring", Edition: incidentEdition},
 	}, Lessons: []web.Reading{{ID: "elections", Title: "Elections"}, {ID: "put-and-get", Title: "Keys"}}}
-	config.Questions = questions
+	config.Questions = questionsOf
 	for _, apply := range options {
 		apply(&config)
 	}

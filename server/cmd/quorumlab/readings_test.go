@@ -1,0 +1,25 @@
+package main
+
+import (
+	"reflect"
+	"testing"
+
+	"quorumlab/content"
+	"quorumlab/server/class"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestReadingsMatchTheRenderedLessons(t *testing.T) {
+	lessons, err := content.Course(lessonsOf(&ownCourse{})...)
+	NoError(t, err)
+	readings, questions, err := readingsOf(&ownCourse{})
+	if err != nil || len(readings) != len(lessons) {
+		t.Fatalf("%d readings for %d lessons: %v", len(readings), len(lessons), err)
+	}
+	for i, l := range lessons {
+		want := class.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes}
+		if readings[i] != want || !reflect.DeepEqual(questions(l.ID), l.Questions) {
+			t.Errorf("got %v with %d questions, want %v with %d", readings[i], len(questions(l.ID)), want, len(l.Questions))
+		}
+	}
+}
