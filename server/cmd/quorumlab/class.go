@@ -51,6 +51,7 @@ type rooms struct {
 
 	files   *site.Site
 	lab     labs.Lab
+	known   *known
 	link    string        // to choose the first password; empty if somebody has one
 	base    chan string   // receives the server's URL
 	started chan struct{} // closed when the database is prepared
@@ -126,6 +127,9 @@ func (r *rooms) start(
 	if err != nil {
 		return err
 	}
+	if r.known, err = compiled.served(); err != nil {
+		return err
+	}
 	exam, err := content.ReadExam(lessonsOf(own)...)
 	if err != nil {
 		return err
@@ -140,6 +144,7 @@ func (r *rooms) start(
 	}
 	judging := compiled.judging(r.store, r.log)
 	database := (*store.Store)(r.store)
+	compiled.versions = database
 	syncer := &lms.Syncer{Store: database, Tool: lti.NewTool(database, nil), Log: r.log}
 	server, err := web.New(web.Config{
 		Store: database, Judging: (*queue.Judging)(judging), Lab: current.SHA256, Tasks: tasksOf(all, exam), Lessons: lessons,
@@ -227,7 +232,14 @@ func (r *rooms) prepare(ctx context.Context) error {
 	if _, err := r.store.ShareSite(ctx, r.files, r.lab.SHA256); err != nil {
 		return err
 	}
-	if err := syncLabs(ctx, (*store.Store)(r.store), r.lab, r.files, r.log); err != nil {
+	database := (*store.Store)(r.store)
+	if err := syncLabs(ctx, database, r.lab, r.files, r.log); err != nil {
+		return err
+	}
+	err := database.AddServed(ctx, r.known.versions(r.lab.SHA256))
+	if errors.Is(err, store.ErrDiskFull) { // staff need a running server to make room
+		r.log.Warn("cannot record the versions of the exercises", "error", err.Error())
+	} else if err != nil {
 		return err
 	}
 	word, err := r.store.FirstSetupLink(ctx, firstInstructor)

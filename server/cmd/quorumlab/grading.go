@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"quorumlab/exercises"
@@ -18,6 +19,7 @@ import (
 	"quorumlab/server/internal/metrics"
 	"quorumlab/server/internal/workshop"
 	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
@@ -59,6 +61,18 @@ type compiling struct {
 	err     error
 
 	checkpoints *checkpoint.Dir // may be nil; set it before any workshop run is graded
+
+	known    atomic.Pointer[known] // see served
+	versions *store.Store          // knows the versions that were served earlier; may be nil; set it before serving
+}
+
+// served returns the exercises of the site. By default, those are the built-in ones, which are loaded on first use.
+func (c *compiling) served() (*known, error) {
+	k := c.known.Load()
+	if k == nil {
+		return loadKnown(nil)
+	}
+	return k, nil
 }
 
 var errCompiling = errors.New("the lab is being compiled")
@@ -67,6 +81,7 @@ func compileBehind(
 	ctx context.Context, source *labSource, stored labs.Source, known *known, of gradingOptions, log *slog.Logger,
 ) *compiling {
 	c := &compiling{done: make(chan struct{}), options: of}
+	c.known.Store(known)
 	go func() {
 		defer close(c.done)
 		labs, err := source.strangers()
@@ -93,9 +108,9 @@ func compileBehind(
 			Cores: of.replays, Begun: of.simulations(), Waiting: verdictsWaiting, Slice: verdictSlice, Long: verdictLong,
 			Guaranteed: class.ClientPrefix,
 		}, time.Now)
-		c.queue = judge.New(c.engine, known.by(labs), limits).Queue(c.order)
-		limits.Wall, limits.Early = of.timeout, true // nobody reads the figures of the run behind a mark
-		limits.Patience = of.timeout / 2             // a run that gets no turn is postponed, and has not failed
+		c.queue = judge.New(c.engine, nil, limits).Queue(c.order) // each request names its exercises
+		limits.Wall, limits.Early = of.timeout, true              // nobody reads the figures of the run behind a mark
+		limits.Patience = of.timeout / 2                          // a run that gets no turn is postponed, and has not failed
 		c.class = limits
 	}()
 	return c
@@ -117,7 +132,22 @@ func (c *compiling) judge(ctx context.Context, client string, decode func() (*re
 		return nil, err
 	}
 	defer metrics.Since(metrics.APIReplays, time.Now())
-	return c.queue.Judge(ctx, client, decode)
+	served, err := c.served()
+	if err != nil {
+		return nil, err
+	}
+	var accepted []judge.Exercise // depends on the recording, which is only decoded on the client's turn
+	var labErr error
+	known := func(string) ([]judge.Exercise, error) { return accepted, labErr }
+	return c.queue.JudgeBy(ctx, client, known, func() (*recording.Recording, error) {
+		rec, err := decode()
+		if err != nil {
+			return nil, err
+		}
+		accepted, labErr = served.by(c.labs)(rec.Lab)
+		accepted, err = withEarlier(ctx, c.versions, accepted, rec)
+		return rec, err
+	})
 }
 
 // judgeClass judges what was handed in to a workshop, by the exercise that the workshop keeps.

@@ -211,15 +211,12 @@ server can tell clients apart.`,
 
 // served gives the site and the exercises that recordings may be about: those
 // of this binary, and of an instructor's folder if there is one. Some pages contain
-// the site's URL, so a siteURL also requires a new build.
+// the site's URL, so a siteURL also requires a new build. Without either, the
+// exercises are nil; see [compiling.served].
 func served(dir, siteURL string, log *slog.Logger) (*site.Site, *known, error) {
 	if dir == "" && siteURL == "" {
 		files, err := site.Embedded()
-		if err != nil {
-			return nil, nil, err
-		}
-		known, err := loadKnown(nil)
-		return files, known, err
+		return files, nil, err
 	}
 	own, err := openOwn(dir)
 	if err != nil {

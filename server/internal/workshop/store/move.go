@@ -173,7 +173,8 @@ func copyStore(ctx context.Context, source, target *Store, progress func(TableCo
 		return err
 	}
 	// A server creates these when it first starts, so they do not count as data.
-	if err := execAll(to, []string{"DELETE FROM labs", "DELETE FROM links"}); err != nil {
+	served := "DELETE FROM tickets WHERE data = '" + string(servedTicket) + "'"
+	if err := execAll(to, []string{"DELETE FROM labs", "DELETE FROM links", served}); err != nil {
 		return err
 	}
 	for _, t := range tables {

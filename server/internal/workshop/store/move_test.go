@@ -29,6 +29,11 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 		s, err := store.OpenPostgres(ctx, url, Discard)
 		NoError(t, err)
 		ExpectText(t, fmt.Sprint(store.MoveToSQLite(ctx, url, t.TempDir(), NoProgress)), "a server or grader is using")
+		NoError(t, s.AddServed(ctx, []store.ServedVersion{{SHA256: "a"}})) // as a server does; it is not data
+		served, err := s.WasServed(ctx, store.ServedVersion{SHA256: "a", Lab: "b"})
+		if !served {
+			t.Errorf("the version was not recorded: %v", err)
+		}
 		_, err = s.Exec(ctx, statement)
 		NoError(t, errors.Join(err, s.Close()))
 	}

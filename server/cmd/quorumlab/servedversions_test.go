@@ -1,0 +1,94 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"net/http/httptest"
+	"testing"
+
+	"quorumlab/exercises"
+	"quorumlab/lab/recording"
+	"quorumlab/server"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
+	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/site"
+)
+
+const ownExercise = "exercises/save-before-you-break/exercise.yaml"
+
+func TestAnEditedExerciseIsGradedAsItWasServed_slow(t *testing.T) {
+	needSite(t)
+	files, err := site.Embedded()
+	NoError(t, err)
+	compiled, data := compileEngine(t, "wazero"), t.TempDir()
+	NoError(t, compiled.wait(t.Context()))
+	load := func(dir string) []*exercises.Exercise {
+		all, err := loadFolder(dir)
+		NoError(t, err)
+		return all
+	}
+	first, edited := load(ownDir), load(brokenCourse(t, ownExercise, "The write is", "The  write is"))
+	stop := func() {}
+	defer func() { stop() }()
+	restart := func(course []*exercises.Exercise) {
+		stop()
+		ctx, cancel := context.WithCancel(t.Context())
+		rooms, err := openRooms(ctx, data, "", Discard)
+		NoError(t, err)
+		stop = func() { cancel(); rooms.close() }
+		compiled.known.Store(&known{own: judgeables(course)})
+		NoError(t, rooms.start(ctx, &labSource{}, &ownCourse{}, files, compiled))
+	}
+	expect := func(what string, rec *recording.Recording, status int, text string) {
+		t.Helper()
+		w := httptest.NewRecorder()
+		r := httptest.NewRequest("POST", "/api/v1/verdicts", bytes.NewBufferString(JSONText(rec)))
+		server.New(server.Config{Judge: compiled.judge}).ServeHTTP(w, r)
+		if w.Code != status || !bytes.Contains(w.Body.Bytes(), []byte(text)) {
+			t.Errorf("%s: %d %s", what, w.Code, w.Body)
+		}
+	}
+
+	// In a workshop, the edit comes between saving a run and submitting it.
+	tasks := tasksOf(first, nil)
+	room := &classroom{compiled: compiled}
+	room.Course = NewCourse(t, "task="+first[0].ID, func(c *web.Config) { c.Tasks = tasks })
+	room.Judge, room.ana = compiled.judgeClass, room.NewClient().Join("Ana")
+	variant, seed := exercises.Personal(first[0].ID, room.ana.Learner, len(first[0].Variants))
+	room.exercise, room.seed = first[0].Variants[variant], seed
+	rec := room.solve()
+	run := room.work(rec, noSteps, func() {})
+	tasks = tasksOf(edited, nil)
+	room.Restart()
+	room.submit(run)
+
+	compiled.known.Store(&known{own: judgeables(edited)})
+	compiled.versions = room.Store
+	expect("only a workshop has it, like a private task", rec, 422, "a different version")
+
+	restart(first)
+	restart(nil)
+	expect("withdrawn", rec, 422, "unknown exercise")
+	restart(edited)
+	expect("served earlier", rec, 200, `"passed":true,"complete":true`)
+	rec.Inputs[0].Data = bytes.Replace(rec.Inputs[0].Data, []byte(`"points":2`), []byte(`"points":9`), 1)
+	expect("another definition under a served hash", rec, 422, "a different version")
+}
+
+func TestServedBuiltInExercisesBelongToTheirLab(t *testing.T) {
+	k, err := loadKnown([]string{ownDir})
+	NoError(t, err)
+	db := OpenStore(t, t.TempDir())
+	NoError(t, db.AddServed(t.Context(), k.versions("this")))
+	for version, want := range map[store.ServedVersion]bool{
+		{SHA256: k.course[0].SHA256, Lab: "this"}:  true,
+		{SHA256: k.course[0].SHA256, Lab: "other"}: false,
+		{SHA256: k.own[1].SHA256, Lab: "other"}:    true,
+	} {
+		got, err := db.WasServed(t.Context(), version)
+		if got != want || err != nil {
+			t.Errorf("%v: %t, %v", version, got, err)
+		}
+	}
+}
