@@ -63,7 +63,7 @@ var importRules = []struct {
 	},
 	{
 		packages: "./server/cmd/quorumlab",
-		mustNot:  []string{"github.com/fsnotify/fsnotify", "quorumlab/server/dev", "quorumlab/server/crowd", "quorumlab/server/internal/pgtest", "github.com/santhosh-tekuri/jsonschema"},
+		mustNot:  []string{"quorumlab/server/crowd", "quorumlab/server/internal/pgtest", "github.com/santhosh-tekuri/jsonschema"},
 		why:      "what only developers run is not handed on",
 	},
 	{

@@ -70,6 +70,7 @@ func (w *Workshop) page(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if wantsPage(r) { // which another server may have given at this address
+		r.Header.Del("Accept-Encoding") // the script cannot be added to a compressed page
 		r.Header.Del("If-None-Match")
 		r.Header.Del("Range")
 	}
@@ -100,13 +101,14 @@ func (s *state) withScript(page []byte) []byte {
 }
 
 func (s *state) script() string {
-	return `<script src="/dev/reload.js?` + s.version + `" async></script>`
+	return `<script src="` + s.root + `/dev/reload.js?` + s.version + `" async></script>`
 }
 
 func (s *state) showMistake(rw http.ResponseWriter) {
 	var page strings.Builder
 	page.WriteString(`<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">` +
-		`<title>Build failed · Quorum Lab</title><link rel="icon" href="/favicon.svg"><link rel="stylesheet" href="/dev/mistake.css">` + s.script() + `</head><body><main>` +
+		`<title>Build failed · Quorum Lab</title><link rel="icon" href="` + s.root + `/favicon.svg">` +
+		`<link rel="stylesheet" href="` + s.root + `/dev/mistake.css">` + s.script() + `</head><body><main>` +
 		`<h1>Build failed</h1><ol>`)
 	for line := range strings.Lines(s.mistake) {
 		at, text := place(strings.TrimSuffix(line, "\n"))

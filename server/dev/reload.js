@@ -1,7 +1,8 @@
 // Reloads the page when there is another version than the one it was made of.
 // A page that nobody looks at asks when somebody does: a browser has six
 // connections to a server.
-const mine = new URL(document.currentScript.src).search.slice(1);
+const source = new URL(document.currentScript.src);
+const mine = source.search.slice(1);
 let events;
 
 function look() {
@@ -9,7 +10,7 @@ function look() {
   if (document.hidden) {
     return;
   }
-  events = new EventSource("/dev/events");
+  events = new EventSource(new URL("events", source));
   events.addEventListener("message", (event) => {
     if (event.data !== mine) {
       events.close();

@@ -2,7 +2,9 @@ package dev
 
 import (
 	"context"
+	"errors"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -17,12 +19,24 @@ const settles = 60 * time.Millisecond
 // Watch tells which files below some folders have changed, those of one moment
 // together, until the context ends; folders that come are watched as well.
 func Watch(ctx context.Context, folders ...string) (<-chan []string, error) {
+	for _, folder := range folders {
+		if _, err := os.Stat(folder); err != nil {
+			return nil, err
+		}
+	}
+	return WatchOptional(ctx, folders...)
+}
+
+// WatchOptional is [Watch] for directories that need not exist yet. It reports their creation as a change.
+func WatchOptional(ctx context.Context, folders ...string) (<-chan []string, error) {
 	watcher, err := fsnotify.NewWatcher()
 	if err != nil {
 		return nil, err
 	}
+	roots := map[string]fs.FileInfo{}
 	for _, folder := range folders {
-		if err := watchBelow(watcher, folder); err != nil {
+		roots[folder], _ = os.Stat(folder)
+		if err := watchBelow(watcher, folder); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			_ = watcher.Close()
 			return nil, err
 		}
@@ -31,7 +45,7 @@ func Watch(ctx context.Context, folders ...string) (<-chan []string, error) {
 	go func() {
 		defer close(names)
 		defer watcher.Close()
-		forward(ctx, watcher, names)
+		forward(ctx, watcher, roots, names)
 	}()
 	changes := make(chan []string)
 	go settle(names, changes, settles, func() {
@@ -45,7 +59,11 @@ func Watch(ctx context.Context, folders ...string) (<-chan []string, error) {
 // watchBelow watches a folder and all that are in it; those that are watched
 // already stay so.
 func watchBelow(watcher *fsnotify.Watcher, root string) error {
+	root += string(filepath.Separator) // follows a symbolic link
 	return filepath.WalkDir(root, func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.Type() == fs.ModeSymlink {
+			_ = watcher.Add(name) // an editor's lock file is a dangling link
+		}
 		if err != nil || !entry.IsDir() {
 			return err
 		}
@@ -53,10 +71,20 @@ func watchBelow(watcher *fsnotify.Watcher, root string) error {
 	})
 }
 
-// forward gives the names of what changes.
-func forward(ctx context.Context, watcher *fsnotify.Watcher, names chan<- string) {
+// forward gives the names of what changes. It polls the roots, because no event
+// reports that one was created or that its parent was replaced.
+func forward(ctx context.Context, watcher *fsnotify.Watcher, roots map[string]fs.FileInfo, names chan<- string) {
+	poll := time.Tick(250 * time.Millisecond)
 	for {
 		select {
+		case <-poll:
+			for root, before := range roots {
+				now, _ := os.Stat(root)
+				roots[root] = now
+				if replaced(watcher, root, before, now) {
+					tell(ctx, names, root)
+				}
+			}
 		case <-ctx.Done():
 			return
 		case event, open := <-watcher.Events:
@@ -72,6 +100,15 @@ func forward(ctx context.Context, watcher *fsnotify.Watcher, names chan<- string
 			}
 		}
 	}
+}
+
+// replaced reports whether root is another directory than before. A missing one is nil.
+func replaced(watcher *fsnotify.Watcher, root string, before, now fs.FileInfo) bool {
+	if !os.SameFile(before, now) {
+		return before != nil || now != nil
+	}
+	// A new directory can reuse the inode of a deleted one, but not its watch.
+	return !now.ModTime().Equal(before.ModTime()) && !slices.Contains(watcher.WatchList(), filepath.Clean(root))
 }
 
 func tell(ctx context.Context, names chan<- string, name string) {

@@ -1,15 +1,16 @@
-// Package dev serves the site out of the repository while it is written: it
+// Package dev serves a site while it is written: it
 // makes anew what a change is about, and open pages reload by themselves. A
 // mistake takes the place of the pages until it is mended.
 //
-// Only developers run it, by `make dev`. Nothing of it is in the site or in
-// quorumlab; the pages it serves differ by one script in their head.
+// It is behind `make dev` and `quorumlab serve --watch`. Nothing of it is in the
+// site; the pages it serves differ by one script in their head.
 package dev
 
 import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"html"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -25,8 +26,10 @@ import (
 type Workshop struct {
 	Kit    func() (*build.Kit, error)                 // makes the kit anew
 	Course func(kit *build.Kit) (*build.Built, error) // makes the site of a kit
-	Static string                                     // the folder that the kit is made of
+	Static string                                     // the folder that the kit is made of; empty if it never changes
 	Log    func(format string, args ...any)
+
+	Subpath string // of the public URL, such as /etcd; empty at the root of a host
 
 	kit *build.Kit // nil: it has to be made
 	now atomic.Pointer[state]
@@ -37,6 +40,7 @@ type state struct {
 	version string     // told from what it is made of: what changes nothing gives the same again
 	site    *site.Site // as it last was without a mistake; nil: it never was
 	mistake string     // in the way of a newer one; empty: there is none
+	root    string     // Workshop.Subpath, as HTML
 
 	next chan struct{} // closed when there is another state
 }
@@ -46,7 +50,7 @@ type state struct {
 func (w *Workshop) Change(files ...string) {
 	begin := time.Now()
 	for _, file := range files {
-		if below, err := filepath.Rel(w.Static, file); err == nil && filepath.IsLocal(below) {
+		if below, err := filepath.Rel(w.Static, file); err == nil && w.Static != "" && filepath.IsLocal(below) {
 			w.kit = nil
 		}
 	}
@@ -92,7 +96,7 @@ func (w *Workshop) make() (*build.Built, error) {
 // set shows what was made, or why nothing was, and says whether that is new.
 func (w *Workshop) set(built *build.Built, err error) bool {
 	before := w.now.Load()
-	s := &state{next: make(chan struct{})}
+	s := &state{root: html.EscapeString(w.Subpath), next: make(chan struct{})}
 	if err != nil {
 		s.mistake = strings.Join(once(strings.Split(err.Error(), "\n")), "\n")
 		s.version = version([]byte(s.mistake))

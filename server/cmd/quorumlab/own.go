@@ -113,7 +113,7 @@ func (o *ownCourse) build(options build.Options) (*build.Built, error) {
 
 // known are the exercises that recordings may be about.
 func (o *ownCourse) known() (*known, error) {
-	if len(o.exercises) == 0 {
+	if (&ownCourse{exercises: o.exercises}).count() == 0 { // exercises/ may still be empty
 		return loadKnown(nil)
 	}
 	return loadKnown([]string{o.exercises[0].Name})

@@ -36,7 +36,7 @@ func serveCommand(source *labSource) *cobra.Command {
 	var grading gradingOptions
 	var monitoring metricsEndpoint
 	var signIn oidcOptions
-	var noGrading bool
+	var noGrading, watch bool
 	var learnerQuota, workshopQuota uint32
 	var database func() string
 	var proxies []net.IPNet
@@ -51,6 +51,9 @@ tells clients with unfinished grading requests to try again.
 With --content, the site also includes your own lessons (lessons/NAME/lesson.md)
 and exercises (exercises/NAME/exercise.yaml and its scripts). They replace
 built-in ones with the same name. See content/README.md in the repository.
+
+With --watch, open pages reload when you save a file in that course, and show any
+errors in it. Use it while you write; it cannot be combined with workshops.
 
 With --data, the server hosts workshops and stores them in one database file in
 that directory. Learners join with a code, and the server replays each submission
@@ -76,6 +79,9 @@ server can tell clients apart.`,
 
   # Add your own lessons and exercises
   quorumlab serve --content ~/my-course
+
+  # Preview them while you write
+  quorumlab serve --content ~/my-course --watch
 
   # Host workshops
   quorumlab serve --addr 0.0.0.0:8080 --data ~/class
@@ -117,7 +123,13 @@ server can tell clients apart.`,
 				siteURL = public.String()
 			}
 			log := slog.New(slog.NewJSONHandler(cmd.OutOrStdout(), nil))
-			files, known, err := served(dir, siteURL, log)
+			var files *site.Site
+			var known *known
+			if watch {
+				err = checkWatch(dir, hasWorkshops)
+			} else {
+				files, known, err = served(dir, siteURL, log)
+			}
 			if err != nil {
 				return err
 			}
@@ -170,6 +182,11 @@ server can tell clients apart.`,
 			for _, proxy := range proxies {
 				config.Proxies = append(config.Proxies, &proxy)
 			}
+			if watch {
+				if config.Static, err = watchCourse(ctx, dir, public, compiled.known.Store, log); err != nil {
+					return err
+				}
+			}
 			greet := func(string) {}
 			if hasWorkshops {
 				own, err := openOwn(dir)
@@ -193,6 +210,7 @@ server can tell clients apart.`,
 	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:8080", "`HOST:PORT` to listen on")
 	cmd.Flags().StringVar(&siteURL, "url", "", "public `URL` of the server, such as https://example.org/etcd")
 	contentFlag(cmd, &dir)
+	cmd.Flags().BoolVar(&watch, "watch", false, "with --content, reload pages when a file changes, and show errors in them")
 	cmd.Flags().StringVar(&data, "data", "", "enable workshops and store their database in `DIR`")
 	database = databaseFlag(cmd.Flags())
 	cmd.Flags().IntVar(&days, "retention", 0,
