@@ -87,7 +87,7 @@ func (w *Workshop) make() (*build.Built, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, problem := range built.ImageWarnings() {
+	for _, problem := range built.Warnings() {
 		w.Log("warning: %s", problem)
 	}
 	return built, nil

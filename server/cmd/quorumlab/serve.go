@@ -245,7 +245,7 @@ func served(dir, siteURL string, log *slog.Logger) (*site.Site, *known, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, problem := range append(brandWarnings(dir), built.ImageWarnings()...) {
+	for _, problem := range append(brandWarnings(dir), built.Warnings()...) {
 		log.Warn("custom course", "problem", problem.Error())
 	}
 	lessons, exercises := built.Count()
