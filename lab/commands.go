@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path"
 	"strings"
 	"time"
 
@@ -193,10 +194,10 @@ func (w *World) TraceScript(name, script string) (code int, output string) {
 }
 
 // PlaceFile writes a file and its directories as a setup script would. An empty host is the learner's first one.
-func (w *World) PlaceFile(host, path string, mode int, data []byte) error {
+func (w *World) PlaceFile(host, name string, mode int, data []byte) error {
 	var out strings.Builder
-	script := fmt.Sprintf(`f='%s'; mkdir -p -- "$(dirname -- "$f")" && cat > "$f" && chmod %03o "$f"`,
-		strings.ReplaceAll(path, "'", `'\''`), mode)
+	name = strings.ReplaceAll(name, "'", `'\''`)
+	script := fmt.Sprintf(`mkdir -p '%s' && cat > '%s' && chmod %03o '%[2]s'`, path.Dir(name), name, mode)
 	stdio := shell.Stdio{In: bytes.NewReader(data), Err: &out, Host: cmp.Or(host, w.config.Shell)}
 	if w.shell.Run(context.Background(), script, stdio) != 0 {
 		return errors.New(strings.TrimSpace(out.String()))

@@ -7,9 +7,9 @@ cluster: {members: 3}
 start: |
   for m in m1 m2 m3; do lab stop $m; lab start $m --quota-backend-bytes=1000000; lab wait 4s; done
   lab load --writes 150 --size 4000 > /dev/null
-  lab load --writes 60 --size 4000 > /dev/null 2>&1
-  lab load --writes 60 --size 4000 > /dev/null 2>&1
-  lab load --writes 60 --size 4000 > /dev/null 2>&1
+  lab load --writes 60 --size 4000 > /dev/null 2>&1 || true
+  lab load --writes 60 --size 4000 > /dev/null 2>&1 || true
+  lab load --writes 60 --size 4000 > /dev/null 2>&1 || true
   sleep 1
 
 steps:

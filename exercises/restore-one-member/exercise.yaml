@@ -9,7 +9,7 @@ start: |
   sleep 6
   lab stop m3
   lab disk m3 corrupt
-  lab start m3
+  lab start m3 || true
   lab until leader
   etcdctl put /orders/4 4
   sleep 1

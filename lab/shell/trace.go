@@ -31,6 +31,8 @@ type tracedStatement struct {
 	line    int // in the traced script, of this statement or the one that led to it
 	from    int // how much had been written when it began
 	misused atomic.Bool
+
+	background bool
 }
 
 // RunTraced is Run, and also reports a script event for each failure that the script does not handle. A command inside
@@ -59,6 +61,7 @@ func (r *runner) traceStatement(st *syntax.Stmt) (ended func()) {
 	outer.mu.Lock()
 	t := &tracedStatement{trace: outer.trace, line: outer.line, from: outer.written}
 	outer.mu.Unlock()
+	t.background = outer.background || st.Background
 	if r.source == t.script {
 		t.line = int(st.Pos().Line())
 	}
@@ -75,10 +78,17 @@ func (r *runner) traceStatement(st *syntax.Stmt) (ended func()) {
 		switch text := r.textOf(st); {
 		case t.misused.Load(), r.status == 127 && r.handling == unhandled, r.status == 2 && strings.HasPrefix(text, "lab "):
 			t.fail("misused", text, r.status)
+		case t.background: // such as a client that keeps writing during the fault
+		case r.tolerate > 0 && r.status == 1 && isTest(text): // before &&
 		case r.status == 127 || r.status != 0 && r.status != codePipe && r.handling == unhandled:
 			t.fail("failed", text, r.status)
 		}
 	}
+}
+
+func isTest(command string) bool {
+	name, _, _ := strings.Cut(command, " ")
+	return name == "[" || name == "[[" || name == "test" || name == "grep"
 }
 
 func (t *tracedStatement) failToParse() {
@@ -96,8 +106,8 @@ func (t *tracedStatement) fail(state, command string, code int) {
 	if report != nil {
 		command, _, _ = strings.Cut(command, "\n")
 		report(event.Event{
-			Type: event.Script, State: state, Body: t.script, N: t.line, Value: command, Code: code,
-			Text: strings.ToValidUTF8(output, ""),
+			Type: event.Script, State: state, Body: t.script, N: t.line, Value: strings.TrimRight(command, "; "),
+			Code: code, Text: strings.ToValidUTF8(output, ""),
 		})
 	}
 }

@@ -19,7 +19,7 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 			"yaml:11: start: `etcdctl member lsit` has an unknown subcommand",
 		}},
 		{start, start + "  echo )\n", true, []string{"yaml:10: start: sh: "}},
-		{start, "  false || true\n  if false; then :; fi\n  for f in a b; do\n    cat $f\n  done\n" + start, false, []string{
+		{start, "  false || [ a = b ] && :\n  if false; then :; fi; false &\n  for f in a b; do\n    cat $f\n  done\n" + start, false, []string{
 			"yaml:12: start: `cat $f` exited with status 1: cat: a: No such file",
 		}},
 		{"check: expect", "check: |\n      echo fine\n      echo a | grep -q b\n      expect", true, []string{
