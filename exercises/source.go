@@ -2,6 +2,7 @@ package exercises
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"gopkg.in/yaml.v3"
@@ -13,7 +14,7 @@ import (
 type source struct {
 	field, file, text string
 	line              int
-	literal           bool // its lines are those of the file
+	folded            []string // the file from that line on, if YAML joins the lines of the script
 }
 
 // located also records where a script is.
@@ -21,10 +22,11 @@ func (y *yamlReader) located(field string, v value) value {
 	return value{v.form, func(n *yaml.Node) {
 		v.read(n)
 		e := y.reader.exercise
-		e.sources = append(e.sources, source{
-			field: field, file: y.file, text: strings.TrimRight(n.Value, "\n"),
-			line: y.position(n).Line, literal: n.Style == yaml.LiteralStyle,
-		})
+		s := source{field: field, file: y.file, text: strings.TrimRight(n.Value, "\n"), line: y.position(n).Line}
+		if n.Style != yaml.LiteralStyle {
+			s.folded = y.lines[min(s.line, len(y.lines))-1:]
+		}
+		e.sources = append(e.sources, s)
 	}}
 }
 
@@ -38,8 +40,8 @@ func (e *Exercise) Locate(failure *event.Event) string {
 		if !found || s.field != failure.What || offset < 0 || offset > strings.Count(s.text, "\n") || len(s.text) <= longest {
 			continue
 		}
-		if !s.literal {
-			offset = 0
+		if s.folded != nil {
+			offset = max(0, slices.IndexFunc(s.folded, func(line string) bool { return strings.Contains(line, failure.Value) }))
 		}
 		where, longest = fmt.Sprintf("%s:%d: %s", s.file, s.line+offset, s.field), len(s.text)
 	}

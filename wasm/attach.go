@@ -157,7 +157,9 @@ func (a *attempt) placeFiles() {
 				a.setupFailed("its file was not written: %v", err)
 			}
 			if err != nil && a.traced {
-				a.world.Emit(event.Event{Type: event.Script, What: "files", State: "misused", Body: f.Path, N: 1, Text: err.Error()})
+				a.world.Emit(event.Event{
+					Type: event.Script, What: "files", State: "misused", Body: f.Path, N: 1, Text: err.Error(),
+				})
 			}
 		}
 	}

@@ -272,9 +272,10 @@ func (m *Model) observeFirewall(e *event.Event) {
 func (m *Model) observeLink(e *event.Event) {
 	if m.cut == nil {
 		m.cut, m.latencyMicros = map[[2]string]bool{}, map[[2]string]int64{}
+		m.lossPermille = map[[2]string]int64{}
 	}
 	link := [2]string{e.From, e.To}
-	m.latencyMicros[link] = e.LatencyMicros
+	m.latencyMicros[link], m.lossPermille[link] = e.LatencyMicros, e.LossPermille
 	if r, known := m.routes[[2]string{m.siteOf(e.From), m.siteOf(e.To)}]; known && e.LatencyMicros == r.roundTripMicros/2 {
 		delete(m.latencyMicros, link) // distance is not a latency that was set
 	}

@@ -24,6 +24,7 @@ type Model struct {
 	byName        map[string]*member
 	numbered      []string           // the members of the beginning: m1 is the first, whatever its machine is called
 	cut           map[[2]string]bool // directed
+	lossPermille  map[[2]string]int64
 	latencyMicros map[[2]string]int64
 
 	geography

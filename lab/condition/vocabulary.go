@@ -379,6 +379,10 @@ var functions = sync.OnceValue(func() map[string]function {
 				"distance between sites does not count", []argument{aMember, aMember}, 0, func(m *Model, a arguments) starlark.Value {
 				return starlark.Float(float64(m.latencyMicros[[2]string{a.member(0).name, a.member(1).name}]) / 1e3)
 			}},
+		"packet_loss": {"packet_loss(a, b)", "the percentage of packets that the link from a to b loses",
+			[]argument{aMember, aMember}, 0, func(m *Model, a arguments) starlark.Value {
+				return starlark.Float(float64(m.lossPermille[[2]string{a.member(0).name, a.member(1).name}]) / 10)
+			}},
 		"groups": {"groups()",
 			"the running members, grouped into lists of members that can reach each other, largest group first", nil, 0, groupsOf},
 		"committed": {"committed(key)", "the latest committed value of a key, or None", []argument{aString}, 0, func(m *Model, a arguments) starlark.Value { return stringOrNone(m.keys.committed(a.text(0))) }},

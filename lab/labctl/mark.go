@@ -18,7 +18,7 @@ func (c *call) mark() error {
 	}
 	by := c.Author()
 	c.world.Emit(event.Event{Type: event.Mark, Session: by.Session, N: by.N})
-	c.printf("The exercise will start here. Repair the cluster, save the run as a file, and run on your computer:\n" +
+	c.printf("The exercise will start here. Repair the cluster, and save\nthe run as a file. Then, on your computer:\n" +
 		"  quorumlab exercise new DIR --from FILE\n")
 	return nil
 }

@@ -13,11 +13,13 @@ import (
 )
 
 // maxTracedBytes is how much of a failed command's output is reported.
-const maxTracedBytes = 400
+const maxTracedBytes = 8 << 10
 
 // trace finds the failed commands of a script for its author. Unlike a strict terminal, it changes no command's result.
 type trace struct {
-	script string
+	script  string
+	ctx     context.Context
+	stopped atomic.Bool // the statement during which ctx ended has been reported
 
 	mu      sync.Mutex
 	report  func(event.Event) // nil once the script has ended
@@ -38,7 +40,7 @@ type tracedStatement struct {
 // RunTraced is Run, and also reports a script event for each failure that the script does not handle. A command inside
 // ssh or another script is reported before the command that ran it, with the same line.
 func (s *Shell) RunTraced(ctx context.Context, script string, stdio Stdio, report func(event.Event)) int {
-	t := &trace{script: script, report: report}
+	t := &trace{script: script, ctx: ctx, report: report}
 	stdio.Out, stdio.Err = io.MultiWriter(orDiscard(stdio.Out), t), io.MultiWriter(orDiscard(stdio.Err), t)
 	code := s.run(ctx, script, stdio, &tracedStatement{trace: t, line: 1})
 	t.mu.Lock()
@@ -68,10 +70,12 @@ func (r *runner) traceStatement(st *syntax.Stmt) (ended func()) {
 	r.traced = t
 	return func() {
 		r.traced = outer
-		if _, list := st.Cmd.(*syntax.BinaryCmd); list || !judged(st.Cmd) || r.handling == ignored || r.ctx.Err() != nil {
-			return
+		if t.ctx.Err() != nil && !t.stopped.Swap(true) {
+			t.fail("stopped", r.textOf(st), r.status)
 		}
-		if _, subshell := st.Cmd.(*syntax.Subshell); subshell {
+		_, list := st.Cmd.(*syntax.BinaryCmd)
+		_, subshell := st.Cmd.(*syntax.Subshell)
+		if list || subshell || !judged(st.Cmd) || r.handling == ignored || r.ctx.Err() != nil {
 			return
 		}
 		// A condition may be testing whether a program is installed, so there 127 is not proof of a typo.

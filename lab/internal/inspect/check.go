@@ -78,8 +78,8 @@ func (i *Inspector) runScript(ctx context.Context, sh *shell.Shell, script strin
 	}
 	var last atomic.Pointer[event.Event]
 	code := sh.RunTraced(ctx, script, stdio, func(e event.Event) { last.Store(&e) })
-	result := event.Event{Type: event.Script, Body: script}
-	if failed := last.Load(); failed != nil && code != 0 && ctx.Err() == nil {
+	result := event.Event{Type: event.Script, Body: script, OK: code == 0 && ctx.Err() == nil}
+	if failed := last.Load(); failed != nil && !result.OK {
 		result = *failed
 	}
 	result.What = "check"

@@ -51,7 +51,7 @@ type trial struct {
 	known   bool   // the lab has decided it: not a process that died, or ^C
 	refuted string // the player's problem, if lab.wasm had none
 
-	warnings []string // about the setup
+	setup []string // its errors and warnings, as "LEVEL: FILE:LINE: …"
 }
 
 type checking struct {
@@ -349,10 +349,10 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 	warned := map[string]bool{}
 	for t := range done {
 		n++
-		for _, warning := range t.warnings {
-			if where, _, _ := strings.Cut(warning, ": "); !warned[where] {
+		for _, message := range t.setup {
+			if where := strings.SplitN(message, ": ", 3)[1]; !warned[where] {
 				warned[where] = true
-				fmt.Fprintf(c.progress, "warning: %s (add `|| true` if it may fail)\n", warning)
+				fmt.Fprintln(c.progress, message)
 			}
 		}
 		a := list[t.attempt].withSeed(t.seed)
@@ -393,10 +393,17 @@ func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
 		OnScript: trace.See,
 	})
 	var lost *play.Lost
-	t.known, t.warnings = ctx.Err() == nil && !errors.As(err, &lost), trace.Warnings()
+	t.known, t.setup = ctx.Err() == nil && !errors.As(err, &lost), nil
+	for _, text := range trace.Errors() {
+		t.setup = append(t.setup, "error: "+text)
+	}
+	for _, text := range trace.Warnings() {
+		t.setup = append(t.setup, "warning: "+text+" (add `|| true` if it may fail)")
+	}
 	switch {
 	case len(trace.Errors()) > 0:
-		t.problem = strings.Join(trace.Errors(), "; ")
+		where, _, _ := strings.Cut(trace.Errors()[0], ": ")
+		t.problem = "the setup has an error at " + where
 	case err != nil:
 		t.problem = err.Error()
 	default:

@@ -35,6 +35,9 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 		draft.Dir, draft.Title, draft.Lesson = dir, title, f.lesson
 		problems, err = verifier.Verify(cmd.Context(), draft)
 	}
+	if err == nil && len(problems) == 0 {
+		verifier.NoteUngraded(cmd.Context(), draft)
+	}
 	switch {
 	case cmd.Context().Err() != nil:
 		return errors.New("interrupted; nothing was written")
@@ -60,11 +63,13 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 	list("Notes:", draft.Notes)
 	list("Problems:", problems)
 	if len(problems) > 0 {
-		fmt.Fprintf(out, "\nThe exercise does not work yet. Edit it, then run quorumlab exercise check --draft %s\n", shellWord(dir))
+		fmt.Fprintf(out, "\nThe exercise does not work yet. Edit it, then run quorumlab exercise check --draft %s\n",
+			shellWord(dir))
 		return &failure{"the exercise does not work yet"}
 	}
 	fmt.Fprintf(out, "\nWith %s, the solution passes and doing nothing fails.\n"+
-		"Describe the situation in task.md, and review the goals. To try it, run\n  quorumlab play --exercises %s --exercise %s\n",
+		"Describe the situation in task.md, and review the goals. To try it, run\n"+
+		"  quorumlab play --exercises %s --exercise %s\n",
 		count(f.seeds, "seed"), shellWord(dir), filepath.Base(dir))
 	return nil
 }
@@ -72,7 +77,7 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 func (f *fromRun) draft(cmd *cobra.Command) (*authoring.Draft, *authoring.Verifier, error) {
 	rec, err := readRecording(f.file)
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, fmt.Errorf("--from: %w; save a run with \"Share this run\" or `quorumlab play --record`", err)
 	}
 	rec, err = authoring.Extended(*rec)
 	if err != nil {

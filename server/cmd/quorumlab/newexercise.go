@@ -83,6 +83,9 @@ func newExerciseCommand(source *labSource) *cobra.Command {
 				title = strings.ToUpper(id[:1]) + strings.ReplaceAll(id[1:], "-", " ")
 			}
 			if cmd.Flags().Changed("from") {
+				if incident || topology != "" {
+					return errors.New("--from cannot be used with --topology or --incident; the run defines the cluster")
+				}
 				return from.create(cmd, filepath.Clean(dir), title)
 			}
 			if cmd.Flags().Changed("seeds") || cmd.Flags().Changed("lesson") {
@@ -105,8 +108,6 @@ func newExerciseCommand(source *labSource) *cobra.Command {
 	cmd.Flags().StringVar(&from.lesson, "lesson", "failure-scenarios", "with --from, the `ID` of the lesson that shows it")
 	cmd.Flags().IntVar(&from.seeds, "seeds", 5, "with --from, the number of seeds to test it with")
 	cmd.MarkFlagsMutuallyExclusive("topology", "incident")
-	cmd.MarkFlagsMutuallyExclusive("from", "topology")
-	cmd.MarkFlagsMutuallyExclusive("from", "incident")
 	return cmd
 }
 

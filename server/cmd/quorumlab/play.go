@@ -239,7 +239,7 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 		return err
 	}
 	defer player.Close()
-	p.warn(append(p.trace.Errors(), p.trace.Warnings()...))
+	p.tell("warning:", append(p.trace.Errors(), p.trace.Warnings()...))
 	if err == nil {
 		err = p.imported.refusal
 	}
@@ -249,7 +249,7 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 			fmt.Fprintln(p.errs)
 			_ = (&grading{out: p.errs}).print(&graded{File: "Result", Verdict: player.Verdict()}) // fails only without a result
 			if p.trace.Exercise != nil {
-				p.warn(p.trace.Checks(player.Verdict()))
+				p.tell("note:", p.trace.Checks(player.Verdict()))
 			}
 			if p.explain != "" && player.Decided() {
 				fmt.Fprint(p.errs, "\n"+p.explain)
@@ -261,9 +261,9 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 	return errors.Join(p.finish(player, err), p.undelivered)
 }
 
-func (p *playing) warn(failures []string) {
+func (p *playing) tell(level string, failures []string) {
 	for _, text := range failures {
-		fmt.Fprintln(p.errs, "warning:", text)
+		fmt.Fprintln(p.errs, level, text)
 	}
 }
 

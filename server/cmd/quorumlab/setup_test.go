@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -15,23 +16,32 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 		want     []string
 	}{
 		{"start: |\n", "fault: lab disk m2 slwo 200ms\nstart: |\n  etcdclt put a 1\n  etcdctl member lsit\n", true, []string{
-			"yaml:8: fault: `lab disk m2 slwo 200ms` exited with status 2", "yaml:10: start: `etcdclt put a 1` exited with status 127",
+			"yaml:8: fault: `lab disk m2 slwo 200ms` exited with status 2: lab disk: ",
+			"yaml:10: start: `etcdclt put a 1` exited with status 127",
 			"yaml:11: start: `etcdctl member lsit` has an unknown subcommand",
 		}},
 		{start, start + "  echo )\n", true, []string{"yaml:10: start: sh: "}},
-		{start, "  false || [ a = b ] && :\n  if false; then :; fi; false &\n  for f in a b; do\n    cat $f\n  done\n" + start, false, []string{
-			"yaml:12: start: `cat $f` exited with status 1: cat: a: No such file",
-		}},
+		{start, "  false || [ a = b ] && :\n  if false; then :; fi; false &\n  for f in a b; do\n    cat $f\n  done\n" + start,
+			false, []string{
+				"yaml:12: start: `cat $f` exited with status 1: cat: a: No such file",
+			}},
 		{"check: expect", "check: |\n      echo fine\n      echo a | grep -q b\n      expect", true, []string{
 			"yaml:23: check: `grep -q b` exited with status 1 and printed nothing",
 		}},
-		{"start: |\n", "files: [{from: task.md, to: a}, {from: task.md, to: a/b}]\nstart: |\n", true, []string{"yaml:8: files: mkdir"}},
+		{"start: |\n", "files: [{from: task.md, to: a}, {from: task.md, to: a/b}]\nstart: |\n", true, []string{
+			"yaml:8: files: mkdir",
+		}},
+		{"check: expect", "check: exepct", true, []string{"yaml:21: check: ended at `exepct"}},
+		{"start: |\n", "fault: >\n  true\n\n  etcdctl put a 1 --leese 3\nstart: |\n", true, []string{
+			"yaml:11: fault: `etcdctl put a 1 --leese 3` exited with status 1: Error: unknown flag",
+		}},
 	} {
 		dir, edit := newExercise(t)
 		edit(test.old, test.now)
 		_, errs, err := quorumlab(t, "", withLab(t, "exercise", "check", "--seeds", "1", "--attempt", "solution", dir)...)
 		for _, want := range test.want {
-			if !strings.Contains(errs, want) || (err != nil) != test.fails || strings.Count(errs, ".yaml:") != len(test.want) {
+			located := regexp.MustCompile(`yaml:\d+: `).FindAllString(errs, -1)
+			if !strings.Contains(errs, want) || (err != nil) != test.fails || len(located) != len(test.want) {
 				t.Errorf("want %q, got %v:\n%s", want, err, errs)
 			}
 		}

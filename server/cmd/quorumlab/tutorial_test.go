@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"regexp"
 	"strings"
@@ -47,6 +48,10 @@ func TestTutorial_slow(t *testing.T) {
 	room, err := crowd.Prepare(ctx, "class")
 	must(err)
 	server := &crowd.Server{URL: listenUntilCleanup(t, commands[3][1])}
+	sandbox, err := http.Head(server.URL + regexp.MustCompile(`:8080(.*?)>`).FindStringSubmatch(string(page))[1])
+	if err != nil || sandbox.StatusCode != http.StatusOK {
+		t.Errorf("the link to the sandbox: %v, %v", sandbox, err)
+	}
 	must(room.Open(ctx, server, "our-outage"))
 	learner, err := room.Join(ctx, server, "Learner")
 	must(err)

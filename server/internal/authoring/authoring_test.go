@@ -42,9 +42,13 @@ func converted(t *testing.T, world recording.World, lines string, seeds ...uint6
 		return err.Error()
 	}
 	d.Dir, d.Title, d.Lesson = "x", "Outage: one", "health"
-	problems, err := Verifier{module, seeds, func(string) {}}.Verify(t.Context(), d)
+	v := Verifier{module, seeds, func(string) {}}
+	problems, err := v.Verify(t.Context(), d)
 	if err != nil {
 		t.Fatal(err)
+	}
+	if strings.Contains(lines, "ungraded") {
+		v.NoteUngraded(t.Context(), d)
 	}
 	text := strings.Join(d.Notes, "\n")
 	for _, name := range []string{"exercise.yaml", "task.md", "solution.sh"} {
@@ -79,6 +83,25 @@ func TestOutages_slow(t *testing.T) {
 			.`, []string{
 			"`lab kil leader` is left out", "It is now `lab kill m1`", "!watch", "!sleep 2", "m.fsync_ms <= 10", "problems: []",
 		}},
+		"a false start, and a test write": {three, []uint64{1}, `
+			lab loss m1 m3 30
+			etcdctl put order paid
+			lab kill m2
+			lab mark
+			lab start m2; lab loss m1 m3 0
+			etcdctl put ungraded 1
+			.`, []string{
+			"fault: |\n  lab kill m2\n", "packet_loss", "len(voters) >= 3", "also passes without `etcdctl put ungraded 1`",
+			"!without `lab start", "problems: []",
+		}},
+		"a setup for one seed": {recording.World{Members: 3}, []uint64{1, 2, 3}, `
+			lab until 'leader == m1' --timeout 1s
+			etcdctl put lock 1 --lease $(etcdctl lease grant 900 | cut -d' ' -f2)
+			lab mark
+			etcdctl lease revoke $(etcdctl lease list | tail -1)`, []string{"`lock` must not exist", "problems: [With seed "}},
+		"an expired certificate": {recording.World{Members: 1, TLS: &recording.TLS{Server: "server-expired"}}, []uint64{1}, `
+			lab mark
+			cd certs; cp server.crt server-expired.crt; cp server.key server-expired.key`, []string{"id: tls", "problems: []"}},
 		"a restore": {recording.World{Members: 1}, []uint64{1}, `
 			B=backup.db; etcdctl put order secret; etcdctl snapshot save $B
 			etcdctl put late 1
@@ -87,7 +110,7 @@ func TestOutages_slow(t *testing.T) {
 			etcdutl snapshot restore $B --name m1 --initial-cluster m1=$U --initial-advertise-peer-urls $U
 			lab start m1
 			.`, []string{
-			"fault: |\n  etcdctl del order\n", "delete:\n    - late", "!`late`", "`order` must be as it was", "problems: []",
+			"fault: |\n  etcdctl del order\n", "delete:\n    - late", "!`late` must", "`order` must be as it was", "problems: []",
 		}},
 		"editors and other machines": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
 			k cordon node01
@@ -103,12 +126,12 @@ func TestOutages_slow(t *testing.T) {
 			ssh node01
 			nano fix.sh
 			{"type":"save","saved":"systemctl start kubelet\n","close":true}
-			sh fix.sh
+			sh fix.sh; systemctl enable kubelet
 			exit
 			k uncordon node01
 			..`, []string{
 			"ssh node01 'systemctl stop kubelet'", "`kube-scheduler` must be running", "`kubelet` must be running on `node01`",
-			"`node01` must be `Ready`", "!allow", "problems: []",
+			"`node01` must be `Ready`", "!allow", "!is-enabled", "problems: []",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

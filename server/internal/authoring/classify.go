@@ -19,6 +19,7 @@ var (
 		`etcdctl( -\S+)* (get|watch|endpoint|member list|alarm list))( |$)`)
 	// editsObject tells the author's updates from those of controllers, which events do not.
 	editsObject = regexp.MustCompile(`\bkubectl( -n \S+| -\S+)* (cordon|drain|taint|scale|edit|patch|set|replace)\b`)
+	waits       = regexp.MustCompile(`^(sleep|lab (wait|until|alerts|metrics))\b`)
 	pause       = regexp.MustCompile(`^(sleep|lab wait) \d+[smh]?(\d+s)?$`)
 	role        = regexp.MustCompile(`\b(leader|followers?)\b`)
 	// generatedName matches the IDs of members, leases and containers, and the names of a Deployment's Pods.

@@ -31,6 +31,7 @@ type Draft struct {
 	world                  recording.World
 	history                *history
 	start, fault, solution []action
+	states                 proposer
 	goals                  []goal
 	allow                  grader.Allow
 }
@@ -69,15 +70,28 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 		return nil, errors.New("the run has no repair after its last `lab mark`; repair the cluster, and save the run again")
 	}
 	setup = d.fit(setup)
-	// The default rules protect what existed before the first destructive command.
+	// The default rules protect what existed before the first destructive command that follows the data.
+	end := r.stateAt(forever)
+	prepared, unprotected := r.lastPreparation(h.markMicros, end)
 	first, baselineMicros := len(setup), h.markMicros
-	at := slices.IndexFunc(setup, func(a action) bool { return a.breaks || editsObject.MatchString(a.text) })
+	at := slices.IndexFunc(setup, func(a action) bool {
+		return (a.breaks || editsObject.MatchString(a.text)) && a.ended >= prepared
+	})
 	if at >= 0 {
 		first, baselineMicros = at, setup[at].began
 	}
+	if unprotected > 0 || baselineMicros < prepared {
+		d.note("`fault` writes keys, which the default rules do not protect. Move those writes to `start` if they matter.")
+	}
 	d.start, d.fault = setup[:first], setup[first:]
-	p := proposer{r.stateAt(baselineMicros), r.stateAt(h.markMicros), r.stateAt(forever)}
-	d.goals = p.goals(world)
+	if first > 0 { // followers must learn that the last write is committed
+		d.start[first-1].wait = max(d.start[first-1].wait, 1)
+	}
+	d.states = proposer{r.stateAt(baselineMicros), r.stateAt(h.markMicros), end}
+	d.goals = append(d.states.goals(world), d.checkGoals()...)
+	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
+		d.note("The repair signs in to etcd. Give learners the user and password in task.md.")
+	}
 	return d, nil
 }
 
@@ -119,7 +133,7 @@ func (d *Draft) fit(typed []action) (setup []action) {
 		excess += a.seconds() + a.wait
 	}
 	if excess > 0 && len(setup) > 0 {
-		d.note("A setup may take two minutes, so its pauses are shorter than in the run.")
+		d.note("A setup may take at most two minutes, so its pauses are shorter than in the run.")
 	}
 	for ; excess > 0 && len(setup) > 0; excess-- {
 		longest := slices.Index(setup, slices.MaxFunc(setup, func(a, b action) int { return a.wait - b.wait }))

@@ -46,8 +46,10 @@ type allowField struct {
 }
 
 type stepField struct {
-	ID, Title, Until, Hold string
-	Final                  bool
+	ID, Title    string
+	Until, Check string `yaml:",omitempty"`
+	Hold         string
+	Final        bool
 }
 
 func clusterOf(w recording.World) clusterField {
@@ -87,7 +89,7 @@ func unless[T comparable](value, usual T) (none T) {
 func (d *Draft) steps() (steps []stepField) {
 	goals := d.goals
 	if len(goals) == 0 {
-		goals = []goal{{"repaired", "Repair the cluster", []clause{{until: `unmet("this step has no condition yet")`}}}}
+		goals = []goal{{"repaired", "Repair the cluster", []clause{{until: `unmet("this step has no condition yet")`}}, ""}}
 	}
 	for _, g := range goals {
 		var clauses []string
@@ -95,7 +97,7 @@ func (d *Draft) steps() (steps []stepField) {
 			clauses = append(clauses, c.until)
 		}
 		// The hold keeps a process in a crash loop from passing.
-		steps = append(steps, stepField{g.id, g.title, strings.Join(clauses, " and\n"), "5s", true})
+		steps = append(steps, stepField{g.id, g.title, strings.Join(clauses, " and\n"), g.check, "5s", true})
 	}
 	return steps
 }

@@ -3,9 +3,7 @@ package authoring
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
@@ -17,18 +15,25 @@ const (
 	compactionKey = "compact_rev_key" // written by the API server
 	// maxKeys is how many keys a task names. The default rules protect the others that existed before the fault.
 	maxKeys = 5
+
+	dataTitle = "Put the data in the required state"
 )
 
 // state is a cluster at one instant of a run.
 type state struct {
-	model   condition.Model
-	keys    map[string]event.Op
-	deleted map[string]bool        // by a request, unlike the keys that a restore lost
-	latest  map[string]event.Event // about each machine, process and object
+	model    condition.Model
+	revision int64
+	revoked  map[string]bool // leases, unlike those that expired
+	keys     map[string]event.Op
+	deleted  map[string]bool        // by a request, unlike the keys that a restore lost
+	latest   map[string]event.Event // about each machine, process and object
 }
 
 func (r *Run) stateAt(micros int64) *state {
-	s := &state{keys: map[string]event.Op{}, deleted: map[string]bool{}, latest: map[string]event.Event{}}
+	s := &state{
+		keys: map[string]event.Op{}, latest: map[string]event.Event{},
+		deleted: map[string]bool{}, revoked: map[string]bool{},
+	}
 	r.each(micros, func(e *event.Event) {
 		s.model.Observe(e)
 		switch e.Type {
@@ -36,7 +41,10 @@ func (r *Run) stateAt(micros int64) *state {
 			s.latest[fmt.Sprintln(e.Type, e.Member, e.What)] = *e
 		case event.Object:
 			s.latest[fmt.Sprintln(e.Type, e.What, e.Key)] = *e
+		case event.Lease:
+			s.revoked[e.Text] = e.What == "revoked"
 		case event.KV:
+			s.revision = e.Rev
 			if e.What == "state" && e.First == 0 {
 				clear(s.keys)
 			}
@@ -67,6 +75,7 @@ type clause struct{ until, task string }
 type goal struct {
 	id, title string
 	clauses   []clause
+	check     string // a script, in place of the conditions of the clauses
 }
 
 // proposer finds goals. They describe outcomes and name no member, because the seed decides which one leads.
@@ -78,13 +87,18 @@ func (p *proposer) goals(world recording.World) []goal {
 	if len(p.repaired(health)) > 0 {
 		etcd.clauses, health = health, nil // all of them, or removing a broken member would be a repair
 	}
-	goals := slices.DeleteFunc([]goal{
-		{"infrastructure", "Repair the infrastructure", p.repaired(p.infrastructure())},
+	data, created := p.data(world)
+	goals := []goal{
+		{id: "infrastructure", title: "Repair the infrastructure", clauses: p.repaired(p.infrastructure())},
 		etcd,
-		{"data", "Put the data in the required state", p.data(world)},
-		{"services", "Bring the services back", p.repaired(p.services())},
-		{"workloads", "Get the nodes and workloads ready", p.repaired(p.workloads())},
-	}, func(g goal) bool { return len(g.clauses) == 0 })
+		{id: "data", title: dataTitle, clauses: data},
+		{id: "services", title: "Bring the services back", clauses: p.repaired(p.services())},
+		{id: "workloads", title: "Get the nodes and workloads ready", clauses: p.repaired(p.workloads())},
+	}
+	goals = slices.DeleteFunc(goals, func(g goal) bool { return len(g.clauses) == 0 })
+	if len(goals) == 0 && len(created) > 0 { // next to another repair, a new key is probably a test of it
+		goals = []goal{{id: "data", title: dataTitle, clauses: created}}
+	}
 	if last := len(goals) - 1; last >= 0 {
 		goals[last].clauses = append(goals[last].clauses, health...)
 	}
@@ -115,14 +129,26 @@ func (p *proposer) health() []clause {
 		return nil
 	}
 	all := []clause{{"leader", "etcd must have a leader."}}
+	const healthy = "all([m.healthy for m in members])"
 	for n := 1; n <= recording.MaxMembers; n++ {
-		all = append(all, clause{fmt.Sprint("len(voters) == ", n), fmt.Sprintf("The number of voting members must be %d.", n)})
+		size := clause{fmt.Sprint("len(voters) == ", n), fmt.Sprintf("The number of voting members must be %d.", n)}
+		if !p.end.holds(size.until) {
+			continue
+		}
+		if !p.mark.holds(healthy) { // a repair may save more members than the author's did
+			size = clause{fmt.Sprint("len(voters) >= ", n), fmt.Sprintf("etcd must have %d or more voting members.", n)}
+		}
+		all = append(all, size)
 	}
-	all = append(all, clause{"all([m.healthy for m in members])", "Every member must be healthy."})
+	all = append(all, clause{healthy, "Every member must be healthy."})
 	for n := recording.MaxMembers; n > 0 && !p.end.holds(all[len(all)-1].until); n-- {
 		all = append(all, clause{
-			fmt.Sprint("count([m.healthy for m in members]) >= ", n), fmt.Sprintf("At least %d of the members must be healthy.", n),
+			fmt.Sprint("count([m.healthy for m in members]) >= ", n),
+			fmt.Sprintf("At least %d of the members must be healthy.", n),
 		})
+	}
+	if p.mark.holds("alarms") && p.end.holds(fmt.Sprint("compacted >= ", p.mark.revision)) {
+		all = append(all, clause{"compacted >= first.revision", "The history of the keys must be discarded."})
 	}
 	if p.mark.holds("leader") {
 		all = append(all, p.repaired([]clause{{
@@ -139,6 +165,7 @@ func (p *proposer) health() []clause {
 func (p *proposer) infrastructure() []clause {
 	all := []clause{
 		{"cut_links == 0", "No link between members may be cut."},
+		{"all([packet_loss(a, b) == 0 for a in members for b in members])", "No link may lose packets."},
 		{"all([m.peer_port and m.client_port for m in members])", "Peers and clients must be able to reach every member."},
 		{"not any([m.full or m.corrupt for m in members])", "No member's disk may be full or damaged."},
 	}
@@ -168,7 +195,8 @@ func (p *proposer) services() []clause {
 	for _, e := range p.end.all(event.Process) {
 		if e.What != "etcd" && p.mark.holds(fmt.Sprintf("machine(%q).on", e.Member)) {
 			all = append(all, clause{
-				fmt.Sprintf("process(%q, %q).up", e.Member, e.What), fmt.Sprintf("`%s` must be running on `%s`.", e.What, e.Member),
+				fmt.Sprintf("process(%q, %q).up", e.Member, e.What),
+				fmt.Sprintf("`%s` must be running on `%s`.", e.What, e.Member),
 			})
 		}
 	}
@@ -189,48 +217,4 @@ func (p *proposer) workloads() (all []clause) {
 		}
 	}
 	return all
-}
-
-var (
-	// quotable text reads the same in a condition and between backticks.
-	quotable = regexp.MustCompile("^[^\\pC`\\x{fffd}]{1,100}$")
-	// declaredObject is the key of an object that people create, and that no other goal covers.
-	declaredObject = regexp.MustCompile(`^/registry/(namespaces|secrets|configmaps|services/specs|persistentvolumeclaims)/`)
-)
-
-// data compares the keys. It does not reveal a value that must be recovered, because the default rules check that.
-func (p *proposer) data(world recording.World) []clause {
-	var recovered, written []clause
-	keys := maps.Clone(p.mark.keys)
-	maps.Copy(keys, p.end.keys)
-	for _, key := range slices.Sorted(maps.Keys(keys)) {
-		old, had := p.mark.keys[key]
-		now, has := p.end.keys[key]
-		managed := world.HasComputers() && (strings.HasPrefix(key, registry) || key == compactionKey)
-		if had == has && old.Value == now.Value || keys[key].Lease != "" || !quotable.MatchString(key) ||
-			managed && (had || !declaredObject.MatchString(key)) {
-			continue
-		}
-		ask := func(test, must string) clause {
-			return clause{fmt.Sprintf("committed(%q) %s", key, test), fmt.Sprintf("The key `%s` must %s.", key, must)}
-		}
-		changed := "!= None"
-		if had {
-			changed = fmt.Sprintf("not in (None, was(%q))", key)
-		}
-		switch first := p.baseline.keys[key]; {
-		case !has && !p.end.deleted[key]:
-		case !has:
-			written = append(written, ask("== None", "not exist"))
-		case first.Create == now.Create && first.Value == now.Value:
-			recovered = append(recovered, ask(changed, "be as it was before the failure"))
-		case !managed && quotable.MatchString(now.Value):
-			written = append(written, ask(fmt.Sprintf("== %q", now.Value), "have the value `"+now.Value+"`"))
-		case had:
-			written = append(written, ask(changed, "have a new value"))
-		default:
-			written = append(written, ask(changed, "exist"))
-		}
-	}
-	return append(recovered[:min(len(recovered), maxKeys)], written[:min(len(written), maxKeys)]...)
 }

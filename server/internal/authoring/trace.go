@@ -23,9 +23,10 @@ var usageError = regexp.MustCompile(
 type Trace struct {
 	Exercise *exercises.Exercise
 
-	setup   []failure               // one per line
-	checks  map[string]*event.Event // the latest run of each script
-	changed []event.Event           // the latest violations of the rule about data
+	setup         []failure               // one per line
+	checks        map[string]*event.Event // the latest run of each script
+	passedAtFirst map[string]bool
+	changed       []event.Event // the latest violations of the rule about data
 }
 
 type failure struct {
@@ -38,9 +39,13 @@ func (t *Trace) See(e *event.Event) {
 	switch e.What {
 	case "check":
 		if t.checks == nil {
-			t.checks = map[string]*event.Event{}
+			t.checks, t.passedAtFirst = map[string]*event.Event{}, map[string]bool{}
 		}
-		t.checks[strings.TrimPrefix(e.Body, "set -e; ")] = e
+		script := strings.TrimPrefix(e.Body, "set -e; ")
+		if t.checks[script] == nil {
+			t.passedAtFirst[script] = e.OK
+		}
+		t.checks[script] = e
 	case "allow":
 		if len(t.changed) > 0 && t.changed[0].T != e.T {
 			t.changed = nil
@@ -72,8 +77,7 @@ func (t *Trace) failures(mistyped bool) (all []string) {
 	return all
 }
 
-// Checks describes the command that ended the check of each step that has not passed. It leaves out the checks that gave
-// their own reason, with expect or fail.
+// Checks describes the command that ended the check of each step that has not passed.
 func (t *Trace) Checks(v *judge.Verdict) (all []string) {
 	for i, step := range v.Steps {
 		e := t.checks[t.Exercise.Spec.Steps[i].Script]
@@ -85,8 +89,17 @@ func (t *Trace) Checks(v *judge.Verdict) (all []string) {
 }
 
 func describe(e *event.Event) string {
-	output := strings.Join(strings.Fields(e.Text), " ")
+	lines := strings.Split(strings.TrimSpace(e.Text), "\n")
+	output := lines[len(lines)-1]
+	if at := slices.IndexFunc(lines, usageError.MatchString); at >= 0 { // the reason comes before the usage text
+		if strings.HasPrefix(strings.ToLower(lines[at]), "usage:") {
+			at = 0
+		}
+		output = lines[at]
+	}
 	switch {
+	case e.State == "stopped":
+		return readable.Text(fmt.Sprintf("ended at `%s`", e.Value))
 	case e.Value == "":
 		return readable.Text(output)
 	case e.Code == 0:

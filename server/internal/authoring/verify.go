@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"path"
 	"runtime"
 	"slices"
@@ -19,6 +18,13 @@ import (
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
+
+const noGoal = "No goal was found: the repair changed no machine, link, disk, member, alarm, key, service or workload " +
+	"in a way that the lab recognizes. Write the step's `until` or `check` yourself. If the failure had not appeared " +
+	"at the mark, record the run again."
+
+// maxOmissions bounds the runs that look for commands that no goal needs.
+const maxOmissions = 12
 
 // Verifier runs a draft with several seeds.
 type Verifier struct {
@@ -41,10 +47,12 @@ type trial struct {
 // draft where the run shows how: it allows the changes that the repair makes, and replaces roles with members.
 func (v Verifier) Verify(ctx context.Context, d *Draft) (problems []string, err error) {
 	if len(d.goals) == 0 {
-		return []string{"No goal was found: nothing that the lab compares was false at the mark and true at the end. " +
-			"Write the step's `until` or `check` yourself, or record again and mark once the failure is visible."}, nil
+		return []string{noGoal}, nil
 	}
 	solved, err := v.try(ctx, d, true)
+	if err == nil && d.dropUnrepaired(&solved[0].trace) {
+		return v.Verify(ctx, d)
+	}
 	if err == nil && solved[0].broke && d.allowChanges(&solved[0].trace) {
 		solved, err = v.try(ctx, d, true)
 	}
@@ -126,7 +134,45 @@ func (v Verifier) try(ctx context.Context, d *Draft, solve bool) ([]trial, error
 		})
 		v.Progress(fmt.Sprintf("Running %s with seed %d", what, seed))
 	}
-	return trials, cmp.Or(group.Wait(), ctx.Err())
+	err = cmp.Or(group.Wait(), ctx.Err())
+	for i := 1; i < len(trials) && solve; i++ {
+		trials[i].compareSetup(&trials[0])
+	}
+	return trials, err
+}
+
+// compareSetup makes it a problem if a setup command works only with the seed of the run. Learners would get
+// different exercises.
+func (t *trial) compareSetup(recorded *trial) {
+	for _, f := range t.trace.setup {
+		if !slices.ContainsFunc(recorded.trace.setup, func(other failure) bool { return other.where == f.where }) {
+			text := f.where + ": " + f.text
+			t.problems = append(t.problems, text)
+			t.warnings = slices.DeleteFunc(t.warnings, func(warning string) bool { return warning == text })
+		}
+	}
+}
+
+// NoteUngraded leaves out one command of a verified solution at a time, and notes those without which it passes.
+func (v Verifier) NoteUngraded(ctx context.Context, d *Draft) {
+	tried := 0
+	for i, a := range d.solution {
+		if a.onlyReads() || a.code != 0 || waits.MatchString(a.simple()) || len(a.definitions()) > 0 || ctx.Err() != nil {
+			continue
+		}
+		if tried++; tried > maxOmissions {
+			d.note("The repair is long. To find the other commands that no goal needs, run `quorumlab exercise probe`.")
+			return
+		}
+		v.Progress(fmt.Sprint("Running the solution without ", a.command))
+		without := *d
+		without.solution = slices.Clone(d.solution)
+		without.solution[i].command = &command{text: "true"}
+		e, err := without.load()
+		if err == nil && v.play(ctx, &without, e, v.Seeds[0], true, new(trial)) == nil {
+			d.note("The exercise also passes without %s. If that command matters, add a step for its effect.", a.command)
+		}
+	}
 }
 
 func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, seed uint64, solve bool, t *trial) error {
@@ -150,7 +196,7 @@ func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, see
 			t.broke = strings.HasPrefix(step.Seen, grader.RuleBroken)
 			return fmt.Errorf("the solution stops at step %s: %s", step.ID, step.Reason())
 		} else if passed && !solve {
-			return fmt.Errorf("step %s passes without any input, because the cluster recovers by itself", step.ID)
+			return fmt.Errorf("step %s passes without any input, because the cluster recovers automatically", step.ID)
 		}
 	}
 	return nil
@@ -166,71 +212,4 @@ func (d *Draft) newFailure(e *exercises.Exercise, c play.Command) []string {
 	output := strings.Split(strings.TrimSpace(c.Stderr), "\n")
 	return []string{fmt.Sprintf("%s:%d: %s fails: %s", path.Join(e.Dir, "solution.sh"), strings.Count(before, "\n")+1,
 		&command{text: c.Cmd}, readable.Text(output[len(output)-1]))}
-}
-
-// allowChanges exempts from the default rules what the author's own repair did not keep.
-func (d *Draft) allowChanges(t *Trace) bool {
-	var changed, deleted []string
-	for _, e := range t.changed {
-		if e.OK {
-			changed = append(changed, e.Key)
-		} else {
-			deleted = append(deleted, e.Key)
-		}
-	}
-	d.allow.Change, d.allow.Delete = patterns(changed), patterns(deleted)
-	if len(t.changed) > 0 {
-		d.note("Your run changes or loses %s, so `allow` lets learners do the same.",
-			readable.Text(strings.Join(slices.Concat(d.allow.Change, d.allow.Delete), ", ")))
-	}
-	return len(t.changed) > 0
-}
-
-// patterns replaces many names that differ only in their last part, or in a final number, with one pattern.
-func patterns(names []string) (all []string) {
-	groups := map[string][]string{}
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
-		prefix := strings.TrimRight(name, "0123456789")
-		if slash := strings.LastIndexByte(name, '/'); slash > 0 {
-			prefix = name[:slash+1]
-		}
-		groups[prefix] = append(groups[prefix], name)
-	}
-	for _, prefix := range slices.Sorted(maps.Keys(groups)) {
-		if len(groups[prefix]) > maxKeys {
-			groups[prefix] = []string{prefix + "*"}
-		}
-		all = append(all, groups[prefix]...)
-	}
-	return all
-}
-
-// withoutRoles returns a copy whose setup names the members that had each role in the run, or nil if it uses no role.
-func (d *Draft) withoutRoles() *Draft {
-	pinned := *d
-	pinned.fault, pinned.Notes = slices.Clone(d.fault), slices.Clone(d.Notes)
-	for i, a := range pinned.fault {
-		if text := a.withMembers(); text != a.text {
-			c := *a.command
-			c.text, pinned.fault[i].command = text, &c
-			pinned.note("%s depends on the seed, and the repair does not work for every member. It is now %s.", a.command, &c)
-		}
-	}
-	if len(pinned.Notes) == len(d.Notes) {
-		return nil
-	}
-	return &pinned
-}
-
-// copiedNames names the generated IDs that the author copied from a command's output.
-func (d *Draft) copiedNames() (found []string) {
-	for _, a := range slices.Concat(d.start, d.fault, d.solution) {
-		for _, name := range generatedName.FindAllString(a.text, -1) {
-			printed := func(c *command) bool { return c.began < a.began && strings.Contains(c.output, name) }
-			if slices.ContainsFunc(d.history.all, printed) {
-				found = append(found, fmt.Sprintf("%s in %s may depend on the seed. Look it up with $(…).", name, a.command))
-			}
-		}
-	}
-	return found
 }

@@ -549,7 +549,7 @@ export interface MarkEvent extends Base<"mark"> {
 /** What failed in an exercise's own scripts. Only a traced exercise has these. */
 export interface ScriptEvent extends Base<"script"> {
   readonly what: "start" | "fault" | "distraction" | "files" | "check" | "allow";
-  readonly state?: "failed" | "misused";
+  readonly state?: "failed" | "misused" | "stopped";
   readonly body?: string;
   readonly n?: number;
   readonly value?: string;

@@ -1,0 +1,83 @@
+package authoring
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"quorumlab/internal/readable"
+)
+
+// allowChanges exempts from the default rules what the author's own repair did not keep.
+func (d *Draft) allowChanges(t *Trace) bool {
+	var changed, deleted []string
+	for _, e := range t.changed {
+		if !strings.HasPrefix(e.Key, registry) && d.states.end.survives(d.states.baseline.keys[e.Key]) {
+			continue // the draft lost it, and the run did not
+		}
+		if e.OK {
+			changed = append(changed, e.Key)
+		} else {
+			deleted = append(deleted, e.Key)
+		}
+	}
+	d.allow.Change, d.allow.Delete = patterns(changed), patterns(deleted)
+	note := func(verb string, names []string) {
+		if len(names) > 0 {
+			d.note("Your run %s `%s`, so `allow` lets learners do the same.", verb, readable.Text(strings.Join(names, "`, `")))
+		}
+	}
+	note("changes", d.allow.Change)
+	note("deletes or re-creates", d.allow.Delete)
+	return len(changed)+len(deleted) > 0
+}
+
+// patterns replaces many names that differ only in their last part, or in a final number, with one pattern.
+func patterns(names []string) (all []string) {
+	groups := map[string][]string{}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
+		prefix := strings.TrimRight(name, "0123456789")
+		if slash := strings.LastIndexByte(name, '/'); slash > 0 {
+			prefix = name[:slash+1]
+		}
+		groups[prefix] = append(groups[prefix], name)
+	}
+	for _, prefix := range slices.Sorted(maps.Keys(groups)) {
+		if len(groups[prefix]) > maxKeys {
+			groups[prefix] = []string{prefix + "*"}
+		}
+		all = append(all, groups[prefix]...)
+	}
+	return all
+}
+
+// withoutRoles returns a copy whose setup names the members that had each role in the run, or nil if it uses no role.
+func (d *Draft) withoutRoles() *Draft {
+	pinned := *d
+	pinned.fault, pinned.Notes = slices.Clone(d.fault), slices.Clone(d.Notes)
+	for i, a := range pinned.fault {
+		if text := a.withMembers(); text != a.text {
+			c := *a.command
+			c.text, pinned.fault[i].command = text, &c
+			pinned.note("%s depends on the seed, and the repair does not work for every member. It is now %s.", a.command, &c)
+		}
+	}
+	if len(pinned.Notes) == len(d.Notes) {
+		return nil
+	}
+	return &pinned
+}
+
+// copiedNames names the generated IDs that the author copied from a command's output.
+func (d *Draft) copiedNames() (found []string) {
+	for _, a := range slices.Concat(d.start, d.fault, d.solution) {
+		for _, name := range generatedName.FindAllString(a.text, -1) {
+			printed := func(c *command) bool { return c.began < a.began && strings.Contains(c.output, name) }
+			if slices.ContainsFunc(d.history.all, printed) {
+				found = append(found, fmt.Sprintf("%s in %s may depend on the seed. Look it up with $(…).", name, a.command))
+			}
+		}
+	}
+	return found
+}

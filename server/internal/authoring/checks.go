@@ -1,0 +1,55 @@
+package authoring
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+)
+
+var (
+	enablesUnit = regexp.MustCompile(`(?:ssh (?:root@)?([\w.-]+) .*?)?systemctl (?:--now )?enable (?:--now )?(\w[\w.@-]*)`)
+	grantsRole  = regexp.MustCompile(`\buser grant-role (\w[\w.-]*) (\w[\w.-]*)`)
+	touchesTLS  = regexp.MustCompile(`cert|\.crt`)
+)
+
+const handshakes = `urls=$(etcdctl member list | cut -d, -f5)
+for url in $urls; do
+  etcdctl --endpoints $url --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key endpoint status ||
+    fail "A client cannot connect to $url over TLS"
+done`
+
+// checkGoals returns the goals that events cannot show. The repair's commands suggest them, and only a run of the draft
+// can tell whether they were false at the mark and true at the end.
+func (d *Draft) checkGoals() (goals []goal) {
+	add := func(id, title, task, check string) {
+		if !slices.ContainsFunc(goals, func(g goal) bool { return g.check == check }) {
+			goals = append(goals, goal{fmt.Sprint(id, "-", len(goals)+1), title, []clause{{task: task}}, check})
+		}
+	}
+	for _, a := range d.solution {
+		for _, m := range enablesUnit.FindAllStringSubmatch(a.text, -1) {
+			host := cmp.Or(m[1], a.at.host)
+			add("enabled", "Make the repair survive a reboot", fmt.Sprintf("`%s` must start when `%s` boots.", m[2], host),
+				fmt.Sprintf(`ssh %s systemctl is-enabled %s || fail "%[2]s does not start when %[1]s boots"`, host, m[2]))
+		}
+		for _, m := range grantsRole.FindAllStringSubmatch(a.text, -1) {
+			add("access", "Restore access to etcd", fmt.Sprintf("The user `%s` must have the role `%s`.", m[1], m[2]),
+				fmt.Sprintf(`etcdctl user get %s | grep -E '^Roles:.* %s( |$)' || fail "%[1]s lacks a role"`, m[1], m[2]))
+		}
+		if d.world.TLS != nil && !d.world.HasComputers() && !a.onlyReads() && touchesTLS.MatchString(a.text) {
+			add("tls", "Let clients connect", "A client must be able to use every member with `certs/client.crt`.", handshakes)
+		}
+	}
+	return goals
+}
+
+// dropUnrepaired removes the checks that a run of the solution did not turn from failing to passing.
+func (d *Draft) dropUnrepaired(t *Trace) (dropped bool) {
+	before := len(d.goals)
+	d.goals = slices.DeleteFunc(d.goals, func(g goal) bool {
+		last := t.checks[g.check]
+		return g.check != "" && last != nil && (t.passedAtFirst[g.check] || !last.OK)
+	})
+	return len(d.goals) < before
+}
