@@ -14,9 +14,12 @@ import (
 func (p *Page) Warnings(file string) Problems {
 	problems := p.ImageWarnings(file)
 	for _, block := range p.Code {
+		if block.Lang == "text" && strings.Contains(block.Text, "\n## ") {
+			problems = append(problems, Problem{file, block.Line - 1, "this block contains a heading; is its closing ``` missing?"})
+		}
 		if block.Lang != "sh" && isShell(block.Lang) {
-			problems = append(problems, Problem{file, block.Line - 1, "a `" + block.Lang + "` block has no Run button " +
-				"and is not tested, because only `sh` runs; use `sh` without prompts, `sh norun`, or `text` for output"})
+			problems = append(problems, Problem{file, block.Line - 1, "a `" + block.Lang + "` block has no Run button, " +
+				"because only `sh` runs; use `sh` without prompts, `sh norun`, or `text` for output"})
 		}
 	}
 	for _, line := range p.unparsedHeadings {

@@ -7,16 +7,17 @@ import (
 
 func TestWarnings(t *testing.T) {
 	for first, want := range map[string]string{
-		"```bash":         "x.md:3: a `bash` block has no Run button",
-		"```console":      "only `sh` runs",
-		"```shell":        "only `sh` runs",
-		"```SH":           "only `sh` runs",
-		"##Sources":       "x.md:3: this heading is shown as text",
-		"##\u00a0Sources": "x.md:3: this heading is shown as text",
-		"```sh":           "",
-		"```sh norun":     "",
-		"```yaml":         "",
-		"```\n##comment":  "",
+		"```bash":              "x.md:3: a `bash` block has no Run button",
+		"```console":           "only `sh` runs",
+		"```shell":             "only `sh` runs",
+		"```SH":                "only `sh` runs",
+		"##Sources":            "x.md:3: this heading is shown as text",
+		"##\u00a0Sources":      "x.md:3: this heading is shown as text",
+		"```text\nOK\n## Next": "x.md:3: this block contains a heading",
+		"```sh":                "",
+		"```sh norun":          "",
+		"```yaml":              "",
+		"```\n##comment":       "",
 	} {
 		page, err := Markdown("x.md", []byte("Text.\n\n"+first+"\nls\n"))
 		if err != nil {

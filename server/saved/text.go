@@ -96,6 +96,8 @@ func explain(text []byte, at int) *Error {
 		e.Cause = "this is not a text file: it contains a NUL byte"
 	case len(text)-at < utf8.UTFMax && !utf8.FullRune(text[at:]):
 		e.Cause = "the file is truncated in the middle of a character, or is not saved as UTF-8"
+	case at == 0 || text[at-1] == '\n':
+		e.Cause = "the first character is not valid UTF-8 (it may be Windows-1252); save the file as UTF-8"
 	default:
 		e.Cause = fmt.Sprintf("the character after %q is not valid UTF-8 (it may be Windows-1252); save the file as UTF-8",
 			tail(text[:at]))

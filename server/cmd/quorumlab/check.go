@@ -118,6 +118,7 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 			if err != nil {
 				return err
 			}
+			warnOfTasks(cmd.ErrOrStderr(), all)
 			if err := untested(all); err != nil && !draft {
 				return fmt.Errorf("%w\nTo run the attempts that exist, add --draft", err)
 			}

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"path"
 	"path/filepath"
@@ -74,4 +75,20 @@ func lessonIDs(lessons fs.FS) (ids []string) {
 		ids = append(ids, path.Dir(file))
 	}
 	return ids
+}
+
+// warnOfTasks reports what a site would say about the tasks. It fails nothing, because `play` needs no site.
+func warnOfTasks(out io.Writer, all []*exercises.Exercise) {
+	for _, e := range all {
+		if e.Kind == exercises.Incident { // most of its task is built in
+			continue
+		}
+		file := filepath.Join(e.Dir, "task.md")
+		page, err := content.Markdown(file, []byte(e.Task))
+		if err != nil {
+			fmt.Fprintln(out, "warning: serve and site will refuse this task:", err)
+		} else {
+			warn(out, page.Warnings(file))
+		}
+	}
 }

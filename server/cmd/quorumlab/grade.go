@@ -140,7 +140,8 @@ func (g *grading) print(r *graded) error {
 	if v == nil {
 		hint := ""
 		if r.Code == verdict.CodeUnknownExercise {
-			hint = "  For your own exercises, pass their directory with --exercises.\n"
+			hint = "  For your own exercises, pass their directory with --exercises.\n" +
+				"  If you have edited one since the run, pass the earlier version, or use the server that served it.\n"
 		}
 		_, err := fmt.Fprintf(g.out, "%s: not graded (%s)\n  %s\n%s", r.File, r.Code, r.Error, hint)
 		return err

@@ -25,6 +25,7 @@ type lessonChecking struct {
 	jobs   int
 	links  bool
 	out    io.Writer
+	errs   io.Writer
 }
 
 func lessonCommand(source *labSource) *cobra.Command {
@@ -66,7 +67,7 @@ built-in lessons.`,
 			if err != nil {
 				return err
 			}
-			c.out = cmd.OutOrStdout()
+			c.out, c.errs = cmd.OutOrStdout(), cmd.ErrOrStderr()
 			if c.links {
 				return c.listLinks(lessons)
 			}
@@ -110,6 +111,9 @@ const ownFolder = "lessons"
 // loadLessons reads a lesson, a folder of lessons, or an instructor's folder,
 // which has one of that name.
 func loadLessons(folder string) ([]*content.Lesson, error) {
+	if filepath.Base(folder) == "lesson.md" {
+		folder = filepath.Dir(folder)
+	}
 	absolute, err := filepath.Abs(folder)
 	if err != nil {
 		return nil, err
@@ -169,6 +173,9 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 			count(blocks, "block"), count(shown, "output"), count(c.seeds, "seed"), outcome(problems))
 		for _, problem := range problems {
 			fmt.Fprintln(c.out, problem)
+		}
+		if !l.Own && len(form[l.File]) > 0 {
+			fmt.Fprintln(c.errs, "note: in COURSE/lessons/NAME, the style of the built-in lessons is only advice")
 		}
 		warn(c.out, l.Warnings(l.File))
 		for _, problem := range advice {

@@ -146,7 +146,7 @@ func brandWarnings(dir string) (warnings content.Problems) {
 		for _, entry := range entries {
 			file, name := filepath.Join(at, entry.Name()), strings.ToLower(entry.Name())
 			if file != right && (strings.HasPrefix(name, "site.yaml") || strings.HasPrefix(name, "site.yml")) {
-				warnings = append(warnings, content.Problem{File: file, Line: 1, Text: "ignored: the name and logo belong in " + right})
+				warnings = append(warnings, content.Problem{File: file, Line: 1, Text: "ignored: the name, logo and lessons belong in " + right})
 			}
 		}
 	}

@@ -60,7 +60,12 @@ func TestADraftWithFilesCanBePlayed(t *testing.T) {
 	if err != nil || !strings.HasSuffix(out, "\non server-2\n600\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
-	_, _, err = quorumlab(t, "", "exercise", "check", dir)
+	task, _ := os.ReadFile(filepath.Join(dir, "task.md"))
+	_ = os.WriteFile(filepath.Join(dir, "task.md"), append([]byte("```bash\nls\n```\n"), task...), 0o600)
+	_, errs, err := quorumlab(t, "", "exercise", "check", dir)
+	if !strings.Contains(errs, "task.md:1: a `bash` block") {
+		t.Errorf("no warning about the task: %s", errs)
+	}
 	if err == nil || !strings.Contains(err.Error(), "expected at least two wrong attempts") {
 		t.Errorf("the check of a draft: %v", err)
 	}

@@ -24,6 +24,8 @@ var trackID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 // goType matches the end of an error of yaml.v3 that names a type of this package, which authors do not know.
 var goType = regexp.MustCompile(` (in type|into) \S*build\.\w+$`)
 
+var yamlType = regexp.MustCompile(`cannot unmarshal !!\w+`)
+
 // Track is an ordered selection of lessons and exercises.
 type Track struct {
 	ID      string      `json:"id"`
@@ -80,7 +82,7 @@ func decodeTracks(file string, text []byte) (sources []trackSource, nodes []yaml
 	}
 	hint := ""
 	if mismatch, ok := errors.AsType[*yaml.TypeError](err); ok {
-		err = errors.New(goType.ReplaceAllString(mismatch.Errors[0], ""))
+		err = errors.New(yamlType.ReplaceAllString(goType.ReplaceAllString(mismatch.Errors[0], ""), "unexpected value"))
 		hint = "; expected a list of tracks with id, title, summary, exam and steps, " +
 			"and `lesson: ID` or `exercise: ID` as each step"
 	}
