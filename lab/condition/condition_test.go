@@ -141,6 +141,14 @@ func TestOneWayCutAndFirewall(t *testing.T) {
 	h.all(t, "leader == m1", "m3.peer_port", "latency(m1, m2) == 250", "latency(m2, m1) == 0")
 }
 
+func TestAMemberThatCampaignsIsNotHealthy(t *testing.T) {
+	h := newHistory(3)
+	h.emit(event.Event{Type: event.Role, Member: "m2", Role: "pre-candidate", Term: 2})
+	h.all(t, "leader == m1", "not m2.healthy", "m3.healthy")
+	h.emit(event.Event{Type: event.Role, Member: "m2", Role: "follower", Term: 2})
+	h.all(t, "m2.healthy")
+}
+
 func TestWrites(t *testing.T) {
 	h := newHistory(3)
 	h.put(1, "name", "John", 2)

@@ -64,10 +64,11 @@ func (m *Model) quorumLost() bool {
 	return m.every(func(mb *member) bool { return m.reaches(mb) < m.quorum() })
 }
 
-// healthy: the member is up, and is or is connected to the leader.
+// healthy: the member is up, and is or is connected to the leader. Links do not show the firewall or the
+// certificates of a machine, but a voter that they cut off keeps starting elections.
 func (m *Model) healthy(mb *member) bool {
 	leader := m.leader()
-	return leader != nil && m.connected(mb, leader)
+	return leader != nil && m.connected(mb, leader) && mb.role != "pre-candidate" && mb.role != "candidate"
 }
 
 // groups are the cluster's members in sets that can talk among themselves, directly or
