@@ -175,7 +175,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 			fmt.Fprintln(c.out, problem)
 		}
 		if !l.Own && len(form[l.File]) > 0 {
-			fmt.Fprintln(c.errs, "note: in COURSE/lessons/NAME, the style of the built-in lessons is only advice")
+			fmt.Fprintln(c.errs, "note: to make the style rules only advice, move the lesson to COURSE/lessons/NAME")
 		}
 		warn(c.out, l.Warnings(l.File))
 		for _, problem := range advice {

@@ -31,7 +31,7 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 		{"start: |\n", "files: [{from: task.md, to: a}, {from: task.md, to: a/b}]\nstart: |\n", true, []string{
 			"yaml:8: files: mkdir",
 		}},
-		{"check: expect", "check: exepct", true, []string{"yaml:21: check: ended at `exepct"}},
+		{"check: expect", "check: exepct", true, []string{"yaml:21: check: failed at `exepct"}},
 		{"start: |\n", "fault: >\n  true\n\n  etcdctl put a 1 --leese 3\nstart: |\n", true, []string{
 			"yaml:11: fault: `etcdctl put a 1 --leese 3` exited with status 1: Error: unknown flag",
 		}},

@@ -102,6 +102,8 @@ func TestOutages_slow(t *testing.T) {
 		"an expired certificate": {recording.World{Members: 1, TLS: &recording.TLS{Server: "server-expired"}}, []uint64{1}, `
 			lab mark
 			cd certs; cp server.crt server-expired.crt; cp server.key server-expired.key`, []string{"id: tls", "problems: []"}},
+		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 8); do etcdctl put /o/$i x; done",
+			[]string{`len(keys("/o/")) == 8`, "problems: []"}},
 		"a restore": {recording.World{Members: 1}, []uint64{1}, `
 			B=backup.db; etcdctl put order secret; etcdctl snapshot save $B
 			etcdctl put late 1

@@ -35,7 +35,7 @@ func (d *Draft) checkGoals() (goals []goal) {
 		}
 		for _, m := range grantsRole.FindAllStringSubmatch(a.text, -1) {
 			add("access", "Restore access to etcd", fmt.Sprintf("The user `%s` must have the role `%s`.", m[1], m[2]),
-				fmt.Sprintf(`etcdctl user get %s | grep -E '^Roles:.* %s( |$)' || fail "%[1]s lacks a role"`, m[1], m[2]))
+				fmt.Sprintf(`etcdctl user get %s | grep -E '^Roles:.* %s( |$)' || fail "%[1]s lacks the role %s"`, m[1], m[2]))
 		}
 		if d.world.TLS != nil && !d.world.HasComputers() && !a.onlyReads() && touchesTLS.MatchString(a.text) {
 			add("tls", "Let clients connect", "A client must be able to use every member with `certs/client.crt`.", handshakes)

@@ -16,7 +16,7 @@ var (
 		`ls|pwd|cat|less|more|head|tail|grep|jq|wc|df|du|ps|ss|man|help|echo|` +
 		`lab (status|members|logs|help)|kubectl( -n \S+| -\S+)* (get|describe|logs)|crictl (ps|logs|pods)|` +
 		`systemctl (status|cat|is-\S+)|journalctl( -u \S+| -[^-]\S*| \d+| --no-pager)*$|` +
-		`etcdctl( -\S+)* (get|watch|endpoint|member list|alarm list))( |$)`)
+		`iptables( -[nv]+)* -[nv]*[LS]|etcdctl( -\S+)* (get|watch|endpoint|member list|alarm list))( |$)`)
 	// editsObject tells the author's updates from those of controllers, which events do not.
 	editsObject = regexp.MustCompile(`\bkubectl( -n \S+| -\S+)* (cordon|drain|taint|scale|edit|patch|set|replace)\b`)
 	waits       = regexp.MustCompile(`^(sleep|lab (wait|until|alerts|metrics))\b`)

@@ -21,6 +21,7 @@ var (
 // data compares the keys. It does not reveal a value that must be recovered, because the default rules check that.
 func (p *proposer) data(world recording.World) (repaired, created []clause) {
 	var recovered, written []clause
+	var names []string
 	keys := maps.Clone(p.mark.keys)
 	maps.Copy(keys, p.end.keys)
 	for _, key := range slices.Sorted(maps.Keys(keys)) {
@@ -31,6 +32,9 @@ func (p *proposer) data(world recording.World) (repaired, created []clause) {
 		if had == has && old.Value == now.Value || temporary || !quotable.MatchString(key) ||
 			managed && (had || !declaredObject.MatchString(key) || strings.HasSuffix(key, "/kube-root-ca.crt")) {
 			continue
+		}
+		if !managed && (has || p.end.deleted[key]) {
+			names = append(names, key)
 		}
 		ask := func(test, must string) clause {
 			return clause{fmt.Sprintf("committed(%q) %s", key, test), fmt.Sprintf("The key `%s` must %s.", key, must)}
@@ -56,7 +60,23 @@ func (p *proposer) data(world recording.World) (repaired, created []clause) {
 		}
 	}
 	some := func(all []clause) []clause { return all[:min(len(all), maxKeys)] }
-	return append(some(recovered), some(written)...), some(created)
+	if len(recovered)+len(written) == 0 {
+		return nil, append(some(created), p.counts(names)...)
+	}
+	return slices.Concat(some(recovered), some(written), p.counts(names)), nil
+}
+
+// counts asks for the number of keys under each prefix that has too many changes to list.
+func (p *proposer) counts(changed []string) (all []clause) {
+	for _, pattern := range patterns(changed) {
+		if prefix, many := strings.CutSuffix(pattern, "*"); many {
+			n := len(p.end.model.Keys(prefix))
+			all = append(all, clause{
+				fmt.Sprintf("len(keys(%q)) == %d", prefix, n), fmt.Sprintf("There must be %d keys that begin with `%s`.", n, prefix),
+			})
+		}
+	}
+	return p.repaired(all)
 }
 
 // survives reports whether a version of a key is the one in this state. Controllers rewrite an object, so there only the

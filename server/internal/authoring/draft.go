@@ -90,7 +90,7 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 	d.states = proposer{r.stateAt(baselineMicros), r.stateAt(h.markMicros), end}
 	d.goals = append(d.states.goals(world), d.checkGoals()...)
 	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
-		d.note("The repair signs in to etcd. Give learners the user and password in task.md.")
+		d.note("The repair authenticates to etcd. Give learners the user and password in task.md.")
 	}
 	return d, nil
 }

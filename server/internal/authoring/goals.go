@@ -148,7 +148,7 @@ func (p *proposer) health() []clause {
 		})
 	}
 	if p.mark.holds("alarms") && p.end.holds(fmt.Sprint("compacted >= ", p.mark.revision)) {
-		all = append(all, clause{"compacted >= first.revision", "The history of the keys must be discarded."})
+		all = append(all, clause{"compacted >= first.revision", "The history of the keys must be compacted."})
 	}
 	if p.mark.holds("leader") {
 		all = append(all, p.repaired([]clause{{
@@ -158,7 +158,7 @@ func (p *proposer) health() []clause {
 	return append(all, p.repaired([]clause{
 		{"not learners", "No member may be a learner."},
 		{"not alarms", "No alarm may be active."},
-		{"all([m.defragmented for m in members])", "Every member must have released its unused space."},
+		{"all([m.defragmented for m in members])", "Every member must be defragmented."},
 	})...)
 }
 
@@ -208,7 +208,7 @@ func (p *proposer) workloads() (all []clause) {
 	for _, e := range p.end.all(event.Object) {
 		object := fmt.Sprintf("object(%q, %q)", e.What, e.Key)
 		if e.What == "nodes" {
-			all = append(all, clause{object + `.state == "Ready"`, fmt.Sprintf("The status of `%s` must be `Ready`.", e.Key)})
+			all = append(all, clause{object + `.state == "Ready"`, fmt.Sprintf("`%s` must be `Ready` and schedulable.", e.Key)})
 		} else if kinds[e.What] != "" {
 			all = append(all, clause{
 				fmt.Sprintf("%s.ready >= %d", object, e.Of),

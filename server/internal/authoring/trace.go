@@ -99,7 +99,7 @@ func describe(e *event.Event) string {
 	}
 	switch {
 	case e.State == "stopped":
-		return readable.Text(fmt.Sprintf("ended at `%s`", e.Value))
+		return readable.Text(fmt.Sprintf("failed at `%s`", e.Value))
 	case e.Value == "":
 		return readable.Text(output)
 	case e.Code == 0:
