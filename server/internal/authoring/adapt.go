@@ -44,7 +44,7 @@ func patterns(names []string) (all []string) {
 		groups[prefix] = append(groups[prefix], name)
 	}
 	for _, prefix := range slices.Sorted(maps.Keys(groups)) {
-		if len(groups[prefix]) > maxKeys {
+		if len(groups[prefix]) > maxKeys && prefix != "" { // * alone would match every key
 			groups[prefix] = []string{prefix + "*"}
 		}
 		all = append(all, groups[prefix]...)
@@ -55,11 +55,12 @@ func patterns(names []string) (all []string) {
 // withoutRoles returns a copy whose setup names the members that had each role in the run, or nil if it uses no role.
 func (d *Draft) withoutRoles() *Draft {
 	pinned := *d
-	pinned.fault, pinned.Notes = slices.Clone(d.fault), slices.Clone(d.Notes)
-	for i, a := range pinned.fault {
+	setup := slices.Concat(d.start, d.fault)
+	pinned.start, pinned.fault, pinned.Notes = setup[:len(d.start)], setup[len(d.start):], slices.Clone(d.Notes)
+	for i, a := range setup {
 		if text := a.withMembers(); text != a.text {
 			c := *a.command
-			c.text, pinned.fault[i].command = text, &c
+			c.text, setup[i].command = text, &c
 			pinned.note("%s depends on the seed, and the repair does not work for every member. It is now %s.", a.command, &c)
 		}
 	}

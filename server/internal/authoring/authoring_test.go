@@ -83,6 +83,13 @@ func TestOutages_slow(t *testing.T) {
 			.`, []string{
 			"`lab kil leader` is left out", "It is now `lab kill m1`", "!watch", "!sleep 2", "m.fsync_ms <= 10", "problems: []",
 		}},
+		"a role before the data": {three, []uint64{1, 2, 3}, `
+			lab kill leader
+			.
+			etcdctl put a 1
+			lab mark
+			lab start m1
+			.`, []string{"start: |\n  lab kill m1\n", "problems: []"}},
 		"a false start, and a test write": {three, []uint64{1}, `
 			lab loss m1 m3 30
 			etcdctl put order paid
@@ -101,9 +108,11 @@ func TestOutages_slow(t *testing.T) {
 			etcdctl lease revoke $(etcdctl lease list | tail -1)`, []string{"`lock` must not exist", "problems: [With seed "}},
 		"an expired certificate": {recording.World{Members: 1, TLS: &recording.TLS{Server: "server-expired"}}, []uint64{1}, `
 			lab mark
-			cd certs; cp server.crt server-expired.crt; cp server.key server-expired.key`, []string{"id: tls", "problems: []"}},
+			cd certs; cp server.crt server-expired.crt; cp server.key server-expired.key`, []string{
+			"id: tls", "m.healthy", "problems: []",
+		}},
 		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 8); do etcdctl put /o/$i x; done",
-			[]string{`len(keys("/o/")) == 8`, "problems: []"}},
+			[]string{`len(keys("/o/")) >= 8`, "problems: []"}},
 		"a restore": {recording.World{Members: 1}, []uint64{1}, `
 			B=backup.db; etcdctl put order secret; etcdctl snapshot save $B
 			etcdctl put late 1
@@ -144,6 +153,13 @@ func TestOutages_slow(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestPatternsNeverMatchEveryKey(t *testing.T) {
+	got := strings.Join(patterns(strings.Fields("1 2 3 4 5 6 a1 a2 a3 a4 a5 a6 /b/c")), " ")
+	if want := "1 2 3 4 5 6 /b/c a*"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -70,9 +70,13 @@ func (p *proposer) data(world recording.World) (repaired, created []clause) {
 func (p *proposer) counts(changed []string) (all []clause) {
 	for _, pattern := range patterns(changed) {
 		if prefix, many := strings.CutSuffix(pattern, "*"); many {
-			n := len(p.end.model.Keys(prefix))
+			n, test, bound := len(p.end.model.Keys(prefix)), "==", "exactly"
+			if n > len(p.mark.model.Keys(prefix)) { // a learner may add a key to test the repair
+				test, bound = ">=", "at least"
+			}
 			all = append(all, clause{
-				fmt.Sprintf("len(keys(%q)) == %d", prefix, n), fmt.Sprintf("There must be %d keys that begin with `%s`.", n, prefix),
+				fmt.Sprintf("len(keys(%q)) %s %d", prefix, test, n),
+				fmt.Sprintf("There must be %s %d keys that begin with `%s`.", bound, n, prefix),
 			})
 		}
 	}

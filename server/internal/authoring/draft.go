@@ -33,6 +33,7 @@ type Draft struct {
 	start, fault, solution []action
 	states                 proposer
 	goals                  []goal
+	health                 []clause // see withHealth
 	allow                  grader.Allow
 }
 
@@ -88,7 +89,8 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 		d.start[first-1].wait = max(d.start[first-1].wait, 1)
 	}
 	d.states = proposer{r.stateAt(baselineMicros), r.stateAt(h.markMicros), end}
-	d.goals = append(d.states.goals(world), d.checkGoals()...)
+	d.goals, d.health = d.states.goals(world)
+	d.goals = append(d.goals, d.checkGoals()...)
 	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
 		d.note("The repair authenticates to etcd. Give learners the user and password in task.md.")
 	}
@@ -152,9 +154,18 @@ func (c *command) String() string {
 	return "`" + readable.Text(line) + "`"
 }
 
+// withHealth returns the goals, of which the last also keeps etcd healthy. A separate step would pass without any input.
+func (d *Draft) withHealth() []goal {
+	goals := slices.Clone(d.goals)
+	if last := len(goals) - 1; last >= 0 {
+		goals[last].clauses = slices.Concat(goals[last].clauses, d.health)
+	}
+	return goals
+}
+
 // Goals returns the requirements of the task.
 func (d *Draft) Goals() (sentences []string) {
-	for _, g := range d.goals {
+	for _, g := range d.withHealth() {
 		for _, c := range g.clauses {
 			sentences = append(sentences, c.task)
 		}

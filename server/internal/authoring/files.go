@@ -87,14 +87,16 @@ func unless[T comparable](value, usual T) (none T) {
 }
 
 func (d *Draft) steps() (steps []stepField) {
-	goals := d.goals
+	goals := d.withHealth()
 	if len(goals) == 0 {
 		goals = []goal{{"repaired", "Repair the cluster", []clause{{until: `unmet("this step has no condition yet")`}}, ""}}
 	}
 	for _, g := range goals {
 		var clauses []string
 		for _, c := range g.clauses {
-			clauses = append(clauses, c.until)
+			if c.until != "" {
+				clauses = append(clauses, c.until)
+			}
 		}
 		// The hold keeps a process in a crash loop from passing.
 		steps = append(steps, stepField{g.id, g.title, strings.Join(clauses, " and\n"), g.check, "5s", true})

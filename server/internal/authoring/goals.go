@@ -75,20 +75,21 @@ type clause struct{ until, task string }
 type goal struct {
 	id, title string
 	clauses   []clause
-	check     string // a script, in place of the conditions of the clauses
+	check     string // a script for the clauses that have no condition
 }
 
 // proposer finds goals. They describe outcomes and name no member, because the seed decides which one leads.
 type proposer struct{ baseline, mark, end *state }
 
-func (p *proposer) goals(world recording.World) []goal {
-	health := slices.DeleteFunc(p.health(), func(c clause) bool { return !p.end.holds(c.until) })
+// goals also returns what was true of etcd's health at the mark, and must still be true at the end.
+func (p *proposer) goals(world recording.World) (goals []goal, health []clause) {
+	health = slices.DeleteFunc(p.health(), func(c clause) bool { return !p.end.holds(c.until) })
 	etcd := goal{id: "etcd", title: "Bring etcd back to health"}
 	if len(p.repaired(health)) > 0 {
 		etcd.clauses, health = health, nil // all of them, or removing a broken member would be a repair
 	}
 	data, created := p.data(world)
-	goals := []goal{
+	goals = []goal{
 		{id: "infrastructure", title: "Repair the infrastructure", clauses: p.repaired(p.infrastructure())},
 		etcd,
 		{id: "data", title: dataTitle, clauses: data},
@@ -99,10 +100,7 @@ func (p *proposer) goals(world recording.World) []goal {
 	if len(goals) == 0 && len(created) > 0 { // next to another repair, a new key is probably a test of it
 		goals = []goal{{id: "data", title: dataTitle, clauses: created}}
 	}
-	if last := len(goals) - 1; last >= 0 {
-		goals[last].clauses = append(goals[last].clauses, health...)
-	}
-	return goals
+	return goals, health
 }
 
 // repaired returns the candidates that were false at the mark and are true at the end.
