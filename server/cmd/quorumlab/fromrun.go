@@ -69,7 +69,7 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 	}
 	fmt.Fprintf(out, "\nWith %s, the solution passes and doing nothing fails.\n"+
 		"Describe the situation in task.md, and review the goals. To try it, run\n"+
-		"  quorumlab play --exercises %s --exercise %s\n",
+		"  quorumlab play --trace --exercises %s --exercise %s\n",
 		count(f.seeds, "seed"), shellWord(dir), filepath.Base(dir))
 	return nil
 }

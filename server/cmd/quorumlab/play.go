@@ -40,8 +40,9 @@ type playing struct {
 	tls       bool
 	asJSON    bool
 	strict    bool
-	test      *strict.Test    // nil without --strict
-	trace     authoring.Trace // of a custom exercise
+	test      *strict.Test // nil without --strict
+	traced    bool
+	trace     authoring.Trace // empty without --trace
 	record    string
 	snapshot  string
 	imported  importedSnapshot
@@ -81,6 +82,11 @@ With --incident, it also waits for the verification of a repair to finish.`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			p.out, p.errs = cmd.OutOrStdout(), cmd.ErrOrStderr()
+			if p.traced && p.exercise == "" {
+				return errors.New("--trace requires --exercise")
+			} else if p.traced && p.record != "" {
+				return errors.New("--trace cannot be used with --record, whose inputs must be those of a learner")
+			}
 			if err := p.selectIncident(cmd); err != nil {
 				return err
 			}
@@ -118,6 +124,7 @@ With --incident, it also waits for the verification of a repair to finish.`,
 	p.snapshotFlags(flags)
 	flags.StringVar(&p.downloads, "downloads", "", "save the files of lab download in `DIR`")
 	flags.StringVar(&p.exercise, "exercise", "", "run the script as an attempt at this exercise, and grade it")
+	flags.BoolVar(&p.traced, "trace", false, "for authors: show the failed commands of the exercise's setup and checks")
 	flags.StringVar(&p.incident, "incident", "", "play the on-call incident with this `NUMBER`, and print its debrief")
 	flags.StringVar(&p.learner, "learner", "",
 		"use the exercise variant and seed assigned to this learner, instead of --seed")
@@ -197,8 +204,7 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 	if exercise.Kind == exercises.Incident {
 		p.explain = exercise.Explain
 	}
-	// A recording must have the same inputs as a learner's.
-	if len(p.folders) > 0 && p.record == "" && p.incident == "" {
+	if p.traced {
 		p.trace.Exercise, options.OnScript = exercise, p.trace.See
 	}
 	p.showTask(exercise)

@@ -70,3 +70,21 @@ func TestADraftWithFilesCanBePlayed(t *testing.T) {
 		t.Errorf("the check of a draft: %v", err)
 	}
 }
+
+func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
+	dir, edit := newExercise(t)
+	edit("check: expect", "check: echo a | grep -q the-answer; expect")
+	solution := filepath.Join(dir, "solution.sh")
+	args := withLab(t, "play", "--json", "--exercise", "my-exercise", "--exercises", dir, solution)
+	plain, result, err := quorumlab(t, "", args...)
+	if err != nil || strings.Contains(result, "the-answer") {
+		t.Errorf("without --trace: %v\n%s", err, result)
+	}
+	traced, notes, err := quorumlab(t, "", append(args, "--trace")...)
+	if err != nil || !strings.Contains(notes, "check: `grep -q the-answer` exited with status 1") {
+		t.Errorf("with --trace: %v\n%s", err, notes)
+	}
+	if traced != plain || !strings.HasPrefix(notes, result) {
+		t.Errorf("--trace changed the run:\n%s%s\nwant:\n%s%s", traced, notes, plain, result)
+	}
+}
