@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -23,5 +24,18 @@ func TestNewLessonsPassTheCheck(t *testing.T) {
 	}
 	if lessons, err := loadLessons(course); err != nil || len(lessons) != 2 || lessons[1].ID != "2nd" {
 		t.Errorf("want both lessons in the order of their creation; got %d, %v", len(lessons), err)
+	}
+}
+
+func TestStyleFailsACustomLessonOnlyWithStrict(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "lessons/mine")
+	if err := os.CopyFS(dir, os.DirFS(lessonFolder(t, "## In production", "## Elsewhere"))); err != nil {
+		t.Fatal(err)
+	}
+	for flag, fails := range map[string]bool{"--strict=false": false, "--strict": true} {
+		out, _, err := quorumlab(t, "", withLab(t, "lesson", "check", "--seeds", "1", flag, dir)...)
+		if (err != nil) != fails || !strings.Contains(out, "## In production") {
+			t.Errorf("%s: got %v\n%s", flag, err, out)
+		}
 	}
 }

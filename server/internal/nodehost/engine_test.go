@@ -11,12 +11,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"quorumlab/exercises"
 	"quorumlab/internal/built"
 	"quorumlab/internal/rotation"
 	"quorumlab/internal/testlab"
+	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
@@ -82,6 +84,30 @@ func TestResultsEqualWazeros_slow(t *testing.T) {
 	got := must(runbook.RunIn(node.Begin(ctx, lab), e, e.Solution, 1, host.Options{}))
 	if want := runbook.Run(ctx, module, e, e.Solution, 1); got != want || got.Answered == 0 {
 		t.Errorf("runbook:\nnode:   %+v\nwazero: %+v", got, want)
+	}
+	t.Run("files, a mark and a trace", func(t *testing.T) { compareAuthoring(t, node, module) })
+}
+
+func compareAuthoring(t *testing.T, node *Engine, module *host.Module) {
+	e := must(exercises.Folder{Name: "draft", FS: fstest.MapFS{
+		"exercise.yaml": {Data: []byte(`{version: 2, title: Draft, lesson: health, minutes: 5, level: 1,
+ cluster: {members: 3}, files: [{from: task.md, to: note}], start: "cat note missing", fault: lab kill leader,
+ steps: [{id: done, title: Done, check: test -f done}]}`)},
+		"task.md":     {Data: []byte("Create `done`.\n")},
+		"solution.sh": {Data: []byte("touch done\n")},
+	}}.LoadOne("."))
+	traced := map[string]bool{}
+	player := must(play.Start(t.Context(), module, play.Options{
+		World: e.World, Seed: 7, Exercise: &judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
+		OnScript: func(e *event.Event) { traced[e.What] = true },
+	}))
+	defer player.Close()
+	must(0, errors.Join(player.Line("lab mark && cp note done"), player.Wait(play.Grace(&e.Spec), player.Decided)))
+	if !player.Verdict().Passed || !traced["start"] || !traced["check"] {
+		t.Fatalf("traced %v, with the result %+v", traced, player.Verdict())
+	}
+	if got, want := must(node.Replay(t.Context(), player.Recording(), host.Options{})), player.Run(); got.Hash != want.Hash() {
+		t.Errorf("the events differ: %s in Node, %s in wazero", got.Hash, want.Hash())
 	}
 }
 

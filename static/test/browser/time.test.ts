@@ -89,6 +89,7 @@ test("a link shows the same run at the same instant to somebody else", async () 
   await button("Share this run").click();
   const link = await visit.page.locator(".share-field").first().inputValue();
   assert.ok(link.length < 2_000, `${link.length} characters`);
+  assert.match(await visit.page.getByRole("dialog").innerText(), /lab mark.*exercise new DIR --from FILE/);
   await visit.open();
   await visit.page.goto(link);
   await button("Back to now").waitFor();
