@@ -64,8 +64,8 @@ func (m *Model) quorumLost() bool {
 	return m.every(func(mb *member) bool { return m.reaches(mb) < m.quorum() })
 }
 
-// healthy: the member is up, and is or is connected to the leader. Links do not show the firewall or the
-// certificates of a machine, but a voter that they cut off keeps starting elections.
+// healthy: the member is up, and is or is connected to the leader. Links do not show the firewall of a
+// machine, but a voter that it cuts off keeps starting elections.
 func (m *Model) healthy(mb *member) bool {
 	leader := m.leader()
 	return leader != nil && m.connected(mb, leader) && mb.role != "pre-candidate" && mb.role != "candidate"
