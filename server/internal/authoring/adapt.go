@@ -22,8 +22,17 @@ func (d *Draft) allowChanges(t *Trace) bool {
 			deleted = append(deleted, e.Key)
 		}
 	}
-	d.allow.Change, d.allow.Delete = patterns(changed), patterns(deleted)
+	var kept []string
+	for key, op := range d.states.baseline.keys {
+		if !strings.HasPrefix(key, registry) && d.states.end.survives(op) { // names of objects can depend on the seed
+			kept = append(kept, key)
+		}
+	}
+	d.allow.Change, d.allow.Delete = patterns(changed, kept), patterns(deleted, kept)
 	note := func(verb string, names []string) {
+		if len(names) > maxKeys {
+			names = append(slices.Clone(names[:maxKeys]), "…")
+		}
 		if len(names) > 0 {
 			d.note("Your run %s `%s`, so `allow` lets learners do the same.", verb, readable.Text(strings.Join(names, "`, `")))
 		}
@@ -33,8 +42,9 @@ func (d *Draft) allowChanges(t *Trace) bool {
 	return len(changed)+len(deleted) > 0
 }
 
-// patterns replaces many names that differ only in their last part, or in a final number, with one pattern.
-func patterns(names []string) (all []string) {
+// patterns replaces many names that differ only in their last part, or in a final number, with one pattern, unless
+// that would also match a kept key.
+func patterns(names, kept []string) (all []string) {
 	groups := map[string][]string{}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		prefix := strings.TrimRight(name, "0123456789")
@@ -44,7 +54,8 @@ func patterns(names []string) (all []string) {
 		groups[prefix] = append(groups[prefix], name)
 	}
 	for _, prefix := range slices.Sorted(maps.Keys(groups)) {
-		if len(groups[prefix]) > maxKeys && prefix != "" { // * alone would match every key
+		matches := func(key string) bool { return strings.HasPrefix(key, prefix) }
+		if len(groups[prefix]) > maxKeys && prefix != "" && !slices.ContainsFunc(kept, matches) {
 			groups[prefix] = []string{prefix + "*"}
 		}
 		all = append(all, groups[prefix]...)

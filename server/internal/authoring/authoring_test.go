@@ -105,14 +105,20 @@ func TestOutages_slow(t *testing.T) {
 			lab until 'leader == m1' --timeout 1s
 			etcdctl put lock 1 --lease $(etcdctl lease grant 900 | cut -d' ' -f2)
 			lab mark
-			etcdctl lease revoke $(etcdctl lease list | tail -1)`, []string{"`lock` must not exist", "problems: [With seed "}},
+			etcdctl lease revoke $(etcdctl lease list | tail -1)`, []string{"`lock` must be deleted", "problems: [With seed "}},
 		"an expired certificate": {recording.World{Members: 1, TLS: &recording.TLS{Server: "server-expired"}}, []uint64{1}, `
 			lab mark
 			cd certs; cp server.crt server-expired.crt; cp server.key server-expired.key`, []string{
 			"id: tls", "m.healthy", "problems: []",
 		}},
-		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 8); do etcdctl put /o/$i x; done",
-			[]string{`len(keys("/o/")) >= 8`, "problems: []"}},
+		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 52); do etcdctl put /o/$i x; done",
+			[]string{`len(keys("/o/")) >= 52`, `committed("/o/7") == "x"`, "no goal names 2 of them", "problems: []"}},
+		"one key stays": {recording.World{Members: 1}, []uint64{1}, `
+			for i in $(seq 7) keep; do etcdctl put /j/$i x; done
+			lab mark
+			for i in $(seq 7); do etcdctl del /j/$i; done`, []string{
+			"`/j/6`, `/j/7` must be deleted", "    - /j/7\n", "!/j/*", "!len(keys", "problems: []",
+		}},
 		"a restore": {recording.World{Members: 1}, []uint64{1}, `
 			B=backup.db; etcdctl put order secret; etcdctl snapshot save $B
 			etcdctl put late 1
@@ -124,7 +130,7 @@ func TestOutages_slow(t *testing.T) {
 			"fault: |\n  etcdctl del order\n", "delete:\n    - late", "!`late` must", "`order` must be as it was", "problems: []",
 		}},
 		"editors and other machines": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
-			k cordon node01
+			k cordon node01; iptables -A INPUT -s node01 -p tcp --dport 6443 -j DROP
 			cd /etc/kubernetes/manifests
 			vi kube-scheduler.yaml
 			%s/leader-elect/leader-select/
@@ -139,10 +145,10 @@ func TestOutages_slow(t *testing.T) {
 			{"type":"save","saved":"systemctl start kubelet\n","close":true}
 			sh fix.sh; systemctl enable kubelet
 			exit
-			k uncordon node01
+			k uncordon node01; iptables -F
 			..`, []string{
 			"ssh node01 'systemctl stop kubelet'", "`kube-scheduler` must be running", "`kubelet` must be running on `node01`",
-			"`node01` must be `Ready`", "!allow", "!is-enabled", "problems: []",
+			"`node01` must be `Ready`", "!allow", "!is-enabled", "nc -z $to 6443", "!2380", "problems: []",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -157,7 +163,7 @@ func TestOutages_slow(t *testing.T) {
 }
 
 func TestPatternsNeverMatchEveryKey(t *testing.T) {
-	got := strings.Join(patterns(strings.Fields("1 2 3 4 5 6 a1 a2 a3 a4 a5 a6 /b/c")), " ")
+	got := strings.Join(patterns(strings.Fields("1 2 3 4 5 6 a1 a2 a3 a4 a5 a6 /b/c"), nil), " ")
 	if want := "1 2 3 4 5 6 /b/c a*"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

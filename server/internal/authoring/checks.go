@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
+
+	"quorumlab/lab/event"
 )
 
 var (
@@ -19,7 +22,36 @@ for url in $urls; do
     fail "A client cannot connect to $url over TLS"
 done`
 
-// checkGoals returns the goals that events cannot show. The repair's commands suggest them, and only a run of the draft
+const connections = `for from in %s; do
+  for to in %s; do
+    ssh $from nc -z $to %d || fail "$from cannot connect to $to on port %[3]d"
+  done
+done`
+
+// routes are the connections between processes that a firewall must allow.
+var routes = []struct {
+	from, to string
+	port     int
+	task     string
+}{
+	{"etcd", "etcd", 2380, "The members must be able to connect to each other."},
+	{"kube-apiserver", "etcd", 2379, "Every API server must be able to connect to every member."},
+	{"etcd", "etcd", 2379, "A client on a member's machine must be able to connect to every member."},
+	{"kubelet", "kube-apiserver", 6443, "Every node must be able to connect to every API server."},
+}
+
+// running returns the machines on which a process is up, separated by spaces.
+func (s *state) running(process string) string {
+	var machines []string
+	for _, e := range s.all(event.Machine) {
+		if s.holds(fmt.Sprintf("process(%q, %q).up", e.Member, process)) {
+			machines = append(machines, e.Member)
+		}
+	}
+	return strings.Join(machines, " ")
+}
+
+// checkGoals returns the goals that events cannot show. The run's commands suggest them, and only a run of the draft
 // can tell whether they were false at the mark and true at the end.
 func (d *Draft) checkGoals() (goals []goal) {
 	add := func(id, title, task, check string) {
@@ -39,6 +71,13 @@ func (d *Draft) checkGoals() (goals []goal) {
 		}
 		if d.world.TLS != nil && !d.world.HasComputers() && !a.onlyReads() && touchesTLS.MatchString(a.text) {
 			add("tls", "Let clients connect", "A client must be able to use every member with `certs/client.crt`.", handshakes)
+		}
+	}
+	if slices.ContainsFunc(d.history.all, func(c *command) bool { return strings.Contains(c.text, "iptables") }) {
+		for _, r := range routes {
+			if from, to := d.states.end.running(r.from), d.states.end.running(r.to); from != "" && to != "" {
+				add("network", strings.TrimSuffix(r.task, "."), r.task, fmt.Sprintf(connections, from, to, r.port))
+			}
 		}
 	}
 	return goals

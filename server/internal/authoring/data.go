@@ -18,10 +18,17 @@ var (
 	declaredObject = regexp.MustCompile(`^/registry/(namespaces|secrets|configmaps|services/specs|persistentvolumeclaims)/`)
 )
 
+// A goal lists at most this many written keys, and leaves room for other clauses in the 4,096 bytes of a condition.
+const (
+	maxListedKeys  = 50
+	maxListedBytes = 2200
+)
+
+// requirement is what a repair must do to one key.
+type requirement struct{ key, until, must string }
+
 // data compares the keys. It does not reveal a value that must be recovered, because the default rules check that.
-func (p *proposer) data(world recording.World) (repaired, created []clause) {
-	var recovered, written []clause
-	var names []string
+func (p *proposer) data(world recording.World) (recovered, written, created []requirement) {
 	keys := maps.Clone(p.mark.keys)
 	maps.Copy(keys, p.end.keys)
 	for _, key := range slices.Sorted(maps.Keys(keys)) {
@@ -33,42 +40,73 @@ func (p *proposer) data(world recording.World) (repaired, created []clause) {
 			managed && (had || !declaredObject.MatchString(key) || strings.HasSuffix(key, "/kube-root-ca.crt")) {
 			continue
 		}
-		if !managed && (has || p.end.deleted[key]) {
-			names = append(names, key)
-		}
-		ask := func(test, must string) clause {
-			return clause{fmt.Sprintf("committed(%q) %s", key, test), fmt.Sprintf("The key `%s` must %s.", key, must)}
+		ask := func(test, must string) requirement {
+			return requirement{key, fmt.Sprintf("committed(%q) %s", key, test), must}
 		}
 		changed := "!= None"
 		if had {
 			changed = fmt.Sprintf("not in (None, was(%q))", key)
 		}
+		write := ask(changed, "exist")
+		if !managed && quotable.MatchString(now.Value) {
+			write = ask(fmt.Sprintf("== %q", now.Value), "have the value `"+now.Value+"`")
+		} else if had {
+			write.must = "have a new value"
+		}
 		switch first := p.baseline.keys[key]; {
 		case !has && !p.end.deleted[key]:
 		case !has:
-			written = append(written, ask("== None", "not exist"))
+			written = append(written, ask("== None", "be deleted"))
 		case first.Create == now.Create && first.Value == now.Value:
 			recovered = append(recovered, ask(changed, "be as it was before the failure"))
 		case !had && first.Key == "" && !managed:
-			created = append(created, ask(changed, "exist"))
-		case !managed && quotable.MatchString(now.Value):
-			written = append(written, ask(fmt.Sprintf("== %q", now.Value), "have the value `"+now.Value+"`"))
-		case had:
-			written = append(written, ask(changed, "have a new value"))
+			created = append(created, write)
 		default:
-			written = append(written, ask(changed, "exist"))
+			written = append(written, write)
 		}
 	}
-	some := func(all []clause) []clause { return all[:min(len(all), maxKeys)] }
-	if len(recovered)+len(written) == 0 {
-		return nil, append(some(created), p.counts(names)...)
+	return recovered, written, created
+}
+
+// dataGoal names a few recovered keys, and as many written ones as fit.
+func (p *proposer) dataGoal(recovered, written []requirement) goal {
+	var names []string
+	listed, size := 0, 0
+	for _, r := range written {
+		names = append(names, r.key)
+		if size += len(r.until); size <= maxListedBytes && listed < maxListedKeys {
+			listed++
+		}
 	}
-	return slices.Concat(some(recovered), some(written), p.counts(names)), nil
+	clauses := grouped(slices.Concat(recovered[:min(len(recovered), maxKeys)], written[:listed]))
+	if p.unlisted = len(written) - listed; p.unlisted > 0 {
+		clauses = append(clauses, p.counts(names)...)
+	}
+	return goal{id: "data", title: "Put the data in the required state", clauses: clauses}
+}
+
+// grouped returns one clause for each series of keys with the same requirement.
+func grouped(all []requirement) (clauses []clause) {
+	var keys, conditions []string
+	for i, r := range all {
+		keys, conditions = append(keys, r.key), append(conditions, r.until)
+		if i+1 < len(all) && all[i+1].must == r.must {
+			continue
+		}
+		subject := "The key"
+		if len(keys) > 1 {
+			subject = "Each of the keys"
+		}
+		task := fmt.Sprintf("%s `%s` must %s.", subject, strings.Join(keys, "`, `"), r.must)
+		clauses = append(clauses, clause{strings.Join(conditions, " and\n"), task})
+		keys, conditions = nil, nil
+	}
+	return clauses
 }
 
 // counts asks for the number of keys under each prefix that has too many changes to list.
 func (p *proposer) counts(changed []string) (all []clause) {
-	for _, pattern := range patterns(changed) {
+	for _, pattern := range patterns(changed, nil) {
 		if prefix, many := strings.CutSuffix(pattern, "*"); many {
 			n, test, bound := len(p.end.model.Keys(prefix)), "==", "exactly"
 			if n > len(p.mark.model.Keys(prefix)) { // a learner may add a key to test the repair
@@ -76,7 +114,7 @@ func (p *proposer) counts(changed []string) (all []clause) {
 			}
 			all = append(all, clause{
 				fmt.Sprintf("len(keys(%q)) %s %d", prefix, test, n),
-				fmt.Sprintf("There must be %s %d keys that begin with `%s`.", bound, n, prefix),
+				fmt.Sprintf("The number of keys that begin with `%s` must be %s %d.", prefix, bound, n),
 			})
 		}
 	}

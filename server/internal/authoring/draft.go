@@ -88,9 +88,12 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 	if first > 0 { // followers must learn that the last write is committed
 		d.start[first-1].wait = max(d.start[first-1].wait, 1)
 	}
-	d.states = proposer{r.stateAt(baselineMicros), r.stateAt(h.markMicros), end}
+	d.states = proposer{baseline: r.stateAt(baselineMicros), mark: r.stateAt(h.markMicros), end: end}
 	d.goals, d.health = d.states.goals(world)
 	d.goals = append(d.goals, d.checkGoals()...)
+	if n := d.states.unlisted; n > 0 {
+		d.note("The repair changes too many keys to list, so no goal names %d of them. Write a check for those.", n)
+	}
 	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
 		d.note("The repair authenticates to etcd. Give learners the user and password in task.md.")
 	}
@@ -154,11 +157,11 @@ func (c *command) String() string {
 	return "`" + readable.Text(line) + "`"
 }
 
-// withHealth returns the goals, of which the last also keeps etcd healthy. A separate step would pass without any input.
+// withHealth returns the goals, of which the first also keeps etcd healthy. A step must be false at the start.
 func (d *Draft) withHealth() []goal {
 	goals := slices.Clone(d.goals)
-	if last := len(goals) - 1; last >= 0 {
-		goals[last].clauses = slices.Concat(goals[last].clauses, d.health)
+	if len(goals) > 0 {
+		goals[0].clauses = slices.Concat(goals[0].clauses, d.health)
 	}
 	return goals
 }

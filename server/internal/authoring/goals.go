@@ -13,10 +13,8 @@ import (
 const (
 	registry      = "/registry/"
 	compactionKey = "compact_rev_key" // written by the API server
-	// maxKeys is how many keys a task names. The default rules protect the others that existed before the fault.
+	// maxKeys is how many recovered keys a task names. The default rules protect the others.
 	maxKeys = 5
-
-	dataTitle = "Put the data in the required state"
 )
 
 // state is a cluster at one instant of a run.
@@ -79,7 +77,10 @@ type goal struct {
 }
 
 // proposer finds goals. They describe outcomes and name no member, because the seed decides which one leads.
-type proposer struct{ baseline, mark, end *state }
+type proposer struct {
+	baseline, mark, end *state
+	unlisted            int // keys that the repair writes, and that no goal has room for
+}
 
 // goals also returns what was true of etcd's health at the mark, and must still be true at the end.
 func (p *proposer) goals(world recording.World) (goals []goal, health []clause) {
@@ -88,17 +89,17 @@ func (p *proposer) goals(world recording.World) (goals []goal, health []clause) 
 	if len(p.repaired(health)) > 0 {
 		etcd.clauses, health = health, nil // all of them, or removing a broken member would be a repair
 	}
-	data, created := p.data(world)
+	recovered, written, created := p.data(world)
 	goals = []goal{
 		{id: "infrastructure", title: "Repair the infrastructure", clauses: p.repaired(p.infrastructure())},
 		etcd,
-		{id: "data", title: dataTitle, clauses: data},
+		p.dataGoal(recovered, written),
 		{id: "services", title: "Bring the services back", clauses: p.repaired(p.services())},
 		{id: "workloads", title: "Get the nodes and workloads ready", clauses: p.repaired(p.workloads())},
 	}
 	goals = slices.DeleteFunc(goals, func(g goal) bool { return len(g.clauses) == 0 })
 	if len(goals) == 0 && len(created) > 0 { // next to another repair, a new key is probably a test of it
-		goals = []goal{{id: "data", title: dataTitle, clauses: created}}
+		goals = []goal{p.dataGoal(nil, created)}
 	}
 	return goals, health
 }
