@@ -79,6 +79,9 @@ func newExerciseCommand(source *labSource) *cobra.Command {
 			if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 				return fmt.Errorf("%s already exists", dir)
 			}
+			if _, err := fs.Stat(exercises.Embedded(), id+"/exercise.yaml"); err == nil {
+				cmd.PrintErrf("warning: %s will replace the built-in exercise of that name; to keep both, rename it\n", dir)
+			}
 			if title == "" {
 				title = strings.ToUpper(id[:1]) + strings.ReplaceAll(id[1:], "-", " ")
 			}

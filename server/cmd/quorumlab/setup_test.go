@@ -88,3 +88,12 @@ func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
 		t.Errorf("--trace changed the run:\n%s%s\nwant:\n%s%s", traced, notes, plain, result)
 	}
 }
+
+func TestNewExerciseWarnsOfABuiltInName(t *testing.T) {
+	for id, warns := range map[string]bool{"kill-the-leader": true, "our-outage": false} {
+		_, errs, err := quorumlab(t, "", "exercise", "new", filepath.Join(t.TempDir(), id))
+		if err != nil || strings.Contains(errs, "will replace the built-in exercise") != warns {
+			t.Errorf("%s: got %v, %q", id, err, errs)
+		}
+	}
+}
