@@ -156,6 +156,10 @@ func (g *grading) print(r *graded) error {
 	if v.Revealed {
 		fmt.Fprintln(g.out, "  No credit, because the solution was revealed.")
 	}
+	why := ""
+	if v.Explanation != "" {
+		why = "                    Why: " + v.Explanation + "\n" // a detail line, because scripts read the rows
+	}
 	for i := range v.Steps {
 		s := &v.Steps[i]
 		state := s.State
@@ -166,11 +170,14 @@ func (g *grading) print(r *graded) error {
 		for _, line := range about(s) {
 			fmt.Fprintf(g.out, "                    %s\n", line)
 		}
+		// At the end, it would seem to explain a step that passed.
+		if s.State != grader.Passed && v.Steps[len(v.Steps)-1].State == grader.Passed {
+			fmt.Fprint(g.out, why)
+			why = ""
+		}
 	}
 	g.printRules(&v.Verdict)
-	if v.Explanation != "" {
-		fmt.Fprintf(g.out, "                    Why: %s\n", v.Explanation) // a detail line, because scripts read the rows
-	}
+	fmt.Fprint(g.out, why)
 	if len(v.Debrief) > 0 {
 		fmt.Fprintln(g.out, "Debrief:")
 	}
