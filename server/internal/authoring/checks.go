@@ -34,8 +34,8 @@ var routes = []struct {
 	port     int
 	task     string
 }{
-	{"etcd", "etcd", 2380, "The members must be able to connect to each other."},
-	{"kube-apiserver", "etcd", 2379, "Every API server must be able to connect to every member."},
+	{"etcd", "etcd", 2380, "The etcd members must be able to connect to each other."},
+	{"kube-apiserver", "etcd", 2379, "Every API server must be able to connect to every etcd member."},
 	{"etcd", "etcd", 2379, "A client on a member's machine must be able to connect to every member."},
 	{"kubelet", "kube-apiserver", 6443, "Every node must be able to connect to every API server."},
 }
@@ -62,7 +62,7 @@ func (d *Draft) checkGoals() (goals []goal) {
 	for _, a := range d.solution {
 		for _, m := range enablesUnit.FindAllStringSubmatch(a.text, -1) {
 			host := cmp.Or(m[1], a.at.host)
-			add("enabled", "Make the repair survive a reboot", fmt.Sprintf("`%s` must start when `%s` boots.", m[2], host),
+			add("enabled", "Make "+m[2]+" start at boot", fmt.Sprintf("`%s` must start when `%s` boots.", m[2], host),
 				fmt.Sprintf(`ssh %s systemctl is-enabled %s || fail "%[2]s does not start when %[1]s boots"`, host, m[2]))
 		}
 		for _, m := range grantsRole.FindAllStringSubmatch(a.text, -1) {

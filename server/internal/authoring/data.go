@@ -14,6 +14,8 @@ import (
 var (
 	// quotable text reads the same in a condition and between backticks.
 	quotable = regexp.MustCompile("^[^\\pC`\\x{fffd}]{1,100}$")
+	// varying commands print something else in each run.
+	varying = regexp.MustCompile("(\\$\\(|`) *(date|uuidgen|mktemp|openssl rand)\\b|\\$\\{?(RANDOM|SECONDS)\\b|/dev/u?random")
 	// declaredObject is the key of an object that people create, and that no other goal covers.
 	declaredObject = regexp.MustCompile(`^/registry/(namespaces|secrets|configmaps|services/specs|persistentvolumeclaims)/`)
 )
@@ -25,7 +27,10 @@ const (
 )
 
 // requirement is what a repair must do to one key.
-type requirement struct{ key, until, must string }
+type requirement struct {
+	key, until, must string
+	anyValue         bool // the run wrote a value that a task cannot state
+}
 
 // data compares the keys. It does not reveal a value that must be recovered, because the default rules check that.
 func (p *proposer) data(world recording.World) (recovered, written, created []requirement) {
@@ -36,19 +41,20 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 		now, has := p.end.keys[key]
 		managed := world.HasComputers() && (strings.HasPrefix(key, registry) || key == compactionKey)
 		temporary := keys[key].Lease != "" && !p.end.revoked[keys[key].Lease]
-		if had == has && old.Value == now.Value || temporary || !quotable.MatchString(key) ||
+		if had == has && old.Value == now.Value || temporary ||
 			managed && (had || !declaredObject.MatchString(key) || strings.HasSuffix(key, "/kube-root-ca.crt")) {
 			continue
 		}
 		ask := func(test, must string) requirement {
-			return requirement{key, fmt.Sprintf("committed(%q) %s", key, test), must}
+			return requirement{key, fmt.Sprintf("committed(%q) %s", key, test), must, false}
 		}
 		changed := "!= None"
 		if had {
 			changed = fmt.Sprintf("not in (None, was(%q))", key)
 		}
 		write := ask(changed, "exist")
-		if !managed && quotable.MatchString(now.Value) {
+		write.anyValue = !managed
+		if !managed && quotable.MatchString(now.Value) && !p.mayVary(now.Value) {
 			write = ask(fmt.Sprintf("== %q", now.Value), "have the value `"+now.Value+"`")
 		} else if had {
 			write.must = "have a new value"
@@ -68,19 +74,34 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 	return recovered, written, created
 }
 
+// mayVary reports whether a value may have come from the clock or from random numbers.
+func (p *proposer) mayVary(value string) bool {
+	return varying.MatchString(p.repair) && !strings.Contains(p.repair, value)
+}
+
 // dataGoal names a few recovered keys, and as many written ones as fit.
 func (p *proposer) dataGoal(recovered, written []requirement) goal {
+	unquotable := func(r requirement) bool { return !quotable.MatchString(r.key) }
+	recovered = slices.DeleteFunc(recovered, unquotable)
+	listed := recovered[:min(len(recovered), maxKeys)]
 	var names []string
-	listed, size := 0, 0
-	for _, r := range written {
-		names = append(names, r.key)
-		if size += len(r.until); size <= maxListedBytes && listed < maxListedKeys {
-			listed++
+	size, overflows := 0, false
+	for i, r := range written {
+		if unquotable(r) {
+			p.unchecked = append(p.unchecked, r.key)
+			continue
+		}
+		names, size = append(names, r.key), size+len(r.until)
+		if overflows = size > maxListedBytes || i >= maxListedKeys; !overflows {
+			listed = append(listed, r)
+		}
+		if overflows || r.anyValue {
+			p.unchecked = append(p.unchecked, r.key)
 		}
 	}
-	clauses := grouped(slices.Concat(recovered[:min(len(recovered), maxKeys)], written[:listed]))
-	if p.unlisted = len(written) - listed; p.unlisted > 0 {
-		clauses = append(clauses, p.counts(names)...)
+	clauses := grouped(listed)
+	if overflows {
+		clauses = append(clauses, p.summaries(names)...)
 	}
 	return goal{id: "data", title: "Put the data in the required state", clauses: clauses}
 }
@@ -104,8 +125,8 @@ func grouped(all []requirement) (clauses []clause) {
 	return clauses
 }
 
-// counts asks for the number of keys under each prefix that has too many changes to list.
-func (p *proposer) counts(changed []string) (all []clause) {
+// summaries asks for the number of keys, and any common value, under each prefix that has too many changes to list.
+func (p *proposer) summaries(changed []string) (all []clause) {
 	for _, pattern := range patterns(changed, nil) {
 		if prefix, many := strings.CutSuffix(pattern, "*"); many {
 			n, test, bound := len(p.end.model.Keys(prefix)), "==", "exactly"
@@ -116,6 +137,13 @@ func (p *proposer) counts(changed []string) (all []clause) {
 				fmt.Sprintf("len(keys(%q)) %s %d", prefix, test, n),
 				fmt.Sprintf("The number of keys that begin with `%s` must be %s %d.", prefix, bound, n),
 			})
+			first := slices.IndexFunc(changed, func(key string) bool { return strings.HasPrefix(key, prefix) })
+			if value := p.end.keys[changed[first]].Value; quotable.MatchString(value) && !p.mayVary(value) {
+				all = append(all, clause{
+					fmt.Sprintf("all([committed(k) == %q for k in keys(%q)])", value, prefix),
+					fmt.Sprintf("Every key that begins with `%s` must have the value `%s`.", prefix, value),
+				})
+			}
 		}
 	}
 	return p.repaired(all)

@@ -89,10 +89,14 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 		d.start[first-1].wait = max(d.start[first-1].wait, 1)
 	}
 	d.states = proposer{baseline: r.stateAt(baselineMicros), mark: r.stateAt(h.markMicros), end: end}
+	for _, a := range d.solution {
+		d.states.repair += a.text + "\n"
+	}
 	d.goals, d.health = d.states.goals(world)
 	d.goals = append(d.goals, d.checkGoals()...)
-	if n := d.states.unlisted; n > 0 {
-		d.note("The repair changes too many keys to list, so no goal names %d of them. Write a check for those.", n)
+	if keys := d.states.unchecked; len(keys) > 0 {
+		d.note("A wrong value may pass for %d of the keys, such as `%.60s`, because the task cannot state them all. "+
+			"If they matter, write a check.", len(keys), readable.Text(keys[0]))
 	}
 	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
 		d.note("The repair authenticates to etcd. Give learners the user and password in task.md.")

@@ -79,7 +79,8 @@ type goal struct {
 // proposer finds goals. They describe outcomes and name no member, because the seed decides which one leads.
 type proposer struct {
 	baseline, mark, end *state
-	unlisted            int // keys that the repair writes, and that no goal has room for
+	repair              string   // its commands
+	unchecked           []string // keys that the repair writes, and whose name or value no goal states
 }
 
 // goals also returns what was true of etcd's health at the mark, and must still be true at the end.
