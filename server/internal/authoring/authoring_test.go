@@ -112,17 +112,17 @@ func TestOutages_slow(t *testing.T) {
 			"id: tls", "m.healthy", "problems: []",
 		}},
 		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 52); do etcdctl put /o/$i x; done",
-			[]string{`len(keys("/o/")) >= 52`, `committed("/o/7") == "x"`, "may pass for 2 of", "problems: []"}},
+			[]string{`len(keys("/o/")) >= 52`, `committed("/o/7") == "x"`, "fully check 2 of", "problems: []"}},
 		"many equal values": {recording.World{Members: 1}, []uint64{1}, `
 			for i in $(seq 52); do etcdctl put /o/$i bad; done
 			.
 			lab mark
 			for i in $(seq 52); do etcdctl put /o/$i good; done
-			.`, []string{"Every key that begins with `/o/` must have the value `good`", "problems: []"}},
+			.`, []string{"All 52 keys that begin with `/o/` must have the value `good`", "!fully check", "problems: []"}},
 		"values that a task cannot state": {recording.World{Members: 1}, []uint64{1}, `
 			lab mark
 			etcdctl put when "$(date)"; etcdctl put long $(seq -s x 50); etcdctl put $(seq -s x 50) 1; etcdctl put a b`,
-			[]string{"`long`, `when` must exist", "`a` must have the value `b`", "may pass for 3 of", "problems: []"}},
+			[]string{"`long`, `when` must exist", "`a` must have the value `b`", "fully check 3 of", "problems: []"}},
 		"one key stays": {recording.World{Members: 1}, []uint64{1}, `
 			for i in $(seq 7) keep; do etcdctl put /j/$i x; done
 			lab mark

@@ -85,13 +85,19 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 	recovered = slices.DeleteFunc(recovered, unquotable)
 	listed := recovered[:min(len(recovered), maxKeys)]
 	var names []string
+	for _, r := range written {
+		if !unquotable(r) {
+			names = append(names, r.key)
+		}
+	}
+	common, written := p.commonValues(names, written)
 	size, overflows := 0, false
 	for i, r := range written {
 		if unquotable(r) {
 			p.unchecked = append(p.unchecked, r.key)
 			continue
 		}
-		names, size = append(names, r.key), size+len(r.until)
+		size += len(r.until)
 		if overflows = size > maxListedBytes || i >= maxListedKeys; !overflows {
 			listed = append(listed, r)
 		}
@@ -99,11 +105,35 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 			p.unchecked = append(p.unchecked, r.key)
 		}
 	}
-	clauses := grouped(listed)
+	clauses := append(grouped(listed), common...)
 	if overflows {
-		clauses = append(clauses, p.summaries(names)...)
+		clauses = append(clauses, p.counts(names)...)
 	}
 	return goal{id: "data", title: "Put the data in the required state", clauses: clauses}
+}
+
+// commonValues returns a clause for each prefix whose many keys all changed to one value, and the other requirements.
+func (p *proposer) commonValues(names []string, written []requirement) (all []clause, rest []requirement) {
+	for _, pattern := range patterns(names, nil) {
+		prefix, many := strings.CutSuffix(pattern, "*")
+		keys := p.end.model.Keys(prefix)
+		if !many || len(keys) <= maxListedKeys || !slices.Equal(keys, p.mark.model.Keys(prefix)) {
+			continue
+		}
+		covered := func(r requirement) bool { return strings.HasPrefix(r.key, prefix) }
+		first := slices.IndexFunc(written, covered)
+		if first < 0 || written[first].anyValue {
+			continue
+		}
+		value := p.end.keys[written[first].key].Value
+		if found := p.repaired([]clause{{
+			fmt.Sprintf("len(keys(%q)) >= %d and all([committed(k) == %q for k in keys(%[1]q)])", prefix, len(keys), value),
+			fmt.Sprintf("All %d keys that begin with `%s` must have the value `%s`.", len(keys), prefix, value),
+		}}); found != nil {
+			all, written = append(all, found...), slices.DeleteFunc(written, covered)
+		}
+	}
+	return all, written
 }
 
 // grouped returns one clause for each series of keys with the same requirement.
@@ -125,8 +155,8 @@ func grouped(all []requirement) (clauses []clause) {
 	return clauses
 }
 
-// summaries asks for the number of keys, and any common value, under each prefix that has too many changes to list.
-func (p *proposer) summaries(changed []string) (all []clause) {
+// counts asks for the number of keys under each prefix that has too many changes to list.
+func (p *proposer) counts(changed []string) (all []clause) {
 	for _, pattern := range patterns(changed, nil) {
 		if prefix, many := strings.CutSuffix(pattern, "*"); many {
 			n, test, bound := len(p.end.model.Keys(prefix)), "==", "exactly"
@@ -137,13 +167,6 @@ func (p *proposer) summaries(changed []string) (all []clause) {
 				fmt.Sprintf("len(keys(%q)) %s %d", prefix, test, n),
 				fmt.Sprintf("The number of keys that begin with `%s` must be %s %d.", prefix, bound, n),
 			})
-			first := slices.IndexFunc(changed, func(key string) bool { return strings.HasPrefix(key, prefix) })
-			if value := p.end.keys[changed[first]].Value; quotable.MatchString(value) && !p.mayVary(value) {
-				all = append(all, clause{
-					fmt.Sprintf("all([committed(k) == %q for k in keys(%q)])", value, prefix),
-					fmt.Sprintf("Every key that begins with `%s` must have the value `%s`.", prefix, value),
-				})
-			}
 		}
 	}
 	return p.repaired(all)

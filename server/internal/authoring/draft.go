@@ -95,8 +95,8 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 	d.goals, d.health = d.states.goals(world)
 	d.goals = append(d.goals, d.checkGoals()...)
 	if keys := d.states.unchecked; len(keys) > 0 {
-		d.note("A wrong value may pass for %d of the keys, such as `%.60s`, because the task cannot state them all. "+
-			"If they matter, write a check.", len(keys), readable.Text(keys[0]))
+		d.note("The goals do not fully check %d of the changed keys, such as `%s`. They list up to %d keys, with short, "+
+			"fixed names and values. For the others, write a check.", len(keys), readable.Text(keys[0]), maxListedKeys)
 	}
 	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
 		d.note("The repair authenticates to etcd. Give learners the user and password in task.md.")

@@ -106,7 +106,8 @@ func compareAuthoring(t *testing.T, node *Engine, module *host.Module) {
 	if !player.Verdict().Passed || !traced["start"] || !traced["check"] {
 		t.Fatalf("traced %v, with the result %+v", traced, player.Verdict())
 	}
-	if got, want := must(node.Replay(t.Context(), player.Recording(), host.Options{})), player.Run(); got.Hash != want.Hash() {
+	got, want := must(node.Replay(t.Context(), player.Recording(), host.Options{})), player.Run()
+	if got.Hash != want.Hash() {
 		t.Errorf("the events differ: %s in Node, %s in wazero", got.Hash, want.Hash())
 	}
 }
