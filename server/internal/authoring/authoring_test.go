@@ -111,14 +111,28 @@ func TestOutages_slow(t *testing.T) {
 			cd certs; cp server.crt server-expired.crt; cp server.key server-expired.key`, []string{
 			"id: tls", "m.healthy", "problems: []",
 		}},
-		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 52); do etcdctl put /o/$i x; done",
-			[]string{`len(keys("/o/")) >= 52`, `committed("/o/7") == "x"`, "fully check 2 of", "problems: []"}},
+		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 52); do etcdctl put /o/$i $i; done",
+			[]string{`len(keys("/o/")) >= 52`, `committed("/o/7") == "7"`, "fully check 2 of", "problems: []"}},
+		"many equal new keys": {recording.World{Members: 1}, []uint64{1}, `
+			lab mark
+			for i in $(seq 52); do etcdctl put /o/$i x; done`, []string{
+			`>= 52 and all([committed(k) == "x" for k in keys("/o/")])`, "!fully check", "problems: []",
+		}},
+		"a firewall, and a test write": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
+			iptables -A INPUT -s node01 -p tcp --dport 6443 -j DROP
+			lab mark
+			iptables -F; cd /etc/kubernetes/pki/etcd
+			etcdctl --cacert ca.crt --cert server.crt --key server.key put probe 1`, []string{
+			"nc -z $to 6443", "!2380", "!`probe`", "!fails:", "problems: []",
+		}},
 		"many equal values": {recording.World{Members: 1}, []uint64{1}, `
-			for i in $(seq 52); do etcdctl put /o/$i bad; done
+			for i in $(seq 52); do etcdctl put /o/$i bad; etcdctl put /junk/$i x; done
 			.
 			lab mark
-			for i in $(seq 52); do etcdctl put /o/$i good; done
-			.`, []string{"All 52 keys that begin with `/o/` must have the value `good`", "!fully check", "problems: []"}},
+			for i in $(seq 52); do etcdctl put /o/$i good; done; etcdctl del --prefix /junk/
+			.`, []string{
+			"at least 52. Each must have the value `good`", "`/junk/` must be exactly 0", "!fully check", "problems: []",
+		}},
 		"values that a task cannot state": {recording.World{Members: 1}, []uint64{1}, `
 			lab mark
 			etcdctl put when "$(date)"; etcdctl put long $(seq -s x 50); etcdctl put $(seq -s x 50) 1; etcdctl put a b`,
@@ -140,7 +154,7 @@ func TestOutages_slow(t *testing.T) {
 			"fault: |\n  etcdctl del order\n", "delete:\n    - late", "!`late` must", "`order` must be as it was", "problems: []",
 		}},
 		"editors and other machines": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
-			k cordon node01; iptables -A INPUT -s node01 -p tcp --dport 6443 -j DROP
+			k cordon node01
 			cd /etc/kubernetes/manifests
 			vi kube-scheduler.yaml
 			%s/leader-elect/leader-select/
@@ -155,10 +169,10 @@ func TestOutages_slow(t *testing.T) {
 			{"type":"save","saved":"systemctl start kubelet\n","close":true}
 			sh fix.sh; systemctl enable kubelet
 			exit
-			k uncordon node01; iptables -F
+			k uncordon node01
 			..`, []string{
 			"ssh node01 'systemctl stop kubelet'", "`kube-scheduler` must be running", "`kubelet` must be running on `node01`",
-			"`node01` must be `Ready`", "!allow", "!is-enabled", "nc -z $to 6443", "!2380", "problems: []",
+			"`node01` must be `Ready`", "!allow", "!is-enabled", "problems: []",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -169,6 +183,17 @@ func TestOutages_slow(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestOnlyChangedRulesSuggestNetworkGoals(t *testing.T) {
+	for text, want := range map[string]bool{
+		"ssh m1 iptables -t filter -I INPUT -j DROP": true, "iptables --flush": true, "iptables-restore < rules": true,
+		"iptables -L -n": false, "iptables-save": false, "iptables -S | grep -F 2380": false,
+	} {
+		if setsRules.MatchString(text) != want {
+			t.Errorf("%s: want %t", text, want)
+		}
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 var (
 	enablesUnit = regexp.MustCompile(`(?:ssh (?:root@)?([\w.-]+) .*?)?systemctl (?:--now )?enable (?:--now )?(\w[\w.@-]*)`)
 	grantsRole  = regexp.MustCompile(`\buser grant-role (\w[\w.-]*) (\w[\w.-]*)`)
+	setsRules   = regexp.MustCompile(`iptables(-restore|[^;|&\n]* (-[ADFIPR]|--(append|delete|flush|insert|policy))\b)`)
 	touchesTLS  = regexp.MustCompile(`cert|\.crt`)
 )
 
@@ -73,7 +74,7 @@ func (d *Draft) checkGoals() (goals []goal) {
 			add("tls", "Let clients connect", "A client must be able to use every member with `certs/client.crt`.", handshakes)
 		}
 	}
-	if slices.ContainsFunc(d.history.all, func(c *command) bool { return strings.Contains(c.text, "iptables") }) {
+	if slices.ContainsFunc(d.history.all, func(c *command) bool { return setsRules.MatchString(c.text) }) {
 		for _, r := range routes {
 			if from, to := d.states.end.running(r.from), d.states.end.running(r.to); from != "" && to != "" {
 				add("network", strings.TrimSuffix(r.task, "."), r.task, fmt.Sprintf(connections, from, to, r.port))

@@ -54,7 +54,7 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 		}
 		write := ask(changed, "exist")
 		write.anyValue = !managed
-		if !managed && quotable.MatchString(now.Value) && !p.mayVary(now.Value) {
+		if !managed && p.canState(now.Value) {
 			write = ask(fmt.Sprintf("== %q", now.Value), "have the value `"+now.Value+"`")
 		} else if had {
 			write.must = "have a new value"
@@ -74,63 +74,64 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 	return recovered, written, created
 }
 
-// mayVary reports whether a value may have come from the clock or from random numbers.
-func (p *proposer) mayVary(value string) bool {
-	return varying.MatchString(p.repair) && !strings.Contains(p.repair, value)
+// canState reports whether a task can ask for a value. It cannot if the clock or random numbers may have made it.
+func (p *proposer) canState(value string) bool {
+	return quotable.MatchString(value) && (!varying.MatchString(p.repair) || strings.Contains(p.repair, value))
 }
 
 // dataGoal names a few recovered keys, and as many written ones as fit.
 func (p *proposer) dataGoal(recovered, written []requirement) goal {
-	unquotable := func(r requirement) bool { return !quotable.MatchString(r.key) }
-	recovered = slices.DeleteFunc(recovered, unquotable)
+	recovered = slices.DeleteFunc(recovered, func(r requirement) bool { return !quotable.MatchString(r.key) })
 	listed := recovered[:min(len(recovered), maxKeys)]
-	var names []string
-	for _, r := range written {
-		if !unquotable(r) {
-			names = append(names, r.key)
-		}
+	var summaries []clause
+	if len(written) > maxListedKeys {
+		summaries, written = p.byPrefix(written)
 	}
-	common, written := p.commonValues(names, written)
-	size, overflows := 0, false
+	size := 0
 	for i, r := range written {
-		if unquotable(r) {
-			p.unchecked = append(p.unchecked, r.key)
-			continue
+		fits := quotable.MatchString(r.key) && i < maxListedKeys && size+len(r.until) <= maxListedBytes
+		if fits {
+			listed, size = append(listed, r), size+len(r.until)
 		}
-		size += len(r.until)
-		if overflows = size > maxListedBytes || i >= maxListedKeys; !overflows {
-			listed = append(listed, r)
-		}
-		if overflows || r.anyValue {
+		if !fits || r.anyValue {
 			p.unchecked = append(p.unchecked, r.key)
 		}
 	}
-	clauses := append(grouped(listed), common...)
-	if overflows {
-		clauses = append(clauses, p.counts(names)...)
-	}
-	return goal{id: "data", title: "Put the data in the required state", clauses: clauses}
+	return goal{id: "data", title: "Put the data in the required state", clauses: append(grouped(listed), summaries...)}
 }
 
-// commonValues returns a clause for each prefix whose many keys all changed to one value, and the other requirements.
-func (p *proposer) commonValues(names []string, written []requirement) (all []clause, rest []requirement) {
+// byPrefix asks for the number of keys under each prefix with many changes, and for their value if they share one. It
+// also returns the requirements that those clauses do not cover.
+func (p *proposer) byPrefix(written []requirement) (all []clause, rest []requirement) {
+	var names []string
+	for _, r := range written {
+		names = append(names, r.key)
+	}
 	for _, pattern := range patterns(names, nil) {
 		prefix, many := strings.CutSuffix(pattern, "*")
-		keys := p.end.model.Keys(prefix)
-		if !many || len(keys) <= maxListedKeys || !slices.Equal(keys, p.mark.model.Keys(prefix)) {
+		if !many || !quotable.MatchString(prefix) {
 			continue
 		}
-		covered := func(r requirement) bool { return strings.HasPrefix(r.key, prefix) }
-		first := slices.IndexFunc(written, covered)
-		if first < 0 || written[first].anyValue {
-			continue
+		keys, test, bound := p.end.model.Keys(prefix), "==", "exactly"
+		shrank := len(keys) < len(p.mark.model.Keys(prefix))
+		if !shrank { // a learner may add a key to test the repair
+			test, bound = ">=", "at least"
 		}
-		value := p.end.keys[written[first].key].Value
-		if found := p.repaired([]clause{{
-			fmt.Sprintf("len(keys(%q)) >= %d and all([committed(k) == %q for k in keys(%[1]q)])", prefix, len(keys), value),
-			fmt.Sprintf("All %d keys that begin with `%s` must have the value `%s`.", len(keys), prefix, value),
-		}}); found != nil {
-			all, written = append(all, found...), slices.DeleteFunc(written, covered)
+		c := clause{
+			fmt.Sprintf("len(keys(%q)) %s %d", prefix, test, len(keys)),
+			fmt.Sprintf("The number of keys that begin with `%s` must be %s %d.", prefix, bound, len(keys)),
+		}
+		covered := len(keys) == 0
+		if !covered && !shrank {
+			value := p.end.keys[keys[0]].Value
+			same := fmt.Sprintf("all([committed(k) == %q for k in keys(%q)])", value, prefix)
+			if covered = p.canState(value) && p.end.holds(same); covered {
+				c = clause{c.until + " and " + same, c.task + " Each must have the value `" + value + "`."}
+			}
+		}
+		found := p.repaired([]clause{c})
+		if all = append(all, found...); found != nil && covered {
+			written = slices.DeleteFunc(written, func(r requirement) bool { return strings.HasPrefix(r.key, prefix) })
 		}
 	}
 	return all, written
@@ -153,23 +154,6 @@ func grouped(all []requirement) (clauses []clause) {
 		keys, conditions = nil, nil
 	}
 	return clauses
-}
-
-// counts asks for the number of keys under each prefix that has too many changes to list.
-func (p *proposer) counts(changed []string) (all []clause) {
-	for _, pattern := range patterns(changed, nil) {
-		if prefix, many := strings.CutSuffix(pattern, "*"); many {
-			n, test, bound := len(p.end.model.Keys(prefix)), "==", "exactly"
-			if n > len(p.mark.model.Keys(prefix)) { // a learner may add a key to test the repair
-				test, bound = ">=", "at least"
-			}
-			all = append(all, clause{
-				fmt.Sprintf("len(keys(%q)) %s %d", prefix, test, n),
-				fmt.Sprintf("The number of keys that begin with `%s` must be %s %d.", prefix, bound, n),
-			})
-		}
-	}
-	return p.repaired(all)
 }
 
 // survives reports whether a version of a key is the one in this state. Controllers rewrite an object, so there only the

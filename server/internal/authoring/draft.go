@@ -94,10 +94,6 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 	}
 	d.goals, d.health = d.states.goals(world)
 	d.goals = append(d.goals, d.checkGoals()...)
-	if keys := d.states.unchecked; len(keys) > 0 {
-		d.note("The goals do not fully check %d of the changed keys, such as `%s`. They list up to %d keys, with short, "+
-			"fixed names and values. For the others, write a check.", len(keys), readable.Text(keys[0]), maxListedKeys)
-	}
 	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
 		d.note("The repair authenticates to etcd. Give learners the user and password in task.md.")
 	}
@@ -149,6 +145,13 @@ func (d *Draft) fit(typed []action) (setup []action) {
 		setup[longest].wait = max(setup[longest].wait-1, 0)
 	}
 	return setup
+}
+
+func (d *Draft) noteUnchecked() {
+	if keys := d.states.unchecked; len(keys) > 0 {
+		d.note("The goals do not fully check %d of the changed keys, such as `%s`. They list up to %d keys, with short, "+
+			"fixed names and values. For the others, write a check.", len(keys), readable.Text(keys[0]), maxListedKeys)
+	}
 }
 
 func (d *Draft) note(format string, args ...any) {

@@ -76,6 +76,8 @@ type goal struct {
 	check     string // a script for the clauses that have no condition
 }
 
+func (g goal) empty() bool { return len(g.clauses) == 0 }
+
 // proposer finds goals. They describe outcomes and name no member, because the seed decides which one leads.
 type proposer struct {
 	baseline, mark, end *state
@@ -90,7 +92,7 @@ func (p *proposer) goals(world recording.World) (goals []goal, health []clause) 
 	if len(p.repaired(health)) > 0 {
 		etcd.clauses, health = health, nil // all of them, or removing a broken member would be a repair
 	}
-	recovered, written, created := p.data(world)
+	recovered, written, _ := p.data(world)
 	goals = []goal{
 		{id: "infrastructure", title: "Repair the infrastructure", clauses: p.repaired(p.infrastructure())},
 		etcd,
@@ -98,11 +100,13 @@ func (p *proposer) goals(world recording.World) (goals []goal, health []clause) 
 		{id: "services", title: "Bring the services back", clauses: p.repaired(p.services())},
 		{id: "workloads", title: "Get the nodes and workloads ready", clauses: p.repaired(p.workloads())},
 	}
-	goals = slices.DeleteFunc(goals, func(g goal) bool { return len(g.clauses) == 0 })
-	if len(goals) == 0 && len(created) > 0 { // next to another repair, a new key is probably a test of it
-		goals = []goal{p.dataGoal(nil, created)}
-	}
-	return goals, health
+	return slices.DeleteFunc(goals, goal.empty), health
+}
+
+// newKeyGoals is for a run without other goals. Next to another repair, a new key is probably a test of it.
+func (p *proposer) newKeyGoals(world recording.World) []goal {
+	_, _, created := p.data(world)
+	return slices.DeleteFunc([]goal{p.dataGoal(nil, created)}, goal.empty)
 }
 
 // repaired returns the candidates that were false at the mark and are true at the end.

@@ -47,12 +47,17 @@ type trial struct {
 // draft where the run shows how: it allows the changes that the repair makes, and replaces roles with members.
 func (v Verifier) Verify(ctx context.Context, d *Draft) (problems []string, err error) {
 	if len(d.goals) == 0 {
+		d.goals = d.states.newKeyGoals(d.world)
+	}
+	if len(d.goals) == 0 {
+		d.noteUnchecked()
 		return []string{noGoal}, nil
 	}
 	solved, err := v.try(ctx, d, true)
 	if err == nil && d.dropUnrepaired(&solved[0].trace) {
 		return v.Verify(ctx, d)
 	}
+	d.noteUnchecked()
 	if err == nil && solved[0].broke && d.allowChanges(&solved[0].trace) {
 		solved, err = v.try(ctx, d, true)
 	}
