@@ -163,6 +163,7 @@ func checkInputs(rec *recording.Recording, known Exercise) error {
 			ID     any    `json:"id"` // a number in the inputs of real clients
 			SHA256 string `json:"sha256"`
 			Spec   any    `json:"spec"`
+			Trace  any    `json:"trace"` // only for authors, whose runs are not recorded
 		}
 		if err := json.Unmarshal(in.Data, &input); err != nil {
 			return verdict.Refuse(verdict.CodeBadRecording, "inputs[%d]: %v", i, err)
@@ -171,6 +172,9 @@ func checkInputs(rec *recording.Recording, known Exercise) error {
 			continue
 		}
 		loaded++
+		if input.Trace == true {
+			return verdict.Refuse(verdict.CodeBadRecording, "inputs[%d]: a traced run cannot be graded", i)
+		}
 		if in.Tick != 0 || input.ID != known.Spec.ID || input.SHA256 != known.SHA256 || !sameJSON(input.Spec, known.JSON) {
 			return verdict.Refuse(verdict.CodeUnknownExercise,
 				"inputs[%d]: the recorded exercise does not match the grader's definition of %q", i, known.Spec.ID)

@@ -145,6 +145,9 @@ func TestRefusals(t *testing.T) {
 		{"unknown", func(r *recording.Recording) { r.Exercise.ID = "other" }, engine{}, "unknown-exercise", `unknown exercise "other"`, true},
 		{"changed", func(r *recording.Recording) { r.Exercise.SHA256 = lab }, engine{}, "unknown-exercise", "a different version", true},
 		{"not loaded", func(r *recording.Recording) { r.Inputs = nil }, engine{}, "no-exercise", "once, at tick 0, not 0 times", true},
+		{"traced", func(r *recording.Recording) {
+			r.Inputs[0].Data = append([]byte(`{"trace":true,`), r.Inputs[0].Data[1:]...)
+		}, engine{}, "bad-recording", "a traced run", true},
 		{"loaded twice", func(r *recording.Recording) { r.Inputs = append(r.Inputs, r.Inputs[0]) }, engine{}, "no-exercise", "not 2 times", true},
 		{"easier conditions", func(r *recording.Recording) {
 			r.Inputs[0].Data = json.RawMessage(strings.Replace(string(r.Inputs[0].Data), `"points":1`, `"points":9`, 1))

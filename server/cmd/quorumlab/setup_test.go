@@ -89,6 +89,18 @@ func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
 	}
 }
 
+func TestTraceNeedsAnExerciseAndNoRecording(t *testing.T) {
+	for want, flags := range map[string][]string{
+		"requires --exercise":          nil,
+		"cannot be used with --record": {"--exercise", "kill-the-leader", "--record", filepath.Join(t.TempDir(), "run")},
+	} {
+		_, _, err := quorumlab(t, "", append([]string{"play", "--trace"}, flags...)...)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+}
+
 func TestNewExerciseWarnsOfABuiltInName(t *testing.T) {
 	for id, warns := range map[string]bool{"kill-the-leader": true, "our-outage": false} {
 		_, errs, err := quorumlab(t, "", "exercise", "new", filepath.Join(t.TempDir(), id))
