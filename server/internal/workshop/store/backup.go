@@ -26,7 +26,7 @@ func (s *Store) Backup(ctx context.Context, path string) error {
 	if s.pg != nil {
 		return s.exportFile(ctx, path)
 	}
-	return writeBackup(ctx, s.read, path)
+	return writeBackup(ctx, s.read.DB, path)
 }
 
 // Backup is [Store.Backup] for a data directory. It neither creates nor migrates the database,

@@ -37,7 +37,7 @@ func (s *Store) SubmitAndEndWith(ctx context.Context, run *workshop.Upload, outc
 	})
 }
 
-func (s *Store) ReadPool() *sql.DB { return s.read }
+func (s *Store) ReadPool() *sql.DB { return s.read.DB }
 
 func (s *Store) WritePool() *sql.DB { return s.writer.db }
 

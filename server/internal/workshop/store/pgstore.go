@@ -42,7 +42,7 @@ func Connect(url string, log *slog.Logger) (*Store, error) {
 	}
 	space := newStorage("")
 	space.free = func() int64 { return math.MaxInt64 } // PostgreSQL does not report it
-	return &Store{pg: db, jobs: queue, read: db.DB, now: db.Now, storage: space}, nil
+	return &Store{pg: db, jobs: queue, read: &readPool{DB: db.DB}, now: db.Now, storage: space}, nil
 }
 
 // Prepare creates or migrates the tables of a store from [Connect]. It can be called again after an error.

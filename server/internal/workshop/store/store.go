@@ -29,7 +29,7 @@ type Store struct {
 	writer   *writer      // nil on PostgreSQL
 	pg       *postgres.DB // nil on SQLite
 	prepared atomic.Bool  // see Prepare
-	read     *sql.DB
+	read     *readPool
 	now      func() time.Time
 	jobs     *jobs.Queue // nil on SQLite
 	editions editionCache
@@ -76,7 +76,7 @@ func Open(ctx context.Context, folder string) (*Store, error) {
 	if err != nil {
 		return nil, errors.Join(err, write.Close())
 	}
-	s := &Store{writer: newWriter(write), read: read, now: time.Now, storage: space, migrationBackup: backup}
+	s := &Store{writer: newWriter(write), read: newSQLitePool(read), now: time.Now, storage: space, migrationBackup: backup}
 	if err := s.backfill(ctx); err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), s.Close())
 	}
