@@ -8,6 +8,7 @@ import (
 	"github.com/alecthomas/chroma/v2"
 	"github.com/alecthomas/chroma/v2/formatters/html"
 	"github.com/alecthomas/chroma/v2/lexers"
+	lru "github.com/hashicorp/golang-lru"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
@@ -122,6 +123,11 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 var formatter = html.New(html.WithClasses(true), html.WithPreWrapper(preWrapper{}))
 
 func highlight(w util.BufWriter, block Block) error {
+	key := [2]string{block.Lang, block.Text}
+	if markup, found := highlighted.Get(key); found {
+		_, err := w.WriteString(markup.(string))
+		return err
+	}
 	lexer := lexers.Fallback
 	if block.Lang != "" { // to find no lexer, Get tries every pattern of file names
 		lexer = cmp.Or(lexers.Get(block.Lang), lexer)
@@ -130,8 +136,21 @@ func highlight(w util.BufWriter, block Block) error {
 	if err != nil {
 		return err
 	}
-	return formatter.Format(w, lightStyle, tokens)
+	var markup strings.Builder
+	if err := formatter.Format(&markup, lightStyle, tokens); err != nil {
+		return err
+	}
+	if markup.Len() <= maxHighlightedBytes {
+		highlighted.Add(key, markup.String())
+	}
+	_, err = w.WriteString(markup.String())
+	return err
 }
+
+// highlighted has the markup of recent blocks, which variants and every rebuild of a watched course repeat.
+var highlighted, _ = lru.New(2048) // fails only for a size below 1
+
+const maxHighlightedBytes = 8 << 10
 
 // preWrapper makes a block reachable with the keyboard, since a long line
 // scrolls inside it.

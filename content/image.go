@@ -1,6 +1,7 @@
 package content
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"io/fs"
@@ -101,7 +102,8 @@ func (r *rendering) noteUnparsedImage(paragraph ast.Node) {
 	var plain []byte
 	for child := paragraph.FirstChild(); child != nil; child = child.NextSibling() {
 		if text, ok := child.(*ast.Text); ok {
-			if plain = append(plain, text.Value(r.source)...); unparsedImage.Match(plain) {
+			plain = append(plain, text.Value(r.source)...)
+			if bytes.Contains(plain, []byte("![")) && unparsedImage.Match(plain) { // the pattern alone is slow
 				r.page.unparsedImages = append(r.page.unparsedImages, r.lineOf(text))
 				return
 			}

@@ -155,13 +155,14 @@ func (f Folder) LoadOne(dir string) (*Exercise, error) {
 	text = placeholder.ReplaceAll(text, []byte("x"))
 	builtIn := causeVariations(text)
 	variations := append(builtIn, readVariations(text)...)
-	first, err := f.loadVariant(dir, variations, 0, builtIn != nil)
+	blank := reader{folder: f, dir: dir, variations: variations, isCause: builtIn != nil, conditions: conditions{}}
+	first, err := loadVariant(blank, 0)
 	if err != nil {
 		return nil, err
 	}
 	first.Variants = []*Exercise{first}
 	for n := 1; n < countVariants(variations); n++ {
-		variant, err := f.loadVariant(dir, variations, n, builtIn != nil)
+		variant, err := loadVariant(blank, n)
 		if err != nil {
 			return nil, fmt.Errorf("in the variant %v: %w", choose(variations, n), err)
 		}
@@ -170,24 +171,24 @@ func (f Folder) LoadOne(dir string) (*Exercise, error) {
 	return first, nil
 }
 
-func (f Folder) loadVariant(dir string, variations []variation, n int, isCause bool) (*Exercise, error) {
-	r := &reader{folder: f, dir: dir, exercise: &Exercise{ID: path.Base(dir)}, variations: variations, isCause: isCause}
+func loadVariant(r reader, n int) (*Exercise, error) {
+	r.exercise = &Exercise{ID: path.Base(r.dir)}
 	r.exercise.Dir = r.where(".")
-	if len(variations) > 0 {
-		r.choice = choose(variations, n)
+	if len(r.variations) > 0 {
+		r.choice = choose(r.variations, n)
 		r.exercise.choice = r.choice
 	}
-	if isCause {
+	if r.isCause {
 		r.choice.addMachines()
 	}
-	if dir == "." {
+	if r.dir == "." {
 		r.exercise.ID = "exercise"
 	}
 	r.read()
 	if len(r.mistakes) > 0 {
 		return nil, errors.Join(r.mistakes...)
 	}
-	if isCause { // OnCall compiles it
+	if r.isCause { // OnCall compiles it
 		return r.exercise, nil
 	}
 	return r.exercise, r.exercise.compile()

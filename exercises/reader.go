@@ -23,6 +23,7 @@ type reader struct {
 	mistakes []error
 
 	isCause    bool
+	conditions conditions
 	variations []variation
 	choice     choice // nil: the files stand as they are
 }

@@ -95,7 +95,9 @@ func fieldsForm(fields []field) *form {
 }
 
 // scratch is a reader of no file, for its tables.
-func scratch() *yamlReader { return &yamlReader{reader: &reader{exercise: &Exercise{}}} }
+func scratch() *yamlReader {
+	return &yamlReader{reader: &reader{exercise: &Exercise{}, conditions: conditions{}}}
+}
 
 // Schema is the JSON Schema of exercise.yaml, for editors: of the same tables
 // that it is read by.

@@ -477,7 +477,7 @@ func (y *yamlReader) condition(into *string, named bool) value {
 			y.mistake(n, "expected a condition, such as: leader and leader != first.leader")
 			return
 		}
-		c, err := condition.Compile(n.Value, y.position(n))
+		c, err := y.reader.conditions.compile(n.Value, y.position(n))
 		if err != nil {
 			y.mistakes = append(y.mistakes, err)
 			return
