@@ -19,8 +19,8 @@ import { site } from "./preludes.ts";
 
 const { PROVE } = process.env;
 const SEED = Number(PROVE ?? 1);
-/** Lessons with machines take minutes together, so only `make prove` runs the others. */
-const SAMPLE_WITH_MACHINES = "static-pods";
+/** The search takes minutes, so only `make prove` runs all lessons. These have each kind of cluster. */
+const SAMPLE = ["leader-and-followers", "watches", "certificates", "placement", "static-pods"];
 /** The page takes this long to type a line, whereas `lesson check` enters it immediately. */
 const TYPING_TICKS = 30;
 const { sha256 } = realLab();
@@ -125,11 +125,8 @@ function shuffledSteps(count: number, random: SplitMix64): (number | "fault")[] 
   return order;
 }
 
-for (const id of readdirSync(`${site}/lessons`)) {
+for (const id of PROVE ? readdirSync(`${site}/lessons`) : SAMPLE) {
   const { lesson, shown, seed } = readLesson(id);
-  if (lesson.world.topology !== undefined && !PROVE && id !== SAMPLE_WITH_MACHINES) {
-    continue;
-  }
   test(`${id}: shuffled steps print their stated output`, () => {
     assert.ok(lesson.blocks.length > 0);
     const start: Recording = { format: FORMAT, lab: sha256, world: lesson.world, seed, inputs: [], ticks: 0 };
