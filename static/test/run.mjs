@@ -183,7 +183,7 @@ async function browser(names) {
   try {
     // A browser test waits for about a third of its time. With --name, one process reports whether any test matches.
     const processes = options.name === undefined ? Math.min(files.length, Math.floor(JOBS * 1.5)) : 1;
-    const env = { QUORUMLAB_URL: await url, ...browsers };
+    const env = { QUORUMLAB_URL: await url, GOGC: "400", ...browsers }; // servers start faster with fewer collections
     // `node --test` would hold back the results of all but one process until the end.
     return Math.max(...(await Promise.all(Array.from({ length: processes }, () => test([script], { env })))));
   } finally {

@@ -9,12 +9,21 @@ export interface Task {
   readonly points: number;
 }
 
+/** Gives every sitting the same name, and so the same clusters, which then boot only once. Runs in the page. */
+function fixNextRandomValues(): void {
+  crypto.getRandomValues = (zeros) => {
+    Reflect.deleteProperty(crypto, "getRandomValues");
+    return zeros;
+  };
+}
+
 export async function begin(visit: Visit): Promise<void> {
   await visit.open();
   await visit.page.goto(`${site}/exam/`);
   await visit.prompt();
   await visit.type("echo warm");
   await visit.shows("warm");
+  await visit.page.evaluate(fixNextRandomValues);
   await visit.page.getByRole("button", { name: "Begin the exam" }).click();
   await visit.page.locator(".exam-sheet .prose").waitFor();
   await visit.until(
