@@ -81,6 +81,17 @@ test("what enters is kept at once; a world in which nothing was done is not", ()
   assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["ls"]);
 });
 
+test("an input from before the first prompt is saved without delay, although another run was just saved", () => {
+  const { lab, keeper, begin, pass, stand } = page(new Shelf(), new Shelf());
+  begin();
+  pass(210, line(205, "first"));
+  keeper.moveTo("next");
+  lab.runs.start({ world: { members: 3 }, seed: 1 });
+  stand(90, line(0, "second"));
+  pass(91);
+  assert.deepEqual(linesOf(keeper.find("next")), ["second"]);
+});
+
 test("a run that came back is kept under one entry, and the page that closes keeps its last moment and the line half typed", () => {
   const [local, session] = [new Shelf(), new Shelf()];
   const first = page(local, session);

@@ -41,6 +41,8 @@ export class Keeper implements Drafts {
   private erasure = lastErasure();
   private last = -Infinity;
   private cost = 0;
+  /** An input is waiting to be saved, which is not possible while the lab starts. */
+  private pending = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -179,17 +181,19 @@ export class Keeper implements Drafts {
       }
       this.onSaved(recording);
     }
+    this.pending = false;
     this.last = performance.now();
     this.cost = this.last - begun;
     return withDrafts;
   }
 
   private hear(entered: boolean): void {
+    this.pending ||= entered;
     const since = performance.now() - this.last;
     const rest = this.cost * SHARE - since;
-    if (rest <= 0 && (entered || since >= EVERY_MS)) {
+    if (rest <= 0 && (this.pending || since >= EVERY_MS)) {
       this.save();
-    } else if (entered) {
+    } else if (this.pending) {
       this.timer ??= setTimeout(() => this.save(), rest);
     }
   }
