@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"errors"
+	"math/bits"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -193,7 +194,8 @@ func replaceFile(name string, data []byte) error {
 func brotliTo(level int) func(data []byte) ([]byte, error) {
 	return func(data []byte) ([]byte, error) {
 		var out bytes.Buffer
-		w := brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: level, LGWin: 24})
+		window := min(max(bits.Len(uint(len(data))), 18), 24) // the encoder allocates and clears the whole window
+		w := brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: level, LGWin: window})
 		if _, err := w.Write(data); err != nil {
 			return nil, err
 		}
