@@ -143,7 +143,8 @@ test-slow:       ## Run only what `make test-all` adds to `make test`
 
 # The quick tests use the binary of `make run`. The others also need the static site, the Worker and a fake LMS.
 test-build: $(STATIC_NPM)  ## Build what the tests need (LEVEL=quick limits this and other test steps to `make test`)
-	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker dist/fakelms) native player dist/probe.wasm
+	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker dist/fakelms $(WORKER_NPM)) \
+	  native player dist/probe.wasm
 
 dist/fakelms: FORCE
 	@$(COMPILE) -ldflags=-w -o $@ ./server/internal/lti/ltitest/cmd/fakelms
@@ -163,10 +164,11 @@ test-go: test-build  ## Run the Go tests
 	$(GO_TEST) $(GO_LEVEL_$(LEVEL)) $(GO_PACKAGES)
 	$(if $(filter quick,$(LEVEL)),,cd server/cmd/release && $(FAST_GO) test $(WITH_GC) -vet=off .)
 
-# The skipped test only adds seeds to TestRandomTerm, and `make prove` runs it on PostgreSQL.
+# The skipped tests only add seeds to their quick versions, and `make prove` runs them on PostgreSQL.
 test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL server
 	export QUORUMLAB_TEST_DATABASE=postgres GOTEST_REPEAT='QUORUMLAB_TEST_DATABASE=postgres '; \
-	$(GO_TEST) -skip TestRandomTerms_slow ./server/internal/workshop/web ./server/class ./server/internal/workshop/...
+	$(GO_TEST) -skip 'TestRandom(Terms|SealedExams)_slow' \
+	  ./server/internal/workshop/web ./server/class ./server/internal/workshop/...
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
 # They link 400 Kubernetes packages and run few of them, so those are not optimized.
