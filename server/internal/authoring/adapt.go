@@ -2,7 +2,6 @@ package authoring
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -40,27 +39,6 @@ func (d *Draft) allowChanges(t *Trace) bool {
 	note("changes", d.allow.Change)
 	note("deletes or re-creates", d.allow.Delete)
 	return len(changed)+len(deleted) > 0
-}
-
-// patterns replaces many names that differ only in their last part, or in a final number, with one pattern, unless
-// that would also match a kept key.
-func patterns(names, kept []string) (all []string) {
-	groups := map[string][]string{}
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
-		prefix := strings.TrimRight(name, "0123456789")
-		if slash := strings.LastIndexByte(name, '/'); slash > 0 {
-			prefix = name[:slash+1]
-		}
-		groups[prefix] = append(groups[prefix], name)
-	}
-	for _, prefix := range slices.Sorted(maps.Keys(groups)) {
-		matches := func(key string) bool { return strings.HasPrefix(key, prefix) }
-		if len(groups[prefix]) > maxKeys && prefix != "" && !slices.ContainsFunc(kept, matches) {
-			groups[prefix] = []string{prefix + "*"}
-		}
-		all = append(all, groups[prefix]...)
-	}
-	return all
 }
 
 // withoutRoles returns a copy whose setup names the members that had each role in the run, or nil if it uses no role.

@@ -118,6 +118,17 @@ func TestOutages_slow(t *testing.T) {
 			for i in $(seq 52); do etcdctl put /o/$i x; done`, []string{
 			`>= 52 and all([committed(k) == "x" for k in keys("/o/")])`, "!fully check", "problems: []",
 		}},
+		"many keys next to another": {recording.World{Members: 1}, []uint64{1}, `
+			etcdctl put /o/config 1
+			lab mark
+			for i in $(seq 52); do etcdctl put /o/k$i x; done`, []string{
+			`all([committed(k) == "x" for k in keys("/o/k")])`, "!fully check", "problems: []",
+		}},
+		"a firewall that admits only peers": {recording.World{Topology: "external"}, []uint64{1}, `
+			ssh etcd-1 iptables -A INPUT -p tcp --dport 2380 -j DROP
+			lab mark
+			for peer in etcd-2 etcd-3; do ssh etcd-1 iptables -I INPUT -s $peer -j ACCEPT; done
+			.`, []string{"nc -z $to 2380", "!2379", "problems: []"}},
 		"a firewall, and a test write": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
 			iptables -A INPUT -s node01 -p tcp --dport 6443 -j DROP
 			lab mark
@@ -193,6 +204,15 @@ func TestOnlyChangedRulesSuggestNetworkGoals(t *testing.T) {
 	} {
 		if setsRules.MatchString(text) != want {
 			t.Errorf("%s: want %t", text, want)
+		}
+	}
+}
+
+func TestPatternsAvoidKeptKeys(t *testing.T) {
+	const names = "/a/k10 /a/k11 /a/k12 /a/k13 /a/k14 /a/k15"
+	for kept, want := range map[string]string{"/b": "/a/*", "/a/config": "/a/k*", "/a/k16": names} {
+		if got := strings.Join(patterns(strings.Fields(names), []string{kept}), " "); got != want {
+			t.Errorf("next to %s: got %q, want %q", kept, got, want)
 		}
 	}
 }

@@ -25,7 +25,7 @@ done`
 
 const connections = `for from in %s; do
   for to in %s; do
-    ssh $from nc -z $to %d || fail "$from cannot connect to $to on port %[3]d"
+    %sssh $from nc -z $to %d || fail "$from cannot connect to $to on port %[4]d"
   done
 done`
 
@@ -33,12 +33,13 @@ done`
 var routes = []struct {
 	from, to string
 	port     int
+	clients  string
 	task     string
 }{
-	{"etcd", "etcd", 2380, "The etcd members must be able to connect to each other."},
-	{"kube-apiserver", "etcd", 2379, "Every API server must be able to connect to every etcd member."},
-	{"etcd", "etcd", 2379, "A client on a member's machine must be able to connect to every member."},
-	{"kubelet", "kube-apiserver", 6443, "Every node must be able to connect to every API server."},
+	{"etcd", "etcd", 2380, "peers", "The etcd members must be able to connect to each other."},
+	{"kube-apiserver", "etcd", 2379, "API servers", "Every API server must be able to connect to every etcd member."},
+	{"etcd", "etcd", 2379, "clients", "A client on a member's machine must be able to connect to every member."},
+	{"kubelet", "kube-apiserver", 6443, "nodes", "Every node must be able to connect to every API server."},
 }
 
 // running returns the machines on which a process is up, separated by spaces.
@@ -77,7 +78,11 @@ func (d *Draft) checkGoals() (goals []goal) {
 	if slices.ContainsFunc(d.history.all, func(c *command) bool { return setsRules.MatchString(c.text) }) {
 		for _, r := range routes {
 			if from, to := d.states.end.running(r.from), d.states.end.running(r.to); from != "" && to != "" {
-				add("network", strings.TrimSuffix(r.task, "."), r.task, fmt.Sprintf(connections, from, to, r.port))
+				unless := ""
+				if r.port == 2380 { // a member is not its own peer
+					unless = "[ $from = $to ] || "
+				}
+				add("network", "Let "+r.clients+" connect", r.task, fmt.Sprintf(connections, from, to, unless, r.port))
 			}
 		}
 	}

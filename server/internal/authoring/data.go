@@ -104,12 +104,14 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 // also returns the requirements that those clauses do not cover.
 func (p *proposer) byPrefix(written []requirement) (all []clause, rest []requirement) {
 	var names []string
+	kept := maps.Clone(p.end.keys)
 	for _, r := range written {
 		names = append(names, r.key)
+		delete(kept, r.key)
 	}
-	for _, pattern := range patterns(names, nil) {
-		prefix, many := strings.CutSuffix(pattern, "*")
-		if !many || !quotable.MatchString(prefix) {
+	for _, g := range groupKeys(names, slices.Collect(maps.Keys(kept))) {
+		prefix := g.prefix
+		if !g.many() || !quotable.MatchString(prefix) {
 			continue
 		}
 		keys, test, bound := p.end.model.Keys(prefix), "==", "exactly"
