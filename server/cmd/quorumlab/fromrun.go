@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -40,7 +39,8 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 	}
 	switch {
 	case cmd.Context().Err() != nil:
-		return errors.New("interrupted; nothing was written")
+		fmt.Fprintln(cmd.ErrOrStderr(), "quorumlab: interrupted; nothing was written")
+		return exitStatus(130)
 	case draft == nil:
 		return err
 	case err != nil:

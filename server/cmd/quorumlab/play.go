@@ -53,6 +53,8 @@ type playing struct {
 	errs      io.Writer
 
 	undelivered error // why files of `lab download` were not saved
+
+	setupFailed bool
 }
 
 func playCommand(source *labSource) *cobra.Command {
@@ -89,6 +91,9 @@ With --incident, it also waits for the verification of a repair to finish.`,
 			}
 			if err := p.selectIncident(cmd); err != nil {
 				return err
+			}
+			if len(p.folders) > 0 && p.exercise == "" {
+				fmt.Fprintln(p.errs, "warning: --exercises only loads exercises. To play one, add --exercise ID.")
 			}
 			script, err := openScript(cmd, args)
 			if err != nil {
@@ -169,7 +174,7 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 	options := play.Options{World: p.world, Seed: p.seed, Patience: p.patience}
 	options.Host.Checkpoints = startups()
 	p.fill = func(line string) string { return line }
-	options.OnError = func(text string) { fmt.Fprintln(p.errs, "quorumlab: the lab rejected the input:", text) }
+	options.OnError = p.showError
 	if p.asJSON {
 		enc := json.NewEncoder(p.out)
 		enc.SetEscapeHTML(false)
@@ -213,6 +218,21 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 	return options, nil
 }
 
+// showError prints an error event, which is a rejected input or a failure of the exercise's setup.
+func (p *playing) showError(text string) {
+	reason, inSetup := strings.CutPrefix(text, "exercise "+p.exercise+": ")
+	if !inSetup {
+		fmt.Fprintln(p.errs, "quorumlab: the lab rejected the input:", text)
+		return
+	}
+	p.setupFailed = true
+	reason = strings.Replace(strings.TrimSpace(reason), ": ", ":\n", 1) // the output of the whole script follows
+	fmt.Fprintf(p.errs, "quorumlab: the setup of %s failed: %s\n", p.exercise, strings.ReplaceAll(reason, "\n", "\n  "))
+	if !p.traced {
+		fmt.Fprintln(p.errs, "To see the file and line, add --trace, or run `quorumlab exercise check`.")
+	}
+}
+
 // showTask prints the task and its rules on stderr, so that stdout remains a transcript.
 func (p *playing) showTask(e *exercises.Exercise) {
 	fmt.Fprintf(p.errs, "%s\n\n%s\n\n", e.Title, strings.TrimSpace(e.Task))
@@ -248,6 +268,9 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 	p.tell("warning:", append(p.trace.Errors(), p.trace.Warnings()...))
 	if err == nil {
 		err = p.imported.refusal
+	}
+	if err == nil && p.strict && p.setupFailed {
+		err = errors.New("--strict: the script did not run, because the exercise's setup failed")
 	}
 	if err == nil {
 		err = p.lines(player, script)

@@ -89,6 +89,18 @@ func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
 	}
 }
 
+func TestPlayReportsAFailedSetup(t *testing.T) {
+	dir, edit := newExercise(t)
+	edit("start: |\n", "fault: lab kil m2\nstart: |\n")
+	args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir, filepath.Join(dir, "solution.sh"))
+	if _, errs, err := quorumlab(t, "", args...); err != nil || !strings.Contains(errs, "add --trace") {
+		t.Errorf("without --strict: %v\n%s", err, errs)
+	}
+	if out, _, err := quorumlab(t, "", append(args, "--strict")...); err == nil || out != "" {
+		t.Errorf("with --strict: %v\n%s", err, out)
+	}
+}
+
 func TestTraceNeedsAnExerciseAndNoRecording(t *testing.T) {
 	for want, flags := range map[string][]string{
 		"requires --exercise":          nil,
