@@ -229,7 +229,7 @@ func (p *playing) showError(text string) {
 	reason = strings.Replace(strings.TrimSpace(reason), ": ", ":\n", 1) // the output of the whole script follows
 	fmt.Fprintf(p.errs, "quorumlab: the setup of %s failed: %s\n", p.exercise, strings.ReplaceAll(reason, "\n", "\n  "))
 	if !p.traced {
-		fmt.Fprintln(p.errs, "To see the file and line, add --trace, or run `quorumlab exercise check`.")
+		fmt.Fprintln(p.errs, "To see the file and line, add --trace, or run `quorumlab exercise check --draft`.")
 	}
 }
 
