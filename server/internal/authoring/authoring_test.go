@@ -135,6 +135,7 @@ func TestOutages_slow(t *testing.T) {
 			iptables -F; cd /etc/kubernetes/pki/etcd
 			etcdctl --cacert ca.crt --cert server.crt --key server.key put probe 1`, []string{
 			"nc -z $to 6443", "!2380", "!`probe`", "!fails:", "problems: []",
+			"id: network\n    title: Let nodes connect, and keep etcd healthy",
 		}},
 		"many equal values": {recording.World{Members: 1}, []uint64{1}, `
 			for i in $(seq 52); do etcdctl put /o/$i bad; etcdctl put /junk/$i x; done
@@ -142,7 +143,7 @@ func TestOutages_slow(t *testing.T) {
 			lab mark
 			for i in $(seq 52); do etcdctl put /o/$i good; done; etcdctl del --prefix /junk/
 			.`, []string{
-			"at least 52. Each must have the value `good`", "`/junk/` must be exactly 0", "!fully check", "problems: []",
+			"at least 52. Each must have the value `good`", "`/junk/` must be deleted", "!fully check", "problems: []",
 		}},
 		"values that a task cannot state": {recording.World{Members: 1}, []uint64{1}, `
 			lab mark
@@ -180,10 +181,11 @@ func TestOutages_slow(t *testing.T) {
 			{"type":"save","saved":"systemctl start kubelet\n","close":true}
 			sh fix.sh; systemctl enable kubelet
 			exit
-			k uncordon node01
+			k uncordon node01; k create configmap a; k create configmap b; k create namespace c
 			..`, []string{
 			"ssh node01 'systemctl stop kubelet'", "`kube-scheduler` must be running", "`kubelet` must be running on `node01`",
 			"`node01` must be `Ready`", "!allow", "!is-enabled", "problems: []",
+			"Each of the ConfigMaps `default/a` (", "The namespace `c` (key `/registry/namespaces/c`) must exist.",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

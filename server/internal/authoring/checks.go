@@ -31,15 +31,16 @@ done`
 
 // routes are the connections between processes that a firewall must allow.
 var routes = []struct {
-	from, to string
-	port     int
-	clients  string
-	task     string
+	from, to   string
+	port       int
+	onlyOthers bool // the process does not connect to its own machine
+	clients    string
+	task       string
 }{
-	{"etcd", "etcd", 2380, "peers", "The etcd members must be able to connect to each other."},
-	{"kube-apiserver", "etcd", 2379, "API servers", "Every API server must be able to connect to every etcd member."},
-	{"etcd", "etcd", 2379, "clients", "A client on a member's machine must be able to connect to every member."},
-	{"kubelet", "kube-apiserver", 6443, "nodes", "Every node must be able to connect to every API server."},
+	{"etcd", "etcd", 2380, true, "peers", "The etcd members must be able to connect to each other."},
+	{"kube-apiserver", "etcd", 2379, false, "API servers", "Every API server must be able to connect to every etcd member."},
+	{"etcd", "etcd", 2379, false, "clients", "A client on a member's machine must be able to connect to every member."},
+	{"kubelet", "kube-apiserver", 6443, false, "nodes", "Every node must be able to connect to every API server."},
 }
 
 // running returns the machines on which a process is up, separated by spaces.
@@ -58,7 +59,7 @@ func (s *state) running(process string) string {
 func (d *Draft) checkGoals() (goals []goal) {
 	add := func(id, title, task, check string) {
 		if !slices.ContainsFunc(goals, func(g goal) bool { return g.check == check }) {
-			goals = append(goals, goal{fmt.Sprint(id, "-", len(goals)+1), title, []clause{{task: task}}, check})
+			goals = append(goals, goal{id, title, []clause{{task: task}}, check})
 		}
 	}
 	for _, a := range d.solution {
@@ -79,7 +80,7 @@ func (d *Draft) checkGoals() (goals []goal) {
 		for _, r := range routes {
 			if from, to := d.states.end.running(r.from), d.states.end.running(r.to); from != "" && to != "" {
 				unless := ""
-				if r.port == 2380 { // a member is not its own peer
+				if r.onlyOthers {
 					unless = "[ $from = $to ] || "
 				}
 				add("network", "Let "+r.clients+" connect", r.task, fmt.Sprintf(connections, from, to, unless, r.port))

@@ -16,9 +16,23 @@ var (
 	quotable = regexp.MustCompile("^[^\\pC`\\x{fffd}]{1,100}$")
 	// varying commands print something else in each run.
 	varying = regexp.MustCompile("(\\$\\(|`) *(date|uuidgen|mktemp|openssl rand)\\b|\\$\\{?(RANDOM|SECONDS)\\b|/dev/u?random")
-	// declaredObject is the key of an object that people create, and that no other goal covers.
-	declaredObject = regexp.MustCompile(`^/registry/(namespaces|secrets|configmaps|services/specs|persistentvolumeclaims)/`)
 )
+
+// declaredKinds are the objects that people create, and that no other goal covers, by their directory in the registry.
+var declaredKinds = map[string]string{
+	"namespaces/": "namespace", "secrets/": "Secret", "configmaps/": "ConfigMap", "services/specs/": "Service",
+	"persistentvolumeclaims/": "PersistentVolumeClaim",
+}
+
+// declaredObject returns the kind and name of the object under a key, if it is one of the declaredKinds.
+func declaredObject(key string) (kind, name string, ok bool) {
+	for directory, kind := range declaredKinds {
+		if name, ok := strings.CutPrefix(key, registry+directory); ok {
+			return kind, name, true
+		}
+	}
+	return "", "", false
+}
 
 // A goal lists at most this many written keys, and leaves room for other clauses in the 4,096 bytes of a condition.
 const (
@@ -29,7 +43,8 @@ const (
 // requirement is what a repair must do to one key.
 type requirement struct {
 	key, until, must string
-	anyValue         bool // the run wrote a value that a task cannot state
+	kind, name       string // what the task calls the key
+	anyValue         bool   // the run wrote a value that a task cannot state
 }
 
 // data compares the keys. It does not reveal a value that must be recovered, because the default rules check that.
@@ -41,12 +56,17 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 		now, has := p.end.keys[key]
 		managed := world.HasComputers() && (strings.HasPrefix(key, registry) || key == compactionKey)
 		temporary := keys[key].Lease != "" && !p.end.revoked[keys[key].Lease]
+		kind, name, declared := declaredObject(key)
+		name = fmt.Sprintf("`%s` (key `%s`)", name, key) // a task must mention each key that is graded
+		if !managed {
+			kind, name = "key", "`"+key+"`"
+		}
 		if had == has && old.Value == now.Value || temporary ||
-			managed && (had || !declaredObject.MatchString(key) || strings.HasSuffix(key, "/kube-root-ca.crt")) {
+			managed && (had || !declared || strings.HasSuffix(key, "/kube-root-ca.crt")) {
 			continue
 		}
 		ask := func(test, must string) requirement {
-			return requirement{key, fmt.Sprintf("committed(%q) %s", key, test), must, false}
+			return requirement{key, fmt.Sprintf("committed(%q) %s", key, test), must, kind, name, false}
 		}
 		changed := "!= None"
 		if had {
@@ -124,7 +144,9 @@ func (p *proposer) byPrefix(written []requirement) (all []clause, rest []require
 			fmt.Sprintf("The number of keys that begin with `%s` must be %s %d.", prefix, bound, len(keys)),
 		}
 		covered := len(keys) == 0
-		if !covered && !shrank {
+		if covered {
+			c.task = fmt.Sprintf("Every key that begins with `%s` must be deleted.", prefix)
+		} else if !shrank {
 			value := p.end.keys[keys[0]].Value
 			same := fmt.Sprintf("all([committed(k) == %q for k in keys(%q)])", value, prefix)
 			if covered = p.canState(value) && p.end.holds(same); covered {
@@ -143,15 +165,15 @@ func (p *proposer) byPrefix(written []requirement) (all []clause, rest []require
 func grouped(all []requirement) (clauses []clause) {
 	var keys, conditions []string
 	for i, r := range all {
-		keys, conditions = append(keys, r.key), append(conditions, r.until)
-		if i+1 < len(all) && all[i+1].must == r.must {
+		keys, conditions = append(keys, r.name), append(conditions, r.until)
+		if i+1 < len(all) && all[i+1].must == r.must && all[i+1].kind == r.kind {
 			continue
 		}
-		subject := "The key"
+		subject := "The " + r.kind
 		if len(keys) > 1 {
-			subject = "Each of the keys"
+			subject = "Each of the " + r.kind + "s"
 		}
-		task := fmt.Sprintf("%s `%s` must %s.", subject, strings.Join(keys, "`, `"), r.must)
+		task := fmt.Sprintf("%s %s must %s.", subject, strings.Join(keys, ", "), r.must)
 		clauses = append(clauses, clause{strings.Join(conditions, " and\n"), task})
 		keys, conditions = nil, nil
 	}
@@ -175,7 +197,8 @@ func (r *Run) lastPreparation(markMicros int64, end *state) (micros int64, later
 		}
 		for _, op := range e.Ops {
 			survives := op.Op != "delete" && end.survives(op)
-			own := op.Key != compactionKey && (!strings.HasPrefix(op.Key, registry) || declaredObject.MatchString(op.Key))
+			_, _, declared := declaredObject(op.Key)
+			own := op.Key != compactionKey && (!strings.HasPrefix(op.Key, registry) || declared)
 			switch {
 			case kept[op.Key] && !survives:
 				destroyed = true

@@ -167,7 +167,8 @@ func (c *command) String() string {
 // withHealth returns the goals, of which the first also keeps etcd healthy. A step must be false at the start.
 func (d *Draft) withHealth() []goal {
 	goals := slices.Clone(d.goals)
-	if len(goals) > 0 {
+	if len(goals) > 0 && len(d.health) > 0 {
+		goals[0].title += ", and keep etcd healthy"
 		goals[0].clauses = slices.Concat(goals[0].clauses, d.health)
 	}
 	return goals

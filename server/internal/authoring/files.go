@@ -91,7 +91,12 @@ func (d *Draft) steps() (steps []stepField) {
 	if len(goals) == 0 {
 		goals = []goal{{"repaired", "Repair the cluster", []clause{{until: `unmet("this step has no condition yet")`}}, ""}}
 	}
+	uses := map[string]int{}
 	for _, g := range goals {
+		uses[g.id]++
+		if uses[g.id] > 1 {
+			g.id = fmt.Sprint(g.id, "-", uses[g.id])
+		}
 		var clauses []string
 		for _, c := range g.clauses {
 			if c.until != "" {
