@@ -42,7 +42,7 @@ type playing struct {
 	strict    bool
 	test      *strict.Test // nil without --strict
 	traced    bool
-	trace     authoring.Trace // empty without --trace
+	trace     authoring.Trace
 	record    string
 	snapshot  string
 	imported  importedSnapshot
@@ -53,8 +53,6 @@ type playing struct {
 	errs      io.Writer
 
 	undelivered error // why files of `lab download` were not saved
-
-	setupFailed bool
 }
 
 func playCommand(source *labSource) *cobra.Command {
@@ -174,7 +172,6 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 	options := play.Options{World: p.world, Seed: p.seed, Patience: p.patience}
 	options.Host.Checkpoints = startups()
 	p.fill = func(line string) string { return line }
-	options.OnError = p.showError
 	if p.asJSON {
 		enc := json.NewEncoder(p.out)
 		enc.SetEscapeHTML(false)
@@ -209,28 +206,11 @@ func (p *playing) options(membersAsked bool) (play.Options, error) {
 	if exercise.Kind == exercises.Incident {
 		p.explain = exercise.Explain
 	}
-	if p.traced {
-		p.trace.Exercise, options.OnScript = exercise, p.trace.See
-	}
+	p.trace.Exercise = exercise
 	p.showTask(exercise)
 	judged := judgeable(exercise)
 	options.Exercise, options.World = &judged, exercise.World
 	return options, nil
-}
-
-// showError prints an error event, which is a rejected input or a failure of the exercise's setup.
-func (p *playing) showError(text string) {
-	reason, inSetup := strings.CutPrefix(text, "exercise "+p.exercise+": ")
-	if !inSetup {
-		fmt.Fprintln(p.errs, "quorumlab: the lab rejected the input:", text)
-		return
-	}
-	p.setupFailed = true
-	reason = strings.Replace(strings.TrimSpace(reason), ": ", ":\n", 1) // the output of the whole script follows
-	fmt.Fprintf(p.errs, "quorumlab: the setup of %s failed: %s\n", p.exercise, strings.ReplaceAll(reason, "\n", "\n  "))
-	if !p.traced {
-		fmt.Fprintln(p.errs, "To see the file and line, add --trace, or run `quorumlab exercise check --draft`.")
-	}
 }
 
 // showTask prints the task and its rules on stderr, so that stdout remains a transcript.
@@ -260,24 +240,20 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 		options.OnReboot = func(machine string) { fmt.Fprintf(p.errs, "The lab is rebooting %s to verify your work.\n", machine) }
 	}
 	p.followTest(&options)
-	player, err := play.Start(ctx, module, options)
+	player, err := p.start(ctx, module, options)
 	if player == nil {
 		return err
 	}
 	defer player.Close()
-	p.tell("warning:", append(p.trace.Errors(), p.trace.Warnings()...))
 	if err == nil {
 		err = p.imported.refusal
-	}
-	if err == nil && p.strict && p.setupFailed {
-		err = errors.New("--strict: the script did not run, because the exercise's setup failed")
 	}
 	if err == nil {
 		err = p.lines(player, script)
 		if player.Exercise() != nil {
 			fmt.Fprintln(p.errs)
 			_ = (&grading{out: p.errs}).print(&graded{File: "Result", Verdict: player.Verdict()}) // fails only without a result
-			if p.trace.Exercise != nil {
+			if p.traced {
 				p.tell("note:", p.trace.Checks(player.Verdict()))
 			}
 			if p.explain != "" && player.Decided() {
@@ -288,12 +264,6 @@ func (p *playing) run(ctx context.Context, module *host.Module, script io.Reader
 		}
 	}
 	return errors.Join(p.finish(player, err), p.undelivered)
-}
-
-func (p *playing) tell(level string, failures []string) {
-	for _, text := range failures {
-		fmt.Fprintln(p.errs, level, text)
-	}
 }
 
 // typeScript types the lines, whether their commands fail or not.

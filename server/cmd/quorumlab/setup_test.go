@@ -90,14 +90,23 @@ func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
 }
 
 func TestPlayReportsAFailedSetup(t *testing.T) {
-	dir, edit := newExercise(t)
-	edit("start: |\n", "fault: lab kil m2\nstart: |\n")
-	args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir, filepath.Join(dir, "solution.sh"))
-	if _, errs, err := quorumlab(t, "", args...); err != nil || !strings.Contains(errs, "add --trace") {
-		t.Errorf("without --strict: %v\n%s", err, errs)
-	}
-	if out, _, err := quorumlab(t, "", append(args, "--strict")...); err == nil || out != "" {
-		t.Errorf("with --strict: %v\n%s", err, out)
+	for fault, want := range map[string]string{
+		"lab kil m2; sleep 1":       "yaml:8: fault: `lab kil m2` exited",
+		"etcdctl put a 1 --leese 3": "unknown flag: --leese\nThe setup failed",
+		"cat missing":               "yaml:8: fault: `cat missing` exited",
+		"cat missing; true":         "",
+	} {
+		dir, edit := newExercise(t)
+		edit("start: |\n", "fault: "+fault+"\nstart: |\n")
+		args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir, filepath.Join(dir, "solution.sh"))
+		_, errs, err := quorumlab(t, "", args...)
+		if err != nil || !strings.Contains(errs, want) || strings.Contains(errs, "warning:") != (want != "") {
+			t.Errorf("%s: want %q, got %v\n%s", fault, want, err, errs)
+		}
+		out, _, err := quorumlab(t, "", append(args, "--strict")...)
+		if refused := err != nil && out == ""; refused != (want != "") {
+			t.Errorf("%s, with --strict: %v\n%s", fault, err, out)
+		}
 	}
 }
 

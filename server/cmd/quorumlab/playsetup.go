@@ -1,0 +1,68 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+
+	"quorumlab/server/host"
+	"quorumlab/server/play"
+)
+
+// start is play.Start, and also reports what went wrong in the exercise's setup. With --strict, that is an error.
+func (p *playing) start(ctx context.Context, module *host.Module, options play.Options) (*play.Player, error) {
+	var failures []string
+	inSetup := options.Exercise != nil
+	options.OnError = func(text string) {
+		if inSetup {
+			failures = append(failures, text)
+		} else {
+			fmt.Fprintln(p.errs, "quorumlab: the lab rejected the input:", text)
+		}
+	}
+	var tracing sync.WaitGroup
+	if p.traced {
+		options.OnScript = p.trace.See
+	} else if inSetup && len(p.folders) > 0 {
+		tracing.Go(func() { p.traceSetup(ctx, module, options) })
+	}
+	player, err := play.Start(ctx, module, options)
+	tracing.Wait()
+	inSetup = false
+
+	mistyped := p.trace.Errors()
+	p.tell("warning:", mistyped)
+	if p.traced || len(failures) > 0 { // otherwise the command may fail on purpose, and would reveal the fault
+		p.tell("warning:", p.trace.Warnings())
+	}
+	if len(mistyped)+len(p.trace.Warnings()) == 0 {
+		p.tell("warning:", failures)
+	}
+	if len(failures)+len(mistyped) == 0 {
+		return player, err
+	}
+	if err == nil && p.strict {
+		return player, errors.New("--strict: the script did not run, because the exercise's setup failed")
+	}
+	fmt.Fprint(p.errs, "The setup failed, so the cluster may not match the task.\n\n")
+	return player, err
+}
+
+// traceSetup repeats the setup in a second simulation, because the grader refuses the recording of a traced run.
+func (p *playing) traceSetup(ctx context.Context, module *host.Module, options play.Options) {
+	player, _ := play.Start(ctx, module, play.Options{ // the first simulation reports any error
+		World: options.World, Seed: options.Seed, Exercise: options.Exercise, OnScript: p.trace.See,
+		Host: host.Options{Checkpoints: options.Host.Checkpoints},
+	})
+	if player != nil {
+		player.Close()
+	}
+}
+
+func (p *playing) tell(level string, failures []string) {
+	for _, text := range failures {
+		fmt.Fprintln(p.errs, level, strings.TrimSpace(text))
+	}
+}
