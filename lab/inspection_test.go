@@ -217,7 +217,8 @@ func TestDefaultRulesForObjects(t *testing.T) {
 		w.violations(w.SecurityViolations())
 
 		w.learner(`kubectl -n shop scale deploy web --replicas 1; kubectl -n shop delete secret db
-			kubectl -n billing get cm rates -o yaml | kubectl replace --force -f -`)
+			kubectl -n billing get cm rates -o yaml > a; kubectl replace --force -f a &&
+			kubectl delete -f a && kubectl create -f a && kubectl delete -f a && kubectl apply -f a`)
 		w.violations(w.DataViolations(nil, nil), "ConfigMap billing/rates was deleted and re-created",
 			"Deployment shop/web was changed at spec.replicas: expected 3, found 1", "Secret shop/db is missing")
 		change, remove := []string{"deployments/shop/web#spec.replicas"}, []string{"secrets/*", "configmaps/billing/*"}

@@ -417,7 +417,6 @@ func replace(f *factory) *cobra.Command {
 			} else if !object.IsReason(err, "NotFound") {
 				return i.blame(err, "deleting")
 			}
-			i.object.Remove("metadata", "resourceVersion")
 			if err := f.post(c.Context(), w, i); err != nil {
 				return i.blame(err, "creating")
 			}

@@ -125,6 +125,7 @@ func (f *factory) post(ctx context.Context, c *change, i *item) error {
 	if c.local() {
 		return nil
 	}
+	i.object.Remove("metadata", "resourceVersion") // as Helper.CreateWithOptions in k8s.io/cli-runtime does
 	o, err := f.send(ctx, "POST", i.Path(i.namespace, ""), c.query(), "application/json", i.object.Encode())
 	if err == nil {
 		i.object, i.name = o, o.Name()
