@@ -37,6 +37,9 @@ func (d *Draft) allowChanges(t *Trace) bool {
 		}
 	}
 	note("changes", d.allow.Change)
+	if slices.ContainsFunc(changed, func(name string) bool { return d.states.baseline.keys[name].Key == "" }) {
+		d.note("`allow.change` covers a whole object. To limit it, append a field, such as `#spec.replicas`.")
+	}
 	note("deletes or re-creates", d.allow.Delete)
 	return len(changed)+len(deleted) > 0
 }

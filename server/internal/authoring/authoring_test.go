@@ -92,6 +92,7 @@ func TestOutages_slow(t *testing.T) {
 			.`, []string{"start: |\n  lab kill m1\n", "problems: []"}},
 		"a false start, and a test write": {three, []uint64{1}, `
 			lab loss m1 m3 30
+			etcdctl snapshot save a.db
 			etcdctl put order paid
 			lab kill m2
 			lab mark
@@ -99,7 +100,7 @@ func TestOutages_slow(t *testing.T) {
 			etcdctl put ungraded 1
 			.`, []string{
 			"fault: |\n  lab kill m2\n", "packet_loss", "len(voters) >= 3", "also passes without `etcdctl put ungraded 1`",
-			"!without `lab start", "problems: []",
+			"!without `lab start", "`etcdctl snapshot save a.db` failed in your run", "problems: []",
 		}},
 		"a setup for one seed": {recording.World{Members: 3}, []uint64{1, 2, 3}, `
 			lab until 'leader == m1' --timeout 1s
@@ -135,7 +136,7 @@ func TestOutages_slow(t *testing.T) {
 			iptables -F; cd /etc/kubernetes/pki/etcd
 			etcdctl --cacert ca.crt --cert server.crt --key server.key put probe 1`, []string{
 			"nc -z $to 6443", "!2380", "!`probe`", "!fails:", "problems: []",
-			"id: network\n    title: Let nodes connect, and keep etcd healthy",
+			"id: network\n    title: Let nodes connect, and keep the rest working", `process("controlplane", "kube-scheduler").up`,
 		}},
 		"many equal values": {recording.World{Members: 1}, []uint64{1}, `
 			for i in $(seq 52); do etcdctl put /o/$i bad; etcdctl put /junk/$i x; done
@@ -165,6 +166,23 @@ func TestOutages_slow(t *testing.T) {
 			.`, []string{
 			"fault: |\n  etcdctl del order\n", "delete:\n    - late", "!`late` must", "`order` must be as it was", "problems: []",
 		}},
+		"deleted and changed objects": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
+			k -n shop get cm cart-settings -o yaml > a.yaml
+			k delete -f a.yaml; k -n shop set image deploy/web '*=nginx:nosuchtag'; k -n shop scale deploy/cart --replicas 1
+			k -n shop patch svc web -p '{"spec":{"selector":{"app":"wbe"}}}'
+			lab mark
+			k apply -f a.yaml; k -n shop rollout undo deploy/web
+			k -n shop patch svc web -p '{"spec":{"selector":{"app":"web"}}}'`, []string{
+			"same ConfigMap shop cart-settings .data '{", "`shop/web` must have the same Pod spec", "same Service shop web",
+			"!same Deployment shop cart", "!/registry/", "The repair uses `a.yaml`", "`#spec.replicas`", "problems: []",
+		}},
+		"a restore that the API server misses": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
+			cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /b.db
+			k -n billing delete cm rates
+			lab mark
+			etcdutl snapshot restore /b.db --data-dir /var/lib/new
+			sed -i 's#path: /var/lib/etcd$#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml
+			...`, []string{"`--bump-revision`", "kubectl does not list the ConfigMap billing/rates"}},
 		"editors and other machines": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
 			k cordon node01
 			cd /etc/kubernetes/manifests
@@ -186,6 +204,7 @@ func TestOutages_slow(t *testing.T) {
 			"ssh node01 'systemctl stop kubelet'", "`kube-scheduler` must be running", "`kubelet` must be running on `node01`",
 			"`node01` must be `Ready`", "!allow", "!is-enabled", "problems: []",
 			"Each of the ConfigMaps `default/a` (", "The namespace `c` (key `/registry/namespaces/c`) must exist.",
+			"No goal checks the content of 2 of",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

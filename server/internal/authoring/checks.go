@@ -59,7 +59,7 @@ func (s *state) running(process string) string {
 func (d *Draft) checkGoals() (goals []goal) {
 	add := func(id, title, task, check string) {
 		if !slices.ContainsFunc(goals, func(g goal) bool { return g.check == check }) {
-			goals = append(goals, goal{id, title, []clause{{task: task}}, check})
+			goals = append(goals, goal{id, title, []clause{{task: task}}, check, true})
 		}
 	}
 	for _, a := range d.solution {
@@ -95,7 +95,7 @@ func (d *Draft) dropUnrepaired(t *Trace) (dropped bool) {
 	before := len(d.goals)
 	d.goals = slices.DeleteFunc(d.goals, func(g goal) bool {
 		last := t.checks[g.check]
-		return g.check != "" && last != nil && (t.passedAtFirst[g.check] || !last.OK)
+		return g.tentative && last != nil && (t.passedAtFirst[g.check] || !last.OK)
 	})
 	return len(d.goals) < before
 }

@@ -19,6 +19,7 @@ var (
 		`iptables( -[nv]+)* -[nv]*[LS]|etcdctl( -\S+)* (get|watch|endpoint|member list|alarm list))( |$)`)
 	// editsObject tells the author's updates from those of controllers, which events do not.
 	editsObject = regexp.MustCompile(`\bkubectl( -n \S+| -\S+)* (cordon|drain|taint|scale|edit|patch|set|replace)\b`)
+	savesFile   = regexp.MustCompile(`(?:snapshot save|>) *([\w~/.-]+\.[a-z]+)`)
 	waits       = regexp.MustCompile(`^(sleep|lab (wait|until|alerts|metrics))\b`)
 	pause       = regexp.MustCompile(`^(sleep|lab wait) \d+[smh]?(\d+s)?$`)
 	role        = regexp.MustCompile(`\b(leader|followers?)\b`)

@@ -18,22 +18,6 @@ var (
 	varying = regexp.MustCompile("(\\$\\(|`) *(date|uuidgen|mktemp|openssl rand)\\b|\\$\\{?(RANDOM|SECONDS)\\b|/dev/u?random")
 )
 
-// declaredKinds are the objects that people create, and that no other goal covers, by their directory in the registry.
-var declaredKinds = map[string]string{
-	"namespaces/": "namespace", "secrets/": "Secret", "configmaps/": "ConfigMap", "services/specs/": "Service",
-	"persistentvolumeclaims/": "PersistentVolumeClaim",
-}
-
-// declaredObject returns the kind and name of the object under a key, if it is one of the declaredKinds.
-func declaredObject(key string) (kind, name string, ok bool) {
-	for directory, kind := range declaredKinds {
-		if name, ok := strings.CutPrefix(key, registry+directory); ok {
-			return kind, name, true
-		}
-	}
-	return "", "", false
-}
-
 // A goal lists at most this many written keys, and leaves room for other clauses in the 4,096 bytes of a condition.
 const (
 	maxListedKeys  = 50
@@ -56,14 +40,14 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 		now, has := p.end.keys[key]
 		managed := world.HasComputers() && (strings.HasPrefix(key, registry) || key == compactionKey)
 		temporary := keys[key].Lease != "" && !p.end.revoked[keys[key].Lease]
-		kind, name, declared := declaredObject(key)
-		name = fmt.Sprintf("`%s` (key `%s`)", name, key) // a task must mention each key that is graded
-		if !managed {
-			kind, name = "key", "`"+key+"`"
-		}
 		if had == has && old.Value == now.Value || temporary ||
-			managed && (had || !declared || strings.HasSuffix(key, "/kube-root-ca.crt")) {
+			managed && (had || !declaredObject(key) || p.restored[key] != "") {
 			continue
+		}
+		kind, name := "key", "`"+key+"`"
+		if managed { // a task must mention each key that is graded
+			of, object := objectAt(key)
+			kind, name = of.name, fmt.Sprintf("`%s` (key %s)", object, name)
 		}
 		ask := func(test, must string) requirement {
 			return requirement{key, fmt.Sprintf("committed(%q) %s", key, test), must, kind, name, false}
@@ -117,7 +101,9 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 			p.unchecked = append(p.unchecked, r.key)
 		}
 	}
-	return goal{id: "data", title: "Put the data in the required state", clauses: append(grouped(listed), summaries...)}
+	objects, check := p.restored.goal()
+	clauses := slices.Concat(grouped(listed), summaries, objects)
+	return goal{id: "data", title: "Put the data in the required state", clauses: clauses, check: check}
 }
 
 // byPrefix asks for the number of keys under each prefix with many changes, and for their value if they share one. It
@@ -197,8 +183,7 @@ func (r *Run) lastPreparation(markMicros int64, end *state) (micros int64, later
 		}
 		for _, op := range e.Ops {
 			survives := op.Op != "delete" && end.survives(op)
-			_, _, declared := declaredObject(op.Key)
-			own := op.Key != compactionKey && (!strings.HasPrefix(op.Key, registry) || declared)
+			own := op.Key != compactionKey && (!strings.HasPrefix(op.Key, registry) || declaredObject(op.Key))
 			switch {
 			case kept[op.Key] && !survives:
 				destroyed = true

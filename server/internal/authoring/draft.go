@@ -58,7 +58,7 @@ func Extended(rec recording.Recording) (*recording.Recording, error) {
 	return &rec, nil
 }
 
-// Draft splits the run at its last mark, and proposes goals.
+// Draft splits the run at its last mark. [Verifier.Verify] adds the goals.
 func (r *Run) Draft(world recording.World) (*Draft, error) {
 	h, err := r.history()
 	if err != nil {
@@ -92,12 +92,25 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 	for _, a := range d.solution {
 		d.states.repair += a.text + "\n"
 	}
-	d.goals, d.health = d.states.goals(world)
-	d.goals = append(d.goals, d.checkGoals()...)
-	if slices.ContainsFunc(d.solution, func(a action) bool { return strings.Contains(a.text, "--user") }) {
+	d.noteSetup(setup)
+	if strings.Contains(d.states.repair, "--user") {
 		d.note("The repair authenticates to etcd. Give learners the user and password in task.md.")
 	}
 	return d, nil
+}
+
+// noteSetup notes the commands that failed, and the files that they leave for the repair.
+func (d *Draft) noteSetup(setup []action) {
+	for _, a := range setup {
+		if a.code != 0 && !a.stopped {
+			d.note("%s failed in your run, so the setup ignores its exit status.", a.command)
+		}
+		for _, m := range savesFile.FindAllStringSubmatch(a.text, -1) {
+			if a.code == 0 && strings.Contains(d.states.repair, m[1]) {
+				d.note("The repair uses `%s`, which the setup writes. If learners need to know, say so in task.md.", m[1])
+			}
+		}
+	}
 }
 
 // actions returns the commands that a script needs, up to the mark or forever. A solution keeps the diagnosis.
@@ -164,11 +177,11 @@ func (c *command) String() string {
 	return "`" + readable.Text(line) + "`"
 }
 
-// withHealth returns the goals, of which the first also keeps etcd healthy. A step must be false at the start.
+// withHealth returns the goals, of which the first also keeps the cluster healthy. A step must be false at the start.
 func (d *Draft) withHealth() []goal {
 	goals := slices.Clone(d.goals)
 	if len(goals) > 0 && len(d.health) > 0 {
-		goals[0].title += ", and keep etcd healthy"
+		goals[0].title += ", and keep the rest working"
 		goals[0].clauses = slices.Concat(goals[0].clauses, d.health)
 	}
 	return goals

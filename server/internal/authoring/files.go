@@ -89,7 +89,8 @@ func unless[T comparable](value, usual T) (none T) {
 func (d *Draft) steps() (steps []stepField) {
 	goals := d.withHealth()
 	if len(goals) == 0 {
-		goals = []goal{{"repaired", "Repair the cluster", []clause{{until: `unmet("this step has no condition yet")`}}, ""}}
+		unwritten := clause{until: `unmet("this step has no condition yet")`}
+		goals = []goal{{id: "repaired", title: "Repair the cluster", clauses: []clause{unwritten}}}
 	}
 	uses := map[string]int{}
 	for _, g := range goals {

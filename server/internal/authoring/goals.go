@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 
 	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
@@ -74,6 +76,7 @@ type goal struct {
 	id, title string
 	clauses   []clause
 	check     string // a script for the clauses that have no condition
+	tentative bool   // only a run of the draft can tell whether the repair meets it
 }
 
 func (g goal) empty() bool { return len(g.clauses) == 0 }
@@ -81,11 +84,12 @@ func (g goal) empty() bool { return len(g.clauses) == 0 }
 // proposer finds goals. They describe outcomes and name no member, because the seed decides which one leads.
 type proposer struct {
 	baseline, mark, end *state
-	repair              string   // its commands
+	repair              string // its commands
+	restored            contents
 	unchecked           []string // keys that the repair writes, and whose name or value no goal states
 }
 
-// goals also returns what was true of etcd's health at the mark, and must still be true at the end.
+// goals also returns what was true of the cluster's health at the mark, and must still be true at the end.
 func (p *proposer) goals(world recording.World) (goals []goal, health []clause) {
 	health = slices.DeleteFunc(p.health(), func(c clause) bool { return !p.end.holds(c.until) })
 	etcd := goal{id: "etcd", title: "Bring etcd back to health"}
@@ -100,7 +104,28 @@ func (p *proposer) goals(world recording.World) (goals []goal, health []clause) 
 		{id: "services", title: "Bring the services back", clauses: p.repaired(p.services())},
 		{id: "workloads", title: "Get the nodes and workloads ready", clauses: p.repaired(p.workloads())},
 	}
-	return slices.DeleteFunc(goals, goal.empty), health
+	return slices.DeleteFunc(goals, goal.empty), append(health, p.keptRunning()...)
+}
+
+// keptRunning requires the services that the failure did not stop.
+func (p *proposer) keptRunning() []clause {
+	var kept []string
+	for _, c := range p.services() {
+		if p.mark.holds(c.until) && p.end.holds(c.until) {
+			kept = append(kept, c.until)
+		}
+	}
+	if len(kept) == 0 {
+		return nil
+	}
+	var machines []string
+	until := strings.Join(kept, " and\n")
+	for _, e := range p.end.all(event.Machine) {
+		if strings.Contains(until, strconv.Quote(e.Member)) {
+			machines = append(machines, "`"+e.Member+"`")
+		}
+	}
+	return []clause{{until, "Every component that was running on " + strings.Join(machines, " or ") + " must still run."}}
 }
 
 // newKeyGoals is for a run without other goals. Next to another repair, a new key is probably a test of it.

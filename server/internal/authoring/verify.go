@@ -43,9 +43,17 @@ type trial struct {
 	broke    bool // only a default rule kept the solution from passing
 }
 
-// Verify tests that the solution passes and that doing nothing passes no step, and returns what is wrong. It adapts the
-// draft where the run shows how: it allows the changes that the repair makes, and replaces roles with members.
+// Verify proposes goals, tests that the solution passes and that doing nothing passes no step, and returns what is wrong.
+// It adapts the draft where the run shows how: it allows the changes that the repair makes, and replaces roles with
+// members.
 func (v Verifier) Verify(ctx context.Context, d *Draft) (problems []string, err error) {
+	d.states.restored = v.restoredObjects(ctx, d)
+	d.goals, d.health = d.states.goals(d.world)
+	d.goals = append(d.goals, d.checkGoals()...)
+	return v.verifyGoals(ctx, d)
+}
+
+func (v Verifier) verifyGoals(ctx context.Context, d *Draft) (problems []string, err error) {
 	if len(d.goals) == 0 {
 		d.goals = d.states.newKeyGoals(d.world)
 	}
@@ -55,7 +63,7 @@ func (v Verifier) Verify(ctx context.Context, d *Draft) (problems []string, err 
 	}
 	solved, err := v.try(ctx, d, true)
 	if err == nil && d.dropUnrepaired(&solved[0].trace) {
-		return v.Verify(ctx, d)
+		return v.verifyGoals(ctx, d)
 	}
 	d.noteUnchecked()
 	if err == nil && solved[0].broke && d.allowChanges(&solved[0].trace) {
