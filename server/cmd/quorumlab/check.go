@@ -61,6 +61,7 @@ type checking struct {
 	only      []string      // the names of the attempts to run; empty: all
 	skip      []string      // the names of attempts not to run
 	fullMarks bool          // solutions must earn every point
+	draft     bool          // wrong attempts may be missing
 	seeds     int
 	first     uint64 // seed
 	out       io.Writer
@@ -83,7 +84,7 @@ func checkCommand(source *labSource) *cobra.Command {
 	c := &checking{}
 	with := executing{source: source}
 	var keep string
-	var confirm, draft bool
+	var confirm bool
 	cmd := &cobra.Command{
 		Use:   "check [flags] [DIR...]",
 		Short: "Test exercises by running their solutions and wrong attempts",
@@ -119,7 +120,7 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 				return err
 			}
 			warnOfTasks(cmd.ErrOrStderr(), all)
-			if err := untested(all); err != nil && !draft {
+			if err := untested(all); err != nil && !c.draft {
 				return fmt.Errorf("%w\nTo run the attempts that exist, add --draft", err)
 			}
 			if err := with.start(cmd.Context()); err != nil {
@@ -151,7 +152,7 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 	cmd.Flags().StringArrayVar(&c.skip, "skip", nil, "do not run the attempts with this `NAME` (repeatable)")
 	cmd.Flags().BoolVar(&c.fullMarks, "full-marks", false,
 		"also fail a solution that passes but loses points, for example for an unsafe action")
-	cmd.Flags().BoolVar(&draft, "draft", false, "do not require a wrong attempt for every step")
+	cmd.Flags().BoolVar(&c.draft, "draft", false, "do not require a wrong attempt for every step")
 	cmd.Flags().StringVar(&keep, "keep", "",
 		"save results in `FILE`, one line per run, and skip the runs that it already lists")
 	return cmd
@@ -504,8 +505,12 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 			fmt.Fprintf(c.out, "    seed %d: %s\n", t.seed, t.problem)
 		}
 		if len(problems[i]) > 0 {
-			fmt.Fprintf(c.progress, "    repeat: %s exercise check --seeds 1 --first %d --attempt %s %s\n",
-				shellWord(os.Args[0]), problems[i][0].seed, shellWord(a.fullName()), shellWord(sourceDir(a.exercise)))
+			command := shellWord(os.Args[0]) + " exercise check"
+			if c.draft {
+				command += " --draft"
+			}
+			fmt.Fprintf(c.progress, "    repeat: %s --seeds 1 --first %d --attempt %s %s\n",
+				command, problems[i][0].seed, shellWord(a.fullName()), shellWord(sourceDir(a.exercise)))
 		}
 	}
 	return failed

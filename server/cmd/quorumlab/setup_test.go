@@ -38,7 +38,11 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 	} {
 		dir, edit := newExercise(t)
 		edit(test.old, test.now)
-		_, errs, err := quorumlab(t, "", withLab(t, "exercise", "check", "--seeds", "1", "--attempt", "solution", dir)...)
+		args := withLab(t, "exercise", "check", "--draft", "--seeds", "1", "--attempt", "solution", dir)
+		_, errs, err := quorumlab(t, "", args...)
+		if test.fails && !strings.Contains(errs, " exercise check --draft --seeds 1 ") {
+			t.Errorf("no command that repeats the failure:\n%s", errs)
+		}
 		for _, want := range test.want {
 			located := regexp.MustCompile(`yaml:\d+: `).FindAllString(errs, -1)
 			if !strings.Contains(errs, want) || (err != nil) != test.fails || len(located) != len(test.want) {
