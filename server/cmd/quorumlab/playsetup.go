@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"quorumlab/server/host"
+	"quorumlab/server/internal/authoring"
 	"quorumlab/server/play"
 )
 
@@ -26,7 +27,8 @@ func (p *playing) start(ctx context.Context, module *host.Module, options play.O
 	if p.traced {
 		options.OnScript = p.trace.See
 	} else if inSetup && len(p.folders) > 0 {
-		tracing.Go(func() { p.traceSetup(ctx, module, options) })
+		// This needs a second simulation, because the grader refuses the recording of a traced run.
+		tracing.Go(func() { traceSetup(ctx, module, &p.trace, options.Seed) })
 	}
 	player, err := play.Start(ctx, module, options)
 	tracing.Wait()
@@ -50,11 +52,12 @@ func (p *playing) start(ctx context.Context, module *host.Module, options play.O
 	return player, err
 }
 
-// traceSetup repeats the setup in a second simulation, because the grader refuses the recording of a traced run.
-func (p *playing) traceSetup(ctx context.Context, module *host.Module, options play.Options) {
-	player, _ := play.Start(ctx, module, play.Options{ // the first simulation reports any error
-		World: options.World, Seed: options.Seed, Exercise: options.Exercise, OnScript: p.trace.See,
-		Host: host.Options{Checkpoints: options.Host.Checkpoints},
+// traceSetup runs only the setup of the trace's exercise. Errors of the simulation are left to the run that plays it.
+func traceSetup(ctx context.Context, module *host.Module, trace *authoring.Trace, seed uint64) {
+	judged := judgeable(trace.Exercise)
+	player, _ := play.Start(ctx, module, play.Options{
+		World: trace.Exercise.World, Seed: seed, Exercise: &judged, OnScript: trace.See,
+		Host: host.Options{Checkpoints: startups()},
 	})
 	if player != nil {
 		player.Close()

@@ -183,7 +183,7 @@ server can tell clients apart.`,
 				config.Proxies = append(config.Proxies, &proxy)
 			}
 			if watch {
-				if config.Static, err = watchCourse(ctx, dir, public, compiled.known.Store, log); err != nil {
+				if config.Static, err = watchCourse(ctx, source, dir, public, compiled.known.Store, log); err != nil {
 					return err
 				}
 			}

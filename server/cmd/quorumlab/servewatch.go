@@ -39,7 +39,7 @@ func checkWatch(dir string, hasWorkshops bool) error {
 // watchCourse serves the course in dir, or its errors, and rebuilds it after each change until ctx ends. It passes the
 // exercises of each successful build to grade before any page has them. public may be nil.
 func watchCourse(
-	ctx context.Context, dir string, public *url.URL, grade func(*known), log *slog.Logger,
+	ctx context.Context, source *labSource, dir string, public *url.URL, grade func(*known), log *slog.Logger,
 ) (http.Handler, error) {
 	// The rest of dir may hold anything, even this server's log.
 	changes, err := dev.WatchOptional(ctx, filepath.Join(dir, "lessons"), filepath.Join(dir, "exercises"))
@@ -49,6 +49,7 @@ func watchCourse(
 	if public == nil {
 		public = &url.URL{}
 	}
+	setups := newSetupChecker(ctx, source)
 	preview := &dev.Workshop{
 		Subpath: public.Path,
 		Log:     func(format string, args ...any) { log.Info("watch", "result", fmt.Sprintf(format, args...)) },
@@ -57,7 +58,7 @@ func watchCourse(
 			for _, problem := range brandWarnings(dir) {
 				log.Warn("custom course", "problem", problem.Error())
 			}
-			return buildPreview(dir, public.String(), grade)
+			return buildPreview(ctx, setups, dir, public.String(), grade)
 		},
 	}
 	preview.Change()
@@ -78,7 +79,9 @@ func isSwapFile(name string) bool {
 }
 
 // buildPreview does not compress the site, which would take a third of the time.
-func buildPreview(dir, siteURL string, grade func(*known)) (*build.Built, error) {
+func buildPreview(
+	ctx context.Context, setups *setupChecker, dir, siteURL string, grade func(*known),
+) (*build.Built, error) {
 	own, err := openOwn(dir)
 	if err != nil {
 		return nil, err
@@ -86,6 +89,9 @@ func buildPreview(dir, siteURL string, grade func(*known)) (*build.Built, error)
 	built, err := own.build(build.Options{Earlier: true, URL: siteURL})
 	if err != nil {
 		return nil, cmp.Or(errors.Unwrap(err), err) // the page has its own heading
+	}
+	if err := setups.check(ctx, own); err != nil {
+		return nil, err
 	}
 	known, err := own.known()
 	if err != nil {

@@ -30,7 +30,7 @@ func TestWatchFromAnEmptyDirectory_slow(t *testing.T) {
 	needSite(t)
 	dir, public := t.TempDir(), &url.URL{Scheme: "http", Host: "localhost", Path: "/etcd"}
 	var graded atomic.Pointer[known]
-	preview, err := watchCourse(t.Context(), dir, public, graded.Store, Discard)
+	preview, err := watchCourse(t.Context(), &labSource{}, dir, public, graded.Store, Discard)
 	NoError(t, err)
 	app := server.New(server.Config{Static: preview, URL: public})
 	await := func(page, text string) {
@@ -58,4 +58,10 @@ func TestWatchFromAnEmptyDirectory_slow(t *testing.T) {
 	if !hasExercise(graded.Load().own, "save-before-you-break") {
 		t.Error("the served exercise is not graded")
 	}
+
+	text, err := os.ReadFile(filepath.Join(dir, ownExercise))
+	NoError(t, err)
+	mistyped := strings.Replace(string(text), "start: ", "start: lab stpo m2; ", 1)
+	NoError(t, os.WriteFile(filepath.Join(dir, ownExercise), []byte(mistyped), 0o600))
+	await("/", "start: `lab stpo m2` exited")
 }
