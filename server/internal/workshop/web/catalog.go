@@ -17,6 +17,8 @@ type itemInfo struct {
 	Title, page     string
 	Minutes, Points int
 	steps           []string
+	edition         *workshop.Edition // nil for a lesson
+	missing         bool              // from the server's course
 }
 
 // Label is the title with the item's kind, unless it is an exercise.
@@ -42,9 +44,11 @@ func (c *call) describeItems(w *workshop.Workshop) (all []itemInfo, err error) {
 			if err != nil {
 				return nil, err
 			}
-			info = itemInfo{it, e.Title, e.Page(), e.Minutes, e.Points, e.Steps}
+			info = itemInfo{it, e.Title, c.relocated(e).Page(), e.Minutes, e.Points, e.Steps, e, c.isMissing(e)}
 		} else if i := c.lessonIndex(it.ID); i >= 0 {
 			info.Title, info.Minutes = c.Lessons[i].Title, c.Lessons[i].Minutes
+		} else {
+			info.missing = true
 		}
 		all = append(all, info)
 	}

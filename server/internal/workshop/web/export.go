@@ -95,7 +95,7 @@ func (c *call) exportMyWork() error {
 		}
 		file.Exercises[e.ID] = result
 		if text != nil {
-			file.Runs = append(file.Runs, progressRun{e.Lesson, text})
+			file.Runs = append(file.Runs, progressRun{c.relocated(e).Lesson, text})
 		}
 	}
 	if file.Notes, err = c.Store.Notes(c.ctx(), c.who.Learner); err != nil {

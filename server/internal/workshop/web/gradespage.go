@@ -123,7 +123,7 @@ func (c *call) showGrade() error {
 	slices.SortFunc(policy.Hints, time.Time.Compare)
 	data := view{
 		"Learner": l, "Edition": e, "Standing": result, "Summary": result.Summary(e.Points, work != nil), "Work": work,
-		"Policy": policy, "Runs": runs, "Watch": c.subpath() + e.Page() + "?watch=" + w.ID + "/",
+		"Policy": policy, "Runs": runs, "Watch": c.subpath() + c.relocated(e).Page() + "?watch=" + w.ID + "/",
 	}
 	if over, err := c.hasTakenExam(w, l); err != nil {
 		return err

@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -29,6 +31,30 @@ func TestEditingItems(t *testing.T) {
 	c.ExpectTotal(0)
 	c.Staff("/items/add", "task="+ExerciseB)
 	c.ExpectTotal(6)
+}
+
+func TestItemsAfterTheCourseChanges(t *testing.T) {
+	change := func(*web.Config) {}
+	c := NewCourse(t, "lesson=put-and-get&task="+ExerciseA, func(config *web.Config) { change(config) })
+	ana := c.NewClient().Join("Ana")
+	pages := func() string {
+		c.Restart()
+		return c.Page("/items") + ana.Do(200, "GET /my/", "")
+	}
+	if got := pages(); strings.Contains(got, "this server") || strings.Contains(got, "different version") {
+		t.Errorf("a notice without a change:\n%s", got)
+	}
+	change = func(config *web.Config) {
+		config.Tasks[0].Lesson = "health"
+		config.Tasks[0].Edition = func() (*workshop.Edition, error) {
+			e, err := EditionFunc(ExerciseA, "Kill the leader")()
+			e.Variants[0].Task = "<p>Edited.</p>"
+			return e, err
+		}
+	}
+	ExpectText(t, pages(), `href="/lessons/health/?learner=`, "different version of 1 exercise")
+	change = func(config *web.Config) { config.Tasks, config.Lessons = nil, nil }
+	ExpectText(t, pages(), "(kill-the-leader) is no longer in", "(put-and-get) is no longer in", "leader is missing from")
 }
 
 func TestSectionsAndCopies(t *testing.T) {

@@ -32,8 +32,13 @@ func (c *call) showItems() error {
 	if err != nil {
 		return err
 	}
+	missing, edited, err := c.courseChanges()
+	if err != nil {
+		return err
+	}
 	forms := append(slices.Clone(c.workshop.Sections), &workshop.Section{})
-	return c.renderInWorkshop(http.StatusOK, "items", view{"Units": units, "SectionForms": forms})
+	return c.renderInWorkshop(http.StatusOK, "items",
+		view{"Units": units, "SectionForms": forms, "Missing": missing, "Edited": edited})
 }
 
 // arrangeItems reads each unit's section and position, and a button that moves one unit up or down.

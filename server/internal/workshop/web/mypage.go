@@ -48,6 +48,7 @@ type itemProgress struct {
 	SetAside bool    `json:"setAside,omitempty"`
 
 	Heading string         `json:"-"` // on the first item of a section
+	Missing bool           `json:"-"` // from the server's course
 	Dates   scoring.Window `json:"-"`
 	result  *workshop.Standing
 }
@@ -83,7 +84,7 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Open: !c.Store.Now().Before(dates.Opens),
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
-			SetAside: st.SetAside,
+			SetAside: st.SetAside, Missing: it.missing,
 		}
 		if it.Kind == workshop.ExamItem && w.ExamAwaitsDates() && !l.Trial {
 			line.Open, line.Dates = false, scoring.Window{}
