@@ -223,6 +223,8 @@ func TestDefaultRulesForObjects(t *testing.T) {
 			"Deployment shop/web was changed at spec.replicas: expected 3, found 1", "Secret shop/db is missing")
 		change, remove := []string{"deployments/shop/web#spec.replicas"}, []string{"secrets/*", "configmaps/billing/*"}
 		w.violations(w.DataViolations(change, remove))
+		w.learner(`kubectl create service clusterip a --tcp 80 && sleep 1 && kubectl get ep a &&
+			kubectl delete service a && sleep 1 && ! kubectl get ep a`)
 		w.learner(`kubectl -n shop set image deploy/web '*=httpd:2.4'`)
 		w.violations(w.DataViolations(change, remove), "spec.template.spec.containers.0.image")
 

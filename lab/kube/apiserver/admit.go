@@ -276,6 +276,9 @@ func (s *Server) afterCreate(ctx context.Context, t target, o object.Object) {
 
 // afterDelete takes it away again.
 func (s *Server) afterDelete(ctx context.Context, t target, o object.Object) {
+	if t.Kind == "Service" { // as afterDelete in Kubernetes' storage of Services, which only logs an error
+		_, _ = s.delete(ctx, target{Type: endpointsType, namespace: t.namespace, name: t.name}, deletion{})
+	}
 	s.refund(ctx, t, o)
 	if t.version != nil {
 		s.last(ctx, t)
