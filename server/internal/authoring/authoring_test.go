@@ -167,13 +167,15 @@ func TestOutages_slow(t *testing.T) {
 			"fault: |\n  etcdctl del order\n", "delete:\n    - late", "!`late` must", "`order` must be as it was", "problems: []",
 		}},
 		"deleted and changed objects": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
-			k -n shop get cm cart-settings -o yaml > a.yaml
+			k -n shop create cm texts --from-literal "a=it's {""{x}}"
+			k -n shop get cm cart-settings texts -o yaml > a.yaml
 			k delete -f a.yaml; k -n shop set image deploy/web '*=nginx:nosuchtag'; k -n shop scale deploy/cart --replicas 1
 			k -n shop patch svc web -p '{"spec":{"selector":{"app":"wbe"}}}'
 			lab mark
 			k apply -f a.yaml; k -n shop rollout undo deploy/web
 			k -n shop patch svc web -p '{"spec":{"selector":{"app":"web"}}}'`, []string{
 			"same ConfigMap shop cart-settings .data '{", "`shop/web` must have the same Pod spec", "same Service shop web",
+			"same ConfigMap shop texts", "`allow.delete`", "title: Restore the Kubernetes objects",
 			"!same Deployment shop cart", "!/registry/", "The repair uses `a.yaml`", "`#spec.replicas`", "problems: []",
 		}},
 		"a restore that the API server misses": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
@@ -183,6 +185,12 @@ func TestOutages_slow(t *testing.T) {
 			etcdutl snapshot restore /b.db --data-dir /var/lib/new
 			sed -i 's#path: /var/lib/etcd$#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml
 			...`, []string{"`--bump-revision`", "kubectl does not list the ConfigMap billing/rates"}},
+		"a stacked member": {recording.World{Topology: "stacked"}, []uint64{1}, `
+			ssh controlplane-2 mv /etc/kubernetes/manifests/etcd.yaml .
+			.
+			lab mark
+			ssh controlplane-2 mv etcd.yaml /etc/kubernetes/manifests/
+			...`, []string{"`haproxy`", "problems: []"}},
 		"editors and other machines": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
 			k cordon node01
 			cd /etc/kubernetes/manifests
@@ -204,7 +212,7 @@ func TestOutages_slow(t *testing.T) {
 			"ssh node01 'systemctl stop kubelet'", "`kube-scheduler` must be running", "`kubelet` must be running on `node01`",
 			"`node01` must be `Ready`", "!allow", "!is-enabled", "problems: []",
 			"Each of the ConfigMaps `default/a` (", "The namespace `c` (key `/registry/namespaces/c`) must exist.",
-			"No goal checks the content of 2 of",
+			"No goal checks the content of ConfigMap `default/a`, ConfigMap `default/b`.",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -103,7 +103,11 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 	}
 	objects, check := p.restored.goal()
 	clauses := slices.Concat(grouped(listed), summaries, objects)
-	return goal{id: "data", title: "Put the data in the required state", clauses: clauses, check: check}
+	title := "Put the data in the required state"
+	if len(clauses) == len(objects) {
+		title = "Restore the Kubernetes objects"
+	}
+	return goal{id: "data", title: title, clauses: clauses, check: check}
 }
 
 // byPrefix asks for the number of keys under each prefix with many changes, and for their value if they share one. It

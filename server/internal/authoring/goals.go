@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"quorumlab/lab/condition"
@@ -109,23 +108,22 @@ func (p *proposer) goals(world recording.World) (goals []goal, health []clause) 
 
 // keptRunning requires the services that the failure did not stop.
 func (p *proposer) keptRunning() []clause {
-	var kept []string
-	for _, c := range p.services() {
-		if p.mark.holds(c.until) && p.end.holds(c.until) {
-			kept = append(kept, c.until)
+	var conditions, processes, machines []string
+	for _, e := range p.end.all(event.Process) {
+		up := fmt.Sprintf("process(%q, %q).up", e.Member, e.What)
+		if e.What != "etcd" && p.mark.holds(up) && p.end.holds(up) {
+			conditions, processes, machines = append(conditions, up), append(processes, e.What), append(machines, e.Member)
 		}
 	}
-	if len(kept) == 0 {
+	if len(conditions) == 0 {
 		return nil
 	}
-	var machines []string
-	until := strings.Join(kept, " and\n")
-	for _, e := range p.end.all(event.Machine) {
-		if strings.Contains(until, strconv.Quote(e.Member)) {
-			machines = append(machines, "`"+e.Member+"`")
-		}
+	list := func(names []string) string { // a task must mention each name that is graded
+		return "`" + strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), "`, `") + "`"
 	}
-	return []clause{{until, "Every component that was running on " + strings.Join(machines, " or ") + " must still run."}}
+	task := fmt.Sprintf("Components that were running at the start must still run (%s; on %s).",
+		list(processes), list(machines))
+	return []clause{{strings.Join(conditions, " and\n"), task}}
 }
 
 // newKeyGoals is for a run without other goals. Next to another repair, a new key is probably a test of it.

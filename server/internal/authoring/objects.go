@@ -61,6 +61,9 @@ const sameContent = `same() { # KIND NAMESPACE NAME FILTER CONTENT
 }
 `
 
+// singleQuoted escapes text for the shell. It also splits double braces, which would be a variant's placeholder.
+var singleQuoted = strings.NewReplacer("'", `'\''`, "{{", "{''{''")
+
 // contents has the content of objects as JSON, by key.
 type contents map[string]string
 
@@ -73,7 +76,8 @@ func (c contents) goal() (clauses []clause, check string) {
 		kind, name := objectAt(key)
 		task := fmt.Sprintf("The %s `%s` must have the same %s as before the failure.", kind.name, name, kind.content)
 		clauses = append(clauses, clause{task: task})
-		check += fmt.Sprintln("same", kind.name, strings.Replace(name, "/", " ", 1), quote(kind.filter), quote(c[key]))
+		content := "'" + singleQuoted.Replace(c[key]) + "'"
+		check += fmt.Sprintln("same", kind.name, strings.Replace(name, "/", " ", 1), quote(kind.filter), content)
 	}
 	return clauses, strings.TrimSpace(check)
 }
@@ -102,7 +106,7 @@ func (v Verifier) restoredObjects(ctx context.Context, d *Draft) contents {
 		first, last, deleted := s.baseline.keys[key], s.end.keys[key], s.mark.keys[key].Key == ""
 		damaged := before[key] != "" && (deleted || atMark[key] != "" && atMark[key] != before[key])
 		fromSnapshot := first == last || deleted && first.Create == last.Create && after[key] == ""
-		fits := len(restored) < maxObjects && len(before[key]) <= maxContentBytes && !strings.Contains(before[key], "{{")
+		fits := len(restored) < maxObjects && len(before[key]) <= maxContentBytes
 		switch {
 		case damaged && fits && (after[key] == before[key] || fromSnapshot):
 			restored[key], stale = before[key], stale || after[key] != before[key]
@@ -115,9 +119,16 @@ func (v Verifier) restoredObjects(ctx context.Context, d *Draft) contents {
 		d.note("After your repair, etcd has objects that `kubectl` does not show. " +
 			"Restore with `--bump-revision` and `--mark-compacted`, or restart the API servers.")
 	}
+	if len(unchecked) > maxKeys {
+		unchecked = append(unchecked[:maxKeys], "…")
+	}
 	if len(unchecked) > 0 {
-		d.note("No goal checks the content of %d of the objects that the repair writes, such as the %s. "+
-			"If it matters, write a check.", len(unchecked), unchecked[0])
+		d.note("No goal checks the content of %s. If it matters, write a check.", strings.Join(unchecked, ", "))
+	}
+	if slices.ContainsFunc(written, func(key string) bool {
+		return restored[key] != "" && s.mark.keys[key].Create == s.end.keys[key].Create
+	}) {
+		d.note("Your repair keeps the broken objects. To let learners re-create one instead, list it under `allow.delete`.")
 	}
 	return restored
 }
