@@ -153,7 +153,7 @@ function answer(request: Request): Promise<Response> | undefined {
   }
   const file = listed.get(url.pathname);
   if (file !== undefined) {
-    return fromCache(file, request);
+    return fromCache(file, request).then((cached) => withLinkedExercise(cached, request));
   }
   if (url.pathname.startsWith(assets)) {
     return caches.match(url.pathname).then((kept) => kept ?? fetch(request));
@@ -178,6 +178,15 @@ async function fromCache(file: SiteFile, request: Request): Promise<Response> {
   } catch {
     return cached;
   }
+}
+
+/** A workshop can link to an exercise that is newer than the cached lesson. Only the server's page can start it. */
+async function withLinkedExercise(cached: Response, request: Request): Promise<Response> {
+  const anchor = /\/lessons\/.*#(exercise-[\w-]+)$/.exec(request.url)?.[1];
+  if (anchor === undefined || new RegExp(` id="?${anchor}[" >]`).test(await cached.clone().text())) {
+    return cached;
+  }
+  return fetch(request).catch(() => cached);
 }
 
 async function nowhere(): Promise<Response> {

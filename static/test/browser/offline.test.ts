@@ -80,6 +80,14 @@ test("a version is taken whole or not at all, and only when the learner says so"
   await page.reload();
   assert.equal(await heading(), "First");
 
+  // A link to an exercise that the cached lesson lacks gets the server's page.
+  host.changed.set(`${lesson}index.html`, Buffer.from('<link rel="icon" href="/favicon.svg"><h1>Edited</h1>'));
+  for (const exercise of ["kill-the-leader", "kill-the"]) {
+    await page.goto(`${host.url}${lesson}?${exercise}#exercise-${exercise}`);
+    assert.equal((await heading()) === "Edited", exercise === "kill-the", exercise);
+  }
+  host.changed.delete(`${lesson}index.html`);
+
   // Chromium postpones update checks until a page that has just loaded is idle, for up to a minute. The home page
   // animates its cluster, so updates are requested from a page without one.
   await page.goto(`${host.url}/licenses/`);
