@@ -185,6 +185,8 @@ func TestOutages_slow(t *testing.T) {
 			etcdutl snapshot restore /b.db --data-dir /var/lib/new
 			sed -i 's#path: /var/lib/etcd$#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml
 			...`, []string{"`--bump-revision`", "kubectl does not list the ConfigMap billing/rates"}},
+		"machines without etcd": {recording.World{Topology: "bare"}, []uint64{1},
+			"lab power server-2 off\nlab mark\nlab power server-2 on\n.", []string{"must be on", "!etcd must", "problems: []"}},
 		"a stacked member": {recording.World{Topology: "stacked"}, []uint64{1}, `
 			ssh controlplane-2 mv /etc/kubernetes/manifests/etcd.yaml .
 			.

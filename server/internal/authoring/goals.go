@@ -152,7 +152,7 @@ func (s *state) all(kind event.Type) (events []event.Event) {
 }
 
 func (p *proposer) health() []clause {
-	if p.end.holds("not members") {
+	if p.end.holds("not any([m.up for m in members])") { // as on machines without etcd
 		return nil
 	}
 	all := []clause{{"leader", "etcd must have a leader."}}

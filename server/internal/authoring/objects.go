@@ -128,7 +128,8 @@ func (v Verifier) restoredObjects(ctx context.Context, d *Draft) contents {
 	if slices.ContainsFunc(written, func(key string) bool {
 		return restored[key] != "" && s.mark.keys[key].Create == s.end.keys[key].Create
 	}) {
-		d.note("Your repair keeps the broken objects. To let learners re-create one instead, list it under `allow.delete`.")
+		d.note("Your repair keeps the broken objects. To let learners re-create one instead, " +
+			"list it under `allow.delete` as RESOURCE/NAMESPACE/NAME.")
 	}
 	return restored
 }
