@@ -47,6 +47,12 @@ const (
 	leadM1 = "etcdctl move-leader $(etcdctl member list | grep ' m1,' | cut -d, -f1); lab wait 1s"
 )
 
+// createOnEachMember returns a line that writes through the API server until a request fails. The control plane's own
+// requests share the round robin and can take a member's turn, so one round over three members is not enough.
+func createOnEachMember(prefix, timeout string) string {
+	return "for i in $(seq 15); do kubectl create cm " + prefix + "$i --request-timeout=" + timeout + " || break; done"
+}
+
 type whyScenario struct {
 	name  string
 	world recording.World
@@ -144,10 +150,15 @@ var whyScenarios = []whyScenario{
 	}},
 	{"silent member", recording.World{Topology: recording.External}, []whyStep{
 		typeLine("lab power etcd-3 off; sleep 3"),
-		explains("for i in 1 2 3; do kubectl create cm a$i --request-timeout=3s || break; done", "command",
+		explains(createOnEachMember("a", "2s"), "command",
 			"still sends some of its requests to etcd-3", "`lab power etcd-3 off`"),
-		explains("(sleep 1; lab power etcd-3 on) & for i in 1 2 3; do kubectl create cm b$i --request-timeout=9s || break; done",
-			"command", "still waiting for an etcd member", "etcd-3 was powered off"),
+		explains("(sleep 1; lab power etcd-3 on) & "+createOnEachMember("b", "9s"), "command",
+			"still waiting for an etcd member", "etcd-3 was powered off"),
+	}},
+	{"lost connection", recording.World{Topology: recording.External}, []whyStep{
+		typeLine("lab power etcd-3 off; sleep 5"),
+		explains(createOnEachMember("a", "50s"), "command",
+			"has lost its connection to etcd-3", "`lab power etcd-3 off`", "!cannot tell"),
 	}},
 	{"one-way firewall", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; lab firewall m3 2380 drop; lab wait 3s"),

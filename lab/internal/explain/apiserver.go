@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/secure"
@@ -140,15 +141,35 @@ func (s *survey) markStalling(causes []cause) []cause {
 	return causes
 }
 
-// concludeAPI is conclude for a request to the API server. A stalled connection outlasts its cause until the next
-// retransmission.
-func (s *survey) concludeAPI(c *chain, began int64) {
+// blameLostConnections adds the members to which a working API server no longer has a connection.
+func (s *survey) blameLostConnections(c *chain) {
+	for _, a := range s.apiServers() {
+		client := s.asEtcdClient(a)
+		for _, endpoint := range a.Endpoints {
+			if len(a.Connected) == 0 || slices.Contains(a.Connected, endpoint) {
+				continue
+			}
+			if n, causes, _ := s.connect(client, endpoint); n != nil && c.lacksAny(causes) {
+				c.link(onSilentEndpoints, n.Name(), "An API server has lost its connection to %s. A write that is "+
+					"waiting on such a connection fails, and later requests go to the other members.", n.Name())
+				c.blame(causes...)
+			}
+		}
+	}
+}
+
+// concludeAPI is conclude for a request to the API server, whose error is failure. A stalled connection outlasts its
+// cause until the next retransmission.
+func (s *survey) concludeAPI(c *chain, began int64, failure string) {
 	for _, one := range s.past {
 		if len(c.causes) == 0 && one.stalled && began-one.ended < recoveryTime {
 			c.link(onSilentEndpoints, one.evidence.member, "An API server was still waiting for an etcd member that had "+
 				"stopped answering.")
 			c.blame(one)
 		}
+	}
+	if len(c.causes) == 0 && strings.Contains(failure, "error reading from server") { // from its etcd client
+		s.blameLostConnections(c)
 	}
 	s.conclude(c, began)
 }

@@ -170,6 +170,6 @@ func (s *survey) workloadRequest(result *event.Event) *chain {
 		// It has its own copy of the credentials, and it reads and writes, so a delay hits it twice as often.
 		s.whyAPIFails(c, party{machine: workloadHost, name: "the application"}, at.Server, request{grows: true, took: took / 2})
 	}
-	s.concludeAPI(c, result.T-result.LatencyMicros)
+	s.concludeAPI(c, result.T-result.LatencyMicros, result.Error)
 	return c
 }

@@ -287,6 +287,6 @@ func (s *survey) kubectlOutcome(u *Use, last *apiCall, failed bool) *chain {
 	if why == event.CauseAuth {
 		c.blame(s.lacksPermission()...)
 	}
-	s.concludeAPI(c, u.began)
+	s.concludeAPI(c, u.began, last.err.Error())
 	return c
 }
