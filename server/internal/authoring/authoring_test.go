@@ -2,6 +2,7 @@ package authoring
 
 import (
 	"encoding/json"
+	"fmt"
 	"io/fs"
 	"math/rand/v2"
 	"strings"
@@ -16,7 +17,8 @@ import (
 )
 
 // converted types each line a second after the previous one, and returns the draft's files and messages as one text.
-// A line in braces is an input, and a line of dots is a pause of ten seconds for each.
+// A line in braces is an input, and a line of dots is a pause of ten seconds for each. If a line of the repair ends
+// in "# wrong: COMMAND", the text also has the result of an attempt with that command instead.
 func converted(t *testing.T, world recording.World, lines string, seeds ...uint64) string {
 	t.Helper()
 	module := testlab.Module(t)
@@ -54,6 +56,16 @@ func converted(t *testing.T, world recording.World, lines string, seeds ...uint6
 	for _, name := range []string{"exercise.yaml", "task.md", "solution.sh"} {
 		data, _ := fs.ReadFile(d.Files(), "x/"+name)
 		text += "\n" + name + ":\n" + string(data)
+	}
+	for i, a := range d.solution {
+		if _, wrong, found := strings.Cut(a.text, "# wrong: "); found {
+			d.solution[i].command = &command{text: wrong}
+			e, err := d.load()
+			if err != nil {
+				t.Fatal(err)
+			}
+			text += fmt.Sprintln("wrong:", v.play(t.Context(), d, e, seeds[0], true, new(trial)))
+		}
 	}
 	return text + "problems: [" + strings.Join(problems, "\n") + "]"
 }
@@ -172,10 +184,12 @@ func TestOutages_slow(t *testing.T) {
 			k delete -f a.yaml; k -n shop set image deploy/web '*=nginx:nosuchtag'; k -n shop scale deploy/cart --replicas 1
 			k -n shop patch svc web -p '{"spec":{"selector":{"app":"wbe"}}}'
 			lab mark
-			k apply -f a.yaml; k -n shop rollout undo deploy/web
+			k apply -f a.yaml # wrong: kubectl -n shop create cm cart-settings; kubectl -n shop create cm texts
+			k -n shop rollout undo deploy/web
 			k -n shop patch svc web -p '{"spec":{"selector":{"app":"web"}}}'`, []string{
 			"same ConfigMap shop cart-settings .data '{", "`shop/web` must have the same Pod spec", "same Service shop web",
 			"same ConfigMap shop texts", "`allow.delete`", "title: Restore the Kubernetes objects",
+			"wrong: the solution stops at step", "The ConfigMap shop/cart-settings is not as it was",
 			"!same Deployment shop cart", "!/registry/", "The repair uses `a.yaml`", "`#spec.replicas`", "problems: []",
 		}},
 		"a restore that the API server misses": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
@@ -185,6 +199,17 @@ func TestOutages_slow(t *testing.T) {
 			etcdutl snapshot restore /b.db --data-dir /var/lib/new
 			sed -i 's#path: /var/lib/etcd$#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml
 			...`, []string{"`--bump-revision`", "kubectl does not list the ConfigMap billing/rates"}},
+		"a changed object, and no API server at the mark": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
+			k -n shop patch svc web -p '{"spec":{"selector":{"app":"wbe"}}}'
+			k -n billing patch cm rates -p '{"data":{"a":"bad"}}'; mv /etc/kubernetes/manifests/kube-apiserver.yaml .
+			.
+			lab mark
+			mv kube-apiserver.yaml /etc/kubernetes/manifests; until k get ns; do sleep 1; done
+			..
+			k -n shop patch svc web -p '{"spec":{"selector":{"app":"web"}}}'
+			k -n billing patch cm rates -p '{"data":{"a":"new"}}'`, []string{
+			"same Service shop web", "No goal checks the content of ConfigMap `billing/rates`.", "problems: []",
+		}},
 		"machines without etcd": {recording.World{Topology: "bare"}, []uint64{1},
 			"lab power server-2 off\nlab mark\nlab power server-2 on\n.", []string{"must be on", "!etcd must", "problems: []"}},
 		"a stacked member": {recording.World{Topology: "stacked"}, []uint64{1}, `

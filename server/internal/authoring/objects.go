@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
@@ -104,15 +105,20 @@ func (v Verifier) restoredObjects(ctx context.Context, d *Draft) contents {
 	var unchecked []string
 	for _, key := range written {
 		first, last, deleted := s.baseline.keys[key], s.end.keys[key], s.mark.keys[key].Key == ""
-		damaged := before[key] != "" && (deleted || atMark[key] != "" && atMark[key] != before[key])
+		changed, repaired := atMark[key] != before[key], atMark[key] != after[key]
+		if atMark[key] == "" { // the API server may be down, so only etcd shows what the fault wrote
+			changed = first != s.mark.keys[key]
+			repaired = changed || before[key] != after[key]
+		}
+		damaged := before[key] != "" && (deleted || changed)
 		fromSnapshot := first == last || deleted && first.Create == last.Create && after[key] == ""
 		fits := len(restored) < maxObjects && len(before[key]) <= maxContentBytes
 		switch {
 		case damaged && fits && (after[key] == before[key] || fromSnapshot):
 			restored[key], stale = before[key], stale || after[key] != before[key]
-		case !fromSnapshot && (deleted || atMark[key] != "" && atMark[key] != after[key]):
+		case !fromSnapshot && (deleted || repaired):
 			kind, name := objectAt(key)
-			unchecked = append(unchecked, kind.name+" `"+name+"`")
+			unchecked = append(unchecked, kind.name+" `"+readable.Text(name)+"`")
 		}
 	}
 	if stale {
