@@ -188,11 +188,11 @@ func (c *call) addExamTasks() error {
 
 func (c *call) chosenSources() (sources []workshop.TaskSource, err error) {
 	for _, id := range slices.Compact(slices.Clone(c.Request().Form["task"])) {
-		i := slices.IndexFunc(c.Tasks, func(t Task) bool { return t.ID == id })
-		if i < 0 {
+		task := c.currentTask(id)
+		if task == nil {
 			return nil, workshop.Invalid("this server has no exercise %.60q. Reload the page", id)
 		}
-		e, err := c.Tasks[i].Edition()
+		e, err := task.Edition()
 		if err != nil {
 			return nil, err
 		}
