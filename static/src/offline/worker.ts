@@ -8,7 +8,8 @@
  * served out of the version that is at work, together with all that it asks
  * for; a newer one waits until the learner agrees to it. Files whose names
  * hold their hash are the same in every version, so a tab that was opened by
- * an older one still finds its own.
+ * an older one still finds its own. The exception is a link to an exercise that
+ * the cached lesson lacks, which loads the server's page.
  */
 
 import { deleteLab, loadLab } from "../download/store.ts";
