@@ -155,11 +155,6 @@ var whyScenarios = []whyScenario{
 		explains("(sleep 1; lab power etcd-3 on) & "+createOnEachMember("b", "9s"), "command",
 			"still waiting for an etcd member", "etcd-3 was powered off"),
 	}},
-	{"lost connection", recording.World{Topology: recording.External}, []whyStep{
-		typeLine("lab power etcd-3 off; sleep 5"),
-		explains(createOnEachMember("a", "50s"), "command",
-			"has lost its connection to etcd-3", "`lab power etcd-3 off`", "!cannot tell"),
-	}},
 	{"one-way firewall", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; lab firewall m3 2380 drop; lab wait 3s"),
 		askWhy("can stop accepting writes if one more", "!can lose"),

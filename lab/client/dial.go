@@ -211,6 +211,10 @@ func (e *endpoint) connect() bool {
 		e.fail(fmt.Errorf("transport: Error while dialing: %w", dialText(err)))
 		return false
 	}
+	if patience := e.c.config.PingPatience; patience > 0 {
+		wire.SetUserTimeout(patience) // as gRPC does if keep-alive is on
+		wire.SetKeepAlive(e.c.config.PingEvery + patience)
+	}
 	var carrier net.Conn = wire
 	if e.tls != nil {
 		safe, err := e.handshake(wire)

@@ -110,11 +110,14 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 		stopped.lesson = onAPIStart
 		c.blame(stopped)
 	}
-	if r.took > 0 {
+	if r.took > 0 && !r.answered {
 		s.blameDeadConnections(c, a)
 	}
 	c.blame(slices.Concat(s.emptiedCluster(), s.staleCache(a))...)
 }
+
+// isFromEtcd reports whether an API server's error passes on a member's reply.
+func isFromEtcd(failure string) bool { return strings.Contains(failure, "etcdserver: ") }
 
 // blameDeadConnections adds the members that have gone silent without closing an API server's connection.
 func (s *survey) blameDeadConnections(c *chain, a *APIServer) {

@@ -168,7 +168,8 @@ func (s *survey) workloadRequest(result *event.Event) *chain {
 	}
 	if at, _ := s.adminContext(); at != nil {
 		// It has its own copy of the credentials, and it reads and writes, so a delay hits it twice as often.
-		s.whyAPIFails(c, party{machine: workloadHost, name: "the application"}, at.Server, request{grows: true, took: took / 2})
+		r := request{grows: true, took: took / 2, answered: isFromEtcd(result.Error)}
+		s.whyAPIFails(c, party{machine: workloadHost, name: "the application"}, at.Server, r)
 	}
 	s.concludeAPI(c, result.T-result.LatencyMicros, result.Error)
 	return c

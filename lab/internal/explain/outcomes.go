@@ -282,7 +282,7 @@ func (s *survey) kubectlOutcome(u *Use, last *apiCall, failed bool) *chain {
 			s.duplicateManifests(u.host))...)
 		return c
 	}
-	r := request{grows: last.method != "GET", took: micros(s.now - u.began)}
+	r := request{grows: last.method != "GET", took: micros(s.now - u.began), answered: isFromEtcd(last.err.Error())}
 	s.whyAPIFails(c, kubeClient(u.name, u.host, last.context), last.context.Server, r)
 	if why == event.CauseAuth {
 		c.blame(s.lacksPermission()...)

@@ -16,6 +16,8 @@ type request struct {
 	local bool          // one member can answer it alone
 	grows bool          // it makes the database grow
 	took  time.Duration // until it ended; 0 if delays are of no interest
+	// answered is set if its error is a reply from an etcd member.
+	answered bool
 }
 
 // etcdClient is a process that connects to etcd.

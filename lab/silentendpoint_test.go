@@ -1,0 +1,59 @@
+package lab
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
+)
+
+// With kube-apiserver's keep-alive settings, the client of etcd 3.6.16 loses one write, after 10.5 s, when a firewall
+// closes one of three members' client ports. Later writes go to the other members.
+func TestAPIServerGivesUpASilentEndpoint(t *testing.T) {
+	for _, fault := range []string{"lab firewall etcd-1 2379 drop", "lab power etcd-3 off"} {
+		t.Run(fault, func(t *testing.T) {
+			tellOf(t, recording.World{Topology: recording.External}, func(s *story) {
+				s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+				began := s.micros()
+				s.session(fault + "; sleep 5; " + createOnEachMember("a", "50s"))
+				took := time.Duration(s.micros()-began) * time.Microsecond
+				if took < 10*time.Second || took > 17*time.Second {
+					s.t.Errorf("the stalled write ended %v after the fault", took)
+				}
+				if got := textOf(s.explanation("command", 0)); !strings.Contains(got, "has lost its connection to") ||
+					!strings.Contains(got, fault) {
+					s.t.Errorf("the explanation is:\n%s", got)
+				}
+				if got := s.session(createOnEachMember("b", "5s")); strings.Contains(got, "error") {
+					s.t.Errorf("later writes:\n%s", got)
+				}
+			})
+		})
+	}
+}
+
+// A follower forwards a write to the lost leader, and answers that it timed out. No connection stalled that request.
+func TestWhyBlamesNoConnectionForAnAnswerFromEtcd(t *testing.T) {
+	tellOf(t, recording.World{Topology: recording.External}, func(s *story) {
+		s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+		var leader string
+		for _, e := range s.events {
+			if e.Type == event.Role && e.Role == "leader" {
+				leader = e.Member
+			}
+		}
+		s.session(fmt.Sprintf("lab power %s off; for i in $(seq 6); do kubectl create cm a$i & done; sleep 9", leader))
+		var all []event.Event
+		for _, e := range s.events {
+			if e.Type == event.Why && e.Verb == "command" {
+				all = append(all, e)
+			}
+		}
+		if got := textOf(all); !strings.Contains(got, "The leader changed") || strings.Contains(got, "gets no answer") {
+			s.t.Errorf("the explanations are:\n%s", got)
+		}
+	})
+}
