@@ -68,7 +68,13 @@ func newExerciseCommand(source *labSource) *cobra.Command {
 		Example: "  quorumlab exercise new course/exercises/lose-a-disk --title 'Lose a disk'\n" +
 			"  quorumlab exercise check course/exercises/lose-a-disk\n" +
 			"  quorumlab exercise new course/exercises/our-outage --from run.json",
-		Args: cobra.ExactArgs(1),
+		Args: func(cmd *cobra.Command, args []string) error {
+			err := cobra.ExactArgs(1)(cmd, args)
+			if len(args) == 2 && filepath.Ext(args[1]) == ".json" {
+				return fmt.Errorf("%w; to convert a saved run, put --from before its name", err)
+			}
+			return err
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			dir := args[0]
 			id := filepath.Base(filepath.Clean(dir))

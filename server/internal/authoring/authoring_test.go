@@ -109,9 +109,11 @@ func TestOutages_slow(t *testing.T) {
 			lab kill m2
 			lab mark
 			lab start m2; lab loss m1 m3 0
+			until etcdctl get a; do sleep 1; done
 			etcdctl put ungraded 1
 			.`, []string{
 			"fault: |\n  lab kill m2\n", "packet_loss", "len(voters) >= 3", "also passes without `etcdctl put ungraded 1`",
+			"!without `until",
 			"!without `lab start", "`etcdctl snapshot save a.db` failed in your run", "problems: []",
 		}},
 		"a setup for one seed": {recording.World{Members: 3}, []uint64{1, 2, 3}, `
@@ -200,15 +202,17 @@ func TestOutages_slow(t *testing.T) {
 			sed -i 's#path: /var/lib/etcd$#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml
 			...`, []string{"`--bump-revision`", "kubectl does not list the ConfigMap billing/rates"}},
 		"a changed object, and no API server at the mark": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
-			k -n shop patch svc web -p '{"spec":{"selector":{"app":"wbe"}}}'
+			k -n shop patch svc web -p '{"spec":{"type":"NodePort"}}'; k -n shop scale deploy/web --replicas 4
+			.
 			k -n billing patch cm rates -p '{"data":{"a":"bad"}}'; mv /etc/kubernetes/manifests/kube-apiserver.yaml .
 			.
 			lab mark
 			mv kube-apiserver.yaml /etc/kubernetes/manifests; until k get ns; do sleep 1; done
 			..
-			k -n shop patch svc web -p '{"spec":{"selector":{"app":"web"}}}'
+			k -n shop patch svc web -p '{"spec":{"type":"ClusterIP"}}'; k -n shop scale deploy/web --replicas 3
 			k -n billing patch cm rates -p '{"data":{"a":"new"}}'`, []string{
 			"same Service shop web", "No goal checks the content of ConfigMap `billing/rates`.", "problems: []",
+			`'["ClusterIP",`, "`shop/web` must have exactly 3 ready Pods", "`kubectl` did not work at the mark",
 		}},
 		"machines without etcd": {recording.World{Topology: "bare"}, []uint64{1},
 			"lab power server-2 off\nlab mark\nlab power server-2 on\n.", []string{"must be on", "!etcd must", "problems: []"}},

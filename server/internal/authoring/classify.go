@@ -21,6 +21,7 @@ var (
 	editsObject = regexp.MustCompile(`\bkubectl( -n \S+| -\S+)* (cordon|drain|taint|scale|edit|patch|set|replace)\b`)
 	savesFile   = regexp.MustCompile(`(?:snapshot save|>) *([\w~/.-]+\.[a-z]+)`)
 	waits       = regexp.MustCompile(`^(sleep|lab (wait|until|alerts|metrics))\b`)
+	polls       = regexp.MustCompile(`^(until|while) [^;\n]*; *do sleep [\d.]+; *done$`)
 	pause       = regexp.MustCompile(`^(sleep|lab wait) \d+[smh]?(\d+s)?$`)
 	role        = regexp.MustCompile(`\b(leader|followers?)\b`)
 	// generatedName matches the IDs of members, leases and containers, and the names of a Deployment's Pods.

@@ -25,7 +25,8 @@ var objectKinds = []objectKind{
 	{"PersistentVolumeClaim", "persistentvolumeclaims/", "", "", false},
 	{"ConfigMap", "configmaps/", "data", ".data", false},
 	{"Secret", "secrets/", "data", ".data", false},
-	{"Service", "services/specs/", "selector and ports", ".spec | [.selector, (.ports[]? | {port, targetPort})]", false},
+	{"Service", "services/specs/", "type, selector and ports",
+		".spec | [.type, .selector, (.ports[]? | {port, targetPort})]", false},
 	{"Deployment", "deployments/", "Pod spec", ".spec.template.spec", true},
 	{"StatefulSet", "statefulsets/", "Pod spec", ".spec.template.spec", true},
 	{"DaemonSet", "daemonsets/", "Pod spec", ".spec.template.spec", true},
@@ -121,6 +122,10 @@ func (v Verifier) restoredObjects(ctx context.Context, d *Draft) contents {
 			unchecked = append(unchecked, kind.name+" `"+readable.Text(name)+"`")
 		}
 	}
+	if len(atMark) == 0 && len(restored) > 0 {
+		d.note("`kubectl` did not work at the mark, so the goals may name objects that were written but not damaged. " +
+			"Remove those from task.md and from the check.")
+	}
 	if stale {
 		d.note("After your repair, etcd has objects that `kubectl` does not show. " +
 			"Restore with `--bump-revision` and `--mark-compacted`, or restart the API servers.")
@@ -134,7 +139,7 @@ func (v Verifier) restoredObjects(ctx context.Context, d *Draft) contents {
 	if slices.ContainsFunc(written, func(key string) bool {
 		return restored[key] != "" && s.mark.keys[key].Create == s.end.keys[key].Create
 	}) {
-		d.note("Your repair keeps the broken objects. To let learners re-create one instead, " +
+		d.note("Your repair edits some objects in place. To let learners re-create one instead, " +
 			"list it under `allow.delete` as RESOURCE/NAMESPACE/NAME.")
 	}
 	return restored

@@ -170,7 +170,8 @@ func (t *trial) compareSetup(recorded *trial) {
 func (v Verifier) NoteUngraded(ctx context.Context, d *Draft) {
 	tried := 0
 	for i, a := range d.solution {
-		if a.onlyReads() || a.code != 0 || waits.MatchString(a.simple()) || len(a.definitions()) > 0 || ctx.Err() != nil {
+		waiting := waits.MatchString(a.simple()) || polls.MatchString(a.text)
+		if a.onlyReads() || a.code != 0 || waiting || len(a.definitions()) > 0 || ctx.Err() != nil {
 			continue
 		}
 		if tried++; tried > maxOmissions {
