@@ -13,18 +13,22 @@ import (
 // With kube-apiserver's keep-alive settings, the client of etcd 3.6.16 loses one write, after 10.5 s, when a firewall
 // closes one of three members' client ports. Later writes go to the other members.
 func TestAPIServerGivesUpASilentEndpoint(t *testing.T) {
-	for _, fault := range []string{"lab firewall etcd-1 2379 drop", "lab power etcd-3 off"} {
+	for fault, earlier := range map[string]string{
+		"lab firewall etcd-2 2379 drop": "ssh etcd-1 systemctl stop etcd; sleep 5",
+		"lab power etcd-3 off":          "true",
+	} {
 		t.Run(fault, func(t *testing.T) {
 			tellOf(t, recording.World{Topology: recording.External}, func(s *story) {
 				s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+				s.session(earlier)
 				began := s.micros()
 				s.session(fault + "; sleep 5; " + createOnEachMember("a", "50s"))
 				took := time.Duration(s.micros()-began) * time.Microsecond
 				if took < 10*time.Second || took > 17*time.Second {
 					s.t.Errorf("the stalled write ended %v after the fault", took)
 				}
-				if got := textOf(s.explanation("command", 0)); !strings.Contains(got, "has lost its connection to") ||
-					!strings.Contains(got, fault) {
+				got := textOf(s.explanation("command", 0))
+				if strings.Count(got, "has lost its connection to") != 1 || !strings.Contains(got, fault) {
 					s.t.Errorf("the explanation is:\n%s", got)
 				}
 				if got := s.session(createOnEachMember("b", "5s")); strings.Contains(got, "error") {

@@ -144,20 +144,25 @@ func (s *survey) markStalling(causes []cause) []cause {
 	return causes
 }
 
-// blameLostConnections adds the members to which a working API server no longer has a connection.
-func (s *survey) blameLostConnections(c *chain) {
+// blameLostConnection adds the member that a working API server lost last. It sent no requests to those lost earlier.
+func (s *survey) blameLostConnection(c *chain) {
+	var name string
+	var latest []cause
 	for _, a := range s.apiServers() {
-		client := s.asEtcdClient(a)
 		for _, endpoint := range a.Endpoints {
 			if len(a.Connected) == 0 || slices.Contains(a.Connected, endpoint) {
 				continue
 			}
-			if n, causes, _ := s.connect(client, endpoint); n != nil && c.lacksAny(causes) {
-				c.link(onSilentEndpoints, n.Name(), "An API server has lost its connection to %s. A write that is "+
-					"waiting on such a connection fails, and later requests go to the other members.", n.Name())
-				c.blame(causes...)
+			n, causes, _ := s.connect(s.asEtcdClient(a), endpoint)
+			if n != nil && len(causes) > 0 && (latest == nil || causes[0].at > latest[0].at) {
+				name, latest = n.Name(), causes
 			}
 		}
+	}
+	if latest != nil {
+		c.link(onSilentEndpoints, name, "An API server has lost its connection to %s. A write that is waiting on "+
+			"such a connection fails, and later requests go to the other members.", name)
+		c.blame(latest...)
 	}
 }
 
@@ -172,7 +177,7 @@ func (s *survey) concludeAPI(c *chain, began int64, failure string) {
 		}
 	}
 	if len(c.causes) == 0 && strings.Contains(failure, "error reading from server") { // from its etcd client
-		s.blameLostConnections(c)
+		s.blameLostConnection(c)
 	}
 	s.conclude(c, began)
 }
