@@ -202,9 +202,8 @@ func TestOutages_slow(t *testing.T) {
 			sed -i 's#path: /var/lib/etcd$#path: /var/lib/new#' /etc/kubernetes/manifests/etcd.yaml
 			...`, []string{"`--bump-revision`", "kubectl does not list the ConfigMap billing/rates"}},
 		"a changed object, and no API server at the mark": {recording.World{Topology: "kubeadm"}, []uint64{1}, `
-			k -n shop patch svc web -p '{"spec":{"type":"NodePort"}}'; k -n shop scale deploy/web --replicas 4
-			.
-			k -n billing patch cm rates -p '{"data":{"a":"bad"}}'; mv /etc/kubernetes/manifests/kube-apiserver.yaml .
+			k -n shop patch svc web -p '{"spec":{"type":"NodePort"}}'; k -n billing patch cm rates -p '{"data":{"a":"bad"}}'
+			k -n shop scale deploy/web --replicas 4; mv /etc/kubernetes/manifests/kube-apiserver.yaml .; pkill -9 kube-apiserver
 			.
 			lab mark
 			mv kube-apiserver.yaml /etc/kubernetes/manifests; until k get ns; do sleep 1; done
@@ -212,7 +211,7 @@ func TestOutages_slow(t *testing.T) {
 			k -n shop patch svc web -p '{"spec":{"type":"ClusterIP"}}'; k -n shop scale deploy/web --replicas 3
 			k -n billing patch cm rates -p '{"data":{"a":"new"}}'`, []string{
 			"same Service shop web", "No goal checks the content of ConfigMap `billing/rates`.", "problems: []",
-			`'["ClusterIP",`, "`shop/web` must have exactly 3 ready Pods", "`kubectl` did not work at the mark",
+			`'["ClusterIP",`, "`shop/web` must have exactly 3 Pods, all ready", "`kubectl` did not work at the mark",
 		}},
 		"machines without etcd": {recording.World{Topology: "bare"}, []uint64{1},
 			"lab power server-2 off\nlab mark\nlab power server-2 on\n.", []string{"must be on", "!etcd must", "problems: []"}},

@@ -238,8 +238,8 @@ func (p *proposer) workloads() (all []clause) {
 			all = append(all, clause{object + `.state == "Ready"`, fmt.Sprintf("`%s` must be `Ready` and schedulable.", e.Key)})
 		} else if kinds[e.What] != "" {
 			all = append(all, clause{
-				fmt.Sprintf("%s.ready == %d", object, e.Of), // a default rule rejects other replica counts
-				fmt.Sprintf("The %s `%s` must have exactly %d ready Pods.", kinds[e.What], e.Key, e.Of),
+				fmt.Sprintf("%s.wanted == %d and\n%[1]s.ready >= %d", object, e.Of),
+				fmt.Sprintf("The %s `%s` must have exactly %d Pods, all ready.", kinds[e.What], e.Key, e.Of),
 			})
 		}
 	}
