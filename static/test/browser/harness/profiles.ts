@@ -97,6 +97,10 @@ class ReusableProfile implements Profile {
     await this.revert(); // a test's scripts may not expect a blank page
     await Promise.all(context.pages().map((tab) => tab !== page && tab.close()));
     await page.goto("about:blank"); // a page saves its run when it is left
+    // Playwright cannot remove its fake clock, which also hides from a page that it was reloaded.
+    if (!(await page.evaluate(() => performance instanceof Performance))) {
+      throw new Error("the profile has a fake clock");
+    }
     const devTools = await context.newCDPSession(page);
     for (const origin of this.origins) {
       await devTools.send("Storage.clearDataForOrigin", { origin, storageTypes: "all" });
