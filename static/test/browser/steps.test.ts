@@ -98,6 +98,14 @@ test("looking around changes nothing, an experiment is named, and a reload retur
   await press(third, "Restore and run");
   await third.getByText("starting state was restored").waitFor();
   await visit.until("all members run", async () => (await running(page)) === 3);
+
+  // The open answer further down has a hidden summary, which is not a place to return to.
+  await second.evaluate((figure) => figure.scrollIntoView());
+  await drawn(page);
+  const aboveAnswer = await top();
+  await page.reload();
+  await page.getByText("Welcome back").waitFor();
+  assert.ok(Math.abs((await top()) - aboveAnswer) <= 2, `from ${aboveAnswer} to ${await top()}`);
 });
 
 test("a walkthrough does not cut a running block short", async () => {

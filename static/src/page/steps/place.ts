@@ -13,6 +13,9 @@ interface Place {
 
 const PARTS = ".prose > *, .answer > *, .task";
 
+/** A folded answer's content can have a layout, and an open answer's summary has none. */
+const isShown = (part: Element): boolean => part.clientHeight > 0 && !part.closest(".answer:not([open]) > *");
+
 /** Remembers the place in this tab, and with `returning`, goes to the remembered one. Returns whether it did. */
 export function bindPlace(text: HTMLElement, returning: boolean): boolean {
   const key = `quorumlab.place.${location.pathname}`;
@@ -25,7 +28,7 @@ export function bindPlace(text: HTMLElement, returning: boolean): boolean {
   const measure = (): void => {
     // On a phone, the text has no layout while another tab is shown.
     if (text.clientHeight > 0) {
-      const part = parts.findLastIndex((one) => !one.closest(".answer:not([open]) > *") && topOf(one) <= 0);
+      const part = parts.findLastIndex((one) => isShown(one) && topOf(one) <= 0);
       position = { part, offset: part < 0 ? text.scrollTop : -topOf(parts[part]) };
     }
   };
