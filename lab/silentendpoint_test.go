@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -13,16 +14,22 @@ import (
 // With kube-apiserver's keep-alive settings, the client of etcd 3.6.16 loses one write, after 10.5 s, when a firewall
 // closes one of three members' client ports. Later writes go to the other members.
 func TestAPIServerGivesUpASilentEndpoint(t *testing.T) {
-	for fault, earlier := range map[string]string{
-		"lab firewall etcd-2 2379 drop": "ssh etcd-1 systemctl stop etcd; sleep 5",
-		"lab power etcd-3 off":          "true",
+	for fault, test := range map[string]struct{ earlier, reason string }{
+		"lab firewall etcd-2 2379 drop": {"ssh etcd-1 systemctl stop etcd; sleep 5", "timed out"},
+		"lab power etcd-3 off":          {"true", "timed out"},
+
+		"ssh etcd-1 iptables -A INPUT -p tcp --dport 2379 -j REJECT": {"true", "refused"},
 	} {
 		t.Run(fault, func(t *testing.T) {
 			tellOf(t, recording.World{Topology: recording.External}, func(s *story) {
 				s.until("the prompt", func() bool { return s.seen(event.Prompt) })
-				s.session(earlier)
+				s.session(test.earlier)
 				began := s.micros()
-				s.session(fault + "; sleep 5; " + createOnEachMember("a", "50s"))
+				output := s.session(fault + "; sleep 5; " + createOnEachMember("a", "50s"))
+				want := regexp.MustCompile(`reading from server: read tcp \S+->\S+:2379: read: connection ` + test.reason)
+				if !want.MatchString(output) {
+					s.t.Errorf("want %s in:\n%s", want, output)
+				}
 				took := time.Duration(s.micros()-began) * time.Microsecond
 				if took < 10*time.Second || took > 17*time.Second {
 					s.t.Errorf("the stalled write ended %v after the fault", took)

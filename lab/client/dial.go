@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"quorumlab/lab/api"
@@ -481,7 +482,9 @@ func (c *client) once(ctx context.Context, conn *rpc.Conn, method string, body [
 		return err
 	}
 	got, err := conn.Call(ctx, method, body, network.Label{Msg: "request", Method: short(method), Key: shown(w.key, keyShown)})
-	if err != nil {
+	if errors.Is(err, rpc.ErrClosed) {
+		return disconnected(conn.Err())
+	} else if err != nil {
 		return asError(err)
 	}
 	if err := fits("grpc: received", len(got), cmp.Or(c.config.ReceiveBytesMax, math.MaxInt32), true); err != nil {
@@ -505,7 +508,16 @@ func asError(err error) error {
 	case errors.Is(err, context.Canceled):
 		return &Error{Code: Canceled, Desc: "context canceled"}
 	}
-	return &Error{Code: Unavailable, Desc: "error reading from server: EOF", cause: event.CauseDisconnected}
+	return disconnected(err)
+}
+
+// disconnected is the error of a call whose connection has ended. It gives the reason if TCP gave up.
+func disconnected(reason error) error {
+	text := "EOF"
+	if errors.Is(reason, syscall.ETIMEDOUT) || errors.Is(reason, syscall.ECONNREFUSED) {
+		text = reason.Error()
+	}
+	return &Error{Code: Unavailable, Desc: "error reading from server: " + text, cause: event.CauseDisconnected}
 }
 
 func short(method string) string { return method[strings.LastIndexByte(method, '/')+1:] }

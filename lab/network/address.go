@@ -123,7 +123,7 @@ func (c *Conn) strand(s *segment) bool {
 	switch heir := n.byIP[c.remote.IP]; {
 	case s.last():
 	case s.lost && n.now()-s.since >= strandedTimeout:
-		n.schedule(item{at: n.now(), run: func(*Network) { c.giveUp() }})
+		n.schedule(item{at: n.now(), run: func(*Network) { c.giveUp(s) }})
 	case !c.unbound() && heir != nil && n.obstacle(c.host, heir, heir, c.remote.Port) == "":
 		n.schedule(item{at: n.now(), run: func(*Network) { c.abortLocked() }})
 	}

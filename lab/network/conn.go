@@ -80,6 +80,7 @@ type segment struct {
 	since   time.Duration // when it was lost first
 
 	postponed bool // at was moved by hand, after it was queued
+	rejected  bool // a firewall has answered it with an ICMP error
 }
 
 // Dial opens a connection to ip:port. It fails as the real one does: "connect:
@@ -338,7 +339,7 @@ func (c *Conn) awaitData(block bool) error {
 		case c.inBytes > 0:
 			return nil
 		case c.err != nil:
-			return c.opError("read", c.err)
+			return c.opError("read", os.NewSyscallError("read", c.err))
 		case c.eof:
 			return io.EOF
 		case c.expired(c.readDeadline):
@@ -421,7 +422,7 @@ func (c *Conn) Write(p []byte) (int, error) {
 		case c.closed:
 			return 0, c.opError("write", net.ErrClosed)
 		case c.err != nil:
-			return 0, c.opError("write", c.err)
+			return 0, c.opError("write", os.NewSyscallError("write", c.err))
 		case c.expired(c.writeDeadline):
 			return 0, c.opError("write", os.ErrDeadlineExceeded)
 		case c.flightBytes+c.peer.inBytes >= window && !c.buffered:
@@ -539,7 +540,7 @@ func (c *Conn) flightDue(now time.Duration) {
 		c.flight = nil
 		c.peer.timeOut()
 	case s.lost && !s.last() && c.patience > 0 && now-s.since >= c.patience:
-		c.giveUp()
+		c.giveUp(s)
 	case s.lost:
 		s.tries++
 		c.rto = min(2*c.rto, rtoMax)
@@ -649,10 +650,13 @@ func (c *Conn) SetUserTimeout(d time.Duration) {
 	c.patience = d
 }
 
-// giveUp is what SetUserTimeout asked for.
-func (c *Conn) giveUp() {
+// giveUp ends the connection because a segment cannot be delivered.
+func (c *Conn) giveUp(s *segment) {
 	if c.err == nil {
 		c.err = errTimedOut
+		if s.rejected {
+			c.err = errRefused // Linux reports the ICMP error only now
+		}
 	}
 	c.sendReset()
 	c.forget()
