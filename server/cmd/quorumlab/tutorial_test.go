@@ -91,3 +91,10 @@ func listenUntilCleanup(t *testing.T, line string) string {
 	t.Fatalf("%s: %v", line, lines.Err())
 	return ""
 }
+
+func TestARunWithoutFromGetsAHint(t *testing.T) {
+	_, _, err := quorumlab(t, "", "exercise", "new", t.TempDir(), "run.json")
+	if err == nil || !strings.Contains(err.Error(), "put --from before its name") {
+		t.Errorf("got %v", err)
+	}
+}
