@@ -8,6 +8,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/event"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/judge"
 )
 
@@ -24,6 +25,9 @@ type Attempt struct {
 	OnScript func(*event.Event)
 	// OnCommand, if set, is told of each command that has ended. Only [Here] calls it.
 	OnCommand func(Command)
+	// Checkpoints, if there are any, lets attempts with the same exercise and seed share one startup. Only [Here] uses
+	// them.
+	Checkpoints *checkpoint.Cache
 }
 
 // settling is how long elections, retries and repairs take at most.
@@ -90,7 +94,7 @@ type Here struct{ Module *host.Module }
 func (h Here) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
 	player, err := Start(ctx, h.Module, Options{
 		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: &a.Exercise, Patience: a.Patience,
-		OnScript: a.OnScript, OnCommand: a.OnCommand,
+		OnScript: a.OnScript, OnCommand: a.OnCommand, Host: host.Options{Checkpoints: a.Checkpoints},
 	})
 	if player != nil {
 		defer player.Close()

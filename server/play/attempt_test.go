@@ -18,6 +18,7 @@ import (
 	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/judge"
 	"quorumlab/static/bundle"
 )
@@ -67,6 +68,24 @@ func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
 		if want.Verdict.Passed != (test.want == "") || want.Verdict.StopsAt() != test.want {
 			t.Errorf("%s %s: it stops at %q", test.exercise, test.script, want.Verdict.StopsAt())
 		}
+	}
+}
+
+func TestAttemptsShareTheirStartup_slow(t *testing.T) {
+	here, dir := Here{testlab.Module(t)}, checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
+	for _, script := range []string{"solution.sh", "wrong/kill-a-follower.sh"} {
+		a := attemptAt(t, "kill-the-leader", script, 1)
+		want, err := here.Play(t.Context(), a)
+		if err != nil {
+			t.Fatal(err)
+		}
+		a.Checkpoints = dir.For("test")
+		if got, err := here.Play(t.Context(), a); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: %v\n got %+v\nwant %+v", script, err, got, want)
+		}
+	}
+	if files, _ := os.ReadDir(dir.Path); len(files) != 1 {
+		t.Errorf("the checkpoints are %v, want one", files)
 	}
 }
 

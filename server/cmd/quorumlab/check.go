@@ -392,7 +392,7 @@ func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
 	trace := authoring.Trace{Exercise: a.exercise}
 	outcome, err := executor.Play(ctx, &play.Attempt{
 		Exercise: judgeable(a.exercise), Seed: t.seed, Script: a.script, Grace: play.Grace(&a.exercise.Spec),
-		OnScript: trace.See,
+		OnScript: trace.See, Checkpoints: startups(),
 	})
 	var lost *play.Lost
 	t.known, t.setup = ctx.Err() == nil && !errors.As(err, &lost), nil

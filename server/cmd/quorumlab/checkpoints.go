@@ -20,7 +20,7 @@ import (
 
 const (
 	defaultCheckpointMB = 4096
-	// startupBytes holds the first prompts of about 20 large clusters, for `play`.
+	// startupBytes holds the first prompts of about 20 large clusters.
 	startupBytes = 256 << 20
 )
 
@@ -64,7 +64,7 @@ func checkWritable(dir string) error {
 	return errors.Join(file.Close(), os.Remove(file.Name()))
 }
 
-// startups returns the checkpoints that `play` saves at the first prompt, or nil.
+// startups returns the checkpoints that `play` and `exercise` save at the first prompt, or nil.
 func startups() *checkpoint.Cache {
 	base, err := os.UserCacheDir()
 	if err != nil {

@@ -87,7 +87,10 @@ func (f *fromRun) draft(cmd *cobra.Command) (*authoring.Draft, *authoring.Verifi
 	if err != nil {
 		return nil, nil, err
 	}
-	v := &authoring.Verifier{Seeds: []uint64{rec.Seed}, Progress: func(text string) { fmt.Fprintln(cmd.ErrOrStderr(), text) }}
+	v := &authoring.Verifier{
+		Seeds: []uint64{rec.Seed}, Checkpoints: startups(),
+		Progress: func(text string) { fmt.Fprintln(cmd.ErrOrStderr(), text) },
+	}
 	for seed := uint64(1); len(v.Seeds) < f.seeds; seed++ {
 		if seed != rec.Seed {
 			v.Seeds = append(v.Seeds, seed)

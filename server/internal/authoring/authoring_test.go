@@ -14,6 +14,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/checkpoint"
 )
 
 // converted types each line a second after the previous one, and returns the draft's files and messages as one text.
@@ -44,7 +45,8 @@ func converted(t *testing.T, world recording.World, lines string, seeds ...uint6
 		return err.Error()
 	}
 	d.Dir, d.Title, d.Lesson = "x", "Outage: one", "health"
-	v := Verifier{module, seeds, func(string) {}}
+	startups := checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
+	v := Verifier{module, seeds, func(string) {}, startups.For("test")}
 	problems, err := v.Verify(t.Context(), d)
 	if err != nil {
 		t.Fatal(err)
@@ -262,6 +264,20 @@ func TestOnlyChangedRulesSuggestNetworkGoals(t *testing.T) {
 		"iptables -L -n": false, "iptables-save": false, "iptables -S | grep -F 2380": false,
 	} {
 		if setsRules.MatchString(text) != want {
+			t.Errorf("%s: want %t", text, want)
+		}
+	}
+}
+
+func TestARetriedRepairIsNotAWait(t *testing.T) {
+	for text, want := range map[string]bool{
+		"sleep 5":                                true,
+		"until kubectl get ns; do sleep 1; done": true,
+		"while ! etcdctl get a | grep b; do sleep 1; done":  true,
+		"until kubectl apply -f a.yaml; do sleep 1; done":   false,
+		"until etcdctl get a && rm a.db; do sleep .5; done": false,
+	} {
+		if (&command{text: text}).onlyWaits() != want {
 			t.Errorf("%s: want %t", text, want)
 		}
 	}

@@ -21,7 +21,7 @@ var (
 	editsObject = regexp.MustCompile(`\bkubectl( -n \S+| -\S+)* (cordon|drain|taint|scale|edit|patch|set|replace)\b`)
 	savesFile   = regexp.MustCompile(`(?:snapshot save|>) *([\w~/.-]+\.[a-z]+)`)
 	waits       = regexp.MustCompile(`^(sleep|lab (wait|until|alerts|metrics))\b`)
-	polls       = regexp.MustCompile(`^(until|while) [^;\n]*; *do sleep [\d.]+; *done$`)
+	polls       = regexp.MustCompile(`^(?:until|while) ([^;\n]+); *do sleep [\d.]+; *done$`)
 	pause       = regexp.MustCompile(`^(sleep|lab wait) \d+[smh]?(\d+s)?$`)
 	role        = regexp.MustCompile(`\b(leader|followers?)\b`)
 	// generatedName matches the IDs of members, leases and containers, and the names of a Deployment's Pods.
@@ -80,6 +80,14 @@ func (c *command) onlyReads() bool {
 		return reads
 	})
 	return reads
+}
+
+// onlyWaits is false for a loop that retries a change.
+func (c *command) onlyWaits() bool {
+	if loop := polls.FindStringSubmatch(c.text); loop != nil {
+		return parse(loop[1]) != nil && (&command{text: loop[1]}).onlyReads()
+	}
+	return waits.MatchString(c.simple())
 }
 
 // definition is a statement that later commands of the same shell may need.

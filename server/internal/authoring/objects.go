@@ -173,7 +173,7 @@ func (v Verifier) contentsAfter(ctx context.Context, d *Draft, seconds int) cont
 	}
 	_, _ = play.Here{Module: v.Module}.Play(ctx, &play.Attempt{
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: v.Seeds[0], OnCommand: read,
-		Script: e.Solution + sleep(seconds) + strings.Join(queries, "\n") + "\n",
+		Script: e.Solution + sleep(seconds) + strings.Join(queries, "\n") + "\n", Checkpoints: v.Checkpoints,
 	})
 	return found
 }

@@ -15,6 +15,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/internal/readable"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
@@ -33,6 +34,8 @@ type Verifier struct {
 	Seeds []uint64
 	// Progress is told what is about to run.
 	Progress func(text string)
+	// Checkpoints, if there are any, saves repeating the setup for each script.
+	Checkpoints *checkpoint.Cache
 }
 
 // trial is one script with one seed.
@@ -170,8 +173,7 @@ func (t *trial) compareSetup(recorded *trial) {
 func (v Verifier) NoteUngraded(ctx context.Context, d *Draft) {
 	tried := 0
 	for i, a := range d.solution {
-		waiting := waits.MatchString(a.simple()) || polls.MatchString(a.text)
-		if a.onlyReads() || a.code != 0 || waiting || len(a.definitions()) > 0 || ctx.Err() != nil {
+		if a.onlyReads() || a.code != 0 || a.onlyWaits() || len(a.definitions()) > 0 || ctx.Err() != nil {
 			continue
 		}
 		if tried++; tried > maxOmissions {
@@ -193,7 +195,7 @@ func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, see
 	t.trace.Exercise = e
 	attempt := &play.Attempt{
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
-		Seed:     seed, Grace: play.Grace(&e.Spec), OnScript: t.trace.See,
+		Seed:     seed, Grace: play.Grace(&e.Spec), OnScript: t.trace.See, Checkpoints: v.Checkpoints,
 	}
 	var failed []string
 	if solve {
