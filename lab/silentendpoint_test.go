@@ -46,6 +46,27 @@ func TestAPIServerGivesUpASilentEndpoint(t *testing.T) {
 	}
 }
 
+// The errors are those of etcd 3.6.16's client, whose write was also stored when only the replies were dropped.
+func TestAWriteOnALostConnection(t *testing.T) {
+	const block = "ssh etcd-1 iptables -I INPUT -p tcp --dport 2379 -j "
+	for fault, reason := range map[string]string{
+		// The write stalls first, so that the control plane's own traffic cannot end the connection before it.
+		block + "DROP; (sleep 5; " + block + "REJECT --reject-with tcp-reset) & ": "reset by peer",
+		"ssh etcd-1 iptables -A OUTPUT -p tcp --sport 2379 -j DROP; ":             "timed out",
+	} {
+		tellOf(t, recording.World{Topology: recording.External}, func(s *story) {
+			s.until("the prompt", func() bool { return s.seen(event.Prompt) })
+			got := s.session(fault + createOnEachMember("a", "50s"))
+			if !strings.Contains(got, ":2379: read: connection "+reason) {
+				s.t.Errorf("after %s:\n%s", fault, got)
+			}
+			if got := textOf(s.explanation("command", 0)); !strings.Contains(got, "may have been committed") {
+				s.t.Errorf("the explanation is:\n%s", got)
+			}
+		})
+	}
+}
+
 // A follower forwards a write to the lost leader, and answers that it timed out. No connection stalled that request.
 func TestWhyBlamesNoConnectionForAnAnswerFromEtcd(t *testing.T) {
 	tellOf(t, recording.World{Topology: recording.External}, func(s *story) {

@@ -511,10 +511,11 @@ func asError(err error) error {
 	return disconnected(err)
 }
 
-// disconnected is the error of a call whose connection has ended. It gives the reason if TCP gave up.
+// disconnected is the error of a call whose connection has ended. It gives the reason if the network caused that.
 func disconnected(reason error) error {
 	text := "EOF"
-	if errors.Is(reason, syscall.ETIMEDOUT) || errors.Is(reason, syscall.ECONNREFUSED) {
+	if errors.Is(reason, syscall.ETIMEDOUT) || errors.Is(reason, syscall.ECONNREFUSED) ||
+		errors.Is(reason, network.ErrFirewallReset) {
 		text = reason.Error()
 	}
 	return &Error{Code: Unavailable, Desc: "error reading from server: " + text, cause: event.CauseDisconnected}

@@ -664,9 +664,11 @@ func (c *Conn) giveUp(s *segment) {
 }
 
 // abortLocked ends the connection as the death of its process does.
-func (c *Conn) abortLocked() {
+func (c *Conn) abortLocked() { c.abortWith(errReset) }
+
+func (c *Conn) abortWith(err error) {
 	if c.err == nil && !c.closed {
-		c.err = errReset
+		c.err = err
 		c.sendReset()
 	}
 	c.forget()

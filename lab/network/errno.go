@@ -1,6 +1,9 @@
 package network
 
-import "syscall"
+import (
+	"fmt"
+	"syscall"
+)
 
 // errno is a system error with Linux's own words, which are part of what etcd's
 // clients print; other systems word theirs differently. errors.Is knows it as
@@ -19,3 +22,7 @@ var (
 	errNoNetwork error = errno{syscall.ENETUNREACH, "network is unreachable"}
 	errTimedOut  error = errno{syscall.ETIMEDOUT, "connection timed out"}
 )
+
+// ErrFirewallReset is the ECONNRESET that a firewall causes. A process that dies also resets its connections here,
+// whereas Linux usually closes them.
+var ErrFirewallReset = fmt.Errorf("%w", errReset)

@@ -161,7 +161,8 @@ func (s *survey) blameLostConnection(c *chain) {
 	}
 	if latest != nil {
 		c.link(onSilentEndpoints, name, "An API server has lost its connection to %s. A write that is waiting on "+
-			"such a connection fails, and later requests go to the other members.", name)
+			"such a connection gets an error, but it may have been committed, so check before you repeat it. "+
+			"Later requests go to the other members.", name)
 		c.blame(latest...)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"quorumlab/lab/internal/nettools"
 	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/network"
+	"quorumlab/lab/recording"
 )
 
 // Links and disks below these values are not mentioned.
@@ -97,6 +98,9 @@ func (s *survey) blockers(host, hook string, leg network.Leg, port int) (causes 
 		switch b.Kind {
 		case nettools.Rule:
 			c.kind, c.lesson = "firewall", onFirewalls
+			if port == recording.ClientPort {
+				c.lesson = onPorts
+			}
 			c.clause = fmt.Sprintf("The iptables rule %s on %s {is} blocking traffic on port %d", code(b.Text), host, port)
 		case nettools.Blackhole:
 			c.kind, c.clause = "route", fmt.Sprintf("A route on %s {is} discarding packets for %s", host, code(b.Text))
