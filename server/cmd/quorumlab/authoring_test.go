@@ -77,6 +77,15 @@ func TestPlayShowsTaskAndResultOnStderr(t *testing.T) {
 	}
 }
 
+func TestProbeWarnsOnceOfABrokenSetup_slow(t *testing.T) {
+	dir, edit := newExercise(t)
+	edit("start: |\n", "start: |\n  lab kil m1\n")
+	_, warnings, _ := quorumlab(t, "", withLab(t, "exercise", "probe", "--attempts", "2", "--seeds", "1", dir)...)
+	if strings.Count(warnings, "exercise.yaml:") != 1 || !strings.Contains(warnings, "lab kil m1") {
+		t.Errorf("got %q", warnings)
+	}
+}
+
 func TestProbeFindsAMissingFinalCheck_slow(t *testing.T) {
 	dir, edit := newExercise(t)
 	edit("change: [name]", "delete: [name]")

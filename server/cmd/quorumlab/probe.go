@@ -61,7 +61,9 @@ built-in exercises. The same seeds always generate the same attempts.`,
 				return err
 			}
 			defer with.stop()
-			p.prober.Executor, p.out, p.progress = with.executor, cmd.OutOrStdout(), cmd.ErrOrStderr()
+			executor := &probeExecutor{executor: with.executor, exercises: all}
+			p.prober.Executor, p.out, p.progress = executor, cmd.OutOrStdout(), cmd.ErrOrStderr()
+			defer executor.printWarnings(p.progress)
 			return p.run(cmd.Context(), all, with.jobs)
 		},
 	}
