@@ -274,6 +274,9 @@ func TestARetriedRepairIsNotAWait(t *testing.T) {
 		"sleep 5":                                true,
 		"until kubectl get ns; do sleep 1; done": true,
 		"while ! etcdctl get a | grep b; do sleep 1; done":  true,
+		"for i in $(seq 3); do ls && break; sleep 1; done":  true,
+		"until ls a; do echo waiting; sleep 1; done":        true,
+		"until ls a; do echo > a; sleep 1; done":            false,
 		"until kubectl apply -f a.yaml; do sleep 1; done":   false,
 		"until etcdctl get a && rm a.db; do sleep .5; done": false,
 	} {

@@ -21,7 +21,7 @@ var (
 	editsObject = regexp.MustCompile(`\bkubectl( -n \S+| -\S+)* (cordon|drain|taint|scale|edit|patch|set|replace)\b`)
 	savesFile   = regexp.MustCompile(`(?:snapshot save|>) *([\w~/.-]+\.[a-z]+)`)
 	waits       = regexp.MustCompile(`^(sleep|lab (wait|until|alerts|metrics))\b`)
-	polls       = regexp.MustCompile(`^(?:until|while) ([^;\n]+); *do sleep [\d.]+; *done$`)
+	loopControl = regexp.MustCompile(`^(break|continue|true|:|seq|test|\[)( |$)`)
 	pause       = regexp.MustCompile(`^(sleep|lab wait) \d+[smh]?(\d+s)?$`)
 	role        = regexp.MustCompile(`\b(leader|followers?)\b`)
 	// generatedName matches the IDs of members, leases and containers, and the names of a Deployment's Pods.
@@ -64,30 +64,34 @@ func (c *command) mistyped() bool {
 }
 
 func (c *command) onlyReads() bool {
-	if c.input == "q\n" && c.lost == "" && c.simple() != "" {
-		return true
-	}
+	return c.input == "q\n" && c.lost == "" && c.simple() != "" || c.changesNothing(false)
+}
+
+// onlyWaits is false for a loop that retries a change.
+func (c *command) onlyWaits() bool { return c.changesNothing(true) }
+
+// changesNothing reports whether a command only reads or, with mayWait, lets time pass.
+func (c *command) changesNothing(mayWait bool) bool {
 	reads := true
 	syntax.Walk(parse(c.text), func(node syntax.Node) bool {
 		switch node := node.(type) {
 		case *syntax.CallExpr:
-			reads = reads && len(node.Args) > 0 && reading.MatchString(c.text[node.Args[0].Pos().Offset():node.End().Offset()])
+			var call string
+			if len(node.Args) > 0 {
+				call = c.text[node.Args[0].Pos().Offset():node.End().Offset()]
+			}
+			waiting := mayWait && (waits.MatchString(call) || loopControl.MatchString(call))
+			reads = reads && (waiting || reading.MatchString(call))
 		case *syntax.Redirect:
 			reads = reads && (node.Op == syntax.DplOut || node.Word.Lit() == "/dev/null")
-		case *syntax.DeclClause, *syntax.FuncDecl, *syntax.WhileClause, *syntax.ArithmCmd, *syntax.LetClause:
+		case *syntax.WhileClause:
+			reads = reads && mayWait
+		case *syntax.DeclClause, *syntax.FuncDecl, *syntax.ArithmCmd, *syntax.LetClause:
 			reads = false
 		}
 		return reads
 	})
 	return reads
-}
-
-// onlyWaits is false for a loop that retries a change.
-func (c *command) onlyWaits() bool {
-	if loop := polls.FindStringSubmatch(c.text); loop != nil {
-		return parse(loop[1]) != nil && (&command{text: loop[1]}).onlyReads()
-	}
-	return waits.MatchString(c.simple())
 }
 
 // definition is a statement that later commands of the same shell may need.
