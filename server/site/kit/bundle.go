@@ -151,7 +151,7 @@ func (m *making) esbuild(names []string, format api.Format, target api.Target) e
 	if format == api.FormatESModule {
 		banner["js"] = compileAll
 	}
-	result := api.Build(api.BuildOptions{
+	result := buildWithFewChunks(api.BuildOptions{
 		AbsWorkingDir:     absolute,
 		Define:            map[string]string{"LOCALE": strconv.Quote(m.Locale)},
 		EntryPoints:       entries,
