@@ -36,7 +36,7 @@ func (b *builder) addExercises() error {
 	var mistakes []error
 	own := map[*exercises.Exercise]bool{}
 	for i, folder := range b.Exercises {
-		some, err := exercises.Load(folder)
+		some, err := loadExercises(folder)
 		mistakes = append(mistakes, err)
 		all = exercises.Replace(all, some)
 		for _, e := range some {
@@ -51,6 +51,20 @@ func (b *builder) addExercises() error {
 		mistakes = append(mistakes, b.addExercise(source, own[source]))
 	}
 	return errors.Join(mistakes...)
+}
+
+// loadExercises is exercises.Load, except that a process compiles the built-in exercises only once.
+func loadExercises(folder exercises.Folder) (all []*exercises.Exercise, err error) {
+	if folder.FS != exercises.Embedded() {
+		return exercises.Load(folder)
+	}
+	builtIn, err := exercises.All()
+	for _, e := range builtIn {
+		named := *e
+		named.Dir = path.Join(folder.Name, e.Dir)
+		all = append(all, &named)
+	}
+	return all, err
 }
 
 func (b *builder) addExercise(source *exercises.Exercise, own bool) error {
