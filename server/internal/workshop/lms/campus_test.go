@@ -9,7 +9,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -60,18 +59,6 @@ func inBothModes(t *testing.T, test func(*testing.T, *campus)) {
 	}
 }
 
-// toolKeys are shared, because generating them takes longer than most tests.
-var toolKeys = sync.OnceValue(func() (keys lti.Keys) {
-	for range 2 {
-		key, err := lti.NewKey()
-		if err != nil {
-			panic(err)
-		}
-		keys = append(keys, key)
-	}
-	return keys
-})
-
 // newCampus registers the platform dynamically.
 func newCampus(t *testing.T, mode ltitest.Mode) *campus {
 	c := &campus{Platform: ltitest.New(mode), t: t, mode: mode, dir: t.TempDir()}
@@ -81,9 +68,7 @@ func newCampus(t *testing.T, mode ltitest.Mode) *campus {
 		o.URL, o.Client, o.Now = "https://lms.test", &http.Client{Transport: c.sites}, c.now
 	})
 	c.restart()
-	for number, key := range toolKeys() {
-		Execute(t, c.store, "INSERT INTO lti_keys (number, private) VALUES (?, ?)", number, key)
-	}
+	AddLTIKeys(t, c.store)
 	c.browser().Open(c.RegistrationURL(c.registrationLink())).Submit("").Expect(200, "is registered")
 	c.client, c.course, c.teacher = c.Tools()[0].ClientID, c.AddCourse("Course One"), c.browser()
 	c.enroll("teacher", ltitest.Instructor)

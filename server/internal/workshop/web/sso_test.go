@@ -334,8 +334,8 @@ func addSignIns(t *testing.T, s *store.Store, w *workshop.Workshop, ids map[stri
 	launch.Context.ID = w.ID
 	NoError(t, s.ConnectCourse(t.Context(), p, launch, w))
 	NoError(t, s.LinkAccount(t.Context(), w.Instructor, workshop.Identity{Issuer: "provider", Subject: w.Instructor}))
-	_, err := s.LTIKeys(t.Context())
-	NoError(t, err)
+	AddLTIKeys(t, s)
+	var err error
 	ids["{registration}"], err = s.NewTicket(t.Context(), store.RegistrationTicket, "", time.Hour)
 	NoError(t, err)
 	ids["{test}"], err = s.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
