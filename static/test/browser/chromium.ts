@@ -46,16 +46,17 @@ const SHELL_ARGS = [
 const browsers = new Map<string, Promise<Browser>>();
 
 /**
- * Returns this process's browser of a kind: the full Chromium with some additional arguments, or the headless shell,
- * which is the same engine without a user interface to draw.
+ * Returns this process's browser of a kind, with some additional arguments. The headless shell is the same engine as
+ * the full Chromium, without a user interface to draw.
  */
-export function browserFor(kind: readonly string[] | "shell"): Promise<Browser> {
+export function browserFor(kind: "full" | "shell", args: readonly string[] = []): Promise<Browser> {
+  const key = [kind, ...args].join(" ");
   const browser =
-    browsers.get(String(kind)) ??
+    browsers.get(key) ??
     (kind === "shell"
-      ? launch(QUORUMLAB_HEADLESS_SHELL, SHELL_ARGS)
-      : launch(QUORUMLAB_CHROMIUM, [`--js-flags=${LATE_OPTIMIZATION}`, ...kind]));
-  browsers.set(String(kind), browser);
+      ? launch(QUORUMLAB_HEADLESS_SHELL, [...SHELL_ARGS, ...args])
+      : launch(QUORUMLAB_CHROMIUM, [`--js-flags=${LATE_OPTIMIZATION}`, ...args]));
+  browsers.set(key, browser);
   return browser;
 }
 
@@ -148,7 +149,7 @@ function limitFrameRate(): void {
   window.requestAnimationFrame = (callback) => {
     if (!scheduled) {
       scheduled = true;
-      setTimeout(frame, FRAME_MS - (performance.now() % FRAME_MS));
+      setTimeout(frame, Math.ceil(FRAME_MS - (performance.now() % FRAME_MS))); // a timer drops the fraction
     }
     pending.set(++lastId, callback);
     return lastId;

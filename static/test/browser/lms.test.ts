@@ -40,7 +40,6 @@ interface Setting {
 
 async function setUp(t: TestContext, mode: Mode, subpath = ""): Promise<Setting> {
   const tool = await (subpath === "" ? sharedTool() : Tool.start(t, subpath));
-  await visit.open();
   return { t, tool, lms: await FakeLms.start(t, mode, tool.certificate) };
 }
 

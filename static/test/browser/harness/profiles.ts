@@ -19,11 +19,11 @@ export interface Profile {
 /** Idle profiles, by the options that cannot be changed afterwards. */
 const idle = new Map<string, ReusableProfile[]>();
 
-/** Opens a profile. With `args`, it is in a full Chromium that was launched with them. */
+/** Opens a profile. With `args`, it is in a browser that was launched with them. */
 export async function openProfile(options: BrowserContextOptions, args: readonly string[] = []): Promise<Profile> {
   const { viewport, colorScheme = "light", ...fixed } = options;
   if (isLive() || args.length > 0 || fixed.storageState !== undefined || fixed.serviceWorkers !== undefined) {
-    const context = await newContext(await browserFor(isLive() || args.length > 0 ? args : "shell"), options);
+    const context = await newContext(await browserFor(isLive() ? "full" : "shell", args), options);
     if (!isLive()) {
       await useSteppedLabs(context);
     }
