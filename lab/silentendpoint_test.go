@@ -60,8 +60,12 @@ func TestAWriteOnALostConnection(t *testing.T) {
 			if !strings.Contains(got, ":2379: read: connection "+reason) {
 				s.t.Errorf("after %s:\n%s", fault, got)
 			}
-			if got := textOf(s.explanation("command", 0)); !strings.Contains(got, "may have been committed") {
+			sentences := s.explanation("command", 0)
+			if got := textOf(sentences); !strings.Contains(got, "may have been committed") {
 				s.t.Errorf("the explanation is:\n%s", got)
+			}
+			if got := fmt.Sprint(sentences); !strings.Contains(got, "/lessons/ports/#client-and-peer-ports") {
+				s.t.Errorf("no link to the client port in %s", got)
 			}
 		})
 	}

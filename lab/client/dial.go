@@ -514,8 +514,8 @@ func asError(err error) error {
 // disconnected is the error of a call whose connection has ended. It gives the reason if the network caused that.
 func disconnected(reason error) error {
 	text := "EOF"
-	if errors.Is(reason, syscall.ETIMEDOUT) || errors.Is(reason, syscall.ECONNREFUSED) ||
-		errors.Is(reason, network.ErrFirewallReset) {
+	var reset interface{ ByFirewall() }
+	if errors.Is(reason, syscall.ETIMEDOUT) || errors.Is(reason, syscall.ECONNREFUSED) || errors.As(reason, &reset) {
 		text = reason.Error()
 	}
 	return &Error{Code: Unavailable, Desc: "error reading from server: " + text, cause: event.CauseDisconnected}

@@ -1,9 +1,6 @@
 package network
 
-import (
-	"fmt"
-	"syscall"
-)
+import "syscall"
 
 // errno is a system error with Linux's own words, which are part of what etcd's
 // clients print; other systems word theirs differently. errors.Is knows it as
@@ -23,6 +20,11 @@ var (
 	errTimedOut  error = errno{syscall.ETIMEDOUT, "connection timed out"}
 )
 
-// ErrFirewallReset is the ECONNRESET that a firewall causes. A process that dies also resets its connections here,
+// firewallReset is the ECONNRESET that a firewall causes. A process that dies also resets its connections here,
 // whereas Linux usually closes them.
-var ErrFirewallReset = fmt.Errorf("%w", errReset)
+type firewallReset struct{ error }
+
+func (e firewallReset) Unwrap() error { return e.error }
+
+// ByFirewall marks the error for package client.
+func (firewallReset) ByFirewall() {}

@@ -129,7 +129,7 @@ func (c *Conn) filterSegment(s *segment) (delay time.Duration, why string) {
 	if v := filterOneWay(from, to, p); v != Accept {
 		s.rejected = s.rejected || v == Reject
 		if v == Reset && !s.last() {
-			n.schedule(item{at: n.now(), run: func(*Network) { c.abortWith(ErrFirewallReset) }})
+			n.schedule(item{at: n.now(), run: func(*Network) { c.abortWith(firewallReset{errReset}) }})
 		}
 		return 0, WhyFirewall
 	}
