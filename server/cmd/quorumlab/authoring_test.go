@@ -79,9 +79,10 @@ func TestPlayShowsTaskAndResultOnStderr(t *testing.T) {
 
 func TestProbeWarnsOnceOfABrokenSetup_slow(t *testing.T) {
 	dir, edit := newExercise(t)
-	edit("start: |\n", "start: |\n  lab kil m1\n")
+	edit("start: |\n", "start: |\n  lab kil m1\n  cat missing\n")
 	_, warnings, _ := quorumlab(t, "", withLab(t, "exercise", "probe", "--attempts", "2", "--seeds", "1", dir)...)
-	if strings.Count(warnings, "exercise.yaml:") != 1 || !strings.Contains(warnings, "lab kil m1") {
+	if strings.Count(warnings, "exercise.yaml:") != 2 || !strings.Contains(warnings, "lab kil m1") ||
+		!strings.Contains(warnings, "cat missing") {
 		t.Errorf("got %q", warnings)
 	}
 }

@@ -51,7 +51,7 @@ func TestCheckSaysHowToRepeatAConfirmedFailure(t *testing.T) {
 	}
 }
 
-func TestCheckSaysThatItWasInterrupted(t *testing.T) {
+func TestCheckAndProbeSayThatTheyWereInterrupted(t *testing.T) {
 	e, err := exercises.Find("put-and-get")
 	if err != nil {
 		t.Fatal(err)
@@ -61,6 +61,10 @@ func TestCheckSaysThatItWasInterrupted(t *testing.T) {
 	c := &checking{executor: &refusing{}, seeds: 1, out: io.Discard, progress: io.Discard}
 	if err := c.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "was interrupted") {
 		t.Errorf("got %v", err)
+	}
+	p := &probing{attempts: 1, seeds: 1, first: 1}
+	if err := p.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "was interrupted") {
+		t.Errorf("probe: got %v", err)
 	}
 }
 

@@ -61,9 +61,8 @@ built-in exercises. The same seeds always generate the same attempts.`,
 				return err
 			}
 			defer with.stop()
-			executor := &probeExecutor{executor: with.executor, exercises: all}
-			p.prober.Executor, p.out, p.progress = executor, cmd.OutOrStdout(), cmd.ErrOrStderr()
-			defer executor.printWarnings(p.progress)
+			executor := &probeExecutor{executor: with.executor, exercises: all, stderr: cmd.ErrOrStderr()}
+			p.prober.Executor, p.out, p.progress = executor, cmd.OutOrStdout(), executor
 			return p.run(cmd.Context(), all, with.jobs)
 		},
 	}
@@ -148,8 +147,8 @@ func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) 
 		close(found)
 	}()
 	surprises := p.follow(found, len(list))
-	if err := ctx.Err(); err != nil {
-		return err
+	if ctx.Err() != nil {
+		return errors.New("the probe was interrupted; a lower --attempts makes it shorter")
 	}
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
 		count(len(list), "attempt"), expected(list), count(surprises, "unexpected result"))

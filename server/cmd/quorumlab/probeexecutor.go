@@ -12,13 +12,14 @@ import (
 	"quorumlab/server/play"
 )
 
-// probeExecutor plays generated attempts from cached startups, and collects the errors in their exercises' setups.
+// probeExecutor plays generated attempts from cached startups, and warns of failed setup commands.
 type probeExecutor struct {
 	executor  play.Executor
 	exercises []*exercises.Exercise
 
-	mu          sync.Mutex
-	setupErrors []string
+	mu     sync.Mutex
+	stderr io.Writer
+	warned []string
 }
 
 // Play implements play.Executor.
@@ -32,16 +33,26 @@ func (p *probeExecutor) Play(ctx context.Context, a *play.Attempt) (*play.Outcom
 		}
 	}
 	outcome, err := p.executor.Play(ctx, &attempt)
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.setupErrors = append(p.setupErrors, trace.Errors()...)
+	p.warn("the attempts run with a broken setup: ", trace.Errors())
+	p.warn("", trace.Warnings())
 	return outcome, err
 }
 
-// printWarnings prints each error once. Call it after the last attempt.
-func (p *probeExecutor) printWarnings(w io.Writer) {
-	slices.Sort(p.setupErrors)
-	for _, text := range slices.Compact(p.setupErrors) {
-		fmt.Fprintln(w, "warning: the attempts ran with a broken setup:", text)
+// warn prints the failures that no earlier attempt has had.
+func (p *probeExecutor) warn(prefix string, failures []string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, text := range failures {
+		if !slices.Contains(p.warned, text) {
+			p.warned = append(p.warned, text)
+			fmt.Fprintln(p.stderr, "warning:", prefix+text)
+		}
 	}
+}
+
+// Write lets progress messages share standard error with the warnings.
+func (p *probeExecutor) Write(text []byte) (int, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.stderr.Write(text)
 }
