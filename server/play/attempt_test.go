@@ -73,6 +73,7 @@ func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
 
 func TestAttemptsShareTheirStartup_slow(t *testing.T) {
 	here, dir := Here{testlab.Module(t)}, checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
+	var saved os.FileInfo
 	for _, script := range []string{"solution.sh", "wrong/kill-a-follower.sh"} {
 		a := attemptAt(t, "kill-the-leader", script, 1)
 		want, err := here.Play(t.Context(), a)
@@ -83,9 +84,19 @@ func TestAttemptsShareTheirStartup_slow(t *testing.T) {
 		if got, err := here.Play(t.Context(), a); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: %v\n got %+v\nwant %+v", script, err, got, want)
 		}
-	}
-	if files, _ := os.ReadDir(dir.Path); len(files) != 1 {
-		t.Errorf("the checkpoints are %v, want one", files)
+		files, _ := os.ReadDir(dir.Path)
+		if len(files) != 1 {
+			t.Fatalf("the checkpoints are %v, want one", files)
+		}
+		info, err := files[0].Info()
+		if err != nil {
+			t.Fatal(err)
+		}
+		// A restore touches the file, and another startup would replace it.
+		if saved != nil && (!os.SameFile(saved, info) || !info.ModTime().After(saved.ModTime())) {
+			t.Errorf("%s did not start from the checkpoint", script)
+		}
+		saved = info
 	}
 }
 
