@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { exportGlobals } from "../src/core/globals.ts";
 import type { Reply } from "../src/core/protocol.ts";
 import { FORMAT, type Recording, type StampedInput } from "../src/core/recording.ts";
@@ -113,6 +113,32 @@ test("without room, nothing is stored and earlier checkpoints make way", async (
   assert.equal(held.size, 0);
   await saveAt({ ...store, budget: async () => 1000 }, [700]);
   assert.equal(held.size, 0);
+});
+
+test("a hidden tab saves after a slow earlier save, unless that one is less than two seconds behind", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  for (const [hiddenAt, want] of [
+    [799, [600]],
+    [800, [600, 800]],
+  ] as const) {
+    const { store } = memoryStore();
+    const run = new Checkpointed(
+      { ...options, post: () => undefined },
+      { storage: { store, gzip: async (parts) => [...parts] } },
+    );
+    run.session.play(inputs, recording.ticks, 600);
+    settle(run.session);
+    const saving = run.save();
+    run.session.forward(hiddenAt);
+    settle(run.session);
+    run.hide();
+    t.mock.timers.tick(1000);
+    await saving;
+    t.mock.timers.tick(1000);
+    await nextTurn();
+    const saved = (await store.list()).map(({ ticks }) => ticks);
+    assert.deepEqual(saved, want);
+  }
 });
 
 function entryAt(ticks: number, of = recording, run = "own", savedAt = ticks): Entry {

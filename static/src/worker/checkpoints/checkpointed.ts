@@ -50,10 +50,13 @@ export class Checkpointed {
     }
   }
 
-  /** Saves a checkpoint, because browsers discard hidden tabs. It waits first, since a page that closes is also hidden. */
+  /**
+   * Saves a checkpoint, because browsers discard hidden tabs. It waits first, since a page that closes is also hidden,
+   * and until an earlier save has ended.
+   */
   hide(): void {
     clearTimeout(this.#hiddenTimer);
-    this.#hiddenTimer = setTimeout(() => this.save(), HIDDEN_MS);
+    this.#hiddenTimer = setTimeout(() => (this.#saver?.isSaving ? this.hide() : this.save()), HIDDEN_MS);
   }
 
   /** Saves a checkpoint, unless there is a recent one. */

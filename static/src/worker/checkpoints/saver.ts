@@ -10,7 +10,8 @@ import type { Bytes, Store } from "./store.ts";
 /** A checkpoint is due after this much simulated time, if simulating it took long enough to be worth saving. */
 const EVERY_TICKS = 30 * TICKS_PER_SECOND;
 const WORTH_MS = 250;
-const MIN_TICKS = 2 * TICKS_PER_SECOND;
+/** A requested checkpoint is skipped if the last one is less than this far behind. */
+export const MIN_TICKS = 2 * TICKS_PER_SECOND;
 /** A busy cluster, or the start of a large one, gets a checkpoint after this much work, however few ticks it was. */
 const OVERDUE_MS = 1_500;
 
@@ -42,6 +43,10 @@ export class Saver {
     this.#segments = from?.stored.segments ?? [];
     this.#eventBytes = from?.stored.eventBytes ?? 0;
     this.#savedTicks = from?.entry.ticks ?? 0;
+  }
+
+  get isSaving(): boolean {
+    return this.#state === "saving";
   }
 
   /** Takes the session's new events. */
