@@ -5,7 +5,7 @@ import { replay } from "../../src/core/host.ts";
 import { SplitMix64 } from "../../src/core/random.ts";
 import { lab, scripts } from "../determinism.ts";
 import { releases } from "../releases.ts";
-import { relayInWorkers } from "./relay.ts";
+import { assertRelay } from "./relay.ts";
 import { storedCheckpoints } from "./stored.ts";
 import { liveTest } from "./harness/live.ts";
 import { setSpeed, site, Visit } from "./visit.ts";
@@ -16,13 +16,12 @@ const visit = new Visit();
 const script = scripts.find(({ name }) => name === "3-kill-the-leader") ?? assert.fail("the script is missing");
 const runs = [
   {
-    name: "the current lab",
     recording: script.recording,
     hash: replay(lab.module, lab.sha256, script.recording).sha256,
   },
   ...releases().map(({ name, runs }) => {
     const { recording, result } = runs.find((run) => run.name === "five-members") ?? assert.fail(name);
-    return { name, recording, hash: result.sha256 };
+    return { recording, hash: result.sha256 };
   }),
 ];
 
@@ -30,11 +29,10 @@ const runs = [
 liveTest("a run that is restored at a random tick has the same events", async () => {
   const page = await visit.open();
   await page.goto(`${site}/licenses/`);
-  for (const [seed, { name, recording, hash }] of runs.slice(0, PROVE ? undefined : 1).entries()) {
+  for (const [seed, { recording, hash }] of runs.slice(0, PROVE ? undefined : 1).entries()) {
     // A run is saved after its first prompt.
     const cuts = [500 + Number(new SplitMix64(seed).next() % BigInt(recording.ticks - 500))];
-    const relayed = await page.evaluate(relayInWorkers, [`${site}/lab/`, JSON.stringify(recording), cuts] as const);
-    assert.deepEqual(relayed, { starts: [0, ...cuts], sha256: hash }, name);
+    await assertRelay(page, `${site}/lab/`, { recording, cuts, sha256: hash });
   }
 });
 

@@ -11,7 +11,7 @@ import { realLab } from "../labs.ts";
 import { type Driver, FIREFOX, launchFirefox, launchWebKit, WEBKIT_PROGRAMS } from "./drivers.ts";
 import { liveTest } from "./harness/live.ts";
 import { requires, waitUntil } from "./programs.ts";
-import { relayInWorkers } from "./relay.ts";
+import { assertRelay } from "./relay.ts";
 import { replayInWorker } from "./replay.ts";
 import { Host } from "./visit.ts";
 
@@ -66,12 +66,7 @@ async function replaysAsNodeDoes(driver: Driver, site: string): Promise<void> {
   const expected = replay(lab.module, lab.sha256, recording);
   assert.deepEqual(await driver.evaluate(`(${replayInWorker})(${args})`), expected);
 
-  const cut = recording.ticks - 1;
-  const relay = JSON.stringify([`${site}/lab/`, JSON.stringify(recording), [cut]]);
-  assert.deepEqual(await driver.evaluate(`(${relayInWorkers})(${relay})`), {
-    starts: [0, cut],
-    sha256: expected.sha256,
-  });
+  await assertRelay(driver, `${site}/lab/`, { recording, cuts: [recording.ticks - 1], sha256: expected.sha256 });
 }
 
 // Further browsers repeat what Chromium has shown. `make prove` runs both, and a change to a host needs a second engine.

@@ -1,16 +1,37 @@
 /** Cuts a recording at some ticks. Each part runs in a new Worker, from the checkpoint that the previous one saved. */
 
+import assert from "node:assert/strict";
 import type { LabSource, Reply, Request } from "../../src/core/protocol.ts";
 import type { Recording } from "../../src/core/recording.ts";
+import { MIN_TICKS } from "../../src/worker/checkpoints/saver.ts";
 
-export interface Relayed {
+interface Relayed {
   /** The tick from which each Worker ran. */
   readonly starts: number[];
   readonly sha256: string;
 }
 
+/**
+ * Asserts that each part starts at its cut, and that the last reaches an event hash. A Worker also saves by the time
+ * that it has worked. If that happens less than MIN_TICKS before a cut, the next part starts there.
+ */
+export async function assertRelay(
+  browser: { evaluate(script: string): Promise<unknown> },
+  url: string,
+  { recording, cuts, sha256 }: { recording: Recording; cuts: readonly number[]; sha256: string },
+): Promise<void> {
+  const args = JSON.stringify([url, JSON.stringify(recording), cuts, MIN_TICKS]);
+  const relayed = (await browser.evaluate(`(${relayInWorkers})(...${args})`)) as Relayed;
+  const what = `lab ${recording.lab}, cut at ${cuts} and started at ${relayed.starts}`;
+  assert.deepEqual([relayed.starts[0], relayed.sha256], [0, sha256], what);
+  for (const [i, cut] of cuts.entries()) {
+    const start = relayed.starts[i + 1] ?? 0;
+    assert.ok(start > Math.max(0, cut - MIN_TICKS) && start <= cut, what);
+  }
+}
+
 /** Runs in the browser, so it can use nothing outside itself. */
-export async function relayInWorkers([url, text, cuts]: readonly [string, string, number[]]): Promise<Relayed> {
+async function relayInWorkers(url: string, text: string, cuts: number[], minTicks: number): Promise<Relayed> {
   const recording = JSON.parse(text) as Recording;
   const home = new DOMParser().parseFromString(await (await fetch(url)).text(), "text/html");
   const config = JSON.parse(home.getElementById("lab-config")?.textContent ?? "{}");
@@ -21,7 +42,7 @@ export async function relayInWorkers([url, text, cuts]: readonly [string, string
     const database = await result(indexedDB.open("quorumlab-checkpoints"));
     const keys = await result(database.transaction("checkpoints").objectStore("checkpoints").getAllKeys());
     database.close();
-    return keys.some((key) => (key as unknown[])[1] === tick);
+    return keys.some((key) => tick - (key as [string, number])[1] < minTicks);
   };
   await result(indexedDB.deleteDatabase("quorumlab-checkpoints"));
   const starts: number[] = [];
@@ -44,9 +65,9 @@ export async function relayInWorkers([url, text, cuts]: readonly [string, string
       };
       send({ type: "start", lab, recording, untilTick, hashed: true });
     });
+    send({ type: "visibility", hidden: true });
     for (const end = Date.now() + 60_000; i < cuts.length && !(await isStored(untilTick)) && Date.now() < end; ) {
-      send({ type: "visibility", hidden: true }); // it saves a second later, unless it is still saving an earlier tick
-      await new Promise((later) => setTimeout(later, 1300));
+      await new Promise((later) => setTimeout(later, 200));
     }
     worker.terminate();
   }
