@@ -35,10 +35,11 @@ const DISABLED_FEATURES = [
 /** Most pages close before optimizing the lab would pay off. */
 const LATE_OPTIMIZATION = "--wasm-tiering-budget=1000000000";
 
-/** Keeps a tab's renderer process across sites, and skips optimizations that short-lived pages never repay. */
+/** Keeps a tab's renderer process across sites. A test of cross-site frames asks for --site-per-process instead. */
+const ONE_RENDERER = ["--renderer-process-limit=1", "--disable-site-isolation-trials"];
+
+/** Skips optimizations that short-lived pages never repay. */
 const SHELL_ARGS = [
-  "--renderer-process-limit=1",
-  "--disable-site-isolation-trials",
   "--disable-software-rasterizer",
   `--js-flags=--no-turbofan --max-lazy --no-flush-bytecode ${LATE_OPTIMIZATION}`,
 ];
@@ -51,10 +52,11 @@ const browsers = new Map<string, Promise<Browser>>();
  */
 export function browserFor(kind: "full" | "shell", args: readonly string[] = []): Promise<Browser> {
   const key = [kind, ...args].join(" ");
+  const processes = args.includes("--site-per-process") ? [] : ONE_RENDERER;
   const browser =
     browsers.get(key) ??
     (kind === "shell"
-      ? launch(QUORUMLAB_HEADLESS_SHELL, [...SHELL_ARGS, ...args])
+      ? launch(QUORUMLAB_HEADLESS_SHELL, [...SHELL_ARGS, ...processes, ...args])
       : launch(QUORUMLAB_CHROMIUM, [`--js-flags=${LATE_OPTIMIZATION}`, ...args]));
   browsers.set(key, browser);
   return browser;

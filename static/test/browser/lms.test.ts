@@ -14,6 +14,7 @@ const visit = new Visit([
   "--test-third-party-cookie-phaseout",
   // As in a user's browser. Without it, blocking third-party cookies also denies sessionStorage to frames.
   "--enable-features=ThirdPartyStoragePartitioning",
+  "--site-per-process",
 ]);
 const installed = requires("openssl");
 
