@@ -6,6 +6,7 @@
 
 import { onClick } from "./controls.ts";
 import { showTab } from "./tabs.ts";
+import { requestDialog } from "./course/pending.ts";
 import { isTyping } from "./course/searchkey.ts";
 
 /** Where the keyboard was before it came to the terminal. */
@@ -17,7 +18,10 @@ export function bindShortcuts(): void {
     toTerminal();
   });
   const keys = document.getElementById("keys-button");
-  const show = (): void => void import("./course/keys.ts").then(({ showKeys }) => showKeys(), () => undefined);
+  const show = (): void => {
+    const isWanted = requestDialog();
+    import("./course/keys.ts").then(({ showKeys }) => isWanted() && showKeys(), () => undefined);
+  };
   onClick(keys, show);
   // Before the terminal itself hears it.
   addEventListener(

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { beforeEach, test } from "node:test";
+import type { Route } from "playwright-core";
 import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -41,6 +42,38 @@ test("search says when there is nothing, and when the index does not come; Escap
   await page.keyboard.press("Escape");
   assert.equal(await page.locator(".search[open]").count(), 0, "one press closes it, even with a query");
   visit.complaints = visit.complaints.filter((text) => !text.includes("ERR_FAILED"));
+});
+
+for (const [keys, want] of [
+  ["? / a", ["search"]],
+  ["/ a Escape ?", ["keys"]],
+  ["? Escape", []],
+  ["/ Escape", []],
+] as const) {
+  test(`while dialogs load, the keys ${keys} open ${want[0] ?? "nothing"}`, async () => {
+    const { page } = visit;
+    await page.goto(lesson);
+    await visit.prompt();
+    const held: Route[] = [];
+    await page.route(/\/(keys|search)-\w+\.js$/, (route) => void held.push(route));
+    await page.locator("#search-button:enabled").focus();
+    for (const key of keys.split(" ")) {
+      await page.keyboard.press(key);
+    }
+    await visit.until("the scripts are requested", async () => held.length === keys.match(/[?/]/g)?.length);
+    for (const route of held) {
+      await route.continue();
+      await page.evaluate(`import("${route.request().url()}").then(() => undefined)`);
+    }
+    const open = page.locator("dialog[open]");
+    assert.deepEqual(await open.evaluateAll((all) => all.map(({ classList }) => [...classList].at(-1))), want);
+  });
+}
+
+test("a lesson preloads few scripts, because lazy modules do not split its code", async () => {
+  const html = await (await visit.page.request.get(lesson)).text();
+  const scripts = new Set(html.match(/\/assets\/[\w-]+\.js\b/g)).size;
+  assert.ok(scripts > 0 && scripts <= 50, `${scripts} scripts`);
 });
 
 test("/ in the terminal is a letter", async () => {

@@ -4,9 +4,6 @@ import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
 
 export function showKeys(): void {
-  if (document.querySelector("dialog[open]") !== null) {
-    return;
-  }
   const dialog = element("dialog", "dialog keys");
   const title = element("h2", "dialog-title", strings.keysTitle);
   title.id = "keys-title";

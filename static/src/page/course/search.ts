@@ -45,9 +45,7 @@ export class SearchBox {
 
   /** `typed` is the start of a new query. Without one, the previous query is selected. */
   open(typed: string): void {
-    if (!this.dialog.open) {
-      this.dialog.showModal();
-    }
+    this.dialog.showModal();
     if (typed === "") {
       this.field.select();
     } else {

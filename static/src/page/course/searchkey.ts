@@ -1,6 +1,7 @@
 /** The way into the search: its button, and the key /. The search itself is fetched when it is first wanted. */
 
 import { onClick } from "../controls.ts";
+import { requestDialog } from "./pending.ts";
 import type { SearchBox } from "./search.ts";
 
 let box: Promise<SearchBox> | undefined;
@@ -10,6 +11,9 @@ let typed: string | null = null;
 
 /** Keeps the start of a query from going to the terminal, or nowhere. */
 function keepTyping(event: KeyboardEvent): void {
+  if (event.key === "Escape") {
+    typed = null;
+  }
   if (typed !== null && /^[^/]$/u.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey && !isTyping(event)) {
     event.preventDefault();
     event.stopImmediatePropagation();
@@ -25,10 +29,11 @@ export function bindSearch(): void {
     return;
   }
   const open = (): void => {
+    const isWanted = requestDialog();
     box ??= import("./search.ts").then(({ SearchBox }) => new SearchBox(index));
     typed ??= "";
     box
-      .then((search) => search.open(typed ?? ""))
+      .then((search) => isWanted() && search.open(typed ?? ""))
       .catch(() => (box = undefined))
       .finally(() => (typed = null));
   };

@@ -8,6 +8,7 @@ import { settled } from "../../core/grace.ts";
 import { type Recording, TICK_MICROS, writeRecording } from "../../core/recording.ts";
 import { copier } from "../copying.ts";
 import { element, tell as inform } from "../course/dialog.ts";
+import { requestDialog } from "../course/pending.ts";
 import type { Lab } from "../lab.ts";
 import { Reigns } from "../panels/reigns.tsx";
 import { stopwatch, strings } from "../strings.ts";
@@ -59,16 +60,20 @@ export class Sharing {
 
   /** dialog offers the run that is shown, up to its end, and takes another. */
   async dialog(): Promise<void> {
+    const isWanted = requestDialog();
     const recording = await this.lab.recording();
     if (isConfidential(recording.inputs)) {
-      await (await snapshots())?.release(this.lab, (chosen, whole) => void this.offer(chosen, whole));
+      const dialogs = await snapshots();
+      if (isWanted()) {
+        await dialogs?.release(this.lab, (chosen, whole) => void this.offer(chosen, whole, requestDialog()));
+      }
     } else {
-      await this.offer(settled(recording, this.lab.history), true);
+      await this.offer(settled(recording, this.lab.history), true, isWanted);
     }
   }
 
   /** Unless the recording is that of the `shown` run, nothing of that run's events is offered. */
-  private async offer(recording: Recording, shown: boolean): Promise<void> {
+  private async offer(recording: Recording, shown: boolean, isWanted: () => boolean): Promise<void> {
     const at = this.lab.live.value || !shown ? null : this.lab.now;
     const dialog = element("dialog", "dialog share");
     const title = element("h2", "dialog-title", strings.shareTitle);
@@ -76,6 +81,9 @@ export class Sharing {
     dialog.setAttribute("aria-labelledby", title.id);
     const close = closer(dialog);
     const link = await linkTo(location.href.replace(/#.*$/, ""), { recording, at });
+    if (!isWanted()) {
+      return;
+    }
     const long = link.length > MAX_LINK_CHARS;
     const open = (): void => {
       dialog.close();
