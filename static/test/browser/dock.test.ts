@@ -68,6 +68,8 @@ test("raft logs stand side by side; charts tell their figures in words", async (
   await row.waitFor();
   assert.equal(await row.locator(".raft-cell").count(), 3);
   assert.match((await row.locator("td").first().textContent()) ?? "", /term \d+, applied/);
+  const indexShare = await row.evaluate((tr) => (tr.firstElementChild?.clientWidth ?? Infinity) / tr.clientWidth);
+  assert.ok(indexShare < 0.25, `the index takes ${indexShare} of its row`);
   await showPanel(visit.page, "Charts");
   await panel().getByText(/median \d/).waitFor();
   await panel().getByText("2 keys, revision 4").waitFor();
