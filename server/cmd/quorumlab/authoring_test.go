@@ -82,7 +82,7 @@ func TestProbeWarnsOnceOfABrokenSetup_slow(t *testing.T) {
 	edit("start: |\n", "start: |\n  lab kil m1\n  cat missing\n")
 	_, warnings, _ := quorumlab(t, "", withLab(t, "exercise", "probe", "--attempts", "2", "--seeds", "1", dir)...)
 	if strings.Count(warnings, "exercise.yaml:") != 2 || !strings.Contains(warnings, "lab kil m1") ||
-		!strings.Contains(warnings, "cat missing") {
+		!strings.Contains(warnings, "cat missing") || strings.Count(warnings, "|| true") != 1 {
 		t.Errorf("got %q", warnings)
 	}
 }

@@ -387,6 +387,9 @@ func (c *checking) tryOne(ctx context.Context, a *attempt, t *trial) {
 	}
 }
 
+// mayFailHint follows the warning of a failed setup command.
+const mayFailHint = " (add `|| true` if it may fail)"
+
 // play notes what was not as expected, and whether the lab decided that.
 func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
 	trace := authoring.Trace{Exercise: a.exercise}
@@ -400,7 +403,7 @@ func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
 		t.setup = append(t.setup, "error: "+text)
 	}
 	for _, text := range trace.Warnings() {
-		t.setup = append(t.setup, "warning: "+text+" (add `|| true` if it may fail)")
+		t.setup = append(t.setup, "warning: "+text+mayFailHint)
 	}
 	switch {
 	case len(trace.Errors()) > 0:

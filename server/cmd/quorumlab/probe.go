@@ -152,6 +152,9 @@ func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) 
 	}
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
 		count(len(list), "attempt"), expected(list), count(surprises, "unexpected result"))
+	if !slices.ContainsFunc(list, func(a *probe.Attempt) bool { return a.Expect == probe.Passes }) {
+		fmt.Fprintln(p.progress, "warning: no correct solution was tried; raise --attempts")
+	}
 	if surprises > 0 {
 		return &failure{"some attempts were graded incorrectly"}
 	}

@@ -33,19 +33,19 @@ func (p *probeExecutor) Play(ctx context.Context, a *play.Attempt) (*play.Outcom
 		}
 	}
 	outcome, err := p.executor.Play(ctx, &attempt)
-	p.warn("the attempts run with a broken setup: ", trace.Errors())
-	p.warn("", trace.Warnings())
+	p.warn("the attempts run with a broken setup: %s", trace.Errors())
+	p.warn("%s"+mayFailHint, trace.Warnings())
 	return outcome, err
 }
 
 // warn prints the failures that no earlier attempt has had.
-func (p *probeExecutor) warn(prefix string, failures []string) {
+func (p *probeExecutor) warn(format string, failures []string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, text := range failures {
 		if !slices.Contains(p.warned, text) {
 			p.warned = append(p.warned, text)
-			fmt.Fprintln(p.stderr, "warning:", prefix+text)
+			fmt.Fprintln(p.stderr, "warning:", fmt.Sprintf(format, text))
 		}
 	}
 }
