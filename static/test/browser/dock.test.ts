@@ -61,6 +61,18 @@ test("messages: a way for each, told in words when chosen", async () => {
   assert.match((await panel().locator(".diagram-words").textContent()) ?? "", /vote m\d → m\d, arrived after \d/);
 });
 
+test("the Raft log does not call the entries of a killed member uncommitted", async () => {
+  await written();
+  await visit.type("lab kill follower; lab kill follower; etcdctl put lost 1; echo en''ded");
+  await visit.shows("ended");
+  await showPanel(visit.page, "Raft log");
+  const row = panel().locator("tr", { hasText: "put /shop/apple green" });
+  await row.waitFor();
+  assert.equal(await row.getByText("on the disk of a member that is not running").count(), 2);
+  assert.equal(await panel().locator("thead").getByText("down").count(), 2);
+  assert.deepEqual(await panel().locator("tr:has(.is-open) .key-value").allTextContents(), ["not known to be committed"]);
+});
+
 test("raft logs stand side by side; charts tell their figures in words", async () => {
   await written();
   await showPanel(visit.page, "Raft log");

@@ -61,11 +61,16 @@ function opsOf(ops: readonly Op[]): string {
   return `${said.join("; ")}${ops.length > MAX_OPS ? `; … ${ops.length}` : ""}`;
 }
 
+/** Only a running member reports which of its entries are committed. */
+function isRunning({ state }: MemberView): boolean {
+  return state === "up" || state === "paused";
+}
+
 /** plainly says what an entry without words is: the one a leader's term begins with, or the cluster's own. */
 function plainly(index: number, members: readonly MemberView[]): string {
   const holder = members.find((member) => member.log.committed >= index);
   if (holder === undefined) {
-    return "";
+    return members.some((member) => isRunning(member) && member.log.last >= index) ? strings.raftOpen : "";
   }
   return termAt(holder.log, index) !== termAt(holder.log, index - 1) ? strings.raftNoOp : strings.raftOther;
 }
@@ -91,6 +96,7 @@ export function RaftLogsView({ logs }: { logs: RaftLogs }) {
               {members.map((member) => (
                 <th scope="col" key={member.name}>
                   {member.name}
+                  {!isRunning(member) && <div>{strings.raftStopped(member.state === "starting")}</div>}
                 </th>
               ))}
               <th scope="col">{strings.raftEntry}</th>
@@ -134,9 +140,10 @@ function Cell({ member, index }: { member: MemberView; index: number }) {
   const term = termAt(log, index);
   const committed = index <= log.committed;
   const applied = index <= log.applied;
-  const words = strings.raftCell(term, committed, applied);
+  const words = isRunning(member) ? strings.raftCell(term, committed, applied) : strings.raftStored(term);
+  const look = isRunning(member) ? `${committed ? "" : " is-open"}${applied ? " is-applied" : ""}` : " is-stored";
   return (
-    <span class={`raft-cell figure${committed ? "" : " is-open"}${applied ? " is-applied" : ""}`} data-term={term % TERM_COLOURS} title={words}>
+    <span class={`raft-cell figure${look}`} data-term={term % TERM_COLOURS} title={words}>
       <span aria-hidden="true">{term}</span>
       <span class="visually-hidden">{words}</span>
     </span>
