@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"runtime"
 	"slices"
 	"strings"
@@ -87,11 +88,13 @@ func exercisesToProbe(args []string) ([]*exercises.Exercise, error) {
 	for _, arg := range args {
 		if exerciseID.MatchString(arg) {
 			one, err := findExercise(arg, nil)
-			if err != nil {
+			if err == nil {
+				all = append(all, one)
+				continue
+			}
+			if info, statErr := os.Stat(arg); statErr != nil || !info.IsDir() {
 				return nil, err
 			}
-			all = append(all, one)
-			continue
 		}
 		some, err := loadFolder(arg)
 		if err != nil {

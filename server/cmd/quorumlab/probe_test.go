@@ -43,3 +43,16 @@ func TestProbeWarnsIfNoAttemptMustPass_slow(t *testing.T) {
 		}
 	}
 }
+
+func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
+	dir, _ := newExercise(t)
+	t.Chdir(filepath.Dir(dir))
+	if err := os.Mkdir("put-and-get", 0o777); err != nil { // the built-in exercise takes precedence
+		t.Fatal(err)
+	}
+	for _, id := range []string{filepath.Base(dir), "put-and-get"} {
+		if all, err := exercisesToProbe([]string{id}); err != nil || len(all) != 1 || all[0].ID != id {
+			t.Errorf("%s: got %d exercises and %v", id, len(all), err)
+		}
+	}
+}
