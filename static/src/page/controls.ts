@@ -23,3 +23,12 @@ export function onClick(control: HTMLElement | null, handler: () => void): void 
     enable(control);
   }
 }
+
+/** Reports whether a key goes to a field or a dialog. That includes an editor's fields, which are in a shadow root. */
+export function isTyping(event: Event): boolean {
+  const [target] = event.composedPath();
+  return (
+    target instanceof HTMLElement &&
+    (target.isContentEditable || target.closest("input, textarea, select, dialog") !== null)
+  );
+}

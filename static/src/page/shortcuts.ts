@@ -4,10 +4,9 @@
  * shows all keys.
  */
 
-import { onClick } from "./controls.ts";
+import { isTyping, onClick } from "./controls.ts";
 import { showTab } from "./tabs.ts";
-import { requestDialog } from "./course/pending.ts";
-import { isTyping } from "./course/searchkey.ts";
+import { showWhenLoaded } from "./course/pending.ts";
 
 /** Where the keyboard was before it came to the terminal. */
 let before: HTMLElement | null = null;
@@ -18,10 +17,7 @@ export function bindShortcuts(): void {
     toTerminal();
   });
   const keys = document.getElementById("keys-button");
-  const show = (): void => {
-    const isWanted = requestDialog();
-    import("./course/keys.ts").then(({ showKeys }) => isWanted() && showKeys(), () => undefined);
-  };
+  const show = (): void => void showWhenLoaded(import("./course/keys.ts"), ({ showKeys }) => showKeys());
   onClick(keys, show);
   // Before the terminal itself hears it.
   addEventListener(

@@ -45,10 +45,11 @@ test("search says when there is nothing, and when the index does not come; Escap
 });
 
 for (const [keys, want] of [
-  ["? / a", ["search"]],
+  ["? / a x Backspace b", ["search"]],
   ["/ a Escape ?", ["keys"]],
   ["? Escape", []],
-  ["/ Escape", []],
+  ["/ click", []],
+  ["? Control+Backquote a", []],
 ] as const) {
   test(`while dialogs load, the keys ${keys} open ${want[0] ?? "nothing"}`, async () => {
     const { page } = visit;
@@ -58,7 +59,7 @@ for (const [keys, want] of [
     await page.route(/\/(keys|search)-\w+\.js$/, (route) => void held.push(route));
     await page.locator("#search-button:enabled").focus();
     for (const key of keys.split(" ")) {
-      await page.keyboard.press(key);
+      await (key === "click" ? page.locator("h1").click() : page.keyboard.press(key));
     }
     await visit.until("the scripts are requested", async () => held.length === keys.match(/[?/]/g)?.length);
     for (const route of held) {
@@ -67,8 +68,29 @@ for (const [keys, want] of [
     }
     const open = page.locator("dialog[open]");
     assert.deepEqual(await open.evaluateAll((all) => all.map(({ classList }) => [...classList].at(-1))), want);
+    if (want[0] === "search") {
+      assert.equal(await page.locator(".search-field").inputValue(), "ab");
+    }
   });
 }
+
+test("a dialog that cannot load says so", async () => {
+  const { page } = visit;
+  await page.route(/\/search-\w+\.js$/, (route) => route.abort());
+  await page.goto(site);
+  await page.locator("#search-button").click();
+  await page.getByRole("dialog", { name: "The dialog could not load" }).waitFor();
+  visit.complaints = visit.complaints.filter((text) => !text.includes("ERR_FAILED"));
+});
+
+test("a click outside the search closes it, and a double click on its button leaves it open", async () => {
+  const { page } = visit;
+  await page.goto(site);
+  await visit.openSearch();
+  await page.mouse.click(1, 1);
+  await page.locator("#search-button").dblclick();
+  assert.equal(await page.locator(".search[open] .search-field:focus").count(), 1);
+});
 
 test("a lesson preloads few scripts, because lazy modules do not split its code", async () => {
   const html = await (await visit.page.request.get(lesson)).text();

@@ -59,6 +59,7 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   await page.getByRole("dialog", { name: "This run contains your snapshot" }).waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
   await button("Keys without values").click();
+  await page.locator("dialog.share").getByText("no values or commands").waitFor();
   const link = await page.locator(".share-link .share-field").inputValue();
   await page.keyboard.press("Escape");
 

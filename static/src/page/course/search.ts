@@ -3,7 +3,7 @@
 import { type Hit, mark, search, type SearchPage, searchWords } from "../../core/search.ts";
 import { at } from "../site.ts";
 import { strings } from "../strings.ts";
-import { element } from "./dialog.ts";
+import { closeOnBackdrop, element } from "./dialog.ts";
 
 /** Where there is a mouse there is a keyboard. */
 const keyboard = matchMedia("(pointer: fine)");
@@ -38,7 +38,7 @@ export class SearchBox {
     this.dialog.append(head, this.note, this.list);
     document.body.append(this.dialog);
     close.addEventListener("click", () => this.dialog.close());
-    this.dialog.addEventListener("click", (event) => event.target === this.dialog && this.dialog.close());
+    closeOnBackdrop(this.dialog);
     this.field.addEventListener("input", () => this.look());
     this.field.addEventListener("keydown", (event) => this.key(event));
   }

@@ -1,23 +1,25 @@
 /** The way into the search: its button, and the key /. The search itself is fetched when it is first wanted. */
 
-import { onClick } from "../controls.ts";
-import { requestDialog } from "./pending.ts";
+import { isTyping, onClick } from "../controls.ts";
+import { requestDialog, showWhenLoaded } from "./pending.ts";
 import type { SearchBox } from "./search.ts";
 
 let box: Promise<SearchBox> | undefined;
 
-/** What is typed while the search is loading; null at other times. */
-let typed: string | null = null;
+/** The request for a search that is still loading, and what has been typed since. */
+let pending: { readonly isWanted: () => boolean; readonly typed: string[] } | undefined;
 
 /** Keeps the start of a query from going to the terminal, or nowhere. */
 function keepTyping(event: KeyboardEvent): void {
-  if (event.key === "Escape") {
-    typed = null;
-  }
-  if (typed !== null && /^[^/]$/u.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey && !isTyping(event)) {
+  const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey && !isTyping(event);
+  if (pending?.isWanted() && isPlain && /^([^/]|Backspace)$/u.test(event.key)) {
     event.preventDefault();
     event.stopImmediatePropagation();
-    typed += event.key;
+    if (event.key === "Backspace") {
+      pending.typed.pop();
+    } else {
+      pending.typed.push(event.key);
+    }
   }
 }
 
@@ -29,13 +31,13 @@ export function bindSearch(): void {
     return;
   }
   const open = (): void => {
-    const isWanted = requestDialog();
     box ??= import("./search.ts").then(({ SearchBox }) => new SearchBox(index));
-    typed ??= "";
-    box
-      .then((search) => isWanted() && search.open(typed ?? ""))
-      .catch(() => (box = undefined))
-      .finally(() => (typed = null));
+    box.catch(() => (box = undefined));
+    const typed = pending?.isWanted() ? pending.typed : [];
+    pending = { isWanted: requestDialog(), typed };
+    void showWhenLoaded(box, (search) => search.open(typed.join("")), pending.isWanted).finally(() => {
+      pending = undefined;
+    });
   };
   addEventListener("keydown", keepTyping, true);
   onClick(button, open);
@@ -45,10 +47,4 @@ export function bindSearch(): void {
       open();
     }
   });
-}
-
-/** In a field a key is a letter like any other, also in the fields of an editor, which stand in a shadow root. */
-export function isTyping(event: Event): boolean {
-  const [target] = event.composedPath();
-  return target instanceof HTMLElement && (target.isContentEditable || target.closest("input, textarea, select, dialog") !== null);
 }

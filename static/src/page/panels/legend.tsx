@@ -3,7 +3,7 @@
 import { render } from "preact";
 import type { MessageKind, RoleName } from "../../core/event.ts";
 import type { PodLook } from "../../core/kubernetes.ts";
-import { element } from "../course/dialog.ts";
+import { closeOnBackdrop, element } from "../course/dialog.ts";
 import { standingShapes } from "../stage/machines.tsx";
 import { lightShapes } from "../stage/member.ts";
 import { PodMark } from "../stage/pods.tsx";
@@ -30,7 +30,7 @@ export function showLegend(kubernetes: boolean, sites: boolean): void {
     </div>,
     dialog,
   );
-  dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
+  closeOnBackdrop(dialog);
   dialog.addEventListener("close", () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();

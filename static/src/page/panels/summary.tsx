@@ -6,7 +6,7 @@ import { balancedBy, holderOf, podsByNode } from "../../core/kubernetes.ts";
 import { routesFrom } from "../../core/sites.ts";
 import type { MachineView, MemberView, ObjectView, State } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
-import { requestDialog } from "../course/pending.ts";
+import { showWhenLoaded } from "../course/pending.ts";
 import { strings } from "../strings.ts";
 import type { Tool } from "../stage/gestures.ts";
 import { TERM_COLOURS } from "../stage/member.ts";
@@ -36,11 +36,8 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
   const { leader, facts, sides } = strings.summary(state);
   const term = state.members.get(leader)?.term ?? 0;
   const legend = (): void => {
-    const isWanted = requestDialog();
-    import("./legend.tsx").then(
-      ({ showLegend }) => isWanted() && showLegend(state.objects.size > 0, state.sites.size > 0),
-      () => undefined,
-    );
+    const { objects, sites } = state;
+    void showWhenLoaded(import("./legend.tsx"), ({ showLegend }) => showLegend(objects.size > 0, sites.size > 0));
   };
   return (
     <div class="stage-head">

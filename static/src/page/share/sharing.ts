@@ -8,7 +8,7 @@ import { settled } from "../../core/grace.ts";
 import { type Recording, TICK_MICROS, writeRecording } from "../../core/recording.ts";
 import { copier } from "../copying.ts";
 import { element, tell as inform } from "../course/dialog.ts";
-import { requestDialog } from "../course/pending.ts";
+import { requestDialog, showWhenLoaded } from "../course/pending.ts";
 import type { Lab } from "../lab.ts";
 import { Reigns } from "../panels/reigns.tsx";
 import { stopwatch, strings } from "../strings.ts";
@@ -63,10 +63,8 @@ export class Sharing {
     const isWanted = requestDialog();
     const recording = await this.lab.recording();
     if (isConfidential(recording.inputs)) {
-      const dialogs = await snapshots();
-      if (isWanted()) {
-        await dialogs?.release(this.lab, (chosen, whole) => void this.offer(chosen, whole, requestDialog()));
-      }
+      const offer = (chosen: Recording, whole: boolean): void => void this.offer(chosen, whole, requestDialog());
+      await showWhenLoaded(import("../snapshots/index.ts"), ({ release }) => release(this.lab, offer), isWanted);
     } else {
       await this.offer(settled(recording, this.lab.history), true, isWanted);
     }
@@ -97,7 +95,8 @@ export class Sharing {
     );
     row.lastElementChild?.setAttribute("title", strings.shareDrop);
     const main = long ? filePart(recording, link.length) : linkPart(link, at);
-    dialog.append(title, close, element("p", "dialog-text", strings.shareText), shown ? this.preview() : "", main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
+    const text = element("p", "dialog-text", shown ? strings.shareText : strings.shareKeysOnly);
+    dialog.append(title, close, text, shown ? this.preview() : "", main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
     if (shown && recording.exercise === undefined) {
       const note = element("p", "share-note", strings.shareExercise);
       note.append(element("code", "", "quorumlab exercise new DIR --from FILE"));

@@ -60,6 +60,7 @@ export const time = {
   share: "Share this run",
   shareTitle: "Share this run",
   shareText: "Anyone who opens the link sees exactly the same run and can continue from any point.",
+  shareKeysOnly: "This copy has the snapshot's key names, leases, user names and roles, but no values or commands.",
   shareStory: (leaders: number, without: string) =>
     leaders === 0 ? "No leader has been elected yet." : `${numerals[leaders] ?? leaders} ${leaders === 1 ? "leader" : "leaders"}${without === "" ? ", no interruption." : `, ${without} without one.`}`,
   shareLink: "Link",
