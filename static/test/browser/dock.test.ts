@@ -68,7 +68,7 @@ test("the Raft log does not call the entries of a killed member uncommitted", as
   await showPanel(visit.page, "Raft log");
   const row = panel().locator("tr", { hasText: "put /shop/apple green" });
   await row.waitFor();
-  assert.equal(await row.getByText("on the disk of a member that is not running").count(), 2);
+  assert.equal(await row.getByText("stored on its disk").count(), 2);
   assert.equal(await panel().locator("thead").getByText("down").count(), 2);
   assert.deepEqual(await panel().locator("tr:has(.is-open) .key-value").allTextContents(), ["not known to be committed"]);
 });

@@ -61,8 +61,8 @@ function opsOf(ops: readonly Op[]): string {
   return `${said.join("; ")}${ops.length > MAX_OPS ? `; … ${ops.length}` : ""}`;
 }
 
-/** Only a running member reports which of its entries are committed. */
-function isRunning({ state }: MemberView): boolean {
+/** As in the diagram, the entries of a member that is down or still starting are shown only as stored. */
+function hasStarted({ state }: MemberView): boolean {
   return state === "up" || state === "paused";
 }
 
@@ -70,7 +70,7 @@ function isRunning({ state }: MemberView): boolean {
 function plainly(index: number, members: readonly MemberView[]): string {
   const holder = members.find((member) => member.log.committed >= index);
   if (holder === undefined) {
-    return members.some((member) => isRunning(member) && member.log.last >= index) ? strings.raftOpen : "";
+    return members.some((member) => hasStarted(member) && member.log.last >= index) ? strings.raftOpen : "";
   }
   return termAt(holder.log, index) !== termAt(holder.log, index - 1) ? strings.raftNoOp : strings.raftOther;
 }
@@ -96,7 +96,7 @@ export function RaftLogsView({ logs }: { logs: RaftLogs }) {
               {members.map((member) => (
                 <th scope="col" key={member.name}>
                   {member.name}
-                  {!isRunning(member) && <div>{strings.raftStopped(member.state === "starting")}</div>}
+                  {member.state !== "up" && <div>{strings.raftState[member.state]}</div>}
                 </th>
               ))}
               <th scope="col">{strings.raftEntry}</th>
@@ -140,8 +140,8 @@ function Cell({ member, index }: { member: MemberView; index: number }) {
   const term = termAt(log, index);
   const committed = index <= log.committed;
   const applied = index <= log.applied;
-  const words = isRunning(member) ? strings.raftCell(term, committed, applied) : strings.raftStored(term);
-  const look = isRunning(member) ? `${committed ? "" : " is-open"}${applied ? " is-applied" : ""}` : " is-stored";
+  const words = hasStarted(member) ? strings.raftCell(term, committed, applied) : strings.raftStored(term);
+  const look = hasStarted(member) ? `${committed ? "" : " is-open"}${applied ? " is-applied" : ""}` : " is-stored";
   return (
     <span class={`raft-cell figure${look}`} data-term={term % TERM_COLOURS} title={words}>
       <span aria-hidden="true">{term}</span>
