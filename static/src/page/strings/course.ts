@@ -17,7 +17,7 @@ export const course = {
   searchEmpty: "Try “quorum” or “snapshot restore”.",
   searchLoading: "Loading the search…",
   dialogFailedTitle: "The dialog could not load",
-  dialogFailed: "Check your connection and try again. If that does not help, reload the page.",
+  dialogFailed: "Check your connection and try again.",
   searchFailed: "The search could not load. Check your connection and try again.",
   searchNone: (query: string) => `No results for “${query}”. Try fewer or shorter words.`,
   searchFound: (n: number) => count(n, "result", "results"),
