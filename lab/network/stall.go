@@ -45,20 +45,39 @@ func (c *Conn) awaitsAck(now time.Duration) (why string) {
 	return why
 }
 
-// resendSoon ends the backoff of every stalled connection, so that a learner need not wait for it after a repair. The
-// short delay spans a few ticks, so that conditions see the repaired network before the repaired cluster.
+const (
+	// resendDelay spans a few ticks, so that conditions see the repaired network before the repaired cluster.
+	resendDelay = 30 * time.Millisecond
+	// resendSpread is the time within which all stalled connections then resume.
+	resendSpread = 15 * time.Millisecond
+)
+
+// resendSoon ends the backoff of every stalled connection, so that a learner need not wait for it after a repair.
+// Connections resume in the order in which they stalled, as they usually do after TCP's backoff. Otherwise a pre-vote
+// could overtake the old leader's heartbeats, which would then make the voters ignore the election.
 func (n *Network) resendSoon() {
-	soon := n.now() + 30*time.Millisecond
-	for i := range n.queue {
-		c := n.queue[i].c
-		if c != nil && len(c.flight) > 0 && c.flight[0].lost && !c.flight[0].postponed {
-			n.queue[i].at = min(n.queue[i].at, soon)
+	var stalls []time.Duration
+	for _, it := range n.queue {
+		if it.c != nil && it.c.isBackingOff() {
+			stalls = append(stalls, it.c.flight[0].since)
+		}
+	}
+	slices.Sort(stalls)
+	soon := n.now() + resendDelay
+	for i, it := range n.queue {
+		if it.c != nil && it.c.isBackingOff() {
+			earlier, _ := slices.BinarySearch(stalls, it.c.flight[0].since)
+			n.queue[i].at = min(it.at, soon+resendSpread*time.Duration(earlier)/time.Duration(len(stalls)))
 		}
 	}
 	for i := len(n.queue)/2 - 1; i >= 0; i-- {
 		n.queue.sink(i)
 	}
 	n.arm()
+}
+
+func (c *Conn) isBackingOff() bool {
+	return len(c.flight) > 0 && c.flight[0].lost && !c.flight[0].postponed
 }
 
 // discardOrphans drops what a machine's kernel was still sending on connections that their processes have closed.

@@ -38,6 +38,26 @@ func TestLostAcknowledgmentsStallTheSender(t *testing.T) {
 	}
 }
 
+func TestConnectionsResumeInTheOrderInWhichTheyStalled(t *testing.T) {
+	inLab(t, func(l *lab) {
+		second, secondFar := l.connect()
+		first, firstFar := l.connect()
+		l.cut("a", "b", true)
+		send(first, "heartbeat")
+		time.Sleep(1300 * time.Millisecond)
+		send(second, "pre-vote")
+		time.Sleep(3700 * time.Millisecond)
+		l.cut("a", "b", false)
+		receive(l.T, firstFar, "heartbeat")
+		if got := received(secondFar, time.Millisecond); got != "" {
+			l.Errorf("%q arrived with the older message", got)
+		}
+		if got := received(secondFar, 20*time.Millisecond); got != "pre-vote" {
+			l.Errorf("soon after the older message, %q arrived", got)
+		}
+	})
+}
+
 func TestWhatEndsBufferedData(t *testing.T) {
 	for name, c := range map[string]struct {
 		happen func(l *lab)
