@@ -25,6 +25,8 @@ type Attempt struct {
 	Base     string   // the script it was made of: solution, alternatives/x, wrong/y
 	Changes  []string // what was done to it
 	Expect   Expect
+	// BaseProblem is set by [Prober.Try] if the attempt shows nothing, because Base fails without any change.
+	BaseProblem string
 
 	whole   bool // made of a good script, and no deed is missing
 	base    []unit
@@ -40,6 +42,17 @@ type applied struct {
 
 // Script is what is typed.
 func (a *Attempt) Script() string { return join(a.units) }
+
+// Omitted returns the actions of Base that a script does not contain.
+func (a *Attempt) Omitted(script string) (actions []string) {
+	kept := unitsOf(script)
+	for _, u := range a.base {
+		if u.kind == deed && count(kept, u.text) == 0 {
+			actions = append(actions, u.text)
+		}
+	}
+	return actions
+}
 
 // Surprise is an attempt that was judged as it must not be.
 type Surprise struct {
@@ -141,6 +154,7 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 	}
 	if a.Expect == Passes || a.whole { // a script that fails by itself is no surprise here
 		if was, err := p.problem(ctx, a, a.base); was != "" || err != nil {
+			a.BaseProblem = was
 			return nil, err
 		}
 	}

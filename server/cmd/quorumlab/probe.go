@@ -93,7 +93,7 @@ func exercisesToProbe(args []string) ([]*exercises.Exercise, error) {
 				continue
 			}
 			if info, statErr := os.Stat(arg); statErr != nil || !info.IsDir() {
-				return nil, err
+				return nil, fmt.Errorf("%s is not a directory, and %w", arg, err)
 			}
 		}
 		some, err := loadFolder(arg)
@@ -158,10 +158,25 @@ func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) 
 	if !slices.ContainsFunc(list, func(a *probe.Attempt) bool { return a.Expect == probe.Passes }) {
 		fmt.Fprintln(p.progress, "warning: no correct solution was tried; raise --attempts")
 	}
+	p.warnOfFailingScripts(list)
 	if surprises > 0 {
 		return &failure{"some attempts were graded incorrectly"}
 	}
 	return nil
+}
+
+// warnOfFailingScripts names, once each, the solutions that fail before they are mutated.
+func (p *probing) warnOfFailingScripts(list []*probe.Attempt) {
+	warned := map[string]bool{}
+	for _, a := range list {
+		if name := a.Exercise.ID + " " + a.Base; a.BaseProblem != "" && !warned[name] {
+			warned[name] = true
+			fmt.Fprintf(p.progress, "warning: %s, seed %d, without any mutation: %s\n", name, a.Seed, a.BaseProblem)
+		}
+	}
+	if len(warned) > 0 {
+		fmt.Fprintln(p.progress, "Mutations of a failing script prove nothing. Run `quorumlab exercise check` first.")
+	}
 }
 
 // expectations are worded to follow both singular and plural subjects.
@@ -209,6 +224,11 @@ func (p *probing) print(s *probe.Surprise) {
 		a.Exercise.ID, a.Seed, expectations[a.Expect], s.Problem, a.Base, strings.Join(a.Changes, " and "))
 	for line := range strings.Lines(s.Script) {
 		fmt.Fprint(p.out, "    "+line)
+	}
+	if a.Expect == probe.Fails && a.Base == "solution" {
+		for _, action := range a.Omitted(s.Script) {
+			fmt.Fprintln(p.progress, "  omitted:", action)
+		}
 	}
 	fmt.Fprintln(p.out)
 }

@@ -1,10 +1,16 @@
 package main
 
 import (
+	"context"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"quorumlab/exercises"
+	"quorumlab/server/judge"
+	"quorumlab/server/play"
 )
 
 // A condition that looks at the words of one request is found, with a script that shows it.
@@ -44,11 +50,40 @@ func TestProbeWarnsIfNoAttemptMustPass_slow(t *testing.T) {
 	}
 }
 
+// requiredText is an executor that passes the scripts that contain it.
+type requiredText string
+
+func (r requiredText) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
+	verdict := &judge.Verdict{}
+	verdict.Passed = strings.Contains(a.Script, string(r))
+	return &play.Outcome{Verdict: verdict}, nil
+}
+
+func TestProbeNamesTheFaultOfASolution(t *testing.T) {
+	e := &exercises.Exercise{ID: "x", Solution: "lab kill m1\nlab heal\n"}
+	e.Variants = []*exercises.Exercise{e}
+	for required, want := range map[requiredText]string{
+		"lab heal": "  omitted: lab kill m1\n",
+		"lab wipe": "warning: x solution, seed 1, without any mutation: does not pass: a violation\n" +
+			"Mutations of a failing script prove nothing. Run `quorumlab exercise check` first.\n",
+	} {
+		var notes strings.Builder
+		p := probing{attempts: 40, seeds: 1, first: 1, out: io.Discard, progress: &notes}
+		p.prober.Executor = required
+		if err := p.run(t.Context(), []*exercises.Exercise{e}, 1); notes.String() != want {
+			t.Errorf("%s: got %q and %v, want %q", required, &notes, err, want)
+		}
+	}
+}
+
 func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
 	dir, _ := newExercise(t)
 	t.Chdir(filepath.Dir(dir))
 	if err := os.Mkdir("put-and-get", 0o777); err != nil { // the built-in exercise takes precedence
 		t.Fatal(err)
+	}
+	if _, err := exercisesToProbe([]string{"cuorse"}); err == nil || !strings.Contains(err.Error(), "not a directory") {
+		t.Errorf("a mistyped directory: %v", err)
 	}
 	for _, id := range []string{filepath.Base(dir), "put-and-get"} {
 		if all, err := exercisesToProbe([]string{id}); err != nil || len(all) != 1 || all[0].ID != id {
