@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Page } from "playwright-core";
+import type { Page, Route } from "playwright-core";
 import { classroom, press, prints } from "./classroom.ts";
 import { fits, isAccessible, LAPTOP } from "./inspect.ts";
 import { site, Visit } from "./visit.ts";
@@ -66,6 +66,20 @@ test("an election's explanation leads to its walkthrough, and Run leaves that", 
   await visit.prompt();
   await visit.type("lab kill leader; lab wait 6s; echo waited");
   await visit.shows("waited");
+
+  // Escape cancels a walkthrough that is still loading.
+  const held: Route[] = [];
+  await page.route(/\/walker-\w+\.js$/, (route) => void held.push(route));
+  await page.locator(".walk-start button").click();
+  await page.keyboard.press("Escape");
+  await visit.until("the script is requested", async () => held.length === 1);
+  for (const route of held) {
+    await route.continue();
+    await page.evaluate(`import("${route.request().url()}").then(() => undefined)`);
+  }
+  await visit.runFor(200);
+  assert.equal(await page.locator("dialog[open]").count(), 0);
+
   await button(page, /^Why\? Election at/).click();
   await page.locator(".why-panel").getByRole("button", { name: WALK }).click();
   await press(page, "Next");

@@ -3,6 +3,7 @@
 import { computed, signal } from "@preact/signals";
 import { render } from "preact";
 import { element, tell } from "../course/dialog.ts";
+import { requestDialog } from "../course/pending.ts";
 import { text } from "../strings/walkbutton.ts";
 import { walkPresented } from "./address.ts";
 import type { Surroundings, Walker } from "./walker.tsx";
@@ -13,14 +14,14 @@ const starter = signal<((start: (walker: Walker) => Promise<void>) => void) | nu
 export function bindWalks(around: Surroundings, explainer: { readonly withholds: boolean }): void {
   const { lab } = around;
   let walker: Walker | undefined;
-  const use = async (start: (walker: Walker) => Promise<void>): Promise<void> => {
-    const loaded = await import("./walker.tsx").catch(() => tell(text.button, text.failed));
-    if (loaded !== undefined) {
+  const use = async (start: (walker: Walker) => Promise<void>, isWanted = () => true): Promise<void> => {
+    const loaded = await import("./walker.tsx").catch(() => (isWanted() ? tell(text.button, text.failed) : undefined));
+    if (loaded !== undefined && isWanted()) {
       walker ??= new loaded.Walker(around, () => explainer.withholds);
       await start(walker);
     }
   };
-  const request: typeof use = (start) => (lab.typingBlock ? tell(text.button, text.busy) : use(start));
+  const request: typeof use = (start) => (lab.typingBlock ? tell(text.button, text.busy) : use(start, requestDialog()));
   computed(() => {
     lab.watched();
     const elected = lab.chronicle.marks.some(({ kind }) => kind === "leader" || kind === "election");
