@@ -455,6 +455,11 @@ export function linkUp(state: State, from: string, to: string): boolean {
   return state.links.get(linkKey(from, to))?.up ?? true;
 }
 
+/** Reports whether a member has a role and a commit index. One that is down or starting has only its stored log. */
+export function hasStarted({ state }: MemberView): boolean {
+  return state === "up" || state === "paused";
+}
+
 /** termAt is the term of a log's entry, 0 where the log has none. */
 export function termAt(log: Log, index: number): number {
   for (let i = log.runs.length - 1; i >= 0; i--) {

@@ -71,6 +71,12 @@ test("the Raft log does not call the entries of a killed member uncommitted", as
   assert.equal(await row.getByText("stored on its disk").count(), 2);
   assert.equal(await panel().locator("thead").getByText("down").count(), 2);
   assert.deepEqual(await panel().locator("tr:has(.is-open) .key-value").allTextContents(), ["not known to be committed"]);
+
+  await showPanel(visit.page, "Terminal");
+  await visit.type("for m in m1 m2 m3; do lab pause $m; done");
+  await showPanel(visit.page, "Raft log");
+  await panel().locator("thead").getByText("paused").waitFor();
+  assert.equal(await row.locator(".is-applied").count(), 1);
 });
 
 test("raft logs stand side by side; charts tell their figures in words", async () => {

@@ -2,7 +2,7 @@
 
 import { Gather } from "../../core/gather.ts";
 import type { Event, Op } from "../../core/event.ts";
-import { type MemberView, termAt } from "../../core/state.ts";
+import { hasStarted, type MemberView, termAt } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import { TERM_COLOURS } from "../stage/member.ts";
 import { strings } from "../strings.ts";
@@ -59,11 +59,6 @@ function wordsOf(event: Event): string {
 function opsOf(ops: readonly Op[]): string {
   const said = ops.slice(0, MAX_OPS).map((op) => (op.op === "delete" ? `del ${op.key}` : `put ${op.key} ${(op.value ?? "").slice(0, 40)}`));
   return `${said.join("; ")}${ops.length > MAX_OPS ? `; … ${ops.length}` : ""}`;
-}
-
-/** As in the diagram, the entries of a member that is down or still starting are shown only as stored. */
-function hasStarted({ state }: MemberView): boolean {
-  return state === "up" || state === "paused";
 }
 
 /** plainly says what an entry without words is: the one a leader's term begins with, or the cluster's own. */

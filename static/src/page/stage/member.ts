@@ -1,7 +1,7 @@
 /** One member on the stage. */
 
 import { areApart } from "../../core/clusters.ts";
-import { type MemberView, termAt } from "../../core/state.ts";
+import { hasStarted, type MemberView, termAt } from "../../core/state.ts";
 import { strings } from "../strings.ts";
 import type { Layout, Point } from "./geometry.ts";
 import { badgeShapes, roleShapes, set, svg } from "./shapes.ts";
@@ -34,7 +34,7 @@ export const lightShapes: Readonly<Record<Agreement, string>> = {
 
 /** agreementOf compares revision and hash with the newest revision that a running member of its cluster has. */
 export function agreementOf(member: MemberView, members: Iterable<MemberView>): Agreement {
-  const running = [...members].filter((other) => (other.state === "up" || other.state === "paused") && !areApart(member, other));
+  const running = [...members].filter((other) => hasStarted(other) && !areApart(member, other));
   if (member.removed || !running.includes(member) || member.hash === "") {
     return "unknown";
   }
@@ -126,7 +126,7 @@ export class MemberGlyph {
     const state = member.state;
     set(this.group, { "data-state": state, "data-role": member.role, "data-term": member.term % TERM_COLOURS });
     this.group.classList.toggle("is-removed", member.removed);
-    this.write(this.shape, "d", state === "up" || state === "paused" ? roleShapes[member.role] : roleShapes.follower);
+    this.write(this.shape, "d", hasStarted(member) ? roleShapes[member.role] : roleShapes.follower);
     // These texts, in this order, are also the button's accessible name.
     this.text(this.term, member.term === 0 ? "" : strings.termShort(member.term));
     this.text(this.role, this.words(member));
@@ -160,7 +160,7 @@ export class MemberGlyph {
 
   private figuresOf(member: MemberView): string {
     const { last, committed, applied } = member.log;
-    return member.state === "up" || member.state === "paused" ? strings.logText(last, committed, this.beside ? committed : applied) : strings.logDown(last);
+    return hasStarted(member) ? strings.logText(last, committed, this.beside ? committed : applied) : strings.logDown(last);
   }
 
   /** One dot per voter, filled where it has granted its vote. */
@@ -187,7 +187,7 @@ export class MemberGlyph {
   private drawStrip(member: MemberView, stripEnd: number): void {
     const { log } = member;
     const start = Math.max(1, stripEnd - STRIP_CELLS + 1);
-    const running = member.state === "up" || member.state === "paused";
+    const running = hasStarted(member);
     const matched = member.role === "leader" ? 0 : member.matched;
     const key = `${running} ${matched} ${start} ${log.first} ${log.last} ${log.committed} ${log.applied} ${log.runs.at(-1)?.term ?? 0} ${log.runs.length}`;
     if (!this.changed(this.strip, key)) {
@@ -209,7 +209,7 @@ export class MemberGlyph {
 
   /** tick moves the election window: the full circle is two timeouts since a leader was heard. */
   tick(member: MemberView, now: number): void {
-    const waits = (member.state === "up" || member.state === "paused") && member.role !== "leader";
+    const waits = hasStarted(member) && member.role !== "leader";
     const part = waits ? Math.min(1, Math.max(0, now - member.contactAt) / (2 * member.timeoutMicros)) : 0;
     const length = Math.round(part * RING_LENGTH * 2) / 2;
     if (length !== this.shownArc) {
