@@ -25,8 +25,6 @@ type Attempt struct {
 	Base     string   // the script it was made of: solution, alternatives/x, wrong/y
 	Changes  []string // what was done to it
 	Expect   Expect
-	// BaseProblem is set by [Prober.Try] if the attempt shows nothing, because Base fails without any change.
-	BaseProblem string
 
 	whole   bool // made of a good script, and no deed is missing
 	base    []unit
@@ -154,7 +152,6 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 	}
 	if a.Expect == Passes || a.whole { // a script that fails by itself is no surprise here
 		if was, err := p.problem(ctx, a, a.base); was != "" || err != nil {
-			a.BaseProblem = was
 			return nil, err
 		}
 	}
@@ -163,6 +160,12 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 	}
 	units, problem, err := p.shrink(ctx, a, problem)
 	return &Surprise{a, problem, join(units)}, err
+}
+
+// TrySolution plays the unchanged solution, and returns why it fails, or "". An error is ctx's own.
+func (p Prober) TrySolution(ctx context.Context, e *exercises.Exercise, seed uint64) (problem string, err error) {
+	a := &Attempt{Exercise: e.ForSeed(seed), Seed: seed, Expect: Passes}
+	return p.problem(ctx, a, []unit{{text: a.Exercise.Solution}})
 }
 
 // problem says what is wrong with the judgement of a script; empty if nothing is.

@@ -45,8 +45,12 @@ func loadFolder(folder string) ([]*exercises.Exercise, error) {
 		one, err := parent.LoadOne(filepath.Base(absolute))
 		return []*exercises.Exercise{one}, err
 	}
-	if _, err := os.Stat(absolute); err != nil {
+	info, err := os.Stat(absolute)
+	if err != nil {
 		return nil, err
+	}
+	if !info.IsDir() {
+		return nil, fmt.Errorf("%s is a file; expected the directory of an exercise", folder)
 	}
 	if at := below(folder, "exercises"); at != "" {
 		folder = at

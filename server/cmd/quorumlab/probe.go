@@ -123,6 +123,7 @@ func (p *probing) share(all []*exercises.Exercise) (list []*probe.Attempt) {
 }
 
 func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) error {
+	p.warnOfFailingSolutions(ctx, all)
 	list := p.share(all)
 	next := make(chan *probe.Attempt)
 	found := make(chan *probe.Surprise)
@@ -156,26 +157,28 @@ func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) 
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
 		count(len(list), "attempt"), expected(list), count(surprises, "unexpected result"))
 	if !slices.ContainsFunc(list, func(a *probe.Attempt) bool { return a.Expect == probe.Passes }) {
-		fmt.Fprintln(p.progress, "warning: no correct solution was tried; raise --attempts")
+		fmt.Fprintln(p.progress, "warning: no mutation that must pass was tried; raise --attempts")
 	}
-	p.warnOfFailingScripts(list)
 	if surprises > 0 {
 		return &failure{"some attempts were graded incorrectly"}
 	}
 	return nil
 }
 
-// warnOfFailingScripts names, once each, the solutions that fail before they are mutated.
-func (p *probing) warnOfFailingScripts(list []*probe.Attempt) {
-	warned := map[string]bool{}
-	for _, a := range list {
-		if name := a.Exercise.ID + " " + a.Base; a.BaseProblem != "" && !warned[name] {
-			warned[name] = true
-			fmt.Fprintf(p.progress, "warning: %s, seed %d, without any mutation: %s\n", name, a.Seed, a.BaseProblem)
+// warnOfFailingSolutions tries an author's solutions first, because mutations of one that fails prove nothing.
+func (p *probing) warnOfFailingSolutions(ctx context.Context, all []*exercises.Exercise) {
+	for _, e := range all {
+		if builtIn, _ := exercises.Find(e.ID); builtIn == e {
+			continue
 		}
-	}
-	if len(warned) > 0 {
-		fmt.Fprintln(p.progress, "Mutations of a failing script prove nothing. Run `quorumlab exercise check` first.")
+		problem, err := p.prober.TrySolution(ctx, e, p.first)
+		if err != nil {
+			return // the caller reports the interruption
+		}
+		if problem != "" {
+			fmt.Fprintf(p.progress, "warning: %s, seed %d, unchanged solution: %s\n", e.ID, p.first, problem)
+			fmt.Fprintln(p.progress, "  Its mutations prove nothing until `quorumlab exercise check` passes.")
+		}
 	}
 }
 

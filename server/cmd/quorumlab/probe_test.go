@@ -64,8 +64,8 @@ func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 	e.Variants = []*exercises.Exercise{e}
 	for required, want := range map[requiredText]string{
 		"lab heal": "  omitted: lab kill m1\n",
-		"lab wipe": "warning: x solution, seed 1, without any mutation: does not pass: a violation\n" +
-			"Mutations of a failing script prove nothing. Run `quorumlab exercise check` first.\n",
+		"lab wipe": "warning: x, seed 1, unchanged solution: does not pass: a violation\n" +
+			"  Its mutations prove nothing until `quorumlab exercise check` passes.\n",
 	} {
 		var notes strings.Builder
 		p := probing{attempts: 40, seeds: 1, first: 1, out: io.Discard, progress: &notes}
@@ -82,8 +82,10 @@ func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
 	if err := os.Mkdir("put-and-get", 0o777); err != nil { // the built-in exercise takes precedence
 		t.Fatal(err)
 	}
-	if _, err := exercisesToProbe([]string{"cuorse"}); err == nil || !strings.Contains(err.Error(), "not a directory") {
-		t.Errorf("a mistyped directory: %v", err)
+	for arg, want := range map[string]string{"cuorse": "is not a directory", dir + "/exercise.yaml": "is a file"} {
+		if _, err := exercisesToProbe([]string{arg}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", arg, err, want)
+		}
 	}
 	for _, id := range []string{filepath.Base(dir), "put-and-get"} {
 		if all, err := exercisesToProbe([]string{id}); err != nil || len(all) != 1 || all[0].ID != id {
