@@ -82,6 +82,11 @@ test("an election's explanation leads to its walkthrough, and Run leaves that", 
 
   await button(page, /^Why\? Election at/).click();
   await page.locator(".why-panel").getByRole("button", { name: WALK }).click();
+  await says(page, /^Step 1 of/);
+  // The rest of a double click lands on whatever the explanation covered.
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  assert.equal(await page.locator(".walk-next:focus").count(), 1);
   await press(page, "Next");
   await says(page, "goes down");
   await page.locator(".prose").getByRole("button", { name: /^Run/ }).first().click();

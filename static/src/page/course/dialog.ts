@@ -39,10 +39,9 @@ export async function tell(title: string, text: string): Promise<undefined> {
   await ask({ title, text });
 }
 
-/** Closes a dialog on a click outside its content, except for the rest of the double click that opened it. */
+/** Closes a dialog on a click outside its content. */
 export function closeOnBackdrop(dialog: HTMLDialogElement): void {
-  dialog.addEventListener("mousedown", (event) => event.target === dialog && event.detail > 1 && event.preventDefault());
-  dialog.addEventListener("click", (event) => event.target === dialog && event.detail < 2 && dialog.close());
+  dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
 }
 
 /** element makes one with a class and a text. */
