@@ -121,3 +121,9 @@ func TestBoots(t *testing.T) {
 		h.all(t, `not rebooted("a")`, atBoot+`process("a", "etcd").at_boot`)
 	}
 }
+
+func TestSeenExplainsHowCutLinksAreCounted(t *testing.T) {
+	h := newHistory(3)
+	h.cut("m1", "m2")
+	h.expectSeen(t, map[string]string{`not cut_links`: "links that are cut: 2, counting each direction"})
+}

@@ -22,7 +22,7 @@ var nameWords = map[string]string{
 	"api":         "an API server is responding|no API server is responding",
 	"api_down":    "no API server worked for %s s",
 	"compacted":   "the history is compacted up to revision %s|the history is not compacted",
-	"cut_links":   "links that are cut: %s|no link is cut",
+	"cut_links":   "links that are cut: %s, counting each direction|no link is cut",
 	"elapsed":     "%s s since the first prompt",
 	"elections":   "a leader was elected %t|there has been no election",
 	"fallen":      "%s went down while it was the leader|no leader has gone down",
