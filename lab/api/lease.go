@@ -28,6 +28,9 @@ type LeaseRevokeResponse struct {
 // LeaseKeepAliveRequest renews a lease.
 type LeaseKeepAliveRequest struct {
 	ID int64 `pb:"1" json:"ID,omitempty"`
+
+	// RequireLeader stands for the `hasleader` metadata of a real client's stream, as in WatchCreateRequest.
+	RequireLeader bool `pb:"100" json:"-"`
 }
 
 // LeaseKeepAliveResponse answers a LeaseKeepAliveRequest; a TTL of 0 tells that

@@ -32,6 +32,7 @@ type Config struct {
 	// more slowly, as gRPC's do; 0: a few seconds, for the tools that people type.
 	RedialMost time.Duration
 	// PingEvery and PingPatience are those of connections that carry streams; 0: as etcdctl has them.
+	// A negative PingEvery turns pings off.
 	// If PingPatience is set, it also ends any connection whose data stays unacknowledged for that long.
 	PingEvery, PingPatience time.Duration
 	// OwnLoopback is set for a client in a container with its own network: nothing listens at its 127.0.0.1.

@@ -7,6 +7,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/network"
+	"quorumlab/lab/rpc"
 )
 
 // Leases are the calls about leases, and transactions.
@@ -55,12 +56,6 @@ const (
 	keepAlive    = leaseService + "LeaseKeepAlive"
 )
 
-// How the real client keeps leases alive (client/v3/lease.go).
-const (
-	keepAliveCheck = 500 * time.Millisecond // how often it looks what is due, and until it tries again
-	keepAliveFirst = time.Second            // on top of the dial timeout: until it gives up on a first answer
-)
-
 // errLeaseNotFound is what a TTL of 0 means.
 var errLeaseNotFound = &Error{Code: NotFound, Desc: "etcdserver: requested lease not found", Definite: true}
 
@@ -68,12 +63,8 @@ const noLeader = "etcdserver: no leader"
 
 // renew makes one attempt. It is part of a stream in the real client: nobody is
 // warned if it fails.
-func (c *client) renew(ctx context.Context, id int64, from int) (*api.LeaseKeepAliveResponse, error) {
-	_, conn, err := c.pick(ctx, from)
-	if err != nil {
-		return nil, err
-	}
-	body := api.Marshal(&api.LeaseKeepAliveRequest{ID: id})
+func (c *client) renew(ctx context.Context, conn *rpc.Conn, r api.LeaseKeepAliveRequest) (*api.LeaseKeepAliveResponse, error) {
+	body := api.Marshal(&r)
 	got, err := conn.Call(c.as(ctx, keepAlive), keepAlive, body, network.Label{Msg: "request", Method: "LeaseKeepAlive"})
 	if err != nil {
 		return nil, asError(err)
@@ -87,7 +78,11 @@ func (c *client) renew(ctx context.Context, id int64, from int) (*api.LeaseKeepA
 
 func (c *client) KeepAliveOnce(ctx context.Context, id int64) (*api.LeaseKeepAliveResponse, error) {
 	for from := 0; ; from++ {
-		resp, err := c.renew(ctx, id, from)
+		_, conn, err := c.pick(ctx, from)
+		if err != nil {
+			return nil, err
+		}
+		resp, err := c.renew(ctx, conn, api.LeaseKeepAliveRequest{ID: id})
 		var e *Error
 		switch {
 		case err == nil && resp.TTL <= 0:
@@ -112,39 +107,5 @@ func pause(ctx context.Context, d time.Duration) error {
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
-	}
-}
-
-func (c *client) KeepAlive(ctx context.Context, id int64, each func(*api.LeaseKeepAliveResponse)) error {
-	began := time.Now()
-	// The real client looks for expired leases once a second.
-	noticed := func(after time.Duration) time.Time {
-		return began.Add((time.Since(began) + after).Truncate(time.Second) + time.Second)
-	}
-	deadline := began.Add(c.config.DialTimeout + keepAliveFirst)
-	for from := 0; ; {
-		attempt, cancel := context.WithDeadline(ctx, deadline)
-		resp, err := c.renew(attempt, id, from)
-		cancel()
-		wait := keepAliveCheck
-		switch {
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case err != nil:
-			from++
-		case resp.TTL <= 0:
-			return nil
-		default:
-			each(resp)
-			ttl := time.Duration(resp.TTL) * time.Second
-			deadline = noticed(ttl)
-			wait = (ttl/3 + keepAliveCheck - 1) / keepAliveCheck * keepAliveCheck
-		}
-		if !time.Now().Before(deadline) {
-			return nil
-		}
-		if err := pause(ctx, wait); err != nil {
-			return err
-		}
 	}
 }

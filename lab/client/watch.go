@@ -1,10 +1,8 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"time"
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/network"
@@ -79,7 +77,7 @@ type watch struct {
 func (w *watch) stream(ctx context.Context, conn *rpc.Conn) error {
 	alive, stop := context.WithCancel(ctx)
 	defer stop()
-	go w.c.keepAlive(alive, conn)
+	go w.c.closeIfSilent(alive, conn)
 	label := network.Label{Msg: "request", Method: "Watch", Key: shown(w.request.Key, keyShown)}
 	return conn.Stream(w.c.as(ctx, watchMethod), watchMethod, api.Marshal(&api.WatchRequest{Create: &w.request}), label, w.take)
 }
@@ -108,26 +106,6 @@ func (w *watch) take(b []byte) error {
 		return errCanceled
 	}
 	return nil
-}
-
-// Timings of the keep-alive of a connection that carries streams, by default
-// (etcdctl --keepalive-time, --keepalive-timeout).
-const (
-	pingEvery    = 2 * time.Second
-	pingPatience = 6 * time.Second
-)
-
-// keepAlive closes a connection whose other end does not answer any more.
-func (c *client) keepAlive(ctx context.Context, conn *rpc.Conn) {
-	for pause(ctx, cmp.Or(c.config.PingEvery, pingEvery)) == nil {
-		limited, cancel := context.WithTimeout(ctx, cmp.Or(c.config.PingPatience, pingPatience))
-		_, err := conn.Call(limited, rpc.Ping, nil, network.Label{})
-		cancel()
-		if ctx.Err() == nil && errors.Is(err, context.DeadlineExceeded) {
-			conn.Close()
-			return
-		}
-	}
 }
 
 func (c *client) Progress(ctx context.Context) (*api.WatchResponse, error) {

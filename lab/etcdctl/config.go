@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -139,12 +140,26 @@ func (c *ctl) dialed(command *cobra.Command, endpoints []string, logger string, 
 	send, _ := command.Flags().GetInt("max-request-bytes")
 	receive, _ := command.Flags().GetInt("max-recv-bytes")
 	pointer := tool.Pointer(strings.Join(endpoints, ","), c.Now())
+	pingEvery, pingPatience := pingSettings(command)
 	return c.dial(client.Config{
-		Endpoints: endpoints, DialTimeout: dialTimeout,
+		Endpoints: endpoints, DialTimeout: dialTimeout, PingEvery: pingEvery, PingPatience: pingPatience,
 		User: c.name, Password: c.password, TLS: secured,
 		SendBytesMax: max(0, send), ReceiveBytesMax: max(0, receive),
 		Retry: func(a client.Attempt) { c.warnRetry(logger, pointer, a) },
 	})
+}
+
+// pingSettings applies gRPC's minimum to --keepalive-time, and its default to a --keepalive-timeout of 0.
+func pingSettings(command *cobra.Command) (every, patience time.Duration) {
+	every, _ = command.Flags().GetDuration("keepalive-time")
+	patience, _ = command.Flags().GetDuration("keepalive-timeout")
+	if every <= 0 {
+		return -1, 0
+	}
+	if patience <= 0 {
+		patience = 20 * time.Second
+	}
+	return max(every, 10*time.Second), patience
 }
 
 // warnRetry is the line that the real client's interceptor writes for each

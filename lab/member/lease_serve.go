@@ -34,6 +34,13 @@ func (m *Member) leaseLeases(ctx context.Context, _ *api.LeaseLeasesRequest) (an
 
 // leaseKeepAlive renews a lease at the leader. That there is none is a TTL of 0.
 func (m *Member) leaseKeepAlive(ctx context.Context, r *api.LeaseKeepAliveRequest) (any, error) {
+	if stream, ok := ctx.Value(renewalStreamKey{}).(*renewalStream); ok && r.RequireLeader {
+		return stream.renew(ctx, r)
+	}
+	return m.renewAtLeader(ctx, r)
+}
+
+func (m *Member) renewAtLeader(ctx context.Context, r *api.LeaseKeepAliveRequest) (any, error) {
 	if err := m.mayUseLease(ctx, r.ID, true); err != nil {
 		return nil, err
 	}

@@ -8,9 +8,6 @@ import (
 	"time"
 
 	"quorumlab/lab/internal/grpcwire"
-	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/secure"
 )
 
 // serving is the member's service to clients, which ends before the process does.
@@ -71,23 +68,6 @@ func (m *Member) drain() {
 		conn.Stop()
 	}
 	m.serving.stop()
-}
-
-// serveCalls serves a simulated client. That renews a lease with separate calls, whereas a real one keeps a stream open.
-func (m *Member) serveCalls(c secure.Wire) {
-	handle := m.counted(c.RemoteAddr().String())
-	open, closed := context.WithCancel(m.withCommonName(c))
-	defer closed()
-	openStream := sync.OnceFunc(func() {
-		m.serving.streams.Add(1)
-		context.AfterFunc(open, func() { m.serving.streams.Add(-1) })
-	})
-	rpc.Serve(open, c, func(ctx context.Context, method string, body []byte, send sender) ([]byte, network.Label, error) {
-		if shortMethod(method) == "LeaseKeepAlive" {
-			openStream()
-		}
-		return handle(ctx, method, body, send)
-	})
 }
 
 // Linger returns how long the process would outlive Stop. etcd gives its peers' connections a second to close (see

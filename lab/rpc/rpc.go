@@ -16,6 +16,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"time"
 
 	"quorumlab/lab/network"
 )
@@ -332,6 +333,7 @@ type Conn struct {
 	calls map[uint32]*call
 	idle  []*call // calls with a single answer that are over, for the next ones
 	next  uint32
+	heard time.Time // when the last frame arrived
 	err   error
 	done  chan struct{} // closed when the connection is gone
 }
@@ -351,7 +353,7 @@ func NewConn(conn net.Conn) *Conn { return newConn(conn, Magic) }
 func NewPeerConn(conn net.Conn) *Conn { return newConn(conn, PeerMagic) }
 
 func newConn(conn net.Conn, magic byte) *Conn {
-	c := &Conn{ready: make(chan struct{}), calls: map[uint32]*call{}, done: make(chan struct{})}
+	c := &Conn{ready: make(chan struct{}), calls: map[uint32]*call{}, done: make(chan struct{}), heard: time.Now()}
 	c.w = &wire{conn: conn, crowded: c.crowded}
 	conn.Write([]byte{magic})
 	go c.read()
@@ -412,6 +414,7 @@ func (c *Conn) read() {
 func (c *Conn) hand(f frame) *call {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.heard = time.Now()
 	call := c.calls[f.stream]
 	if call == nil || call.stream {
 		return call
