@@ -29,6 +29,7 @@ var timingDifferences = map[string]string{
 	"batch-1/50": "serializable5",   // one client redials as another reads
 	"batch-2/06": "keep-alive",      // like batch-1/18
 	"batch-2/19": "leader, revoke2", // a new member waits for an unreachable peer, which delays the repair
+	"batch-2/67": "txn1",            // the write overtakes a slow removal; remove-leader-errors fixes their order
 }
 
 // server/play compares the lessons, because it runs them anyway.
