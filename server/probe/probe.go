@@ -162,12 +162,6 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 	return &Surprise{a, problem, join(units)}, err
 }
 
-// TrySolution plays the unchanged solution, and returns why it fails, or "". An error is ctx's own.
-func (p Prober) TrySolution(ctx context.Context, e *exercises.Exercise, seed uint64) (problem string, err error) {
-	a := &Attempt{Exercise: e.ForSeed(seed), Seed: seed, Expect: Passes}
-	return p.problem(ctx, a, []unit{{text: a.Exercise.Solution}})
-}
-
 // problem says what is wrong with the judgement of a script; empty if nothing is.
 func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, error) {
 	e := a.Exercise

@@ -521,10 +521,15 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 
 // sourceDir returns the directory of an exercise. For a built-in one, it is relative to the root of the repository.
 func sourceDir(e *exercises.Exercise) string {
-	if builtIn, _ := exercises.Find(e.ID); builtIn == e {
+	if isBuiltIn(e) {
 		return path.Join("exercises", e.Dir)
 	}
 	return e.Dir
+}
+
+func isBuiltIn(e *exercises.Exercise) bool {
+	builtIn, _ := exercises.Find(e.ID)
+	return builtIn == e
 }
 
 // shellWord quotes text if a shell would not read it as one literal word.

@@ -168,15 +168,16 @@ func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) 
 // warnOfFailingSolutions tries an author's solutions first, because mutations of one that fails prove nothing.
 func (p *probing) warnOfFailingSolutions(ctx context.Context, all []*exercises.Exercise) {
 	for _, e := range all {
-		if builtIn, _ := exercises.Find(e.ID); builtIn == e {
+		if isBuiltIn(e) {
 			continue
 		}
-		problem, err := p.prober.TrySolution(ctx, e, p.first)
-		if err != nil {
+		variant, t := e.ForSeed(p.first), trial{seed: p.first}
+		t.play(ctx, p.prober.Executor, &attempt{exercise: variant, kind: good, script: variant.Solution})
+		if ctx.Err() != nil {
 			return // the caller reports the interruption
 		}
-		if problem != "" {
-			fmt.Fprintf(p.progress, "warning: %s, seed %d, unchanged solution: %s\n", e.ID, p.first, problem)
+		if t.problem != "" {
+			fmt.Fprintf(p.progress, "warning: the solution of %s fails with seed %d: %s\n", e.ID, p.first, t.problem)
 			fmt.Fprintln(p.progress, "  Its mutations prove nothing until `quorumlab exercise check` passes.")
 		}
 	}

@@ -50,22 +50,30 @@ func TestProbeWarnsIfNoAttemptMustPass_slow(t *testing.T) {
 	}
 }
 
-// requiredText is an executor that passes the scripts that contain it.
+// requiredText is an executor that passes the scripts that contain it. With "hang" or "fi", no script ends.
 type requiredText string
 
 func (r requiredText) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
+	if r == "hang" {
+		return nil, &play.Stuck{Line: "lab heal"}
+	}
 	verdict := &judge.Verdict{}
 	verdict.Passed = strings.Contains(a.Script, string(r))
-	return &play.Outcome{Verdict: verdict}, nil
+	return &play.Outcome{Verdict: verdict, Incomplete: r == "fi"}, nil
 }
 
 func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 	e := &exercises.Exercise{ID: "x", Solution: "lab kill m1\nlab heal\n"}
 	e.Variants = []*exercises.Exercise{e}
+	warning := func(problem string) string {
+		return "warning: the solution of x fails with seed 1: " + problem +
+			"\n  Its mutations prove nothing until `quorumlab exercise check` passes.\n"
+	}
 	for required, want := range map[requiredText]string{
 		"lab heal": "  omitted: lab kill m1\n",
-		"lab wipe": "warning: x, seed 1, unchanged solution: does not pass: a violation\n" +
-			"  Its mutations prove nothing until `quorumlab exercise check` passes.\n",
+		"lab wipe": warning("all steps pass, but the exercise fails: "),
+		"hang":     warning((&play.Stuck{Line: "lab heal"}).Error()),
+		"fi":       warning("ends in the middle of a command"),
 	} {
 		var notes strings.Builder
 		p := probing{attempts: 40, seeds: 1, first: 1, out: io.Discard, progress: &notes}
