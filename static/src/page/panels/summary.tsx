@@ -4,7 +4,7 @@ import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { balancedBy, holderOf, podsByNode } from "../../core/kubernetes.ts";
 import { routesFrom } from "../../core/sites.ts";
-import type { MachineView, MemberView, ObjectView, State } from "../../core/state.ts";
+import { hasStarted, type MachineView, type MemberView, type ObjectView, type State } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import { showWhenLoaded } from "../course/pending.ts";
 import { strings } from "../strings.ts";
@@ -184,7 +184,7 @@ function MachineRow({ state, machine, pods }: { state: State; machine: MachineVi
 }
 
 function row(m: MemberView, state: State) {
-  const alive = m.state === "up" || m.state === "paused";
+  const alive = hasStarted(m);
   const cut = state.names.filter((name) => name !== m.name && state.links.get(`${m.name}>${name}`)?.up === false);
   const faults = [strings.memberFaults(m), cut.length > 0 ? `cut from ${cut.join(" ")}` : ""].filter((part) => part !== "").join(", ");
   return (
