@@ -348,6 +348,11 @@ func (c *client) takeTurn() int {
 	return c.turn - 1
 }
 
+// after returns the position, for pick, of the endpoint that follows e.
+func (c *client) after(e *endpoint) int {
+	return len(c.endpoints) + slices.Index(c.endpoints, e) + 1 - c.first
+}
+
 // firstReady is certain if no endpoint before it is still connecting.
 func (c *client) firstReady(from int) (e *endpoint, conn *rpc.Conn, certain bool) {
 	certain = true
@@ -436,7 +441,7 @@ func (c *client) call(ctx context.Context, method string, req any, resp any, p p
 		}
 		learner := len(c.endpoints) > 1 && strings.HasSuffix(err.Error(), "rpc not supported for learner")
 		if learner && p == retryWrites {
-			turn = slices.Index(c.endpoints, e) + 1
+			turn = c.after(e)
 		}
 		if ctx.Err() != nil || !learner && !again(err, p) {
 			if !reached {
