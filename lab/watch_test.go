@@ -301,13 +301,13 @@ func TestWatchLeavesFrozenMember(t *testing.T) {
 		if err := s.put("k", "v", s.leaderName()); err != nil {
 			t.Fatal(err)
 		}
-		s.ticks(5 * time.Second)
+		s.ticks(14 * time.Second) // 15 s of silence; see the scenario streams-leave-paused
 		if w.text() != "" {
 			t.Errorf("a frozen member told %q", w.text())
 		}
-		s.ticks(5 * time.Second)
+		s.ticks(2 * time.Second)
 		if w.text() != "2 0 k=v" {
-			t.Errorf("after 10 s it saw %q", w.text())
+			t.Errorf("after 17 s of silence it saw %q", w.text())
 		}
 		_ = stop()
 	})

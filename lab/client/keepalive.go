@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"quorumlab/lab/api"
@@ -36,7 +35,7 @@ func (c *client) KeepAlive(ctx context.Context, id int64, each func(*api.LeaseKe
 		if err != nil || k.stream(held, conn) == nil || pause(held, keepAliveCheck) != nil {
 			return ctx.Err()
 		}
-		from = len(c.endpoints) + slices.Index(c.endpoints, e) + 1 - c.first
+		from = c.after(e)
 	}
 }
 
@@ -61,7 +60,7 @@ func (k *leaseKeeper) stream(ctx context.Context, conn *rpc.Conn) error {
 		ttl, elapsed := time.Duration(resp.TTL)*time.Second, time.Since(k.began)
 		// The real client looks for expired leases once a second.
 		k.expiry.Reset((elapsed + ttl).Truncate(time.Second) + time.Second - elapsed)
-		k.due = time.Now().Add((ttl/3 + keepAliveCheck - 1).Truncate(keepAliveCheck))
+		k.due = time.Now().Add((ttl/3 + keepAliveCheck).Truncate(keepAliveCheck))
 		k.each(resp)
 	}
 }
