@@ -172,7 +172,9 @@ func (p *probing) warnOfFailingSolutions(ctx context.Context, all []*exercises.E
 			continue
 		}
 		variant, t := e.ForSeed(p.first), trial{seed: p.first}
+		slow := time.AfterFunc(progressEvery, func() { fmt.Fprintf(p.progress, "the solution of %s is still running\n", e.ID) })
 		t.play(ctx, p.prober.Executor, &attempt{exercise: variant, kind: good, script: variant.Solution})
+		slow.Stop()
 		if ctx.Err() != nil {
 			return // the caller reports the interruption
 		}

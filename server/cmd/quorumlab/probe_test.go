@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"quorumlab/exercises"
 	"quorumlab/server/judge"
@@ -100,4 +101,29 @@ func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
 			t.Errorf("%s: got %d exercises and %v", id, len(all), err)
 		}
 	}
+}
+
+// endless is an executor whose runs end only with their context.
+type endless struct{}
+
+func (endless) Play(ctx context.Context, _ *play.Attempt) (*play.Outcome, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+func TestProbeNamesASlowSolution(t *testing.T) {
+	e := &exercises.Exercise{ID: "x"}
+	e.Variants = []*exercises.Exercise{e}
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), 2*progressEvery)
+		defer cancel()
+		var notes strings.Builder
+		p := probing{first: 1, progress: &notes}
+		p.prober.Executor = endless{}
+		p.warnOfFailingSolutions(ctx, []*exercises.Exercise{e})
+		synctest.Wait()
+		if notes.String() != "the solution of x is still running\n" {
+			t.Errorf("got %q", &notes)
+		}
+	})
 }
