@@ -63,7 +63,7 @@ func TestCheckAndProbeSayThatTheyWereInterrupted(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	p := &probing{attempts: 1, seeds: 1, first: 1}
-	if err := p.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "was interrupted") {
+	if err := p.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "interrupted before") {
 		t.Errorf("probe: got %v", err)
 	}
 }

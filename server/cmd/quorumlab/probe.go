@@ -124,6 +124,9 @@ func (p *probing) share(all []*exercises.Exercise) (list []*probe.Attempt) {
 
 func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) error {
 	p.warnOfFailingSolutions(ctx, all)
+	if ctx.Err() != nil {
+		return errors.New("the probe was interrupted before its first mutation")
+	}
 	list := p.share(all)
 	next := make(chan *probe.Attempt)
 	found := make(chan *probe.Surprise)
