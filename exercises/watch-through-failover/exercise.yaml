@@ -30,7 +30,9 @@ steps:
       unmet("no watch has reported both a write before the failover and /jobs/after"))
     points: 2
     hints:
-      - Run `etcdctl put /jobs/after new`. The first watch is still running unless you stopped it.
+      - >-
+        Run `etcdctl put /jobs/after new`. The first watch is still running unless you stopped it. If you paused the
+        leader, the watch may need 16 seconds to move to another member.
       - >-
         `watch was canceled (etcdserver: no leader)` means that the election took too long, which is rare. Start the
         member that is down, start another watch, and take the new leader down.
