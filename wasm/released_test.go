@@ -147,11 +147,15 @@ func currentAttempts(t *testing.T) map[attemptKey]bool {
 // whatever conditions say: under 9c589c7 a slow network alone split the vote.
 var departed = []string{"split-the-vote"}
 
-// corrected lists wrong attempts that may now end differently: the exercise, the released step and the new one.
+// corrected lists attempts that may now end differently: the exercise or one of its scripts, the released step and the
+// new one.
 var corrected = map[[3]string]bool{
 	{"dead-endpoint", "alone", "several"}:     true, // as on etcd, a write that is forwarded to a killed leader fails
 	{"runbook-restore", "whole", ""}:          true, // as on etcd, TCP can update the survivor, so that neither file is older
 	{"kubeadm-shrink", "rebooted", "deleted"}: true, // the check at the end finds the API server that has returned
+
+	// This script ends its watch 12 seconds after it pauses the leader. As on etcd, a watch there needs 16 to move.
+	{"watch-through-failover/several", "", "told"}: true,
 }
 
 func replay(t *testing.T, executor play.Executor, e *exercises.Exercise, s exercises.Script) string {
@@ -161,11 +165,9 @@ func replay(t *testing.T, executor play.Executor, e *exercises.Exercise, s exerc
 	if err != nil {
 		return err.Error()
 	}
-	// This script ends its watch 12 seconds after it pauses the leader. As on etcd, a watch there needs 16 to move.
-	if e.ID == "watch-through-failover" && s.Name == "several" && outcome.Verdict.StopsAt() == "told" {
-		return ""
-	}
-	if v := outcome.Verdict; v.StopsAt() != s.StopsAt && !corrected[[3]string{e.ID, s.StopsAt, v.StopsAt()}] {
+	v := outcome.Verdict
+	isCorrected := func(name string) bool { return corrected[[3]string{name, s.StopsAt, v.StopsAt()}] }
+	if v.StopsAt() != s.StopsAt && !isCorrected(e.ID) && !isCorrected(e.ID+"/"+s.Name) {
 		return fmt.Sprintf("stops at %q, and did at %q: %+v", v.StopsAt(), s.StopsAt, v.Steps)
 	}
 	return ""
