@@ -167,6 +167,7 @@ export class Lab extends Listeners {
 
   /** input gives something to the world; while time stands still it waits, and the page says so. While looking back it branches the run, except from evidence. */
   input(input: Input): void {
+    this.view.settle();
     this.leaveEvidence();
     if (this.following.value !== null) {
       this.following.value.confirm(input);
@@ -227,6 +228,7 @@ export class Lab extends Listeners {
 
   /** branch goes on from the instant shown, in a run of its own, and plays it. */
   branch(): void {
+    this.view.settle();
     if (this.following.value !== null) {
       this.following.value.branch();
     } else if (!this.live.value && !this.runs.replay.holds && this.archive.value === null && !this.oneWay.value) {
@@ -300,6 +302,7 @@ export class Lab extends Listeners {
 
   /** step goes on by one tick or to the next event, and pauses there. */
   step(by: "tick" | "event"): void {
+    this.view.settle();
     this.pace.step(by);
     if (!this.live.value) {
       this.view.step(by);
@@ -308,6 +311,7 @@ export class Lab extends Listeners {
 
   /** runUntil runs as fast as can be until something happens, and pauses there. Looking back, it looks ahead in what has happened first. */
   runUntil(until: Until): void {
+    this.view.settle();
     if (this.live.value) {
       this.pace.runUntil(until);
       return;

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { site, stopAtPrompts, Visit } from "./visit.ts";
+import { drawn, site, stopAtPrompts, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const lesson = "/lessons/leader-and-followers/";
@@ -78,12 +78,28 @@ test("by pointer: dragged along the timeline; what is typed there begins a run o
   await visit.until("at its end", async () => Math.abs((await instant()) - end) < 200);
 });
 
+test("input right after a move on the timeline branches there, although no frame has shown it", async () => {
+  const leader = await killed();
+  await visit.page.locator(".xterm-helper-textarea").press("Shift");
+  await visit.page.keyboard.insertText("etcdctl get name");
+  await visit.showsInput("etcdctl get name");
+  await track().evaluate((timeline) => {
+    timeline.dispatchEvent(new KeyboardEvent("keydown", { key: "Home" }));
+    const enter = new KeyboardEvent("keydown", { key: "Enter", keyCode: 13 });
+    document.querySelector(".xterm-helper-textarea")?.dispatchEvent(enter);
+  });
+  await visit.page.getByRole("combobox", { name: "Runs" }).waitFor();
+  await visit.until("only the new command", async () => /^\$ etcdctl get name\s+\$\s*$/.test(await screen()));
+  assert.equal(await stateOf(leader), "up");
+});
+
 test("a link shows the same run at the same instant to somebody else", async () => {
   const leader = await killed();
   await track().focus();
   await visit.page.keyboard.press("ArrowUp");
   await visit.page.keyboard.press("ArrowUp");
   await visit.page.keyboard.press("ArrowLeft");
+  await drawn(visit.page); // the last key takes effect in the next frame
   await button("Back to now").waitFor();
   const at = await instant();
   await button("Share this run").click();

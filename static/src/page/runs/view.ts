@@ -151,6 +151,13 @@ export class View {
     this.wanted = Math.max(this.history.begin, micros);
   }
 
+  /** Completes a pending look, so that an action before the next frame starts at the instant that the learner chose. */
+  settle(): void {
+    if (this.wanted !== null) {
+      this.turn(this.wanted);
+    }
+  }
+
   /** turn shows an instant at once; from the end on it is the head. `upTo` stops within the instant, after that many events. */
   turn(micros: number, upTo?: number): void {
     this.wanted = null;
