@@ -1,10 +1,13 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"fmt"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 
@@ -50,7 +53,7 @@ func unpacked(embedded *site.Site) ([]byte, error) {
 	}
 	lab := embedded.List.Lab.SHA256
 	file := filepath.Join(base, "quorumlab", lab, "lab.wasm") // beside the machine code, and deleted with it
-	if wasm, err := os.ReadFile(file); err == nil && fmt.Sprintf("%x", sha256.Sum256(wasm)) == lab {
+	if wasm, err := os.ReadFile(file); err == nil && isIntact(wasm, embedded) {
 		return wasm, nil
 	}
 	wasm, err := embedded.LabWasm()
@@ -58,6 +61,14 @@ func unpacked(embedded *site.Site) ([]byte, error) {
 		_ = os.WriteFile(file, wasm, 0o600) // an incomplete copy fails the check above
 	}
 	return wasm, err
+}
+
+// isIntact compares a copy of the built-in lab with the CRC-32 and size that end its gzip file. SHA-256 is much slower,
+// and would be no safer: whoever can write to the cache can also replace the machine code.
+func isIntact(wasm []byte, embedded *site.Site) bool {
+	packed, err := embedded.Packed(embedded.List.Lab.Path, "gzip")
+	checksum := binary.LittleEndian.AppendUint32(nil, crc32.ChecksumIEEE(wasm))
+	return err == nil && bytes.HasSuffix(packed, binary.LittleEndian.AppendUint32(checksum, uint32(len(wasm))))
 }
 
 // today is this lab, without compiling it.
