@@ -37,6 +37,8 @@ func Explain(text []byte, err error) (line int, message string) {
 	switch {
 	case strings.Contains(message, "mapping values"):
 		message += "; check the indentation, and put quotes around a value that contains a colon"
+	case strings.Contains(message, "expected key"), strings.Contains(message, "expected '-'"):
+		message += "; check the indentation"
 	case strings.Contains(message, "expected ','"):
 		message += "; check the brackets, and put quotes around a value that contains a colon"
 	case strings.Contains(message, "expected alphabetic or numeric"), strings.Contains(message, "unknown anchor"):

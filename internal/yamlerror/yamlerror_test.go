@@ -25,7 +25,8 @@ func TestExplain(t *testing.T) {
 		{"summary: One\n  and two: three\n", 2, "a value that contains a colon"},
 		{"a: 1\nb: {title: A: b}\n", 2, "a value that contains a colon"},
 		{"a: 1\nallow: {delete: [*]} # all\n", 2, "starts with * or &"},
-		{"a: 1\nb:\n  c: 1\n  d: 2\n e: 3\n", 5, "did not find expected key"},
+		{"a: 1\nb:\n  c: 1\n  d: 2\n e: 3\n", 5, "did not find expected key; check the indentation"},
+		{"steps:\n  - id: a\n   hold: 5s\n", 3, "check the indentation"},
 		{"a: 1\nb: \"open\nc: 1\n", 2, "unexpected end of stream"},
 		{"a: b: c\n" + strings.Repeat("\n", 5000), 1, "a value that contains a colon"},
 	} {
