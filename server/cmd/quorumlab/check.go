@@ -51,7 +51,7 @@ type trial struct {
 	known   bool   // the lab has decided it: not a process that died, or ^C
 	refuted string // the player's problem, if lab.wasm had none
 
-	setup []string // its errors and warnings, as "LEVEL: FILE:LINE: …"
+	messages []string // errors and warnings, as "LEVEL: FILE:LINE: …"
 }
 
 type checking struct {
@@ -279,6 +279,14 @@ func checkNames(flag string, names []string, list []attempt) error {
 // fullName also names the exercise, because the directory of an incident's cause includes its pairs with other causes.
 func (a *attempt) fullName() string { return a.exercise.ID + ":" + a.name }
 
+// typedScript locates the attempt's commands. An incident's scripts are composed, so only their directory is known.
+func (a *attempt) typedScript() *authoring.TypedScript {
+	if a.exercise.Kind == exercises.Incident {
+		return &authoring.TypedScript{File: a.exercise.Dir}
+	}
+	return &authoring.TypedScript{File: path.Join(a.exercise.Dir, a.name+".sh"), Text: a.script}
+}
+
 func (a *attempt) isNamed(name string) bool { return name == a.name || name == a.fullName() }
 
 // try runs every attempt with every seed, several at a time, but for those
@@ -351,7 +359,7 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 	warned := map[string]bool{}
 	for t := range done {
 		n++
-		for _, message := range t.setup {
+		for _, message := range t.messages {
 			if where := strings.SplitN(message, ": ", 3)[1]; !warned[where] {
 				warned[where] = true
 				fmt.Fprintln(c.progress, message)
@@ -393,17 +401,24 @@ const mayFailHint = " (add `|| true` if it may fail)"
 // play notes what was not as expected, and whether the lab decided that.
 func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
 	trace := authoring.Trace{Exercise: a.exercise}
+	script := a.typedScript()
+	var failed []string
 	outcome, err := executor.Play(ctx, &play.Attempt{
 		Exercise: judgeable(a.exercise), Seed: t.seed, Script: a.script, Grace: play.Grace(&a.exercise.Spec),
 		OnScript: trace.See, Checkpoints: startups(),
+		OnCommand: func(c play.Command) {
+			if text := script.Failure(c); text != "" {
+				failed = append(failed, "warning: "+text)
+			}
+		},
 	})
 	var lost *play.Lost
-	t.known, t.setup = ctx.Err() == nil && !errors.As(err, &lost), nil
+	t.known, t.messages = ctx.Err() == nil && !errors.As(err, &lost), nil
 	for _, text := range trace.Errors() {
-		t.setup = append(t.setup, "error: "+text)
+		t.messages = append(t.messages, "error: "+text)
 	}
 	for _, text := range trace.Warnings() {
-		t.setup = append(t.setup, "warning: "+text+mayFailHint)
+		t.messages = append(t.messages, "warning: "+text+mayFailHint)
 	}
 	switch {
 	case len(trace.Errors()) > 0:
@@ -416,6 +431,9 @@ func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
 		if checks := trace.Checks(outcome.Verdict); t.problem != "" && len(checks) > 0 {
 			t.problem += " (" + strings.Join(checks, "; ") + ")"
 		}
+	}
+	if t.problem != "" && a.kind == good { // a working solution may run commands that fail
+		t.messages = append(t.messages, failed...)
 	}
 }
 
@@ -448,6 +466,8 @@ func judgeAttempt(a *attempt, outcome *play.Outcome) string {
 		return ""
 	case a.kind == untouched:
 		return untouchedProblem(v)
+	case a.exercise.Spec.StepIndex(a.stopsAt) < 0: // of a draft
+		return fmt.Sprintf("its first line names %s, which is not a step", a.stopsAt)
 	case i < 0:
 		return fmt.Sprintf("passes every step; it should stop at %s", a.stopsAt)
 	case v.Steps[i].ID != a.stopsAt:

@@ -52,6 +52,38 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 	}
 }
 
+func TestCheckExplainsAMistypedAttempt_slow(t *testing.T) {
+	dir, _ := newExercise(t)
+	solution, _ := os.ReadFile(filepath.Join(dir, "solution.sh"))
+	_ = os.Mkdir(filepath.Join(dir, "alternatives"), 0o700)
+	for _, test := range []struct{ attempt, script, want string }{
+		{"solution", "false\n" + string(solution), ""},
+		{"solution", "# Repair\n\nlab strat m1\n", "solution.sh:3: `lab strat m1` fails: lab: "},
+		{"alternatives/a", "[ ! -e a ]\ncat > a <<E\n[ ! -e a ]\nE\n[ ! -e a ]\n", "a.sh:5: `[ ! -e a ]` fails: exit status 1"},
+		{"wrong/a", "# stops at: ectd\ntrue\n", "its first line names ectd, which is not a step"},
+	} {
+		if err := os.WriteFile(filepath.Join(dir, test.attempt+".sh"), []byte(test.script), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		args := withLab(t, "exercise", "check", "--draft", "--seeds", "1", "--attempt", test.attempt, dir)
+		_, errs, err := quorumlab(t, "", args...)
+		if passes := test.want == ""; (err == nil) != passes || (errs == "") != passes || !strings.Contains(errs, test.want) {
+			t.Errorf("want %q, got %v:\n%s", test.want, err, errs)
+		}
+	}
+}
+
+func TestAFailedRepairNamesItsIncident(t *testing.T) {
+	dir, _ := newExercise(t, "--incident")
+	all, err := exercisesToCheck([]string{dir})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if script := attempts(all[0])[0].withSeed(1).typedScript(); script.File != dir || script.Text != "" {
+		t.Errorf("got %+v, want only the directory %s", script, dir)
+	}
+}
+
 func TestADraftWithFilesCanBePlayed(t *testing.T) {
 	dir, edit := newExercise(t, "--topology", "bare")
 	edit("steps:", "files: [{from: hi, to: \"/opt/it's/\", machines: server-2}, {from: hi, to: ~/key, mode: 600}]\nsteps:")

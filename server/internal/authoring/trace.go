@@ -88,15 +88,21 @@ func (t *Trace) Checks(v *judge.Verdict) (all []string) {
 	return all
 }
 
-func describe(e *event.Event) string {
-	lines := strings.Split(strings.TrimSpace(e.Text), "\n")
-	output := lines[len(lines)-1]
-	if at := slices.IndexFunc(lines, usageError.MatchString); at >= 0 { // the reason comes before the usage text
-		if strings.HasPrefix(strings.ToLower(lines[at]), "usage:") {
-			at = 0
-		}
-		output = lines[at]
+// reasonIn returns the line of a command's output that says why it failed.
+func reasonIn(output string) string {
+	lines := strings.Split(strings.TrimSpace(output), "\n")
+	at := slices.IndexFunc(lines, usageError.MatchString)
+	if at < 0 {
+		return lines[len(lines)-1]
 	}
+	if strings.HasPrefix(strings.ToLower(lines[at]), "usage:") { // the reason comes before the usage text
+		return lines[0]
+	}
+	return lines[at]
+}
+
+func describe(e *event.Event) string {
+	output := reasonIn(e.Text)
 	switch {
 	case e.State == "stopped":
 		return readable.Text(fmt.Sprintf("failed at `%s`", e.Value))

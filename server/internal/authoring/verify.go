@@ -200,7 +200,12 @@ func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, see
 	var failed []string
 	if solve {
 		attempt.Script = e.Solution
-		attempt.OnCommand = func(c play.Command) { failed = append(failed, d.newFailure(e, c)...) }
+		script := TypedScript{File: path.Join(e.Dir, "solution.sh"), Text: e.Solution}
+		attempt.OnCommand = func(c play.Command) {
+			if text := script.Failure(c); text != "" && !d.failedInRun(c) {
+				failed = append(failed, text)
+			}
+		}
 	}
 	outcome, err := play.Here{Module: v.Module}.Play(ctx, attempt)
 	t.problems, t.warnings = t.trace.Errors(), append(t.trace.Warnings(), failed...)
@@ -218,14 +223,9 @@ func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, see
 	return nil
 }
 
-// newFailure describes a command of the solution that failed, unless it also failed in the run.
-func (d *Draft) newFailure(e *exercises.Exercise, c play.Command) []string {
-	expected := func(a action) bool { return (a.code != 0 || a.stopped) && strings.Contains(c.Cmd, a.text) }
-	if c.Exit == 0 || slices.ContainsFunc(d.solution, expected) {
-		return nil
-	}
-	before, _, _ := strings.Cut("\n"+e.Solution, "\n"+c.Cmd+"\n")
-	output := strings.Split(strings.TrimSpace(c.Stderr), "\n")
-	return []string{fmt.Sprintf("%s:%d: %s fails: %s", path.Join(e.Dir, "solution.sh"), strings.Count(before, "\n")+1,
-		&command{text: c.Cmd}, readable.Text(output[len(output)-1]))}
+// failedInRun reports whether a command of the solution also failed in the recorded run.
+func (d *Draft) failedInRun(c play.Command) bool {
+	return slices.ContainsFunc(d.solution, func(a action) bool {
+		return (a.code != 0 || a.stopped) && strings.Contains(c.Cmd, a.text)
+	})
 }
