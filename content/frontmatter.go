@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"go.abhg.dev/goldmark/frontmatter"
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 
 	"quorumlab/internal/yamlerror"
 )

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"sync"
 
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 )
 
 //go:embed versions.yaml

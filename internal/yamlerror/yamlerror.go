@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 )
 
 // maxWork bounds a text's lines times its bytes, because brokenLine takes quadratic time and files can be uploaded.

@@ -6,7 +6,7 @@ import (
 	"path"
 	"sync"
 
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 
 	"quorumlab/content"
 	"quorumlab/server/class"

@@ -10,7 +10,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"gopkg.in/yaml.v3"
+	"go.yaml.in/yaml/v3"
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
