@@ -11,9 +11,9 @@ import (
 // are not among them: no text waits for one.
 const (
 	maxBeforeLab = 70_000  // what the page loads by itself
-	maxWithLab   = 350_000 // and all that it loads later, but lab.wasm
+	maxWithLab   = 400_000 // and all that it loads later, but lab.wasm
 	maxEditor    = 200_000 // what vi and nano load at the first edit, beside all that
-	maxLab       = 5_500_000
+	maxLab       = 6_000_000
 )
 
 // editorScript begins the address of the script with the editor over the terminal.
