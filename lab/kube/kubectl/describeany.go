@@ -165,9 +165,6 @@ func (p *page) quota(level int, q object.Object) {
 	dashes := "----"[min(level, 1):] // kubectl does so
 	p.put(level, "--------\t%s\t%s", dashes, dashes)
 	hard := q.Map("status", "hard")
-	if hard == nil {
-		hard = q.Map("spec", "hard")
-	}
 	for _, name := range slices.Sorted(maps.Keys(hard)) {
 		used := q.At("status", "used", name)
 		if used == nil {

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -136,12 +137,19 @@ type nopCloser struct{ rest.Asker }
 
 func (nopCloser) Close() {}
 
+// startup is how long kubectl takes to start. Without it, a command would race with the controllers that the previous
+// command has woken. The real one takes about 100 ms, and they need less than 20.
+const startup = 20 * time.Millisecond
+
 func command(from *network.Host, open func(*kubeconfig.Context) conn) shell.Command {
 	return func(p *shell.Process) (code int) {
 		defer crash.Hold(func(why string) {
 			fmt.Fprintf(p.Stderr, "panic: %s\n\ngoroutine 1 [running]:\n", why)
 			code = 2
 		})
+		if from != nil {
+			_ = p.Sleep(startup) // after Ctrl-C, the command ends with its usual message
+		}
 		f := &factory{Process: p, from: from, open: open}
 		defer f.close()
 		root := f.root()
