@@ -62,3 +62,17 @@ func (a *apiServer) tellHealth(ctx context.Context, etcd *heard) {
 		machine.Sleep(ctx, healthEvery)
 	}
 }
+
+// markedDownAfter is how long HAProxy 2.6 keeps forwarding to an API server whose etcd does not respond: three checks
+// must fail, they are two seconds apart, and each takes two seconds.
+const markedDownAfter = 10 * time.Second
+
+// failsOnlyRecently reports whether a server that fails its health check would not be marked as down yet.
+func (a *apiServer) failsOnlyRecently(path string, now time.Time) bool {
+	for _, etcd := range a.stores {
+		if now.Sub(time.Unix(0, etcd.last.Load())) >= markedDownAfter {
+			return false
+		}
+	}
+	return path != "/readyz" || a.server.Informed() == nil
+}

@@ -38,6 +38,7 @@ type apiServer struct {
 	log     func(string)
 	server  *apiserver.Server
 	etcd    client.Client
+	stores  []*heard           // every etcd cluster that it uses
 	sealing *encryption.Config // as read at startup
 	tls     *tls.Config        // of its port
 	clients *x509.CertPool     // who may show a certificate
@@ -113,12 +114,16 @@ func (a *apiServer) run(ctx context.Context) error {
 	a.etcd = dialed
 	etcd := &heard{Client: dialed}
 	defer etcd.Close()
+	a.stores = []*heard{etcd}
 	for i := range a.options.Overrides {
 		override := &a.options.Overrides[i]
-		if override.Client, err = a.connect(ctx, override.Servers); err != nil {
+		other := &heard{}
+		if other.Client, err = a.connect(ctx, override.Servers); err != nil {
 			return err
 		}
-		defer override.Client.Close()
+		defer other.Close()
+		override.Client = other
+		a.stores = append(a.stores, other)
 	}
 	first := !a.node.rt.Ready() && a.node.Role == recording.ControlPlane
 	a.server = apiserver.New(etcd, apiserver.Config{

@@ -114,9 +114,12 @@ func (n *Node) serveProxies(ctx context.Context, proxies []*proxy, reloads <-cha
 }
 
 // dialBackend connects to the next healthy server, or returns nil. Health is checked for each connection instead of
-// periodically, so that an idle cluster costs nothing.
+// periodically, so that an idle cluster costs nothing. One failed check must not refuse a client, so if no server passes,
+// it takes one that periodic checks would not have marked as down yet.
 func (n *Node) dialBackend(b *proxy, frontendPort int) net.Conn {
 	first := int(b.turn.Add(1) - 1)
+	arrived := time.Now()
+	var notDownYet []backendServer
 	for i := range 2 * len(b.servers) { // backup servers in the second round
 		s := b.servers[(first+i)%len(b.servers)]
 		target, port := n.rt.Node(n.Fleet.Net.NameAt(s.ip)), cmp.Or(s.port, frontendPort)
@@ -128,9 +131,17 @@ func (n *Node) dialBackend(b *proxy, frontendPort int) net.Conn {
 			continue
 		}
 		if a := target.api.Load(); a != nil && a.options.Port == port && s.checked && b.httpCheck != "" && !a.healthy(b.httpCheck) {
+			if a.failsOnlyRecently(b.httpCheck, arrived) {
+				notDownYet = append(notDownYet, s)
+			}
 			continue
 		}
 		if conn, err := n.Host.Dial(s.ip, port, 5*time.Second); err == nil {
+			return conn
+		}
+	}
+	for _, s := range notDownYet {
+		if conn, err := n.Host.Dial(s.ip, cmp.Or(s.port, frontendPort), 5*time.Second); err == nil {
 			return conn
 		}
 	}
