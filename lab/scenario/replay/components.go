@@ -72,6 +72,13 @@ func (p *Player) prepare() error {
 	if err := p.seed(); err != nil {
 		return err
 	}
+	// A kubelet adopts running Pods only at its first contact. One that had already reached the previous API server
+	// would start the recorded Pods again, with other addresses and more Events.
+	for _, worker := range c.Nodes[1:] {
+		if _, err := p.Must("ssh " + worker + " systemctl restart kubelet"); err != nil {
+			return err
+		}
+	}
 	if err := p.alignClock(nodeLeasePeriod, betweenSyncs); err != nil {
 		return err
 	}
