@@ -27,9 +27,8 @@ import (
 )
 
 // TestPlayer is no test: it plays one attempt in machine code, as static/src/node/player.ts
-// does in V8, which is quicker by far. Chance is another each time, so it is for searching
-// (`make native`, and --player of `quorumlab exercise probe`), and what it finds is played
-// again by the lab itself.
+// does in V8, which is quicker by far. It is not deterministic; see package triage.
+// `make native` builds it for the --player flag of `quorumlab exercise check` and `probe`.
 func TestPlayer(t *testing.T) {
 	if flag.NArg() != 1 {
 		t.Skip("it is a player: native.test -test.run TestPlayer LAB.WASM")
@@ -40,7 +39,7 @@ func TestPlayer(t *testing.T) {
 	}
 	sum := sha256.Sum256(wasm)
 	wasm = nil
-	fmt.Printf("{\"lab\":%q}\n", hex.EncodeToString(sum[:]))
+	fmt.Printf("{\"lab\":%q,\"native\":true}\n", hex.EncodeToString(sum[:]))
 	// As many play as there are processors, and what a world leaves behind is not worth a search.
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(300)

@@ -150,17 +150,23 @@ func TestNodeEndsAsWazeroDoes_slow(t *testing.T) {
 // answered is a player of one line of shell: it has read a job and says this.
 func answered(how string) string { return `echo '{"lab":"L"}'; while read job; do ` + how + `; done` }
 
-func TestPlayerThatDiesIsStartedAgain(t *testing.T) {
+func TestAPlayerThatCrashesFailsTheAttempt(t *testing.T) {
 	const (
 		dies = `echo "out of memory" >&2; exit 3`
 		ends = `echo '{"ticks":5,"events":7,"sha256":"e","kept":["{\"t\":1,\"type\":\"exercise\"}"]}'`
 	)
-	for _, test := range []struct{ name, how, want string }{
-		{"it lives", ends, ""},
-		{"it dies once", `if mkdir died 2>/dev/null; then ` + dies + `; fi; ` + ends, ""},
-		{"it dies again and again", dies, "the player process exited twice during this attempt: out of memory"},
-		{"it dies without a word", "exit 3", "the player process exited twice during this attempt: exit status 3"},
-		{"it says something else", "echo well", `the player process exited twice during this attempt: expected a line of JSON, not "well\n"`},
+	const exited = "the player process exited during this attempt: "
+	for _, test := range []struct {
+		name, how string
+		want      [3]string // the start of each attempt's error
+	}{
+		{"it lives", ends, [3]string{}},
+		{"it exits normally after each answer", ends + "; exit 0", [3]string{}},
+		{"it dies once", `if mkdir died 2>/dev/null; then ` + dies + `; fi; ` + ends, [3]string{exited + "out of memory"}},
+		{"it dies during its second attempt", ends + "; read job; " + dies, [3]string{1: exited + "out of memory"}},
+		{"it dies without a word", "exit 3", [3]string{exited + "exit status 3", exited, exited}},
+		{"it exits normally without any answer", "exit 0", [3]string{exited + "the player exited", exited, exited}},
+		{"it says something else", "echo well", [3]string{exited + `expected a line of JSON, not "well`, exited, exited}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
@@ -169,13 +175,15 @@ func TestPlayerThatDiesIsStartedAgain(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer p.Close()
-			got, err := p.Play(t.Context(), &Attempt{Exercise: judge.Exercise{JSON: []byte("{}"), Spec: &grader.Spec{}}})
-			var lost *Lost
-			switch {
-			case test.want == "" && (err != nil || got.Verdict.Ticks != 5 || got.Verdict.Events != 7 || got.Verdict.Lab != "L"):
-				t.Errorf("%+v, %v", got, err)
-			case test.want != "" && (!errors.As(err, &lost) || !strings.HasPrefix(err.Error(), test.want)):
-				t.Errorf("got %v, want %s", err, test.want)
+			for i, want := range test.want {
+				got, err := p.Play(t.Context(), &Attempt{Exercise: judge.Exercise{JSON: []byte("{}"), Spec: &grader.Spec{}}})
+				var lost *Lost
+				switch {
+				case want == "" && (err != nil || got.Verdict.Ticks != 5 || got.Verdict.Events != 7 || got.Verdict.Lab != "L"):
+					t.Errorf("attempt %d: %+v, %v", i, got, err)
+				case want != "" && (!errors.As(err, &lost) || !strings.HasPrefix(err.Error(), want)):
+					t.Errorf("attempt %d: got %v, want %s", i, err, want)
+				}
 			}
 		})
 	}

@@ -19,19 +19,20 @@ import (
 
 // Processes is an Executor of other processes, such as Node with
 // static/src/node/player.ts. Each answers one attempt at a time: a line of
-// JSON in, a line of JSON out. One that dies is started again, and gets the
-// attempt a second time.
+// JSON in, a line of JSON out. A process that has answered may exit with status 0,
+// for example to free its memory, and a new one takes over. Any other exit fails the attempt.
 type Processes struct {
 	command []string
 	lab     string        // hex SHA-256 of the lab.wasm that they play
 	turns   chan *process // nil: to be started
+	native  bool
 }
 
-// Lost says that the processes ended at this attempt, both times.
+// Lost says that the process crashed during an attempt, or could not start.
 type Lost struct{ Why error }
 
 func (e *Lost) Error() string {
-	return fmt.Sprintf("the player process exited twice during this attempt: %v", e.Why)
+	return fmt.Sprintf("the player process exited during this attempt: %v", e.Why)
 }
 
 // StartProcesses makes an executor of n processes of a command, which has to
@@ -44,12 +45,16 @@ func StartProcesses(ctx context.Context, command []string, lab string, n int) (*
 	if err != nil {
 		return nil, err
 	}
+	p.native = first.native
 	p.turns <- first
 	for range n - 1 {
 		p.turns <- nil
 	}
 	return p, nil
 }
+
+// Native reports whether the processes run the simulation natively, so that the same attempt can end differently.
+func (p *Processes) Native() bool { return p.native }
 
 // Close ends the processes, once none of them plays.
 func (p *Processes) Close() {
@@ -63,25 +68,29 @@ func (p *Processes) Close() {
 // Play implements Executor.
 func (p *Processes) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
 	running := <-p.turns
-	defer func() { p.turns <- running }()
-	var lost error
-	for range 2 {
-		if running == nil {
-			if running, lost = p.start(ctx); lost != nil {
-				continue
-			}
-		}
-		var got answer
-		if lost = running.ask(jobOf(a), &got); lost == nil {
-			return got.outcome(a, p.lab)
-		}
-		running = nil
+	var got answer
+	err := errRetired
+	if running != nil {
+		err = running.ask(jobOf(a), &got)
 	}
+	if errors.Is(err, errRetired) {
+		if running, err = p.start(ctx); err == nil {
+			err = running.ask(jobOf(a), &got)
+		}
+	}
+	if err == nil {
+		p.turns <- running
+		return got.outcome(a, p.lab)
+	}
+	p.turns <- nil
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	return nil, &Lost{lost}
+	return nil, &Lost{err}
 }
+
+// errRetired means that a process exited normally after an earlier attempt, so it has not begun this one.
+var errRetired = errors.New("the player has finished its attempts")
 
 // job is what a process is asked: Job in static/src/node/player.ts.
 type job struct {
@@ -147,6 +156,9 @@ type process struct {
 	in    io.WriteCloser
 	out   *bufio.Reader
 	words lastWords
+
+	native   bool // as it says of itself
+	answered bool // at least one job
 }
 
 // start runs the command and lets it say which lab it plays.
@@ -164,13 +176,17 @@ func (p *Processes) start(ctx context.Context) (*process, error) {
 	if err := running.cmd.Start(); err != nil {
 		return nil, err
 	}
-	var plays struct{ Lab string }
+	var plays struct {
+		Lab    string
+		Native bool
+	}
 	if err := running.read(&plays); err != nil {
 		return nil, err
 	}
 	if plays.Lab != p.lab {
 		return nil, errors.Join(fmt.Errorf("the player runs lab %.12s…, not %.12s…", plays.Lab, p.lab), running.end())
 	}
+	running.native = plays.Native
 	return running, nil
 }
 
@@ -184,7 +200,11 @@ func (p *process) ask(question *job, got *answer) error {
 	if _, err := p.in.Write(append(text, '\n')); err != nil {
 		return p.ended(err)
 	}
-	return p.read(got)
+	if err := p.read(got); err != nil {
+		return err
+	}
+	p.answered = true
+	return nil
 }
 
 // read takes one line of JSON; after an error the process has ended.
@@ -204,6 +224,9 @@ func (p *process) read(into any) error {
 // wrote last, if it wrote anything.
 func (p *process) ended(why error) error {
 	status := p.end()
+	if status == nil && p.answered {
+		return errRetired
+	}
 	if words := strings.TrimSpace(string(p.words)); words != "" {
 		return errors.New(words)
 	}

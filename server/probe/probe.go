@@ -150,6 +150,9 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 	if problem == "" || err != nil {
 		return nil, err
 	}
+	if strings.HasPrefix(problem, crashed) { // it may not happen again, so neither the base nor shrinking can refute it
+		return &Surprise{a, problem, a.Script()}, nil
+	}
 	if a.Expect == Passes || a.whole { // a script that fails by itself is no surprise here
 		if was, err := p.problem(ctx, a, a.base); was != "" || err != nil {
 			return nil, err
@@ -161,6 +164,9 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 	units, problem, err := p.shrink(ctx, a, problem)
 	return &Surprise{a, problem, join(units)}, err
 }
+
+// crashed starts the problem of an attempt whose player exited.
+const crashed = "has no result: "
 
 // problem says what is wrong with the judgement of a script; empty if nothing is.
 func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, error) {
@@ -174,6 +180,8 @@ func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, 
 		return "", ctx.Err()
 	case errors.As(err, &stuck): // it waits for somebody, as some of these have to
 		return "", nil
+	case errors.As(err, new(*play.Lost)):
+		return crashed + err.Error(), nil
 	case err != nil:
 		return err.Error(), nil
 	}

@@ -2,6 +2,7 @@ package probe
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -151,5 +152,19 @@ func TestNonsense(t *testing.T) {
 		if got := nonsense(&test.verdict); got == "" != (test.want == "") || !strings.Contains(got, test.want) {
 			t.Errorf("%+v: %q, expected %q", test.verdict, got, test.want)
 		}
+	}
+}
+
+type crashing struct{}
+
+func (crashing) Play(context.Context, *play.Attempt) (*play.Outcome, error) {
+	return nil, &play.Lost{Why: errors.New("out of memory")}
+}
+
+func TestACrashIsReportedAlthoughTheBaseCrashesToo(t *testing.T) {
+	a := &Attempt{Exercise: &exercises.Exercise{}, Expect: Passes, units: unitsOf("etcdctl put a b\n")}
+	surprise, err := Prober{Executor: crashing{}}.Try(t.Context(), a)
+	if err != nil || surprise == nil || !strings.Contains(surprise.Problem, "out of memory") {
+		t.Errorf("got %+v, %v", surprise, err)
 	}
 }

@@ -94,7 +94,7 @@ func TestLostRunsAreNotKept(t *testing.T) {
 	lost := &play.Lost{Why: errors.New("out of memory")}
 	first, shown := checked(t, file, "a", 1, lost)
 	again, _ := checked(t, file, "a", 1, lost)
-	if first == 0 || again != first || !strings.Contains(shown, "seed 1: the player process exited twice during this attempt: out of memory") {
+	if first == 0 || again != first || !strings.Contains(shown, "seed 1: the player process exited during this attempt: out of memory") {
 		t.Errorf("%d runs, then %d\n%s", first, again, shown)
 	}
 }
