@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path"
 	"runtime"
 	"slices"
@@ -19,6 +18,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/triage"
 	"quorumlab/server/internal/authoring"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
@@ -51,12 +51,16 @@ type trial struct {
 	known   bool   // the lab has decided it: not a process that died, or ^C
 	refuted string // the player's problem, if lab.wasm had none
 
+	triaged *triage.Verdict // with --reproduce
+
 	messages []string // errors and warnings, as "LEVEL: FILE:LINE: …"
 }
 
 type checking struct {
 	executor  play.Executor
+	player    string        // the command of the executor, if it has one
 	confirm   play.Executor // repeats the executor's failures, and decides; nil: nothing is repeated
+	reproduce *reproducer   // applies the rule for native runs; nil: the executor's result is reported as it is
 	kept      *keptTrials   // nil: nothing is kept
 	only      []string      // the names of the attempts to run; empty: all
 	skip      []string      // the names of attempts not to run
@@ -84,7 +88,7 @@ func checkCommand(source *labSource) *cobra.Command {
 	c := &checking{}
 	with := executing{source: source}
 	var keep string
-	var confirm bool
+	var confirm, reproduce bool
 	cmd := &cobra.Command{
 		Use:   "check [flags] [DIR...]",
 		Short: "Test exercises by running their solutions and wrong attempts",
@@ -100,7 +104,12 @@ there is a warning. Both name the file and the line.
 
 With --player, the lab runs in separate processes, for example in Node.js, which
 takes about half the time. With --keep, results are saved so that an interrupted
-check can resume. A run is repeated only if its lab, exercise or script changed.`,
+check can resume. A run is repeated only if its lab, exercise or script changed.
+
+A native player, which is built from the source, is faster but not deterministic.
+Use it with --reproduce: its failures count, and check searches up to 50 seeds for
+one that fails without the player, so that you can repeat the failure. --confirm
+lets one more run decide instead, so it misses an attempt that fails only sometimes.`,
 		Example: `  quorumlab exercise check --seeds 50
   quorumlab exercise check exercises/kill-the-leader
   quorumlab exercise check --seeds 1 --attempt solution exercises/kill-the-leader
@@ -112,8 +121,8 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 			if c.first < 1 {
 				return errFirstSeed
 			}
-			if confirm && with.player == "" {
-				return errors.New("--confirm requires --player")
+			if err := checkPlayerFlags(with.player, keep, confirm, reproduce); err != nil {
+				return err
 			}
 			all, err := exercisesToCheck(args)
 			if err != nil {
@@ -131,11 +140,16 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 				if c.kept, err = openKept(keep, with.lab); err != nil {
 					return fmt.Errorf("--keep: %w", err)
 				}
+				c.kept.native = with.native
 				defer c.kept.close()
 			}
 			if confirm {
 				c.confirm = compiledOnDemand(cmd.Context(), source)
 			}
+			if reproduce {
+				c.reproduce = &reproducer{compiledOnDemand(cmd.Context(), source), triage.Listed()}
+			}
+			c.player = with.player
 			c.executor, c.out, c.progress = with.executor, cmd.OutOrStdout(), cmd.ErrOrStderr()
 			return c.run(cmd.Context(), all, with.jobs)
 		},
@@ -147,6 +161,8 @@ check can resume. A run is repeated only if its lab, exercise or script changed.
 		"run the lab with `COMMAND`, which receives the path of lab.wasm as its last argument")
 	cmd.Flags().BoolVar(&confirm, "confirm", false,
 		"if a run fails with --player, repeat it without the player and use that result")
+	cmd.Flags().BoolVar(&reproduce, "reproduce", false,
+		"if a run fails with --player, report that, and search for a seed that fails without the player")
 	cmd.Flags().StringArrayVar(&c.only, "attempt", nil,
 		"run only the attempts with this `NAME`, such as solution, wrong/too-early or EXERCISE:solution (repeatable)")
 	cmd.Flags().StringArrayVar(&c.skip, "skip", nil, "do not run the attempts with this `NAME` (repeatable)")
@@ -220,6 +236,7 @@ func (a *attempt) withSeed(seed uint64) *attempt {
 }
 
 func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int) error {
+	c.progress = &sharedWriter{to: c.progress}
 	var list []attempt
 	for _, e := range all {
 		if isProgram(e) {
@@ -314,7 +331,7 @@ func (c *checking) try(ctx context.Context, list []attempt, jobs int) ([]trial, 
 		workers.Go(func() {
 			for together := range next {
 				for _, t := range together {
-					c.tryOne(ctx, list[t.attempt].withSeed(t.seed), t)
+					c.tryOne(ctx, &list[t.attempt], t)
 					done <- t
 				}
 			}
@@ -376,6 +393,9 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 		if t.known && t.problem != "" {
 			fmt.Fprintf(c.progress, "%s %s, seed %d: %s\n", list[t.attempt].exercise.ID, a.name, t.seed, t.problem)
 		}
+		if t.problem == "" && t.detail() != "" {
+			fmt.Fprintln(c.progress, "NOTE", t.detail())
+		}
 		if n < total && time.Since(told) > progressEvery {
 			told = time.Now()
 			fmt.Fprintf(c.progress, "%d of %d runs, %.0f s\n", n, total, time.Since(start).Seconds())
@@ -384,9 +404,13 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 	return err
 }
 
-// tryOne runs one attempt and notes what was not as expected.
-func (c *checking) tryOne(ctx context.Context, a *attempt, t *trial) {
+// tryOne runs one attempt, in the variant of the trial's seed, and notes what was not as expected.
+func (c *checking) tryOne(ctx context.Context, listed *attempt, t *trial) {
+	a := listed.withSeed(t.seed)
 	t.play(ctx, c.executor, a)
+	if c.reproduce != nil && ctx.Err() == nil {
+		c.judgeNativeRun(ctx, listed, t)
+	}
 	if suspected := t.problem; suspected != "" && c.confirm != nil && ctx.Err() == nil {
 		t.play(ctx, c.confirm, a)
 		if t.problem == "" {
@@ -526,14 +550,12 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 		fmt.Fprintf(c.out, "  %-34s %-28s %d of %s\n", a.name, what, c.seeds-len(problems[i]), count(c.seeds, "seed"))
 		for _, t := range problems[i][:min(len(problems[i]), 3)] {
 			fmt.Fprintf(c.out, "    seed %d: %s\n", t.seed, t.problem)
+			if t.detail() != "" {
+				fmt.Fprintf(c.out, "      %s\n", t.detail())
+			}
 		}
 		if len(problems[i]) > 0 {
-			command := shellWord(os.Args[0]) + " exercise check"
-			if c.draft {
-				command += " --draft"
-			}
-			fmt.Fprintf(c.progress, "    repeat: %s --seeds 1 --first %d --attempt %s %s\n",
-				command, problems[i][0].seed, shellWord(a.fullName()), shellWord(sourceDir(a.exercise)))
+			fmt.Fprintf(c.progress, "    repeat: %s\n", c.repeatFailure(&a, problems[i]))
 		}
 	}
 	return failed

@@ -112,3 +112,16 @@ func TestFullMarksFailsASolutionWithADeduction(t *testing.T) {
 		}
 	}
 }
+
+func TestReproduceValidatesItsFlags(t *testing.T) {
+	for flags, want := range map[string]string{
+		"--reproduce":                      "--reproduce requires --player",
+		"--reproduce --player p --confirm": "--confirm cannot be combined",
+		"--reproduce --player p --keep f":  "--keep cannot be combined",
+	} {
+		_, _, err := quorumlab(t, "", append([]string{"exercise", "check"}, strings.Fields(flags)...)...)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", flags, err, want)
+		}
+	}
+}

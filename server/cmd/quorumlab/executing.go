@@ -22,6 +22,7 @@ type executing struct {
 
 	executor play.Executor
 	lab      string // hex SHA-256 of lab.wasm
+	native   bool   // the player is not deterministic
 	stop     func()
 }
 
@@ -68,6 +69,7 @@ func (e *executing) startPlayer(ctx context.Context, wasm []byte) error {
 		return err
 	}
 	e.executor = processes
+	e.native = processes.Native()
 	e.stop = func() {
 		processes.Close()
 		os.Remove(file.Name())

@@ -18,6 +18,9 @@ type keptTrials struct {
 	file *os.File
 	lab  string // hex SHA-256 of the lab.wasm at hand
 	done map[trialKey]string
+	// native marks the results of a native player. Another run can end differently, so they only resume a check with
+	// such a player.
+	native bool
 }
 
 // trialKey is all that a trial's result follows from.
@@ -29,6 +32,7 @@ type trialKey struct {
 	ScriptSHA256   string `json:"scriptSha256"`
 	Seed           uint64 `json:"seed"`
 	FullMarks      bool   `json:"fullMarks,omitempty"`
+	Native         bool   `json:"native,omitempty"`
 }
 
 // keptTrial is a line of the file.
@@ -82,7 +86,7 @@ func (k *keptTrials) key(a *attempt, seed uint64) trialKey {
 	script := sha256.Sum256([]byte(a.script))
 	return trialKey{
 		Lab: k.lab, Exercise: a.exercise.ID, ExerciseSHA256: a.exercise.SHA256, Attempt: a.name,
-		ScriptSHA256: hex.EncodeToString(script[:]), Seed: seed, FullMarks: a.fullMarks,
+		ScriptSHA256: hex.EncodeToString(script[:]), Seed: seed, FullMarks: a.fullMarks, Native: k.native,
 	}
 }
 
@@ -91,8 +95,13 @@ func (k *keptTrials) has(a *attempt, t *trial) bool {
 	if k == nil {
 		return false
 	}
-	var found bool
-	t.problem, found = k.done[k.key(a, t.seed)]
+	key := k.key(a, t.seed)
+	problem, found := k.done[key]
+	if !found {
+		key.Native = false // a result of lab.wasm holds for every player
+		problem, found = k.done[key]
+	}
+	t.problem = problem
 	return found
 }
 

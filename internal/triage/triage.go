@@ -1,0 +1,105 @@
+// Package triage has the one rule for simulation tests that run natively.
+//
+// A native run is not deterministic, so another run that passes refutes nothing: the failure stands. lab.wasm is
+// deterministic, and is used to find a seed with which anyone can repeat the failure. The only exceptions are the
+// cases in exceptions.txt, for which several runs in lab.wasm decide.
+package triage
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+)
+
+const (
+	// ExceptionSeeds is the number of seeds with which a listed case must pass in lab.wasm.
+	ExceptionSeeds = 5
+
+	// The search for a seed ends at the first of these limits. They affect the advice, never the result.
+	searchSeeds = 50
+	searchTime  = 2 * time.Minute
+)
+
+// Case is a test that can also run in lab.wasm.
+type Case struct {
+	// Name identifies it in exceptions.txt.
+	Name string
+	// InWasm runs it in lab.wasm, and returns what was wrong, or "".
+	InWasm func(seed uint64) (problem string)
+	// Command returns a shell command that does the same.
+	Command func(seed uint64) string
+}
+
+// Run is the result of a native run.
+type Run struct {
+	Seed    uint64
+	Problem string // empty if it passed
+	Crashed bool   // the process exited, which no exception excuses
+}
+
+// Verdict is the result of a case.
+type Verdict struct {
+	// Problem is empty if the case passes.
+	Problem string
+	// Detail says what happened in lab.wasm. It is empty if there is nothing to report.
+	Detail string
+	// Command repeats the failure in lab.wasm. It is empty if no seed does.
+	Command string
+}
+
+// Judge decides a case, given its native run. If ctx ends first, the case does not pass.
+func (e Exceptions) Judge(ctx context.Context, c Case, native Run) Verdict {
+	cause, listed := e[c.Name]
+	switch {
+	case listed && !native.Crashed:
+		return judgeException(ctx, c, native, cause)
+	case native.Problem == "":
+		return Verdict{}
+	}
+	verdict := search(ctx, c, native)
+	verdict.Problem = native.Problem
+	return verdict
+}
+
+// judgeException runs lab.wasm even if the native run passed, so that the result depends only on the commit.
+func judgeException(ctx context.Context, c Case, native Run, cause string) Verdict {
+	for seed := native.Seed; seed < native.Seed+ExceptionSeeds; seed++ {
+		problem := c.InWasm(seed)
+		if err := ctx.Err(); err != nil {
+			return Verdict{Problem: err.Error()}
+		}
+		if problem != "" {
+			detail := fmt.Sprintf("this listed exception fails in lab.wasm with seed %d", seed)
+			return Verdict{Problem: problem, Detail: detail, Command: c.Command(seed)}
+		}
+	}
+	if native.Problem == "" {
+		return Verdict{}
+	}
+	const format = "%s failed natively, as listed (%s), and passed in lab.wasm with %d seeds"
+	return Verdict{Detail: fmt.Sprintf(format, c.Name, cause, ExceptionSeeds)}
+}
+
+// search tries seeds in lab.wasm until one fails. It starts with the native run's, which selects the same variant.
+func search(ctx context.Context, c Case, native Run) Verdict {
+	deadline := time.Now().Add(searchTime)
+	seed := native.Seed
+	for ; seed < native.Seed+searchSeeds && time.Now().Before(deadline); seed++ {
+		problem := c.InWasm(seed)
+		if ctx.Err() != nil {
+			return Verdict{Detail: "the search for a seed was interrupted"}
+		}
+		if problem == "" {
+			continue
+		}
+		detail := fmt.Sprintf("lab.wasm also fails, with seed %d", seed)
+		if problem != native.Problem {
+			firstLine, _, _ := strings.Cut(problem, "\n")
+			detail += ": " + firstLine
+		}
+		return Verdict{Detail: detail, Command: c.Command(seed)}
+	}
+	const format = "lab.wasm passes with seeds %d to %d, so the failure is rare or depends on the order of goroutines"
+	return Verdict{Detail: fmt.Sprintf(format, native.Seed, seed-1)}
+}
