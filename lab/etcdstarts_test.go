@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"quorumlab/lab/recording"
 )
 
 // TestEtcdStartsOrRefuses requires the results that the real etcd gave for the configurations in etcd-starts.txt.
@@ -15,8 +17,7 @@ func TestEtcdStartsOrRefuses(t *testing.T) {
 		t.Fatal(err)
 	}
 	cases := regexp.MustCompile(`(?m)^([^#\t\n].*)\n(?:\t(.*)$)?`).FindAllStringSubmatch(string(table), -1)
-	script := "# --topology bare\n" +
-		"curl -sL https://github.com/etcd-io/etcd/releases/download/v3.6.16/etcd-v3.6.16-linux-amd64.tar.gz | tar xz\n" +
+	script := "curl -sL https://github.com/etcd-io/etcd/releases/download/v3.6.16/etcd-v3.6.16-linux-amd64.tar.gz | tar xz\n" +
 		"cp etcd-*/etcd /usr/local/bin\n"
 	for _, c := range cases {
 		script += "echo ==case; cd $(mktemp -d)\n"
@@ -27,7 +28,7 @@ func TestEtcdStartsOrRefuses(t *testing.T) {
 		}
 		script += command + "; echo status $?\n"
 	}
-	outputs := strings.Split(runTypedScript(t, script), "==case\n")[1:]
+	outputs := strings.Split(runScriptIn(t, recording.World{Topology: "bare"}, script), "==case\n")[1:]
 	if len(outputs) != len(cases) || len(cases) == 0 {
 		t.Fatalf("%d of %d cases ran", len(outputs), len(cases))
 	}

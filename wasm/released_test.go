@@ -3,102 +3,63 @@
 package main
 
 import (
-	"bufio"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
-	"os"
-	"path/filepath"
-	"runtime"
 	"slices"
-	"strings"
-	"sync"
 	"testing"
-	"testing/fstest"
-
-	"github.com/andybalholm/brotli"
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
 	"quorumlab/internal/rotation"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/testrelease"
 	"quorumlab/server/judge"
-	"quorumlab/server/play"
-	"quorumlab/server/released"
 )
 
 // TestExercisesOfReleases_slow holds the words of conditions to what they meant: exercises
 // that others wrote for a release pass by the same scripts in this lab, and by no other.
 func TestExercisesOfReleases_slow(t *testing.T) {
-	folders, err := filepath.Glob("../server/released/*/" + released.SourcesFile)
-	if err != nil || len(folders) == 0 {
-		t.Fatalf("no release has sources: %v", err)
-	}
-	executor, covered := native(t), currentAttempts(t)
-	inWasm := play.Here{Module: testlab.Module(t)} // decides, because native runs are not deterministic
-	for _, file := range folders {
-		all, err := exercises.Load(exercises.Folder{FS: sources(t, file), Name: filepath.Dir(file)})
+	covered := currentAttempts(t)
+	var cases []attemptCase
+	for _, sources := range slices.Backward(testrelease.All(t)) {
+		all, err := exercises.Load(exercises.Folder{FS: sources.Files, Name: sources.Release})
 		if err != nil {
 			t.Fatal(err)
 		}
-		var attempts sync.WaitGroup
-		turns := make(chan bool, runtime.NumCPU())
 		for i, e := range all {
 			if slices.Contains(departed, e.ID) || e.Kind == exercises.Program { // internal/conformance runs programs
 				continue
 			}
-			e := e.ForSeed(1)
-			scripts := scriptsOf(e)
-			switch {
-			case strings.Contains(file, firstRelease):
-			case rotation.Round() > 0:
-				scripts = []exercises.Script{scripts[0], rotation.Pick(scripts[1:], i)}
-			default:
-				scripts = scripts[:1]
-			}
-			for _, s := range scripts {
-				key := keyOf(t, e, s)
-				if covered[key] {
-					continue
+			scripts := scriptsOf(e.ForSeed(1))
+			for n, s := range scripts {
+				inTurn := rotation.Round() > 0 && s == rotation.Pick(scripts[1:], i)
+				selected := n == 0 || inTurn || sources.Release == firstRelease
+				key := keyOf(t, e.ForSeed(1), s)
+				if selected && !covered[key] {
+					covered[key] = true
+					cases = append(cases, releasedAttempt(sources.Release, e, n))
 				}
-				covered[key] = true
-				turns <- true
-				attempts.Go(func() {
-					defer func() { <-turns }()
-					suspected := replay(t, executor, e, s)
-					if suspected == "" {
-						return
-					}
-					if problem := replay(t, inWasm, e, s); problem != "" {
-						t.Errorf("%s of %s: %s", s.Name, e.ID, problem)
-					} else {
-						t.Logf("NOTE %s of %s failed natively, but passed in lab.wasm:\n%s", s.Name, e.ID, suspected)
-					}
-				})
 			}
 		}
-		attempts.Wait()
 	}
+	checkAttempts(t, 1, cases)
 }
 
-// These exercises gained a reboot step after their release. The lab performs it at the end of the released solution.
-func TestReleasedSolutionsWithoutAReboot_slow(t *testing.T) {
-	files, _ := filepath.Glob("../server/released/*77b1644*/" + released.SourcesFile)
-	if len(files) != 1 {
-		t.Fatalf("the sources of the release are in %v", files)
-	}
-	old, current, executor := sources(t, files[0]), builtInExercises(t), native(t)
-	for _, id := range []string{
-		"install-etcd", "kubeadm-shrink", "restore-scheduled-backup", "schedule-backups", "upgrade-etcd",
-	} {
-		e, solution := exerciseNamed(current, id), exercises.Script{Text: string(old[id+"/solution.sh"].Data)}
-		if replay(t, executor, e, solution) == "" {
-			continue
-		}
-		if problem := replay(t, play.Here{Module: testlab.Module(t)}, e, solution); problem != "" {
-			t.Errorf("%s: %s", id, problem)
-		}
+// releasedAttempt expects script n of a released exercise to end as it did then.
+func releasedAttempt(release string, e *exercises.Exercise, n int) attemptCase {
+	s := scriptsOf(e)[n]
+	return attemptCase{
+		name: release + "/" + e.ID + "/" + s.Name,
+		forSeed: func(seed uint64) (*exercises.Exercise, string) {
+			variant := e.ForSeed(seed)
+			return variant, scriptsOf(variant)[n].Text
+		},
+		problem: func(v *judge.Verdict) string {
+			isCorrected := func(name string) bool { return corrected[[3]string{name, s.StopsAt, v.StopsAt()}] }
+			if v.StopsAt() == s.StopsAt || isCorrected(e.ID) || isCorrected(e.ID+"/"+s.Name) {
+				return ""
+			}
+			return fmt.Sprintf("it %s, and stopped at %q in its release", describe(v), s.StopsAt)
+		},
 	}
 }
 
@@ -129,12 +90,8 @@ func scriptsOf(e *exercises.Exercise) []exercises.Script {
 
 // currentAttempts returns the attempts that `make test-exercises` already plays, with the same player and seed.
 func currentAttempts(t *testing.T) map[attemptKey]bool {
-	all, err := exercises.Load(exercises.Folder{FS: os.DirFS("../exercises"), Name: "exercises"})
-	if err != nil {
-		t.Fatal(err)
-	}
 	attempts := map[attemptKey]bool{}
-	for _, e := range all {
+	for _, e := range builtInExercises(t) {
 		e = e.ForSeed(1)
 		for _, s := range scriptsOf(e) {
 			attempts[keyOf(t, e, s)] = true
@@ -156,58 +113,4 @@ var corrected = map[[3]string]bool{
 
 	// This script ends its watch 12 seconds after it pauses the leader. As on etcd, a watch there needs 16 to move.
 	{"watch-through-failover/several", "", "told"}: true,
-}
-
-func replay(t *testing.T, executor play.Executor, e *exercises.Exercise, s exercises.Script) string {
-	outcome, err := executor.Play(t.Context(), &play.Attempt{
-		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: 1, Script: s.Text, Grace: play.Grace(&e.Spec),
-	})
-	if err != nil {
-		return err.Error()
-	}
-	v := outcome.Verdict
-	isCorrected := func(name string) bool { return corrected[[3]string{name, s.StopsAt, v.StopsAt()}] }
-	if v.StopsAt() != s.StopsAt && !isCorrected(e.ID) && !isCorrected(e.ID+"/"+s.Name) {
-		return fmt.Sprintf("stops at %q, and did at %q: %+v", v.StopsAt(), s.StopsAt, v.Steps)
-	}
-	return ""
-}
-
-// native plays attempts in processes of this test.
-func native(t *testing.T) play.Executor {
-	lab := filepath.Join(t.TempDir(), "lab")
-	if err := os.WriteFile(lab, nil, 0o666); err != nil {
-		t.Fatal(err)
-	}
-	sum := sha256.Sum256(nil)
-	player, err := play.StartProcesses(t.Context(), []string{os.Args[0], "-test.run=^TestPlayer$", lab}, hex.EncodeToString(sum[:]), runtime.NumCPU())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(player.Close)
-	return player
-}
-
-func sources(t *testing.T, name string) fstest.MapFS {
-	file, err := os.Open(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer file.Close()
-	tree := fstest.MapFS{}
-	lines := bufio.NewScanner(brotli.NewReader(file))
-	lines.Buffer(nil, 1<<20)
-	for lines.Scan() {
-		var s released.Source
-		if err := json.Unmarshal(lines.Bytes(), &s); err != nil {
-			t.Fatal(err)
-		}
-		if strings.Contains(s.Path, "/") {
-			tree[s.Path] = &fstest.MapFile{Data: []byte(s.Text)}
-		}
-	}
-	if err := lines.Err(); err != nil {
-		t.Fatal(err)
-	}
-	return tree
 }

@@ -15,7 +15,7 @@ import (
 // Path returns the absolute path of dist/NAME, such as "lab.wasm" or "quorumlab". It ends the test if that is missing.
 func Path(t testing.TB, name string) string {
 	t.Helper()
-	path := filepath.Join(repository(t), "dist", name)
+	path := filepath.Join(Repository(t), "dist", name)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
 		Missing(t, "dist/"+name)
 	} else if err != nil {
@@ -44,8 +44,8 @@ func Missing(t testing.TB, what string) {
 	end("%s has not been built: run `make test-build`", what)
 }
 
-// repository returns the top directory. It does not look for go.mod, because some tests are in modules of their own.
-func repository(t testing.TB) string {
+// Repository returns the top directory. It does not look for go.mod, because some tests are in modules of their own.
+func Repository(t testing.TB) string {
 	dir, err := os.Getwd()
 	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, ".go-version")); err == nil {

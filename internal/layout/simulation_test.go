@@ -1,7 +1,6 @@
 package layout_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -9,48 +8,30 @@ import (
 	"testing"
 
 	"quorumlab/internal/layout"
+	"quorumlab/internal/realetcd/labrun"
 	"quorumlab/internal/rotation"
 	"quorumlab/internal/simtest/native"
-	"quorumlab/internal/testlab"
-	"quorumlab/lab/event"
-	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
 
 // player runs a trial in the simulation.
 type player func(layout.Trial) []layout.Measurement
 
-// simulate runs a check natively, and confirms its problems in lab.wasm.
-func simulate(t *testing.T, check func(player) (problems []string)) {
+// simulate runs a check with the rule for native runs.
+func simulate(t *testing.T, seed uint64, check func(run player, seed uint64) (problems []string)) {
 	t.Helper()
-	native.Confirm(t, func(t *testing.T) []string {
-		return check(playing(t, func(o *play.Options, see func([]byte)) (play.Running, error) {
-			return native.Start(t, o.World, o.Seed, see)
-		}))
-	}, func() []string { return check(playing(t, play.Within(t.Context(), testlab.Module(t)))) })
-}
-
-func playing(t *testing.T, begin play.Begin) player {
-	return func(trial layout.Trial) (measured []layout.Measurement) {
-		options, measures := play.Options{World: trial.World, Seed: trial.Seed}, judge.Types(event.Measure)
-		options.Host.OnEvent = func(line []byte) {
-			var m layout.Measurement
-			if judge.Is(line, measures) && json.Unmarshal(line, &m) == nil {
-				measured = append(measured, m)
+	native.Check(t, seed, func(start native.Starter, seed uint64) (problems []string) {
+		begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
+		run := func(trial layout.Trial) []layout.Measurement {
+			measured, err := labrun.Measure(begin, trial)
+			if err != nil {
+				problems = append(problems, err.Error())
 			}
+			return measured
 		}
-		p, err := play.StartIn("", begin, options)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer p.Close()
-		for _, line := range trial.Lines {
-			if err := p.Line(line); err != nil {
-				t.Fatal(err)
-			}
-		}
-		return measured
-	}
+		found := check(run, seed)
+		return append(problems, found...)
+	})
 }
 
 func (p player) all(trials []layout.Trial) (results [][]layout.Measurement, _ error) {
@@ -83,10 +64,13 @@ func TestSiteLossesFollowQuorumArithmetic(t *testing.T) {
 	from, to := rotation.Seeds(0, 20, 200)
 	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			simulate(t, func(run player) (problems []string) {
-				random := rand.New(rand.NewPCG(uint64(seed), 0))
-				l := randomLayout(random)
-				for _, row := range siteLosses(t, l, random, run) {
+			l := randomLayout(rand.New(rand.NewPCG(uint64(seed), 0)))
+			simulate(t, uint64(seed+1), func(run player, seed uint64) (problems []string) {
+				rows, err := siteLosses(l, rand.New(rand.NewPCG(seed, 1)), run)
+				if err != nil {
+					return []string{err.Error()}
+				}
+				for _, row := range rows {
 					if want := survivors(l, row); row.Writable != (want != nil) || !slices.Equal(row.WritableFrom, want) {
 						problems = append(problems, fmt.Sprintf("%s: %s: writable from %v, want %v; seed %d, %q",
 							l.Command(), row.Failure, row.WritableFrom, want, row.Run.Seed, row.Run.Lines))
@@ -99,7 +83,7 @@ func TestSiteLossesFollowQuorumArithmetic(t *testing.T) {
 }
 
 // siteLosses runs one of the planned trials for the loss of each site, and one for a loss during maintenance.
-func siteLosses(t *testing.T, l layout.Layout, random *rand.Rand, run player) (rows []layout.Row) {
+func siteLosses(l layout.Layout, random *rand.Rand, run player) (rows []layout.Row, _ error) {
 	planned := layout.PlannedTrials(l)
 	random.Shuffle(len(planned), func(i, j int) { planned[i], planned[j] = planned[j], planned[i] })
 	seen := map[string]bool{}
@@ -114,11 +98,11 @@ func siteLosses(t *testing.T, l layout.Layout, random *rand.Rand, run player) (r
 		seen[key], trial.Seed = true, uint64(random.Uint32())
 		row, err := layout.Summarize(l, trial.Failure, []layout.Trial{trial}, [][]layout.Measurement{run(trial)})
 		if err != nil {
-			t.Fatal(err)
+			return nil, err
 		}
 		rows = append(rows, row)
 	}
-	return rows
+	return rows, nil
 }
 
 // survivors returns the sites that still have a member, or nil if those members are not a majority.
@@ -162,8 +146,12 @@ func TestReports_slow(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			simulate(t, func(run player) (problems []string) {
-				report, err := layout.Run(l, run.all)
+			simulate(t, 1, func(run player, seed uint64) (problems []string) {
+				varied := player(func(trial layout.Trial) []layout.Measurement {
+					trial.Seed += seed - 1
+					return run(trial)
+				})
+				report, err := layout.Run(l, varied.all)
 				if err != nil {
 					return []string{err.Error()}
 				}

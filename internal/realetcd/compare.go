@@ -2,6 +2,7 @@ package realetcd
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -28,6 +29,7 @@ func (r *Record) Compare(s *Script, lab ...Transcript) (comparisons []Comparison
 		c.Etcd, c.Lab = outcomes(etcd), outcomes(lab)
 		if 2*c.Unseen() >= len(lab) {
 			c.Difference = "differs"
+			c.Clear = c.Unseen() == len(lab)
 		}
 		if etcd[0][last].Unsupported == "" && !commentLine.MatchString(lines[first]+"\n") {
 			comparisons = append(comparisons, c)
@@ -49,14 +51,48 @@ func Differences(comparisons []Comparison) (differences []string) {
 
 // Judge runs a script in the lab as often as the rule requires, with the seeds from 1, and compares it with the record.
 func (r *Record) Judge(s *Script, run func(seed uint64) (Transcript, error)) ([]Comparison, error) {
-	var runs []Transcript
-	varies := func() bool { return s.Scenario && (len(r.Results) > 1 || len(Results(runs...)) > 1) }
-	for len(runs) < FirstRuns || len(runs) < LabRuns && varies() {
-		transcript, err := run(uint64(len(runs) + 1))
-		if err != nil {
-			return nil, fmt.Errorf("%s in the lab, with seed %d: %w", s.Name, len(runs)+1, err)
-		}
-		runs = append(runs, transcript)
+	return r.sample(s, run, false)
+}
+
+// JudgeQuickly is [Record.Judge], except that it stops if the first run has etcd's usual outcome. Otherwise that run
+// remains part of the sample.
+func (r *Record) JudgeQuickly(s *Script, run func(seed uint64) (Transcript, error)) ([]Comparison, error) {
+	return r.sample(s, run, true)
+}
+
+// sample adds runs and never replaces any, so more of them only bring the result closer to the true distribution.
+func (r *Record) sample(s *Script, run func(seed uint64) (Transcript, error), quickly bool) ([]Comparison, error) {
+	sizes := []int{1, FirstRuns, LabRuns, MostLabRuns}
+	if !quickly {
+		sizes = sizes[1:]
 	}
-	return r.Compare(s, runs...), nil
+	var runs []Transcript
+	var comparisons []Comparison
+	for _, size := range sizes {
+		for len(runs) < size {
+			transcript, err := run(uint64(len(runs) + 1))
+			if err != nil {
+				return nil, fmt.Errorf("%s in the lab, in run %d: %w", s.Name, len(runs)+1, err)
+			}
+			runs = append(runs, transcript)
+		}
+		comparisons = r.Compare(s, runs...)
+		if r.isSettled(s, runs, comparisons) {
+			break
+		}
+	}
+	return comparisons, nil
+}
+
+// isSettled reports whether the runs so far are enough to decide.
+func (r *Record) isSettled(s *Script, runs []Transcript, comparisons []Comparison) bool {
+	agrees := len(Differences(comparisons)) == 0
+	varies := s.Scenario && (len(r.Results) > 1 || len(Results(runs...)) > 1)
+	switch {
+	case len(runs) < FirstRuns:
+		return agrees
+	case len(runs) < LabRuns && varies:
+		return false
+	}
+	return agrees || slices.ContainsFunc(comparisons, func(c Comparison) bool { return c.Clear })
 }

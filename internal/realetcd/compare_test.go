@@ -103,3 +103,32 @@ func TestFailedFaultsNameTheirLines(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestASampleGrowsOnlyWhileItsResultIsInDoubt(t *testing.T) {
+	s := must(Parse("a.sh", "echo RESULT a=1\n"))
+	record := &Record{Results: Tally{"a=1": 5}}
+	for _, test := range []struct {
+		name     string
+		differs  func(run uint64) bool
+		quickly  bool
+		wantRuns int
+		agrees   bool
+	}{
+		{"all agree", func(uint64) bool { return false }, false, FirstRuns, true},
+		{"all agree, quickly", func(uint64) bool { return false }, true, 1, true},
+		{"the first differs", func(run uint64) bool { return run == 1 }, true, LabRuns, true},
+		{"all differ", func(uint64) bool { return true }, true, FirstRuns, false},
+		{"an unlucky start", func(run uint64) bool { return run > 1 && run < 13 }, false, MostLabRuns, true},
+		{"two thirds differ", func(run uint64) bool { return run%3 != 0 }, true, MostLabRuns, false},
+	} {
+		comparisons := must(record.sample(s, func(run uint64) (Transcript, error) {
+			if test.differs(run) {
+				return Transcript{{Output: "RESULT a=2\n"}}, nil
+			}
+			return Transcript{{Output: "RESULT a=1\n"}}, nil
+		}, test.quickly))
+		if c := comparisons[0]; c.Lab.Runs() != test.wantRuns || (c.Difference == "") != test.agrees {
+			t.Errorf("%s: %v", test.name, c)
+		}
+	}
+}

@@ -9,12 +9,14 @@ import (
 	"strings"
 )
 
-// How often a script runs. A scenario gets more than FirstRuns only if its results vary.
+// How often a script runs. A scenario gets more than FirstRuns only if its results vary, and any script gets
+// MostLabRuns only if a smaller sample narrowly disagrees.
 const (
-	FirstRuns  = 5
-	EtcdRuns   = 12
-	LabRuns    = 20
-	LessonRuns = 8
+	FirstRuns   = 5
+	EtcdRuns    = 12
+	LabRuns     = 20
+	MostLabRuns = 100
+	LessonRuns  = 8
 )
 
 // Tally counts the runs that had each outcome.
@@ -44,6 +46,8 @@ type Comparison struct {
 	Subject    string
 	Etcd, Lab  Tally
 	Difference string // empty if they agree
+	// Clear means that they differ by more than a small sample could explain.
+	Clear bool
 }
 
 func (c Comparison) String() string {
@@ -83,7 +87,7 @@ func Results(runs ...Transcript) Tally {
 // distributions.
 func compareResults(name string, etcd, lab Tally) Comparison {
 	c := Comparison{Subject: name, Etcd: etcd, Lab: lab}
-	etcdFields, labFields := fields(etcd), fields(lab)
+	etcdFields, labFields := Fields(etcd), Fields(lab)
 	var different []string
 	for _, field := range slices.Sorted(maps.Keys(etcdFields)) {
 		overlap := 0 // in units of 1 / (etcd's runs × the lab's runs)
@@ -92,6 +96,9 @@ func compareResults(name string, etcd, lab Tally) Comparison {
 		}
 		if 2*overlap <= etcd.Runs()*lab.Runs() {
 			different = append(different, cmp.Or(field, "the result"))
+		}
+		if 5*overlap <= etcd.Runs()*lab.Runs() {
+			c.Clear = true
 		}
 	}
 	if len(different) > 0 {
@@ -102,8 +109,8 @@ func compareResults(name string, etcd, lab Tally) Comparison {
 	return c
 }
 
-// fields splits results by field name. A word without "=" continues the value before it.
-func fields(results Tally) map[string]Tally {
+// Fields splits results by field name. A word without "=" continues the value before it.
+func Fields(results Tally) map[string]Tally {
 	all := map[string]Tally{}
 	for result, count := range results {
 		values, name := map[string]string{}, ""

@@ -12,7 +12,6 @@ import (
 	"quorumlab/internal/rotation"
 	"quorumlab/internal/shown"
 	"quorumlab/internal/simtest/native"
-	"quorumlab/internal/testlab"
 )
 
 // TestLessonsHoldToTheirForm is what `quorumlab lesson check` says without a
@@ -65,44 +64,35 @@ func etcdRecord(t *testing.T, lesson *content.Lesson) *realetcd.Record {
 // checkBlocks types the blocks of a lesson, in order. It compares their output with what the lesson shows, and with
 // the record of real etcd if there is one.
 func checkBlocks(t *testing.T, lesson *content.Lesson, record *realetcd.Record) {
-	script, seed := realetcd.FromLesson(lesson), uint64(max(rotation.Round(), 1))
-	once := func(begin Begin) (problems, surprises []string) {
-		run, problems, err := typeBlocks(begin, lesson, seed)
-		if err != nil {
-			return append(problems, fmt.Sprintf("seed %d: %v", seed, err)), nil
+	body := func(start native.Starter, seed uint64) (problems []string) {
+		run := func(n uint64) (realetcd.Transcript, error) {
+			transcript, found, err := typeBlocks(beginWith(start), lesson, seed+2*(n-1)) // all read at the same speed
+			problems = append(problems, found...)
+			return transcript, err
 		}
+		var comparisons []realetcd.Comparison
+		var err error
 		if record != nil && reading(seed) == realetcd.Pause {
-			surprises = realetcd.Differences(record.Compare(script, run))
+			comparisons, err = record.JudgeQuickly(realetcd.FromLesson(lesson), run)
+		} else {
+			_, err = run(1)
 		}
-		return problems, surprises
-	}
-	var suspected []string
-	inWasm := func() []string {
-		begin := Within(t.Context(), testlab.Module(t))
-		problems, surprises := once(begin)
-		if len(suspected)+len(surprises) == 0 {
-			return problems
-		}
-		comparisons, err := record.Judge(script, func(n uint64) (realetcd.Transcript, error) {
-			run, _, err := typeBlocks(begin, lesson, 2*n-1) // odd seeds pause as briefly as the recording did
-			return run, err
-		})
 		if err != nil {
-			return append(problems, err.Error())
+			problems = append(problems, err.Error())
 		}
 		return append(problems, realetcd.Differences(comparisons)...)
 	}
-	if rotation.Round() == 0 && !Measures(lesson) {
-		native.Confirm(t, func(t *testing.T) (problems []string) {
-			begin := func(o *Options, see func([]byte)) (Running, error) { return native.Start(t, o.World, o.Seed, see) }
-			problems, suspected = once(begin)
-			return append(problems, suspected...)
-		}, inWasm)
+	if !Measures(lesson) {
+		native.Check(t, uint64(max(rotation.Round(), 1)), body)
 		return
 	}
-	for _, problem := range inWasm() {
+	for _, problem := range body(native.InWasm(t), max(native.WasmSeed(t), 1)) {
 		t.Error(problem)
 	}
+}
+
+func beginWith(start native.Starter) Begin {
+	return func(o *Options, see func([]byte)) (Running, error) { return start(o.World, o.Seed, see) }
 }
 
 func TestLessonBlocks(t *testing.T) {

@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"quorumlab/internal/simtest/native"
-	"quorumlab/internal/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/scenario"
 )
@@ -62,94 +60,87 @@ func recordingNames(t *testing.T, dir string) (names []string) {
 	return names
 }
 
-var knownLine = regexp.MustCompile(`^(\S+:\d+)\s+(\S.*)$`)
-
-// knownMismatches reads known.txt, which maps RECORDING:LINE to the reason why that command differs.
-func knownMismatches(t *testing.T, dir string) map[string]string {
-	text, err := os.ReadFile(dir + "known.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	known := map[string]string{}
-	for i, line := range strings.Split(string(text), "\n") {
-		if match := knownLine.FindStringSubmatch(line); match != nil && line[0] != '#' {
-			known[match[1]] = match[2]
-		} else if line != "" && line[0] != '#' {
-			t.Fatalf("%sknown.txt:%d: expected RECORDING:LINE and a reason, not %q", dir, i+1, line)
+// TestOccasionalMismatchesStillOccur_slow keeps "sometimes" from excusing a command that now always matches.
+func TestOccasionalMismatchesStillOccur_slow(t *testing.T) {
+	const mostRuns = 100 // the rarest occurs in a quarter of all runs
+	for _, dir := range []string{etcdDir, kubernetesDir} {
+		for place, entry := range knownMismatches(t, dir) {
+			if entry.always {
+				continue
+			}
+			t.Run(place, func(t *testing.T) {
+				name, _, _ := strings.Cut(place, ":")
+				s := readRecording(t, dir, name)
+				isListed := func(d scenario.Difference) bool { return place == fmt.Sprintf("%s:%d", name, d.Line) }
+				native.Check(t, firstSeed, func(start native.Starter, seed uint64) []string {
+					for run := range uint64(mostRuns) {
+						_, differences, err := replayAndCompare(t, start, s, seed+run)
+						if err != nil {
+							return []string{err.Error()}
+						}
+						if slices.ContainsFunc(differences, isListed) {
+							return nil
+						}
+					}
+					return []string{fmt.Sprintf("it matched in all %d runs: remove it from known.txt", mostRuns)}
+				})
+			})
 		}
 	}
-	return known
 }
 
-// checkRecording replays a recording of a real cluster. Every mismatch must be listed in known.txt. For etcd, every
-// listed command must also still differ; the Kubernetes list includes commands whose output depends on timing.
-func checkRecording(t *testing.T, dir, name string) {
+func readRecording(t *testing.T, dir, name string) *scenario.Scenario {
 	s, err := scenario.Read(dir + name + ".jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}
-	known := knownMismatches(t, dir)
-	check := func(replay func(Options) (*Result, error)) []string {
-		problems := func(anyLeader bool) []string {
-			result, err := replay(Options{Seed: firstSeed, AnyLeader: anyLeader})
-			if err != nil {
-				return []string{err.Error()}
-			}
-			return compare(s, result, known, dir == etcdDir)
-		}
-		found := problems(true)
-		if len(found) > 0 && dir == etcdDir {
-			// Only a few recordings show the leader. They need a simulation with the recorded elections.
-			found = problems(false)
-		}
-		return found
-	}
-	inWasm := func() []string {
-		return check(func(o Options) (*Result, error) { return Replay(t.Context(), testlab.Module(t), s, o) })
-	}
-	if os.Getenv("PROVE") != "" {
-		for _, problem := range inWasm() {
-			t.Error(problem)
-		}
-		return
-	}
-	native.Confirm(t, func(t *testing.T) []string {
-		start := func(config recording.World, seed uint64, onEvent func([]byte)) (simulation, error) {
-			return native.Start(t, config, seed, onEvent)
-		}
-		return check(func(o Options) (*Result, error) { return replayWith(t.Context(), engine{start: start}, s, o) })
-	}, inWasm)
+	return s
 }
 
-// compare returns the mismatches that are not known and, if exact is set, the known ones that did not occur.
-func compare(s *scenario.Scenario, result *Result, known map[string]string, exact bool) (problems []string) {
+// checkRecording replays a recording of a real cluster. It must differ exactly as known.txt says.
+func checkRecording(t *testing.T, dir, name string) {
+	s := readRecording(t, dir, name)
+	known := knownMismatches(t, dir)
+	native.Check(t, firstSeed, func(start native.Starter, seed uint64) []string {
+		result, differences, err := replayAndCompare(t, start, s, seed)
+		if err != nil {
+			return []string{err.Error()}
+		}
+		problems := unexpected(s, differences, known)
+		if len(problems) == 0 {
+			return nil
+		}
+		for _, p := range result.Problems {
+			problems = append(problems, fmt.Sprintf("%s:%d: note: %s", s.File, p.Line, p.Text))
+		}
+		return problems
+	})
+}
+
+func replayAndCompare(
+	t *testing.T, start native.Starter, s *scenario.Scenario, seed uint64,
+) (*Result, []scenario.Difference, error) {
+	in := engine{start: func(config recording.World, seed uint64, onEvent func([]byte)) (simulation, error) {
+		return start(config, seed, onEvent)
+	}}
+	result, err := replayWith(t.Context(), in, s, Options{Seed: seed, AnyLeader: !showsLeader(s)})
+	if err != nil {
+		return nil, nil, err
+	}
 	rules, err := scenario.LoadRules(scenario.ClassRun, scenario.ClassImpl)
 	if err != nil {
-		return []string{err.Error()}
+		return nil, nil, err
 	}
 	comparison, err := rules.Compare(s, result.Recorded)
 	if err != nil {
-		return []string{err.Error()}
+		return nil, nil, err
 	}
-	unlisted, differs := &scenario.Comparison{}, map[string]bool{}
-	for _, d := range comparison.Differences {
-		place := fmt.Sprintf("%s:%d", s.Name, d.Line)
-		if differs[place] = true; known[place] == "" {
-			unlisted.Differences = append(unlisted.Differences, d)
-		}
-	}
-	if len(unlisted.Differences) > 0 {
-		var text strings.Builder
-		for _, p := range result.Problems {
-			fmt.Fprintf(&text, "%s:%d: note: %s\n", s.File, p.Line, p.Text)
-		}
-		Print(&text, s.File, unlisted)
-		problems = append(problems, "mismatches that known.txt does not list:\n"+text.String())
-	}
-	for place, reason := range known {
-		if exact && strings.HasPrefix(place, s.Name+":") && !differs[place] {
-			problems = append(problems, fmt.Sprintf("known.txt lists %s (%s), but no command differs there", place, reason))
-		}
-	}
-	return problems
+	return result, comparison.Differences, nil
+}
+
+// showsLeader reports whether a recording's output depends on who wins its elections. Only those few need a simulation
+// with the recorded winners.
+func showsLeader(s *scenario.Scenario) bool {
+	showsStatus := func(step scenario.Step) bool { return strings.Contains(step.Cmd, "endpoint status") }
+	return slices.ContainsFunc(s.Steps, showsStatus)
 }

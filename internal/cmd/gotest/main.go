@@ -13,6 +13,8 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
+
+	"quorumlab/internal/gotestcmd"
 )
 
 func main() {
@@ -55,6 +57,8 @@ type id struct{ pkg, test string }
 var (
 	note    = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (NOTE .*)$`)
 	missing = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (.*not installed.*)$`)
+
+	ownCommand = regexp.MustCompile(`(?m)^\s+` + gotestcmd.RepeatLabel + `(.*)$`)
 )
 
 // report reads events until EOF, and returns the number of tests. The command that repeats a test starts with prefix,
@@ -65,10 +69,14 @@ func report(w io.Writer, events io.Reader, prefix string) int {
 	counts, times := map[string]int{}, longest{}
 	fail := func(t id) {
 		fmt.Fprint(w, output[t])
+		command := prefix + gotestcmd.Repeat(t.pkg, t.test)
+		if given := ownCommand.FindStringSubmatch(output[t]); given != nil {
+			command = given[1]
+		}
 		delete(output, t)
 		if !explained[t] {
 			counts["fail"]++
-			fmt.Fprintf(w, "FAILED %s\n    repeat: %s%s\n", strings.TrimSpace(t.pkg+" "+t.test), prefix, repeatCommand(t))
+			fmt.Fprintf(w, "FAILED %s\n    repeat: %s\n", strings.TrimSpace(t.pkg+" "+t.test), command)
 		}
 		for t.test != "" {
 			t.test = t.test[:max(strings.LastIndex(t.test, "/"), 0)]
@@ -138,18 +146,4 @@ func unfinished(output map[id]string, pkg string) (deepest *id) {
 		}
 	}
 	return deepest
-}
-
-// repeatCommand has the flags of the Makefile, so that it compiles nothing again.
-func repeatCommand(t id) string {
-	const test = "test -trimpath -gcflags=all=-dwarf=false ."
-	command := "go " + test + strings.TrimPrefix(t.pkg, "quorumlab")
-	if dir, ok := strings.CutPrefix(t.pkg, "quorumlab/internal/conformance"); ok { // a module of its own
-		command = "go -C internal/conformance " + test + dir
-	}
-	if t.test == "" {
-		return command
-	}
-	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(t.test), "/", "$/^") + "$"
-	return command + " -run '" + strings.ReplaceAll(pattern, "'", `'\''`) + "'"
 }

@@ -6,18 +6,13 @@ import (
 	"fmt"
 	"math"
 	"os"
-	"runtime"
 	"slices"
 	"testing"
-	"testing/synctest"
-	"time"
 
-	"quorumlab/internal/layout"
 	"quorumlab/internal/realetcd"
 	"quorumlab/internal/realetcd/labrun"
 	"quorumlab/internal/rotation"
 	"quorumlab/internal/simtest/native"
-	"quorumlab/internal/testlab"
 	"quorumlab/server/play"
 )
 
@@ -87,40 +82,26 @@ func TestReportsStateTheRecordedError(t *testing.T) {
 func TestLabAgreesOnLayouts_slow(t *testing.T) {
 	for _, l := range All() {
 		t.Run(l.Name, func(t *testing.T) {
-			natively := func(t *testing.T, trial layout.Trial) (measured []layout.Measurement, err error) {
-				defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-				synctest.Test(t, func(t *testing.T) {
-					defer time.Sleep(time.Minute) // virtual: the simulation's goroutines must end in the bubble
-					measured, err = labrun.Measure(func(o *play.Options, see func([]byte)) (play.Running, error) {
-						return native.Start(t, o.World, o.Seed, see)
-					}, trial)
-				})
-				return measured, err
-			}
-			inWasm := func(t *testing.T, trial layout.Trial) ([]layout.Measurement, error) {
-				return labrun.Measure(play.Within(t.Context(), testlab.Module(t)), trial)
-			}
-			// A native run is not deterministic, so lab.wasm decides.
-			if suspected := rerun(t, load(t, l), natively); len(suspected) > 0 {
-				t.Logf("NOTE %s differs natively: %s", l.Name, suspected)
-				for _, difference := range rerun(t, load(t, l), inWasm) {
-					t.Error(difference)
+			native.Check(t, uint64(rotation.Round()+1), func(start native.Starter, seed uint64) []string {
+				begin := func(o *play.Options, see func([]byte)) (play.Running, error) {
+					return start(o.World, o.Seed, see)
 				}
-			}
+				return rerun(load(t, l), begin, seed)
+			})
 		})
 	}
 }
 
 // rerun replaces the lab's side of a record, and returns the differences. With one run per case, it can compare only
 // the median of all pauses.
-func rerun(t *testing.T, r *Record, measure func(*testing.T, layout.Trial) ([]layout.Measurement, error)) []string {
+func rerun(r *Record, begin play.Begin, seed uint64) []string {
 	for i := range r.Runs {
 		run := &r.Runs[i]
 		run.Lab = nil
 		if !slices.ContainsFunc(r.Runs[:i], func(earlier Run) bool { return slices.Equal(earlier.Lines, run.Lines) }) {
 			var err error
-			run.Trial.Seed = uint64(rotation.Round()*len(r.Runs) + i + 1)
-			if run.Lab, err = measure(t, run.Trial); err != nil {
+			run.Trial.Seed = (seed-1)*uint64(len(r.Runs)) + uint64(i+1)
+			if run.Lab, err = labrun.Measure(begin, run.Trial); err != nil {
 				return []string{err.Error()}
 			}
 		}

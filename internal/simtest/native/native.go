@@ -1,16 +1,13 @@
 // Package native runs a simulation in the test's own process, which is several times faster than lab.wasm.
 //
-// The Go scheduler makes native runs nondeterministic, so a failure must be confirmed in lab.wasm; see [Confirm].
+// The Go scheduler makes native runs nondeterministic, so [Check] looks for a seed that repeats a failure in lab.wasm.
 package native
 
 import (
 	"cmp"
 	"encoding/json"
-	"runtime"
-	"strings"
 	"testing"
 	"testing/cryptotest"
-	"testing/synctest"
 	"time"
 
 	"quorumlab/lab"
@@ -44,25 +41,3 @@ func (r *Run) Input(data json.RawMessage) error { return r.world.Input(data) }
 func (r *Run) Close() error                     { r.world.Close(); return nil }
 func (r *Run) Events() int                      { return 0 }
 func (r *Run) Hash() string                     { return "" }
-
-// Confirm runs a check natively, in a synctest bubble. If that finds problems, it runs the check in lab.wasm, whose
-// problems fail the test. If lab.wasm finds none, the test passes with a note that `make test` shows in its summary.
-func Confirm(t *testing.T, natively func(t *testing.T) []string, inWasm func() []string) {
-	t.Helper()
-	var suspected []string
-	func() {
-		// A simulation has one thread in WebAssembly. On several, its goroutines mostly wake each other.
-		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-		synctest.Test(t, func(t *testing.T) { suspected = natively(t) })
-	}()
-	if len(suspected) == 0 {
-		return
-	}
-	problems := inWasm()
-	for _, problem := range problems {
-		t.Error(problem)
-	}
-	if len(problems) == 0 {
-		t.Logf("NOTE %s failed natively, but passed in lab.wasm:\n%s", t.Name(), strings.Join(suspected, "\n"))
-	}
-}

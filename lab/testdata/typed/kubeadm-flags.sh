@@ -56,7 +56,7 @@ kubeadm init phase addon kube-proxy --print-manifest --kubernetes-version 1.35.2
 join="ssh node01 kubeadm join phase control-plane-prepare download-certs controlplane:8443 --control-plane --certificate-key $key"
 $join --discovery-token $token --tls-bootstrap-token $token --discovery-token-ca-cert-hash sha256:$key
 # want: none of the public keys
-$join --token $token --discovery-token-unsafe-skip-ca-verification; ssh node01 ls /etc/kubernetes/pki
+$join --token $token --discovery-token-unsafe-skip-ca-verification; ssh node01 ls -1 /etc/kubernetes/pki
 # want: ^sa.key
 scp admin.conf node01:; ssh node01 'rm -r /etc/kubernetes/pki; kubeadm join --discovery-file admin.conf'
 # want: This node has joined the cluster

@@ -5,12 +5,12 @@ hangup() { sleep 2; "$@"; sleep 2; echo "running: $(pgrep -c etcd)"; pkill etcd;
 nohup etcd &> log & hangup pkill -HUP etcd
 # want: ^running: 1\nafter TERM: 0\n
 nohup etcd &> log & hangup kill -HUP $!
-# want: \Arunning: 1\nafter TERM: 0\n
+# want: \A(\[\d\].*\n)*running: 1\nafter TERM: 0\n
 nohup sh -c 'etcd &> log &' &> /dev/null; hangup killall -s HUP etcd
-# want: \Arunning: 1\nafter TERM: 0\n
+# want: \A(\[\d\].*\n)*running: 1\nafter TERM: 0\n
 (trap '' HUP; etcd &> log &); hangup pkill -HUP etcd
-# want: \Arunning: 1\nafter TERM: 0\n
+# want: \A(\[\d\].*\n)*running: 1\nafter TERM: 0\n
 nohup true &> log; etcd &> log & hangup pkill -HUP etcd
-# want: \Arunning: 0\n
+# want: \A(\[\d\].*\n)*running: 0\n
 nohup sh -c 'kill -HUP $$; echo survived' 2>&1 | cat
 # want: ^survived$

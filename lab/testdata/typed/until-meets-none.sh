@@ -12,6 +12,6 @@ lab until --timeout 1s 'int(committed("n")) > 2 or committed("n") > "2" or "x" i
 lab start all > /dev/null
 (sleep 5; ETCDCTL_ENDPOINTS=m1:2379 etcdctl snapshot save a.db) &> /dev/null &
 lab until 'leader.term > 1 and saved("a.db").rev > 0'
-# want: \Aafter 5.*\n
+# want: \A\[1\] \d+\nafter 5.*\n
 lab until 'leader.term > "1"'
-# want: \A.*the condition uses a value of the wrong type
+# want: \A\[1\] +Done.*\n.*the condition uses a value of the wrong type

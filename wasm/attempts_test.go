@@ -1,0 +1,84 @@
+//go:build !wasip1
+
+package main
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sync"
+	"testing"
+
+	"quorumlab/exercises"
+	nativetest "quorumlab/internal/simtest/native"
+	"quorumlab/internal/testlab"
+	"quorumlab/internal/triage"
+	"quorumlab/server/judge"
+	"quorumlab/server/play"
+)
+
+// native plays attempts in processes of this test.
+func native(t *testing.T) play.Executor {
+	lab := filepath.Join(t.TempDir(), "lab")
+	if err := os.WriteFile(lab, nil, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	sum := sha256.Sum256(nil)
+	command := []string{os.Args[0], "-test.run=^TestPlayer$", lab}
+	player, err := play.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), runtime.NumCPU())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(player.Close)
+	return player
+}
+
+// attemptCase is a script and its expected result.
+type attemptCase struct {
+	name string
+	// forSeed returns the variant of the exercise, and the script for it.
+	forSeed func(seed uint64) (*exercises.Exercise, string)
+	// problem describes an unexpected result, or returns "".
+	problem func(*judge.Verdict) string
+}
+
+// checkAttempts runs each case as a subtest, on all cores, with the rule for native runs.
+func checkAttempts(t *testing.T, seed uint64, cases []attemptCase) {
+	if len(cases) == 0 {
+		t.Fatal("there is no attempt to run")
+	}
+	player := native(t)
+	ctx := t.Context() // a player's process ends with the context of the attempt that started it
+	turns := make(chan struct{}, runtime.NumCPU())
+	var running sync.WaitGroup
+	for _, c := range cases {
+		turns <- struct{}{}
+		running.Go(func() {
+			defer func() { <-turns }()
+			t.Run(c.name, func(t *testing.T) {
+				natively := func() triage.Run { return c.run(ctx, player, seed) }
+				inWasm := func(seed uint64) string {
+					return c.run(ctx, play.Here{Module: testlab.Module(t)}, seed).Problem
+				}
+				nativetest.Decide(t, seed, natively, inWasm)
+			})
+		})
+	}
+	running.Wait()
+}
+
+func (c attemptCase) run(ctx context.Context, executor play.Executor, seed uint64) triage.Run {
+	e, script := c.forSeed(seed)
+	outcome, err := executor.Play(ctx, &play.Attempt{
+		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
+		Seed:     seed, Script: script, Grace: play.Grace(&e.Spec),
+	})
+	if err != nil {
+		return triage.Run{Problem: err.Error(), Crashed: errors.As(err, new(*play.Lost))}
+	}
+	return triage.Run{Problem: c.problem(outcome.Verdict)}
+}
