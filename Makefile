@@ -11,10 +11,8 @@ PROOFS   ?= 1000
 EXERCISE_SEEDS ?= 200
 ATTEMPTS ?= 5000
 
-# Exercises run natively, which is fastest but not deterministic. lab.wasm repeats each failure, and decides.
-PLAYER := dist/native.test -test.run=TestPlayer
-CHECK  := dist/quorumlab exercise check --jobs $(JOBS) --full-marks
-NATIVELY := --player '$(PLAYER)' --confirm
+# The lab's hash depends on the compiler, so the WebAssembly modules use this one. Everything else uses the builder's Go.
+LAB_TOOLCHAIN ?= go$(shell cat .go-version)
 
 # One way to compile, for the program, its tests and its checks: what one has compiled the others need not.
 # Debug information would add about 15% to the compile time. Stack traces and profiles do not need it.
@@ -28,8 +26,8 @@ LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv 
            bufio context io math/bits reflect time encoding/binary encoding/json crypto/sha256 \
            $(addprefix crypto/internal/fips140/,nistec/... sha256 aes/... subtle/... alias bigmod edwards25519/field) \
            vendor/golang.org/x/crypto/... \
-           $(addprefix github.com/hashicorp/,raft go-metrics go-immutable-radix) \
-           github.com/google/btree \
+           $(addprefix github.com/hashicorp/,raft go-metrics/compat go-immutable-radix) \
+           github.com/armon/go-metrics github.com/google/btree \
            quorumlab/lab $(addprefix quorumlab/lab/,api client condition disk event internal/raftnet internal/raftnode kube/apiserver kube/object kube/rest lease member mvcc network rpc secure) \
            crypto/tls
 LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcflags=%=)
@@ -37,6 +35,7 @@ LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcfl
 # The compiler runs faster without garbage collections. Its output is the same.
 FAST_GO := GOGC=off GOMEMLIMIT=2GiB $(GO)
 COMPILE := $(FAST_GO) build
+COMPILE_LAB := GOTOOLCHAIN=$(LAB_TOOLCHAIN) GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS)
 GOFMT    = "$$($(GO) env GOROOT)/bin/gofmt"
 GO_DIRS := content docs exercises grader internal lab server static/bundle wasm
 
@@ -49,7 +48,7 @@ WORKER_NPM := server/worker/node_modules/.package-lock.json
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd \
         bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
-        verify-hosts lint lint-go lint-web lint-api local site-builder server-packages node-version FORCE
+        verify-hosts lint lint-go lint-web lint-api local site-builder server-packages node-version lab-toolchain FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -87,18 +86,18 @@ install: build   ## Build quorumlab and install it with `go install`
 
 lab: dist/lab.wasm dist/probe.wasm  ## Build dist/lab.wasm, and dist/probe.wasm for host tests
 # The others lack one safeguard each: server/prove has to find that out.
-dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: FORCE
-	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) $(if $(filter dist/unsafe%,$@),-tags $(basename $(@F))) -o $@.new ./wasm
+dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: lab-toolchain
+	@$(COMPILE_LAB) $(if $(filter dist/unsafe%,$@),-tags $(basename $(@F))) -o $@.new ./wasm
 	@$(GO) run ./server/cmd/slim $@.new
 	@$(call replace,$@)
 	@echo 'Compiled $@'
 
-dist/tools.wasm: FORCE
-	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) -o $@.new ./wasm/internal/toolswasm
+dist/tools.wasm: lab-toolchain
+	@$(COMPILE_LAB) -o $@.new ./wasm/internal/toolswasm
 	@$(call replace,$@)
 
-dist/probe.wasm: FORCE
-	@GOOS=wasip1 GOARCH=wasm $(COMPILE) $(LAB_FLAGS) -o $@.new ./wasm/testdata/probe
+dist/probe.wasm: lab-toolchain
+	@$(COMPILE_LAB) -o $@.new ./wasm/testdata/probe
 	@$(call replace,$@)
 
 site: node-version dist/lab.wasm dist/tools.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
@@ -156,7 +155,7 @@ GO_TEST := $(FAST_GO) run ./internal/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=off -
 # The go command starts packages in the given order, and a long one must not start last.
 GO_PACKAGES = ./lab ./server/judge ./server/cmd/quorumlab ./server/internal/workshop/web ./server/play ./...
 ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
-GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/internal/nodehost ./internal/compat ./server/labs \
+GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/play ./server/internal/nodehost ./internal/compat ./server/labs \
               $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
 endif
 
@@ -208,8 +207,7 @@ verify-hosts: tools test-build  ## Replay every golden run after a change to a h
 test-worker: test-build $(WORKER_NPM)  ## Test the Cloudflare Worker in workerd
 	cd server/worker && node --test test/
 
-# A saved result is reused until the lab, the exercise or the script changes.
-NATIVE_CHECK := $(CHECK) --seeds $(SEEDS) $(NATIVELY) --keep dist/cache/exercises-native.jsonl
+CHECK_FLAGS := --jobs $(JOBS) --seeds $(SEEDS)
 
 # Two generated attempts are the same script for every cause of an incident. `make prove` runs them for all causes.
 SAME_FOR_EVERY_CAUSE := wrong/restart-everything wrong/destroy-data
@@ -217,17 +215,19 @@ SAMPLE_CAUSES := invalid-timeouts member-restored-alone
 
 test-exercises: test-build  ## Run every exercise's solutions and wrong attempts (SEEDS=1)
 ifneq ($(LEVEL),slow)
-	$(NATIVE_CHECK) --attempt solution exercises exercises/incidents
-	$(CHECK) --seeds $(SEEDS) --keep dist/cache/exercises-wasm.jsonl --attempt solution \
+	.ci/check-natively dist/why-solutions.txt $(CHECK_FLAGS) --attempt solution exercises exercises/incidents
+	dist/quorumlab exercise check $(CHECK_FLAGS) --full-marks --keep dist/cache/exercises-wasm.jsonl --attempt solution \
 	  exercises/kill-the-leader exercises/split-six exercises/snapshot-restore
-	changed=$$(.ci/changed-exercises) && if [ -n "$$changed" ]; then $(NATIVE_CHECK) $$changed; fi
 endif
-ifneq ($(LEVEL),quick)
-	: > dist/why-audit.txt
-	WHY_AUDIT=dist/why-audit.txt $(NATIVE_CHECK) $(SAME_FOR_EVERY_CAUSE:%=--skip %) exercises exercises/incidents
-	WHY_AUDIT=dist/why-audit.txt $(NATIVE_CHECK) $(SAMPLE_CAUSES:%=exercises/incidents/%)
-	if grep ^FAULT dist/why-audit.txt; then rm dist/cache/exercises-native.jsonl; exit 1; fi
-	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player '$(PLAYER)'
+ifeq ($(LEVEL),quick)
+	changed=$$(.ci/changed-exercises) && if [ -n "$$changed" ]; then \
+	  .ci/check-natively dist/why-changed.txt $(CHECK_FLAGS) --skip solution $$changed; fi
+else
+	.ci/check-natively dist/why-attempts.txt $(CHECK_FLAGS) --skip solution $(SAME_FOR_EVERY_CAUSE:%=--skip %) \
+	  exercises exercises/incidents
+	.ci/check-natively dist/why-generated.txt $(CHECK_FLAGS) $(SAME_FOR_EVERY_CAUSE:%=--attempt %) \
+	  $(SAMPLE_CAUSES:%=exercises/incidents/%)
+	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player 'dist/native.test -test.run=TestPlayer'
 endif
 
 # The build counts toward the budget. internal/cmd/prove/checks.go lists the checks.
@@ -238,7 +238,6 @@ prove:           ## Run the extended tests within a time budget (BUDGET=45m SEED
 	@$(GO) build -o dist/prove-runner ./internal/cmd/prove
 	@dist/prove-runner $(PROVE_FLAGS) -prepare '$(MAKE) -s tools test-build LEVEL= TOOLS=all'
 
-release: export GOTOOLCHAIN = go$(shell cat .go-version)
 release: site    ## Build archives, packages and images in dist/release (VERSION=… ONLY=linux-amd64)
 	cd server/cmd/release && $(GO) run . $(if $(VERSION),-version '$(VERSION)') $(if $(ONLY),-only '$(ONLY)')
 
@@ -350,6 +349,9 @@ tools: $(STATIC_NPM) $(if $(filter quick,$(LEVEL)),,$(WORKER_NPM))  ## Install t
 
 node-version:
 	@.ci/check-node
+
+lab-toolchain:
+	@.ci/check-toolchain '$(GO)' '$(LAB_TOOLCHAIN)'
 
 $(STATIC_NPM): static/package.json static/package-lock.json | node-version
 	cd static && npm ci && touch node_modules/.package-lock.json

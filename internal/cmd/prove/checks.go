@@ -17,12 +17,20 @@ var concurrentPackages = []string{
 	"./server/internal/metrics", "./server/internal/nodehost", "./server/internal/replay",
 }
 
+// nativePackages have tests that run the simulation natively. Each round is another sample of the same cases as
+// `make test-all` has, so that a rare race shows here before it fails a build.
+var nativePackages = []string{
+	"./lab/...", "./wasm", "./server/play", "./server/transcript", "./server/internal/strict", "./internal/layout",
+	"./internal/raftpuzzles", "./internal/realetcd/...",
+}
+
 // checks returns the extended tests, cheapest first. Keep a round of each to a few minutes, or the budget will not
 // reach the last ones.
 func checks(l limits) []check {
 	const (
 		goTest   = "go run ./internal/cmd/gotest -count=1 -vet=off -timeout 0 "
 		proving  = "PROVE={seed} " + goTest
+		inWasm   = "WASM_SEED={seed} " + goTest
 		natively = " --player 'dist/native.test -test.run=TestPlayer'"
 		browser  = "PROVE={seed} node static/test/run.mjs browser "
 	)
@@ -54,22 +62,23 @@ func checks(l limits) []check {
 			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
 		{"golden-scripts", 1, proving + "-run TestGoldenScriptsRun ./server/cmd/keep"},
 		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
-		{"old-exercises", 0, proving + "-run TestExercisesOfReleases ./wasm"},
+		{"old-exercises", 0, proving + "-run 'TestExercisesOfReleases|TestSolutionsOfReleases' ./wasm"},
 		{"programs", 0, proving + "-run TestProgrammingExercises ./wasm"},
 		{"sealed", 1, proving + "-run TestSealedExercises ./wasm"},
 		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/realetcd test -count=1 ."},
 		{"wazero", 1, proving + "-run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost"},
-		{"lessons", 0, proving + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},
+		{"lessons", 0, inWasm + "-run 'TestLessonBlocks|TestReferenceBlocks' ./server/play"},
 		{"steps", 0, "PROVE={seed} node static/test/run.mjs node static/test/slow/steps.test.ts"},
+		{"native", 0, goTest + "-skip 'TestNode|TestAttemptsShare|MeasureSpeed' " + strings.Join(nativePackages, " ")},
 		{"etcd-records", 1, proving + "-run TestLabAgrees ./internal/realetcd"},
-		{"exercises", max(l.exerciseSeeds, 1), "dist/quorumlab exercise check --full-marks --first {seed} --seeds 1" +
-			jobs + natively + " --confirm exercises exercises/incidents"},
+		{"exercises", max(l.exerciseSeeds, 1),
+			".ci/check-natively dist/prove/why-audit.txt --first {seed} --seeds 1" + jobs + " exercises exercises/incidents"},
 		{"race", 1, race + strings.Join(concurrentPackages, " ")},
 		{"race-postgres", 1, "QUORUMLAB_TEST_DATABASE=postgres " + race +
 			"./server/internal/workshop/grading ./server/internal/postgres"},
 		{"race-cli", 1, race + "-run 'TestUp|Serve' ./server/cmd/quorumlab"},
 		{"browsers", 1, "MOMENTS=20 " + browser + "determinism-sample release-replays checkpoints engines run-recovery"},
-		{"transcripts", 1, proving + "-run Recordings ./server/transcript"},
+		{"transcripts", 1, "WASM_SEED=6 " + proving + "-run Recordings ./server/transcript"},
 		{"unsafe-builds", 1, proving + "-run 'TestUnsafeBuildsAreFound|TestHistoriesProveEnough' ./server/prove"},
 		{"fleet", 3, "KILLS=20 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
 	}
