@@ -13,6 +13,8 @@ ATTEMPTS ?= 5000
 
 # The lab's hash depends on the compiler, so the WebAssembly modules use this one. Everything else uses the builder's Go.
 LAB_TOOLCHAIN ?= go$(shell cat .go-version)
+# The license notices name both versions.
+export QUORUMLAB_LAB_TOOLCHAIN = $(LAB_TOOLCHAIN)
 
 # One way to compile, for the program, its tests and its checks: what one has compiled the others need not.
 # Debug information would add about 15% to the compile time. Stack traces and profiles do not need it.
@@ -48,7 +50,7 @@ WORKER_NPM := server/worker/node_modules/.package-lock.json
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd \
         bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
-        verify-hosts lint lint-go lint-web lint-api local site-builder server-packages node-version lab-toolchain FORCE
+        verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -113,7 +115,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 # Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
 # A step with a + starts in the background, and naming it again waits for it.
 QUICK_STEPS := test-build +tools +lint-web lint-go +test-exercises test-go test-node tools test-browser
-SLOW_STEPS  := test-build +tools lint-api +lint-go +test-exercises +test-node tools test-go test-postgres \
+SLOW_STEPS  := test-build +tools lint-api lint-workflows +lint-go +test-exercises +test-node tools test-go test-postgres \
                test-conformance test-worker test-browser
 at-level = $(patsubst $(1)-+%,+$(1)-%,$(2:%=$(1)-%))
 QUICK_STEPS := $(call at-level,quick,$(QUICK_STEPS))
@@ -140,6 +142,9 @@ test-all:        ## Run the linters and all tests
 test-slow:       ## Run only what `make test-all` adds to `make test`
 	@.ci/steps $(SLOW_STEPS)
 
+list-steps:
+	@echo $(sort $(subst +,,$(QUICK_STEPS) $(SLOW_STEPS)))
+
 # The quick tests use the binary of `make run`. The others also need the static site, the Worker and a fake LMS.
 test-build: $(STATIC_NPM)  ## Build what the tests need (LEVEL=quick limits this and other test steps to `make test`)
 	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker dist/fakelms $(WORKER_NPM)) \
@@ -151,7 +156,8 @@ dist/fakelms: FORCE
 GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
 WITH_GC := -exec 'env -u GOMEMLIMIT GOGC=400'
-GO_TEST := $(FAST_GO) run ./internal/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=off -timeout 30m
+# CI does not reuse results, because a native simulation that has passed once can still fail.
+GO_TEST := $(FAST_GO) run ./internal/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=off -timeout 30m $(if $(CI),-count=1)
 # The go command starts packages in the given order, and a long one must not start last.
 GO_PACKAGES = ./lab ./server/judge ./server/cmd/quorumlab ./server/internal/workshop/web ./server/play ./...
 ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
@@ -253,7 +259,7 @@ player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
 native:          ## Build the fastest exercise player, for --player 'dist/native.test -test.run=TestPlayer'
 	$(FAST_GO) test -c -vet=off -o dist/native.test ./wasm
 
-lint: lint-go lint-web lint-api  ## Run all static checks
+lint: lint-go lint-web lint-api lint-workflows  ## Run all static checks
 
 # vet and staticcheck first analyze every dependency, which takes minutes. Other targets and modules have little code
 # of ours, so there vet skips the dependencies.
@@ -274,6 +280,13 @@ endif
 
 lint-api:        ## Compare the exported Go API with every release
 	@$(GO) run ./internal/cmd/checkapi
+
+# These two tools are not in go.mod, where their requirements would change the versions that the product uses.
+lint-workflows:  ## Check the GitHub Actions workflows with actionlint
+	$(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+
+vulncheck:       ## Report known vulnerabilities that the code can reach; downloads Go's database (VULNDB=URL)
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 $(if $(VULNDB),-db '$(VULNDB)') ./...
 
 lint-web: $(STATIC_NPM)  ## Run tsc, and Biome on files created after release 20261224.1534
 	@.ci/biome

@@ -1,0 +1,37 @@
+version: 2
+updates:
+  - package-ecosystem: gomod
+    directories: [/, /internal/conformance, /lab/internal/etcdconfig/realetcd, /server/cmd/release]
+    schedule:
+      interval: weekly
+    groups:
+      go:
+        update-types: [minor, patch]
+    ignore:
+      # docs/building.md has the reasons.
+      - dependency-name: github.com/hashicorp/raft
+        versions: ["1.8.0"]
+      - dependency-name: github.com/hashicorp/go-metrics
+        versions: [">= 0.6.0"]
+      - dependency-name: github.com/armon/go-metrics
+      - dependency-name: github.com/syumai/workers
+      # The lab is compared with these versions. Changing one means recording again; see docs/real-etcd.md.
+      - dependency-name: go.etcd.io/*
+      - dependency-name: k8s.io/*
+        update-types: ["version-update:semver-minor"]
+
+  - package-ecosystem: npm
+    directories: [/static, /server/worker]
+    schedule:
+      interval: weekly
+    groups:
+      npm:
+        update-types: [minor, patch]
+
+  - package-ecosystem: github-actions
+    directories: [/, /.github/actions/setup]
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ["*"]
