@@ -68,17 +68,26 @@ func Collect(root string, packages []string) ([]Notice, error) {
 	for _, notice := range found {
 		all = append(all, *notice)
 	}
-	slices.SortFunc(all, func(a, b Notice) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(all, func(a, b Notice) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Version, b.Version)) })
 	return all, nil
+}
+
+// environment selects the program's platform, and for a WebAssembly module of the lab also its pinned compiler.
+func (p program) environment() []string {
+	env := os.Environ()
+	if p.goos != "" {
+		env = append(env, "GOOS="+p.goos, "GOARCH="+p.goarch)
+	}
+	if toolchain := os.Getenv("QUORUMLAB_LAB_TOOLCHAIN"); toolchain != "" && p.goos == "wasip1" {
+		env = append(env, "GOTOOLCHAIN="+toolchain)
+	}
+	return env
 }
 
 func (p program) collect(root string, found map[string]*Notice) error {
 	cmd := exec.Command("go", "list", "-deps", "-f", foreign, p.dir)
 	cmd.Dir = root
-	cmd.Env = os.Environ()
-	if p.goos != "" {
-		cmd.Env = append(cmd.Env, "GOOS="+p.goos, "GOARCH="+p.goarch)
-	}
+	cmd.Env = p.environment()
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
@@ -100,7 +109,7 @@ func (p program) add(root, line string, found map[string]*Notice) error {
 	dir := ""
 	switch fields := strings.SplitN(line, " ", 3); {
 	case line == "std":
-		version, license, err := goLicense(root)
+		version, license, err := goLicense(root, p.environment())
 		if err != nil {
 			return err
 		}
@@ -110,20 +119,22 @@ func (p program) add(root, line string, found map[string]*Notice) error {
 	default:
 		return nil
 	}
-	if earlier := found[notice.Name]; earlier != nil {
+	key := notice.Name + " " + notice.Version // the lab and the server can have different versions of Go
+	if earlier := found[key]; earlier != nil {
 		earlier.Where += ", " + p.where
 		return nil
 	}
 	notice.Where = p.where
-	found[notice.Name] = notice
+	found[key] = notice
 	return notice.read(dir)
 }
 
 // goLicense returns the toolchain's version and a directory that contains its license. Package managers such as apt
 // and Homebrew move the license out of GOROOT. The golang.org/x modules carry the same text.
-func goLicense(root string) (version, dir string, err error) {
+func goLicense(root string, env []string) (version, dir string, err error) {
 	cmd := exec.Command("go", "env", "GOVERSION")
 	cmd.Dir = root
+	cmd.Env = env
 	name, err := cmd.Output()
 	if err != nil {
 		return "", "", fmt.Errorf("licenses: go env: %w", err)

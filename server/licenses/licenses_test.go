@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -23,11 +24,12 @@ func TestGoInstalledByAPackageManager(t *testing.T) {
 		}
 	}
 	t.Setenv("GOROOT", goroot)
+	t.Setenv("QUORUMLAB_LAB_TOOLCHAIN", "")
 	found := map[string]*Notice{}
 	if err := programs[0].collect("../..", found); err != nil {
 		t.Fatal(err)
 	}
-	notice := found["Go's runtime and standard library"]
+	notice := found["Go's runtime and standard library "+runtime.Version()]
 	if notice == nil || !strings.HasPrefix(notice.Version, "go1.") || !strings.Contains(notice.Text, "The Go Authors") {
 		t.Errorf("got %+v", notice)
 	}

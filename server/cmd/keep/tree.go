@@ -71,7 +71,7 @@ func run(dir string, env []string, name string, args ...string) (string, error) 
 func (t *tree) run(name string, args ...string) (string, error) {
 	env := []string{"MAKEFLAGS=", "MFLAGS=", "MAKELEVEL=", "GOFLAGS=-trimpath"}
 	if t.toolchain != "" {
-		env = append(env, "GOTOOLCHAIN="+t.toolchain)
+		env = append(env, "GOTOOLCHAIN="+t.toolchain, "LAB_TOOLCHAIN="+t.toolchain)
 	}
 	return run(t.dir, env, name, args...)
 }
