@@ -41,7 +41,8 @@ func (r *release) archive(t target, program []byte) error {
 		var out bytes.Buffer
 		w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // the level is one
 		_, err = w.Write(plain)
-		return out.Bytes(), firstOf(err, w.Close())
+		err = firstOf(err, w.Close())
+		return out.Bytes(), err
 	})
 }
 
@@ -60,7 +61,8 @@ func tarred(entries []entry, made time.Time) ([]byte, error) {
 			return nil, err
 		}
 	}
-	return out.Bytes(), w.Close()
+	err := w.Close() // writes the end of the archive
+	return out.Bytes(), err
 }
 
 func zipped(entries []entry, made time.Time) ([]byte, error) {
@@ -77,7 +79,8 @@ func zipped(entries []entry, made time.Time) ([]byte, error) {
 			return nil, err
 		}
 	}
-	return out.Bytes(), w.Close()
+	err := w.Close() // writes the end of the archive
+	return out.Bytes(), err
 }
 
 func write(file string, make func() ([]byte, error)) error {

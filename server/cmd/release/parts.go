@@ -23,8 +23,10 @@ func (r *release) parts(target, []byte) error {
 		if where == "page" {
 			kind = "npm"
 		}
-		if strings.Contains(title, " ") { // Go itself
+		if strings.HasPrefix(title, "Go's ") {
 			title = "std"
+		} else if strings.Contains(title, " ") { // not a package, such as kubeadm's help text
+			kind, title = "generic", strings.ReplaceAll(title, " ", "-")
 		}
 		url := "pkg:" + kind + "/" + strings.Replace(title, "@", "%40", 1) + "@" + version
 		components = append(components, cyclonedx.Component{
