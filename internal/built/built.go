@@ -24,6 +24,12 @@ func Path(t testing.TB, name string) string {
 	return path
 }
 
+// Exists reports whether dist/NAME has been built.
+func Exists(t testing.TB, name string) bool {
+	_, err := os.Stat(filepath.Join(Repository(t), "dist", name))
+	return err == nil
+}
+
 // Read returns the content of dist/NAME. It ends the test if that is missing.
 func Read(t testing.TB, name string) []byte {
 	t.Helper()

@@ -32,7 +32,10 @@ var programAttempts = []programAttempt{
 		"clientv3.WithRequireLeader(context.Background())", "context.Background()", "still watches through", todaysExercises,
 	},
 	{exercise: "exact-counter", name: "starter", file: "starter.go", in: todaysExercises, seen: "expected 20, found 2"},
-	{exercise: "complete-watcher", name: "starter", file: "starter.go", in: todaysExercises, seen: `/mirror/color is "green"`},
+	{
+		exercise: "complete-watcher", name: "starter", file: "starter.go", in: todaysExercises,
+		seen: `/mirror/color is "green"`,
+	},
 	{exercise: "fenced-worker", name: "starter", file: "starter.go", in: todaysExercises, seen: "/report/1 was written"},
 }
 
@@ -43,7 +46,8 @@ func solutions(t *testing.T) (attempts []programAttempt) {
 		for _, file := range must(fs.Glob(sources, "*/solution.go")) {
 			code := path.Dir(file) + withoutComments(must(fs.ReadFile(sources, file)))
 			if !seen[code] {
-				attempts = append(attempts, programAttempt{exercise: path.Dir(file), name: name, file: "solution.go", in: sources})
+				a := programAttempt{exercise: path.Dir(file), name: name, file: "solution.go", in: sources}
+				attempts = append(attempts, a)
 			}
 			seen[code] = true
 		}

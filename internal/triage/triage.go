@@ -48,12 +48,14 @@ type Verdict struct {
 	Command string
 }
 
+// Excuses reports whether lab.wasm decides a case instead of its native run.
+func (e Exceptions) Excuses(name string, native Run) bool { return e[name] != "" && !native.Crashed }
+
 // Judge decides a case, given its native run. If ctx ends first, the case does not pass.
 func (e Exceptions) Judge(ctx context.Context, c Case, native Run) Verdict {
-	cause, listed := e[c.Name]
 	switch {
-	case listed && !native.Crashed:
-		return judgeException(ctx, c, native, cause)
+	case e.Excuses(c.Name, native):
+		return judgeException(ctx, c, native, e[c.Name])
 	case native.Problem == "":
 		return Verdict{}
 	}
@@ -93,13 +95,15 @@ func search(ctx context.Context, c Case, native Run) Verdict {
 		if problem == "" {
 			continue
 		}
-		detail := fmt.Sprintf("lab.wasm also fails, with seed %d", seed)
-		if problem != native.Problem {
-			firstLine, _, _ := strings.Cut(problem, "\n")
-			detail += ": " + firstLine
+		detail := fmt.Sprintf("in lab.wasm, the check fails with seed %d", seed)
+		if problem != native.Problem && !strings.Contains(problem, "\n") { // the command prints a long one
+			detail += ": " + problem
 		}
 		return Verdict{Detail: detail, Command: c.Command(seed)}
 	}
-	const format = "lab.wasm passes with seeds %d to %d, so the failure is rare or depends on the order of goroutines"
-	return Verdict{Detail: fmt.Sprintf(format, native.Seed, seed-1)}
+	detail := fmt.Sprintf("in lab.wasm, the check passes with seeds %d to %d", native.Seed, seed-1)
+	if native.Crashed {
+		return Verdict{Detail: detail + ", so the cause may be in the player or its machine"}
+	}
+	return Verdict{Detail: detail + ", so the failure is rare or depends on the order of goroutines"}
 }

@@ -3,10 +3,15 @@ package triage
 import (
 	"context"
 	"fmt"
+	"os/exec"
+	"path"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"quorumlab/exercises"
 )
 
 // failingWith returns a case that fails in lab.wasm with one seed, and counts its runs there.
@@ -46,7 +51,7 @@ func TestJudge(t *testing.T) {
 		{"listed, and the last seed fails", listed, failed, 7, Verdict{"in wasm", "seed 7", "repeat 7"}, 5},
 		{"listed, and only lab.wasm fails", listed, passed, 4, Verdict{"in wasm", "seed 4", "repeat 4"}, 2},
 		{"listed, and both pass", listed, passed, 0, Verdict{}, 5},
-		{"listed, and it crashes", listed, crashed, 0, Verdict{"natively", "passes with", ""}, 50},
+		{"listed, and it crashes", listed, crashed, 0, Verdict{"natively", "in the player", ""}, 50},
 	} {
 		runs := 0
 		got := test.exceptions.Judge(t.Context(), failingWith(test.failing, &runs), test.native)
@@ -87,6 +92,39 @@ func TestTheListIsShort(t *testing.T) {
 	const most = 10
 	if listed := Listed(); len(listed) > most {
 		t.Errorf("exceptions.txt has %d cases, and may have %d: fix some of them", len(listed), most)
+	}
+}
+
+// A subtest's name cannot be checked here. If it is mistyped, the case gets no exception.
+func TestListedCasesExist(t *testing.T) {
+	exists := func(name string) bool {
+		if exercise, attempt, isAttempt := strings.Cut(name, ":"); isAttempt && !strings.HasPrefix(name, "Test") {
+			all, _ := exercises.All()
+			_, causes, _ := exercises.OnCall(nil)
+			return slices.ContainsFunc(append(causes, all...), func(e *exercises.Exercise) bool {
+				isNamed := func(s exercises.Script) bool { return s.Name == path.Base(attempt) }
+				isStandard := attempt == "solution" || attempt == "empty attempt"
+				isStored := slices.ContainsFunc(slices.Concat(e.Alternatives, e.Wrong), isNamed)
+				return e.ID == exercise && (isStandard || isStored)
+			})
+		}
+		test, _, _ := strings.Cut(name, "/")
+		grep := exec.Command("grep", "-rqF", "--include=*_test.go", "func "+test+"(", "internal", "server", "wasm")
+		grep.Dir = "../.."
+		return grep.Run() == nil
+	}
+	for name := range Listed() {
+		if !exists(name) {
+			t.Errorf("exceptions.txt lists %s, but there is no such test or attempt", name)
+		}
+	}
+	for name, want := range map[string]bool{
+		"TestLessonBlocks/elections": true, "TestTypedScripts/a": false,
+		"kill-the-leader:wrong/kill-two": true, "kill-the-leader:wrong/typo": false, "typo:solution": false,
+	} {
+		if exists(name) != want {
+			t.Errorf("%s: want %t", name, want)
+		}
 	}
 }
 

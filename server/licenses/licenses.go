@@ -68,7 +68,9 @@ func Collect(root string, packages []string) ([]Notice, error) {
 	for _, notice := range found {
 		all = append(all, *notice)
 	}
-	slices.SortFunc(all, func(a, b Notice) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Version, b.Version)) })
+	slices.SortFunc(all, func(a, b Notice) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Version, b.Version))
+	})
 	return all, nil
 }
 

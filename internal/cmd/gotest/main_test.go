@@ -65,7 +65,8 @@ func TestReportedCommandsRepeatOnlyTheFailedTest(t *testing.T) {
 
 func TestATestCanGiveItsOwnCommand(t *testing.T) {
 	var out strings.Builder
-	report(&out, strings.NewReader(`{"Action":"output","Package":"quorumlab/a","Test":"TestA","Output":"    reproduce with: WASM_SEED=7 go test\n"}
+	report(&out, strings.NewReader(`{"Action":"output","Package":"quorumlab/a","Test":"TestA",`+
+		`"Output":"    reproduce with: WASM_SEED=7 go test\n"}
 {"Action":"fail","Package":"quorumlab/a","Test":"TestA"}`), "A=1 ")
 	if !strings.Contains(out.String(), "\n    repeat: WASM_SEED=7 go test\n") {
 		t.Error(out.String())

@@ -72,7 +72,12 @@ func inBubble(t *testing.T, seed uint64, body Body) (problems []string) {
 // Decide applies the rule of package triage to a test. If $WASM_SEED is set, it only runs inWasm, with that seed.
 func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(seed uint64) (problem string)) {
 	t.Helper()
+	// Without the lab, inWasm would skip the test, which looks like a pass.
+	hasLab := built.Exists(t, "lab.wasm")
 	if chosen := WasmSeed(t); chosen != 0 {
+		if !hasLab {
+			t.Fatal("WASM_SEED needs dist/lab.wasm: run `make lab`")
+		}
 		if problem := inWasm(chosen); problem != "" {
 			t.Errorf("%s\n%s%s", problem, gotestcmd.RepeatLabel, command(t, chosen))
 		}
@@ -80,6 +85,9 @@ func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(s
 	}
 	run := natively()
 	run.Seed = seed
+	if run.Problem != "" && !hasLab {
+		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab` first.", run.Problem)
+	}
 	c := triage.Case{Name: t.Name(), InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
 	verdict := triage.Listed().Judge(t.Context(), c, run)
 	switch {
@@ -106,7 +114,8 @@ func WasmSeed(t *testing.T) uint64 {
 	return seed
 }
 
-// command runs the test in lab.wasm from the top directory. $PROVE selects cases, so it is part of the command.
+// command builds lab.wasm and runs the test in it, from the top directory.
+// $PROVE selects cases, so it is part of the command.
 func command(t *testing.T, seed uint64) string {
 	dir, err := os.Getwd()
 	if err == nil {
@@ -115,7 +124,7 @@ func command(t *testing.T, seed uint64) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	variables := fmt.Sprintf("WASM_SEED=%d ", seed)
+	variables := fmt.Sprintf("make -s lab && WASM_SEED=%d ", seed)
 	if round := os.Getenv("PROVE"); round != "" {
 		variables += "PROVE=" + round + " "
 	}
