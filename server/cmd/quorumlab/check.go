@@ -51,7 +51,8 @@ type trial struct {
 	known   bool   // the lab has decided it: not a process that died, or ^C
 	refuted string // the player's problem, if lab.wasm had none
 
-	triaged *triage.Verdict // with --reproduce
+	crashed bool           // the player exited
+	triaged triage.Verdict // with --reproduce
 
 	messages []string // errors and warnings, as "LEVEL: FILE:LINE: …"
 }
@@ -59,6 +60,7 @@ type trial struct {
 type checking struct {
 	executor  play.Executor
 	player    string        // the command of the executor, if it has one
+	native    bool          // that player is not deterministic
 	confirm   play.Executor // repeats the executor's failures, and decides; nil: nothing is repeated
 	reproduce *reproducer   // applies the rule for native runs; nil: the executor's result is reported as it is
 	kept      *keptTrials   // nil: nothing is kept
@@ -107,9 +109,10 @@ takes about half the time. With --keep, results are saved so that an interrupted
 check can resume. A run is repeated only if its lab, exercise or script changed.
 
 A native player, which is built from the source, is faster but not deterministic.
-Use it with --reproduce: its failures count, and check searches up to 50 seeds for
-one that fails without the player, so that you can repeat the failure. --confirm
-lets one more run decide instead, so it misses an attempt that fails only sometimes.`,
+Use it with --reproduce, and without --keep: its failures count, and check searches
+up to 50 seeds for one that fails without the player, so that you can repeat the
+failure. --confirm lets one more run decide instead, so it misses an attempt that
+fails or crashes only sometimes.`,
 		Example: `  quorumlab exercise check --seeds 50
   quorumlab exercise check exercises/kill-the-leader
   quorumlab exercise check --seeds 1 --attempt solution exercises/kill-the-leader
@@ -147,9 +150,10 @@ lets one more run decide instead, so it misses an attempt that fails only someti
 				c.confirm = compiledOnDemand(cmd.Context(), source)
 			}
 			if reproduce {
-				c.reproduce = &reproducer{compiledOnDemand(cmd.Context(), source), triage.Listed()}
+				c.reproduce = &reproducer{inWasm: compiledOnDemand(cmd.Context(), source), exceptions: triage.Listed()}
 			}
 			c.player = with.player
+			c.native = with.native
 			c.executor, c.out, c.progress = with.executor, cmd.OutOrStdout(), cmd.ErrOrStderr()
 			return c.run(cmd.Context(), all, with.jobs)
 		},
@@ -256,6 +260,8 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 	switch interrupted := errors.Is(err, context.Canceled); {
 	case interrupted && c.kept != nil:
 		return errors.New("the check was interrupted; run the same command again to resume it")
+	case interrupted && c.reproduce != nil:
+		return errors.New("the check was interrupted")
 	case interrupted:
 		return errors.New("the check was interrupted; with --keep FILE, a check can resume")
 	case err != nil:
@@ -390,11 +396,11 @@ func (c *checking) follow(list []attempt, total int, done <-chan *trial) (err er
 			fmt.Fprintf(c.progress, "NOTE the player and lab.wasm disagree on %s %s with seed %d. The player: %s\n",
 				list[t.attempt].exercise.ID, a.name, t.seed, t.refuted)
 		}
-		if t.known && t.problem != "" {
+		if (t.known || t.crashed) && t.problem != "" {
 			fmt.Fprintf(c.progress, "%s %s, seed %d: %s\n", list[t.attempt].exercise.ID, a.name, t.seed, t.problem)
 		}
-		if t.problem == "" && t.detail() != "" {
-			fmt.Fprintln(c.progress, "NOTE", t.detail())
+		if t.problem == "" && t.triaged.Detail != "" {
+			fmt.Fprintln(c.progress, "NOTE", t.triaged.Detail)
 		}
 		if n < total && time.Since(told) > progressEvery {
 			told = time.Now()
@@ -437,7 +443,8 @@ func (t *trial) play(ctx context.Context, executor play.Executor, a *attempt) {
 		},
 	})
 	var lost *play.Lost
-	t.known, t.messages = ctx.Err() == nil && !errors.As(err, &lost), nil
+	t.crashed = errors.As(err, &lost)
+	t.known, t.messages = ctx.Err() == nil && !t.crashed, nil
 	for _, text := range trace.Errors() {
 		t.messages = append(t.messages, "error: "+text)
 	}
@@ -550,9 +557,9 @@ func (c *checking) report(list []attempt, trials []trial) (failed int) {
 		fmt.Fprintf(c.out, "  %-34s %-28s %d of %s\n", a.name, what, c.seeds-len(problems[i]), count(c.seeds, "seed"))
 		for _, t := range problems[i][:min(len(problems[i]), 3)] {
 			fmt.Fprintf(c.out, "    seed %d: %s\n", t.seed, t.problem)
-			if t.detail() != "" {
-				fmt.Fprintf(c.out, "      %s\n", t.detail())
-			}
+		}
+		if at := slices.IndexFunc(problems[i], func(t trial) bool { return t.triaged.Detail != "" }); at >= 0 {
+			fmt.Fprintf(c.out, "    %s\n", problems[i][at].triaged.Detail)
 		}
 		if len(problems[i]) > 0 {
 			fmt.Fprintf(c.progress, "    repeat: %s\n", c.repeatFailure(&a, problems[i]))

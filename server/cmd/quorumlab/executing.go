@@ -44,6 +44,9 @@ func (e *executing) start(ctx context.Context) error {
 	e.lab = hex.EncodeToString(sum[:])
 	if err := e.startPlayer(ctx, wasm); err != nil {
 		e.stop()
+		if len(strings.Fields(e.player)) == 1 {
+			return fmt.Errorf("--player: %w (if the command has arguments, put it in quotes)", err)
+		}
 		return fmt.Errorf("--player: %w", err)
 	}
 	return nil

@@ -16,6 +16,7 @@ import (
 type reproducer struct {
 	inWasm     play.Executor
 	exceptions triage.Exceptions
+	searched   sync.Map // the names of attempts; one search for each is enough
 }
 
 func checkPlayerFlags(player, keep string, confirm, reproduce bool) error {
@@ -42,36 +43,34 @@ func (c *checking) judgeNativeRun(ctx context.Context, a *attempt, t *trial) {
 		}
 		return repeated.problem
 	}
-	if t.problem != "" {
-		fmt.Fprintf(c.progress, "%s failed with the player; trying it in lab.wasm\n", a.fullName())
+	native := triage.Run{Seed: t.seed, Problem: t.problem, Crashed: t.crashed}
+	if t.problem != "" && !c.reproduce.exceptions.Excuses(a.fullName(), native) {
+		if _, searched := c.reproduce.searched.LoadOrStore(a.fullName(), true); searched {
+			return
+		}
+		fmt.Fprintf(c.progress, "searching lab.wasm for a seed that fails %s (the player, seed %d: %s)\n",
+			a.fullName(), t.seed, t.problem)
 	}
 	command := func(seed uint64) string { return c.command(a, seed) }
-	native := triage.Run{Seed: t.seed, Problem: t.problem, Crashed: !t.known}
 	verdict := c.reproduce.exceptions.Judge(ctx, triage.Case{Name: a.fullName(), InWasm: inWasm, Command: command}, native)
 	t.problem = verdict.Problem
-	t.triaged = &verdict
-}
-
-// detail says what --reproduce found in lab.wasm, if anything.
-func (t *trial) detail() string {
-	if t.triaged == nil {
-		return ""
-	}
-	return t.triaged.Detail
+	t.triaged = verdict
 }
 
 // repeatFailure returns the command that is most likely to fail again, given the failed trials of an attempt.
 func (c *checking) repeatFailure(a *attempt, failed []trial) string {
-	if c.reproduce == nil {
-		return c.command(a, failed[0].seed)
-	}
 	for _, t := range failed {
 		if t.triaged.Command != "" {
 			return t.triaged.Command
 		}
 	}
+	first := failed[0]
+	onlyThePlayerFailed := c.reproduce != nil || c.native || first.crashed
+	if c.confirm != nil || !onlyThePlayerFailed {
+		return c.command(a, first.seed)
+	}
 	const tries = 100
-	return c.commandForSeeds(a, failed[0].seed, tries) + " --player " + shellWord(c.player)
+	return c.commandForSeeds(a, first.seed, tries) + " --player " + shellWord(c.player) + " --reproduce"
 }
 
 // command runs an attempt with one seed in lab.wasm.

@@ -46,11 +46,12 @@ func TestReproduceCountsEveryFailureOfThePlayer(t *testing.T) {
 		want       []string
 	}{
 		{"another seed fails", failure, 8, nil, []string{
-			"seed 3: the player's problem\n      lab.wasm also fails, with seed 8: the lab's problem\n",
+			"seed 3: the player's problem\n    in lab.wasm, the check fails with seed 8: the lab's problem\n",
 			"--full-marks --seeds 1 --first 8" + attempt + "\n", "0 passed, 1 failed",
 		}},
 		{"no seed fails", failure, 0, nil, []string{
-			"lab.wasm passes with seeds 3 to 52", "--seeds 100 --first 3" + attempt + " --player 'a player'\n", "1 failed",
+			"passes with seeds 3 to 52", "1 failed",
+			"--seeds 100 --first 3" + attempt + " --player 'a player' --reproduce\n",
 		}},
 		{"it is listed", failure, 0, listed, []string{"NOTE put-and-get:solution failed natively", "1 passed, 0 failed"}},
 		{"it is listed, and a seed fails", failure, 7, listed, []string{"--seeds 1 --first 7" + attempt, "1 failed"}},
@@ -58,14 +59,35 @@ func TestReproduceCountsEveryFailureOfThePlayer(t *testing.T) {
 	} {
 		var out bytes.Buffer
 		c := &checking{
-			executor: &refusing{err: test.player}, player: "a player", reproduce: &reproducer{test.lab, test.exceptions},
-			only: []string{"solution"}, fullMarks: true, seeds: 1, first: 3, out: &out, progress: &out,
+			executor: &refusing{err: test.player}, player: "a player",
+			reproduce: &reproducer{inWasm: test.lab, exceptions: test.exceptions},
+			only:      []string{"solution"}, fullMarks: true, seeds: 1, first: 3, out: &out, progress: &out,
 		}
 		err := c.run(t.Context(), []*exercises.Exercise{e}, 1)
 		for _, want := range test.want {
 			if !strings.Contains(out.String(), want) || (err != nil) != strings.Contains(out.String(), "1 failed") {
 				t.Errorf("%s: %v, want %q in:\n%s", test.name, err, want, &out)
 			}
+		}
+	}
+}
+
+func TestEveryFailureOfThePlayerCountsAfterOneSearch(t *testing.T) {
+	e, err := exercises.Find("put-and-get")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, reproduce := range []*reproducer{nil, {inWasm: failingSeed(0)}} {
+		var out bytes.Buffer
+		c := &checking{
+			executor: &refusing{err: errors.New("the player's problem")}, player: "p", native: true, reproduce: reproduce,
+			only: []string{"solution"}, seeds: 4, first: 1, out: &out, progress: &out,
+		}
+		err := c.run(t.Context(), []*exercises.Exercise{e}, 2)
+		// The same seed in lab.wasm is another sample, so the command must keep the player.
+		const want = " --player p --reproduce\n0 passed, 4 failed\n"
+		if err == nil || !strings.HasSuffix(out.String(), want) || strings.Count(out.String(), "searching") > 1 {
+			t.Errorf("%v, want %q after at most one search:\n%s", err, want, &out)
 		}
 	}
 }
@@ -83,9 +105,8 @@ func TestASolutionThatGuessesTheLeaderFailsWithAReproducibleSeed_slow(t *testing
 	player := built.Path(t, "native.test") + " -test.run=TestPlayer"
 	const seeds = 20 // all of them are lucky in one of three billion runs
 	out, progress, err := quorumlab(t, "", append(check, "--seeds", fmt.Sprint(seeds), "--player", player, "--reproduce")...)
-	nativeFailures := strings.Count(progress, "failed with the player")
-	if want := fmt.Sprintf("%d passed, %d failed\n", seeds-nativeFailures, nativeFailures); err == nil || !strings.HasSuffix(out, want) {
-		t.Fatalf("%v, want %q:\n%s%s", err, want, out, progress)
+	if err == nil || strings.Count(progress, "searching lab.wasm") != 1 {
+		t.Fatalf("%v, want a failure after one search:\n%s%s", err, out, progress)
 	}
 	seed := regexp.MustCompile(`repeat: .* --seeds 1 --first (\d+) `).FindStringSubmatch(progress)
 	if seed == nil {
