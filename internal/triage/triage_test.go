@@ -115,7 +115,7 @@ func TestListedCasesExist(t *testing.T) {
 	}
 	for name := range Listed() {
 		if !exists(name) {
-			t.Errorf("exceptions.txt lists %s, but there is no such test or attempt", name)
+			t.Errorf("exceptions.txt lists %s, which is neither an attempt nor a test that can run in lab.wasm", name)
 		}
 	}
 	for name, want := range map[string]bool{

@@ -129,7 +129,7 @@ fails or crashes only sometimes.`,
 			}
 			all, err := exercisesToCheck(args)
 			if err != nil {
-				return err
+				return with.withQuotingHint(err)
 			}
 			warnOfTasks(cmd.ErrOrStderr(), all)
 			if err := untested(all); err != nil && !c.draft {

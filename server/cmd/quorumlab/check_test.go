@@ -116,6 +116,7 @@ func TestFullMarksFailsASolutionWithADeduction(t *testing.T) {
 func TestReproduceValidatesItsFlags(t *testing.T) {
 	for flags, want := range map[string]string{
 		"--reproduce":                      "--reproduce requires --player",
+		"--player node check.go":           "put it in quotes",
 		"--reproduce --player p --confirm": "--confirm cannot be combined",
 		"--reproduce --player p --keep f":  "--keep cannot be combined",
 	} {

@@ -44,12 +44,17 @@ func (e *executing) start(ctx context.Context) error {
 	e.lab = hex.EncodeToString(sum[:])
 	if err := e.startPlayer(ctx, wasm); err != nil {
 		e.stop()
-		if len(strings.Fields(e.player)) == 1 {
-			return fmt.Errorf("--player: %w (if the command has arguments, put it in quotes)", err)
-		}
-		return fmt.Errorf("--player: %w", err)
+		return e.withQuotingHint(fmt.Errorf("--player: %w", err))
 	}
 	return nil
+}
+
+// withQuotingHint explains an error that an unquoted --player command would cause: its arguments become ours.
+func (e *executing) withQuotingHint(err error) error {
+	if len(strings.Fields(e.player)) != 1 {
+		return err
+	}
+	return fmt.Errorf("%w (if the --player command has arguments, put it in quotes)", err)
 }
 
 // startPlayer gives the player the lab as a file of its own.
