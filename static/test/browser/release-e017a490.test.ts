@@ -12,7 +12,7 @@ const PROFILE = "browser-storage-offline.json";
 const visit = new Visit();
 const samples = new Samples(visit, "e017a490");
 
-test("a profile with a sealed exam sends only the run in its outbox, which adds 4 points", async (t) => {
+test("a profile with a sealed exam sends only the run in its outbox, and keeps its review's dates", async (t) => {
   const server = new WorkshopServer(t);
   server.admin("restore", DATABASE);
   await server.start();
@@ -31,19 +31,16 @@ test("a profile with a sealed exam sends only the run in its outbox, which adds 
   await verified(page);
   await visit.until("a new total", async () => (await total()) !== 6);
   assert.equal(await total(), 10);
-  ignoreComplaints(visit, "status of 409"); // the run belongs to a session that the sample has no cookie for
-});
 
-test("the answers of a review come back on their days", async () => {
-  const page = await samples.openProfile(PROFILE);
   for (const [day, due] of [
     ["2027-01-04", /^1 question is due/],
     ["2027-01-06", /^2 questions are due/],
   ] as const) {
     await page.clock.setFixedTime(`${day}T12:00:00Z`);
-    await page.goto(site);
+    await page.goto(server.url);
     await page.getByText(due).waitFor();
   }
+  ignoreComplaints(visit, "status of 409"); // the run belongs to a session that the sample has no cookie for
 });
 
 test("a layout link opens both of its layouts", async () => {
