@@ -52,7 +52,6 @@ func checkAttempts(t *testing.T, seed uint64, cases []attemptCase) {
 		t.Fatal("there is no attempt to run")
 	}
 	player := native(t)
-	ctx := t.Context() // a player's process ends with the context of the attempt that started it
 	turns := make(chan struct{}, runtime.NumCPU())
 	var running sync.WaitGroup
 	for _, c := range cases {
@@ -60,9 +59,9 @@ func checkAttempts(t *testing.T, seed uint64, cases []attemptCase) {
 		running.Go(func() {
 			defer func() { <-turns }()
 			t.Run(c.name, func(t *testing.T) {
-				natively := func() triage.Run { return c.run(ctx, player, seed) }
+				natively := func() triage.Run { return c.run(t.Context(), player, seed) }
 				inWasm := func(seed uint64) string {
-					return c.run(ctx, play.Here{Module: testlab.Module(t)}, seed).Problem
+					return c.run(t.Context(), play.Here{Module: testlab.Module(t)}, seed).Problem
 				}
 				nativetest.Decide(t, seed, natively, inWasm)
 			})

@@ -189,6 +189,29 @@ func TestAPlayerThatCrashesFailsTheAttempt(t *testing.T) {
 	}
 }
 
+func TestTheContextOfAnAttemptEndsOnlyThatAttempt(t *testing.T) {
+	const script = `case $job in *hang*) exec sleep 600;; esac; echo '{"kept":["{\"t\":1,\"type\":\"exercise\"}"]}'`
+	p, err := StartProcesses(t.Context(), []string{"sh", "-c", answered(script)}, "L", 2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer p.Close()
+	play := func(script string, timeout time.Duration) error {
+		ctx, cancel := context.WithTimeout(t.Context(), timeout)
+		defer cancel()
+		_, err := p.Play(ctx, &Attempt{Script: script, Exercise: judge.Exercise{JSON: []byte("{}"), Spec: &grader.Spec{}}})
+		return err
+	}
+	for i := range 20 { // the second attempt starts a process, which later ones use
+		if err := play("true", time.Minute); err != nil {
+			t.Fatalf("attempt %d: %v", i, err)
+		}
+	}
+	if err := play("hang", 10*time.Millisecond); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("an attempt that hangs: %v", err)
+	}
+}
+
 func TestCommandThatIsNoPlayer(t *testing.T) {
 	for _, test := range []struct {
 		name    string

@@ -22,10 +22,11 @@ import (
 // JSON in, a line of JSON out. A process that has answered may exit with status 0,
 // for example to free its memory, and a new one takes over. Any other exit fails the attempt.
 type Processes struct {
-	command []string
-	lab     string        // hex SHA-256 of the lab.wasm that they play
-	turns   chan *process // nil: to be started
-	native  bool
+	lifetime context.Context // of the processes, which outlive the attempt that starts them
+	command  []string
+	lab      string        // hex SHA-256 of the lab.wasm that they play
+	turns    chan *process // nil: to be started
+	native   bool
 }
 
 // Lost says that the process crashed during an attempt, or could not start.
@@ -40,7 +41,7 @@ func (e *Lost) Error() string {
 // is none is told of here; the others when they have something to do. All end
 // with ctx, or when closed.
 func StartProcesses(ctx context.Context, command []string, lab string, n int) (*Processes, error) {
-	p := &Processes{command: command, lab: lab, turns: make(chan *process, n)}
+	p := &Processes{lifetime: ctx, command: command, lab: lab, turns: make(chan *process, n)}
 	first, err := p.start(ctx)
 	if err != nil {
 		return nil, err
@@ -71,11 +72,11 @@ func (p *Processes) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
 	var got answer
 	err := errRetired
 	if running != nil {
-		err = running.ask(jobOf(a), &got)
+		err = running.ask(ctx, jobOf(a), &got)
 	}
 	if errors.Is(err, errRetired) {
 		if running, err = p.start(ctx); err == nil {
-			err = running.ask(jobOf(a), &got)
+			err = running.ask(ctx, jobOf(a), &got)
 		}
 	}
 	if err == nil {
@@ -161,9 +162,9 @@ type process struct {
 	answered bool // at least one job
 }
 
-// start runs the command and lets it say which lab it plays.
+// start runs the command and lets it say which lab it plays. ctx limits only the wait for that.
 func (p *Processes) start(ctx context.Context) (*process, error) {
-	running := &process{cmd: exec.CommandContext(ctx, p.command[0], p.command[1:]...)}
+	running := &process{cmd: exec.CommandContext(p.lifetime, p.command[0], p.command[1:]...)}
 	in, err := running.cmd.StdinPipe()
 	if err != nil {
 		return nil, err
@@ -180,7 +181,7 @@ func (p *Processes) start(ctx context.Context) (*process, error) {
 		Lab    string
 		Native bool
 	}
-	if err := running.read(&plays); err != nil {
+	if err := running.read(ctx, &plays); err != nil {
 		return nil, err
 	}
 	if plays.Lab != p.lab {
@@ -192,7 +193,7 @@ func (p *Processes) start(ctx context.Context) (*process, error) {
 
 // ask gives a process a job and waits for its answer; an error means that it
 // has ended.
-func (p *process) ask(question *job, got *answer) error {
+func (p *process) ask(ctx context.Context, question *job, got *answer) error {
 	text, err := json.Marshal(question)
 	if err != nil {
 		return err
@@ -200,7 +201,7 @@ func (p *process) ask(question *job, got *answer) error {
 	if _, err := p.in.Write(append(text, '\n')); err != nil {
 		return p.ended(err)
 	}
-	if err := p.read(got); err != nil {
+	if err := p.read(ctx, got); err != nil {
 		return err
 	}
 	p.answered = true
@@ -208,8 +209,12 @@ func (p *process) ask(question *job, got *answer) error {
 }
 
 // read takes one line of JSON; after an error the process has ended.
-func (p *process) read(into any) error {
+func (p *process) read(ctx context.Context, into any) error {
+	spare := context.AfterFunc(ctx, func() { _ = p.cmd.Process.Kill() }) // it may have exited already
 	line, err := p.out.ReadBytes('\n')
+	if !spare() {
+		return errors.Join(ctx.Err(), p.end())
+	}
 	if err != nil {
 		return p.ended(err)
 	}
