@@ -111,6 +111,9 @@ var corrected = map[[3]string]bool{
 	{"runbook-restore", "whole", ""}:          true, // as on etcd, TCP can update the survivor, so that neither file is older
 	{"kubeadm-shrink", "rebooted", "deleted"}: true, // the check at the end finds the API server that has returned
 
+	// This script writes once, to a member that may still forward to the killed leader. As on etcd, that write is lost.
+	{"dead-endpoint/curl", "", "several"}: true,
+
 	// This script ends its watch 12 seconds after it pauses the leader. As on etcd, a watch there needs 16 to move.
 	{"watch-through-failover/several", "", "told"}: true,
 }
