@@ -17,3 +17,7 @@ for host in etcd-1 etcd-2 etcd-3; do
   printf '%s\n' ETCD_CLIENT_CERT_AUTH=true ETCD_TRUSTED_CA_FILE=/etc/kubernetes/pki/etcd/ca.crt |
     ssh $host 'cat >> /etc/etcd/etcd.env; systemctl restart etcd'
 done
+for host in etcd-1 etcd-2 etcd-3; do
+  until etcdctl endpoint health --cluster; do sleep 1; done
+  ssh $host reboot; sleep 15
+done
