@@ -222,6 +222,7 @@ SAMPLE_CAUSES := invalid-timeouts member-restored-alone
 test-exercises: test-build  ## Run every exercise's solutions and wrong attempts (SEEDS=1)
 ifneq ($(LEVEL),slow)
 	.ci/check-natively dist/why-solutions.txt $(CHECK_FLAGS) --attempt solution exercises exercises/incidents
+	@mkdir -p dist/cache
 	dist/quorumlab exercise check $(CHECK_FLAGS) --full-marks --keep dist/cache/exercises-wasm.jsonl --attempt solution \
 	  exercises/kill-the-leader exercises/split-six exercises/snapshot-restore
 endif
