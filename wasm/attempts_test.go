@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -12,6 +13,7 @@ import (
 	"runtime"
 	"sync"
 	"testing"
+	"time"
 
 	"quorumlab/exercises"
 	nativetest "quorumlab/internal/simtest/native"
@@ -44,6 +46,8 @@ type attemptCase struct {
 	forSeed func(seed uint64) (*exercises.Exercise, string)
 	// problem describes an unexpected result, or returns "".
 	problem func(*judge.Verdict) string
+	// grace is how long the run continues after the script. If it is 0, the exercise decides.
+	grace time.Duration
 }
 
 // checkAttempts runs each case as a subtest, on all cores, with the rule for native runs.
@@ -74,7 +78,7 @@ func (c attemptCase) run(ctx context.Context, executor play.Executor, seed uint6
 	e, script := c.forSeed(seed)
 	outcome, err := executor.Play(ctx, &play.Attempt{
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
-		Seed:     seed, Script: script, Grace: play.Grace(&e.Spec),
+		Seed:     seed, Script: script, Grace: cmp.Or(c.grace, play.Grace(&e.Spec)),
 	})
 	if err != nil {
 		return triage.Run{Problem: err.Error(), Crashed: errors.As(err, new(*play.Lost))}

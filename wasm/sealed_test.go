@@ -13,17 +13,18 @@ import (
 	"time"
 
 	"quorumlab/exercises"
-	"quorumlab/grader"
 	"quorumlab/internal/rotation"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/judge"
-	"quorumlab/server/play"
 )
 
-// sealedVerdict plays a script as a sealed task. The player ends it after the time that a workshop server allows.
-func sealedVerdict(t *testing.T, executor play.Executor, e *exercises.Exercise, script string) grader.Verdict {
+// sealedGrace is the time that a workshop server allows for the end of a sealed task.
+const sealedGrace = 2 * time.Minute
+
+// asSealedTask returns what a player needs of an exercise, as a task of a sealed exam.
+func asSealedTask(t *testing.T, e *exercises.Exercise) *exercises.Exercise {
 	spec := e.Spec.Seal("sealed")
 	text, err := json.Marshal(spec)
 	if err == nil {
@@ -32,37 +33,41 @@ func sealedVerdict(t *testing.T, executor play.Executor, e *exercises.Exercise, 
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcome, err := executor.Play(t.Context(), &play.Attempt{
-		Exercise: judge.Exercise{SHA256: fmt.Sprintf("%x", sha256.Sum256(text)), JSON: text, Spec: spec},
-		Seed:     1, Script: script, Grace: 2 * time.Minute,
-	})
-	if err != nil {
-		t.Fatal(err)
-	} else if !outcome.Verdict.Complete {
-		t.Errorf("%s has no verdict after:\n%s", e.ID, script)
+	return &exercises.Exercise{Spec: *spec, JSON: text, SHA256: fmt.Sprintf("%x", sha256.Sum256(text))}
+}
+
+// sealedCase plays a script as a sealed task, which must end with a verdict that is accepted.
+func sealedCase(name string, task *exercises.Exercise, script string, accept func(*judge.Verdict) bool) attemptCase {
+	return attemptCase{
+		name:    name,
+		grace:   sealedGrace,
+		forSeed: func(uint64) (*exercises.Exercise, string) { return task, script },
+		problem: func(v *judge.Verdict) string {
+			if v.Complete && accept(v) {
+				return ""
+			}
+			return fmt.Sprintf("it unexpectedly earns %d of %d points: %+v", v.Points, v.Of, v.Verdict)
+		},
 	}
-	return outcome.Verdict.Verdict
+}
+
+func earns(points int) func(*judge.Verdict) bool {
+	return func(v *judge.Verdict) bool { return v.Points == points }
 }
 
 func TestSealedTaskOnACluster(t *testing.T) {
-	e, executor := exerciseNamed(builtInExercises(t), "cka-backup"), native(t)
+	e := exerciseNamed(builtInExercises(t), "cka-backup")
 	const manifest = "/etc/kubernetes/manifests/etcd.yaml"
 	const stop, start = "mv " + manifest + " /root\nsleep 30\n", "mv /root/etcd.yaml " + manifest + "\nsleep 40\n"
 	const wipe = stop + "rm -rf /var/lib/etcd\n" + start
-	for _, test := range []struct {
-		name, script string
-		want         int
-	}{
-		{"solved", e.Solution, 5},
-		{"a fatal mistake, repaired", stop + start + e.Solution, 3},
-		{"a fatal mistake, left", e.Solution + stop, 1},
-		{"wiped after idling", e.Solution + "lab wait 15s\n" + wipe, 1},
-		{"wiped after sleeping", e.Solution + "sleep 15\n" + wipe, 1},
-	} {
-		if v := sealedVerdict(t, executor, e, test.script); v.Points != test.want {
-			t.Errorf("%s: got %+v, want %d points", test.name, v, test.want)
-		}
-	}
+	task := asSealedTask(t, e)
+	checkAttempts(t, 1, []attemptCase{
+		sealedCase("solved", task, e.Solution, earns(5)),
+		sealedCase("a fatal mistake, repaired", task, stop+start+e.Solution, earns(3)),
+		sealedCase("a fatal mistake, left", task, e.Solution+stop, earns(1)),
+		sealedCase("wiped after idling", task, e.Solution+"lab wait 15s\n"+wipe, earns(1)),
+		sealedCase("wiped after sleeping", task, e.Solution+"sleep 15\n"+wipe, earns(1)),
+	})
 }
 
 func TestSealedTaskRefusesInputsThatCannotBeGraded(t *testing.T) {
@@ -106,18 +111,15 @@ func TestSealedIncident_slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	i := slices.IndexFunc(levels[0].Variants, func(e *exercises.Exercise) bool { return len(e.Spec.Incident.Reboot) > 0 })
-	e, executor := levels[0].Variants[i], native(t)
+	e := levels[0].Variants[i]
 	repair, resolve, _ := strings.Cut(e.Solution, "lab resolve")
-	for script, want := range map[string]int{
-		e.Solution:                  4,
-		repair + "lab escalate\n":   3,
-		"lab resolve" + resolve:     1,
-		e.Solution + "poweroff\n\n": 1,
-	} {
-		if v := sealedVerdict(t, executor, e, script); v.Points != want {
-			t.Errorf("%s\ngot %+v, want %d points", script, v, want)
-		}
-	}
+	task := asSealedTask(t, e)
+	checkAttempts(t, 1, []attemptCase{
+		sealedCase("solved", task, e.Solution, earns(4)),
+		sealedCase("repaired and escalated", task, repair+"lab escalate\n", earns(3)),
+		sealedCase("resolved without a repair", task, "lab resolve"+resolve, earns(1)),
+		sealedCase("powered off afterwards", task, e.Solution+"poweroff\n\n", earns(1)),
+	})
 }
 
 // An exam can include any exercise that is done at the shell.
@@ -129,22 +131,16 @@ func TestSealedExercises_slow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	executor := native(t)
+	var cases []attemptCase
 	for _, e := range append(builtInExercises(t), causes...) {
 		if e.Kind == exercises.Runbook || e.Kind == exercises.Program {
 			continue
 		}
-		t.Run(e.ID, func(t *testing.T) {
-			t.Parallel()
-			if v := sealedVerdict(t, executor, e, e.Solution); !v.Passed {
-				t.Errorf("the solution earns %d of %d: %+v", v.Points, v.Of, v)
-			}
-			if e.Kind == exercises.Incident { // some recover by themselves
-				return
-			}
-			if v := sealedVerdict(t, executor, e, "true"); v.Points > 0 {
-				t.Errorf("doing nothing earns %d of %d: %+v", v.Points, v.Of, v)
-			}
-		})
+		task := asSealedTask(t, e)
+		cases = append(cases, sealedCase(e.ID+"/solution", task, e.Solution, func(v *judge.Verdict) bool { return v.Passed }))
+		if e.Kind != exercises.Incident { // some recover by themselves
+			cases = append(cases, sealedCase(e.ID+"/nothing", task, "true", earns(0)))
+		}
 	}
+	checkAttempts(t, 1, cases)
 }
