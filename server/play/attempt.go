@@ -66,6 +66,18 @@ func (p *Player) Finish(grace time.Duration) error {
 	return p.until(ticks, func() bool { return p.checked || p.Decided() }, nil)
 }
 
+// endIfSealed ends a task of a sealed exam, which has no verdict before that.
+func (p *Player) endIfSealed() error {
+	spec := p.Exercise().Spec
+	if !spec.Sealed {
+		return nil
+	}
+	if err := p.input(map[string]any{"type": "finish"}); err != nil {
+		return err
+	}
+	return p.Wait(time.Duration(spec.EndMicros())*time.Microsecond, p.Decided)
+}
+
 func (a *Attempt) lines() []string {
 	lines := []string{}
 	for line := range strings.Lines(a.Script) {
@@ -108,6 +120,9 @@ func (h Here) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
 		}
 	}
 	if err := player.Finish(a.Grace); err != nil {
+		return nil, err
+	}
+	if err := player.endIfSealed(); err != nil {
 		return nil, err
 	}
 	return &Outcome{Verdict: player.Verdict(), Incomplete: player.Incomplete()}, nil

@@ -4,10 +4,12 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -209,6 +211,25 @@ func TestTheContextOfAnAttemptEndsOnlyThatAttempt(t *testing.T) {
 	}
 	if err := play("hang", 10*time.Millisecond); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("an attempt that hangs: %v", err)
+	}
+}
+
+func TestASealedAttemptEndsWithAVerdict(t *testing.T) {
+	all, err := exercises.All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == "put-and-get" })]
+	spec := e.Spec.Seal("sealed")
+	text, _ := json.Marshal(spec) // a loaded spec is valid JSON
+	if text, err = recording.Canonical(text); err != nil {
+		t.Fatal(err)
+	}
+	sum := sha256.Sum256(text)
+	task := judge.Exercise{SHA256: hex.EncodeToString(sum[:]), JSON: text, Spec: spec}
+	got, err := Here{Module: testlab.Module(t)}.Play(t.Context(), &Attempt{Exercise: task, Seed: 1, Script: e.Solution})
+	if err != nil || !got.Verdict.Passed {
+		t.Errorf("got %+v, %v", got, err)
 	}
 }
 
