@@ -8,6 +8,6 @@ etcdutl snapshot restore /root/etcd.db --data-dir /var/lib/etcd --name controlpl
   --initial-cluster-token restore-1 --bump-revision 1000000000 --mark-compacted
 for n in 2 3; do ssh controlplane-$n kubeadm reset -f --skip-phases remove-etcd-member; done
 mv /root/stopped/*.yaml /etc/kubernetes/manifests/
-until kubectl delete node controlplane-2 controlplane-3; do sleep 1; done
+until kubectl delete node --ignore-not-found controlplane-2 controlplane-3; do sleep 1; done
 JOIN=$(kubeadm token create --print-join-command --certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1))
 for n in 2 3; do ssh controlplane-$n "$JOIN"; done
