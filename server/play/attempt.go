@@ -7,6 +7,7 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/judge"
@@ -66,16 +67,24 @@ func (p *Player) Finish(grace time.Duration) error {
 	return p.until(ticks, func() bool { return p.checked || p.Decided() }, nil)
 }
 
+// endTicks bounds the wait for the verdict of a sealed task after it is ended. It is 0 for other exercises.
+func endTicks(spec *grader.Spec) int {
+	if !spec.Sealed {
+		return 0
+	}
+	return int(spec.EndMicros() / recording.TickMicros)
+}
+
 // endIfSealed ends a task of a sealed exam, which has no verdict before that.
 func (p *Player) endIfSealed() error {
-	spec := p.Exercise().Spec
-	if !spec.Sealed {
+	ticks := endTicks(p.Exercise().Spec)
+	if ticks == 0 {
 		return nil
 	}
 	if err := p.input(map[string]any{"type": "finish"}); err != nil {
 		return err
 	}
-	return p.Wait(time.Duration(spec.EndMicros())*time.Microsecond, p.Decided)
+	return p.until(ticks, p.Decided, nil)
 }
 
 func (a *Attempt) lines() []string {

@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -214,12 +213,11 @@ func TestTheContextOfAnAttemptEndsOnlyThatAttempt(t *testing.T) {
 	}
 }
 
-func TestASealedAttemptEndsWithAVerdict(t *testing.T) {
-	all, err := exercises.All()
+func TestASealedAttemptEndsWithAVerdict_slow(t *testing.T) {
+	e, err := exercises.Find("put-and-get")
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == "put-and-get" })]
 	spec := e.Spec.Seal("sealed")
 	text, _ := json.Marshal(spec) // a loaded spec is valid JSON
 	if text, err = recording.Canonical(text); err != nil {
@@ -227,9 +225,16 @@ func TestASealedAttemptEndsWithAVerdict(t *testing.T) {
 	}
 	sum := sha256.Sum256(text)
 	task := judge.Exercise{SHA256: hex.EncodeToString(sum[:]), JSON: text, Spec: spec}
-	got, err := Here{Module: testlab.Module(t)}.Play(t.Context(), &Attempt{Exercise: task, Seed: 1, Script: e.Solution})
-	if err != nil || !got.Verdict.Passed {
-		t.Errorf("got %+v, %v", got, err)
+	a := &Attempt{Exercise: task, Seed: 1, Script: e.Solution}
+	want, err := Here{Module: testlab.Module(t)}.Play(t.Context(), a)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !want.Verdict.Passed {
+		t.Errorf("wazero: got %+v", want.Verdict)
+	}
+	if got, err := node(t, built.Path(t, "lab.wasm")).Play(t.Context(), a); err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("Node: %v\n got %+v\nwant %+v", err, got, want)
 	}
 }
 

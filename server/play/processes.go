@@ -103,6 +103,7 @@ type job struct {
 	LineTicks  int             `json:"lineTicks"`
 	GraceTicks int             `json:"graceTicks"`
 	CheckTicks int             `json:"checkTicks"`
+	EndTicks   int             `json:"endTicks"`
 	Keep       []event.Type    `json:"keep"`
 }
 
@@ -110,7 +111,8 @@ func jobOf(a *Attempt) *job {
 	return &job{
 		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: exerciseInput(&a.Exercise, a.OnScript != nil), Lines: a.lines(),
 		BootTicks: bootTicks, LineTicks: ticksOf(cmp.Or(a.Patience, patience)), GraceTicks: ticksOf(a.Grace),
-		CheckTicks: checkTicks(a.Exercise.Spec), Keep: append([]event.Type{event.Script}, judge.Followed...),
+		CheckTicks: checkTicks(a.Exercise.Spec), EndTicks: endTicks(a.Exercise.Spec),
+		Keep: append([]event.Type{event.Script}, judge.Followed...),
 	}
 }
 

@@ -20,6 +20,8 @@ export interface Script {
   readonly graceTicks: number;
   /** Until the answer to a check, which follows if there is still no verdict. Without it, there is no check. */
   readonly checkTicks?: number;
+  /** Until the verdict of a sealed task, which is ended last. Without it, the task is not ended. */
+  readonly endTicks?: number;
 }
 
 /** Ten minutes for a line and a minute for the rest, as in server/play. */
@@ -60,7 +62,7 @@ export abstract class Attempt {
   }
 
   /** goOn types the lines of a script into a world that has begun. */
-  protected goOn({ lines, lineTicks, graceTicks, checkTicks = 0 }: Script): Early | null {
+  protected goOn({ lines, lineTicks, graceTicks, checkTicks = 0, endTicks = 0 }: Script): Early | null {
     for (const [stuck, text] of lines.entries()) {
       this.prompt = "";
       this.input({ type: "line", session: SESSION, text });
@@ -71,6 +73,10 @@ export abstract class Attempt {
     if (!this.until(graceTicks, () => this.decided) && checkTicks > 0) {
       this.input({ type: "check" });
       this.until(checkTicks, () => this.decided || this.checked);
+    }
+    if (endTicks > 0) {
+      this.input({ type: "finish" });
+      this.until(endTicks, () => this.decided);
     }
     return null;
   }
