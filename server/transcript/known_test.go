@@ -15,6 +15,7 @@ import (
 type knownMismatch struct {
 	always   bool
 	patterns []linePattern
+	moving   []*regexp.Regexp // lines that both outputs have, possibly in different places
 }
 
 // linePattern matches a line of a diff, with its sign.
@@ -27,6 +28,7 @@ type linePattern struct {
 var (
 	entryLine   = regexp.MustCompile(`^(\S+:\d+) (always|sometimes): \S`)
 	patternLine = regexp.MustCompile(`^  (\??)([-+]) (.+)$`)
+	movingLine  = regexp.MustCompile(`^  ~ (.+)$`)
 )
 
 // knownMismatches reads the known.txt of a directory, and returns its entries by RECORDING:LINE.
@@ -48,6 +50,7 @@ func parseKnown(text string) (map[string]*knownMismatch, error) {
 	for i, line := range strings.Split(text, "\n") {
 		entry := entryLine.FindStringSubmatch(line)
 		pattern := patternLine.FindStringSubmatch(line)
+		moving := movingLine.FindStringSubmatch(line)
 		switch {
 		case line == "" || line[0] == '#':
 		case entry != nil:
@@ -59,6 +62,12 @@ func parseKnown(text string) (map[string]*knownMismatch, error) {
 				return nil, fmt.Errorf("%d: %w", i+1, err)
 			}
 			current.patterns = append(current.patterns, linePattern{compiled, strings.TrimSpace(line), pattern[1] != ""})
+		case moving != nil && current != nil:
+			compiled, err := regexp.Compile(`^- (?:` + moving[1] + `)$`)
+			if err != nil {
+				return nil, fmt.Errorf("%d: %w", i+1, err)
+			}
+			current.moving = append(current.moving, compiled)
 		default:
 			return nil, fmt.Errorf("%d: expected `RECORDING:LINE always|sometimes: REASON` or a pattern, not %q", i+1, line)
 		}
@@ -68,7 +77,7 @@ func parseKnown(text string) (map[string]*knownMismatch, error) {
 
 // deviations says how a difference is not the stated one.
 func (k *knownMismatch) deviations(d scenario.Difference) (found []string) {
-	changed := changedLines(d)
+	changed := k.withoutMoved(changedLines(d))
 	for _, line := range changed {
 		if !slices.ContainsFunc(k.patterns, func(p linePattern) bool { return p.MatchString(line) }) {
 			found = append(found, fmt.Sprintf("no pattern matches %q", line))
@@ -80,6 +89,20 @@ func (k *knownMismatch) deviations(d scenario.Difference) (found []string) {
 		}
 	}
 	return found
+}
+
+// withoutMoved drops each pair of a removed line and the same added line, if that line is allowed to move.
+func (k *knownMismatch) withoutMoved(changed []string) []string {
+	rest := slices.Clone(changed)
+	for _, removed := range changed {
+		mayMove := slices.ContainsFunc(k.moving, func(p *regexp.Regexp) bool { return p.MatchString(removed) })
+		if added := slices.Index(rest, "+"+removed[1:]); mayMove && added >= 0 {
+			rest = slices.Delete(rest, added, added+1)
+			at := slices.Index(rest, removed)
+			rest = slices.Delete(rest, at, at+1)
+		}
+	}
+	return rest
 }
 
 // changedLines returns the lines that only the recording has ("- ") or only the lab has ("+ "), except empty ones.
@@ -150,6 +173,25 @@ func TestAKnownMismatchMustBeTheStatedOne(t *testing.T) {
 		got := strings.Join(unexpected(&scenario.Scenario{Name: "a"}, test.differences, known), "\n")
 		if !strings.Contains(got, test.want) || (got == "") != (test.want == "") {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+func TestAMovingLineMustBeInBothOutputs(t *testing.T) {
+	known, err := parseKnown("a:1 always: why\n  ~ moves\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for got, want := range map[string]string{
+		"x\ny\nmoves\n":        "",
+		"x\ny\n":               `no pattern matches "- moves"`,
+		"x\ny\nmoves\nmoves\n": `no pattern matches "+ moves"`,
+		"moves\ny\nx\n":        "no pattern matches",
+	} {
+		stdout := scenario.FieldDifference{Name: "stdout", Want: "moves\nx\ny\n", Got: got}
+		found := strings.Join(known["a:1"].deviations(scenario.Difference{Fields: []scenario.FieldDifference{stdout}}), "; ")
+		if !strings.Contains(found, want) || (found == "") != (want == "") {
+			t.Errorf("%q: got %q, want %q", got, found, want)
 		}
 	}
 }
