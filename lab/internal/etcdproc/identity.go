@@ -44,7 +44,9 @@ func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity
 	}
 	before := id.History
 	id.History = rt.lifeIn(n, &id)
-	s.behind = id.History != before
+	s.behind = id.History != before || slices.ContainsFunc(rt.leadersBeside(n, &id), func(leader *member.Member) bool {
+		return rt.forcedApart(&id, leader)
+	})
 	dir.SetIdentity(id)
 	return id, nil
 }
@@ -53,9 +55,9 @@ func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity
 // a leader that runs; or its own; or a new one, if it is a copy from a time that
 // the cluster has left behind everywhere.
 func (rt *Runtime) lifeIn(n *Node, id *disk.Identity) string {
-	for _, other := range rt.Nodes() {
-		if other != n && other.proc != nil && other.proc.Leads() && other.proc.Identity().ClusterID == id.ClusterID {
-			return other.proc.Identity().History
+	for _, leader := range rt.leadersBeside(n, id) {
+		if !rt.forcedApart(id, leader) {
+			return leader.Identity().History
 		}
 	}
 	name := id.History
@@ -74,6 +76,26 @@ func (rt *Runtime) lifeIn(n *Node, id *disk.Identity) string {
 	h.next = fmt.Sprintf("%x again %d", id.ClusterID, rt.founded)
 	rt.histories[h.next] = &history{}
 	return h.next
+}
+
+// leadersBeside returns the leaders on other nodes that have the cluster ID of a data directory.
+func (rt *Runtime) leadersBeside(n *Node, id *disk.Identity) (leaders []*member.Member) {
+	for _, other := range rt.Nodes() {
+		if other != n && other.proc != nil && other.proc.Leads() && other.proc.Identity().ClusterID == id.ClusterID {
+			leaders = append(leaders, other.proc)
+		}
+	}
+	return leaders
+}
+
+// forcedApart reports whether --force-new-cluster has put a data directory and a leader into separate clusters, which
+// keep one cluster ID. The side that was forced has removed the other.
+func (rt *Runtime) forcedApart(id *disk.Identity, leader *member.Member) bool {
+	own, theirs := rt.histories[id.History], rt.histories[leader.Identity().History]
+	if own == theirs {
+		return false
+	}
+	return own != nil && own.forced || theirs != nil && theirs.forced && !leader.Inspect().HasMember(id.MemberID)
 }
 
 // reaches tells whether a member of a cluster, be it down, has its log up to an
