@@ -242,6 +242,24 @@ var mistakes = []whyScenario{
 		typeLine("lab start m2 --force-new-cluster; sleep 4"),
 		askWhy("m3 has been missing", "when you ran `lab start m1 --force"),
 	}},
+	{"old members start after a forced start", recording.World{Members: 3}, []whyStep{
+		typeLine("lab kill all; lab partition m1; lab start m1 --force-new-cluster; sleep 4; lab start m2 m3; sleep 4"),
+		askWhy("2 separate clusters: (m2 and m3), (m1)", "--force-new-cluster", "!TLS"),
+	}},
+	{"a forced member restarts beside the old cluster", recording.World{Members: 3}, []whyStep{
+		typeLine("lab partition m1; lab kill m1; lab start m1 --force-new-cluster; sleep 4"),
+		typeLine("lab kill m1; lab start m1 --force-new-cluster=false; sleep 4"),
+		askWhy("2 separate clusters: (m2 and m3), (m1)", "--force-new-cluster", "!TLS"),
+	}},
+	{"a member that has not heard of a new one", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1 + "; lab partition m3; sleep 1"),
+		typeLine("etcdctl member add m4 --learner --peer-urls=http://10.0.0.14:2380" + atM1),
+		typeLine("lab start m4 --initial-cluster-state=existing --initial-cluster=m1=http://10.0.0.11:2380," +
+			"m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380,m4=http://10.0.0.14:2380; sleep 3"),
+		typeLine("etcdctl member promote $(etcdctl member list" + atM1 + " | grep ' m4,' | cut -d, -f1)" + atM1),
+		typeLine("lab kill m1 m2; lab cut m3 m4; sleep 4"),
+		askWhy("The link between m3 and m4 has been cut", "!TLS"),
+	}},
 	{"data moved back", recording.World{Members: 3}, []whyStep{
 		typeLine("lab kill m2; mv m2.etcd old; lab start m2; sleep 1; rm -rf m2.etcd; mv old m2.etcd"),
 		askWhy("has data again", "!lacks the data"),

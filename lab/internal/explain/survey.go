@@ -245,6 +245,9 @@ func (s *survey) peerHandshake(from, to *seat) []cause {
 	}
 	client, server := peer(from), peer(to)
 	client.config = from.node.Process.Inspect().PeerDialer(to.peerURL.host, to.peerURL.port)
+	if !from.node.Process.Inspect().HasMember(to.node.ID) { // it has no URL of its own for that peer yet
+		client.config = forScheme(client.config, to.peerURL.scheme)
+	}
 	_, server.config = to.node.Process.Inspect().Listeners()
 	causes, shown := s.handshake(client, server, to.peerURL.host)
 	if shown != nil && to.node.Process.Inspect().CheckPeerAddress(shown, from.node.Address()) != nil {
