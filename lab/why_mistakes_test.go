@@ -251,6 +251,15 @@ var mistakes = []whyScenario{
 		typeLine("lab kill m1; lab start m1 --force-new-cluster=false; sleep 4"),
 		askWhy("2 separate clusters: (m2 and m3), (m1)", "--force-new-cluster", "!TLS"),
 	}},
+	{"an old copy of a forced member rejoins after a second forced start", recording.World{Members: 3}, []whyStep{
+		typeLine(`join() { c=$c,m$1=http://10.0.0.1$1:2380; etcdctl member add m$1 --peer-urls=http://10.0.0.1$1:2380` +
+			atM1 + `; lab start m$1 --initial-cluster-state=existing --initial-cluster=$c; sleep 7; }`),
+		typeLine("lab kill all; lab start m1 --force-new-cluster; sleep 3; c=m1=http://10.0.0.11:2380; join 4"),
+		typeLine("lab kill m1 m4; cp -r m1.etcd old; lab start m1 --force-new-cluster; sleep 3"),
+		typeLine("c=m1=http://10.0.0.11:2380; join 5; join 6; lab kill m1; sleep 4"),
+		typeLine("rm -rf m1.etcd; mv old m1.etcd; lab start m1 --force-new-cluster=false; sleep 6"),
+		askWhy("!separate clusters"),
+	}},
 	{"a member that has not heard of a new one", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1 + "; lab partition m3; sleep 1"),
 		typeLine("etcdctl member add m4 --learner --peer-urls=http://10.0.0.14:2380" + atM1),

@@ -33,16 +33,16 @@ func (rt *Runtime) identityFor(n *Node, s *service, dir *disk.Dir) (id disk.Iden
 // identityIn is that of a directory with data in it.
 func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity, error) {
 	id := *dir.Identity()
+	before := id.History
 	if s.ForceNewCluster {
 		rt.founded++
 		if err := member.ForceNew(dir, fmt.Sprintf("%x forced %d", id.ClusterID, rt.founded)); err != nil {
 			return id, err
 		}
 		id = *dir.Identity()
-		rt.histories[id.History] = &history{forced: true}
+		rt.histories[id.History] = &history{forced: true, parent: rt.histories[before]}
 		return id, nil
 	}
-	before := id.History
 	id.History = rt.lifeIn(n, &id)
 	s.behind = id.History != before || slices.ContainsFunc(rt.leadersBeside(n, &id), func(leader *member.Member) bool {
 		return rt.forcedApart(&id, leader)
@@ -74,7 +74,7 @@ func (rt *Runtime) lifeIn(n *Node, id *disk.Identity) string {
 	}
 	rt.founded++
 	h.next = fmt.Sprintf("%x again %d", id.ClusterID, rt.founded)
-	rt.histories[h.next] = &history{}
+	rt.histories[h.next] = &history{parent: h}
 	return h.next
 }
 
@@ -95,7 +95,10 @@ func (rt *Runtime) forcedApart(id *disk.Identity, leader *member.Member) bool {
 	if own == theirs {
 		return false
 	}
-	return own != nil && own.forced || theirs != nil && theirs.forced && !leader.Inspect().HasMember(id.MemberID)
+	if own != nil && own.forced && !theirs.continues(own) {
+		return true
+	}
+	return theirs != nil && theirs.forced && !leader.Inspect().HasMember(id.MemberID)
 }
 
 // reaches tells whether a member of a cluster, be it down, has its log up to an

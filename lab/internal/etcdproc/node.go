@@ -56,6 +56,18 @@ type history struct {
 	outvoted bool   // it came back, but events still describe another life
 	forced   bool   // it began with --force-new-cluster
 	next     string // the life that began anew from an older copy of its data
+
+	parent *history // the history whose data it began with, or nil
+}
+
+// continues reports whether h is earlier, or began with data that descends from it. h may be nil.
+func (h *history) continues(earlier *history) bool {
+	for ; h != nil; h = h.parent {
+		if h == earlier {
+			return true
+		}
+	}
+	return false
 }
 
 func (n *Node) peerURL() string { return n.urls.Peer }
