@@ -83,6 +83,7 @@ type job struct {
 	LineTicks  int             `json:"lineTicks"`
 	GraceTicks int             `json:"graceTicks"`
 	CheckTicks int             `json:"checkTicks"`
+	EndTicks   int             `json:"endTicks"`
 	Keep       []string        `json:"keep"`
 }
 
@@ -145,9 +146,9 @@ func (j *job) play() *answer {
 		_ = w.Input([]byte(`{"type":"check"}`))
 		p.until(j.CheckTicks, func() bool { return p.decided || p.checked })
 	}
-	if spec := p.audit.spec; spec.Sealed {
+	if j.EndTicks > 0 {
 		_ = w.Input([]byte(`{"type":"finish"}`))
-		p.until(int(spec.EndMicros()/recording.TickMicros), func() bool { return p.decided })
+		p.until(j.EndTicks, func() bool { return p.decided })
 	}
 	p.answer.Incomplete = p.prompt == "> "
 	played := p.answer // without the events of the audit
