@@ -101,7 +101,7 @@ func (w *world) disturb() (ticks int, err error) {
 // change types a change of the cluster at the operator's terminal.
 func (w *world) change() error {
 	members := w.members()
-	if leader := slices.Index(members, w.leader); leader >= 0 && w.chance.IntN(3) > 0 {
+	if leader := slices.Index(members, w.leaders.latest); leader >= 0 && w.chance.IntN(3) > 0 {
 		members[0], members[leader] = members[leader], members[0]
 	}
 	name := members[0]

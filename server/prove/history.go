@@ -45,6 +45,8 @@ type output struct {
 	remaining int64 // of a renewal or a question: how long the lease lives yet, seconds
 	attached  bool  // of a question: the key is attached
 	end       int64 // when its client was told, µs
+
+	deposedSince int64 // if a deposed leader ran during the operation: when it got its successor, µs
 }
 
 // never is when an operation returned whose client was told nothing: it may

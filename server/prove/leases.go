@@ -68,6 +68,8 @@ func (h *held) take(in input, out output) bool {
 			h.value = in.value
 		}
 		return true
+	case out.deposedSince != 0 && (in.kind == renew || in.kind == ask):
+		return h.withoutQuorum(in, out)
 	case out.gone, in.kind == get && out.value == "" && h.value != "":
 		h.end()
 		return true
@@ -93,6 +95,22 @@ func (h *held) alive(in input, out output) bool {
 		return out.attached == (h.value != "")
 	}
 	return true
+}
+
+// takeoverExtension is what a new leader adds to the TTL of every lease: the default election timeout.
+const takeoverExtension = time.Second
+
+// withoutQuorum applies a renewal or a question that a deposed leader may have answered. As in etcd, that leader knows
+// nothing of later grants, writes and revocations, and only its successor's extension backs the time that it promises.
+// The scenario deposed-leader-lease records this on real etcd.
+func (h *held) withoutQuorum(in input, out output) bool {
+	if out.gone {
+		return true
+	}
+	promised := h.now + out.remaining*time.Second.Microseconds()
+	extended := out.deposedSince + (time.Duration(in.ttl)*time.Second + takeoverExtension).Microseconds()
+	h.least = max(h.least, min(promised, extended))
+	return in.kind == ask || out.remaining == in.ttl
 }
 
 // promise is that the lease lives so many seconds yet.

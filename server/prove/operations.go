@@ -21,6 +21,7 @@ type operation struct {
 	input
 	stdout, stderr strings.Builder
 	code           int
+	deposedSince   int64 // see output
 }
 
 // leased is a lease that a client was granted, with the key it is for.
@@ -170,6 +171,7 @@ func (w *world) end(op *operation, client int, at int64) {
 		return
 	}
 	out.unknown, out.end = !ok, at
+	out.deposedSince = op.deposedSince
 	if !ok {
 		out.end = never
 	}

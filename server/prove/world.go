@@ -58,7 +58,7 @@ type world struct {
 	changes  int
 	last     *operation // after all others
 
-	leader    string          // the last member to become leader
+	leaders   leaders
 	shrinking bool            // the operator removes members instead of replacing them
 	retired   map[string]bool // removed members, which stay down
 }
@@ -229,17 +229,27 @@ func (w *world) see(line []byte) {
 		w.err = err
 		return
 	}
+	w.markDeposed()
+	w.leaders.see(&e)
 	switch {
 	case e.Type == event.Ready:
 		w.ready = true
-	case e.Type == event.Role && e.Role == "leader":
-		w.leader = e.Member
 	case e.Type == event.Member:
 		w.state[e.Member] = e.State
 	case e.Session == w.operator.number:
 		w.operator.see(w, &e)
 	case e.Session > 1 && e.Session < w.operator.number:
 		w.clients[e.Session-2].see(w, &e)
+	}
+}
+
+// markDeposed marks the open operations if a deposed leader may answer them. It runs before each event takes effect.
+func (w *world) markDeposed() {
+	since := w.leaders.deposedSince()
+	for _, c := range w.clients {
+		if c.open != nil && c.open.deposedSince == 0 {
+			c.open.deposedSince = since
+		}
 	}
 }
 

@@ -44,7 +44,10 @@ killed, paused and partitioned, in a new cluster for each seed. With every third
 seed, an operator also replaces members or shrinks the cluster, usually by
 removing the leader. The history must be linearizable, and no lease may expire
 early. After the faults are repaired, every voter must commit a write and all
-leases must expire. For a seed that fails, prove prints the command to replay it.`,
+leases must expire. For a seed that fails, prove prints the command to replay it.
+
+As in etcd, a deposed leader answers lease renewals and TTL queries without a
+quorum until it steps down. prove accepts stale answers to them during that time.`,
 		Example: `  quorumlab prove --seeds 1000
 
   # Run only seed 17, and save its recording and history diagram if it fails
