@@ -157,6 +157,9 @@ func (s *survey) whyMemberFails(c *chain, n *Node, r request) {
 	switch {
 	case s.isOutsider(n):
 		c.blame(s.separateClusters()...)
+		if own := s.seenBy(n); own.leading == nil && n.Process.Joined() { // its own cluster has worked, and has failed
+			own.whyMemberFails(c, n, r)
+		}
 		return
 	case one == nil:
 		c.blame(s.removed(n.Name()))

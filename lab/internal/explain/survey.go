@@ -53,6 +53,20 @@ func (x *Explainer) survey() *survey {
 		return s
 	}
 	x.life = s.reference.Identity().History
+	s.fillSeats()
+	return s
+}
+
+// seenBy returns the survey of the cluster that a running node belongs to, if that is not the reference's.
+func (s *survey) seenBy(n *Node) *survey {
+	own := *s
+	own.reference, own.seats, own.voters, own.leading = n.Process, nil, 0, nil
+	own.fillSeats()
+	return &own
+}
+
+// fillSeats reads the reference's member list, and finds its leader.
+func (s *survey) fillSeats() {
 	members := s.reference.Members()
 	if len(members) == 0 { // it has applied nothing yet
 		for _, m := range s.reference.Identity().Members {
@@ -75,7 +89,6 @@ func (x *Explainer) survey() *survey {
 			one.absent[0] = s.poweredOff(one.name)
 		}
 	}
-	return s
 }
 
 // chooseReference prefers a leader, then the cluster with the most members, and then the latest state.
