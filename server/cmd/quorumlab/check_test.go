@@ -66,6 +66,10 @@ func TestCheckAndProbeSayThatTheyWereInterrupted(t *testing.T) {
 	if err := p.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "interrupted before") {
 		t.Errorf("probe: got %v", err)
 	}
+	with := &executing{source: &labSource{}, player: "node", jobs: 1}
+	if err := with.start(ctx); err == nil || err.Error() != "interrupted while the player was starting" {
+		t.Errorf("a starting player: got %v", err)
+	}
 }
 
 func TestCheckValidatesAttemptAndConfirm(t *testing.T) {

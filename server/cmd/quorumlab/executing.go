@@ -44,6 +44,9 @@ func (e *executing) start(ctx context.Context) error {
 	e.lab = hex.EncodeToString(sum[:])
 	if err := e.startPlayer(ctx, wasm); err != nil {
 		e.stop()
+		if ctx.Err() != nil {
+			return errors.New("interrupted while the player was starting")
+		}
 		return e.withQuotingHint(fmt.Errorf("--player: %w", err))
 	}
 	return nil
