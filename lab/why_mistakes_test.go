@@ -250,6 +250,8 @@ var mistakes = []whyScenario{
 		typeLine("lab kill all; lab partition m1; lab start m1 --force-new-cluster; lab start m2 m3; sleep 10"),
 		typeLine("lab kill m3; sleep 5; etcdctl --endpoints=10.0.0.12:2379 put a 3"),
 		askWhy("2 separate clusters", "m3 has been down", "lab kill m3"),
+		typeLine("etcdctl --endpoints=10.0.0.13:2379 put a 3"),
+		askWhy("2 separate clusters", "m3 has been down", "!former member"),
 	}},
 	{"a forced member restarts beside the old cluster", recording.World{Members: 3}, []whyStep{
 		typeLine("lab partition m1; lab kill m1; lab start m1 --force-new-cluster; sleep 4"),

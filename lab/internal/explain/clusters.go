@@ -9,6 +9,7 @@ import (
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab/member"
 	"quorumlab/lab/recording"
 )
 
@@ -37,6 +38,14 @@ func clustersOf(nodes []*Node) (groups [][]*Node) {
 	}
 	sorting.Stable(groups, func(a, b []*Node) int { return len(b) - len(a) })
 	return groups
+}
+
+// belongsToOtherCluster reports whether a node, which may be down, is on the member list of a running cluster other than
+// the reference's.
+func (s *survey) belongsToOtherCluster(n *Node) bool {
+	return n.Exit != member.ReasonRemoved && slices.ContainsFunc(s.nodes, func(other *Node) bool {
+		return s.isOutsider(other) && other.Process.Inspect().HasMember(n.ID)
+	})
 }
 
 func nodeNames(nodes []*Node) (all []string) {

@@ -54,6 +54,8 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 	if down := s.whyDown(n); down != nil {
 		if one := s.seat(n.Name()); one != nil {
 			down = one.absent
+		} else if s.belongsToOtherCluster(n) {
+			down = slices.Concat(down, s.separateClusters())
 		} else if former := s.removed(n.Name()); s.wasOusted(n) || former.at != 0 {
 			// The removal may have been intended, and the member may have been stopped before it heard of it.
 			former.lead = fmt.Sprintf("%s still has the endpoint %s of a former member. %s", capitalized(client.name), at,
