@@ -46,8 +46,8 @@ removing the leader. The history must be linearizable, and no lease may expire
 early. After the faults are repaired, every voter must commit a write and all
 leases must expire. For a seed that fails, prove prints the command to replay it.
 
-As in etcd, a deposed leader answers lease renewals and TTL queries without a
-quorum until it steps down. prove accepts stale answers to them during that time.`,
+As in etcd, a leader that has been replaced still answers lease renewals and TTL
+queries until it steps down. prove accepts those answers even if they are stale.`,
 		Example: `  quorumlab prove --seeds 1000
 
   # Run only seed 17, and save its recording and history diagram if it fails
