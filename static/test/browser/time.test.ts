@@ -33,6 +33,8 @@ async function killed(options = {}): Promise<string> {
   const leader = (await visit.page.locator('#stage [data-role="leader"]').getAttribute("data-member")) ?? "";
   await visit.type(`lab kill ${leader}`);
   await visit.shows(`${leader} is killed`);
+  // The diagram follows in the next frame. Until then, its old state would pass for the past.
+  await visit.until("the diagram shows the kill", async () => (await stateOf(leader)) === "down");
   return leader;
 }
 
