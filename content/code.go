@@ -27,6 +27,9 @@ type Block struct {
 	Output *Block
 }
 
+// unsafeLabel gives no reason, which could answer a prediction.
+const unsafeLabel = `<figcaption class="run-unsafe">Unsafe: do not copy this to a real cluster</figcaption>`
+
 // codeRenderer writes fenced blocks: highlighted by class names, and commands
 // in a figure that the page gives a button, to run or to copy them.
 type codeRenderer struct{ *rendering }
@@ -50,6 +53,10 @@ func (cr codeRenderer) render(w util.BufWriter, source []byte, n ast.Node, enter
 		open, closing = `<figure class="run" data-copy>`, "</figure>\n"
 	case cr.showsOutput(n):
 		open, closing = "<details class=\"shown\"><summary>Expected output</summary>\n", "</details>\n"
+	}
+	if slices.Contains(fenceWords(n.(*ast.FencedCodeBlock), source), "unsafe") {
+		open = cmp.Or(open, `<figure class="run">`) + unsafeLabel
+		closing = "</figure>\n"
 	}
 	_, _ = w.WriteString(open)
 	if err := highlight(w, block); err != nil {
@@ -109,8 +116,9 @@ func (cr codeRenderer) fenceLine(n *ast.FencedCodeBlock) int {
 
 func (cr codeRenderer) checkBlock(block Block, words []string) {
 	fence := block.Line - 1
-	if len(words) > 1 && (len(words) > 2 || words[1] != "norun" || block.Lang != "sh") {
-		cr.problem(fence, "expected a language or `sh norun` after ```, not %q", strings.Join(words, " "))
+	if len(words) > 1 && (block.Lang != "sh" || slices.ContainsFunc(words[1:], isUnknownOption)) {
+		cr.problem(fence, "expected a language or `sh norun` after ```, not %q; `sh` also accepts `unsafe`",
+			strings.Join(words, " "))
 	}
 	if block.Lang != "" && lexers.Get(block.Lang) == nil {
 		cr.problem(fence, "```%s: unknown language; use sh, yaml, json or text", block.Lang)
@@ -119,6 +127,8 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 		cr.problem(fence, "an empty block cannot be run")
 	}
 }
+
+func isUnknownOption(word string) bool { return word != "norun" && word != "unsafe" }
 
 var formatter = html.New(html.WithClasses(true), html.WithPreWrapper(preWrapper{}))
 

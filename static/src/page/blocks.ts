@@ -5,6 +5,13 @@ import { strings } from "./strings.ts";
 /** The layout in which the text and the lab are on separate tabs. */
 export const ONE_PANE = "(max-width: 860px)";
 
+/** Includes the label of an unsafe block, which a screen reader skips when it moves from button to button. */
+export function buttonName(action: string, block: HTMLElement): string {
+  const firstLine = block.querySelector("code")?.textContent?.trim().split("\n")[0] ?? "";
+  const label = block.querySelector(".run-unsafe")?.textContent;
+  return `${action}: ${firstLine}${label ? ` (${label})` : ""}`;
+}
+
 /** bindRunButtons adds the buttons; run is given a block's text and its element. */
 export function bindRunButtons(run: (text: string, figure: HTMLElement) => void): void {
   for (const figure of document.querySelectorAll<HTMLElement>("[data-run]")) {
@@ -14,7 +21,7 @@ export function bindRunButtons(run: (text: string, figure: HTMLElement) => void)
     button.className = "run-button";
     button.textContent = strings.run;
     button.title = strings.runTitle;
-    button.setAttribute("aria-label", `${strings.run}: ${text.trim().split("\n")[0] ?? ""}`);
+    button.setAttribute("aria-label", buttonName(strings.run, figure));
     button.addEventListener("click", () => run(text, figure));
     figure.append(button);
   }

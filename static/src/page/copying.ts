@@ -5,6 +5,7 @@
  * was to be copied is selected for the learner's own keys.
  */
 
+import { buttonName } from "./blocks.ts";
 import { element } from "./course/dialog.ts";
 import { strings } from "./strings.ts";
 
@@ -73,7 +74,7 @@ export function bindCopyButtons(blocks: string): void {
     if (code !== null) {
       const text = code.textContent ?? "";
       const made = copier(strings.copy, text.trimEnd(), code, "is-small");
-      made.querySelector("button")?.setAttribute("aria-label", `${strings.copy}: ${text.trim().split("\n")[0] ?? ""}`);
+      made.querySelector("button")?.setAttribute("aria-label", buttonName(strings.copy, block));
       block.append(made);
     }
   }

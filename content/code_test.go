@@ -1,0 +1,30 @@
+package content
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestUnsafeBlockIsLabeledBeforeItsCommands(t *testing.T) {
+	for fence, want := range map[string]string{
+		"sh":              `data-run><pre`,
+		"sh unsafe":       `data-run><figcaption class="run-unsafe">`,
+		"sh norun unsafe": `data-copy><figcaption class="run-unsafe">`,
+		"sh unsafe norun": `data-copy><figcaption class="run-unsafe">`,
+	} {
+		text := "Text.\n\n```" + fence + "\nrm -r m1.etcd\n```\n"
+		page, err := Markdown("x.md", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(page.HTML, want) {
+			t.Errorf("%s: expected %s in %s", fence, want, page.HTML)
+		}
+		if got := runFence.MatchString(text); got != page.Code[0].Run {
+			t.Errorf("%s: counts as a first action: %v", fence, got)
+		}
+	}
+	if _, err := Markdown("x.md", []byte("```yaml unsafe\na: 1\n```\n")); err == nil {
+		t.Error("a yaml block has no label, but accepted the word")
+	}
+}
