@@ -50,6 +50,9 @@ func (w *World) Corrupt(name string) error { return w.etcd.Corrupt(name) }
 // FlipBit silently corrupts the value of a key in a member's database.
 func (w *World) FlipBit(name, key string) error { return w.etcd.FlipBit(name, key) }
 
+// MountVolume makes a member's data directory a mount point.
+func (w *World) MountVolume(name string) error { return w.etcd.MountVolume(name) }
+
 // SetTimeout sets a member's election timeout until it exits, and returns the new value. Zero restores the original.
 func (w *World) SetTimeout(name string, d time.Duration) (time.Duration, error) {
 	return w.etcd.SetTimeout(name, d)

@@ -48,6 +48,7 @@ func moments() []moment {
 			"^lab: .*`kill PID` leaves it running\nError: signal: terminated"},
 		{"Killing `etcdctl lock NAME COMMAND`", one, "timeout 1 etcdctl lock a sleep 9; timeout -s INT 1 etcdctl lock b sleep 9",
 			"^Error: signal: terminated\nlab: .*\nError: signal: interrupt"},
+		{"Volumes", one, "lab disk m1 mount; df", "^lab: .*separate space"},
 		{"Suspending a job", one, "sleep 9 & kill -STOP %1", "^lab: the job keeps running"},
 		{"Stopping etcd on a machine", recording.World{Topology: recording.External},
 			`sleep 3; for i in 1 2 3; do ssh etcd-$i 'systemctl restart etcd; journalctl -u etcd -g watches'; done`,

@@ -112,6 +112,10 @@ func (r *restore) run() error {
 	if err != nil {
 		return err
 	}
+	if !r.Files.HasRoom(snap.Size) {
+		full := fmt.Errorf("write %s: %w", path.Join(r.dataDir, "member", "snap", "db"), files.ErrNoSpace)
+		return errors.Join(full, r.leaveBehind(nil))
+	}
 	if err := r.transfer(r.dataDir, snap.Size); err != nil {
 		return err
 	}

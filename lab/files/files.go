@@ -73,6 +73,8 @@ type node struct {
 	owner    string
 	device   byte
 	children map[string]*node
+
+	mountPoint bool // see MakeMountPoint
 }
 
 type mount struct {

@@ -15,6 +15,13 @@ type Mover interface {
 	Moved(to string)
 }
 
+// detachable is a Partial whose subdirectory can be renamed.
+type detachable interface {
+	Partial
+	// Detach turns the subdirectory into ordinary files at a path of the whole filesystem, and unmounts the tree.
+	Detach(to string) error
+}
+
 // Owned is a Tree all of which belongs to one user.
 type Owned interface {
 	Tree

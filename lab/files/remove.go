@@ -17,6 +17,9 @@ func (f *FS) remove(clean string) error {
 	if f.readOnly {
 		return ErrReadOnly
 	}
+	if f.isMountPoint(clean) {
+		return ErrBusy
+	}
 	if tree, inside, ok := f.mounted(clean); ok {
 		return removeMounted(tree, inside)
 	}
@@ -70,7 +73,7 @@ func (f *FS) removeAll(clean string) error {
 	if tree, inside, ok := f.mounted(clean); ok {
 		return tree.RemoveAll(inside)
 	}
-	if f.holdsMount(clean) {
+	if f.pinned(clean) {
 		return f.removeEach(clean)
 	}
 	f.mu.Lock()
@@ -97,11 +100,14 @@ func (f *FS) removeEach(clean string) error {
 			return err
 		}
 	}
-	if f.holdsMount(clean) {
+	if f.pinned(clean) {
 		return ErrBusy
 	}
 	return f.removeAll(clean)
 }
+
+// pinned reports whether a tree or a volume is mounted at or under a path, which therefore cannot simply be unlinked.
+func (f *FS) pinned(clean string) bool { return f.holdsMount(clean) || len(f.mountPointsIn(clean)) > 0 }
 
 // unlink takes a node and all below it out of dir; f.mu is held.
 func (f *FS) unlink(dir *node, base string) error {
@@ -133,7 +139,7 @@ const unlinked = fs.ModeIrregular
 
 // Rename moves a file or directory. A file at the target is replaced, and so is
 // an empty directory by a directory. Between a mounted tree and the rest, and
-// between two trees, it fails with ErrCrossDevice.
+// between two trees, it fails with ErrCrossDevice, unless the tree can move itself.
 func (f *FS) Rename(from, to string) error {
 	source, target := f.at(from), f.at(to)
 	return wrap("rename", from, f.modify(source, false, func() error {
@@ -145,10 +151,19 @@ func (f *FS) rename(from, to string) error {
 	if f.readOnly {
 		return ErrReadOnly
 	}
+	if f.isMountPoint(from) || f.isMountPoint(to) {
+		return ErrBusy
+	}
+	if err := f.checkTarget(from, to); err != nil {
+		return err
+	}
 	fromTree, fromInside, fromMounted := f.mounted(from)
 	_, toInside, toMounted := f.mounted(to)
 	if mover, ok := fromTree.(Mover); ok && fromInside == "." && !toMounted {
 		return f.moveTree(from, to, mover)
+	}
+	if tree, ok := fromTree.(detachable); ok && fromInside == tree.Subdirectory() && !toMounted {
+		return tree.Detach(to)
 	}
 	switch {
 	case fromMounted && toMounted && f.sameMount(from, to):
@@ -174,6 +189,26 @@ func (f *FS) rename(from, to string) error {
 	f.mu.Unlock()
 	if err == nil {
 		f.remount(from, to)
+	}
+	return err
+}
+
+// checkTarget fails if a directory cannot be renamed to a path. Unlike replaceable, it sees mounted trees: without it,
+// mv would answer ErrCrossDevice by merging two data directories.
+func (f *FS) checkTarget(from, to string) error {
+	source, err := f.Whole().Lstat(from)
+	if err != nil || !source.IsDir() || from == to {
+		return err
+	}
+	if _, err := f.Whole().Stat(path.Dir(to)); err != nil {
+		return err
+	}
+	entries, err := f.list(to)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case len(entries) > 0:
+		return ErrNotEmpty
 	}
 	return err
 }

@@ -8,12 +8,13 @@ import (
 
 var diskVerb = &verb{
 	name: "disk",
-	args: "MEMBER slow DURATION|full|ok|corrupt|bitrot KEY",
+	args: "MEMBER slow DURATION|full|ok|corrupt|bitrot KEY|mount",
 	does: "make a member's disk slow, full or damaged, or repair it",
 	more: `slow DURATION  set the fsync latency
 full           fill the disk; the member exits on its next write
 corrupt        corrupt the end of the log; the member detects this on its next start
 bitrot KEY     flip one bit of the key's value in the database; only a hash check detects this
+mount          make the data directory a mount point, which cannot be renamed or removed
 ok             restore normal speed and free space (does not repair corruption)`,
 	examples: []string{"lab disk leader slow 200ms", "lab disk m1 full", "lab disk m1 ok"},
 	run:      (*call).disk,
@@ -25,7 +26,7 @@ ok             restore normal speed and free space (does not repair corruption)`
 	},
 }
 
-var diskStates = []string{"slow", "full", "corrupt", "bitrot", "ok"}
+var diskStates = []string{"slow", "full", "corrupt", "bitrot", "mount", "ok"}
 
 func (c *call) disk() error {
 	if err := c.counted(2, 3); err != nil {
@@ -34,6 +35,9 @@ func (c *call) disk() error {
 	names, err := c.resolve(c.args[0])
 	if err != nil {
 		return err
+	}
+	if c.args[1] == "mount" && len(c.args) == 2 {
+		return c.mountVolumes(names)
 	}
 	do, words, err := c.diskChange(c.args[1], c.args[2:])
 	if err != nil {
@@ -49,6 +53,21 @@ func (c *call) disk() error {
 		c.NoticeFullDisk()
 	}
 	c.fault(names, strings.Join(names, ","), words)
+	return nil
+}
+
+// mountVolumes reports no fault, because a dedicated volume is a recommended setup.
+func (c *call) mountVolumes(names []string) error {
+	world, ok := c.world.(interface{ MountVolume(name string) error })
+	if !ok {
+		return usagef("this cluster has no volumes")
+	}
+	for _, name := range names {
+		if err := world.MountVolume(name); err != nil {
+			return err
+		}
+		c.printf("the data directory of %s is a mount point\n", name)
+	}
 	return nil
 }
 

@@ -264,7 +264,7 @@ func TestComplete(t *testing.T) {
 			{"lab ki", "kill"},
 			{"lab kill ", "all follower followers leader m1 m2 m3"},
 			{"lab kill m1; lab kill m", "m1 m2 m3"},
-			{"lab disk m1 ", "bitrot corrupt full ok slow"},
+			{"lab disk m1 ", "bitrot corrupt full mount ok slow"},
 			{"lab firewall m1 23", "2379 2380"},
 			{"lab cut m1 m2 --o", "--one-way"},
 			{"lab drop vo", "vote vote-reply"},

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -82,16 +83,21 @@ func (d *diskUsage) tell(bytes int64, name string) {
 	fmt.Fprintf(d.p.Stdout, "%s\t%s\n", size, name)
 }
 
-// dfUtility is df [-h | -m] [-T] [FILE]... Each machine has one filesystem.
+// dfUtility is df [-h | -m] [-T] [FILE]... A machine's volumes share their space.
 func dfUtility(p *Process) int {
 	o, names, err := parseOptions(p.Args[1:], "hkmTPali", "oB", "B=block-size", "i=inodes", "h=human-readable", "T=print-type", "o=output", "P=portability")
 	if err != nil {
 		return p.Fail("%v", err)
 	}
+	var mountPoints []string
 	for _, name := range names {
 		if _, err := p.FS.Stat(p.Path(name)); err != nil {
 			return p.fileFail(name, err)
 		}
+		mountPoints = append(mountPoints, p.FS.MountPoint(p.Path(name)))
+	}
+	if len(names) == 0 {
+		mountPoints = p.FS.MountPoints()
 	}
 	size, used := p.FS.Space()
 	if size == files.DiskBytes {
@@ -122,7 +128,10 @@ func dfUtility(p *Process) int {
 	}
 	percent := fmt.Sprintf("%d%%", min(100, (used*100+size-1)/size))
 	head := []string{"Filesystem", "Type", "1K-blocks", "Used", "Avail", "Use%", "Mounted on"}
-	cells := []string{"/dev/vda1", "ext4", write(size), write(used), write(max(0, size-used)), percent, "/"}
+	rows := [][]string{head}
+	for _, at := range mountPoints {
+		rows = append(rows, []string{deviceOf(p, at), "ext4", write(size), write(used), write(max(0, size-used)), percent, at})
+	}
 	switch {
 	case o.has('B'):
 		head[2] = unit + "-blocks"
@@ -145,10 +154,13 @@ func dfUtility(p *Process) int {
 			columns = append(columns, at/7)
 		}
 	}
-	for _, row := range [][]string{head, cells} {
+	for _, row := range rows {
 		line := ""
 		for _, i := range columns {
-			width := max(len(head[i]), len(cells[i]))
+			width := 0
+			for _, other := range rows {
+				width = max(width, len(other[i]))
+			}
 			if i < 2 || i == 6 {
 				line += fmt.Sprintf("%-*s ", width, row[i])
 			} else {
@@ -156,6 +168,9 @@ func dfUtility(p *Process) int {
 			}
 		}
 		fmt.Fprintln(p.Stdout, strings.TrimRight(line, " "))
+	}
+	if slices.Max(mountPoints) != "/" {
+		p.Notice("all volumes show the same figures: the lab does not simulate separate space for each")
 	}
 	if size == files.DiskBytes {
 		p.Notice("df omits container logs and the journal: the lab does not simulate their disk space")

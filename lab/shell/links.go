@@ -128,11 +128,22 @@ func mktempUtility(p *Process) int {
 // ubuntuAccounts exist on a new Ubuntu server, although the lab's /etc/passwd omits them.
 const ubuntuAccounts = " daemon bin sys sync games man lp mail news uucp proxy www-data backup list irc nobody syslog sshd "
 
-// chownUtility is chown [-R] OWNER[:GROUP] FILE..., and chgrp.
+// chownUtility is chown [-R] {OWNER[:GROUP] | --reference=FILE} FILE..., and chgrp.
 func chownUtility(p *Process) int {
 	o, names, err := parseOptions(p.Args[1:], "RhvcfLHP", "r", "R=recursive", "r=reference")
 	if err != nil {
 		return p.Fail("%v", err)
+	}
+	if file, ok := o.value('r'); ok {
+		reference, err := p.FS.Stat(p.Path(file))
+		if err != nil {
+			return p.Fail("failed to get attributes of '%s': %s", file, files.Reason(err))
+		}
+		owner := groupOf(reference)
+		if p.Args[0] == "chown" {
+			owner = ownerOf(reference) + ":" + owner
+		}
+		names = append([]string{owner}, names...)
 	}
 	if len(names) < 2 {
 		return p.Fail("missing operand")

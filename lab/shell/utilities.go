@@ -94,11 +94,17 @@ func init() {
 		"wc":        wcUtility,
 		"xxd":       xxdUtility,
 		"yes":       yesUtility,
+
+		"findmnt":    findmntUtility,
+		"mountpoint": mountpointUtility,
 	}
 }
 
 // usages are what `help NAME` and completion know of our own commands.
 var usages = map[string]string{
+	"findmnt":    "findmnt [MOUNTPOINT | -T FILE]",
+	"mountpoint": "mountpoint [-q] DIRECTORY",
+
 	"awk":     "awk [-F SEPARATOR] [-v NAME=VALUE] 'PROGRAM' [FILE]...",
 	"alias":   "alias [NAME[=VALUE]]...   (unalias NAME removes an alias)",
 	"dd":      "dd [if=FILE] [of=FILE] [bs=BYTES] [count=N] [skip=N] [status=none]",

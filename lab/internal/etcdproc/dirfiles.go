@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"strings"
 
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
@@ -93,10 +94,6 @@ func (d *dataDir) takeApart() error {
 		d.rt.forget(d.at())
 		return nil
 	}
-	held := map[string][]byte{}
-	for name, make := range all {
-		held[name] = make()
-	}
 	at, owner := d.at(), d.owner(".")
 	dir := d.rt.dirAt(at)
 	d.rt.forget(at)
@@ -107,22 +104,45 @@ func (d *dataDir) takeApart() error {
 		}
 		_, _ = d.rt.files.Chown(d.wal, owner), d.rt.files.Chown(logFile, owner) // both exist
 	}
-	for name, b := range held {
-		if err := d.rt.files.MkdirAll(path.Dir(path.Join(at, name)), 0o700); err != nil {
-			return err
-		}
-		if err := d.rt.files.WriteFile(path.Join(at, name), b, 0o600); err != nil {
-			return err
-		}
-		for name != "." && owner != "" {
-			_ = d.rt.files.Chown(path.Join(at, name), d.owner(name)) // it was made above
-			name = path.Dir(name)
-		}
+	if err := d.writeFiles(all, path.Join(at, "member")); err != nil {
+		return err
 	}
 	if owner == "" {
 		return nil
 	}
 	return d.rt.files.Chown(at, owner)
+}
+
+// Detach renames member/ to a path that is free. Like a real rename, it needs no space on the machine's disk.
+// A process that has the directory open keeps running, but the files no longer follow it.
+func (d *dataDir) Detach(to string) error {
+	if d.wal != "" {
+		return d.changed(func(at string) error { return d.rt.files.Rename(path.Join(at, "member"), to) })
+	}
+	if err := d.writeFiles(d.content(), to); err != nil {
+		return cmp.Or(d.rt.files.RemoveAll(to), err)
+	}
+	at := d.at()
+	d.rt.forget(at)
+	d.rt.emptied(at)
+	return d.rt.files.Chown(at, d.owner("."))
+}
+
+// writeFiles stores the content of member/ as ordinary files under a path, with their owners.
+func (d *dataDir) writeFiles(content map[string]func() []byte, to string) error {
+	target := func(name string) string { return to + strings.TrimPrefix(name, "member") }
+	for name, read := range content {
+		if err := d.rt.files.MkdirAll(path.Dir(target(name)), 0o700); err != nil {
+			return err
+		}
+		if err := d.rt.files.WriteFile(target(name), read(), 0o600); err != nil {
+			return err
+		}
+		for ; name != "."; name = path.Dir(name) {
+			_ = d.rt.files.Chown(target(name), d.owner(name)) // it was created above
+		}
+	}
+	return nil
 }
 
 func (d *dataDir) inUse() bool {

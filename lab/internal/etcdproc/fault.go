@@ -2,11 +2,13 @@ package etcdproc
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"time"
 
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
+	"quorumlab/lab/files"
 	"quorumlab/lab/member"
 	"quorumlab/lab/program"
 )
@@ -120,7 +122,7 @@ func (rt *Runtime) SetPaused(name string, paused bool) error {
 	return nil
 }
 
-// Wipe removes a stopped member's data directory.
+// Wipe removes a stopped member's data directory, or empties it if it is a mount point.
 func (rt *Runtime) Wipe(name string) error {
 	n, err := rt.Lookup(name)
 	if err != nil {
@@ -129,26 +131,52 @@ func (rt *Runtime) Wipe(name string) error {
 	if rt.Process(n) != nil {
 		return fmt.Errorf("%s is running: stop or kill it before you wipe its disk", n.name)
 	}
-	return rt.removeDir(n.dataDir)
-}
-
-// removeDir removes a data directory. A process that has it open keeps what it
-// opened, as with deleted files.
-func (rt *Runtime) removeDir(dir string) error {
-	rt.forget(dir)
-	if err := rt.files.RemoveAll(dir); err != nil {
+	if err := rt.removeDir(n.dataDir); !errors.Is(err, files.ErrBusy) {
 		return err
 	}
-	rt.wiped(dir)
 	return nil
 }
 
-// wiped reports that a data directory no longer holds its member's data.
+// MountVolume makes a member's data directory a mount point.
+func (rt *Runtime) MountVolume(name string) error {
+	n, err := rt.Lookup(name)
+	if err != nil {
+		return err
+	}
+	if _, err := rt.files.Stat(n.dataDir); err != nil {
+		return fmt.Errorf("%s has no data directory: start etcd there first", name)
+	}
+	return rt.files.MakeMountPoint(n.dataDir)
+}
+
+// removeDir removes a data directory. A process that has it open keeps what it
+// opened, as with deleted files. A mount point is emptied, keeps its owner, and yields files.ErrBusy.
+func (rt *Runtime) removeDir(dir string) error {
+	before, _ := rt.files.Stat(dir) // it need not exist
+	rt.forget(dir)
+	err := rt.files.RemoveAll(dir)
+	if errors.Is(err, files.ErrBusy) {
+		_ = rt.files.Chown(dir, before.Owner) // it still exists
+	} else if err != nil {
+		return err
+	}
+	rt.wiped(dir)
+	return err
+}
+
+// wiped is emptied for data that was deleted, not moved.
 func (rt *Runtime) wiped(dir string) {
-	if owner := rt.ownerOf(dir); owner != nil {
+	if rt.ownerOf(dir) != nil {
 		rt.mu.Lock()
 		rt.wipes++
 		rt.mu.Unlock()
+	}
+	rt.emptied(dir)
+}
+
+// emptied reports that a data directory no longer holds its member's data.
+func (rt *Runtime) emptied(dir string) {
+	if owner := rt.ownerOf(dir); owner != nil {
 		owner.corrupt = false
 		rt.emitDisk(owner, true)
 	}
