@@ -53,3 +53,18 @@ func TestDatabaseFileAfterAnExit(t *testing.T) {
 		})
 	}
 }
+
+// The scenario purge-after-restore has the result of etcd 3.6. These are the results of 3.7.4.
+func TestPurgeOnEtcd37(t *testing.T) {
+	tellOf(t, recording.World{Topology: recording.Bare}, func(s *story) {
+		const install = "curl -sL https://github.com/etcd-io/etcd/releases/download/v3.7.4/etcd-v3.7.4-linux-amd64.tar.gz | " +
+			"tar xz; mv etcd-v*/etcd* /usr/local/bin/; "
+		const start = "timeout 5 etcd 2> log & sleep 3; "
+		const purge = "rm -r default.etcd/member/snap; "
+		s.expects("server-1",
+			[]string{install + start + "etcdctl put k precious; etcdctl snapshot save s.db; wait; sleep 1", "Snapshot saved"},
+			[]string{purge + start + "etcdctl get k; wait; sleep 1", "precious"},
+			[]string{"rm -r default.etcd; etcdutl snapshot restore s.db; " + purge + start + "cat log", "failed to recover v3 backend"},
+		)
+	})
+}

@@ -61,7 +61,10 @@ func moments() []moment {
 		{"Starting a member", three, "lab start m4 --initial-cluster-state=existing", "^lab: .*waits for each peer"},
 		{"After a site's power returns", three, "lab site a add m1; lab site a off; lab site a on", "^lab: .*dead connections"},
 		{"Rejoining after a network fault", three, "lab partition m1; lab heal", "^lab: .*TCP's backoff"},
-		{"Purging `member/snap`", three, `lab stop all; lab start all --snapshot-count=3 --snapshot-catchup-entries=2
+		{"Replaying old log entries", one, `etcdctl snapshot save s.db; etcdutl snapshot restore s.db --data-dir d
+			lab stop m1; lab start m1 --data-dir=d; sleep 3; lab stop m1; lab start m1 --force-new-cluster; sleep 3
+			lab stop m1; rm -r d/member/snap; lab start m1`, "a real member would start without its restored keys"},
+		{"Replaying old log entries", three, `lab stop all; lab start all --snapshot-count=3 --snapshot-catchup-entries=2
 			for i in 1 2 3 4 5 6; do etcdctl put k $i; done; sleep 21
 			lab stop m3; rm -r m3.etcd/member/snap; lab start m3; lab logs m3 -n 50`, "the data will come from the leader"},
 		{"A database without a WAL", one, "lab stop m1; rm -r m1.etcd/member/wal; lab start m1", "does not simulate starting"},

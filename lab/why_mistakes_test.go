@@ -50,6 +50,11 @@ var mistakes = []whyScenario{
 		typeLine("lab kill all; lab wipe m3; cp -r new m3.etcd; lab start all; sleep 5"),
 		askWhy("databases are different", "restore on m3, but not on", "!revision bump"),
 	}},
+	{"purged after a restore", recording.World{Members: 3}, []whyStep{
+		typeLine(saveAndWipe + "; " + restoreOf("1 2 3") + thenStart),
+		typeLine("lab stop m3; rm -r m3.etcd/member/snap; lab start m3; sleep 4"),
+		askWhy("m3 is missing the restored keys", "Replace the member", "!revision bump"),
+	}},
 	{"wiped after a restore", recording.World{Members: 3}, []whyStep{
 		typeLine(saveAndWipe + "; " + restoreOf("1 2 3") + " --initial-cluster-token new" + thenStart),
 		typeLine("lab kill m3; lab wipe m3; lab start m3; sleep 4"),

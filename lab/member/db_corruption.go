@@ -6,6 +6,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/event"
+	"quorumlab/lab/mvcc"
 )
 
 // This file implements etcd's three corruption checks: https://etcd.io/docs/v3.6/op-guide/data_corruption/.
@@ -19,6 +20,9 @@ func (m *Member) storedHash() *api.HashKVResponse {
 	stored, _, _, err := replay(m.cfg.Dir)
 	if err != nil {
 		return nil // a new member has no data
+	}
+	if m.cfg.Dir.Annotation(noDatabaseKey) != nil { // etcd checks before it replays its log
+		stored.store = mvcc.New()
 	}
 	hash, _ := hashOf(stored.store, 0) // the latest revision always exists
 	return hash

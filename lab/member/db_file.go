@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"errors"
+	"slices"
 
 	"quorumlab/internal/bolt"
 	"quorumlab/lab/disk"
@@ -23,6 +24,8 @@ const (
 	rebuildingKey = "Rebuilding" // the log was discarded on purpose, and the leader must send it again
 	gapKey        = "LogGap"     // the member once skipped entries by installing a snapshot from the leader
 	killedKey     = "Killed"     // the process was killed when its database file had reached this index
+	restoredKey   = "Restored"   // the log continues a restored database, whose keys are in no entry
+	noDatabaseKey = "NoDatabase" // the next process starts with an empty database, and fills it from the log
 	versionKey    = "ClusterVersion"
 )
 
@@ -30,6 +33,18 @@ var errNoDatabase = event.CauseDamagedDB.Wrap(tool.Crash{
 	Level: "panic", Caller: "etcdserver/bootstrap.go:420", Message: "failed to recover v3 backend from snapshot",
 	Err: "failed to find database snapshot file (snap: snapshot file doesn't exist)",
 })
+
+var errRestoredLogShortened = event.CauseDamagedDB.Wrap(errors.New("without member/snap, a real member would start " +
+	"without its restored keys; the lab does not simulate that once it has discarded old log entries"))
+
+// MarkRestored notes that a data directory was made from a snapshot file.
+func MarkRestored(dir *disk.Dir) { dir.Annotate(restoredKey, []byte{1}) }
+
+// LostRestoredData reports whether the member has replayed a restored log into an empty database.
+func (i Inspection) LostRestoredData() bool {
+	first, _ := i.m.cfg.Dir.Extent()
+	return first == 1 && i.m.cfg.Dir.Annotation(restoredKey) != nil
+}
 
 // unreadable is how etcd exits at an error of snapfile.Read.
 func unreadable(err error) error {
@@ -77,14 +92,20 @@ func FlipBit(dir *disk.Dir, running *Member, key string) (err error) {
 // OpenDir assembles a data directory from its write-ahead log, raft snapshot file and database file. The last two are
 // empty if they are missing.
 //
-// Without the snapshot, etcd 3.5 and 3.6 replay the log from its beginning. The lab discards old entries much sooner
-// than etcd does; if they are gone, the member gets the same result from the leader instead.
+// Without the snapshot, etcd 3.5 and 3.6 replay the log from its beginning, so a restored member that has also lost its
+// database keeps only the writes since the restore. The lab discards old entries much sooner than etcd does; if they are
+// gone, a member whose replay would have lost nothing gets the same result from the leader instead.
 func OpenDir(version etcdversion.Version, wal *disk.Content, snapshot, database []byte) (*disk.Dir, error) {
 	lostSnapshot := wal.Snapshot != nil && len(snapshot) == 0
-	rebuilding := lostSnapshot && (len(wal.Log) == 0 || wal.Log[0].Index > 1)
 	if lostSnapshot && version.Minor >= 7 && len(database) == 0 {
 		return nil, errNoDatabase
 	}
+	restored := slices.ContainsFunc(wal.Stable, func(s disk.Setting) bool { return s.Key == restoredKey })
+	lostRestore := lostSnapshot && restored && len(database) == 0
+	if lostRestore && firstIndex(wal) == FoundingEntries+1 {
+		prependFounding(wal)
+	}
+	rebuilding := lostSnapshot && firstIndex(wal) > 1
 	if lostSnapshot {
 		wal.Snapshot = nil
 	}
@@ -95,6 +116,9 @@ func OpenDir(version etcdversion.Version, wal *disk.Content, snapshot, database 
 	if rebuilding && dir.Annotation(gapKey) != nil {
 		return nil, errors.New("failed to read WAL, cannot be repaired: wal: slice bounds out of range")
 	}
+	if rebuilding && lostRestore {
+		return nil, errRestoredLogShortened
+	}
 	if rebuilding {
 		dir.Annotate(rebuildingKey, []byte{1})
 	}
@@ -104,11 +128,30 @@ func OpenDir(version etcdversion.Version, wal *disk.Content, snapshot, database 
 		return nil, errNoDatabase
 	case len(database) == 0:
 		forgetLastCommit(dir, 0)
+		dir.Annotate(noDatabaseKey, []byte{1})
 		return dir, nil
 	case bytes.Equal(database, DatabaseOf(dir)):
 		return dir, nil
 	}
 	return dir, overrideWith(dir, database)
+}
+
+// firstIndex returns where the entries of a log that has a snapshot begin.
+func firstIndex(wal *disk.Content) uint64 {
+	if len(wal.Log) == 0 {
+		return wal.Snapshot.Index + 1
+	}
+	return wal.Log[0].Index
+}
+
+// prependFounding adds the entries that a restore's snapshot stands for. As in etcdutl 3.6's saveWALAndSnap, they have
+// the members and no keys.
+func prependFounding(wal *disk.Content) {
+	var records []disk.Record
+	for _, l := range foundingLog(wal.Members) {
+		records = append(records, disk.Record{Index: l.Index, Term: l.Term, Type: uint32(l.Type), Data: l.Data})
+	}
+	wal.Log = append(records, wal.Log...)
 }
 
 // forgetLastCommit is for a directory whose database file has gone back to an index. etcd flushes its commit index to

@@ -24,8 +24,8 @@ func (m *Member) tellStart(fresh bool) {
 			field("data-dir", m.cfg.Settings.DataDir), field("dir-type", "member"))
 	}
 	if m.cfg.Dir.Annotation(rebuildingKey) != nil {
-		m.line("warn", "", "", "the data will come from the leader: the lab does not simulate replaying a WAL without "+
-			"its snapshot, which loses restored data on a real member")
+		m.line("warn", "", "", "the data will come from the leader: the lab does not simulate replaying log entries "+
+			"that it has discarded")
 	}
 	name := m.cfg.published()
 	m.line("info", "", "embed/etcd.go:323", "starting an etcd server",

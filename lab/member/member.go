@@ -220,6 +220,7 @@ const joinerStartup = 100 * time.Millisecond
 
 func (m *Member) startRaft(fresh bool) error {
 	stored := m.storedHash()
+	m.cfg.Dir.Annotate(noDatabaseKey, nil)
 	if fresh && !m.cfg.Join {
 		if err := m.found(); err != nil {
 			return err
@@ -266,18 +267,18 @@ func (m *Member) found() error {
 	if err := m.handle.SetUint64([]byte("CurrentTerm"), 1); err != nil {
 		return err
 	}
-	return m.handle.StoreLogs([]*raft.Log{
-		{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(m.founders())},
-		{Index: 2, Term: 1, Type: raft.LogCommand, Data: api.Marshal(founding(m.identity.Members))},
-	})
+	return m.handle.StoreLogs(foundingLog(m.identity.Members))
 }
 
-func (m *Member) founders() raft.Configuration {
+func foundingLog(founders []disk.MemberInfo) []*raft.Log {
 	var c raft.Configuration
-	for _, info := range m.identity.Members {
+	for _, info := range founders {
 		c.Servers = append(c.Servers, Server(info))
 	}
-	return c
+	return []*raft.Log{
+		{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(c)},
+		{Index: 2, Term: 1, Type: raft.LogCommand, Data: api.Marshal(founding(founders))},
+	}
 }
 
 // Server is a member as raft's configuration names it.

@@ -34,6 +34,7 @@ func ForceNew(dir *disk.Dir, history string) error {
 	content.Roster = onlyMember(content.Roster, &id)
 	id.History = history
 	id.Members = []disk.MemberInfo{infoOf(content.Roster.Members[0])}
+	restored := dir.Annotation(restoredKey)
 	dir.Renew(id, &disk.Snapshot{
 		Meta: raft.SnapshotMeta{
 			Version: raft.SnapshotVersionMax, ID: fmt.Sprintf("%016x-%016x", term, index), Index: index, Term: term,
@@ -41,6 +42,7 @@ func ForceNew(dir *disk.Dir, history string) error {
 		},
 		State: content,
 	})
+	dir.Annotate(restoredKey, restored)
 	return nil
 }
 

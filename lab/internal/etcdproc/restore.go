@@ -42,6 +42,7 @@ func (rt *Runtime) Restore(path string, plan etcdutl.RestorePlan, founding uint6
 		},
 		State: member.RestoredState(index, rt.restores.storeOf(plan), plan.Meta),
 	})
+	member.MarkRestored(dir)
 	if err := rt.mountDir(dir, path, separateWAL(path, plan.WALDir)); err != nil {
 		return err
 	}

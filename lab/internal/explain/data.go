@@ -62,6 +62,19 @@ func (s *survey) unevenRestore() (causes []cause) {
 		counts[one.status.Rev]++
 	}
 	for _, one := range current {
+		if len(counts) > 1 && one.node.Process.Inspect().LostRestoredData() {
+			causes = append(causes, cause{
+				kind: "corrupt", lesson: onHashes, evidence: evidence{member: one.name},
+				lead: "Without `member/snap`, etcd rebuilds its database from its write-ahead log, which has only the writes " +
+					"since the last restore. Replace the member.",
+				clause: "The database of " + one.name + " {is} missing the restored keys",
+			})
+		}
+	}
+	if causes != nil { // they can be the majority
+		return causes
+	}
+	for _, one := range current {
 		if counts[one.status.Rev]*2 <= len(current) {
 			causes = append(causes, cause{
 				kind: "corrupt", lesson: onRestores, evidence: evidence{member: one.name}, origin: s.known(one.node.Restored),
