@@ -86,8 +86,24 @@ func (cr codeRenderer) block(n *ast.FencedCodeBlock) Block {
 	if len(words) > 0 {
 		block.Lang = words[0]
 	}
+	for _, word := range words {
+		if names, found := strings.CutPrefix(word, stepOption); found {
+			block.Text += cr.included(names, block.Line-1)
+		}
+	}
 	cr.checkBlock(block, words)
 	return block
+}
+
+// stepOption appends the commands of built-in steps to a block.
+const stepOption = "step="
+
+func (cr codeRenderer) included(names string, fence int) string {
+	commands, err := stepCommands(names)
+	if err != nil {
+		cr.problem(fence, "%v", err)
+	}
+	return commands
 }
 
 // showsOutput gives the newest block to the one before it, if it stands right
@@ -117,7 +133,7 @@ func (cr codeRenderer) fenceLine(n *ast.FencedCodeBlock) int {
 func (cr codeRenderer) checkBlock(block Block, words []string) {
 	fence := block.Line - 1
 	if len(words) > 1 && (block.Lang != "sh" || slices.ContainsFunc(words[1:], isUnknownOption)) {
-		cr.problem(fence, "expected a language or `sh norun` after ```, not %q; `sh` also accepts `unsafe`",
+		cr.problem(fence, "expected a language or `sh norun` after ```, not %q; `sh` also accepts `unsafe` and `step=NAME`",
 			strings.Join(words, " "))
 	}
 	if block.Lang != "" && lexers.Get(block.Lang) == nil {
@@ -128,7 +144,9 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 	}
 }
 
-func isUnknownOption(word string) bool { return word != "norun" && word != "unsafe" }
+func isUnknownOption(word string) bool {
+	return word != "norun" && word != "unsafe" && !strings.HasPrefix(word, stepOption)
+}
 
 var formatter = html.New(html.WithClasses(true), html.WithPreWrapper(preWrapper{}))
 

@@ -16,7 +16,7 @@ import (
 	"strings"
 )
 
-//go:embed */lesson.md reference/*.md exam.md tracks.yaml
+//go:embed */lesson.md reference/*.md procedures/*.md steps/*.md exam.md tracks.yaml
 var embedded embed.FS
 
 // Embedded is the folder of lessons that this build was made with.

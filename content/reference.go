@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -16,27 +17,41 @@ type Reference struct {
 	Title   string `yaml:"title"`
 	Summary string `yaml:"summary"`
 	Page    Page   `yaml:"-"`
+
+	// Rehearsal is a production procedure with the sections that prepare it in the lab. Other pages have none.
+	Rehearsal *Lesson `yaml:"-"`
 }
 
 // Address is where a site has the page.
 func (r *Reference) Address() string { return "/reference/" + r.ID + "/" }
 
-// References reads the pages of reference/*.md in a folder of lessons, in the
-// order of their names. The error, if any, is of type [Problems] or that of
-// reading.
+// References reads the pages of reference/*.md and then those of procedures/*.md
+// in a folder of lessons, in the order of their names. The error, if any, is of
+// type [Problems] or that of reading.
 func References(lessons Folder) ([]*Reference, error) {
 	files, err := fs.Glob(lessons.FS, "reference/*.md")
 	if err != nil {
 		return nil, err
 	}
+	procedures, err := fs.Glob(lessons.FS, "procedures/*.md")
+	if err != nil {
+		return nil, err
+	}
+	// A course may have a lesson with the ID procedures.
+	procedures = slices.DeleteFunc(procedures, func(file string) bool { return path.Base(file) == "lesson.md" })
 	var all []*Reference
 	var problems Problems
-	for _, file := range files {
+	for _, file := range append(files, procedures...) {
 		text, err := fs.ReadFile(lessons.FS, file)
 		if err != nil {
 			return nil, err
 		}
-		reference, err := readReference(path.Join(lessons.Name, file), text)
+		var reference *Reference
+		if slices.Contains(procedures, file) {
+			reference, err = readProcedure(lessons.FS, path.Join(lessons.Name, file), text)
+		} else {
+			reference, err = readReference(path.Join(lessons.Name, file), text)
+		}
 		problems = problems.join(err)
 		all = append(all, reference)
 	}

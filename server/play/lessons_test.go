@@ -117,6 +117,9 @@ func TestReferenceBlocksRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, r := range references {
+		if r.Rehearsal != nil {
+			continue // internal/realetcd/procedures runs these
+		}
 		t.Run(r.ID, func(t *testing.T) {
 			for _, page := range splitByCluster(r) {
 				checkBlocks(t, page, nil)

@@ -1,4 +1,4 @@
-// Package verified tells the site builder which lessons ran on real etcd, without embedding the records themselves.
+// Package verified tells the site builder which lessons and procedures ran on real etcd, without embedding the records.
 package verified
 
 import (
@@ -12,6 +12,9 @@ import (
 
 //go:embed lessons.txt
 var lessons string
+
+//go:embed procedures.txt
+var procedures string
 
 // Key identifies a lesson with its cluster, its blocks and their expected output.
 func Key(lesson *content.Lesson) string {
@@ -32,7 +35,16 @@ func EtcdVersion(lesson *content.Lesson) string {
 	if lesson.Own {
 		return ""
 	}
-	_, rest, _ := strings.Cut(lessons, "\n"+Key(lesson)+" ")
+	return lookUp(lessons, lesson)
+}
+
+// ProcedureVersions returns the versions of etcd on which every case of a procedure ended safely, as a phrase, or "".
+func ProcedureVersions(procedure *content.Reference) string {
+	return lookUp(procedures, procedure.Rehearsal)
+}
+
+func lookUp(list string, lesson *content.Lesson) string {
+	_, rest, _ := strings.Cut(list, "\n"+Key(lesson)+" ")
 	version, _, _ := strings.Cut(rest, "\n")
 	return version
 }

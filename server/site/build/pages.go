@@ -68,6 +68,8 @@ type Page struct {
 	OnCall      bool   // the site has the on-call page
 	Package     *Track // see [Built.Package]
 
+	Procedure *Procedure // only on a procedure's page and its rehearsal
+
 	HasLayout bool          // the site has the page that tests layouts
 	Layout    *ConfigLayout // only on that page
 
@@ -485,8 +487,8 @@ func (b *builder) addReferences() error {
 	for _, r := range b.references {
 		errs = append(errs, b.addPage(r.Address()+"index.html", Page{
 			Kind: "reference", Address: r.Address(), Title: r.Title, Description: r.Summary,
-			Reference: &Reference{r, template.HTML(r.Page.HTML)},
-		}))
+			Reference: &Reference{r, template.HTML(r.Page.HTML)}, Procedure: procedureOf(r),
+		}), b.addRehearsal(r))
 	}
 	return errors.Join(errs...)
 }
