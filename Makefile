@@ -47,7 +47,7 @@ replace = if cmp -s $(1).new $(1); then rm $(1).new; else mv $(1).new $(1); fi
 STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
-.PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd \
+.PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
         bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
@@ -192,8 +192,22 @@ dist/real-etcd: FORCE
 	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/ go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
 	@$(CONFORMANCE) build -ldflags=-w -o ../../$@ ./cmd/real-etcd
 
-real-etcd: dist/real-etcd lab  ## Record new and changed scripts on real etcd; needs Linux (ONLY=elections,layouts AGAIN=1)
-	dist/real-etcd record -only '$(ONLY)' $(if $(AGAIN),-again) $(if $(CLUSTERS),-jobs '$(CLUSTERS)')
+# The procedures also need the releases before and after that one.
+etcd-releases:
+	@for module in internal/conformance/releases/*; do out='$(CURDIR)'/dist/etcd-$${module##*/}; \
+	  $(FAST_GO) -C $$module build -ldflags=-w -o "$$out/etcd" go.etcd.io/etcd/server/v3 && \
+	  $(FAST_GO) -C $$module build -ldflags=-w -o "$$out/" go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3 || exit; done
+
+RECORD_FLAGS = $(if $(AGAIN),-again) $(if $(CLUSTERS),-jobs '$(CLUSTERS)')
+
+real-etcd: dist/real-etcd lab  ## Record new and changed scripts on real etcd; needs Linux (ONLY=elections,layouts or ONLY=procedures; AGAIN=1)
+ifneq ($(ONLY),procedures)
+	dist/real-etcd record -only '$(ONLY)' $(RECORD_FLAGS)
+endif
+ifeq ($(filter-out procedures,$(ONLY)),)
+	@$(MAKE) -s etcd-releases
+	dist/real-etcd procedures $(RECORD_FLAGS)
+endif
 
 test-node: test-build  ## Run the TypeScript tests in Node
 	node static/test/run.mjs node

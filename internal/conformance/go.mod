@@ -43,6 +43,7 @@ require (
 	go.abhg.dev/goldmark/toc v0.12.0 // indirect
 	go.etcd.io/etcd/etcdctl/v3 v3.6.16 // indirect
 	go.starlark.net v0.0.0-20260908191801-89a6a09411d5 // indirect
+	mvdan.cc/sh/v3 v3.14.1 // indirect
 )
 
 require (

@@ -93,11 +93,16 @@ func (c *cluster) useTLS() error {
 	for _, f := range files {
 		err = cmp.Or(err, os.WriteFile("certs/"+f.Name, f.Data, 0o600))
 	}
-	client, loadErr := tls.LoadX509KeyPair("certs/client.crt", "certs/client.key")
+	c.scheme = "https"
+	return cmp.Or(err, c.useCertificate("certs/client"))
+}
+
+// useCertificate loads NAME.crt and NAME.key for the runner's own requests.
+func (c *cluster) useCertificate(name string) error {
+	client, err := tls.LoadX509KeyPair(name+".crt", name+".key")
 	// `lab status` must also reach a member that a script gave an invalid certificate.
 	c.credentials = credentials.NewTLS(&tls.Config{Certificates: []tls.Certificate{client}, InsecureSkipVerify: true})
-	c.scheme = "https"
-	return cmp.Or(err, loadErr)
+	return err
 }
 
 // provision creates a member's host, unless it exists.
@@ -176,7 +181,7 @@ func (c *cluster) resolve(words ...string) (found []*member, err error) {
 			if word == "follower" || word == "followers" {
 				return m == leader || !m.now().up()
 			}
-			return word != m.name && word != "all" && (word != "leader" || m != leader)
+			return word != cmp.Or(m.hostname, m.name) && word != "all" && (word != "leader" || m != leader)
 		})
 		if len(matches) == 0 {
 			return nil, fmt.Errorf("there is no %s right now; specify a member by name", word)

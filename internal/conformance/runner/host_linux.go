@@ -20,6 +20,10 @@ type host struct {
 	address netip.Addr
 	kernel  atomic.Pointer[kernel]
 	off     atomic.Bool // the switch passes nothing to or from it
+
+	// Only the machines of a topology have these.
+	hostname string
+	mounts   *os.File // the namespace
 }
 
 // kernel is the part of a host that a power cut destroys, with all its sockets.
@@ -90,6 +94,9 @@ func onThread(f func() error) error {
 func (h *host) do(f func() error) error {
 	return onThread(func() error {
 		if err := unix.Setns(int(h.kernel.Load().namespace.Fd()), unix.CLONE_NEWNET); err != nil {
+			return err
+		}
+		if err := h.enterDisk(); err != nil {
 			return err
 		}
 		if err := dropPrivileges(); err != nil {

@@ -47,7 +47,9 @@ type call struct {
 	*labServer
 	args, environ []string
 	flags         *pflag.FlagSet
-	out           strings.Builder
+	from          *host
+	out, stderr   strings.Builder
+	exit          int // unless the subcommand returns an error
 }
 
 var subcommands = map[string]func(*call) error{
@@ -62,6 +64,7 @@ var subcommands = map[string]func(*call) error{
 	"wait": (*call).wait, "until": (*call).until, "load": (*call).load,
 	"status": (*call).status, "members": (*call).list, "logs": (*call).logs,
 	"site": (*call).site, "measure": (*call).measure,
+	"power": (*call).power, "ssh": (*call).ssh, "systemctl": (*call).systemctl, "pgrep": (*call).pgrep,
 }
 
 // errUnsupported is for anything that the runner does not understand, since the lab may. It reaches the run's result
@@ -73,8 +76,8 @@ func (s *labServer) takeUnsupported() string {
 	return command
 }
 
-func (s *labServer) listen() error {
-	return s.network.workstation.do(func() error {
+func (s *labServer) listen(h *host) error {
+	return h.do(func() error {
 		listener, err := net.Listen("tcp4", "127.0.0.1:7000")
 		if err != nil {
 			return err
@@ -83,14 +86,14 @@ func (s *labServer) listen() error {
 			for {
 				conn, err := listener.Accept()
 				exitOn(err, 1)
-				go s.serve(conn)
+				go s.serve(conn, h)
 			}
 		}()
 		return os.WriteFile(programDir+"/lab", []byte(labProgram), 0o755)
 	})
 }
 
-func (s *labServer) serve(conn net.Conn) {
+func (s *labServer) serve(conn net.Conn, from *host) {
 	defer conn.Close()
 	request := bufio.NewReader(conn)
 	args := readList(request)
@@ -98,11 +101,12 @@ func (s *labServer) serve(conn net.Conn) {
 		args = []string{"help"}
 	}
 	c := &call{labServer: s, args: args[1:], environ: readList(request), flags: pflag.NewFlagSet("", pflag.ContinueOnError)}
+	c.from = from
 	err := errUnsupported
 	if run := subcommands[args[0]]; run != nil {
 		err = run(c)
 	}
-	message, status := "", 0
+	message, status := c.stderr.String(), c.exit
 	if errors.Is(err, errUnsupported) {
 		command := strings.TrimPrefix("lab "+strings.Join(args, " "), "lab missing-program ")
 		s.unsupported.Store(command)

@@ -118,6 +118,12 @@ func (c *call) disk() error {
 			}
 			m.disk.fsync.Store(int64(delay))
 			state += " " + delay.String()
+		case state == "mount" && len(c.args) == 2:
+			if err := m.mountDataDir(); err != nil {
+				return err
+			}
+			c.printf("the data directory of %s is a mount point\n", m.hostname)
+			continue
 		case state == "bitrot" && len(c.args) == 3:
 			if err := c.flipBit(m, c.args[2]); err != nil {
 				return err
@@ -150,7 +156,8 @@ func (c *call) flipBit(m *member, key string) error {
 	commit := func() error {
 		return c.ask(context.Background(), m, "Maintenance/Hash", &pb.HashRequest{}, &pb.HashResponse{})
 	}
-	return cmp.Or(commit(), overwrite(m.flag("data-dir")+"/member/snap/db", intact, damaged), commit())
+	damage := func() error { return overwrite(m.flag("data-dir")+"/member/snap/db", intact, damaged) }
+	return cmp.Or(commit(), m.do(damage), commit())
 }
 
 // overwrite replaces every copy in place, because bbolt's free pages hold older ones.

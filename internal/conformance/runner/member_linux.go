@@ -29,6 +29,7 @@ type member struct {
 	*host
 	disk     disk
 	defaults map[string]string // etcd's flags
+	service  *service          // only on the machine of a topology
 	// interrupted means that it was running when its site lost power.
 	interrupted atomic.Bool
 
@@ -100,19 +101,27 @@ func (m *member) start(given map[string]string) error {
 		}
 	}
 	maps.Copy(flags, given)
-	cmd := exec.Command("etcd", arguments(flags)...)
-	log, err := cmd.StderrPipe()
-	if err != nil {
-		return err
-	}
-	exitOn(m.do(func() error { return cmp.Or(m.disk.attach(), cmd.Start()) }), 1)
-	m.update(func(s *memberState) { *s = memberState{process: cmd.Process, id: s.id, flags: s.flags, log: s.log} })
-	go m.follow(cmd, log)
+	exitOn(m.launch("etcd", flags), 1)
 	m.await(patience, func(s memberState) bool { return s.serving })
 	if s := m.now(); s.process == nil || !s.serving {
 		return fmt.Errorf("%s: %s", m.name, cmp.Or(s.failure, "etcd did not start; see `lab logs`"))
 	}
 	m.update(func(s *memberState) { s.flags = flags })
+	return nil
+}
+
+// launch returns as soon as the process exists.
+func (m *member) launch(program string, flags map[string]string) error {
+	cmd := exec.Command(program, arguments(flags)...)
+	log, err := cmd.StderrPipe()
+	if err != nil {
+		return err
+	}
+	if err := m.do(func() error { return cmp.Or(m.disk.attach(), cmd.Start()) }); err != nil {
+		return err
+	}
+	m.update(func(s *memberState) { *s = memberState{process: cmd.Process, id: s.id, flags: s.flags, log: s.log} })
+	go m.follow(cmd, log)
 	return nil
 }
 

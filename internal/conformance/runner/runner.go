@@ -19,7 +19,10 @@ var ErrUnavailable = errors.New("cannot run real etcd here")
 // Options configure a run.
 type Options struct {
 	Programs map[string]string // the files of etcd, etcdctl and etcdutl, by those names
-	Timeout  time.Duration     // of the whole run; required
+	// Releases has the directories of those programs by version, and replaces Programs for a script with a topology.
+	Releases map[string]string
+	Version  string        // of the release that a topology's machines have installed
+	Timeout  time.Duration // of the whole run; required
 	// NoHealWait makes a network repair return immediately. Otherwise it waits for TCP to retransmit, so that the next
 	// command finds what it would in the lab, where a repair resends at once.
 	NoHealWait bool

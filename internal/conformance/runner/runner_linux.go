@@ -124,7 +124,7 @@ func Init() {
 	}()
 	// Each disk waits in a system call, which holds one of Go's processors until the scheduler notices.
 	runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + recording.MaxMembers)
-	exitOn(enterRoot(j.Options.Programs), exitUnavailable)
+	exitOn(enterRoot(j.Options.Programs, j.Options.Releases), exitUnavailable)
 	exitOn(findTools(), exitUnavailable)
 	network, err := newNetwork()
 	exitOn(err, exitUnavailable)
@@ -139,18 +139,36 @@ func exitOn(err error, code int) {
 	}
 }
 
+// boot starts the cluster, and the shell: on the first machine of a topology, and otherwise on the workstation.
+func (j *job) boot(network *network, lab *labServer) (_ *shell, err error) {
+	if j.Script.World.Topology == "" {
+		if lab.cluster, err = bootCluster(network, j.Script.World, !j.Options.NoMaturity); err != nil {
+			return nil, err
+		}
+		if err := lab.listen(network.workstation); err != nil {
+			return nil, err
+		}
+		return openShell(network.workstation, "HOME="+home, "ETCDCTL_ENDPOINTS="+lab.endpoints())
+	}
+	if err := installStandIns(); err != nil {
+		return nil, err
+	}
+	if lab.cluster, err = bootMachines(network, j.Script.World, j.Options.Version); err != nil {
+		return nil, err
+	}
+	for _, m := range lab.members() {
+		if err := lab.listen(m.host); err != nil {
+			return nil, err
+		}
+	}
+	return openShell(lab.members()[0].host, "HOME="+rootHome)
+}
+
 func (j *job) run(network *network) error {
-	c, err := bootCluster(network, j.Script.World, !j.Options.NoMaturity)
+	lab := &labServer{healWait: !j.Options.NoHealWait}
+	shell, err := j.boot(network, lab)
 	if err != nil {
 		return fmt.Errorf("starting the cluster: %w", err)
-	}
-	lab := &labServer{cluster: c, healWait: !j.Options.NoHealWait}
-	if err := lab.listen(); err != nil {
-		return err
-	}
-	shell, err := openShell(network.workstation, c.endpoints())
-	if err != nil {
-		return fmt.Errorf("starting bash: %w", err)
 	}
 	var stall atomic.Int64
 	go watchTimer(&stall)

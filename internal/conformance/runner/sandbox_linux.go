@@ -64,7 +64,7 @@ func verifyIsolation(outside map[string]string) error {
 }
 
 // enterRoot replaces the file system with one in memory that has hostFiles and the programs.
-func enterRoot(programs map[string]string) error {
+func enterRoot(programs, releases map[string]string) error {
 	const root = "/sys" // any directory that holds nothing to be mounted
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
 		return fmt.Errorf("this system does not allow mounts in a user namespace: %w", err)
@@ -83,6 +83,9 @@ func enterRoot(programs map[string]string) error {
 	}
 	for name, path := range programs {
 		errs = append(errs, bindReadOnly(path, filepath.Join(root, programDir, name)))
+	}
+	for version, dir := range releases {
+		errs = append(errs, bindReadOnly(dir, root+releaseDir(version)))
 	}
 	if err := cmp.Or(append(errs, os.Chdir(root))...); err != nil {
 		return err
@@ -103,6 +106,7 @@ func populateRoot() error {
 	}
 	return cmp.Or(
 		os.MkdirAll("/tmp", 0o777), os.MkdirAll("/etc", 0o755), os.MkdirAll(home, 0o755), os.Chdir(home),
+		os.MkdirAll(programDir, 0o755),
 		os.WriteFile("/etc/hosts", []byte(hosts), 0o644),
 		os.WriteFile("/etc/nsswitch.conf", []byte("hosts: files\n"), 0o644),
 		os.WriteFile("/etc/passwd", []byte("learner:x:0:0::"+home+":/bin/bash\n"), 0o644),

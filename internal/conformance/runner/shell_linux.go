@@ -35,16 +35,14 @@ type shell struct {
 	screen   *bufio.Reader
 }
 
-func openShell(h *host, endpoints string) (*shell, error) {
+func openShell(h *host, environment ...string) (*shell, error) {
 	master, terminal, err := openTerminal()
 	if err = cmp.Or(err, os.WriteFile("/etc/bashrc", []byte(bashrc), 0o644)); err != nil {
 		return nil, err
 	}
 	defer terminal.Close()
 	cmd := exec.Command("bash", "--noediting", "--rcfile", "/etc/bashrc", "-i")
-	cmd.Env = []string{
-		"PATH=" + searchPath, "HOME=" + home, "USER=learner", "LANG=C.UTF-8", "TERM=dumb", "ETCDCTL_ENDPOINTS=" + endpoints,
-	}
+	cmd.Env = append(environment, "PATH="+searchPath, "USER=learner", "LANG=C.UTF-8", "TERM=dumb")
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
 	if err := h.do(cmd.Start); err != nil {

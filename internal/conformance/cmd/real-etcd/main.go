@@ -28,6 +28,7 @@ var commands = []command{
 	{"show", "SCRIPT", "print a script with its helpers, for editing or for `quorumlab play`", showCommand},
 	{"record", "", "record the scenarios, lessons, exercises and layouts that are new or have changed", recordCommand},
 	{"check", "NAMES", "record what is missing, and count the scripts on which the lab agrees", checkCommand},
+	{"procedures", "", "break the production procedures, and record how each run ends", proceduresCommand},
 	{"failover", "", "measure the time to a new leader on both sides", failoverCommand},
 	{"layouts", "", "compare the recorded layouts, and update the error that reports state", layoutsCommand},
 }
