@@ -32,7 +32,9 @@ steps:
     points: 3
     hints:
       - Run `etcdctl endpoint hashkv --cluster`. Trust the majority, not the member ID in the alarm.
-      - Stop the member whose hash differs, move `member/snap` out of its data directory, and start it.
+      - >-
+        Replace the member whose hash differs, as in [Repair corruption](/reference/repair-corruption/). Here, start it
+        with `lab start NAME --initial-cluster-state=existing`.
     explain: >
       The leader was corrupt. The periodic check compares each follower with the leader, so the alarm named a healthy member.
 
@@ -43,7 +45,8 @@ steps:
     hints:
       - A repair does not clear the alarm. Run `etcdctl alarm disarm`.
 
-par: {commands: 7}
+par: {commands: 10}
 
 explain: >
-  Compare the hashes of all members, repair the minority, and disarm the alarm last.
+  Compare the hashes of all members, replace the one that differs, and disarm the alarm only after you have stopped it.
+  Do not just delete its `member/snap`: if the cluster was ever restored, etcd 3.6 comes back healthy without the restored keys.

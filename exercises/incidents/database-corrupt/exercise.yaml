@@ -48,8 +48,9 @@ steps:
         Run `etcdctl alarm list`, then compare the members with `etcdctl endpoint hashkv`. If the leader is the
         corrupt member, the alarm names a healthy one.
       - >-
-        Stop etcd on `{{host}}`, whose hash differs, and run `etcdctl alarm disarm`. Then replace that member: remove
-        it, move `/var/lib/etcd/member` away, and add it again.
+        The hash of `{{host}}` differs. Replace that member and disarm the alarm, as in
+        [Repair corruption](/reference/repair-corruption/). For a static Pod, the settings that `member add` prints go
+        into its manifest.
 
 explain: |
   All members were running, but requests failed with `etcdserver: corrupt cluster`, and `etcdctl alarm list` showed
