@@ -1,0 +1,2 @@
+# stops at: data
+./restore.sh
