@@ -94,7 +94,7 @@ steps:
     points: 2
     hints:
       - >-
-        Restore the same file for each member, with the same `--initial-cluster` and `--initial-cluster-token`. If you
+        Restore the same file for each member, as in [Restore three members](/reference/restore-three-members/). If you
         have a single-member cluster, you can also add the others with `etcdctl member add`.
 
 par: {commands: 12}

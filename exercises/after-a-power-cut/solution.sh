@@ -1,6 +1,6 @@
 mkdir saved && cp -a m1.etcd m2.etcd m3.etcd saved/
 for m in m1 m2 m3; do lab logs $m -n 3; done
-best=$(for f in saved/*/member/snap/db; do echo $(etcdutl snapshot status $f -w json 2> /dev/null | jq .revision) $f; done | sort -n | tail -n 1 | cut -d" " -f2)
+best=$(for f in saved/*/member/snap/db; do echo $(etcdutl snapshot status $f -w json | jq .revision) $f; done | sort -n | tail -n 1 | cut -d" " -f2)
 lab wipe all
 ALL=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380
 for i in 1 2 3; do

@@ -57,8 +57,8 @@ steps:
     points: 2
     hints:
       - >-
-        Certificates are checked only on new connections. Run `lab stop` and `lab start` for one member, and wait for it
-        to rejoin before the next.
+        Certificates are checked only on new connections. Restart one member at a time, as in
+        [Rotate certificates](/reference/rotate-certificates/). Here, use `lab stop` and `lab start`.
 
 never:
   - when: version("/incident") > 2

@@ -40,7 +40,9 @@ steps:
         points: 2
     hints:
       - Either restore `last.db` for all three members, or turn m2 into a single-member cluster and add the other two.
-      - "Restoring needs empty data directories: `lab stop all`, `lab wipe all`, then `etcdutl snapshot restore` for each, as in the lesson on backups."
+      - >-
+        [Recover without a quorum](/reference/recover-without-quorum/) has the steps of a restore. Here, use `lab stop`
+        and `lab start`, and the data directories `m1.etcd` to `m3.etcd`.
     explain: >
       Both methods preserve the keys and their revisions. Prefer the restore, with a new `--initial-cluster-token` and a
       revision bump.

@@ -63,7 +63,8 @@ steps:
         Add m4 with the peer URL `http://10.0.0.14:2380`. Alternatively, replace the disk of the old machine
         (`lab wipe`, `lab disk … ok`) and add it again.
       - >-
-        Add the member, and then start it with `--initial-cluster-state=existing` and the list that `member add` prints.
+        Start the new member with `--initial-cluster-state=existing`, as in
+        [Replace a member](/reference/replace-member/).
 
 never:
   - when: version("/incident") > 2

@@ -44,7 +44,7 @@ steps:
       - when: not m3.voter and len(voters) == 2 and leader
         points: 1
     hints:
-      - m3 has lost its data. Remove the member, and then add it again.
+      - m3 has lost its data, so it must join as a new member, as in [Replace a member](/reference/replace-member/).
       - >-
         Run `etcdctl member remove ID`. When m2 has been running for 6 seconds, run
         `etcdctl member add m3 --peer-urls=http://10.0.0.13:2380`.

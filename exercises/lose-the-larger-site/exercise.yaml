@@ -52,8 +52,9 @@ steps:
     hints:
       - Two of five members cannot change the membership, so they need a new cluster. Do they have the same data?
       - >-
-        Save a snapshot from m4 and from m5, and compare their revisions with `etcdutl snapshot status`. Stop both
-        members, and restore the newer snapshot with a new `--initial-cluster-token` and a revision bump.
+        Save a snapshot from m4 and from m5, and compare their revisions with `etcdutl snapshot status`. Restore both
+        members from the newer one, with the new token and the revision bump of
+        [Recover without a quorum](/reference/recover-without-quorum/).
     explain: >
       East also acknowledged `/orders/6`, just after the link to west failed. Three of five members were enough to commit
       it, so the recovered cluster does not have it.
@@ -64,7 +65,9 @@ steps:
     hold: 10s
     points: 3
     hints:
-      - m1, m2 and m3 start as soon as they have power, and they are three of the old five. Act before that.
+      - >-
+        m1, m2 and m3 start as soon as they have power, and they are three of the old five. Act before that: see
+        [Fence a lost site](/reference/fence-site/).
       - "`lab firewall m1 2379 drop` works while m1 has no power. Then run `lab site east on`."
     explain: >
       The fence was in place before the power returned. A new cluster token would not have been enough, because clients
@@ -80,7 +83,7 @@ steps:
     hints:
       - Stop all three old members before you open a port. An old data directory cannot join the new cluster.
       - >-
-        Move `m1.etcd` away, add m1 with `etcdctl member add`, start it with the settings that the command prints, and
+        Add m1 as a new member without the data in `m1.etcd`, as in [Replace a member](/reference/replace-member/). Then
         open its port.
 
 never:

@@ -38,9 +38,7 @@ steps:
       - when: count([restored(m) for m in machines]) >= 1
         points: 1
     hints:
-      - >-
-        Restore the same file once per member. Use that member's name and peer URL, and the same `--initial-cluster`
-        each time.
+      - Restore the same file once per member, as in [Restore three members](/reference/restore-three-members/).
       - >-
         For m1: `etcdutl snapshot restore nightly.db --name m1 --initial-cluster-token restore-1 --initial-cluster
         m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-advertise-peer-urls

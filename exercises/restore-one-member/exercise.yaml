@@ -20,7 +20,7 @@ steps:
     until: not m3.voter and not m3.learner and m1.voter and m2.voter
     points: 2
     hints:
-      - Discard the corrupt log. The other two members have all the data.
+      - The other two members have all the data, so follow [Replace a member](/reference/replace-member/).
       - Run `etcdctl member remove ID`. Then run `lab wipe m3`, because the new member needs an empty data directory.
     explain: >
       The old member ID is retired. A member that has lost its log and its voting record must not rejoin with the same

@@ -36,7 +36,7 @@ steps:
     points: 2
     hints:
       - "`systemctl cat etcd-backup` helps you find the snapshots. Compare their times with `/root/incident.txt`."
-      - Stop the control plane, restore into an empty data directory, and start the control plane again.
+      - Follow [Restore one member](/reference/restore-one-member/) with that snapshot.
 
   - id: protected
     title: Get a new backup of the restored cluster

@@ -40,7 +40,9 @@ steps:
       done
     points: 2
     hints:
-      - Move the manifests out of `/etc/kubernetes/manifests` on all three nodes, and wait until etcd has exited.
+      - >-
+        All three members must stop before any starts on restored data. Follow
+        [Restore three stacked nodes](/reference/restore-stacked-nodes/).
       - >-
         Give each restore that node's `--name` and `--initial-advertise-peer-urls`. `--initial-cluster` must list all
         three members, and `--initial-cluster-token` must be the same everywhere.
@@ -93,7 +95,6 @@ steps:
 par: {commands: 14}
 
 explain: >
-  Stop the API servers and etcd everywhere. Restore one file on every node, each with its own name and peer URL, and with
-  the same member list, token and revision bump. Check for one leader and three members, then start the other components
-  and restart the kubelets. An API server that you leave running recovers only because of the revision bump, and serves
-  old data until it does.
+  Every member needs the same file, member list, token and revision bump.
+  [Restore three stacked nodes](/reference/restore-stacked-nodes/) has the steps and their checks. An API server that you
+  leave running recovers only because of the revision bump, and serves old data until it does.

@@ -62,8 +62,9 @@ steps:
         Find out which of the two snapshots is newer. `etcdutl snapshot status FILE -w json` shows the revision of each
         file.
       - >-
-        Restore the newer file into `m1.etcd`, `m2.etcd` and `m3.etcd`, all with the same `--initial-cluster` and the same new
-        `--initial-cluster-token`. Restore the two failed members first. Then wipe and restore the survivor.
+        Restore the newer file for all three members, as in [Restore three members](/reference/restore-three-members/).
+        Here, the data directories are `m1.etcd` to `m3.etcd`. Restore the two failed members before you touch the
+        survivor.
       - After `lab start all`, wait for an election. Retry `etcdctl endpoint health` until it succeeds.
 
 never:

@@ -39,7 +39,7 @@ steps:
       expect "Storage versions" 3.7.0 "$(echo "$status" | jq -r '.[].Status.storageVersion' | sort -u | xargs)"
     points: 2
     hints:
-      - On one machine at a time, stop `etcd.service`, replace `/usr/local/bin/etcd`, and start the service.
+      - Replace `/usr/local/bin/etcd` on one machine at a time, as in [Upgrade etcd](/reference/upgrade-etcd/).
       - If the member does not start, read `journalctl -u etcd`. The new flag is `--feature-gates=InitialCorruptCheck=true`.
 
   - id: checks

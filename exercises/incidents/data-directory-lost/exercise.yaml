@@ -36,9 +36,9 @@ steps:
         respond.
       - "`{{host}}` is trying to join as if it had never run. Compare `ls -lR /var/lib/etcd` with a healthy member."
       - >-
-        Stop etcd on `{{host}}`, and make sure that `/var/lib/etcd` is empty. Run `etcdctl member remove`, then
-        `etcdctl member add`. Start etcd with `--initial-cluster` and `--initial-cluster-state` set to the values that
-        `member add` prints.
+        Without its data, `{{host}}` can only join as a new member, as in
+        [Replace a member](/reference/replace-member/). For a static Pod, the settings that `member add` prints go into
+        its manifest.
 
 explain: |
   The error `member count is unequal` points to `--initial-cluster`, but etcd uses that flag only when it has no data.

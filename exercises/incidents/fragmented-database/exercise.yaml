@@ -45,8 +45,8 @@ steps:
         `IN USE` is a small part of `DB SIZE`. The quota applies to the size of the file, and compaction does not
         shrink the file.
       - >-
-        Run `etcdctl defrag --cluster --command-timeout=10m`, which defragments one member at a time. If an alarm is active, run `etcdctl
-        alarm disarm` afterwards.
+        Every member needs `etcdctl defrag --command-timeout=10m`, and an alarm stays active until you disarm it. Follow
+        [Defragment and clear a quota](/reference/defragment/).
 
 explain: >
   `DB SIZE` was close to the quota on every member, but `IN USE` was small. Deleting keys and compacting their history

@@ -41,10 +41,9 @@ steps:
         Only `{{third}}` still has data, and that data is newer than the backup. Membership changes cannot commit
         without a quorum.
       - >-
-        Stop all members. Start `{{third}}` once with `--force-new-cluster`, then remove that setting. Add the other
-        two members one at a time, each with an empty data directory and the settings that `member add` prints. After
-        a long outage, the API servers may be in restart back-off: wait up to five minutes, or move their manifests
-        away for a few seconds.
+        Build a new cluster from the data on `{{third}}`, as in
+        [Recover without a quorum](/reference/recover-without-quorum/). With stacked etcd, use the shell settings of
+        [Restore three stacked nodes](/reference/restore-stacked-nodes/).
 
 explain: |
   Two of the three data directories were empty, so those members tried to join as if they were new. Without a quorum,

@@ -31,8 +31,9 @@ steps:
         `{{host}}` is not in the member list. Its data directory belongs to a member ID that the cluster will never
         accept again.
       - >-
-        Stop etcd on `{{host}}`, move `/var/lib/etcd/member` away, and run `etcdctl member add`. Start etcd with
-        `--initial-cluster` and `--initial-cluster-state` set to the values that `member add` prints.
+        `{{host}}` must join as a new member, without its old data, as in
+        [Replace a member](/reference/replace-member/). For a static Pod, the settings that `member add` prints go into
+        its manifest.
 
 explain: |
   The member list had only two entries, and `{{host}}` logged

@@ -38,9 +38,9 @@ steps:
         `{{host}}` has a different cluster ID from its peers. The two members that have a quorum hold the latest
         writes.
       - >-
-        Stop etcd on `{{host}}` and move `/var/lib/etcd/member` away. Run `etcdctl member remove`, then
-        `etcdctl member add`. Start etcd with `--initial-cluster` and `--initial-cluster-state` set to the values that
-        `member add` prints.
+        `{{host}}` must join as a new member, without the restored data, as in
+        [Replace a member](/reference/replace-member/). For a static Pod, the settings that `member add` prints go into
+        its manifest.
 
 explain: |
   The network and TLS worked, but the members logged `request cluster ID mismatch`. This restore created a new cluster ID, so `{{host}}` was

@@ -43,9 +43,9 @@ steps:
         Every member is a leader, and lists only itself. Each API server has its own data, so find the one with the
         latest orders in the ConfigMap `shop/orders`.
       - >-
-        Keep that node. On the other two, stop all static Pods and move `/var/lib/etcd` away. Correct the remaining
-        member's peer URL with `etcdctl member update`. Then add the others one at a time, with the settings that
-        `member add` prints.
+        Keep that node, and correct its member's peer URL with `etcdctl member update`. Stop all static Pods on the
+        other two. Then add them one at a time without their data, as in [Replace a member](/reference/replace-member/).
+        For a static Pod, the settings that `member add` prints go into its manifest.
 
 explain: |
   The alert fired during the restore, and cleared because three healthy members came back. But without `--name`,

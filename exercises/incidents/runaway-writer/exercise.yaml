@@ -53,8 +53,8 @@ steps:
         The space is in use. Count the keys with `etcdctl get / --prefix --keys-only | grep . | cut -d/ -f1-4 | sort |
         uniq -c | sort -n`, and find out what creates them.
       - >-
-        Run `systemctl disable --now inventory-agent` on `controlplane-2`, and delete the keys under `/inventory/`.
-        Then compact, defragment every member, and disarm the alarm.
+        Run `systemctl disable --now inventory-agent` on `controlplane-2`, and delete the keys under `/inventory/`. Then
+        follow [Defragment and clear a quota](/reference/defragment/).
 
 explain: >
   `IN USE` was almost as large as `DB SIZE`, so defragmentation alone could not help. Counting keys by prefix (on a large database, with

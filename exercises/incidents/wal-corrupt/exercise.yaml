@@ -28,9 +28,9 @@ steps:
         respond.
       - "`{{host}}` cannot read its own write-ahead log (WAL). The other members have a complete copy of the data."
       - >-
-        Stop etcd on `{{host}}` and move `/var/lib/etcd/member` away. Run `etcdctl member remove`, then
-        `etcdctl member add`. Start etcd with `--initial-cluster` and `--initial-cluster-state` set to the values that
-        `member add` prints.
+        `{{host}}` must join as a new member, without the damaged data, as in
+        [Replace a member](/reference/replace-member/). For a static Pod, the settings that `member add` prints go into
+        its manifest.
 
 explain: |
   The member exited at every start with `walpb: crc mismatch`. Its files existed and the disk had free space, but a

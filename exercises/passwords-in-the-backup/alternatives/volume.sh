@@ -20,4 +20,4 @@ sed -i 's#^    volumeMounts:#&\n    - {name: enc, mountPath: /etc/enc, readOnly:
 sed -i 's#^  volumes:#&\n  - {name: enc, hostPath: {path: /etc/kubernetes/enc, type: DirectoryOrCreate}}#' /root/new.yaml
 cp /root/new.yaml $M
 sleep 15
-for ns in $(kubectl get namespaces -o name | cut -d/ -f2); do kubectl get secrets -n $ns -o yaml | kubectl replace -f - 2> /dev/null; done
+for ns in $(kubectl get namespaces -o name | cut -d/ -f2); do kubectl get secrets -n $ns -o yaml | kubectl replace -f -; done

@@ -7,7 +7,7 @@ sleep 10
 mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/
 lab until --timeout 2m api
 sleep 15
-kubectl get secrets -A -o yaml | kubectl apply -f - 2> /dev/null
+kubectl get secrets -A -o yaml | kubectl apply -f -
 kubectl get secrets -A -o yaml | kubectl replace -f -
 cp /root/new.yaml $F
 crictl stop $(crictl ps -q --name kube-apiserver)
