@@ -1,20 +1,19 @@
-/** The output of commands for a `<pre>`, with each warning of etcdctl folded into a line that expands in place. */
+/** The output of commands for a `<pre>`, with the logs of etcdctl and etcdutl folded into lines that expand in place. */
 
 import { useState } from "preact/hooks";
-import { strings } from "../strings.ts";
-import { splitWarnings, type Warning } from "../terminal/warnings.ts";
+import { splitLogs, type Fold } from "../terminal/logs.ts";
 
 export function FoldedOutput({ output }: { output: string }) {
-  return <>{splitWarnings(output).map((part) => (typeof part === "string" ? part : <Fold {...part} />))}</>;
+  return <>{splitLogs(output).map((part) => (typeof part === "string" ? part : <FoldedLog {...part} />))}</>;
 }
 
-function Fold({ cause, lines }: Warning) {
+function FoldedLog({ summary, lines }: Fold) {
   const [open, setOpen] = useState(false);
   return (
     <>
       <button type="button" class="warning-fold" aria-expanded={open} onClick={() => setOpen(!open)}>
         <span aria-hidden="true">{open ? "[-] " : "[+] "}</span>
-        {strings.warning(cause)}
+        {summary}
       </button>
       {open ? <span class="warning-lines">{lines}</span> : "\n"}
     </>

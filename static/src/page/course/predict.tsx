@@ -16,6 +16,7 @@ import { keepPrediction, readProgress } from "../storage.ts";
 import { steps as stepText } from "../strings/steps.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
+import { lastLines } from "../terminal/logs.ts";
 import { FoldedOutput } from "./folded.tsx";
 
 /** Of what a block has printed, the last so many lines stand beside the prediction. */
@@ -356,13 +357,12 @@ function Compared({ block, stage }: { block: PredictionBlock; stage: Extract<Sta
 }
 
 function Happened({ output }: { output: string }) {
-  const lines = output.trimEnd().split("\n");
-  const text = lines.slice(-SHOWN_LINES).join("\n");
+  const text = lastLines(output, SHOWN_LINES);
   return (
     <dl>
       <dt>{strings.predictHappened}</dt>
       <dd>
-        {text === "" ? <p>{strings.predictSilent}</p> : <pre tabIndex={0} dir="ltr"><FoldedOutput output={lines.length > SHOWN_LINES ? `…\n${text}` : text} /></pre>}
+        {text === "" ? <p>{strings.predictSilent}</p> : <pre tabIndex={0} dir="ltr"><FoldedOutput output={text} /></pre>}
       </dd>
     </dl>
   );

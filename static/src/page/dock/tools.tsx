@@ -103,7 +103,7 @@ export function bindDockKeys(dock: Dock, layout: Layout): void {
       showTable(table);
     } else if (letter === "y") {
       explainLatest(dock);
-    } else if (letter !== "l" || dock.terminal?.warnings.showLatest() !== true) {
+    } else if (letter !== "l" || dock.terminal?.folds.showLatest() !== true) {
       return;
     }
     event.preventDefault();

@@ -46,7 +46,7 @@ export const course = {
         ["Ctrl+R", "Search the command history"],
         ["Ctrl+C", "Interrupt"],
         ["Alt+W", "View every column of the last table"],
-        ["Alt+L", "Show the latest etcdctl warnings in full"],
+        ["Alt+L", "Show the latest folded logs in full"],
         ["Shift+← Shift+→", "Scroll wide output sideways"],
         ["Shift+Tab", "Leave the terminal"],
       ],

@@ -18,7 +18,7 @@ import { limitText } from "../strings/limits.ts";
 import { strings } from "../strings.ts";
 import { coloured } from "./levels.ts";
 import { EditorOverlay } from "./editing.ts";
-import { WarningFolds } from "./folds.ts";
+import { LogFolds } from "./folds.ts";
 import { type Key, sequenceOf, takeCtrl } from "./keyrow.ts";
 import { type Effect, LineEditor, MAX_LINE_CHARS } from "./editor.ts";
 import type { Edited, Screen } from "./screen.ts";
@@ -36,7 +36,7 @@ const accent = (text: string): string => `\x1b[34m${text}\x1b[39m`;
 export class Console {
   /** Called when the learner types or presses a key: who plays something into the terminal steps back. */
   onTyped: (() => void) | null = null;
-  readonly warnings: WarningFolds;
+  readonly folds: LogFolds;
   private readonly editor = new LineEditor(keptHistory());
   private readonly typist: Typist;
   private readonly overlay: EditorOverlay;
@@ -64,7 +64,7 @@ export class Console {
     private readonly session = 1,
   ) {
     const { editor } = this;
-    this.warnings = new WarningFolds(screen);
+    this.folds = new LogFolds(screen);
     this.typist = new Typist({
       ready: () => this.idle && !lab.arriving.value,
       get text() {
@@ -389,10 +389,10 @@ export class Console {
     this.shownPiece = this.lastPiece();
     // An exam or an incident shows what a real terminal would.
     if (event.type === "output" && event.stream === "err" && this.lab.explains) {
-      this.warnings.print(event.text ?? "");
+      this.folds.print(event.text ?? "");
       return;
     }
-    this.warnings.close();
+    this.folds.close();
     switch (event.type) {
       case "prompt":
         this.showPrompt(event.text ?? "");
@@ -437,7 +437,7 @@ export class Console {
     this.trackConfidentialRun();
     this.edit(() => {
       this.screen.prompted();
-      this.warnings.endCommand();
+      this.folds.endCommand();
       this.prompt = text;
       this.editor.secret = false;
       this.idle = true;
@@ -565,7 +565,7 @@ export class Console {
     this.editor.set("");
     this.editor.secret = false;
     this.screen.blank();
-    this.warnings.forget();
+    this.folds.forget();
   }
 }
 

@@ -1,24 +1,24 @@
-/** Prints each warning of etcdctl as one short line, which opens the original in a dialog. */
+/** Prints the logs of etcdctl and etcdutl as short lines, which open the original in a dialog. */
 
 import { element } from "../course/dialog.ts";
 import { strings } from "../strings.ts";
 import { coloured, faint } from "./levels.ts";
 import type { Screen } from "./screen.ts";
 import { showOutput } from "./table.ts";
-import { splitWarnings, type Warning } from "./warnings.ts";
+import { splitLogs, type Fold } from "./logs.ts";
 
-export class WarningFolds {
+export class LogFolds {
   /** Those of the latest command that printed any. */
-  private latest: Warning[] = [];
+  private latest: Fold[] = [];
   private prompted = false;
-  /** The warning on the screen's last line, which further attempts with the same cause join. */
-  private open: Warning | null = null;
+  /** The fold on the screen's last line, which further lines with the same summary join. */
+  private open: Fold | null = null;
 
   constructor(private readonly screen: Screen) {}
 
   /** Prints a piece of standard error. */
   print(text: string): void {
-    for (const part of splitWarnings(text)) {
+    for (const part of splitLogs(text)) {
       if (typeof part === "string") {
         this.screen.print(coloured(part, "err"), part, "err");
         this.close();
@@ -28,7 +28,7 @@ export class WarningFolds {
     }
   }
 
-  /** Something else was printed, so the next warning needs its own line. */
+  /** Something else was printed, so the next fold needs its own line. */
   close(): void {
     this.open = null;
   }
@@ -43,7 +43,7 @@ export class WarningFolds {
     this.latest = [];
   }
 
-  /** Returns false if there is no warning to show. */
+  /** Returns false if there is no fold to show. */
   showLatest(): boolean {
     if (this.latest.length > 0) {
       show(this.latest);
@@ -51,28 +51,28 @@ export class WarningFolds {
     return this.latest.length > 0;
   }
 
-  private fold(warning: Warning): void {
-    if (this.open?.cause === warning.cause) {
-      this.open.lines += `\n${warning.lines}`;
+  private fold(fold: Fold): void {
+    if (this.open?.summary === fold.summary) {
+      this.open.lines += `\n${fold.lines}`;
       return;
     }
-    this.latest = [...(this.prompted ? [] : this.latest), warning];
+    this.latest = [...(this.prompted ? [] : this.latest), fold];
     this.prompted = false;
-    this.open = warning;
-    const label = `[+] ${strings.warning(warning.cause)}`;
+    this.open = fold;
+    const label = `[+] ${fold.summary}`;
     const button = element("button", "warning-fold");
     button.style.setProperty("--characters", String(label.length));
-    button.setAttribute("aria-label", strings.warning(warning.cause));
-    button.title = strings.warningTitle;
+    button.setAttribute("aria-label", fold.summary);
+    button.title = strings.logTitle;
     button.setAttribute("aria-haspopup", "dialog");
-    button.addEventListener("click", () => show([warning]));
+    button.addEventListener("click", () => show([fold]));
     this.screen.printButton(button, faint(label));
-    this.screen.speak(`${strings.warning(warning.cause)}\n`, "err");
+    this.screen.speak(`${fold.summary}\n`, "err");
   }
 }
 
-function show(warnings: readonly Warning[]): void {
-  const lines = element("p", "warning-lines", warnings.map(({ lines }) => lines).join("\n"));
+function show(folds: readonly Fold[]): void {
+  const lines = element("p", "warning-lines", folds.map(({ lines }) => lines).join("\n"));
   lines.dir = "ltr";
   showOutput(lines);
 }
