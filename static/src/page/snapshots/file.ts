@@ -36,17 +36,21 @@ export function fileOf(pieces: readonly DownloadEvent[]): Blob {
   return new Blob(parts, { type: "application/octet-stream" });
 }
 
-/** Returns the commands that replace the cluster's data with the imported snapshot. */
+/**
+ * Returns the commands that replace the cluster's data with the imported snapshot. Unlike a production restore, they
+ * delete the old data first, because the lab's memory may not hold both, and leave the snapshot's history readable.
+ * After a failed restore, no member starts.
+ */
 export function restoreScript(members: number, checked: boolean): string {
   const peers = Array.from({ length: members }, (_, i) => `m${i + 1}=http://10.0.0.${11 + i}:2380`);
   return [
     "lab stop all && lab wipe all",
     `ALL=${peers.join(",")}`,
     // biome-ignore lint/suspicious/noTemplateCurlyInString: these are the shell's expansions
-    "for m in ${ALL//,/ }; do etcdutl snapshot restore ~/snapshot.db --name ${m%=*} --data-dir ~/${m%=*}.etcd " +
+    "(set -e; for m in ${ALL//,/ }; do etcdutl snapshot restore ~/snapshot.db --name ${m%=*} --data-dir ~/${m%=*}.etcd " +
       "--initial-cluster-token restore-1 " +
       `--initial-cluster $ALL --initial-advertise-peer-urls \${m#*=}${checked ? "" : " --skip-hash-check"}; done`,
-    "lab start all && lab until leader",
-    "etcdctl get '' --prefix --keys-only --limit 10",
+    "lab start all; lab until leader",
+    "etcdctl get '' --prefix --keys-only --limit 10)",
   ].join("\n");
 }

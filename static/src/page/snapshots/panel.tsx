@@ -4,6 +4,7 @@ import type { FileEvent, ImportEvent } from "../../core/event.ts";
 import { Gather } from "../../core/gather.ts";
 import type { Importer, Lab } from "../lab.ts";
 import { chooseFile } from "../share/files.ts";
+import { at } from "../site.ts";
 import { text } from "../strings/snapshots.ts";
 import { requestDownload } from "./dialogs.ts";
 import { keysOnlyRun, restoreScript } from "./file.ts";
@@ -42,6 +43,13 @@ function Snapshots({ lab, files }: { lab: Lab; files: Gather<FileEvent> }) {
         {journal.confidential && <p>{text.confidential}</p>}
         {importer !== null && journal.imported === null && <p>{text.intro}</p>}
         {importer !== null && <Actions lab={lab} importer={importer} imported={journal.imported} />}
+        {journal.imported !== null && (
+          <p>
+            <a href={at("/reference/procedures/")} target="_blank" rel="noopener">
+              {text.procedures}
+            </a>
+          </p>
+        )}
         {report && <Report of={report} />}
         {paths.size === 0 && <p>{text.noneSaved}</p>}
         {[...paths].map((path) => (

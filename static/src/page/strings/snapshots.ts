@@ -40,6 +40,7 @@ export const text = inLocale({
   },
   confidential: "This run is not saved, uploaded to a workshop or presented. Reloading the page discards it.",
   restore: "Restore it",
+  procedures: "Procedures for restoring a real cluster",
   continueKeysOnly: "Start over without values",
   saved: "Saved snapshots",
   noneSaved: "To download a snapshot, first save one from a member: etcdctl --endpoints HOST:2379 snapshot save FILE.",
