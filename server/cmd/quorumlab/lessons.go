@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/content"
+	"quorumlab/internal/hiddenerrors"
 	"quorumlab/server/host"
 	"quorumlab/server/play"
 	"quorumlab/server/saved"
@@ -178,6 +179,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 			fmt.Fprintln(c.errs, "note: to make the style rules only advice, move the lesson to COURSE/lessons/NAME")
 		}
 		warn(c.out, l.Warnings(l.File))
+		warn(c.out, hiddenerrors.Find(l.File, l.Code))
 		for _, problem := range advice {
 			fmt.Fprintln(c.out, "advice:", problem)
 		}

@@ -78,6 +78,15 @@ func TestLessonCheckSaysWhatIsWrong_slow(t *testing.T) {
 	}
 }
 
+func TestLessonCheckOnlyWarnsOfHiddenErrors_slow(t *testing.T) {
+	folder := lessonFolder(t, "put a 1", "put a 1 2> /dev/null")
+	out, _, err := quorumlab(t, "", withLab(t, "lesson", "check", "--strict", "--seeds", "1", folder)...)
+	want := "warning: " + filepath.Join(folder, "lesson.md") + ":15: `etcdctl` may change state"
+	if err != nil || !strings.Contains(out, want) {
+		t.Errorf("expected success and %q, got %v\n%s", want, err, out)
+	}
+}
+
 func TestLessonCheckListsLinks(t *testing.T) {
 	out, _, err := quorumlab(t, "", "lesson", "check", "--links", lessonFolder(t, "", ""))
 	if err != nil || !strings.HasSuffix(out, "lesson.md:35\thttps://etcd.io/docs/v3.6/\n") {
