@@ -23,8 +23,10 @@ type Case struct {
 	Condition string
 	// LabOnly means that the case breaks a command for Kubernetes, which real etcd's side does not run.
 	LabOnly bool
-	expect  expectation
-	broken  []command // those that are made to fail
+	// oneRelease means that a second release of etcd would show nothing new.
+	oneRelease bool
+	expect     expectation
+	broken     []command // those that are made to fail
 }
 
 // Name is the procedure and the condition, such as back-up/full-disk.
@@ -83,7 +85,7 @@ func commands(block string) (found []command) {
 }
 
 // Cases returns the whole matrix. Each command of a block fails in the first procedure that has the block. The others
-// that share a step break only its last command.
+// that share a step break only its last command, and so does the newest release.
 func Cases(procedures []*Procedure) (cases []*Case) {
 	seen := map[string]bool{}
 	for _, p := range procedures {
@@ -101,13 +103,14 @@ func Cases(procedures []*Procedure) (cases []*Case) {
 				name = fmt.Sprint("setup", i+1)
 			}
 			seen[block] = true
-			for _, cmd := range breakable {
+			for n, cmd := range breakable {
 				line := 1 + strings.Count(block[:cmd.offset], "\n")
 				cases = append(cases, &Case{
-					Procedure: p,
-					Condition: fmt.Sprintf("fail-%s-%d", name, line),
-					LabOnly:   strings.Contains(block, "kube-apiserver"),
-					broken:    []command{cmd},
+					Procedure:  p,
+					Condition:  fmt.Sprintf("fail-%s-%d", name, line),
+					LabOnly:    strings.Contains(block, "kube-apiserver"),
+					oneRelease: stepName(block) == "" || n < len(breakable)-1,
+					broken:     []command{cmd},
 				})
 			}
 		}

@@ -9,7 +9,7 @@ TARGET=$LAST  # gets the condition
 TOOL=etcdutl  # is missing or older there
 SPARED=$FIRST # a broken command in a loop works for this host, so the step fails halfway
 [ $FIRST != $LAST ] || SPARED=none
-STOPPED=no CHECK=failed NOTES= BREAKING=no BACK= STEPS=0
+STOPPED=no CHECK=failed VERIFIED=no NOTES= BREAKING=no BACK= STEPS=0
 mkdir /root/harness
 cp -P /usr/local/bin/etcdctl /root/harness/
 
@@ -104,6 +104,11 @@ t_before_step() {
 t_after_step() {
   BREAKING=no
   if [ $2 != 0 ] && [ $STOPPED = no ]; then STOPPED=$1; fi
+  case $STOPPED:$1:$2 in
+    *:verify*:0) VERIFIED=yes ;;
+    no:*) ;;
+    *:0) [ $VERIFIED = yes ] || t_note continued=$1 ;;
+  esac
   if [ $1 = $FINAL_CHECK ] && [ $2 = 0 ]; then
     CHECK=passed
     if t_holds paid $HOSTS && t_replicates $HOSTS && t_goal; then t_note data=right; else NOTES=" data=wrong$NOTES"; fi

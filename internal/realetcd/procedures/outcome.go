@@ -60,6 +60,8 @@ func (c *Case) Problem(o Outcome) string {
 		return "the final check did not run"
 	case !o.Finished() && o.field("visible") != "yes":
 		return "a step failed without saying STOP"
+	case o.field("continued") != "":
+		return "a later step ran after the stop"
 	case !o.Finished() && c.expect == mustFinish:
 		return "the procedure must finish"
 	case o.Finished() && c.expect == mustStop:

@@ -21,7 +21,7 @@ func (c *Case) Versions() []string {
 	switch {
 	case c.LabOnly:
 		return nil
-	case slices.Contains(c.declared("skip"), "newest"):
+	case c.oneRelease || slices.Contains(c.declared("skip"), "newest"):
 		return Releases()[1:2]
 	}
 	return Releases()[1:]
