@@ -73,6 +73,7 @@ func checks(l limits) []check {
 		{"etcd-records", 1, proving + "-run TestLabAgrees ./internal/realetcd"},
 		{"exercises", max(l.exerciseSeeds, 1),
 			".ci/check-natively dist/prove/why-audit.txt --first {seed} --seeds 1" + jobs + " exercises exercises/incidents"},
+		{"procedures", 0, proving + "-run TestProceduresInLab ./internal/realetcd/procedures"},
 		{"race", 1, race + strings.Join(concurrentPackages, " ")},
 		{"race-postgres", 1, "QUORUMLAB_TEST_DATABASE=postgres " + race +
 			"./server/internal/workshop/grading ./server/internal/postgres"},
@@ -81,6 +82,7 @@ func checks(l limits) []check {
 		{"transcripts", 1, "WASM_SEED=6 " + proving + "-run Recordings ./server/transcript"},
 		{"unsafe-builds", 1, proving + "-run 'TestUnsafeBuildsAreFound|TestHistoriesProveEnough' ./server/prove"},
 		{"fleet", 3, "KILLS=20 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
+		{"procedures-etcd", 1, "make -s dist/real-etcd etcd-releases && dist/real-etcd procedures -no-record -jobs 10"},
 	}
 }
 

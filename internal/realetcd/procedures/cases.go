@@ -88,7 +88,9 @@ func commands(block string) (found []command) {
 // that share a step break only its last command, and so does the newest release.
 func Cases(procedures []*Procedure) (cases []*Case) {
 	seen := map[string]bool{}
-	for _, p := range procedures {
+	// This one comes first, because it reaches every line of the shared blocks.
+	first := max(0, slices.IndexFunc(procedures, func(p *Procedure) bool { return p.ID == "restore-three-members" }))
+	for _, p := range slices.Concat(procedures[first:], procedures[:first]) {
 		cases = append(cases, p.conditionCases()...)
 		for i, block := range slices.Concat(p.setup, p.steps) {
 			name := stepName(block)

@@ -54,6 +54,8 @@ func (c *Case) Problem(o Outcome) string {
 		return "the script printed no result"
 	case o.field("harness") != "":
 		return "the test could not set up its condition"
+	case len(c.broken) > 0 && o.field("broke") != "yes":
+		return "the command that was to fail did not run"
 	case passed && o.field("data") != "right":
 		return "the final check passed, but the cluster is not right"
 	case o.Finished() && !passed:

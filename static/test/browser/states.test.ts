@@ -20,6 +20,7 @@ const PAGES = [
   "/reference/glossary/",
   "/reference/etcdctl/",
   "/reference/quorum/",
+  "/reference/repair-corruption/",
   "/nowhere",
   LESSON,
   "/lessons/quorum-table/",

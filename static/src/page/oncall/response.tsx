@@ -6,6 +6,7 @@ import type { IncidentSpec } from "../../core/spec.ts";
 import { ask } from "../course/dialog.ts";
 import { withCode } from "../panels/code.tsx";
 import { Rules } from "../panels/feedback.tsx";
+import { withLinks } from "../panels/hint.tsx";
 import { text } from "../strings/oncallpage.ts";
 import { showTab } from "../tabs.ts";
 import type { Identity } from "./incident.ts";
@@ -129,7 +130,7 @@ function Hints({ shift }: { shift: Shift }) {
       <ol aria-live="polite">
         {hints.slice(0, opened).map((hint) => (
           <li class="hint" key={hint}>
-            {withCode(hint)}
+            {withLinks(hint)}
           </li>
         ))}
       </ol>

@@ -9,6 +9,7 @@ import { showEvidence } from "../why/evidence.ts";
 import type { Checklist } from "./checklist.ts";
 import { withCode } from "./code.tsx";
 import { CheckButton, CheckReport, finalCheckStatus, Rules } from "./feedback.tsx";
+import { withLinks } from "./hint.tsx";
 import { Moment, NextButton, VerdictCard } from "./verdict.tsx";
 
 export function ChecklistView({ list }: { list: Checklist }) {
@@ -261,7 +262,7 @@ function StepItem({ list, step, n }: { list: Checklist; step: StepView; n: numbe
         ) : null}
         {step.hints.slice(0, open).map((hint) => (
           <p class="hint" key={hint}>
-            {withCode(hint)}
+            {withLinks(hint)}
           </p>
         ))}
         {(isCurrent(step) || failed) && allowed(list.exercise.value.id).hints && open < step.hints.length ? (
