@@ -7,7 +7,8 @@ export const ONE_PANE = "(max-width: 860px)";
 
 /** Includes the label of an unsafe block, which a screen reader skips when it moves from button to button. */
 export function buttonName(action: string, block: HTMLElement): string {
-  const firstLine = block.querySelector("code")?.textContent?.trim().split("\n")[0] ?? "";
+  const lines = block.querySelector("code")?.textContent?.split("\n") ?? [];
+  const firstLine = lines.find((line) => /\w/.test(line))?.trim() ?? ""; // a subshell starts with only a parenthesis
   const label = block.querySelector(".run-unsafe")?.textContent;
   return `${action}: ${firstLine}${label ? ` (${label})` : ""}`;
 }
