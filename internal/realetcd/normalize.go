@@ -52,6 +52,8 @@ var variable = []rule{
 	// On real etcd, the runner writes the messages of `lab`. Its exit status is still compared.
 	replaceIn(`^lab [^|;&]*$`, `.*\n`, ``),
 	replace(`^(m\d is (killed|stopped|started|paused|resumed|wiped)|after [\d.]+\w+: .*|the disk of m\d is .*)\n`, ``),
+	// The runner's `lab load` uses etcd's client, which removes the gRPC code from an error.
+	replace(`^(lab load: .*last error: )rpc error: code = \w+ desc = `, `$1`),
 	// `lab measure`: which member responds first, and which one leads. Its times are durations.
 	replaceIn(`lab measure`, `^(\S+ yes|leader:) m\d`, `$1 MEMBER`),
 	// The logs of etcdctl and etcdutl. Their errors are on other lines.
