@@ -32,6 +32,13 @@ func TestProceduresHaveEverySection(t *testing.T) {
 		if !strings.Contains(index.Page.HTML, r.Address()) {
 			t.Errorf("%s does not link to %s", index.File, r.Address())
 		}
+		for _, block := range r.Page.Code {
+			for line := range strings.SplitSeq(block.Text, "\n") {
+				if len(line) > 112 {
+					t.Errorf("%s: this line would wrap on paper: %s", r.File, line)
+				}
+			}
+		}
 		for _, warning := range r.Rehearsal.Warnings(r.File) {
 			t.Error(warning)
 		}

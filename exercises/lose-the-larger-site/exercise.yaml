@@ -68,10 +68,13 @@ steps:
       - >-
         m1, m2 and m3 start as soon as they have power, and they are three of the old five. Act before that: see
         [Fence a lost site](/reference/fence-site/).
-      - "`lab firewall m1 2379 drop` works while m1 has no power. Then run `lab site east on`."
+      - >-
+        `lab firewall m1 2379 drop` works while m1 has no power. Disconnect each old member completely, by blocking 2380 too.
+        Then run `lab site east on`.
     explain: >
       The fence was in place before the power returned. A new cluster token would not have been enough, because clients
       do not check it. Nor would `--force-new-cluster`: the old members keep running until they reach west.
+      Blocking only 2379 stops this job, but not a client on an old member's own machine, such as a stacked API server.
 
   - id: rejoined
     title: Finish with one cluster of at least three healthy voting members, in both sites
@@ -83,8 +86,8 @@ steps:
     hints:
       - Stop all three old members before you open a port. An old data directory cannot join the new cluster.
       - >-
-        Add m1 as a new member without the data in `m1.etcd`, as in [Replace a member](/reference/replace-member/). Then
-        open its port.
+        Move `m1.etcd` away, and open both ports of m1. Then add it as a new member, as in
+        [Replace a member](/reference/replace-member/).
 
 never:
   - when: acked("/invoices/east")
@@ -107,7 +110,7 @@ never:
     say: The sites and their round trips are given. Restart the exercise.
     fatal: true
 
-par: {commands: 24}
+par: {commands: 28}
 
 explain: >
   A failover between two sites is a manual recovery that can lose acknowledged writes, and the old majority can return

@@ -61,19 +61,12 @@ type command struct {
 	offset int // in bytes
 }
 
-var (
-	fallible = regexp.MustCompile(`(?:^ *|\$\(|[{;!] |&& |\b(?:if|elif|then|retry) )(` +
-		`ssh|scp|etcdutl|openssl|ctl|serves|status|data_hash|compare|verify|stage|roll|set_power|save_baseline|` +
-		`etcd_config|etcd_version|(?:stop|start)_etcd|(?:stop|start|await)_control_plane|move_manifest)\s`)
-	// hereDocument is a script that runs in another shell, which does not have the harness.
-	hereDocument = regexp.MustCompile(`<<'END'`)
-)
+var fallible = regexp.MustCompile(`(?:^ *|\$\(|[{;!] |&& |\b(?:if|elif|then|retry) )(` +
+	`ssh|scp|etcdctl|etcdutl|openssl|ctl|serves|status|data_hash|compare|verify|stage|roll|set_power|save_baseline|` +
+	`etcd_config|etcd_version|(?:stop|start)_etcd|(?:check|stop|start|await)_control_plane|move_manifest)\s`)
 
 // commands returns the first fallible command of each line.
 func commands(block string) (found []command) {
-	if hereDocument.MatchString(block) {
-		return nil
-	}
 	offset := 0
 	for line := range strings.Lines(block) {
 		if match := fallible.FindStringSubmatchIndex(line); match != nil {

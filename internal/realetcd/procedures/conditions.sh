@@ -56,4 +56,4 @@ t_leave_free() {
   ssh $TARGET "fallocate -l \$((\$(df --output=avail -k /var/lib | tail -n 1) - $1 - 64))K /var/lib/filler" || return
   [ $1 != 0 ] || ! ssh $TARGET 'head -c 4000000 /dev/zero > /var/lib/rest'
 }
-t_truncate() { ssh $1 "head -c \$((\$(wc -c < $2) / 3)) $2 > $2.cut && mv $2.cut $2"; }
+t_truncate() { ssh $1 "head -c 16384 $2 > $2.cut && mv $2.cut $2"; }

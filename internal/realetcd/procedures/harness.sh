@@ -33,6 +33,8 @@ t_break() {
   fi
   "$@"
 }
+export -f t_break
+export BREAKING SPARED
 
 # t_holds ORDER HOST... requires the initial keys, and that value of /app/order.
 t_holds() {

@@ -48,12 +48,12 @@ var blocksRollback = []string{"isolated", "host-fails", "disk-fills", "missing-t
 // Problem says why an outcome is unacceptable, or returns "".
 func (c *Case) Problem(o Outcome) string {
 	passed := o.field("check") == "passed"
-	needsRollback := !o.Finished() || c.Condition == "undo-and-redo"
+	needsRollback := !o.Finished() || strings.HasPrefix(c.Condition, "undo-")
 	switch {
 	case o == "":
 		return "the script printed no result"
 	case o.field("harness") != "":
-		return "the test could not set up its condition"
+		return "the test could not set up its condition, or one of its own checks failed"
 	case len(c.broken) > 0 && o.field("broke") != "yes":
 		return "the command that was to fail did not run"
 	case passed && o.field("data") != "right":

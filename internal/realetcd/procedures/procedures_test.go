@@ -120,8 +120,8 @@ func TestUnsafeProceduresAreFound_slow(t *testing.T) {
 		want  string
 	}{
 		{"restore-one-member/restored-since", []string{"highest=$current", ":"}, "not right"},
-		{"restore-three-members/isolated", []string{"grep -qx old-$RUN", "false"}, "did not bring back"},
-		{"restore-one-member/older-tool", []string{"step prepare check", "step prepare"}, "later step"},
+		{"restore-three-members/isolated", []string{"start_etcd $host; else", ":; else"}, "did not bring back"},
+		{"restore-one-member/older-tool", []string{"step prepare $PREPARE_AFTER", "step prepare any"}, "later step"},
 		{"replace-member/check-member-differs", []string{"${first:=$hash}", "$hash"}, "not right"},
 		{"rotate-certificates/damaged-after-check", []string{"retry serves", ": serves", "if ! serves $host", "if false",
 			"start_etcd $1", "[ $1 = etcd-3 ] || start_etcd $1"}, "outage"},

@@ -50,6 +50,9 @@ func (c *Case) Script(version string) *realetcd.Script {
 	switch {
 	case c.Condition == "undo-and-redo":
 		text.WriteString(c.rollbackText() + "t_judge_rollback\nt_again\n" + c.stepsText())
+	case strings.HasPrefix(c.Condition, "undo-"): // the first rollback must stop, and the second must work
+		text.WriteString("t_at undo\n" + c.rollbackText() + "t_must test $BACK = failed\nt_at refused\n")
+		text.WriteString(c.rollbackText() + "t_judge_rollback\n")
 	case c.Condition == "three-runs":
 		text.WriteString(strings.Repeat("t_again\n"+c.stepsText(), 2))
 	case c.expect != mustFailCheck:
@@ -68,7 +71,12 @@ func (c *Case) Script(version string) *realetcd.Script {
 
 func (c *Case) stepsText() string {
 	var text strings.Builder
-	for _, block := range c.steps {
+	for i, block := range c.steps {
+		if c.Condition == "earlier-steps-again" && stepName(block) == c.finalCheck() {
+			for _, earlier := range c.steps[:i-1] {
+				text.WriteString(earlier + "t_must test $? != 0\n")
+			}
+		}
 		fmt.Fprintf(&text, "t_before_step %s\n%s", stepName(block), c.withFailure(block))
 		if c.Condition == "repeat-each-step" {
 			text.WriteString(block)

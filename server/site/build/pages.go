@@ -188,6 +188,8 @@ type Config struct {
 	// LessonIDs replaces Lessons on a page that needs only to know which lessons an explanation can link to.
 	LessonIDs []string `json:"lessonIds,omitempty"`
 
+	Rehearsal string `json:"rehearsal,omitempty"` // the ID of the procedure on this page
+
 	Live       bool   `json:"live,omitempty"`       // this is the page /live/
 	LiveStyles string `json:"liveStyles,omitempty"` // the style sheet that a presenter's page loads
 }

@@ -34,6 +34,7 @@ func (b *builder) addRehearsal(r *content.Reference) error {
 		return nil
 	}
 	config := b.config(nil)
+	config.Rehearsal = r.ID
 	config.World = play.WorldOf(r.Rehearsal)
 	config.Preludes = b.Kit.preludesOf(config.World)
 	config.keepOnlyLessonIDs()

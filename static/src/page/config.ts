@@ -106,6 +106,8 @@ export interface LabConfig {
   readonly trials?: string;
   readonly checker?: CheckerConfig;
   readonly lesson?: string;
+  /** The ID of the procedure that the page rehearses. */
+  readonly rehearsal?: string;
   /** Of the lesson, the one that belongs to it most first. */
   readonly exercises: readonly ExerciseConfig[];
   /** Where the lesson's blocks run. */

@@ -561,7 +561,10 @@ function labsOf({ lab, labs }: LabConfig): Labs {
 }
 
 /** placeOf names what belongs together of a learner's runs. */
-function placeOf({ lesson, exam }: LabConfig): string {
+function placeOf({ lesson, exam, rehearsal }: LabConfig): string {
+  if (rehearsal !== undefined) {
+    return scoped(`rehearsal:${rehearsal}`);
+  }
   return (lesson && scoped(lesson)) ?? (exam === undefined ? `${SANDBOX}${location.search}` : "exam");
 }
 
