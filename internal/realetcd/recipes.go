@@ -20,9 +20,6 @@ type recipe struct {
 
 var conditions = []string{"healthy", "large", "isolated"}
 
-const clientCertificate = "export ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt " +
-	"ETCDCTL_KEY=certs/client.key\n"
-
 //go:embed recipes.sh
 var recipeHelpers string
 
@@ -41,10 +38,6 @@ func (repo Repository) recipes() (recipes []recipe, err error) {
 			}
 			name := "recipes/" + strings.TrimSuffix(filepath.Base(file), ".sh") + "-" + condition
 			script := &Script{Name: name, World: recording.World{Members: defaultMembers}, Scenario: true}
-			if strings.HasPrefix(text, "# tls=true\n") {
-				script.World.TLS = &recording.TLS{}
-				script.Blocks = []Block{{File: file, Line: 1, Text: clientCertificate}}
-			}
 			script.Blocks = append(script.Blocks,
 				Block{File: "helpers.sh", Line: 1, Text: helpers},
 				Block{File: "recipes.sh", Line: 1, Text: recipeHelpers + "condition=" + condition + "\n"},

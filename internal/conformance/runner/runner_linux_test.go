@@ -3,6 +3,7 @@ package runner
 import (
 	"errors"
 	"os"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -16,12 +17,15 @@ import (
 // TestMain lets the test binary act as etcd. The tests use curl as its client, which saves building etcdctl.
 func TestMain(m *testing.M) {
 	Init()
-	if os.Args[0] == "etcd" {
+	if filepath.Base(os.Args[0]) == "etcd" {
 		etcdmain.Main(os.Args)
 		return
 	}
 	os.Exit(m.Run())
 }
+
+// onMachines is the first line of a script that needs a topology.
+const onMachines = "# on machines"
 
 func run(t *testing.T, cloneFlags uintptr, timeout time.Duration, text string) (*Result, error) {
 	t.Helper()
@@ -30,7 +34,16 @@ func run(t *testing.T, cloneFlags uintptr, timeout time.Duration, text string) (
 	if err := errors.Join(selfErr, parseErr); err != nil {
 		t.Fatal(err)
 	}
-	result, err := runIn(t.Context(), cloneFlags, script, Options{Programs: map[string]string{"etcd": self}, Timeout: timeout})
+	options := Options{Programs: map[string]string{"etcd": self}, Timeout: timeout}
+	if strings.HasPrefix(text, onMachines) {
+		script.World.Topology = "external"
+		options.Version = "0"
+		options.Releases = map[string]string{"0": t.TempDir()}
+		if err := os.Symlink(programDir+"/etcd", options.Releases["0"]+"/etcd"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	result, err := runIn(t.Context(), cloneFlags, script, options)
 	if errors.Is(err, ErrUnavailable) && !strings.Contains(err.Error(), "refusing") {
 		if os.Getenv("CI") != "" {
 			t.Fatal(err)
@@ -116,4 +129,20 @@ func TestRunIsBounded(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "timed out after 1s") {
 		t.Errorf("got %v, want a timeout", err)
 	}
+}
+
+func TestMachinesHaveTheirOwnFilesAndServices(t *testing.T) {
+	t.Parallel()
+	checkSteps(t, []step{
+		{onMachines, 0},
+		{`echo a > /root/a; ssh etcd-2 test -e /root/a`, 1},
+		{`scp /root/a etcd-2:/root/b && ssh etcd-2 grep a b`, 0},
+		{`ssh etcd-2 pgrep -x etcd`, 0},
+		{`ssh etcd-2 'systemctl disable --now etcd; pgrep -x etcd'`, 1},
+		{`lab disk etcd-2 mount; ssh etcd-2 mv /var/lib/etcd /var/lib/old 2>&1 | grep busy`, 0},
+		{`lab power etcd-2 etcd-3 off; ssh etcd-2 true`, 255},
+		{`lab power etcd-2 etcd-3 on; ssh etcd-2 pgrep -x etcd`, 1},
+		{`ssh etcd-3 pgrep -x etcd`, 0},
+		{`ssh etcd-3 'test -w /usr/bin -o -w /opt/etcd-v0-linux-amd64'`, 1},
+	})
 }
