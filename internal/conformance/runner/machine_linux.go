@@ -32,6 +32,11 @@ func releaseDir(version string) string { return "/opt/etcd-v" + version + "-linu
 // bootMachines creates the machines of a topology that run etcd, with the files that they have in the lab.
 func bootMachines(network *network, world recording.World, version string) (*cluster, error) {
 	c := &cluster{network: network, world: world, sites: newSiteMap(network, world), scheme: "https"}
+	// Nothing is timed on machines, and delaying packets costs more CPU time than an idle cluster does.
+	network.eachLink(func(_, _ string, l *link) { l.latency = 0 })
+	if err := os.Setenv("GOMAXPROCS", "1"); err != nil { // for etcd, whose idle threads would spin
+		return nil, err
+	}
 	computers := slices.DeleteFunc(world.Computers(), func(c recording.Computer) bool { return c.Member == 0 })
 	var nodes []pki.Node
 	var founders []string

@@ -117,10 +117,14 @@ func (n *network) connect(from, to *host) {
 		timer := newPreciseTimer()
 		for f := range l.queue {
 			timer.sleepUntil(f.due)
-			// A failure is a lost packet, which TCP resends.
-			_ = unix.Sendto(n.socket, f.data, 0, &unix.SockaddrLinklayer{Protocol: ipv4, Ifindex: f.port})
+			n.send(f.data, f.port)
 		}
 	}()
+}
+
+// send ignores a failure. That is a lost packet, which TCP resends.
+func (n *network) send(data []byte, port int) {
+	_ = unix.Sendto(n.socket, data, 0, &unix.SockaddrLinklayer{Protocol: ipv4, Ifindex: port})
 }
 
 func (n *network) receive() {
@@ -159,6 +163,10 @@ func (n *network) forward(data []byte, sent time.Time) {
 	defer n.mu.Unlock()
 	l := n.route(from, netip.AddrPortFrom(to, binary.BigEndian.Uint16(packet[ipHeader+2:])))
 	if l == nil || rand.Float64() < l.loss {
+		return
+	}
+	if l.latency+l.jitter == 0 && len(l.queue) == 0 {
+		n.send(data, l.to.kernel.Load().port)
 		return
 	}
 	select {

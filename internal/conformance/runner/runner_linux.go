@@ -161,7 +161,7 @@ func (j *job) boot(network *network, lab *labServer) (_ *shell, err error) {
 			return nil, err
 		}
 	}
-	return openShell(lab.members()[0].host, "HOME="+rootHome)
+	return openShell(lab.members()[0].host, "HOME="+rootHome, "GOMAXPROCS=1")
 }
 
 func (j *job) run(network *network) error {
