@@ -33,6 +33,13 @@ func TestProceduresHaveEverySection(t *testing.T) {
 			t.Errorf("%s does not link to %s", index.File, r.Address())
 		}
 		for _, block := range r.Page.Code {
+			// Errors call a step by its name.
+			_, rest, isStep := strings.Cut(block.Text, "pipefail; step ")
+			if isStep && !strings.HasPrefix(rest, "rollback") {
+				if name := strings.Fields(rest)[0]; !strings.Contains(r.Page.HTML, "(<code>"+name+"</code>)") {
+					t.Errorf("%s: no heading names the step %s", r.File, name)
+				}
+			}
 			for line := range strings.SplitSeq(block.Text, "\n") {
 				if len(line) > 112 {
 					t.Errorf("%s: this line would wrap on paper: %s", r.File, line)

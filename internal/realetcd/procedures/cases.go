@@ -63,7 +63,7 @@ type command struct {
 
 var fallible = regexp.MustCompile(`(?:^ *|\$\(|[{;!] |&& |\b(?:if|elif|then|retry) )(` +
 	`ssh|scp|etcdctl|etcdutl|openssl|ctl|serves|status|data_hash|compare|verify|stage|roll|set_power|save_baseline|` +
-	`etcd_config|etcd_version|(?:stop|start)_etcd|(?:check|stop|start|await)_control_plane|move_manifest)\s`)
+	`check_address|etcd_config|etcd_version|(?:stop|start)_etcd|(?:check|stop|start|await)_control_plane|move_manifest)\s`)
 
 // commands returns the first fallible command of each line.
 func commands(block string) (found []command) {

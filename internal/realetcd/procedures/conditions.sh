@@ -21,6 +21,7 @@ t_common() {
     disk-fills:third-step) t_leave_free 0 ;;
     full-disk:repair | disk-fills:repair) ssh $TARGET rm /var/lib/filler ;;
     truncated-snapshot:prepare) t_truncate $FIRST $SNAPSHOT ;;
+    duplicate-address:steps) IP["etcd-2"]=${IP["etcd-1"]} ;;
     check-member-down:final-check) stop_etcd $LAST ;;
     check-member-differs:final-check) lab disk ${FIRST%1}2 bitrot /data/7 ;;
     check-other-cluster:final-check) t_restore $HOSTS ;;
@@ -44,12 +45,15 @@ t_restore() {
   for h in "$@"; do start_etcd $h || return; done
   for h in "$@"; do t_await t_ctl $h get /probe || return; done
 }
+# t_unpack HOST VERSION puts a release into /opt. Real machines have it already.
+t_unpack() {
+  local release=etcd-v$2-linux-amd64
+  ssh $1 "[ -d /opt/$release ] ||
+    curl -fsSL https://github.com/etcd-io/etcd/releases/download/v$2/$release.tar.gz | tar xz -C /opt"
+}
 t_install_older() {
-  local release=etcd-v$OLDER-linux-amd64
-  ssh $TARGET "set -e
-    [ -d /opt/$release ] || curl -fsSL https://github.com/etcd-io/etcd/releases/download/v$OLDER/$release.tar.gz | tar xz -C /opt
-    mv /usr/local/bin/$TOOL /root/tool
-    cp /opt/$release/$TOOL /usr/local/bin/"
+  t_unpack $TARGET $OLDER &&
+    ssh $TARGET "mv /usr/local/bin/$TOOL /root/tool && cp /opt/etcd-v$OLDER-linux-amd64/$TOOL /usr/local/bin/"
 }
 # t_leave_free KIB fills the target's disk.
 t_leave_free() {

@@ -86,7 +86,12 @@ t_remember() {
   REVISION=$(t_field $FIRST Revision)
   MEMBER=$(t_field $LAST MemberID)
 }
-t_fill() { { echo; printf 'put /data/%s value\n' $(seq 100); echo; echo; } | t_ctl $FIRST txn > /dev/null; }
+# Like the store of a Kubernetes cluster, this one has been compacted, and has a key with a lease.
+t_fill() {
+  { echo; printf 'put /data/%s value\n' $(seq 100); echo; echo; } | t_ctl $FIRST txn > /dev/null &&
+    t_ctl $FIRST compaction $(t_field $FIRST Revision) --physical &&
+    t_ctl $FIRST put /data/leased value --lease=$(t_ctl $FIRST lease grant 86400 | cut -d' ' -f2)
+}
 t_before_fault() {
   t_must t_fill
   t_at boot

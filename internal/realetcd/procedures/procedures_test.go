@@ -123,6 +123,9 @@ func TestUnsafeProceduresAreFound_slow(t *testing.T) {
 		{"restore-three-members/isolated", []string{"start_etcd $host; else", ":; else"}, "did not bring back"},
 		{"restore-one-member/older-tool", []string{"step prepare $PREPARE_AFTER", "step prepare any"}, "later step"},
 		{"replace-member/check-member-differs", []string{"${first:=$hash}", "$hash"}, "not right"},
+		{"recover-without-quorum/corrupt-survivor", []string{"diff $WORK/hash -", "cat"}, "not right"},
+		{"replace-member/duplicate-address", []string{"check_address $host", ":"}, "must stop"},
+		{"upgrade-etcd/new-run-halfway", []string{"/root/*/changed", "/none"}, "own checks failed"},
 		{"rotate-certificates/damaged-after-check", []string{"retry serves", ": serves", "if ! serves $host", "if false",
 			"start_etcd $1", "[ $1 = etcd-3 ] || start_etcd $1"}, "outage"},
 	} {

@@ -41,7 +41,8 @@ func (c *Case) Script(version string) *realetcd.Script {
 		older = Releases()[slices.Index(Releases(), version)-1]
 		text.WriteString("API_SERVERS= LOST_API_SERVERS=\n")
 	}
-	fmt.Fprintf(&text, "CONDITION=%s OLDER=%s FINAL_CHECK=%s\n", c.Condition, older, c.finalCheck())
+	fmt.Fprintf(&text, "CONDITION=%s FINAL_CHECK=%s\n", c.Condition, c.finalCheck())
+	fmt.Fprintf(&text, "OLDER=%s NEWEST=%s\n", older, Releases()[2])
 	for _, file := range []string{"harness.sh", "conditions.sh"} {
 		script, _ := scripts.ReadFile(file) // embedded
 		text.Write(script)
@@ -76,6 +77,9 @@ func (c *Case) stepsText() string {
 			for _, earlier := range c.steps[:i-1] {
 				text.WriteString(earlier + "t_must test $? != 0\n")
 			}
+		}
+		if c.Condition == "new-run-halfway" && stepName(block) == c.finalCheck() {
+			text.WriteString("RUN+=-next\n" + c.steps[0] + c.rollback[0] + "t_must test $? != 0\nRUN=${RUN%-next}\n")
 		}
 		fmt.Fprintf(&text, "t_before_step %s\n%s", stepName(block), c.withFailure(block))
 		if c.Condition == "repeat-each-step" {
