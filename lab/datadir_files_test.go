@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
+	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
 
@@ -83,6 +85,28 @@ func TestRenamingMember(t *testing.T) {
 			[]string{cd + "etcdutl snapshot restore old/snap/db --skip-hash-check --data-dir new", "no space left", "(exit 1)"},
 			[]string{cd + "rm filler; mv -T old member; systemctl start etcd", "!(exit"},
 		)
+	})
+}
+
+func TestADiskIsEmptyOnlyUntilDataIsMovedBack(t *testing.T) {
+	tell(t, 1, func(s *story) {
+		isEmpty := func() (empty bool) {
+			s.ticks(time.Second)
+			for _, e := range s.events {
+				if e.Type == event.Disk {
+					empty = e.Wiped
+				}
+			}
+			return empty
+		}
+		s.ok("lab stop m1; mv m1.etcd/member old; mkdir m1.etcd/member")
+		if !isEmpty() {
+			t.Error("the disk is not reported as empty")
+		}
+		s.ok("mv -T old m1.etcd/member")
+		if isEmpty() {
+			t.Error("the disk is still reported as empty")
+		}
 	})
 }
 

@@ -198,6 +198,15 @@ func TestNoticesAppear(t *testing.T) {
 	}
 }
 
+func TestABusyMountPointIsNoLimitOfTheLab(t *testing.T) {
+	tell(t, 1, func(s *story) {
+		output := s.runLong("lab disk m1 mount; lab stop m1; mv m1.etcd old; rm -r m1.etcd")
+		if strings.Count(output, "resource busy") != 2 || strings.Contains(output, "does not simulate") {
+			t.Error(output)
+		}
+	})
+}
+
 func TestNoticeReachesOnlyTheTerminalAndOnlyOnce(t *testing.T) {
 	tellOf(t, recording.World{Topology: recording.Bare}, func(s *story) {
 		if _, output := s.RunScript("df"); strings.Contains(output, "lab:") {

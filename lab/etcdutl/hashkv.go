@@ -48,6 +48,9 @@ func (u *utl) runHashKV(command *cobra.Command, name string, rev int64) error {
 			return exit(named(err, name))
 		}
 	}
+	if f.LeasedKeys > 0 && u.Release().Minor == 6 { // https://github.com/etcd-io/etcd/issues/21105
+		return u.panics("no lessor to attach lease")
+	}
 	latest, compact := f.Latest(), f.CompactRevision
 	if compact <= 0 {
 		compact = -1

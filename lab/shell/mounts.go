@@ -3,7 +3,10 @@ package shell
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"text/tabwriter"
+
+	"quorumlab/lab/files"
 )
 
 // deviceOf returns the block device that is mounted at a mount point.
@@ -17,6 +20,19 @@ func deviceOf(p *Process, mountPoint string) string {
 
 func isMountPoint(p *Process, name string) bool {
 	return p.FS.MountPoint(p.Path(name)) == p.FS.Resolve(p.Path(name))
+}
+
+// isAboutBusyMountPoint reports whether an error quotes a busy mount point. A real system gives that error too.
+func isAboutBusyMountPoint(p *Process, message string) bool {
+	if !strings.HasSuffix(message, files.Reason(files.ErrBusy)) {
+		return false
+	}
+	for i, part := range strings.Split(message, "'") {
+		if quoted := i%2 == 1; quoted && isMountPoint(p, part) {
+			return true
+		}
+	}
+	return false
 }
 
 // mountpointUtility is mountpoint [-q] DIRECTORY, as in util-linux 2.38.

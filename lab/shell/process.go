@@ -103,7 +103,9 @@ func sleep(ctx context.Context, d time.Duration) error {
 func (p *Process) Fail(format string, args ...any) int {
 	message := fmt.Sprintf(format, args...)
 	fmt.Fprintf(p.Stderr, "%s: %s\n", cmp.Or(p.runner.utility, p.Args[0]), message)
-	p.runner.explainLimit(message)
+	if !isAboutBusyMountPoint(p, message) {
+		p.runner.explainLimit(message)
+	}
 	if strings.Contains(coreutils, " "+p.Args[0]+" ") && slices.ContainsFunc(misuses, func(start string) bool { return strings.HasPrefix(message, start) }) {
 		fmt.Fprintf(p.Stderr, "Try '%s --help' for more information.\n", p.Args[0])
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"path"
 	"time"
 
 	"quorumlab/lab/disk"
@@ -178,8 +179,22 @@ func (rt *Runtime) wiped(dir string) {
 func (rt *Runtime) emptied(dir string) {
 	if owner := rt.ownerOf(dir); owner != nil {
 		owner.corrupt = false
+		owner.emptied.Store(true)
 		rt.emitDisk(owner, true)
 	}
+}
+
+// refilled reports, once, that files have replaced the data that a stopped member had lost.
+func (rt *Runtime) refilled(n *Node) bool {
+	if !n.emptied.Load() {
+		return false
+	}
+	if rt.Process(n) != nil { // its own events describe its data
+		n.emptied.Store(false)
+		return false
+	}
+	_, err := rt.files.Stat(path.Join(n.dataDir, "member", "snap"))
+	return err == nil && n.emptied.Swap(false)
 }
 
 func (rt *Runtime) emitDisk(n *Node, wiped bool) {
@@ -198,10 +213,11 @@ func (rt *Runtime) SetFsync(name string, d time.Duration) error {
 	return nil
 }
 
-// SyncDisks reports the disks that files have filled, or that have been cleaned, since the last call.
+// SyncDisks reports the disks that have been filled, cleaned or given new data since the last call.
 func (rt *Runtime) SyncDisks() {
 	for _, n := range rt.Nodes() {
-		if n.Machine.SyncDisk() {
+		changed := n.Machine.SyncDisk()
+		if rt.refilled(n) || changed {
 			rt.emitDisk(n, false)
 		}
 	}

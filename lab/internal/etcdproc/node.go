@@ -37,6 +37,7 @@ type Node struct {
 	paused   bool
 	stopping bool
 	corrupt  bool
+	emptied  atomic.Bool // an event has called its data directory empty
 	why      string      // of the last change of its state
 	cause    event.Cause // of the latest exit with an error
 	startErr error       // of the latest start that failed, until a process exits
