@@ -50,6 +50,7 @@ import { Projector } from "./stage/projector.ts";
 import { Stage } from "./stage/stage.ts";
 import { Undo } from "./stage/undo.ts";
 import { bindSteps } from "./steps/bind.ts";
+import { bindPlace } from "./steps/place.ts";
 import { strings } from "./strings.ts";
 import { showTab } from "./tabs.ts";
 import type { Console } from "./terminal/console.ts";
@@ -660,6 +661,9 @@ async function main(): Promise<void> {
   await turn();
   const bench = new Bench(config, prelude, lab, dock, stage, timeline);
   const steps = config.lesson === undefined ? null : bindSteps(config.lesson, config, bench, cameBack());
+  if (config.rehearsal !== undefined) {
+    bindPlace(part("text"), cameBack());
+  }
   bindRunButtons((block, figure) => {
     const step = steps?.find(figure);
     void (step === undefined ? bench.runBlock(block, figure) : steps?.run(step));

@@ -24,6 +24,12 @@ test("a rehearsal runs the printed blocks, stops at a skipped step, and has its 
   }
   await visit.shows("has not begun");
 
+  const swap = page.locator("[data-run]", { hasText: "step swap" });
+  await swap.scrollIntoViewIfNeeded();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await page.reload();
+  await page.waitForFunction(() => document.getElementById("text").scrollTop > 1000);
+
   await page.goto(`${site}/reference/back-up/rehearse/`);
   await visit.prompt();
   await visit.type('echo "run=[$RUN] on $(hostname)"');
