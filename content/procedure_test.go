@@ -19,8 +19,12 @@ func TestProceduresHaveEverySection(t *testing.T) {
 	}
 	for _, r := range procedures {
 		var sections []string
+		var stepHeadings string
 		for _, heading := range r.Page.Contents {
 			sections = append(sections, heading.ID)
+			for _, step := range heading.Children {
+				stepHeadings += step.Title
+			}
 		}
 		want := []string{"when-to-use-it", "what-you-need", "set-up-the-shell", "steps", "roll-back"}
 		if !slices.Equal(sections, want) {
@@ -36,7 +40,7 @@ func TestProceduresHaveEverySection(t *testing.T) {
 			// Errors call a step by its name.
 			_, rest, isStep := strings.Cut(block.Text, "pipefail; step ")
 			if isStep && !strings.HasPrefix(rest, "rollback") {
-				if name := strings.Fields(rest)[0]; !strings.Contains(r.Page.HTML, "(<code>"+name+"</code>)") {
+				if name := strings.Fields(rest)[0]; !strings.Contains(stepHeadings, "("+name+")") {
 					t.Errorf("%s: no heading names the step %s", r.File, name)
 				}
 			}
