@@ -28,7 +28,7 @@ test("a rehearsal runs the printed blocks, stops at a skipped step, and has its 
   await swap.scrollIntoViewIfNeeded();
   await page.evaluate(() => new Promise(requestAnimationFrame));
   await page.reload();
-  await page.waitForFunction(() => document.getElementById("text").scrollTop > 1000);
+  await page.waitForFunction(() => (document.getElementById("text")?.scrollTop ?? 0) > 1000);
 
   await page.goto(`${site}/reference/back-up/rehearse/`);
   await visit.prompt();
