@@ -171,5 +171,9 @@ func TestRoundTrip(t *testing.T) {
 
 	copied := startLab(t, ok(os.ReadFile(filepath.Join(dir, "member/snap/db"))))
 	copied.want("etcdutl snapshot restore snapshot.db 2>&1 | tail -n 1", "snapshot missing hash")
-	copied.want("etcdutl snapshot restore snapshot.db --data-dir d --skip-hash-check && etcdutl hashkv d/member/snap/db", hash[2:])
+	// A member computes the hash, because etcdutl 3.6 cannot hash a file with a leased key.
+	copied.want("lab stop all && lab wipe all && etcdutl snapshot restore snapshot.db --skip-hash-check --name m1 "+
+		"--data-dir m1.etcd --initial-cluster m1=http://10.0.0.11:2380 --initial-advertise-peer-urls http://10.0.0.11:2380 && "+
+		"lab start all && lab until leader && export ETCDCTL_USER=root:real", "")
+	copied.want("etcdctl endpoint hashkv", hash)
 }
