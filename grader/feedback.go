@@ -97,36 +97,46 @@ func (g *Grader) examine(s *step) finding {
 
 // see returns the feedback for a step, and updates its nearest miss. An end state has none: only the present counts.
 func (g *Grader) see(s *step) string {
-	switch {
-	case s.skipped:
-		return noTurn
-	case s.withheld:
-		return s.seen
-	case s == g.proof.step && s.state == Active:
-		return g.proof.status()
-	case s == g.proof.refused && s.state == Active:
-		if broken := g.brokenRules(); len(broken) > 0 {
-			return "the lab did not reboot, because a rule is broken: " + broken[0]
-		}
-	}
-	found := g.examine(s)
-	switch {
-	case found.progress < stageMet && s.state != "" && !s.Final && !s.Stays:
+	found, open := g.seeNow(s)
+	s.present = strings.TrimSuffix(found.text, cannotPass)
+	if open && s.state != "" && !s.Final && !s.Stays {
 		s.nearest.note(found, g.model.NowMicros())
 		found.text = s.nearest.describe()
-	case found.progress < stageMet || s.state == Passed || s.state == Holding:
-	case g.spec.Sealed && s.armed: // no rule holds a step back
-	case len(g.activeNevers()) > 0 && s.state == Failed:
-		return "a rule was broken"
-	case len(g.activeNevers()) > 0:
-		return "the step can pass once the warning is resolved"
-	case !s.armed:
-		return "this was already true at the start, so it must become false and then true again"
 	}
-	if s.cutShort { // the run may go on, and the text does not follow it
+	if s.cutShort && (open || found.progress == stageMet) { // the run may go on, and the text does not follow it
 		return found.text + " (when a broken rule ended the attempt)"
 	}
 	return found.text
+}
+
+// seeNow describes a step as it is now. open reports that the finding is an unmet requirement of the step itself.
+func (g *Grader) seeNow(s *step) (found finding, open bool) {
+	switch {
+	case s.skipped:
+		return finding{text: noTurn}, false
+	case s.withheld:
+		return finding{text: s.seen}, false
+	case s == g.proof.step && s.state == Active:
+		return finding{text: g.proof.status()}, false
+	case s == g.proof.refused && s.state == Active:
+		if broken := g.brokenRules(); len(broken) > 0 {
+			return finding{text: "the lab did not reboot, because a rule is broken: " + broken[0]}, false
+		}
+	}
+	found = g.examine(s)
+	switch {
+	case found.progress < stageMet:
+		return found, true
+	case s.state == Passed || s.state == Holding:
+	case g.spec.Sealed && s.armed: // no rule holds a step back
+	case len(g.activeNevers()) > 0 && s.state == Failed:
+		return finding{text: "a rule was broken"}, false
+	case len(g.activeNevers()) > 0:
+		return finding{text: "the step can pass once the warning is resolved"}, false
+	case !s.armed:
+		return finding{text: "this was already true at the start, so it must become false and then true again"}, false
+	}
+	return found, false
 }
 
 // noteBrokenHold records that a step was met until now, but not for long enough.

@@ -185,5 +185,6 @@ func (g *Grader) answerRequest(preface string) {
 	} else if !answer.OK && g.explain != nil {
 		answer.Why = strings.TrimSpace(preface + cmp.Or(g.explain(), g.futileRepairs()))
 	}
+	g.reportObstacle() // first, so that the answer is the newer of the two
 	g.say(answer)
 }

@@ -66,6 +66,7 @@ type Grader struct {
 	explain    func() string
 	incident   *incidentState // nil for other exercises
 	sealed     sealedState
+	obstacle   obstacle // as last reported
 }
 
 type step struct {
@@ -80,6 +81,7 @@ type step struct {
 	holdMicros  int64                // since when the condition is true; -1 while it is not
 	atMicros    int64                // when it was decided
 	seen        string
+	present     string // seen, without its nearest miss
 	firstSeen   string // when its turn came
 	startSeen   string // what its check said of the untouched cluster
 	saidMicros  int64
@@ -258,6 +260,7 @@ func (g *Grader) Tick(nowMicros int64) {
 	} else if g.proof.step != nil && !g.done {
 		g.followProof(now)
 	}
+	g.reportObstacle()
 }
 
 // begin looks at the untouched world: a step that is true there is not armed

@@ -11,14 +11,12 @@ steps:
   - id: leader-down
     title: Take the leader down
     until: >
-      (fallen and (not up(fallen) or unmet("the old leader is running again. Bring all members up and try again")) and
-      (survivors or unmet("the other members went down too, or the leader came back. Bring all members up and try again")))
+      (fallen and (not up(fallen) or unmet("the old leader is running again. Take down the current leader, and leave it down")) and
+      (survivors or unmet("another member went down too, or the leader came back. Start all members with `lab start all`, and try again")))
       if fallen or leader == first.leader and len(voters) > 1 else
       unmet("no member has gone down while it was leading a quorum" if len(voters) > 1 else "there is a cluster of one")
     hints:
-      - >-
-        `etcdctl endpoint status -w table` has an IS LEADER column, far to the right. To print only the endpoints and that
-        column, run `etcdctl endpoint status -w table | cut -sd'|' -f2,10`.
+      - "`lab status` shows each member's role. In the diagram, the leader is the hexagon."
       - "`lab kill m2` kills m2, and `lab kill leader` kills the current leader."
     explain: >
       A killed process cannot notify its peers. The followers only notice that its heartbeats have stopped.
@@ -27,11 +25,11 @@ steps:
     title: Let the other two elect a leader
     # The limit counts from the latest leader's failure, so the learner can try again. `within` would allow one try.
     until: >
-      fallen and (not up(fallen) or unmet("the old leader is running again. Bring all members up and try again")) and
+      fallen and (not up(fallen) or unmet("the old leader is running again. Take down the current leader, and leave it down")) and
       leader and (len(voters) > 1 or unmet("the leader elected itself, in a cluster of one")) and
-      (survivors or unmet("the other members went down too, or the leader came back. Bring all members up and try again")) and
+      (survivors or unmet("another member went down too, or the leader came back. Start all members with `lab start all`, and try again")) and
       (leader.elected_at - fallen_at <= 10 or
-      unmet("the election came more than 10 seconds after the leader went down. Bring all members up and try again"))
+      unmet("the election took too long. Start all members with `lab start all`, and try again"))
     hints:
       - The election starts automatically after a timeout of one to two seconds.
       - "`lab until leader` waits until there is a leader."
@@ -52,9 +50,11 @@ steps:
 
 never:
   - when: quorum_lost and len(voters) > 1
-    say: The cluster lost its quorum. A majority of its members must be running and connected to elect a leader.
+    say: >-
+      The cluster has lost its quorum: two of its three members must be running and connected. Use `lab start all`,
+      `lab resume all` or `lab heal` to bring them back.
   - when: len(voters) == 1
-    say: You made a cluster of one, where no other member can take over. Restart the exercise.
+    say: You made a cluster of one, where no other member can take over. Start over.
     fatal: true
 
 par: {commands: 3, unavailable: 4s}

@@ -1,4 +1,4 @@
-etcdctl endpoint status -w table
+lab status
 lab kill leader
 lab until 'leader and leader != first.leader'
 etcdctl put name Jane

@@ -15,7 +15,9 @@ start: |
 steps:
   - id: saved
     title: Save a snapshot of all the data in `backup.db`
-    until: saved("backup.db") and saved("backup.db").rev >= first.revision
+    until: >
+      (saved("backup.db") or unmet("there is no snapshot in backup.db. Save one with `etcdctl snapshot save`")) and
+      saved("backup.db").rev >= first.revision
     points: 2
     hints:
       - "`etcdctl snapshot save FILE` requires exactly one endpoint, but `ETCDCTL_ENDPOINTS` lists three."
@@ -28,7 +30,9 @@ steps:
     until: >
       saved("backup.db") and
       (saved("backup.db").restored if saved("backup.db").restored and leader and not any([wiped(m) for m in machines])
-      else all([before(saved("backup.db").verified_at, m.wiped_at) for m in machines]))
+      else all([before(saved("backup.db").verified_at, m.wiped_at) for m in machines]) or
+      unmet("a disk was wiped before you verified backup.db. Start over, and verify it first"
+      if any([m.wiped_at for m in machines]) else "backup.db has not been verified. Use `etcdutl snapshot status`"))
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
       - If you have already wiped a disk, it is too late to verify the backup. Start over.
@@ -63,7 +67,8 @@ steps:
     until: >
       all([restored(m) and m.healthy for m in [m1, m2, m3]]) and
       (all([m.leader == leader for m in [m1, m2, m3]]) or
-      unmet("the members do not follow one leader, so they are not one cluster")) and committed("/shop/pears") == None
+      unmet("the members are not one cluster. Stop and wipe them, and restore all three with the same `--initial-cluster`"))
+      and committed("/shop/pears") == None
       and succeeded("put", "/shop/open") and str(committed("/shop/open")).strip() == "yes"
     check: |
       for m in m1 m2 m3; do
@@ -78,7 +83,7 @@ steps:
 
 never:
   - when: not snapshots and all([m.wiped for m in machines])
-    say: Every disk is wiped and there is no snapshot, so the data cannot be recovered. Restart the exercise.
+    say: Every disk is wiped and there is no snapshot, so the data cannot be recovered. Start over.
     fatal: true
 
 par: {commands: 9, unavailable: 30s}

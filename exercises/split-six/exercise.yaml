@@ -18,7 +18,9 @@ steps:
 
   - id: nobody-leads
     title: Leave both groups without a leader
-    until: "[len(g) for g in groups()] == [3, 3] and not leaders"
+    until: >
+      ([len(g) for g in groups()] == [3, 3] or
+      unmet("the two groups of three are gone. Partition the network again, and leave it that way")) and not leaders
     hold: 4s
     hints:
       - Wait for the old leader to step down and for the other members to attempt an election.
@@ -29,7 +31,9 @@ steps:
 
   - id: write-fails
     title: Make a write to the key `during` fail while the partition is in place
-    while: "[len(g) for g in groups()] == [3, 3]"
+    while: >
+      [len(g) for g in groups()] == [3, 3] or
+      unmet("the two groups of three are gone. Partition the network again, and then write the key")
     until: unserved("put", "during")
     hints:
       - During the partition, run `etcdctl put during split`. It times out after 5 seconds.
@@ -38,7 +42,7 @@ steps:
 
   - id: recovered
     title: Heal the network, and write the key `after`
-    while: not partitioned
+    while: not partitioned or unmet("the network is still partitioned. Run `lab heal`")
     until: succeeded("put", "after") and not cut_links and committed("after") != None
     final: true
     points: 2
@@ -50,7 +54,7 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: A member went down, but all six must keep running. Restart the exercise.
+    say: A member went down, but all six must keep running. Start over.
     fatal: true
 
 par: {commands: 4, unavailable: 16s}

@@ -200,6 +200,7 @@ const (
 	Exercise   Type = "exercise"
 	StepState  Type = "step"
 	Violation  Type = "violation"
+	Feedback   Type = "feedback"
 	Check      Type = "check"
 	Verdict    Type = "verdict"
 	Scrape     Type = "scrape"

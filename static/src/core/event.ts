@@ -625,6 +625,13 @@ export interface ViolationEvent extends Base<"violation"> {
   readonly at?: number;
 }
 
+/** What keeps the attempt from progressing has changed. Without `what`, nothing does. */
+export interface FeedbackEvent extends Base<"feedback"> {
+  readonly what?: "rule" | "step";
+  readonly step?: string;
+  readonly text?: string;
+}
+
 /** The final check starts or stops waiting, or the grader responds to a `check` input. */
 export interface CheckEvent extends Base<"check"> {
   readonly what: "final" | "requested";
@@ -828,6 +835,7 @@ export type Event =
   | ExerciseEvent
   | StepEvent
   | ViolationEvent
+  | FeedbackEvent
   | CheckEvent
   | VerdictEvent
   | ScrapeEvent
