@@ -331,8 +331,8 @@ bench-check: local dist/real-etcd  ## Compare `quorumlab snapshot check` with et
 	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench Check -benchtime 1x ./snapshot
 
 BASELINE_77B := dist/quorumlab-77b16443
-BASELINE_13B := dist/quorumlab-13b49b9a
-$(BASELINE_77B) $(BASELINE_13B): dist/quorumlab-%:
+BASELINE_E01 := dist/quorumlab-e017a490
+$(BASELINE_77B) $(BASELINE_E01): dist/quorumlab-%:
 	tree=$$(mktemp -d) && git archive $* | tar -x -C $$tree && $(MAKE) -s -C $$tree build QUICK=1 && \
 	  mv $$tree/dist/quorumlab $@ && rm -rf $$tree
 
@@ -342,8 +342,8 @@ bench-waiting: build $(BASELINE_77B)  ## Measure reloads, branches, grading and 
 	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
 	@node dist/compare.js dist/lab.wasm server/released/77b1644/lab.wasm.br
 
-bench-steps: build $(BASELINE_13B)  ## Measure a lesson's first prompt and the restore of a step, as ratios
-	@node static/test/run.mjs restoring $(BASELINE_13B)
+bench-steps: build $(BASELINE_E01)  ## Measure a lesson's first prompt and the restore of a step, as ratios
+	@node static/test/run.mjs restoring $(BASELINE_E01)
 
 bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browser and the CLI, relative to a first prompt
 	@node static/test/run.mjs layout

@@ -1,11 +1,11 @@
 # The tracks on the home page. A track's duration is the sum of the minutes of its steps.
 - id: raft
   title: Raft in half an hour
-  summary: Watch an election, follow a write through the log, and find out how many failures a cluster survives.
+  summary: Follow a write, watch an election, and find out how many failures a cluster survives.
+  intro: true
   steps:
     - lesson: leader-and-followers
     - exercise: kill-the-leader
-    - lesson: log-replication
     - lesson: quorum-table
 
 - id: consensus

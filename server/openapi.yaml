@@ -700,6 +700,7 @@ components:
               kind: { enum: [lesson, exercise, exam] }
               title: { type: string }
               url: { type: string, description: Relative to the site's root. }
+              page: { type: string, description: "Where `url` leads. For an exercise, that is its own page." }
               open: { type: boolean, description: Its opening date has passed. }
               status: { type: string, description: A description of the result. Empty if the learner has no work for this item. }
               state: { enum: [none, saved, verifying, review, verified] }

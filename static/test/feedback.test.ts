@@ -8,6 +8,7 @@ import { project } from "../src/core/projection.ts";
 import { parseRecording, type Recording, writeRecording } from "../src/core/recording.ts";
 import { scoreOf } from "../src/core/score.ts";
 import { acceptsCheck } from "../src/core/spec.ts";
+import { messageOf, sentence } from "../src/page/panels/message.ts";
 
 const start: Event = { t: 0, type: "exercise", steps: [{ id: "a", title: "A", points: 3 }], text: "One.\nTwo." };
 const passed: Event = { t: 1, type: "step", step: "a", state: "passed" };
@@ -53,6 +54,41 @@ test("a check result becomes outdated after a command or a step", () => {
   const rebooting: Event = { t: 3, type: "check", what: "requested", state: "waiting" };
   assert.deepEqual(after(rebooting, passed).lastCheck, { at: 3, unmet: [], outdated: false, rebooting: true });
   assert.equal(after(rebooting, { t: 9, type: "check", what: "requested", why: "Y" }).lastCheck?.why, "Y");
+});
+
+const typed: Event = { t: 1, type: "command", session: 1 };
+const said = (t: number, what: "rule" | "step", text: string): Event => ({ t, type: "feedback", what, step: "a", text });
+const shown = (...events: Event[]) => messageOf(after(...events), false).lines.join(" ");
+
+test("the message is the latest feedback, and the ones that it replaces are listed", () => {
+  const events = [active("then. Now x"), said(0, "step", "x"), typed, said(1e6, "rule", "Broken.")];
+  assert.match(shown(...events.slice(0, 2)), /^Type commands/);
+  assert.equal(shown(...events), "Broken.");
+  events.push(said(2e6, "step", "brief"), said(3e6, "step", "it took too long"));
+  assert.equal(shown(...events), "Not met yet. It took too long.");
+  assert.deepEqual(after(...events).earlier.map(({ text }) => text), ["Broken."]);
+});
+
+test("a check's result is the message only until the feedback changes", () => {
+  const events = [active("x"), said(0, "step", "x"), typed, checked("A: x")];
+  assert.equal(shown(...events), "A: x.");
+  assert.equal(shown(...events, said(4, "step", "y")), "Not met yet. y.");
+});
+
+test("a run of an earlier lab gets its message from steps and violations", () => {
+  const never: Event = { t: 1, type: "violation", step: "a", text: "X.", expected: "never: x" };
+  assert.equal(shown(typed, active("no leader")), "Not met yet. No leader.");
+  assert.equal(shown(typed, active("no leader"), never), "X.");
+  assert.equal(shown(typed, never, { t: 1, type: "verdict" }), "X.");
+});
+
+test("a name at the start of a message keeps its case", () => {
+  assert.deepEqual(["m1 is down", "etcd runs", "a disk", "anonymous users"].map(sentence), [
+    "m1 is down.",
+    "etcd runs.",
+    "A disk.",
+    "anonymous users.",
+  ]);
 });
 
 test("checks are recorded, and offered only where the lab accepts them", () => {

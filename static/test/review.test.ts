@@ -5,6 +5,7 @@ import test from "node:test";
 import { nextStep, onward, type Situation } from "../src/page/course/next.ts";
 import type { Outline } from "../src/page/course/outline.ts";
 import { standingOf } from "../src/page/course/standing.ts";
+import { summarize } from "../src/page/course/summary.ts";
 import { unfinishedOf } from "../src/page/course/unfinished.ts";
 import { newSitting } from "../src/page/exam/sitting.ts";
 import { type Rating, withEntry } from "../src/page/oncall/history.ts";
@@ -340,4 +341,24 @@ test("the counts of the course, its parts and its tracks agree", () => {
     [..."abgh"].map((id) => standing.states.get(id)),
     ["read", "opened", "done", "opened"],
   );
+});
+
+test("a track's finish counts its questions, and offers an open step, the exam or the next track", () => {
+  const [intro, cka] = outline.tracks;
+  assert.ok(intro && cka);
+  const answeredTwo = withAnswer(missing(["a.q"], day(0)), "a.1", true, day(0));
+  const corrected = { ...withAnswer(answeredTwo, "a.q", true, day(0) + 1), lessons: read("ab") };
+  const { steps, next } = summarize(outline, intro, corrected);
+  assert.deepEqual(
+    steps.map(({ done, right, missed, skipped }) => [done, right, missed, skipped]),
+    [
+      [true, 1, 1, 0],
+      [false, 0, 0, 0],
+      [true, 0, 0, 2],
+    ],
+  );
+  assert.deepEqual(next, { is: "step", step: intro.steps[1] });
+  const passed = { ...corrected, exercises: { a1: result(true) } };
+  assert.deepEqual(summarize(outline, intro, passed).next, { is: "track", track: cka, step: cka.steps[1] });
+  assert.deepEqual(summarize(outline, cka, { ...passed, lessons: read("bcdef") }).next, { is: "exam" });
 });

@@ -55,7 +55,7 @@ func TestOwnCourseIsServed(t *testing.T) {
 		{"catalog", get("/exercises/"), `data-exercise="save-before-you-break"`},
 		{"part of the map", home, "At our house"},
 		{"a lesson of the course", home, `<a href="./lessons/put-and-get/">`},
-		{"search", get(index), `"u":"/lessons/our-backups/#exercise-save-before-you-break"`},
+		{"search", get(index), `"u":"/exercises/save-before-you-break/"`},
 		{"service worker", get("/sw.js"), `{"url":"/lessons/our-backups/","integrity":`},
 	} {
 		if !strings.Contains(test.text, test.want) {

@@ -1,11 +1,6 @@
 package build
 
-import (
-	"cmp"
-
-	"quorumlab/content"
-	"quorumlab/exercises"
-)
+import "cmp"
 
 const (
 	catalogAddress = "/exercises/"
@@ -42,7 +37,7 @@ func (b *builder) addCatalog() error {
 	for _, e := range append(listed, b.publicExamTasks()...) {
 		l := b.lessonByID(b.listedUnder(e))
 		entry := CatalogEntry{
-			CardExercise: CardExercise{e.ID, e.Title, e.address(l.ID), e.Minutes, e.Level},
+			CardExercise: CardExercise{e.ID, e.Title, b.exerciseAddress(e), e.Minutes, e.Level},
 			Lesson:       l.Title, Part: l.Part, LessonURL: address(l),
 			Kind: cmp.Or(e.config.Kind, "practice"), Cluster: "etcd",
 		}
@@ -68,12 +63,4 @@ func (b *builder) publicExamTasks() (tasks []*exercise) {
 		}
 	}
 	return tasks
-}
-
-// address returns where a learner can start the exercise, given a lesson that shows it.
-func (e *exercise) address(lesson string) string {
-	if e.config.Kind == exercises.Exam {
-		return content.ExamAddress
-	}
-	return "/lessons/" + lesson + "/#" + e.Anchor
 }

@@ -38,13 +38,12 @@ func (b *builder) addEmbedded() error {
 		if e.config.Kind == exercises.Exam {
 			continue
 		}
-		config := b.config(nil)
-		config.Lesson, config.World, config.Exercises = id, e.config.World, []ConfigExercise{e.config}
-		if e.config.Kind == exercises.Runbook {
-			config.Trials = b.Kit.Assets[TrialsAsset]
+		config := b.exerciseConfig(e)
+		if !b.hasExercisePages() {
+			config.Lesson = id
 		}
 		add(prefix+"exercises/"+id+"/", Page{
-			Title: e.Title, Description: t("lab.description"), Whole: e.address(e.lesson), Task: &e.Exercise, Config: config,
+			Title: e.Title, Description: t("lab.description"), Whole: b.exerciseAddress(e), Task: &e.Exercise, Config: config,
 		})
 	}
 	return errors.Join(errs...)

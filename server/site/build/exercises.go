@@ -98,6 +98,7 @@ func (b *builder) addExercise(source *exercises.Exercise, own bool) error {
 		e.Program, e.commands = true, "" // its solution is not a shell script
 	}
 	e.section, e.own = source.Section, own
+	e.URL = catalogAddress + e.ID + "/"
 	e.sectionAt = fmt.Sprintf("%s:%d", path.Join(source.Dir, "exercise.yaml"), source.SectionLine)
 	if e.config.Variants, err = b.addVariants(source); err != nil {
 		return err

@@ -73,9 +73,11 @@ type Page struct {
 	HasLayout bool          // the site has the page that tests layouts
 	Layout    *ConfigLayout // only on that page
 
-	// Of a page that stands in another.
-	Whole string    // the address of what it is a part of
-	Task  *Exercise // nil: there is the lab alone
+	Task     *Exercise // on an exercise's page, embedded or not
+	TaughtIn *Card     // the lesson of Task; nil on an embedded page
+	Track    *Track    // on a track's introduction and finish pages
+
+	Whole string // on an embedded page, the address of what it is a part of
 }
 
 // Part is a part of the course on its map.
@@ -124,7 +126,7 @@ type Lesson struct {
 	Terms          []Term // of the glossary, that the text marks
 	EtcdVersion    string // of the real etcd on which all its blocks ran, if they did
 	HiddenControls string // see [content.Meta]
-	MainExercise   string // the ID of the exercise for which its controls were also chosen
+	MainExercise   string // the ID of the exercise that its front matter names
 }
 
 // Term is a word of the glossary, explained.
@@ -150,6 +152,7 @@ type Exam struct {
 // Exercise is an exercise of a lesson.
 type Exercise struct {
 	ID, Title, Anchor string
+	URL               string // of its own page
 	Minutes, Level    int
 	Personal          bool // there are variants of it
 	Runbook           bool // its script is tried on many seeds
@@ -157,6 +160,7 @@ type Exercise struct {
 	Task              template.HTML
 	Explain           template.HTML // for those who have solved it
 	Steps             []Step
+	HiddenControls    string // see [content.Meta]
 }
 
 // Step is one line of an exercise's checklist.
@@ -189,6 +193,9 @@ type Config struct {
 	LessonIDs []string `json:"lessonIds,omitempty"`
 
 	Rehearsal string `json:"rehearsal,omitempty"` // the ID of the procedure on this page
+
+	Task  *ConfigTask `json:"task,omitempty"`  // on an exercise's page, whose only exercise is that one
+	Intro bool        `json:"intro,omitempty"` // this is a track's introduction
 
 	Live       bool   `json:"live,omitempty"`       // this is the page /live/
 	LiveStyles string `json:"liveStyles,omitempty"` // the style sheet that a presenter's page loads
@@ -343,11 +350,12 @@ func address(lesson *content.Lesson) string { return "/lessons/" + lesson.ID + "
 var pageNames = []string{
 	"home.html", "lesson.html", "lab.html", "exam.html", "embed.html", "references.html", "reference.html",
 	"404.html", "class.html", "licenses.html", catalogTemplate, onCallTemplate, liveTemplate, launchTemplate,
-	reviewTemplate, layoutTemplate,
+	reviewTemplate, layoutTemplate, exerciseTemplate, introTemplate, finishTemplate,
 }
 
 var optionalPages = []string{
 	catalogTemplate, onCallTemplate, liveTemplate, launchTemplate, reviewTemplate, layoutTemplate,
+	exerciseTemplate, introTemplate, finishTemplate,
 }
 
 // loadTemplates parses the templates, each page with all the parts.
@@ -440,7 +448,7 @@ func (b *builder) addPages() error {
 		})
 	}
 	errs = append(errs, b.addExam(), b.addEmbedded(), b.addReferences(), b.addCatalog(), b.addReview(), b.addLive())
-	errs = append(errs, b.addLayout(), b.addLaunch())
+	errs = append(errs, b.addLayout(), b.addLaunch(), b.addExercisePages(), b.addTrackPages())
 	if err := errors.Join(errs...); err != nil {
 		return err
 	}
@@ -530,7 +538,7 @@ func (b *builder) cards(lessons []*content.Lesson, current string) []Card {
 func (b *builder) card(l *content.Lesson, i int) Card {
 	card := Card{ID: l.ID, Title: l.Title, URL: address(l), Minutes: l.Minutes, Part: l.Part, Summary: l.Summary, Number: i + 1}
 	for _, e := range b.ofLesson(l) {
-		card.Exercises = append(card.Exercises, CardExercise{e.ID, e.Title, card.URL + "#" + e.Anchor, e.Minutes, e.Level})
+		card.Exercises = append(card.Exercises, CardExercise{e.ID, e.Title, b.exerciseAddress(e), e.Minutes, e.Level})
 	}
 	return card
 }
@@ -585,11 +593,11 @@ func (b *builder) config(lesson *content.Lesson) *Config {
 		return config
 	}
 	config.Lesson, config.World = lesson.ID, play.WorldOf(lesson)
-	config.Preludes, config.Tracks = b.Kit.preludesOf(config.World), b.tracksThrough(lesson.ID)
-	for _, e := range b.ofLesson(lesson) {
-		config.Exercises = append(config.Exercises, e.config)
-		if e.config.Kind == exercises.Runbook {
-			config.Trials = b.Kit.Assets[TrialsAsset]
+	config.Preludes = b.Kit.preludesOf(config.World)
+	config.Tracks = b.tracksWith(func(s TrackStep) bool { return s.Lesson == lesson.ID })
+	if !b.hasExercisePages() {
+		for _, e := range b.ofLesson(lesson) {
+			b.addToConfig(config, e)
 		}
 	}
 	return config

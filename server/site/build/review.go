@@ -45,6 +45,7 @@ type outlineTask struct {
 	Lesson  string `json:"lesson"`
 	Section string `json:"section,omitempty"`
 	Minutes int    `json:"minutes,omitempty"`
+	URL     string `json:"url,omitempty"`
 }
 
 func (b *builder) outline() *outline {
@@ -75,8 +76,9 @@ func (b *builder) outline() *outline {
 	for _, id := range slices.Sorted(maps.Keys(b.exercises)) {
 		e := b.exercises[id]
 		lesson := b.listedUnder(e)
-		task := outlineTask{id, e.Title, lesson, sectionAnchor(b.lessonByID(lesson), e.section), e.Minutes}
+		task := outlineTask{id, e.Title, lesson, sectionAnchor(b.lessonByID(lesson), e.section), e.Minutes, ""}
 		if e.config.Kind != exercises.Exam {
+			task.URL = b.exerciseAddress(e)
 			o.Exercises = append(o.Exercises, task)
 		} else if !e.own { // an instructor's own tasks are not advertised before the exam
 			o.ExamTasks = append(o.ExamTasks, task)

@@ -33,11 +33,13 @@ func (b *builder) addSearch() error {
 	for _, l := range b.listed() {
 		pages = append(pages, searchPage{URL: address(l), Kind: "lesson", Title: l.Title, Parts: searchParts(l.Summary, l.HTML)})
 		for _, e := range b.ofLesson(l) {
-			pages = append(pages, e.searchPage(address(l)+"#"+e.Anchor, "exercise"))
+			if b.listedUnder(e) == l.ID { // a lesson can also show another lesson's exercise
+				pages = append(pages, e.searchPage(b.exerciseAddress(e), "exercise"))
+			}
 		}
 	}
 	for _, e := range b.publicExamTasks() {
-		pages = append(pages, e.searchPage(content.ExamAddress, "exam"))
+		pages = append(pages, e.searchPage(b.exerciseAddress(e), "exam"))
 	}
 	if b.hasOnCall() {
 		pages = append(pages, b.onCallSearchPage())

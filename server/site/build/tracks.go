@@ -32,11 +32,12 @@ type Track struct {
 	Title   string      `json:"title"`
 	Summary string      `json:"-"`
 	Minutes int         `json:"-"`
-	Exam    bool        `json:"exam,omitempty"` // the mock exam follows the last step
+	Exam    bool        `json:"exam,omitempty"`  // the mock exam follows the last step
+	Intro   bool        `json:"intro,omitempty"` // the introduction to etcd precedes the first step
 	Steps   []TrackStep `json:"steps"`
 }
 
-// TrackStep is a lesson or, if Exercise is set, an exercise on that lesson's page.
+// TrackStep is a lesson or, if Exercise is set, an exercise of that lesson.
 type TrackStep struct {
 	Lesson   string `json:"lesson"`
 	Exercise string `json:"exercise,omitempty"`
@@ -47,7 +48,7 @@ type TrackStep struct {
 
 type trackSource struct {
 	ID, Title, Summary string
-	Exam               bool
+	Exam, Intro        bool
 	Steps              []stepSource
 }
 
@@ -83,7 +84,7 @@ func decodeTracks(file string, text []byte) (sources []trackSource, nodes []yaml
 	hint := ""
 	if mismatch, ok := errors.AsType[*yaml.TypeError](err); ok {
 		err = errors.New(yamlType.ReplaceAllString(goType.ReplaceAllString(mismatch.Errors[0], ""), "unexpected value"))
-		hint = "; expected a list of tracks with id, title, summary, exam and steps, " +
+		hint = "; expected a list of tracks with id, title, summary, intro, exam and steps, " +
 			"and `lesson: ID` or `exercise: ID` as each step"
 	}
 	line, message := yamlerror.Explain(text, err)
@@ -118,6 +119,10 @@ func (b *builder) parseTracks(file string, text []byte, own bool) error {
 			return fmt.Errorf("%s: track %q: title and steps are required", at, source.ID)
 		}
 		track := Track{ID: source.ID, Title: source.Title, Summary: source.Summary, Exam: source.Exam && b.exam != nil}
+		if _, ok := b.Kit.Templates[introTemplate]; ok && source.Intro {
+			track.Intro = true
+			track.Minutes = track.IntroMinutes()
+		}
 		for n, s := range source.Steps {
 			if own {
 				delete(b.unlisted, s.Lesson) // now, so that the exercises after it stay on its page
@@ -140,9 +145,6 @@ func (t *Track) add(step TrackStep) error {
 	if slices.Contains(t.Steps, step) {
 		return errors.New("the step is listed twice")
 	}
-	if t.visits(step.Lesson) && t.Steps[len(t.Steps)-1].Lesson != step.Lesson {
-		return fmt.Errorf("list lesson %q and its exercises next to each other", step.Lesson)
-	}
 	t.Steps = append(t.Steps, step)
 	t.Minutes += step.Minutes
 	return nil
@@ -161,7 +163,7 @@ func (b *builder) trackStep(s stepSource) (TrackStep, error) {
 		if l == nil {
 			return TrackStep{}, fmt.Errorf("lesson %q does not exist", s.Lesson)
 		}
-		return TrackStep{Lesson: l.ID, Title: l.Title, URL: address(l), Minutes: l.Minutes}, nil
+		return lessonStep(l), nil
 	}
 	e := b.exercises[s.Exercise]
 	if e == nil {
@@ -170,8 +172,15 @@ func (b *builder) trackStep(s stepSource) (TrackStep, error) {
 	if e.config.Kind == exercises.Exam {
 		return TrackStep{}, fmt.Errorf("%q is an exam task; set exam: true to end the track with the exam", e.ID)
 	}
-	lesson := b.listedUnder(e)
-	return TrackStep{Lesson: lesson, Exercise: e.ID, Title: e.Title, URL: e.address(lesson), Minutes: e.Minutes}, nil
+	return b.exerciseStep(e), nil
+}
+
+func lessonStep(l *content.Lesson) TrackStep {
+	return TrackStep{Lesson: l.ID, Title: l.Title, URL: address(l), Minutes: l.Minutes}
+}
+
+func (b *builder) exerciseStep(e *exercise) TrackStep {
+	return TrackStep{Lesson: b.listedUnder(e), Exercise: e.ID, Title: e.Title, URL: b.exerciseAddress(e), Minutes: e.Minutes}
 }
 
 func (b *builder) lessonByID(id string) *content.Lesson {
@@ -181,8 +190,9 @@ func (b *builder) lessonByID(id string) *content.Lesson {
 	return nil
 }
 
-func (b *builder) tracksThrough(lesson string) []Track {
-	return slices.DeleteFunc(slices.Clone(b.tracks), func(t Track) bool { return !t.visits(lesson) })
+// tracksWith returns the tracks that have a matching step.
+func (b *builder) tracksWith(matches func(TrackStep) bool) []Track {
+	return slices.DeleteFunc(slices.Clone(b.tracks), func(t Track) bool { return !slices.ContainsFunc(t.Steps, matches) })
 }
 
 // Duration splits the track's time into hours and minutes.

@@ -19,8 +19,8 @@ const (
 // editorScript begins the address of the script with the editor over the terminal.
 const editorScript = "/assets/pane-"
 
-// otherPageScript matches the scripts that only the on-call page and /live/ load.
-var otherPageScript = regexp.MustCompile(`^/assets/(oncall|page)-`)
+// otherPageScript matches the scripts that only the on-call page, /live/ and an introduction load.
+var otherPageScript = regexp.MustCompile(`^/assets/(oncall|page|intro)-`)
 
 var assetIn = regexp.MustCompile(`(?:src|href)="[./]*(/assets/[^"]+\.(?:js|css))"`)
 

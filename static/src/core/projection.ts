@@ -8,7 +8,8 @@
 
 import type { Event, EventType } from "./event.ts";
 import { emptyState, type State } from "./state.ts";
-import { exercise, outdateCheck } from "./fold/exercise.ts";
+import { exercise } from "./fold/exercise.ts";
+import { noteCommand } from "./fold/feedback.ts";
 import type { Handlers } from "./fold/handlers.ts";
 import { members } from "./fold/members.ts";
 import { membership } from "./fold/membership.ts";
@@ -32,7 +33,7 @@ export function fold(state: State, event: Event): void {
   const handler = handlers[event.type] as ((state: State, event: Event) => void) | undefined;
   handler?.(state, event);
   if ((event.type === "command" || event.type === "echo") && event.session > 0) {
-    outdateCheck(state);
+    noteCommand(state);
   }
   if (!silent.has(event.type)) {
     state.version++;

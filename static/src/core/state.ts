@@ -280,6 +280,15 @@ export interface CheckResult {
   outdated: boolean;
 }
 
+/** What keeps an attempt from progressing, in the grader's words. */
+export interface Feedback {
+  readonly at: number;
+  readonly about: "rule" | "step" | "check";
+  /** The step's ID. Empty for the result of a check. */
+  readonly step: string;
+  readonly text: string;
+}
+
 export interface Verdict {
   readonly at: number;
   readonly passed: boolean;
@@ -299,10 +308,18 @@ export interface ExerciseView {
   violations: ViolationView[];
   finalCheckPending: boolean;
   lastCheck: CheckResult | null;
+  /** Describes the present. Null while nothing is in the way. */
+  feedback: Feedback | null;
+  /** Feedback and check results that no longer apply, the oldest first. */
+  earlier: Feedback[];
+  /** The lab emits `feedback` events. Those of earlier releases do not. */
+  emitsFeedback: boolean;
+  /** The learner has run a command or used the diagram. */
+  attempted: boolean;
   verdict: Verdict | null;
 }
 
-export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "clusters" | "fault" | "step" | "violation" | "check" | "verdict" | "snapshot" | "error" | "crash";
+export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "clusters" | "fault" | "step" | "feedback" | "violation" | "check" | "verdict" | "snapshot" | "error" | "crash";
 
 /** Something worth saying aloud; `what` names it for the catalogue of sentences. */
 export interface Notice {

@@ -2,7 +2,7 @@
 
 import type { LabSource } from "../core/protocol.ts";
 import type { World } from "../core/recording.ts";
-import type { Track } from "./course/tracks.ts";
+import type { Track, TrackStep } from "./course/tracks.ts";
 import { at } from "./site.ts";
 
 /** The recorded beginning of a world, as the page's configuration names it. */
@@ -75,6 +75,14 @@ export interface ExamConfig {
   readonly earlier?: readonly ExerciseConfig[];
 }
 
+/** What an exercise's page needs to know besides the exercise. An embedded page has neither list. */
+export interface TaskConfig {
+  /** The IDs of the lessons that show the exercise. Earlier releases stored its runs under these. */
+  readonly shownBy?: readonly string[];
+  /** Where a learner without a track can go next, in order of preference. */
+  readonly onward?: readonly TrackStep[];
+}
+
 export interface CauseConfig {
   readonly id: string;
   readonly title: string;
@@ -108,7 +116,11 @@ export interface LabConfig {
   readonly lesson?: string;
   /** The ID of the procedure that the page rehearses. */
   readonly rehearsal?: string;
-  /** Of the lesson, the one that belongs to it most first. */
+  /** Set on an exercise's page. */
+  readonly task?: TaskConfig;
+  /** This is a track's introduction. */
+  readonly intro?: boolean;
+  /** The page's one exercise, the tasks of an exam, or the difficulties of incidents. A lesson has none. */
   readonly exercises: readonly ExerciseConfig[];
   /** Where the lesson's blocks run. */
   readonly world: World;
@@ -130,6 +142,9 @@ export interface LabConfig {
 
 /** The fields whose values are addresses from the site's root. */
 const ADDRESSES: ReadonlySet<string> = new Set(["url", "image", "worker", "trials", "variants", "solution", "starter", "releasedExercises"]);
+
+/** Returns the exercise of an exercise's page, and undefined on any other. */
+export const exerciseOf = ({ task, exercises }: LabConfig): ExerciseConfig | undefined => task && exercises[0];
 
 /** readConfig gives null on a page without a lab. */
 export function readConfig(): LabConfig | null {

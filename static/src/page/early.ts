@@ -12,11 +12,11 @@ let worker: WorkerTransport | null = null;
 const read = new Map<string, Promise<Event[]>>();
 
 /** loadEarly begins. Which world a sandbox begins with is not known yet. */
-export function loadEarly({ lab, worker: script, preludes, lesson }: LabConfig): void {
+export function loadEarly({ lab, worker: script, preludes, lesson, intro }: LabConfig): void {
   if (keepsOther(lab.sha256)) {
     return;
   }
-  const prelude = lesson === undefined ? undefined : preludes[0];
+  const prelude = lesson !== undefined || intro ? preludes[0] : undefined;
   worker = new WorkerTransport(script);
   worker.send({ type: "load", lab: { ...lab, url: new URL(lab.url, document.baseURI).href }, image: prelude?.image });
   if (prelude !== undefined) {

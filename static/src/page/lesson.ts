@@ -7,7 +7,9 @@ import { member } from "./class/member.ts";
 import { readConfig } from "./config.ts";
 import { bindCopyButtons } from "./copying.ts";
 import { element } from "./course/dialog.ts";
+import { forwardAnchor } from "./course/forward.ts";
 import { bindTerms } from "./course/glossary.ts";
+import { learner } from "./course/learner.ts";
 import { loadEarly } from "./early.ts";
 import { bindSearch } from "./course/searchkey.ts";
 import { followTrack } from "./course/trackpage.ts";
@@ -23,18 +25,20 @@ import { bindCodeWrapping } from "./wrapping.ts";
 
 const config = readConfig();
 const alone = document.documentElement.classList.contains("no-lab"); // needs.ts has said why
-if (config !== null && !alone) {
-  loadEarly(config);
-  (config.scripts ?? []).forEach(preload);
+if (!forwardAnchor()) {
+  if (config !== null && !alone) {
+    loadEarly(config);
+    (config.scripts ?? []).forEach(preload);
+  }
+  setTimeout(bindPage); // asking for so many scripts is long enough for one piece
 }
-
-setTimeout(bindPage); // asking for so many scripts is long enough for one piece
 
 /** bindPage makes the text work, and then fetches the lab. */
 function bindPage(): void {
   bindThemeButton();
   bindSearch();
   bindWorkshop();
+  learner(); // stores the course ID in the address, for the exercises that follow
   bindDividers();
   bindTabs(() => undefined);
   bindEarly();

@@ -1,9 +1,9 @@
-/** The lab of a lesson or of the sandbox: finds its parts in the document and joins them. lesson.ts fetches this once the text can be read. */
+/** The lab of a lesson, an exercise or the sandbox: finds its parts in the document and joins them. lesson.ts fetches this once the text can be read. */
 
 import { Fragment, h, render } from "preact";
-import { effect, signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import { bindRunButtons, ONE_PANE } from "./blocks.ts";
-import { type ExerciseConfig, type LabConfig, readConfig } from "./config.ts";
+import { type ExerciseConfig, exerciseOf, type LabConfig, readConfig } from "./config.ts";
 import { ask } from "./course/dialog.ts";
 import { keepOffline } from "./course/offline.ts";
 import { removeOutput, runInPlace } from "./course/output.tsx";
@@ -11,7 +11,7 @@ import { Playback } from "./course/playback.ts";
 import { PlayBar } from "./course/playbar.tsx";
 import { type BlockObserver, type Ran, Runner } from "./course/runner.ts";
 import { learner } from "./course/learner.ts";
-import { trackPosition } from "./course/trackpage.ts";
+import { cameBack, cameFromExercise, forwardTo } from "./course/forward.ts";
 import { type Own, ownOf, showOwnTasks, showVariant, solutionOf, variantsOf } from "./course/variants.ts";
 import { type Choice, sandbox } from "./course/choice.ts";
 import { Worlds } from "./course/worlds.ts";
@@ -28,6 +28,7 @@ import { presentationPath } from "./live/presenting.ts";
 import { announce } from "./panels/announcer.ts";
 import { Checklist } from "./panels/checklist.ts";
 import { ChecklistView } from "./panels/exercise.tsx";
+import { Goals } from "./panels/goals.tsx";
 import { MemberMenu, MenuView } from "./panels/menu.tsx";
 import { Overlay } from "./panels/overlay.tsx";
 import { StageHead, StageTwin } from "./panels/summary.tsx";
@@ -36,7 +37,9 @@ import { bindControls, showAllControls } from "./panels/visibility.ts";
 import { PreludeTransport } from "./prelude.ts";
 import type { RunbookActions } from "./runbook/runbook.tsx";
 import { type Found, Keeper } from "./runs/keeper.ts";
+import { exercisePlace, formerPlaces, runsOf } from "./runs/places.ts";
 import type { Fresh } from "./runs/runs.ts";
+import { SharedRun } from "./runs/shared.tsx";
 import { Welcome } from "./runs/welcome.tsx";
 import { tellAround } from "./share/embedding.ts";
 import { Sharing } from "./share/sharing.ts";
@@ -90,6 +93,8 @@ class Bench {
   private readonly workshop: WorkshopLesson | null = null;
   /** A finished run of an earlier visit, while it is offered. */
   private readonly offered = signal<Found | null>(null);
+  /** The last run that was opened came from a link, a file or a gradebook. */
+  private readonly shared = signal(false);
   /** The first run is shown. It would replace an exercise that was started earlier. */
   private readonly arrived = signal(false);
   /** Counts started exercises. Input that waits for the lab is not meant for one that starts later. */
@@ -107,9 +112,10 @@ class Bench {
     timeline: Timeline,
   ) {
     this.keeper = new Keeper(this.lab, placeOf(config));
+    this.keeper.startsOnArrival = config.task !== undefined;
     const explainer = new Explainer(lab, { allowed, isGuest: (recording) => this.keeper.isGuest(recording) });
     lab.explainer = explainer;
-    if (inRoom() && config.lesson !== undefined && presentationPath() === "") {
+    if (inRoom() && (config.lesson ?? config.task) !== undefined && presentationPath() === "") {
       this.workshop = new WorkshopLesson(config, lab, this.keeper, (recording) => this.showSaved(recording));
     }
     lab.onJournal(() => (observed.confidential.value = lab.journal.confidential));
@@ -125,7 +131,7 @@ class Bench {
         undo.undo();
       }
     });
-    this.sharing = new Sharing(this.lab, (recording, at) => (takenAlong() ? this.resume(recording) : this.openRun(recording, at)), config);
+    this.sharing = new Sharing(this.lab, (...run) => (takenAlong() ? this.resume(run[0]) : this.openShared(...run)), config);
     if (config.checker && config.exam === undefined && !config.causes && !config.live) {
       const run = (script: string): void => {
         void this.run(script);
@@ -150,6 +156,11 @@ class Bench {
       startOver: () => void this.startOver(),
       focusTerminal: () => this.focusTerminal(),
     };
+    const sharedRun = {
+      lab,
+      shown: computed(() => this.shared.value && this.keeper.looking.value),
+      displayed: exerciseOf(config)?.id,
+    };
     render(h(Overlay, { lab: this.lab, coming: prelude.coming }), part("overlay"));
     this.furnishings = [
       () => render(h(StageHead, { lab: this.lab, tool: gestures.tool, undo }), part("stage-head")),
@@ -157,7 +168,7 @@ class Bench {
       () => render(h(TimeEnd, { lab: this.lab, share: () => void this.sharing.dialog(), projector }), part("time-end")),
       () => render(h(DockTabs, { dock }, h(DockTools, { dock, layout })), part("dock-tabs")),
       () => render(h(CompactDiagram, { lab, layout, openMenu: (...at) => this.menu.show(...at) }), part("stage-compact")),
-      () => render(h(Fragment, null, h(Welcome, { lab: this.lab, returning }), h(LookBack, { lab: this.lab, wentOn: () => this.focusTerminal() })), part("lookback")),
+      () => render(h(Fragment, null, h(SharedRun, sharedRun), h(Welcome, { lab: this.lab, returning }), h(LookBack, { lab: this.lab, wentOn: () => this.focusTerminal() })), part("lookback")),
       () => render(h(EvidenceCaption, { lab, wentOn: (typing) => this.focusTerminal(typing) }), part("evidence")),
       () => bindWalks({ lab, stage, area: part("lab"), focusTerminal: () => this.focusTerminal(true) }, explainer),
       () => render(h(TimeNote, { lab: this.lab }), part("time-note")),
@@ -180,16 +191,34 @@ class Bench {
   }
 
   /** enter begins where the learner was, or with a fresh world. A run that has come to its end is offered, and shown at once only if the page was left a moment ago. */
-  enter(choice: Choice): void {
-    this.choice = choice;
-    const found = this.keeper.findHere(this.config.exam === undefined ? this.config.exercises.map(({ id }) => scoped(id)) : []);
+  private async enter(): Promise<void> {
+    const found = this.findRun();
     if (found === null || this.lab.labs.of(found.kept.run.recording.lab) === null) {
-      this.open(choice);
+      await this.startFresh();
     } else if (found.kept.over && !cameBack()) {
-      this.open(choice);
+      await this.startFresh();
       this.offered.value = found;
     } else {
       this.comeBack(found);
+    }
+  }
+
+  /** Returns the stored run that belongs on this page. A lesson leaves an attempt to the exercise's page. */
+  private findRun(): Found | null {
+    const { lesson, task } = this.config;
+    const id = exerciseOf(this.config)?.id;
+    if (id !== undefined) {
+      return this.keeper.findHere(formerPlaces(id, task?.shownBy ?? []).map(scoped), runsOf(id));
+    }
+    return lesson === undefined ? this.keeper.findHere([]) : this.keeper.findHere([], runsOf(undefined));
+  }
+
+  /** A programming exercise runs on the learner's machine, so its page has an ordinary cluster. */
+  private async startFresh(): Promise<void> {
+    if (this.list === null || this.list.exercise.kind === "program") {
+      this.open(this.choice);
+    } else {
+      await this.list.start();
     }
   }
 
@@ -198,19 +227,14 @@ class Bench {
     this.choice = choice;
     const [linked, run] = await Promise.all([this.sharing.openLink(), watched()]);
     if (run !== null) {
-      this.openRun(run, null, true); // only staff can fetch it, and results are never withheld from them
-    } else if (!linked && !(await this.workshop?.restore())) {
-      this.enter(choice);
+      this.openShared(run, null, true, true); // only staff can fetch it, and results are never withheld from them
+    } else if (!linked && !(await this.workshop?.restore(this.findRun()))) {
+      await this.enter();
     }
     if (this.workshop !== null) {
       this.workshop.restoring.value = false;
     }
     this.arrived.value = true;
-    // Someone who opens an exercise from an LMS or the review would otherwise type into the lesson's lab.
-    const launched = new URLSearchParams(location.search).get("start");
-    if (launched !== null && this.list?.begun.value === false && !cameBack()) {
-      void this.startTask(launched);
-    }
   }
 
   /** Continues a run from the workshop server. */
@@ -218,12 +242,8 @@ class Bench {
     this.offered.value = null;
     this.playback?.stop();
     this.keeper.moveTo(placeOf(this.config));
-    this.list?.adopt(recording.exercise?.id ?? null);
     void this.showOwn(recording);
     this.lab.runs.comeBack({ id: 1, from: 0, recording }, []);
-    if (recording.exercise !== undefined) {
-      showTab("lab");
-    }
   }
 
   comeBack(found: Found): void {
@@ -231,13 +251,8 @@ class Bench {
     this.offered.value = null;
     this.playback?.stop();
     this.keeper.goOn(found);
-    this.list?.adopt(run.recording.exercise?.id ?? null);
     void this.showOwn(run.recording);
     this.lab.runs.comeBack(run, branches);
-    if (this.list?.begun.value && (cameBack() || location.hash === "")) {
-      showTab(document.querySelector('[data-tab-for="exercise"]') === null ? "text" : "exercise");
-      this.list.showTask("auto");
-    }
     if (draft !== "") {
       void this.runner().then(() => this.console?.write(draft));
     }
@@ -250,11 +265,7 @@ class Bench {
   }
 
   private async startOver(): Promise<void> {
-    if (this.list?.begun.value !== true) {
-      this.open(this.choice);
-    } else if (!(await this.list.start())) {
-      return;
-    }
+    await this.startFresh();
     this.focusTerminal();
   }
 
@@ -283,12 +294,20 @@ class Bench {
     }
   }
 
-  /** openRun shows a run that somebody shared, with its exercise if this page has it. `review` shows an exam's explanations. */
+  /** Shows somebody else's run. A lesson passes a linked attempt on to its exercise's page, which has the task. */
+  private openShared(recording: Recording, at: number | null, linked: boolean, review = false): void {
+    if (!linked || !forwardTo(recording.exercise?.id, location.hash)) {
+      this.openRun(recording, at, review);
+      this.shared.value = true;
+    }
+  }
+
+  /** openRun shows a run without making it the learner's. `review` shows an exam's explanations. */
   openRun(recording: Recording, at: number | null, review = false): void {
+    this.shared.value = false;
     this.lab.following.value = null; // a followed run would replace it
     showAllControls();
     this.playback?.stop();
-    this.list?.adopt(recording.exercise?.id ?? null);
     void this.showOwn(recording);
     this.offered.value = null;
     this.keeper.save();
@@ -299,7 +318,6 @@ class Bench {
 
   /** Starts a run that begins with a snapshot. It belongs to no exercise. */
   private openSnapshot(recording: Recording): void {
-    this.list?.adopt(null);
     this.offered.value = null;
     this.keeper.setAside();
     this.resume(recording);
@@ -406,6 +424,7 @@ class Bench {
       this.focusTerminal();
     };
     const run = (observer: BlockObserver): Promise<Ran> => this.run(text, observer);
+    this.layout.watch(figure);
     return runInPlace(figure, { lab: this.lab, downloading: this.prelude.coming, run, showTerminal });
   }
 
@@ -471,67 +490,34 @@ class Bench {
     }
   }
 
-  bindExercises(): void {
-    const { exercises, lessons, lesson, exam } = this.config;
-    const [first, ...others] = exercises;
-    const host = document.getElementById("checklist");
-    if (first === undefined || host === null || exam !== undefined) {
+  bindExercise(): void {
+    const exercise = exerciseOf(this.config);
+    if (exercise === undefined) {
       return;
     }
-    const at = lessons.findIndex(({ id }) => id === lesson);
-    const route = trackPosition(this.config) ?? {
-      exercises: exercises.map(({ id }) => id),
-      next: at < 0 ? null : (lessons[at + 1] ?? null),
-    };
     const actions = {
-      start: async (exercise: ExerciseConfig) => {
+      start: async () => {
         await this.openExercise(exercise);
-        this.focusTerminal();
+        // On a phone, the task is read first. In a frame, the focus would scroll the page around it.
+        if (this.arrived.value || (!matchMedia(ONE_PANE).matches && window === top)) {
+          this.focusTerminal();
+        }
       },
-      leave: () => this.open({ world: this.config.world, script: "" }),
-      solution: (exercise: ExerciseConfig) => solutionOf(exercise, learner()),
+      solution: () => solutionOf(exercise, learner()),
       play: (script: string) => this.playScript(script),
     };
-    void showOwnTasks(exercises, learner());
-    const list = new Checklist(this.lab, [first, ...others], route, actions, host, learner(), this.workshop);
+    void showOwnTasks([exercise], learner());
+    const list = new Checklist(this.lab, exercise, this.config, actions, this.workshop);
     this.list = list;
-    // After a lesson's step was restored, some branches are attempts at an exercise and others are not.
-    this.lab.arriving.subscribe((arriving) => {
-      const id = this.lab.journal.recording()?.exercise?.id ?? null;
-      if (!arriving && this.lab.runs.left.value.length > 0 && id !== (list.begun.value ? list.exercise.value.id : null)) {
-        list.adopt(id);
-      }
-    });
-    render(h(ChecklistView, { list }), host);
-    for (const button of document.querySelectorAll<HTMLButtonElement>("[data-start-exercise]")) {
-      button.addEventListener("click", () => void this.startTask(button.dataset["startExercise"] ?? ""));
-      effect(() => {
-        const restoring = this.workshop?.restoring.value === true;
-        button.disabled = restoring || !this.arrived.value;
-        button.textContent = restoring ? strings.restoring : strings.startExercise;
-      });
-    }
+    render(h(ChecklistView, { list }), part("checklist"));
+    render(h(Goals, { list }), part("goals"));
   }
 
-  /** startTask is the button at the text of an exercise. */
-  async startTask(id: string): Promise<boolean> {
-    if (!(await this.list?.choose(id))) {
-      return false;
-    }
-    if (this.list?.exercise.value.kind === "program") {
-      this.list.showTask("auto");
-      return false;
-    }
-    showTab("lab");
-    return (await this.list?.start()) === true;
-  }
-
-  /** Loads the panels of the page's programming exercises, once the first run can no longer replace one of theirs. */
-  async bindPrograms(): Promise<void> {
-    const { list } = this;
-    if (list?.exercises.some(({ kind }) => kind === "program")) {
-      const { bindPrograms } = await import("./program/panel.tsx");
-      bindPrograms(list, this.sharing, { show: (recording) => this.openRun(recording, null), newSeed });
+  /** Loads the panel of a programming exercise, once the first run can no longer replace one of its own. */
+  async bindProgram(): Promise<void> {
+    if (this.list?.exercise.kind === "program") {
+      const { bindProgram } = await import("./program/panel.tsx");
+      bindProgram(this.list, this.sharing, { show: (recording) => this.openRun(recording, null), newSeed });
     }
   }
 
@@ -539,7 +525,7 @@ class Bench {
     return {
       labLoaded: () => labLoaded(this.lab, this.prelude),
       see: (recording, at) => this.openRun(recording, at),
-      watch: ({ id }, script) => void this.startTask(id).then((begun) => begun && this.playScript(script)),
+      watch: (_, script) => void this.list?.start().then((begun) => begun && this.playScript(script)),
       tried: () => this.list?.refresh(),
     };
   }
@@ -562,7 +548,12 @@ function labsOf({ lab, labs }: LabConfig): Labs {
 }
 
 /** placeOf names what belongs together of a learner's runs. */
-function placeOf({ lesson, exam, rehearsal }: LabConfig): string {
+function placeOf(config: LabConfig): string {
+  const { lesson, exam, rehearsal } = config;
+  const exercise = exerciseOf(config)?.id;
+  if (exercise !== undefined) {
+    return scoped(document.body.classList.contains("is-embed") ? `embed-${exercise}` : exercisePlace(exercise));
+  }
   if (rehearsal !== undefined) {
     return scoped(`rehearsal:${rehearsal}`);
   }
@@ -576,12 +567,6 @@ function takenAlong(): boolean {
     history.replaceState(history.state, "", location.pathname + location.search);
   }
   return along;
-}
-
-/** cameBack is true after a reload, the Back button or a tab that was restored. */
-function cameBack(): boolean {
-  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  return navigation !== undefined && navigation.type !== "navigate";
 }
 
 /** A seed that a person can read out: up to six digits. */
@@ -660,7 +645,7 @@ async function main(): Promise<void> {
   const stage = new Stage(part("stage"), lab, (subject, anchor) => bench.menu.show(subject, anchor), (name) => dock.showObjects(name));
   await turn();
   const bench = new Bench(config, prelude, lab, dock, stage, timeline);
-  const steps = config.lesson === undefined ? null : bindSteps(config.lesson, config, bench, cameBack());
+  const steps = config.lesson === undefined ? null : bindSteps(config.lesson, config, bench, cameBack() || cameFromExercise());
   if (config.rehearsal !== undefined) {
     bindPlace(part("text"), cameBack());
   }
@@ -668,7 +653,7 @@ async function main(): Promise<void> {
     const step = steps?.find(figure);
     void (step === undefined ? bench.runBlock(block, figure) : steps?.run(step));
   });
-  bench.bindExercises();
+  bench.bindExercise();
   tellAround(bench.lab);
   if (config.trials !== undefined) {
     void import("./runbook/runbook.tsx").then(({ bindRunbooks }) => bindRunbooks(config, bench.runbookActions()));
@@ -678,10 +663,13 @@ async function main(): Promise<void> {
   const goesOn = exam !== undefined && parts !== null && seal !== null && parts.bindExam({ ...config, exam }, bench.lab, seal, bench.keeper, actionsOf(bench), dock, bench.layout);
   if (onCall) {
     onCall.bindOnCall(config, bench, dock, bench.layout);
+  } else if (config.intro) {
+    bench.keeper.stop();
+    (await import("./intro/intro.tsx")).bindIntro(bench);
   } else if (config.live) {
     void (await import("./live/page.tsx")).bindLivePage(config, bench, dock);
   } else if (!goesOn) {
-    void bench.arrive(choice).then(() => bench.bindPrograms());
+    void bench.arrive(choice).then(() => bench.bindProgram());
     if (exam === undefined && presentationPath() !== "") {
       (await import("./live/presenterview.tsx")).bindPresenter(config, bench, dock, presentationPath());
     }

@@ -1,9 +1,12 @@
-/** The entry point of the review and of the placement quiz. home.ts binds the header of both. */
+/** The entry point of the review, the placement quiz and a track's finish page. home.ts binds their header. */
 
 import { h, render } from "preact";
+import { Finish } from "./course/finish.tsx";
+import { summarize } from "./course/summary.ts";
 import { Quiz } from "./review/quiz.tsx";
 import { Review } from "./review/review.tsx";
 import { readOutline } from "./review/stored.ts";
+import { onProgress, readProgress } from "./storage.ts";
 
 const outline = readOutline();
 const place = document.querySelector("#review, #quiz");
@@ -11,4 +14,14 @@ if (outline !== null && place !== null) {
   place.replaceChildren();
   const hasQuiz = place.hasAttribute("data-quiz");
   render(place.id === "quiz" ? h(Quiz, { outline }) : h(Review, { outline, hasQuiz }), place);
+}
+
+const finish = document.getElementById("finish");
+const track = outline?.tracks.find(({ id }) => id === finish?.dataset.track);
+if (outline !== null && finish !== null && track !== undefined) {
+  const show = (): void => render(h(Finish, summarize(outline, track, readProgress())), finish);
+  finish.replaceChildren();
+  show();
+  onProgress(show);
+  addEventListener("pageshow", show);
 }

@@ -243,10 +243,7 @@ const english = {
 
   // Exercise.
   exercise: "Exercise",
-  startExercise: "Start the exercise",
-  startNote: "You get a fresh cluster.",
   restartExercise: "Start over",
-  leaveExercise: "Leave the exercise",
   stepStates: {
     waiting: "not yet",
     active: "not met yet",
@@ -255,7 +252,7 @@ const english = {
     failed: "failed",
   },
   points: (n: number) => count(n, "point", "points"),
-  hint: (n: number, of: number) => (of === 1 ? "Show the hint" : `Show hint ${n} of ${of}`),
+  hint: (n: number, of: number) => (of === 1 ? "Hint" : `Hint ${n} of ${of}`),
   expected: "Expected",
   seen: "Observed",
   at: "At",
@@ -269,12 +266,10 @@ const english = {
   nextLesson: (title: string) => `Next: ${title}`,
   hintShort: "Hint",
   steps: "Goals",
-  expand: "Show all steps",
-  collapse: "Hide the steps",
   passedBefore: "Passed before",
   parShort: (text: string) => `par ${text}`,
   whyItHeld: "Why it works",
-  begin: "Begin",
+  begin: "Continue",
   allDone: "You’ve passed everything here",
   openLab: "Open the lab",
   reigns: (leaders: readonly string[]) => (leaders.length === 0 ? "No leader" : `Led by ${leaders.join(", then ")}`),
@@ -381,11 +376,12 @@ function notice(n: Notice): string {
       return `${n.member}: snapshot ${n.what} at ${n.text}`;
     case "step":
       return `Step ${n.what}: ${n.text}`;
+    case "feedback":
     case "violation":
       return n.text;
     case "check": {
       const unmet = n.text.split("\n").filter((line) => line !== "");
-      return n.what === "final" ? grading.finalCheckPending : [grading.checkSummary(unmet.length), ...unmet].join(". ");
+      return n.what === "final" ? `${grading.goalsMet}. ${grading.finalCheckPending}` : [grading.checkSummary(unmet.length), ...unmet].join(". ");
     }
     case "verdict":
       return n.what === "passed" ? `Exercise passed: ${n.text}` : `Exercise not passed: ${n.text}`;

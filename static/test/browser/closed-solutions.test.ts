@@ -69,7 +69,7 @@ test("the site works offline while solutions are closed, and gets them when they
   assert.equal(variants[0].solution, "");
   await page.goto(`${origin}/lessons/put-and-get/`);
   await page.locator('[data-start-exercise="put-and-get"]').click();
-  await page.locator(".exercise-row .is-active").first().waitFor();
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await visit.prompt();
   await visit.type("etcdctl put name offline");
   await visit.shows("OK");

@@ -252,41 +252,10 @@ test("a choice is judged by the page", async () => {
   assert.ok(await choices.first().isDisabled());
 });
 
-test("the exercise that is read is the one that the button beside the lab starts", async () => {
-  const { page } = visit;
-  await page.goto(`${site}/lessons/certificates/#exercise-tls-rotation`);
-  const shown = async (id: string) => page.waitForFunction((id) => document.querySelector<HTMLSelectElement>(".checklist-choice")?.value === id, id);
-  await shown("tls-rotation");
-  await page.locator(".toc summary").click();
-  await page.locator(".toc a[href='#exercise-tls-expired']").click();
-  await shown("tls-expired");
-  await page.locator("h1").scrollIntoViewIfNeeded();
-  await shown("tls-missing-cert");
-});
-
-test("on a phone the exercise that was begun is the one that is shown, though its task makes room for the lab before it arrives", async () => {
-  const page = await visit.open({ viewport: { width: 360, height: 740 } });
-  await page.route("**/variants-*.json", async (route) => {
-    await page.locator("#text").waitFor({ state: "hidden" });
-    await visit.runFor(200); // the checklist notices that no task is in view
-    await route.continue();
-  });
-  await page.goto(`${site}/lessons/put-and-get/`);
-  await page.locator(".checklist-choice").waitFor({ state: "attached" });
-  await page.locator('[data-start-exercise="browse-registry"]').click();
-  await visit.prompt();
-  await page.locator('[data-tab-for="exercise"]').click();
-  assert.equal(await page.locator(".checklist-choice").inputValue(), "browse-registry");
-  await page.unrouteAll({ behavior: "ignoreErrors" });
-});
-
 test("the solution plays itself once the learner is sure, and earns nothing", async () => {
   const { page } = visit;
-  await page.goto(lesson);
-  await visit.prompt();
-  await page.getByRole("button", { name: "Start the exercise" }).last().click();
-  await page.locator(".exercise-row .is-active").first().waitFor();
-  await page.getByRole("button", { name: "Show all steps" }).click();
+  await page.goto(`${site}/exercises/kill-the-leader/`);
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await page.getByRole("button", { name: "Show the solution" }).click();
   await page.getByRole("button", { name: "Cancel" }).click();
   assert.equal(await page.locator(".playbar").count(), 0);
@@ -294,7 +263,6 @@ test("the solution plays itself once the learner is sure, and earns nothing", as
   await page.getByRole("button", { name: "Play it" }).click();
   await page.getByText("Line 1 of 4").waitFor();
   await page.getByLabel("Typing speed").selectOption("4");
-  await page.locator(".verdict.is-shown").waitFor();
   await page.getByText("this attempt doesn’t count").waitFor();
   await page.reload();
   await visit.prompt();
@@ -304,11 +272,8 @@ test("the solution plays itself once the learner is sure, and earns nothing", as
 test("a key in the terminal stops the playback and leaves what was run", async () => {
   await visit.open({ reducedMotion: "no-preference" });
   const { page } = visit;
-  await page.goto(lesson);
-  await visit.prompt();
-  await page.getByRole("button", { name: "Start the exercise" }).last().click();
-  await page.locator(".exercise-row .is-active").first().waitFor();
-  await page.getByRole("button", { name: "Show all steps" }).click();
+  await page.goto(`${site}/exercises/kill-the-leader/`);
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await page.getByRole("button", { name: "Show the solution" }).click();
   await page.getByRole("button", { name: "Play it" }).click();
   // The page clicks the button itself, so that it does so before the line begins.

@@ -28,9 +28,7 @@ const heard = (): Promise<Told[]> => visit.page.evaluate(() => (window as unknow
 
 test("the line of the share dialog puts an exercise into another page, which hears of it", async () => {
   await visit.open();
-  await visit.page.goto(`${site}/lessons/leader-and-followers/`);
-  await visit.prompt();
-  await visit.page.locator('[data-start-exercise="kill-the-leader"]').click();
+  await visit.page.goto(`${site}/exercises/kill-the-leader/`);
   await visit.prompt();
   await visit.page.getByRole("button", { name: "Share this run", exact: true }).click();
   await visit.page.getByText("Embed in a web page").click();
@@ -38,9 +36,8 @@ test("the line of the share dialog puts an exercise into another page, which hea
   const page = await visit.open({ viewport: { width: 1100, height: 760 } }, "http://");
   await page.goto(url);
   const lab = page.frameLocator("iframe");
-  await lab.locator("[data-start-exercise]").click();
   await visit.until("the lab's prompt", async () => (await lab.locator(".xterm-rows").textContent().catch(() => ""))?.includes("$") === true);
-  await lab.locator(".exercise-row .is-active, .exercise-row [aria-current]").first().waitFor({ state: "attached" });
+  await lab.locator(".exercise-edge .is-active").first().waitFor({ state: "attached" });
   await lab.locator(".xterm-helper-textarea").focus();
   await page.keyboard.type("lab kill leader\n");
   await visit.until("a step", async () => (await heard()).some((told) => told.type === "step" && told.state === "passed" && told.exercise === "kill-the-leader"));

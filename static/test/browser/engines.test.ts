@@ -45,12 +45,12 @@ async function lessonExerciseAndReplay(t: TestContext, launch: (home: string) =>
   await run("etcdctl put greeting hello; etcdctl get greeting");
   await waitUntil("the stored value", async () => (await terminal()).includes("hello"));
 
-  await driver.evaluate(`${query('[data-start-exercise="kill-the-leader"]')}.click()`);
-  await waitUntil("the first step", () => exists(".exercise-row .is-active"));
+  await driver.goto(`${host.url}/exercises/kill-the-leader/`);
+  await waitUntil("the first step", () => exists(".exercise-edge .is-active"));
   await run("lab kill leader; lab until leader; etcdctl put name Jane");
   await waitUntil("a passing result", () => exists(".verdict.is-passed"));
 
-  await driver.goto(`${host.url}/licenses/`); // Leaving the lesson saves the attempt.
+  await driver.goto(`${host.url}/licenses/`); // Leaving the page saves the attempt.
   await replaysAsNodeDoes(driver, host.url);
   assert.equal(host.asked.filter((file) => /\/lab-.*\.wasm/.test(file)).length, 1, "downloads of the lab");
 }

@@ -180,7 +180,7 @@ test("a task that does not arrive is asked for again", async () => {
 
 liveTest("a script is tried on many seeds, a bad one shows the seed on which it fails", async () => {
   await visit.open();
-  await visit.page.goto(`${site}/lessons/upgrades/`);
+  await visit.page.goto(`${site}/exercises/runbook-roll/`);
   const script = visit.page.getByLabel("Your script");
   await script.fill("lab stop m1 m2\nsleep 3\nlab start m1 m2\n");
   await visit.page.getByLabel("Number of random seeds").selectOption("10");
@@ -198,6 +198,8 @@ test("an exercise is somebody's own: the same words each time, others for others
   await visit.open();
   const task = async (who: string): Promise<string> => {
     await visit.page.goto(`${site}/lessons/put-and-get/?learner=${who}`);
+    await visit.page.locator("#search-button:enabled").waitFor();
+    await visit.page.locator('[data-start-exercise="put-and-get"]').click();
     await visit.page.getByText(`For ${who}: your course ID determines the names, values`).first().waitFor();
     return visit.page.locator("#exercise-put-and-get .prose[data-variant]").innerText();
   };

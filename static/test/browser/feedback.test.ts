@@ -48,7 +48,7 @@ async function openRun(text: string, width = 1280) {
     ],
   };
   const page = await visit.open({ viewport: { width, height: 740 } });
-  await page.goto(await linkTo(`${site}/lessons/leader-and-followers/`, { recording, at: null }));
+  await page.goto(await linkTo(`${site}/exercises/kill-the-leader/`, { recording, at: null }));
   await button("Check my work").waitFor();
   return page;
 }
@@ -59,52 +59,47 @@ test("a check works on a phone while paused and rewound, and shows the learner's
   await page.getByRole("slider", { name: "Timeline" }).press("Home");
   await page.locator(".is-looking-back").waitFor();
   await button("Check my work").press("Enter");
-  await shows(".check-result", value);
+  await shows("#message", value);
   await shows("#announcer", /1 requirement is not met. The key mode is on.*expected.*found/);
-  assert.equal(await page.locator(".check-result img, .is-looking-back, .runs").count(), 0);
+  assert.equal(await page.locator("#message img, .is-looking-back, .runs").count(), 0);
   assert.equal(await button(/^Pause/).count(), 0);
-  await page.locator(".steps-rules summary").click();
-  await shows(".steps-rules", "must form one cluster");
-  assert.ok(await page.locator(".steps-panel").evaluate((panel) => panel.scrollWidth <= panel.clientWidth));
+  assert.ok(await page.locator("#message").evaluate((panel) => panel.scrollWidth <= panel.clientWidth));
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
   assert.deepEqual(await visit.inBothThemes(), []);
 });
 
 test("the final check reopens undone work and names a broken rule until it is repaired", async () => {
   const page = await openRun("etcdctl put mode on; sleep 1.5; etcdctl put mode off");
-  await shows(".exercise-now", "Resume the simulation");
+  await shows("#message", "Resume the simulation");
   await button(/^Play/).click();
-  await shows(".step.is-active .reason", /Reopened.*expected.*on.*found.*off/);
+  await shows("#message", /no longer is.*expected.*on.*found.*off/);
   await shows("#announcer", "Step reopened: The key mode is on");
 
   await visit.type("etcdctl put precious 2; etcdctl put mode on; cat");
-  await shows(".exercise-now", "after your last command exits");
+  await shows("#message", "after your last command exits");
   await button("Check my work").click();
-  await shows(".violation[role=alert]", "precious");
-  await shows(".check-result", "precious");
-  await shows(".exercise-now", "Fix the rule violation");
-  await shows(".steps-rules[open]", "Existing keys must not");
+  await shows("#message", /1 requirement is not met.*precious/);
 
   await page.locator(".xterm-helper-textarea").press("Control+c");
   await visit.prompt();
+  await visit.type("true");
+  await shows("#message", /Fix this first.*precious/);
   await visit.type("etcdctl put precious 1; etcdctl put mode off");
-  await shows(".violation.is-outdated", /Earlier:.*precious/);
-  await shows(".check-result", "Earlier result");
+  await shows("#message", /expected.*on.*found.*off/);
+  await page.getByText(/^Earlier messages/).click();
+  await page.locator(".earlier li", { hasText: "precious" }).first().waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
 
   await visit.type("etcdctl put mode on; cat");
-  await shows(".exercise-now", "All steps are done");
+  await shows("#message", "All goals are met");
   await button("Check my work").press("Space");
-  await page.locator(".moment button:focus").waitFor();
+  await page.locator(".moment a:focus").waitFor();
 });
 
 test("exercises and runbooks show their rules before they start", async () => {
   const page = await visit.open({ javaScriptEnabled: false });
-  for (const [lesson, id] of [
-    ["put-and-get", "put-and-get"],
-    ["upgrades", "runbook-roll"],
-  ]) {
-    await page.goto(`${site}/lessons/${lesson}/`);
+  for (const id of ["put-and-get", "runbook-roll"]) {
+    await page.goto(`${site}/exercises/${id}/`);
     const rules = page.locator(`#exercise-${id} .task-rules`);
     assert.equal(await rules.innerText(), "Also checked when you finish");
     await rules.locator("summary").click();

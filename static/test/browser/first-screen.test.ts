@@ -60,7 +60,6 @@ test("a first lesson has about a dozen controls, and the switch for all of them 
 
   await allControls().press("Space");
   await page.getByRole("tab", { name: "Logs" }).click();
-  await button("Start the exercise").last().waitFor();
   assert.ok((await page.evaluate(controlsOnScreen)).length > 30);
 
   await page.goto(`${site}/lessons/log-replication/`);
@@ -70,7 +69,7 @@ test("a first lesson has about a dozen controls, and the switch for all of them 
   assert.deepEqual(await tabs(), ["Terminal", "Raft log"]);
 });
 
-test("a hidden control appears when a shortcut, evidence or an exercise needs it", async () => {
+test("a hidden control appears when a shortcut or evidence needs it", async () => {
   const page = await open(LAPTOP);
   await visit.prompt();
   await page.locator(".member[tabindex='0']").press("p");
@@ -87,12 +86,6 @@ test("a hidden control appears when a shortcut, evidence or an exercise needs it
   await page.locator(".why-links").getByRole("button", { name: /log/ }).first().click();
   await page.getByRole("tab", { name: "Logs", selected: true }).waitFor();
   await button("Back to now").click();
-
-  await page.locator('[data-start-exercise="kill-the-leader"]').click();
-  await page.locator(".exercise-row.is-running").waitFor();
-  assert.equal(await allControls().isChecked(), false, "the lesson's controls include those of its main exercise");
-  await page.locator('[data-start-exercise="three-leaders-in-a-row"]').click();
-  await page.getByRole("slider", { name: "Timeline" }).waitFor();
 });
 
 test("a warning in the terminal shows its cause, and opens by mouse and keyboard", async () => {

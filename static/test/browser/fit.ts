@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 const CONTROLS = "button, select, input, summary, a.button, .top a, [role=slider]";
 const LABELS = [
   ".member text, .workstation text, .machine-head > *, .machine-sends, .machine-programs li, .tile > *",
-  ".summary-leader, .exercise-now, .exercise-facts, .lookback-title, .lookback-words, .clock, .timeline-label, .workload > *",
+  ".summary-leader, .exercise-facts, .lookback-title, .lookback-words, .clock, .timeline-label, .workload > *",
   ".series-labels p, .series figcaption > *, .targets > p, .legend li, .text :is(h1, h2)",
 ].join();
 /** Text that is only for screen readers, skip links, and the terminal's hidden input. */

@@ -123,10 +123,10 @@ test("without storage everything works, for as long as the page is open", async 
   await visit.shows("hello");
 });
 
-test("a phone has text, lab and exercise in turn, and nothing sticks out", async () => {
+test("a phone has text and lab in turn, and nothing sticks out", async () => {
   page = await visit.open({ viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true });
   await page.goto(lesson);
-  for (const tab of ["Lesson", "Exercise", "Lab"]) {
+  for (const tab of ["Lesson", "Lab"]) {
     await page.getByRole("button", { name: tab, exact: true }).tap();
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, tab);
   }

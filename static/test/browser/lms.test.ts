@@ -125,9 +125,8 @@ function launchInWindow(page: Page, title: string): Promise<Page> {
 }
 
 /** Checks that a launch has opened the lesson, at an anchor, and has signed in a learner. */
-async function expectItem({ tool }: Setting, page: Page, hash: string, name: string): Promise<void> {
-  await page.waitForURL((url) => url.href.startsWith(`${tool.url}/lessons/leader-and-followers/`));
-  assert.equal(new URL(page.url()).hash, hash);
+async function expectItem({ tool }: Setting, page: Page, path: string, name: string): Promise<void> {
+  await page.waitForURL((url) => url.href.startsWith(`${tool.url}${path}`));
   const list = await page.evaluate(async (url) => (await fetch(url)).text(), `${tool.url}/my/`);
   assert.ok(list.includes(name), `signed in as ${name}`);
 }
@@ -205,8 +204,8 @@ async function launchBothRoles(setting: Setting): Promise<{ instructor: Page; le
   assert.ok(instructor.url().startsWith(`${tool.url}/class/w/`), instructor.url());
 
   const learner = await launchFromFrame(await openLms(lms.coursePage("learner-1")), EXERCISE);
-  await expectItem(setting, learner, "#exercise-kill-the-leader", "Learner One");
-  await learner.locator("#steps-button").waitFor();
+  await expectItem(setting, learner, "/exercises/kill-the-leader/", "Learner One");
+  await learner.locator("#goals .steps").waitFor();
   assertThirdPartyCookiesBlocked(tool);
   assert.match(framedEntries(tool)[0] ?? "", /quorumlab_sign_in_/, "the frame has the partitioned cookie");
   return { instructor, learner };
@@ -225,7 +224,7 @@ test("moodle: a course goes from registration to grades in the LMS, across an ou
   await lms.setOutage(true);
   await overrideGrade(instructor, "Learner Two", "2.5"); // the roster has this learner before their first launch
   const second = await launchInWindow(await openLms(lms.coursePage("learner-2")), LESSON);
-  await expectItem(setting, second, "", "Learner Two");
+  await expectItem(setting, second, "/lessons/leader-and-followers/", "Learner Two");
   await second.close();
 
   await link(instructor, "LMS").click();

@@ -45,7 +45,8 @@ test("counts and durations are the sums of what the home page and the catalog li
       const exercises = Number(text.startsWith("Exercise: "));
       return { lessons: 1 - exercises, exercises, minutes: figuresOf(text).minutes };
     });
-    assert.deepEqual(await stated(`${track} .part-facts`), sum(steps), track);
+    const intro = await stated(`${track} .track-note .step-minutes`);
+    assert.deepEqual(await stated(`${track} .part-facts`), sum([intro, ...steps]), track);
   }
   const { minutes } = await stated("#track-raft .part-facts");
   assert.ok(Math.abs(minutes - 30) <= 3, `"Raft in half an hour" takes ${minutes} minutes`);
@@ -71,7 +72,7 @@ test("tracks and the header's links are visible without scrolling", async () => 
     [390, 844, ".track:first-child"],
   ] as const) {
     await page.setViewportSize({ width, height });
-    const cut = await page.locator(`${tracks} > :is(h3, .button), .course-link`).evaluateAll((elements) =>
+    const cut = await page.locator(`${tracks} > :is(h3, .track-next), .course-link`).evaluateAll((elements) =>
       elements.flatMap((element) => {
         const { right, bottom } = element.getBoundingClientRect();
         const edge = element.parentElement?.getBoundingClientRect().right ?? 0;
@@ -102,21 +103,29 @@ test("lessons follow the chosen track, and the home page shows the next step", a
   const page = await visit.open();
   await page.goto(site);
   const card = page.locator("#track-raft");
-  await card.getByText("0 of 4 done").waitFor();
-  await card.getByRole("link", { name: "Start" }).click();
-  await page.getByText("Step 1 of 4").waitFor();
+  await card.getByText("0 of 3 done").waitFor();
+  assert.equal(await page.getByRole("link", { name: "Start", exact: true }).count(), 1);
+  assert.equal(await page.locator("main .button:visible").count(), await page.locator("#start, .keep .button:visible, .is-offered.button").count());
+  await card.getByRole("link", { name: "Go to the first step" }).click();
+  await page.getByRole("link", { name: "Skip the introduction" }).click();
+  await page.getByText("Step 1 of 3").waitFor();
+  assert.doesNotMatch(await page.locator(".top, .lesson-head").allInnerTexts().then(String), /Lesson \d/);
   const next = page.locator("#lesson-end [rel=next]");
-  assert.match((await next.getAttribute("href")) ?? "", /log-replication/);
+  await next.click();
+  await page.getByText("Step 2 of 3").waitFor();
   await visit.prompt();
-  await page.locator("#checklist").getByRole("button", { name: "Start the exercise" }).click();
-  await page.locator("#steps-button").waitFor();
   await visit.type("lab kill leader; sleep 5; etcdctl put name Jane");
-  const begin = page.locator(".moment").getByRole("link", { name: "Begin" });
-  assert.match((await begin.getAttribute("href")) ?? "", /log-replication/);
+  await page.locator(".moment").getByRole("link", { name: "Continue" }).click();
+  await page.getByText("Step 3 of 3").waitFor();
+  assert.equal(await page.locator(".practice-card:visible").count(), 0, "exercises outside the track are folded");
 
-  await page.locator(".course-place").click();
-  await card.getByText("2 of 4 done").waitFor();
-  assert.match((await page.locator("#start").getAttribute("href")) ?? "", /log-replication/);
+  await page.locator(".course-step[rel=next]").click();
+  await page.getByRole("heading", { name: "1 step still open" }).waitFor();
+  assert.deepEqual(await visit.inBothThemes(), []);
+  await page.getByRole("link", { name: "Go back to: Quorum and fault tolerance" }).waitFor();
+  await page.goto(site);
+  await card.getByText("2 of 3 done").waitFor();
+  assert.match((await page.locator("#start").getAttribute("href")) ?? "", /quorum-table/);
   await page.locator("#lesson-leader-and-followers a").click();
   await visit.prompt();
   assert.match((await next.getAttribute("href")) ?? "", /ask-any-member/, "the full course has its own order");
@@ -148,12 +157,12 @@ test("the search finds exercises, commands and Kubernetes terms", async () => {
   await page.goto(`${site}/exercises/`);
   await visit.openSearch();
   for (const [query, target] of Object.entries({
-    CRD: "#exercise-kind-of-your-own",
-    drain: "#exercise-more-memory-for-a-node",
-    "kubectl drain": "/exam/",
+    CRD: "/exercises/kind-of-your-own/",
+    drain: "/exercises/more-memory-for-a-node/",
+    "kubectl drain": "/exercises/cka-drain/",
     postmortem: "/on-call/",
     CrashLoopBackOff: "/lessons/deployments/",
-    "move-leader": "#exercise-move-the-leader",
+    "move-leader": "/exercises/move-the-leader/",
   })) {
     await page.locator(".search-field").fill(query);
     await page.locator(`.search-hit[href*="${target}"]`).first().waitFor();

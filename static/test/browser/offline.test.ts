@@ -84,6 +84,7 @@ test("a version is taken whole or not at all, and only when the learner says so"
   host.changed.set(`${lesson}index.html`, Buffer.from('<link rel="icon" href="/favicon.svg"><h1>Edited</h1>'));
   for (const exercise of ["kill-the-leader", "kill-the"]) {
     await page.goto(`${host.url}${lesson}?${exercise}#exercise-${exercise}`);
+    await page.waitForURL((url) => url.pathname.startsWith(exercise === "kill-the" ? lesson : "/exercises/"));
     assert.equal((await heading()) === "Edited", exercise === "kill-the", exercise);
   }
   host.changed.delete(`${lesson}index.html`);

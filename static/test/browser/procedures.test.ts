@@ -38,9 +38,8 @@ test("a rehearsal runs the printed blocks, stops at a skipped step, and has its 
 
 test("a hint links to its procedure", async () => {
   const page = await visit.open();
-  await page.goto(`${site}/lessons/two-data-centers/`);
+  await page.goto(`${site}/exercises/lose-the-larger-site/`);
   await visit.prompt();
-  await page.locator('[data-start-exercise="lose-the-larger-site"]').click();
   for (let shown = 0; shown < 2; shown++) {
     await page.locator("#checklist").getByRole("button", { name: /hint/i }).first().click();
     await page.locator(".hint").nth(shown).waitFor();

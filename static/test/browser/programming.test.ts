@@ -93,7 +93,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
     }
   });
   await joinWorkshop(learner, server.url, code, "Ada");
-  await learner.locator(`a[href$="#exercise-${ID}"]`).click();
+  await learner.locator(`a[href*="/exercises/${ID}/"]`).click();
   const assignment = await download(learner, "Download the assignment", server.dir);
   await panel(learner).getByText(`quorumlab up --exercise ${ID}.assignment.json -- go run .`).waitFor();
   const [own, other] = await Promise.all([solve(assignment, join(server.dir, "own.json")), alone]);
@@ -105,8 +105,6 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   const starter = await download(solo, "Download main.go", server.dir);
   assert.match(readFileSync(starter, "utf8"), /^package main$/m);
   await panel(solo).getByText(`quorumlab up --exercise ${ID} -- go run .`).waitFor();
-  await solo.locator("#checklist").getByRole("button", { name: "Start" }).click();
-  await solo.locator(`[data-program="${ID}"]:focus`).waitFor();
   const unknown = "0".repeat(64);
   const { exercise, inputs } = JSON.parse(other);
   await open(solo, "package main", "neither a recording");
@@ -123,9 +121,6 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   assert.equal((await progress(solo)).passed, true);
   await showSolution(solo);
   assert.deepEqual(await inBothThemes(solo), []);
-  await solo.getByRole("button", { name: "Try again" }).click();
-  await solo.locator(`[data-program="${ID}"]:focus`).waitFor();
-  await solo.locator(".exercise-now.is-decided").waitFor();
   await open(solo, changed(other, { inputs: inputs.slice(0, 1), ticks: 1 }), "ends before the exercise has a result");
   assert.equal((await progress(solo)).attempts, 1);
   await solo.close();
@@ -137,11 +132,11 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   const shortened = deflateRawSync(changed(own, { ticks: finish + 1 })).toString("base64url");
   await learner.goto(`${server.url}${LESSON}#run=1.${shortened}`);
   const instant = () => learner.locator("#timeline [role=slider]").getAttribute("aria-valuenow");
-  await learner.locator(".exercise-now.goal").waitFor();
+  await learner.locator("#message").waitFor();
   await waitUntil("the end of the replay", async () => Number(await instant()) >= finish * 10);
   await learner.locator(".overlay").waitFor({ state: "detached" });
   await learner.getByRole("button", { name: /^Play/ }).click();
-  await learner.locator(".exercise-now.is-decided").waitFor();
+  await learner.locator(".moment").waitFor();
   await typeLines(learner, "etcdctl get /visits", "true");
   assert.equal(await progress(learner), undefined);
 
@@ -151,7 +146,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   const wide = learner.viewportSize();
   assert.ok(wide);
   await learner.setViewportSize({ width: 360, height: 740 });
-  await learner.getByRole("button", { name: "Lesson", exact: true }).click();
+  await learner.getByRole("button", { name: "Task", exact: true }).click();
   await open(learner, own, "This recording passes");
   await learner.locator(".verdict").waitFor();
   await waitUntil("the focused button to be clear of the result", () =>
@@ -176,7 +171,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await instructor.getByText("Passed: 5 of 5 points").waitFor();
   await instructor.getByText("Viewed the solution").waitFor();
   await instructor.getByRole("link", { name: "Watch the run" }).click();
-  await instructor.locator(".exercise-now.is-decided", { hasText: "Passed" }).waitFor();
+  await instructor.locator(".moment", { hasText: "Passed" }).waitFor();
   assert.equal(await progress(instructor), undefined);
   ignoreComplaints(visit);
 });

@@ -20,7 +20,7 @@ const write = (page: Page, progress: object) => page.evaluate((text) => localSto
 async function readLesson(page: Page): Promise<void> {
   await page.addInitScript((now) => (Date.now = () => now), Date.now());
   await page.goto(site + lesson);
-  await page.locator("[data-start-exercise]:enabled").first().waitFor();
+  await page.locator(".run-button").first().waitFor();
 }
 
 test("the release of December 2026 left progress in a browser, and the catalog shows it", async () => {
@@ -29,8 +29,8 @@ test("the release of December 2026 left progress in a browser, and the catalog s
   await page.addInitScript((all) => Object.entries(all).forEach(([name, text]) => localStorage.getItem(name) ?? localStorage.setItem(name, text)), storage);
   await page.goto(`${site}/exercises/`);
   await page.locator('[data-exercise="kill-the-leader"][data-status="passed"]').waitFor({ state: "attached" });
-  await page.goto(site + lesson);
-  await page.locator(".checklist-choice option").filter({ hasText: "✓ Kill the leader" }).waitFor({ state: "attached" });
+  await page.goto(`${site}/exercises/kill-the-leader/`);
+  await page.getByText("Your best").waitFor();
 });
 
 test("two tabs show the same progress, and neither overwrites what the other wrote", async () => {
@@ -82,8 +82,8 @@ test("progress is kept even where runs have filled the store, and the browser is
     }
   });
   assert.equal(await page.evaluate(() => (window as unknown as { asked: number }).asked), 0);
-  await page.getByRole("button", { name: "Start the exercise" }).last().click();
-  await page.locator(".exercise-row .is-active").first().waitFor();
+  await page.locator('[data-start-exercise="kill-the-leader"]').click();
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await visit.prompt();
   await visit.type("lab kill leader; lab until leader; etcdctl put name Jane");
   await page.locator(".verdict.is-passed").waitFor();

@@ -28,9 +28,9 @@ after(() => {
 /** Words that are of the content, of the cluster, or of commands, in whatever language. */
 const CONTENT = `
   .prose, .xterm, .lesson-head h1, .lesson-head .lede, .card h4 a, .card-body > p, .track h3, .track-about,
-  .track ol, .tab-title, .part-head h3, .part-about, .course-title, .turn, .task h2, .toc, code, kbd, select,
+  .track ol, .tab-title, .finish li a, .part-head h3, .part-about, .course-title, .turn, .task h1, .practice h2, .plain > h1, .toc, code, kbd, select,
   .terminal-keys, .notices, .shelf, .desk-contents, .desk-text > :not(.eyebrow), svg, .step-text,
-  .run-button[aria-label], .exercise-row h2, .exercise-now, .next h3, .term-card, title, noscript, script, template,
+  .run-button[aria-label], #message, .intro-commands, .next h3, .term-card, title, noscript, script, template,
   .layout-page [lang="en"], .layout-page [translate="no"]`;
 
 /** untranslated are texts on the page that did not come out of the catalogue. */
@@ -59,6 +59,8 @@ test("every text of the frame is in the catalogue, and nothing breaks when it is
   for (const path of [
     "/",
     "/lessons/leader-and-followers/",
+    "/exercises/kill-the-leader/",
+    "/tracks/raft/finish/",
     "/lab/",
     "/exam/",
     "/on-call/",

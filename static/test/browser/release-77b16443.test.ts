@@ -43,9 +43,9 @@ test("a profile has its progress, its last debrief and its unfinished exercise",
   await page.getByRole("heading", { name: /^Not resolved 0 of 4/ }).waitFor();
   await page.locator('[data-finding="paged"]').waitFor();
 
-  await page.goto(`${site}/lessons/put-and-get/`);
+  await page.goto(`${site}/exercises/put-and-get/`);
   await press("Continue");
-  await page.locator("#exercise-put-and-get.is-running").waitFor();
+  await page.locator("#goals .steps").waitFor();
   await visit.until("the unsent command", async () => (await visit.lines()).at(-1) === "$ etcdctl get note");
   await visit.type(" | tr a-z A-Z");
   await visit.shows("NOTE");

@@ -100,7 +100,7 @@ test("the review starts a due exercise, and home then offers to finish it", asyn
   const page = await comeBack(() => ({ exercises: { "kill-the-leader": result(false) } }));
   await page.getByRole("link", { name: "Review what you missed" }).click();
   await page.getByRole("link", { name: "Start the exercise" }).click();
-  await page.locator("#steps-button").waitFor();
+  await page.locator("#goals .steps").waitFor();
   await visit.prompt();
   await visit.type("echo begun");
   await visit.shows("begun");

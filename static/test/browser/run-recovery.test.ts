@@ -6,7 +6,7 @@ import { liveTest } from "./harness/live.ts";
 import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
-const lesson = "/lessons/leader-and-followers/";
+const exercise = "/exercises/kill-the-leader/";
 const passed = ".exercise-edge .is-passed";
 
 /** The same moments at each run: numbers from 0 to 1. */
@@ -36,7 +36,7 @@ const mishaps: readonly (() => Promise<void>)[] = [
     await died;
     await page.close();
     visit.page = witness;
-    await visit.page.goto(site + lesson);
+    await visit.page.goto(site + exercise);
   },
 ];
 
@@ -52,10 +52,7 @@ const MOMENTS = Number(process.env["MOMENTS"] ?? 3);
 
 liveTest(`a run in the middle of an exercise outlives reload, Back and a dead tab at ${MOMENTS} moments`, async () => {
   await visit.open();
-  await visit.page.goto(site + lesson);
-  await visit.prompt();
-  await visit.page.locator('[data-start-exercise="kill-the-leader"]').click();
-  await visit.page.locator(".exercise-row").waitFor();
+  await visit.page.goto(site + exercise);
   await visit.prompt();
   await visit.type("lab kill leader");
   await visit.page.locator(passed).first().waitFor();

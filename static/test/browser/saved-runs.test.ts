@@ -26,6 +26,7 @@ interface Config {
  * shell, as long as before, is another.
  */
 const later = new Host("dist/site");
+const EXERCISE = "/exercises/kill-the-leader/";
 const TODAY = "/assets/lab-later.wasm";
 
 before(async () => {
@@ -36,7 +37,7 @@ before(async () => {
     is.copy(lab, at);
   }
   later.changed.set(TODAY, lab);
-  for (const file of [`${lesson}index.html`, "/lab/index.html"]) {
+  for (const file of [`${lesson}index.html`, `${EXERCISE}index.html`, "/lab/index.html"]) {
     const page = later.read(file)?.toString() ?? assert.fail(file);
     later.changed.set(file, Buffer.from(page.replace(/(id="?lab-config"?>)([^<]*)/, (_, tag: string, text: string) => tag + JSON.stringify(withLater(JSON.parse(text) as Config)))));
   }
@@ -67,7 +68,7 @@ liveTest("a profile of the first release has its progress, its best times and it
   visit.page.on("request", (request) => /\.wasm(\.gz)?$/.test(request.url()) && fetched.push(new URL(request.url()).pathname));
   await visit.page.goto(`${later.url}/licenses/`);
   await visit.page.evaluate((all) => Object.entries(all).forEach(([name, text]) => localStorage.setItem(name, text)), storage);
-  await visit.page.goto(later.url + lesson);
+  await visit.page.goto(later.url + EXERCISE);
   await returned();
   await visit.page.getByText(MADE).waitFor();
   assert.deepEqual(fetched.map((path) => path.includes(LAB.slice(0, 10))), [true], fetched.join());
@@ -82,7 +83,7 @@ liveTest("a profile of the first release has its progress, its best times and it
   await visit.prompt();
   assert.equal(await visit.page.getByText(MADE).count(), 0, "a fresh run takes today's lab");
   assert.ok(fetched.includes(TODAY), fetched.join());
-  await visit.page.locator(".checklist-choice option").first().filter({ hasText: "✓ Kill the leader" }).waitFor({ state: "attached" });
+  await visit.page.getByText("Your best").waitFor();
   const progress = await visit.page.evaluate(() => JSON.parse(localStorage.getItem("quorumlab.progress") ?? "{}") as { exercises: Record<string, unknown> });
   assert.deepEqual(progress.exercises["kill-the-leader"], { passed: true, attempts: 1, bestSeconds: 14, bestCommands: 3 });
 });

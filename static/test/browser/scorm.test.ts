@@ -69,8 +69,7 @@ liveTest("two learners share a browser, and one of them finishes on another devi
   assert.equal(result("first"), "incomplete 33 our-network");
 
   await course.getByRole("link", { name: "Next in this track" }).last().click();
-  await course.locator('[data-start-exercise="kill-the-leader"]:enabled').click();
-  await course.locator(".exercise-row .is-active").first().waitFor();
+  await course.locator(".exercise-edge .is-active").first().waitFor();
   const enter = async (line: string) => {
     await course.locator(".xterm-helper-textarea").press("Shift");
     await page.keyboard.insertText(line);
@@ -116,7 +115,7 @@ liveTest("two learners share a browser, and one of them finishes on another devi
 
   page = await visit.open({}, lms.url);
   const resumed = await launch("first");
-  await resumed.course.locator(".checklist-choice option", { hasText: "✓" }).waitFor({ state: "attached" });
+  await resumed.course.getByText("Your best").waitFor();
   assert.equal(result("first"), "incomplete 66 leader-and-followers");
   await resumed.course.locator(".brand").click();
   await resumed.course.locator("#track-onboarding").getByText("2 of 3").waitFor();

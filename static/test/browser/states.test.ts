@@ -25,6 +25,8 @@ const PAGES = [
   LESSON,
   "/lessons/quorum-table/",
   "/lessons/upgrades/",
+  "/exercises/runbook-roll/",
+  "/exercises/cka-drain/",
   "/lab/",
   "/exam/",
   "/layout/",
@@ -43,10 +45,10 @@ async function openLab(path: string) {
   return page;
 }
 
-async function startExercise(id: string): Promise<void> {
-  await visit.page.locator(`[data-start-exercise="${id}"]`).click();
-  await visit.page.locator(".goal").waitFor();
-  await visit.prompt();
+async function startExercise(id: string) {
+  const page = await openLab(`/exercises/${id}/`);
+  await page.locator("#goals .steps").waitFor();
+  return page;
 }
 
 for (const path of PAGES) {
@@ -92,9 +94,8 @@ test("a lesson, with its search, a term and a prediction", async () => {
 });
 
 test("an exercise, from the first goal to the result and a second run", async () => {
-  const page = await openLab(LESSON);
-  await startExercise("kill-the-leader");
-  await page.locator(".goal", { hasText: "Goal 1 of 3 not met yet Take the leader down" }).waitFor();
+  const page = await startExercise("kill-the-leader");
+  await page.locator("#message", { hasText: "Goal 1 of 3: Take the leader down" }).waitFor();
   await visit.type("etcdctl endpoint status -w table");
   await button(/^View table: all 16 columns/).waitFor();
   await fitsEverywhere(page, "exercise");
@@ -103,13 +104,13 @@ test("an exercise, from the first goal to the result and a second run", async ()
   await page.locator(".moment").waitFor();
   await fitsEverywhere(page, "passed");
   await button("Try again").click();
-  await page.locator(".goal", { hasText: "Goal 1 of 3" }).waitFor();
+  await page.locator("#message", { hasText: "Goal 1 of 3" }).waitFor();
   await page.locator(".runs select").waitFor();
   await button("Hint").click();
   await page.locator(".hint").waitFor();
   await visit.prompt();
   await visit.type((await page.locator(".hint code").last().textContent()) ?? "");
-  await visit.shows("IS LEADER");
+  await visit.shows("leader");
   assert.equal(await page.locator("#terminal.is-wide").count(), 0, "the hint's column is on the screen");
   await fitsEverywhere(page, "hint");
   await page.keyboard.press("Alt+m");
@@ -122,10 +123,7 @@ test("an exercise, from the first goal to the result and a second run", async ()
 });
 
 test("an exercise whose solution plays", async () => {
-  const page = await openLab(LESSON);
-  await startExercise("kill-the-leader");
-  await button("Show all steps").click();
-  await isAccessible(page, "steps", "#lab");
+  const page = await startExercise("kill-the-leader");
   await button("Show the solution").click();
   await isAccessible(page, "question", DIALOG);
   await button("Play it").click();
@@ -133,13 +131,12 @@ test("an exercise whose solution plays", async () => {
   await button("Pause typing").click();
   await isAccessible(page, "playback", "#lab");
   await button("Keep typing").click();
-  await page.locator(".verdict").waitFor();
+  await page.getByText("That is one way to do it").waitFor();
   await isAccessible(page, "result");
 });
 
 test("a cluster with faults, with each menu and dialog", async () => {
-  const page = await openLab(LESSON);
-  await startExercise("kill-the-leader");
+  const page = await startExercise("kill-the-leader");
   await button("Hint").click();
   await visit.type("lab kill follower; lab disk leader full; lab cut m1 m2; nonsense");
   await visit.shows("nonsense: command not found");
@@ -209,10 +206,7 @@ test("each panel", async () => {
 });
 
 test("an exercise on machines, with the compact and the full diagram", async () => {
-  const page = await visit.open({ viewport: LAPTOP });
-  await page.goto(`${site}/exercises/`);
-  await page.locator('[data-exercise="one-control-plane-down"] .catalog-title').click();
-  await startExercise("one-control-plane-down");
+  const page = await startExercise("one-control-plane-down");
   await visit.type("kubectl get nodes");
   await visit.shows("node01");
   await fitsEverywhere(page, "machines");

@@ -122,21 +122,3 @@ test("a walkthrough does not cut a running block short", async () => {
   await page.locator(".xterm-helper-textarea").press("Control+d");
   await visit.shows("rest");
 });
-
-test("on a phone, restoring a step keeps the attempt at an exercise", async () => {
-  const page = await visit.open(PHONE);
-  await page.goto(LESSON);
-  await page.locator('[data-start-exercise="kill-the-leader"]:enabled').tap();
-  await page.locator(".task.is-running").waitFor({ state: "attached" });
-  await page.getByRole("button", { name: "Lesson", exact: true }).tap();
-  const first = page.locator("[data-run]").first();
-  await first.locator(".run-button").tap();
-  await first.getByText("An exercise is running").waitFor();
-  await shot(page, "phone");
-  await press(first, "Restore and run");
-  await first.getByText("Finished", { exact: true }).waitFor();
-  assert.equal(await page.locator(".task.is-running").count(), 0);
-  await shot(page, "phone-restored");
-  await press(first, "Back to my own run");
-  await page.locator(".task.is-running").waitFor({ state: "attached" });
-});

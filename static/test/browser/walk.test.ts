@@ -96,9 +96,7 @@ test("an election's explanation leads to its walkthrough, and Run leaves that", 
 test("an exercise with a hidden fault offers no walkthrough", async () => {
   const page = await visit.open();
   await page.goto(`${site}/embed/exercises/incident-two-down/`);
-  await button(page, WALK).waitFor();
-  await button(page, "Start the exercise").first().click();
-  await page.locator(".exercise-row .is-active").first().waitFor();
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await visit.prompt();
   await button(page, WALK).waitFor({ state: "detached" });
 });

@@ -19,8 +19,7 @@ test("Why? counts as one hint, leads to the evidence and back, and survives a re
   const page = await visit.open();
   const explanation = page.locator(".why-panel");
   await page.goto(`${site}/embed/exercises/incident-two-down/`);
-  await button("Start the exercise").first().click();
-  await page.locator(".exercise-row .is-active").first().waitFor();
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await visit.prompt();
   await visit.type("etcdctl put name Jane");
 
@@ -133,12 +132,12 @@ test("on a phone, a block's output offers Why?, and Run after its evidence does 
 test("on a tablet with a keyboard, typing after Show me returns to now", async () => {
   const page = await visit.open({ viewport: LAPTOP, hasTouch: true });
   await page.goto(`${site}/embed/exercises/kill-the-leader/`);
-  await button("Start the exercise").first().click();
-  await page.locator(".exercise-row .is-active").first().waitFor();
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await page.locator("#dock").tap(); // a touch device loads the terminal on demand
   await visit.prompt();
   await visit.type("lab kill leader; sleep 0.2; lab kill all; sleep 15; echo $((6 * 7))");
   await visit.shows("42");
+  await page.getByText(/^Earlier messages/).click();
   await button("Show me").first().click();
   await page.locator(".lab.is-looking-back").waitFor();
   await screenshots(page, "show-me");

@@ -20,8 +20,7 @@ async function device(base: string, options: BrowserContextOptions) {
 /** begin opens the exercise from the learner's list. */
 async function begin(page: Page): Promise<void> {
   await page.getByRole("link", { name: "Kill the leader" }).click();
-  await page.locator('[data-start-exercise="kill-the-leader"]').click();
-  await page.locator(".exercise-now").filter({ hasText: "Take the leader down" }).waitFor();
+  await page.locator("#message").filter({ hasText: "Take the leader down" }).waitFor();
 }
 
 /** have is how many inputs the server has, of which the first is the exercise. */
@@ -51,10 +50,10 @@ test("a room loses the network, a tab, a device and the server, and no work", as
   const arrived = once(slow, "arrive");
   await spare.page.route("**/class/work/*", (route) => arrived.then(() => route.continue()), { times: 1 });
   await spare.page.getByRole("link", { name: "Kill the leader" }).click();
-  await spare.page.locator(".exercise-row").getByText("Checking for saved work").waitFor();
-  assert.equal(await spare.page.getByRole("button", { name: "Start the exercise" }).count(), 0);
+  await spare.page.locator("#message").getByText("Checking for saved work").waitFor();
+  assert.ok(await spare.page.getByRole("button", { name: "Start over" }).isDisabled());
   slow.emit("arrive");
-  await spare.page.locator("#steps-button").waitFor();
+  await spare.page.locator("#goals .steps").waitFor();
   await typeLines(spare.page, lines[1] ?? "");
   await visit.until("the server has the second line, of the same run", async () => (await have(spare.page)) === 3);
   await typeLines(bob.page, "etcdctl get name");

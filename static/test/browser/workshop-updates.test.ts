@@ -86,7 +86,7 @@ liveTest("a run in an unreleased lab survives a backup, a restore and an update"
   await spare.getByRole("button", { name: "Continue" }).click();
   await typeLines(spare, KILL_THE_LEADER[1]);
   await waitUntil("the saved input", async () => (await savedRun(spare, "kill-the-leader"))?.inputs.length === 3);
-  await spare.goto(`${server.url}/lessons/leader-and-followers/`); // resumes from the browser's storage
+  await spare.goto(`${server.url}/exercises/kill-the-leader/`); // resumes from the browser's storage
   await spare.getByRole("button", { name: "Continue" }).click();
   await typeLines(spare, KILL_THE_LEADER[2]);
   await submitted(spare, server.url);

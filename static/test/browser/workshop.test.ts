@@ -112,14 +112,17 @@ test("a workshop that an earlier release has begun goes on in that release's lab
     }
   });
   await page.goto(`${base}/lessons/leader-and-followers/?learner=x&class=1#exercise-kill-the-leader`);
-  await page.locator('[data-start-exercise="kill-the-leader"]').click();
+  await page.locator("#goals .steps").waitFor();
+  await visit.prompt();
+  await visit.pageTimer(500);
+  assert.deepEqual(news, [], "opening an exercise is not an attempt");
+  await visit.type("echo begun");
   await visit.until("the server hears of the run", () => Promise.resolve(news.length > 0));
   assert.deepEqual(
     [news[0]?.begun.lab, news[0]?.begun.exercise, news[0]?.begun.seed],
     [lab.sha256, { id: "kill-the-leader", sha256 }, 7],
   );
   await page.getByText("As it was.").waitFor();
-  await page.getByRole("button", { name: "Show all steps" }).click();
   assert.equal(await page.getByRole("button", { name: "Show the solution" }).count(), 0);
   ignoreComplaints(visit);
 });

@@ -134,11 +134,10 @@ export async function joinWorkshop(page: Page, base: string, code: string, name:
   return page.getByLabel("Your personal link").inputValue();
 }
 
-/** Opens an exercise from the learner's list and starts it. */
+/** Opens an exercise from the learner's list, which starts it. */
 export async function startExercise(page: Page, id: string): Promise<void> {
-  await page.locator(`a[href$="#exercise-${id}"]`).click();
-  await page.locator(`[data-start-exercise="${id}"]`).click();
-  await page.locator("#steps-button").waitFor();
+  await page.locator(`a[href*="/exercises/${id}/"]`).click();
+  await page.locator("#goals .steps").waitFor();
 }
 
 /** Types each line at an empty prompt, and waits until the terminal has taken it. */

@@ -18,8 +18,10 @@ async function start(id: string, device: object) {
   const page = await visit.open(device);
   await page.goto(`${site}/exercises/`);
   await page.locator(`[data-exercise="${id}"] .catalog-title`).click();
-  await page.locator(`[data-start-exercise="${id}"]`).click();
-  await page.locator("#steps-button").waitFor({ state: "attached" });
+  await page.locator("#goals .steps").waitFor({ state: "attached" });
+  if (await button("Lab").isVisible()) {
+    await button("Lab").click();
+  }
   return page;
 }
 
@@ -96,21 +98,16 @@ test("vi takes the full height, accepts :set and keeps the keyboard after errors
   await visit.shows("a:|____b:|____c:|d:|");
 });
 
-test("a restart keeps the earlier run, leaving asks first, and a reload returns to the task", async () => {
+test("a restart keeps the earlier run, and a reload returns to the task", async () => {
   const page = await start("put-and-get", LAPTOP);
   await visit.type("echo fir''st");
   await visit.shows("first");
-  assert.equal(await page.locator('[data-start-exercise="put-and-get"]').isVisible(), false);
-  await page.locator('[data-start-exercise="browse-registry"]').click();
-  await button("Cancel").click();
-  await button("Show all steps").click();
   await button("Start over").click();
   await page.locator(".runs select").waitFor();
   await visit.type("echo sec''ond");
   await visit.shows("second");
   assert.ok(!(await visit.lines()).includes("first"));
 
-  await page.evaluate(() => history.replaceState(null, "", location.pathname));
   await page.reload();
   await button("Continue").waitFor();
   await taskIsInView("put-and-get");
@@ -169,13 +166,4 @@ test("unsaved text survives a switch of exam tasks and a reload, and nano saves 
   // The page delays a save that closely follows another one.
   const hasDrafts = () => page.evaluate(() => JSON.stringify(localStorage).includes("edits"));
   await visit.until("no draft is stored", async () => !(await hasDrafts()));
-});
-
-test("a reload returns to the exercise that the address names", async () => {
-  const page = await visit.open(LAPTOP);
-  await page.goto(`${site}/lessons/leader-and-followers/#exercise-kill-the-leader`);
-  await page.locator("#keys-button:enabled").waitFor();
-  await page.reload();
-  await page.locator("#keys-button:enabled").waitFor();
-  await taskIsInView("kill-the-leader");
 });

@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { prompt, type Scene, show, type } from "./scene.ts";
 
 const LESSON = "/lessons/leader-and-followers/";
+const EXERCISE = "/exercises/kill-the-leader/";
 
 const someProgress = JSON.stringify({
   version: 3,
@@ -20,10 +21,7 @@ async function search(page: Page, query: string): Promise<void> {
 }
 
 async function begin(page: Page): Promise<void> {
-  await prompt(page);
-  await show(page, "exercise");
-  await page.locator("#checklist .button.is-main").click();
-  await page.locator(".exercise-row .is-active").first().waitFor({ state: "attached" }); // a phone has no room for it
+  await page.locator(".exercise-edge .is-active").first().waitFor({ state: "attached" }); // a phone has no room for it
   await prompt(page);
 }
 
@@ -68,37 +66,32 @@ export const scenes: readonly Scene[] = [
     await show(page, "text");
     await question.scrollIntoViewIfNeeded();
   } },
-  { name: "exercise-begun", path: LESSON, prepare: async (page) => {
+  { name: "intro", path: "/tracks/raft/intro/", prepare: (page) => page.getByRole("log").getByText("OK").waitFor() },
+  { name: "finish", path: "/tracks/raft/finish/", kept: { progress: someProgress } },
+  { name: "exercise-begun", path: EXERCISE, prepare: async (page) => {
     await begin(page);
     await page.getByRole("button", { name: "Hint", exact: true }).click();
   } },
-  { name: "exercise-reveal", path: LESSON, prepare: async (page) => {
+  { name: "exercise-reveal", path: EXERCISE, prepare: async (page) => {
     await begin(page);
-    await page.getByRole("button", { name: "Show all steps" }).click();
     await page.getByRole("button", { name: "Show the solution" }).click();
   } },
-  { name: "exercise-playback", path: LESSON, prepare: async (page) => {
+  { name: "exercise-playback", path: EXERCISE, prepare: async (page) => {
     await begin(page);
-    await page.getByRole("button", { name: "Show all steps" }).click();
     await page.getByRole("button", { name: "Show the solution" }).click();
     await page.getByRole("button", { name: "Play it" }).click();
     await page.locator(".playbar").waitFor();
     await page.waitForTimeout(4000);
   } },
-  { name: "exercise-passed", path: LESSON, kept: { progress: someProgress }, prepare: async (page) => {
-    await prompt(page);
-    await show(page, "exercise");
-    await page.locator(".checklist-choice").selectOption("kill-the-leader"); // passed before: another is proposed
+  { name: "exercise-passed", path: EXERCISE, kept: { progress: someProgress }, prepare: async (page) => {
     await begin(page);
     await type(page, "lab kill leader; lab until 'leader and leader != first.leader'; etcdctl put name Jane");
     await page.locator(".verdict").waitFor({ state: "attached" });
-    await show(page, "exercise");
   } },
-  { name: "exercise-violated", path: LESSON, prepare: async (page) => {
+  { name: "exercise-violated", path: EXERCISE, prepare: async (page) => {
     await begin(page);
     await type(page, "lab kill leader; lab kill follower");
-    await page.locator(".violation").waitFor({ state: "attached" });
-    await show(page, "exercise");
+    await page.locator(".message.is-problem").waitFor({ state: "attached" });
   } },
   { name: "exam", path: "/exam/", kept: { progress: someProgress }, prepare: prompt },
   { name: "exam-task", path: "/exam/", prepare: async (page) => {
@@ -117,7 +110,7 @@ export const scenes: readonly Scene[] = [
     await page.getByRole("button", { name: "End it" }).click();
     await page.locator(".exam-report").waitFor();
   } },
-  { name: "runbook", path: "/lessons/upgrades/", prepare: async (page) => {
+  { name: "runbook", path: "/exercises/runbook-roll/", prepare: async (page) => {
     await prompt(page);
     await show(page, "text");
     await page.getByLabel("Your script").fill("for m in m1 m2 m3; do\n  lab stop $m\n  sleep 1\n  lab start $m\ndone\nlab kill m1\n");

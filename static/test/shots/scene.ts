@@ -29,11 +29,11 @@ export async function prompt(page: Page): Promise<void> {
     null,
     { timeout: 20_000 },
   );
-  await show(page, (before ?? "lab") as "text" | "lab" | "exercise");
+  await show(page, (before ?? "lab") as "text" | "lab");
 }
 
 /** show turns to a part of the page where parts take turns. */
-export async function show(page: Page, tab: "text" | "lab" | "exercise"): Promise<void> {
+export async function show(page: Page, tab: "text" | "lab"): Promise<void> {
   const button = page.locator(`[data-tab-for="${tab}"]`);
   if (await button.isVisible()) {
     await button.click();

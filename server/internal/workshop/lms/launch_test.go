@@ -21,7 +21,7 @@ const claim = "https://purl.imsglobal.org/spec/lti/claim/"
 func TestALaunchOpensItsItem(t *testing.T) {
 	inBothModes(t, func(t *testing.T, c *campus) {
 		pages := map[string]string{
-			ExerciseA: "/lessons/elections/#exercise-" + ExerciseA, "lesson:put-and-get": "/lessons/put-and-get/#",
+			ExerciseA: "/exercises/" + ExerciseA + "/#", "lesson:put-and-get": "/lessons/put-and-get/#",
 			IncidentItem: "/on-call/#exercise-" + IncidentItem, workshop.ExamUnit: "/exam/#", workshop.WholeWorkshop: "/my/#",
 		}
 		c.connect(ExerciseA, "lesson:put-and-get", IncidentItem, workshop.ExamUnit, workshop.WholeWorkshop)
@@ -206,18 +206,6 @@ func TestRotationKeepsTheCachedKeysValid(t *testing.T) {
 	}
 	c.earn("one", ExerciseA, 6)
 	c.expectGrades(0, "one Kill the leader 6/6")
-}
-
-func TestALaunchStartsAnExerciseUntilItIsPassed(t *testing.T) {
-	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
-	for _, want := range []string{ExerciseA, ""} {
-		b := c.launch(c.browser(), "one", ExerciseA)
-		if got := b.URL.Query().Get("start"); got != want {
-			t.Errorf("the launch starts %q, want %q", got, want)
-		}
-		c.submit(b, ExerciseA, FullMarks)
-		c.settle(0)
-	}
 }
 
 func TestATestExplainsALaunchAndSignsNoOneIn(t *testing.T) {

@@ -188,7 +188,7 @@ func TestDesignersAddContentWithoutSeeingGrades(t *testing.T) {
 		c := newCampus(t, ltitest.Canvas)
 		c.enroll("designer", role)
 		b := c.deepLink(c.browser(), "designer").Submit("/lti/pick", "item="+ExerciseA, "item=lesson:put-and-get").Expect(200)
-		c.launch(b, "designer", ExerciseA).Expect(200, "an instructor must", "/lessons/elections/")
+		c.launch(b, "designer", ExerciseA).Expect(200, "an instructor must", "/exercises/"+ExerciseA)
 		c.launch(c.teacher, "teacher", "lesson:put-and-get").Submit("/lti/account").
 			Submit("/lti/connect", "workshop=new&title=Course")
 		c.earn("one", ExerciseA, 6)

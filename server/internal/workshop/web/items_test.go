@@ -52,7 +52,7 @@ func TestItemsAfterTheCourseChanges(t *testing.T) {
 			return e, err
 		}
 	}
-	ExpectText(t, pages(), `href="/lessons/health/?learner=`, "different version of 1 exercise")
+	ExpectText(t, pages(), `href="/exercises/kill-the-leader/?learner=`, "different version of 1 exercise")
 	change = func(config *web.Config) { config.Tasks, config.Lessons = nil, nil }
 	ExpectText(t, pages(), "(kill-the-leader) is no longer in", "(put-and-get) is no longer in", "leader is missing from")
 }

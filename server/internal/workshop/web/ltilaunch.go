@@ -226,10 +226,8 @@ func (c *call) launchPath(w *workshop.Workshop, l *workshop.Learner, launch *lti
 		return list + "&launched=early", nil
 	case item.Kind != workshop.LessonItem && items[i].Dates.Closed(c.Store.Now()):
 		return list + "&launched=closed", nil
-	case items[i].Done:
-		return items[i].URL, nil
 	}
-	return strings.Replace(items[i].URL, "#exercise-", "&start="+item.ID+"#exercise-", 1), nil
+	return items[i].Page, nil
 }
 
 func opensWholeWorkshop(launch *lti.Launch) bool {

@@ -92,7 +92,7 @@ func (c *call) renderForDesigner(course *store.Course, launch *lti.Launch) error
 	}
 	for _, t := range c.Tasks {
 		if t.ID == launch.Item() && !t.Exam && c.lessonIndex(t.Lesson) >= 0 {
-			data["Preview"] = "/lessons/" + t.Lesson + "/#exercise-" + t.ID
+			data["Preview"] = exercisePage(t.ID)
 		}
 	}
 	return c.render(http.StatusOK, "lti-designer", "Activity", data)

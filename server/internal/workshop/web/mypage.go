@@ -37,6 +37,7 @@ type itemProgress struct {
 	Kind     string  `json:"kind"`
 	Title    string  `json:"title"`
 	URL      string  `json:"url"`
+	Page     string  `json:"page"` // where URL leads
 	Open     bool    `json:"open"`
 	Status   string  `json:"status"`
 	State    string  `json:"state"`
@@ -81,7 +82,8 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 		}
 		st, dates := results.Of(l.ID, it.Key()), w.Window(it.Section, l)
 		line := itemProgress{
-			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Open: !c.Store.Now().Before(dates.Opens),
+			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Page: it.ownPage(l),
+			Open:   !c.Store.Now().Before(dates.Opens),
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, result: st,
 			SetAside: st.SetAside, Missing: it.missing,
@@ -121,6 +123,18 @@ func (it itemInfo) path(l *workshop.Learner) string {
 	}
 	return it.page + query + "#exercise-" + it.ID
 }
+
+// ownPage is like path, but names an exercise's own page. The API's released field keeps the lesson's anchor, which
+// forwards there.
+func (it itemInfo) ownPage(l *workshop.Learner) string {
+	isExercise := it.Kind != workshop.LessonItem && it.Kind != workshop.ExamItem
+	if !isExercise || len(it.edition.Incidents) > 0 {
+		return it.path(l)
+	}
+	return exercisePage(it.ID) + "?learner=" + l.EntryID() + "&class=1"
+}
+
+func exercisePage(id string) string { return "/exercises/" + id + "/" }
 
 func (c *call) showMyWorkshop() error {
 	w, err := c.learnerWorkshop()

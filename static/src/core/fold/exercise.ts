@@ -2,6 +2,7 @@
 
 import type { Step } from "../event.ts";
 import type { State, StepView, ViolationView } from "../state.ts";
+import { deriveFeedback, outdateCheck, setFeedback } from "./feedback.ts";
 import type { Handlers } from "./handlers.ts";
 import { notice } from "./notices.ts";
 
@@ -15,6 +16,10 @@ export const exercise: Handlers = {
       violations: [],
       finalCheckPending: false,
       lastCheck: null,
+      feedback: null,
+      earlier: [],
+      emitsFeedback: false,
+      attempted: false,
       verdict: null,
     };
   },
@@ -34,14 +39,15 @@ export const exercise: Handlers = {
     step.earned = step.state === "passed" ? step.points : (event.points ?? 0);
     // While a default rule is broken, its step names the violation.
     outdateViolations(state, (old) => old.expected === "" && old.step === id && !step.seen.includes(old.text));
+    if (was !== step.state && (step.state === "passed" || step.state === "holding")) {
+      // No step advances while a `never` condition is true.
+      outdateViolations(state, (old) => old.expected !== "");
+    }
+    deriveFeedback(state, event.t);
     if (was === step.state) {
       return;
     }
     outdateCheck(state);
-    if (step.state === "passed" || step.state === "holding") {
-      // No step advances while a `never` condition is true.
-      outdateViolations(state, (old) => old.expected !== "");
-    }
     if (decided) {
       step.reopened = false;
       notice(state, event.t, "step", step.state, { text: step.title });
@@ -49,6 +55,15 @@ export const exercise: Handlers = {
       step.reopened = true;
       notice(state, event.t, "step", "reopened", { text: step.title });
     }
+  },
+
+  feedback(state, event) {
+    if (state.exercise === null) {
+      return;
+    }
+    const { what, step = "", text = "" } = event;
+    state.exercise.emitsFeedback = true;
+    setFeedback(state, event.t, what === undefined ? null : { at: event.t, about: what, step, text });
   },
 
   check(state, event) {
@@ -64,8 +79,10 @@ export const exercise: Handlers = {
     }
     const unmet = lines(event.text);
     const details = event.state === "waiting" ? { rebooting: true } : event.why ? { why: event.why } : {};
-    state.exercise.lastCheck = { at: event.t, unmet, outdated: false, ...details };
     outdateViolations(state, (old) => !unmet.join(" ").includes(old.text.replaceAll("\n", " ")));
+    deriveFeedback(state, event.t);
+    outdateCheck(state);
+    state.exercise.lastCheck = { at: event.t, unmet, outdated: false, ...details };
     notice(state, event.t, "check", "requested", { text: event.text ?? "" });
   },
 
@@ -79,6 +96,7 @@ export const exercise: Handlers = {
       seen: event.seen ?? "",
       costs: event.points ?? 0,
     });
+    deriveFeedback(state, event.t);
     notice(state, event.t, "violation", "", { text: event.text ?? "" });
   },
 
@@ -87,6 +105,7 @@ export const exercise: Handlers = {
       return;
     }
     state.exercise.finalCheckPending = false;
+    setFeedback(state, event.t, null);
     state.exercise.lastCheck = null;
     outdateViolations(state, () => event.passed === true);
     state.exercise.verdict = {
@@ -102,12 +121,6 @@ export const exercise: Handlers = {
     notice(state, event.t, "verdict", event.passed === true ? "passed" : "failed", { text: state.exercise.title });
   },
 };
-
-export function outdateCheck({ exercise }: State): void {
-  if (exercise?.lastCheck && !exercise.lastCheck.rebooting) {
-    exercise.lastCheck.outdated = true;
-  }
-}
 
 function outdateViolations({ exercise }: State, matches: (violation: ViolationView) => boolean): void {
   for (const violation of exercise?.violations.filter(matches) ?? []) {

@@ -1,9 +1,9 @@
-/** Connects the runs of a lesson page to the learner's workshop. */
+/** Connects the runs of a lesson, an exercise or an incident to the learner's workshop. */
 
 import { signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
 import { isProgramRun } from "../../core/spec.ts";
-import type { LabConfig } from "../config.ts";
+import { exerciseOf, type LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
 import type { Lab } from "../lab.ts";
 import type { Keeper } from "../runs/keeper.ts";
@@ -39,18 +39,21 @@ export class WorkshopLesson {
   }
 
   /** Shows the server's run for the item in the address, if that is the one to continue. */
-  async restore(): Promise<boolean> {
+  async restore(found = this.keeper.findHere([])): Promise<boolean> {
     if (status.value === null) {
       await impatient<unknown>(refreshStatus(), null); // to know whether the lesson itself is an item
     }
-    const local = this.keeper.findHere([])?.kept.run.recording;
-    const key = /^#exercise-(.+)/.exec(location.hash)?.[1] ?? this.itemKey(local);
+    const local = found?.kept.run.recording;
+    const incident = this.config.causes && /^#exercise-(.+)/.exec(location.hash)?.[1];
+    const key = exerciseOf(this.config)?.id ?? incident ?? this.itemKey(local);
     return (await this.resume(key, this.itemKey(local) === key ? local : undefined)) === true;
   }
 
   /** Reports whether to start an exercise afresh. The first time, it continues a saved run instead. */
   async mayStart(id: string): Promise<boolean> {
-    history.replaceState(history.state, "", `#exercise-${id}`); // a reload continues this exercise
+    if (this.config.causes) {
+      history.replaceState(history.state, "", `#exercise-${id}`); // a reload continues this incident
+    }
     if (this.checked.has(id) || this.lab.journal.recording()?.exercise?.id === id) {
       return true;
     }
@@ -87,7 +90,8 @@ export class WorkshopLesson {
   private keyOf(recording: Recording): string | null {
     const key = this.itemKey(recording);
     const madeHere = !this.keeper.isGuest(recording) && !isProgramRun(recording);
-    return isAssigned(key) && this.counts() && madeHere ? key : null;
+    const isWork = madeHere && !this.keeper.isOnlyOpened(recording);
+    return isAssigned(key) && this.counts() && isWork ? key : null;
   }
 
   private submit(): void {

@@ -4,10 +4,10 @@ import { effect } from "@preact/signals";
 import { element } from "../course/dialog.ts";
 import { at } from "../site.ts";
 import { strings } from "../strings.ts";
-import { type Item, listUrl, status } from "./status.ts";
+import { type Item, listUrl, pageOf, status } from "./status.ts";
 
-export function isOnPage({ url }: Item): boolean {
-  return new URL(at(url), location.href).pathname === location.pathname;
+export function isOnPage(item: Item): boolean {
+  return new URL(at(pageOf(item)), location.href).pathname === location.pathname;
 }
 
 /** Returns the workshop's items on this page, or all of them if it has none. */
@@ -24,11 +24,12 @@ export function followWorkshopOrder(): void {
       return;
     }
     document.querySelector(".course-number")?.remove(); // it counts the lessons of the full course
-    const linked = items.findIndex((item) => isOnPage(item) && new URL(item.url, location.href).hash === location.hash);
-    const here = linked < 0 ? items.findIndex(isOnPage) : linked;
+    const here = items.findIndex(isOnPage);
     const sides = here < 0 ? { prev: [], next: [] } : { prev: items.slice(0, here).reverse(), next: items.slice(here) };
     for (const rel of ["prev", "next"] as const) {
-      const { title = strings.backToList, url = listUrl() } = sides[rel].find((item) => !isOnPage(item)) ?? {};
+      const item = sides[rel].find((other) => !isOnPage(other));
+      const title = item?.title ?? strings.backToList;
+      const url = item === undefined ? listUrl() : pageOf(item);
       const step = document.querySelector(`.course-step[rel="${rel}"]`);
       step?.setAttribute("href", at(url));
       step?.setAttribute("aria-label", `${strings.workshopTurns[rel]}: ${title}`);

@@ -10,6 +10,8 @@ export interface Item {
   readonly kind: "lesson" | "exercise" | "exam";
   readonly title: string;
   readonly url: string;
+  /** Where `url` leads. A status that an earlier release stored does not have it. */
+  readonly page?: string;
   readonly open: boolean;
   readonly status: string;
   readonly state: "none" | "saved" | "verifying" | "review" | "verified";
@@ -96,6 +98,8 @@ export async function refreshStatus(path = "runs", body?: unknown): Promise<Repl
 export function itemOf(key: string): Item | undefined {
   return status.value?.items.find((item) => item.key === key);
 }
+
+export const pageOf = ({ page, url }: Item): string => page ?? url;
 
 /** Returns the first open item after this one that is not done. */
 export function nextItem(key: string): Item | undefined {

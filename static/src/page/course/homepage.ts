@@ -13,7 +13,7 @@ import { showMap, showProgressBar } from "./map.ts";
 import { hasBegun, type Next, nextStep, onward, type Situation, type Unfinished } from "./next.ts";
 import type { Outline } from "./outline.ts";
 import { countOf, type Standing, standingOf } from "./standing.ts";
-import type { Track } from "./tracks.ts";
+import { type Track, trackPage } from "./tracks.ts";
 import { unfinishedOf } from "./unfinished.ts";
 
 export function showProgress(outline: Outline): void {
@@ -80,7 +80,7 @@ function linkOf(next: Next, { exam }: Standing): [string, string] {
     case "review":
       return [next.begun ? text.continueReview : text.review, at("/review/")];
     case "start":
-      return [text.start, next.link.url];
+      return [text.start, next.track?.intro ? at(trackPage(next.track, "intro")) : next.link.url];
     case "exercise":
     case "lesson":
     case "continue":
@@ -124,8 +124,10 @@ const doneIn = (track: Track | undefined, { steps, course }: Standing) =>
 function showCard(outline: Outline, standing: Standing, situation: Situation, track: Track | undefined): void {
   const card = document.getElementById(track === undefined ? "full-course" : `track-${track.id}`);
   const next = onward(outline, standing, situation, track);
-  const [textContent, href] = linkOf(next, standing);
-  Object.assign(card?.querySelector(".button") ?? {}, { textContent, href });
+  // Only the page's main button says "Start".
+  const [label, href] = linkOf(next, standing);
+  const textContent = next.is === "start" ? text.firstStep : label;
+  Object.assign(card?.querySelector(".track-next") ?? {}, { textContent, href });
   card?.classList.toggle("is-current", next.is !== "start" && situation.track === (track?.id ?? ""));
   showProgressBar(card, doneIn(track, standing));
   card?.querySelectorAll("[data-step-done]").forEach((label, i) => {

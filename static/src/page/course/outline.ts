@@ -23,6 +23,8 @@ export interface OutlineTask {
   /** The anchor of the section that teaches it. */
   readonly section?: string;
   readonly minutes?: number;
+  /** Only an exercise has one. */
+  readonly url?: string;
 }
 
 export interface Outline {

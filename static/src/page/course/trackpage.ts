@@ -1,83 +1,94 @@
-/** Makes the navigation of a lesson page follow the learner's track instead of the course order. */
+/** Makes the navigation of a lesson or an exercise follow the learner's track instead of the course order. */
 
 import { member } from "../class/member.ts";
-import type { LabConfig, LessonLink } from "../config.ts";
-import { at, packaged } from "../site.ts";
+import { exerciseOf, type LabConfig } from "../config.ts";
+import { at } from "../site.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
-import { chosenTrack, type Track } from "./tracks.ts";
+import { chosenTrack, type Track, type TrackStep, trackPage } from "./tracks.ts";
 
-type Link = Omit<LessonLink, "id">;
+interface Link {
+  readonly title: string;
+  readonly url: string;
+  readonly minutes?: number;
+}
 
-/** Where a lesson page is in a track. */
+/** Where a page is in a track. */
 export interface TrackPosition {
   readonly track: Track;
-  /** The index of the page's first step. */
   readonly index: number;
-  /** The IDs of the page's exercises that are in the track. */
-  readonly exercises: readonly string[];
   readonly previous: Link | undefined;
   readonly next: Link;
 }
 
 /** Returns null outside a track. In a workshop, the instructor sets the order. */
-export function trackPosition({ tracks, lesson }: LabConfig): TrackPosition | null {
-  const track = chosenTrack(tracks);
-  const index = track?.steps.findIndex((step) => step.lesson === lesson) ?? -1;
+export function trackPosition(config: LabConfig): TrackPosition | null {
+  const track = chosenTrack(config.tracks);
+  const exercise = exerciseOf(config)?.id;
+  const isHere = (step: TrackStep): boolean =>
+    step.exercise === exercise && (exercise !== undefined || step.lesson === config.lesson);
+  const index = track?.steps.findIndex(isHere) ?? -1;
   if (track === undefined || index < 0 || member() !== "") {
     return null;
   }
-  const here = track.steps.filter((step) => step.lesson === lesson);
-  const end = track.exam
-    ? { title: strings.trackExam, url: at("/exam/") }
-    : { title: packaged ? strings.trackOverview : strings.trackEnd, url: at("/#tracks") };
-  return {
-    track,
-    index,
-    exercises: here.flatMap((step) => step.exercise ?? []),
-    previous: track.steps.find((step) => step.lesson === track.steps[index - 1]?.lesson),
-    next: track.steps[index + here.length] ?? end,
-  };
+  const finish = { title: strings.trackFinish, url: at(trackPage(track, "finish")) };
+  return { track, index, previous: linkTo(track.steps[index - 1]), next: linkTo(track.steps[index + 1]) ?? finish };
+}
+
+function linkTo(step: TrackStep | undefined): Link | undefined {
+  return step?.exercise === undefined ? step : { ...step, title: strings.trackExercise(step.title) };
 }
 
 export function followTrack(config: LabConfig): void {
   const position = trackPosition(config);
-  if (position === null) {
+  const place = document.querySelector(".course-place");
+  if (position === null || place === null) {
     return;
   }
   const { track, index, previous, next } = position;
-  document.querySelector(".course-place")?.setAttribute("href", at(`/#track-${track.id}`));
-  document.querySelector(".course-number")?.replaceChildren(strings.trackStep(index + 1, track.steps.length));
-  document.querySelector(".course-title")?.replaceChildren(track.title);
-  document.getElementById("lesson-end")?.replaceChildren();
-  showLink("prev", strings.trackPrevious, previous);
-  showLink("next", strings.trackNext, next);
-  labelOptionalTasks(config, position);
+  place.setAttribute("href", at(`/#track-${track.id}`));
+  const number = element("span", "course-number", strings.trackStep(index + 1, track.steps.length));
+  place.replaceChildren(number, " ", element("span", "course-title", track.title));
+  place.classList.add("in-track");
+  place.parentElement?.replaceChildren(...arrow("prev", previous), place, ...arrow("next", next));
+  // The lesson's number in the full course would be a second count.
+  document.getElementById("lesson-place")?.replaceChildren(strings.trackLesson(track.steps[index]?.minutes ?? 0));
+  const foot = document.getElementById("lesson-end");
+  foot?.replaceChildren(...turn("prev", previous), ...turn("next", next));
+  foot?.classList.add("in-track");
+  foldPractice(foot, position);
 }
 
-function showLink(rel: "prev" | "next", label: string, to: Link | undefined): void {
-  const arrow = document.querySelector(`.course-step[rel="${rel}"]`);
+const LABELS = { prev: strings.trackPrevious, next: strings.trackNext };
+const ARROWS = { prev: "M10 3L5 8l5 5", next: "M6 3l5 5-5 5" };
+
+function arrow(rel: "prev" | "next", to: Link | undefined): HTMLElement[] {
   if (to === undefined) {
-    arrow?.remove();
-    return;
+    return [];
   }
-  arrow?.setAttribute("href", to.url);
-  arrow?.setAttribute("aria-label", `${label}: ${to.title}`);
-  const link = Object.assign(element("a", rel === "next" ? "turn is-next" : "turn"), { href: to.url, rel });
-  link.append(element("span", "", label), to.title);
-  document.getElementById("lesson-end")?.append(link);
+  const link = Object.assign(element("a", "course-step"), { href: to.url, rel });
+  link.setAttribute("aria-label", `${LABELS[rel]}: ${to.title}`);
+  link.innerHTML = `<svg class="icon is-directed" viewBox="0 0 16 16" aria-hidden="true"><path d="${ARROWS[rel]}"/></svg>`;
+  return [link];
 }
 
-function labelOptionalTasks({ exercises }: LabConfig, position: TrackPosition): void {
-  exercises.forEach(({ id }, i) => {
-    if (position.exercises.includes(id)) {
-      return;
-    }
-    const below = exercises.slice(i).find((other) => position.exercises.includes(other.id));
-    const link = element("a", "", below?.title ?? strings.trackNext);
-    link.href = below === undefined ? "#lesson-end" : `#exercise-${below.id}`;
-    const note = element("p", "track-note", strings.trackOptional);
-    note.append(link);
-    document.getElementById(`exercise-${id}-title`)?.after(note);
-  });
+function turn(rel: "prev" | "next", to: Link | undefined): HTMLElement[] {
+  if (to === undefined) {
+    return [];
+  }
+  const link = Object.assign(element("a", rel === "next" ? "turn is-next" : "turn"), { href: to.url, rel });
+  link.append(element("span", "", LABELS[rel]), to.title);
+  return [link];
+}
+
+/** Makes the next step follow the text: it needs no card as well, and exercises outside the track are folded below. */
+function foldPractice(foot: HTMLElement | null, { track: { steps }, index }: TrackPosition): void {
+  const cards = [...document.querySelectorAll<HTMLElement>(".practice-card")];
+  cards.find((card) => card.dataset.exercise === steps[index + 1]?.exercise)?.classList.add("is-next");
+  const optional = cards.filter((card) => !steps.some(({ exercise }) => exercise === card.dataset.exercise));
+  if (foot !== null && optional.length > 0) {
+    const more = element("details", "practice is-optional");
+    more.append(element("summary", "", strings.trackOptional(optional.length)), ...optional);
+    foot.after(more);
+  }
 }

@@ -3,7 +3,7 @@
 import type { Progress } from "../progress.ts";
 import { read } from "../storage.ts";
 
-/** A lesson or, if `exercise` is set, an exercise on that lesson's page. */
+/** A lesson or, if `exercise` is set, an exercise of that lesson. */
 export interface TrackStep {
   readonly lesson: string;
   readonly exercise?: string;
@@ -17,8 +17,13 @@ export interface Track {
   readonly title: string;
   /** The mock exam follows the last step. */
   readonly exam?: boolean;
+  /** The introduction to etcd precedes the first step. */
+  readonly intro?: boolean;
   readonly steps: readonly TrackStep[];
 }
+
+/** Returns the address of a track's own page, from the site's root. server/site/build/trackpages.go has the same rule. */
+export const trackPage = ({ id }: Track, name: "intro" | "finish"): string => `/tracks/${id}/${name}/`;
 
 /** Returns the track whose link the learner followed last. theme.ts stores it. */
 export function chosenTrack(tracks: readonly Track[] = []): Track | undefined {

@@ -1,7 +1,8 @@
-/** Finds the work that a learner left in the middle, in what the exam, on-call and lesson pages have stored. */
+/** Finds the work that a learner left in the middle, in what the exam, on-call, lesson and exercise pages have stored. */
 
 import { left, readSitting } from "../exam/sitting.ts";
-import { newest, readRun, type Shelf } from "../runs/store.ts";
+import { exercisePlace, runsOf } from "../runs/places.ts";
+import { type KeptRun, latestRun, type Shelf } from "../runs/store.ts";
 import type { Unfinished } from "./next.ts";
 import type { Outline } from "./outline.ts";
 import type { Standing } from "./standing.ts";
@@ -27,9 +28,8 @@ export function unfinishedOf(outline: Outline, { states }: Standing, browser: Br
   }
 
   const found: { readonly saved: number; readonly work: Unfinished }[] = [];
-  const openRun = (place: string) => {
-    const name = newest(shelf, scoped(place));
-    const kept = name === null ? null : readRun(shelf.getItem(name) ?? "");
+  const openRun = (place: string, accepts: (kept: KeptRun) => boolean = () => true) => {
+    const kept = latestRun(shelf, scoped(place), accepts)?.kept ?? null;
     const revealed = kept?.run.recording.inputs.some(([, input]) => input.type === "reveal");
     return kept !== null && !kept.over && !revealed && recent(kept.saved) ? kept : null;
   };
@@ -38,14 +38,17 @@ export function unfinishedOf(outline: Outline, { states }: Standing, browser: Br
   if (incident?.run.id === 1) {
     found.push({ saved: incident.saved, work: { is: "incident" } });
   }
-  for (const lesson of outline.lessons.filter(({ id }) => states.get(id))) {
-    const kept = openRun(lesson.id);
-    const exercise = outline.exercises.find(({ id }) => id === kept?.run.recording.exercise?.id);
-    if (kept !== null && exercise !== undefined) {
-      // Without a fragment, the lesson page returns to the exercise in progress.
-      const link = { title: exercise.title ?? lesson.title, url: lesson.url };
-      found.push({ saved: kept.saved, work: { is: "exercise", link } });
-    } else if (kept !== null && states.get(lesson.id) === "opened") {
+  for (const { id, title = id, url = "", lesson } of outline.exercises) {
+    const moved = latestRun(shelf, scoped(exercisePlace(id)), runsOf(id)) !== null;
+    // Earlier releases stored an attempt under its lesson.
+    const kept = moved || states.get(lesson) ? openRun(moved ? exercisePlace(id) : lesson, runsOf(id)) : null;
+    if (kept !== null) {
+      found.push({ saved: kept.saved, work: { is: "exercise", link: { title, url } } });
+    }
+  }
+  for (const lesson of outline.lessons.filter(({ id }) => states.get(id) === "opened")) {
+    const kept = openRun(lesson.id, runsOf(undefined));
+    if (kept !== null) {
       found.push({ saved: kept.saved, work: { is: "lesson", link: lesson } });
     }
   }

@@ -25,13 +25,24 @@ export class Layout {
   private readonly room = signal({ height: Infinity, phone: false });
   /** The sandbox has the diagram next to the terminal. */
   private readonly sandbox = document.body.classList.contains("is-sandbox");
+  /** The introduction has no terminal. */
+  private readonly intro = document.body.classList.contains("is-intro");
   /** A debrief is read like a lesson. */
   private readonly onCall = document.body.classList.contains("is-on-call");
   private readonly working = computed(() => (this.onCall ? this.dock.lab.concealed.value : this.inExercise.value));
+  /** On a phone, a small diagram is under the text, because a block that has been run is in view. */
+  private readonly watching = signal(false);
+  private readonly blockInView = new IntersectionObserver((entries) => {
+    this.watching.value = entries.at(-1)?.isIntersecting === true;
+  });
   /** Whether a row of tiles replaces the diagram. An incident has its monitoring in that place. */
-  readonly compact = computed(
-    () => this.chosen.value ?? (!this.sandbox && !this.dock.lab.concealed.value && !this.diagramFits()),
-  );
+  readonly compact = computed(() => {
+    if (this.watching.value) {
+      return this.machineRows.value > 0 || this.dock.lab.watched().sites.size > 0;
+    }
+    const fixed = this.sandbox || this.intro || this.dock.lab.concealed.value;
+    return this.chosen.value ?? (!fixed && !this.diagramFits());
+  });
 
   constructor(
     private readonly dock: Dock,
@@ -70,8 +81,16 @@ export class Layout {
       bench.classList.toggle("is-editing", usable && dock.terminal?.hasEditor === true);
       bench.classList.toggle("is-compact", usable && this.compact.value);
       bench.classList.toggle("is-maximized", usable && this.maximized.value);
+      bench.classList.toggle("is-watching", this.watching.value);
       bench.classList.toggle("is-working", this.working.value && this.chosen.value !== false);
     });
+  }
+
+  /** Shows the small diagram for as long as a block and its output are in view. */
+  watch(block: HTMLElement): void {
+    this.blockInView.disconnect();
+    this.blockInView.observe(block);
+    this.watching.value = true;
   }
 
   toggleDiagram(): void {
@@ -87,7 +106,7 @@ export class Layout {
   /** A lab in another tab has no height, and one above a phone's keyboard has a layout of its own. */
   private measure(pixels: number): void {
     const root = document.documentElement;
-    if (pixels > 0 && !root.classList.contains("has-keyboard")) {
+    if (pixels > 0 && !this.watching.peek() && !root.classList.contains("has-keyboard")) {
       const height = pixels / parseFloat(getComputedStyle(root).fontSize);
       this.room.value = { height, phone: matchMedia(ONE_PANE).matches };
     }

@@ -7,7 +7,7 @@ import { emptyState, type ExerciseView } from "../../core/state.ts";
 import type { Reply, Request } from "../../core/protocol.ts";
 import type { Transport } from "../transport.ts";
 
-const grader: ReadonlySet<Event["type"]> = new Set<Event["type"]>(["step", "violation", "check", "verdict"]);
+const grader: ReadonlySet<Event["type"]> = new Set<Event["type"]>(["step", "feedback", "violation", "check", "verdict"]);
 
 /** Sealed is a Transport whose page does not hear what the grader says of steps, unless it is open. */
 export class Sealed implements Transport {

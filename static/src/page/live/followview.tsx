@@ -3,6 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { scoped } from "../class/member.ts";
 import type { LessonLink } from "../config.ts";
+import { at } from "../site.ts";
 import { readJson, write } from "../storage.ts";
 import { text } from "../strings/livepage.ts";
 import { call, LIMITS, type Poll, type Presentation } from "./api.ts";
@@ -51,7 +52,7 @@ export function FollowView({ follower, lessons }: { follower: Follower; lessons:
       <Steps lab={bench.lab} />
       {ended && <a href={location.search.replace("follow=", "replay=")}>{text.replay}</a>}
       {lesson && (
-        <a href={lesson.url + (exercise ? `#exercise-${exercise.id}` : "")} target="_blank" rel="noopener">
+        <a href={exercise ? at(`/exercises/${exercise.id}/`) : lesson.url} target="_blank" rel="noopener">
           {exercise ? text.openTask : text.openLesson(lesson.title)}
         </a>
       )}

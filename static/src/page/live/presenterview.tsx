@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { render } from "preact";
-import type { LabConfig } from "../config.ts";
+import { exerciseOf, type LabConfig } from "../config.ts";
 import { ask, element } from "../course/dialog.ts";
 import type { Dock } from "../dock/dock.tsx";
 import type { Lab } from "../lab.ts";
@@ -21,7 +21,9 @@ interface Bench {
 }
 
 export function bindPresenter(config: LabConfig, bench: Bench, dock: Dock, path: string): void {
-  const page = config.lessons.find(({ id }) => id === config.lesson) ?? { id: "", title: text.sandbox };
+  const exercise = exerciseOf(config);
+  const lesson = config.lessons.find(({ id }) => id === config.lesson) ?? { id: "", title: text.sandbox };
+  const page = exercise === undefined ? lesson : { id: exercise.lesson, title: exercise.title ?? exercise.id };
   const presenter = new Presenter(bench.lab, dock, path, page);
   document.head.append(Object.assign(element("link", ""), { rel: "stylesheet", href: at(config.liveStyles ?? "") }));
   const [bar, card] = [element("section", "presenter-bar"), element("div", "presenter-poll")];

@@ -15,19 +15,28 @@ const spoken: ReadonlySet<Notice["kind"]> = new Set<Notice["kind"]>(["leader", "
 export function announce(lab: Lab, region: HTMLElement): void {
   let told = 0;
   let timer = 0;
+  /** The feedback can change every second, so only the first after a command is spoken. */
+  let wantsFeedback = false;
   const say = (): void => {
     timer = 0;
     const news = lab.state.notices.filter((notice) => notice.n > told && spoken.has(notice.kind));
+    const before = told;
     told = lab.state.noticed;
     // The learner asked for this result, so cluster events must not displace it.
     const result = news.findLast(({ kind, what }) => kind === "check" && what === "requested");
     const selected = news.filter((notice, i) => notice === result || i >= news.length - MAX_SENTENCES);
+    const feedback = lab.state.notices.findLast(({ n, kind }) => n > before && kind === "feedback");
+    if (feedback !== undefined && wantsFeedback && result === undefined) {
+      wantsFeedback = false;
+      selected.push(feedback);
+    }
     region.textContent = selected.map((notice) => plainText(strings.notice(notice))).join(". ");
   };
   lab.onReset(() => {
     told = lab.state.noticed;
   });
   lab.onEvent((event, state) => {
+    wantsFeedback ||= event.type === "command" || event.type === "echo";
     if (!state.ready || lab.concealed.value) {
       told = state.noticed;
     } else if (state.noticed > told && timer === 0 && event.type !== "send") {

@@ -1,9 +1,7 @@
-/** The rules of an exercise, "Check my work" and the status of the final check. */
+/** The rules of an incident, and "Check my work". */
 
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { CheckResult } from "../../core/state.ts";
-import type { Lab } from "../lab.ts";
-import { stopwatch, strings } from "../strings.ts";
+import { strings } from "../strings.ts";
 import type { Checklist } from "./checklist.ts";
 import { withCode } from "./code.tsx";
 
@@ -17,10 +15,9 @@ function Lines({ lines }: { lines: readonly string[] }) {
   );
 }
 
-/** The list unfolds when one of its rules is broken. */
-export function Rules({ rules, broken = false }: { rules: readonly string[]; broken?: boolean }) {
+export function Rules({ rules }: { rules: readonly string[] }) {
   return rules.length === 0 ? null : (
-    <details class="steps-rules" open={broken}>
+    <details class="steps-rules">
       <summary>{strings.rulesTitle}</summary>
       <Lines lines={rules} />
     </details>
@@ -34,7 +31,7 @@ export function CheckButton({ list }: { list: Checklist }) {
     const element = button.current;
     return () => {
       if (document.activeElement === element) {
-        queueMicrotask(() => document.querySelector<HTMLElement>(".moment .link-button, #steps-button")?.focus());
+        queueMicrotask(() => document.querySelector<HTMLElement>(".moment .is-main, #message")?.focus());
       }
     };
   }, []);
@@ -50,28 +47,4 @@ export function CheckButton({ list }: { list: Checklist }) {
       <span class="check-label-short">{strings.checkWorkShort}</span>
     </button>
   );
-}
-
-/** The announcer reads the result aloud, so this is not a live region. */
-export function CheckReport({ at, unmet, why, rebooting, outdated }: CheckResult) {
-  const report = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    report.current?.parentElement?.scrollTo(0, 0);
-  }, [at]);
-  const summary = rebooting ? strings.checkRebooting : strings.checkSummary(unmet.length);
-  return (
-    <div ref={report} class={`check-result${outdated ? " is-outdated" : ""}`}>
-      <p>
-        <strong>{outdated ? strings.checkOutdated : summary}</strong>
-        <span class="figure">{stopwatch(at)}</span>
-      </p>
-      {rebooting ? null : <Lines lines={unmet} />}
-      {why ? <div>{withCode(why)}</div> : null}
-    </div>
-  );
-}
-
-/** Says what the final check is waiting for. */
-export function finalCheckStatus(lab: Lab): string {
-  return lab.live.value && !lab.playing.value ? strings.finalCheckPaused : strings.finalCheckPending;
 }

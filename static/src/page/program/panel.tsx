@@ -13,21 +13,21 @@ import { program as text } from "../strings/program.ts";
 import { strings } from "../strings.ts";
 import { Program, type ProgramActions } from "./program.ts";
 
-/** Fills the page's places for programming exercises, and takes their recordings wherever on the page they are opened. */
-export function bindPrograms(list: Checklist, sharing: Sharing, actions: ProgramActions): void {
-  const programs = new Map<string | undefined, Program>();
-  for (const place of document.querySelectorAll<HTMLElement>("[data-program]")) {
-    const exercise = list.exercises.find(({ id }) => id === place.dataset.program);
-    if (exercise?.program !== undefined) {
-      const program = new Program(exercise, exercise.program, list, actions);
-      programs.set(exercise.id, program);
-      render(h(Panel, { program }), place);
-    }
+/** Fills the page's place for a programming exercise, and takes its recordings wherever on the page they are opened. */
+export function bindProgram(list: Checklist, sharing: Sharing, actions: ProgramActions): void {
+  const { exercise } = list;
+  const place = document.querySelector("[data-program]");
+  if (place === null || exercise.program === undefined) {
+    return;
   }
+  const program = new Program(exercise, exercise.program, list, actions);
+  render(h(Panel, { program }), place);
   sharing.claim = (recording) => {
-    const program = programs.get(recording.exercise?.id);
-    void program?.take(recording);
-    return program !== undefined;
+    const isOurs = recording.exercise?.id === exercise.id;
+    if (isOurs) {
+      void program.take(recording);
+    }
+    return isOurs;
   };
 }
 

@@ -148,8 +148,7 @@ export class Program {
     tellVerdict(id, verdict);
     this.result.value = text.result(verdict.passed, verdict.points, verdict.of);
     list.refresh();
-    list.open.value = true;
-    // The result takes the lower part of the lesson, where the button that opened the file may be.
+    // The result takes the lower part of the page, where the button that opened the file may be.
     requestAnimationFrame(() => document.querySelector("[data-program] :focus")?.scrollIntoView({ block: "center" }));
   }
 }

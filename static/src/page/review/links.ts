@@ -34,7 +34,7 @@ export const sectionUrl = ({ lesson }: Item, anchor: string | undefined): string
 export function urlOf(item: Item): string {
   switch (item.kind) {
     case "exercise":
-      return `${item.lesson.url}?start=${item.task.id}#exercise-${item.task.id}`;
+      return at(`/exercises/${item.task.id}/`);
     case "incident":
       return at(`/on-call/?cause=${item.task.id}`);
     default:

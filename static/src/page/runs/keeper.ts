@@ -5,17 +5,15 @@
  * be felt, less often.
  */
 
+import { signal } from "@preact/signals";
 import { isConfidential } from "../../core/confidential.ts";
 import type { Recording } from "../../core/recording.ts";
 import type { Lab } from "../lab.ts";
 import { type Drafts, lastErasure } from "./drafts.ts";
-import { type Edits, entryOf, keep, type KeptRun, newest, readRun, writeRun } from "./store.ts";
+import { isUntouched } from "./places.ts";
+import { type Edits, entryOf, type Found, keep, type KeptRun, latestRun, newest, readRun, writeRun } from "./store.ts";
 
-/** A run that was kept, and the name of its entry. */
-export interface Found {
-  readonly name: string;
-  readonly kept: KeptRun;
-}
+export type { Found };
 
 /** In sessionStorage, with a place behind it. */
 const POINTER = "quorumlab.run.";
@@ -30,6 +28,10 @@ export class Keeper implements Drafts {
   draft: () => string = () => "";
   /** Hears of every recording that was kept. */
   onSaved: (recording: Recording) => void = () => undefined;
+  /** Set on an exercise's page. */
+  startsOnArrival = false;
+  /** Whether the page shows somebody else's run, to which the learner has added nothing. */
+  readonly looking = signal(false);
   /** The entry of the run that goes on; null until there is something to keep. */
   private entry: string | null = null;
   /** The entry that the run was read from, which goes once the run has its own. */
@@ -39,6 +41,7 @@ export class Keeper implements Drafts {
   /** Unsaved editor text by place. It outlives a switch of exam tasks even if the browser stores nothing. */
   private readonly edits = new Map<string, Edits>();
   private erasure = lastErasure();
+  private stopped = false;
   private last = -Infinity;
   private cost = 0;
   /** An input is waiting to be saved, which is not possible while the lab starts. */
@@ -55,13 +58,22 @@ export class Keeper implements Drafts {
     addEventListener("visibilitychange", () => document.hidden && this.save());
   }
 
-  /** findHere gives the run that this tab has left at the page's place, or else the newest there, or at other places where the first release has kept some; null if there is none. */
-  findHere(others: readonly string[]): Found | null {
+  /**
+   * Returns the run that this tab has left at the page's place, or else the newest there or at a place that earlier
+   * releases used. Returns null if none of them is accepted.
+   */
+  findHere(former: readonly string[], accepts: (kept: KeptRun) => boolean = () => true): Found | null {
+    const shelf = store();
     const own = pointer(this.place);
-    if (own === "") {
+    if (shelf === null || own === "") {
       return null;
     }
-    return (own === null ? null : readEntry(own)) ?? [this.place, ...others].map((place) => this.find(place)).find((found) => found !== null) ?? null;
+    const pointed = own === null ? null : readEntry(own);
+    if (pointed !== null && accepts(pointed.kept)) {
+      return pointed;
+    }
+    const latest = [this.place, ...former].map((place) => latestRun(shelf, place, accepts));
+    return latest.find((found) => found !== null) ?? null;
   }
 
   /** find gives the newest run of a place; null if there is none. */
@@ -89,6 +101,12 @@ export class Keeper implements Drafts {
   /** look says that a run of so many inputs is only looked at. One's own stays kept until there is another. */
   look(inputs: number): void {
     this.guest = inputs;
+    this.looking.value = true;
+  }
+
+  /** Reports whether the page has started an exercise by itself, and the learner has done nothing in it. */
+  isOnlyOpened(recording: Recording): boolean {
+    return this.startsOnArrival && isUntouched(recording) && this.lab.runs.left.value.length === 0;
   }
 
   /** Reports whether the page only shows a run that it opened, without any input from the learner. */
@@ -112,6 +130,11 @@ export class Keeper implements Drafts {
   setAside(): void {
     this.save();
     this.forget();
+  }
+
+  /** Stores nothing from now on. */
+  stop(): void {
+    this.stopped = true;
   }
 
   /** moveTo keeps what follows at another place. */
@@ -158,12 +181,12 @@ export class Keeper implements Drafts {
     this.timer = undefined;
     const { lab } = this;
     const recording = lab.following.value === null ? lab.journal.recording() : null;
-    const shelf = store();
+    const shelf = this.stopped ? null : store();
     if (shelf === null || recording === null || lab.arriving.value || lab.archive.value !== null || lab.health.value.is !== "running" || this.looksOn(recording)) {
       return false;
     }
     const draft = this.draft();
-    if (recording.inputs.length === 0 && draft === "") {
+    if (draft === "" && (recording.inputs.length === 0 || this.isOnlyOpened(recording))) {
       return false;
     }
     const begun = performance.now();
@@ -215,6 +238,7 @@ export class Keeper implements Drafts {
     this.entry = null;
     this.origin = null;
     this.guest = null;
+    this.looking.value = false;
   }
 }
 

@@ -98,6 +98,24 @@ export function newest(shelf: Shelf, place: string): string | null {
   return entriesOf(shelf, place).at(-1)?.name ?? ((shelf.getItem(old) ?? "") === "" ? null : old);
 }
 
+/** A run that was kept, and the name of its entry. */
+export interface Found {
+  readonly name: string;
+  readonly kept: KeptRun;
+}
+
+/** Returns the latest readable run of a place that is accepted, or null. */
+export function latestRun(shelf: Shelf, place: string, accepts: (kept: KeptRun) => boolean): Found | null {
+  const newestFirst = entriesOf(shelf, place).map(({ name }) => name).reverse();
+  for (const name of [...newestFirst, `${RECORDINGS}${place}`]) {
+    const kept = readRun(shelf.getItem(name) ?? "");
+    if (kept !== null && accepts(kept)) {
+      return { name, kept };
+    }
+  }
+  return null;
+}
+
 /** keep writes an entry, and lets the oldest runs go if there is no room; false if it is too large all the same. */
 export function keep(shelf: Shelf, place: string, name: string, text: string): boolean {
   const others = entriesOf(shelf, place).filter((entry) => entry.name !== name);

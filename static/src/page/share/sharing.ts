@@ -17,8 +17,8 @@ import { embedPart } from "./embedding.ts";
 import { chooseFile, isSnapshot, readRecording, save as saveFile, saveRecording, takeDrops } from "./files.ts";
 import { linkTo, MAX_LINK_CHARS, readFragment } from "./link.ts";
 
-/** Shows a run at an instant; null is its end. */
-export type OpenRun = (recording: Recording, at: number | null) => void;
+/** Shows a run at an instant; null is its end. `linked` means that it came from the page's address. */
+export type OpenRun = (recording: Recording, at: number | null, linked: boolean) => void;
 
 const snapshots = () => import("../snapshots/index.ts").catch(() => inform(strings.dockTabs.snapshots, strings.panelFailed));
 
@@ -51,7 +51,7 @@ export class Sharing {
   async openLink(): Promise<boolean> {
     try {
       const shared = await readFragment(location.hash);
-      return shared !== null && !this.refusesInExam() && this.show(shared.recording, shared.at);
+      return shared !== null && !this.refusesInExam() && this.show(shared.recording, shared.at, [], true);
     } catch (error) {
       this.refuse(strings.openedBroken(error instanceof Error ? error.message : String(error)), null);
       return false;
@@ -175,13 +175,13 @@ export class Sharing {
   }
 
   /** show replays a run with the lab that made it; without that lab it can only be looked at, if its events came along. */
-  private show(recording: Recording, at: number | null, events: readonly Event[] = []): boolean {
+  private show(recording: Recording, at: number | null, events: readonly Event[] = [], linked = false): boolean {
     const { labs } = this.lab;
     if (labs.of(recording.lab) === null) {
       this.refuse(strings.openedOther(recording.lab.slice(0, 8), labs.today.sha256.slice(0, 8)), recording, events);
       return false;
     }
-    this.open(recording, at);
+    this.open(recording, at, linked);
     return true;
   }
 

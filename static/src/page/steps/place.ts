@@ -11,7 +11,7 @@ interface Place {
   readonly offset: number;
 }
 
-const PARTS = ".prose > *, .answer > *, .task";
+const PARTS = ".prose > *, .answer > *, .practice";
 
 /** A folded answer's content can have a layout, and an open answer's summary has none. */
 const isShown = (part: Element): boolean => part.clientHeight > 0 && !part.closest(".answer:not([open]) > *");

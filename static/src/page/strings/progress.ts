@@ -58,6 +58,7 @@ export const text = inLocale({
 
   // The label of a step.
   start: "Start",
+  firstStep: "Go to the first step",
   continueWith: (title: string) => `Continue: ${title}`,
   returnToExam: "Return to the mock exam",
   returnToIncident: "Return to the incident",

@@ -8,7 +8,6 @@ import { withholdLab } from "../harness/stepped-worker.ts";
 import { site, Visit } from "../visit.ts";
 
 const visit = new Visit();
-const LESSON = "/lessons/leader-and-followers/";
 /** All scripts but the two that block the parser, before which there is nothing to click. */
 const SCRIPTS = /\/assets\/(?!theme-|needs-)[^/]+\.js$/;
 const LAB = /\.wasm/;
@@ -41,7 +40,8 @@ async function openSlowly(path: string) {
 // each kind of page further. The selector appears when the page's last script has run.
 const pages = {
   "/": ".stage-svg",
-  "/lessons/upgrades/": "[data-runbook] textarea",
+  "/exercises/runbook-roll/": "[data-runbook] textarea",
+  "/lessons/upgrades/": ".run-button",
   "/lab/": ".xterm",
   "/exercises/": "#catalog-count:not(:empty)",
   "/exam/": "#exam button",
@@ -66,27 +66,16 @@ for (const [path, loaded] of Object.entries(pages)) {
   });
 }
 
-liveTest("a shortcut before any module, and a start before the lab, take effect", async () => {
-  const { page, scripts, lab } = await openSlowly(LESSON);
-  const start = page.locator('[data-start-exercise="kill-the-leader"]');
-  assert.ok(await start.isDisabled());
+liveTest("a shortcut before any module, and a command before the lab, take effect in an exercise", async () => {
+  const { page, scripts, lab } = await openSlowly("/exercises/kill-the-leader/");
   await page.keyboard.press("/");
   await scripts.releaseAll();
   await page.locator(".search[open]").waitFor();
   await page.keyboard.press("Escape");
 
-  await page
-    .getByRole("button", { name: /^Run: lab kill/ })
-    .first()
-    .click();
-  await start.click();
-  await page.locator(".task.is-running").waitFor();
+  await visit.type("lab kill leader");
   await lab.releaseAll();
-  await page.locator(".exercise-now", { hasText: "Take the leader down" }).waitFor();
-  await visit.prompt();
-  await visit.type("echo first command");
-  await visit.shows("first command");
-  assert.doesNotMatch((await visit.lines()).join("\n"), /\$ lab kill/, "an earlier Run click entered the exercise");
+  await page.locator('[data-step="leader-down"].is-passed').waitFor();
 });
 
 test("what is typed while the search loads is its query", async () => {
@@ -102,10 +91,10 @@ test("what is typed while the search loads is its query", async () => {
 
 test("a link that is followed before any module selects its track", async () => {
   const { page, scripts } = await openSlowly("/");
-  await page.locator("#track-raft").getByRole("link", { name: "Start" }).click();
-  await page.waitForURL(`**${LESSON}*`, { waitUntil: "commit" });
+  await page.locator("#track-consensus .track-next").click();
+  await page.waitForURL("**/lessons/put-and-get/", { waitUntil: "commit" });
   await scripts.releaseAll();
-  await page.getByText("Step 1 of 4").waitFor();
+  await page.getByText(/^Step 1 of/).waitFor();
 });
 
 test("a typed line runs after the lines that wait, unless a command asks for it", async () => {

@@ -22,8 +22,8 @@ liveTest("a lesson's block runs, its exercise is passed by keyboard alone, and t
   await visit.prompt();
   assert.deepEqual(await visit.violations(), []);
 
-  await page.locator('[data-start-exercise="kill-the-leader"]:enabled').press("Enter");
-  await page.locator(".exercise-row .is-active").first().waitFor();
+  await page.locator('[data-start-exercise="kill-the-leader"]').press("Enter");
+  await page.locator(".exercise-edge .is-active").first().waitFor();
   await visit.prompt();
   const first = (await leader()) ?? "";
   await page.locator('#stage [tabindex="0"]').focus();
@@ -42,5 +42,5 @@ liveTest("a lesson's block runs, its exercise is passed by keyboard alone, and t
   await visit.type("etcdctl put name Jane");
   await page.locator(".verdict.is-passed").waitFor();
   await page.reload();
-  await page.locator(".checklist-choice option").first().filter({ hasText: "✓" }).waitFor({ state: "attached" });
+  await page.getByText("Your best").waitFor();
 });

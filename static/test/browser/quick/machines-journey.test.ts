@@ -14,9 +14,9 @@ test("a phone restores etcd with the key row and a full-screen editor", async ()
   const page = await visit.open(PHONE);
   await page.goto(`${site}/exercises/`);
   await page.locator('[data-exercise="restore-on-a-node"] .catalog-title').click();
-  await page.locator('[data-start-exercise="restore-on-a-node"]').click();
-  await page.locator("#steps-button").waitFor({ state: "attached" });
-  const snapshot = /\/\S+\.db/.exec((await page.locator(".task.is-running").textContent()) ?? "")?.[0];
+  await page.locator("#goals .steps").waitFor({ state: "attached" });
+  const snapshot = /\/\S+\.db/.exec((await page.locator(".task").textContent()) ?? "")?.[0];
+  await button("Lab").tap();
   await page.locator("#terminal").tap();
   await visit.prompt();
   await page.keyboard.type("wrong");

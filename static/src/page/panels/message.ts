@@ -1,0 +1,81 @@
+/** Chooses the one message that an exercise's page shows. */
+
+import type { ExerciseView, StepView, Verdict } from "../../core/state.ts";
+import { strings } from "../strings.ts";
+
+export interface Message {
+  readonly tone: "plain" | "check" | "problem" | "good";
+  readonly title: string;
+  /** Paragraphs, in which backticks mark code. */
+  readonly lines: readonly string[];
+}
+
+export const isCurrent = ({ state }: StepView): boolean => state === "active" || state === "holding";
+
+/** The grader's clauses start in lower case. These words start a sentence; others may be names, such as m1 or etcd. */
+const COMMON_WORD = /^(the|an?|no|not|none|all|only|every|each|both|some|there|this|that|these|it|you|your|one|two)\b/;
+
+export function sentence(clause: string): string {
+  const text = clause.replace(COMMON_WORD, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  return /[.!?]$|\n/.test(text) ? text : `${text}.`;
+}
+
+/** `paused` means that the simulation is at its present, and its time stands still. */
+export function messageOf(run: ExerciseView, paused: boolean): Message {
+  const { verdict, lastCheck, feedback } = run;
+  if (verdict !== null) {
+    return resultOf(run, verdict);
+  }
+  if (run.finalCheckPending) {
+    return { tone: "good", title: strings.goalsMet, lines: [paused ? strings.finalCheckPaused : strings.finalCheckPending] };
+  }
+  if (lastCheck?.rebooting) {
+    return { tone: "check", title: strings.checkRebooting, lines: [] };
+  }
+  if (lastCheck !== null && !lastCheck.outdated) {
+    const lines = [...lastCheck.unmet.map(sentence), ...(lastCheck.why ? [lastCheck.why] : [])];
+    return { tone: "check", title: strings.checkSummary(lastCheck.unmet.length), lines };
+  }
+  if (feedback?.about === "rule") {
+    return { tone: "problem", title: strings.ruleBroken, lines: [sentence(feedback.text)] };
+  }
+  const failed = run.steps.find(({ state }) => state === "failed");
+  if (failed !== undefined) {
+    const title = strings.goalFailed(run.steps.indexOf(failed) + 1);
+    return { tone: "problem", title, lines: [`${sentence(failed.seen)} ${strings.startOverToPass}`] };
+  }
+  return goalOf(run);
+}
+
+/** A step's title describes a state that is not true yet, so it never appears without the word "Goal". */
+function goalOf(run: ExerciseView): Message {
+  const step = run.steps.find(({ id }) => id === run.feedback?.step) ?? run.steps.find(isCurrent);
+  if (step === undefined) {
+    return { tone: "plain", title: strings.exerciseStarting, lines: [] };
+  }
+  const title = `${strings.goal(run.steps.indexOf(step) + 1, run.steps.length)}: ${step.title}`;
+  const text = run.feedback?.text ?? "";
+  if (step.state === "holding") {
+    return { tone: "good", title, lines: [strings.goalHolding] };
+  }
+  if (!run.attempted || text === "") {
+    return { tone: "plain", title, lines: [strings.gradedAsYouGo] };
+  }
+  if (step.reopened) {
+    return { tone: "problem", title, lines: [`${strings.goalReopened} ${sentence(text)}`] };
+  }
+  return { tone: "plain", title, lines: [`${strings.notMetYet} ${sentence(text)}`] };
+}
+
+function resultOf(run: ExerciseView, verdict: Verdict): Message {
+  if (verdict.revealed) {
+    return { tone: "plain", title: strings.verdictShown, lines: [strings.revealedNote] };
+  }
+  if (verdict.passed) {
+    return { tone: "good", title: strings.verdictPassed, lines: [strings.verdictPoints(verdict)] };
+  }
+  const fatal = run.violations.findLast(({ at }) => at === verdict.at)?.text;
+  const reason = fatal ?? run.steps.find(({ state }) => state === "failed")?.seen;
+  const title = `${strings.verdictFailed}: ${strings.verdictPoints(verdict)}`;
+  return { tone: "problem", title, lines: reason === undefined ? [] : [sentence(reason)] };
+}

@@ -1,0 +1,110 @@
+/** An exercise's own page, the ways to it and back, and the introduction of the first track. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { misfits } from "./fit.ts";
+import { site, Visit } from "./visit.ts";
+
+const visit = new Visit();
+const LESSON = `${site}/lessons/leader-and-followers/`;
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+const PHONE = { viewport: { width: 390, height: 700 }, isMobile: true, hasTouch: true };
+
+const message = (hasText: string | RegExp) => visit.page.locator("#message", { hasText }).waitFor();
+const storedRuns = () => visit.page.evaluate(() => Object.keys(localStorage).filter((name) => name.includes(".run.")));
+
+function isInText(selector: string): Promise<boolean> {
+  return visit.page.locator(selector).evaluate((part) => {
+    const { top, bottom } = part.getBoundingClientRect();
+    const text = document.getElementById("text")?.getBoundingClientRect();
+    return text !== undefined && top >= text.top && bottom <= text.bottom;
+  });
+}
+
+test("one click in the catalog starts an exercise, whose message follows a mistake and its repair", async () => {
+  const page = await visit.open(LAPTOP);
+  await page.goto(`${site}/exercises/`);
+  await page.getByRole("link", { name: "Kill the leader", exact: true }).click();
+  await visit.prompt();
+  await visit.runFor(1500);
+  assert.deepEqual(await storedRuns(), [], "opening an exercise is not unfinished work");
+
+  await page.keyboard.type("f=$(lab status | awk '$3 == \"follower\" {print $1; exit}'); lab kill $f leader\n");
+  await message("lost its quorum");
+  await visit.type("sleep 11; lab start $f; lab until leader; sleep 2");
+  await message("The election took too long. Start all members");
+  assert.doesNotMatch(await page.locator("#checklist").innerText(), /quorum/);
+  assert.ok((await isInText(".task")) && (await isInText("#goals .steps")), "the task and the goals are in view");
+  await page.getByText(/^Earlier messages/).click();
+  await page.locator(".earlier").getByText("lost its quorum").waitFor();
+
+  await page.getByRole("button", { name: "Share this run", exact: true }).click();
+  const link = await page.locator(".share-field").first().inputValue();
+  const other = await visit.open(LAPTOP);
+  await other.goto(LESSON + new URL(link).hash); // as earlier releases made such links
+  await other.getByText("You are viewing someone else’s run of “Kill the leader”").waitFor();
+  await other.getByRole("heading", { name: "Kill the leader" }).waitFor();
+  await other.getByRole("button", { name: "Back to my run" }).click();
+  await message("Goal 1 of 3");
+});
+
+test("both ways back from an exercise return to the same place in the lesson, with its run", async () => {
+  const page = await visit.open(LAPTOP);
+  await page.goto(LESSON);
+  await visit.prompt();
+  await visit.type("echo in the les''son");
+  await visit.shows("in the lesson");
+  const start = '[data-start-exercise="kill-the-leader"]';
+  for (const back of [() => page.goBack(), () => page.getByRole("link", { name: "Back to the lesson" }).click()]) {
+    await page.locator(start).click();
+    await message("Goal 1 of 3");
+    await back();
+    await visit.until("the lesson's run", async () => (await visit.lines()).includes("in the lesson"));
+    assert.ok(await isInText(start));
+  }
+});
+
+test("on a phone, a released anchor opens its exercise, and a block runs above a small diagram", async () => {
+  const page = await visit.open(PHONE);
+  await page.goto(`${LESSON}#exercise-three-leaders-in-a-row`);
+  await page.waitForURL("**/exercises/three-leaders-in-a-row/");
+  await message("Goal 1 of");
+  assert.deepEqual(await misfits(page), []);
+
+  await page.goto(LESSON);
+  await page.locator(".run-button").first().tap();
+  await page.getByRole("group", { name: "Output" }).getByText("OK").waitFor();
+  const leader = page.locator('#stage [data-role="leader"]');
+  assert.ok((await leader.isVisible()) && (await isInText(".run-output")));
+  await page.locator("#lesson-end").scrollIntoViewIfNeeded();
+  await leader.waitFor({ state: "hidden" });
+});
+
+test("each idea of the introduction is true of the cluster, also after going back", async () => {
+  const page = await visit.open(LAPTOP);
+  await page.goto(site);
+  await page.getByRole("link", { name: "Start", exact: true }).click();
+  const output = (text: RegExp) => page.locator(".intro-commands", { hasText: text }).waitFor();
+  const members = async (up: number, down: number) => {
+    const count = (state: string) => page.locator(`#stage .member[data-state="${state}"]:visible`).count();
+    await visit.until(`${up} up, ${down} down`, async () => (await count("up")) === up && (await count("down")) === down);
+  };
+  const next = () => page.locator("#intro-next").press("Enter");
+  await output(/OK.*John$/s);
+  await members(1, 0);
+  await next();
+  await output(/Error/);
+  await members(0, 1);
+  await page.keyboard.press("ArrowLeft");
+  await output(/OK.*John$/s);
+  await members(1, 0);
+  for (let idea = 2; idea <= 7; idea++) {
+    await next(); // without waiting, as a quick reader does
+  }
+  await output(/is killed.*John$/s);
+  await members(2, 1);
+  assert.deepEqual(await visit.inBothThemes(), []);
+  assert.deepEqual(await storedRuns(), []);
+  await next();
+  await page.getByText("Step 1 of 3").waitFor();
+});
