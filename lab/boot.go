@@ -43,7 +43,9 @@ func (w *World) build() (err error) {
 	if err != nil {
 		return err
 	}
-	env := etcdproc.Environment{Fleet: w.fleet, Emit: w.Emit, Ready: w.Ready, RunClient: w.runClient}
+	env := etcdproc.Environment{
+		Fleet: w.fleet, Emit: w.Emit, Ready: w.Ready, RunClient: w.runClient, Mistaken: w.why.NoteMistake,
+	}
 	if w.config.HasComputers() {
 		env.Changed, env.Replaced = w.kube.Observe, w.kube.ObserveAll
 	}

@@ -17,7 +17,6 @@ import (
 	"quorumlab/lab/etcdutl"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/controlplane"
-	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/shell"
 )
 
@@ -48,7 +47,7 @@ func (w *World) buildShell() {
 		Keys: w.keys,
 		Commands: map[string]shell.Command{
 			"etcdctl": func(p *shell.Process) int {
-				t := tool.Of(p)
+				t := w.etcd.Tool(p)
 				t.Preset = w.environment(p.Host)
 				return w.runClient(p, func(dial client.Dialer) int { return etcdctl.Run(t, dial, w.etcd.Saved) })
 			},

@@ -23,6 +23,15 @@ func restoreOf(numbers string) string {
 }
 
 var mistakes = []whyScenario{
+	{"refused before a request", recording.World{Members: 3}, []whyStep{
+		explains("etcdctl put a 1; etcdctl snapshot save s.db", "command", "`ETCDCTL_ENDPOINTS=http://10.0.0.11:2379`"),
+		askWhy("saved no snapshot"),
+		explains("etcdctl snapshot save s.db || etcdctl snapshot save s.db"+atM1, "command"),
+		explains(restoreOf("1")+"; done", "command", "`m1.etcd` is not empty", "another `--data-dir`"),
+		explains("etcdutl snapshot restore s.db --name m1 --data-dir new", "command", "do not describe `m1`"),
+		typeLine("date"),
+		askWhy("!do not describe"),
+	}},
 	{"restores", recording.World{Members: 3}, []whyStep{
 		typeLine(saveAndWipe),
 		askWhy("m1, m2 and m3 have been stopped", "The data directories of m1, m2 and m3 have been empty"),

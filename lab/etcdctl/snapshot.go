@@ -55,7 +55,11 @@ func (c *ctl) runSnapshotSave(command *cobra.Command, args []string) error {
 	}
 	endpoints := endpointsOf(command)
 	if len(endpoints) != 1 {
-		return tool.Fail(tool.ExitInterrupted, "snapshot must be requested to one selected node, not multiple %v", endpoints)
+		err := fmt.Errorf("snapshot must be requested to one selected node, not multiple %v", endpoints)
+		if len(endpoints) > 1 {
+			err = &tool.Mistake{Kind: tool.SeveralEndpoints, Subject: endpoints[0], Err: err}
+		}
+		return &tool.Exit{Code: tool.ExitInterrupted, Err: err}
 	}
 	ctx := c.Ctx
 	if command.Flags().Changed("command-timeout") {

@@ -102,7 +102,7 @@ type restore struct {
 func (r *restore) run() error {
 	var err error
 	if r.target, err = r.bootstrap(); err != nil {
-		return err
+		return &tool.Mistake{Kind: tool.InvalidMembership, Subject: r.name, Err: err}
 	}
 	if err := r.checkTarget(); err != nil {
 		return err
@@ -147,14 +147,19 @@ func (r *restore) fields() []tool.Field {
 // checkTarget wants a data directory that is missing or empty.
 func (r *restore) checkTarget() error {
 	dir := r.Path(r.dataDir)
+	inUse := &tool.Mistake{
+		Kind:    tool.DataDirInUse,
+		Subject: r.dataDir,
+		Err:     fmt.Errorf("data-dir %q not empty or could not be read", r.dataDir),
+	}
 	if _, err := r.Files.Stat(dir); err == nil {
 		entries, err := r.Files.ReadDir(dir)
 		if err != nil || len(entries) > 0 {
-			return fmt.Errorf("data-dir %q not empty or could not be read", r.dataDir)
+			return inUse
 		}
 	}
 	if r.world.DataDirExists(dir) {
-		return fmt.Errorf("data-dir %q not empty or could not be read", r.dataDir)
+		return inUse
 	}
 	if _, err := r.Files.Stat(r.Path(r.walDir)); err == nil {
 		return fmt.Errorf("wal-dir %q exists", r.walDir)

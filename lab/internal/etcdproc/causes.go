@@ -28,7 +28,7 @@ func (rt *Runtime) addFounding(f Founding) uint64 {
 
 // Etcdutl runs etcdutl on the workstation.
 func (rt *Runtime) Etcdutl(p *shell.Process) int {
-	return etcdutl.Command(workstationRestorer{rt, p}, rt.Emit)(p)
+	return etcdutl.Run(rt.Tool(p), workstationRestorer{rt, p}, rt.Emit)
 }
 
 type workstationRestorer struct {

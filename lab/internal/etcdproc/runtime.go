@@ -19,6 +19,7 @@ import (
 	"quorumlab/lab/internal/etcdconfig"
 	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/member"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
@@ -47,6 +48,8 @@ type Environment struct {
 	Ready func() bool
 	// RunClient calls run with the dialer for a process, and returns its exit code.
 	RunClient func(p *shell.Process, run func(client.Dialer) int) int
+	// Mistaken is told of a tool that fails before it sends a request.
+	Mistaken func(shell.Author, *tool.Mistake)
 	// Changed, if set, is called once for each committed change of a key.
 	Changed func(key, value []byte, deleted bool)
 	// Replaced, if set, is called when the key space is replaced with the contents of a data directory.

@@ -24,9 +24,16 @@ import (
 // NodeEtcdctlVersion is the version that etcdctl of a node says it is.
 const NodeEtcdctlVersion = "3.5.32"
 
+// Tool returns the process for etcdctl or etcdutl, whose mistakes are explained.
+func (rt *Runtime) Tool(p *shell.Process) *tool.Process {
+	t := tool.Of(p)
+	t.Mistaken = func(mistake *tool.Mistake) { rt.Mistaken(p.Author(), mistake) }
+	return t
+}
+
 // etcdctl runs an installed etcdctl. Version 3.5 still has the two subcommands that moved to etcdutl.
 func (rt *Runtime) etcdctl(m *machine.Machine, p *shell.Process) int {
-	t := tool.Of(p)
+	t := rt.Tool(p)
 	if len(rt.config.Layout) > 0 { // the computer on which recordings were made had the default version
 		t.Installed = ""
 	}
@@ -78,7 +85,7 @@ func movedVerb(args []string) (verb string, rest []string, ok bool) {
 
 // etcdutl is that of a machine: its paths are those of its own files.
 func (rt *Runtime) etcdutl(m *machine.Machine, p *shell.Process) int {
-	return etcdutl.Run(tool.Of(p), restorer{rt, p.FS, m, p}, rt.Emit)
+	return etcdutl.Run(rt.Tool(p), restorer{rt, p.FS, m, p}, rt.Emit)
 }
 
 // restorer is the world for a tool that sees the files of one machine.

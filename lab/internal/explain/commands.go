@@ -33,6 +33,7 @@ type terminal struct {
 	at        int64  // when trouble was explained
 	recovered bool   // a later command of the line succeeded
 	unknown   *call  // the write in trouble whose outcome is unknown
+	mistake   *chain // about a command of that line that sent no request
 	failed    int    // the latest line that exited with an error
 	measured  bool   // that line's `lab measure` could not write
 }
@@ -170,12 +171,9 @@ func (u *Use) End(exit int) int {
 		x.jobEnded(u, suspects, exit)
 		return exit
 	}
-	t := x.terminal(u.by.Session)
-	if u.by.N < t.n { // a background job
+	t := x.terminalAt(u.by)
+	if t == nil {
 		return exit
-	}
-	if u.by.N > t.n {
-		*t = terminal{n: u.by.N, failed: t.failed, measured: t.measured}
 	}
 	failed := exit != 0 && api != nil && api.err != nil
 	if len(suspects) == 0 && !failed && (api == nil || x.restored.at == 0) {
@@ -214,6 +212,18 @@ func (x *Explainer) terminal(session int) *terminal {
 	return x.terminals[session]
 }
 
+// terminalAt moves a terminal on to a command's line. It returns nil for a background job of an earlier line.
+func (x *Explainer) terminalAt(by shell.Author) *terminal {
+	t := x.terminal(by.Session)
+	if by.N < t.n {
+		return nil
+	}
+	if by.N > t.n {
+		*t = terminal{n: by.N, failed: t.failed, measured: t.measured}
+	}
+	return t
+}
+
 // LineEnded emits the explanation of a typed line, if it has one. Call it before the line's exit event.
 func (x *Explainer) LineEnded(session, n, exit int) {
 	if !x.enter() {
@@ -230,6 +240,9 @@ func (x *Explainer) LineEnded(session, n, exit int) {
 	x.measured = event.Event{}
 	if t.n == n && t.recovered && exit == 0 {
 		t.trouble = nil
+	}
+	if t.n == n && t.trouble == nil && exit != 0 {
+		t.trouble = t.mistake
 	}
 	if t.n == n && t.trouble != nil {
 		for i := range t.trouble.sentences {

@@ -36,6 +36,7 @@ const (
 	onStartErrors      = "/lessons/start-a-member/#common-bootstrap-errors"
 	onVersions         = "/lessons/etcd-upgrades/#removed-flags-and-skipped-versions"
 	onStaticPods       = "/lessons/static-pods/#change-or-remove-a-static-pod"
+	onSnapshots        = "/lessons/backup-and-restore/#save-and-verify-a-snapshot"
 	onRestores         = "/lessons/backup-and-restore/#restore-the-cluster"
 	onSeparateRestores = "/lessons/restore-control-planes/#recognize-separate-clusters"
 	onAPIStart         = "/lessons/kube-apiserver/#diagnosing-an-api-server-that-does-not-start"

@@ -57,6 +57,9 @@ type Process struct {
 	// Misused, if set, is shell.Process.Misused.
 	Misused func()
 
+	// Mistaken, if set, is told of the Mistake with which the command fails.
+	Mistaken func(*Mistake)
+
 	// Exec runs another command with this one's output; env is added to the
 	// environment.
 	Exec func(env, args []string) (code int, err error)
@@ -179,6 +182,9 @@ func (p *Process) Code(exit *Exit) int {
 	}
 	if exit.Err != nil {
 		fmt.Fprintln(p.Stderr, "Error:", exit.Err)
+	}
+	if mistake, ok := errors.AsType[*Mistake](exit); ok && p.Mistaken != nil {
+		p.Mistaken(mistake)
 	}
 	return exit.Code
 }
