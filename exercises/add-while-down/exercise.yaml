@@ -39,8 +39,8 @@ steps:
     points: 3
     hints:
       - >-
-        Use `--learner`. If the request is still rejected, wait and retry. A restarted member counts as healthy only
-        after it has been connected for 5 seconds.
+        Add `--learner` to `etcdctl member add`, as in [the next lesson](/lessons/grow-and-shrink/). If the request is
+        still rejected, wait and retry. A restarted member counts as healthy only after it has been connected for 5 seconds.
       - "`lab start m4 --initial-cluster=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380,m4=http://10.0.0.14:2380 --initial-cluster-state=existing`"
     explain: >
       A learner receives all the data but does not count toward quorum. Even if it fails, the quorum is still two of

@@ -24,7 +24,9 @@ steps:
     title: Restart the former leader
     until: leader and previous and (previous.starts > 0 or first.leader.starts > 0)
     hints:
-      - Use `lab stop` and `lab start`. The member is now a follower, so the restart causes no election.
+      - >-
+        `lab stop MEMBER` shuts a member down gracefully, and `lab start MEMBER` starts it. The member is now a follower,
+        so the restart causes no election.
 
   - id: written
     title: Write `served` and leave all members healthy, with less than half a second without a leader

@@ -20,7 +20,9 @@ steps:
     points: 2
     hints:
       - "`kubectl get nodes` still works. `kubectl config view` shows which server it connects to."
-      - "`kubectl -n shop create deployment {{app}} --image=nginx:1.27 --replicas=2`"
+      - >-
+        `kubectl -n shop create deployment {{app}} --image=nginx:1.27 --replicas=2` runs two Pods from that image. See
+        [the lesson on Deployments](/lessons/deployments/).
     explain: >
       Two of three etcd members form a quorum, and the load balancer skips the failed API server. The cluster keeps
       working without a repair.

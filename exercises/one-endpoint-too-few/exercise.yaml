@@ -32,7 +32,9 @@ steps:
     hold: 5s
     points: 1
     hints:
-      - Check the API server container and its log with `crictl ps -a` and `crictl logs ID`.
+      - >-
+        Check the API server container with `crictl ps -a`, and [read its log](/lessons/kube-apiserver/) with
+        `crictl logs ID`.
       - >-
         List the members from an etcd machine, or with the certificates in the API server's manifest: `etcdctl member
         list --endpoints=… --cacert=… --cert=… --key=…`

@@ -32,8 +32,9 @@ steps:
     points: 3
     hints:
       - >-
-        Read `crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. A *remote error* comes from the other
-        end of the connection.
+        While the API server is down, you can [read its log](/lessons/kube-apiserver/) on the node:
+        `crictl logs $(crictl ps -a -q --name kube-apiserver | head -n 1)`. A *remote error* comes from the other end of
+        the connection.
       - "The etcd log has the exact reason: `crictl logs $(crictl ps -q --name etcd) 2>&1 | tail -n 1`"
       - "`kubeadm certs check-expiration` shows the name of the certificate. Pass that name to `kubeadm certs renew`."
     explain: >
@@ -48,7 +49,9 @@ steps:
     final: true
     points: 1
     hints:
-      - "`kubectl -n shop scale deployment {{app}} --replicas={{pods}}`"
+      - >-
+        `kubectl -n shop scale deployment {{app}} --replicas={{pods}}` sets the number of Pods. See
+        [the lesson on Deployments](/lessons/deployments/).
 
 never:
   - when: any([m.reconfigured for m in members])

@@ -29,7 +29,9 @@ steps:
     points: 2
     hints:
       - Test each direction, for example with `ssh etcd-1 nc -vz -w 2 etcd-3 2380`.
-      - "`iptables -nvL --line-numbers` shows which rules match packets. `iptables -D CHAIN NUMBER` deletes one."
+      - >-
+        `iptables -nvL` shows which rules match packets. Add `--line-numbers` to number them, and delete one with
+        `iptables -D CHAIN NUMBER`.
 
   - id: latency
     title: Leave no etcd machine delaying or losing packets

@@ -39,7 +39,9 @@ steps:
     points: 3
     hints:
       - Read `/root/restore.sh`. Which errors does it discard, and what does it do after one? Look for `/var/lib/etcd.old`.
-      - Run `findmnt /var/lib/etcd`. A mount point cannot be renamed, and `etcdutl` refuses a directory that is not empty.
+      - >-
+        `findmnt /var/lib/etcd` shows whether that directory is a mount point. A mount point cannot be renamed, and
+        `etcdutl` refuses a directory that is not empty.
       - >-
         Swap the subdirectory `member` instead of the data directory, as in
         [Restore three stacked nodes](/reference/restore-stacked-nodes/).

@@ -60,8 +60,8 @@ steps:
     points: 2
     hints:
       - >-
-        Run `kubectl -n shop scale deployment {{app}} --replicas={{pods}}`. A rejected request is not retried
-        automatically.
+        Run `kubectl -n shop scale deployment {{app}} --replicas={{pods}}`, as in
+        [the lesson on Deployments](/lessons/deployments/). A rejected request is not retried automatically.
 
 never:
   - when: committed("/registry/configmaps/shop/stock") == None

@@ -44,7 +44,7 @@ steps:
     points: 2
     hints:
       - Stop the member before you wipe its disk.
-      - "`lab stop m1`, `lab wipe m1`, `lab start m1`, then `etcdctl get /registry --prefix`."
+      - "`lab kill m1`, `lab wipe m1`, `lab start m1`, then `etcdctl get /registry --prefix`."
     explain: >
       The member is healthy but empty. No error indicates that data was lost.
 

@@ -23,7 +23,7 @@ steps:
       unmet("the slow follower is less than 20 entries behind the leader"))
     points: 2
     hints:
-      - "`lab load --clients 16 --writes 2000` writes as fast as it can."
+      - "`lab load --clients 16 --writes 2000` makes 2,000 writes from 16 concurrent clients."
       - During or right after the load, check the LOG column of `lab status`.
     explain: >
       The leader keeps sending entries as fast as the follower can store them. Until the follower catches up, the latest

@@ -38,7 +38,7 @@ steps:
     while: voters == [m1, m2, m3] and count([not m.up for m in voters]) == 1
     until: succeeded("put", "proven")
     hints:
-      - Run `lab stop m3`, and then send the write to a member that is still running. For example, m2 is at `http://10.0.0.12:2379`.
+      - Run `lab kill m3`, and then send the write to a member that is still running. For example, m2 is at `http://10.0.0.12:2379`.
     explain: >
       You have confirmed that the cluster tolerates the failure of one member.
 

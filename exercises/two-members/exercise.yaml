@@ -29,7 +29,9 @@ steps:
     points: 3
     hints:
       - Start the stopped member first. Adding a member requires a quorum.
-      - "`lab start all`, `lab wait 10s`, then `etcdctl member add m3 --peer-urls=http://10.0.0.13:2380`."
+      - >-
+        `lab start all`, `lab wait 10s`, then `etcdctl member add m3 --peer-urls=http://10.0.0.13:2380`. The flag is the
+        address at which the other members reach m3, as [a later lesson](/lessons/replace-a-member/) explains.
       - >-
         Start m3 with the settings that `member add` printed: `lab start m3
         --initial-cluster=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380

@@ -16,7 +16,8 @@ steps:
         The write must reach a member that cannot complete it. A leader that has just been isolated accepts a write but
         cannot commit it.
       - >-
-        Prepare a guarded write: `printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn`. Run
+        Prepare a [transaction](/lessons/transactions/), which writes the key only if it does not exist:
+        `printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn`. Run
         `lab partition leader`, immediately followed by `etcdctl txn < pay.txn` with `ETCDCTL_ENDPOINTS` set to that
         member's address.
     explain: >
@@ -49,8 +50,8 @@ steps:
     points: 2
     hints:
       - >-
-        Write the key only if it does not exist. A transaction checks and writes atomically, so at most one such
-        attempt succeeds.
+        Write the key only if it does not exist. A [transaction](/lessons/transactions/) checks and writes atomically, so
+        at most one such attempt succeeds.
       - "`printf 'create(\"/payments/1\") = \"0\"\\n\\nput /payments/1 paid\\n\\n\\n' | etcdctl txn`"
     explain: >
       A write that is safe to repeat is called idempotent. A comparison in a transaction can make any write idempotent.
