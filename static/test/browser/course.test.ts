@@ -180,7 +180,7 @@ test("a prediction whose block is interrupted stays open", async () => {
   await visit.shows("waiting");
   await page.locator(".xterm-helper-textarea").press("Control+c");
   await question.getByText("The commands were interrupted").waitFor();
-  assert.equal(await question.locator(".compare-outcome, .is-right").count(), 0);
+  assert.equal(await question.locator(".question-result, .compare-outcome, .is-right").count(), 0);
 });
 
 test("what answers a prediction is not there before it: not to read, to hear or to find", async () => {
@@ -243,11 +243,13 @@ test("a choice is judged by the page", async () => {
   await choices.nth(right === 0 ? 1 : 0).check();
   await question.getByRole("button", { name: /Submit/ }).click();
   await page.getByRole("button", { name: "Restore and run" }).click();
-  await question.getByText("Not this time").waitFor();
+  await question.locator(".question-result", { hasText: "Incorrect." }).waitFor();
+  const cutOff = (pre: Element) => [pre.scrollHeight - pre.clientHeight, pre.scrollWidth - pre.clientWidth];
+  assert.deepEqual(await question.locator(".compare pre").evaluate(cutOff), [0, 0], "all of the output is visible");
   assert.equal(await question.locator(".choice-why:visible").count(), 2);
   await question.getByRole("button", { name: "Explain the other choices" }).click();
   assert.equal(await question.locator(".choice-why:visible").count(), await choices.count());
-  assert.equal(await question.locator(".is-wrong").count(), 1);
+  assert.equal(await question.locator("li.is-wrong").count(), 1);
   assert.equal(await question.locator(".is-right").count(), 1);
   assert.ok(await choices.first().isDisabled());
 });

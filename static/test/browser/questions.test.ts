@@ -55,10 +55,11 @@ test("a question is marked and explained, and the instructor sees the first answ
   await question.getByText("Choose an answer first").waitFor();
   await answer("It fails until a member returns");
   assert.equal(await focused(), "Incorrect.");
-  assert.deepEqual((await question.locator(".question-why").allTextContents()).sort(), [
-    "Correct answerA write needs three members, and three remain.",
-    "Your answer is incorrectThree of five is still a majority.",
+  assert.deepEqual((await question.locator(".choice-why").allTextContents()).sort(), [
+    "A write needs three members, and three remain.",
+    "Three of five is still a majority.",
   ]);
+  assert.equal((await question.innerText()).match(/incorrect/gi)?.length, 1);
   await question.getByRole("button", { name: "Explain the other choices" }).click();
   await question.getByText("on the disks of a majority").waitFor();
   assert.deepEqual(await inBothThemes(page, ".prose"), []);

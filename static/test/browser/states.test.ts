@@ -89,7 +89,7 @@ test("a lesson, with its search, a term and a prediction", async () => {
   await visit.shows("OK");
   await page.locator("[data-predict] input").first().check();
   await button("Submit and run").first().click();
-  await page.locator(".compare-outcome").first().waitFor();
+  await page.locator(".compare .question-result").first().waitFor();
   await isAccessible(page, "prediction", "[data-predict]");
 });
 

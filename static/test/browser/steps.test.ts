@@ -42,7 +42,7 @@ test("a prediction is marked only from its step's state, which can be restored a
   await predict();
   await block.getByRole("button", { name: "Restore and run" }).waitFor();
   await page.keyboard.press("Enter");
-  await question.getByText("You got it.").waitFor();
+  await question.getByText("Correct.", { exact: true }).waitFor();
   assert.equal(await page.locator(".runs").count(), 0, "an empty run is not worth a branch");
 
   await press(question, "Predict again");
@@ -53,11 +53,11 @@ test("a prediction is marked only from its step's state, which can be restored a
   await press(block, "Run anyway");
   await question.getByText("Your prediction was not marked").waitFor();
   await visit.until("a second member is down", async () => (await running(page)) === 1);
-  assert.equal(await question.locator(".is-right, .compare-outcome").count(), 0);
+  assert.equal(await question.locator(".is-right, .question-result").count(), 0);
   await shot(page, "unmarked");
 
   await press(block, "Restore and run again");
-  await question.getByText("You got it.").waitFor();
+  await question.getByText("Correct.", { exact: true }).waitFor();
   await visit.until("one member is down", async () => (await running(page)) === 2);
   await shot(page, "restored");
   await press(block, "Back to my own run");
@@ -79,7 +79,7 @@ test("looking around changes nothing, an experiment is named, and a reload retur
   await visit.shows("OK");
   await page.locator("[data-predict] [data-right] input").first().check();
   await second.locator(".run-button").click(); // instead of Submit and run
-  await page.getByText("You got it.").waitFor();
+  await page.getByText("Correct.", { exact: true }).waitFor();
   assert.equal(await page.locator(".step-notice").count(), 0);
 
   const third = page.locator("[data-run]").nth(2);

@@ -62,7 +62,7 @@ export const scenes: readonly Scene[] = [
     const field = question.locator("textarea");
     await ((await field.count()) > 0 ? field.fill("On two of the three, since that is a majority.") : question.locator("input").first().check());
     await question.locator("[type=submit]").click();
-    await question.locator(".compare-outcome, .judge").waitFor({ state: "attached", timeout: 30_000 });
+    await question.locator(".question-result, .compare-outcome, .judge").waitFor({ state: "attached", timeout: 30_000 });
     await show(page, "text");
     await question.scrollIntoViewIfNeeded();
   } },

@@ -11,16 +11,18 @@ import { render } from "preact";
 import { signal } from "@preact/signals";
 import type { Outcome } from "../progress.ts";
 import { recordAnswer } from "../questions/answers.ts";
+import { ResultLine } from "../questions/result.tsx";
 import type { Result, Step, Steps } from "../steps/steps.ts";
 import { keepPrediction, readProgress } from "../storage.ts";
+import { text as questionText } from "../strings/questions.ts";
 import { steps as stepText } from "../strings/steps.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
 import { lastLines } from "../terminal/logs.ts";
 import { FoldedOutput } from "./folded.tsx";
 
-/** Of what a block has printed, the last so many lines stand beside the prediction. */
-const SHOWN_LINES = 14;
+/** Any line of a block's output can decide the prediction, so this limits only a flood. */
+const SHOWN_LINES = 60;
 const MAX_ANSWER_CHARS = 400;
 
 type Stage =
@@ -336,9 +338,12 @@ function Compared({ block, stage }: { block: PredictionBlock; stage: Extract<Sta
       <Said answer={stage.answer} hidden={chosen} />
       {stage.output === null ? null : <Happened output={stage.output} />}
       {chosen ? (
-        <p class={`compare-outcome is-${stage.outcome ?? "no"}`}>
-          {stage.outcome === "yes" ? strings.predictRight : <>{strings.predictWrong} {wordsOf(block.choices[block.right])}</>}
-        </p>
+        <>
+          <ResultLine right={stage.outcome === "yes"} />
+          {stage.outcome !== "yes" && (
+            <p class="visually-hidden">{questionText.rightAnswer(wordsOf(block.choices[block.right]))}</p>
+          )}
+        </>
       ) : (
         <Judgement block={block} outcome={stage.outcome} />
       )}
@@ -358,8 +363,9 @@ function Compared({ block, stage }: { block: PredictionBlock; stage: Extract<Sta
 
 function Happened({ output }: { output: string }) {
   const text = lastLines(output, SHOWN_LINES);
+  const hasTable = /^\+-+\+/m.test(text);
   return (
-    <dl>
+    <dl class={hasTable ? "has-table" : undefined}>
       <dt>{strings.predictHappened}</dt>
       <dd>
         {text === "" ? <p>{strings.predictSilent}</p> : <pre tabIndex={0} dir="ltr"><FoldedOutput output={text} /></pre>}

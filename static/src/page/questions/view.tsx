@@ -6,6 +6,7 @@ import type { Choice, Question } from "../../core/question.ts";
 import { Draw } from "../puzzles/draw.ts";
 import { at, packaged } from "../site.ts";
 import { text } from "../strings/questions.ts";
+import { ResultLine } from "./result.tsx";
 
 export interface QuestionProps {
   readonly question: Question;
@@ -75,14 +76,11 @@ function Attempt({ question, seed, onAnswer, focus = false, children }: Question
       </div>
       {checked ? (
         <div class="question-foot" key="checked">
-          <p
-            class={`question-result ${chosen === right ? "is-right" : "is-wrong"}`}
-            ref={result}
-            tabIndex={-1}
+          <ResultLine
+            right={chosen === right}
+            line={result}
             aria-describedby={decisive.map((i) => `${id}-${i}`).join(" ")}
-          >
-            {chosen === right ? text.right : text.wrong}
-          </p>
+          />
           {choices.some(({ why }, i) => why !== "" && !decisive.includes(i)) && (
             <button
               type="button"
@@ -123,19 +121,14 @@ interface ChoiceProps {
 
 function ChoiceView({ group, index, choice, chosen, checked, explained, choose }: ChoiceProps) {
   const state = !checked ? "" : choice.right ? " is-right" : chosen ? " is-wrong" : "";
-  const [ifRight, ifWrong] = chosen ? [text.chosenRight, text.chosenWrong] : [text.rightChoice, text.wrongChoice];
   return (
     <div class={`question-choice${state}`} id={`${group}-${index}`}>
       <label class="choice-label">
         <input type="radio" name={group} checked={chosen} disabled={checked} onChange={choose} />
         <span dangerouslySetInnerHTML={{ __html: choice.html }} />
       </label>
-      {explained && (
-        <div class="question-why">
-          <strong>{choice.right ? ifRight : ifWrong}</strong>
-          <div dangerouslySetInnerHTML={{ __html: choice.why }} />
-        </div>
-      )}
+      {checked && choice.right && !chosen && <span class="visually-hidden">{text.rightChoice}</span>}
+      {explained && choice.why !== "" && <div class="choice-why" dangerouslySetInnerHTML={{ __html: choice.why }} />}
     </div>
   );
 }

@@ -93,8 +93,6 @@ export const course = {
   predictYours: "You said",
   predictHappened: "What happened",
   predictSilent: "The commands printed no output.",
-  predictRight: "You got it.",
-  predictWrong: "Not this time. The answer is:",
   predictReadOn: "Read on and compare.",
   predictJudge: "Were you right?",
   predictVerdicts: { yes: "Yes", partly: "Partly", no: "No" },
