@@ -15,9 +15,8 @@ type request struct {
 }
 
 type response struct {
-	Type    string   `json:"type"`
-	Presets []Preset `json:"presets,omitempty"`
-	Layout  *Layout  `json:"layout,omitempty"`
+	Type   string  `json:"type"`
+	Layout *Layout `json:"layout,omitempty"`
 	*Progress
 	*Problem          // the first of Problems
 	Problems Problems `json:"problems,omitempty"`
@@ -43,8 +42,6 @@ func respond(text []byte) (response, error) {
 		return response{}, err
 	}
 	switch r.Type {
-	case "presets":
-		return response{Type: "presets", Presets: Presets()}, nil
 	case "parse":
 		l, err := Parse(r.Link)
 		problems, _ := errors.AsType[Problems](err)

@@ -1,5 +1,7 @@
 package build
 
+import "quorumlab/internal/layout"
+
 const (
 	layoutAddress = "/layout/"
 	// layoutTemplate is optional, like catalogTemplate. The name layout.html belongs to the parts that all pages share.
@@ -17,6 +19,9 @@ type ConfigLayout struct {
 	Lab    ConfigLab `json:"lab"`
 	Module ConfigLab `json:"module"` // tools.wasm
 	Worker string    `json:"worker"`
+
+	// Presets let the page show its form before any module has loaded.
+	Presets []layout.Preset `json:"presets"`
 }
 
 func (b *builder) hasLayout() bool {
@@ -28,6 +33,7 @@ func (b *builder) addLayout() error {
 		return nil
 	}
 	config := &ConfigLayout{Lab: b.config(nil).Lab, Module: b.toolsModule(), Worker: b.Kit.Assets[LayoutWorkerAsset]}
+	config.Presets = layout.Presets()
 	t := b.messages.must
 	return b.addPage(layoutAddress+"index.html", Page{
 		Kind: "layouts", Address: layoutAddress, Title: t("layout.title"), Description: t("layout.description"),

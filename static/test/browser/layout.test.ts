@@ -25,6 +25,22 @@ async function inspect(state: string): Promise<void> {
   }
 }
 
+test("the form works before any module has arrived, and a test waits for them", async () => {
+  const page = await visit.open({ viewport: LAPTOP });
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await visit.context.route(/\.wasm/, (route) => released.then(() => route.continue()));
+  await page.goto(`${site}/layout/`);
+  await field("Members in east").fill("9");
+  await button("Test this layout").click();
+  await page.getByText("Downloading the lab").waitFor();
+  release();
+  await page.locator("fieldset", { hasText: "Sites" }).getByRole("alert").waitFor();
+  await status("idle");
+});
+
 test("a damaged link, invalid fields, and downloads that fail", async () => {
   const page = await visit.open({ viewport: LAPTOP });
   await visit.context.route(/\.wasm/, (route) => route.abort());

@@ -92,12 +92,10 @@ export interface Problem {
 }
 
 export type Question =
-  | { readonly type: "presets" }
   | { readonly type: "parse"; readonly link: string }
   | { readonly type: "test"; readonly layout: Layout; readonly results: readonly unknown[] };
 
 export interface Answers {
-  readonly presets: { readonly type: "presets"; readonly presets: readonly Preset[] };
   readonly parse: { readonly type: "layout"; readonly layout: Layout };
   readonly test: { readonly type: "progress" } & Progress;
 }

@@ -2,7 +2,7 @@
 
 import { batch, computed, signal } from "@preact/signals";
 import { type Outcome, testLayout } from "../../core/layout/loop.ts";
-import type { Layout, Preset, Problem } from "../../core/layout/types.ts";
+import type { Layout, Problem } from "../../core/layout/types.ts";
 import { text } from "../strings/layout.ts";
 import { type Draft, draftOf, keyOf, layoutOf, nonIntegers, nonNumbers } from "./draft.ts";
 import type { Pool, Workers } from "./workers.ts";
@@ -30,13 +30,13 @@ export class Side {
 }
 
 export type Status =
+  /** `loading` means that a link or a test is waiting for tools.wasm. */
   | { readonly is: "loading" | "idle" | "running" | "finished" | "canceled" }
   /** `unavailable` means that tools.wasm did not load. */
   | { readonly is: "unavailable" | "failed"; readonly why: string };
 
 export class Comparison {
   readonly status = signal<Status>({ is: "loading" });
-  readonly presets = signal<readonly Preset[]>([]);
   readonly sides = signal<readonly Side[]>([]);
   /** Why the address could not be opened. */
   readonly badLink = signal<string | null>(null);
@@ -49,31 +49,32 @@ export class Comparison {
   /** The address has been tested or was opened, so Back must return to it after the next change. */
   private keepAddress = true;
   private checking: ReturnType<typeof setTimeout> | undefined;
+  /** Resolves to whether tools.wasm has loaded. The form works before that, but is not validated. */
+  private loaded = Promise.resolve(false);
 
   constructor(readonly workers: Workers) {}
 
   async start(): Promise<void> {
-    this.status.value = { is: "loading" };
-    try {
-      await this.workers.load();
-      const answer = await this.workers.ask({ type: "presets" });
-      if (answer.type === "error") {
-        throw new Error(answer.text);
-      }
-      this.presets.value = answer.presets;
-      await this.openLink();
-    } catch (error) {
-      this.status.value = { is: "unavailable", why: (error as Error).message };
+    const isUnopened = this.sides.value.length === 0;
+    this.status.value = { is: isUnopened ? "loading" : "idle" };
+    const fail = (error: Error): boolean => {
+      this.status.value = { is: "unavailable", why: error.message };
+      return false;
+    };
+    this.loaded = this.workers.load().then(() => true, fail);
+    if (isUnopened) {
+      await this.openLink().catch(fail);
     }
   }
 
   /** Shows and tests the layouts in the address. Without any, it shows a preset. */
   async openLink(): Promise<void> {
-    const preset = this.presets.value.find(({ id }) => id === FIRST_PRESET) ?? this.presets.value[0];
+    const { presets } = this.workers.config;
+    const preset = presets.find(({ id }) => id === FIRST_PRESET) ?? presets[0];
     const fragment = location.hash.slice(1);
     const isAnchor = fragment !== "" && document.getElementById(fragment) !== null; // such as the skip link's
-    if (preset === undefined) {
-      return; // `start` opens the address
+    if (this.status.value.is === "unavailable") {
+      return;
     }
     if (isAnchor && this.sides.value.length > 0) {
       this.keepAddress = false;
@@ -81,6 +82,9 @@ export class Comparison {
       return;
     }
     const links = fragment === "" || isAnchor ? [] : fragment.split(VERSUS);
+    if (links.length > 0 && !(await this.loaded)) {
+      return;
+    }
     const answers = await Promise.all(links.map((link) => this.workers.ask({ type: "parse", link })));
     const problem = links.length > 2 ? text.tooManyLayouts : answers.find((answer) => answer.type === "error")?.text;
     const layouts = answers.flatMap((answer) => (answer.type === "error" || problem ? [] : [answer.layout]));
@@ -123,10 +127,15 @@ export class Comparison {
 
   /** Starts to test the layouts in the forms. Returns false if one is invalid. */
   async test(): Promise<boolean> {
+    if (this.status.value.is === "idle") {
+      this.status.value = { is: "loading" };
+    }
     const valid = await this.check();
     if (valid) {
       this.keepAddress = true;
       void this.run();
+    } else if (this.status.value.is === "loading") {
+      this.status.value = { is: "idle" };
     }
     return valid;
   }
@@ -152,6 +161,9 @@ export class Comparison {
   /** Validates the forms, and writes the latest valid state of each to the address. */
   private async check(): Promise<boolean> {
     clearTimeout(this.checking);
+    if (!(await this.loaded)) {
+      return false;
+    }
     const sides = this.sides.value;
     const valid = (await Promise.all(sides.map((side) => this.validate(side)))).every(Boolean);
     if (sides !== this.sides.value) {

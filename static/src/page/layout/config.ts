@@ -1,5 +1,6 @@
 /** What the site builder tells the page, from the JSON in #layout-config. */
 
+import type { Preset } from "../../core/layout/types.ts";
 import type { LabSource } from "../../core/protocol.ts";
 import { at } from "../site.ts";
 
@@ -8,6 +9,7 @@ export interface LayoutConfig {
   /** tools.wasm. */
   readonly module: LabSource;
   readonly worker: string;
+  readonly presets: readonly [Preset, ...Preset[]];
 }
 
 export function readConfig(): LayoutConfig {

@@ -82,7 +82,7 @@ function FieldError({ form, path }: { form: Form; path: string }) {
 }
 
 function Presets({ comparison, form }: { comparison: Comparison; form: Form }) {
-  const presets = comparison.presets.value;
+  const { presets } = comparison.workers.config;
   const chosen = presets.find(({ layout }) => keyOf(draftOf(layout)) === keyOf(form.draft));
   const choose = (id: string): void => {
     const preset = presets.find((other) => other.id === id);

@@ -25,7 +25,7 @@ export function Page({ comparison }: Props) {
       </Failure>
     );
   }
-  if (status.is === "loading") {
+  if (sides.length === 0) {
     return (
       <div class="layout-status">
         <p role="status">{text.loading}</p>
@@ -185,6 +185,8 @@ function Progress({ comparison, outdated }: Props & { outdated: boolean }) {
   let phase = is === "finished" || is === "canceled" ? text.phases[is] : "";
   if (is === "running") {
     phase = downloaded === null ? text.testing(current ? letterOf(comparison, current.side) : "") : text.downloading;
+  } else if (is === "loading") {
+    phase = text.downloading;
   } else if (outdated) {
     phase = text.outdated;
   }
