@@ -44,7 +44,7 @@ func readProcedure(dir fs.FS, file string, text []byte) (*Reference, error) {
 		return nil, err
 	}
 	id := strings.TrimSuffix(path.Base(file), ".md")
-	rehearsal := &Lesson{ID: id, File: file, Page: *rehearsed, Meta: Meta{
+	rehearsal := &Lesson{ID: id, File: file, Text: string(source), Page: *rehearsed, Meta: Meta{
 		Title: meta.Title, Summary: meta.Summary, Topology: meta.Topology, Members: Topologies[meta.Topology],
 	}}
 	return &Reference{ID: id, File: file, Title: meta.Title, Summary: meta.Summary, Page: *printed, Rehearsal: rehearsal}, nil

@@ -114,5 +114,7 @@ func (b *Built) list() site.List {
 
 // loadCourse reads exercises, lessons and the brand, and reports the errors of all three.
 func (b *builder) loadCourse() error {
-	return errors.Join(b.addExercises(), b.loadLessons(), b.addBrand())
+	err := errors.Join(b.addExercises(), b.loadLessons(), b.addBrand())
+	b.inheritControls()
+	return err
 }

@@ -97,6 +97,9 @@ func (b *builder) addExercise(source *exercises.Exercise, own bool) error {
 		e.config.Program = &ConfigProgram{starter, source.StarterName, own}
 		e.Program, e.commands = true, "" // its solution is not a shell script
 	}
+	if !own {
+		e.HiddenControls = hiddenInExercise(source)
+	}
 	e.section, e.own = source.Section, own
 	e.URL = catalogAddress + e.ID + "/"
 	e.sectionAt = fmt.Sprintf("%s:%d", path.Join(source.Dir, "exercise.yaml"), source.SectionLine)

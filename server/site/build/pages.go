@@ -125,7 +125,7 @@ type Lesson struct {
 	Exercises      []*Exercise
 	Terms          []Term // of the glossary, that the text marks
 	EtcdVersion    string // of the real etcd on which all its blocks ran, if they did
-	HiddenControls string // see [content.Meta]
+	HiddenControls string // separated by spaces
 	MainExercise   string // the ID of the exercise that its front matter names
 }
 
@@ -160,7 +160,7 @@ type Exercise struct {
 	Task              template.HTML
 	Explain           template.HTML // for those who have solved it
 	Steps             []Step
-	HiddenControls    string // see [content.Meta]
+	HiddenControls    string // separated by spaces
 }
 
 // Step is one line of an exercise's checklist.
@@ -548,7 +548,7 @@ func (b *builder) lesson(l *content.Lesson) *Lesson {
 	i := slices.Index(listed, l)
 	lesson := &Lesson{Card: b.card(l, i), Members: l.Members, HTML: template.HTML(l.HTML), Contents: l.Contents}
 	lesson.EtcdVersion = verified.EtcdVersion(l)
-	lesson.HiddenControls, lesson.MainExercise = l.HiddenControls, l.Exercise
+	lesson.HiddenControls, lesson.MainExercise = hiddenInLesson(l), l.Exercise
 	if i > 0 {
 		previous := b.card(listed[i-1], i-1)
 		lesson.Previous = &previous

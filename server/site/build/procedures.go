@@ -50,6 +50,8 @@ func (b *builder) addRehearsal(r *content.Reference) error {
 			Members:  r.Rehearsal.Members,
 			HTML:     template.HTML(r.Rehearsal.HTML),
 			Contents: r.Rehearsal.Contents,
+
+			HiddenControls: hiddenInLesson(r.Rehearsal),
 		},
 	})
 }

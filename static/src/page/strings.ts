@@ -192,6 +192,10 @@ const english = {
   toolCutTitle: "Drag across links to cut them",
   toolBox: "Isolate",
   toolBoxTitle: "Drag a box around members to isolate them (or hold Shift while you drag)",
+  toolHelp: {
+    cut: "Drag across links to cut them, or use a member’s menu (Enter).",
+    box: "Drag around members to isolate them, or use a menu (Enter).",
+  },
   tools: "Drag tool",
   undo: "Undo",
   undoTitle: (line: string) => `Runs: lab ${line} (Ctrl+Z in the cluster diagram)`,
@@ -202,7 +206,8 @@ const english = {
   menuForMessage: (kind: string) => `A message: ${kind}`,
   linkFacts: (up: boolean, micros: number, permille: number) => [up ? "" : "cut", span(micros), permille > 0 ? `${permille / 10}% lost` : ""].filter((part) => part !== "").join(" · "),
   messageFields: (m: Message) => messageFields(m),
-  menuGroups: { process: "Process", network: "Network", timeouts: "Election timeout", disk: "Disk", firewall: "Firewall", link: "Link", power: "Power", message: "Next message of this type" },
+  moreActions: "More actions…",
+  menuGroups: { process: "Process", network: "Network", timeouts: "Election timeout", disk: "Disk", firewall: "Firewall", link: "Link", latency: "Latency and loss", power: "Power", message: "Next message of this type" },
   actions: {
     kill: "Kill",
     stop: "Stop",

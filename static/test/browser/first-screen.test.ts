@@ -88,6 +88,29 @@ test("a hidden control appears when a shortcut or evidence needs it", async () =
   await button("Back to now").click();
 });
 
+test("a menu has the actions that its lesson uses, and offers the others", async () => {
+  const page = await open(LAPTOP, "quorum-and-partitions");
+  await visit.prompt();
+  await page.getByText("Drag across links to cut them").waitFor();
+  const groups = () => page.locator(".menu-title").allTextContents();
+  await page.locator(".member[tabindex='0']").press("Enter");
+  await page.locator(".menu-item:focus").waitFor();
+  assert.deepEqual(await groups(), ["Process", "Network"]);
+  await page.keyboard.press("End");
+  await page.keyboard.press("Enter");
+  await page.locator("[aria-label='Election timeout'] :focus").waitFor();
+  assert.deepEqual(await groups(), ["Process", "Network", "Election timeout", "Disk", "Firewall"]);
+  assert.deepEqual(await visit.violations(), []);
+});
+
+test("before any module has loaded, the lab's half of a lesson says what is coming", async () => {
+  const page = await visit.open(LAPTOP);
+  await page.route(/\/assets\/lesson-\w+\.js/, () => undefined); // never answered
+  await page.goto(`${site}/lessons/leader-and-followers/`, { waitUntil: "commit" });
+  await page.getByText("Its diagram will appear here").waitFor();
+  assert.equal(await page.locator(".stage-svg").count(), 0);
+});
+
 test("a warning in the terminal shows its cause, and opens by mouse and keyboard", async () => {
   const page = await open(LAPTOP, "single-point-of-failure");
   await visit.prompt();

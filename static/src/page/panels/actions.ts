@@ -3,6 +3,7 @@
 import { distanceOf, isCutOff, routesFrom } from "../../core/sites.ts";
 import { DEFAULT_FSYNC_MICROS, linkUp, type MachineView, type MemberView, type Message, type Route, sidesOf, type SiteView, type State } from "../../core/state.ts";
 import { strings } from "../strings.ts";
+import type { Control } from "./visibility.ts";
 
 export interface Action {
   readonly label: string;
@@ -16,6 +17,8 @@ export interface Action {
 export interface ActionGroup {
   readonly title: string;
   readonly actions: readonly Action[];
+  /** The name by which a page can hide the group. */
+  readonly control?: Control;
 }
 
 const CLIENT_PORT = 2379;
@@ -23,12 +26,13 @@ const PEER_PORT = 2380;
 
 /** actionsFor offers only what makes sense for a member as it is. */
 export function actionsFor(state: State, member: MemberView): ActionGroup[] {
-  const groups = [
+  const ports = [CLIENT_PORT, PEER_PORT].map((port) => portAction(member, port));
+  const groups: ActionGroup[] = [
     { title: strings.menuGroups.process, actions: processActions(member) },
-    { title: strings.menuGroups.network, actions: networkActions(state, member) },
-    { title: strings.menuGroups.timeouts, actions: timeoutActions(member) },
-    { title: strings.menuGroups.disk, actions: diskActions(member) },
-    { title: strings.menuGroups.firewall, actions: [CLIENT_PORT, PEER_PORT].map((port) => portAction(member, port)) },
+    { title: strings.menuGroups.network, actions: networkActions(state, member), control: "menu-network" },
+    { title: strings.menuGroups.timeouts, actions: timeoutActions(member), control: "menu-timeouts" },
+    { title: strings.menuGroups.disk, actions: diskActions(member), control: "menu-disk" },
+    { title: strings.menuGroups.firewall, actions: ports, control: "menu-firewall" },
   ];
   return groups.filter((group) => group.actions.length > 0);
 }
@@ -81,19 +85,21 @@ export function linkActions(state: State, a: string, b: string): ActionGroup[] {
   if (back) {
     list.push({ label: actions.cutOneWay(b, a), text: `cut ${b} ${a} --one-way` });
   }
+  list.push({ label: actions.healLink, text: `heal ${a} ${b}` });
+  const groups: ActionGroup[] = [{ title: strings.menuGroups.link, actions: list }];
   if (there && back) {
     // `lab latency` replaces the distance, which may be longer than these.
     const usual = distanceOf(state, a, b) / 1000;
     const atLeast = (millis: number): number => Math.max(millis, 2 * usual);
-    list.push(
+    const delays = [
       { label: actions.slowLink, text: `latency ${a} ${b} ${atLeast(200)}ms` },
       { label: actions.jitterLink, text: `latency ${a} ${b} ${atLeast(50)}ms --jitter 40ms` },
       { label: actions.usualLink, text: `latency ${a} ${b} ${usual}ms` },
       { label: actions.lossyLink, text: `loss ${a} ${b} 20` },
-    );
+    ];
+    groups.push({ title: strings.menuGroups.latency, actions: delays, control: "menu-latency" });
   }
-  list.push({ label: actions.healLink, text: `heal ${a} ${b}` });
-  return [{ title: strings.menuGroups.link, actions: list }];
+  return groups;
 }
 
 /** messageActions are about the next message of its kind: the one that is pressed has landed before a line can be run. */

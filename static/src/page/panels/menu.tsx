@@ -1,13 +1,14 @@
 /** The menu of a member, a link or a message: what can be done to it, each with the line that one could type instead. */
 
 import { signal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { latencyOf, routeOf, routesFrom } from "../../core/sites.ts";
 import { linkKey, linkUp } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import type { Subject } from "../stage/subject.ts";
 import { strings } from "../strings.ts";
 import { type Action, actionsFor, type ActionGroup, linkActions, machineActions, messageActions, routeActions, siteActions } from "./actions.ts";
+import { isShown } from "./visibility.ts";
 
 const MARGIN = 8;
 
@@ -52,16 +53,22 @@ export class MemberMenu {
 export function MenuView({ menu }: { menu: MemberMenu }) {
   const open = menu.open.value;
   const element = useRef<HTMLDivElement>(null);
-  useEffect(() => {
+  // "More actions" lasts until this menu closes.
+  const [expandedFor, expand] = useState<typeof open>(null);
+  const expanded = open !== null && expandedFor === open;
+  useLayoutEffect(() => {
     if (open !== null && element.current !== null) {
       position(element.current, open.anchor);
-      items(element.current)[0]?.focus({ preventScroll: true });
+      const firstAdded = element.current.querySelector<HTMLElement>('.is-added [role="menuitem"]');
+      (firstAdded ?? items(element.current)[0])?.focus({ preventScroll: !expanded });
     }
-  }, [open]);
+  }, [open, expanded]);
   const shown = open === null ? null : describe(menu.lab, open.subject);
   if (shown === null) {
     return null;
   }
+  const usual = shown.groups.filter(({ control }) => control === undefined || isShown(control));
+  const others = shown.groups.filter((group) => !usual.includes(group));
   return (
     <div class="menu" role="menu" aria-label={shown.label} ref={element} onKeyDown={(event) => key(event, menu)}>
       <div class="menu-head">
@@ -78,8 +85,8 @@ export function MenuView({ menu }: { menu: MemberMenu }) {
           ))}
         </dl>
       )}
-      {shown.groups.map((group) => (
-        <div class="menu-group" role="group" aria-label={group.title} key={group.title}>
+      {(expanded ? [...usual, ...others] : usual).map((group) => (
+        <div class={others.includes(group) ? "menu-group is-added" : "menu-group"} role="group" aria-label={group.title} key={group.title}>
           <div class="menu-title" aria-hidden="true">
             {group.title}
           </div>
@@ -94,6 +101,11 @@ export function MenuView({ menu }: { menu: MemberMenu }) {
           <Chips actions={group.actions.filter((action) => action.short !== undefined)} menu={menu} />
         </div>
       ))}
+      {others.length > 0 && !expanded && (
+        <button type="button" role="menuitem" tabIndex={-1} class="menu-item menu-more" onClick={() => expand(open)}>
+          {strings.moreActions}
+        </button>
+      )}
     </div>
   );
 }

@@ -71,6 +71,7 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
           {strings.legend}
         </button>
       </div>
+      {isShown("network") && <p class="tool-help">{strings.toolHelp[tool.value]}</p>}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 /**
- * Which controls a lesson shows. Its front matter can hide those that it does not use (content/controls.go), until the
- * learner turns on "Show all controls" or needs one. The template and theme.ts set the first state before the page is
- * painted, and css/controls.css hides the parts that no component draws.
+ * Which controls a lesson or an exercise shows. Those that it does not use (server/site/build/controls.go) are hidden,
+ * until the learner turns on "Show all controls" or needs one. The template and theme.ts set the first state before the
+ * page is painted, and css/controls.css hides the parts that no component draws.
  */
 
 import { batch, computed, effect, signal } from "@preact/signals";
@@ -26,7 +26,12 @@ export type Control =
   | "charts"
   | "alerts"
   | "dashboard"
-  | "snapshots";
+  | "snapshots"
+  | "menu-network"
+  | "menu-latency"
+  | "menu-timeouts"
+  | "menu-disk"
+  | "menu-firewall";
 
 /** A pause that is shorter, such as between leaving evidence and playing again, does not bring up the timeline. */
 const BRIEF_PAUSE_MS = 250;
