@@ -35,7 +35,7 @@ var chatter = []rule{
 	replace(`[ \t]+`, ` `),
 	replace(`^ | $`, ``),
 	// The lab's notices, and the parts of `lab status` and `lab until` that only describe the simulation.
-	replace(`^(lab: .*|no faults|(link|disk of|firewall of) [m…].*: .*)\n|; seen: .*`, ``),
+	replace(`^(lab: .*|no (other )?faults|(link|disk of|firewall of) [m…].*: .*)\n|; seen: .*`, ``),
 	// The figures of `lab load` measure the machine that made the record.
 	replace(`^(\d+ writes) in .*writes/s$|^(latency): p50 .*`, `$1$2`),
 	// The client logs one warning per attempt.

@@ -33,13 +33,24 @@ func (c *call) status() error {
 	placed := sitesOf(c.world)
 	lines := slices.Concat(siteFaults(placed), memberFaults(list, placed), linkFaults(c.world.Links(), placed))
 	if len(lines) == 0 {
-		b.WriteString("no faults\n")
+		lines = []string{withoutFaults(list)}
 	}
 	for _, line := range lines {
 		b.WriteString(line + "\n")
 	}
 	c.printf("%s", b.String())
 	return nil
+}
+
+// withoutFaults is the last line if there is nothing to list below the table. It does not name the members that are
+// down or paused, because scripts search and count the table's rows by name and by state.
+func withoutFaults(list []Member) string {
+	for _, m := range list {
+		if m.State == "down" || m.State == "paused" {
+			return "no other faults"
+		}
+	}
+	return "no faults"
 }
 
 func stateText(m Member) string {
