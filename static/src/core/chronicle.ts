@@ -7,9 +7,10 @@
 
 import type { Event } from "./event.ts";
 import { Explanations } from "./explanations.ts";
+import { faultText, isRepair } from "./faults.ts";
 import { definesSites } from "./sites.ts";
 
-export type MarkKind = "election" | "leader" | "fault" | "command" | "passed" | "failed" | "violation" | "verdict" | "crash";
+export type MarkKind = "election" | "leader" | "fault" | "repair" | "command" | "passed" | "failed" | "violation" | "verdict" | "crash";
 
 /** An instant with a name. Text is a member, a command, a fault's line or a step's name, by its kind. */
 export interface Mark {
@@ -100,7 +101,8 @@ export class Chronicle {
         break;
       case "fault":
         if (!definesSites(event.text)) {
-          this.mark(event.t, "fault", event.text ?? `${event.verb} ${(event.members ?? []).join(" ")}`.trim());
+          const text = faultText(event);
+          this.mark(event.t, isRepair(text) ? "repair" : "fault", text);
         }
         break;
       case "command":

@@ -78,7 +78,12 @@ export interface MemberView {
   removed: boolean;
   /** Its place in `State.clusters`, counted from 1, or 0. */
   cluster: number;
+  /** Its role in Raft, where a learner is a follower. Views show `roleOf`. */
   role: RoleName;
+  /** It has no vote, as far as it knows. */
+  learner: boolean;
+  /** The index of a learner's promotion until it has applied that entry, and otherwise 0. */
+  promotedAt: number;
   term: number;
   /** The persisted vote of a term. */
   votedFor: string;
@@ -427,6 +432,13 @@ export function leaderOf(state: State): MemberView | null {
     }
   }
   return found;
+}
+
+export type Role = RoleName | "learner";
+
+/** Returns the role that a member reports, as in `lab status`. */
+export function roleOf({ role, learner }: MemberView): Role {
+  return learner && role === "follower" ? "learner" : role;
 }
 
 /** isRunning says whether a member's process exists and takes part. */

@@ -1,6 +1,7 @@
 /** What a run can be run until: names for the page, and which events are meant. Conditions are the lab's own (`lab until`). */
 
 import type { Event } from "./event.ts";
+import { faultText, isRepair } from "./faults.ts";
 import { definesSites } from "./sites.ts";
 
 export const UNTILS = ["election", "leader", "no-leader", "failed-request", "command", "step", "fault"] as const;
@@ -26,6 +27,6 @@ export function isIt(until: Until, event: Event): boolean {
     case "answer":
       return event.type === "output" && event.n === undefined;
     case "fault":
-      return event.type === "fault" && !definesSites(event.text);
+      return event.type === "fault" && !definesSites(event.text) && !isRepair(faultText(event));
   }
 }

@@ -5,8 +5,9 @@
  */
 
 import { votersOf } from "../core/clusters.ts";
+import { isRepair } from "../core/faults.ts";
 import type { MemberView, Message, Notice, State, Verdict } from "../core/state.ts";
-import { leaderOf, quorumOf, sidesOf } from "../core/state.ts";
+import { leaderOf, quorumOf, roleOf, sidesOf } from "../core/state.ts";
 import { course } from "./strings/course.ts";
 import { exam } from "./strings/exam.ts";
 import { explain } from "./strings/explain.ts";
@@ -66,6 +67,7 @@ const roles = {
   "pre-candidate": "pre-candidate",
   candidate: "candidate",
   leader: "leader",
+  learner: "learner",
 } as const;
 
 const states = { up: "up", down: "down", paused: "paused", starting: "starting" } as const;
@@ -166,6 +168,11 @@ const english = {
     follower: "follower",
     candidate: "candidate, collecting votes (dots)",
     "pre-candidate": "pre-candidate",
+    learner: "learner: no vote, no election timer",
+    down: "down",
+    paused: "paused",
+    starting: "starting",
+    removed: "removed from the cluster",
     window: "election timer: can expire once it is half full",
     committed: "committed entry",
     applied: "underlined: applied",
@@ -180,6 +187,10 @@ const english = {
     reply: "hollow: the reply",
     refused: "crossed out: rejected",
     cut: "cut link",
+    "one-way": "link cut in one direction",
+    slow: "slow or lossy link",
+    stored: "entry on a member that is down",
+    compacted: "entry replaced by a snapshot",
     match: "the leader’s match index",
     same: "up-to-date data",
     behind: "older data",
@@ -310,7 +321,7 @@ function memberFacts(m: MemberView): string {
   const faults = memberFaults(m);
   const facts =
     m.state === "up"
-      ? [roles[m.role], `term ${m.term}`, `log ${m.log.last}`, `commit ${m.log.committed}`]
+      ? [roles[roleOf(m)], `term ${m.term}`, `log ${m.log.last}`, `commit ${m.log.committed}`]
       : [states[m.state], m.why === m.state ? "" : m.why, `log ${m.log.last}`];
   return [m.removed ? strings.removed : "", ...facts, faults].filter((fact) => fact !== "").join(" · ");
 }
@@ -376,7 +387,7 @@ function notice(n: Notice): string {
     case "api":
       return n.what === "up" ? `The API server on ${n.member} is responding again` : `The API server on ${n.member} is not responding`;
     case "fault":
-      return siteFault(n.text) || `Fault: ${n.text}`;
+      return siteFault(n.text) || (isRepair(n.text) ? `lab ${n.text}` : `Fault: ${n.text}`);
     case "snapshot":
       return `${n.member}: snapshot ${n.what} at ${n.text}`;
     case "step":

@@ -115,6 +115,7 @@ export const members: Handlers = {
     member.log.committed = Math.max(member.log.committed, member.log.applied);
     member.rev = event.rev ?? member.rev;
     member.hash = event.hash ?? member.hash;
+    applyPromotion(member);
   },
 };
 
@@ -129,6 +130,8 @@ export function newMember(name: string, address: string): MemberView {
     removed: false,
     cluster: 0,
     role: "follower",
+    learner: false,
+    promotedAt: 0,
     term: 0,
     votedFor: "",
     votedTerm: 0,
@@ -146,13 +149,24 @@ export function newMember(name: string, address: string): MemberView {
   };
 }
 
-/** arrived takes in a machine that the world did not begin with. */
+/** arrived takes in a machine that the world did not begin with. `member add` has usually listed it already. */
 function arrived(state: State, event: EventOf<"member">): void {
   for (const [name, address] of Object.entries(event.addresses ?? {})) {
     if (!state.members.has(name)) {
-      state.members.set(name, newMember(name, address));
+      const member = newMember(name, address);
+      member.learner = state.learners.includes(name);
+      member.voters = member.learner || state.voters.includes(name) ? state.voters : null;
+      state.members.set(name, member);
       state.names = [...state.names, name].sort();
     }
+  }
+}
+
+/** A learner that is cut off or paused remains one until it has applied its promotion. */
+export function applyPromotion(member: MemberView): void {
+  if (member.promotedAt > 0 && member.log.applied >= member.promotedAt) {
+    member.learner = false;
+    member.promotedAt = 0;
   }
 }
 
@@ -183,6 +197,7 @@ export function restoreLog(member: MemberView, index: number): void {
     member.log = { first: index + 1, last: index, committed: index, applied: index, runs: [] };
   }
   member.disk.wiped = false;
+  applyPromotion(member);
 }
 
 function ballotFor(member: MemberView, event: EventOf<"role">): Ballot | null {

@@ -1,5 +1,6 @@
 /** What the world and its parts tell: machines, links, disks, keys, faults. */
 
+import { faultText } from "../faults.ts";
 import { seenIn } from "../kubernetes.ts";
 import { DEFAULT_FSYNC_MICROS, DEFAULT_LATENCY_MICROS, ELECTION_TIMEOUT_MICROS, emptyState, leaderOf, linkKey, MAX_KEYS, MAX_OBJECTS } from "../state.ts";
 import type { Handlers } from "./handlers.ts";
@@ -64,7 +65,7 @@ export const world: Handlers = {
   fault(state, event) {
     notice(state, event.t, "fault", event.verb, {
       member: event.members?.[0] ?? "",
-      text: event.text ?? `${event.verb} ${(event.members ?? []).join(" ")}`.trim(),
+      text: faultText(event),
     });
   },
 

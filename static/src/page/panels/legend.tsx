@@ -1,16 +1,18 @@
 /** What the shapes on the stage mean; made of the same outlines. */
 
 import { render } from "preact";
-import type { MessageKind, RoleName } from "../../core/event.ts";
+import type { MessageKind } from "../../core/event.ts";
 import type { PodLook } from "../../core/kubernetes.ts";
+import type { Role } from "../../core/state.ts";
 import { closeOnBackdrop, element } from "../course/dialog.ts";
 import { standingShapes } from "../stage/machines.tsx";
 import { lightShapes } from "../stage/member.ts";
 import { PodMark } from "../stage/pods.tsx";
-import { messageShape, roleShapes } from "../stage/shapes.ts";
+import { badgeShapes, cutShapes, messageShape, roleShapes } from "../stage/shapes.ts";
 import { strings } from "../strings.ts";
 
-const roles: readonly RoleName[] = ["leader", "follower", "candidate", "pre-candidate"];
+const roles: readonly Role[] = ["leader", "follower", "candidate", "pre-candidate", "learner"];
+const badges = ["down", "paused", "starting", "removed"] as const;
 const messages: readonly MessageKind[] = ["heartbeat", "append", "pre-vote", "vote", "snapshot", "forward", "request"];
 
 const pods: readonly PodLook[] = ["running", "pending", "failing", "terminating", "completed"];
@@ -36,7 +38,7 @@ export function showLegend(kubernetes: boolean, sites: boolean): void {
   dialog.showModal();
 }
 
-function Legend({ kubernetes, sites }: { kubernetes: boolean; sites: boolean }) {
+export function Legend({ kubernetes, sites }: { kubernetes: boolean; sites: boolean }) {
   return (
     <div class="legend">
       <ul>
@@ -53,6 +55,16 @@ function Legend({ kubernetes, sites }: { kubernetes: boolean; sites: boolean }) 
             <circle class="window-arc" r="11" transform="rotate(-90)" stroke-dasharray="42 69" />
           </g>
         </Item>
+        {badges.map((badge) => (
+          <Item key={badge} text={strings.legendItems[badge] ?? badge}>
+            <g class={`member${badge === "removed" ? " is-removed" : ""}`} data-state={badge}>
+              <g class="badge">
+                <circle r="9" />
+                <path d={badgeShapes[badge]} />
+              </g>
+            </g>
+          </Item>
+        ))}
       </ul>
       <ul>
         {messages.map((kind) => (
@@ -74,6 +86,12 @@ function Legend({ kubernetes, sites }: { kubernetes: boolean; sites: boolean }) 
             {kind === "applied" ? <rect class="cell-applied" x="-6" y="6" width="12" height="1.6" /> : null}
           </Item>
         ))}
+        <Item text={strings.legendItems["stored"] ?? ""}>
+          <rect class="cell cell-stored" data-term="1" x="-7" y="-6" width="14" height="10" rx="2" />
+        </Item>
+        <Item text={strings.legendItems["compacted"] ?? ""}>
+          <rect class="cell cell-snapshot" x="-7" y="-6" width="14" height="10" rx="2" />
+        </Item>
         <Item text={strings.legendItems["match"] ?? ""}>
           <path class="match" d="M-5,-4H5L0,4Z" />
         </Item>
@@ -85,12 +103,17 @@ function Legend({ kubernetes, sites }: { kubernetes: boolean; sites: boolean }) 
         <Item text={strings.legendItems["side"] ?? ""}>
           <path class="ground" data-side="1" stroke-width="16" d="M-6,0H6" />
         </Item>
-        <Item text={strings.legendItems["cut"] ?? ""}>
-          <line class="link is-cut" x1="-14" x2="14" />
-          <g class="link-mark">
-            <circle r="7" />
-            <path d="M-3,-3L3,3M3,-3L-3,3" />
-          </g>
+        {(["cut", "one-way"] as const).map((cut) => (
+          <Item key={cut} text={strings.legendItems[cut] ?? cut}>
+            <line class={`link ${cut === "cut" ? "is-cut" : "is-half-cut"}`} x1="-16" x2="16" />
+            <g class="link-mark">
+              <circle r="8" />
+              <path d={cutShapes[cut]} />
+            </g>
+          </Item>
+        ))}
+        <Item text={strings.legendItems["slow"] ?? ""}>
+          <line class="link is-slow" x1="-14" x2="14" />
         </Item>
       </ul>
       {kubernetes ? <KubernetesLegend /> : null}

@@ -4,7 +4,7 @@ import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { balancedBy, holderOf, podsByNode } from "../../core/kubernetes.ts";
 import { routesFrom } from "../../core/sites.ts";
-import { hasStarted, type MachineView, type MemberView, type ObjectView, type State } from "../../core/state.ts";
+import { hasStarted, type MachineView, type MemberView, type ObjectView, roleOf, type State } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import { showWhenLoaded } from "../course/pending.ts";
 import { strings } from "../strings.ts";
@@ -80,9 +80,9 @@ export function StageHead({ lab, tool, undo }: { lab: Lab; tool: Signal<Tool>; u
 function Glance({ state }: { state: State }) {
   return (
     <div class="glance" aria-hidden="true">
-      {[...state.members.values()].filter(({ removed }) => !removed).map(({ name, role, state: is, term }) => (
-        <i key={name} class={is === "up" ? `is-${role}` : "is-down"} data-term={term % TERM_COLOURS}>
-          {name}
+      {[...state.members.values()].filter(({ removed }) => !removed).map((member) => (
+        <i key={member.name} class={member.state === "up" ? `is-${roleOf(member)}` : "is-down"} data-term={member.term % TERM_COLOURS}>
+          {member.name}
         </i>
       ))}
     </div>
@@ -192,7 +192,7 @@ function row(m: MemberView, state: State) {
     <tr key={m.name}>
       <th scope="row">{m.name}</th>
       <td>{strings.stateOf(m)}</td>
-      <td>{alive ? strings.roles[m.role] : "–"}</td>
+      <td>{alive ? strings.roles[roleOf(m)] : "–"}</td>
       <td class="figure">{m.term}</td>
       <td>{alive && m.leader !== "" ? m.leader : "–"}</td>
       <td class="figure">{m.log.last}</td>

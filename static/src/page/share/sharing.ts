@@ -1,7 +1,6 @@
 /** Gives runs away and takes them in: by link, by file, as the text of a report. */
 
 import { h, render } from "preact";
-import { tell } from "../../core/chronicle.ts";
 import { isConfidential } from "../../core/confidential.ts";
 import type { DownloadEvent, Event } from "../../core/event.ts";
 import { settled } from "../../core/grace.ts";
@@ -16,6 +15,7 @@ import { ARCHIVE_NAME, isArchive, readArchive, writeArchive } from "./archive.ts
 import { embedPart } from "./embedding.ts";
 import { chooseFile, isSnapshot, readRecording, save as saveFile, saveRecording, takeDrops } from "./files.ts";
 import { linkTo, MAX_LINK_CHARS, readFragment } from "./link.ts";
+import { storyOf } from "./story.ts";
 
 /** Shows a run at an instant; null is its end. `linked` means that it came from the page's address. */
 export type OpenRun = (recording: Recording, at: number | null, linked: boolean) => void;
@@ -110,13 +110,11 @@ export class Sharing {
   /** preview is the run in a sentence, and who led when. */
   private preview(): HTMLElement {
     const { reigns } = this.lab.chronicle;
-    const end = this.lab.playhead.now;
-    const { parts, withoutMicros } = tell(reigns, end);
+    const { text, end } = storyOf(reigns, this.lab.playhead.now, this.lab.state.exercise?.verdict ?? null);
     const card = element("div", "share-preview");
     const strip = element("div", "");
     render(h(Reigns, { reigns, end }), strip);
-    const leaders = parts.filter(({ leader }) => leader !== "").length;
-    card.append(element("p", "", strings.shareStory(leaders, withoutMicros === 0 ? "" : strings.secondsText(withoutMicros / 1e6))), strip);
+    card.append(element("p", "", text), strip);
     return card;
   }
 

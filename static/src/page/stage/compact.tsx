@@ -2,24 +2,26 @@
 
 import { standingOf } from "../../core/kubernetes.ts";
 import { bySite, isRouteCut } from "../../core/sites.ts";
-import type { MemberView, State } from "../../core/state.ts";
+import { roleOf, type State } from "../../core/state.ts";
 import type { Layout } from "../dock/layout.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { TERM_COLOURS } from "./member.ts";
 import { SiteTag } from "./sites.tsx";
 import { type OpenMenu, opener } from "./subject.ts";
+import { memberLabel } from "./words.ts";
 
 export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: Layout; openMenu: OpenMenu }) {
-  if (!layout.compact.value) {
-    return null;
-  }
+  return layout.compact.value ? <Tiles lab={lab} openMenu={openMenu} /> : null;
+}
+
+export function Tiles({ lab, openMenu }: { lab: Lab; openMenu: OpenMenu }) {
   const state = lab.watched();
   const lit = lab.spotlight.value?.members ?? [];
   const tile = (name: string) => {
     const member = state.members.get(name);
     const machine = state.machines.get(name);
-    const role = member ? strings.etcdIs(memberState(member)) : machine && strings.machineRoles[machine.role];
+    const role = member ? strings.etcdIs(memberLabel(member)) : machine && strings.machineRoles[machine.role];
     const problems = problemsOf(state, name).join(" · ");
     const subject = { is: machine ? "machine" : "member", name } as const;
     return (
@@ -31,7 +33,7 @@ export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: La
         >
           <strong>{name}</strong>{" "}
           <span>
-            {member && <i class={`is-${member.state} is-${member.role}`} data-term={member.term % TERM_COLOURS} />}
+            {member && <i class={`is-${member.state} is-${roleOf(member)}`} data-term={member.term % TERM_COLOURS} />}
             {role}
           </span>{" "}
           <span class="tile-state">{problems || state.objects.get(`nodes ${name}`)?.state}</span>
@@ -53,14 +55,6 @@ export function CompactDiagram({ lab, layout, openMenu }: { lab: Lab; layout: La
       )}
     </ul>
   );
-}
-
-function memberState(member: MemberView): string {
-  return member.removed
-    ? strings.removed
-    : member.state === "up"
-      ? strings.roles[member.role]
-      : strings.states[member.state];
 }
 
 function problemsOf(state: State, name: string): string[] {

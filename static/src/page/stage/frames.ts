@@ -39,8 +39,8 @@ const EDGE = 6;
 /** With more groups, labels on the links would be ambiguous. */
 const MAX_LABELED = 3;
 /** These grow with the root font size. They estimate css/sites.css. */
-const TAG = { line: 22, below: 36, letter: 8, padding: 18, state: 44, note: 70 };
-const LABEL: Point = { x: 36, y: 12 };
+export const TAG = { line: 22, below: 36, margin: 100, letter: 8, padding: 18, state: 44, note: 70 };
+export const LABEL: Point = { x: 36, y: 12 };
 const WIDEST_GAP = 260;
 /** Between the members of a site, at scale 1, so that their link shows. */
 const SPACING = 12;
@@ -53,11 +53,10 @@ export function framed(groups: readonly Group[], width: number, height: number, 
     // Two rows come first, because three members in one row have a link that must bend around the middle one.
     for (const rows of [groups.some(({ names }) => names.length > 2) ? 2 : 1, 3, 2, 1]) {
       for (const level of groups.length < 3 ? [true, false] : [false]) {
-        const [tried, fits] = attempt(groups, { width, height, unit, extent, scale, rows, level });
-        if (fits) {
-          return tried;
+        layout = attempt(groups, { width, height, unit, extent, scale, rows, level });
+        if (layout.fits) {
+          return layout;
         }
-        layout = tried;
       }
     }
   }
@@ -76,7 +75,7 @@ interface Attempt {
   readonly level: boolean;
 }
 
-function attempt(groups: readonly Group[], how: Attempt): [SiteLayout, boolean] {
+function attempt(groups: readonly Group[], how: Attempt): SiteLayout {
   const { width, height, unit, extent, scale } = how;
   const { frames, members } = place(groups, how);
   const sites = frames.filter(({ site }) => site !== "");
@@ -100,7 +99,7 @@ function attempt(groups: readonly Group[], how: Attempt): [SiteLayout, boolean] 
       isClear(one, all.slice(0, i)),
   );
   const layout = { width, height, scale, growth, detail: extent.detail, members, frames: sites, routes };
-  return [{ ...layout, workstation: workstation ?? { x, y } }, fits && workstation !== undefined];
+  return { ...layout, workstation: workstation ?? { x, y }, fits: fits && workstation !== undefined };
 }
 
 function place(groups: readonly Group[], { width, height, unit, extent, scale, rows, level }: Attempt) {
@@ -159,7 +158,7 @@ function edge(of: Rect, other: Rect): Point {
   return along(from, to, Math.min(of.width / Math.abs(to.x - from.x), of.height / Math.abs(to.y - from.y)) / 2, 0);
 }
 
-function around({ x, y }: Point, half: Point, times: number): Rect {
+export function around({ x, y }: Point, half: Point, times: number): Rect {
   return { x: x - half.x * times, y: y - half.y * times, width: 2 * half.x * times, height: 2 * half.y * times };
 }
 

@@ -24,8 +24,20 @@ export interface Layout {
   readonly detail: Detail;
   readonly members: readonly Point[];
   readonly workstation: Point;
-  /** For "beside": how far right of a member the middle of its role and log is, and their scale. */
-  readonly facts?: { readonly offset: number; readonly scale: number };
+  /** Only for "beside". */
+  readonly facts?: Facts;
+  /** False if parts overlap even at the smallest size. Such a layout is not shown. */
+  readonly fits: boolean;
+}
+
+/** What is written beside each member in a machine's box. */
+export interface Facts {
+  /** Role, log and figures above each other or in a line; a line without the figures; or only the role. */
+  readonly form: "stack" | "line" | "short" | "role";
+  /** How far right of each member they begin. */
+  readonly offsets: readonly number[];
+  readonly width: number;
+  readonly scale: number;
 }
 
 /** The natural extent of a member round its centre. */
@@ -43,7 +55,7 @@ export const NATURAL = 1.3;
 const EXTENTS: readonly Extent[] = [
   { detail: "full", half: 68, top: 58, bottom: 98, from: NATURAL, to: 0.78 },
   { detail: "compact", half: 56, top: 57, bottom: 91, from: 1, to: 0.66 },
-  { detail: "tiny", half: 46, top: 54, bottom: 64, from: 0.9, to: 0.4 },
+  { detail: "tiny", half: 46, top: 54, bottom: 64, from: 0.9, to: 0.32 },
 ];
 /** A member as its shape and name alone. */
 const BARE: Extent = { detail: "tiny", half: 58, top: 56, bottom: 54, from: 1.42, to: 0.4 };
@@ -79,12 +91,18 @@ export function layout(sides: readonly number[], width: number, height: number, 
     for (const turn of turns) {
       const placed = place(ring, turn, width, height, scale, extent);
       if (fits(placed, width, height, scale, extent)) {
-        return { ...placed, width, height, scale, growth: Math.max(1, scale / NATURAL), detail: extent.detail };
+        return { ...placed, width, height, scale, growth: Math.max(1, scale / NATURAL), detail: extent.detail, fits: true };
       }
     }
   }
   const last = EXTENTS[EXTENTS.length - 1] as Extent;
-  return { ...place(ring, turns[1] ?? 0, width, height, last.to, last), width, height, scale: last.to, growth: 1, detail: last.detail };
+  const placed = place(ring, turns[1] ?? 0, width, height, last.to, last);
+  return { ...placed, width, height, scale: last.to, growth: 1, detail: last.detail, fits: false };
+}
+
+/** Returns the extent of a member that is not in a machine's box. */
+export function extentOf(detail: Detail): Extent {
+  return EXTENTS.find((extent) => extent.detail === detail) ?? BARE;
 }
 
 /** Yields each level of detail and scale that members may have, the best first. */

@@ -7,7 +7,7 @@ import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { PodDots } from "./pods.tsx";
 import type { Box, Racks, Wire } from "./racks.ts";
-import { fitsBeside, labelsThatFit, PADDING, type Room, roomIn, SMALL_LETTER } from "./room.ts";
+import { COUNT, fitsBeside, labelsThatFit, noteWidth, PADDING, type Room, roomIn, SMALL_LETTER } from "./room.ts";
 import { type OpenMenu, opener } from "./subject.ts";
 
 /** Of these programs one works, by a lease; the others like it wait. */
@@ -74,26 +74,32 @@ function MachineBox({ state, machine, box, unit, pods, lit, openMenu, showObject
   const { name, on, role } = machine;
   const standing = standingOf(state, name);
   const leads = LEADING.filter((program) => holderOf(state, program) === name);
-  const room = roomIn(box.words / unit, box.height / unit, role, name, on ? "" : strings.noPower);
+  const room = roomIn(box.words / unit, box.height / unit, role, name);
   const place = { left: `${box.x}px`, top: `${box.y}px`, width: `${box.width}px`, height: `${box.height}px`, "--words": `${box.words}px` };
   const trouble = standing === null || !on ? "" : `${standing.ready ? "" : " is-unready"}${standing.cordoned ? " is-cordoned" : ""}`;
-  const about =
-    role === "load-balancer" ? (
-      <Sends state={state} machine={machine} slim={room.shape === "slim"} />
-    ) : standing === null && pods.length === 0 ? null : (
-      <Pods name={name} standing={standing} pods={pods} leads={leads} room={room} showObjects={showObjects} />
-    );
+  const note = !on ? strings.noPower : role === "etcd" || role === "server" ? "" : strings.machineRoles[role];
+  const noteInHead = note !== "" && fitsBeside(name, note, room);
+  const oneLine = room.shape === "low" || room.shape === "line";
+  let about = null;
+  if (!on && !noteInHead) {
+    // Without room for the words, the dashed border shows it.
+    const shown = [note, strings.power(false)].find((text) => noteWidth(text) <= room.width);
+    about = <span class={shown === undefined ? "visually-hidden" : "machine-dark"}>{shown ?? note}</span>;
+  } else if (role === "load-balancer") {
+    about = <Sends state={state} machine={machine} width={room.width} />;
+  } else if (standing !== null || pods.length > 0) {
+    about = <Pods name={name} standing={standing} pods={pods} leads={leads} room={room} showObjects={showObjects} />;
+  }
   return (
     <div class={`machine is-${room.shape}${on ? "" : " is-off"}${trouble}${lit ? " is-lit" : ""}`} style={place}>
       <p class="machine-head">
         <button {...opener(openMenu, { is: "machine", name })} class="machine-name">
           {name}
         </button>
-        {on ? null : <span class="machine-dark">{strings.noPower}</span>}
-        {on && role !== "etcd" && role !== "server" && room.shape === "tall" && fitsBeside(name, strings.machineRoles[role], room) ? <span class="machine-role">{strings.machineRoles[role]}</span> : null}
-        {room.shape === "low" ? about : null}
+        {noteInHead ? <span class={on ? "machine-role" : "machine-dark"}>{note}</span> : null}
+        {oneLine ? about : null}
       </p>
-      {room.shape === "low" ? null : about}
+      {oneLine ? null : about}
       {on && room.lines > 0 ? <Programs machine={machine} leads={leads} room={room} width={box.words / unit - PADDING} /> : null}
     </div>
   );
@@ -146,16 +152,18 @@ interface PodsProps extends Pick<Props, "showObjects"> {
 
 function Pods({ name, standing, pods, leads, room, showObjects }: PodsProps) {
   const signs = standing === null ? [] : [...(standing.ready ? [] : ["unready" as const]), ...(standing.cordoned ? ["cordoned" as const] : [])];
-  const width = room.width - signs.length * (room.wordy ? WORD : room.shape === "slim" ? 0 : SIGN);
+  const wordy = room.wordy && signs.length * WORD + COUNT <= room.width;
+  const shown = signs.slice(0, wordy ? undefined : Math.max(0, Math.floor(room.width / SIGN)));
+  const width = room.width - shown.length * (wordy ? WORD : SIGN);
   const says = strings.podsOf(name, standing, pods);
   return (
     <button type="button" class="pods" aria-label={says} title={says} onClick={() => showObjects(name)}>
-      {signs.map((sign) => (
+      {shown.map((sign) => (
         <span key={sign} class={`standing is-${sign}`}>
           <svg viewBox="-6 -6 12 12" aria-hidden="true">
             <path d={standingShapes[sign]} />
           </svg>
-          {room.wordy ? strings.standing[sign] : null}
+          {wordy ? strings.standing[sign] : null}
         </span>
       ))}
       <PodDots pods={pods} leads={leads.map((program) => `kube-system/${program}-${name}`)} width={width} height={room.height} />
@@ -170,12 +178,13 @@ export const standingShapes = {
 } as const;
 
 /** Where a load balancer sends to, in words beside its wires. */
-function Sends({ state, machine, slim }: { state: State; machine: MachineView; slim: boolean }) {
+function Sends({ state, machine, width }: { state: State; machine: MachineView; width: number }) {
   const planes = balancedBy(state, machine);
   const n = planes.filter(({ gets }) => gets).length;
+  const shown = [strings.sendsShort(n, planes.length), `${n}/${planes.length}`].find((text) => noteWidth(text) <= width);
   return planes.length === 0 ? null : (
     <span class={`machine-sends${n === 0 ? " is-none" : ""}`}>
-      <span aria-hidden="true">{slim ? `${n}/${planes.length}` : strings.sendsShort(n, planes.length)}</span>
+      <span aria-hidden="true">{shown}</span>
       <span class="visually-hidden">{strings.sends(planes)}</span>
     </span>
   );

@@ -1,10 +1,11 @@
 /** One member on the stage. */
 
 import { areApart } from "../../core/clusters.ts";
-import { hasStarted, type MemberView, termAt } from "../../core/state.ts";
+import { hasStarted, type MemberView, roleOf, termAt } from "../../core/state.ts";
 import { strings } from "../strings.ts";
 import type { Layout, Point } from "./geometry.ts";
 import { badgeShapes, roleShapes, set, svg } from "./shapes.ts";
+import { figureChoices, labelChoices, textWidth, truncated } from "./words.ts";
 
 /** Entries of the log that the strip shows. */
 export const STRIP_CELLS = 8;
@@ -12,12 +13,16 @@ const CELL = 13;
 const CELL_GAP = 1.5;
 const RING = 40;
 const RING_LENGTH = 2 * Math.PI * RING;
-/** A longer reason stands in the menu's head and in the member's own log. */
-const MAX_WHY_CHARS = 17;
 /** The middle of the role, log and figures below a member. */
 const FACTS_MIDDLE = 69;
-/** Beside a member, a line has room for this many characters. The menu and the table have all of it. */
-const MAX_BESIDE_CHARS = 21;
+/** Font sizes in css/glyphs.css. */
+const TYPE = { name: 17, term: 10, role: 11.5, figures: 10.5 };
+/** The width of a member's shape, which its name must not exceed. */
+const NAME_WIDTH = 58;
+/** The width of the role and of the figures, where they are in one line with the log. */
+const COLUMNS = { role: 86, figures: 120 };
+/** Smaller text cannot be read, in pixels. */
+const LEGIBLE = 7;
 /** Colours for terms repeat after this many. */
 export const TERM_COLOURS = 8;
 
@@ -45,6 +50,21 @@ export function agreementOf(member: MemberView, members: Iterable<MemberView>): 
   return running.some((other) => other.rev === member.rev && other.hash !== "" && other.hash !== member.hash) ? "other" : "same";
 }
 
+/** Letters do not shrink as far as shapes do. Returns the factor for those inside the shape. */
+function enlargement(scale: number): number {
+  return Math.min(1.35, Math.max(1, 0.74 / scale));
+}
+
+/** Returns the font size at which a name fits its member's shape. */
+function nameSize(name: string, scale: number): number {
+  return Math.min(TYPE.name * enlargement(scale), NAME_WIDTH / textWidth(name, 1, true));
+}
+
+/** Reports whether a name can be read in a member of this scale. */
+export function isLegible(name: string, scale: number): boolean {
+  return nameSize(name, scale) * scale >= LEGIBLE;
+}
+
 /** Draws a member; it touches the document only where something has changed. */
 export class MemberGlyph {
   readonly group: SVGGElement;
@@ -67,10 +87,14 @@ export class MemberGlyph {
   private readonly written = new Map<Element, string>();
   private shownArc = -1;
   private late = false;
-  private beside = false;
+  /** The widths that these lines may have, divided by the enlargement of their letters. */
+  private room = { role: Infinity, figures: Infinity };
 
-  constructor(parent: Element, name: string) {
-    this.group = svg("g", parent, { class: "member", role: "button", tabindex: -1, "aria-haspopup": "menu", "data-member": name });
+  constructor(
+    parent: Element,
+    private readonly memberName: string,
+  ) {
+    this.group = svg("g", parent, { class: "member", role: "button", tabindex: -1, "aria-haspopup": "menu", "data-member": memberName });
     svg("circle", this.group, { class: "member-hit", r: 48 });
     svg("circle", this.group, { class: "member-focus", r: 49 });
     this.ring = svg("g", this.group, { class: "window" });
@@ -81,8 +105,10 @@ export class MemberGlyph {
     this.name = svg("text", this.group, { class: "member-name", y: 2 });
     // The machine's box has its name already; who cannot see that hears it here.
     svg("tspan", this.name, { class: "member-program" }).textContent = strings.etcdOn;
-    svg("tspan", this.name, {}).textContent = ` ${name}`;
+    svg("tspan", this.name, {}).textContent = ` ${memberName}`;
     this.term = svg("text", this.group, { class: "member-term", y: 16 });
+    // It replaces a learner's term where there is no room for the role.
+    svg("text", this.group, { class: "member-learner", y: 16, "aria-hidden": "true" }).textContent = strings.roles.learner;
     this.badge = svg("g", this.group, { class: "badge", transform: "translate(25,-25)" });
     svg("circle", this.badge, { r: 9 });
     this.badgeMark = svg("path", this.badge, {});
@@ -108,31 +134,40 @@ export class MemberGlyph {
     }
   }
 
-  /** place moves the member to its point. */
-  place(point: Point, layout: Layout): void {
-    this.group.setAttribute("transform", `translate(${point.x.toFixed(1)},${point.y.toFixed(1)}) scale(${layout.scale.toFixed(3)})`);
-    set(this.group, { "data-detail": layout.detail });
-    const { facts, scale } = layout;
-    this.beside = facts !== undefined;
-    set(this.facts, { transform: facts ? `translate(${facts.offset / scale}) scale(${facts.scale / scale}) translate(0,${-FACTS_MIDDLE})` : "" });
-    // Letters do not shrink as far as shapes do.
-    const letters = this.beside ? 1.05 : Math.min(1.5, Math.max(1, 0.92 / layout.scale));
+  /** Moves the member, the `index`th of its layout. `width` is the room for the lines below it, in pixels. */
+  place(point: Point, layout: Layout, index: number, width: number): void {
+    const { facts, scale, detail } = layout;
+    const transform = `translate(${point.x.toFixed(1)},${point.y.toFixed(1)}) scale(${scale.toFixed(3)})`;
+    set(this.group, { transform, "data-detail": detail, "data-facts": facts?.form ?? "" });
+    const letters = facts === undefined ? Math.min(1.5, Math.max(1, 0.92 / scale)) : 1.05;
+    const name = detail === "beside" || detail === "bare" ? strings.etcdOn : this.memberName;
     this.group.style.setProperty("--letters", letters.toFixed(3));
-    this.group.style.setProperty("--names", Math.min(1.35, Math.max(1, 0.74 / layout.scale)).toFixed(3));
+    this.group.style.setProperty("--names", enlargement(scale).toFixed(3));
+    this.group.style.setProperty("--name-size", `${nameSize(name, scale).toFixed(2)}px`);
+    this.group.classList.toggle("is-small", TYPE.term * enlargement(scale) * scale < LEGIBLE);
+    if (facts === undefined) {
+      const line = detail === "tiny" || detail === "bare" ? Infinity : width / scale / letters;
+      this.room = { role: line, figures: line };
+      set(this.facts, { transform: "" });
+      return;
+    }
+    const stacked = facts.form === "stack";
+    const line = facts.width / facts.scale;
+    const { role, figures } = stacked ? { role: line, figures: line } : COLUMNS;
+    const offset = (facts.offsets[index] ?? 0) + (stacked ? facts.width / 2 : 0);
+    this.room = { role: role / letters, figures: figures / letters };
+    set(this.facts, { transform: `translate(${offset / scale}) scale(${facts.scale / scale}) translate(0,${-FACTS_MIDDLE})` });
   }
 
   /** draw shows what has changed; stripEnd is the newest index that any member's log has, agreement what its data is beside the others'. */
   draw(member: MemberView, stripEnd: number, names: readonly string[], agreement: Agreement): void {
     const state = member.state;
-    set(this.group, { "data-state": state, "data-role": member.role, "data-term": member.term % TERM_COLOURS });
+    set(this.group, { "data-state": state, "data-role": roleOf(member), "data-term": member.term % TERM_COLOURS });
     this.group.classList.toggle("is-removed", member.removed);
-    this.write(this.shape, "d", hasStarted(member) ? roleShapes[member.role] : roleShapes.follower);
+    this.write(this.shape, "d", hasStarted(member) ? roleShapes[roleOf(member)] : roleShapes.follower);
     // These texts, in this order, are also the button's accessible name.
     this.text(this.term, member.term === 0 ? "" : strings.termShort(member.term));
-    this.text(this.role, this.words(member));
-    const faults = strings.memberFaults(member); // there is room for one line: the strip shows the log, too
-    this.text(this.figures, faults === "" ? this.figuresOf(member) : "");
-    this.text(this.faults, this.beside && faults.length > MAX_BESIDE_CHARS ? `${faults.slice(0, MAX_BESIDE_CHARS - 1)}…` : faults);
+    this.drawLines(member);
     const badge = member.removed ? "removed" : state;
     if (badge === "up") {
       this.badge.setAttribute("visibility", "hidden");
@@ -146,21 +181,19 @@ export class MemberGlyph {
     this.write(this.light, "d", lightShapes[agreement]);
   }
 
-  private words(member: MemberView): string {
-    if (member.removed) {
-      return member.state === "down" ? strings.removed : strings.stateOf(member);
+  private drawLines(member: MemberView): void {
+    const labels = labelChoices(member);
+    const faults = strings.memberFaults(member); // there is room for one line: the strip shows the log, too
+    const figures = faults === "" ? figureChoices(member) : [];
+    if (!this.changed(this.facts, [this.room.role, this.room.figures, labels, figures, faults].join("|"))) {
+      return;
     }
-    if (member.state === "up") {
-      return strings.roles[member.role];
-    }
-    const { state, why } = member;
-    const tellsMore = state === "down" && why !== "" && why !== state && why.length <= MAX_WHY_CHARS;
-    return tellsMore ? `${strings.states.down} · ${why}` : strings.states[state];
-  }
-
-  private figuresOf(member: MemberView): string {
-    const { last, committed, applied } = member.log;
-    return hasStarted(member) ? strings.logText(last, committed, this.beside ? committed : applied) : strings.logDown(last);
+    const fitsRole = (text: string): boolean => textWidth(text, TYPE.role) <= this.room.role;
+    const fitsFigures = (text: string): boolean => textWidth(text, TYPE.figures, faults !== "") <= this.room.figures;
+    this.text(this.role, labels.find(fitsRole) ?? labels.at(-1) ?? "");
+    this.text(this.figures, figures.find(fitsFigures) ?? "");
+    this.group.classList.toggle("has-faults", faults !== "");
+    this.text(this.faults, truncated(faults, fitsFigures));
   }
 
   /** One dot per voter, filled where it has granted its vote. */
@@ -209,7 +242,7 @@ export class MemberGlyph {
 
   /** tick moves the election window: the full circle is two timeouts since a leader was heard. */
   tick(member: MemberView, now: number): void {
-    const waits = hasStarted(member) && member.role !== "leader";
+    const waits = hasStarted(member) && member.role !== "leader" && roleOf(member) !== "learner";
     const part = waits ? Math.min(1, Math.max(0, now - member.contactAt) / (2 * member.timeoutMicros)) : 0;
     const length = Math.round(part * RING_LENGTH * 2) / 2;
     if (length !== this.shownArc) {

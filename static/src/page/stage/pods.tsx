@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import { lookOf, type PodLook } from "../../core/kubernetes.ts";
 import type { ObjectView } from "../../core/state.ts";
 import { strings } from "../strings.ts";
-import { gridFor, POD } from "./room.ts";
+import { COUNT, gridFor, POD } from "./room.ts";
 import { leadingPod, podShapes } from "./shapes.ts";
 
 /** Leads are the pods of programs that work while others like them wait. */
@@ -23,7 +23,7 @@ export function PodDots({ pods, leads, width, height }: { pods: readonly ObjectV
             </g>
           ))}
         </svg>
-        {shown < pods.length ? <small class="figure">{`+${pods.length - shown}`}</small> : null}
+        {shown < pods.length && width >= COUNT ? <small class="figure">{`+${pods.length - shown}`}</small> : null}
       </>
     );
   }, [width, height, leads.join(), ...pods]);

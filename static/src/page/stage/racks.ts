@@ -7,8 +7,9 @@
  */
 
 import type { MachineView, SiteView } from "../../core/state.ts";
-import type { SiteFrame, SiteLayout } from "./frames.ts";
-import type { Point } from "./geometry.ts";
+import { type SiteFrame, type SiteLayout, TAG } from "./frames.ts";
+import type { Facts, Point } from "./geometry.ts";
+import { LOWEST_BOX, narrowestBox, ONE_LINE } from "./room.ts";
 
 export interface Box {
   readonly name: string;
@@ -67,7 +68,7 @@ const PROGRAMS = { line: 352, lines: 205, lowBox: 84 };
 /** A letter of a machine's name, and the padding around the name. */
 const NAME = { letter: 8.5, padding: 28 };
 /** A site's frame: its padding, and the room for its label, which is above the boxes where it is narrow. */
-const BAND = { padding: 3, margin: 100, head: 22 };
+const BAND = { padding: 3, margin: TAG.margin, head: 22 };
 /** The part of a narrow width that workers would like, if sites keep them out of the strip. */
 const NARROW_ASIDE = 0.17;
 /** A member with its election window, at scale 1. */
@@ -75,7 +76,16 @@ const MEMBER = 88;
 const LARGEST = 1.3;
 /** The role and log beside a member are left out if members would be smaller than this. */
 const SMALLEST_WITH_FACTS = 0.6;
-const FACTS = 126;
+/** The width and the lowest box of each form of them, best first. css/glyphs.css arranges their parts. */
+const FACTS: readonly { form: Facts["form"]; width: number; lowest: number }[] = [
+  { form: "stack", width: 126, lowest: 50 },
+  { form: "line", width: 340, lowest: 0 },
+  { form: "short", width: 212, lowest: 0 },
+  { form: "role", width: 92, lowest: 0 },
+];
+const SMALLEST = 0.3;
+/** The room for pods in a box that shows no programs. */
+const PODS = 70;
 /** Every other one of three or more members stands this far aside, so that no link runs through a member. */
 const STAGGER = { least: 52, most: 120 };
 
@@ -88,23 +98,37 @@ export function racks(machines: readonly MachineView[], members: readonly string
   const { boxes, frames } = place(machines.map((one) => (idle(one) ? { ...one, role: "worker" } : one)), width, height - foot, unit, sites);
   const homes = members.map((name) => boxes.find((box) => box.name === name) ?? (boxes[0] as Box));
   const words = (box: Box): number => {
+    const name = NAME.padding + NAME.letter * box.name.length;
     const programs = box.height / unit < PROGRAMS.lowBox ? PROGRAMS.line : PROGRAMS.lines;
     const isPlane = machines.some(({ name, role }) => name === box.name && role === "control-plane");
-    return Math.min(0.68 * box.width, unit * (isPlane ? programs : NAME.padding + NAME.letter * box.name.length));
+    const wanted = !isPlane ? name : box.height / unit < ONE_LINE ? name + PODS : programs;
+    return Math.max(unit * narrowestBox(box.name), Math.min(0.68 * box.width, unit * wanted));
   };
   const free = Math.min(...homes.map((box) => box.width - words(box))) - EDGE;
   const least = members.length > 2 ? STAGGER.least : 0;
-  const tallest = Math.min(LARGEST * unit, ...homes.map((box) => (box.height - 4) / MEMBER));
-  const facts = (free - FACTS * unit) / (MEMBER + least) >= Math.min(tallest, SMALLEST_WITH_FACTS) ? FACTS * unit : 0;
-  const scale = Math.max(0.3, Math.min(tallest, (free - facts) / (MEMBER + least)));
+  const lowest = Math.min(...homes.map((box) => box.height));
+  // In low boxes, the election timers also use the gaps between them.
+  const tallest = Math.min(LARGEST * unit, (lowest + (lowest / unit < ONE_LINE ? 2 : -4)) / MEMBER);
+  const chosen = FACTS.find((one) => {
+    const left = (free - one.width * unit) / (MEMBER + least);
+    return lowest >= one.lowest * unit && left >= Math.min(tallest, SMALLEST_WITH_FACTS);
+  });
+  const facts = (chosen?.width ?? 0) * unit;
+  const scale = Math.max(SMALLEST, Math.min(tallest, (free - facts) / (MEMBER + least)));
   const stagger = least === 0 ? 0 : Math.max(least * scale, Math.min(STAGGER.most * scale, 0.7 * (free - facts - MEMBER * scale)));
   const taken = EDGE + facts + stagger + MEMBER * scale;
   const points = homes.map((box, i) => ({
     x: box.x + box.width - taken + (MEMBER * scale) / 2 + (i % 2) * stagger,
     y: box.y + box.height / 2,
   }));
+  // Lines form a table, to the right of all links.
+  const offsets = homes.map((_, i) => (MEMBER * scale) / 2 + (chosen?.form === "stack" || i % 2 === 1 ? 0 : stagger));
+  const divided = boxes.map((box) => ({ ...box, words: members.includes(box.name) ? box.width - taken + EDGE : box.width }));
+  const holdsName = (box: Box): boolean => box.height >= LOWEST_BOX * unit && box.words + 0.5 >= narrowestBox(box.name) * unit;
+  const holdsTag = (frame: SiteFrame): boolean => frame.tag !== "margin" || frame.height >= TAG.below * unit;
   return {
-    boxes: boxes.map((box) => ({ ...box, words: members.includes(box.name) ? box.width - taken + EDGE : box.width })),
+    boxes: divided,
+    fits: divided.every(holdsName) && frames.every(holdsTag),
     wires: wires(machines, boxes),
     frames,
     routes: [],
@@ -115,7 +139,7 @@ export function racks(machines: readonly MachineView[], members: readonly string
     scale,
     growth: 1,
     detail: facts > 0 ? "beside" : "bare",
-    ...(facts > 0 && { facts: { offset: (MEMBER * scale + facts) / 2, scale: unit } }),
+    ...(chosen && { facts: { form: chosen.form, offsets, width: facts, scale: unit } }),
   };
 }
 
@@ -163,7 +187,7 @@ function place(machines: readonly MachineView[], width: number, height: number, 
   });
   const boxes = columns.slice(0, first < 0 ? undefined : first).flatMap((column) => {
     const high = Math.min(tall, heightOf(column.all.length));
-    return stack(column.all, { x: column.x, y: top + (tall - high) / 2 }, column.wide, high, column.splits);
+    return stack(column.all, { x: column.x, y: top + (tall - high) / 2 }, column.wide, high, column.splits, unit);
   });
   const frames: SiteFrame[] = [];
   const head = narrow ? BAND.head * unit : BAND.padding;
@@ -173,7 +197,7 @@ function place(machines: readonly MachineView[], width: number, height: number, 
   for (const { site, rows: count } of bands) {
     for (const column of columns.slice(first)) {
       const inside = column.all.filter((one) => siteOf(one) === site);
-      boxes.push(...stack(inside, { x: column.x, y: y + head }, column.wide, count * row, column.splits));
+      boxes.push(...stack(inside, { x: column.x, y: y + head }, column.wide, count * row, column.splits, unit));
     }
     const high = head + count * row + BAND.padding;
     if (site !== "") {
@@ -198,8 +222,10 @@ function partOf({ role }: MachineView, others: readonly MachineView[]): number {
 }
 
 /** stack puts machines one below the other; if they may stand in two columns, the first ones are on the right, where wires begin. */
-function stack(machines: readonly MachineView[], at: Point, width: number, height: number, splits: boolean): Box[] {
-  const columns = splits && machines.length > 1 && machines.length * (LOWEST + GAP) - GAP > height ? 2 : 1;
+function stack(machines: readonly MachineView[], at: Point, width: number, height: number, splits: boolean, unit: number): Box[] {
+  const crowded = machines.length > 1 && machines.length * (LOWEST + GAP) - GAP > height;
+  const halvesHoldNames = machines.every(({ name }) => narrowestBox(name) * unit <= (width - GAP) / 2);
+  const columns = splits && crowded && halvesHoldNames ? 2 : 1;
   const each = Math.ceil(machines.length / columns);
   const wide = (width - GAP * (columns - 1)) / columns;
   const boxes: Box[] = [];

@@ -5,6 +5,7 @@
  */
 
 import type { MachineView } from "../../core/state.ts";
+import { textWidth } from "./words.ts";
 
 /** The head of a box with its padding, and a line of programs. */
 const HEAD = 38;
@@ -13,13 +14,17 @@ const LINE = 26;
 const HEAD_SLIM = 26;
 /** The same beside pods, and the lowest box that has a line for programs. */
 const HEAD_LOW = 28;
-const ONE_LINE = HEAD_LOW + LINE;
+export const ONE_LINE = HEAD_LOW + LINE;
+/** The lowest box with pods below the name, and the lowest of all. */
+const LOWEST_SLIM = 38;
+export const LOWEST_BOX = 20;
+const PADDING_SLIM = 15;
+/** Font sizes: of a name, and of everything else, including the name in a slim box. */
+const TYPE = { name: 15, small: 12 };
 const LEAST_FOR_PODS = 14;
-/** The count of programs that are left out. */
-const COUNT = 30;
+/** The count of programs or pods that are left out. */
+export const COUNT = 30;
 export const PADDING = 22;
-/** A letter of a name. */
-const LETTER = 8.5;
 export const SMALL_LETTER = 5.9;
 /** In a lower box pods stand beside the name. */
 const LOW = 78;
@@ -32,8 +37,8 @@ const SLIM = 130;
 const SHORT = 197;
 
 export interface Room {
-  /** Pods below the name, beside it, or below it with nothing else. */
-  readonly shape: "tall" | "low" | "slim";
+  /** Pods below the name, beside it, or with a small name and nothing else: below it, or beside it. */
+  readonly shape: "tall" | "low" | "slim" | "line";
   /** Of the place for pods. */
   readonly width: number;
   readonly height: number;
@@ -45,15 +50,25 @@ export interface Room {
   readonly lines: number;
 }
 
-/** roomIn divides a box of which so much is free for words; said is what stands beside the name. */
-export function roomIn(words: number, height: number, role: MachineView["role"], name: string, said: string): Room {
-  const beside = (text: string): number => words - PADDING - 8 - LETTER * text.length;
+/** Returns the width for words that a box needs to show its name. */
+export function narrowestBox(name: string): number {
+  return textWidth(name, TYPE.small, true) + PADDING_SLIM;
+}
+
+/** roomIn divides a box of which so much is free for words. */
+export function roomIn(words: number, height: number, role: MachineView["role"], name: string): Room {
+  const beside = (text: string): number => words - PADDING - 8 - textWidth(text, TYPE.name, true);
   const inner = words - PADDING;
-  if (height < ONE_LINE || (height < LOW && words < SLIM)) {
-    return { shape: "slim", width: inner + 6, height: height - HEAD_SLIM, wordy: false, short: true, lines: 0 };
+  const nameOnly = { wordy: false, short: true, lines: 0 };
+  if (height < LOWEST_SLIM) {
+    return { shape: "line", width: words - narrowestBox(name) - 8, height: 16, ...nameOnly };
   }
-  if (height < LOW || (role === "control-plane" && height < LOW_PLANE && beside(name + said) >= FIVE)) {
-    return { shape: "low", width: beside(name + said), height: 24, wordy: false, short: true, lines: Math.floor((height - HEAD_LOW) / LINE) };
+  const nameFits = textWidth(name, TYPE.name, true) <= inner;
+  if (height < ONE_LINE || !nameFits || (height < LOW && (words < SLIM || beside(name) < COUNT))) {
+    return { shape: "slim", width: words - PADDING_SLIM, height: height - HEAD_SLIM, ...nameOnly };
+  }
+  if (height < LOW || (role === "control-plane" && height < LOW_PLANE && beside(name) >= FIVE)) {
+    return { shape: "low", width: beside(name), height: 24, wordy: false, short: true, lines: Math.floor((height - HEAD_LOW) / LINE) };
   }
   const lines = Math.min(role === "control-plane" ? 3 : 1, Math.floor((height - HEAD - LEAST_FOR_PODS) / LINE));
   return { shape: "tall", width: inner, height: height - HEAD - LINE * lines, wordy: words >= SLIM, short: inner < SHORT, lines };
@@ -61,7 +76,12 @@ export function roomIn(words: number, height: number, role: MachineView["role"],
 
 /** Reports whether a note in small type fits beside the name in a tall box. */
 export function fitsBeside(name: string, note: string, room: Room): boolean {
-  return LETTER * name.length + 8 + SMALL_LETTER * note.length <= room.width;
+  return room.shape === "tall" && textWidth(name, TYPE.name, true) + 8 + noteWidth(note) <= room.width;
+}
+
+/** Returns the width of a note in small type, which may be bold. */
+export function noteWidth(note: string): number {
+  return textWidth(note, TYPE.small, true);
 }
 
 /** A program's label in a machine's box. The lower the rank, the more it tells the learner. */
@@ -113,7 +133,7 @@ export function gridFor(n: number, width: number, height: number): Grid {
       }
     }
   }
-  const columns = Math.max(1, Math.floor(width / SMALLEST));
+  const columns = Math.max(0, Math.floor((width - COUNT) / SMALLEST));
   const rows = Math.max(1, Math.floor(height / SMALLEST));
-  return { pitch: SMALLEST, columns, shown: Math.max(0, columns * rows - 4) };
+  return { pitch: SMALLEST, columns: Math.max(1, columns), shown: columns * rows };
 }

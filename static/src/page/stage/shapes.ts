@@ -1,8 +1,8 @@
 /** The outlines of roles and messages, as SVG path data round (0, 0). */
 
-import type { MessageKind, RoleName } from "../../core/event.ts";
+import type { MessageKind } from "../../core/event.ts";
 import type { PodLook } from "../../core/kubernetes.ts";
-import type { Message } from "../../core/state.ts";
+import type { Message, Role } from "../../core/state.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -43,11 +43,12 @@ function polygon(n: number, r: number, turn: number): string {
 const diamond = polygon(4, 35, 0);
 
 /** The outline of a member by its role: one can tell them apart without colour. */
-export const roleShapes: Readonly<Record<RoleName, string>> = {
+export const roleShapes: Readonly<Record<Role, string>> = {
   follower: circle(27),
   leader: polygon(6, 32, 0),
   candidate: diamond,
   "pre-candidate": diamond,
+  learner: "M-19,-25H19q6,0 6,6V19q0,6 -6,6H-19q-6,0 -6,-6V-19q0,-6 6,-6Z",
 };
 
 const triangleUp = polygon(3, 7, -Math.PI / 2);
@@ -98,9 +99,15 @@ export function isKubernetes({ msg, method }: Message): boolean {
   return (msg === "request" || msg === "reply") && !/^[A-Z][a-z]/.test(method);
 }
 
-/** The small marks in a badge at a member's shoulder. */
+/** The marks on a link that is cut in both directions, or in one. */
+export const cutShapes = {
+  cut: "M-3.4,-3.4L3.4,3.4M3.4,-3.4L-3.4,3.4",
+  "one-way": "M-5,0H1M-2,-3L1,0L-2,3M4,-4.5V4.5",
+} as const;
+
+/** The small marks in a badge at a member's shoulder. None is a cross, which means a cut link. */
 export const badgeShapes = {
-  down: "M-3,-3L3,3M3,-3L-3,3",
+  down: "M-2.5,-2.5H2.5V2.5H-2.5Z",
   removed: "M-3.5,0H3.5",
   paused: "M-2,-3.2V3.2M2,-3.2V3.2",
   starting: "M-3.5,0h.01M0,0h.01M3.5,0h.01",

@@ -5,12 +5,18 @@ import { isCutOff, routeOf, routesFrom } from "../../core/sites.ts";
 import type { Route, State } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
-import type { SiteLayout } from "./frames.ts";
+import { type SiteFrame, type SiteLayout, TAG } from "./frames.ts";
+import { noteWidth } from "./room.ts";
 import { type OpenMenu, opener } from "./subject.ts";
+
+/** `unit` is a sixteenth of the root font size. */
+export interface PlacedSites extends Pick<SiteLayout, "frames" | "routes"> {
+  readonly unit: number;
+}
 
 interface Props {
   readonly lab: Lab;
-  readonly placed: ReadonlySignal<Pick<SiteLayout, "frames" | "routes"> | null>;
+  readonly placed: ReadonlySignal<PlacedSites | null>;
   readonly openMenu: OpenMenu;
 }
 
@@ -19,6 +25,7 @@ export function SiteFrames({ lab, placed, openMenu }: Props) {
   if (placed.value === null) {
     return null;
   }
+  const { frames, unit } = placed.value;
   const lines = placed.value.routes.flatMap((line) => {
     const route = routeOf(state, line.a, line.b);
     const look = `${route?.up ? "" : " is-cut"}${line.label === null ? " is-faint" : ""}`;
@@ -31,13 +38,18 @@ export function SiteFrames({ lab, placed, openMenu }: Props) {
           <path key={key} class={`route-line${look}`} d={`M${from.x},${from.y}L${to.x},${to.y}`} />
         ))}
       </svg>
-      {placed.value.frames.map(({ site, tag, x, y, width, height }) => (
+      {frames.map(({ site, tag, x, y, width, height }) => (
         <div
           key={site}
           class={`site is-${tag}${state.sites.get(site)?.on ? "" : " is-off"}`}
           style={{ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` }}
         >
-          <SiteTag state={state} name={site} trips={TRIPS[tag]} openMenu={openMenu} />
+          <SiteTag
+            state={state}
+            name={site}
+            trips={tripsIn(state, { site, tag, x, y, width, height }, unit)}
+            openMenu={openMenu}
+          />
         </div>
       ))}
       {lines.map(
@@ -62,7 +74,20 @@ export function SiteFrames({ lab, placed, openMenu }: Props) {
 /** What a site's label has room to say about the round trips to the others. */
 type Trips = "each" | "range" | "none";
 const MAX_LISTED = 2;
-const TRIPS = { line: "none", below: "range", above: "each", margin: "each" } as const;
+/** The height of a label with a line for each round trip. */
+const LISTED_HEIGHT = 52;
+
+function tripsIn(state: State, { site, tag, width, height }: SiteFrame, unit: number): Trips {
+  if (tag === "line" || tag === "below") {
+    return tag === "line" ? "none" : "range";
+  }
+  const trips = routesFrom(state, site).map(strings.routeTo);
+  const fits =
+    tag === "above"
+      ? noteWidth([site, ...trips].join("  ")) + TAG.padding <= width / unit
+      : height / unit >= LISTED_HEIGHT && trips.every((trip) => noteWidth(trip) <= TAG.margin);
+  return fits ? "each" : "range";
+}
 
 interface TagProps {
   readonly state: State;

@@ -5,6 +5,7 @@
  *
  * Members of one cluster and one side of a partition stand together, on a ground of their own;
  * a member may be dragged elsewhere. With sites, members stay in their site's frame instead.
+ * A cluster that cannot be drawn without overlapping labels is shown as tiles.
  * Gestures over the picture (gestures.ts) and presses are handed on: the stage changes nothing in the world.
  */
 
@@ -18,15 +19,17 @@ import { leaderOf, type Message, sidesOf, type State, WORKSTATION } from "../../
 import { motionReduced } from "../appearance.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
+import { obstaclesIn, type Scene, widthBelow } from "./clearance.ts";
+import { Tiles } from "./compact.tsx";
 import { Flights } from "./flights.ts";
-import { framed, type RouteLine, type SiteLayout } from "./frames.ts";
+import { framed, type RouteLine } from "./frames.ts";
 import { isBetween, layout, type Layout, MEMBER_RADIUS, type Point, WORKSTATION_RADIUS } from "./geometry.ts";
 import { LinkGlyph } from "./link.ts";
 import { FOOT, MachineBoxes, type Placed } from "./machines.tsx";
-import { agreementOf, MemberGlyph, STRIP_CELLS } from "./member.ts";
+import { agreementOf, isLegible, MemberGlyph, STRIP_CELLS } from "./member.ts";
 import { racks } from "./racks.ts";
 import { isKubernetes, set, svg } from "./shapes.ts";
-import { SiteFrames } from "./sites.tsx";
+import { type PlacedSites, SiteFrames } from "./sites.tsx";
 import type { OpenMenu, Subject } from "./subject.ts";
 
 export interface Frame {
@@ -41,6 +44,8 @@ const DRIFT_MS = 420;
 const DRAWN_IN = 3;
 /** The ground under a side reaches so far round its members' centres, in members' units. */
 const GROUND = 1.55;
+/** `lab latency` for a whole cluster would otherwise write the same label up to 36 times. */
+const MAX_EQUAL_LABELS = 4;
 
 export class Stage {
   readonly root: SVGSVGElement;
@@ -56,7 +61,7 @@ export class Stage {
   private sides: readonly (readonly string[])[] = [];
   /** The number of separate clusters when the members were last arranged. */
   private clusters = 0;
-  private placed: Layout | null = null;
+  private placed: Scene | null = null;
   /** Where each member stands now, on its way to where it belongs. */
   private points = new Map<string, Point>();
   private targets = new Map<string, Point>();
@@ -76,7 +81,11 @@ export class Stage {
   private readonly racked = signal<Placed | null>(null);
   /** The members of each site when they were last arranged. Empty without sites. */
   private groups: readonly Group[] = [];
-  private readonly sited = signal<Pick<SiteLayout, "frames" | "routes"> | null>(null);
+  private readonly sited = signal<PlacedSites | null>(null);
+  /** The cluster does not fit the container, so the tiles of the compact diagram are shown instead. */
+  private readonly tiled = signal(false);
+  /** A sixteenth of the root font size. */
+  private unit = 1;
   /** Pods wait for a node, and are shown at the foot. */
   private waits = false;
   /** The roles and sites of the machines when they were last arranged. */
@@ -102,7 +111,10 @@ export class Stage {
       under.className = "machines";
       container.append(under);
       const sites = h(SiteFrames, { lab, placed: this.sited, openMenu });
-      render(h(Fragment, null, sites, h(MachineBoxes, { lab, placed: this.racked, openMenu, showObjects })), under);
+      const boxes = h(MachineBoxes, { lab, placed: this.racked, openMenu, showObjects });
+      const Either = () =>
+        this.tiled.value ? h("div", { class: "stage-tiles" }, h(Tiles, { lab, openMenu })) : h(Fragment, null, sites, boxes);
+      render(h(Either, null), under);
     }
     this.root = svg("svg", container, { class: "stage-svg", role: "group", "aria-label": strings.stage, "aria-describedby": "stage-help" });
     this.grounds = svg("g", this.root, { class: "grounds", "aria-hidden": "true" });
@@ -302,7 +314,11 @@ export class Stage {
     const sited = groups.length > 0 ? (racked ?? framed(groups, clientWidth, clientHeight, unit)) : null;
     const placed = racked ?? sited ?? layout(this.sides.map((side) => side.length), clientWidth, clientHeight, this.frame !== undefined);
     this.placed = placed;
-    this.sited.value = sited;
+    this.unit = unit;
+    const legible = racked !== null || this.names.every((name) => isLegible(name, placed.scale));
+    this.tiled.value = this.frame === undefined && !(placed.fits && legible);
+    this.root.classList.toggle("is-tiled", this.tiled.value);
+    this.sited.value = sited === null ? null : { frames: sited.frames, routes: sited.routes, unit };
     this.root.classList.toggle("has-sites", sited !== null);
     this.racked.value = racked === null ? null : { boxes: racked.boxes, wires: racked.wires, unit };
     this.root.classList.toggle("has-machines", racked !== null);
@@ -340,12 +356,10 @@ export class Stage {
         this.points.set(name, point);
       }
     }
-    for (const [name, glyph] of this.members) {
-      const point = this.points.get(name);
-      if (point !== undefined) {
-        glyph.place(point, placed);
-      }
-    }
+    const scene = { ...placed, members: [...this.targets.values()] };
+    [...this.targets].forEach(([name, target], index) => {
+      this.members.get(name)?.place(this.points.get(name) ?? target, placed, index, widthBelow(target, scene));
+    });
     for (const { glyph, a, b } of this.links) {
       const [from, to] = [this.points.get(a), this.points.get(b)];
       if (from !== undefined && to !== undefined) {
@@ -416,6 +430,9 @@ export class Stage {
       this.points.set(name, { x: at.x + (target.x - at.x) * part, y: at.y + (target.y - at.y) * part });
     }
     this.put();
+    if (this.drift === 1) {
+      this.drawnVersion = -1; // the links' marks and labels must follow, even if the simulation is paused
+    }
   }
 
   private draw(state: State): void {
@@ -449,6 +466,27 @@ export class Stage {
       // Within a frame, nothing else shows a partition, so each cut keeps its cross.
       const together = groups.some(({ names }) => names.includes(a) && names.includes(b));
       glyph.draw(state, !together && sideOf.get(a) !== sideOf.get(b), a === leader || b === leader, this.isRouted(a, b));
+    }
+    this.labelLinks();
+  }
+
+  private labelLinks(): void {
+    const { placed } = this;
+    const labeled = this.links.filter(({ glyph }) => glyph.text !== "");
+    if (placed === null || labeled.length === 0) {
+      return;
+    }
+    const marks = this.links.flatMap(({ glyph }) => glyph.marked ?? []);
+    const obstacles = [...obstaclesIn(placed, [...this.targets.values()], this.unit), ...marks];
+    const written = new Map<string, number>();
+    for (const { glyph } of labeled) {
+      const times = written.get(glyph.text) ?? 0;
+      const room = times < MAX_EQUAL_LABELS ? glyph.findRoom(obstacles, placed) : undefined;
+      glyph.writeLabel(room);
+      if (room !== undefined) {
+        obstacles.push(room);
+        written.set(glyph.text, times + 1);
+      }
     }
   }
 

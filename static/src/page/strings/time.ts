@@ -8,6 +8,7 @@ const marks: Readonly<Record<Mark["kind"], (mark: Mark) => string>> = {
   election: ({ text, term }) => `${text} starts an election in term ${term}`,
   leader: ({ text, term }) => `${text} is the leader in term ${term}`,
   fault: ({ text }) => siteFault(text) || `Fault: lab ${text}`,
+  repair: ({ text }) => siteFault(text) || `lab ${text}`,
   command: ({ text }) => `$ ${text}`,
   passed: ({ text }) => `Step done: ${text}`,
   failed: ({ text }) => `Step failed: ${text}`,
@@ -27,6 +28,15 @@ const untils: Readonly<Record<(typeof UNTILS)[number], string>> = {
 };
 
 const numerals: readonly string[] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine", "Ten"];
+
+function shareStory(leaders: number, terms: number, without: string): string {
+  if (leaders === 0) {
+    return "No leader has been elected yet.";
+  }
+  const who = `${numerals[leaders] ?? leaders} ${leaders === 1 ? "leader" : "leaders"}`;
+  const when = terms > leaders ? ` in ${numerals[terms]?.toLowerCase() ?? terms} terms` : "";
+  return `${who}${when}, ${without === "" ? "no interruption" : `${without} without a leader`}.`;
+}
 
 export const time = {
   timeline: "Timeline",
@@ -61,8 +71,7 @@ export const time = {
   shareTitle: "Share this run",
   shareText: "Anyone who opens the link sees exactly the same run and can continue from any point.",
   shareKeysOnly: "This copy has the snapshot's key names, leases, user names and roles, but no values or commands.",
-  shareStory: (leaders: number, without: string) =>
-    leaders === 0 ? "No leader has been elected yet." : `${numerals[leaders] ?? leaders} ${leaders === 1 ? "leader" : "leaders"}${without === "" ? ", no interruption." : `, ${without} without one.`}`,
+  shareStory,
   shareLink: "Link",
   shareCopy: "Copy the link",
   shareInstant: (at: string) => `It opens at ${at}, the moment you are looking at.`,

@@ -6,6 +6,7 @@ export const markShapes: Readonly<Record<MarkKind, string>> = {
   election: "M0,-3.6L3.4,2.6H-3.4Z",
   leader: "M-4,0L-2,-3.5H2L4,0L2,3.5H-2Z",
   fault: "M1.2,-5L-3,0.8H0L-1.2,5L3,-0.8H0Z",
+  repair: "M0,-3.4V3.4M-3.4,0H3.4",
   command: "M0,-3.5V3.5",
   passed: "M-3.4,0.2L-1,2.8L3.6,-2.8",
   failed: "M-3,-3L3,3M3,-3L-3,3",
@@ -15,7 +16,7 @@ export const markShapes: Readonly<Record<MarkKind, string>> = {
 };
 
 /** Where marks meet, the later of these is seen. */
-const order: readonly MarkKind[] = ["command", "election", "leader", "fault", "passed", "verdict", "failed", "violation", "crash"];
+const order: readonly MarkKind[] = ["command", "election", "leader", "repair", "fault", "passed", "verdict", "failed", "violation", "crash"];
 
 /** byWeight sorts marks so that what matters most is drawn last. */
 export function byWeight(a: Mark, b: Mark): number {
