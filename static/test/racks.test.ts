@@ -60,7 +60,7 @@ const grids: readonly (readonly [n: number, width: number, height: number, shown
   [30, 250, 60, 30, 16, 15], // another row rather than smaller ones
   [39, 250, 26, 39, 12, 20],
   [14, 62, 20, 14, 8, 7],
-  [110, 62, 20, 10, 8, 7], // the rest is a number
+  [110, 62, 20, 8, 8, 4], // the rest is a number
   [3, 0, 0, 0, 8, 1],
   [0, 100, 20, 0, 17, 5],
 ];
@@ -69,7 +69,7 @@ for (const [n, width, height, shown, pitch, columns] of grids) {
 }
 
 test("pods stand below a name, beside it where that leaves programs a line, and alone in a strip", () => {
-  const shape = (words: number, height: number): string => roomIn(words, height, "control-plane", "controlplane-1", "").shape;
+  const shape = (words: number, height: number): string => roomIn(words, height, "control-plane", "controlplane-1").shape;
   assert.deepEqual([shape(230, 185), shape(270, 100), shape(180, 100), shape(265, 42), shape(76, 46)], ["tall", "low", "tall", "slim", "slim"]);
 });
 

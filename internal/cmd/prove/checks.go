@@ -46,6 +46,8 @@ func checks(l limits) []check {
 		{"faults", 0, proving + "-run TestMembersConvergeAfterRandomFaults ./lab"},
 		{"sites", 0, proving + "-run TestSiteLossesFollowQuorumArithmetic ./internal/layout"},
 		{"terms", 0, proving + "-run 'TestRandomTerms|TestRandomSealedExams' ./server/internal/workshop/web"},
+		{"status", 0, "PROVE={seed} node static/test/run.mjs node status"},
+		{"diagram", 0, browser + "diagram"},
 		{"node", 1, "PROVE=1 node static/test/run.mjs node releases prelude"},
 		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
 		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
