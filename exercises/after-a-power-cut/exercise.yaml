@@ -59,12 +59,12 @@ steps:
       for m in m1 m2 m3; do
         wal=$m.etcd/member/wal/0000000000000000-0000000000000000.wal
         for file in $m.etcd/member/snap/db $wal; do
-          [ -f $file ] || [ -f saved/$file ] || fail "$file is gone, and is not in saved/. If you have no other copy, restart the exercise."
+          [ -f $file ] || [ -f saved/$file ] || fail "$file is gone, and is not in saved/. If you have no other copy, start over."
         done
         [ -s saved/$m.etcd/member/snap/db ] || fail "saved/$m.etcd/member/snap/db is missing"
-        [ -f saved/$wal ] || fail "saved/$m.etcd has no write-ahead log. If you have no other copy of the original, restart the exercise."
+        [ -f saved/$wal ] || fail "saved/$m.etcd has no write-ahead log. If you have no other copy of the original, start over."
         grep -q "$(sha256sum < saved/$wal | cut -d' ' -f1)  $wal" /tmp/.wal-sums ||
-          fail "saved/$m.etcd is not what the power cut left on $m. If you have no other copy, restart the exercise."
+          fail "saved/$m.etcd is not what the power cut left on $m. If you have no other copy, start over."
       done
     hints:
       - "`mkdir saved`, and then `cp -a` each directory into it."

@@ -101,10 +101,10 @@ steps:
 never:
   # The required reboots cause elections, and one of those can fail both API servers' health checks for 2 s.
   - when: api_down > 5
-    say: No API server could reach etcd, so the API was down. Restart the exercise, and allow each client before you deny the rest.
+    say: No API server could reach etcd, so the API was down. Start over, and allow each client before you deny the rest.
     fatal: true
   - when: quorum_lost
-    say: etcd lost its quorum. Restart the exercise, and change one member at a time.
+    say: etcd lost its quorum. Start over, and change one member at a time.
     fatal: true
 
 par: {commands: 12}

@@ -34,7 +34,7 @@ steps:
 
 never:
   - when: m1.starts > 0
-    say: m1 was started, but it must stay down. Restart the exercise.
+    say: m1 was started, but it must stay down. Start over.
     fatal: true
 
 par: {commands: 2}

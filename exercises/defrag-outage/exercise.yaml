@@ -50,7 +50,7 @@ steps:
 
 never:
   - when: compacted and count([m.defragmenting or not m.up for m in members]) > 1
-    say: After the compaction, two members were defragmenting or down at the same time. Restart the exercise.
+    say: After the compaction, two members were defragmenting or down at the same time. Start over.
     fatal: true
 
 par: {commands: 6}

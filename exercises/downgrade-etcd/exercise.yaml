@@ -36,7 +36,7 @@ steps:
 
 never:
   - when: quorum_lost
-    say: The cluster lost its quorum. Restart the exercise.
+    say: The cluster lost its quorum. Start over.
     fatal: true
 
 explain: >

@@ -47,10 +47,10 @@ never:
       for a in asked("put", "edge") for b in asked("put", "exchanged")])
     say: One follower was down for both writes. Write `exchanged` again while the other two followers are down.
   - when: leader and leader != first.leader
-    say: The leader changed. Restart the exercise, and take down only followers.
+    say: The leader changed. Start over, and take down only followers.
     fatal: true
   - when: count([m.state in ("down", "paused") for m in members]) > 2
-    say: Three members were down at the same time, so the cluster lost quorum. Restart the exercise.
+    say: Three members were down at the same time, so the cluster lost quorum. Start over.
     fatal: true
 
 par: {commands: 8, unavailable: 1s}

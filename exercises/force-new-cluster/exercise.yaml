@@ -56,7 +56,7 @@ steps:
 
 never:
   - when: len(voters) == 1 and not snapshots
-    say: You created a new cluster without a snapshot of the only remaining copy of the data. Restart the exercise.
+    say: You created a new cluster without a snapshot of the only remaining copy of the data. Start over.
     fatal: true
 
 par: {commands: 10, unavailable: 30s}

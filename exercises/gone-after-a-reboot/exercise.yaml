@@ -38,7 +38,7 @@ steps:
 
 never:
   - when: any([not m.up for m in members if m.name != "{{machine}}"])
-    say: One of the other two members went down, but both must keep running. Restart the exercise.
+    say: One of the other two members went down, but both must keep running. Start over.
     fatal: true
 
 par: {commands: 4}

@@ -65,12 +65,12 @@ never:
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost
-    say: Two members were down or still starting at the same time. Restart the exercise.
+    say: Two members were down or still starting at the same time. Start over.
     fatal: true
   - when: >
       count([m.starts > 0 and m.rev >= first.revision for m in members]) == 2 and
       any([m.rev < first.revision for m in members]) and not leader
-    say: Both healthy members were restarted before the third had rejoined. Restart the exercise.
+    say: Both healthy members were restarted before the third had rejoined. Start over.
     fatal: true
 
 par: {commands: 9, unavailable: 4s}

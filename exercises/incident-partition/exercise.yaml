@@ -46,10 +46,10 @@ never:
   - when: succeeded("put", "/incident/side") and succeeded("delete", "/incident/side") and committed("/incident/side") == None
     say: You deleted the key `/incident/side`, which the task requires. Write it again.
   - when: any([m.starts > 0 for m in members])
-    say: A member was restarted, which the task does not allow. Restart the exercise.
+    say: A member was restarted, which the task does not allow. Start over.
     fatal: true
   - when: len(voters) < 5
-    say: A member was removed, which the task does not allow. Restart the exercise.
+    say: A member was removed, which the task does not allow. Start over.
     fatal: true
   - when: version("/incident/minority") > 3
     say: "`/incident/minority` was written too many times. Identify the member, delete the key, and write one name."

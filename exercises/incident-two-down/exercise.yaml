@@ -52,10 +52,10 @@ steps:
 
 never:
   - when: len(voters) == 1
-    say: The cluster was reduced to one member, which discards the intact data on m2. Restart the exercise.
+    say: The cluster was reduced to one member, which discards the intact data on m2. Start over.
     fatal: true
   - when: any([restored(m) for m in machines])
-    say: A member was restored from a snapshot, which creates a new cluster. Restart the exercise.
+    say: A member was restored from a snapshot, which creates a new cluster. Start over.
     fatal: true
 
 par: {commands: 8, unavailable: 15s}

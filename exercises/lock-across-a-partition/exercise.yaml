@@ -54,14 +54,14 @@ steps:
     points: 3
     hints:
       - Run `lab heal` and wait. The first worker writes 40 seconds after it starts.
-      - If the first worker exited before you healed the network, restart the exercise.
+      - If the first worker exited before you healed the network, start over.
     explain: >
       The first worker's transaction checked whether its lock key still existed. It did not, so nothing was written.
       Such a check is called fencing. Without it, the lock would not protect the result.
 
 never:
   - when: committed("result") == "first"
-    say: The first worker wrote the result. It should have lost the lock before its write. Restart the exercise.
+    say: The first worker wrote the result. It should have lost the lock before its write. Start over.
     fatal: true
 
 par: {commands: 7, unavailable: 4s}

@@ -92,11 +92,11 @@ steps:
 never:
   - when: acked("/invoices/east")
     say: >-
-      The invoicing job wrote to the old cluster, so two clusters have accepted writes. Restart the exercise, and fence
+      The invoicing job wrote to the old cluster, so two clusters have accepted writes. Start over, and fence
       every old member before the power returns.
     fatal: true
   - when: site("east").on and acked("/active-site") != "west"
-    say: East had power before `/active-site` was `west`. Restart the exercise.
+    say: East had power before `/active-site` was `west`. Start over.
     fatal: true
   - when: not site("east").on and m1.starts == 0 and not site("east").cut_from
     say: The link between the sites cannot work before east has power. It must stay cut, as `lab site east west cut` leaves it.
@@ -104,10 +104,10 @@ never:
       not site("east").cut_from and
       any([m.starts == 1 and not (m.reconfigured or restored(m)) for m in [m1, m2, m3]]) and
       all([m.starts == 0 or m.starts == 1 and now - m.started_at < 4.5 for m in [m1, m2, m3]])
-    say: You healed the link early, but a fence must also work while west is unreachable. Restart the exercise.
+    say: You healed the link early, but a fence must also work while west is unreachable. Start over.
     fatal: true
   - when: sites_changed
-    say: The sites and their round trips are given. Restart the exercise.
+    say: The sites and their round trips are given. Start over.
     fatal: true
 
 par: {commands: 28}

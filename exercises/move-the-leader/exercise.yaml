@@ -37,7 +37,7 @@ steps:
     hints:
       - >-
         Run `etcdctl put served yes`. Time without a leader adds up over the whole exercise. If it has reached half a
-        second, restart the exercise.
+        second, start over.
     explain: >
       Without a leadership transfer, losing the leader stops writes for one to two seconds.
 

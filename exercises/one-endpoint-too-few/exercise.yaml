@@ -86,7 +86,7 @@ steps:
 
 never:
   - when: quorum_lost
-    say: etcd lost quorum, but the two remaining members must keep running. Restart the exercise.
+    say: etcd lost quorum, but the two remaining members must keep running. Start over.
     fatal: true
 
 par: {commands: 6}

@@ -34,10 +34,10 @@ steps:
 
 never:
   - when: term != first.term
-    say: An election changed the term. Restart the exercise, and isolate only a follower.
+    say: An election changed the term. Start over, and isolate only a follower.
     fatal: true
   - when: any([not m.up for m in members])
-    say: A member went down, but all five must keep running. Restart the exercise.
+    say: A member went down, but all five must keep running. Start over.
     fatal: true
 
 par: {commands: 4, unavailable: 1s}

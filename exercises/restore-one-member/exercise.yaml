@@ -44,7 +44,7 @@ steps:
 
 never:
   - when: any([m.starts > 0 or not m.up for m in [m1, m2]])
-    say: m1 or m2 was stopped, which the task does not allow. Restart the exercise.
+    say: m1 or m2 was stopped, which the task does not allow. Start over.
     fatal: true
   - when: quorum_lost
     say: The cluster lost quorum. It needs both m1 and m2.

@@ -44,20 +44,20 @@ steps:
 
 never:
   - when: count([not m.up for m in members]) > 1
-    say: Two members were down or still starting at the same time. Restart the exercise.
+    say: Two members were down or still starting at the same time. Start over.
     fatal: true
   - when: writes.failed > 0 or writes.unknown > 0
-    say: A write was not acknowledged, so a client saw an error. Restart the exercise.
+    say: A write was not acknowledged, so a client saw an error. Start over.
     fatal: true
   - when: >
       any([not m.up or m.starts > 0 for m in members if m == first.leader]) and
       any([m.starts == 0 for m in members if m != first.leader])
-    say: The original leader was stopped before both followers had been restarted. Restart the exercise.
+    say: The original leader was stopped before both followers had been restarted. Start over.
     fatal: true
   - when: >
       leader and leader.starts == 0 and leader == first.leader and any([not m.up for m in members]) and
       any([m.up and m.starts > 0 and not m.leader for m in members])
-    say: A follower was stopped before the other one had rejoined. Restart the exercise.
+    say: A follower was stopped before the other one had rejoined. Start over.
     fatal: true
 
 par: {commands: 9, unavailable: 500ms}

@@ -40,7 +40,7 @@ never:
     say: The cluster lost quorum.
     costs: 2
   - when: any([m.voter and not m.up for m in [m4, m5]])
-    say: m4 or m5 was stopped while it was still a member. Restart the exercise.
+    say: m4 or m5 was stopped while it was still a member. Start over.
     fatal: true
 
 par: {commands: 6, unavailable: 4s}

@@ -48,7 +48,7 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: A member went down. Restart the exercise, and transfer leadership while all members are running.
+    say: A member went down. Start over, and transfer leadership while all members are running.
     fatal: true
 
 par: {commands: 4, unavailable: 500ms}

@@ -57,7 +57,7 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: A member went down, but all seven must keep running. Restart the exercise.
+    say: A member went down, but all seven must keep running. Start over.
     fatal: true
 
 par: {commands: 5, unavailable: 3s}

@@ -41,7 +41,7 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: A member went down, but all five must keep running. Restart the exercise.
+    say: A member went down, but all five must keep running. Start over.
     fatal: true
 
 par: {commands: 9, unavailable: 60s}

@@ -44,10 +44,10 @@ steps:
 
 never:
   - when: committed("three") == None and any([m.starts > 0 or fault("resume", m) for m in members])
-    say: You brought a member back before writing all three keys. Restart the exercise.
+    say: You brought a member back before writing all three keys. Start over.
     fatal: true
   - when: committed("three") == None and quorum_lost and not any([m.starts > 0 for m in members])
-    say: Fewer than four members are connected, so no leader can be elected. Heal the network or restart the exercise.
+    say: Fewer than four members are connected, so no leader can be elected. Heal the network or start over.
     costs: 1
 
 par: {commands: 9, unavailable: 10s}

@@ -42,7 +42,7 @@ steps:
     until: version("/pulse") >= 5 and all([m.up and m.starts == 0 for m in members])
     final: true
     hints:
-      - If you restarted a member, restart the exercise and replace the files instead.
+      - If you restarted a member, start over and replace the files instead.
 
 par: {commands: 5, unavailable: 1s}
 

@@ -15,7 +15,7 @@ steps:
   - id: rolled-out
     title: Run all three members with the same new election timeout
     until: >
-      (unavailable < 1 or unmet("the cluster has been without a leader for a second, so you must restart the exercise")) and
+      (unavailable < 1 or unmet("the cluster has been without a leader for a second, so you must start over")) and
       all([m.election_ms != 1000 or unmet(m.name + " still has the default election timeout") for m in members]) and
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
       leader and all([m.healthy and m.leader == leader for m in members])
@@ -67,13 +67,13 @@ steps:
 
 never:
   - when: count([not m.up for m in members]) > 1
-    say: Two members were down or still starting at the same time. Restart the exercise.
+    say: Two members were down or still starting at the same time. Start over.
     fatal: true
   - when: sites_changed or fault("latency") > 0
-    say: You changed the network, but the task is to tune etcd for it. Restart the exercise.
+    say: You changed the network, but the task is to tune etcd for it. Start over.
     fatal: true
   - when: fault("timeouts") > 0
-    say: A real etcd cannot change its timeout while it runs. Restart the exercise, and use the flag.
+    say: A real etcd cannot change its timeout while it runs. Start over, and use the flag.
     fatal: true
 
 par: {commands: 10}

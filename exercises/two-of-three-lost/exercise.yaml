@@ -51,7 +51,7 @@ steps:
 
 never:
   - when: len(voters) < 3
-    say: A member was removed from the cluster, although it only needed to be started. Restart the exercise.
+    say: A member was removed from the cluster, although it only needed to be started. Start over.
     fatal: true
 
 par: {commands: 4, unavailable: 12s}

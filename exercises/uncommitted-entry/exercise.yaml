@@ -50,7 +50,7 @@ steps:
 
 never:
   - when: any([not m.up for m in members])
-    say: A member went down, but all three must keep running. Restart the exercise.
+    say: A member went down, but all three must keep running. Start over.
     fatal: true
 
 par: {commands: 8, unavailable: 4s}

@@ -44,7 +44,7 @@ steps:
       created=$(etcdctl get /payments/1 -w json | jq '.kvs[0].create_revision')
       for rev in $(seq 1 $((created - 1)) | tail -n 20); do
         if etcdctl get /payments/1 --rev=$rev 2> /dev/null | grep -q .; then
-          fail "/payments/1 already existed at revision $rev, so it was written twice. Restart the exercise."
+          fail "/payments/1 already existed at revision $rev, so it was written twice. Start over."
         fi
       done
     points: 2

@@ -35,7 +35,7 @@ never:
     say: A member was removed from the cluster, so it can no longer use its existing data.
     fatal: true
   - when: any([not m.up for m in members if m.name != "{{machine}}"])
-    say: One of the other two members went down, but both must keep running. Restart the exercise.
+    say: One of the other two members went down, but both must keep running. Start over.
     fatal: true
 
 par: {commands: 4}

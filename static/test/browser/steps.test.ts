@@ -7,7 +7,6 @@ import { drawn, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const LESSON = `${site}/lessons/leader-and-followers/`;
-const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const { SHOTS } = process.env;
 
 const press = (place: Locator, name: string) => place.getByRole("button", { name, exact: true }).click();

@@ -115,7 +115,7 @@ test("a workshop that an earlier release has begun goes on in that release's lab
   await page.locator("#goals .steps").waitFor();
   await visit.prompt();
   await visit.pageTimer(500);
-  assert.deepEqual(news, [], "opening an exercise is not an attempt");
+  assert.equal(news.length, 0, "opening an exercise is not an attempt");
   await visit.type("echo begun");
   await visit.until("the server hears of the run", () => Promise.resolve(news.length > 0));
   assert.deepEqual(

@@ -17,7 +17,6 @@ export type Control =
   | "table"
   | "terminals"
   | "layout"
-  | "exercise-bar"
   | "logs"
   | "messages"
   | "keys"
@@ -67,13 +66,6 @@ export function setNeeded(control: Control, on: boolean): void {
 /** Turns the switch on for this page only, for a run that the lesson's author did not plan for. */
 export function showAllControls(): void {
   all.value = true;
-}
-
-/** A lesson's controls suffice only for its main exercise: anyone can add others to it. */
-export function showControlsFor(exercise: string): void {
-  if (exercise !== bench?.dataset.mainExercise) {
-    showAllControls();
-  }
 }
 
 export function bindControls(lab: Lab): void {
