@@ -83,9 +83,6 @@ test("vi takes the full height, accepts :set and keeps the keyboard after errors
   await page.keyboard.press("Escape");
   await page.keyboard.type(":wq other.yaml\n");
   await page.getByText("cannot write to another file").waitFor();
-  await page.locator(".run-button:visible").first().click();
-  await button("Run anyway").click();
-  await page.getByRole("dialog", { name: "Close the editor first" }).getByRole("button").click();
   await page.getByRole("tab", { name: "Logs" }).click();
   await button("Pause").click();
   await page.getByRole("tab", { name: "Terminal" }).click();
@@ -96,6 +93,16 @@ test("vi takes the full height, accepts :set and keeps the keyboard after errors
   await page.locator(".editor").waitFor({ state: "detached" });
   await visit.type("tr ' \\n' '_|' < a.yaml");
   await visit.shows("a:|____b:|____c:|d:|");
+});
+
+test("a lesson's block is not typed into an open editor", async () => {
+  const page = await visit.open(LAPTOP);
+  await page.goto(`${site}/lessons/leader-and-followers/`);
+  await visit.prompt();
+  await edit("vi a.yaml");
+  await page.locator(".run-button").first().click();
+  await button("Run anyway").click();
+  await page.getByRole("dialog", { name: "Close the editor first" }).waitFor();
 });
 
 test("a restart keeps the earlier run, and a reload returns to the task", async () => {
