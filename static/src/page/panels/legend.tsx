@@ -44,15 +44,15 @@ export function Legend({ kubernetes, sites }: { kubernetes: boolean; sites: bool
       <ul>
         {roles.map((role) => (
           <Item key={role} text={strings.legendItems[role] ?? role}>
-            <g class="member" data-role={role} data-state="up" data-term="1" transform="scale(0.36)">
+            <g class="member" data-role={role} data-state="up" data-term="1" transform="scale(0.32)">
               <path class="member-shape" d={roleShapes[role]} />
             </g>
           </Item>
         ))}
         <Item text={strings.legendItems["window"] ?? ""}>
           <g class="window is-late">
-            <circle class="window-track" r="11" />
-            <circle class="window-arc" r="11" transform="rotate(-90)" stroke-dasharray="42 69" />
+            <circle class="window-track" r="10" />
+            <circle class="window-arc" r="10" transform="rotate(-90)" stroke-dasharray="38 63" />
           </g>
         </Item>
         {badges.map((badge) => (
@@ -164,7 +164,7 @@ function MessageMark({ kind, state }: { kind: MessageKind; state: string }) {
 function Item({ text, children }: { text: string; children: preact.ComponentChildren }) {
   return (
     <li>
-      <svg viewBox="-16 -14 32 28" width="32" height="28" aria-hidden="true">
+      <svg viewBox="-16 -12 32 24" width="32" height="24" aria-hidden="true">
         {children}
       </svg>
       <span>{text}</span>
