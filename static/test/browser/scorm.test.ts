@@ -115,7 +115,7 @@ liveTest("two learners share a browser, and one of them finishes on another devi
 
   page = await visit.open({}, lms.url);
   const resumed = await launch("first");
-  await resumed.course.getByText("Your best").waitFor();
+  await resumed.course.getByText("Passed before").waitFor();
   assert.equal(result("first"), "incomplete 66 leader-and-followers");
   await resumed.course.locator(".brand").click();
   await resumed.course.locator("#track-onboarding").getByText("2 of 3").waitFor();
