@@ -297,6 +297,7 @@ export class Stage {
   private resize(): void {
     const { clientWidth, clientHeight } = this.size;
     if (clientWidth === 0 || clientHeight === 0 || this.names.length === 0) {
+      this.tiled.value = false; // the page may be showing the compact diagram, which has the same tiles
       return;
     }
     set(this.root, { viewBox: `0 0 ${clientWidth} ${clientHeight}`, ...(this.frame === undefined ? { width: clientWidth, height: clientHeight } : {}) });
@@ -316,7 +317,8 @@ export class Stage {
     this.placed = placed;
     this.unit = unit;
     const legible = racked !== null || this.names.every((name) => isLegible(name, placed.scale));
-    this.tiled.value = this.frame === undefined && !(placed.fits && legible);
+    const shown = clientWidth > 0 && clientHeight > 0;
+    this.tiled.value = shown && this.frame === undefined && !(placed.fits && legible);
     this.root.classList.toggle("is-tiled", this.tiled.value);
     this.sited.value = sited === null ? null : { frames: sited.frames, routes: sited.routes, unit };
     this.root.classList.toggle("has-sites", sited !== null);
