@@ -20,8 +20,8 @@ liveTest("after one visit everything works without a network: lessons, lab, sear
   await visit.prompt();
   await visit.offlineReady();
   assert.doesNotMatch(String(host.read("/sw.js")), /tools-\w+\.wasm/, "tools.wasm is downloaded only on demand");
-  await page.goto(`${site}/layout/`);
-  await page.locator(".layout-form").waitFor();
+  await page.goto(`${site}/layout/#site=a=1&seeds=1`);
+  await page.locator('[data-status="finished"]').waitFor();
   await visit.context.setOffline(true);
   await page.goto(`${site}/layout/?offline#site=a=1&seeds=1`);
   await page.locator('[data-status="finished"]').waitFor();
@@ -48,7 +48,7 @@ liveTest("after one visit everything works without a network: lessons, lab, sear
 function publish(version: string, title: string): void {
   const home = Buffer.from((host.read("/index.html") ?? Buffer.alloc(0)).toString().replace(/<h1[^>]*>.*?<\/h1>/s, `<h1>${title}</h1>`));
   // Most files belong to exercises. They would only make each of this test's updates slower.
-  const exercises = /\{"url":"\/assets\/(exercise|solution|variants|prelude)-[^}]*\},/g;
+  const exercises = /\{"url":"\/(assets\/(exercise|solution|variants|prelude)-|exercises\/\w)[^}]*\},/g;
   const worker = (host.read("/sw.js") ?? Buffer.alloc(0)).toString().replaceAll(exercises, "");
   const integrity = `sha256-${createHash("sha256").update(home).digest("base64")}`;
   host.changed.set("/index.html", home);

@@ -18,7 +18,7 @@ export const text = inLocale({
   range: "Range",
   minutes: (n: number) => `last ${n} min`,
   valuesAt: (time: string) => `Values at ${time}`,
-  health: { leader: "leader", follower: "follower", leaderless: "no leader", down: "scrape failed" },
+  health: { leader: "leader", follower: "not the leader", leaderless: "no leader", down: "scrape failed" },
   noData: "no data",
   all: "all members",
   succeeded: "last success",
