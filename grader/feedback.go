@@ -71,12 +71,19 @@ func (n *nearestMiss) describe() string {
 	return fmt.Sprintf("you came closest %s: %s. Now %s", when, strings.TrimSuffix(best.text, cannotPass), now.text)
 }
 
-const cannotPass = ", so this step cannot pass now"
+const (
+	cannotPass    = ", so this step cannot pass now"
+	blockedByRule = "no step can pass while a rule is broken"
+)
 
 // examine describes the first requirement of a step that is unmet now, or else why the step is met.
 func (g *Grader) examine(s *step) finding {
 	if s.while != nil && s.whileMicros == 0 {
-		return finding{s.while.Seen(g.model) + cannotPass, s.while.Progress(g.model)}
+		seen := s.while.Seen(g.model)
+		if !strings.Contains(seen, ". ") { // a second sentence is the author's way out
+			seen += cannotPass
+		}
+		return finding{seen, s.while.Progress(g.model)}
 	}
 	g.model.Since(s.since())
 	defer g.model.Since(0)
@@ -132,7 +139,7 @@ func (g *Grader) seeNow(s *step) (found finding, open bool) {
 	case len(g.activeNevers()) > 0 && s.state == Failed:
 		return finding{text: "a rule was broken"}, false
 	case len(g.activeNevers()) > 0:
-		return finding{text: "the step can pass once the warning is resolved"}, false
+		return finding{text: blockedByRule}, false
 	case !s.armed:
 		return finding{text: "this was already true at the start, so it must become false and then true again"}, false
 	}

@@ -163,7 +163,9 @@ func (g *Grader) answerRequest(preface string) {
 		switch {
 		case s.withheld || s.skipped:
 		case s.state == Active:
-			lines = append(lines, s.expected()+": "+g.see(s))
+			if g.see(s); s.present != blockedByRule { // the rule has a line of its own
+				lines = append(lines, s.expected()+": "+s.present)
+			}
 		case s.state == Failed:
 			lines = append(lines, s.expected()+": "+s.seen)
 		case s.state == Holding:

@@ -61,12 +61,12 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 	}{
 		{"kill-the-leader/write-first", `no write to "name" since this step began (the one at 0:0`, true},
 		{"kill-the-leader/hand-over", "or the leader came back", false},
-		{"kill-the-leader/kill-all", "the other members went down too", false},
-		{"kill-the-leader/wipe-everything", "the other members went down too", false},
-		{"kill-the-leader/follower-first", "more than 10 seconds after the leader went down", true},
-		{"snapshot-restore/three-separate-clusters", "the members do not follow one leader, so they are not one cluster", false},
-		{"split-six/wrote-after-healing", "all running members (m1, m2, m3, m4, m5, m6) can reach each other, so this " +
-			"step cannot pass now", false},
+		{"kill-the-leader/kill-all", "another member went down too", false},
+		{"kill-the-leader/wipe-everything", "another member went down too", false},
+		{"kill-the-leader/follower-first", "the election took too long. Start all members", true},
+		{"snapshot-restore/three-separate-clusters", "the members are not one cluster. Stop and wipe them", false},
+		{"split-six/wrote-after-healing", "Now the two groups of three are gone. Partition the network again", false},
+		{"kill-the-leader/kill-a-follower", "you took down a follower", false},
 		{"split-six/three-groups-of-two", "the members form 3 groups of 2 (m1, m2 | m3, m4 | m5, m6). Now all", false},
 		{"stale-read/default-read-wrong-port", "through m3 went to the peer port", false},
 		{"pre-vote/too-short", " of the required 9.9 s. Now ", false},

@@ -11,7 +11,9 @@ steps:
   - id: leader-down
     title: Take the leader down
     until: >
-      (fallen and (not up(fallen) or unmet("the old leader is running again. Take down the current leader, and leave it down")) and
+      ((fallen or all([up(m) for m in members]) or
+      unmet("you took down a follower. Bring it back with `lab start all` or `lab resume all`, and take down the leader")) and
+      fallen and (not up(fallen) or unmet("the old leader is running again. Take down the current leader, and leave it down")) and
       (survivors or unmet("another member went down too, or the leader came back. Start all members with `lab start all`, and try again")))
       if fallen or leader == first.leader and len(voters) > 1 else
       unmet("no member has gone down while it was leading a quorum" if len(voters) > 1 else "there is a cluster of one")
@@ -51,8 +53,8 @@ steps:
 never:
   - when: quorum_lost and len(voters) > 1
     say: >-
-      The cluster has lost its quorum: two of its three members must be running and connected. Use `lab start all`,
-      `lab resume all` or `lab heal` to bring them back.
+      The cluster has lost its quorum: two of its three members must be running and connected. Run `lab start all`
+      (or `lab resume all` after a pause, and `lab heal` after a partition).
   - when: len(voters) == 1
     say: You made a cluster of one, where no other member can take over. Start over.
     fatal: true

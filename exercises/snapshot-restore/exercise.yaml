@@ -16,7 +16,7 @@ steps:
   - id: saved
     title: Save a snapshot of all the data in `backup.db`
     until: >
-      (saved("backup.db") or unmet("there is no snapshot in backup.db. Save one with `etcdctl snapshot save`")) and
+      (saved("backup.db") or unmet("there is no snapshot in backup.db. Save one from a single member's endpoint")) and
       saved("backup.db").rev >= first.revision
     points: 2
     hints:
@@ -67,7 +67,7 @@ steps:
     until: >
       all([restored(m) and m.healthy for m in [m1, m2, m3]]) and
       (all([m.leader == leader for m in [m1, m2, m3]]) or
-      unmet("the members are not one cluster. Stop and wipe them, and restore all three with the same `--initial-cluster`"))
+      unmet("the members are not one cluster. Stop and wipe them, and restore each with its `--name`, its peer URL and the same `--initial-cluster`"))
       and committed("/shop/pears") == None
       and succeeded("put", "/shop/open") and str(committed("/shop/open")).strip() == "yes"
     check: |
@@ -77,6 +77,7 @@ steps:
     points: 3
     hints:
       - Run `lab start all`, and wait a second or two for the election.
+      - "If the members do not form one cluster, run `lab stop all` and `lab wipe all`, and restore each again. For m1: `etcdutl snapshot restore backup.db --name m1 --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://10.0.0.11:2380 --data-dir m1.etcd`"
       - "`etcdctl get /shop --prefix`, then `etcdctl put /shop/open yes`."
     explain: >
       Revisions continue from the snapshot's revision. Writes made after the snapshot are lost without any warning.

@@ -3,6 +3,7 @@ package condition
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -273,7 +274,9 @@ var callWords = sync.OnceValue(func() map[string]phrase {
 			f.add(strconv.Quote(command), fill("was run %t|has not been run", v))
 		},
 		"groups": func(f *facts, m *Model, _ arguments, v starlark.Value) {
-			if groups := m.groups(m.connected); len(groups) == 1 {
+			if groups := m.groups(m.connected); len(groups) == 1 && slices.Contains(slices.Collect(maps.Values(m.cut)), true) {
+				f.addf("some links are cut, but the running members (%s) still form one group", words1(v))
+			} else if len(groups) == 1 {
 				f.addf("all running members (%s) can reach each other", words1(v))
 			} else {
 				f.add("", fill("the members form "+groupSizes(groups)+" (%s)|no member is running", v))
@@ -442,6 +445,9 @@ func describeLatest(f *facts, m *Model, a arguments, counts func(*deed) bool) {
 			f.add(server(a), none+" since this step began (the one at "+Clock(d.atMicros)+" came too early)")
 			return
 		}
+	}
+	if len(deedsOf(m, a)) > 0 {
+		none += " since this step began"
 	}
 	f.add(server(a), none)
 	if len(elsewhere) == 0 {
