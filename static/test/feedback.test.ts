@@ -57,7 +57,13 @@ test("a check result becomes outdated after a command or a step", () => {
 });
 
 const typed: Event = { t: 1, type: "command", session: 1 };
-const said = (t: number, what: "rule" | "step", text: string): Event => ({ t, type: "feedback", what, step: "a", text });
+const said = (t: number, what: "rule" | "step", text: string): Event => ({
+  t,
+  type: "feedback",
+  what,
+  step: "a",
+  text,
+});
 const shown = (...events: Event[]) => messageOf(after(...events), false).lines.join(" ");
 
 test("the message is the latest feedback, and the ones that it replaces are listed", () => {
@@ -66,7 +72,10 @@ test("the message is the latest feedback, and the ones that it replaces are list
   assert.equal(shown(...events), "Broken.");
   events.push(said(2e6, "step", "brief"), said(3e6, "step", "it took too long"));
   assert.equal(shown(...events), "Not met yet. It took too long.");
-  assert.deepEqual(after(...events).earlier.map(({ text }) => text), ["Broken."]);
+  assert.deepEqual(
+    after(...events).earlier.map(({ text }) => text),
+    ["Broken."],
+  );
 });
 
 test("a check's result is the message only until the feedback changes", () => {

@@ -7,7 +7,7 @@ import { member } from "./class/member.ts";
 import { readConfig } from "./config.ts";
 import { bindCopyButtons } from "./copying.ts";
 import { element } from "./course/dialog.ts";
-import { forwardAnchor } from "./course/forward.ts";
+import { forwardAnchor, forwardLinked } from "./course/forward.ts";
 import { bindTerms } from "./course/glossary.ts";
 import { learner } from "./course/learner.ts";
 import { loadEarly } from "./early.ts";
@@ -40,6 +40,7 @@ function bindPage(): void {
   bindWorkshop();
   learner(); // stores the course ID in the address, for the exercises that follow
   bindDividers();
+  addEventListener("hashchange", forwardLinked);
   bindTabs(() => undefined);
   bindEarly();
   bindKeyboard();

@@ -95,6 +95,7 @@ class Bench {
   private readonly offered = signal<Found | null>(null);
   /** The last run that was opened came from a link, a file or a gradebook. */
   private readonly shared = signal(false);
+  private readonly showsShared = computed(() => this.shared.value && this.keeper.looking.value);
   /** The first run is shown. It would replace an exercise that was started earlier. */
   private readonly arrived = signal(false);
   /** Counts started exercises. Input that waits for the lab is not meant for one that starts later. */
@@ -156,11 +157,7 @@ class Bench {
       startOver: () => void this.startOver(),
       focusTerminal: () => this.focusTerminal(),
     };
-    const sharedRun = {
-      lab,
-      shown: computed(() => this.shared.value && this.keeper.looking.value),
-      displayed: exerciseOf(config)?.id,
-    };
+    const sharedRun = { lab, shown: this.showsShared, displayed: exerciseOf(config)?.id };
     render(h(Overlay, { lab: this.lab, coming: prelude.coming }), part("overlay"));
     this.furnishings = [
       () => render(h(StageHead, { lab: this.lab, tool: gestures.tool, undo }), part("stage-head")),
@@ -507,7 +504,7 @@ class Bench {
       play: (script: string) => this.playScript(script),
     };
     void showOwnTasks([exercise], learner());
-    const list = new Checklist(this.lab, exercise, this.config, actions, this.workshop);
+    const list = new Checklist(this.lab, exercise, this.config, actions, this.workshop, this.showsShared);
     this.list = list;
     render(h(ChecklistView, { list }), part("checklist"));
     render(h(Goals, { list }), part("goals"));

@@ -35,6 +35,8 @@ test("one click in the catalog starts an exercise, whose message follows a mista
   await message("The election took too long. Start all members");
   assert.doesNotMatch(await page.locator("#checklist").innerText(), /quorum/);
   assert.ok((await isInText(".task")) && (await isInText("#goals .steps")), "the task and the goals are in view");
+  await page.getByRole("button", { name: "Hint" }).click();
+  await page.locator('[data-step="new-leader"] .hint').waitFor(); // of the current goal, not of the first
   await page.getByText(/^Earlier messages/).click();
   await page.locator(".earlier").getByText("lost its quorum").waitFor();
 
@@ -44,7 +46,7 @@ test("one click in the catalog starts an exercise, whose message follows a mista
   await other.goto(LESSON + new URL(link).hash); // as earlier releases made such links
   await other.getByText("You are viewing someone else’s run of “Kill the leader”").waitFor();
   await other.getByRole("heading", { name: "Kill the leader" }).waitFor();
-  await other.getByRole("button", { name: "Back to my run" }).click();
+  await other.getByRole("button", { name: "Leave this run" }).click();
   await message("Goal 1 of 3");
 });
 
@@ -87,7 +89,10 @@ test("each idea of the introduction is true of the cluster, also after going bac
   const output = (text: RegExp) => page.locator(".intro-commands", { hasText: text }).waitFor();
   const members = async (up: number, down: number) => {
     const count = (state: string) => page.locator(`#stage .member[data-state="${state}"]:visible`).count();
-    await visit.until(`${up} up, ${down} down`, async () => (await count("up")) === up && (await count("down")) === down);
+    await visit.until(
+      `${up} up, ${down} down`,
+      async () => (await count("up")) === up && (await count("down")) === down,
+    );
   };
   const next = () => page.locator("#intro-next").press("Enter");
   await output(/OK.*John$/s);

@@ -105,7 +105,10 @@ test("lessons follow the chosen track, and the home page shows the next step", a
   const card = page.locator("#track-raft");
   await card.getByText("0 of 3 done").waitFor();
   assert.equal(await page.getByRole("link", { name: "Start", exact: true }).count(), 1);
-  assert.equal(await page.locator("main .button:visible").count(), await page.locator("#start, .keep .button:visible, .is-offered.button").count());
+  assert.equal(
+    await page.locator("main .button:visible").count(),
+    await page.locator("#start, .keep .button:visible, .is-offered.button").count(),
+  );
   await card.getByRole("link", { name: "Go to the first step" }).click();
   await page.getByRole("link", { name: "Skip the introduction" }).click();
   await page.getByText("Step 1 of 3").waitFor();

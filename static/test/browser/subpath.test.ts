@@ -48,6 +48,7 @@ liveTest("the site works below any path, without its headers", async () => {
   const page = await visit.open({ serviceWorkers: "allow" }, url);
   await page.goto(`${url}${BASE}/`);
   await page.locator("#start").click();
+  await page.getByRole("link", { name: "Skip the introduction" }).click();
   await visit.prompt();
   assert.ok(page.url().startsWith(`${url}${BASE}/lessons/`), page.url());
   await visit.type("echo here");

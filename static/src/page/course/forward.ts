@@ -17,7 +17,12 @@ export function forwardTo(id: string | undefined, fragment: string): boolean {
 
 /** After a reload or Back, the anchor is only where the reader had scrolled to. */
 export function forwardAnchor(): boolean {
-  return !cameBack() && forwardTo(/^#exercise-(.+)/.exec(location.hash)?.[1], "");
+  return !cameBack() && forwardLinked();
+}
+
+/** Opens the exercise that the address's anchor names, if there is one. */
+export function forwardLinked(): boolean {
+  return forwardTo(/^#exercise-(.+)/.exec(location.hash)?.[1], "");
 }
 
 /** Is true after a reload, the Back button or a tab that was restored. */

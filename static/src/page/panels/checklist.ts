@@ -1,6 +1,6 @@
 /** The attempt on an exercise's page: starting it, its hints, its checks and its result. exercise.tsx shows it. */
 
-import { effect, signal } from "@preact/signals";
+import { effect, type ReadonlySignal, signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
 import { acceptsCheck, isProgramRun } from "../../core/spec.ts";
 import type { ExerciseView, StepView, Verdict } from "../../core/state.ts";
@@ -42,6 +42,8 @@ export class Checklist {
     readonly config: LabConfig,
     private readonly actions: ExerciseActions,
     readonly workshop: WorkshopLesson | null,
+    /** The page shows someone else's run. */
+    readonly shared: ReadonlySignal<boolean>,
   ) {
     onProgress(() => this.refresh());
     lab.onReset(() => {

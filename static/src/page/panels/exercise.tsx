@@ -43,6 +43,9 @@ function currentMessage({ lab, exercise, workshop, problem }: Checklist, run: Ex
     const title = starting ? strings.exerciseStarting : rewound ? strings.beforeExercise : strings.notAnAttempt;
     return { tone: "plain", title: workshop?.restoring.value ? strings.restoring : title, lines: [] };
   }
+  if (lab.arriving.value && lab.runs.replay.running) {
+    return { tone: "plain", title: strings.loadingRun, lines: [] };
+  }
   const message = messageOf(run, lab.live.value && !lab.playing.value);
   const passedOnce = exercise.kind === "runbook" && run.verdict?.passed && !run.verdict.revealed;
   return passedOnce ? { ...message, lines: [strings.runbookOnce(PASSING_SEEDS)] } : message;
@@ -79,6 +82,7 @@ function WorkshopNote({ list: { workshop, exercise } }: { list: Checklist }) {
 }
 
 function Tools({ list, run }: { list: Checklist; run: ExerciseView | null }) {
+  list.lab.watched(); // a State is changed in place
   const { hints, solutions } = allowed(list.exercise.id);
   const step = run?.steps.find(isCurrent) ?? run?.steps.find(({ state }) => state === "failed");
   const waiting = list.workshop?.restoring.value === true;

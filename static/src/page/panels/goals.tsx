@@ -99,17 +99,18 @@ function Explanation({ id }: { id: string }) {
 
 function Earlier({ list, messages }: { list: Checklist; messages: readonly Feedback[] }) {
   const { lab } = list;
+  const newestFirst = [...messages].sort((a, b) => b.at - a.at);
   const show = ({ at, text }: Feedback): void => {
     const members = lab.state.names.filter((name) => new RegExp(`\\b${name}\\b`).test(text));
     showEvidence(lab, { at, text, members });
   };
   return (
-    <details class="earlier">
+    <details class="earlier" onToggle={(event) => event.currentTarget.scrollIntoView({ block: "nearest" })}>
       <summary>{strings.earlierMessages(messages.length)}</summary>
       <ol>
-        {[...messages].reverse().map((message) => (
+        {newestFirst.map((message) => (
           <li key={message.text}>
-            <span class="figure">{stopwatch(message.at)}</span> {withCode(sentence(message.text))}{" "}
+            <span class="figure">{stopwatch(message.at).replace(/\.\d+$/, "")}</span> {withCode(sentence(message.text))}{" "}
             <button type="button" class="link-button" onClick={() => show(message)}>
               {strings.showMe}
             </button>

@@ -27,7 +27,11 @@ export function messageOf(run: ExerciseView, paused: boolean): Message {
     return resultOf(run, verdict);
   }
   if (run.finalCheckPending) {
-    return { tone: "good", title: strings.goalsMet, lines: [paused ? strings.finalCheckPaused : strings.finalCheckPending] };
+    return {
+      tone: "good",
+      title: strings.goalsMet,
+      lines: [paused ? strings.finalCheckPaused : strings.finalCheckPending],
+    };
   }
   if (lastCheck?.rebooting) {
     return { tone: "check", title: strings.checkRebooting, lines: [] };

@@ -110,7 +110,9 @@ function Progress({ title, part, detail, trouble = "" }: { title: string; part: 
         </p>
         <progress aria-labelledby="load-title" {...(part === null ? {} : { value: part, max: 1 })} />
         <p class="overlay-note">
-          <span class="figure">{detail}</span> {hasText ? strings.loadingNote : ""}
+          <span class="figure">{detail}</span>
+          {hasText && <br />}
+          {hasText && strings.loadingNote}
         </p>
         <p class="overlay-note" role="status">
           {trouble}

@@ -12,7 +12,8 @@ import type { Checklist } from "./checklist.ts";
 import { Reigns } from "./reigns.tsx";
 
 export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict }) {
-  const next = nextOf(list);
+  const shared = list.shared.value;
+  const next = shared ? null : nextOf(list);
   return (
     <section class="moment verdict is-passed" aria-labelledby="checklist-title">
       <div class="moment-word">
@@ -20,13 +21,14 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
         <div class="button-row">
           {list.exercise.kind !== "program" && (
             <button type="button" class="button is-small" onClick={() => void list.start()}>
-              {strings.tryAgain}
+              {shared ? strings.restartExercise : strings.tryAgain}
             </button>
           )}
           <button type="button" class="link-button" onClick={showExplanation}>
             {strings.whyItHeld}
           </button>
         </div>
+        {shared && <p>{strings.sharedResult}</p>}
         {isBest(verdict, list.before) && <p>{strings.newBest}</p>}
         {list.workshop && <p role="status">{workStatus(list.exercise.id)}</p>}
       </div>

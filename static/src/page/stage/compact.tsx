@@ -2,7 +2,7 @@
 
 import { standingOf } from "../../core/kubernetes.ts";
 import { bySite, isRouteCut } from "../../core/sites.ts";
-import { roleOf, type State } from "../../core/state.ts";
+import { roleOf, type State, sidesOf } from "../../core/state.ts";
 import type { Layout } from "../dock/layout.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
@@ -63,6 +63,8 @@ function problemsOf(state: State, name: string): string[] {
     return [strings.noPower];
   }
   const member = state.members.get(name);
+  const sides = sidesOf(state);
+  const side = sides.length > 1 ? sides.find((names) => names.includes(name)) : undefined;
   const node = standingOf(state, name);
   const down = [...(machine?.programs ?? [])].filter(([, { up }]) => !up).map(([p]) => p.replace("kube-", ""));
   return [
@@ -72,6 +74,6 @@ function problemsOf(state: State, name: string): string[] {
     machine?.answers === false && !down.includes("apiserver") && strings.apiNotReady,
     member && strings.memberFaults(member),
     state.names.some((peer) => state.links.get(`${name}>${peer}`)?.up === false && !isRouteCut(state, name, peer)) &&
-      strings.linksCut,
+      (side === undefined ? strings.linksCut : strings.cutOffWith(side.filter((peer) => peer !== name))),
   ].flatMap((problem) => problem || []);
 }

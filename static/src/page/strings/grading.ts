@@ -14,6 +14,8 @@ export const grading = {
   finalCheckPaused: "Resume the simulation to run the final check.",
   currentMessage: "Current message",
   exerciseStarting: "Starting the exercise…",
+  loadingRun: "Loading the run…",
+  sharedResult: "This is someone else’s result. It does not count for you.",
   beforeExercise: "You are looking at a moment before the exercise began",
   notAnAttempt: "This cluster is not graded. Start over to begin the exercise.",
   gradedAsYouGo: "Type commands in the terminal. The lab grades your work as you go.",
@@ -26,7 +28,7 @@ export const grading = {
   earlierMessages: (n: number) => `Earlier messages (${n})`,
   sharedRun: (exercise: string) =>
     `You are viewing someone else’s run${exercise === "" ? "" : ` of “${exercise}”`}. Typing continues it as your own.`,
-  sharedLeave: "Back to my run",
+  sharedLeave: "Leave this run",
   violationEarlier: "Earlier:",
   examSettling: "Letting the cluster settle…",
   examKeepOpen: "Keep this page open until your result appears.",

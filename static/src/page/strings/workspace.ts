@@ -10,6 +10,7 @@ export const workspace = {
   programsDown: (names: readonly string[]) => `down: ${names.join(", ")}`,
   apiNotReady: "API server not ready",
   linksCut: "links cut",
+  cutOffWith: (peers: readonly string[]) => (peers.length === 0 ? "cut off" : `reaches only ${peers.join(", ")}`),
   viewTable: (columns: number) => `View table: all ${columns} columns`,
   viewTableTitle: "Show every column of the last table (Alt+W)",
   tableTitle: "Command output",
