@@ -81,6 +81,7 @@ test("the message is the latest feedback, and the ones that it replaces are list
 test("a check's result is the message only until the feedback changes", () => {
   const events = [active("x"), said(0, "step", "x"), typed, checked("A: x")];
   assert.equal(shown(...events), "A: x.");
+  assert.equal(shown({ t: 0, type: "step", step: "a", expected: "A" }, checked("A: no")), "Goal: No.");
   assert.equal(shown(...events, said(4, "step", "y")), "Not met yet. y.");
 });
 

@@ -51,7 +51,7 @@ test("a message is expected after its distance, and resetting a link returns to 
     [...state.messages.values()].map(({ latencyMicros }) => latencyMicros),
     [40_000, 250, 5000],
   );
-  assert.ok(linkActions(state, "m1", "m2")[0]?.actions.some(({ text }) => text === "latency m1 m2 40ms"));
+  assert.ok(linkActions(state, "m1", "m2")[1]?.actions.some(({ text }) => text === "latency m1 m2 40ms"));
 });
 
 test("a site is cut off once it reaches neither another site nor a member in none", () => {

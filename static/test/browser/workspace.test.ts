@@ -97,10 +97,11 @@ test("vi takes the full height, accepts :set and keeps the keyboard after errors
 
 test("a lesson's block is not typed into an open editor", async () => {
   const page = await visit.open(LAPTOP);
-  await page.goto(`${site}/lessons/leader-and-followers/`);
+  await page.goto(`${site}/lessons/static-pods/`);
   await visit.prompt();
   await edit("vi a.yaml");
   await page.locator(".run-button").first().click();
+  await button("Run anyway").click();
   await page.getByRole("dialog", { name: "Close the editor first" }).waitFor();
 });
 

@@ -37,7 +37,7 @@ export function messageOf(run: ExerciseView, paused: boolean): Message {
     return { tone: "check", title: strings.checkRebooting, lines: [] };
   }
   if (lastCheck !== null && !lastCheck.outdated) {
-    const lines = [...lastCheck.unmet.map(sentence), ...(lastCheck.why ? [lastCheck.why] : [])];
+    const lines = [...lastCheck.unmet.map((line) => byGoal(run, line)), ...(lastCheck.why ? [lastCheck.why] : [])];
     return { tone: "check", title: strings.checkSummary(lastCheck.unmet.length), lines };
   }
   if (feedback?.about === "rule") {
@@ -49,6 +49,13 @@ export function messageOf(run: ExerciseView, paused: boolean): Message {
     return { tone: "problem", title, lines: [`${sentence(failed.seen)} ${strings.startOverToPass}`] };
   }
   return goalOf(run);
+}
+
+/** The goals are listed next to the message, so a check's line names its goal by number instead of repeating it. */
+function byGoal({ steps }: ExerciseView, line: string): string {
+  const index = steps.findIndex(({ expected }) => expected !== "" && line.startsWith(`${expected}: `));
+  const reason = line.slice(`${steps[index]?.expected}: `.length);
+  return index < 0 ? sentence(line) : `${strings.goal(index + 1, steps.length)}: ${sentence(reason)}`;
 }
 
 /** A step's title describes a state that is not true yet, so it never appears without the word "Goal". */
