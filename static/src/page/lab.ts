@@ -70,8 +70,6 @@ export class Lab extends Listeners {
   readonly sealed = signal(false);
   /** No run or file enters or leaves the page, because the run is an attempt at a workshop's exam. */
   readonly confined = signal(false);
-  /** Counts the explanations that were opened, so that other panels can make room. */
-  readonly explained = signal(0);
   /** An incident's cause is still hidden: the page shows only what an operator could see, and does not rewind. */
   readonly concealed = signal(false);
   /** Set while the page follows somebody else's run. */

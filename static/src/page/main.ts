@@ -495,8 +495,9 @@ class Bench {
     const actions = {
       start: async () => {
         await this.openExercise(exercise);
-        // On a phone, the task is read first. In a frame, the focus would scroll the page around it.
-        if (this.arrived.value || (!matchMedia(ONE_PANE).matches && window === top)) {
+        // A runbook has its own field, and a phone shows the task first. In a frame, the outer page would scroll.
+        const typesFirst = exercise.kind !== "runbook" && !matchMedia(ONE_PANE).matches && window === top;
+        if (this.arrived.value || typesFirst) {
           this.focusTerminal();
         }
       },

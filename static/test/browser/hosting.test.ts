@@ -88,12 +88,12 @@ liveTest("default nginx: the home page, service worker and lessons share one gzi
   await runLab(`${nginx.url}/lessons/odd-and-even/`);
 });
 
-liveTest("plain HTTP without caching: lessons and runbook trials share one download", needsNginx, async (t) => {
+liveTest("plain HTTP without caching: pages and runbook trials share one download", needsNginx, async (t) => {
   // The rate limit makes the trials start while the lab is still downloading.
   const nginx = await startNginx(t, "add_header Cache-Control no-store; limit_rate 2m;");
   const url = nginx.url.replace("127.0.0.1", "room.test");
   const page = await visit.open({}, url);
-  await page.goto(`${url}/lessons/upgrades/`);
+  await page.goto(`${url}/exercises/runbook-roll/`);
   assert.equal(await page.evaluate(() => isSecureContext), false);
   await page.getByLabel("Your script").fill("lab stop m1 m2\n");
   const trial = page.waitForEvent("worker", { predicate: (w) => w.url().includes("runbook") });

@@ -72,7 +72,9 @@ export class Visit {
   }
 
   async until(what: string, holds: () => Promise<boolean>): Promise<void> {
-    if (!(await comesTrue(holds))) {
+    // A lesson forwards a released link to its exercise's page, which ends a look that is in progress.
+    const acrossPages = () => holds().catch((error) => (/context was destroyed/.test(error) ? false : Promise.reject(error)));
+    if (!(await comesTrue(acrossPages))) {
       assert.fail(`timed out waiting for: ${what}\nThe terminal shows:\n${(await this.lines()).join("\n")}`);
     }
   }

@@ -101,7 +101,6 @@ export const course = {
   predictStopped: "The commands were interrupted, so your prediction was not checked.",
 
   // Exercises.
-  chooseExercise: "Exercise",
   par: (commands: number, unavailableMs: number) =>
     ["Par", [commands > 0 ? count(commands, "command", "commands") : "", unavailableMs > 0 ? `${tenth(unavailableMs / 1000)} s without a leader` : ""].filter((part) => part !== "").join(", ")].join(": "),
   parRow: { commands: "Commands", seconds: "Time", unavailable: "Without a leader" },

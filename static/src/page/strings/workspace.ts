@@ -23,7 +23,4 @@ export const workspace = {
   editorOpenText: "The terminal has a file open. Save or discard it, and then run the commands again.",
   tryAgain: "Try again",
   next: "Next",
-  abandonTitle: "Leave this attempt?",
-  abandonText: (title: string) => `You have not finished “${title}”. If you leave, your work on it is discarded.`,
-  abandonYes: "Leave and discard",
 } as const;

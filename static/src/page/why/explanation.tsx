@@ -19,7 +19,6 @@ let current: ExplanationPanel | null = null;
 export function showExplanation(lab: Lab, explanation: Explanation): void {
   current?.close();
   lab.leaveEvidence();
-  lab.explained.value++;
   current = new ExplanationPanel(lab, explanation);
 }
 
