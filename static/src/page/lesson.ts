@@ -15,7 +15,7 @@ import { bindSearch } from "./course/searchkey.ts";
 import { followTrack } from "./course/trackpage.ts";
 import { bindDividers } from "./dividers.ts";
 import { bindKeyboard } from "./keyboard.ts";
-import { keepLesson } from "./storage.ts";
+import { keepLesson, onProgress } from "./storage.ts";
 import { bindShortcuts } from "./shortcuts.ts";
 import { at } from "./site.ts";
 import { strings } from "./strings.ts";
@@ -60,6 +60,7 @@ function bindPage(): void {
   }
   const lesson = config?.lesson;
   if (lesson !== undefined) {
+    onProgress(() => undefined); // listening also restores what another tab overwrites at the same moment
     noteProgress(lesson, "opened");
     bindReading(document.getElementById("lesson-end"), () => noteProgress(lesson, "read"));
   }

@@ -42,7 +42,7 @@ test("an own lesson stands in the course, its block runs, its exercise is passed
   await visit.prompt();
   await visit.type("etcdctl put /jobs/nightly enabled");
   await visit.type("lab kill follower");
-  await page.getByText("Why it works").click();
+  await page.getByRole("button", { name: "Why it works" }).click();
   await page.getByText("The job was written to a majority").first().waitFor();
 });
 

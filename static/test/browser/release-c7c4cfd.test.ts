@@ -38,7 +38,7 @@ test("a profile has its progress, its exam report and its unfinished exercise", 
   await page.goto(`${site}/exam/`);
   assert.match(await page.locator(".exam-report").innerText(), /\b9 of 47\b/);
 
-  await page.goto(`${site}/lessons/exam-practice/`);
+  await page.goto(`${site}/exercises/typo-in-a-manifest/`);
   await button("Continue").click();
   await visit.until("the unsent command", async () => /# crictl ps$/.test((await visit.lines()).at(-1) ?? ""));
   await visit.type(" >/dev/null; grep -h Jane /etc/kubernetes/manifests/* | tr a-z A-Z");

@@ -53,8 +53,11 @@ liveTest("the site works below any path, without its headers", async () => {
   assert.ok(page.url().startsWith(`${url}${BASE}/lessons/`), page.url());
   await visit.type("echo here");
   await visit.shows("here");
-  await page.locator("a[rel=next]").first().click();
-  await visit.prompt();
+  for (const next of ["exercises/kill-the-leader", "lessons/quorum-table"]) {
+    await page.locator("a[rel=next]").first().click();
+    await page.waitForURL(`${url}${BASE}/${next}/`);
+    await visit.prompt();
+  }
   await checkSnapshot(page);
   await visit.openSearch();
   await page.locator(".search-field").fill("quorum");

@@ -10,7 +10,7 @@ export const text = inLocale({
     "Open or drop a backup of a real cluster to check it and rehearse its restore: a snapshot of up to 128 MiB, " +
     "also in a .gz, .tar, .tar.gz or .zip file. It stays in this tab.",
   notHere: "Open snapshots in the sandbox or in a lesson.",
-  inExercise: "It would replace your attempt. Leave the exercise first, or open the snapshot in the sandbox.",
+  inExercise: "It would replace your attempt. Open the snapshot in a lesson or in the sandbox.",
   presenting: "A run with your snapshot cannot be presented. Open it in another tab, and share it without values.",
   refused: "This snapshot cannot be opened",
   empty: "The file is empty.",
