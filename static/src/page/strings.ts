@@ -157,7 +157,7 @@ const english = {
       .filter((part) => part !== "")
       .join(" · "),
   legend: "Legend",
-  legendNote: "Each term has its own color. Most messages take a few milliseconds. Except at the slowest speeds, they are drawn in slow motion so that you can see them. Each dot is an actual message.",
+  legendNote: "Most messages take a few milliseconds. Except at the slowest speeds, they are drawn in slow motion so that you can see them. Each dot is an actual message.",
   table: "Table",
   tableCaption: "Current cluster state",
   columns: ["Member", "State", "Role", "Term", "Known leader", "Log", "Commit", "Applied", "Revision", "Faults"],
