@@ -20,8 +20,8 @@ type ConfigLayout struct {
 	Module ConfigLab `json:"module"` // tools.wasm
 	Worker string    `json:"worker"`
 
-	// Presets let the page show its form before any module has loaded.
-	Presets []layout.Preset `json:"presets"`
+	// Presets let the page show its form before any module has loaded. The pointer keeps this released type comparable.
+	Presets *[]layout.Preset `json:"presets"`
 }
 
 func (b *builder) hasLayout() bool {
@@ -33,7 +33,8 @@ func (b *builder) addLayout() error {
 		return nil
 	}
 	config := &ConfigLayout{Lab: b.config(nil).Lab, Module: b.toolsModule(), Worker: b.Kit.Assets[LayoutWorkerAsset]}
-	config.Presets = layout.Presets()
+	presets := layout.Presets()
+	config.Presets = &presets
 	t := b.messages.must
 	return b.addPage(layoutAddress+"index.html", Page{
 		Kind: "layouts", Address: layoutAddress, Title: t("layout.title"), Description: t("layout.description"),
