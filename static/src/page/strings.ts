@@ -258,7 +258,6 @@ const english = {
   search: "(reverse search)",
 
   // Exercise.
-  exercise: "Exercise",
   restartExercise: "Start over",
   stepStates: {
     waiting: "not yet",
@@ -269,9 +268,7 @@ const english = {
   },
   points: (n: number) => count(n, "point", "points"),
   hint: (n: number, of: number) => (of === 1 ? "Hint" : `Hint ${n} of ${of}`),
-  expected: "Expected",
   seen: "Observed",
-  at: "At",
   exerciseArea: "Your exercise",
   verdictPassed: "Passed.",
   verdictFailed: "Not passed",

@@ -101,8 +101,6 @@ export const course = {
   predictStopped: "The commands were interrupted, so your prediction was not checked.",
 
   // Exercises.
-  par: (commands: number, unavailableMs: number) =>
-    ["Par", [commands > 0 ? count(commands, "command", "commands") : "", unavailableMs > 0 ? `${tenth(unavailableMs / 1000)} s without a leader` : ""].filter((part) => part !== "").join(", ")].join(": "),
   parRow: { commands: "Commands", seconds: "Time", unavailable: "Without a leader" },
   secondsText: (seconds: number) => (seconds < 60 ? `${tenth(seconds)} s` : `${Math.floor(seconds / 60)} min ${Math.round(seconds % 60)} s`),
   newBest: "A new personal best.",

@@ -22,5 +22,4 @@ export const workspace = {
   editorOpenTitle: "Close the editor first",
   editorOpenText: "The terminal has a file open. Save or discard it, and then run the commands again.",
   tryAgain: "Try again",
-  next: "Next",
 } as const;
