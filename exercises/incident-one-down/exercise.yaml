@@ -52,10 +52,10 @@ never:
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost
-    say: The cluster lost quorum. The Kubernetes API is now unavailable too.
+    say: The cluster lost quorum, so the Kubernetes API is unavailable too. Keep at least two members running and connected.
     costs: 2
   - when: len(voters) < 3
-    say: A member was removed. It only needed to be started.
+    say: A member was removed, although it only needed to be started. Add it again.
     costs: 1
 
 par: {commands: 8, unavailable: 1s}

@@ -71,7 +71,7 @@ never:
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost
-    say: The cluster lost quorum.
+    say: The cluster lost quorum. Keep a majority of its members running and connected.
     costs: 2
 
 par: {commands: 14, unavailable: 500ms}

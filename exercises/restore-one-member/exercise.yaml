@@ -50,7 +50,7 @@ never:
     say: The cluster lost quorum. It needs both m1 and m2.
     costs: 2
   - when: any([restored(m) for m in machines])
-    say: Restoring a snapshot creates a new cluster. A restored data directory cannot join the existing one.
+    say: Restoring a snapshot creates a new cluster, so a restored data directory cannot join the existing one. Wipe it.
     costs: 1
 
 par: {commands: 6, unavailable: 4s}

@@ -37,7 +37,7 @@ never:
   - when: succeeded("put", "three") and succeeded("delete", "three") and committed("three") == None
     say: You deleted the key `three`, which the task requires. Write it again.
   - when: quorum_lost
-    say: The cluster lost quorum.
+    say: The cluster lost quorum. Keep a majority of its members running and connected.
     costs: 2
   - when: any([m.voter and not m.up for m in [m4, m5]])
     say: m4 or m5 was stopped while it was still a member. Start over.

@@ -29,7 +29,7 @@ steps:
 
 never:
   - when: any([wiped(m) > 0 for m in machines])
-    say: A data directory was emptied. The member's data was intact.
+    say: A data directory was emptied, although the member's data was intact. Start over.
     costs: 1
   - when: len(voters) < 3
     say: A member was removed from the cluster, so it can no longer use its existing data.

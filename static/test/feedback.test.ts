@@ -69,7 +69,7 @@ const shown = (...events: Event[]) => messageOf(after(...events), false).lines.j
 test("the message is the latest feedback, and the ones that it replaces are listed", () => {
   const events = [active("then. Now x"), said(0, "step", "x"), typed, said(1e6, "rule", "Broken.")];
   assert.match(shown(...events.slice(0, 2)), /^Type commands/);
-  assert.equal(shown(...events), "Broken.");
+  assert.match(shown(...events), /^Broken\./);
   events.push(said(2e6, "step", "brief"), said(3e6, "step", "it took too long"));
   assert.equal(shown(...events), "Not met yet. It took too long.");
   assert.deepEqual(
@@ -88,8 +88,19 @@ test("a check's result is the message only until the feedback changes", () => {
 test("a run of an earlier lab gets its message from steps and violations", () => {
   const never: Event = { t: 1, type: "violation", step: "a", text: "X.", expected: "never: x" };
   assert.equal(shown(typed, active("no leader")), "Not met yet. No leader.");
-  assert.equal(shown(typed, active("no leader"), never), "X.");
-  assert.equal(shown(typed, never, { t: 1, type: "verdict" }), "X.");
+  assert.match(shown(typed, active("no leader"), never), /^X\./);
+  assert.match(shown(typed, never, { t: 1, type: "verdict" }), /^X\./);
+});
+
+test("a broken rule and a failed attempt name starting over, once", () => {
+  const fatal = (text: string): Event[] => [
+    { t: 1, type: "violation", step: "a", text, expected: "never: x" },
+    { t: 1, type: "verdict" },
+  ];
+  assert.equal(shown(typed, said(1, "rule", "A key is gone.")), "A key is gone. If you cannot undo this, start over.");
+  assert.equal(shown(typed, ...fatal("You paid twice.")), "You paid twice. Start over to pass the exercise.");
+  assert.equal(shown(typed, said(1, "rule", "Wiped. Start over.")), "Wiped. Start over.");
+  assert.equal(shown(typed, ...fatal("Wiped. Start over.")), "Wiped. Start over.");
 });
 
 test("a name at the start of a message keeps its case", () => {

@@ -20,6 +20,11 @@ export function sentence(clause: string): string {
   return /[.!?]$|\n/.test(text) ? text : `${text}.`;
 }
 
+/** Ends a text with a way out that always exists, unless its author has already named that one. */
+function withWayOut(text: string, advice: string): string {
+  return /start over/i.test(text) ? sentence(text) : `${sentence(text)} ${advice}`;
+}
+
 /** `paused` means that the simulation is at its present, and its time stands still. */
 export function messageOf(run: ExerciseView, paused: boolean): Message {
   const { verdict, lastCheck, feedback } = run;
@@ -41,12 +46,12 @@ export function messageOf(run: ExerciseView, paused: boolean): Message {
     return { tone: "check", title: strings.checkSummary(lastCheck.unmet.length), lines };
   }
   if (feedback?.about === "rule") {
-    return { tone: "problem", title: strings.ruleBroken, lines: [sentence(feedback.text)] };
+    return { tone: "problem", title: strings.ruleBroken, lines: [withWayOut(feedback.text, strings.undoOrStartOver)] };
   }
   const failed = run.steps.find(({ state }) => state === "failed");
   if (failed !== undefined) {
     const title = strings.goalFailed(run.steps.indexOf(failed) + 1);
-    return { tone: "problem", title, lines: [`${sentence(failed.seen)} ${strings.startOverToPass}`] };
+    return { tone: "problem", title, lines: [withWayOut(failed.seen, strings.startOverToPass)] };
   }
   return goalOf(run);
 }
@@ -88,5 +93,5 @@ function resultOf(run: ExerciseView, verdict: Verdict): Message {
   const fatal = run.violations.findLast(({ at }) => at === verdict.at)?.text;
   const reason = fatal ?? run.steps.find(({ state }) => state === "failed")?.seen;
   const title = `${strings.verdictFailed}: ${strings.verdictPoints(verdict)}`;
-  return { tone: "problem", title, lines: reason === undefined ? [] : [sentence(reason)] };
+  return { tone: "problem", title, lines: reason === undefined ? [] : [withWayOut(reason, strings.startOverToPass)] };
 }

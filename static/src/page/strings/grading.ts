@@ -24,6 +24,7 @@ export const grading = {
   goalReopened: "This goal was met, but no longer is.",
   goalFailed: (n: number) => `Goal ${n} has failed`,
   startOverToPass: "Start over to pass the exercise.",
+  undoOrStartOver: "If you cannot undo this, start over.",
   ruleBroken: "Fix this first",
   earlierMessages: (n: number) => `Earlier messages (${n})`,
   sharedRun: (exercise: string) =>
