@@ -174,7 +174,7 @@ func broken(url string, from *Lesson, lessons []*Lesson, pages []string) string 
 		}
 		i := slices.IndexFunc(lessons, func(l *Lesson) bool { return address == "/lessons/"+l.ID+"/" })
 		if i < 0 {
-			return "there is no such page; a lesson's address is /lessons/ID/"
+			return "there is no such page; a lesson's address is /lessons/ID/, and an exercise's is /exercises/ID/"
 		}
 		target = lessons[i]
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"quorumlab/content"
+	"quorumlab/internal/linktargets"
 	"quorumlab/internal/realetcd"
 	"quorumlab/internal/rotation"
 	"quorumlab/internal/shown"
@@ -17,7 +18,7 @@ import (
 // TestLessonsHoldToTheirForm is what `quorumlab lesson check` says without a
 // world: parts, minutes, links.
 func TestLessonsHoldToTheirForm(t *testing.T) {
-	pages, err := content.AllPages()
+	pages, err := linktargets.For(nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/internal/hiddenerrors"
+	"quorumlab/internal/linktargets"
 	"quorumlab/server/host"
 	"quorumlab/server/play"
 	"quorumlab/server/saved"
@@ -153,7 +154,7 @@ func (c *lessonChecking) listLinks(lessons []*content.Lesson) error {
 }
 
 func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Lesson) error {
-	pages, err := content.AllPages()
+	pages, err := linktargets.For(lessons)
 	if err != nil {
 		return err
 	}
