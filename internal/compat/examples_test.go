@@ -52,32 +52,94 @@ func readExamples() (all []example) {
 
 func fileOf(commit string) string { return fmt.Sprintf("testdata/releases/%.7s.jsonl", commit) }
 
-// Each release's file has its own examples, so editing examples.txt cannot weaken an earlier promise.
+// outcome is what today's binary did with an example.
+type outcome struct {
+	result
+	log string
+}
+
+// Each release's file has its own examples, so editing examples.txt cannot weaken an earlier promise. They run again
+// only if a later release has dropped or reordered one of them.
 func TestExamplesOfReleases_slow(t *testing.T) {
-	for _, release := range released.All() {
+	var latest []outcome
+	for _, release := range slices.Backward(released.All()) {
 		if release.Version < firstRecorded {
 			continue
 		}
 		t.Run(release.Version, func(t *testing.T) {
-			lines, err := os.ReadFile(fileOf(release.Commit))
-			if err != nil {
-				t.Fatalf("%v; docs/releases.md says how to record it", err)
+			recorded := readRelease(t, release.Commit)
+			outcomes, ok := outcomesOf(recorded, latest)
+			if !ok {
+				outcomes = runAll(t, recorded)
+				latest = outcomes
 			}
-			user := newUser(t, built.Path(t, "quorumlab"))
-			for line := range bytes.Lines(lines) {
-				var want result
-				if err := json.Unmarshal(line, &want); err != nil {
-					t.Fatal(err)
-				}
-				got, log := user.run(want.example)
-				if got.Status != want.Status || got.Type != want.Type {
+			for i, want := range recorded {
+				if got := outcomes[i]; got.Status != want.Status || got.Type != want.Type {
 					t.Errorf("%s: the result was %d %s, and is now %d %s\n%s",
-						want.Command, want.Status, want.Type, got.Status, got.Type, log)
+						want.Command, want.Status, want.Type, got.Status, got.Type, got.log)
 				} else if err := Compare(want.Rule, want.Output, got.Output); err != nil {
 					t.Errorf("%s: %v", want.Command, err)
 				}
 			}
 		})
+	}
+}
+
+func readRelease(t *testing.T, commit string) (recorded []result) {
+	lines, err := os.ReadFile(fileOf(commit))
+	if err != nil {
+		t.Fatalf("%v; docs/releases.md says how to record it", err)
+	}
+	for line := range bytes.Lines(lines) {
+		var r result
+		if err := json.Unmarshal(line, &r); err != nil {
+			t.Fatal(err)
+		}
+		recorded = append(recorded, r)
+	}
+	return recorded
+}
+
+func runAll(t *testing.T, recorded []result) (outcomes []outcome) {
+	user := newUser(t, built.Path(t, "quorumlab"))
+	for _, r := range recorded {
+		got, log := user.run(r.example)
+		outcomes = append(outcomes, outcome{got, log})
+	}
+	return outcomes
+}
+
+// outcomesOf selects the outcome of each recorded example. ok is false unless the run has them all, in this order.
+func outcomesOf(recorded []result, run []outcome) (selected []outcome, ok bool) {
+	for _, r := range recorded {
+		at := slices.IndexFunc(run, func(o outcome) bool { return o.Command == r.Command })
+		if at < 0 {
+			return nil, false
+		}
+		selected = append(selected, run[at])
+		run = run[at+1:]
+	}
+	return selected, true
+}
+
+func TestARunIsSharedOnlyIfItHasEveryExampleInOrder(t *testing.T) {
+	var run []outcome
+	for i, command := range []string{"a", "b", "a", "c"} {
+		run = append(run, outcome{result: result{example: example{Command: command}, Status: i}})
+	}
+	for commands, want := range map[string][]int{"a a c": {0, 2, 3}, "b a": {1, 2}, "c a": nil, "b b": nil, "d": nil} {
+		var recorded []result
+		for command := range strings.FieldsSeq(commands) {
+			recorded = append(recorded, result{example: example{Command: command}})
+		}
+		selected, ok := outcomesOf(recorded, run)
+		var got []int
+		for _, o := range selected {
+			got = append(got, o.Status)
+		}
+		if ok != (want != nil) || !slices.Equal(got, want) {
+			t.Errorf("%s: selected %v (%t), want %v", commands, got, ok, want)
+		}
 	}
 }
 
