@@ -77,6 +77,10 @@ func keyOf(t *testing.T, e *exercises.Exercise, s exercises.Script) attemptKey {
 	for i := range spec.Steps {
 		spec.Steps[i].Title, spec.Steps[i].Hints, spec.Steps[i].Explain = "", nil, ""
 	}
+	spec.Never = slices.Clone(spec.Never)
+	for i := range spec.Never {
+		spec.Never[i].Say = ""
+	}
 	compiled, err := json.Marshal(spec)
 	if err != nil {
 		t.Fatal(err)
