@@ -11,15 +11,21 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-func TestEveryLessonIsInATrack(t *testing.T) {
+type trackStep struct{ Lesson string }
+
+func readTracks(t *testing.T) (tracks []struct{ Steps []trackStep }) {
 	text, err := os.ReadFile("tracks.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	var tracks []struct{ Steps []struct{ Lesson string } }
 	if err := yaml.Unmarshal(text, &tracks); err != nil {
 		t.Fatal(err)
 	}
+	return tracks
+}
+
+func TestEveryLessonIsInATrack(t *testing.T) {
+	tracks := readTracks(t)
 	listed := map[string]bool{}
 	for _, track := range tracks {
 		for _, step := range track.Steps {
@@ -43,20 +49,13 @@ const wordsPerMinute, secondsPerBlock, secondsPerQuestion = 200, 20, 15
 
 // The first track's title promises half an hour, which is the sum of these minutes.
 func TestFirstTrackLessonsFitTheirMinutes(t *testing.T) {
-	text, err := os.ReadFile("tracks.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var tracks []struct{ Steps []struct{ Lesson string } }
-	if err := yaml.Unmarshal(text, &tracks); err != nil {
-		t.Fatal(err)
-	}
+	tracks := readTracks(t)
 	lessons, err := Course(Folder{Name: "content", FS: os.DirFS(".")})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, l := range lessons {
-		if !slices.Contains(tracks[0].Steps, struct{ Lesson string }{l.ID}) {
+		if !slices.Contains(tracks[0].Steps, trackStep{l.ID}) {
 			continue
 		}
 		words := len(strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(l.HTML, "")))

@@ -41,6 +41,7 @@ test("the line of the share dialog puts an exercise into another page, which hea
   await lab.locator(".xterm-helper-textarea").focus();
   await page.keyboard.type("lab kill leader\n");
   await visit.until("a step", async () => (await heard()).some((told) => told.type === "step" && told.state === "passed" && told.exercise === "kill-the-leader"));
+  assert.equal((await heard())[0]?.type, "ready");
   assert.ok((await heard()).every(({ source }) => source === "quorumlab"));
 });
 

@@ -110,8 +110,8 @@ test("an exercise, from the first goal to the result and a second run", async ()
   await page.locator(".hint").waitFor();
   await visit.prompt();
   await visit.type((await page.locator(".hint code").last().textContent()) ?? "");
-  await visit.shows("leader");
-  assert.equal(await page.locator("#terminal.is-wide").count(), 0, "the hint's column is on the screen");
+  await visit.shows("follower");
+  assert.equal(await page.locator("#terminal.is-wide").count(), 0, "the output of the hint's command is on the screen");
   await fitsEverywhere(page, "hint");
   await page.keyboard.press("Alt+m");
   await fits(page, "maximized");
