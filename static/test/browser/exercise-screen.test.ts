@@ -104,8 +104,15 @@ test("each idea of the introduction is true of the cluster, also after going bac
   await output(/OK.*John$/s);
   await members(1, 0);
   for (let idea = 2; idea <= 7; idea++) {
-    await next(); // without waiting, as a quick reader does
+    await next();
   }
+  await output(/is killed.*John$/s);
+  // Both keys arrive before the earlier idea has written its value, so the last one must catch up.
+  await page.evaluate(() => {
+    for (const key of ["ArrowLeft", "ArrowRight"]) {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+    }
+  });
   await output(/is killed.*John$/s);
   await members(2, 1);
   assert.deepEqual(await visit.inBothThemes(), []);
