@@ -116,3 +116,29 @@ func TestFeedbackShortensALongRepair(t *testing.T) {
 		t.Errorf("the explanation is %q", got)
 	}
 }
+
+// A rule must not accept a repair that the default rules reject only after all other work is done.
+func TestARecreatedKeyKeepsItsRuleBroken(t *testing.T) {
+	e, executor := exerciseNamed(builtInExercises(t), "browse-registry"), native(t)
+	const save = `key=/registry/services/specs/shop/orders; value=$(etcdctl get $key --print-value-only)`
+	for damage, want := range map[string]string{"etcdctl put $key x": "", "etcdctl del $key": "pods"} {
+		script := strings.Join([]string{save, damage, "sleep 2", `etcdctl put $key "$value"`, e.Solution}, "\n")
+		if got := verdictOf(t, executor, e, script).StopsAt(); got != want {
+			t.Errorf("after `%s` and its repair, the attempt stops at %q, want %q", damage, got, want)
+		}
+	}
+}
+
+func TestARestoreSaysToStopMembersThatStartedEmpty(t *testing.T) {
+	e, executor := exerciseNamed(builtInExercises(t), "snapshot-restore"), native(t)
+	const early = `ETCDCTL_ENDPOINTS=m1:2379 etcdctl snapshot save backup.db; etcdutl snapshot status backup.db
+		lab stop all; lab wipe all; lab start all; sleep 3
+		`
+	if step := stoppedStep(t, executor, e, early); !strings.Contains(step.Seen, "Run `lab stop all` and `lab wipe all`") {
+		t.Errorf("the feedback is %q", step.Seen)
+	}
+	_, restore, _ := strings.Cut(e.Solution, "lab wipe all\n")
+	if verdict := verdictOf(t, executor, e, early+"lab stop all; lab wipe all\n"+restore); !verdict.Passed {
+		t.Errorf("following the advice stops at %q", verdict.StopsAt())
+	}
+}

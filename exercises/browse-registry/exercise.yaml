@@ -51,8 +51,11 @@ steps:
       You had to read four objects to find one. Controllers list objects once, and then watch for changes.
 
 never:
-  - when: missing("/registry/")
-    say: A key under /registry was deleted or changed. On a real cluster, this damages a Kubernetes object.
+  # The default rules reject a re-created key, so this one stays broken too.
+  - when: missing("/registry/") or count([create(k) <= first.revision for k in keys("/registry/")]) < 141
+    say: >-
+      A key under /registry was deleted or changed, which on a real cluster damages a Kubernetes object. If you changed
+      it, write its value back. If you deleted it, start over.
     costs: 2
   - when: len(keys("/registry/")) > 141
     say: A key was added under /registry. Only kube-apiserver should write there. Delete the key.

@@ -64,8 +64,8 @@ steps:
         [the lesson on Deployments](/lessons/deployments/). A rejected request is not retried automatically.
 
 never:
-  - when: committed("/registry/configmaps/shop/stock") == None
-    say: The ConfigMap shop/stock was deleted. Its latest version must be preserved.
+  - when: create("/registry/configmaps/shop/stock") == 0 or create("/registry/configmaps/shop/stock") > first.revision
+    say: The ConfigMap shop/stock was deleted, but its latest version must be preserved. Start over.
     costs: 1
 
 par: {commands: 8}

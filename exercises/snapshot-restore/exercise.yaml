@@ -50,7 +50,10 @@ steps:
 
   - id: restored
     title: Restore the data directory of every member from the snapshot
-    until: all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
+    until: >
+      (not any([m.up and not restored(m) for m in [m1, m2, m3]]) or
+      unmet("a member is running without the snapshot's data. Run `lab stop all` and `lab wipe all`, and restore before you start them"))
+      and all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
     points: 3
     hints:
       - >-
