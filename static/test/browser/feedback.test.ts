@@ -27,9 +27,10 @@ const spec = {
       title: "The key `mode` is `on`",
       check: 'expect mode on "$(etcdctl get mode --print-value-only)"',
       final: true,
-      points: 1,
+      points: 2,
     },
   ],
+  never: [{ when: 'committed("oops") != None', say: "Delete oops.", costs: 1 }],
 };
 
 /** Opens a paused run of the exercise above, in which one line was entered. */
@@ -54,7 +55,7 @@ async function openRun(text: string, width = 1280) {
 }
 
 test("a check works on a phone while paused and rewound, and shows the learner's value in full as text", async () => {
-  const value = `<img src=x>${"w".repeat(80)}`;
+  const value = `<img src=x>${"w".repeat(200)}`;
   const page = await openRun(`etcdctl put mode '${value}'`, 360);
   await page.getByRole("slider", { name: "Timeline" }).press("Home");
   await page.locator(".is-looking-back").waitFor();
@@ -64,6 +65,8 @@ test("a check works on a phone while paused and rewound, and shows the learner's
   assert.equal(await page.locator("#message img, .is-looking-back, .runs").count(), 0);
   assert.equal(await button(/^Pause/).count(), 0);
   assert.ok(await page.locator("#message").evaluate((panel) => panel.scrollWidth <= panel.clientWidth));
+  const height = await page.locator("#message").evaluate((panel) => panel.clientHeight);
+  assert.ok(height <= 112, `a long result takes ${height} px from the terminal`);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
   assert.deepEqual(await visit.inBothThemes(), []);
 });
@@ -90,10 +93,11 @@ test("the final check reopens undone work and names a broken rule until it is re
   await page.locator(".earlier li", { hasText: "precious" }).first().waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
 
-  await visit.type("etcdctl put mode on; cat");
+  await visit.type("etcdctl put oops 1; sleep 2; etcdctl del oops; etcdctl put mode on; cat");
   await shows("#message", "All goals are met");
   await button("Check my work").press("Space");
   await page.locator(".moment a:focus").waitFor();
+  assert.match(await page.locator(".moment").innerText(), /1 of 2 points, because a rule was broken/);
 });
 
 test("exercises and runbooks show their rules before they start", async () => {

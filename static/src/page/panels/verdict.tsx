@@ -28,6 +28,7 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
             {strings.whyItHeld}
           </button>
         </div>
+        {verdict.points < verdict.of && <p>{strings.verdictDeducted(strings.verdictPoints(verdict))}</p>}
         {shared && <p>{strings.sharedResult}</p>}
         {isBest(verdict, list.before) && <p>{strings.newBest}</p>}
         {list.workshop && <p role="status">{workStatus(list.exercise.id)}</p>}

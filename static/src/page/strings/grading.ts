@@ -25,6 +25,7 @@ export const grading = {
   goalFailed: (n: number) => `Goal ${n} has failed`,
   startOverToPass: "Start over to pass the exercise.",
   undoOrStartOver: "If you cannot undo this, start over.",
+  verdictDeducted: (points: string) => `${points}, because a rule was broken`,
   ruleBroken: "Fix this first",
   earlierMessages: (n: number) => `Earlier messages (${n})`,
   sharedRun: (exercise: string) =>
