@@ -146,6 +146,7 @@ test("a cluster with faults, with each menu and dialog", async () => {
   await pressEscape();
   await button("Table").click();
   await isAccessible(page, "table", "#lab");
+  await button("Table").click();
   for (const name of ["Legend", "Share this run"]) {
     await button(name).click();
     await page.locator(DIALOG).waitFor();
@@ -158,8 +159,13 @@ test("a cluster with faults, with each menu and dialog", async () => {
   await page.locator(DIALOG).waitFor();
   await isAccessible(page, "until", DIALOG);
   await pressEscape();
+  await page.setViewportSize({ width: 1280, height: 800 }); // the rewind bar just fits above the diagram
+  await settle(page);
+  const diagram = await page.locator(".stage-box").boundingBox();
   await page.getByRole("slider", { name: "Timeline" }).press("ArrowUp");
   await button("Back to now").waitFor();
+  await fits(page, "rewound");
+  assert.deepEqual(await page.locator(".stage-box").boundingBox(), diagram, "rewinding does not move the diagram");
   await isAccessible(page, "rewound", "#lab");
   await button("Full-screen diagram").click();
   await isAccessible(page, "full-screen diagram");
