@@ -20,6 +20,13 @@ async function search(page: Page, query: string): Promise<void> {
   await page.waitForFunction(() => document.querySelectorAll(".search-hit").length > 0 || /No results|⟦/.test(document.querySelector(".search-note")?.textContent ?? ""));
 }
 
+async function runFirstBlock(page: Page): Promise<void> {
+  await prompt(page);
+  await page.locator(".run-button").first().click();
+  await page.locator("[data-stream], .run-output", { hasText: "OK" }).first().waitFor({ state: "attached" });
+  await prompt(page);
+}
+
 async function begin(page: Page): Promise<void> {
   await page.locator(".exercise-edge .is-active").first().waitFor({ state: "attached" }); // a phone has no room for it
   await prompt(page);
@@ -46,6 +53,11 @@ export const scenes: readonly Scene[] = [
   { name: "search", path: "/", prepare: (page) => search(page, "snapshot") },
   { name: "search-nothing", path: "/", prepare: (page) => search(page, "zookeeper") },
   { name: "lesson", path: LESSON, prepare: prompt },
+  // The pictures in static/public/screenshots.
+  { name: "manifest", path: LESSON, widths: [360, 1280], prepare: async (page) => {
+    await runFirstBlock(page);
+    await show(page, "lab");
+  } },
   { name: "lesson-term", path: LESSON, prepare: async (page) => {
     await prompt(page);
     await page.locator("a.term").nth(2).click();
@@ -55,9 +67,7 @@ export const scenes: readonly Scene[] = [
     await page.locator("[data-predict]").first().scrollIntoViewIfNeeded();
   } },
   { name: "lesson-predicted", path: LESSON, prepare: async (page) => {
-    await type(page, "etcdctl put name John");
-    await prompt(page);
-    await show(page, "text");
+    await runFirstBlock(page);
     const question = page.locator("[data-predict]").first();
     const field = question.locator("textarea");
     await ((await field.count()) > 0 ? field.fill("On two of the three, since that is a majority.") : question.locator("input").first().check());

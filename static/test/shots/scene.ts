@@ -21,6 +21,9 @@ export interface Scene {
 export async function prompt(page: Page): Promise<void> {
   const before = await page.locator("#bench").getAttribute("data-tab");
   await show(page, "lab");
+  if ((await page.evaluate(() => matchMedia("(pointer: coarse)").matches)) && (await page.locator(".xterm").count()) === 0) {
+    await page.locator("#terminal").tap(); // a touch device loads the terminal on demand
+  }
   await page.waitForFunction(
     () => {
       const rows = [...document.querySelectorAll(".xterm-rows > div")].map((row) => row.textContent ?? "").filter((line) => line.trim() !== "");
