@@ -138,7 +138,7 @@ export function Steps({ lab }: { lab: Lab }) {
         {exercise.steps.map(({ id, title, state, seen }) => (
           <li key={id} class={`is-${state}`}>
             {withCode(title)} <span class="visually-hidden">{text.stepStates[state]}</span>
-            {state !== "passed" && seen !== "" && <p class="live-detail">{seen}</p>}
+            {state !== "passed" && seen !== "" && <p class="live-detail">{withCode(seen)}</p>}
           </li>
         ))}
       </ol>
