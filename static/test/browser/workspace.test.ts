@@ -109,8 +109,12 @@ test("a restart keeps the earlier run, and a reload returns to the task", async 
   const page = await start("put-and-get", LAPTOP);
   await visit.type("echo fir''st");
   await visit.shows("first");
+  await button("Pause").click();
+  await visit.type("true");
+  await page.locator(".time-note", { hasText: "this command is waiting" }).waitFor();
   await button("Start over").click();
   await page.locator(".runs select").waitFor();
+  assert.equal(await page.locator(".time-note").textContent(), "", "the new run is not paused");
   await visit.type("echo sec''ond");
   await visit.shows("second");
   assert.ok(!(await visit.lines()).includes("first"));

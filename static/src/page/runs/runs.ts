@@ -91,6 +91,7 @@ export class Runs {
     this.again = () => this.boot(what);
     this.replay.forget();
     this.pace.playing.value = true;
+    this.pace.held.value = false;
     const { made, ...fresh } = what;
     this.ask({ type: "start", lab: (made === undefined ? null : this.labs.of(made)) ?? this.labs.today, ...fresh, speed: this.pace.speed.value });
   }
