@@ -13,7 +13,7 @@ import (
 
 // knownMismatch is an entry of known.txt; see lab/testdata/kubernetes/README.md.
 type knownMismatch struct {
-	always   bool
+	howOften string // always, sometimes or rarely
 	patterns []linePattern
 	moving   []*regexp.Regexp // lines that both outputs have, possibly in different places
 }
@@ -26,7 +26,7 @@ type linePattern struct {
 }
 
 var (
-	entryLine   = regexp.MustCompile(`^(\S+:\d+) (always|sometimes): \S`)
+	entryLine   = regexp.MustCompile(`^(\S+:\d+) (always|sometimes|rarely): \S`)
 	patternLine = regexp.MustCompile(`^  (\??)([-+]) (.+)$`)
 	movingLine  = regexp.MustCompile(`^  ~ (.+)$`)
 )
@@ -54,7 +54,7 @@ func parseKnown(text string) (map[string]*knownMismatch, error) {
 		switch {
 		case line == "" || line[0] == '#':
 		case entry != nil:
-			current = &knownMismatch{always: entry[2] == "always"}
+			current = &knownMismatch{howOften: entry[2]}
 			known[entry[1]] = current
 		case pattern != nil && current != nil:
 			compiled, err := regexp.Compile(`^[` + pattern[2] + `] (?:` + pattern[3] + `)$`)
@@ -69,7 +69,8 @@ func parseKnown(text string) (map[string]*knownMismatch, error) {
 			}
 			current.moving = append(current.moving, compiled)
 		default:
-			return nil, fmt.Errorf("%d: expected `RECORDING:LINE always|sometimes: REASON` or a pattern, not %q", i+1, line)
+			return nil, fmt.Errorf("%d: expected `RECORDING:LINE always|sometimes|rarely: REASON` or a pattern, not %q",
+				i+1, line)
 		}
 	}
 	return known, nil
@@ -138,7 +139,7 @@ func unexpected(s *scenario.Scenario, differences []scenario.Difference, known m
 		}
 	}
 	for place, entry := range known {
-		if entry.always && strings.HasPrefix(place, s.Name+":") && !differs[place] {
+		if entry.howOften == "always" && strings.HasPrefix(place, s.Name+":") && !differs[place] {
 			found = append(found, "known.txt says that "+place+" always differs, but it matches")
 		}
 	}

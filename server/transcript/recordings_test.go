@@ -62,31 +62,54 @@ func recordingNames(t *testing.T, dir string) (names []string) {
 
 // TestOccasionalMismatchesStillOccur_slow keeps "sometimes" from excusing a command that now always matches.
 func TestOccasionalMismatchesStillOccur_slow(t *testing.T) {
-	const mostRuns = 100 // the rarest occurs in a quarter of all runs
+	requireOutcome(t, "sometimes", "differs", 100) // the rarest occurs in a quarter of all runs
+}
+
+// TestRareMismatchesAreNotTheRule_slow keeps "rarely" from excusing a command that now always differs.
+func TestRareMismatchesAreNotTheRule_slow(t *testing.T) {
+	requireOutcome(t, "rarely", "matches", 10)
+}
+
+func TestRareMismatchesStillOccur(t *testing.T) {
+	if os.Getenv("PROVE") == "" {
+		t.Skip("run it with `make prove ONLY=rare-mismatches`")
+	}
+	requireOutcome(t, "rarely", "differs", 1000) // the rarest occurs in 3% of all runs
+}
+
+// requireOutcome replays each command that known.txt lists as howOften, until it "matches" or "differs".
+func requireOutcome(t *testing.T, howOften, outcome string, mostRuns uint64) {
 	for _, dir := range []string{etcdDir, kubernetesDir} {
 		for place, entry := range knownMismatches(t, dir) {
-			if entry.always {
+			if entry.howOften != howOften {
 				continue
 			}
 			t.Run(place, func(t *testing.T) {
-				name, _, _ := strings.Cut(place, ":")
-				s := readRecording(t, dir, name)
-				isListed := func(d scenario.Difference) bool { return place == fmt.Sprintf("%s:%d", name, d.Line) }
-				native.Check(t, firstSeed, func(start native.Starter, seed uint64) []string {
-					for run := range uint64(mostRuns) {
-						_, differences, err := replayAndCompare(t, start, s, seed+run)
-						if err != nil {
-							return []string{err.Error()}
-						}
-						if slices.ContainsFunc(differences, isListed) {
-							return nil
-						}
+				for run := range mostRuns {
+					if differsAt(t, dir, place, run) == (outcome == "differs") || t.Failed() {
+						return
 					}
-					return []string{fmt.Sprintf("it matched in all %d runs: remove it from known.txt", mostRuns)}
-				})
+				}
+				t.Errorf("it %s in none of %d runs, but known.txt says %q", outcome, mostRuns, howOften)
 			})
 		}
 	}
+}
+
+// differsAt replays a recording once, and reports whether the command at RECORDING:LINE differs.
+func differsAt(t *testing.T, dir, place string, seedOffset uint64) (differs bool) {
+	name, _, _ := strings.Cut(place, ":")
+	s := readRecording(t, dir, name)
+	isListed := func(d scenario.Difference) bool { return place == fmt.Sprintf("%s:%d", name, d.Line) }
+	native.Check(t, firstSeed, func(start native.Starter, seed uint64) []string {
+		_, differences, err := replayAndCompare(t, start, s, seed+seedOffset)
+		if err != nil {
+			return []string{err.Error()}
+		}
+		differs = slices.ContainsFunc(differences, isListed)
+		return nil
+	})
+	return differs
 }
 
 func readRecording(t *testing.T, dir, name string) *scenario.Scenario {

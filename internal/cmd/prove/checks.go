@@ -82,6 +82,7 @@ func checks(l limits) []check {
 		{"race-cli", 1, race + "-run 'TestUp|Serve' ./server/cmd/quorumlab"},
 		{"browsers", 1, "MOMENTS=20 " + browser + "determinism-sample release-replays checkpoints engines run-recovery"},
 		{"transcripts", 1, "WASM_SEED=6 " + proving + "-run Recordings ./server/transcript"},
+		{"rare-mismatches", 1, proving + "-run TestRareMismatchesStillOccur ./server/transcript"},
 		{"unsafe-builds", 1, proving + "-run 'TestUnsafeBuildsAreFound|TestHistoriesProveEnough' ./server/prove"},
 		{"fleet", 3, "KILLS=20 " + proving + "-run TestFleetSurvivesKills ./server/crowd"},
 		{"procedures-etcd", 1, "make -s dist/real-etcd etcd-releases && dist/real-etcd procedures -no-record -jobs 10"},
