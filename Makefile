@@ -157,11 +157,11 @@ GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
 WITH_GC := -exec 'env -u GOMEMLIMIT GOGC=400'
 # CI does not reuse results, because a native simulation that has passed once can still fail.
-GO_TEST := $(FAST_GO) run ./internal/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=off -timeout 30m $(if $(CI),-count=1)
+GO_TEST := $(FAST_GO) run ./internal/test/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=off -timeout 30m $(if $(CI),-count=1)
 # The go command starts packages in the given order, and a long one must not start last.
 GO_PACKAGES = ./lab ./server/judge ./server/cmd/quorumlab ./server/internal/workshop/web ./server/play ./...
 ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
-GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/play ./server/internal/nodehost ./internal/compat ./server/labs \
+GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/play ./server/internal/nodehost ./internal/test/compat ./server/labs \
               $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
 endif
 
@@ -177,24 +177,24 @@ test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL s
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
 # They link 400 Kubernetes packages and run few of them, so those are not optimized.
-CONFORMANCE := $(FAST_GO) -C internal/conformance
+CONFORMANCE := $(FAST_GO) -C internal/test/conformance
 K8S_FLAGS := -gcflags='k8s.io/...=-N -l -dwarf=false'
 CONFORMANCE_FLAGS := $(WITH_GC) -count=1 $(K8S_FLAGS)
 
 test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients (RUN=PATTERN)
-	$(CONFORMANCE) run quorumlab/internal/cmd/gotest $(CONFORMANCE_FLAGS) -vet=off -parallel 4 -timeout 30m \
+	$(CONFORMANCE) run quorumlab/internal/test/cmd/gotest $(CONFORMANCE_FLAGS) -vet=off -parallel 4 -timeout 30m \
 	  $(if $(RUN),-run '$(RUN)') ./...
 	$(CONFORMANCE) vet $(OWN_ONLY) $(K8S_FLAGS) ./...
 
-# The versions of etcd's programs are in internal/conformance/go.mod.
+# The versions of etcd's programs are in internal/test/conformance/go.mod.
 dist/real-etcd: FORCE
-	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/etcd go.etcd.io/etcd/server/v3
-	@$(CONFORMANCE) build -ldflags=-w -o ../../dist/etcd/ go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
-	@$(CONFORMANCE) build -ldflags=-w -o ../../$@ ./cmd/real-etcd
+	@$(CONFORMANCE) build -ldflags=-w -o ../../../dist/etcd/etcd go.etcd.io/etcd/server/v3
+	@$(CONFORMANCE) build -ldflags=-w -o ../../../dist/etcd/ go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3
+	@$(CONFORMANCE) build -ldflags=-w -o ../../../$@ ./cmd/real-etcd
 
 # The procedures also need the releases before and after that one.
 etcd-releases:
-	@for module in internal/conformance/releases/*; do out='$(CURDIR)'/dist/etcd-$${module##*/}; \
+	@for module in internal/test/conformance/releases/*; do out='$(CURDIR)'/dist/etcd-$${module##*/}; \
 	  $(FAST_GO) -C $$module build -ldflags=-w -o "$$out/etcd" go.etcd.io/etcd/server/v3 && \
 	  $(FAST_GO) -C $$module build -ldflags=-w -o "$$out/" go.etcd.io/etcd/etcdctl/v3 go.etcd.io/etcd/etcdutl/v3 || exit; done
 
@@ -251,12 +251,12 @@ else
 	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player 'dist/native.test -test.run=TestPlayer'
 endif
 
-# The build counts toward the budget. internal/cmd/prove/checks.go lists the checks.
+# The build counts toward the budget. internal/test/cmd/prove-runner/checks.go lists the checks.
 PROVE_FLAGS = -budget '$(BUDGET)' -seed '$(SEED)' -only '$(ONLY)' -jobs $(JOBS) \
               -proofs $(PROOFS) -exercise-seeds $(EXERCISE_SEEDS) -attempts $(ATTEMPTS)
 
 prove:           ## Run the extended tests within a time budget (BUDGET=45m SEED=… ONLY=race,fuzz)
-	@$(GO) build -o dist/prove-runner ./internal/cmd/prove
+	@$(GO) build -o dist/prove-runner ./internal/test/cmd/prove-runner
 	@dist/prove-runner $(PROVE_FLAGS) -prepare '$(MAKE) -s tools test-build LEVEL= TOOLS=all'
 
 release: site    ## Build archives, packages and images in dist/release (VERSION=… ONLY=linux-amd64)
@@ -265,7 +265,7 @@ release: site    ## Build archives, packages and images in dist/release (VERSION
 keep:            ## Store a release's lab, exercises and golden runs (COMMIT=…; see docs/releases.md)
 	$(GO) run ./server/cmd/keep $(if $(RUNS),-runs '$(RUNS)') '$(COMMIT)'
 	GO='$(GO)' .ci/record-release '$(COMMIT)'
-	@$(GO) run ./internal/cmd/checkapi
+	@$(GO) run ./internal/test/cmd/checkapi
 	$(GO) test ./server/released ./server/labs
 
 player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
@@ -294,7 +294,7 @@ ifneq ($(LEVEL),quick)
 endif
 
 lint-api:        ## Compare the exported Go API with every release
-	@$(GO) run ./internal/cmd/checkapi
+	@$(GO) run ./internal/test/cmd/checkapi
 
 # These two tools are not in go.mod, where their requirements would change the versions that the product uses.
 lint-workflows:  ## Check the GitHub Actions workflows with actionlint

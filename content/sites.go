@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"quorumlab/internal/sites"
+	"quorumlab/internal/sitespec"
 	"quorumlab/lab/recording"
 )
 
@@ -31,7 +31,7 @@ func (r *rendering) placeSites(meta *Meta, sized bool, siteField, rttField yaml.
 	if world.Check() != nil { // checkMeta reports it
 		return
 	}
-	if invalid, ok := errors.AsType[*sites.Error](sites.Apply(&world, specs["site"], specs["rtt"])); ok {
+	if invalid, ok := errors.AsType[*sitespec.Error](sitespec.Apply(&world, specs["site"], specs["rtt"])); ok {
 		r.problem(lines[invalid.Kind+invalid.Spec], "%v", invalid)
 		return
 	}

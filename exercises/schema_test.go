@@ -13,7 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
-	"quorumlab/internal/sites"
+	"quorumlab/internal/sitespec"
 	"quorumlab/internal/yamlerror"
 	"quorumlab/lab/condition"
 	"quorumlab/lab/recording"
@@ -320,7 +320,7 @@ func (y *yamlReader) cluster() value {
 		checked := *w
 		if err := checked.Check(); err != nil {
 			y.mistake(n, "%v", err)
-		} else if err := sites.Apply(w, siteSpecs, rttSpecs); err != nil {
+		} else if err := sitespec.Apply(w, siteSpecs, rttSpecs); err != nil {
 			y.mistake(declaration(n, err), "%v", err)
 		}
 	}}
@@ -328,7 +328,7 @@ func (y *yamlReader) cluster() value {
 
 // declaration returns the node of the site or round trip that an error is about, or the cluster itself.
 func declaration(cluster *yaml.Node, err error) *yaml.Node {
-	invalid, ok := errors.AsType[*sites.Error](err)
+	invalid, ok := errors.AsType[*sitespec.Error](err)
 	for _, field := range cluster.Content {
 		for _, n := range append([]*yaml.Node{field}, field.Content...) {
 			if ok && n.Value == invalid.Spec {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 	"quorumlab/lab/event"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/internal/simtest"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/recording"
 )
 

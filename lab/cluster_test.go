@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/simtest"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
 	"quorumlab/lab/recording"

@@ -14,7 +14,7 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// These tests check times, which the comparison with real etcd in internal/conformance cannot do precisely.
+// These tests check times, which the comparison with real etcd in internal/test/conformance cannot do precisely.
 
 const (
 	frameHeaders, frameReset, frameSettings, framePing, frameGoAway = 1, 3, 4, 6, 7

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/simtest"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
 
 // These tests cover what raftnode must guarantee, because the library no longer waits for the disk or for its timers.
-// internal/realetcd compares the visible behavior with etcd.
+// internal/test/realetcd compares the visible behavior with etcd.
 
 func TestAcknowledgmentsWaitForTheDisk(t *testing.T) {
 	const fsync = 400 * time.Millisecond

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"quorumlab/internal/testsnapshot"
+	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/recording"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/internal/simtest"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )

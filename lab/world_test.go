@@ -9,7 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/internal/simtest"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"

@@ -38,7 +38,7 @@ var importRules = []struct {
 	},
 	{
 		packages: "./content", mustNot: []string{"quorumlab/"},
-		but: []string{"quorumlab/content", "quorumlab/internal/sites", "quorumlab/internal/yamlerror", "quorumlab/lab/recording"},
+		but: []string{"quorumlab/content", "quorumlab/internal/sitespec", "quorumlab/internal/yamlerror", "quorumlab/lab/recording"},
 		why: "lessons are data; what a block does when it runs is for others",
 	},
 	{

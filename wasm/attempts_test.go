@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"quorumlab/exercises"
-	nativetest "quorumlab/internal/simtest/native"
-	"quorumlab/internal/testlab"
+	nativetest "quorumlab/internal/test/simtest/native"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/internal/triage"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"

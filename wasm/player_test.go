@@ -20,7 +20,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/internal/simtest"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"

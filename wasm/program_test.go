@@ -14,8 +14,8 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/rotation"
-	"quorumlab/internal/simtest"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/server/judge"
@@ -25,7 +25,7 @@ import (
 type programVariant struct{ name, step, feedback string }
 
 // programs has a wrong client for every error that the lesson failover-clients describes, and correct clients that a
-// strict scenario might reject. internal/conformance runs the Go starters and solutions, over gRPC and in real time.
+// strict scenario might reject. internal/test/conformance runs the Go starters and solutions, over gRPC and in real time.
 var programs = []struct {
 	id       string
 	client   func(*gatewayClient)

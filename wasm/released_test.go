@@ -10,8 +10,8 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/rotation"
-	"quorumlab/internal/testrelease"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/testrelease"
 	"quorumlab/server/judge"
 )
 
@@ -26,7 +26,7 @@ func TestExercisesOfReleases_slow(t *testing.T) {
 			t.Fatal(err)
 		}
 		for i, e := range all {
-			if slices.Contains(departed, e.ID) || e.Kind == exercises.Program { // internal/conformance runs programs
+			if slices.Contains(departed, e.ID) || e.Kind == exercises.Program { // internal/test/conformance runs programs
 				continue
 			}
 			scripts := scriptsOf(e.ForSeed(1))

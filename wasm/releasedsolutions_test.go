@@ -15,13 +15,13 @@ import (
 	"testing/fstest"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/rotation"
-	"quorumlab/internal/testrelease"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/testrelease"
 	"quorumlab/server/judge"
 )
 
 // TestSolutionsOfReleases_slow runs the solutions and alternatives of every release against today's exercise with the
-// same ID, as someone does who has saved one. internal/conformance runs those that are programs.
+// same ID, as someone does who has saved one. internal/test/conformance runs those that are programs.
 func TestSolutionsOfReleases_slow(t *testing.T) {
 	files, solutions := withReleasedSolutions(t)
 	today := loadPlayable(t, files)

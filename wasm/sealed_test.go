@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"

@@ -16,7 +16,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"

@@ -18,7 +18,7 @@ import (
 	"unicode"
 
 	"quorumlab/internal/bolt"
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/api"
 	"quorumlab/lab/snapfile"
 )

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/internal/sites"
+	"quorumlab/internal/sitespec"
 )
 
 // Flag is one setting of a layout, as on the command line and in a link.
@@ -87,14 +87,14 @@ func (l Layout) setsTrip(pair RoundTrip) bool {
 func (l *Layout) set(f Flag) (err error) {
 	switch f.Name {
 	case "site":
-		name, count := sites.SplitSite(f.Value)
+		name, count := sitespec.SplitSite(f.Value)
 		members, err := strconv.Atoi(count)
 		if err != nil {
 			return errors.New("expected a name and a number of members, such as east=2")
 		}
 		l.Sites = append(l.Sites, Site{name, members})
 	case "rtt":
-		between, d, err := sites.ParseRoundTrip(f.Value)
+		between, d, err := sitespec.ParseRoundTrip(f.Value)
 		l.RoundTrips = append(l.RoundTrips, RoundTrip{between, millis(d.Microseconds())})
 		return err
 	case "fsync":
@@ -114,7 +114,7 @@ func (l *Layout) set(f Flag) (err error) {
 }
 
 func parseDuration(text string) (ms float64, err error) {
-	d, err := sites.ParseDuration(text)
+	d, err := sitespec.ParseDuration(text)
 	return millis(d.Microseconds()), err
 }
 

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"quorumlab/internal/layout"
-	"quorumlab/internal/realetcd/labrun"
-	"quorumlab/internal/rotation"
-	"quorumlab/internal/simtest/native"
+	"quorumlab/internal/test/realetcd/labrun"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest/native"
 	"quorumlab/server/play"
 )
 

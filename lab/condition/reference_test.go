@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 	"quorumlab/lab/internal/reference"
 )
 

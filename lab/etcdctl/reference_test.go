@@ -4,7 +4,7 @@ import (
 	"io"
 	"testing"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 	"quorumlab/lab/internal/reference"
 	"quorumlab/lab/internal/tool"
 )

@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/shell"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 	"quorumlab/lab/internal/reference"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 )
 
 // TestOpenssl holds openssl x509 to what OpenSSL 3.0 said of the same certificate.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 )
 
 // TestRecordedScripts compares the output of testdata/recorded/NAME.sh with NAME.out, which is what the script

@@ -11,7 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 )

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 	"quorumlab/lab/recording"
 	"quorumlab/server/crowd"
 	. "quorumlab/server/internal/workshop/workshoptest"

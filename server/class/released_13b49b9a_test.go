@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/compat"
+	"quorumlab/internal/test/compat"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 

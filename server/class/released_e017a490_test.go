@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/compat"
+	"quorumlab/internal/test/compat"
 	"quorumlab/server/internal/edition"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )

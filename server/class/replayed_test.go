@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/built"
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/recording"
 	"quorumlab/server/class"
 	"quorumlab/server/crowd"

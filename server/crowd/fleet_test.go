@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 	"quorumlab/server/internal/pgtest"
 )
 

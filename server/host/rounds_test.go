@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 )
 
 func TestCountRoundsRefuses(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/built"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/rotation"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/released"

@@ -15,8 +15,8 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/built"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/checkpoint"

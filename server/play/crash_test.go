@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 )

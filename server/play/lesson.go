@@ -9,7 +9,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/internal/shown"
-	"quorumlab/internal/sites"
+	"quorumlab/internal/sitespec"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 )
@@ -37,7 +37,7 @@ func WorldOf(lesson *content.Lesson) recording.World {
 		world.TLS = &recording.TLS{}
 	}
 	split := func(specs string) []string { return strings.FieldsFunc(specs, func(r rune) bool { return r == ';' }) }
-	_ = sites.Apply(&world, split(lesson.Sites), split(lesson.RoundTrips)) // loading the lesson has checked them
+	_ = sitespec.Apply(&world, split(lesson.Sites), split(lesson.RoundTrips)) // loading the lesson has checked them
 	return world
 }
 

@@ -9,10 +9,10 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/internal/linktargets"
-	"quorumlab/internal/realetcd"
-	"quorumlab/internal/rotation"
 	"quorumlab/internal/shown"
-	"quorumlab/internal/simtest/native"
+	"quorumlab/internal/test/realetcd"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest/native"
 )
 
 // TestLessonsHoldToTheirForm is what `quorumlab lesson check` says without a
@@ -119,7 +119,7 @@ func TestReferenceBlocksRun(t *testing.T) {
 	}
 	for _, r := range references {
 		if r.Rehearsal != nil {
-			continue // internal/realetcd/procedures runs these
+			continue // internal/test/realetcd/procedures runs these
 		}
 		t.Run(r.ID, func(t *testing.T) {
 			for _, page := range splitByCluster(r) {

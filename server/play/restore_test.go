@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"testing"
 
-	"quorumlab/internal/testlab"
-	"quorumlab/internal/testsnapshot"
+	"quorumlab/internal/test/testlab"
+	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/play"

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/simtest/native"
+	"quorumlab/internal/test/simtest/native"
 	"quorumlab/lab/recording"
 )
 

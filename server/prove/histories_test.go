@@ -7,7 +7,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 
 	"github.com/anishathalye/porcupine"
 )

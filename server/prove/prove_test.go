@@ -10,8 +10,8 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"quorumlab/internal/rotation"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/server/host"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 	"quorumlab/server/headers"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/simtest/native"
+	"quorumlab/internal/test/simtest/native"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/scenario"
 )

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/golden"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/golden"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/scenario"
 )
 

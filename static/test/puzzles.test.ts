@@ -1,4 +1,4 @@
-// Generated questions, and their links into the sandbox. internal/raftpuzzles tests the answers of the log puzzles.
+// Generated questions, and their links into the sandbox. internal/test/raftpuzzles tests the answers of the log puzzles.
 
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -41,7 +41,7 @@ test("an entry on a majority that can still be lost comes up regularly", () => {
 });
 
 test("the cases that run on hashicorp/raft are the generator's", () => {
-  const path = "internal/raftpuzzles/testdata/cases.jsonl";
+  const path = "internal/test/raftpuzzles/testdata/cases.jsonl";
   const lines = [electionCase, commitCase, overwriteCase].flatMap((drawCase) =>
     range(1, 30).map((seed) => {
       const { options, ...puzzle } = drawCase(new Draw(seed));

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/testsnapshot"
+	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/snapfile"
 )
 

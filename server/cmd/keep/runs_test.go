@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"quorumlab/internal/built"
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/rotation"
 )
 
 // `make keep` cannot archive a commit in which one of these scripts does not finish.

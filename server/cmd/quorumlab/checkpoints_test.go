@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/built"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/pgtest"
 	queue "quorumlab/server/internal/workshop/grading"

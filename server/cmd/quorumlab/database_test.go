@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 	"quorumlab/server/internal/pgtest"
 )
 

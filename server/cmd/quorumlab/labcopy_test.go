@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 	"quorumlab/server/site"
 )
 

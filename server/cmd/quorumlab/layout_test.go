@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/built"
 	"quorumlab/internal/layout"
+	"quorumlab/internal/test/built"
 )
 
 func TestLayoutErrors(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"testing"
 
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 	"quorumlab/lab/recording"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/testsnapshot"
+	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )

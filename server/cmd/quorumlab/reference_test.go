@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/built"
+	"quorumlab/internal/test/built"
 	"quorumlab/internal/triage"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/internal/sites"
+	"quorumlab/internal/sitespec"
 	"quorumlab/lab/recording"
 )
 
@@ -35,7 +35,7 @@ func (s *siteFlags) apply(world *recording.World, sized bool) error {
 	if err := bare.Check(); err != nil {
 		return err
 	}
-	if err := sites.Apply(world, s.sites, s.roundTrips); err != nil {
+	if err := sitespec.Apply(world, s.sites, s.roundTrips); err != nil {
 		return fmt.Errorf("--%w", err)
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/internal/dbcheck"
-	"quorumlab/internal/golden"
+	"quorumlab/internal/test/golden"
 )
 
 const kubernetesBackup = "../../../internal/dbcheck/testdata/kubernetes.db.gz"

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"quorumlab/internal/dbcheck"
-	"quorumlab/internal/testsnapshot"
+	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/api"
 	"quorumlab/lab/snapfile"
 )

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/files"
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"

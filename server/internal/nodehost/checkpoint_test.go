@@ -13,8 +13,8 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/internal/built"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/checkpoint"

@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/built"
-	"quorumlab/internal/rotation"
-	"quorumlab/internal/testlab"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"

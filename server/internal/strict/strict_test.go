@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/internal/simtest/native"
+	"quorumlab/internal/test/simtest/native"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/play"

@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
-	"quorumlab/internal/realetcd/verified"
+	"quorumlab/internal/verified"
 	"quorumlab/lab/recording"
 	"quorumlab/server/licenses"
 	"quorumlab/server/play"

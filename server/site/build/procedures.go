@@ -4,7 +4,7 @@ import (
 	"html/template"
 
 	"quorumlab/content"
-	"quorumlab/internal/realetcd/verified"
+	"quorumlab/internal/verified"
 	"quorumlab/server/play"
 )
 

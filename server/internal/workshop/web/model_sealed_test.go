@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"

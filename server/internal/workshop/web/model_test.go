@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"

@@ -18,7 +18,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/grader"
-	"quorumlab/internal/rotation"
+	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/recording"
 	"quorumlab/server/crowd/tamper"
 	"quorumlab/server/host"

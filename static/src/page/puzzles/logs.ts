@@ -1,4 +1,4 @@
-/** The cases of the log puzzles. internal/raftpuzzles checks their answers against hashicorp/raft. */
+/** The cases of the log puzzles. internal/test/raftpuzzles checks their answers against hashicorp/raft. */
 
 import { quorumOf } from "../../core/state.ts";
 import type { Draw } from "./draw.ts";

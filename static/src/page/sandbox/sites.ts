@@ -1,4 +1,4 @@
-/** Reads declarations of sites, in the syntax of the flags --site and --rtt (internal/sites). */
+/** Reads declarations of sites, in the syntax of the flags --site and --rtt (internal/sitespec). */
 
 import {
   MAX_MEMBERS,

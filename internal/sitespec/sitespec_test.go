@@ -1,0 +1,56 @@
+package sitespec
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"quorumlab/lab/recording"
+)
+
+func TestApply(t *testing.T) {
+	stacked := recording.World{Topology: recording.Stacked}
+	for _, c := range []struct {
+		world             recording.World
+		sites, rtts, want string
+	}{
+		{want: "0 [] []"},
+		{
+			sites: "east=2 west=2 cloud=1", rtts: "80ms east,west=4ms",
+			want: "5 [{east [m1 m2]} {west [m3 m4]} {cloud [m5]}] [{[] 80000} {[east west] 4000}]",
+		},
+		{sites: "a=2 b=m1", want: "3 [{a [m2 m3]} {b [m1]}] []"},
+		{world: recording.World{Members: 3}, sites: "a=3 b=m4,m5", want: "3 [{a [m1 m2 m3]} {b [m4 m5]}] []"},
+		{world: stacked, sites: "a=2 b=controlplane-1,lb", want: "0 [{a [controlplane-2 controlplane-3]} {b [controlplane-1 lb]}] []"},
+
+		{sites: "east", want: `site "east": expected one site as NAME=COUNT`},
+		{sites: "a=1,b=2", want: `site "a=1,b=2": expected one site`},
+		{sites: "East=1", want: "not a site name"},
+		{sites: "a=0", want: "from 1 to 9"},
+		{sites: "a=1.5", want: "from 1 to 9"},
+		{sites: "a=5 b=5", want: `site "b=5": a cluster has at most 9 members`},
+		{sites: "a=1 a=1", want: "declared twice"},
+		{sites: "a=m1 b=m1", want: "m1 is already in site a"},
+		{world: stacked, sites: "a=m1", want: "the machines are controlplane-1"},
+		{world: stacked, sites: "a=4", want: "more members than the cluster's 3"},
+		{rtts: "4ms", want: "needs sites"},
+		{sites: "a=1", rtts: "a,north=4ms", want: `rtt "a,north=4ms": there is no site "north"`},
+		{sites: "a=1", rtts: "a=4ms", want: "SITE,SITE=DURATION"},
+		{sites: "a=1 b=1", rtts: "a b=4ms", want: "quote it"},
+		{sites: "a=1", rtts: "80", want: "not a duration"},
+		{sites: "a=1", rtts: "-1ms", want: "from 0.1ms to 20s"},
+		{sites: "a=1 b=1", rtts: "a,b=1ms b,a=2ms", want: "declared twice"},
+	} {
+		err := Apply(&c.world, strings.Fields(c.sites), strings.Fields(c.rtts))
+		got := fmt.Sprint(c.world.Members, c.world.Sites, c.world.RoundTrips)
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%s / %s: got %s, want %s", c.sites, c.rtts, got, c.want)
+		}
+		if err := c.world.Check(); err != nil {
+			t.Errorf("%s / %s: %v", c.sites, c.rtts, err)
+		}
+	}
+}

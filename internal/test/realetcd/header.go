@@ -1,0 +1,118 @@
+package realetcd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"quorumlab/internal/sitespec"
+	"quorumlab/lab/recording"
+)
+
+const defaultMembers = 3
+
+var setting = regexp.MustCompile(`\b([a-z][a-z-]*)=(\S*)`)
+
+// header is the comment in a script's first line.
+type header struct {
+	world             recording.World
+	sites, roundTrips []string
+	helpers           bool
+}
+
+func parseHeader(line string) (*header, error) {
+	h := &header{}
+	if !strings.HasPrefix(line, "#") {
+		line = ""
+	}
+	line, _, _ = strings.Cut(line, "want:")
+	line = strings.NewReplacer("--members ", " members=", `"`, " ").Replace(line) // as in flags="--members 5"
+	for _, match := range setting.FindAllStringSubmatch(line, -1) {
+		if err := h.set(match[1], match[2]); err != nil {
+			return nil, fmt.Errorf("%s: %w", match[0], err)
+		}
+	}
+	if err := sitespec.Apply(&h.world, h.sites, h.roundTrips); err != nil {
+		return nil, err
+	}
+	h.world.Members = cmp.Or(h.world.Members, defaultMembers)
+	return h, new(h.world).Check() // Check fills in defaults
+}
+
+func (h *header) set(name, value string) error {
+	number, _ := strconv.Atoi(value)
+	switch name {
+	case "members":
+		if h.world.Members = number; number < 1 || number > recording.MaxMembers {
+			return fmt.Errorf("expected 1 to %d members", recording.MaxMembers)
+		}
+	case "tls", "helpers":
+		on, err := strconv.ParseBool(value)
+		switch {
+		case err != nil:
+			return errors.New("expected true or false")
+		case name == "helpers":
+			h.helpers = on
+		case on:
+			h.world.TLS = &recording.TLS{}
+		}
+	case "site":
+		h.sites = append(h.sites, value)
+	case "rtt":
+		h.roundTrips = append(h.roundTrips, value)
+	case "fsync":
+		fsync, _ := time.ParseDuration(value)
+		if h.world.FsyncMicros = fsync.Microseconds(); h.world.FsyncMicros < 1 {
+			return errors.New("expected a duration, such as 10ms")
+		}
+	case "heartbeat-interval", "election-timeout":
+		switch {
+		case number < 1:
+			return errors.New("expected a number of milliseconds")
+		case name == "heartbeat-interval":
+			h.world.HeartbeatMillis = number
+		default:
+			h.world.ElectionMillis = number
+		}
+	case "seed", "flags": // notes on how to run the script with `quorumlab play`
+	case "topology":
+		return errors.New("only etcd runs on both sides, without machines")
+	default:
+		return errors.New("expected members, tls, helpers, site, rtt, fsync, heartbeat-interval or election-timeout")
+	}
+	return nil
+}
+
+// Header returns the first line that declares the script's cluster.
+func (s *Script) Header() string {
+	return fmt.Sprintf("# members=%d tls=%t%s", s.World.Members, s.World.TLS != nil, s.layoutSettings())
+}
+
+// layoutSettings returns the settings other than members and tls, each after a space.
+func (s *Script) layoutSettings() (text string) {
+	w := s.World
+	for _, site := range w.Sites {
+		text += fmt.Sprintf(" site=%s=%s", site.Name, strings.Join(site.Machines, ","))
+	}
+	for _, trip := range w.RoundTrips {
+		text += " rtt="
+		if len(trip.Between) > 0 {
+			text += strings.Join(trip.Between, ",") + "="
+		}
+		text += fmt.Sprintf("%gms", float64(trip.Micros)/1000)
+	}
+	if w.FsyncMicros != 0 {
+		text += fmt.Sprintf(" fsync=%gms", float64(w.FsyncMicros)/1000)
+	}
+	if w.HeartbeatMillis != 0 {
+		text += fmt.Sprint(" heartbeat-interval=", w.HeartbeatMillis)
+	}
+	if w.ElectionMillis != 0 {
+		text += fmt.Sprint(" election-timeout=", w.ElectionMillis)
+	}
+	return text
+}

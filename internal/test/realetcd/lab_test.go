@@ -1,0 +1,69 @@
+package realetcd_test
+
+import (
+	"testing"
+
+	"quorumlab/internal/test/realetcd"
+	"quorumlab/internal/test/realetcd/labrun"
+	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest/native"
+	"quorumlab/server/play"
+)
+
+const repository = realetcd.Repository("../../..")
+
+// comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
+var comparedBatches = []int{1, 2}
+
+// server/play compares the lessons, because it runs them anyway.
+func TestLabAgreesWithEtcd(t *testing.T) { compareAll(t, "scenarios,exercises") }
+
+func TestLabAgreesOnRecipes_slow(t *testing.T) { compareAll(t, "recipes") }
+
+func compareAll(t *testing.T, names string) {
+	scripts, err := repository.Select(names)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range scripts {
+		t.Run(s.Name, func(t *testing.T) { compare(t, s) })
+	}
+}
+
+// `make prove` compares all generated scenarios, and other runs always the same few, with the listed ones.
+func TestLabAgreesOnGeneratedScenarios_slow(t *testing.T) {
+	const oneIn = 50
+	for _, number := range comparedBatches {
+		for i, s := range realetcd.Batch(number) {
+			if rotation.Round() > 0 || i%oneIn == 0 || timingDifferences[s.Name] != nil {
+				t.Run(s.Name, func(t *testing.T) { compare(t, s) })
+			}
+		}
+	}
+}
+
+// compare saves the runs of the full rule if the first has etcd's usual outcome, except in `make prove`.
+func compare(t *testing.T, s *realetcd.Script) {
+	record, err := repository.Record(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	judge := record.JudgeQuickly
+	if rotation.Round() > 0 {
+		judge = record.Judge
+	}
+	native.Check(t, 1, func(start native.Starter, seed uint64) []string {
+		begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
+		run := func(n uint64) (realetcd.Transcript, error) {
+			return labrun.Run(begin, s, (seed-1)*realetcd.MostLabRuns+n)
+		}
+		if timingDifferences[s.Name] != nil {
+			return judgeListed(record, s, run)
+		}
+		comparisons, err := judge(s, run)
+		if err != nil {
+			return []string{err.Error()}
+		}
+		return realetcd.Differences(comparisons)
+	})
+}

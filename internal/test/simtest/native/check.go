@@ -1,0 +1,132 @@
+package native
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/gotestcmd"
+	"quorumlab/internal/test/testlab"
+	"quorumlab/internal/triage"
+	"quorumlab/lab/recording"
+	"quorumlab/server/host"
+)
+
+// Simulation is a [*Run], or a run of lab.wasm.
+type Simulation interface {
+	Tick() error
+	Input(data json.RawMessage) error
+	Ticks() int
+	Events() int
+	Hash() string
+	NowMicros() int64
+	Close() error
+}
+
+// Starter boots a simulation, which the caller must close.
+type Starter func(config recording.World, seed uint64, onEvent func(line []byte)) (Simulation, error)
+
+// Body is a test that can run natively or in lab.wasm. It must derive all its randomness from the seed, and return its
+// problems instead of failing the test.
+type Body func(start Starter, seed uint64) (problems []string)
+
+// Check runs body natively, and passes the result to [Decide]. The test must not be parallel.
+func Check(t *testing.T, seed uint64, body Body) {
+	t.Helper()
+	natively := func() triage.Run {
+		return triage.Run{Problem: strings.Join(inBubble(t, seed, body), "\n")}
+	}
+	inWasm := func(seed uint64) string { return strings.Join(body(InWasm(t), seed), "\n") }
+	Decide(t, seed, natively, inWasm)
+}
+
+// InWasm returns a Starter for dist/lab.wasm.
+func InWasm(t *testing.T) Starter {
+	module := testlab.Module(t)
+	return func(config recording.World, seed uint64, onEvent func([]byte)) (Simulation, error) {
+		return module.Start(t.Context(), config, seed, host.Options{OnEvent: onEvent})
+	}
+}
+
+func inBubble(t *testing.T, seed uint64, body Body) (problems []string) {
+	// A simulation has one thread in WebAssembly. On several, its goroutines mostly wake each other.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	synctest.Test(t, func(t *testing.T) {
+		defer time.Sleep(time.Minute) // virtual: a stalled fsync outlives its simulation, but must end in the bubble
+		start := func(config recording.World, seed uint64, onEvent func([]byte)) (Simulation, error) {
+			return Start(t, config, seed, onEvent)
+		}
+		problems = body(start, seed)
+	})
+	return problems
+}
+
+// Decide applies the rule of package triage to a test. If $WASM_SEED is set, it only runs inWasm, with that seed.
+func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(seed uint64) (problem string)) {
+	t.Helper()
+	// Without the lab, inWasm would skip the test, which looks like a pass.
+	hasLab := built.Exists(t, "lab.wasm")
+	if chosen := WasmSeed(t); chosen != 0 {
+		if !hasLab {
+			t.Fatal("WASM_SEED needs dist/lab.wasm: run `make lab`")
+		}
+		if problem := inWasm(chosen); problem != "" {
+			t.Errorf("%s\n%s%s", problem, gotestcmd.RepeatLabel, command(t, chosen))
+		}
+		return
+	}
+	run := natively()
+	run.Seed = seed
+	if run.Problem != "" && !hasLab {
+		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab` first.", run.Problem)
+	}
+	c := triage.Case{Name: t.Name(), InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
+	verdict := triage.Listed().Judge(t.Context(), c, run)
+	switch {
+	case verdict.Command != "":
+		t.Errorf("%s\n%s\n%s%s", verdict.Problem, verdict.Detail, gotestcmd.RepeatLabel, verdict.Command)
+	case verdict.Problem != "":
+		t.Errorf("%s\n%s", verdict.Problem, verdict.Detail)
+	case verdict.Detail != "":
+		t.Log("NOTE " + verdict.Detail)
+	}
+}
+
+// WasmSeed returns the number in $WASM_SEED, or 0 if that is not set.
+func WasmSeed(t *testing.T) uint64 {
+	t.Helper()
+	text := os.Getenv("WASM_SEED")
+	if text == "" {
+		return 0
+	}
+	seed, err := strconv.ParseUint(text, 10, 32)
+	if err != nil || seed == 0 {
+		t.Fatalf("WASM_SEED: expected a number from 1 to 4294967295, not %q", text)
+	}
+	return seed
+}
+
+// command builds lab.wasm and runs the test in it, from the top directory.
+// $PROVE selects cases, so it is part of the command.
+func command(t *testing.T, seed uint64) string {
+	dir, err := os.Getwd()
+	if err == nil {
+		dir, err = filepath.Rel(built.Repository(t), dir)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	variables := fmt.Sprintf("make -s lab && WASM_SEED=%d ", seed)
+	if round := os.Getenv("PROVE"); round != "" {
+		variables += "PROVE=" + round + " "
+	}
+	return variables + gotestcmd.Repeat("quorumlab/"+filepath.ToSlash(dir), t.Name())
+}
