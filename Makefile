@@ -1,5 +1,5 @@
 # Quorum Lab: `make run` builds everything and serves it on 127.0.0.1:8080.
-# It needs Go, Node with npm, and make. docs/building.md describes the build and the tests.
+# It needs Go, Node with npm, and make. docs/develop/building.md describes the build and the tests.
 
 GO       ?= go
 ADDR     ?= 127.0.0.1:8080
@@ -23,7 +23,7 @@ export GOFLAGS += -trimpath -gcflags=all=-dwarf=false
 WASM_FLAGS := -buildvcs=false -ldflags="-s -w -buildid="
 
 # What runs for every message, write or event of a world is compiled as always;
-# everything else in lab.wasm without inlining, which is smaller (docs/building.md).
+# everything else in lab.wasm without inlining, which is smaller (docs/develop/building.md).
 LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv sort slices container/... \
            bufio context io math/bits reflect time encoding/binary encoding/json crypto/sha256 \
            $(addprefix crypto/internal/fips140/,nistec/... sha256 aes/... subtle/... alias bigmod edwards25519/field) \
@@ -112,7 +112,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 	$(GO) run github.com/syumai/workers/cmd/workers-assets-gen -mode=go -o dist/worker
 	GOOS=js GOARCH=wasm $(COMPILE) $(WASM_FLAGS) -o dist/worker/app.wasm ./server/worker
 
-# Tests have two levels; see docs/building.md. A step runs both unless LEVEL is quick or slow.
+# Tests have two levels; see docs/develop/building.md. A step runs both unless LEVEL is quick or slow.
 # A step with a + starts in the background, and naming it again waits for it.
 QUICK_STEPS := test-build +tools +lint-web lint-go +test-exercises test-go test-node tools test-browser
 SLOW_STEPS  := test-build +tools lint-api lint-workflows +lint-go +test-exercises +test-node tools test-go test-postgres \
@@ -262,7 +262,7 @@ prove:           ## Run the extended tests within a time budget (BUDGET=45m SEED
 release: site    ## Build archives, packages and images in dist/release (VERSION=… ONLY=linux-amd64)
 	cd server/cmd/release && $(GO) run . $(if $(VERSION),-version '$(VERSION)') $(if $(ONLY),-only '$(ONLY)')
 
-keep:            ## Store a release's lab, exercises and golden runs (COMMIT=…; see docs/releases.md)
+keep:            ## Store a release's lab, exercises and golden runs (COMMIT=…; see docs/host/releases.md)
 	$(GO) run ./server/cmd/keep $(if $(RUNS),-runs '$(RUNS)') '$(COMMIT)'
 	GO='$(GO)' .ci/record-release '$(COMMIT)'
 	@$(GO) run ./internal/test/cmd/checkapi

@@ -8,14 +8,14 @@ updates:
       go:
         update-types: [minor, patch]
     ignore:
-      # docs/building.md has the reasons.
+      # docs/develop/building.md has the reasons.
       - dependency-name: github.com/hashicorp/raft
         versions: ["1.8.0"]
       - dependency-name: github.com/hashicorp/go-metrics
         versions: [">= 0.6.0"]
       - dependency-name: github.com/armon/go-metrics
       - dependency-name: github.com/syumai/workers
-      # The lab is compared with these versions. Changing one means recording again; see docs/real-etcd.md.
+      # The lab is compared with these versions. Changing one means recording again; see docs/develop/real-etcd.md.
       - dependency-name: go.etcd.io/*
       - dependency-name: k8s.io/*
         update-types: ["version-update:semver-minor"]

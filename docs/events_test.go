@@ -13,7 +13,7 @@ func TestReferenceListsEveryInputAndEvent(t *testing.T) {
 		{"Inputs", "static/src/core/recording.ts", `\| \{ readonly type: "(\w+)"(.*)`, `readonly (\w+)`},
 		{"Events", "static/src/core/event.ts", `(?s)extends Base<"(\w+)">(, [^\n]*\{\}| \{.*?\n\})`, `\n  readonly (\w+)`},
 	} {
-		_, section, _ := strings.Cut(read(t, repository, "docs/events.md"), "\n## "+test.section+"\n")
+		_, section, _ := strings.Cut(read(t, repository, "docs/reference/events.md"), "\n## "+test.section+"\n")
 		section, _, _ = strings.Cut(section, "\n## ")
 		section = strings.ReplaceAll(section, "Those of `why`", "") // its declaration inherits them too
 		documented := fieldsByType(section, "\n\\| `(\\w+)` \\|([^|]*)", `(\w+)`)

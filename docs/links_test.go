@@ -23,25 +23,38 @@ var (
 	repository = os.DirFS("..")
 
 	// repositoryPath matches a word that starts with a source directory. Build output is not checked.
-	repositoryPath = regexp.MustCompile(`^(\./)?(\.ci|content|docs|exercises|grader|lab|server|static|wasm)/`)
+	repositoryPath = regexp.MustCompile(`^(\./)?(\.ci|content|docs|exercises|grader|internal|lab|server|static|wasm)/`)
 	// placeholder matches paths that the reader supplies, such as content/NAME or exercises/my-exercise.
-	placeholder = regexp.MustCompile(`/(my-|[A-Z]+(/|$))`)
+	placeholder = regexp.MustCompile(`/(my-|[A-Z]+(/|\.sh|$))`)
 	notInAnchor = regexp.MustCompile(`[^\pL\pN_ -]`)
 )
 
 func TestLinksAndPathsExist(t *testing.T) {
-	for _, name := range glob(t, "*.md", "docs/*.md", "*/README.md", "*/testdata/*/README.md") {
+	for _, name := range glob(t, "*.md", "docs/*.md", "docs/*/*.md", "*/README.md", "*/testdata/*/README.md") {
 		for _, target := range brokenReferences(t, repository, name) {
 			t.Errorf("%s refers to %s, which does not exist", name, target)
 		}
 	}
 }
 
-func TestReadmeLinksToEveryPage(t *testing.T) {
-	links := parse(t, repository, "README.md").links
-	for _, name := range glob(t, "*.md", "docs/*.md") {
-		if name != "README.md" && !slices.Contains(links, name) {
-			t.Errorf("README.md does not link to %s", name)
+func TestIndexLinksToEveryPage(t *testing.T) {
+	var linked []string
+	for _, link := range parse(t, repository, "docs/README.md").links {
+		linked = append(linked, path.Join("docs", link))
+	}
+	for _, name := range glob(t, "*.md", "docs/*/*.md") {
+		if name != "README.md" && !slices.Contains(linked, name) {
+			t.Errorf("docs/README.md does not link to %s", name)
+		}
+	}
+}
+
+// Released programs print these paths in their help and their errors.
+func TestPrintedPathsLeadToTheirPages(t *testing.T) {
+	for _, name := range []string{"building", "lms", "real-etcd", "releases", "scaling", "single-sign-on"} {
+		links := parse(t, repository, "docs/"+name+".md").links
+		if len(links) != 1 || path.Base(links[0]) != name+".md" {
+			t.Errorf("docs/%s.md must link to the page of that name, but links to %q", name, links)
 		}
 	}
 }

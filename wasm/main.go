@@ -1,7 +1,7 @@
 //go:build wasip1
 
 // Command wasm is the world as a WebAssembly module: a wasip1 reactor that
-// takes bytes in and gives bytes out. docs/events.md describes the calls; a
+// takes bytes in and gives bytes out. docs/reference/events.md describes the calls; a
 // host makes them in one order and never others, because each of them is part
 // of the world's history.
 package main

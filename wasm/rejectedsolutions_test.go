@@ -13,7 +13,7 @@ const passes = ""
 func at(steps ...string) []string { return steps }
 
 // rejectedSolutions are the exceptions to the promise that a correct solution keeps passing. Each is named after the
-// last release that had it. Add one only if its earlier pass was a wrong result, and tell users in docs/releases.md.
+// last release that had it. Add one only if its earlier pass was a wrong result, and tell users in docs/host/releases.md.
 var rejectedSolutions = map[string]rejection{
 	// It does not do what its own release's task asked for.
 	"c7c4cfd/client-port-closed/alternatives/curl": {

@@ -1,4 +1,4 @@
-# Runs the steps of .ci/run as parallel jobs. docs/building.md says how to run one of them locally.
+# Runs the steps of .ci/run as parallel jobs. docs/develop/building.md says how to run one of them locally.
 name: CI
 
 on:

@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// Report is the result of a test. docs/layouts.md describes its JSON, which scripts read. No list is nil.
+// Report is the result of a test. docs/learn/layouts.md describes its JSON, which scripts read. No list is nil.
 type Report struct {
 	Layout   Layout    `json:"layout"`
 	Complete bool      `json:"complete"`

@@ -136,7 +136,7 @@ type Step struct {
 // Type names what happened.
 type Type string
 
-// The types of events; docs/events.md lists the fields of each.
+// The types of events; docs/reference/events.md lists the fields of each.
 const (
 	World      Type = "world"
 	Ready      Type = "ready"

@@ -31,7 +31,7 @@ type FleetConfig struct {
 	SetURL      bool     // pass --url, which makes each server rebuild the site at startup
 }
 
-// Fleet is the setup of docs/scaling.md on loopback: nginx with TLS, two servers, two graders and PostgreSQL.
+// Fleet is the setup of docs/host/scaling.md on loopback: nginx with TLS, two servers, two graders and PostgreSQL.
 type Fleet struct {
 	Front     *Server                              // nginx
 	Processes [fleetServers + fleetGraders]*Server // the servers, then the graders

@@ -15,7 +15,7 @@
 //   node static/test/run.mjs layout      test/layout.mjs, on the served site
 //
 // More words select test files, by name without .test.ts or by path. --name PATTERN selects tests in them.
-// Without files, LEVEL=quick or LEVEL=slow runs one level (docs/building.md). JOBS files run at a time.
+// Without files, LEVEL=quick or LEVEL=slow runs one level (docs/develop/building.md). JOBS files run at a time.
 //
 // Tests find in their environment QUORUMLAB_URL (the site, served by dist/quorumlab; only
 // for the browser), QUORUMLAB_LAB (lab.wasm), QUORUMLAB_BIN and QUORUMLAB_CHROMIUM.

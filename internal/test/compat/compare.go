@@ -1,5 +1,5 @@
 // Package compat checks that scripts written for a release still work. Its test runs the documented examples with
-// dist/quorumlab, and compares the results with those that each release gave. See docs/releases.md.
+// dist/quorumlab, and compares the results with those that each release gave. See docs/host/releases.md.
 package compat
 
 import (

@@ -88,7 +88,7 @@ func TestExamplesOfReleases_slow(t *testing.T) {
 func readRelease(t *testing.T, commit string) (recorded []result) {
 	lines, err := os.ReadFile(fileOf(commit))
 	if err != nil {
-		t.Fatalf("%v; docs/releases.md says how to record it", err)
+		t.Fatalf("%v; docs/host/releases.md says how to record it", err)
 	}
 	for line := range bytes.Lines(lines) {
 		var r result
@@ -178,7 +178,7 @@ func TestRecord(t *testing.T) {
 func TestEveryCommandAndRouteHasAnExample(t *testing.T) {
 	examples := readExamples()
 	for file, pattern := range map[string]string{
-		"docs/cli.md":         `(?m)^## (quorumlab .*)$`,
+		"docs/reference/cli.md":         `(?m)^## (quorumlab .*)$`,
 		"server/openapi.yaml": `(?m)^  (/.*):$`,
 	} {
 		text := string(must(os.ReadFile(filepath.Join("../../..", file))))

@@ -1,4 +1,4 @@
-// Package realetcd compares the lab with records of real etcd; see docs/real-etcd.md. It has the scripts that both
+// Package realetcd compares the lab with records of real etcd; see docs/develop/real-etcd.md. It has the scripts that both
 // sides run, the records and the rules of comparison. The runner for real etcd is in internal/test/conformance.
 package realetcd
 

@@ -16,7 +16,7 @@ const (
 	garbageBytes    = 128 << 20 // that the soft limit must leave room for
 )
 
-// What a restored cluster keeps in memory, in bytes, besides the file. See docs/measurements.md.
+// What a restored cluster keeps in memory, in bytes, besides the file. See docs/reference/measurements.md.
 const (
 	idleBytes = 16 << 20
 	// All members share these.

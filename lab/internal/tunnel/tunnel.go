@@ -113,7 +113,7 @@ func parse(raw []byte) (in input, err error) {
 	return in, err
 }
 
-// Input carries out one input, as docs/events.md describes.
+// Input carries out one input, as docs/reference/events.md describes.
 func (t *Tunnel) Input(raw []byte) error {
 	in, err := parse(raw)
 	switch {

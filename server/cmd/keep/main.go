@@ -1,6 +1,6 @@
 // Command keep puts the lab of a commit among those that stay playable: `make
 // keep COMMIT=…`. With -check it confirms that every kept lab and exercise is
-// what its commit builds, which is a part of `make prove`. docs/releases.md
+// what its commit builds, which is a part of `make prove`. docs/host/releases.md
 // says when a release is made and what it promises.
 package main
 

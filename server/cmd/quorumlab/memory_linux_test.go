@@ -29,7 +29,7 @@ func cappedServer(t *testing.T) (url string) {
 	program := built.Path(t, "quorumlab")
 	server := exec.Command("sh", "-c", fmt.Sprintf(`ulimit -d %d && exec "$0" "$@"`, capKiB),
 		program, "serve", "--addr", "127.0.0.1:0", "--replays", "2", "--memory", "512", "--proxy", "127.0.0.1/32")
-	server.Env = append(os.Environ(), "GOMEMLIMIT=512MiB") // as docs/operating.md says
+	server.Env = append(os.Environ(), "GOMEMLIMIT=512MiB") // as docs/host/server.md says
 	var said bytes.Buffer
 	server.Stderr = &said
 	out, err := server.StdoutPipe()

@@ -13,7 +13,7 @@ import (
 
 // TestRecoveryScriptSaysWhyItCannotStart runs apiserver.sh of the docs, with stubs for the programs that it starts.
 func TestRecoveryScriptSaysWhyItCannotStart(t *testing.T) {
-	docs, err := os.ReadFile("../../../docs/snapshots.md")
+	docs, err := os.ReadFile("../../../docs/learn/snapshots.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	referenceFile   = "../../../docs/cli.md"
+	referenceFile   = "../../../docs/reference/cli.md"
 	updateReference = "UPDATE=1 go test ./server/cmd/quorumlab -run TestCLIReference"
 )
 

@@ -31,7 +31,7 @@ func TestTutorial_slow(t *testing.T) {
 			t.Fatalf("%s: %v\n%s%s", line, err, out, errs)
 		}
 	}
-	page, err := os.ReadFile("../../../docs/tutorial.md")
+	page, err := os.ReadFile("../../../docs/write/tutorial.md")
 	must(err)
 	commands := regexp.MustCompile(`(?m)^\$ quorumlab (.*)`).FindAllStringSubmatch(string(page), -1)
 	typed := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(string(page), -1)

@@ -104,11 +104,11 @@ func (c container) signIn(serve, path string) {
 
 func TestDocumentedContainerKeepsItsData(t *testing.T) {
 	c := unpackImage(t)
-	docs, err := os.ReadFile("../../../docs/operating.md")
+	docs, err := os.ReadFile("../../../docs/host/server.md")
 	c.check(err)
 	match := regexp.MustCompile(`docker run .* -v \w+:/data quorumlab:VERSION (serve .*)`).FindSubmatch(docs)
 	if match == nil {
-		t.Fatal("docs/operating.md has no container command with a named volume")
+		t.Fatal("docs/host/server.md has no container command with a named volume")
 	}
 	serve := string(match[1])
 	c.signIn(serve, strings.TrimPrefix(c.admin("class link --data /data Ada"), "http://127.0.0.1:8080/"))

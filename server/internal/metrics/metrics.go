@@ -1,4 +1,4 @@
-// Package metrics defines the Prometheus metrics of servers and graders. docs/metrics.md lists them.
+// Package metrics defines the Prometheus metrics of servers and graders. docs/host/server.md lists them.
 // No label identifies a person or a workshop.
 package metrics
 

@@ -33,7 +33,7 @@ func TestOutageDoesNotLookLikeAnEmptyQueue(t *testing.T) {
 }
 
 func TestDocumentationListsEveryMetric(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/metrics.md")
+	manual, err := os.ReadFile("../../../docs/host/server.md")
 	if err != nil {
 		t.Fatal(err)
 	}

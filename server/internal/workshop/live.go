@@ -9,7 +9,7 @@ import (
 	"quorumlab/server/class/sheet"
 )
 
-// The limits of live teaching. Lengths are in characters. docs/live.md lists them.
+// The limits of live teaching. Lengths are in characters. docs/teach/live.md lists them.
 const (
 	MaxHandLength   = 300
 	MaxNoteLength   = 2000

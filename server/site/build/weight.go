@@ -78,7 +78,7 @@ func (b *Built) CheckLab(quick bool, log func(format string, args ...any)) error
 func CheckPacked(weight int64, log func(format string, args ...any)) error {
 	log("lab.wasm after brotli: %.3f MB (of %.1f)", float64(weight)/1e6, maxLab/1e6)
 	if weight > maxLab {
-		return fmt.Errorf("lab.wasm is over its budget: %d of %d bytes after brotli; see docs/building.md", weight, maxLab)
+		return fmt.Errorf("lab.wasm is over its budget: %d of %d bytes after brotli; see docs/develop/building.md", weight, maxLab)
 	}
 	return nil
 }

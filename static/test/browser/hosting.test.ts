@@ -116,7 +116,7 @@ liveTest(
   },
 );
 
-const [, documented] = /```nginx\n(.*?)```/s.exec(readFileSync("docs/static-hosting.md", "utf8")) ?? [];
+const [, documented] = /```nginx\n(.*?)```/s.exec(readFileSync("docs/host/static-hosting.md", "utf8")) ?? [];
 
 test("the documented nginx settings let only embedded pages be framed", needsNginx, async (t) => {
   const nginx = await startNginx(t, documented);

@@ -1,4 +1,4 @@
-/** Runs a workshop behind nginx with TLS, using the commands and configurations in docs/proxy.md. */
+/** Runs a workshop behind nginx with TLS, using the commands and configurations in docs/host/server.md. */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -24,7 +24,7 @@ const visit = new Visit();
 const SELF_SIGNED = { ignoreHTTPSErrors: true };
 const installed = requires("nginx", "openssl");
 
-const docs = readFileSync("docs/proxy.md", "utf8");
+const docs = readFileSync("docs/host/server.md", "utf8");
 const documented = (pattern: RegExp) => [...docs.matchAll(pattern)].map((match) => match[1]);
 const [rootConfig = "", subpathLocation = ""] = documented(/```nginx\n(.*?)```/gs);
 const [rootFlags = "", subpathFlags = ""] = documented(/^\$ quorumlab serve --addr \S+ --data \S+ (.*)$/gm);

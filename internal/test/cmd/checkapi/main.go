@@ -48,7 +48,7 @@ func check() error {
 			continue
 		}
 		fmt.Println("FAIL", strings.Join(findings, "\nFAIL "))
-		broken = errors.New("code written against a release would no longer compile; see docs/releases.md")
+		broken = errors.New("code written against a release would no longer compile; see docs/host/releases.md")
 	}
 	return broken
 }

@@ -1,4 +1,4 @@
-// Command prove-runner runs the extended tests of `make prove` within a time budget. See docs/building.md.
+// Command prove-runner runs the extended tests of `make prove` within a time budget. See docs/develop/building.md.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Package layouts compares the results of `quorumlab layout` with real etcd; see docs/real-etcd.md. Both sides run
+// Package layouts compares the results of `quorumlab layout` with real etcd; see docs/develop/real-etcd.md. Both sides run
 // the same trials, and package layout makes the rows of both.
 package layouts
 

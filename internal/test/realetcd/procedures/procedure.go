@@ -1,4 +1,4 @@
-// Package procedures breaks the production procedures in every way that docs/procedures.md lists, and judges how each run
+// Package procedures breaks the production procedures in every way that docs/develop/real-etcd.md lists, and judges how each run
 // ends. The same scripts run in the lab and on real etcd, and their commands are the blocks of the published pages.
 package procedures
 

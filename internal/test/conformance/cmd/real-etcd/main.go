@@ -53,7 +53,7 @@ func main() {
 	fmt.Fprint(os.Stderr, `
 SCRIPT is a file, - for standard input, or a name such as scenarios/control, lessons/elections or batch-1/07.
 NAMES is a comma-separated list of names, or of groups such as lessons or batch-1.
-"real-etcd COMMAND -h" lists the flags. See docs/real-etcd.md.
+"real-etcd COMMAND -h" lists the flags. See docs/develop/real-etcd.md.
 `)
 	os.Exit(status)
 }
