@@ -36,14 +36,22 @@ type outcomeRun struct {
 }
 
 func newOutcomeRun(t *testing.T, change func(*Spec)) *outcomeRun {
+	return newOutcomeRunOn(t, func(s *Spec, _ *fakeCluster) {
+		if change != nil {
+			change(s)
+		}
+	})
+}
+
+// newOutcomeRunOn also lets the test prepare the cluster.
+func newOutcomeRunOn(t *testing.T, prepare func(*Spec, *fakeCluster)) *outcomeRun {
 	spec := &Spec{ID: "x", Title: "X", Version: OutcomeVersion, Steps: []Step{
 		{ID: "a", Title: "A", Script: "a", Final: true, Points: 1},
 		{ID: "b", Title: "B", Script: "b", Final: true, Points: 2},
 	}}
-	if change != nil {
-		change(spec)
-	}
-	r := &outcomeRun{t: t, fakeCluster: fakeCluster{flags: map[string]bool{}}, report: NewReport(spec)}
+	cluster := fakeCluster{flags: map[string]bool{}}
+	prepare(spec, &cluster)
+	r := &outcomeRun{t: t, fakeCluster: cluster, report: NewReport(spec)}
 	var err error
 	r.Grader, err = New(spec, Options{Inspector: &r.fakeCluster, Emit: func(e event.Event) {
 		if r.report.Observe(&e); e.Type == event.Check && e.What == "requested" {

@@ -1,9 +1,7 @@
 package grader
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
@@ -32,8 +30,10 @@ type sealedState struct {
 type breach struct {
 	Violation
 	rule *never
-	// Either is true if there was damage before the command that caused it, which may thus have been a repair.
-	afterWarning, afterDamage bool
+	// These describe the cluster just before the command that caused the breach. If one is true, that command may have
+	// been a repair.
+	afterWarning bool // a `never` condition was true
+	afterDamage  bool // none was, but the learner had broken a default rule
 }
 
 // Seal returns the spec of an exercise as a task of a sealed exam, under another ID. It has no hints or explanations.
@@ -121,84 +121,6 @@ func (g *Grader) judgeEnd(now int64) {
 		g.decideEnd(now)
 		g.deductAtEnd()
 		g.conclude()
-	}
-}
-
-// decideEnd decides every step that is not a performed action.
-func (g *Grader) decideEnd(now int64) {
-	acted, allPassed := true, true // of the steps so far
-	for _, s := range g.steps {
-		seen, unmet := g.sealed.unmet[s]
-		switch {
-		case s.state == Failed: // it missed its time limit
-		case !s.IsEndState() && s.state != Passed:
-			s.skipped = s.state == ""
-			g.decide(s, Failed, now)
-		case !s.IsEndState():
-		case !acted || !unmet && g.sealed.givenSteps[s] && !allPassed:
-			s.credit = nil
-			g.reportStep(s, Failed, "this counts only after the steps before it")
-		case unmet:
-			for _, c := range s.credit {
-				holds, err := c.when.Holds(g.model)
-				c.earned = c.armed && holds && err == nil
-			}
-			g.reportStep(s, Failed, seen)
-		case !s.armed:
-			g.reportStep(s, Failed, "this was already true at the start, and did not change")
-		default:
-			g.reportStep(s, Passed, g.examine(s).text)
-		}
-		if s.state != Passed && !g.spec.AnyOrder {
-			acted, allPassed = acted && s.IsEndState(), false
-		}
-	}
-}
-
-// damageCost is the deduction for damage that has no cost of its own: the step that practice would withhold.
-func (g *Grader) damageCost() int { return max(1, g.steps[len(g.steps)-1].Points) }
-
-// deductAtEnd charges the breaches, and the damage that is left. A breach that was part of a successful repair adds no
-// more than leaving the damage would have cost.
-func (g *Grader) deductAtEnd() {
-	solved := !slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed })
-	damage, warnings := g.newViolations(), g.activeNevers()
-	left := Violation{AtMicros: g.sealed.endMicros}
-	if len(damage)+len(warnings) > 0 {
-		left.Points = g.damageCost()
-	} else if solved { // the steps are met, but not by undoing what the setup broke
-		damage = g.ruleViolations()
-		left.Points = min(1, len(damage))
-	}
-	repaired := len(damage) == 0 && (solved || len(warnings) == 0)
-	g.deductBreaches(repaired, g.damageCost()-left.Points, g.spec.Points())
-	if left.Points > 0 {
-		left.Text = "Still broken at the end: " + strings.Join(append(warnings, abridge(damage)...), " ")
-		left.Text = strings.ReplaceAll(left.Text, ", or start over", "") // advice for practice
-		g.deduct(left)
-	}
-}
-
-// deductBreaches charges each breach, up to a total of limit. If the damage was repaired, those that followed a broken
-// default rule share the allowance, and those that followed another breach are free.
-func (g *Grader) deductBreaches(repaired bool, allowance, limit int) {
-	for _, b := range g.sealed.breaches {
-		full := b.rule.Costs
-		if b.rule.Fatal {
-			full = cmp.Or(full, g.damageCost())
-		}
-		b.Points = full
-		if repaired && b.afterWarning {
-			b.Points = 0
-		} else if repaired && b.afterDamage {
-			b.Points = min(full, allowance)
-			allowance -= b.Points
-		}
-		if b.Points < full {
-			b.Text += " The deduction is reduced, because this was part of a repair."
-		}
-		b.Points = min(b.Points, max(0, limit-g.lostBy))
-		g.deduct(b.Violation)
 	}
 }
 
