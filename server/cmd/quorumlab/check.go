@@ -270,7 +270,7 @@ func (c *checking) run(ctx context.Context, all []*exercises.Exercise, jobs int)
 	failed := c.report(list, trials)
 	fmt.Fprintf(c.out, "%d passed, %d failed\n", len(trials)-failed, failed)
 	if failed > 0 {
-		return &failure{"some attempts did not have the expected result"}
+		return &failure{text: "some attempts did not have the expected result"}
 	}
 	return nil
 }

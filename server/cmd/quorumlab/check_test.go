@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/test/built"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
@@ -31,8 +32,7 @@ func checkSolution(t *testing.T, confirm play.Executor) (output string, err erro
 }
 
 func TestCheckReportsWhenTheLabRefutesAPlayer(t *testing.T) {
-	withLab(t)
-	out, err := checkSolution(t, compiledOnDemand(t.Context(), &labSource{file: labFile}))
+	out, err := checkSolution(t, compiledOnDemand(t.Context(), &labSource{file: built.Path(t, "lab.wasm")}))
 	const note = "NOTE the player and lab.wasm disagree on put-and-get solution with seed 3. The player: the player's"
 	if err != nil || !strings.Contains(out, note) || !strings.HasSuffix(out, "1 passed, 0 failed\n") {
 		t.Errorf("%v\n%s", err, out)
@@ -51,7 +51,7 @@ func TestCheckSaysHowToRepeatAConfirmedFailure(t *testing.T) {
 	}
 }
 
-func TestCheckAndProbeSayThatTheyWereInterrupted(t *testing.T) {
+func TestCheckSaysThatItWasInterrupted(t *testing.T) {
 	e, err := exercises.Find("put-and-get")
 	if err != nil {
 		t.Fatal(err)
@@ -62,20 +62,13 @@ func TestCheckAndProbeSayThatTheyWereInterrupted(t *testing.T) {
 	if err := c.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "was interrupted") {
 		t.Errorf("got %v", err)
 	}
-	p := &probing{attempts: 1, seeds: 1, first: 1}
-	if err := p.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "interrupted before") {
-		t.Errorf("probe: got %v", err)
-	}
 	with := &executing{source: &labSource{}, player: "node", jobs: 1}
 	if err := with.start(ctx); err == nil || err.Error() != "interrupted while the player was starting" {
 		t.Errorf("a starting player: got %v", err)
 	}
 }
 
-func TestCheckValidatesAttemptAndConfirm(t *testing.T) {
-	if _, _, err := quorumlab(t, "", "exercise", "check", "--confirm"); err == nil || !strings.Contains(err.Error(), "--player") {
-		t.Errorf("--confirm without a player: %v", err)
-	}
+func TestCheckValidatesAttempts(t *testing.T) {
 	list := []attempt{
 		{name: "solution", exercise: &exercises.Exercise{ID: "a"}},
 		{name: "solution", exercise: &exercises.Exercise{ID: "a+b"}},
@@ -118,6 +111,9 @@ func TestFullMarksFailsASolutionWithADeduction(t *testing.T) {
 }
 
 func TestReproduceValidatesItsFlags(t *testing.T) {
+	if _, _, err := quorumlab(t, "", "exercise", "check", "--confirm"); err == nil || !strings.Contains(err.Error(), "--player") {
+		t.Errorf("--confirm without a player: %v", err)
+	}
 	for flags, want := range map[string]string{
 		"--reproduce":                      "--reproduce requires --player",
 		"--player node check.go":           "put it in quotes",

@@ -18,11 +18,10 @@ import (
 	"quorumlab/server/judge"
 )
 
-const (
-	defaultCheckpointMB = 4096
-	// startupBytes holds the first prompts of about 20 large clusters.
-	startupBytes = 256 << 20
-)
+const defaultCheckpointMB = 4096
+
+// startupBytes holds the first prompts of about 20 large clusters.
+const startupBytes = 256 << 20
 
 // checkpointDir returns where a grader keeps checkpoints, or nil if there is no place for them. Beside a SQLite
 // database, they stay in the data directory with the rest of the learners' data.

@@ -65,7 +65,7 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 	if len(problems) > 0 {
 		fmt.Fprintf(out, "\nThe exercise does not work yet. Edit it, then run quorumlab exercise check --draft %s\n",
 			shellWord(dir))
-		return &failure{"the exercise does not work yet"}
+		return &failure{text: "the exercise does not work yet"}
 	}
 	fmt.Fprintf(out, "\nWith %s, the solution passes and doing nothing fails.\n"+
 		"Describe the situation in task.md, and review the goals. To try it, run\n"+

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"encoding/csv"
 	"encoding/json"
 	"errors"
@@ -53,7 +54,7 @@ earlier release is graded with the lab and exercises of that release.`,
 			if err != nil {
 				return err
 			}
-			g := grading{judge: judge.New(labs, known.by(labs), judge.Limits{}), out: cmd.OutOrStdout()}
+			g := grading{out: cmd.OutOrStdout()}
 			print := g.print
 			switch {
 			case asJSON:
@@ -61,7 +62,7 @@ earlier release is graded with the lab and exercises of that release.`,
 			case asCSV:
 				print = g.printCSV
 			}
-			return g.run(cmd, args, print)
+			return gradeFiles(cmd.Context(), judge.New(labs, known.by(labs), judge.Limits{}), args, print)
 		},
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print one JSON object per recording")
@@ -71,16 +72,16 @@ earlier release is graded with the lab and exercises of that release.`,
 	return cmd
 }
 
+// grading prints results as text, JSON or CSV.
 type grading struct {
-	judge *judge.Judge
 	out   io.Writer
 	lines int // of CSV so far
 }
 
-func (g *grading) run(cmd *cobra.Command, files []string, print func(*graded) error) error {
+func gradeFiles(ctx context.Context, j *judge.Judge, files []string, print func(*graded) error) error {
 	failed := 0
 	for _, file := range files {
-		result := g.grade(cmd, file)
+		result := gradeFile(ctx, j, file)
 		if !result.passed() {
 			failed++
 		}
@@ -89,16 +90,16 @@ func (g *grading) run(cmd *cobra.Command, files []string, print func(*graded) er
 		}
 	}
 	if failed > 0 {
-		return &failure{fmt.Sprintf("%d did not pass", failed)}
+		return &failure{text: fmt.Sprintf("%d did not pass", failed)}
 	}
 	return nil
 }
 
-func (g *grading) grade(cmd *cobra.Command, file string) *graded {
+func gradeFile(ctx context.Context, j *judge.Judge, file string) *graded {
 	result := &graded{File: file}
 	rec, err := readRecording(file)
 	if err == nil {
-		result.Verdict, err = g.judge.Judge(cmd.Context(), rec)
+		result.Verdict, err = j.Judge(ctx, rec)
 	}
 	if err != nil {
 		result.Error, result.Code = err.Error(), verdict.CodeBadRecording

@@ -186,7 +186,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 		}
 	}
 	if failed > 0 {
-		return &failure{"some lessons failed the check"}
+		return &failure{text: "some lessons failed the check"}
 	}
 	return nil
 }

@@ -15,6 +15,9 @@ import (
 	_ "golang.org/x/crypto/x509roots/fallback" // the container image has no certificates with which to verify an LMS
 )
 
+// `make release` sets these with the linker's -X flag.
+var packageVersion, packageCommit string
+
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -38,6 +41,7 @@ func (f *failure) Error() string { return f.text }
 
 func root() *cobra.Command {
 	source := &labSource{}
+	built := packaged{version: packageVersion, commit: packageCommit}
 	var showVersion bool
 	cmd := &cobra.Command{
 		Use:   "quorumlab",
@@ -56,7 +60,7 @@ build, random seed and inputs always produce the same events.`,
 		Args: noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if showVersion {
-				return printVersion(cmd.OutOrStdout(), source)
+				return printVersion(cmd.OutOrStdout(), source, built)
 			}
 			return cmd.Help()
 		},
@@ -69,8 +73,27 @@ build, random seed and inputs always produce the same events.`,
 	})
 	cmd.Flags().BoolVar(&showVersion, "version", false, "print the same as the version command")
 	cmd.PersistentFlags().StringVar(&source.file, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
-	cmd.AddCommand(playCommand(source), upCommand(source), snapshotCommand(), layoutCommand(source), transcriptCommand(source), replayCommand(source), gradeCommand(source), exerciseCommand(source), runbookCommand(source), lessonCommand(source),
-		benchCommand(source), proveCommand(source), serveCommand(source), graderCommand(source), classCommand(), incidentCommand(), siteCommand(), licensesCommand(), versionCommand(source))
+	cmd.AddCommand(
+		benchCommand(source),
+		classCommand(),
+		exerciseCommand(source),
+		gradeCommand(source),
+		graderCommand(source),
+		incidentCommand(),
+		layoutCommand(source),
+		lessonCommand(source),
+		licensesCommand(),
+		playCommand(source),
+		proveCommand(source),
+		replayCommand(source),
+		runbookCommand(source),
+		serveCommand(source),
+		siteCommand(),
+		snapshotCommand(),
+		transcriptCommand(source),
+		upCommand(source),
+		versionCommand(source, built),
+	)
 	return cmd
 }
 

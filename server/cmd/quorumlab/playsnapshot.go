@@ -26,9 +26,10 @@ const recordableBytes = recording.MaxBytes * 9 / 16
 // What play and up say about --snapshot.
 const (
 	snapshotFormats    = "plain or in a gzip, tar or zip archive, up to 128 MiB"
-	snapshotEntryFlag  = "snapshot-entry"
 	snapshotEntryUsage = "`NAME` of the snapshot, if the archive has several"
 )
+
+const snapshotEntryFlag = "snapshot-entry"
 
 // importedSnapshot is the state of `play --snapshot`.
 type importedSnapshot struct {

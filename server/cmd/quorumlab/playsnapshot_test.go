@@ -70,7 +70,11 @@ func TestPlayExplainsADamagedSnapshot(t *testing.T) {
 	} {
 		for _, strict := range []bool{false, true} {
 			var errs strings.Builder
-			p := &playing{snapshot: tempFileOf(t, c.file), strict: strict, errs: &errs}
+			name := filepath.Join(t.TempDir(), "snapshot.db")
+			if err := os.WriteFile(name, c.file, 0o600); err != nil {
+				t.Fatal(err)
+			}
+			p := &playing{snapshot: name, strict: strict, errs: &errs}
 			err := p.readSnapshot(t.Context())
 			if err == nil {
 				p.showImport(event.Event{Type: event.Import, State: c.state, Error: "unexpected fault address"})

@@ -163,7 +163,7 @@ func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) 
 		fmt.Fprintln(p.progress, "warning: no mutation that must pass was tried; raise --attempts")
 	}
 	if surprises > 0 {
-		return &failure{"some attempts were graded incorrectly"}
+		return &failure{text: "some attempts were graded incorrectly"}
 	}
 	return nil
 }

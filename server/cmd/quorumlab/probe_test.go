@@ -86,7 +86,13 @@ func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 }
 
 func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
-	dir, _ := newExercise(t)
+	dir := filepath.Join(t.TempDir(), "my-exercise")
+	create := newExerciseCommand(&labSource{})
+	create.SetArgs([]string{dir})
+	create.SetOut(&strings.Builder{})
+	if err := create.Execute(); err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(filepath.Dir(dir))
 	if err := os.Mkdir("put-and-get", 0o777); err != nil { // the built-in exercise takes precedence
 		t.Fatal(err)
@@ -126,4 +132,17 @@ func TestProbeNamesASlowSolution(t *testing.T) {
 			t.Errorf("got %q", &notes)
 		}
 	})
+}
+
+func TestProbeSaysThatItWasInterrupted(t *testing.T) {
+	e, err := exercises.Find("put-and-get")
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	p := &probing{attempts: 1, seeds: 1, first: 1}
+	if err := p.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "interrupted before") {
+		t.Errorf("probe: got %v", err)
+	}
 }

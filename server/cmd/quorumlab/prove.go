@@ -107,7 +107,7 @@ func (p *proving) run(ctx context.Context) error {
 		count(p.done, "seed"), count(p.operations, "operation"), p.unknown, count(p.leases, "lease"),
 		count(p.faults, "fault"), count(p.changes, "cluster change"), time.Since(began).Round(time.Second))
 	if p.bad > 0 {
-		return &failure{fmt.Sprintf("%d of %d seeds failed", p.bad, p.done)}
+		return &failure{text: fmt.Sprintf("%d of %d seeds failed", p.bad, p.done)}
 	}
 	return nil
 }

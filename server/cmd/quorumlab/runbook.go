@@ -63,7 +63,7 @@ prints the command that reproduces the failure.`,
 			}
 			printRunbook(cmd.OutOrStdout(), exercise, results, args, time.Since(begin))
 			if runbook.Sum(results, exercise.Spec.Par).Holds < len(results) {
-				return &failure{"the script does not pass with every seed"}
+				return &failure{text: "the script does not pass with every seed"}
 			}
 			return nil
 		},

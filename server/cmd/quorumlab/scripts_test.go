@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/test/built"
 	"quorumlab/server/class"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/edition"
@@ -69,14 +70,13 @@ func TestOnlyAScriptsOwnFailuresCostPoints(t *testing.T) {
 }
 
 func TestAnEndlessScriptGetsAResult_slow(t *testing.T) {
-	needSite(t)
 	for _, test := range []struct{ engine, script, why string }{
 		// Only the first seed waits for ten minutes. Both engines share that logic, and Node is the faster one.
 		{"node", "while true; do sleep 1; done", "did not finish within 2m0s"},
 		{"wazero", "true", ""},
 	} {
 		options := gradingOptions{replays: 1, engine: test.engine, timeout: class.DefaultGradingTimeout}
-		c := compileBehind(t.Context(), &labSource{}, nil, &known{}, options, slog.New(slog.DiscardHandler))
+		c := compileBehind(t.Context(), &labSource{file: built.Path(t, "lab.wasm")}, nil, &known{}, options, slog.New(slog.DiscardHandler))
 		result, err := c.judgeScript(t.Context(), "", idleEdition(t), test.script, 1)
 		if err != nil || result.Points != 0 || result.Seeds != scriptSeeds || !strings.Contains(result.Why, test.why) {
 			t.Errorf("%s: got %+v, %v", test.engine, result, err)

@@ -27,8 +27,10 @@ const (
 	writeTimeout   = answerWithin + time.Minute
 	idleTimeout    = 2 * time.Minute
 	maxHeaderBytes = 64 << 10
-	goodbye        = 10 * time.Second // for requests that are being answered when the server stops
 )
+
+// goodbye is the time for requests and background work to finish when the server stops.
+const goodbye = 10 * time.Second
 
 func serveCommand(source *labSource) *cobra.Command {
 	var address, dir, data, siteURL string

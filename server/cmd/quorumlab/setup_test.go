@@ -74,7 +74,7 @@ func TestCheckExplainsAMistypedAttempt_slow(t *testing.T) {
 }
 
 func TestAFailedRepairNamesItsIncident(t *testing.T) {
-	dir, _ := newExercise(t, "--incident")
+	const dir = "../../../exercises/incidents/disk-full"
 	all, err := exercisesToCheck([]string{dir})
 	if err != nil {
 		t.Fatal(err)

@@ -78,7 +78,7 @@ is damaged or could not be checked. With status 1, --json prints "intact": false
 			if err := checked.print(cmd.OutOrStdout(), asJSON); err != nil || checked.Intact {
 				return err
 			}
-			return &failure{"the snapshot is not intact"}
+			return &failure{text: "the snapshot is not intact"}
 		},
 	}
 	cmd.Flags().StringVar(&entry, "entry", "", "check the snapshot with this `NAME` in an archive that has several")

@@ -149,7 +149,7 @@ func (t *transcribing) run(ctx context.Context, scenarios []*scenario.Scenario) 
 		fmt.Fprintf(t.out, "%d/%d commands match\n", matched, total)
 	}
 	if failed {
-		return &failure{"some commands do not match"}
+		return &failure{text: "some commands do not match"}
 	}
 	return nil
 }

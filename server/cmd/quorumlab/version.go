@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// `make release` sets these with the linker's -X flag.
-var packageVersion, packageCommit string
+// packaged is what `make release` records in a binary. Both fields are empty in other builds.
+type packaged struct{ version, commit string }
 
-func versionCommand(source *labSource) *cobra.Command {
+func versionCommand(source *labSource, built packaged) *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the lab's SHA-256, the package version and the commit",
@@ -22,17 +22,17 @@ the package was built with another name. A build with uncommitted changes adds
 "(modified)" to the commit.`,
 		Example: "  quorumlab version",
 		Args:    noArgs,
-		RunE:    func(cmd *cobra.Command, _ []string) error { return printVersion(cmd.OutOrStdout(), source) },
+		RunE:    func(cmd *cobra.Command, _ []string) error { return printVersion(cmd.OutOrStdout(), source, built) },
 	}
 }
 
 // printVersion keeps the lab on the first line, where scripts expect it.
-func printVersion(w io.Writer, source *labSource) error {
+func printVersion(w io.Writer, source *labSource, built packaged) error {
 	today, err := source.today()
 	if err != nil {
 		return err
 	}
-	version, commit := packageVersion, packageCommit
+	version, commit := built.version, built.commit
 	if info, ok := debug.ReadBuildInfo(); ok && version == "" {
 		version, commit = versionOfCheckout(info.Settings)
 	}
