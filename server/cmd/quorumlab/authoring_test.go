@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"quorumlab/server/internal/course"
 )
 
 // newExercise runs `exercise new`, and returns the directory and a function that edits its exercise.yaml.
@@ -52,13 +54,13 @@ func TestNewBareExercise(t *testing.T) {
 func TestUnknownLessonIsAnError(t *testing.T) {
 	dir, edit := newExercise(t)
 	edit("lesson: put-and-get", "lesson: mine")
-	if _, err := exercisesToCheck([]string{dir}); err == nil || !strings.Contains(err.Error(), `yaml:4: lesson: unknown lesson`) {
+	if _, err := course.ExercisesToCheck([]string{dir}); err == nil || !strings.Contains(err.Error(), `yaml:4: lesson: unknown lesson`) {
 		t.Errorf("got %v", err)
 	}
 	if err := os.CopyFS(filepath.Join(dir, "../../lessons/mine"), os.DirFS("testdata/own-course/lessons/our-backups")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := exercisesToCheck([]string{dir}); err != nil {
+	if _, err := course.ExercisesToCheck([]string{dir}); err != nil {
 		t.Errorf("with the lesson in the same course: %v", err)
 	}
 }

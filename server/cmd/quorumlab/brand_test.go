@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"quorumlab/server/internal/course"
 )
 
 // brandedDir is a custom course with a name, a logo, a track, and a lesson with an image.
@@ -38,7 +40,7 @@ func TestBrandAndImagesAreServed(t *testing.T) {
 	dir, lesson := brandedWith(t,
 		"![a](https://example.org/a.png) ![b](/icon-192.png) ![c](data:image/gif;base64,R0lGODlh)")
 	var log strings.Builder
-	files, _, err := served(dir, "https://example.org/etcd", slog.New(slog.NewTextHandler(&log, nil)))
+	files, _, err := course.Served(dir, "https://example.org/etcd", slog.New(slog.NewTextHandler(&log, nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +85,7 @@ func TestBrandAndImagesAreServed(t *testing.T) {
 func TestAnImageOutsideItsLessonStopsTheServer(t *testing.T) {
 	needSite(t)
 	dir, lesson := brandedWith(t, "![a](../logo.svg)")
-	_, _, err := served(dir, "", slog.New(slog.DiscardHandler))
+	_, _, err := course.Served(dir, "", slog.New(slog.DiscardHandler))
 	if want := lesson + ":39: image ../logo.svg: an image must be"; err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
@@ -107,7 +109,7 @@ func TestACourseCanConsistOfABrand(t *testing.T) {
 	if err := os.Remove(lesson); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := openOwn(dir); err != nil {
+	if _, err := course.Open(dir); err != nil {
 		t.Error(err)
 	}
 }
@@ -121,10 +123,10 @@ func TestAMisplacedBrandFileIsAWarning(t *testing.T) {
 			os.WriteFile(filepath.Join(dir, name), []byte("name: School"), 0o666)); err != nil {
 			t.Fatal(err)
 		}
-		if got := brandWarnings(dir); len(got) == 1 != warns {
+		if got := course.BrandWarnings(dir); len(got) == 1 != warns {
 			t.Errorf("%s: got %v", name, got)
 		}
-		if _, err := loadLessons(dir); (err == nil) == warns {
+		if _, err := course.LoadLessons(dir); (err == nil) == warns {
 			t.Errorf("%s alone: %v", name, err)
 		}
 	}

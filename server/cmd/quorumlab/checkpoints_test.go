@@ -6,24 +6,27 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
-	"log/slog"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"quorumlab/exercises"
 	"quorumlab/internal/test/built"
 	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/pgtest"
+	"quorumlab/server/internal/scriptrun"
+	"quorumlab/server/internal/verifier"
 	queue "quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/internal/workshopserver"
 	"quorumlab/server/play"
 )
 
@@ -31,21 +34,21 @@ import (
 type classroom struct {
 	*Course
 	ana      *Client
-	compiled *compiling
+	compiled *verifier.Verifier
 	preparer *queue.Preparer
 	exercise *exercises.Exercise // Ana's variant
 	seed     uint64
 }
 
-func newClassroom(t *testing.T, compiled *compiling, id, form string) *classroom {
-	NoError(t, compiled.wait(t.Context()))
-	e, err := findExercise(id, nil)
+func newClassroom(t *testing.T, compiled *verifier.Verifier, id, form string) *classroom {
+	NoError(t, compiled.Wait(t.Context()))
+	e, err := course.FindExercise(id, nil)
 	NoError(t, err)
 	r := &classroom{compiled: compiled, exercise: e}
-	r.Course = NewCourse(t, "task="+id+form, func(c *web.Config) { c.Tasks = tasksOf([]*exercises.Exercise{e}, nil) })
-	compiled.checkpoints = compiled.options.checkpointDir(t.TempDir(), Discard)
-	r.Judge, r.ana = compiled.judgeClass, r.NewClient().Join("Ana")
-	r.preparer = &queue.Preparer{Store: r.Store, Judge: compiled.judgeClass, Checkpoints: compiled.checkpoints}
+	r.Course = NewCourse(t, "task="+id+form, func(c *web.Config) { c.Tasks = workshopserver.TasksOf([]*exercises.Exercise{e}, nil) })
+	compiled.Checkpoints = compiled.Options.CheckpointDir(t.TempDir(), Discard)
+	r.Judge, r.ana = compiled.JudgeClass, r.NewClient().Join("Ana")
+	r.preparer = &queue.Preparer{Store: r.Store, Judge: compiled.JudgeClass, Checkpoints: compiled.Checkpoints}
 	var own struct {
 		Seed   uint64
 		SHA256 string
@@ -58,15 +61,15 @@ func newClassroom(t *testing.T, compiled *compiling, id, form string) *classroom
 	return r
 }
 
-func compileEngine(t *testing.T, engine string) *compiling {
-	options := gradingOptions{replays: 1, engine: engine, timeout: time.Hour, checkpointMB: defaultCheckpointMB}
-	return compileBehind(t.Context(), &labSource{}, nil, &known{}, options, Discard)
+func compileEngine(t *testing.T, engine string) *verifier.Verifier {
+	options := verifier.Options{Replays: 1, Engine: engine, Timeout: time.Hour, CheckpointMB: verifier.DefaultCheckpointMB}
+	return verifier.Start(t.Context(), &labsource.Source{}, nil, &course.Known{}, options, Discard)
 }
 
 // solve lets Ana enter a command after each wait, and then the solution.
 func (r *classroom) solve(waits ...time.Duration) *recording.Recording {
-	ctx, lab, known := r.T.Context(), r.compiled.labs.Today(), judgeable(r.exercise)
-	begin, err := r.compiled.engine.runbooks(ctx, lab)
+	ctx, lab, known := r.T.Context(), r.compiled.Labs.Today(), course.Judgeable(r.exercise)
+	begin, err := r.compiled.Engine.Runbooks(ctx, lab)
 	NoError(r.T, err)
 	player, err := play.StartIn(lab, begin, play.Options{World: r.exercise.World, Seed: r.seed, Exercise: &known})
 	NoError(r.T, err)
@@ -120,7 +123,7 @@ func noSteps(int) int { return 0 }
 func TestAPreparedRunGetsTheSameGradeAndIsErased_slow(t *testing.T) {
 	needSite(t)
 	r := newClassroom(t, compileEngine(t, "wazero"), "kill-the-leader", "")
-	rec, dir := r.solve(40*time.Second, 40*time.Second), r.compiled.checkpoints
+	rec, dir := r.solve(40*time.Second, 40*time.Second), r.compiled.Checkpoints
 	run := r.work(rec, noSteps, func() { NoError(t, r.preparer.Drain(t.Context())) })
 
 	files, _ := filepath.Glob(filepath.Join(dir.Path, r.ana.Learner+".*"))
@@ -138,7 +141,7 @@ func TestAPreparedRunGetsTheSameGradeAndIsErased_slow(t *testing.T) {
 	}
 	e, err := r.Store.Edition(t.Context(), r.ID, r.exercise.ID)
 	NoError(t, err)
-	want, err := r.compiled.judgeClass(t.Context(), "", e, func() (*recording.Recording, error) { return rec, nil })
+	want, err := r.compiled.JudgeClass(t.Context(), "", e, func() (*recording.Recording, error) { return rec, nil })
 	if err != nil || got != JSONText(want) {
 		t.Errorf("the verdict is\n%s\nbut a full replay gives\n%s (%v)", got, JSONText(want), err)
 	}
@@ -178,9 +181,9 @@ func TestPlayIsTheSameFromACheckpoint(t *testing.T) {
 	t.Setenv("HOME", cache)
 	attempt := func() string {
 		var out bytes.Buffer
-		p := &playing{exercise: "kill-the-leader", seed: 1, record: filepath.Join(t.TempDir(), "run.json"), out: &out, errs: &out}
-		NoError(t, p.run(t.Context(), module, strings.NewReader("lab kill leader; date\n"), false))
-		return out.String() + ReadFile(t, p.record)
+		p := &scriptrun.Session{Exercise: "kill-the-leader", Seed: 1, Record: filepath.Join(t.TempDir(), "run.json"), Out: &out, Errs: &out}
+		NoError(t, p.Run(t.Context(), module, strings.NewReader("lab kill leader; date\n"), false))
+		return out.String() + ReadFile(t, p.Record)
 	}
 	first := attempt()
 	base, _ := os.UserCacheDir()
@@ -195,65 +198,4 @@ func TestPlayIsTheSameFromACheckpoint(t *testing.T) {
 	if again := attempt(); again != first {
 		t.Errorf("with a truncated checkpoint:\n%s\nwithout:\n%s", again, first)
 	}
-}
-
-type writes chan string
-
-func (w writes) Write(b []byte) (int, error) {
-	w <- string(b)
-	return len(b), nil
-}
-
-func TestCompilingIsShownAndErased(t *testing.T) {
-	out := make(writes, 100)
-	if showCompiling(out, time.Hour)(); len(out) > 0 {
-		t.Errorf("a lab from the cache printed %q", <-out)
-	}
-	stop := showCompiling(out, 0)
-	line := <-out
-	ExpectText(t, line, "\rCompiling the lab")
-	stop()
-	for len(out) > 1 {
-		line = <-out
-	}
-	if got, want := <-out, "\r"+strings.Repeat(" ", len(line)-1)+"\r"; got != want {
-		t.Errorf("the last output is %q, want %q", got, want)
-	}
-}
-
-func TestAnUnusableCheckpointDirectoryIsReportedAtTheStart(t *testing.T) {
-	file, usable := filepath.Join(t.TempDir(), "file"), filepath.Join(t.TempDir(), "new")
-	if err := os.WriteFile(file, nil, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range []struct {
-		options gradingOptions
-		warns   bool
-	}{
-		{gradingOptions{checkpoints: file, checkpointMB: 1}, true},
-		{gradingOptions{checkpoints: file}, false},
-		{gradingOptions{checkpoints: usable, checkpointMB: 1}, false},
-	} {
-		var log strings.Builder
-		c.options.checkpointDir("", slog.New(slog.NewTextHandler(&log, nil)))
-		if warned := strings.Contains(log.String(), "--checkpoints is unusable"); warned != c.warns {
-			t.Errorf("%+v: the log is %q", c.options, &log)
-		}
-	}
-	if left, err := os.ReadDir(usable); err != nil || len(left) > 0 {
-		t.Errorf("the new directory contains %v, error %v", left, err)
-	}
-}
-
-func TestCheckpointWarningsAreAMinuteApart(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var log strings.Builder
-		dir := gradingOptions{}.checkpointDir("data", slog.New(slog.NewTextHandler(&log, nil)))
-		for _, step := range []struct{ seconds, lines int }{{50, 1}, {20, 1}, {39, 1}, {1, 2}} {
-			time.Sleep(time.Duration(step.seconds) * time.Second)
-			if dir.Warn(errors.New("full")); strings.Count(log.String(), "\n") != step.lines {
-				t.Fatalf("want %d lines, got:\n%s", step.lines, &log)
-			}
-		}
-	})
 }

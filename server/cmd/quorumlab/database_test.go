@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"quorumlab/internal/test/built"
+	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/pgtest"
 )
 
@@ -46,22 +47,22 @@ func testPasswordIsHidden(t *testing.T, addr string) {
 			{"serve", url}, {"serve", "--data", url}, {"serve", "-database=" + url},
 		} {
 			stdout, stderr, err := quorumlab(t, "", args...)
-			shown := stdout + stderr + withoutPasswords(fmt.Sprint(err), args)
+			shown := stdout + stderr + cli.WithoutPasswords(fmt.Sprint(err), args)
 			if err == nil || strings.Contains(shown, "hunter") {
 				t.Errorf("%q: %s", args, shown)
 			}
 		}
-		t.Setenv(databaseVariable, url)
+		t.Setenv(cli.DatabaseVariable, url)
 		help, _, _ := quorumlab(t, "", "serve", "--help")
 		if _, _, err := quorumlab(t, "", "class", "link"); err == nil || strings.Contains(help+err.Error(), "hunter") {
 			t.Errorf("%s in the environment: %v\n%s", url, err, help)
 		}
-		t.Setenv(databaseVariable, "")
+		t.Setenv(cli.DatabaseVariable, "")
 	}
 }
 
 func testServeWaitsForDatabase(t *testing.T, server *pgtest.Server) {
-	t.Setenv(databaseVariable, server.URL("postgres")+"&connect_timeout=60")
+	t.Setenv(cli.DatabaseVariable, server.URL("postgres")+"&connect_timeout=60")
 	if err := server.Crash(); err != nil {
 		t.Fatal(err)
 	}

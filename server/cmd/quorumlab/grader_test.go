@@ -10,7 +10,10 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
 	"quorumlab/server/class"
+	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/edition"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/verifier"
 	"quorumlab/server/labs"
 	"quorumlab/server/play"
 	"quorumlab/server/wasmfile"
@@ -48,30 +51,30 @@ func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 		unknownSection := wasmfile.Join(wasmfile.Section{ID: 99})
 		return labs.Lab{SHA256: sum, Wasm: func() ([]byte, error) { return unknownSection, nil }}, true
 	}
-	options := gradingOptions{replays: 1, engine: "node", timeout: time.Hour}
-	c := compileBehind(ctx, &labSource{}, stored, &known{}, options, slog.New(slog.DiscardHandler))
-	check(c.wait(ctx))
+	options := verifier.Options{Replays: 1, Engine: "node", Timeout: time.Hour}
+	c := verifier.Start(ctx, &labsource.Source{}, stored, &course.Known{}, options, slog.New(slog.DiscardHandler))
+	check(c.Wait(ctx))
 	all, err := exercises.All()
 	check(err)
 	current, err := edition.Of(all[0])
 	check(err)
-	begin, err := c.engine.runbooks(ctx, c.labs.Today())
+	begin, err := c.Engine.Runbooks(ctx, c.Labs.Today())
 	check(err)
-	player, err := play.StartIn("", begin, play.Options{World: all[0].World, Exercise: &judgeables(all[:1])[0]})
+	player, err := play.StartIn("", begin, play.Options{World: all[0].World, Exercise: &course.Judgeables(all[:1])[0]})
 	check(err)
 	check(player.Close())
 	replay := func(e *class.Edition, lab string) error {
 		rec := player.Recording()
 		rec.Lab = lab
-		_, err := c.judgeClass(ctx, "", e, func() (*recording.Recording, error) { return rec, nil })
+		_, err := c.JudgeClass(ctx, "", e, func() (*recording.Recording, error) { return rec, nil })
 		return err
 	}
-	check(replay(current, c.labs.Today()))
+	check(replay(current, c.Labs.Today()))
 
 	newer := &class.Edition{Variants: []class.Variant{{Spec: []byte(`{"newField":1}`)}}}
-	for lab, e := range map[string]*class.Edition{c.labs.Today(): newer, newerLab: current} {
+	for lab, e := range map[string]*class.Edition{c.Labs.Today(): newer, newerLab: current} {
 		e.ScriptLab = lab
-		_, scriptErr := c.judgeScript(ctx, "", e, "true", 1)
+		_, scriptErr := c.JudgeScript(ctx, "", e, "true", 1)
 		if err := replay(e, lab); !errors.Is(err, class.ErrUnsupported) || !errors.Is(scriptErr, class.ErrUnsupported) {
 			t.Errorf("lab %.8s: a recording gives %v, and a script %v", lab, err, scriptErr)
 		}

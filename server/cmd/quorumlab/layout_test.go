@@ -11,6 +11,8 @@ import (
 
 	"quorumlab/internal/layout"
 	"quorumlab/internal/test/built"
+	"quorumlab/server/internal/cli/layoutcmd"
+	"quorumlab/server/internal/console"
 )
 
 func TestLayoutErrors(t *testing.T) {
@@ -57,7 +59,7 @@ func TestLayoutIsReproducible_slow(t *testing.T) {
 	if row := report.Rows[5]; row.Failure != "link a,b" || wait < 900 || row.Pause.MedianMs != wait {
 		t.Errorf("the recording pauses for %v ms, but the row is %+v", wait, row)
 	}
-	text := layoutText(&report, &report.Rows[5])
+	text := layoutcmd.Text(&report, &report.Rows[5])
 	for _, want := range []string{"\nsite a  ", " NO ", "LEADER WAS IN", "throughput or memory", "/layout/#site=a=2&site=b=1&"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the text lacks %q:\n%s", want, text)
@@ -71,7 +73,7 @@ func TestLayoutCanBeCanceled(t *testing.T) {
 	cmd := root()
 	cmd.SetErr(&strings.Builder{})
 	cmd.SetArgs(withLab(t, "layout", "--preset", "tiebreaker"))
-	if err := cmd.ExecuteContext(ctx); err != exitStatus(130) {
+	if err := cmd.ExecuteContext(ctx); err != console.ExitStatus(130) {
 		t.Errorf("got %v, want exit status 130", err)
 	}
 }

@@ -13,6 +13,29 @@ import (
 
 	"github.com/spf13/cobra"
 	_ "golang.org/x/crypto/x509roots/fallback" // the container image has no certificates with which to verify an LMS
+
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/cli/benchcmd"
+	"quorumlab/server/internal/cli/classcmd"
+	"quorumlab/server/internal/cli/exercisecmd"
+	"quorumlab/server/internal/cli/gradecmd"
+	"quorumlab/server/internal/cli/gradercmd"
+	"quorumlab/server/internal/cli/incidentcmd"
+	"quorumlab/server/internal/cli/layoutcmd"
+	"quorumlab/server/internal/cli/lessoncmd"
+	"quorumlab/server/internal/cli/licensescmd"
+	"quorumlab/server/internal/cli/playcmd"
+	"quorumlab/server/internal/cli/provecmd"
+	"quorumlab/server/internal/cli/replaycmd"
+	"quorumlab/server/internal/cli/runbookcmd"
+	"quorumlab/server/internal/cli/servecmd"
+	"quorumlab/server/internal/cli/sitecmd"
+	"quorumlab/server/internal/cli/snapshotcmd"
+	"quorumlab/server/internal/cli/transcriptcmd"
+	"quorumlab/server/internal/cli/upcmd"
+	"quorumlab/server/internal/cli/versioncmd"
+	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/labsource"
 )
 
 // `make release` sets these with the linker's -X flag.
@@ -23,25 +46,20 @@ func main() {
 	defer stop()
 	context.AfterFunc(ctx, stop) // a second signal ends at once
 	if err := root().ExecuteContext(ctx); err != nil {
-		if status, ok := err.(exitStatus); ok {
+		if status, ok := err.(console.ExitStatus); ok {
 			os.Exit(int(status))
 		}
-		var failed *failure
+		var failed *console.Failure
 		if !errors.As(err, &failed) {
-			fmt.Fprintln(os.Stderr, "quorumlab:", withoutPasswords(err.Error(), os.Args[1:]))
+			fmt.Fprintln(os.Stderr, "quorumlab:", cli.WithoutPasswords(err.Error(), os.Args[1:]))
 		}
 		os.Exit(1)
 	}
 }
 
-// failure ends the program with status 1 after its reasons have been printed.
-type failure struct{ text string }
-
-func (f *failure) Error() string { return f.text }
-
 func root() *cobra.Command {
-	source := &labSource{}
-	built := packaged{version: packageVersion, commit: packageCommit}
+	source := &labsource.Source{}
+	built := versioncmd.Packaged{Version: packageVersion, Commit: packageCommit}
 	var showVersion bool
 	cmd := &cobra.Command{
 		Use:   "quorumlab",
@@ -57,10 +75,10 @@ build, random seed and inputs always produce the same events.`,
   # Record an attempt at an exercise, then grade it
   quorumlab play --exercise kill-the-leader --record run.json attempt.sh
   quorumlab grade run.json`,
-		Args: noArgs,
+		Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if showVersion {
-				return printVersion(cmd.OutOrStdout(), source, built)
+				return versioncmd.Print(cmd.OutOrStdout(), source, built)
 			}
 			return cmd.Help()
 		},
@@ -72,52 +90,27 @@ build, random seed and inputs always produce the same events.`,
 		return fmt.Errorf("%w; `%s --help` lists the flags", err, cmd.CommandPath())
 	})
 	cmd.Flags().BoolVar(&showVersion, "version", false, "print the same as the version command")
-	cmd.PersistentFlags().StringVar(&source.file, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
+	cmd.PersistentFlags().StringVar(&source.File, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
 	cmd.AddCommand(
-		benchCommand(source),
-		classCommand(),
-		exerciseCommand(source),
-		gradeCommand(source),
-		graderCommand(source),
-		incidentCommand(),
-		layoutCommand(source),
-		lessonCommand(source),
-		licensesCommand(),
-		playCommand(source),
-		proveCommand(source),
-		replayCommand(source),
-		runbookCommand(source),
-		serveCommand(source),
-		siteCommand(),
-		snapshotCommand(),
-		transcriptCommand(source),
-		upCommand(source),
-		versionCommand(source, built),
+		benchcmd.Command(source),
+		classcmd.Command(),
+		exercisecmd.Command(source),
+		gradecmd.Command(source),
+		gradercmd.Command(source),
+		incidentcmd.Command(),
+		layoutcmd.Command(source),
+		lessoncmd.Command(source),
+		licensescmd.Command(),
+		playcmd.Command(source),
+		provecmd.Command(source),
+		replaycmd.Command(source),
+		runbookcmd.Command(source),
+		servecmd.Command(source),
+		sitecmd.Command(),
+		snapshotcmd.Command(),
+		transcriptcmd.Command(source),
+		upcmd.Command(source),
+		versioncmd.Command(source, built),
 	)
 	return cmd
-}
-
-// noArgs says what was expected of somebody who gave too much.
-func noArgs(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return nil
-	}
-	if !cmd.HasSubCommands() {
-		return fmt.Errorf("%s takes no arguments, but was given %q", cmd.CommandPath(), args[0])
-	}
-	names := ""
-	for _, sub := range cmd.Commands() {
-		if sub.IsAvailableCommand() && sub.Name() != "help" {
-			names += " " + sub.Name()
-		}
-	}
-	return fmt.Errorf("unknown command %q; expected one of:%s", args[0], names)
-}
-
-// count formats a number with a noun that has a regular plural.
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprintf("%d %s", n, noun)
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/built"
+	"quorumlab/server/internal/console"
 	"quorumlab/server/site"
 )
 
@@ -179,7 +180,7 @@ func TestSolutionIsGradedAndAnUntouchedRunIsNot(t *testing.T) {
 		t.Errorf("%v\n%s", err, out)
 	}
 	out, _, err = quorumlab(t, "", withLab(t, "grade", "--csv", solved, untouched)...)
-	var failed *failure
+	var failed *console.Failure
 	if !errors.As(err, &failed) || strings.Count(out, "\n") != 3 || !strings.Contains(out, untouched+",kill-the-leader,false,0,") {
 		t.Errorf("%v\n%s", err, out)
 	}

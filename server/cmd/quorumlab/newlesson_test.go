@@ -5,24 +5,26 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"quorumlab/server/internal/course"
 )
 
 func TestNewLessonsPassTheCheck(t *testing.T) {
-	course := t.TempDir()
+	whole := t.TempDir()
 	for _, test := range []struct{ id, failure string }{
 		{"first", ""}, {"2nd", ""}, {"first", "already exists"}, {"My lesson", "expected lowercase"},
 	} {
-		_, _, err := quorumlab(t, "", "lesson", "new", filepath.Join(course, "lessons", test.id), "--title", `A: "b"`)
+		_, _, err := quorumlab(t, "", "lesson", "new", filepath.Join(whole, "lessons", test.id), "--title", `A: "b"`)
 		if (err == nil) != (test.failure == "") || err != nil && !strings.Contains(err.Error(), test.failure) {
 			t.Fatalf("%s: got %v, want %q", test.id, err, test.failure)
 		}
 	}
-	first := filepath.Join(course, "lessons/first")
+	first := filepath.Join(whole, "lessons/first")
 	out, _, err := quorumlab(t, "", withLab(t, "lesson", "check", "--seeds", "1", first)...)
 	if err != nil || !strings.HasSuffix(out, "  ok\n") {
 		t.Errorf("want no error, warning or advice; got %v\n%s", err, out)
 	}
-	if lessons, err := loadLessons(course); err != nil || len(lessons) != 2 || lessons[1].ID != "2nd" {
+	if lessons, err := course.LoadLessons(whole); err != nil || len(lessons) != 2 || lessons[1].ID != "2nd" {
 		t.Errorf("want both lessons in the order of their creation; got %d, %v", len(lessons), err)
 	}
 }

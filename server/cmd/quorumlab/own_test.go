@@ -11,9 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
 	"quorumlab/server"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/verifier"
 	"quorumlab/server/site"
 )
 
@@ -23,7 +24,7 @@ const ownDir = "testdata/own-course"
 // TestOwnCourseIsServed: page, map, search, offline, links from the course.
 func TestOwnCourseIsServed(t *testing.T) {
 	needSite(t)
-	files, _, err := served(ownDir, "", slog.New(slog.DiscardHandler))
+	files, _, err := course.Served(ownDir, "", slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,16 +70,16 @@ func TestOwnCourseIsServed(t *testing.T) {
 // TestOwnExerciseIsJudged_slow in each of its variants, beside those of the course.
 func TestOwnExerciseIsJudged_slow(t *testing.T) {
 	lab := withLab(t)
-	all, err := loadFolder(ownDir)
+	all, err := course.LoadFolder(ownDir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, known, err := served(ownDir, "", slog.New(slog.DiscardHandler))
+	files, known, err := course.Served(ownDir, "", slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	compiled := compileBehind(t.Context(), &labSource{file: labFile}, nil, known, gradingOptions{replays: 1}, slog.New(slog.DiscardHandler))
-	app := server.New(server.Config{Static: files, Judge: compiled.judge})
+	compiled := verifier.Start(t.Context(), &labsource.Source{File: labFile}, nil, known, verifier.Options{Replays: 1}, slog.New(slog.DiscardHandler))
+	app := server.New(server.Config{Static: files, Judge: compiled.Judge})
 	for i, variant := range all[0].Variants {
 		record := filepath.Join(t.TempDir(), "run.json")
 		args := append(lab, "play", "--exercises", ownDir, "--exercise", variant.ID, "--seed", strconv.Itoa(i+1), "--record", record)
@@ -194,19 +195,5 @@ func TestAnInstructorsFolderIsChecked_slow(t *testing.T) {
 		if err != nil || !strings.HasSuffix(out, "8 passed, 0 failed\n") {
 			t.Errorf("%s: %v\n%s", folder, err, out)
 		}
-	}
-}
-
-// TestAWorkshopHasTheTasksOfTodaysExam, and none that it had earlier.
-func TestAWorkshopHasTheTasksOfTodaysExam(t *testing.T) {
-	all := []*exercises.Exercise{{ID: "now", Kind: exercises.Exam}, {ID: "earlier", Kind: exercises.Exam}, {ID: "other"}}
-	var got []string
-	for _, task := range tasksOf(all, &content.Exam{ExamMeta: content.ExamMeta{Tasks: []string{"now"}}}) {
-		if !task.Unlisted {
-			got = append(got, task.ID)
-		}
-	}
-	if strings.Join(got, " ") != "other now" {
-		t.Errorf("got %q", got)
 	}
 }

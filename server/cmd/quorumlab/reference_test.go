@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/test/golden"
-
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"quorumlab/internal/test/golden"
 )
 
 const (

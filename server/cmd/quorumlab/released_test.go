@@ -12,27 +12,30 @@ import (
 
 	"quorumlab/server"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/verifier"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
 )
 
 // TestALabHasTheExercisesOfItsRelease and no others but an instructor's own.
 func TestALabHasTheExercisesOfItsRelease(t *testing.T) {
-	k, err := loadKnown([]string{ownDir})
+	k, err := course.LoadKnown([]string{ownDir})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(k.own) == 0 {
+	if len(k.Own) == 0 {
 		t.Fatal("the folder has no exercises")
 	}
 	today := strings.Repeat("0", 64)
-	known := k.by(labs.New(labs.Lab{SHA256: today}, host.Compile, ""))
+	known := k.By(labs.New(labs.Lab{SHA256: today}, host.Compile, ""))
 	for _, r := range released.All() {
 		want := map[string]bool{}
 		for _, e := range released.ExercisesOf(r.Lab.SHA256) {
 			want[e.SHA256] = true
 		}
-		for _, e := range k.own {
+		for _, e := range k.Own {
 			want[e.SHA256] = true
 		}
 		got, err := known(r.Lab.SHA256)
@@ -45,8 +48,8 @@ func TestALabHasTheExercisesOfItsRelease(t *testing.T) {
 			}
 		}
 	}
-	if all, err := known(today); err != nil || len(all) != len(k.course)+len(k.own) {
-		t.Errorf("today's lab: %d exercises, expected %d: %v", len(all), len(k.course)+len(k.own), err)
+	if all, err := known(today); err != nil || len(all) != len(k.Course)+len(k.Own) {
+		t.Errorf("today's lab: %d exercises, expected %d: %v", len(all), len(k.Course)+len(k.Own), err)
 	}
 	if _, err := known(strings.Repeat("1", 64)); err == nil {
 		t.Error("a lab that nobody has is known")
@@ -101,12 +104,12 @@ func TestARunOfAnEarlierReleaseIsJudged_slow(t *testing.T) {
 		t.Errorf("%v\n%s", err, out)
 	}
 
-	known, err := loadKnown(nil)
+	known, err := course.LoadKnown(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	compiled := compileBehind(t.Context(), &labSource{file: labFile}, nil, known, gradingOptions{replays: 1}, slog.New(slog.DiscardHandler))
-	app := server.New(server.Config{Static: nil, Judge: compiled.judge})
+	compiled := verifier.Start(t.Context(), &labsource.Source{File: labFile}, nil, known, verifier.Options{Replays: 1}, slog.New(slog.DiscardHandler))
+	app := server.New(server.Config{Static: nil, Judge: compiled.Judge})
 	r := httptest.NewRequest("POST", "/api/v1/verdicts", bytes.NewReader(run))
 	r.Header.Set("Content-Type", "application/json")
 	w := httptest.NewRecorder()

@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/tools/txtar"
 
+	"quorumlab/server/internal/course"
 	"quorumlab/server/site/build"
 )
 
@@ -23,11 +24,11 @@ func TestCustomCoursesOfEveryReleaseLoad(t *testing.T) {
 	if err := os.CopyFS(dir, files); err != nil {
 		t.Fatal(err)
 	}
-	own, err := openOwn(dir)
+	own, err := course.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	built, err := own.build(build.Options{})
+	built, err := own.Build(build.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,8 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server"
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/workshopserver"
 )
 
 // A server that is told to stop answers those whose runs it judges, and ends
@@ -37,7 +39,7 @@ func TestStopping_slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	go func() {
-		ended <- serve(ctx, listener, server.New(server.Config{Static: http.NotFoundHandler(), Judge: judge}), log, func(string) {})
+		ended <- cli.Serve(ctx, listener, server.New(server.Config{Static: http.NotFoundHandler(), Judge: judge}), log, func(string) {})
 		write.Close()
 	}()
 	var listening struct{ URL string }
@@ -60,7 +62,7 @@ func TestStopping_slow(t *testing.T) {
 	if answer.StatusCode != http.StatusServiceUnavailable || !bytes.Contains(body, []byte("request again")) {
 		t.Errorf("got %d %s", answer.StatusCode, body)
 	}
-	if err := <-ended; err != nil || time.Since(begun) >= goodbye {
+	if err := <-ended; err != nil || time.Since(begun) >= workshopserver.ShutdownTimeout {
 		t.Errorf("ended after %v: %v", time.Since(begun), err)
 	}
 }

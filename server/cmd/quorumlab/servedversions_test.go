@@ -9,9 +9,13 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/verifier"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/internal/workshopserver"
 	"quorumlab/server/site"
 )
 
@@ -22,49 +26,49 @@ func TestAnEditedExerciseIsGradedAsItWasServed_slow(t *testing.T) {
 	files, err := site.Embedded()
 	NoError(t, err)
 	compiled, data := compileEngine(t, "wazero"), t.TempDir()
-	NoError(t, compiled.wait(t.Context()))
+	NoError(t, compiled.Wait(t.Context()))
 	load := func(dir string) []*exercises.Exercise {
-		all, err := loadFolder(dir)
+		all, err := course.LoadFolder(dir)
 		NoError(t, err)
 		return all
 	}
 	first, edited := load(ownDir), load(brokenCourse(t, ownExercise, "The write is", "The  write is"))
 	stop := func() {}
 	defer func() { stop() }()
-	restart := func(course []*exercises.Exercise) {
+	restart := func(whole []*exercises.Exercise) {
 		stop()
 		ctx, cancel := context.WithCancel(t.Context())
-		rooms, err := openRooms(ctx, data, "", Discard)
+		rooms, err := workshopserver.Open(ctx, data, "", Discard)
 		NoError(t, err)
-		stop = func() { cancel(); rooms.close() }
-		compiled.known.Store(&known{own: judgeables(course)})
-		NoError(t, rooms.start(ctx, &labSource{}, &ownCourse{}, files, compiled))
+		stop = func() { cancel(); rooms.Close() }
+		compiled.Known.Store(&course.Known{Own: course.Judgeables(whole)})
+		NoError(t, rooms.Start(ctx, &labsource.Source{}, &course.Custom{}, files, compiled))
 	}
 	expect := func(what string, rec *recording.Recording, status int, text string) {
 		t.Helper()
 		w := httptest.NewRecorder()
 		r := httptest.NewRequest("POST", "/api/v1/verdicts", bytes.NewBufferString(JSONText(rec)))
-		server.New(server.Config{Judge: compiled.judge}).ServeHTTP(w, r)
+		server.New(server.Config{Judge: compiled.Judge}).ServeHTTP(w, r)
 		if w.Code != status || !bytes.Contains(w.Body.Bytes(), []byte(text)) {
 			t.Errorf("%s: %d %s", what, w.Code, w.Body)
 		}
 	}
 
 	// In a workshop, the edit comes between saving a run and submitting it.
-	tasks := tasksOf(first, nil)
+	tasks := workshopserver.TasksOf(first, nil)
 	room := &classroom{compiled: compiled}
 	room.Course = NewCourse(t, "task="+first[0].ID, func(c *web.Config) { c.Tasks = tasks })
-	room.Judge, room.ana = compiled.judgeClass, room.NewClient().Join("Ana")
+	room.Judge, room.ana = compiled.JudgeClass, room.NewClient().Join("Ana")
 	variant, seed := exercises.Personal(first[0].ID, room.ana.Learner, len(first[0].Variants))
 	room.exercise, room.seed = first[0].Variants[variant], seed
 	rec := room.solve()
 	run := room.work(rec, noSteps, func() {})
-	tasks = tasksOf(edited, nil)
+	tasks = workshopserver.TasksOf(edited, nil)
 	room.Restart()
 	room.submit(run)
 
-	compiled.known.Store(&known{own: judgeables(edited)})
-	compiled.versions = room.Store
+	compiled.Known.Store(&course.Known{Own: course.Judgeables(edited)})
+	compiled.Versions = room.Store
 	expect("only a workshop has it, like a private task", rec, 422, "a different version")
 
 	restart(first)
@@ -77,14 +81,14 @@ func TestAnEditedExerciseIsGradedAsItWasServed_slow(t *testing.T) {
 }
 
 func TestServedBuiltInExercisesBelongToTheirLab(t *testing.T) {
-	k, err := loadKnown([]string{ownDir})
+	k, err := course.LoadKnown([]string{ownDir})
 	NoError(t, err)
 	db := OpenStore(t, t.TempDir())
-	NoError(t, db.AddServed(t.Context(), k.versions("this")))
+	NoError(t, db.AddServed(t.Context(), verifier.ServedVersions(k, "this")))
 	for version, want := range map[store.ServedVersion]bool{
-		{SHA256: k.course[0].SHA256, Lab: "this"}:  true,
-		{SHA256: k.course[0].SHA256, Lab: "other"}: false,
-		{SHA256: k.own[1].SHA256, Lab: "other"}:    true,
+		{SHA256: k.Course[0].SHA256, Lab: "this"}:  true,
+		{SHA256: k.Course[0].SHA256, Lab: "other"}: false,
+		{SHA256: k.Own[1].SHA256, Lab: "other"}:    true,
 	} {
 		got, err := db.WasServed(t.Context(), version)
 		if got != want || err != nil {

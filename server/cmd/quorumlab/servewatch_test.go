@@ -11,6 +11,10 @@ import (
 	"testing"
 
 	"quorumlab/server"
+	"quorumlab/server/internal/cli/servecmd"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/verifier"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -29,8 +33,8 @@ func TestWatchRefusals(t *testing.T) {
 func TestWatchFromAnEmptyDirectory_slow(t *testing.T) {
 	needSite(t)
 	dir, public := t.TempDir(), &url.URL{Scheme: "http", Host: "localhost", Path: "/etcd"}
-	var graded atomic.Pointer[known]
-	preview, err := watchCourse(t.Context(), &labSource{}, dir, public, graded.Store, Discard)
+	var graded atomic.Pointer[course.Known]
+	preview, err := servecmd.WatchCourse(t.Context(), &labsource.Source{}, dir, public, graded.Store, Discard)
 	NoError(t, err)
 	app := server.New(server.Config{Static: preview, URL: public})
 	await := func(page, text string) {
@@ -55,7 +59,7 @@ func TestWatchFromAnEmptyDirectory_slow(t *testing.T) {
 
 	NoError(t, os.Rename(filepath.Join(dir, ownExercise+".txt"), filepath.Join(dir, ownExercise)))
 	await("/lessons/our-backups/", "Save before you break")
-	if !hasExercise(graded.Load().own, "save-before-you-break") {
+	if !verifier.HasExercise(graded.Load().Own, "save-before-you-break") {
 		t.Error("the served exercise is not graded")
 	}
 

@@ -73,17 +73,6 @@ func TestCheckExplainsAMistypedAttempt_slow(t *testing.T) {
 	}
 }
 
-func TestAFailedRepairNamesItsIncident(t *testing.T) {
-	const dir = "../../../exercises/incidents/disk-full"
-	all, err := exercisesToCheck([]string{dir})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if script := attempts(all[0])[0].withSeed(1).typedScript(); script.File != dir || script.Text != "" {
-		t.Errorf("got %+v, want only the directory %s", script, dir)
-	}
-}
-
 func TestADraftWithFilesCanBePlayed(t *testing.T) {
 	dir, edit := newExercise(t, "--topology", "bare")
 	edit("steps:", "files: [{from: hi, to: \"/opt/it's/\", machines: server-2}, {from: hi, to: ~/key, mode: 600}]\nsteps:")

@@ -6,12 +6,13 @@ import (
 	"sync"
 
 	"quorumlab/server/host"
+	"quorumlab/server/internal/labsource"
 	"quorumlab/server/labs"
 )
 
 // Loading a lab takes most of a second even from the cache, and no command closes one.
 func init() {
-	compileLab, compileInterruptibleLab = compilingOnce(compileLab), compilingOnce(compileInterruptibleLab)
+	labsource.Compile, labsource.CompileInterruptible = compilingOnce(labsource.Compile), compilingOnce(labsource.CompileInterruptible)
 }
 
 func compilingOnce(compile labs.Compiler) labs.Compiler {

@@ -4,7 +4,6 @@ import (
 	"crypto/x509"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -43,38 +42,6 @@ func TestLTIRegistrationsCanBeAddedChangedAndRemoved(t *testing.T) {
 	run("list", `["2"]`, `"other"`, "https://a.test/keys")
 	run("remove "+id, "removed")
 	run("remove "+id, "error: no registration has the ID")
-}
-
-func TestOIDCFlags(t *testing.T) {
-	dir := t.TempDir()
-	file := func(name, text string) string {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		return filepath.Join(dir, name)
-	}
-	const issuer = "https://login.example.edu"
-	t.Setenv(oidcSecretVariable, "")
-	for want, options := range map[string]oidcOptions{
-		"require --oidc-issuer":      {clientID: "id"},
-		"requires --oidc-client-id":  {issuer: issuer},
-		"must use https":             {issuer: "http://login.example.edu", clientID: "id"},
-		oidcSecretVariable:           {issuer: issuer, clientID: "id"},
-		"as one line":                {issuer: issuer, clientID: "id", secretFile: file("two", "a\nb\n")},
-		"--oidc-client-secret-file:": {issuer: issuer, clientID: "id", secretFile: filepath.Join(dir, "none")},
-		"--oidc-instructor":          {issuer: issuer, clientID: "id", instructors: []string{"example.edu"}},
-	} {
-		if _, err := options.provider(true); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("want an error with %q, got %v", want, err)
-		}
-	}
-	t.Setenv(oidcSecretVariable, "from the environment")
-	for want, path := range map[string]string{"from the environment": "", "from a file": file("one", "\ufefffrom a file\r\n")} {
-		options := oidcOptions{issuer: issuer, clientID: "id", secretFile: path}
-		if p, err := options.provider(true); err != nil || p.ClientSecret != want {
-			t.Errorf("want the secret %q, got %v", want, err)
-		}
-	}
 }
 
 // The container image has no certificate files.

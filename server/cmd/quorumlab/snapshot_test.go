@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/internal/dbcheck"
 	"quorumlab/internal/test/golden"
+	"quorumlab/internal/test/testsnapshot"
 )
 
 const kubernetesBackup = "../../../internal/dbcheck/testdata/kubernetes.db.gz"
@@ -28,7 +29,7 @@ func TestSnapshotCheckResults(t *testing.T) {
 	for _, test := range []struct{ stdin, result, kind string }{
 		{string(compressed), "Intact: standard input (gzip)\n", ""},
 		{string(compressed[:5000]), "Damaged: standard input\n  The snapshot cannot be unpacked, because the archive is truncated", "archive"},
-		{string(zippedBackups("b.db")), "Not an etcd database: standard input (b.db)\n", "not-a-database"},
+		{string(testsnapshot.Zipped("b.db")), "Not an etcd database: standard input (b.db)\n", "not-a-database"},
 		{"", "Damaged: standard input\n  The file is empty.", "truncated"},
 	} {
 		out, _, err := quorumlab(t, test.stdin, "snapshot", "check", "-")
@@ -54,12 +55,12 @@ func TestSnapshotCheckRefusals(t *testing.T) {
 		"compressed with zstd":         {"../../../internal/unpack/testdata/b.db.zst"},
 		"select one with --entry NAME": {"-"},
 	} {
-		out, _, err := quorumlab(t, string(zippedBackups("a", "b")), append([]string{"snapshot", "check"}, args...)...)
+		out, _, err := quorumlab(t, string(testsnapshot.Zipped("a", "b")), append([]string{"snapshot", "check"}, args...)...)
 		if err == nil || !strings.Contains(err.Error(), want) || out != "" {
 			t.Errorf("%q: %v\n%s", args, err, out)
 		}
 		var report dbcheck.Report
-		out, _, err = quorumlab(t, string(zippedBackups("a", "b")), append([]string{"snapshot", "check", "--json"}, args...)...)
+		out, _, err = quorumlab(t, string(testsnapshot.Zipped("a", "b")), append([]string{"snapshot", "check", "--json"}, args...)...)
 		if err == nil || json.Unmarshal([]byte(out), &report) != nil || !strings.Contains(out, `"intact": false`) ||
 			report.Problems[0].Kind != "unchecked" || !strings.Contains(report.Problems[0].Message, want) {
 			t.Errorf("%q with --json: %v\n%s", args, err, out)

@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"quorumlab/server/internal/console"
 )
 
 // The rules are tested in server/internal/strict. These tests cover what the commands add.
@@ -41,7 +43,7 @@ func TestUpStrict_slow(t *testing.T) {
 	for _, c := range []struct {
 		name, script, command string
 		want                  string // in the error, or else in standard error
-		status                exitStatus
+		status                console.ExitStatus
 	}{
 		{name: "passes", script: "lab kill m1\necho FINISHED$?", command: "until grep -q FINISHED0 stderr; do sleep 0.05; done"},
 		{name: "a typo stops the command", script: "lab kil leader; sleep 1000", command: "sleep 1000; true",
@@ -69,7 +71,7 @@ func TestUpStrict_slow(t *testing.T) {
 			cmd.SetArgs(args)
 			err := cmd.ExecuteContext(t.Context())
 			text, _ := os.ReadFile("stderr")
-			status, _ := errors.AsType[exitStatus](err)
+			status, _ := errors.AsType[console.ExitStatus](err)
 			if err != nil {
 				text = append(text, err.Error()...)
 			}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"quorumlab/server/crowd"
+	"quorumlab/server/internal/console"
 )
 
 // `play` stands in for the browser, both in the sandbox and as the learner.
@@ -57,12 +58,12 @@ func TestTutorial_slow(t *testing.T) {
 	must(err)
 	const attempt = "play --exercises course --exercise our-outage --record attempt.json"
 	run("", attempt)
-	rec, err := readRecording("attempt.json")
+	rec, err := console.ReadRecording("attempt.json")
 	must(err)
 	rec, err = learner.Own(ctx, rec)
 	must(err)
 	run("lab start all\nlab firewall all 2380 accept\n", fmt.Sprint(attempt, " --seed ", rec.Seed))
-	rec, err = readRecording("attempt.json")
+	rec, err = console.ReadRecording("attempt.json")
 	must(err)
 	must(learner.HandIn(ctx, rec))
 	must(crowd.Await(ctx, func() (bool, error) {

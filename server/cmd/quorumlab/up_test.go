@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/up"
 )
 
@@ -80,7 +81,7 @@ func TestUpRunsACommand(t *testing.T) {
 	cmd.SetOut(stdout)
 	cmd.SetErr(stderr)
 	cmd.SetArgs([]string{"up", "--script", "faults.sh", "--", self, "-test.run=^TestUpClient$"})
-	if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, exitStatus(3)) {
+	if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, console.ExitStatus(3)) {
 		t.Errorf("up ended with %v", err)
 	}
 	out, _ := os.ReadFile("stdout")
@@ -120,12 +121,12 @@ func TestAGradedRunTakesNoRealClients(t *testing.T) {
 	if _, _, err := quorumlab(t, "", "play", "--exercise", "put-and-get", "--record", file); err != nil {
 		t.Fatal(err)
 	}
-	rec, err := readRecording(file)
+	rec, err := console.ReadRecording(file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	rec.Inputs = append(rec.Inputs, recording.Input{Tick: rec.Ticks - 1, Data: []byte(`{"type":"expose","port":23790}`)})
-	if err := writeRecording(file, rec); err != nil {
+	if err := console.WriteRecording(file, rec); err != nil {
 		t.Fatal(err)
 	}
 	events, _, err := quorumlab(t, "", "replay", "--events", file)

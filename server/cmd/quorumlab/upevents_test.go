@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"quorumlab/server/internal/console"
 )
 
 // TestLateFailureClient is a command for up. It fills the recording, and then makes a request that fails.
@@ -39,13 +41,13 @@ func TestUpSavesALateFailure_slow(t *testing.T) {
 	cmd := root()
 	cmd.SetErr(stderr)
 	cmd.SetArgs([]string{"up", "--members", "1", "--record", "run.json", "--", self, "-test.run=^TestLateFailureClient$"})
-	if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, exitStatus(3)) {
+	if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, console.ExitStatus(3)) {
 		t.Errorf("up ended with %v", err)
 	}
 	if errs, _ := os.ReadFile("stderr"); !regexp.MustCompile(`(?s)Saved the first .* to run.events.jsonl`).Match(errs) {
 		t.Errorf("up said:\n%s", errs)
 	}
-	if _, err := readRecording("run.json"); err != nil {
+	if _, err := console.ReadRecording("run.json"); err != nil {
 		t.Error(err)
 	}
 	events, err := os.ReadFile("run.events.jsonl")

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/console"
 )
 
 // ownProgram loses the response to the first write, and ends after the second.
@@ -119,7 +120,7 @@ func TestUpGradesAClient_slow(t *testing.T) {
 		t.Error("the client has outlived up")
 	}
 
-	passed, err := readRecording("run.json")
+	passed, err := console.ReadRecording("run.json")
 	check(err)
 	if expose, connect := passed.Inputs[1], passed.Inputs[2]; connect.Tick != expose.Tick+1 {
 		t.Errorf("%d ticks passed between %s and %s", connect.Tick-expose.Tick, expose.Data, connect.Data)
@@ -128,7 +129,7 @@ func TestUpGradesAClient_slow(t *testing.T) {
 	edited := func(file string, inputs ...recording.Input) string {
 		rec := *passed
 		rec.Inputs, rec.Ticks = inputs, passed.Ticks+200
-		check(writeRecording(file, &rec))
+		check(console.WriteRecording(file, &rec))
 		out, _, _ := quorumlab(t, "", "grade", "--exercises", "twice", file)
 		return out
 	}
@@ -153,7 +154,7 @@ func TestUpGradesAClient_slow(t *testing.T) {
 	// An assignment needs no --exercises, and a client that never connects gets a result too.
 	edited("assignment.json", exercise)
 	out, err = upOutput(t, "--exercise", "assignment.json", "--", "false")
-	if err != exitStatus(1) {
+	if err != console.ExitStatus(1) {
 		t.Errorf("up ended with %v", err)
 	}
 	expect(out, "Your client ended with exit status 1", "never connected", "twice: not passed, 0 of 2")
@@ -161,7 +162,7 @@ func TestUpGradesAClient_slow(t *testing.T) {
 	if len(saved) != 1 {
 		t.Fatalf("the recordings are %v", saved)
 	}
-	if rec, err := readRecording(saved[0]); err != nil || rec.Seed != 9 || *rec.Exercise != *passed.Exercise {
+	if rec, err := console.ReadRecording(saved[0]); err != nil || rec.Seed != 9 || *rec.Exercise != *passed.Exercise {
 		t.Errorf("the run is not that of the assignment: %+v, %v", rec, err)
 	}
 

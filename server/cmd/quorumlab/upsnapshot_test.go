@@ -14,10 +14,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/dbcheck"
 	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/api"
 	"quorumlab/lab/snapfile"
+	"quorumlab/server/internal/console"
 )
 
 // zipOf writes a zip file with some entries, and returns its path.
@@ -71,7 +71,7 @@ func TestUpServesASnapshot_slow(t *testing.T) {
 	t.Chdir(t.TempDir())
 	out, errs, err := quorumlab(t, "", "up", "--members", "2", "--snapshot", archive, "--skip-hash-check",
 		"--", self, "-test.run=^TestUpSnapshotClient$")
-	if !errors.Is(err, exitStatus(3)) || strings.Count(out, `"count":"10"`) != 2 {
+	if !errors.Is(err, console.ExitStatus(3)) || strings.Count(out, `"count":"10"`) != 2 {
 		t.Errorf("up ended with %v:\n%s%s", err, out, errs)
 	}
 	want := `(?s)has 10 keys at revision 11.*Restoring.*checksum is cut off.*NOSPACE alarm.*2 leases.*--rev 11.*is ready.*Nothing was saved.*--record`
@@ -144,15 +144,7 @@ func TestUpSnapshotCanBeInterrupted(t *testing.T) {
 	var errs strings.Builder
 	cmd.SetErr(io.MultiWriter(&errs, cancelAt{"at revision", cancel}))
 	cmd.SetArgs([]string{"up", "--snapshot", tempFileOf(t, testsnapshot.Shape{Keys: 1}.File())})
-	if err := cmd.ExecuteContext(ctx); err != exitStatus(130) || strings.Contains(errs.String(), "is ready") {
+	if err := cmd.ExecuteContext(ctx); err != console.ExitStatus(130) || strings.Contains(errs.String(), "is ready") {
 		t.Errorf("up ended with %v:\n%s", err, errs.String())
-	}
-}
-
-func TestUpWarnsOfWhatASnapshotBrings(t *testing.T) {
-	report := &dbcheck.Report{Checksum: "mismatch", Contents: &dbcheck.Contents{AuthEnabled: true}}
-	got := strings.Join((&upOptions{record: "run.json"}).restoreWarnings(report), "\n")
-	if !regexp.MustCompile(`checksum is wrong.*\nauthentication is enabled.*--tls.*\nrun.json will contain the whole`).MatchString(got) {
-		t.Errorf("the warnings are:\n%s", got)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/verifier"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -51,7 +52,7 @@ func (r *classroom) fullReplay(rec *recording.Recording) (wall, cpu time.Duratio
 	NoError(r.T, err)
 	wall, cpu = measure(func() {
 		for range 2 {
-			_, err := r.compiled.judgeClass(r.T.Context(), "", e, func() (*recording.Recording, error) { return rec, nil })
+			_, err := r.compiled.JudgeClass(r.T.Context(), "", e, func() (*recording.Recording, error) { return rec, nil })
 			NoError(r.T, err)
 		}
 	})
@@ -59,7 +60,7 @@ func (r *classroom) fullReplay(rec *recording.Recording) (wall, cpu time.Duratio
 }
 
 // measureSubmission has a command every 25 seconds.
-func measureSubmission(t *testing.T, compiled *compiling) {
+func measureSubmission(t *testing.T, compiled *verifier.Verifier) {
 	r := newClassroom(t, compiled, waitingExercise, "")
 	rec := r.solve(slices.Repeat([]time.Duration{25 * time.Second}, 21)...)
 	fullWall, fullCPU := r.fullReplay(rec)
@@ -71,7 +72,7 @@ func measureSubmission(t *testing.T, compiled *compiling) {
 }
 
 // measurePauses has five pauses of 100 seconds, each after a passed step. No core is free to prepare the run.
-func measurePauses(t *testing.T, compiled *compiling) {
+func measurePauses(t *testing.T, compiled *verifier.Verifier) {
 	r := newClassroom(t, compiled, waitingExercise, "&partial=1")
 	rec := r.solve(append([]time.Duration{20 * time.Second}, slices.Repeat([]time.Duration{100 * time.Second}, 5)...)...)
 	_, full := r.fullReplay(rec)

@@ -1,0 +1,105 @@
+package attempts
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"sync"
+
+	"quorumlab/server/host"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/play"
+)
+
+// Executors is where attempts are played: in this process, or by a player.
+type Executors struct {
+	Source *labsource.Source
+	Player string // command of the player; empty: this process
+	Jobs   int    // processes of it
+
+	Executor play.Executor
+	Lab      string // hex SHA-256 of lab.wasm
+	Native   bool   // the player is not deterministic
+	Stop     func()
+}
+
+func (e *Executors) Start(ctx context.Context) error {
+	e.Stop = func() {}
+	if e.Player == "" {
+		module, err := e.Source.Module(ctx)
+		if err != nil {
+			return err
+		}
+		e.Executor, e.Lab = play.Here{Module: module}, module.SHA256()
+		return nil
+	}
+	wasm, err := e.Source.Wasm()
+	if err != nil {
+		return err
+	}
+	sum := sha256.Sum256(wasm)
+	e.Lab = hex.EncodeToString(sum[:])
+	if err := e.startPlayer(ctx, wasm); err != nil {
+		e.Stop()
+		if ctx.Err() != nil {
+			return errors.New("interrupted while the player was starting")
+		}
+		return e.WithQuotingHint(fmt.Errorf("--player: %w", err))
+	}
+	return nil
+}
+
+// WithQuotingHint explains an error that an unquoted --player command would cause: its arguments become ours.
+func (e *Executors) WithQuotingHint(err error) error {
+	if len(strings.Fields(e.Player)) != 1 {
+		return err
+	}
+	return fmt.Errorf("%w (if the --player command has arguments, put it in quotes)", err)
+}
+
+// startPlayer gives the player the lab as a file of its own.
+func (e *Executors) startPlayer(ctx context.Context, wasm []byte) error {
+	command := strings.Fields(e.Player)
+	if len(command) == 0 {
+		return errors.New("expected a command, such as 'node dist/player.js'")
+	}
+	file, err := os.CreateTemp("", "lab-*.wasm")
+	if err != nil {
+		return err
+	}
+	e.Stop = func() { os.Remove(file.Name()) }
+	_, err = file.Write(wasm)
+	if err := errors.Join(err, file.Close()); err != nil {
+		return err
+	}
+	processes, err := play.StartProcesses(ctx, append(command, file.Name()), e.Lab, e.Jobs)
+	if err != nil {
+		return err
+	}
+	e.Executor = processes
+	e.Native = processes.Native()
+	e.Stop = func() {
+		processes.Close()
+		os.Remove(file.Name())
+	}
+	return nil
+}
+
+// onDemand is the executor of this process. It compiles the lab when the first attempt needs it.
+type onDemand func() (*host.Module, error)
+
+func CompiledOnDemand(ctx context.Context, source *labsource.Source) onDemand {
+	return sync.OnceValues(func() (*host.Module, error) { return source.Module(ctx) })
+}
+
+func (module onDemand) Play(ctx context.Context, a *play.Attempt) (*play.Outcome, error) {
+	m, err := module()
+	if err != nil {
+		return nil, err
+	}
+	return play.Here{Module: m}.Play(ctx, a)
+}

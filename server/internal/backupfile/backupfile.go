@@ -1,0 +1,221 @@
+package backupfile
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/mattn/go-isatty"
+
+	"quorumlab/internal/readable"
+	"quorumlab/internal/unpack"
+	"quorumlab/server/internal/console"
+)
+
+// File is a snapshot that was opened, and unpacked if necessary.
+type File struct {
+	*io.SectionReader
+	unpack.Found
+	closers []io.Closer
+}
+
+// Close also deletes the temporary files.
+func (b *File) Close() {
+	for _, c := range b.closers {
+		_ = c.Close() // nothing that was written is needed afterwards
+	}
+}
+
+// Opener opens a snapshot that is plain or in an archive, from a file or a pipe.
+type Opener struct {
+	name             string
+	entry, entryFlag string
+	limit            int64
+	Stdin            io.Reader // if not nil, what the name "-" stands for
+	inMemory         bool      // instead of temporary files
+	// ask chooses one of several snapshots. If it is nil, an error lists them.
+	ask func(ctx context.Context, name string, several *unpack.Error) (string, error)
+}
+
+func NewOpener(name, entry, entryFlag string, limit int64) Opener {
+	o := Opener{name: name, entry: entry, entryFlag: entryFlag, limit: limit}
+	if isatty.IsTerminal(os.Stdin.Fd()) && isatty.IsTerminal(os.Stderr.Fd()) {
+		o.ask = func(ctx context.Context, name string, several *unpack.Error) (string, error) {
+			return askForEntry(ctx, os.Stdin, os.Stderr, name, several)
+		}
+	}
+	return o
+}
+
+// Read returns a snapshot, and writes no temporary file. entryFlag is the flag that sets entry.
+func Read(ctx context.Context, name, entry, entryFlag string, limit int64) ([]byte, error) {
+	o := NewOpener(name, entry, entryFlag, limit)
+	o.inMemory = true
+	backup, err := o.Open(ctx)
+	if name == "-" && errors.Is(err, os.ErrNotExist) {
+		return nil, errors.New("--snapshot does not read standard input, which belongs to the script or the command; " +
+			"pass a file, or a pipe as in --snapshot <(zstd -dc etcd.db.zst)")
+	} else if err != nil {
+		return nil, err
+	}
+	defer backup.Close()
+	if backup.Note != "" {
+		fmt.Fprintf(os.Stderr, "quorumlab: %s: using %s; %s\n", o.ShownName(), backup.Entry, backup.Note)
+	}
+	file := make([]byte, backup.Size())
+	_, err = io.ReadFull(backup, file)
+	return file, err
+}
+
+func (o Opener) ShownName() string {
+	if o.name == "-" && o.Stdin != nil {
+		return "standard input"
+	}
+	return readable.Text(o.name)
+}
+
+// Open returns errors that name the file. A refusal of the archive wraps an *unpack.Error.
+func (o Opener) Open(ctx context.Context) (*File, error) {
+	backup, in := &File{}, o.Stdin
+	if o.name != "-" || in == nil {
+		file, err := interruptible(ctx, func() (*os.File, error) { return os.Open(o.name) }) // a FIFO waits for a writer
+		if err != nil {
+			return nil, err
+		}
+		in, backup.closers = file, []io.Closer{file}
+	}
+	err := o.load(ctx, in, backup)
+	if err == nil {
+		err = o.unpack(ctx, backup)
+	}
+	if err != nil {
+		backup.Close()
+		return nil, fmt.Errorf("%s: %w", o.ShownName(), err)
+	}
+	return backup, nil
+}
+
+// load gives the backup random access to its input, for which a pipe must be copied.
+func (o Opener) load(ctx context.Context, in io.Reader, backup *File) error {
+	if file, ok := in.(*os.File); ok {
+		switch info, err := file.Stat(); {
+		case err != nil:
+			return err
+		case info.Mode().IsRegular():
+			backup.SectionReader = io.NewSectionReader(file, 0, info.Size())
+			return nil
+		case info.IsDir():
+			return errors.New("it is a directory; the database of a data directory is its file member/snap/db")
+		case isatty.IsTerminal(file.Fd()):
+			return errors.New("it is a terminal; pass a file, or pipe one in")
+		}
+	}
+	copied := o.scratch(backup)
+	size, err := interruptible(ctx, func() (int64, error) { return io.Copy(copied, io.LimitReader(in, o.limit+1)) })
+	if size > o.limit {
+		return &unpack.Error{Kind: unpack.TooLarge, Message: "it is larger than the limit of " + readable.Bytes(o.limit)}
+	}
+	backup.SectionReader = io.NewSectionReader(copied, 0, size)
+	return err
+}
+
+// unpack replaces an archive with the snapshot in it.
+func (o Opener) unpack(ctx context.Context, backup *File) (err error) {
+	unpacked := o.scratch(backup)
+	progress, erase := console.ShowPercent("Unpacking")
+	options := unpack.Options{Limit: o.limit, Entry: o.entry, Progress: progress}
+	backup.Found, err = unpack.Extract(ctx, unpacked, backup.SectionReader, backup.Size(), options)
+	erase()
+	if several, ok := err.(*unpack.Error); ok && several.Kind == unpack.Choose {
+		_ = unpacked.Close()
+		if o.ask == nil || o.entry != "" {
+			return fmt.Errorf("%w; select one with %s NAME:\n%s", err, o.entryFlag,
+				strings.TrimSuffix(listEntries(several.Entries, false), "\n"))
+		}
+		if o.entry, err = o.ask(ctx, o.ShownName(), several); err != nil {
+			return err
+		}
+		return o.unpack(ctx, backup)
+	}
+	if err == nil && backup.Format != "" {
+		backup.SectionReader = io.NewSectionReader(unpacked, 0, backup.Bytes)
+	}
+	return err
+}
+
+// scratch returns empty storage that is released with the backup.
+func (o Opener) scratch(backup *File) *scratch {
+	s := &scratch{inMemory: o.inMemory}
+	backup.closers = append(backup.closers, s)
+	return s
+}
+
+func listEntries(entries []unpack.Entry, numbered bool) string {
+	var out strings.Builder
+	table := tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)
+	for i, e := range entries {
+		if numbered {
+			fmt.Fprintf(table, "  %d\t", i+1)
+		} else {
+			fmt.Fprint(table, "  ")
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\n", e.Name, readable.Bytes(e.Bytes), cmp.Or(e.Modified, "no date"))
+	}
+	_ = table.Flush() // a strings.Builder does not fail
+	return out.String()
+}
+
+// askForEntry prompts until it gets the number or the name of an entry.
+func askForEntry(ctx context.Context, in io.Reader, out io.Writer, name string, several *unpack.Error) (string, error) {
+	fmt.Fprintf(out, "%s: %s:\n%s", name, several, listEntries(several.Entries, true))
+	for {
+		fmt.Fprintf(out, "Which one (1-%d)? ", len(several.Entries))
+		answer, err := interruptible(ctx, func() (string, error) { return readOneLine(in) })
+		if err != nil {
+			fmt.Fprintln(out)
+			return "", cmp.Or(ctx.Err(), errors.New("no snapshot was selected"))
+		}
+		if n, err := strconv.Atoi(answer); err == nil && n >= 1 && n <= len(several.Entries) {
+			return several.Entries[n-1].Name, nil
+		}
+		for _, e := range several.Entries {
+			if e.Name == answer {
+				return answer, nil
+			}
+		}
+	}
+}
+
+// readOneLine does not buffer, because the following lines are for the lab's shell.
+func readOneLine(in io.Reader) (string, error) {
+	var line []byte
+	for b := make([]byte, 1); b[0] != '\n'; line = append(line, b[0]) {
+		if _, err := io.ReadFull(in, b); err != nil {
+			return "", err
+		}
+	}
+	return strings.TrimSpace(string(line)), nil
+}
+
+// interruptible abandons a blocking call when the context ends.
+func interruptible[T any](ctx context.Context, call func() (T, error)) (zero T, _ error) {
+	var result T
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		result, err = call()
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return result, err
+	case <-ctx.Done():
+		return zero, ctx.Err()
+	}
+}

@@ -1,0 +1,58 @@
+package classcmd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/server/class"
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/console"
+)
+
+func moveCommand(database func() string) *cobra.Command {
+	var from, to string
+	cmd := &cobra.Command{
+		Use:   "move --from SOURCE --to TARGET",
+		Short: "Move all workshops from SQLite to PostgreSQL, or back",
+		Long: `move copies everything from a data directory to a PostgreSQL database, or the
+other way. Passwords, links and sessions keep working, and waiting submissions
+are graded afterwards. Stop all servers and graders first.
+
+The target must have no accounts or workshops. move reads the copy back and
+compares it with the source before it commits. It leaves the source unchanged.
+If it fails or is interrupted, the target stays empty and you can run it again.
+
+If you omit --from or --to, move uses $` + cli.DatabaseVariable + ` in its place.`,
+		Example: `  quorumlab class move --from ~/class --to postgres://quorumlab@db.example.org/quorumlab
+  quorumlab class move --from postgres://quorumlab@db.example.org/quorumlab --to ~/class-2`,
+		Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			from, to := cmp.Or(from, database()), cmp.Or(to, database())
+			if from == "" || to == "" || cli.IsDatabaseURL(from) == cli.IsDatabaseURL(to) {
+				return errors.New("one of --from and --to must be a data directory, and the other a postgres:// URL")
+			}
+			move, next, rows := class.MoveToPostgres, "`quorumlab serve --database` and `quorumlab grader`", 0
+			if cli.IsDatabaseURL(from) {
+				move, next = class.MoveToSQLite, "`quorumlab serve --data "+to+"`"
+			}
+			err := move(cmd.Context(), from, to, func(table class.TableCopy) {
+				rows += table.Rows
+				fmt.Fprintf(cmd.ErrOrStderr(), "%-18s %s\n", table.Name, console.Count(table.Rows, "row"))
+				if table.Repaired > 0 {
+					fmt.Fprintf(cmd.ErrOrStderr(), "  replaced NUL or invalid UTF-8 in %s\n", console.Count(table.Repaired, "value"))
+				}
+			})
+			if err == nil {
+				fmt.Fprintf(cmd.OutOrStdout(), "Copied and verified %s. The source is unchanged.\nNext, start %s.\n",
+					console.Count(rows, "row"), next)
+			}
+			return err
+		},
+	}
+	cmd.Flags().StringVar(&from, "from", "", "`SOURCE` data directory or PostgreSQL URL")
+	cmd.Flags().StringVar(&to, "to", "", "`TARGET` data directory or PostgreSQL URL")
+	return cmd
+}

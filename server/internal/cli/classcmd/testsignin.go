@@ -1,0 +1,30 @@
+package classcmd
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
+)
+
+const signInTestLife = 24 * time.Hour
+
+func (l ltiCommands) testSignIn() *cobra.Command {
+	return l.withURL(&cobra.Command{
+		Use: "test-sign-in", Short: "Print a link that explains a single sign-on or a launch from an LMS",
+		Long: `test-sign-in prints a link that works for one day. Whoever opens it can sign in
+with the identity provider, or launch from an LMS, and see which claims arrived,
+what the server concluded, and which setting would change that. The test shows
+no tokens, and signs no one in.`,
+		Example: "  quorumlab class test-sign-in --data ~/class",
+	}, func(cmd *cobra.Command, s *store.Store, base string) error {
+		word, err := s.NewTicket(cmd.Context(), store.SignInTestTicket, "", signInTestLife)
+		if err == nil {
+			fmt.Fprintln(cmd.OutOrStdout(), base+web.SignInTestPath+word)
+		}
+		return err
+	})
+}

@@ -1,0 +1,65 @@
+// Package cli has the flags and argument checks that several commands share. Each command is a package below it.
+package cli
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/server/saved"
+)
+
+var ErrFirstSeed = errors.New("--first 0: seeds start at 1")
+
+// NoArgs says what was expected of somebody who gave too much.
+func NoArgs(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return nil
+	}
+	if !cmd.HasSubCommands() {
+		return fmt.Errorf("%s takes no arguments, but was given %q", cmd.CommandPath(), args[0])
+	}
+	names := ""
+	for _, sub := range cmd.Commands() {
+		if sub.IsAvailableCommand() && sub.Name() != "help" {
+			names += " " + sub.Name()
+		}
+	}
+	return fmt.Errorf("unknown command %q; expected one of:%s", args[0], names)
+}
+
+func OpenScript(cmd *cobra.Command, args []string) (io.ReadCloser, error) {
+	if len(args) == 0 || args[0] == "-" {
+		return io.NopCloser(cmd.InOrStdin()), nil
+	}
+	data, err := os.ReadFile(args[0])
+	if err != nil {
+		return nil, err
+	}
+	text, err := saved.Text(data)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", args[0], err)
+	}
+	return io.NopCloser(bytes.NewReader(text)), nil
+}
+
+// What play and up say about --snapshot.
+const (
+	SnapshotFormats    = "plain or in a gzip, tar or zip archive, up to 128 MiB"
+	SnapshotEntryUsage = "`NAME` of the snapshot, if the archive has several"
+)
+
+// This file has --strict, for `quorumlab play` and `quorumlab up`.
+
+const StrictUsage = "exit with status 1 if a command of the script fails, or if the script does not finish"
+
+func ScriptName(args []string) string {
+	if len(args) == 0 || args[0] == "-" {
+		return "standard input"
+	}
+	return args[0]
+}

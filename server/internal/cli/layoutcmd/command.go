@@ -1,0 +1,159 @@
+// Package layoutcmd is `quorumlab layout`.
+package layoutcmd
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/mattn/go-isatty"
+	"github.com/spf13/cobra"
+
+	"quorumlab/internal/layout"
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/trials"
+)
+
+// layoutOptions are the flags of `quorumlab layout` that do not describe the layout.
+type layoutOptions struct {
+	asJSON      bool
+	jobs        int
+	row, record string
+}
+
+func Command(source *labsource.Source) *cobra.Command {
+	var o layoutOptions
+	cmd := &cobra.Command{
+		Use:   "layout [flags]",
+		Short: "Test which failures a placement of etcd members survives",
+		Long: `layout places up to nine members in sites. It then simulates the loss of each
+member, site and link between sites, and of a site while one member is in
+maintenance. It prints whether writes continue and from where, how long they
+pause, their latency before and after, and advice. It does not predict throughput
+or memory. The exit status is 0 if the test ran, whatever the results.`,
+		Example: `  quorumlab layout --preset two-data-centers
+  quorumlab layout --site east=2 --site west=2 --site cloud=1 --rtt 80ms --rtt east,west=4ms --json
+  quorumlab layout --preset tiebreaker --row 'site east' --record run.json`,
+		Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return o.run(cmd, source) },
+	}
+	flags := cmd.Flags()
+	flags.String("preset", "", "start from the layout with this `NAME`: "+layout.PresetIDs())
+	flags.StringArray("site", nil, "a site and its number of members, as `NAME=COUNT`; repeat for each site")
+	flags.StringArray("rtt", nil, "round-trip `TIME` between sites, such as 80ms, or east,west=4ms for one pair (default 10ms)")
+	flags.String("fsync", "1ms", "`TIME` that an fsync takes on every member")
+	flags.String("heartbeat-interval", "100", "etcd's heartbeat interval, in `MS`")
+	flags.String("election-timeout", "1000", "etcd's election timeout, in `MS`")
+	flags.String("seeds", "3", "`NUMBER` of random seeds for each failure, 1 to 20")
+	flags.BoolVar(&o.asJSON, "json", false, "print the report as JSON")
+	flags.StringVar(&o.row, "row", "", "also show each leader location for this `FAILURE`, such as 'site east'")
+	flags.StringVar(&o.record, "record", "", "write the run of --row to `FILE`, as a recording")
+	flags.IntVar(&o.jobs, "jobs", 0, "number of trials to run in parallel (default: one per CPU)")
+	return cmd
+}
+
+// flaggedLayout returns the layout that the command's flags describe.
+func flaggedLayout(cmd *cobra.Command) (layout.Layout, error) {
+	var given []layout.Flag
+	for _, name := range []string{"preset", "site", "rtt", "fsync", "heartbeat-interval", "election-timeout", "seeds"} {
+		if !cmd.Flags().Changed(name) {
+			continue
+		}
+		values := []string{cmd.Flag(name).Value.String()}
+		if repeated, ok := cmd.Flag(name).Value.(interface{ GetSlice() []string }); ok {
+			values = repeated.GetSlice()
+		}
+		for _, value := range values {
+			given = append(given, layout.Flag{Name: name, Value: value})
+		}
+	}
+	if !cmd.Flags().Changed("preset") && !cmd.Flags().Changed("site") {
+		return layout.Layout{}, fmt.Errorf("specify each site, as in --site east=2, or a --preset: %s", layout.PresetIDs())
+	}
+	return layout.FromFlags(given)
+}
+
+func (o layoutOptions) check(l layout.Layout) error {
+	plan, err := layout.Test(l, nil)
+	switch {
+	case err != nil:
+		return err
+	case o.jobs < 0:
+		return fmt.Errorf("--jobs %d: expected a positive number", o.jobs)
+	case o.record != "" && o.row == "":
+		return errors.New("--record needs --row, such as --row 'member m1'")
+	case o.row != "" && !slices.Contains(plan.Report.Failures, o.row):
+		return fmt.Errorf("--row: there is no row %q; the rows are:\n  %s", o.row, strings.Join(plan.Report.Failures, "\n  "))
+	}
+	return nil
+}
+
+func (o layoutOptions) run(cmd *cobra.Command, source *labsource.Source) error {
+	l, err := flaggedLayout(cmd)
+	if err != nil {
+		return err
+	}
+	if err := o.check(l); err != nil {
+		return err
+	}
+	ctx, out := cmd.Context(), cmd.OutOrStdout()
+	module, err := source.Module(ctx)
+	if err != nil {
+		return err
+	}
+	runner := &trials.Runner{Module: module, Jobs: o.jobs}
+	if o.jobs == 0 {
+		runner.Jobs = runtime.GOMAXPROCS(0)
+	}
+	erase := func() {}
+	if isatty.IsTerminal(os.Stderr.Fd()) {
+		runner.Progress, erase = showTrials(cmd.ErrOrStderr())
+	}
+	report, err := runner.Test(ctx, l)
+	erase()
+	if ctx.Err() != nil {
+		fmt.Fprintln(cmd.ErrOrStderr(), "quorumlab: the test was canceled")
+		return console.ExitStatus(130)
+	} else if err != nil {
+		return err
+	}
+	var selected *layout.Row
+	if i := slices.Index(report.Failures, o.row); i >= 0 {
+		selected = &report.Rows[i]
+	}
+	if o.asJSON {
+		enc := json.NewEncoder(out)
+		enc.SetEscapeHTML(false)
+		enc.SetIndent("", "  ")
+		err = enc.Encode(report)
+	} else {
+		_, err = io.WriteString(out, Text(report, selected))
+	}
+	if err != nil || o.record == "" {
+		return err
+	}
+	rec, err := trials.Record(ctx, module, selected.Run)
+	if err == nil {
+		err = console.WriteRecording(o.record, rec)
+	}
+	if err != nil {
+		return fmt.Errorf("--record: %w", err)
+	}
+	return nil
+}
+
+// showTrials returns functions that update and erase a line of progress on a terminal.
+func showTrials(terminal io.Writer) (show func(done, total int), erase func()) {
+	const width = 60
+	show = func(done, total int) {
+		fmt.Fprintf(terminal, "\r%-*s", width, fmt.Sprintf("Ran %d of %d trials. Press Ctrl+C to cancel.", done, total))
+	}
+	return show, func() { fmt.Fprintf(terminal, "\r%*s\r", width+len("^C"), "") }
+}

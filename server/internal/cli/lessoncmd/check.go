@@ -1,0 +1,173 @@
+package lessoncmd
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"runtime"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/content"
+	"quorumlab/internal/hiddenerrors"
+	"quorumlab/internal/linktargets"
+	"quorumlab/server/host"
+	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/play"
+)
+
+type lessonChecking struct {
+	strict bool // advice fails the check
+	module *host.Module
+	seeds  int
+	jobs   int
+	links  bool
+	out    io.Writer
+	errs   io.Writer
+}
+
+func lessonCheckCommand(source *labsource.Source) *cobra.Command {
+	c := &lessonChecking{}
+	cmd := &cobra.Command{
+		Use:   "check [flags] [DIR...]",
+		Short: "Check the structure, links and shell blocks of lessons",
+		Long: `check verifies that each lesson has the required parts: objectives, an early
+command to run, a prediction, review questions, production advice and sources.
+It also checks the links between lessons. Then it runs the shell blocks in a new
+simulation for each seed, and compares the output of each block with the text
+block that follows it.
+
+For your own lessons, in a directory named lessons, a missing part is only
+advice and does not fail the check, unless you add --strict.
+
+DIR is a lesson directory or a directory of lessons. Without DIR, check tests the
+built-in lessons.`,
+		Example: `  quorumlab lesson check
+  quorumlab lesson check --seeds 20 content/quorum-table
+  quorumlab lesson check --links`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if c.seeds < 1 {
+				return fmt.Errorf("--seeds: expected 1 or more, not %d", c.seeds)
+			}
+			lessons, whole, err := course.LessonsToCheck(args)
+			if err != nil {
+				return err
+			}
+			c.out, c.errs = cmd.OutOrStdout(), cmd.ErrOrStderr()
+			if c.links {
+				return c.listLinks(lessons)
+			}
+			for _, dir := range args {
+				console.Warn(c.out, course.BrandWarnings(dir))
+			}
+			if c.module, err = source.Module(cmd.Context()); err != nil {
+				return err
+			}
+			return c.run(cmd.Context(), lessons, whole)
+		},
+	}
+	cmd.Flags().IntVar(&c.seeds, "seeds", 3, "number of seeds to run each lesson with, starting at seed 1")
+	cmd.Flags().IntVar(&c.jobs, "jobs", runtime.NumCPU(), "number of simulations to run in parallel")
+	cmd.Flags().BoolVar(&c.strict, "strict", false, "hold your own lessons to the style of the built-in ones")
+	cmd.Flags().BoolVar(&c.links, "links", false, "only list the external links")
+	return cmd
+}
+
+func (c *lessonChecking) listLinks(lessons []*content.Lesson) error {
+	for _, l := range lessons {
+		for _, link := range content.External(l) {
+			fmt.Fprintf(c.out, "%s:%d\t%s\n", l.File, link.Line, link.URL)
+		}
+	}
+	return nil
+}
+
+func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Lesson) error {
+	pages, err := linktargets.For(lessons)
+	if err != nil {
+		return err
+	}
+	form := map[string]content.Problems{}
+	for _, problem := range content.Check(course, pages...) {
+		form[problem.File] = append(form[problem.File], problem)
+	}
+	ran := c.runAll(ctx, lessons)
+	failed := 0
+	for i, l := range lessons {
+		problems, advice := append(form[l.File], ran[i]...), content.Advice(l)
+		if c.strict {
+			problems, advice = append(advice, problems...), nil
+		}
+		failed += min(len(problems), 1)
+		blocks, shown := c.count(l)
+		fmt.Fprintf(c.out, "%-28s %2d min  %9s, %10s  %s  %s\n", l.ID, l.Minutes,
+			console.Count(blocks, "block"), console.Count(shown, "output"), console.Count(c.seeds, "seed"), outcome(problems))
+		for _, problem := range problems {
+			fmt.Fprintln(c.out, problem)
+		}
+		if !l.Own && len(form[l.File]) > 0 {
+			fmt.Fprintln(c.errs, "note: to make the style rules only advice, move the lesson to COURSE/lessons/NAME")
+		}
+		console.Warn(c.out, l.Warnings(l.File))
+		console.Warn(c.out, hiddenerrors.Find(l.File, l.Code))
+		for _, problem := range advice {
+			fmt.Fprintln(c.out, "advice:", problem)
+		}
+	}
+	if failed > 0 {
+		return &console.Failure{Text: "some lessons failed the check"}
+	}
+	return nil
+}
+
+func (c *lessonChecking) count(l *content.Lesson) (blocks, shown int) {
+	for _, block := range content.Blocks(l) {
+		blocks++
+		if block.Output != nil {
+			shown++
+		}
+	}
+	return blocks, shown
+}
+
+func outcome(problems content.Problems) string {
+	if len(problems) == 0 {
+		return "ok"
+	}
+	return console.Count(len(problems), "problem")
+}
+
+// runAll types every lesson with every seed, several worlds at a time, and
+// gives the problems of each lesson.
+func (c *lessonChecking) runAll(ctx context.Context, lessons []*content.Lesson) []content.Problems {
+	found := make([]content.Problems, len(lessons))
+	next := make(chan int)
+	var workers sync.WaitGroup
+	for range c.jobs {
+		workers.Go(func() {
+			for i := range next {
+				found[i] = c.runOne(ctx, lessons[i])
+			}
+		})
+	}
+	for i := range lessons {
+		next <- i
+	}
+	close(next)
+	workers.Wait()
+	return found
+}
+
+func (c *lessonChecking) runOne(ctx context.Context, l *content.Lesson) (all content.Problems) {
+	for seed := range uint64(c.seeds) {
+		problems, err := play.Lesson(ctx, c.module, l, seed+1)
+		all = append(all, problems...)
+		if err != nil {
+			return append(all, content.Problem{File: l.File, Line: 1, Text: fmt.Sprintf("seed %d: %v", seed+1, err)})
+		}
+	}
+	return all
+}

@@ -1,0 +1,124 @@
+// Package playcmd is `quorumlab play`.
+package playcmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/mattn/go-isatty"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"quorumlab/exercises"
+	"quorumlab/server/internal/backupfile"
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/scriptrun"
+	"quorumlab/server/internal/strict"
+)
+
+// selectIncident applies --incident, which determines the exercise, the seed and the cluster.
+func selectIncident(p *scriptrun.Session, cmd *cobra.Command) error {
+	if !cmd.Flags().Changed("incident") {
+		return nil
+	}
+	for _, name := range []string{"exercise", "learner", "seed", "members", "topology", "workers", "tls", "data", "on"} {
+		if cmd.Flags().Changed(name) {
+			return fmt.Errorf("--%s cannot be used with --incident, because the number determines the whole incident", name)
+		}
+	}
+	number, err := exercises.ParseIncident(p.Incident)
+	if err != nil {
+		return fmt.Errorf("--incident: %w", err)
+	}
+	p.Exercise, p.Seed = exercises.IncidentLevel(number), number
+	return nil
+}
+
+func Command(source *labsource.Source) *cobra.Command {
+	p := &scriptrun.Session{}
+	cmd := &cobra.Command{
+		Use:   "play [flags] [SCRIPT|-]",
+		Short: "Run a shell script on a new simulated cluster",
+		Long: `play starts a simulated cluster, runs a script (or standard input) in its shell
+line by line, and prints a transcript. Time is simulated, so sleep does not wait
+in real time. The script continues after a command fails. The exit status is 0 if
+the script ran to the end.
+
+With --strict, the script is a test. play stops at the first line in which a
+command fails, and exits with status 1. Write "! cmd" or "cmd || true" for a
+command that must or may fail.
+
+With --exercise, the simulation continues after the script until the result of
+every step is final. The task and the result are printed to standard error.
+With --incident, it also waits for the verification of a repair to finish.`,
+		Example: `  quorumlab play solution.sh
+  quorumlab play --strict rehearsal.sh
+  echo 'etcdctl put name John && etcdctl get name' | quorumlab play
+  quorumlab play --members 5 --seed 7 --json --record run.json script.sh
+  quorumlab play --site east=2 --site west=1 --rtt 30ms
+  quorumlab play --exercise kill-the-leader --record run.json attempt.sh && quorumlab grade run.json
+  quorumlab play --incident 42 --record run.json`,
+		Args: cobra.MaximumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			p.Out, p.Errs = cmd.OutOrStdout(), cmd.ErrOrStderr()
+			if p.Traced && p.Exercise == "" {
+				return errors.New("--trace requires --exercise")
+			} else if p.Traced && p.Record != "" {
+				return errors.New("--trace cannot be used with --record, whose inputs must be those of a learner")
+			}
+			if err := selectIncident(p, cmd); err != nil {
+				return err
+			}
+			if len(p.Folders) > 0 && p.Exercise == "" {
+				fmt.Fprintln(p.Errs, "warning: --exercises only loads exercises. To play one, add --exercise ID.")
+			}
+			script, err := cli.OpenScript(cmd, args)
+			if err != nil {
+				return err
+			}
+			defer script.Close()
+			p.Typed = len(args) == 0 && cmd.InOrStdin() == os.Stdin && isatty.IsTerminal(os.Stdin.Fd())
+			if p.Strict {
+				p.Test = strict.New(cli.ScriptName(args))
+			}
+			if err := p.ReadSnapshot(cmd.Context()); err != nil {
+				return err
+			}
+			module, err := source.Module(cmd.Context())
+			if err != nil {
+				return err
+			}
+			return p.Run(cmd.Context(), module, script, cmd.Flags().Changed("members"))
+		},
+	}
+	flags := cmd.Flags()
+	flags.IntVar(&p.World.Members, "members", 3, "number of etcd members, 1 to 9")
+	flags.Uint64Var(&p.Seed, "seed", 1, "random seed for the simulation")
+	flags.StringVar(&p.World.Data, "data", "", "initial etcd data: kubernetes for sample /registry keys (default: no keys)")
+	flags.StringVar(&p.World.Topology, "topology", "", "machines to simulate: kubeadm, stacked, external or bare")
+	flags.IntVar(&p.World.Workers, "workers", 0, "number of worker nodes in the topology (default 1, or 2 for stacked)")
+	cli.SiteFlags(&p.Sites, flags)
+	flags.BoolVar(&p.TLS, "tls", false, "enable TLS, with the certificates under certs/")
+	flags.StringVar(&p.World.Shell, "on", "workstation", "host that the shell runs on: workstation, or a member such as m1")
+	flags.BoolVar(&p.Strict, "strict", false, cli.StrictUsage)
+	flags.BoolVar(&p.AsJSON, "json", false, "print one JSON object per command")
+	flags.StringVar(&p.Record, "record", "", "write the recording to `FILE`")
+	snapshotFlags(p, flags)
+	flags.StringVar(&p.Downloads, "downloads", "", "save the files of lab download in `DIR`")
+	flags.StringVar(&p.Exercise, "exercise", "", "run the script as an attempt at this exercise, and grade it")
+	flags.BoolVar(&p.Traced, "trace", false, "for authors: show the failed commands of the exercise's setup and checks")
+	flags.StringVar(&p.Incident, "incident", "", "play the on-call incident with this `NUMBER`, and print its debrief")
+	flags.StringVar(&p.Learner, "learner", "",
+		"use the exercise variant and seed assigned to this learner, instead of --seed")
+	flags.StringSliceVar(&p.Folders, "exercises", nil, "directories of exercises to load in addition to the built-in ones")
+	flags.DurationVar(&p.Patience, "patience", 10*time.Minute, "timeout for each line, in simulated time")
+	return cmd
+}
+
+func snapshotFlags(p *scriptrun.Session, flags *pflag.FlagSet) {
+	flags.StringVar(&p.Snapshot, "snapshot", "", "import the etcd snapshot in `FILE` as snapshot.db, "+cli.SnapshotFormats)
+	flags.StringVar(&p.Imported.Entry, backupfile.EntryFlag, "", cli.SnapshotEntryUsage)
+}

@@ -1,0 +1,221 @@
+package servecmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/url"
+	"runtime"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/server"
+	"quorumlab/server/class"
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/publicurl"
+	"quorumlab/server/internal/verifier"
+	"quorumlab/server/internal/workshopserver"
+	"quorumlab/server/labs"
+	"quorumlab/server/site"
+)
+
+func Command(source *labsource.Source) *cobra.Command {
+	var address, dir, data, siteURL string
+	var days int
+	var grading verifier.Options
+	var monitoring cli.MetricsEndpoint
+	var signIn oidcOptions
+	var noGrading, watch bool
+	var learnerQuota, workshopQuota uint32
+	var database func() string
+	var proxies []net.IPNet
+	cmd := &cobra.Command{
+		Use:   "serve",
+		Short: "Serve the site, the grading API and workshops",
+		Long: `serve hosts the built-in site and grades recordings sent to POST /api/v1/verdicts.
+It logs one JSON line per request to standard output. Grading capacity is shared
+fairly between clients. On SIGTERM, the server shuts down within a few seconds and
+tells clients with unfinished grading requests to try again.
+
+With --content, the site also includes your own lessons (lessons/NAME/lesson.md)
+and exercises (exercises/NAME/exercise.yaml and its scripts). They replace
+built-in ones with the same name. See content/README.md in the repository.
+
+With --watch, open pages reload when you save a file in that course, and show any
+errors in it. Use it while you write; it cannot be combined with workshops.
+
+With --data, the server hosts workshops and stores them in one database file in
+that directory. Learners join with a code, and the server replays each submission
+to grade it. On the first start, the server logs a link for setting the instructor
+password. Without --data or --database, it stores no user data.
+
+With --database, the server stores workshops in PostgreSQL instead. Any number of
+servers can share the database behind a load balancer, without sticky sessions.
+Give them the same --content and --url. To keep the password off the command
+line, set QUORUMLAB_DATABASE or PGPASSWORD. See docs/scaling.md in the repository.
+
+With --oidc-issuer, people can sign in with an OpenID Connect provider; see
+docs/single-sign-on.md. To connect an LMS, see "quorumlab class lti".
+
+Behind a proxy or in a container, set --url to the address that people open,
+including any port and subpath. Links, the QR code and cookies then use it.
+Configure the proxy to forward the path unchanged, and set --proxy so that the
+server can tell clients apart.`,
+		Example: `  quorumlab serve
+
+  # Accept connections from other devices
+  quorumlab serve --addr 0.0.0.0:8080
+
+  # Add your own lessons and exercises
+  quorumlab serve --content ~/my-course
+
+  # Preview them while you write
+  quorumlab serve --content ~/my-course --watch
+
+  # Host workshops
+  quorumlab serve --addr 0.0.0.0:8080 --data ~/class
+
+  # Run behind a reverse proxy on the same machine
+  quorumlab serve --proxy 127.0.0.1/32 --url https://example.org/etcd
+
+  # Grade a recording over HTTP
+  curl -d @run.json -H 'Content-Type: application/json' http://127.0.0.1:8080/api/v1/verdicts`,
+		Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := cli.CheckLocation(data, database()); err != nil {
+				return err
+			}
+			hasWorkshops := data != "" || database() != ""
+			ctx, abort := context.WithCancel(cmd.Context())
+			defer abort()
+			cmd.SetContext(ctx)
+			failed := make(chan error, 1) // from a database that was down at startup
+			if days < 0 || days > 0 && !hasWorkshops {
+				return fmt.Errorf("--retention %d: must be a positive number of days, and requires --data or --database", days)
+			}
+			if learnerQuota == 0 || workshopQuota == 0 {
+				return errors.New("--learner-quota and --workshop-quota must be at least 1 MB")
+			}
+			provider, err := signIn.provider(hasWorkshops)
+			if err != nil {
+				return err
+			}
+			var public *url.URL
+			if siteURL != "" {
+				var err error
+				if public, err = publicurl.Parse(siteURL); err != nil {
+					return fmt.Errorf("--url: %w", err)
+				}
+				if net.ParseIP(public.Hostname()).IsUnspecified() {
+					return fmt.Errorf("--url: other devices cannot open %s; use it with --addr instead", public.Host)
+				}
+				siteURL = public.String()
+			}
+			log := slog.New(slog.NewJSONHandler(cmd.OutOrStdout(), nil))
+			var files *site.Site
+			var known *course.Known
+			if watch {
+				err = checkWatch(dir, hasWorkshops)
+			} else {
+				files, known, err = course.Served(dir, siteURL, log)
+			}
+			if err != nil {
+				return err
+			}
+			if err := grading.Validate(); err != nil {
+				return err
+			}
+			if noGrading && database() == "" {
+				return errors.New("--no-grading requires --database, so that `quorumlab grader` can grade instead")
+			}
+			// Replays keep as many of Go's processors busy as there are cores. With more of them an
+			// answer need not wait for a replay to pause: the system gives it a core at once.
+			runtime.GOMAXPROCS(2 * runtime.GOMAXPROCS(0))
+			source.Warn = func(err error) { log.Warn("compiled lab", "error", err.Error()) }
+			// Listen first: a server that cannot start must not migrate the database.
+			listener, err := net.Listen("tcp", address)
+			if err != nil {
+				return fmt.Errorf("--addr: %w", err)
+			}
+			defer listener.Close()
+			if err := monitoring.Listen(); err != nil {
+				return err
+			}
+			defer monitoring.Close()
+			if !hasWorkshops && cmd.Flags().Changed("data") {
+				log.Warn("workshops are disabled because --data is empty")
+			}
+			var workshops *workshopserver.Server
+			var store *class.Store
+			var stored labs.Source
+			if hasWorkshops {
+				if workshops, err = workshopserver.Open(cmd.Context(), data, database(), log); err != nil {
+					return err
+				}
+				defer func() { workshops.Close() }()
+				workshops.NoGrading, workshops.SignIn = noGrading, provider
+				workshops.Listens, workshops.Public, workshops.RetentionDays = address, public, days
+				workshops.Abort = func(err error) {
+					if ctx.Err() == nil {
+						failed <- err
+						abort()
+					}
+				}
+				workshops.Store.SetQuotas(int64(learnerQuota)<<20, int64(workshopQuota)<<20)
+				store = workshops.Store
+				stored = verifier.StoredLabs(cmd.Context(), store)
+			}
+			monitoring.Serve(store, log)
+			compiled := verifier.Start(cmd.Context(), source, stored, known, grading, log)
+			config := server.Config{Static: files, Judge: compiled.Judge, Ready: compiled.Ready, Log: log, URL: public}
+			for _, proxy := range proxies {
+				config.Proxies = append(config.Proxies, &proxy)
+			}
+			if watch {
+				if config.Static, err = WatchCourse(ctx, source, dir, public, compiled.Known.Store, log); err != nil {
+					return err
+				}
+			}
+			greet := func(string) {}
+			if hasWorkshops {
+				own, err := course.Open(dir)
+				if err != nil {
+					return err
+				}
+				if err := workshops.Start(cmd.Context(), source, own, files, compiled); err != nil {
+					return err
+				}
+				config.Class, greet = workshops.Mount, workshops.Greet
+				config.Ready = func() error { return errors.Join(compiled.Ready(), workshops.Ready(cmd.Context())) }
+				config.Static = workshops.Store.Site(files)
+			}
+			app := server.New(config)
+			if err := cli.Serve(ctx, listener, app, log, greet); err != nil || len(failed) == 0 {
+				return err
+			}
+			return <-failed
+		},
+	}
+	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:8080", "`HOST:PORT` to listen on")
+	cmd.Flags().StringVar(&siteURL, "url", "", "public `URL` of the server, such as https://example.org/etcd")
+	cli.ContentFlag(cmd, &dir)
+	cmd.Flags().BoolVar(&watch, "watch", false, "with --content, reload pages when a file changes, and show errors in them")
+	cmd.Flags().StringVar(&data, "data", "", "enable workshops and store their database in `DIR`")
+	database = cli.DatabaseFlag(cmd.Flags())
+	cmd.Flags().IntVar(&days, "retention", 0,
+		"delete workshops and their runs this many `DAYS` after they are closed or archived (default: never)")
+	cmd.Flags().Uint32Var(&learnerQuota, "learner-quota", class.DefaultLearnerQuotaMB,
+		"storage limit per learner in a workshop, in `MB`")
+	cmd.Flags().Uint32Var(&workshopQuota, "workshop-quota", class.DefaultWorkshopQuotaMB,
+		"storage limit for all learners in a workshop combined, in `MB`")
+	cli.GradingFlags(&grading, cmd)
+	monitoring.Register(cmd)
+	signIn.register(cmd.Flags())
+	cmd.Flags().BoolVar(&noGrading, "no-grading", false, `with --database, leave submissions to "quorumlab grader"`)
+	cmd.Flags().IPNetSliceVar(&proxies, "proxy", nil, "trust X-Forwarded-For from this `NETWORK`, such as 127.0.0.1/32")
+	return cmd
+}

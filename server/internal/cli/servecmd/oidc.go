@@ -1,0 +1,73 @@
+package servecmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"quorumlab/server/internal/remote"
+	"quorumlab/server/internal/sso"
+)
+
+const oidcSecretVariable = "QUORUMLAB_OIDC_CLIENT_SECRET"
+
+// oidcOptions has no flag for the secret itself, which other users could read in the process list.
+type oidcOptions struct {
+	issuer, clientID, secretFile string
+	instructors                  []string
+	trustEmail                   bool
+}
+
+func (o *oidcOptions) register(flags *pflag.FlagSet) {
+	flags.StringVar(&o.issuer, "oidc-issuer", "", "let people sign in with the OpenID Connect provider at this `URL`")
+	flags.StringVar(&o.clientID, "oidc-client-id", "", "this server's client `ID` at the provider")
+	flags.StringVar(&o.secretFile, "oidc-client-secret-file", "",
+		"`FILE` that contains the client secret (default: the value of $"+oidcSecretVariable+")")
+	flags.StringSliceVar(&o.instructors, "oidc-instructor", nil,
+		"give this verified email `ADDRESS`, or everyone at @DOMAIN, an instructor account when they sign in")
+	flags.BoolVar(&o.trustEmail, "oidc-trust-email", false,
+		"accept the email addresses of --oidc-issuer even if it does not mark them as verified")
+}
+
+var addressOrDomain = regexp.MustCompile(`^[^@\s]*@[^@\s]+$`)
+
+// provider returns nil if single sign-on is off.
+func (o *oidcOptions) provider(hasWorkshops bool) (*sso.Provider, error) {
+	switch {
+	case o.issuer == "" && (o.clientID != "" || o.secretFile != "" || len(o.instructors) > 0 || o.trustEmail):
+		return nil, errors.New("the other --oidc flags require --oidc-issuer")
+	case o.issuer == "":
+		return nil, nil
+	case !hasWorkshops:
+		return nil, errors.New("--oidc-issuer requires --data or --database")
+	case o.clientID == "":
+		return nil, errors.New("--oidc-issuer requires --oidc-client-id")
+	}
+	if err := remote.CheckURL(o.issuer); err != nil {
+		return nil, fmt.Errorf("--oidc-issuer: %w", err)
+	}
+	for i, allowed := range o.instructors {
+		if o.instructors[i] = strings.TrimSpace(allowed); !addressOrDomain.MatchString(o.instructors[i]) {
+			return nil, fmt.Errorf("--oidc-instructor: expected an email address or @DOMAIN, not %q", allowed)
+		}
+	}
+	secret := os.Getenv(oidcSecretVariable)
+	if o.secretFile != "" {
+		text, err := os.ReadFile(o.secretFile)
+		if err != nil {
+			return nil, fmt.Errorf("--oidc-client-secret-file: %w", err)
+		}
+		secret = strings.TrimPrefix(string(text), "\ufeff")
+	}
+	if secret = strings.TrimSpace(secret); secret == "" || strings.ContainsAny(secret, "\n\x00") {
+		return nil, errors.New("--oidc-issuer requires the client secret, as one line of UTF-8 in --oidc-client-secret-file or in $" +
+			oidcSecretVariable)
+	}
+	return &sso.Provider{
+		Issuer: o.issuer, ClientID: o.clientID, ClientSecret: secret, Instructors: o.instructors, TrustEmail: o.trustEmail,
+	}, nil
+}

@@ -1,0 +1,95 @@
+package sitecmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/course"
+)
+
+// absoluteURL matches the addresses that are valid in a sitemap.
+var absoluteURL = regexp.MustCompile(`(?i)^https?://[^/\s]`)
+
+func Command() *cobra.Command {
+	var out, dir, url, archive, track string
+	cmd := &cobra.Command{
+		Use:   "site (--out DIR | --scorm FILE.zip)",
+		Short: "Export the site for static hosting, or as a SCORM package",
+		Long: "site writes the whole site to a new directory that you can upload to any static\n" +
+			"host. With --content, it includes your own lessons and exercises, as\n" +
+			"`quorumlab serve --content` does. The `_headers` file lists the HTTP headers that\n" +
+			"the host should send.\n\n" +
+			"With --scorm, it writes a SCORM 1.2 package for a learning management system\n" +
+			"instead. The package reports progress, score and completion for one track, or\n" +
+			"for the whole course without --track.",
+		Example: `  quorumlab site --out public --url https://lab.example.org
+  quorumlab site --out public --content ~/my-course
+  quorumlab site --scorm raft.zip --track raft`,
+		Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			switch packaged, tracked := cmd.Flags().Changed("scorm"), cmd.Flags().Changed("track"); {
+			case packaged && out != "":
+				return errors.New("--scorm and --out cannot be combined: run the command once for each")
+			case packaged && url != "":
+				return errors.New("--url does not apply to --scorm: a package works at any address")
+			case tracked && !packaged:
+				return errors.New("--track requires --scorm: a static site always has every track")
+			case tracked && track == "":
+				return errors.New("--track: expected the ID of a track; omit the flag to package the whole course")
+			case packaged:
+				return writePackage(cmd, archive, track, dir)
+			case out == "":
+				return errors.New("--out is required: specify the output directory, or use --scorm for a SCORM package")
+			}
+			if url != "" && !absoluteURL.MatchString(url) {
+				return fmt.Errorf("--url: expected an address that starts with http:// or https://, not %q", url)
+			}
+			if err := isNew(out); err != nil {
+				return err
+			}
+			own, err := course.Open(dir)
+			if err != nil {
+				return err
+			}
+			built, err := own.Site(strings.TrimSuffix(url, "/"))
+			if err != nil {
+				return err
+			}
+			if err := built.Write(out); err != nil {
+				return err
+			}
+			console.Warn(cmd.ErrOrStderr(), append(course.BrandWarnings(dir), built.Warnings()...))
+			lessons, exercises := built.Count()
+			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s\n", out, console.Count(lessons, "lesson"), console.Count(exercises, "exercise"))
+			return nil
+		},
+	}
+	cmd.Flags().StringVar(&out, "out", "", "output `DIR`, which must be new or empty")
+	cmd.Flags().StringVar(&archive, "scorm", "", "write a SCORM 1.2 package to `FILE.zip`, replacing an existing file")
+	cmd.Flags().StringVar(&track, "track", "", "with --scorm, the `ID` of the track to complete (default: the whole course)")
+	cli.ContentFlag(cmd, &dir)
+	cmd.Flags().StringVar(&url, "url", "", "public `URL` of the site, for the sitemap and the links on the 404 page")
+	return cmd
+}
+
+// isNew says why a folder is not one to write a site into; nil if it is, since
+// it is not there or empty.
+func isNew(folder string) error {
+	entries, err := os.ReadDir(folder)
+	switch {
+	case errors.Is(err, os.ErrNotExist):
+		return nil
+	case err != nil:
+		return fmt.Errorf("--out: %w", err)
+	case len(entries) > 0:
+		return fmt.Errorf("--out: %s is not empty; choose a new directory, or remove this one first", folder)
+	}
+	return nil
+}

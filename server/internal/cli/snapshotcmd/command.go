@@ -1,0 +1,179 @@
+// Package snapshotcmd is `quorumlab snapshot`.
+package snapshotcmd
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/spf13/cobra"
+
+	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/unpack"
+	"quorumlab/server/internal/backupfile"
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/console"
+)
+
+func Command() *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "snapshot",
+		Short: "Check a backup of a real etcd cluster",
+		Args:  cli.NoArgs,
+		RunE:  func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
+	}
+	cmd.AddCommand(snapshotCheckCommand())
+	return cmd
+}
+
+func snapshotCheckCommand() *cobra.Command {
+	var entry string
+	var asJSON bool
+	// unchecked returns err, after giving a reader of the JSON a result: `jq -e` can succeed on empty input.
+	unchecked := func(cmd *cobra.Command, file string, err error) error {
+		if asJSON {
+			_ = checkedBackup{File: file, Report: dbcheck.Unchecked(err)}.print(cmd.OutOrStdout(), true) // err matters more
+		}
+		return err
+	}
+	cmd := &cobra.Command{
+		Use:   "check FILE",
+		Short: "Check that a snapshot is intact, and show what it contains",
+		Long: `Checks the checksum, pages and records of an etcd snapshot without restoring it.
+Shows its revision, members and alarms, what takes the space, and whether
+Kubernetes Secrets are unencrypted. It prints key prefixes, but no values.
+
+FILE is a snapshot or a copy of member/snap/db, plain or in a gzip, tar, tar.gz
+or zip file. Use - for standard input. An archive or a pipe needs space for a
+private temporary copy in $TMPDIR.
+
+The exit status is 0 if the snapshot is intact, even with warnings, and 1 if it
+is damaged or could not be checked. With status 1, --json prints "intact": false.`,
+		Example: `  quorumlab snapshot check backup.db
+
+  # Check one of several snapshots in an archive
+  quorumlab snapshot check backups.tar.gz --entry monday.db
+
+  # Fail a backup job if the snapshot is damaged, or has no keys or unencrypted Secrets
+  quorumlab snapshot check backup.db --json |
+    jq -en 'input | .intact and .keys > 0 and .secrets.unencrypted == 0'`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return unchecked(cmd, "", fmt.Errorf("expected one FILE, or - for standard input, but got %s",
+					console.Count(len(args), "argument")))
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			opener := backupfile.NewOpener(args[0], entry, "--entry", dbcheck.MaxBytes)
+			opener.Stdin = cmd.InOrStdin()
+			checked, err := checkBackup(cmd.Context(), opener)
+			if cmd.Context().Err() != nil {
+				fmt.Fprintln(cmd.ErrOrStderr(), "quorumlab:", unchecked(cmd, checked.File, errors.New("the check was canceled")))
+				return console.ExitStatus(130)
+			} else if err != nil {
+				return unchecked(cmd, checked.File, err)
+			}
+			if err := checked.print(cmd.OutOrStdout(), asJSON); err != nil || checked.Intact {
+				return err
+			}
+			return &console.Failure{Text: "the snapshot is not intact"}
+		},
+	}
+	cmd.Flags().StringVar(&entry, "entry", "", "check the snapshot with this `NAME` in an archive that has several")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print the report as JSON, with every prefix")
+	return cmd
+}
+
+// checkedBackup is the output of `snapshot check --json`.
+type checkedBackup struct {
+	File    string `json:"file"`
+	Archive string `json:"archive,omitempty"`
+	Entry   string `json:"entry,omitempty"`
+	*dbcheck.Report
+}
+
+func checkBackup(ctx context.Context, opener backupfile.Opener) (checkedBackup, error) {
+	checked := checkedBackup{File: opener.ShownName()}
+	backup, err := opener.Open(ctx)
+	var refused *unpack.Error
+	if errors.As(err, &refused) && refused.Kind == unpack.Damaged {
+		checked.Report = dbcheck.DamagedArchive(refused.Message)
+		return checked, nil
+	} else if err != nil {
+		return checked, err
+	}
+	defer backup.Close()
+	checked.Archive, checked.Entry = backup.Format, backup.Entry
+	progress, erase := console.ShowPercent("Checking")
+	defer erase()
+	if checked.Report, err = dbcheck.Check(ctx, backup, backup.Size(), progress); err != nil {
+		return checked, fmt.Errorf("%s: %w", checked.File, err)
+	}
+	if backup.Note != "" {
+		checked.Warnings = append(checked.Warnings, dbcheck.Finding{
+			Kind: dbcheck.KindArchive, Message: "Not every entry was checked: " + backup.Note + ".",
+			Advice: "If an entry should be a backup, check it separately, and check the job that wrote it.",
+		})
+	}
+	return checked, nil
+}
+
+func (c checkedBackup) print(out io.Writer, asJSON bool) error {
+	if asJSON {
+		enc := json.NewEncoder(out)
+		enc.SetEscapeHTML(false)
+		enc.SetIndent("", "  ")
+		return enc.Encode(c)
+	}
+	sections := c.Sections()
+	sections[0].Title += ": " + c.File
+	if inside := cmp.Or(c.Entry, c.Archive); inside != "" {
+		sections[0].Title += " (" + inside + ")"
+	}
+	var texts []string
+	for _, s := range sections {
+		texts = append(texts, sectionText(s))
+	}
+	_, err := io.WriteString(out, strings.Join(texts, "\n"))
+	return err
+}
+
+// sectionText leaves paragraphs for the terminal to wrap, so that a command in one can be copied.
+func sectionText(s dbcheck.Section) string {
+	text := s.Title + "\n"
+	for _, line := range s.Lines {
+		text += "  " + line + "\n"
+	}
+	rows := s.Rows
+	if len(s.Columns) > 0 {
+		var titles []string
+		for _, c := range s.Columns {
+			titles = append(titles, strings.ToUpper(c.Title))
+		}
+		rows = append([][]string{titles}, rows...)
+	}
+	widths := map[int]int{}
+	for _, row := range rows {
+		for i, cell := range row {
+			widths[i] = max(widths[i], utf8.RuneCountInString(cell))
+		}
+	}
+	for _, row := range rows {
+		line := ""
+		for i, cell := range row {
+			width := -widths[i]
+			if len(s.Columns) > 0 && s.Columns[i].Number {
+				width = widths[i]
+			}
+			line += fmt.Sprintf("  %*s", width, cell)
+		}
+		text += strings.TrimRight(line, " ") + "\n"
+	}
+	return text
+}

@@ -1,0 +1,179 @@
+package upcmd
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/mattn/go-isatty"
+	"github.com/spf13/pflag"
+
+	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/readable"
+	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
+	"quorumlab/server/internal/backupfile"
+	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/up"
+)
+
+// upSnapshot is `quorumlab up --snapshot` and the flags that go with it.
+type upSnapshot struct {
+	file, entry   string
+	skipHashCheck bool
+}
+
+func (s *upSnapshot) register(flags *pflag.FlagSet) {
+	flags.StringVar(&s.file, "snapshot", "", "serve the data of the etcd snapshot in `FILE`, "+cli.SnapshotFormats)
+	flags.StringVar(&s.entry, backupfile.EntryFlag, "", cli.SnapshotEntryUsage)
+	flags.BoolVar(&s.skipHashCheck, "skip-hash-check", false,
+		"restore a snapshot although its checksum is wrong, cut off or followed by other bytes")
+}
+
+// checkSnapshot refuses the flags that need a snapshot, or that cannot be used with one.
+func (o *upOptions) checkSnapshot(flags *pflag.FlagSet) error {
+	switch {
+	case !flags.Changed("snapshot") && (flags.Changed(backupfile.EntryFlag) || o.snapshot.skipHashCheck):
+		return errors.New("--snapshot-entry and --skip-hash-check require --snapshot")
+	case !flags.Changed("snapshot"):
+		return nil
+	case o.snapshot.file == "":
+		return errors.New("--snapshot: expected a file")
+	case flags.Changed("exercise"):
+		return errors.New("--snapshot cannot be used with --exercise, which has its own cluster")
+	}
+	return backupfile.CheckNotOverwritten(o.snapshot.file, o.record)
+}
+
+// savesAfter reports whether a session that ended with an error, or without one, is written to a file.
+func (o *upOptions) savesAfter(err error) bool {
+	return o.record != "" || o.exercise != "" || err != nil && o.snapshot.file == ""
+}
+
+// start starts the session. Only a restore can be interrupted, because it is the only start that takes long. A signal
+// after it belongs to the command, which may still need the cluster.
+func (r *upRun) start(lab up.Lab, options up.Options) (*up.Session, error) {
+	ctx := context.WithoutCancel(r.cmd.Context())
+	if r.snapshot.file == "" {
+		return up.Start(ctx, lab, options)
+	}
+	ctx, interrupt := context.WithCancel(ctx)
+	defer context.AfterFunc(r.cmd.Context(), interrupt)()
+	session, err := r.startRestored(ctx, lab, options)
+	if err != nil && ctx.Err() != nil {
+		return nil, console.ExitStatus(128 + syscall.SIGINT)
+	}
+	return session, err
+}
+
+func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Options) (*up.Session, error) {
+	name := r.snapshot.file
+	file, err := backupfile.Read(ctx, name, r.snapshot.entry, "--"+backupfile.EntryFlag, recording.MaxSnapshotBytes)
+	if err != nil {
+		return nil, err
+	}
+	report, err := dbcheck.Check(ctx, bytes.NewReader(file), int64(len(file)), nil)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	if err := r.snapshot.checkDamage(report); err != nil {
+		return nil, err
+	}
+	if r.record != "" && len(file) > backupfile.RecordableBytes {
+		return nil, fmt.Errorf("--record takes a snapshot of at most %s, and %s has %s",
+			readable.Bytes(backupfile.RecordableBytes), name, readable.Bytes(int64(len(file))))
+	}
+	fmt.Fprintf(r.errs, "%s has %s at revision %d.\n", name, console.Count(int(report.Keys), "key"), restoredRevision(report))
+	progress := &stages{out: r.errs}
+	options.Restore = &up.Restore{
+		File: file, SkipHashCheck: report.Checksum != dbcheck.ChecksumValid, Record: r.record != "", Progress: progress.begin,
+		Accept: func(imported *event.Event) error { return backupfile.CheckFit(name, imported, options.World.Size()) },
+	}
+	session, err := up.Start(ctx, lab, options)
+	progress.end()
+	if err != nil {
+		return nil, err
+	}
+	for _, warning := range r.restoreWarnings(report) {
+		r.warn(warning)
+	}
+	return session, nil
+}
+
+// checkDamage refuses what etcdutl would refuse, except a file without a checksum, in which nothing is known to be wrong.
+func (s *upSnapshot) checkDamage(report *dbcheck.Report) error {
+	if report.Intact || report.Readable() && s.skipHashCheck {
+		return nil
+	}
+	problems := backupfile.ProblemsOf(report)
+	if report.Readable() {
+		problems = append(problems, "To serve the data anyway, pass --skip-hash-check.")
+	}
+	return fmt.Errorf("%s cannot be restored:\n  %s", s.file, strings.Join(problems, "\n  "))
+}
+
+// restoreWarnings lists what a restored cluster does that its user may not expect. A real one does the same.
+func (o *upOptions) restoreWarnings(report *dbcheck.Report) (warnings []string) {
+	switch report.Checksum {
+	case dbcheck.ChecksumAbsent:
+		warnings = append(warnings, "the file has no checksum, so a damaged value would go unnoticed")
+	case dbcheck.ChecksumUnusable:
+		warnings = append(warnings, "the file's checksum is cut off or followed by other bytes, but the data is unchanged")
+	case dbcheck.ChecksumMismatch:
+		warnings = append(warnings, "the file's checksum is wrong, so any key or value may be damaged")
+	}
+	if report.AuthEnabled {
+		certificate := "start up with --tls, and use its root.crt and root.key"
+		if o.tls {
+			certificate = "use root.crt and root.key, in the directory of client.crt"
+		}
+		warnings = append(warnings, "authentication is enabled. Log in as one of the snapshot's users, or "+certificate)
+	}
+	if len(report.Alarms) > 0 {
+		warnings = append(warnings, fmt.Sprintf("the snapshot has a %s alarm, so writes fail until you run "+
+			"`etcdctl alarm disarm`", report.Alarms[0].Type))
+	}
+	if report.Leases > 0 {
+		warnings = append(warnings, fmt.Sprintf("the snapshot has %s, whose keys are deleted one TTL from now. Until a "+
+			"compaction, `etcdctl get --rev %d` still reads them", console.Count(int(report.Leases), "lease"), restoredRevision(report)))
+	}
+	if o.record != "" {
+		warnings = append(warnings, o.record+" will contain the whole snapshot, with its values, history and password hashes")
+	}
+	return warnings
+}
+
+// restoredRevision is newer than the last record if a compaction has removed the latest deletions.
+func restoredRevision(report *dbcheck.Report) int64 {
+	return max(1, report.Revision, report.CompactedRevision)
+}
+
+// stages prints what a restore is doing. A terminal also gets the seconds, because the lab does not report how much is
+// left.
+type stages struct {
+	out  io.Writer
+	stop func()
+}
+
+func (s *stages) begin(stage string) {
+	s.end()
+	if s.out == os.Stderr && isatty.IsTerminal(os.Stderr.Fd()) {
+		s.stop = console.ShowSeconds(s.out, stage, time.Second)
+	} else {
+		fmt.Fprintln(s.out, stage+"...")
+	}
+}
+
+func (s *stages) end() {
+	if s.stop != nil {
+		s.stop()
+		s.stop = nil
+	}
+}

@@ -1,0 +1,50 @@
+package upcmd
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"syscall"
+	"time"
+)
+
+// cleanupTime is how long the command of `up` may take to exit after its script has failed.
+const cleanupTime = 5 * time.Second
+
+// strictResult combines the end of the command with that of the script. A command that failed by itself keeps its
+// status, because it is usually the reason that the script did not finish.
+func (r *upRun) strictResult(command error) error {
+	if r.test == nil {
+		return command
+	}
+	when := "before the session ended"
+	if len(r.command) > 0 {
+		when = "before " + r.command[0] + " exited"
+	}
+	script := r.test.Result(when)
+	if command == nil {
+		if script == nil && r.session.Unnoticed() {
+			r.warn("no client got a response after the script's first fault")
+		}
+		return script
+	}
+	if script != nil {
+		fmt.Fprintln(r.errs, "quorumlab:", script)
+	}
+	return command
+}
+
+// stopCommand asks a command to exit while the cluster still runs, and then kills what is left of it.
+func stopCommand(child *exec.Cmd, exited <-chan error, signals <-chan os.Signal) {
+	if signalTree(child, syscall.SIGTERM) == nil {
+		select {
+		case <-exited:
+			_ = child.Cancel() // it fails if no process is left
+			return
+		case <-signals:
+		case <-time.After(cleanupTime):
+		}
+	}
+	_ = child.Cancel()
+	<-exited
+}

@@ -1,0 +1,38 @@
+package console
+
+import (
+	"fmt"
+	"io"
+	"time"
+
+	"mvdan.cc/sh/v3/syntax"
+
+	"quorumlab/content"
+)
+
+// ProgressEvery is how often progress is told.
+const ProgressEvery = 10 * time.Second
+
+// ShellWord quotes text if a shell would not read it as one literal word.
+func ShellWord(text string) string {
+	if quoted, err := syntax.Quote(text, syntax.LangBash); err == nil {
+		return quoted
+	}
+	return text
+}
+
+const DefaultURL = "http://127.0.0.1:8080"
+
+func Warn(out io.Writer, problems content.Problems) {
+	for _, problem := range problems {
+		fmt.Fprintln(out, "warning:", problem)
+	}
+}
+
+// Count formats a number with a noun that has a regular plural.
+func Count(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprintf("%d %s", n, noun)
+}

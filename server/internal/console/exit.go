@@ -1,0 +1,13 @@
+package console
+
+import "fmt"
+
+// Failure ends the program with status 1 after its reasons have been printed.
+type Failure struct{ Text string }
+
+func (f *Failure) Error() string { return f.Text }
+
+// ExitStatus ends the program with a command's status.
+type ExitStatus int
+
+func (s ExitStatus) Error() string { return fmt.Sprintf("exit status %d", int(s)) }

@@ -1,0 +1,95 @@
+package course
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"quorumlab/content"
+	"quorumlab/exercises"
+	"quorumlab/server/internal/console"
+	"quorumlab/server/saved"
+)
+
+// CheckLessonsExist reports exercises whose lesson is neither built in nor part of the exercise's own course,
+// or does not have the exercise's section.
+func CheckLessonsExist(all []*exercises.Exercise) error {
+	var problems []error
+	for _, e := range all {
+		var known []string
+		for _, folder := range lessonSources(e) {
+			known = append(known, LessonIDs(folder.FS)...)
+		}
+		problems = append(problems, checkSection(e))
+		if !slices.Contains(known, e.Lesson) {
+			slices.Sort(known)
+			problems = append(problems, fmt.Errorf("%s:%d: lesson: unknown lesson %q; the lessons are %s",
+				filepath.Join(e.Dir, "exercise.yaml"), e.LessonLine, e.Lesson, strings.Join(slices.Compact(known), ", ")))
+		}
+	}
+	return errors.Join(problems...)
+}
+
+// lessonSources lists where an exercise's lesson may be, by precedence: an instructor's course, the repository, and
+// the built-in course.
+func lessonSources(e *exercises.Exercise) []content.Folder {
+	own, repository := filepath.Join(e.Dir, "..", "..", "lessons"), filepath.Join(e.Dir, "..", "..", "content")
+	return []content.Folder{
+		{FS: saved.Folder(own), Name: own, Own: true},
+		{FS: saved.Folder(repository), Name: repository},
+		{FS: content.Embedded()},
+	}
+}
+
+func checkSection(e *exercises.Exercise) error {
+	if e.Section == "" {
+		return nil
+	}
+	file := path.Join(e.Lesson, "lesson.md")
+	for _, folder := range lessonSources(e) {
+		text, err := fs.ReadFile(folder.FS, file)
+		if _, unopened := errors.AsType[*fs.PathError](err); unopened {
+			continue
+		} else if err != nil {
+			return err
+		}
+		lesson, err := content.Read(e.Lesson, filepath.Join(folder.Name, file), text, folder.Own)
+		if err != nil {
+			return err
+		}
+		if _, err := lesson.Section(e.Section); err != nil {
+			return fmt.Errorf("%s:%d: section: %w", filepath.Join(e.Dir, "exercise.yaml"), e.SectionLine, err)
+		}
+		break
+	}
+	return nil
+}
+
+func LessonIDs(lessons fs.FS) (ids []string) {
+	files, _ := fs.Glob(lessons, "*/lesson.md") // fails only for a malformed pattern
+	for _, file := range files {
+		ids = append(ids, path.Dir(file))
+	}
+	return ids
+}
+
+// WarnOfTasks reports what a site would say about the tasks. It fails nothing, because `play` needs no site.
+func WarnOfTasks(out io.Writer, all []*exercises.Exercise) {
+	for _, e := range all {
+		if e.Kind == exercises.Incident { // most of its task is built in
+			continue
+		}
+		file := filepath.Join(e.Dir, "task.md")
+		page, err := content.Markdown(file, []byte(e.Task))
+		if err != nil {
+			fmt.Fprintln(out, "warning: serve and site will refuse this task:", err)
+		} else {
+			console.Warn(out, page.Warnings(file))
+		}
+	}
+}

@@ -1,0 +1,242 @@
+package scriptrun
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"quorumlab/exercises"
+	"quorumlab/grader"
+	"quorumlab/internal/sitespec"
+	"quorumlab/lab/recording"
+	"quorumlab/server/host"
+	"quorumlab/server/internal/authoring"
+	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/gradereport"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/strict"
+	"quorumlab/server/play"
+)
+
+// Session is one run of `quorumlab play`.
+type Session struct {
+	World     recording.World
+	Sites     sitespec.Flags
+	Seed      uint64
+	Exercise  string
+	Incident  string
+	explain   string // of an incident, shown after its debrief
+	Learner   string
+	fill      func(line string) string // puts the exercise's words where a script has {{name}}
+	Folders   []string
+	TLS       bool
+	AsJSON    bool
+	Strict    bool
+	Test      *strict.Test // nil without --strict
+	Traced    bool
+	trace     authoring.Trace
+	Record    string
+	Snapshot  string
+	Imported  importedSnapshot
+	Downloads string
+	Patience  time.Duration
+	Typed     bool // a person types at a terminal
+	Out       io.Writer
+	Errs      io.Writer
+
+	undelivered error // why files of `lab download` were not saved
+}
+
+func (p *Session) options(membersAsked bool) (play.Options, error) {
+	if p.TLS {
+		p.World.TLS = &recording.TLS{}
+	}
+	if p.World.Topology != "" { // it says where the members are, and where one begins
+		if !membersAsked {
+			p.World.Members = 0
+		}
+		if p.World.Shell == recording.Workstation {
+			p.World.Shell = ""
+		}
+	}
+	if p.Exercise != "" && p.Sites.Given() {
+		return play.Options{}, errors.New("--site and --rtt cannot be used with an exercise, which defines its own cluster")
+	}
+	if err := p.Sites.Apply(&p.World, membersAsked); err != nil {
+		return play.Options{}, err
+	}
+	options := play.Options{World: p.World, Seed: p.Seed, Patience: p.Patience}
+	options.Host.Checkpoints = labsource.Startups()
+	p.fill = func(line string) string { return line }
+	if p.AsJSON {
+		enc := json.NewEncoder(p.Out)
+		enc.SetEscapeHTML(false)
+		options.OnCommand = func(c play.Command) { _ = enc.Encode(c) }
+	} else {
+		options.OnStart = p.showCommand
+		options.OnOutput = func(_, text string) { fmt.Fprint(p.Out, text) }
+	}
+	if err := p.transfers(&options); err != nil || p.Exercise == "" {
+		return options, err
+	}
+	if membersAsked || p.TLS {
+		return options, errors.New("--members and --tls cannot be used with --exercise, which defines its own cluster")
+	}
+	exercise, err := course.FindExercise(p.Exercise, p.Folders)
+	if err != nil {
+		return options, err
+	}
+	if course.IsProgram(exercise) {
+		return options, course.ErrProgram(exercise)
+	}
+	if p.Incident != "" {
+		exercise = exercise.ForIncident(p.Seed)
+	} else if p.Learner != "" {
+		exercise, options.Seed = exercise.Personal(p.Learner)
+	} else {
+		exercise = exercise.ForSeed(p.Seed) // as in exercise check and runbook, to see what went wrong there
+	}
+	if p.Incident == "" { // placeholders would reveal the faulty machine
+		p.fill = exercise.Fill
+	}
+	if exercise.Kind == exercises.Incident {
+		p.explain = exercise.Explain
+	}
+	p.trace.Exercise = exercise
+	p.showTask(exercise)
+	judged := course.Judgeable(exercise)
+	options.Exercise, options.World = &judged, exercise.World
+	return options, nil
+}
+
+// showTask prints the task and its rules on stderr, so that stdout remains a transcript.
+func (p *Session) showTask(e *exercises.Exercise) {
+	fmt.Fprintf(p.Errs, "%s\n\n%s\n\n", e.Title, strings.TrimSpace(e.Task))
+	if rules := e.Spec.Rules(); len(rules) > 0 {
+		fmt.Fprintf(p.Errs, "Rules for the final state:\n- %s\n\n", strings.Join(rules, "\n- "))
+	}
+	if p.Typed {
+		fmt.Fprint(p.Errs, "Press Ctrl-D to finish and see the result.\n\n")
+	}
+}
+
+// showCommand prints a command as a terminal would show it typed.
+func (p *Session) showCommand(text string) {
+	if !p.Typed {
+		fmt.Fprintln(p.Out, "$ "+strings.ReplaceAll(text, "\n", "\n> "))
+	}
+}
+
+func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader, membersAsked bool) error {
+	options, err := p.options(membersAsked)
+	if err != nil {
+		return err
+	}
+	if e := options.Exercise; e != nil && e.Spec.Incident == nil { // `lab resolve` reports its own reboots
+		options.OnReboot = func(machine string) { fmt.Fprintf(p.Errs, "The lab is rebooting %s to verify your work.\n", machine) }
+	}
+	p.followTest(&options)
+	player, err := p.start(ctx, module, options)
+	if player == nil {
+		return err
+	}
+	defer player.Close()
+	if err == nil {
+		err = p.Imported.refusal
+	}
+	if err == nil {
+		err = p.lines(player, script)
+		if player.Exercise() != nil {
+			fmt.Fprintln(p.Errs)
+			_ = (&gradereport.Printer{Out: p.Errs}).Print(&gradereport.Result{File: "Result", Verdict: player.Verdict()}) // fails only without a result
+			if p.Traced {
+				p.tell("note:", p.trace.Checks(player.Verdict()))
+			}
+			if p.explain != "" && player.Decided() {
+				fmt.Fprint(p.Errs, "\n"+p.explain)
+			} else if p.explain != "" {
+				fmt.Fprintln(p.Errs, "The incident is still open. The debrief follows `lab resolve CAUSE` or `lab escalate`.")
+			}
+		}
+	}
+	return errors.Join(p.finish(player, err), p.undelivered)
+}
+
+// typeScript types the lines, whether their commands fail or not.
+func (p *Session) typeScript(player *play.Player, script io.Reader) error {
+	lines := bufio.NewScanner(script)
+	lines.Buffer(nil, 1<<20)
+	p.prompt(player)
+	for lines.Scan() {
+		if err := player.Line(p.fill(lines.Text())); err != nil {
+			return err
+		}
+		if p.Typed && p.explain != "" && player.Decided() {
+			break
+		}
+		p.prompt(player)
+	}
+	if err := lines.Err(); err != nil {
+		return err
+	}
+	if player.Incomplete() {
+		return errors.New("the script ended in the middle of a command")
+	}
+	return nil
+}
+
+func (p *Session) lines(player *play.Player, script io.Reader) error {
+	enter := p.typeScript
+	if p.Strict {
+		enter = p.testScript
+	}
+	if err := enter(player, script); err != nil {
+		return err
+	}
+	e := player.Exercise()
+	if e == nil {
+		return nil
+	}
+	if err := player.Finish(play.Grace(e.Spec)); err != nil || e.Spec.Incident == nil {
+		return err
+	}
+	// The repair step holds throughout its verification, whose reboots can outlast the grace period.
+	holding := func(s grader.StepReport) bool { return s.State == grader.Holding }
+	return player.Wait(p.Patience, func() bool { return !slices.ContainsFunc(player.Verdict().Steps, holding) })
+}
+
+func (p *Session) prompt(player *play.Player) {
+	if p.Typed {
+		fmt.Fprint(p.Out, player.Prompt())
+	}
+}
+
+// finish keeps the recording, whatever happened, and tells of a crash where
+// the run that leads to it lies.
+func (p *Session) finish(player *play.Player, err error) error {
+	var crash *host.Crash
+	crashed := errors.As(err, &crash)
+	if crashed && p.Record == "" && p.Snapshot != "" {
+		return fmt.Errorf("the simulation crashed; no recording was saved, because it would contain the snapshot\n%s", crash.Text)
+	}
+	if crashed && p.Record == "" {
+		p.Record = fmt.Sprintf("quorumlab-crash-%d.json", p.Seed)
+	}
+	if p.Record != "" {
+		if failed := console.WriteRecording(p.Record, player.Recording()); failed != nil {
+			return errors.Join(err, failed)
+		}
+	}
+	if crashed {
+		return fmt.Errorf("the simulation crashed after %s; to reproduce the crash, replay %s\n%s",
+			time.Duration(player.Run().NowMicros())*time.Microsecond, p.Record, crash.Text)
+	}
+	return err
+}

@@ -1,0 +1,114 @@
+package verifier
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"quorumlab/server/internal/nodehost"
+	"quorumlab/server/judge"
+	"quorumlab/server/labs"
+	"quorumlab/server/play"
+	"quorumlab/server/site"
+	"quorumlab/server/site/build"
+)
+
+// nodeMemory is what a Node.js process needs in addition to its run, mostly for the compiled lab.
+const nodeMemory = 256 << 20
+
+// Options are the flags that serve and grader share.
+type Options struct {
+	Replays, MemoryMB int
+	Engine            string
+	Timeout           time.Duration
+	Checkpoints       string
+	CheckpointMB      uint32
+}
+
+func (o Options) Validate() error {
+	switch {
+	case o.MemoryMB != 0 && o.MemoryMB < verdictMemoryBytes>>20:
+		return fmt.Errorf("--memory: %d MB is not enough; grading one run can use %d MB", o.MemoryMB, verdictMemoryBytes>>20)
+	case o.Timeout < time.Second || o.Timeout > 24*time.Hour:
+		return errors.New("--grading-timeout: must be between 1s and 24h")
+	}
+	return CheckEngine(o.Engine)
+}
+
+// CheckEngine checks the value of --engine.
+func CheckEngine(name string) error {
+	switch {
+	case name == "node":
+		if _, err := nodehost.New(nodehost.Config{}); err != nil {
+			return fmt.Errorf("--engine node: %w", err)
+		}
+	case name != "wazero":
+		return fmt.Errorf("--engine: expected wazero or node, not %q", name)
+	}
+	return nil
+}
+
+// simulations is how many runs can be in memory at the same time.
+func (o Options) simulations() int { return worldsPerCore * max(o.Replays, 1) }
+
+// memoryBytes is the budget for all of them.
+func (o Options) memoryBytes() int64 {
+	available := worldsMemory()
+	if o.Engine == "node" {
+		available = max(leastMemory, available-int64(o.simulations())*nodeMemory)
+	}
+	return cmp.Or(int64(o.MemoryMB)<<20, available)
+}
+
+// engine replays recordings and runs runbooks.
+type engine interface {
+	judge.Engine
+	Runbooks(ctx context.Context, lab string) (play.Begin, error)
+}
+
+// newEngine returns the selected engine, which works until ctx ends.
+func (o Options) newEngine(ctx context.Context, all *labs.Labs) (engine, error) {
+	if o.Engine != "node" {
+		return wazeroEngine{all}, nil
+	}
+	script, err := NodeScript()
+	if err != nil {
+		return nil, err
+	}
+	node, err := nodehost.New(nodehost.Config{
+		Script: script, Find: all.Find, MemoryBytes: verdictMemoryBytes, Processes: o.simulations(),
+	})
+	if err != nil {
+		return nil, err
+	}
+	context.AfterFunc(ctx, node.Close)
+	return nodeEngine{node}, nil
+}
+
+// NodeScript returns the program that Node.js runs.
+func NodeScript() (string, error) {
+	embedded, err := site.Embedded()
+	if err != nil {
+		return "", err
+	}
+	kit, err := build.OpenKit(embedded)
+	if err != nil {
+		return "", err
+	}
+	return kit.Engine, nil
+}
+
+type wazeroEngine struct{ *labs.Labs }
+
+func (e wazeroEngine) Runbooks(ctx context.Context, lab string) (play.Begin, error) {
+	module, err := e.Module(ctx, lab)
+	return play.Within(ctx, module), err
+}
+
+type nodeEngine struct{ *nodehost.Engine }
+
+func (e nodeEngine) Runbooks(ctx context.Context, lab string) (play.Begin, error) {
+	return e.Begin(ctx, lab), e.Ready(ctx, lab)
+}

@@ -1,0 +1,25 @@
+package verifier
+
+import (
+	"testing"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
+)
+
+func TestMemoryOfTheMachine(t *testing.T) {
+	unknown := func() (uint64, error) { return 0, memlimit.ErrNoLimit }
+	for _, test := range []struct {
+		name            string
+		cgroup, machine memlimit.Provider
+		want            int64
+	}{
+		{"a container on a larger machine", memlimit.Limit(1 << 30), memlimit.Limit(24 << 30), 1 << 30},
+		{"a limit above physical memory", memlimit.Limit(1 << 63), memlimit.Limit(4 << 30), 4 << 30},
+		{"a system without control groups", unknown, memlimit.Limit(16 << 30), 16 << 30},
+		{"a system that reports nothing", unknown, unknown, assumeMemory},
+	} {
+		if got := lowestLimit(test.cgroup, test.machine); got != test.want {
+			t.Errorf("%s: got %d, want %d", test.name, got, test.want)
+		}
+	}
+}

@@ -1,0 +1,214 @@
+package verifier
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"runtime"
+	"runtime/debug"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"quorumlab/exercises"
+	"quorumlab/lab/recording"
+	"quorumlab/server/class"
+	"quorumlab/server/host"
+	"quorumlab/server/internal/checkpoint"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/metrics"
+	"quorumlab/server/internal/workshop"
+	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/judge"
+	"quorumlab/server/labs"
+	"quorumlab/server/released"
+	"quorumlab/server/turns"
+	"quorumlab/server/verdict"
+)
+
+// What a learner's recording may cost this server.
+const (
+	verdictWall        = 2 * time.Minute
+	verdictMemoryBytes = 256 << 20
+	verdictPatience    = 8 * time.Minute // for a first turn
+	verdictSlice       = 5 * time.Second // of computing, while others wait
+	verdictLong        = 30 * time.Second
+	verdictsWaiting    = 2000
+	worldsPerCore      = 2 // begun, and waiting for their next turn
+	AnswerWithin       = 10 * time.Minute
+)
+
+// Go's GOGC: thriftily while the lab is loaded, which with the usual one takes 420 MB in place
+// of 210, and modestly from then on: of what is kept nearly all is the lab's code, which costs
+// little to mark, and a room's requests leave much behind.
+const (
+	thriftily = 20
+	modestly  = 50
+)
+
+// Verifier is a judge whose lab is compiled while the site is served already.
+// Labs of earlier releases are compiled when the first recording of theirs comes.
+type Verifier struct {
+	done    chan struct{}
+	Options Options
+	Engine  engine
+	queue   *judge.Queued
+	order   *turns.Queue
+	Labs    *labs.Labs
+	memory  *host.Budget
+	class   judge.Limits // of workshops, which give a run more time
+	err     error
+
+	Checkpoints *checkpoint.Dir // may be nil; set it before any workshop run is graded
+
+	Known    atomic.Pointer[course.Known] // see served
+	Versions *store.Store                 // knows the versions that were served earlier; may be nil; set it before serving
+}
+
+// Served returns the exercises of the site. By default, those are the built-in ones, which are loaded on first use.
+func (c *Verifier) Served() (*course.Known, error) {
+	k := c.Known.Load()
+	if k == nil {
+		return course.LoadKnown(nil)
+	}
+	return k, nil
+}
+
+var errCompiling = errors.New("the lab is being compiled")
+
+func Start(
+	ctx context.Context, source *labsource.Source, stored labs.Source, known *course.Known, of Options, log *slog.Logger,
+) *Verifier {
+	c := &Verifier{done: make(chan struct{}), Options: of}
+	c.Known.Store(known)
+	go func() {
+		defer close(c.done)
+		labs, err := source.Interruptible()
+		if err == nil {
+			labs.SetFallback(stored)
+			c.Engine, err = of.newEngine(ctx, labs)
+		}
+		if err == nil {
+			usual := debug.SetGCPercent(thriftily)
+			err = c.Engine.Ready(ctx, labs.Today())
+			debug.SetGCPercent(min(usual, modestly)) // GOGC may ask for less
+			runtime.GC()                             // pools let go of what they hold at the second collection
+			debug.FreeOSMemory()
+		}
+		if err != nil {
+			c.err = err
+			log.Error("there are no verdicts", "error", err.Error())
+			return
+		}
+		log.Info("ready", "lab", labs.Today(), "engine", of.Engine)
+		c.Labs, c.memory = labs, host.NewBudget(of.memoryBytes())
+		limits := judge.Limits{Wall: verdictWall, MemoryBytes: verdictMemoryBytes, Memory: c.memory, Patience: verdictPatience}
+		c.order = turns.New(turns.Limits{
+			Cores: of.Replays, Begun: of.simulations(), Waiting: verdictsWaiting, Slice: verdictSlice, Long: verdictLong,
+			Guaranteed: class.ClientPrefix,
+		}, time.Now)
+		c.queue = judge.New(c.Engine, nil, limits).Queue(c.order) // each request names its exercises
+		limits.Wall, limits.Early = of.Timeout, true              // nobody reads the figures of the run behind a mark
+		limits.Patience = of.Timeout / 2                          // a run that gets no turn is postponed, and has not failed
+		c.class = limits
+	}()
+	return c
+}
+
+func (c *Verifier) Ready() error {
+	select {
+	case <-c.done:
+		return c.err
+	default:
+		return errCompiling
+	}
+}
+
+func (c *Verifier) Judge(ctx context.Context, client string, decode func() (*recording.Recording, error)) (any, error) {
+	ctx, enough := context.WithTimeoutCause(ctx, AnswerWithin, judge.ErrBusy)
+	defer enough()
+	if err := c.Wait(ctx); err != nil {
+		return nil, err
+	}
+	defer metrics.Since(metrics.APIReplays, time.Now())
+	served, err := c.Served()
+	if err != nil {
+		return nil, err
+	}
+	var accepted []judge.Exercise // depends on the recording, which is only decoded on the client's turn
+	var labErr error
+	known := func(string) ([]judge.Exercise, error) { return accepted, labErr }
+	return c.queue.JudgeBy(ctx, client, known, func() (*recording.Recording, error) {
+		rec, err := decode()
+		if err != nil {
+			return nil, err
+		}
+		accepted, labErr = served.By(c.Labs)(rec.Lab)
+		accepted, err = withEarlier(ctx, c.Versions, accepted, rec)
+		return rec, err
+	})
+}
+
+// JudgeClass judges what was handed in to a workshop, by the exercise that the workshop keeps.
+func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *class.Edition, decode func() (*recording.Recording, error)) (any, error) {
+	e, err := edition.Exercise()
+	if err != nil {
+		return nil, unsupported(err)
+	}
+	if err := c.Wait(ctx); err != nil {
+		return nil, err
+	}
+	known := func(lab string) ([]judge.Exercise, error) {
+		_, err := c.Labs.Find(lab)
+		return course.Judgeables([]*exercises.Exercise{e}), err
+	}
+	lab := c.Labs.Today()
+	var engine judge.Engine = checkpointed{c.Engine, c.Checkpoints.For(queue.LearnerOf(client))}
+	transcribes, transcript := edition.Exam && strings.HasPrefix(client, class.ClientPrefix), &workshop.Transcript{}
+	if transcribes {
+		engine = withTranscript{engine, transcript}
+	}
+	result, err := judge.New(engine, known, c.class).Queue(c.order).Judge(ctx, client, func() (*recording.Recording, error) {
+		rec, err := decode()
+		if err == nil {
+			lab = rec.Lab
+		}
+		return rec, err
+	})
+	if transcribes && err == nil {
+		return examResult{result, transcript}, nil
+	}
+	return result, c.blameLab(lab, err)
+}
+
+func unsupported(err error) error { return fmt.Errorf("%w: %w", class.ErrUnsupported, err) }
+
+// blameLab marks the engine's failure to run a lab that may come from a newer release.
+func (c *Verifier) blameLab(lab string, err error) error {
+	_, explained := errors.AsType[*verdict.Error](err)
+	if err == nil || explained || lab == c.Labs.Today() || released.ByLab(lab) != nil {
+		return err
+	}
+	return unsupported(err)
+}
+
+// Judging returns the grader for a store's submissions.
+func (c *Verifier) Judging(store *class.Store, log *slog.Logger) *class.Judging {
+	j := class.NewJudging(store, c.JudgeClass, c.JudgeScript, log)
+	// Take more runs than fit in memory, so that turns.Queue can tell when others wait for a slow one.
+	j.Workers, j.Timeout = 2*c.Options.simulations(), c.Options.Timeout
+	return j
+}
+
+// Wait returns when the lab is compiled.
+func (c *Verifier) Wait(ctx context.Context) error {
+	select {
+	case <-c.done:
+		return c.err
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}

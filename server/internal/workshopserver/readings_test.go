@@ -1,0 +1,26 @@
+package workshopserver
+
+import (
+	"reflect"
+	"testing"
+
+	"quorumlab/content"
+	"quorumlab/server/class"
+	"quorumlab/server/internal/course"
+	. "quorumlab/server/internal/workshop/workshoptest"
+)
+
+func TestReadingsMatchTheRenderedLessons(t *testing.T) {
+	lessons, err := content.Course(course.LessonsOf(&course.Custom{})...)
+	NoError(t, err)
+	readings, questions, err := readingsOf(&course.Custom{})
+	if err != nil || len(readings) != len(lessons) {
+		t.Fatalf("%d readings for %d lessons: %v", len(readings), len(lessons), err)
+	}
+	for i, l := range lessons {
+		want := class.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes}
+		if readings[i] != want || !reflect.DeepEqual(questions(l.ID), l.Questions) {
+			t.Errorf("got %v with %d questions, want %v with %d", readings[i], len(questions(l.ID)), want, len(l.Questions))
+		}
+	}
+}

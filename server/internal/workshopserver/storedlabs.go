@@ -1,0 +1,125 @@
+package workshopserver
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+
+	"github.com/andybalholm/brotli"
+	"github.com/klauspost/compress/gzip"
+
+	"quorumlab/server/class"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/labs"
+	"quorumlab/server/released"
+	"quorumlab/server/site"
+)
+
+// maxLabBytes bounds what `class add-lab` decompresses.
+const maxLabBytes = 256 << 20
+
+// syncLabs makes the database hold the current lab, the site's lab (which differs with --lab)
+// and every lab that a workshop uses, and no others. It logs the labs that are unavailable.
+func syncLabs(ctx context.Context, store *store.Store, current labs.Lab, files *site.Site, log *slog.Logger) error {
+	embedded := files.List.Lab
+	if err := store.PruneLabs(ctx, current.SHA256, embedded.SHA256); err != nil {
+		return err
+	}
+	stored, err := store.Labs(ctx)
+	if err != nil {
+		return err
+	}
+	needed, err := store.UsedLabs(ctx)
+	if err != nil {
+		return err
+	}
+	needed[current.SHA256], needed[embedded.SHA256] = nil, nil
+	for sum, workshops := range needed {
+		if _, ok := stored[sum]; ok {
+			continue
+		}
+		var compressed []byte
+		switch release := released.ByLab(sum); {
+		case sum == embedded.SHA256:
+			compressed, err = files.Packed(embedded.Path, "gzip")
+		case sum == current.SHA256:
+			compressed, err = compressLab(current.Wasm)
+		case release != nil:
+			compressed, err = compressLab(release.Wasm)
+		default:
+			log.Error("lab is missing", "lab", sum, "workshops", workshops,
+				"effect", "its runs cannot be continued or graded", "fix", "quorumlab class add-lab --help")
+			continue
+		}
+		if err == nil && sum == embedded.SHA256 {
+			err = store.AddTrustedLab(ctx, compressed, sum, embedded.Bytes)
+		} else if err == nil {
+			err = store.AddLab(ctx, compressed)
+		}
+		if err != nil {
+			return fmt.Errorf("cannot store lab %.12s: %w", sum, err)
+		}
+	}
+	return nil
+}
+
+func compressLab(load func() ([]byte, error)) ([]byte, error) {
+	wasm, err := load()
+	if err != nil {
+		return nil, err
+	}
+	var compressed bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&compressed, 6) // fails only for an unknown level
+	_, err = w.Write(wasm)
+	err = errors.Join(err, w.Close())
+	return compressed.Bytes(), err
+}
+
+// AddLab stores a lab file that a workshop uses, and returns its SHA-256.
+func AddLab(ctx context.Context, store *class.Store, path string) (string, error) {
+	wasm, err := readLab(path)
+	if err != nil {
+		return "", fmt.Errorf("cannot read %s: %w", path, err)
+	}
+	used, err := store.UsedLabs(ctx)
+	if err != nil {
+		return "", err
+	}
+	sum := fmt.Sprintf("%x", sha256.Sum256(wasm))
+	if used[sum] == nil {
+		return "", fmt.Errorf("%s: no workshop uses a lab with this SHA-256 (%s)", path, sum)
+	}
+	compressed, err := compressLab(func() ([]byte, error) { return wasm, nil })
+	if err != nil {
+		return "", err
+	}
+	return sum, store.AddLab(ctx, compressed)
+}
+
+func readLab(path string) ([]byte, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	var wasm io.Reader = file
+	switch filepath.Ext(path) {
+	case ".br":
+		wasm = brotli.NewReader(file)
+	case ".gz":
+		if wasm, err = gzip.NewReader(file); err != nil {
+			return nil, err
+		}
+	}
+	data, err := io.ReadAll(io.LimitReader(wasm, maxLabBytes+1))
+	if len(data) > maxLabBytes {
+		return nil, fmt.Errorf("%s: a lab can have at most %d MiB", path, maxLabBytes>>20)
+	}
+	return data, err
+}

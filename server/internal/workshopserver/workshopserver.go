@@ -1,0 +1,319 @@
+package workshopserver
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/labstack/echo/v4"
+
+	"quorumlab/content"
+	"quorumlab/exercises"
+	"quorumlab/server/class"
+	"quorumlab/server/internal/course"
+	"quorumlab/server/internal/edition"
+	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/lti"
+	"quorumlab/server/internal/postgres"
+	"quorumlab/server/internal/sso"
+	"quorumlab/server/internal/verifier"
+	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/lms"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/labs"
+	"quorumlab/server/site"
+	"quorumlab/server/site/build"
+)
+
+// FirstInstructor is whom the first link is for.
+const FirstInstructor = "instructor"
+
+// Server is what a server has that keeps workshops.
+type Server struct {
+	dir           string   // empty with PostgreSQL
+	Listens       string   // --addr
+	Public        *url.URL // --url; may be nil
+	RetentionDays int
+	NoGrading     bool
+	SignIn        *sso.Provider // may be nil
+
+	log   *slog.Logger
+	Store *class.Store
+	Close func()
+	Mount func(*echo.Echo)
+
+	files   *site.Site
+	lab     labs.Lab
+	known   *course.Known
+	link    string        // to choose the first password; empty if somebody has one
+	base    chan string   // receives the server's URL
+	started chan struct{} // closed when the database is prepared
+	Abort   func(error)   // stops the server
+}
+
+// Greet passes on the server's address, once it has one.
+func (r *Server) Greet(base string) {
+	if r.Public != nil {
+		base = r.Public.String() + "/"
+	}
+	if r.dir == "" {
+		r.base <- base
+		return
+	}
+	r.announce(base, saveURL(r.dir, base))
+	if absolute, err := filepath.Abs(r.dir); err == nil {
+		r.log.Info("workshops", "data", absolute)
+	}
+}
+
+// announce logs the first instructor's setup link.
+func (r *Server) announce(base string, saveErr error) {
+	if saveErr != nil {
+		r.log.Warn("cannot save the URL for `class link`", "error", saveErr.Error())
+	}
+	if r.link != "" {
+		r.log.Info("set-up", "open", base+r.link)
+	}
+}
+
+// Open locks a data directory and opens its database, or else uses a PostgreSQL database.
+func Open(ctx context.Context, dir, database string, log *slog.Logger) (*Server, error) {
+	if dir == "" {
+		store, err := class.Connect(database, log)
+		if err != nil {
+			return nil, fmt.Errorf("--database: %w", err)
+		}
+		return &Server{log: log, Store: store, Close: func() { _ = store.Close() }}, nil
+	}
+	release, err := class.Lock(ctx, dir)
+	if err != nil {
+		return nil, err
+	}
+	store, err := class.Open(ctx, dir)
+	if err != nil {
+		release()
+		return nil, err
+	}
+	if backup := store.MigrationBackup(); backup != "" {
+		log.Info("database migrated", "backup", backup)
+	}
+	return &Server{dir: dir, log: log, Store: store, Close: func() {
+		_ = store.Close() // everything that was acknowledged is already on disk
+		release()
+	}}, nil
+}
+
+// Start prepares the workshop pages, and grades submissions until ctx ends.
+func (r *Server) Start(
+	ctx context.Context, source *labsource.Source, own *course.Custom, files *site.Site, compiled *verifier.Verifier,
+) error {
+	current, err := source.Current()
+	if err != nil {
+		return err
+	}
+	r.files, r.lab, r.base, r.started = files, current, make(chan string, 1), make(chan struct{})
+	frame, err := files.Read(build.ClassFrame)
+	if err != nil {
+		return err
+	}
+	all, err := course.ExercisesOf(own)
+	if err != nil {
+		return err
+	}
+	if r.known, err = compiled.Served(); err != nil {
+		return err
+	}
+	exam, err := content.ReadExam(course.LessonsOf(own)...)
+	if err != nil {
+		return err
+	}
+	lessons, questions, err := readingsOf(own)
+	if err != nil {
+		return err
+	}
+	examMinutes := 0
+	if exam != nil {
+		examMinutes = exam.Minutes
+	}
+	judging := compiled.Judging(r.Store, r.log)
+	database := (*store.Store)(r.Store)
+	compiled.Versions = database
+	syncer := &lms.Syncer{Store: database, Tool: lti.NewTool(database, nil), Log: r.log}
+	server, err := web.New(web.Config{
+		Store: database, Judging: (*queue.Judging)(judging), Lab: current.SHA256, Tasks: TasksOf(all, exam), Lessons: lessons,
+		ExamMinutes: examMinutes, Frame: frame, Listens: r.Listens, URL: r.Public, Log: r.log, Tool: syncer.Tool, SignIn: r.SignIn,
+		Questions: questions,
+	})
+	if err != nil {
+		return err
+	}
+	r.Mount = server.Mount
+	// During an outage, the server starts anyway and responds with 503 until the database is back.
+	err = r.prepare(ctx)
+	waits := errors.Is(err, postgres.ErrUnavailable)
+	if err != nil && !waits {
+		return err
+	}
+	compiled.Checkpoints = compiled.Options.CheckpointDir(r.dir, r.log)
+	r.inBackground(ctx, func(ctx context.Context) { compiled.Prepare(ctx, r.Store, !r.NoGrading) })
+	if !r.NoGrading {
+		r.inBackground(ctx, func(ctx context.Context) {
+			if compiled.Wait(ctx) == nil {
+				judging.Grade(ctx)
+			}
+		})
+	}
+	r.inBackground(ctx, syncer.Run)
+	go r.checkSignIn(ctx)
+	go func() {
+		if waits {
+			r.log.Warn("waiting for the database", "error", err.Error())
+			if err := postgres.Retry(ctx, func() error { return r.prepare(ctx) }); err != nil {
+				r.Abort(err)
+				return
+			}
+		}
+		if r.dir == "" {
+			base := <-r.base
+			r.announce(base, r.Store.SetServerURL(ctx, base))
+			r.log.Info("workshops", "database", "postgresql")
+		}
+		go judging.Collect(ctx)
+		r.maintain(ctx)
+	}()
+	return nil
+}
+
+// checkSignIn only warns, so that passwords and codes work while the provider is down.
+func (r *Server) checkSignIn(ctx context.Context) {
+	if r.SignIn == nil {
+		return
+	}
+	if err := r.SignIn.Check(ctx); err != nil && ctx.Err() == nil {
+		r.log.Warn("single sign-on does not work yet", "error", fmt.Sprintf("%.600s", err))
+	}
+}
+
+// inBackground starts work once the database is ready. It makes close wait for the work to stop, so that what was in
+// progress is back in its queue.
+func (r *Server) inBackground(ctx context.Context, work func(context.Context)) {
+	ctx, stop := context.WithCancel(ctx)
+	stopped, closeStore := make(chan struct{}), r.Close
+	go func() {
+		defer close(stopped)
+		select {
+		case <-ctx.Done():
+		case <-r.started:
+			work(ctx)
+		}
+	}()
+	r.Close = func() {
+		stop()
+		select {
+		case <-stopped:
+		case <-time.After(ShutdownTimeout):
+		}
+		closeStore()
+	}
+}
+
+// prepare migrates the database, and stores what this server adds to it.
+func (r *Server) prepare(ctx context.Context) error {
+	if err := r.Store.Prepare(ctx); err != nil {
+		return fmt.Errorf("--database: %w", err)
+	}
+	if _, err := r.Store.ShareSite(ctx, r.files, r.lab.SHA256); err != nil {
+		return err
+	}
+	database := (*store.Store)(r.Store)
+	if err := syncLabs(ctx, database, r.lab, r.files, r.log); err != nil {
+		return err
+	}
+	err := database.AddServed(ctx, verifier.ServedVersions(r.known, r.lab.SHA256))
+	if errors.Is(err, store.ErrDiskFull) { // staff need a running server to make room
+		r.log.Warn("cannot record the versions of the exercises", "error", err.Error())
+	} else if err != nil {
+		return err
+	}
+	word, err := r.Store.FirstSetupLink(ctx, FirstInstructor)
+	if err != nil {
+		return err
+	} else if word != "" {
+		r.link = "class/setup/" + word
+	}
+	close(r.started)
+	return nil
+}
+
+// Ready is the workshops' part of /readyz.
+func (r *Server) Ready(ctx context.Context) error {
+	select {
+	case <-r.started:
+		return r.Store.Ready(ctx)
+	default:
+		return postgres.ErrUnavailable
+	}
+}
+
+// maintain checks the disk, deletes expired workshops and finishes pending erasures, now and every minute.
+func (r *Server) maintain(ctx context.Context) {
+	for {
+		if err := errors.Join(r.Store.HoldReserve(), r.Store.Ready(ctx)); err != nil && ctx.Err() == nil {
+			r.log.Error("storage problem", "error", err.Error())
+		}
+		if mixed, err := r.Store.ShareSite(ctx, r.files, r.lab.SHA256); err != nil && ctx.Err() == nil {
+			r.log.Warn("cannot share the site with other servers", "error", err.Error())
+		} else if mixed {
+			r.log.Warn("another server has a different release, --content or --url; this is only expected during an update")
+		}
+		if r.RetentionDays > 0 {
+			gone, err := r.Store.Expire(ctx, r.Store.Now().AddDate(0, 0, -min(r.RetentionDays, maxRetentionDays)))
+			if err != nil && ctx.Err() == nil {
+				r.log.Warn("old workshops stay", "error", err.Error())
+			} else if gone > 0 {
+				r.log.Info("old workshops are deleted", "workshops", gone)
+			}
+		}
+		if err := r.Store.Erase(ctx); err != nil && r.dir != "" && ctx.Err() == nil {
+			r.log.Warn("deleted data is still in the database file", "error", err.Error())
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(time.Minute):
+		}
+	}
+}
+
+// maxRetentionDays prevents a huge --retention from overflowing into a cutoff in the future.
+const maxRetentionDays = 1_000_000
+
+// TasksOf are the exercises as a workshop may have them.
+func TasksOf(all []*exercises.Exercise, exam *content.Exam) []class.Task {
+	all = slices.SortedFunc(slices.Values(all), func(a, b *exercises.Exercise) int {
+		if exam != nil && a.Kind == exercises.Exam && b.Kind == exercises.Exam {
+			return slices.Index(exam.Tasks, a.ID) - slices.Index(exam.Tasks, b.ID)
+		}
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), a.Level-b.Level, cmp.Compare(a.Title, b.Title))
+	})
+	var tasks []class.Task
+	for _, e := range all {
+		tasks = append(tasks, class.Task{
+			ID: e.ID, Title: e.Title, Lesson: e.Lesson, Minutes: e.Minutes, Level: e.Level, Kind: e.Kind,
+			Exam: e.Kind == exercises.Exam, Script: e.Kind == exercises.Runbook,
+			Unlisted: e.Kind == exercises.Exam && (exam == nil || !slices.Contains(exam.Tasks, e.ID)),
+			Edition:  func() (*class.Edition, error) { return edition.Of(e) },
+		})
+	}
+	return tasks
+}
+
+// ShutdownTimeout is the time for requests and background work to finish when the server stops.
+const ShutdownTimeout = 10 * time.Second
