@@ -88,7 +88,7 @@ func extends(got, released string) bool {
 }
 
 func TestWorkshopOfC7c4cfd(t *testing.T) {
-	site := serveSample(t, (*Store)(OpenStore(t, ReleasedData(t))))
+	site := serveSample(t, &Store{OpenStore(t, ReleasedData(t))})
 	instructor, workshop := newBrowser(t, site), "/class/w/"+ReleasedWorkshop
 	instructor.signIn("instructor", "fixture open password")
 	for _, name := range []string{"grades.csv", "grades.moodle.csv", "grades.canvas.csv", "grades.json"} {
@@ -143,7 +143,7 @@ func restoreSample(t *testing.T, sample string) *Store {
 	dir := t.TempDir()
 	_, err := Restore(t.Context(), dir, filepath.Join(sample, "class.sqlite"))
 	NoError(t, err)
-	return (*Store)(OpenStore(t, dir))
+	return &Store{OpenStore(t, dir)}
 }
 
 func loadDump(t *testing.T, sample string) *Store {

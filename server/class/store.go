@@ -15,11 +15,23 @@ import (
 )
 
 // Store is the database. It is safe for concurrent use.
-type Store store.Store // not an alias, which would publish every method of the internal type
+type Store struct {
+	topics *store.Store
+}
 
-func (s *Store) internal() *store.Store { return (*store.Store)(s) }
+func (s *Store) internal() *store.Store {
+	if s == nil { // as in a Config that is completed later
+		return nil
+	}
+	return s.topics
+}
 
-func published(s *store.Store, err error) (*Store, error) { return (*Store)(s), err }
+func published(s *store.Store, err error) (*Store, error) {
+	if err != nil {
+		return nil, err
+	}
+	return &Store{topics: s}, nil
+}
 
 // Open opens the database of a folder, and makes or migrates it.
 func Open(ctx context.Context, folder string) (*Store, error) {

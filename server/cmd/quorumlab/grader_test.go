@@ -9,11 +9,11 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/verifier"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/labs"
 	"quorumlab/server/play"
 	"quorumlab/server/wasmfile"
@@ -63,7 +63,7 @@ func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 	player, err := play.StartIn("", begin, play.Options{World: all[0].World, Exercise: &course.Judgeables(all[:1])[0]})
 	check(err)
 	check(player.Close())
-	replay := func(e *class.Edition, lab string) error {
+	replay := func(e *workshop.Edition, lab string) error {
 		rec := player.Recording()
 		rec.Lab = lab
 		_, err := c.JudgeClass(ctx, "", e, func() (*recording.Recording, error) { return rec, nil })
@@ -71,11 +71,11 @@ func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 	}
 	check(replay(current, c.Labs.Today()))
 
-	newer := &class.Edition{Variants: []class.Variant{{Spec: []byte(`{"newField":1}`)}}}
-	for lab, e := range map[string]*class.Edition{c.Labs.Today(): newer, newerLab: current} {
+	newer := &workshop.Edition{Variants: []workshop.Variant{{Spec: []byte(`{"newField":1}`)}}}
+	for lab, e := range map[string]*workshop.Edition{c.Labs.Today(): newer, newerLab: current} {
 		e.ScriptLab = lab
 		_, scriptErr := c.JudgeScript(ctx, "", e, "true", 1)
-		if err := replay(e, lab); !errors.Is(err, class.ErrUnsupported) || !errors.Is(scriptErr, class.ErrUnsupported) {
+		if err := replay(e, lab); !errors.Is(err, workshop.ErrUnsupported) || !errors.Is(scriptErr, workshop.ErrUnsupported) {
 			t.Errorf("lab %.8s: a recording gives %v, and a script %v", lab, err, scriptErr)
 		}
 	}

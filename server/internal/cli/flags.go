@@ -7,8 +7,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"quorumlab/internal/sitespec"
-	"quorumlab/server/class"
 	"quorumlab/server/internal/verifier"
+	"quorumlab/server/internal/workshop/grading"
 )
 
 func GradingFlags(o *verifier.Options, cmd *cobra.Command) {
@@ -17,7 +17,7 @@ func GradingFlags(o *verifier.Options, cmd *cobra.Command) {
 		"total memory limit for grading, in `MB` (default: machine or container memory minus 512, and minus Node.js)")
 	cmd.Flags().StringVar(&o.Engine, "engine", "wazero",
 		"`NAME` of the grading engine: wazero is built in, and node is faster but needs Node.js 20 or later")
-	cmd.Flags().DurationVar(&o.Timeout, "grading-timeout", class.DefaultGradingTimeout,
+	cmd.Flags().DurationVar(&o.Timeout, "grading-timeout", grading.DefaultGradingTimeout,
 		"time limit for one attempt to grade a submission; use the same `DURATION` on all servers and graders")
 	cmd.Flags().StringVar(&o.Checkpoints, "checkpoints", "",
 		"`DIR` for the checkpoints that speed up grading in workshops (default: in --data, or in the user's cache)")

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/class"
 	"quorumlab/server/internal/metrics"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // MetricsEndpoint implements --metrics-addr. Without the flag, its methods do nothing.
@@ -36,7 +36,7 @@ func (m *MetricsEndpoint) Listen() (err error) {
 }
 
 // Serve responds in the background until close. store may be nil.
-func (m *MetricsEndpoint) Serve(store *class.Store, log *slog.Logger) {
+func (m *MetricsEndpoint) Serve(store *store.Store, log *slog.Logger) {
 	if m.listener == nil {
 		return
 	}

@@ -10,10 +10,9 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/checkpoint"
-	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/judge"
 )
@@ -73,11 +72,11 @@ func (e checkpointed) Replay(ctx context.Context, rec *recording.Recording, opts
 
 // Prepare removes the checkpoints of erased runs until ctx ends. A process that grades also keeps those of active runs
 // up to date.
-func (c *Verifier) Prepare(ctx context.Context, database *class.Store, grades bool) {
+func (c *Verifier) Prepare(ctx context.Context, database *store.Store, grades bool) {
 	if c.Checkpoints == nil {
 		return
 	}
-	p := &queue.Preparer{Store: (*store.Store)(database), Judge: c.JudgeClass, Checkpoints: c.Checkpoints}
+	p := &grading.Preparer{Store: database, Judge: c.JudgeClass, Checkpoints: c.Checkpoints}
 	if grades {
 		p.Workers = max(1, c.Options.Replays/2) // the other cores stay free for requests and submissions
 	}

@@ -5,8 +5,9 @@ import (
 	"context"
 	"errors"
 
-	"quorumlab/server/class"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/judge"
 	"quorumlab/server/runbook"
 	"quorumlab/server/turns"
@@ -17,7 +18,7 @@ const scriptSeeds = 10
 
 // JudgeScript tries a runbook of a workshop, in turn with the recordings. Only limits in virtual time can fail a seed.
 // The limit in real time is ctx, and like any problem of the server, it ends the attempt without a result.
-func (c *Verifier) JudgeScript(ctx context.Context, client string, edition *class.Edition, script string, first uint64) (*class.ScriptVerdict, error) {
+func (c *Verifier) JudgeScript(ctx context.Context, client string, edition *workshop.Edition, script string, first uint64) (*grading.ScriptVerdict, error) {
 	e, err := edition.Exercise()
 	if err != nil {
 		return nil, unsupported(err)
@@ -50,5 +51,5 @@ func (c *Verifier) JudgeScript(ctx context.Context, client string, edition *clas
 		return nil, c.blameLab(lab, err)
 	}
 	sum := runbook.Sum(results, e.Spec.Par)
-	return &class.ScriptVerdict{Passed: sum.Holds == sum.Of, Holds: sum.Holds, Seeds: sum.Of, Points: e.Spec.Points() * sum.Holds / sum.Of, Of: e.Spec.Points(), Why: sum.MostCommonWhy}, nil
+	return &grading.ScriptVerdict{Passed: sum.Holds == sum.Of, Holds: sum.Holds, Seeds: sum.Of, Points: e.Spec.Points() * sum.Holds / sum.Of, Of: e.Spec.Points(), Why: sum.MostCommonWhy}, nil
 }

@@ -11,11 +11,12 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/internal/test/built"
-	"quorumlab/server/class"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/labsource"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
 	"quorumlab/server/play"
@@ -24,7 +25,7 @@ import (
 )
 
 // idleEdition returns an exercise without a workload, which is cheap to run.
-func idleEdition(t *testing.T) *class.Edition {
+func idleEdition(t *testing.T) *workshop.Edition {
 	all, err := exercises.All()
 	if err != nil {
 		t.Fatal(err)
@@ -77,7 +78,7 @@ func TestAnEndlessScriptGetsAResult_slow(t *testing.T) {
 		{"node", "while true; do sleep 1; done", "did not finish within 2m0s"},
 		{"wazero", "true", ""},
 	} {
-		options := Options{Replays: 1, Engine: test.engine, Timeout: class.DefaultGradingTimeout}
+		options := Options{Replays: 1, Engine: test.engine, Timeout: grading.DefaultGradingTimeout}
 		c := Start(t.Context(), &labsource.Source{File: built.Path(t, "lab.wasm")}, nil, &course.Known{}, options, slog.New(slog.DiscardHandler))
 		result, err := c.JudgeScript(t.Context(), "", idleEdition(t), test.script, 1)
 		if err != nil || result.Points != 0 || result.Seeds != scriptSeeds || !strings.Contains(result.Why, test.why) {

@@ -3,13 +3,13 @@ package verifier
 import (
 	"context"
 
-	"quorumlab/server/class"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
 )
 
 // StoredLabs lets the grader use the labs in the database.
-func StoredLabs(ctx context.Context, store *class.Store) labs.Source {
+func StoredLabs(ctx context.Context, store *store.Store) labs.Source {
 	return func(sum string) (labs.Lab, bool) {
 		stored, err := store.Labs(ctx)
 		lab, ok := stored[sum]

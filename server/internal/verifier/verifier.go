@@ -13,14 +13,13 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/metrics"
 	"quorumlab/server/internal/workshop"
-	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
@@ -108,7 +107,7 @@ func Start(
 		limits := judge.Limits{Wall: verdictWall, MemoryBytes: verdictMemoryBytes, Memory: c.memory, Patience: verdictPatience}
 		c.order = turns.New(turns.Limits{
 			Cores: of.Replays, Begun: of.simulations(), Waiting: verdictsWaiting, Slice: verdictSlice, Long: verdictLong,
-			Guaranteed: class.ClientPrefix,
+			Guaranteed: grading.ClientPrefix,
 		}, time.Now)
 		c.queue = judge.New(c.Engine, nil, limits).Queue(c.order) // each request names its exercises
 		limits.Wall, limits.Early = of.Timeout, true              // nobody reads the figures of the run behind a mark
@@ -153,7 +152,7 @@ func (c *Verifier) Judge(ctx context.Context, client string, decode func() (*rec
 }
 
 // JudgeClass judges what was handed in to a workshop, by the exercise that the workshop keeps.
-func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *class.Edition, decode func() (*recording.Recording, error)) (any, error) {
+func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 	e, err := edition.Exercise()
 	if err != nil {
 		return nil, unsupported(err)
@@ -166,8 +165,8 @@ func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *class
 		return course.Judgeables([]*exercises.Exercise{e}), err
 	}
 	lab := c.Labs.Today()
-	var engine judge.Engine = checkpointed{c.Engine, c.Checkpoints.For(queue.LearnerOf(client))}
-	transcribes, transcript := edition.Exam && strings.HasPrefix(client, class.ClientPrefix), &workshop.Transcript{}
+	var engine judge.Engine = checkpointed{c.Engine, c.Checkpoints.For(grading.LearnerOf(client))}
+	transcribes, transcript := edition.Exam && strings.HasPrefix(client, grading.ClientPrefix), &workshop.Transcript{}
 	if transcribes {
 		engine = withTranscript{engine, transcript}
 	}
@@ -184,7 +183,7 @@ func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *class
 	return result, c.blameLab(lab, err)
 }
 
-func unsupported(err error) error { return fmt.Errorf("%w: %w", class.ErrUnsupported, err) }
+func unsupported(err error) error { return fmt.Errorf("%w: %w", workshop.ErrUnsupported, err) }
 
 // blameLab marks the engine's failure to run a lab that may come from a newer release.
 func (c *Verifier) blameLab(lab string, err error) error {
@@ -196,8 +195,8 @@ func (c *Verifier) blameLab(lab string, err error) error {
 }
 
 // Judging returns the grader for a store's submissions.
-func (c *Verifier) Judging(store *class.Store, log *slog.Logger) *class.Judging {
-	j := class.NewJudging(store, c.JudgeClass, c.JudgeScript, log)
+func (c *Verifier) Judging(store *store.Store, log *slog.Logger) *grading.Judging {
+	j := grading.NewJudging(store, c.JudgeClass, c.JudgeScript, log)
 	// Take more runs than fit in memory, so that turns.Queue can tell when others wait for a slow one.
 	j.Workers, j.Timeout = 2*c.Options.simulations(), c.Options.Timeout
 	return j

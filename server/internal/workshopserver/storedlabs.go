@@ -14,7 +14,6 @@ import (
 	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/gzip"
 
-	"quorumlab/server/class"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
@@ -82,7 +81,7 @@ func compressLab(load func() ([]byte, error)) ([]byte, error) {
 }
 
 // AddLab stores a lab file that a workshop uses, and returns its SHA-256.
-func AddLab(ctx context.Context, store *class.Store, path string) (string, error) {
+func AddLab(ctx context.Context, store *store.Store, path string) (string, error) {
 	wasm, err := readLab(path)
 	if err != nil {
 		return "", fmt.Errorf("cannot read %s: %w", path, err)

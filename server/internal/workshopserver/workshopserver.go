@@ -15,7 +15,6 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
-	"quorumlab/server/class"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/labsource"
@@ -23,7 +22,7 @@ import (
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/sso"
 	"quorumlab/server/internal/verifier"
-	queue "quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/lms"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
@@ -45,7 +44,7 @@ type Server struct {
 	SignIn        *sso.Provider // may be nil
 
 	log   *slog.Logger
-	Store *class.Store
+	Store *store.Store
 	Close func()
 	Mount func(*echo.Echo)
 
@@ -86,17 +85,17 @@ func (r *Server) announce(base string, saveErr error) {
 // Open locks a data directory and opens its database, or else uses a PostgreSQL database.
 func Open(ctx context.Context, dir, database string, log *slog.Logger) (*Server, error) {
 	if dir == "" {
-		store, err := class.Connect(database, log)
+		store, err := store.Connect(database, log)
 		if err != nil {
 			return nil, fmt.Errorf("--database: %w", err)
 		}
 		return &Server{log: log, Store: store, Close: func() { _ = store.Close() }}, nil
 	}
-	release, err := class.Lock(ctx, dir)
+	release, err := store.Lock(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
-	store, err := class.Open(ctx, dir)
+	store, err := store.Open(ctx, dir)
 	if err != nil {
 		release()
 		return nil, err
@@ -143,11 +142,10 @@ func (r *Server) Start(
 		examMinutes = exam.Minutes
 	}
 	judging := compiled.Judging(r.Store, r.log)
-	database := (*store.Store)(r.Store)
-	compiled.Versions = database
-	syncer := &lms.Syncer{Store: database, Tool: lti.NewTool(database, nil), Log: r.log}
+	compiled.Versions = r.Store
+	syncer := &lms.Syncer{Store: r.Store, Tool: lti.NewTool(r.Store, nil), Log: r.log}
 	server, err := web.New(web.Config{
-		Store: database, Judging: (*queue.Judging)(judging), Lab: current.SHA256, Tasks: TasksOf(all, exam), Lessons: lessons,
+		Store: r.Store, Judging: judging, Lab: current.SHA256, Tasks: TasksOf(all, exam), Lessons: lessons,
 		ExamMinutes: examMinutes, Frame: frame, Listens: r.Listens, URL: r.Public, Log: r.log, Tool: syncer.Tool, SignIn: r.SignIn,
 		Questions: questions,
 	})
@@ -232,11 +230,10 @@ func (r *Server) prepare(ctx context.Context) error {
 	if _, err := r.Store.ShareSite(ctx, r.files, r.lab.SHA256); err != nil {
 		return err
 	}
-	database := (*store.Store)(r.Store)
-	if err := syncLabs(ctx, database, r.lab, r.files, r.log); err != nil {
+	if err := syncLabs(ctx, r.Store, r.lab, r.files, r.log); err != nil {
 		return err
 	}
-	err := database.AddServed(ctx, verifier.ServedVersions(r.known, r.lab.SHA256))
+	err := r.Store.AddServed(ctx, verifier.ServedVersions(r.known, r.lab.SHA256))
 	if errors.Is(err, store.ErrDiskFull) { // staff need a running server to make room
 		r.log.Warn("cannot record the versions of the exercises", "error", err.Error())
 	} else if err != nil {
@@ -296,20 +293,20 @@ func (r *Server) maintain(ctx context.Context) {
 const maxRetentionDays = 1_000_000
 
 // TasksOf are the exercises as a workshop may have them.
-func TasksOf(all []*exercises.Exercise, exam *content.Exam) []class.Task {
+func TasksOf(all []*exercises.Exercise, exam *content.Exam) []web.Task {
 	all = slices.SortedFunc(slices.Values(all), func(a, b *exercises.Exercise) int {
 		if exam != nil && a.Kind == exercises.Exam && b.Kind == exercises.Exam {
 			return slices.Index(exam.Tasks, a.ID) - slices.Index(exam.Tasks, b.ID)
 		}
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), a.Level-b.Level, cmp.Compare(a.Title, b.Title))
 	})
-	var tasks []class.Task
+	var tasks []web.Task
 	for _, e := range all {
-		tasks = append(tasks, class.Task{
+		tasks = append(tasks, web.Task{
 			ID: e.ID, Title: e.Title, Lesson: e.Lesson, Minutes: e.Minutes, Level: e.Level, Kind: e.Kind,
 			Exam: e.Kind == exercises.Exam, Script: e.Kind == exercises.Runbook,
 			Unlisted: e.Kind == exercises.Exam && (exam == nil || !slices.Contains(exam.Tasks, e.ID)),
-			Edition:  func() (*class.Edition, error) { return edition.Of(e) },
+			Edition:  func() (*workshop.Edition, error) { return edition.Of(e) },
 		})
 	}
 	return tasks

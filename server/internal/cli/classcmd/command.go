@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/class"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/publicurl"
+	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshopserver"
 )
 
@@ -22,20 +22,20 @@ var errNoData = errors.New("--data is required: use the same directory as for `s
 	"For PostgreSQL, use --database")
 
 // openStore opens the database for a command that can run alongside servers.
-func openStore(ctx context.Context, dir, database string) (*class.Store, error) {
+func openStore(ctx context.Context, dir, database string) (*store.Store, error) {
 	if database != "" {
-		return class.OpenPostgres(ctx, database, slog.New(slog.DiscardHandler))
+		return store.OpenPostgres(ctx, database, slog.New(slog.DiscardHandler))
 	} else if dir == "" {
 		return nil, errNoData
 	}
 	if _, err := os.Stat(dir); err != nil {
 		return nil, fmt.Errorf("--data: %w", err)
 	}
-	return class.OpenShared(ctx, dir)
+	return store.OpenShared(ctx, dir)
 }
 
 // storeCommand is the body of a command that needs the database.
-type storeCommand = func(cmd *cobra.Command, store *class.Store, args []string) error
+type storeCommand = func(cmd *cobra.Command, store *store.Store, args []string) error
 
 func Command() *cobra.Command {
 	cmd := &cobra.Command{Use: "class", Short: "Manage the workshop database", Example: "  quorumlab class link --data ~/class\n  quorumlab class backup --data ~/class monday.sqlite"}
@@ -55,7 +55,7 @@ func Command() *cobra.Command {
 			return run(cmd, store, args)
 		}
 	}
-	publicURL := func(cmd *cobra.Command, store *class.Store, flag string) (last string, err error) {
+	publicURL := func(cmd *cobra.Command, store *store.Store, flag string) (last string, err error) {
 		if folder != "" {
 			last = workshopserver.LastURL(folder)
 		} else if last, err = store.ServerURL(cmd.Context()); err != nil {
@@ -73,7 +73,7 @@ func Command() *cobra.Command {
 and expires after one day. It replaces any earlier link for the same name. NAME
 defaults to "instructor". You can run this command while the server is running.`,
 		Example: "  quorumlab class link --data ~/class\n  quorumlab class link --data ~/class --url https://lab.example.org 'Ada Example'",
-		RunE: with(func(cmd *cobra.Command, store *class.Store, args []string) error {
+		RunE: with(func(cmd *cobra.Command, store *store.Store, args []string) error {
 			name := workshopserver.FirstInstructor
 			if len(args) > 0 {
 				name = args[0]
@@ -100,11 +100,11 @@ A backup of a PostgreSQL database has the same format as one of a data directory
 		Example: "  quorumlab class backup --data ~/class monday.sqlite",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if database() != "" {
-				return class.BackupPostgres(cmd.Context(), database(), args[0])
+				return store.BackupPostgres(cmd.Context(), database(), args[0])
 			} else if folder == "" {
 				return errNoData
 			}
-			return class.Backup(cmd.Context(), folder, args[0])
+			return store.Backup(cmd.Context(), folder, args[0])
 		},
 	}
 	add := &cobra.Command{
@@ -117,7 +117,7 @@ To get the file, run "quorumlab site --out DIR" with the binary that created the
 workshop. The lab is in DIR/assets, named after the start of its SHA-256.`,
 		Example: "  quorumlab class add-lab --data ~/class old-site/assets/lab-0123456789.wasm.gz",
 		Args:    cobra.ExactArgs(1),
-		RunE: with(func(cmd *cobra.Command, store *class.Store, args []string) error {
+		RunE: with(func(cmd *cobra.Command, store *store.Store, args []string) error {
 			sum, err := workshopserver.AddLab(cmd.Context(), store, args[0])
 			if err == nil {
 				fmt.Fprintln(cmd.OutOrStdout(), "added lab", sum)
@@ -139,7 +139,7 @@ restore that file to undo the restore.`,
 			} else if folder == "" {
 				return errNoData
 			}
-			before, err := class.Restore(cmd.Context(), folder, args[0])
+			before, err := store.Restore(cmd.Context(), folder, args[0])
 			if err != nil {
 				return err
 			}

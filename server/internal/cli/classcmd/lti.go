@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/class"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/remote"
@@ -24,11 +23,7 @@ const registrationLinkLife = 7 * 24 * time.Hour
 type ltiCommands struct {
 	with func(storeCommand) func(*cobra.Command, []string) error
 	// publicURL returns the value of --url, or else the URL of the server that started last.
-	publicURL func(cmd *cobra.Command, s *class.Store, flag string) (string, error)
-}
-
-func (l ltiCommands) run(do func(*cobra.Command, *store.Store, []string) error) func(*cobra.Command, []string) error {
-	return l.with(func(cmd *cobra.Command, s *class.Store, args []string) error { return do(cmd, (*store.Store)(s), args) })
+	publicURL func(cmd *cobra.Command, s *store.Store, flag string) (string, error)
 }
 
 func (l ltiCommands) command() *cobra.Command {
@@ -47,14 +42,14 @@ repository.`,
 func (l ltiCommands) withURL(cmd *cobra.Command, do func(cmd *cobra.Command, s *store.Store, base string) error) *cobra.Command {
 	flag := cmd.Flags().String("url", "", "public `URL` of the server (default: its URL when it last started)")
 	cmd.Args = cli.NoArgs
-	cmd.RunE = l.with(func(cmd *cobra.Command, s *class.Store, _ []string) error {
+	cmd.RunE = l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
 		base, err := l.publicURL(cmd, s, *flag)
 		if err != nil {
 			return err
 		} else if err := remote.CheckURL(base); err != nil {
 			return fmt.Errorf("an LMS requires TLS: %w. Start the server with its public --url", err)
 		}
-		return do(cmd, (*store.Store)(s), base)
+		return do(cmd, s, base)
 	})
 	return cmd
 }
@@ -149,7 +144,7 @@ deployment, and any other is refused.`,
 	for _, name := range []string{"issuer", "client-id", "auth-url", "token-url", "key-set-url"} {
 		_ = cmd.MarkFlagRequired(name) // it fails only for an unknown flag
 	}
-	cmd.RunE = l.run(func(cmd *cobra.Command, s *store.Store, _ []string) error {
+	cmd.RunE = l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
 		p := &lti.Platform{Issuer: strings.TrimSpace(*issuer)}
 		apply(p)
 		return savePlatform(cmd, s, p)
@@ -164,7 +159,7 @@ func (l ltiCommands) set() *cobra.Command {
 	}
 	apply := platformFlags(cmd)
 	refused := cmd.Flags().StringSlice("remove-deployment", nil, "refuse launches from the deployment with this `ID`")
-	cmd.RunE = l.run(func(cmd *cobra.Command, s *store.Store, args []string) error {
+	cmd.RunE = l.with(func(cmd *cobra.Command, s *store.Store, args []string) error {
 		p, err := s.Platform(cmd.Context(), args[0])
 		if err != nil {
 			return unknownPlatform(err, args[0])
@@ -218,7 +213,7 @@ func printPlatform(cmd *cobra.Command, p *lti.Platform) {
 func (l ltiCommands) list() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "List the registrations", Args: cli.NoArgs, Example: "  quorumlab class lti list --data ~/class",
-		RunE: l.run(func(cmd *cobra.Command, s *store.Store, _ []string) error {
+		RunE: l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
 			all, err := s.Platforms(cmd.Context())
 			for _, p := range all {
 				printPlatform(cmd, p)
@@ -238,7 +233,7 @@ func (l ltiCommands) remove() *cobra.Command {
 Workshops, people and their work stay. If you register the LMS again and
 instructors connect their courses again, everyone finds their work.`,
 		Example: "  quorumlab class lti remove --data ~/class k3x7m2qa",
-		RunE: l.run(func(cmd *cobra.Command, s *store.Store, args []string) error {
+		RunE: l.with(func(cmd *cobra.Command, s *store.Store, args []string) error {
 			if err := s.RemovePlatform(cmd.Context(), args[0]); err != nil {
 				return unknownPlatform(err, args[0])
 			}
@@ -255,7 +250,7 @@ func (l ltiCommands) rotateKey() *cobra.Command {
 key set keeps the previous key until the next rotation. If you pasted the key
 into an LMS, paste the new one from "quorumlab class lti config".`,
 		Example: "  quorumlab class lti rotate-key --data ~/class",
-		RunE: l.run(func(cmd *cobra.Command, s *store.Store, _ []string) error {
+		RunE: l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
 			if err := s.RotateLTIKeys(cmd.Context()); err != nil {
 				return err
 			}

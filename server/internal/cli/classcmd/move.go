@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/class"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/workshop/store"
 )
 
 func moveCommand(database func() string) *cobra.Command {
@@ -34,11 +34,11 @@ If you omit --from or --to, move uses $` + cli.DatabaseVariable + ` in its place
 			if from == "" || to == "" || cli.IsDatabaseURL(from) == cli.IsDatabaseURL(to) {
 				return errors.New("one of --from and --to must be a data directory, and the other a postgres:// URL")
 			}
-			move, next, rows := class.MoveToPostgres, "`quorumlab serve --database` and `quorumlab grader`", 0
+			move, next, rows := store.MoveToPostgres, "`quorumlab serve --database` and `quorumlab grader`", 0
 			if cli.IsDatabaseURL(from) {
-				move, next = class.MoveToSQLite, "`quorumlab serve --data "+to+"`"
+				move, next = store.MoveToSQLite, "`quorumlab serve --data "+to+"`"
 			}
-			err := move(cmd.Context(), from, to, func(table class.TableCopy) {
+			err := move(cmd.Context(), from, to, func(table store.TableCopy) {
 				rows += table.Rows
 				fmt.Fprintf(cmd.ErrOrStderr(), "%-18s %s\n", table.Name, console.Count(table.Rows, "row"))
 				if table.Repaired > 0 {

@@ -11,12 +11,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/class"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/verifier"
+	"quorumlab/server/internal/workshop/store"
 )
 
 func Command(source *labsource.Source) *cobra.Command {
@@ -52,7 +52,7 @@ grader takes them over within about a minute after --grading-timeout has passed.
 			return errors.New("--database or QUORUMLAB_DATABASE is required; `serve --data` grades its own submissions")
 		}
 		log := slog.New(slog.NewJSONHandler(cmd.OutOrStdout(), nil))
-		store, err := class.Connect(database(), log)
+		store, err := store.Connect(database(), log)
 		if err != nil {
 			return fmt.Errorf("--database: %w", err)
 		}
@@ -71,7 +71,7 @@ grader takes them over within about a minute after --grading-timeout has passed.
 	return cmd
 }
 
-func runGrader(ctx context.Context, source *labsource.Source, store *class.Store, options verifier.Options, log *slog.Logger) error {
+func runGrader(ctx context.Context, source *labsource.Source, store *store.Store, options verifier.Options, log *slog.Logger) error {
 	if err := postgres.Retry(ctx, func() error { return store.Prepare(ctx) }); err != nil {
 		return fmt.Errorf("--database: %w", err)
 	}

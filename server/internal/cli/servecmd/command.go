@@ -12,12 +12,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/server"
-	"quorumlab/server/class"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/internal/verifier"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
 	"quorumlab/server/internal/workshopserver"
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
@@ -150,7 +151,7 @@ server can tell clients apart.`,
 				log.Warn("workshops are disabled because --data is empty")
 			}
 			var workshops *workshopserver.Server
-			var store *class.Store
+			var store *store.Store
 			var stored labs.Source
 			if hasWorkshops {
 				if workshops, err = workshopserver.Open(cmd.Context(), data, database(), log); err != nil {
@@ -191,7 +192,7 @@ server can tell clients apart.`,
 				}
 				config.Class, greet = workshops.Mount, workshops.Greet
 				config.Ready = func() error { return errors.Join(compiled.Ready(), workshops.Ready(cmd.Context())) }
-				config.Static = workshops.Store.Site(files)
+				config.Static = web.NewSite(workshops.Store, files)
 			}
 			app := server.New(config)
 			if err := cli.Serve(ctx, listener, app, log, greet); err != nil || len(failed) == 0 {
@@ -208,9 +209,9 @@ server can tell clients apart.`,
 	database = cli.DatabaseFlag(cmd.Flags())
 	cmd.Flags().IntVar(&days, "retention", 0,
 		"delete workshops and their runs this many `DAYS` after they are closed or archived (default: never)")
-	cmd.Flags().Uint32Var(&learnerQuota, "learner-quota", class.DefaultLearnerQuotaMB,
+	cmd.Flags().Uint32Var(&learnerQuota, "learner-quota", store.DefaultLearnerQuotaMB,
 		"storage limit per learner in a workshop, in `MB`")
-	cmd.Flags().Uint32Var(&workshopQuota, "workshop-quota", class.DefaultWorkshopQuotaMB,
+	cmd.Flags().Uint32Var(&workshopQuota, "workshop-quota", store.DefaultWorkshopQuotaMB,
 		"storage limit for all learners in a workshop combined, in `MB`")
 	cli.GradingFlags(&grading, cmd)
 	monitoring.Register(cmd)

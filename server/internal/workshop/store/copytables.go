@@ -11,11 +11,11 @@ import (
 	"quorumlab/server/internal/postgres"
 )
 
-// Limits of one INSERT statement of a copy.
-const (
-	batchValues = 500
-	batchBytes  = 4 << 20
-)
+// batchValues limits the values in one INSERT statement.
+const batchValues = 500
+
+// batchBytes limits the size of one INSERT statement of a copy.
+const batchBytes = 4 << 20
 
 // dataTable is a table that both databases have.
 type dataTable struct {
