@@ -139,7 +139,7 @@ func TestAPreparedRunGetsTheSameGradeAndIsErased_slow(t *testing.T) {
 	if !slices.ContainsFunc(files, used) {
 		t.Errorf("grading used none of %v", files)
 	}
-	e, err := r.Store.Edition(t.Context(), r.ID, r.exercise.ID)
+	e, err := r.Store.Records.Edition(t.Context(), r.ID, r.exercise.ID)
 	NoError(t, err)
 	want, err := r.compiled.JudgeClass(t.Context(), "", e, func() (*recording.Recording, error) { return rec, nil })
 	if err != nil || got != JSONText(want) {

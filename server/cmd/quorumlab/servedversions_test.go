@@ -84,13 +84,13 @@ func TestServedBuiltInExercisesBelongToTheirLab(t *testing.T) {
 	k, err := course.LoadKnown([]string{ownDir})
 	NoError(t, err)
 	db := OpenStore(t, t.TempDir())
-	NoError(t, db.AddServed(t.Context(), verifier.ServedVersions(k, "this")))
+	NoError(t, db.Labs.AddServed(t.Context(), verifier.ServedVersions(k, "this")))
 	for version, want := range map[store.ServedVersion]bool{
 		{SHA256: k.Course[0].SHA256, Lab: "this"}:  true,
 		{SHA256: k.Course[0].SHA256, Lab: "other"}: false,
 		{SHA256: k.Own[1].SHA256, Lab: "other"}:    true,
 	} {
-		got, err := db.WasServed(t.Context(), version)
+		got, err := db.Labs.WasServed(t.Context(), version)
 		if got != want || err != nil {
 			t.Errorf("%v: %t, %v", version, got, err)
 		}

@@ -48,7 +48,7 @@ func measure(work func()) (wall, cpu time.Duration) {
 
 // fullReplay grades a run without checkpoints, and returns the mean of two times.
 func (r *classroom) fullReplay(rec *recording.Recording) (wall, cpu time.Duration) {
-	e, err := r.Store.Edition(r.T.Context(), r.ID, r.exercise.ID)
+	e, err := r.Store.Records.Edition(r.T.Context(), r.ID, r.exercise.ID)
 	NoError(r.T, err)
 	wall, cpu = measure(func() {
 		for range 2 {
@@ -77,7 +77,7 @@ func measurePauses(t *testing.T, compiled *verifier.Verifier) {
 	rec := r.solve(append([]time.Duration{20 * time.Second}, slices.Repeat([]time.Duration{100 * time.Second}, 5)...)...)
 	_, full := r.fullReplay(rec)
 	grade := func() {
-		_, err := r.Store.SubmitUnfinished(t.Context())
+		_, err := r.Store.Work.SubmitUnfinished(t.Context())
 		NoError(t, err)
 		NoError(t, r.Judging.Drain(t.Context()))
 	}

@@ -40,7 +40,7 @@ func withEarlier(
 		slices.ContainsFunc(current, func(e judge.Exercise) bool { return e.SHA256 == named.SHA256 }) {
 		return current, nil
 	}
-	served, err := db.WasServed(ctx, store.ServedVersion{SHA256: named.SHA256, Lab: rec.Lab})
+	served, err := db.Labs.WasServed(ctx, store.ServedVersion{SHA256: named.SHA256, Lab: rec.Lab})
 	if err != nil || !served {
 		return current, err
 	}

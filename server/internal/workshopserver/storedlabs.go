@@ -27,14 +27,14 @@ const maxLabBytes = 256 << 20
 // and every lab that a workshop uses, and no others. It logs the labs that are unavailable.
 func syncLabs(ctx context.Context, store *store.Store, current labs.Lab, files *site.Site, log *slog.Logger) error {
 	embedded := files.List.Lab
-	if err := store.PruneLabs(ctx, current.SHA256, embedded.SHA256); err != nil {
+	if err := store.Labs.PruneLabs(ctx, current.SHA256, embedded.SHA256); err != nil {
 		return err
 	}
-	stored, err := store.Labs(ctx)
+	stored, err := store.Labs.Labs(ctx)
 	if err != nil {
 		return err
 	}
-	needed, err := store.UsedLabs(ctx)
+	needed, err := store.Labs.UsedLabs(ctx)
 	if err != nil {
 		return err
 	}
@@ -57,9 +57,9 @@ func syncLabs(ctx context.Context, store *store.Store, current labs.Lab, files *
 			continue
 		}
 		if err == nil && sum == embedded.SHA256 {
-			err = store.AddTrustedLab(ctx, compressed, sum, embedded.Bytes)
+			err = store.Labs.AddTrustedLab(ctx, compressed, sum, embedded.Bytes)
 		} else if err == nil {
-			err = store.AddLab(ctx, compressed)
+			err = store.Labs.AddLab(ctx, compressed)
 		}
 		if err != nil {
 			return fmt.Errorf("cannot store lab %.12s: %w", sum, err)
@@ -86,7 +86,7 @@ func AddLab(ctx context.Context, store *store.Store, path string) (string, error
 	if err != nil {
 		return "", fmt.Errorf("cannot read %s: %w", path, err)
 	}
-	used, err := store.UsedLabs(ctx)
+	used, err := store.Labs.UsedLabs(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -98,7 +98,7 @@ func AddLab(ctx context.Context, store *store.Store, path string) (string, error
 	if err != nil {
 		return "", err
 	}
-	return sum, store.AddLab(ctx, compressed)
+	return sum, store.Labs.AddLab(ctx, compressed)
 }
 
 func readLab(path string) ([]byte, error) {

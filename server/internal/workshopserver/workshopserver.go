@@ -143,7 +143,7 @@ func (r *Server) Start(
 	}
 	judging := compiled.Judging(r.Store, r.log)
 	compiled.Versions = r.Store
-	syncer := &lms.Syncer{Store: r.Store, Tool: lti.NewTool(r.Store, nil), Log: r.log}
+	syncer := &lms.Syncer{Store: r.Store, Tool: lti.NewTool(r.Store.LTI, nil), Log: r.log}
 	server, err := web.New(web.Config{
 		Store: r.Store, Judging: judging, Lab: current.SHA256, Tasks: TasksOf(all, exam), Lessons: lessons,
 		ExamMinutes: examMinutes, Frame: frame, Listens: r.Listens, URL: r.Public, Log: r.log, Tool: syncer.Tool, SignIn: r.SignIn,
@@ -227,19 +227,19 @@ func (r *Server) prepare(ctx context.Context) error {
 	if err := r.Store.Prepare(ctx); err != nil {
 		return fmt.Errorf("--database: %w", err)
 	}
-	if _, err := r.Store.ShareSite(ctx, r.files, r.lab.SHA256); err != nil {
+	if _, err := r.Store.Labs.ShareSite(ctx, r.files, r.lab.SHA256); err != nil {
 		return err
 	}
 	if err := syncLabs(ctx, r.Store, r.lab, r.files, r.log); err != nil {
 		return err
 	}
-	err := r.Store.AddServed(ctx, verifier.ServedVersions(r.known, r.lab.SHA256))
+	err := r.Store.Labs.AddServed(ctx, verifier.ServedVersions(r.known, r.lab.SHA256))
 	if errors.Is(err, store.ErrDiskFull) { // staff need a running server to make room
 		r.log.Warn("cannot record the versions of the exercises", "error", err.Error())
 	} else if err != nil {
 		return err
 	}
-	word, err := r.Store.FirstSetupLink(ctx, FirstInstructor)
+	word, err := r.Store.SignIn.FirstSetupLink(ctx, FirstInstructor)
 	if err != nil {
 		return err
 	} else if word != "" {
@@ -265,13 +265,13 @@ func (r *Server) maintain(ctx context.Context) {
 		if err := errors.Join(r.Store.HoldReserve(), r.Store.Ready(ctx)); err != nil && ctx.Err() == nil {
 			r.log.Error("storage problem", "error", err.Error())
 		}
-		if mixed, err := r.Store.ShareSite(ctx, r.files, r.lab.SHA256); err != nil && ctx.Err() == nil {
+		if mixed, err := r.Store.Labs.ShareSite(ctx, r.files, r.lab.SHA256); err != nil && ctx.Err() == nil {
 			r.log.Warn("cannot share the site with other servers", "error", err.Error())
 		} else if mixed {
 			r.log.Warn("another server has a different release, --content or --url; this is only expected during an update")
 		}
 		if r.RetentionDays > 0 {
-			gone, err := r.Store.Expire(ctx, r.Store.Now().AddDate(0, 0, -min(r.RetentionDays, maxRetentionDays)))
+			gone, err := r.Store.Erasure.Expire(ctx, r.Store.Now().AddDate(0, 0, -min(r.RetentionDays, maxRetentionDays)))
 			if err != nil && ctx.Err() == nil {
 				r.log.Warn("old workshops stay", "error", err.Error())
 			} else if gone > 0 {

@@ -82,7 +82,7 @@ defaults to "instructor". You can run this command while the server is running.`
 			if err != nil {
 				return err
 			}
-			word, err := store.SetupLink(cmd.Context(), name)
+			word, err := store.SignIn.SetupLink(cmd.Context(), name)
 			if err != nil {
 				return err
 			}

@@ -60,7 +60,7 @@ func (l ltiCommands) link() *cobra.Command {
 		Long:    "link prints a URL for dynamic registration. It works once, and expires after\nseven days.",
 		Example: "  quorumlab class lti link --data ~/class",
 	}, func(cmd *cobra.Command, s *store.Store, base string) error {
-		word, err := s.NewTicket(cmd.Context(), store.RegistrationTicket, "", registrationLinkLife)
+		word, err := s.SignIn.NewTicket(cmd.Context(), store.RegistrationTicket, "", registrationLinkLife)
 		if err == nil {
 			fmt.Fprintln(cmd.OutOrStdout(), base+lti.RegisterPath+word)
 		}
@@ -73,7 +73,7 @@ func (l ltiCommands) config() *cobra.Command {
 		Use: "config", Short: "Print the values for registering the server by hand",
 		Example: "  quorumlab class lti config --data ~/class",
 	}, func(cmd *cobra.Command, s *store.Store, base string) error {
-		keys, err := s.LTIKeys(cmd.Context())
+		keys, err := s.LTI.LTIKeys(cmd.Context())
 		if err != nil {
 			return err
 		}
@@ -160,7 +160,7 @@ func (l ltiCommands) set() *cobra.Command {
 	apply := platformFlags(cmd)
 	refused := cmd.Flags().StringSlice("remove-deployment", nil, "refuse launches from the deployment with this `ID`")
 	cmd.RunE = l.with(func(cmd *cobra.Command, s *store.Store, args []string) error {
-		p, err := s.Platform(cmd.Context(), args[0])
+		p, err := s.LTI.Platform(cmd.Context(), args[0])
 		if err != nil {
 			return unknownPlatform(err, args[0])
 		}
@@ -186,7 +186,7 @@ func unknownPlatform(err error, id string) error {
 }
 
 func savePlatform(cmd *cobra.Command, s *store.Store, p *lti.Platform) error {
-	if err := s.SavePlatform(cmd.Context(), p, ""); err != nil {
+	if err := s.LTI.SavePlatform(cmd.Context(), p, ""); err != nil {
 		return err
 	}
 	printPlatform(cmd, p)
@@ -214,7 +214,7 @@ func (l ltiCommands) list() *cobra.Command {
 	return &cobra.Command{
 		Use: "list", Short: "List the registrations", Args: cli.NoArgs, Example: "  quorumlab class lti list --data ~/class",
 		RunE: l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
-			all, err := s.Platforms(cmd.Context())
+			all, err := s.LTI.Platforms(cmd.Context())
 			for _, p := range all {
 				printPlatform(cmd, p)
 			}
@@ -234,7 +234,7 @@ Workshops, people and their work stay. If you register the LMS again and
 instructors connect their courses again, everyone finds their work.`,
 		Example: "  quorumlab class lti remove --data ~/class k3x7m2qa",
 		RunE: l.with(func(cmd *cobra.Command, s *store.Store, args []string) error {
-			if err := s.RemovePlatform(cmd.Context(), args[0]); err != nil {
+			if err := s.LTI.RemovePlatform(cmd.Context(), args[0]); err != nil {
 				return unknownPlatform(err, args[0])
 			}
 			fmt.Fprintln(cmd.ErrOrStderr(), "removed", args[0])
@@ -251,7 +251,7 @@ key set keeps the previous key until the next rotation. If you pasted the key
 into an LMS, paste the new one from "quorumlab class lti config".`,
 		Example: "  quorumlab class lti rotate-key --data ~/class",
 		RunE: l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
-			if err := s.RotateLTIKeys(cmd.Context()); err != nil {
+			if err := s.LTI.RotateLTIKeys(cmd.Context()); err != nil {
 				return err
 			}
 			fmt.Fprintln(cmd.ErrOrStderr(), "rotated the signing key")

@@ -21,7 +21,7 @@ what the server concluded, and which setting would change that. The test shows
 no tokens, and signs no one in.`,
 		Example: "  quorumlab class test-sign-in --data ~/class",
 	}, func(cmd *cobra.Command, s *store.Store, base string) error {
-		word, err := s.NewTicket(cmd.Context(), store.SignInTestTicket, "", signInTestLife)
+		word, err := s.SignIn.NewTicket(cmd.Context(), store.SignInTestTicket, "", signInTestLife)
 		if err == nil {
 			fmt.Fprintln(cmd.OutOrStdout(), base+web.SignInTestPath+word)
 		}

@@ -46,7 +46,7 @@ func (j *Judging) attemptRun(ctx context.Context, run *store.QueuedRun) error {
 		run.Failures++
 		return j.postpone(ctx, run, err)
 	}
-	recorded, err := j.store.RecordResult(ctx, &result)
+	recorded, err := j.store.Queue.RecordResult(ctx, &result)
 	if recorded && err == nil {
 		j.log.Info("judged", "submission", run.ID, "exercise", run.Exercise,
 			"state", result.State, "passed", result.Passed, "points", result.Points)
@@ -55,7 +55,7 @@ func (j *Judging) attemptRun(ctx context.Context, run *store.QueuedRun) error {
 }
 
 func (j *Judging) postpone(ctx context.Context, run *store.QueuedRun, why error) error {
-	switch err := j.store.PostponeRun(ctx, run, why); {
+	switch err := j.store.Queue.PostponeRun(ctx, run, why); {
 	case err != nil:
 		return err
 	case run.State == workshop.StateFailed:
@@ -71,15 +71,15 @@ func (j *Judging) postpone(ctx context.Context, run *store.QueuedRun, why error)
 // ask replays a recording or runs a script.
 func (j *Judging) ask(ctx context.Context, run *store.QueuedRun) (any, error) {
 	defer metrics.Since(metrics.WorkshopReplays, time.Now())
-	l, err := j.store.Person(ctx, run.Learner)
+	l, err := j.store.Records.Person(ctx, run.Learner)
 	if err != nil {
 		return nil, err
 	}
-	e, err := j.store.Edition(ctx, l.Workshop, run.Exercise)
+	e, err := j.store.Records.Edition(ctx, l.Workshop, run.Exercise)
 	if err != nil {
 		return nil, err
 	}
-	text, err := j.store.SubmissionText(ctx, run.ID)
+	text, err := j.store.Queue.SubmissionText(ctx, run.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (j *Judging) ask(ctx context.Context, run *store.QueuedRun) (any, error) {
 	if rejection, ok := errors.AsType[*verdict.Error](err); ok && rejection.Code == verdict.CodeWrongLab {
 		// Only a lab that the workshop never used is the learner's fault.
 		run.Lab = workshop.LabOf(text)
-		if used, err := j.store.UsesLab(ctx, run.Learner, run.Lab); err != nil {
+		if used, err := j.store.Labs.UsesLab(ctx, run.Learner, run.Lab); err != nil {
 			return nil, err
 		} else if used {
 			return nil, errLabMissing

@@ -18,11 +18,11 @@ const (
 
 // workJobs grades together with other processes until ctx ends.
 func (j *Judging) workJobs(ctx context.Context) error {
-	return j.store.WorkJobs(ctx, j.Workers, j.Timeout+storeTimeout, j.log, j.handle)
+	return j.store.Queue.WorkJobs(ctx, j.Workers, j.Timeout+storeTimeout, j.log, j.handle)
 }
 
 func (j *Judging) handle(ctx context.Context, job store.Job) error {
-	run, err := j.store.NextReadyOf(ctx, job.Learner)
+	run, err := j.store.Queue.NextReadyOf(ctx, job.Learner)
 	var crashed error
 	if err == nil && job.Crashes >= maxCrashes {
 		run.Failures, crashed = store.MaxFailures, fmt.Errorf("graders crashed %d times while working on this run", job.Crashes)
@@ -33,5 +33,5 @@ func (j *Judging) handle(ctx context.Context, job store.Job) error {
 	if workshop.IgnoreNone(err) != nil {
 		return err
 	}
-	return j.store.CompleteJob(ctx, job, run, crashed)
+	return j.store.Queue.CompleteJob(ctx, job, run, crashed)
 }

@@ -82,7 +82,7 @@ func (j *Judging) Grade(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
 	if j.store.Shared() {
-		all.Go(func() { j.repeat(ctx, time.Minute, nil, j.store.EnqueueMissing) })
+		all.Go(func() { j.repeat(ctx, time.Minute, nil, j.store.Queue.EnqueueMissing) })
 		j.repeat(ctx, time.Second, nil, j.workJobs)
 		return
 	}
@@ -113,7 +113,7 @@ func (j *Judging) Collect(ctx context.Context) {
 			return
 		case <-time.After(pause):
 		}
-		handled, err := j.store.SubmitUnfinished(ctx)
+		handled, err := j.store.Work.SubmitUnfinished(ctx)
 		if err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrDiskFull) && !errors.Is(err, store.ErrUnavailable) {
 			j.log.Warn("cannot grade an unfinished run yet", "error", err.Error())
 		}
@@ -138,7 +138,7 @@ func (j *Judging) claim(ctx context.Context) (*store.QueuedRun, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	busy := func(_, learner string) bool { return j.busy[learner] }
-	run, err := j.store.NextReady(ctx, busy)
+	run, err := j.store.Queue.NextReady(ctx, busy)
 	if err == nil {
 		j.busy[run.Learner] = true
 	}

@@ -86,11 +86,11 @@ func (p *Preparer) Sweep(ctx context.Context) error {
 	if len(owners) == 0 {
 		return nil
 	}
-	without, err := p.Store.LearnersWithoutRuns(ctx, owners)
+	without, err := p.Store.Work.LearnersWithoutRuns(ctx, owners)
 	if err != nil {
 		return err
 	}
-	erasures, err := p.Store.RunErasures(ctx) // for those who have started a new run since
+	erasures, err := p.Store.Work.RunErasures(ctx) // for those who have started a new run since
 	p.Checkpoints.Erase(func(owner string, used time.Time) bool {
 		return slices.Contains(without, owner) || used.Before(erasures[owner])
 	})
@@ -100,10 +100,10 @@ func (p *Preparer) Sweep(ctx context.Context) error {
 // Drain replays active runs until they are all up to date, or a submission is waiting.
 func (p *Preparer) Drain(ctx context.Context) error {
 	for {
-		if _, err := p.Store.NextReady(ctx, nil); !errors.Is(err, workshop.ErrNone) {
+		if _, err := p.Store.Queue.NextReady(ctx, nil); !errors.Is(err, workshop.ErrNone) {
 			return err
 		}
-		active, err := p.Store.ActiveRuns(ctx)
+		active, err := p.Store.Work.ActiveRuns(ctx)
 		if err != nil {
 			return err
 		}
@@ -156,7 +156,7 @@ func (p *Preparer) step(ctx context.Context, run *store.ActiveRun) error {
 func (p *Preparer) replay(ctx context.Context, run *store.ActiveRun) (any, error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
-	e, err := p.Store.Edition(ctx, run.Workshop, run.Exercise)
+	e, err := p.Store.Records.Edition(ctx, run.Workshop, run.Exercise)
 	if err != nil {
 		return nil, err
 	}
@@ -164,6 +164,6 @@ func (p *Preparer) replay(ctx context.Context, run *store.ActiveRun) (any, error
 		return nil, workshop.ErrUnsupported // a runbook is graded on other seeds
 	}
 	return p.Judge(ctx, preparePrefix+run.Learner, e, func() (*recording.Recording, error) {
-		return p.Store.ActiveRecording(ctx, run)
+		return p.Store.Work.ActiveRecording(ctx, run)
 	})
 }

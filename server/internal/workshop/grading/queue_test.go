@@ -58,14 +58,14 @@ func TestARecordingInANewerFormatIsNotRejected(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	ana := c.NewClient().Join("Ana")
 	for _, text := range []string{`{"format":2}`, `{"format":1,"world":{"zones":3}}`} {
-		_, err := c.Store.Submit(t.Context(), ana.Learner, QueuedTask, []byte(text), "")
+		_, err := c.Store.Work.Submit(t.Context(), ana.Learner, QueuedTask, []byte(text), "")
 		NoError(t, err)
 	}
 	saved := ana.Save(ana.Start(QueuedTask).Commands(1))
 	Execute(t, c.Store, "UPDATE workshops SET partial_credit = 1")
 	Execute(t, c.Store, "UPDATE works SET begun = ?", strings.Replace(JSONText(saved.Rec), `"world":{`, `"world":{"zones":3,`, 1))
 	c.Wait(store.GradeAfterIdle)
-	if _, err := c.Store.SubmitUnfinished(t.Context()); !errors.Is(err, workshop.ErrUnsupported) {
+	if _, err := c.Store.Work.SubmitUnfinished(t.Context()); !errors.Is(err, workshop.ErrUnsupported) {
 		t.Errorf("submitting the saved run: %v", err)
 	}
 	for range 2 * store.MaxFailures {
@@ -81,14 +81,14 @@ func TestOnlyTheFirstResultIsRecorded(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	ana := c.NewClient().Join("Ana")
 	ana.SubmitTicks(500)
-	stale, err := c.Store.NextReadyOf(t.Context(), ana.Learner)
+	stale, err := c.Store.Queue.NextReadyOf(t.Context(), ana.Learner)
 	NoError(t, err)
 	c.ExpectTotal(FullMarks)
 	before := Dump(t, c.Store)
 	for _, late := range []error{verdict.Refuse(verdict.CodeCrash, "crash"), errors.New("failure")} {
 		NoError(t, grading.NewJudging(c.Store, failWith(late), nil, Discard).AttemptRun(t.Context(), stale))
 	}
-	NoError(t, c.Store.RetryRun(t.Context(), &stale.Submission))
+	NoError(t, c.Store.Queue.RetryRun(t.Context(), &stale.Submission))
 	if Dump(t, c.Store) != before {
 		t.Error("a graded run was changed")
 	}

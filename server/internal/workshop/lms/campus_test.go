@@ -82,7 +82,7 @@ func (c *campus) wait(d time.Duration) { c.clock.Add(d.Microseconds()) }
 func (c *campus) browser() *Browser    { return NewBrowser(c.t, c.sites) }
 
 func (c *campus) registrationLink() string {
-	word, err := c.store.NewTicket(c.t.Context(), store.RegistrationTicket, "", time.Hour)
+	word, err := c.store.SignIn.NewTicket(c.t.Context(), store.RegistrationTicket, "", time.Hour)
 	NoError(c.t, err)
 	return site + lti.RegisterPath + word
 }
@@ -108,7 +108,7 @@ func (c *campus) restart() {
 
 func (c *campus) newSyncer(s *store.Store) *lms.Syncer {
 	s.SetClock(c.now)
-	return &lms.Syncer{Store: s, Tool: lti.NewTool(s, c.sites), Log: Discard}
+	return &lms.Syncer{Store: s, Tool: lti.NewTool(s.LTI, c.sites), Log: Discard}
 }
 
 // settle lets some time pass, grades all runs, and works on the courses until nothing is due.
@@ -164,7 +164,7 @@ func (c *campus) launch(b *Browser, user, item string) *Browser {
 
 func (c *campus) workshop() *workshop.Workshop {
 	ids := Column(c.t, c.store, "SELECT workshop FROM lti_courses WHERE context = ?", c.course)
-	w, err := c.store.WorkshopByID(c.t.Context(), ids[0])
+	w, err := c.store.Records.WorkshopByID(c.t.Context(), ids[0])
 	NoError(c.t, err)
 	return w
 }
@@ -223,7 +223,7 @@ func (c *campus) expectGrades(after time.Duration, want ...string) {
 // expectPeople compares those who have access.
 func (c *campus) expectPeople(want ...string) {
 	c.t.Helper()
-	people, err := c.store.Learners(c.t.Context(), c.workshop().ID)
+	people, err := c.store.Records.Learners(c.t.Context(), c.workshop().ID)
 	NoError(c.t, err)
 	var got []string
 	for _, l := range people {

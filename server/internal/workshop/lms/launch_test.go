@@ -196,8 +196,8 @@ func TestRotationKeepsTheCachedKeysValid(t *testing.T) {
 	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
 	cached := c.browser().Open(site+"/lti/jwks").Expect(200, `"alg":"RS256"`, `"use":"sig"`, `"kid"`).Body
 	ExpectNoText(t, cached, `"d"`)
-	NoError(t, c.store.RotateLTIKeys(t.Context()))
-	NoError(t, c.store.RotateLTIKeys(t.Context()))
+	NoError(t, c.store.LTI.RotateLTIKeys(t.Context()))
+	NoError(t, c.store.LTI.RotateLTIKeys(t.Context()))
 	published := c.browser().Open(site + "/lti/jwks").Body
 	kids := regexp.MustCompile(`"kid":"[^"]+"`)
 	if before, after := kids.FindAllString(cached, -1), kids.FindAllString(published, -1); len(after) != 3 ||
@@ -211,7 +211,7 @@ func TestRotationKeepsTheCachedKeysValid(t *testing.T) {
 func TestATestExplainsALaunchAndSignsNoOneIn(t *testing.T) {
 	c := newCampus(t, ltitest.Canvas).connect(ExerciseA)
 	c.browser().Open(site + web.SignInTestPath + "wrong").Expect(404)
-	word, err := c.store.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	word, err := c.store.SignIn.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	b := c.browser()
 	test := func(user string, changed Object) *Browser {

@@ -30,7 +30,7 @@ func TestStaffLearnOfTheLimitsThatACourseReaches_slow(t *testing.T) {
 		FROM numbers, lti_courses`)
 	c.settle(time.Hour)
 	c.earn("one", ExerciseA, 1)
-	people, err := c.store.Learners(t.Context(), c.workshop().ID)
+	people, err := c.store.Records.Learners(t.Context(), c.workshop().ID)
 	NoError(t, err)
 	if a, b := people[0], people[1]; a.Name == b.Name || a.Group == b.Group || !strings.Contains(a.Name, "x…") {
 		t.Errorf("the people are %q in %q, and %q in %q", a.Name, a.Group, b.Name, b.Group)

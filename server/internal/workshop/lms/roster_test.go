@@ -61,14 +61,14 @@ func TestAFailedOrEmptyRosterRemovesNoOne(t *testing.T) {
 
 func TestARosterDoesNotUndoALaterLaunch(t *testing.T) {
 	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
-	courses, err := c.store.Courses(t.Context(), c.workshop().ID)
+	courses, err := c.store.LTI.Courses(t.Context(), c.workshop().ID)
 	NoError(t, err)
 	requested := c.now()
 	members, err := c.syncer.Tool.Members(t.Context(), courses[0].Platform, courses[0].RosterURL)
 	NoError(t, err)
 	c.enroll("new", ltitest.Learner)
 	c.launch(c.browser(), "new", ExerciseA)
-	NoError(t, c.store.SyncRoster(t.Context(), courses[0], members, requested))
+	NoError(t, c.store.LTI.SyncRoster(t.Context(), courses[0], members, requested))
 	c.expectPeople("User new", "User one", "User two")
 }
 
@@ -148,7 +148,7 @@ func TestSingleSignOnIsNoSecondWayIntoACourse(t *testing.T) {
 	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
 	c.settle(0)
 	join := func(subject, email string) error {
-		_, err := c.store.JoinSignedIn(t.Context(), c.workshop(),
+		_, err := c.store.People.JoinSignedIn(t.Context(), c.workshop(),
 			workshop.Identity{Issuer: "provider", Subject: subject, Email: email})
 		return err
 	}
@@ -162,9 +162,9 @@ func TestSingleSignOnIsNoSecondWayIntoACourse(t *testing.T) {
 	c.expectPeople("User one")
 
 	// The course has admitted this person, so the domain does not matter.
-	l, err := c.store.Learner(t.Context(), c.entry("one"))
+	l, err := c.store.Records.Learner(t.Context(), c.entry("one"))
 	NoError(t, err)
-	NoError(t, c.store.LinkLearner(t.Context(), c.workshop(), l, workshop.Identity{Issuer: "provider", Subject: "linked"}))
+	NoError(t, c.store.People.LinkLearner(t.Context(), c.workshop(), l, workshop.Identity{Issuer: "provider", Subject: "linked"}))
 	NoError(t, join("linked", "one@example.org"))
 }
 

@@ -22,11 +22,11 @@ const (
 
 // sendScores sends the due scores until the LMS is unavailable or the turn's time is up.
 func (s *Syncer) sendScores(ctx context.Context, c *store.Course, w *workshop.Workshop) error {
-	due, err := s.Store.DueScores(ctx, c)
+	due, err := s.Store.LTI.DueScores(ctx, c)
 	if err != nil {
 		return err
 	}
-	columns, err := s.Store.GradeColumns(ctx, c)
+	columns, err := s.Store.LTI.GradeColumns(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (s *Syncer) sendScores(ctx context.Context, c *store.Course, w *workshop.Wo
 		if i < 0 || now.Unix() <= o.Attempted.Unix() || time.Since(start) > sendTime {
 			continue
 		}
-		if err := s.Store.BeginSending(ctx, c, w, o, now); err != nil {
+		if err := s.Store.LTI.BeginSending(ctx, c, w, o, now); err != nil {
 			return err
 		}
 		score := lti.Score{Points: o.Points, Maximum: float64(o.Maximum), Submitted: o.Submitted}
@@ -45,7 +45,7 @@ func (s *Syncer) sendScores(ctx context.Context, c *store.Course, w *workshop.Wo
 			return ctx.Err()
 		} else if failure != nil && !lti.IsRejection(failure) && !lti.IsCrash(failure) {
 			s.Log.Warn("grades are waiting for an LMS", "platform", c.Platform.ID, "workshop", w.ID, "error", failure.Error())
-			return s.Store.RecordOutage(ctx, c, fmt.Sprintf("%.500s", failure), s.Store.Now().Add(outagePause(c.Failures)))
+			return s.Store.LTI.RecordOutage(ctx, c, fmt.Sprintf("%.500s", failure), s.Store.Now().Add(outagePause(c.Failures)))
 		}
 		if err := s.recordResponse(ctx, c, o, failure); err != nil {
 			return err
@@ -61,7 +61,7 @@ func outagePause(failures int) time.Duration {
 // recordResponse stores the LMS's response to one score. Any response ends an outage.
 func (s *Syncer) recordResponse(ctx context.Context, c *store.Course, o *store.OutgoingScore, failure error) error {
 	if c.Problem != "" {
-		if err := s.Store.RecordOutage(ctx, c, "", time.Time{}); err != nil {
+		if err := s.Store.LTI.RecordOutage(ctx, c, "", time.Time{}); err != nil {
 			return err
 		}
 		c.Problem, c.Failures = "", 0
@@ -80,5 +80,5 @@ func (s *Syncer) recordResponse(ctx context.Context, c *store.Course, o *store.O
 			o.State = workshop.DeliveryFailed
 		}
 	}
-	return s.Store.RecordDelivery(ctx, o)
+	return s.Store.LTI.RecordDelivery(ctx, o)
 }

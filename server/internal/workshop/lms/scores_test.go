@@ -150,7 +150,7 @@ func TestAScoreWhoseResponseWasLostIsCorrected(t *testing.T) {
 func TestAnotherServerTakesOverAfterACrash(t *testing.T) {
 	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
 	c.earn("one", ExerciseA, 2)
-	_, err := c.store.LeaseCourse(t.Context(), 2*time.Minute)
+	_, err := c.store.LTI.LeaseCourse(t.Context(), 2*time.Minute)
 	NoError(t, err)
 	c.restart()
 	c.expectGrades(time.Minute)
@@ -264,7 +264,7 @@ func TestTheGradebooksConverge(t *testing.T) {
 			}
 			c.Set(func(o *ltitest.Options) { o.Outage = false })
 			c.settle(time.Hour)
-			book, err := c.store.Gradebook(t.Context(), c.workshop())
+			book, err := c.store.Grades.Gradebook(t.Context(), c.workshop())
 			NoError(t, err)
 			var want []string
 			for _, row := range book.Rows {

@@ -11,7 +11,7 @@ import (
 
 // passwordAccount returns a browser that is signed in to a new account with a workshop.
 func (c *campus) passwordAccount(name string) (b *Browser, workshopID string) {
-	word, err := c.store.SetupLink(c.t.Context(), name)
+	word, err := c.store.SignIn.SetupLink(c.t.Context(), name)
 	NoError(c.t, err)
 	b = c.browser().Send(site+"/class/setup/"+word, url.Values{"password": {"correct horse"}})
 	b.Send("/class/new", url.Values{"title": {"Earlier"}, "task": {ExerciseA}}).Expect(200)
@@ -143,7 +143,7 @@ func TestDisconnectingAndRemovingCanBeUndone(t *testing.T) {
 	c.launch(c.teacher, "teacher", ExerciseA).Expect(200, id+`" checked`).Submit("/lti/connect", "workshop="+id)
 	c.expectGrades(0, "one Kill the leader 4/6")
 
-	NoError(t, c.store.RemovePlatform(t.Context(), Column(t, c.store, "SELECT id FROM lti_platforms")[0]))
+	NoError(t, c.store.LTI.RemovePlatform(t.Context(), Column(t, c.store, "SELECT id FROM lti_platforms")[0]))
 	c.launch(c.browser(), "one", ExerciseA).Expect(403, "Tell the administrator")
 	c.browser().Open(c.RegistrationURL(c.registrationLink())).Submit("").Expect(200)
 	c.client = c.Tools()[1].ClientID

@@ -45,7 +45,7 @@ func (s *Syncer) Run(ctx context.Context) {
 	free := make(chan struct{}, workers)
 	for ctx.Err() == nil {
 		free <- struct{}{}
-		c, err := s.Store.LeaseCourse(ctx, leaseLife)
+		c, err := s.Store.LTI.LeaseCourse(ctx, leaseLife)
 		if err == nil {
 			running.Go(func() {
 				defer func() { <-free }()
@@ -70,7 +70,7 @@ func (s *Syncer) warn(ctx context.Context, err error) {
 
 // Step takes one turn on a course that has work to do. It returns [workshop.ErrNone] if there is none.
 func (s *Syncer) Step(ctx context.Context) error {
-	c, err := s.Store.LeaseCourse(ctx, leaseLife)
+	c, err := s.Store.LTI.LeaseCourse(ctx, leaseLife)
 	if err != nil {
 		return err
 	}
@@ -79,17 +79,17 @@ func (s *Syncer) Step(ctx context.Context) error {
 
 // turn returns ErrNone if something changed meanwhile. The next turn then starts from the new state.
 func (s *Syncer) turn(ctx context.Context, c *store.Course) (err error) {
-	defer func() { err = errors.Join(s.Store.ReleaseCourse(context.WithoutCancel(ctx), c, pause), err) }()
+	defer func() { err = errors.Join(s.Store.LTI.ReleaseCourse(context.WithoutCancel(ctx), c, pause), err) }()
 	if !c.SyncAt.IsZero() && !c.SyncAt.After(s.Store.Now()) {
 		if err := s.sync(ctx, c); err != nil {
 			return err
 		}
 	}
-	w, err := s.Store.WorkshopByID(ctx, c.Workshop)
+	w, err := s.Store.Records.WorkshopByID(ctx, c.Workshop)
 	if err != nil {
 		return err
 	}
-	if err := s.Store.RefreshScores(ctx, c, w); err != nil || c.RetryAt.After(s.Store.Now()) {
+	if err := s.Store.LTI.RefreshScores(ctx, c, w); err != nil || c.RetryAt.After(s.Store.Now()) {
 		return err
 	}
 	return s.sendScores(ctx, c, w)
@@ -97,11 +97,11 @@ func (s *Syncer) turn(ctx context.Context, c *store.Course) (err error) {
 
 // sync reads the roster and the columns, and schedules the next time. An archived workshop stays as it is.
 func (s *Syncer) sync(ctx context.Context, c *store.Course) error {
-	w, err := s.Store.WorkshopByID(ctx, c.Workshop)
+	w, err := s.Store.Records.WorkshopByID(ctx, c.Workshop)
 	if err != nil {
 		return err
 	} else if !w.Archived.IsZero() {
-		return s.Store.ScheduleSync(ctx, c, time.Time{})
+		return s.Store.LTI.ScheduleSync(ctx, c, time.Time{})
 	}
 	limited, cancel := context.WithTimeout(ctx, syncTimeout)
 	defer cancel()
@@ -121,7 +121,7 @@ func (s *Syncer) sync(ctx context.Context, c *store.Course) error {
 	if now.Sub(c.Launched) > activeFor {
 		next = time.Time{}
 	}
-	return s.Store.RecordSync(ctx, c, problem, next)
+	return s.Store.LTI.RecordSync(ctx, c, problem, next)
 }
 
 func about(what string, err error) error {
@@ -140,12 +140,12 @@ func (s *Syncer) syncRoster(ctx context.Context, c *store.Course) error {
 	if err != nil {
 		return err
 	}
-	return s.Store.SyncRoster(ctx, c, members, requested)
+	return s.Store.LTI.SyncRoster(ctx, c, members, requested)
 }
 
 // syncColumns searches the LMS for each column before it creates one.
 func (s *Syncer) syncColumns(ctx context.Context, c *store.Course, w *workshop.Workshop) error {
-	columns, err := s.Store.GradeColumns(ctx, c)
+	columns, err := s.Store.LTI.GradeColumns(ctx, c)
 	if err != nil || c.LineItemsScope == "" {
 		return err
 	}
@@ -153,13 +153,13 @@ func (s *Syncer) syncColumns(ctx context.Context, c *store.Course, w *workshop.W
 	if err != nil {
 		return err
 	}
-	if err := s.Store.SyncColumns(ctx, c, columns, listed); err != nil || c.LineItemsScope != lti.LineItemScope {
+	if err := s.Store.LTI.SyncColumns(ctx, c, columns, listed); err != nil || c.LineItemsScope != lti.LineItemScope {
 		return err
 	}
-	if columns, err = s.Store.GradeColumns(ctx, c); err != nil {
+	if columns, err = s.Store.LTI.GradeColumns(ctx, c); err != nil {
 		return err
 	}
-	book, err := s.Store.EmptyGradebook(ctx, w)
+	book, err := s.Store.Grades.EmptyGradebook(ctx, w)
 	if err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func (s *Syncer) syncColumns(ctx context.Context, c *store.Course, w *workshop.W
 		}
 		item := lti.LineItem{Label: book.TitleOf(g.Item), Maximum: float64(book.MaximumOf(g.Item)), Item: g.Item, Link: g.Link}
 		if item.URL, err = s.Tool.CreateLineItem(ctx, c.Platform, c.LineItemsURL, item); err == nil {
-			err = s.Store.SyncColumns(ctx, c, nil, []lti.LineItem{item})
+			err = s.Store.LTI.SyncColumns(ctx, c, nil, []lti.LineItem{item})
 		}
 		if err != nil {
 			return err

@@ -12,14 +12,14 @@ import (
 const accountOfIdentity = "SELECT instructor FROM account_identities WHERE issuer = ? AND subject = ?"
 
 // AccountOf returns the staff account that an identity signs in to, or [workshop.ErrNone].
-func (s *Store) AccountOf(ctx context.Context, who workshop.Identity) (id string, err error) {
-	return id, translateNoRows(s.read.QueryRowContext(ctx, accountOfIdentity, who.Issuer, who.Subject).Scan(&id))
+func (s *signinstoreT) AccountOf(ctx context.Context, who workshop.Identity) (id string, err error) {
+	return id, translateNoRows(s.db.read.QueryRowContext(ctx, accountOfIdentity, who.Issuer, who.Subject).Scan(&id))
 }
 
 // EnsureAccount returns an identity's staff account, and creates one without a password if there is none. The caller
 // must have checked that the person was invited or is allowed. mayCreate lets the account create workshops.
-func (s *Store) EnsureAccount(ctx context.Context, who workshop.Identity, mayCreate bool) (id string, err error) {
-	err = s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
+func (s *signinstoreT) EnsureAccount(ctx context.Context, who workshop.Identity, mayCreate bool) (id string, err error) {
+	err = s.db.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		err := tx.QueryRow(accountOfIdentity, who.Issuer, who.Subject).Scan(&id)
 		if errors.Is(err, sql.ErrNoRows) {
 			id, err = s.insertAccount(tx, who)
@@ -34,7 +34,7 @@ func (s *Store) EnsureAccount(ctx context.Context, who workshop.Identity, mayCre
 
 // insertAccount puts the source into the account's name. People choose their own names at many issuers, and
 // `class link NAME` would otherwise hand this account to the person whom the operator means.
-func (s *Store) insertAccount(tx *sql.Tx, who workshop.Identity) (string, error) {
+func (s *signinstoreT) insertAccount(tx *sql.Tx, who workshop.Identity) (string, error) {
 	id := workshop.NewID()
 	for n := 1; ; n++ {
 		source := workshop.FitName(who.Source, 32)
@@ -42,13 +42,13 @@ func (s *Store) insertAccount(tx *sql.Tx, who workshop.Identity) (string, error)
 			source += fmt.Sprint(" ", n)
 		}
 		name := workshop.FitName(who.DisplayName(), 40) + " (" + source + ")"
-		if err := checkAccountName(tx, name, s.micros()); errors.Is(err, ErrAccountExists) {
+		if err := checkAccountName(tx, name, s.db.micros()); errors.Is(err, ErrAccountExists) {
 			continue
 		} else if err != nil {
 			return "", err
 		}
 		_, err := tx.Exec("INSERT INTO instructors (id, name, display_name, password, created, assistant) VALUES (?, ?, ?, '', ?, 1)",
-			id, name, who.DisplayName(), s.micros())
+			id, name, who.DisplayName(), s.db.micros())
 		if err != nil {
 			return "", err
 		}
@@ -63,8 +63,8 @@ func checkAccountName(tx *sql.Tx, name string, now int64) error {
 }
 
 // LinkAccount lets an identity sign in to an account. The caller must have proof that one person holds both.
-func (s *Store) LinkAccount(ctx context.Context, account string, who workshop.Identity) error {
-	return s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error { return linkAccount(tx, account, who) })
+func (s *signinstoreT) LinkAccount(ctx context.Context, account string, who workshop.Identity) error {
+	return s.db.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error { return linkAccount(tx, account, who) })
 }
 
 func linkAccount(tx *sql.Tx, account string, who workshop.Identity) error {
@@ -86,8 +86,8 @@ type LinkedIdentity struct {
 }
 
 // LinkedIdentities returns the identities of an account.
-func (s *Store) LinkedIdentities(ctx context.Context, account string) ([]*LinkedIdentity, error) {
-	return selectAll(ctx, s.read, func(i *LinkedIdentity) []any {
+func (s *signinstoreT) LinkedIdentities(ctx context.Context, account string) ([]*LinkedIdentity, error) {
+	return selectAll(ctx, s.db.read, func(i *LinkedIdentity) []any {
 		return []any{&i.Issuer, &i.Subject, &i.Label, &i.HasPassword}
 	},
 		`SELECT issuer, subject, label, password <> '' FROM account_identities JOIN instructors ON id = instructor
@@ -95,8 +95,8 @@ func (s *Store) LinkedIdentities(ctx context.Context, account string) ([]*Linked
 }
 
 // UnlinkAccount removes an identity from an account, unless that would leave no way to sign in.
-func (s *Store) UnlinkAccount(ctx context.Context, account, issuer, subject string) error {
-	return s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
+func (s *signinstoreT) UnlinkAccount(ctx context.Context, account, issuer, subject string) error {
+	return s.db.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		err := tx.QueryRow("DELETE FROM account_identities WHERE instructor = ? AND issuer = ? AND subject = ? RETURNING label",
 			account, issuer, subject).Scan(new(string))
 		if err != nil {

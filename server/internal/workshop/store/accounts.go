@@ -20,61 +20,61 @@ const (
 
 // SetupLink makes a link to choose a password for an instructor, who may be new. Links
 // that were made for them before no longer work.
-func (s *Store) SetupLink(ctx context.Context, name string) (word string, err error) {
+func (s *signinstoreT) SetupLink(ctx context.Context, name string) (word string, err error) {
 	if name, err = workshop.CleanName(name); err != nil {
 		return "", err
 	}
 	word, hash := workshop.NewSecret()
-	return word, s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
+	return word, s.db.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		if _, err := tx.Exec("DELETE FROM links WHERE subject = ?", name); err != nil {
 			return err
 		}
 		_, err := tx.Exec("INSERT INTO links (hash, subject, expires) VALUES (?, ?, ?)", hash, name,
-			s.now().Add(setupLife).UnixMicro())
+			s.db.Now().Add(setupLife).UnixMicro())
 		return err
 	})
 }
 
 // FirstSetupLink returns a setup link, or "" if an instructor exists. The links that other servers have logged stay
 // valid until one of them is used.
-func (s *Store) FirstSetupLink(ctx context.Context, name string) (string, error) {
+func (s *signinstoreT) FirstSetupLink(ctx context.Context, name string) (string, error) {
 	if n, err := s.Instructors(ctx); err != nil || n > 0 {
 		return "", err
-	} else if s.pg == nil {
+	} else if !s.db.Shared() {
 		return s.SetupLink(ctx, name)
 	}
 	word, hash := workshop.NewSecret()
-	return word, s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
+	return word, s.db.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		_, err := tx.Exec("INSERT INTO links (hash, subject, expires) SELECT ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM instructors)",
-			hash, name, microsOf(s.now().Add(setupLife)))
+			hash, name, microsOf(s.db.Now().Add(setupLife)))
 		return err
 	})
 }
 
 // Instructors counts them.
-func (s *Store) Instructors(ctx context.Context) (n int, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT count(*) FROM instructors").Scan(&n)
+func (s *signinstoreT) Instructors(ctx context.Context) (n int, err error) {
+	err = s.db.read.QueryRowContext(ctx, "SELECT count(*) FROM instructors").Scan(&n)
 	return n, err
 }
 
 // LinkFor tells whom a link was made for; ErrNone if it does not work, or no longer.
-func (s *Store) LinkFor(ctx context.Context, word string) (name string, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT subject FROM links WHERE hash = ? AND expires > ?", workshop.Hash(word),
-		s.micros()).Scan(&name)
+func (s *signinstoreT) LinkFor(ctx context.Context, word string) (name string, err error) {
+	err = s.db.read.QueryRowContext(ctx, "SELECT subject FROM links WHERE hash = ? AND expires > ?", workshop.Hash(word),
+		s.db.micros()).Scan(&name)
 	return name, translateNoRows(err)
 }
 
 // SetPassword uses up a link: its instructor has this password from now on, and is
 // signed out everywhere. Linked identities are removed, because whoever had a session could have added one.
-func (s *Store) SetPassword(ctx context.Context, word, password string) (id string, err error) {
+func (s *signinstoreT) SetPassword(ctx context.Context, word, password string) (id string, err error) {
 	hashed, err := hashPassword(password)
 	if err != nil {
 		return "", err
 	}
-	err = s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
+	err = s.db.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error {
 		var name string
 		err := tx.QueryRow("DELETE FROM links WHERE hash = ? AND expires > ? RETURNING subject", workshop.Hash(word),
-			s.micros()).Scan(&name)
+			s.db.micros()).Scan(&name)
 		if err != nil {
 			return translateNoRows(err)
 		}
@@ -82,7 +82,7 @@ func (s *Store) SetPassword(ctx context.Context, word, password string) (id stri
 			return err
 		}
 		err = tx.QueryRow(`INSERT INTO instructors (id, name, password, created) VALUES (?, ?, ?, ?)
-			ON CONFLICT (name) DO UPDATE SET password = excluded.password RETURNING id`, workshop.NewID(), name, hashed, s.micros()).Scan(&id)
+			ON CONFLICT (name) DO UPDATE SET password = excluded.password RETURNING id`, workshop.NewID(), name, hashed, s.db.micros()).Scan(&id)
 		if err != nil {
 			return err
 		}
@@ -105,9 +105,9 @@ var unknownPassword = sync.OnceValue(func() string {
 
 // SignIn gives the id of the instructor with this name and password; ErrNone if one of
 // them is wrong.
-func (s *Store) SignIn(ctx context.Context, name, password string) (id string, err error) {
+func (s *signinstoreT) SignIn(ctx context.Context, name, password string) (id string, err error) {
 	hashed := ""
-	err = s.read.QueryRowContext(ctx, "SELECT id, password FROM instructors WHERE name = ? AND password <> ''",
+	err = s.db.read.QueryRowContext(ctx, "SELECT id, password FROM instructors WHERE name = ? AND password <> ''",
 		sheet.Clean(name)).Scan(&id, &hashed)
 	if errors.Is(err, sql.ErrNoRows) {
 		hashed, err = unknownPassword(), nil

@@ -16,9 +16,9 @@ type ActiveRun struct {
 }
 
 // ActiveRuns returns the current run of everyone who has neither left nor been idle, the longest run first.
-func (s *Store) ActiveRuns(ctx context.Context) ([]*ActiveRun, error) {
-	now := s.now()
-	return selectAll(ctx, s.read, func(r *ActiveRun) []any {
+func (s *workstoreT) ActiveRuns(ctx context.Context) ([]*ActiveRun, error) {
+	now := s.db.Now()
+	return selectAll(ctx, s.db.read, func(r *ActiveRun) []any {
 		return []any{&r.ID, &r.Learner, &r.Workshop, &r.Exercise, &r.Ticks}
 	}, `SELECT w.id, w.learner, l.workshop, w.exercise, w.ticks FROM learners l CROSS JOIN works w
 		WHERE l.seen > ?1 AND l.deleted = 0 AND w.id = l.last_work AND w.seen > ?1 AND w.typed > ?2
@@ -27,16 +27,16 @@ func (s *Store) ActiveRuns(ctx context.Context) ([]*ActiveRun, error) {
 }
 
 // ActiveRecording returns what the server has of a run so far.
-func (s *Store) ActiveRecording(ctx context.Context, run *ActiveRun) (*recording.Recording, error) {
-	rec, _, err := loadRecording(ctx, s.read, run.ID)
+func (s *workstoreT) ActiveRecording(ctx context.Context, run *ActiveRun) (*recording.Recording, error) {
+	rec, _, err := loadRecording(ctx, s.db.read, run.ID)
 	return rec, err
 }
 
 // LearnersWithoutRuns returns the IDs among ids that have neither a saved run nor a waiting submission. That includes
 // every erased learner.
-func (s *Store) LearnersWithoutRuns(ctx context.Context, ids []string) (without []string, err error) {
+func (s *workstoreT) LearnersWithoutRuns(ctx context.Context, ids []string) (without []string, err error) {
 	for _, id := range ids {
-		err := translateNoRows(s.read.QueryRowContext(ctx, `SELECT 1 WHERE EXISTS (SELECT 1 FROM works WHERE learner = ?1)
+		err := translateNoRows(s.db.read.QueryRowContext(ctx, `SELECT 1 WHERE EXISTS (SELECT 1 FROM works WHERE learner = ?1)
 			OR EXISTS (SELECT 1 FROM submissions WHERE state = 'waiting' AND learner = ?1)`, id).Scan(new(int)))
 		if errors.Is(err, workshop.ErrNone) {
 			without = append(without, id)
@@ -48,12 +48,12 @@ func (s *Store) LearnersWithoutRuns(ctx context.Context, ids []string) (without 
 }
 
 // RunErasures returns when [Store.FreeSpace] last erased the runs of each learner entry.
-func (s *Store) RunErasures(ctx context.Context) (map[string]time.Time, error) {
+func (s *workstoreT) RunErasures(ctx context.Context) (map[string]time.Time, error) {
 	erasures := map[string]time.Time{}
-	return erasures, s.each(ctx, func(scan scanFunc) error {
+	return erasures, s.db.each(ctx, func(scan scanFunc) error {
 		var id string
 		var at time.Time
-		err := scan(&id, timeColumn{&at})
+		err := scan(&id, timeColumn(&at))
 		erasures[id] = at
 		return err
 	}, `SELECT l.id, max(c.made) FROM changes c CROSS JOIN learners l

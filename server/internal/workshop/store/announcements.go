@@ -22,21 +22,21 @@ type Announcement struct {
 }
 
 // Announcements returns those that were sent after a time, the oldest first.
-func (s *Store) Announcements(ctx context.Context, workshopID string, since time.Time) ([]*Announcement, error) {
-	return selectAll(ctx, s.read, func(a *Announcement) []any { return []any{&a.ID, &a.Message, timeColumn{&a.Sent}, &a.From} },
+func (s *livestoreT) Announcements(ctx context.Context, workshopID string, since time.Time) ([]*Announcement, error) {
+	return selectAll(ctx, s.db.read, func(a *Announcement) []any { return []any{&a.ID, &a.Message, timeColumn(&a.Sent), &a.From} },
 		"SELECT id, message, sent, coalesce((SELECT "+displayName+" FROM instructors WHERE id = instructor), '') "+
 			"FROM announcements WHERE workshop = ? AND sent > ? ORDER BY sent, id", workshopID, microsOf(since))
 }
 
 // Announce stores a message from the staff member who loaded w. Repeating it with the same ID stores nothing.
-func (s *Store) Announce(ctx context.Context, w *workshop.Workshop, id, message string) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+func (s *livestoreT) Announce(ctx context.Context, w *workshop.Workshop, id, message string) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		err := tx.QueryRow(`INSERT INTO announcements (workshop, id, instructor, message, sent) VALUES (?, ?, ?, ?, ?)
-			ON CONFLICT DO NOTHING RETURNING id`, w.ID, id, w.Actor(), message, s.micros()).Scan(&id)
+			ON CONFLICT DO NOTHING RETURNING id`, w.ID, id, w.Actor(), message, s.db.micros()).Scan(&id)
 		if err != nil {
 			return workshop.IgnoreNone(translateNoRows(err))
 		}
-		if err := s.recordChange(tx, w, "Announced: "+message); err != nil {
+		if err := s.records.recordChange(tx, w, "Announced: "+message); err != nil {
 			return err
 		}
 		return checkCount(tx, maxAnnouncements,
@@ -46,13 +46,13 @@ func (s *Store) Announce(ctx context.Context, w *workshop.Workshop, id, message 
 }
 
 // WithdrawAnnouncement removes an announcement from learners' pages. The history keeps it.
-func (s *Store) WithdrawAnnouncement(ctx context.Context, w *workshop.Workshop, id string) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+func (s *livestoreT) WithdrawAnnouncement(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		var message string
 		err := tx.QueryRow("DELETE FROM announcements WHERE workshop = ? AND id = ? RETURNING message", w.ID, id).Scan(&message)
 		if err != nil {
 			return translateNoRows(err)
 		}
-		return s.recordChange(tx, w, "Withdrew the announcement: "+message)
+		return s.records.recordChange(tx, w, "Withdrew the announcement: "+message)
 	})
 }

@@ -24,22 +24,22 @@ type APIToken struct {
 	Active bool
 }
 
-func (s *Store) apiTokens(ctx context.Context, where string, args ...any) ([]*APIToken, error) {
-	return selectAll(ctx, s.read, func(t *APIToken) []any {
-		return []any{&t.ID, &t.Workshop, &t.Name, &t.Creator, timeColumn{&t.Created}, timeColumn{&t.Used}, &t.Active}
+func (s *signinstoreT) apiTokens(ctx context.Context, where string, args ...any) ([]*APIToken, error) {
+	return selectAll(ctx, s.db.read, func(t *APIToken) []any {
+		return []any{&t.ID, &t.Workshop, &t.Name, &t.Creator, timeColumn(&t.Created), timeColumn(&t.Used), &t.Active}
 	}, `SELECT t.id, t.workshop, t.name, i.name, t.created, t.used, t.creator = w.instructor OR EXISTS
 			(SELECT 1 FROM staff WHERE workshop = w.id AND instructor = t.creator AND role = 'co-instructor' AND `+unexpired+`?)
 		FROM api_tokens AS t JOIN workshops AS w ON w.id = t.workshop JOIN instructors AS i ON i.id = t.creator
-		WHERE `+where+" ORDER BY t.created, t.id", append([]any{s.micros()}, args...)...)
+		WHERE `+where+" ORDER BY t.created, t.id", append([]any{s.db.micros()}, args...)...)
 }
 
 // APITokens returns a workshop's tokens, the oldest first.
-func (s *Store) APITokens(ctx context.Context, workshopID string) ([]*APIToken, error) {
+func (s *signinstoreT) APITokens(ctx context.Context, workshopID string) ([]*APIToken, error) {
 	return s.apiTokens(ctx, "t.workshop = ?", workshopID)
 }
 
 // ActiveAPIToken finds a token by its secret. It returns [workshop.ErrNone] unless the token is active.
-func (s *Store) ActiveAPIToken(ctx context.Context, secret string) (*APIToken, error) {
+func (s *signinstoreT) ActiveAPIToken(ctx context.Context, secret string) (*APIToken, error) {
 	t, err := first(s.apiTokens(ctx, "t.hash = ?", workshop.Hash(secret)))
 	if err == nil && !t.Active {
 		return nil, workshop.ErrNone
@@ -48,25 +48,25 @@ func (s *Store) ActiveAPIToken(ctx context.Context, secret string) (*APIToken, e
 }
 
 // RecordTokenUse writes at most once a minute, however often a script polls.
-func (s *Store) RecordTokenUse(ctx context.Context, t *APIToken) error {
-	if s.now().Sub(t.Used) < time.Minute {
+func (s *signinstoreT) RecordTokenUse(ctx context.Context, t *APIToken) error {
+	if s.db.Now().Sub(t.Used) < time.Minute {
 		return nil
 	}
-	return s.transact(ctx, noLock, func(tx *sql.Tx) error {
-		_, err := tx.Exec("UPDATE api_tokens SET used = ? WHERE id = ?", s.micros(), t.ID)
+	return s.db.transact(ctx, noLock, func(tx *sql.Tx) error {
+		_, err := tx.Exec("UPDATE api_tokens SET used = ? WHERE id = ?", s.db.micros(), t.ID)
 		return err
 	})
 }
 
 // CreateAPIToken returns the secret of a new token. Only its hash is stored.
-func (s *Store) CreateAPIToken(ctx context.Context, w *workshop.Workshop, name string) (string, error) {
+func (s *signinstoreT) CreateAPIToken(ctx context.Context, w *workshop.Workshop, name string) (string, error) {
 	name, err := workshop.CleanName(name)
 	if err != nil {
 		return "", err
 	}
 	word, _ := workshop.NewSecret()
 	secret := apiTokenPrefix + word
-	return secret, s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+	return secret, s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		taken := workshop.InField("name", workshop.Invalid("a token with this name exists. Revoke it, or choose another name"))
 		err := checkCount(tx, 0, taken, "SELECT count(*) FROM api_tokens WHERE workshop = ? AND name = ?", w.ID, name)
 		if err != nil {
@@ -77,22 +77,22 @@ func (s *Store) CreateAPIToken(ctx context.Context, w *workshop.Workshop, name s
 			return err
 		}
 		_, err = tx.Exec("INSERT INTO api_tokens (id, hash, workshop, name, creator, created, used) VALUES (?, ?, ?, ?, ?, ?, 0)",
-			workshop.NewID(), workshop.Hash(secret), w.ID, name, w.Actor(), s.micros())
+			workshop.NewID(), workshop.Hash(secret), w.ID, name, w.Actor(), s.db.micros())
 		if err != nil {
 			return err
 		}
-		return s.recordChange(tx, w, "Created the API token "+name)
+		return s.records.recordChange(tx, w, "Created the API token "+name)
 	})
 }
 
 // RevokeAPIToken deletes a token. It returns [workshop.ErrNone] if the workshop has no such token.
-func (s *Store) RevokeAPIToken(ctx context.Context, w *workshop.Workshop, id string) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+func (s *signinstoreT) RevokeAPIToken(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		var name string
 		err := tx.QueryRow("DELETE FROM api_tokens WHERE workshop = ? AND id = ? RETURNING name", w.ID, id).Scan(&name)
 		if err != nil {
 			return translateNoRows(err)
 		}
-		return s.recordChange(tx, w, "Revoked the API token "+name)
+		return s.records.recordChange(tx, w, "Revoked the API token "+name)
 	})
 }

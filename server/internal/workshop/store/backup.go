@@ -23,10 +23,10 @@ var databaseSuffixes = []string{"", walSuffix, "-shm", "-journal"}
 
 // Backup writes a consistent copy of the database to a file that does not exist yet.
 func (s *Store) Backup(ctx context.Context, path string) error {
-	if s.pg != nil {
+	if s.db.Shared() {
 		return s.exportFile(ctx, path)
 	}
-	return writeBackup(ctx, s.read.DB, path)
+	return writeBackup(ctx, s.db.read.DB, path)
 }
 
 // Backup is [Store.Backup] for a data directory. It neither creates nor migrates the database,

@@ -125,7 +125,7 @@ func TestTheDatabase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := s.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "a"}, {ID: "b"}})
+	w, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "a"}, {ID: "b"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestTheDatabase(t *testing.T) {
 	if s, err = store.Open(ctx, folder); err != nil {
 		t.Fatal(err)
 	}
-	if again, err := s.Workshop(ctx, "ada", w.ID); err != nil || strings.Join(again.Tasks, " ") != "a b" {
+	if again, err := s.Workshops.Workshop(ctx, "ada", w.ID); err != nil || strings.Join(again.Tasks, " ") != "a b" {
 		t.Errorf("%+v, %v", again, err)
 	}
 	if _, err := s.WritePool().Exec("INSERT INTO goose_db_version (version_id, is_applied) VALUES (999, 1)"); err != nil {
@@ -166,7 +166,7 @@ func TestRestore(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		if _, err := s.NewWorkshop(ctx, "ada", workshop.Rules{Title: title}, "lab", nil, []*workshop.Edition{{ID: "a"}}); err != nil {
+		if _, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: title}, "lab", nil, []*workshop.Edition{{ID: "a"}}); err != nil {
 			t.Fatal(err)
 		}
 		if title == "first" {

@@ -8,7 +8,7 @@ import (
 )
 
 // Board returns the whole board of a workshop's exercises.
-func (s *Store) Board(ctx context.Context, w *workshop.Workshop) (*workshop.Board, error) {
+func (s *gradestoreT) Board(ctx context.Context, w *workshop.Workshop) (*workshop.Board, error) {
 	b, err := s.BoardOutline(ctx, w)
 	if err != nil {
 		return nil, err
@@ -18,12 +18,12 @@ func (s *Store) Board(ctx context.Context, w *workshop.Workshop) (*workshop.Boar
 
 // BoardOutline returns the board without cells. It reads at most one run per person, so its cost does
 // not grow during a course.
-func (s *Store) BoardOutline(ctx context.Context, w *workshop.Workshop) (_ *workshop.Board, err error) {
-	b, now := &workshop.Board{Workshop: w}, s.now()
-	if b.Editions, err = s.Editions(ctx, w); err != nil {
+func (s *gradestoreT) BoardOutline(ctx context.Context, w *workshop.Workshop) (_ *workshop.Board, err error) {
+	b, now := &workshop.Board{Workshop: w}, s.db.Now()
+	if b.Editions, err = s.records.Editions(ctx, w); err != nil {
 		return nil, err
 	}
-	people, err := s.Learners(ctx, w.ID)
+	people, err := s.records.Learners(ctx, w.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -37,13 +37,13 @@ func (s *Store) BoardOutline(ctx context.Context, w *workshop.Workshop) (_ *work
 }
 
 // activeWork returns the run that each person has open, unless its exercise is passed or submitted.
-func (s *Store) activeWork(
+func (s *gradestoreT) activeWork(
 	ctx context.Context, w *workshop.Workshop, people []*workshop.Learner,
 ) (map[string]*workshop.Work, error) {
-	works, err := s.works(ctx, s.read, `id IN (SELECT last_work FROM learners WHERE workshop = ?1 AND seen >= ?2)
+	works, err := s.work.works(ctx, s.db.read, `id IN (SELECT last_work FROM learners WHERE workshop = ?1 AND seen >= ?2)
 		AND seen >= ?2 AND NOT EXISTS (SELECT 1 FROM submissions AS s WHERE s.learner = works.learner
 			AND s.exercise = works.exercise AND (s.passed = 1 OR state IN ('waiting', 'failed') AND unfinished = 0))
-		ORDER BY seen`, w.ID, microsOf(s.now().Add(-workshop.AwayAfter)))
+		ORDER BY seen`, w.ID, microsOf(s.db.Now().Add(-workshop.AwayAfter)))
 	active, owners := map[string]*workshop.Work{}, entriesOf(people)
 	for _, work := range works {
 		if l := owners[work.Learner]; l != nil {
@@ -54,7 +54,7 @@ func (s *Store) activeWork(
 }
 
 // FillSeats calculates the cells of some rows.
-func (s *Store) FillSeats(ctx context.Context, b *workshop.Board, seats []*workshop.Seat) error {
+func (s *gradestoreT) FillSeats(ctx context.Context, b *workshop.Board, seats []*workshop.Seat) error {
 	var people []*workshop.Learner
 	for _, seat := range seats {
 		people = append(people, seat.Learner)
@@ -63,11 +63,11 @@ func (s *Store) FillSeats(ctx context.Context, b *workshop.Board, seats []*works
 	if err != nil {
 		return err
 	}
-	works, tries, err := s.WorksOf(ctx, people...)
+	works, tries, err := s.work.WorksOf(ctx, people...)
 	if err != nil {
 		return err
 	}
-	now := s.now()
+	now := s.db.Now()
 	for _, seat := range seats {
 		seat.Fill(now, b.Editions, results[seat.ID], works[seat.ID], tries[seat.ID])
 	}

@@ -11,18 +11,18 @@ import (
 
 // SetCertificateScore sets the score in percent that earns a certificate. 0 turns certificates off, and keeps the
 // learners' links for when they are turned on again.
-func (s *Store) SetCertificateScore(ctx context.Context, w *workshop.Workshop, percent int) error {
+func (s *gradestoreT) SetCertificateScore(ctx context.Context, w *workshop.Workshop, percent int) error {
 	what := fmt.Sprintf("Set the score for a certificate to %d%%", percent)
 	if percent == 0 {
 		what = "Turned certificates off"
 	}
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		err := tx.QueryRow("UPDATE workshops SET certificate_score = ?2 WHERE id = ?1 AND certificate_score <> ?2 RETURNING id",
 			w.ID, percent).Scan(new(string))
 		if err != nil {
 			return workshop.IgnoreNone(translateNoRows(err))
 		}
-		return s.recordChange(tx, w, what)
+		return s.records.recordChange(tx, w, what)
 	})
 }
 
@@ -33,15 +33,15 @@ type CertificateLink struct {
 }
 
 // CertificateLinks returns a person's links, the oldest first. Only a merge results in more than one.
-func (s *Store) CertificateLinks(ctx context.Context, l *workshop.Learner) ([]*CertificateLink, error) {
-	return selectAll(ctx, s.read, func(link *CertificateLink) []any { return []any{&link.Secret, timeColumn{&link.Created}} },
+func (s *gradestoreT) CertificateLinks(ctx context.Context, l *workshop.Learner) ([]*CertificateLink, error) {
+	return selectAll(ctx, s.db.read, func(link *CertificateLink) []any { return []any{&link.Secret, timeColumn(&link.Created)} },
 		"SELECT secret, created FROM certificate_links WHERE learner IN "+personEntries+" ORDER BY created, learner", l.ID)
 }
 
 // CreateCertificateLink does nothing if the person has a link.
-func (s *Store) CreateCertificateLink(ctx context.Context, l *workshop.Learner) error {
+func (s *gradestoreT) CreateCertificateLink(ctx context.Context, l *workshop.Learner) error {
 	secret, _ := workshop.NewSecret()
-	return s.transactIfReady(ctx, lockLearner(l.EntryID()), func(tx *sql.Tx) error {
+	return s.db.transactIfReady(ctx, lockLearner(l.EntryID()), func(tx *sql.Tx) error {
 		if err := requireRow(tx, "learners", l.EntryID()); err != nil {
 			return err
 		}
@@ -49,26 +49,26 @@ func (s *Store) CreateCertificateLink(ctx context.Context, l *workshop.Learner) 
 		err := tx.QueryRow("SELECT count(*) FROM certificate_links WHERE learner IN "+personEntries, l.ID).Scan(&links)
 		if err == nil && links == 0 {
 			_, err = tx.Exec("INSERT INTO certificate_links (learner, secret, created) VALUES (?, ?, ?)",
-				l.EntryID(), secret, s.micros())
+				l.EntryID(), secret, s.db.micros())
 		}
 		return err
 	})
 }
 
 // RemoveCertificateLinks removes the links of all of a person's entries.
-func (s *Store) RemoveCertificateLinks(ctx context.Context, l *workshop.Learner) error {
-	_, err := s.exec(ctx, "DELETE FROM certificate_links WHERE learner IN "+personEntries, l.ID)
+func (s *gradestoreT) RemoveCertificateLinks(ctx context.Context, l *workshop.Learner) error {
+	_, err := s.db.exec(ctx, "DELETE FROM certificate_links WHERE learner IN "+personEntries, l.ID)
 	return err
 }
 
 // ByCertificateLink finds the owner of a link. It returns [workshop.ErrNone] for a deleted person too.
-func (s *Store) ByCertificateLink(ctx context.Context, secret string) (*workshop.Learner, error) {
+func (s *gradestoreT) ByCertificateLink(ctx context.Context, secret string) (*workshop.Learner, error) {
 	var entry string
-	err := s.read.QueryRowContext(ctx, "SELECT learner FROM certificate_links WHERE secret = ?", secret).Scan(&entry)
+	err := s.db.read.QueryRowContext(ctx, "SELECT learner FROM certificate_links WHERE secret = ?", secret).Scan(&entry)
 	if err != nil {
 		return nil, translateNoRows(err)
 	}
-	l, err := s.Person(ctx, entry)
+	l, err := s.records.Person(ctx, entry)
 	if err == nil && !l.Deleted.IsZero() {
 		return nil, workshop.ErrNone
 	}
@@ -76,8 +76,8 @@ func (s *Store) ByCertificateLink(ctx context.Context, secret string) (*workshop
 }
 
 // NameIsFromRoster is false for a person on the roster who entered their own name, or who kept it in a merge.
-func (s *Store) NameIsFromRoster(ctx context.Context, l *workshop.Learner) (is bool, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT count(*) > 0 FROM learners WHERE id IN "+personEntries+
+func (s *gradestoreT) NameIsFromRoster(ctx context.Context, l *workshop.Learner) (is bool, err error) {
+	err = s.db.read.QueryRowContext(ctx, "SELECT count(*) > 0 FROM learners WHERE id IN "+personEntries+
 		" AND key <> '' AND trial = 0 AND name = ?2 AND typed_name <> ?2", l.ID, l.Name).Scan(&is)
 	return is, err
 }

@@ -56,18 +56,18 @@ func (c *collision) expectRows(want int, from string, args ...any) {
 }
 
 func (c *collision) learner() *workshop.Learner {
-	l, _, err := c.stores[0].Join(c.Context(), c.w, workshop.NewID())
+	l, _, err := c.stores[0].People.Join(c.Context(), c.w, workshop.NewID())
 	NoError(c.T, err)
 	return l
 }
 
 func (c *collision) join(s *store.Store, name string) error {
-	_, _, err := s.Join(c.Context(), c.w, name)
+	_, _, err := s.People.Join(c.Context(), c.w, name)
 	return err
 }
 
 func (c *collision) hear(s *store.Store, l *workshop.Learner) error {
-	_, err := s.Hear(c.Context(), l.ID, ExerciseA, "", &workshop.News{
+	_, err := s.Work.Hear(c.Context(), l.ID, ExerciseA, "", &workshop.News{
 		Run: l.ID, Begun: []byte(RecordingText(ExerciseA, 1, 0)), Inputs: []json.RawMessage{[]byte(`[1,{"type":"hint"}]`)},
 	})
 	return err
@@ -85,20 +85,20 @@ var collisions = map[string]func(c *collision){
 	"the same run is submitted": func(c *collision) {
 		l := c.learner()
 		c.race(func(s *store.Store, _ int) error {
-			_, err := s.Submit(c.Context(), l.ID, ExerciseA, []byte(RecordingText(ExerciseA, 1, 1)), "")
+			_, err := s.Work.Submit(c.Context(), l.ID, ExerciseA, []byte(RecordingText(ExerciseA, 1, 1)), "")
 			return err
 		})
 		c.expectRows(1, "submissions WHERE learner = ?", l.ID)
 	},
 	"two people are merged into each other": func(c *collision) {
 		ids := []string{c.learner().ID, c.learner().ID}
-		c.oneWins(func(s *store.Store, i int) error { return s.Merge(c.Context(), c.w, ids[i], ids[1-i]) })
+		c.oneWins(func(s *store.Store, i int) error { return s.People.Merge(c.Context(), c.w, ids[i], ids[1-i]) })
 	},
 	"a learner is erased while typing": func(c *collision) {
 		l := c.learner()
 		c.race(func(s *store.Store, i int) error {
 			if i == 0 {
-				return s.Delete(c.Context(), c.w.ID, l.ID)
+				return s.Erasure.Delete(c.Context(), c.w.ID, l.ID)
 			}
 			return c.hear(s, l)
 		})
@@ -106,12 +106,12 @@ var collisions = map[string]func(c *collision){
 		c.expectRows(0, "inputs WHERE work = ?", l.ID)
 	},
 	"a workshop expires during a join": func(c *collision) {
-		NoError(c.T, c.stores[0].Archive(c.Context(), c.w, true))
+		NoError(c.T, c.stores[0].Workshops.Archive(c.Context(), c.w, true))
 		c.race(func(s *store.Store, i int) error {
 			if i == 0 {
 				return c.join(s, "Late")
 			}
-			_, err := s.Expire(c.Context(), s.Now().Add(time.Hour))
+			_, err := s.Erasure.Expire(c.Context(), s.Now().Add(time.Hour))
 			return err
 		})
 		c.expectRows(0, "learners WHERE workshop = ?", c.w.ID)
@@ -125,31 +125,31 @@ var collisions = map[string]func(c *collision){
 	},
 	"a merged person starts the exam with both entries": func(c *collision) {
 		ids := []string{c.learner().ID, c.learner().ID}
-		NoError(c.T, c.stores[0].Merge(c.Context(), c.w, ids[1], ids[0]))
+		NoError(c.T, c.stores[0].People.Merge(c.Context(), c.w, ids[1], ids[0]))
 		c.race(func(s *store.Store, i int) error {
-			l, err := s.Learner(c.Context(), ids[i])
+			l, err := s.Records.Learner(c.Context(), ids[i])
 			if err != nil {
 				return err
 			}
-			return s.StartExam(c.Context(), l, 60)
+			return s.Exams.StartExam(c.Context(), l, 60)
 		})
 		c.expectRows(1, "exam_attempts WHERE learner IN "+store.PersonEntries, ids[0])
 	},
 	"two learners open an incident": func(c *collision) {
 		people := []*workshop.Learner{c.learner(), c.learner()}
-		c.race(func(s *store.Store, i int) error { return s.TakeSeat(c.Context(), people[i]) })
+		c.race(func(s *store.Store, i int) error { return s.Work.TakeSeat(c.Context(), people[i]) })
 		c.expectRows(1, "learners WHERE workshop = ? AND seat = 2", c.w.ID)
 	},
 	"two presentations start": func(c *collision) {
 		c.race(func(s *store.Store, _ int) error {
-			_, err := s.StartPresentation(c.Context(), c.w, "Talk", "")
+			_, err := s.Live.StartPresentation(c.Context(), c.w, "Talk", "")
 			return err
 		})
 		c.expectRows(1, "presentations WHERE workshop = ? AND ended = 0", c.w.ID)
 	},
 	"a setup link is replaced": func(c *collision) {
 		c.race(func(s *store.Store, _ int) error {
-			_, err := s.SetupLink(c.Context(), c.w.ID)
+			_, err := s.SignIn.SetupLink(c.Context(), c.w.ID)
 			return err
 		})
 		c.expectRows(1, "links WHERE subject = ?", c.w.ID)
@@ -168,7 +168,7 @@ func TestCollisions(t *testing.T) {
 			}
 			for range rounds {
 				var err error
-				c.w, err = s.NewWorkshop(t.Context(), "owner", workshop.Rules{Title: "W"}, "", nil, []*workshop.Edition{{ID: ExerciseA}})
+				c.w, err = s.Workshops.NewWorkshop(t.Context(), "owner", workshop.Rules{Title: "W"}, "", nil, []*workshop.Edition{{ID: ExerciseA}})
 				NoError(t, err)
 				test(c)
 			}

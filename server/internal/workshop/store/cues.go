@@ -10,9 +10,9 @@ import (
 
 // storeCue adds an update's scene to the cues of the current run, if it shows something new. Cues over the limit are
 // dropped, because they must not stop a presentation.
-func (s *Store) storeCue(ctx context.Context, tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
+func (s *livestoreT) storeCue(ctx context.Context, tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
 	cues, size, err := loadCues(ctx, tx, p.ID, p.run)
-	cue := u.Cue(s.now().Sub(p.Began))
+	cue := u.Cue(s.db.Now().Sub(p.Began))
 	if err != nil || size >= workshop.MaxCueBytes || len(cues) > 0 && cue.Repeats(cues[len(cues)-1]) {
 		return err
 	}
@@ -41,7 +41,7 @@ func loadCues(ctx context.Context, db querier, id, run string) (cues []workshop.
 }
 
 // PresentedCues returns the cues of a run in order. A run that an earlier release stored has none.
-func (s *Store) PresentedCues(ctx context.Context, id, run string) ([]workshop.Cue, error) {
-	cues, _, err := loadCues(ctx, s.read, id, run)
+func (s *livestoreT) PresentedCues(ctx context.Context, id, run string) ([]workshop.Cue, error) {
+	cues, _, err := loadCues(ctx, s.db.read, id, run)
 	return cues, err
 }

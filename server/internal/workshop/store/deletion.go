@@ -8,11 +8,11 @@ import (
 )
 
 // SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data.
-func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string, deleted bool) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+func (s *erasurestoreT) SetDeleted(ctx context.Context, w *workshop.Workshop, id string, deleted bool) error {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		at, verb := int64(0), "Restored "
 		if deleted {
-			at, verb = s.micros(), "Deleted "
+			at, verb = s.db.micros(), "Deleted "
 		}
 		if l.Trial {
 			return "", workshop.ErrNone
@@ -25,8 +25,8 @@ func (s *Store) SetDeleted(ctx context.Context, w *workshop.Workshop, id string,
 }
 
 // SetReadmitted gives access to a person who has left their LMS course, or ends it again.
-func (s *Store) SetReadmitted(ctx context.Context, w *workshop.Workshop, id string, allowed bool) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+func (s *erasurestoreT) SetReadmitted(ctx context.Context, w *workshop.Workshop, id string, allowed bool) error {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		if l.Left.IsZero() {
 			return "", workshop.Invalid("%s has not left an LMS course", l.Name)
 		}
@@ -36,12 +36,12 @@ func (s *Store) SetReadmitted(ctx context.Context, w *workshop.Workshop, id stri
 }
 
 // Delete permanently erases a person and everything that they did.
-func (s *Store) Delete(ctx context.Context, workshopID, learner string) error {
+func (s *erasurestoreT) Delete(ctx context.Context, workshopID, learner string) error {
 	return s.ErasePerson(ctx, &workshop.Workshop{ID: workshopID}, learner, "A person was erased permanently")
 }
 
 // ErasePerson adds why, which must not identify the person, to the history.
-func (s *Store) ErasePerson(ctx context.Context, w *workshop.Workshop, id, why string) error {
+func (s *erasurestoreT) ErasePerson(ctx context.Context, w *workshop.Workshop, id, why string) error {
 	return s.eraseRows(ctx, w.ID, func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		if err != nil {
@@ -50,7 +50,7 @@ func (s *Store) ErasePerson(ctx context.Context, w *workshop.Workshop, id, why s
 		if err := erasePerson(tx, l); err != nil || l.Trial {
 			return err
 		}
-		return s.recordChange(tx, w, why)
+		return s.records.recordChange(tx, w, why)
 	})
 }
 
@@ -67,15 +67,15 @@ func erasePerson(tx *sql.Tx, l *workshop.Learner) error {
 }
 
 // eraseRows runs a deletion and then removes its remains from the disk.
-func (s *Store) eraseRows(ctx context.Context, workshopID string, do func(*sql.Tx) error) error {
-	err := s.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
+func (s *erasurestoreT) eraseRows(ctx context.Context, workshopID string, do func(*sql.Tx) error) error {
+	err := s.db.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
 		if err := do(tx); err != nil {
 			return err
 		}
 		return requestErasure(tx)
 	})
 	if err == nil {
-		_ = s.Erase(context.WithoutCancel(ctx)) // stays pending on failure
+		_ = s.db.Erase(context.WithoutCancel(ctx)) // stays pending on failure
 	}
 	return err
 }
@@ -117,8 +117,8 @@ func deleteWorkshop(tx *sql.Tx, id string) error {
 
 // FreeSpace erases the saved inputs of a person's runs, and their rejected submissions. Graded runs
 // and the record of hints stay, so no grade changes. So do the runs of a sealed exam, which could otherwise start again.
-func (s *Store) FreeSpace(ctx context.Context, w *workshop.Workshop, id string) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+func (s *erasurestoreT) FreeSpace(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		const erasable = "learner IN " + personEntries + ` AND exercise NOT IN
 			(SELECT exercise FROM tasks WHERE worth > 0 AND workshop = (SELECT workshop FROM learners WHERE id = ?1))`
 		return erasedRunsOf + l.Name, execAll(tx, []string{
@@ -135,6 +135,6 @@ func (s *Store) FreeSpace(ctx context.Context, w *workshop.Workshop, id string) 
 }
 
 // EraseWorkshop permanently erases a workshop with all its people and runs.
-func (s *Store) EraseWorkshop(ctx context.Context, id string) error {
+func (s *erasurestoreT) EraseWorkshop(ctx context.Context, id string) error {
 	return s.eraseRows(ctx, id, func(tx *sql.Tx) error { return deleteWorkshop(tx, id) })
 }

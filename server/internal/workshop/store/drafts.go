@@ -12,15 +12,15 @@ import (
 
 // SaveDraft stores a runbook's script or a lesson's progress. A draft that was edited earlier than the
 // stored one is ignored, and a lesson stays read.
-func (s *Store) SaveDraft(ctx context.Context, learner, key, body string, edited time.Time) error {
-	return s.transactIfReady(ctx, lockLearner(learner), func(tx *sql.Tx) error {
-		if err := markSeen(tx, learner, s.micros()); err != nil {
+func (s *workstoreT) SaveDraft(ctx context.Context, learner, key, body string, edited time.Time) error {
+	return s.db.transactIfReady(ctx, lockLearner(learner), func(tx *sql.Tx) error {
+		if err := markSeen(tx, learner, s.db.micros()); err != nil {
 			return err
 		}
 		var previous string
 		var saved time.Time
 		err := tx.QueryRow("SELECT body, saved FROM drafts WHERE learner = ? AND item = ?", learner, key).
-			Scan(&previous, timeColumn{&saved})
+			Scan(&previous, timeColumn(&saved))
 		if err != nil && !errors.Is(err, sql.ErrNoRows) {
 			return err
 		}
@@ -32,7 +32,7 @@ func (s *Store) SaveDraft(ctx context.Context, learner, key, body string, edited
 		if err != nil {
 			return err
 		}
-		if err := s.charge(tx, learner, len(body)-len(previous)); err != nil {
+		if err := s.db.charge(tx, learner, len(body)-len(previous)); err != nil {
 			return err
 		}
 		return touch(tx, learner)
@@ -40,8 +40,8 @@ func (s *Store) SaveDraft(ctx context.Context, learner, key, body string, edited
 }
 
 // Draft returns a person's latest draft, or "".
-func (s *Store) Draft(ctx context.Context, l *workshop.Learner, key string) (string, error) {
-	all, err := s.selectStrings(ctx, "SELECT body FROM drafts WHERE learner IN "+personEntries+" AND item = ?2 ORDER BY saved DESC",
+func (s *workstoreT) Draft(ctx context.Context, l *workshop.Learner, key string) (string, error) {
+	all, err := s.db.selectStrings(ctx, "SELECT body FROM drafts WHERE learner IN "+personEntries+" AND item = ?2 ORDER BY saved DESC",
 		l.ID, key)
 	return cmp.Or(all...), err
 }

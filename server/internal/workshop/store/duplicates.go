@@ -10,8 +10,8 @@ import (
 )
 
 // Duplicates returns the likely duplicates that staff have yet to resolve.
-func (s *Store) Duplicates(ctx context.Context, workshopID string) ([]workshop.Duplicate, error) {
-	return loadDuplicates(ctx, s.read, workshopID)
+func (s *peoplestoreT) Duplicates(ctx context.Context, workshopID string) ([]workshop.Duplicate, error) {
+	return loadDuplicates(ctx, s.db.read, workshopID)
 }
 
 func loadDuplicates(ctx context.Context, db querier, workshopID string) ([]workshop.Duplicate, error) {
@@ -35,8 +35,8 @@ func loadDuplicates(ctx context.Context, db querier, workshopID string) ([]works
 }
 
 // MarkDifferent records that two people are not duplicates. They can still be merged.
-func (s *Store) MarkDifferent(ctx context.Context, w *workshop.Workshop, member, other string) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+func (s *peoplestoreT) MarkDifferent(ctx context.Context, w *workshop.Workshop, member, other string) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		pairs, err := loadDuplicates(ctx, tx, w.ID)
 		i := slices.IndexFunc(pairs, func(d workshop.Duplicate) bool { return d.Member.ID == member && d.Other.ID == other })
 		if err != nil || i < 0 {
@@ -46,6 +46,6 @@ func (s *Store) MarkDifferent(ctx context.Context, w *workshop.Workshop, member,
 			return err
 		}
 		what := "Confirmed that " + pairs[i].Member.Name + " and " + pairs[i].Other.Name + " are different people"
-		return s.recordChange(tx, w, what, member, other)
+		return s.records.recordChange(tx, w, what, member, other)
 	})
 }

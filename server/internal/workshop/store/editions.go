@@ -9,12 +9,12 @@ import (
 )
 
 // Edition reads an exercise of a workshop. Others have the same one: it is not to be changed.
-func (s *Store) Edition(ctx context.Context, workshopID, exercise string) (*workshop.Edition, error) {
+func (s *recordsT) Edition(ctx context.Context, workshopID, exercise string) (*workshop.Edition, error) {
 	if e := s.editions.get(workshopID, exercise); e != nil {
 		return e, nil
 	}
 	var packed []byte
-	if err := s.read.QueryRowContext(ctx, "SELECT edition FROM tasks WHERE workshop = ? AND exercise = ?", workshopID, exercise).Scan(&packed); err != nil {
+	if err := s.db.read.QueryRowContext(ctx, "SELECT edition FROM tasks WHERE workshop = ? AND exercise = ?", workshopID, exercise).Scan(&packed); err != nil {
 		return nil, translateNoRows(err)
 	}
 	text, err := workshop.Decompress(packed)
@@ -30,7 +30,7 @@ func (s *Store) Edition(ctx context.Context, workshopID, exercise string) (*work
 }
 
 // Editions are the exercises of a workshop, in their order, without their words.
-func (s *Store) Editions(ctx context.Context, w *workshop.Workshop) (all []*workshop.Edition, err error) {
+func (s *recordsT) Editions(ctx context.Context, w *workshop.Workshop) (all []*workshop.Edition, err error) {
 	for _, task := range w.Tasks {
 		whole, err := s.Edition(ctx, w.ID, task)
 		if err != nil {

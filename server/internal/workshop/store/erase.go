@@ -34,7 +34,7 @@ func requestErasure(tx *sql.Tx) error {
 // a running backup or the rate limit left pending.
 //
 // On PostgreSQL, autovacuum reclaims deleted rows, and Erase only deletes expired bookkeeping.
-func (s *Store) Erase(ctx context.Context) error {
+func (s *sqldbT) Erase(ctx context.Context) error {
 	if s.pg != nil {
 		_, err := s.exec(ctx, "WITH done AS (DELETE FROM pending_erasures) DELETE FROM failed_attempts WHERE failed < ?",
 			microsOf(s.now().Add(-FailureWindow)))

@@ -36,7 +36,7 @@ func TestDeletedPeopleAreErased(t *testing.T) {
 	bob.SendForm("/join", "code", code, "name", "Bob Private")
 	r.NewVisitor().SendForm("/join", "code", code, "name", "Cid Remains")
 	bob.SendNews(NewsOf(0, "a private command"))
-	people, err := r.Store.Learners(ctx, id)
+	people, err := r.Store.Records.Learners(ctx, id)
 	NoError(t, err)
 	for _, l := range people {
 		ada.SendForm("/class/w/"+id+"/people/"+l.ID+"/until", "until", "2040-01-01T12:00")
@@ -47,7 +47,7 @@ func TestDeletedPeopleAreErased(t *testing.T) {
 	private := []string{"Alias Name", "Bob Private", "a private command", "was in hospital", people[1].ID}
 	expectOnDisk(t, dir, true, private...)
 	bob.SendForm("/my/delete")
-	if _, err := r.Store.Submit(ctx, people[1].ID, "kill-the-leader", []byte("{}"), ""); !errors.Is(err, workshop.ErrNone) {
+	if _, err := r.Store.Work.Submit(ctx, people[1].ID, "kill-the-leader", []byte("{}"), ""); !errors.Is(err, workshop.ErrNone) {
 		t.Errorf("an upload that finished after the deletion: %v", err)
 	}
 	expectOnDisk(t, dir, false, private...)
@@ -61,7 +61,7 @@ func TestPostponedErasureOfReleasedDataSurvivesARestart(t *testing.T) {
 	NoError(t, err)
 	NoError(t, s.Erase(ctx))
 	s.PostponeErasure(time.Now().Add(time.Hour))
-	NoError(t, s.Delete(ctx, ReleasedWorkshop, "pjbvbumidzgc5u5h"))
+	NoError(t, s.Erasure.Delete(ctx, ReleasedWorkshop, "pjbvbumidzgc5u5h"))
 	private := []string{"Learner Two", "L. Two", "two@example.org"}
 	expectOnDisk(t, dir, true, private...)
 	NoError(t, s.Close())
@@ -75,18 +75,18 @@ func TestExtensionsDelayRetentionAndSolutions(t *testing.T) {
 	r := NewRoomIn(t, dir, PassAll)
 	ada := r.NewInstructor("Ada")
 	id, code := ada.NewWorkshop("W", "kill-the-leader")
-	w, err := r.Store.ByCode(ctx, code)
+	w, err := r.Store.Workshops.ByCode(ctx, code)
 	NoError(t, err)
-	bob, _, err := r.Store.Join(ctx, w, "Bob Private")
+	bob, _, err := r.Store.People.Join(ctx, w, "Bob Private")
 	NoError(t, err)
 	until := time.Now().AddDate(0, 1, 0)
-	NoError(t, r.Store.Extend(ctx, w, bob.ID, until))
+	NoError(t, r.Store.Workshops.Extend(ctx, w, bob.ID, until))
 	ada.SendForm("/class/w/" + id + "/closing")
-	if closed, err := r.Store.ClosedSolutions(ctx); err != nil || !closed["kill-the-leader"] {
+	if closed, err := r.Store.Workshops.ClosedSolutions(ctx); err != nil || !closed["kill-the-leader"] {
 		t.Errorf("solutions are open during an extension: %v, %v", closed, err)
 	}
 	for want, cutoff := range []time.Time{until.Add(-time.Hour), until.Add(time.Hour)} {
-		if gone, err := r.Store.Expire(ctx, cutoff); err != nil || gone != want {
+		if gone, err := r.Store.Erasure.Expire(ctx, cutoff); err != nil || gone != want {
 			t.Errorf("cutoff %v: deleted %d (%v), want %d", cutoff, gone, err, want)
 		}
 		expectOnDisk(t, dir, want == 0, "Bob Private")
@@ -105,7 +105,7 @@ func TestExpire(t *testing.T) {
 	bob.SubmitRun("kill-the-leader", bob.OwnRun("kill-the-leader", 1))
 	ada.SendForm("/class/w/" + old + "/archive")
 	for _, c := range []struct{ after, gone int }{{-1, 0}, {1, 1}, {1, 0}} {
-		if gone, err := r.Store.Expire(t.Context(), time.Now().Add(time.Duration(c.after)*time.Hour)); err != nil || gone != c.gone {
+		if gone, err := r.Store.Erasure.Expire(t.Context(), time.Now().Add(time.Duration(c.after)*time.Hour)); err != nil || gone != c.gone {
 			t.Errorf("%d workshops are gone (%v), expected %d", gone, err, c.gone)
 		}
 	}

@@ -20,7 +20,7 @@ func loadAttempts(ctx context.Context, db querier, people ...*workshop.Learner) 
 	var damaged error
 	err := entriesOf(people).each(ctx, db, `SELECT learner, id, began, minutes, shift, breaks, stopped, finished, reason
 		FROM exam_attempts WHERE learner IN {entries} ORDER BY began, id`,
-		[]any{&a.ID, timeColumn{&a.Began}, &a.Minutes, &shift, &breaks, timeColumn{&a.Stopped}, timeColumn{&a.Cutoff}, &a.Reason},
+		[]any{&a.ID, timeColumn(&a.Began), &a.Minutes, &shift, &breaks, timeColumn(&a.Stopped), timeColumn(&a.Cutoff), &a.Reason},
 		func(l *workshop.Learner) {
 			if a.Shift, a.Breaks = time.Duration(shift)*time.Microsecond, nil; len(breaks) > 0 {
 				damaged = cmp.Or(damaged, json.Unmarshal(breaks, &a.Breaks))
@@ -31,7 +31,7 @@ func loadAttempts(ctx context.Context, db querier, people ...*workshop.Learner) 
 }
 
 // saveAttempt also has the person's saved work graded if the attempt has ended.
-func (s *Store) saveAttempt(tx *sql.Tx, l *workshop.Learner, a workshop.ExamAttempt) error {
+func (s *recordsT) saveAttempt(tx *sql.Tx, l *workshop.Learner, a workshop.ExamAttempt) error {
 	breaks, err := json.Marshal(a.Breaks)
 	if err != nil {
 		return err
@@ -46,12 +46,12 @@ func (s *Store) saveAttempt(tx *sql.Tx, l *workshop.Learner, a workshop.ExamAtte
 
 // changeOwnAttempts runs a learner's change. It loads everything again under the lock, because staff may have closed or
 // paused the exam since the request began.
-func (s *Store) changeOwnAttempts(
+func (s *examstoreT) changeOwnAttempts(
 	ctx context.Context, entry string,
 	do func(*sql.Tx, *workshop.Workshop, *workshop.Learner, workshop.ExamAttempts) error,
 ) error {
-	return s.transactIfReady(ctx, lockLearner(entry), func(tx *sql.Tx) error {
-		if err := markSeen(tx, entry, s.micros()); err != nil {
+	return s.db.transactIfReady(ctx, lockLearner(entry), func(tx *sql.Tx) error {
+		if err := markSeen(tx, entry, s.db.micros()); err != nil {
 			return err
 		}
 		l, err := loadPerson(ctx, tx, entry)
@@ -71,13 +71,13 @@ func (s *Store) changeOwnAttempts(
 }
 
 // StartExam starts an attempt, unless one is in progress.
-func (s *Store) StartExam(ctx context.Context, l *workshop.Learner, minutes int) error {
+func (s *examstoreT) StartExam(ctx context.Context, l *workshop.Learner, minutes int) error {
 	return s.changeOwnAttempts(ctx, l.EntryID(),
 		func(tx *sql.Tx, w *workshop.Workshop, l *workshop.Learner, attempts workshop.ExamAttempts) error {
-			if w.CurrentAttempt(s.now(), l, attempts).InProgress() {
+			if w.CurrentAttempt(s.db.Now(), l, attempts).InProgress() {
 				return nil
 			}
-			if err := w.ExamBlocked(s.now(), l, attempts); err != nil {
+			if err := w.ExamBlocked(s.db.Now(), l, attempts); err != nil {
 				return err
 			}
 			pairs, err := loadDuplicates(ctx, tx, w.ID)
@@ -85,39 +85,39 @@ func (s *Store) StartExam(ctx context.Context, l *workshop.Learner, minutes int)
 				return err
 			}
 			_, err = tx.Exec("INSERT INTO exam_attempts (id, learner, began, minutes, finished) VALUES (?, ?, ?, ?, 0)",
-				w.NewAttemptID(l, attempts), l.EntryID(), s.micros(), minutes)
+				w.NewAttemptID(l, attempts), l.EntryID(), s.db.micros(), minutes)
 			return err
 		})
 }
 
 // FinishExam ends an attempt for its learner, and has its saved work graded. It does nothing to an attempt that has
 // ended. reopenings, unless nil, is how many the learner knew of: a delayed request must not undo a later one.
-func (s *Store) FinishExam(ctx context.Context, l *workshop.Learner, attempt string, reopenings *int) error {
+func (s *examstoreT) FinishExam(ctx context.Context, l *workshop.Learner, attempt string, reopenings *int) error {
 	return s.changeOwnAttempts(ctx, l.EntryID(),
 		func(tx *sql.Tx, w *workshop.Workshop, l *workshop.Learner, attempts workshop.ExamAttempts) error {
 			i := slices.IndexFunc(attempts, func(a workshop.ExamAttempt) bool { return a.ID == attempt })
 			if i < 0 {
 				return workshop.ErrNone
 			}
-			a := w.AttemptAt(s.now(), time.Time{}, l, attempts[i])
+			a := w.AttemptAt(s.db.Now(), time.Time{}, l, attempts[i])
 			if a.InProgress() && (reopenings == nil || *reopenings >= a.Reopenings()) {
-				a.StopAt(s.now(), workshop.EndedByLearner)
+				a.StopAt(s.db.Now(), workshop.EndedByLearner)
 			}
-			return s.saveAttempt(tx, l, a)
+			return s.records.saveAttempt(tx, l, a)
 		})
 }
 
 // ExamAttempts returns the stored attempts of all of a person's entries.
-func (s *Store) ExamAttempts(ctx context.Context, l *workshop.Learner) (workshop.ExamAttempts, error) {
-	all, err := loadAttempts(ctx, s.read, l)
+func (s *recordsT) ExamAttempts(ctx context.Context, l *workshop.Learner) (workshop.ExamAttempts, error) {
+	all, err := loadAttempts(ctx, s.db.read, l)
 	return all[l.ID], err
 }
 
 // RecordContact tells the exam view that a learner's page is connected, even if they are not typing.
-func (s *Store) RecordContact(ctx context.Context, l *workshop.Learner) error {
-	if s.now().Sub(l.Seen) < workshop.ContactEvery {
+func (s *examstoreT) RecordContact(ctx context.Context, l *workshop.Learner) error {
+	if s.db.Now().Sub(l.Seen) < workshop.ContactEvery {
 		return nil
 	}
-	return s.transactIfReady(ctx, lockLearner(l.EntryID()),
-		func(tx *sql.Tx) error { return markSeen(tx, l.EntryID(), s.micros()) })
+	return s.db.transactIfReady(ctx, lockLearner(l.EntryID()),
+		func(tx *sql.Tx) error { return markSeen(tx, l.EntryID(), s.db.micros()) })
 }

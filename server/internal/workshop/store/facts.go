@@ -10,8 +10,8 @@ import (
 
 // changeByStaff runs any change that can move someone's dates or affect a grade. It first records what the current
 // dates have ended, so that new dates cannot undo it, and afterwards what the change itself ends.
-func (s *Store) changeByStaff(ctx context.Context, workshopID string, do func(*sql.Tx) error) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
+func (s *recordsT) changeByStaff(ctx context.Context, workshopID string, do func(*sql.Tx) error) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
 		if err := s.recordEarlierDecisions(ctx, tx, workshopID); err != nil {
 			return err
 		}
@@ -21,7 +21,7 @@ func (s *Store) changeByStaff(ctx context.Context, workshopID string, do func(*s
 		if err := do(tx); err != nil {
 			return err
 		}
-		if err := s.recordEnds(ctx, tx, workshopID, s.now()); err != nil {
+		if err := s.recordEnds(ctx, tx, workshopID, s.db.Now()); err != nil {
 			return err
 		}
 		return s.endPreview(ctx, tx, workshopID)
@@ -39,7 +39,7 @@ func peopleWithUnendedAttempts(ctx context.Context, db querier, workshopID strin
 }
 
 // recordEnds stores the end of each attempt that has ended; see [workshop.Workshop.AttemptAt].
-func (s *Store) recordEnds(ctx context.Context, tx *sql.Tx, workshopID string, notBefore time.Time) error {
+func (s *recordsT) recordEnds(ctx context.Context, tx *sql.Tx, workshopID string, notBefore time.Time) error {
 	people, err := peopleWithUnendedAttempts(ctx, tx, workshopID)
 	if err != nil || len(people) == 0 {
 		return err
@@ -52,7 +52,7 @@ func (s *Store) recordEnds(ctx context.Context, tx *sql.Tx, workshopID string, n
 	if err != nil {
 		return err
 	}
-	now := s.now()
+	now := s.db.Now()
 	for _, l := range people {
 		for _, stored := range attempts[l.ID] {
 			if a := w.AttemptAt(now, notBefore, l, stored); a.Reason != stored.Reason {
@@ -66,7 +66,7 @@ func (s *Store) recordEnds(ctx context.Context, tx *sql.Tx, workshopID string, n
 }
 
 // recordEarlierDecisions makes the decisions of earlier releases permanent, with the effect that they have now.
-func (s *Store) recordEarlierDecisions(ctx context.Context, tx *sql.Tx, workshopID string) error {
+func (s *recordsT) recordEarlierDecisions(ctx context.Context, tx *sql.Tx, workshopID string) error {
 	runs, err := s.submissions(ctx, tx, "decision > 2 AND decided = 0 AND learner IN "+workshopEntries, workshopID)
 	if err != nil || len(runs) == 0 {
 		return err

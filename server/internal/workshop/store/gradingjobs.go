@@ -14,8 +14,8 @@ import (
 
 // enqueue ensures that a learner who has waiting runs has a job. On SQLite, the submissions table is the queue.
 // Jobs are added and completed under the learner's lock, or a run could be left without one.
-func (s *Store) enqueue(tx *sql.Tx, learner string) error {
-	if s.pg == nil {
+func (s *queuestoreT) enqueue(tx *sql.Tx, learner string) error {
+	if !s.db.Shared() {
 		return nil
 	}
 	ctx := context.Background() // the transaction has its own
@@ -35,16 +35,16 @@ func (s *Store) enqueue(tx *sql.Tx, learner string) error {
 	return s.jobs.Add(ctx, tx, learner, at)
 }
 
-func (s *Store) nextRunOf(ctx context.Context, db querier, learner string) (*QueuedRun, error) {
-	return nextRun(ctx, db, nil, isReady+" AND learner = ?2", s.micros(), learner)
+func (s *queuestoreT) nextRunOf(ctx context.Context, db querier, learner string) (*QueuedRun, error) {
+	return nextRun(ctx, db, nil, isReady+" AND learner = ?2", s.db.micros(), learner)
 }
 
 // EnqueueMissing adds jobs for runs that were copied from another database.
-func (s *Store) EnqueueMissing(ctx context.Context) error {
-	missing, err := s.selectStrings(ctx, "SELECT learner FROM submissions WHERE state = 'waiting' EXCEPT "+jobs.QueuedLearners)
+func (s *queuestoreT) EnqueueMissing(ctx context.Context) error {
+	missing, err := s.db.selectStrings(ctx, "SELECT learner FROM submissions WHERE state = 'waiting' EXCEPT "+jobs.QueuedLearners)
 	for _, learner := range missing {
 		if err == nil {
-			err = workshop.IgnoreNone(s.transact(ctx, lockLearner(learner),
+			err = workshop.IgnoreNone(s.db.transact(ctx, lockLearner(learner),
 				func(tx *sql.Tx) error { return s.enqueue(tx, learner) }))
 		}
 	}
@@ -60,12 +60,12 @@ type Job struct {
 
 // WorkJobs handles jobs together with other processes until ctx ends. It requires PostgreSQL. A job is repeated unless
 // handle completes it within the timeout.
-func (s *Store) WorkJobs(
+func (s *queuestoreT) WorkJobs(
 	ctx context.Context, workers int, timeout time.Duration, log *slog.Logger, handle func(context.Context, Job) error,
 ) error {
 	return s.jobs.Work(ctx, jobs.Workers{
 		Count: workers, Timeout: timeout, Log: log,
-		Outage: func() bool { return s.pg.Err() != nil },
+		Outage: func() bool { return s.db.pg.Err() != nil },
 		Handle: func(ctx context.Context, job jobs.Job) error {
 			// During an outage, River could not release the job either, and it would have to wait to be rescued.
 			return postgres.Retry(ctx, func() error { return handle(ctx, Job{job.Learner, job.Crashes, job}) })
@@ -75,8 +75,8 @@ func (s *Store) WorkJobs(
 
 // CompleteJob ends a job and adds the learner's next one. If crashed is not nil, the same transaction postpones run for
 // that reason, so that a retry does not inherit the job's crashes. ctx must be the handler's.
-func (s *Store) CompleteJob(ctx context.Context, job Job, run *QueuedRun, crashed error) error {
-	return workshop.IgnoreNone(s.transact(ctx, lockLearner(job.Learner), func(tx *sql.Tx) error {
+func (s *queuestoreT) CompleteJob(ctx context.Context, job Job, run *QueuedRun, crashed error) error {
+	return workshop.IgnoreNone(s.db.transact(ctx, lockLearner(job.Learner), func(tx *sql.Tx) error {
 		if crashed != nil {
 			if err := s.postponeIn(tx, run, crashed); err != nil {
 				return err

@@ -60,21 +60,21 @@ func nextRun(
 }
 
 // NextReady returns the first waiting run that is neither postponed nor skipped, or [workshop.ErrNone].
-func (s *Store) NextReady(ctx context.Context, skip func(id, learner string) bool) (*QueuedRun, error) {
-	return nextRun(ctx, s.read, skip, isReady, s.micros())
+func (s *queuestoreT) NextReady(ctx context.Context, skip func(id, learner string) bool) (*QueuedRun, error) {
+	return nextRun(ctx, s.db.read, skip, isReady, s.db.micros())
 }
 
 // NextReadyOf returns the first waiting run of a learner entry that is not postponed, or [workshop.ErrNone].
-func (s *Store) NextReadyOf(ctx context.Context, learner string) (*QueuedRun, error) {
-	return s.nextRunOf(ctx, s.read, learner)
+func (s *queuestoreT) NextReadyOf(ctx context.Context, learner string) (*QueuedRun, error) {
+	return s.nextRunOf(ctx, s.db.read, learner)
 }
 
 // Next returns the first waiting run that is not skipped, with its text, or [workshop.ErrNone]. It includes postponed
 // runs.
-func (s *Store) Next(
+func (s *queuestoreT) Next(
 	ctx context.Context, skip func(id, learner string) bool,
 ) (one *workshop.Submission, text []byte, err error) {
-	run, err := nextRun(ctx, s.read, skip, "TRUE")
+	run, err := nextRun(ctx, s.db.read, skip, "TRUE")
 	if err != nil {
 		return nil, nil, err
 	}
@@ -83,23 +83,23 @@ func (s *Store) Next(
 }
 
 // SubmissionText returns the recording or script of a submission. It does not check who may read it.
-func (s *Store) SubmissionText(ctx context.Context, id string) ([]byte, error) {
+func (s *queuestoreT) SubmissionText(ctx context.Context, id string) ([]byte, error) {
 	var packed []byte
-	if err := s.read.QueryRowContext(ctx, "SELECT recording FROM submissions WHERE id = ?", id).Scan(&packed); err != nil {
+	if err := s.db.read.QueryRowContext(ctx, "SELECT recording FROM submissions WHERE id = ?", id).Scan(&packed); err != nil {
 		return nil, translateNoRows(err)
 	}
 	return workshop.Decompress(packed)
 }
 
 // Judged stores the result of a run, unless it already has one.
-func (s *Store) Judged(ctx context.Context, one *workshop.Submission) error {
+func (s *queuestoreT) Judged(ctx context.Context, one *workshop.Submission) error {
 	_, err := s.RecordResult(ctx, one)
 	return err
 }
 
 // RecordResult stores the result of a run. It reports false if the run already has one, which then stays.
-func (s *Store) RecordResult(ctx context.Context, one *workshop.Submission) (recorded bool, err error) {
-	err = s.transact(ctx, lockLearner(one.Learner), func(tx *sql.Tx) (err error) {
+func (s *queuestoreT) RecordResult(ctx context.Context, one *workshop.Submission) (recorded bool, err error) {
+	err = s.db.transact(ctx, lockLearner(one.Learner), func(tx *sql.Tx) (err error) {
 		recorded, err = updateRun(tx, one, "state = 'waiting'",
 			"state = ?, passed = ?, points = ?, most = ?, verdict = ?, last_error = ''",
 			one.State, bit(one.Passed), one.Points, one.Most, storableText(one.Verdict))
@@ -112,15 +112,15 @@ func (s *Store) RecordResult(ctx context.Context, one *workshop.Submission) (rec
 }
 
 // PostponeRun records an attempt without a result. Once run.failures reaches the limit, only staff can retry the run.
-func (s *Store) PostponeRun(ctx context.Context, run *QueuedRun, why error) error {
-	return s.transact(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error { return s.postponeIn(tx, run, why) })
+func (s *queuestoreT) PostponeRun(ctx context.Context, run *QueuedRun, why error) error {
+	return s.db.transact(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error { return s.postponeIn(tx, run, why) })
 }
 
-func (s *Store) postponeIn(tx *sql.Tx, run *QueuedRun, why error) error {
+func (s *queuestoreT) postponeIn(tx *sql.Tx, run *QueuedRun, why error) error {
 	if run.Failures >= MaxFailures {
 		run.State = workshop.StateFailed
 	}
-	readyAt := s.now().Add(FirstBackoff << min(run.Postponed, maxDoublings))
+	readyAt := s.db.Now().Add(FirstBackoff << min(run.Postponed, maxDoublings))
 	_, err := updateRun(tx, &run.Submission, "state = 'waiting'",
 		"state = ?, postponed = ?, failures = ?, ready_at = ?, last_error = ?",
 		run.State, max(run.Postponed+1, run.Failures), run.Failures, microsOf(readyAt), storableText(fmt.Sprintf("%.500s", why)))
@@ -128,9 +128,9 @@ func (s *Store) postponeIn(tx *sql.Tx, run *QueuedRun, why error) error {
 }
 
 // RetryRun queues a stalled run as if it were new. It does nothing to other runs.
-func (s *Store) RetryRun(ctx context.Context, run *workshop.Submission) error {
-	return s.transactUsingReserve(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
-		_, err := updateRun(tx, run, isStalled, "state = 'waiting', postponed = 0, failures = 0, ready_at = ?", s.micros())
+func (s *queuestoreT) RetryRun(ctx context.Context, run *workshop.Submission) error {
+	return s.db.transactUsingReserve(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
+		_, err := updateRun(tx, run, isStalled, "state = 'waiting', postponed = 0, failures = 0, ready_at = ?", s.db.micros())
 		if err != nil {
 			return err
 		}
@@ -162,9 +162,9 @@ type StalledRun struct {
 }
 
 // StalledRuns returns a workshop's runs that staff can retry, the oldest first.
-func (s *Store) StalledRuns(ctx context.Context, workshopID string) ([]*StalledRun, error) {
-	return selectAll(ctx, s.read, func(r *StalledRun) []any {
-		return []any{&r.ID, &r.Learner, &r.Exercise, &r.State, timeColumn{&r.Sent}, &r.LastError, &r.Person, &r.Name}
+func (s *queuestoreT) StalledRuns(ctx context.Context, workshopID string) ([]*StalledRun, error) {
+	return selectAll(ctx, s.db.read, func(r *StalledRun) []any {
+		return []any{&r.ID, &r.Learner, &r.Exercise, &r.State, timeColumn(&r.Sent), &r.LastError, &r.Person, &r.Name}
 	}, `SELECT s.id, s.learner, s.exercise, s.state, s.sent, s.last_error, person.id, person.name
 		FROM submissions s CROSS JOIN learners entry CROSS JOIN learners person
 		WHERE `+isStalled+` AND entry.id = s.learner AND entry.workshop = ?
@@ -176,12 +176,12 @@ func (s *Store) StalledRuns(ctx context.Context, workshopID string) ([]*StalledR
 const NoticeableDelay = 3 * time.Minute
 
 // GradingDelay returns how long the workshop's oldest ungraded run has waited, or 0 if that is not noticeable.
-func (s *Store) GradingDelay(ctx context.Context, workshopID string) (time.Duration, error) {
+func (s *queuestoreT) GradingDelay(ctx context.Context, workshopID string) (time.Duration, error) {
 	var oldest time.Time
-	err := s.read.QueryRowContext(ctx, `SELECT coalesce(min(sent), 0) FROM submissions
-		WHERE state = ?2 AND unfinished = 0 AND learner IN `+workshopEntries, workshopID, workshop.StateWaiting).Scan(timeColumn{&oldest})
-	if err != nil || oldest.IsZero() || s.now().Sub(oldest) < NoticeableDelay {
+	err := s.db.read.QueryRowContext(ctx, `SELECT coalesce(min(sent), 0) FROM submissions
+		WHERE state = ?2 AND unfinished = 0 AND learner IN `+workshopEntries, workshopID, workshop.StateWaiting).Scan(timeColumn(&oldest))
+	if err != nil || oldest.IsZero() || s.db.Now().Sub(oldest) < NoticeableDelay {
 		return 0, err
 	}
-	return s.now().Sub(oldest), nil
+	return s.db.Now().Sub(oldest), nil
 }

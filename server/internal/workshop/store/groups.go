@@ -17,8 +17,8 @@ type Group struct {
 }
 
 // Groups returns a workshop's groups, sorted by name.
-func (s *Store) Groups(ctx context.Context, workshopID string) ([]*Group, error) {
-	return loadGroups(ctx, s.read, workshopID)
+func (s *peoplestoreT) Groups(ctx context.Context, workshopID string) ([]*Group, error) {
+	return loadGroups(ctx, s.db.read, workshopID)
 }
 
 func loadGroups(ctx context.Context, db querier, workshopID string) ([]*Group, error) {
@@ -30,27 +30,27 @@ func loadGroups(ctx context.Context, db querier, workshopID string) ([]*Group, e
 }
 
 // SetGroup moves a person to a group, or to none.
-func (s *Store) SetGroup(ctx context.Context, w *workshop.Workshop, id, group string) error {
+func (s *peoplestoreT) SetGroup(ctx context.Context, w *workshop.Workshop, id, group string) error {
 	group, err := workshop.CleanGroup(group)
 	if err != nil {
 		return err
 	}
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		return s.moveToGroup(tx, l, group)
 	})
 }
 
 // moveToGroup returns the text for the history.
-func (s *Store) moveToGroup(tx *sql.Tx, l *workshop.Learner, group string) (string, error) {
+func (s *peoplestoreT) moveToGroup(tx *sql.Tx, l *workshop.Learner, group string) (string, error) {
 	if _, err := tx.Exec("UPDATE learners SET group_name = ?2 WHERE id IN "+personEntries, l.ID, group); err != nil {
 		return "", err
 	}
 	return fmt.Sprintf("Changed the group of %s from %s to %s", l.Name, cmp.Or(l.Group, "none"), cmp.Or(group, "none")),
-		s.regradePerson(tx, l.ID)
+		s.work.regradePerson(tx, l.ID)
 }
 
 // SetGroupDates replaces a group's dates for one section. Without any date, it removes them.
-func (s *Store) SetGroupDates(ctx context.Context, w *workshop.Workshop, d workshop.GroupDates) (err error) {
+func (s *peoplestoreT) SetGroupDates(ctx context.Context, w *workshop.Workshop, d workshop.GroupDates) (err error) {
 	if d.Group, err = workshop.CleanGroup(d.Group); err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (s *Store) SetGroupDates(ctx context.Context, w *workshop.Workshop, d works
 	if d.Section != "" {
 		whose += " for " + w.Section(d.Section).Title
 	}
-	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
+	return s.workshops.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		_, err := tx.Exec("DELETE FROM group_dates WHERE workshop = ? AND group_name = ? AND section = ?", w.ID, d.Group, d.Section)
 		if err != nil || d.Window == (scoring.Window{}) {
 			return "Removed the dates of " + whose, err
@@ -81,6 +81,6 @@ func (s *Store) SetGroupDates(ctx context.Context, w *workshop.Workshop, d works
 
 func loadGroupDates(ctx context.Context, db querier, workshopID string) ([]*workshop.GroupDates, error) {
 	return selectAll(ctx, db, func(d *workshop.GroupDates) []any {
-		return []any{&d.Group, &d.Section, timeColumn{&d.Opens}, timeColumn{&d.Due}, timeColumn{&d.Closes}}
+		return []any{&d.Group, &d.Section, timeColumn(&d.Opens), timeColumn(&d.Due), timeColumn(&d.Closes)}
 	}, "SELECT group_name, section, opens, due, closes FROM group_dates WHERE workshop = ? ORDER BY 1, 2", workshopID)
 }

@@ -22,11 +22,11 @@ type Hand struct {
 }
 
 // Hands returns a workshop's queue, the longest waiting first.
-func (s *Store) Hands(ctx context.Context, workshopID string) ([]*Hand, error) {
-	now := s.now()
-	all, err := selectAll(ctx, s.read, func(h *Hand) []any {
+func (s *livestoreT) Hands(ctx context.Context, workshopID string) ([]*Hand, error) {
+	now := s.db.Now()
+	all, err := selectAll(ctx, s.db.read, func(h *Hand) []any {
 		return []any{&h.Learner, &h.Name, &h.Message,
-			timeColumn{&h.raised}}
+			timeColumn(&h.raised)}
 	},
 		`SELECT id, name, message, raised FROM hands JOIN learners ON id = learner
 		WHERE workshop = ? AND deleted = 0 AND raised > ? ORDER BY raised, id`, workshopID, microsOf(now.Add(-HandLifetime)))
@@ -34,7 +34,7 @@ func (s *Store) Hands(ctx context.Context, workshopID string) ([]*Hand, error) {
 		return nil, err
 	}
 	watchers := map[string][]string{}
-	err = s.each(ctx, func(scan scanFunc) error {
+	err = s.db.each(ctx, func(scan scanFunc) error {
 		var learner, name string
 		err := scan(&learner, &name)
 		watchers[learner] = append(watchers[learner], name)
@@ -53,9 +53,9 @@ func lowerHand(tx *sql.Tx, learner string) error {
 }
 
 // SetHand raises or lowers a learner's own hand. Changing the message keeps their place in the queue.
-func (s *Store) SetHand(ctx context.Context, l *workshop.Learner, raised bool, message string) error {
-	now := s.micros()
-	return s.transact(ctx, lockLearner(l.ID), func(tx *sql.Tx) error {
+func (s *livestoreT) SetHand(ctx context.Context, l *workshop.Learner, raised bool, message string) error {
+	now := s.db.micros()
+	return s.db.transact(ctx, lockLearner(l.ID), func(tx *sql.Tx) error {
 		if err := markSeen(tx, l.ID, now); err != nil {
 			return err
 		}
@@ -70,17 +70,17 @@ func (s *Store) SetHand(ctx context.Context, l *workshop.Learner, raised bool, m
 }
 
 // LowerHand lowers a hand on behalf of staff. It returns ErrNone if the person is not in the workshop.
-func (s *Store) LowerHand(ctx context.Context, w *workshop.Workshop, learner string) error {
+func (s *livestoreT) LowerHand(ctx context.Context, w *workshop.Workshop, learner string) error {
 	return s.assist(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) error { return lowerHand(tx, l.ID) })
 }
 
 // HelpStatus returns a learner's "watchers" and, if there are any, the current "presentation", their "hand", their unread
 // "notes" and recent "announcements". "exam" is a value that changes when staff change the learner's attempt.
 // Every open page polls it, so the usual case, in which nothing is happening, takes one query.
-func (s *Store) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string]any, error) {
-	now := s.now()
+func (s *livestoreT) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string]any, error) {
+	now := s.db.Now()
 	status, watchers, unread, announced := map[string]any{}, []string{}, false, false
-	err := s.each(ctx, func(scan scanFunc) error {
+	err := s.db.each(ctx, func(scan scanFunc) error {
 		var kind, id, text string
 		var place int
 		err := scan(&kind, &id, &text, &place)

@@ -9,11 +9,11 @@ import (
 
 // recordChange adds an entry to the history, unless what is empty. The entry is erased with any of the at
 // most two learners that it is about.
-func (s *Store) recordChange(tx *sql.Tx, w *workshop.Workshop, what string, about ...string) error {
+func (s *recordsT) recordChange(tx *sql.Tx, w *workshop.Workshop, what string, about ...string) error {
 	return s.recordChangeAs(tx, workshop.NewID(), w, what, about...)
 }
 
-func (s *Store) recordChangeAs(tx *sql.Tx, id string, w *workshop.Workshop, what string, about ...string) error {
+func (s *recordsT) recordChangeAs(tx *sql.Tx, id string, w *workshop.Workshop, what string, about ...string) error {
 	if what == "" {
 		return nil
 	}
@@ -22,7 +22,7 @@ func (s *Store) recordChangeAs(tx *sql.Tx, id string, w *workshop.Workshop, what
 	}
 	about = append(about, "", "")
 	_, err := tx.Exec("INSERT INTO changes (id, workshop, made, who, learner, other, what) VALUES (?, ?, ?, ?, ?, ?, ?)",
-		id, w.ID, s.micros(), w.Actor(), about[0], about[1], what)
+		id, w.ID, s.db.micros(), w.Actor(), about[0], about[1], what)
 	if err == nil {
 		_, err = tx.Exec("UPDATE workshops SET revision = revision + 1 WHERE id = ?", w.ID)
 	}
@@ -30,10 +30,10 @@ func (s *Store) recordChangeAs(tx *sql.Tx, id string, w *workshop.Workshop, what
 }
 
 // Changes returns a workshop's history, the newest entry first.
-func (s *Store) Changes(ctx context.Context, workshopID string) (all []workshop.Change, err error) {
-	err = s.each(ctx, func(scan scanFunc) error {
+func (s *recordsT) Changes(ctx context.Context, workshopID string) (all []workshop.Change, err error) {
+	err = s.db.each(ctx, func(scan scanFunc) error {
 		var one workshop.Change
-		err := scan(timeColumn{&one.Made}, &one.What, &one.By, &one.Learner)
+		err := scan(timeColumn(&one.Made), &one.What, &one.By, &one.Learner)
 		all = append(all, one)
 		return err
 	}, `SELECT made, what, coalesce(name, ''), CASE WHEN length(learner) > 1 THEN learner ELSE '' END

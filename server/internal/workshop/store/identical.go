@@ -11,7 +11,7 @@ import (
 )
 
 // Same finds runs of different people that have the same commands with the same pauses.
-func (s *Store) Same(ctx context.Context, book *workshop.Gradebook) (all []workshop.Same, err error) {
+func (s *gradestoreT) Same(ctx context.Context, book *workshop.Gradebook) (all []workshop.Same, err error) {
 	var people []*workshop.Learner
 	for _, row := range book.Rows {
 		people = append(people, row.Learner)
@@ -20,7 +20,7 @@ func (s *Store) Same(ctx context.Context, book *workshop.Gradebook) (all []works
 	var key [2]string // exercise and commands
 	var order [][2]string
 	groups := map[[2]string][]timedRun{}
-	err = entriesOf(people).each(ctx, s.read, `SELECT learner, exercise, deeds, id, pauses FROM submissions
+	err = entriesOf(people).each(ctx, s.db.read, `SELECT learner, exercise, deeds, id, pauses FROM submissions
 		WHERE deeds <> '' AND learner IN {entries} ORDER BY sent, id`, []any{&key[0], &key[1], &run.id, &run.stored},
 		func(l *workshop.Learner) {
 			if run.learner = l; groups[key] == nil {
@@ -60,7 +60,7 @@ type timedRun struct {
 }
 
 // clusterByTiming returns groups of runs by different people that have the same pauses.
-func (s *Store) clusterByTiming(ctx context.Context, workshopID string, runs []timedRun) ([][]timedRun, error) {
+func (s *gradestoreT) clusterByTiming(ctx context.Context, workshopID string, runs []timedRun) ([][]timedRun, error) {
 	var clusters [][]timedRun
 	for _, run := range runs {
 		if json.Unmarshal([]byte(run.stored), &run.pauses) != nil { // submitted before schema 3
@@ -83,8 +83,8 @@ func (s *Store) clusterByTiming(ctx context.Context, workshopID string, runs []t
 }
 
 // ParsedRecording returns a submitted run of a workshop, or [workshop.ErrNone] if it is a script.
-func (s *Store) ParsedRecording(ctx context.Context, workshopID, id string) (*recording.Recording, error) {
-	text, err := s.Recording(ctx, workshopID, id)
+func (s *gradestoreT) ParsedRecording(ctx context.Context, workshopID, id string) (*recording.Recording, error) {
+	text, err := s.work.Recording(ctx, workshopID, id)
 	if err != nil {
 		return nil, err
 	}

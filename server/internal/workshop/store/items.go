@@ -12,7 +12,7 @@ import (
 
 func loadItems(ctx context.Context, db querier, w *workshop.Workshop) (err error) {
 	w.Sections, err = selectAll(ctx, db, func(s *workshop.Section) []any {
-		return []any{&s.ID, &s.Title, timeColumn{&s.Opens}, timeColumn{&s.Due}, timeColumn{&s.Closes}, &s.Weight}
+		return []any{&s.ID, &s.Title, timeColumn(&s.Opens), timeColumn(&s.Due), timeColumn(&s.Closes), &s.Weight}
 	}, "SELECT id, title, opens, due, closes, weight FROM sections WHERE workshop = ? ORDER BY place, id", w.ID)
 	if err != nil {
 		return err
@@ -91,7 +91,7 @@ func updateItem(tx *sql.Tx, workshopID string, it *workshop.Item, assignments st
 }
 
 // AddItems appends items to a workshop. titles describes them in the history.
-func (s *Store) AddItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, titles string) error {
+func (s *workshopstoreT) AddItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, titles string) error {
 	if len(items) == 0 {
 		return errNoItems
 	}
@@ -101,7 +101,7 @@ func (s *Store) AddItems(ctx context.Context, w *workshop.Workshop, items []*wor
 }
 
 // RemoveUnit takes an item or the exam out of the workshop and the gradebook. Its work stays stored.
-func (s *Store) RemoveUnit(ctx context.Context, w *workshop.Workshop, unit, title string) error {
+func (s *workshopstoreT) RemoveUnit(ctx context.Context, w *workshop.Workshop, unit, title string) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (what string, err error) {
 		for _, it := range w.Items {
 			if err == nil && it.Unit() == unit {
@@ -113,7 +113,7 @@ func (s *Store) RemoveUnit(ctx context.Context, w *workshop.Workshop, unit, titl
 }
 
 // ArrangeItems stores the order and the sections of items.
-func (s *Store) ArrangeItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, what string) error {
+func (s *workshopstoreT) ArrangeItems(ctx context.Context, w *workshop.Workshop, items []*workshop.Item, what string) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) { return what, placeItems(tx, w.ID, items) })
 }
 
@@ -127,7 +127,7 @@ func placeItems(tx *sql.Tx, workshopID string, items []*workshop.Item) (err erro
 }
 
 // CheckLesson returns ErrNone unless a workshop has a lesson, or had it before staff removed it.
-func (s *Store) CheckLesson(ctx context.Context, workshopID, lesson string) error {
-	row := s.read.QueryRowContext(ctx, "SELECT 1 FROM readings WHERE workshop = ? AND lesson = ?", workshopID, lesson)
+func (s *workshopstoreT) CheckLesson(ctx context.Context, workshopID, lesson string) error {
+	row := s.db.read.QueryRowContext(ctx, "SELECT 1 FROM readings WHERE workshop = ? AND lesson = ?", workshopID, lesson)
 	return translateNoRows(row.Scan(new(int)))
 }

@@ -11,12 +11,12 @@ import (
 )
 
 // Join adds a person to a workshop or claims their roster entry, and returns their personal link's secret.
-func (s *Store) Join(ctx context.Context, w *workshop.Workshop, name string) (l *workshop.Learner, word string, err error) {
+func (s *peoplestoreT) Join(ctx context.Context, w *workshop.Workshop, name string) (l *workshop.Learner, word string, err error) {
 	return s.JoinWith(ctx, w, workshop.JoinRequest{Name: name, SomeoneElse: true})
 }
 
 // JoinWith is [Store.Join], but can ask about a similar name, and tell namesakes apart by their roster IDs.
-func (s *Store) JoinWith(
+func (s *peoplestoreT) JoinWith(
 	ctx context.Context, w *workshop.Workshop, request workshop.JoinRequest,
 ) (l *workshop.Learner, word string, err error) {
 	if request.Name, err = workshop.CleanName(request.Name); err != nil {
@@ -25,7 +25,7 @@ func (s *Store) JoinWith(
 	if w.SignInOnly {
 		return nil, "", workshop.ErrSignInRequired
 	}
-	err = s.transactIfReady(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
+	err = s.db.transactIfReady(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
 		const mains = "(SELECT coalesce(nullif(merged, ''), id) FROM learners " +
 			"WHERE workshop = ?1 AND (name_key = ?2 OR seen = 0 AND email <> '' AND lower(name) = lower(email)) AND trial = 0)"
 		// With OR in place of UNION, PostgreSQL would read the learners of all workshops.
@@ -35,18 +35,18 @@ func (s *Store) JoinWith(
 			return err
 		}
 		// An extension keeps the workshop open for its owner only.
-		closed := w.Open(s.now(), nil)
-		if closed != nil && !slices.ContainsFunc(similar, func(l *workshop.Learner) bool { return w.Open(s.now(), l) == nil }) {
+		closed := w.Open(s.db.Now(), nil)
+		if closed != nil && !slices.ContainsFunc(similar, func(l *workshop.Learner) bool { return w.Open(s.db.Now(), l) == nil }) {
 			return closed
 		}
 		if l, err = request.Match(w, similar); err != nil {
 			return err
 		}
-		if err := w.Open(s.now(), l); err != nil {
+		if err := w.Open(s.db.Now(), l); err != nil {
 			return err
 		}
 		if l == nil {
-			l = &workshop.Learner{Workshop: w.ID, Name: request.Name, Seen: s.now()}
+			l = &workshop.Learner{Workshop: w.ID, Name: request.Name, Seen: s.db.Now()}
 			if word, err = s.admit(tx, l); err != nil {
 				return err
 			}
@@ -65,22 +65,22 @@ func (s *Store) JoinWith(
 		if word, err = s.addLink(tx, l.EntryID()); err != nil {
 			return err
 		}
-		_, err = tx.Exec("UPDATE learners SET joined = ?1, seen = ?1 WHERE id = ?2", s.micros(), l.EntryID())
+		_, err = tx.Exec("UPDATE learners SET joined = ?1, seen = ?1 WHERE id = ?2", s.db.micros(), l.EntryID())
 		return err
 	})
 	return l, word, err
 }
 
 // Try returns the learner as whom a staff member previews a workshop.
-func (s *Store) Try(ctx context.Context, w *workshop.Workshop) (l *workshop.Learner, err error) {
-	err = s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) (err error) {
+func (s *peoplestoreT) Try(ctx context.Context, w *workshop.Workshop) (l *workshop.Learner, err error) {
+	err = s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) (err error) {
 		key := w.Actor()
 		if key == w.Instructor {
 			key = ""
 		}
 		l, err = first(loadPeople(ctx, tx, "workshop = ? AND trial = 1 AND key = ?", w.ID, key))
 		if errors.Is(err, workshop.ErrNone) {
-			l = &workshop.Learner{Workshop: w.ID, Name: "Preview", Key: key, Trial: true, Seen: s.now()}
+			l = &workshop.Learner{Workshop: w.ID, Name: "Preview", Key: key, Trial: true, Seen: s.db.Now()}
 			_, err = s.admit(tx, l)
 		}
 		return err
@@ -89,7 +89,7 @@ func (s *Store) Try(ctx context.Context, w *workshop.Workshop) (l *workshop.Lear
 }
 
 // admit inserts an entry and returns its personal link's secret.
-func (s *Store) admit(tx *sql.Tx, l *workshop.Learner) (word string, err error) {
+func (s *peoplestoreT) admit(tx *sql.Tx, l *workshop.Learner) (word string, err error) {
 	if l.Name, err = workshop.CleanName(l.Name); err != nil {
 		return "", err
 	}
@@ -97,7 +97,7 @@ func (s *Store) admit(tx *sql.Tx, l *workshop.Learner) (word string, err error) 
 		return "", err
 	}
 	word, hash := workshop.NewSecret()
-	l.ID, l.Joined = workshop.NewID(), s.now()
+	l.ID, l.Joined = workshop.NewID(), s.db.Now()
 	_, err = tx.Exec(`INSERT INTO learners
 		(id, workshop, name, name_key, hash, key, email, lms, until, trial, merged, joined, seen, group_name)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, '', ?, ?, ?)`,
@@ -115,8 +115,8 @@ func checkCapacity(tx *sql.Tx, workshopID string) error {
 }
 
 // CountJoined counts the people who have joined a workshop, without previews and deleted people.
-func (s *Store) CountJoined(ctx context.Context, workshopID string) (joined int, err error) {
-	err = s.read.QueryRowContext(ctx, `SELECT count(DISTINCT coalesce(nullif(merged, ''), id)) FROM learners
+func (s *peoplestoreT) CountJoined(ctx context.Context, workshopID string) (joined int, err error) {
+	err = s.db.read.QueryRowContext(ctx, `SELECT count(DISTINCT coalesce(nullif(merged, ''), id)) FROM learners
 		WHERE workshop = ? AND seen > 0 AND trial = 0 AND deleted = 0`, workshopID).Scan(&joined)
 	return joined, err
 }

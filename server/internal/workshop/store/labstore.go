@@ -32,7 +32,7 @@ type labCache struct {
 }
 
 // AddLab stores a gzip-compressed lab.wasm. If the lab is already stored, its content is replaced.
-func (s *Store) AddLab(ctx context.Context, compressed []byte) error {
+func (s *labstoreT) AddLab(ctx context.Context, compressed []byte) error {
 	sum, size, err := digestLab(compressed)
 	if err != nil {
 		return err
@@ -42,11 +42,11 @@ func (s *Store) AddLab(ctx context.Context, compressed []byte) error {
 
 // AddTrustedLab is [Store.AddLab] for a lab whose SHA-256 and uncompressed size are known, so it need not be unpacked.
 // [Store.LabGzip] still verifies it before use.
-func (s *Store) AddTrustedLab(ctx context.Context, compressed []byte, sum string, size int64) error {
+func (s *labstoreT) AddTrustedLab(ctx context.Context, compressed []byte, sum string, size int64) error {
 	host := released.HostOf(sum)
-	_, err := s.exec(ctx, `INSERT INTO labs (sha256, bytes, epoch, rules, stored, gzip) VALUES (?, ?, ?, ?, ?, ?)
+	_, err := s.db.exec(ctx, `INSERT INTO labs (sha256, bytes, epoch, rules, stored, gzip) VALUES (?, ?, ?, ?, ?, ?)
 		ON CONFLICT (sha256) DO UPDATE SET gzip = excluded.gzip`,
-		sum, size, host.Epoch, host.Rules, s.micros(), compressed)
+		sum, size, host.Epoch, host.Rules, s.db.micros(), compressed)
 	return err
 }
 
@@ -61,9 +61,9 @@ func digestLab(compressed []byte) (sum string, size int64, err error) {
 }
 
 // Labs returns the stored labs by SHA-256.
-func (s *Store) Labs(ctx context.Context) (map[string]StoredLab, error) {
+func (s *labstoreT) Labs(ctx context.Context) (map[string]StoredLab, error) {
 	all := map[string]StoredLab{}
-	err := s.each(ctx, func(scan func(...any) error) error {
+	err := s.db.each(ctx, func(scan func(...any) error) error {
 		var lab StoredLab
 		var stored int64
 		err := scan(&lab.SHA256, &lab.Bytes, &lab.Host.Epoch, &lab.Host.Rules, &stored)
@@ -75,7 +75,7 @@ func (s *Store) Labs(ctx context.Context) (map[string]StoredLab, error) {
 }
 
 // LabWasm returns a stored lab.wasm, or [workshop.ErrNone].
-func (s *Store) LabWasm(ctx context.Context, sum string) ([]byte, error) {
+func (s *labstoreT) LabWasm(ctx context.Context, sum string) ([]byte, error) {
 	compressed, err := s.LabGzip(ctx, sum)
 	if err != nil {
 		return nil, err
@@ -84,14 +84,14 @@ func (s *Store) LabWasm(ctx context.Context, sum string) ([]byte, error) {
 }
 
 // LabGzip returns a stored lab after verifying its hash. Callers share the bytes, and must not change them.
-func (s *Store) LabGzip(ctx context.Context, sum string) ([]byte, error) {
+func (s *labstoreT) LabGzip(ctx context.Context, sum string) ([]byte, error) {
 	s.labs.mu.Lock()
 	defer s.labs.mu.Unlock()
 	compressed, cached := s.labs.gzip[sum]
 	if cached {
 		return compressed, nil
 	}
-	if err := s.read.QueryRowContext(ctx, "SELECT gzip FROM labs WHERE sha256 = ?", sum).Scan(&compressed); err != nil {
+	if err := s.db.read.QueryRowContext(ctx, "SELECT gzip FROM labs WHERE sha256 = ?", sum).Scan(&compressed); err != nil {
 		return nil, translateNoRows(err)
 	}
 	if actual, _, err := digestLab(compressed); err != nil || actual != sum {
@@ -105,9 +105,9 @@ func (s *Store) LabGzip(ctx context.Context, sum string) ([]byte, error) {
 }
 
 // UsedLabs maps the SHA-256 of every lab that a workshop uses to the titles of those workshops.
-func (s *Store) UsedLabs(ctx context.Context) (map[string][]string, error) {
+func (s *labstoreT) UsedLabs(ctx context.Context) (map[string][]string, error) {
 	used := map[string][]string{}
-	err := s.each(ctx, func(scan func(...any) error) error {
+	err := s.db.each(ctx, func(scan func(...any) error) error {
 		var lab, title string
 		err := scan(&lab, &title)
 		used[lab] = append(used[lab], title)
@@ -117,16 +117,16 @@ func (s *Store) UsedLabs(ctx context.Context) (map[string][]string, error) {
 }
 
 // PruneLabs deletes the stored labs that no workshop uses, except for those in keep and those of other servers.
-func (s *Store) PruneLabs(ctx context.Context, keep ...string) error {
+func (s *labstoreT) PruneLabs(ctx context.Context, keep ...string) error {
 	unused := "sha256 NOT IN (SELECT lab FROM used_labs)"
-	if s.pg != nil {
+	if s.db.Shared() {
 		unused += " AND sha256 NOT IN (SELECT unnest(labs) FROM sites)"
 	}
 	var args []any
 	for _, sum := range keep {
 		unused, args = unused+" AND sha256 <> ?", append(args, sum)
 	}
-	return s.transactUsingReserve(ctx, lockSites, func(tx *sql.Tx) error {
+	return s.db.transactUsingReserve(ctx, lockSites, func(tx *sql.Tx) error {
 		_, err := tx.Exec("DELETE FROM labs WHERE "+unused, args...)
 		return err
 	})
@@ -142,14 +142,14 @@ func useLab(tx *sql.Tx, learner, lab string) error {
 }
 
 // UsesLab reports whether the learner's workshop uses a lab.
-func (s *Store) UsesLab(ctx context.Context, learner, lab string) (used bool, err error) {
-	err = s.read.QueryRowContext(ctx, `SELECT count(*) > 0 FROM used_labs
+func (s *labstoreT) UsesLab(ctx context.Context, learner, lab string) (used bool, err error) {
+	err = s.db.read.QueryRowContext(ctx, `SELECT count(*) > 0 FROM used_labs
 		WHERE lab = ? AND workshop = (SELECT workshop FROM learners WHERE id = ?)`, lab, learner).Scan(&used)
 	return used, err
 }
 
 // UnstoredLabs returns the SHA-256 of each lab that a workshop uses and the database does not have.
-func (s *Store) UnstoredLabs(ctx context.Context, workshopID string) ([]string, error) {
-	return s.selectStrings(ctx,
+func (s *labstoreT) UnstoredLabs(ctx context.Context, workshopID string) ([]string, error) {
+	return s.db.selectStrings(ctx,
 		"SELECT lab FROM used_labs WHERE workshop = ? AND lab NOT IN (SELECT sha256 FROM labs) ORDER BY lab", workshopID)
 }

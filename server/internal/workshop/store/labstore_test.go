@@ -16,20 +16,20 @@ func TestOnlyUnusedLabsArePruned(t *testing.T) {
 		return []byte(strings.Replace(RecordingText("kill-the-leader", 1, 0), strings.Repeat("b", 64), lab, 1))
 	}
 	bob := c.NewClient().Join("Bob").Learner
-	_, err := s.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, StoreLab(t, s, "workshop"), nil, []*workshop.Edition{{ID: "a"}})
+	_, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, StoreLab(t, s, "workshop"), nil, []*workshop.Edition{{ID: "a"}})
 	NoError(t, err)
-	_, err = s.Submit(ctx, bob, "kill-the-leader", runOf(StoreLab(t, s, "submitted")), "")
+	_, err = s.Work.Submit(ctx, bob, "kill-the-leader", runOf(StoreLab(t, s, "submitted")), "")
 	NoError(t, err)
-	_, err = s.Hear(ctx, bob, "kill-the-leader", "", &workshop.News{Run: workshop.NewID(), Begun: runOf(StoreLab(t, s, "unfinished"))})
+	_, err = s.Work.Hear(ctx, bob, "kill-the-leader", "", &workshop.News{Run: workshop.NewID(), Begun: runOf(StoreLab(t, s, "unfinished"))})
 	NoError(t, err)
 	unused := StoreLab(t, s, "unused")
-	NoError(t, s.PruneLabs(ctx, StoreLab(t, s, "current")))
+	NoError(t, s.Labs.PruneLabs(ctx, StoreLab(t, s, "current")))
 	for _, content := range []string{"workshop", "submitted", "unfinished", "current"} {
-		if got, err := s.LabWasm(ctx, workshop.Hash(content)); err != nil || string(got) != content {
+		if got, err := s.Labs.LabWasm(ctx, workshop.Hash(content)); err != nil || string(got) != content {
 			t.Errorf("lab %q: %q, %v", content, got, err)
 		}
 	}
-	if _, err := s.LabWasm(ctx, unused); !errors.Is(err, workshop.ErrNone) {
+	if _, err := s.Labs.LabWasm(ctx, unused); !errors.Is(err, workshop.ErrNone) {
 		t.Errorf("the unused lab: %v", err)
 	}
 }

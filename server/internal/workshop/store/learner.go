@@ -15,10 +15,10 @@ import (
 func loadPeople(ctx context.Context, db querier, where string, args ...any) ([]*workshop.Learner, error) {
 	entries, err := selectAll(ctx, db, func(l *workshop.Learner) []any {
 		return []any{
-			&l.ID, &l.Workshop, &l.Name, &l.Key, &l.Email, &l.LMS, timeColumn{&l.Until}, &l.Trial, &l.Merged,
-			timeColumn{&l.Joined}, timeColumn{&l.Seen}, timeColumn{&l.Deleted}, timeColumn{&l.MergedAt}, &l.Parent,
+			&l.ID, &l.Workshop, &l.Name, &l.Key, &l.Email, &l.LMS, timeColumn(&l.Until), &l.Trial, &l.Merged,
+			timeColumn(&l.Joined), timeColumn(&l.Seen), timeColumn(&l.Deleted), timeColumn(&l.MergedAt), &l.Parent,
 			&l.ExtraMinutes, &l.ExtraAttempts, &l.Bytes, &l.Revision, &l.Seat, &l.Group, &l.ErasedAttempts,
-			timeColumn{&l.ErasureRequested}, timeColumn{&l.Left}, &l.Readmitted, &l.Test, &l.NotSameAs,
+			timeColumn(&l.ErasureRequested), timeColumn(&l.Left), &l.Readmitted, &l.Test, &l.NotSameAs,
 		}
 	}, `SELECT id, workshop, name, key, email, lms, until, trial, merged, joined, seen, deleted, merged_at, parent,
 		extra_minutes, extra_attempts, bytes, revision, seat, group_name, erased_attempts, erasure_requested,
@@ -31,7 +31,7 @@ func loadPeople(ctx context.Context, db querier, where string, args ...any) ([]*
 	var section string
 	var until time.Time
 	return people, entriesOf(people).each(ctx, db, "SELECT learner, section, until FROM extensions WHERE learner IN {entries}",
-		[]any{&section, timeColumn{&until}},
+		[]any{&section, timeColumn(&until)},
 		func(l *workshop.Learner) { l.AddExtension(section, until) })
 }
 
@@ -55,7 +55,7 @@ func loadMember(ctx context.Context, db querier, workshopID, id string) (*worksh
 }
 
 // changePerson runs a change to one person, and adds the text that it returns to the history.
-func (s *Store) changePerson(
+func (s *recordsT) changePerson(
 	ctx context.Context, w *workshop.Workshop, id string, do func(*sql.Tx, *workshop.Learner) (string, error),
 ) error {
 	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
@@ -72,8 +72,8 @@ func (s *Store) changePerson(
 }
 
 // Learner finds a person who has access, by the ID of any of their entries.
-func (s *Store) Learner(ctx context.Context, id string) (*workshop.Learner, error) {
-	l, err := loadPerson(ctx, s.read, id)
+func (s *recordsT) Learner(ctx context.Context, id string) (*workshop.Learner, error) {
+	l, err := loadPerson(ctx, s.db.read, id)
 	if err == nil && l.Access() != nil {
 		return nil, workshop.ErrNone
 	}
@@ -81,8 +81,8 @@ func (s *Store) Learner(ctx context.Context, id string) (*workshop.Learner, erro
 }
 
 // Learners returns the people in a workshop, sorted by name.
-func (s *Store) Learners(ctx context.Context, workshopID string) ([]*workshop.Learner, error) {
-	return loadLearners(ctx, s.read, workshopID)
+func (s *recordsT) Learners(ctx context.Context, workshopID string) ([]*workshop.Learner, error) {
+	return loadLearners(ctx, s.db.read, workshopID)
 }
 
 func loadLearners(ctx context.Context, db querier, workshopID string) ([]*workshop.Learner, error) {
@@ -90,8 +90,8 @@ func loadLearners(ctx context.Context, db querier, workshopID string) ([]*worksh
 }
 
 // DeletedLearners returns the people in a workshop who can be restored, sorted by name.
-func (s *Store) DeletedLearners(ctx context.Context, workshopID string) ([]*workshop.Learner, error) {
-	return sortedByName(loadPeople(ctx, s.read, "workshop = ? AND trial = 0 AND deleted > 0", workshopID))
+func (s *recordsT) DeletedLearners(ctx context.Context, workshopID string) ([]*workshop.Learner, error) {
+	return sortedByName(loadPeople(ctx, s.db.read, "workshop = ? AND trial = 0 AND deleted > 0", workshopID))
 }
 
 func sortedByName(people []*workshop.Learner, err error) ([]*workshop.Learner, error) {
@@ -118,16 +118,16 @@ func touch(tx *sql.Tx, learner string) error {
 }
 
 // Person finds a person, deleted or not, by the ID of any of their entries.
-func (s *Store) Person(ctx context.Context, id string) (*workshop.Learner, error) {
-	return loadPerson(ctx, s.read, id)
+func (s *recordsT) Person(ctx context.Context, id string) (*workshop.Learner, error) {
+	return loadPerson(ctx, s.db.read, id)
 }
 
 // Member finds a person, deleted or not. It returns ErrNone if they are in another workshop.
-func (s *Store) Member(ctx context.Context, workshopID, id string) (*workshop.Learner, error) {
-	return loadMember(ctx, s.read, workshopID, id)
+func (s *recordsT) Member(ctx context.Context, workshopID, id string) (*workshop.Learner, error) {
+	return loadMember(ctx, s.db.read, workshopID, id)
 }
 
 // AllLearners is [Store.Learners] with the deleted people, whose work still takes up space.
-func (s *Store) AllLearners(ctx context.Context, workshopID string) ([]*workshop.Learner, error) {
-	return sortedByName(loadPeople(ctx, s.read, "workshop = ? AND trial = 0", workshopID))
+func (s *recordsT) AllLearners(ctx context.Context, workshopID string) ([]*workshop.Learner, error) {
+	return sortedByName(loadPeople(ctx, s.db.read, "workshop = ? AND trial = 0", workshopID))
 }

@@ -56,13 +56,13 @@ func (p *openPlaces) take(ctx context.Context, tx *sql.Tx, who workshop.Identity
 }
 
 // enroll gives a new identity its place on the roster or, if that is nil, a new entry. The caller must check the capacity.
-func (s *Store) enroll(
+func (s *peoplestoreT) enroll(
 	tx *sql.Tx, workshopID string, place *workshop.Learner, who workshop.Identity,
 ) (l *workshop.Learner, err error) {
 	if l = place; l == nil {
 		l = who.NewEntry(workshopID)
 		_, err = s.admit(tx, l)
-	} else if _, err = tx.Exec("UPDATE learners SET joined = ? WHERE id = ?", s.micros(), l.ID); err == nil {
+	} else if _, err = tx.Exec("UPDATE learners SET joined = ? WHERE id = ?", s.db.micros(), l.ID); err == nil {
 		err = improveName(tx, l, who)
 	}
 	if err != nil {
@@ -79,12 +79,12 @@ func improveName(tx *sql.Tx, l *workshop.Learner, who workshop.Identity) error {
 }
 
 // JoinSignedIn returns the person whom an identity signs in as, and adds them if the workshop admits them.
-func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who workshop.Identity) (l *workshop.Learner, err error) {
-	err = s.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
+func (s *peoplestoreT) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who workshop.Identity) (l *workshop.Learner, err error) {
+	err = s.db.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
 		facts, err := loadSignInFacts(ctx, tx, w, who)
 		if err != nil {
 			return err
-		} else if err := w.AdmitSignedIn(who, facts, s.now()); err != nil {
+		} else if err := w.AdmitSignedIn(who, facts, s.db.Now()); err != nil {
 			return err
 		}
 		if l = facts.Person; !facts.IsNew {
@@ -116,12 +116,12 @@ func loadSignInFacts(
 }
 
 // LinkLearner lets an identity sign in as a person. The caller must have proof that one person holds both.
-func (s *Store) LinkLearner(ctx context.Context, w *workshop.Workshop, l *workshop.Learner, who workshop.Identity) error {
-	return s.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
+func (s *peoplestoreT) LinkLearner(ctx context.Context, w *workshop.Workshop, l *workshop.Learner, who workshop.Identity) error {
+	return s.db.transact(ctx, lockPart(w.ID, "joining"), func(tx *sql.Tx) error {
 		var fromLMS bool
 		err := tx.QueryRow("SELECT count(*) > 0 FROM learner_identities WHERE "+issuedByLMS+" AND learner IN "+personEntries, l.ID).
 			Scan(&fromLMS)
-		if err := cmp.Or(err, w.AdmitSignedIn(who, workshop.SignInFacts{Person: l, FromLMS: fromLMS}, s.now())); err != nil {
+		if err := cmp.Or(err, w.AdmitSignedIn(who, workshop.SignInFacts{Person: l, FromLMS: fromLMS}, s.db.Now())); err != nil {
 			return err
 		}
 		if known, err := identifiedPerson(ctx, tx, w.ID, who); err == nil && known.ID != l.ID {
@@ -144,8 +144,8 @@ func (s *Store) LinkLearner(ctx context.Context, w *workshop.Workshop, l *worksh
 
 // UnlinkLearner removes a person's single sign-on, and signs them out everywhere. LMS identities stay, because the
 // course's roster would add the person again.
-func (s *Store) UnlinkLearner(ctx context.Context, w *workshop.Workshop, id string) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+func (s *peoplestoreT) UnlinkLearner(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		return "Removed the single sign-on of " + l.Name, execAll(tx, []string{
 			"DELETE FROM learner_identities WHERE NOT " + issuedByLMS + " AND learner IN " + personEntries,
 			"DELETE FROM memberships WHERE learner IN " + personEntries,
@@ -156,8 +156,8 @@ func (s *Store) UnlinkLearner(ctx context.Context, w *workshop.Workshop, id stri
 const issuedByLMS = "issuer LIKE '" + workshop.LMSIssuerPrefix + "%'"
 
 // WorkshopsJoinedBy returns the IDs of the workshops in which an identity is a learner, the newest last.
-func (s *Store) WorkshopsJoinedBy(ctx context.Context, who workshop.Identity) ([]string, error) {
-	return s.selectStrings(ctx, `SELECT id FROM learner_identities JOIN workshops ON id = workshop
+func (s *peoplestoreT) WorkshopsJoinedBy(ctx context.Context, who workshop.Identity) ([]string, error) {
+	return s.db.selectStrings(ctx, `SELECT id FROM learner_identities JOIN workshops ON id = workshop
 		WHERE issuer = ? AND subject = ? ORDER BY created`, who.Issuer, who.Subject)
 }
 
@@ -165,8 +165,8 @@ func (s *Store) WorkshopsJoinedBy(ctx context.Context, who workshop.Identity) ([
 type SignInMethods struct{ LMS, SingleSignOn bool }
 
 // SignInMethodsOf looks at all of a person's entries.
-func (s *Store) SignInMethodsOf(ctx context.Context, l *workshop.Learner) (methods SignInMethods, err error) {
-	issuers, err := s.selectStrings(ctx, "SELECT issuer FROM learner_identities WHERE learner IN "+personEntries, l.ID)
+func (s *peoplestoreT) SignInMethodsOf(ctx context.Context, l *workshop.Learner) (methods SignInMethods, err error) {
+	issuers, err := s.db.selectStrings(ctx, "SELECT issuer FROM learner_identities WHERE learner IN "+personEntries, l.ID)
 	for _, issuer := range issuers {
 		fromLMS := workshop.Identity{Issuer: issuer}.FromLMS()
 		methods = SignInMethods{methods.LMS || fromLMS, methods.SingleSignOn || !fromLMS}

@@ -24,8 +24,8 @@ type GradeColumn struct {
 func (c *GradeColumn) Receives() bool { return c.URL != "" && !c.Gone }
 
 // GradeColumns returns the columns of a course.
-func (s *Store) GradeColumns(ctx context.Context, c *Course) ([]*GradeColumn, error) {
-	return loadColumns(ctx, s.read, c)
+func (s *ltistoreT) GradeColumns(ctx context.Context, c *Course) ([]*GradeColumn, error) {
+	return loadColumns(ctx, s.db.read, c)
 }
 
 func loadColumns(ctx context.Context, db querier, c *Course) ([]*GradeColumn, error) {
@@ -35,7 +35,7 @@ func loadColumns(ctx context.Context, db querier, c *Course) ([]*GradeColumn, er
 
 // recordColumn stores the line item of a launch. If the link has an item but no line item, it asks for one, unless the
 // item has a column or had one: an instructor who deletes a column must not get it back.
-func (s *Store) recordColumn(ctx context.Context, tx *sql.Tx, c *Course, l *lti.Launch) error {
+func (s *ltistoreT) recordColumn(ctx context.Context, tx *sql.Tx, c *Course, l *lti.Launch) error {
 	known, err := loadColumns(ctx, tx, c)
 	if err != nil || l.IsDeepLinking() || workshop.IsLesson(l.Item()) {
 		return err
@@ -48,7 +48,7 @@ func (s *Store) recordColumn(ctx context.Context, tx *sql.Tx, c *Course, l *lti.
 	} else if err := saveColumn(tx, c, known, column); err != nil {
 		return err
 	}
-	_, err = tx.Exec("UPDATE lti_courses SET sync_at = ? WHERE id = ?", s.micros(), c.ID)
+	_, err = tx.Exec("UPDATE lti_courses SET sync_at = ? WHERE id = ?", s.db.micros(), c.ID)
 	return err
 }
 
@@ -83,7 +83,7 @@ func saveColumn(tx *sql.Tx, c *Course, known []*GradeColumn, column GradeColumn)
 
 // SyncColumns follows a course's complete list of line items. before are the columns from before that was requested:
 // only those can be missing from it.
-func (s *Store) SyncColumns(ctx context.Context, c *Course, before []*GradeColumn, listed []lti.LineItem) error {
+func (s *ltistoreT) SyncColumns(ctx context.Context, c *Course, before []*GradeColumn, listed []lti.LineItem) error {
 	return s.changeCourse(ctx, c, func(tx *sql.Tx) error {
 		known, err := loadColumns(ctx, tx, c)
 		if err != nil {

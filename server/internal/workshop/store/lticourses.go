@@ -41,14 +41,14 @@ func CourseMember(p *lti.Platform, m lti.Member) workshop.CourseMember {
 	return workshop.CourseMember{Identity: who, CourseRoles: workshop.ReadRoles(m.Roles), Sections: m.Sections}
 }
 
-func (s *Store) courses(ctx context.Context, where string, args ...any) ([]*Course, error) {
-	all, err := selectAll(ctx, s.read, func(c *Course) []any {
+func (s *ltistoreT) courses(ctx context.Context, where string, args ...any) ([]*Course, error) {
+	all, err := selectAll(ctx, s.db.read, func(c *Course) []any {
 		c.Platform = &lti.Platform{}
 		return []any{
 			&c.ID, &c.Workshop, &c.Title, &c.Platform.ID, &c.RosterURL, &c.LineItemsURL, &c.LineItemsScope,
-			timeColumn{&c.Launched}, timeColumn{&c.SyncAt}, timeColumn{&c.Synced}, &c.SyncProblem, &c.Revision,
-			&c.Failures, timeColumn{&c.RetryAt}, &c.Problem, &c.lease, &c.resend, &c.Disconnected,
-			timeColumn{&c.TermBegan}, &c.NewTerm, &c.MakesGroups,
+			timeColumn(&c.Launched), timeColumn(&c.SyncAt), timeColumn(&c.Synced), &c.SyncProblem, &c.Revision,
+			&c.Failures, timeColumn(&c.RetryAt), &c.Problem, &c.lease, &c.resend, &c.Disconnected,
+			timeColumn(&c.TermBegan), &c.NewTerm, &c.MakesGroups,
 		}
 	}, `SELECT id, workshop, title, platform, roster_url, line_items_url, line_items_scope, launched, sync_at, synced,
 		sync_problem, revision, failures, retry_at, problem, leased_until, resend, disconnected,
@@ -63,7 +63,7 @@ func (s *Store) courses(ctx context.Context, where string, args ...any) ([]*Cour
 }
 
 // Course finds a course, which may be disconnected, by what identifies it in a launch. It returns nil if there is none.
-func (s *Store) Course(ctx context.Context, p *lti.Platform, deployment, contextID string) (*Course, error) {
+func (s *ltistoreT) Course(ctx context.Context, p *lti.Platform, deployment, contextID string) (*Course, error) {
 	c, err := first(s.courses(ctx, "platform = ? AND deployment = ? AND context = ?", p.ID, deployment, contextID))
 	return c, workshop.IgnoreNone(err)
 }
@@ -75,7 +75,7 @@ func (c *Course) Connected() bool { return c != nil && !c.Disconnected }
 func (c *Course) NeedsWorkshop() bool { return !c.Connected() || c.NewTerm }
 
 // Courses returns the connected courses of a workshop.
-func (s *Store) Courses(ctx context.Context, workshopID string) ([]*Course, error) {
+func (s *ltistoreT) Courses(ctx context.Context, workshopID string) ([]*Course, error) {
 	return s.courses(ctx, "workshop = ? AND disconnected = 0", workshopID)
 }
 
@@ -83,7 +83,7 @@ func courseTitle(l *lti.Launch) string { return workshop.FitName(l.CourseTitle()
 
 // ConnectCourse connects a launch's course to a workshop, and first creates that if it has no ID. It does nothing if
 // the course has been connected in the meantime.
-func (s *Store) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launch, w *workshop.Workshop) error {
+func (s *ltistoreT) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launch, w *workshop.Workshop) error {
 	isNew := w.ID == ""
 	if isNew {
 		if err := w.Check(); err != nil {
@@ -91,7 +91,7 @@ func (s *Store) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launc
 		}
 		w.ID = workshop.NewID()
 	}
-	return s.transactUsingReserve(ctx, lockPlatforms.and(lockAccounts).and(lockWorkshop(w.ID)), func(tx *sql.Tx) error {
+	return s.db.transactUsingReserve(ctx, lockPlatforms.and(lockAccounts).and(lockWorkshop(w.ID)), func(tx *sql.Tx) error {
 		if err := requireRow(tx, "lti_platforms", p.ID); err != nil {
 			return err
 		}
@@ -104,20 +104,20 @@ func (s *Store) ConnectCourse(ctx context.Context, p *lti.Platform, l *lti.Launc
 			VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT (platform, deployment, context)
 			DO UPDATE SET disconnected = 0, new_term = 0, term_began = ?7
 			WHERE lti_courses.disconnected + lti_courses.new_term > 0 RETURNING id`,
-			workshop.NewID(), p.ID, l.Deployment, l.Context.ID, w.ID, courseTitle(l), s.micros()).Scan(new(string))
+			workshop.NewID(), p.ID, l.Deployment, l.Context.ID, w.ID, courseTitle(l), s.db.micros()).Scan(new(string))
 		if err == nil && isNew {
-			err = s.insertWorkshop(tx, w)
+			err = s.workshops.insertWorkshop(tx, w)
 		}
 		if err != nil {
 			return workshop.IgnoreNone(translateNoRows(err))
 		}
-		return s.recordChange(tx, w, "Connected the LMS course "+courseTitle(l))
+		return s.records.recordChange(tx, w, "Connected the LMS course "+courseTitle(l))
 	})
 }
 
 // DisconnectCourse stops following a course. Its people and staff stay in the workshop, and its grades in the LMS.
-func (s *Store) DisconnectCourse(ctx context.Context, w *workshop.Workshop, c *Course) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+func (s *ltistoreT) DisconnectCourse(ctx context.Context, w *workshop.Workshop, c *Course) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		if _, err := tx.Exec("UPDATE lti_courses SET disconnected = 1 WHERE id = ?", c.ID); err != nil {
 			return err
 		}
@@ -128,7 +128,7 @@ func (s *Store) DisconnectCourse(ctx context.Context, w *workshop.Workshop, c *C
 		if err != nil {
 			return err
 		}
-		return s.recordChange(tx, w, "Disconnected the LMS course "+c.Title)
+		return s.records.recordChange(tx, w, "Disconnected the LMS course "+c.Title)
 	})
 }
 
@@ -143,8 +143,8 @@ func deleteCourses(tx *sql.Tx, where string, args ...any) error {
 
 // changeCourse runs a change to a course's rows. It returns ErrNone if the course was disconnected in the meantime. It
 // shares its lock with joining, because it can add people.
-func (s *Store) changeCourse(ctx context.Context, c *Course, do func(*sql.Tx) error) error {
-	return s.transactUsingReserve(ctx, lockPart(c.Workshop, "joining"), func(tx *sql.Tx) error {
+func (s *ltistoreT) changeCourse(ctx context.Context, c *Course, do func(*sql.Tx) error) error {
+	return s.db.transactUsingReserve(ctx, lockPart(c.Workshop, "joining"), func(tx *sql.Tx) error {
 		if err := tx.QueryRow("SELECT 1 FROM lti_courses WHERE id = ? AND disconnected = 0", c.ID).Scan(new(int)); err != nil {
 			return translateNoRows(err)
 		}
@@ -154,7 +154,7 @@ func (s *Store) changeCourse(ctx context.Context, c *Course, do func(*sql.Tx) er
 
 // RecordLaunch stores what a launch says about its course, its column and its user. It returns the user's learner,
 // which is nil if they have another role.
-func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (person *workshop.Learner, err error) {
+func (s *ltistoreT) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (person *workshop.Learner, err error) {
 	m := CourseMember(c.Platform, l.Member())
 	err = s.changeCourse(ctx, c, func(tx *sql.Tx) (err error) {
 		known, err := loadEnrollments(ctx, tx, "WHERE course = ? AND subject = ?", c.ID, m.Subject)
@@ -167,14 +167,14 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 			roster_url = coalesce(nullif(?4, ''), roster_url), line_items_url = coalesce(nullif(?5, ''), line_items_url),
 			line_items_scope = coalesce(nullif(?6, ''), line_items_scope),
 			sync_at = CASE WHEN sync_at = 0 OR ?7 = 1 THEN ?3 ELSE sync_at END WHERE id = ?1`,
-			c.ID, courseTitle(l), s.micros(), l.RosterURL(), l.Grades.LineItems, l.LineItemsScope(),
+			c.ID, courseTitle(l), s.db.micros(), l.RosterURL(), l.Grades.LineItems, l.LineItemsScope(),
 			bit(max(m.Role, before.Role) > workshop.CourseLearner))
 		if err != nil {
 			return err
 		} else if err := s.recordColumn(ctx, tx, c, l); err != nil {
 			return err
 		}
-		roster, after := s.updateRoster(ctx, tx, c), before.AfterLaunch(m, s.now(), !c.Synced.IsZero() && c.RosterURL != "")
+		roster, after := s.updateRoster(ctx, tx, c), before.AfterLaunch(m, s.db.Now(), !c.Synced.IsZero() && c.RosterURL != "")
 		if person, err = roster.apply(workshop.EnrollmentChange{Who: m.Identity, Before: before, After: after}); err != nil {
 			return err
 		}
@@ -199,8 +199,8 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 }
 
 // IsNewcomer reports whether an identity has never been a learner in a workshop.
-func (s *Store) IsNewcomer(ctx context.Context, workshopID string, who workshop.Identity) (is bool, err error) {
-	err = s.read.QueryRowContext(ctx,
+func (s *ltistoreT) IsNewcomer(ctx context.Context, workshopID string, who workshop.Identity) (is bool, err error) {
+	err = s.db.read.QueryRowContext(ctx,
 		"SELECT count(*) = 0 FROM learner_identities WHERE issuer = ? AND subject = ? AND workshop = ?",
 		who.Issuer, who.Subject, workshopID).Scan(&is)
 	return is, err
@@ -208,19 +208,19 @@ func (s *Store) IsNewcomer(ctx context.Context, workshopID string, who workshop.
 
 // LeaseCourse returns a course that has work to do, and reserves it for this process for a time. It returns
 // [workshop.ErrNone] if there is none.
-func (s *Store) LeaseCourse(ctx context.Context, life time.Duration) (*Course, error) {
-	if err := s.available(); err != nil {
+func (s *ltistoreT) LeaseCourse(ctx context.Context, life time.Duration) (*Course, error) {
+	if err := s.db.available(); err != nil {
 		return nil, err
 	}
-	now := s.micros()
-	due, err := s.selectStrings(ctx, `SELECT c.id FROM lti_courses AS c JOIN workshops AS w ON w.id = c.workshop
+	now := s.db.micros()
+	due, err := s.db.selectStrings(ctx, `SELECT c.id FROM lti_courses AS c JOIN workshops AS w ON w.id = c.workshop
 		WHERE leased_until <= ?1 AND disconnected = 0 AND (c.revision <> w.revision OR resend > 0 OR sync_at BETWEEN 1 AND ?1
 			OR EXISTS (SELECT 1 FROM lti_members WHERE course = c.id AND stale > 0)
 			OR c.retry_at <= ?1 AND EXISTS (SELECT 1 FROM lti_scores AS s
 				WHERE course = c.id AND state = 'waiting' AND s.retry_at <= ?1))
 		ORDER BY leased_until LIMIT 20`, now)
 	for _, id := range due {
-		taken, err := s.exec(ctx, "UPDATE lti_courses SET leased_until = ? WHERE id = ? AND leased_until <= ?",
+		taken, err := s.db.exec(ctx, "UPDATE lti_courses SET leased_until = ? WHERE id = ? AND leased_until <= ?",
 			now+life.Microseconds(), id, now)
 		if err != nil {
 			return nil, err
@@ -232,30 +232,30 @@ func (s *Store) LeaseCourse(ctx context.Context, life time.Duration) (*Course, e
 }
 
 // ReleaseCourse ends a lease. No server takes the course again during a pause.
-func (s *Store) ReleaseCourse(ctx context.Context, c *Course, pause time.Duration) error {
-	_, err := s.exec(ctx, "UPDATE lti_courses SET leased_until = ? WHERE id = ? AND leased_until = ?",
-		microsOf(s.now().Add(pause)), c.ID, c.lease)
+func (s *ltistoreT) ReleaseCourse(ctx context.Context, c *Course, pause time.Duration) error {
+	_, err := s.db.exec(ctx, "UPDATE lti_courses SET leased_until = ? WHERE id = ? AND leased_until = ?",
+		microsOf(s.db.Now().Add(pause)), c.ID, c.lease)
 	return err
 }
 
 // ScheduleSync sets when the roster and the columns are read next. A zero time pauses that until the next launch.
-func (s *Store) ScheduleSync(ctx context.Context, c *Course, at time.Time) error {
-	_, err := s.exec(ctx, "UPDATE lti_courses SET sync_at = ? WHERE id = ?", microsOf(at), c.ID)
+func (s *ltistoreT) ScheduleSync(ctx context.Context, c *Course, at time.Time) error {
+	_, err := s.db.exec(ctx, "UPDATE lti_courses SET sync_at = ? WHERE id = ?", microsOf(at), c.ID)
 	return err
 }
 
 // RecordSync stores the outcome of reading the roster and the columns, and schedules the next one. A request that
 // arrived during this one stays.
-func (s *Store) RecordSync(ctx context.Context, c *Course, problem string, next time.Time) error {
-	_, err := s.exec(ctx, `UPDATE lti_courses SET sync_problem = ?2, synced = CASE WHEN ?2 = '' THEN ?3 ELSE synced END,
+func (s *ltistoreT) RecordSync(ctx context.Context, c *Course, problem string, next time.Time) error {
+	_, err := s.db.exec(ctx, `UPDATE lti_courses SET sync_problem = ?2, synced = CASE WHEN ?2 = '' THEN ?3 ELSE synced END,
 		sync_at = CASE WHEN sync_at = ?4 THEN ?5 ELSE sync_at END WHERE id = ?1`,
-		c.ID, storableText(problem), s.micros(), microsOf(c.SyncAt), microsOf(next))
+		c.ID, storableText(problem), s.db.micros(), microsOf(c.SyncAt), microsOf(next))
 	return err
 }
 
 // RecordOutage postpones all of a course's scores until a time. An empty problem ends the outage.
-func (s *Store) RecordOutage(ctx context.Context, c *Course, problem string, retryAt time.Time) error {
-	_, err := s.exec(ctx, `UPDATE lti_courses SET problem = ?2, retry_at = ?3,
+func (s *ltistoreT) RecordOutage(ctx context.Context, c *Course, problem string, retryAt time.Time) error {
+	_, err := s.db.exec(ctx, `UPDATE lti_courses SET problem = ?2, retry_at = ?3,
 		failures = CASE WHEN ?2 = '' THEN 0 ELSE failures + 1 END WHERE id = ?1`, c.ID, storableText(problem),
 		microsOf(retryAt))
 	return err

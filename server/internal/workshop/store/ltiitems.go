@@ -17,8 +17,8 @@ type LinkedItems struct {
 }
 
 // AddLinkedItems skips the items that the workshop has by now, so that simultaneous launches add each only once.
-func (s *Store) AddLinkedItems(ctx context.Context, w *workshop.Workshop, add LinkedItems) error {
-	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
+func (s *ltistoreT) AddLinkedItems(ctx context.Context, w *workshop.Workshop, add LinkedItems) error {
+	return s.workshops.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		had, err := selectAll(ctx, tx, func(it *workshop.Item) []any { return []any{&it.Kind, &it.ID} },
 			`SELECT kind, exercise FROM tasks WHERE workshop = ?1 AND removed * ?2 = 0
 			UNION ALL SELECT 'lesson', lesson FROM readings WHERE workshop = ?1 AND removed * ?2 = 0`, w.ID, bit(add.Restore))
@@ -38,14 +38,14 @@ func (s *Store) AddLinkedItems(ctx context.Context, w *workshop.Workshop, add Li
 }
 
 // SetExamDates moves the exam into a section from [workshop.Workshop.ExamSection], and stores that.
-func (s *Store) SetExamDates(ctx context.Context, w *workshop.Workshop, section workshop.Section) error {
+func (s *ltistoreT) SetExamDates(ctx context.Context, w *workshop.Workshop, section workshop.Section) error {
 	all := slices.Clone(w.Sections)
 	if section.ID == "" {
 		section.ID, all = workshop.NewID(), append(all, &section)
 	} else {
 		all[w.SectionIndex(section.ID)] = &section
 	}
-	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
+	return s.workshops.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		if err := writeSections(tx, w.ID, all); err != nil {
 			return "", err
 		}

@@ -13,10 +13,10 @@ import (
 var lockPlatforms = lockName("quorumlab platforms")
 
 // LTIKeys returns the server's signing keys. The first call on any server creates them.
-func (s *Store) LTIKeys(ctx context.Context) (lti.Keys, error) {
+func (s *ltistoreT) LTIKeys(ctx context.Context) (lti.Keys, error) {
 	for {
 		var keys lti.Keys
-		err := s.each(ctx, func(scan scanFunc) error {
+		err := s.db.each(ctx, func(scan scanFunc) error {
 			keys = append(keys, nil)
 			return scan(&keys[len(keys)-1])
 		}, "SELECT private FROM lti_keys ORDER BY number")
@@ -25,7 +25,7 @@ func (s *Store) LTIKeys(ctx context.Context) (lti.Keys, error) {
 		}
 		key, err := lti.NewKey()
 		if err == nil {
-			_, err = s.exec(ctx, "INSERT INTO lti_keys (number, private) VALUES (?, ?) ON CONFLICT DO NOTHING", len(keys), key)
+			_, err = s.db.exec(ctx, "INSERT INTO lti_keys (number, private) VALUES (?, ?) ON CONFLICT DO NOTHING", len(keys), key)
 		}
 		if err != nil {
 			return nil, err
@@ -34,14 +34,14 @@ func (s *Store) LTIKeys(ctx context.Context) (lti.Keys, error) {
 }
 
 // RotateLTIKeys makes the next key the current one, adds a new next key, and deletes the previous one.
-func (s *Store) RotateLTIKeys(ctx context.Context) error {
+func (s *ltistoreT) RotateLTIKeys(ctx context.Context) error {
 	key, err := lti.NewKey()
 	if err != nil {
 		return err
 	} else if _, err := s.LTIKeys(ctx); err != nil {
 		return err
 	}
-	return s.transactUsingReserve(ctx, lockPlatforms, func(tx *sql.Tx) error {
+	return s.db.transactUsingReserve(ctx, lockPlatforms, func(tx *sql.Tx) error {
 		if _, err := tx.Exec("INSERT INTO lti_keys (number, private) VALUES ((SELECT max(number) + 1 FROM lti_keys), ?)", key); err != nil {
 			return err
 		}
@@ -63,32 +63,32 @@ func loadPlatforms(ctx context.Context, db querier, where string, args ...any) (
 }
 
 // Platforms returns every registration.
-func (s *Store) Platforms(ctx context.Context) ([]*lti.Platform, error) {
-	return loadPlatforms(ctx, s.read, "")
+func (s *ltistoreT) Platforms(ctx context.Context) ([]*lti.Platform, error) {
+	return loadPlatforms(ctx, s.db.read, "")
 }
 
 // Platform returns a registration, or [workshop.ErrNone].
-func (s *Store) Platform(ctx context.Context, id string) (*lti.Platform, error) {
-	return first(loadPlatforms(ctx, s.read, "WHERE id = ?", id))
+func (s *ltistoreT) Platform(ctx context.Context, id string) (*lti.Platform, error) {
+	return first(loadPlatforms(ctx, s.db.read, "WHERE id = ?", id))
 }
 
 // PlatformsOf returns an issuer's registrations, or only the one with a client ID if that is not empty.
-func (s *Store) PlatformsOf(ctx context.Context, issuer, clientID string) ([]*lti.Platform, error) {
-	return loadPlatforms(ctx, s.read, "WHERE issuer = ?1 AND (?2 = '' OR client_id = ?2)", issuer, clientID)
+func (s *ltistoreT) PlatformsOf(ctx context.Context, issuer, clientID string) ([]*lti.Platform, error) {
+	return loadPlatforms(ctx, s.db.read, "WHERE issuer = ?1 AND (?2 = '' OR client_id = ?2)", issuer, clientID)
 }
 
 // SavePlatform changes a registration, or adds one and sets its ID. If registrationLink is not empty, it uses up that
 // link's secret or returns [workshop.ErrNone].
-func (s *Store) SavePlatform(ctx context.Context, p *lti.Platform, registrationLink string) error {
+func (s *ltistoreT) SavePlatform(ctx context.Context, p *lti.Platform, registrationLink string) error {
 	if err := p.Check(); err != nil {
 		return workshop.Invalid("%v", err)
 	}
 	if p.ID == "" {
 		p.ID = workshop.NewID()[:8]
 	}
-	return s.transactUsingReserve(ctx, lockPlatforms, func(tx *sql.Tx) error {
+	return s.db.transactUsingReserve(ctx, lockPlatforms, func(tx *sql.Tx) error {
 		if registrationLink != "" {
-			if err := s.useTicket(tx, RegistrationTicket, registrationLink); err != nil {
+			if err := s.signIn.useTicket(tx, RegistrationTicket, registrationLink); err != nil {
 				return err
 			}
 		}
@@ -107,11 +107,11 @@ func (s *Store) SavePlatform(ctx context.Context, p *lti.Platform, registrationL
 }
 
 // PinDeployment sets the deployment of a registration that has none, and refuses any other from then on.
-func (s *Store) PinDeployment(ctx context.Context, p *lti.Platform, deployment string) error {
+func (s *ltistoreT) PinDeployment(ctx context.Context, p *lti.Platform, deployment string) error {
 	if len(p.Deployments) > 0 {
 		return nil
 	}
-	_, err := s.exec(ctx, "UPDATE lti_platforms SET deployments = ? WHERE id = ? AND deployments = ''", deployment, p.ID)
+	_, err := s.db.exec(ctx, "UPDATE lti_platforms SET deployments = ? WHERE id = ? AND deployments = ''", deployment, p.ID)
 	if err != nil {
 		return err
 	}
@@ -123,8 +123,8 @@ func (s *Store) PinDeployment(ctx context.Context, p *lti.Platform, deployment s
 
 // RemovePlatform deletes a registration and disconnects its courses. People keep their identities, so they find their
 // work again if the LMS is registered once more.
-func (s *Store) RemovePlatform(ctx context.Context, id string) error {
-	return s.transactUsingReserve(ctx, lockPlatforms, func(tx *sql.Tx) error {
+func (s *ltistoreT) RemovePlatform(ctx context.Context, id string) error {
+	return s.db.transactUsingReserve(ctx, lockPlatforms, func(tx *sql.Tx) error {
 		if err := requireRow(tx, "lti_platforms", id); err != nil {
 			return err
 		} else if err := deleteCourses(tx, "platform = ?", id); err != nil {

@@ -14,7 +14,7 @@ import (
 
 // rosterUpdate applies changes to the enrollments of a course, in one transaction.
 type rosterUpdate struct {
-	*Store
+	*ltistoreT
 	ctx    context.Context
 	tx     *sql.Tx
 	course *Course
@@ -23,15 +23,15 @@ type rosterUpdate struct {
 	added, returned, left int
 }
 
-func (s *Store) updateRoster(ctx context.Context, tx *sql.Tx, c *Course) *rosterUpdate {
-	return &rosterUpdate{Store: s, ctx: ctx, tx: tx, course: c, places: openPlaces{workshop: c.Workshop}}
+func (s *ltistoreT) updateRoster(ctx context.Context, tx *sql.Tx, c *Course) *rosterUpdate {
+	return &rosterUpdate{ltistoreT: s, ctx: ctx, tx: tx, course: c, places: openPlaces{workshop: c.Workshop}}
 }
 
 // loadEnrollments takes the rest of a query on lti_members, as m.
 func loadEnrollments(ctx context.Context, db querier, rest string, args ...any) ([]*workshop.Enrollment, error) {
 	return selectAll(ctx, db, func(e *workshop.Enrollment) []any {
 		return []any{
-			&e.Subject, &e.Role, timeColumn{&e.Until}, &e.Entry, &e.Listed, timeColumn{&e.Launched}, &e.LaunchRole, &e.Test,
+			&e.Subject, &e.Role, timeColumn(&e.Until), &e.Entry, &e.Listed, timeColumn(&e.Launched), &e.LaunchRole, &e.Test,
 			&e.Sections,
 		}
 	}, `SELECT m.subject, m.role, m.expires, m.learner, m.listed, m.launched, m.launch_role, m.test_user, m.sections
@@ -71,12 +71,12 @@ func (u *rosterUpdate) loadFacts() (f workshop.CourseFacts, err error) {
 		return f, err
 	}
 	err = tx.QueryRow("SELECT term_began, new_term, ("+examWork+") > 0 FROM lti_courses WHERE id = ?2", c.Workshop, c.ID).
-		Scan(timeColumn{&f.TermBegan}, &f.NewTerm, &f.ExamTaken)
+		Scan(timeColumn(&f.TermBegan), &f.NewTerm, &f.ExamTaken)
 	return f, err
 }
 
 // SyncRoster makes the workshop follow a course's complete roster, which was requested at a time.
-func (s *Store) SyncRoster(ctx context.Context, c *Course, members []lti.Member, requested time.Time) error {
+func (s *ltistoreT) SyncRoster(ctx context.Context, c *Course, members []lti.Member, requested time.Time) error {
 	var roster []workshop.CourseMember
 	for _, m := range members {
 		roster = append(roster, CourseMember(c.Platform, m))
@@ -87,7 +87,7 @@ func (s *Store) SyncRoster(ctx context.Context, c *Course, members []lti.Member,
 		if err != nil {
 			return err
 		}
-		plan, err := facts.Plan(roster, requested, s.now())
+		plan, err := facts.Plan(roster, requested, s.db.Now())
 		if err != nil {
 			return err
 		}
@@ -100,7 +100,7 @@ func (s *Store) SyncRoster(ctx context.Context, c *Course, members []lti.Member,
 			return err
 		}
 		if plan.NewTerm && !facts.NewTerm {
-			err = s.recordChange(tx, facts.Workshop, "A new class in "+c.Title+" is waiting for its workshop")
+			err = s.records.recordChange(tx, facts.Workshop, "A new class in "+c.Title+" is waiting for its workshop")
 		}
 		return cmp.Or(err, u.finish())
 	})
@@ -146,7 +146,7 @@ func (u *rosterUpdate) apply(change workshop.EnrollmentChange) (l *workshop.Lear
 	if err := u.tx.QueryRow(accountOfIdentity, who.Issuer, who.Subject).Scan(&account); err != nil {
 		return l, workshop.IgnoreNone(translateNoRows(err))
 	}
-	return l, u.followStaffRole(u.ctx, u.tx, u.course.Workshop, account)
+	return l, u.signIn.followStaffRole(u.ctx, u.tx, u.course.Workshop, account)
 }
 
 // admitLearner adds or updates a learner, and undoes their departure. A person whom staff have deleted stays deleted.
@@ -155,7 +155,7 @@ func (u *rosterUpdate) admitLearner(who workshop.Identity, test bool) (*workshop
 	if errors.Is(err, workshop.ErrNone) {
 		u.added++
 		if l, err = u.places.take(u.ctx, u.tx, who); err == nil {
-			l, err = u.enroll(u.tx, u.course.Workshop, l, who)
+			l, err = u.people.enroll(u.tx, u.course.Workshop, l, who)
 		}
 	}
 	if err != nil {
@@ -198,7 +198,7 @@ func (u *rosterUpdate) depart(entry string, role workshop.CourseRole) error {
 		return err
 	}
 	u.left++
-	_, err = u.tx.Exec("UPDATE learners SET "+set+" WHERE id IN "+personEntries, l.ID, u.micros())
+	_, err = u.tx.Exec("UPDATE learners SET "+set+" WHERE id IN "+personEntries, l.ID, u.db.micros())
 	return err
 }
 
@@ -207,18 +207,18 @@ func (u *rosterUpdate) finish() error {
 	if err := checkCapacity(u.tx, u.course.Workshop); err != nil || u.added+u.returned+u.left == 0 {
 		return err
 	}
-	return u.recordChange(u.tx, &workshop.Workshop{ID: u.course.Workshop}, fmt.Sprintf(
+	return u.records.recordChange(u.tx, &workshop.Workshop{ID: u.course.Workshop}, fmt.Sprintf(
 		"Followed the roster of %s: %d added, %d returned, %d left", u.course.Title, u.added, u.returned, u.left))
 }
 
 // followStaffRole applies [workshop.StaffSeat.Follow] to any account but the owner's.
-func (s *Store) followStaffRole(ctx context.Context, tx *sql.Tx, workshopID, account string) error {
+func (s *signinstoreT) followStaffRole(ctx context.Context, tx *sql.Tx, workshopID, account string) error {
 	var name, owner string
 	var before workshop.StaffSeat
 	err := tx.QueryRow(`SELECT (SELECT name FROM instructors WHERE id = ?2), w.instructor, coalesce(role, ''),
 		coalesce(from_lms, 0), coalesce(expires, 0)
 		FROM workshops AS w LEFT JOIN staff ON staff.workshop = w.id AND staff.instructor = ?2 WHERE w.id = ?1`,
-		workshopID, account).Scan(&name, &owner, &before.Role, &before.FromLMS, timeColumn{&before.Until})
+		workshopID, account).Scan(&name, &owner, &before.Role, &before.FromLMS, timeColumn(&before.Until))
 	if err != nil || account == owner {
 		return err
 	}
@@ -226,7 +226,7 @@ func (s *Store) followStaffRole(ctx context.Context, tx *sql.Tx, workshopID, acc
 		JOIN lti_platforms AS p ON p.id = c.platform
 		JOIN account_identities AS a ON a.issuer = '`+workshop.LMSIssuerPrefix+`' || p.issuer AND a.subject = m.subject
 		WHERE c.workshop = ? AND c.disconnected = 0 AND a.instructor = ?`, workshopID, account)
-	seat, what := before.Follow(enrollments, s.now()), ""
+	seat, what := before.Follow(enrollments, s.db.Now()), ""
 	switch {
 	case err != nil || seat == before:
 		return err
@@ -243,12 +243,12 @@ func (s *Store) followStaffRole(ctx context.Context, tx *sql.Tx, workshopID, acc
 	if err != nil {
 		return err
 	}
-	return s.recordChange(tx, &workshop.Workshop{ID: workshopID}, what)
+	return s.records.recordChange(tx, &workshop.Workshop{ID: workshopID}, what)
 }
 
 // followStaffRoles checks the roles that an account has from any LMS, after it has lost an identity. Otherwise they would
 // outlast the person's place in the course.
-func (s *Store) followStaffRoles(ctx context.Context, tx *sql.Tx, account string) error {
+func (s *signinstoreT) followStaffRoles(ctx context.Context, tx *sql.Tx, account string) error {
 	workshops, err := selectAll(ctx, tx, func(id *string) []any { return []any{id} },
 		"SELECT workshop FROM staff WHERE instructor = ? AND from_lms = 1", account)
 	for _, id := range workshops {

@@ -26,8 +26,8 @@ type OutgoingScore struct {
 func loadScores(ctx context.Context, db querier, where string, args ...any) ([]*OutgoingScore, error) {
 	all, err := selectAll(ctx, db, func(o *OutgoingScore) []any {
 		return []any{
-			&o.Column, &o.Subject, &o.Learner, &o.Points, &o.Maximum, timeColumn{&o.Submitted}, &o.State,
-			timeColumn{&o.Attempted}, timeColumn{&o.RetryAt}, &o.Failures, &o.Problem,
+			&o.Column, &o.Subject, &o.Learner, &o.Points, &o.Maximum, timeColumn(&o.Submitted), &o.State,
+			timeColumn(&o.Attempted), timeColumn(&o.RetryAt), &o.Failures, &o.Problem,
 		}
 	}, `SELECT column_id, subject, learner, hundredths, maximum, submitted, state, attempted, retry_at, failures, problem
 		FROM lti_scores WHERE `+where, args...)
@@ -38,18 +38,18 @@ func loadScores(ctx context.Context, db querier, where string, args ...any) ([]*
 }
 
 // Scores returns a course's whole outbox.
-func (s *Store) Scores(ctx context.Context, c *Course) ([]*OutgoingScore, error) {
-	return loadScores(ctx, s.read, "course = ?", c.ID)
+func (s *ltistoreT) Scores(ctx context.Context, c *Course) ([]*OutgoingScore, error) {
+	return loadScores(ctx, s.db.read, "course = ?", c.ID)
 }
 
 // DueScores returns the scores to send now. One that keeps failing comes last, so that it cannot block the others.
-func (s *Store) DueScores(ctx context.Context, c *Course) ([]*OutgoingScore, error) {
-	return loadScores(ctx, s.read, "course = ? AND state = 'waiting' AND retry_at <= ? ORDER BY attempted", c.ID, s.micros())
+func (s *ltistoreT) DueScores(ctx context.Context, c *Course) ([]*OutgoingScore, error) {
+	return loadScores(ctx, s.db.read, "course = ? AND state = 'waiting' AND retry_at <= ? ORDER BY attempted", c.ID, s.db.micros())
 }
 
 // CountScoreProblems counts a workshop's scores that the LMS has rejected, or that wait for an outage to end.
-func (s *Store) CountScoreProblems(ctx context.Context, workshopID string) (n int, err error) {
-	err = s.read.QueryRowContext(ctx, `SELECT count(*) FROM lti_courses AS c JOIN lti_scores AS s ON s.course = c.id
+func (s *ltistoreT) CountScoreProblems(ctx context.Context, workshopID string) (n int, err error) {
+	err = s.db.read.QueryRowContext(ctx, `SELECT count(*) FROM lti_courses AS c JOIN lti_scores AS s ON s.course = c.id
 		WHERE workshop = ? AND disconnected = 0 AND state IN ('waiting', 'failed') AND (s.problem <> '' OR c.problem <> '')`, workshopID).Scan(&n)
 	return n, err
 }
@@ -70,9 +70,9 @@ type staleMember struct {
 // RefreshScores brings the outbox up to date with the gradebook of w, which must be newly loaded. Every change by staff
 // raises the workshop's revision, and every change to a learner's work marks them as stale, so no feature has to know
 // about the LMS.
-func (s *Store) RefreshScores(ctx context.Context, c *Course, w *workshop.Workshop) error {
+func (s *ltistoreT) RefreshScores(ctx context.Context, c *Course, w *workshop.Workshop) error {
 	everyone := c.Revision != w.Revision || c.resend > 0
-	members, err := selectAll(ctx, s.read, func(m *staleMember) []any { return []any{&m.subject, &m.learner, &m.stale} },
+	members, err := selectAll(ctx, s.db.read, func(m *staleMember) []any { return []any{&m.subject, &m.learner, &m.stale} },
 		"SELECT subject, learner, stale FROM lti_members WHERE course = ? AND learner <> '' AND (stale > 0 OR ? = 1)",
 		c.ID, bit(everyone))
 	if err != nil || len(members) == 0 && !everyone {
@@ -108,7 +108,7 @@ func (s *Store) RefreshScores(ctx context.Context, c *Course, w *workshop.Worksh
 }
 
 // changedScores returns the rows of some members that differ from the gradebook.
-func (s *Store) changedScores(
+func (s *ltistoreT) changedScores(
 	ctx context.Context, c *Course, w *workshop.Workshop, members []*staleMember,
 ) (changes []OutgoingScore, err error) {
 	columns, err := s.GradeColumns(ctx, c)
@@ -119,7 +119,7 @@ func (s *Store) changedScores(
 	for _, m := range members {
 		wanted[m.learner] = true
 	}
-	book, err := s.GradebookOf(ctx, w, func(l *workshop.Learner) bool {
+	book, err := s.grades.GradebookOf(ctx, w, func(l *workshop.Learner) bool {
 		return slices.ContainsFunc(l.EntryIDs(), func(id string) bool { return wanted[id] })
 	})
 	if err != nil {
@@ -139,7 +139,7 @@ func (s *Store) changedScores(
 			args = append(args, m.subject)
 		}
 	}
-	scores, err := loadScores(ctx, s.read, where, args...)
+	scores, err := loadScores(ctx, s.db.read, where, args...)
 	for _, o := range scores {
 		stored[[2]string{o.Column, o.Subject}] = *o
 	}
@@ -166,8 +166,8 @@ func (s *Store) changedScores(
 // BeginSending records the timestamp of an attempt before it is made, so that the next one is later even after a crash.
 // It returns [workshop.ErrNone] if the score must not be sent any more: it is gone, the lease has ended, or staff have
 // changed the workshop since w was loaded, which may have withheld it.
-func (s *Store) BeginSending(ctx context.Context, c *Course, w *workshop.Workshop, o *OutgoingScore, at time.Time) error {
-	rows, err := s.exec(ctx, `UPDATE lti_scores SET attempted = ? WHERE column_id = ? AND subject = ? AND state = 'waiting'
+func (s *ltistoreT) BeginSending(ctx context.Context, c *Course, w *workshop.Workshop, o *OutgoingScore, at time.Time) error {
+	rows, err := s.db.exec(ctx, `UPDATE lti_scores SET attempted = ? WHERE column_id = ? AND subject = ? AND state = 'waiting'
 		AND EXISTS (SELECT 1 FROM lti_courses AS c JOIN workshops AS w ON w.id = c.workshop
 			WHERE c.id = course AND leased_until = ? AND w.revision = ?)`, microsOf(at), o.Column, o.Subject, c.lease,
 		w.Revision)
@@ -178,8 +178,8 @@ func (s *Store) BeginSending(ctx context.Context, c *Course, w *workshop.Worksho
 }
 
 // RecordDelivery stores the State, Failures, RetryAt and Problem of a waiting score.
-func (s *Store) RecordDelivery(ctx context.Context, o *OutgoingScore) error {
-	_, err := s.exec(ctx, `UPDATE lti_scores SET state = ?, failures = ?, retry_at = ?, problem = ?
+func (s *ltistoreT) RecordDelivery(ctx context.Context, o *OutgoingScore) error {
+	_, err := s.db.exec(ctx, `UPDATE lti_scores SET state = ?, failures = ?, retry_at = ?, problem = ?
 		WHERE column_id = ? AND subject = ? AND state = 'waiting' AND attempted = ?`,
 		o.State, o.Failures, microsOf(o.RetryAt), storableText(o.Problem), o.Column, o.Subject, microsOf(o.Attempted))
 	return err
@@ -190,13 +190,13 @@ const retryScores = "UPDATE lti_scores SET state = 'waiting', failures = 0, retr
 
 // RetryCourse syncs a course now, and sends the scores that have not arrived. With all, it sends every learner's score
 // or the lack of one, because after a restore the outbox does not know what the LMS has.
-func (s *Store) RetryCourse(ctx context.Context, c *Course, all bool) error {
+func (s *ltistoreT) RetryCourse(ctx context.Context, c *Course, all bool) error {
 	return s.changeCourse(ctx, c, func(tx *sql.Tx) error {
 		if _, err := tx.Exec(retryScores+" AND state IN ('waiting', 'failed')", c.ID); err != nil {
 			return err
 		}
 		_, err := tx.Exec("UPDATE lti_courses SET sync_at = ?, retry_at = 0, failures = 0, resend = resend + ? WHERE id = ?",
-			s.micros(), bit(all), c.ID)
+			s.db.micros(), bit(all), c.ID)
 		return err
 	})
 }

@@ -13,13 +13,13 @@ const regrouping = `FROM lti_members WHERE course = ?1 AND learner <> '' AND sec
 	AND (SELECT makes_groups FROM lti_courses WHERE id = ?1) = 1`
 
 // SetMakesGroups sets whether a course's sections become groups. Turning that off keeps the groups.
-func (s *Store) SetMakesGroups(ctx context.Context, w *workshop.Workshop, c *Course, on bool) error {
+func (s *ltistoreT) SetMakesGroups(ctx context.Context, w *workshop.Workshop, c *Course, on bool) error {
 	what := map[bool]string{true: "Groups follow", false: "Groups no longer follow"}[on] + " the sections of " + c.Title
-	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+	return s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		if _, err := tx.Exec("UPDATE lti_courses SET makes_groups = ? WHERE id = ?", bit(on), c.ID); err != nil {
 			return err
 		}
-		if err := s.recordChange(tx, w, what); err != nil {
+		if err := s.records.recordChange(tx, w, what); err != nil {
 			return err
 		}
 		return s.regroup(ctx, tx, c)
@@ -27,15 +27,15 @@ func (s *Store) SetMakesGroups(ctx context.Context, w *workshop.Workshop, c *Cou
 }
 
 // followSections is a change like one by staff, because a group has dates. It takes that lock only if it has work.
-func (s *Store) followSections(ctx context.Context, c *Course) error {
+func (s *ltistoreT) followSections(ctx context.Context, c *Course) error {
 	var due bool
-	if err := s.read.QueryRowContext(ctx, "SELECT count(*) > 0 "+regrouping, c.ID).Scan(&due); err != nil || !due {
+	if err := s.db.read.QueryRowContext(ctx, "SELECT count(*) > 0 "+regrouping, c.ID).Scan(&due); err != nil || !due {
 		return err
 	}
-	return s.changeByStaff(ctx, c.Workshop, func(tx *sql.Tx) error { return s.regroup(ctx, tx, c) })
+	return s.records.changeByStaff(ctx, c.Workshop, func(tx *sql.Tx) error { return s.regroup(ctx, tx, c) })
 }
 
-func (s *Store) regroup(ctx context.Context, tx *sql.Tx, c *Course) error {
+func (s *ltistoreT) regroup(ctx context.Context, tx *sql.Tx, c *Course) error {
 	type change struct{ entry, before, after string }
 	changes, err := selectAll(ctx, tx, func(c *change) []any { return []any{&c.entry, &c.before, &c.after} },
 		"SELECT learner, grouped_by, sections "+regrouping+" ORDER BY subject", c.ID)
@@ -62,9 +62,9 @@ func (s *Store) regroup(ctx context.Context, tx *sql.Tx, c *Course) error {
 		if group == l.Group {
 			continue
 		}
-		what, err := s.moveToGroup(tx, l, group)
+		what, err := s.people.moveToGroup(tx, l, group)
 		if err == nil {
-			err = s.recordChange(tx, &workshop.Workshop{ID: c.Workshop}, what+", following the LMS", l.ID)
+			err = s.records.recordChange(tx, &workshop.Workshop{ID: c.Workshop}, what+", following the LMS", l.ID)
 		}
 		if err != nil {
 			return err
@@ -76,6 +76,6 @@ func (s *Store) regroup(ctx context.Context, tx *sql.Tx, c *Course) error {
 }
 
 // LearnerSections returns the sections of each of a course's learners for whom the LMS has named any, one per line.
-func (s *Store) LearnerSections(ctx context.Context, c *Course) ([]string, error) {
-	return s.selectStrings(ctx, "SELECT sections FROM lti_members WHERE course = ? AND learner <> '' AND sections <> ''", c.ID)
+func (s *ltistoreT) LearnerSections(ctx context.Context, c *Course) ([]string, error) {
+	return s.db.selectStrings(ctx, "SELECT sections FROM lti_members WHERE course = ? AND learner <> '' AND sections <> ''", c.ID)
 }

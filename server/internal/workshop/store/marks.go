@@ -11,15 +11,15 @@ import (
 )
 
 // SetMark overrides a grade. Earlier overrides stay in the history.
-func (s *Store) SetMark(ctx context.Context, w *workshop.Workshop, m workshop.Mark) error {
+func (s *gradestoreT) SetMark(ctx context.Context, w *workshop.Workshop, m workshop.Mark) error {
 	if err := m.Check(); err != nil {
 		return err
 	}
-	e, err := s.Edition(ctx, w.ID, m.Exercise)
+	e, err := s.records.Edition(ctx, w.ID, m.Exercise)
 	if err != nil {
 		return err
 	}
-	return s.changePerson(ctx, w, m.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+	return s.records.changePerson(ctx, w, m.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		// The latest override must sort last, even if a clock was set back.
 		var previous int64
 		err := tx.QueryRow("SELECT coalesce(max(made), 0) FROM marks WHERE exercise = ?2 AND learner IN "+personEntries,
@@ -27,7 +27,7 @@ func (s *Store) SetMark(ctx context.Context, w *workshop.Workshop, m workshop.Ma
 		if err != nil {
 			return "", err
 		}
-		made := max(s.micros(), previous+1)
+		made := max(s.db.micros(), previous+1)
 		_, err = tx.Exec(`INSERT INTO marks (id, learner, exercise, points, hundredths, reason, instructor, made)
 			VALUES (?, ?, ?, ?, ?, ?, ?, ?)`, workshop.NewID(), l.ID, e.ID, m.Points, m.Hundredths, m.Reason, m.By, made)
 		if err != nil {
@@ -40,11 +40,11 @@ func (s *Store) SetMark(ctx context.Context, w *workshop.Workshop, m workshop.Ma
 }
 
 // Marks returns the overrides of one grade, the newest first.
-func (s *Store) Marks(ctx context.Context, learner, exercise string) (all []workshop.Change, err error) {
-	err = s.each(ctx, func(scan scanFunc) error {
+func (s *gradestoreT) Marks(ctx context.Context, learner, exercise string) (all []workshop.Change, err error) {
+	err = s.db.each(ctx, func(scan scanFunc) error {
 		var m workshop.Mark
 		var made time.Time
-		err := scan(timeColumn{&made}, &m.Points, &m.Hundredths, &m.Reason, &m.By)
+		err := scan(timeColumn(&made), &m.Points, &m.Hundredths, &m.Reason, &m.By)
 		all = append(all, workshop.Change{Made: made, What: m.Describe(), By: m.By})
 		return err
 	}, `SELECT made, points, hundredths, reason, coalesce(name, '')
@@ -54,14 +54,14 @@ func (s *Store) Marks(ctx context.Context, learner, exercise string) (all []work
 }
 
 // DecideRun records whether a run that missed a deadline counts. Only another decision changes that.
-func (s *Store) DecideRun(
+func (s *gradestoreT) DecideRun(
 	ctx context.Context, w *workshop.Workshop, run *workshop.Submission, decision scoring.Decision,
 ) error {
-	e, err := s.Edition(ctx, w.ID, run.Exercise)
+	e, err := s.records.Edition(ctx, w.ID, run.Exercise)
 	if err != nil {
 		return err
 	}
-	return s.changePerson(ctx, w, run.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+	return s.records.changePerson(ctx, w, run.Learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		rules, err := loadPolicies(ctx, tx, w, l)
 		if err != nil {
 			return "", err
@@ -70,19 +70,19 @@ func (s *Store) DecideRun(
 		if decided.Decision = decision; decision != run.Decision || run.MissedSince.IsZero() { // repeating it changes nothing
 			decided.MissedSince, _ = rules.Of(l, e.ID).MissedSince(run.Sent, run.Attempt)
 		}
-		if err := s.saveDecision(tx, decided); err != nil {
+		if err := s.records.saveDecision(tx, decided); err != nil {
 			return "", err
 		}
 		// Later work may not have been graded while this run could still count. A decision can change a sealed task's run.
 		_, err = tx.Exec("UPDATE works SET grade_at = ?3 WHERE inputs > 1 AND exercise = ?2 AND (typed > ?4 OR ?5 = 1) "+
-			"AND learner IN "+personEntries, l.ID, e.ID, s.micros(), microsOf(run.Sent), bit(e.Pool != nil))
+			"AND learner IN "+personEntries, l.ID, e.ID, s.db.micros(), microsOf(run.Sent), bit(e.Pool != nil))
 		return fmt.Sprintf("%s, %s. The run of %s is %s", l.Name, e.Title, workshop.FormatDate(run.Sent),
 			workshop.DecisionTexts[decision]), err
 	})
 }
 
-func (s *Store) saveDecision(tx *sql.Tx, run workshop.Submission) error {
+func (s *recordsT) saveDecision(tx *sql.Tx, run workshop.Submission) error {
 	_, err := tx.Exec("UPDATE submissions SET decision = ?, decided = ?, missed_since = ? WHERE id = ?",
-		int(run.Decision), s.micros(), microsOf(run.MissedSince), run.ID)
+		int(run.Decision), s.db.micros(), microsOf(run.MissedSince), run.ID)
 	return err
 }

@@ -8,21 +8,21 @@ import (
 )
 
 // Merge makes two people one. The work, links and extensions of both apply.
-func (s *Store) Merge(ctx context.Context, w *workshop.Workshop, from, into string) error {
-	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+func (s *peoplestoreT) Merge(ctx context.Context, w *workshop.Workshop, from, into string) error {
+	return s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		source, target, err := s.linkEntries(ctx, tx, w, from, into)
 		if err != nil {
 			return err
 		}
-		if err := s.regradePerson(tx, into); err != nil {
+		if err := s.work.regradePerson(tx, into); err != nil {
 			return err
 		}
-		return s.recordChange(tx, w, "Merged "+source.Name+" into "+target.Name, into, from)
+		return s.records.recordChange(tx, w, "Merged "+source.Name+" into "+target.Name, into, from)
 	})
 }
 
 // linkEntries adds one person's entries to another, and returns both people as they were.
-func (s *Store) linkEntries(
+func (s *peoplestoreT) linkEntries(
 	ctx context.Context, tx *sql.Tx, w *workshop.Workshop, from, into string,
 ) (source, target *workshop.Learner, err error) {
 	if source, err = loadMember(ctx, tx, w.ID, from); err == nil {
@@ -46,15 +46,15 @@ func (s *Store) linkEntries(
 			return nil, nil, err
 		}
 		if _, err = tx.Exec("UPDATE learners SET merged = ?2 WHERE id = ?1 OR merged = ?1", from, into); err == nil {
-			_, err = tx.Exec("UPDATE learners SET parent = ?, merged_at = ? WHERE id = ?", into, s.micros(), from)
+			_, err = tx.Exec("UPDATE learners SET parent = ?, merged_at = ? WHERE id = ?", into, s.db.micros(), from)
 		}
 	}
 	return source, target, err
 }
 
 // Unmerge separates an entry again, along with the entries that had been merged into it.
-func (s *Store) Unmerge(ctx context.Context, w *workshop.Workshop, id string) error {
-	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+func (s *peoplestoreT) Unmerge(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		if err != nil {
 			return err
@@ -66,7 +66,7 @@ func (s *Store) Unmerge(ctx context.Context, w *workshop.Workshop, id string) er
 		if aliases[id] == nil || aliases[id].MergedAt.IsZero() {
 			return workshop.Invalid("this merge was already undone, or was made by a release that cannot undo merges")
 		}
-		if err := s.regradePerson(tx, l.ID); err != nil {
+		if err := s.work.regradePerson(tx, l.ID); err != nil {
 			return err
 		}
 		err = execAll(tx, []string{
@@ -81,6 +81,6 @@ func (s *Store) Unmerge(ctx context.Context, w *workshop.Workshop, id string) er
 		if err := checkCapacity(tx, w.ID); err != nil {
 			return err
 		}
-		return s.recordChange(tx, w, "Separated "+aliases[id].Name+" from "+l.Name, l.ID, id)
+		return s.records.recordChange(tx, w, "Separated "+aliases[id].Name+" from "+l.Name, l.ID, id)
 	})
 }

@@ -87,6 +87,6 @@ func TestAnInterruptedMigrationSaysWhatToDo(t *testing.T) {
 	if _, err := store.Open(ctx, dir); !errors.Is(err, context.Canceled) || !strings.Contains(err.Error(), "start again") {
 		t.Errorf("got %v, want advice", err)
 	}
-	_, err := OpenStore(t, dir).WorkshopByID(t.Context(), ReleasedWorkshop)
+	_, err := OpenStore(t, dir).Records.WorkshopByID(t.Context(), ReleasedWorkshop)
 	NoError(t, err)
 }

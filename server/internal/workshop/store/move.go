@@ -40,11 +40,11 @@ func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCop
 	if err != nil {
 		return err
 	}
-	defer target.Close()
-	if err := target.pg.Claim(ctx); err != nil {
+	defer target.db.Close()
+	if err := target.db.pg.Claim(ctx); err != nil {
 		return err
 	}
-	if err := target.Prepare(ctx); err != nil {
+	if err := target.db.Prepare(ctx); err != nil {
 		return err
 	}
 	staging := filepath.Join(dir, moveStaging)
@@ -59,7 +59,7 @@ func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCop
 	if err != nil {
 		return err
 	}
-	defer source.Close()
+	defer source.db.Close()
 	return copyStore(ctx, source, target, progress)
 }
 
@@ -69,8 +69,8 @@ func MoveToSQLite(ctx context.Context, url, dir string, progress func(TableCopy)
 	if err != nil {
 		return err
 	}
-	defer source.Close()
-	if err := source.pg.Claim(ctx); err != nil {
+	defer source.db.Close()
+	if err := source.db.pg.Claim(ctx); err != nil {
 		return err
 	}
 	release, err := Lock(ctx, dir)
@@ -94,7 +94,7 @@ func BackupPostgres(ctx context.Context, url, path string) error {
 	if err != nil {
 		return err
 	}
-	defer source.Close()
+	defer source.db.Close()
 	return source.Backup(ctx, path)
 }
 
@@ -109,8 +109,8 @@ func openPostgresSource(ctx context.Context, url string) (_ *Store, err error) {
 		return nil, err
 	}
 	var version int64
-	if err = s.pg.Check(ctx); err == nil {
-		version, err = postgresVersion(ctx, s.pg)
+	if err = s.db.pg.Check(ctx); err == nil {
+		version, err = postgresVersion(ctx, s.db.pg)
 	}
 	switch newest := steps[len(steps)-1].Version; {
 	case err != nil:
@@ -122,7 +122,7 @@ func openPostgresSource(ctx context.Context, url string) (_ *Store, err error) {
 		err = fmt.Errorf("the database has schema %d and this release has %d: use the release that last migrated it",
 			version, newest)
 	}
-	return nil, errors.Join(err, s.Close())
+	return nil, errors.Join(err, s.db.Close())
 }
 
 // export copies a PostgreSQL store to a data directory.
@@ -131,8 +131,8 @@ func (s *Store) export(ctx context.Context, dir string, progress func(TableCopy)
 	if err != nil {
 		return err
 	}
-	return errors.Join(cmp.Or(copyStore(ctx, s, target, progress), truncateLog(context.Background(), target.writer.db)),
-		target.Close())
+	return errors.Join(cmp.Or(copyStore(ctx, s, target, progress), truncateLog(context.Background(), target.db.writer.db)),
+		target.db.Close())
 }
 
 // exportFile creates path only once the copy is complete.
@@ -165,7 +165,7 @@ func copyStore(ctx context.Context, source, target *Store, progress func(TableCo
 	}
 	defer to.Rollback()
 	schema := from
-	if source.pg != nil {
+	if source.Shared() {
 		schema = to
 	}
 	tables, err := dataTables(ctx, schema)
@@ -193,10 +193,10 @@ func copyStore(ctx context.Context, source, target *Store, progress func(TableCo
 }
 
 func (s *Store) beginCopy(ctx context.Context) (*sql.Tx, error) {
-	if s.pg == nil {
-		return s.writer.db.BeginTx(ctx, nil)
+	if !s.db.Shared() {
+		return s.db.writer.db.BeginTx(ctx, nil)
 	}
-	tx, err := s.pg.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
+	tx, err := s.db.pg.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
 	if err != nil {
 		return nil, err
 	}

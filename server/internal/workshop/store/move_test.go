@@ -29,8 +29,8 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 		s, err := store.OpenPostgres(ctx, url, Discard)
 		NoError(t, err)
 		ExpectText(t, fmt.Sprint(store.MoveToSQLite(ctx, url, t.TempDir(), NoProgress)), "a server or grader is using")
-		NoError(t, s.AddServed(ctx, []store.ServedVersion{{SHA256: "a"}})) // as a server does; it is not data
-		served, err := s.WasServed(ctx, store.ServedVersion{SHA256: "a", Lab: "b"})
+		NoError(t, s.Labs.AddServed(ctx, []store.ServedVersion{{SHA256: "a"}})) // as a server does; it is not data
+		served, err := s.Labs.WasServed(ctx, store.ServedVersion{SHA256: "a", Lab: "b"})
 		if !served {
 			t.Errorf("the version was not recorded: %v", err)
 		}

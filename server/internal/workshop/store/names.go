@@ -13,8 +13,8 @@ import (
 )
 
 // Rename changes a person's name. Their roster ID, links and work stay.
-func (s *Store) Rename(ctx context.Context, w *workshop.Workshop, id, name string) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (_ string, err error) {
+func (s *peoplestoreT) Rename(ctx context.Context, w *workshop.Workshop, id, name string) error {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (_ string, err error) {
 		name, err := freeName(ctx, tx, l, name)
 		if err != nil {
 			return "", err
@@ -29,8 +29,8 @@ func (s *Store) Rename(ctx context.Context, w *workshop.Workshop, id, name strin
 }
 
 // ChooseName lets a learner whom the roster lists only by address enter their name, once.
-func (s *Store) ChooseName(ctx context.Context, l *workshop.Learner, name string) error {
-	return s.transact(ctx, lockPart(l.Workshop, "joining"), func(tx *sql.Tx) error {
+func (s *peoplestoreT) ChooseName(ctx context.Context, l *workshop.Learner, name string) error {
+	return s.db.transact(ctx, lockPart(l.Workshop, "joining"), func(tx *sql.Tx) error {
 		l, err := loadPerson(ctx, tx, l.ID)
 		if err != nil {
 			return err
@@ -42,7 +42,7 @@ func (s *Store) ChooseName(ctx context.Context, l *workshop.Learner, name string
 }
 
 // nameEntry stores the name that an unnamed person has entered, and tells staff about it.
-func (s *Store) nameEntry(ctx context.Context, tx *sql.Tx, l *workshop.Learner, name string) (err error) {
+func (s *peoplestoreT) nameEntry(ctx context.Context, tx *sql.Tx, l *workshop.Learner, name string) (err error) {
 	if l.Name, err = freeName(ctx, tx, l, name); err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (s *Store) nameEntry(ctx context.Context, tx *sql.Tx, l *workshop.Learner, 
 	if _, err := tx.Exec("UPDATE learners SET typed_name = name WHERE id = ?", l.ID); err != nil {
 		return err
 	}
-	return s.recordChange(tx, &workshop.Workshop{ID: l.Workshop}, l.Email+" joined as "+l.Name, l.ID)
+	return s.records.recordChange(tx, &workshop.Workshop{ID: l.Workshop}, l.Email+" joined as "+l.Name, l.ID)
 }
 
 func setName(tx *sql.Tx, entry, name string) error {
@@ -81,7 +81,7 @@ func freeName(ctx context.Context, tx *sql.Tx, l *workshop.Learner, name string)
 
 // vacateRosterEntry gives a person's place on the roster to a new, unclaimed entry, with their group, extensions and
 // exam allowance. The work cannot move instead, because each run's seed is derived from the ID of its entry.
-func (s *Store) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempts int) (*workshop.Learner, error) {
+func (s *peoplestoreT) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempts int) (*workshop.Learner, error) {
 	fresh, err := s.copyRosterEntry(tx, l, l.EntryByID(l.RosterEntry).Name, l.Extensions(), erasedAttempts)
 	if err != nil {
 		return nil, err
@@ -96,7 +96,7 @@ func (s *Store) vacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempt
 
 // copyRosterEntry adds an unclaimed entry with the roster fields of another, and with what staff have granted it. A
 // place in an LMS course moves to it, or the next launch would start over with unused exam attempts.
-func (s *Store) copyRosterEntry(
+func (s *peoplestoreT) copyRosterEntry(
 	tx *sql.Tx, l *workshop.Learner, name string, extensions map[string]time.Time, erasedAttempts int,
 ) (*workshop.Learner, error) {
 	fresh := &workshop.Learner{Workshop: l.Workshop, Name: name, Key: l.Key, Email: l.Email, LMS: l.LMS, Group: l.Group}
@@ -124,8 +124,8 @@ func (s *Store) copyRosterEntry(
 
 // MoveWork frees a roster name that the wrong person has claimed. Their work, attempts and sessions go to the person
 // into or, if that is "", to a new person with a name. It returns the ID of the person who then has the work.
-func (s *Store) MoveWork(ctx context.Context, w *workshop.Workshop, id, into, name string) (owner string, err error) {
-	err = s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+func (s *peoplestoreT) MoveWork(ctx context.Context, w *workshop.Workshop, id, into, name string) (owner string, err error) {
+	err = s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		switch {
 		case err != nil:
@@ -154,22 +154,22 @@ func (s *Store) MoveWork(ctx context.Context, w *workshop.Workshop, id, into, na
 		if err := checkCapacity(tx, w.ID); err != nil {
 			return err
 		}
-		if err := s.regradePerson(tx, target.ID); err != nil {
+		if err := s.work.regradePerson(tx, target.ID); err != nil {
 			return err
 		}
 		owner = target.ID
-		return s.recordChange(tx, w, "Moved the work and exam attempts under "+l.Name+" to "+target.Name, owner, fresh.ID)
+		return s.records.recordChange(tx, w, "Moved the work and exam attempts under "+l.Name+" to "+target.Name, owner, fresh.ID)
 	})
 	return owner, err
 }
 
 // SetDisplayName sets the name under which learners know a staff member. An empty one restores the account's name.
-func (s *Store) SetDisplayName(ctx context.Context, account, name string) (err error) {
+func (s *peoplestoreT) SetDisplayName(ctx context.Context, account, name string) (err error) {
 	if name != "" {
 		if name, err = workshop.CleanName(name); err != nil {
 			return workshop.InField("display-name", err)
 		}
 	}
-	_, err = s.exec(ctx, "UPDATE instructors SET display_name = ? WHERE id = ?", name, account)
+	_, err = s.db.exec(ctx, "UPDATE instructors SET display_name = ? WHERE id = ?", name, account)
 	return err
 }

@@ -25,9 +25,9 @@ type Note struct {
 }
 
 // staffNotes returns the notes to a person that match a condition, the oldest first. Its arguments start at ?2.
-func (s *Store) staffNotes(ctx context.Context, l *workshop.Learner, where string, args ...any) ([]*Note, error) {
-	all, err := selectAll(ctx, s.read, func(n *Note) []any {
-		return []any{&n.ID, &n.Message, timeColumn{&n.Sent}, &n.Dismissed, &n.Run, &n.Tick, &n.From, &n.item}
+func (s *livestoreT) staffNotes(ctx context.Context, l *workshop.Learner, where string, args ...any) ([]*Note, error) {
+	all, err := selectAll(ctx, s.db.read, func(n *Note) []any {
+		return []any{&n.ID, &n.Message, timeColumn(&n.Sent), &n.Dismissed, &n.Run, &n.Tick, &n.From, &n.item}
 	}, `SELECT id, message, sent, dismissed, work, tick, coalesce((SELECT `+displayName+` FROM instructors WHERE id = instructor), ''),
 		coalesce((SELECT exercise FROM works WHERE id = work), '')
 		FROM notes WHERE learner IN `+personEntries+" AND "+where+" ORDER BY sent, id", append([]any{l.ID}, args...)...)
@@ -36,7 +36,7 @@ func (s *Store) staffNotes(ctx context.Context, l *workshop.Learner, where strin
 	}
 	for _, n := range all {
 		if n.Replayable = n.item != ""; n.Replayable && !workshop.IsLesson(n.item) {
-			e, err := s.Edition(ctx, l.Workshop, n.item)
+			e, err := s.records.Edition(ctx, l.Workshop, n.item)
 			if err != nil {
 				return nil, err
 			}
@@ -47,18 +47,18 @@ func (s *Store) staffNotes(ctx context.Context, l *workshop.Learner, where strin
 }
 
 // Notes returns all notes to a person, the oldest first.
-func (s *Store) Notes(ctx context.Context, l *workshop.Learner) ([]*Note, error) {
+func (s *livestoreT) Notes(ctx context.Context, l *workshop.Learner) ([]*Note, error) {
 	return s.staffNotes(ctx, l, "TRUE")
 }
 
 // NotesSince returns the notes to a person that were sent after a time, the oldest first.
-func (s *Store) NotesSince(ctx context.Context, l *workshop.Learner, since time.Time) ([]*Note, error) {
+func (s *livestoreT) NotesSince(ctx context.Context, l *workshop.Learner, since time.Time) ([]*Note, error) {
 	return s.staffNotes(ctx, l, "sent > ?2", microsOf(since))
 }
 
 // SendNote stores the ID, message, run and tick of a note from the staff member who loaded w. Repeating it stores
 // nothing. With lower, the same transaction lowers the learner's hand, and the message may be empty.
-func (s *Store) SendNote(ctx context.Context, w *workshop.Workshop, learner string, n *Note, lower bool) error {
+func (s *livestoreT) SendNote(ctx context.Context, w *workshop.Workshop, learner string, n *Note, lower bool) error {
 	return s.assist(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) error {
 		if lower {
 			if err := lowerHand(tx, l.ID); err != nil || n.Message == "" {
@@ -67,14 +67,14 @@ func (s *Store) SendNote(ctx context.Context, w *workshop.Workshop, learner stri
 		}
 		entry := l.ID
 		if n.Run != "" { // the note stays with the run if a merge is undone
-			work, err := first(s.works(ctx, tx, "id = ?2 AND learner IN "+personEntries, l.ID, n.Run))
+			work, err := first(s.work.works(ctx, tx, "id = ?2 AND learner IN "+personEntries, l.ID, n.Run))
 			if err != nil {
 				return err
 			}
 			entry = work.Learner
 		}
 		_, err := tx.Exec(`INSERT INTO notes (learner, id, instructor, work, tick, message, sent) VALUES (?, ?, ?, ?, ?, ?, ?)
-			ON CONFLICT DO NOTHING`, entry, n.ID, w.Actor(), n.Run, n.Tick, n.Message, s.micros())
+			ON CONFLICT DO NOTHING`, entry, n.ID, w.Actor(), n.Run, n.Tick, n.Message, s.db.micros())
 		if err != nil {
 			return err
 		}
@@ -85,8 +85,8 @@ func (s *Store) SendNote(ctx context.Context, w *workshop.Workshop, learner stri
 }
 
 // DismissNote marks a note as read. It returns ErrNone unless the note is to this person.
-func (s *Store) DismissNote(ctx context.Context, l *workshop.Learner, id string) error {
-	rows, err := s.exec(ctx, "UPDATE notes SET dismissed = 1 WHERE id = ?2 AND learner IN "+personEntries, l.ID, id)
+func (s *livestoreT) DismissNote(ctx context.Context, l *workshop.Learner, id string) error {
+	rows, err := s.db.exec(ctx, "UPDATE notes SET dismissed = 1 WHERE id = ?2 AND learner IN "+personEntries, l.ID, id)
 	if err == nil && rows == 0 {
 		return workshop.ErrNone
 	}
@@ -94,11 +94,11 @@ func (s *Store) DismissNote(ctx context.Context, l *workshop.Learner, id string)
 }
 
 // NotedRun returns a note to a person and the run that it is pinned to, or ErrNone if they may not replay it.
-func (s *Store) NotedRun(ctx context.Context, l *workshop.Learner, id string) (*Note, *recording.Recording, error) {
+func (s *livestoreT) NotedRun(ctx context.Context, l *workshop.Learner, id string) (*Note, *recording.Recording, error) {
 	note, err := first(s.staffNotes(ctx, l, "id = ?2", id))
 	if err != nil || !note.Replayable {
 		return nil, nil, cmp.Or(err, workshop.ErrNone)
 	}
-	rec, _, err := loadRecording(ctx, s.read, note.Run)
+	rec, _, err := loadRecording(ctx, s.db.read, note.Run)
 	return note, rec, err
 }

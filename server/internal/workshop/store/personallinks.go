@@ -12,19 +12,19 @@ import (
 const maxLinks = 20
 
 // ByLink finds the owner of a personal link.
-func (s *Store) ByLink(ctx context.Context, word string) (*workshop.Learner, error) {
+func (s *peoplestoreT) ByLink(ctx context.Context, word string) (*workshop.Learner, error) {
 	var id string
-	err := s.read.QueryRowContext(ctx,
+	err := s.db.read.QueryRowContext(ctx,
 		"SELECT id FROM learners WHERE hash = ?1 UNION ALL SELECT learner FROM personal_links WHERE hash = ?1",
 		workshop.Hash(strings.ToLower(strings.TrimSpace(word)))).Scan(&id)
 	if err != nil {
 		return nil, translateNoRows(err)
 	}
-	return s.Learner(ctx, id)
+	return s.records.Learner(ctx, id)
 }
 
 // addLink creates another personal link. Only hashes are stored, so an existing one cannot be shown again.
-func (s *Store) addLink(tx *sql.Tx, entry string) (string, error) {
+func (s *peoplestoreT) addLink(tx *sql.Tx, entry string) (string, error) {
 	if err := requireRow(tx, "learners", entry); err != nil {
 		return "", err
 	}
@@ -32,20 +32,20 @@ func (s *Store) addLink(tx *sql.Tx, entry string) (string, error) {
 	_, err := tx.Exec(`DELETE FROM personal_links WHERE learner = ?1 AND hash NOT IN
 		(SELECT hash FROM personal_links WHERE learner = ?1 ORDER BY created DESC LIMIT ?2)`, entry, maxLinks-1)
 	if err == nil {
-		_, err = tx.Exec("INSERT INTO personal_links (hash, learner, created) VALUES (?, ?, ?)", hash, entry, s.micros())
+		_, err = tx.Exec("INSERT INTO personal_links (hash, learner, created) VALUES (?, ?, ?)", hash, entry, s.db.micros())
 	}
 	return word, err
 }
 
 // NewLink replaces all personal links of a person, and signs them out everywhere.
-func (s *Store) NewLink(ctx context.Context, workshopID, learner string) (word string, err error) {
+func (s *peoplestoreT) NewLink(ctx context.Context, workshopID, learner string) (word string, err error) {
 	return s.ReplaceLinks(ctx, &workshop.Workshop{ID: workshopID}, learner)
 }
 
 // ReplaceLinks is [Store.NewLink], and attributes the change to the staff member who loaded w.
-func (s *Store) ReplaceLinks(ctx context.Context, w *workshop.Workshop, learner string) (string, error) {
+func (s *peoplestoreT) ReplaceLinks(ctx context.Context, w *workshop.Workshop, learner string) (string, error) {
 	word, hash := workshop.NewSecret()
-	return word, s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+	return word, s.records.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		if _, err := tx.Exec("UPDATE learners SET hash = ? WHERE id = ?", hash, l.ID); err != nil {
 			return "", err
 		}
@@ -58,8 +58,8 @@ func (s *Store) ReplaceLinks(ctx context.Context, w *workshop.Workshop, learner 
 }
 
 // Invite replaces the personal links of everyone who has not joined, and returns their secrets.
-func (s *Store) Invite(ctx context.Context, w *workshop.Workshop) (people []*workshop.Learner, words []string, err error) {
-	err = s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+func (s *peoplestoreT) Invite(ctx context.Context, w *workshop.Workshop) (people []*workshop.Learner, words []string, err error) {
+	err = s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		all, err := sortedByName(loadPeople(ctx, tx, "workshop = ? AND deleted = 0", w.ID))
 		if err != nil {
 			return err
@@ -75,14 +75,14 @@ func (s *Store) Invite(ctx context.Context, w *workshop.Workshop) (people []*wor
 			}
 			people, words = append(people, l), append(words, word)
 		}
-		return s.recordChange(tx, w, "Exported "+workshop.Count(len(people), "new personal link"))
+		return s.records.recordChange(tx, w, "Exported "+workshop.Count(len(people), "new personal link"))
 	})
 	return people, words, err
 }
 
 // CreateLink returns the secret of another personal link for a learner entry. Its most recent links keep working.
-func (s *Store) CreateLink(ctx context.Context, entry string) (word string, err error) {
-	err = s.transact(ctx, lockLearner(entry), func(tx *sql.Tx) (err error) {
+func (s *peoplestoreT) CreateLink(ctx context.Context, entry string) (word string, err error) {
+	err = s.db.transact(ctx, lockLearner(entry), func(tx *sql.Tx) (err error) {
 		word, err = s.addLink(tx, entry)
 		return err
 	})

@@ -32,7 +32,7 @@ func migratePostgres(ctx context.Context, db *postgres.DB) error {
 	}
 	// This transaction only holds the lock. Each migration has its own.
 	return db.Write(ctx, func(tx *sql.Tx) error {
-		if err := lockName("quorumlab migrations").take(tx); err != nil {
+		if err := lockName("quorumlab migrations").Take(tx); err != nil {
 			return err
 		}
 		if _, err := tx.Exec(keepTransaction); err != nil {

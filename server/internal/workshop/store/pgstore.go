@@ -4,12 +4,10 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
-	"errors"
 	"log/slog"
 	"math"
 	"time"
 
-	"quorumlab/server/internal/jobs"
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/postgres"
 )
@@ -17,36 +15,19 @@ import (
 // ErrUnavailable is wrapped by every error of a database outage. A write that fails with it may have been committed.
 var ErrUnavailable = postgres.ErrUnavailable
 
-// OpenPostgres opens a PostgreSQL database, and creates or migrates its tables. Any number of stores can share it.
-func OpenPostgres(ctx context.Context, url string, log *slog.Logger) (*Store, error) {
-	s, err := Connect(url, log)
-	if err != nil {
-		return nil, err
-	}
-	if err := s.Prepare(ctx); err != nil {
-		return nil, errors.Join(err, s.Close())
-	}
-	return s, nil
-}
-
-// Connect is [OpenPostgres] for a process that must also start during an outage. It only checks the URL. The store is
-// unavailable until [Store.Prepare] succeeds.
-func Connect(url string, log *slog.Logger) (*Store, error) {
+// connectDB only checks the URL of a PostgreSQL database, which is unavailable until Prepare succeeds.
+func connectDB(url string, log *slog.Logger) (*sqldbT, error) {
 	db, err := postgres.Open(url, log)
 	if err != nil {
 		return nil, err
 	}
-	queue, err := jobs.New(db.DB)
-	if err != nil {
-		return nil, errors.Join(err, db.Close())
-	}
 	space := newStorage("")
 	space.free = func() int64 { return math.MaxInt64 } // PostgreSQL does not report it
-	return &Store{pg: db, jobs: queue, read: &readPool{DB: db.DB}, now: db.Now, storage: space}, nil
+	return &sqldbT{pg: db, read: &readPool{DB: db.DB}, now: db.Now, storage: space}, nil
 }
 
 // Prepare creates or migrates the tables of a store from [Connect]. It can be called again after an error.
-func (s *Store) Prepare(ctx context.Context) error {
+func (s *sqldbT) Prepare(ctx context.Context) error {
 	if s.pg == nil {
 		return nil
 	}
@@ -61,7 +42,7 @@ func (s *Store) Prepare(ctx context.Context) error {
 }
 
 // available returns an error during a known outage. It does not block.
-func (s *Store) available() error {
+func (s *sqldbT) available() error {
 	switch {
 	case s.pg == nil:
 		return nil
@@ -72,13 +53,13 @@ func (s *Store) available() error {
 }
 
 // AdmitRequest loads a request's session, or fails quickly if the database cannot take the request.
-func (s *Store) AdmitRequest(ctx context.Context, cookie string) (found Session, err error) {
-	if s.pg == nil {
+func (s *signinstoreT) AdmitRequest(ctx context.Context, cookie string) (found Session, err error) {
+	if !s.db.Shared() {
 		return s.loadSession(ctx, cookie)
-	} else if err := s.available(); err != nil {
+	} else if err := s.db.available(); err != nil {
 		return found, err
 	}
-	err = s.pg.Admit(ctx, func(ctx context.Context) error {
+	err = s.db.pg.Admit(ctx, func(ctx context.Context) error {
 		found, err = s.loadSession(ctx, cookie)
 		return err
 	})
@@ -86,21 +67,21 @@ func (s *Store) AdmitRequest(ctx context.Context, cookie string) (found Session,
 }
 
 // Now returns the time that decides deadlines. With PostgreSQL, it is the database server's.
-func (s *Store) Now() time.Time { return s.now() }
+func (s *sqldbT) Now() time.Time { return s.now() }
 
 // SetClock replaces the clock, for tests. Call it before anything else uses the store.
-func (s *Store) SetClock(now func() time.Time) { s.now = now }
+func (s *sqldbT) SetClock(now func() time.Time) { s.now = now }
 
 // Shared reports whether other processes can use the same database, which is the case on PostgreSQL.
-func (s *Store) Shared() bool { return s.pg != nil }
+func (s *sqldbT) Shared() bool { return s.pg != nil }
 
 // commit runs a transaction on either database.
-func (s *Store) commit(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
+func (s *sqldbT) commit(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
 	if s.pg == nil {
 		return s.writer.submit(ctx, do)
 	}
 	return s.pg.Write(ctx, func(tx *sql.Tx) error {
-		if err := lock.take(tx); err != nil {
+		if err := lock.Take(tx); err != nil {
 			return err
 		}
 		return callRecovering(do, tx)
@@ -109,18 +90,18 @@ func (s *Store) commit(ctx context.Context, lock writeLock, do func(*sql.Tx) err
 
 // RelayLive connects live teaching to the other servers. A lost notification only delays followers, because each
 // topic also rereads the database.
-func (s *Store) RelayLive() {
+func (s *livestoreT) RelayLive() {
 	const channel = "quorumlab_live"
-	if s.pg == nil || s.hub.Relay != nil {
+	if !s.db.Shared() || s.hub.Relay != nil {
 		return
 	}
-	notify := s.pg.Notifier(channel)
+	notify := s.db.pg.Notifier(channel)
 	s.hub.Relay = func(horizon live.Horizon) {
 		if payload, err := json.Marshal(horizon); err == nil {
 			notify(horizon.Key(), string(payload))
 		}
 	}
-	s.pg.Listen(channel, func(payload string) {
+	s.db.pg.Listen(channel, func(payload string) {
 		var horizon live.Horizon
 		if json.Unmarshal([]byte(payload), &horizon) == nil {
 			s.hub.Receive(horizon)
@@ -129,13 +110,13 @@ func (s *Store) RelayLive() {
 }
 
 // SetServerURL records a server's public URL in a PostgreSQL database.
-func (s *Store) SetServerURL(ctx context.Context, url string) error {
+func (s *sqldbT) SetServerURL(ctx context.Context, url string) error {
 	_, err := s.exec(ctx, "UPDATE installation SET url = ?", url)
 	return err
 }
 
 // ServerURL returns the URL from the latest [Store.SetServerURL], or "".
-func (s *Store) ServerURL(ctx context.Context) (url string, err error) {
+func (s *sqldbT) ServerURL(ctx context.Context) (url string, err error) {
 	err = s.read.QueryRowContext(ctx, "SELECT url FROM installation").Scan(&url)
 	return url, err
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // storePoll keeps the scene's poll for the recording.
-func (s *Store) storePoll(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
+func (s *livestoreT) storePoll(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
 	if u.Scene.Poll == nil {
 		return nil
 	}
@@ -24,7 +24,7 @@ func (s *Store) storePoll(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpda
 		tick = u.Look / recording.TickMicros
 	}
 	_, err = tx.Exec("INSERT INTO polls (presentation, id, run, tick, asked, body) VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-		p.ID, u.Scene.Poll.ID, p.run, tick, s.micros(), string(body))
+		p.ID, u.Scene.Poll.ID, p.run, tick, s.db.micros(), string(body))
 	if err != nil {
 		return err
 	}
@@ -34,12 +34,12 @@ func (s *Store) storePoll(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpda
 
 // preparePoll adds the results that the caller may see, and hides the correct answer from learners while the poll is
 // open. Written answers go only to staff. The order of the results does not depend on who answered, or when.
-func (s *Store) preparePoll(ctx context.Context, presentation string, q *workshop.Poll, staff bool) (err error) {
+func (s *livestoreT) preparePoll(ctx context.Context, presentation string, q *workshop.Poll, staff bool) (err error) {
 	if !staff && (!q.Closed || len(q.Choices) == 0) {
 		q.Correct = ""
 		return nil
 	}
-	q.Results, err = selectAll(ctx, s.read, func(r *workshop.PollResult) []any { return []any{&r.Answer, &r.Count} },
+	q.Results, err = selectAll(ctx, s.db.read, func(r *workshop.PollResult) []any { return []any{&r.Answer, &r.Count} },
 		`SELECT answer, count(*) FROM poll_answers WHERE presentation = ? AND poll = ? GROUP BY answer
 		ORDER BY count(*) DESC, answer`, presentation, q.ID)
 	return err
@@ -54,8 +54,8 @@ type RecordedPoll struct {
 }
 
 // RecordedPolls returns a presentation's polls in order, with only the results that staff or learners may see.
-func (s *Store) RecordedPolls(ctx context.Context, p *Presentation, staff bool) ([]*RecordedPoll, error) {
-	all, err := selectAll(ctx, s.read, func(q *RecordedPoll) []any { return []any{&q.Run, &q.Tick, &q.body} },
+func (s *livestoreT) RecordedPolls(ctx context.Context, p *Presentation, staff bool) ([]*RecordedPoll, error) {
+	all, err := selectAll(ctx, s.db.read, func(q *RecordedPoll) []any { return []any{&q.Run, &q.Tick, &q.body} },
 		"SELECT run, tick, body FROM polls WHERE presentation = ? ORDER BY asked, id", p.ID)
 	if err != nil {
 		return nil, err
@@ -73,9 +73,9 @@ func (s *Store) RecordedPolls(ctx context.Context, p *Presentation, staff bool) 
 }
 
 // AnswerPoll stores or replaces a learner's answer. It refuses one to any poll but the open one.
-func (s *Store) AnswerPoll(ctx context.Context, p *Presentation, l *workshop.Learner, pollID, answer string) error {
-	return s.transactIfReady(ctx, lockPart(p.workshop, p.ID), func(tx *sql.Tx) error {
-		if err := markSeen(tx, l.ID, s.micros()); err != nil {
+func (s *livestoreT) AnswerPoll(ctx context.Context, p *Presentation, l *workshop.Learner, pollID, answer string) error {
+	return s.db.transactIfReady(ctx, lockPart(p.workshop, p.ID), func(tx *sql.Tx) error {
+		if err := markSeen(tx, l.ID, s.db.micros()); err != nil {
 			return err
 		}
 		// The poll may have closed while the request's body was arriving.

@@ -12,14 +12,14 @@ import (
 
 // extendInputs fills a snapshot with the first count inputs of its run, and reuses those of the previous snapshot. The
 // query selects the batches of inputs in order, from the place in its last argument on.
-func (s *Store) extendInputs(ctx context.Context, next, previous *live.Snapshot, count int, query string, args ...any) error {
+func (s *livestoreT) extendInputs(ctx context.Context, next, previous *live.Snapshot, count int, query string, args ...any) error {
 	if previous != nil && previous.Run == next.Run && len(previous.Inputs) <= count {
 		next.Inputs = previous.Inputs
 	}
 	if len(next.Inputs) == count {
 		return nil
 	}
-	batches, err := s.selectStrings(ctx, query, append(args, len(next.Inputs))...)
+	batches, err := s.db.selectStrings(ctx, query, append(args, len(next.Inputs))...)
 	if err != nil {
 		return err
 	}
@@ -38,7 +38,7 @@ func (s *Store) extendInputs(ctx context.Context, next, previous *live.Snapshot,
 }
 
 // Follow subscribes a person to a source. It fails only if too many streams are open. Close the follower.
-func (s *Store) Follow(source live.Source, person string, from live.Cursor) (*live.Follower, error) {
+func (s *livestoreT) Follow(source live.Source, person string, from live.Cursor) (*live.Follower, error) {
 	return s.hub.Follow(source, person, from)
 }
 
@@ -65,22 +65,22 @@ func (p *Presentation) Scene() (s workshop.Scene, err error) {
 func loadPresentations(ctx context.Context, db querier, where string, args ...any) ([]*Presentation, error) {
 	return selectAll(ctx, db, func(p *Presentation) []any {
 		return []any{
-			&p.ID, &p.Title, &p.Presenter, timeColumn{&p.Began}, timeColumn{&p.Ended}, &p.workshop, &p.tab, &p.run,
-			timeColumn{&p.seen}, &p.sceneJSON, &p.bytes, &p.revision,
+			&p.ID, &p.Title, &p.Presenter, timeColumn(&p.Began), timeColumn(&p.Ended), &p.workshop, &p.tab, &p.run,
+			timeColumn(&p.seen), &p.sceneJSON, &p.bytes, &p.revision,
 		}
 	}, `SELECT id, title, coalesce((SELECT `+displayName+` FROM instructors WHERE id = presenter), ''), began, ended,
 		workshop, tab, run, seen, scene, bytes, revision FROM presentations WHERE `+where+" ORDER BY began DESC, id", args...)
 }
 
 // StartPresentation also ends the workshop's current one.
-func (s *Store) StartPresentation(ctx context.Context, w *workshop.Workshop, title, lesson string) (id string, err error) {
+func (s *livestoreT) StartPresentation(ctx context.Context, w *workshop.Workshop, title, lesson string) (id string, err error) {
 	initial, err := json.Marshal(workshop.Scene{Page: lesson, Speed: 1, Highlight: []string{}})
 	if err != nil {
 		return "", err
 	}
 	id = workshop.NewID()
-	return id, s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
-		if err := s.recordChange(tx, w, "Started the presentation “"+title+"”"); err != nil {
+	return id, s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		if err := s.records.recordChange(tx, w, "Started the presentation “"+title+"”"); err != nil {
 			return err
 		}
 		_, err := tx.Exec("UPDATE presentations SET ended = seen, revision = revision + 1 WHERE workshop = ? AND ended = 0", w.ID)
@@ -88,7 +88,7 @@ func (s *Store) StartPresentation(ctx context.Context, w *workshop.Workshop, tit
 			return err
 		}
 		_, err = tx.Exec(`INSERT INTO presentations (id, workshop, title, presenter, scene, began, seen)
-			VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?6)`, id, w.ID, title, w.Actor(), string(initial), s.micros())
+			VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?6)`, id, w.ID, title, w.Actor(), string(initial), s.db.micros())
 		if err != nil {
 			return err
 		}
@@ -110,7 +110,7 @@ func deletePresentations(tx *sql.Tx, column, value string) error {
 
 // presentationState returns what pages show beside the run. Learners see a poll's results only once it is closed,
 // and never the followers or the raised hands.
-func (s *Store) presentationState(ctx context.Context, p *Presentation, staff bool) (map[string]any, error) {
+func (s *livestoreT) presentationState(ctx context.Context, p *Presentation, staff bool) (map[string]any, error) {
 	shown, err := p.Scene()
 	if err == nil && shown.Poll != nil {
 		shown.Poll.Closed = shown.Poll.Closed || !p.Ended.IsZero()
@@ -125,12 +125,12 @@ func (s *Store) presentationState(ctx context.Context, p *Presentation, staff bo
 }
 
 // Followers returns the number of learners who follow a presentation, on all servers.
-func (s *Store) Followers(presentation string) int { return s.hub.Present(presentation) }
+func (s *livestoreT) Followers(presentation string) int { return s.hub.Present(presentation) }
 
 // PresentedRun reads a run into a snapshot.
-func (s *Store) PresentedRun(ctx context.Context, id string, next, previous *live.Snapshot) error {
+func (s *livestoreT) PresentedRun(ctx context.Context, id string, next, previous *live.Snapshot) error {
 	var count int
-	err := s.read.QueryRowContext(ctx, "SELECT begun, ticks, inputs FROM presented_runs WHERE presentation = ? AND id = ?",
+	err := s.db.read.QueryRowContext(ctx, "SELECT begun, ticks, inputs FROM presented_runs WHERE presentation = ? AND id = ?",
 		id, next.Run).Scan((*[]byte)(&next.Begun), &next.Tick, &count)
 	if err != nil {
 		return translateNoRows(err)
@@ -140,13 +140,13 @@ func (s *Store) PresentedRun(ctx context.Context, id string, next, previous *liv
 }
 
 // PresentationSource is the topic of followers or, without the run and with current answers, that of the presenter.
-func (s *Store) PresentationSource(id string, staff bool) live.Source {
+func (s *livestoreT) PresentationSource(id string, staff bool) live.Source {
 	source := live.Source{Topic: id, Every: 2 * time.Second}
 	if staff {
 		source = live.Source{Topic: "staff " + id, Every: 500 * time.Millisecond}
 	}
 	source.Load = func(ctx context.Context, previous *live.Snapshot) (*live.Snapshot, error) {
-		p, err := first(loadPresentations(ctx, s.read, "id = ?", id))
+		p, err := first(loadPresentations(ctx, s.db.read, "id = ?", id))
 		if err != nil || !staff && previous != nil && previous.Revision == p.revision {
 			return previous, err
 		}
@@ -161,35 +161,35 @@ func (s *Store) PresentationSource(id string, staff bool) live.Source {
 }
 
 // Presentations returns all presentations of a workshop, the newest first. Only the first can be running.
-func (s *Store) Presentations(ctx context.Context, workshopID string) ([]*Presentation, error) {
-	return loadPresentations(ctx, s.read, "workshop = ?", workshopID)
+func (s *livestoreT) Presentations(ctx context.Context, workshopID string) ([]*Presentation, error) {
+	return loadPresentations(ctx, s.db.read, "workshop = ?", workshopID)
 }
 
 // RunningPresentations returns the presentation that has not ended, if there is one.
-func (s *Store) RunningPresentations(ctx context.Context, workshopID string) ([]*Presentation, error) {
-	return loadPresentations(ctx, s.read, "workshop = ? AND ended = 0", workshopID)
+func (s *livestoreT) RunningPresentations(ctx context.Context, workshopID string) ([]*Presentation, error) {
+	return loadPresentations(ctx, s.db.read, "workshop = ? AND ended = 0", workshopID)
 }
 
 // ReplayablePresentations returns the presentations that have shown a run, the newest first.
-func (s *Store) ReplayablePresentations(ctx context.Context, workshopID string) ([]*Presentation, error) {
-	return loadPresentations(ctx, s.read, "workshop = ? AND run <> ''", workshopID)
+func (s *livestoreT) ReplayablePresentations(ctx context.Context, workshopID string) ([]*Presentation, error) {
+	return loadPresentations(ctx, s.db.read, "workshop = ? AND run <> ''", workshopID)
 }
 
 // Presentation returns ErrNone unless the presentation belongs to the workshop.
-func (s *Store) Presentation(ctx context.Context, workshopID, id string) (*Presentation, error) {
-	return first(loadPresentations(ctx, s.read, "id = ? AND workshop = ?", id, workshopID))
+func (s *livestoreT) Presentation(ctx context.Context, workshopID, id string) (*Presentation, error) {
+	return first(loadPresentations(ctx, s.db.read, "id = ? AND workshop = ?", id, workshopID))
 }
 
 // EndPresentation ends a presentation as of its last update. Repeating it changes nothing.
-func (s *Store) EndPresentation(ctx context.Context, id string) error {
-	_, err := s.exec(ctx, "UPDATE presentations SET ended = seen, revision = revision + 1 WHERE id = ? AND ended = 0", id)
+func (s *livestoreT) EndPresentation(ctx context.Context, id string) error {
+	_, err := s.db.exec(ctx, "UPDATE presentations SET ended = seen, revision = revision + 1 WHERE id = ? AND ended = 0", id)
 	return err
 }
 
 // DeletePresentation deletes a presentation with its runs, polls and answers, and adds that to the history.
-func (s *Store) DeletePresentation(ctx context.Context, w *workshop.Workshop, p *Presentation) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
-		if err := s.recordChange(tx, w, "Deleted the presentation “"+p.Title+"”"); err != nil {
+func (s *livestoreT) DeletePresentation(ctx context.Context, w *workshop.Workshop, p *Presentation) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+		if err := s.records.recordChange(tx, w, "Deleted the presentation “"+p.Title+"”"); err != nil {
 			return err
 		}
 		return deletePresentations(tx, "id", p.ID)
@@ -205,7 +205,7 @@ type PresentedPart struct {
 }
 
 // PresentedParts returns a presentation's runs in the order in which they began.
-func (s *Store) PresentedParts(ctx context.Context, id string) ([]*PresentedPart, error) {
-	return selectAll(ctx, s.read, func(p *PresentedPart) []any { return []any{&p.Run, &p.Title, &p.From, &p.To} },
+func (s *livestoreT) PresentedParts(ctx context.Context, id string) ([]*PresentedPart, error) {
+	return selectAll(ctx, s.db.read, func(p *PresentedPart) []any { return []any{&p.Run, &p.Title, &p.From, &p.To} },
 		"SELECT id, title, first_tick, ticks FROM presented_runs WHERE presentation = ? ORDER BY began, id", id)
 }

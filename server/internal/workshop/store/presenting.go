@@ -13,16 +13,16 @@ import (
 
 // UpdatePresentation validates and stores a presenter's update, and only then announces it, so that followers never
 // wait for inputs that the database lacks. It returns ErrGap if the update does not continue the stored run.
-func (s *Store) UpdatePresentation(
+func (s *livestoreT) UpdatePresentation(
 	ctx context.Context, p *Presentation, presenter string, u *workshop.PresenterUpdate,
 ) error {
 	err := u.Check()
 	switch {
 	case err != nil:
 	case u.Scene == nil && u.Begun == nil && len(u.Inputs) == 0 && !u.End && !u.Take:
-		_, err = p.continuedBy(ctx, s.read, u)
+		_, err = p.continuedBy(ctx, s.db.read, u)
 	default:
-		err = s.transactIfReady(ctx, lockPart(p.workshop, p.ID), func(tx *sql.Tx) (err error) {
+		err = s.db.transactIfReady(ctx, lockPart(p.workshop, p.ID), func(tx *sql.Tx) (err error) {
 			p.revision, err = s.storeUpdate(ctx, tx, p.ID, presenter, u)
 			return err
 		})
@@ -60,7 +60,7 @@ func (p *Presentation) continuedBy(ctx context.Context, db querier, u *workshop.
 }
 
 // storeUpdate returns the presentation's new revision.
-func (s *Store) storeUpdate(
+func (s *livestoreT) storeUpdate(
 	ctx context.Context, tx *sql.Tx, id, presenter string, u *workshop.PresenterUpdate,
 ) (int64, error) {
 	// Updating the row first also locks it.
@@ -94,16 +94,16 @@ func (s *Store) storeUpdate(
 		p.sceneJSON = string(text)
 	}
 	if u.End {
-		p.Ended = s.now()
+		p.Ended = s.db.Now()
 	} else if p.bytes > workshop.MaxPresentationBytes {
 		return 0, workshop.ErrPresentationFull
 	}
 	_, err = tx.Exec("UPDATE presentations SET presenter = ?, tab = ?, run = ?, scene = ?, bytes = ?, seen = ?, ended = ? WHERE id = ?",
-		presenter, u.Tab, p.run, p.sceneJSON, p.bytes, s.micros(), microsOf(p.Ended), id)
+		presenter, u.Tab, p.run, p.sceneJSON, p.bytes, s.db.micros(), microsOf(p.Ended), id)
 	return p.revision, err
 }
 
-func (s *Store) beginPresentedRun(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
+func (s *livestoreT) beginPresentedRun(tx *sql.Tx, p *Presentation, u *workshop.PresenterUpdate) error {
 	u.Begun.Inputs = []recording.Input{}
 	begun, err := json.Marshal(u.Begun)
 	if err == nil {
@@ -114,7 +114,7 @@ func (s *Store) beginPresentedRun(tx *sql.Tx, p *Presentation, u *workshop.Prese
 	}
 	p.run, p.bytes = u.Run, p.bytes+int64(len(begun)+rowBytes)
 	_, err = tx.Exec(`INSERT INTO presented_runs (presentation, id, title, begun, began, first_tick) VALUES (?, ?, ?, ?, ?, ?)
-		ON CONFLICT DO NOTHING`, p.ID, u.Run, u.Title, string(begun), s.micros(), u.Tick)
+		ON CONFLICT DO NOTHING`, p.ID, u.Run, u.Title, string(begun), s.db.micros(), u.Tick)
 	if err != nil {
 		return err
 	}

@@ -34,10 +34,10 @@ var errPreviewed = errors.New("the change was only previewed")
 
 // Preview runs a change and rolls it back, so that a confirmation shows exactly what the change does. change must pass
 // its context to one method that uses changeByStaff; any other method would take effect.
-func (s *Store) Preview(
+func (s *recordsT) Preview(
 	ctx context.Context, w *workshop.Workshop, scope Scope, change func(context.Context) error,
 ) (*workshop.Impact, error) {
-	before, err := s.states(ctx, s.read, w.ID, scope)
+	before, err := s.states(ctx, s.db.read, w.ID, scope)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func (s *Store) Preview(
 }
 
 // endPreview fails the transaction of a preview, after reading its states.
-func (s *Store) endPreview(ctx context.Context, tx *sql.Tx, workshopID string) (err error) {
+func (s *recordsT) endPreview(ctx context.Context, tx *sql.Tx, workshopID string) (err error) {
 	p, previewing := ctx.Value(previewKey{}).(*preview)
 	if !previewing {
 		return nil
@@ -58,7 +58,7 @@ func (s *Store) endPreview(ctx context.Context, tx *sql.Tx, workshopID string) (
 	return cmp.Or(err, errPreviewed)
 }
 
-func (s *Store) states(ctx context.Context, db querier, workshopID string, scope Scope) ([]workshop.PersonState, error) {
+func (s *recordsT) states(ctx context.Context, db querier, workshopID string, scope Scope) ([]workshop.PersonState, error) {
 	w, err := loadWorkshop(ctx, db, workshopID)
 	if err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func (s *Store) states(ctx context.Context, db querier, workshopID string, scope
 	results, err := loadStandings(ctx, db, rules, people)
 	var all []workshop.PersonState
 	for _, l := range people {
-		clock := w.ClockOf(s.now(), l, rules.AttemptsOf(l))
+		clock := w.ClockOf(s.db.Now(), l, rules.AttemptsOf(l))
 		all = append(all, workshop.PersonState{Learner: l, Results: results[l.ID], Clock: clock})
 	}
 	return all, err

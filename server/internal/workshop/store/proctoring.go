@@ -11,26 +11,26 @@ import (
 )
 
 // Candidates returns the state of the exam for each person, sorted by name.
-func (s *Store) Candidates(ctx context.Context, w *workshop.Workshop) ([]*workshop.Candidate, error) {
-	people, err := s.Learners(ctx, w.ID)
+func (s *examstoreT) Candidates(ctx context.Context, w *workshop.Workshop) ([]*workshop.Candidate, error) {
+	people, err := s.records.Learners(ctx, w.ID)
 	if err != nil {
 		return nil, err
 	}
-	attempts, err := loadAttempts(ctx, s.read, people...)
+	attempts, err := loadAttempts(ctx, s.db.read, people...)
 	if err != nil {
 		return nil, err
 	}
 	var attempt string
 	var tasks int
 	opened := map[string]int{}
-	err = entriesOf(people).each(ctx, s.read, `SELECT learner, attempt, count(DISTINCT exercise) FROM works
+	err = entriesOf(people).each(ctx, s.db.read, `SELECT learner, attempt, count(DISTINCT exercise) FROM works
 		WHERE attempt <> '' AND learner IN {entries} GROUP BY learner, attempt`, []any{&attempt, &tasks},
 		func(*workshop.Learner) { opened[attempt] = max(opened[attempt], tasks) })
 	var all []*workshop.Candidate
 	for _, l := range people {
 		own := attempts[l.ID]
 		all = append(all, &workshop.Candidate{
-			Learner: l, Clock: w.ClockOf(s.now(), l, own), Attempts: len(own) + l.ErasedAttempts, Opened: opened[own.Last().ID],
+			Learner: l, Clock: w.ClockOf(s.db.Now(), l, own), Attempts: len(own) + l.ErasedAttempts, Opened: opened[own.Last().ID],
 		})
 	}
 	return all, err
@@ -38,11 +38,11 @@ func (s *Store) Candidates(ctx context.Context, w *workshop.Workshop) ([]*worksh
 
 // ChangeAttempts applies an action to the attempts that it suits. If there are none, it returns why, unless the action
 // pauses or resumes the whole exam, which also decides whether new attempts can start.
-func (s *Store) ChangeAttempts(ctx context.Context, w *workshop.Workshop, act workshop.ExamAction) error {
+func (s *examstoreT) ChangeAttempts(ctx context.Context, w *workshop.Workshop, act workshop.ExamAction) error {
 	if err := act.Check(); err != nil {
 		return err
 	}
-	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+	return s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		if err := requireRow(tx, "changes", act.ID); !errors.Is(err, workshop.ErrNone) {
 			return err // nil if the form was submitted twice
 		}
@@ -50,7 +50,7 @@ func (s *Store) ChangeAttempts(ctx context.Context, w *workshop.Workshop, act wo
 		switch {
 		case err != nil:
 		case act.ForEveryone() && act.Kind == workshop.PauseExam:
-			_, err = tx.Exec("UPDATE workshops SET exam_paused = ? WHERE id = ? AND exam_paused = 0", s.micros(), w.ID)
+			_, err = tx.Exec("UPDATE workshops SET exam_paused = ? WHERE id = ? AND exam_paused = 0", s.db.micros(), w.ID)
 		case act.ForEveryone() && act.Kind == workshop.ResumeExam:
 			_, err = tx.Exec("UPDATE workshops SET exam_paused = 0 WHERE id = ?", w.ID)
 		case len(changed) == 0 && act.Kind == workshop.ResumeExam && act.Learner == "":
@@ -65,12 +65,12 @@ func (s *Store) ChangeAttempts(ctx context.Context, w *workshop.Workshop, act wo
 		if act.Learner != "" {
 			about = []string{changed[0].ID}
 		}
-		return s.recordChangeAs(tx, cmp.Or(act.ID, workshop.NewID()), w, act.Describe(changed), about...)
+		return s.records.recordChangeAs(tx, cmp.Or(act.ID, workshop.NewID()), w, act.Describe(changed), about...)
 	})
 }
 
 // applyToAttempts returns the people whose attempts changed, and one reason why the action did not apply to others.
-func (s *Store) applyToAttempts(
+func (s *examstoreT) applyToAttempts(
 	ctx context.Context, tx *sql.Tx, workshopID string, act workshop.ExamAction,
 ) (changed []*workshop.Learner, refusal, err error) {
 	w, err := loadWorkshop(ctx, tx, workshopID)
@@ -85,7 +85,7 @@ func (s *Store) applyToAttempts(
 	if err != nil {
 		return nil, nil, err
 	}
-	now := s.now()
+	now := s.db.Now()
 	if refusal = workshop.ErrNone; act.Learner == "" {
 		refusal = workshop.Invalid("no one has started the exam")
 	}
@@ -97,30 +97,30 @@ func (s *Store) applyToAttempts(
 		if why := act.Apply(now, w, l, &a); why != nil {
 			refusal = why
 		} else if changed = append(changed, l); err == nil {
-			err = s.saveAttempt(tx, l, a)
+			err = s.records.saveAttempt(tx, l, a)
 		}
 	}
 	return changed, refusal, err
 }
 
 // SetExamAllowance sets a person's extra attempts and extra time. The time also applies to an attempt in progress.
-func (s *Store) SetExamAllowance(ctx context.Context, w *workshop.Workshop, id string, minutes, attempts int) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+func (s *examstoreT) SetExamAllowance(ctx context.Context, w *workshop.Workshop, id string, minutes, attempts int) error {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		_, err := tx.Exec("UPDATE learners SET extra_minutes = ?2, extra_attempts = ?3 WHERE id IN "+personEntries,
 			l.ID, minutes, attempts)
 		if err != nil {
 			return "", err
 		}
 		return fmt.Sprintf("%s has %s and %s for the exam", l.Name, workshop.Count(minutes, "extra minute"),
-			workshop.Count(attempts, "extra attempt")), s.regradePerson(tx, l.ID)
+			workshop.Count(attempts, "extra attempt")), s.work.regradePerson(tx, l.ID)
 	})
 }
 
 // ReleaseExam shows learners their exam results, or withholds them again.
-func (s *Store) ReleaseExam(ctx context.Context, w *workshop.Workshop, release bool) error {
-	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
+func (s *examstoreT) ReleaseExam(ctx context.Context, w *workshop.Workshop, release bool) error {
+	return s.workshops.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		if release {
-			_, err := tx.Exec("UPDATE workshops SET exam_released = ? WHERE id = ?", s.micros(), w.ID)
+			_, err := tx.Exec("UPDATE workshops SET exam_released = ? WHERE id = ?", s.db.micros(), w.ID)
 			return "Released the exam results", err
 		}
 		_, err := tx.Exec("UPDATE workshops SET exam_released = 0, withhold_exam = 1 WHERE id = ?", w.ID)

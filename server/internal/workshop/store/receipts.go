@@ -24,12 +24,12 @@ type holding struct {
 type holdings map[[2]string]holding
 
 // loadHoldings takes one query, however many receipts there are, because every open page asks regularly.
-func (s *Store) loadHoldings(ctx context.Context, l *workshop.Learner) (holdings, error) {
+func (s *workstoreT) loadHoldings(ctx context.Context, l *workshop.Learner) (holdings, error) {
 	all := holdings{}
-	err := s.each(ctx, func(scan scanFunc) error {
+	err := s.db.each(ctx, func(scan scanFunc) error {
 		var key [2]string
 		var row holding
-		err := scan(&key[0], &key[1], &row.count, timeColumn{&row.at})
+		err := scan(&key[0], &key[1], &row.count, timeColumn(&row.at))
 		if known, merged := all[key]; merged { // each entry of a person can have a draft
 			row.count = max(row.count, known.count)
 			if known.at.After(row.at) {
@@ -47,7 +47,7 @@ func (s *Store) loadHoldings(ctx context.Context, l *workshop.Learner) (holdings
 
 // Fates reports what has become of a person's confirmed uploads. It looks only at the data, so it works whichever tool
 // restored the database. A receipt of an unknown kind counts as stored.
-func (s *Store) Fates(ctx context.Context, l *workshop.Learner, receipts []workshop.Receipt) ([]workshop.Fate, error) {
+func (s *workstoreT) Fates(ctx context.Context, l *workshop.Learner, receipts []workshop.Receipt) ([]workshop.Fate, error) {
 	held, err := s.loadHoldings(ctx, l)
 	if err != nil {
 		return nil, err
@@ -61,7 +61,7 @@ func (s *Store) Fates(ctx context.Context, l *workshop.Learner, receipts []works
 	return fates, s.excludeErased(ctx, l, receipts, fates)
 }
 
-func (s *Store) fateOf(
+func (s *workstoreT) fateOf(
 	ctx context.Context, l *workshop.Learner, held holdings, r workshop.Receipt,
 ) (fate workshop.Fate, err error) {
 	row, found := held[[2]string{r.Kind, r.ID}]
@@ -79,7 +79,7 @@ func (s *Store) fateOf(
 			stored, err = s.hasInput(ctx, r)
 		}
 	case workshop.ReceiptExamEnd:
-		attempts, err := s.ExamAttempts(ctx, l)
+		attempts, err := s.records.ExamAttempts(ctx, l)
 		i := slices.IndexFunc(attempts, func(a workshop.ExamAttempt) bool { return a.ID == r.ID })
 		if err != nil || i < 0 || attempts[i].Reopenings() > r.Count {
 			return workshop.FateObsolete, err
@@ -93,8 +93,8 @@ func (s *Store) fateOf(
 }
 
 // hasInput reports whether a run's input at the receipt's position has the receipt's tick.
-func (s *Store) hasInput(ctx context.Context, r workshop.Receipt) (has bool, err error) {
-	err = s.each(ctx, func(scan scanFunc) error {
+func (s *workstoreT) hasInput(ctx context.Context, r workshop.Receipt) (has bool, err error) {
+	err = s.db.each(ctx, func(scan scanFunc) error {
 		var place int
 		var text []byte
 		var batch []recording.Input
@@ -110,7 +110,7 @@ func (s *Store) hasInput(ctx context.Context, r workshop.Receipt) (has bool, err
 }
 
 // excludeErased makes the lost runs obsolete that were confirmed before staff erased the person's runs.
-func (s *Store) excludeErased(
+func (s *workstoreT) excludeErased(
 	ctx context.Context, l *workshop.Learner, receipts []workshop.Receipt, fates []workshop.Fate,
 ) error {
 	if !slices.Contains(fates, workshop.FateLost) {
@@ -118,10 +118,10 @@ func (s *Store) excludeErased(
 	}
 	// The entry may be about a person from whom this one has since been separated.
 	var erased time.Time
-	err := s.read.QueryRowContext(ctx, `SELECT coalesce(max(made), 0) FROM changes WHERE workshop = ?2 AND what LIKE ?3
+	err := s.db.read.QueryRowContext(ctx, `SELECT coalesce(max(made), 0) FROM changes WHERE workshop = ?2 AND what LIKE ?3
 		AND learner IN (SELECT id FROM learners WHERE id = ?1 OR merged = ?1
 			UNION SELECT learner FROM changes WHERE workshop = ?2 AND other IN `+personEntries+")",
-		l.ID, l.Workshop, erasedRunsOf+"%").Scan(timeColumn{&erased})
+		l.ID, l.Workshop, erasedRunsOf+"%").Scan(timeColumn(&erased))
 	for i, r := range receipts {
 		erasable := r.Kind == workshop.ReceiptInputs || r.Kind == workshop.ReceiptSubmission
 		if fates[i] == workshop.FateLost && erasable && !r.Issued.After(erased) {

@@ -19,13 +19,13 @@ const endedBefore = `(archived > 0 AND archived < ?1
 
 // Expire erases the workshops that ended before a time, with all their people and runs, and
 // returns their number.
-func (s *Store) Expire(ctx context.Context, before time.Time) (gone int, err error) {
-	ended, err := s.selectStrings(ctx, "SELECT id FROM workshops WHERE "+endedBefore, before.UnixMicro())
+func (s *erasurestoreT) Expire(ctx context.Context, before time.Time) (gone int, err error) {
+	ended, err := s.db.selectStrings(ctx, "SELECT id FROM workshops WHERE "+endedBefore, before.UnixMicro())
 	if err != nil {
 		return 0, err
 	}
 	for _, id := range ended {
-		err := s.transactUsingReserve(ctx, lockWorkshop(id), func(tx *sql.Tx) error {
+		err := s.db.transactUsingReserve(ctx, lockWorkshop(id), func(tx *sql.Tx) error {
 			// Staff may have reopened it, or another server may have erased it.
 			err := tx.QueryRow("SELECT id FROM workshops WHERE id = ?2 AND "+endedBefore, before.UnixMicro(), id).Scan(&id)
 			if err != nil {
@@ -43,7 +43,7 @@ func (s *Store) Expire(ctx context.Context, before time.Time) (gone int, err err
 		}
 	}
 	if gone > 0 {
-		_ = s.Erase(ctx) // stays pending on failure
+		_ = s.db.Erase(ctx) // stays pending on failure
 	}
 	return gone, nil
 }

@@ -13,8 +13,8 @@ import (
 )
 
 // Plan returns what importing a roster would change.
-func (s *Store) Plan(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) (*sheet.Plan, error) {
-	plan, _, err := planImport(ctx, s.read, w, roster)
+func (s *peoplestoreT) Plan(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) (*sheet.Plan, error) {
+	plan, _, err := planImport(ctx, s.db.read, w, roster)
 	return plan, err
 }
 
@@ -32,13 +32,13 @@ func planImport(ctx context.Context, db querier, w *workshop.Workshop, roster *s
 }
 
 // Import applies a plan. It never removes a person or a stored identifier.
-func (s *Store) Import(ctx context.Context, w *workshop.Workshop, plan *sheet.Plan) error {
-	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error { return s.applyImport(ctx, tx, w, plan) })
+func (s *peoplestoreT) Import(ctx context.Context, w *workshop.Workshop, plan *sheet.Plan) error {
+	return s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error { return s.applyImport(ctx, tx, w, plan) })
 }
 
 // ImportRoster plans and imports in one transaction, so that submitting a form twice adds nobody twice.
-func (s *Store) ImportRoster(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) error {
-	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+func (s *peoplestoreT) ImportRoster(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) error {
+	return s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		plan, _, err := planImport(ctx, tx, w, roster)
 		if err != nil {
 			return err
@@ -47,7 +47,7 @@ func (s *Store) ImportRoster(ctx context.Context, w *workshop.Workshop, roster *
 	})
 }
 
-func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, plan *sheet.Plan) error {
+func (s *peoplestoreT) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, plan *sheet.Plan) error {
 	for _, entry := range plan.New {
 		lms, err := workshop.MergeColumns("", entry.LMS)
 		if err != nil {
@@ -73,7 +73,7 @@ func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Worksho
 		}
 		group, err := workshop.CleanGroup(cmp.Or(c.Entry.Group, l.Group))
 		if err == nil && group != l.Group {
-			regrouped, err = regrouped+1, s.regradePerson(tx, l.ID)
+			regrouped, err = regrouped+1, s.work.regradePerson(tx, l.ID)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", c.After.Name, err)
@@ -92,12 +92,12 @@ func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Worksho
 	if regrouped > 0 {
 		what += fmt.Sprintf(", %d in a new group", regrouped)
 	}
-	return s.recordChange(tx, w, what)
+	return s.records.recordChange(tx, w, what)
 }
 
 // PreviewImport is [Store.Plan], and also names the deleted and merged people whom the import skips.
-func (s *Store) PreviewImport(
+func (s *peoplestoreT) PreviewImport(
 	ctx context.Context, w *workshop.Workshop, roster *sheet.Roster,
 ) (*sheet.Plan, []string, error) {
-	return planImport(ctx, s.read, w, roster)
+	return planImport(ctx, s.db.read, w, roster)
 }

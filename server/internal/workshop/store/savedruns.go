@@ -15,29 +15,29 @@ const workColumns = `id, learner, exercise, device, inputs, passed, steps, hints
 
 func workFields(w *workshop.Work) []any {
 	return []any{
-		&w.ID, &w.Learner, &w.Exercise, &w.Device, &w.Inputs, &w.Passed, &w.Steps, &w.Hints, timeColumn{&w.Typed},
-		timeColumn{&w.Moved}, timeColumn{&w.Began}, timeColumn{&w.Seen}, &w.Bytes, &w.GradedSteps, timeColumn{&w.GradeAt},
+		&w.ID, &w.Learner, &w.Exercise, &w.Device, &w.Inputs, &w.Passed, &w.Steps, &w.Hints, timeColumn(&w.Typed),
+		timeColumn(&w.Moved), timeColumn(&w.Began), timeColumn(&w.Seen), &w.Bytes, &w.GradedSteps, timeColumn(&w.GradeAt),
 		&w.Attempt, &w.Joined,
 	}
 }
 
-func (s *Store) works(ctx context.Context, db querier, where string, args ...any) ([]*workshop.Work, error) {
+func (s *workstoreT) works(ctx context.Context, db querier, where string, args ...any) ([]*workshop.Work, error) {
 	return selectAll(ctx, db, workFields, "SELECT "+workColumns+" FROM works WHERE "+where, args...)
 }
 
 // Work returns the run of an exercise that a person worked on last, outside exam attempts.
-func (s *Store) Work(ctx context.Context, learner, exercise string) (*workshop.Work, *recording.Recording, error) {
+func (s *workstoreT) Work(ctx context.Context, learner, exercise string) (*workshop.Work, *recording.Recording, error) {
 	return s.LastWork(ctx, learner, exercise, "")
 }
 
 // LastWork returns the run of an item that a person typed in last, within an exam attempt or, for "", outside one.
-func (s *Store) LastWork(ctx context.Context, learner, key, attempt string) (*workshop.Work, *recording.Recording, error) {
-	work, err := first(s.works(ctx, s.read, "learner IN "+personEntries+
+func (s *workstoreT) LastWork(ctx context.Context, learner, key, attempt string) (*workshop.Work, *recording.Recording, error) {
+	work, err := first(s.works(ctx, s.db.read, "learner IN "+personEntries+
 		" AND exercise = ?2 AND attempt = ?3 ORDER BY superseded, typed DESC, id LIMIT 1", learner, key, attempt))
 	if err != nil {
 		return nil, nil, err
 	}
-	rec, _, err := loadRecording(ctx, s.read, work.ID)
+	rec, _, err := loadRecording(ctx, s.db.read, work.ID)
 	return work, rec, err
 }
 
@@ -62,7 +62,7 @@ func loadRecording(ctx context.Context, db querier, work string) (*recording.Rec
 	err = eachRow(ctx, db, func(scan scanFunc) error {
 		var text []byte
 		var at time.Time
-		if err := scan(&text, timeColumn{&at}); err != nil {
+		if err := scan(&text, timeColumn(&at)); err != nil {
 			return err
 		}
 		var inputs []recording.Input
@@ -76,10 +76,10 @@ func loadRecording(ctx context.Context, db querier, work string) (*recording.Rec
 }
 
 // Works returns everyone's latest run and number of tries, by learner and exercise.
-func (s *Store) Works(
+func (s *workstoreT) Works(
 	ctx context.Context, workshopID string,
 ) (last map[string]map[string]*workshop.Work, begun map[string]map[string]int, err error) {
-	people, err := s.Learners(ctx, workshopID)
+	people, err := s.records.Learners(ctx, workshopID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -87,12 +87,12 @@ func (s *Store) Works(
 }
 
 // WorksOf is [Store.Works] for some people of one workshop.
-func (s *Store) WorksOf(
+func (s *workstoreT) WorksOf(
 	ctx context.Context, people ...*workshop.Learner,
 ) (last map[string]map[string]*workshop.Work, begun map[string]map[string]int, err error) {
 	last, begun = map[string]map[string]*workshop.Work{}, map[string]map[string]int{}
 	var work workshop.Work
-	return last, begun, entriesOf(people).each(ctx, s.read,
+	return last, begun, entriesOf(people).each(ctx, s.db.read,
 		"SELECT learner, "+workColumns+" FROM works WHERE learner IN {entries} AND superseded = 0 ORDER BY seen, id",
 		workFields(&work), func(l *workshop.Learner) {
 			if last[l.ID] == nil {
@@ -104,11 +104,11 @@ func (s *Store) WorksOf(
 }
 
 // SavedRecording returns a saved run of somebody in a workshop, as JSON.
-func (s *Store) SavedRecording(ctx context.Context, w *workshop.Workshop, id string) ([]byte, error) {
-	if _, err := first(s.works(ctx, s.read, "id = ?2 AND learner IN "+workshopEntries, w.ID, id)); err != nil {
+func (s *workstoreT) SavedRecording(ctx context.Context, w *workshop.Workshop, id string) ([]byte, error) {
+	if _, err := first(s.works(ctx, s.db.read, "id = ?2 AND learner IN "+workshopEntries, w.ID, id)); err != nil {
 		return nil, err
 	}
-	rec, _, err := loadRecording(ctx, s.read, id)
+	rec, _, err := loadRecording(ctx, s.db.read, id)
 	if err != nil {
 		return nil, err
 	}
@@ -116,24 +116,24 @@ func (s *Store) SavedRecording(ctx context.Context, w *workshop.Workshop, id str
 }
 
 // StartedItems returns the keys of the items of which a person has a saved run.
-func (s *Store) StartedItems(ctx context.Context, l *workshop.Learner) ([]string, error) {
-	return s.selectStrings(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries, l.ID)
+func (s *workstoreT) StartedItems(ctx context.Context, l *workshop.Learner) ([]string, error) {
+	return s.db.selectStrings(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries, l.ID)
 }
 
 // StartedInAttempt returns the exam tasks of which a person has a saved run in one attempt.
-func (s *Store) StartedInAttempt(ctx context.Context, l *workshop.Learner, attempt string) ([]string, error) {
-	return s.selectStrings(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries+" AND attempt = ?2",
+func (s *workstoreT) StartedInAttempt(ctx context.Context, l *workshop.Learner, attempt string) ([]string, error) {
+	return s.db.selectStrings(ctx, "SELECT DISTINCT exercise FROM works WHERE learner IN "+personEntries+" AND attempt = ?2",
 		l.ID, attempt)
 }
 
 // SavedRunOf returns one of a person's saved runs of an exercise, or [workshop.ErrNone].
-func (s *Store) SavedRunOf(
+func (s *workstoreT) SavedRunOf(
 	ctx context.Context, l *workshop.Learner, exercise, id string,
 ) (*workshop.Work, *recording.Recording, error) {
-	work, err := first(s.works(ctx, s.read, "learner IN "+personEntries+" AND exercise = ?2 AND id = ?3", l.ID, exercise, id))
+	work, err := first(s.works(ctx, s.db.read, "learner IN "+personEntries+" AND exercise = ?2 AND id = ?3", l.ID, exercise, id))
 	if err != nil {
 		return nil, nil, err
 	}
-	rec, _, err := loadRecording(ctx, s.read, id)
+	rec, _, err := loadRecording(ctx, s.db.read, id)
 	return work, rec, err
 }

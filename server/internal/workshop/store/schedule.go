@@ -11,30 +11,30 @@ import (
 )
 
 // CloseNow closes a workshop without changing its dates.
-func (s *Store) CloseNow(ctx context.Context, w *workshop.Workshop) error {
+func (s *workshopstoreT) CloseNow(ctx context.Context, w *workshop.Workshop) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
-		if _, err := tx.Exec("UPDATE workshops SET closed = ? WHERE id = ? AND closed = 0", s.micros(), w.ID); err != nil {
+		if _, err := tx.Exec("UPDATE workshops SET closed = ? WHERE id = ? AND closed = 0", s.db.micros(), w.ID); err != nil {
 			return "", err
 		}
-		return "Closed the workshop", s.gradeNow(tx, workshopEntries, w.ID)
+		return "Closed the workshop", s.records.gradeNow(tx, workshopEntries, w.ID)
 	})
 }
 
 // OpenNow opens a workshop without changing its dates. A date that would keep it closed is suspended
 // until staff change that date.
-func (s *Store) OpenNow(ctx context.Context, w *workshop.Workshop) error {
+func (s *workshopstoreT) OpenNow(ctx context.Context, w *workshop.Workshop) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		_, err := tx.Exec("UPDATE workshops SET closed = 0, archived = 0, opened_early = ?, reopened = ? WHERE id = ?",
-			bit(s.now().Before(w.Opens)), bit(scoring.Window{Closes: w.Closes}.Closed(s.now())), w.ID)
+			bit(s.db.Now().Before(w.Opens)), bit(scoring.Window{Closes: w.Closes}.Closed(s.db.Now())), w.ID)
 		return "Opened the workshop", err
 	})
 }
 
 // Archive closes a workshop for everyone and hides it from the list, or reverses that.
-func (s *Store) Archive(ctx context.Context, w *workshop.Workshop, away bool) error {
+func (s *workshopstoreT) Archive(ctx context.Context, w *workshop.Workshop, away bool) error {
 	at, what := int64(0), "Restored the workshop from the archive"
 	if away {
-		at, what = cmp.Or(microsOf(w.Archived), s.micros()), "Archived the workshop"
+		at, what = cmp.Or(microsOf(w.Archived), s.db.micros()), "Archived the workshop"
 	}
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		_, err := tx.Exec("UPDATE workshops SET archived = ? WHERE id = ?", at, w.ID)
@@ -43,14 +43,14 @@ func (s *Store) Archive(ctx context.Context, w *workshop.Workshop, away bool) er
 }
 
 // Extend gives a person an extension for the whole workshop. The zero time removes it.
-func (s *Store) Extend(ctx context.Context, w *workshop.Workshop, learner string, until time.Time) error {
+func (s *workshopstoreT) Extend(ctx context.Context, w *workshop.Workshop, learner string, until time.Time) error {
 	return s.ExtendSection(ctx, w, learner, "", until)
 }
 
 // ExtendSection gives a person an extension for a section, or for the whole workshop if section is "". The zero time
 // removes it.
-func (s *Store) ExtendSection(ctx context.Context, w *workshop.Workshop, learner, section string, until time.Time) error {
-	return s.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (what string, err error) {
+func (s *workshopstoreT) ExtendSection(ctx context.Context, w *workshop.Workshop, learner, section string, until time.Time) error {
+	return s.records.changePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (what string, err error) {
 		what = l.Name + " has until " + workshop.FormatDate(until)
 		if until.IsZero() {
 			what = "Removed the extension of " + l.Name
@@ -69,6 +69,6 @@ func (s *Store) ExtendSection(ctx context.Context, w *workshop.Workshop, learner
 		if err != nil {
 			return "", err
 		}
-		return what, s.regradePerson(tx, l.ID)
+		return what, s.work.regradePerson(tx, l.ID)
 	})
 }

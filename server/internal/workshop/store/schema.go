@@ -6,14 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"path/filepath"
 
 	"github.com/pressly/goose/v3"
 	"modernc.org/sqlite"
 	sqlite3 "modernc.org/sqlite/lib"
-
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop"
 )
 
 var errForeign = errors.New("not a Quorum Lab database")
@@ -79,7 +75,7 @@ func migrate(ctx context.Context, db *sql.DB, path string) (backup string, err e
 }
 
 // MigrationBackup returns the backup that [Open] wrote before migrating, or "" if it did not migrate.
-func (s *Store) MigrationBackup() string { return s.migrationBackup }
+func (s *sqldbT) MigrationBackup() string { return s.migrationBackup }
 
 // resultCode returns SQLite's primary result code, or 0 if err is not from SQLite.
 func resultCode(err error) int {
@@ -93,19 +89,6 @@ func isDamaged(err error) bool {
 	return resultCode(err) == sqlite3.SQLITE_CORRUPT || resultCode(err) == sqlite3.SQLITE_NOTADB
 }
 
-// OpenShared is [Open] for a process that does not hold the [Lock]. It refuses to migrate the
-// database while a server is running, because that server only knows the old schema.
-func OpenShared(ctx context.Context, dir string) (*Store, error) {
-	if needsMigration(ctx, filepath.Join(dir, sqliteName)) {
-		release, err := Lock(ctx, dir)
-		if err != nil {
-			return nil, fmt.Errorf("the database is from an earlier release and cannot be migrated now: %w", err)
-		}
-		defer release()
-	}
-	return Open(ctx, dir)
-}
-
 // needsMigration is false for a missing or unreadable database, which Open creates or reports.
 func needsMigration(ctx context.Context, path string) bool {
 	db, version, err := openExisting(ctx, path)
@@ -115,37 +98,4 @@ func needsMigration(ctx context.Context, path string) bool {
 	defer db.Close()
 	_, pending, _ := migrator(db, version)
 	return pending
-}
-
-// backfill computes the columns that a migration cannot compute in SQL. It resumes after a crash.
-func (s *Store) backfill(ctx context.Context) error {
-	pairs := func(query string) ([]*[2]string, error) {
-		return selectAll(ctx, s.read, func(row *[2]string) []any { return []any{&row[0], &row[1]} }, query)
-	}
-	people, err := pairs("SELECT id, name FROM learners WHERE name_key = ''")
-	if err != nil {
-		return err
-	}
-	tasks, err := pairs("SELECT workshop, exercise FROM tasks WHERE kind = ''")
-	if err != nil || len(people)+len(tasks) == 0 {
-		return err
-	}
-	return s.transactUsingReserve(ctx, noLock, func(tx *sql.Tx) error {
-		for _, row := range people {
-			if _, err := tx.Exec("UPDATE learners SET name_key = ? WHERE id = ?", personname.Key(row[1]), row[0]); err != nil {
-				return err
-			}
-		}
-		for _, row := range tasks {
-			e, err := s.Edition(ctx, row[0], row[1])
-			if err != nil {
-				return err
-			}
-			it := workshop.ItemOf(e, "")
-			if err := updateItem(tx, row[0], it, "kind = ?", it.Kind); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
 }

@@ -16,11 +16,11 @@ import (
 const ofTask = "learner IN " + personEntries + " AND exercise = ?2 AND attempt = ?3"
 
 // TaskRuns returns what is stored for a sealed task in one of a person's attempts.
-func (s *Store) TaskRuns(ctx context.Context, l *workshop.Learner, task, attempt string) (workshop.TaskRuns, error) {
-	return s.loadTaskRuns(ctx, s.read, l, task, attempt)
+func (s *workstoreT) TaskRuns(ctx context.Context, l *workshop.Learner, task, attempt string) (workshop.TaskRuns, error) {
+	return s.loadTaskRuns(ctx, s.db.read, l, task, attempt)
 }
 
-func (s *Store) loadTaskRuns(
+func (s *workstoreT) loadTaskRuns(
 	ctx context.Context, db querier, l *workshop.Learner, task, attempt string,
 ) (t workshop.TaskRuns, err error) {
 	works, err := s.works(ctx, db, ofTask+" ORDER BY began, id", l.ID, task, attempt)
@@ -59,7 +59,7 @@ func (s *Store) loadTaskRuns(
 }
 
 // AppendSealed is [Store.AppendInputs] for a sealed task. It also decides whether the inputs join the main run.
-func (s *Store) AppendSealed(
+func (s *examstoreT) AppendSealed(
 	ctx context.Context, by *workshop.Learner, task, device, attempt string, news *workshop.News,
 ) (have int, relation workshop.Relation, err error) {
 	if err := news.Check(); err != nil {
@@ -69,8 +69,8 @@ func (s *Store) AppendSealed(
 	added := 0
 	err = s.changeOwnAttempts(ctx, by.ID,
 		func(tx *sql.Tx, w *workshop.Workshop, l *workshop.Learner, attempts workshop.ExamAttempts) error {
-			arrival := workshop.Arrival{Now: s.now(), KnownBreaks: news.Breaks}
-			if work, err := first(s.works(ctx, tx, "id = ?", news.Run)); err == nil {
+			arrival := workshop.Arrival{Now: s.db.Now(), KnownBreaks: news.Breaks}
+			if work, err := first(s.work.works(ctx, tx, "id = ?", news.Run)); err == nil {
 				if attempt = work.Attempt; work.Device == device {
 					arrival.Since = work.Seen
 				}
@@ -78,15 +78,15 @@ func (s *Store) AppendSealed(
 				return err
 			}
 			err := tx.QueryRow("SELECT coalesce(max(seen), 0) FROM works WHERE learner IN "+personEntries+
-				" AND device = ?2 AND attempt = ?3", l.ID, device, attempt).Scan(timeColumn{&arrival.Contact})
+				" AND device = ?2 AND attempt = ?3", l.ID, device, attempt).Scan(timeColumn(&arrival.Contact))
 			if err != nil {
 				return err
 			}
-			before, err := s.loadTaskRuns(ctx, tx, l, task, attempt)
+			before, err := s.work.loadTaskRuns(ctx, tx, l, task, attempt)
 			if err != nil {
 				return err
 			}
-			if have, err = s.appendInputs(ctx, tx, by.EntryID(), task, device, attempt, news, &added); err != nil {
+			if have, err = s.work.appendInputs(ctx, tx, by.EntryID(), task, device, attempt, news, &added); err != nil {
 				return err
 			}
 			if arrival.Recording, _, err = loadRecording(ctx, tx, news.Run); err != nil {
@@ -104,7 +104,7 @@ func (s *Store) AppendSealed(
 			arrival.Attempt = w.AttemptAt(arrival.Now, time.Time{}, l, attempts[i])
 			admission := before.Admit(arrival)
 			if relation = admission.Relation; !arrival.Attempt.InProgress() {
-				err = s.gradeNow(tx, personEntries, l.ID)
+				err = s.records.gradeNow(tx, personEntries, l.ID)
 			}
 			if err != nil {
 				return err
@@ -136,10 +136,10 @@ func recordAdmission(tx *sql.Tx, task []any, run string, a workshop.Admission) e
 
 // SaveSealedRun stores a whole run of a sealed task like any other upload, unless the server has its inputs. It returns
 // the ID of a saved run that has them.
-func (s *Store) SaveSealedRun(
+func (s *examstoreT) SaveSealedRun(
 	ctx context.Context, l *workshop.Learner, device, attempt string, rec recording.Recording,
 ) (string, error) {
-	stored, err := s.TaskRuns(ctx, l, rec.Exercise.ID, attempt)
+	stored, err := s.work.TaskRuns(ctx, l, rec.Exercise.ID, attempt)
 	if err != nil {
 		return "", err
 	} else if known := stored.Containing(rec.Inputs); known != nil {
@@ -162,11 +162,11 @@ func (s *Store) SaveSealedRun(
 }
 
 // submitSealed makes the submissions of a sealed task in an attempt match [workshop.TaskRuns.ToGrade].
-func (s *Store) submitSealed(
+func (s *workstoreT) submitSealed(
 	ctx context.Context, l *workshop.Learner, e *workshop.Edition, policy *scoring.Policy, attempt string,
 ) error {
 	_, variant, _ := e.Drawn(attempt)
-	return s.transactIfReady(ctx, lockLearner(l.ID), func(tx *sql.Tx) error {
+	return s.db.transactIfReady(ctx, lockLearner(l.ID), func(tx *sql.Tx) error {
 		stored, err := s.loadTaskRuns(ctx, tx, l, e.ID, attempt)
 		if err != nil {
 			return err

@@ -22,25 +22,25 @@ const examWork = `SELECT count(*) FROM learners AS l WHERE workshop = ?1 AND tri
 		WHERE m.learner = l.id AND t.kind = 'exam'))`
 
 // ExamBegun reports whether a change to the exam's tasks could change a grade.
-func (s *Store) ExamBegun(ctx context.Context, workshopID string) (bool, error) {
+func (s *workshopstoreT) ExamBegun(ctx context.Context, workshopID string) (bool, error) {
 	var people int
-	err := s.read.QueryRowContext(ctx, examWork, workshopID).Scan(&people)
+	err := s.db.read.QueryRowContext(ctx, examWork, workshopID).Scan(&people)
 	return people > 0, err
 }
 
 // beforeRecomposing refuses a change to the exam's tasks once it has begun. It ends the previews in progress, whose
 // pages have the earlier tasks.
-func (s *Store) beforeRecomposing(tx *sql.Tx, workshopID string) error {
+func (s *workshopstoreT) beforeRecomposing(tx *sql.Tx, workshopID string) error {
 	if err := checkCount(tx, 0, errExamBegun, examWork, workshopID); err != nil {
 		return err
 	}
 	_, err := tx.Exec("UPDATE exam_attempts SET stopped = ?2, finished = ?2, reason = ?3 WHERE "+unended+
-		" AND learner IN "+workshopEntries, workshopID, s.micros(), string(workshop.EndedByStaff))
+		" AND learner IN "+workshopEntries, workshopID, s.db.micros(), string(workshop.EndedByStaff))
 	return err
 }
 
 // ComposeExam adds tasks to a sealed exam, and takes others out for good. what describes that in the history.
-func (s *Store) ComposeExam(ctx context.Context, w *workshop.Workshop, add, remove []*workshop.Item, what string) error {
+func (s *workshopstoreT) ComposeExam(ctx context.Context, w *workshop.Workshop, add, remove []*workshop.Item, what string) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		err := s.beforeRecomposing(tx, w.ID)
 		if err == nil {
@@ -64,7 +64,7 @@ func (s *Store) ComposeExam(ctx context.Context, w *workshop.Workshop, add, remo
 }
 
 // ReorderExam stores the order of all items, in which only the exam's tasks have moved.
-func (s *Store) ReorderExam(ctx context.Context, w *workshop.Workshop, items []*workshop.Item) error {
+func (s *workshopstoreT) ReorderExam(ctx context.Context, w *workshop.Workshop, items []*workshop.Item) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		if err := s.beforeRecomposing(tx, w.ID); err != nil {
 			return "", err
@@ -75,14 +75,14 @@ func (s *Store) ReorderExam(ctx context.Context, w *workshop.Workshop, items []*
 
 // SetAsideExam returns the sealed tasks that left a workshop when its exam was removed or unsealed, in order. Adding
 // them brings them back with their work.
-func (s *Store) SetAsideExam(ctx context.Context, workshopID string) ([]*workshop.Item, error) {
-	return selectAll(ctx, s.read, func(it *workshop.Item) []any { return []any{&it.Kind, &it.ID, &it.Lab, &it.Worth} },
+func (s *workshopstoreT) SetAsideExam(ctx context.Context, workshopID string) ([]*workshop.Item, error) {
+	return selectAll(ctx, s.db.read, func(it *workshop.Item) []any { return []any{&it.Kind, &it.ID, &it.Lab, &it.Worth} },
 		"SELECT kind, exercise, lab, worth FROM tasks WHERE workshop = ? AND worth > 0 AND removed = 1 ORDER BY place",
 		workshopID)
 }
 
 // switchSealed changes the Sealed setting, and replaces the exam's tasks by those that suit it.
-func (s *Store) switchSealed(tx *sql.Tx, w *workshop.Workshop, sealed bool, exam []*workshop.Item) error {
+func (s *workshopstoreT) switchSealed(tx *sql.Tx, w *workshop.Workshop, sealed bool, exam []*workshop.Item) error {
 	if err := s.beforeRecomposing(tx, w.ID); err != nil {
 		return workshop.InField("sealed", err)
 	}

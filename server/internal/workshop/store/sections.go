@@ -10,7 +10,7 @@ import (
 )
 
 // SaveSection stores a section at an index. A section without an ID is new.
-func (s *Store) SaveSection(ctx context.Context, w *workshop.Workshop, changed workshop.Section, index int) error {
+func (s *workshopstoreT) SaveSection(ctx context.Context, w *workshop.Workshop, changed workshop.Section, index int) error {
 	if err := changed.Check(w); err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func writeSections(tx *sql.Tx, workshopID string, all []*workshop.Section) error
 }
 
 // DeleteSection deletes a section with its extensions and group dates. Its items stay in the workshop.
-func (s *Store) DeleteSection(ctx context.Context, w *workshop.Workshop, deleted *workshop.Section) error {
+func (s *workshopstoreT) DeleteSection(ctx context.Context, w *workshop.Workshop, deleted *workshop.Section) error {
 	return s.changeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		return "Deleted section " + deleted.Title, execAll(tx, []string{
 			"UPDATE tasks SET section = '' WHERE section = ?",

@@ -10,7 +10,7 @@ import (
 
 // EraseLearnersData erases what a learner has done, at their own request. A roster entry belongs to the instructor, so
 // it stays, unclaimed, with the number of used exam attempts. If w has an actor, that staff member approves a request.
-func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id string) error {
+func (s *erasurestoreT) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id string) error {
 	return s.eraseRows(ctx, w.ID, func(tx *sql.Tx) error {
 		l, err := loadMember(ctx, tx, w.ID, id)
 		if err != nil {
@@ -31,15 +31,15 @@ func (s *Store) EraseLearnersData(ctx context.Context, w *workshop.Workshop, id 
 			return err
 		}
 		if w.Actor() != "" {
-			return s.recordChange(tx, w, what+" had their data erased on request", about...)
+			return s.records.recordChange(tx, w, what+" had their data erased on request", about...)
 		}
-		return s.recordChange(tx, w, what+" erased their own data", about...)
+		return s.records.recordChange(tx, w, what+" erased their own data", about...)
 	})
 }
 
 // keepRosterEntries replaces a person's roster entries by unclaimed ones, and returns the main one. If several were
 // merged, each keeps its own allowance and used attempts, in case staff undo the merge.
-func (s *Store) keepRosterEntries(ctx context.Context, tx *sql.Tx, l *workshop.Learner) (*workshop.Learner, error) {
+func (s *erasurestoreT) keepRosterEntries(ctx context.Context, tx *sql.Tx, l *workshop.Learner) (*workshop.Learner, error) {
 	main, err := first(loadPeople(ctx, tx, "id = ?1 OR merged = ?1 AND (id = ?2 OR key = '')", l.ID, l.RosterEntry))
 	if err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func (s *Store) keepRosterEntries(ctx context.Context, tx *sql.Tx, l *workshop.L
 		if err := tx.QueryRow("SELECT count(*) FROM exam_attempts WHERE learner = ?", alias.ID).Scan(&used); err != nil {
 			return nil, err
 		}
-		kept, err := s.copyRosterEntry(tx, alias, alias.Name, nil, alias.ErasedAttempts+used)
+		kept, err := s.people.copyRosterEntry(tx, alias, alias.Name, nil, alias.ErasedAttempts+used)
 		if err != nil {
 			return nil, err
 		}
@@ -66,10 +66,10 @@ func (s *Store) keepRosterEntries(ctx context.Context, tx *sql.Tx, l *workshop.L
 		}
 		others = append(others, kept.ID)
 	}
-	fresh, err := s.vacateRosterEntry(tx, main, main.ErasedAttempts+len(attempts[main.ID]))
+	fresh, err := s.people.vacateRosterEntry(tx, main, main.ErasedAttempts+len(attempts[main.ID]))
 	for _, id := range others {
 		if err == nil {
-			_, err = tx.Exec("UPDATE learners SET merged = ?1, parent = ?1, merged_at = ?2 WHERE id = ?3", fresh.ID, s.micros(), id)
+			_, err = tx.Exec("UPDATE learners SET merged = ?1, parent = ?1, merged_at = ?2 WHERE id = ?3", fresh.ID, s.db.micros(), id)
 		}
 	}
 	return fresh, err
@@ -80,9 +80,9 @@ const maxOwnChanges = 40
 var errNoRequest = workshop.Invalid("this person has no open erasure request. They may have withdrawn it")
 
 // RequestErasure records a learner's request for staff to decide on, or withdraws it. Repeating it changes nothing.
-func (s *Store) RequestErasure(ctx context.Context, l *workshop.Learner, requested bool) error {
+func (s *erasurestoreT) RequestErasure(ctx context.Context, l *workshop.Learner, requested bool) error {
 	w := &workshop.Workshop{ID: l.Workshop}
-	return s.changePerson(ctx, w, l.ID, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+	return s.records.changePerson(ctx, w, l.ID, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		switch {
 		case requested != l.ErasureRequested.IsZero():
 			return "", nil
@@ -93,20 +93,20 @@ func (s *Store) RequestErasure(ctx context.Context, l *workshop.Learner, request
 			if err != nil {
 				return "", err
 			}
-			return l.Name + " asked for their data to be erased", setErasureRequest(tx, l, s.micros())
+			return l.Name + " asked for their data to be erased", setErasureRequest(tx, l, s.db.micros())
 		}
 		return l.Name + " withdrew their erasure request", setErasureRequest(tx, l, 0)
 	})
 }
 
 // DeclineErasure closes a request, and tells the learner in a note.
-func (s *Store) DeclineErasure(ctx context.Context, w *workshop.Workshop, id string) error {
-	return s.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
+func (s *erasurestoreT) DeclineErasure(ctx context.Context, w *workshop.Workshop, id string) error {
+	return s.records.changePerson(ctx, w, id, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
 		if l.ErasureRequested.IsZero() {
 			return "", errNoRequest
 		}
 		_, err := tx.Exec("INSERT INTO notes (learner, id, instructor, work, tick, message, sent) VALUES (?, ?, ?, '', 0, ?, ?)",
-			l.ID, workshop.NewID(), w.Actor(), "Your request to erase your data was declined.", s.micros())
+			l.ID, workshop.NewID(), w.Actor(), "Your request to erase your data was declined.", s.db.micros())
 		if err != nil {
 			return "", err
 		}
@@ -120,8 +120,8 @@ func setErasureRequest(tx *sql.Tx, l *workshop.Learner, micros int64) error {
 }
 
 // ErasureRequests counts the people who are waiting for a decision.
-func (s *Store) ErasureRequests(ctx context.Context, workshopID string) (n int, err error) {
-	err = s.read.QueryRowContext(ctx, `SELECT count(DISTINCT coalesce(nullif(merged, ''), id)) FROM learners
+func (s *erasurestoreT) ErasureRequests(ctx context.Context, workshopID string) (n int, err error) {
+	err = s.db.read.QueryRowContext(ctx, `SELECT count(DISTINCT coalesce(nullif(merged, ''), id)) FROM learners
 		WHERE workshop = ? AND erasure_requested > 0 AND deleted = 0`, workshopID).Scan(&n)
 	return n, err
 }

@@ -21,8 +21,8 @@ type ServedVersion struct {
 func (v ServedVersion) hash() string { return servedTicket.hash(v.SHA256 + " " + v.Lab) }
 
 // AddServed records versions for [Store.WasServed]. Anyone can then have them graded, so they must be public.
-func (s *Store) AddServed(ctx context.Context, versions []ServedVersion) error {
-	return s.transact(ctx, lockSites, func(tx *sql.Tx) error {
+func (s *labstoreT) AddServed(ctx context.Context, versions []ServedVersion) error {
+	return s.db.transact(ctx, lockSites, func(tx *sql.Tx) error {
 		for batch := range slices.Chunk(versions, batchValues/3) {
 			var args []any
 			for _, v := range batch {
@@ -39,8 +39,8 @@ func (s *Store) AddServed(ctx context.Context, versions []ServedVersion) error {
 }
 
 // WasServed reports whether any server on this database has recorded a version, for its lab or for any.
-func (s *Store) WasServed(ctx context.Context, v ServedVersion) (served bool, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT count(*) > 0 FROM tickets WHERE hash IN (?, ?)",
+func (s *labstoreT) WasServed(ctx context.Context, v ServedVersion) (served bool, err error) {
+	err = s.db.read.QueryRowContext(ctx, "SELECT count(*) > 0 FROM tickets WHERE hash IN (?, ?)",
 		v.hash(), ServedVersion{SHA256: v.SHA256}.hash()).Scan(&served)
 	return served, err
 }

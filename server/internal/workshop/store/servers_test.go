@@ -22,14 +22,14 @@ func TestEveryServersSetupLinkWorksUntilOneIsUsed(t *testing.T) {
 	PostgresOnly(t)
 	ctx, dir := t.Context(), t.TempDir()
 	start := func() string {
-		word, err := OpenStore(t, dir).FirstSetupLink(ctx, "instructor")
+		word, err := OpenStore(t, dir).SignIn.FirstSetupLink(ctx, "instructor")
 		NoError(t, err)
 		return word
 	}
 	s, earlier, later := OpenStore(t, dir), start(), start()
-	_, err := s.SetPassword(ctx, earlier, "correct horse")
+	_, err := s.SignIn.SetPassword(ctx, earlier, "correct horse")
 	NoError(t, err)
-	if _, err := s.SetPassword(ctx, later, "another password"); !errors.Is(err, workshop.ErrNone) || start() != "" {
+	if _, err := s.SignIn.SetPassword(ctx, later, "another password"); !errors.Is(err, workshop.ErrNone) || start() != "" {
 		t.Errorf("a setup link works after the setup: %v", err)
 	}
 }
@@ -78,9 +78,9 @@ func TestLabsAndAssetsDuringARollingUpdate(t *testing.T) {
 	start := func(c *Course, files *site.Site, lab string, wantMixed bool, wantLabs int) http.Handler {
 		t.Helper()
 		old.Wait(time.Second)
-		mixed, err := c.Store.ShareSite(t.Context(), files, workshop.Hash(lab))
-		NoError(t, errors.Join(err, c.Store.PruneLabs(t.Context(), StoreLab(t, c.Store, lab))))
-		if labs, err := c.Store.Labs(t.Context()); len(labs) != wantLabs || mixed != wantMixed {
+		mixed, err := c.Store.Labs.ShareSite(t.Context(), files, workshop.Hash(lab))
+		NoError(t, errors.Join(err, c.Store.Labs.PruneLabs(t.Context(), StoreLab(t, c.Store, lab))))
+		if labs, err := c.Store.Labs.Labs(t.Context()); len(labs) != wantLabs || mixed != wantMixed {
 			t.Errorf("%d labs, mixed: %v, %v", len(labs), mixed, err)
 		}
 		return web.NewSite(c.Store, files)

@@ -33,21 +33,21 @@ func (s Session) WithoutStaff() Session {
 }
 
 // loadSession returns an empty session for an unknown or expired cookie.
-func (s *Store) loadSession(ctx context.Context, cookie string) (found Session, err error) {
+func (s *signinstoreT) loadSession(ctx context.Context, cookie string) (found Session, err error) {
 	if cookie == "" {
 		return found, nil
 	}
-	err = s.each(ctx, func(scan scanFunc) error {
+	err = s.db.each(ctx, func(scan scanFunc) error {
 		var entry sql.NullString
-		err := scan(&found.hash, &found.Device, &found.instructor, timeColumn{&found.staffExpires}, &entry)
+		err := scan(&found.hash, &found.Device, &found.instructor, timeColumn(&found.staffExpires), &entry)
 		if entry.Valid {
 			found.Entries = append(found.Entries, entry.String)
 		}
 		return err
 	}, `SELECT hash, device, instructor, staff_expires, m.learner
 		FROM sessions LEFT JOIN memberships AS m ON m.session = hash WHERE hash = ? AND expires > ?
-		ORDER BY m.learner = sessions.learner DESC, m.learner`, workshop.Hash(cookie), s.micros())
-	if !found.staffExpires.After(s.now()) {
+		ORDER BY m.learner = sessions.learner DESC, m.learner`, workshop.Hash(cookie), s.db.micros())
+	if !found.staffExpires.After(s.db.Now()) {
 		found.instructor = ""
 	}
 	return found, err
@@ -55,10 +55,10 @@ func (s *Store) loadSession(ctx context.Context, cookie string) (found Session, 
 
 // Identify returns who a session acts as. If wanted is not empty, the learner is that person or nil,
 // so that one person's queued work is never stored for the next user of the browser.
-func (s *Store) Identify(ctx context.Context, of Session, wanted string) (workshop.Person, error) {
+func (s *signinstoreT) Identify(ctx context.Context, of Session, wanted string) (workshop.Person, error) {
 	who := workshop.Person{Instructor: of.instructor}
 	for _, entry := range of.Entries {
-		l, err := s.Learner(ctx, entry)
+		l, err := s.records.Learner(ctx, entry)
 		if err != nil && !errors.Is(err, workshop.ErrNone) {
 			return who, err
 		}
@@ -71,7 +71,7 @@ func (s *Store) Identify(ctx context.Context, of Session, wanted string) (worksh
 }
 
 // Who returns the owner of a cookie, as a learner in the workshop that they joined last.
-func (s *Store) Who(ctx context.Context, cookie string) (who workshop.Person, err error) {
+func (s *signinstoreT) Who(ctx context.Context, cookie string) (who workshop.Person, err error) {
 	found, err := s.loadSession(ctx, cookie)
 	if err != nil {
 		return who, err
@@ -80,17 +80,17 @@ func (s *Store) Who(ctx context.Context, cookie string) (who workshop.Person, er
 }
 
 // Begin starts a session and returns its cookie.
-func (s *Store) Begin(ctx context.Context, who workshop.Person) (cookie string, life time.Duration, err error) {
+func (s *signinstoreT) Begin(ctx context.Context, who workshop.Person) (cookie string, life time.Duration, err error) {
 	return s.RenewSession(ctx, Session{}, who)
 }
 
 // RenewSession adds an identity to a session under a new cookie. The old cookie gains nothing, which
 // prevents session fixation.
-func (s *Store) RenewSession(ctx context.Context, old Session, who workshop.Person) (string, time.Duration, error) {
+func (s *signinstoreT) RenewSession(ctx context.Context, old Session, who workshop.Person) (string, time.Duration, error) {
 	cookie, hash := workshop.NewSecret()
-	life, staffExpires, write := StaffSessionLife, old.staffExpires, s.transact
+	life, staffExpires, write := StaffSessionLife, old.staffExpires, s.db.transact
 	if who.Instructor != "" {
-		staffExpires, write = s.now().Add(StaffSessionLife), s.transactUsingReserve
+		staffExpires, write = s.db.Now().Add(StaffSessionLife), s.db.transactUsingReserve
 	}
 	staffID, current := cmp.Or(who.Instructor, old.instructor), cmp.Or(old.Entries...)
 	if who.Learner != nil {
@@ -106,7 +106,7 @@ func (s *Store) RenewSession(ctx context.Context, old Session, who workshop.Pers
 	return cookie, life, write(ctx, lock, func(tx *sql.Tx) error {
 		_, err := tx.Exec(`INSERT INTO sessions (hash, device, instructor, learner, expires, staff_expires)
 			VALUES (?, ?, ?, ?, ?, ?)`,
-			hash, cmp.Or(old.Device, hash), staffID, current, microsOf(s.now().Add(life)), microsOf(staffExpires))
+			hash, cmp.Or(old.Device, hash), staffID, current, microsOf(s.db.Now().Add(life)), microsOf(staffExpires))
 		if err != nil {
 			return err
 		}
@@ -116,13 +116,13 @@ func (s *Store) RenewSession(ctx context.Context, old Session, who workshop.Pers
 			return err
 		}
 		_, err = tx.Exec("UPDATE sessions SET expires = ?1 WHERE hash = ?2 AND expires > ?1",
-			microsOf(s.now().Add(replacedLife)), old.hash)
+			microsOf(s.db.Now().Add(replacedLife)), old.hash)
 		if err != nil {
 			return err
 		}
 		_, err = tx.Exec(`DELETE FROM sessions WHERE expires < ?1 OR instructor = ?2 AND learner = ?3 AND hash NOT IN
 			(SELECT hash FROM sessions WHERE instructor = ?2 AND learner = ?3 ORDER BY expires DESC LIMIT ?4)`,
-			s.micros(), staffID, current, maxSessions)
+			s.db.micros(), staffID, current, maxSessions)
 		if err != nil || who.Learner == nil {
 			return err
 		}
@@ -132,7 +132,7 @@ func (s *Store) RenewSession(ctx context.Context, old Session, who workshop.Pers
 
 // addMembership replaces the session's learner in one workshop. It also claims a roster entry, so that
 // nobody can join under its name afterwards.
-func (s *Store) addMembership(tx *sql.Tx, hash string, l *workshop.Learner) error {
+func (s *signinstoreT) addMembership(tx *sql.Tx, hash string, l *workshop.Learner) error {
 	err := execAll(tx, []string{
 		`DELETE FROM memberships WHERE session = ?1 AND (SELECT workshop FROM learners WHERE id = learner) =
 			(SELECT workshop FROM learners WHERE id = ?2)`,
@@ -142,25 +142,25 @@ func (s *Store) addMembership(tx *sql.Tx, hash string, l *workshop.Learner) erro
 	if err != nil {
 		return err
 	}
-	return markSeen(tx, l.EntryID(), s.micros())
+	return markSeen(tx, l.EntryID(), s.db.micros())
 }
 
 // Become adds a learner to a staff member's session.
-func (s *Store) Become(ctx context.Context, cookie string, l *workshop.Learner) error {
-	return s.transactUsingReserve(ctx, lockLearner(l.EntryID()),
+func (s *signinstoreT) Become(ctx context.Context, cookie string, l *workshop.Learner) error {
+	return s.db.transactUsingReserve(ctx, lockLearner(l.EntryID()),
 		func(tx *sql.Tx) error { return s.addMembership(tx, workshop.Hash(cookie), l) })
 }
 
 // End signs a browser out of its staff account and all workshops.
-func (s *Store) End(ctx context.Context, cookie string) error {
-	_, err := s.exec(ctx, "DELETE FROM sessions WHERE device IN (SELECT device FROM sessions WHERE hash = ?)",
+func (s *signinstoreT) End(ctx context.Context, cookie string) error {
+	_, err := s.db.exec(ctx, "DELETE FROM sessions WHERE device IN (SELECT device FROM sessions WHERE hash = ?)",
 		workshop.Hash(cookie))
 	return err
 }
 
 // Leave signs a browser out of one workshop.
-func (s *Store) Leave(ctx context.Context, of Session, l *workshop.Learner) error {
-	_, err := s.exec(ctx, "DELETE FROM memberships WHERE learner IN "+personEntries+
+func (s *signinstoreT) Leave(ctx context.Context, of Session, l *workshop.Learner) error {
+	_, err := s.db.exec(ctx, "DELETE FROM memberships WHERE learner IN "+personEntries+
 		" AND session IN (SELECT hash FROM sessions WHERE device = ?2)", l.ID, of.Device)
 	return err
 }
@@ -172,8 +172,8 @@ type Membership struct {
 }
 
 // Memberships returns the workshops that a session has joined, sorted by title.
-func (s *Store) Memberships(ctx context.Context, of Session) ([]*Membership, error) {
-	return selectAll(ctx, s.read, func(m *Membership) []any {
+func (s *signinstoreT) Memberships(ctx context.Context, of Session) ([]*Membership, error) {
+	return selectAll(ctx, s.db.read, func(m *Membership) []any {
 		return []any{&m.Entry, &m.Name, &m.Workshop, &m.Title, &m.Ended}
 	},
 		`SELECT l.id, coalesce(main.name, l.name), w.id, w.title,

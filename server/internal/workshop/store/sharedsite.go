@@ -24,8 +24,8 @@ var lockSites = lockName("quorumlab sites")
 // ShareSite stores a site's assets for the other servers, and protects its labs from [Store.PruneLabs]. A server calls
 // it at startup and then periodically. It reports whether a server with a different site has called it since the
 // previous call for this site. On SQLite, it does nothing.
-func (s *Store) ShareSite(ctx context.Context, files *site.Site, lab string) (mixed bool, err error) {
-	if s.pg == nil {
+func (s *labstoreT) ShareSite(ctx context.Context, files *site.Site, lab string) (mixed bool, err error) {
+	if !s.db.Shared() {
 		return false, nil
 	}
 	paths, contents := []string{}, []string{lab}
@@ -35,17 +35,17 @@ func (s *Store) ShareSite(ctx context.Context, files *site.Site, lab string) (mi
 		}
 	}
 	id := workshop.Hash(fmt.Sprint(contents))
-	err = s.transactUsingReserve(ctx, lockSites, func(tx *sql.Tx) error {
+	err = s.db.transactUsingReserve(ctx, lockSites, func(tx *sql.Tx) error {
 		err := tx.QueryRow("SELECT count(*) > 0 FROM sites WHERE seen > (SELECT seen FROM sites WHERE id = ?)", id).Scan(&mixed)
 		if err != nil {
 			return err
 		}
 		_, err = tx.Exec(`INSERT INTO sites (id, labs, assets, seen) VALUES (?, ?, ?, ?)
-			ON CONFLICT (id) DO UPDATE SET seen = excluded.seen`, id, []string{lab, files.List.Lab.SHA256}, paths, s.micros())
+			ON CONFLICT (id) DO UPDATE SET seen = excluded.seen`, id, []string{lab, files.List.Lab.SHA256}, paths, s.db.micros())
 		if err != nil {
 			return err
 		}
-		if _, err := tx.Exec("DELETE FROM sites WHERE seen < ?", microsOf(s.now().Add(-siteLife))); err != nil {
+		if _, err := tx.Exec("DELETE FROM sites WHERE seen < ?", microsOf(s.db.Now().Add(-siteLife))); err != nil {
 			return err
 		}
 		if _, err := tx.Exec("DELETE FROM assets WHERE path NOT IN (SELECT unnest(assets) FROM sites)"); err != nil {
@@ -89,9 +89,9 @@ type Asset struct {
 }
 
 // Asset returns a file that any server has stored with [Store.ShareSite], or ErrNone. It requires PostgreSQL.
-func (s *Store) Asset(ctx context.Context, path string) (*Asset, error) {
+func (s *labstoreT) Asset(ctx context.Context, path string) (*Asset, error) {
 	a, description := &Asset{}, []byte(nil)
-	err := s.read.QueryRowContext(ctx, "SELECT description, plain, gzip, brotli FROM assets WHERE path = ?", path).
+	err := s.db.read.QueryRowContext(ctx, "SELECT description, plain, gzip, brotli FROM assets WHERE path = ?", path).
 		Scan(&description, &a.Plain, &a.Gzip, &a.Brotli)
 	if err != nil {
 		return nil, translateNoRows(err)

@@ -6,9 +6,9 @@ import (
 )
 
 // ClosedSolutions returns the exercises whose solutions a running workshop withholds, charges for or examines.
-func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
+func (s *workshopstoreT) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
 	closed := map[string]bool{}
-	err := s.each(ctx, func(scan func(...any) error) error {
+	err := s.db.each(ctx, func(scan func(...any) error) error {
 		exercise := ""
 		err := scan(&exercise)
 		for id := range strings.FieldsSeq(exercise) {
@@ -19,6 +19,6 @@ func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
 		workshop IN (SELECT id FROM workshops WHERE (solutions = 0 OR solution_cost > 0) AND NOT `+endedBefore+`)
 		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE exam_attempts > 0 AND NOT `+endedBefore+`
 			OR withhold_exam = 1 AND exam_released = 0 AND archived = 0))`,
-		s.micros())
+		s.db.micros())
 	return closed, err
 }

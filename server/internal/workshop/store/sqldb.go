@@ -12,8 +12,6 @@ import (
 	"time"
 
 	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/jobs"
-	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/workshop"
 )
@@ -24,25 +22,21 @@ var migrations embed.FS
 // sqliteName is the database, below the folder of --data.
 const sqliteName = "class.sqlite"
 
-// Store is the database. It is safe for concurrent use. Its SQL must work on both SQLite and PostgreSQL.
-type Store struct {
+// sqldbT is the database. It is safe for concurrent use. Its SQL must work on both SQLite and PostgreSQL.
+type sqldbT struct {
 	writer   *writer      // nil on PostgreSQL
 	pg       *postgres.DB // nil on SQLite
 	prepared atomic.Bool  // see Prepare
 	read     *readPool
 	now      func() time.Time
-	jobs     *jobs.Queue // nil on SQLite
-	editions editionCache
-	labs     labCache
 	eraser   eraser
 	storage  *storage
-	hub      live.Hub
 
 	migrationBackup string
 }
 
-// Open opens the database of a folder, and makes or migrates it.
-func Open(ctx context.Context, folder string) (*Store, error) {
+// openDB opens the database of a folder, and makes or migrates it.
+func openDB(ctx context.Context, folder string) (*sqldbT, error) {
 	path, err := filepath.Abs(filepath.Join(folder, sqliteName))
 	if err != nil {
 		return nil, err
@@ -76,11 +70,9 @@ func Open(ctx context.Context, folder string) (*Store, error) {
 	if err != nil {
 		return nil, errors.Join(err, write.Close())
 	}
-	s := &Store{writer: newWriter(write), read: newSQLitePool(read), now: time.Now, storage: space, migrationBackup: backup}
-	if err := s.backfill(ctx); err != nil {
-		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), s.Close())
-	}
-	return s, nil
+	return &sqldbT{
+		writer: newWriter(write), read: newSQLitePool(read), now: time.Now, storage: space, migrationBackup: backup,
+	}, nil
 }
 
 // connect opens a database whose commits are on the disk when they return.
@@ -98,22 +90,22 @@ func connect(path string, connections int) (*sql.DB, error) {
 }
 
 // Close closes the database.
-func (s *Store) Close() error {
+func (s *sqldbT) Close() error {
 	if s.pg != nil {
 		return s.pg.Close()
 	}
 	return errors.Join(s.read.Close(), s.writer.close())
 }
 
-func (s *Store) micros() int64 { return s.now().UnixMicro() }
+func (s *sqldbT) micros() int64 { return s.now().UnixMicro() }
 
 // each calls do for every row of a query.
-func (s *Store) each(ctx context.Context, do func(scan func(...any) error) error, query string, args ...any) error {
+func (s *sqldbT) each(ctx context.Context, do func(scan func(...any) error) error, query string, args ...any) error {
 	return eachRow(ctx, s.read, do, query, args...)
 }
 
 // selectStrings gives a column of text.
-func (s *Store) selectStrings(ctx context.Context, query string, args ...any) (all []string, err error) {
+func (s *sqldbT) selectStrings(ctx context.Context, query string, args ...any) (all []string, err error) {
 	err = s.each(ctx, func(scan func(...any) error) error {
 		all = append(all, "")
 		return scan(&all[len(all)-1])

@@ -25,20 +25,20 @@ type StaffMember struct {
 }
 
 // StaffMembers returns a workshop's owner and staff, followed by the invitations that are still valid.
-func (s *Store) StaffMembers(ctx context.Context, w *workshop.Workshop) ([]*StaffMember, error) {
-	return selectAll(ctx, s.read, func(m *StaffMember) []any {
-		return []any{&m.ID, &m.Name, &m.Role, timeColumn{&m.Expires}, timeColumn{&m.Until}}
+func (s *signinstoreT) StaffMembers(ctx context.Context, w *workshop.Workshop) ([]*StaffMember, error) {
+	return selectAll(ctx, s.db.read, func(m *StaffMember) []any {
+		return []any{&m.ID, &m.Name, &m.Role, timeColumn(&m.Expires), timeColumn(&m.Until)}
 	},
 		`SELECT id, name, 'owner', 0, 0 FROM instructors WHERE id = ?2
 		UNION ALL SELECT id, name, role, 0, expires FROM staff JOIN instructors ON id = instructor
 			WHERE workshop = ?1 AND `+unexpired+`?3
 		UNION ALL SELECT id, name, role, expires, 0 FROM invitations WHERE workshop = ?1 AND expires > ?3
-		ORDER BY 4, 3 DESC, 2`, w.ID, w.Instructor, s.micros())
+		ORDER BY 4, 3 DESC, 2`, w.ID, w.Instructor, s.db.micros())
 }
 
 // InviteStaff returns the secret of a single-use link. The name is only a label: an invitation never
 // gives access to an existing account.
-func (s *Store) InviteStaff(ctx context.Context, w *workshop.Workshop, name, roleName string) (string, error) {
+func (s *signinstoreT) InviteStaff(ctx context.Context, w *workshop.Workshop, name, roleName string) (string, error) {
 	name, err := workshop.CleanName(name)
 	if err != nil {
 		return "", err
@@ -47,19 +47,19 @@ func (s *Store) InviteStaff(ctx context.Context, w *workshop.Workshop, name, rol
 		return "", workshop.InField("role", workshop.Invalid("the role must be assistant or co-instructor"))
 	}
 	word, hash := workshop.NewSecret()
-	return word, s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+	return word, s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		_, err := tx.Exec(`INSERT INTO invitations (id, hash, workshop, role, name, inviter, expires)
-			VALUES (?, ?, ?, ?, ?, ?, ?)`, workshop.NewID(), hash, w.ID, roleName, name, w.Actor(), microsOf(s.now().Add(invitationLife)))
+			VALUES (?, ?, ?, ?, ?, ?, ?)`, workshop.NewID(), hash, w.ID, roleName, name, w.Actor(), microsOf(s.db.Now().Add(invitationLife)))
 		if err != nil {
 			return err
 		}
 		err = checkCount(tx, maxStaff, workshop.Invalid("a workshop can have at most %d staff members and invitations", maxStaff),
 			`SELECT (SELECT count(*) FROM staff WHERE workshop = ?1) + count(*)
-			FROM invitations WHERE workshop = ?1 AND expires > ?2`, w.ID, s.micros())
+			FROM invitations WHERE workshop = ?1 AND expires > ?2`, w.ID, s.db.micros())
 		if err != nil {
 			return err
 		}
-		return s.recordChange(tx, w, "Invited "+name+" as "+roleName)
+		return s.records.recordChange(tx, w, "Invited "+name+" as "+roleName)
 	})
 }
 
@@ -67,11 +67,11 @@ func (s *Store) InviteStaff(ctx context.Context, w *workshop.Workshop, name, rol
 type Invitation struct{ ID, Workshop, Title, Owner, Name, Role string }
 
 // Invitation finds an invitation by its secret. It returns [workshop.ErrNone] once that is used or has expired.
-func (s *Store) Invitation(ctx context.Context, word string) (*Invitation, error) {
-	return first(selectAll(ctx, s.read, func(i *Invitation) []any {
+func (s *signinstoreT) Invitation(ctx context.Context, word string) (*Invitation, error) {
+	return first(selectAll(ctx, s.db.read, func(i *Invitation) []any {
 		return []any{&i.ID, &i.Workshop, &i.Title, &i.Owner, &i.Name, &i.Role}
 	}, `SELECT i.id, workshop, title, instructor, name, role FROM invitations AS i JOIN workshops ON workshops.id = workshop
-		WHERE hash = ? AND expires > ?`, workshop.Hash(word), s.micros()))
+		WHERE hash = ? AND expires > ?`, workshop.Hash(word), s.db.micros()))
 }
 
 // Account is a staff account.
@@ -83,13 +83,13 @@ type Account struct {
 }
 
 // Account returns a staff account, or [workshop.ErrNone].
-func (s *Store) Account(ctx context.Context, id string) (*Account, error) {
-	return first(selectAll(ctx, s.read, func(a *Account) []any { return []any{&a.ID, &a.Name, &a.Display, &a.Assistant} },
+func (s *signinstoreT) Account(ctx context.Context, id string) (*Account, error) {
+	return first(selectAll(ctx, s.db.read, func(a *Account) []any { return []any{&a.ID, &a.Name, &a.Display, &a.Assistant} },
 		"SELECT id, name, display_name, assistant FROM instructors WHERE id = ?", id))
 }
 
 // AccountFor returns the account with these credentials, or else a new one for acceptInvitation to store.
-func (s *Store) AccountFor(ctx context.Context, name, password string) (*Account, error) {
+func (s *signinstoreT) AccountFor(ctx context.Context, name, password string) (*Account, error) {
 	name, err := workshop.CleanName(name)
 	if err != nil {
 		return nil, err
@@ -106,20 +106,20 @@ var ErrAccountExists = workshop.InField("name",
 	workshop.Invalid("an account with this name exists. Enter its password, or choose another name"))
 
 // AcceptInvitation uses up an invitation, stores the account if it is new, and adds it to the staff.
-func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account) error {
+func (s *signinstoreT) AcceptInvitation(ctx context.Context, i *Invitation, a *Account) error {
 	if a.ID == i.Owner {
 		return workshop.Invalid("you own this workshop. Send the link to the person that you invited")
 	}
-	return s.transactUsingReserve(ctx, lockAccounts.and(lockWorkshop(i.Workshop)), func(tx *sql.Tx) error {
+	return s.db.transactUsingReserve(ctx, lockAccounts.and(lockWorkshop(i.Workshop)), func(tx *sql.Tx) error {
 		if err := tx.QueryRow("DELETE FROM invitations WHERE id = ? RETURNING id", i.ID).Scan(new(string)); err != nil {
 			return translateNoRows(err)
 		}
 		if a.password != "" {
-			if err := checkAccountName(tx, a.Name, s.micros()); err != nil {
+			if err := checkAccountName(tx, a.Name, s.db.micros()); err != nil {
 				return err
 			}
 			_, err := tx.Exec("INSERT INTO instructors (id, name, password, created, assistant) VALUES (?, ?, ?, ?, 1)",
-				a.ID, a.Name, a.password, s.micros())
+				a.ID, a.Name, a.password, s.db.micros())
 			if err != nil {
 				return err
 			}
@@ -135,17 +135,17 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 		if err != nil {
 			return err
 		}
-		return s.recordChange(tx, &workshop.Workshop{ID: i.Workshop, StaffID: a.ID}, a.Name+" joined as "+i.Role)
+		return s.records.recordChange(tx, &workshop.Workshop{ID: i.Workshop, StaffID: a.ID}, a.Name+" joined as "+i.Role)
 	})
 }
 
 // RemoveStaff revokes an invitation, or a member along with their preview, invitations and API tokens.
-func (s *Store) RemoveStaff(ctx context.Context, w *workshop.Workshop, m *StaffMember) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
+func (s *signinstoreT) RemoveStaff(ctx context.Context, w *workshop.Workshop, m *StaffMember) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(w.ID), func(tx *sql.Tx) error {
 		if err := removeStaff(tx, w.ID, m.ID); err != nil {
 			return err
 		}
-		return s.recordChange(tx, w, "Removed "+m.Name+" from the staff")
+		return s.records.recordChange(tx, w, "Removed "+m.Name+" from the staff")
 	})
 }
 

@@ -9,13 +9,13 @@ import (
 )
 
 // Gradebook reads the table of a workshop.
-func (s *Store) Gradebook(ctx context.Context, w *workshop.Workshop) (*workshop.Gradebook, error) {
+func (s *gradestoreT) Gradebook(ctx context.Context, w *workshop.Workshop) (*workshop.Gradebook, error) {
 	return s.GradebookOf(ctx, w, Everyone)
 }
 
 // GradebookOf is [Store.Gradebook] with the rows of some people.
-func (s *Store) GradebookOf(ctx context.Context, w *workshop.Workshop, scope Scope) (*workshop.Gradebook, error) {
-	learners, err := s.Learners(ctx, w.ID)
+func (s *gradestoreT) GradebookOf(ctx context.Context, w *workshop.Workshop, scope Scope) (*workshop.Gradebook, error) {
+	learners, err := s.records.Learners(ctx, w.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -24,7 +24,7 @@ func (s *Store) GradebookOf(ctx context.Context, w *workshop.Workshop, scope Sco
 	if err != nil {
 		return nil, err
 	}
-	editions, err := s.Editions(ctx, w)
+	editions, err := s.records.Editions(ctx, w)
 	if err != nil {
 		return nil, err
 	}
@@ -32,8 +32,8 @@ func (s *Store) GradebookOf(ctx context.Context, w *workshop.Workshop, scope Sco
 }
 
 // EmptyGradebook has the columns of a workshop's gradebook, and no rows.
-func (s *Store) EmptyGradebook(ctx context.Context, w *workshop.Workshop) (*workshop.Gradebook, error) {
-	editions, err := s.Editions(ctx, w)
+func (s *gradestoreT) EmptyGradebook(ctx context.Context, w *workshop.Workshop) (*workshop.Gradebook, error) {
+	editions, err := s.records.Editions(ctx, w)
 	if err != nil {
 		return nil, err
 	}
@@ -42,10 +42,10 @@ func (s *Store) EmptyGradebook(ctx context.Context, w *workshop.Workshop) (*work
 
 // Standings returns results by learner and exercise, for one learner or, if learner is empty, for all.
 // It omits exercises without any work.
-func (s *Store) Standings(
+func (s *gradestoreT) Standings(
 	ctx context.Context, w *workshop.Workshop, learner string,
 ) (map[string]map[string]*workshop.Standing, error) {
-	people, err := loadPeople(ctx, s.read, "workshop = ?1 AND deleted = 0 AND (?2 = '' OR ?2 IN (id, merged))", w.ID, learner)
+	people, err := loadPeople(ctx, s.db.read, "workshop = ?1 AND deleted = 0 AND (?2 = '' OR ?2 IN (id, merged))", w.ID, learner)
 	if err != nil {
 		return nil, err
 	}
@@ -53,14 +53,14 @@ func (s *Store) Standings(
 }
 
 // StandingsOf calculates results from the stored runs and the current settings. Grades are never stored.
-func (s *Store) StandingsOf(
+func (s *gradestoreT) StandingsOf(
 	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
 ) (workshop.Standings, error) {
-	rules, err := s.LoadPolicies(ctx, w, people...)
+	rules, err := s.records.LoadPolicies(ctx, w, people...)
 	if err != nil {
 		return nil, err
 	}
-	return loadStandings(ctx, s.read, rules, people)
+	return loadStandings(ctx, s.db.read, rules, people)
 }
 
 func loadStandings(
@@ -110,10 +110,10 @@ func loadStandings(
 }
 
 // LoadPolicies loads the exam attempts, the help and the decisions of some people in a workshop.
-func (s *Store) LoadPolicies(
+func (s *recordsT) LoadPolicies(
 	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
 ) (*workshop.Policies, error) {
-	return loadPolicies(ctx, s.read, w, people...)
+	return loadPolicies(ctx, s.db.read, w, people...)
 }
 
 func loadPolicies(
@@ -135,6 +135,6 @@ func loadPolicies(
 	var opened time.Time
 	return p, entriesOf(people).each(ctx, db,
 		"SELECT learner, exercise, what, opened FROM help WHERE learner IN {entries}",
-		[]any{&exercise, &what, timeColumn{&opened}},
+		[]any{&exercise, &what, timeColumn(&opened)},
 		func(l *workshop.Learner) { p.AddHelp(l, exercise, what, opened) })
 }

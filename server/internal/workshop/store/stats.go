@@ -10,7 +10,7 @@ import (
 )
 
 // Stats is [Store.Outcomes] without the steps.
-func (s *Store) Stats(ctx context.Context, book *workshop.Gradebook) (stats []*workshop.Stat, err error) {
+func (s *gradestoreT) Stats(ctx context.Context, book *workshop.Gradebook) (stats []*workshop.Stat, err error) {
 	outcomes, err := s.Outcomes(ctx, book)
 	for _, o := range outcomes {
 		stats = append(stats, &o.Stat)
@@ -19,8 +19,8 @@ func (s *Store) Stats(ctx context.Context, book *workshop.Gradebook) (stats []*w
 }
 
 // Outcomes looks at all exercises of a gradebook.
-func (s *Store) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*workshop.Outcome, error) {
-	works, _, err := s.Works(ctx, book.ID)
+func (s *gradestoreT) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*workshop.Outcome, error) {
+	works, _, err := s.work.Works(ctx, book.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -38,10 +38,10 @@ func (s *Store) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*work
 	return book.Outcomes(works, first), err
 }
 
-func (s *Store) firstUnmetStep(ctx context.Context, run string) (int, error) {
+func (s *gradestoreT) firstUnmetStep(ctx context.Context, run string) (int, error) {
 	type step struct{ State string }
 	var result struct{ Steps []step }
-	text, err := s.Result(ctx, &workshop.Submission{ID: run})
+	text, err := s.work.Result(ctx, &workshop.Submission{ID: run})
 	if err == nil {
 		err = json.Unmarshal(text, &result)
 	}
@@ -52,9 +52,9 @@ func (s *Store) firstUnmetStep(ctx context.Context, run string) (int, error) {
 }
 
 // beginnings tells when each learner first began each exercise.
-func (s *Store) beginnings(ctx context.Context, workshopID string) (map[string]time.Time, error) {
+func (s *gradestoreT) beginnings(ctx context.Context, workshopID string) (map[string]time.Time, error) {
 	first := map[string]time.Time{}
-	return first, s.each(ctx, func(scan func(...any) error) error {
+	return first, s.db.each(ctx, func(scan func(...any) error) error {
 		learner, exercise, began := "", "", int64(0)
 		err := scan(&learner, &exercise, &began)
 		first[learner+" "+exercise] = timeOf(began)

@@ -30,15 +30,15 @@ func TestSame(t *testing.T) {
 			t.Fatalf("%s: %d %s", c.name, status, body)
 		}
 	}
-	w, err := r.Store.WorkshopByID(t.Context(), id)
+	w, err := r.Store.Records.WorkshopByID(t.Context(), id)
 	if err != nil {
 		t.Fatal(err)
 	}
-	book, err := r.Store.Gradebook(t.Context(), w)
+	book, err := r.Store.Grades.Gradebook(t.Context(), w)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if same, err := r.Store.Same(t.Context(), book); err != nil || len(same) != 1 || same[0].Names != "Bob, Eve" {
+	if same, err := r.Store.Grades.Same(t.Context(), book); err != nil || len(same) != 1 || same[0].Names != "Bob, Eve" {
 		t.Errorf("%v, %v; expected Bob and Eve alone", same, err)
 	}
 }
@@ -49,12 +49,12 @@ func TestStats(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	s.SetClock(func() time.Time { return now })
 	ctx := t.Context()
-	w, err := s.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
+	w, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i, passed := range []int{1, 1, 0, 3, 3} {
-		l, _, err := s.Join(ctx, w, fmt.Sprint("Seat ", i))
+		l, _, err := s.People.Join(ctx, w, fmt.Sprint("Seat ", i))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,27 +65,27 @@ func TestStats(t *testing.T) {
 		if err := json.Unmarshal(text, &told); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.Hear(ctx, l.ID, "kill-the-leader", "", &told); err != nil {
+		if _, err := s.Work.Hear(ctx, l.ID, "kill-the-leader", "", &told); err != nil {
 			t.Fatal(err)
 		}
 		if passed == 3 {
 			now = now.Add(time.Duration(i) * time.Minute)
-			sent, err := s.Submit(ctx, l.ID, "kill-the-leader", []byte(RecordingText("kill-the-leader", 7, 1)), "")
+			sent, err := s.Work.Submit(ctx, l.ID, "kill-the-leader", []byte(RecordingText("kill-the-leader", 7, 1)), "")
 			if err != nil {
 				t.Fatal(err)
 			}
 			sent.State, sent.Passed, sent.Points, sent.Most, sent.Verdict = workshop.StateJudged, true, 6, 6, "{}"
-			if err := s.Judged(ctx, sent); err != nil {
+			if err := s.Queue.Judged(ctx, sent); err != nil {
 				t.Fatal(err)
 			}
 			now = began
 		}
 	}
-	book, err := s.Gradebook(ctx, w)
+	book, err := s.Grades.Gradebook(ctx, w)
 	if err != nil {
 		t.Fatal(err)
 	}
-	stats, err := s.Stats(ctx, book)
+	stats, err := s.Grades.Stats(ctx, book)
 	if want := (workshop.Stat{
 		Title: "Kill the leader", Begun: 5, Solved: 2, Median: 4 * time.Minute, Stopped: 2, Step: 2, StepTitle: "Two",
 	}); err != nil || len(stats) != 1 || *stats[0] != want {

@@ -73,18 +73,18 @@ func newStorage(dir string) *storage {
 }
 
 // SetQuotas sets how many bytes of work a learner and a workshop can store. Call it before serving.
-func (s *Store) SetQuotas(learner, newWorkshop int64) {
+func (s *sqldbT) SetQuotas(learner, newWorkshop int64) {
 	s.storage.learnerQuota, s.storage.workshopQuota = learner, newWorkshop
 }
 
 // Quotas returns how many bytes of work a learner and a workshop can store.
-func (s *Store) Quotas() (learner, newWorkshop int64) {
+func (s *sqldbT) Quotas() (learner, newWorkshop int64) {
 	return s.storage.learnerQuota, s.storage.workshopQuota
 }
 
 // HoldReserve sets disk space aside, if there is enough. The store releases it when a change by staff
 // would otherwise fail, so a server calls this periodically.
-func (s *Store) HoldReserve() error {
+func (s *sqldbT) HoldReserve() error {
 	if s.pg != nil || s.storage.free() < minFree+diskspace.ReserveBytes {
 		return nil
 	}
@@ -92,7 +92,7 @@ func (s *Store) HoldReserve() error {
 }
 
 // Ready returns an error while the store cannot accept learners' work.
-func (s *Store) Ready(ctx context.Context) error {
+func (s *sqldbT) Ready(ctx context.Context) error {
 	if err := s.available(); err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (s *Store) Ready(ctx context.Context) error {
 }
 
 // fileUsage returns the bytes in the database file that hold data, and those that can be reused.
-func (s *Store) fileUsage(ctx context.Context) (used, unused int64, err error) {
+func (s *sqldbT) fileUsage(ctx context.Context) (used, unused int64, err error) {
 	if s.pg != nil {
 		err = s.read.QueryRowContext(ctx, "SELECT pg_database_size(current_database())").Scan(&used)
 		return used, 0, err
@@ -127,7 +127,7 @@ func isOutOfSpace(err error) bool {
 }
 
 // transact runs a transaction and returns when it is on disk. It may call do again after a rollback.
-func (s *Store) transact(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
+func (s *sqldbT) transact(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
 	defer metrics.Since(metrics.DatabaseWrites, time.Now())
 	err := s.commit(ctx, lock, do)
 	if isOutOfSpace(err) {
@@ -138,7 +138,7 @@ func (s *Store) transact(ctx context.Context, lock writeLock, do func(*sql.Tx) e
 }
 
 // transactUsingReserve is transact for staff, who can use the reserve.
-func (s *Store) transactUsingReserve(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
+func (s *sqldbT) transactUsingReserve(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
 	err := s.transact(ctx, lock, do)
 	if errors.Is(err, ErrDiskFull) && s.pg == nil && s.storage.reserve.Release() {
 		return s.transact(ctx, lock, do)
@@ -147,7 +147,7 @@ func (s *Store) transactUsingReserve(ctx context.Context, lock writeLock, do fun
 }
 
 // transactIfReady is transact for learners, who must leave some space free.
-func (s *Store) transactIfReady(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
+func (s *sqldbT) transactIfReady(ctx context.Context, lock writeLock, do func(*sql.Tx) error) error {
 	if err := s.Ready(ctx); err != nil {
 		return err
 	}
@@ -155,7 +155,7 @@ func (s *Store) transactIfReady(ctx context.Context, lock writeLock, do func(*sq
 }
 
 // charge counts bytes against the quotas. The transaction must be rolled back if it fails.
-func (s *Store) charge(tx *sql.Tx, learner string, bytes int) error {
+func (s *sqldbT) charge(tx *sql.Tx, learner string, bytes int) error {
 	var total int64
 	var workshopID string
 	err := tx.QueryRow("UPDATE learners SET bytes = bytes + ? WHERE id = ? RETURNING bytes, workshop", bytes, learner).
@@ -173,7 +173,7 @@ func (s *Store) charge(tx *sql.Tx, learner string, bytes int) error {
 }
 
 // StorageWarning returns what staff need to know about the disk and a workshop's quotas, or "".
-func (s *Store) StorageWarning(ctx context.Context, workshopID string) (string, error) {
+func (s *sqldbT) StorageWarning(ctx context.Context, workshopID string) (string, error) {
 	var total, largest int64
 	err := s.read.QueryRowContext(ctx, `SELECT coalesce(sum(bytes), 0), coalesce(max(bytes) FILTER (WHERE deleted = 0), 0)
 		FROM learners WHERE workshop = ?`, workshopID).Scan(&total, &largest)

@@ -10,12 +10,12 @@ import (
 )
 
 // RunFigures are what a verdict says of how long a run took.
-func (s *Store) RunFigures(ctx context.Context, submission string) (seconds float64, commands int, err error) {
+func (s *workstoreT) RunFigures(ctx context.Context, submission string) (seconds float64, commands int, err error) {
 	text, of := "", struct {
 		Seconds  float64
 		Commands int
 	}{}
-	if err := s.read.QueryRowContext(ctx, "SELECT verdict FROM submissions WHERE id = ?", submission).Scan(&text); err != nil {
+	if err := s.db.read.QueryRowContext(ctx, "SELECT verdict FROM submissions WHERE id = ?", submission).Scan(&text); err != nil {
 		return 0, 0, translateNoRows(err)
 	}
 	err = json.Unmarshal([]byte(text), &of)
@@ -27,13 +27,13 @@ const submissionColumns = `id, exercise, sent, state, passed, points, most, unfi
 
 func submissionFields(s *workshop.Submission) []any {
 	return []any{
-		&s.ID, &s.Exercise, timeColumn{&s.Sent}, &s.State, &s.Passed, &s.Points, &s.Most, &s.Unfinished, &s.Decision,
-		&s.Attempt, &s.Verdict, &s.Learner, timeColumn{&s.Decided}, timeColumn{&s.MissedSince}, &s.Role, &s.Trace,
+		&s.ID, &s.Exercise, timeColumn(&s.Sent), &s.State, &s.Passed, &s.Points, &s.Most, &s.Unfinished, &s.Decision,
+		&s.Attempt, &s.Verdict, &s.Learner, timeColumn(&s.Decided), timeColumn(&s.MissedSince), &s.Role, &s.Trace,
 	}
 }
 
 // Submit stores a run for grading. Submitting the same run again returns the same submission.
-func (s *Store) Submit(
+func (s *workstoreT) Submit(
 	ctx context.Context, learner, exercise string, text []byte, deeds string,
 ) (*workshop.Submission, error) {
 	run, err := workshop.NewRawUpload(learner, exercise, text)
@@ -45,9 +45,9 @@ func (s *Store) Submit(
 }
 
 // SubmitUpload stores a run for grading, whatever the deadlines. Repeating it returns the same submission.
-func (s *Store) SubmitUpload(ctx context.Context, run *workshop.Upload) (one *workshop.Submission, err error) {
-	err = s.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
-		now := s.micros()
+func (s *workstoreT) SubmitUpload(ctx context.Context, run *workshop.Upload) (one *workshop.Submission, err error) {
+	err = s.db.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
+		now := s.db.micros()
 		if err := markSeen(tx, run.Learner, now); err != nil {
 			return err
 		}
@@ -65,7 +65,7 @@ func (s *Store) SubmitUpload(ctx context.Context, run *workshop.Upload) (one *wo
 	return one, err
 }
 
-func (s *Store) insertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (*workshop.Submission, error) {
+func (s *workstoreT) insertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (*workshop.Submission, error) {
 	one := &workshop.Submission{
 		ID: workshop.NewID(), Learner: run.Learner, Exercise: run.Exercise, State: workshop.StateWaiting,
 	}
@@ -81,7 +81,7 @@ func (s *Store) insertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 	if err != nil {
 		return nil, err
 	}
-	if err := s.charge(tx, run.Learner, len(run.Packed)+len(run.Pauses)+rowBytes); err != nil {
+	if err := s.db.charge(tx, run.Learner, len(run.Packed)+len(run.Pauses)+rowBytes); err != nil {
 		return nil, err
 	}
 	if err := useLab(tx, run.Learner, run.Lab); err != nil {
@@ -91,9 +91,9 @@ func (s *Store) insertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 		attempt, trace, pauses, lab, ready_at, handicap, passed, points, most, verdict)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, '')`,
 		one.ID, run.Learner, run.Exercise, sent, run.SHA256, run.Packed, workshop.StateWaiting, run.Deeds, bit(run.Unfinished),
-		run.Attempt, run.Trace, run.Pauses, run.Lab, s.micros(), run.Handicap.Microseconds())
+		run.Attempt, run.Trace, run.Pauses, run.Lab, s.db.micros(), run.Handicap.Microseconds())
 	if err == nil {
-		err = s.enqueue(tx, run.Learner)
+		err = s.queue.enqueue(tx, run.Learner)
 	}
 	if err != nil {
 		return nil, err
@@ -102,9 +102,9 @@ func (s *Store) insertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 }
 
 // Recording gives the text of a run of somebody in a workshop.
-func (s *Store) Recording(ctx context.Context, workshopID, id string) ([]byte, error) {
+func (s *workstoreT) Recording(ctx context.Context, workshopID, id string) ([]byte, error) {
 	var packed []byte
-	err := s.read.QueryRowContext(ctx, "SELECT recording FROM submissions WHERE id = ? AND learner IN (SELECT id FROM learners WHERE workshop = ?)", id, workshopID).Scan(&packed)
+	err := s.db.read.QueryRowContext(ctx, "SELECT recording FROM submissions WHERE id = ? AND learner IN (SELECT id FROM learners WHERE workshop = ?)", id, workshopID).Scan(&packed)
 	if err != nil {
 		return nil, translateNoRows(err)
 	}
@@ -112,22 +112,22 @@ func (s *Store) Recording(ctx context.Context, workshopID, id string) ([]byte, e
 }
 
 // Submissions returns a person's runs of an exercise, the newest first. Verdict is only set for rejected runs.
-func (s *Store) Submissions(ctx context.Context, learner, exercise string) (all []*workshop.Submission, err error) {
-	return s.submissions(ctx, s.read, "learner IN "+personEntries+" AND exercise = ?2 ORDER BY sent DESC, id",
+func (s *workstoreT) Submissions(ctx context.Context, learner, exercise string) (all []*workshop.Submission, err error) {
+	return s.records.submissions(ctx, s.db.read, "learner IN "+personEntries+" AND exercise = ?2 ORDER BY sent DESC, id",
 		learner, exercise)
 }
 
-func (s *Store) submissions(ctx context.Context, db querier, where string, args ...any) ([]*workshop.Submission, error) {
+func (s *recordsT) submissions(ctx context.Context, db querier, where string, args ...any) ([]*workshop.Submission, error) {
 	return selectAll(ctx, db, submissionFields, "SELECT "+submissionColumns+" FROM submissions WHERE "+where, args...)
 }
 
 // Submission finds a run in a workshop.
-func (s *Store) Submission(ctx context.Context, w *workshop.Workshop, id string) (*workshop.Submission, error) {
-	return first(s.submissions(ctx, s.read, "id = ?2 AND learner IN "+workshopEntries, w.ID, id))
+func (s *workstoreT) Submission(ctx context.Context, w *workshop.Workshop, id string) (*workshop.Submission, error) {
+	return first(s.records.submissions(ctx, s.db.read, "id = ?2 AND learner IN "+workshopEntries, w.ID, id))
 }
 
 // Result returns what grading stored for a run, as JSON if it was judged.
-func (s *Store) Result(ctx context.Context, run *workshop.Submission) (text []byte, err error) {
-	err = s.read.QueryRowContext(ctx, "SELECT verdict FROM submissions WHERE id = ?", run.ID).Scan(&text)
+func (s *workstoreT) Result(ctx context.Context, run *workshop.Submission) (text []byte, err error) {
+	err = s.db.read.QueryRowContext(ctx, "SELECT verdict FROM submissions WHERE id = ?", run.ID).Scan(&text)
 	return text, translateNoRows(err)
 }

@@ -22,37 +22,37 @@ const (
 
 func (k TicketKind) hash(word string) string { return workshop.Hash(string(k) + " " + word) }
 
-func (s *Store) insertTicket(ctx context.Context, hash, data string, life time.Duration) (inserted bool, err error) {
-	if _, err := s.exec(ctx, "DELETE FROM tickets WHERE expires < ?", s.micros()); err != nil {
+func (s *signinstoreT) insertTicket(ctx context.Context, hash, data string, life time.Duration) (inserted bool, err error) {
+	if _, err := s.db.exec(ctx, "DELETE FROM tickets WHERE expires < ?", s.db.micros()); err != nil {
 		return false, err
 	}
-	rows, err := s.exec(ctx, "INSERT INTO tickets (hash, data, expires) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-		hash, data, microsOf(s.now().Add(life)))
+	rows, err := s.db.exec(ctx, "INSERT INTO tickets (hash, data, expires) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+		hash, data, microsOf(s.db.Now().Add(life)))
 	return rows == 1, err
 }
 
 // NewTicket stores data under a new secret, and returns that.
-func (s *Store) NewTicket(ctx context.Context, kind TicketKind, data string, life time.Duration) (string, error) {
+func (s *signinstoreT) NewTicket(ctx context.Context, kind TicketKind, data string, life time.Duration) (string, error) {
 	word, _ := workshop.NewSecret()
 	_, err := s.insertTicket(ctx, kind.hash(word), data, life)
 	return word, err
 }
 
 // Ticket returns a ticket's data, or [workshop.ErrNone] once it is used or has expired.
-func (s *Store) Ticket(ctx context.Context, kind TicketKind, word string) (data string, err error) {
-	row := s.read.QueryRowContext(ctx, "SELECT data FROM tickets WHERE hash = ? AND expires > ?", kind.hash(word), s.micros())
+func (s *signinstoreT) Ticket(ctx context.Context, kind TicketKind, word string) (data string, err error) {
+	row := s.db.read.QueryRowContext(ctx, "SELECT data FROM tickets WHERE hash = ? AND expires > ?", kind.hash(word), s.db.micros())
 	return data, translateNoRows(row.Scan(&data))
 }
 
-func (s *Store) useTicket(tx *sql.Tx, kind TicketKind, word string) error {
-	row := tx.QueryRow("DELETE FROM tickets WHERE hash = ? AND expires > ? RETURNING hash", kind.hash(word), s.micros())
+func (s *signinstoreT) useTicket(tx *sql.Tx, kind TicketKind, word string) error {
+	row := tx.QueryRow("DELETE FROM tickets WHERE hash = ? AND expires > ? RETURNING hash", kind.hash(word), s.db.micros())
 	return translateNoRows(row.Scan(new(string)))
 }
 
 var errReplayed = idtoken.Refuse(idtoken.Replayed, "the token's nonce was already used")
 
 // CheckNonce returns a refusal if a verified token's nonce was used on any server.
-func (s *Store) CheckNonce(ctx context.Context, nonce string) error {
+func (s *signinstoreT) CheckNonce(ctx context.Context, nonce string) error {
 	_, err := s.Ticket(ctx, nonceTicket, nonce)
 	if err == nil {
 		return errReplayed
@@ -61,7 +61,7 @@ func (s *Store) CheckNonce(ctx context.Context, nonce string) error {
 }
 
 // UseNonce is [Store.CheckNonce], and succeeds only once.
-func (s *Store) UseNonce(ctx context.Context, nonce string) error {
+func (s *signinstoreT) UseNonce(ctx context.Context, nonce string) error {
 	inserted, err := s.insertTicket(ctx, nonceTicket.hash(nonce), "", idtoken.ReplayWindow)
 	if err == nil && !inserted {
 		return errReplayed

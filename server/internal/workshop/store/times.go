@@ -1,6 +1,7 @@
 package store
 
 import (
+	"database/sql"
 	"fmt"
 	"time"
 )
@@ -21,10 +22,12 @@ func microsOf(t time.Time) int64 {
 	return t.UnixMicro()
 }
 
-// timeColumn is a scan destination for a stored time.
-type timeColumn struct{ to *time.Time }
+// timeColumn returns a scan destination for a stored time.
+func timeColumn(to *time.Time) sql.Scanner { return timeScanner{to} }
 
-func (c timeColumn) Scan(value any) error {
+type timeScanner struct{ to *time.Time }
+
+func (c timeScanner) Scan(value any) error {
 	micros, ok := value.(int64)
 	if !ok {
 		return fmt.Errorf("expected a time in microseconds, got %T", value)

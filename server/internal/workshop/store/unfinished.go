@@ -23,31 +23,31 @@ const (
 )
 
 // regrade schedules the saved runs that match a condition, in which ?1 is id.
-func (s *Store) regrade(tx *sql.Tx, where, id string) error {
+func (s *recordsT) regrade(tx *sql.Tx, where, id string) error {
 	_, err := tx.Exec("UPDATE works SET grade_at = ?2 WHERE inputs > 1 AND exercise NOT LIKE 'lesson:%' AND "+where,
-		id, s.micros())
+		id, s.db.micros())
 	return err
 }
 
 // gradeNow stops waiting for a pause in the runs of some learner entries.
-func (s *Store) gradeNow(tx *sql.Tx, entries, id string) error {
+func (s *recordsT) gradeNow(tx *sql.Tx, entries, id string) error {
 	return s.regrade(tx, "grade_at > 0 AND learner IN "+entries, id)
 }
 
 // regradePerson follows a change to a person's deadlines.
-func (s *Store) regradePerson(tx *sql.Tx, id string) error {
-	return s.regrade(tx, "began < typed AND learner IN "+personEntries, id)
+func (s *workstoreT) regradePerson(tx *sql.Tx, id string) error {
+	return s.records.regrade(tx, "began < typed AND learner IN "+personEntries, id)
 }
 
 // regradeAcrossDeadlines schedules the runs that were in progress at any deadline of a workshop, and the sealed tasks
 // that were graded at a deadline which may have moved.
-func (s *Store) regradeAcrossDeadlines(tx *sql.Tx, workshopID string) error {
-	err := s.regrade(tx, "joined > 0 AND learner IN "+workshopEntries+` AND EXISTS (SELECT 1 FROM submissions AS s
+func (s *workstoreT) regradeAcrossDeadlines(tx *sql.Tx, workshopID string) error {
+	err := s.records.regrade(tx, "joined > 0 AND learner IN "+workshopEntries+` AND EXISTS (SELECT 1 FROM submissions AS s
 		WHERE s.learner = works.learner AND s.exercise = works.exercise AND role IN ('earlier', 'flagged'))`, workshopID)
 	if err != nil {
 		return err
 	}
-	return s.regrade(tx, "learner IN "+workshopEntries+` AND EXISTS (
+	return s.records.regrade(tx, "learner IN "+workshopEntries+` AND EXISTS (
 		WITH deadlines (at) AS MATERIALIZED (
 			SELECT due FROM workshops WHERE id = ?1 UNION SELECT closes FROM workshops WHERE id = ?1
 			UNION SELECT closed FROM workshops WHERE id = ?1
@@ -60,14 +60,14 @@ func (s *Store) regradeAcrossDeadlines(tx *sql.Tx, workshopID string) error {
 
 // SubmitUnfinished turns saved runs that are due for grading into submissions. It returns how many
 // runs it handled; call it again until that is 0.
-func (s *Store) SubmitUnfinished(ctx context.Context) (int, error) {
-	due, err := s.works(ctx, s.read, "grade_at > 0 AND grade_at <= ? ORDER BY grade_at LIMIT 50", s.micros())
+func (s *workstoreT) SubmitUnfinished(ctx context.Context) (int, error) {
+	due, err := s.works(ctx, s.db.read, "grade_at > 0 AND grade_at <= ? ORDER BY grade_at LIMIT 50", s.db.micros())
 	for _, work := range due {
 		next, failure := s.submitSaved(ctx, work)
 		if failure != nil { // one run must not block the others
-			next, err = s.now().Add(time.Minute), errors.Join(err, failure)
+			next, err = s.db.Now().Add(time.Minute), errors.Join(err, failure)
 		}
-		failure = s.transactIfReady(ctx, lockLearner(work.Learner), func(tx *sql.Tx) error {
+		failure = s.db.transactIfReady(ctx, lockLearner(work.Learner), func(tx *sql.Tx) error {
 			if err := touch(tx, work.Learner); err != nil {
 				return err
 			}
@@ -84,27 +84,27 @@ func (s *Store) SubmitUnfinished(ctx context.Context) (int, error) {
 
 // submitSaved submits a saved run as it is now, and as it was before each deadline or costly help.
 // If it is too early for that, it returns when to try again.
-func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry time.Time, err error) {
-	l, err := loadPerson(ctx, s.read, work.Learner)
+func (s *workstoreT) submitSaved(ctx context.Context, work *workshop.Work) (retry time.Time, err error) {
+	l, err := loadPerson(ctx, s.db.read, work.Learner)
 	if err != nil {
 		return retry, err
 	}
-	e, err := s.Edition(ctx, l.Workshop, work.Exercise)
+	e, err := s.records.Edition(ctx, l.Workshop, work.Exercise)
 	if err != nil || e.Script {
 		return retry, err
 	}
-	w, err := s.WorkshopByID(ctx, l.Workshop)
+	w, err := s.records.WorkshopByID(ctx, l.Workshop)
 	if err != nil {
 		return retry, err
 	}
-	rules, err := s.LoadPolicies(ctx, w, l)
+	rules, err := s.records.LoadPolicies(ctx, w, l)
 	if err != nil {
 		return retry, err
 	}
 	if err := s.checkFormat(ctx, work); err != nil {
 		return retry, err
 	}
-	rec, received, err := loadRecording(ctx, s.read, work.ID)
+	rec, received, err := loadRecording(ctx, s.db.read, work.ID)
 	if err != nil {
 		return retry, err
 	}
@@ -113,8 +113,8 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 		return retry, nil
 	}
 	// Only the final state of an exam task counts, and its result is secret until then.
-	if attempt = w.AttemptAt(s.now(), time.Time{}, l, attempt); attempt.InProgress() {
-		return scoring.Earliest(w.ClockOf(s.now(), l, workshop.ExamAttempts{attempt}).Ends, s.now().Add(GradeAfterLeaving)), nil
+	if attempt = w.AttemptAt(s.db.Now(), time.Time{}, l, attempt); attempt.InProgress() {
+		return scoring.Earliest(w.ClockOf(s.db.Now(), l, workshop.ExamAttempts{attempt}).Ends, s.db.Now().Add(GradeAfterLeaving)), nil
 	}
 	policy := rules.Of(l, e.ID)
 	if e.Pool != nil {
@@ -138,9 +138,9 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 }
 
 // checkFormat fails for a run that a newer server saved. Submitting it here would drop the unknown fields.
-func (s *Store) checkFormat(ctx context.Context, work *workshop.Work) error {
+func (s *workstoreT) checkFormat(ctx context.Context, work *workshop.Work) error {
 	var begun string
-	if err := s.read.QueryRowContext(ctx, "SELECT begun FROM works WHERE id = ?", work.ID).Scan(&begun); err != nil {
+	if err := s.db.read.QueryRowContext(ctx, "SELECT begun FROM works WHERE id = ?", work.ID).Scan(&begun); err != nil {
 		return translateNoRows(err)
 	}
 	strict := json.NewDecoder(strings.NewReader(begun))
@@ -154,10 +154,10 @@ func (s *Store) checkFormat(ctx context.Context, work *workshop.Work) error {
 // submitSnapshot records that a run's inputs had all arrived by a time. If the browser has submitted
 // the same inputs, that submission counts from this time. Otherwise, create adds one. earlierCounts
 // says that no decision or exam clock can make an earlier run worth less than this one.
-func (s *Store) submitSnapshot(
+func (s *workstoreT) submitSnapshot(
 	ctx context.Context, run *workshop.Upload, received time.Time, create, earlierCounts bool,
 ) error {
-	return s.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
+	return s.db.transactIfReady(ctx, lockLearner(run.Learner), func(tx *sql.Tx) error {
 		if err := touch(tx, run.Learner); err != nil {
 			return err
 		}
@@ -184,8 +184,8 @@ func (s *Store) submitSnapshot(
 }
 
 // GradeSavedRuns makes a workshop's saved runs due for grading, without waiting for their learners to pause.
-func (s *Store) GradeSavedRuns(ctx context.Context, workshopID string) error {
-	return s.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
-		return s.gradeNow(tx, workshopEntries, workshopID)
+func (s *workstoreT) GradeSavedRuns(ctx context.Context, workshopID string) error {
+	return s.db.transactUsingReserve(ctx, lockWorkshop(workshopID), func(tx *sql.Tx) error {
+		return s.records.gradeNow(tx, workshopEntries, workshopID)
 	})
 }

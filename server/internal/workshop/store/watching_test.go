@@ -15,9 +15,9 @@ func TestHelpingALearnerDoesNotWaitForOthers(t *testing.T) {
 	ctx, s, w := t.Context(), c.Store, c.Workshop()
 	ana, ben := c.NewClient().Join("Ana").Learner, c.NewClient().Join("Ben").Learner
 	for name, help := range map[string]func() error{
-		"watching":        func() error { return s.Watch(ctx, w, ana, c.Now.Add(time.Minute)) },
-		"a note":          func() error { return s.SendNote(ctx, w, ana, &store.Note{ID: "1", Message: "Hi"}, true) },
-		"lowering a hand": func() error { return s.LowerHand(ctx, w, ana) },
+		"watching":        func() error { return s.Live.Watch(ctx, w, ana, c.Now.Add(time.Minute)) },
+		"a note":          func() error { return s.Live.SendNote(ctx, w, ana, &store.Note{ID: "1", Message: "Hi"}, true) },
+		"lowering a hand": func() error { return s.Live.LowerHand(ctx, w, ana) },
 	} {
 		bensUpload, err := s.ReadPool().Begin()
 		NoError(t, err)

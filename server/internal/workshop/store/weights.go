@@ -10,7 +10,7 @@ import (
 )
 
 // SetWeights stores the weights of some parts, and sets all others to 0.
-func (s *Store) SetWeights(ctx context.Context, w *workshop.Workshop, parts workshop.Parts) error {
+func (s *workshopstoreT) SetWeights(ctx context.Context, w *workshop.Workshop, parts workshop.Parts) error {
 	if err := parts.Check(); err != nil {
 		return err
 	}

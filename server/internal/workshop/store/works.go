@@ -16,20 +16,20 @@ import (
 
 // Hear stores the new inputs of a run outside exam attempts, and returns how many inputs the run now has. Repeating
 // it changes nothing.
-func (s *Store) Hear(ctx context.Context, learner, exercise, device string, news *workshop.News) (have int, err error) {
+func (s *workstoreT) Hear(ctx context.Context, learner, exercise, device string, news *workshop.News) (have int, err error) {
 	return s.AppendInputs(ctx, learner, exercise, device, "", news)
 }
 
 // AppendInputs stores the new inputs of a run, and returns how many inputs the run now has. Repeating it changes
 // nothing. attempt is the exam attempt that a new run belongs to, or "".
-func (s *Store) AppendInputs(
+func (s *workstoreT) AppendInputs(
 	ctx context.Context, learner, exercise, device, attempt string, news *workshop.News,
 ) (have int, err error) {
 	if err := news.Check(); err != nil {
 		return 0, err
 	}
 	added := 0
-	err = s.transactIfReady(ctx, lockLearner(learner), func(tx *sql.Tx) (err error) {
+	err = s.db.transactIfReady(ctx, lockLearner(learner), func(tx *sql.Tx) (err error) {
 		have, err = s.appendInputs(ctx, tx, learner, exercise, device, attempt, news, &added)
 		return err
 	})
@@ -45,10 +45,10 @@ func countInputs(added int, err error) error {
 }
 
 // appendInputs sets added to the number of new inputs.
-func (s *Store) appendInputs(
+func (s *workstoreT) appendInputs(
 	ctx context.Context, tx *sql.Tx, learner, exercise, device, attempt string, news *workshop.News, added *int,
 ) (have int, err error) {
-	now := s.now()
+	now := s.db.Now()
 	var previous string
 	err = tx.QueryRow("UPDATE learners SET seen = ? WHERE id = ? RETURNING last_work", microsOf(now), learner).
 		Scan(&previous)
@@ -94,7 +94,7 @@ func (s *Store) appendInputs(
 }
 
 // insertInputs stores the inputs that the run does not have yet, and updates work.
-func (s *Store) insertInputs(ctx context.Context, tx *sql.Tx, work *workshop.Work, news *workshop.News, now time.Time) error {
+func (s *workstoreT) insertInputs(ctx context.Context, tx *sql.Tx, work *workshop.Work, news *workshop.News, now time.Time) error {
 	if news.From > work.Inputs {
 		return workshop.ErrGap
 	}
@@ -128,7 +128,7 @@ func (s *Store) insertInputs(ctx context.Context, tx *sql.Tx, work *workshop.Wor
 	if work.Bytes += len(text); work.Bytes > recording.MaxBytes {
 		return workshop.ErrRunTooLong
 	}
-	if err := s.charge(tx, work.Learner, len(text)+rowBytes); err != nil {
+	if err := s.db.charge(tx, work.Learner, len(text)+rowBytes); err != nil {
 		return err
 	}
 	_, err = tx.Exec("INSERT INTO inputs (work, place, texts, received) VALUES (?, ?, ?, ?)",
@@ -138,7 +138,7 @@ func (s *Store) insertInputs(ctx context.Context, tx *sql.Tx, work *workshop.Wor
 }
 
 // beginWork stores a run without inputs.
-func (s *Store) beginWork(tx *sql.Tx, work *workshop.Work, attempt string, news *workshop.News) error {
+func (s *workstoreT) beginWork(tx *sql.Tx, work *workshop.Work, attempt string, news *workshop.News) error {
 	var begun recording.Recording
 	if json.Unmarshal(news.Begun, &begun) != nil || len(begun.Inputs) > 0 || len(news.Begun) > workshop.MaxBegunBytes {
 		return workshop.ErrInvalidUpdate
@@ -152,7 +152,7 @@ func (s *Store) beginWork(tx *sql.Tx, work *workshop.Work, attempt string, news 
 	if err != nil {
 		return err
 	}
-	if err := s.charge(tx, work.Learner, len(news.Begun)+rowBytes); err != nil {
+	if err := s.db.charge(tx, work.Learner, len(news.Begun)+rowBytes); err != nil {
 		return err
 	}
 	if err := useLab(tx, work.Learner, begun.Lab); err != nil {

@@ -8,7 +8,7 @@ import (
 )
 
 // NewWorkshop creates a workshop with the lessons, followed by the exercises.
-func (s *Store) NewWorkshop(
+func (s *workshopstoreT) NewWorkshop(
 	ctx context.Context, of string, rules workshop.Rules, lab string, lessons []string, tasks []*workshop.Edition,
 ) (*workshop.Workshop, error) {
 	w := &workshop.Workshop{Rules: rules, Instructor: of, Lab: lab}
@@ -22,7 +22,7 @@ func (s *Store) NewWorkshop(
 }
 
 // CreateWorkshop stores a draft with its sections and items under a new ID and code.
-func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*workshop.Workshop, error) {
+func (s *workshopstoreT) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*workshop.Workshop, error) {
 	if err := w.Check(); err != nil {
 		return nil, err
 	}
@@ -30,18 +30,18 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 		return nil, errNoItems
 	}
 	w.ID = workshop.NewID()
-	if err := s.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error { return s.insertWorkshop(tx, w) }); err != nil {
+	if err := s.db.transactUsingReserve(ctx, lockAccounts, func(tx *sql.Tx) error { return s.insertWorkshop(tx, w) }); err != nil {
 		return nil, err
 	}
 	return s.Workshop(ctx, w.Instructor, w.ID)
 }
 
 // insertWorkshop needs lockAccounts.
-func (s *Store) insertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
+func (s *workshopstoreT) insertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
 	_, err := tx.Exec(`INSERT INTO workshops
 		(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
 		archived, certificate_score, sealed, exam_undated) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?, ?, ?)`,
-		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.micros(), w.Weight, w.ExamWeight, w.CertificateScore,
+		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.db.micros(), w.Weight, w.ExamWeight, w.CertificateScore,
 		bit(w.Sealed), bit(w.ExamUndated))
 	if err != nil {
 		return err
@@ -60,19 +60,19 @@ func (s *Store) insertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
 		"SELECT count(*) FROM workshops WHERE instructor = ?", w.Instructor)
 }
 
-func (s *Store) workshops(ctx context.Context, where string, args ...any) ([]*workshop.Workshop, error) {
-	return loadWorkshops(ctx, s.read, countPeople+"workshops.id", where, args...)
+func (s *recordsT) workshops(ctx context.Context, where string, args ...any) ([]*workshop.Workshop, error) {
+	return loadWorkshops(ctx, s.db.read, countPeople+"workshops.id", where, args...)
 }
 
 // loadWorkshops sets Learners from a SQL expression, because counting them is the most expensive part.
 func loadWorkshops(ctx context.Context, db querier, learners, where string, args ...any) ([]*workshop.Workshop, error) {
 	all, err := selectAll(ctx, db, func(w *workshop.Workshop) []any {
 		return []any{
-			&w.ID, &w.Instructor, &w.Title, &w.Code, &w.Lab, timeColumn{&w.Opens}, timeColumn{&w.Due}, &w.Late,
-			timeColumn{&w.Closes}, &w.Hints, &w.Solutions, timeColumn{&w.Archived}, timeColumn{&w.Created},
-			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn{&w.Closed},
+			&w.ID, &w.Instructor, &w.Title, &w.Code, &w.Lab, timeColumn(&w.Opens), timeColumn(&w.Due), &w.Late,
+			timeColumn(&w.Closes), &w.Hints, &w.Solutions, timeColumn(&w.Archived), timeColumn(&w.Created),
+			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, timeColumn(&w.Closed),
 			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.RosterOnly, &w.ApproveErasure, &w.WithholdExam,
-			timeColumn{&w.ExamReleased}, timeColumn{&w.ExamPaused}, &w.Weight, &w.ExamWeight, &w.SignInOnly, &w.EmailDomain,
+			timeColumn(&w.ExamReleased), timeColumn(&w.ExamPaused), &w.Weight, &w.ExamWeight, &w.SignInOnly, &w.EmailDomain,
 			&w.CertificateScore, &w.Sealed, &w.ExamUndated, &w.Learners,
 		}
 	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
@@ -95,27 +95,27 @@ func loadWorkshop(ctx context.Context, db querier, id string) (*workshop.Worksho
 	return first(loadWorkshops(ctx, db, "0", "WHERE id = ?", id))
 }
 
-func (s *Store) oneWorkshop(ctx context.Context, where string, args ...any) (*workshop.Workshop, error) {
+func (s *recordsT) oneWorkshop(ctx context.Context, where string, args ...any) (*workshop.Workshop, error) {
 	return first(s.workshops(ctx, where, args...))
 }
 
 // Workshops returns the workshops that somebody owns or is on the staff of, the newest first.
-func (s *Store) Workshops(ctx context.Context, of string) ([]*workshop.Workshop, error) {
-	return s.workshops(ctx, "WHERE instructor = ?1 OR id IN (SELECT workshop FROM staff WHERE instructor = ?1 AND "+
-		unexpired+"?2) ORDER BY created DESC", of, s.micros())
+func (s *workshopstoreT) Workshops(ctx context.Context, of string) ([]*workshop.Workshop, error) {
+	return s.records.workshops(ctx, "WHERE instructor = ?1 OR id IN (SELECT workshop FROM staff WHERE instructor = ?1 AND "+
+		unexpired+"?2) ORDER BY created DESC", of, s.db.micros())
 }
 
 // Workshop loads a workshop for a staff member. It returns ErrNone for anyone else.
-func (s *Store) Workshop(ctx context.Context, of, id string) (*workshop.Workshop, error) {
-	w, err := s.WorkshopByID(ctx, id)
+func (s *workshopstoreT) Workshop(ctx context.Context, of, id string) (*workshop.Workshop, error) {
+	w, err := s.records.WorkshopByID(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	w.StaffID, w.Role = of, workshop.RoleOwner
 	if w.Instructor != of {
 		var name string
-		err := s.read.QueryRowContext(ctx, "SELECT role FROM staff WHERE workshop = ? AND instructor = ? AND "+unexpired+"?",
-			id, of, s.micros()).Scan(&name)
+		err := s.db.read.QueryRowContext(ctx, "SELECT role FROM staff WHERE workshop = ? AND instructor = ? AND "+unexpired+"?",
+			id, of, s.db.micros()).Scan(&name)
 		if err != nil {
 			return nil, translateNoRows(err)
 		}
@@ -125,25 +125,25 @@ func (s *Store) Workshop(ctx context.Context, of, id string) (*workshop.Workshop
 }
 
 // ByCode finds the workshop of a code, as people type it.
-func (s *Store) ByCode(ctx context.Context, code string) (*workshop.Workshop, error) {
-	return s.oneWorkshop(ctx, "WHERE code = ?", workshop.CleanCode(code))
+func (s *workshopstoreT) ByCode(ctx context.Context, code string) (*workshop.Workshop, error) {
+	return s.records.oneWorkshop(ctx, "WHERE code = ?", workshop.CleanCode(code))
 }
 
 // SetRules changes the settings. Grades are calculated from them, so they change too.
-func (s *Store) SetRules(ctx context.Context, w *workshop.Workshop, rules workshop.Rules) error {
+func (s *workshopstoreT) SetRules(ctx context.Context, w *workshop.Workshop, rules workshop.Rules) error {
 	return s.SetRulesAndDuration(ctx, w, rules, 0)
 }
 
 // SetRulesAndDuration is [Store.SetRules]. Unless minutes is 0, it also becomes the duration of the exam attempts that
 // are in progress.
-func (s *Store) SetRulesAndDuration(ctx context.Context, w *workshop.Workshop, rules workshop.Rules, minutes int) error {
+func (s *workshopstoreT) SetRulesAndDuration(ctx context.Context, w *workshop.Workshop, rules workshop.Rules, minutes int) error {
 	rules.Sealed = w.Sealed
 	return s.SetRulesAndExam(ctx, w, rules, minutes, nil)
 }
 
 // SetRulesAndExam is [Store.SetRulesAndDuration], and can also change the Sealed setting. exam then replaces the exam's
 // tasks.
-func (s *Store) SetRulesAndExam(
+func (s *workshopstoreT) SetRulesAndExam(
 	ctx context.Context, w *workshop.Workshop, rules workshop.Rules, minutes int, exam []*workshop.Item,
 ) error {
 	if err := rules.Check(); err != nil {
@@ -157,7 +157,7 @@ func (s *Store) SetRulesAndExam(
 		}
 		costsChanged := rules.HintCost != w.HintCost || rules.SolutionCost != w.SolutionCost
 		if rules.PartialCredit && (costsChanged || !w.PartialCredit) {
-			if err := s.regrade(tx, "learner IN "+workshopEntries, w.ID); err != nil {
+			if err := s.records.regrade(tx, "learner IN "+workshopEntries, w.ID); err != nil {
 				return "", err
 			}
 		}
@@ -190,25 +190,25 @@ func writeRules(tx *sql.Tx, workshopID string, r workshop.Rules) error {
 }
 
 // changeWorkshop runs a change that can move deadlines, and adds the text that it returns to the history.
-func (s *Store) changeWorkshop(ctx context.Context, w *workshop.Workshop, do func(*sql.Tx) (string, error)) error {
-	return s.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
+func (s *workshopstoreT) changeWorkshop(ctx context.Context, w *workshop.Workshop, do func(*sql.Tx) (string, error)) error {
+	return s.records.changeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		what, err := do(tx)
 		if err != nil {
 			return err
 		}
-		if err := s.regradeAcrossDeadlines(tx, w.ID); err != nil {
+		if err := s.work.regradeAcrossDeadlines(tx, w.ID); err != nil {
 			return err
 		}
-		return s.recordChange(tx, w, what)
+		return s.records.recordChange(tx, w, what)
 	})
 }
 
 // WorkshopOf loads a learner's workshop. It leaves Learners at 0, because every request of a learner calls it.
-func (s *Store) WorkshopOf(ctx context.Context, l *workshop.Learner) (*workshop.Workshop, error) {
-	return loadWorkshop(ctx, s.read, l.Workshop)
+func (s *workshopstoreT) WorkshopOf(ctx context.Context, l *workshop.Learner) (*workshop.Workshop, error) {
+	return loadWorkshop(ctx, s.db.read, l.Workshop)
 }
 
 // WorkshopByID loads a workshop without checking who asks. Requests of staff must use [Store.Workshop].
-func (s *Store) WorkshopByID(ctx context.Context, id string) (*workshop.Workshop, error) {
+func (s *recordsT) WorkshopByID(ctx context.Context, id string) (*workshop.Workshop, error) {
 	return s.oneWorkshop(ctx, "WHERE id = ?", id)
 }

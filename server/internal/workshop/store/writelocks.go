@@ -48,7 +48,7 @@ func lockLearner(entries ...string) (lock writeLock) {
 
 func (lock writeLock) and(next writeLock) writeLock { return slices.Concat(lock, next) }
 
-func (lock writeLock) take(tx *sql.Tx) error {
+func (lock writeLock) Take(tx *sql.Tx) error {
 	for _, statement := range lock {
 		if _, err := tx.Exec(statement.query, statement.args...); err != nil {
 			return err

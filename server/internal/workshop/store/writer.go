@@ -147,7 +147,7 @@ func (w *writer) submit(ctx context.Context, do func(tx *sql.Tx) error) error {
 }
 
 // exec is a change of one statement, and tells how many rows it met.
-func (s *Store) exec(ctx context.Context, statement string, args ...any) (rows int64, err error) {
+func (s *sqldbT) exec(ctx context.Context, statement string, args ...any) (rows int64, err error) {
 	err = s.transactUsingReserve(ctx, noLock, func(tx *sql.Tx) error {
 		done, err := tx.Exec(statement, args...)
 		if err != nil {

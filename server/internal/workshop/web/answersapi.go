@@ -41,7 +41,7 @@ func (c *call) saveAnswer() error {
 	default:
 		answer.Choice, answer.Right = *request.Choice, q.Choices[*request.Choice].Right
 	}
-	if err := c.Store.SaveAnswer(c.ctx(), c.who.Learner.EntryID(), answer); err != nil {
+	if err := c.Store.Work.SaveAnswer(c.ctx(), c.who.Learner.EntryID(), answer); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, map[string]bool{"saved": true})

@@ -16,7 +16,7 @@ const maxStuckShown = 15
 
 // showBoard shows one page of the board. A refresh only calculates and sends the rows that changed.
 func (c *call) showBoard() error {
-	b, err := c.Store.BoardOutline(c.ctx(), c.workshop)
+	b, err := c.Store.Grades.BoardOutline(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}
@@ -31,7 +31,7 @@ func (c *call) showBoard() error {
 			ID: it.Key(), Title: it.Label(), Minutes: it.Minutes, Steps: it.steps,
 		})
 	}
-	hands, err := c.Store.Hands(c.ctx(), b.ID)
+	hands, err := c.Store.Live.Hands(c.ctx(), b.ID)
 	if err != nil {
 		return err
 	}
@@ -50,14 +50,14 @@ func (c *call) showBoard() error {
 	known := strings.Fields(c.Request().Header.Get(refreshHeader))
 	changed := slices.DeleteFunc(slices.Clone(seats),
 		func(seat *workshop.Seat) bool { return slices.Contains(known, seat.Version) })
-	if err := c.Store.FillSeats(c.ctx(), b, changed); err != nil {
+	if err := c.Store.Grades.FillSeats(c.ctx(), b, changed); err != nil {
 		return err
 	}
 	var rows strings.Builder
 	for _, seat := range seats {
 		renderSeat(&rows, seat, c.subpath(), b.ID, b.Editions)
 	}
-	stalled, err := c.Store.StalledRuns(c.ctx(), c.workshop.ID)
+	stalled, err := c.Store.Queue.StalledRuns(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,7 @@ func hasStatus(seat *workshop.Seat, status string) bool {
 }
 
 func (c *call) showJoinCode() error {
-	joined, err := c.Store.CountJoined(c.ctx(), c.workshop.ID)
+	joined, err := c.Store.People.CountJoined(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}

@@ -40,7 +40,7 @@ func (c *call) describeItems(w *workshop.Workshop) (all []itemInfo, err error) {
 	for _, it := range w.Items {
 		info := itemInfo{Item: it, Title: it.ID, page: "/lessons/" + it.ID + "/"}
 		if it.Kind != workshop.LessonItem {
-			e, err := c.Store.Edition(c.ctx(), w.ID, it.ID)
+			e, err := c.Store.Records.Edition(c.ctx(), w.ID, it.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -166,7 +166,7 @@ func (c *call) showPreview() (err error) {
 	for _, it := range items {
 		e := it.Edition
 		if e == nil {
-			if e, err = c.Store.Edition(c.ctx(), c.workshop.ID, it.ID); err != nil {
+			if e, err = c.Store.Records.Edition(c.ctx(), c.workshop.ID, it.ID); err != nil {
 				return err
 			}
 		}

@@ -33,22 +33,22 @@ func (c *call) certificateOf(
 	w *workshop.Workshop, l *workshop.Learner, parts workshop.Parts, results map[string]*workshop.Standing,
 ) (*certificate, error) {
 	cert := &certificate{Completion: w.Completion(parts, results), Learner: l, Title: w.Title}
-	links, err := c.Store.CertificateLinks(c.ctx(), l)
+	links, err := c.Store.Grades.CertificateLinks(c.ctx(), l)
 	for _, link := range links {
 		path := certificatePath + link.Secret
 		cert.Links = append(cert.Links, certificateLink{path, c.address(path), link.Created.UTC()})
 	}
 	if err == nil && cert.Reached {
-		cert.FromRoster, err = c.Store.NameIsFromRoster(c.ctx(), l)
+		cert.FromRoster, err = c.Store.Grades.NameIsFromRoster(c.ctx(), l)
 	}
 	if err == nil && cert.Reached {
-		cert.SignsIn, err = c.Store.SignInMethodsOf(c.ctx(), l)
+		cert.SignsIn, err = c.Store.People.SignInMethodsOf(c.ctx(), l)
 	}
 	return cert, err
 }
 
 func (c *call) loadCertificate(l *workshop.Learner) (*certificate, error) {
-	w, err := c.Store.WorkshopOf(c.ctx(), l)
+	w, err := c.Store.Workshops.WorkshopOf(c.ctx(), l)
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +56,7 @@ func (c *call) loadCertificate(l *workshop.Learner) (*certificate, error) {
 	if err != nil {
 		return nil, err
 	}
-	results, err := c.Store.StandingsOf(c.ctx(), w, l)
+	results, err := c.Store.Grades.StandingsOf(c.ctx(), w, l)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func (c *call) loadCertificate(l *workshop.Learner) (*certificate, error) {
 func (c *call) showCertificate() error {
 	c.Response().Header().Set("X-Robots-Tag", "noindex")
 	var cert *certificate
-	l, err := c.Store.ByCertificateLink(c.ctx(), c.Param("word"))
+	l, err := c.Store.Grades.ByCertificateLink(c.ctx(), c.Param("word"))
 	if err == nil {
 		cert, err = c.loadCertificate(l)
 	}
@@ -91,7 +91,7 @@ func (c *call) createCertificateLink() error {
 	case !cert.Reached:
 		return workshop.Invalid("no certificate is available for you at the moment")
 	}
-	return c.backToMyCertificate(c.Store.CreateCertificateLink(c.ctx(), c.who.Learner))
+	return c.backToMyCertificate(c.Store.Grades.CreateCertificateLink(c.ctx(), c.who.Learner))
 }
 
 func (c *call) removeCertificateLink() error {
@@ -101,7 +101,7 @@ func (c *call) removeCertificateLink() error {
 			Text: "The link stops working, also on printed certificates. A new link will have a different address.",
 		})
 	}
-	return c.backToMyCertificate(c.Store.RemoveCertificateLinks(c.ctx(), c.who.Learner))
+	return c.backToMyCertificate(c.Store.Grades.RemoveCertificateLinks(c.ctx(), c.who.Learner))
 }
 
 func (c *call) backToMyCertificate(err error) error {

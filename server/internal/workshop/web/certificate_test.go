@@ -19,12 +19,12 @@ const (
 // addTokenAndCertificate prepares a workshop of the town. Only {other} has earned a certificate.
 func addTokenAndCertificate(t *testing.T, s *store.Store, w *workshop.Workshop, ids map[string]string) {
 	ctx, l := t.Context(), &workshop.Learner{ID: ids["{other}"]}
-	secret, err := s.CreateAPIToken(ctx, w, "Export")
+	secret, err := s.SignIn.CreateAPIToken(ctx, w, "Export")
 	NoError(t, err)
 	ids["{bearer}"], ids["{token}"] = secret, Column(t, s, "SELECT id FROM api_tokens WHERE workshop = ?", w.ID)[0]
-	NoError(t, s.SetCertificateScore(ctx, w, 30))
-	NoError(t, s.SetMark(ctx, w, workshop.Mark{Learner: l.ID, Exercise: "a-runbook", Points: 6, Reason: "oral exam"}))
-	NoError(t, s.CreateCertificateLink(ctx, l))
+	NoError(t, s.Grades.SetCertificateScore(ctx, w, 30))
+	NoError(t, s.Grades.SetMark(ctx, w, workshop.Mark{Learner: l.ID, Exercise: "a-runbook", Points: 6, Reason: "oral exam"}))
+	NoError(t, s.Grades.CreateCertificateLink(ctx, l))
 	ids["{certificate}"] = Column(t, s, "SELECT secret FROM certificate_links WHERE learner = ?", l.ID)[0]
 }
 
@@ -217,7 +217,7 @@ func TestEveryErasureRemovesACertificate(t *testing.T) {
 		},
 		"by retention": func(b *Client) {
 			b.Staff("/archive", "")
-			_, err := b.Store.Expire(b.T.Context(), b.Now.Add(time.Hour))
+			_, err := b.Store.Erasure.Expire(b.T.Context(), b.Now.Add(time.Hour))
 			NoError(b.T, err)
 		},
 	} {

@@ -25,5 +25,5 @@ func (c *call) saveCertificateSettings() error {
 	} else if err != nil || score < 1 || score > 100 {
 		return workshop.ErrCertificateScore
 	}
-	return c.saved(c.Store.SetCertificateScore(c.ctx(), c.workshop, score), "/certificates")
+	return c.saved(c.Store.Grades.SetCertificateScore(c.ctx(), c.workshop, score), "/certificates")
 }

@@ -49,7 +49,7 @@ func TestSealedIsPreselectedButNotAssumed(t *testing.T) {
 	refuse(c, "/exam/tasks/change", "remove=all", "can no longer change")
 	refuse(c, "/exam/tasks/change", "down="+poolIDs(c)[0], "can no longer change")
 	c.ExpectItems(composed)
-	if closed, err := c.Store.ClosedSolutions(t.Context()); err != nil || !closed[ExamTask] || closed[ExerciseA] {
+	if closed, err := c.Store.Workshops.ClosedSolutions(t.Context()); err != nil || !closed[ExamTask] || closed[ExerciseA] {
 		t.Errorf("the public site withholds %v (%v), want only the course's exam", closed, err)
 	}
 }

@@ -36,7 +36,7 @@ func (c *call) fitExam(w *workshop.Workshop, items []*workshop.Item) (fitted []*
 	if !w.Sealed || at < 0 {
 		return items, nil
 	}
-	exam, err := c.Store.SetAsideExam(c.ctx(), w.ID)
+	exam, err := c.Store.Workshops.SetAsideExam(c.ctx(), w.ID)
 	if err == nil && len(exam) == 0 {
 		add := workshop.Composition{CourseExam: c.courseExam()}
 		for _, it := range items {
@@ -84,7 +84,7 @@ func (r *poolRow) Label() string {
 // pools returns the parts of a sealed exam, in order.
 func (c *call) pools() (rows []*poolRow, err error) {
 	for _, it := range c.workshop.ExamItems() {
-		e, err := c.Store.Edition(c.ctx(), c.workshop.ID, it.ID)
+		e, err := c.Store.Records.Edition(c.ctx(), c.workshop.ID, it.ID)
 		if err != nil {
 			return nil, err
 		} else if e.Pool == nil {
@@ -130,7 +130,7 @@ func (c *call) showExamTasks() error {
 	if err != nil {
 		return err
 	}
-	begun, err := c.Store.ExamBegun(c.ctx(), c.workshop.ID)
+	begun, err := c.Store.Workshops.ExamBegun(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -183,7 +183,7 @@ func (c *call) addExamTasks() error {
 	for _, it := range items {
 		it.Section, titles = w.Item(workshop.ExamUnit).Section, append(titles, it.Edition.Title)
 	}
-	return c.saved(c.Store.ComposeExam(c.ctx(), w, items, nil, "Added to the exam: "+strings.Join(titles, "; ")), composePage)
+	return c.saved(c.Store.Workshops.ComposeExam(c.ctx(), w, items, nil, "Added to the exam: "+strings.Join(titles, "; ")), composePage)
 }
 
 func (c *call) chosenSources() (sources []workshop.TaskSource, err error) {
@@ -240,7 +240,7 @@ func (c *call) changeExamTasks() error {
 	for _, row := range slices.Backward(rows) {
 		items = slices.Insert(items, at, row.items...)
 	}
-	if err := c.Store.ReorderExam(c.ctx(), w, items); err != nil {
+	if err := c.Store.Workshops.ReorderExam(c.ctx(), w, items); err != nil {
 		return err
 	}
 	return c.redirectTo(composePage + "#pool-" + id)
@@ -254,5 +254,5 @@ func (c *call) removeExamTasks(what, label string, items []*workshop.Item) error
 			Text: "You can add tasks again. To add a private task again, you need its ZIP file.",
 		})
 	}
-	return c.saved(c.Store.ComposeExam(c.ctx(), c.workshop, nil, items, "Removed "+what+" from the exam"), composePage)
+	return c.saved(c.Store.Workshops.ComposeExam(c.ctx(), c.workshop, nil, items, "Removed "+what+" from the exam"), composePage)
 }

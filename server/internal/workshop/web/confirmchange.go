@@ -63,7 +63,7 @@ func (c *call) confirmOrChange(change staffChange) (asked bool, err error) {
 	if !c.wantsConfirmation() && !form.Has(listedField) {
 		return false, change.do(c.ctx())
 	}
-	impact, err := c.Store.Preview(c.ctx(), c.workshop, change.scope, change.do)
+	impact, err := c.Store.Records.Preview(c.ctx(), c.workshop, change.scope, change.do)
 	if err != nil {
 		return false, err
 	}

@@ -12,7 +12,7 @@ import (
 func (c *call) copyWorkshop() error {
 	w, err := c.draftCopy(c.workshop)
 	if err == nil {
-		w, err = c.Store.CreateWorkshop(c.ctx(), w)
+		w, err = c.Store.Workshops.CreateWorkshop(c.ctx(), w)
 	}
 	if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (c *call) draftCopy(source *workshop.Workshop) (*workshop.Workshop, error) 
 		if len(current) > 0 {
 			it = *current[0]
 		} else if err == nil && it.Kind != workshop.LessonItem { // the server no longer has it
-			it.Edition, err = c.Store.Edition(c.ctx(), source.ID, it.ID)
+			it.Edition, err = c.Store.Records.Edition(c.ctx(), source.ID, it.ID)
 		}
 		if err != nil {
 			return nil, err

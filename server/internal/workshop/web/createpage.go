@@ -37,7 +37,7 @@ func (c *call) createWorkshop() error {
 		w.Items, err = c.fitExam(w, w.Items)
 	}
 	if err == nil {
-		c.workshop, err = c.Store.CreateWorkshop(c.ctx(), w)
+		c.workshop, err = c.Store.Workshops.CreateWorkshop(c.ctx(), w)
 	}
 	if workshop.IsInvalid(err) {
 		return c.renderNewWorkshop(http.StatusUnprocessableEntity, rules, form, err)

@@ -40,9 +40,9 @@ func (c *call) eraseMyData() error {
 			Text: describeErasure(l) + browserKeepsRuns,
 		})
 	case needsApproval:
-		err = c.Store.RequestErasure(c.ctx(), l, true)
+		err = c.Store.Erasure.RequestErasure(c.ctx(), l, true)
 	default:
-		page, err = "/join", c.Store.EraseLearnersData(c.ctx(), &workshop.Workshop{ID: w.ID}, l.ID)
+		page, err = "/join", c.Store.Erasure.EraseLearnersData(c.ctx(), &workshop.Workshop{ID: w.ID}, l.ID)
 	}
 	if err != nil {
 		return err
@@ -51,7 +51,7 @@ func (c *call) eraseMyData() error {
 }
 
 func (c *call) withdrawErasureRequest() error {
-	if err := c.Store.RequestErasure(c.ctx(), c.who.Learner, false); err != nil {
+	if err := c.Store.Erasure.RequestErasure(c.ctx(), c.who.Learner, false); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/my/?learner="+c.who.Learner.EntryID())
@@ -64,12 +64,12 @@ func (c *call) decideErasure() error {
 	case err != nil:
 		return err
 	case decision == "decline":
-		return c.saved(c.Store.DeclineErasure(c.ctx(), c.workshop, l.ID), c.personPath())
+		return c.saved(c.Store.Erasure.DeclineErasure(c.ctx(), c.workshop, l.ID), c.personPath())
 	case decision != "approve":
 		return workshop.Invalid("the decision must be approve or decline")
 	case c.wantsConfirmation():
 		return c.confirmAbout("Erase the data of %s?", "Erase permanently",
 			describeErasure(l)+" Export the grades first if you must keep them.")
 	}
-	return c.saved(c.Store.EraseLearnersData(c.ctx(), c.workshop, l.ID), "/people")
+	return c.saved(c.Store.Erasure.EraseLearnersData(c.ctx(), c.workshop, l.ID), "/people")
 }

@@ -190,7 +190,7 @@ func TestWithheldResults(t *testing.T) {
 	ExpectText(t, views[1], "Results are not released yet")
 	ExpectText(t, ana.Do(422, "POST /api/v1/class/solutions/"+ExamTask, "{}"), "release")
 	c.Staff("/closing", "")
-	if closed, err := c.Store.ClosedSolutions(t.Context()); err != nil || !closed[ExamTask] {
+	if closed, err := c.Store.Workshops.ClosedSolutions(t.Context()); err != nil || !closed[ExamTask] {
 		t.Errorf("the public site has the solution: %v, %v", closed, err)
 	}
 	c.ExpectTotal(6)

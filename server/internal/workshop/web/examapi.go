@@ -16,7 +16,7 @@ func (s *Server) examMinutes(w *workshop.Workshop) int {
 
 // examStatus uses durations instead of times, because a browser's clock can be wrong.
 func (c *call) examStatus(w *workshop.Workshop, l *workshop.Learner) (map[string]any, error) {
-	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
+	attempts, err := c.Store.Records.ExamAttempts(c.ctx(), l)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (c *call) examStatus(w *workshop.Workshop, l *workshop.Learner) (map[string
 	if a.ID == "" {
 		return status, nil
 	}
-	opened, err := c.Store.StartedInAttempt(c.ctx(), l, a.ID)
+	opened, err := c.Store.Work.StartedInAttempt(c.ctx(), l, a.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func (c *call) examStatus(w *workshop.Workshop, l *workshop.Learner) (map[string
 		"number": len(attempts), "overLimit": len(attempts) > w.AttemptLimit(l), "breaks": len(a.Breaks),
 	}
 	if a.InProgress() {
-		_ = c.Store.RecordContact(c.ctx(), l) // the learner needs their clock even if the server cannot write
+		_ = c.Store.Exams.RecordContact(c.ctx(), l) // the learner needs their clock even if the server cannot write
 	}
 	return status, nil
 }
@@ -72,13 +72,13 @@ func (c *call) startOrFinishExam() error {
 	switch {
 	case err != nil:
 	case request.Finish != "":
-		if err = c.Store.FinishExam(c.ctx(), c.who.Learner, request.Finish, request.Reopenings); err == nil {
+		if err = c.Store.Exams.FinishExam(c.ctx(), c.who.Learner, request.Finish, request.Reopenings); err == nil {
 			c.issueReceipt(workshop.Receipt{Kind: workshop.ReceiptExamEnd, ID: request.Finish, Count: *cmp.Or(request.Reopenings, new(0))})
 		}
 	case !w.HasExam():
 		err = errNotAssigned
 	default:
-		err = c.Store.StartExam(c.ctx(), c.who.Learner, c.examMinutes(w))
+		err = c.Store.Exams.StartExam(c.ctx(), c.who.Learner, c.examMinutes(w))
 	}
 	if err != nil {
 		return err

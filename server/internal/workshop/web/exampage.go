@@ -22,7 +22,7 @@ type candidateRow struct {
 // showExam shows who has started the exam, their time left and their connection.
 func (c *call) showExam() error {
 	w, now := c.workshop, c.Store.Now()
-	all, err := c.Store.Candidates(c.ctx(), w)
+	all, err := c.Store.Exams.Candidates(c.ctx(), w)
 	if err != nil {
 		return err
 	}
@@ -57,10 +57,10 @@ func (c *call) showExam() error {
 		"Dates": w.ExamWindow(&workshop.Learner{Group: c.QueryParam("group")}),
 	}
 	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
-	if data["Duplicates"], err = c.Store.Duplicates(c.ctx(), w.ID); err != nil {
+	if data["Duplicates"], err = c.Store.People.Duplicates(c.ctx(), w.ID); err != nil {
 		return err
 	}
-	if data["Announcements"], err = c.Store.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
+	if data["Announcements"], err = c.Store.Live.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
 		return err
 	}
 	return c.renderInWorkshop(http.StatusOK, "exam", data)
@@ -71,7 +71,7 @@ func (c *call) countTakingExam() (int, error) {
 	if !c.workshop.HasExam() {
 		return 0, nil
 	}
-	all, err := c.Store.Candidates(c.ctx(), c.workshop)
+	all, err := c.Store.Exams.Candidates(c.ctx(), c.workshop)
 	return len(slices.DeleteFunc(all, func(one *workshop.Candidate) bool { return !one.Clock.InProgress() })), err
 }
 
@@ -112,7 +112,7 @@ func (c *call) endedAttempts(act workshop.ExamAction) (ended endedCount, err err
 	if act.Kind != workshop.ExtendExam || act.Minutes <= 0 || !c.wantsConfirmation() {
 		return ended, nil
 	}
-	all, err := c.Store.Candidates(c.ctx(), c.workshop)
+	all, err := c.Store.Exams.Candidates(c.ctx(), c.workshop)
 	inProgress := false
 	for _, one := range all {
 		if act.Includes(one.Learner) {
@@ -133,7 +133,7 @@ func (c *call) changeAttempts() (err error) {
 	}
 	whom, page := "everyone", "/exam"
 	if act.Learner != "" {
-		l, err := c.Store.Member(c.ctx(), c.workshop.ID, act.Learner)
+		l, err := c.Store.Records.Member(c.ctx(), c.workshop.ID, act.Learner)
 		if err != nil {
 			return err
 		}
@@ -170,7 +170,7 @@ func (c *call) changeAttempts() (err error) {
 	} else if act.Kind == workshop.PauseExam { // it must not wait, and is meant for anyone who has begun since
 		c.Request().PostForm.Del(listedField)
 	}
-	do := func(ctx context.Context) error { return c.Store.ChangeAttempts(ctx, c.workshop, act) }
+	do := func(ctx context.Context) error { return c.Store.Exams.ChangeAttempts(ctx, c.workshop, act) }
 	return c.saveChange(staffChange{question: q, scope: act.Includes, do: do})
 }
 
@@ -178,9 +178,9 @@ func (c *call) changeAttempts() (err error) {
 func (c *call) releaseExam() error {
 	release := c.FormValue("withhold") == ""
 	if !release || !c.wantsConfirmation() {
-		return c.saved(c.Store.ReleaseExam(c.ctx(), c.workshop, release), "/exam")
+		return c.saved(c.Store.Exams.ReleaseExam(c.ctx(), c.workshop, release), "/exam")
 	}
-	all, err := c.Store.Candidates(c.ctx(), c.workshop)
+	all, err := c.Store.Exams.Candidates(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}
@@ -201,9 +201,9 @@ func (c *call) announce() error {
 	if !workshop.BrowserID.MatchString(id) {
 		id = workshop.NewID()
 	}
-	return c.saved(c.Store.Announce(c.ctx(), c.workshop, id, message), "/exam")
+	return c.saved(c.Store.Live.Announce(c.ctx(), c.workshop, id, message), "/exam")
 }
 
 func (c *call) withdrawAnnouncement() error {
-	return c.saved(c.Store.WithdrawAnnouncement(c.ctx(), c.workshop, c.FormValue("announcement")), "/exam")
+	return c.saved(c.Store.Live.WithdrawAnnouncement(c.ctx(), c.workshop, c.FormValue("announcement")), "/exam")
 }

@@ -19,9 +19,9 @@ func (c *call) edition() (*workshop.Edition, error) {
 	key, workshopID := c.itemKey(), c.who.Learner.Workshop
 	e, err := &workshop.Edition{ID: key}, error(nil)
 	if id, ok := strings.CutPrefix(key, workshop.LessonPrefix); ok {
-		err = c.Store.CheckLesson(c.ctx(), workshopID, id)
+		err = c.Store.Workshops.CheckLesson(c.ctx(), workshopID, id)
 	} else {
-		e, err = c.Store.Edition(c.ctx(), workshopID, key)
+		e, err = c.Store.Records.Edition(c.ctx(), workshopID, key)
 	}
 	if errors.Is(err, workshop.ErrNone) {
 		return nil, errNotAssigned
@@ -34,7 +34,7 @@ func (c *call) attemptsFor(e *workshop.Edition) (workshop.ExamAttempts, error) {
 	if !e.Exam {
 		return nil, nil
 	}
-	return c.Store.ExamAttempts(c.ctx(), c.who.Learner)
+	return c.Store.Records.ExamAttempts(c.ctx(), c.who.Learner)
 }
 
 // assignment is a learner's version of an exercise.
@@ -62,7 +62,7 @@ func (c *call) assignment(e *workshop.Edition) (*assignment, error) {
 	l, now := c.who.Learner, c.Store.Now()
 	a := &assignment{edition: e, workshop: w, solutions: w.Solutions, passed: results[e.ID].State() == "passed"}
 	if len(e.Incidents) > 0 {
-		if err := c.Store.TakeSeat(c.ctx(), l); err != nil {
+		if err := c.Store.Work.TakeSeat(c.ctx(), l); err != nil {
 			return nil, err
 		}
 	}
@@ -122,7 +122,7 @@ func (c *call) revealSolution() error {
 	if !a.solutions {
 		return workshop.Invalid("the solution is available after your last exam attempt")
 	}
-	if err := c.Store.RecordSolutionView(c.ctx(), c.who.Learner, a.edition.ID); err != nil {
+	if err := c.Store.Work.RecordSolutionView(c.ctx(), c.who.Learner, a.edition.ID); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, map[string]string{"solution": a.Solution})
@@ -140,7 +140,7 @@ func (c *call) getWork() error {
 	if err != nil {
 		return err
 	}
-	work, rec, err := c.Store.LastWork(c.ctx(), c.who.Learner.ID, e.ID, attempts.Last().ID)
+	work, rec, err := c.Store.Work.LastWork(c.ctx(), c.who.Learner.ID, e.ID, attempts.Last().ID)
 	if errors.Is(err, workshop.ErrNone) {
 		return c.NoContent(http.StatusNoContent)
 	} else if err != nil {
@@ -162,7 +162,7 @@ func (c *call) getDraft() error {
 	if err != nil {
 		return err
 	}
-	text, err := c.Store.Draft(c.ctx(), c.who.Learner, e.ID)
+	text, err := c.Store.Work.Draft(c.ctx(), c.who.Learner, e.ID)
 	if err != nil {
 		return err
 	}

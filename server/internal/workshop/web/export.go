@@ -47,7 +47,7 @@ func (c *call) exportMyWork() error {
 	if err != nil {
 		return err
 	}
-	editions, err := c.Store.Editions(c.ctx(), w)
+	editions, err := c.Store.Records.Editions(c.ctx(), w)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (c *call) exportMyWork() error {
 		case ok && st.Draft:
 			file.Lessons[lesson] = workshop.LessonOpened
 		case st.Draft:
-			if file.Drafts[key], err = c.Store.Draft(c.ctx(), c.who.Learner, key); err != nil {
+			if file.Drafts[key], err = c.Store.Work.Draft(c.ctx(), c.who.Learner, key); err != nil {
 				return err
 			}
 		}
@@ -73,11 +73,11 @@ func (c *call) exportMyWork() error {
 		if st == nil || st.Best == "" {
 			continue
 		}
-		seconds, commands, err := c.Store.RunFigures(c.ctx(), st.Best)
+		seconds, commands, err := c.Store.Work.RunFigures(c.ctx(), st.Best)
 		if err != nil {
 			return err
 		}
-		text, err := c.Store.Recording(c.ctx(), w.ID, st.Best)
+		text, err := c.Store.Work.Recording(c.ctx(), w.ID, st.Best)
 		if err != nil {
 			return err
 		}
@@ -98,10 +98,10 @@ func (c *call) exportMyWork() error {
 			file.Runs = append(file.Runs, progressRun{c.relocated(e).Lesson, text})
 		}
 	}
-	if file.Notes, err = c.Store.Notes(c.ctx(), c.who.Learner); err != nil {
+	if file.Notes, err = c.Store.Live.Notes(c.ctx(), c.who.Learner); err != nil {
 		return err
 	}
-	if file.FirstAnswers, err = c.Store.FirstAnswers(c.ctx(), c.who.Learner); err != nil {
+	if file.FirstAnswers, err = c.Store.Work.FirstAnswers(c.ctx(), c.who.Learner); err != nil {
 		return err
 	}
 	if file.Certificate, err = c.exportCertificate(); err != nil {

@@ -151,7 +151,7 @@ func TestAFormErrorShowsOnlyPagesThatTheUserMayOpen(t *testing.T) {
 	c.Staff("/try", "")
 	ExpectText(t, c.Instructor.Do(422, "POST /my/link", "form-page=/my/"), "A preview has no personal link.", "This preview")
 
-	word, err := c.Store.SetupLink(t.Context(), "Other")
+	word, err := c.Store.SignIn.SetupLink(t.Context(), "Other")
 	NoError(t, err)
 	other := c.NewClient()
 	other.Do(303, "POST /class/setup/"+word, "password=correct horse")

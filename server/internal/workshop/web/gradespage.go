@@ -17,7 +17,7 @@ import (
 
 // gradebookOfGroup has only the people of the selected group.
 func (c *call) gradebookOfGroup() (*workshop.Gradebook, error) {
-	book, err := c.Store.Gradebook(c.ctx(), c.workshop)
+	book, err := c.Store.Grades.Gradebook(c.ctx(), c.workshop)
 	if err == nil {
 		book.Rows = slices.DeleteFunc(book.Rows, func(row *workshop.Row) bool { return !c.inSelectedGroup(row.Learner) })
 	}
@@ -37,7 +37,7 @@ func (c *call) showGrades() error {
 	if err != nil {
 		return err
 	}
-	stalled, err := c.Store.StalledRuns(c.ctx(), c.workshop.ID)
+	stalled, err := c.Store.Queue.StalledRuns(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -55,19 +55,19 @@ func (c *call) showGrades() error {
 	}
 	data := view{"Book": book, "Columns": columns, "Unknown": len(unknown), "Held": len(book.Held()), "Pending": pending}
 	data["Flagged"] = len(book.Flagged())
-	if data["Duplicates"], err = c.Store.Duplicates(c.ctx(), c.workshop.ID); err != nil {
+	if data["Duplicates"], err = c.Store.People.Duplicates(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	data["Stalled"], data["Export"] = len(stalled), c.exportQuery(book)
-	if data["Requests"], err = c.Store.ErasureRequests(c.ctx(), c.workshop.ID); err != nil {
+	if data["Requests"], err = c.Store.Erasure.ErasureRequests(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	rows := slices.DeleteFunc(slices.Clone(book.Rows), func(row *workshop.Row) bool { return !row.Matches(c.QueryParam("q")) })
 	data["Rows"], data["Pager"] = paginate(rows, c.QueryParams())
-	if data["Unsent"], err = c.Store.CountScoreProblems(c.ctx(), c.workshop.ID); err != nil {
+	if data["Unsent"], err = c.Store.LTI.CountScoreProblems(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
-	if data["Delay"], err = c.Store.GradingDelay(c.ctx(), c.workshop.ID); err != nil {
+	if data["Delay"], err = c.Store.Queue.GradingDelay(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	return c.renderInWorkshop(http.StatusOK, "grades", data)
@@ -86,7 +86,7 @@ func (c *call) exportQuery(book *workshop.Gradebook) template.URL {
 }
 
 func (c *call) gradeNow() error {
-	if err := c.Store.GradeSavedRuns(c.ctx(), c.workshop.ID); err != nil {
+	if err := c.Store.Work.GradeSavedRuns(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	return c.redirectTo("/grades?grading=1")
@@ -99,15 +99,15 @@ func (c *call) showGrade() error {
 	if err != nil {
 		return err
 	}
-	e, err := c.Store.Edition(ctx, w.ID, c.Param("exercise"))
+	e, err := c.Store.Records.Edition(ctx, w.ID, c.Param("exercise"))
 	if err != nil {
 		return err
 	}
-	results, err := c.Store.StandingsOf(ctx, w, l)
+	results, err := c.Store.Grades.StandingsOf(ctx, w, l)
 	if err != nil {
 		return err
 	}
-	rules, err := c.Store.LoadPolicies(ctx, w, l)
+	rules, err := c.Store.Records.LoadPolicies(ctx, w, l)
 	if err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ func (c *call) showGrade() error {
 	if err != nil {
 		return err
 	}
-	works, _, err := c.Store.WorksOf(ctx, l)
+	works, _, err := c.Store.Work.WorksOf(ctx, l)
 	if err != nil {
 		return err
 	}
@@ -133,7 +133,7 @@ func (c *call) showGrade() error {
 	if e.Exam { // its lesson's page does not have the task
 		data["Watch"] = c.replayAddress(staffQuery(w, l), e.ID, "")
 	}
-	if data["Changes"], err = c.Store.Marks(ctx, l.ID, e.ID); err != nil {
+	if data["Changes"], err = c.Store.Grades.Marks(ctx, l.ID, e.ID); err != nil {
 		return err
 	}
 	return c.renderInWorkshop(http.StatusOK, "cell", data)
@@ -184,9 +184,9 @@ func (c *call) exportGradesAs(format string) error {
 
 // downloadRun downloads a submission, or a saved run that was not submitted.
 func (c *call) downloadRun() error {
-	text, err := c.Store.Recording(c.ctx(), c.workshop.ID, c.Param("run"))
+	text, err := c.Store.Work.Recording(c.ctx(), c.workshop.ID, c.Param("run"))
 	if errors.Is(err, workshop.ErrNone) {
-		text, err = c.Store.SavedRecording(c.ctx(), c.workshop, c.Param("run"))
+		text, err = c.Store.Work.SavedRecording(c.ctx(), c.workshop, c.Param("run"))
 	}
 	if err != nil {
 		return err
@@ -204,7 +204,7 @@ func (c *call) overrideGrade() error {
 	if err := m.SetPoints(c.FormValue("points")); err != nil {
 		return err
 	}
-	e, err := c.Store.Edition(c.ctx(), c.workshop.ID, m.Exercise)
+	e, err := c.Store.Records.Edition(c.ctx(), c.workshop.ID, m.Exercise)
 	if err != nil {
 		return err
 	}
@@ -216,5 +216,5 @@ func (c *call) overrideGrade() error {
 			Yes:  "Give extra credit",
 		})
 	}
-	return c.saved(c.Store.SetMark(c.ctx(), c.workshop, m), page)
+	return c.saved(c.Store.Grades.SetMark(c.ctx(), c.workshop, m), page)
 }

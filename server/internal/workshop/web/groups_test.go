@@ -29,7 +29,7 @@ func TestGroupFiltersAndDates(t *testing.T) {
 	if rows := c.Grade().Rows; rows[0].Points != 0 || rows[1].Points != 6 {
 		t.Errorf("the totals are %v and %v, want 0 and 6", rows[0].Points, rows[1].Points)
 	}
-	if gone, err := c.Store.Expire(t.Context(), c.Now); gone != 0 || err != nil {
+	if gone, err := c.Store.Erasure.Expire(t.Context(), c.Now); gone != 0 || err != nil {
 		t.Errorf("retention erased a workshop that is open to a group: %v", err)
 	}
 	ExpectText(t, ask(c, "/people/"+ben.Learner+"/group", "group=Red"), "Ended by closing", "<td>6</td><td>no grade</td>")

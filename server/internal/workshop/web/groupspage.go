@@ -26,11 +26,11 @@ func (c *call) saveGroupDates() error {
 	if err := readDates(c.Request().Form, &d.Opens, &d.Due, &d.Closes); err != nil {
 		return err
 	}
-	return c.saveDates("/groups", func(ctx context.Context) error { return c.Store.SetGroupDates(ctx, c.workshop, d) })
+	return c.saveDates("/groups", func(ctx context.Context) error { return c.Store.People.SetGroupDates(ctx, c.workshop, d) })
 }
 
 func (c *call) setGroup() error {
 	return c.saveForPerson(func(ctx context.Context) error {
-		return c.Store.SetGroup(ctx, c.workshop, c.Param("learner"), c.FormValue("group"))
+		return c.Store.People.SetGroup(ctx, c.workshop, c.Param("learner"), c.FormValue("group"))
 	})
 }

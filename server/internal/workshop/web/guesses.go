@@ -47,7 +47,7 @@ func (c *call) checkAttempts(client string) error {
 	if !c.guesses.may(client, time.Now()) {
 		return errAttempts
 	}
-	failed, err := c.Store.SharedFailures(c.ctx(), client)
+	failed, err := c.Store.SignIn.SharedFailures(c.ctx(), client)
 	if failed >= maxFailedGuesses {
 		return errAttempts
 	}
@@ -57,7 +57,7 @@ func (c *call) checkAttempts(client string) error {
 // failAttempt counts a wrong guess, even if the client has disconnected.
 func (c *call) failAttempt(client string) {
 	c.guesses.fail(client, time.Now())
-	if err := c.Store.ShareFailure(context.WithoutCancel(c.ctx()), client); err != nil {
+	if err := c.Store.SignIn.ShareFailure(context.WithoutCancel(c.ctx()), client); err != nil {
 		c.Log.Warn("a failed attempt counts only on this server", "error", err.Error())
 	}
 }

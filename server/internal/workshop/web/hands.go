@@ -18,14 +18,14 @@ func (c *call) setHand() error {
 	if err != nil {
 		return err
 	}
-	if err := c.Store.SetHand(c.ctx(), c.who.Learner, request.Raised, message); err != nil {
+	if err := c.Store.Live.SetHand(c.ctx(), c.who.Learner, request.Raised, message); err != nil {
 		return err
 	}
 	return c.getHelpStatus()
 }
 
 func (c *call) lowerLearnersHand() error {
-	if err := c.Store.LowerHand(c.ctx(), c.workshop, c.Param("learner")); err != nil {
+	if err := c.Store.Live.LowerHand(c.ctx(), c.workshop, c.Param("learner")); err != nil {
 		return err
 	}
 	if c.FormValue("from") == "board" {
@@ -39,7 +39,7 @@ func (c *call) lowerHandWhilePresenting() error {
 	if err := c.readJSON(&struct{}{}); err != nil {
 		return err
 	}
-	if err := c.Store.LowerHand(c.ctx(), c.workshop, c.Param("learner")); err != nil {
+	if err := c.Store.Live.LowerHand(c.ctx(), c.workshop, c.Param("learner")); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{})
@@ -48,7 +48,7 @@ func (c *call) lowerHandWhilePresenting() error {
 // getHelpStatus responds with what a learner's header shows about live teaching.
 func (c *call) getHelpStatus() error {
 	c.markRoutine()
-	status, err := c.Store.HelpStatus(c.ctx(), c.who.Learner)
+	status, err := c.Store.Live.HelpStatus(c.ctx(), c.who.Learner)
 	if err != nil {
 		return err
 	}

@@ -70,7 +70,7 @@ func (c *call) arrangeItems() error {
 	}
 	slices.SortStableFunc(w.Items, func(a, b *workshop.Item) int { return ranks[a.Unit()] - ranks[b.Unit()] })
 	do := func(ctx context.Context) error {
-		return c.Store.ArrangeItems(ctx, w, w.Items, strings.Join(history, "; "))
+		return c.Store.Workshops.ArrangeItems(ctx, w, w.Items, strings.Join(history, "; "))
 	}
 	if len(history) > 1 { // an item gets the dates of another section
 		return c.saveDates("/items", do)
@@ -98,7 +98,7 @@ func (c *call) addItems() error {
 	if err != nil {
 		return err
 	}
-	return c.saved(c.Store.AddItems(c.ctx(), c.workshop, items, strings.Join(titles, "; ")), "/items")
+	return c.saved(c.Store.Workshops.AddItems(c.ctx(), c.workshop, items, strings.Join(titles, "; ")), "/items")
 }
 
 func (c *call) removeItem() error {
@@ -121,7 +121,7 @@ func (c *call) removeItem() error {
 		}
 		return c.confirm(q)
 	}
-	return c.saved(c.Store.RemoveUnit(c.ctx(), c.workshop, units[i].Unit(), units[i].Label()), "/items")
+	return c.saved(c.Store.Workshops.RemoveUnit(c.ctx(), c.workshop, units[i].Unit(), units[i].Label()), "/items")
 }
 
 func (c *call) saveSection() error {
@@ -133,7 +133,7 @@ func (c *call) saveSection() error {
 	if err != nil {
 		return err
 	}
-	return c.saveDates("/items", func(ctx context.Context) error { return c.Store.SaveSection(ctx, c.workshop, s, position-1) })
+	return c.saveDates("/items", func(ctx context.Context) error { return c.Store.Workshops.SaveSection(ctx, c.workshop, s, position-1) })
 }
 
 func (c *call) deleteSection() error {
@@ -145,6 +145,6 @@ func (c *call) deleteSection() error {
 		Title: "Delete the section “" + s.Title + "”?", Yes: "Delete the section", Cancel: "/items",
 		Text: "Its items stay and use the workshop's dates. Its extensions, group dates and weight are deleted.",
 	}
-	do := func(ctx context.Context) error { return c.Store.DeleteSection(ctx, c.workshop, s) }
+	do := func(ctx context.Context) error { return c.Store.Workshops.DeleteSection(ctx, c.workshop, s) }
 	return c.saveChange(staffChange{question: q, scope: store.Everyone, do: do})
 }

@@ -72,7 +72,7 @@ func TestInvitations(t *testing.T) {
 	board := kim.Do(303, accept, "name=Kim&password=another password")
 	kim.Do(200, "GET "+board, "")
 	c.NewClient().Do(404, accept, "name=Lee&password=another password")
-	members, err := c.Store.StaffMembers(t.Context(), c.Workshop())
+	members, err := c.Store.SignIn.StaffMembers(t.Context(), c.Workshop())
 	NoError(t, err)
 	c.Staff("/staff/remove", "member="+members[1].ID)
 	kim.Do(404, "GET "+board, "")

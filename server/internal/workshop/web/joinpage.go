@@ -20,7 +20,7 @@ func (c *call) renderJoin(status int, problem error) (err error) {
 	} else {
 		data["Problem"] = problem
 	}
-	if data["Memberships"], err = c.Store.Memberships(c.ctx(), c.session); err != nil {
+	if data["Memberships"], err = c.Store.SignIn.Memberships(c.ctx(), c.session); err != nil {
 		return err
 	}
 	return c.render(status, "join", "Join a workshop", data)
@@ -34,7 +34,7 @@ func (c *call) workshopOfCode(code string) (*workshop.Workshop, error) {
 	if err := c.checkAttempts(c.joinClient()); err != nil {
 		return nil, err
 	}
-	w, err := c.Store.ByCode(c.ctx(), code)
+	w, err := c.Store.Workshops.ByCode(c.ctx(), code)
 	if errors.Is(err, workshop.ErrNone) {
 		c.failAttempt(c.joinClient())
 		return nil, workshop.InField("code", workshop.Invalid("no workshop has this code. Ask your instructor for the six-character code"))
@@ -54,7 +54,7 @@ func (c *call) join() error {
 		Name: c.FormValue("name"), Identifier: c.FormValue("identifier"), SomeoneElse: c.FormValue("new") != "",
 	}
 	for _, entry := range c.session.Entries {
-		l, err := c.Store.Learner(c.ctx(), entry)
+		l, err := c.Store.Records.Learner(c.ctx(), entry)
 		if err == nil && l.Workshop == w.ID && l.EntryNamed(sheet.Clean(request.Name)) != "" {
 			return c.Redirect(http.StatusSeeOther, "/my/?learner="+entry)
 		}
@@ -62,7 +62,7 @@ func (c *call) join() error {
 	if w.SignInOnly && c.SignIn != nil {
 		return c.sendToProvider("code", w.Code)
 	}
-	l, word, err := c.Store.JoinWith(c.ctx(), w, request)
+	l, word, err := c.Store.People.JoinWith(c.ctx(), w, request)
 	if _, asked := errors.AsType[workshop.SimilarNameError](err); asked || workshop.IsInvalid(err) {
 		if request.Identifier != "" {
 			c.failAttempt(c.joinClient())
@@ -76,13 +76,13 @@ func (c *call) join() error {
 
 // signInByLink signs in with a personal link, unless the workshop admits only people who sign in.
 func (c *call) signInByLink() error {
-	l, err := c.Store.ByLink(c.ctx(), c.Param("word"))
+	l, err := c.Store.People.ByLink(c.ctx(), c.Param("word"))
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
 	}
-	w, err := c.Store.WorkshopOf(c.ctx(), l)
+	w, err := c.Store.Workshops.WorkshopOf(c.ctx(), l)
 	if err != nil {
 		return err
 	} else if w.SignInOnly {

@@ -16,14 +16,14 @@ import (
 
 // missingLabs returns the labs that a workshop uses and this server does not have.
 func (c *call) missingLabs(workshopID string) ([]string, error) {
-	unstored, err := c.Store.UnstoredLabs(c.ctx(), workshopID)
+	unstored, err := c.Store.Labs.UnstoredLabs(c.ctx(), workshopID)
 	builtIn := func(lab string) bool { return lab == c.Lab || released.ByLab(lab) != nil }
 	return slices.DeleteFunc(unstored, builtIn), err
 }
 
 // listLabs tells a page where the stored labs are, and which labs of the learner's workshop are missing.
 func (c *call) listLabs() error {
-	stored, err := c.Store.Labs(c.ctx())
+	stored, err := c.Store.Labs.Labs(c.ctx())
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func (c *call) listLabs() error {
 
 // downloadLab serves a stored lab. Like the site's own lab, it is public.
 func (c *call) downloadLab() error {
-	compressed, err := c.Store.LabGzip(c.ctx(), strings.TrimSuffix(c.Param("file"), ".wasm"))
+	compressed, err := c.Store.Labs.LabGzip(c.ctx(), strings.TrimSuffix(c.Param("file"), ".wasm"))
 	if err != nil {
 		return err
 	}

@@ -46,7 +46,7 @@ func TestLimits(t *testing.T) {
 	id, code := ada.NewWorkshop("W", "kill-the-leader")
 	bob := r.NewVisitor()
 	bob.SendForm("/join", "code", code, "name", "Bob")
-	people, err := r.Store.Learners(t.Context(), id)
+	people, err := r.Store.Records.Learners(t.Context(), id)
 	if err != nil {
 		t.Fatal(err)
 	}

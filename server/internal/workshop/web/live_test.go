@@ -28,11 +28,11 @@ func pollAnswer(text string) string { return JSONText(Object{"poll": someID, "an
 
 // addLiveRows starts a presentation and, if private is set, adds rows that only the learner and staff may read.
 func addLiveRows(t *testing.T, s *store.Store, w *workshop.Workshop, learner string, private bool) string {
-	id, err := s.StartPresentation(t.Context(), w, "Talk", "")
+	id, err := s.Live.StartPresentation(t.Context(), w, "Talk", "")
 	NoError(t, err)
-	p, err := s.Presentation(t.Context(), w.ID, id)
+	p, err := s.Live.Presentation(t.Context(), w.ID, id)
 	NoError(t, err)
-	NoError(t, s.UpdatePresentation(t.Context(), p, w.Instructor, firstUpdate()))
+	NoError(t, s.Live.UpdatePresentation(t.Context(), p, w.Instructor, firstUpdate()))
 	if later := time.Now().Add(time.Hour).UnixMicro(); private {
 		Execute(t, s, "INSERT INTO hands VALUES (?, 'a secret', ?)", learner, later)
 		Execute(t, s, "INSERT INTO watchers VALUES (?, ?, ?)", learner, w.Instructor, later)

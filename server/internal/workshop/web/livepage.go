@@ -15,7 +15,7 @@ import (
 
 // showLive shows the raised hands and the presentations.
 func (c *call) showLive() error {
-	all, err := c.Store.Presentations(c.ctx(), c.workshop.ID)
+	all, err := c.Store.Live.Presentations(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -26,9 +26,9 @@ func (c *call) showLive() error {
 			return err
 		}
 		data["Current"], data["Resume"], data["Recordings"] = all[0], c.presenterPath(all[0].ID, shown.Page), all[1:]
-		data["Followers"] = c.Store.Followers(all[0].ID)
+		data["Followers"] = c.Store.Live.Followers(all[0].ID)
 	}
-	if data["Hands"], err = c.Store.Hands(c.ctx(), c.workshop.ID); err != nil {
+	if data["Hands"], err = c.Store.Live.Hands(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	return c.renderInWorkshop(http.StatusOK, "live", data)
@@ -54,7 +54,7 @@ func (c *call) startPresenting() error {
 	if err != nil {
 		return workshop.InField("title", err)
 	}
-	running, err := c.Store.RunningPresentations(c.ctx(), c.workshop.ID)
+	running, err := c.Store.Live.RunningPresentations(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (c *call) startPresenting() error {
 			Text: running[0].Presenter + " is presenting “" + running[0].Title + "”. A workshop has one presentation at a time.",
 		})
 	}
-	id, err := c.Store.StartPresentation(c.ctx(), c.workshop, title, lesson)
+	id, err := c.Store.Live.StartPresentation(c.ctx(), c.workshop, title, lesson)
 	if err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func (c *call) endPresentation() error {
 			Text: "It becomes a recording that the workshop's learners can replay. It cannot be resumed.",
 		})
 	}
-	return c.saved(c.Store.EndPresentation(c.ctx(), p.ID), "/live")
+	return c.saved(c.Store.Live.EndPresentation(c.ctx(), p.ID), "/live")
 }
 
 func (c *call) deletePresentation() error {
@@ -96,7 +96,7 @@ func (c *call) deletePresentation() error {
 			Text: "This also deletes its questions and answers. You cannot undo it.",
 		})
 	}
-	return c.saved(c.Store.DeletePresentation(c.ctx(), c.workshop, p), "/live")
+	return c.saved(c.Store.Live.DeletePresentation(c.ctx(), c.workshop, p), "/live")
 }
 
 // streamPresentation serves followers, including staff, and with the parameter "presenter" the presenter's own view.
@@ -106,9 +106,9 @@ func (c *call) streamPresentation() error {
 		return err
 	}
 	if c.workshop == nil {
-		return c.stream(c.Store.PresentationSource(p.ID, false), c.who.Learner.ID, live.Lifetime)
+		return c.stream(c.Store.Live.PresentationSource(p.ID, false), c.who.Learner.ID, live.Lifetime)
 	}
-	return c.stream(c.Store.PresentationSource(p.ID, c.QueryParams().Has("presenter")), c.who.Instructor, live.Lifetime)
+	return c.stream(c.Store.Live.PresentationSource(p.ID, c.QueryParams().Has("presenter")), c.who.Instructor, live.Lifetime)
 }
 
 // getPresentationRecording responds with the parts and polls of a presentation, or with the part in the parameter "run".
@@ -118,20 +118,20 @@ func (c *call) getPresentationRecording() error {
 		return err
 	}
 	if run := (live.Snapshot{Run: c.QueryParam("run")}); run.Run != "" {
-		if err := c.Store.PresentedRun(c.ctx(), p.ID, &run, nil); err != nil {
+		if err := c.Store.Live.PresentedRun(c.ctx(), p.ID, &run, nil); err != nil {
 			return err
 		}
-		cues, err := c.Store.PresentedCues(c.ctx(), p.ID, run.Run)
+		cues, err := c.Store.Live.PresentedCues(c.ctx(), p.ID, run.Run)
 		if err != nil {
 			return err
 		}
 		return c.JSON(http.StatusOK, view{"begun": run.Begun, "inputs": run.Inputs, "ticks": run.Tick, "cues": cues})
 	}
-	parts, err := c.Store.PresentedParts(c.ctx(), p.ID)
+	parts, err := c.Store.Live.PresentedParts(c.ctx(), p.ID)
 	if err != nil {
 		return err
 	}
-	polls, err := c.Store.RecordedPolls(c.ctx(), p, c.workshop != nil)
+	polls, err := c.Store.Live.RecordedPolls(c.ctx(), p, c.workshop != nil)
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (c *call) answerPoll() error {
 	if err != nil {
 		return err
 	}
-	if err := c.Store.AnswerPoll(c.ctx(), p, c.who.Learner, request.Poll, answer); err != nil {
+	if err := c.Store.Live.AnswerPoll(c.ctx(), p, c.who.Learner, request.Poll, answer); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{})
@@ -165,7 +165,7 @@ func (c *call) presentation() (*store.Presentation, error) {
 	} else {
 		workshopID = c.who.Learner.Workshop
 	}
-	return c.Store.Presentation(c.ctx(), workshopID, c.Param("presentation"))
+	return c.Store.Live.Presentation(c.ctx(), workshopID, c.Param("presentation"))
 }
 
 func (c *call) updatePresentation() error {
@@ -178,7 +178,7 @@ func (c *call) updatePresentation() error {
 	if err := c.readJSON(&u); err != nil {
 		return err
 	}
-	switch err := c.Store.UpdatePresentation(c.ctx(), p, c.who.Instructor, &u); {
+	switch err := c.Store.Live.UpdatePresentation(c.ctx(), p, c.who.Instructor, &u); {
 	case errors.Is(err, workshop.ErrGap): // for example, after the database was restored
 		return c.JSON(http.StatusOK, view{"restart": true})
 	case errors.Is(err, workshop.ErrPresentationEnded):

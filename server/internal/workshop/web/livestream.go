@@ -16,7 +16,7 @@ func (c *call) markRoutine() { c.Set("routine", true) }
 // stream responds with server-sent events if the request accepts them, and otherwise with one frame.
 func (c *call) stream(source live.Source, person string, lifetime time.Duration) error {
 	c.markRoutine()
-	follower, err := c.Store.Follow(source, person, live.ParseCursor(c.QueryParams()))
+	follower, err := c.Store.Live.Follow(source, person, live.ParseCursor(c.QueryParams()))
 	if err != nil {
 		return echo.NewHTTPError(http.StatusTooManyRequests, sentence(err))
 	}

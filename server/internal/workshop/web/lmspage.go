@@ -40,15 +40,15 @@ func (s scoreView) urgency() int {
 }
 
 func (c *call) showLMS() error {
-	courses, err := c.Store.Courses(c.ctx(), c.workshop.ID)
+	courses, err := c.Store.LTI.Courses(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
-	book, err := c.Store.EmptyGradebook(c.ctx(), c.workshop)
+	book, err := c.Store.Grades.EmptyGradebook(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}
-	people, err := c.Store.AllLearners(c.ctx(), c.workshop.ID)
+	people, err := c.Store.Records.AllLearners(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -61,11 +61,11 @@ func (c *call) showLMS() error {
 	var views []courseView
 	var scores []scoreView
 	for _, course := range courses {
-		columns, err := c.Store.GradeColumns(c.ctx(), course)
+		columns, err := c.Store.LTI.GradeColumns(c.ctx(), course)
 		if err != nil {
 			return err
 		}
-		outbox, err := c.Store.Scores(c.ctx(), course)
+		outbox, err := c.Store.LTI.Scores(c.ctx(), course)
 		if err != nil {
 			return err
 		}
@@ -73,7 +73,7 @@ func (c *call) showLMS() error {
 		for _, o := range outbox {
 			byColumn[o.Column] = append(byColumn[o.Column], o)
 		}
-		sections, err := c.Store.LearnerSections(c.ctx(), course)
+		sections, err := c.Store.LTI.LearnerSections(c.ctx(), course)
 		if err != nil {
 			return err
 		}
@@ -134,7 +134,7 @@ func columnNote(book *workshop.Gradebook, course *store.Course, g *store.GradeCo
 }
 
 func (c *call) addressedCourse() (*store.Course, error) {
-	courses, err := c.Store.Courses(c.ctx(), c.workshop.ID)
+	courses, err := c.Store.LTI.Courses(c.ctx(), c.workshop.ID)
 	i := slices.IndexFunc(courses, func(course *store.Course) bool { return course.ID == c.Param("course") })
 	if i < 0 {
 		return nil, cmp.Or(err, workshop.ErrNone)
@@ -152,7 +152,7 @@ func (c *call) retryCourse() error {
 			Text: "This replaces grades that were entered in the LMS, and removes those of learners who have none here. " +
 				"Withheld results are not sent.",
 		})
-	} else if err := c.Store.RetryCourse(c.ctx(), course, c.FormValue("all") != ""); err != nil {
+	} else if err := c.Store.LTI.RetryCourse(c.ctx(), course, c.FormValue("all") != ""); err != nil {
 		return err
 	}
 	return c.redirectTo("/lms?queued=1")
@@ -165,7 +165,7 @@ func (c *call) setCourseGroups() error {
 		return err
 	}
 	do := func(ctx context.Context) error {
-		return c.Store.SetMakesGroups(ctx, c.workshop, course, c.FormValue("on") == "1")
+		return c.Store.LTI.SetMakesGroups(ctx, c.workshop, course, c.FormValue("on") == "1")
 	}
 	q := question{
 		Title: "Use the sections of " + course.Title + " as groups?", Yes: "Use sections as groups", Cancel: "/lms",
@@ -185,5 +185,5 @@ func (c *call) disconnectCourse() error {
 				"grades stay in the LMS. To connect it again, open one of its activities as an instructor.",
 		})
 	}
-	return c.saved(c.Store.DisconnectCourse(c.ctx(), c.workshop, course), "/lms")
+	return c.saved(c.Store.LTI.DisconnectCourse(c.ctx(), c.workshop, course), "/lms")
 }

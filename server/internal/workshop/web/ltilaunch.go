@@ -22,7 +22,7 @@ import (
 // same-origin: only that request has the session cookie, and can prove which browser began the launch.
 
 func (c *call) getKeySet() error {
-	keys, err := c.Store.LTIKeys(c.ctx())
+	keys, err := c.Store.LTI.LTIKeys(c.ctx())
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (c *call) getKeySet() error {
 
 // findPlatform accepts an empty client ID if the issuer has one registration.
 func (c *call) findPlatform(issuer, clientID string) (*lti.Platform, error) {
-	all, err := c.Store.PlatformsOf(c.ctx(), issuer, clientID)
+	all, err := c.Store.LTI.PlatformsOf(c.ctx(), issuer, clientID)
 	if err == nil && len(all) != 1 {
 		err = idtoken.Refuse(idtoken.Misconfigured, "%d platforms are registered with the issuer %q and the client ID %q; "+
 			"see `quorumlab class lti list`", len(all), issuer, clientID)
@@ -101,7 +101,7 @@ func (c *call) verifyLaunch() (*lti.Platform, *lti.Launch, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return p, launch, c.Store.CheckNonce(c.ctx(), launch.Nonce)
+	return p, launch, c.Store.SignIn.CheckNonce(c.ctx(), launch.Nonce)
 }
 
 func (c *call) receiveLaunch() error {
@@ -128,17 +128,17 @@ func (c *call) completeLaunch() error {
 	proof := idtoken.Proof(cmp.Or(c.takeProofCookie(c.FormValue("state")), c.FormValue("proof")))
 	if err := proof.Check(launch.Nonce); err != nil {
 		return err
-	} else if err := c.Store.UseNonce(c.ctx(), launch.Nonce); err != nil {
+	} else if err := c.Store.SignIn.UseNonce(c.ctx(), launch.Nonce); err != nil {
 		return err
 	}
-	course, err := c.Store.Course(c.ctx(), p, launch.Deployment, launch.Context.ID)
+	course, err := c.Store.LTI.Course(c.ctx(), p, launch.Deployment, launch.Context.ID)
 	if err != nil {
 		return err
 	}
 	m := store.CourseMember(p, launch.Member())
 	if c.pendingTest() != "" {
 		return c.explainLaunch(course, launch, m)
-	} else if err := c.Store.PinDeployment(c.ctx(), p, launch.Deployment); err != nil {
+	} else if err := c.Store.LTI.PinDeployment(c.ctx(), p, launch.Deployment); err != nil {
 		return err
 	}
 	entrance, err := m.Entrance(launch.CourseTitle(), launch.IsDeepLinking(), course.Connected())
@@ -160,11 +160,11 @@ func (c *call) completeLaunch() error {
 // checkTerm refuses a member of a new class. They may arrive before the roster that shows the old one leaving, so it
 // reads that first. If the LMS does not provide it, the launch is trusted.
 func (c *call) checkTerm(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
-	isNew, err := c.Store.IsNewcomer(c.ctx(), course.Workshop, m.Identity)
+	isNew, err := c.Store.LTI.IsNewcomer(c.ctx(), course.Workshop, m.Identity)
 	if err != nil || !isNew || m.Test {
 		return err
 	}
-	w, err := c.Store.WorkshopByID(c.ctx(), course.Workshop)
+	w, err := c.Store.Records.WorkshopByID(c.ctx(), course.Workshop)
 	if err != nil {
 		return err
 	}
@@ -174,8 +174,8 @@ func (c *call) checkTerm(course *store.Course, launch *lti.Launch, m workshop.Co
 		defer cancel()
 		requested := c.Store.Now()
 		members, err := c.Tool.Members(ctx, course.Platform, course.RosterURL)
-		if err == nil && c.Store.SyncRoster(c.ctx(), course, members, requested) == nil {
-			if course, err = c.Store.Course(c.ctx(), course.Platform, launch.Deployment, launch.Context.ID); err != nil {
+		if err == nil && c.Store.LTI.SyncRoster(c.ctx(), course, members, requested) == nil {
+			if course, err = c.Store.LTI.Course(c.ctx(), course.Platform, launch.Deployment, launch.Context.ID); err != nil {
 				return err
 			}
 		}
@@ -190,7 +190,7 @@ func (c *call) launchLearner(course *store.Course, launch *lti.Launch, m worksho
 	if err := c.checkTerm(course, launch, m); err != nil {
 		return err
 	}
-	l, err := c.Store.RecordLaunch(c.ctx(), course, launch)
+	l, err := c.Store.LTI.RecordLaunch(c.ctx(), course, launch)
 	if err != nil {
 		return err
 	} else if err := l.Access(); err != nil {
@@ -198,7 +198,7 @@ func (c *call) launchLearner(course *store.Course, launch *lti.Launch, m worksho
 	} else if err := c.adoptLinks(course, launch.Item()); err != nil {
 		return err
 	}
-	w, err := c.Store.WorkshopOf(c.ctx(), l)
+	w, err := c.Store.Workshops.WorkshopOf(c.ctx(), l)
 	if err != nil {
 		return err
 	}

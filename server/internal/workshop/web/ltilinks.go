@@ -63,7 +63,7 @@ func (c *call) linkedUnits(s *staffLaunch) (units []string) {
 // adoptLinks adds the unit of a launch, unless staff have removed it. A course that an earlier release connected is left
 // alone, because a new item would lower its totals in the middle of a term.
 func (c *call) adoptLinks(course *store.Course, unit string) error {
-	w, err := c.Store.WorkshopByID(c.ctx(), course.Workshop)
+	w, err := c.Store.Records.WorkshopByID(c.ctx(), course.Workshop)
 	if err != nil || course.TermBegan.IsZero() || !w.Archived.IsZero() || unit == "" || w.Item(unit).Kind != "" {
 		return err
 	}
@@ -72,7 +72,7 @@ func (c *call) adoptLinks(course *store.Course, unit string) error {
 		return err
 	}
 	what := "Added " + titles + ", because " + course.Title + " links to it"
-	err = c.Store.AddLinkedItems(c.ctx(), w, store.LinkedItems{Items: items, What: what, Undated: true})
+	err = c.Store.LTI.AddLinkedItems(c.ctx(), w, store.LinkedItems{Items: items, What: what, Undated: true})
 	if workshop.IsInvalid(err) { // the workshop is full, and the launch says that it lacks the item
 		return nil
 	}

@@ -45,7 +45,7 @@ func (c *call) pickerWorkshop(s *staffLaunch) (*workshop.Workshop, error) {
 	case s.course.NeedsWorkshop():
 		return &workshop.Workshop{Rules: workshop.Rules{Title: workshop.FitName(s.Launch.CourseTitle(), workshop.MaxName)}}, nil
 	}
-	return c.Store.WorkshopByID(c.ctx(), s.course.Workshop)
+	return c.Store.Records.WorkshopByID(c.ctx(), s.course.Workshop)
 }
 
 // pickItems adds the chosen items to the workshop, and returns links to them to the LMS.
@@ -119,7 +119,7 @@ func (c *call) asksForExamDates(s *staffLaunch) (bool, error) {
 	if !c.wantsConfirmation() || s.designs() || !slices.Contains(c.Request().PostForm["item"], workshop.ExamUnit) {
 		return false, nil
 	}
-	begun, err := c.Store.ExamBegun(c.ctx(), c.workshop.ID)
+	begun, err := c.Store.Workshops.ExamBegun(c.ctx(), c.workshop.ID)
 	return c.workshop.ExamAwaitsDates() || !begun && c.workshop.ExamDates().Opens.IsZero(), err
 }
 
@@ -165,7 +165,7 @@ func (c *call) storeChosenItems(s *staffLaunch, items []*workshop.Item, titles s
 	if s.designs() {
 		add.What += ", which a designer or administrator chose in " + s.course.Title
 	}
-	err := c.Store.AddLinkedItems(c.ctx(), c.workshop, add)
+	err := c.Store.LTI.AddLinkedItems(c.ctx(), c.workshop, add)
 	if err == nil {
 		c.workshop, err = c.pickerWorkshop(s)
 	}
@@ -175,11 +175,11 @@ func (c *call) storeChosenItems(s *staffLaunch, items []*workshop.Item, titles s
 	if dated {
 		section, err := c.readExamDates()
 		if err == nil {
-			err = c.Store.SetExamDates(c.ctx(), c.workshop, section)
+			err = c.Store.LTI.SetExamDates(c.ctx(), c.workshop, section)
 		}
 		if err != nil {
 			return nil, err
 		}
 	}
-	return c.Store.EmptyGradebook(c.ctx(), c.workshop)
+	return c.Store.Grades.EmptyGradebook(c.ctx(), c.workshop)
 }

@@ -15,7 +15,7 @@ import (
 func (c *call) showRegistration() error { return c.renderRegistration(http.StatusOK, nil) }
 
 func (c *call) renderRegistration(status int, problem error) error {
-	_, err := c.Store.Ticket(c.ctx(), store.RegistrationTicket, c.Param("word"))
+	_, err := c.Store.SignIn.Ticket(c.ctx(), store.RegistrationTicket, c.Param("word"))
 	if errors.Is(err, workshop.ErrNone) {
 		status = http.StatusNotFound
 	} else if err != nil {
@@ -31,12 +31,12 @@ func (c *call) renderRegistration(status int, problem error) error {
 
 func (c *call) registerPlatform() error {
 	word := c.Param("word")
-	if _, err := c.Store.Ticket(c.ctx(), store.RegistrationTicket, word); err != nil {
+	if _, err := c.Store.SignIn.Ticket(c.ctx(), store.RegistrationTicket, word); err != nil {
 		return c.renderRegistration(http.StatusNotFound, nil)
 	}
 	p, err := c.negotiate(c.FormValue("openid_configuration"), c.FormValue("registration_token"))
 	if err == nil {
-		err = c.Store.SavePlatform(c.ctx(), p, word)
+		err = c.Store.LTI.SavePlatform(c.ctx(), p, word)
 	}
 	if workshop.IsInvalid(err) {
 		c.Log.Warn("LMS registration failed", "error", err.Error())
@@ -54,7 +54,7 @@ func (c *call) negotiate(address, token string) (*lti.Platform, error) {
 	if err != nil {
 		return nil, workshop.Invalid("%v", err)
 	}
-	others, err := c.Store.PlatformsOf(c.ctx(), offer.Issuer, "")
+	others, err := c.Store.LTI.PlatformsOf(c.ctx(), offer.Issuer, "")
 	if err != nil {
 		return nil, err
 	}
@@ -65,7 +65,7 @@ func (c *call) negotiate(address, token string) (*lti.Platform, error) {
 				"Ask this server's operator to remove that registration, or to add yours by hand", offer.Issuer)
 		}
 	}
-	if _, err := c.Store.LTIKeys(c.ctx()); err != nil { // the platform may fetch them before it responds
+	if _, err := c.Store.LTI.LTIKeys(c.ctx()); err != nil { // the platform may fetch them before it responds
 		return nil, err
 	}
 	p, err := c.Tool.Register(c.ctx(), offer, token, c.publicBase(), c.siteName())

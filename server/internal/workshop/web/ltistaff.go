@@ -45,7 +45,7 @@ func (c *call) beginStaffLaunch(p *lti.Platform, launch *lti.Launch) error {
 	if err != nil {
 		return err
 	}
-	ticket, err := c.Store.NewTicket(c.ctx(), store.LaunchTicket, string(data), staffLaunchLife)
+	ticket, err := c.Store.SignIn.NewTicket(c.ctx(), store.LaunchTicket, string(data), staffLaunchLife)
 	if err != nil {
 		return err
 	}
@@ -54,22 +54,22 @@ func (c *call) beginStaffLaunch(p *lti.Platform, launch *lti.Launch) error {
 
 func (c *call) loadStaffLaunch(ticket string) (*staffLaunch, error) {
 	s := &staffLaunch{ticket: ticket}
-	data, err := c.Store.Ticket(c.ctx(), store.LaunchTicket, ticket)
+	data, err := c.Store.SignIn.Ticket(c.ctx(), store.LaunchTicket, ticket)
 	if err == nil {
 		err = json.Unmarshal([]byte(data), s)
 	}
 	if err == nil {
-		s.platform, err = c.Store.Platform(c.ctx(), s.PlatformID)
+		s.platform, err = c.Store.LTI.Platform(c.ctx(), s.PlatformID)
 	}
 	if errors.Is(err, workshop.ErrNone) {
 		return nil, idtoken.Refuse(idtoken.Expired, "the form's launch is unknown or older than %v", staffLaunchLife)
 	} else if err != nil {
 		return nil, err
 	}
-	if s.account, err = c.Store.AccountOf(c.ctx(), s.identity()); workshop.IgnoreNone(err) != nil {
+	if s.account, err = c.Store.SignIn.AccountOf(c.ctx(), s.identity()); workshop.IgnoreNone(err) != nil {
 		return nil, err
 	}
-	s.course, err = c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, s.Launch.Context.ID)
+	s.course, err = c.Store.LTI.Course(c.ctx(), s.platform, s.Launch.Deployment, s.Launch.Context.ID)
 	return s, err
 }
 
@@ -90,7 +90,7 @@ func (c *call) continueStaffLaunch(ticket string) error {
 	case !s.course.Connected():
 		return c.renderWorkshopChoice(http.StatusOK, s, nil)
 	}
-	if _, err := c.Store.RecordLaunch(c.ctx(), s.course, s.Launch); err != nil {
+	if _, err := c.Store.LTI.RecordLaunch(c.ctx(), s.course, s.Launch); err != nil {
 		return err
 	}
 	if s.course.NewTerm && s.instructs() { // the launch has made them staff of the workshop that they can copy
@@ -98,7 +98,7 @@ func (c *call) continueStaffLaunch(ticket string) error {
 	} else if err := c.adoptLinks(s.course, s.Launch.Item()); err != nil {
 		return err
 	}
-	if c.workshop, err = c.Store.Workshop(c.ctx(), s.account, s.course.Workshop); err != nil {
+	if c.workshop, err = c.Store.Workshops.Workshop(c.ctx(), s.account, s.course.Workshop); err != nil {
 		return err
 	} else if s.Launch.IsDeepLinking() {
 		return c.renderPicker(http.StatusOK, s, nil)
@@ -113,7 +113,7 @@ func (c *call) continueStaffLaunch(ticket string) error {
 // firstStaffPage returns the page of the workshop that needs attention, or "" for the board.
 func (c *call) firstStaffPage(s *staffLaunch) (string, error) {
 	w := c.workshop
-	pairs, err := c.Store.Duplicates(c.ctx(), w.ID)
+	pairs, err := c.Store.People.Duplicates(c.ctx(), w.ID)
 	switch {
 	case !opensWholeWorkshop(s.Launch) && w.Item(s.Launch.Item()).Kind == "":
 		return "/items?launched=missing", err
@@ -129,7 +129,7 @@ func (c *call) firstStaffPage(s *staffLaunch) (string, error) {
 func (c *call) renderAccountChoice(status int, s *staffLaunch, problem error) (err error) {
 	data := view{"Ticket": s.ticket, "Who": s.identity(), "Problem": problem}
 	if c.who.Instructor != "" {
-		if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
+		if data["Account"], err = c.Store.SignIn.Account(c.ctx(), c.who.Instructor); err != nil {
 			return err
 		}
 	}
@@ -145,13 +145,13 @@ func (c *call) chooseAccount() error {
 	switch choice := c.FormValue("account"); {
 	case s.account != "" || s.designs():
 	case choice == "new":
-		_, err = c.Store.EnsureAccount(c.ctx(), s.identity(), s.instructs())
+		_, err = c.Store.SignIn.EnsureAccount(c.ctx(), s.identity(), s.instructs())
 	case choice == "password":
 		if s.account, err = c.checkPassword(); err == nil {
-			err = c.Store.LinkAccount(c.ctx(), s.account, s.identity())
+			err = c.Store.SignIn.LinkAccount(c.ctx(), s.account, s.identity())
 		}
 	case choice != "" && choice == c.who.Instructor:
-		err = c.Store.LinkAccount(c.ctx(), choice, s.identity())
+		err = c.Store.SignIn.LinkAccount(c.ctx(), choice, s.identity())
 	}
 	if workshop.IsInvalid(err) {
 		return c.renderAccountChoice(http.StatusUnprocessableEntity, s, err)
@@ -163,7 +163,7 @@ func (c *call) chooseAccount() error {
 
 // managedWorkshop returns ErrNone unless an account is the owner or a co-instructor.
 func (c *call) managedWorkshop(account, id string) (*workshop.Workshop, error) {
-	w, err := c.Store.Workshop(c.ctx(), account, id)
+	w, err := c.Store.Workshops.Workshop(c.ctx(), account, id)
 	if err == nil && w.Role < workshop.RoleInstructor {
 		return nil, workshop.ErrNone
 	}
@@ -176,14 +176,14 @@ func (c *call) renderWorkshopChoice(status int, s *staffLaunch, problem error) e
 	if !s.instructs() {
 		return errNotInstructor
 	}
-	all, err := c.Store.Workshops(c.ctx(), s.account)
+	all, err := c.Store.Workshops.Workshops(c.ctx(), s.account)
 	if err != nil {
 		return err
 	}
 	earlier := map[string]bool{}
 	history := append([]string{s.Launch.Context.ID}, s.Launch.EarlierContexts()...) // a course that is reset keeps its ID
 	for _, id := range history[:min(len(history), 20)] {
-		if course, err := c.Store.Course(c.ctx(), s.platform, s.Launch.Deployment, id); err != nil {
+		if course, err := c.Store.LTI.Course(c.ctx(), s.platform, s.Launch.Deployment, id); err != nil {
 			return err
 		} else if course != nil {
 			earlier[course.Workshop] = true
@@ -232,7 +232,7 @@ func (c *call) connectCourse() error {
 	}
 	w, err := c.chosenWorkshop(s)
 	if err == nil {
-		err = c.Store.ConnectCourse(c.ctx(), s.platform, s.Launch, w)
+		err = c.Store.LTI.ConnectCourse(c.ctx(), s.platform, s.Launch, w)
 	}
 	if errors.Is(err, workshop.ErrNone) {
 		err = workshop.Invalid("choose a workshop")

@@ -32,7 +32,7 @@ func (m *model) copyWorkshop() {
 	zone, err := time.LoadLocation("America/New_York")
 	NoError(m.T, err)
 	id := strings.Split(m.Staff("/copy", "title=Copy&day=2030-07-08&zone="+zone.String()), "/")[3]
-	copied, err := m.Store.WorkshopByID(m.T.Context(), id)
+	copied, err := m.Store.Records.WorkshopByID(m.T.Context(), id)
 	NoError(m.T, err)
 	want := "2030-07-08 " + m.due.In(zone).Format(time.TimeOnly)
 	if got := copied.Due.In(zone).Format(time.DateTime); !m.due.IsZero() && got != want {

@@ -213,7 +213,7 @@ func (m *model) proctor(p *modelPerson) {
 // checkAttempts verifies that everyone has exactly the attempts and the time that staff granted.
 func (m *model) checkAttempts() {
 	m.stopClocks(false)
-	candidates, err := m.Store.Candidates(m.T.Context(), m.Workshop())
+	candidates, err := m.Store.Exams.Candidates(m.T.Context(), m.Workshop())
 	NoError(m.T, err)
 	for _, got := range candidates {
 		p := m.people[slices.IndexFunc(m.people, func(p *modelPerson) bool { return p.id == got.ID })]

@@ -214,16 +214,16 @@ func (m *sealedModel) review() {
 	} else if run == nil {
 		return
 	}
-	rec, err := m.Store.ParsedRecording(m.T.Context(), m.ID, run.ID)
+	rec, err := m.Store.Grades.ParsedRecording(m.T.Context(), m.ID, run.ID)
 	NoError(m.T, err)
 	decide(m.Course, run, decision)
 	m.happened[decision]++
 	switch texts := textsOf(rec); {
 	case run == cell.Flagged && decision == "decline":
 		// The server may doubt more than was illicit, so the model learns from it where the run is cut.
-		l, err := m.Store.Learner(m.T.Context(), run.Learner)
+		l, err := m.Store.Records.Learner(m.T.Context(), run.Learner)
 		NoError(m.T, err)
-		stored, err := m.Store.TaskRuns(m.T.Context(), l, m.task, run.Attempt)
+		stored, err := m.Store.Work.TaskRuns(m.T.Context(), l, m.task, run.Attempt)
 		NoError(m.T, err)
 		cut := textsOf(new(stored.Main().Recording))
 		if !startsWith(m.main, cut) || len(cut) == len(m.main) || !m.commands[m.main[len(cut)]].remote {

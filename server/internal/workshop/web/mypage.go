@@ -13,7 +13,7 @@ import (
 
 // learnerWorkshop returns the learner's workshop, without its number of people.
 func (c *call) learnerWorkshop() (*workshop.Workshop, error) {
-	w, err := c.Store.WorkshopOf(c.ctx(), c.who.Learner)
+	w, err := c.Store.Workshops.WorkshopOf(c.ctx(), c.who.Learner)
 	if err == nil && w.Sealed && c.who.Learner.Trial { // staff preview their tasks to see how they are graded
 		w.WithholdExam = false
 	}
@@ -26,7 +26,7 @@ func (c *call) learnerResults() (*workshop.Workshop, map[string]*workshop.Standi
 	if err != nil {
 		return nil, nil, err
 	}
-	all, err := c.Store.StandingsOf(c.ctx(), w, c.who.Learner)
+	all, err := c.Store.Grades.StandingsOf(c.ctx(), w, c.who.Learner)
 	w.Withhold(all[c.who.Learner.ID])
 	return w, all[c.who.Learner.ID], err
 }
@@ -60,14 +60,14 @@ func (c *call) progress(w *workshop.Workshop, l *workshop.Learner, forLearner bo
 	if err != nil {
 		return nil, err
 	}
-	results, err := c.Store.StandingsOf(c.ctx(), w, l)
+	results, err := c.Store.Grades.StandingsOf(c.ctx(), w, l)
 	if err != nil {
 		return nil, err
 	}
 	if forLearner {
 		w.Withhold(results[l.ID])
 	}
-	started, err := c.Store.StartedItems(c.ctx(), l)
+	started, err := c.Store.Work.StartedItems(c.ctx(), l)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (c *call) hasTakenExam(w *workshop.Workshop, l *workshop.Learner) (bool, er
 	if !w.HasExam() {
 		return false, nil
 	}
-	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
+	attempts, err := c.Store.Records.ExamAttempts(c.ctx(), l)
 	return len(attempts) > 0 && !w.CurrentAttempt(c.Store.Now(), l, attempts).InProgress(), err
 }
 
@@ -162,30 +162,30 @@ func (c *call) showMyWorkshop() error {
 		"Dates": w.Window("", l), "Closed": errors.Is(w.Open(c.Store.Now(), l), workshop.ErrClosed),
 		"Staff": c.who.Instructor != "", "Withheld": withheld, "Parts": parts, "Launched": c.QueryParam("launched"),
 	}
-	if data["SignsIn"], err = c.Store.SignInMethodsOf(c.ctx(), l); err != nil {
+	if data["SignsIn"], err = c.Store.People.SignInMethodsOf(c.ctx(), l); err != nil {
 		return err
 	}
 	data["Subtotals"], data["Weighted"] = parts.Totals(w, results)
 	if data["Certificate"], err = c.certificateOf(w, l, parts, results); err != nil {
 		return err
 	}
-	if data["Announcements"], err = c.Store.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
+	if data["Announcements"], err = c.Store.Live.Announcements(c.ctx(), w.ID, time.Time{}); err != nil {
 		return err
 	}
 	if data["MissingLabs"], err = c.missingLabs(w.ID); err != nil {
 		return err
 	}
-	if data["Presentations"], err = c.Store.ReplayablePresentations(c.ctx(), w.ID); err != nil {
+	if data["Presentations"], err = c.Store.Live.ReplayablePresentations(c.ctx(), w.ID); err != nil {
 		return err
 	}
-	if data["Notes"], err = c.Store.Notes(c.ctx(), l); err != nil {
+	if data["Notes"], err = c.Store.Live.Notes(c.ctx(), l); err != nil {
 		return err
 	}
-	if data["Memberships"], err = c.Store.Memberships(c.ctx(), c.session); err != nil {
+	if data["Memberships"], err = c.Store.SignIn.Memberships(c.ctx(), c.session); err != nil {
 		return err
 	}
 	if word := c.QueryParam("link"); word != "" {
-		if owner, err := c.Store.ByLink(c.ctx(), word); err == nil && owner.ID == l.ID {
+		if owner, err := c.Store.People.ByLink(c.ctx(), word); err == nil && owner.ID == l.ID {
 			data["Link"] = c.address("/join/" + word)
 		}
 	}
@@ -198,7 +198,7 @@ func (c *call) createMyLink() error {
 		return workshop.Invalid("a preview has no personal link")
 	}
 	entry := c.who.Learner.EntryID()
-	word, err := c.Store.CreateLink(c.ctx(), entry)
+	word, err := c.Store.People.CreateLink(c.ctx(), entry)
 	if err != nil {
 		return err
 	}
@@ -208,12 +208,12 @@ func (c *call) createMyLink() error {
 func (c *call) leave() error {
 	if c.wantsConfirmation() {
 		text := "The server keeps the work that it has received. You need your personal link to sign in again."
-		if methods, err := c.Store.SignInMethodsOf(c.ctx(), c.who.Learner); err != nil {
+		if methods, err := c.Store.People.SignInMethodsOf(c.ctx(), c.who.Learner); err != nil {
 			return err
 		} else if methods.LMS || methods.SingleSignOn {
 			text = "The server keeps the work that it has received. On a shared computer, also sign out of the site that signed you in."
 		}
-		memberships, err := c.Store.Memberships(c.ctx(), c.session)
+		memberships, err := c.Store.SignIn.Memberships(c.ctx(), c.session)
 		if err != nil {
 			return err
 		}
@@ -227,7 +227,7 @@ func (c *call) leave() error {
 			Text: text + browserKeepsRuns, AwaitsScript: true,
 		})
 	}
-	if err := c.Store.Leave(c.ctx(), c.session, c.who.Learner); err != nil {
+	if err := c.Store.SignIn.Leave(c.ctx(), c.session, c.who.Learner); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/join")
@@ -235,7 +235,7 @@ func (c *call) leave() error {
 
 // chooseMyName lets a learner whom the roster lists only by address enter their name.
 func (c *call) chooseMyName() error {
-	if err := c.Store.ChooseName(c.ctx(), c.who.Learner, c.FormValue("name")); err != nil {
+	if err := c.Store.People.ChooseName(c.ctx(), c.who.Learner, c.FormValue("name")); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/my/?learner="+c.who.Learner.EntryID())

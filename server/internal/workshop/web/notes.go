@@ -27,7 +27,7 @@ func (c *call) sendNote() error {
 		return workshop.Invalid("a note needs an ID, and a tick within its run")
 	}
 	note := &store.Note{ID: request.ID, Message: message, Run: request.Run, Tick: request.Tick}
-	if err := c.Store.SendNote(c.ctx(), c.workshop, c.Param("learner"), note, request.Lower); err != nil {
+	if err := c.Store.Live.SendNote(c.ctx(), c.workshop, c.Param("learner"), note, request.Lower); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{})
@@ -37,7 +37,7 @@ func (c *call) dismissNote() error {
 	if err := c.withBody(func([]byte) error { return nil }); err != nil {
 		return err
 	}
-	if err := c.Store.DismissNote(c.ctx(), c.who.Learner, c.Param("note")); err != nil {
+	if err := c.Store.Live.DismissNote(c.ctx(), c.who.Learner, c.Param("note")); err != nil {
 		return err
 	}
 	return c.getHelpStatus()
@@ -45,7 +45,7 @@ func (c *call) dismissNote() error {
 
 // getNotedRun responds with a note and the run that it is pinned to.
 func (c *call) getNotedRun() error {
-	note, rec, err := c.Store.NotedRun(c.ctx(), c.who.Learner, c.Param("note"))
+	note, rec, err := c.Store.Live.NotedRun(c.ctx(), c.who.Learner, c.Param("note"))
 	if err != nil {
 		return err
 	}

@@ -183,12 +183,12 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		broken   = "{broken}"
 	)
 	long := strings.Repeat(" ", recording.MaxBytes+1)
-	ada, err := s.WorkshopByID(t.Context(), c.adas["{id}"])
+	ada, err := s.Records.WorkshopByID(t.Context(), c.adas["{id}"])
 	NoError(t, err)
 	task, _ := ExamEdition()
 	items, err := workshop.Composition{Sources: []workshop.TaskSource{{Edition: task}}}.Items(ada, nil, ada.Lab)
 	NoError(t, err)
-	NoError(t, s.AddItems(t.Context(), ada, items, "a sealed task"))
+	NoError(t, s.Workshops.AddItems(t.Context(), ada, items, "a sealed task"))
 	sealed := items[0].ID
 	seen := map[string]bool{}
 	for _, ask := range []struct {

@@ -81,7 +81,7 @@ func TestANewLink(t *testing.T) {
 		_, mine := v.SendForm("/join", "code", code, "name", name)
 		devices, links = append(devices, v), append(links, link.FindString(mine))
 	}
-	people, err := r.Store.Learners(t.Context(), id)
+	people, err := r.Store.Records.Learners(t.Context(), id)
 	if err != nil || len(people) != 2 {
 		t.Fatal(people, err)
 	}
@@ -127,7 +127,7 @@ func TestMarks(t *testing.T) {
 	for _, name := range []string{"Bob", "Bob on the phone"} {
 		r.NewVisitor().SendForm("/join", "code", code, "name", name)
 	}
-	people, err := r.Store.Learners(t.Context(), id)
+	people, err := r.Store.Records.Learners(t.Context(), id)
 	if err != nil || len(people) != 2 {
 		t.Fatal(people, err)
 	}

@@ -10,11 +10,11 @@ import (
 )
 
 func (c *call) showPeople() error {
-	people, err := c.Store.Learners(c.ctx(), c.workshop.ID)
+	people, err := c.Store.Records.Learners(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
-	deleted, err := c.Store.DeletedLearners(c.ctx(), c.workshop.ID)
+	deleted, err := c.Store.Records.DeletedLearners(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (c *call) showPeople() error {
 		"Absent": len(absent), "Deleted": len(deleted), "Left": len(left), "Requests": requests,
 		"HasRoster": slices.ContainsFunc(people, (*workshop.Learner).OnRoster),
 	}
-	if data["Pairs"], err = c.Store.Duplicates(c.ctx(), c.workshop.ID); err != nil {
+	if data["Pairs"], err = c.Store.People.Duplicates(c.ctx(), c.workshop.ID); err != nil {
 		return err
 	}
 	switch c.QueryParam("show") {
@@ -50,7 +50,7 @@ func (c *call) markDifferent() error {
 	if err != nil {
 		return err
 	}
-	member, err := c.Store.Member(c.ctx(), c.workshop.ID, c.FormValue("into"))
+	member, err := c.Store.Records.Member(c.ctx(), c.workshop.ID, c.FormValue("into"))
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (c *call) markDifferent() error {
 			Text: "Each gets their own exam attempts, and they are not listed again. You can still merge them on either one's page.",
 		})
 	}
-	return c.saved(c.Store.MarkDifferent(c.ctx(), c.workshop, member.ID, l.ID), "/people")
+	return c.saved(c.Store.People.MarkDifferent(c.ctx(), c.workshop, member.ID, l.ID), "/people")
 }
 
 // exportLinks gives the personal links of all who have not come yet, for a letter to each.
@@ -72,7 +72,7 @@ func (c *call) exportLinks() error {
 			Text: "Links from earlier exports stop working for people who have not joined yet.",
 		})
 	}
-	people, words, err := c.Store.Invite(c.ctx(), c.workshop)
+	people, words, err := c.Store.People.Invite(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 
 // addressedPerson returns the person in the address, who may be deleted.
 func (c *call) addressedPerson() (*workshop.Learner, error) {
-	return c.Store.Member(c.ctx(), c.workshop.ID, c.Param("learner"))
+	return c.Store.Records.Member(c.ctx(), c.workshop.ID, c.Param("learner"))
 }
 
 func (c *call) personPath() string { return "/people/" + c.Param("learner") }
@@ -27,13 +27,13 @@ func (c *call) showPerson() error {
 	if data["Items"], err = c.progress(w, l, false); err != nil {
 		return err
 	}
-	if data["SignsIn"], err = c.Store.SignInMethodsOf(c.ctx(), l); err != nil {
+	if data["SignsIn"], err = c.Store.People.SignInMethodsOf(c.ctx(), l); err != nil {
 		return err
 	}
-	if data["Others"], err = c.Store.Learners(c.ctx(), w.ID); err != nil {
+	if data["Others"], err = c.Store.Records.Learners(c.ctx(), w.ID); err != nil {
 		return err
 	}
-	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
+	attempts, err := c.Store.Records.ExamAttempts(c.ctx(), l)
 	if err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (c *call) replaceLink() error {
 	if err != nil {
 		return err
 	}
-	word, err := c.Store.ReplaceLinks(c.ctx(), c.workshop, l.ID)
+	word, err := c.Store.People.ReplaceLinks(c.ctx(), c.workshop, l.ID)
 	if err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func (c *call) setExtension() error {
 		return workshop.InField("until", err)
 	}
 	return c.saveForPerson(func(ctx context.Context) error {
-		return c.Store.ExtendSection(ctx, c.workshop, c.Param("learner"), c.FormValue("section"), at)
+		return c.Store.Workshops.ExtendSection(ctx, c.workshop, c.Param("learner"), c.FormValue("section"), at)
 	})
 }
 
@@ -89,13 +89,13 @@ func (c *call) setExamAllowance() error {
 		return err
 	}
 	do := func(ctx context.Context) error {
-		return c.Store.SetExamAllowance(ctx, c.workshop, c.Param("learner"), extraMinutes, extraAttempts)
+		return c.Store.Exams.SetExamAllowance(ctx, c.workshop, c.Param("learner"), extraMinutes, extraAttempts)
 	}
 	l, err := c.addressedPerson()
 	if err != nil {
 		return err
 	}
-	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
+	attempts, err := c.Store.Records.ExamAttempts(c.ctx(), l)
 	if err != nil {
 		return err
 	}
@@ -113,11 +113,11 @@ func (c *call) mergePerson() error {
 	if err != nil {
 		return err
 	}
-	into, err := c.Store.Member(c.ctx(), c.workshop.ID, c.FormValue("into"))
+	into, err := c.Store.Records.Member(c.ctx(), c.workshop.ID, c.FormValue("into"))
 	if err != nil {
 		return err
 	}
-	change := func(ctx context.Context) error { return c.Store.Merge(ctx, c.workshop, l.EntryID(), into.EntryID()) }
+	change := func(ctx context.Context) error { return c.Store.People.Merge(ctx, c.workshop, l.EntryID(), into.EntryID()) }
 	q := question{
 		Title: "Merge " + l.Name + " into " + into.Name + "?", Yes: "Merge", Cancel: c.personPath(),
 		Text: "Both become " + into.Name + ", with the work, extensions and personal links of both. " + combiningText +
@@ -139,7 +139,7 @@ func (c *call) mergePerson() error {
 
 func (c *call) allFromLMS(people ...*workshop.Learner) (bool, error) {
 	for _, l := range people {
-		if methods, err := c.Store.SignInMethodsOf(c.ctx(), l); err != nil || !methods.LMS {
+		if methods, err := c.Store.People.SignInMethodsOf(c.ctx(), l); err != nil || !methods.LMS {
 			return false, err
 		}
 	}
@@ -150,11 +150,11 @@ const combiningText = "The latest override replaces a grade, all hints and viewe
 	"earliest allowed exam attempts count. Saved runs are then graded again, which can add partial credit."
 
 func (c *call) unmergePerson() error {
-	return c.saveForPerson(func(ctx context.Context) error { return c.Store.Unmerge(ctx, c.workshop, c.Param("learner")) })
+	return c.saveForPerson(func(ctx context.Context) error { return c.Store.People.Unmerge(ctx, c.workshop, c.Param("learner")) })
 }
 
 func (c *call) renamePerson() error {
-	return c.saved(c.Store.Rename(c.ctx(), c.workshop, c.Param("learner"), c.FormValue("name")), c.personPath())
+	return c.saved(c.Store.People.Rename(c.ctx(), c.workshop, c.Param("learner"), c.FormValue("name")), c.personPath())
 }
 
 // moveWork frees a roster name that the wrong person has claimed.
@@ -168,13 +168,13 @@ func (c *call) moveWork() error {
 		return workshop.InField("into", workshop.Invalid("either choose a person or enter a new name"))
 	}
 	change := func(ctx context.Context) (err error) {
-		owner, err = c.Store.MoveWork(ctx, c.workshop, l.ID, into, name)
+		owner, err = c.Store.People.MoveWork(ctx, c.workshop, l.ID, into, name)
 		return err
 	}
 	receiver, text := name, "All work, grades, exam attempts and signed-in browsers go with it. "+l.Name+" stays on the roster "+
 		"without any work, keeps their group and extensions, and can join again. Links that you exported for them stop working."
 	if into != "" {
-		target, err := c.Store.Member(c.ctx(), c.workshop.ID, into)
+		target, err := c.Store.Records.Member(c.ctx(), c.workshop.ID, into)
 		if err != nil {
 			return err
 		}
@@ -201,11 +201,11 @@ func (c *call) deletePerson() error {
 			"They lose access, cannot join again under this name, and leave the gradebook. "+
 				"Their work stays stored, and you can restore them. The clock of an exam attempt keeps running.")
 	}
-	return c.saved(c.Store.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), true), c.personPath())
+	return c.saved(c.Store.Erasure.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), true), c.personPath())
 }
 
 func (c *call) endAccess() error {
-	return c.saved(c.Store.SetReadmitted(c.ctx(), c.workshop, c.Param("learner"), false), c.personPath())
+	return c.saved(c.Store.Erasure.SetReadmitted(c.ctx(), c.workshop, c.Param("learner"), false), c.personPath())
 }
 
 // restorePerson undoes a deletion, or else gives access to a person who has left their course.
@@ -213,9 +213,9 @@ func (c *call) restorePerson() error {
 	if l, err := c.addressedPerson(); err != nil {
 		return err
 	} else if l.Deleted.IsZero() && !l.Left.IsZero() {
-		return c.saved(c.Store.SetReadmitted(c.ctx(), c.workshop, l.ID, true), c.personPath())
+		return c.saved(c.Store.Erasure.SetReadmitted(c.ctx(), c.workshop, l.ID, true), c.personPath())
 	}
-	return c.saved(c.Store.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), false), c.personPath())
+	return c.saved(c.Store.Erasure.SetDeleted(c.ctx(), c.workshop, c.Param("learner"), false), c.personPath())
 }
 
 func (c *call) erasePerson() error {
@@ -229,7 +229,7 @@ func (c *call) erasePerson() error {
 		return c.confirmAbout("Erase %s permanently?", "Erase permanently",
 			"This erases their name, runs, grades and history entries. It cannot be undone.")
 	}
-	return c.saved(c.Store.ErasePerson(c.ctx(), c.workshop, l.ID, "Erased a person permanently"), "/people")
+	return c.saved(c.Store.Erasure.ErasePerson(c.ctx(), c.workshop, l.ID, "Erased a person permanently"), "/people")
 }
 
 func (c *call) freeSpace() error {
@@ -237,5 +237,5 @@ func (c *call) freeSpace() error {
 		return c.confirmAbout("Erase the unfinished runs of %s?", "Erase unfinished runs",
 			"Their grades and the runs behind them stay. Work that is not graded yet is lost. This cannot be undone.")
 	}
-	return c.saved(c.Store.FreeSpace(c.ctx(), c.workshop, c.Param("learner")), c.personPath())
+	return c.saved(c.Store.Erasure.FreeSpace(c.ctx(), c.workshop, c.Param("learner")), c.personPath())
 }

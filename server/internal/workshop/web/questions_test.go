@@ -58,15 +58,15 @@ func TestAnswersFollowThePerson(t *testing.T) {
 	choose(ana, "qvotes", 1)
 	c.Staff("/people/"+again.Learner+"/merge", "into="+ana.Learner)
 	expectMissed(c, "", "1 of 1")
-	NoError(t, c.Store.Unmerge(t.Context(), c.Workshop(), again.Learner))
+	NoError(t, c.Store.People.Unmerge(t.Context(), c.Workshop(), again.Learner))
 	expectMissed(c, "", "1 of 2")
 	c.Staff("/people/"+again.Learner+"/delete", "")
 	expectMissed(c, "", "0 of 1")
 
-	erased, err := c.Store.Person(t.Context(), ana.Learner)
+	erased, err := c.Store.Records.Person(t.Context(), ana.Learner)
 	NoError(t, err)
-	NoError(t, c.Store.Delete(t.Context(), c.ID, ana.Learner))
-	if left, err := c.Store.FirstAnswers(t.Context(), erased); err != nil || len(left) > 0 {
+	NoError(t, c.Store.Erasure.Delete(t.Context(), c.ID, ana.Learner))
+	if left, err := c.Store.Work.FirstAnswers(t.Context(), erased); err != nil || len(left) > 0 {
 		t.Errorf("an erased person still has the answers %v: %v", left, err)
 	}
 }

@@ -31,12 +31,12 @@ type lessonResults struct {
 // showQuestions shows which questions the learners missed. Answers to a question that a lesson no longer has are
 // left out.
 func (c *call) showQuestions() error {
-	people, err := c.Store.Learners(c.ctx(), c.workshop.ID)
+	people, err := c.Store.Records.Learners(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
 	people = slices.DeleteFunc(people, func(l *workshop.Learner) bool { return !c.inSelectedGroup(l) })
-	answers, err := c.Store.FirstAnswers(c.ctx(), people...)
+	answers, err := c.Store.Work.FirstAnswers(c.ctx(), people...)
 	if err != nil {
 		return err
 	}

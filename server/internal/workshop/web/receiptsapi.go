@@ -36,7 +36,7 @@ func (c *call) checkReceipts() error {
 			texts, receipts = append(texts, text), append(receipts, r)
 		}
 	}
-	fates, err := c.Store.Fates(c.ctx(), c.who.Learner, receipts)
+	fates, err := c.Store.Work.Fates(c.ctx(), c.who.Learner, receipts)
 	if err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func (c *call) checkReceipts() error {
 // explainSignedOut distinguishes a lost session, which a personal link replaces, from a person who does not exist.
 func (c *call) explainSignedOut() error {
 	if id := c.Request().Header.Get(learnerHeader); id != "" {
-		if _, err := c.Store.Person(c.ctx(), id); errors.Is(err, workshop.ErrNone) {
+		if _, err := c.Store.Records.Person(c.ctx(), id); errors.Is(err, workshop.ErrNone) {
 			return c.JSON(http.StatusGone,
 				view{"code": "unknown-learner", "message": "The server has no record of you.", "definite": true})
 		} else if err != nil {

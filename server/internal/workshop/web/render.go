@@ -92,7 +92,7 @@ func (c *call) renderInWorkshop(status int, name string, data view) (err error) 
 	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), w.ID); err != nil {
 		return err
 	}
-	if data["Groups"], err = c.Store.Groups(c.ctx(), w.ID); err != nil {
+	if data["Groups"], err = c.Store.People.Groups(c.ctx(), w.ID); err != nil {
 		return err
 	}
 	tabs := navigationOf(w, name)

@@ -46,24 +46,24 @@ type report struct {
 func (c *call) scoredRuns(
 	rules *workshop.Policies, l *workshop.Learner, exercise, best string,
 ) ([]*workshop.Submission, error) {
-	runs, err := c.Store.Submissions(c.ctx(), l.ID, exercise)
+	runs, err := c.Store.Work.Submissions(c.ctx(), l.ID, exercise)
 	runs = slices.DeleteFunc(runs, func(run *workshop.Submission) bool { return !rules.Score(l, run) })
 	return workshop.ListOnce(runs, best), err
 }
 
 // loadReport selects the run in the query, or else the one that counts, or else the latest. It checks no permission.
 func (c *call) loadReport(w *workshop.Workshop, l *workshop.Learner) (*report, error) {
-	e, err := c.Store.Edition(c.ctx(), w.ID, c.Param("exercise"))
+	e, err := c.Store.Records.Edition(c.ctx(), w.ID, c.Param("exercise"))
 	if err != nil {
 		return nil, err
 	} else if e.Script {
 		return nil, workshop.ErrNone
 	}
-	results, err := c.Store.StandingsOf(c.ctx(), w, l)
+	results, err := c.Store.Grades.StandingsOf(c.ctx(), w, l)
 	if err != nil {
 		return nil, err
 	}
-	rules, err := c.Store.LoadPolicies(c.ctx(), w, l)
+	rules, err := c.Store.Records.LoadPolicies(c.ctx(), w, l)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func (c *call) loadReport(w *workshop.Workshop, l *workshop.Learner) (*report, e
 	attempt := rules.AttemptsOf(l).Last().ID
 	if r.Run != nil {
 		attempt = r.Run.Attempt
-		if r.recording, err = c.Store.ParsedRecording(c.ctx(), w.ID, r.Run.ID); err != nil {
+		if r.recording, err = c.Store.Grades.ParsedRecording(c.ctx(), w.ID, r.Run.ID); err != nil {
 			return nil, err
 		}
 	}
@@ -115,7 +115,7 @@ func (s *Server) taskHTML(rendered string) template.HTML {
 
 func (c *call) renderReport(r *report, solutions bool) error {
 	if r.Run != nil && r.Run.State == workshop.StateJudged {
-		text, err := c.Store.Result(c.ctx(), r.Run)
+		text, err := c.Store.Work.Result(c.ctx(), r.Run)
 		if err == nil {
 			err = json.Unmarshal(text, &r.Result)
 		}
@@ -174,7 +174,7 @@ func (c *call) loadMyReport() (r *report, solutions bool, err error) {
 		return nil, false, err
 	}
 	l, now, it := c.who.Learner, c.Store.Now(), w.Item(c.Param("exercise"))
-	attempts, err := c.Store.ExamAttempts(c.ctx(), l)
+	attempts, err := c.Store.Records.ExamAttempts(c.ctx(), l)
 	if err != nil {
 		return nil, false, err
 	} else if it.Kind != workshop.ExamItem {
@@ -206,7 +206,7 @@ func (c *call) getReportedRun() error {
 	if err != nil {
 		return err
 	}
-	work, rec, err := c.Store.SavedRunOf(c.ctx(), r.Learner, r.Edition.ID, c.QueryParam("run"))
+	work, rec, err := c.Store.Work.SavedRunOf(c.ctx(), r.Learner, r.Edition.ID, c.QueryParam("run"))
 	if err == nil {
 		r.recording, r.variant = rec, nil
 		c.describeTask(r, work.Attempt)

@@ -7,7 +7,7 @@ import (
 )
 
 func (c *call) showReview() error {
-	book, err := c.Store.Gradebook(c.ctx(), c.workshop)
+	book, err := c.Store.Grades.Gradebook(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}
@@ -24,11 +24,11 @@ func (c *call) reviewRuns() error {
 	}
 	page := "/review"
 	for _, id := range ids {
-		run, err := c.Store.Submission(c.ctx(), c.workshop, id)
+		run, err := c.Store.Work.Submission(c.ctx(), c.workshop, id)
 		if err != nil {
 			return err
 		}
-		if err := c.Store.DecideRun(c.ctx(), c.workshop, run, decision); err != nil {
+		if err := c.Store.Grades.DecideRun(c.ctx(), c.workshop, run, decision); err != nil {
 			return err
 		}
 		if c.FormValue("from") == "grade" {

@@ -235,13 +235,13 @@ func newTown(t *testing.T) *town {
 	s, err := OpenStore(t, t.TempDir()), error(nil)
 	c := &town{store: s, cookies: map[string]string{}}
 	enter := func(name string, who workshop.Person) {
-		c.cookies[name], _, err = s.Begin(ctx, who)
+		c.cookies[name], _, err = s.SignIn.Begin(ctx, who)
 		must(err)
 	}
 	newWorkshop := func(instructor string, learners ...string) map[string]string {
-		word, err := s.SetupLink(ctx, instructor)
+		word, err := s.SignIn.SetupLink(ctx, instructor)
 		must(err)
-		of, err := s.SetPassword(ctx, word, "correct horse")
+		of, err := s.SignIn.SetPassword(ctx, word, "correct horse")
 		must(err)
 		enter(instructor, workshop.Person{Instructor: of})
 		e, err := EditionFunc("kill-the-leader", "Kill the leader")()
@@ -251,66 +251,66 @@ func newTown(t *testing.T) *town {
 		script.Script = true
 		exam, err := ExamEdition()
 		must(err)
-		w, err := s.NewWorkshop(ctx, of, workshop.Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64),
+		w, err := s.Workshops.NewWorkshop(ctx, of, workshop.Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64),
 			[]string{"elections"}, []*workshop.Edition{e, script, exam})
 		must(err)
-		must(s.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
+		must(s.People.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
 		ids := map[string]string{"{id}": w.ID, "{code}": w.Code}
 		for i, name := range learners {
-			l, word, err := s.Join(ctx, w, name)
+			l, word, err := s.People.Join(ctx, w, name)
 			must(err)
 			enter(name, workshop.Person{Learner: l})
 			if i > 0 {
 				ids["{other}"] = l.ID
-				one, err := s.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 1, 1)), "")
+				one, err := s.Work.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 1, 1)), "")
 				must(err)
-				must(s.PostponeRun(ctx, &store.QueuedRun{Submission: *one, Failures: store.MaxFailures}, errors.New("the lab is missing")))
+				must(s.Queue.PostponeRun(ctx, &store.QueuedRun{Submission: *one, Failures: store.MaxFailures}, errors.New("the lab is missing")))
 				ids["{failed}"] = one.ID
 				continue
 			}
 			_, seed := e.Own(l.ID)
-			one, err := s.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, seed, 1)), "")
+			one, err := s.Work.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, seed, 1)), "")
 			must(err)
 			one.State, one.Verdict = workshop.StateJudged, "{}"
-			must(s.Judged(ctx, one))
-			examRun, err := s.Submit(ctx, l.ID, exam.ID, []byte(RecordingText(exam.ID, 1, 1)), "")
+			must(s.Queue.Judged(ctx, one))
+			examRun, err := s.Work.Submit(ctx, l.ID, exam.ID, []byte(RecordingText(exam.ID, 1, 1)), "")
 			must(err)
 			examRun.State, examRun.Verdict, ids["{exam-run}"] = workshop.StateJudged, "{}", examRun.ID
-			must(s.Judged(ctx, examRun))
+			must(s.Queue.Judged(ctx, examRun))
 			ids["{learner}"], ids["{link}"], ids["{run}"], ids["{recording}"] = l.ID, word, one.ID, RecordingText(e.ID, seed, 2)
 		}
 		for _, name := range []string{"merged", "deleted"} {
-			l, _, err := s.Join(ctx, w, name)
+			l, _, err := s.People.Join(ctx, w, name)
 			must(err)
 			ids["{"+name+"}"] = l.ID
 		}
-		must(s.Merge(ctx, w, ids["{merged}"], ids["{other}"]))
-		must(s.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Uma", Key: "7"}}}))
-		claimed, _, err := s.Join(ctx, w, "Uma")
+		must(s.People.Merge(ctx, w, ids["{merged}"], ids["{other}"]))
+		must(s.People.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Uma", Key: "7"}}}))
+		claimed, _, err := s.People.Join(ctx, w, "Uma")
 		must(err)
 		ids["{claimed}"], ids["{announcement}"] = claimed.ID, workshop.NewID()
-		must(s.Announce(ctx, w, ids["{announcement}"], "Welcome"))
-		must(s.StartExam(ctx, &workshop.Learner{ID: ids["{other}"]}, 600))
-		must(s.RequestErasure(ctx, &workshop.Learner{ID: ids["{learner}"], Workshop: w.ID}, true))
-		must(s.SetDeleted(ctx, w, ids["{deleted}"], true))
-		must(s.SaveSection(ctx, w, workshop.Section{Title: "Week"}, 0))
+		must(s.Live.Announce(ctx, w, ids["{announcement}"], "Welcome"))
+		must(s.Exams.StartExam(ctx, &workshop.Learner{ID: ids["{other}"]}, 600))
+		must(s.Erasure.RequestErasure(ctx, &workshop.Learner{ID: ids["{learner}"], Workshop: w.ID}, true))
+		must(s.Erasure.SetDeleted(ctx, w, ids["{deleted}"], true))
+		must(s.Workshops.SaveSection(ctx, w, workshop.Section{Title: "Week"}, 0))
 		ids["{section}"] = Column(t, s, "SELECT id FROM sections WHERE workshop = ?", w.ID)[0]
 		for _, member := range [][2]string{{"Kim", "assistant"}, {"Lee", "co-instructor"}, {"Max", "assistant"}} {
-			ids["{invitation}"], err = s.InviteStaff(ctx, w, member[0], member[1])
+			ids["{invitation}"], err = s.SignIn.InviteStaff(ctx, w, member[0], member[1])
 			must(err)
-			i, err := s.Invitation(ctx, ids["{invitation}"])
+			i, err := s.SignIn.Invitation(ctx, ids["{invitation}"])
 			must(err)
 			if ids["{invited}"] = i.ID; instructor == "Ada" && member[0] != "Max" {
-				a, err := s.AccountFor(ctx, member[0], "correct horse")
+				a, err := s.SignIn.AccountFor(ctx, member[0], "correct horse")
 				must(err)
-				must(s.AcceptInvitation(ctx, i, a))
+				must(s.SignIn.AcceptInvitation(ctx, i, a))
 				enter(a.Name, workshop.Person{Instructor: a.ID})
 			}
 		}
 		ids["{presentation}"] = addLiveRows(t, s, w, ids["{learner}"], instructor == "Ada")
 		addTokenAndCertificate(t, s, w, ids)
 		addSignIns(t, s, w, ids)
-		ids["{setup}"], err = s.SetupLink(ctx, "Joy")
+		ids["{setup}"], err = s.SignIn.SetupLink(ctx, "Joy")
 		must(err)
 		return ids
 	}
@@ -323,7 +323,7 @@ func newTown(t *testing.T) *town {
 	c.adas["{news}"] = string(text)
 	var first workshop.News
 	must(json.Unmarshal(text, &first))
-	_, err = s.Hear(ctx, c.adas["{learner}"], "kill-the-leader", workshop.Hash(c.cookies["Bob"]), &first)
+	_, err = s.Work.Hear(ctx, c.adas["{learner}"], "kill-the-leader", workshop.Hash(c.cookies["Bob"]), &first)
 	must(err)
 	text, err = json.Marshal(With(NewsOf(2, "more"), "take", true))
 	must(err)

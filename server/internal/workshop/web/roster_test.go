@@ -11,7 +11,7 @@ import (
 const rosterPath = "/people/roster"
 
 func namesOf(c *Course) string {
-	people, err := c.Store.Learners(c.T.Context(), c.ID)
+	people, err := c.Store.Records.Learners(c.T.Context(), c.ID)
 	NoError(c.T, err)
 	var all []string
 	for _, l := range people {

@@ -40,7 +40,7 @@ func (c *call) importRoster() error {
 	if err != nil {
 		return refuse(inColumnField(err))
 	}
-	plan, skipped, err := c.Store.PreviewImport(c.ctx(), c.workshop, roster)
+	plan, skipped, err := c.Store.People.PreviewImport(c.ctx(), c.workshop, roster)
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (c *call) importRoster() error {
 		return c.saveChange(change)
 	}
 	if preview["Regrouped"] = moves; len(moves) > 0 {
-		impact, err := c.Store.Preview(c.ctx(), c.workshop, change.scope, change.do)
+		impact, err := c.Store.Records.Preview(c.ctx(), c.workshop, change.scope, change.do)
 		if err == nil && impact.Any() {
 			preview["Listed"] = strings.Join(effectsOf(impact), " ")
 			preview["Impact"], err = c.describeImpact(impact)
@@ -74,7 +74,7 @@ func (c *call) importRoster() error {
 
 // regrouping describes who would move to another group, and returns the import as a change to those people.
 func (c *call) regrouping(roster *sheet.Roster, plan *sheet.Plan) (moves []string, _ staffChange, err error) {
-	people, err := c.Store.Learners(c.ctx(), c.workshop.ID)
+	people, err := c.Store.Records.Learners(c.ctx(), c.workshop.ID)
 	groups := map[string]string{}
 	for _, l := range people {
 		groups[l.ID] = l.Group
@@ -90,7 +90,7 @@ func (c *call) regrouping(roster *sheet.Roster, plan *sheet.Plan) (moves []strin
 			Title: "Import the roster?", Yes: "Import", Cancel: "/people", Text: "People who change groups get their new group's dates.",
 		},
 		scope: store.People(moved...),
-		do:    func(ctx context.Context) error { return c.Store.ImportRoster(ctx, c.workshop, roster) },
+		do:    func(ctx context.Context) error { return c.Store.People.ImportRoster(ctx, c.workshop, roster) },
 	}, err
 }
 

@@ -190,7 +190,7 @@ var routes = []route{
 func (s *Server) Mount(app *echo.Echo) {
 	s.Log = cmp.Or(s.Log, slog.New(slog.DiscardHandler))
 	if s.Tool == nil {
-		s.Tool = lti.NewTool(s.Store, nil)
+		s.Tool = lti.NewTool(s.Store.LTI, nil)
 	}
 	for _, one := range routes {
 		app.Add(one.method, one.path, func(c echo.Context) error { return s.handle(c, one.may, one.handler) })

@@ -218,13 +218,13 @@ func TestAPrivateTaskAppearsOnlyWhereItMust(t *testing.T) {
 		t.Fatalf("status %d: %s", status, body)
 	}
 	task, ana, other := examKeys(c)[0], c.NewClient().Join("Ana"), *c
-	word, err := c.Store.SetupLink(t.Context(), "Eve")
+	word, err := c.Store.SignIn.SetupLink(t.Context(), "Eve")
 	NoError(t, err)
 	eve, script := c.NewClient(), c.NewClient()
 	eve.Do(303, "POST /class/setup/"+word, "password=correct horse")
 	other.ID = strings.TrimPrefix(eve.Do(303, "POST /class/new", "title=Other&exam=1&sealed=1"), "/class/w/")
 	other.Code = other.Workshop().Code
-	token, err := c.Store.CreateAPIToken(t.Context(), c.Workshop(), "Script")
+	token, err := c.Store.SignIn.CreateAPIToken(t.Context(), c.Workshop(), "Script")
 	NoError(t, err)
 	script.Authorization = "Bearer " + token
 	roles := map[string]*Client{

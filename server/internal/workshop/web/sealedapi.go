@@ -52,7 +52,7 @@ func (c *call) getMainRun(e *workshop.Edition) error {
 	if err != nil {
 		return err
 	}
-	runs, err := c.Store.TaskRuns(c.ctx(), c.who.Learner, e.ID, attempt)
+	runs, err := c.Store.Work.TaskRuns(c.ctx(), c.who.Learner, e.ID, attempt)
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (c *call) submitSealedRun(
 		}
 		return c.submit(workshop.NewSealedUpload(l.EntryID(), *rec, e, own, attempt))
 	}
-	run, err := c.Store.SaveSealedRun(c.ctx(), l, c.session.Device, attempt, *rec)
+	run, err := c.Store.Exams.SaveSealedRun(c.ctx(), l, c.session.Device, attempt, *rec)
 	if err != nil {
 		return refusedUpdate(err)
 	}

@@ -91,7 +91,7 @@ func New(config Config) (*Server, error) {
 		guesses: &guessLimiter{failed: map[string][]time.Time{}}, bodies: make(chan struct{}, 16)}
 	s.addresses = publicurl.Addresses
 	if config.Store != nil {
-		config.Store.RelayLive()
+		config.Store.Live.RelayLive()
 	}
 	for _, path := range []string{lti.LoginPath, lti.LaunchPath} { // an LMS posts to these, and they change nothing
 		s.guard.AddInsecureBypassPattern("POST " + path)
@@ -186,11 +186,11 @@ func (c *call) serve(may workshop.Role, handler func(*call) error) (err error) {
 	if cookie, err := r.Cookie(cookieName); err == nil {
 		c.cookie = cookie.Value
 	}
-	if c.session, err = c.Store.AdmitRequest(c.ctx(), c.cookie); err != nil {
+	if c.session, err = c.Store.SignIn.AdmitRequest(c.ctx(), c.cookie); err != nil {
 		return err
 	}
 	wanted := cmp.Or(r.Header.Get(learnerHeader), c.QueryParam("learner"))
-	if c.who, err = c.Store.Identify(c.ctx(), c.session, wanted); err != nil {
+	if c.who, err = c.Store.SignIn.Identify(c.ctx(), c.session, wanted); err != nil {
 		return err
 	}
 	api := strings.HasPrefix(r.URL.Path, "/api/")
@@ -218,11 +218,11 @@ func (c *call) serve(may workshop.Role, handler func(*call) error) (err error) {
 func (c *call) authorizeStaff(needed workshop.Role) (err error) {
 	has := workshop.RoleInstructor
 	if id := c.Param("id"); id != "" {
-		if c.workshop, err = c.Store.Workshop(c.ctx(), c.who.Instructor, id); err != nil {
+		if c.workshop, err = c.Store.Workshops.Workshop(c.ctx(), c.who.Instructor, id); err != nil {
 			return err
 		}
 		has = c.workshop.Role
-	} else if a, err := c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
+	} else if a, err := c.Store.SignIn.Account(c.ctx(), c.who.Instructor); err != nil {
 		return err
 	} else if a.Assistant {
 		has = workshop.RoleAssistant
@@ -240,7 +240,7 @@ func (c *call) ctx() context.Context { return c.Request().Context() }
 
 // beginSession signs the browser in, in addition to the identities that it already has.
 func (c *call) beginSession(who workshop.Person) error {
-	cookie, life, err := c.Store.RenewSession(c.ctx(), c.session, who)
+	cookie, life, err := c.Store.SignIn.RenewSession(c.ctx(), c.session, who)
 	if err != nil {
 		return err
 	}

@@ -21,7 +21,7 @@ const recentChanges = 10
 func (c *call) showSettings() error { return c.renderSettings(http.StatusOK, c.workshop.Rules, nil) }
 
 func (c *call) renderSettings(status int, rules workshop.Rules, problem error) error {
-	changes, err := c.Store.Changes(c.ctx(), c.workshop.ID)
+	changes, err := c.Store.Records.Changes(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (c *call) settingsChange(rules workshop.Rules) staffChange {
 		if err != nil {
 			return err
 		}
-		return c.Store.SetRulesAndExam(ctx, c.workshop, rules, minutes, exam)
+		return c.Store.Workshops.SetRulesAndExam(ctx, c.workshop, rules, minutes, exam)
 	}
 	return staffChange{q, store.Everyone, do, (*workshop.Impact).Any}
 }
@@ -132,14 +132,14 @@ func readDates(form url.Values, opens, due, closes *time.Time) error {
 
 // openOrClose closes the workshop now, or opens it.
 func (c *call) openOrClose() error {
-	change := func(ctx context.Context) error { return c.Store.CloseNow(ctx, c.workshop) }
+	change := func(ctx context.Context) error { return c.Store.Workshops.CloseNow(ctx, c.workshop) }
 	q := question{
 		Title: "Close the workshop now?", Yes: "Close the workshop", Cancel: "/settings",
 		Text: "Exam attempts end, and stay ended if you open the workshop again. To interrupt an exam, pause it instead. " +
 			"Later work is stored, but counts only if you accept it. People with an extension can continue.",
 	}
 	if c.FormValue("open") != "" {
-		change = func(ctx context.Context) error { return c.Store.OpenNow(ctx, c.workshop) }
+		change = func(ctx context.Context) error { return c.Store.Workshops.OpenNow(ctx, c.workshop) }
 		q.Title, q.Yes, q.Text = "Open the workshop now?", "Open the workshop", reopeningText
 	}
 	return c.saveChange(staffChange{question: q, scope: store.Everyone, do: change})
@@ -150,7 +150,7 @@ const reopeningText = "Work that arrived while it was closed will count, with an
 
 func (c *call) archiveWorkshop() error {
 	away := c.FormValue("back") == ""
-	change := func(ctx context.Context) error { return c.Store.Archive(ctx, c.workshop, away) }
+	change := func(ctx context.Context) error { return c.Store.Workshops.Archive(ctx, c.workshop, away) }
 	q := question{
 		Title: "Archive the workshop?", Yes: "Archive", Cancel: "/settings",
 		Text: "It closes for everyone, including people with an extension. You can restore it from your list.",
@@ -168,7 +168,7 @@ func (c *call) archiveWorkshop() error {
 func (c *call) setAdmission() error {
 	rules := c.workshop.Rules
 	rules.RosterOnly = c.FormValue("roster-only") == "1"
-	return c.saved(c.Store.SetRules(c.ctx(), c.workshop, rules), "/people")
+	return c.saved(c.Store.Workshops.SetRules(c.ctx(), c.workshop, rules), "/people")
 }
 
 func (c *call) eraseWorkshop() error {
@@ -182,7 +182,7 @@ func (c *call) eraseWorkshop() error {
 			Text: "This erases " + workshop.Count(w.Learners, "person") + " with all runs and grades. It cannot be undone.",
 		})
 	}
-	if err := c.Store.EraseWorkshop(c.ctx(), w.ID); err != nil {
+	if err := c.Store.Erasure.EraseWorkshop(c.ctx(), w.ID); err != nil {
 		return err
 	}
 	c.Log.Info("workshop erased", "workshop", w.ID, "instructor", c.who.Instructor)
@@ -191,11 +191,11 @@ func (c *call) eraseWorkshop() error {
 
 // previewAsLearner lets a staff member preview the workshop as a learner.
 func (c *call) previewAsLearner() error {
-	l, err := c.Store.Try(c.ctx(), c.workshop)
+	l, err := c.Store.People.Try(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}
-	if err := c.Store.Become(c.ctx(), c.cookie, l); err != nil {
+	if err := c.Store.SignIn.Become(c.ctx(), c.cookie, l); err != nil {
 		return err
 	}
 	if c.FormValue("page") == "exam" {
@@ -205,7 +205,7 @@ func (c *call) previewAsLearner() error {
 }
 
 func (c *call) showHistory() error {
-	changes, err := c.Store.Changes(c.ctx(), c.workshop.ID)
+	changes, err := c.Store.Records.Changes(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -214,7 +214,7 @@ func (c *call) showHistory() error {
 }
 
 func (c *call) showStorage() error {
-	people, err := c.Store.AllLearners(c.ctx(), c.workshop.ID)
+	people, err := c.Store.Records.AllLearners(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}

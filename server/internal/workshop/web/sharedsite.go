@@ -65,7 +65,7 @@ func (s *sharedSite) find(ctx context.Context, path string) (*site.Site, error) 
 	if found := s.cache[path]; found != nil {
 		return found, nil
 	}
-	asset, err := s.store.Asset(ctx, path)
+	asset, err := s.store.Labs.Asset(ctx, path)
 	if errors.Is(err, workshop.ErrNone) {
 		return s.own, nil
 	} else if err != nil {

@@ -11,21 +11,21 @@ import (
 
 func (c *call) showHome() error {
 	if c.who.Instructor == "" {
-		n, err := c.Store.Instructors(c.ctx())
+		n, err := c.Store.SignIn.Instructors(c.ctx())
 		if err != nil {
 			return err
 		}
 		return c.render(http.StatusOK, "sign-in", "Sign in", map[string]any{"Nobody": n == 0})
 	}
-	all, err := c.Store.Workshops(c.ctx(), c.who.Instructor)
+	all, err := c.Store.Workshops.Workshops(c.ctx(), c.who.Instructor)
 	if err != nil {
 		return err
 	}
 	data := view{}
-	if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
+	if data["Account"], err = c.Store.SignIn.Account(c.ctx(), c.who.Instructor); err != nil {
 		return err
 	}
-	if data["Identities"], err = c.Store.LinkedIdentities(c.ctx(), c.who.Instructor); err != nil {
+	if data["Identities"], err = c.Store.SignIn.LinkedIdentities(c.ctx(), c.who.Instructor); err != nil {
 		return err
 	}
 	if data["StorageWarning"], err = c.Store.StorageWarning(c.ctx(), ""); err != nil {
@@ -51,7 +51,7 @@ func (c *call) checkPassword() (string, error) {
 	if err := c.checkAttempts(c.RealIP()); err != nil {
 		return "", err
 	}
-	id, err := c.Store.SignIn(c.ctx(), c.FormValue("name"), c.FormValue("password"))
+	id, err := c.Store.SignIn.SignIn(c.ctx(), c.FormValue("name"), c.FormValue("password"))
 	if errors.Is(err, workshop.ErrNone) {
 		c.failAttempt(c.RealIP())
 		return "", workshop.InField("password", workshop.Invalid("the name or the password is wrong"))
@@ -68,7 +68,7 @@ func (c *call) enter(who workshop.Person, path string) error {
 }
 
 func (c *call) signOut() error {
-	if err := c.Store.End(c.ctx(), c.cookie); err != nil {
+	if err := c.Store.SignIn.End(c.ctx(), c.cookie); err != nil {
 		return err
 	}
 	c.setSession("", -1)
@@ -78,7 +78,7 @@ func (c *call) signOut() error {
 func (c *call) showSetup() error { return c.renderSetup(http.StatusOK, nil) }
 
 func (c *call) renderSetup(status int, problem error) error {
-	name, err := c.Store.LinkFor(c.ctx(), c.Param("word"))
+	name, err := c.Store.SignIn.LinkFor(c.ctx(), c.Param("word"))
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
@@ -94,7 +94,7 @@ func (c *call) setPassword() error {
 	if _, err := workshop.CleanName(display); display != "" && err != nil { // before the link is used up
 		return workshop.InField("display-name", err)
 	}
-	id, err := c.Store.SetPassword(c.ctx(), c.Param("word"), c.FormValue("password"))
+	id, err := c.Store.SignIn.SetPassword(c.ctx(), c.Param("word"), c.FormValue("password"))
 	switch {
 	case errors.Is(err, workshop.ErrShortPassword):
 		return c.renderSetup(http.StatusUnprocessableEntity, err)
@@ -104,7 +104,7 @@ func (c *call) setPassword() error {
 		return err
 	}
 	if display != "" {
-		if err := c.Store.SetDisplayName(c.ctx(), id, display); err != nil {
+		if err := c.Store.People.SetDisplayName(c.ctx(), id, display); err != nil {
 			return err
 		}
 	}

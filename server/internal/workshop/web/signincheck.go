@@ -55,7 +55,7 @@ func (c *call) testCookie(word string) *http.Cookie {
 func (c *call) pendingTest() string {
 	cookie, err := c.Cookie(c.testCookie("").Name)
 	if err == nil {
-		_, err = c.Store.Ticket(c.ctx(), store.SignInTestTicket, cookie.Value)
+		_, err = c.Store.SignIn.Ticket(c.ctx(), store.SignInTestTicket, cookie.Value)
 	}
 	if err != nil {
 		return ""
@@ -66,7 +66,7 @@ func (c *call) pendingTest() string {
 // serveSignInTest shows the choice of tests, and starts one when it is posted.
 func (c *call) serveSignInTest() error {
 	word := c.Param("word")
-	if _, err := c.Store.Ticket(c.ctx(), store.SignInTestTicket, word); errors.Is(err, workshop.ErrNone) {
+	if _, err := c.Store.SignIn.Ticket(c.ctx(), store.SignInTestTicket, word); errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (c *call) explainSignIn(result *sso.Result, _ string) error {
 		return workshop.Invalid("the test has expired. Open its link again")
 	}
 	who := result.Identity
-	_, err := c.Store.AccountOf(c.ctx(), who)
+	_, err := c.Store.SignIn.AccountOf(c.ctx(), who)
 	if workshop.IgnoreNone(err) != nil {
 		return err
 	}

@@ -87,7 +87,7 @@ func (c *Closing) isClosed(ctx context.Context, exercise string) (bool, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if now := c.store.Now(); c.closed == nil || now.Sub(c.looked).Abs() > closedCacheLife {
-		closed, err := c.store.ClosedSolutions(ctx)
+		closed, err := c.store.Workshops.ClosedSolutions(ctx)
 		if err != nil {
 			return false, err
 		}

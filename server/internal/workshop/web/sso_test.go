@@ -47,7 +47,7 @@ func newSignOn(t *testing.T) *signOn {
 		func(c *web.Config) { c.SignIn = s.config })
 	server := httptest.NewServer(app)
 	t.Cleanup(server.Close)
-	word, err := s.store.SetupLink(t.Context(), "Owner")
+	word, err := s.store.SignIn.SetupLink(t.Context(), "Owner")
 	NoError(t, err)
 	s.url = server.URL
 	s.owner = s.open("/class/setup/"+word).Submit("", "password=correct horse")
@@ -138,7 +138,7 @@ func TestLinkingAnAccountNeedsItsSession(t *testing.T) {
 	s.next("owner", "")
 	colleague.Submit("/oidc/sign-in").Expect(403, "another account")
 
-	word, err := s.store.SetupLink(t.Context(), "Owner")
+	word, err := s.store.SignIn.SetupLink(t.Context(), "Owner")
 	NoError(t, err)
 	s.open("/class/setup/"+word).Submit("", "password=another password")
 	s.asStaff("owner", "").Expect(403)
@@ -312,7 +312,7 @@ func TestAnEntraAddressNeedsItsClaimOrTheFlag(t *testing.T) {
 
 func TestATestExplainsASignIn(t *testing.T) {
 	s := newSignOn(t)
-	word, err := s.store.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	word, err := s.store.SignIn.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	s.provider.QueueUser(profile{Object{"email": "allowed@example.edu", "aio": "secret"}, Object{"sub": "subject", "name": "Ada"}})
 	b := s.open(web.SignInTestPath+word).Submit("", "test=sign-in").
@@ -329,16 +329,16 @@ func TestATestExplainsASignIn(t *testing.T) {
 func addSignIns(t *testing.T, s *store.Store, w *workshop.Workshop, ids map[string]string) {
 	const lms = "https://lms.test"
 	p := &lti.Platform{ID: "platform", Issuer: lms, ClientID: "client", AuthURL: lms, TokenURL: lms, KeySetURL: lms}
-	NoError(t, s.SavePlatform(t.Context(), p, ""))
+	NoError(t, s.LTI.SavePlatform(t.Context(), p, ""))
 	launch := &lti.Launch{}
 	launch.Context.ID = w.ID
-	NoError(t, s.ConnectCourse(t.Context(), p, launch, w))
-	NoError(t, s.LinkAccount(t.Context(), w.Instructor, workshop.Identity{Issuer: "provider", Subject: w.Instructor}))
+	NoError(t, s.LTI.ConnectCourse(t.Context(), p, launch, w))
+	NoError(t, s.SignIn.LinkAccount(t.Context(), w.Instructor, workshop.Identity{Issuer: "provider", Subject: w.Instructor}))
 	AddLTIKeys(t, s)
 	var err error
-	ids["{registration}"], err = s.NewTicket(t.Context(), store.RegistrationTicket, "", time.Hour)
+	ids["{registration}"], err = s.SignIn.NewTicket(t.Context(), store.RegistrationTicket, "", time.Hour)
 	NoError(t, err)
-	ids["{test}"], err = s.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	ids["{test}"], err = s.SignIn.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	ids["{owner}"], ids["{course}"] = w.Instructor, Column(t, s, "SELECT id FROM lti_courses WHERE workshop = ?", w.ID)[0]
 }

@@ -89,13 +89,13 @@ func (c *call) finishSignIn() error {
 	case (purpose == "own-account" || purpose == "own-entry") && pending.Get("session") != c.sessionSeal(proof):
 		return idtoken.Refuse(idtoken.OtherBrowser, "the session changed while an identity was being linked to it")
 	}
-	if err := c.Store.CheckNonce(c.ctx(), proof.Nonce()); err != nil {
+	if err := c.Store.SignIn.CheckNonce(c.ctx(), proof.Nonce()); err != nil {
 		return err
 	}
 	who, err := c.SignIn.Exchange(c.ctx(), c.publicBase(), c.QueryParam("code"), proof, c.Store.Now())
 	if err != nil {
 		return err
-	} else if err := c.Store.UseNonce(c.ctx(), proof.Nonce()); err != nil {
+	} else if err := c.Store.SignIn.UseNonce(c.ctx(), proof.Nonce()); err != nil {
 		return err
 	}
 	details := []string{unless(who.Name != "", "the claim name is missing"), who.Doubt, who.UserInfoProblem}
@@ -110,9 +110,9 @@ func (c *call) finishSignIn() error {
 
 func (c *call) signInStaff(person *sso.Result, _ string) error {
 	who := person.Identity
-	id, err := c.Store.AccountOf(c.ctx(), who)
+	id, err := c.Store.SignIn.AccountOf(c.ctx(), who)
 	if c.SignIn.Policy().MayInstruct(person.Identity) {
-		id, err = c.Store.EnsureAccount(c.ctx(), who, true)
+		id, err = c.Store.SignIn.EnsureAccount(c.ctx(), who, true)
 	}
 	if errors.Is(err, workshop.ErrNone) {
 		c.refusalDetail = "--oidc-instructor does not match the claim email; " + c.refusalDetail
@@ -125,19 +125,19 @@ func (c *call) signInStaff(person *sso.Result, _ string) error {
 }
 
 func (c *call) acceptInvitationSignedIn(person *sso.Result, word string) error {
-	i, err := c.Store.Invitation(c.ctx(), word)
+	i, err := c.Store.SignIn.Invitation(c.ctx(), word)
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
 	}
-	id, err := c.Store.EnsureAccount(c.ctx(), person.Identity, c.SignIn.Policy().MayInstruct(person.Identity))
+	id, err := c.Store.SignIn.EnsureAccount(c.ctx(), person.Identity, c.SignIn.Policy().MayInstruct(person.Identity))
 	if err != nil {
 		return err
 	}
-	account, err := c.Store.Account(c.ctx(), id)
+	account, err := c.Store.SignIn.Account(c.ctx(), id)
 	if err == nil {
-		err = c.Store.AcceptInvitation(c.ctx(), i, account)
+		err = c.Store.SignIn.AcceptInvitation(c.ctx(), i, account)
 	}
 	if err != nil {
 		return err
@@ -153,24 +153,24 @@ func (c *call) joinSignedIn(person *sso.Result, code string) error {
 		if err != nil {
 			return err
 		}
-		l, err := c.Store.JoinSignedIn(c.ctx(), w, who)
+		l, err := c.Store.People.JoinSignedIn(c.ctx(), w, who)
 		if err != nil {
 			return err
 		}
 		return c.enter(workshop.Person{Learner: l}, "/my/?learner="+l.EntryID())
 	}
-	ids, err := c.Store.WorkshopsJoinedBy(c.ctx(), who)
+	ids, err := c.Store.People.WorkshopsJoinedBy(c.ctx(), who)
 	if err != nil {
 		return err
 	}
 	refusal := workshop.Invalid("the account %s has not joined a workshop yet. Enter the workshop's code, and then sign in",
 		who.Label())
 	for _, id := range ids {
-		w, err := c.Store.WorkshopByID(c.ctx(), id)
+		w, err := c.Store.Records.WorkshopByID(c.ctx(), id)
 		if err != nil {
 			return err
 		}
-		if l, err := c.Store.JoinSignedIn(c.ctx(), w, who); workshop.IsInvalid(err) {
+		if l, err := c.Store.People.JoinSignedIn(c.ctx(), w, who); workshop.IsInvalid(err) {
 			refusal = err
 		} else if err != nil {
 			return err
@@ -189,11 +189,11 @@ func (c *call) addToSession(l *workshop.Learner) error {
 	if c.renewed == "" {
 		return c.beginSession(workshop.Person{Learner: l})
 	}
-	return c.Store.Become(c.ctx(), c.renewed, l)
+	return c.Store.SignIn.Become(c.ctx(), c.renewed, l)
 }
 
 func (c *call) linkByPersonalLink(person *sso.Result, word string) error {
-	l, err := c.Store.ByLink(c.ctx(), word)
+	l, err := c.Store.People.ByLink(c.ctx(), word)
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
@@ -203,7 +203,7 @@ func (c *call) linkByPersonalLink(person *sso.Result, word string) error {
 }
 
 func (c *call) linkOwnEntry(person *sso.Result, entry string) error {
-	own, err := c.Store.Identify(c.ctx(), c.session, entry)
+	own, err := c.Store.SignIn.Identify(c.ctx(), c.session, entry)
 	if err != nil {
 		return err
 	} else if entry == "" || own.Learner == nil || own.Learner.Trial {
@@ -213,9 +213,9 @@ func (c *call) linkOwnEntry(person *sso.Result, entry string) error {
 }
 
 func (c *call) linkLearner(l *workshop.Learner, person *sso.Result) error {
-	w, err := c.Store.WorkshopOf(c.ctx(), l)
+	w, err := c.Store.Workshops.WorkshopOf(c.ctx(), l)
 	if err == nil {
-		err = c.Store.LinkLearner(c.ctx(), w, l, person.Identity)
+		err = c.Store.People.LinkLearner(c.ctx(), w, l, person.Identity)
 	}
 	if err != nil {
 		return err
@@ -226,7 +226,7 @@ func (c *call) linkLearner(l *workshop.Learner, person *sso.Result) error {
 func (c *call) linkOwnAccount(person *sso.Result, _ string) error {
 	if c.who.Instructor == "" {
 		return workshop.Invalid("sign in with your password first, and then link your account")
-	} else if err := c.Store.LinkAccount(c.ctx(), c.who.Instructor, person.Identity); err != nil {
+	} else if err := c.Store.SignIn.LinkAccount(c.ctx(), c.who.Instructor, person.Identity); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/")
@@ -239,7 +239,7 @@ func (c *call) unlinkAccount() error {
 			Text: "It no longer opens this account. If it is from an LMS, you lose the staff roles that its courses gave you.",
 		})
 	}
-	if err := c.Store.UnlinkAccount(c.ctx(), c.who.Instructor, c.FormValue("issuer"), c.FormValue("subject")); err != nil {
+	if err := c.Store.SignIn.UnlinkAccount(c.ctx(), c.who.Instructor, c.FormValue("issuer"), c.FormValue("subject")); err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/")
@@ -250,5 +250,5 @@ func (c *call) unlinkLearner() error {
 		return c.confirmAbout("Remove the single sign-on of %s?", "Remove",
 			"They are signed out on every device, and their work stays. Give them a new personal link to link another account.")
 	}
-	return c.saved(c.Store.UnlinkLearner(c.ctx(), c.workshop, c.Param("learner")), c.personPath())
+	return c.saved(c.Store.People.UnlinkLearner(c.ctx(), c.workshop, c.Param("learner")), c.personPath())
 }

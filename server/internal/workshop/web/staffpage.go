@@ -14,11 +14,11 @@ import (
 func (c *call) showStaff() error { return c.renderStaff("") }
 
 func (c *call) renderStaff(link string) error {
-	members, err := c.Store.StaffMembers(c.ctx(), c.workshop)
+	members, err := c.Store.SignIn.StaffMembers(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}
-	account, err := c.Store.Account(c.ctx(), c.who.Instructor)
+	account, err := c.Store.SignIn.Account(c.ctx(), c.who.Instructor)
 	if err != nil {
 		return err
 	}
@@ -26,7 +26,7 @@ func (c *call) renderStaff(link string) error {
 }
 
 func (c *call) inviteStaff() error {
-	word, err := c.Store.InviteStaff(c.ctx(), c.workshop, c.FormValue("name"), c.FormValue("role"))
+	word, err := c.Store.SignIn.InviteStaff(c.ctx(), c.workshop, c.FormValue("name"), c.FormValue("role"))
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func (c *call) inviteStaff() error {
 }
 
 func (c *call) removeStaff() error {
-	members, err := c.Store.StaffMembers(c.ctx(), c.workshop)
+	members, err := c.Store.SignIn.StaffMembers(c.ctx(), c.workshop)
 	i := slices.IndexFunc(members, func(m *store.StaffMember) bool { return m.ID == c.FormValue("member") })
 	switch {
 	case err != nil || i < 0:
@@ -48,7 +48,7 @@ func (c *call) removeStaff() error {
 				"Their changes stay, and you can invite them again.",
 		})
 	}
-	if err = c.Store.RemoveStaff(c.ctx(), c.workshop, members[i]); err == nil && members[i].ID == c.who.Instructor {
+	if err = c.Store.SignIn.RemoveStaff(c.ctx(), c.workshop, members[i]); err == nil && members[i].ID == c.who.Instructor {
 		return c.Redirect(http.StatusSeeOther, "/class/")
 	}
 	return c.saved(err, "/staff")
@@ -57,7 +57,7 @@ func (c *call) removeStaff() error {
 func (c *call) showInvitation() error { return c.renderInvitation(http.StatusOK, nil) }
 
 func (c *call) renderInvitation(status int, problem error) error {
-	i, err := c.Store.Invitation(c.ctx(), c.Param("word"))
+	i, err := c.Store.SignIn.Invitation(c.ctx(), c.Param("word"))
 	if errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
@@ -68,7 +68,7 @@ func (c *call) renderInvitation(status int, problem error) error {
 		"Word": c.Param("word"),
 	}
 	if c.who.Instructor != "" {
-		if data["Account"], err = c.Store.Account(c.ctx(), c.who.Instructor); err != nil {
+		if data["Account"], err = c.Store.SignIn.Account(c.ctx(), c.who.Instructor); err != nil {
 			return err
 		}
 	}
@@ -76,19 +76,19 @@ func (c *call) renderInvitation(status int, problem error) error {
 }
 
 func (c *call) acceptInvitation() error {
-	i, err := c.Store.Invitation(c.ctx(), c.Param("word"))
+	i, err := c.Store.SignIn.Invitation(c.ctx(), c.Param("word"))
 	var a *store.Account
 	switch {
 	case err != nil:
 	case c.who.Instructor != "":
-		a, err = c.Store.Account(c.ctx(), c.who.Instructor)
+		a, err = c.Store.SignIn.Account(c.ctx(), c.who.Instructor)
 	default:
 		if err = c.checkAttempts(c.RealIP()); err == nil {
-			a, err = c.Store.AccountFor(c.ctx(), c.FormValue("name"), c.FormValue("password"))
+			a, err = c.Store.SignIn.AccountFor(c.ctx(), c.FormValue("name"), c.FormValue("password"))
 		}
 	}
 	if err == nil {
-		err = c.Store.AcceptInvitation(c.ctx(), i, a)
+		err = c.Store.SignIn.AcceptInvitation(c.ctx(), i, a)
 	}
 	if errors.Is(err, store.ErrAccountExists) {
 		c.failAttempt(c.RealIP())
@@ -106,5 +106,5 @@ func (c *call) renderDeadLink() error {
 }
 
 func (c *call) setDisplayName() error {
-	return c.saved(c.Store.SetDisplayName(c.ctx(), c.who.Instructor, strings.TrimSpace(c.FormValue("display-name"))), "/staff")
+	return c.saved(c.Store.People.SetDisplayName(c.ctx(), c.who.Instructor, strings.TrimSpace(c.FormValue("display-name"))), "/staff")
 }

@@ -13,15 +13,15 @@ import (
 const maxSideBySide = 4
 
 func (c *call) showStatistics() error {
-	book, err := c.Store.Gradebook(c.ctx(), c.workshop)
+	book, err := c.Store.Grades.Gradebook(c.ctx(), c.workshop)
 	if err != nil {
 		return err
 	}
-	outcomes, err := c.Store.Outcomes(c.ctx(), book)
+	outcomes, err := c.Store.Grades.Outcomes(c.ctx(), book)
 	if err != nil {
 		return err
 	}
-	same, err := c.Store.Same(c.ctx(), book)
+	same, err := c.Store.Grades.Same(c.ctx(), book)
 	if err != nil {
 		return err
 	}
@@ -56,15 +56,15 @@ func (c *call) compareRuns() error {
 	var columns []view
 	var rows [][]workshop.Command
 	for i, id := range ids {
-		run, err := c.Store.Submission(c.ctx(), c.workshop, id)
+		run, err := c.Store.Work.Submission(c.ctx(), c.workshop, id)
 		if err != nil {
 			return err
 		}
-		l, err := c.Store.Person(c.ctx(), run.Learner)
+		l, err := c.Store.Records.Person(c.ctx(), run.Learner)
 		if err != nil {
 			return err
 		}
-		rec, err := c.Store.ParsedRecording(c.ctx(), c.workshop.ID, id)
+		rec, err := c.Store.Grades.ParsedRecording(c.ctx(), c.workshop.ID, id)
 		if err != nil {
 			return err
 		}

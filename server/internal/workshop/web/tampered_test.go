@@ -87,7 +87,7 @@ func submitMutations(t *testing.T, mutations int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := server.Store.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{exercise})
+	w, err := server.Store.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{exercise})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,7 +96,7 @@ func submitMutations(t *testing.T, mutations int) {
 	var mu sync.Mutex
 	answers := map[int]int{}
 	for n := range tamperers {
-		l, _, err := server.Store.Join(ctx, w, "Learner "+string(rune('A'+n)))
+		l, _, err := server.Store.People.Join(ctx, w, "Learner "+string(rune('A'+n)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -124,13 +124,13 @@ func submitMutations(t *testing.T, mutations int) {
 	}
 	all.Wait()
 	WaitFor(t, "all runs are graded", func() bool {
-		_, _, err := server.Store.Next(ctx, nil)
+		_, _, err := server.Store.Queue.Next(ctx, nil)
 		NoError(t, workshop.IgnoreNone(err))
 		return err != nil
 	})
 	passed, refusals := 0, 0
 	for id, mine := range own {
-		runs, err := server.Store.Submissions(ctx, id, "kill-the-leader")
+		runs, err := server.Store.Work.Submissions(ctx, id, "kill-the-leader")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -141,7 +141,7 @@ func submitMutations(t *testing.T, mutations int) {
 				continue
 			}
 			passed++
-			text, err := server.Store.Recording(ctx, w.ID, one.ID)
+			text, err := server.Store.Work.Recording(ctx, w.ID, one.ID)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -25,10 +25,10 @@ func withToken(handler func(*call) error) func(*call) error {
 		} else if err != nil {
 			return err
 		}
-		if c.workshop, err = c.Store.WorkshopByID(c.ctx(), token.Workshop); err != nil {
+		if c.workshop, err = c.Store.Records.WorkshopByID(c.ctx(), token.Workshop); err != nil {
 			return err
 		}
-		if err := c.Store.RecordTokenUse(c.ctx(), token); err != nil { // grades stay readable on a full disk
+		if err := c.Store.SignIn.RecordTokenUse(c.ctx(), token); err != nil { // grades stay readable on a full disk
 			c.Log.Warn("the use of an API token was not recorded", "error", err.Error())
 		}
 		return handler(c)
@@ -47,7 +47,7 @@ func (c *call) bearerToken() (*store.APIToken, error) {
 	if err := c.checkAttempts(c.RealIP()); err != nil {
 		return nil, err
 	}
-	token, err := c.Store.ActiveAPIToken(c.ctx(), fields[1])
+	token, err := c.Store.SignIn.ActiveAPIToken(c.ctx(), fields[1])
 	if errors.Is(err, workshop.ErrNone) {
 		c.failAttempt(c.RealIP())
 		return nil, unauthorized("The API token is wrong or revoked, or its creator is no longer an instructor of the workshop.")
@@ -71,7 +71,7 @@ type rosterEntry struct {
 }
 
 func (c *call) getRoster() error {
-	learners, err := c.Store.Learners(c.ctx(), c.workshop.ID)
+	learners, err := c.Store.Records.Learners(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}

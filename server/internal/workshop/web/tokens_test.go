@@ -77,7 +77,7 @@ func TestATokenNeedsItsCreatorToBeAnInstructor(t *testing.T) {
 	c := NewCourse(t, "task="+ExerciseA)
 	lee := c.NewClient()
 	invite := func(role string) {
-		word, err := c.Store.InviteStaff(t.Context(), c.Workshop(), "Lee", role)
+		word, err := c.Store.SignIn.InviteStaff(t.Context(), c.Workshop(), "Lee", role)
 		NoError(t, err)
 		lee.Do(303, "POST /class/invitation/"+word, "name=Lee&password=correct horse")
 	}

@@ -11,7 +11,7 @@ func (c *call) showTokens() error { return c.renderTokens("") }
 
 // renderTokens shows a new token's secret, unless that is empty.
 func (c *call) renderTokens(secret string) error {
-	tokens, err := c.Store.APITokens(c.ctx(), c.workshop.ID)
+	tokens, err := c.Store.SignIn.APITokens(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -20,7 +20,7 @@ func (c *call) renderTokens(secret string) error {
 
 // createToken does not redirect, because the secret must not appear in an address.
 func (c *call) createToken() error {
-	secret, err := c.Store.CreateAPIToken(c.ctx(), c.workshop, c.FormValue("name"))
+	secret, err := c.Store.SignIn.CreateAPIToken(c.ctx(), c.workshop, c.FormValue("name"))
 	if err != nil {
 		return err
 	}
@@ -28,7 +28,7 @@ func (c *call) createToken() error {
 }
 
 func (c *call) revokeToken() error {
-	tokens, err := c.Store.APITokens(c.ctx(), c.workshop.ID)
+	tokens, err := c.Store.SignIn.APITokens(c.ctx(), c.workshop.ID)
 	if err != nil {
 		return err
 	}
@@ -39,5 +39,5 @@ func (c *call) revokeToken() error {
 			Text: "Scripts that use it lose access immediately. This cannot be undone.",
 		})
 	}
-	return c.saved(c.Store.RevokeAPIToken(c.ctx(), c.workshop, id), "/tokens")
+	return c.saved(c.Store.SignIn.RevokeAPIToken(c.ctx(), c.workshop, id), "/tokens")
 }

@@ -66,9 +66,9 @@ func (c *call) appendInputs() error {
 			_, attempt = e.AssignedRun(begun, c.who.Learner, attempts)
 		}
 		if l := c.who.Learner; e.Pool != nil {
-			have, relation, err = c.Store.AppendSealed(c.ctx(), l, e.ID, c.session.Device, attempt.ID, &news)
+			have, relation, err = c.Store.Exams.AppendSealed(c.ctx(), l, e.ID, c.session.Device, attempt.ID, &news)
 		} else {
-			have, err = c.Store.AppendInputs(c.ctx(), l.EntryID(), e.ID, c.session.Device, attempt.ID, &news)
+			have, err = c.Store.Work.AppendInputs(c.ctx(), l.EntryID(), e.ID, c.session.Device, attempt.ID, &news)
 		}
 		var last recording.Input
 		if n := len(news.Inputs); err == nil && n > 0 && json.Unmarshal(news.Inputs[n-1], &last) == nil {
@@ -165,7 +165,7 @@ func (c *call) submit(run *workshop.Upload, err error) error {
 		return err
 	}
 	run.DefaultLab(c.Lab)
-	one, err := c.Store.SubmitUpload(c.ctx(), run)
+	one, err := c.Store.Work.SubmitUpload(c.ctx(), run)
 	if errors.Is(err, workshop.ErrTries) {
 		return echo.NewHTTPError(http.StatusTooManyRequests, sentence(err))
 	} else if err != nil {
@@ -197,7 +197,7 @@ func (c *call) saveDraft() error {
 		return workshop.Invalid("only a runbook has a draft, which is text of at most %d bytes", maxScript)
 	}
 	edited := c.Store.Now().Add(-time.Duration(request.Age) * time.Second)
-	if err := c.Store.SaveDraft(c.ctx(), c.who.Learner.EntryID(), e.ID, request.Text, edited); err != nil {
+	if err := c.Store.Work.SaveDraft(c.ctx(), c.who.Learner.EntryID(), e.ID, request.Text, edited); err != nil {
 		return err
 	}
 	c.issueReceipt(workshop.DraftReceipt(e.ID, request.Text, edited))

@@ -27,7 +27,7 @@ func (c *call) setWatching() error {
 	if request.Stop {
 		expires = time.Time{}
 	}
-	if err := c.Store.Watch(c.ctx(), c.workshop, c.Param("learner"), expires); err != nil {
+	if err := c.Store.Live.Watch(c.ctx(), c.workshop, c.Param("learner"), expires); err != nil {
 		return err
 	}
 	return c.JSON(http.StatusOK, view{})
@@ -35,11 +35,11 @@ func (c *call) setWatching() error {
 
 // streamWork streams the run that a learner is working on, for as long as the caller's lease lasts.
 func (c *call) streamWork() error {
-	l, err := c.Store.Member(c.ctx(), c.workshop.ID, c.Param("learner"))
+	l, err := c.Store.Records.Member(c.ctx(), c.workshop.ID, c.Param("learner"))
 	if err != nil {
 		return err
 	}
-	expires, err := c.Store.WatchedUntil(c.ctx(), l, c.who.Instructor)
+	expires, err := c.Store.Live.WatchedUntil(c.ctx(), l, c.who.Instructor)
 	if err != nil {
 		return err
 	}
@@ -53,19 +53,19 @@ func (c *call) streamWork() error {
 
 func (s *Server) workLoader(learner string) live.Loader {
 	return func(ctx context.Context, previous *live.Snapshot) (*live.Snapshot, error) {
-		l, err := s.Store.Learner(ctx, learner)
+		l, err := s.Store.Records.Learner(ctx, learner)
 		if err != nil {
 			return nil, err
 		}
 		state := view{"learner": l.ID, "name": l.Name}
 		next := &live.Snapshot{State: state}
-		if state["hands"], err = s.Store.Hands(ctx, l.Workshop); err != nil {
+		if state["hands"], err = s.Store.Live.Hands(ctx, l.Workshop); err != nil {
 			return nil, err
 		}
-		if state["notes"], err = s.Store.NotesSince(ctx, l, s.Store.Now().Add(-store.HandLifetime)); err != nil {
+		if state["notes"], err = s.Store.Live.NotesSince(ctx, l, s.Store.Now().Add(-store.HandLifetime)); err != nil {
 			return nil, err
 		}
-		item, seen, err := s.Store.CurrentRun(ctx, l, next, previous)
+		item, seen, err := s.Store.Live.CurrentRun(ctx, l, next, previous)
 		if err == nil && next.Run == "" {
 			return next, nil
 		} else if err != nil {
@@ -75,7 +75,7 @@ func (s *Server) workLoader(learner string) live.Loader {
 		state["running"], state["idleMinutes"] = idle < 3*time.Second, int(idle.Minutes())
 		if i := s.lessonIndex(strings.TrimPrefix(item, workshop.LessonPrefix)); workshop.IsLesson(item) && i >= 0 {
 			state["lesson"] = s.Lessons[i].Title
-		} else if e, err := s.Store.Edition(ctx, l.Workshop, item); err == nil {
+		} else if e, err := s.Store.Records.Edition(ctx, l.Workshop, item); err == nil {
 			state["concealed"] = e.Exam || len(e.Incidents) > 0
 		}
 		return next, nil

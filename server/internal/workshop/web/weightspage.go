@@ -33,5 +33,5 @@ func (c *call) saveWeights() error {
 	if err != nil {
 		return err
 	}
-	return c.saved(c.Store.SetWeights(c.ctx(), c.workshop, parts), "/weights")
+	return c.saved(c.Store.Workshops.SetWeights(c.ctx(), c.workshop, parts), "/weights")
 }

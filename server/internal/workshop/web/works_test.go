@@ -76,7 +76,7 @@ func TestLate(t *testing.T) {
 	bob.SendForm("/join", "code", code, "name", "Bob")
 	bob.SubmitRun("kill-the-leader", bob.OwnRun("kill-the-leader", 3))
 	WaitFor(t, "it is verified", func() bool { _, body := bob.Visit("/api/v1/class/runs"); return strings.Contains(body, "passed") })
-	people, err := r.Store.Learners(ctx, id)
+	people, err := r.Store.Records.Learners(ctx, id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,11 +96,11 @@ func TestLate(t *testing.T) {
 		{"what was verified again", func() { ada.SendForm("/class/w/"+id+"/mark", "learner", people[0].ID, "exercise", "kill-the-leader") }, 1.5},
 	} {
 		c.do()
-		w, err := r.Store.WorkshopByID(ctx, id)
+		w, err := r.Store.Records.WorkshopByID(ctx, id)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if book, err := r.Store.Gradebook(ctx, w); err != nil || book.Rows[0].Points != c.points {
+		if book, err := r.Store.Grades.Gradebook(ctx, w); err != nil || book.Rows[0].Points != c.points {
 			t.Errorf("%s: %v points (%v), expected %v", c.name, book.Rows[0].Points, err, c.points)
 		}
 	}

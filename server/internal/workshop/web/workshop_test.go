@@ -50,7 +50,7 @@ func TestAWorkshop(t *testing.T) {
 	if _, body := phone.Read(phone.Get(link)); !strings.Contains(body, "Passed and verified: 6 of 6 points") {
 		t.Errorf("on another device: %s", body)
 	}
-	learner, err := r.Store.Learners(t.Context(), id)
+	learner, err := r.Store.Records.Learners(t.Context(), id)
 	if err != nil || len(learner) != 1 {
 		t.Fatal(learner, err)
 	}
@@ -100,11 +100,11 @@ func TestWhatIsHandedIn(t *testing.T) {
 		}
 	}
 	WaitFor(t, "both are judged", func() bool {
-		_, _, err := r.Store.Next(t.Context(), func(string, string) bool { return false })
+		_, _, err := r.Store.Queue.Next(t.Context(), func(string, string) bool { return false })
 		return err == workshop.ErrNone
 	})
 	bob.SubmitRun("kill-the-leader", bob.OwnRun("kill-the-leader", 1)) // again
-	all, err := r.Store.Standings(t.Context(), &workshop.Workshop{ID: id}, "")
+	all, err := r.Store.Grades.Standings(t.Context(), &workshop.Workshop{ID: id}, "")
 	if err != nil || len(all) != 1 {
 		t.Fatal(all, err)
 	}
@@ -123,7 +123,7 @@ func TestDeleted(t *testing.T) {
 	bob := r.NewVisitor()
 	bob.SendForm("/join", "code", code, "name", "Bob")
 	bob.SubmitRun("kill-the-leader", bob.OwnRun("kill-the-leader", 1))
-	people, err := r.Store.Learners(t.Context(), id)
+	people, err := r.Store.Records.Learners(t.Context(), id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -140,11 +140,11 @@ func TestDeleted(t *testing.T) {
 func TestPasswords(t *testing.T) {
 	r := NewRoom(t, PassAll)
 	ctx := t.Context()
-	first, err := r.Store.SetupLink(ctx, "Ada")
+	first, err := r.Store.SignIn.SetupLink(ctx, "Ada")
 	if err != nil {
 		t.Fatal(err)
 	}
-	second, err := r.Store.SetupLink(ctx, "Ada")
+	second, err := r.Store.SignIn.SetupLink(ctx, "Ada")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -174,7 +174,7 @@ func TestRunbook(t *testing.T) {
 	ctx := t.Context()
 	of := r.NewInstructor("Ada")
 	ada := Column(t, r.Store, "SELECT id FROM instructors")[0]
-	w, err := r.Store.NewWorkshop(ctx, ada, workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "book", Title: "Book", Points: 6, Script: true}, {ID: "hands", Title: "Hands", Points: 6}})
+	w, err := r.Store.Workshops.NewWorkshop(ctx, ada, workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "book", Title: "Book", Points: 6, Script: true}, {ID: "hands", Title: "Hands", Points: 6}})
 	if err != nil {
 		t.Fatal(err)
 	}

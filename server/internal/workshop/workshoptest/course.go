@@ -49,7 +49,7 @@ func NewCourseOn(t *testing.T, s *store.Store, form string) *Course {
 }
 
 func (c *Course) create(form string) *Course {
-	word, err := c.Store.SetupLink(c.T.Context(), "Instructor")
+	word, err := c.Store.SignIn.SetupLink(c.T.Context(), "Instructor")
 	NoError(c.T, err)
 	c.Instructor = c.NewClient()
 	c.Instructor.Do(303, "POST /class/setup/"+word, "password=correct horse")
@@ -73,7 +73,7 @@ func (c *Course) Restart() {
 
 // Workshop loads the workshop as it is now.
 func (c *Course) Workshop() *workshop.Workshop {
-	w, err := c.Store.WorkshopByID(c.T.Context(), c.ID)
+	w, err := c.Store.Records.WorkshopByID(c.T.Context(), c.ID)
 	NoError(c.T, err)
 	return w
 }
@@ -100,10 +100,10 @@ func (c *Course) Page(page string) string {
 func (c *Course) Grade() *workshop.Gradebook {
 	c.Wait(store.GradeAfterLeaving)
 	for handled, err := 1, error(nil); handled > 0; NoError(c.T, err) {
-		handled, err = c.Store.SubmitUnfinished(c.T.Context())
+		handled, err = c.Store.Work.SubmitUnfinished(c.T.Context())
 	}
 	NoError(c.T, c.Judging.Drain(c.T.Context()))
-	book, err := c.Store.Gradebook(c.T.Context(), c.Workshop())
+	book, err := c.Store.Grades.Gradebook(c.T.Context(), c.Workshop())
 	NoError(c.T, err)
 	return book
 }
@@ -155,7 +155,7 @@ func (b *Client) Do(want int, route, body string) string {
 func (b *Client) Join(name string) *Client {
 	b.T.Helper()
 	_, b.Link, _ = strings.Cut(b.Do(303, "POST /join", "code="+b.Code+"&name="+name), "link=")
-	l, err := b.Store.ByLink(b.T.Context(), b.Link)
+	l, err := b.Store.People.ByLink(b.T.Context(), b.Link)
 	NoError(b.T, err)
 	b.Learner = l.EntryID()
 	return b

@@ -120,7 +120,7 @@ func StoreLab(t *testing.T, s *store.Store, content string) string {
 	t.Helper()
 	compressed, err := workshop.Compress([]byte(content))
 	NoError(t, err)
-	NoError(t, s.AddLab(t.Context(), compressed))
+	NoError(t, s.Labs.AddLab(t.Context(), compressed))
 	return workshop.Hash(content)
 }
 

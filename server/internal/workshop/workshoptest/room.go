@@ -119,7 +119,7 @@ func (v *Visitor) SendForm(path string, fields ...string) (int, string) {
 
 // NewInstructor creates an account, and returns a browser that is signed in to it.
 func (r *Room) NewInstructor(name string) *Visitor {
-	word, err := r.Store.SetupLink(r.t.Context(), name)
+	word, err := r.Store.SignIn.SetupLink(r.t.Context(), name)
 	if err != nil {
 		r.t.Fatal(err)
 	}
@@ -144,7 +144,7 @@ func (v *Visitor) NewWorkshop(title string, tasks ...string) (id, code string) {
 	if found == nil {
 		v.t.Fatalf("there is no board: %s", body)
 	}
-	all, err := v.Store.WorkshopByID(v.t.Context(), found[1])
+	all, err := v.Store.Records.WorkshopByID(v.t.Context(), found[1])
 	if err != nil {
 		v.t.Fatal(err)
 	}
