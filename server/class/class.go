@@ -8,6 +8,8 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/labstore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -41,7 +43,7 @@ type (
 
 // What a [Store] reports about its labs, and about the tables that it has moved.
 type (
-	StoredLab = store.StoredLab
+	StoredLab = labstore.StoredLab
 	TableCopy = store.TableCopy
 )
 
@@ -69,14 +71,14 @@ var (
 	ErrTries       = workshop.ErrTries       // too many runs of an exercise were submitted
 	ErrDevice      = workshop.ErrDevice      // another device continued the run
 	ErrUnsupported = workshop.ErrUnsupported // wrapped by a judge that cannot run what a newer release stored
-	ErrInUse       = store.ErrInUse          // another process holds the lock on the data directory
+	ErrInUse       = sqldb.ErrInUse          // another process holds the lock on the data directory
 )
 
 // Defaults and limits.
 const (
 	MinPassword            = workshop.MinPassword
-	DefaultLearnerQuotaMB  = store.DefaultLearnerQuotaMB
-	DefaultWorkshopQuotaMB = store.DefaultWorkshopQuotaMB
+	DefaultLearnerQuotaMB  = sqldb.DefaultLearnerQuotaMB
+	DefaultWorkshopQuotaMB = sqldb.DefaultWorkshopQuotaMB
 	DefaultGradingTimeout  = grading.DefaultGradingTimeout
 )
 

@@ -10,6 +10,7 @@ import (
 	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/metrics"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshop/web"
 	"quorumlab/server/site"
 )
@@ -57,7 +58,7 @@ func Connect(url string, log *slog.Logger) (*Store, error) {
 
 // Lock reserves a data directory until release is called or the process exits.
 func Lock(ctx context.Context, folder string) (release func(), err error) {
-	return store.Lock(ctx, folder)
+	return sqldb.LockDirectory(ctx, folder)
 }
 
 // Backup is [Store.Backup] for a data directory. It neither creates nor migrates the database,

@@ -12,7 +12,7 @@ import (
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/labstore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/internal/workshopserver"
@@ -85,7 +85,7 @@ func TestServedBuiltInExercisesBelongToTheirLab(t *testing.T) {
 	NoError(t, err)
 	db := OpenStore(t, t.TempDir())
 	NoError(t, db.Labs.AddServed(t.Context(), verifier.ServedVersions(k, "this")))
-	for version, want := range map[store.ServedVersion]bool{
+	for version, want := range map[labstore.ServedVersion]bool{
 		{SHA256: k.Course[0].SHA256, Lab: "this"}:  true,
 		{SHA256: k.Course[0].SHA256, Lab: "other"}: false,
 		{SHA256: k.Own[1].SHA256, Lab: "other"}:    true,

@@ -11,13 +11,14 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/labstore"
 	"quorumlab/server/judge"
 )
 
 // ServedVersions lists what a site with these exercises serves. As in [known.by], built-in exercises belong to their lab.
-func ServedVersions(k *course.Known, lab string) (all []store.ServedVersion) {
+func ServedVersions(k *course.Known, lab string) (all []labstore.ServedVersion) {
 	for _, e := range course.Beside(k.Course, k.Own) {
-		version := store.ServedVersion{SHA256: e.SHA256}
+		version := labstore.ServedVersion{SHA256: e.SHA256}
 		if !HasExercise(k.Own, e.Spec.ID) {
 			version.Lab = lab
 		}
@@ -40,7 +41,7 @@ func withEarlier(
 		slices.ContainsFunc(current, func(e judge.Exercise) bool { return e.SHA256 == named.SHA256 }) {
 		return current, nil
 	}
-	served, err := db.Labs.WasServed(ctx, store.ServedVersion{SHA256: named.SHA256, Lab: rec.Lab})
+	served, err := db.Labs.WasServed(ctx, labstore.ServedVersion{SHA256: named.SHA256, Lab: rec.Lab})
 	if err != nil || !served {
 		return current, err
 	}

@@ -25,6 +25,7 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/lms"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshop/web"
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
@@ -91,7 +92,7 @@ func Open(ctx context.Context, dir, database string, log *slog.Logger) (*Server,
 		}
 		return &Server{log: log, Store: store, Close: func() { _ = store.Close() }}, nil
 	}
-	release, err := store.Lock(ctx, dir)
+	release, err := sqldb.LockDirectory(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -234,7 +235,7 @@ func (r *Server) prepare(ctx context.Context) error {
 		return err
 	}
 	err := r.Store.Labs.AddServed(ctx, verifier.ServedVersions(r.known, r.lab.SHA256))
-	if errors.Is(err, store.ErrDiskFull) { // staff need a running server to make room
+	if errors.Is(err, sqldb.ErrDiskFull) { // staff need a running server to make room
 		r.log.Warn("cannot record the versions of the exercises", "error", err.Error())
 	} else if err != nil {
 		return err

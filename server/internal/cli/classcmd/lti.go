@@ -15,6 +15,7 @@ import (
 	"quorumlab/server/internal/remote"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 )
 
 const registrationLinkLife = 7 * 24 * time.Hour
@@ -60,7 +61,7 @@ func (l ltiCommands) link() *cobra.Command {
 		Long:    "link prints a URL for dynamic registration. It works once, and expires after\nseven days.",
 		Example: "  quorumlab class lti link --data ~/class",
 	}, func(cmd *cobra.Command, s *store.Store, base string) error {
-		word, err := s.SignIn.NewTicket(cmd.Context(), store.RegistrationTicket, "", registrationLinkLife)
+		word, err := s.SignIn.NewTicket(cmd.Context(), signinstore.RegistrationTicket, "", registrationLinkLife)
 		if err == nil {
 			fmt.Fprintln(cmd.OutOrStdout(), base+lti.RegisterPath+word)
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -21,7 +22,7 @@ what the server concluded, and which setting would change that. The test shows
 no tokens, and signs no one in.`,
 		Example: "  quorumlab class test-sign-in --data ~/class",
 	}, func(cmd *cobra.Command, s *store.Store, base string) error {
-		word, err := s.SignIn.NewTicket(cmd.Context(), store.SignInTestTicket, "", signInTestLife)
+		word, err := s.SignIn.NewTicket(cmd.Context(), signinstore.SignInTestTicket, "", signInTestLife)
 		if err == nil {
 			fmt.Fprintln(cmd.OutOrStdout(), base+web.SignInTestPath+word)
 		}

@@ -18,6 +18,7 @@ import (
 	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/internal/verifier"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshop/web"
 	"quorumlab/server/internal/workshopserver"
 	"quorumlab/server/labs"
@@ -209,9 +210,9 @@ server can tell clients apart.`,
 	database = cli.DatabaseFlag(cmd.Flags())
 	cmd.Flags().IntVar(&days, "retention", 0,
 		"delete workshops and their runs this many `DAYS` after they are closed or archived (default: never)")
-	cmd.Flags().Uint32Var(&learnerQuota, "learner-quota", store.DefaultLearnerQuotaMB,
+	cmd.Flags().Uint32Var(&learnerQuota, "learner-quota", sqldb.DefaultLearnerQuotaMB,
 		"storage limit per learner in a workshop, in `MB`")
-	cmd.Flags().Uint32Var(&workshopQuota, "workshop-quota", store.DefaultWorkshopQuotaMB,
+	cmd.Flags().Uint32Var(&workshopQuota, "workshop-quota", sqldb.DefaultWorkshopQuotaMB,
 		"storage limit for all learners in a workshop combined, in `MB`")
 	cli.GradingFlags(&grading, cmd)
 	monitoring.Register(cmd)

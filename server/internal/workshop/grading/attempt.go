@@ -12,7 +12,8 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/metrics"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/queuestore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/verdict"
 )
 
@@ -22,7 +23,7 @@ var errLabMissing = errors.New("the lab is missing or needs a newer grader; see 
 const ClientPrefix = "class "
 
 // attemptRun makes one attempt at a run, and stores the result or postpones the run. After an error, it has done neither.
-func (j *Judging) attemptRun(ctx context.Context, run *store.QueuedRun) error {
+func (j *Judging) attemptRun(ctx context.Context, run *queuestore.QueuedRun) error {
 	attempt, cancel := context.WithTimeout(ctx, j.Timeout)
 	defer cancel()
 	result := run.Submission
@@ -35,7 +36,7 @@ func (j *Judging) attemptRun(ctx context.Context, run *store.QueuedRun) error {
 		err = applyVerdict(&result, answer)
 	case attempt.Err() != nil:
 		err = fmt.Errorf("grading took longer than %s", j.Timeout)
-	case errors.Is(err, store.ErrUnavailable):
+	case errors.Is(err, sqldb.ErrUnavailable):
 		return err
 	case errors.Is(err, workshop.ErrUnsupported), errors.Is(err, errLabMissing), rejected && rejection.Code == verdict.CodeBusy:
 		return j.postpone(ctx, run, err)
@@ -54,7 +55,7 @@ func (j *Judging) attemptRun(ctx context.Context, run *store.QueuedRun) error {
 	return err
 }
 
-func (j *Judging) postpone(ctx context.Context, run *store.QueuedRun, why error) error {
+func (j *Judging) postpone(ctx context.Context, run *queuestore.QueuedRun, why error) error {
 	switch err := j.store.Queue.PostponeRun(ctx, run, why); {
 	case err != nil:
 		return err
@@ -69,7 +70,7 @@ func (j *Judging) postpone(ctx context.Context, run *store.QueuedRun, why error)
 }
 
 // ask replays a recording or runs a script.
-func (j *Judging) ask(ctx context.Context, run *store.QueuedRun) (any, error) {
+func (j *Judging) ask(ctx context.Context, run *queuestore.QueuedRun) (any, error) {
 	defer metrics.Since(metrics.WorkshopReplays, time.Now())
 	l, err := j.store.Records.Person(ctx, run.Learner)
 	if err != nil {

@@ -3,13 +3,13 @@ package grading
 import (
 	"context"
 
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/queuestore"
 )
 
 const (
 	MaxCrashes = maxCrashes
 )
 
-func (j *Judging) AttemptRun(ctx context.Context, run *store.QueuedRun) error {
+func (j *Judging) AttemptRun(ctx context.Context, run *queuestore.QueuedRun) error {
 	return j.attemptRun(ctx, run)
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/queuestore"
 )
 
 const (
@@ -21,11 +21,11 @@ func (j *Judging) workJobs(ctx context.Context) error {
 	return j.store.Queue.WorkJobs(ctx, j.Workers, j.Timeout+storeTimeout, j.log, j.handle)
 }
 
-func (j *Judging) handle(ctx context.Context, job store.Job) error {
+func (j *Judging) handle(ctx context.Context, job queuestore.Job) error {
 	run, err := j.store.Queue.NextReadyOf(ctx, job.Learner)
 	var crashed error
 	if err == nil && job.Crashes >= maxCrashes {
-		run.Failures, crashed = store.MaxFailures, fmt.Errorf("graders crashed %d times while working on this run", job.Crashes)
+		run.Failures, crashed = queuestore.MaxFailures, fmt.Errorf("graders crashed %d times while working on this run", job.Crashes)
 		j.log.Error("grading failed", "submission", run.ID, "why", crashed.Error())
 	} else if err == nil {
 		err = j.attemptRun(ctx, run)

@@ -11,6 +11,8 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/queuestore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 // Judge replays a recording and gives its verdict, as package server has it. The exercise is
@@ -87,7 +89,7 @@ func (j *Judging) Grade(ctx context.Context) {
 		return
 	}
 	for range j.Workers {
-		all.Go(func() { j.repeat(ctx, store.FirstBackoff, j.wake, j.Drain) })
+		all.Go(func() { j.repeat(ctx, queuestore.FirstBackoff, j.wake, j.Drain) })
 	}
 }
 
@@ -114,7 +116,7 @@ func (j *Judging) Collect(ctx context.Context) {
 		case <-time.After(pause):
 		}
 		handled, err := j.store.Work.SubmitUnfinished(ctx)
-		if err != nil && ctx.Err() == nil && !errors.Is(err, store.ErrDiskFull) && !errors.Is(err, store.ErrUnavailable) {
+		if err != nil && ctx.Err() == nil && !errors.Is(err, sqldb.ErrDiskFull) && !errors.Is(err, sqldb.ErrUnavailable) {
 			j.log.Warn("cannot grade an unfinished run yet", "error", err.Error())
 		}
 		pause = time.Second
@@ -134,7 +136,7 @@ func (j *Judging) Drain(ctx context.Context) (err error) {
 }
 
 // claim picks the next run of a learner who has none in progress.
-func (j *Judging) claim(ctx context.Context) (*store.QueuedRun, error) {
+func (j *Judging) claim(ctx context.Context) (*queuestore.QueuedRun, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	busy := func(_, learner string) bool { return j.busy[learner] }

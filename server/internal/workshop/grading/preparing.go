@@ -12,6 +12,7 @@ import (
 	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/workstore"
 	"quorumlab/server/judge"
 )
 
@@ -118,7 +119,7 @@ func (p *Preparer) Drain(ctx context.Context) error {
 }
 
 // claim returns the run that is furthest behind, or nil.
-func (p *Preparer) claim(active []*store.ActiveRun) (chosen *store.ActiveRun) {
+func (p *Preparer) claim(active []*workstore.ActiveRun) (chosen *workstore.ActiveRun) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	runs, most := map[string]*progress{}, minStep-1
@@ -138,7 +139,7 @@ func (p *Preparer) claim(active []*store.ActiveRun) (chosen *store.ActiveRun) {
 	return chosen
 }
 
-func (p *Preparer) step(ctx context.Context, run *store.ActiveRun) error {
+func (p *Preparer) step(ctx context.Context, run *workstore.ActiveRun) error {
 	answer, err := p.replay(ctx, run)
 	result, _ := answer.(*judge.Verdict)
 	p.mu.Lock()
@@ -153,7 +154,7 @@ func (p *Preparer) step(ctx context.Context, run *store.ActiveRun) error {
 	return err
 }
 
-func (p *Preparer) replay(ctx context.Context, run *store.ActiveRun) (any, error) {
+func (p *Preparer) replay(ctx context.Context, run *workstore.ActiveRun) (any, error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	e, err := p.Store.Records.Edition(ctx, run.Workshop, run.Exercise)

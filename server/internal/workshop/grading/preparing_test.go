@@ -14,7 +14,7 @@ import (
 	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/workstore"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/judge"
 )
@@ -61,7 +61,7 @@ func TestWhichRunsArePrepared(t *testing.T) {
 	expect("it is graded", "18000:4")
 
 	advance(21_000)
-	c.Wait(store.GradeAfterLeaving)
+	c.Wait(workstore.GradeAfterLeaving)
 	expect("the learner has left")
 	verdictAt = 20_000
 	advance(22_000)

@@ -10,7 +10,8 @@ import (
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/queuestore"
+	"quorumlab/server/internal/workshop/store/workstore"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
 )
@@ -37,7 +38,7 @@ func TestStaffRetryARunThatKeepsFailing(t *testing.T) {
 			if c.Judge = one.judge; one.judge == nil {
 				c.Judging.Timeout = 0
 			}
-			for range store.MaxFailures {
+			for range queuestore.MaxFailures {
 				ExpectText(t, c.States()+c.Page("/ungraded"), workshop.StateWaiting, "No runs need attention")
 				c.ExpectTotal(0)
 			}
@@ -64,11 +65,11 @@ func TestARecordingInANewerFormatIsNotRejected(t *testing.T) {
 	saved := ana.Save(ana.Start(QueuedTask).Commands(1))
 	Execute(t, c.Store, "UPDATE workshops SET partial_credit = 1")
 	Execute(t, c.Store, "UPDATE works SET begun = ?", strings.Replace(JSONText(saved.Rec), `"world":{`, `"world":{"zones":3,`, 1))
-	c.Wait(store.GradeAfterIdle)
+	c.Wait(workstore.GradeAfterIdle)
 	if _, err := c.Store.Work.SubmitUnfinished(t.Context()); !errors.Is(err, workshop.ErrUnsupported) {
 		t.Errorf("submitting the saved run: %v", err)
 	}
-	for range 2 * store.MaxFailures {
+	for range 2 * queuestore.MaxFailures {
 		c.Wait(time.Hour)
 		NoError(t, c.Judging.Drain(t.Context()))
 	}
@@ -112,6 +113,6 @@ func TestStaffSeeThatNobodyIsGrading(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	c.NewClient().Join("Learner").SubmitTicks(500)
 	ExpectNoText(t, c.Page("/grades"), "enough graders")
-	c.Wait(store.NoticeableDelay)
+	c.Wait(queuestore.NoticeableDelay)
 	ExpectText(t, c.Page("/grades"), "waiting 3 min to be graded")
 }

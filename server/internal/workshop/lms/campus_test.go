@@ -19,6 +19,7 @@ import (
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/lms"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -82,7 +83,7 @@ func (c *campus) wait(d time.Duration) { c.clock.Add(d.Microseconds()) }
 func (c *campus) browser() *Browser    { return NewBrowser(c.t, c.sites) }
 
 func (c *campus) registrationLink() string {
-	word, err := c.store.SignIn.NewTicket(c.t.Context(), store.RegistrationTicket, "", time.Hour)
+	word, err := c.store.SignIn.NewTicket(c.t.Context(), signinstore.RegistrationTicket, "", time.Hour)
 	NoError(c.t, err)
 	return site + lti.RegisterPath + word
 }

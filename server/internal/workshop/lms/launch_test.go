@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/server/internal/lti/ltitest"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -211,7 +211,7 @@ func TestRotationKeepsTheCachedKeysValid(t *testing.T) {
 func TestATestExplainsALaunchAndSignsNoOneIn(t *testing.T) {
 	c := newCampus(t, ltitest.Canvas).connect(ExerciseA)
 	c.browser().Open(site + web.SignInTestPath + "wrong").Expect(404)
-	word, err := c.store.SignIn.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	word, err := c.store.SignIn.NewTicket(t.Context(), signinstore.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	b := c.browser()
 	test := func(user string, changed Object) *Browser {

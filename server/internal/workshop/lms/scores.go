@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 )
 
 // sendScores sends the due scores until the LMS is unavailable or the turn's time is up.
-func (s *Syncer) sendScores(ctx context.Context, c *store.Course, w *workshop.Workshop) error {
+func (s *Syncer) sendScores(ctx context.Context, c *ltistore.Course, w *workshop.Workshop) error {
 	due, err := s.Store.LTI.DueScores(ctx, c)
 	if err != nil {
 		return err
@@ -32,7 +32,7 @@ func (s *Syncer) sendScores(ctx context.Context, c *store.Course, w *workshop.Wo
 	}
 	start := time.Now()
 	for _, o := range due {
-		now, i := s.Store.Now(), slices.IndexFunc(columns, func(g *store.GradeColumn) bool { return g.ID == o.Column })
+		now, i := s.Store.Now(), slices.IndexFunc(columns, func(g *ltistore.GradeColumn) bool { return g.ID == o.Column })
 		if i < 0 || now.Unix() <= o.Attempted.Unix() || time.Since(start) > sendTime {
 			continue
 		}
@@ -59,7 +59,7 @@ func outagePause(failures int) time.Duration {
 }
 
 // recordResponse stores the LMS's response to one score. Any response ends an outage.
-func (s *Syncer) recordResponse(ctx context.Context, c *store.Course, o *store.OutgoingScore, failure error) error {
+func (s *Syncer) recordResponse(ctx context.Context, c *ltistore.Course, o *ltistore.OutgoingScore, failure error) error {
 	if c.Problem != "" {
 		if err := s.Store.LTI.RecordOutage(ctx, c, "", time.Time{}); err != nil {
 			return err

@@ -13,6 +13,8 @@ import (
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 const (
@@ -63,7 +65,7 @@ func (s *Syncer) Run(ctx context.Context) {
 }
 
 func (s *Syncer) warn(ctx context.Context, err error) {
-	if workshop.IgnoreNone(err) != nil && ctx.Err() == nil && !errors.Is(err, store.ErrUnavailable) {
+	if workshop.IgnoreNone(err) != nil && ctx.Err() == nil && !errors.Is(err, sqldb.ErrUnavailable) {
 		s.Log.Warn("LMS courses are waiting", "error", err.Error())
 	}
 }
@@ -78,7 +80,7 @@ func (s *Syncer) Step(ctx context.Context) error {
 }
 
 // turn returns ErrNone if something changed meanwhile. The next turn then starts from the new state.
-func (s *Syncer) turn(ctx context.Context, c *store.Course) (err error) {
+func (s *Syncer) turn(ctx context.Context, c *ltistore.Course) (err error) {
 	defer func() { err = errors.Join(s.Store.LTI.ReleaseCourse(context.WithoutCancel(ctx), c, pause), err) }()
 	if !c.SyncAt.IsZero() && !c.SyncAt.After(s.Store.Now()) {
 		if err := s.sync(ctx, c); err != nil {
@@ -96,7 +98,7 @@ func (s *Syncer) turn(ctx context.Context, c *store.Course) (err error) {
 }
 
 // sync reads the roster and the columns, and schedules the next time. An archived workshop stays as it is.
-func (s *Syncer) sync(ctx context.Context, c *store.Course) error {
+func (s *Syncer) sync(ctx context.Context, c *ltistore.Course) error {
 	w, err := s.Store.Records.WorkshopByID(ctx, c.Workshop)
 	if err != nil {
 		return err
@@ -131,7 +133,7 @@ func about(what string, err error) error {
 	return fmt.Errorf("%s: %w", what, err)
 }
 
-func (s *Syncer) syncRoster(ctx context.Context, c *store.Course) error {
+func (s *Syncer) syncRoster(ctx context.Context, c *ltistore.Course) error {
 	if c.RosterURL == "" {
 		return nil
 	}
@@ -144,7 +146,7 @@ func (s *Syncer) syncRoster(ctx context.Context, c *store.Course) error {
 }
 
 // syncColumns searches the LMS for each column before it creates one.
-func (s *Syncer) syncColumns(ctx context.Context, c *store.Course, w *workshop.Workshop) error {
+func (s *Syncer) syncColumns(ctx context.Context, c *ltistore.Course, w *workshop.Workshop) error {
 	columns, err := s.Store.LTI.GradeColumns(ctx, c)
 	if err != nil || c.LineItemsScope == "" {
 		return err

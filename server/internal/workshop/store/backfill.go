@@ -6,12 +6,14 @@ import (
 
 	"quorumlab/server/internal/personname"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/internal/workshop/store/workshopstore"
 )
 
 // backfill computes the columns that a migration cannot compute in SQL. It resumes after a crash.
 func (s *Store) backfill(ctx context.Context) error {
 	pairs := func(query string) ([]*[2]string, error) {
-		return selectAll(ctx, s.db.read, func(row *[2]string) []any { return []any{&row[0], &row[1]} }, query)
+		return sqldb.SelectAll(ctx, s.db.Read, func(row *[2]string) []any { return []any{&row[0], &row[1]} }, query)
 	}
 	people, err := pairs("SELECT id, name FROM learners WHERE name_key = ''")
 	if err != nil {
@@ -21,7 +23,7 @@ func (s *Store) backfill(ctx context.Context) error {
 	if err != nil || len(people)+len(tasks) == 0 {
 		return err
 	}
-	return s.db.transactUsingReserve(ctx, noLock, func(tx *sql.Tx) error {
+	return s.db.TransactUsingReserve(ctx, sqldb.NoLock, func(tx *sql.Tx) error {
 		for _, row := range people {
 			if _, err := tx.Exec("UPDATE learners SET name_key = ? WHERE id = ?", personname.Key(row[1]), row[0]); err != nil {
 				return err
@@ -33,7 +35,7 @@ func (s *Store) backfill(ctx context.Context) error {
 				return err
 			}
 			it := workshop.ItemOf(e, "")
-			if err := updateItem(tx, row[0], it, "kind = ?", it.Kind); err != nil {
+			if err := workshopstore.UpdateItem(tx, row[0], it, "kind = ?", it.Kind); err != nil {
 				return err
 			}
 		}

@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -27,7 +28,7 @@ func sqliteFile(t *testing.T, content, statement string) string {
 
 func TestRestoreWithUnusableFiles(t *testing.T) {
 	SQLiteOnly(t)
-	good := ReadFile(t, ReleasedDir, store.SqliteName)
+	good := ReadFile(t, ReleasedDir, sqldb.SqliteName)
 	const page, later = 4096, "INSERT INTO goose_db_version (version_id, is_applied) VALUES (999, 1)"
 	for _, test := range []struct{ name, content, want string }{
 		{"no bytes", "", "it is empty"},
@@ -44,16 +45,16 @@ func TestRestoreWithUnusableFiles(t *testing.T) {
 			if err == nil || !strings.Contains(err.Error(), test.want) || !strings.Contains(err.Error(), backup) {
 				t.Errorf("got %v, want the file name and %q", err, test.want)
 			}
-			if ReadFile(t, dir, store.SqliteName) != good {
+			if ReadFile(t, dir, sqldb.SqliteName) != good {
 				t.Error("the database was changed")
 			}
 		})
 		t.Run(test.name+" as the database", func(t *testing.T) {
 			dir := t.TempDir()
-			NoError(t, os.WriteFile(filepath.Join(dir, store.SqliteName), []byte(test.content), 0o600))
-			before, err := store.Restore(t.Context(), dir, ReleasedDir+store.SqliteName)
+			NoError(t, os.WriteFile(filepath.Join(dir, sqldb.SqliteName), []byte(test.content), 0o600))
+			before, err := store.Restore(t.Context(), dir, ReleasedDir+sqldb.SqliteName)
 			NoError(t, err)
-			if ReadFile(t, dir, store.SqliteName) != good || ReadFile(t, before) != test.content {
+			if ReadFile(t, dir, sqldb.SqliteName) != good || ReadFile(t, before) != test.content {
 				t.Error("want the backup in place and the previous file unchanged")
 			}
 		})
@@ -65,10 +66,10 @@ func TestRestoreAfterACrash(t *testing.T) {
 	SQLiteOnly(t)
 	ctx, running, crashed := t.Context(), t.TempDir(), t.TempDir()
 	NewRoomIn(t, running, PassAll).NewInstructor("Ada").NewWorkshop("Only in the log", "put-and-get")
-	for _, name := range []string{store.SqliteName, store.SqliteName + store.WalSuffix} {
+	for _, name := range []string{sqldb.SqliteName, sqldb.SqliteName + sqldb.WalSuffix} {
 		NoError(t, os.WriteFile(filepath.Join(crashed, name), []byte(ReadFile(t, running, name)), 0o600))
 	}
-	backup := ReleasedDir + store.SqliteName
+	backup := ReleasedDir + sqldb.SqliteName
 	for _, want := range []string{"Fixture workshop, open", "Only in the log", "Fixture workshop, open"} {
 		before, err := store.Restore(ctx, crashed, backup)
 		NoError(t, err)
@@ -98,7 +99,7 @@ func TestDirectoryNames(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			ctx, backup := t.Context(), filepath.Join(name, name)
 			t.Chdir(t.TempDir())
-			release, err := store.Lock(ctx, name)
+			release, err := sqldb.LockDirectory(ctx, name)
 			NoError(t, err)
 			s, err := store.Open(ctx, name)
 			NoError(t, err)
@@ -190,11 +191,11 @@ func TestRestore(t *testing.T) {
 	}
 	make("first")
 	make("second")
-	release, err := store.Lock(ctx, folder)
+	release, err := sqldb.LockDirectory(ctx, folder)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := store.Restore(ctx, folder, folder+"/backup"); !errors.Is(err, store.ErrInUse) {
+	if _, err := store.Restore(ctx, folder, folder+"/backup"); !errors.Is(err, sqldb.ErrInUse) {
 		t.Errorf("below a running server: %v", err)
 	}
 	release()

@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -133,7 +134,7 @@ var collisions = map[string]func(c *collision){
 			}
 			return s.Exams.StartExam(c.Context(), l, 60)
 		})
-		c.expectRows(1, "exam_attempts WHERE learner IN "+store.PersonEntries, ids[0])
+		c.expectRows(1, "exam_attempts WHERE learner IN "+sqldb.PersonEntries, ids[0])
 	},
 	"two learners open an incident": func(c *collision) {
 		people := []*workshop.Learner{c.learner(), c.learner()}
@@ -184,12 +185,12 @@ func TestDeadlocksAreRetried(t *testing.T) {
 	var attempts [2]int
 	locked.Add(2)
 	succeeded := c.race(func(s *store.Store, i int) error {
-		return s.TransactUsingReserve(t.Context(), store.LockName(fmt.Sprint(i)), func(tx *sql.Tx) error {
+		return s.TransactUsingReserve(t.Context(), sqldb.LockName(fmt.Sprint(i)), func(tx *sql.Tx) error {
 			if attempts[i]++; attempts[i] == 1 {
 				locked.Done()
 				locked.Wait()
 			}
-			return store.LockName(fmt.Sprint(1 - i)).Take(tx)
+			return sqldb.LockName(fmt.Sprint(1 - i)).Take(tx)
 		})
 	})
 	if succeeded != 2 || attempts[0]+attempts[1] < 3 {

@@ -9,10 +9,8 @@ import (
 	"strings"
 
 	"quorumlab/server/internal/postgres"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
-
-// batchValues limits the values in one INSERT statement.
-const batchValues = 500
 
 // batchBytes limits the size of one INSERT statement of a copy.
 const batchBytes = 4 << 20
@@ -25,8 +23,8 @@ type dataTable struct {
 
 // dataTables reads the tables of a SQLite database, so that new migrations need no change here. Tables with foreign
 // keys come last.
-func dataTables(ctx context.Context, db querier) (tables []*dataTable, err error) {
-	err = eachRow(ctx, db, func(scan scanFunc) error {
+func dataTables(ctx context.Context, db sqldb.Querier) (tables []*dataTable, err error) {
+	err = sqldb.EachRow(ctx, db, func(scan sqldb.ScanFunc) error {
 		var name, column, kind string
 		err := scan(&name, &column, &kind)
 		if len(tables) == 0 || tables[len(tables)-1].name != name {
@@ -59,7 +57,7 @@ func (t *dataTable) read(ctx context.Context, tx *sql.Tx, do func(row []any, byt
 		dest[i] = &row[i]
 	}
 	var encoded []byte
-	err := eachRow(ctx, tx, func(scan scanFunc) error {
+	err := sqldb.EachRow(ctx, tx, func(scan sqldb.ScanFunc) error {
 		if err := scan(dest...); err != nil {
 			return err
 		}
@@ -77,7 +75,7 @@ func (t *dataTable) read(ctx context.Context, tx *sql.Tx, do func(row []any, byt
 				row[i] = []byte(text)
 			default:
 				text = postgres.Text(text)
-				row[i], result.Repaired = text, result.Repaired+bit(text != value)
+				row[i], result.Repaired = text, result.Repaired+sqldb.Bit(text != value)
 			}
 			encoded = fmt.Appendf(encoded, "%d:%s", len(text), text)
 		}
@@ -101,7 +99,7 @@ func (t *dataTable) copy(ctx context.Context, from, to *sql.Tx) (TableCopy, erro
 		return err
 	}
 	source, err := t.read(ctx, from, func(row []any, bytes int) error {
-		if batch, size = append(batch, row...), size+bytes; len(batch) < batchValues && size < batchBytes {
+		if batch, size = append(batch, row...), size+bytes; len(batch) < sqldb.BatchValues && size < batchBytes {
 			return nil
 		}
 		return flush()

@@ -13,6 +13,7 @@ import (
 	"quorumlab/server/internal/metrics"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/queuestore"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -59,7 +60,7 @@ func TestMetrics(t *testing.T) {
 	expect("queue_stalled", 0, 0)
 	update("sent = sent - ?", time.Hour.Microseconds())
 	expect("queue_age_seconds", 0, 600)
-	update("postponed = ?", store.MaxFailures)
+	update("postponed = ?", queuestore.MaxFailures)
 	expect("queue_age_seconds", 3500, 4200)
 	expect("queue_stalled", 1, 1)
 	release()

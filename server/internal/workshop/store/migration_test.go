@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -15,7 +16,7 @@ func TestMigrationWritesABackupFirst(t *testing.T) {
 	SQLiteOnly(t)
 	ctx, dir := t.Context(), ReleasedData(t)
 	dump := func(path string) string {
-		db, version, err := store.OpenExisting(ctx, path)
+		db, version, err := sqldb.OpenExisting(ctx, path)
 		NoError(t, err)
 		defer db.Close()
 		if version != 1 {
@@ -24,13 +25,13 @@ func TestMigrationWritesABackupFirst(t *testing.T) {
 		return DumpFile(t, path)
 	}
 	NoError(t, store.Backup(ctx, dir, filepath.Join(t.TempDir(), "manual")))
-	db, _, err := store.OpenExisting(ctx, filepath.Join(dir, store.SqliteName))
+	db, _, err := sqldb.OpenExisting(ctx, filepath.Join(dir, sqldb.SqliteName))
 	NoError(t, err)
-	if _, err := store.Migrate(ctx, db, filepath.Join(dir, "no such directory", store.SqliteName)); err == nil {
+	if _, err := sqldb.Migrate(ctx, db, filepath.Join(dir, "no such directory", sqldb.SqliteName)); err == nil {
 		t.Error("migrated without a backup")
 	}
 	NoError(t, db.Close())
-	original := dump(filepath.Join(dir, store.SqliteName)) // nothing so far may have migrated it
+	original := dump(filepath.Join(dir, sqldb.SqliteName)) // nothing so far may have migrated it
 	s, err := store.Open(ctx, dir)
 	NoError(t, err)
 	NoError(t, s.Close())
@@ -50,9 +51,9 @@ func TestMigrationWritesABackupFirst(t *testing.T) {
 func TestNoMigrationUnderARunningServer(t *testing.T) {
 	SQLiteOnly(t)
 	dir := ReleasedData(t)
-	release, err := store.Lock(t.Context(), dir)
+	release, err := sqldb.LockDirectory(t.Context(), dir)
 	NoError(t, err)
-	if _, err := store.OpenShared(t.Context(), dir); !errors.Is(err, store.ErrInUse) {
+	if _, err := store.OpenShared(t.Context(), dir); !errors.Is(err, sqldb.ErrInUse) {
 		t.Fatalf("got %v, want ErrInUse", err)
 	}
 	release()
@@ -64,7 +65,7 @@ func TestNoMigrationUnderARunningServer(t *testing.T) {
 	NoError(t, s.Close())
 
 	// A current database can be shared with a server.
-	release, err = store.Lock(t.Context(), dir)
+	release, err = sqldb.LockDirectory(t.Context(), dir)
 	NoError(t, err)
 	defer release()
 	s, err = store.OpenShared(t.Context(), dir)

@@ -12,6 +12,8 @@ import (
 
 	"quorumlab/server/internal/datadir"
 	"quorumlab/server/internal/postgres"
+	"quorumlab/server/internal/workshop/store/labstore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 // moveStaging is the subdirectory in which a move migrates a copy of an earlier release's database.
@@ -22,16 +24,16 @@ var errTargetHasData = errors.New("the target already has data. Move to an empty
 // MoveToPostgres copies a data directory's database to PostgreSQL, and calls progress after verifying each table.
 // The source stays unchanged, and the target receives everything or nothing. Neither may be in use.
 func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCopy)) error {
-	path := filepath.Join(dir, sqliteName)
+	path := filepath.Join(dir, sqldb.SqliteName)
 	if _, err := os.Stat(path); err != nil {
 		return fmt.Errorf("no database to move: %w", err)
 	}
-	db, _, err := openExisting(ctx, path)
+	db, _, err := sqldb.OpenExisting(ctx, path)
 	if err != nil {
 		return fmt.Errorf("cannot move %s: %w", path, err)
 	}
 	defer db.Close()
-	release, err := Lock(ctx, dir)
+	release, err := sqldb.LockDirectory(ctx, dir)
 	if err != nil {
 		return err
 	}
@@ -41,7 +43,7 @@ func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCop
 		return err
 	}
 	defer target.db.Close()
-	if err := target.db.pg.Claim(ctx); err != nil {
+	if err := target.db.PG.Claim(ctx); err != nil {
 		return err
 	}
 	if err := target.db.Prepare(ctx); err != nil {
@@ -49,9 +51,9 @@ func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCop
 	}
 	staging := filepath.Join(dir, moveStaging)
 	defer os.RemoveAll(staging)
-	if needsMigration(ctx, path) {
+	if sqldb.NeedsMigration(ctx, path) {
 		dir = staging
-		if err := cmp.Or(os.RemoveAll(dir), os.Mkdir(dir, 0o700), writeBackup(ctx, db, filepath.Join(dir, sqliteName))); err != nil {
+		if err := cmp.Or(os.RemoveAll(dir), os.Mkdir(dir, 0o700), sqldb.WriteBackup(ctx, db, filepath.Join(dir, sqldb.SqliteName))); err != nil {
 			return err
 		}
 	}
@@ -70,22 +72,22 @@ func MoveToSQLite(ctx context.Context, url, dir string, progress func(TableCopy)
 		return err
 	}
 	defer source.db.Close()
-	if err := source.db.pg.Claim(ctx); err != nil {
+	if err := source.db.PG.Claim(ctx); err != nil {
 		return err
 	}
-	release, err := Lock(ctx, dir)
+	release, err := sqldb.LockDirectory(ctx, dir)
 	if err != nil {
 		return err
 	}
 	defer release()
-	if needsMigration(ctx, filepath.Join(dir, sqliteName)) { // opening it would change it
+	if sqldb.NeedsMigration(ctx, filepath.Join(dir, sqldb.SqliteName)) { // opening it would change it
 		return errTargetHasData
 	}
 	if err := source.export(ctx, dir, progress); err != nil {
 		return err
 	}
-	return errors.Join(datadir.InheritOwner(filepath.Join(dir, sqliteName), dir),
-		datadir.InheritOwner(filepath.Join(dir, lockFile), dir))
+	return errors.Join(datadir.InheritOwner(filepath.Join(dir, sqldb.SqliteName), dir),
+		datadir.InheritOwner(filepath.Join(dir, sqldb.LockFile), dir))
 }
 
 // BackupPostgres is [Backup] for a PostgreSQL database. It writes the same kind of file.
@@ -100,7 +102,7 @@ func BackupPostgres(ctx context.Context, url, path string) error {
 
 // openPostgresSource does not migrate. It requires this release's schema, because a copy would omit unknown columns.
 func openPostgresSource(ctx context.Context, url string) (_ *Store, err error) {
-	steps, err := postgresMigrations()
+	steps, err := sqldb.PostgresMigrations()
 	if err != nil {
 		return nil, err
 	}
@@ -109,15 +111,15 @@ func openPostgresSource(ctx context.Context, url string) (_ *Store, err error) {
 		return nil, err
 	}
 	var version int64
-	if err = s.db.pg.Check(ctx); err == nil {
-		version, err = postgresVersion(ctx, s.db.pg)
+	if err = s.db.PG.Check(ctx); err == nil {
+		version, err = sqldb.PostgresVersion(ctx, s.db.PG)
 	}
 	switch newest := steps[len(steps)-1].Version; {
 	case err != nil:
 	case version == newest:
 		return s, nil
 	case version == 0:
-		err = fmt.Errorf("%w: it is empty", errForeign)
+		err = fmt.Errorf("%w: it is empty", sqldb.ErrForeign)
 	default:
 		err = fmt.Errorf("the database has schema %d and this release has %d: use the release that last migrated it",
 			version, newest)
@@ -131,13 +133,13 @@ func (s *Store) export(ctx context.Context, dir string, progress func(TableCopy)
 	if err != nil {
 		return err
 	}
-	return errors.Join(cmp.Or(copyStore(ctx, s, target, progress), truncateLog(context.Background(), target.db.writer.db)),
+	return errors.Join(cmp.Or(copyStore(ctx, s, target, progress), sqldb.TruncateLog(context.Background(), target.db.Writer.DB)),
 		target.db.Close())
 }
 
 // exportFile creates path only once the copy is complete.
 func (s *Store) exportFile(ctx context.Context, path string) error {
-	if exists(path) {
+	if sqldb.Exists(path) {
 		return fmt.Errorf("%s exists", path)
 	}
 	staging, err := os.MkdirTemp(filepath.Dir(path), filepath.Base(path)+".partial-")
@@ -148,7 +150,7 @@ func (s *Store) exportFile(ctx context.Context, path string) error {
 	if err := s.export(ctx, staging, func(TableCopy) {}); err != nil {
 		return err
 	}
-	return datadir.Publish(filepath.Join(staging, sqliteName), path)
+	return datadir.Publish(filepath.Join(staging, sqldb.SqliteName), path)
 }
 
 // copyStore copies a snapshot in one transaction. One of the stores must use SQLite.
@@ -173,12 +175,12 @@ func copyStore(ctx context.Context, source, target *Store, progress func(TableCo
 		return err
 	}
 	// A server creates these when it first starts, so they do not count as data.
-	served := "DELETE FROM tickets WHERE data = '" + string(servedTicket) + "'"
-	if err := execAll(to, []string{"DELETE FROM labs", "DELETE FROM links", served}); err != nil {
+	served := "DELETE FROM tickets WHERE data = '" + string(labstore.ServedTicket) + "'"
+	if err := sqldb.ExecAll(to, []string{"DELETE FROM labs", "DELETE FROM links", served}); err != nil {
 		return err
 	}
 	for _, t := range tables {
-		if err := checkCount(to, 0, errTargetHasData, "SELECT count(*) FROM "+t.name); err != nil {
+		if err := sqldb.CheckCount(to, 0, errTargetHasData, "SELECT count(*) FROM "+t.name); err != nil {
 			return err
 		}
 	}
@@ -194,13 +196,13 @@ func copyStore(ctx context.Context, source, target *Store, progress func(TableCo
 
 func (s *Store) beginCopy(ctx context.Context) (*sql.Tx, error) {
 	if !s.db.Shared() {
-		return s.db.writer.db.BeginTx(ctx, nil)
+		return s.db.Writer.DB.BeginTx(ctx, nil)
 	}
-	tx, err := s.db.pg.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
+	tx, err := s.db.PG.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelRepeatableRead})
 	if err != nil {
 		return nil, err
 	}
-	if _, err := tx.Exec(keepTransaction); err != nil {
+	if _, err := tx.Exec(sqldb.KeepTransaction); err != nil {
 		return nil, errors.Join(err, tx.Rollback())
 	}
 	return tx, nil

@@ -11,6 +11,8 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/labstore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -20,7 +22,7 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 	NoError(t, err)
 	_, err = source.Exec(ctx, "UPDATE submissions SET state = 'waiting'; UPDATE workshops SET title = ?", "a\x00\xff")
 	NoError(t, errors.Join(err, source.Close()))
-	release, err := store.Lock(ctx, from)
+	release, err := sqldb.LockDirectory(ctx, from)
 	NoError(t, err)
 	ExpectText(t, fmt.Sprint(store.MoveToPostgres(ctx, from, url, NoProgress)), "a server is using")
 	release()
@@ -29,8 +31,8 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 		s, err := store.OpenPostgres(ctx, url, Discard)
 		NoError(t, err)
 		ExpectText(t, fmt.Sprint(store.MoveToSQLite(ctx, url, t.TempDir(), NoProgress)), "a server or grader is using")
-		NoError(t, s.Labs.AddServed(ctx, []store.ServedVersion{{SHA256: "a"}})) // as a server does; it is not data
-		served, err := s.Labs.WasServed(ctx, store.ServedVersion{SHA256: "a", Lab: "b"})
+		NoError(t, s.Labs.AddServed(ctx, []labstore.ServedVersion{{SHA256: "a"}})) // as a server does; it is not data
+		served, err := s.Labs.WasServed(ctx, labstore.ServedVersion{SHA256: "a", Lab: "b"})
 		if !served {
 			t.Errorf("the version was not recorded: %v", err)
 		}

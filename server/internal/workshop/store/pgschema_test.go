@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -43,7 +44,7 @@ func TestMigratingPostgres(t *testing.T) {
 	if used, _, err := admin.FileUsage(ctx); used == 0 {
 		t.Errorf("the database has no size: %v", err)
 	}
-	execute("INSERT INTO " + store.VersionTable + " (version_id, is_applied) VALUES (999, true)")
+	execute("INSERT INTO " + sqldb.VersionTable + " (version_id, is_applied) VALUES (999, true)")
 	NoError(t, start())
 	ExpectText(t, fmt.Sprint(store.BackupPostgres(ctx, url, t.TempDir()+"/backup")), "use the release that last migrated it")
 	execute("UPDATE installation SET oldest_schema = 999")
@@ -52,7 +53,7 @@ func TestMigratingPostgres(t *testing.T) {
 
 func TestMigrationsAllowRollingUpdates(t *testing.T) {
 	breaking := regexp.MustCompile(`DROP (TABLE|COLUMN|VIEW)|RENAME|ALTER COLUMN \w+ TYPE|ADD COLUMN[^;]*NOT NULL;`)
-	files, err := store.Migrations.ReadDir("migrations")
+	files, err := sqldb.Migrations.ReadDir("migrations")
 	NoError(t, err)
 	for _, file := range files {
 		up, _, _ := strings.Cut(ReadFile(t, "migrations", file.Name()), "-- +goose Down")

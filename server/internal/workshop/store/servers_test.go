@@ -13,6 +13,7 @@ import (
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/labstore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/site"
@@ -91,7 +92,7 @@ func TestLabsAndAssetsDuringARollingUpdate(t *testing.T) {
 	for name, status := range map[string]int{"page-2.js": 200, "lab-2.wasm.gz": 200, solution: 403, "%00%ff": 404} {
 		expectAsset(t, handler, name, status)
 	}
-	old.Wait(store.SiteLife)
+	old.Wait(labstore.SiteLife)
 	expectAsset(t, start(updated, updatedSite, "new", true, 1), "page-1.js", 404)
 }
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -13,14 +13,14 @@ func TestSessions(t *testing.T) {
 	s := OpenStore(t, t.TempDir())
 
 	var cookies []string
-	for range store.MaxSessions + 1 {
+	for range signinstore.MaxSessions + 1 {
 		cookie, _, err := s.SignIn.Begin(t.Context(), workshop.Person{Instructor: "ada"})
 		if err != nil {
 			t.Fatal(err)
 		}
 		cookies = append(cookies, cookie)
 	}
-	for i, there := range map[int]bool{0: false, 1: true, store.MaxSessions: true} {
+	for i, there := range map[int]bool{0: false, 1: true, signinstore.MaxSessions: true} {
 		if who, err := s.SignIn.Who(t.Context(), cookies[i]); err != nil || (who.Instructor == "ada") != there {
 			t.Errorf("session %d: %+v, %v", i, who, err)
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -31,11 +31,11 @@ func TestUploadsLeaveSpaceForStaff(t *testing.T) {
 	c.Store.SetFreeSpace(func() int64 {
 		used, unused, err := c.Store.FileUsage(t.Context())
 		NoError(t, err)
-		return store.MinFree + 2<<20 - used - unused
+		return sqldb.MinFree + 2<<20 - used - unused
 	})
 	_, _, response := ana.Fill()
 	ExpectText(t, response, "disk is full")
-	if err := c.Store.Ready(t.Context()); err != store.ErrDiskFull {
+	if err := c.Store.Ready(t.Context()); err != sqldb.ErrDiskFull {
 		t.Errorf("readiness: %v", err)
 	}
 	c.Instructor = c.NewClient()
@@ -55,16 +55,16 @@ func TestOnlyStaffUseTheReserve(t *testing.T) {
 	_, err := c.Store.WritePool().Exec("PRAGMA max_page_count = 1") // SQLite now fails as it does on a full disk
 	NoError(t, err)
 	ana.Fill()
-	if !store.Exists(reserve) || c.Store.Ready(t.Context()) == nil {
+	if !sqldb.Exists(reserve) || c.Store.Ready(t.Context()) == nil {
 		t.Error("after a failed upload, the reserve must exist and the store must not be ready")
 	}
-	NoError(t, c.Store.TransactUsingReserve(t.Context(), store.NoLock, func(tx *sql.Tx) (err error) {
-		if store.Exists(reserve) {
+	NoError(t, c.Store.TransactUsingReserve(t.Context(), sqldb.NoLock, func(tx *sql.Tx) (err error) {
+		if sqldb.Exists(reserve) {
 			_, err = tx.Exec("UPDATE workshops SET plan = ?", strings.Repeat("x", 1<<20))
 		}
 		return err
 	}))
-	if store.Exists(reserve) {
+	if sqldb.Exists(reserve) {
 		t.Error("the reserve was not released")
 	}
 }

@@ -12,25 +12,39 @@ import (
 	"log/slog"
 	"path/filepath"
 	"time"
+
+	"quorumlab/server/internal/workshop/store/erasurestore"
+	"quorumlab/server/internal/workshop/store/examstore"
+	"quorumlab/server/internal/workshop/store/gradestore"
+	"quorumlab/server/internal/workshop/store/labstore"
+	"quorumlab/server/internal/workshop/store/livestore"
+	"quorumlab/server/internal/workshop/store/ltistore"
+	"quorumlab/server/internal/workshop/store/peoplestore"
+	"quorumlab/server/internal/workshop/store/queuestore"
+	"quorumlab/server/internal/workshop/store/records"
+	"quorumlab/server/internal/workshop/store/signinstore"
+	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/internal/workshop/store/workshopstore"
+	"quorumlab/server/internal/workshop/store/workstore"
 )
 
 // Store has one field for each topic of a database. It is safe for concurrent use.
 type Store struct {
 	Database
-	db *sqldbT
+	db *sqldb.DB
 
-	Erasure   *erasurestoreT
-	Exams     *examstoreT
-	Grades    *gradestoreT
-	Labs      *labstoreT
-	Live      *livestoreT
-	LTI       *ltistoreT
-	People    *peoplestoreT
-	Queue     *queuestoreT
-	Records   *recordsT
-	SignIn    *signinstoreT
-	Work      *workstoreT
-	Workshops *workshopstoreT
+	Erasure   *erasurestore.Store
+	Exams     *examstore.Store
+	Grades    *gradestore.Store
+	Labs      *labstore.Store
+	Live      *livestore.Store
+	LTI       *ltistore.Store
+	People    *peoplestore.Store
+	Queue     *queuestore.Store
+	Records   *records.Store
+	SignIn    *signinstore.Store
+	Work      *workstore.Store
+	Workshops *workshopstore.Store
 }
 
 // Database is the part of [sqldb.DB] that code above the store can use. It runs no SQL of the caller.
@@ -52,29 +66,29 @@ type Database interface {
 }
 
 // withTopics creates each topic after those that it uses. It closes db if it fails.
-func withTopics(db *sqldbT) (*Store, error) {
-	queue, err := newqueuestore(db)
+func withTopics(db *sqldb.DB) (*Store, error) {
+	queue, err := queuestore.New(db)
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	s := &Store{Database: db, db: db, Queue: queue}
-	s.Labs = newlabstore(db)
-	s.Records = newrecords(db)
-	s.SignIn = newsigninstore(db, s.Records)
-	s.Work = newworkstore(db, s.Records, s.Queue)
-	s.Grades = newgradestore(db, s.Records, s.Work)
-	s.Live = newlivestore(db, s.Records, s.Work)
-	s.Workshops = newworkshopstore(db, s.Records, s.Work)
-	s.Exams = newexamstore(db, s.Records, s.Work, s.Workshops)
-	s.People = newpeoplestore(db, s.Records, s.Work, s.Workshops)
-	s.LTI = newltistore(db, s.Records, s.Workshops, s.People, s.SignIn, s.Grades)
-	s.Erasure = newerasurestore(db, s.Records, s.People)
+	s.Labs = labstore.New(db)
+	s.Records = records.New(db)
+	s.SignIn = signinstore.New(db, s.Records)
+	s.Work = workstore.New(db, s.Records, s.Queue)
+	s.Grades = gradestore.New(db, s.Records, s.Work)
+	s.Live = livestore.New(db, s.Records, s.Work)
+	s.Workshops = workshopstore.New(db, s.Records, s.Work)
+	s.Exams = examstore.New(db, s.Records, s.Work, s.Workshops)
+	s.People = peoplestore.New(db, s.Records, s.Work, s.Workshops)
+	s.LTI = ltistore.New(db, s.Records, s.Workshops, s.People, s.SignIn, s.Grades)
+	s.Erasure = erasurestore.New(db, s.Records, s.People)
 	return s, nil
 }
 
 // Open opens the database of a data directory, and creates or migrates it.
 func Open(ctx context.Context, dir string) (*Store, error) {
-	db, err := openDB(ctx, dir)
+	db, err := sqldb.Open(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +97,7 @@ func Open(ctx context.Context, dir string) (*Store, error) {
 		return nil, err
 	}
 	if err := s.backfill(ctx); err != nil {
-		return nil, errors.Join(fmt.Errorf("%s: %w", filepath.Join(dir, sqliteName), err), s.Close())
+		return nil, errors.Join(fmt.Errorf("%s: %w", filepath.Join(dir, sqldb.SqliteName), err), s.Close())
 	}
 	return s, nil
 }
@@ -91,8 +105,8 @@ func Open(ctx context.Context, dir string) (*Store, error) {
 // OpenShared is [Open] for a process that does not hold the [Lock]. It refuses to migrate the
 // database while a server is running, because that server only knows the old schema.
 func OpenShared(ctx context.Context, dir string) (*Store, error) {
-	if needsMigration(ctx, filepath.Join(dir, sqliteName)) {
-		release, err := Lock(ctx, dir)
+	if sqldb.NeedsMigration(ctx, filepath.Join(dir, sqldb.SqliteName)) {
+		release, err := sqldb.LockDirectory(ctx, dir)
 		if err != nil {
 			return nil, fmt.Errorf("the database is from an earlier release and cannot be migrated now: %w", err)
 		}
@@ -116,7 +130,7 @@ func OpenPostgres(ctx context.Context, url string, log *slog.Logger) (*Store, er
 // Connect is [OpenPostgres] for a process that must also start during an outage. It only checks the URL. The store is
 // unavailable until [Store.Prepare] succeeds.
 func Connect(url string, log *slog.Logger) (*Store, error) {
-	db, err := connectDB(url, log)
+	db, err := sqldb.Connect(url, log)
 	if err != nil {
 		return nil, err
 	}

@@ -4,7 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/livestore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -16,12 +17,12 @@ func TestHelpingALearnerDoesNotWaitForOthers(t *testing.T) {
 	ana, ben := c.NewClient().Join("Ana").Learner, c.NewClient().Join("Ben").Learner
 	for name, help := range map[string]func() error{
 		"watching":        func() error { return s.Live.Watch(ctx, w, ana, c.Now.Add(time.Minute)) },
-		"a note":          func() error { return s.Live.SendNote(ctx, w, ana, &store.Note{ID: "1", Message: "Hi"}, true) },
+		"a note":          func() error { return s.Live.SendNote(ctx, w, ana, &livestore.Note{ID: "1", Message: "Hi"}, true) },
 		"lowering a hand": func() error { return s.Live.LowerHand(ctx, w, ana) },
 	} {
 		bensUpload, err := s.ReadPool().Begin()
 		NoError(t, err)
-		NoError(t, store.LockLearner(ben).Take(bensUpload))
+		NoError(t, sqldb.LockLearner(ben).Take(bensUpload))
 		done := make(chan error, 1)
 		go func() { done <- help() }()
 		WaitFor(t, name+" finishes or waits for a lock", func() bool {

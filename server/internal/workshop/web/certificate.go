@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/peoplestore"
 )
 
 // certificatePath is followed by a link's secret, which the request log omits.
@@ -18,7 +18,7 @@ type certificate struct {
 	Learner    *workshop.Learner
 	Title      string
 	FromRoster bool // the name
-	SignsIn    store.SignInMethods
+	SignsIn    peoplestore.SignInMethods
 	Links      []certificateLink
 }
 

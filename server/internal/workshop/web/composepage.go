@@ -13,7 +13,7 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/workshopstore"
 )
 
 const composePage = "/exam/tasks"
@@ -154,7 +154,7 @@ func (c *call) addExamTasks() error {
 		return err
 	}
 	if shown, err := strconv.Atoi(c.FormValue("tasks")); err == nil && shown < len(w.ExamItems()) {
-		return store.ErrExamChanged
+		return workshopstore.ErrExamChanged
 	}
 	if add.Sources, err = c.chosenSources(); err != nil {
 		return err

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/records"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 // staffChange is a change that can affect grades or exam attempts, with the question to ask about it.
 type staffChange struct {
 	question
-	scope store.Scope
+	scope records.Scope
 	do    func(context.Context) error // [store.Store.Preview] must be able to roll it back
 	askIf func(*workshop.Impact) bool // nil to ask whatever the impact
 }
@@ -101,7 +101,7 @@ func (c *call) saveChange(change staffChange) error {
 // saveDates saves a change to everyone's or a group's dates. It asks first if that affects a grade or an attempt.
 func (c *call) saveDates(page string, do func(context.Context) error) error {
 	q := question{Title: "Save these dates?", Yes: "Save the dates", Cancel: page, Text: datesText}
-	return c.saveChange(staffChange{q, store.Everyone, do, (*workshop.Impact).Any})
+	return c.saveChange(staffChange{q, records.Everyone, do, (*workshop.Impact).Any})
 }
 
 const datesText = "Dates apply to earlier work and to exam attempts in progress. Attempts that have ended stay ended."
@@ -116,5 +116,5 @@ func (c *call) saveForPerson(do func(context.Context) error) error {
 		Title: "Save this change for " + l.Name + "?", Yes: "Save the change", Cancel: c.personPath(),
 		Text: "It lowers a grade or shortens an exam attempt.",
 	}
-	return c.saveChange(staffChange{q, store.People(l.EntryIDs()...), do, (*workshop.Impact).Harms})
+	return c.saveChange(staffChange{q, records.People(l.EntryIDs()...), do, (*workshop.Impact).Harms})
 }

@@ -9,16 +9,16 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 // httpError gives the store's errors their HTTP status.
 func httpError(err error) error {
-	if full, ok := errors.AsType[store.NoSpaceError](err); ok {
+	if full, ok := errors.AsType[sqldb.NoSpaceError](err); ok {
 		return echo.NewHTTPError(http.StatusInsufficientStorage, sentence(full)).SetInternal(err)
 	}
 	switch {
-	case errors.Is(err, store.ErrUnavailable):
+	case errors.Is(err, sqldb.ErrUnavailable):
 		return echo.NewHTTPError(http.StatusServiceUnavailable, unavailableText).SetInternal(err)
 	case errors.Is(err, workshop.ErrNone):
 		return echo.NewHTTPError(http.StatusNotFound, "There is no such page, or you do not have access to it.")

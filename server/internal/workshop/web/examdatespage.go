@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/server/internal/scoring"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/records"
 )
 
 func (c *call) showExamDates() error {
@@ -27,7 +27,7 @@ func (c *call) saveExamDates() error {
 	}
 	change := staffChange{question{
 		Title: "Change the exam's dates?", Yes: "Change the dates", Cancel: "/exam",
-	}, store.Everyone, func(ctx context.Context) error { return c.Store.LTI.SetExamDates(ctx, c.workshop, section) },
+	}, records.Everyone, func(ctx context.Context) error { return c.Store.LTI.SetExamDates(ctx, c.workshop, section) },
 		(*workshop.Impact).Any}
 	return c.saveChange(change)
 }

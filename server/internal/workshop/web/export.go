@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/livestore"
 )
 
 // progressFile is a file of progress, as the site saves and loads them, with runs beside it.
@@ -20,7 +20,7 @@ type progressFile struct {
 	Runs      []progressRun             `json:"runs"`
 	Lessons   map[string]string         `json:"lessons"`
 	Drafts    map[string]string         `json:"drafts"` // the scripts of runbooks
-	Notes     []*store.Note             `json:"notes,omitempty"`
+	Notes     []*livestore.Note         `json:"notes,omitempty"`
 	// FirstAnswers is not the site's "answers", which are a review schedule.
 	FirstAnswers []workshop.Answer `json:"firstAnswers,omitempty"`
 	// ExamCommands replaces the runs of sealed tasks, because a run contains its task.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 // guessLimiter slows down who guesses names, passwords and codes.
@@ -22,7 +22,7 @@ const (
 )
 
 func (a *guessLimiter) recent(from string, now time.Time) []time.Time {
-	return slices.DeleteFunc(a.failed[from], func(t time.Time) bool { return now.Sub(t) > store.FailureWindow })
+	return slices.DeleteFunc(a.failed[from], func(t time.Time) bool { return now.Sub(t) > sqldb.FailureWindow })
 }
 
 func (a *guessLimiter) may(from string, now time.Time) bool {

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 func TestGuessingIsSlowedDown(t *testing.T) {
@@ -13,7 +13,7 @@ func TestGuessingIsSlowedDown(t *testing.T) {
 	for range maxFailedGuesses {
 		slow.fail("x", now)
 	}
-	if slow.may("x", now) || !slow.may("y", now) || !slow.may("x", now.Add(store.FailureWindow+time.Second)) {
+	if slow.may("x", now) || !slow.may("y", now) || !slow.may("x", now.Add(sqldb.FailureWindow+time.Second)) {
 		t.Error("who guesses is not slowed down, or somebody else is, or for ever")
 	}
 }

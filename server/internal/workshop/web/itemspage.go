@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/records"
 )
 
 // units returns a workshop's items, with the exam's tasks as one.
@@ -146,5 +146,5 @@ func (c *call) deleteSection() error {
 		Text: "Its items stay and use the workshop's dates. Its extensions, group dates and weight are deleted.",
 	}
 	do := func(ctx context.Context) error { return c.Store.Workshops.DeleteSection(ctx, c.workshop, s) }
-	return c.saveChange(staffChange{question: q, scope: store.Everyone, do: do})
+	return c.saveChange(staffChange{question: q, scope: records.Everyone, do: do})
 }

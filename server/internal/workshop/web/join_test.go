@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -58,7 +58,7 @@ func TestOneBrowserInSeveralWorkshops(t *testing.T) {
 	browser.Do(303, "POST /my/leave", "")
 	browser.Do(401, "GET /api/v1/class/runs", "")
 
-	c.Wait(store.StaffSessionLife) // joining does not prolong a staff session
+	c.Wait(signinstore.StaffSessionLife) // joining does not prolong a staff session
 	browser.Do(303, "GET /class/w/"+c.ID, "")
 	browser.Learner = one
 	ExpectText(t, browser.Do(200, "GET /api/v1/class/runs", ""), `"workshop":"Course"`)

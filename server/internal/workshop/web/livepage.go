@@ -10,7 +10,7 @@ import (
 
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/livestore"
 )
 
 // showLive shows the raised hands and the presentations.
@@ -158,7 +158,7 @@ func (c *call) answerPoll() error {
 }
 
 // presentation returns the one in the address, if it belongs to the caller's workshop.
-func (c *call) presentation() (*store.Presentation, error) {
+func (c *call) presentation() (*livestore.Presentation, error) {
 	var workshopID string
 	if c.workshop != nil {
 		workshopID = c.workshop.ID

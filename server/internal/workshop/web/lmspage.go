@@ -9,11 +9,12 @@ import (
 	"strings"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
+	"quorumlab/server/internal/workshop/store/records"
 )
 
 type courseView struct {
-	*store.Course
+	*ltistore.Course
 	Columns    []columnView
 	InSections int
 	Limits     []string // that the course has reached
@@ -26,10 +27,10 @@ type columnView struct {
 }
 
 type scoreView struct {
-	*store.OutgoingScore
+	*ltistore.OutgoingScore
 	Name, Title string
 	Left        bool // later changes are not sent
-	Course      *store.Course
+	Course      *ltistore.Course
 }
 
 // urgency sorts the scores that need attention first.
@@ -69,7 +70,7 @@ func (c *call) showLMS() error {
 		if err != nil {
 			return err
 		}
-		byColumn := map[string][]*store.OutgoingScore{}
+		byColumn := map[string][]*ltistore.OutgoingScore{}
 		for _, o := range outbox {
 			byColumn[o.Column] = append(byColumn[o.Column], o)
 		}
@@ -106,9 +107,9 @@ func (c *call) showLMS() error {
 
 // reachedLimits says what is ignored of a course, since neither a launch nor a sync fails at these limits.
 func reachedLimits(columns int, sections []string) (notes []string) {
-	if columns >= store.MaxColumns {
+	if columns >= ltistore.MaxColumns {
 		notes = append(notes, fmt.Sprintf("This course has reached the limit of %d grade columns, including deleted ones. "+
-			"Further columns receive no grades.", store.MaxColumns))
+			"Further columns receive no grades.", ltistore.MaxColumns))
 	}
 	if slices.ContainsFunc(sections, func(s string) bool { return strings.Count(s, "\n")+1 >= workshop.MaxMemberSections }) {
 		notes = append(notes, fmt.Sprintf("A learner has reached the limit of %d sections. Further sections are ignored, "+
@@ -117,7 +118,7 @@ func reachedLimits(columns int, sections []string) (notes []string) {
 	return notes
 }
 
-func columnNote(book *workshop.Gradebook, course *store.Course, g *store.GradeColumn) string {
+func columnNote(book *workshop.Gradebook, course *ltistore.Course, g *ltistore.GradeColumn) string {
 	switch {
 	case g.Gone:
 		return "Deleted in the LMS. Add the activity again to send its grades."
@@ -133,9 +134,9 @@ func columnNote(book *workshop.Gradebook, course *store.Course, g *store.GradeCo
 	return ""
 }
 
-func (c *call) addressedCourse() (*store.Course, error) {
+func (c *call) addressedCourse() (*ltistore.Course, error) {
 	courses, err := c.Store.LTI.Courses(c.ctx(), c.workshop.ID)
-	i := slices.IndexFunc(courses, func(course *store.Course) bool { return course.ID == c.Param("course") })
+	i := slices.IndexFunc(courses, func(course *ltistore.Course) bool { return course.ID == c.Param("course") })
 	if i < 0 {
 		return nil, cmp.Or(err, workshop.ErrNone)
 	}
@@ -171,7 +172,7 @@ func (c *call) setCourseGroups() error {
 		Title: "Use the sections of " + course.Title + " as groups?", Yes: "Use sections as groups", Cancel: "/lms",
 		Text: "People who have no group join that of their section, and get its dates.",
 	}
-	return c.saveChange(staffChange{q, store.Everyone, do, (*workshop.Impact).Any})
+	return c.saveChange(staffChange{q, records.Everyone, do, (*workshop.Impact).Any})
 }
 
 func (c *call) disconnectCourse() error {

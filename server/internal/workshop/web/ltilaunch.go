@@ -14,7 +14,7 @@ import (
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/remote"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
 )
 
 // A launch takes three requests. The LMS sends the browser to /lti/login, and then posts a token to /lti/launch. Both
@@ -135,7 +135,7 @@ func (c *call) completeLaunch() error {
 	if err != nil {
 		return err
 	}
-	m := store.CourseMember(p, launch.Member())
+	m := ltistore.CourseMember(p, launch.Member())
 	if c.pendingTest() != "" {
 		return c.explainLaunch(course, launch, m)
 	} else if err := c.Store.LTI.PinDeployment(c.ctx(), p, launch.Deployment); err != nil {
@@ -159,7 +159,7 @@ func (c *call) completeLaunch() error {
 
 // checkTerm refuses a member of a new class. They may arrive before the roster that shows the old one leaving, so it
 // reads that first. If the LMS does not provide it, the launch is trusted.
-func (c *call) checkTerm(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
+func (c *call) checkTerm(course *ltistore.Course, launch *lti.Launch, m workshop.CourseMember) error {
 	isNew, err := c.Store.LTI.IsNewcomer(c.ctx(), course.Workshop, m.Identity)
 	if err != nil || !isNew || m.Test {
 		return err
@@ -186,7 +186,7 @@ func (c *call) checkTerm(course *store.Course, launch *lti.Launch, m workshop.Co
 	return nil
 }
 
-func (c *call) launchLearner(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
+func (c *call) launchLearner(course *ltistore.Course, launch *lti.Launch, m workshop.CourseMember) error {
 	if err := c.checkTerm(course, launch, m); err != nil {
 		return err
 	}

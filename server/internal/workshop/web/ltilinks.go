@@ -9,7 +9,7 @@ import (
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/remote"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
 )
 
 // A course can have links that were not made for its workshop: it was copied or inherited, or a designer has set it up.
@@ -62,7 +62,7 @@ func (c *call) linkedUnits(s *staffLaunch) (units []string) {
 
 // adoptLinks adds the unit of a launch, unless staff have removed it. A course that an earlier release connected is left
 // alone, because a new item would lower its totals in the middle of a term.
-func (c *call) adoptLinks(course *store.Course, unit string) error {
+func (c *call) adoptLinks(course *ltistore.Course, unit string) error {
 	w, err := c.Store.Records.WorkshopByID(c.ctx(), course.Workshop)
 	if err != nil || course.TermBegan.IsZero() || !w.Archived.IsZero() || unit == "" || w.Item(unit).Kind != "" {
 		return err
@@ -72,7 +72,7 @@ func (c *call) adoptLinks(course *store.Course, unit string) error {
 		return err
 	}
 	what := "Added " + titles + ", because " + course.Title + " links to it"
-	err = c.Store.LTI.AddLinkedItems(c.ctx(), w, store.LinkedItems{Items: items, What: what, Undated: true})
+	err = c.Store.LTI.AddLinkedItems(c.ctx(), w, ltistore.LinkedItems{Items: items, What: what, Undated: true})
 	if workshop.IsInvalid(err) { // the workshop is full, and the launch says that it lacks the item
 		return nil
 	}
@@ -80,7 +80,7 @@ func (c *call) adoptLinks(course *store.Course, unit string) error {
 }
 
 // renderForDesigner responds to a designer who opens an activity.
-func (c *call) renderForDesigner(course *store.Course, launch *lti.Launch) error {
+func (c *call) renderForDesigner(course *ltistore.Course, launch *lti.Launch) error {
 	data := view{"Course": launch.CourseTitle(), "Connected": course.Connected()}
 	for _, one := range c.choices() {
 		if one.unit == launch.Item() {

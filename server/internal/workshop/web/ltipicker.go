@@ -6,7 +6,7 @@ import (
 
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
 )
 
 // pickerCatalog lists everything that an LMS activity can open, and checks what the form selects.
@@ -161,7 +161,7 @@ func draftGradebook(w *workshop.Workshop, items []*workshop.Item) *workshop.Grad
 }
 
 func (c *call) storeChosenItems(s *staffLaunch, items []*workshop.Item, titles string, dated bool) (*workshop.Gradebook, error) {
-	add := store.LinkedItems{Items: items, What: "Added " + titles, Restore: true, Undated: c.wantsConfirmation() || s.designs()}
+	add := ltistore.LinkedItems{Items: items, What: "Added " + titles, Restore: true, Undated: c.wantsConfirmation() || s.designs()}
 	if s.designs() {
 		add.What += ", which a designer or administrator chose in " + s.course.Title
 	}

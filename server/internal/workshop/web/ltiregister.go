@@ -7,7 +7,7 @@ import (
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/remote"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 )
 
 // Dynamic registration fetches a URL that its caller supplies, so it needs a link from the operator.
@@ -15,7 +15,7 @@ import (
 func (c *call) showRegistration() error { return c.renderRegistration(http.StatusOK, nil) }
 
 func (c *call) renderRegistration(status int, problem error) error {
-	_, err := c.Store.SignIn.Ticket(c.ctx(), store.RegistrationTicket, c.Param("word"))
+	_, err := c.Store.SignIn.Ticket(c.ctx(), signinstore.RegistrationTicket, c.Param("word"))
 	if errors.Is(err, workshop.ErrNone) {
 		status = http.StatusNotFound
 	} else if err != nil {
@@ -31,7 +31,7 @@ func (c *call) renderRegistration(status int, problem error) error {
 
 func (c *call) registerPlatform() error {
 	word := c.Param("word")
-	if _, err := c.Store.SignIn.Ticket(c.ctx(), store.RegistrationTicket, word); err != nil {
+	if _, err := c.Store.SignIn.Ticket(c.ctx(), signinstore.RegistrationTicket, word); err != nil {
 		return c.renderRegistration(http.StatusNotFound, nil)
 	}
 	p, err := c.negotiate(c.FormValue("openid_configuration"), c.FormValue("registration_token"))

@@ -11,7 +11,8 @@ import (
 	"quorumlab/server/internal/idtoken"
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
+	"quorumlab/server/internal/workshop/store/signinstore"
 )
 
 const staffLaunchLife = time.Hour
@@ -24,12 +25,12 @@ type staffLaunch struct {
 
 	ticket   string
 	platform *lti.Platform
-	account  string        // "" before the person's first launch is complete
-	course   *store.Course // may be nil
+	account  string           // "" before the person's first launch is complete
+	course   *ltistore.Course // may be nil
 }
 
 func (s *staffLaunch) member() workshop.CourseMember {
-	return store.CourseMember(s.platform, s.Launch.Member())
+	return ltistore.CourseMember(s.platform, s.Launch.Member())
 }
 func (s *staffLaunch) identity() workshop.Identity { return s.member().Identity }
 func (s *staffLaunch) instructs() bool             { return s.member().Role == workshop.CourseInstructor }
@@ -45,7 +46,7 @@ func (c *call) beginStaffLaunch(p *lti.Platform, launch *lti.Launch) error {
 	if err != nil {
 		return err
 	}
-	ticket, err := c.Store.SignIn.NewTicket(c.ctx(), store.LaunchTicket, string(data), staffLaunchLife)
+	ticket, err := c.Store.SignIn.NewTicket(c.ctx(), signinstore.LaunchTicket, string(data), staffLaunchLife)
 	if err != nil {
 		return err
 	}
@@ -54,7 +55,7 @@ func (c *call) beginStaffLaunch(p *lti.Platform, launch *lti.Launch) error {
 
 func (c *call) loadStaffLaunch(ticket string) (*staffLaunch, error) {
 	s := &staffLaunch{ticket: ticket}
-	data, err := c.Store.SignIn.Ticket(c.ctx(), store.LaunchTicket, ticket)
+	data, err := c.Store.SignIn.Ticket(c.ctx(), signinstore.LaunchTicket, ticket)
 	if err == nil {
 		err = json.Unmarshal([]byte(data), s)
 	}

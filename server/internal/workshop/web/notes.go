@@ -5,7 +5,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/livestore"
 )
 
 // sendNote stores a note, lowers the learner's hand, or both. A note is only text: it never carries inputs.
@@ -26,7 +26,7 @@ func (c *call) sendNote() error {
 		request.Tick < 0 || request.Tick > recording.MaxTicks {
 		return workshop.Invalid("a note needs an ID, and a tick within its run")
 	}
-	note := &store.Note{ID: request.ID, Message: message, Run: request.Run, Tick: request.Tick}
+	note := &livestore.Note{ID: request.ID, Message: message, Run: request.Run, Tick: request.Tick}
 	if err := c.Store.Live.SendNote(c.ctx(), c.workshop, c.Param("learner"), note, request.Lower); err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/records"
 )
 
 // addressedPerson returns the person in the address, who may be deleted.
@@ -117,7 +117,9 @@ func (c *call) mergePerson() error {
 	if err != nil {
 		return err
 	}
-	change := func(ctx context.Context) error { return c.Store.People.Merge(ctx, c.workshop, l.EntryID(), into.EntryID()) }
+	change := func(ctx context.Context) error {
+		return c.Store.People.Merge(ctx, c.workshop, l.EntryID(), into.EntryID())
+	}
 	q := question{
 		Title: "Merge " + l.Name + " into " + into.Name + "?", Yes: "Merge", Cancel: c.personPath(),
 		Text: "Both become " + into.Name + ", with the work, extensions and personal links of both. " + combiningText +
@@ -128,7 +130,7 @@ func (c *call) mergePerson() error {
 	} else if both {
 		q.Notice = "These are two different accounts in the LMS. Both will open the same work, and both will receive its grades."
 	}
-	if asked, err := c.confirmOrChange(staffChange{question: q, scope: store.People(l.ID, into.ID), do: change}); asked || err != nil {
+	if asked, err := c.confirmOrChange(staffChange{question: q, scope: records.People(l.ID, into.ID), do: change}); asked || err != nil {
 		return err
 	}
 	if c.FormValue("from") == "people" {
@@ -188,7 +190,7 @@ func (c *call) moveWork() error {
 	} else if fromLMS {
 		q.Notice = "The LMS account stays with " + l.Name + ", so these grades are removed from it."
 	}
-	involved := func(p *workshop.Learner) bool { return store.People(l.ID, into)(p) || p.Key == l.Key }
+	involved := func(p *workshop.Learner) bool { return records.People(l.ID, into)(p) || p.Key == l.Key }
 	if asked, err := c.confirmOrChange(staffChange{question: q, scope: involved, do: change}); asked || err != nil {
 		return err
 	}

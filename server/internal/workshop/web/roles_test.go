@@ -14,6 +14,7 @@ import (
 	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/queuestore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -264,7 +265,7 @@ func newTown(t *testing.T) *town {
 				ids["{other}"] = l.ID
 				one, err := s.Work.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 1, 1)), "")
 				must(err)
-				must(s.Queue.PostponeRun(ctx, &store.QueuedRun{Submission: *one, Failures: store.MaxFailures}, errors.New("the lab is missing")))
+				must(s.Queue.PostponeRun(ctx, &queuestore.QueuedRun{Submission: *one, Failures: queuestore.MaxFailures}, errors.New("the lab is missing")))
 				ids["{failed}"] = one.ID
 				continue
 			}

@@ -12,7 +12,7 @@ import (
 
 	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/records"
 )
 
 // importRoster previews an import, or performs one that was confirmed.
@@ -89,7 +89,7 @@ func (c *call) regrouping(roster *sheet.Roster, plan *sheet.Plan) (moves []strin
 		question: question{
 			Title: "Import the roster?", Yes: "Import", Cancel: "/people", Text: "People who change groups get their new group's dates.",
 		},
-		scope: store.People(moved...),
+		scope: records.People(moved...),
 		do:    func(ctx context.Context) error { return c.Store.People.ImportRoster(ctx, c.workshop, roster) },
 	}, err
 }

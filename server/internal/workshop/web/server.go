@@ -23,6 +23,8 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 // Task is an exercise that a workshop may have.
@@ -134,7 +136,7 @@ type call struct {
 	who      workshop.Person
 	cookie   string
 	renewed  string // the cookie that this request has issued
-	session  store.Session
+	session  signinstore.Session
 	workshop *workshop.Workshop // of a staff page that has one in its address
 	captured *page              // if set, it receives the page instead of the response
 
@@ -156,7 +158,7 @@ func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*call)
 		return c.renderSignInRefusal(cause, nil)
 	}
 	err := httpError(cause)
-	if errors.Is(err, store.ErrUnavailable) {
+	if errors.Is(err, sqldb.ErrUnavailable) {
 		c.Response().Header().Set("Retry-After", retryAfterSeconds)
 	}
 	if errors.Is(err, errNotAssigned) {

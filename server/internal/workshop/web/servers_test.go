@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -46,7 +46,7 @@ func TestFailedAttemptsAddUpAcrossServers(t *testing.T) {
 		ExpectText(t, two.NewClient().Do(422, "POST /join", "code=wrong"), "No workshop has")
 	}
 	ExpectText(t, two.NewClient().Do(422, "POST /join", "name=Ana&code="+one.Code), "Too many failed attempts")
-	one.Wait(store.FailureWindow)
+	one.Wait(sqldb.FailureWindow)
 	two.NewClient().Join("Ana")
 }
 

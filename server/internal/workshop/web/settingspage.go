@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/records"
 )
 
 // recentChanges is how much of the history the settings page repeats.
@@ -83,7 +83,7 @@ func (c *call) settingsChange(rules workshop.Rules) staffChange {
 		}
 		return c.Store.Workshops.SetRulesAndExam(ctx, c.workshop, rules, minutes, exam)
 	}
-	return staffChange{q, store.Everyone, do, (*workshop.Impact).Any}
+	return staffChange{q, records.Everyone, do, (*workshop.Impact).Any}
 }
 
 // readRules applies a form to rules. Fields that released forms did not have keep their value if they
@@ -142,7 +142,7 @@ func (c *call) openOrClose() error {
 		change = func(ctx context.Context) error { return c.Store.Workshops.OpenNow(ctx, c.workshop) }
 		q.Title, q.Yes, q.Text = "Open the workshop now?", "Open the workshop", reopeningText
 	}
-	return c.saveChange(staffChange{question: q, scope: store.Everyone, do: change})
+	return c.saveChange(staffChange{question: q, scope: records.Everyone, do: change})
 }
 
 const reopeningText = "Work that arrived while it was closed will count, with any late penalty, unless you declined it. " +
@@ -158,7 +158,7 @@ func (c *call) archiveWorkshop() error {
 	if !away {
 		q.Title, q.Yes, q.Text = "Restore the workshop?", "Restore", "Its dates apply again. "+reopeningText
 	}
-	if asked, err := c.confirmOrChange(staffChange{question: q, scope: store.Everyone, do: change}); asked || err != nil {
+	if asked, err := c.confirmOrChange(staffChange{question: q, scope: records.Everyone, do: change}); asked || err != nil {
 		return err
 	}
 	return c.Redirect(http.StatusSeeOther, "/class/")

@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/labstore"
 	"quorumlab/server/site"
 )
 
@@ -57,7 +58,7 @@ func (s *sharedSite) find(ctx context.Context, path string) (*site.Site, error) 
 	if name, _, ok := strings.Cut(path, ".wasm."); ok { // .wasm.gz or .wasm.br
 		path = name + ".wasm"
 	}
-	if !strings.HasPrefix(path, store.AssetPrefix) || s.own.Has(path) {
+	if !strings.HasPrefix(path, labstore.AssetPrefix) || s.own.Has(path) {
 		return s.own, nil
 	}
 	s.mu.Lock()

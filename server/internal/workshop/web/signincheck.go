@@ -13,7 +13,8 @@ import (
 	"quorumlab/server/internal/lti"
 	"quorumlab/server/internal/sso"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/ltistore"
+	"quorumlab/server/internal/workshop/store/signinstore"
 )
 
 // With a link from the operator, a browser can have its next sign-in or launch explained instead of performed.
@@ -55,7 +56,7 @@ func (c *call) testCookie(word string) *http.Cookie {
 func (c *call) pendingTest() string {
 	cookie, err := c.Cookie(c.testCookie("").Name)
 	if err == nil {
-		_, err = c.Store.SignIn.Ticket(c.ctx(), store.SignInTestTicket, cookie.Value)
+		_, err = c.Store.SignIn.Ticket(c.ctx(), signinstore.SignInTestTicket, cookie.Value)
 	}
 	if err != nil {
 		return ""
@@ -66,7 +67,7 @@ func (c *call) pendingTest() string {
 // serveSignInTest shows the choice of tests, and starts one when it is posted.
 func (c *call) serveSignInTest() error {
 	word := c.Param("word")
-	if _, err := c.Store.SignIn.Ticket(c.ctx(), store.SignInTestTicket, word); errors.Is(err, workshop.ErrNone) {
+	if _, err := c.Store.SignIn.Ticket(c.ctx(), signinstore.SignInTestTicket, word); errors.Is(err, workshop.ErrNone) {
 		return c.renderDeadLink()
 	} else if err != nil {
 		return err
@@ -120,7 +121,7 @@ func (c *call) explainSignIn(result *sso.Result, _ string) error {
 	return c.renderTestResult(findings, append(claimRows("ID token", result.Token), claimRows("UserInfo", result.UserInfo)...))
 }
 
-func (c *call) explainLaunch(course *store.Course, launch *lti.Launch, m workshop.CourseMember) error {
+func (c *call) explainLaunch(course *ltistore.Course, launch *lti.Launch, m workshop.CourseMember) error {
 	entrance, err := m.Entrance(launch.CourseTitle(), launch.IsDeepLinking(), course.Connected())
 	access := finding{Topic: "Access", Result: map[workshop.Entrance]string{
 		workshop.AsLearner: "Enters as a learner" + unless(!m.Test, ", marked as a test user, whose grades are not sent"),

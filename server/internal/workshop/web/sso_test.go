@@ -19,6 +19,7 @@ import (
 	"quorumlab/server/internal/sso"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -312,7 +313,7 @@ func TestAnEntraAddressNeedsItsClaimOrTheFlag(t *testing.T) {
 
 func TestATestExplainsASignIn(t *testing.T) {
 	s := newSignOn(t)
-	word, err := s.store.SignIn.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	word, err := s.store.SignIn.NewTicket(t.Context(), signinstore.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	s.provider.QueueUser(profile{Object{"email": "allowed@example.edu", "aio": "secret"}, Object{"sub": "subject", "name": "Ada"}})
 	b := s.open(web.SignInTestPath+word).Submit("", "test=sign-in").
@@ -336,9 +337,9 @@ func addSignIns(t *testing.T, s *store.Store, w *workshop.Workshop, ids map[stri
 	NoError(t, s.SignIn.LinkAccount(t.Context(), w.Instructor, workshop.Identity{Issuer: "provider", Subject: w.Instructor}))
 	AddLTIKeys(t, s)
 	var err error
-	ids["{registration}"], err = s.SignIn.NewTicket(t.Context(), store.RegistrationTicket, "", time.Hour)
+	ids["{registration}"], err = s.SignIn.NewTicket(t.Context(), signinstore.RegistrationTicket, "", time.Hour)
 	NoError(t, err)
-	ids["{test}"], err = s.SignIn.NewTicket(t.Context(), store.SignInTestTicket, "", time.Hour)
+	ids["{test}"], err = s.SignIn.NewTicket(t.Context(), signinstore.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	ids["{owner}"], ids["{course}"] = w.Instructor, Column(t, s, "SELECT id FROM lti_courses WHERE workshop = ?", w.ID)[0]
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 )
 
 func (c *call) showStaff() error { return c.renderStaff("") }
@@ -35,7 +35,7 @@ func (c *call) inviteStaff() error {
 
 func (c *call) removeStaff() error {
 	members, err := c.Store.SignIn.StaffMembers(c.ctx(), c.workshop)
-	i := slices.IndexFunc(members, func(m *store.StaffMember) bool { return m.ID == c.FormValue("member") })
+	i := slices.IndexFunc(members, func(m *signinstore.StaffMember) bool { return m.ID == c.FormValue("member") })
 	switch {
 	case err != nil || i < 0:
 		return cmp.Or(err, workshop.ErrNone)
@@ -77,7 +77,7 @@ func (c *call) renderInvitation(status int, problem error) error {
 
 func (c *call) acceptInvitation() error {
 	i, err := c.Store.SignIn.Invitation(c.ctx(), c.Param("word"))
-	var a *store.Account
+	var a *signinstore.Account
 	switch {
 	case err != nil:
 	case c.who.Instructor != "":
@@ -90,7 +90,7 @@ func (c *call) acceptInvitation() error {
 	if err == nil {
 		err = c.Store.SignIn.AcceptInvitation(c.ctx(), i, a)
 	}
-	if errors.Is(err, store.ErrAccountExists) {
+	if errors.Is(err, signinstore.ErrAccountExists) {
 		c.failAttempt(c.RealIP())
 	}
 	if workshop.IsInvalid(err) || errors.Is(err, workshop.ErrNone) {

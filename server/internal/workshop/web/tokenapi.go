@@ -10,7 +10,8 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
+	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
 // withToken runs a handler in the workshop of the request's API token. Nothing else reads a token, and a session
@@ -19,7 +20,7 @@ func withToken(handler func(*call) error) func(*call) error {
 	return func(c *call) error {
 		token, err := c.bearerToken()
 		if errors.Is(err, errAttempts) {
-			c.Response().Header().Set("Retry-After", strconv.Itoa(int(store.FailureWindow.Seconds())))
+			c.Response().Header().Set("Retry-After", strconv.Itoa(int(sqldb.FailureWindow.Seconds())))
 			return c.JSON(http.StatusTooManyRequests,
 				map[string]any{"code": "too-many-requests", "message": sentence(err), "definite": false})
 		} else if err != nil {
@@ -35,7 +36,7 @@ func withToken(handler func(*call) error) func(*call) error {
 	}
 }
 
-func (c *call) bearerToken() (*store.APIToken, error) {
+func (c *call) bearerToken() (*signinstore.APIToken, error) {
 	unauthorized := func(message string) error {
 		c.Response().Header().Set("WWW-Authenticate", "Bearer")
 		return echo.NewHTTPError(http.StatusUnauthorized, message)

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -99,7 +99,7 @@ func TestTokensAreLimited(t *testing.T) {
 	script := newScript(c.Instructor, "Export")
 	refuse(c, "/tokens", "name=Export", "A token with this name exists")
 	refuse(c, "/tokens", "name= ", "Enter a name")
-	for i := 1; i < store.MaxAPITokens; i++ {
+	for i := 1; i < signinstore.MaxAPITokens; i++ {
 		newScript(c.Instructor, fmt.Sprint(i))
 	}
 	refuse(c, "/tokens", "name=More", "at most 20 API tokens")

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"slices"
 
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 )
 
 func (c *call) showTokens() error { return c.renderTokens("") }
@@ -33,7 +33,7 @@ func (c *call) revokeToken() error {
 		return err
 	}
 	id := c.FormValue("token")
-	if i := slices.IndexFunc(tokens, func(t *store.APIToken) bool { return t.ID == id }); i >= 0 && c.wantsConfirmation() {
+	if i := slices.IndexFunc(tokens, func(t *signinstore.APIToken) bool { return t.ID == id }); i >= 0 && c.wantsConfirmation() {
 		return c.confirm(question{
 			Title: "Revoke the token " + tokens[i].Name + "?", Yes: "Revoke", Cancel: "/tokens",
 			Text: "Scripts that use it lose access immediately. This cannot be undone.",

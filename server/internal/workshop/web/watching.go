@@ -10,7 +10,7 @@ import (
 
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/livestore"
 )
 
 // watchLease is how long a learner is told that somebody is watching. The watcher's page renews it.
@@ -62,7 +62,7 @@ func (s *Server) workLoader(learner string) live.Loader {
 		if state["hands"], err = s.Store.Live.Hands(ctx, l.Workshop); err != nil {
 			return nil, err
 		}
-		if state["notes"], err = s.Store.Live.NotesSince(ctx, l, s.Store.Now().Add(-store.HandLifetime)); err != nil {
+		if state["notes"], err = s.Store.Live.NotesSince(ctx, l, s.Store.Now().Add(-livestore.HandLifetime)); err != nil {
 			return nil, err
 		}
 		item, seen, err := s.Store.Live.CurrentRun(ctx, l, next, previous)

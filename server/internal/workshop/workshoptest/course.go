@@ -16,6 +16,7 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/workstore"
 	"quorumlab/server/internal/workshop/web"
 )
 
@@ -98,7 +99,7 @@ func (c *Course) Page(page string) string {
 
 // Grade lets learners pause, and verifies everything that is due.
 func (c *Course) Grade() *workshop.Gradebook {
-	c.Wait(store.GradeAfterLeaving)
+	c.Wait(workstore.GradeAfterLeaving)
 	for handled, err := 1, error(nil); handled > 0; NoError(c.T, err) {
 		handled, err = c.Store.Work.SubmitUnfinished(c.T.Context())
 	}

@@ -16,6 +16,7 @@ import (
 	"quorumlab/server/internal/pgtest"
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/signinstore"
 )
 
 const databaseVariable = "QUORUMLAB_TEST_DATABASE"
@@ -52,7 +53,7 @@ var (
 
 // RunTests is the TestMain of every workshop package. Their tests must not run in parallel.
 func RunTests(m *testing.M) {
-	store.PasswordMemory = 64
+	signinstore.PasswordMemory = 64
 	if OnPostgres {
 		var err error
 		PostgresServer, err = pgtest.Start(pgtest.Options{})

@@ -1,0 +1,24 @@
+package queuestore
+
+import (
+	"quorumlab/server/internal/jobs"
+	"quorumlab/server/internal/workshop/store/sqldb"
+)
+
+// Store is the grading queue. It is safe for concurrent use.
+type Store struct {
+	db   *sqldb.DB
+	jobs *jobs.Queue // nil on SQLite
+}
+
+// New returns the queue of a database. On PostgreSQL, it is shared with other processes.
+func New(db *sqldb.DB) (*Store, error) {
+	if !db.Shared() {
+		return &Store{db: db}, nil
+	}
+	shared, err := jobs.New(db.PG.DB)
+	if err != nil {
+		return nil, err
+	}
+	return &Store{db: db, jobs: shared}, nil
+}

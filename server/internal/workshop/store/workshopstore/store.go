@@ -1,0 +1,19 @@
+package workshopstore
+
+import (
+	"quorumlab/server/internal/workshop/store/records"
+	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/internal/workshop/store/workstore"
+)
+
+// Store stores workshops. It is safe for concurrent use.
+type Store struct {
+	db      *sqldb.DB
+	records *records.Store
+	work    *workstore.Store
+}
+
+// New returns a store that uses the given topics, which must have the same database.
+func New(db *sqldb.DB, shared *records.Store, work *workstore.Store) *Store {
+	return &Store{db: db, records: shared, work: work}
+}
