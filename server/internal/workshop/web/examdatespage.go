@@ -25,10 +25,12 @@ func (c *call) saveExamDates() error {
 	if err != nil {
 		return err
 	}
-	change := staffChange{question{
-		Title: "Change the exam's dates?", Yes: "Change the dates", Cancel: "/exam",
-	}, records.Everyone, func(ctx context.Context) error { return c.Store.LTI.SetExamDates(ctx, c.workshop, section) },
-		(*workshop.Impact).Any}
+	change := staffChange{
+		question: question{Title: "Change the exam's dates?", Yes: "Change the dates", Cancel: "/exam"},
+		scope:    records.Everyone,
+		do:       func(ctx context.Context) error { return c.Store.LTI.SetExamDates(ctx, c.workshop, section) },
+		askIf:    (*workshop.Impact).Any,
+	}
 	return c.saveChange(change)
 }
 

@@ -26,7 +26,7 @@ func (c *call) formPage() string {
 
 // findPage prepares a GET for one of this package's pages, whose response is discarded. It returns nil for any other
 // address, including streams, personal links and sign-ins, which must not be opened as a side effect.
-func (c *call) findPage(address string) (*call, *route) {
+func (c *call) findPage(address string) (*call, *endpoint) {
 	target, err := url.Parse(address)
 	if err != nil || strings.HasSuffix(target.Path, ".json") || strings.HasPrefix(target.Path, "/api/") ||
 		strings.HasPrefix(target.Path, "/join/") || strings.HasPrefix(target.Path, "/lti/") || strings.HasPrefix(target.Path, "/oidc/") {
@@ -40,11 +40,11 @@ func (c *call) findPage(address string) (*call, *route) {
 	r.Form, r.PostForm, r.MultipartForm = nil, nil, nil
 	get := c.Echo().NewContext(r, discardedResponse{})
 	c.Echo().Router().Find(r.Method, r.URL.Path, get)
-	i := slices.IndexFunc(routes, func(one route) bool { return one.method == r.Method && one.path == get.Path() })
+	i := slices.IndexFunc(c.routes, func(one endpoint) bool { return one.method == r.Method && one.path == get.Path() })
 	if i < 0 {
 		return nil, nil
 	}
-	return &call{Context: get, Server: c.Server, captured: &page{}}, &routes[i]
+	return &call{Context: get, Server: c.Server, captured: &page{}}, &c.routes[i]
 }
 
 // renderRefusedForm responds with the page of the form that was posted. The page is authorized like any GET. If there is

@@ -172,7 +172,7 @@ func (c *call) setCourseGroups() error {
 		Title: "Use the sections of " + course.Title + " as groups?", Yes: "Use sections as groups", Cancel: "/lms",
 		Text: "People who have no group join that of their section, and get its dates.",
 	}
-	return c.saveChange(staffChange{q, records.Everyone, do, (*workshop.Impact).Any})
+	return c.saveChange(staffChange{question: q, scope: records.Everyone, do: do, askIf: (*workshop.Impact).Any})
 }
 
 func (c *call) disconnectCourse() error {

@@ -12,7 +12,8 @@ import (
 // pickerCatalog lists everything that an LMS activity can open, and checks what the form selects.
 func (c *call) pickerCatalog(launch *lti.Launch) []topic {
 	whole := choice{Title: c.workshop.Title, Detail: "the learner's list, graded by its total", unit: workshop.WholeWorkshop}
-	topics := append([]topic{{"The whole workshop", []choice{whole}}}, c.catalog(&workshop.Workshop{}, nil)...)
+	first := topic{Title: "The whole workshop", Choices: []choice{whole}}
+	topics := append([]topic{first}, c.catalog(&workshop.Workshop{}, nil)...)
 	for _, t := range topics {
 		for i := range t.Choices {
 			one := &t.Choices[i]

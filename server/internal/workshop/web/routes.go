@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"embed"
 	"log/slog"
 	"net/http"
 
@@ -12,11 +13,26 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// route is an endpoint, with the role that is checked before its handler runs.
-type route struct {
+// endpoint is an address, with the role that is checked before its handler runs.
+type endpoint struct {
 	method, path string
 	may          workshop.Role
 	handler      func(*call) error
+}
+
+//go:embed templates/*.html
+var templates embed.FS
+
+// route is a local type, so that the table needs no field names.
+type route endpoint
+
+// New makes the server of workshops.
+func New(config Config) (*Server, error) {
+	var table []endpoint
+	for _, one := range routes {
+		table = append(table, endpoint(one))
+	}
+	return newServer(config, table, templates)
 }
 
 // routes lists every endpoint. Tests fail unless roles_test.go has a row for each, and server/openapi.yaml describes
@@ -192,7 +208,7 @@ func (s *Server) Mount(app *echo.Echo) {
 	if s.Tool == nil {
 		s.Tool = lti.NewTool(s.Store.LTI, nil)
 	}
-	for _, one := range routes {
+	for _, one := range s.routes {
 		app.Add(one.method, one.path, func(c echo.Context) error { return s.handle(c, one.may, one.handler) })
 	}
 }

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"embed"
 	"errors"
 	"html/template"
+	"io/fs"
 	"log/slog"
 	"net"
 	"net/http"
@@ -67,6 +67,7 @@ type Config struct {
 // Server answers below /class/, /join, /my/, /lti/ and /oidc/.
 type Server struct {
 	Config
+	routes  []endpoint
 	pages   *template.Template
 	before  []byte // of the frame
 	after   []byte
@@ -78,18 +79,15 @@ type Server struct {
 	followed  func() Config   // nil unless Follow was called
 }
 
-//go:embed templates/*.html
-var templates embed.FS
-
 // The place in the frame that is ours.
 const (
 	slotBegins = `<div id="class-content">`
 	slotEnds   = "</div>"
 )
 
-// New makes the server of workshops.
-func New(config Config) (*Server, error) {
-	s := &Server{Config: config, guard: http.NewCrossOriginProtection(),
+// newServer makes a server that answers the given routes, with the pages in templates/*.html.
+func newServer(config Config, table []endpoint, templates fs.FS) (*Server, error) {
+	s := &Server{Config: config, routes: table, guard: http.NewCrossOriginProtection(),
 		guesses: &guessLimiter{failed: map[string][]time.Time{}}, bodies: make(chan struct{}, 16)}
 	s.addresses = publicurl.Addresses
 	if config.Store != nil {

@@ -83,7 +83,7 @@ func (c *call) settingsChange(rules workshop.Rules) staffChange {
 		}
 		return c.Store.Workshops.SetRulesAndExam(ctx, c.workshop, rules, minutes, exam)
 	}
-	return staffChange{q, records.Everyone, do, (*workshop.Impact).Any}
+	return staffChange{question: q, scope: records.Everyone, do: do, askIf: (*workshop.Impact).Any}
 }
 
 // readRules applies a form to rules. Fields that released forms did not have keep their value if they
