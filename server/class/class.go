@@ -11,6 +11,7 @@ import (
 	"quorumlab/server/internal/workshop/store/labstore"
 	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 )
 
 // A workshop, its people and their work.
@@ -56,8 +57,8 @@ type (
 
 // The exercises and lessons in a [Config], and the handler from [NewClosing].
 type (
-	Task    = web.Task
-	Reading = web.Reading
+	Task    = handler.Task
+	Reading = handler.Reading
 	Closing = web.Closing
 )
 

@@ -8,6 +8,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 )
 
 // Config is what the pages of workshops need.
@@ -24,8 +25,8 @@ type Config struct {
 	Log         *slog.Logger
 }
 
-func (c *Config) internal() web.Config {
-	return web.Config{
+func (c *Config) internal() handler.Config {
+	return handler.Config{
 		Store: c.Store.internal(), Judging: c.Judging.internal(), Lab: c.Lab, Tasks: c.Tasks, Lessons: c.Lessons,
 		ExamMinutes: c.ExamMinutes, Frame: c.Frame, Listens: c.Listens, URL: c.URL, Log: c.Log,
 	}
@@ -34,7 +35,7 @@ func (c *Config) internal() web.Config {
 // Server serves the pages and the API of workshops.
 type Server struct {
 	Config
-	server *web.Server
+	server *handler.Server
 }
 
 // New returns a server. It fails if the frame has no place for workshop pages.

@@ -24,7 +24,7 @@ import (
 	"quorumlab/server/internal/scriptrun"
 	"quorumlab/server/internal/verifier"
 	queue "quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/internal/workshopserver"
 	"quorumlab/server/play"
@@ -45,7 +45,7 @@ func newClassroom(t *testing.T, compiled *verifier.Verifier, id, form string) *c
 	e, err := course.FindExercise(id, nil)
 	NoError(t, err)
 	r := &classroom{compiled: compiled, exercise: e}
-	r.Course = NewCourse(t, "task="+id+form, func(c *web.Config) { c.Tasks = workshopserver.TasksOf([]*exercises.Exercise{e}, nil) })
+	r.Course = NewCourse(t, "task="+id+form, func(c *handler.Config) { c.Tasks = workshopserver.TasksOf([]*exercises.Exercise{e}, nil) })
 	compiled.Checkpoints = compiled.Options.CheckpointDir(t.TempDir(), Discard)
 	r.Judge, r.ana = compiled.JudgeClass, r.NewClient().Join("Ana")
 	r.preparer = &queue.Preparer{Store: r.Store, Judge: compiled.JudgeClass, Checkpoints: compiled.Checkpoints}

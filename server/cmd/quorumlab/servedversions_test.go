@@ -13,7 +13,7 @@ import (
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/verifier"
 	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/internal/workshopserver"
 	"quorumlab/server/site"
@@ -57,7 +57,7 @@ func TestAnEditedExerciseIsGradedAsItWasServed_slow(t *testing.T) {
 	// In a workshop, the edit comes between saving a run and submitting it.
 	tasks := workshopserver.TasksOf(first, nil)
 	room := &classroom{compiled: compiled}
-	room.Course = NewCourse(t, "task="+first[0].ID, func(c *web.Config) { c.Tasks = tasks })
+	room.Course = NewCourse(t, "task="+first[0].ID, func(c *handler.Config) { c.Tasks = tasks })
 	room.Judge, room.ana = compiled.JudgeClass, room.NewClient().Join("Ana")
 	variant, seed := exercises.Personal(first[0].ID, room.ana.Learner, len(first[0].Variants))
 	room.exercise, room.seed = first[0].Variants[variant], seed

@@ -10,14 +10,14 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 )
 
 // readingsOf returns the lessons that a workshop may name, and a function that returns a lesson's marked questions.
 //
 // Only the questions need the lessons rendered, which is slow. For the built-in course, that waits until they are
 // used. Custom lessons are rendered now, because their files may change while the server runs.
-func readingsOf(own *course.Custom) (all []web.Reading, questions func(lesson string) []content.Question, err error) {
+func readingsOf(own *course.Custom) (all []handler.Reading, questions func(lesson string) []content.Question, err error) {
 	render := sync.OnceValues(func() ([]*content.Lesson, error) { return content.Course(course.LessonsOf(own)...) })
 	list := render
 	if len(own.Lessons) == 0 {
@@ -25,7 +25,7 @@ func readingsOf(own *course.Custom) (all []web.Reading, questions func(lesson st
 	}
 	lessons, err := list()
 	for _, l := range lessons {
-		all = append(all, web.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes})
+		all = append(all, handler.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes})
 	}
 	return all, func(id string) []content.Question {
 		lessons, _ := render() // built-in lessons were checked when the site was built

@@ -6,7 +6,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -18,7 +18,7 @@ func TestReadingsMatchTheRenderedLessons(t *testing.T) {
 		t.Fatalf("%d readings for %d lessons: %v", len(readings), len(lessons), err)
 	}
 	for i, l := range lessons {
-		want := web.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes}
+		want := handler.Reading{ID: l.ID, Title: l.Title, Minutes: l.Minutes}
 		if readings[i] != want || !reflect.DeepEqual(questions(l.ID), l.Questions) {
 			t.Errorf("got %v with %d questions, want %v with %d", readings[i], len(questions(l.ID)), want, len(l.Questions))
 		}

@@ -27,6 +27,7 @@ import (
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
@@ -145,7 +146,7 @@ func (r *Server) Start(
 	judging := compiled.Judging(r.Store, r.log)
 	compiled.Versions = r.Store
 	syncer := &lms.Syncer{Store: r.Store, Tool: lti.NewTool(r.Store.LTI, nil), Log: r.log}
-	server, err := web.New(web.Config{
+	server, err := web.New(handler.Config{
 		Store: r.Store, Judging: judging, Lab: current.SHA256, Tasks: TasksOf(all, exam), Lessons: lessons,
 		ExamMinutes: examMinutes, Frame: frame, Listens: r.Listens, URL: r.Public, Log: r.log, Tool: syncer.Tool, SignIn: r.SignIn,
 		Questions: questions,
@@ -294,16 +295,16 @@ func (r *Server) maintain(ctx context.Context) {
 const maxRetentionDays = 1_000_000
 
 // TasksOf are the exercises as a workshop may have them.
-func TasksOf(all []*exercises.Exercise, exam *content.Exam) []web.Task {
+func TasksOf(all []*exercises.Exercise, exam *content.Exam) []handler.Task {
 	all = slices.SortedFunc(slices.Values(all), func(a, b *exercises.Exercise) int {
 		if exam != nil && a.Kind == exercises.Exam && b.Kind == exercises.Exam {
 			return slices.Index(exam.Tasks, a.ID) - slices.Index(exam.Tasks, b.ID)
 		}
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), a.Level-b.Level, cmp.Compare(a.Title, b.Title))
 	})
-	var tasks []web.Task
+	var tasks []handler.Task
 	for _, e := range all {
-		tasks = append(tasks, web.Task{
+		tasks = append(tasks, handler.Task{
 			ID: e.ID, Title: e.Title, Lesson: e.Lesson, Minutes: e.Minutes, Level: e.Level, Kind: e.Kind,
 			Exam: e.Kind == exercises.Exam, Script: e.Kind == exercises.Runbook,
 			Unlisted: e.Kind == exercises.Exam && (exam == nil || !slices.Contains(exam.Tasks, e.ID)),

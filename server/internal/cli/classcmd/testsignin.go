@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 )
 
 const signInTestLife = 24 * time.Hour
@@ -24,7 +24,7 @@ no tokens, and signs no one in.`,
 	}, func(cmd *cobra.Command, s *store.Store, base string) error {
 		word, err := s.SignIn.NewTicket(cmd.Context(), signinstore.SignInTestTicket, "", signInTestLife)
 		if err == nil {
-			fmt.Fprintln(cmd.OutOrStdout(), base+web.SignInTestPath+word)
+			fmt.Fprintln(cmd.OutOrStdout(), base+handler.SignInTestPath+word)
 		}
 		return err
 	})

@@ -20,7 +20,7 @@ import (
 	"quorumlab/server/internal/workshop/lms"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -100,10 +100,10 @@ func (c *campus) restart() {
 	c.syncer = c.newSyncer(OpenStore(c.t, c.dir))
 	c.store = c.syncer.Store
 	log := slog.New(slog.NewTextHandler(&c.log, nil))
-	c.sites["lab.test"], c.judging = Application(c.t, c.store, PointPerCommand, log, func(config *web.Config) {
+	c.sites["lab.test"], c.judging = Application(c.t, c.store, PointPerCommand, log, func(config *handler.Config) {
 		config.Tool, config.ExamMinutes = c.syncer.Tool, 30
 		config.URL, _ = url.Parse(site)
-		config.Tasks = append(config.Tasks, web.Task{ID: runbook, Title: "Runbook", Lesson: "elections", Edition: runbookEdition})
+		config.Tasks = append(config.Tasks, handler.Task{ID: runbook, Title: "Runbook", Lesson: "elections", Edition: runbookEdition})
 	})
 }
 

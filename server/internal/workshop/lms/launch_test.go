@@ -12,7 +12,7 @@ import (
 	"quorumlab/server/internal/lti/ltitest"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -210,13 +210,13 @@ func TestRotationKeepsTheCachedKeysValid(t *testing.T) {
 
 func TestATestExplainsALaunchAndSignsNoOneIn(t *testing.T) {
 	c := newCampus(t, ltitest.Canvas).connect(ExerciseA)
-	c.browser().Open(site + web.SignInTestPath + "wrong").Expect(404)
+	c.browser().Open(site + handler.SignInTestPath + "wrong").Expect(404)
 	word, err := c.store.SignIn.NewTicket(t.Context(), signinstore.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	b := c.browser()
 	test := func(user string, changed Object) *Browser {
 		c.Set(func(o *ltitest.Options) { o.AlterClaims = func(claims Object) { maps.Copy(claims, changed) } })
-		return c.launch(b.Open(site+web.SignInTestPath+word).Submit("", "test=launch"), user, ExerciseA)
+		return c.launch(b.Open(site+handler.SignInTestPath+word).Submit("", "test=launch"), user, ExerciseA)
 	}
 	test("one", Object{"name": "<b>", "custom_token": "secret"}).
 		Expect(200, "Enters as a learner", "membership#Learner", "custom_token", "Can be sent")

@@ -7,14 +7,14 @@ import (
 	"testing"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 func TestTheBoardSendsOnlyChangedRows(t *testing.T) {
 	c := NewCourse(t, "task="+ExerciseA)
 	roster := "Name"
-	for i := range web.PageSize + 5 {
+	for i := range handler.PageSize + 5 {
 		roster += fmt.Sprintf("\nPerson %02d", i)
 	}
 	c.Staff("/people/roster", "sure=1&text="+roster)
@@ -33,7 +33,7 @@ func TestTheBoardSendsOnlyChangedRows(t *testing.T) {
 	expectRows("?q=54+PERSON", 1, "Person 54")
 	expectRows("?show=online", 0, "No one matches")
 	expectRows("?page=9", 5, "51–55 of 55")
-	expectRows("", web.PageSize, "0 joined")
+	expectRows("", handler.PageSize, "0 joined")
 	expectRows("", 0)
 	learner := c.NewClient().Join("Person 07")
 	r := learner.Save(learner.Start(ExerciseA))

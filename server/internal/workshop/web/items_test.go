@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -34,8 +34,8 @@ func TestEditingItems(t *testing.T) {
 }
 
 func TestItemsAfterTheCourseChanges(t *testing.T) {
-	change := func(*web.Config) {}
-	c := NewCourse(t, "lesson=put-and-get&task="+ExerciseA, func(config *web.Config) { change(config) })
+	change := func(*handler.Config) {}
+	c := NewCourse(t, "lesson=put-and-get&task="+ExerciseA, func(config *handler.Config) { change(config) })
 	ana := c.NewClient().Join("Ana")
 	pages := func() string {
 		c.Restart()
@@ -44,7 +44,7 @@ func TestItemsAfterTheCourseChanges(t *testing.T) {
 	if got := pages(); strings.Contains(got, "this server") || strings.Contains(got, "different version") {
 		t.Errorf("a notice without a change:\n%s", got)
 	}
-	change = func(config *web.Config) {
+	change = func(config *handler.Config) {
 		config.Tasks[0].Lesson = "health"
 		config.Tasks[0].Edition = func() (*workshop.Edition, error) {
 			e, err := EditionFunc(ExerciseA, "Kill the leader")()
@@ -53,7 +53,7 @@ func TestItemsAfterTheCourseChanges(t *testing.T) {
 		}
 	}
 	ExpectText(t, pages(), `href="/exercises/kill-the-leader/?learner=`, "different version of 1 exercise")
-	change = func(config *web.Config) { config.Tasks, config.Lessons = nil, nil }
+	change = func(config *handler.Config) { config.Tasks, config.Lessons = nil, nil }
 	ExpectText(t, pages(), "(kill-the-leader) is no longer in", "(put-and-get) is no longer in", "leader is missing from")
 }
 

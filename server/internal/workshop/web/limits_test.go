@@ -10,7 +10,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -66,7 +66,7 @@ func TestLimits(t *testing.T) {
 		{"a name on a class list", "/class/w/" + id + "/people/roster", "text=" + strings.Repeat("w", 81), "at most 80 characters"},
 		{"another cell of it", "/class/w/" + id + "/people/roster", "text=Name,ID number%0AIvy," + strings.Repeat("w", 1001), "at most 1000 characters"},
 		{"people on it", "/class/w/" + id + "/people/roster", "text=" + strings.Repeat("Ivy%0A", 5001), "at most 5000 people"},
-		{"its length", "/class/w/" + id + "/people/roster", "text=" + strings.Repeat("w", web.MaxRoster+1), "at most 2 MB"},
+		{"its length", "/class/w/" + id + "/people/roster", "text=" + strings.Repeat("w", handler.MaxRoster+1), "at most 2 MB"},
 	} {
 		_, body := ada.Read(ada.Post(r.URL+c.path, "application/x-www-form-urlencoded", strings.NewReader(c.fields)))
 		if !strings.Contains(strings.ToLower(body), strings.ToLower(c.says)) {

@@ -13,6 +13,7 @@ import (
 	"quorumlab/server"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -20,10 +21,10 @@ import (
 func (c *town) deployed(t *testing.T, public *url.URL) http.Handler {
 	s := c.store
 	judging := grading.NewJudging(s, PassAll, GradeScript, slog.New(slog.DiscardHandler))
-	rooms, err := web.New(web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Listens: "0.0.0.0:8080", URL: public})
+	rooms, err := web.New(handler.Config{Store: s, Judging: judging, Frame: []byte(Frame), Listens: "0.0.0.0:8080", URL: public})
 	NoError(t, err)
-	rooms.Tasks = []web.Task{{ID: ExerciseB, Edition: EditionFunc(ExerciseB, "Put")}}
-	rooms.SetAddress(net.IPv4(192, 168, 7, 9))
+	rooms.Tasks = []handler.Task{{ID: ExerciseB, Edition: EditionFunc(ExerciseB, "Put")}}
+	web.SetAddress(rooms, net.IPv4(192, 168, 7, 9))
 	return server.New(server.Config{Static: http.NotFoundHandler(), Class: rooms.Mount, URL: public})
 }
 
@@ -35,7 +36,7 @@ func TestLinksShownOnLocalhostWorkOnOtherDevices(t *testing.T) {
 	} {
 		c.reset()
 		app := c.deployed(t, public)
-		qr, err := web.QrCode(base + "/join?code=" + c.adas["{code}"])
+		qr, err := handler.QRCode(base + "/join?code=" + c.adas["{code}"])
 		NoError(t, err)
 		for _, test := range []struct{ route, want string }{
 			{"GET /class/w/{id}/wall", base + "/join<"},

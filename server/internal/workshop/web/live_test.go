@@ -11,7 +11,7 @@ import (
 	"quorumlab/server/internal/live"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/liveweb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -154,7 +154,7 @@ func TestHelpingOneLearner(t *testing.T) {
 	c.Instructor.Do(200, "POST "+person+"/watch.json", "{}")
 	ExpectText(t, one.Do(200, status, ""), `"watchers":["Instructor"]`)
 	ExpectText(t, c.Instructor.Do(200, "GET "+person+"/stream.json", ""), "echo "+run.ID)
-	c.Wait(web.WatchLease)
+	c.Wait(liveweb.WatchLease)
 	c.Instructor.Do(409, "GET "+person+"/stream.json", "")
 
 	note := Object{"id": someID, "message": "Look here", "run": run.ID, "tick": 105, "lower": true}

@@ -24,7 +24,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/judge"
 	"quorumlab/server/verdict"
@@ -290,7 +290,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 			headers = []string{"Authorization", "Bearer " + c.adas["{bearer}"]}
 		case "guesser":
 			headers = []string{"Authorization", "Bearer wrong"}
-			for range web.MaxFailedGuesses {
+			for range handler.MaxFailedGuesses {
 				c.ask(app, "", ask.route, "", nil, headers...)
 			}
 		case "erased":

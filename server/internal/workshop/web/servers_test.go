@@ -9,7 +9,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -41,7 +41,7 @@ func TestLiveTeachingAcrossServers(t *testing.T) {
 
 func TestFailedAttemptsAddUpAcrossServers(t *testing.T) {
 	one, two := TwoServers(t)
-	for range web.MaxFailedGuesses / 2 {
+	for range handler.MaxFailedGuesses / 2 {
 		ExpectText(t, one.NewClient().Do(422, "POST /join", "code=wrong"), "No workshop has")
 		ExpectText(t, two.NewClient().Do(422, "POST /join", "code=wrong"), "No workshop has")
 	}

@@ -10,6 +10,7 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/labstore"
+	"quorumlab/server/internal/workshop/web/handler"
 	"quorumlab/server/site"
 )
 
@@ -39,7 +40,7 @@ type sharedSite struct {
 func (s *sharedSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	files, err := s.find(r.Context(), r.URL.Path)
 	if err != nil {
-		respondUnavailable(w)
+		handler.RespondUnavailable(w)
 		return
 	}
 	files.ServeHTTP(w, r)

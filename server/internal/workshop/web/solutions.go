@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web/handler"
 )
 
 // Closing keeps the solutions of exercises back, from everybody, while a workshop that has
@@ -53,7 +54,7 @@ func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if rest != name && at >= 0 {
 		var err error
 		if closed, err = c.isClosed(r.Context(), rest[:at]); err != nil {
-			respondUnavailable(w) // rather than give a solution away
+			handler.RespondUnavailable(w) // rather than give a solution away
 			return
 		}
 	}

@@ -20,7 +20,7 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -45,7 +45,7 @@ func newSignOn(t *testing.T) *signOn {
 		Instructors: []string{"Allowed@example.edu", "@staff.example.edu"},
 	}}
 	app, _ := Application(t, s.store, PassAll, slog.New(slog.NewTextHandler(&s.log, nil)),
-		func(c *web.Config) { c.SignIn = s.config })
+		func(c *handler.Config) { c.SignIn = s.config })
 	server := httptest.NewServer(app)
 	t.Cleanup(server.Close)
 	word, err := s.store.SignIn.SetupLink(t.Context(), "Owner")
@@ -316,11 +316,11 @@ func TestATestExplainsASignIn(t *testing.T) {
 	word, err := s.store.SignIn.NewTicket(t.Context(), signinstore.SignInTestTicket, "", time.Hour)
 	NoError(t, err)
 	s.provider.QueueUser(profile{Object{"email": "allowed@example.edu", "aio": "secret"}, Object{"sub": "subject", "name": "Ada"}})
-	b := s.open(web.SignInTestPath+word).Submit("", "test=sign-in").
+	b := s.open(handler.SignInTestPath+word).Submit("", "test=sign-in").
 		Expect(200, "Ada", "UserInfo", "aio", "None that counts", "--oidc-trust-email", "Gets no staff account")
 	ExpectNoText(t, b.Body, "secret", "eyJ")
 	s.next("allowed", "allowed@example.edu")
-	b.Open(web.SignInTestPath+word).Submit("", "test=sign-in").Expect(200, "can create workshops").
+	b.Open(handler.SignInTestPath+word).Submit("", "test=sign-in").Expect(200, "can create workshops").
 		Open("/class/").Expect(200, "Password")
 	s.next("allowed", "allowed@example.edu")
 	b.Send("/oidc/sign-in", url.Values{"for": {"test"}}).Expect(403, "test has expired")

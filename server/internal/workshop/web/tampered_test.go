@@ -26,6 +26,7 @@ import (
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/judge"
 )
@@ -163,14 +164,14 @@ func submitMutations(t *testing.T, mutations int) {
 	}
 }
 
-func tamperedRoom(t *testing.T, judge grading.Judge) *web.Server {
+func tamperedRoom(t *testing.T, judge grading.Judge) *handler.Server {
 	s, err := store.Open(t.Context(), t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	log := slog.New(slog.NewTextHandler(io.Discard, nil))
 	judging := grading.NewJudging(s, judge, nil, log)
-	server, err := web.New(web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log})
+	server, err := web.New(handler.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -182,13 +183,13 @@ func tamperedRoom(t *testing.T, judge grading.Judge) *web.Server {
 }
 
 // handedIn gives the status with which a run is answered.
-func handedIn(ctx context.Context, server *web.Server, l *workshop.Learner, text []byte) (int, error) {
+func handedIn(ctx context.Context, server *handler.Server, l *workshop.Learner, text []byte) (int, error) {
 	request := httptest.NewRequestWithContext(ctx, http.MethodPost, "/", bytes.NewReader(text))
 	answer := httptest.NewRecorder()
 	c := echo.New().NewContext(request, answer)
 	c.SetParamNames("exercise")
 	c.SetParamValues("kill-the-leader")
-	err := server.SubmitRunAs(c, l)
+	err := web.SubmitRunAs(server, c, l)
 	var said *echo.HTTPError
 	if errors.As(err, &said) {
 		return said.Code, err

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -106,7 +106,7 @@ func TestTokensAreLimited(t *testing.T) {
 
 	guesser := c.NewClient()
 	guesser.Authorization = "Bearer wrong"
-	for range web.MaxFailedGuesses {
+	for range handler.MaxFailedGuesses {
 		guesser.Do(401, gradesRoute, "")
 	}
 	script.Do(429, gradesRoute, "") // or else a guess could still succeed

@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/workweb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 	"quorumlab/server/verdict"
 )
@@ -184,7 +184,7 @@ func TestRunbook(t *testing.T) {
 		points               string
 	}{
 		{"Bob", "book", `{"script":"good"}`, 202, "6"}, {"Eve", "book", `{"script":"half"}`, 202, "2"},
-		{"Nothing", "book", `{"script":" "}`, 422, ""}, {"Hands", "hands", `{"script":"good"}`, 422, ""}, {"Long", "book", `{"script":"` + strings.Repeat("x", web.MaxScript+1) + `"}`, 422, ""},
+		{"Nothing", "book", `{"script":" "}`, 422, ""}, {"Hands", "hands", `{"script":"good"}`, 422, ""}, {"Long", "book", `{"script":"` + strings.Repeat("x", workweb.MaxScript+1) + `"}`, 422, ""},
 	} {
 		v := r.NewVisitor()
 		v.SendForm("/join", "code", w.Code, "name", c.name)

@@ -17,14 +17,14 @@ import (
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/workstore"
-	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 )
 
 // Course is a workshop on a server with a simulated clock. Nothing happens in the background.
 type Course struct {
 	T          *testing.T
 	dir        string
-	options    []func(*web.Config)
+	options    []func(*handler.Config)
 	Now        time.Time
 	Store      *store.Store
 	Judge      grading.Judge // what judging calls
@@ -35,7 +35,7 @@ type Course struct {
 }
 
 // NewCourse creates a workshop from the fields of the form for new workshops.
-func NewCourse(t *testing.T, form string, options ...func(*web.Config)) *Course {
+func NewCourse(t *testing.T, form string, options ...func(*handler.Config)) *Course {
 	c := &Course{T: t, dir: t.TempDir(), Now: time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC), Judge: PointPerCommand}
 	c.options = options
 	c.Restart()

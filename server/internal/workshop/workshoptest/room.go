@@ -19,6 +19,7 @@ import (
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 )
 
 // Room is a server on loopback that uses the real clock.
@@ -51,17 +52,17 @@ func NewRoomIn(t *testing.T, dir string, judge grading.Judge, prepare ...func(*s
 
 // Application returns a whole server without the static site, and its grader, which is not running.
 func Application(
-	t *testing.T, s *store.Store, judge grading.Judge, log *slog.Logger, options ...func(*web.Config),
+	t *testing.T, s *store.Store, judge grading.Judge, log *slog.Logger, options ...func(*handler.Config),
 ) (http.Handler, *grading.Judging) {
 	judging := grading.NewJudging(s, judge, GradeScript, log)
-	config := web.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log, Tasks: []web.Task{
+	config := handler.Config{Store: s, Judging: judging, Frame: []byte(Frame), Log: log, Tasks: []handler.Task{
 		{ID: "kill-the-leader", Title: "Kill the leader", Lesson: "elections", Minutes: 5, Level: 1,
 			Edition: EditionFunc("kill-the-leader", "Kill the leader")},
 		{ID: "put-and-get", Title: "<b>Put</b>", Lesson: "put-and-get", Minutes: 5, Level: 1,
 			Edition: EditionFunc("put-and-get", "<b>Put</b>")},
 		{ID: "exam-task", Title: "Exam task", Lesson: "elections", Exam: true, Edition: ExamEdition},
 		{ID: IncidentItem, Title: "Incident", Lesson: "monitoring", Edition: incidentEdition},
-	}, Lessons: []web.Reading{{ID: "elections", Title: "Elections"}, {ID: "put-and-get", Title: "Keys"}}}
+	}, Lessons: []handler.Reading{{ID: "elections", Title: "Elections"}, {ID: "put-and-get", Title: "Keys"}}}
 	config.Questions = questionsOf
 	for _, apply := range options {
 		apply(&config)

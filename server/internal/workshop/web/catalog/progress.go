@@ -1,0 +1,114 @@
+package catalog
+
+import (
+	"slices"
+
+	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/web/handler"
+)
+
+// ItemProgress is a line of a learner's list.
+type ItemProgress struct {
+	Key      string  `json:"key"`
+	Kind     string  `json:"kind"`
+	Title    string  `json:"title"`
+	URL      string  `json:"url"`
+	Page     string  `json:"page"` // where URL leads
+	Open     bool    `json:"open"`
+	Status   string  `json:"status"`
+	State    string  `json:"state"`
+	Points   float64 `json:"points"`
+	Most     int     `json:"most"`
+	Done     bool    `json:"done"`
+	Minutes  int     `json:"minutes"`
+	Report   string  `json:"report,omitempty"` // its address, if the learner can open it
+	SetAside bool    `json:"setAside,omitempty"`
+
+	Heading string         `json:"-"` // on the first item of a section
+	Missing bool           `json:"-"` // from the server's course
+	Dates   scoring.Window `json:"-"`
+	Result  *workshop.Standing
+}
+
+// Progress lists a person's items. forLearner hides the results that are not released.
+func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLearner bool) ([]ItemProgress, error) {
+	items, err := DescribeItems(c, w)
+	if err != nil {
+		return nil, err
+	}
+	results, err := c.Store.Grades.StandingsOf(c.Ctx(), w, l)
+	if err != nil {
+		return nil, err
+	}
+	if forLearner {
+		w.Withhold(results[l.ID])
+	}
+	started, err := c.Store.Work.StartedItems(c.Ctx(), l)
+	if err != nil {
+		return nil, err
+	}
+	over, err := HasTakenExam(c, w, l)
+	if err != nil {
+		return nil, err
+	}
+	all := []ItemProgress{}
+	for i, it := range items {
+		if forLearner && it.Sealed() {
+			it.Title, it.Minutes = w.TaskNumber(it.ID), 0
+		}
+		st, dates := results.Of(l.ID, it.Key()), w.Window(it.Section, l)
+		line := ItemProgress{
+			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Page: it.ownPage(l),
+			Open:   !c.Store.Now().Before(dates.Opens),
+			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
+			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, Result: st,
+			SetAside: st.SetAside, Missing: it.missing,
+		}
+		if it.Kind == workshop.ExamItem && w.ExamAwaitsDates() && !l.Trial {
+			line.Open, line.Dates = false, scoring.Window{}
+		}
+		if over && it.Kind == workshop.ExamItem {
+			line.Status = st.SummaryAfterExam(it.Points, slices.Contains(started, it.Key()))
+			line.Report = handler.Unless(w.ExamWithheld(), "/my/reports/"+it.ID+"?learner="+l.EntryID())
+		}
+		if s := w.Section(it.Section); s != nil && (i == 0 || items[i-1].Section != s.ID) {
+			line.Heading = s.Title
+		}
+		all = append(all, line)
+	}
+	return all, nil
+}
+
+// HasTakenExam reports whether a learner has used an attempt, and has none in progress.
+func HasTakenExam(c *handler.Call, w *workshop.Workshop, l *workshop.Learner) (bool, error) {
+	if !w.HasExam() {
+		return false, nil
+	}
+	attempts, err := c.Store.Records.ExamAttempts(c.Ctx(), l)
+	return len(attempts) > 0 && !w.CurrentAttempt(c.Store.Now(), l, attempts).InProgress(), err
+}
+
+// path returns the page on which a learner works on an item.
+func (it ItemInfo) path(l *workshop.Learner) string {
+	query := "?learner=" + l.EntryID() + "&class=1"
+	switch it.Kind {
+	case workshop.ExamItem:
+		return "/exam/" + query
+	case workshop.LessonItem:
+		return it.page + query
+	}
+	return it.page + query + "#exercise-" + it.ID
+}
+
+// ownPage is like path, but names an exercise's own page. The API's released field keeps the lesson's anchor, which
+// forwards there.
+func (it ItemInfo) ownPage(l *workshop.Learner) string {
+	isExercise := it.Kind != workshop.LessonItem && it.Kind != workshop.ExamItem
+	if !isExercise || len(it.edition.Incidents) > 0 {
+		return it.path(l)
+	}
+	return ExercisePage(it.ID) + "?learner=" + l.EntryID() + "&class=1"
+}
+
+func ExercisePage(id string) string { return "/exercises/" + id + "/" }

@@ -1,0 +1,82 @@
+// Package settingsweb has the pages that create, copy, configure and erase a workshop.
+package settingsweb
+
+import (
+	"cmp"
+	"strings"
+	"time"
+	_ "time/tzdata" // the container image and Windows have no time zone database
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/web/catalog"
+	"quorumlab/server/internal/workshop/web/handler"
+)
+
+func CopyWorkshop(c *handler.Call) error {
+	w, err := DraftCopy(c, c.Workshop)
+	if err == nil {
+		w, err = c.Store.Workshops.CreateWorkshop(c.Ctx(), w)
+	}
+	if err != nil {
+		return err
+	}
+	c.Workshop = w
+	return c.Saved(nil, "/settings")
+}
+
+// DraftCopy returns a workshop with the same settings, sections, weights and items, and with the form's name and dates.
+func DraftCopy(c *handler.Call, source *workshop.Workshop) (*workshop.Workshop, error) {
+	w := &workshop.Workshop{
+		Rules: source.Rules, Instructor: c.Who.Instructor, Lab: c.Lab, Plan: source.Plan,
+		Weight: source.Weight, ExamWeight: source.ExamWeight, CertificateScore: source.CertificateScore,
+		ExamUndated: source.ExamAwaitsDates(),
+	}
+	w.Title = c.FormValue("title")
+	dates, sectionIDs := []*time.Time{&w.Opens, &w.Due, &w.Closes}, map[string]string{}
+	for _, original := range source.Sections {
+		s := *original
+		s.ID = workshop.NewID()
+		sectionIDs[original.ID], w.Sections = s.ID, append(w.Sections, &s)
+		dates = append(dates, &s.Opens, &s.Due, &s.Closes)
+	}
+	if err := moveDates(c, dates); err != nil {
+		return nil, err
+	}
+	for _, original := range source.Items {
+		it := *original
+		it.Section = sectionIDs[it.Section]
+		current, err := catalog.CurrentItems(c.Server, it.Key(), it.Section)
+		if len(current) > 0 {
+			it = *current[0]
+		} else if err == nil && it.Kind != workshop.LessonItem { // the server no longer has it
+			it.Edition, err = c.Store.Records.Edition(c.Ctx(), source.ID, it.ID)
+		}
+		if err != nil {
+			return nil, err
+		}
+		w.Items = append(w.Items, &it)
+	}
+	return w, nil
+}
+
+// moveDates moves the earliest date to the form's "day" in its "zone", or else to the instant "start".
+func moveDates(c *handler.Call, dates []*time.Time) error {
+	text := strings.TrimSpace(c.FormValue("day"))
+	if text == "" {
+		start, err := handler.ReadTime(c.FormValue("start"))
+		workshop.ShiftDates(dates, start)
+		return err
+	}
+	name := cmp.Or(strings.TrimSpace(c.FormValue("zone")), "UTC")
+	zone, err := time.LoadLocation(name)
+	if err != nil || name == "Local" {
+		return workshop.InField("zone", workshop.Invalid("expected a time zone such as America/New_York, not %q", name))
+	}
+	// Noon exists on every day, unlike midnight.
+	day, err := time.ParseInLocation("2006-01-02 15", text+" 12", zone)
+	if err != nil || day.Year() <= 1970 {
+		return workshop.InField("day", workshop.Invalid("expected a date after 1970, not %q", text))
+	}
+	workshop.ShiftDays(dates, day)
+	return nil
+}

@@ -1,0 +1,81 @@
+package settingsweb
+
+import (
+	"net/http"
+	"net/url"
+
+	"quorumlab/server/internal/plans"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/web/catalog"
+	"quorumlab/server/internal/workshop/web/handler"
+)
+
+func DefaultRules(s *handler.Server) workshop.Rules {
+	return workshop.Rules{
+		Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: s.ExamMinutes, ExamAttempts: 1,
+		ApproveErasure: true, WithholdExam: true, Sealed: true,
+	}
+}
+
+func ShowNewWorkshop(c *handler.Call) error {
+	return renderNewWorkshop(c, http.StatusOK, DefaultRules(c.Server), c.QueryParams(), nil)
+}
+
+func renderNewWorkshop(c *handler.Call, status int, rules workshop.Rules, form url.Values, problem error) error {
+	return c.RenderPage(status, "new", "New workshop", handler.View{
+		"Rules": rules, "Catalog": catalog.Catalog(c.Server, &workshop.Workshop{}, form), "Plans": plans.All, "Plan": form.Get("plan"),
+		"Problem": problem,
+	})
+}
+
+func CreateWorkshop(c *handler.Call) error {
+	form := c.Request().Form
+	rules, err := readRules(form, workshop.Rules{PartialCredit: true, ExamMinutes: c.ExamMinutes})
+	w := &workshop.Workshop{Rules: rules, Instructor: c.Who.Instructor, Lab: c.Lab, Plan: form.Get("plan")}
+	if err == nil {
+		err = fillDraft(c.Server, w, form)
+	}
+	if err == nil {
+		w.Items, err = catalog.FitExam(c, w, w.Items)
+	}
+	if err == nil {
+		c.Workshop, err = c.Store.Workshops.CreateWorkshop(c.Ctx(), w)
+	}
+	if workshop.IsInvalid(err) {
+		return renderNewWorkshop(c, http.StatusUnprocessableEntity, rules, form, err)
+	} else if err != nil {
+		return err
+	}
+	return c.RedirectTo("")
+}
+
+// fillDraft adds the plan's sections and items to a new workshop, followed by the form's other items.
+func fillDraft(s *handler.Server, w *workshop.Workshop, form url.Values) error {
+	last := ""
+	if plan := plans.Find(w.Plan); plan != nil {
+		for _, block := range plan.Sections {
+			last = workshop.NewID()
+			w.Sections = append(w.Sections, &workshop.Section{ID: last, Title: block.Title})
+			for _, unit := range block.Items {
+				items, err := catalog.CurrentItems(s, unit, last)
+				if err != nil {
+					return err
+				}
+				w.Items = append(w.Items, items...)
+			}
+		}
+	} else if w.Plan != "" {
+		return workshop.InField("plan", workshop.Invalid("there is no plan %q", w.Plan))
+	}
+	items, _, err := catalog.ChosenItems(s, catalog.Catalog(s, w, form), last)
+	w.Items = append(w.Items, items...)
+	return err
+}
+
+func ShowTeachingNotes(c *handler.Call) error {
+	plan := plans.Find(c.Param("plan"))
+	if plan == nil {
+		return workshop.ErrNone
+	}
+	return c.RenderPage(http.StatusOK, "notes", "Teaching notes", plan)
+}

@@ -1,0 +1,168 @@
+package workweb
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+	"strings"
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/web/catalog"
+	"quorumlab/server/internal/workshop/web/handler"
+)
+
+// edition returns the workshop's version of the item in the address. It includes removed items, whose
+// work is still stored. A lesson has only an ID.
+func edition(c *handler.Call) (*workshop.Edition, error) {
+	key, workshopID := catalog.ItemKey(c), c.Who.Learner.Workshop
+	e, err := &workshop.Edition{ID: key}, error(nil)
+	if id, ok := strings.CutPrefix(key, workshop.LessonPrefix); ok {
+		err = c.Store.Workshops.CheckLesson(c.Ctx(), workshopID, id)
+	} else {
+		e, err = c.Store.Records.Edition(c.Ctx(), workshopID, key)
+	}
+	if errors.Is(err, workshop.ErrNone) {
+		return nil, handler.ErrNotAssigned
+	}
+	return e, err
+}
+
+// attemptsFor returns the learner's exam attempts if the exercise is an exam task.
+func attemptsFor(c *handler.Call, e *workshop.Edition) (workshop.ExamAttempts, error) {
+	if !e.Exam {
+		return nil, nil
+	}
+	return c.Store.Records.ExamAttempts(c.Ctx(), c.Who.Learner)
+}
+
+// assignment is a learner's version of an exercise.
+type assignment struct {
+	*workshop.Variant
+	edition   *workshop.Edition
+	workshop  *workshop.Workshop
+	seed      uint64
+	solutions bool // the learner may view the solution now
+	passed    bool
+}
+
+func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
+	if workshop.IsLesson(e.ID) {
+		return nil, handler.ErrNotAssigned
+	}
+	w, results, err := c.LearnerResults()
+	if err != nil {
+		return nil, err
+	}
+	attempts, err := attemptsFor(c, e)
+	if err != nil {
+		return nil, err
+	}
+	l, now := c.Who.Learner, c.Store.Now()
+	a := &assignment{edition: e, workshop: w, solutions: w.Solutions, passed: results[e.ID].State() == "passed"}
+	if len(e.Incidents) > 0 {
+		if err := c.Store.Work.TakeSeat(c.Ctx(), l); err != nil {
+			return nil, err
+		}
+	}
+	a.Variant, a.seed = e.ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
+	if e.Exam {
+		a.solutions, a.passed = w.ExamSolutionsShown(now, l, attempts), a.passed && !w.ExamWithheld()
+	}
+	return a, nil
+}
+
+// GetExercise responds with the learner's version of an exercise. It omits a solution that has a cost.
+func GetExercise(c *handler.Call) error {
+	e, err := edition(c)
+	if err != nil {
+		return err
+	} else if e.Pool != nil {
+		return getSealedTask(c, e)
+	}
+	a, err := loadAssignment(c, e)
+	if err != nil {
+		return err
+	}
+	w, id := a.workshop, a.edition.ID
+	response := map[string]any{
+		"id": id, "lab": cmp.Or(w.Item(id).Lab, w.Lab), "seed": a.seed, "sha256": a.SHA256, "spec": a.Spec,
+		"task": a.Task, "explain": "", "hints": w.Hints, "solutions": a.solutions,
+	}
+	if a.solutions && w.SolutionCost == 0 {
+		response["explain"], response["solution"] = a.Explain, a.Solution
+	} else if a.passed {
+		response["explain"] = a.Explain
+	}
+	return c.JSON(http.StatusOK, response)
+}
+
+// RevealSolution records that the learner viewed a solution, and then responds with it.
+func RevealSolution(c *handler.Call) error {
+	if err := c.ReadJSON(&struct{}{}); err != nil {
+		return err
+	}
+	e, err := edition(c)
+	if err != nil {
+		return err
+	} else if e.Pool != nil {
+		return workshop.Invalid("the solution of a sealed task is only in its report")
+	}
+	a, err := loadAssignment(c, e)
+	if err != nil {
+		return err
+	}
+	if !a.workshop.Solutions {
+		return workshop.Invalid("solutions are turned off in this workshop")
+	}
+	if a.edition.Exam && a.workshop.ExamWithheld() {
+		return workshop.Invalid("the solution is available once staff release the exam results")
+	}
+	if !a.solutions {
+		return workshop.Invalid("the solution is available after your last exam attempt")
+	}
+	if err := c.Store.Work.RecordSolutionView(c.Ctx(), c.Who.Learner, a.edition.ID); err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, map[string]string{"solution": a.Solution})
+}
+
+// GetWork responds with the learner's latest run, so that another device can continue it.
+func GetWork(c *handler.Call) error {
+	e, err := edition(c)
+	if err != nil {
+		return err
+	} else if e.Pool != nil {
+		return getMainRun(c, e)
+	}
+	attempts, err := attemptsFor(c, e)
+	if err != nil {
+		return err
+	}
+	work, rec, err := c.Store.Work.LastWork(c.Ctx(), c.Who.Learner.ID, e.ID, attempts.Last().ID)
+	if errors.Is(err, workshop.ErrNone) {
+		return c.NoContent(http.StatusNoContent)
+	} else if err != nil {
+		return err
+	}
+	_, results, err := c.LearnerResults()
+	if err != nil {
+		return err
+	}
+	state := results[e.ID].State()
+	return c.JSON(http.StatusOK, map[string]any{
+		"run": work.ID, "here": work.Device == c.Session.Device, "over": state == "passed" || state == "waiting",
+		"age": c.Store.Now().Sub(work.Seen).Seconds(), "recording": rec,
+	})
+}
+
+func GetDraft(c *handler.Call) error {
+	e, err := edition(c)
+	if err != nil {
+		return err
+	}
+	text, err := c.Store.Work.Draft(c.Ctx(), c.Who.Learner, e.ID)
+	if err != nil {
+		return err
+	}
+	return c.JSON(http.StatusOK, map[string]string{"text": text})
+}
