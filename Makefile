@@ -73,7 +73,7 @@ site-builder:
 
 # SQLite takes longest to compile and does not depend on the site.
 server-packages: site-builder
-	@$(COMPILE) ./server/class
+	@$(COMPILE) ./server/internal/workshop/web
 	@echo 'Compiled the server'
 
 dev: dist/lab.wasm dist/tools.wasm $(STATIC_NPM)  ## Serve the site and reload pages on changes (CONTENT=DIR adds a custom course)

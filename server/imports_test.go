@@ -2,17 +2,9 @@ package server
 
 import (
 	"bytes"
-	"go/ast"
-	"go/importer"
-	"go/parser"
-	"go/token"
-	"go/types"
-	"io"
 	"io/fs"
-	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -182,28 +174,18 @@ func TestLabPackagesImportNoHigherLayer(t *testing.T) {
 	}
 }
 
-const workshopPath = "quorumlab/server/internal/workshop"
-
-var (
-	sqlPackages = []string{
-		"database/sql", "modernc.org/sqlite", "github.com/jackc", "github.com/pressly/goose", "github.com/riverqueue",
-		"quorumlab/server/internal/postgres", "quorumlab/server/internal/jobs",
+// directImports maps each package that matches a pattern to what it imports, not counting its tests.
+func directImports(t *testing.T, pattern string) map[string][]string {
+	t.Helper()
+	all := map[string][]string{}
+	for _, word := range goList(t, `{{.ImportPath}},{{join .Imports ","}}`, pattern) {
+		paths := strings.Split(word, ",")
+		all[paths[0]] = paths[1:]
 	}
-	httpPackages = []string{"net/http", "github.com/labstack/echo", "html/template", "text/template"}
-)
-
-// workshopLayers lists the workshop packages from the bottom up, as ARCHITECTURE.md describes them. The rules are about
-// direct imports, because the upper packages reach SQL through the store.
-var workshopLayers = []struct {
-	path    string
-	mustNot []string
-}{
-	{workshopPath, slices.Concat(sqlPackages, httpPackages)},
-	{workshopPath + "/store", httpPackages},
-	{workshopPath + "/grading", slices.Concat(sqlPackages, httpPackages)},
-	{workshopPath + "/lms", slices.Concat(sqlPackages, httpPackages)},
-	{workshopPath + "/web", sqlPackages},
-	{"quorumlab/server/class", sqlPackages},
+	if len(all) == 0 {
+		t.Fatalf("no package matches %s", pattern)
+	}
+	return all
 }
 
 // goList returns the words that a template of `go list` prints for one package.
@@ -219,100 +201,41 @@ func goList(t *testing.T, format string, args ...string) []string {
 	return strings.Fields(string(out))
 }
 
-func TestWorkshopPackagesKeepToTheirLayers(t *testing.T) {
-	above := []string{workshopPath + "/workshoptest"}
-	for _, layer := range slices.Backward(workshopLayers) {
-		for _, imported := range goList(t, `{{join .Imports " "}}`, layer.path) {
-			if hasPrefix(imported, layer.mustNot) || slices.Contains(above, imported) {
-				t.Errorf("%s must not import %s", layer.path, imported)
-			}
+func TestProductAndTestSupportAreSeparate(t *testing.T) {
+	support := []string{"quorumlab/internal/test"}
+	for path, imports := range directImports(t, "../...") {
+		if hasPrefix(path, support) {
+			continue
 		}
-		above = append(above, layer.path)
-	}
-	for _, path := range goList(t, "{{.ImportPath}}", workshopPath+"/...") {
-		if !slices.Contains(above, path) {
-			t.Errorf("%s is in no layer: add it to workshopLayers and ARCHITECTURE.md", path)
-		}
-	}
-}
-
-// sqlText matches statements, and conditions with a placeholder.
-var sqlText = regexp.MustCompile(
-	`\b(SELECT|INSERT INTO|UPDATE \w+ SET|DELETE FROM|WHERE|ORDER BY|PRAGMA)\b|\w (=|<>|[<>]=?|IN) \(?(\?|\$\d)`)
-
-func TestOnlyTheWorkshopStoreHasSQL(t *testing.T) {
-	for _, layer := range workshopLayers {
-		found := 0
-		for _, name := range goList(t, `{{join .GoFiles " "}}`, layer.path) {
-			path := filepath.Join("..", strings.TrimPrefix(layer.path, "quorumlab/"), name)
-			file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
-			if err != nil {
-				t.Fatal(err)
+		isLibrary := hasPrefix(path, []string{"quorumlab/internal"})
+		for _, imported := range imports {
+			if hasPrefix(imported, support) {
+				t.Errorf("%s must not import %s, which is only for tests", path, imported)
 			}
-			for node := range ast.Preorder(file) {
-				if text, ok := node.(*ast.BasicLit); ok && sqlText.MatchString(text.Value) {
-					if found++; layer.path != workshopPath+"/store" {
-						t.Errorf("%s has SQL, which belongs in a method of the store: %s", path, text.Value)
-					}
-				}
+			if isLibrary && hasPrefix(imported, []string{"quorumlab/server"}) {
+				t.Errorf("%s is a library, and must not import %s", path, imported)
 			}
-		}
-		if layer.path == workshopPath+"/store" && found == 0 {
-			t.Error("sqlText does not recognize the store's SQL")
 		}
 	}
 }
 
-// A caller can use a connection or transaction without importing database/sql, if the store hands one out.
-func TestTheWorkshopStoreExposesNoDatabaseHandle(t *testing.T) {
-	export := goList(t, "{{.Export}}", "-export", workshopPath+"/store")
-	open := func(string) (io.ReadCloser, error) { return os.Open(strings.Join(export, " ")) }
-	store, err := importer.ForCompiler(token.NewFileSet(), "gc", open).Import(workshopPath + "/store")
-	if err != nil {
-		t.Fatal(err)
-	}
-	seen := map[types.Type]bool{}
-	var visit func(typ types.Type, from string)
-	member := func(object types.Object, from string) {
-		if field, ok := object.(*types.Var); object.Exported() || ok && field.Embedded() {
-			visit(object.Type(), from+"."+object.Name())
+func TestOnlyCommandsKnowTheCommandLine(t *testing.T) {
+	const main, shared = "quorumlab/server/cmd/quorumlab", "quorumlab/server/internal/cli"
+	wiring := []string{shared, "quorumlab/server/internal/console", "quorumlab/server/internal/labsource"}
+	for path, imports := range directImports(t, "./...") {
+		isCommand := hasPrefix(path, []string{main, shared})
+		for _, imported := range imports {
+			switch {
+			case path == main && strings.HasPrefix(imported, "quorumlab/") && !hasPrefix(imported, wiring):
+				t.Errorf("%s only lists the commands; use %s in a package below %s", path, imported, shared)
+			case path != main && strings.HasPrefix(imported, shared+"/"):
+				t.Errorf("%s must not import the command %s; move what they share to a package", path, imported)
+			case !isCommand && hasPrefix(imported, []string{shared, "github.com/spf13"}):
+				t.Errorf("%s must not import %s; parse flags in a package below %s", path, imported, shared)
+			}
 		}
 	}
-	visit = func(typ types.Type, from string) {
-		if typ = types.Unalias(typ); seen[typ] {
-			return
-		}
-		seen[typ] = true
-		switch typ := typ.(type) {
-		case *types.Named:
-			if pkg := typ.Obj().Pkg(); pkg != nil && hasPrefix(pkg.Path(), sqlPackages) {
-				t.Errorf("%s exposes %s", from, typ)
-				return
-			}
-			for method := range typ.Methods() {
-				member(method, from)
-			}
-			visit(typ.Underlying(), from)
-		case *types.Struct:
-			for field := range typ.Fields() {
-				member(field, from)
-			}
-		case *types.Interface:
-			for method := range typ.Methods() {
-				member(method, from)
-			}
-		case *types.Signature:
-			visit(typ.Params(), from)
-			visit(typ.Results(), from)
-		case *types.Tuple:
-			for variable := range typ.Variables() {
-				visit(variable.Type(), from)
-			}
-		case interface{ Elem() types.Type }:
-			visit(typ.Elem(), from)
-		}
-	}
-	for _, name := range store.Scope().Names() {
-		member(store.Scope().Lookup(name), "store")
+	if files := goList(t, `{{join .GoFiles " "}}`, main); len(files) != 1 {
+		t.Errorf("%s has %v, but must have only main.go", main, files)
 	}
 }

@@ -1,0 +1,199 @@
+package server
+
+import (
+	"go/ast"
+	"go/importer"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const (
+	workshopPath = "quorumlab/server/internal/workshop"
+	storePath    = workshopPath + "/store"
+	sqldbPath    = storePath + "/sqldb"
+	webPath      = workshopPath + "/web"
+)
+
+var (
+	sqlPackages = []string{
+		"database/sql", "modernc.org/sqlite", "github.com/jackc", "github.com/pressly/goose", "github.com/riverqueue",
+		"quorumlab/server/internal/postgres", "quorumlab/server/internal/jobs",
+	}
+	httpPackages = []string{"net/http", "github.com/labstack/echo", "html/template", "text/template"}
+)
+
+// workshopLayers lists the workshop packages from the bottom up, as ARCHITECTURE.md describes them. A pattern matches
+// what no earlier one has. The rules are about direct imports, because the upper packages reach SQL through the store.
+var workshopLayers = []struct {
+	pattern string
+	mustNot []string
+}{
+	{workshopPath, slices.Concat(sqlPackages, httpPackages)},
+	{sqldbPath, httpPackages},
+	{storePath + "/records", httpPackages},
+	{storePath + "/*store", httpPackages},
+	{storePath, httpPackages},
+	{workshopPath + "/grading", slices.Concat(sqlPackages, httpPackages)},
+	{workshopPath + "/lms", slices.Concat(sqlPackages, httpPackages)},
+	{webPath + "/handler", sqlPackages},
+	{webPath + "/catalog", sqlPackages},
+	{webPath + "/staffchange", sqlPackages},
+	{webPath + "/*web", sqlPackages},
+	{webPath, sqlPackages},
+	{"quorumlab/server/class", sqlPackages},
+}
+
+// workshopLayerOf returns an index in workshopLayers, or -1.
+func workshopLayerOf(importPath string) int {
+	for i, layer := range workshopLayers {
+		if matches, _ := path.Match(layer.pattern, importPath); matches {
+			return i
+		}
+	}
+	return -1
+}
+
+// workshopPackage is the source of a package, without its tests.
+type workshopPackage struct {
+	path  string
+	files []*ast.File
+}
+
+func parseWorkshopPackages(t *testing.T, positions *token.FileSet) (all []workshopPackage) {
+	for _, word := range goList(t, `{{.ImportPath}},{{join .GoFiles ","}}`, workshopPath+"/...", "./class") {
+		names := strings.Split(word, ",")
+		p := workshopPackage{path: names[0]}
+		for _, name := range names[1:] {
+			name = filepath.Join("..", strings.TrimPrefix(p.path, "quorumlab/"), name)
+			file, err := parser.ParseFile(positions, name, nil, parser.SkipObjectResolution)
+			if err != nil {
+				t.Fatal(err)
+			}
+			p.files = append(p.files, file)
+		}
+		if p.path != workshopPath+"/workshoptest" {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+func (p workshopPackage) nodes(yield func(ast.Node) bool) {
+	for _, file := range p.files {
+		for node := range ast.Preorder(file) {
+			if !yield(node) {
+				return
+			}
+		}
+	}
+}
+
+func TestWorkshopPackagesKeepToTheirLayers(t *testing.T) {
+	for _, p := range parseWorkshopPackages(t, token.NewFileSet()) {
+		layer := workshopLayerOf(p.path)
+		if layer < 0 {
+			t.Errorf("%s is in no layer: add it to workshopLayers and ARCHITECTURE.md", p.path)
+			continue
+		}
+		for node := range p.nodes {
+			if spec, ok := node.(*ast.ImportSpec); ok {
+				imported := strings.Trim(spec.Path.Value, `"`)
+				isAbove := workshopLayerOf(imported) > layer || imported == workshopPath+"/workshoptest"
+				if isAbove || hasPrefix(imported, workshopLayers[layer].mustNot) {
+					t.Errorf("%s must not import %s", p.path, imported)
+				}
+			}
+		}
+	}
+}
+
+// sqlText matches statements, and conditions with a placeholder.
+var sqlText = regexp.MustCompile(
+	`\b(SELECT|INSERT INTO|UPDATE \w+ SET|DELETE FROM|WHERE|ORDER BY|PRAGMA)\b|\w (=|<>|[<>]=?|IN) \(?(\?|\$\d)`)
+
+func TestOnlyTheWorkshopStoreHasSQL(t *testing.T) {
+	inStore := 0
+	for _, p := range parseWorkshopPackages(t, token.NewFileSet()) {
+		for node := range p.nodes {
+			text, ok := node.(*ast.BasicLit)
+			switch {
+			case !ok || !sqlText.MatchString(text.Value):
+			case hasPrefix(p.path, []string{storePath}):
+				inStore++
+			default:
+				t.Errorf("%s has SQL, which belongs in a topic of the store: %s", p.path, text.Value)
+			}
+		}
+	}
+	if inStore == 0 {
+		t.Error("sqlText does not recognize the store's SQL")
+	}
+}
+
+// A topic that began its own transaction would bypass the locks, and SQLite's single writer.
+func TestTopicsBeginNoTransactions(t *testing.T) {
+	positions := token.NewFileSet()
+	for _, p := range parseWorkshopPackages(t, positions) {
+		if !strings.HasPrefix(p.path, storePath+"/") || p.path == sqldbPath {
+			continue
+		}
+		for node := range p.nodes {
+			use, ok := node.(*ast.SelectorExpr)
+			if ok && slices.Contains([]string{"BeginTx", "Commit", "Rollback", "Writer"}, use.Sel.Name) {
+				t.Errorf("%s: use a Transact method of sqldb.DB instead of %s", positions.Position(use.Pos()), use.Sel)
+			}
+		}
+	}
+}
+
+func TestNoWorkshopTypeHasOver100Methods(t *testing.T) {
+	for _, p := range parseWorkshopPackages(t, token.NewFileSet()) {
+		methods := map[string]int{}
+		for node := range p.nodes {
+			if function, ok := node.(*ast.FuncDecl); ok && function.Recv != nil {
+				methods[strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*")]++
+			}
+		}
+		for name, n := range methods {
+			if n > 100 {
+				t.Errorf("%s.%s has %d methods: split it by topic", p.path, name, n)
+			}
+		}
+	}
+}
+
+// The topics export what they pass to each other, so code above the store could get a transaction or a connection
+// without importing database/sql.
+func TestNoDatabaseHandleLeavesTheStore(t *testing.T) {
+	exports := map[string]string{}
+	for _, word := range goList(t, "{{.ImportPath}}={{.Export}}", "-export", "-deps", "./class", workshopPath+"/lms") {
+		importPath, file, _ := strings.Cut(word, "=")
+		exports[importPath] = file
+	}
+	positions := token.NewFileSet()
+	open := func(importPath string) (io.ReadCloser, error) { return os.Open(exports[importPath]) }
+	checker := types.Config{Importer: importer.ForCompiler(positions, "gc", open)}
+	handle := regexp.MustCompile(`database/sql\.|/postgres\.DB\b|/sqldb\.(DB|Querier)\b`)
+	for _, p := range parseWorkshopPackages(t, positions) {
+		if hasPrefix(p.path, []string{storePath}) {
+			continue
+		}
+		info := &types.Info{Uses: map[*ast.Ident]types.Object{}}
+		if _, err := checker.Check(p.path, positions, p.files, info); err != nil {
+			t.Fatal(err)
+		}
+		for name, object := range info.Uses {
+			if handle.MatchString(object.Type().String()) {
+				t.Errorf("%s: %s is only for the store, because it is a %s", positions.Position(name.Pos()), name, object.Type())
+			}
+		}
+	}
+}
