@@ -13,6 +13,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
+	"quorumlab/server/play"
 )
 
 // patience is the length of the longest recording.
@@ -23,16 +24,16 @@ type checkpoint struct {
 	world    recording.World
 	seed     uint64
 	state    []byte
+	startup  [][]byte // the events that tell a player that the run is ready, and at a prompt
 	measured []layout.Measurement
 }
 
-// session is one worker's simulation. It types lines at the same ticks as a play.Player, so a recording of the same
-// lines has the same events.
+// session is one worker's simulation. It reuses its memory for each trial.
 type session struct {
 	ctx      context.Context
 	module   *host.Module
 	run      *host.Run // nil at first, and after a failed start
-	prompt   bool
+	startup  [][]byte
 	measured []layout.Measurement
 }
 
@@ -43,13 +44,21 @@ func (s *session) close() {
 }
 
 // boot returns the checkpoint at a trial's first prompt.
-func (s *session) boot(trial layout.Trial) (_ *checkpoint, err error) {
+func (s *session) boot(trial layout.Trial) (*checkpoint, error) {
 	s.close()
-	s.prompt, s.measured = false, nil
-	if s.run, err = s.module.Start(s.ctx, trial.World, trial.Seed, host.Options{OnEvent: s.see}); err != nil {
-		return nil, err
-	}
-	if err := s.awaitPrompt(); err != nil {
+	s.startup = nil
+	s.measured = nil
+	_, err := s.start(func(_ *play.Options, see func([]byte)) (_ play.Running, err error) {
+		remember := func(line []byte) {
+			if judge.Is(line, startupEvents) {
+				s.startup = append(s.startup, bytes.Clone(line))
+			}
+			see(line)
+		}
+		s.run, err = s.module.Start(s.ctx, trial.World, trial.Seed, host.Options{OnEvent: remember})
+		return s.run, err
+	})
+	if err != nil {
 		return nil, err
 	}
 	return s.save(trial)
@@ -58,50 +67,49 @@ func (s *session) boot(trial layout.Trial) (_ *checkpoint, err error) {
 func (s *session) save(trial layout.Trial) (*checkpoint, error) {
 	var state bytes.Buffer
 	err := s.run.WriteState(&state)
-	return &checkpoint{trial.World, trial.Seed, state.Bytes(), s.measured}, err
+	return &checkpoint{trial.World, trial.Seed, state.Bytes(), s.startup, s.measured}, err
 }
 
 // play restores a checkpoint and types lines.
-func (s *session) play(from *checkpoint, lines []string) (err error) {
-	s.run, err = s.module.Restore(s.ctx, from.world, from.seed, bytes.NewReader(from.state), host.Options{OnEvent: s.see}, s.run)
+func (s *session) play(from *checkpoint, lines []string) error {
+	s.startup = from.startup
+	s.measured = slices.Clone(from.measured)
+	player, err := s.start(func(_ *play.Options, see func([]byte)) (_ play.Running, err error) {
+		for _, line := range from.startup {
+			see(line)
+		}
+		state := bytes.NewReader(from.state)
+		s.run, err = s.module.Restore(s.ctx, from.world, from.seed, state, host.Options{OnEvent: see}, s.run)
+		return s.run, err
+	})
 	if err != nil {
 		return err
 	}
-	s.measured = slices.Clone(from.measured)
 	for _, line := range lines {
-		input, _ := json.Marshal(map[string]any{"type": "line", "session": 1, "text": line}) // plain data
-		s.prompt = false
-		if err := s.run.Input(input); err != nil {
+		if err := player.Line(line); err != nil {
 			return err
 		}
-		if err := s.awaitPrompt(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (s *session) awaitPrompt() error {
-	for !s.prompt {
-		if s.run.Ticks() >= recording.MaxTicks {
+		if s.run.Ticks() > recording.MaxTicks {
 			return fmt.Errorf("the trial did not finish within %v of simulated time", patience)
 		}
-		if err := s.run.Tick(); err != nil {
-			return err
-		}
 	}
 	return nil
 }
 
-var prompts, measures = judge.Types(event.Prompt), judge.Types(event.Measure)
+// start returns a player, which must not be closed because the session owns its run.
+func (s *session) start(begin play.Begin) (*play.Player, error) {
+	options := play.Options{Patience: patience, Host: host.Options{OnEvent: s.seeMeasurement}}
+	return play.StartIn(s.module.SHA256(), begin, options)
+}
 
-func (s *session) see(line []byte) {
-	if judge.Is(line, prompts) {
-		s.prompt = true
-	} else if judge.Is(line, measures) {
-		var m layout.Measurement
-		if json.Unmarshal(line, &m) == nil {
-			s.measured = append(s.measured, m)
-		}
+var (
+	startupEvents = judge.Types(event.Ready, event.Prompt)
+	measurements  = judge.Types(event.Measure)
+)
+
+func (s *session) seeMeasurement(line []byte) {
+	var m layout.Measurement
+	if judge.Is(line, measurements) && json.Unmarshal(line, &m) == nil {
+		s.measured = append(s.measured, m)
 	}
 }
