@@ -330,20 +330,12 @@ bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs 
 bench-check: local dist/real-etcd  ## Compare `quorumlab snapshot check` with etcdutl and sha256sum on 1 GiB; needs Linux
 	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench Check -benchtime 1x ./snapshot
 
-BASELINE_77B := dist/quorumlab-77b16443
-BASELINE_E01 := dist/quorumlab-e017a490
-$(BASELINE_77B) $(BASELINE_E01): dist/quorumlab-%:
-	tree=$$(mktemp -d) && git archive $* | tar -x -C $$tree && $(MAKE) -s -C $$tree build QUICK=1 && \
-	  mv $$tree/dist/quorumlab $@ && rm -rf $$tree
+bench-waiting: build  ## Measure reloads, branches, grading and play; needs Linux
+	@node static/test/run.mjs waiting
+	@cd server/cmd/quorumlab && BENCH=1 $(GO) test -count=1 -timeout 30m -run '^TestWaiting$$'
 
-bench-waiting: build $(BASELINE_77B)  ## Measure reloads, branches, grading and play, as ratios; needs Linux
-	@node static/test/run.mjs waiting $(BASELINE_77B)
-	@cd server/cmd/quorumlab && BASELINE=$(abspath $(BASELINE_77B)) $(GO) test -count=1 -timeout 30m -run '^TestWaiting$$'
-	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
-	@node dist/compare.js dist/lab.wasm server/released/77b1644/lab.wasm.br
-
-bench-steps: build $(BASELINE_E01)  ## Measure a lesson's first prompt and the restore of a step, as ratios
-	@node static/test/run.mjs restoring $(BASELINE_E01)
+bench-steps: build  ## Measure the restore of a lesson's step, relative to its first prompt
+	@node static/test/run.mjs restoring
 
 bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browser and the CLI, relative to a first prompt
 	@node static/test/run.mjs layout
@@ -352,9 +344,9 @@ bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browse
 bench-grading: dist/lab.wasm $(STATIC_NPM)  ## Compare the grading engines in runs per CPU-second
 	@$(GO) run ./server/cmd/benchgrading
 
-bench-ratio: dist/lab.wasm $(STATIC_NPM)  ## Measure the lab's speed in V8 relative to release 20261224.1534
+bench-ratio: dist/lab.wasm $(STATIC_NPM)  ## Measure the lab's speed in V8 relative to a stored release (RELEASE=c7c4cfd)
 	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
-	@node dist/compare.js dist/lab.wasm server/released/c7c4cfd/lab.wasm.br
+	@node dist/compare.js dist/lab.wasm server/released/$(or $(RELEASE),c7c4cfd)/lab.wasm.br
 
 bench-class: build  ## Load-test workshop servers (ONLY=single|scale|fleet; BASELINE=FILE compares with a 20261224.1534 binary)
 	$(GO) run ./server/cmd/benchclass $(if $(ONLY),-only '$(ONLY)') $(if $(BASELINE),-baseline '$(BASELINE)')

@@ -1,12 +1,9 @@
 // A learner in a real browser, for the benchmarks of waiting times. Each wait lasts until a command has answered.
 
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 
 const { chromium } = createRequire(`${process.cwd()}/static/package.json`)("playwright-core");
 const ROUNDS = 5;
@@ -147,15 +144,4 @@ export function print(name, value, base, unit, of) {
   console.log(
     `${name.padEnd(44)}${(value / base).toFixed(2).padStart(6)}  (${Math.round(value)} ${unit}; ${of}: ${Math.round(base)})`,
   );
-}
-
-/** Serves the site of another quorumlab binary while `use` runs with its origin. */
-export async function withBaseline(binary, use) {
-  const server = spawn(binary, ["serve", "--addr", "127.0.0.1:0"], { stdio: ["ignore", "pipe", "inherit"] });
-  try {
-    const [line] = await once(createInterface(server.stdout), "line");
-    return await use(new URL(JSON.parse(line).url).origin);
-  } finally {
-    server.kill("SIGTERM");
-  }
 }

@@ -1,15 +1,12 @@
 // Measures a lesson's first prompt, and the wait for one of its steps to be restored:
 //
-//   node static/test/run.mjs restoring BASELINE
-//
-// BASELINE is the quorumlab binary whose first prompt is compared.
+//   node static/test/run.mjs restoring
 
-import { median, print, repeat, withBaseline, withLearner } from "./learner.mjs";
+import { print, repeat, withLearner } from "./learner.mjs";
 
 const site = process.env.QUORUMLAB_URL;
 const FIRST_LESSON = "/lessons/leader-and-followers/";
 const LESSONS = { "three members": FIRST_LESSON, "three control plane nodes": "/lessons/topologies/" };
-const VISITS = 7;
 const READING_MS = 3000;
 
 /** Returns the milliseconds until a block's starting state is restored. */
@@ -52,12 +49,3 @@ for (const [name, lesson] of Object.entries(LESSONS)) {
     print(`Restore a visited step, ${name}`, await repeat(again), first, "ms", "first prompt");
   });
 }
-
-await withBaseline(process.argv[2], async (baseline) => {
-  const [now, before] = [[], []];
-  for (let visit = 0; visit < VISITS; visit++) {
-    now.push(await withLearner(site + FIRST_LESSON, (learner) => learner.firstPrompt()));
-    before.push(await withLearner(baseline + FIRST_LESSON, (learner) => learner.firstPrompt()));
-  }
-  print("First prompt of a first visit", median(now), median(before), "ms", "baseline");
-});

@@ -245,16 +245,16 @@ function paging(numbers) {
   return withSite(join(root, "static/test/paging.mjs"), numbers);
 }
 
-function restoring(baseline) {
-  return withSite(join(root, "static/test/restoring.mjs"), baseline);
+function restoring() {
+  return withSite(join(root, "static/test/restoring.mjs"), []);
 }
 
 function layout(picture) {
   return withSite(join(root, "static/test/layout.mjs"), picture);
 }
 
-function waiting(baseline) {
-  return withSite(join(root, "static/test/waiting.mjs"), baseline);
+function waiting() {
+  return withSite(join(root, "static/test/waiting.mjs"), []);
 }
 
 function bench() {

@@ -1,11 +1,10 @@
 // Measures how long a learner waits in the browser, on three control plane nodes, and the tab's peak memory:
 //
-//   node static/test/run.mjs waiting BASELINE
+//   node static/test/run.mjs waiting
 //
-// BASELINE is the quorumlab binary whose memory use is compared. Each wait lasts until a command has answered, and is
-// the median of five. Memory is read from /proc, so this needs Linux.
+// Each wait lasts until a command has answered, and is the median of five. Memory is read from /proc, on Linux.
 
-import { MINUTE_MS, print, repeat, withBaseline, withLearner } from "./learner.mjs";
+import { MINUTE_MS, print, repeat, withLearner } from "./learner.mjs";
 
 const SANDBOX = "/lab/?machines=stacked";
 
@@ -35,10 +34,4 @@ await withLearner(site + SANDBOX, async (learner) => {
   await learner.playTo(60 * MINUTE_MS);
   report("Reload a 60-minute run", await learner.reloads());
 });
-print(
-  "Peak memory of the tab",
-  await withLearner(site + SANDBOX, peakMB),
-  await withBaseline(process.argv[2], (origin) => withLearner(origin + SANDBOX, peakMB)),
-  "MB",
-  "baseline",
-);
+console.log(`Peak memory of the tab: ${Math.round(await withLearner(site + SANDBOX, peakMB))} MB`);

@@ -17,16 +17,15 @@ import (
 )
 
 // TestWaiting is the part of `make bench-waiting` that measures grading and play. It is a test because it uses the
-// workshop's test server. BASELINE is the quorumlab binary to compare with.
+// workshop's test server.
 func TestWaiting(t *testing.T) {
-	baseline := os.Getenv("BASELINE")
-	if baseline == "" {
+	if os.Getenv("BENCH") == "" {
 		t.Skip("a benchmark; run `make bench-waiting`")
 	}
 	compiled := compileEngine(t, "wazero")
 	measureSubmission(t, compiled)
 	measurePauses(t, compiled)
-	measurePlay(t, baseline)
+	measurePlay(t)
 }
 
 const waitingExercise = "one-control-plane-down" // three control plane nodes
@@ -88,24 +87,21 @@ func measurePauses(t *testing.T, compiled *verifier.Verifier) {
 	printRatio("CPU to grade a run with five pauses", cpu, full, "full replay")
 }
 
-// measurePlay alternates between the binaries, and takes the median of five times.
-func measurePlay(t *testing.T, baseline string) {
+// measurePlay prints medians of five times.
+func measurePlay(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	compare := func(name, script, answer string, args func(round int) []string) {
-		var times [2][]time.Duration
+	report := func(name, script, answer string, args func(round int) []string) {
+		var times []time.Duration
 		for round := range 6 {
-			for i, binary := range []string{"../../../dist/quorumlab", baseline} {
-				if took := timeToAnswer(t, exec.Command(binary, args(round)...), script, answer); round > 0 { // round 0 warms the cache
-					times[i] = append(times[i], took)
-				}
-			}
+			times = append(times, timeToAnswer(t, exec.Command("../../../dist/quorumlab", args(round)...), script, answer))
 		}
-		printRatio(name, slices.Sorted(slices.Values(times[0]))[2], slices.Sorted(slices.Values(times[1]))[2], "baseline")
+		warm := slices.Sorted(slices.Values(times[1:])) // round 0 fills the cache
+		fmt.Printf("%-44s%6.1f s\n", name, warm[2].Seconds())
 	}
-	compare("play, one etcdctl put", "etcdctl put a b", "OK", func(int) []string { return []string{"play"} })
+	report("play, one etcdctl put", "etcdctl put a b", "OK", func(int) []string { return []string{"play"} })
 	incident := func(number int) []string { return []string{"play", "--incident", fmt.Sprint(number)} }
-	compare("play --incident, the same number again", "echo $((6 * 7))", "42", func(int) []string { return incident(42) })
-	compare("play --incident, a new number", "echo $((6 * 7))", "42", func(round int) []string { return incident(43 + round) })
+	report("play --incident, the same number again", "echo $((6 * 7))", "42", func(int) []string { return incident(42) })
+	report("play --incident, a new number", "echo $((6 * 7))", "42", func(round int) []string { return incident(43 + round) })
 }
 
 func timeToAnswer(t *testing.T, cmd *exec.Cmd, script, answer string) time.Duration {
