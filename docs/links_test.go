@@ -30,7 +30,8 @@ var (
 )
 
 func TestLinksAndPathsExist(t *testing.T) {
-	for _, name := range glob(t, "*.md", "docs/*.md", "docs/*/*.md", "*/README.md", "*/testdata/*/README.md") {
+	guides := glob(t, "*/README.md", "internal/test/README.md", "*/testdata/*/README.md")
+	for _, name := range append(glob(t, "*.md", "docs/*.md", "docs/*/*.md"), guides...) {
 		for _, target := range brokenReferences(t, repository, name) {
 			t.Errorf("%s refers to %s, which does not exist", name, target)
 		}

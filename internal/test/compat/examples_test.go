@@ -178,8 +178,8 @@ func TestRecord(t *testing.T) {
 func TestEveryCommandAndRouteHasAnExample(t *testing.T) {
 	examples := readExamples()
 	for file, pattern := range map[string]string{
-		"docs/reference/cli.md":         `(?m)^## (quorumlab .*)$`,
-		"server/openapi.yaml": `(?m)^  (/.*):$`,
+		"docs/reference/cli.md": `(?m)^## (quorumlab .*)$`,
+		"server/openapi.yaml":   `(?m)^  (/.*):$`,
 	} {
 		text := string(must(os.ReadFile(filepath.Join("../../..", file))))
 		names := regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1)
