@@ -149,7 +149,7 @@ func TestUpRefusesBadArgumentsBeforeItStarts(t *testing.T) {
 		"--script: open none.sh":               {"--script", "none.sh"},
 		"--record: open none/run.json":         {"--record", "none/run.json"},
 		"--strict requires --script FILE":      {"--strict", "--", "go"},
-		"--record: up.go is the script":        {"--script", "up.go", "--record", "up.go", "--port", "70000"},
+		"--record: main.go is the script":      {"--script", "main.go", "--record", "main.go", "--port", "70000"},
 		`"nonesuch": executable file not`:      {"--", "nonesuch"},
 		`unexpected argument "faults.sh"; put`: {"faults.sh"},
 	} {

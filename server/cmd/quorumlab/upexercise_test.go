@@ -180,16 +180,16 @@ func TestProgrammingExerciseCommands(t *testing.T) {
 		t.Errorf("starter: %v\n%s\n%s", err, starter, task)
 	}
 	for line, want := range map[string]string{
-		"exercise starter put-and-get":                 "expected one of: complete-watcher, exact-counter, fenced-worker",
-		"play --exercise exact-counter":                "quorumlab up --exercise exact-counter -- COMMAND",
-		"runbook exact-counter":                        "quorumlab up --exercise exact-counter -- COMMAND",
-		"up --exercise exact-counter":                  "needs the command that runs your client",
-		"up --exercise put-and-get -- true":            `no programming exercise "put-and-get"`,
-		"up --exercise exact-counter --tls -- true":    "cannot be used with --exercise",
-		"up --exercise a.json --seed 2 -- true":        "--seed cannot be used with an assignment",
-		"up --exercise none.json -- true":              "--exercise: open none.json",
-		"up --exercise up.go --record up.go -- true":   "--record: up.go is the assignment",
-		"up --exercises testdata --port 70000 -- true": "--exercises requires --exercise",
+		"exercise starter put-and-get":                   "expected one of: complete-watcher, exact-counter, fenced-worker",
+		"play --exercise exact-counter":                  "quorumlab up --exercise exact-counter -- COMMAND",
+		"runbook exact-counter":                          "quorumlab up --exercise exact-counter -- COMMAND",
+		"up --exercise exact-counter":                    "needs the command that runs your client",
+		"up --exercise put-and-get -- true":              `no programming exercise "put-and-get"`,
+		"up --exercise exact-counter --tls -- true":      "cannot be used with --exercise",
+		"up --exercise a.json --seed 2 -- true":          "--seed cannot be used with an assignment",
+		"up --exercise none.json -- true":                "--exercise: open none.json",
+		"up --exercise main.go --record main.go -- true": "--record: main.go is the assignment",
+		"up --exercises testdata --port 70000 -- true":   "--exercises requires --exercise",
 	} {
 		if _, _, err := quorumlab(t, "", strings.Fields(line)...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, expected %s", line, err, want)

@@ -14,7 +14,7 @@ func TestMigrationFindsTypedNamesInTheHistory(t *testing.T) {
 	c.NewClient().Join("Ben")
 	Execute(t, c.Store, "UPDATE learners SET typed_name = ''")
 
-	_, backfill, _ := strings.Cut(ReadFile(t, "migrations/009_tokens_and_certificates.sql"), "\nUPDATE")
+	_, backfill, _ := strings.Cut(ReadFile(t, "sqldb/migrations/009_tokens_and_certificates.sql"), "\nUPDATE")
 	Execute(t, c.Store, "UPDATE"+backfill)
 	if got := strings.Join(Column(t, c.Store, "SELECT typed_name FROM learners ORDER BY name"), ","); got != "Ana," {
 		t.Errorf("the typed names are %q, want only Ana", got)

@@ -56,7 +56,7 @@ func TestMigrationsAllowRollingUpdates(t *testing.T) {
 	files, err := sqldb.Migrations.ReadDir("migrations")
 	NoError(t, err)
 	for _, file := range files {
-		up, _, _ := strings.Cut(ReadFile(t, "migrations", file.Name()), "-- +goose Down")
+		up, _, _ := strings.Cut(ReadFile(t, "sqldb/migrations", file.Name()), "-- +goose Down")
 		if found := breaking.FindString(up); found != "" && !strings.Contains(up, "SET oldest_schema") {
 			t.Errorf("%s: %q breaks running servers, so it must set installation.oldest_schema", file.Name(), found)
 		}

@@ -25,10 +25,10 @@ type ItemProgress struct {
 	Report   string  `json:"report,omitempty"` // its address, if the learner can open it
 	SetAside bool    `json:"setAside,omitempty"`
 
-	Heading string         `json:"-"` // on the first item of a section
-	Missing bool           `json:"-"` // from the server's course
-	Dates   scoring.Window `json:"-"`
-	Result  *workshop.Standing
+	Heading string             `json:"-"` // on the first item of a section
+	Missing bool               `json:"-"` // from the server's course
+	Dates   scoring.Window     `json:"-"`
+	Result  *workshop.Standing `json:"-"` // it may not be released yet
 }
 
 // Progress lists a person's items. forLearner hides the results that are not released.
