@@ -33,7 +33,7 @@ func percentLine(terminal io.Writer, task string, from time.Time) (progress func
 	}
 }
 
-// ShowSeconds is showCompiling for any activity.
+// ShowSeconds counts the seconds of an activity on a terminal until stop is called, which erases the line.
 func ShowSeconds(terminal io.Writer, activity string, after time.Duration) (stop func()) {
 	start, done, ended := time.Now(), make(chan struct{}), make(chan struct{})
 	go func() {

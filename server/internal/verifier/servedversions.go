@@ -15,7 +15,7 @@ import (
 	"quorumlab/server/judge"
 )
 
-// ServedVersions lists what a site with these exercises serves. As in [known.by], built-in exercises belong to their lab.
+// ServedVersions lists what a site with these exercises serves. As in [course.Known.By], built-in exercises belong to their lab.
 func ServedVersions(k *course.Known, lab string) (all []labstore.ServedVersion) {
 	for _, e := range course.Beside(k.Course, k.Own) {
 		version := labstore.ServedVersion{SHA256: e.SHA256}

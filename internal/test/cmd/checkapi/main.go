@@ -91,8 +91,8 @@ var (
 	workshopDir = regexp.MustCompile(`^quorumlab/server/internal/workshop[a-z/]*\.`)
 )
 
-// isAlias recognizes what apidiff reports for a type of server/class that became an alias, and for an unchanged
-// signature that uses one. server/class/aliases_test.go checks the fields and methods of those types.
+// isAlias recognizes what apidiff reports for a type of server/class that became an alias or whose target moved, and
+// for an unchanged signature that uses one. server/class/aliases_test.go checks their fields and methods.
 func isAlias(message string) bool {
 	match := changed.FindStringSubmatch(message)
 	if match == nil {
@@ -102,5 +102,6 @@ func isAlias(message string) bool {
 	if pkg == "crowd" {
 		return from == to && strings.Contains(from, "/server/class.")
 	}
-	return from == to || from == name && workshopDir.ReplaceAllString(to, "") == name
+	isNamed := func(typ string) bool { return workshopDir.ReplaceAllString(typ, "") == name }
+	return from == to || isNamed(from) && isNamed(to)
 }

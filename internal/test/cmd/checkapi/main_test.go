@@ -4,11 +4,14 @@ import "testing"
 
 func TestOnlyAliasesAreExcused(t *testing.T) {
 	const usesClass = "func(*quorumlab/server/class.Store)"
+	const web = "quorumlab/server/internal/workshop/web"
 	for message, want := range map[string]bool{
 		"./server/class.Open: changed from func() Rules to func() Rules":                            true,
 		"./server/class.Rules: changed from Rules to quorumlab/server/internal/workshop.Rules":      true,
 		"./server/class.Rules: changed from Rules to quorumlab/server/internal/workshop/web.Others": false,
 		"./server/class.Open: changed from func() to func(int)":                                     false,
+		"./server/class.Task: changed from " + web + ".Task to " + web + "/handler.Task":            true,
+		"./server/class.Task: changed from " + web + ".Item to " + web + "/handler.Task":            false,
 		"./server/class.Open: removed":                                                              false,
 		"./server/crowd.New: changed from " + usesClass + " to " + usesClass:                        true,
 		"./server/crowd.New: changed from Room to Room":                                             false,

@@ -102,7 +102,7 @@ func Open(ctx context.Context, dir string) (*Store, error) {
 	return s, nil
 }
 
-// OpenShared is [Open] for a process that does not hold the [Lock]. It refuses to migrate the
+// OpenShared is [Open] for a process that does not hold the lock of the directory. It refuses to migrate the
 // database while a server is running, because that server only knows the old schema.
 func OpenShared(ctx context.Context, dir string) (*Store, error) {
 	if sqldb.NeedsMigration(ctx, filepath.Join(dir, sqldb.SqliteName)) {

@@ -14,7 +14,7 @@ import (
 	"quorumlab/server/internal/workshop/store/workstore"
 )
 
-// AppendSealed is [Store.AppendInputs] for a sealed task. It also decides whether the inputs join the main run.
+// AppendSealed is [workstore.Store.AppendInputs] for a sealed task. It also decides whether the inputs join the main run.
 func (s *Store) AppendSealed(
 	ctx context.Context, by *workshop.Learner, task, device, attempt string, news *workshop.News,
 ) (have int, relation workshop.Relation, err error) {

@@ -39,7 +39,7 @@ func (s *Store) linkEntries(
 	case source.Trial || target.Trial || !source.Deleted.IsZero() || !target.Deleted.IsZero():
 		err = workshop.ErrNone
 	default:
-		// Staff and the learner see only the latest attempt, so no other may be in progress. changeByStaff has recorded the ends.
+		// Staff and the learner see only the latest attempt, so no other may be in progress. ChangeByStaff has recorded the ends.
 		const both = "FROM exam_attempts WHERE learner IN (SELECT id FROM learners WHERE id IN (?1, ?2) OR merged IN (?1, ?2))"
 		err = sqldb.CheckCount(tx, 0, workshop.InField("into", workshop.Invalid("one of them is taking the exam, and the other has "+
 			"a later attempt. End the earlier attempt first")),

@@ -34,7 +34,7 @@ type preview struct {
 var errPreviewed = errors.New("the change was only previewed")
 
 // Preview runs a change and rolls it back, so that a confirmation shows exactly what the change does. change must pass
-// its context to one method that uses changeByStaff; any other method would take effect.
+// its context to one method that uses ChangeByStaff; any other method would take effect.
 func (s *Store) Preview(
 	ctx context.Context, w *workshop.Workshop, scope Scope, change func(context.Context) error,
 ) (*workshop.Impact, error) {

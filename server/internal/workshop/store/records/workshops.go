@@ -48,7 +48,7 @@ func (s *Store) WorkshopWhere(ctx context.Context, where string, args ...any) (*
 	return sqldb.First(s.WorkshopsWhere(ctx, where, args...))
 }
 
-// WorkshopByID loads a workshop without checking who asks. Requests of staff must use [Store.Workshop].
+// WorkshopByID loads a workshop without checking who asks. Requests of staff must use package workshopstore.
 func (s *Store) WorkshopByID(ctx context.Context, id string) (*workshop.Workshop, error) {
 	return s.WorkshopWhere(ctx, "WHERE id = ?", id)
 }

@@ -23,7 +23,7 @@ const erasePause = 9
 // eraseWait is how long a deletion waits for that pause before it leaves the rewrite pending.
 const eraseWait = 3 * time.Second
 
-// RequestErasure records in the deleting transaction that [Store.Erase] has work to do.
+// RequestErasure records in the deleting transaction that [DB.Erase] has work to do.
 func RequestErasure(tx *sql.Tx) error {
 	_, err := tx.Exec("INSERT INTO pending_erasures (id) VALUES (?)", workshop.NewID())
 	return err

@@ -78,7 +78,7 @@ func (s *DB) SetServerURL(ctx context.Context, url string) error {
 	return err
 }
 
-// ServerURL returns the URL from the latest [Store.SetServerURL], or "".
+// ServerURL returns the URL from the latest [DB.SetServerURL], or "".
 func (s *DB) ServerURL(ctx context.Context) (url string, err error) {
 	err = s.Read.QueryRowContext(ctx, "SELECT url FROM installation").Scan(&url)
 	return url, err

@@ -137,7 +137,7 @@ func (s *DB) Transact(ctx context.Context, lock Lock, do func(*sql.Tx) error) er
 	return err
 }
 
-// TransactUsingReserve is transact for staff, who can use the reserve.
+// TransactUsingReserve is [DB.Transact] for staff, who can use the reserve.
 func (s *DB) TransactUsingReserve(ctx context.Context, lock Lock, do func(*sql.Tx) error) error {
 	err := s.Transact(ctx, lock, do)
 	if errors.Is(err, ErrDiskFull) && s.PG == nil && s.Storage.Reserve.Release() {
@@ -146,7 +146,7 @@ func (s *DB) TransactUsingReserve(ctx context.Context, lock Lock, do func(*sql.T
 	return err
 }
 
-// TransactIfReady is transact for learners, who must leave some space free.
+// TransactIfReady is [DB.Transact] for learners, who must leave some space free.
 func (s *DB) TransactIfReady(ctx context.Context, lock Lock, do func(*sql.Tx) error) error {
 	if err := s.Ready(ctx); err != nil {
 		return err

@@ -49,7 +49,7 @@ func (s *Store) LearnersWithoutRuns(ctx context.Context, ids []string) (without 
 	return without, nil
 }
 
-// RunErasures returns when [Store.FreeSpace] last erased the runs of each learner entry.
+// RunErasures returns when erasurestore.Store.FreeSpace last erased the runs of each learner entry.
 func (s *Store) RunErasures(ctx context.Context) (map[string]time.Time, error) {
 	erasures := map[string]time.Time{}
 	return erasures, s.db.Each(ctx, func(scan sqldb.ScanFunc) error {

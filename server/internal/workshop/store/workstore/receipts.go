@@ -11,7 +11,7 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// ErasedRunsOf starts the history entry of [Store.FreeSpace]. The entry is how [Store.Fates] tells erased runs from lost
+// ErasedRunsOf starts the history entry of erasurestore.Store.FreeSpace. The entry is how [Store.Fates] tells erased runs from lost
 // ones, so the text must not change.
 const ErasedRunsOf = "Erased the unfinished and rejected runs of "
 

@@ -13,7 +13,7 @@ import (
 
 // This file has what LTI launches and single sign-on share.
 
-// PublicBase is the server's URL as this browser knows it. Unlike [call.baseURL], it never replaces a loopback address,
+// PublicBase is the server's URL as this browser knows it. Unlike [Call.BaseURL], it never replaces a loopback address,
 // because a redirect URI must match the registered one exactly.
 func (c *Call) PublicBase() string {
 	if c.URL != nil {

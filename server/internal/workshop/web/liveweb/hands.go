@@ -36,7 +36,7 @@ func LowerLearnersHand(c *handler.Call) error {
 	return c.RedirectTo("/live")
 }
 
-// LowerHandWhilePresenting is [call.lowerLearnersHand] for a script.
+// LowerHandWhilePresenting is [LowerLearnersHand] for a script.
 func LowerHandWhilePresenting(c *handler.Call) error {
 	if err := c.ReadJSON(&struct{}{}); err != nil {
 		return err

@@ -25,7 +25,7 @@ const (
 type Change struct {
 	handler.Question
 	Scope records.Scope
-	Do    func(context.Context) error // [store.Store.Preview] must be able to roll it back
+	Do    func(context.Context) error // [records.Store.Preview] must be able to roll it back
 	AskIf func(*workshop.Impact) bool // nil to ask whatever the impact
 }
 
@@ -85,7 +85,7 @@ func ConfirmOrChange(c *handler.Call, change Change) (asked bool, err error) {
 	return true, c.Confirm(change.Question)
 }
 
-// Save is [call.confirmOrChange], and afterwards returns to the page of the question's Cancel.
+// Save is [ConfirmOrChange], and afterwards returns to the page of the question's Cancel.
 func Save(c *handler.Call, change Change) error {
 	asked, err := ConfirmOrChange(c, change)
 	if asked {
