@@ -22,9 +22,9 @@ var exampleTasks = map[string]func(*Spec, *fakeCluster){
 	"Half of A earns 1": func(s *Spec, _ *fakeCluster) {
 		s.Steps[0].Credit = []Credit{{When: `"half" in alarms`, Points: 1}}
 	},
-	"Stop has no `costs`": func(s *Spec, _ *fakeCluster) { s.Never[0].Costs = 0 },
-	"Wipe costs 9":        func(s *Spec, _ *fakeCluster) { s.Never[1].Costs = 9 },
-	"The setup deletes":   func(_ *Spec, c *fakeCluster) { c.damage = []string{"A key is missing."} },
+	"Stop has no `costs`":         func(s *Spec, _ *fakeCluster) { s.Never[0].Costs = 0 },
+	"Wipe costs 9":                func(s *Spec, _ *fakeCluster) { s.Never[1].Costs = 9 },
+	"The setup has deleted a key": func(_ *Spec, c *fakeCluster) { c.damage = []string{"A key is missing."} },
 }
 
 // sealedRun plays a learner's actions, such as "A, stop, undo stop", on an example task, and ends the attempt.
@@ -36,8 +36,8 @@ func sealedRun(t *testing.T, task, actions string) *outcomeRun {
 	r := newOutcomeRunOn(t, func(s *Spec, cluster *fakeCluster) {
 		s.Steps[0].Points, s.Steps[0].Hints, s.Steps[0].Explain = 3, []string{"hint"}, "why"
 		s.Never = []Never{
-			{When: `"stop" in alarms`, Say: "Stopped.", Costs: 1, Fatal: true},
-			{When: `"wipe" in alarms`, Say: "Wiped.", Costs: 4},
+			{When: `"stop" in alarms`, Say: "stop", Costs: 1, Fatal: true},
+			{When: `"wipe" in alarms`, Say: "wipe", Costs: 4},
 		}
 		vary(s, cluster)
 		*s = *s.Seal("y")
@@ -81,7 +81,8 @@ func tableCells(v Verdict, table byte) []string {
 	}
 	var deductions []string
 	for _, broken := range v.Violations {
-		deductions = append(deductions, strconv.Itoa(broken.Points))
+		cause := strings.Fields(strings.Replace(broken.Text, "Still broken at the end:", "end", 1))[0]
+		deductions = append(deductions, cause+" "+strconv.Itoa(broken.Points))
 	}
 	return []string{strings.Join(deductions, " + "), strconv.Itoa(v.Points)}
 }

@@ -188,11 +188,12 @@ func directImports(t *testing.T, pattern string) map[string][]string {
 	return all
 }
 
-// goList returns the words that a template of `go list` prints for one package.
+// goList returns the words that a template of `go list` prints. It tolerates an import cycle, so that the rule that the
+// cycle breaks is reported too.
 func goList(t *testing.T, format string, args ...string) []string {
 	t.Helper()
 	dependOnSources()
-	cmd := exec.Command("go", append([]string{"list", "-f", format}, args...)...)
+	cmd := exec.Command("go", append([]string{"list", "-e", "-f", format}, args...)...)
 	cmd.Stderr = t.Output()
 	out, err := cmd.Output()
 	if err != nil {
@@ -213,7 +214,7 @@ func TestProductAndTestSupportAreSeparate(t *testing.T) {
 				t.Errorf("%s must not import %s, which is only for tests", path, imported)
 			}
 			if isLibrary && hasPrefix(imported, []string{"quorumlab/server"}) {
-				t.Errorf("%s is a library, and must not import %s", path, imported)
+				t.Errorf("%s is a library, and must not import %s; move what they share to internal/", path, imported)
 			}
 		}
 	}
@@ -229,13 +230,13 @@ func TestOnlyCommandsKnowTheCommandLine(t *testing.T) {
 			case path == main && strings.HasPrefix(imported, "quorumlab/") && !hasPrefix(imported, wiring):
 				t.Errorf("%s only lists the commands; use %s in a package below %s", path, imported, shared)
 			case path != main && strings.HasPrefix(imported, shared+"/"):
-				t.Errorf("%s must not import the command %s; move what they share to a package", path, imported)
+				t.Errorf("%s must not import the command %s; move what they share to server/internal", path, imported)
 			case !isCommand && hasPrefix(imported, []string{shared, "github.com/spf13"}):
 				t.Errorf("%s must not import %s; parse flags in a package below %s", path, imported, shared)
 			}
 		}
 	}
 	if files := goList(t, `{{join .GoFiles " "}}`, main); len(files) != 1 {
-		t.Errorf("%s has %v, but must have only main.go", main, files)
+		t.Errorf("%s has %v, but must have only main.go; move the rest below %s", main, files, shared)
 	}
 }

@@ -109,7 +109,7 @@ func TestWorkshopPackagesKeepToTheirLayers(t *testing.T) {
 				imported := strings.Trim(spec.Path.Value, `"`)
 				isAbove := workshopLayerOf(imported) > layer || imported == workshopPath+"/workshoptest"
 				if isAbove || hasPrefix(imported, workshopLayers[layer].mustNot) {
-					t.Errorf("%s must not import %s", p.path, imported)
+					t.Errorf("%s must not import %s; see ARCHITECTURE.md#workshop-packages", p.path, imported)
 				}
 			}
 		}
@@ -118,11 +118,13 @@ func TestWorkshopPackagesKeepToTheirLayers(t *testing.T) {
 
 // sqlText matches statements, and conditions with a placeholder.
 var sqlText = regexp.MustCompile(
-	`\b(SELECT|INSERT INTO|UPDATE \w+ SET|DELETE FROM|WHERE|ORDER BY|PRAGMA)\b|\w (=|<>|[<>]=?|IN) \(?(\?|\$\d)`)
+	`\b(SELECT|INSERT INTO|UPDATE \w+ SET|DELETE FROM|WHERE|ORDER BY|PRAGMA)\b|\w (=|<>|[<>]=?|IN) \(?(\?|\$\d)` +
+		`|^.(select .* from|insert into|update \w+ set|delete from) \w`)
 
 func TestOnlyTheWorkshopStoreHasSQL(t *testing.T) {
 	inStore := 0
-	for _, p := range parseWorkshopPackages(t, token.NewFileSet()) {
+	positions := token.NewFileSet()
+	for _, p := range parseWorkshopPackages(t, positions) {
 		for node := range p.nodes {
 			text, ok := node.(*ast.BasicLit)
 			switch {
@@ -130,7 +132,7 @@ func TestOnlyTheWorkshopStoreHasSQL(t *testing.T) {
 			case hasPrefix(p.path, []string{storePath}):
 				inStore++
 			default:
-				t.Errorf("%s has SQL, which belongs in a topic of the store: %s", p.path, text.Value)
+				t.Errorf("%s: SQL belongs in a topic of the store: %s", positions.Position(text.Pos()), text.Value)
 			}
 		}
 	}
@@ -193,7 +195,7 @@ func TestNoDatabaseHandleLeavesTheStore(t *testing.T) {
 		}
 		for name, object := range info.Uses {
 			if handle.MatchString(object.Type().String()) {
-				t.Errorf("%s: %s is only for the store, because it is a %s", positions.Position(name.Pos()), name, object.Type())
+				t.Errorf("%s: %s involves a database handle; use it in a topic of the store", positions.Position(name.Pos()), name)
 			}
 		}
 	}

@@ -191,8 +191,6 @@ const recordedScenario = `{"scenario": "s", "cluster": {"members": 1, "leader": 
 {"cmd": "etcdctl get a", "env": {}, "stdout": "a\n2\n", "stderr": "", "exit": 0, "ms": 15, "note": "all members up"}
 `
 
-// What `transcript` prints, and what it writes: the lab's own recording, in the
-// form of the one it was given.
 func TestAScriptGetsTheWordsOfItsExercise(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "run.json")
 	out, _, err := quorumlab(t, "", withLab(t, "play", "--exercise", "put-and-get", "--seed", "2", "--record", file, "../../../exercises/put-and-get/solution.sh")...)

@@ -88,7 +88,7 @@ func (s *Source) Current() (labs.Lab, error) {
 // All are this lab and those of earlier releases, for recordings.
 func (s *Source) All() (*labs.Labs, error) { return s.compiledBy(Compile) }
 
-// Interruptible is all for recordings that anybody may send: a deadline stops even a
+// Interruptible is [Source.All] for recordings that anybody may send: a deadline stops even a
 // loop that never ends, which makes every run slower.
 func (s *Source) Interruptible() (*labs.Labs, error) { return s.compiledBy(CompileInterruptible) }
 

@@ -46,7 +46,7 @@ func LoadPerson(ctx context.Context, db sqldb.Querier, id string) (*workshop.Lea
 	return l, err
 }
 
-// LoadMember is loadPerson within a workshop.
+// LoadMember is LoadPerson within a workshop.
 func LoadMember(ctx context.Context, db sqldb.Querier, workshopID, id string) (*workshop.Learner, error) {
 	l, err := LoadPerson(ctx, db, id)
 	if err == nil && l.Workshop != workshopID {
@@ -86,6 +86,7 @@ func (s *Store) Learners(ctx context.Context, workshopID string) ([]*workshop.Le
 	return LoadLearners(ctx, s.db.Read, workshopID)
 }
 
+// LoadLearners returns the people in a workshop by name, without previews and deleted people.
 func LoadLearners(ctx context.Context, db sqldb.Querier, workshopID string) ([]*workshop.Learner, error) {
 	return SortedByName(LoadPeople(ctx, db, "workshop = ? AND trial = 0 AND deleted = 0", workshopID))
 }

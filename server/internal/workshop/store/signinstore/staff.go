@@ -87,7 +87,7 @@ func (s *Store) Account(ctx context.Context, id string) (*Account, error) {
 		"SELECT id, name, display_name, assistant FROM instructors WHERE id = ?", id))
 }
 
-// AccountFor returns the account with these credentials, or else a new one for acceptInvitation to store.
+// AccountFor returns the account with these credentials, or else a new one for AcceptInvitation to store.
 func (s *Store) AccountFor(ctx context.Context, name, password string) (*Account, error) {
 	name, err := workshop.CleanName(name)
 	if err != nil {

@@ -42,7 +42,7 @@ func (a *guessLimiter) fail(from string, now time.Time) {
 
 var ErrAttempts = workshop.Invalid("too many failed attempts. Try again in ten minutes")
 
-// CheckAttempts returns errAttempts if a client has guessed too often, on this server or all of them together.
+// CheckAttempts returns ErrAttempts if a client has guessed too often, on this server or all of them together.
 func (c *Call) CheckAttempts(client string) error {
 	if !c.guesses.may(client, time.Now()) {
 		return ErrAttempts

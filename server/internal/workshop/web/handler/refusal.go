@@ -126,7 +126,7 @@ func optionValue(option *html.Node) string {
 	return strings.TrimSpace(option.FirstChild.Data)
 }
 
-// submittedDate converts what [readTime] reads to the value of a date field. It is empty if the field cannot show it.
+// submittedDate converts what [ReadTime] reads to the value of a date field. It is empty if the field cannot show it.
 func submittedDate(text string) string {
 	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04"} {
 		if t, err := time.Parse(layout, text); err == nil {
