@@ -3,6 +3,7 @@ package content
 import (
 	"html"
 	"regexp"
+	"strings"
 	"unicode/utf8"
 )
 
@@ -20,6 +21,9 @@ var (
 // keepWhole marks the words of code that no line may break in.
 func keepWhole(page string) string {
 	return codeElement.ReplaceAllStringFunc(page, func(code string) string {
+		if !strings.Contains(code, "-") {
+			return code
+		}
 		return taggedOrNot.ReplaceAllStringFunc(code, wholeWord)
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"errors"
+	"io"
 	"math/bits"
 	"os"
 	"path/filepath"
@@ -191,30 +192,61 @@ func replaceFile(name string, data []byte) error {
 	return err
 }
 
+// encoder is a brotli or gzip writer.
+type encoder interface {
+	io.WriteCloser
+	Reset(io.Writer)
+}
+
+// At quickLevel, creating an encoder takes half as long as compressing a page, so idle ones are reused.
+var (
+	idleBrotli = sync.Pool{New: func() any {
+		return brotli.NewWriterOptions(nil, brotli.WriterOptions{Quality: quickLevel, LGWin: smallWindow})
+	}}
+	idleGzip = sync.Pool{New: func() any {
+		w, _ := gzip.NewWriterLevel(nil, quickLevel) // the level is valid
+		return w
+	}}
+)
+
+// smallWindow is the brotli window of nearly all files, in bits. An encoder allocates and clears its whole window.
+const smallWindow = 18
+
 func brotliTo(level int) func(data []byte) ([]byte, error) {
 	return func(data []byte) ([]byte, error) {
-		var out bytes.Buffer
-		window := min(max(bits.Len(uint(len(data))), 18), 24) // the encoder allocates and clears the whole window
-		w := brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: level, LGWin: window})
-		if _, err := w.Write(data); err != nil {
-			return nil, err
+		window := min(max(bits.Len(uint(len(data))), smallWindow), 24)
+		if level == quickLevel && window == smallWindow {
+			return encodeWithIdle(&idleBrotli, data)
 		}
-		err := w.Close()
-		return out.Bytes(), err
+		return encode(brotli.NewWriterOptions(nil, brotli.WriterOptions{Quality: level, LGWin: window}), data)
 	}
 }
 
 func gzipTo(level int) func(data []byte) ([]byte, error) {
 	return func(data []byte) ([]byte, error) {
-		var out bytes.Buffer
-		w, err := gzip.NewWriterLevel(&out, level)
+		if level == quickLevel {
+			return encodeWithIdle(&idleGzip, data)
+		}
+		w, err := gzip.NewWriterLevel(nil, level)
 		if err != nil {
 			return nil, err
 		}
-		if _, err := w.Write(data); err != nil {
-			return nil, err
-		}
-		err = w.Close()
-		return out.Bytes(), err
+		return encode(w, data)
 	}
+}
+
+func encodeWithIdle(idle *sync.Pool, data []byte) ([]byte, error) {
+	w := idle.Get().(encoder)
+	defer idle.Put(w)
+	return encode(w, data)
+}
+
+func encode(w encoder, data []byte) ([]byte, error) {
+	var out bytes.Buffer
+	w.Reset(&out)
+	if _, err := w.Write(data); err != nil {
+		return nil, err
+	}
+	err := w.Close()
+	return out.Bytes(), err
 }

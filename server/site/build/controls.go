@@ -14,44 +14,61 @@ import (
 // control is a part of the lab that a page can hide. static/src/page/panels/visibility.ts has the same names.
 type control struct {
 	name string
-	// usedBy matches a text that names the control, or runs a command for which it is useful.
-	usedBy *regexp.Regexp
+	// usedBy has patterns for a text that names the control, or runs a command for which it is useful.
+	usedBy []*regexp.Regexp
 	// forMachines is set if every cluster with a topology needs it.
 	forMachines bool
 	// forDiagnosis is set if every exercise that starts with a fault shows it.
 	forDiagnosis bool
 }
 
+// anyOf compiles alternatives separately, because a pattern that starts with a literal is searched many times faster.
+func anyOf(patterns ...string) (all []*regexp.Regexp) {
+	for _, pattern := range patterns {
+		all = append(all, regexp.MustCompile(pattern))
+	}
+	return all
+}
+
 const (
-	cutsLinks = `\blab (partition|cut|heal)\b|\blab site .*\b(cut|heal)\b`
-	// waitsLong matches a wait of ten seconds or more. The timeline has the speed control.
-	waitsLong = `\b(sleep|lab wait) (\d\d|\d+[mh])`
+	cutsLinks = `lab (partition|cut|heal)\b`
+	cutsSites = `lab site .*\b(cut|heal)\b`
+	// waitsLong matches a duration of ten seconds or more. The timeline has the speed control.
+	waitsLong = ` (\d\d|\d+[mh])`
 )
 
 var panelControls = []control{
-	{name: "timeline", usedBy: regexp.MustCompile(`timeline|rewind\b|the speed\b|` + waitsLong), forMachines: true, forDiagnosis: true},
-	{name: "network", usedBy: regexp.MustCompile(`\*\*(Cut links|Isolate)\*\*|` + cutsLinks)},
-	{name: "table", usedBy: regexp.MustCompile(`\*\*Table\*\*`), forMachines: true, forDiagnosis: true},
-	{name: "terminals", usedBy: regexp.MustCompile(`(second|another) terminal|etcdctl (watch|lock|elect|lease keep-alive)`), forMachines: true},
-	{name: "layout", usedBy: regexp.MustCompile(`\b(vi|nano) `), forMachines: true},
-	{name: "logs", usedBy: regexp.MustCompile(`\*\*Logs\*\*|\b(lab|crictl) logs|journalctl`), forDiagnosis: true},
-	{name: "messages", usedBy: regexp.MustCompile(`\*\*Messages\*\*|\blab (drop|delay)\b`)},
-	{name: "keys", usedBy: regexp.MustCompile(`\*\*Keys\*\*|etcdctl (txn|lease|watch)`)},
-	{name: "objects", usedBy: regexp.MustCompile(`\*\*Objects\*\*`), forMachines: true},
-	{name: "raft-log", usedBy: regexp.MustCompile(`\*\*Raft log\*\*`)},
-	{name: "charts", usedBy: regexp.MustCompile(`\*\*Charts\*\*|\blab load\b`)},
-	{name: "alerts", usedBy: regexp.MustCompile(`\*\*Alerts\*\*|\blab alerts\b`), forDiagnosis: true},
-	{name: "dashboard", usedBy: regexp.MustCompile(`\*\*Dashboard\*\*|\blab metrics\b|/metrics\b`), forDiagnosis: true},
-	{name: "snapshots", usedBy: regexp.MustCompile(`\*\*Snapshots\*\*|\blab download\b`)},
+	{
+		name:        "timeline",
+		usedBy:      anyOf(`timeline`, `rewind\b`, `the speed\b`, `sleep`+waitsLong, `lab wait`+waitsLong),
+		forMachines: true, forDiagnosis: true,
+	},
+	{name: "network", usedBy: anyOf(`\*\*(Cut links|Isolate)\*\*`, cutsLinks, cutsSites)},
+	{name: "table", usedBy: anyOf(`\*\*Table\*\*`), forMachines: true, forDiagnosis: true},
+	{
+		name:        "terminals",
+		usedBy:      anyOf(`second terminal`, `another terminal`, `etcdctl (watch|lock|elect|lease keep-alive)`),
+		forMachines: true,
+	},
+	{name: "layout", usedBy: anyOf(`\b(vi|nano) `), forMachines: true},
+	{name: "logs", usedBy: anyOf(`\*\*Logs\*\*`, `lab logs`, `crictl logs`, `journalctl`), forDiagnosis: true},
+	{name: "messages", usedBy: anyOf(`\*\*Messages\*\*`, `lab (drop|delay)\b`)},
+	{name: "keys", usedBy: anyOf(`\*\*Keys\*\*`, `etcdctl (txn|lease|watch)`)},
+	{name: "objects", usedBy: anyOf(`\*\*Objects\*\*`), forMachines: true},
+	{name: "raft-log", usedBy: anyOf(`\*\*Raft log\*\*`)},
+	{name: "charts", usedBy: anyOf(`\*\*Charts\*\*`, `lab load\b`)},
+	{name: "alerts", usedBy: anyOf(`\*\*Alerts\*\*`, `lab alerts\b`), forDiagnosis: true},
+	{name: "dashboard", usedBy: anyOf(`\*\*Dashboard\*\*`, `lab metrics\b`, `/metrics\b`), forDiagnosis: true},
+	{name: "snapshots", usedBy: anyOf(`\*\*Snapshots\*\*`, `lab download\b`)},
 }
 
 // menuControls are groups of actions in the menus of members and links. Front matter does not govern them.
 var menuControls = []control{
-	{name: "menu-network", usedBy: regexp.MustCompile(cutsLinks), forDiagnosis: true},
-	{name: "menu-latency", usedBy: regexp.MustCompile(`\blab (latency|loss)\b`), forDiagnosis: true},
-	{name: "menu-timeouts", usedBy: regexp.MustCompile(`\blab timeouts\b`), forDiagnosis: true},
-	{name: "menu-disk", usedBy: regexp.MustCompile(`\blab (disk|wipe)\b`), forDiagnosis: true},
-	{name: "menu-firewall", usedBy: regexp.MustCompile(`\blab firewall\b`), forDiagnosis: true},
+	{name: "menu-network", usedBy: anyOf(cutsLinks, cutsSites), forDiagnosis: true},
+	{name: "menu-latency", usedBy: anyOf(`lab (latency|loss)\b`), forDiagnosis: true},
+	{name: "menu-timeouts", usedBy: anyOf(`lab timeouts\b`), forDiagnosis: true},
+	{name: "menu-disk", usedBy: anyOf(`lab (disk|wipe)\b`), forDiagnosis: true},
+	{name: "menu-firewall", usedBy: anyOf(`lab firewall\b`), forDiagnosis: true},
 }
 
 // usage is what decides the controls of one page.
@@ -62,7 +79,8 @@ type usage struct {
 }
 
 func (u usage) needs(c control) bool {
-	return u.machines && c.forMachines || u.diagnosis && c.forDiagnosis || c.usedBy.MatchString(u.text)
+	matches := func(pattern *regexp.Regexp) bool { return pattern.MatchString(u.text) }
+	return u.machines && c.forMachines || u.diagnosis && c.forDiagnosis || slices.ContainsFunc(c.usedBy, matches)
 }
 
 func (u usage) unused(controls []control) []string {

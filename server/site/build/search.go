@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"quorumlab/content"
 )
@@ -88,7 +89,6 @@ var (
 	anchorTag  = regexp.MustCompile(`<a class="anchor".*?</a>`)
 	inlineTag  = regexp.MustCompile(`</?(?:a|code|del|em|span|strong)\b[^>]*>`)
 	anyTag     = regexp.MustCompile(`<[^>]*>`)
-	spaces     = regexp.MustCompile(`\s+`)
 )
 
 // searchParts cuts a page of ours at its headings.
@@ -114,5 +114,6 @@ func (p *searchPart) read(page string) {
 // plain is the text of HTML that this project made itself.
 func plain(page string) string {
 	page = anyTag.ReplaceAllString(inlineTag.ReplaceAllString(page, ""), " ")
-	return strings.TrimSpace(spaces.ReplaceAllString(html.UnescapeString(page), " "))
+	isSpace := func(r rune) bool { return r <= ' ' && unicode.IsSpace(r) }
+	return strings.TrimSpace(strings.Join(strings.FieldsFunc(html.UnescapeString(page), isSpace), " "))
 }
