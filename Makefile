@@ -115,8 +115,8 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 # Tests have two levels; see docs/develop/building.md. A step runs both unless LEVEL is quick or slow.
 # A step with a + starts in the background, and naming it again waits for it.
 QUICK_STEPS := test-build +tools +lint-web lint-go +test-exercises test-go test-node tools test-browser
-SLOW_STEPS  := test-build +tools lint-api lint-workflows +lint-go +test-exercises +test-node tools test-go test-postgres \
-               test-conformance test-worker test-browser
+SLOW_STEPS  := test-build +tools +lint-go +lint-workflows +test-exercises +test-node lint-api tools test-go \
+               test-postgres test-conformance test-worker test-browser
 at-level = $(patsubst $(1)-+%,+$(1)-%,$(2:%=$(1)-%))
 QUICK_STEPS := $(call at-level,quick,$(QUICK_STEPS))
 SLOW_STEPS  := $(call at-level,slow,$(SLOW_STEPS))
@@ -184,7 +184,6 @@ CONFORMANCE_FLAGS := $(WITH_GC) -count=1 $(K8S_FLAGS)
 test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients (RUN=PATTERN)
 	$(CONFORMANCE) run quorumlab/internal/test/cmd/gotest $(CONFORMANCE_FLAGS) -vet=off -parallel 4 -timeout 30m \
 	  $(if $(RUN),-run '$(RUN)') ./...
-	$(CONFORMANCE) vet $(OWN_ONLY) $(K8S_FLAGS) ./...
 
 # The versions of etcd's programs are in internal/test/conformance/go.mod.
 dist/real-etcd: FORCE
@@ -281,11 +280,13 @@ lint: lint-go lint-web lint-api lint-workflows  ## Run all static checks
 OWN_ONLY := -vettool='$(CURDIR)/.ci/vet-own'
 
 # `go tool` has flags of its own, and would compile the standard library again.
+# The conformance module is first, so that its dependencies are downloaded and compiled before test-conformance starts.
 lint-go:         ## Run gofmt, vet and staticcheck
 ifneq ($(LEVEL),slow)
 	@unformatted=$$($(GOFMT) -l $(GO_DIRS)) && test -z "$$unformatted" || { echo "FAIL gofmt:" $$unformatted; exit 1; }
 endif
 ifneq ($(LEVEL),quick)
+	$(CONFORMANCE) vet $(OWN_ONLY) $(K8S_FLAGS) ./...
 	$(FAST_GO) vet ./...
 	GOGC=400 $(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	GOOS=wasip1 GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(LAB_FLAGS) ./wasm ./wasm/internal/toolswasm
