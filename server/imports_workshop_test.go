@@ -109,7 +109,8 @@ func TestWorkshopPackagesKeepToTheirLayers(t *testing.T) {
 				imported := strings.Trim(spec.Path.Value, `"`)
 				isAbove := workshopLayerOf(imported) > layer || imported == workshopPath+"/workshoptest"
 				if isAbove || hasPrefix(imported, workshopLayers[layer].mustNot) {
-					t.Errorf("%s must not import %s; see ARCHITECTURE.md#workshop-packages", p.path, imported)
+					t.Errorf("%s must not import %s; move the caller to a higher layer, or what it needs to a lower one "+
+						"(ARCHITECTURE.md#workshop-packages)", p.path, imported)
 				}
 			}
 		}
@@ -132,7 +133,7 @@ func TestOnlyTheWorkshopStoreHasSQL(t *testing.T) {
 			case hasPrefix(p.path, []string{storePath}):
 				inStore++
 			default:
-				t.Errorf("%s: SQL belongs in a topic of the store: %s", positions.Position(text.Pos()), text.Value)
+				t.Errorf("%s: move this SQL to a method of a topic in the store: %s", positions.Position(text.Pos()), text.Value)
 			}
 		}
 	}

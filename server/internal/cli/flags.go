@@ -11,6 +11,7 @@ import (
 	"quorumlab/server/internal/workshop/grading"
 )
 
+// GradingFlags adds the flags that serve and grader share.
 func GradingFlags(o *verifier.Options, cmd *cobra.Command) {
 	cmd.Flags().IntVar(&o.Replays, "replays", runtime.NumCPU(), "number of recordings to grade in parallel")
 	cmd.Flags().IntVar(&o.MemoryMB, "memory", 0,
@@ -30,6 +31,7 @@ func ContentFlag(cmd *cobra.Command, dir *string) {
 	cmd.Flags().StringVar(dir, "content", "", "`DIR` with your own lessons/ and exercises/ to add to the course")
 }
 
+// SiteFlags adds --site and --rtt.
 func SiteFlags(s *sitespec.Flags, flags *pflag.FlagSet) {
 	flags.StringArrayVar(&s.Sites, "site", nil,
 		"a site, as `NAME=COUNT` for the next members or NAME=MACHINE,...; repeat it for each site")
