@@ -56,8 +56,8 @@ func TestTheGuidesSamplePasses(t *testing.T) {
 	}
 }
 
-// TestEveryRequirementIsLookedFor breaks the sample in one way after the other.
-func TestEveryRequirementIsLookedFor(t *testing.T) {
+// TestEveryRequirementIsLookedFor_slow breaks the sample in one way after the other.
+func TestEveryRequirementIsLookedFor_slow(t *testing.T) {
 	covered := map[string]bool{}
 	for _, test := range []struct{ requirement, old, new string }{
 		{"part", "part: Kubernetes\n", ""},

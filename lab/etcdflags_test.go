@@ -128,7 +128,7 @@ func (e etcdFlagEffect) run(t *testing.T, flag string) (output string) {
 }
 
 // Every flag that the table calls simulated must change what a cluster does. etcdconfig tests the notices of the others.
-func TestEtcdFlagsHaveAnEffect(t *testing.T) {
+func TestEtcdFlagsHaveAnEffect_slow(t *testing.T) {
 	effects := etcdFlagEffects()
 	for _, flag := range etcdconfig.Flags() {
 		if !flag.Simulated || strings.HasPrefix(flag.Name, "grpc-keepalive-") { // see TestGRPCKeepaliveFlags

@@ -113,7 +113,7 @@ func (c *rawClient) expectAfter(delay time.Duration, want string) {
 	}
 }
 
-// keepaliveEffects shows what each flag changes for a real client, which no script can. See TestEtcdFlagsHaveAnEffect.
+// keepaliveEffects shows what each flag changes for a real client, which no script can. See TestEtcdFlagsHaveAnEffect_slow.
 var keepaliveEffects = map[string]func(*rawClient){
 	"grpc-keepalive-min-time=0": func(c *rawClient) { // gRPC's default of 5 minutes applies
 		c.openStream()

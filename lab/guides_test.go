@@ -6,9 +6,9 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// TestGuides types what guides of different kinds have people type on a node, in their
+// TestGuides_slow types what guides of different kinds have people type on a node, in their
 // order, and looks at what should come of it.
-func TestGuides(t *testing.T) {
+func TestGuides_slow(t *testing.T) {
 	const (
 		exports = "export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key; "
 		save    = "sudo ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 FLAGS snapshot save /opt/backup/etcd.db; "

@@ -29,7 +29,7 @@ type puzzle struct {
 	Answer   []int // members, indexes, or the commit index alone
 }
 
-func TestAnswers(t *testing.T) {
+func TestAnswers_slow(t *testing.T) {
 	observers := map[string]func(*testing.T, puzzle, *cluster) []int{
 		"election": winners, "commit": commitIndex, "risk": overwritable, "repair": discarded,
 	}

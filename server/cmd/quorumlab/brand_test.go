@@ -34,7 +34,7 @@ func brandedWith(t *testing.T, markdown string) (dir, lesson string) {
 	return dir, lesson
 }
 
-func TestBrandAndImagesAreServed(t *testing.T) {
+func TestBrandAndImagesAreServed_slow(t *testing.T) {
 	needSite(t)
 	// Released versions accept these three kinds of image, so a server must still start with them.
 	dir, lesson := brandedWith(t,
@@ -82,7 +82,7 @@ func TestBrandAndImagesAreServed(t *testing.T) {
 	}
 }
 
-func TestAnImageOutsideItsLessonStopsTheServer(t *testing.T) {
+func TestAnImageOutsideItsLessonStopsTheServer_slow(t *testing.T) {
 	needSite(t)
 	dir, lesson := brandedWith(t, "![a](../logo.svg)")
 	_, _, err := course.Served(dir, "", slog.New(slog.DiscardHandler))

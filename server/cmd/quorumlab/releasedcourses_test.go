@@ -10,7 +10,7 @@ import (
 	"quorumlab/server/site/build"
 )
 
-func TestCustomCoursesOfEveryReleaseLoad(t *testing.T) {
+func TestCustomCoursesOfEveryReleaseLoad_slow(t *testing.T) {
 	needSite(t)
 	archive, err := txtar.ParseFile("testdata/released-courses.txtar")
 	if err != nil {
