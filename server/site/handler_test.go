@@ -89,7 +89,7 @@ func TestEachEncodingHasItsTag(t *testing.T) {
 	}
 }
 
-func TestAnswers_slow(t *testing.T) {
+func TestAnswers(t *testing.T) {
 	for _, test := range []struct {
 		method, path string
 		status       int
