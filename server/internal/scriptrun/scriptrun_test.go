@@ -1,0 +1,87 @@
+package scriptrun
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"quorumlab/internal/test/testlab"
+	"quorumlab/lab/recording"
+	"quorumlab/server/internal/strict"
+)
+
+func TestScriptStopsOnlyWhereItMust(t *testing.T) {
+	module := testlab.Module(t)
+	for _, c := range []struct {
+		name, script string
+		strict       bool
+		transcript   string
+		err          string
+	}{
+		{name: "a failed command", script: "false\necho $?\n", transcript: "$ false\n$ echo $?\n1\n"},
+		{name: "a failed command in a test", script: "false\necho later\n", strict: true, transcript: "$ false\n",
+			err: "test.sh: line 1: `false` exited with status 1"},
+		{name: "an open quote", script: "echo 'a\n", err: "the script ended in the middle of a command"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			var out strings.Builder
+			session := &Session{
+				World:    recording.World{Members: 1},
+				Seed:     1,
+				Patience: time.Minute,
+				Record:   filepath.Join(t.TempDir(), "run.json"),
+				Strict:   c.strict,
+				Out:      &out,
+				Errs:     io.Discard,
+			}
+			if c.strict {
+				session.Test = strict.New("test.sh")
+			}
+			message := ""
+			if err := session.Run(t.Context(), module, strings.NewReader(c.script), true); err != nil {
+				message = err.Error()
+			}
+			if message != c.err || out.String() != c.transcript {
+				t.Errorf("got %q and error %q, want %q and %q", out.String(), message, c.transcript, c.err)
+			}
+			if _, err := os.Stat(session.Record); err != nil {
+				t.Errorf("the run was not recorded: %v", err)
+			}
+		})
+	}
+}
+
+func TestExerciseRefusesSettingsThatItWouldIgnore(t *testing.T) {
+	for _, c := range []struct {
+		session      Session
+		membersAsked bool
+		want         string
+	}{
+		{Session{Exercise: "split-six"}, true, "--members and --tls cannot be used with --exercise"},
+		{Session{Exercise: "split-six", TLS: true}, false, "--members and --tls cannot be used with --exercise"},
+		{Session{Exercise: "exact-counter"}, false, "`quorumlab up --exercise exact-counter -- COMMAND`"},
+	} {
+		c.session.Errs = io.Discard
+		if _, err := c.session.options(c.membersAsked); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("got %v, want %q", err, c.want)
+		}
+	}
+}
+
+func TestExerciseChoosesTheClusterAndStaysOutOfTheTranscript(t *testing.T) {
+	var out, errs strings.Builder
+	session := &Session{Exercise: "split-six", World: recording.World{Members: 3}, Out: &out, Errs: &errs}
+	options, err := session.options(false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if options.World.Members != 6 || options.Exercise.Spec.ID != "split-six" {
+		t.Errorf("got %d members for %s", options.World.Members, options.Exercise.Spec.ID)
+	}
+	if out.Len() > 0 || !strings.HasPrefix(errs.String(), session.trace.Exercise.Title) {
+		t.Errorf("the task belongs on standard error; got %q and %q", out.String(), errs.String())
+	}
+}
