@@ -1,3 +1,4 @@
+// Package attempts plays an exercise's solutions and wrong attempts, and checks that each has the expected result.
 package attempts
 
 import (

@@ -1,3 +1,4 @@
+// Package backupfile opens the snapshot in a file that a user names, which may be an archive or a pipe.
 package backupfile
 
 import (

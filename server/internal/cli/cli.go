@@ -53,8 +53,7 @@ const (
 	SnapshotEntryUsage = "`NAME` of the snapshot, if the archive has several"
 )
 
-// This file has --strict, for `quorumlab play` and `quorumlab up`.
-
+// StrictUsage describes --strict, for `quorumlab play` and `quorumlab up`.
 const StrictUsage = "exit with status 1 if a command of the script fails, or if the script does not finish"
 
 func ScriptName(args []string) string {

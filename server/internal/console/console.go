@@ -1,3 +1,4 @@
+// Package console has the exit statuses, progress lines and recording files that commands share.
 package console
 
 import (

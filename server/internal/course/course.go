@@ -1,3 +1,4 @@
+// Package course loads the built-in lessons and exercises with those of a custom course, which replace them by ID.
 package course
 
 import (

@@ -1,3 +1,4 @@
+// Package labsource finds the lab that a command uses, and compiles it through the user's cache.
 package labsource
 
 import (

@@ -1,3 +1,4 @@
+// Package scriptrun types a script into a new simulated cluster, and prints the transcript and the grade.
 package scriptrun
 
 import (

@@ -1,3 +1,4 @@
+// Package verifier is a server's grader: it replays recordings and scripts within the server's limits.
 package verifier
 
 import (

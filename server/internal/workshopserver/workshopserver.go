@@ -1,3 +1,4 @@
+// Package workshopserver opens a server's workshop database, and starts its handlers and background work.
 package workshopserver
 
 import (

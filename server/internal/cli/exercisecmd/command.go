@@ -1,3 +1,4 @@
+// Package exercisecmd is `quorumlab exercise`.
 package exercisecmd
 
 import (

@@ -9,8 +9,6 @@ import (
 	"quorumlab/server/internal/course"
 )
 
-// This file has `quorumlab up --exercise` and `quorumlab exercise starter`.
-
 func starterCommand() *cobra.Command {
 	var folders []string
 	cmd := &cobra.Command{

@@ -1,3 +1,4 @@
+// Package servecmd is `quorumlab serve`.
 package servecmd
 
 import (

@@ -1,3 +1,4 @@
+// Package sitecmd is `quorumlab site`.
 package sitecmd
 
 import (

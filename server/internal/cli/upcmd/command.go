@@ -1,3 +1,4 @@
+// Package upcmd is `quorumlab up`.
 package upcmd
 
 import (

@@ -1,3 +1,4 @@
+// Package versioncmd is `quorumlab version`.
 package versioncmd
 
 import (

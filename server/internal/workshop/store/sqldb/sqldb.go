@@ -1,3 +1,4 @@
+// Package sqldb owns the workshop database's connections, transactions, locks and migrations. It knows no topic.
 package sqldb
 
 import (

@@ -1,3 +1,4 @@
+// Package handler has what all workshop handlers need: the request with its session, rendering and errors.
 package handler
 
 import (
