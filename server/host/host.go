@@ -21,7 +21,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/internal/replay"
+	"quorumlab/server/internal/replayloop"
 	"quorumlab/server/released"
 )
 
@@ -213,13 +213,13 @@ func (m *Module) Replay(ctx context.Context, rec *recording.Recording, opts Opti
 		return nil, err
 	}
 	defer run.Close()
-	if err := replay.Run(replayed{run}, rec, inputs, opts.Enough); err != nil {
+	if err := replayloop.Run(replayed{run}, rec, inputs, opts.Enough); err != nil {
 		return nil, err
 	}
 	return &Result{Lab: m.sha256, Ticks: run.Ticks(), Events: run.Events(), Hash: run.Hash()}, nil
 }
 
-// replayed makes a run a replay.Simulation.
+// replayed makes a run a replayloop.Simulation.
 type replayed struct{ *Run }
 
 func (r replayed) Advance(int) error { return r.Tick() }

@@ -3,7 +3,7 @@
 // made it, so a change below lab/ ends nobody's run.
 //
 // A release is a folder here, named by its commit. `make keep` writes it;
-// docs/releases.md says what is in it.
+// docs/host/releases.md says what is in it.
 package released
 
 import (
@@ -85,7 +85,7 @@ type Host struct {
 	// Epoch is the wall clock of a world that names none, as RFC 3339.
 	Epoch string `json:"epoch"`
 	// Rules is the version of everything else: the clocks, chance, the JSON that
-	// enters a world, and what WASI answers (docs/events.md, "Module interface").
+	// enters a world, and what WASI answers (docs/reference/events.md, "Module interface").
 	Rules int `json:"rules"`
 }
 

@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
-	"quorumlab/server/internal/replay"
+	"quorumlab/server/internal/replayloop"
 	"quorumlab/server/labs"
 )
 
@@ -64,7 +64,7 @@ func (e *Engine) Replay(ctx context.Context, rec *recording.Recording, opts host
 		return nil, err
 	}
 	defer r.Close()
-	if err := replay.Run(r, rec, inputs, opts.Enough); err != nil {
+	if err := replayloop.Run(r, rec, inputs, opts.Enough); err != nil {
 		return nil, err
 	}
 	return &host.Result{Lab: rec.Lab, Ticks: r.Ticks(), Events: r.Events(), Hash: r.Hash()}, nil

@@ -14,7 +14,7 @@ type limits struct{ histories, exerciseSeeds, attempts, jobs int }
 var concurrentPackages = []string{
 	"./server/internal/workshop/...", "./server", "./server/class", "./server/dev", "./server/host", "./server/judge",
 	"./server/turns", "./server/internal/checkpoint", "./server/internal/live", "./server/internal/lti/...",
-	"./server/internal/metrics", "./server/internal/nodehost", "./server/internal/replay",
+	"./server/internal/metrics", "./server/internal/nodehost", "./server/internal/replayloop",
 }
 
 // nativePackages have tests that run the simulation natively. Each round is another sample of the same cases as

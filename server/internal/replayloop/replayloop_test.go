@@ -1,4 +1,4 @@
-package replay
+package replayloop
 
 import (
 	"encoding/json"

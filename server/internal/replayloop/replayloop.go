@@ -1,5 +1,5 @@
-// Package replay feeds a recording to a simulation in any engine, and decides when to save a checkpoint.
-package replay
+// Package replayloop feeds a recording to a simulation in any engine, and decides when to save a checkpoint.
+package replayloop
 
 import (
 	"encoding/json"
