@@ -109,6 +109,24 @@ test("what is typed while looking back begins another run there, and the run tha
   assert.deepEqual(sent.slice(-2), [{ type: "input", input: { type: "line", session: 1, text: "pwd" } }, { type: "pace", speed: 1 }]);
 });
 
+test("after a rewind, a command at the present resumes time, unless the learner had paused it", () => {
+  for (const paused of [false, true]) {
+    const { lab, say } = resumed();
+    say({ type: "events", events: [{ type: "ready", t: 900_000, leader: "m1" }], tick: 200, now: 2_000_000 });
+    draw(25_000);
+    if (paused) {
+      lab.pause();
+    }
+    lab.look(1_500_000);
+    draw(25_020);
+    lab.look(1_200_000);
+    lab.toNow();
+    assert.equal(lab.playing.value, false);
+    lab.input({ type: "line", session: 1, text: "pwd" });
+    assert.deepEqual([lab.playing.value, lab.pace.held.value], [!paused, paused]);
+  }
+});
+
 test("the run of another lab plays from its beginning, and the world hears nothing of it", async () => {
   const { lab, sent, say } = resumed();
   const theirs = { ...recording, lab: "ef".repeat(32) };

@@ -185,7 +185,7 @@ export class Lab extends Listeners {
       return;
     }
     this.remote.tell({ type: "input", input });
-    if (this.pace.returned.value && input.type !== "complete") {
+    if ((this.pace.returned.value || this.pace.pausedToLook) && input.type !== "complete") {
       this.play();
     }
     if (!this.playing.value && this.health.value.is === "running") {
@@ -237,7 +237,7 @@ export class Lab extends Listeners {
   /** look shows an instant of the run; its end is live again. Many in one frame cost one. */
   look(micros: number): void {
     if (this.canRewind) {
-      this.pause();
+      this.pace.pauseToLook();
       this.view.look(micros);
     }
   }
@@ -247,7 +247,7 @@ export class Lab extends Listeners {
     if (!this.canRewind) {
       return false;
     }
-    this.pause();
+    this.pace.pauseToLook();
     this.view.turn(micros, upTo);
     return true;
   }

@@ -28,6 +28,8 @@ export class Pace {
   readonly behind = signal(false);
   /** While an earlier part of the run plays, it waits at this instant, in microseconds. */
   stopAt = Infinity;
+  /** Time stands still only because the learner rewound, so a command at the present may resume it. */
+  pausedToLook = false;
   private phase: Phase = "booting";
   private readyAt = 0;
   /** Time was asked to go on, and the Worker has not said yet that it does: a pause it tells of is an earlier one. */
@@ -41,6 +43,7 @@ export class Pace {
   }
 
   play(): void {
+    this.pausedToLook = false;
     batch(() => {
       this.playing.value = true;
       this.held.value = false;
@@ -50,8 +53,16 @@ export class Pace {
   }
 
   pause(): void {
+    this.pausedToLook = false;
     this.playing.value = false;
     this.ask(0);
+  }
+
+  /** Pauses for a rewind. A pause that the learner had already chosen stays theirs. */
+  pauseToLook(): void {
+    const wasRunning = this.playing.value || this.pausedToLook;
+    this.pause();
+    this.pausedToLook = wasRunning;
   }
 
   setSpeed(speed: number): void {
@@ -63,6 +74,7 @@ export class Pace {
 
   /** step pauses, and lets the world go on by one tick or to its next event. */
   step(by: "tick" | "event"): void {
+    this.pausedToLook = false;
     this.awaited = false;
     this.playing.value = false;
     this.held.value = false;
@@ -73,6 +85,7 @@ export class Pace {
 
   /** runUntil lets the world run as fast as can be until something happens, and pause there. */
   runUntil(until: Until): void {
+    this.pausedToLook = false;
     this.held.value = false;
     this.awaited = false;
     this.tell({ type: "step", by: "until", until });
@@ -94,6 +107,7 @@ export class Pace {
   hear(reply: Reply): void {
     switch (reply.type) {
       case "started":
+        this.pausedToLook = false;
         this.awaited = false;
         break;
       case "ready":
