@@ -204,8 +204,8 @@ const english = {
   toolBox: "Isolate",
   toolBoxTitle: "Drag a box around members to isolate them (or hold Shift while you drag)",
   toolHelp: {
-    cut: "Drag across links to cut them, or use a member’s menu (Enter).",
-    box: "Drag around members to isolate them, or use a menu (Enter).",
+    cut: "Drag across links to cut them, or use a member’s menu.",
+    box: "Drag around members to isolate them, or use a member’s menu.",
   },
   tools: "Drag tool",
   undo: "Undo",
@@ -388,7 +388,7 @@ function notice(n: Notice): string {
     case "snapshot":
       return `${n.member}: snapshot ${n.what} at ${n.text}`;
     case "step":
-      return `Step ${n.what}: ${n.text}`;
+      return `Goal ${n.what}: ${n.text}`;
     case "feedback":
     case "violation":
       return n.text;

@@ -61,7 +61,7 @@ test("a check works on a phone while paused and rewound, and shows the learner's
   await page.locator(".is-looking-back").waitFor();
   await button("Check my work").press("Enter");
   await shows("#message", value);
-  await shows("#announcer", /1 requirement is not met. The key mode is on.*expected.*found/);
+  await shows("#announcer", /The check found 1 problem. The key mode is on.*expected.*found/);
   assert.equal(await page.locator("#message img, .is-looking-back, .runs").count(), 0);
   assert.equal(await button(/^Pause/).count(), 0);
   assert.ok(await page.locator("#message").evaluate((panel) => panel.scrollWidth <= panel.clientWidth));
@@ -81,7 +81,7 @@ test("the final check reopens undone work and names a broken rule until it is re
   await visit.type("etcdctl put precious 2; etcdctl put mode on; cat");
   await shows("#message", "after your last command exits");
   await button("Check my work").click();
-  await shows("#message", /1 requirement is not met.*precious/);
+  await shows("#message", /The check found 1 problem.*precious/);
 
   await page.locator(".xterm-helper-textarea").press("Control+c");
   await visit.prompt();

@@ -1,13 +1,12 @@
 /** Messages about rules, checks and the final check. */
 
+import { count } from "./grammar.ts";
+
 export const grading = {
   rulesTitle: "Also checked when you finish",
   checkWork: "Check my work",
   checkWorkShort: "Check",
-  checkSummary: (unmet: number) =>
-    unmet === 0
-      ? "All requirements are met"
-      : `${unmet} ${unmet === 1 ? "requirement is" : "requirements are"} not met`,
+  checkSummary: (unmet: number) => `The check found ${unmet === 0 ? "no problems" : count(unmet, "problem")}`,
   checkRebooting: "Only the reboot remains, so the lab is performing it",
   goalsMet: "All goals are met",
   finalCheckPending: "The final check runs a few seconds after your last command exits.",

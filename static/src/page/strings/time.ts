@@ -10,8 +10,8 @@ const marks: Readonly<Record<Mark["kind"], (mark: Mark) => string>> = {
   fault: ({ text }) => siteFault(text) || `Fault: lab ${text}`,
   repair: ({ text }) => siteFault(text) || `lab ${text}`,
   command: ({ text }) => `$ ${text}`,
-  passed: ({ text }) => `Step done: ${text}`,
-  failed: ({ text }) => `Step failed: ${text}`,
+  passed: ({ text }) => `Goal met: ${text}`,
+  failed: ({ text }) => `Goal failed: ${text}`,
   violation: ({ text }) => text,
   verdict: ({ text }) => (text === "passed" ? "Exercise passed" : "Exercise not passed"),
   crash: () => "The lab crashed",
@@ -23,7 +23,7 @@ const untils: Readonly<Record<(typeof UNTILS)[number], string>> = {
   "no-leader": "a member loses its leader",
   "failed-request": "a request fails",
   command: "the command finishes",
-  step: "a step passes or fails",
+  step: "a goal is met or fails",
   fault: "a fault happens",
 };
 
