@@ -79,7 +79,7 @@ steps:
       done
     points: 3
     hints:
-      - Run `lab start all`, and wait a second or two for the election.
+      - Each restore must have listed all three members in `--initial-cluster`. Then run `lab start all`, and wait for the election.
       - "If the members do not form one cluster, run `lab stop all` and `lab wipe all`, and restore each again. For m1: `etcdutl snapshot restore backup.db --name m1 --initial-cluster m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-cluster-token restore-1 --initial-advertise-peer-urls http://10.0.0.11:2380 --data-dir m1.etcd`"
       - "`etcdctl get /shop --prefix`, then `etcdctl put /shop/open yes`."
     explain: >
