@@ -492,12 +492,17 @@ class Bench {
     if (exercise === undefined) {
       return;
     }
+    // A runbook has its own field, and a phone shows the task first. In a frame, the outer page would scroll.
+    const typesFirst = (): boolean => exercise.kind !== "runbook" && !matchMedia(ONE_PANE).matches && window === top;
+    void when(() => this.arrived.value).then(() => {
+      if (this.lab.pace.returned.value && typesFirst() && document.activeElement === document.body) {
+        this.focusTerminal();
+      }
+    });
     const actions = {
       start: async () => {
         await this.openExercise(exercise);
-        // A runbook has its own field, and a phone shows the task first. In a frame, the outer page would scroll.
-        const typesFirst = exercise.kind !== "runbook" && !matchMedia(ONE_PANE).matches && window === top;
-        if (this.arrived.value || typesFirst) {
+        if (this.arrived.value || typesFirst()) {
           this.focusTerminal();
         }
       },

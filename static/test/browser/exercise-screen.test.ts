@@ -66,6 +66,48 @@ test("both ways back from an exercise return to the same place in the lesson, wi
   }
 });
 
+test("a reload returns to the terminal, and starting over leaves nothing of the earlier attempt", async () => {
+  const page = await visit.open(LAPTOP);
+  await page.goto(`${site}/exercises/snapshot-restore/`);
+  await visit.prompt();
+  await visit.type("lab stop all; lab wipe all");
+  await message("Not passed");
+  await page.locator("#announcer", { hasText: "Goal failed" }).waitFor({ state: "attached" });
+  await page.reload();
+  await message("Not passed");
+  await page.locator("#terminal:focus-within").waitFor();
+  assert.equal(await page.getByRole("button", { name: "Continue", exact: true }).count(), 0);
+  await page.getByRole("button", { name: "Start over" }).click();
+  await message("Goal 1 of 5");
+  assert.doesNotMatch((await page.locator("#announcer").textContent()) ?? "", /failed|not passed/);
+});
+
+test("the diagram keeps its room when a second attempt is rewound", async () => {
+  const tallPhone = { ...PHONE, viewport: { width: 390, height: 844 } };
+  for (const screen of [LAPTOP, tallPhone]) {
+    const page = await visit.open(screen);
+    const height = async () => (await page.locator(".stage-box").boundingBox())?.height ?? 0;
+    await page.goto(`${site}/exercises/split-six/`);
+    await message("Goal 1 of");
+    if (screen === tallPhone) {
+      await page.getByRole("button", { name: "Lab", exact: true }).tap();
+      await page.locator("#terminal").tap();
+    }
+    await visit.type("echo fir''st");
+    await visit.shows("first");
+    await page.getByRole("button", { name: "Start over" }).click();
+    await page.getByRole("combobox", { name: "Runs" }).waitFor();
+    await visit.prompt();
+    await visit.type("sleep 1; echo sec''ond");
+    await visit.shows("second");
+    const before = await height();
+    await page.getByRole("slider", { name: "Timeline" }).press("Home");
+    await page.getByRole("button", { name: "Back to now" }).waitFor();
+    const after = await height();
+    assert.ok(after >= before - 1 && after >= 140, `${before} px became ${after} px`);
+  }
+});
+
 test("on a phone, a released anchor opens its exercise, and a block runs above a small diagram", async () => {
   const page = await visit.open(PHONE);
   await page.goto(`${LESSON}#exercise-three-leaders-in-a-row`);
@@ -113,6 +155,9 @@ test("each idea of the introduction is true of the cluster, also after going bac
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
     }
   });
+  await output(/is killed.*John$/s);
+  await members(2, 1);
+  await page.reload();
   await output(/is killed.*John$/s);
   await members(2, 1);
   assert.deepEqual(await visit.inBothThemes(), []);

@@ -27,7 +27,8 @@ export class Player {
 
   constructor(private readonly bench: Bench) {
     effect(() => this.highlight());
-    void this.show(0);
+    const saved: unknown = history.state?.scene; // after a reload, or Back from the first lesson
+    void this.show(typeof saved === "number" && saved in SCENES ? saved : 0);
   }
 
   get scene(): Scene {
@@ -45,6 +46,7 @@ export class Player {
     this.controller = new AbortController();
     const abort = this.controller.signal;
     this.index.value = index;
+    history.replaceState({ ...history.state, scene: index }, "");
     this.typed.value = [];
     this.finished.value = false;
     if (!continues) {

@@ -33,6 +33,7 @@ export function announce(lab: Lab, region: HTMLElement): void {
     region.textContent = selected.map((notice) => plainText(strings.notice(notice))).join(". ");
   };
   lab.onReset(() => {
+    region.textContent = "";
     told = lab.state.noticed;
   });
   lab.onEvent((event, state) => {

@@ -48,6 +48,9 @@ function MissingLab({ lab }: { lab: Lab }) {
 function SavedRun({ lab, returning }: { lab: Lab; returning: Returning }) {
   const { offered } = returning;
   const failed = lab.health.value.is === "failed";
+  if (lab.pace.returned.value && !failed && lab.watched().exercise?.verdict?.passed === false) {
+    return null; // the exercise's message has the result and the way out
+  }
   if (lab.pace.returned.value && (failed || !lab.arriving.value)) {
     return (
       <div class="lookback is-back">

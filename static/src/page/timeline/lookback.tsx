@@ -49,9 +49,10 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
   if (!back && !wordy && branches.length === 0) {
     return null;
   }
-  const short = !wordy && !(back && branches.length > 0);
+  // The list of runs waits until the rewind ends, because another row would take the diagram's room.
+  const listsRuns = branches.length > 0 && (wordy || !back);
   return (
-    <div class={`lookback${back ? " is-back" : ""}${short ? " is-short" : ""}`}>
+    <div class={`lookback${back ? " is-back" : ""}${wordy ? "" : " is-short"}`}>
       {spotlight === null ? null : <Caption lab={lab} spotlight={spotlight} />}
       {archive === null ? null : (
         <p class="lookback-why">
@@ -70,7 +71,7 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
           <BranchButton lab={lab} wentOn={wentOn} />
         </>
       ) : null}
-      {branches.length === 0 ? null : <Runs lab={lab} />}
+      {listsRuns ? <Runs lab={lab} /> : null}
       {made === null ? null : <span class="lookback-made">{strings.madeWith(made)}</span>}
     </div>
   );
