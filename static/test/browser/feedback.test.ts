@@ -76,7 +76,7 @@ test("the final check reopens undone work and names a broken rule until it is re
   await shows("#message", "Resume the simulation");
   await button(/^Play/).click();
   await shows("#message", /no longer is.*expected.*on.*found.*off/);
-  await shows("#announcer", "Step reopened: The key mode is on");
+  await shows("#announcer", "Goal reopened: The key mode is on");
 
   await visit.type("etcdctl put precious 2; etcdctl put mode on; cat");
   await shows("#message", "after your last command exits");
