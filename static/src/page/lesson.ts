@@ -19,7 +19,7 @@ import { keepLesson, onProgress } from "./storage.ts";
 import { bindShortcuts } from "./shortcuts.ts";
 import { at } from "./site.ts";
 import { strings } from "./strings.ts";
-import { bindTabs, showInText } from "./tabs.ts";
+import { bindTabs, keepTab, showInText } from "./tabs.ts";
 import { bindEarly, typesOnGlass } from "./terminal/early.ts";
 import { bindCodeWrapping } from "./wrapping.ts";
 
@@ -41,7 +41,7 @@ function bindPage(): void {
   learner(); // stores the course ID in the address, for the exercises that follow
   bindDividers();
   addEventListener("hashchange", forwardLinked);
-  bindTabs(() => undefined);
+  bindTabs(document.body.classList.contains("is-exercise") ? keepTab() : () => undefined);
   bindEarly();
   bindKeyboard();
   bindShortcuts();

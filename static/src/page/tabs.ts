@@ -22,6 +22,14 @@ export function bindTabs(chosen: (tab: string) => void): void {
   }
 }
 
+/** Returns to the tab that was shown before a reload. The result is a callback for `bindTabs` that saves each choice. */
+export function keepTab(): (tab: string) => void {
+  if (history.state?.tab === "lab") {
+    showTab("lab");
+  }
+  return (tab) => history.replaceState({ ...history.state, tab }, "");
+}
+
 /** showTab turns to a part of the page; wide screens show all parts and ignore it. */
 export function showTab(tab: string): void {
   const bench = document.getElementById("bench");

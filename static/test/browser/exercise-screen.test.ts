@@ -114,6 +114,10 @@ test("on a phone, a released anchor opens its exercise, and a block runs above a
   await page.waitForURL("**/exercises/three-leaders-in-a-row/");
   await message("Goal 1 of");
   assert.deepEqual(await misfits(page), []);
+  await page.getByRole("button", { name: "Lab", exact: true }).tap();
+  await page.reload();
+  await message("Goal 1 of");
+  assert.ok(await page.locator("#terminal").isVisible(), "a reload keeps the tab");
 
   await page.goto(LESSON);
   await page.locator(".run-button").first().tap();
