@@ -324,7 +324,7 @@ export interface ExerciseView {
   verdict: Verdict | null;
 }
 
-export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "clusters" | "fault" | "step" | "feedback" | "violation" | "check" | "verdict" | "snapshot" | "error" | "crash";
+export type NoticeKind = "machine" | "node" | "api" | "election" | "leader" | "member" | "clusters" | "fault" | "step" | "violation" | "check" | "verdict" | "snapshot" | "error" | "crash";
 
 /** Something worth saying aloud; `what` names it for the catalogue of sentences. */
 export interface Notice {

@@ -26,6 +26,7 @@ import { Lab } from "./lab.ts";
 import { Labs } from "./labs.ts";
 import { presentationPath } from "./live/presenting.ts";
 import { announce } from "./panels/announcer.ts";
+import { announceFeedback, feedbackRegion } from "./panels/spoken-feedback.ts";
 import { Checklist } from "./panels/checklist.ts";
 import { ChecklistView } from "./panels/exercise.tsx";
 import { Goals } from "./panels/goals.tsx";
@@ -173,6 +174,7 @@ class Bench {
       () => render(h(StageTwin, { lab: this.lab }), part("stage-twin")),
     ];
     announce(this.lab, part("announcer"));
+    announceFeedback(this.lab, feedbackRegion(part("announcer")));
     bindTimeKeys(this.lab, [part("stage"), part("time-row")], timeline);
     effect(() => {
       part("lab").classList.toggle("is-looking-back", !this.lab.live.value);

@@ -389,12 +389,11 @@ function notice(n: Notice): string {
       return `${n.member}: snapshot ${n.what} at ${n.text}`;
     case "step":
       return `Goal ${n.what}: ${n.text}`;
-    case "feedback":
     case "violation":
       return n.text;
     case "check": {
       const unmet = n.text.split("\n").filter((line) => line !== "");
-      return n.what === "final" ? `${grading.goalsMet}. ${grading.finalCheckPending}` : [grading.checkSummary(unmet.length), ...unmet].join(". ");
+      return n.what === "final" ? `${grading.goalsMet}. ${grading.finalCheckPending}` : [grading.checkSummary(unmet.length), ...unmet].map((line) => line.replace(/\.$/, "")).join(". ");
     }
     case "verdict":
       return n.what === "passed" ? `Exercise passed: ${n.text}` : `Exercise not passed: ${n.text}`;

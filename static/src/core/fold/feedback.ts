@@ -1,7 +1,6 @@
 /** An attempt's one current message, and the ones before it. */
 
 import type { ExerciseView, Feedback, State } from "../state.ts";
-import { notice } from "./notices.ts";
 
 const MAX_EARLIER = 20;
 /** A step's feedback that lasts less than this describes a passing state, such as an election, and is not listed. */
@@ -19,9 +18,6 @@ export function setFeedback(state: State, t: number, next: Feedback | null): voi
   }
   outdateCheck(state);
   run.feedback = next;
-  if (next?.about === "step" && run.attempted) {
-    notice(state, t, "feedback", "", { text: next.text });
-  }
 }
 
 /** For the labs of earlier releases, takes the feedback from the violations and steps that they report. */

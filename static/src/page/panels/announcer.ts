@@ -4,6 +4,7 @@ import type { Notice } from "../../core/state.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
 import { plainText } from "./code.tsx";
+import { sentence } from "./message.ts";
 
 const GATHER_MS = 900;
 /** Of what is gathered, the newest so many are said. */
@@ -15,29 +16,20 @@ const spoken: ReadonlySet<Notice["kind"]> = new Set<Notice["kind"]>(["leader", "
 export function announce(lab: Lab, region: HTMLElement): void {
   let told = 0;
   let timer = 0;
-  /** The feedback can change every second, so only the first after a command is spoken. */
-  let wantsFeedback = false;
   const say = (): void => {
     timer = 0;
     const news = lab.state.notices.filter((notice) => notice.n > told && spoken.has(notice.kind));
-    const before = told;
     told = lab.state.noticed;
     // The learner asked for this result, so cluster events must not displace it.
     const result = news.findLast(({ kind, what }) => kind === "check" && what === "requested");
     const selected = news.filter((notice, i) => notice === result || i >= news.length - MAX_SENTENCES);
-    const feedback = lab.state.notices.findLast(({ n, kind }) => n > before && kind === "feedback");
-    if (feedback !== undefined && wantsFeedback && result === undefined) {
-      wantsFeedback = false;
-      selected.push(feedback);
-    }
-    region.textContent = selected.map((notice) => plainText(strings.notice(notice))).join(". ");
+    region.textContent = selected.map((notice) => sentence(plainText(strings.notice(notice)))).join(" ");
   };
   lab.onReset(() => {
     region.textContent = "";
     told = lab.state.noticed;
   });
   lab.onEvent((event, state) => {
-    wantsFeedback ||= event.type === "command" || event.type === "echo";
     if (!state.ready || lab.concealed.value) {
       told = state.noticed;
     } else if (state.noticed > told && timer === 0 && event.type !== "send") {
