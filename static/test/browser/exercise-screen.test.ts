@@ -73,9 +73,13 @@ test("a reload returns to the terminal, and starting over leaves nothing of the 
   await visit.type("lab stop all; lab wipe all");
   await message("Not passed");
   await page.locator("#announcer", { hasText: "Goal failed" }).waitFor({ state: "attached" });
+  const reason = (await page.locator("#message p").innerText()).slice(1, 30);
+  assert.ok((await page.locator("#announcer").textContent())?.includes(reason), `"${reason}" is announced`);
   await page.reload();
   await message("Not passed");
   await page.locator("#terminal:focus-within").waitFor();
+  await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 1000))); // after the announcer's own timer
+  assert.equal(await page.locator("#announcer").textContent(), "", "the events before the reload are not news");
   assert.equal(await page.getByRole("button", { name: "Continue", exact: true }).count(), 0);
   await page.getByRole("button", { name: "Start over" }).click();
   await message("Goal 1 of 5");

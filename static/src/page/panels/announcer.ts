@@ -12,7 +12,7 @@ const MAX_SENTENCES = 4;
 
 const spoken: ReadonlySet<Notice["kind"]> = new Set<Notice["kind"]>(["leader", "member", "clusters", "node", "api", "fault", "step", "violation", "check", "verdict", "error", "crash"]);
 
-/** announce writes sentences into a live region; what happens before the world is ready is not news. */
+/** announce writes sentences into a live region. Events before the world is ready or resumed are not news. */
 export function announce(lab: Lab, region: HTMLElement): void {
   let told = 0;
   let timer = 0;
@@ -20,9 +20,10 @@ export function announce(lab: Lab, region: HTMLElement): void {
     timer = 0;
     const news = lab.state.notices.filter((notice) => notice.n > told && spoken.has(notice.kind));
     told = lab.state.noticed;
-    // The learner asked for this result, so cluster events must not displace it.
+    // Other events must not displace the result that the learner asked for, or the reason for a failure.
     const result = news.findLast(({ kind, what }) => kind === "check" && what === "requested");
-    const selected = news.filter((notice, i) => notice === result || i >= news.length - MAX_SENTENCES);
+    const reason = news.findLast(({ kind }) => kind === "violation");
+    const selected = news.filter((notice, i) => notice === result || notice === reason || i >= news.length - MAX_SENTENCES);
     region.textContent = selected.map((notice) => sentence(plainText(strings.notice(notice)))).join(" ");
   };
   lab.onReset(() => {
@@ -30,7 +31,8 @@ export function announce(lab: Lab, region: HTMLElement): void {
     told = lab.state.noticed;
   });
   lab.onEvent((event, state) => {
-    if (!state.ready || lab.concealed.value) {
+    const resuming = lab.arriving.value && lab.runs.replay.running;
+    if (!state.ready || resuming || lab.concealed.value) {
       told = state.noticed;
     } else if (state.noticed > told && timer === 0 && event.type !== "send") {
       timer = window.setTimeout(say, GATHER_MS);

@@ -14,7 +14,7 @@ export const isCurrent = ({ state }: StepView): boolean => state === "active" ||
 
 /** The grader's clauses start in lower case. These words start a sentence; others may be names, such as m1 or etcd. */
 const COMMON_WORD =
-  /^(the|an?|no|not|none|all|only|every|each|both|some|there|this|that|these|it|you|your|one|two|active)\b/;
+  /^(the|an?|no|not|none|all|only|every|each|both|some|there|this|that|these|it|you|your|one|two|active|acting|another)\b/;
 
 export function sentence(clause: string): string {
   const text = clause.replace(COMMON_WORD, (word) => word.charAt(0).toUpperCase() + word.slice(1));
