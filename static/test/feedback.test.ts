@@ -9,6 +9,7 @@ import { parseRecording, type Recording, writeRecording } from "../src/core/reco
 import { scoreOf } from "../src/core/score.ts";
 import { acceptsCheck } from "../src/core/spec.ts";
 import { messageOf, sentence } from "../src/page/panels/message.ts";
+import { strings } from "../src/page/strings.ts";
 
 const start: Event = { t: 0, type: "exercise", steps: [{ id: "a", title: "A", points: 3 }], text: "One.\nTwo." };
 const passed: Event = { t: 1, type: "step", step: "a", state: "passed" };
@@ -130,4 +131,10 @@ test("checks are recorded, and offered only where the lab accepts them", () => {
   assert.equal(acceptsCheck(run(earlier, {}), current), false);
   assert.equal(acceptsCheck(run(earlier, { version: 2 }), current), true);
   assert.equal(acceptsCheck(run(current, { version: 2, exam: true }), current), false);
+});
+
+test("each line of a spoken check ends with one period", () => {
+  const notice = project([start, checked("m1 is down. Start it.\nm2 is down")]).notices.at(-1);
+  assert.ok(notice);
+  assert.equal(strings.notice(notice), "The check found 2 problems. m1 is down. Start it. m2 is down");
 });

@@ -392,8 +392,8 @@ function notice(n: Notice): string {
     case "violation":
       return n.text;
     case "check": {
-      const unmet = n.text.split("\n").filter((line) => line !== "");
-      return n.what === "final" ? `${grading.goalsMet}. ${grading.finalCheckPending}` : [grading.checkSummary(unmet.length), ...unmet].map((line) => line.replace(/\.$/, "")).join(". ");
+      const unmet = n.text.split(/\.?\n/).filter((line) => line !== "");
+      return n.what === "final" ? `${grading.goalsMet}. ${grading.finalCheckPending}` : [grading.checkSummary(unmet.length), ...unmet].join(". ");
     }
     case "verdict":
       return n.what === "passed" ? `Exercise passed: ${n.text}` : `Exercise not passed: ${n.text}`;
