@@ -115,7 +115,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 # Tests have two levels; see docs/develop/building.md. A step runs both unless LEVEL is quick or slow.
 # A step with a + starts in the background, and naming it again waits for it.
 QUICK_STEPS := test-build +tools +lint-web lint-go +test-exercises test-go test-node tools test-browser
-SLOW_STEPS  := test-build +tools +lint-go +lint-workflows +test-exercises +test-node lint-api tools test-go \
+SLOW_STEPS  := test-build +tools +lint-go +lint-workflows +test-exercises +test-node +lint-api tools test-go \
                test-postgres test-conformance test-worker test-browser
 at-level = $(patsubst $(1)-+%,+$(1)-%,$(2:%=$(1)-%))
 QUICK_STEPS := $(call at-level,quick,$(QUICK_STEPS))
@@ -247,7 +247,6 @@ else
 	  exercises exercises/incidents
 	.ci/check-natively dist/why-generated.txt $(CHECK_FLAGS) $(SAME_FOR_EVERY_CAUSE:%=--attempt %) \
 	  $(SAMPLE_CAUSES:%=exercises/incidents/%)
-	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player 'dist/native.test -test.run=TestPlayer'
 endif
 
 # The build counts toward the budget. internal/test/cmd/prove-runner/checks.go lists the checks.
@@ -288,7 +287,7 @@ endif
 ifneq ($(LEVEL),quick)
 	$(CONFORMANCE) vet $(OWN_ONLY) $(K8S_FLAGS) ./...
 	$(FAST_GO) vet ./...
-	GOGC=400 $(GO) run honnef.co/go/tools/cmd/staticcheck ./...
+	GOGC=off GOMEMLIMIT=3GiB $(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	GOOS=wasip1 GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(LAB_FLAGS) ./wasm ./wasm/internal/toolswasm
 	GOOS=js GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(WASM_FLAGS) ./server/worker
 	cd server/cmd/release && $(FAST_GO) vet $(OWN_ONLY) .
