@@ -58,11 +58,29 @@ type outcome struct {
 	log string
 }
 
-// Each release's file has its own examples, so editing examples.txt cannot weaken an earlier promise. They run again
-// only if a later release has dropped or reordered one of them.
 func TestExamplesOfReleases_slow(t *testing.T) {
+	compareWithReleases(t, runAll)
+}
+
+func TestReleasesShareOneRun(t *testing.T) {
+	runs := 0
+	compareWithReleases(t, func(_ *testing.T, recorded []result) (outcomes []outcome) {
+		runs++
+		for _, r := range recorded {
+			outcomes = append(outcomes, outcome{result: r})
+		}
+		return outcomes
+	})
+	if runs != 1 {
+		t.Errorf("the examples ran %d times, and each run takes a minute; has a release dropped or reordered one?", runs)
+	}
+}
+
+// compareWithReleases checks each release's own examples, so that editing examples.txt cannot weaken an earlier promise.
+// It starts with the newest release, whose run has the outcomes of the others unless it dropped or reordered an example.
+func compareWithReleases(t *testing.T, run func(*testing.T, []result) []outcome) {
 	var latest []outcome
-	for _, release := range slices.Backward(released.All()) {
+	for _, release := range released.All() {
 		if release.Version < firstRecorded {
 			continue
 		}
@@ -70,7 +88,7 @@ func TestExamplesOfReleases_slow(t *testing.T) {
 			recorded := readRelease(t, release.Commit)
 			outcomes, ok := outcomesOf(recorded, latest)
 			if !ok {
-				outcomes = runAll(t, recorded)
+				outcomes = run(t, recorded)
 				latest = outcomes
 			}
 			for i, want := range recorded {
