@@ -235,10 +235,15 @@ export class Screen {
 
   /** resize fits the terminal to its place. The edited line is taken off while the width changes. */
   resize(): void {
+    // A new font size empties xterm's cache of character widths, and a hidden terminal cannot refill it. It would force
+    // a layout for every cell on its screen.
+    if (this.container.clientWidth === 0) {
+      return;
+    }
     if (this.term.options.fontSize !== fontSize()) {
       this.term.options.fontSize = fontSize();
     }
-    const size = this.container.clientWidth === 0 ? undefined : this.fit.proposeDimensions();
+    const size = this.fit.proposeDimensions();
     if (size === undefined || !Number.isFinite(size.cols)) {
       return;
     }
