@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/test/built"
 	nativetest "quorumlab/internal/test/simtest/native"
-	"quorumlab/internal/test/testlab"
 	"quorumlab/internal/triage"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
@@ -32,6 +32,18 @@ func native(t *testing.T) play.Executor {
 	sum := sha256.Sum256(nil)
 	command := []string{os.Args[0], "-test.run=^TestPlayer$", lab}
 	player, err := play.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), runtime.NumCPU())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(player.Close)
+	return player
+}
+
+// inNode plays attempts in lab.wasm. Node has the same events as wazero, and needs less than half the time.
+func inNode(t *testing.T) play.Executor {
+	sum := sha256.Sum256(built.Read(t, "lab.wasm"))
+	command := []string{"node", built.Path(t, "player.js"), built.Path(t, "lab.wasm")}
+	player, err := play.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,9 +76,8 @@ func checkAttempts(t *testing.T, seed uint64, cases []attemptCase) {
 			defer func() { <-turns }()
 			t.Run(c.name, func(t *testing.T) {
 				natively := func() triage.Run { return c.run(t.Context(), player, seed) }
-				inWasm := func(seed uint64) string {
-					return c.run(t.Context(), play.Here{Module: testlab.Module(t)}, seed).Problem
-				}
+				node := sync.OnceValue(func() play.Executor { return inNode(t) })
+				inWasm := func(seed uint64) string { return c.run(t.Context(), node(), seed).Problem }
 				nativetest.Decide(t, seed, natively, inWasm)
 			})
 		})

@@ -114,7 +114,7 @@ func WasmSeed(t *testing.T) uint64 {
 	return seed
 }
 
-// command builds lab.wasm and runs the test in it, from the top directory.
+// command builds lab.wasm and its player, and runs the test there, from the top directory.
 // $PROVE selects cases, so it is part of the command.
 func command(t *testing.T, seed uint64) string {
 	dir, err := os.Getwd()
@@ -124,7 +124,7 @@ func command(t *testing.T, seed uint64) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	variables := fmt.Sprintf("make -s lab && WASM_SEED=%d ", seed)
+	variables := fmt.Sprintf("make -s lab player && WASM_SEED=%d ", seed)
 	if round := os.Getenv("PROVE"); round != "" {
 		variables += "PROVE=" + round + " "
 	}

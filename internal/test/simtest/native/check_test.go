@@ -29,7 +29,7 @@ func TestDecide(t *testing.T) {
 		hasLab         bool
 		want           string // in the output of a failure; empty if it passes
 	}{
-		{"a native failure", "", true, "reproduce with: make -s lab && WASM_SEED=3 go test "},
+		{"a native failure", "", true, "reproduce with: make -s lab player && WASM_SEED=3 go test "},
 		{"a native failure without the lab", "", false, "the native problem"},
 		{"the seed that fails", "3", true, "the other problem"},
 		{"a seed that passes", "2", true, ""},
