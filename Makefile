@@ -115,7 +115,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 # Tests have two levels; see docs/develop/building.md. A step runs both unless LEVEL is quick or slow.
 # A step with a + starts in the background, and naming it again waits for it.
 QUICK_STEPS := test-build +tools +lint-web lint-go +test-exercises test-go test-node tools test-browser
-SLOW_STEPS  := test-build +tools +lint-go +lint-workflows +test-exercises +test-node +lint-api tools test-go \
+SLOW_STEPS  := +lint-workflows test-build +tools +lint-go +test-exercises +test-node +lint-api tools test-go \
                test-postgres test-conformance test-worker test-browser
 at-level = $(patsubst $(1)-+%,+$(1)-%,$(2:%=$(1)-%))
 QUICK_STEPS := $(call at-level,quick,$(QUICK_STEPS))
