@@ -49,7 +49,7 @@ test("a typed character restyles only a few elements", async () => {
     await page.locator(".xterm-helper-textarea").press("Shift");
     await settle(page);
     const most = Math.max(...(await restyled(page, () => page.keyboard.insertText("e"))));
-    assert.ok(most < 50, `${most} elements at a width of ${screen.width}`);
+    assert.ok(most < 15, `${most} elements at a width of ${screen.width}`);
   }
 });
 
