@@ -39,7 +39,7 @@ func native(t *testing.T) play.Executor {
 	return player
 }
 
-// inNode plays attempts in lab.wasm. Node has the same events as wazero, and needs less than half the time.
+// inNode plays attempts in lab.wasm. Node has the same events as wazero, and is faster.
 func inNode(t *testing.T) play.Executor {
 	sum := sha256.Sum256(built.Read(t, "lab.wasm"))
 	command := []string{"node", built.Path(t, "player.js"), built.Path(t, "lab.wasm")}

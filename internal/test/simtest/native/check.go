@@ -72,11 +72,11 @@ func inBubble(t *testing.T, seed uint64, body Body) (problems []string) {
 // Decide applies the rule of package triage to a test. If $WASM_SEED is set, it only runs inWasm, with that seed.
 func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(seed uint64) (problem string)) {
 	t.Helper()
-	// Without the lab, inWasm would skip the test, which looks like a pass.
-	hasLab := built.Exists(t, "lab.wasm")
+	// Without the lab or its player, inWasm would skip the test, which looks like a pass.
+	isBuilt := built.Exists(t, "lab.wasm") && built.Exists(t, "player.js")
 	if chosen := WasmSeed(t); chosen != 0 {
-		if !hasLab {
-			t.Fatal("WASM_SEED needs dist/lab.wasm: run `make lab`")
+		if !isBuilt {
+			t.Fatal("WASM_SEED needs dist/lab.wasm and dist/player.js: run `make lab player`")
 		}
 		if problem := inWasm(chosen); problem != "" {
 			t.Errorf("%s\n%s%s", problem, gotestcmd.RepeatLabel, command(t, chosen))
@@ -85,8 +85,8 @@ func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(s
 	}
 	run := natively()
 	run.Seed = seed
-	if run.Problem != "" && !hasLab {
-		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab` first.", run.Problem)
+	if run.Problem != "" && !isBuilt {
+		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab player` first.", run.Problem)
 	}
 	c := triage.Case{Name: t.Name(), InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
 	verdict := triage.Listed().Judge(t.Context(), c, run)

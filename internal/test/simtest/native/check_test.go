@@ -24,22 +24,24 @@ func TestSample(t *testing.T) {
 }
 
 func TestDecide(t *testing.T) {
+	const both = "lab.wasm player.js"
 	for _, test := range []struct {
 		name, wasmSeed string
-		hasLab         bool
+		built          string // the files in dist
 		want           string // in the output of a failure; empty if it passes
 	}{
-		{"a native failure", "", true, "reproduce with: make -s lab player && WASM_SEED=3 go test "},
-		{"a native failure without the lab", "", false, "the native problem"},
-		{"the seed that fails", "3", true, "the other problem"},
-		{"a seed that passes", "2", true, ""},
-		{"a seed without the lab", "2", false, "run `make lab`"},
-		{"not a seed", "x", true, "WASM_SEED: expected a number"},
+		{"a native failure", "", both, "reproduce with: make -s lab player && WASM_SEED=3 go test "},
+		{"a native failure without the lab", "", "player.js", "the native problem"},
+		{"the seed that fails", "3", both, "the other problem"},
+		{"a seed that passes", "2", both, ""},
+		{"a seed without the lab", "2", "player.js", "run `make lab player`"},
+		{"a seed without the player", "2", "lab.wasm", "run `make lab player`"},
+		{"not a seed", "x", both, "WASM_SEED: expected a number"},
 	} {
 		repository := t.TempDir()
 		files := []string{".go-version"}
-		if test.hasLab {
-			files = append(files, "dist/lab.wasm")
+		for name := range strings.FieldsSeq(test.built) {
+			files = append(files, "dist/"+name)
 		}
 		for _, name := range files {
 			_ = os.Mkdir(filepath.Join(repository, filepath.Dir(name)), 0o777) // writing the file reports a failure
