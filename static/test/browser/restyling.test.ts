@@ -38,7 +38,7 @@ async function restyled(page: Page, action: () => Promise<unknown>): Promise<num
 }
 
 // After any change inside an element that a :has() tests, Chromium restyles all of its descendants that match the end
-// of any rule with a :has(). A rule that ends in a tag or in :not() makes that most of the page.
+// of any rule with a :has(). That is every element with the tag that ends a rule, or most of the page for a :not().
 test("a typed character restyles only a few elements", async () => {
   const page = await openWithTable(LAPTOP);
   for (const screen of [LAPTOP, PHONE]) {
