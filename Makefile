@@ -176,9 +176,10 @@ test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL s
 	  ./server/internal/workshop/web ./server/class ./server/internal/workshop/...
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
-# They link 400 Kubernetes packages and run few of them, so those are not optimized.
+# Kubernetes' storage tests link 400 packages and run few of them, so those are not optimized. They still take minutes
+# to compile, so `make test-all` leaves them to `make prove`.
 CONFORMANCE := $(FAST_GO) -C internal/test/conformance
-K8S_FLAGS := -gcflags='k8s.io/...=-N -l -dwarf=false'
+K8S_FLAGS := -gcflags='k8s.io/...=-N -l -dwarf=false' $(if $(LEVEL),,-tags kubernetes)
 CONFORMANCE_FLAGS := $(WITH_GC) -count=1 $(K8S_FLAGS)
 
 test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients (RUN=PATTERN)

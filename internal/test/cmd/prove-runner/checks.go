@@ -58,6 +58,7 @@ func checks(l limits) []check {
 		{"fuzz-backups", 4, "PROVE={seed} go test ./internal/dbcheck -fuzz FuzzCheck -fuzztime 30s -fuzzminimizetime 10x"},
 		{"damaged-backups", 0, "PROVE={seed} make -o test-build test-conformance RUN=TestEtcdAcceptsWhatIsCalledIntact"},
 		{"etcd-responses", 0, "PROVE={seed} make -o test-build test-conformance RUN=TestSameResponsesAsEtcd"},
+		{"kubernetes-storage", 1, "make -o test-build test-conformance LEVEL= RUN=TestKubernetesStorage"},
 		{"probe", attemptRounds,
 			fmt.Sprintf("dist/quorumlab exercise probe --first {seed} --seeds 1 --attempts %d", attempts) + jobs + natively},
 		{"linearizability", historyRounds,
