@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"quorumlab/internal/test/rotation"
 	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/files"
 	"quorumlab/lab/recording"
@@ -70,6 +72,15 @@ func converted(t *testing.T, world recording.World, lines string, seeds ...uint6
 		}
 	}
 	return text + "problems: [" + strings.Join(problems, "\n") + "]"
+}
+
+// longOutages take about ten seconds each, so only `make prove` runs them.
+var longOutages = []string{
+	"a changed object, and no API server at the mark",
+	"a firewall that admits only peers",
+	"a restore that the API server misses",
+	"a stacked member",
+	"editors and other machines",
 }
 
 func TestOutages_slow(t *testing.T) {
@@ -247,6 +258,9 @@ func TestOutages_slow(t *testing.T) {
 			"No goal checks the content of ConfigMap `default/a`, ConfigMap `default/b`.",
 		}},
 	} {
+		if rotation.Round() == 0 && slices.Contains(longOutages, name) {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
 			got := converted(t, test.world, test.lines, test.seeds...)
 			for _, want := range test.want {

@@ -67,6 +67,7 @@ func checks(l limits) []check {
 		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
 		{"old-exercises", 0, proving + "-run 'TestExercisesOfReleases|TestSolutionsOfReleases' ./wasm"},
 		{"programs", 0, proving + "-run TestProgrammingExercises ./wasm"},
+		{"outages", 1, proving + "-run TestOutages ./server/internal/authoring"},
 		{"sealed", 1, proving + "-run TestSealedExercises ./wasm"},
 		{"etcd-starts", 1, "go -C lab/internal/etcdconfig/etcdstarts test -count=1 ."},
 		{"wazero", 1, proving + "-run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost"},
