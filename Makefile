@@ -50,7 +50,7 @@ WORKER_NPM := server/worker/node_modules/.package-lock.json
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
         bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
-        verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
+        test-release verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -116,7 +116,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 # A step with a + starts in the background, and naming it again waits for it.
 QUICK_STEPS := test-build +tools +lint-web lint-go +test-exercises test-go test-node tools test-browser
 SLOW_STEPS  := +lint-workflows test-build +tools +lint-go +test-exercises +test-node +lint-api tools test-go \
-               test-postgres test-conformance test-worker test-browser
+               test-postgres test-conformance test-worker test-browser test-release
 at-level = $(patsubst $(1)-+%,+$(1)-%,$(2:%=$(1)-%))
 QUICK_STEPS := $(call at-level,quick,$(QUICK_STEPS))
 SLOW_STEPS  := $(call at-level,slow,$(SLOW_STEPS))
@@ -165,9 +165,11 @@ GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/play ./server/internal/node
               $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
 endif
 
-test-go: test-build  ## Run the Go tests
+test-go: test-build $(if $(LEVEL),,test-release)  ## Run the Go tests
 	$(GO_TEST) $(GO_LEVEL_$(LEVEL)) $(GO_PACKAGES)
-	$(if $(filter quick,$(LEVEL)),,cd server/cmd/release && $(FAST_GO) test $(WITH_GC) -vet=off .)
+
+test-release: test-build  ## Test the release tool, which is a module of its own
+	cd server/cmd/release && $(FAST_GO) test $(WITH_GC) -vet=off .
 
 # The skipped tests only add seeds to their quick versions, and `make prove` runs them on PostgreSQL.
 test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL server
@@ -281,18 +283,18 @@ lint: lint-go lint-web lint-api lint-workflows  ## Run all static checks
 OWN_ONLY := -vettool='$(CURDIR)/.ci/vet-own'
 
 # `go tool` has flags of its own, and would compile the standard library again.
-# The conformance module is first, so that its dependencies are downloaded and compiled before test-conformance starts.
+# The other modules are first, so that their dependencies are downloaded and compiled before their tests start.
 lint-go:         ## Run gofmt, vet and staticcheck
 ifneq ($(LEVEL),slow)
 	@unformatted=$$($(GOFMT) -l $(GO_DIRS)) && test -z "$$unformatted" || { echo "FAIL gofmt:" $$unformatted; exit 1; }
 endif
 ifneq ($(LEVEL),quick)
 	$(CONFORMANCE) vet $(OWN_ONLY) $(K8S_FLAGS) ./...
+	cd server/cmd/release && $(FAST_GO) vet $(OWN_ONLY) .
 	$(FAST_GO) vet ./...
 	GOGC=off GOMEMLIMIT=3GiB $(GO) run honnef.co/go/tools/cmd/staticcheck ./...
 	GOOS=wasip1 GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(LAB_FLAGS) ./wasm ./wasm/internal/toolswasm
 	GOOS=js GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(WASM_FLAGS) ./server/worker
-	cd server/cmd/release && $(FAST_GO) vet $(OWN_ONLY) .
 endif
 
 lint-api:        ## Compare the exported Go API with every release
