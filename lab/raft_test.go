@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -139,7 +140,25 @@ func TestServicesStopInARowWithoutAFailedTransfer(t *testing.T) {
 		s.until("the prompt", func() bool { return s.seen(event.Prompt) })
 		began := time.Now()
 		s.session("for i in 1 2 3; do ssh etcd-$i systemctl stop etcd; done")
-		if took := time.Since(began); took > 3*time.Second {
+		limit := 3 * time.Second
+		for _, e := range s.events {
+			var line struct {
+				Msg, Error string
+				Start      time.Time `json:"start time"`
+			}
+			if e.Type != event.Log || json.Unmarshal([]byte(e.Text), &line) != nil {
+				continue
+			}
+			if strings.Contains(line.Error, "leader transfer took too long") {
+				s.t.Errorf("%s: %s", e.Member, line.Error)
+			}
+			// As on etcd, a leader that is handing over drops a forwarded write. The member that forwarded it logs a
+			// slow request, and stops only after that has timed out.
+			if line.Msg == "request stats" && line.Start.Sub(began).Abs() < time.Second {
+				limit = 9 * time.Second
+			}
+		}
+		if took := time.Since(began); took > limit {
 			s.t.Errorf("stopping three members took %v", took)
 		}
 	})
