@@ -1,11 +1,14 @@
 package lab
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"time"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/files"
+	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/labctl"
 	"quorumlab/lab/shell"
@@ -13,18 +16,18 @@ import (
 
 // editing implements shell.Config.Editing. It also records what a modification does to a member's data or disk.
 func (w *World) editing(by shell.Author, file string, owner bool) (done func()) {
-	host, disk, name := workstation, w.files, file
-	first, rest, _ := strings.Cut(strings.TrimPrefix(file, machine.Root+"/"), "/")
-	m := w.fleet.Named(first)
-	if m != nil {
-		host, disk, name = first, m.Files(), "/"+rest
-	}
+	host, disk, name := w.locate(file)
+	m := w.fleet.Named(host)
 	record := w.fleet.Record
 	switch {
 	case strings.HasPrefix(name, "/dev/"):
 		return nil
 	case owner:
-		return func() { record.Add(by, host, event.ChangedOwner, name) }
+		altered := record.Altering(by, host, disk, name)
+		return func() {
+			altered()
+			record.Add(by, host, event.ChangedOwner, name)
+		}
 	}
 	edited, dataChanged := record.Editing(by, host, disk, name), w.etcd.Editing(by, file)
 	hadRoom := m != nil && !m.LacksRoom()
@@ -37,6 +40,36 @@ func (w *World) editing(by shell.Author, file string, owner bool) (done func()) 
 		}
 		dataChanged()
 	}
+}
+
+// altering implements shell.Config.Altering.
+func (w *World) altering(by shell.Author, file string) (done func()) {
+	host, disk, name := w.locate(file)
+	return w.fleet.Record.Altering(by, host, disk, name)
+}
+
+// locate returns the machine that has a path of the whole filesystem, and its own name for that path.
+func (w *World) locate(file string) (host string, disk *files.FS, name string) {
+	first, rest, _ := strings.Cut(strings.TrimPrefix(file, machine.Root+"/"), "/")
+	if m := w.fleet.Named(first); m != nil {
+		return first, m.Files(), "/" + rest
+	}
+	return workstation, w.files, file
+}
+
+// assigned implements shell.Config.Assigned.
+func (w *World) assigned(by shell.Author, name string, before, after shell.Variable) {
+	value := func(v shell.Variable) changes.Value {
+		if v.Set && !v.Exported {
+			return changes.Value{Exists: true, Text: v.Value, Attributes: "not exported"}
+		}
+		return changes.Value{Exists: v.Set, Text: v.Value}
+	}
+	w.fleet.Record.Set(changes.Entry{
+		Origin:  changes.Origin{By: by},
+		Subject: changes.Subject{Kind: changes.Variable, Name: name, Session: by.Session},
+		Old:     value(before), New: value(after),
+	})
 }
 
 // authoredFaults is the simulation as one `lab` command sees it. It records the faults that take effect as that
@@ -58,6 +91,26 @@ func (a authoredFaults) recorded(err error, host string, what event.Changed, key
 	return err
 }
 
+// Emit also records that a fault, or its repair, has had an effect.
+func (a authoredFaults) Emit(e event.Event) {
+	if e.Type == event.Fault {
+		a.fleet.Record.Affected(a.by)
+	}
+	a.World.Emit(e)
+}
+
+// Writer is only asked for in order to write.
+func (a authoredFaults) Writer(host string) (put func(ctx context.Context, key, value string) error, done func()) {
+	a.fleet.Record.Affected(a.by)
+	return a.World.Writer(host)
+}
+
+// WriterAt is only asked for in order to write.
+func (a authoredFaults) WriterAt(name string) (put func(ctx context.Context, key, value string) error, done func()) {
+	a.fleet.Record.Affected(a.by)
+	return a.World.WriterAt(name)
+}
+
 func (a authoredFaults) state(name string) string {
 	if n := a.etcd.Node(name); n != nil {
 		return a.describe(n).State
@@ -77,7 +130,24 @@ func (a authoredFaults) Stop(name string) error {
 
 func (a authoredFaults) Start(name string, flags labctl.ServerFlags) error {
 	a.record(a.state(name) == "down", name, event.ChangedStart, "etcd")
-	return a.World.Start(name, flags)
+	before := a.flagsOf(name)
+	err := a.World.Start(name, flags)
+	if before.Text != "" {
+		a.fleet.Record.Set(changes.Entry{
+			Origin:  changes.Origin{By: a.by},
+			Subject: changes.Subject{Kind: changes.Flags, Host: name}, Old: before, New: a.flagsOf(name),
+		})
+	}
+	return err
+}
+
+// flagsOf returns the flags of a member's latest successful start, one per line.
+func (a authoredFaults) flagsOf(name string) changes.Value {
+	n := a.etcd.Node(name)
+	if n == nil {
+		return changes.Value{}
+	}
+	return changes.Text(strings.ReplaceAll(a.etcd.State(n).Command, " --", "\n--"))
 }
 
 func (a authoredFaults) Pause(name string) error {

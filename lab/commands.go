@@ -38,8 +38,11 @@ func (w *World) buildShell() {
 			}
 			return nil
 		},
-		Changed: w.fleet.Record.Add,
-		Editing: w.editing,
+		Changed:  w.fleet.Record.Add,
+		Affected: w.fleet.Record.Affected,
+		Assigned: w.assigned,
+		Editing:  w.editing,
+		Altering: w.altering,
 		Ended: func() {
 			w.etcd.FollowSnapshots()
 			w.etcd.SyncDisks()

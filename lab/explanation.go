@@ -7,6 +7,7 @@ import (
 	"quorumlab/lab/client"
 	"quorumlab/lab/internal/explain"
 	"quorumlab/lab/kube/kubectl"
+	"quorumlab/lab/member"
 	"quorumlab/lab/network"
 	"quorumlab/lab/shell"
 )
@@ -32,6 +33,7 @@ func (w *World) newExplainer(latency, fsync time.Duration) *explain.Explainer {
 		Fleet: w.fleet, Emit: w.emitTogether, Micros: w.micros, Latency: latency, Fsync: fsync,
 		Founders:     w.config.Members,
 		Nodes:        w.explainedNodes,
+		Process:      w.processOf,
 		Host:         func(name string) *network.Host { return w.origin(name).Host },
 		NameAt:       func(ip string) string { return w.etcd.NameAt(ip) },
 		Monitored:    func() bool { return w.Monitor() != nil },
@@ -58,6 +60,13 @@ func (w *World) explainedNodes() (nodes []explain.Node) {
 	return nodes
 }
 
+func (w *World) processOf(name string) *member.Member {
+	if n := w.etcd.Node(name); n != nil {
+		return w.etcd.Process(n)
+	}
+	return nil
+}
+
 // runClient runs an etcd client whose failures are explained.
 func (w *World) runClient(p *shell.Process, run func(client.Dialer) int) int {
 	use := w.why.Follow(p)
@@ -66,5 +75,5 @@ func (w *World) runClient(p *shell.Process, run func(client.Dialer) int) int {
 
 func (w *World) kubectl(p *shell.Process, from *network.Host) int {
 	use := w.why.Follow(p)
-	return use.End(kubectl.CommandObserved(from, use.APIRequestEnded)(p))
+	return use.End(kubectl.CommandAnswered(from, use.APIRequestEnded)(p))
 }

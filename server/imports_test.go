@@ -135,7 +135,7 @@ var labLayers = []struct{ name, packages string }{
 		etcdconfig bootstrap raftnet raftnode direct tool transfer`},
 	{"Kubernetes", "kube"},
 	{"node tools", "kubeadm kubelet manifest registry"},
-	{"observers", "condition explain inspect monitor scenario reference"},
+	{"observers", "condition explain inspect monitor scenario reference writes"},
 	{"programs", "etcdproc controlplane workload tunnel"},
 	{"topology", "topology"},
 	{"world", "lab labctl"},

@@ -212,6 +212,7 @@ const (
 	Why        Type = "why"
 	Review     Type = "review"
 	Change     Type = "change"
+	Effect     Type = "effect"
 	Clusters   Type = "clusters"
 	Hint       Type = "hint"
 	Error      Type = "error"

@@ -40,6 +40,7 @@ type FS struct {
 	place *func(name string) string // maps the paths of a container; nil outside one
 
 	observer *Observer // may be nil
+	altering *func(path string) (done func())
 }
 
 // volume is what an FS and its views share.
@@ -304,6 +305,10 @@ func (f *FS) Mkdir(name string, mode fs.FileMode) error {
 }
 
 func (f *FS) mkdir(clean string, mode fs.FileMode) error {
+	return f.alter(clean, func() error { return f.addDirectory(clean, mode) })
+}
+
+func (f *FS) addDirectory(clean string, mode fs.FileMode) error {
 	if f.readOnly {
 		return ErrReadOnly
 	}

@@ -12,6 +12,10 @@ const maxLinks = 40
 
 // Symlink makes a symbolic link at name; target need not exist.
 func (f *FS) Symlink(target, name string) error {
+	return f.alter(f.at(name), func() error { return f.symlink(target, name) })
+}
+
+func (f *FS) symlink(target, name string) error {
 	if f.readOnly {
 		return wrap("symlink", name, ErrReadOnly)
 	}
@@ -145,7 +149,9 @@ func (f *FS) chown(name, owner string) error {
 
 // Chmod sets the permission bits of a file that is not mounted.
 func (f *FS) Chmod(name string, mode fs.FileMode) error {
-	return f.change("chmod", name, func(n *node) { n.mode = n.mode&^fs.ModePerm | mode.Perm() })
+	return f.alter(f.resolve(name), func() error {
+		return f.change("chmod", name, func(n *node) { n.mode = n.mode&^fs.ModePerm | mode.Perm() })
+	})
 }
 
 func (f *FS) change(op, name string, do func(*node)) error {

@@ -11,6 +11,26 @@ func (f *FS) Observed(observer Observer) *FS {
 	return &view
 }
 
+// ObservedFully is [FS.Observed], and also calls altering before a directory or a link is created, or a mode is changed.
+func (f *FS) ObservedFully(observer Observer, altering func(path string) (done func())) *FS {
+	view := f.Observed(observer)
+	view.altering = &altering
+	return view
+}
+
+// alter runs a change that only ObservedFully reports.
+func (f *FS) alter(clean string, do func() error) error {
+	if f.altering == nil {
+		return do()
+	}
+	done := (*f.altering)(clean)
+	err := do()
+	if err == nil && done != nil {
+		done()
+	}
+	return err
+}
+
 // modify runs a modification of one path under the eyes of the observer.
 func (f *FS) modify(clean string, owner bool, do func() error) error {
 	if f.observer == nil {

@@ -214,3 +214,9 @@ func (i Inspection) Forced() bool { return i.m.cfg.Settings.ForceNewCluster }
 
 // ClientURLs returns the URLs at which the member listens for clients.
 func (i Inspection) ClientURLs() []string { return i.m.cfg.listenURLs().Clients }
+
+// Auth returns the users and roles.
+func (i Inspection) Auth() api.AuthState { return i.m.machine.auth.Snapshot() }
+
+// Leases returns the leases, ordered by ID.
+func (i Inspection) Leases() []lease.Lease { return i.m.machine.leases.Snapshot() }

@@ -16,6 +16,7 @@ const maxAliases = 200
 
 // interactive gives a login shell the aliases that it begins with: k, where there is kubectl.
 func (r *runner) interactive() {
+	r.front = true
 	r.options.aliases = true
 	if r.shell.config.Reach != nil && r.shell.config.Binaries["kubectl"] != nil {
 		r.aliases = map[string]string{"k": "kubectl"}

@@ -67,5 +67,9 @@ func (r *runner) authored(fsys *files.FS) *files.FS {
 	if editing == nil {
 		return fsys
 	}
-	return fsys.Observed(func(path string, owner bool) func() { return editing(r.author, path, owner) })
+	observer := func(path string, owner bool) func() { return editing(r.author, path, owner) }
+	if altering := r.shell.config.Altering; altering != nil {
+		return fsys.ObservedFully(observer, func(path string) func() { return altering(r.author, path) })
+	}
+	return fsys.Observed(observer)
 }

@@ -315,6 +315,9 @@ func (r *runner) executeCommand(args []string) {
 		r.status = r.file127(args)
 	}
 	r.hint(args)
+	if exited := r.shell.config.Exited; exited != nil && r.author.N != 0 && r.utility == "" {
+		exited(r.author, r.host, r.dir, args, r.status)
+	}
 	if ended := r.shell.config.Ended; ended != nil {
 		ended()
 	}

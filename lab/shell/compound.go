@@ -108,6 +108,7 @@ func (r *runner) forWords(loop *syntax.WordIter, body []*syntax.Stmt) {
 			r.abandon("%v", err)
 			return
 		}
+		r.markIterating(loop.Name.Value)
 		if !r.round(body) {
 			return
 		}

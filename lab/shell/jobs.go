@@ -222,6 +222,7 @@ func killBuiltin(r *runner, p *Process) int {
 			code = p.Fail("(%s) - No such process", target)
 		case one != nil:
 			if number := signals[signal]; number > 0 && number < 17 {
+				p.Affected()
 				one.group.kill(signal)
 			} else if signal == "STOP" || signal == "TSTP" {
 				p.Notice("the job keeps running: the lab does not simulate suspending it; use `lab pause` for a member")

@@ -33,6 +33,7 @@ type runner struct {
 	ctx     context.Context // of group, or shorter (timeout)
 
 	container  *Container // nil on the host
+	front      bool       // it is a terminal's own shell, not a subshell of that
 	supervised bool       // started by Spawn on the host, where a script needs execute permission
 	variables  *scope
 	functions  map[string]function
@@ -258,6 +259,7 @@ func (r *runner) fork() (*runner, error) {
 	child.functions = maps.Clone(r.functions)
 	child.params = slices.Clone(r.params)
 	child.depth++
+	child.front = false
 	child.flow, child.loops, child.children = flow{}, 0, nil
 	child.traps, child.after, child.held = nil, nil, nil
 	child.configure()
@@ -303,6 +305,9 @@ func (r *runner) statement(st *syntax.Stmt) {
 		r.background(st)
 	default:
 		r.foreground(st)
+	}
+	if r.front {
+		r.session.reportVariables(r, r.author)
 	}
 	r.reportFailure(st)
 }

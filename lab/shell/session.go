@@ -24,6 +24,8 @@ type session struct {
 	tty    *tty
 	screen *screen
 
+	reported reportedVariables // used only by the goroutine of the shell in front
+
 	strict   atomic.Bool
 	pendings atomic.Uint64 // numbers the pending work of a strict terminal
 
@@ -231,8 +233,13 @@ func (s *session) run(text, source string, file *syntax.File) {
 	s.mu.Lock()
 	s.group = g
 	s.mu.Unlock()
+	s.reportVariables(r, Author{}) // the values that the first line starts with
+	redefined := r.watchDefinitions()
 	if !s.dropped(r, err) {
 		r.file(file)
+	}
+	if redefined() || r.flow.exit || s.next != nil {
+		r.affected()
 	}
 	if r.flow.exit {
 		r.leave()
@@ -250,6 +257,7 @@ func (s *session) run(text, source string, file *syntax.File) {
 		s.dropped(r, err)
 	}
 	s.ended(n, r)
+	s.reportVariables(s.main, r.author) // another shell may be in front now
 	s.reportTrap(n)
 }
 

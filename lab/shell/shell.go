@@ -71,6 +71,14 @@ type Config struct {
 	Changed   func(by Author, host string, what event.Changed, key string)
 	Signaling func(by Author, host string, pid int, signal string)
 	Editing   func(by Author, path string, owner bool) (done func())
+	// Altering, if set with Editing, is the second observer of [files.FS.ObservedFully].
+	Altering func(by Author, path string) (done func())
+	// Assigned, if set, is told when a variable of a terminal's own shell has changed.
+	Assigned func(by Author, name string, before, after Variable)
+	// Affected, if set, is told of any other change that later commands could see.
+	Affected func(by Author)
+	// Exited, if set, is called after every command of a typed line, except those inside a utility.
+	Exited func(by Author, host, dir string, args []string, status int)
 	// Commands are added to the shell's own; a name of its own is replaced.
 	Commands map[string]Command
 	// Binaries are programs that run only where their executable file is installed, or in a container.

@@ -17,13 +17,16 @@ type scope struct {
 	outer  *scope
 	vars   map[string]held
 	ledger *ledger
+	// version increases with each assignment and removal.
+	version uint64
 }
 
 // held is a variable with what it counts in the ledger: a subshell's copy of a
 // variable shares its text and counts little.
 type held struct {
 	expand.Variable
-	cost int64
+	cost     int64
+	iterates bool // a for loop assigned it last
 }
 
 // ledger counts the memory of all variables of a session, its subshells' too.
@@ -88,7 +91,8 @@ func (s *scope) hold(name string, v expand.Variable, cost int64) error {
 		return &limitError{fmt.Sprintf("%s: the variables take more than %d MiB: the command was terminated",
 			name, MaxVariablesBytes>>20)}
 	}
-	s.vars[name] = held{v, cost}
+	s.vars[name] = held{Variable: v, cost: cost}
+	s.version++
 	return nil
 }
 
@@ -96,6 +100,7 @@ func (s *scope) drop(name string) {
 	if old, ok := s.vars[name]; ok {
 		s.ledger.bytes.Add(-old.cost)
 		delete(s.vars, name)
+		s.version++
 	}
 }
 

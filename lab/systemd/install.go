@@ -81,13 +81,13 @@ func (c *control) thenNow(code int, action func(*unit) int, u *unit) int {
 }
 
 func (c *control) link(target, name string) int {
-	disk := c.machine.Files()
+	disk := c.FS // as the command sees it, so that the link is recorded
 	err := cmp.Or(disk.MkdirAll(path.Dir(name), 0o755), disk.Symlink(target, name))
 	return c.reportChange(err, fmt.Sprintf("Created symlink '%s' → '%s'.", name, target))
 }
 
 func (c *control) unlink(name string) int {
-	return c.reportChange(c.machine.Files().Remove(name), "Removed '"+name+"'.")
+	return c.reportChange(c.FS.Remove(name), "Removed '"+name+"'.")
 }
 
 func (c *control) reportChange(err error, message string) int {

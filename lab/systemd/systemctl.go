@@ -85,6 +85,7 @@ func (m *Manager) Systemctl(p *shell.Process) int {
 func (c *control) run(names []string) int {
 	switch c.verb {
 	case "daemon-reload", "daemon-reexec":
+		c.Affected()
 		c.reload()
 	case "list-units":
 		c.listUnits(names)
@@ -93,6 +94,7 @@ func (c *control) run(names []string) int {
 	case "list-timers":
 		c.listTimers(names)
 	case "reset-failed":
+		c.Affected()
 		for _, u := range c.matching(names) {
 			if u.starts = nil; u.state == "failed" {
 				u.state, u.sub, u.result = "inactive", "dead", ""
@@ -217,6 +219,7 @@ func (c *control) reloadUnit(u *unit) int {
 		u.result = "" // the service keeps running
 		return c.failf("Job for %s failed.", u.name)
 	}
+	c.Affected()
 	return 0
 }
 

@@ -38,7 +38,9 @@ func (r *Record) Editing(by shell.Author, host string, disk *files.FS, file stri
 			before, _ = disk.ReadFile(file)
 		}
 	}
+	altered := r.Altering(by, host, disk, file)
 	return func() {
+		altered()
 		r.mu.Lock()
 		if r.versions == nil {
 			r.versions = map[subject][]version{}

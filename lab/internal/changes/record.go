@@ -36,7 +36,11 @@ func Later(origins ...Origin) (latest Origin) {
 
 type subject struct{ host, key string }
 
-// Record has the latest change of each subject. It is safe for concurrent use. A nil Record records nothing.
+// line identifies a typed line.
+type line struct{ session, n int }
+
+// Record has the origin of the latest change of each subject, and a journal of the learner's changes with their values.
+// It is safe for concurrent use. A nil Record records nothing.
 type Record struct {
 	Micros func() int64
 	// Emit receives an event for each of the learner's changes. Those of an exercise's scripts stay hidden.
@@ -48,6 +52,32 @@ type Record struct {
 	latest   map[event.Changed]map[subject]Origin
 	versions map[subject][]version
 	failures map[event.Changed]Failure
+	journal  []Entry
+	affected map[line]bool
+}
+
+// Affected emits an effect event for a click that has changed something, and for the first change of a typed line.
+func (r *Record) Affected(by shell.Author) {
+	if r == nil || by.Line == "" || by.Unit != "" {
+		return
+	}
+	typed := line{by.Session, by.N}
+	r.mu.Lock()
+	if r.affected == nil {
+		r.affected = map[line]bool{}
+	}
+	told := r.affected[typed]
+	r.affected[typed] = by.N != 0
+	r.mu.Unlock()
+	if !told {
+		r.Emit(event.Event{Type: event.Effect, Session: by.Session, N: by.N})
+	}
+}
+
+// actions are the changes that Add puts into the journal. Other changes have values, or a rule explains all they do.
+var actions = map[event.Changed]Kind{
+	event.ChangedStart: Started, event.ChangedStop: Stopped, event.ChangedPower: Powered, event.ChangedClock: Clock,
+	event.ChangedRestore: Restored,
 }
 
 // Add records a change on a machine.
@@ -56,6 +86,12 @@ func (r *Record) Add(by shell.Author, host string, what event.Changed, key strin
 		return
 	}
 	now, s := Origin{r.Micros(), by}, subject{host, key}
+	r.Affected(by)
+	if kind := actions[what]; kind != "" {
+		r.journalize(Entry{Origin: now, Subject: Subject{Kind: kind, Host: host, Name: key}})
+	} else if what == event.ChangedData && key == "deleted" {
+		r.journalize(Entry{Origin: now, Subject: Subject{Kind: Wiped, Host: host}})
+	}
 	r.mu.Lock()
 	if r.latest == nil {
 		r.latest = map[event.Changed]map[subject]Origin{}

@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/writes"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
@@ -44,9 +45,10 @@ type call struct {
 	request, reply event.Event
 	config         *client.Config // nil for curl
 	began, ended   int64
-	revision       int64 // of the cluster when it began
-	pending        bool  // it has timed out, but may still reach a leader
-	decided        bool  // if it has not been applied, it never will be
+	revision       int64           // of the cluster when it began
+	write          *writes.Request // nil unless the learner's request can change something
+	pending        bool            // it has timed out, but may still reach a leader
+	decided        bool            // if it has not been applied, it never will be
 }
 
 // apiCall is a request to the API server that has ended.
@@ -68,6 +70,7 @@ type Use struct {
 	underWay map[uint64]*call
 	suspects []*call // requests that failed or may be stale, at most one per member
 	talked   bool
+	objects  writes.Objects
 	api      *apiCall // the latest that failed, or else the latest
 }
 
@@ -108,6 +111,9 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 		}
 		u.underWay[e.ID] = &call{by: u.by, request: *e, config: config, began: u.x.Micros(), revision: u.x.revision.Load()}
 		u.x.noteMembershipRequest(u.underWay[e.ID])
+		if u.by.Line != "" && writes.CanWrite(e.Method) {
+			u.underWay[e.ID].write = writes.Begin(e, u.x.Process(e.Member))
+		}
 		return
 	}
 	c := u.underWay[e.ID]
@@ -117,6 +123,9 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 	delete(u.underWay, e.ID)
 	c.reply, c.ended, u.talked = *e, u.x.Micros(), true
 	u.x.noteMembershipRequest(c)
+	if c.write != nil {
+		c.write.End(u.x.Fleet.Record, u.by, e)
+	}
 	if e.OK && e.Method == "Txn" && u.typedTxn {
 		u.x.latestTxn.Store(c)
 	}
@@ -138,9 +147,12 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 }
 
 // APIRequestEnded takes note of a request of kubectl.
-func (u *Use) APIRequestEnded(at *kubeconfig.Context, r *rest.Request, err error) {
+func (u *Use) APIRequestEnded(at *kubeconfig.Context, r *rest.Request, answer *rest.Answer, err error) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
+	if u.by.Line != "" {
+		u.objects.Answered(u.x.Fleet.Record, u.by, r, answer)
+	}
 	if u.talked = true; err != nil || u.api == nil || u.api.err == nil {
 		u.api = &apiCall{at, r.Method, err}
 	}
@@ -150,6 +162,9 @@ func (u *Use) APIRequestEnded(at *kubeconfig.Context, r *rest.Request, err error
 func (u *Use) APIAttemptEnded(at *kubeconfig.Context, r *rest.Request, err error) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
+	if err == nil && r.Method != "GET" {
+		u.x.Fleet.Record.Affected(u.by)
+	}
 	if u.talked, u.api = true, nil; err != nil {
 		u.api = &apiCall{at, r.Method, err}
 	}

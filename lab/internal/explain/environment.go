@@ -29,6 +29,8 @@ type Environment struct {
 	// Founders is the size of the cluster at boot.
 	Founders int
 	Nodes    func() []Node
+	// Process returns the etcd that runs on a machine, or nil.
+	Process func(name string) *member.Member
 	// Host returns the network interface of a machine or of the workstation.
 	Host func(name string) *network.Host
 	// NameAt returns the name that events use for an address, even if its machine does not exist yet.

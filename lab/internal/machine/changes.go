@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/internal/nettools"
 	"quorumlab/lab/shell"
 )
@@ -17,15 +18,28 @@ func reconfiguring(run func(*nettools.Stack, *shell.Process) int) func(*Machine,
 		for _, s := range before {
 			if !slices.Contains(after, s) {
 				p.Changed(event.ChangedUndone, string(s.Kind)+" "+s.Text)
+				m.journalSetting(p, s, false)
 			}
 		}
 		for _, s := range after {
 			if !slices.Contains(before, s) {
 				p.Changed(event.ChangedNetwork, string(s.Kind)+" "+s.Text)
+				m.journalSetting(p, s, true)
 			}
 		}
 		return exit
 	}
+}
+
+func (m *Machine) journalSetting(p *shell.Process, s nettools.Setting, added bool) {
+	if s.Kind == nettools.NoAddress { // the address that was removed says it
+		return
+	}
+	m.Fleet.Record.Set(changes.Entry{
+		Origin:  changes.Origin{By: p.Author()},
+		Subject: changes.Subject{Kind: changes.Network, Host: m.Name(), Name: s.String()},
+		Old:     changes.Value{Exists: !added}, New: changes.Value{Exists: added},
+	})
 }
 
 // signaling implements shell.Config.Signaling.
@@ -37,6 +51,8 @@ func (f *Fleet) signaling(by shell.Author, host string, pid int, signal string) 
 	for _, p := range m.Processes() {
 		if what := p.effectOf(signal); p.PID == pid && what != "" {
 			f.Record.Add(by, host, what, p.Name)
+		} else if p.PID == pid && signal != "EXIT" { // signal 0 only tests whether the process exists
+			f.Record.Affected(by)
 		}
 	}
 }

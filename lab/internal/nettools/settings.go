@@ -16,6 +16,7 @@ const (
 	LinkDown  SettingKind = "link-down" // Text is the interface
 	Blackhole SettingKind = "blackhole" // Text is the destination of the route
 	NoAddress SettingKind = "no-address"
+	Address   SettingKind = "address" // Text is an IP address
 	Shaping   SettingKind = "shaping" // see ShapingOf
 )
 
@@ -25,14 +26,32 @@ type Setting struct {
 	Text string
 }
 
+// String describes the setting as a noun phrase.
+func (s Setting) String() string {
+	switch s.Kind {
+	case Rule:
+		return "the iptables rule `" + s.Text + "`"
+	case LinkDown:
+		return "the state `down` for `" + s.Text + "`"
+	case Blackhole:
+		return "a blackhole route for `" + s.Text + "`"
+	case Address:
+		return "the address `" + s.Text + "`"
+	}
+	return "a `tc` rule"
+}
+
 // ShapingOf returns the setting of a netem qdisc with the given effect.
 func ShapingOf(effect network.LinkState) Setting { return Setting{Shaping, fmt.Sprint(effect)} }
 
-// Settings returns everything that can stop or slow packets.
-func (s *Stack) Settings() []Setting {
+// Settings returns the addresses, and everything that can stop or slow packets.
+func (s *Stack) Settings() (all []Setting) {
+	for _, ip := range s.host.Addresses() {
+		all = append(all, Setting{Address, ip})
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	all := s.interfaceSettings()
+	all = append(all, s.interfaceSettings()...)
 	for _, prefix := range s.blackholes {
 		all = append(all, Setting{Blackhole, prefix.String()})
 	}

@@ -109,21 +109,28 @@ func Command(from *network.Host) shell.Command { return command(from, dial(from)
 
 // CommandObserved is Command that reports each request when it has ended, with its error or refusal.
 func CommandObserved(from *network.Host, ended func(*kubeconfig.Context, *rest.Request, error)) shell.Command {
+	return CommandAnswered(from, func(at *kubeconfig.Context, r *rest.Request, _ *rest.Answer, err error) {
+		ended(at, r, err)
+	})
+}
+
+// CommandAnswered is CommandObserved that also reports the answer, which is nil if none arrived.
+func CommandAnswered(from *network.Host, ended func(*kubeconfig.Context, *rest.Request, *rest.Answer, error)) shell.Command {
 	return command(from, func(at *kubeconfig.Context) conn { return observed{dial(from)(at), at, ended} })
 }
 
 type observed struct {
 	conn
 	at    *kubeconfig.Context
-	ended func(*kubeconfig.Context, *rest.Request, error)
+	ended func(*kubeconfig.Context, *rest.Request, *rest.Answer, error)
 }
 
 func (o observed) Ask(ctx context.Context, r *rest.Request) (*rest.Answer, error) {
 	answer, err := o.conn.Ask(ctx, r)
 	if err == nil {
-		o.ended(o.at, r, answer.Refusal())
+		o.ended(o.at, r, answer, answer.Refusal())
 	} else {
-		o.ended(o.at, r, err)
+		o.ended(o.at, r, nil, err)
 	}
 	return answer, err
 }

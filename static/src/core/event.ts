@@ -755,6 +755,12 @@ export interface ChangeEvent extends Base<"change"> {
   readonly text: string;
 }
 
+/** A typed line has changed something that later commands could see. A click has no `session` and no `n`. */
+export interface EffectEvent extends Base<"effect"> {
+  readonly session?: number;
+  readonly n?: number;
+}
+
 /** `lab why` ran in an exercise with a hidden fault. */
 export interface HintEvent extends Base<"hint"> {
   readonly step: string;
@@ -846,6 +852,7 @@ export type Event =
   | WhyEvent
   | ReviewEvent
   | ChangeEvent
+  | EffectEvent
   | HintEvent
   | ErrorEvent
   | CrashEvent;
