@@ -45,7 +45,7 @@ var (
 	question   = regexp.MustCompile(`(?m)^\d\. `)
 	marked     = regexp.MustCompile(`(?mi)^> *\[!(QUESTION|PUZZLE)\]`)
 	webSource  = regexp.MustCompile(`(?m)^ *[-*+][ \t].*<https://[^>]+>`)
-	runFence   = regexp.MustCompile("\n(```+|~~~+)[ \t]*sh([ \t]+(unsafe|step=\\S+))*[\\pZ\t]*\n")
+	runFence   = regexp.MustCompile("\n(```+|~~~+)[ \t]*sh([ \t]+(optional|unsafe|step=\\S+))*[\\pZ\t]*\n")
 )
 
 // requirements are checked in this order, and all that fail are told.

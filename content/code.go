@@ -21,6 +21,9 @@ type Block struct {
 	Line int  // of its first line of text, from 1
 	Run  bool // a learner can run it: ```sh without norun
 
+	// Optional is set by ```sh optional. Later blocks work without this one, so the page lets a learner skip it.
+	Optional bool
+
 	// Output is what running it shows, as the ```text block right behind it has
 	// it: … stands for anything within a line, and on a line of its own for any
 	// lines. Nil if the lesson shows none.
@@ -47,6 +50,8 @@ func (cr codeRenderer) render(w util.BufWriter, source []byte, n ast.Node, enter
 	cr.page.Code = append(cr.page.Code, block)
 	open, closing := "", "\n"
 	switch {
+	case block.Optional:
+		open, closing = `<figure class="run" data-run data-optional>`, "</figure>\n"
 	case block.Run:
 		open, closing = `<figure class="run" data-run>`, "</figure>\n"
 	case block.Lang == "sh" && !inQuestion(n):
@@ -86,6 +91,7 @@ func (cr codeRenderer) block(n *ast.FencedCodeBlock) Block {
 	if len(words) > 0 {
 		block.Lang = words[0]
 	}
+	block.Optional = block.Run && slices.Contains(words, "optional")
 	for _, word := range words {
 		if names, found := strings.CutPrefix(word, stepOption); found {
 			block.Text += cr.included(names, block.Line-1)
@@ -133,7 +139,7 @@ func (cr codeRenderer) fenceLine(n *ast.FencedCodeBlock) int {
 func (cr codeRenderer) checkBlock(block Block, words []string) {
 	fence := block.Line - 1
 	if len(words) > 1 && (block.Lang != "sh" || slices.ContainsFunc(words[1:], isUnknownOption)) {
-		cr.problem(fence, "expected a language or `sh norun` after ```, not %q; `sh` also accepts `unsafe` and `step=NAME`",
+		cr.problem(fence, "expected a language or `sh norun` after ```, not %q; `sh` also accepts `optional`, `unsafe` and `step=NAME`",
 			strings.Join(words, " "))
 	}
 	if block.Lang != "" && lexers.Get(block.Lang) == nil {
@@ -145,7 +151,7 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 }
 
 func isUnknownOption(word string) bool {
-	return word != "norun" && word != "unsafe" && !strings.HasPrefix(word, stepOption)
+	return !slices.Contains([]string{"norun", "optional", "unsafe"}, word) && !strings.HasPrefix(word, stepOption)
 }
 
 var formatter = html.New(html.WithClasses(true), html.WithPreWrapper(preWrapper{}))

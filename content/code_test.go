@@ -8,6 +8,7 @@ import (
 func TestUnsafeBlockIsLabeledBeforeItsCommands(t *testing.T) {
 	for fence, want := range map[string]string{
 		"sh":              `data-run><pre`,
+		"sh optional":     `data-run data-optional><pre`,
 		"sh unsafe":       `data-run><figcaption class="run-unsafe">`,
 		"sh norun unsafe": `data-copy><figcaption class="run-unsafe">`,
 		"sh unsafe norun": `data-copy><figcaption class="run-unsafe">`,

@@ -10,8 +10,10 @@ import (
 	"quorumlab/content"
 	"quorumlab/internal/shown"
 	"quorumlab/internal/sitespec"
+	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
+	"quorumlab/server/judge"
 )
 
 // Statuses of a command that a reader must never see, whatever the cluster is
@@ -28,6 +30,9 @@ type lessonRun struct {
 	line     int // of the lesson, being typed
 	shown    strings.Builder
 	problems content.Problems
+
+	optional      bool        // of the block being typed
+	optionalLines map[int]int // the lesson's line for each command of an optional block, by its number
 }
 
 // WorldOf is the world that a lesson's blocks run in: on its page, and here.
@@ -43,9 +48,9 @@ func WorldOf(lesson *content.Lesson) recording.World {
 
 // Lesson runs the blocks of a lesson with one seed and gives what a learner
 // would stumble over, be it quick or slow to read: a command that is not there,
-// a block that does not end, output that is not what the lesson shows. That a
-// command fails is the lesson's business, for some are meant to. The error is
-// the world's.
+// a block that does not end, output that is not what the lesson shows, an
+// optional block that has an effect. That a command fails is the lesson's
+// business, for some are meant to. The error is the world's.
 func Lesson(ctx context.Context, m *host.Module, lesson *content.Lesson, seed uint64) (content.Problems, error) {
 	return LessonIn(Within(ctx, m), lesson, seed)
 }
@@ -58,9 +63,10 @@ func Measures(lesson *content.Lesson) bool {
 
 // LessonIn is Lesson in a world of any kind.
 func LessonIn(begin Begin, lesson *content.Lesson, seed uint64) (content.Problems, error) {
-	r := &lessonRun{lesson: lesson}
+	r := &lessonRun{lesson: lesson, optionalLines: map[int]int{}}
 	player, err := StartIn("", begin, Options{
 		World: WorldOf(lesson), Seed: seed,
+		Host:      host.Options{OnEvent: r.checkEffects},
 		OnCommand: r.ended,
 		OnOutput:  func(_, text string) { r.shown.WriteString(text) },
 	})
@@ -104,8 +110,28 @@ func (r *lessonRun) ended(c Command) {
 	}
 }
 
+var effectKinds = judge.Types(event.Command, event.Effect)
+
+// checkEffects reports the effects of optional blocks. That of a background job can come during a later block.
+func (r *lessonRun) checkEffects(encoded []byte) {
+	if !judge.Is(encoded, effectKinds) {
+		return
+	}
+	e, err := event.Decode(encoded)
+	if err != nil || e.Session != session {
+		return
+	}
+	if e.Type == event.Command && r.optional {
+		r.optionalLines[e.N] = r.line
+	}
+	if line, found := r.optionalLines[e.N]; found && e.Type == event.Effect {
+		r.problem(line, "this command changes the cluster or the shell, so its block cannot be `optional`")
+	}
+}
+
 func (r *lessonRun) block(block content.Block) error {
 	r.line = block.Line
+	r.optional = block.Optional
 	r.shown.Reset()
 	for text := range strings.Lines(block.Text) {
 		if err := r.player.Line(strings.TrimSuffix(text, "\n")); err != nil {

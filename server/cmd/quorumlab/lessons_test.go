@@ -62,6 +62,7 @@ func TestLessonCheckSaysWhatIsWrong_slow(t *testing.T) {
 		{"an output that is not what the block prints", "OK", "KO", "lesson.md:18: the lesson shows"},
 		{"a command that is not there", "etcdctl put", "etcctl put", "command not found"},
 		{"a block that ends too early", "put a 1", "put a '1", "ends in the middle of a command"},
+		{"an optional block with an effect", "```sh", "```sh optional", "lesson.md:15: this command changes"},
 		{"a part that is missing", "## In production", "## Elsewhere", "production: ## In production"},
 		{"a link that leads nowhere", "/lessons/put-and-get/", "/lessons/putandget/", "there is no such page"},
 		{"a place that is taken", "order: 99", "order: 31", "order: 31 is already used by"},
