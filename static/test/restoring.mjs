@@ -42,7 +42,9 @@ for (const [name, lesson] of Object.entries(LESSONS)) {
       const ms = await restore(page, last);
       await page.waitForTimeout(READING_MS);
       await page.locator(".xterm-helper-textarea").press("Control+C");
-      await learner.command(); // its $(( )) also counts as leaving the lesson's steps
+      await page.keyboard.insertText("strayed=1"); // leaves the lesson's steps
+      await page.keyboard.press("Enter");
+      await learner.command();
       return ms;
     };
     print(`Restore an unvisited last step, ${name}`, await again(), first, "ms", "first prompt");

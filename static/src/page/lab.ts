@@ -224,13 +224,13 @@ export class Lab extends Listeners {
     this.input({ type: "lab", text });
   }
 
-  /** branch goes on from the instant shown, in a run of its own, and plays it. */
-  branch(): void {
+  /** branch goes on from the instant shown, in a run of its own, and plays it. Resolves once that run is requested. */
+  async branch(): Promise<void> {
     this.view.settle();
     if (this.following.value !== null) {
       this.following.value.branch();
     } else if (!this.live.value && !this.runs.replay.holds && this.archive.value === null && !this.oneWay.value) {
-      void this.runs.leave([]);
+      await this.runs.leave([]);
     }
   }
 

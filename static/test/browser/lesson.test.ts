@@ -163,7 +163,6 @@ test("a phone has text and lab in turn, and nothing sticks out", async () => {
   await visit.until("the continuation prompt", async () => (await visit.lines()).at(-1) === ">");
   await page.getByRole("button", { name: "Lesson", exact: true }).tap();
   await block.locator(".run-button").tap();
-  await block.getByRole("button", { name: "Run anyway" }).tap();
   await block.getByText(/^Finished/).waitFor();
   assert.equal(await block.locator(".run-state p").innerText(), "Finished");
 });

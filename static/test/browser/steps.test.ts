@@ -45,37 +45,52 @@ test("a prediction is marked only from its step's state, which can be restored a
   assert.equal(await page.locator(".runs").count(), 0, "an empty run is not worth a branch");
 
   await press(question, "Predict again");
+  await visit.until("the killed member is back", async () => (await running(page)) === 3);
   await predict();
+  await question.getByText("Correct.", { exact: true }).waitFor();
+  await shot(page, "again");
+
+  await block.locator(".run-button").click();
   await block.getByText("This step has already run.").waitFor();
   await shot(page, "question");
   assert.deepEqual(await visit.inBothThemes(), []);
   await press(block, "Run anyway");
-  await question.getByText("Your prediction was not marked").waitFor();
   await visit.until("a second member is down", async () => (await running(page)) === 1);
-  assert.equal(await question.locator(".is-right, .question-result").count(), 0);
-  await shot(page, "unmarked");
 
-  await press(block, "Restore and run again");
-  await question.getByText("Correct.", { exact: true }).waitFor();
-  await visit.until("one member is down", async () => (await running(page)) === 2);
+  const earlier = page.locator("[data-predict]").first();
+  await earlier.locator("[data-right] input").check();
+  await press(earlier, "Submit and run");
+  await press(earlier.locator("+ [data-run]"), "Run anyway");
+  await earlier.getByText("Your prediction was not marked").waitFor();
+  assert.equal(await earlier.locator(".is-right, .question-result").count(), 0);
+  await shot(page, "unmarked");
+  await press(earlier.locator("+ [data-run]"), "Restore and run again");
+  await earlier.getByText("Correct.", { exact: true }).waitFor();
+  await visit.until("all members run", async () => (await running(page)) === 3);
   await shot(page, "restored");
-  await press(block, "Back to my own run");
+  await press(earlier.locator("+ [data-run]"), "Back to my own run");
   await visit.until("the learner's own run", async () => (await running(page)) === 1);
   await visit.type("echo not paused");
   await visit.shows("not paused");
 });
 
-test("looking around changes nothing, an experiment is named, and a reload returns to the step", async () => {
+test("looking around changes nothing, an experiment is named or rewound, and a reload returns to the step", async () => {
   const page = await visit.open({ viewport: { width: 1366, height: 650 } });
   await page.goto(LESSON);
   await visit.prompt();
   const [first, second] = [page.locator("[data-run]").nth(0), page.locator("[data-run]").nth(1)];
   await visit.type("etcdctl member list");
   await visit.shows("started, m3");
-  await visit.type("asdf qwer");
-  await visit.shows("command not found");
+  await visit.type("lab staus; etcdctl put a 1 --leese=1; for m in m1 m2; do curl -s $m:2379/health; done");
+  await visit.shows('"health"');
   await first.locator(".run-button").dblclick();
   await visit.shows("OK");
+  await visit.runFor(500);
+  await visit.type("etcdctl del name; echo dele''ted");
+  await visit.shows("deleted");
+  await page.getByRole("slider", { name: "Timeline" }).press("ArrowUp"); // to the start of that command
+  await page.keyboard.press("ArrowLeft");
+  await visit.until("the past is shown", async () => /OK\$$/.test((await visit.lines()).join("").trim()));
   await page.locator("[data-predict] [data-right] input").first().check();
   await second.locator(".run-button").click(); // instead of Submit and run
   await page.getByText("Correct.", { exact: true }).waitFor();

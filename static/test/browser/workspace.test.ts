@@ -101,7 +101,6 @@ test("a lesson's block is not typed into an open editor", async () => {
   await visit.prompt();
   await edit("vi a.yaml");
   await page.locator(".run-button").first().click();
-  await button("Run anyway").click();
   await page.getByRole("dialog", { name: "Close the editor first" }).waitFor();
 });
 

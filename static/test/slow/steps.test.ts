@@ -8,6 +8,7 @@ import { joined } from "../../src/core/globals.ts";
 import type { Reply } from "../../src/core/protocol.ts";
 import { SplitMix64 } from "../../src/core/random.ts";
 import { FORMAT, type Recording, TICKS_PER_SECOND } from "../../src/core/recording.ts";
+import { isShellEvent, observedRun, type ShellEvent, unobservedRun } from "../../src/core/steps/actions.ts";
 import { deviationAt, type Lesson, positionOf, type Route, routeTo } from "../../src/core/steps/position.ts";
 import { matchesShown } from "../../src/core/steps/shown.ts";
 import type { LabConfig } from "../../src/page/config.ts";
@@ -26,7 +27,7 @@ const TYPING_TICKS = 30;
 const { sha256 } = realLab();
 
 const BLOCK =
-  /<figure class="run" data-run>.*?(<pre.*?)<\/figure>\s*(?:<details class="answer"><summary>[^<]*<\/summary>\s*)?/gs;
+  /<figure class="run" data-run( data-optional)?>.*?(<pre.*?)<\/figure>\s*(?:<details class="answer"><summary>[^<]*<\/summary>\s*)?/gs;
 const SHOWN = /^<details class="shown"><summary>[^<]*<\/summary>(.*?)<\/details>/s;
 const ENTITIES: Record<string, string> = { lt: "<", gt: ">", amp: "&", quot: '"', "#34": '"', "#39": "'" };
 
@@ -39,12 +40,13 @@ function readLesson(id: string) {
   const config: LabConfig = JSON.parse(/id="?lab-config"?>(.*?)<\/script>/s.exec(page)?.[1] ?? "");
   const [text = ""] = page.split('<section class="task"');
   const found = [...text.matchAll(BLOCK)];
-  const lesson: Lesson = { world: config.world, blocks: found.map(([, code = ""]) => linesOf(textOf(code))) };
+  const blocks = found.map(([, , code = ""]) => linesOf(textOf(code)));
+  const lesson: Lesson = { world: config.world, blocks, optional: found.map(([, word]) => word !== undefined) };
   const shown = found.map(({ 0: all, index }) => SHOWN.exec(text.slice(index + all.length))?.[1]);
   return { lesson, shown: shown.map((html) => html && textOf(html)), seed: config.preludes?.[0]?.seed ?? 1 };
 }
 
-/** Checkpoints at the start of each step. Only the latest prompt of their events matters here. */
+/** Checkpoints at the start of each step. Of their events, only those of the shell matter here. */
 class Checkpoints {
   private readonly held = new Map<Entry, Start>();
 
@@ -53,7 +55,7 @@ class Checkpoints {
     const recording = run.session.recording();
     const entry = { prefix: prefixesOf(recording).at(-1) ?? "", ticks: recording.ticks, run: "", savedAt: 0, bytes: 0 };
     const lines = [{ type: "ready" }, { type: "prompt", session: SESSION }].map((event) => ({ t: 0, ...event }));
-    const events = joined(lines.map((event) => Buffer.from(`${JSON.stringify(event)}\n`)));
+    const events = joined([...run.events, ...lines].map((event) => Buffer.from(`${JSON.stringify(event)}\n`)));
     this.held.set(entry, { state, events, inputs: recording.inputs });
   }
 
@@ -65,6 +67,7 @@ class Checkpoints {
 
 class Run {
   readonly session: Session;
+  readonly events: ShellEvent[] = [];
   private output = "";
   private prompts = 0;
 
@@ -107,6 +110,9 @@ class Run {
   private hear(reply: Reply): void {
     assert.ok(reply.type !== "crash" && reply.type !== "failed", JSON.stringify(reply).slice(0, 500));
     for (const event of reply.type === "events" ? reply.events : []) {
+      if (isShellEvent(event)) {
+        this.events.push(event);
+      }
       this.prompts += event.type === "prompt" && event.session === SESSION ? 1 : 0;
       this.output += event.type === "output" && event.session === SESSION ? (event.text ?? "") : "";
     }
@@ -143,10 +149,11 @@ for (const id of PROVE ? readdirSync(`${site}/lessons`) : SAMPLE) {
         ]);
         continue;
       }
-      const deviation = () => deviationAt(lesson, step, positionOf(lesson, run.session.recording()));
+      const observed = () => observedRun(run.session.recording(), run.events, sha256);
+      const deviation = () => deviationAt(lesson, step, positionOf(lesson, observed()));
       if (deviation() !== null) {
+        const route = routeTo(lesson, step, [observed(), ...branches.map(unobservedRun)], start);
         branches.unshift(run.session.recording());
-        const route = routeTo(lesson, step, branches, start);
         run = new Run(route, checkpoints.find(route.recording));
         restores++;
         assert.equal(deviation(), null, `step ${step} of ${order} was not restored`);

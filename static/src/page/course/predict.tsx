@@ -50,6 +50,8 @@ class PredictionBlock {
   private readonly step: Step | undefined;
   /** What the text says behind the question; null if that is nothing. */
   private readonly told: HTMLDetailsElement | null;
+  /** The learner has selected Predict again, so its step's starting state is restored without a question. */
+  private repeated = false;
 
   constructor(
     private readonly callout: HTMLElement,
@@ -115,7 +117,7 @@ class PredictionBlock {
     if (this.step === undefined) {
       this.hear("as stated");
     } else {
-      void this.steps.run(this.step);
+      void this.steps.run(this.step, this.repeated ? "restore" : undefined);
     }
   }
 
@@ -188,6 +190,10 @@ class PredictionBlock {
     }
     this.told?.removeAttribute("open");
     this.stage.value = { is: "open", problem: "" };
+    this.repeated = true;
+    if (this.step !== undefined) {
+      this.steps.prepare(this.step);
+    }
   }
 
   /** Keeps the focus at the question, because the control that has it is about to be removed. */

@@ -8,10 +8,13 @@ import { isConfidential } from "../../core/confidential.ts";
 import type { ImportEvent } from "../../core/event.ts";
 import type { Reply } from "../../core/protocol.ts";
 import { type ExerciseName, FORMAT, type Recording, type StampedInput, type World } from "../../core/recording.ts";
+import { isShellEvent, type ShellEvent } from "../../core/steps/actions.ts";
 
 export class Journal {
   private begun: { readonly lab: string; readonly world: World; readonly seed: number; readonly exercise?: ExerciseName } | null = null;
   private inputs: StampedInput[] = [];
+  /** What became of the inputs. Unlike the history, this is never behind them and never forgets. */
+  shellEvents: ShellEvent[] = [];
   ticks = 0;
   /** The run contains the values of the learner's own snapshot. */
   confidential = false;
@@ -26,6 +29,7 @@ export class Journal {
         this.begun = { lab, world, seed, ...(exercise && { exercise }) };
         this.generation++;
         this.inputs = [];
+        this.shellEvents = [];
         this.ticks = 0;
         this.confidential = false;
         this.imported = null;
@@ -33,6 +37,7 @@ export class Journal {
       }
       case "events":
         this.inputs.push(...(reply.inputs ?? []));
+        this.shellEvents.push(...reply.events.filter(isShellEvent));
         this.confidential ||= isConfidential(reply.inputs ?? []);
         if (this.inputs[0]?.[1].type === "import") {
           this.imported ??= reply.events.find((event) => event.type === "import") ?? null;

@@ -1,9 +1,17 @@
 /** Runs the blocks of a lesson from the state that their text assumes, and restores that state on request. */
 
 import { type Signal, signal } from "@preact/signals";
-import { SESSION } from "../../core/attempt.ts";
-import { type Recording, FORMAT } from "../../core/recording.ts";
-import { type Deviation, deviationAt, type Lesson, normalize, positionOf, routeTo } from "../../core/steps/position.ts";
+import { FORMAT } from "../../core/recording.ts";
+import { observedRun, type Run, runUpTo, unobservedRun } from "../../core/steps/actions.ts";
+import {
+  type Deviation,
+  deviationAt,
+  type Lesson,
+  type Position,
+  positionAfter,
+  positionOf,
+  routeTo,
+} from "../../core/steps/position.ts";
 import { matchesShown } from "../../core/steps/shown.ts";
 import type { LabConfig } from "../config.ts";
 import { linesOf, MAX_OUTPUT_CHARS, type Ran } from "../course/runner.ts";
@@ -43,7 +51,6 @@ export interface Host {
 
 /** A notice that would disappear sooner is not shown. */
 const LOADING_NOTICE_MS = 300;
-const NOT_FOUND = 127;
 
 export class Steps {
   readonly lab: Lab;
@@ -56,6 +63,8 @@ export class Steps {
   private typing: { readonly step: Step; readonly assumed: boolean }[] = [];
   /** The restore in progress. It resolves to whether it reached its step. */
   private restoring: { readonly done: Promise<boolean>; cancel(): void } | null = null;
+  /** Resolves when every call of `prepare` has ended. */
+  private prepared = Promise.resolve();
 
   constructor(
     private readonly config: LabConfig,
@@ -73,7 +82,7 @@ export class Steps {
     this.lesson = {
       world: config.world,
       blocks: figures.map((figure) => linesOf(codeOf(figure))),
-      typos: typosOf(this.lab),
+      optional: figures.map((figure) => figure.hasAttribute("data-optional")),
     };
   }
 
@@ -84,8 +93,7 @@ export class Steps {
 
   /** How many blocks the shown run has entered in order. */
   get reached(): number {
-    const recording = this.recording();
-    return recording === null ? 0 : positionOf(this.lesson, recording).ends.length;
+    return this.position()?.ends.length ?? 0;
   }
 
   /** The ID of the learner's own run, while another one is shown in its place. */
@@ -110,6 +118,18 @@ export class Steps {
     }
   }
 
+  /** Restores a step's starting state if the cluster is not in it, without asking and without running the step. */
+  prepare(step: Step): void {
+    const restore = async (): Promise<void> => {
+      await this.restoring?.done;
+      if ((await this.host.readyForBlock()) && this.deviation(step.index) !== null) {
+        this.clearNotices();
+        await this.restore(step, false);
+      }
+    };
+    this.prepared = this.prepared.then(restore).catch(() => undefined); // the lab reports that it could not be loaded
+  }
+
   cancelRestore(): void {
     this.restoring?.cancel();
   }
@@ -123,17 +143,23 @@ export class Steps {
 
   private async perform(step: Step, given: Answer | undefined): Promise<Result> {
     const timer = setTimeout(() => {
-      step.notice.value = { is: "loading" };
+      step.notice.value ??= { is: "loading" };
     }, LOADING_NOTICE_MS);
+    await this.prepared;
     await this.restoring?.done;
     const wanted = await this.host.readyForBlock();
     clearTimeout(timer);
+    const before = step.notice.value;
     this.clearNotices();
     if (!wanted) {
       return "canceled";
     }
     const deviation = this.deviation(step.index);
-    const answer = given ?? (deviation === null ? null : await ask(step, deviation));
+    if (deviation === null && given !== "afresh") {
+      step.notice.value = before?.is === "restored" ? before : null; // it has the button that returns to the learner's run
+      return this.type(step, true);
+    }
+    const answer = given ?? (deviation && (await ask(step, deviation)));
     const restores = answer === "restore" || answer === "afresh";
     if (answer === "cancel" || (restores && !(await this.restore(step, answer === "afresh")))) {
       return "canceled";
@@ -152,28 +178,30 @@ export class Steps {
 
   private deviation(index: number): Deviation | null {
     const last = this.typing.at(-1);
-    if (last?.assumed) {
-      // The run does not have all of that step's lines yet.
-      return deviationAt(this.lesson, index, { ends: this.all.slice(0, last.step.index + 1).map(() => 0), left: null });
-    }
-    const recording = this.recording();
-    return recording === null
-      ? { is: "other cluster" }
-      : deviationAt(this.lesson, index, positionOf(this.lesson, recording));
+    // While a step is being typed, the run does not have all of its lines yet.
+    const position = last?.assumed ? positionAfter(this.lesson, last.step.index) : this.position();
+    return position === null ? { is: "other cluster" } : deviationAt(this.lesson, index, position);
   }
 
-  /** Returns the run that a command would continue, which ends earlier while the lab is rewound. */
-  private recording(): Recording | null {
+  /** Returns the position of the run that a command would continue, which ends earlier while the lab is rewound. */
+  private position(): Position | null {
     const { lab } = this;
-    const whole = lab.archive.value === null ? lab.journal.recording() : null;
-    if (whole === null || lab.live.value) {
-      return whole;
-    }
-    const ticks = lab.runs.branchTick;
-    return { ...whole, inputs: whole.inputs.filter(([tick]) => tick <= ticks), ticks };
+    const whole = lab.archive.value === null ? this.wholeRun() : null;
+    return whole && positionOf(this.lesson, lab.live.value ? whole : runUpTo(whole, lab.runs.branchTick));
+  }
+
+  private wholeRun(): Run | null {
+    const { journal, labs } = this.lab;
+    const recording = journal.recording();
+    return recording && observedRun(recording, journal.shellEvents, labs.today.sha256);
   }
 
   private async type(step: Step, assumed: boolean): Promise<Result> {
+    if (!this.lab.live.value && this.lab.following.value === null) {
+      // If the first line started the branch, the terminal would type the second at the prompt that is replayed.
+      await this.lab.branch();
+      await settled(this.lab);
+    }
     const entry = { step, assumed };
     this.typing.push(entry);
     this.lab.typingBlock = true;
@@ -189,8 +217,7 @@ export class Steps {
     if (!ran.whole) {
       return "interrupted";
     }
-    const recording = this.recording();
-    const { ends = [], left = null } = recording === null ? {} : positionOf(this.lesson, recording);
+    const { ends = [], left = null } = this.position() ?? {};
     // The next step may have begun already, which looks like an interruption.
     const undisturbed = assumed && ends.length > step.index && (left === null || left.is === "interrupted");
     const shown = shownOutputOf(step.figure);
@@ -208,13 +235,14 @@ export class Steps {
     const prelude = this.config.preludes[0];
     const seed = prelude?.seed ?? 1;
     const start = { format: FORMAT, lab: lab.labs.today.sha256, world: lesson.world, seed, inputs: [], ticks: 0 };
-    const current = lab.journal.recording();
-    const others = lab.runs.left.value.map(({ recording }) => recording).reverse();
-    const route = routeTo(lesson, step.index, afresh ? [] : [current ?? start, ...others], start);
+    const run = this.wholeRun();
+    const current = run?.recording ?? null;
+    const others = lab.runs.left.value.map(({ recording }) => unobservedRun(recording)).reverse();
+    const route = routeTo(lesson, step.index, afresh ? [] : [run ?? unobservedRun(start), ...others], start);
     // A run that the route continues, or that is empty, has nothing that the learner could want back.
     const continued = current?.inputs.every((input, i) => input === route.recording.inputs[i]) === true;
     const own = continued ? null : lab.runs.shown.value.id;
-    if (own !== null && (this.own === null || current === null || positionOf(lesson, current).left !== null)) {
+    if (own !== null && (this.own === null || run === null || positionOf(lesson, run).left !== null)) {
       this.replaced = own;
     }
     const image = route.recording.seed === seed ? prelude?.image : undefined;
@@ -235,20 +263,6 @@ export class Steps {
     step.notice.value = canceled ? null : { is: reached ? "restored" : "failed" };
     return reached;
   }
-}
-
-/** Returns the simple command lines whose command the shell could not find the last time. The set stays up to date. */
-function typosOf(lab: Lab): ReadonlySet<string> {
-  const typos = new Set<string>();
-  let command = "";
-  lab.onEvent((event) => {
-    if (event.type === "command" && event.session === SESSION) {
-      command = normalize(event.text ?? "") ?? "";
-    } else if (event.type === "exit" && event.session === SESSION && !/[;&|<>`$(]/.test(command)) {
-      typos[event.code === NOT_FOUND ? "add" : "delete"](command);
-    }
-  });
-  return typos;
 }
 
 function ask({ notice }: Step, deviation: Deviation): Promise<Answer> {

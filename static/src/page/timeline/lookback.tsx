@@ -98,7 +98,7 @@ export function BranchButton({ lab, wentOn }: { lab: Lab; wentOn: () => void }) 
 }
 
 function goOn(lab: Lab, wentOn: () => void): void {
-  lab.branch();
+  void lab.branch();
   wentOn();
 }
 
