@@ -30,7 +30,7 @@ func TestNearestMiss(t *testing.T) {
 
 func TestExplanationLastsUntilTheNextCommand(t *testing.T) {
 	r := newOutcomeRun(t, nil)
-	r.explain = func() string { return "m1 is down." }
+	r.explain = func(Unmet) string { return "m1 is down." }
 	r.requestCheck()
 	if got := r.report.Verdict().Explanation; got != "m1 is down." {
 		t.Errorf("after the check: %q", got)
@@ -44,7 +44,7 @@ func TestExplanationLastsUntilTheNextCommand(t *testing.T) {
 
 func TestCheckNamesARepairThatDidNotHelp(t *testing.T) {
 	r := newOutcomeRun(t, func(s *Spec) { s.Fault = "hidden" })
-	r.explain = func() string { return "" }
+	r.explain = func(Unmet) string { return "" }
 	for range 2 {
 		r.Observe(&event.Event{T: r.now, Type: event.Change, Text: "renew other"})
 	}

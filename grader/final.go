@@ -185,7 +185,7 @@ func (g *Grader) answerRequest(preface string) {
 	if g.proof.step != nil && !g.done {
 		answer.State = "waiting"
 	} else if !answer.OK && g.explain != nil {
-		answer.Why = strings.TrimSpace(preface + cmp.Or(g.explain(), g.futileRepairs()))
+		answer.Why = strings.TrimSpace(preface + cmp.Or(g.explain(g.unmet(lines)), g.futileRepairs()))
 	}
 	g.reportObstacle() // first, so that the answer is the newer of the two
 	g.say(answer)

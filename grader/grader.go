@@ -36,6 +36,8 @@ type Options struct {
 	// Explain returns what is wrong with the cluster, without revealing a hidden fault. It is called once for each check
 	// that finds an unmet requirement, and may be nil.
 	Explain func() string
+	// ExplainUnmet, if set, replaces Explain, and returns only what bears on the unmet requirements.
+	ExplainUnmet func(Unmet) string
 }
 
 // Grader follows one attempt. It is not safe for concurrent use: give it every
@@ -63,7 +65,7 @@ type Grader struct {
 	activity   activity
 	final      finalCheck
 	proof      rebootProof
-	explain    func() string
+	explain    func(Unmet) string
 	incident   *incidentState // nil for other exercises
 	sealed     sealedState
 	obstacle   obstacle // as last reported
@@ -113,7 +115,7 @@ type never struct {
 // New compiles an exercise's conditions and announces the exercise. A mistake
 // in a condition is an error that names the step.
 func New(spec *Spec, o Options) (*Grader, error) {
-	g := &Grader{spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector, explain: o.Explain}
+	g := &Grader{spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector, explain: o.explainer()}
 	hasScript := slices.ContainsFunc(spec.Steps, func(s Step) bool { return s.Script != "" })
 	if g.inspector == nil && hasScript {
 		return nil, errors.New("an exercise with check scripts needs Options.Inspector")

@@ -41,6 +41,7 @@ func (w *World) buildShell() {
 		Changed:  w.fleet.Record.Add,
 		Affected: w.fleet.Record.Affected,
 		Assigned: w.assigned,
+		Exited:   w.why.CommandExited,
 		Editing:  w.editing,
 		Altering: w.altering,
 		Ended: func() {

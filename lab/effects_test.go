@@ -24,7 +24,9 @@ var effectScenarios = []struct {
 		+ echo $(etcdctl put a 1)
 		+ etcdctl put a 1
 		+ curl -s m1:2379/v3/kv/deleterange -d '{"key":"YQ=="}'
-		+ etcdctl lease grant 60
+		+ lease=$(etcdctl lease grant 60 | cut -d" " -f2)
+		+ etcdctl lease keep-alive --once $lease
+		- etcdctl lease keep-alive --once 1; etcdctl downgrade validate 3.5
 		+ etcdctl role add reader
 		+ etcdctl compact 2
 		+ etcdctl member add m4 --learner --peer-urls=http://10.0.0.14:2380

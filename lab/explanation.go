@@ -26,7 +26,13 @@ func (w *World) Why(by shell.Author) (string, error) { return w.why.Ask(by) }
 
 // Explanation returns the present causes as sentences, for feedback. It is empty if nothing is wrong, and in an exam.
 // With a hidden fault, it has only the causes that the learner made. Do not call it from an observer.
-func (w *World) Explanation() string { return w.why.Feedback() }
+func (w *World) Explanation() string { return w.why.Feedback(WhyGoal{}) }
+
+// WhyGoal describes what a check has found unmet.
+type WhyGoal = explain.Goal
+
+// ExplanationOf is [World.Explanation] with only the causes that bear on a goal.
+func (w *World) ExplanationOf(goal WhyGoal) string { return w.why.Feedback(goal) }
 
 func (w *World) newExplainer(latency, fsync time.Duration) *explain.Explainer {
 	return explain.New(explain.Environment{

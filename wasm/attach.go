@@ -92,7 +92,8 @@ func (a *attempt) begin(raw []byte) error {
 		a.traced, inspector.Trace = true, a.emitAfterTick()
 	}
 	g, err := grader.New(spec, grader.Options{
-		Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector, Explain: a.world.Explanation,
+		Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector,
+		ExplainUnmet: func(unmet grader.Unmet) string { return a.world.ExplanationOf(lab.WhyGoal(unmet)) },
 	})
 	if err != nil {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)

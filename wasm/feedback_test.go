@@ -142,3 +142,22 @@ func TestARestoreSaysToStopMembersThatStartedEmpty(t *testing.T) {
 		t.Errorf("following the advice stops at %q", verdict.StopsAt())
 	}
 }
+
+func TestFeedbackChoosesCausesByTheFailedGoal(t *testing.T) {
+	all, executor := builtInExercises(t), native(t)
+	const restoreWithHTTP = `for i in 1 2 3; do ssh controlplane-$i mv /etc/kubernetes/manifests/etcd.yaml /root/; done; sleep 25
+		C=controlplane-1=http://10.0.0.11:2380,controlplane-2=http://10.0.0.12:2380,controlplane-3=http://10.0.0.13:2380
+		for i in 1 2 3; do ssh controlplane-$i "rm -r /var/lib/etcd; etcdutl snapshot restore /opt/backup/etcd.db \
+		  --data-dir /var/lib/etcd --name controlplane-$i --initial-cluster $C \
+		  --initial-advertise-peer-urls http://10.0.0.1$i:2380; mv /root/etcd.yaml /etc/kubernetes/manifests/"; done`
+	for _, test := range []struct{ id, script, want, unwanted string }{
+		{"kill-the-leader", "lab kill leader; lab until leader; etcdctl put Name Jane", "created the key `Name`", "lab kill"},
+		{"kill-the-leader", "lab kill leader; lab until leader; lab stop leader", "`lab stop leader`", "created"},
+		{"restore-three-nodes", restoreWithHTTP, "requires TLS, but its peer URL", "deleted"},
+	} {
+		got := verdictOf(t, executor, exerciseNamed(all, test.id), test.script).Explanation
+		if !strings.Contains(got, test.want) || strings.Contains(got, test.unwanted) {
+			t.Errorf("%s\nthe explanation is %q, want %q without %q", test.script, got, test.want, test.unwanted)
+		}
+	}
+}

@@ -107,5 +107,6 @@ func fits(doing string, bytes, most int, sent bool) error {
 	if bytes <= most {
 		return nil
 	}
-	return &Error{Code: ResourceExhausted, Desc: fmt.Sprintf("%s message larger than max (%d vs. %d)", doing, bytes, most), Definite: !sent}
+	text := fmt.Sprintf("%s message larger than max (%d vs. %d)", doing, bytes, most)
+	return &Error{Code: ResourceExhausted, Desc: text, Definite: !sent, tooLarge: !sent}
 }

@@ -110,7 +110,8 @@ type Error struct {
 	Desc     string
 	Definite bool
 
-	cause event.Cause // set if the client itself found the failure
+	cause    event.Cause // set if the client itself found the failure
+	tooLarge bool        // the client did not send the request, because of its own limit
 }
 
 // Error gives the text as a gRPC status prints it.

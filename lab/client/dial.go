@@ -45,6 +45,8 @@ type Origin struct {
 	// StreamFailed, if set, learns of a watch or a snapshot that failed without a reply event. reply is what that event
 	// would be, with the revision at which a watch wanted to start.
 	StreamFailed func(reply event.Event)
+	// Renewed, if set, is called when a lease has been renewed, which emits no event either.
+	Renewed func()
 }
 
 // NewDialer makes clients on a host of the simulated network.
@@ -569,6 +571,9 @@ func (c *client) told(id uint64, e *endpoint, method string, resp any, err error
 	var failed *Error
 	if errors.As(err, &failed) {
 		ev.Error, ev.Unknown, ev.Why, ev.Port = failed.Desc, !failed.Definite, string(failed.Cause()), e.port
+		if failed.tooLarge {
+			ev.What = "too-large"
+		}
 	}
 	if err == nil {
 		ev.Rev = revision(resp)

@@ -73,6 +73,9 @@ func (c *client) renew(ctx context.Context, conn *rpc.Conn, r api.LeaseKeepAlive
 	if err := api.Unmarshal(got, resp); err != nil {
 		return nil, &Error{Code: Unknown, Desc: err.Error()}
 	}
+	if resp.TTL > 0 && c.origin.Renewed != nil {
+		c.origin.Renewed()
+	}
 	return resp, nil
 }
 

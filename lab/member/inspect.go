@@ -220,3 +220,16 @@ func (i Inspection) Auth() api.AuthState { return i.m.machine.auth.Snapshot() }
 
 // Leases returns the leases, ordered by ID.
 func (i Inspection) Leases() []lease.Lease { return i.m.machine.leases.Snapshot() }
+
+// StreamAddresses returns the IP addresses of the stream on which the member sends to a peer, or "" if none is open.
+func (i Inspection) StreamAddresses(peer uint64) (local, remote string) {
+	return i.m.transport.StreamAddresses(peer)
+}
+
+// DowngradeTarget returns the version of the downgrade that is enabled, or "".
+func (i Inspection) DowngradeTarget() string {
+	if state := i.m.machine.version.snapshot(); state.Enabled {
+		return state.Target
+	}
+	return ""
+}

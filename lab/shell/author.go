@@ -49,7 +49,9 @@ func (p *Process) Signaling(pid int, signal string) {
 // narrowAuthor makes a simple command the author's Command, but only if the learner typed it on this line. Those inside
 // scripts and tools thus keep the command that started them.
 func (r *runner) narrowAuthor(st *syntax.Stmt) {
-	if _, simple := st.Cmd.(*syntax.CallExpr); !simple || r.author.N == 0 {
+	_, simple := st.Cmd.(*syntax.CallExpr)
+	_, declaration := st.Cmd.(*syntax.DeclClause)
+	if !simple && !declaration || r.author.N == 0 {
 		return
 	}
 	text, _, _ := strings.Cut(r.textOf(st), "\n")

@@ -315,9 +315,7 @@ func (r *runner) executeCommand(args []string) {
 		r.status = r.file127(args)
 	}
 	r.hint(args)
-	if exited := r.shell.config.Exited; exited != nil && r.author.N != 0 && r.utility == "" {
-		exited(r.author, r.host, r.dir, args, r.status)
-	}
+	r.reportExit(args)
 	if ended := r.shell.config.Ended; ended != nil {
 		ended()
 	}
@@ -453,7 +451,7 @@ func (r *runner) process(command Command, args []string) int {
 		return r.protected(command, args)
 	}
 	p := r.newProcess(args)
-	p.Stdin, p.Stdout, p.Stderr = r.fds[0].reader(), r.fds[1].writer(), r.fds[2].writer()
+	p.Stdin, p.Stdout, p.Stderr = r.fds[0].reader(), r.fds[1].writer(), r.stderr()
 	status := command(p)
 	r.group.ended(status)
 	return status
@@ -476,7 +474,7 @@ func (r *runner) protected(command Command, args []string) (code int) {
 	p := r.newProcess(args)
 	p.Stdin = &fatalReader{p: p, r: r.fds[0].reader()}
 	p.Stdout = &metered{p: p, w: stdoutWriter{p}}
-	p.Stderr = fatalWriter{r.fds[2].writer()}
+	p.Stderr = fatalWriter{r.stderr()}
 	defer func() {
 		switch cause := recover().(type) {
 		case nil:

@@ -46,18 +46,19 @@ type runner struct {
 	pid        int64
 	started    time.Time
 
-	depth    int      // of functions, subshells and sourced files
-	nesting  int      // of compound commands
-	inside   int      // functions only, for return and local
-	calls    []string // their names, the innermost first
-	line     int      // of the simple command that runs
-	loops    int
-	tolerate int // failures that `set -e` forgives
-	handling handling
-	traced   *tracedStatement // nil outside RunTraced
-	flow     flow
-	source   string
-	utility  string // the one whose script runs: errors bear its name
+	depth     int      // of functions, subshells and sourced files
+	nesting   int      // of compound commands
+	inside    int      // functions only, for return and local
+	calls     []string // their names, the innermost first
+	line      int      // of the simple command that runs
+	loops     int
+	tolerate  int // failures that `set -e` forgives
+	handling  handling
+	complaint *complaint       // of the latest process, until its exit is reported
+	traced    *tracedStatement // nil outside RunTraced
+	flow      flow
+	source    string
+	utility   string // the one whose script runs: errors bear its name
 
 	stack    []string          // of pushd
 	pipes    []string          // the statuses of the last pipeline's stages
@@ -260,6 +261,7 @@ func (r *runner) fork() (*runner, error) {
 	child.params = slices.Clone(r.params)
 	child.depth++
 	child.front = false
+	child.complaint = nil
 	child.flow, child.loops, child.children = flow{}, 0, nil
 	child.traps, child.after, child.held = nil, nil, nil
 	child.configure()

@@ -78,7 +78,7 @@ type Config struct {
 	// Affected, if set, is told of any other change that later commands could see.
 	Affected func(by Author)
 	// Exited, if set, is called after every command of a typed line, except those inside a utility.
-	Exited func(by Author, host, dir string, args []string, status int)
+	Exited func(*Exit)
 	// Commands are added to the shell's own; a name of its own is replaced.
 	Commands map[string]Command
 	// Binaries are programs that run only where their executable file is installed, or in a container.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -143,7 +144,8 @@ func (p *etcdProcess) mayWrite(dir string) error {
 	} {
 		entry, err := p.node.Machine.Files().Stat(p.Path(path.Join(dir, part[0])))
 		if owner, _, _ := strings.Cut(entry.Owner, ":"); err == nil && owner != p.User { // etcd creates what is missing
-			return fmt.Errorf("%s: open %s: permission denied", part[1], path.Join(dir, part[0], part[2]))
+			denied := &fs.PathError{Op: "open", Path: path.Join(dir, part[0], part[2]), Err: fs.ErrPermission}
+			return fmt.Errorf("%s: %w", part[1], denied)
 		}
 	}
 	return nil

@@ -119,9 +119,11 @@ func (c cause) sentence(again bool) string {
 // chain is an explanation under construction.
 type chain struct {
 	sentences []event.Event
-	causes    []cause // those that it blames
-	mentioned []cause // those that it blames or notes
+	changes   []event.Event // see listChanges; they follow all other sentences
+	causes    []cause       // those that it blames
+	mentioned []cause       // those that it blames or notes
 	told      []*telling
+	narrow    bool // the cluster works, but the client has the endpoints of only some members
 }
 
 // telling is a sentence about causes that one command made.
@@ -274,8 +276,14 @@ func duration(d time.Duration) string {
 }
 
 func size(bytes int64) string {
+	if bytes < 1<<10 {
+		return count(int(bytes), "byte")
+	}
 	if bytes < 1<<20 {
 		return fmt.Sprintf("%d KiB", bytes>>10)
 	}
 	return fmt.Sprintf("%.1f MiB", float64(bytes)/(1<<20))
 }
+
+// all returns the sentences of a chain, followed by its list of changes.
+func (c *chain) all() []event.Event { return slices.Concat(c.sentences, c.changes) }

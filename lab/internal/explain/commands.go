@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"quorumlab/lab/client"
@@ -29,14 +30,17 @@ const (
 
 // terminal is what `lab why` needs to know about a terminal's latest lines.
 type terminal struct {
-	n         int    // the line that trouble is about
-	trouble   *chain // nil if its requests went well
-	at        int64  // when trouble was explained
-	recovered bool   // a later command of the line succeeded
-	unknown   *call  // the write in trouble whose outcome is unknown
-	mistake   *chain // about a command of that line that sent no request
-	failed    int    // the latest line that exited with an error
-	measured  bool   // that line's `lab measure` could not write
+	n          int    // the line that trouble is about
+	trouble    *chain // nil if its requests went well
+	at         int64  // when trouble was explained
+	recovered  bool   // a later command of the line succeeded
+	unknown    *call  // the write in trouble whose outcome is unknown
+	needsState bool   // trouble says too little for `lab why`, which describes the present state instead
+	mistake    *chain // about a command of that line that sent no request
+	failed     int    // the latest line that exited with an error
+	measured   bool   // that line's `lab measure` could not write
+
+	line, previous typedLine
 }
 
 // call is a request to etcd that has ended.
@@ -66,12 +70,17 @@ type Use struct {
 	began      int64
 	typedTxn   bool // the learner wrote its comparisons, unlike those of a lock
 
+	dialed atomic.Bool // it may have opened streams, of which only failures are followed
+
 	mu       sync.Mutex
 	underWay map[uint64]*call
 	suspects []*call // requests that failed or may be stale, at most one per member
+	latest   *call   // the latest request that has ended
 	talked   bool
 	objects  writes.Objects
 	api      *apiCall // the latest that failed, or else the latest
+
+	explained *chain // set by End, if it made an explanation
 }
 
 // Follow starts to follow a process that may talk to etcd or the API server.
@@ -84,12 +93,16 @@ func (x *Explainer) Follow(p *shell.Process) *Use {
 
 // Dialer returns the dialer for the process.
 func (u *Use) Dialer(origin client.Origin) client.Dialer {
-	return func(config client.Config) client.Client { return client.NewDialer(u.Origin(origin, &config))(config) }
+	return func(config client.Config) client.Client {
+		u.dialed.Store(true)
+		return client.NewDialer(u.Origin(origin, &config))(config)
+	}
 }
 
 // Origin returns an origin whose requests are followed. config may be nil.
 func (u *Use) Origin(origin client.Origin, config *client.Config) client.Origin {
 	if emit := origin.Emit; u.by != (shell.Author{}) {
+		origin.Renewed = func() { u.x.Fleet.Record.Affected(u.by) }
 		origin.StreamFailed = func(reply event.Event) {
 			u.observe(&event.Event{Type: event.Request, Method: reply.Method, Rev: reply.Rev}, config)
 			u.observe(&reply, config)
@@ -122,6 +135,7 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 	}
 	delete(u.underWay, e.ID)
 	c.reply, c.ended, u.talked = *e, u.x.Micros(), true
+	u.latest = c
 	u.x.noteMembershipRequest(c)
 	if c.write != nil {
 		c.write.End(u.x.Fleet.Record, u.by, e)
@@ -178,10 +192,18 @@ func (u *Use) End(exit int) int {
 	u.mu.Unlock()
 	x := u.x
 	isJob := u.by.Unit != "" && u.by.Line != ""
-	if u.by.N == 0 && !isJob || !talked || !x.enter() {
+	if u.by.N == 0 && !isJob || !x.enter() {
 		return exit
 	}
 	defer x.mu.Unlock()
+	if !isJob {
+		if line := x.terminal(u.by.Session).lineOf(u.by); line != nil {
+			line.ending = u
+		}
+	}
+	if !talked {
+		return exit
+	}
 	if isJob {
 		x.jobEnded(u, suspects, exit)
 		return exit
@@ -210,6 +232,7 @@ func (u *Use) End(exit int) int {
 		c = s.etcdOutcome(u, suspects)
 	}
 	if t.recovered = c == nil; c != nil {
+		u.explained = c
 		t.trouble, t.at, t.unknown = c, s.now, find(suspects, (*call).mayHaveWritten)
 		for i := range c.sentences {
 			if c.sentences[i].What != "terminal" { // LineEnded knows when that has the output
@@ -234,7 +257,7 @@ func (x *Explainer) terminalAt(by shell.Author) *terminal {
 		return nil
 	}
 	if by.N > t.n {
-		*t = terminal{n: by.N, failed: t.failed, measured: t.measured}
+		*t = terminal{n: by.N, failed: t.failed, measured: t.measured, line: t.line, previous: t.previous}
 	}
 	return t
 }
@@ -259,6 +282,15 @@ func (x *Explainer) LineEnded(session, n, exit int) {
 	if t.n == n && t.trouble == nil && exit != 0 {
 		t.trouble = t.mistake
 	}
+	if t.line.n == n && (t.n < n || t.trouble == nil) {
+		cmd := t.line.subject()
+		if c := x.explainWithoutRequest(cmd); c != nil && (exit != 0 || cmd.Status == 0) {
+			x.terminalAt(cmd.By).trouble = c
+			t.needsState = cmd.Status != 0 && !cmd.isUsageError()
+		}
+	} else if t.line.n == n && t.n == n && t.trouble == t.mistake && t.line.subject() != nil {
+		x.listChanges(t.mistake, t.line.subject())
+	}
 	if t.n == n && t.trouble != nil {
 		for i := range t.trouble.sentences {
 			t.trouble.sentences[i].At = cmp.Or(t.trouble.sentences[i].At, x.Micros())
@@ -270,7 +302,7 @@ func (x *Explainer) LineEnded(session, n, exit int) {
 // answer returns what `lab why` says, and the number of the command that it is about, if any.
 func (x *Explainer) answer(by shell.Author) (c *chain, n int) {
 	t := x.terminal(by.Session)
-	if by.N == 0 || t.trouble == nil || t.n < by.N-1 {
+	if by.N == 0 || t.trouble == nil || t.n < by.N-1 || t.needsState {
 		c = &chain{}
 		if failed := by.N > 1 && t.failed == by.N-1; failed && t.measured {
 			c.say(roleFact, "", evidence{what: "terminal"}, "`lab measure` could not write. This is the present state.")
@@ -282,10 +314,15 @@ func (x *Explainer) answer(by shell.Author) (c *chain, n int) {
 		if x.brokenRules != nil {
 			broken = x.brokenRules()
 		}
-		c.sentences = append(c.sentences, x.look().state(broken).sentences...)
+		state := x.look().state(broken)
+		c.sentences = append(c.sentences, state.sentences...)
+		if cmd := t.lastCommand(by); cmd != nil && cmd.isWorthAList() {
+			x.listChanges(state, cmd)
+			c.changes = state.changes
+		}
 		return c, 0
 	}
-	c = &chain{sentences: slices.Clone(t.trouble.sentences)}
+	c = &chain{sentences: slices.Clone(t.trouble.sentences), changes: t.trouble.changes}
 	if t.unknown != nil {
 		x.survey().sayWhetherWritten(c, t.unknown)
 	}

@@ -43,6 +43,7 @@ type Explainer struct {
 	rules          Rules
 	started, ready bool
 	bare           bool // no member had data when the learner got the prompt
+	brokenAtStart  bool
 	explanations   uint64
 	history
 	startedAt    int64
@@ -50,6 +51,7 @@ type Explainer struct {
 	toldClusters []string
 	brokenRules  func() []string // may be nil
 	terminals    map[int]*terminal
+	successes    map[string]int64 // see command.signatures
 	verified     map[trust]error
 	admin        adminConfig
 	manifests    memo.Cache[*manifest.Pod]
@@ -75,7 +77,7 @@ type outage struct {
 func New(env Environment) *Explainer {
 	x := &Explainer{
 		Environment: env, asking: map[string]*call{}, terminals: map[int]*terminal{},
-		verified: map[trust]error{},
+		verified: map[trust]error{}, successes: map[string]int64{},
 		history: history{
 			changes: map[change]origin{}, running: map[change]int64{}, hadManifest: map[change]bool{},
 			dataDirs: map[string]string{}, votes: map[string]event.Event{}, apiUp: map[string]bool{},
@@ -132,6 +134,7 @@ func (x *Explainer) Ready() {
 	c := s.state(nil)
 	x.ready = true
 	x.bare = !slices.ContainsFunc(s.nodes, func(n *Node) bool { return n.Last != nil && !n.lostData() })
+	x.brokenAtStart = len(c.causes) > 0 || x.rules.Hint
 	x.rules.Hint = x.rules.Hint || x.rules.HintIfBroken && len(c.causes) > 0
 	if len(c.causes) > 0 {
 		x.emit(c, "outage", 0, 0)
@@ -235,7 +238,7 @@ func (x *Explainer) emit(c *chain, verb string, session, index int) {
 		return
 	}
 	x.explanations++
-	events := slices.Clone(c.sentences)
+	events := c.all()
 	for i := range events {
 		e := &events[i]
 		e.Type, e.ID, e.N, e.Of, e.Verb = event.Why, x.explanations, i+1, len(events), verb
@@ -271,7 +274,7 @@ func (x *Explainer) Ask(by shell.Author) (string, error) {
 	c, index := x.answer(by)
 	x.emit(c, "asked", by.Session, index)
 	var lessons []string
-	for _, s := range c.sentences {
+	for _, s := range c.all() {
 		text.WriteString(s.Text + "\n")
 		if s.Path != "" && s.State != roleSymptom && !slices.Contains(lessons, s.Path) {
 			lessons = append(lessons, s.Path)
@@ -281,29 +284,4 @@ func (x *Explainer) Ask(by shell.Author) (string, error) {
 		text.WriteString("\nLearn more:\n  " + strings.Join(lessons, "\n  ") + "\n")
 	}
 	return text.String(), nil
-}
-
-// Feedback returns the first few of the present causes, without those that would give away a hidden fault.
-func (x *Explainer) Feedback() string {
-	const maxSentences = 3
-	if !x.enter() {
-		return ""
-	}
-	defer x.mu.Unlock()
-	if x.rules.Refused {
-		return ""
-	}
-	all, shown := x.survey().state(nil), &chain{}
-	for _, one := range all.mentioned {
-		own := one.by.Line != ""
-		if one.ended == 0 && len(shown.sentences) < maxSentences &&
-			(own || !x.rules.Hint && slices.ContainsFunc(slices.Concat(all.causes, x.failedJob.causes), one.same)) {
-			shown.blame(one)
-		}
-	}
-	var text []string
-	for _, s := range shown.sentences {
-		text = append(text, s.Text)
-	}
-	return strings.Join(text, " ")
 }

@@ -119,6 +119,7 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	r := request{
 		local: one.request.Serializable || slices.Contains(localMethods, one.reply.Method),
 		grows: slices.Contains(growingMethods, one.reply.Method), took: micros(one.ended - one.began),
+		unsent: one.cause().Unsent(),
 	}
 	if one.reply.Method == "Watch" && one.cause() == event.CauseNoLeader {
 		r.local = false

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -166,8 +167,8 @@ func (s *survey) damage(n *Node) []cause {
 	switch failed := n.hasFailed(); {
 	case failed && n.Cause == event.CausePermissions:
 		dir := n.DataDir
-		if strings.Contains(n.Exit, dir+"/member") { // as after chown without -R
-			dir += "/member"
+		if denied, ok := errors.AsType[*fs.PathError](n.StartErr); ok {
+			dir = strings.TrimSuffix(denied.Path, "/.touch")
 		}
 		add("permissions", onStartErrors, "The directory "+strings.ReplaceAll(code(dir), "%", "%%")+
 			" on %s {is} owned by the wrong user", "",

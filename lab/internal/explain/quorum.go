@@ -41,6 +41,17 @@ func (s *survey) whyNoQuorum(c *chain, one *seat) {
 			one.name, reached, s.voters, s.quorum())
 	}
 	s.blameUnreached(c, one)
+	s.noteRemovals(c)
+}
+
+// noteRemovals adds the members that the learner has removed, if the cluster tolerates fewer failures without them.
+func (s *survey) noteRemovals(c *chain) {
+	for _, n := range s.nodes {
+		former := s.removed(n.Name())
+		if former.lead = ""; former.by.Line != "" && s.seat(n.Name()) == nil && s.voters < min(3, s.Founders) {
+			c.note(former)
+		}
+	}
 }
 
 // sayLeaderLost describes a member that cannot work with the leader.
@@ -174,6 +185,7 @@ func (s *survey) whyNoLeader(c *chain) {
 	for _, one := range running {
 		s.blameUnreached(c, one)
 	}
+	s.noteRemovals(c)
 	intact := slices.DeleteFunc(slices.Clone(s.seats), func(one *seat) bool {
 		isNew := len(one.absent) > 0 && one.absent[0].kind == "never-started" // it needs a start, not data
 		return one.learner || one.node != nil && one.node.lostData() && !isNew

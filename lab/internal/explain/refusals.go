@@ -19,6 +19,10 @@ func (s *survey) whyRefused(c *chain, one *call) {
 		compacted, current = n.Last.Inspect().Store().CompactRev(), n.Last.Inspect().Store().Rev()
 	}
 	switch leader, why := s.leader(), one.cause(); {
+	case one.reply.What == "too-large":
+		refused.kind, refused.evidence.member = "client-limit", ""
+		refused.clause = "The client did not send it, because it exceeds the client's own limit"
+		refused.tail = "A member's `--max-request-bytes` does not raise that limit."
 	case why == event.CauseLearner:
 		refused.clause, refused.lesson = asked+" {is} a learner, which does not serve such requests", onLearners
 	case why == event.CauseCompacted && compacted > 0:

@@ -63,6 +63,11 @@ func (s *survey) unappliedService(n *Node) (all []cause) {
 	if !n.HasOS() || !n.Systemd.Active("etcd") {
 		return nil
 	}
+	if problem := n.Systemd.StartProblem("etcd.service"); problem != "" {
+		about.lead = fmt.Sprintf("systemd on %s reported %s.", n.Name(), code(problem))
+		about.clause = "etcd is still running there, but `etcd.service` cannot be started again"
+		return []cause{about}
+	}
 	if isDisabled(n) {
 		about.clause = "`etcd.service` on " + n.Name() + " is not enabled, so it will not start after a reboot"
 		all = append(all, about)

@@ -18,6 +18,8 @@ type request struct {
 	took  time.Duration // until it ended; 0 if delays are of no interest
 	// answered is set if its error is a reply from an etcd member.
 	answered bool
+	// unsent is set if it never got a connection.
+	unsent bool
 }
 
 // etcdClient is a process that connects to etcd.
@@ -47,6 +49,12 @@ func (s *survey) connect(client etcdClient, endpoint string) (n *Node, obstacles
 		wrong.clause = fmt.Sprintf("%s {is} configured with the endpoint %s", capitalized(client.name), code(endpoint))
 	case recording.PeerPort:
 		wrong.lead, wrong.lesson = peerPortLead, onPorts
+	}
+	if one := find(s.seats, func(one *seat) bool { return one.clientURL == at }); one != nil && r.Machine != one.name &&
+		one.absent == nil {
+		wrong.clause = fmt.Sprintf("That address {is} what %s advertises to clients, with `--advertise-client-urls`", one.name)
+		wrong.lesson, wrong.evidence = onPorts, evidence{member: one.name}
+		wrong.origin = s.originOfFlag(one.node.Machine, "etcd", "advertise-client-urls")
 	}
 	if n = s.node(r.Machine); n == nil {
 		return nil, []cause{wrong}, nil
@@ -117,7 +125,12 @@ func (s *survey) whyEtcdFails(c *chain, client etcdClient, asked string, r reque
 		}
 		c.link(onPorts, client.machine, "%s gets no answer from %s.", capitalized(client.name), target)
 		c.blame(obstacles...)
+		c.narrow = client.name == "etcdctl" && c.namesCommands() && len(client.endpoints) < s.voters && s.leader() != nil
 		s.whatWouldRemain(c, r)
+	}
+	if delays := atLeast(slow, r.took/roundTrips); r.unsent && r.took > 0 && len(delays) > 0 {
+		c.blame(delays...)
+		return
 	}
 	for _, n := range reached {
 		s.whyMemberFails(c, n, r)

@@ -61,7 +61,10 @@ func (s *survey) alarms() (noSpace, corrupt []cause) {
 		if c.at != 0 { // an alarm that came with restored data has no time
 			when = " at " + clock(c.at)
 		}
-		if n := s.nodeWithID(id); n != nil && n.Last != nil {
+		if !s.reference.Inspect().HasMember(id) {
+			c.lead = "A former member raised the NOSPACE alarm. Its removal did not clear the alarm, and etcd refuses " +
+				"writes until that is disarmed."
+		} else if n := s.nodeWithID(id); n != nil && n.Last != nil {
 			if crowded := s.crowdedDatabase(n); crowded != nil {
 				c = crowded[0]
 				c.lead = "etcd raised the NOSPACE alarm" + when + ", and refuses writes until it is disarmed."

@@ -204,6 +204,9 @@ func (s *survey) wire(from, to *seat) wire {
 	switch open, stalled := from.node.Process.Inspect().Stream(to.node.ID); {
 	case open: // it outlives its certificates and its URL
 		w.obstacles = s.trace(to.name, from.peerURL).obstacles()
+		if w.obstacles == nil {
+			w.obstacles = s.lostAddress(from, to)
+		}
 		if stalled && w.obstacles == nil {
 			w.obstacles = slices.Concat(s.wrongPeerURL(to, from), s.wrongPeerURL(from, to))
 		}
@@ -262,6 +265,9 @@ func (s *survey) peerHandshake(from, to *seat) []cause {
 		client.config = forScheme(client.config, to.peerURL.scheme)
 	}
 	_, server.config = to.node.Process.Inspect().Listeners()
+	if (to.peerURL.scheme == "https") != (server.config != nil) && (client.config == nil) != (server.config == nil) {
+		return []cause{s.wrongScheme(to)}
+	}
 	causes, shown := s.handshake(client, server, to.peerURL.host)
 	if shown != nil && to.node.Process.Inspect().CheckPeerAddress(shown, from.node.Address()) != nil {
 		causes = append(causes, s.wrongName(client, shown, from.node.Address()))

@@ -10,6 +10,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 )
@@ -130,6 +131,20 @@ func (t *Transport) Stream(id uint64) (open, stalled bool) {
 	}
 	_, since := p.writers[messageStream].TCP.Backlog()
 	return true, since > 0
+}
+
+// StreamAddresses returns the IP addresses of the stream of [Transport.Stream], or "" if it is not open.
+func (t *Transport) StreamAddresses(id uint64) (local, remote string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	p := t.find(id)
+	if p == nil || p.writers[messageStream] == nil {
+		return "", ""
+	}
+	conn := p.writers[messageStream].TCP
+	local, _, _ = strings.Cut(conn.LocalAddr().String(), ":")
+	remote, _, _ = strings.Cut(conn.RemoteAddr().String(), ":")
+	return local, remote
 }
 
 // Age makes the active peers look as if they had connected so much earlier.

@@ -45,8 +45,8 @@ var methods = map[string]method{
 	"RoleAdd": {settings: access}, "RoleDelete": {settings: access},
 	"RoleGrantPermission": {settings: access}, "RoleRevokePermission": {settings: access},
 
-	"Alarm":   {settings: alarms},
-	"Compact": {always: true}, "Defragment": {always: true}, "MoveLeader": {always: true}, "Downgrade": {always: true},
+	"Alarm": {settings: alarms}, "Downgrade": {settings: downgrade},
+	"Compact": {always: true}, "Defragment": {always: true}, "MoveLeader": {always: true},
 }
 
 // CanWrite reports whether a method of etcd's API can change anything.
@@ -137,7 +137,8 @@ func keyValue(kv *api.KeyValue) changes.Value {
 		return changes.Value{}
 	}
 	value := changes.Value{Exists: true}
-	if len(kv.Value) <= maxValueBytes && utf8.Valid(kv.Value) && !slices.Contains(kv.Value, 0) {
+	isText := len(kv.Value) <= maxValueBytes && utf8.Valid(kv.Value) && !slices.Contains(kv.Value, 0)
+	if isText && !strings.HasPrefix(string(kv.Key), "/registry/secrets/") {
 		value.Text = string(kv.Value)
 	} else {
 		value.Digest = fmt.Sprint(kv.ModRevision)
@@ -175,6 +176,11 @@ func alarms(m *member.Member) settings {
 	all[changes.Subject{Kind: changes.Alarm, Name: "NOSPACE"}] = changes.Value{Exists: noSpace != nil}
 	all[changes.Subject{Kind: changes.Alarm, Name: "CORRUPT"}] = changes.Value{Exists: corrupt != nil}
 	return all
+}
+
+func downgrade(m *member.Member) settings {
+	target := m.Inspect().DowngradeTarget()
+	return settings{{Kind: changes.Downgrade}: {Exists: target != "", Text: target}}
 }
 
 var permissionTypes = map[int32]string{0: "read", 1: "write", 2: "readwrite"}

@@ -30,7 +30,7 @@ func (o *Objects) Answered(record *changes.Record, by shell.Author, r *rest.Requ
 	case r.Method == "GET":
 		o.remember(r.Path, answer)
 		return
-	case answer.Code >= 500: // etcd may have committed the write
+	case answer.Code == 504 || answer.Code >= 500 && mayHaveCommitted(answer):
 		record.Affected(by)
 		return
 	}
@@ -64,6 +64,13 @@ func (o *Objects) Answered(record *changes.Record, by shell.Author, r *rest.Requ
 		o.remember(target, answer)
 	}
 	record.Set(entry)
+}
+
+// mayHaveCommitted reports whether a server error passes on an error of etcd's client that leaves the outcome unknown.
+func mayHaveCommitted(answer *rest.Answer) bool {
+	return slices.ContainsFunc([]string{"timed out", "deadline exceeded", "error reading from server"}, func(text string) bool {
+		return strings.Contains(string(answer.Body), text)
+	})
 }
 
 func (o *Objects) remember(path string, answer *rest.Answer) {

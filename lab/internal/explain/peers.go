@@ -1,0 +1,52 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/internal/changes"
+	"quorumlab/lab/internal/nettools"
+)
+
+// This file finds peers whose addresses have changed under them.
+
+// lostAddress reports an open stream that is bound to an address that its machine no longer has.
+func (s *survey) lostAddress(from, to *seat) (causes []cause) {
+	local, remote := from.node.Process.Inspect().StreamAddresses(to.node.ID)
+	for i, one := range []*seat{from, to} {
+		ip := []string{local, remote}[i]
+		if ip == "" || !one.node.HasOS() || slices.Contains(one.node.Host.Addresses(), ip) {
+			continue
+		}
+		causes = append(causes, cause{
+			kind: "address", lesson: onPeerURLs, evidence: evidence{member: one.name},
+			lead: "An open peer connection keeps its addresses. If one of them is removed, the connection delivers " +
+				"nothing until it times out.",
+			clause: fmt.Sprintf("The address %s of such a connection {is} missing from %s", code(ip), one.name),
+			origin: s.originOf(one.name, event.ChangedUndone, string(nettools.Address), ip),
+		})
+	}
+	return causes
+}
+
+// wrongScheme reports a peer URL that disagrees with its member's listener about TLS. Either may have changed last.
+func (s *survey) wrongScheme(one *seat) cause {
+	listener := "requires TLS"
+	if one.peerURL.scheme == "https" {
+		listener = "does not use TLS"
+	}
+	c := cause{
+		kind: "tls", lesson: onTLS, evidence: evidence{member: one.name},
+		clause: fmt.Sprintf("The peer port of %s %s, but its peer URL in the member list {is} an %s URL", one.name,
+			listener, code(one.peerURL.scheme+"://")),
+		origin: later(s.known(one.node.Restored), s.originOfFlag(one.node.Machine, "etcd", "listen-peer-urls")),
+	}
+	for _, entry := range s.Fleet.Record.Since(c.at) {
+		listed := entry.Kind == changes.Member && entry.Name == fmt.Sprintf("%x", one.node.ID) && entry.Old.Text != entry.New.Text
+		if listed || entry.Kind == changes.Flags && entry.Host == one.name {
+			c.origin = s.known(entry.Origin)
+		}
+	}
+	return c
+}
