@@ -64,7 +64,7 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		{"kill-the-leader/kill-all", "another member went down too", false},
 		{"kill-the-leader/wipe-everything", "another member went down too", false},
 		{"kill-the-leader/follower-first", "the election took too long. Start all members", true},
-		{"snapshot-restore/three-separate-clusters", "the members are not one cluster. Stop and wipe them", false},
+		{"snapshot-restore/three-separate-clusters", "was not restored as one of three members", false},
 		{"split-six/wrote-after-healing", "Now the two groups of three are gone. Partition the network again", false},
 		{"kill-the-leader/kill-a-follower", "you took down a follower", false},
 		{"split-six/three-groups-of-two", "the members form 3 groups of 2 (m1, m2 | m3, m4 | m5, m6). Now all", false},

@@ -95,6 +95,16 @@ never:
       The invoicing job wrote to the old cluster, so two clusters have accepted writes. Start over, and fence
       every old member before the power returns.
     fatal: true
+  # This looks only at the moment of the start, so that the fence may be removed once the old members have stopped.
+  - when: >
+      acked("/active-site") == "west" and
+      all([m.starts == 1 and m.peer_port and not (m.reconfigured or restored(m) or wiped(m)) for m in [m1, m2, m3]]) and
+      any([now - m.started_at < 0.02 for m in [m1, m2, m3]]) and any([m.client_port for m in [m1, m2, m3]]) and
+      any([all([not cut(m, o) and not cut(o, m) for o in [m1, m2, m3] if o != m]) for m in [m1, m2, m3]])
+    say: >-
+      The old members started without a fence, so only luck could keep the invoicing job out. Start over, and fence
+      them before the power returns.
+    fatal: true
   - when: site("east").on and acked("/active-site") != "west"
     say: East had power before `/active-site` was `west`. Start over.
     fatal: true

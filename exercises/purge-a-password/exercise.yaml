@@ -33,6 +33,9 @@ steps:
     until: saved("clean.db") and saved("clean.db").rev >= first.revision
     check: |
       if grep -q hunter2 ~/clean.db; then fail "clean.db contains the password"; fi
+      for m in m1 m2 m3; do
+        if grep -qs hunter2 ~/$m.etcd/member/snap/db; then fail "The database of $m contains the password, so its next backup would too"; fi
+      done
     hints:
       - "`ETCDCTL_ENDPOINTS=10.0.0.11:2379 etcdctl snapshot save clean.db`"
     explain: >

@@ -29,10 +29,9 @@ steps:
     title: Verify `backup.db` before you wipe any disk
     until: >
       saved("backup.db") and
-      (saved("backup.db").restored if saved("backup.db").restored and leader and not any([wiped(m) for m in machines])
-      else all([before(saved("backup.db").verified_at, m.wiped_at) for m in machines]) or
-      unmet("a disk was wiped before you verified backup.db. Start over, and verify it first"
-      if any([m.wiped_at for m in machines]) else "backup.db has not been verified. Use `etcdutl snapshot status`"))
+      (any([all([before(at, m.wiped_at) for m in machines]) for at in [saved("backup.db").verified_at, saved("backup.db").restored_at]]) or
+      unmet("a disk was wiped before you verified backup.db. Start over, and verify it first" if any([m.wiped_at for m in machines])
+      else "do not wipe a disk yet: backup.db has not been verified. Use `etcdutl snapshot status`, or restore it to a spare directory"))
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
       - If you have already wiped a disk, it is too late to verify the backup. Start over.
@@ -54,6 +53,10 @@ steps:
       (not any([m.up and not restored(m) for m in [m1, m2, m3]]) or
       unmet("a member is running without the snapshot's data. Run `lab stop all` and `lab wipe all`, and restore before you start them"))
       and all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
+      and (all([restored(m).size == 3 for m in [m1, m2, m3]]) or
+      unmet("a member was not restored as one of three members. Stop and wipe them, and restore each with its `--name`, its peer URL and the same `--initial-cluster`"))
+      and (all([restored(a).peer_url != restored(b).peer_url for a, b in [(m1, m2), (m1, m3), (m2, m3)]]) or
+      unmet("two members were restored with the same peer URL. Stop and wipe them, and restore each with its own"))
     points: 3
     hints:
       - >-

@@ -28,6 +28,9 @@ steps:
     while: >
       (outcome("stall") == None or all([m.election_ms >= 3000 for m in members]) or
       unmet("the election timeout is too short: it must be at least 20% longer than the stall of 2.5 s")) and
+      (outcome("stall") == None or
+      all([m.rounded_election_ms - o.heartbeat_ms > 2500 for m in members for o in members]) or
+      unmet("the heartbeat interval is too long: the rounded timeout must exceed the stall by more than one interval")) and
       leader and (leader.fsync_ms >= 2500 or unmet("a sync on the leader's disk takes less than 2.5 s")) and
       all([m.healthy for m in members])
     until: succeeded("put", "stall")
@@ -41,7 +44,7 @@ steps:
   - id: failed-over
     title: Kill the leader, and get a new one within 10 seconds
     until: >
-      fallen and (all([m.election_ms <= 4880 for m in members]) or
+      fallen and (all([m.rounded_election_ms <= 4880 for m in members]) or
       unmet("the election timeout is too long: a failover can take two timeouts and two round trips, which is more than 10 seconds. " +
       "Get all members running, roll out a shorter timeout, and test again")) and
       (fault("kill", fallen) > 0 and fallen.why != "stopped" or unmet("the last leader that went down was not killed")) and leader and
@@ -59,7 +62,8 @@ steps:
     until: >
       len(voters) == 3 and leader and all([m.healthy and m.leader == leader and m.fsync_ms < 10 for m in members]) and
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
-      (all([3000 <= m.election_ms and m.election_ms <= 4880 for m in members]) or
+      (all([m.election_ms >= 3000 and m.rounded_election_ms <= 4880 and
+      m.rounded_election_ms - o.heartbeat_ms > 2500 for m in members for o in members]) or
       unmet("the election timeout no longer meets both requirements"))
     final: true
     hints:
@@ -79,7 +83,8 @@ never:
 par: {commands: 10}
 
 explain: >
-  The longest stall sets the lower limit of the election timeout, and the failover requirement sets the upper one: here, 3000 to 4880 ms.
+  The longest stall sets the lower limit of the election timeout, and the failover requirement sets the upper one: here, about 3000 to 4880 ms.
   The margin matters, because etcd counts the timeout in whole heartbeat intervals: 2990 ms with a heartbeat of 500 ms is only 2500 ms.
+  A long heartbeat interval also uses up the margin, because the followers count from the last heartbeat before the stall.
   A value such as 3600 leaves room on both sides, and is more than the ten round trips of etcd's tuning guide. The guide suggests a heartbeat interval
   near the longest round trip, 120 ms. If no value lies between the two limits, only better storage meets both requirements.

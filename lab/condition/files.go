@@ -26,7 +26,7 @@ type snapshot struct {
 	bytes          int64
 	atMicros       int64
 	verifiedMicros int64 // when etcdutl snapshot status first read it whole; 0 if it has not
-	restored       bool  // etcdutl snapshot restore has made a data directory from it
+	restoredMicros int64 // when etcdutl snapshot restore first made a data directory from it; 0 if it has not
 }
 
 func absolute(p string) string {
@@ -47,7 +47,7 @@ func (m *Model) observeFile(e *event.Event) {
 		m.copyFile(p, e)
 	case "restored":
 		if s := m.saved(e.From); s != nil {
-			s.restored = true
+			s.restoredMicros = cmp.Or(s.restoredMicros, e.T, 1)
 		}
 	case "removed":
 		delete(m.files.byPath, p)
@@ -64,7 +64,7 @@ func (m *Model) copyFile(p string, e *event.Event) {
 	duplicate := *original
 	duplicate.path = p
 	if e.What != "moved" {
-		duplicate.verifiedMicros, duplicate.restored = 0, false
+		duplicate.verifiedMicros, duplicate.restoredMicros = 0, 0
 	}
 	m.files.byPath[p] = &duplicate
 }

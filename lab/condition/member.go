@@ -26,6 +26,7 @@ type member struct {
 	fsyncMicros         int64
 	full, corrupt       bool
 	electionMicros      int64
+	heartbeatMicros     int64
 	flags, firstFlags   string // etcd's, that it was started with last, and when the prompt appeared
 	dataDir             string // where its data lies, on a machine with files of its own
 	empty               bool   // the disk was wiped and nothing has been written to it since
@@ -56,6 +57,8 @@ type member struct {
 type restored struct {
 	rev      int64
 	atMicros int64
+	members  int
+	peerURL  string
 }
 
 func (mb *member) up() bool { return mb.state == "up" }
@@ -120,10 +123,19 @@ func (m *Model) numberedMember(name string) *member {
 // over: it led when it was told to stop.
 const handOverMicros = 2_000_000
 
-// defaultElectionMicros is the election timeout of a process until a timeouts event says otherwise.
-const defaultElectionMicros = 1_000_000
+// These apply to a process until a timeouts event says otherwise.
+const (
+	defaultElectionMicros  = 1_000_000
+	defaultHeartbeatMicros = 100_000
+)
 
-func (m *Model) observeTimeouts(e *event.Event) { m.member(e.Member).electionMicros = e.TimeoutMicros }
+func (m *Model) observeTimeouts(e *event.Event) {
+	mb := m.member(e.Member)
+	mb.electionMicros = e.TimeoutMicros
+	if e.HeartbeatMicros != 0 {
+		mb.heartbeatMicros = e.HeartbeatMicros
+	}
+}
 
 func (m *Model) observeMember(e *event.Event) {
 	mb := m.member(e.Member)
@@ -134,6 +146,7 @@ func (m *Model) observeMember(e *event.Event) {
 	}
 	if e.State == "starting" && e.Why == "started" {
 		mb.flags, mb.electionMicros = e.What, defaultElectionMicros
+		mb.heartbeatMicros = defaultHeartbeatMicros
 	}
 	handedOver := e.Why == "stopped" && mb.ledMicros > 0 && e.T-mb.ledMicros < handOverMicros
 	if m.ready && e.State != "up" && mb.state == "up" && (mb == m.leader() || handedOver) {
@@ -253,7 +266,7 @@ func (m *Model) observeSnapshot(e *event.Event) {
 		mb.rev, mb.empty = max(mb.rev, e.Rev), false
 	case "restored":
 		mb.index, mb.rev = e.Index, e.Rev
-		mb.restored, mb.empty = &restored{rev: e.Rev, atMicros: e.T}, false
+		mb.restored, mb.empty = &restored{rev: e.Rev, atMicros: e.T, members: e.N, peerURL: e.Text}, false
 		m.noteChange(mb, "restored")
 	}
 }

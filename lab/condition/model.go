@@ -92,6 +92,9 @@ func (m *Model) Ready() (bool, int64) { return m.ready, m.readyMicros }
 // Commands counts the learner's commands and clicks since the world was ready.
 func (m *Model) Commands() int { return m.ran.started }
 
+// Voters returns the number of voting members.
+func (m *Model) Voters() int { return len(m.voters()) }
+
 // Keys lists the committed keys that begin with prefix, in order.
 func (m *Model) Keys(prefix string) []string { return m.keys.withPrefix(prefix) }
 

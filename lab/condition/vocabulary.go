@@ -172,8 +172,8 @@ func (s *snapshot) value() starlark.Value {
 		"keys":     number(s.keys),
 		"bytes":    number(s.bytes),
 		"at":       seconds(s.atMicros),
-		"verified": starlark.Bool(s.verifiedMicros > 0), "restored": starlark.Bool(s.restored),
-		"verified_at": moment(s.verifiedMicros),
+		"verified": starlark.Bool(s.verifiedMicros > 0), "restored": starlark.Bool(s.restoredMicros > 0),
+		"verified_at": moment(s.verifiedMicros), "restored_at": moment(s.restoredMicros),
 	}}
 }
 
@@ -182,8 +182,10 @@ func (r *restored) value(member string) starlark.Value {
 		return starlark.None
 	}
 	return record{kind: "restore", subject: member, fields: starlark.StringDict{
-		"rev": number(r.rev),
-		"at":  seconds(r.atMicros),
+		"rev":      number(r.rev),
+		"at":       seconds(r.atMicros),
+		"size":     number(r.members),
+		"peer_url": starlark.String(r.peerURL),
 	}}
 }
 
@@ -235,6 +237,7 @@ var recordFields = map[string]string{
 	"watch.past":           "whether the watch started from a past revision",
 
 	"saved(path).verified_at": "when the snapshot was first verified, in simulated seconds; None if it was not",
+	"saved(path).restored_at": "when the snapshot was first restored, in simulated seconds; None if it was not",
 	"request.cause": "why the request failed, or None: " + causeNames() + `. "address" includes an unanswered ` +
 		"request to anything but port 2379 of an etcd machine",
 
@@ -250,8 +253,10 @@ var recordFields = map[string]string{
 	"process.since":       "when the process last started or exited, in simulated seconds",
 	"process.at_boot": "whether it is running, started within 3 seconds of the latest boot since the first prompt, " +
 		"and has not exited with an error since",
-	"restored(m).rev": "the revision of the snapshot",
-	"restored(m).at":  "when the snapshot was restored, in simulated seconds",
+	"restored(m).rev":      "the revision of the snapshot",
+	"restored(m).size":     "the number of members in the restore's --initial-cluster",
+	"restored(m).peer_url": "the restore's --initial-advertise-peer-urls",
+	"restored(m).at":       "when the snapshot was restored, in simulated seconds",
 
 	"object(kind, name).there": "whether the object exists",
 	"object(kind, name).name":  "the name of the object, as namespace/name if it is namespaced",
@@ -310,6 +315,12 @@ var memberAttributes = sync.OnceValue(func() map[string]attribute {
 
 		"site": {"the name of its site; empty if it is in none",
 			func(m *Model, mb *member) starlark.Value { return starlark.String(m.siteOf(mb.name)) }},
+		"heartbeat_ms": {"the heartbeat interval of its latest process, in milliseconds",
+			func(_ *Model, mb *member) starlark.Value { return starlark.Float(float64(mb.heartbeatMicros) / 1e3) }},
+		"rounded_election_ms": {"its election timeout, rounded down to whole heartbeat intervals as etcd does",
+			func(_ *Model, mb *member) starlark.Value {
+				return starlark.Float(float64(mb.electionMicros-mb.electionMicros%max(1, mb.heartbeatMicros)) / 1e3)
+			}},
 		"election_ms": {"the election timeout of its latest process, in milliseconds",
 			func(_ *Model, mb *member) starlark.Value { return starlark.Float(float64(mb.electionMicros) / 1e3) }},
 		"elected_at": {"when it last became leader, in simulated seconds; None if it never did",

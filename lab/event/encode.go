@@ -109,6 +109,7 @@ func (e *Event) appendRest(b []byte) []byte {
 	b = appendInt(b, "lossPermille", e.LossPermille)
 	b = appendInt(b, "fsyncMicros", e.FsyncMicros)
 	b = appendInt(b, "timeoutMicros", e.TimeoutMicros)
+	b = appendInt(b, "heartbeatMicros", e.HeartbeatMicros)
 	b = appendInt(b, "port", int64(e.Port))
 	b = appendBool(b, "full", e.Full)
 	b = appendBool(b, "corrupt", e.Corrupt)

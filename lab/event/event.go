@@ -67,17 +67,19 @@ type Event struct {
 	Serializable bool   `json:"serializable,omitempty"`
 	Ops          []Op   `json:"ops,omitempty"`
 
-	LatencyMicros int64  `json:"latencyMicros,omitempty"`
-	JitterMicros  int64  `json:"jitterMicros,omitempty"`
-	LossPermille  int64  `json:"lossPermille,omitempty"`
-	FsyncMicros   int64  `json:"fsyncMicros,omitempty"`
-	TimeoutMicros int64  `json:"timeoutMicros,omitempty"` // of elections
-	Port          int    `json:"port,omitempty"`
-	Full          bool   `json:"full,omitempty"`
-	Corrupt       bool   `json:"corrupt,omitempty"`
-	Wiped         bool   `json:"wiped,omitempty"`
-	Path          string `json:"path,omitempty"`
-	Body          string `json:"body,omitempty"` // base64
+	LatencyMicros int64 `json:"latencyMicros,omitempty"`
+	JitterMicros  int64 `json:"jitterMicros,omitempty"`
+	LossPermille  int64 `json:"lossPermille,omitempty"`
+	FsyncMicros   int64 `json:"fsyncMicros,omitempty"`
+	TimeoutMicros int64 `json:"timeoutMicros,omitempty"` // of elections
+
+	HeartbeatMicros int64  `json:"heartbeatMicros,omitempty"`
+	Port            int    `json:"port,omitempty"`
+	Full            bool   `json:"full,omitempty"`
+	Corrupt         bool   `json:"corrupt,omitempty"`
+	Wiped           bool   `json:"wiped,omitempty"`
+	Path            string `json:"path,omitempty"`
+	Body            string `json:"body,omitempty"` // base64
 
 	Session int      `json:"session,omitempty"`
 	N       int      `json:"n,omitempty"`

@@ -92,7 +92,16 @@ func (rt *Runtime) tellRestored(n *Node, dir *disk.Dir) {
 	}
 	n.restored = dir
 	rev, _ := member.Content(s.State, 0)
-	rt.Emit(event.Event{Type: event.Snapshot, Member: n.name, What: "restored", Index: s.Meta.Index, Term: s.Meta.Term, Rev: rev})
+	restored := event.Event{
+		Type: event.Snapshot, Member: n.name, What: "restored", Index: s.Meta.Index, Term: s.Meta.Term, Rev: rev,
+		N: len(id.Members),
+	}
+	for _, m := range id.Members {
+		if m.ID == id.MemberID {
+			restored.Text = strings.Join(m.PeerURLs, ",")
+		}
+	}
+	rt.Emit(restored)
 }
 
 // Defragmented implements etcdutl.Restorer.

@@ -130,8 +130,11 @@ func (rt *Runtime) failed(n *Node, err error) error {
 // run runs a member's process.
 func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identity, join bool, h *history) error {
 	rt.emitState(n, "starting", "started")
-	if given := s.ElectionTimeout; given != member.ElectionTimeout {
-		rt.emitTimeout(n, given)
+	if s.ElectionTimeout != member.ElectionTimeout || s.HeartbeatInterval != etcdconfig.Default().HeartbeatInterval {
+		rt.Emit(event.Event{
+			Type: event.Timeouts, Member: n.name,
+			TimeoutMicros: s.ElectionTimeout.Microseconds(), HeartbeatMicros: s.HeartbeatInterval.Microseconds(),
+		})
 	}
 	rt.tellContent(n, h, dir)
 	n.listen.Store(s.listenURLs())
