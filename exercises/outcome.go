@@ -32,7 +32,7 @@ func (y *yamlReader) sinceVersion2(v value) value {
 
 func (y *yamlReader) checkVersion() {
 	if len(y.version2) > 0 && y.reader.exercise.Spec.Version < grader.OutcomeVersion {
-		y.mistake(y.version2[0], "check, final, reboot, fault and allow require `version: 2` at the top of the file")
+		y.mistake(y.version2[0], "check, final, reboot, lasting, fault and allow require `version: 2` at the top of the file")
 	}
 }
 

@@ -389,6 +389,10 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 		{"reboot", false,
 			"The machines that the step asks the learner to reboot. If nothing else remains at a check, the lab reboots them.",
 			y.sinceVersion2(y.texts(&step.Reboot))},
+		{"lasting", false,
+			"The services, as MACHINE/SERVICE, and machines whose restart the work must survive. Before the result, the lab " +
+				"restarts those whose configuration has changed since they started.",
+			y.sinceVersion2(y.texts(&step.Lasting))},
 		{"while", false,
 			"A condition that must be true at the same time as until. Client requests count from the moment it " +
 				"became true, even if the step was not active yet.", y.condition(&step.While, true)},

@@ -78,6 +78,9 @@ const (
 
 // examine describes the first requirement of a step that is unmet now, or else why the step is met.
 func (g *Grader) examine(s *step) finding {
+	if hazard := g.hazard(s); hazard != "" {
+		return finding{hazard, stageCheck}
+	}
 	if s.while != nil && s.whileMicros == 0 {
 		seen := s.while.Seen(g.model)
 		if !strings.Contains(seen, ". ") { // a second sentence is the author's way out
@@ -123,6 +126,8 @@ func (g *Grader) seeNow(s *step) (found finding, open bool) {
 		return finding{text: noTurn}, false
 	case s.withheld:
 		return finding{text: s.seen}, false
+	case g.restarts.running() && s == g.restarts.pending[0].step && s.state == Active:
+		return finding{text: g.restarts.status()}, false
 	case s == g.proof.step && s.state == Active:
 		return finding{text: g.proof.status()}, false
 	case s == g.proof.refused && s.state == Active:

@@ -64,7 +64,12 @@ func (g *Grader) finalDue() int64 {
 	if g.spec.World.HasComputers() {
 		settle = settleOnMachinesMicros
 	}
-	return max(g.activity.idleAt(settle), g.final.retryMicros)
+	due := max(g.activity.idleAt(settle), g.final.retryMicros)
+	if g.activity.session != 0 && g.spec.hasTargets() {
+		// One line that reboots several machines outlasts the patience, and may still undo the work.
+		due = max(due, g.turnMicros+commandPatienceMicros)
+	}
+	return due
 }
 
 // finish advances the final check, and reports whether the verdict can be given if every step is decided.
@@ -92,7 +97,7 @@ func (g *Grader) finish(now int64) bool {
 		if last.withheld = false; before {
 			g.decide(last, Passed, now)
 		}
-		return g.recheck(now)
+		return g.recheck(now) && g.verifyLasting(now)
 	}
 	if !before && !g.recheck(now) {
 		return false
@@ -161,6 +166,8 @@ func (g *Grader) answerRequest(preface string) {
 	var lines []string
 	for _, s := range g.steps {
 		switch {
+		case s.withheld && !strings.HasPrefix(s.seen, RuleBroken):
+			lines = append(lines, s.expected()+": "+s.seen)
 		case s.withheld || s.skipped:
 		case s.state == Active:
 			if g.see(s); s.present != blockedByRule { // the rule has a line of its own
@@ -175,14 +182,14 @@ func (g *Grader) answerRequest(preface string) {
 	// While steps are open, a violation may be the fault itself, which the learner is meant to find.
 	spoiler := g.spec.Fault != "" && len(lines) > 0
 	lines = append(lines, g.activeNevers()...)
-	if !spoiler && g.proof.step == nil { // a reboot makes the data unavailable
+	if !spoiler && !g.isRestarting() { // a reboot makes the data unavailable
 		lines = append(lines, g.brokenRules()...)
 	}
 	for i, line := range lines {
 		lines[i] = strings.ReplaceAll(line, "\n", " ")
 	}
 	answer := event.Event{Type: event.Check, What: "requested", OK: len(lines) == 0, Text: strings.Join(lines, "\n")}
-	if g.proof.step != nil && !g.done {
+	if g.isRestarting() && !g.done {
 		answer.State = "waiting"
 	} else if !answer.OK && g.explain != nil {
 		answer.Why = strings.TrimSpace(preface + cmp.Or(g.explain(g.unmet(lines)), g.futileRepairs()))

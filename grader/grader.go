@@ -66,6 +66,8 @@ type Grader struct {
 	final      finalCheck
 	proof      rebootProof
 	explain    func(Unmet) string
+	restarts   restartTest
+	excuse     excuse
 	incident   *incidentState // nil for other exercises
 	sealed     sealedState
 	obstacle   obstacle // as last reported
@@ -110,6 +112,8 @@ type never struct {
 	*Never
 	when *condition.Condition
 	is   bool
+	// excused: it became true because the lab restarted something, and is ignored until it is false again.
+	excused bool
 }
 
 // New compiles an exercise's conditions and announces the exercise. A mistake
@@ -202,6 +206,8 @@ func (g *Grader) Done() bool { return g.done }
 func (g *Grader) Observe(e *event.Event) {
 	g.activity.observe(e)
 	g.proof.observe(e)
+	g.restarts.observe(e)
+	g.noteInterference(e)
 	g.noteChange(e)
 	if g.incident != nil && !g.done {
 		g.incident.observe(e)
@@ -243,6 +249,10 @@ func (g *Grader) Tick(nowMicros int64) {
 		g.tickProgram(now)
 		return
 	}
+	if g.restarts.running() {
+		g.tickRestarts(now)
+		return
+	}
 	if g.ended {
 		g.begin(now)
 		g.judgeEnd(now)
@@ -258,7 +268,7 @@ func (g *Grader) Tick(nowMicros int64) {
 	g.activity.acted = false
 	if g.final.requested {
 		g.startProof(now)
-		g.answerRequest("")
+		g.answerRequest(g.sinceLastCommand().failure)
 	} else if g.proof.step != nil && !g.done {
 		g.followProof(now)
 	}
@@ -350,7 +360,7 @@ func (g *Grader) holds(s *step) (bool, error) {
 	g.model.Since(s.since())
 	holds, err := s.until.Holds(g.model)
 	g.model.Since(0)
-	return holds && (s.check == nil || g.passes(s.check)), err
+	return holds && (s.check == nil || g.passes(s.check)) && g.hazard(s) == "", err
 }
 
 // reopen takes back steps that have to stay true and do not.
@@ -369,6 +379,8 @@ func (g *Grader) judgeNevers() (blocked bool) {
 	for _, n := range g.nevers {
 		is, _ := n.when.Holds(g.model)
 		was := n.is
+		n.excused = is && (n.excused || !was && g.isExcusing())
+		is = is && !n.excused
 		if n.is = is; is && !was {
 			g.violate(n)
 		}

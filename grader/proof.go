@@ -27,13 +27,16 @@ type rebootProof struct {
 }
 
 func (g *Grader) compileProof() (err error) {
-	if slices.ContainsFunc(g.steps, func(s *step) bool { return len(s.Reboot) > 0 }) {
+	if g.spec.hasTargets() {
 		g.proof.ownedMicros = map[string]int64{}
 		g.proof.healthy, err = compileAt("leader and all([m.healthy and m.leader == leader for m in voters])",
 			g.spec.ID, "reboot")
 	}
 	return err
 }
+
+// isRestarting reports whether the lab is rebooting or restarting something to verify the work.
+func (g *Grader) isRestarting() bool { return g.proof.step != nil || g.restarts.running() }
 
 func (p *rebootProof) current() string { return p.started[len(p.started)-1] }
 
@@ -60,15 +63,18 @@ func (g *Grader) startProof(now int64) {
 	p := &g.proof
 	p.refused = nil
 	i := slices.IndexFunc(g.steps, func(s *step) bool { return s.state != Passed })
-	if p.step != nil || i < 0 || g.activity.session != 0 {
+	if p.step != nil || g.restarts.running() || i < 0 || g.activity.session != 0 {
 		return
 	}
 	s, later := g.steps[i], g.steps[i+1:]
 	_, ready := g.model.Ready()
 	machines := slices.DeleteFunc(slices.Clone(s.Reboot), func(name string) bool {
-		return p.ownedMicros[name] > max(ready, s.since())
+		return p.ownedMicros[name] > max(ready, s.since()) && g.outdated(target{machine: name}) == ""
 	})
 	if len(machines) == 0 || s.state != Active || s.withheld || s.while != nil && s.whileMicros == 0 || !g.mayReboot() {
+		return
+	}
+	if g.hazard(s) != "" {
 		return
 	}
 	open := func(s *step) bool { return s.state != Passed && (!s.armed || s.HoldMicros > 0 || !g.holdsNow(s)) }
@@ -89,6 +95,7 @@ func (g *Grader) startProof(now int64) {
 		}
 	}
 	p.step, p.pending, p.started = s, machines, nil
+	g.beginExcusing(now)
 	g.rebootPending(now)
 }
 

@@ -59,6 +59,9 @@ func (t *rebootTest) targets(incident *Incident) []string {
 // rebootNext reboots the first of the machines that has power, or ends the incident if there is none.
 func (g *Grader) rebootNext(machines []string, now int64) {
 	test := &g.incident.reboots
+	if !slices.ContainsFunc(machines, test.isOn) {
+		machines = g.editedSinceReboot()
+	}
 	next := slices.IndexFunc(machines, test.isOn)
 	if next < 0 {
 		g.endIncident("")
@@ -72,6 +75,14 @@ func (g *Grader) rebootNext(machines []string, now int64) {
 	g.incident.log.ExpectFailures(true)
 	g.reportStep(g.steps[1], Holding, feedback)
 	g.say(event.Event{Type: event.Incident, What: "reboot", Key: machines[next]})
+}
+
+// editedSinceReboot returns the machines that the learner reconfigured while the test was rebooting others.
+func (g *Grader) editedSinceReboot() []string {
+	test := &g.incident.reboots
+	return slices.DeleteFunc(test.targets(g.spec.Incident), func(name string) bool {
+		return g.activity.lastMicros < test.bootedMicros[name] || g.outdated(target{machine: name}) == ""
+	})
 }
 
 // followReboot advances a running test, given whether the cluster is healthy now. It reports whether the test has

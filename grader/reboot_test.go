@@ -114,6 +114,22 @@ func TestRepairAfterTheBootRepeatsTheReboot(t *testing.T) {
 	r.expect("rebooting a again", "a", "a")
 }
 
+func TestAnEditAfterTheRebootRepeatsIt(t *testing.T) {
+	r := newIncidentRun(t)
+	r.resolve()
+	r.wait(11)
+	for _, name := range []string{"a", "b"} {
+		r.power(name, "on")
+		r.wait(7)
+	}
+	r.observe(event.Event{Type: event.Command, Session: 1})
+	r.flags["edited a"] = true
+	r.wait(1)
+	r.power("c", "on")
+	r.wait(7)
+	r.expect("rebooting a", "a", "b", "c", "a")
+}
+
 func TestMovedMemberIsRebooted(t *testing.T) {
 	test := rebootTest{}
 	test.observe(&event.Event{Type: event.Membership, Members: []string{"b", "c", "spare"}})

@@ -75,6 +75,9 @@ func (g *Grader) ruleViolations() (found []string) {
 	if g.spec.Version < OutcomeVersion || g.inspector == nil {
 		return nil
 	}
+	if g.sealed.restarted {
+		return slices.Clone(g.restarts.broken)
+	}
 	allow := g.spec.Allow
 	if !allow.SeparateClusters {
 		found = g.inspector.ClusterViolations()

@@ -20,6 +20,9 @@ type sealedState struct {
 	givenSteps map[*step]bool   // those that were true before the learner did anything
 	givenRules []string         // the default rules that the task's own setup breaks
 
+	// restarted is set once the lab's restarts have ended. The default rules are then judged as they were before.
+	restarted bool
+
 	commands int  // how many had started at the last tick
 	warned   bool // a `never` condition was true when the latest command started
 	damaged  bool // the learner had broken a default rule by then
@@ -54,6 +57,10 @@ func (s *Spec) EndMicros() int64 {
 	micros := int64(0)
 	for _, step := range s.Steps {
 		micros = max(micros, step.HoldMicros)
+	}
+	for _, step := range s.Steps {
+		perRestart := proofPatienceMicros + max(rebootSteadyMicros, step.HoldMicros) + 2*pollMicros
+		micros += int64(len(step.targets())) * perRestart
 	}
 	if s.Incident != nil { // any machine may have become an etcd member, and the first reboot may be repeated
 		reboots := int64(len(s.World.MachineNames()) + 1)
@@ -117,11 +124,37 @@ func (g *Grader) judgeEnd(now int64) {
 			watching = watching || now < st.endMicros+s.HoldMicros
 		}
 	}
-	if !watching {
-		g.decideEnd(now)
-		g.deductAtEnd()
-		g.conclude()
+	if watching {
+		return
 	}
+	met := func(s *step) bool {
+		_, unmet := st.unmet[s]
+		return s.IsEndState() && !unmet || !s.IsEndState() && s.state == Passed
+	}
+	if needed := g.neededRestarts(met); len(needed) > 0 && g.isSafe(needed) {
+		g.startRestarts(needed, met, now)
+		return
+	}
+	g.concludeSealed(now)
+}
+
+// endSealedRestarts charges a failed restart to its own step only. The other steps were judged before it.
+func (g *Grader) endSealedRestarts(last restart, problem string) {
+	g.sealed.restarted = true
+	if problem != "" {
+		seen := "after the lab " + last.describe("ed") + ": " + problem
+		g.sealed.unmet[last.step] = seen
+		if !last.step.IsEndState() {
+			g.reportStep(last.step, Failed, seen)
+		}
+	}
+	g.concludeSealed(g.model.NowMicros())
+}
+
+func (g *Grader) concludeSealed(now int64) {
+	g.decideEnd(now)
+	g.deductAtEnd()
+	g.conclude()
 }
 
 // deduct records a violation that may have happened earlier.

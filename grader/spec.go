@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 
 	"quorumlab/lab/condition"
@@ -71,6 +72,9 @@ type Step struct {
 	// Reboot lists the machines that the step asks the learner to reboot. If nothing else remains at a check, the lab
 	// reboots them.
 	Reboot []string `json:"reboot,omitempty"`
+	// Lasting lists services, as MACHINE/SERVICE, and machines. Before the verdict, the lab restarts each one whose
+	// configuration has changed since it started, and the work must survive that. The machines of Reboot are included.
+	Lasting []string `json:"lasting,omitempty"`
 	// While has to be the case all the time: what was done before it came to be,
 	// or before it was so again, does not count.
 	While string `json:"while,omitempty"`
@@ -164,6 +168,12 @@ func (s *Spec) Check() error {
 		for _, name := range step.Reboot {
 			if !s.World.HasComputers() || !slices.Contains(s.World.MachineNames(), name) {
 				return fmt.Errorf("steps[%d].reboot: %q is not a machine of the topology", i, name)
+			}
+		}
+		for _, entry := range step.Lasting {
+			name, _, _ := strings.Cut(entry, "/")
+			if !s.World.HasComputers() || !slices.Contains(s.World.MachineNames(), name) {
+				return fmt.Errorf("steps[%d].lasting: %q is not a machine of the topology", i, name)
 			}
 		}
 	}

@@ -68,6 +68,9 @@ func attach(w *lab.World) *attempt {
 		if e.Type == event.Incident && e.What == "reboot" {
 			go w.Reboot(e.Key) // an observer must not emit events
 		}
+		if e.Type == event.Incident && e.What == "restart" {
+			go w.Restart(e.Key, e.Text)
+		}
 	})
 	return a
 }

@@ -70,6 +70,16 @@ func TestSealedTaskOnACluster(t *testing.T) {
 	})
 }
 
+func TestSealedTaskRestartsAnEditedService(t *testing.T) {
+	e := exerciseNamed(builtInExercises(t), "new-addresses")
+	const oldSettings = "sed -i s/10.0.0.5/10.0.0.1/g /etc/etcd/etcd.env\n"
+	task := asSealedTask(t, e)
+	checkAttempts(t, 1, []attemptCase{
+		sealedCase("solved", task, e.Solution, earns(6)),
+		sealedCase("unable to restart", task, e.Solution+oldSettings, earns(5)),
+	})
+}
+
 func TestSealedTaskRefusesInputsThatCannotBeGraded(t *testing.T) {
 	spec := exerciseNamed(builtInExercises(t), "put-and-get").Spec.Seal("sealed")
 	spec.Steps = slices.Clone(spec.Steps)

@@ -27,9 +27,12 @@ steps:
       expect "Image of default/{{pod}}-node01" {{image}} \
         "$(echo "$pod" | jq -r '.spec.containers[0].image' | sed 's#^docker.io/##; s#^library/##')"
       expect "kubelet.service on node01" active "$(ssh node01 systemctl is-active kubelet)"
-      path=$(ssh node01 cat /var/lib/kubelet/config.yaml | awk '$1 == "staticPodPath:" {p = $2} END {print p}')
-      ssh node01 "grep -Rq {{pod}} $path" || fail "The static Pod directory on node01 has no manifest for {{pod}}"
-      ssh node01 "grep -RqF {{image}} $path" || fail "The manifest on node01 does not use the image {{image}}"
+      # An edit of the mirror Pod does not reach the node.
+      images=$(for id in $(ssh node01 crictl ps | awk '$(NF-1) == "{{pod}}-node01" {print $1}'); do
+        ssh node01 crictl inspect $id | jq -r .status.image.image
+      done | sed 's#^docker.io/##; s#^library/##')
+      echo "$images" | grep -qxF {{image}} || fail "No container of {{pod}} on node01 runs the image {{image}}"
+    lasting: node01/kubelet
     hold: 3s
     points: 4
     credit:

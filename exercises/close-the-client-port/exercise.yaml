@@ -85,15 +85,6 @@ steps:
       for host in etcd-1 etcd-2 etcd-3; do
         if ssh $host systemctl is-failed firewall; then fail "firewall.service on $host has failed; see journalctl -u firewall"; fi
         if nc -z -s 10.0.0.31 $host 2379; then fail "After its reboot, $host accepts connections from node01 again"; fi
-        ssh $host systemctl is-enabled firewall || fail "firewall.service on $host will not run at the next boot"
-        ssh $host systemctl cat firewall | grep '^ExecStart=.*iptables-restore.*/etc/iptables/rules\.v4' ||
-          fail "firewall.service on $host no longer loads /etc/iptables/rules.v4"
-        saved=$(ssh $host iptables-restore /etc/iptables/rules.v4)
-        running=$(ssh $host iptables -S)
-        if [ "$saved" != "$running" ]; then
-          rule=$(printf '%s\n' "$saved" "$running" | sort | uniq -u | grep -m1 . || echo their order)
-          fail "The running rules on $host differ from /etc/iptables/rules.v4: $rule"
-        fi
       done
     hints:
       - Save the rules with `iptables-save > /etc/iptables/rules.v4`, and reboot one machine at a time.

@@ -25,8 +25,8 @@ steps:
   - id: again
     title: Make the member on `{{machine}}` start automatically after a reboot
     until: machine("{{machine}}").boots > 0 and process("{{machine}}", "etcd").at_boot and all([m.healthy for m in members])
-    check: |
-      expect "etcd.service on {{machine}}" enabled "$(ssh {{machine}} systemctl is-enabled etcd)"
+    lasting: "{{machine}}"
+    final: true
     hold: 5s
     points: 2
     hints:

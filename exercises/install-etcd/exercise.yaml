@@ -38,8 +38,6 @@ steps:
       for host in server-1 server-2 server-3; do
         expect "etcd.service on $host" active "$(ssh $host systemctl is-active etcd)"
         expect "etcd.service on $host" enabled "$(ssh $host systemctl is-enabled etcd)"
-        program=$(ssh $host pgrep -a -x etcd | cut -d' ' -f2)
-        [[ $program != /* ]] || ssh $host test -x $program || fail "$program no longer exists on $host"
       done
     hints:
       - "`systemctl enable` needs an `[Install]` section with `WantedBy=multi-user.target`."
@@ -51,6 +49,7 @@ steps:
       all([process(name, "etcd").at_boot for name in ["server-1", "server-2", "server-3"]]) and
       all([m.healthy for m in voters])
     hold: 2s
+    final: true
     hints:
       - "Run `ssh server-2 reboot`, wait about 15 seconds, and continue with the next machine. Do not start etcd yourself."
 

@@ -25,6 +25,7 @@ steps:
 
   - id: balanced
     title: Make HAProxy forward to all five API servers
+    lasting: lb/haproxy
     check: |
       expect "haproxy.service on lb" active "$(ssh lb systemctl is-active haproxy)"
       loaded=$(ssh lb journalctl -u haproxy -o cat | grep 'started on port 6443' | tail -n 1)

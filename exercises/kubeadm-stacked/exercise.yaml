@@ -40,6 +40,7 @@ steps:
 
   - id: worker
     title: Make `node01` a `Ready` worker node
+    lasting: node01/kubelet
     check: |
       kubectl get nodes -l '!node-role.kubernetes.io/control-plane' | grep -q '^node01  *Ready' ||
         fail "node01 is not a Ready worker node"

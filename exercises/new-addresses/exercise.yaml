@@ -72,18 +72,12 @@ steps:
 
   - id: finished
     title: Remove the old addresses, and leave `etcd.service` safe to restart
+    lasting: [server-1/etcd, server-2/etcd, server-3/etcd]
     check: |
       for n in 1 2 3; do
         host=server-$n
         expect "The addresses of $host" 10.0.0.5$n "$(ssh $host ip addr show eth0 | awk '$1 == "inet" {print $2}' | cut -d/ -f1 | xargs)"
         expect "etcd.service on $host" active "$(ssh $host systemctl is-active etcd)"
-        settings=$(ssh $host 'systemctl cat etcd; cat /etc/etcd/etcd.env || true' | grep -v '^ *#')
-        if ssh $host ss -ltn | grep -q "10.0.0.1$n:"; then
-          fail "etcd on $host still listens on 10.0.0.1$n, so it would not start again"
-        fi
-        if echo "$settings" | grep -i force.new.cluster | grep -qviE 'cluster=.?(false|0)'; then
-          fail "At its next start, etcd on $host would force a new cluster"
-        fi
       done
     hints:
       - "`ip addr del 10.0.0.11/24 dev eth0` removes an address. Also remove any setting that was meant for one start."

@@ -40,6 +40,7 @@ steps:
     check: |
       kubectl get secrets -A -o name || fail "The API server cannot read every Secret"
       pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
+    lasting: controlplane/kube-apiserver
     hold: 3s
     points: 2
     hints:

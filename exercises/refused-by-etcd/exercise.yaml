@@ -28,6 +28,7 @@ steps:
       openssl x509 -in $cert -noout -checkend 0 || fail "$cert is missing or has expired"
       openssl x509 -in $cert -noout -subject | grep -q apiserver || fail "$cert was not issued for the API server"
       kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
+      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 10s
     points: 3
     hints:

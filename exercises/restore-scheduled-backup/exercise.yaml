@@ -54,7 +54,7 @@ steps:
     check: |
       expect etcd-backup.timer active "$(systemctl is-active etcd-backup.timer)"
       first() { journalctl -q -b -o json "$@" | jq -r '.__REALTIME_TIMESTAMP[:-6]' | head -n 1; }
-      [ "$(first -u etcd-backup.timer)" = "$(first -g '^Linux version')" ] && systemctl is-enabled -q etcd-backup.timer ||
+      [ "$(first -u etcd-backup.timer)" = "$(first -g '^Linux version')" ] ||
         fail "etcd-backup.timer does not start at boot"
       kubectl -n billing get configmap rates tax
     hints:

@@ -57,6 +57,7 @@ steps:
       {{pods}}
     check: |
       expect "The storage quota in bytes" 1200000 "$(etcdctl endpoint status -w json | jq '.[0].Status.dbSizeQuota')"
+      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     points: 2
     hints:
       - >-

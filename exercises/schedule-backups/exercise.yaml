@@ -68,7 +68,7 @@ steps:
       times() { journalctl -q -b -o json "$@" | jq -r '.__REALTIME_TIMESTAMP[:-6]'; }
       now=$(date +%s) boot=$(times -g '^Linux version')
       from_boot() {
-        systemctl is-active -q $1 && systemctl is-enabled -q $1 && [ "$(times -u $1 -g ^Start | head -n 1)" = $boot ]
+        systemctl is-active -q $1 && [ "$(times -u $1 -g ^Start | head -n 1)" = $boot ]
       }
       runs() {
         for timer in $(systemctl list-timers --no-legend | awk '{print $(NF-1)}'); do
@@ -89,6 +89,8 @@ steps:
       }
       started=$(runs | sort -n | tail -n 4)
       [ -n "$started" ] || fail "No cron job or timer that is set to run every minute has run automatically since the reboot"
+      crictl logs "$(crictl ps -q --name '^etcd$')" 2>&1 | grep 'starting defragment' > /dev/null ||
+        fail "etcd has not been defragmented since the reboot"
       for file in $(ls -t /opt/backup/*.db | head -n 3); do
         saved=$(stat -c %Y $file)
         [ $saved -ge $((now - 75)) ] || continue

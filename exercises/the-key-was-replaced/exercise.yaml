@@ -63,6 +63,7 @@ steps:
       [ -z "$old" ] || [ "$old" != "$(echo "$config" | first_key)" ] ||
         fail "The key {{new}} in $path is the old key under a new name"
       pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
+    lasting: controlplane/kube-apiserver
     hold: 3s
     points: 2
     hints:

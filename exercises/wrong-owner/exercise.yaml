@@ -18,6 +18,7 @@ steps:
     until: process("{{machine}}", "etcd").up and all([m.healthy for m in members])
     check: |
       expect "etcd.service on {{machine}}" active "$(ssh {{machine}} systemctl is-active etcd)"
+    lasting: "{{machine}}/etcd"
     hold: 3s
     points: 2
     hints:

@@ -22,7 +22,7 @@ type container struct {
 	pod     *pod
 	sandbox *podSandbox
 	program program.Program
-	leaving bool // its pod wants another image; guarded by the kubelet
+	leaving bool // its pod wants another image, or the lab restarts it; guarded by the kubelet
 
 	mu    sync.Mutex
 	lines []line
@@ -139,6 +139,20 @@ func (c *container) stop(grace time.Duration) {
 			c.program.Kill()
 		}
 	}()
+}
+
+// RestartContainer stops the container that runs a program. It starts again without waiting for its back-off.
+func (k *Kubelet) RestartContainer(running program.Program) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	for _, p := range k.pods {
+		for _, c := range p.containers {
+			if c.program == running {
+				c.leaving = true
+				c.stop(p.grace)
+			}
+		}
+	}
 }
 
 // last is the newest run of a container of a pod, or nil.

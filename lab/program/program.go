@@ -20,6 +20,8 @@ type Start struct {
 	By      shell.Author // who started that unit
 	Dir     string       // the working directory; "" is the root
 	Version string       // of the executable or image, without a "v"; set by the machine
+	// UnitText is the unit's file and drop-ins, as systemd has loaded them.
+	UnitText string
 	// IgnoresHangup is set if it starts with SIGHUP ignored, as under nohup. The Go runtime leaves it so.
 	IgnoresHangup bool
 	// PodNetwork is set if the container has its own loopback interface instead of the machine's.

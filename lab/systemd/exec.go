@@ -77,6 +77,7 @@ func (m *Manager) spawn(u *unit, key, command string) *process {
 	}
 	s := program.Start{
 		PID: p.pid, Args: p.args, User: "root", Unit: u.name, Place: func(name string) string { return name },
+		UnitText: joinSources(u.sources),
 	}
 	if u.job != nil {
 		s.By = u.job.by

@@ -52,12 +52,13 @@ type Options struct {
 	// minutes.
 	Patience time.Duration
 
-	OnStart   func(text string)         // a command begins
-	OnOutput  func(stream, text string) // out or err, as it comes
-	OnCommand func(Command)             // a command has ended
-	OnReboot  func(machine string)      // the lab reboots a machine to verify the work
-	OnError   func(text string)         // the world refused an input, and goes on
-	OnScript  func(*event.Event)        // see Attempt.OnScript
+	OnStart   func(text string)             // a command begins
+	OnOutput  func(stream, text string)     // out or err, as it comes
+	OnCommand func(Command)                 // a command has ended
+	OnReboot  func(machine string)          // the lab reboots a machine to verify the work
+	OnRestart func(machine, service string) // likewise, for a service
+	OnError   func(text string)             // the world refused an input, and goes on
+	OnScript  func(*event.Event)            // see Attempt.OnScript
 }
 
 // Player is one world with somebody typing. For one goroutine at a time.

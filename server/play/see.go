@@ -35,6 +35,9 @@ func (p *Player) take(e *event.Event) {
 		if e.What == "reboot" && p.options.OnReboot != nil {
 			p.options.OnReboot(e.Key)
 		}
+		if e.What == "restart" && p.options.OnRestart != nil {
+			p.options.OnRestart(e.Key, e.Text)
+		}
 	case event.Script:
 		if p.options.OnScript != nil {
 			p.options.OnScript(e)

@@ -1,4 +1,4 @@
-# stops at: rebooted
+# stops at: firewall
 . ~/etcd.env
 ssh controlplane-2 "sed -i -e '/--etcd-cafile/a\    - --etcd-certfile=/etc/kubernetes/pki/apiserver-etcd-client.crt' \
   -e '/--etcd-cafile/a\    - --etcd-keyfile=/etc/kubernetes/pki/apiserver-etcd-client.key' /etc/kubernetes/manifests/kube-apiserver.yaml"

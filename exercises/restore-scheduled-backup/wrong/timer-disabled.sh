@@ -8,4 +8,4 @@ mv /tmp/*.yaml /etc/kubernetes/manifests/; sleep 10
 systemctl start etcd-backup
 reboot
 sleep 15
-systemctl enable --now etcd-backup.timer
+systemctl start etcd-backup.timer

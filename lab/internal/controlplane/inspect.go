@@ -8,6 +8,7 @@ import (
 	"quorumlab/lab/kube/apiserver"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
+	"quorumlab/lab/program"
 )
 
 // APIServer returns the grader's access to the API server on a machine, or nil if none is serving.
@@ -16,6 +17,11 @@ func (rt *Runtime) APIServer(name string) inspect.APIServer {
 		return inspectedAPI{a}
 	}
 	return nil
+}
+
+// RestartContainer stops a container of a machine, and lets its kubelet start it again without a back-off.
+func (rt *Runtime) RestartContainer(machine string, running program.Program) {
+	rt.Node(machine).kubelet.RestartContainer(running)
 }
 
 // inspectedAPI implements inspect.APIServer.

@@ -35,6 +35,9 @@ type Cluster interface {
 	Decrypt(key, value []byte) []byte
 	// Generation changes whenever a file changes, or a process or machine starts or stops.
 	Generation() uint64
+	// Outdated and ForcesNewCluster are described in grader.StartupInspector.
+	Outdated(machine, service string) string
+	ForcesNewCluster(machine string) bool
 }
 
 // Member is the most recent etcd process of a machine.
@@ -78,6 +81,14 @@ type Inspector struct {
 
 // New returns an Inspector whose checks start on the given host.
 func New(cluster Cluster, host string) *Inspector { return &Inspector{cluster: cluster, host: host} }
+
+// Outdated implements grader.StartupInspector.
+func (i *Inspector) Outdated(machine, service string) string {
+	return i.cluster.Outdated(machine, service)
+}
+
+// ForcesNewCluster implements grader.StartupInspector.
+func (i *Inspector) ForcesNewCluster(machine string) bool { return i.cluster.ForcesNewCluster(machine) }
 
 // leaderOf returns the running leader that a member follows, or nil.
 func leaderOf(m Member, members []Member) *member.Member {

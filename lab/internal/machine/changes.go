@@ -15,6 +15,7 @@ func reconfiguring(run func(*nettools.Stack, *shell.Process) int) func(*Machine,
 		before := m.stack.Settings()
 		exit := run(m.stack, p)
 		after := m.stack.Settings()
+		m.noteNetwork(p.Author(), after)
 		for _, s := range before {
 			if !slices.Contains(after, s) {
 				p.Changed(event.ChangedUndone, string(s.Kind)+" "+s.Text)

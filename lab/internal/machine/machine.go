@@ -39,6 +39,8 @@ type Machine struct {
 	cronBoot    atomic.Int64 // the boot for which cron has run the @reboot jobs
 	loadChanged atomic.Bool  // a bulk write has started or ended since SyncDisk
 
+	booted atomic.Pointer[bootConfiguration] // nil until the first reboot
+
 	mu         sync.Mutex
 	powered    bool
 	uptime     context.Context // cancelled when the power goes off
@@ -144,6 +146,7 @@ func (m *Machine) Boot() {
 	m.mu.Unlock()
 	if again && m.HasOS() {
 		m.removeTemporaryFiles()
+		m.noteBoot()
 	}
 	m.Host.Power(true)
 	m.Fleet.Emit(event.Event{

@@ -30,6 +30,9 @@ type Process struct {
 	Program program.Program
 	Since   time.Time
 
+	configured configuration // as it was at the start; zero unless systemd or the kubelet restarts the program
+	addresses  []string      // of the machine, at the start
+
 	signalExit atomic.Int32 // replaces the exit code if a signal other than SIGKILL killed the process
 }
 
@@ -79,6 +82,10 @@ func (m *Machine) spawn(name string, s program.Start, start func(*Machine, progr
 	// Events track whether a container or daemon is running, so a second instance produces none.
 	registered := m.Fleet.programs[name]
 	tracked := s.Image != "" || registered.Start != nil && !registered.baseSystem
+	if s.UnitText != "" || s.Image != "" && registered.Start != nil {
+		p.configured = m.processConfiguration(s, s.UnitText)
+		p.addresses = slices.Clone(m.Host.Addresses())
+	}
 	emit := func(state string, exit int) {
 		if m.Fleet.changes.Add(1); !tracked || m.Runs(name) {
 			return

@@ -142,6 +142,9 @@ func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader
 	}
 	if e := options.Exercise; e != nil && e.Spec.Incident == nil { // `lab resolve` reports its own reboots
 		options.OnReboot = func(machine string) { fmt.Fprintf(p.Errs, "The lab is rebooting %s to verify your work.\n", machine) }
+		options.OnRestart = func(machine, service string) {
+			fmt.Fprintf(p.Errs, "The lab is restarting %s on %s to verify your work.\n", service, machine)
+		}
 	}
 	p.followTest(&options)
 	player, err := p.start(ctx, module, options)

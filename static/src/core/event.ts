@@ -378,11 +378,15 @@ export interface CredentialEvent extends Base<"credential"> {
 export interface TimeoutsEvent extends Base<"timeouts"> {
   readonly member: string;
   readonly timeoutMicros?: number;
+  readonly heartbeatMicros?: number;
 }
 
 export interface SnapshotEvent extends Base<"snapshot"> {
   readonly member: string;
   readonly what?: "taken" | "installed" | "restored";
+  /** For a restore, the number of members in the new cluster, and this member's peer URLs. */
+  readonly n?: number;
+  readonly text?: string;
   readonly index?: number;
   readonly term?: number;
   readonly bytes?: number;
@@ -688,8 +692,9 @@ export interface WorkloadEvent extends Base<"workload"> {
 }
 
 export interface IncidentEvent extends Base<"incident"> {
-  readonly what: "distraction" | "fault" | "paged" | "resolve" | "escalate" | "reboot" | "reboot-failed" | "touched" | "ended";
-  /** The cause of a fault, the symptom of a page, or the machine of a reboot. */
+  readonly what:
+    "distraction" | "fault" | "paged" | "resolve" | "escalate" | "reboot" | "reboot-failed" | "restart" | "restarted" | "touched" | "ended";
+  /** The cause of a fault, the symptom of a page, or the machine of a reboot or restart. */
   readonly key?: string;
   readonly text?: string;
 }

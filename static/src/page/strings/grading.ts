@@ -7,7 +7,7 @@ export const grading = {
   checkWork: "Check my work",
   checkWorkShort: "Check",
   checkSummary: (unmet: number) => `The check found ${unmet === 0 ? "no problems" : count(unmet, "problem")}`,
-  checkRebooting: "Only the reboot remains, so the lab is performing it",
+  checkRebooting: "The lab is verifying that your work survives a restart",
   goalsMet: "All goals are met",
   finalCheckPending: "The final check runs a few seconds after your last command exits.",
   finalCheckPaused: "Resume the simulation to run the final check.",

@@ -1,0 +1,54 @@
+package lab
+
+import (
+	"slices"
+	"time"
+
+	"quorumlab/lab/event"
+	"quorumlab/lab/shell"
+)
+
+// exitPoll is how often Restart looks whether the old process has exited.
+const exitPoll = 100 * time.Millisecond
+
+// Restart restarts a systemd service or a container for the grader, and emits an event once the old process has exited.
+func (w *World) Restart(host, service string) {
+	defer w.Emit(event.Event{Type: event.Incident, What: "restarted", Key: host, Text: service})
+	m := w.fleet.Named(host)
+	if m == nil {
+		return
+	}
+	p := m.Service(service)
+	if p == nil {
+		return
+	}
+	by := shell.Author{Lab: true}
+	if p.Unit != "" {
+		w.fleet.Record.Add(by, host, event.ChangedStart, service)
+		m.Systemd.Restart(p.Unit, by)
+	} else {
+		w.kube.RestartContainer(host, p.Program)
+	}
+	for slices.Contains(m.Processes(), p) {
+		time.Sleep(exitPoll)
+	}
+}
+
+func (c *inspectedCluster) Outdated(host, service string) string {
+	m := c.w.fleet.Named(host)
+	switch {
+	case m == nil || !m.Powered():
+		return ""
+	case service == "":
+		return m.ChangedSinceBoot()
+	}
+	if p := m.Service(service); p != nil {
+		return m.ChangedSinceStart(p)
+	}
+	return ""
+}
+
+func (c *inspectedCluster) ForcesNewCluster(host string) bool {
+	m := c.w.fleet.Named(host)
+	return m != nil && c.w.etcd.ForcesNewCluster(m)
+}
