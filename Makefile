@@ -136,7 +136,7 @@ test test% verify-hosts prove bench bench-waiting bench-steps bench-layout bench
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
 
-test-all:        ## Run the linters and all tests
+test-all:        ## Run the linters and all tests except the long ones of `make prove`
 	@.ci/steps $(QUICK_STEPS) $(SLOW_STEPS)
 
 test-slow:       ## Run only what `make test-all` adds to `make test`
@@ -185,6 +185,7 @@ K8S_FLAGS := -gcflags='k8s.io/...=-N -l -dwarf=false' $(if $(LEVEL),,-tags kuber
 CONFORMANCE_FLAGS := $(WITH_GC) -count=1 $(K8S_FLAGS)
 
 test-conformance: test-build  ## Test `quorumlab up` and snapshots against real etcd and its clients (RUN=PATTERN)
+	GOTEST_REPEAT='$(if $(PROVE),PROVE=$(PROVE) )$(if $(LEVEL),,GOFLAGS=-tags=kubernetes )' \
 	$(CONFORMANCE) run quorumlab/internal/test/cmd/gotest $(CONFORMANCE_FLAGS) -vet=off -parallel 4 -timeout 30m \
 	  $(if $(RUN),-run '$(RUN)') ./...
 

@@ -29,8 +29,8 @@ var nativePackages = []string{
 func checks(l limits) []check {
 	const (
 		goTest   = "go run ./internal/test/cmd/gotest -count=1 -vet=off -timeout 0 "
-		proving  = "PROVE={seed} " + goTest
-		inWasm   = "WASM_SEED={seed} " + goTest
+		proving  = "PROVE={seed} GOTEST_REPEAT=\"PROVE={seed} \" " + goTest
+		inWasm   = "WASM_SEED={seed} GOTEST_REPEAT=\"WASM_SEED={seed} \" " + goTest
 		natively = " --player 'dist/native.test -test.run=TestPlayer'"
 		browser  = "PROVE={seed} node static/test/run.mjs browser "
 	)
