@@ -21,6 +21,13 @@ func (w *World) NewInspector() *inspect.Inspector {
 	return inspect.New(cluster, w.config.Shell)
 }
 
+// NoteBaseline lets conditions compare the keys with their present values. Do not call it from an observer.
+func (w *World) NoteBaseline() {
+	w.emitting.Lock()
+	defer w.emitting.Unlock()
+	w.model.NoteBaseline()
+}
+
 // inspectedCluster implements inspect.Cluster.
 type inspectedCluster struct {
 	w              *World

@@ -106,7 +106,11 @@ func (a *attempt) begin(raw []byte) error {
 	} else if a.program, err = startProgram(a.world, g, spec); err != nil {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
 	}
-	a.grader, a.spec, a.inspector, a.recordBaseline = g, spec, inspector, inspector.RecordBaseline
+	a.grader, a.spec, a.inspector = g, spec, inspector
+	a.recordBaseline = func() {
+		inspector.RecordBaseline()
+		a.world.NoteBaseline()
+	}
 	a.world.RestrictWhy(lab.WhyRules{
 		Refused: spec.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
 	})

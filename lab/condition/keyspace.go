@@ -1,8 +1,11 @@
 package condition
 
 import (
+	"maps"
 	"slices"
 	"strings"
+
+	"go.starlark.net/starlark"
 
 	"quorumlab/lab/event"
 )
@@ -111,4 +114,21 @@ func (k *keyspace) changedSince(key string, rev int64) bool {
 		return v.mod >= rev
 	}
 	return k.deleted[key] >= rev
+}
+
+// NoteBaseline remembers the keys as they are before an exercise's fault.
+func (m *Model) NoteBaseline() {
+	m.baseline = map[string]value{}
+	maps.Copy(m.baseline, m.keys.values)
+}
+
+// isIntact compares a key with the baseline. An exercise without one has no fault, so its first prompt counts.
+func isIntact(m *Model, a arguments) starlark.Value {
+	values := m.baseline
+	if values == nil {
+		values = m.first.values
+	}
+	before, existed := values[a.text(0)]
+	now, exists := m.keys.values[a.text(0)]
+	return starlark.Bool(existed == exists && before.text == now.text && before.bytes == now.bytes)
 }

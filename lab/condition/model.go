@@ -32,6 +32,7 @@ type Model struct {
 	ready       bool
 	readyMicros int64
 	first       first
+	baseline    map[string]value // nil until NoteBaseline
 
 	unavailableMicros int64
 	leaderStale       bool // the cached leader must be worked out again

@@ -10,7 +10,7 @@ import (
 // dataWords are the names and functions that say something about keys, files or requests, and nothing about a member.
 var dataWords = strings.Fields(`revision acked_count writes reads compacted leases watches snapshots committed keys acked
 	outcome saved verified called refused exits watched read version mod create lease_of succeeded before asked retried
-	missing was leased_at ttl_of object ran now elapsed unmet count`)
+	missing was intact leased_at ttl_of object ran now elapsed unmet count`)
 
 // IsAboutData reports whether the first clause that is false depends only on keys, files or requests. Then a member that
 // is down has no bearing on it, as long as the cluster works.

@@ -163,6 +163,7 @@ var fieldWords = map[string]string{
 var keyWords = map[string]string{
 	"acked":      "was last acknowledged with the value %s|has no acknowledged write",
 	"create":     "was created at revision %s|does not exist",
+	"intact":     "is as it was before the failure|is not as it was before the failure",
 	"lease_of":   "has a lease|has no lease",
 	"leased_at":  "has a lease that was granted at %c|has no lease",
 	"missing":    "has deleted or changed keys: %s|has no deleted or changed keys",

@@ -183,6 +183,13 @@ func TestOutages_slow(t *testing.T) {
 			for i in $(seq 7); do etcdctl del /j/$i; done`, []string{
 			"`/j/6`, `/j/7` must be deleted", "    - /j/7\n", "!/j/*", "!len(keys", "problems: []",
 		}},
+		"a changed value": {recording.World{Members: 1}, []uint64{1}, `
+			etcdctl put /config/payments enabled
+			etcdctl put /config/payments disabled; lab mark
+			etcdctl put /config/payments enabled # wrong: etcdctl put /config/payments banana`, []string{
+			`intact("/config/payments")`, "problems: []",
+			"wrong: the solution stops at step data", `seen: "/config/payments" is not as it was before the failure`,
+		}},
 		"a restore": {recording.World{Members: 1}, []uint64{1}, `
 			B=backup.db; etcdctl put order secret; etcdctl snapshot save $B
 			etcdctl put late 1

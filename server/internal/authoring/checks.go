@@ -59,7 +59,7 @@ func (s *state) running(process string) string {
 func (d *Draft) checkGoals() (goals []goal) {
 	add := func(id, title, task, check string) {
 		if !slices.ContainsFunc(goals, func(g goal) bool { return g.check == check }) {
-			goals = append(goals, goal{id, title, []clause{{task: task}}, check, true})
+			goals = append(goals, goal{id: id, title: title, clauses: []clause{{task: task}}, check: check, tentative: true})
 		}
 	}
 	for _, a := range d.solution {

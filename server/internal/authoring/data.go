@@ -31,7 +31,7 @@ type requirement struct {
 	anyValue         bool   // the run wrote a value that a task cannot state
 }
 
-// data compares the keys. It does not reveal a value that must be recovered, because the default rules check that.
+// data compares the keys. No requirement reveals a value that must be recovered.
 func (p *proposer) data(world recording.World) (recovered, written, created []requirement) {
 	keys := maps.Clone(p.mark.keys)
 	maps.Copy(keys, p.end.keys)
@@ -67,8 +67,12 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 		case !has && !p.end.deleted[key]:
 		case !has:
 			written = append(written, ask("== None", "be deleted"))
+		case first.Create == now.Create && first.Value == now.Value && managed: // a controller may rewrite it
+			recovered = append(recovered, ask("!= None", "exist again"))
 		case first.Create == now.Create && first.Value == now.Value:
-			recovered = append(recovered, ask(changed, "be as it was before the failure"))
+			intact := ask("", "be as it was before the failure")
+			intact.until = fmt.Sprintf("intact(%q)", key)
+			recovered = append(recovered, intact)
 		case !had && first.Key == "" && !managed:
 			created = append(created, write)
 		default:
@@ -107,7 +111,7 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 	if len(clauses) == len(objects) {
 		title = "Restore the Kubernetes objects"
 	}
-	return goal{id: "data", title: title, clauses: clauses, check: check}
+	return goal{id: "data", title: title, clauses: clauses, check: check, fixedKeys: p.fixedKeys(listed, summaries)}
 }
 
 // byPrefix asks for the number of keys under each prefix with many changes, and for their value if they share one. It

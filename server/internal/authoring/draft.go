@@ -88,6 +88,7 @@ func (r *Run) Draft(world recording.World) (*Draft, error) {
 	if first > 0 { // followers must learn that the last write is committed
 		d.start[first-1].wait = max(d.start[first-1].wait, 1)
 	}
+	end = r.stateSince(baselineMicros, forever)
 	d.states = proposer{baseline: r.stateAt(baselineMicros), mark: r.stateAt(h.markMicros), end: end}
 	for _, a := range d.solution {
 		d.states.repair += a.text + "\n"

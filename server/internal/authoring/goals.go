@@ -28,12 +28,19 @@ type state struct {
 	latest   map[string]event.Event // about each machine, process and object
 }
 
-func (r *Run) stateAt(micros int64) *state {
+func (r *Run) stateAt(micros int64) *state { return r.stateSince(forever, micros) }
+
+// stateSince is stateAt with a baseline, as the conditions of an exercise have it.
+func (r *Run) stateSince(baselineMicros, micros int64) *state {
 	s := &state{
 		keys: map[string]event.Op{}, latest: map[string]event.Event{},
 		deleted: map[string]bool{}, revoked: map[string]bool{},
 	}
 	r.each(micros, func(e *event.Event) {
+		if e.T > baselineMicros {
+			s.model.NoteBaseline()
+			baselineMicros = forever
+		}
 		s.model.Observe(e)
 		switch e.Type {
 		case event.Machine, event.Process:
@@ -74,8 +81,9 @@ type clause struct{ until, task string }
 type goal struct {
 	id, title string
 	clauses   []clause
-	check     string // a script for the clauses that have no condition
-	tentative bool   // only a run of the draft can tell whether the repair meets it
+	check     string   // a script for the clauses that have no condition
+	fixedKeys []string // see proposer.fixedKeys
+	tentative bool     // only a run of the draft can tell whether the repair meets it
 }
 
 func (g goal) empty() bool { return len(g.clauses) == 0 }

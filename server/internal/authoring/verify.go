@@ -95,7 +95,7 @@ func (v Verifier) verifyGoals(ctx context.Context, d *Draft) (problems []string,
 	if problems = v.bySeed(solved, func(t trial) []string { return t.problems }); len(problems) > 0 {
 		problems = append(problems, d.copiedNames()...)
 	}
-	return problems, nil
+	return append(problems, d.acceptedWrongValues()...), nil
 }
 
 func failures(trials []trial) (n int) {

@@ -261,6 +261,8 @@ export interface RequestEvent extends Base<"request"> {
 
 /** Unknown means that the request may have happened. */
 export interface ReplyEvent extends Base<"reply"> {
+  /** Set if the client did not send the request, because of its size. */
+  readonly what?: "too-large";
   readonly id: number;
   readonly client?: string;
   readonly member?: string;
