@@ -97,7 +97,7 @@ func (c cause) sentence(again bool) string {
 	case c.by.Line != "":
 		when += ", when you ran " + c.by.quoted()
 	case c.by.Lab:
-		when += ", because the lab rebooted it to verify your work"
+		when += ", because the lab restarted it to verify your work"
 	case c.by.Unit != "":
 		when += ", because of the service " + code(c.by.Unit)
 	}
