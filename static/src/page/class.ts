@@ -4,7 +4,7 @@ import { eraseCheckpoints } from "../download/database.ts";
 import { bindThemeButton } from "./appearance.ts";
 import { enable, onClick } from "./controls.ts";
 import { copier } from "./copying.ts";
-import { bindCatalog } from "./class/catalog.ts";
+import { bindCatalog, foldForPlan } from "./class/catalog.ts";
 import { bindWorkshop } from "./class/bind.ts";
 import { bindFilters } from "./class/filters.ts";
 import { bindLaunch } from "./class/lti.ts";
@@ -48,6 +48,7 @@ localizeDateFields();
 document.querySelectorAll<HTMLElement>("[data-live]").forEach(keepFresh);
 filterForms(document).forEach(bindFilters);
 document.querySelectorAll<HTMLElement>("[data-catalog]").forEach(bindCatalog);
+document.querySelectorAll<HTMLDetailsElement>("[data-fold-for-plan]").forEach(foldForPlan);
 
 for (const button of document.querySelectorAll<HTMLButtonElement>("[data-check-all]")) {
   onClick(button, () => {

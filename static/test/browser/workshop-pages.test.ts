@@ -275,6 +275,12 @@ test("filters apply as they change, and keep the focus and the address current",
 test("the board of a full day fits the screen", async () => {
   const { server, page } = await signIn(await sharedServer());
   await page.goto(`${server.url}/class/new?plan=full-day`);
+  const checkboxes = page.getByRole("checkbox");
+  assert.equal(await checkboxes.count(), 0);
+  await page.getByLabel("No plan").check();
+  assert.ok((await checkboxes.count()) > 100);
+  await page.locator('[value="full-day"]').check();
+  assert.equal(await checkboxes.count(), 0);
   await page.getByLabel("Name", { exact: true }).fill("A full day");
   await press("Create workshop");
   await follow("People");

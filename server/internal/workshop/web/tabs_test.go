@@ -9,8 +9,8 @@ import (
 )
 
 func TestTabsShowTheCurrentGroup(t *testing.T) {
-	c := NewCourse(t, "task="+ExerciseA)
-	link := regexp.MustCompile(`<a href="[^"]*"( aria-current)?[^>]*>(\w+)</a>`)
+	c := NewCourse(t, "sealed=1&task="+ExerciseA)
+	link := regexp.MustCompile(`<a href="[^"]*"( aria-current)?[^>]*>([\w ]+)</a>`)
 	expect := func(page, want string) {
 		t.Helper()
 		var names []string
@@ -22,9 +22,11 @@ func TestTabsShowTheCurrentGroup(t *testing.T) {
 		}
 	}
 	expect("", "*Board Grades People Content Settings *Progress Questions Live Join")
-	expect("/review", "Board *Grades People Content Settings *Gradebook Weights LMS Statistics")
+	expect("/review", "Board *Grades People Content Settings Gradebook *Review Weights Statistics")
+	expect("/lms", "Board *Grades People Content Settings Gradebook Review Weights *LMS Statistics")
 	expect("/staff", "Board Grades *People Content Settings Learners Groups *Staff")
 	expect("/items", "Board Grades People *Content Settings")
 	c.Staff("/items/add", "exam=1")
 	expect("/wall", "*Board Grades People Content Settings Progress Questions Exam Live *Join")
+	expect("/items", "Board Grades People *Content Settings *Items Exam tasks")
 }

@@ -2,6 +2,15 @@
 
 import { strings } from "../strings.ts";
 
+/** Folds the catalog of a new workshop when a plan is chosen, unless that would hide selected items. */
+export function foldForPlan(details: HTMLDetailsElement): void {
+  details.closest("form")?.addEventListener("change", ({ target }) => {
+    if (target instanceof HTMLInputElement && target.name === "plan") {
+      details.open = target.value === "" || details.querySelector(":checked") !== null;
+    }
+  });
+}
+
 export function bindCatalog(root: HTMLElement): void {
   const search = root.querySelector('input[type="search"]') as HTMLInputElement;
   const boxes = [...root.querySelectorAll<HTMLInputElement>(".choice input")];

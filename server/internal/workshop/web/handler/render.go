@@ -96,7 +96,11 @@ func (c *Call) RenderInWorkshop(status int, name string, data View) (err error) 
 	if data["Groups"], err = c.Store.People.Groups(c.Ctx(), w.ID); err != nil {
 		return err
 	}
-	tabs := navigationOf(w, name)
+	courses, err := c.Store.LTI.Courses(c.Ctx(), w.ID)
+	if err != nil {
+		return err
+	}
+	tabs := navigationOf(w, len(courses) > 0, name)
 	maps.Copy(data, View{
 		"Workshop": w, "Sections": w.Sections, "Navigation": tabs, "State": w.State(c.Store.Now()),
 		"Base": c.Subpath() + "/class/w/" + w.ID, "Manages": w.Role >= workshop.RoleInstructor,

@@ -27,7 +27,8 @@ var tabGroups = []struct {
 		{Name: "Join", Path: "/wall", templates: "wall"},
 	}},
 	{"Grades", []tab{
-		{Name: "Gradebook", Path: "/grades", templates: "grades cell review ungraded"},
+		{Name: "Gradebook", Path: "/grades", templates: "grades cell ungraded"},
+		{Name: "Review", Path: "/review", templates: "review"},
 		{Name: "Weights", Path: "/weights", templates: "weights"},
 		{Name: "LMS", Path: "/lms", templates: "lms"},
 		{Name: "Statistics", Path: "/statistics", templates: "statistics compare"},
@@ -56,14 +57,21 @@ type navigation struct {
 	title  string // of the page
 }
 
-// navigationOf returns the navigation of the page with a template.
-func navigationOf(w *workshop.Workshop, template string) navigation {
+// has reports whether the page with a template belongs to the tab.
+func (t tab) has(template string) bool { return slices.Contains(strings.Fields(t.templates), template) }
+
+// navigationOf returns the navigation of the page with a template. A tab that does not apply to the workshop appears
+// only on its own pages, which links can still open.
+func navigationOf(w *workshop.Workshop, hasCourse bool, template string) navigation {
 	n := navigation{title: w.Title}
+	hidden := map[string]bool{
+		"/exam":     !w.HasExam(),
+		ComposePage: !w.HasExam() || !w.Sealed,
+		"/lms":      !hasCourse,
+	}
 	for _, group := range tabGroups {
-		tabs := slices.DeleteFunc(slices.Clone(group.tabs), func(t tab) bool {
-			return t.Path == "/exam" && !w.HasExam() || t.Path == ComposePage && !w.Sealed && template != t.templates
-		})
-		i := slices.IndexFunc(tabs, func(t tab) bool { return slices.Contains(strings.Fields(t.templates), template) })
+		tabs := slices.DeleteFunc(slices.Clone(group.tabs), func(t tab) bool { return hidden[t.Path] && !t.has(template) })
+		i := slices.IndexFunc(tabs, func(t tab) bool { return t.has(template) })
 		n.Groups = append(n.Groups, tab{Name: group.name, Path: tabs[0].Path, Current: i >= 0})
 		if i < 0 {
 			continue

@@ -24,7 +24,7 @@ func ShowNewWorkshop(c *handler.Call) error {
 func renderNewWorkshop(c *handler.Call, status int, rules workshop.Rules, form url.Values, problem error) error {
 	return c.RenderPage(status, "new", "New workshop", handler.View{
 		"Rules": rules, "Catalog": catalog.Catalog(c.Server, &workshop.Workshop{}, form), "Plans": plans.All, "Plan": form.Get("plan"),
-		"Problem": problem,
+		"Problem": problem, "Folded": form.Get("plan") != "" && problem == nil,
 	})
 }
 
