@@ -74,6 +74,28 @@ func converted(t *testing.T, world recording.World, lines string, seeds ...uint6
 	return text + "problems: [" + strings.Join(problems, "\n") + "]"
 }
 
+// seedsWithM1First returns a seed with which m1 leads a cluster of three, followed by two with which it does not. Any
+// change to the lab can change which seeds those are.
+func seedsWithM1First(t *testing.T) []uint64 {
+	module := testlab.Module(t)
+	var led, others []uint64
+	for seed := uint64(1); len(led) == 0 || len(others) < 2; seed++ {
+		rec := recording.Recording{
+			Format: recording.Format, Lab: module.SHA256(), World: recording.World{Members: 3}, Seed: seed, Ticks: 400,
+		}
+		var run Run
+		if _, err := module.Replay(t.Context(), &rec, host.Options{OnEvent: run.See}); err != nil {
+			t.Fatal(err)
+		}
+		if run.stateAt(forever).holds("leader == m1") {
+			led = append(led, seed)
+		} else {
+			others = append(others, seed)
+		}
+	}
+	return []uint64{led[0], others[0], others[1]}
+}
+
 // longOutages take about ten seconds each, so only `make prove` runs them.
 var longOutages = []string{
 	"a changed object, and no API server at the mark",
@@ -84,7 +106,7 @@ var longOutages = []string{
 }
 
 func TestOutages_slow(t *testing.T) {
-	three := recording.World{Members: 3}
+	three, m1LeadsFirst := recording.World{Members: 3}, seedsWithM1First(t)
 	for name, test := range map[string]struct {
 		world recording.World
 		seeds []uint64
@@ -95,7 +117,7 @@ func TestOutages_slow(t *testing.T) {
 		"no repair": {three, []uint64{1}, "lab mark\nlab kill m1\nlab mark\nlab status", []string{"no repair after its last"}},
 		"no goal":   {three, []uint64{1}, "lab mark\ntouch a", []string{"No goal was found"}},
 		"no outage": {three, []uint64{1}, "lab kill leader; lab mark\nsleep 1\n.", []string{"passes without any input"}},
-		"roles, clicks and mistakes": {three, []uint64{1, 2, 3}, `
+		"roles, clicks and mistakes": {three, m1LeadsFirst, `
 			lab kil leader
 			etcdctl watch a
 			{"type":"interrupt"}
@@ -108,7 +130,7 @@ func TestOutages_slow(t *testing.T) {
 			.`, []string{
 			"`lab kil leader` is left out", "It is now `lab kill m1`", "!watch", "!sleep 2", "m.fsync_ms <= 10", "problems: []",
 		}},
-		"a role before the data": {three, []uint64{1, 2, 3}, `
+		"a role before the data": {three, m1LeadsFirst, `
 			lab kill leader
 			.
 			etcdctl put a 1
@@ -129,7 +151,7 @@ func TestOutages_slow(t *testing.T) {
 			"!without `until",
 			"!without `lab start", "`etcdctl snapshot save a.db` failed in your run", "problems: []",
 		}},
-		"a setup for one seed": {recording.World{Members: 3}, []uint64{1, 2, 3}, `
+		"a setup for one seed": {three, m1LeadsFirst, `
 			lab until 'leader == m1' --timeout 1s
 			etcdctl put lock 1 --lease $(etcdctl lease grant 900 | cut -d' ' -f2)
 			lab mark
