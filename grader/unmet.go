@@ -4,10 +4,11 @@ import "strings"
 
 // Unmet describes what a check has found unmet, so that an explanation can leave out what has no bearing on it.
 type Unmet struct {
-	Seen      string   // the findings, one per line
-	OnlyData  bool     // they are about keys, files or requests, and not about the state of a member
-	Names     []string // the keys and paths that the conditions name
-	MetMicros int64    // when the learner last passed a step; 0 if never
+	Seen         string   // the findings, one per line
+	OnlyData     bool     // they are about keys, files or requests, and not about the state of a member
+	AboutMembers bool     // a condition about members is false, as opposed to a check script
+	Names        []string // the keys and paths that the conditions name
+	MetMicros    int64    // when the learner last passed a step; 0 if never
 }
 
 func (o Options) explainer() func(Unmet) string {
@@ -30,6 +31,8 @@ func (g *Grader) unmet(lines []string) Unmet {
 			g.model.Since(s.since())
 			if holds, _ := s.until.Holds(g.model); !holds && s.while == nil && s.until.IsAboutData(g.model) {
 				aboutData++
+			} else if !holds {
+				unmet.AboutMembers = true
 			}
 			g.model.Since(0)
 		}

@@ -63,6 +63,10 @@ func (c *inspectedCluster) Login(host string) shell.Login {
 	return shell.Login{Files: c.w.files, User: "root", Home: home}
 }
 
+func (c *inspectedCluster) Writer(host, file string) string {
+	return c.w.fleet.Record.OfFile(host, file).By.Unit
+}
+
 func (c *inspectedCluster) Clock(host string) time.Time { return c.w.fleet.Clock(host) }
 
 func (c *inspectedCluster) Accepts(from, address string, port int) bool {

@@ -27,9 +27,9 @@ func TestOutdatedComparesContents(t *testing.T) {
 			{"mv /etc/app.conf /root/", "/etc/app.conf has changed", "/etc/app.conf has changed"},
 			{restart, "", "/etc/app.conf has changed"},
 			{"mv /root/app.conf /etc/", "/etc/app.conf has changed", "/etc/app.conf has changed"},
-			{restart + edit + restart, "app.service has changed", "the units that start at boot have changed"},
+			{restart + edit + restart, "app.service has changed", "the units that start at boot, or their settings, have changed"},
 			{undo, "", ""},
-			{"systemctl disable app", "", "the units that start at boot have changed"},
+			{"systemctl disable app", "", "the units that start at boot, or their settings, have changed"},
 			{"systemctl enable app; iptables -F", "", "its network settings have changed"},
 		} {
 			on(test.script)

@@ -51,6 +51,9 @@ fault: |
   rm /tmp/outdated.db
   sha256sum m?.etcd/member/wal/*.wal > /tmp/.wal-sums
   lab start all || true
+  for m in m1 m2 m3; do
+    echo "$m $(etcdutl snapshot status $m.etcd/member/snap/db -w json 2> /dev/null | jq .revision || true)."
+  done > /tmp/.revisions
 
 steps:
   - id: copied
@@ -65,6 +68,10 @@ steps:
         [ -f saved/$wal ] || fail "saved/$m.etcd has no write-ahead log. If you have no other copy of the original, start over."
         grep -q "$(sha256sum < saved/$wal | cut -d' ' -f1)  $wal" /tmp/.wal-sums ||
           fail "saved/$m.etcd is not what the power cut left on $m. If you have no other copy, start over."
+        # Tools such as `etcdutl hashkv` write to a database that they open, so its checksum may differ.
+        revision=$(etcdutl snapshot status saved/$m.etcd/member/snap/db -w json 2> /dev/null | jq .revision || true)
+        grep -qxF "$m $revision." /tmp/.revisions ||
+          fail "The database in saved/$m.etcd is not the one that the power cut left. If you have no other copy, start over."
       done
     hints:
       - "`mkdir saved`, and then `cp -a` each directory into it."

@@ -10,7 +10,8 @@ steps:
     title: Make `etcd-backup` save a new snapshot to `/opt/backup` every minute
     check: |
       cronjob=$(kubectl -n kube-system get cronjob etcd-backup -o json)
-      expect "The schedule" '* * * * *' "$(echo "$cronjob" | jq -r .spec.schedule | sed 's#\*/1 #* #')"
+      schedule=$(echo "$cronjob" | jq -r .spec.schedule)
+      [ $(longest_wait "$schedule") -le 60 ] || fail "The schedule $schedule does not run every minute"
       expect "Suspended" false "$(echo "$cronjob" | jq .spec.suspend)"
       runs=$(kubectl -n kube-system get jobs -o json | jq -r '.items[] |
         select(.metadata.ownerReferences[0].name == "etcd-backup" and .status.completionTime) |
@@ -61,7 +62,8 @@ steps:
   - id: restored
     title: Restore a backup to `/var/lib/etcd-test`
     until: >
-      any([s.restored for s in snapshots]) or unmet("no snapshot has been restored")
+      (any([s.restored for s in snapshots]) or unmet("no snapshot has been restored")) and
+      (m1.data_dir != "/var/lib/etcd-test" or unmet("the running cluster uses /var/lib/etcd-test. Switch it back"))
     check: |
       etcdutl snapshot status /var/lib/etcd-test/member/snap/db || fail "/var/lib/etcd-test has no restored database"
     hints:

@@ -23,6 +23,7 @@ allow:
 steps:
   - id: restored
     title: etcd uses `{{folder}}`, restored from `{{file}}`
+    lasting: controlplane/etcd
     until: m1.healthy and m1.data_dir == "{{folder}}" and restored(m1) and object("deployments", "shop/{{app}}").there
     final: true
     points: 3

@@ -8,6 +8,7 @@ vary:
 cluster: {topology: external}
 start: |
   sleep 3
+  kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' > /tmp/.kubeadm-config
 fault: |
   kubectl -n kube-system get configmap kubeadm-config -o yaml | sed -e '/- https:..10.0.0.1[^{{n}}]:2379/d' | kubectl replace -f -
   for c in controlplane-1 controlplane-2; do
@@ -72,10 +73,10 @@ steps:
           --key $(field etcd.external.keyFile) endpoint status || fail "The settings in kubeadm-config do not work for $url"
       done | cut -d, -f2 | sort -u)
       expect "Members in kubeadm-config" 2 "$(echo "$ids" | grep -c .)"
-      expect "kind in kubeadm-config" ClusterConfiguration "$(field kind)"
-      expect "controlPlaneEndpoint in kubeadm-config" 10.0.0.21 "$(field controlPlaneEndpoint | cut -d: -f1)"
-      expect "networking.podSubnet in kubeadm-config" 10.244.0.0/16 "$(field networking.podSubnet)"
-      field kubernetesVersion
+      [ -f /tmp/.kubeadm-config ] || exit 0
+      changed=$(from_yaml < /tmp/.kubeadm-config | jq -r --argjson now "$config" 'del(.etcd.external) | . as $before |
+        [paths(scalars)] | map(select(. as $p | ($before | getpath($p)) != ($now | getpath($p))) | map(tostring) | join(".")) | join(", ")')
+      [ -z "$changed" ] || fail "These settings in kubeadm-config have changed or are gone: $changed"
     points: 2
     hints:
       - >-

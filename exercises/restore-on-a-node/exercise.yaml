@@ -21,6 +21,7 @@ fault: |
 steps:
   - id: restored
     title: Make etcd use `/var/lib/etcd-restored`
+    lasting: controlplane/etcd
     until: m1.up and m1.data_dir == "/var/lib/etcd-restored" and restored(m1)
     final: true
     points: 2

@@ -51,6 +51,7 @@ steps:
 
   - id: data
     title: Get the newest snapshot's data onto every member
+    lasting: [controlplane-1/etcd, controlplane-2/etcd, controlplane-3/etcd]
     check: |
       for node in controlplane-{1,2,3}; do
         for key in configmaps/billing/rates secrets/billing/bank configmaps/billing/ledger; do

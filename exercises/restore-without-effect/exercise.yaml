@@ -26,6 +26,7 @@ allow:
 steps:
   - id: data
     title: Run one etcd cluster with the snapshot's data on all three members
+    lasting: [controlplane-1/etcd, controlplane-2/etcd, controlplane-3/etcd]
     until: >
       (any([restored(m) for m in machines]) or unmet("no member has started from restored data")) and
       (len(voters) == 3 or unmet("the member list does not have three voting members")) and

@@ -23,8 +23,9 @@ steps:
       found=() names=()
       for file in $(ls -t /opt/backup/*.db 2> /dev/null | head -n 5); do
         saved=$(stat -c %Y $file)
+        [ -n "$(written_by $file)" ] || continue
         for time in $times; do
-          if [ $saved -ge $time ] && [ $saved -le $((time + 10)) ] && etcdutl snapshot status $file > /dev/null; then
+          if [ $saved -ge $time ] && [ $saved -le $((time + 59)) ] && etcdutl snapshot status $file > /dev/null; then
             found+=($saved)
             names+=("$(basename $file | sed -E "s/(.*)$(date -d @$saved +%M)([-_:.m]?[0-5][0-9])?([^0-9])/\1@\3/")")
             break
@@ -76,26 +77,33 @@ steps:
           from_boot $timer && [ -n "$(systemctl show $timer -p LastTriggerUSec --value)" ] || continue
           next=$(systemctl show $timer -p NextElapseUSecRealtime --value)
           [ $(date -d "${next:-now}" +%s) -le $((now + 70)) ] || continue
+          readarray -t calendars <<< "$(systemctl cat $timer | sed -n 's/^ *OnCalendar=//p')"
+          systemctl cat $timer | grep -q '^ *OnUnit' || [ $(longest_wait --calendar "${calendars[@]}") -le 70 ] || continue
           # A timer that only counts from its service's last run needs the boot to start that service.
           if systemctl cat $timer | grep -qE '^ *On(Calendar|Boot|Startup|Active)' ||
             [ "$(times -u $service -g ^Start | head -n 1)" = $boot ]; then
             times -u $service -g ^Starting
           fi
         done
-        if from_boot cron && cat /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/* 2> /dev/null |
-          grep -qE '^ *((\*|0-59)(/1)?[[:space:]]+){5}'; then
+        readarray -t schedules <<< "$(cat /etc/crontab /etc/cron.d/* /var/spool/cron/crontabs/* 2> /dev/null |
+          awk '/^ *[0-9*]/ {print $1, $2, $3, $4, $5}')"
+        if from_boot cron && [ $(longest_wait "${schedules[@]}") -le 60 ]; then
           times -t CRON -g CMD
         fi
       }
       started=$(runs | sort -n | tail -n 4)
       [ -n "$started" ] || fail "No cron job or timer that is set to run every minute has run automatically since the reboot"
-      crictl logs "$(crictl ps -q --name '^etcd$')" 2>&1 | grep 'starting defragment' > /dev/null ||
-        fail "etcd has not been defragmented since the reboot"
+      defragmented() {
+        crictl logs "$(crictl ps -q --name '^etcd$')" 2>&1 | grep 'starting defragment' > /dev/null ||
+          fail "etcd has not been defragmented since the reboot"
+      }
       for file in $(ls -t /opt/backup/*.db | head -n 3); do
         saved=$(stat -c %Y $file)
-        [ $saved -ge $((now - 75)) ] || continue
+        [ $saved -ge $((now - 75)) ] && [ -n "$(written_by $file)" ] || continue
         for time in $started; do
-          if [ $saved -ge $time ] && [ $saved -le $((time + 10)) ] && etcdutl snapshot status $file > /dev/null; then exit 0; fi
+          if [ $saved -ge $time ] && [ $saved -le $((time + 59)) ] && etcdutl snapshot status $file > /dev/null; then
+            defragmented; exit 0
+          fi
         done
       done
       fail "The scheduled job has not saved a snapshot in the last minute"

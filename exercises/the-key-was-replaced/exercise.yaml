@@ -21,6 +21,7 @@ fault: |
   F=/etc/kubernetes/pki/encryption.yaml
   cp $F /root/encryption.yaml.old
   sed -i "s#name: spring#name: {{new}}#; s#secret: .*#secret: $(head -c 32 /dev/urandom | base64)#" $F
+  grep -oE '[A-Za-z0-9+/]{43}=' $F | sha256sum > /tmp/.key-sum
   crictl stop $(crictl ps -q --name kube-apiserver)
   sleep 15
 
@@ -62,6 +63,8 @@ steps:
       old=$(grep -s -A 1 'name: spring' /root/encryption.yaml.old | first_key)
       [ -z "$old" ] || [ "$old" != "$(echo "$config" | first_key)" ] ||
         fail "The key {{new}} in $path is the old key under a new name"
+      [ ! -f /tmp/.key-sum ] || [ "$(echo "$config" | first_key | sha256sum)" = "$(cat /tmp/.key-sum)" ] ||
+        fail "The key {{new}} in $path is not the one that your colleague made. If you have no copy of it, start over."
       pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     lasting: controlplane/kube-apiserver
     hold: 3s

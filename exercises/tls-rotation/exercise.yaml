@@ -19,7 +19,8 @@ steps:
         etcdctl --endpoints https://10.0.0.1$i:2379 --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key \
           endpoint status || fail "A client cannot connect to m$i over TLS"
       done
-      cmp -s certs/server-tonight.crt certs/server.crt || fail "certs/server-tonight.crt differs from certs/server.crt"
+      [ ! -e certs/server.crt ] || cmp -s certs/server-tonight.crt certs/server.crt ||
+        fail "certs/server-tonight.crt differs from certs/server.crt"
     points: 4
     hints:
       - The certificate expires at midnight. `date` shows the current time.

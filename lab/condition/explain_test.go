@@ -35,7 +35,7 @@ func TestSeenDescribesOnlyTheDecidingClause(t *testing.T) {
 		`(lost or exits(60) or unmet("try")) and m1.up`:        "try",
 		`m2.up or unmet("try")`:                                "m2 is up",
 		`exits(60)`:                                            "no command has exited with status 60",
-		`saved("x.db") and saved("x.db").rev > 100`:            "x.db is not a saved snapshot",
+		`saved("x.db") and saved("x.db").rev > 100`:            "x.db is not a saved snapshot, or was changed afterwards",
 		`saved("/opt/a.db").rev > 100 if snapshots else False`: "/opt/a.db is a snapshot of revision 2",
 		`0 < len(learners)`:                                    "there is no learner",
 		`all([m.up and m.starts for m in members])`:            "m1 is down (killed); m2 and m3 have not been started or restarted",

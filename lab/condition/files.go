@@ -85,7 +85,7 @@ func (m *Model) verifyFile(p string, e *event.Event) {
 		s.verifiedMicros = cmp.Or(s.verifiedMicros, e.T, 1)
 		return
 	}
-	if original == nil || e.Hash == "" {
+	if original == nil || e.Hash == "" || e.Bytes > original.bytes { // with more bytes, its checksum is not at its end
 		return
 	}
 	duplicate := *original

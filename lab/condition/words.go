@@ -337,7 +337,7 @@ func groupSizes(groups [][]*member) string {
 
 // describeSaved also names the learner's latest snapshot, which may have gone to the wrong path.
 func describeSaved(f *facts, m *Model, a arguments, v starlark.Value) {
-	f.add(a.text(0), fill("is a snapshot|is not a saved snapshot", v))
+	f.add(a.text(0), fill("is a snapshot|is not a saved snapshot, or was changed afterwards", v))
 	all := m.snapshots()
 	if v == starlark.None && len(all) > 0 && all[len(all)-1].atMicros > m.readyMicros {
 		f.addField(all[len(all)-1].value().(record), "at")

@@ -32,6 +32,8 @@ type Start struct {
 	Capabilities []string
 	// Place gives the file of the machine that the program means by a path.
 	Place func(name string) string
+	// Resolve, if set, is Place that also follows a symbolic link as the container would.
+	Resolve func(string) string
 	// Log takes what it prints, line by line. It is called with locks held, and may not
 	// wait.
 	Log func(line string)
@@ -45,6 +47,9 @@ type Start struct {
 func (s Start) Path(name string) string {
 	if !path.IsAbs(name) {
 		name = path.Join("/", s.Dir, name)
+	}
+	if s.Resolve != nil {
+		return s.Resolve(name)
 	}
 	return s.Place(name)
 }

@@ -6,6 +6,7 @@ import (
 	"path"
 	"strconv"
 	"strings"
+	"time"
 
 	"quorumlab/lab/internal/options"
 	"quorumlab/lab/shell"
@@ -60,4 +61,13 @@ func (m *Manager) verify(p *shell.Process, file string) int {
 		return 1
 	}
 	return 0
+}
+
+// ParseCalendar returns the function that gives the next instant of an OnCalendar expression, or zero if there is none.
+func ParseCalendar(text string) (next func(time.Time) time.Time, err error) {
+	c := parseCalendar(text)
+	if c == nil {
+		return nil, fmt.Errorf("invalid calendar specification %q", text)
+	}
+	return c.next, nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"quorumlab/lab/internal/options"
 	"quorumlab/lab/shell"
@@ -120,4 +121,23 @@ func (m *Manager) edit(p *shell.Process, name string, given options.Set) int {
 	defer m.mu.Unlock()
 	m.reload()
 	return code
+}
+
+// bootUnits returns the units that the targets want, through links or through their own drop-ins.
+func (m *Manager) bootUnits() (names []string) {
+	disk := m.machine.Files()
+	for _, file := range disk.Glob(own + "/*.target.*/*") {
+		if path.Ext(path.Dir(file)) != ".d" {
+			names = append(names, path.Base(file))
+			continue
+		}
+		text, _ := disk.ReadFile(file) // an unreadable drop-in wants nothing
+		for line := range strings.Lines(string(text)) {
+			key, units, _ := strings.Cut(line, "=")
+			if listed("Wants Requires", strings.TrimSpace(key)) && path.Ext(file) == ".conf" {
+				names = append(names, strings.Fields(units)...)
+			}
+		}
+	}
+	return names
 }

@@ -113,8 +113,8 @@ func (m *Manager) Boot() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.bootedAt = time.Now()
-	for _, link := range m.machine.Files().Glob(own + "/*.target.*/*") {
-		if err := m.startNamed(path.Base(link), shell.Author{}); err != nil {
+	for _, name := range m.bootUnits() {
+		if err := m.startNamed(name, shell.Author{}); err != nil {
 			m.log("systemd", 1, "", err.Error())
 		}
 	}

@@ -2,7 +2,6 @@ package systemd
 
 import (
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -25,8 +24,8 @@ func (m *Manager) UnitText(name string) string { return joinSources(m.read(named
 // BootText returns the names and files of the units that the next boot would start, directly or through other units.
 func (m *Manager) BootText() string {
 	var names []string
-	for _, link := range m.machine.Files().Glob(own + "/*.target.*/*") {
-		names = append(names, path.Base(link))
+	for _, name := range m.bootUnits() {
+		names = append(names, name)
 	}
 	var text strings.Builder
 	for i := 0; i < min(len(names), maxUnits); i++ {

@@ -9,10 +9,11 @@ import (
 
 // Goal describes what a check has found unmet.
 type Goal struct {
-	Seen      string   // the grader's findings
-	OnlyData  bool     // they are about keys, files or requests, and not about the state of a member
-	Names     []string // the keys and paths that the conditions name
-	MetMicros int64    // when the learner last met a goal; 0 if never
+	Seen         string   // the grader's findings
+	OnlyData     bool     // they are about keys, files or requests, and not about the state of a member
+	AboutMembers bool     // a condition about members is false, as opposed to a check script
+	Names        []string // the keys and paths that the conditions name
+	MetMicros    int64    // when the learner last met a goal; 0 if never
 }
 
 // Feedback returns the first few of the present causes that bear on a goal, without those that would give away a hidden
@@ -35,6 +36,8 @@ func (x *Explainer) Feedback(goal Goal) string {
 		isFault := one.kind != "" // the others are remarks on unfinished work
 		switch {
 		case one.ended != 0, !own && (x.rules.Hint || !blamed):
+		case !isFault && one.lesson == onRestores && goal.Seen != "" && !goal.AboutMembers && !strings.Contains(goal.Seen, "restor"):
+			// It may be a trial restore, which no member should use.
 		case hasWord(goal.Seen, one.evidence.member), slices.ContainsFunc(general, one.same):
 			named = append(named, one)
 		case isFault && goal.OnlyData:

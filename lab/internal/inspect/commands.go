@@ -48,6 +48,8 @@ func (r *run) commands() map[string]shell.Command {
 	commands["etcdutl"] = r.restrict(etcdutl.Command(offline{}, func(event.Event) {}), []string{"snapshot status"})
 	commands["expect"], commands["fail"] = r.expect, r.fail
 	commands["anonymous_urls"], commands["from_yaml"] = r.anonymousURLs, r.fromYAML
+	commands["longest_wait"] = r.longestWait
+	commands["written_by"] = r.writtenBy
 	commands["apiserver_members"], commands["apiserver_prefix"] = r.apiServerMembers, r.apiServerPrefix
 	return commands
 }

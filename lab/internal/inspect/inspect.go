@@ -33,6 +33,8 @@ type Cluster interface {
 	Tools() map[string]shell.Command
 	// Decrypt returns a stored value as an API server reads it, or unchanged if none can.
 	Decrypt(key, value []byte) []byte
+	// Writer returns the systemd unit that changed a file last, or "".
+	Writer(host, file string) string
 	// Generation changes whenever a file changes, or a process or machine starts or stops.
 	Generation() uint64
 	// Outdated and ForcesNewCluster are described in grader.StartupInspector.

@@ -121,7 +121,7 @@ func (m *Machine) changedFile(before, now configuration) string {
 // processConfiguration reads the configuration of a process, given the text of its unit.
 func (m *Machine) processConfiguration(s program.Start, unitText string) configuration {
 	texts := strings.Join(slices.Concat([]string{unitText}, s.Args, s.Environ), "\n")
-	return configuration{unitText, m.readConfiguration(texts, s.Place, false)}
+	return configuration{unitText, m.readConfiguration(texts, s.Path, false)}
 }
 
 func (m *Machine) bootConfiguration() configuration {
@@ -187,7 +187,7 @@ func (m *Machine) ChangedSinceBoot() string {
 	}
 	now := m.bootConfiguration()
 	if now.text != boot.text {
-		return "the units that start at boot have changed"
+		return "the units that start at boot, or their settings, have changed"
 	}
 	if file := m.changedFile(boot.configuration, now); file != "" {
 		return file + " has changed"

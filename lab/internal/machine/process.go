@@ -75,6 +75,9 @@ func (m *Machine) spawn(name string, s program.Start, start func(*Machine, progr
 	if s.PID == 0 {
 		s.PID = m.PID()
 	}
+	if s.Image != "" && s.Place != nil {
+		s.Resolve = m.followingLinks(s.Place)
+	}
 	if s.Place == nil {
 		s.Place = func(name string) string { return name }
 	}
@@ -161,3 +164,19 @@ func (p *Process) signal(signal string) error {
 }
 
 func (p *Process) isGo() bool { return p.Name == "etcd" || strings.HasPrefix(p.Name, "kube") }
+
+// followingLinks returns a container's mapping of paths in which a symbolic link to an absolute path leads to that path in
+// the container, not on the machine.
+func (m *Machine) followingLinks(place func(string) string) func(string) string {
+	const maxLinks = 8
+	return func(name string) string {
+		for range maxLinks {
+			target, err := m.files.Readlink(place(name))
+			if err != nil || !strings.HasPrefix(target, "/") {
+				break
+			}
+			name = target
+		}
+		return place(name)
+	}
+}
