@@ -56,6 +56,7 @@ type Run struct {
 	Decision Decision
 	Most     int  // the points that its replay could earn
 	Apart    bool // it is not the one run of a sealed exam task
+	Dropped  bool // it was that run, until staff declined work that may have been done while the exam was stopped
 }
 
 // Gap is a time during which work on an exam attempt does not count. A zero Before means that it has not ended.
@@ -135,6 +136,9 @@ func (p *Policy) decisionOn(run Run) Decision {
 func (p *Policy) Score(run Run) Score {
 	s := Score{Decision: p.decisionOn(run)}
 	_, s.Missed = p.MissedSince(run.Received, run.Attempt)
+	if run.Dropped && s.Missed == "" {
+		s.Missed = "possibly entered while the exam was stopped"
+	}
 	if run.Apart && s.Missed == "" {
 		s.Missed = "not a continuation of the task's run"
 	}

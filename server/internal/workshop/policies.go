@@ -114,7 +114,7 @@ func (p *Policies) Score(l *Learner, run *Submission) bool {
 	*run = p.WithDecision(l, *run)
 	run.Score = p.Of(l, run.Exercise).Score(scoring.Run{
 		Points: run.Points, Received: run.Sent, Entry: run.Learner, Attempt: run.Attempt, Decision: run.Decision,
-		Most: run.Most, Apart: run.Role == SideRun,
+		Most: run.Most, Apart: run.Role == SideRun, Dropped: run.Role == DroppedRun,
 	})
 	return run.Role != ReplacedRun && (!run.Unfinished || p.GradesUnfinished(run.Exercise))
 }

@@ -19,6 +19,7 @@ const (
 	FlaggedRun  RunRole = "flagged"  // the same, with inputs that may have been entered while the exam was stopped
 	EarlierRun  RunRole = "earlier"  // the main run at a deadline, after which its work is worth less
 	SideRun     RunRole = "side"     // any other run; it counts only if staff accept it
+	DroppedRun  RunRole = "dropped"  // a flagged run that staff declined; the main run has continued without that work
 	ReplacedRun RunRole = "replaced" // it has been continued since, and is neither counted nor listed
 )
 
@@ -60,6 +61,8 @@ func (t TaskRuns) ToGrade(policy *scoring.Policy, attempt string) (all []RunToGr
 			return
 		} else if n <= source.Joined { // staff have declined it, and can undo that
 			add(source, n, FlaggedRun)
+		} else if t.hasDroppedWork(inputs) {
+			add(source, n, DroppedRun)
 		} else {
 			add(source, n, SideRun)
 		}
@@ -74,6 +77,17 @@ func (t TaskRuns) ToGrade(policy *scoring.Policy, attempt string) (all []RunToGr
 		side(source, len(source.inputs()))
 	}
 	return all
+}
+
+// hasDroppedWork reports whether a run has doubted inputs that have since left the main run.
+func (t TaskRuns) hasDroppedWork(inputs []recording.Input) bool {
+	for _, r := range t.Saved {
+		common := shared(r.inputs(), inputs)
+		if slices.ContainsFunc(r.Doubts, func(at int) bool { return r.Joined <= at && at < common }) {
+			return true
+		}
+	}
+	return false
 }
 
 // longest returns the first of the saved runs that start with some inputs and have the highest measure, or nil.

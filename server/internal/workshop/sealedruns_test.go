@@ -141,7 +141,7 @@ func TestRunsToGrade(t *testing.T) {
 		{"xa?bc", 1, 0, "xabc:flagged xa:earlier"},
 		{"xa?bc -xabc", 0, 0, "xa:final xabc:flagged"},
 		{"xa?bc +xabc", 0, 0, "xabc:final"},
-		{"xa?|bc xad -xabc", 0, 0, "xad:final xabc:side"},
+		{"xa?|bc xad -xabc", 0, 0, "xad:final xabc:dropped"},
 	} {
 		policy := &scoring.Policy{LatePercent: test.credit, Attempts: map[string][]scoring.Gap{"a": nil}}
 		if test.due > 0 {

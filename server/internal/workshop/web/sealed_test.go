@@ -194,6 +194,39 @@ func TestDeclinedWorkStaysDeclined(t *testing.T) {
 	}
 }
 
+func TestDeclinedWorkKeepsItsReasonAfterReopening(t *testing.T) {
+	const flagged, late = "possibly entered while the exam was stopped", "received while the exam was stopped"
+	for _, test := range []struct{ before, after, reason string }{
+		{"pause resume", "end", flagged},
+		{"pause", "end", late},
+		{"end", "", late},
+		{"pause end", "", late},
+	} {
+		t.Run(test.before, func(t *testing.T) {
+			c, ana, task, run := sealedExam(t, sealedSettings)
+			ana.Save(earn(run, 1))
+			for change := range strings.FieldsSeq(test.before) {
+				proctor(c, change)
+			}
+			ana.Save(earn(run, 6))
+			if test.after != "" {
+				proctor(c, test.after)
+			}
+			if grades := c.Grade(); len(grades.Held()) > 0 {
+				decide(c, grades.Held()[0].Held, "decline")
+			} else {
+				decide(c, grades.Flagged()[0].Flagged, "decline")
+			}
+			proctor(c, "reopen")
+			ana.Save(ana.Save(mainRun(ana, task)).Commands(1))
+			proctor(c, "end")
+			c.ExpectTotal(1)
+			page := c.Page("/grades/" + ana.Learner + "/" + task + "/report")
+			ExpectText(t, page, "A saved run was "+test.reason+". Staff declined it", "6 of 6, "+test.reason)
+		})
+	}
+}
+
 func TestASealedAttemptThatARestoreHasLost(t *testing.T) {
 	c := NewCourse(t, "exam=1&"+sealedSettings)
 	c.Judge = lastCommandCounts

@@ -81,7 +81,7 @@ func recordAdmission(tx *sql.Tx, task []any, run string, a workshop.Admission) e
 		" AND (id = ?4 OR joined > ?5)", append(task, run, a.Kept)...)
 	if err == nil {
 		_, err = tx.Exec("UPDATE submissions SET role = ?4 WHERE "+workstore.OfTask+" AND role = ?5 AND decision = ?6",
-			append(task, string(workshop.SideRun), string(workshop.FlaggedRun), int(scoring.Declined))...)
+			append(task, string(workshop.DroppedRun), string(workshop.FlaggedRun), int(scoring.Declined))...)
 	}
 	if err == nil && a.Doubted {
 		_, err = tx.Exec(`UPDATE inputs SET doubted_from = ?2
