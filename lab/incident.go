@@ -3,7 +3,9 @@ package lab
 import (
 	"context"
 	"errors"
+	"fmt"
 
+	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/workload"
 	"quorumlab/lab/kube/kubeconfig"
@@ -35,6 +37,27 @@ func (c labCommand) Complete(words []string, word string) []string {
 		return c.w.LabFilter.Complete(words, word, labctl.Completer(authoredFaults{World: c.w}))
 	}
 	return labctl.Completer(authoredFaults{World: c.w}).Complete(words, word)
+}
+
+// ConcealFaults limits what the learner's `lab` commands show to what real tools would, or lifts that limit. Unlike an
+// incident's [LabFilter], it leaves every command available, because exam tasks are repaired with them.
+func (w *World) ConcealFaults(on bool) { w.concealed.Store(on) }
+
+// Concealed tells labctl whether to hide faults. The exercise's own scripts, which have no author, see everything.
+func (a authoredFaults) Concealed() bool { return a.concealed.Load() && a.by != shell.Author{} }
+
+// Until refuses a condition whose truth would reveal what is concealed.
+func (a authoredFaults) Until(ctx context.Context, source string) (seen string, err error) {
+	if a.Concealed() {
+		goal, err := condition.CompileGoal(source)
+		if err != nil {
+			return "", err
+		}
+		if word := goal.Revealing(); word != "" {
+			return "", fmt.Errorf("%q is not available in an exam, because no real tool shows it", word)
+		}
+	}
+	return a.World.Until(ctx, source)
 }
 
 // Reboot reboots a machine of the topology, as its reboot command does, or boots it if it is off. It ignores other names.

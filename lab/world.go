@@ -7,6 +7,7 @@ package lab
 import (
 	"cmp"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"quorumlab/lab/condition"
@@ -90,6 +91,7 @@ type World struct {
 	AfterTick func(nowMicros int64)
 	// LabFilter, if set, handles every use of the `lab` command.
 	LabFilter LabFilter
+	concealed atomic.Bool // see ConcealFaults
 	// OnLog, if set, observes log events, under the same rules as an observer.
 	OnLog func(*event.Event)
 	// Extra handles inputs the world itself does not know, by their type.

@@ -34,6 +34,8 @@ type exerciseInput struct {
 	SHA256 string          `json:"sha256"`
 	Spec   json.RawMessage `json:"spec"`
 	Trace  bool            `json:"trace"` // emit script events, for the author
+	// Exam marks a run of the mock exam, whose tasks can also be practiced. A sealed task needs no mark.
+	Exam bool `json:"exam"`
 }
 
 // attach lets the world take exercises.
@@ -112,9 +114,10 @@ func (a *attempt) begin(raw []byte) error {
 		a.world.NoteBaseline()
 	}
 	a.world.RestrictWhy(lab.WhyRules{
-		Refused: spec.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
+		Refused: spec.Exam || in.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
 	})
 	a.world.JudgeWhy(g.BrokenRules)
+	a.world.ConcealFaults(in.Exam || spec.Sealed)
 	if spec.Sealed {
 		a.seal()
 	}
@@ -212,6 +215,7 @@ func (a *attempt) reveal([]byte) error {
 		return errors.New("reveal: there is no exercise")
 	}
 	a.grader.Reveal()
+	a.world.ConcealFaults(false)
 	if a.incident != nil {
 		a.incident.revealed.Store(true)
 	}

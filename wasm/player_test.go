@@ -14,6 +14,7 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 	"testing/cryptotest"
@@ -134,6 +135,12 @@ func (j *job) play() *answer {
 		return &p.answer
 	}
 	for i, text := range j.Lines {
+		if words, isTab := strings.CutSuffix(text, "\t"); isTab && slices.Contains(j.Keep, "completion") {
+			request, _ := json.Marshal(map[string]any{"type": "complete", "session": 1, "text": words, "cursor": len(words)})
+			_ = w.Input(request)
+			p.RunTick()
+			continue
+		}
 		p.prompt = ""
 		line, _ := json.Marshal(map[string]any{"type": "line", "session": 1, "text": text})
 		_ = w.Input(line) // what is refused is told by an event

@@ -23,7 +23,12 @@ import (
 )
 
 // whyRun plays an exercise in TestPlayer, and returns the events that concern explanations and the terminal.
-func whyRun(t *testing.T, spec grader.Spec, lines ...string) (events []event.Event) {
+func whyRun(t *testing.T, spec grader.Spec, lines ...string) []event.Event {
+	return playLines(t, spec, false, lines...)
+}
+
+// playLines is whyRun with a choice of the mock exam. It also returns logs and completions.
+func playLines(t *testing.T, spec grader.Spec, inExam bool, lines ...string) (events []event.Event) {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false) // the player undoes such escapes before the hash is checked
@@ -31,11 +36,13 @@ func whyRun(t *testing.T, spec grader.Spec, lines ...string) (events []event.Eve
 		t.Fatal(err)
 	}
 	compiled := bytes.TrimSpace(text.Bytes())
-	input, _ := json.Marshal(exerciseInput{"exercise", spec.ID, fmt.Sprintf("%x", sha256.Sum256(compiled)), compiled, false})
+	input, _ := json.Marshal(exerciseInput{
+		Type: "exercise", ID: spec.ID, SHA256: fmt.Sprintf("%x", sha256.Sum256(compiled)), Spec: compiled, Exam: inExam,
+	})
 	const patience = int(10 * time.Minute / lab.Tick)
 	request, _ := json.Marshal(job{
 		World: spec.World, Seed: 1, Exercise: input, Lines: lines, BootTicks: patience, LineTicks: patience,
-		Keep: []string{"why", "hint", "output", "error"},
+		Keep: []string{"why", "hint", "output", "error", "log", "completion"},
 	})
 	player := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestPlayer$", os.DevNull)
 	player.Stdin = bytes.NewReader(append(request, '\n'))

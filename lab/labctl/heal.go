@@ -32,9 +32,10 @@ func (c *call) heal() error {
 	return nil
 }
 
-// noticeBackoff names a difference from real networks, if a repair has changed the links.
+// noticeBackoff names a difference from real networks, if a repair has changed the links. In an exam, that would
+// tell which link was cut.
 func (c *call) noticeBackoff(before []Link) {
-	if !slices.Equal(before, c.world.Links()) {
+	if !c.concealed() && !slices.Equal(before, c.world.Links()) {
 		c.Notice("the lab does not simulate TCP's backoff here; a real member can take as long to rejoin as it was cut off")
 	}
 }

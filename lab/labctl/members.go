@@ -29,6 +29,9 @@ func (c *call) members() error {
 		fmt.Fprint(t, "\tCOMMAND")
 	}
 	for _, m := range c.world.Members() {
+		if c.concealed() {
+			m.State = observedState(m)
+		}
 		fmt.Fprintf(t, "\n%s\t%s\t%s\t%s:2379\t%s:2380\t%s", m.Name, m.ID, m.Address, m.Address, m.Address, m.State)
 		if long {
 			fmt.Fprint(t, "\t"+m.Command)

@@ -169,6 +169,14 @@ func (c *call) listSites(m *sites.Map) {
 		return
 	}
 	t := tabwriter.NewWriter(c.Stdout, 0, 8, 2, ' ', 0)
+	defer t.Flush() // a closed pipe ends the command anyway
+	if c.concealed() {
+		fmt.Fprintln(t, "SITE\tMACHINES")
+		for _, name := range names {
+			fmt.Fprintf(t, "%s\t%s\n", name, strings.Join(m.Machines(name), ","))
+		}
+		return
+	}
 	fmt.Fprintf(t, "SITE\tPOWER\tMACHINES\tRTT TO %s\n", strings.Join(names, "\t"))
 	for _, a := range names {
 		power := "on"
@@ -185,7 +193,6 @@ func (c *call) listSites(m *sites.Map) {
 		}
 		fmt.Fprintln(t)
 	}
-	_ = t.Flush() // a closed pipe ends the command anyway
 }
 
 func routeName(a, b string) string {

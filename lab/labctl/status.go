@@ -27,9 +27,17 @@ func (c *call) status() error {
 	t := tabwriter.NewWriter(&b, 0, 8, 2, ' ', 0)
 	fmt.Fprintln(t, "MEMBER\tSTATE\tROLE\tTERM\tLEADER\tLOG\tCOMMIT\tAPPLIED\tREVISION")
 	for _, m := range list {
-		fmt.Fprintf(t, "%s\t%s\t%s\t%d\t%s\t%d\t%d\t%d\t%d\n", m.Name, stateText(m), dash(m.Role), m.Term, dash(m.Leader), m.Last, m.Commit, m.Applied, m.Revision)
+		if c.concealed() {
+			fmt.Fprintln(t, observedRow(m))
+		} else {
+			fmt.Fprintln(t, statusRow(m))
+		}
 	}
 	_ = t.Flush()
+	if c.concealed() {
+		c.printf("%sfaults are not listed in an exam\n", b.String())
+		return nil
+	}
 	placed := sitesOf(c.world)
 	lines := slices.Concat(siteFaults(placed), memberFaults(list, placed), linkFaults(c.world.Links(), placed))
 	if len(lines) == 0 {
@@ -40,6 +48,11 @@ func (c *call) status() error {
 	}
 	c.printf("%s", b.String())
 	return nil
+}
+
+func statusRow(m Member) string {
+	return fmt.Sprintf("%s\t%s\t%s\t%d\t%s\t%d\t%d\t%d\t%d",
+		m.Name, stateText(m), dash(m.Role), m.Term, dash(m.Leader), m.Last, m.Commit, m.Applied, m.Revision)
 }
 
 // withoutFaults is the last line if there is nothing to list below the table. It does not name the members that are

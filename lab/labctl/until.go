@@ -37,6 +37,9 @@ func (c *call) until() error {
 	ctx, cancel := context.WithTimeout(c.Ctx, limit)
 	defer cancel()
 	seen, err := c.world.Until(ctx, condition)
+	if c.concealed() {
+		seen = "not shown in an exam"
+	}
 	switch {
 	case c.Ctx.Err() != nil:
 		return errInterrupted
@@ -44,6 +47,9 @@ func (c *call) until() error {
 		return fmt.Errorf("not within %v: %s; seen: %s", limit, condition, orNothing(seen))
 	case err != nil:
 		return usagef("%v", err)
+	}
+	if c.concealed() {
+		seen = condition
 	}
 	c.printf("after %v: %s\n", c.Now().Sub(begin).Round(time.Millisecond), orNothing(seen))
 	return nil

@@ -23,7 +23,7 @@ Object.assign(globalThis, {
   requestAnimationFrame: () => 0,
   addEventListener: () => undefined,
   setInterval: () => 0,
-  location: { pathname: "/exam/", search: "" },
+  location: { href: "https://lab.test/exam/", pathname: "/exam/", search: "" },
   history: { state: null, replaceState: () => undefined },
   localStorage: shelf,
   sessionStorage: { getItem: () => null, setItem: () => undefined },

@@ -18,7 +18,8 @@ import type { Json } from "./json.ts";
 import type { Until } from "./until.ts";
 
 /** The exercise of a run: its compiled JSON, or where the Worker gets it. */
-export type ExerciseSource = ExerciseName & ({ readonly spec: Json } | { readonly url: string });
+export type ExerciseSource = ExerciseName &
+  ({ readonly spec: Json } | { readonly url: string }) & { readonly exam?: boolean };
 
 /** Where lab.wasm is. A Worker compiles it once and keeps it for every later start. */
 export interface LabSource {

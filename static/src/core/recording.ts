@@ -107,7 +107,8 @@ export type Input =
   /** The next piece of a snapshot file, in base64. */
   | { readonly type: "import"; readonly size: number; readonly data: string; readonly keysOnly?: true }
   | { readonly type: "lab"; readonly text: string }
-  | { readonly type: "exercise"; readonly id: string; readonly sha256: string; readonly spec: Json; readonly trace?: boolean }
+  /** With `exam`, the `lab` command does not show the faults. A sealed task needs no such mark. */
+  | { readonly type: "exercise"; readonly id: string; readonly sha256: string; readonly spec: Json; readonly trace?: boolean; readonly exam?: boolean }
   /** These four carry the connections of real clients, for `quorumlab up`. */
   | { readonly type: "expose"; readonly port: number; readonly held?: boolean }
   | { readonly type: "connect"; readonly id: number; readonly host: string }

@@ -12,7 +12,8 @@
  * which change ten times a second at most while time runs.
  */
 
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
+import type { Chronicle } from "../core/chronicle.ts";
 import type { Reply, Request } from "../core/protocol.ts";
 import type { Input, Recording } from "../core/recording.ts";
 import type { State } from "../core/state.ts";
@@ -58,11 +59,15 @@ export class Lab extends Listeners {
   readonly runs: Runs;
   readonly pace = new Pace((request) => this.remote.tell(request));
   private readonly remote: Remote;
-  private readonly view = new View(this.pace, {
-    happened: (event, head) => this.runs.retold || this.tellNews(event, head),
-    shown: (event, state) => this.tellEvent(event, state),
-    reset: () => this.tellReset(),
-  });
+  private readonly view = new View(
+    this.pace,
+    {
+      happened: (event, head) => this.runs.retold || this.tellNews(event, head),
+      shown: (event, state) => this.tellEvent(event, state),
+      reset: () => this.tellReset(),
+    },
+    () => this.concealed.peek(),
+  );
   private readonly beat = new Beat();
   /** Nobody begins another run from an earlier instant: what is typed while looking back goes to the head. */
   readonly oneWay = signal(false);
@@ -70,8 +75,12 @@ export class Lab extends Listeners {
   readonly sealed = signal(false);
   /** No run or file enters or leaves the page, because the run is an attempt at a workshop's exam. */
   readonly confined = signal(false);
-  /** An incident's cause is still hidden: the page shows only what an operator could see, and does not rewind. */
+  /** The faults of an incident or an exam task are still hidden: the page shows only what an operator could see. */
   readonly concealed = signal(false);
+  /** The run is an exam task other than an incident. */
+  readonly examTask = signal(false);
+  /** An incident is concealed: monitoring has the diagram's place, and the page does not rewind. */
+  readonly onCall = computed(() => this.concealed.value && !this.examTask.value);
   /** Set while the page follows somebody else's run. */
   readonly following = signal<Following | null>(null);
   /** Set while the terminal types a lesson's block. Rewinding would drop the lines that remain. */
@@ -130,6 +139,16 @@ export class Lab extends Listeners {
   /** now is the instant that is shown, in microseconds. */
   get now(): number {
     return this.view.now;
+  }
+
+  /** The first instant that can be shown. While faults are concealed, that is the end of the setup. */
+  get begin(): number {
+    return this.view.begin;
+  }
+
+  /** What the timeline may show. */
+  get timelineChronicle(): Chronicle {
+    return this.concealed.value ? this.view.commands : this.chronicle;
   }
 
   /** aim is the instant that was asked for last, which the next frame shows: keys that follow each other fast count from there. */
@@ -253,7 +272,7 @@ export class Lab extends Listeners {
   }
 
   private get canRewind(): boolean {
-    return this.history.count > 0 && !this.runs.replay.holds && !this.concealed.value;
+    return this.history.count > 0 && !this.runs.replay.holds && !this.onCall.value;
   }
 
   /** toNow shows the head of the run again, where time stands still until somebody plays. */

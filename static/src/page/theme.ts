@@ -26,6 +26,10 @@ try {
   if (machines && machines !== "alone") {
     document.documentElement.classList.add("machines-chosen");
   }
+  // A workshop's exam has other rules than the mock exam, whose text is in the page (exam/bind.ts).
+  if (/[?&]class=/.test(location.search) || localStorage.getItem("quorumlab.class.member")) {
+    document.documentElement.classList.add("in-workshop");
+  }
 } catch {
   // No storage: the system's own preference stands.
 }

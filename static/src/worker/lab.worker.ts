@@ -140,15 +140,16 @@ async function exerciseInput(request: StartRequest): Promise<Input | undefined> 
   if (exercise === undefined || request.recording !== undefined) {
     return undefined;
   }
-  const { id, sha256 } = exercise;
+  const input = { type: "exercise", id: exercise.id, sha256: exercise.sha256 } as const;
+  const mode = exercise.exam === true && { exam: true };
   if ("spec" in exercise) {
-    return { type: "exercise", id, sha256, spec: exercise.spec };
+    return { ...input, spec: exercise.spec, ...mode };
   }
   const response = await fetch(exercise.url);
   if (!response.ok) {
     throw new Error(`the exercise could not be fetched: the server returned ${response.status} ${response.statusText}`);
   }
-  return { type: "exercise", id, sha256, spec: await response.json() };
+  return { ...input, spec: await response.json(), ...mode };
 }
 
 /** answer meets a request that needs no download. */

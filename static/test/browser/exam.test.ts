@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { KeptRun } from "../../src/page/runs/store.ts";
-import { begin, finish, points, solution, solve, type Task, tasks } from "./exam.ts";
+import { begin, expectConcealed, finish, points, solution, solve, type Task, tasks } from "./exam.ts";
 import { liveTest } from "./harness/live.ts";
 import { site, Visit } from "./visit.ts";
 
@@ -12,7 +12,7 @@ const visit = new Visit();
 const button = (name: string) => visit.page.getByRole("button", { name, exact: true });
 
 /** How many inputs each run has that the browser keeps of a task; the exercise is one. */
-async function inputsKept({ id }: Task): Promise<number[]> {
+async function inputsKept({ id }: Pick<Task, "id">): Promise<number[]> {
   const texts = await visit.page.evaluate(
     (prefix) =>
       Object.keys(localStorage)
@@ -147,7 +147,7 @@ test("nobody goes back in time to do it better", async () => {
   assert.equal(await visit.page.locator(".runs").count(), 0);
 });
 
-test("the tasks that the exam had earlier are a second set to practise with", async () => {
+test("the tasks that the exam had earlier are a second set, whose faults only the replay shows", async () => {
   await visit.open();
   await visit.page.goto(`${site}/exam/`);
   await visit.prompt();
@@ -164,6 +164,18 @@ test("the tasks that the exam had earlier are a second set to practise with", as
     earlier.join(),
   );
   await visit.prompt();
+
+  await visit.page.getByRole("button", { name: /^Task \d: Diagnose two faulty members/ }).click();
+  await visit.page.getByRole("heading", { name: "Diagnose two faulty members" }).waitFor();
+  await visit.until("the task has started", async () => (await inputsKept({ id: "exam-diagnose" })).length > 0);
+  await visit.prompt();
+  await visit.type("lab status");
+  await visit.shows("faults are not listed in an exam");
+  await expectConcealed(visit.page, /700 ?ms|2380 (closed|drop)|is dropped|pre-candidate +\d|lab (disk|firewall)/, 17);
+  assert.deepEqual(await visit.violations(), []);
+  await finish(visit);
+  await visit.page.getByRole("button", { name: "Replay your run" }).last().click();
+  await visit.page.locator("#stage").getByText("fsync 700 ms").waitFor();
 });
 
 test("a task that does not arrive is asked for again", async () => {

@@ -1,5 +1,7 @@
 /** The steps that a candidate takes in the mock exam. */
 
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
 import { personal } from "../../src/core/personal.ts";
 import { site, type Visit } from "./visit.ts";
 
@@ -71,4 +73,29 @@ export async function finish(visit: Visit): Promise<void> {
   await visit.page.getByRole("button", { name: "End the exam", exact: true }).click();
   await visit.page.getByRole("button", { name: "End it", exact: true }).click();
   await visit.page.locator(".exam-report").waitFor();
+}
+
+/**
+ * Checks that no part of the lab shows or announces a task's faults, now or at the start of the timeline. That start
+ * must not be within the first `setupSeconds`.
+ */
+export async function expectConcealed(page: Page, faults: RegExp, setupSeconds: number): Promise<void> {
+  const lab = page.locator("#lab");
+  const tabs = lab.getByRole("tab");
+  assert.deepEqual(await tabs.allInnerTexts(), ["Terminal", "Logs", "Alerts", "Dashboard"]);
+  const diagrams = page.locator("#stage, #stage-compact, #stage-head, #stage-twin, #menu").filter({ visible: true });
+  assert.equal(await diagrams.count(), 0);
+  assert.equal(await lab.locator(".timeline-mark:not(.is-command), .timeline-reign, .timeline-stretch").count(), 0);
+  const timeline = page.getByRole("slider", { name: "Timeline" });
+  for (const key of ["Home", "End"]) {
+    await timeline.press(key);
+    await page.locator(".lookback.is-back").waitFor({ state: key === "Home" ? "visible" : "detached" });
+    assert.ok(Number(await timeline.getAttribute("aria-valuenow")) >= setupSeconds * 1000, key);
+    assert.doesNotMatch((await timeline.getAttribute("aria-valuetext")) ?? "", faults);
+    for (const tab of (await tabs.all()).reverse()) {
+      await tab.click();
+      await lab.getByText("Loading").waitFor({ state: "hidden" });
+      assert.doesNotMatch(`${await lab.innerText()}\n${await lab.ariaSnapshot()}`, faults);
+    }
+  }
 }

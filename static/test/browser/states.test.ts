@@ -6,7 +6,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { begin } from "./exam.ts";
+import { begin, finish } from "./exam.ts";
 import { fits, fitsEverywhere, isAccessible, LAPTOP, ROWS, screenshots, settle, terminalRows } from "./inspect.ts";
 import { showPanel } from "./panels.ts";
 import { site, Visit } from "./visit.ts";
@@ -238,6 +238,9 @@ test("the exam", async () => {
   const { page } = visit;
   await fitsEverywhere(page, "exam");
 
+  // The diagram and the other panels return after the exam.
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await finish(visit);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await settle(page);
   assert.ok((await terminalRows(page)) >= 30, "a diagram of two machines leaves the rest to the terminal");

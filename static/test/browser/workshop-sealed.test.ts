@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { strToU8, zipSync } from "fflate";
 import type { Page } from "playwright-core";
+import { expectConcealed } from "./exam.ts";
 import { waitUntil } from "./programs.ts";
 import { inBothThemes, Visit } from "./visit.ts";
 import { createWorkshop, ignoreComplaints, joinWorkshop, savedRun, typeLines, WorkshopServer } from "./workshop.ts";
@@ -19,6 +20,7 @@ lesson: elections
 minutes: 5
 level: 1
 cluster: {members: 3}
+start: etcdctl put vault 4711; sleep 3; etcdctl del vault; lab disk m2 slow 37ms
 steps:
   - id: open
     title: The vault is open
@@ -71,7 +73,13 @@ test("a sealed task has one run across an offline pause and two devices, and a r
 
   const laptop = await visit.openDevice(server.url);
   const link = await joinWorkshop(laptop, server.url, code, "Ana");
+  let releaseScript = (): void => {};
+  const released = new Promise<void>((resolve) => (releaseScript = resolve));
+  await laptop.route("**/assets/bind-*.js", (route) => released.then(() => route.continue()));
   await laptop.getByRole("link", { name: "Exam: Task 1" }).click();
+  await laptop.locator("#exam-intro .prose").waitFor({ state: "attached" });
+  assert.equal(await laptop.locator("#exam-intro").isVisible(), false, "the mock exam's rules");
+  releaseScript();
   await laptop.getByText("A task has one run.").waitFor();
   await press(laptop, "Begin the exam");
   await laptop.getByRole("dialog").getByRole("button", { name: "Begin the exam" }).click();
@@ -81,6 +89,11 @@ test("a sealed task has one run across an offline pause and two devices, and a r
     waitUntil(`${count} saved inputs`, async () => (await savedRun(laptop, key))?.inputs.length === count);
   await typeLines(laptop, "lab kill m3", "lab start m3");
   await saved(3);
+  await expectConcealed(laptop, /\b4711\b|\b37 ?ms|lab disk/, 3);
+  await press(laptop, "Play");
+  await inspect(laptop, "task");
+  await laptop.evaluate(() => document.body.appendChild(document.createElement("div")).classList.add("update"));
+  assert.equal(await laptop.locator(".update").isVisible(), false, "the offer of a course update");
   assert.equal(await laptop.getByRole("button", { name: /^Share/ }).count(), 0);
   const dataTransfer = await laptop.evaluateHandle(() => {
     const transfer = new DataTransfer();
@@ -116,7 +129,9 @@ test("a sealed task has one run across an offline pause and two devices, and a r
   await inspect(laptop, "set-aside");
   await laptop.goto("about:blank");
 
-  await press(phone, "Next task");
+  await phone.goto(link);
+  await phone.evaluate(() => localStorage.clear()); // as on a new device
+  await phone.getByRole("link", { name: "Exam: Task 2" }).click();
   await phone.locator(".incident-monitors").waitFor();
   assert.equal(await phone.locator("#stage").isVisible(), false);
   await inspect(phone, "incident");

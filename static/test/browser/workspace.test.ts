@@ -149,7 +149,7 @@ test("unsaved text survives a switch of exam tasks and a reload, and nano saves 
   const page = await visit.open(LAPTOP);
   await page.goto(`${site}/exam/`);
   await button("Begin the exam").click();
-  await page.locator(".tile").first().waitFor();
+  await visit.showsInput("controlplane:~#");
   await edit("vi a");
   await page.keyboard.type("ietcd");
   await button("Next task").click();

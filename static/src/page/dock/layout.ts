@@ -35,8 +35,11 @@ export class Layout {
   private readonly blockInView = new IntersectionObserver((entries) => {
     this.watching.value = entries.at(-1)?.isIntersecting === true;
   });
-  /** Whether a row of tiles replaces the diagram. An incident has its monitoring in that place. */
+  /** Whether a row of tiles replaces the diagram. An incident has its monitoring in that place, and an exam task nothing. */
   readonly compact = computed(() => {
+    if (this.dock.lab.concealed.value && !this.dock.lab.onCall.value) {
+      return true;
+    }
     if (this.watching.value) {
       return this.machineRows.value > 0 || this.dock.lab.watched().sites.size > 0;
     }

@@ -1,6 +1,7 @@
 import { computed, effect } from "@preact/signals";
 import { h, render } from "preact";
-import { status } from "../class/status.ts";
+import { inRoom } from "../class/room.ts";
+import { connection, status } from "../class/status.ts";
 import type { LabConfig } from "../config.ts";
 import { element } from "../course/dialog.ts";
 import type { Dock } from "../dock/dock.tsx";
@@ -10,7 +11,7 @@ import type { Lab } from "../lab.ts";
 import type { Keeper } from "../runs/keeper.ts";
 import { showTab } from "../tabs.ts";
 import { Exam, type ExamActions } from "./exam.ts";
-import { bindIncidents } from "./incident.tsx";
+import { bindConcealment } from "./concealment.tsx";
 import type { Sealed } from "./sealed.ts";
 import { ExamBar, ExamView } from "./views.tsx";
 
@@ -36,6 +37,8 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
       practiceOnly.toggleAttribute("hidden", status.value?.exam?.sealed === true);
     }
     intro?.toggleAttribute("hidden", exam.sitting.value !== null);
+    const asking = inRoom() && status.value?.received === undefined && connection.value === "connected";
+    intro?.classList.toggle("is-known", !asking);
   });
   effect(() => {
     const changing = exam.going && exam.sitting.value?.managed === true && exam.own.value === null;
@@ -64,7 +67,7 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
   });
   // A dialog that was opened before the attempt started on another device could otherwise be used during it.
   lab.confined.subscribe((confined) => confined && document.querySelector<HTMLDialogElement>("dialog.share")?.close());
-  bindIncidents(dock, layout);
+  bindConcealment(dock, layout);
   exam.goOn();
   exam.followServer();
   return exam.going;

@@ -23,7 +23,7 @@ import type { Sealed } from "./sealed.ts";
 import { askContinuation, forgetSealedTasks, sealedTask } from "./sealedtasks.ts";
 import { isRunning, settle } from "./settle.ts";
 import { end, follow, left, newSitting, percent, readSitting, type Sitting, scoreOfTask, type Task, total, withTask } from "./sitting.ts";
-import { isLost, isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt } from "./workshop.ts";
+import { isLost, isWithheld, openedAnywhere, prefetchTasks, serverAttempt, startAttempt, submitAttempt, takeLinkedTask } from "./workshop.ts";
 
 /** What the exam asks of the page. */
 export interface ExamActions {
@@ -73,6 +73,7 @@ export class Exam {
   ) {
     this.known = [...config.exercises, ...(config.exam.earlier ?? [])];
     this.sitting = signal<Sitting | null>(this.kept());
+    lab.examTask.value = true;
     this.lock(false);
     setInterval(() => this.tick(), TICK_MS);
     keeper.onSaved = (recording) => this.note(recording);
@@ -118,7 +119,7 @@ export class Exam {
     }
     this.lock(true);
     if (!over) {
-      void this.enter(value.at);
+      void this.enter(takeLinkedTask(value) ?? value.at);
     }
     this.tick();
     return true;
@@ -171,7 +172,7 @@ export class Exam {
       const resumed = value.sealed && value.paused !== undefined && !this.paused && this.own.value === null;
       if (this.going && (value.ended !== null || resumed)) {
         prefetchTasks(attempt);
-        void this.enter(value.at);
+        void this.enter(takeLinkedTask(value) ?? value.at);
       } else if (value.sealed && breaks !== status.value?.exam?.attempt?.breaks) {
         this.work?.save(); // shows the server that nothing was entered during the break
       }
@@ -193,7 +194,7 @@ export class Exam {
     this.lock(this.going);
     if (this.going) {
       this.tick();
-      void this.enter(0);
+      void this.enter(takeLinkedTask(sitting) ?? 0);
     }
   }
 
@@ -336,7 +337,7 @@ export class Exam {
       this.actions.resume(saved.recording);
     } else if (found === null) {
       this.change(withTask(this.sitting.value, at, { result: { steps: [], violations: [] } }));
-      this.actions.begin(own);
+      this.actions.begin({ ...own, exercise: { ...own.exercise, exam: true } });
     } else {
       this.keeper.goOn(found);
       this.actions.resume(found.kept.run.recording);
@@ -366,7 +367,7 @@ export class Exam {
     const run = continuation?.run ?? "local";
     this.setAside.value = continuation?.setAside === true;
     this.own.value = own;
-    this.lab.concealed.value = (own.variant?.spec as Spec | undefined)?.incident !== undefined;
+    this.lab.examTask.value = (own.variant?.spec as Spec | undefined)?.incident === undefined;
     this.change(withTask(value, at, { result: result ?? { steps: [], violations: [] } }));
     this.keeper.moveTo(placeOf(id));
     if (run === "local" && found !== null) {
@@ -510,6 +511,8 @@ export class Exam {
     this.lab.confined.value = sealed || (on && managed);
     this.lab.sealed.value = !this.seal.open;
     this.lab.oneWay.value = on;
+    // The last task's cluster stays on the page after the exam, so it stays concealed while results are withheld.
+    this.lab.concealed.value = on || (this.lab.concealed.peek() && !this.seal.open);
   }
 
   private change(sitting: Sitting): void {

@@ -94,6 +94,18 @@ export function prefetchTasks({ tasks, name, sealed }: Sitting): void {
   }
 }
 
+/** Returns the position of the task that the address names, once: a reload must stay at the learner's current task. */
+export function takeLinkedTask({ tasks }: Sitting): number | undefined {
+  const address = new URL(location.href);
+  const at = tasks.findIndex(({ id }) => id === address.searchParams.get("exam-task"));
+  if (at < 0) {
+    return undefined;
+  }
+  address.searchParams.delete("exam-task");
+  history.replaceState(history.state, "", address);
+  return at;
+}
+
 /** Reports whether the server has work on a task of the running attempt, from any device. */
 export function openedAnywhere(id: string): boolean {
   return status.value?.exam?.attempt?.opened.includes(id) === true;

@@ -17,25 +17,27 @@ const PANELS: readonly Panel[] = ["alerts", "dashboard"];
 /** Requests complete about once per second, so a longer silence means that one is stuck. */
 const STALLED_MICROS = 3_000_000;
 
-/** During an incident, the dock has the monitoring panels only while it is maximized and hides their usual place. */
+/**
+ * While faults are concealed, the dock offers only the logs and the monitoring. During an incident, it has the
+ * monitoring only while it is maximized and hides its usual place.
+ */
 export function offerPanels(dock: Dock, layout: Layout): void {
   effect(() => {
-    const concealed = dock.lab.concealed.value;
-    const maximized = layout.maximized.value;
-    if (concealed && !maximized && PANELS.some((panel) => panel === dock.shown.peek())) {
+    const hasMonitors = dock.lab.onCall.value && !layout.maximized.value;
+    if (hasMonitors && PANELS.some((panel) => panel === dock.shown.peek())) {
       dock.show(1);
       requestAnimationFrame(() =>
         document.querySelector<HTMLElement>(`.incident-monitors ${MAXIMIZE_BUTTON}`)?.focus(),
       );
     }
-    dock.offered.value = concealed ? ["logs", ...(maximized ? PANELS : [])] : null;
+    dock.offered.value = dock.lab.concealed.value ? ["logs", ...(hasMonitors ? [] : PANELS)] : null;
   });
 }
 
 /** Without a shift, as in an exam, the workload is only shown by `lab workload`. */
 export function Monitors({ shift, dock, layout }: { shift?: Shift; dock: Dock; layout: Layout }) {
   const [shown, show] = useState<Panel>("alerts");
-  if (!dock.lab.concealed.value || shift?.incident.identity.value === null || layout.maximized.value) {
+  if (!dock.lab.onCall.value || shift?.incident.identity.value === null || layout.maximized.value) {
     return null;
   }
   const maximize = (): void => {

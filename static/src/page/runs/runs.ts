@@ -339,5 +339,8 @@ export class Runs {
 /** exerciseOf is the exercise of a recording, with the text that entered with it. */
 function exerciseOf({ exercise, inputs }: Recording): { exercise?: ExerciseSource } {
   const entered = inputs.find(([, input]) => input.type === "exercise")?.[1];
-  return exercise !== undefined && entered?.type === "exercise" ? { exercise: { ...exercise, spec: entered.spec } } : {};
+  if (exercise === undefined || entered?.type !== "exercise") {
+    return {};
+  }
+  return { exercise: { ...exercise, spec: entered.spec, ...(entered.exam === true && { exam: true }) } };
 }

@@ -44,6 +44,8 @@ export class View {
   /** The run up to its head, whatever instant is shown. */
   readonly history = new History();
   readonly chronicle = new Chronicle();
+  /** The learner's commands alone, for a timeline that must not show what happened in the cluster. */
+  readonly commands = new Chronicle();
   readonly playhead = new Playhead();
   readonly readings = new Readings(this);
   readonly spotlight = signal<Spotlight | null>(null);
@@ -58,10 +60,13 @@ export class View {
   /** The instant to look at with the next frame. */
   private wanted: number | null = null;
   private backfill: Backfill | null = null;
+  /** When the learner got the first prompt. */
+  private setupEnd = Infinity;
 
   constructor(
     private readonly pace: Pace,
     private readonly audience: Audience,
+    private readonly hidesSetup: () => boolean = () => false,
   ) {}
 
   /** now is the instant that is shown, in microseconds. */
@@ -74,6 +79,11 @@ export class View {
     return this.wanted ?? this.now;
   }
 
+  /** The first instant that can be shown. */
+  get begin(): number {
+    return Math.max(this.history.begin, this.hidesSetup() ? Math.min(this.setupEnd, this.end) : 0);
+  }
+
   /** end is the instant of the run's head. */
   get end(): number {
     return this.playhead.now;
@@ -84,6 +94,8 @@ export class View {
     this.head = this.state = emptyState();
     this.history.clear();
     this.chronicle.clear();
+    this.commands.clear();
+    this.setupEnd = Infinity;
     this.playhead.reset();
     this.wanted = null;
     this.backfill?.cancel();
@@ -148,7 +160,7 @@ export class View {
 
   /** look turns to an instant with the next frame; many in one frame cost one. */
   look(micros: number): void {
-    this.wanted = Math.max(this.history.begin, micros);
+    this.wanted = Math.max(this.begin, micros);
   }
 
   /** Completes a pending look, so that an action before the next frame starts at the instant that the learner chose. */
@@ -161,7 +173,7 @@ export class View {
   /** turn shows an instant at once; from the end on it is the head. `upTo` stops within the instant, after that many events. */
   turn(micros: number, upTo?: number): void {
     this.wanted = null;
-    const now = Math.max(this.history.begin, micros);
+    const now = Math.max(this.begin, micros);
     if (now >= this.end) {
       this.toHead();
       return;
@@ -194,6 +206,11 @@ export class View {
     fold(this.head, event);
     this.history.push(event, this.head);
     this.chronicle.hear(event);
+    if (event.type === "command") {
+      this.commands.hear(event);
+    } else if (event.type === "ready") {
+      this.setupEnd = event.t;
+    }
     this.audience.happened(event, this.head);
     if (this.pace.live.value) {
       this.audience.shown(event, this.state);

@@ -8,6 +8,8 @@ export const sealed = {
     "A task has one run. You cannot undo a command or start a task again, not even on another device.",
     "The timer runs in real time, even while this page is closed. Your work is saved as you go.",
     "If you lose your connection, keep working on the same device. Your work is sent when the connection is back.",
+    "You see only what real tools show, so there is no cluster diagram. To repair a simulated machine, disk or " +
+      "network, use the commands in “lab help”.",
     "There are no hints. You may use each command’s help and the reference pages.",
   ],
   task: (number: number) => `Task ${number}`,

@@ -112,18 +112,19 @@ export class Timeline {
       lab.live.value;
       lab.version.value;
       lab.explains;
+      lab.concealed.value;
       this.draw();
     });
   }
 
   /** markBefore and markAfter go to the neighbouring mark. */
   markBefore(): void {
-    const mark = this.lab.chronicle.markBefore(this.lab.aim);
-    this.lab.look(mark?.t ?? this.lab.history.begin);
+    const mark = this.lab.timelineChronicle.markBefore(this.lab.aim);
+    this.lab.look(mark?.t ?? this.lab.begin);
   }
 
   markAfter(): void {
-    const mark = this.lab.chronicle.markAfter(this.lab.aim);
+    const mark = this.lab.timelineChronicle.markAfter(this.lab.aim);
     if (mark === null) {
       this.lab.toNow();
     } else {
@@ -146,13 +147,13 @@ export class Timeline {
 
   private draw(): void {
     const width = this.width / this.growth;
-    const { chronicle, history, playhead } = this.lab;
+    const { timelineChronicle: chronicle, begin, playhead } = this.lab;
     if (width === 0) {
       return;
     }
     const lanes = this.open ? [...chronicle.lanes].sort(([a], [b]) => (a < b ? -1 : 1)) : [];
     const height = BASE_HEIGHT + lanes.length * LANE_HEIGHT + (lanes.length > 0 ? 4 : 0);
-    this.fit(scaleFor(history.begin, playhead.now, width));
+    this.fit(scaleFor(begin, playhead.now, width));
     const stretches = lanes.reduce((sum, [, lane]) => sum + lane.length, 0);
     const key = [width, height, this.scale.begin, this.scale.length, chronicle.marks.length, chronicle.reigns.length, stretches, Math.floor(toX(this.scale, playhead.now))].join();
     if (key !== this.drawnKey) {
@@ -212,9 +213,10 @@ export class Timeline {
   }
 
   private tell(): void {
-    const { now, playhead, chronicle } = this.lab;
+    const { now, playhead, timelineChronicle: chronicle } = this.lab;
     const last = chronicle.markBefore(now + 1);
     set(this.track, {
+      "aria-valuemin": Math.round(this.lab.begin / 1000),
       "aria-valuemax": Math.round(playhead.now / 1000),
       "aria-valuenow": Math.round(now / 1000),
       "aria-valuetext": strings.timelineAt(stopwatch(now), last === null ? "" : strings.mark(last)),
@@ -327,7 +329,7 @@ export class Timeline {
   private nearest(x: number): Mark | null {
     let found: Mark | null = null;
     let distance = SNAP_PX;
-    for (const mark of this.lab.chronicle.marks) {
+    for (const mark of this.lab.timelineChronicle.marks) {
       const away = Math.abs(toX(this.scale, mark.t) - x);
       if (away <= distance) {
         [found, distance] = [mark, away];
@@ -358,7 +360,7 @@ export class Timeline {
       PageUp: () => lab.look(lab.aim + FAR_MICROS),
       ArrowUp: () => this.markBefore(),
       ArrowDown: () => this.markAfter(),
-      Home: () => lab.look(lab.history.begin),
+      Home: () => lab.look(lab.begin),
       End: () => lab.toNow(),
       "+": () => this.zoom(ZOOM),
       "=": () => this.zoom(ZOOM),

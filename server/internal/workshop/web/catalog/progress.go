@@ -101,11 +101,13 @@ func (it ItemInfo) path(l *workshop.Learner) string {
 	return it.page + query + "#exercise-" + it.ID
 }
 
-// ownPage is like path, but names an exercise's own page. The API's released field keeps the lesson's anchor, which
-// forwards there.
+// ownPage is like path, but names an exercise's own page, or the task in the exam. The API's released field keeps the
+// lesson's anchor, which forwards there.
 func (it ItemInfo) ownPage(l *workshop.Learner) string {
-	isExercise := it.Kind != workshop.LessonItem && it.Kind != workshop.ExamItem
-	if !isExercise || len(it.edition.Incidents) > 0 {
+	if it.Kind == workshop.ExamItem {
+		return it.path(l) + "&exam-task=" + it.ID
+	}
+	if it.Kind == workshop.LessonItem || len(it.edition.Incidents) > 0 {
 		return it.path(l)
 	}
 	return ExercisePage(it.ID) + "?learner=" + l.EntryID() + "&class=1"
