@@ -17,6 +17,8 @@ type StartupInspector interface {
 	Outdated(machine, service string) string
 	// ForcesNewCluster reports whether etcd on a machine would have --force-new-cluster at its next start.
 	ForcesNewCluster(machine string) bool
+	// RivalManifests returns the files that define a static Pod of one name differently, or nil.
+	RivalManifests(machine, service string) []string
 }
 
 // maxRestarts bounds the successful restarts of one target between two commands, because a file may change constantly.
@@ -114,8 +116,8 @@ func (g *Grader) outdated(t target) string {
 	return ""
 }
 
-// hazard says why restarting a step's targets would split the cluster, or returns "". The lab does not try that, and
-// the step is not met.
+// hazard says why restarting a step's targets would split the cluster or prove nothing, or returns "". The lab does not
+// try that, and the step is not met.
 func (g *Grader) hazard(s *step) string {
 	inspector, ok := g.inspector.(StartupInspector)
 	if !ok {
@@ -124,6 +126,9 @@ func (g *Grader) hazard(s *step) string {
 	for _, t := range s.targets() {
 		if t.stopsEtcd() && g.model.Voters() > 1 && inspector.ForcesNewCluster(t.machine) {
 			return "at its next start, etcd on " + t.machine + " would force a new cluster"
+		}
+		if files := inspector.RivalManifests(t.machine, t.service); files != nil {
+			return "after a reboot, the kubelet on " + t.machine + " may run either of " + strings.Join(files, " and ")
 		}
 	}
 	return ""

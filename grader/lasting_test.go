@@ -14,6 +14,8 @@ func (c *fakeCluster) Outdated(machine, _ string) string {
 	return ""
 }
 
+func (c *fakeCluster) RivalManifests(string, string) []string { return nil }
+
 func (c *fakeCluster) ForcesNewCluster(machine string) bool { return c.flags["forced "+machine] }
 
 // newLastingRun has three healthy members. Step b must survive restarts of etcd on x and y, whose files were edited.

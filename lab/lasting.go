@@ -1,10 +1,13 @@
 package lab
 
 import (
+	"bytes"
+	"path"
 	"slices"
 	"time"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/manifest"
 	"quorumlab/lab/shell"
 )
 
@@ -51,4 +54,26 @@ func (c *inspectedCluster) Outdated(host, service string) string {
 func (c *inspectedCluster) ForcesNewCluster(host string) bool {
 	m := c.w.fleet.Named(host)
 	return m != nil && c.w.etcd.ForcesNewCluster(m)
+}
+
+func (c *inspectedCluster) RivalManifests(host, service string) []string {
+	m := c.w.fleet.Named(host)
+	if m == nil || service == "" {
+		return nil
+	}
+	usual := "/etc/kubernetes/manifests/" + service + ".yaml"
+	used, err := m.Files().ReadFile(usual)
+	if err != nil {
+		return nil
+	}
+	for _, file := range m.Files().Glob(path.Dir(usual) + "/*") {
+		text, _ := m.Files().ReadFile(file)                                                  // a directory defines no Pod
+		if bytes.Equal(text, used) || !bytes.Contains(text, []byte("name: "+service+"\n")) { // to save the parsing
+			continue
+		}
+		if pod, err := manifest.Read(text, path.Base(file), host); err == nil && pod.Metadata.Name == service {
+			return []string{usual, file}
+		}
+	}
+	return nil
 }

@@ -13,8 +13,10 @@ steps:
       schedule=$(echo "$cronjob" | jq -r .spec.schedule)
       [ $(longest_wait "$schedule") -le 60 ] || fail "The schedule $schedule does not run every minute"
       expect "Suspended" false "$(echo "$cronjob" | jq .spec.suspend)"
-      runs=$(kubectl -n kube-system get jobs -o json | jq -r '.items[] |
-        select(.metadata.ownerReferences[0].name == "etcd-backup" and .status.completionTime) |
+      jobs=$(kubectl -n kube-system get jobs -o json |
+        jq '[.items[] | select(.metadata.ownerReferences[0].name == "etcd-backup" and .status.completionTime)]')
+      runs=$(echo "$jobs" | jq -r --argjson cronjob "$cronjob" '.[] |
+        select(.spec.template.spec == $cronjob.spec.jobTemplate.spec.template.spec) |
         "\(.status.startTime | fromdate):\(.status.completionTime | fromdate)"')
       kubectl -n kube-system get jobs -o json | jq -e --argjson cronjob "$cronjob" 'any(.items[];
         .status.completionTime and .spec.template.spec == $cronjob.spec.jobTemplate.spec.template.spec)' ||
@@ -30,7 +32,10 @@ steps:
         done
       done
       [ $by_job -gt 0 ] || fail "No completed Job of etcd-backup has written a snapshot to /opt/backup"
-      [ $by_job -ge 2 ] || [ $(echo $runs | wc -w) = 1 ] || fail "The Jobs of etcd-backup do not each write a new snapshot"
+      if [ $by_job = 1 ] && [ $(echo "$jobs" | jq length) != 1 ]; then
+        [ $(echo $runs | wc -w) != 1 ] || fail "Only one Job has completed since the template of etcd-backup changed"
+        fail "The Jobs of etcd-backup do not each write a new snapshot"
+      fi
       echo "$cronjob" | jq -e .status.lastScheduleTime || fail "etcd-backup has not run on its schedule yet"
       [ $valid -ge 2 ] || fail "/opt/backup has only one snapshot"
     points: 4
@@ -62,7 +67,7 @@ steps:
   - id: restored
     title: Restore a backup to `/var/lib/etcd-test`
     until: >
-      (any([s.restored for s in snapshots]) or unmet("no snapshot has been restored")) and
+      (restores > 0 or unmet("no snapshot has been restored")) and
       (m1.data_dir != "/var/lib/etcd-test" or unmet("the running cluster uses /var/lib/etcd-test. Switch it back"))
     check: |
       etcdutl snapshot status /var/lib/etcd-test/member/snap/db || fail "/var/lib/etcd-test has no restored database"

@@ -23,7 +23,7 @@ steps:
   - id: back
     title: The keys under `/registry/` match the snapshot
     until: >
-      leader and saved("{{file}}") and len(keys("/registry/")) == saved("{{file}}").keys and (all([create(k) <=
+      leader and saved("{{file}}") and len(keys("/registry/")) == saved("{{file}}").keys and (all([mod(k) <=
       saved("{{file}}").rev for k in keys("/registry/")]) or
       unmet("some keys were written after the snapshot instead of being restored"))
     final: true
@@ -43,7 +43,8 @@ steps:
     check: |
       for m in m1 m2 m3; do
         expect "Number of members in the member list of $m" 3 "$(etcdctl --endpoints $m:2379 member list | wc -l)"
-        [ -d $m.etcd/member ] || fail "The old data directory $m.etcd was moved or deleted"
+        ls $m.etcd/member/snap/db $m.etcd/member/wal/*.wal > /dev/null 2>&1 ||
+          fail "The old data directory $m.etcd, or a part of it, was moved or deleted"
       done
     hold: 2s
     points: 3

@@ -4,7 +4,7 @@ lesson: machine-faults
 minutes: 10
 level: 4
 cluster: {topology: external}
-start: ssh etcd-2 fallocate -l 3G /opt/backup/archive.tar
+start: ssh etcd-2 'fallocate -l 3G /opt/backup/archive.tar; stat -c %Y /opt/backup/archive.tar' > /tmp/.archived
 fault: |
   ssh etcd-2 'mkdir /var/log/agent; fallocate -l 20G /var/log/agent/debug.log || true'
   sleep 4
@@ -18,6 +18,8 @@ steps:
     until: m2.healthy
     check: |
       expect "The size of /opt/backup/archive.tar" 3221225472 "$(ssh etcd-2 stat -c %s /opt/backup/archive.tar)"
+      [ ! -f /tmp/.archived ] || [ $(ssh etcd-2 stat -c %Y /opt/backup/archive.tar) = $(cat /tmp/.archived) ] ||
+        fail "/opt/backup/archive.tar was changed or created again"
     hold: 3s
     hints:
       - "`ssh etcd-2 journalctl -u etcd -n 20`"
@@ -27,8 +29,10 @@ steps:
     title: Fix the cause of the failure of `etcd-3`, and get it healthy
     until: m3.healthy
     check: |
-      drift=$(( $(ssh etcd-3 date +%s) - $(date +%s) ))
-      [ ${drift#-} -le 2 ] || fail "The clock of etcd-3 differs from that of controlplane-1 by $drift seconds"
+      for machine in etcd-3 etcd-2 etcd-1 controlplane-2; do
+        drift=$(( $(ssh $machine date +%s) - $(date +%s) ))
+        [ ${drift#-} -le 2 ] || fail "The clock of $machine differs from that of controlplane-1 by $drift seconds"
+      done
     hold: 3s
     hints:
       - The log reports expired certificates. Check the current time in that message.

@@ -13,8 +13,9 @@ const home = "/home/learner"
 
 // files are the snapshots the learner made.
 type files struct {
-	byPath map[string]*snapshot
-	byHash map[string]*snapshot // also of files that are gone
+	byPath   map[string]*snapshot
+	byHash   map[string]*snapshot // also of files that are gone
+	restores int64
 }
 
 // snapshot is a file that `etcdctl snapshot save` wrote, or a copy of one.
@@ -46,6 +47,7 @@ func (m *Model) observeFile(e *event.Event) {
 	case "copied", "moved":
 		m.copyFile(p, e)
 	case "restored":
+		m.files.restores++
 		if s := m.saved(e.From); s != nil {
 			s.restoredMicros = cmp.Or(s.restoredMicros, e.T, 1)
 		}

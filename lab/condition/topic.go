@@ -8,7 +8,7 @@ import (
 )
 
 // dataWords are the names and functions that say something about keys, files or requests, and nothing about a member.
-var dataWords = strings.Fields(`revision acked_count writes reads compacted leases watches snapshots committed keys acked
+var dataWords = strings.Fields(`revision acked_count writes reads compacted leases watches snapshots restores committed keys acked
 	outcome saved verified called refused exits watched read version mod create lease_of succeeded before asked retried
 	missing was intact leased_at ttl_of object ran now elapsed unmet count`)
 

@@ -92,6 +92,8 @@ var names = sync.OnceValue(func() map[string]name {
 			"leases.revoked (since the first prompt)", of: leasesOf},
 		"watches":     {doc: "watch counts since the first prompt: watches.created, watches.compacted, watches.events", of: watchesOf},
 		"split_votes": {doc: "the terms since the first prompt that had two or more candidates and no winner", of: splitVotes},
+		"restores": {doc: "the number of snapshot restores, even if their files are gone; those of the setup count",
+			of: func(m *Model) starlark.Value { return starlark.MakeInt64(m.files.restores) }},
 		"stale_reads": {doc: "the number of reads since the first prompt that were served from a revision older than " +
 			"the committed one", of: func(m *Model) starlark.Value { return number(m.sinceReady().staleReads) }},
 

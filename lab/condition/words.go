@@ -45,6 +45,7 @@ var nameWords = map[string]string{
 	"snapshots":   "snapshots: %s|no snapshot has been saved",
 	"split_votes": "the vote was split %t|there has been no split vote",
 	"survivors":   "%s kept running|no member has kept running throughout a leader's outage",
+	"restores":    "a snapshot was restored %t|no snapshot has been restored",
 	"stale_reads": "a read returned stale data %t|no read has returned stale data",
 	"term":        "the term is %s",
 	"unavailable": "there was no leader for %s s",

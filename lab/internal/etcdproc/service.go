@@ -141,7 +141,7 @@ func (n *Node) canListen(urls []string, standard int) error {
 // locate converts a path in the configuration to a path in the simulation's filesystem.
 func (s *service) locate(name string) string {
 	if n := s.node; n.Machine.HasOS() {
-		return n.Machine.Files().Global(n.kept.Path(name))
+		return n.Machine.Files().Global(n.Machine.Files().Resolve(n.kept.Path(name)))
 	}
 	return program.Start{Dir: Home, Place: path.Clean}.Path(name)
 }

@@ -36,7 +36,8 @@ func (x *Explainer) Feedback(goal Goal) string {
 		isFault := one.kind != "" // the others are remarks on unfinished work
 		switch {
 		case one.ended != 0, !own && (x.rules.Hint || !blamed):
-		case !isFault && one.lesson == onRestores && goal.Seen != "" && !goal.AboutMembers && !strings.Contains(goal.Seen, "restor"):
+		case !isFault && one.lesson == onRestores && goal.Seen != "" && !goal.AboutMembers &&
+			(goal.OnlyData || !strings.Contains(goal.Seen, "restor")):
 			// It may be a trial restore, which no member should use.
 		case hasWord(goal.Seen, one.evidence.member), slices.ContainsFunc(general, one.same):
 			named = append(named, one)

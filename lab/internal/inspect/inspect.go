@@ -37,9 +37,10 @@ type Cluster interface {
 	Writer(host, file string) string
 	// Generation changes whenever a file changes, or a process or machine starts or stops.
 	Generation() uint64
-	// Outdated and ForcesNewCluster are described in grader.StartupInspector.
+	// Outdated, ForcesNewCluster and RivalManifests are described in grader.StartupInspector.
 	Outdated(machine, service string) string
 	ForcesNewCluster(machine string) bool
+	RivalManifests(machine, service string) []string
 }
 
 // Member is the most recent etcd process of a machine.
@@ -104,4 +105,9 @@ func leaderOf(m Member, members []Member) *member.Member {
 		}
 	}
 	return nil
+}
+
+// RivalManifests implements grader.StartupInspector.
+func (i *Inspector) RivalManifests(machine, service string) []string {
+	return i.cluster.RivalManifests(machine, service)
 }

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -172,7 +173,8 @@ func (m *Machine) followingLinks(place func(string) string) func(string) string 
 	return func(name string) string {
 		for range maxLinks {
 			target, err := m.files.Readlink(place(name))
-			if err != nil || !strings.HasPrefix(target, "/") {
+			isVolume := path.Dir(place(name)) != place(path.Dir(name)) // the machine resolves the path of a volume
+			if err != nil || isVolume || !path.IsAbs(target) {
 				break
 			}
 			name = target
