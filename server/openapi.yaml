@@ -245,6 +245,50 @@ paths:
             application/json: { schema: { type: object, properties: { saved: { const: true } } } }
         "422": { description: "The lesson has no such question or choice.", $ref: "#/components/responses/Error" }
         default: { $ref: "#/components/responses/Error" }
+  /api/v1/class/corrections:
+    get:
+      summary: List the learner's tasks that staff have corrected
+      description: >-
+        Has the current text of each task that was ever corrected, even if that is undone. Exam tasks are listed only during
+        the learner's attempt.
+      operationId: corrections
+      tags: [workshops]
+      security: [{ session: [] }]
+      responses:
+        "200":
+          description: The tasks, in the order of the workshop.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [tasks]
+                properties:
+                  tasks:
+                    type: array
+                    items:
+                      type: object
+                      required: [exercise, title, specs, task, notices]
+                      properties:
+                        exercise: { type: string }
+                        title: { type: string }
+                        specs:
+                          type: array
+                          items: { type: string }
+                          description: The SHA-256 of the learner's variant in each version of the task.
+                        task: { type: string, description: HTML. }
+                        notices:
+                          type: array
+                          description: The corrections in effect. In an exam, new checks have none unless the text changed too.
+                          items:
+                            type: object
+                            properties:
+                              id: { type: string }
+                              kind: { enum: [text, version, credit, omit] }
+                              step: { type: boolean, description: It is about one step instead of the whole task. }
+                              reason: { type: string }
+                              recent: { type: boolean, description: "It is less than 12 hours old and, during an attempt, about the exam." }
+        "401": { $ref: "#/components/responses/SignedOut" }
+        default: { $ref: "#/components/responses/Error" }
   /api/v1/class/exam:
     post:
       summary: Start or end an exam attempt

@@ -68,6 +68,11 @@ func checkWorkshopOfE017a490(t *testing.T, s *Store) {
 	learner.expect("/join/j66j7or64snd23uxk74pxco4zz", "You are Learner Gamma")
 	learner.expect("/api/v1/class/runs", `"stopped":"paused"`, `"sealed":true`)
 	learner.expect("/join/ticq7bpakudztjea76432czn73", "You are Learner Delta")
+
+	// A correction works on the migrated tables, and on the results that the release stored.
+	_, preview := owner.post(workshop+"/corrections", "task=exam-zxg7nkz6.0&kind=credit&step=data&reason=Unclear")
+	owner.post(regexp.MustCompile(`/class/w/\w+/corrections/\w+/apply`).FindString(preview), "")
+	owner.expect(workshop+"/grades.csv", "Alpha,,4,4,4,12", "Beta,,,2,4,6", "Delta,,,1,,1", "Epsilon,,,,,0")
 }
 
 var tagsAndSpace = regexp.MustCompile(`<[^>]*>|\s+`)

@@ -39,7 +39,16 @@ func (f textFS) ReadFile(name string) ([]byte, error) {
 }
 
 // ReadArchive returns the exercises in a ZIP file, at any depth. Every error is one that the uploader can fix.
-func ReadArchive(name string, data []byte) (all []*workshop.Edition, err error) {
+func ReadArchive(name string, data []byte) ([]*workshop.Edition, error) {
+	return readArchive(name, data, exercises.Exam, exercises.Hands)
+}
+
+// ReadVersions is [ReadArchive] for new versions of a workshop's exercises, which can be of more kinds than exam tasks.
+func ReadVersions(name string, data []byte) ([]*workshop.Edition, error) {
+	return readArchive(name, data, exercises.Exam, exercises.Hands, exercises.Runbook, exercises.Program)
+}
+
+func readArchive(name string, data []byte, kinds ...string) (all []*workshop.Edition, err error) {
 	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
 	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // nothing is extracted
 		return nil, workshop.Invalid("the file %s is not a ZIP file. Compress the directory that contains %s, and upload that",
@@ -57,7 +66,7 @@ func ReadArchive(name string, data []byte) (all []*workshop.Edition, err error) 
 	}
 	var mistakes []string
 	for _, dir := range dirs {
-		e, err := read(archive, name, dir)
+		e, err := read(archive, name, dir, kinds)
 		if all = append(all, e); err != nil {
 			mistakes = append(mistakes, strings.Split(err.Error(), "\n")...)
 		}
@@ -119,7 +128,7 @@ func checkSizes(name string, dirs []string, sizes map[string]uint64) error {
 	return nil
 }
 
-func read(archive fs.FS, name, dir string) (*workshop.Edition, error) {
+func read(archive fs.FS, name, dir string, kinds []string) (*workshop.Edition, error) {
 	files, err := fs.Sub(textFS{archive}, dir)
 	if err != nil {
 		return nil, err
@@ -128,7 +137,7 @@ func read(archive fs.FS, name, dir string) (*workshop.Edition, error) {
 	e, err := exercises.Folder{FS: files, Name: where}.LoadOne(".")
 	if err != nil {
 		return nil, err
-	} else if e.Kind != exercises.Exam && e.Kind != exercises.Hands {
+	} else if !slices.Contains(kinds, e.Kind) {
 		return nil, fmt.Errorf("%s/%s: an uploaded task cannot have kind: %s", where, definition, e.Kind)
 	}
 	return Of(e)

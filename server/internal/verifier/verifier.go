@@ -166,7 +166,13 @@ func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *works
 		return course.Judgeables([]*exercises.Exercise{e}), err
 	}
 	lab := c.Labs.Today()
-	var engine judge.Engine = checkpointed{c.Engine, c.Checkpoints.For(grading.LearnerOf(client))}
+	var engine judge.Engine = c.Engine
+	regrades, experience := strings.HasPrefix(client, grading.RegradePrefix), &workshop.Experience{}
+	if regrades { // no later replay would continue from its checkpoints
+		engine = withExperience{engine, experience}
+	} else {
+		engine = checkpointed{engine, c.Checkpoints.For(grading.LearnerOf(client))}
+	}
 	transcribes, transcript := edition.Exam && strings.HasPrefix(client, grading.ClientPrefix), &workshop.Transcript{}
 	if transcribes {
 		engine = withTranscript{engine, transcript}
@@ -180,6 +186,9 @@ func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *works
 	})
 	if transcribes && err == nil {
 		return examResult{result, transcript}, nil
+	}
+	if regrades && err == nil {
+		return regradeResult{result, experience}, nil
 	}
 	return result, c.blameLab(lab, err)
 }
@@ -200,6 +209,7 @@ func (c *Verifier) Judging(store *store.Store, log *slog.Logger) *grading.Judgin
 	j := grading.NewJudging(store, c.JudgeClass, c.JudgeScript, log)
 	// Take more runs than fit in memory, so that turns.Queue can tell when others wait for a slow one.
 	j.Workers, j.Timeout = 2*c.Options.simulations(), c.Options.Timeout
+	j.Regraders = max(1, c.Options.Replays/2) // the other cores stay free for requests and submissions
 	return j
 }
 

@@ -28,6 +28,8 @@ type Edition struct {
 	Pool *Pool `json:"pool,omitempty"`
 	// ScriptLab is only set for a [grading.JudgeScript]: the lab of the server that received the script, if known.
 	ScriptLab string `json:"-"`
+
+	history *editionHistory // nil unless it comes from [Edition.Corrected]
 }
 
 // Variant is an edition with some of its words.
@@ -39,6 +41,15 @@ type Variant struct {
 	Solution string          `json:"solution"`
 }
 
+func (v Variant) withSpec(spec *grader.Spec) (Variant, error) {
+	text, err := json.Marshal(spec)
+	if err == nil {
+		v.Spec, err = recording.Canonical(text)
+	}
+	v.SHA256 = Hash(string(v.Spec))
+	return v, err
+}
+
 // Own gives the variant and the seed of somebody.
 func (e *Edition) Own(learner string) (*Variant, uint64) {
 	n, seed := exercises.Personal(e.ID, learner, len(e.Variants))
@@ -46,32 +57,45 @@ func (e *Edition) Own(learner string) (*Variant, uint64) {
 }
 
 // AssignedRun returns the variant of a run that has one of the person's seeds, or nil. For an exam
-// task, it also returns the attempt that the seed belongs to, if any.
+// task, it also returns the attempt that the seed belongs to, if any. An attempt has the version that it began
+// with; other runs can have any version that learners could get.
 func (e *Edition) AssignedRun(rec *recording.Recording, l *Learner, attempts ExamAttempts) (*Variant, ExamAttempt) {
-	match := func(id string) *Variant {
-		variant, seed := e.ForEntry(l, id)
-		if rec.Exercise != nil && rec.Exercise.SHA256 == variant.SHA256 && rec.Seed == seed {
-			return variant
+	all, _ := e.versions()
+	match := func(id string, versions []*Edition) *Variant {
+		for _, version := range versions {
+			variant, seed := version.ForEntry(l, id)
+			if rec.Exercise != nil && rec.Exercise.SHA256 == variant.SHA256 && rec.Seed == seed {
+				return variant
+			}
 		}
 		return nil
 	}
 	for _, a := range attempts {
-		if variant := match(a.ID); variant != nil && e.Exam {
+		versions := all
+		if !a.Began.IsZero() { // it is unknown for an attempt that a restore has lost
+			versions = []*Edition{e.At(a.Began)}
+		}
+		if variant := match(a.ID, versions); variant != nil && e.Exam {
 			return variant, a
 		}
 	}
 	for _, id := range l.EntryIDs() {
-		if variant := match(id); variant != nil && e.Pool == nil {
+		if variant := match(id, all); variant != nil && e.Pool == nil {
 			return variant, ExamAttempt{}
 		}
 	}
 	return nil, ExamAttempt{}
 }
 
-// Exercise is the edition as what plays and judges takes it, in all its variants.
+// Exercise is the edition as what plays and judges takes it, in all its variants and versions.
 func (e *Edition) Exercise() (*exercises.Exercise, error) {
 	var all []*exercises.Exercise
-	for _, v := range e.Variants {
+	var variants []Variant
+	versions, _ := e.versions()
+	for _, version := range versions {
+		variants = append(variants, version.Variants...)
+	}
+	for _, v := range variants {
 		spec, err := grader.Parse(v.Spec)
 		if err != nil {
 			return nil, fmt.Errorf("exercise %s: %w", e.ID, err)

@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"slices"
 	"time"
 
 	"quorumlab/server/internal/scoring"
@@ -57,6 +58,13 @@ func (b *Gradebook) MaximumOf(unit string) (points int) {
 		points += b.Editions[i].Points
 	}
 	return points
+}
+
+// HasColumn reports whether a unit has exercises. If corrections have left them all out, its maximum is 0, and the scores
+// that the LMS already has must be removed.
+func (b *Gradebook) HasColumn(unit string) bool {
+	leftOut := func(i int) bool { return b.Corrections.LeftOut(b.Editions[i].ID) }
+	return b.MaximumOf(unit) > 0 || slices.ContainsFunc(b.tasksOf(unit), leftOut)
 }
 
 // ScoreOf returns a person's grade for a unit, whether or not it is withheld.

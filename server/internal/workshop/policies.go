@@ -16,12 +16,14 @@ type Policies struct {
 	attempts map[string]ExamAttempts
 	help     map[cellKey]map[string]time.Time
 	decided  map[cellKey][]scoring.DecidedWork
+	regrades map[resultKey]Regrade
 }
 
-// NewPolicies takes the exam attempts by person. Add all their help and decisions before scoring a run.
+// NewPolicies takes the exam attempts by person. Add all their help, decisions and regrades before scoring a run.
 func NewPolicies(w *Workshop, attempts map[string]ExamAttempts) *Policies {
 	p := &Policies{workshop: w, items: map[string]Item{}, attempts: attempts, help: map[cellKey]map[string]time.Time{}}
 	p.decided = map[cellKey][]scoring.DecidedWork{}
+	p.regrades = map[resultKey]Regrade{}
 	for _, it := range w.Items {
 		p.items[it.Key()] = *it
 	}
@@ -83,6 +85,9 @@ func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
 		Window: w.Window(it.Section, l), LatePercent: w.Late, HintCost: w.HintCost, SolutionCost: w.SolutionCost,
 		Decided: p.decided[cellKey{l.ID, exercise}], Worth: it.Worth,
 	}
+	if corrections := w.Corrections.EverApplied(exercise); len(corrections) > 0 { // they can change a run's maximum
+		policy.Worth = corrections[0].Worth
+	}
 	if it.Sealed() { // it offers no help
 		policy.HintCost, policy.SolutionCost = 0, 0
 	}
@@ -109,12 +114,15 @@ func (p *Policies) GradesUnfinished(exercise string) bool {
 	return p.workshop.PartialCredit || p.items[exercise].Kind == ExamItem
 }
 
-// Score sets a run's Score. It reports false for a run that the settings exclude from grading.
+// Score corrects a run's stored result, and sets its Score. It reports false for a run that the settings exclude from grading.
 func (p *Policies) Score(l *Learner, run *Submission) bool {
 	*run = p.WithDecision(l, *run)
+	passedBefore := run.Passed
+	p.correct(run)
+	finished := !run.Unfinished || run.Passed && !passedBefore // a wrong check kept the browser from submitting it
 	run.Score = p.Of(l, run.Exercise).Score(scoring.Run{
 		Points: run.Points, Received: run.Sent, Entry: run.Learner, Attempt: run.Attempt, Decision: run.Decision,
 		Most: run.Most, Apart: run.Role == SideRun, Dropped: run.Role == DroppedRun,
 	})
-	return run.Role != ReplacedRun && (!run.Unfinished || p.GradesUnfinished(run.Exercise))
+	return run.Role != ReplacedRun && (finished || p.GradesUnfinished(run.Exercise))
 }

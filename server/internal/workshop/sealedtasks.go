@@ -2,7 +2,6 @@ package workshop
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +9,6 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/lab/recording"
 )
 
 // Limits of a sealed exam.
@@ -178,12 +176,7 @@ func sealVariant(v Variant, spec *grader.Spec, forExam bool) (Variant, error) {
 		}
 		v.Task += "</ol>"
 	}
-	text, err := json.Marshal(spec)
-	if err == nil {
-		v.Spec, err = recording.Canonical(text)
-	}
-	v.SHA256 = Hash(string(v.Spec))
-	return v, err
+	return v.withSpec(spec)
 }
 
 // drawKeyLength is how much of an attempt's ID selects the tasks from the pools.
@@ -198,24 +191,27 @@ func (w *Workshop) NewAttemptID(l *Learner, earlier ExamAttempts) string {
 	return NewID()
 }
 
-// Drawn returns the task, the variant and the seed that an attempt has for a draw from a pool.
-func (e *Edition) Drawn(attempt string) (*PoolTask, *Variant, uint64) {
-	pool, order := e.Pool, make([]int, len(e.Pool.Tasks))
-	rank := func(i int) string { return Hash(fmt.Sprint(pool.ID, attempt[:min(len(attempt), drawKeyLength)], i)) }
+// drawOrder returns the indexes of a pool's tasks in the order in which an attempt draws them.
+func drawOrder(pool string, size int, attempt string) []int {
+	order := make([]int, size)
+	rank := func(i int) string { return Hash(fmt.Sprint(pool, attempt[:min(len(attempt), drawKeyLength)], i)) }
 	for i := range order {
 		order[i] = i
 	}
 	slices.SortFunc(order, func(a, b int) int { return strings.Compare(rank(a), rank(b)) })
-	task, first := &pool.Tasks[order[pool.Draw]], 0
-	for _, earlier := range pool.Tasks[:order[pool.Draw]] {
-		first += earlier.Variants
-	}
+	return order
+}
+
+// Drawn returns the task, the variant and the seed that an attempt has for a draw from a pool.
+func (e *Edition) Drawn(attempt string) (*PoolTask, *Variant, uint64) {
+	index := drawOrder(e.Pool.ID, len(e.Pool.Tasks), attempt)[e.Pool.Draw]
+	task := &e.Pool.Tasks[index]
 	n, seed := exercises.Personal(e.ID, attempt, task.Variants)
 	if len(task.Incidents) > 0 { // not by the seed, which would be the number of the same incident on the public site
 		_, number := exercises.Personal(e.ID+" cause", attempt, 1)
 		n = exercises.PickIncident(task.Incidents, number)
 	}
-	return task, &e.Variants[first+n], seed
+	return task, &e.variantsOf(index)[n], seed
 }
 
 // ExamItems returns the tasks of the exam, in order.

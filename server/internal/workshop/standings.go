@@ -56,6 +56,12 @@ type Standing struct {
 	// SetAside is set in such a view if a run of a sealed task waits for staff, whatever it would earn.
 	SetAside bool
 
+	Attempt    string  // the exam attempt of the best run, if any
+	Corrected  string  // the reasons for the corrections that changed Points
+	Credited   bool    // Points come from a correction instead of a run
+	Calculated float64 // what Points would be without the override, if there is one
+	LeftOut    bool    // a correction has taken the item out of everyone's total
+
 	held [2]*Submission // the best undecided run, and the best declined one
 }
 
@@ -76,6 +82,7 @@ func (all Standings) Of(learner, key string) *Standing {
 // Add includes a scored run in the result.
 func (st *Standing) Add(run Submission) {
 	st.Tries += bit(!run.Unfinished)
+	st.Pending = st.Pending || run.Correction != nil && run.Correction.Waiting
 	switch score := run.Score; {
 	case run.State == StateFailed:
 		st.Failed = true
@@ -96,6 +103,7 @@ func (st *Standing) Add(run Submission) {
 		if st.Best == "" || score.Points > st.Points || score.Points == st.Points && run.Passed && !st.Passed {
 			st.Best, st.Points, st.Most, st.Sent = run.ID, score.Points, run.Most, run.Sent
 			st.Late, st.HelpCost, st.Unfinished = score.Points < score.OnTime, score.HelpCost, run.Unfinished && !run.Passed
+			st.Attempt, st.Corrected = run.Attempt, run.correctedBy()
 			if st.Flagged = nil; run.Role == FlaggedRun && score.Decision == scoring.Undecided {
 				st.Flagged = new(run)
 			}
@@ -126,12 +134,16 @@ func (w *Workshop) Withhold(results map[string]*Standing) {
 // Override applies the latest override of a grade, after all runs were added. One that was removed changes nothing.
 func (st *Standing) Override(m Mark) {
 	if m.Points >= 0 {
+		st.Calculated = st.Points
 		st.Points, st.Reason, st.Late, st.Held, st.Flagged = m.Value(), m.Reason, false, nil, nil
+		st.Corrected = ""
 	}
 }
 
 // Graded reports whether there is a grade. No grade differs from a grade of 0.
-func (st *Standing) Graded() bool { return st.Best != "" || st.Reason != "" }
+func (st *Standing) Graded() bool {
+	return !st.LeftOut && (st.Best != "" || st.Reason != "" || st.Credited)
+}
 
 // NeedsReview reports whether staff have yet to accept or decline a run.
 func (st *Standing) NeedsReview() bool {
@@ -161,6 +173,8 @@ func (st *Standing) Summary(most int, started bool) string {
 		}
 	}
 	switch {
+	case st.LeftOut:
+		return "Left out of the total by staff: " + st.Corrected
 	case st.Reason != "":
 		return points + ", set by staff: " + st.Reason
 	case st.Read:
@@ -171,6 +185,8 @@ func (st *Standing) Summary(most int, started bool) string {
 		return "Results are not released yet"
 	case st.Withheld:
 		return "Submitted. Results are not released yet"
+	case st.Credited:
+		parts = append(parts, points)
 	case st.Passed && st.Unfinished:
 		parts = append(parts, "Passed and verified. An unfinished run scored higher and counts: "+points)
 	case st.Passed:
@@ -182,6 +198,7 @@ func (st *Standing) Summary(most int, started bool) string {
 	case st.Refusal != "":
 		parts = append(parts, "Rejected: "+st.Refusal)
 	}
+	say(st.Corrected != "", "Corrected by staff: "+st.Corrected)
 	say(st.Late, "Late")
 	say(st.Flagged != nil, "Flagged, because some of the work may have been done while the exam was stopped")
 	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))

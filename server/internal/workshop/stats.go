@@ -19,7 +19,6 @@ type Outcome struct {
 	Stat
 	Steps    []StepStop
 	AllSteps int // people who did every step, but whose run is not verified, failed a check or missed a deadline
-	Others   int // people who have not passed a sealed task, if no step can be named
 }
 
 // StepStop is a step of an exercise, with the number of people who got no further.
@@ -71,8 +70,7 @@ func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string
 
 func (o *Outcome) countSealed(unmet int, graded bool) {
 	switch {
-	case !graded || unmet >= len(o.Steps):
-		o.Others++
+	case !graded || unmet >= len(o.Steps): // no step can be named
 	case unmet < 0:
 		o.AllSteps++
 	default:

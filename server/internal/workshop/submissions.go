@@ -65,6 +65,9 @@ type Submission struct {
 
 	Role  RunRole
 	Trace string // equal for submissions with the same inputs
+
+	// Correction is set with Score if corrections cover the run. Passed, Points and Most are then the corrected ones.
+	Correction *RunCorrection
 }
 
 // ErrTries says that there were too many.

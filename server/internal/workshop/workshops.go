@@ -119,6 +119,8 @@ type Workshop struct {
 	Sections []*Section // in order
 	Revision int64      // increases with every entry in the history
 
+	Corrections Corrections
+
 	StaffID string // the staff member who loaded it
 	Role    Role   // of that staff member
 }

@@ -2,17 +2,21 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { press, sees } from "./classroom.ts";
 import { Samples } from "./samples.ts";
-import { site, Visit } from "./visit.ts";
+import { inBothThemes, site, Visit } from "./visit.ts";
 import { ignoreComplaints, verified, WorkshopServer } from "./workshop.ts";
 
 const DATABASE = "server/class/testdata/e017a490/class.sqlite";
 const LEARNER_BETA = "/join/u66e7fjitq5rjh2s3vyzscw5he";
+const LEARNER_GAMMA = "/join/j66j7or64snd23uxk74pxco4zz";
+const WORKSHOP = "/class/w/76ne4g7exbu6sdrv";
 const PROFILE = "browser-storage-offline.json";
+const { SCREENSHOTS } = process.env;
 const visit = new Visit();
 const samples = new Samples(visit, "e017a490");
 
-test("a profile with a sealed exam sends only the run in its outbox, and keeps its review's dates", async (t) => {
+test("a profile sends only the run in its outbox and keeps its review's dates, and its class is corrected", async (t) => {
   const server = new WorkshopServer(t);
   server.admin("restore", DATABASE);
   await server.start();
@@ -40,8 +44,65 @@ test("a profile with a sealed exam sends only the run in its outbox, and keeps i
     await page.goto(server.url);
     await page.getByText(due).waitFor();
   }
+  await page.close();
+  await correctTheSample(server);
   ignoreComplaints(visit, "status of 409"); // the run belongs to a session that the sample has no cookie for
 });
+
+/** Staff fix the sample's wrong check and regrade, and a corrected text reaches an open exam. */
+async function correctTheSample(server: WorkshopServer): Promise<void> {
+  const staff = await visit.open({}, server.url);
+  const inspect = async (name: string, page = staff): Promise<void> => {
+    assert.deepEqual(await inBothThemes(page), [], name);
+    if (SCREENSHOTS) {
+      await page.screenshot({ path: `${SCREENSHOTS}/correction-${name}.png`, fullPage: true });
+    }
+  };
+  const propose = async (name: string, find: string, replacement: string, reason: string): Promise<void> => {
+    const form = staff.getByRole("form", { name });
+    await form.getByLabel(/, replace/).fill(find);
+    await form.getByLabel("With").fill(replacement);
+    await form.getByLabel("Reason").fill(reason);
+    await staff.keyboard.press("Enter");
+    await staff.getByRole("button", { name: "Apply the correction" }).waitFor();
+  };
+  await staff.goto(`${server.url}/class/`);
+  await staff.getByLabel("Name").fill("instructor");
+  await staff.getByLabel("Password").fill("fixture open password");
+  await press(staff, "Sign in");
+  await sees(staff, "Sample exam");
+
+  await staff.goto(`${server.url}${WORKSHOP}/statistics`);
+  await inspect("statistics");
+  await sees(staff, 'Seen for 2 learners: "/config/payments" is "disabled"');
+  await staff.getByRole("link", { name: "Corrections" }).click();
+  await staff.getByRole("link", { name: "Checkout outage" }).click();
+  await staff.getByLabel("Step").selectOption("Close the ticket");
+  await inspect("forms");
+  await propose("Fix a check and regrade", "Resolved", "resolved", "The check expected a capital R.");
+  await inspect("preview");
+  await press(staff, "Apply the correction");
+  await sees(staff, "It lowers no grade.");
+  await staff.goto(`${server.url}${WORKSHOP}/grades/7jikx4fgnwssi3ul/checkout-outage`);
+  await staff.getByLabel("Points").fill("");
+  await press(staff, "Save");
+  await sees(staff, "4 of 4 points. Corrected by staff: The check expected a capital R.");
+
+  await staff.goto(`${server.url}${WORKSHOP}/exam`);
+  await press(staff, "Resume");
+  await staff.locator("[data-confirmation]").getByRole("button", { name: "Resume" }).click();
+  const gamma = await visit.openDevice(server.url);
+  await gamma.goto(server.url + LEARNER_GAMMA);
+  await gamma.getByRole("link", { name: "Exam: Task 1" }).click();
+  await sees(gamma, "switched off the payments page");
+  await staff.goto(`${server.url}${WORKSHOP}/corrections`);
+  await staff.getByRole("link", { name: "Payments outage (Exam" }).click();
+  await propose("Correct the text", "switched off", "disabled", "The key says disabled.");
+  await press(staff, "Apply the correction");
+  await sees(gamma, "disabled the payments page");
+  await sees(gamma, "Correction: Task 1");
+  await inspect("learner", gamma);
+}
 
 test("a layout link opens both of its layouts", async () => {
   const page = await visit.open();

@@ -145,7 +145,7 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   const run = await page.locator('[name="run"]').inputValue();
   await open(`${WORKSHOP}/compare?runs=${run},${run}`, "compare");
   await open(WORKSHOP, "board");
-  for (const name of ["wall", "questions", "grades", "statistics", "storage", "history", "review"]) {
+  for (const name of ["wall", "questions", "grades", "statistics", "corrections", "storage", "history", "review"]) {
     await open(`${WORKSHOP}/${name}`, name);
   }
   await press("Select all");

@@ -76,7 +76,7 @@ func (j *Judging) ask(ctx context.Context, run *queuestore.QueuedRun) (any, erro
 	if err != nil {
 		return nil, err
 	}
-	e, err := j.store.Records.Edition(ctx, l.Workshop, run.Exercise)
+	e, err := j.store.Records.CorrectedEdition(ctx, l.Workshop, run.Exercise)
 	if err != nil {
 		return nil, err
 	}
@@ -86,10 +86,7 @@ func (j *Judging) ask(ctx context.Context, run *queuestore.QueuedRun) (any, erro
 	}
 	client := ClientPrefix + run.Learner
 	if script, ok := bytes.CutPrefix(text, []byte(workshop.ScriptMark)); ok {
-		_, first := exercises.Personal(run.Exercise, run.ID, 1) // the learner cannot know it in advance
-		pinned := *e
-		pinned.ScriptLab = run.Lab
-		return j.tries(ctx, client, &pinned, string(script), first)
+		return j.tryScript(ctx, client, e.At(run.Sent), run, script)
 	}
 	answer, err := j.judge(ctx, client, e, func() (*recording.Recording, error) {
 		rec, err := recording.Parse(text)
@@ -108,6 +105,16 @@ func (j *Judging) ask(ctx context.Context, run *queuestore.QueuedRun) (any, erro
 		}
 	}
 	return answer, err
+}
+
+// tryScript runs a runbook against one version of its exercise, always with the same seeds.
+func (j *Judging) tryScript(
+	ctx context.Context, client string, e *workshop.Edition, run *queuestore.QueuedRun, script []byte,
+) (any, error) {
+	_, first := exercises.Personal(run.Exercise, run.ID, 1) // the learner cannot know it in advance
+	pinned := *e
+	pinned.ScriptLab = run.Lab
+	return j.tries(ctx, client, &pinned, string(script), first)
 }
 
 // applyVerdict stores the whole verdict in a submission, and copies the fields that tables show.

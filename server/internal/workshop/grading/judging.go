@@ -40,6 +40,8 @@ type Judging struct {
 	// Workers is how many runs are graded at a time, and Timeout limits each attempt. Set them before grading starts.
 	Workers int
 	Timeout time.Duration
+	// Regraders is how many runs are regraded at a time, while no submission is waiting.
+	Regraders int
 
 	store *store.Store
 	judge Judge
@@ -58,7 +60,7 @@ const DefaultGradingTimeout = 10 * time.Minute
 func NewJudging(s *store.Store, judge Judge, tries JudgeScript, log *slog.Logger) *Judging {
 	workers := 8 * runtime.NumCPU()
 	return &Judging{
-		Workers: workers, Timeout: DefaultGradingTimeout,
+		Workers: workers, Timeout: DefaultGradingTimeout, Regraders: 1,
 		store: s, judge: judge, tries: tries, log: log, wake: make(chan struct{}, workers), busy: map[string]bool{},
 	}
 }
@@ -79,10 +81,13 @@ func (j *Judging) Run(ctx context.Context) {
 	collecting.Wait()
 }
 
-// Grade grades submissions until ctx ends. Interrupted runs stay in the queue.
+// Grade grades and regrades submissions until ctx ends. Interrupted runs stay in the queue.
 func (j *Judging) Grade(ctx context.Context) {
 	var all sync.WaitGroup
 	defer all.Wait()
+	for range j.Regraders {
+		all.Go(func() { j.repeat(ctx, regradePause, nil, j.DrainRegrades) })
+	}
 	if j.store.Shared() {
 		all.Go(func() { j.repeat(ctx, time.Minute, nil, j.store.Queue.EnqueueMissing) })
 		j.repeat(ctx, time.Second, nil, j.workJobs)

@@ -157,7 +157,7 @@ func (p *Preparer) step(ctx context.Context, run *workstore.ActiveRun) error {
 func (p *Preparer) replay(ctx context.Context, run *workstore.ActiveRun) (any, error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
-	e, err := p.Store.Records.Edition(ctx, run.Workshop, run.Exercise)
+	e, err := p.Store.Records.CorrectedEdition(ctx, run.Workshop, run.Exercise)
 	if err != nil {
 		return nil, err
 	}

@@ -48,6 +48,20 @@ func TestGradesFollowOverridesAndDeadlines(t *testing.T) {
 	})
 }
 
+func TestCorrectionsReachTheLMS(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	c.earn("one", ExerciseA, 4)
+	c.expectGrades(time.Minute, "one Kill the leader 4/6")
+	for kind, want := range map[string][]string{"credit": {"one Kill the leader 6/6", "two Kill the leader 6/6"}, "omit": nil} {
+		c.staff("/corrections", "reason=Wrong&task="+ExerciseA+".0&kind="+kind)
+		page := "/corrections/" + Column(t, c.store, "SELECT id FROM corrections WHERE applied = 0")[0]
+		c.staff(page+"/apply", "")
+		c.expectGrades(0, want...)
+		c.staff(page+"/undo", "")
+		c.expectGrades(0, "one Kill the leader 4/6")
+	}
+}
+
 func TestARunbookIsGradedInTheLMS(t *testing.T) {
 	c := newCampus(t, ltitest.Moodle).connect(runbook)
 	b := c.launch(c.browser(), "one", runbook)

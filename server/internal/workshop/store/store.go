@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"quorumlab/server/internal/workshop/store/correctionstore"
 	"quorumlab/server/internal/workshop/store/erasurestore"
 	"quorumlab/server/internal/workshop/store/examstore"
 	"quorumlab/server/internal/workshop/store/gradestore"
@@ -32,6 +33,8 @@ import (
 type Store struct {
 	Database
 	db *sqldb.DB
+
+	Corrections *correctionstore.Store
 
 	Erasure   *erasurestore.Store
 	Exams     *examstore.Store
@@ -77,6 +80,7 @@ func withTopics(db *sqldb.DB) (*Store, error) {
 	s.SignIn = signinstore.New(db, s.Records)
 	s.Work = workstore.New(db, s.Records, s.Queue)
 	s.Grades = gradestore.New(db, s.Records, s.Work)
+	s.Corrections = correctionstore.New(db, s.Records)
 	s.Live = livestore.New(db, s.Records, s.Work)
 	s.Workshops = workshopstore.New(db, s.Records, s.Work)
 	s.Exams = examstore.New(db, s.Records, s.Work, s.Workshops)

@@ -30,7 +30,7 @@ func TestEveryBodyHasALimit(t *testing.T) {
 			says = "4 MB"
 		case strings.HasSuffix(row.route, "/roster"):
 			says = "A roster can be at most 2 MB"
-		case strings.HasSuffix(row.route, "/exam/tasks"):
+		case strings.HasSuffix(row.route, "/exam/tasks"), strings.HasSuffix(row.route, "/corrections"):
 			says = "A ZIP file of tasks can be at most 2 MB"
 		}
 		if w := c.ask(app, who, row.route, strings.Repeat("x", recording.MaxBytes+1), c.adas); w.Code != http.StatusRequestEntityTooLarge || !strings.Contains(w.Body.String(), says) || Dump(t, s) != before {

@@ -66,7 +66,7 @@ func (m *model) expectedGrade(p *modelPerson, exercise string) (best float64) {
 				d.decision = cmp.Or(d.decision, w.decision)
 			}
 		}
-		hundredths := 100 * float64(d.points)
+		hundredths := 100 * float64(m.correctedPoints(d))
 		if slices.ContainsFunc(all, func(h delivery) bool { return h.hint && !h.received.After(d.received) }) {
 			hundredths = hundredths * 85 / 100
 		}
@@ -77,7 +77,7 @@ func (m *model) expectedGrade(p *modelPerson, exercise string) (best float64) {
 			best = max(best, math.Round(hundredths)/100)
 		}
 	}
-	return best
+	return m.correctedGrade(p, exercise, best)
 }
 
 // grade lets time pass until the server has verified everything that it may.

@@ -53,8 +53,10 @@ type (
 		devices     []*modelDevice
 		due, closed time.Time
 		examPaused  bool
-		restore     func()         // nil unless there is a backup that has not been restored
-		happened    map[string]int // by kind of event, across terms
+		restore     func()            // nil unless there is a backup that has not been restored
+		corrections []modelCorrection // the applied ones in order
+		unstable    map[string]bool   // by run
+		happened    map[string]int    // by kind of event, across terms
 	}
 )
 
@@ -69,7 +71,8 @@ func TestRandomTerms_slow(t *testing.T) {
 	happened := randomTerms(t, from, to)
 	t.Log("events:", happened)
 	for _, event := range strings.Fields("start refused pause resume extend end reopen finish closing time " +
-		"accept late decline erase-attempts copy resend confirmed") {
+		"accept late decline erase-attempts copy resend confirmed " +
+		"correct-version correct-credit correct-step correct-omit undo-correction interrupt crash") {
 		if happened[event] == 0 && rotation.Round() == 0 { // other seeds need not have every event
 			t.Errorf("no term had the event %q", event)
 		}
@@ -83,6 +86,7 @@ func randomTerms(t *testing.T, from, to int) map[string]int {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			m := &model{Rand: rand.New(rand.NewPCG(uint64(seed), 0)), happened: happened}
 			m.Course = NewCourse(t, "exam=1&task="+ExerciseA+"&task="+ExerciseB+"&"+modelSettings)
+			m.Judge, m.unstable = m.judge, map[string]bool{}
 			for _, name := range []string{"Ana Bell", "Cy Dunn", "Ed Fox", "Gia Hall", "Ida Jung"} {
 				m.people = append(m.people, &modelPerson{name: name, runs: map[string]*Run{}})
 			}
@@ -90,7 +94,8 @@ func randomTerms(t *testing.T, from, to int) map[string]int {
 				m.work, m.work, m.work, m.work, m.work, m.work, m.join, m.join, m.toggleNetwork, m.changeDevice,
 				m.toggleOpen, m.moveDueDate, m.extend, m.merge, m.delete, m.undo, m.undo, m.importRoster, m.decide,
 				m.decide, m.work, m.work, m.startExam, m.startExam, m.finishExam, m.proctor, m.proctor, m.proctor, m.erase,
-				m.join, m.changeDevice, m.startExam, m.finishExam, m.work, m.work,
+				m.join, m.changeDevice, m.startExam, m.finishExam, m.work, m.work, m.propose, m.settleCorrection,
+				m.settleCorrection,
 			}
 			for step := 1; step <= 400 && !t.Failed(); step++ {
 				p := m.anyone()
@@ -179,6 +184,7 @@ func (m *model) work(p *modelPerson) {
 	_, seed := exercises.Personal(exercise, cmp.Or(attempt, p.id), 1)
 	if p.runs[exercise] == nil || p.runs[exercise].Rec.Seed != seed || m.IntN(6) == 0 {
 		p.runs[exercise] = NewRun(exercise, seed)
+		m.unstable[p.runs[exercise].ID] = m.IntN(5) == 0
 	}
 	r := p.runs[exercise].Commands(1)
 	d := delivery{owner: p, exercise: exercise, attempt: attempt, run: r.ID, points: len(workshop.CommandsIn(&r.Rec))}

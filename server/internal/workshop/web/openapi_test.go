@@ -217,6 +217,8 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 		{"", "GET /api/v1/class/exercises/kill-the-leader", "", 401, ""},
 		{"Bob", "GET /api/v1/class/exercises/kill-the-leader", "", 200, ""},
 		{"Bob", "GET /api/v1/class/exercises/none", "", 404, ""},
+		{"", "GET /api/v1/class/corrections", "", 401, ""},
+		{"Bob", "GET /api/v1/class/corrections", "", 200, ""},
 		{"", "GET " + work, "", 401, ""},
 		{"Bob", "GET " + work, "", 200, ""},
 		{"Cid", "GET " + work, "", 204, ""},

@@ -173,6 +173,15 @@ var access = []struct{ route, body, comes string }{
 	{"POST /class/w/{id}/people/{deleted}/restore", "", instructorsChange},
 	{"POST /class/w/{id}/people/{deleted}/erase", "", instructorsChange},
 	{"POST /class/w/{id}/people/{learner}/free-space", "", instructorsChange},
+	{"GET /class/w/{id}/corrections", "", staffRead},
+	{"GET /class/w/{id}/corrections/new?task=kill-the-leader.0", "", "/class/ /class/ /class/ /class/ page 404 403 page"},
+	{"POST /class/w/{id}/corrections", "task=kill-the-leader.0&kind=credit&reason=so", instructorsChange},
+	{"GET /class/w/{id}/corrections/{correction}", "", staffRead},
+	{"POST /class/w/{id}/corrections/{draft}/apply", "", instructorsChange},
+	{"POST /class/w/{id}/corrections/{draft}/discard", "", instructorsChange},
+	{"POST /class/w/{id}/corrections/{correction}/undo", "", instructorsChange},
+	{"POST /class/w/{id}/corrections/{correction}/review", "run={run}&state=kept", staffChange},
+	{"GET /api/v1/class/corrections", "", "401 page page page 401 401 401 401"},
 	{"GET /class/w/{id}/items/add", "", "/class/ /class/ /class/ /class/ page 404 403 page"},
 	{"POST /class/w/{id}/grade-now", "", staffChange},
 	{"POST /class/w/{id}/erase", "", "/class/ /class/ /class/ /class/ 422 404 403 403"},
@@ -311,6 +320,7 @@ func newTown(t *testing.T) *town {
 		ids["{presentation}"] = addLiveRows(t, s, w, ids["{learner}"], instructor == "Ada")
 		addTokenAndCertificate(t, s, w, ids)
 		addSignIns(t, s, w, ids)
+		addCorrections(t, s, w, ids)
 		ids["{setup}"], err = s.SignIn.SetupLink(ctx, "Joy")
 		must(err)
 		return ids

@@ -8,6 +8,7 @@ import (
 	"quorumlab/server/internal/sso"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web/contentweb"
+	"quorumlab/server/internal/workshop/web/correctionweb"
 	"quorumlab/server/internal/workshop/web/examweb"
 	"quorumlab/server/internal/workshop/web/gradeweb"
 	"quorumlab/server/internal/workshop/web/handler"
@@ -117,6 +118,14 @@ var routes = []route{
 	{"POST", "/class/w/:id/lms/:course/disconnect", workshop.RoleInstructor, ltiweb.DisconnectCourse},
 	{"POST", "/class/w/:id/lms/:course/groups", workshop.RoleInstructor, ltiweb.SetCourseGroups},
 	{"GET", "/class/w/:id/statistics", workshop.RoleAssistant, gradeweb.ShowStatistics},
+	{"GET", "/class/w/:id/corrections", workshop.RoleAssistant, correctionweb.ShowCorrections},
+	{"GET", "/class/w/:id/corrections/new", workshop.RoleInstructor, correctionweb.ShowTask},
+	{"POST", "/class/w/:id/corrections", workshop.RoleInstructor, correctionweb.Propose},
+	{"GET", "/class/w/:id/corrections/:correction", workshop.RoleAssistant, correctionweb.ShowCorrection},
+	{"POST", "/class/w/:id/corrections/:correction/apply", workshop.RoleInstructor, correctionweb.Apply},
+	{"POST", "/class/w/:id/corrections/:correction/undo", workshop.RoleInstructor, correctionweb.Undo},
+	{"POST", "/class/w/:id/corrections/:correction/discard", workshop.RoleInstructor, correctionweb.Discard},
+	{"POST", "/class/w/:id/corrections/:correction/review", workshop.RoleAssistant, correctionweb.Review},
 	{"GET", "/class/w/:id/compare", workshop.RoleAssistant, gradeweb.CompareRuns},
 	{"GET", "/class/w/:id/runs/:run", workshop.RoleAssistant, gradeweb.DownloadRun},
 	{"GET", "/class/w/:id/people", workshop.RoleAssistant, peopleweb.ShowPeople},
@@ -198,6 +207,7 @@ var routes = []route{
 	{"POST", "/api/v1/class/answers/:exercise", workshop.RoleLearner, workweb.SaveAnswer},
 	{"POST", "/api/v1/class/exam", workshop.RoleLearner, workweb.StartOrFinishExam},
 	{"GET", "/api/v1/class/runs", workshop.RoleLearner, workweb.GetStatus},
+	{"GET", "/api/v1/class/corrections", workshop.RoleLearner, correctionweb.GetCorrections},
 	{"POST", "/api/v1/class/receipts", workshop.RoleAnybody, workweb.CheckReceipts},
 	{"GET", "/api/v1/class/labs", workshop.RoleAnybody, workweb.ListLabs},
 }

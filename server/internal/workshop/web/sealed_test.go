@@ -267,8 +267,8 @@ func TestAPrivateTaskAppearsOnlyWhereItMust(t *testing.T) {
 	const (
 		delivery = "GET /api/v1/class/exercises/:exercise; GET /api/v1/class/work/:exercise"
 		reports  = "GET /my/reports/:exercise secret; GET /my/reports/:exercise/run.json"
-		// Staff see the task where they compose the exam and review its runs, but not in exports.
-		staff = `^GET /class/w/:id/(exam/tasks|preview/:exercise|runs/:run|grades/:learner/:exercise/report(/run.json)?)( secret)?$`
+		// Staff see the task where they compose and correct the exam and review its runs, but not in exports.
+		staff = `^GET /class/w/:id/(exam/tasks|statistics|corrections|preview/:exercise|runs/:run|grades/:learner/:exercise/report(/run.json)?)( secret)?$`
 	)
 	run := "none"
 	search := func(phase, anaSees string) {

@@ -22,8 +22,8 @@ func TestTabsShowTheCurrentGroup(t *testing.T) {
 		}
 	}
 	expect("", "*Board Grades People Content Settings *Progress Questions Live Join")
-	expect("/review", "Board *Grades People Content Settings Gradebook *Review Weights Statistics")
-	expect("/lms", "Board *Grades People Content Settings Gradebook Review Weights *LMS Statistics")
+	expect("/review", "Board *Grades People Content Settings Gradebook *Review Weights Statistics Corrections")
+	expect("/lms", "Board *Grades People Content Settings Gradebook Review Weights *LMS Statistics Corrections")
 	expect("/staff", "Board Grades *People Content Settings Learners Groups *Staff")
 	expect("/items", "Board Grades People *Content Settings")
 	c.Staff("/items/add", "exam=1")

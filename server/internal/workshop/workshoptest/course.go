@@ -104,6 +104,7 @@ func (c *Course) Grade() *workshop.Gradebook {
 		handled, err = c.Store.Work.SubmitUnfinished(c.T.Context())
 	}
 	NoError(c.T, c.Judging.Drain(c.T.Context()))
+	NoError(c.T, c.Judging.DrainRegrades(c.T.Context()))
 	book, err := c.Store.Grades.Gradebook(c.T.Context(), c.Workshop())
 	NoError(c.T, err)
 	return book

@@ -58,6 +58,11 @@ func Zip(all ...map[string]string) []byte {
 
 // UploadTasks submits the form that adds exam tasks, with a file. It returns the status and the body.
 func (c *Course) UploadTasks(file []byte, form string) (int, string) {
+	return c.Upload("/exam/tasks", file, form)
+}
+
+// Upload submits a form of the workshop with a file. It returns the status and the body.
+func (c *Course) Upload(page string, file []byte, form string) (int, string) {
 	var body bytes.Buffer
 	parts := multipart.NewWriter(&body)
 	fields, err := url.ParseQuery(form)
@@ -71,7 +76,7 @@ func (c *Course) UploadTasks(file []byte, form string) (int, string) {
 	NoError(c.T, err)
 	_, _ = part.Write(file)
 	NoError(c.T, parts.Close())
-	r, w := NewRequest(c.Instructor.Cookie, "POST /class/w/"+c.ID+"/exam/tasks", ""), httptest.NewRecorder()
+	r, w := NewRequest(c.Instructor.Cookie, "POST /class/w/"+c.ID+page, ""), httptest.NewRecorder()
 	r.Body, r.ContentLength = io.NopCloser(&body), int64(body.Len())
 	r.Header.Set("Content-Type", parts.FormDataContentType())
 	c.app.ServeHTTP(w, r)

@@ -1,9 +1,11 @@
 /** Exercises whose names and values differ: all variants of one come in one file. */
 
+import { computed } from "@preact/signals";
 import type { Json } from "../../core/json.ts";
 import { personal } from "../../core/personal.ts";
 import type { ExerciseSource } from "../../core/protocol.ts";
 import type { World } from "../../core/recording.ts";
+import { currentText } from "../class/corrected.ts";
 import { assigned, viewSolution } from "../class/room.ts";
 import { itemOf } from "../class/status.ts";
 import type { ExerciseConfig } from "../config.ts";
@@ -102,12 +104,23 @@ export async function showOwnTasks(exercises: readonly ExerciseConfig[], who: st
   }
 }
 
+/** Stops updating an exercise's text when staff correct it, by the exercise's ID. */
+const following = new Map<string, () => void>();
+
 /** showVariant puts a variant's words where the page has the exercise's. */
-export function showVariant(id: string, { sha256, task, explain }: Variant): void {
+export function showVariant(id: string, variant: Variant): void {
+  const { sha256, explain } = variant;
   const name = CSS.escape(id);
   const text = document.querySelector<HTMLElement>(`#exercise-${name} .prose`);
   if (text !== null) {
-    text.innerHTML = linked(task);
+    following.get(id)?.();
+    const html = computed(() => currentText(variant));
+    following.set(
+      id,
+      html.subscribe((task) => {
+        text.innerHTML = linked(task);
+      }),
+    );
     text.dataset["variant"] = sha256.slice(0, 8);
   }
   const why = document.querySelector<HTMLTemplateElement>(`template[data-explain="${name}"]`);

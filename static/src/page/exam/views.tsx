@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from "preact/hooks";
 import type { StepView } from "../../core/state.ts";
+import { currentText } from "../class/corrected.ts";
 import { workStatus } from "../class/outbox.ts";
 import { allowed, inRoom } from "../class/room.ts";
 import { connection, itemOf, status } from "../class/status.ts";
@@ -187,7 +188,7 @@ function TaskView({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
         </p>
       )}
       <h1 id="exam-task-title">{titleOf(exam, task.id)}</h1>
-      {own?.variant ? <div class="prose" dangerouslySetInnerHTML={{ __html: linked(own.variant.task) }} /> : exam.problem.value === "" ? <p role="status">{strings.examLoading}</p> : <Problem exam={exam} />}
+      {own?.variant ? <div class="prose" dangerouslySetInnerHTML={{ __html: linked(currentText(own.variant)) }} /> : exam.problem.value === "" ? <p role="status">{strings.examLoading}</p> : <Problem exam={exam} />}
       <div class="button-row exam-moves">
         <button type="button" class="button" disabled={at === 0 || exam.busy.value} onClick={() => void exam.goTo(at - 1)}>
           {strings.examPrevious}

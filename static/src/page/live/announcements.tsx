@@ -9,7 +9,9 @@ import { Action } from "./parts.tsx";
 
 export interface Announcement {
   readonly id: string;
-  readonly from: string;
+  readonly from?: string;
+  /** Replaces the heading that names the sender. */
+  readonly title?: string;
   readonly message: string;
 }
 
@@ -28,7 +30,7 @@ export function Announcements({ all }: { all: readonly Announcement[] }) {
     <>
       {unread.slice(-MAX_SHOWN).map((one) => (
         <div key={one.id}>
-          <strong>{strings.announcementFrom(one.from)}</strong>
+          <strong>{one.title ?? strings.announcementFrom(one.from ?? "")}</strong>
           <p class="user-text">{one.message}</p>
           <Action onClick={() => dismiss(one)}>{text.dismiss}</Action>
         </div>

@@ -1,6 +1,7 @@
 /** Live teaching on a learner's pages: their hand, who is watching, notes, and the way to a presentation. */
 
 import { signal, useSignal } from "@preact/signals";
+import { recentCorrections, refreshCorrections } from "../class/corrections.ts";
 import { member } from "../class/member.ts";
 import { observed } from "../class/observed.ts";
 import { refreshStatus } from "../class/status.ts";
@@ -25,6 +26,8 @@ interface HelpStatus {
   readonly announcements?: readonly Announcement[] | null;
   /** Changes when staff change the learner's exam attempt. */
   readonly exam?: string;
+  /** Changes when staff apply or undo a correction. */
+  readonly corrections?: string;
 }
 
 const help = signal<HelpStatus>({ watchers: [] });
@@ -37,6 +40,9 @@ async function update(path: string, body?: unknown): Promise<string> {
   if (result.body !== null && (body !== undefined || before === changes)) {
     if (result.body.exam !== help.value.exam) {
       void refreshStatus();
+    }
+    if (result.body.corrections !== undefined) {
+      void refreshCorrections(`${result.body.corrections} ${result.body.exam}`); // an attempt has its own tasks
     }
     help.value = result.body;
     observed.watched.value = result.body.watchers.length > 0;
@@ -83,7 +89,7 @@ export function Messages() {
   return (
     <>
       {watchers.length > 0 && <p class="is-watching">{text.watching(watchers)}</p>}
-      <Announcements all={help.value.announcements ?? []} />
+      <Announcements all={[...(help.value.announcements ?? []), ...recentCorrections.value]} />
       {notes?.slice(-3).map((note) => (
         <NoteCard key={note.id} note={note} />
       ))}

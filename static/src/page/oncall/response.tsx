@@ -3,6 +3,7 @@
 import { useComputed } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { IncidentSpec } from "../../core/spec.ts";
+import { currentText } from "../class/corrected.ts";
 import { ask } from "../course/dialog.ts";
 import { withCode } from "../panels/code.tsx";
 import { Rules } from "../panels/feedback.tsx";
@@ -27,7 +28,7 @@ export function Response({ shift, identity }: { shift: Shift; identity: Identity
         <p role="alert">{incident.report.page?.text}</p>
         <p class="incident-note figure">{elapsed}</p>
       </div>
-      <Prose html={shift.variant.value?.task ?? ""} />
+      <Prose html={shift.variant.value === null ? "" : currentText(shift.variant.value)} />
       <Button label={text.toTerminal} kind="is-main phone-only" act={() => showTab("lab")} />
       <section>
         <h2>{text.resolveTitle}</h2>

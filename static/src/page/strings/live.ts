@@ -9,6 +9,17 @@ export const live = inLocale({
   notFound: "This does not exist, or you do not have access to it.",
   signedOut: "You are not signed in to this workshop.",
   dismiss: "Dismiss",
+  correction: "Correction",
+  correctionOf: (task: string) => `Correction: ${task}`,
+  correctionReason: (reason: string) => `Reason: ${reason}`,
+  corrected: {
+    text: "Staff have corrected the text.",
+    version: "Staff have corrected this task. An earlier run still shows the old checks, but is regraded.",
+    credit: "You get full credit for this task.",
+    omit: "This task is left out of your total.",
+  },
+  stepCredited: "You get full credit for one step.",
+  stepLeftOut: "One step is left out of your total.",
   stepStates: {
     waiting: "not reached",
     active: "in progress",

@@ -77,7 +77,8 @@ func (s *Store) LowerHand(ctx context.Context, w *workshop.Workshop, learner str
 }
 
 // HelpStatus returns a learner's "watchers" and, if there are any, the current "presentation", their "hand", their unread
-// "notes" and recent "announcements". "exam" is a value that changes when staff change the learner's attempt.
+// "notes" and recent "announcements". "exam" is a value that changes when staff change the learner's attempt, and
+// "corrections" one that changes when they apply or undo a correction.
 // Every open page polls it, so the usual case, in which nothing is happening, takes one query.
 func (s *Store) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string]any, error) {
 	now := s.db.Now()
@@ -97,7 +98,7 @@ func (s *Store) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string
 			unread = true
 		case "announcement":
 			announced = true
-		case "exam":
+		case "exam", "corrections":
 			status[kind] = text
 		}
 		return err
@@ -111,6 +112,8 @@ func (s *Store) HelpStatus(ctx context.Context, l *workshop.Learner) (map[string
 		UNION ALL SELECT 'exam', '', CAST(sum(stopped / 1000 + shift / 1000 + minutes + length(reason) + exam_released / 1000)
 			AS TEXT), 0
 			FROM exam_attempts, workshops WHERE learner IN `+sqldb.PersonEntries+` AND workshops.id = ?2 HAVING count(*) > 0
+		UNION ALL SELECT 'corrections', '', CAST(sum(applied / 1000 + undone / 1000) AS TEXT), 0
+			FROM corrections WHERE workshop = ?2 AND applied > 0 HAVING count(*) > 0
 		UNION ALL SELECT 'note', '', '', 0 FROM notes WHERE learner IN `+sqldb.PersonEntries+` AND dismissed = 0`,
 		l.ID, l.Workshop, sqldb.MicrosOf(now), sqldb.MicrosOf(now.Add(-abandonedAfter)), sqldb.MicrosOf(now.Add(-HandLifetime)))
 	if err == nil && unread {

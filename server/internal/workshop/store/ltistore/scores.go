@@ -137,7 +137,7 @@ func (s *Store) changedScores(
 		stored[[2]string{o.Column, o.Subject}] = *o
 	}
 	for _, column := range columns {
-		open := column.Receives() && book.MaximumOf(column.Item) > 0 && !w.UnitWithheld(column.Item)
+		open := column.Receives() && book.HasColumn(column.Item) && !w.UnitWithheld(column.Item)
 		for _, m := range members {
 			o := stored[[2]string{column.ID, m.subject}]
 			o.Column, o.Subject, o.Learner = column.ID, m.subject, m.learner

@@ -45,12 +45,13 @@ func nextRun(
 ) (*QueuedRun, error) {
 	run, found := &QueuedRun{Submission: workshop.Submission{State: workshop.StateWaiting}}, errors.New("found")
 	err := sqldb.EachRow(ctx, db, func(scan sqldb.ScanFunc) error {
-		err := scan(&run.ID, &run.Learner, &run.Exercise, &run.Lab, &run.Postponed, &run.Failures, &run.handicapMicros)
+		err := scan(&run.ID, &run.Learner, &run.Exercise, &run.Lab, &run.Postponed, &run.Failures,
+			sqldb.TimeColumn(&run.Sent), &run.handicapMicros)
 		if err != nil || skip != nil && skip(run.ID, run.Learner) {
 			return err
 		}
 		return found
-	}, "SELECT id, learner, exercise, lab, postponed, failures, "+totalHandicap+" FROM submissions"+
+	}, "SELECT id, learner, exercise, lab, postponed, failures, sent, "+totalHandicap+" FROM submissions"+
 		" WHERE state = 'waiting' AND "+where+" ORDER BY ready_at + "+totalHandicap+", sent, id", args...)
 	switch {
 	case errors.Is(err, found):

@@ -9,7 +9,8 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// Edition reads an exercise of a workshop. Others have the same one: it is not to be changed.
+// Edition reads an exercise of a workshop as it was added; see [Store.CorrectedEdition].
+// Others have the same one: it is not to be changed.
 func (s *Store) Edition(ctx context.Context, workshopID, exercise string) (*workshop.Edition, error) {
 	if e := s.editions.get(workshopID, exercise); e != nil {
 		return e, nil
@@ -30,7 +31,7 @@ func (s *Store) Edition(ctx context.Context, workshopID, exercise string) (*work
 	return e, nil
 }
 
-// Editions are the exercises of a workshop, in their order, without their words.
+// Editions are the exercises of a workshop, in their order, without their words. One that is left out has no points.
 func (s *Store) Editions(ctx context.Context, w *workshop.Workshop) (all []*workshop.Edition, err error) {
 	for _, task := range w.Tasks {
 		whole, err := s.Edition(ctx, w.ID, task)
@@ -39,6 +40,9 @@ func (s *Store) Editions(ctx context.Context, w *workshop.Workshop) (all []*work
 		}
 		e := *whole
 		e.Variants = nil
+		if w.Corrections.LeftOut(task) {
+			e.Points = 0
+		}
 		all = append(all, &e)
 	}
 	return all, nil

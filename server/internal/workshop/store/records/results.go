@@ -58,10 +58,13 @@ func LoadStandings(
 	for st, override := range overrides {
 		st.Override(override)
 	}
+	for _, l := range people {
+		rules.ApplyCorrections(l, all)
+	}
 	return all, nil
 }
 
-// LoadPolicies loads the exam attempts, the help and the decisions of some people in a workshop.
+// LoadPolicies loads the exam attempts, the help, the decisions and the regrades of some people in a workshop.
 func (s *Store) LoadPolicies(
 	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
 ) (*workshop.Policies, error) {
@@ -81,6 +84,9 @@ func LoadPolicies(
 		"SELECT learner, "+submissionColumns+" FROM submissions WHERE decision > 2 AND learner IN {entries}",
 		submissionFields(&run), func(l *workshop.Learner) { p.AddDecision(l, run) })
 	if err != nil {
+		return nil, err
+	}
+	if err := loadRegrades(ctx, db, w, p, people); err != nil {
 		return nil, err
 	}
 	var exercise, what string

@@ -35,6 +35,9 @@ func loadWorkshops(ctx context.Context, db sqldb.Querier, learners, where string
 		if err == nil {
 			w.GroupDates, err = loadGroupDates(ctx, db, w.ID)
 		}
+		if err == nil {
+			w.Corrections, err = LoadCorrections(ctx, db, w.ID)
+		}
 	}
 	return all, err
 }

@@ -88,6 +88,9 @@ func (s *Store) InsertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 	if err == nil {
 		err = s.queue.Enqueue(tx, run.Learner)
 	}
+	if err == nil {
+		err = records.QueueRegradesOf(tx, one.ID, run)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -113,6 +116,16 @@ func (s *Store) Submissions(ctx context.Context, learner, exercise string) (all 
 // Submission finds a run in a workshop.
 func (s *Store) Submission(ctx context.Context, w *workshop.Workshop, id string) (*workshop.Submission, error) {
 	return sqldb.First(s.records.SubmissionsWhere(ctx, s.db.Read, "id = ?2 AND learner IN "+sqldb.WorkshopEntries, w.ID, id))
+}
+
+// CorrectedResult is [Store.Result] for a scored run, whose regrade may replace its own result. A regrade has no transcript.
+func (s *Store) CorrectedResult(ctx context.Context, run *workshop.Submission) (text []byte, err error) {
+	if run.Correction == nil || run.Correction.Regrade == "" {
+		return s.Result(ctx, run)
+	}
+	err = s.db.Read.QueryRowContext(ctx, "SELECT verdict FROM regrades WHERE submission = ? AND correction = ?",
+		run.ID, run.Correction.Regrade).Scan(&text)
+	return text, sqldb.TranslateNoRows(err)
 }
 
 // Result returns what grading stored for a run, as JSON if it was judged.

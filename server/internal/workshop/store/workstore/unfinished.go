@@ -79,7 +79,7 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 	if err != nil {
 		return retry, err
 	}
-	e, err := s.records.Edition(ctx, l.Workshop, work.Exercise)
+	e, err := s.records.CorrectedEdition(ctx, l.Workshop, work.Exercise)
 	if err != nil || e.Script {
 		return retry, err
 	}
@@ -110,6 +110,10 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 	if e.Pool != nil {
 		return retry, s.submitSealed(ctx, l, e, policy, attempt.ID)
 	}
+	// A correction can make an unfinished run pass, and an earlier pass fail.
+	corrected := w.Corrections.MayPass(e.ID)
+	create := w.PartialCredit || e.Exam || corrected
+	earlierCounts := !e.Exam && len(policy.Decided) == 0 && !corrected
 	// The first input only loads the exercise.
 	for n := 2; n <= len(received); n++ {
 		at := received[n-1]
@@ -118,7 +122,7 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 		}
 		run, err := workshop.NewRecordingUpload(work.Learner, workshop.TruncateRun(*rec, n), e, variant, attempt.ID)
 		if err == nil && !slices.Contains(run.Help, workshop.SolutionHelp) {
-			err = s.submitSnapshot(ctx, run, at, w.PartialCredit || e.Exam, !e.Exam && len(policy.Decided) == 0)
+			err = s.submitSnapshot(ctx, run, at, create, earlierCounts)
 		}
 		if err != nil {
 			return retry, err

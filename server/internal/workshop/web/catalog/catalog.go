@@ -42,11 +42,14 @@ func DescribeItems(c *handler.Call, w *workshop.Workshop) (all []ItemInfo, err e
 	for _, it := range w.Items {
 		info := ItemInfo{Item: it, Title: it.ID, page: "/lessons/" + it.ID + "/"}
 		if it.Kind != workshop.LessonItem {
-			e, err := c.Store.Records.Edition(c.Ctx(), w.ID, it.ID)
+			e, err := c.Store.Records.EditionIn(c.Ctx(), w, it.ID)
 			if err != nil {
 				return nil, err
 			}
 			info = ItemInfo{it, e.Title, Relocated(c.Server, e).Page(), e.Minutes, e.Points, e.Steps, e, isMissing(c.Server, e)}
+			if w.Corrections.LeftOut(it.ID) {
+				info.Points = 0
+			}
 		} else if i := LessonIndex(c.Server, it.ID); i >= 0 {
 			info.Title, info.Minutes = c.Lessons[i].Title, c.Lessons[i].Minutes
 		} else {

@@ -26,7 +26,7 @@ func ShowPreview(c *handler.Call) (err error) {
 	for _, it := range items {
 		e := it.Edition
 		if e == nil {
-			if e, err = c.Store.Records.Edition(c.Ctx(), c.Workshop.ID, it.ID); err != nil {
+			if e, err = c.Store.Records.EditionIn(c.Ctx(), c.Workshop, it.ID); err != nil {
 				return err
 			}
 		}

@@ -69,6 +69,9 @@ func ShowGrades(c *handler.Call) error {
 	if data["Unsent"], err = c.Store.LTI.CountScoreProblems(c.Ctx(), c.Workshop.ID); err != nil {
 		return err
 	}
+	if data["Regrades"], err = c.Store.Corrections.CountUndecided(c.Ctx(), c.Workshop); err != nil {
+		return err
+	}
 	if data["Delay"], err = c.Store.Queue.GradingDelay(c.Ctx(), c.Workshop.ID); err != nil {
 		return err
 	}

@@ -34,7 +34,8 @@ type report struct {
 		grader.Verdict
 		Transcript *workshop.Transcript
 	}
-	StepPoints int
+	StepPoints  int
+	Corrections workshop.Corrections // of the task, if the learner has had it
 
 	Explain  template.HTML // set with the solution
 	Solution string
@@ -54,7 +55,7 @@ func scoredRuns(
 
 // loadReport selects the run in the query, or else the one that counts, or else the latest. It checks no permission.
 func loadReport(c *handler.Call, w *workshop.Workshop, l *workshop.Learner) (*report, error) {
-	e, err := c.Store.Records.Edition(c.Ctx(), w.ID, c.Param("exercise"))
+	e, err := c.Store.Records.EditionIn(c.Ctx(), w, c.Param("exercise"))
 	if err != nil {
 		return nil, err
 	} else if e.Script {
@@ -86,36 +87,56 @@ func loadReport(c *handler.Call, w *workshop.Workshop, l *workshop.Learner) (*re
 	}
 	r.Attempt = 1 + slices.IndexFunc(rules.AttemptsOf(l), func(a workshop.ExamAttempt) bool { return a.ID == attempt })
 	describeTask(c, r, attempt)
+	r.Corrections = w.Corrections.Of(e.ID, attempt)
 	return r, nil
 }
 
-// describeTask finds the learner's variant: that of the recording, or else that of an attempt.
+// describeTask finds the learner's variant: that of the recording, or else that of an attempt. Its text is the one that
+// the learner saw at the end of the run, and its solution the current one.
 func describeTask(c *handler.Call, r *report, attempt string) {
-	e := r.Edition
-	if r.recording != nil && r.recording.Exercise != nil {
-		recorded := func(v workshop.Variant) bool { return v.SHA256 == r.recording.Exercise.SHA256 }
-		if i := slices.IndexFunc(e.Variants, recorded); i >= 0 {
-			r.variant = &e.Variants[i]
+	variantIn := func(e *workshop.Edition) (variant *workshop.Variant) {
+		if recorded := r.recording != nil && r.recording.Exercise != nil; attempt != "" && (e.Pool != nil || e.Exam && !recorded) {
+			variant, _ = e.ForEntry(r.Learner, attempt)
+		} else if recorded {
+			if i, _ := r.Edition.FindVariant(r.recording.Exercise.SHA256); i >= 0 {
+				variant = &e.Variants[i]
+			}
 		}
-	} else if e.Exam && attempt != "" {
-		r.variant, _ = e.ForEntry(r.Learner, attempt)
+		return variant
 	}
-	if e.Pool != nil && attempt != "" {
-		task, variant, _ := e.Drawn(attempt)
-		r.Title, r.variant = task.Title, variant
+	if r.Edition.Pool != nil && attempt != "" {
+		task, _, _ := r.Edition.Drawn(attempt)
+		r.Title = task.Title
 	}
-	if r.variant != nil {
-		r.Task = catalog.TaskHTML(c.Server, r.variant.Task)
+	if r.variant = variantIn(r.Edition); r.variant == nil {
+		return
 	}
+	seen := r.variant
+	if r.Run != nil {
+		seen = variantIn(r.Edition.At(r.Run.Sent))
+	}
+	r.Task = catalog.TaskHTML(c.Server, seen.Task)
+}
+
+// loadResult takes the steps from the regrade, if one applies, and the transcript from the learner's own run.
+func loadResult(c *handler.Call, r *report) error {
+	text, err := c.Store.Work.Result(c.Ctx(), r.Run)
+	if err == nil {
+		err = json.Unmarshal(text, &r.Result)
+	}
+	if err != nil || r.Run.Correction == nil {
+		return err
+	}
+	if text, err = c.Store.Work.CorrectedResult(c.Ctx(), r.Run); err != nil {
+		return err
+	}
+	r.Result.Verdict = grader.Verdict{}
+	return json.Unmarshal(text, &r.Result.Verdict)
 }
 
 func renderReport(c *handler.Call, r *report, solutions bool) error {
 	if r.Run != nil && r.Run.State == workshop.StateJudged {
-		text, err := c.Store.Work.Result(c.Ctx(), r.Run)
-		if err == nil {
-			err = json.Unmarshal(text, &r.Result)
-		}
-		if err != nil {
+		if err := loadResult(c, r); err != nil {
 			return err
 		}
 	}
@@ -174,7 +195,11 @@ func loadMyReport(c *handler.Call) (r *report, solutions bool, err error) {
 	if err != nil {
 		return nil, false, err
 	} else if it.Kind != workshop.ExamItem {
-		return nil, false, workshop.ErrNone
+		if len(w.Corrections.Of(it.ID, "")) == 0 { // the exercise's page has the same result
+			return nil, false, workshop.ErrNone
+		}
+		r, err = loadReport(c, w, l)
+		return r, false, err
 	} else if err := handler.Forbidden(w.ReportBlocked(now, l, attempts)); err != nil {
 		return nil, false, err
 	}

@@ -29,14 +29,21 @@ func ShowStatistics(c *handler.Call) error {
 		ids := strings.Split(same[i].Runs, ",")
 		same[i].Runs = strings.Join(ids[:min(len(ids), maxSideBySide)], ",")
 	}
+	tasks, err := c.Store.Grades.TaskStats(c.Ctx(), c.Workshop)
+	if err != nil {
+		return err
+	}
 	var unstarted []string
-	for _, o := range outcomes {
+	var started []*workshop.Outcome // without sealed tasks, whose steps only the server's replay knows
+	for i, o := range outcomes {
 		if o.Begun == 0 {
 			unstarted = append(unstarted, o.Title)
+		} else if book.Editions[i].Pool == nil {
+			started = append(started, o)
 		}
 	}
 	return c.RenderInWorkshop(http.StatusOK, "statistics", handler.View{
-		"Outcomes": outcomes, "Unstarted": strings.Join(unstarted, "; "), "Same": same, "Pager": pages,
+		"Outcomes": started, "Tasks": tasks, "Unstarted": strings.Join(unstarted, "; "), "Same": same, "Pager": pages,
 	})
 }
 

@@ -34,7 +34,7 @@ func readForm(c echo.Context) error {
 	most, wrong := int64(maxForm), fmt.Sprintf("A form can be at most %d kB.", maxForm>>10)
 	if strings.HasSuffix(c.Path(), "/roster") {
 		most, wrong = maxRosterForm, Sentence(ErrRosterTooLarge)
-	} else if strings.HasSuffix(c.Path(), ComposePage) {
+	} else if strings.HasSuffix(c.Path(), ComposePage) || strings.HasSuffix(c.Path(), CorrectionsPage) {
 		most = edition.MaxArchiveBytes + maxForm
 		wrong = fmt.Sprintf("A ZIP file of tasks can be at most %d MB.", edition.MaxArchiveBytes>>20)
 	}

@@ -32,6 +32,7 @@ var tabGroups = []struct {
 		{Name: "Weights", Path: "/weights", templates: "weights"},
 		{Name: "LMS", Path: "/lms", templates: "lms"},
 		{Name: "Statistics", Path: "/statistics", templates: "statistics compare"},
+		{Name: "Corrections", Path: CorrectionsPage, templates: "corrections correct correction"},
 	}},
 	{"People", []tab{
 		{Name: "Learners", Path: "/people", templates: "people person roster link"},
@@ -88,3 +89,6 @@ func navigationOf(w *workshop.Workshop, hasCourse bool, template string) navigat
 }
 
 const ComposePage = "/exam/tasks"
+
+// CorrectionsPage lists a workshop's corrections. Like ComposePage, it takes a ZIP file.
+const CorrectionsPage = "/corrections"

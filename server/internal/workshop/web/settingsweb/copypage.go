@@ -49,7 +49,7 @@ func DraftCopy(c *handler.Call, source *workshop.Workshop) (*workshop.Workshop, 
 		if len(current) > 0 {
 			it = *current[0]
 		} else if err == nil && it.Kind != workshop.LessonItem { // the server no longer has it
-			it.Edition, err = c.Store.Records.Edition(c.Ctx(), source.ID, it.ID)
+			err = copyEdition(c, source, &it)
 		}
 		if err != nil {
 			return nil, err
@@ -57,6 +57,19 @@ func DraftCopy(c *handler.Call, source *workshop.Workshop) (*workshop.Workshop, 
 		w.Items = append(w.Items, &it)
 	}
 	return w, nil
+}
+
+// copyEdition gives an item its corrected text and checks, and a lab that supports them.
+func copyEdition(c *handler.Call, source *workshop.Workshop, it *workshop.Item) (err error) {
+	if it.Edition, err = c.Store.Records.EditionIn(c.Ctx(), source, it.ID); err != nil {
+		return err
+	}
+	for _, correction := range source.Corrections.EverApplied(it.ID) {
+		if correction.InEffect() {
+			it.Lab = cmp.Or(correction.Lab, it.Lab)
+		}
+	}
+	return it.Edition.RecountSteps()
 }
 
 // moveDates moves the earliest date to the form's "day" in its "zone", or else to the instant "start".

@@ -52,6 +52,12 @@ func EffectsOf(impact *workshop.Impact) (tokens []string) {
 	return tokens
 }
 
+// Listed returns the value of [ListedField] for a page that shows an impact itself. It is empty if the form cannot hold it.
+func Listed(impact *workshop.Impact) string {
+	effects := EffectsOf(impact)
+	return handler.Unless(len(effects) > maxListed, strings.Join(append(effects, "shown"), " "))
+}
+
 // ConfirmOrChange makes a change, unless it first responds with a confirmation that lists the effects. It asks again if
 // the change has gained an effect since that confirmation.
 func ConfirmOrChange(c *handler.Call, change Change) (asked bool, err error) {

@@ -19,7 +19,7 @@ func edition(c *handler.Call) (*workshop.Edition, error) {
 	if id, ok := strings.CutPrefix(key, workshop.LessonPrefix); ok {
 		err = c.Store.Workshops.CheckLesson(c.Ctx(), workshopID, id)
 	} else {
-		e, err = c.Store.Records.Edition(c.Ctx(), workshopID, key)
+		e, err = c.Store.Records.CorrectedEdition(c.Ctx(), workshopID, key)
 	}
 	if errors.Is(err, workshop.ErrNone) {
 		return nil, handler.ErrNotAssigned
@@ -64,7 +64,7 @@ func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
 			return nil, err
 		}
 	}
-	a.Variant, a.seed = e.ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
+	a.Variant, a.seed = e.ForAttempt(attempts.Last()).ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
 	if e.Exam {
 		a.solutions, a.passed = w.ExamSolutionsShown(now, l, attempts), a.passed && !w.ExamWithheld()
 	}
@@ -85,7 +85,8 @@ func GetExercise(c *handler.Call) error {
 	}
 	w, id := a.workshop, a.edition.ID
 	response := map[string]any{
-		"id": id, "lab": cmp.Or(w.Item(id).Lab, w.Lab), "seed": a.seed, "sha256": a.SHA256, "spec": a.Spec,
+		"id": id, "lab": cmp.Or(e.CorrectedLab(a.Variant), w.Item(id).Lab, w.Lab),
+		"seed": a.seed, "sha256": a.SHA256, "spec": a.Spec,
 		"task": a.Task, "explain": "", "hints": w.Hints, "solutions": a.solutions,
 	}
 	if a.solutions && w.SolutionCost == 0 {

@@ -1,6 +1,7 @@
 package workweb
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 
@@ -10,19 +11,19 @@ import (
 )
 
 // runningAttempt returns the attempt in which the learner may fetch a sealed task now.
-func runningAttempt(c *handler.Call, e *workshop.Edition) (it workshop.Item, attempt string, err error) {
+func runningAttempt(c *handler.Call, e *workshop.Edition) (it workshop.Item, attempt workshop.ExamAttempt, err error) {
 	w, err := c.LearnerWorkshop()
 	if err != nil {
-		return it, "", err
+		return it, attempt, err
 	}
 	if it = w.Item(e.ID); !it.Sealed() {
-		return it, "", handler.ErrNotAssigned
+		return it, attempt, handler.ErrNotAssigned
 	}
 	attempts, err := attemptsFor(c, e)
 	if err != nil {
-		return it, "", err
+		return it, attempt, err
 	}
-	return it, attempts.Last().ID, handler.Forbidden(w.TaskBlocked(c.Store.Now(), c.Who.Learner, attempts))
+	return it, attempts.Last(), handler.Forbidden(w.TaskBlocked(c.Store.Now(), c.Who.Learner, attempts))
 }
 
 func getSealedTask(c *handler.Call, e *workshop.Edition) error {
@@ -30,10 +31,10 @@ func getSealedTask(c *handler.Call, e *workshop.Edition) error {
 	if err != nil {
 		return err
 	}
-	task, variant, seed := e.Drawn(attempt)
+	task, variant, seed := e.ForAttempt(attempt).Drawn(attempt.ID)
 	return c.JSON(http.StatusOK, handler.View{
-		"id": e.ID, "lab": it.Lab, "seed": seed, "sha256": variant.SHA256, "spec": variant.Spec, "title": task.Title,
-		"task": variant.Task, "explain": "", "hints": false, "solutions": false, "attempt": attempt,
+		"id": e.ID, "lab": cmp.Or(e.CorrectedLab(variant), it.Lab), "seed": seed, "sha256": variant.SHA256, "spec": variant.Spec,
+		"title": task.Title, "task": variant.Task, "explain": "", "hints": false, "solutions": false, "attempt": attempt.ID,
 	})
 }
 
@@ -43,7 +44,7 @@ func getMainRun(c *handler.Call, e *workshop.Edition) error {
 	if err != nil {
 		return err
 	}
-	runs, err := c.Store.Work.TaskRuns(c.Ctx(), c.Who.Learner, e.ID, attempt)
+	runs, err := c.Store.Work.TaskRuns(c.Ctx(), c.Who.Learner, e.ID, attempt.ID)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,218 @@
+package correctionweb
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store/records"
+	"quorumlab/server/internal/workshop/web/catalog"
+	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/internal/workshop/web/staffchange"
+)
+
+func pageOf(id string) string { return handler.CorrectionsPage + "/" + id }
+
+// correction is a correction with its task, which is nil if staff have removed it from the workshop.
+type correction struct {
+	*workshop.Correction
+	Task      *workshop.CorrectableTask
+	Undecided int // runs that wait for review
+}
+
+// Title is the task's real title.
+func (one *correction) Title() string {
+	if one.Task == nil {
+		return "A removed task"
+	}
+	return one.Task.Title()
+}
+
+func (one *correction) publicName() string {
+	if one.Task == nil {
+		return "a removed task"
+	}
+	return one.Task.PublicName()
+}
+
+// ShowCorrections lists the corrections, the newest first, and the tasks that can be corrected.
+func ShowCorrections(c *handler.Call) error {
+	tasks, err := c.Store.Records.CorrectableTasks(c.Ctx(), c.Workshop)
+	if err != nil {
+		return err
+	}
+	undecided, err := c.Store.Corrections.CountUndecided(c.Ctx(), c.Workshop)
+	if err != nil {
+		return err
+	}
+	var all []*correction
+	for _, one := range slices.Backward(c.Workshop.Corrections) {
+		all = append(all, &correction{one, taskWithKey(tasks, one.TaskKey()), undecided[one.ID]})
+	}
+	return c.RenderInWorkshop(http.StatusOK, "corrections", handler.View{"Corrections": all, "Tasks": tasks})
+}
+
+// addressed returns the correction in the address.
+func addressed(c *handler.Call) (*correction, error) {
+	one := c.Workshop.Corrections.ByID(c.Param("correction"))
+	if one == nil {
+		return nil, workshop.ErrNone
+	}
+	task, err := findTask(c, one.TaskKey())
+	return &correction{Correction: one, Task: task}, workshop.IgnoreNone(err)
+}
+
+// ShowCorrection shows the preview of a draft, or what an applied correction has done.
+func ShowCorrection(c *handler.Call) error {
+	one, err := addressed(c)
+	if err != nil {
+		return err
+	}
+	progress, err := c.Store.Corrections.Progress(c.Ctx(), c.Workshop, one.Correction)
+	if err != nil {
+		return err
+	}
+	listed, err := c.Store.Corrections.Listed(c.Ctx(), one.Correction)
+	if err != nil {
+		return err
+	}
+	data := handler.View{"Correction": one, "Progress": progress, "Listed": listed}
+	if one.IsDraft() && one.Task != nil && progress.Blocking == 0 {
+		if data["Preview"], err = previewOf(c, one, c.QueryParam("lower") != ""); err != nil {
+			return err
+		}
+	}
+	if one.IsDraft() && one.Task != nil && one.ChangesText {
+		text, err := proposedText(c, one)
+		if err != nil {
+			return err
+		}
+		data["Text"] = catalog.TaskHTML(c.Server, text)
+	}
+	return c.RenderInWorkshop(http.StatusOK, "correction", data)
+}
+
+func proposedText(c *handler.Call, one *correction) (string, error) {
+	if one.Kind == workshop.CorrectText {
+		return workshop.ReplaceText(one.Task.Variants()[0].Task, one.Find, one.Replace), nil
+	}
+	variants, err := c.Store.Records.VariantsOf(c.Ctx(), one.Correction, one.Items[0])
+	if err != nil {
+		return "", err
+	}
+	return variants[0].Task, nil
+}
+
+// preview is what confirming a draft would do to grades.
+type preview struct {
+	Rows       []previewRow
+	MayLower   bool
+	Rise, Fall int
+	Protected  int    // grades that would be lower if they may fall
+	Listed     string // see [staffchange.ListedField]
+}
+
+type previewRow struct {
+	workshop.GradeChange
+	Person string
+}
+
+func previewOf(c *handler.Call, one *correction, mayLower bool) (*preview, error) {
+	w, now := c.Workshop, c.Store.Now()
+	people, err := c.Store.Records.Learners(c.Ctx(), w.ID)
+	if err != nil {
+		return nil, err
+	}
+	p := &preview{MayLower: mayLower && one.CanLower()}
+	var results [3]workshop.Standings
+	for i, state := range []*workshop.Workshop{
+		w, w.WithApplied(one.Correction, now, p.MayLower), w.WithApplied(one.Correction, now, one.CanLower()),
+	} {
+		if results[i], err = c.Store.Grades.StandingsOf(c.Ctx(), state, people...); err != nil {
+			return nil, err
+		}
+	}
+	var changes workshop.Impact
+	for _, l := range people {
+		for _, item := range w.Tasks { // a task of a pool that is left out follows the other tasks
+			before, after, lowest := results[0].Of(l.ID, item), results[1].Of(l.ID, item), results[2].Of(l.ID, item)
+			change := workshop.GradeChange{Name: l.Name, Item: item, Before: before, After: after}
+			changed := before.Points != after.Points || before.Graded() != after.Graded()
+			if changed {
+				changes.Grades = append(changes.Grades, change)
+			}
+			if changed || before.Graded() && one.Kind != workshop.CorrectText && one.Covers(item, before.Attempt) {
+				p.Rows = append(p.Rows, previewRow{change, l.ID})
+			}
+			p.Rise += handler.Bit(after.Points > before.Points)
+			p.Fall += handler.Bit(after.Points < before.Points)
+			p.Protected += handler.Bit(lowest.Points < after.Points)
+		}
+	}
+	p.Listed = staffchange.Listed(&changes)
+	return p, nil
+}
+
+// Apply confirms a draft. It asks again if the effect has grown since the preview.
+func Apply(c *handler.Call) error {
+	one, err := addressed(c)
+	if err != nil {
+		return err
+	} else if one.Task == nil {
+		return workshop.Invalid("the task is no longer in the workshop")
+	}
+	return staffchange.Save(c, staffchange.Change{
+		Question: handler.Question{
+			Title: "Apply this correction?", Yes: "Apply the correction", Cancel: pageOf(one.ID), Text: "You can undo it later.",
+		},
+		Scope: records.Everyone,
+		Do: func(ctx context.Context) error {
+			return c.Store.Corrections.Apply(ctx, c.Workshop, one.ID, c.FormValue("lower") != "", one.publicName())
+		},
+	})
+}
+
+// Undo ends the effect of a correction, after showing whose grades that changes.
+func Undo(c *handler.Call) error {
+	one, err := addressed(c)
+	if err != nil {
+		return err
+	}
+	text := []string{"The task and its grades return to what they are without it."}
+	if one.Kind == workshop.NewVersion {
+		text = append(text, "Runs that began with this version keep their results.")
+	}
+	return staffchange.Save(c, staffchange.Change{
+		Question: handler.Question{
+			Title: "Undo this correction?", Yes: "Undo the correction", Cancel: pageOf(one.ID), Text: strings.Join(text, " "),
+		},
+		Scope: records.Everyone,
+		Do: func(ctx context.Context) error {
+			return c.Store.Corrections.Undo(ctx, c.Workshop, one.ID, one.publicName())
+		},
+	})
+}
+
+// Discard deletes a draft.
+func Discard(c *handler.Call) error {
+	return c.Saved(c.Store.Corrections.Discard(c.Ctx(), c.Workshop, c.Param("correction")), handler.CorrectionsPage)
+}
+
+// Review decides on a run whose replays differ.
+func Review(c *handler.Call) error {
+	one, err := addressed(c)
+	if err != nil {
+		return err
+	}
+	run, err := c.Store.Work.Submission(c.Ctx(), c.Workshop, c.FormValue("run"))
+	if err != nil {
+		return err
+	}
+	state := workshop.RegradeState(c.FormValue("state"))
+	if err := c.Store.Corrections.Decide(c.Ctx(), c.Workshop, one.ID, run, state); err != nil {
+		return err
+	}
+	return c.RedirectTo(pageOf(one.ID) + "?saved=1#run-" + run.ID)
+}

@@ -1,0 +1,77 @@
+package correctionweb
+
+import (
+	"cmp"
+	"net/http"
+	"time"
+
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/web/handler"
+)
+
+// noticeLifetime is how long a correction is announced on every page. It stays above the task's text.
+const noticeLifetime = 12 * time.Hour
+
+// correctedTask is the current text of a learner's own variant of a task.
+type correctedTask struct {
+	Exercise string   `json:"exercise"`
+	Title    string   `json:"title"`
+	Specs    []string `json:"specs"` // the variant's SHA-256 in every version, because a run keeps the one that it began with
+	Task     string   `json:"task"`
+	Notices  []notice `json:"notices"`
+}
+
+type notice struct {
+	ID     string `json:"id"`
+	Kind   string `json:"kind"`
+	Step   bool   `json:"step"`
+	Reason string `json:"reason"`
+	Recent bool   `json:"recent"`
+}
+
+// GetCorrections responds with the corrected tasks that a learner can be working on. Exam tasks are among them only during
+// an attempt, and from a pool only those that it drew.
+func GetCorrections(c *handler.Call) error {
+	w, err := c.LearnerWorkshop()
+	if err != nil {
+		return err
+	}
+	l, now := c.Who.Learner, c.Store.Now()
+	attempts, err := c.Store.Records.ExamAttempts(c.Ctx(), l)
+	if err != nil {
+		return err
+	}
+	inExam := w.TaskBlocked(now, l, attempts) == nil
+	tasks := []correctedTask{}
+	for _, it := range w.Items {
+		attempt := ""
+		if it.Kind == workshop.ExamItem {
+			attempt = attempts.Last().ID
+		}
+		if it.Kind == workshop.ExamItem && !inExam || len(w.Corrections.EverApplied(it.Key())) == 0 {
+			continue
+		}
+		e, err := c.Store.Records.EditionIn(c.Ctx(), w, it.ID)
+		if err != nil {
+			return err
+		}
+		id := cmp.Or(attempt, l.EntryID())
+		variant, _ := e.ForEntry(l, id)
+		task := correctedTask{Exercise: e.ID, Title: e.Title, Specs: e.SpecsFor(l, id), Task: variant.Task, Notices: []notice{}}
+		if it.Sealed() {
+			task.Title = w.TaskNumber(it.ID)
+		}
+		for _, one := range w.Corrections.Of(it.ID, attempt) {
+			// New checks give a candidate nothing to act on, and their reason may reveal the answer.
+			if e.Exam && one.Kind == workshop.NewVersion && !one.ChangesText {
+				continue
+			}
+			task.Notices = append(task.Notices, notice{
+				ID: one.ID, Kind: string(one.Kind), Step: one.Step != "", Reason: one.Reason,
+				Recent: now.Sub(one.Applied) < noticeLifetime && e.Exam == inExam, // other tasks must not distract a candidate
+			})
+		}
+		tasks = append(tasks, task)
+	}
+	return c.JSON(http.StatusOK, handler.View{"tasks": tasks})
+}

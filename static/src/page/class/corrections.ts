@@ -1,0 +1,61 @@
+/** Fetches staff's corrections of the learner's tasks, for the tasks' texts and for the messages on every page. */
+
+import { signal } from "@preact/signals";
+import { element } from "../course/dialog.ts";
+import type { Announcement } from "../live/announcements.tsx";
+import { live as text } from "../strings/live.ts";
+import { request } from "./api.ts";
+import { correctedTexts } from "./corrected.ts";
+
+interface Notice {
+  readonly id: string;
+  readonly kind: "text" | "version" | "credit" | "omit";
+  readonly step: boolean;
+  readonly reason: string;
+  readonly recent: boolean;
+}
+
+interface CorrectedTask {
+  readonly title: string;
+  readonly specs: readonly string[];
+  readonly task: string;
+  readonly notices: readonly Notice[];
+}
+
+export const recentCorrections = signal<readonly Announcement[]>([]);
+let fetched = "";
+
+/** Does nothing if the corrections are known for a revision. After a failure, the next call tries again. */
+export async function refreshCorrections(revision: string): Promise<void> {
+  if (revision === fetched) {
+    return;
+  }
+  fetched = revision;
+  const { body } = await request<{ tasks: readonly CorrectedTask[] }>("corrections");
+  if (revision !== fetched) {
+    return;
+  }
+  if (body === null) {
+    fetched = "";
+    return;
+  }
+  correctedTexts.value = new Map(
+    body.tasks.flatMap(({ specs, task, notices }) => specs.map((spec) => [spec, notices.map(callout).join("") + task])),
+  );
+  recentCorrections.value = body.tasks.flatMap(({ title, notices }) =>
+    notices
+      .filter(({ recent }) => recent)
+      .map((notice) => ({ id: notice.id, title: text.correctionOf(title), message: describe(notice) })),
+  );
+}
+
+function describe({ kind, step, reason }: Notice): string {
+  const ofStep = kind === "credit" ? text.stepCredited : text.stepLeftOut;
+  return `${step ? ofStep : text.corrected[kind]} ${text.correctionReason(reason)}`;
+}
+
+function callout(notice: Notice): string {
+  const box = element("div", "callout warning");
+  box.append(element("p", "callout-title", text.correction), element("p", "user-text", describe(notice)));
+  return box.outerHTML;
+}
