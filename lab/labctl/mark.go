@@ -1,6 +1,10 @@
 package labctl
 
-import "quorumlab/lab/event"
+import (
+	"errors"
+
+	"quorumlab/lab/event"
+)
 
 var markVerb = &verb{
 	name: "mark",
@@ -15,6 +19,9 @@ If a run has several marks, the last one counts.`,
 func (c *call) mark() error {
 	if err := c.counted(0, 0); err != nil {
 		return err
+	}
+	if c.concealed() {
+		return errors.New("not available in an exam")
 	}
 	by := c.Author()
 	c.world.Emit(event.Event{Type: event.Mark, Session: by.Session, N: by.N})

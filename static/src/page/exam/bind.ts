@@ -27,6 +27,16 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
   }
   render(h(ExamBar, { exam }), bar);
   render(h(ExamView, { exam }), place);
+  // Without a session, a link to a workshop's task would otherwise offer the mock exam as if it were that exam.
+  const signedOut = element("p", "exam-signed-out", strings.examSignedOut);
+  signedOut.setAttribute("role", "alert");
+  effect(() => {
+    if (inRoom() && connection.value === "signed out") {
+      intro?.prepend(signedOut);
+    } else {
+      signedOut.remove();
+    }
+  });
   effect(() => {
     // The course's duration may not be the workshop's.
     intro?.querySelector(".eyebrow")?.toggleAttribute("hidden", status.value?.exam !== undefined);

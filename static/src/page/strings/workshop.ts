@@ -55,6 +55,9 @@ export const workshop = {
     "Each task’s points are from your best verified attempt. The steps listed are from your latest attempt on this device.",
   examWorkshopScore: (percent: number, points: number, of: number) => `${percent}%: ${points} of ${of} points.`,
   examWorkshopTitle: "Exam",
+  examSignedOut:
+    "You are not signed in to the workshop, so this page shows the public mock exam. " +
+    "To take your own exam, open your personal link in this browser.",
   examWorkshopResult: "Your result",
   uploadDownload: "Download a copy",
   uploadRemove: "Download and remove",
