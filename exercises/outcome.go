@@ -61,21 +61,8 @@ func (y *yamlReader) check(into *string) value {
 		if err != nil {
 			return // already reported
 		}
-		report := func(at syntax.Node, message string) {
+		lintCheck(script, func(at syntax.Node, message string) {
 			y.reader.mistake(fmt.Sprintf("%s:%d", y.file, y.position(n).Line+int(at.Pos().Line())-1), "%s", message)
-		}
-		syntax.Walk(script, func(node syntax.Node) bool {
-			switch node := node.(type) {
-			case *syntax.ProcSubst:
-				report(node, "process substitution is not available in checks; use a variable or a pipe")
-			case *syntax.Word:
-				for _, part := range node.Parts {
-					if literal, ok := part.(*syntax.Lit); ok && strings.ContainsAny(literal.Value, "\u00a0\u202f\u2007") {
-						report(literal, "this line has a no-break space outside quotes; replace it with a regular space")
-					}
-				}
-			}
-			return true
 		})
 	}}
 }

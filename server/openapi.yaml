@@ -285,6 +285,9 @@ paths:
                               id: { type: string }
                               kind: { enum: [text, version, credit, omit] }
                               step: { type: boolean, description: It is about one step instead of the whole task. }
+                              stepTitle: { type: string, description: Absent for a sealed task. }
+                              pool: { type: boolean, description: Not everyone drew the task. }
+                              mayLower: { type: boolean, description: "If false, leaving out a step or a task of a pool lowers no grade." }
                               reason: { type: string }
                               recent: { type: boolean, description: "It is less than 12 hours old and, during an attempt, about the exam." }
         "401": { $ref: "#/components/responses/SignedOut" }

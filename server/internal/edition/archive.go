@@ -75,7 +75,7 @@ func readArchive(name string, data []byte, kinds ...string) (all []*workshop.Edi
 		mistakes = append(mistakes[:maxMistakes], fmt.Sprintf("and %d more, which `quorumlab exercise check` lists", more))
 	}
 	if len(mistakes) > 0 {
-		return nil, workshop.Invalid("nothing was added, because of these errors: %s", strings.Join(mistakes, "; "))
+		return nil, workshop.Invalid("the file cannot be used, because of these errors: %s", strings.Join(mistakes, "; "))
 	}
 	return all, nil
 }

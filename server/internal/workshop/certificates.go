@@ -21,7 +21,8 @@ type Completion struct {
 	Most     int
 
 	Overrides int       // grades in the result that staff have set
-	LastWork  time.Time // when the newest run in the result arrived; zero if it has only overrides
+	Credits   int       // other grades with points from a correction instead of a replay
+	LastWork  time.Time // when the newest run in the result arrived; zero if it has no run
 }
 
 // Completion compares a person's results with the required score. While exam results are withheld, it is the same for
@@ -45,6 +46,7 @@ func (w *Workshop) Completion(parts Parts, results map[string]*Standing) Complet
 		case st.Reason != "":
 			c.Overrides++
 		case st.Points > 0:
+			c.Credits += bit(st.Credited || st.Recounted)
 			c.LastWork = latest(c.LastWork, st.Sent)
 		}
 	}

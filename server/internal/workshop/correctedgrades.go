@@ -155,6 +155,14 @@ func (st *Standing) giveCredit(credits Corrections) {
 	}
 }
 
+// RestOfExam is the calculation for a task of a pool that is left out.
+type RestOfExam struct {
+	Points   float64 // in the other tasks
+	Most     int
+	Earned   float64 // the same share of this task
+	MayLower bool    // otherwise, the task's own result counts if it is higher
+}
+
 // gradeOnOtherTasks gives each replaced draw the share that the person earned in the rest of the exam. Their percentage is
 // thus what it would be without the task, and the exam has the same maximum for everyone.
 func (p *Policies) gradeOnOtherTasks(l *Learner, all Standings, replaced map[string]*Correction) {
@@ -171,7 +179,11 @@ func (p *Policies) gradeOnOtherTasks(l *Learner, all Standings, replaced map[str
 	}
 	for item, c := range replaced {
 		st, earned := all.Of(l.ID, item), scoring.Round(share*float64(c.Worth))
-		if st.Reason == "" && (c.MayLower || earned > st.Points) {
+		if st.Reason != "" {
+			continue
+		}
+		st.Rest = &RestOfExam{Points: scoring.Round(points), Most: most, Earned: earned, MayLower: c.MayLower}
+		if c.MayLower || earned > st.Points {
 			st.setCorrected(earned, c)
 		}
 	}
@@ -202,4 +214,9 @@ func (run *Submission) correctedBy() string {
 		return c.Applied.reasons()
 	}
 	return ""
+}
+
+// recounted reports whether a correction of a step has changed the run's result.
+func (run *Submission) recounted() bool {
+	return run.Correction != nil && slices.ContainsFunc(run.Correction.Applied, func(c *Correction) bool { return c.Step != "" })
 }

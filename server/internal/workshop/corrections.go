@@ -2,6 +2,7 @@ package workshop
 
 import (
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -41,6 +42,11 @@ type Proposal struct {
 	// Find and Replace describe an edit of the text, or of the check from which a new version was made.
 	Find    string `json:"find,omitempty"`
 	Replace string `json:"replace,omitempty"`
+
+	EditedStep string `json:"editedStep,omitempty"` // the step whose check is edited; StepTitle has its title
+	EditsTitle bool   `json:"editsTitle,omitempty"`
+
+	Basis []string `json:"basis,omitempty"` // see [Corrections.BasisFor]
 
 	Lab         string `json:"lab,omitempty"` // for the runs that start with a new version
 	ChangesText bool   `json:"changesText,omitempty"`
@@ -105,7 +111,45 @@ func (p *Proposal) Describe() string {
 	case LeaveOut:
 		return "Left out " + part
 	}
+	if p.EditedStep != "" {
+		return "Fixed check"
+	}
 	return "New version"
+}
+
+// Name is like [Proposal.Describe], but does not say of a draft that it has happened.
+func (c *Correction) Name() string {
+	if !c.IsDraft() {
+		return c.Describe()
+	}
+	return strings.NewReplacer("Corrected", "Correct the", "Left", "Leave", "Fixed", "Fix a").Replace(c.Describe())
+}
+
+func (p *Proposal) editsTask() bool { return p.Kind == CorrectText || p.Kind == NewVersion }
+
+// BasisFor returns the IDs of the edits in effect that another edit of the same task builds on, sorted. A new version
+// contains them, and a corrected text may depend on them.
+func (all Corrections) BasisFor(p *Proposal) (ids []string) {
+	for _, c := range all {
+		if p.editsTask() && c.editsTask() && c.InEffect() && c.TaskKey() == p.TaskKey() {
+			ids = append(ids, c.ID)
+		}
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// IsStale reports whether a draft edits a task that has changed since. Applying it could revert that change.
+func (p *Proposal) IsStale(all Corrections) bool { return !slices.Equal(p.Basis, all.BasisFor(p)) }
+
+// LatestBuiltOn returns the latest correction in effect that builds on c, or nil. It must be undone before c.
+func (all Corrections) LatestBuiltOn(c *Correction) (latest *Correction) {
+	for _, other := range all {
+		if other.InEffect() && slices.Contains(other.Basis, c.ID) && (latest == nil || len(other.Basis) > len(latest.Basis)) {
+			latest = other
+		}
+	}
+	return latest
 }
 
 // ByID returns a correction, or nil.

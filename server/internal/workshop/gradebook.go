@@ -66,7 +66,7 @@ func (b *Gradebook) Sheet() (*sheet.Book, error) {
 		}
 		for _, cell := range row.Cells {
 			one.Cells = append(one.Cells, sheet.Cell{
-				Points: cell.Points, Graded: cell.Graded(), State: cell.State(), Reason: cell.Reason,
+				Points: cell.Points, Graded: cell.Graded(), State: cell.State(), Reason: cell.staffReason(),
 			})
 		}
 		out.Rows = append(out.Rows, one)

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"quorumlab/grader"
-	"quorumlab/lab/condition"
 )
 
 // CorrectableTask is what a correction is about: an exercise, or one task of a pool in all the pool's draws.
@@ -149,17 +148,26 @@ func (t *CorrectableTask) ProposePoints(w *Workshop, kind CorrectionKind, step s
 
 var errNoStep = InField("step", Invalid("the task has no such step. Reload the page"))
 
-// ProposeCheck makes a new version by replacing a text in the condition and the check script of one step, in every
-// variant. New runs use lab.
-func (t *CorrectableTask) ProposeCheck(step, find, replacement, lab string) (*Draft, error) {
-	if find == "" {
+// ProposeCheck makes a new version by editing one step in every variant. New runs use lab.
+func (t *CorrectableTask) ProposeCheck(edit CheckEdit, lab string) (*Draft, error) {
+	if edit.Find == "" {
 		return nil, InField("find", Invalid("enter the part of the check to replace"))
 	}
+	spec, err := t.Spec()
+	if err != nil {
+		return nil, err
+	}
+	i := spec.StepIndex(edit.Step)
+	if i < 0 {
+		return nil, errNoStep
+	}
 	draft := t.newVersion(lab)
-	draft.Find, draft.Replace = find, replacement
+	draft.Find, draft.Replace = edit.Find, edit.Replace
+	draft.EditedStep, draft.EditsTitle = edit.Step, edit.InTitle
+	draft.StepTitle = spec.Steps[i].Title
 	for _, e := range t.Draws {
 		for _, v := range e.variantsOf(t.Index) {
-			edited, err := editCheck(v, step, find, replacement)
+			edited, err := edit.apply(v)
 			if err != nil {
 				return nil, err
 			}
@@ -167,35 +175,9 @@ func (t *CorrectableTask) ProposeCheck(step, find, replacement, lab string) (*Dr
 		}
 	}
 	if slices.EqualFunc(draft.Variants[t.Edition().ID], t.Variants(), sameSpec) {
-		return nil, InField("find", Invalid("this changes nothing in the step's check. Copy the text exactly as it is shown"))
+		return nil, edit.errUnchanged(spec)
 	}
 	return draft, nil
-}
-
-func editCheck(v Variant, stepID, find, replacement string) (Variant, error) {
-	spec, err := grader.Parse(v.Spec)
-	if err != nil {
-		return v, err
-	}
-	i := spec.StepIndex(stepID)
-	if i < 0 {
-		return v, errNoStep
-	}
-	step := &spec.Steps[i]
-	if !strings.Contains(step.Until, find) && !strings.Contains(step.Script, find) {
-		return v, nil
-	}
-	step.Until = strings.ReplaceAll(step.Until, find, replacement)
-	step.Script = strings.ReplaceAll(step.Script, find, replacement)
-	if strings.TrimSpace(step.Until+step.Script) == "" {
-		return v, InField("replace", Invalid("the step would check nothing. Give full credit for it instead"))
-	}
-	if step.Until != "" {
-		if _, err := condition.Compile(step.Until, condition.Position{File: "until"}); err != nil {
-			return v, InField("replace", Invalid("the condition would be invalid: %v", err))
-		}
-	}
-	return v.withSpec(spec)
 }
 
 // ProposeVersion replaces the task by another version of it, which must have the same cluster and setup. New runs use lab.
@@ -303,8 +285,11 @@ func incidentSetup(in *grader.Incident) (setup []any) {
 	return append(setup, in.Symptom, in.Confirm, in.Prelude, in.Distractions, in.DistractionCount, in.Hosts)
 }
 
-// CheckAgainst refuses a proposal about points that repeats or contradicts a correction that is in effect.
+// CheckAgainst refuses a stale proposal, and one about points that repeats or contradicts a correction that is in effect.
 func (p *Proposal) CheckAgainst(all Corrections) error {
+	if p.IsStale(all) {
+		return Invalid("the task has changed since this draft was made. Preview it again")
+	}
 	aboutPoints := func(p *Proposal) bool { return p.Kind == GiveCredit || p.Kind == LeaveOut }
 	for _, c := range all {
 		samePart := c.TaskKey() == p.TaskKey() && c.Step == p.Step

@@ -59,8 +59,12 @@ type Standing struct {
 	Attempt    string  // the exam attempt of the best run, if any
 	Corrected  string  // the reasons for the corrections that changed Points
 	Credited   bool    // Points come from a correction instead of a run
+	Recounted  bool    // the best run's points include credit for a step, or leave one out
 	Calculated float64 // what Points would be without the override, if there is one
 	LeftOut    bool    // a correction has taken the item out of everyone's total
+
+	// Rest is set for a task of a pool that is left out, unless its grade is an override.
+	Rest *RestOfExam
 
 	held [2]*Submission // the best undecided run, and the best declined one
 }
@@ -104,6 +108,7 @@ func (st *Standing) Add(run Submission) {
 			st.Best, st.Points, st.Most, st.Sent = run.ID, score.Points, run.Most, run.Sent
 			st.Late, st.HelpCost, st.Unfinished = score.Points < score.OnTime, score.HelpCost, run.Unfinished && !run.Passed
 			st.Attempt, st.Corrected = run.Attempt, run.correctedBy()
+			st.Recounted = run.recounted()
 			if st.Flagged = nil; run.Role == FlaggedRun && score.Decision == scoring.Undecided {
 				st.Flagged = new(run)
 			}
@@ -123,6 +128,7 @@ func (st *Standing) Add(run Submission) {
 func (w *Workshop) Withhold(results map[string]*Standing) {
 	for _, it := range w.Items {
 		if st := results[it.Key()]; st != nil && it.Kind == ExamItem && w.ExamWithheld() {
+			st.Credited = false // credit is not a submission
 			*st = Standing{
 				Tries: st.Tries, Waiting: st.Waiting, Pending: st.Pending, Withheld: st.Graded() || st.Held != nil || st.Tries > 0,
 				SetAside: it.Sealed() && st.held[0] != nil,
@@ -143,6 +149,14 @@ func (st *Standing) Override(m Mark) {
 // Graded reports whether there is a grade. No grade differs from a grade of 0.
 func (st *Standing) Graded() bool {
 	return !st.LeftOut && (st.Best != "" || st.Reason != "" || st.Credited)
+}
+
+// staffReason returns why the grade has points from staff instead of a replay, or "".
+func (st *Standing) staffReason() string {
+	if st.Graded() && (st.Credited || st.Recounted) {
+		return cmp.Or(st.Reason, st.Corrected)
+	}
+	return st.Reason
 }
 
 // NeedsReview reports whether staff have yet to accept or decline a run.
@@ -187,6 +201,10 @@ func (st *Standing) Summary(most int, started bool) string {
 		return "Submitted. Results are not released yet"
 	case st.Credited:
 		parts = append(parts, points)
+	case st.Recounted && st.Passed:
+		parts = append(parts, "Passed: "+points)
+	case st.Recounted:
+		parts = append(parts, "Not passed: "+points)
 	case st.Passed && st.Unfinished:
 		parts = append(parts, "Passed and verified. An unfinished run scored higher and counts: "+points)
 	case st.Passed:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"quorumlab/grader"
 )
@@ -73,6 +74,16 @@ func (t *TaskStats) Add(passed bool, steps []grader.StepReport) {
 // Suspect reports whether nearly everyone fails the step, and staff have not corrected its points.
 func (s *StepStats) Suspect() bool {
 	return !s.Corrected && s.Failed >= suspectPeople && 100*s.Failed >= suspectPercent*s.Reached
+}
+
+// Broken reports whether the check ran a command that checks do not have.
+func (s *StepStats) Broken() bool {
+	for text := range s.seen {
+		if strings.Contains(text, ": command not found") || strings.Contains(text, " is not available in checks") {
+			return true
+		}
+	}
+	return false
 }
 
 // Seen returns what the check most often reported when it failed.

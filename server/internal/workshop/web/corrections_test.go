@@ -97,11 +97,11 @@ func addCorrections(t *testing.T, s *store.Store, w *workshop.Workshop, ids map[
 	ctx := t.Context()
 	tasks, err := s.Records.CorrectableTasks(ctx, w)
 	NoError(t, err)
-	draft, err := tasks[0].ProposeText("", "More")
+	draft, err := tasks[0].ProposePoints(w, workshop.GiveCredit, "")
 	NoError(t, err)
 	ids["{draft}"], err = s.Corrections.Propose(ctx, w, draft)
 	NoError(t, err)
-	draft, err = tasks[0].ProposeCheck("one", "leader", "not leader", "")
+	draft, err = tasks[0].ProposeCheck(workshop.CheckEdit{Step: "one", Find: "leader", Replace: "not leader"}, "")
 	NoError(t, err)
 	ids["{correction}"], err = s.Corrections.Propose(ctx, w, draft)
 	NoError(t, err)
@@ -145,7 +145,7 @@ func TestARegradeIsPreviewedConfirmedAndUndone(t *testing.T) {
 	expectTotals(c, 6, 4, 3)
 	ExpectText(t, c.Page("/grades.csv"), "Ana,6,,6")
 	ExpectText(t, c.Page("/grades"), "listed 1 run for review")
-	ExpectText(t, c.Page("/history"), "Corrected Kill the leader. New version: It was wrong")
+	ExpectText(t, c.Page("/history"), "Corrected Kill the leader. Fixed check: It was wrong")
 	ExpectText(t, ana.Do(200, "GET /my/", ""), "6 of 6 points. Corrected by staff: It was wrong", "/my/reports/"+ExerciseA)
 	ExpectText(t, ana.Do(200, "GET /my/reports/"+ExerciseA, ""), "It was wrong", "Originally, the run earned 4 of 6")
 	ExpectText(t, ben.Do(200, "GET /my/reports/"+ExerciseA, ""), "keeps its result until staff review it")
@@ -184,7 +184,7 @@ func TestARegradeLowersGradesOnlyOnRequest(t *testing.T) {
 	ana.Submit(ana.Start(ExerciseA).Commands(6))
 	page := proposeBonus(c, ExerciseA+".0", -1)
 	c.Grade()
-	ExpectText(t, c.Page(page), "none will fall", "would lower 1 grade")
+	ExpectText(t, c.Page(page), "none will fall", "For 1 grade", "kept; the new result is 5")
 	override := "learner=" + ana.Learner + "&exercise=" + ExerciseA + "&reason=Oral exam&points="
 	c.Staff("/mark", override+"2")
 	ExpectText(t, c.Page(page+"?lower=1"), "2 (override)", "6 without it", "5 without it")
@@ -339,7 +339,8 @@ func TestCorrectionsDuringASealedExamReachOnlyThoseWhoDrewTheTask(t *testing.T) 
 	ExpectText(t, ana.Do(200, noticesRoute, ""), `{"tasks":[]}`)
 	ExpectText(t, ana.Do(200, "GET /my/reports/"+pool, ""), "It was wrong")
 	ExpectNoText(t, ben.Do(200, "GET /my/reports/"+pool, ""), "It was wrong")
-	ExpectText(t, c.Page("/statistics"), "AAA-title", "AAA-step", "BBB-title", "BBB-step")
+	ExpectText(t, c.Page("/statistics"), "AAA-title", "AAA-step", "BBB-title", "BBB-step", "1 learner: only 2",
+		"/corrections/new?task="+pool+".1")
 	ExpectNoText(t, c.Page("/history")+c.Page("/grades.json"), "AAA")
 
 	c.Staff("/people/"+ana.Learner+"/exam", "attempts=1")
@@ -416,4 +417,88 @@ func TestUploadedVersionsMustHaveTheSameSetup(t *testing.T) {
 		body := c.Instructor.Do(422, "POST /class/w/"+c.ID+"/corrections", "reason=x&task="+pool+".0&"+form)
 		ExpectText(t, strings.ToLower(html.UnescapeString(body)), strings.ToLower(want))
 	}
+}
+
+func TestAFixThatBreaksACheckIsRefused(t *testing.T) {
+	c, drew, _, pool := poolExam(t)
+	drew[0].Save(startSealed(drew[0], pool).Commands(2))
+	proctor(c, "end")
+	for edit, want := range map[string]string{
+		`find=yes&replace="yes`:          "shell syntax",
+		"find=yes&replace=yes <(true)":   "process substitution",
+		"find=grep&replace=grpe":         "grpe",
+		"find=yes&replace=$(expekt a b)": "expekt",
+		"find=AAA-step&replace=x":        "changes nothing",
+	} {
+		form := "reason=x&form=check&step=one&task=" + pool + ".0&" + edit
+		ExpectText(t, c.Instructor.Do(422, "POST /class/w/"+c.ID+"/corrections", form), want)
+	}
+	page := propose(c, pool+".0", "form=check&step=one&find=grep -q yes&replace=tail -1 | grep -q yes")
+	c.Grade()
+	ExpectText(t, c.Page(page), "Not met in 1 run: only 2")
+}
+
+func TestEditsOfATaskAreAppliedAndUndoneInOrder(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	refused := func(page string) string { return c.Instructor.Do(422, "POST /class/w/"+c.ID+page, "") }
+	const task, addText = ExerciseA + ".0", "form=text&replace=More"
+	text, first, second := propose(c, task, addText), proposeBonus(c, task, 1), proposeBonus(c, task, 2)
+	c.Staff(first+"/apply", "")
+	for _, stale := range []string{text, second} {
+		ExpectText(t, refused(stale+"/apply"), "has changed since")
+		ExpectText(t, c.Page(stale), "Preview it again")
+		ExpectNoText(t, c.Page(stale), "Apply the correction")
+	}
+	again := correct(c, task, addText+"&redo="+path.Base(text))
+	c.Instructor.Do(404, "GET /class/w/"+c.ID+text, "")
+	ExpectText(t, refused(first+"/undo"), "Undo that one first")
+
+	onUndone := proposeBonus(c, task, 3)
+	c.Staff(again+"/undo", "")
+	refused(onUndone + "/apply")
+	c.Staff(first+"/undo", "")
+	c.Staff(second+"/apply", "")
+}
+
+func TestPointsFromCorrectionsAreNotCalledVerified(t *testing.T) {
+	for _, form := range []string{"kind=credit", "kind=credit&step=one"} {
+		for _, commands := range []int{0, 2} {
+			c := certifyingCourse(t, "partial=1")
+			c.Judge = bonusJudge
+			ana := c.NewClient().Join("Ana")
+			if commands > 0 {
+				ana.Submit(ana.Start(ExerciseA).Commands(commands))
+			}
+			correct(c, ExerciseA+".0", form)
+			page := ana.Do(200, "GET /my/", "")
+			ExpectText(t, page, "Staff gave points in 1 grade by correcting a task")
+			ExpectNoText(t, page, "verified every point", "and verified")
+			ExpectText(t, c.Page("/grades.json"), "It was wrong")
+		}
+	}
+}
+
+func TestALearnerIsToldHowALeftOutTaskCounts(t *testing.T) {
+	c, drew, fixed, pool := poolExam(t)
+	ana := drew[0]
+	ana.Save(startSealed(ana, fixed).Commands(3))
+	ana.Save(startSealed(ana, pool).Commands(1))
+	page := propose(c, pool+".0", "kind=omit")
+	c.Staff(page+"/apply", "lower=1")
+	ExpectText(t, ana.Do(200, noticesRoute, ""), `"pool":true,"mayLower":true`)
+	c.Staff(page+"/undo", "")
+	correct(c, pool+".0", "kind=omit")
+	ExpectText(t, ana.Do(200, noticesRoute, ""), `"pool":true,"mayLower":false`)
+	ExpectNoText(t, ana.Do(200, "GET /my/", ""), "Submitted")
+	proctor(c, "end")
+	c.Grade()
+	ExpectText(t, ana.Do(200, "GET /my/reports/"+pool, ""), "exam earned 3 of 6 points", "12 points is 6.")
+	ExpectText(t, c.Page(propose(c, fixed+".0", "kind=omit")), "Total: 9 of 18", "Total: 12 of 12")
+}
+
+func TestAPhraseIsTracedToTitlesAndOtherSteps(t *testing.T) {
+	c, _, _, pool := poolExam(t)
+	page := correct(c, pool+".0", "form=check&step=one&title=1&find=AAA-step&replace=Say yes")
+	ExpectText(t, c.Page(page), "Fixed check")
+	ExpectText(t, c.Page(propose(c, pool+".0", "form=text&find=yes&replace=sure")), "still have the phrase", "Say yes")
 }

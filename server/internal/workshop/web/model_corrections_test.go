@@ -17,6 +17,7 @@ type modelCorrection struct {
 	id, exercise, kind string // kind is version, credit, step or omit
 	bonus              int    // what a version adds to each run; it may be negative
 	applied, mayLower  bool
+	basis              string // see [model.versionsOf]
 }
 
 // judge replays the runs that the model has marked as unstable differently with every new version.
@@ -36,6 +37,7 @@ func (m *model) propose(*modelPerson) {
 	}
 	form := map[string]string{"credit": "kind=credit", "step": "kind=credit&step=one", "omit": "kind=omit"}[c.kind]
 	if c.kind == "version" {
+		c.basis = m.versionsOf(c.exercise)
 		c.bonus = []int{-2, -1, 1, 2}[m.IntN(4)]
 		// The judge reads the first bonus, so this one replaces those of the current version.
 		form = "form=check&step=one&find=leader&replace=" + url.QueryEscape(fmt.Sprintf("leader and %d < 99", c.bonus))
@@ -77,10 +79,15 @@ func (m *model) settleCorrection(*modelPerson) {
 	c, others := m.corrections[i], slices.Delete(slices.Clone(m.corrections), i, i+1)
 	switch page := "/corrections/" + c.id; {
 	case c.applied && m.IntN(2) == 0:
+	case c.applied && c.kind == "version" && m.versionsOf(c.exercise) != c.basis+c.id:
+		m.Instructor.Do(422, "POST /class/w/"+m.ID+page+"/undo", "")
 	case c.applied:
 		m.happened["undo-correction"]++
 		m.changeAsConfirmed(page+"/undo", "", func() { m.corrections = others })
 	case m.IntN(5) == 0:
+		m.change(page+"/discard", "", func() { m.corrections = others })
+	case c.kind == "version" && m.versionsOf(c.exercise) != c.basis:
+		m.Instructor.Do(422, "POST /class/w/"+m.ID+page+"/apply", "")
 		m.change(page+"/discard", "", func() { m.corrections = others })
 	default:
 		c.applied, c.mayLower = true, m.IntN(2) == 0
@@ -88,6 +95,18 @@ func (m *model) settleCorrection(*modelPerson) {
 		form := map[bool]string{true: "lower=1"}[c.mayLower]
 		m.changeAsConfirmed(page+"/apply", form, func() { m.corrections = append(others, c) })
 	}
+}
+
+// versionsOf joins the IDs of an exercise's applied versions in order. A draft can be applied only while they stay the same,
+// and only the last one can be undone.
+func (m *model) versionsOf(exercise string) string {
+	var ids []string
+	for _, c := range m.corrections {
+		if c.applied && c.exercise == exercise && c.kind == "version" {
+			ids = append(ids, c.id)
+		}
+	}
+	return strings.Join(ids, "")
 }
 
 // correctedPoints returns what a delivery's replay is worth with the applied corrections.

@@ -11,6 +11,9 @@ interface Notice {
   readonly id: string;
   readonly kind: "text" | "version" | "credit" | "omit";
   readonly step: boolean;
+  readonly stepTitle?: string;
+  readonly pool: boolean;
+  readonly mayLower: boolean;
   readonly reason: string;
   readonly recent: boolean;
 }
@@ -49,9 +52,22 @@ export async function refreshCorrections(revision: string): Promise<void> {
   );
 }
 
-function describe({ kind, step, reason }: Notice): string {
-  const ofStep = kind === "credit" ? text.stepCredited : text.stepLeftOut;
-  return `${step ? ofStep : text.corrected[kind]} ${text.correctionReason(reason)}`;
+function describe(notice: Notice): string {
+  return `${effect(notice)} ${text.correctionReason(notice.reason)}`;
+}
+
+function effect({ kind, step, stepTitle, pool, mayLower }: Notice): string {
+  if (step) {
+    const name = stepTitle === undefined ? text.oneStep : text.namedStep(stepTitle.replaceAll("`", ""));
+    if (kind === "credit") {
+      return text.stepCredited(name);
+    }
+    return mayLower ? text.stepLeftOut(name) : text.stepOptional(name);
+  }
+  if (kind === "omit" && pool) {
+    return mayLower ? text.drawLeftOut : text.drawOptional;
+  }
+  return text.corrected[kind];
 }
 
 function callout(notice: Notice): string {

@@ -47,7 +47,7 @@ async function refresh(): Promise<"updated" | "denied" | "unreachable"> {
   for (const part of request === latest ? parts : []) {
     const shown = document.getElementById(part.id);
     if (shown !== null) {
-      morphdom(shown, part, { onBeforeElUpdated: needsUpdate });
+      update(shown, part, false);
     }
   }
   return "updated";
@@ -67,8 +67,12 @@ export async function reloadInPlace(): Promise<void> {
     location.reload();
     return;
   }
+  update(content, fresh.page.body, true);
+}
+
+function update(shown: HTMLElement, fresh: Element, childrenOnly: boolean): void {
   const focused = document.activeElement;
-  morphdom(content, fresh.page.body, { childrenOnly: true, onBeforeElUpdated: needsUpdate });
+  morphdom(shown, fresh, { childrenOnly, onBeforeElUpdated: needsUpdate });
   // An element that morphdom moves loses the focus.
   if (focused instanceof HTMLElement && focused !== document.activeElement) {
     focused.focus();

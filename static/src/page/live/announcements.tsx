@@ -28,6 +28,7 @@ export function Announcements({ all }: { all: readonly Announcement[] }) {
   const unread = all.filter((one) => !isDismissed(one));
   return (
     <>
+      {unread.length > MAX_SHOWN && <p>{text.earlierMessages(unread.length - MAX_SHOWN)}</p>}
       {unread.slice(-MAX_SHOWN).map((one) => (
         <div key={one.id}>
           <strong>{one.title ?? strings.announcementFrom(one.from ?? "")}</strong>

@@ -18,8 +18,16 @@ export const live = inLocale({
     credit: "You get full credit for this task.",
     omit: "This task is left out of your total.",
   },
-  stepCredited: "You get full credit for one step.",
-  stepLeftOut: "One step is left out of your total.",
+  oneStep: "one step",
+  namedStep: (title: string) => `the step “${title}”`,
+  stepCredited: (step: string) => `You get full credit for ${step}.`,
+  stepLeftOut: (step: string) => `Staff have left out ${step}. The other steps are scaled to the task's points.`,
+  stepOptional: (step: string) => `You get your result with or without ${step}, whichever is higher.`,
+  drawLeftOut:
+    "Your work on this task does not count. For it, you get the percentage that you earn in the rest of the exam.",
+  drawOptional:
+    "For this task, you get your own result or the percentage that you earn in the rest of the exam, whichever is higher.",
+  earlierMessages: (count: number) => `Earlier messages: ${count}. Dismiss one to see the next.`,
   stepStates: {
     waiting: "not reached",
     active: "in progress",

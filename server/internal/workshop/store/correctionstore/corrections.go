@@ -22,6 +22,7 @@ func New(db *sqldb.DB, shared *records.Store) *Store { return &Store{db: db, rec
 
 // Propose stores a draft and returns its ID. For a new version, it queues the regrade that the preview needs.
 func (s *Store) Propose(ctx context.Context, w *workshop.Workshop, draft *workshop.Draft) (string, error) {
+	draft.Basis = w.Corrections.BasisFor(&draft.Proposal)
 	if err := draft.CheckAgainst(w.Corrections); err != nil {
 		return "", err
 	}
@@ -134,9 +135,12 @@ func (s *Store) Apply(ctx context.Context, w *workshop.Workshop, id string, mayL
 
 // Undo ends the effect of a correction, and keeps its results. Repeating it does nothing.
 func (s *Store) Undo(ctx context.Context, w *workshop.Workshop, id, task string) error {
-	return s.change(ctx, w, id, func(tx *sql.Tx, c *workshop.Correction, _ workshop.Corrections) (string, error) {
+	return s.change(ctx, w, id, func(tx *sql.Tx, c *workshop.Correction, all workshop.Corrections) (string, error) {
 		if !c.InEffect() {
 			return "", nil
+		}
+		if later := all.LatestBuiltOn(c); later != nil {
+			return "", workshop.Invalid("a later correction builds on this one (“%s”). Undo that one first", later.Reason)
 		}
 		if _, err := tx.Exec("UPDATE corrections SET undone = ? WHERE id = ?", s.db.Micros(), id); err != nil {
 			return "", err

@@ -3,8 +3,10 @@ package correctionstore
 import (
 	"context"
 	"database/sql"
+	"encoding/json"
 	"fmt"
 
+	"quorumlab/grader"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store/records"
 	"quorumlab/server/internal/workshop/store/sqldb"
@@ -31,6 +33,20 @@ func (s *Store) Listed(ctx context.Context, c *workshop.Correction) ([]*ListedRu
 		}
 	}, "SELECT s.id, r.state, r.points, r.most, r.why, s.exercise, s.sent, s.points, s.most, person.id, person.name "+listedRuns+
 		" AND r.correction = ? AND r.state IN ('review', 'accepted', 'kept') ORDER BY person.name, s.sent, s.id", c.ID)
+}
+
+// CountSteps adds the result of each run that a new version has regraded to stats, which then count runs instead of people.
+func (s *Store) CountSteps(ctx context.Context, c *workshop.Correction, stats *workshop.TaskStats) error {
+	return s.db.Each(ctx, func(scan sqldb.ScanFunc) error {
+		var text []byte
+		if err := scan(&text); err != nil {
+			return err
+		}
+		var verdict grader.Verdict
+		err := json.Unmarshal(text, &verdict)
+		stats.Add(verdict.Passed, verdict.Steps)
+		return err
+	}, "SELECT r.verdict "+listedRuns+" AND r.correction = ? AND r.most > 0", c.ID)
 }
 
 // CountUndecided counts the runs that wait for review, by the ID of each correction that is in effect.

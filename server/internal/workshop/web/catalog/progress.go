@@ -72,7 +72,7 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 			line.Status = st.SummaryAfterExam(it.Points, slices.Contains(started, it.Key()))
 			line.Report = handler.Unless(w.ExamWithheld(), "/my/reports/"+it.ID+"?learner="+l.EntryID())
 		}
-		if it.Kind != workshop.ExamItem && len(w.Corrections.Of(it.Key(), "")) > 0 && !it.edition.Script {
+		if it.Kind != workshop.ExamItem && (st.Graded() || st.Tries > 0) && len(w.Corrections.Of(it.Key(), "")) > 0 && !it.edition.Script {
 			line.Report = "/my/reports/" + it.ID + "?learner=" + l.EntryID()
 		}
 		if s := w.Section(it.Section); s != nil && (i == 0 || items[i-1].Section != s.ID) {

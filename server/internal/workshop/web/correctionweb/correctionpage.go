@@ -2,9 +2,11 @@ package correctionweb
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store/records"
@@ -30,6 +32,14 @@ func (one *correction) Title() string {
 	return one.Task.Title()
 }
 
+// Time is when the correction was applied or, for a draft, made.
+func (one *correction) Time() time.Time {
+	if one.IsDraft() {
+		return one.Made
+	}
+	return one.Applied
+}
+
 func (one *correction) publicName() string {
 	if one.Task == nil {
 		return "a removed task"
@@ -51,6 +61,7 @@ func ShowCorrections(c *handler.Call) error {
 	for _, one := range slices.Backward(c.Workshop.Corrections) {
 		all = append(all, &correction{one, taskWithKey(tasks, one.TaskKey()), undecided[one.ID]})
 	}
+	slices.SortStableFunc(all, func(a, b *correction) int { return b.Time().Compare(a.Time()) })
 	return c.RenderInWorkshop(http.StatusOK, "corrections", handler.View{"Corrections": all, "Tasks": tasks})
 }
 
@@ -79,30 +90,31 @@ func ShowCorrection(c *handler.Call) error {
 		return err
 	}
 	data := handler.View{"Correction": one, "Progress": progress, "Listed": listed}
-	if one.IsDraft() && one.Task != nil && progress.Blocking == 0 {
+	data["Later"] = c.Workshop.Corrections.LatestBuiltOn(one.Correction)
+	stale := one.IsDraft() && one.IsStale(c.Workshop.Corrections)
+	data["Stale"] = stale
+	if !one.IsDraft() || one.Task == nil || stale {
+		return c.RenderInWorkshop(http.StatusOK, "correction", data)
+	}
+	proposed, err := proposedTask(c, one)
+	if err != nil {
+		return err
+	}
+	if data["Phrase"], err = tracePhrase(one, proposed); err != nil {
+		return err
+	}
+	if one.ChangesText {
+		data["Text"] = catalog.TaskHTML(c.Server, proposedText(one, proposed))
+	}
+	if progress.Blocking == 0 {
+		if data["Steps"], err = regradedSteps(c, one, proposed); err != nil {
+			return err
+		}
 		if data["Preview"], err = previewOf(c, one, c.QueryParam("lower") != ""); err != nil {
 			return err
 		}
 	}
-	if one.IsDraft() && one.Task != nil && one.ChangesText {
-		text, err := proposedText(c, one)
-		if err != nil {
-			return err
-		}
-		data["Text"] = catalog.TaskHTML(c.Server, text)
-	}
 	return c.RenderInWorkshop(http.StatusOK, "correction", data)
-}
-
-func proposedText(c *handler.Call, one *correction) (string, error) {
-	if one.Kind == workshop.CorrectText {
-		return workshop.ReplaceText(one.Task.Variants()[0].Task, one.Find, one.Replace), nil
-	}
-	variants, err := c.Store.Records.VariantsOf(c.Ctx(), one.Correction, one.Items[0])
-	if err != nil {
-		return "", err
-	}
-	return variants[0].Task, nil
 }
 
 // preview is what confirming a draft would do to grades.
@@ -117,6 +129,8 @@ type preview struct {
 type previewRow struct {
 	workshop.GradeChange
 	Person string
+	Lowest *workshop.Standing // if grades may fall
+	Totals [2]string          // before and after, if the task is left out for everyone
 }
 
 func previewOf(c *handler.Call, one *correction, mayLower bool) (*preview, error) {
@@ -134,8 +148,19 @@ func previewOf(c *handler.Call, one *correction, mayLower bool) (*preview, error
 			return nil, err
 		}
 	}
+	var most [2]int
+	if one.RemovesColumn() {
+		if most[0], err = maximumOf(c); err != nil {
+			return nil, err
+		}
+		most[1] = most[0] - one.Worth
+	}
 	var changes workshop.Impact
 	for _, l := range people {
+		var totals [2]string
+		if one.RemovesColumn() {
+			totals = [2]string{totalOf(w, results[0], l, most[0]), totalOf(w, results[1], l, most[1])}
+		}
 		for _, item := range w.Tasks { // a task of a pool that is left out follows the other tasks
 			before, after, lowest := results[0].Of(l.ID, item), results[1].Of(l.ID, item), results[2].Of(l.ID, item)
 			change := workshop.GradeChange{Name: l.Name, Item: item, Before: before, After: after}
@@ -143,8 +168,9 @@ func previewOf(c *handler.Call, one *correction, mayLower bool) (*preview, error
 			if changed {
 				changes.Grades = append(changes.Grades, change)
 			}
-			if changed || before.Graded() && one.Kind != workshop.CorrectText && one.Covers(item, before.Attempt) {
-				p.Rows = append(p.Rows, previewRow{change, l.ID})
+			covered := before.Graded() && one.Kind != workshop.CorrectText && one.Covers(item, before.Attempt)
+			if changed || covered || one.RemovesColumn() && one.HasItem(item) {
+				p.Rows = append(p.Rows, previewRow{change, l.ID, lowest, totals})
 			}
 			p.Rise += handler.Bit(after.Points > before.Points)
 			p.Fall += handler.Bit(after.Points < before.Points)
@@ -153,6 +179,28 @@ func previewOf(c *handler.Call, one *correction, mayLower bool) (*preview, error
 	}
 	p.Listed = staffchange.Listed(&changes)
 	return p, nil
+}
+
+// maximumOf returns the points of the workshop's tasks that are not left out.
+func maximumOf(c *handler.Call) (most int, err error) {
+	for _, item := range c.Workshop.Tasks {
+		e, err := c.Store.Records.Edition(c.Ctx(), c.Workshop.ID, item)
+		if err != nil {
+			return 0, err
+		}
+		if !c.Workshop.Corrections.LeftOut(item) {
+			most += e.Points
+		}
+	}
+	return most, nil
+}
+
+func totalOf(w *workshop.Workshop, results workshop.Standings, l *workshop.Learner, most int) string {
+	points := 0.0
+	for _, item := range w.Tasks {
+		points += results.Of(l.ID, item).Points
+	}
+	return fmt.Sprintf("Total: %s of %d", workshop.FormatPoints(points), most)
 }
 
 // Apply confirms a draft. It asks again if the effect has grown since the preview.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"time"
 
+	"quorumlab/grader"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web/handler"
 )
@@ -22,11 +23,14 @@ type correctedTask struct {
 }
 
 type notice struct {
-	ID     string `json:"id"`
-	Kind   string `json:"kind"`
-	Step   bool   `json:"step"`
-	Reason string `json:"reason"`
-	Recent bool   `json:"recent"`
+	ID        string `json:"id"`
+	Kind      string `json:"kind"`
+	Step      bool   `json:"step"`
+	StepTitle string `json:"stepTitle,omitempty"`
+	Pool      bool   `json:"pool"`
+	MayLower  bool   `json:"mayLower"`
+	Reason    string `json:"reason"`
+	Recent    bool   `json:"recent"`
 }
 
 // GetCorrections responds with the corrected tasks that a learner can be working on. Exam tasks are among them only during
@@ -68,10 +72,23 @@ func GetCorrections(c *handler.Call) error {
 			}
 			task.Notices = append(task.Notices, notice{
 				ID: one.ID, Kind: string(one.Kind), Step: one.Step != "", Reason: one.Reason,
+				Pool: one.PoolSize > 1, MayLower: one.MayLower, StepTitle: stepTitle(e, variant, one.Step),
 				Recent: now.Sub(one.Applied) < noticeLifetime && e.Exam == inExam, // other tasks must not distract a candidate
 			})
 		}
 		tasks = append(tasks, task)
 	}
 	return c.JSON(http.StatusOK, handler.View{"tasks": tasks})
+}
+
+// stepTitle returns the title of a step in the learner's variant. It is empty for a sealed task, whose steps are secret.
+func stepTitle(e *workshop.Edition, v *workshop.Variant, step string) string {
+	if step == "" || e.Pool != nil {
+		return ""
+	}
+	spec, err := grader.Parse(v.Spec)
+	if err != nil || spec.StepIndex(step) < 0 { // a new version may lack the step
+		return ""
+	}
+	return spec.Steps[spec.StepIndex(step)].Title
 }

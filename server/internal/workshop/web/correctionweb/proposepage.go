@@ -91,6 +91,11 @@ func Propose(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
+	if stale := c.Workshop.Corrections.ByID(c.FormValue("redo")); stale != nil && stale.IsDraft() {
+		if err := workshop.IgnoreNone(c.Store.Corrections.Discard(c.Ctx(), c.Workshop, stale.ID)); err != nil {
+			return err
+		}
+	}
 	return c.RedirectTo(pageOf(id))
 }
 
@@ -107,7 +112,8 @@ func readDraft(c *handler.Call, task *workshop.CorrectableTask) (*workshop.Draft
 	case form == "text":
 		return task.ProposeText(find, replacement)
 	case form == "check":
-		return task.ProposeCheck(c.FormValue("step"), find, replacement, c.Lab)
+		edit := workshop.CheckEdit{Step: c.FormValue("step"), Find: find, Replace: replacement, InTitle: c.FormValue("title") != ""}
+		return task.ProposeCheck(edit, c.Lab)
 	case form == "version":
 		source, err := readVersion(c, task)
 		if err != nil {

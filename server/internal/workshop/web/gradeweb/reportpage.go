@@ -78,7 +78,7 @@ func loadReport(c *handler.Call, w *workshop.Workshop, l *workshop.Learner) (*re
 			r.Run = run
 		}
 	}
-	attempt := rules.AttemptsOf(l).Last().ID
+	attempt := handler.Unless(!e.Exam, rules.AttemptsOf(l).Last().ID)
 	if r.Run != nil {
 		attempt = r.Run.Attempt
 		if r.recording, err = c.Store.Grades.ParsedRecording(c.Ctx(), w.ID, r.Run.ID); err != nil {
