@@ -96,7 +96,8 @@ func (t *restartTest) observe(e *event.Event) {
 
 func (t *restartTest) status() string {
 	current := t.pending[0]
-	return "the lab is " + current.describe("ing") + " to verify your work, because " + current.reason
+	return "the lab is " + current.describe("ing") + " to verify your work, because " + current.reason +
+		". It waits up to " + words(current.patienceMicros(len(t.pending) == 1)) + " for the result"
 }
 
 // sinceLastCommand returns the test, after it has forgotten what happened before the learner's latest command.

@@ -3,6 +3,7 @@ package lab
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -77,6 +78,33 @@ func (w *World) assigned(by shell.Author, name string, before, after shell.Varia
 type authoredFaults struct {
 	*World
 	by shell.Author
+	// before is the result of faultState when a command that only sets links, disks or ports began, and otherwise "".
+	before string
+}
+
+// faultsFor returns the simulation for one `lab` command.
+func (w *World) faultsFor(p *shell.Process) authoredFaults {
+	a := authoredFaults{World: w, by: p.Author()}
+	setters := []string{"heal", "cut", "partition", "latency", "loss", "disk", "firewall"}
+	if a.by.Line != "" && len(p.Args) > 1 && slices.Contains(setters, p.Args[1]) {
+		a.before = w.faultState()
+	}
+	return a
+}
+
+// faultState is equal for equal states of the links, disks and ports.
+func (w *World) faultState() string {
+	var state strings.Builder
+	machines := append(w.presentMachines(), workstation)
+	for _, from := range machines {
+		for _, to := range machines {
+			fmt.Fprint(&state, w.net.LinkState(from, to))
+		}
+	}
+	for _, m := range w.Members() {
+		fmt.Fprint(&state, m.Fsync, m.Full, m.Corrupt, m.Dropped, m.PeerInboundOnly)
+	}
+	return state.String()
 }
 
 func (a authoredFaults) record(changed bool, host string, what event.Changed, key string) {
@@ -93,7 +121,7 @@ func (a authoredFaults) recorded(err error, host string, what event.Changed, key
 
 // Emit also records that a fault, or its repair, has had an effect.
 func (a authoredFaults) Emit(e event.Event) {
-	if e.Type == event.Fault {
+	if e.Type == event.Fault && (a.before == "" || a.before != a.faultState()) {
 		a.fleet.Record.Affected(a.by)
 	}
 	a.World.Emit(e)

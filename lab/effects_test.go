@@ -44,7 +44,10 @@ var effectScenarios = []struct {
 		+ etcdctl watch a &
 		+ kill %1
 		+ lab cut m1 m2
-		+ lab heal`},
+		+ lab heal
+		- lab heal; lab disk m1 ok; lab firewall m1 2379 accept
+		+ lab disk m1 slow 5ms
+		+ lab disk m1 ok`},
 	{recording.World{Topology: recording.Kubeadm}, `
 		- kubectl get nodes; kubectl auth can-i get pods; kubectl uncordon node01; kubectl delete cm none
 		- kubectl create cm a --dry-run=server; journalctl -u kubelet -n 1; systemctl start kubelet; iptables -L; ip a

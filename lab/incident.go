@@ -25,7 +25,7 @@ type labCommand struct{ w *World }
 
 func (c labCommand) run(p *shell.Process) int {
 	c.w.letTickEnd()
-	run := labctl.Command(authoredFaults{c.w, p.Author()})
+	run := labctl.Command(c.w.faultsFor(p))
 	if c.w.LabFilter != nil {
 		return c.w.LabFilter.Run(p, run)
 	}

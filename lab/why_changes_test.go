@@ -42,7 +42,7 @@ var changeScenarios = []whyScenario{
 	{"five commands, newest first", recording.World{Members: 1}, []whyStep{
 		typeLine("etcdctl put k0 v; sleep 1; etcdctl put k1 v; sleep 1; etcdctl put k2 v; etcdctl put k3 v; etcdctl put k4 v"),
 		typeLine("sleep 1; etcdctl put k5 v; sleep 1; etcdctl put k6 v"),
-		explains("etcdctl get k", "command", "you changed:\nAt 0:04, `etcdctl put k6 v`", "k2", "!k1", "!k0"),
+		explains("etcdctl get k", "command", "`k6` with `v`.\nAt ", "!`k2` with `v`.\nAt ", "k2", "!k1", "!k0"),
 	}},
 	{"usage", recording.World{Members: 1}, []whyStep{
 		explains("etcdctl get a --prefx", "command", "sent no request", "names the argument `--prefx`"),
@@ -67,6 +67,9 @@ var changeScenarios = []whyScenario{
 		explains("export KUBECONFIG=/admin.config; kubectl get pods", "command", sinceItWorked, "set `KUBECONFIG` to `/admin.config`"),
 		typeLine("unset KUBECONFIG; kubectl create cm a; kubectl get cm a; kubectl delete cm --all"),
 		explains("kubectl get cm a", "command", sinceItWorked, "deleted `configmaps/a` in the namespace `default`", "!KUBECONFIG"),
+		typeLine("kubectl create cm other; mv .kube/config .kube/conf; kubectl get pods; mv .kube/conf .kube/config"),
+		explains("kubectl get nodse", "command", "names the argument `nodse`", "!.kube", "!Since"),
+		explains("kubectl get cm none", "command", "no such object in the namespace `default`", "!other", "!.kube"),
 		typeLine("kubectl cordon node01; kubectl taint node node01 a=b:NoSchedule; kubectl create deployment d --image=nginx"),
 		typeLine("mv /etc/kubernetes/manifests/kube-scheduler.yaml .; kubectl scale deployment d --replicas=2"),
 		explains("kubectl rollout status deployment d --timeout=1s", "command", "added `spec.unschedulable: true`",

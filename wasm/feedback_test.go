@@ -153,6 +153,7 @@ func TestFeedbackChoosesCausesByTheFailedGoal(t *testing.T) {
 	for _, test := range []struct{ id, script, want, unwanted string }{
 		{"kill-the-leader", "lab kill leader; lab until leader; etcdctl put Name Jane", "created the key `Name`", "lab kill"},
 		{"kill-the-leader", "lab kill leader; lab until leader; lab stop leader", "`lab stop leader`", "created"},
+		{"kill-the-leader", "lab kill leader; lab until leader; etcdctl put nmae Jane; etcdctl put name jane", "", "nmae"},
 		{"restore-three-nodes", restoreWithHTTP, "requires TLS, but its peer URL", "deleted"},
 	} {
 		got := verdictOf(t, executor, exerciseNamed(all, test.id), test.script).Explanation

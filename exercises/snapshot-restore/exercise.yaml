@@ -31,7 +31,8 @@ steps:
       saved("backup.db") and
       (any([all([before(at, m.wiped_at) for m in machines]) for at in [saved("backup.db").verified_at, saved("backup.db").restored_at]]) or
       unmet("a disk was wiped before you verified backup.db. Start over, and verify it first" if any([m.wiped_at for m in machines])
-      else "do not wipe a disk yet: backup.db has not been verified. Use `etcdutl snapshot status`, or restore it to a spare directory"))
+      else "the members are stopped, but backup.db has not been verified. Wiping a disk now would end this attempt. Use `etcdutl snapshot status` first"
+      if not any([m.up for m in members]) else "do not wipe a disk yet: backup.db has not been verified. Use `etcdutl snapshot status`, or restore it to a spare directory"))
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
       - If you have already wiped a disk, it is too late to verify the backup. Start over.

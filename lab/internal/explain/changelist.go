@@ -85,6 +85,8 @@ func (x *Explainer) heading(cmd *command, deeds []*deed) string {
 			return !e.Old.Exists && e.New.Exists && (isData || e.Kind == changes.File && one.closeness == direct)
 		})
 	}
+	tookAway := func(one *deed) bool { return one.closeness == direct && one.entries[0].Old.Exists }
+	onTheWay := cmd.use != nil && cmd.use.failedOnTheWay() || localTools[cmd.name()] != 0
 	last := cmd.lastCall()
 	lacksCredentials := last != nil && last.config != nil && last.config.TLS != nil // the lab presets none
 	explained := cmd.use != nil && cmd.use.explained != nil
@@ -95,7 +97,7 @@ func (x *Explainer) heading(cmd *command, deeds []*deed) string {
 		return "Before this last worked, you changed:"
 	case cmd.worked != 0:
 	case x.bare || x.brokenAtStart || cmd.Status != 0 && cmd.isUsageError() || lacksCredentials,
-		slices.ContainsFunc(deeds, isNew):
+		slices.ContainsFunc(deeds, isNew), !onTheWay && !slices.ContainsFunc(deeds, tookAway):
 		return "Before this, you changed:"
 	}
 	return "Since this last worked, you changed:"

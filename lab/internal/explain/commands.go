@@ -57,9 +57,9 @@ type call struct {
 
 // apiCall is a request to the API server that has ended.
 type apiCall struct {
-	context *kubeconfig.Context
-	method  string
-	err     error
+	context      *kubeconfig.Context
+	method, path string
+	err          error
 }
 
 // Use follows the requests of one process. Its methods are safe for concurrent use.
@@ -168,7 +168,7 @@ func (u *Use) APIRequestEnded(at *kubeconfig.Context, r *rest.Request, answer *r
 		u.objects.Answered(u.x.Fleet.Record, u.by, r, answer)
 	}
 	if u.talked = true; err != nil || u.api == nil || u.api.err == nil {
-		u.api = &apiCall{at, r.Method, err}
+		u.api = &apiCall{at, r.Method, r.Path, err}
 	}
 }
 
@@ -180,7 +180,7 @@ func (u *Use) APIAttemptEnded(at *kubeconfig.Context, r *rest.Request, err error
 		u.x.Fleet.Record.Affected(u.by)
 	}
 	if u.talked, u.api = true, nil; err != nil {
-		u.api = &apiCall{at, r.Method, err}
+		u.api = &apiCall{at, r.Method, r.Path, err}
 	}
 }
 
@@ -319,6 +319,9 @@ func (x *Explainer) answer(by shell.Author) (c *chain, n int) {
 		if cmd := t.lastCommand(by); cmd != nil && cmd.isWorthAList() {
 			x.listChanges(state, cmd)
 			c.changes = state.changes
+			if len(c.changes) > 0 && len(state.mentioned) == 0 && state.sentences[0].State == roleHealthy {
+				c.sentences = state.sentences[:1] // the rest would only push the list out of sight
+			}
 		}
 		return c, 0
 	}

@@ -148,7 +148,8 @@ func (d *dependencies) has(wanted parts) bool { return d.parts&wanted != 0 }
 // on returns how directly the command depends on a change.
 func (d *dependencies) on(e *changes.Entry) closeness {
 	how := d.onSubject(e)
-	if e.By == d.By || e.Transient && how != direct { // it did that itself, or nothing has changed in the end
+	missed := how == direct && (e.Kind != changes.File || slices.Contains(d.paths, e.Name))
+	if e.By == d.By || e.Transient && !missed { // it did that itself, or nothing has changed in the end
 		return unrelated
 	}
 	return how
@@ -313,6 +314,8 @@ func (d *dependencies) onObject(e *changes.Entry) closeness {
 		return unrelated
 	case named || hasWord(d.reported, name):
 		return direct
+	case d.use.api != nil && object.IsReason(d.use.api.err, "NotFound"):
+		return when(resource == "namespaces" && !e.New.Exists || resembles(name, path.Base(d.use.api.path)), near)
 	case resource == "nodes", strings.Contains(resource, "role") && !d.has(etcdServers):
 		return near
 	}

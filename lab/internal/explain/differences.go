@@ -59,6 +59,9 @@ func describeChange(e *changes.Entry, together []changes.Entry) string {
 		if from, to := moveOf(e, together); from != "" {
 			return "moved " + code(from) + " to " + code(to) + where
 		}
+		if e.Transient { // the other half of a move may have undone an earlier change
+			return "moved or deleted " + code(e.Name) + where
+		}
 		return describeLines(e, code(e.Name)+where)
 	}
 	return describeLines(e, "the "+string(e.Kind)+" "+code(e.Name))

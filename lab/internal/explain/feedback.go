@@ -72,7 +72,10 @@ func (s *survey) generalCauses() []cause {
 // similarKeys describes the learner's latest write to a key that resembles one that an unmet goal names.
 func (x *Explainer) similarKeys(goal Goal) []string {
 	for _, entry := range slices.Backward(x.Fleet.Record.Since(x.startedAt)) {
-		if entry.Kind != changes.Key || entry.Old.Exists || slices.Contains(goal.Names, entry.Name) {
+		if entry.Kind == changes.Key && slices.Contains(goal.Names, entry.Name) {
+			return nil // the learner has found the right key since
+		}
+		if entry.Kind != changes.Key || entry.Old.Exists {
 			continue
 		}
 		for _, name := range goal.Names {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"syscall"
 
 	"quorumlab/lab/api"
@@ -277,6 +278,10 @@ func (s *survey) kubectlOutcome(u *Use, last *apiCall, failed bool) *chain {
 		answer := "refused it, for the reason in that error"
 		if object.IsReason(last.err, "NotFound") {
 			answer, restored = "found no such object", s.restoredData()
+			_, rest, namespaced := strings.Cut(last.path, "/namespaces/")
+			if namespace, _, inside := strings.Cut(rest, "/"); namespaced && inside && last.method != "POST" {
+				answer += " in the namespace " + code(namespace)
+			}
 		}
 		c.blame(cause{kind: "refused", evidence: terminal, clause: "The API server received the request and " + answer})
 		c.note(slices.Concat(s.wrongData(), stale, restored, s.failedRestore(), s.unusedRestores(u.host),

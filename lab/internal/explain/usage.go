@@ -44,6 +44,9 @@ func (c *command) sentNothing() bool {
 // isUsageError reports whether a client sent no request, or another program complained about an option.
 func (c *command) isUsageError() bool {
 	rejectedArguments := c.name() == "lab" && c.Status == 2 || c.name() == "etcdctl" && c.Status == tool.ExitBadArgs
+	if c.name() == "kubectl" && c.use != nil && c.use.api != nil && c.use.api.err == nil { // it only asked for the types
+		rejectedArguments = strings.Contains(c.complaint(), "resource type")
+	}
 	return c.sentNothing() || rejectedArguments || c.name() == "etcdutl" || c.namedOption() != ""
 }
 
@@ -121,7 +124,8 @@ func (x *Explainer) explainUsage(cmd *command) *chain {
 		}
 		c.say(roleFact, "", terminal, "The shell passed it %s: %s.", count(len(args), "argument"), list(quoted))
 	}
-	if !strings.Contains(cmd.complaint(), "unknown ") || strings.Contains(cmd.By.Command, "$") { // a typo depends on nothing
+	isTypo := strings.Contains(cmd.complaint(), "unknown ")
+	if !isTypo || strings.Contains(cmd.By.Command, "$") { // a typo depends on nothing
 		x.listChanges(c, cmd)
 	}
 	return c
