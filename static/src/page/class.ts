@@ -74,3 +74,10 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-confirm
       .finally(() => form.querySelectorAll<HTMLElement>(":disabled").forEach(enable));
   }
 }
+
+// A confirmation is the response to a POST, which Back cannot show again. After an undo, it shows the correction instead.
+const confirmation = document.querySelector<HTMLFormElement>("form[data-confirmation]");
+if (confirmation !== null && /\/corrections\/\w+\/undo$/.test(location.pathname)) {
+  confirmation.action = location.pathname;
+  history.replaceState(null, "", location.pathname.replace(/\/undo$/, ""));
+}

@@ -102,6 +102,12 @@ async function correctTheSample(server: WorkshopServer): Promise<void> {
   await sees(gamma, "disabled the payments page");
   await sees(gamma, "Correction: Task 1");
   await inspect("learner", gamma);
+
+  await press(staff, "Undo the correction");
+  await staff.locator("[data-confirmation]").getByRole("button", { name: "Undo the correction" }).click();
+  await sees(staff, "Undone");
+  await staff.goBack();
+  await sees(staff, "Undone");
 }
 
 test("a layout link opens both of its layouts", async () => {

@@ -263,7 +263,7 @@ func TestRegradesWaitForSubmissionsAndReportFailures(t *testing.T) {
 	page := proposeBonus(c, ExerciseA+".0", 1)
 	ana.Submit(ana.Start(ExerciseA).Commands(1))
 	NoError(t, c.Judging.DrainRegrades(t.Context()))
-	ExpectText(t, c.Page(page), "0 of 2 runs")
+	ExpectText(t, c.Page(page), "0 of about 2 runs")
 
 	NoError(t, c.Judging.Drain(t.Context()))
 	c.Judge = func(context.Context, string, *workshop.Edition, DecodeFunc) (any, error) {
