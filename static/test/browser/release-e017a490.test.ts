@@ -81,6 +81,10 @@ async function correctTheSample(server: WorkshopServer): Promise<void> {
   await inspect("forms");
   await propose("Fix a check and regrade", "Resolved", "resolved", "The check expected a capital R.");
   await inspect("preview");
+  await staff.setViewportSize({ width: 375, height: 800 });
+  const grades = staff.getByRole("region", { name: "Grades before and after" });
+  assert.ok(await grades.evaluate((box) => box.scrollWidth <= box.clientWidth), "the grades fit a phone");
+  await staff.setViewportSize({ width: 1280, height: 800 });
   await press(staff, "Apply the correction");
   await sees(staff, "It lowers no grade.");
   await staff.goto(`${server.url}${WORKSHOP}/grades/7jikx4fgnwssi3ul/checkout-outage`);
