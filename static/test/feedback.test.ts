@@ -86,6 +86,16 @@ test("a check's result is the message only until the feedback changes", () => {
   assert.equal(shown(...events, said(4, "step", "y")), "Not met yet. y.");
 });
 
+test("a finding starts with a capital letter, unless it starts with a name or code", () => {
+  for (const words of ["do not wipe a disk yet", "restore it first", "wait: it is starting", "a key is missing"]) {
+    assert.match(sentence(words), /^[A-Z]/);
+  }
+  const names = ["m1 is down", "backup.db is empty", "`get` fails", "web has no pods", "test-1 is gone"];
+  for (const text of [...names, "no-quorum is set", "check.sh failed", "run/x is missing"]) {
+    assert.equal(sentence(text), `${text}.`);
+  }
+});
+
 test("a run of an earlier lab gets its message from steps and violations", () => {
   const never: Event = { t: 1, type: "violation", step: "a", text: "X.", expected: "never: x" };
   assert.equal(shown(typed, active("no leader")), "Not met yet. No leader.");

@@ -12,12 +12,24 @@ export interface Message {
 
 export const isCurrent = ({ state }: StepView): boolean => state === "active" || state === "holding";
 
-/** The grader's clauses start in lower case. These words start a sentence; others may be names, such as m1 or etcd. */
-const COMMON_WORD =
-  /^(the|an?|no|not|none|all|only|every|each|both|some|there|this|that|these|it|you|your|one|two|active|acting|another)\b/;
+/**
+ * Findings start in lower case. These words start a sentence. Any other may be a name that the exercise or the learner
+ * chose, such as web or m1, whose spelling must not change.
+ */
+const COMMON_WORDS = new Set(
+  `the a an no not none all only every each both some any another other either neither more fewer less most too
+  there this that these those it its they you your nobody nothing something one two three four five six active acting
+  at after before since until while when if in on for from with without first now still never always
+  do use run wait start stop restart restore save verify check remove add make take bring keep leave try fix
+  expected found`.split(/\s+/),
+);
+
+/** A whole first word, and not the start of a name such as no-quorum or check.sh. */
+const FIRST_WORD = /^[a-z]+(?=['’]|[,:;.]?(?:\s|$))/;
 
 export function sentence(clause: string): string {
-  const text = clause.replace(COMMON_WORD, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  const [word = ""] = FIRST_WORD.exec(clause) ?? [];
+  const text = COMMON_WORDS.has(word) ? clause.charAt(0).toUpperCase() + clause.slice(1) : clause;
   return /[.!?]$|\n/.test(text) ? text : `${text}.`;
 }
 
