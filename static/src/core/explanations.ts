@@ -47,6 +47,26 @@ export class Explanations {
   }
 }
 
+/** A sentence, and the changes that are listed under it if it is their heading. */
+export interface Paragraph {
+  readonly sentence: WhyEvent;
+  readonly changes: WhyEvent[];
+}
+
+/** Puts each of the learner's changes under the heading that introduces it. */
+export function paragraphsOf(sentences: readonly WhyEvent[]): Paragraph[] {
+  const paragraphs: Paragraph[] = [];
+  for (const sentence of sentences) {
+    const last = paragraphs.at(-1);
+    if (sentence.why === "change" && last?.sentence.text.endsWith(":")) {
+      last.changes.push(sentence);
+    } else {
+      paragraphs.push({ sentence, changes: [] });
+    }
+  }
+  return paragraphs;
+}
+
 /** Turns an exam's `review` event into a sentence that the page shows. After the exam, it is no longer a hint. */
 export function disclose(event: Event): Event {
   return event.type === "review" ? { ...event, type: "why", granted: false } : event;

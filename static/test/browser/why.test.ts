@@ -38,7 +38,7 @@ test("Why? counts as one hint, leads to the evidence and back, and survives a re
   await button("Back to the explanation").press("Enter");
   await explanation.locator(".is-cause button").first().press("Enter");
   await page.locator(".why-caption :focus, .is-evidence:focus").press("Escape");
-  await explanation.getByRole("heading").press("Escape");
+  await explanation.getByRole("heading", { level: 2 }).press("Escape");
   await page.locator(".lab:not(.is-looking-back) .xterm-helper-textarea:focus").waitFor();
   await visit.runFor(200);
 
@@ -105,6 +105,25 @@ for (const [name, path, device] of [
     assert.equal(await page.locator(".runs, .why-caption, #dock .why-panel").count(), 0);
   });
 }
+
+test("the learner's changes are a list under a heading, and their evidence has one time", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/lab/`);
+  await visit.prompt();
+  await visit.type("etcdctl put a 1");
+  await visit.shows("OK");
+  await visit.type("etcdctl del a");
+  await visit.type("etcdctl get a");
+  await visit.type("lab why");
+  await page.locator(".xterm .why-button", { hasText: /evidence/i }).click();
+  const headings = page.getByRole("heading", { name: /you changed:$/ });
+  await headings.first().waitFor();
+  assert.equal(await page.locator(".why-changes button").count(), await page.locator(".why-changes li").count());
+  await screenshots(page, "why-changes");
+  await isAccessible(page, "changes", ".why-panel");
+  await page.locator(".why-changes li button").first().click();
+  assert.match(await page.locator(".why-caption p").innerText(), /^At \d:\d\d, /);
+});
 
 test("on a phone, a block's output offers Why?, and Run after its evidence does not branch", async () => {
   const page = await visit.open(PHONE);

@@ -12,6 +12,8 @@ import { showTab } from "../tabs.ts";
 
 export type { Evidence };
 
+const STARTS_WITH_TIME = /^At \d+:\d\d/;
+
 /**
  * Rewinds to the evidence, highlights its members, and opens its panel at the log line or chart. `back` adds a button
  * that returns to the explanation. Does nothing while an incident is open.
@@ -26,7 +28,7 @@ export function showEvidence(lab: Lab, evidence: Evidence & { members?: readonly
   lab.spotlight.value = {
     members: member === undefined ? (evidence.members ?? []) : [member],
     messages: [],
-    text: `${stopwatch(at)}  ${plainText(text)}`,
+    text: STARTS_WITH_TIME.test(text) ? plainText(text) : `${stopwatch(at)}  ${plainText(text)}`,
     evidence: { ...evidence, at, panel: panelFor(lab.history, evidence) },
     resume,
     ...(back && { back }),

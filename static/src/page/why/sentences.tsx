@@ -2,6 +2,7 @@
 
 import { useId, useMemo } from "preact/hooks";
 import type { WhyEvent } from "../../core/event.ts";
+import { type Paragraph, paragraphsOf } from "../../core/explanations.ts";
 import { type LabConfig, readConfig } from "../config.ts";
 import type { Lab } from "../lab.ts";
 import { withCode } from "../panels/code.tsx";
@@ -24,26 +25,36 @@ interface Props {
 export function Sentences({ lab, sentences, show = (sentence) => showEvidence(lab, sentence), leave }: Props) {
   const config = useMemo(readConfig, []);
   const id = useId();
-  const cited = sentences.map((sentence) => evidenceOf(lab.history, sentence));
+  const item = (sentence: WhyEvent) => {
+    const key = `${id}-${sentence.id}.${sentence.n}`;
+    return (
+      <li key={key} class={`is-${sentence.state}`}>
+        <p id={key} lang="en" dir="ltr">
+          {sentence.state === "cause" && <b class="why-cause">{text.cause} </b>}
+          {withCode(sentence.text)}
+        </p>
+        <div class="why-links">
+          {(sentence.what !== undefined || sentence.at !== undefined) && (
+            <button type="button" class="link-button" aria-describedby={key} onClick={() => show(sentence)}>
+              {evidenceLabel(lab, sentence)}
+            </button>
+          )}
+          {config && <LessonLink config={config} path={sentence.path ?? ""} about={key} leave={leave} />}
+        </div>
+      </li>
+    );
+  };
+  const list = ({ sentence, changes }: Paragraph) => (
+    <li key={`${sentence.id}.${sentence.n}`} class="why-changes">
+      <h3 lang="en" dir="ltr">
+        {withCode(sentence.text)}
+      </h3>
+      <ul class="why-sentences">{changes.map(item)}</ul>
+    </li>
+  );
+  const paragraphs = paragraphsOf(sentences.map((sentence) => evidenceOf(lab.history, sentence)));
   return (
-    <ol class="why-sentences">
-      {cited.map((sentence, i) => (
-        <li key={`${sentence.id}.${sentence.n}`} class={`is-${sentence.state}`}>
-          <p id={`${id}-${i}`} lang="en" dir="ltr">
-            {sentence.state === "cause" && <b class="why-cause">{text.cause} </b>}
-            {withCode(sentence.text)}
-          </p>
-          <div class="why-links">
-            {(sentence.what !== undefined || sentence.at !== undefined) && (
-              <button type="button" class="link-button" aria-describedby={`${id}-${i}`} onClick={() => show(sentence)}>
-                {evidenceLabel(lab, sentence)}
-              </button>
-            )}
-            {config && <LessonLink config={config} path={sentence.path ?? ""} about={`${id}-${i}`} leave={leave} />}
-          </div>
-        </li>
-      ))}
-    </ol>
+    <ol class="why-sentences">{paragraphs.map((one) => (one.changes.length > 0 ? list(one) : item(one.sentence)))}</ol>
   );
 }
 
