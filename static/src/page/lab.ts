@@ -161,6 +161,11 @@ export class Lab extends Listeners {
     return this.view.leaping;
   }
 
+  /** Whether the simulation has finished starting, whichever instant is shown. */
+  get ready(): boolean {
+    return this.view.head.ready;
+  }
+
   /** judged says that the exercise of the run has come to its verdict. */
   get judged(): boolean {
     const { exercise } = this.view.head;

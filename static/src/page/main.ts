@@ -407,6 +407,11 @@ class Bench {
     return started === this.exercisesStarted;
   }
 
+  interrupt(): void {
+    this.lab.play(); // a paused lab would not receive it
+    void this.runner().then(({ terminal }) => terminal.cancel());
+  }
+
   stopTyping(): void {
     this.playback?.stop();
     this.console?.stop();

@@ -122,6 +122,29 @@ test("looking around changes nothing, an experiment is named or rewound, and a r
   assert.ok(Math.abs((await top()) - aboveAnswer) <= 2, `from ${aboveAnswer} to ${await top()}`);
 });
 
+test("a step runs from the start of the timeline, and after a command that the learner has to stop", async () => {
+  const page = await visit.open();
+  await page.goto(LESSON);
+  await visit.prompt();
+  const [first, second] = [page.locator("[data-run]").nth(0), page.locator("[data-run]").nth(1)];
+  const question = page.locator("[data-predict]").first();
+  await page.getByRole("slider", { name: "Timeline" }).press("Home");
+  await page.locator(".is-looking-back").waitFor();
+  await first.locator(".run-button").click();
+  await visit.shows("OK");
+
+  await visit.type("etcdctl watch name");
+  await visit.runFor(100);
+  await question.locator("[data-right] input").check();
+  await press(question, "Submit and run");
+  await second.getByText("etcdctl watch name is still running").waitFor();
+  await question.getByText("Waiting for the previous command…").waitFor();
+  await shot(page, "waiting");
+  await press(second, "Stop it");
+  await question.getByText("Correct.", { exact: true }).waitFor();
+  assert.equal(await page.locator(".step-notice").count(), 0);
+});
+
 test("a walkthrough does not cut a running block short", async () => {
   const page = await visit.open();
   await page.goto(LESSON);

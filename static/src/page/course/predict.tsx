@@ -14,6 +14,7 @@ import { recordAnswer } from "../questions/answers.ts";
 import { ResultLine } from "../questions/result.tsx";
 import type { Result, Step, Steps } from "../steps/steps.ts";
 import { keepPrediction, readProgress } from "../storage.ts";
+import { blocks as blockText } from "../strings/blocks.ts";
 import { text as questionText } from "../strings/questions.ts";
 import { steps as stepText } from "../strings/steps.ts";
 import { strings } from "../strings.ts";
@@ -94,9 +95,16 @@ class PredictionBlock {
     return this.step !== undefined;
   }
 
-  /** Whether its block waits for the learner to choose the state that it runs from. */
-  get asks(): boolean {
-    return this.step?.notice.value?.is === "question";
+  /** Says what its block is doing, or waiting for, after the answer has been submitted. */
+  get status(): string {
+    switch (this.step?.notice.value?.is) {
+      case "question":
+        return stepText.chooseBelow;
+      case "waiting":
+        return blockText.states.queued;
+      default:
+        return strings.predictRunning;
+    }
   }
 
   /** Whether a choice has an explanation that is not shown. */
@@ -271,7 +279,7 @@ function PredictView({ block }: { block: PredictionBlock }) {
       return (
         <div class="compare" role="status">
           <Said answer={stage.answer} hidden={block.choices.length > 0} />
-          <p class="compare-wait">{block.asks ? stepText.chooseBelow : strings.predictRunning}</p>
+          <p class="compare-wait">{block.status}</p>
         </div>
       );
     case "unmarked":

@@ -25,9 +25,9 @@ export class Worlds {
     return new Promise((done) => (this.asked = { began: false, done }));
   }
 
-  /** ready resolves when a world stands: at once, if one does. */
+  /** ready resolves when a world stands: at once, if one does, even while its startup is shown. */
   ready(): Promise<void> {
-    return this.asked === null && this.lab.state.ready ? Promise.resolve() : new Promise((done) => this.waiting.add(done));
+    return this.asked === null && this.lab.ready ? Promise.resolve() : new Promise((done) => this.waiting.add(done));
   }
 
   private stand(): void {

@@ -63,6 +63,13 @@ function partsOf(steps: Steps, step: Step, notice: Notice): [ComponentChildren, 
     case "loading":
     case "canceling":
       return [text[notice.is]];
+    case "waiting":
+      return [
+        <>
+          <Command command={notice.command} /> {text.stillRunning}
+        </>,
+        [text.stopCommand, notice.stop],
+      ];
     case "question":
       return [
         <>
@@ -91,11 +98,14 @@ function Reason({ deviation }: { deviation: Deviation }) {
   if (deviation.is !== "change" || deviation.command === "") {
     return <>{text.because[deviation.is]}</>;
   }
-  const { command } = deviation;
   return (
     <>
-      {text.ran}{" "}
-      <kbd dir="ltr">{command.length > MAX_COMMAND_CHARS ? `${command.slice(0, MAX_COMMAND_CHARS)}…` : command}</kbd>.
+      {text.ran} <Command command={deviation.command} />.
     </>
   );
+}
+
+function Command({ command }: { command: string }) {
+  const shown = command.length > MAX_COMMAND_CHARS ? `${command.slice(0, MAX_COMMAND_CHARS)}…` : command;
+  return <kbd dir="ltr">{shown}</kbd>;
 }

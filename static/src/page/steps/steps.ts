@@ -1,6 +1,7 @@
 /** Runs the blocks of a lesson from the state that their text assumes, and restores that state on request. */
 
 import { type Signal, signal } from "@preact/signals";
+import { SESSION } from "../../core/attempt.ts";
 import { FORMAT } from "../../core/recording.ts";
 import { observedRun, type Run, runUpTo, unobservedRun } from "../../core/steps/actions.ts";
 import {
@@ -21,6 +22,7 @@ import { when } from "../when.ts";
 /** What a step says under its block. */
 export type Notice =
   | { readonly is: "loading" | "restoring" | "canceling" | "restored" | "failed" | "differs" | "disturbed" }
+  | { readonly is: "waiting"; readonly command: string; stop(): void }
   | { readonly is: "question"; readonly deviation: Deviation; answer(choice: Answer): void };
 
 /** `afresh` restores without any part of the learner's run, whose timing may be why the output differed. */
@@ -45,8 +47,15 @@ export interface Host {
   /** Resolves when the lab shows the run that a block would enter, and to false if the block is no longer wanted. */
   readyForBlock(): Promise<boolean>;
   runBlock(text: string, figure: HTMLElement): Promise<Ran>;
+  /** Presses Ctrl+C in the terminal. */
+  interrupt(): void;
   /** Withdraws the lines that wait for a prompt. */
   stopTyping(): void;
+}
+
+interface RunningCommand {
+  readonly command: string;
+  readonly ended: Promise<void>;
 }
 
 /** A notice that would disappear sooner is not shown. */
@@ -61,6 +70,8 @@ export class Steps {
   private readonly active = new Set<Step>();
   /** The steps that the terminal is typing, in order, and whether each started as its text assumes. */
   private typing: { readonly step: Step; readonly assumed: boolean }[] = [];
+  /** The learner's own command that the steps in `typing` wait for. */
+  private blocker: RunningCommand | null = null;
   /** The restore in progress. It resolves to whether it reached its step. */
   private restoring: { readonly done: Promise<boolean>; cancel(): void } | null = null;
   /** Resolves when every call of `prepare` has ended. */
@@ -172,7 +183,9 @@ export class Steps {
       if (notice.value?.is === "question") {
         notice.value.answer("cancel");
       }
-      notice.value = null;
+      if (notice.value?.is !== "waiting") {
+        notice.value = null;
+      }
     }
   }
 
@@ -202,6 +215,7 @@ export class Steps {
       await this.lab.branch();
       await settled(this.lab);
     }
+    this.explainWait(step);
     const entry = { step, assumed };
     this.typing.push(entry);
     this.lab.typingBlock = true;
@@ -227,6 +241,27 @@ export class Steps {
       return "otherwise";
     }
     return "as stated";
+  }
+
+  /** If the learner's own command occupies the terminal, says so under a step until that command ends. */
+  private explainWait({ notice }: Step): void {
+    if (this.typing.length === 0) {
+      this.blocker = runningCommand(this.lab);
+      void this.blocker?.ended.then(() => {
+        this.blocker = null;
+      });
+    }
+    if (this.blocker === null) {
+      return;
+    }
+    const before = notice.value;
+    const waiting: Notice = { is: "waiting", command: this.blocker.command, stop: () => this.host.interrupt() };
+    notice.value = waiting;
+    void this.blocker.ended.then(() => {
+      if (notice.value === waiting) {
+        notice.value = before;
+      }
+    });
   }
 
   /** Brings the lab to a step's starting state. Resolves to false if that fails or is canceled. */
@@ -279,6 +314,20 @@ function ask({ notice }: Step, deviation: Deviation): Promise<Answer> {
 async function settled({ arriving, health }: Lab): Promise<boolean> {
   await when(() => !arriving.value || health.value.is === "failed");
   return health.value.is === "running";
+}
+
+/** Returns null at a prompt, and while an editor is open, which has its own message. */
+function runningCommand(lab: Lab): RunningCommand | null {
+  const session = lab.state.sessions.get(SESSION);
+  if (!session?.busy || session.editing !== null) {
+    return null;
+  }
+  const { commands, pieces } = session;
+  const ended = when(() => {
+    const now = lab.watched().sessions.get(SESSION);
+    return !now?.busy || now.commands !== commands;
+  });
+  return { command: pieces.findLast(({ kind }) => kind === "command")?.text ?? "", ended };
 }
 
 function codeOf(element: Element): string {

@@ -20,6 +20,8 @@ export const steps = inLocale({
   runAnyway: "Run anyway",
   cancel: "Cancel",
   loading: "Waiting for the lab to load…",
+  stillRunning: "is still running. This step runs when it ends. Ctrl+C in the terminal stops it.",
+  stopCommand: "Stop it",
   restoring: (done: number, of: number) =>
     done < of ? `Restoring: running earlier step ${done + 1} of ${of}…` : "Restoring…",
   canceling: "Returning to your run…",

@@ -51,6 +51,8 @@ export class Console {
   private unread: string[] = [];
   /** The running command waits for a line. */
   private reading = false;
+  /** The latest command is a line of a block, not one that the learner entered. */
+  private runsBlock = false;
   private escaped = false;
   /** The history may have lines of a confidential run, which can contain real values and passwords. */
   private confidential = false;
@@ -78,6 +80,7 @@ export class Console {
           this.keepHistory();
         }
         this.send(text);
+        this.runsBlock = remember;
       },
       type: (data) => this.type(data),
     });
@@ -317,6 +320,7 @@ export class Console {
     const question = this.idle ? this.lab.explainer?.permit(text) : null;
     if (this.idle) {
       this.sent++;
+      this.runsBlock = false;
     } else if (!this.editor.secret) {
       this.unread.push(text);
     }
@@ -332,7 +336,11 @@ export class Console {
 
   /** At the first prompt there is nothing to interrupt but the line; else the world answers, and shows ^C itself. */
   private interrupt(line: string): void {
-    this.typist.drop();
+    if (this.idle || this.runsBlock || this.lab.arriving.value) {
+      this.typist.drop();
+    } else {
+      this.typist.dropEntered(); // the learner stops their own command, to make way for the blocks that wait
+    }
     if (this.lab.arriving.value) {
       return; // the line is gone, and nothing runs yet
     }
@@ -559,6 +567,7 @@ export class Console {
     }
     this.typist.forget();
     this.idle = false;
+    this.runsBlock = false;
     this.sent = 0;
     this.unread = [];
     this.prompt = "";

@@ -76,6 +76,11 @@ export class Typist {
     this.waiting.splice(0).forEach((line) => line.done?.(false));
   }
 
+  /** Forgets only the waiting lines that the learner entered. */
+  dropEntered(): void {
+    this.withdraw(this.waiting.filter((line) => line.entered));
+  }
+
   /** stop takes back what has not been run: a line half typed, and lines that wait. */
   stop(): void {
     this.drop();
