@@ -23,10 +23,7 @@ func (m *Manager) UnitText(name string) string { return joinSources(m.read(named
 
 // BootText returns the names and files of the units that the next boot would start, directly or through other units.
 func (m *Manager) BootText() string {
-	var names []string
-	for _, name := range m.bootUnits() {
-		names = append(names, name)
-	}
+	names := m.bootUnits()
 	var text strings.Builder
 	for i := 0; i < min(len(names), maxUnits); i++ {
 		u := &unit{name: named(names[i])}
