@@ -31,12 +31,13 @@ func (s *survey) whyAPIFails(c *chain, from party, server string, r request) {
 	s.blameRoute(c, capitalized(from.name), at, way, r)
 	backends, balanced := s.Backends(way.Machine, at.port)
 	switch {
+	case !balanced && server == "http://localhost:8080" && !way.Listening:
+		c.blame(cause{
+			kind: "endpoint", lesson: onAPIPath, evidence: evidence{member: from.machine},
+			clause: "Without a kubeconfig, kubectl tries `localhost:8080`, where no API server is listening",
+		})
 	case !balanced:
-		source := fmt.Sprintf("The kubeconfig names the server %s.", at)
-		if server == "http://localhost:8080" {
-			source = "Without a kubeconfig, kubectl tries `localhost:8080`."
-		}
-		s.whyBackendFails(c, from, at, way, r, source)
+		s.whyBackendFails(c, from, at, way, r, fmt.Sprintf("The kubeconfig names the server %s.", at))
 	case way.Off:
 		c.link(onAPIPath, way.Machine, "Requests reach the API servers through the load balancer on %s.", way.Machine)
 		c.blame(s.poweredOff(way.Machine))
