@@ -6,9 +6,9 @@ kubeadm config print init-defaults --component-configs KubeProxyConfiguration | 
 # want: ^kind: KubeProxyConfiguration
 kubeadm config migrate --old-config old.yaml --new-config new.yaml; grep 'kind: Init' new.yaml
 # want: ^kind: InitConfiguration
-kubeadm kubeconfig user --client-name jane --org dev --validity-period 1s > jane.conf; kubectl --kubeconfig jane.conf auth whoami
+kubeadm kubeconfig user --client-name jane --org dev --validity-period 4s > jane.conf; kubectl --kubeconfig jane.conf auth whoami
 # want: jane\n.*dev
-sleep 3; kubeadm token list --kubeconfig jane.conf
+sleep 5; kubeadm token list --kubeconfig jane.conf
 # want: failed to list bootstrap tokens
 kubeadm token create --description mine --groups system:bootstrappers:x --ttl 2h --usages authentication --print-join-command
 kubeadm token list
