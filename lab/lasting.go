@@ -2,7 +2,6 @@ package lab
 
 import (
 	"bytes"
-	"path"
 	"slices"
 	"time"
 
@@ -62,16 +61,10 @@ func (c *inspectedCluster) RivalManifests(host, service string) []string {
 		return nil
 	}
 	usual := "/etc/kubernetes/manifests/" + service + ".yaml"
-	used, err := m.Files().ReadFile(usual)
-	if err != nil {
-		return nil
-	}
-	for _, file := range m.Files().Glob(path.Dir(usual) + "/*") {
-		text, _ := m.Files().ReadFile(file)                                                  // a directory defines no Pod
-		if bytes.Equal(text, used) || !bytes.Contains(text, []byte("name: "+service+"\n")) { // to save the parsing
-			continue
-		}
-		if pod, err := manifest.Read(text, path.Base(file), host); err == nil && pod.Metadata.Name == service {
+	for _, file := range manifest.Copies(m.Files(), usual) {
+		used, _ := m.Files().ReadFile(usual) // Copies has found both files
+		text, _ := m.Files().ReadFile(file)
+		if !bytes.Equal(text, used) {
 			return []string{usual, file}
 		}
 	}

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -36,6 +37,25 @@ func TestOutdatedComparesContents(t *testing.T) {
 			service, machine := w.Outdated("server-2", "app"), w.Outdated("server-2", "")
 			if service != test.service || machine != test.machine {
 				t.Errorf("after %s: got %q and %q, want %q and %q", test.script, service, machine, test.service, test.machine)
+			}
+		}
+	})
+}
+
+func TestOnlyACopyThatDiffersRivalsAManifest(t *testing.T) {
+	inspectWorld(t, recording.World{Topology: recording.Kubeadm}, func(w inspected) {
+		const dir = "/etc/kubernetes/manifests/"
+		for _, test := range []struct {
+			script string
+			want   []string
+		}{
+			{"cp etcd.yaml etcd.bak; cp etcd.yaml .hidden; mkdir old; cp etcd.yaml old/", nil},
+			{"echo '# edited' >> etcd.yaml", []string{dir + "etcd.yaml", dir + "etcd.bak"}},
+			{"rm etcd.bak", nil},
+		} {
+			w.learner("cd " + dir + "; " + test.script)
+			if got := w.RivalManifests("controlplane", "etcd"); !slices.Equal(got, test.want) {
+				t.Errorf("after %s: got %q, want %q", test.script, got, test.want)
 			}
 		}
 	})

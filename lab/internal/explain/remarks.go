@@ -2,7 +2,6 @@ package explain
 
 import (
 	"fmt"
-	"path"
 	"slices"
 
 	"quorumlab/lab/event"
@@ -137,19 +136,15 @@ func (s *survey) duplicateManifests(host string) (all []cause) {
 	if m == nil {
 		return nil
 	}
-	for _, file := range m.Files().Glob(manifestDir + "*") {
-		if s.originOfFile(host, file).at == 0 {
-			continue
-		}
-		text, _ := m.Files().ReadFile(file) // a directory defines no Pod
-		pod, err := manifest.Read(text, path.Base(file), host)
-		if err == nil && slices.Contains(staticPods, pod.Metadata.Name) && file != manifestOf(pod.Metadata.Name) &&
-			exists(m, manifestOf(pod.Metadata.Name)) {
-			all = append(all, cause{
-				lesson: onStaticPods, evidence: evidence{member: host}, origin: s.originOfFile(host, file),
-				lead:   "The kubelet reads backup files in its manifest directory too, and runs only one Pod of each name.",
-				clause: fmt.Sprintf("%s on %s {is} a second manifest for %s", code(file), host, pod.Metadata.Name),
-			})
+	for _, pod := range staticPods {
+		for _, file := range manifest.Copies(m.Files(), manifestOf(pod)) {
+			if origin := s.originOfFile(host, file); origin.at != 0 {
+				all = append(all, cause{
+					lesson: onStaticPods, evidence: evidence{member: host}, origin: origin,
+					lead:   "The kubelet reads backup files in its manifest directory too, and runs only one Pod of each name.",
+					clause: fmt.Sprintf("%s on %s {is} a second manifest for %s", code(file), host, pod),
+				})
+			}
 		}
 	}
 	return all
