@@ -29,6 +29,7 @@ type requirement struct {
 	key, until, must string
 	kind, name       string // what the task calls the key
 	anyValue         bool   // the run wrote a value that a task cannot state
+	fixed            bool   // the task allows only one value, or none
 }
 
 // data compares the keys. No requirement reveals a value that must be recovered.
@@ -50,7 +51,12 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 			kind, name = of.name, fmt.Sprintf("`%s` (key %s)", object, name)
 		}
 		ask := func(test, must string) requirement {
-			return requirement{key, fmt.Sprintf("committed(%q) %s", key, test), must, kind, name, false}
+			return requirement{key: key, until: fmt.Sprintf("committed(%q) %s", key, test), must: must, kind: kind, name: name}
+		}
+		askExactly := func(test, must string) requirement {
+			r := ask(test, must)
+			r.fixed = true
+			return r
 		}
 		changed := "!= None"
 		if had {
@@ -59,18 +65,18 @@ func (p *proposer) data(world recording.World) (recovered, written, created []re
 		write := ask(changed, "exist")
 		write.anyValue = !managed
 		if !managed && p.canState(now.Value) {
-			write = ask(fmt.Sprintf("== %q", now.Value), "have the value `"+now.Value+"`")
+			write = askExactly(fmt.Sprintf("== %q", now.Value), "have the value `"+now.Value+"`")
 		} else if had {
 			write.must = "have a new value"
 		}
 		switch first := p.baseline.keys[key]; {
 		case !has && !p.end.deleted[key]:
 		case !has:
-			written = append(written, ask("== None", "be deleted"))
+			written = append(written, askExactly("== None", "be deleted"))
 		case first.Create == now.Create && first.Value == now.Value && managed: // a controller may rewrite it
 			recovered = append(recovered, ask("!= None", "exist again"))
 		case first.Create == now.Create && first.Value == now.Value:
-			intact := ask("", "be as it was before the failure")
+			intact := askExactly("", "be as it was before the failure")
 			intact.until = fmt.Sprintf("intact(%q)", key)
 			recovered = append(recovered, intact)
 		case !had && first.Key == "" && !managed:
@@ -92,8 +98,9 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 	recovered = slices.DeleteFunc(recovered, func(r requirement) bool { return !quotable.MatchString(r.key) })
 	listed := recovered[:min(len(recovered), maxKeys)]
 	var summaries []clause
+	var fixedKeys []string
 	if len(written) > maxListedKeys {
-		summaries, written = p.byPrefix(written)
+		summaries, fixedKeys, written = p.byPrefix(written)
 	}
 	size := 0
 	for i, r := range written {
@@ -105,18 +112,23 @@ func (p *proposer) dataGoal(recovered, written []requirement) goal {
 			p.unchecked = append(p.unchecked, r.key)
 		}
 	}
+	for _, r := range listed {
+		if r.fixed {
+			fixedKeys = append(fixedKeys, r.key)
+		}
+	}
 	objects, check := p.restored.goal()
 	clauses := slices.Concat(grouped(listed), summaries, objects)
 	title := "Put the data in the required state"
 	if len(clauses) == len(objects) {
 		title = "Restore the Kubernetes objects"
 	}
-	return goal{id: "data", title: title, clauses: clauses, check: check, fixedKeys: p.fixedKeys(listed, summaries)}
+	return goal{id: "data", title: title, clauses: clauses, check: check, fixedKeys: fixedKeys}
 }
 
 // byPrefix asks for the number of keys under each prefix with many changes, and for their value if they share one. It
-// also returns the requirements that those clauses do not cover.
-func (p *proposer) byPrefix(written []requirement) (all []clause, rest []requirement) {
+// also returns the first key under each prefix with a shared value, and the requirements that the clauses do not cover.
+func (p *proposer) byPrefix(written []requirement) (all []clause, fixedKeys []string, rest []requirement) {
 	var names []string
 	kept := maps.Clone(p.end.keys)
 	for _, r := range written {
@@ -150,9 +162,10 @@ func (p *proposer) byPrefix(written []requirement) (all []clause, rest []require
 		found := p.repaired([]clause{c})
 		if all = append(all, found...); found != nil && covered {
 			written = slices.DeleteFunc(written, func(r requirement) bool { return strings.HasPrefix(r.key, prefix) })
+			fixedKeys = append(fixedKeys, keys[:min(len(keys), 1)]...)
 		}
 	}
-	return all, written
+	return all, fixedKeys, written
 }
 
 // grouped returns one clause for each series of keys with the same requirement.

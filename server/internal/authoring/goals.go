@@ -82,7 +82,7 @@ type goal struct {
 	id, title string
 	clauses   []clause
 	check     string   // a script for the clauses that have no condition
-	fixedKeys []string // see proposer.fixedKeys
+	fixedKeys []string // for which the task allows only one value, or none
 	tentative bool     // only a run of the draft can tell whether the repair meets it
 }
 

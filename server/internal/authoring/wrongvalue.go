@@ -3,7 +3,6 @@ package authoring
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
@@ -11,23 +10,6 @@ import (
 
 // This file tests that a goal fails for a wrong value. A run of the draft cannot show that: the default rules would
 // reject most wrong values, whatever the goal says.
-
-// fixedKeys returns the keys for which a task's sentences allow only one value, or none. Of those under a prefix, it
-// returns the first.
-func (p *proposer) fixedKeys(listed []requirement, summaries []clause) (keys []string) {
-	for _, r := range listed {
-		if !strings.HasPrefix(r.must, "exist") && r.must != "have a new value" {
-			keys = append(keys, r.key)
-		}
-	}
-	for _, c := range summaries {
-		if _, prefix, found := strings.Cut(c.task, "begin with `"); found && strings.Contains(c.task, "Each must have") {
-			prefix, _, _ = strings.Cut(prefix, "`")
-			keys = append(keys, p.end.model.Keys(prefix)[0])
-		}
-	}
-	return keys
-}
 
 // acceptedWrongValues returns a problem for each goal that is still met after one of its keys has got another value.
 func (d *Draft) acceptedWrongValues() (problems []string) {
