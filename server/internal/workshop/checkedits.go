@@ -92,8 +92,8 @@ func validateScript(text string, spec *grader.Spec) error {
 	}
 	for _, name := range called {
 		if !slices.Contains(known, name) {
-			return Invalid("the check would run “%s”, which is not a common command of checks. Correct its spelling or, "+
-				"if it is right, upload a new version", name)
+			return Invalid("the check would run “%s”, which this form cannot add. Check its spelling. "+
+				"If it is correct, upload a ZIP file instead", name)
 		}
 	}
 	return nil

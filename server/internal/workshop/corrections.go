@@ -2,7 +2,6 @@ package workshop
 
 import (
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -97,32 +96,38 @@ func (p *Proposal) CanLower() bool {
 // MayPass reports whether the correction can make a run pass that did not.
 func (p *Proposal) MayPass() bool { return p.Kind == NewVersion || p.Step != "" }
 
-// Describe says what the correction does, and reveals nothing about the task.
-func (p *Proposal) Describe() string {
+// names returns what the correction is called before and after it is applied.
+func (p *Proposal) names() (proposed, applied string) {
 	part := "the task"
 	if p.Step != "" {
 		part = "a step"
 	}
-	switch p.Kind {
-	case CorrectText:
-		return "Corrected text"
-	case GiveCredit:
-		return "Full credit for " + part
-	case LeaveOut:
-		return "Left out " + part
+	switch {
+	case p.Kind == CorrectText:
+		return "Correct the text", "Corrected text"
+	case p.Kind == GiveCredit:
+		return "Full credit for " + part, "Full credit for " + part
+	case p.Kind == LeaveOut:
+		return "Leave out " + part, "Left out " + part
+	case p.EditedStep != "":
+		return "Fix a check", "Fixed check"
 	}
-	if p.EditedStep != "" {
-		return "Fixed check"
-	}
-	return "New version"
+	return "New version", "New version"
+}
+
+// Describe says what the correction does, and reveals nothing about the task.
+func (p *Proposal) Describe() string {
+	_, applied := p.names()
+	return applied
 }
 
 // Name is like [Proposal.Describe], but does not say of a draft that it has happened.
 func (c *Correction) Name() string {
-	if !c.IsDraft() {
-		return c.Describe()
+	proposed, applied := c.names()
+	if c.IsDraft() {
+		return proposed
 	}
-	return strings.NewReplacer("Corrected", "Correct the", "Left", "Leave", "Fixed", "Fix a").Replace(c.Describe())
+	return applied
 }
 
 func (p *Proposal) editsTask() bool { return p.Kind == CorrectText || p.Kind == NewVersion }
@@ -141,6 +146,14 @@ func (all Corrections) BasisFor(p *Proposal) (ids []string) {
 
 // IsStale reports whether a draft edits a task that has changed since. Applying it could revert that change.
 func (p *Proposal) IsStale(all Corrections) bool { return !slices.Equal(p.Basis, all.BasisFor(p)) }
+
+// IncludesProtectedVersion reports whether a new version builds on one that lowered no grade. A lower result may then
+// come from either of them.
+func (all Corrections) IncludesProtectedVersion(c *Correction) bool {
+	return c.Kind == NewVersion && slices.ContainsFunc(all, func(earlier *Correction) bool {
+		return earlier.Kind == NewVersion && !earlier.MayLower && slices.Contains(c.Basis, earlier.ID)
+	})
+}
 
 // LatestBuiltOn returns the latest correction in effect that builds on c, or nil. It must be undone before c.
 func (all Corrections) LatestBuiltOn(c *Correction) (latest *Correction) {

@@ -187,13 +187,15 @@ func TestARegradeLowersGradesOnlyOnRequest(t *testing.T) {
 	ExpectText(t, c.Page(page), "none will fall", "For 1 grade", "kept; the new result is 5")
 	override := "learner=" + ana.Learner + "&exercise=" + ExerciseA + "&reason=Oral exam&points="
 	c.Staff("/mark", override+"2")
-	ExpectText(t, c.Page(page+"?lower=1"), "2 (override)", "6 without it", "5 without it")
+	ExpectText(t, c.Page(page+"?lower=1"), "2 (override)", "6 without it", "5 without it", "1 grade with an override")
+	ExpectNoText(t, c.Page(page), "with an override", "earlier fixes")
 	c.Staff("/mark", override)
 	ExpectText(t, c.Page(page+"?lower=1"), "and 1 will fall", `name="lower"`)
 	c.Staff(page+"/apply", "")
 	expectTotals(c, 6)
 	page = proposeBonus(c, ExerciseA+".0", -2)
 	c.Grade()
+	ExpectText(t, c.Page(page), "may come from one of those")
 	c.Staff(page+"/apply", "lower=1")
 	expectTotals(c, 4)
 	ana.Submit(NewRun(ExerciseA, ana.Start(ExerciseA).Rec.Seed).Commands(6)) // the first version is no way around it
@@ -471,7 +473,7 @@ func TestPointsFromCorrectionsAreNotCalledVerified(t *testing.T) {
 			}
 			correct(c, ExerciseA+".0", form)
 			page := ana.Do(200, "GET /my/", "")
-			ExpectText(t, page, "Staff gave points in 1 grade by correcting a task")
+			ExpectText(t, page, "Staff corrections gave points for 1 task")
 			ExpectNoText(t, page, "verified every point", "and verified")
 			ExpectText(t, c.Page("/grades.json"), "It was wrong")
 		}

@@ -123,6 +123,8 @@ type preview struct {
 	MayLower   bool
 	Rise, Fall int
 	Protected  int    // grades that would be lower if they may fall
+	Overridden int    // grades that would change without their override
+	Inherited  bool   // a lower result may come from an earlier fix
 	Listed     string // see [staffchange.ListedField]
 }
 
@@ -175,8 +177,10 @@ func previewOf(c *handler.Call, one *correction, mayLower bool) (*preview, error
 			p.Rise += handler.Bit(after.Points > before.Points)
 			p.Fall += handler.Bit(after.Points < before.Points)
 			p.Protected += handler.Bit(lowest.Points < after.Points)
+			p.Overridden += handler.Bit(after.Reason != "" && after.Calculated != before.Calculated)
 		}
 	}
+	p.Inherited = p.Fall+p.Protected > 0 && w.Corrections.IncludesProtectedVersion(one.Correction)
 	p.Listed = staffchange.Listed(&changes)
 	return p, nil
 }
