@@ -71,6 +71,15 @@ func (t *TaskStats) Add(passed bool, steps []grader.StepReport) {
 	}
 }
 
+// AddFullPoints counts one person's run that has met every step.
+func (t *TaskStats) AddFullPoints() {
+	t.Graded++
+	t.Passed++
+	for _, step := range t.Steps {
+		step.Reached++
+	}
+}
+
 // Suspect reports whether nearly everyone fails the step, and staff have not corrected its points.
 func (s *StepStats) Suspect() bool {
 	return !s.Corrected && s.Failed >= suspectPeople && 100*s.Failed >= suspectPercent*s.Reached

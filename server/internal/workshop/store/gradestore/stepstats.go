@@ -29,19 +29,31 @@ func (s *Store) TaskStats(ctx context.Context, w *workshop.Workshop) (all []*wor
 			if !scope.Covers(run.Exercise, run.Attempt) {
 				continue
 			}
-			var verdict grader.Verdict
-			text, err := s.work.CorrectedResult(ctx, run)
-			if err == nil {
-				err = json.Unmarshal(text, &verdict)
-			}
-			if err != nil {
+			if err := s.countRun(ctx, stats, run); err != nil {
 				return nil, err
 			}
-			stats.Add(run.Passed, verdict.Steps)
 		}
 		all = append(all, stats)
 	}
 	return all, nil
+}
+
+// countRun adds a run to stats. Verdicts are large, and most runs have met every step, so it does not read theirs.
+func (s *Store) countRun(ctx context.Context, stats *workshop.TaskStats, run *workshop.Submission) error {
+	if run.Correction == nil && run.Passed && run.Points == run.Most {
+		stats.AddFullPoints()
+		return nil
+	}
+	text, err := s.work.CorrectedResult(ctx, run)
+	if err != nil {
+		return err
+	}
+	var verdict grader.Verdict
+	if err := json.Unmarshal(text, &verdict); err != nil {
+		return err
+	}
+	stats.Add(run.Passed, verdict.Steps)
+	return nil
 }
 
 // representativeRuns returns each person's best run of each item that counts. Of equal ones it takes the latest, which
