@@ -75,9 +75,10 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-confirm
   }
 }
 
-// A confirmation is the response to a POST, which Back cannot show again. After an undo, it shows the correction instead.
+// A confirmation is the response to a POST, which Back cannot show again. Back leads to where Cancel does instead.
 const confirmation = document.querySelector<HTMLFormElement>("form[data-confirmation]");
-if (confirmation !== null && /\/corrections\/\w+\/undo$/.test(location.pathname)) {
-  confirmation.action = location.pathname;
-  history.replaceState(null, "", location.pathname.replace(/\/undo$/, ""));
+const cancel = confirmation?.querySelector<HTMLAnchorElement>("[data-cancel]");
+if (confirmation && cancel) {
+  confirmation.setAttribute("action", location.href);
+  history.replaceState(null, "", cancel.href);
 }
