@@ -61,7 +61,7 @@ test("a prediction is marked only from its step's state, which can be restored a
   await earlier.locator("[data-right] input").check();
   await press(earlier, "Submit and run");
   await press(earlier.locator("+ [data-run]"), "Run anyway");
-  await earlier.getByText("Your prediction was not marked").waitFor();
+  await earlier.getByText("Your prediction was not graded").waitFor();
   assert.equal(await earlier.locator(".is-right, .question-result").count(), 0);
   await shot(page, "unmarked");
   await press(earlier.locator("+ [data-run]"), "Restore and run again");

@@ -31,7 +31,7 @@ export const steps = inLocale({
   differs: "The output differs from what the lesson describes.",
   disturbed: "This step ran from a different state, so its result may differ from the text.",
   restoreAndRepeat: "Restore and run again",
-  notMarked: "Your prediction was not marked, because this run is not the case that it asks about.",
+  notMarked: "Your prediction was not graded, because this run is not the case that it asks about.",
   chooseBelow: "Choose below how to run the step.",
   otherChoices: "Explain the other choices",
   chooseFirst: "Select an answer first. A guess is fine.",
