@@ -111,8 +111,9 @@ func TestWhyListsNoChangeOfASetupScript(t *testing.T) {
 	tellOf(t, recording.World{Topology: recording.Kubeadm}, func(s *story) {
 		s.until("the prompt", func() bool { return s.seen(event.Prompt) })
 		s.on("controlplane", "kubectl cordon node01; mv /etc/kubernetes/manifests/kube-scheduler.yaml /root")
-		got := s.session("kubectl create cm a; kubectl get pod a; lab why")
-		if !strings.Contains(got, "configmaps/a") || strings.Contains(got, "node01") || strings.Contains(got, "scheduler") {
+		// The scenario "Kubernetes" shows that this failure lists both changes if the learner makes them.
+		got := s.session("kubectl create deployment d --image=nginx; kubectl rollout status deployment d --timeout=1s; lab why")
+		if !strings.Contains(got, "deployments/d") || strings.Contains(got, "node01") || strings.Contains(got, "scheduler") {
 			t.Errorf("got:\n%s", got)
 		}
 	})
