@@ -79,6 +79,7 @@ func (c *composer) spec(level int, parts []*Exercise) grader.Spec {
 	}
 	spec := grader.Spec{Version: grader.OutcomeVersion, AnyOrder: true, Incident: incident}
 	spec.Start = c.common(last, "setup.sh") + incident.Prelude + c.common(last, "routine.sh")
+	incident.SelfHealing = !slices.ContainsFunc(parts, func(part *Exercise) bool { return part.Cause.Response != waitResponse })
 	repair := grader.Step{ID: grader.RepairStep, Title: "The cluster has recovered", Points: 3, HoldMicros: recoveryMicros}
 	var conditions []string
 	for _, part := range parts {

@@ -20,6 +20,8 @@ const (
 
 	hiddenProblem  = "the cluster responds, but the incident is not fully repaired"
 	escalatedEarly = "you escalated before the repair was verified"
+
+	undiagnosedRecovery = "the cluster recovered automatically, which counts only if you name the cause correctly"
 )
 
 // clusterRequirements apply to every incident. Their feedback says no more than a dashboard does.
@@ -222,10 +224,13 @@ func (g *Grader) endIncident(problem string) {
 		outcome.Diagnosis = fmt.Sprintf("You named %s. The answer is %s.", titles(in.named), titles(spec.CauseIDs()))
 		g.reportStep(g.steps[0], Failed, outcome.Diagnosis)
 	}
-	if problem == "" {
-		g.reportStep(g.steps[1], Passed, "the cluster has recovered")
-	} else {
+	switch {
+	case problem != "":
 		g.reportStep(g.steps[1], Failed, problem)
+	case g.spec.Sealed && spec.SelfHealing && !outcome.Correct:
+		g.reportStep(g.steps[1], Failed, undiagnosedRecovery)
+	default:
+		g.reportStep(g.steps[1], Passed, "the cluster has recovered")
 	}
 	limit := math.MaxInt
 	if g.spec.Sealed { // no attempt at a repair may score less than leaving the cluster alone

@@ -34,6 +34,9 @@ type Incident struct {
 	Hosts            []string      `json:"hosts"`
 	// MayLose allows the repair to lose acknowledged writes of the workload.
 	MayLose bool `json:"mayLose,omitempty"`
+	// SelfHealing is set if the cluster recovers without the learner. In a sealed exam, which ends without any action,
+	// the repair then counts only together with the correct diagnosis.
+	SelfHealing bool `json:"selfHealing,omitempty"`
 	// Reboot lists the machines that are rebooted, one at a time, before the repair passes.
 	Reboot []string `json:"reboot,omitempty"`
 }

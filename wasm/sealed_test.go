@@ -124,7 +124,10 @@ func TestSealedIncident_slow(t *testing.T) {
 	e := levels[0].Variants[i]
 	repair, resolve, _ := strings.Cut(e.Solution, "lab resolve")
 	task := asSealedTask(t, e)
+	i = slices.IndexFunc(levels[0].Variants, func(e *exercises.Exercise) bool { return e.Spec.Incident.SelfHealing })
+	selfHealing := asSealedTask(t, levels[0].Variants[i])
 	checkAttempts(t, 1, []attemptCase{
+		sealedCase("recovered without the learner", selfHealing, "true", earns(0)),
 		sealedCase("solved", task, e.Solution, earns(4)),
 		sealedCase("repaired and escalated", task, repair+"lab escalate\n", earns(3)),
 		sealedCase("resolved without a repair", task, "lab resolve"+resolve, earns(1)),
@@ -148,9 +151,7 @@ func TestSealedExercises_slow(t *testing.T) {
 		}
 		task := asSealedTask(t, e)
 		cases = append(cases, sealedCase(e.ID+"/solution", task, e.Solution, func(v *judge.Verdict) bool { return v.Passed }))
-		if e.Kind != exercises.Incident { // some recover by themselves
-			cases = append(cases, sealedCase(e.ID+"/nothing", task, "true", earns(0)))
-		}
+		cases = append(cases, sealedCase(e.ID+"/nothing", task, "true", earns(0)))
 	}
 	checkAttempts(t, 1, cases)
 }
