@@ -156,3 +156,19 @@ func TestARestoredDirectoryMayComeFromElsewhere(t *testing.T) {
 		})
 	}
 }
+
+func TestRestoredDescribesTheDirectoryInUse(t *testing.T) {
+	tell(t, 1, func(s *story) {
+		s.ok("etcdctl put a b; etcdctl snapshot save x.db 2>/dev/null; etcdutl snapshot restore x.db --data-dir old 2>/dev/null")
+		s.ok("etcdctl put a c; etcdctl snapshot save x.db 2>/dev/null; etcdutl snapshot restore x.db --data-dir new 2>/dev/null")
+		for _, start := range []struct{ dir, want string }{
+			{"old", "restored(m1) and restored(m1).rev == 2"},
+			{"empty", "not restored(m1)"},
+			{"new", "restored(m1) and restored(m1).rev == 3"},
+			{"m1.etcd", "not restored(m1)"},
+			{"old", "restored(m1) and restored(m1).rev == 2"},
+		} {
+			s.ok("lab kill m1; lab start m1 --data-dir=%s; lab until 'm1.healthy and %s'", start.dir, start.want)
+		}
+	})
+}

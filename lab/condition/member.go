@@ -27,12 +27,13 @@ type member struct {
 	full, corrupt       bool
 	electionMicros      int64
 	heartbeatMicros     int64
-	flags, firstFlags   string // etcd's, that it was started with last, and when the prompt appeared
-	dataDir             string // where its data lies, on a machine with files of its own
-	empty               bool   // the disk was wiped and nothing has been written to it since
-	wipes               int    // since ready
-	restored            *restored
-	defragmented        int // times its database file was made anew, since ready and since its last compaction
+	flags, firstFlags   string               // etcd's, that it was started with last, and when the prompt appeared
+	dataDir             string               // where its data lies, on a machine with files of its own
+	empty               bool                 // the disk was wiped and nothing has been written to it since
+	wipes               int                  // since ready
+	restored            *restored            // nil unless the data directory that it uses came from a snapshot
+	restoredDirs        map[uint64]*restored // by the number of the directory, because it may return to an earlier one
+	defragmented        int                  // times its database file was made anew, since ready and since its last compaction
 	defragmenting       bool
 	defragmentedLeading bool  // it led when that happened last
 	compacted           int64 // revision up to which its history is thrown away
@@ -52,9 +53,9 @@ type member struct {
 	change                     string
 }
 
-// restored says which snapshot a member's data directory was made from; nil
-// once the directory is gone.
+// restored says which snapshot a data directory was made from.
 type restored struct {
+	dir      uint64 // the number that events give the directory
 	rev      int64
 	atMicros int64
 	members  int
@@ -100,7 +101,7 @@ func (m *Model) member(name string) *member {
 	if m.byName == nil {
 		m.byName = map[string]*member{}
 	}
-	mb := &member{name: name, state: "down"}
+	mb := &member{name: name, state: "down", restoredDirs: map[uint64]*restored{}}
 	m.byName[name] = mb
 	at, _ := slices.BinarySearchFunc(m.machines, name, func(mb *member, name string) int { return strings.Compare(mb.name, name) })
 	m.machines = slices.Insert(m.machines, at, mb)
@@ -147,6 +148,7 @@ func (m *Model) observeMember(e *event.Event) {
 	if e.State == "starting" && e.Why == "started" {
 		mb.flags, mb.electionMicros = e.What, defaultElectionMicros
 		mb.heartbeatMicros = defaultHeartbeatMicros
+		mb.restored = mb.restoredDirs[e.ID]
 	}
 	handedOver := e.Why == "stopped" && mb.ledMicros > 0 && e.T-mb.ledMicros < handOverMicros
 	if m.ready && e.State != "up" && mb.state == "up" && (mb == m.leader() || handedOver) {
@@ -229,6 +231,9 @@ func (m *Model) observeDisk(e *event.Event) {
 // was committed.
 func (m *Model) wipe(mb *member) {
 	mb.term, mb.index, mb.commit, mb.applied, mb.rev = 0, 0, 0, 0, 0
+	if mb.restored != nil {
+		delete(mb.restoredDirs, mb.restored.dir)
+	}
 	mb.votedFor, mb.hash, mb.restored = "", "", nil
 	mb.empty = true
 	mb.wipes++
@@ -266,7 +271,9 @@ func (m *Model) observeSnapshot(e *event.Event) {
 		mb.rev, mb.empty = max(mb.rev, e.Rev), false
 	case "restored":
 		mb.index, mb.rev = e.Index, e.Rev
-		mb.restored, mb.empty = &restored{rev: e.Rev, atMicros: e.T, members: e.N, peerURL: e.Text}, false
+		mb.empty = false
+		mb.restored = &restored{dir: e.ID, rev: e.Rev, atMicros: e.T, members: e.N, peerURL: e.Text}
+		mb.restoredDirs[e.ID] = mb.restored
 		m.noteChange(mb, "restored")
 	}
 }

@@ -31,6 +31,7 @@ type Node struct {
 	dataDir  string    // absolute path of the directory it is started with
 	starting string    // that of the start that is under way
 	restored *disk.Dir // the last of which an event told that it was made from a snapshot
+	founding uint64    // disk.Identity.Founding of the directory it is started with
 	proc     *member.Member
 	lastProc *member.Member // proc, retained after it exits, for the grader
 	command  string         // line that started the process
@@ -288,6 +289,9 @@ func (rt *Runtime) emitState(n *Node, state, why string) {
 	e := event.Event{Type: event.Member, Member: n.name, State: state, Why: why, Text: member.FormatID(n.id)}
 	if state == "starting" {
 		e.What = etcdconfig.Format(n.flags)
+		if n.restored != nil {
+			e.ID = n.founding
+		}
 	}
 	if n.Machine.HasOS() && state != "down" {
 		e.Path = strings.TrimPrefix(n.dataDir, n.Machine.Files().Global("/"))

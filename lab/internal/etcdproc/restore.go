@@ -94,7 +94,7 @@ func (rt *Runtime) tellRestored(n *Node, dir *disk.Dir) {
 	rev, _ := member.Content(s.State, 0)
 	restored := event.Event{
 		Type: event.Snapshot, Member: n.name, What: "restored", Index: s.Meta.Index, Term: s.Meta.Term, Rev: rev,
-		N: len(id.Members),
+		ID: id.Founding, N: len(id.Members),
 	}
 	for _, m := range id.Members {
 		if m.ID == id.MemberID {

@@ -81,6 +81,7 @@ func (rt *Runtime) start(n *Node, config *etcdconfig.Config) error {
 	h := rt.histories[identity.History]
 	n.paused, n.id, n.dataDir = false, identity.MemberID, at
 	n.flags, n.begins = s.keptFlags(), &identity
+	n.founding = identity.Founding
 	rt.mu.Unlock()
 	rt.tellRestored(n, dir)
 	err = rt.run(n, s, dir, identity, join, h)

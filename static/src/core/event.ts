@@ -51,6 +51,8 @@ export interface MemberEvent extends Base<"member"> {
   readonly text?: string;
   /** At a start: etcd's flags, those that the machine keeps. */
   readonly what?: string;
+  /** At a start of a member that has been restored before: the number of its data directory. */
+  readonly id?: number;
   /** Where its data lies, on a machine with files of its own. */
   readonly path?: string;
   /** Of a machine that the world did not begin with, the first time it is told of. */
@@ -389,6 +391,8 @@ export interface SnapshotEvent extends Base<"snapshot"> {
   /** For a restore, the number of members in the new cluster, and this member's peer URLs. */
   readonly n?: number;
   readonly text?: string;
+  /** For a restore, the number of the data directory. */
+  readonly id?: number;
   readonly index?: number;
   readonly term?: number;
   readonly bytes?: number;
