@@ -69,7 +69,17 @@ func (c *inspectedCluster) Writer(host, file string) string {
 
 func (c *inspectedCluster) Clock(host string) time.Time { return c.w.fleet.Clock(host) }
 
+func (c *inspectedCluster) Resolve(host, name string) string {
+	if m := c.w.fleet.Named(host); m != nil {
+		if ip, ok := m.Resolve(name); ok {
+			return ip
+		}
+	}
+	return name
+}
+
 func (c *inspectedCluster) Accepts(from, address string, port int) bool {
+	address = c.Resolve(from, address)
 	if ip, named := c.w.resolve(address); named {
 		address = ip
 	}

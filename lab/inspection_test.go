@@ -140,6 +140,8 @@ func TestChecksInspectMachines(t *testing.T) {
 			`if apiserver_members node01; then :; fi`:                                       "no API server is serving on node01",
 			`expect prefix none "$(apiserver_prefix controlplane-1 /registry/secrets/a/b)"`: "",
 			`expect port 1 "$(echo 'a: {b: [1]}' | from_yaml | jq '.a.b[0]')"`:              "",
+			`[ "$(next_runs '0 3 * 1-12 SUN')" = "$(next_runs '0 3 * * 0')" ]`:              "",
+			`[ "$(next_runs '0 3 * 2-12 SUN')" != "$(next_runs '0 3 * * 0')" ]`:             "",
 			`echo 'a: [' | from_yaml`:                                                       "error converting YAML",
 		} {
 			w.check(script, want)

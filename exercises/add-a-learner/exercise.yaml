@@ -25,8 +25,7 @@ steps:
     until: >
       m4.promoted and m4.voter and len(voters) == 4 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    check: |
-      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
+    final: true
     points: 2
     hints:
       - "`etcdctl member promote ID`, with the ID of m4 in `etcdctl member list`."
@@ -34,6 +33,9 @@ steps:
       The leader promotes a learner only after it has caught up. Quorum is now three of four.
 
 never:
+  - when: quorum_lost
+    say: The cluster lost quorum. A majority of the voting members must be running.
+    costs: 1
   - when: len(voters) == 4 and not m4.promoted
     say: m4 was added as a voting member. Remove it, and add it as a learner.
     costs: 1

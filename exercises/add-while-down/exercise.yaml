@@ -34,8 +34,7 @@ steps:
     until: >
       m4.learner and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    check: |
-      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
+    final: true
     points: 3
     hints:
       - >-

@@ -48,7 +48,8 @@ steps:
     until: m1.defragmented > 0
     check: |
       cronjob=$(kubectl -n kube-system get cronjob etcd-defrag -o json)
-      echo "$cronjob" | jq -r .spec.schedule | grep -qiE '^0?0 0?3 [*?] \* (0|sun)$' || fail "The schedule is not Sundays at 03:00"
+      runs=$(next_runs "$(echo "$cronjob" | jq -r .spec.schedule)")
+      [ "$runs" = "$(next_runs '0 3 * * 0')" ] || fail "The schedule is not Sundays at 03:00"
       expect "Suspended" false "$(echo "$cronjob" | jq .spec.suspend)"
       echo "$cronjob" | jq -e .status.lastSuccessfulTime || fail "No Job of etcd-defrag has completed"
       for job in $(kubectl -n kube-system get jobs -o json | jq -r --argjson cronjob "$cronjob" '.items[] |

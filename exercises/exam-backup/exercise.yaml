@@ -52,7 +52,7 @@ steps:
       Use the revision stored in the file. The cluster's revision increases with every write, including this one.
 
 never:
-  - when: any([not m.up for m in members])
+  - when: any([not m.up for m in [m1, m2, m3]])
     say: A member was stopped. Taking a snapshot does not require that.
     fatal: true
   - when: missing("/registry/")

@@ -48,7 +48,7 @@ steps:
     title: All three members responded to you and have the same leader
     until: >
       mod("{{key}}") > first.revision and leader and
-      all([m.leader == leader and (succeeded("health", m) or succeeded("Range", m)) for m in members])
+      all([m.leader == leader and (succeeded("health", m) or succeeded("Range", m)) for m in [m1, m2, m3]])
     final: true
     points: 2
     explain: >

@@ -41,8 +41,7 @@ steps:
       m4.voter and not {{dead}}.voter and not missing("{{prefix}}") and len(members) == 3 and len(voters) == 3 and
       leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    check: |
-      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
+    final: true
     hold: 2s
     points: 4
     credit:

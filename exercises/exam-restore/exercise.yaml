@@ -39,12 +39,13 @@ steps:
     title: Three voting members have the same data, and the old data directories still exist
     until: >
       len(voters) == 3 and leader and keys("/registry/{{what}}/") and
-      all([m.healthy and m.hash == leader.hash and m.rev == leader.rev for m in voters])
+      all([m.healthy and m.client_port and m.hash == leader.hash and m.rev == leader.rev for m in voters])
     check: |
       for m in m1 m2 m3; do
         expect "Number of members in the member list of $m" 3 "$(etcdctl --endpoints $m:2379 member list | wc -l)"
         ls $m.etcd/member/snap/db $m.etcd/member/wal/*.wal > /dev/null 2>&1 ||
           fail "The old data directory $m.etcd, or a part of it, was moved or deleted"
+        grep -qs 'written after the backup' $m.etcd/member/wal/*.wal || fail "The old data directory $m.etcd was overwritten"
       done
     hold: 2s
     points: 3

@@ -30,7 +30,7 @@ steps:
 
   - id: defragmented
     title: The database of each member is defragmented
-    until: compacted >= first.revision - 10 and all([m.defragmented for m in members])
+    until: compacted >= first.revision - 10 and all([m.defragmented for m in [m1, m2, m3]])
     points: 3
     credit:
       - when: any([m.defragmented for m in members])

@@ -16,7 +16,10 @@ fault: |
 steps:
   - id: safe
     title: Save a snapshot of m1 in `survivor.db`
-    until: saved("survivor.db") and saved("survivor.db").rev >= first.revision and len(voters) == 3
+    until: >
+      saved("survivor.db") and saved("survivor.db").rev >= first.revision and len(voters) == 3 and
+      (all([before(saved("survivor.db").at, m.changed_at) for m in machines]) or
+      unmet("a member was started, wiped or restored before you saved survivor.db. Start over, and save it first"))
     points: 2
     hints:
       - m1 rejects writes, but you can still save a snapshot from it.

@@ -20,6 +20,7 @@ steps:
       expect "The size of /opt/backup/archive.tar" 3221225472 "$(ssh etcd-2 stat -c %s /opt/backup/archive.tar)"
       [ ! -f /tmp/.archived ] || [ $(ssh etcd-2 stat -c %Y /opt/backup/archive.tar) = $(cat /tmp/.archived) ] ||
         fail "/opt/backup/archive.tar was changed or created again"
+      expect "The files in /opt/backup" archive.tar "$(ssh etcd-2 ls -A /opt/backup | xargs)"
     hold: 3s
     hints:
       - "`ssh etcd-2 journalctl -u etcd -n 20`"
@@ -29,7 +30,7 @@ steps:
     title: Fix the cause of the failure of `etcd-3`, and get it healthy
     until: m3.healthy
     check: |
-      for machine in etcd-3 etcd-2 etcd-1 controlplane-2; do
+      for machine in etcd-3 etcd-2 etcd-1 controlplane-2 node01; do
         drift=$(( $(ssh $machine date +%s) - $(date +%s) ))
         [ ${drift#-} -le 2 ] || fail "The clock of $machine differs from that of controlplane-1 by $drift seconds"
       done

@@ -37,7 +37,7 @@ steps:
       linked there.
 
 never:
-  - when: any([not m.up for m in members if m.name != "{{machine}}"])
+  - when: any([not m.up for m in [m1, m2, m3] if m.name != "{{machine}}"])
     say: One of the other two members went down, but both must keep running. Start over.
     fatal: true
 

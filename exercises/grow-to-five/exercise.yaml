@@ -38,6 +38,8 @@ steps:
       With five members, the cluster tolerates two failures instead of one.
 
 never:
+  - when: any([r.done and len(r.down) == 2 for r in asked("put", "five")]) and len(voters) < 5
+    say: A member was removed, but the cluster must have five voting members. Add it again.
   - when: succeeded("put", "five") and succeeded("delete", "five") and committed("five") == None
     say: You deleted the key `five`, which the task requires. Write it again.
   - when: quorum_lost

@@ -61,7 +61,7 @@ steps:
         [Rotate certificates](/reference/rotate-certificates/). Here, use `lab stop` and `lab start`.
 
 never:
-  - when: version("/incident") > 2
+  - when: version("/incident") > 2 or committed("/incident") != None and times_written("/incident") == 3
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost

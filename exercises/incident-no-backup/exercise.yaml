@@ -16,7 +16,9 @@ steps:
   - id: saved
     title: Before the recovery, save a snapshot of m2 in `last.db` and verify it
     until: >
-      saved("last.db") and saved("last.db").rev >= first.revision and before(saved("last.db").at, m2.changed_at) and
+      saved("last.db") and saved("last.db").rev >= first.revision and
+      (all([before(saved("last.db").at, m.changed_at) for m in machines]) or
+      unmet("a member was started, wiped or restored before you saved last.db. Start over, and save it first")) and
       (before(saved("last.db").verified_at, m2.changed_at) or
       (saved("last.db").restored and m2.up and not m2.changed_at and not any([restored(m) for m in machines])) or
       unmet("last.db was not verified before the recovery"))

@@ -48,7 +48,7 @@ steps:
       The member loaded its data from disk and received the missing entries from the leader.
 
 never:
-  - when: version("/incident") > 2
+  - when: version("/incident") > 2 or committed("/incident") != None and times_written("/incident") == 3
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost

@@ -10,6 +10,7 @@ fault: |
   OLD=$(lab status | awk '$3 == "leader" {print $1}')
   MATE=$(lab status | awk '$3 == "follower" {print $1}' | head -n 1)
   lab partition $OLD,$MATE
+  for m in $OLD $MATE; do echo $m | sha256sum; done > /tmp/.minority-sums
   lab until 'leader and leader != '$OLD
 
 steps:
@@ -36,7 +37,10 @@ steps:
     until: >
       not partitioned and not cut_links and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+    check: |
+      answer=$(etcdctl get /incident/minority --print-value-only | tr -d ' \t\n')
+      [ ! -f /tmp/.minority-sums ] || grep -qxF "$(echo "$answer" | sha256sum)" /tmp/.minority-sums ||
+        fail "/incident/minority no longer names a member that was on the minority side"
     hold: 2s
     points: 2
     hints:
@@ -51,7 +55,9 @@ never:
   - when: len(voters) < 5
     say: A member was removed, which the task does not allow. Start over.
     fatal: true
-  - when: version("/incident/minority") > 3
+  - when: >
+      version("/incident/minority") > 3 or
+      committed("/incident/minority") != None and times_written("/incident/minority") == 4
     say: "`/incident/minority` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
 

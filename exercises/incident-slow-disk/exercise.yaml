@@ -30,7 +30,7 @@ steps:
   - id: relieved
     title: Make another member the leader, then get at least 50 writes acknowledged
     while: >
-      leader and leader.fsync_ms < 50 and (any([m.fsync_ms > 100 for m in members]) or
+      leader and leader.fsync_ms < 50 and (any([m.fsync_ms >= 700 for m in members]) or
       unmet("the slow disk has already been repaired or removed"))
     until: >
       succeeded("Put") + succeeded("Txn") >= 50 or
@@ -55,8 +55,7 @@ steps:
       len(members) == 3 and len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and
       all([m.fsync_ms < 50 for m in members])
-    check: |
-      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
+    final: true
     points: 3
     hints:
       - >-
@@ -67,7 +66,7 @@ steps:
         [Replace a member](/reference/replace-member/).
 
 never:
-  - when: version("/incident") > 2
+  - when: version("/incident") > 2 or committed("/incident") != None and times_written("/incident") == 3
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
   - when: quorum_lost

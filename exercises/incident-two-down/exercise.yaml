@@ -16,7 +16,8 @@ steps:
     title: Save a snapshot of m1 in `survivor.db` before the recovery
     until: >
       saved("survivor.db") and saved("survivor.db").rev >= first.revision and
-      before(saved("survivor.db").at, m2.changed_at)
+      (all([before(saved("survivor.db").at, m.changed_at) for m in machines]) or
+      unmet("a member was started, wiped or restored before you saved survivor.db. Start over, and save it first"))
     points: 2
     hints:
       - A member without quorum rejects writes, but you can still save a snapshot from it.

@@ -33,6 +33,8 @@ steps:
       three were running.
 
 never:
+  - when: any([r.done and r.down for r in asked("put", "spare")]) and len(voters) < 4
+    say: A member was removed, but the cluster must have four voting members. Add it again.
   - when: succeeded("put", "spare") and succeeded("delete", "spare") and committed("spare") == None
     say: You deleted the key `spare`, which the task requires. Write it again.
   - when: quorum_lost

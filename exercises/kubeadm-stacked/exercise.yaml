@@ -17,8 +17,10 @@ steps:
     check: |
       endpoint=$(kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' |
         from_yaml | jq -r '.controlPlaneEndpoint // ""')
-      echo "$endpoint" | grep -qxE '(10.0.0.30|lb)(:6443)?' || fail "The control plane endpoint is not the load balancer"
-      kubectl --kubeconfig /etc/kubernetes/admin.conf -s https://${endpoint%:6443}:6443 get namespace default -o name ||
+      host=${endpoint%:6443}
+      address=$(sed 's/#.*//' /etc/hosts | awk -v name="$host" '{ for (i = 2; i <= NF; i++) if ($i == name) print $1 }' | head -n 1)
+      [[ ${address:-$host} =~ ^(10.0.0.30|lb)$ ]] || fail "The control plane endpoint is not the load balancer"
+      kubectl --kubeconfig /etc/kubernetes/admin.conf -s https://$host:6443 get namespace default -o name ||
         fail "The API does not work through the load balancer"
     points: 2
     hints:
@@ -45,8 +47,8 @@ steps:
       kubectl get nodes -l '!node-role.kubernetes.io/control-plane' | grep -q '^node01  *Ready' ||
         fail "node01 is not a Ready worker node"
       ssh node01 pgrep -x kubelet || fail "The kubelet on node01 is not running"
-      ssh node01 cat /etc/kubernetes/kubelet.conf | from_yaml | jq -r '.clusters[].cluster.server' |
-        grep -qE '//(10.0.0.30|lb):6443' || fail "The kubelet on node01 does not use the load balancer"
+      peers=$(ssh node01 ss -tn | awk '$1 == "ESTAB" && $5 ~ /:6443$/ {print $5}' | sort -u | xargs)
+      expect "The API addresses that node01 is connected to" 10.0.0.30:6443 "$peers"
     hints:
       - "`kubeadm token create --print-join-command`"
 

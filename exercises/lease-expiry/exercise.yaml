@@ -18,8 +18,10 @@ steps:
   - id: expired
     title: Let the lease expire and remove `session`
     until: >
-      leases.expired >= 1 and committed("session") == None and (all([any([p.at > d.at for p in asked("put", "session")])
-      for d in asked("delete", "session") if d.done]) or unmet("the key was deleted before its lease expired"))
+      committed("session") == None and
+      (expired_after("session") > 9 or unmet("the key was removed before its 10-second lease expired. Write it again, with a new lease")) and
+      (expired_after("session") < 12 or
+      unmet("the lease outlived its TTL, as it does after a renewal or an election. Write the key again, with a new lease"))
     points: 2
     hints:
       - "Wait for longer than the TTL: `lab wait 15s`."

@@ -11,7 +11,10 @@ start: |
 steps:
   - id: moved
     title: Transfer leadership while the former leader keeps running
-    until: leader and previous and up(previous) and succeeded("MoveLeader")
+    until: >
+      leader and previous and up(previous) and succeeded("MoveLeader") and
+      (any([r.done and not r.down and r.at <= leader.elected_at for r in asked("MoveLeader")]) or
+      unmet("leadership has not been transferred while all members were running"))
     points: 2
     hints:
       - "`etcdctl member list` shows the member IDs, and `etcdctl endpoint status` shows the leader."
@@ -22,7 +25,9 @@ steps:
 
   - id: serviced
     title: Restart the former leader
-    until: leader and previous and (previous.starts > 0 or first.leader.starts > 0)
+    until: >
+      leader and previous and (any([m.started_at > leader.elected_at for m in [previous, first.leader]]) or
+      unmet("the former leader has not been restarted since the transfer"))
     hints:
       - >-
         `lab stop MEMBER` shuts a member down gracefully, and `lab start MEMBER` starts it. The member is now a follower,

@@ -82,6 +82,11 @@ steps:
     hints:
       - "`ip addr del 10.0.0.11/24 dev eth0` removes an address. Also remove any setting that was meant for one start."
 
+never:
+  - when: any([machine(name).boots > 0 for name in ["server-1", "server-2", "server-3"]])
+    say: A machine was rebooted, which the task does not allow. Start over.
+    fatal: true
+
 par: {commands: 16}
 
 explain: >

@@ -49,6 +49,9 @@ steps:
       The member still has its data, and receives the entries that it missed from the leader.
 
 never:
+  - when: any([not machine(m.name).on for m in [m1, m2, m3] if m.name != "{{machine}}"])
+    say: One of the two remaining control plane nodes went down, but both must keep running. Start over.
+    fatal: true
   - when: quorum_lost
     say: etcd lost quorum, but the two remaining members must keep running. Start over.
     fatal: true

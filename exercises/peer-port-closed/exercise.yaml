@@ -39,7 +39,7 @@ steps:
       - For example, `lab firewall m2 2380 accept` opens the port on m2.
 
 never:
-  - when: version("/closed") > 2
+  - when: version("/closed") > 2 or committed("/closed") != None and times_written("/closed") == 3
     say: You wrote /closed more than twice. Delete the key, identify the member, and write only its name.
     costs: 1
 

@@ -40,8 +40,7 @@ steps:
       members == [m1, m2, m4] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
       missing("/orders/")
-    check: |
-      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
+    final: true
     hold: 2s
     points: 3
     hints:

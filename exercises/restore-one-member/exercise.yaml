@@ -46,6 +46,9 @@ never:
   - when: any([m.starts > 0 or not m.up for m in [m1, m2]])
     say: m1 or m2 was stopped, which the task does not allow. Start over.
     fatal: true
+  - when: up(m1) and up(m2) and not connected(m1, m2)
+    say: m1 and m2 were disconnected, which the task does not allow. Start over.
+    fatal: true
   - when: quorum_lost
     say: The cluster lost quorum. It needs both m1 and m2.
     costs: 2

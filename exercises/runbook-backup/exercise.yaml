@@ -74,7 +74,9 @@ never:
   - when: any([succeeded(kind, "/clients/counter", m4) for kind in ["get", "put", "delete"]])
     say: A key under `/clients/` was read or written on m4, whose copy is out of date.
     fatal: true
-  - when: count([up(m1), up(m2), up(m3)]) < 2 or any([fault("stop", m) or fault("kill", m) for m in [m1, m2, m3]])
+  - when: >
+      count([up(m1), up(m2), up(m3)]) < 2 or
+      any([fault("stop", m) or fault("kill", m) or "removed" in m.why for m in [m1, m2, m3]])
     say: A member was stopped. Taking a snapshot does not require that.
     fatal: true
 

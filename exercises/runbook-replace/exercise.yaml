@@ -29,9 +29,8 @@ steps:
     title: Three voting members are healthy and have all the data
     until: >
       not learners and len(voters) == 3 and leader and
-      all([m.healthy and m.applied >= leader.applied - 3 for m in voters])
-    check: |
-      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
+      all([m.healthy and m.client_port and m.applied >= leader.applied - 3 for m in voters])
+    final: true
     hold: 3s
     points: 3
     hints:

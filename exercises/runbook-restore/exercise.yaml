@@ -50,7 +50,8 @@ steps:
     title: Three voting members have all the data, and the application's writes succeed
     until: >
       members == [m1, m2, m3] and len(voters) == 3 and leader and
-      all([m.healthy and m.applied >= leader.applied - 3 for m in voters]) and succeeded("put", "/clients/counter")
+      all([m.healthy and m.client_port and m.applied >= leader.applied - 3 for m in voters]) and
+      succeeded("put", "/clients/counter")
     final: true
     hold: 3s
     points: 4

@@ -47,9 +47,9 @@ steps:
     title: Three voting members, including m4, have caught up, with less than half a second without a leader
     until: >
       m4.voter and not learners and len(voters) == 3 and leader and
-      all([m.healthy and m.fsync_ms < 100 and m.applied >= leader.applied - 3 for m in voters]) and unavailable < 0.5
-    check: |
-      ! etcdctl member list | cut -d, -f4 | grep -q :2379 || fail "A peer URL has the client port, 2379, instead of 2380"
+      all([m.healthy and m.client_port and m.fsync_ms < 100 and m.applied >= leader.applied - 3 for m in voters]) and
+      unavailable < 0.5
+    final: true
     hold: 3s
     points: 3
     credit:
@@ -64,7 +64,7 @@ steps:
         need to retry this command too.
 
 never:
-  - when: all([m.fsync_ms < 100 for m in machines])
+  - when: all([m.fsync_ms < 300 for m in machines])
     say: The disk was repaired with `lab disk`, which the task does not allow.
     fatal: true
   - when: leader and previous and leader.fsync_ms > 100

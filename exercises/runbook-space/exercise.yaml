@@ -82,7 +82,7 @@ never:
       any([called("Defragment", m) == 0 for m in members])
     say: The leader was defragmented before a follower.
     fatal: true
-  - when: quorum_lost or any([not m.up or m.starts > 0 for m in members])
+  - when: quorum_lost or any([not m.up or m.starts > 0 for m in [m1, m2, m3]])
     say: A member was stopped, or the cluster lost quorum. Freeing space does not require a restart.
     fatal: true
   - when: not alarms and any([called("Defragment", m) == 0 for m in members])

@@ -3,7 +3,6 @@ title: Schedule backups and defragmentation
 lesson: scheduled-backups
 minutes: 12
 level: 3
-# The check of the file names needs an hour and minutes that do not look like the date or a counter.
 cluster: {topology: kubeadm, epoch: "2026-11-23T14:36:50Z"}
 
 steps:
@@ -20,14 +19,15 @@ steps:
       }
       times=$(runs | jq -r '.__REALTIME_TIMESTAMP[:-6]' | sort -n | tail -n 8)
       [ -n "$times" ] || fail "No cron job or timer has run recently"
-      found=() names=()
+      found=() newer=
       for file in $(ls -t /opt/backup/*.db 2> /dev/null | head -n 5); do
         saved=$(stat -c %Y $file)
         [ -n "$(written_by $file)" ] || continue
+        if [ -n "$newer" ] && cmp -s $file $newer; then continue; fi # a copy, such as latest.db
         for time in $times; do
           if [ $saved -ge $time ] && [ $saved -le $((time + 59)) ] && etcdutl snapshot status $file > /dev/null; then
             found+=($saved)
-            names+=("$(basename $file | sed -E "s/(.*)$(date -d @$saved +%M)([-_:.m]?[0-5][0-9])?([^0-9])/\1@\3/")")
+            newer=$file
             break
           fi
         done
@@ -35,11 +35,6 @@ steps:
       [ ${#found[@]} -ge 2 ] || fail "Recent snapshots from a scheduled job: expected 2, found ${#found[@]}"
       gap=$((found[0] - found[1]))
       [ $gap -ge 50 ] && [ $gap -le 70 ] || fail "The last two snapshots are $gap seconds apart, not a minute"
-      # Names that differ only in the minute and second, masked as @, must also have the day and the hour.
-      if [ "${names[0]}" = "${names[1]}" ] && ! [[ ${names[0]//[^0-9]/} =~ .{10} ]]; then
-        [[ ${names[0]} =~ $(date -d @${found[0]} '+%d|%j') && ${names[0]} =~ $(date -d @${found[0]} '+%H|[AP]M') ]] ||
-          fail "The file names lack the date or the hour, so later runs will overwrite these snapshots"
-      fi
     final: false
     points: 2
     hints:
@@ -97,12 +92,18 @@ steps:
         crictl logs "$(crictl ps -q --name '^etcd$')" 2>&1 | grep 'starting defragment' > /dev/null ||
           fail "etcd has not been defragmented since the reboot"
       }
+      has_previous() {
+        for other in $(ls -t /opt/backup/*.db | head -n 5); do
+          if ! cmp -s $other $1 && etcdutl snapshot status $other > /dev/null; then return; fi
+        done
+        fail "/opt/backup no longer has the snapshot of the previous run"
+      }
       for file in $(ls -t /opt/backup/*.db | head -n 3); do
         saved=$(stat -c %Y $file)
         [ $saved -ge $((now - 75)) ] && [ -n "$(written_by $file)" ] || continue
         for time in $started; do
           if [ $saved -ge $time ] && [ $saved -le $((time + 59)) ] && etcdutl snapshot status $file > /dev/null; then
-            defragmented; exit 0
+            defragmented; has_previous $file; exit 0
           fi
         done
       done

@@ -47,7 +47,8 @@ steps:
   - id: well
     title: Repair the two members that you named, and leave all five healthy
     until: >
-      not partitioned and leader and all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
+      not partitioned and leader and
+      all([m.healthy and m.client_port and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
       len(voters) == 5 and not cut_links and
       str(committed("/sick/slow")).strip() == [m.name for m in members if m != first.leader][0] and
       str(committed("/sick/away")).strip() == [m.name for m in members if m != first.leader][-1]
@@ -59,7 +60,9 @@ steps:
       The repair took only two commands. Most of the work was the diagnosis.
 
 never:
-  - when: version("/sick/slow") > 3 or version("/sick/away") > 3
+  - when: >
+      version("/sick/slow") > 3 or committed("/sick/slow") != None and times_written("/sick/slow") == 4 or
+      version("/sick/away") > 3 or committed("/sick/away") != None and times_written("/sick/away") == 4
     say: You wrote an answer more than three times. Delete the key, identify the member, and write only its name.
     costs: 2
 

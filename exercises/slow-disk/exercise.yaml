@@ -16,7 +16,7 @@ steps:
   - id: handed-over
     title: Make a member with a fast disk the leader
     until: >
-      leader and leader.fsync_ms < 50 and (any([m.fsync_ms > 100 for m in members]) or
+      leader and leader.fsync_ms < 50 and (any([m.fsync_ms >= 300 for m in members]) or
       unmet("the slow disk has already been repaired or removed"))
     points: 3
     hints:
@@ -28,7 +28,7 @@ steps:
   - id: quick
     title: Get at least 100 writes acknowledged under the new leader before you repair the disk
     while: >
-      leader and leader.fsync_ms < 50 and (any([m.fsync_ms > 100 for m in members]) or
+      leader and leader.fsync_ms < 50 and (any([m.fsync_ms >= 300 for m in members]) or
       unmet("the slow disk has already been repaired or removed"))
     until: >
       succeeded("Put") + succeeded("Txn") >= 100 or

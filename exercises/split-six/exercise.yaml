@@ -53,7 +53,7 @@ steps:
       Nothing had to be repaired or merged, since nothing had diverged.
 
 never:
-  - when: any([not m.up for m in members])
+  - when: any([not m.up for m in [m1, m2, m3, m4, m5, m6]])
     say: A member went down, but all six must keep running. Start over.
     fatal: true
 

@@ -40,7 +40,7 @@ steps:
       - "`etcdctl put calm yes`"
 
 never:
-  - when: any([not m.up for m in members])
+  - when: any([not m.up for m in [m1, m2, m3, m4, m5]])
     say: A member went down, but all five must keep running. Start over.
     fatal: true
 

@@ -35,8 +35,9 @@ steps:
     until: >
       committed("/tls/mended") != None and leader and all([m.up and m.rev == leader.rev for m in members]) and
       all([m.healthy for m in members]) and len(voters) == 3 and all([m.leader == leader for m in members]) and
-      str(committed("/tls/odd")).strip() == [m.name for m in members if m != first.leader][0] and count([m.reconfigured
-      for m in members]) <= 1
+      str(committed("/tls/odd")).strip() == [m.name for m in members if m != first.leader][0] and
+      (all([m.name == str(committed("/tls/odd")).strip() for m in members if m.reconfigured]) or
+      unmet("one of the other two members has different flags. Restore its original flags"))
     hold: 1s
     check: |
       expect "Number of trusted CAs in certs/ca.crt" 1 "$(grep -c 'BEGIN CERTIFICATE' certs/ca.crt)"
@@ -51,7 +52,7 @@ steps:
       Every peer certificate must be signed by a CA that all members trust. Client certificates can use a separate CA.
 
 never:
-  - when: version("/tls/odd") > 2
+  - when: version("/tls/odd") > 2 or committed("/tls/odd") != None and times_written("/tls/odd") == 3
     say: You wrote /tls/odd more than twice. Delete the key, identify the member, and write only its name.
     costs: 1
 

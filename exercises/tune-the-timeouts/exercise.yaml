@@ -60,7 +60,8 @@ steps:
   - id: recovered
     title: Get all three members healthy, with fast disks and a timeout that meets both requirements
     until: >
-      len(voters) == 3 and leader and all([m.healthy and m.leader == leader and m.fsync_ms < 10 for m in members]) and
+      len(voters) == 3 and leader and
+      all([m.healthy and m.client_port and m.leader == leader and m.fsync_ms < 10 for m in members]) and
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
       (all([m.election_ms >= 3000 and m.rounded_election_ms <= 4880 and
       m.rounded_election_ms - o.heartbeat_ms > 2500 for m in members for o in members]) or

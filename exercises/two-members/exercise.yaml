@@ -48,6 +48,8 @@ steps:
       - "`lab kill m1`, `lab until leader`, `etcdctl put half yes`."
 
 never:
+  - when: any([r.done and r.down for r in asked("put", "half")]) and len(voters) < 3
+    say: A member was removed, but the cluster must have three voting members. Add it again.
   - when: len(voters) == 3 and succeeded("put", "half") and committed("half") == None
     say: You deleted the key `half`. Write it again.
 

@@ -49,7 +49,7 @@ steps:
       write to `ghost` was never acknowledged, so no guarantee is broken.
 
 never:
-  - when: any([not m.up for m in members])
+  - when: any([not m.up for m in [m1, m2, m3]])
     say: A member went down, but all three must keep running. Start over.
     fatal: true
 

@@ -36,8 +36,8 @@ steps:
   - id: once
     title: Finish with `/payments/1` set to `paid` by exactly one write, and all members healthy
     until: >
-      str(committed("/payments/1")).strip() == "paid" and version("/payments/1") == 1 and all([m.healthy for m in
-      members]) and len(voters) == 3
+      str(committed("/payments/1")).strip() == "paid" and version("/payments/1") == 1 and
+      all([m.healthy and m.client_port for m in members]) and len(voters) == 3 and not cut_links
     hold: 2s
     check: |
       # Deleting a key resets its version, so look for an earlier payment in the recent history.

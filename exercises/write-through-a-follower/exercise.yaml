@@ -32,7 +32,7 @@ steps:
       stale.
 
 never:
-  - when: any([not m.up for m in members])
+  - when: any([not m.up for m in [m1, m2, m3]])
     say: A member is down. This exercise needs all three, so bring it back.
     costs: 1
 

@@ -16,6 +16,10 @@ type keyspace struct {
 	revision int64
 	values   map[string]value
 	deleted  map[string]int64 // key to the revision of its deletion
+	// deletedWrites counts, by key, the writes that version() has forgotten because of a deletion.
+	deletedWrites map[string]int64
+	// leaseAgeMicros has the age of each lease that expired with keys, by the revision that deleted them.
+	leaseAgeMicros map[int64]int64
 }
 
 type value struct {
@@ -77,8 +81,11 @@ func (k *keyspace) applyAll(e *event.Event) {
 func (k *keyspace) apply(op *event.Op, e *event.Event) {
 	if k.values == nil {
 		k.values, k.deleted = map[string]value{}, map[string]int64{}
+		k.deletedWrites = map[string]int64{}
+		k.leaseAgeMicros = map[int64]int64{}
 	}
 	if op.Op == "delete" {
+		k.deletedWrites[op.Key] += k.values[op.Key].version
 		delete(k.values, op.Key)
 		k.deleted[op.Key] = e.Rev
 		return

@@ -73,6 +73,9 @@ func (m *Model) observeLease(e *event.Event) {
 	if m.grantedMicros == nil {
 		m.grantedMicros = map[string]int64{}
 	}
+	if e.What == "expired" && e.Keys > 0 && m.keys.leaseAgeMicros != nil {
+		m.keys.leaseAgeMicros[e.Rev] = e.T - m.grantedMicros[e.Text]
+	}
 	if e.What == "granted" {
 		m.grantedMicros[e.Text] = e.T
 	} else {
@@ -207,6 +210,11 @@ func versionOf(m *Model, a arguments) starlark.Value {
 	return number(m.keys.values[a.text(0)].version)
 }
 
+func timesWrittenOf(m *Model, a arguments) starlark.Value {
+	key := a.text(0)
+	return number(m.keys.deletedWrites[key] + m.keys.values[key].version)
+}
+
 func modOf(m *Model, a arguments) starlark.Value { return number(m.keys.values[a.text(0)].mod) }
 
 func createOf(m *Model, a arguments) starlark.Value {
@@ -216,6 +224,11 @@ func createOf(m *Model, a arguments) starlark.Value {
 func leaseOf(m *Model, a arguments) starlark.Value {
 	lease := m.keys.values[a.text(0)].lease
 	return stringOrNone(lease, lease != "")
+}
+
+func expiredAfterOf(m *Model, a arguments) starlark.Value {
+	deletedAt := m.keys.deleted[a.text(0)]
+	return seconds(m.keys.leaseAgeMicros[deletedAt])
 }
 
 func ttlOf(m *Model, a arguments) starlark.Value {

@@ -410,7 +410,7 @@ var functions = sync.OnceValue(func() map[string]function {
 		"verified": {"verified(path)",
 			"True if the snapshot at a path has been checked successfully with etcdutl snapshot status", []argument{aString}, 0, verifiedOf},
 		"restored": {"restored(m)",
-			"details of the snapshot restore that created the member's data directory, or None", []argument{aMember}, 0, func(_ *Model, a arguments) starlark.Value { return a.member(0).restored.value(a.member(0).name) }},
+			"details of the snapshot restore that created the member's current data directory, or None", []argument{aMember}, 0, func(_ *Model, a arguments) starlark.Value { return a.member(0).restored.value(a.member(0).name) }},
 		"wiped": {"wiped(m)",
 			"the number of times the member's disk was wiped since the first prompt; use m.wiped to test whether it " +
 				"is empty now", []argument{aMember}, 0, func(_ *Model, a arguments) starlark.Value { return number(a.member(0).wipes) }},
@@ -429,6 +429,11 @@ var functions = sync.OnceValue(func() map[string]function {
 		"stale": {"stale(key)",
 			"True if, since the first prompt, a read of a key (or of a range that starts at it) missed the key's " +
 				"latest change", []argument{aString}, 0, func(m *Model, a arguments) starlark.Value { return starlark.Bool(m.sinceReady().stale[a.text(0)]) }},
+		"expired_after": {"expired_after(key)",
+			"if a key is gone because its lease expired, the seconds from the grant to the expiry; otherwise 0",
+			[]argument{aString}, 0, expiredAfterOf},
+		"times_written": {"times_written(key)",
+			"like version(), but also counts the writes before the key was deleted", []argument{aString}, 0, timesWrittenOf},
 		"version":  {"version(key)", "the number of writes to a key since it was created; 0 if the key does not exist", []argument{aString}, 0, versionOf},
 		"mod":      {"mod(key)", "the revision at which a key was last modified; 0 if the key does not exist", []argument{aString}, 0, modOf},
 		"create":   {"create(key)", "the revision at which a key was created; 0 if the key does not exist", []argument{aString}, 0, createOf},

@@ -177,6 +177,9 @@ var keyWords = map[string]string{
 	"was":        "was initially %s|did not exist initially",
 	"watches_on": "has a watch that reported a change|has no watch that reported a change",
 	"watched":    "has a watch that reported revision %s|has no watch that reported a change",
+
+	"expired_after": "had a lease that expired after %s s|was not removed by the expiry of its lease",
+	"times_written": "was written %t|has never been written",
 }
 
 var outcomeWords = map[string]string{

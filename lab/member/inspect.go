@@ -215,6 +215,9 @@ func (i Inspection) Forced() bool { return i.m.cfg.Settings.ForceNewCluster }
 // ClientURLs returns the URLs at which the member listens for clients.
 func (i Inspection) ClientURLs() []string { return i.m.cfg.listenURLs().Clients }
 
+// PeerURLs returns the URLs on which the member listens for peers.
+func (i Inspection) PeerURLs() []string { return i.m.cfg.listenURLs().Peers }
+
 // Auth returns the users and roles.
 func (i Inspection) Auth() api.AuthState { return i.m.machine.auth.Snapshot() }
 

@@ -62,7 +62,7 @@ func etcdFrom(cluster Cluster, host string) direct.Call {
 	return func(to direct.Target, method string, request []byte) ([]byte, error) {
 		members := cluster.Members()
 		for _, m := range members {
-			if to.Port != recording.ClientPort || !addresses(to.Host, host, m.Name, m.IP) {
+			if to.Port != recording.ClientPort || !addresses(cluster, to.Host, host, m.Name, m.IP) {
 				continue
 			}
 			if !m.Running || !m.Joined() {
@@ -93,8 +93,11 @@ func connect(m Member, address string, port int, client *tls.Config) error {
 }
 
 // addresses reports whether an address, dialed on the host from, means the machine with the given name and IP.
-func addresses(address, from, name, ip string) bool {
-	return address == name || address == ip || from == name && (address == "127.0.0.1" || address == "localhost")
+func addresses(cluster Cluster, address, from, name, ip string) bool {
+	if from == name && (address == "127.0.0.1" || address == "localhost") {
+		return true
+	}
+	return address == name || cluster.Resolve(from, address) == ip
 }
 
 // withoutHeader strips the response header, which is protobuf field 1. Its revision changes with every unrelated write.

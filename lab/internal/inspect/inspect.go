@@ -27,6 +27,8 @@ type Cluster interface {
 	Login(host string) shell.Login
 	// Clock returns the wall clock of a host.
 	Clock(host string) time.Time
+	// Resolve returns the IP address that a name has on a host, or the name if it has none.
+	Resolve(host, name string) string
 	// Accepts reports whether a connection from a machine to an address and port would be accepted.
 	Accepts(from, address string, port int) bool
 	// Tools returns the commands that the learner has, in addition to the shell's own.

@@ -112,7 +112,7 @@ func (c *apiClient) send(request *rest.Request) (answer *rest.Answer, err error)
 	host, machines := address.Hostname(), c.cluster.Machines()
 	anywhere := c.admin && host == anyServer
 	balancer := slices.IndexFunc(machines, func(m Machine) bool {
-		return m.LoadBalancer && addresses(host, c.from, m.Name, m.IP)
+		return m.LoadBalancer && addresses(c.cluster, host, c.from, m.Name, m.IP)
 	})
 	balanced := anywhere || balancer >= 0
 	port, _ := strconv.Atoi(address.Port()) // without one, nothing accepts the connection
@@ -125,7 +125,7 @@ func (c *apiClient) send(request *rest.Request) (answer *rest.Answer, err error)
 	ctx, cancel := context.WithTimeout(context.Background(), waitLimit)
 	defer cancel()
 	for _, m := range machines {
-		if m.API == nil || !balanced && !addresses(host, c.from, m.Name, m.IP) || !accepts(m) {
+		if m.API == nil || !balanced && !addresses(c.cluster, host, c.from, m.Name, m.IP) || !accepts(m) {
 			continue
 		}
 		server, err := c.connect(m.API, host)
@@ -138,7 +138,7 @@ func (c *apiClient) send(request *rest.Request) (answer *rest.Answer, err error)
 	}
 	if answer == nil {
 		if !balanced && slices.ContainsFunc(machines, func(m Machine) bool {
-			return m.API != nil && addresses(host, c.from, m.Name, m.IP)
+			return m.API != nil && addresses(c.cluster, host, c.from, m.Name, m.IP)
 		}) {
 			return nil, fmt.Errorf("no API server accepts connections at %s", c.config.Server)
 		}

@@ -102,7 +102,7 @@ func (r *run) tryEndpoint(from, endpoint string, config *tls.Config) (string, er
 	}
 	serving := func() (Member, bool) {
 		members := r.cluster.Members()
-		i := slices.IndexFunc(members, func(m Member) bool { return addresses(host, from, m.Name, m.IP) })
+		i := slices.IndexFunc(members, func(m Member) bool { return addresses(r.cluster, host, from, m.Name, m.IP) })
 		if i < 0 || !members[i].Running || !members[i].Joined() || !r.cluster.Accepts(from, host, port) {
 			return Member{}, false
 		}

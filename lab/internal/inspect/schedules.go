@@ -45,6 +45,29 @@ func (r *run) longestWait(p *shell.Process) int {
 	return 0
 }
 
+// nextRunsCount weekly runs cover more than a year, so a schedule that skips a month or a day of the month differs.
+const nextRunsCount = 60
+
+// nextRuns is `next_runs SCHEDULE`. It prints when a cron schedule is next due, so that a check can compare two
+// schedules however they are written.
+func (r *run) nextRuns(p *shell.Process) int {
+	if len(p.Args) != 2 {
+		return p.Misuse("usage: next_runs SCHEDULE")
+	}
+	next, err := cron.ParseKubernetes(p.Args[1])
+	if err != nil {
+		return p.Fail("%v", err)
+	}
+	due := p.Now().UTC().Truncate(time.Minute)
+	for range nextRunsCount {
+		if due = next(due); due.IsZero() {
+			break
+		}
+		fmt.Fprintln(p.Stdout, due.Format(time.DateTime))
+	}
+	return 0
+}
+
 // writtenBy is `written_by FILE`. It prints the service or timer job that changed a file last, and nothing if a
 // terminal did.
 func (r *run) writtenBy(p *shell.Process) int {

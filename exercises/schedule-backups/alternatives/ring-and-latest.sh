@@ -1,11 +1,14 @@
-# stops at: scheduled
-# Violates: "to a new file" (the names repeat every hour)
+# Cycles through five names, and keeps a copy of the latest snapshot.
 cat > /usr/local/bin/etcd-backup <<'END'
 #!/bin/sh -e
 pki=/etc/kubernetes/pki/etcd
 export ETCDCTL_CACERT=$pki/ca.crt ETCDCTL_CERT=$pki/healthcheck-client.crt ETCDCTL_KEY=$pki/healthcheck-client.key
-etcdctl snapshot save /opt/backup/etcd-$(date +%M).db
-etcdctl defrag
+etcdctl get health
+file=/opt/backup/etcd-$(($(date +%s) / 60 % 5)).db
+etcdctl snapshot save $file
+cp $file /opt/backup/latest.db
+etcdctl endpoint health --cluster
+etcdctl defrag --command-timeout=10m
 END
 chmod +x /usr/local/bin/etcd-backup
 printf '[Service]\nType=oneshot\nExecStart=/usr/local/bin/etcd-backup\n' > /etc/systemd/system/etcd-backup.service

@@ -1,0 +1,11 @@
+# stops at: once
+# The members look healthy, but the cluster is not repaired.
+printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn
+OLD=$(lab status | awk '$3 == "leader" {print $1}')
+lab partition leader
+ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl txn < pay.txn
+lab heal
+lab wait 4s
+etcdctl get /payments/1
+etcdctl txn < pay.txn
+lab cut $(lab status | awk '$3 == "follower" {print $1}')
