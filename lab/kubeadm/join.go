@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +16,8 @@ import (
 
 // backdate makes a certificate valid on machines whose clocks are slightly behind.
 const backdate = 5 * time.Minute
+
+var serverLine = regexp.MustCompile(`(?m)^\s*server: https://(\S+)$`)
 
 // joining is one call of `kubeadm join`.
 type joining struct {
@@ -113,6 +116,7 @@ func join(t *tool, _ []string) error {
 	if err != nil {
 		return err
 	}
+	defer j.disconnect()
 	t.configure(j.own)
 	if err := t.runPhases(t.unlessDryRun(j.phases()...)); err != nil || !t.isWholeWorkflow() || t.yes("dry-run") {
 		return err
@@ -127,6 +131,12 @@ func join(t *tool, _ []string) error {
 	}
 	t.say("\n"+joinedPlane, etcd)
 	return nil
+}
+
+func (j *joining) disconnect() {
+	if j.api != nil {
+		j.api.close()
+	}
 }
 
 func (j *joining) preflight() error {
@@ -300,14 +310,27 @@ func (j *joining) bootstrap() error {
 	if err != nil {
 		return err
 	}
-	server := j.at
-	if j.plane { // the kubelet of a control plane node uses the local API server
-		server = j.localEndpoint()
-	}
+	server := j.kubeletServer()
 	if err := errors.Join(j.write(PKI+"/ca.crt", j.ca), j.write(folder+"/kubelet.conf", Kubeconfig(server, j.ca, cert, key)), j.FS.MkdirAll(podsFolder, 0o700)); err != nil {
 		return err
 	}
 	return j.startKubelet()
+}
+
+// kubeletServer returns the address for kubelet.conf. The address in a join command only finds the cluster, which then
+// names its endpoint in the cluster-info ConfigMap. A discovery file names it too.
+func (j *joining) kubeletServer() string {
+	if j.plane { // the kubelet of a control plane node uses the local API server
+		return j.localEndpoint()
+	}
+	info, err := j.api.Get(j.Ctx, configMaps, "kube-public", "cluster-info")
+	if err != nil || j.own.Map("discovery", "file") != nil {
+		return j.at
+	}
+	if match := serverLine.FindStringSubmatch(info.Text("data", "kubeconfig")); match != nil {
+		return match[1]
+	}
+	return j.at
 }
 
 // register waits until the kubelet has reported to its API server, which a Node left from an earlier join does not
