@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"regexp"
-	"slices"
 	"strings"
 
 	"quorumlab/lab/event"
@@ -58,9 +57,7 @@ func (a *audit) finish() error {
 	if broken := a.grader.BrokenRules(); a.healthy && len(broken) > 0 {
 		a.faults = append(a.faults, "it reports a healthy cluster, but "+broken[0])
 	}
-	// While the cluster works, `lab why` reports a wrong peer URL as a finding, because it has not caused anything yet.
-	isPeerURL := func(violation string) bool { return strings.HasPrefix(violation, "The peer URL of") }
-	if separate := slices.DeleteFunc(a.inspector.ClusterViolations(), isPeerURL); !a.blamed && len(separate) > 0 {
+	if separate := a.inspector.ClusterViolations(); !a.blamed && len(separate) > 0 {
 		a.faults = append(a.faults, "it names no cause, but "+separate[0])
 	}
 	for _, fault := range a.faults {

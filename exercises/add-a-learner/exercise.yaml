@@ -25,7 +25,7 @@ steps:
     until: >
       m4.promoted and m4.voter and len(voters) == 4 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+    check: expect_peer_urls
     points: 2
     hints:
       - "`etcdctl member promote ID`, with the ID of m4 in `etcdctl member list`."

@@ -25,7 +25,7 @@ steps:
   - id: whole
     title: Bring m2 back, and let it catch up
     until: m2.healthy and leader and m2.applied == leader.applied
-    final: true
+    check: expect_peer_urls
     hints:
       - Its data is intact. Run `lab start m2`.
 

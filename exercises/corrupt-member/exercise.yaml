@@ -41,7 +41,7 @@ steps:
   - id: writable
     title: Leave no alarm active, and write `repaired`
     until: len(alarms) == 0 and acked("repaired") != None
-    final: true
+    check: expect_peer_urls
     hints:
       - A repair does not clear the alarm. Run `etcdctl alarm disarm`.
 

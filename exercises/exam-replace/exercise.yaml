@@ -41,7 +41,7 @@ steps:
       m4.voter and not {{dead}}.voter and not missing("{{prefix}}") and len(members) == 3 and len(voters) == 3 and
       leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+    check: expect_peer_urls
     hold: 2s
     points: 4
     credit:

@@ -12,6 +12,8 @@ steps:
   - id: five
     title: Grow to five healthy voting members with all the data
     until: len(voters) == 5 and leader and all([m.healthy and m.rev >= first.revision for m in voters])
+    check: expect_peer_urls
+    final: false # the next step takes members down
     points: 4
     credit:
       - when: len(voters) == 4 and leader and all([m.healthy for m in voters])

@@ -55,7 +55,7 @@ steps:
       len(members) == 3 and len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and
       all([m.fsync_ms < 50 for m in members])
-    final: true
+    check: expect_peer_urls
     points: 3
     hints:
       - >-

@@ -39,7 +39,7 @@ steps:
     until: >
       called("MemberRemove") >= 1 and members == [m1, m2, m3] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+    check: expect_peer_urls
     points: 4
     credit:
       - when: not m3.voter and len(voters) == 2 and leader

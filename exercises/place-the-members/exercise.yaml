@@ -17,7 +17,7 @@ steps:
     until: >
       all([survives(s) for s in sites]) and leader and
       all([m.healthy and m.client_port and m.leader == leader for m in voters])
-    final: true
+    check: expect_peer_urls
     points: 3
     hints:
       - For each site, count the voting members outside it. They must be a majority of all voting members.

@@ -40,7 +40,7 @@ steps:
       members == [m1, m2, m4] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
       missing("/orders/")
-    final: true
+    check: expect_peer_urls
     hold: 2s
     points: 3
     hints:

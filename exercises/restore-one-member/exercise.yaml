@@ -32,7 +32,7 @@ steps:
       members == [m1, m2, m3] and not learners and leader and
       all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
       missing("/orders/")
-    final: true
+    check: expect_peer_urls
     points: 3
     hints:
       - >-

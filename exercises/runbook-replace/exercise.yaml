@@ -30,7 +30,7 @@ steps:
     until: >
       not learners and len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.applied >= leader.applied - 3 for m in voters])
-    final: true
+    check: expect_peer_urls
     hold: 3s
     points: 3
     hints:

@@ -49,7 +49,7 @@ steps:
       m4.voter and not learners and len(voters) == 3 and leader and
       all([m.healthy and m.client_port and m.fsync_ms < 100 and m.applied >= leader.applied - 3 for m in voters]) and
       unavailable < 0.5
-    final: true
+    check: expect_peer_urls
     hold: 3s
     points: 3
     credit:

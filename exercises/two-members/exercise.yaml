@@ -26,6 +26,8 @@ steps:
   - id: three
     title: Grow the cluster to three voting members, and let m3 catch up
     until: len(voters) == 3 and leader and m3.healthy and m3.leader == leader and m3.rev == leader.rev
+    check: expect_peer_urls
+    final: false # the next step takes members down
     points: 3
     hints:
       - Start the stopped member first. Adding a member requires a quorum.

@@ -49,6 +49,7 @@ func (r *run) commands() map[string]shell.Command {
 	commands["expect"], commands["fail"] = r.expect, r.fail
 	commands["anonymous_urls"], commands["from_yaml"] = r.anonymousURLs, r.fromYAML
 	commands["longest_wait"] = r.longestWait
+	commands["expect_peer_urls"] = r.expectPeerURLs
 	commands["next_runs"] = r.nextRuns
 	commands["written_by"] = r.writtenBy
 	commands["apiserver_members"], commands["apiserver_prefix"] = r.apiServerMembers, r.apiServerPrefix
