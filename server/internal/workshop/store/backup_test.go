@@ -75,7 +75,7 @@ func TestRestoreAfterACrash(t *testing.T) {
 		NoError(t, err)
 		s, err := store.Open(ctx, crashed)
 		NoError(t, err)
-		titles, err := s.SelectStrings(ctx, "SELECT title FROM workshops")
+		titles, err := dbOf(s).SelectStrings(ctx, "SELECT title FROM workshops")
 		NoError(t, errors.Join(err, s.Close()))
 		if len(titles) != 1 || titles[0] != want || before == backup {
 			t.Fatalf("restored %s (previous: %s): got %q, want %q", backup, before, titles, want)
@@ -145,7 +145,7 @@ func TestTheDatabase(t *testing.T) {
 	if again, err := s.Workshops.Workshop(ctx, "ada", w.ID); err != nil || strings.Join(again.Tasks, " ") != "a b" {
 		t.Errorf("%+v, %v", again, err)
 	}
-	if _, err := s.WritePool().Exec("INSERT INTO goose_db_version (version_id, is_applied) VALUES (999, 1)"); err != nil {
+	if _, err := dbOf(s).Writer.DB.Exec("INSERT INTO goose_db_version (version_id, is_applied) VALUES (999, 1)"); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.Close(); err != nil {
@@ -183,7 +183,7 @@ func TestRestore(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		all, err := s.SelectStrings(ctx, "SELECT title FROM workshops ORDER BY title")
+		all, err := dbOf(s).SelectStrings(ctx, "SELECT title FROM workshops ORDER BY title")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -51,7 +51,7 @@ func (c *collision) oneWins(do func(s *store.Store, i int) error) {
 func (c *collision) expectRows(want int, from string, args ...any) {
 	c.Helper()
 	var got int
-	if NoError(c.T, c.stores[0].ReadPool().QueryRow("SELECT count(*) FROM "+from, args...).Scan(&got)); got != want {
+	if NoError(c.T, dbOf(c.stores[0]).Read.DB.QueryRow("SELECT count(*) FROM "+from, args...).Scan(&got)); got != want {
 		c.Fatalf("%d rows in %s, want %d", got, from, want)
 	}
 }
@@ -118,7 +118,8 @@ var collisions = map[string]func(c *collision){
 		c.expectRows(0, "learners WHERE workshop = ?", c.w.ID)
 	},
 	"the last place is taken": func(c *collision) {
-		_, err := c.stores[0].Exec(c.Context(), `WITH RECURSIVE n (i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < ?2)
+		_, err := dbOf(c.stores[0]).Exec(c.Context(), `
+			WITH RECURSIVE n (i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < ?2)
 			INSERT INTO learners (id, hash, workshop, name, key, email, lms, merged, until, trial, joined, seen)
 			SELECT id || i, id || i, id, '', '', '', '', '', 0, 0, 0, 0 FROM n, workshops WHERE id = ?1`, c.w.ID, workshop.MaxLearners)
 		NoError(c.T, err)
@@ -185,7 +186,7 @@ func TestDeadlocksAreRetried(t *testing.T) {
 	var attempts [2]int
 	locked.Add(2)
 	succeeded := c.race(func(s *store.Store, i int) error {
-		return s.TransactUsingReserve(t.Context(), sqldb.LockName(fmt.Sprint(i)), func(tx *sql.Tx) error {
+		return dbOf(s).TransactUsingReserve(t.Context(), sqldb.LockName(fmt.Sprint(i)), func(tx *sql.Tx) error {
 			if attempts[i]++; attempts[i] == 1 {
 				locked.Done()
 				locked.Wait()

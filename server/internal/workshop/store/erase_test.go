@@ -60,7 +60,7 @@ func TestPostponedErasureOfReleasedDataSurvivesARestart(t *testing.T) {
 	s, err := store.Open(ctx, dir)
 	NoError(t, err)
 	NoError(t, s.Erase(ctx))
-	s.PostponeErasure(time.Now().Add(time.Hour))
+	dbOf(s).Eraser.Next = time.Now().Add(time.Hour)
 	NoError(t, s.Erasure.Delete(ctx, ReleasedWorkshop, "pjbvbumidzgc5u5h"))
 	private := []string{"Learner Two", "L. Two", "two@example.org"}
 	expectOnDisk(t, dir, true, private...)

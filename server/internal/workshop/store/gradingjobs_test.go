@@ -1,12 +1,14 @@
 package store_test
 
 import (
+	"database/sql"
 	"errors"
 	"fmt"
 	"slices"
 	"testing"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -15,9 +17,13 @@ func TestASubmissionAndItsJobCommitTogether(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	run, err := workshop.NewRawUpload(c.NewClient().Join("Ana").Learner, QueuedTask, []byte(workshop.ScriptMark+"good"))
 	NoError(t, err)
+	db := dbOf(c.Store)
 	for rows, outcome := range []error{errors.New("roll back"), nil} {
-		_ = c.Store.SubmitAndEndWith(t.Context(), run, outcome)
-		got, err := c.Store.SelectStrings(t.Context(), "SELECT count(*) FROM submissions UNION SELECT count(*) FROM river_job")
+		_ = db.TransactIfReady(t.Context(), sqldb.LockLearner(run.Learner), func(tx *sql.Tx) error {
+			_, err := c.Store.Work.InsertSubmission(tx, run, db.Micros())
+			return errors.Join(err, outcome)
+		})
+		got, err := db.SelectStrings(t.Context(), "SELECT count(*) FROM submissions UNION SELECT count(*) FROM river_job")
 		if !slices.Equal(got, []string{fmt.Sprint(rows)}) {
 			t.Errorf("%v submissions and jobs (%v), want %d of each", got, err, rows)
 		}

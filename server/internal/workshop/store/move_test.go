@@ -20,7 +20,7 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 	ctx, url, from := t.Context(), EmptyDatabase(t), ReleasedData(t)
 	source, err := store.Open(ctx, from)
 	NoError(t, err)
-	_, err = source.Exec(ctx, "UPDATE submissions SET state = 'waiting'; UPDATE workshops SET title = ?", "a\x00\xff")
+	_, err = dbOf(source).Exec(ctx, "UPDATE submissions SET state = 'waiting'; UPDATE workshops SET title = ?", "a\x00\xff")
 	NoError(t, errors.Join(err, source.Close()))
 	release, err := sqldb.LockDirectory(ctx, from)
 	NoError(t, err)
@@ -36,7 +36,7 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 		if !served {
 			t.Errorf("the version was not recorded: %v", err)
 		}
-		_, err = s.Exec(ctx, statement)
+		_, err = dbOf(s).Exec(ctx, statement)
 		NoError(t, errors.Join(err, s.Close()))
 	}
 	execute("CREATE RULE damage AS ON INSERT TO works DO ALSO UPDATE works SET ticks = 7")
@@ -65,7 +65,7 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 	defer grader.Wait()
 	defer stop()
 	WaitFor(t, "the waiting submissions are graded", func() bool {
-		states, err := moved.SelectStrings(ctx, "SELECT DISTINCT state FROM submissions")
+		states, err := dbOf(moved).SelectStrings(ctx, "SELECT DISTINCT state FROM submissions")
 		NoError(t, err)
 		return slices.Equal(states, []string{workshop.StateJudged})
 	})

@@ -26,7 +26,7 @@ func TestMigratingPostgres(t *testing.T) {
 	NoError(t, err)
 	defer admin.Close()
 	execute := func(statement string) {
-		_, err := admin.Exec(ctx, statement)
+		_, err := dbOf(admin).Exec(ctx, statement)
 		NoError(t, err)
 	}
 	execute("CREATE TABLE invoices ()")
@@ -41,7 +41,7 @@ func TestMigratingPostgres(t *testing.T) {
 	servers.Wait()
 	NoError(t, errors.Join(errs...))
 
-	if used, _, err := admin.FileUsage(ctx); used == 0 {
+	if used, _, err := dbOf(admin).FileUsage(ctx); used == 0 {
 		t.Errorf("the database has no size: %v", err)
 	}
 	execute("INSERT INTO " + sqldb.VersionTable + " (version_id, is_applied) VALUES (999, true)")

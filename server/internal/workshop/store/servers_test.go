@@ -39,7 +39,8 @@ func TestTimeComesFromTheDatabase(t *testing.T) {
 	url := EmptyDatabase(t) + "&search_path=public,pg_catalog"
 	s, err := store.Connect(url, Discard)
 	NoError(t, err)
-	_, err = s.ReadPool().Exec("CREATE FUNCTION clock_timestamp() RETURNS timestamptz AS $$ SELECT now() + '2 days' $$ LANGUAGE sql")
+	_, err = dbOf(s).Read.DB.Exec(
+		"CREATE FUNCTION clock_timestamp() RETURNS timestamptz AS $$ SELECT now() + '2 days' $$ LANGUAGE sql")
 	NoError(t, errors.Join(err, s.Close()))
 	s, err = store.OpenPostgres(t.Context(), url, Discard)
 	NoError(t, err)
@@ -125,10 +126,10 @@ func TestOutage(t *testing.T) {
 		})
 		ExpectText(t, ana.Do(200, "GET /api/v1/class/work/"+ExerciseA, ""), JSONText(run.Rec.Inputs))
 	}
-	for range s.ReadPool().Stats().MaxOpenConnections { // as if each waited for a locked table
+	for range dbOf(s).Read.DB.Stats().MaxOpenConnections { // as if each waited for a locked table
 		var conn *sql.Conn
 		NoError(t, postgres.Retry(t.Context(), func() (err error) {
-			conn, err = s.ReadPool().Conn(t.Context())
+			conn, err = dbOf(s).Read.DB.Conn(t.Context())
 			return err
 		}))
 		defer conn.Close()

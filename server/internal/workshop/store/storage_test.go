@@ -28,11 +28,11 @@ func TestUploadsLeaveSpaceForStaff(t *testing.T) {
 	SQLiteOnly(t)
 	c := NewCourse(t, "task="+ExerciseA)
 	ana := c.NewClient().Join("Ana")
-	c.Store.SetFreeSpace(func() int64 {
-		used, unused, err := c.Store.FileUsage(t.Context())
+	dbOf(c.Store).Storage.Free = func() int64 {
+		used, unused, err := dbOf(c.Store).FileUsage(t.Context())
 		NoError(t, err)
 		return sqldb.MinFree + 2<<20 - used - unused
-	})
+	}
 	_, _, response := ana.Fill()
 	ExpectText(t, response, "disk is full")
 	if err := c.Store.Ready(t.Context()); err != sqldb.ErrDiskFull {
@@ -50,15 +50,15 @@ func TestUploadsLeaveSpaceForStaff(t *testing.T) {
 func TestOnlyStaffUseTheReserve(t *testing.T) {
 	SQLiteOnly(t)
 	c := NewCourse(t, "task="+ExerciseA)
-	ana, reserve := c.NewClient().Join("Ana"), c.Store.ReservePath()
+	ana, reserve := c.NewClient().Join("Ana"), string(dbOf(c.Store).Storage.Reserve)
 	NoError(t, c.Store.HoldReserve())
-	_, err := c.Store.WritePool().Exec("PRAGMA max_page_count = 1") // SQLite now fails as it does on a full disk
+	_, err := dbOf(c.Store).Writer.DB.Exec("PRAGMA max_page_count = 1") // SQLite now fails as it does on a full disk
 	NoError(t, err)
 	ana.Fill()
 	if !sqldb.Exists(reserve) || c.Store.Ready(t.Context()) == nil {
 		t.Error("after a failed upload, the reserve must exist and the store must not be ready")
 	}
-	NoError(t, c.Store.TransactUsingReserve(t.Context(), sqldb.NoLock, func(tx *sql.Tx) (err error) {
+	NoError(t, dbOf(c.Store).TransactUsingReserve(t.Context(), sqldb.NoLock, func(tx *sql.Tx) (err error) {
 		if sqldb.Exists(reserve) {
 			_, err = tx.Exec("UPDATE workshops SET plan = ?", strings.Repeat("x", 1<<20))
 		}

@@ -57,7 +57,7 @@ func TestSwitchover_slow(t *testing.T) {
 	expectNotification := func(from string) {
 		t.Helper()
 		WaitFor(t, "a notification arrives from "+from, func() bool {
-			_, err := s.Exec(t.Context(), "SELECT pg_notify('test', ?)", from)
+			_, err := dbOf(s).Exec(t.Context(), "SELECT pg_notify('test', ?)", from)
 			return err == nil && heard.Load() == from
 		})
 	}

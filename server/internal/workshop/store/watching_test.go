@@ -20,7 +20,7 @@ func TestHelpingALearnerDoesNotWaitForOthers(t *testing.T) {
 		"a note":          func() error { return s.Live.SendNote(ctx, w, ana, &livestore.Note{ID: "1", Message: "Hi"}, true) },
 		"lowering a hand": func() error { return s.Live.LowerHand(ctx, w, ana) },
 	} {
-		bensUpload, err := s.ReadPool().Begin()
+		bensUpload, err := dbOf(s).Read.DB.Begin()
 		NoError(t, err)
 		NoError(t, sqldb.LockLearner(ben).Take(bensUpload))
 		done := make(chan error, 1)
