@@ -167,7 +167,9 @@ function browserScript(files) {
     `import { runFiles } from ${JSON.stringify(join(root, "static/test/browser/harness/suite.ts"))};
     await runFiles([${list}], ${JSON.stringify(join(directory, "claims"))});`,
   );
-  return bundle([join(directory, "all.ts")], directory)[0];
+  const thread = join(root, "static/test/browser/harness/lab-thread.ts");
+  writeFileSync(join(directory, "lab-thread.ts"), `import ${JSON.stringify(thread)};`);
+  return bundle([join(directory, "all.ts"), join(directory, "lab-thread.ts")], directory)[0];
 }
 
 async function browser(names) {

@@ -41,7 +41,7 @@ const ONE_RENDERER = ["--renderer-process-limit=1", "--disable-site-isolation-tr
 /** Skips optimizations that short-lived pages never repay. */
 const SHELL_ARGS = [
   "--disable-software-rasterizer",
-  `--js-flags=--no-turbofan --max-lazy --no-flush-bytecode ${LATE_OPTIMIZATION}`,
+  `--js-flags=--no-turbofan --no-maglev --max-lazy --no-flush-bytecode ${LATE_OPTIMIZATION}`,
 ];
 
 const browsers = new Map<string, Promise<Browser>>();

@@ -2,7 +2,8 @@
 
 import type { BrowserContext, Page } from "playwright-core";
 import type { Reply, Request } from "../../../src/core/protocol.ts";
-import { type Control, SteppedLab } from "./stepped-lab.ts";
+import { askLab, freeLabs } from "./lab-client.ts";
+import type { Control } from "./stepped-lab.ts";
 
 declare global {
   interface Window {
@@ -14,16 +15,17 @@ declare global {
   }
 }
 
+let profileCount = 0;
+
 /** Connects all pages of a profile. Returns a function that frees the simulations that they have started so far. */
 export async function useSteppedLabs(context: BrowserContext): Promise<() => void> {
-  const labs = new Map<string, SteppedLab>();
-  await context.exposeFunction("askSteppedLab", (worker: string, requests: string) => {
-    const lab = labs.get(worker) ?? new SteppedLab();
-    labs.set(worker, lab);
-    return JSON.stringify(lab.receive(JSON.parse(requests)));
-  });
+  const profile = ++profileCount;
+  await context.exposeFunction("askSteppedLab", (worker: string, requests: string) =>
+    askLab(profile, worker, requests),
+  );
   await context.addInitScript(replaceWorker);
-  return () => labs.clear();
+  context.once("close", () => freeLabs(profile));
+  return () => freeLabs(profile);
 }
 
 /** Controls a page's stepped lab. Resolves to false if the page has a live one. */
