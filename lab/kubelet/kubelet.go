@@ -186,6 +186,10 @@ func (k *Kubelet) readAll(now time.Time) (pods []*manifest.Pod) {
 	}
 	there := map[string]bool{}
 	for _, e := range entries {
+		if target, err := k.machine.Files().Stat(path.Join(k.folder, e.Name)); err == nil { // the kubelet follows links
+			target.Name = e.Name
+			e = target
+		}
 		if strings.HasPrefix(e.Name, ".") || !e.Mode.IsRegular() {
 			continue
 		}
