@@ -23,6 +23,7 @@ steps:
         fail "No Job with the current template of etcd-backup has completed$(echo "$cronjob" | jq -r '
           select(.spec.jobTemplate.spec.template.spec.hostNetwork | not) |
           ". Without hostNetwork, 127.0.0.1 is the Pod itself"')"
+      IFS=$'\n' # a file name may have spaces
       valid=0 by_job=0
       for file in $(ls -t /opt/backup/*.db 2> /dev/null | head -n 6); do
         etcdutl snapshot status $file > /dev/null 2>&1 || continue

@@ -12,7 +12,9 @@ start: |
 steps:
   - id: refused
     title: Try a watch from revision 3, and see it rejected
-    until: watches.compacted >= 1
+    until: >
+      watches.compacted >= 1 and (any([a.began == b.began and a.from_rev == 3 for a in compacted_watches("/jobs/1")
+      for b in compacted_watches("/jobs/8")]) or unmet("the rejected watch was not on the prefix /jobs/ from revision 3"))
     hints:
       - "`timeout 2s etcdctl watch /jobs/ --prefix --rev=3`"
     explain: >

@@ -35,7 +35,9 @@ steps:
     title: Have Bert's transaction fail its comparison, so that Anna stays the owner
     until: >
       any([r.compares and r.value == "bert" and r.outcome == "acknowledged" and not r.done for r in asked("put", "/owner/{{item}}")]) and
-      committed("/owner/{{item}}") == "anna" and version("/owner/{{item}}") == 1
+      committed("/owner/{{item}}") == "anna" and version("/owner/{{item}}") == 1 and
+      (any([r.repeats and r.value == "bert" for r in asked("put", "/owner/{{item}}")]) or
+      unmet("Bert's transaction must have the same comparison as Anna's"))
     final: true
     points: 2
     hints:

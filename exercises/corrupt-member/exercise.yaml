@@ -23,8 +23,9 @@ steps:
     title: Get three voting members with identical, correct data
     until: >
       len(voters) == 3 and all([m.healthy and m.client_port and m.applied == leader.applied for m in voters]) and
-      (all([version(k) == 1 for k in keys("/accounts/")]) or wiped({{member}}) or restored({{member}}) or called("MemberRemove") or
-      {{member}}.installed or unmet("a key was overwritten, but the corrupt member's data was not replaced"))
+      (all([version(k) == 1 for k in keys("/accounts/")]) or wiped({{member}}) or restored({{member}}) or
+      called("MemberRemove") and {{member}}.reconfigured or {{member}}.installed or
+      unmet("a key was overwritten, but the corrupt member's data was not replaced"))
     check: |
       hashes=$(etcdctl endpoint hashkv --cluster)
       expect "Distinct hashes" 1 "$(echo "$hashes" | cut -d, -f2 | sort -u | wc -l)"

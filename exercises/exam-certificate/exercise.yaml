@@ -58,7 +58,8 @@ steps:
     title: "`/answers/expired` identifies the expired certificate"
     until: >
       str(committed("/answers/expired")).strip() == "{{which}}" and version("/answers/expired") <= 2 and
-      all([r.value.strip() == "{{which}}" for r in asked("put", "/answers/expired") if r.done and r.value.strip() in ("server", "peer")])
+      all([name == "{{which}}" or name not in r.value.lower() for r in asked("put", "/answers/expired") if r.done
+      for name in ("server", "peer")])
     final: true
     hold: 10s
     stays: true

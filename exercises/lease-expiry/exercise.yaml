@@ -32,7 +32,9 @@ steps:
 
   - id: alive
     title: Keep `worker` alive for 30 seconds with a 10-second lease
-    until: ttl_of("worker") == 10 and now - leased_at("worker") >= 1
+    until: >
+      ttl_of("worker") == 10 and now - leased_at("worker") >= 1 and
+      (succeeded("put", "worker") or unmet("you wrote worker before session expired. Write it again"))
     hold: 29s
     points: 2
     hints:

@@ -41,8 +41,7 @@ steps:
   - id: "off"
     title: Power off `{{node}}`
     until: >
-      (not machine("{{node}}").on or machine("{{node}}").boots > 0) and "SchedulingDisabled" in object("nodes",
-      "{{node}}").state
+      machine("{{node}}").power_offs > 0 and "SchedulingDisabled" in object("nodes", "{{node}}").state
     points: 1
     hints:
       - "`ssh {{node}} poweroff`"

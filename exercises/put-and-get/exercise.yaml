@@ -31,7 +31,11 @@ steps:
 
   - id: changed
     title: Change `city` to `{{capital}}`, so that its version is at least 2
-    until: str(committed("city")).strip() == "{{capital}}" and version("city") >= 2
+    until: >
+      str(committed("city")).strip() == "{{capital}}" and version("city") >= 2 and
+      (all([any([p.done and p.at > d.at and p.value.strip() == "{{city}}" for p in asked("put", "city")])
+      for d in asked("delete", "city") if d.done]) or
+      unmet("you deleted the key. Write it with the value {{city}} again, and then change it"))
     final: true
     hints:
       - Put the same key again. A key that is deleted and re-created starts at version 1.

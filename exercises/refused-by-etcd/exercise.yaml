@@ -26,7 +26,9 @@ steps:
     check: |
       cert=/etc/kubernetes/pki/apiserver-etcd-client.crt
       openssl x509 -in $cert -noout -checkend 0 || fail "$cert is missing or has expired"
-      openssl x509 -in $cert -noout -subject | grep -q apiserver || fail "$cert was not issued for the API server"
+      for other in /etc/kubernetes/pki/etcd/{ca,server,peer,healthcheck-client}.crt; do
+        ! cmp -s $cert $other || fail "$cert is a copy of $other. The API server needs its own certificate"
+      done
       kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
       pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 10s

@@ -19,6 +19,7 @@ steps:
       }
       times=$(runs | jq -r '.__REALTIME_TIMESTAMP[:-6]' | sort -n | tail -n 8)
       [ -n "$times" ] || fail "No cron job or timer has run recently"
+      IFS=$'\n' # a file name may have spaces
       found=() newer=
       for file in $(ls -t /opt/backup/*.db 2> /dev/null | head -n 5); do
         saved=$(stat -c %Y $file)
@@ -88,6 +89,7 @@ steps:
       }
       started=$(runs | sort -n | tail -n 4)
       [ -n "$started" ] || fail "No cron job or timer that is set to run every minute has run automatically since the reboot"
+      IFS=$'\n' # a file name may have spaces
       defragmented() {
         crictl logs "$(crictl ps -q --name '^etcd$')" 2>&1 | grep 'starting defragment' > /dev/null ||
           fail "etcd has not been defragmented since the reboot"

@@ -27,6 +27,7 @@ steps:
     until: >
       succeeded("put", "/jobs/after") and (any([any([w.survived and w.told >= mod("/jobs/after") and w.from_rev <=
       mod(k) for w in watches_on(k)]) for k in keys("/jobs/") if create(k) < mod("/jobs/after")]) or
+      any([w.survived and w.first_told < mod("/jobs/after") and w.told >= mod("/jobs/after") for w in watches_on("/jobs/after")]) or
       unmet("no watch has reported both a write before the failover and /jobs/after"))
     points: 2
     hints:

@@ -1,6 +1,8 @@
 package client
 
 import (
+	"cmp"
+	"strconv"
 	"strings"
 
 	"quorumlab/lab/api"
@@ -25,11 +27,29 @@ func Describe(e *event.Event, request any) {
 		e.Rev = r.Revision
 	case *api.TxnRequest:
 		for _, c := range r.Compare {
-			describe(e, event.Op{Op: "compare", Key: shown(c.Key, keyShown)})
+			describe(e, event.Op{Op: "compare", Key: shown(c.Key, keyShown), Value: describeTest(c)})
 		}
 		describeOps(e, r.Success, false)
 		describeOps(e, r.Failure, true)
 	}
+}
+
+// describeTest returns what a comparison requires of its key, such as `mod < 7`.
+func describeTest(c *api.Compare) string {
+	name := func(names []string, i int32) string {
+		if i < 0 || int(i) >= len(names) {
+			return strconv.Itoa(int(i))
+		}
+		return names[i]
+	}
+	operand := ""
+	if c.Value != nil {
+		operand = shown(*c.Value, valueShown)
+	} else if n := cmp.Or(c.Version, c.CreateRevision, c.ModRevision, c.Lease); n != nil {
+		operand = strconv.FormatInt(*n, 10)
+	}
+	target := name([]string{"version", "create", "mod", "value", "lease"}, c.Target)
+	return target + " " + name([]string{"=", ">", "<", "!="}, c.Result) + " " + operand
 }
 
 // RequestEvent describes a request that a client outside the simulation has sent. The caller adds who sent it to whom.

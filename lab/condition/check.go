@@ -23,7 +23,7 @@ var universal = map[string]bool{
 }
 
 // stringMethods are the methods that texts keep.
-var stringMethods = map[string]bool{"startswith": true, "endswith": true, "strip": true}
+var stringMethods = map[string]bool{"startswith": true, "endswith": true, "strip": true, "lower": true}
 
 // enumerations are texts that are part of the vocabulary and name nothing of
 // the learner's.

@@ -1,6 +1,7 @@
 package condition
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,6 +25,8 @@ type asked struct {
 	rev          int64 // that it asks for
 	serializable bool
 	compares     bool
+	comparisons  []string  // sorted
+	repeats      bool      // the same comparisons held in an earlier transaction
 	traits       string    // the event's what
 	down         []*member // the members that were down or paused at the time
 	outcome      string
@@ -92,10 +95,15 @@ func (m *Model) noteAsked(e *event.Event) {
 	for _, op := range e.Ops {
 		if op.Op == "compare" {
 			a.compares = true
+			a.comparisons = append(a.comparisons, op.Key+": "+op.Value)
 		} else {
 			note(op.Op, op.Key, op.End, op.Value, op.Else)
 		}
 	}
+	slices.Sort(a.comparisons)
+	a.repeats = a.compares && slices.ContainsFunc(d.by[[2]string{"Txn", ""}], func(earlier *deed) bool {
+		return earlier.held && slices.Equal(earlier.comparisons, a.comparisons)
+	})
 	if e.Method == "Status" || e.Method == "Health" || e.Method == "Range" && e.Key == "health" {
 		note("health", "", "", "", false)
 	}
@@ -196,7 +204,8 @@ func askedOf(m *Model, a arguments) starlark.Value {
 			"member": m.memberOrNone(m.byName[d.member]), "asked_rev": number(d.rev), "compares": starlark.Bool(d.compares),
 			"serializable": starlark.Bool(d.serializable), "at": seconds(d.atMicros),
 			"client_cert": has("client-cert"), "insecure": has("insecure"), "keys_only": has("keys-only"),
-			"down": starlark.NewList(down), "cause": stringOrNone(string(d.cause), d.cause != ""),
+			"repeats": starlark.Bool(d.repeats),
+			"down":    starlark.NewList(down), "cause": stringOrNone(string(d.cause), d.cause != ""),
 		}})
 	}
 	return starlark.NewList(all)
@@ -246,16 +255,19 @@ type watching struct {
 	from, told       int64 // revisions: where it began, and the newest it told
 	past             bool  // it began with what had happened before
 	ended            bool
+	firstTold        int64
+	compacted        bool // it ended because its revision was compacted
 }
 
 func (m *Model) noteWatch(e *event.Event) {
 	t := m.sinceReady()
 	if e.What == "created" {
-		w := &watching{e.Member, e.Key, e.End, e.T, e.Rev, 0, m.changedIn(e), false}
+		w := &watching{member: e.Member, key: e.Key, end: e.End, beganMicros: e.T, from: e.Rev, past: m.changedIn(e)}
 		for _, old := range t.watching {
 			lost := old.ended || m.byName[old.member] == nil || !m.byName[old.member].up()
-			if e.Index > 0 && lost && old.key == e.Key && old.end == e.End && e.Rev == max(old.told+1, old.from) {
+			if e.Index > 0 && lost && !old.compacted && old.key == e.Key && old.end == e.End && e.Rev == max(old.told+1, old.from) {
 				w.beganMicros, w.from, w.past, w.told = old.beganMicros, old.from, old.past, old.told
+				w.firstTold = old.firstTold
 				old.key, old.end = "\x00", "" // it is this one now
 				break
 			}
@@ -269,10 +281,12 @@ func (m *Model) noteWatch(e *event.Event) {
 		}
 		if e.What == "canceled" {
 			w.ended = true
+			w.compacted = strings.Contains(e.Why, "compacted")
 			return
 		}
 		if w.told < e.Rev && w.from <= e.Rev {
 			w.told = e.Rev
+			w.firstTold = cmp.Or(w.firstTold, e.Rev)
 			return
 		}
 	}
@@ -289,12 +303,22 @@ func (m *Model) changedIn(e *event.Event) bool {
 }
 
 func watchesOn(m *Model, a arguments) starlark.Value {
+	return m.watchList(func(w *watching) bool {
+		return w.told > 0 && (covers(w.key, w.end, a.text(0)) || w.key != "\x00" && strings.HasPrefix(w.key, a.text(0)))
+	})
+}
+
+func compactedWatchesOn(m *Model, a arguments) starlark.Value {
+	return m.watchList(func(w *watching) bool { return w.compacted && covers(w.key, w.end, a.text(0)) })
+}
+
+func (m *Model) watchList(matches func(*watching) bool) starlark.Value {
 	var all []starlark.Value
 	for _, w := range m.sinceReady().watching {
-		if w.told > 0 && (covers(w.key, w.end, a.text(0)) || w.key != "\x00" && strings.HasPrefix(w.key, a.text(0))) {
+		if matches(w) {
 			all = append(all, record{kind: "watch", subject: "the watch on " + strconv.Quote(w.key), fields: starlark.StringDict{
 				"began": seconds(w.beganMicros), "from_rev": number(w.from), "told": number(w.told), "past": starlark.Bool(w.past),
-				"survived": starlark.Bool(m.fallen != nil && w.beganMicros < m.fallenMicros),
+				"survived": starlark.Bool(m.fallen != nil && w.beganMicros < m.fallenMicros), "first_told": number(w.firstTold),
 			}})
 		}
 	}

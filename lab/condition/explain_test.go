@@ -112,8 +112,11 @@ func TestBoots(t *testing.T) {
 	h.all(t, `not rebooted("a") and not process("a", "etcd").at_boot`)
 	boot()
 	start("etcd", 100_000)
-	start("kubelet", 4_000_000)
-	h.all(t, `rebooted("a") and process("a", "etcd").at_boot and not process("a", "kubelet").at_boot`)
+	start("haproxy", 4_000_000)
+	h.emit(event.Event{Type: event.Change, Member: "a", What: string(event.ChangedStart), Key: "kubelet"})
+	start("kubelet", 1)
+	h.all(t, `rebooted("a") and process("a", "etcd").at_boot and not process("a", "kubelet").at_boot`,
+		`process("a", "haproxy").at_boot`)
 	h.model.Since(h.now)
 	for code, atBoot := range []string{"", "not "} { // a restart, and then a crash
 		h.emit(event.Event{Type: event.Process, Member: "a", What: "etcd", State: "down", Code: code})
@@ -126,4 +129,21 @@ func TestSeenExplainsHowCutLinksAreCounted(t *testing.T) {
 	h := newHistory(3)
 	h.cut("m1", "m2")
 	h.expectSeen(t, map[string]string{`not cut_links`: "links that are cut: 2, counting each direction"})
+}
+
+func TestARebootIsNoPowerOff(t *testing.T) {
+	h := newHistory(1)
+	h.emit(event.Event{Type: event.Machine, Member: "a", State: "off", Why: "reboot"})
+	h.emit(event.Event{Type: event.Machine, Member: "b", State: "off"})
+	h.all(t, `machine("a").power_offs == 0`, `machine("b").power_offs == 1`)
+}
+
+func TestACopyIsVerifiedOnceItReplacesAVerifiedFile(t *testing.T) {
+	h := newHistory(1)
+	for _, file := range [][2]string{{"saved", "a.db"}, {"verified", "a.db"}, {"copied", "b.db"}} {
+		h.emit(event.Event{Type: event.File, What: file[0], Path: file[1], Hash: "abc"})
+	}
+	h.all(t, `saved("b.db") and not verified("b.db")`)
+	h.emit(event.Event{Type: event.File, What: "removed", Path: "a.db"})
+	h.all(t, `verified("b.db")`)
 }

@@ -52,7 +52,21 @@ func (m *Model) observeFile(e *event.Event) {
 			s.restoredMicros = cmp.Or(s.restoredMicros, e.T, 1)
 		}
 	case "removed":
-		delete(m.files.byPath, p)
+		m.removeFile(p)
+	}
+}
+
+// removeFile forgets a snapshot. Its copies inherit its verification, because copying and removing a file moves it.
+func (m *Model) removeFile(p string) {
+	removed := m.files.byPath[p]
+	delete(m.files.byPath, p)
+	if removed == nil {
+		return
+	}
+	for _, s := range m.files.byPath {
+		if s.hash == removed.hash {
+			s.verifiedMicros = cmp.Or(s.verifiedMicros, removed.verifiedMicros)
+		}
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 	"quorumlab/lab/event"
 )
 
-// bootMicros is how long after a boot a starting process still counts as started by it.
+// bootMicros is how long after a boot a starting process counts as started by it, whatever the learner does.
 const bootMicros = 3_000_000
 
 // firstSignalExit is the lowest exit code of a process that a signal ended.
@@ -19,7 +19,9 @@ const firstSignalExit = 129
 type machine struct {
 	on           bool
 	boots        int // since ready
+	powerOffs    int // since ready, without reboots
 	bootedMicros int64
+	touched      bool // the learner has changed it since its latest boot
 	processes    map[string]*process
 }
 
@@ -35,9 +37,18 @@ func (m *Model) observeMachine(e *event.Event) {
 	one := m.computer(e.Member)
 	if one.on = e.State == "on"; one.on {
 		one.boots, one.bootedMicros = one.boots+1, e.T
+		one.touched = false
 		for _, p := range one.processes {
 			p.atBoot = false
 		}
+	} else if m.ready && e.Why != "reboot" {
+		one.powerOffs++
+	}
+}
+
+func (m *Model) observeChange(e *event.Event) {
+	if one := m.computers[e.Member]; one != nil {
+		one.touched = true
 	}
 }
 
@@ -48,10 +59,11 @@ func (m *Model) observeProcess(e *event.Event) {
 		p = &process{}
 		one.processes[e.What] = p
 	}
+	unaided := !one.touched && p.sinceMicros < one.bootedMicros // a unit may wait before it starts the process
 	p.up, p.exit, p.sinceMicros = e.State == "up", e.Code, e.T
 	if p.up {
 		p.starts++
-		p.atBoot = p.atBoot || m.ready && one.boots > 0 && e.T-one.bootedMicros <= bootMicros
+		p.atBoot = p.atBoot || m.ready && one.boots > 0 && (unaided || e.T-one.bootedMicros <= bootMicros)
 	} else if p.exit != 0 && p.exit < firstSignalExit {
 		p.atBoot = false
 	}
@@ -74,7 +86,7 @@ func (m *Model) computer(name string) *machine {
 func machineOf(m *Model, a arguments) starlark.Value {
 	one := m.known(a.text(0))
 	r := record{kind: "machine", subject: a.text(0)}
-	r.fields = starlark.StringDict{"on": starlark.Bool(one.on), "boots": number(one.boots)}
+	r.fields = starlark.StringDict{"on": starlark.Bool(one.on), "boots": number(one.boots), "power_offs": number(one.powerOffs)}
 	if m.computers[a.text(0)] == nil {
 		r.subject, r.summary = "", "there is no machine "+a.text(0)
 	}

@@ -157,6 +157,7 @@ var observers = map[event.Type]func(*Model, *event.Event){
 	event.Snapshot:   (*Model).observeSnapshot,
 	event.File:       (*Model).observeFile,
 	event.Machine:    (*Model).observeMachine,
+	event.Change:     (*Model).observeChange,
 	event.Process:    (*Model).observeProcess,
 	event.Object:     (*Model).observeObject,
 	event.API:        (*Model).observeAPI,

@@ -238,6 +238,10 @@ var recordFields = map[string]string{
 	"watch.survived":       "whether the watch started before the most recent leader failure",
 	"watch.past":           "whether the watch started from a past revision",
 
+	"machine(name).power_offs": "the number of times it was powered off since the first prompt; a reboot does not count",
+	"request.repeats":          "whether the same comparisons were true in an earlier transaction",
+	"watch.first_told":         "the revision of the first response that the watch delivered",
+
 	"saved(path).verified_at": "when the snapshot was first verified, in simulated seconds; None if it was not",
 	"saved(path).restored_at": "when the snapshot was first restored, in simulated seconds; None if it was not",
 	"request.cause": "why the request failed, or None: " + causeNames() + `. "address" includes an unanswered ` +
@@ -253,8 +257,9 @@ var recordFields = map[string]string{
 	"process.starts":      "the number of times the process has started since the first prompt",
 	"process.exit":        "the exit code of its last run",
 	"process.since":       "when the process last started or exited, in simulated seconds",
-	"process.at_boot": "whether it is running, started within 3 seconds of the latest boot since the first prompt, " +
-		"and has not exited with an error since",
+	"process.at_boot": "whether it is running, was started by the latest boot since the first prompt, and has not " +
+		"exited with an error since. A start more than 3 seconds after the boot counts only if the learner has not " +
+		"changed the machine in between",
 	"restored(m).rev":      "the revision of the snapshot",
 	"restored(m).size":     "the number of members in the restore's --initial-cluster",
 	"restored(m).peer_url": "the restore's --initial-advertise-peer-urls",
@@ -471,6 +476,9 @@ var functions = sync.OnceValue(func() map[string]function {
 			"when a key's lease was granted, in simulated seconds; 0 if the key has no lease", []argument{aString}, 0, leasedAt},
 		"ttl_of": {"ttl_of(key)",
 			"the TTL that a key's lease was granted with, in seconds; 0 if the key has no lease", []argument{aString}, 0, ttlOf},
+		"compacted_watches": {"compacted_watches(key)",
+			"like watches_on(), but lists the watches that include this key and were rejected because of compaction",
+			[]argument{aString}, 0, compactedWatchesOn},
 		"watches_on": {"watches_on(key)",
 			"the watches on this key, or on keys with this prefix, that delivered an event: w.began, w.from_rev, " +
 				"w.told, w.past. A watch that resumes on another member counts as the same watch", []argument{aString}, 0, watchesOn},

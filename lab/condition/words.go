@@ -102,6 +102,7 @@ var fieldWords = map[string]string{
 	"leases.granted":       "leases granted: %s|no lease was granted",
 	"leases.live":          "active leases: %s|no lease is active",
 	"leases.revoked":       "leases revoked: %s|no lease was revoked",
+	"machine.power_offs":   "was powered off %t|has not been powered off",
 	"machine.boots":        "was booted %t|has not been rebooted",
 	"machine.on":           "is powered on|is powered off",
 	"object.name":          "exists",
@@ -125,6 +126,7 @@ var fieldWords = map[string]string{
 	"request.at":           "was sent at %c",
 	"request.client_cert":  "used a client certificate|used no client certificate",
 	"request.compares":     "was guarded by a comparison|was not guarded by a comparison",
+	"request.repeats":      "repeated a comparison that was true before|did not repeat a comparison that was true before",
 	"request.down":         "was sent while these members were down: %s|was sent while no member was down",
 	"request.insecure":     "did not verify the server's certificate|did not skip the verification of the server",
 	"request.keys_only":    "asked for no values|asked for values",
@@ -148,6 +150,7 @@ var fieldWords = map[string]string{
 	"snapshot.restored_at": "was restored at %c|has not been restored",
 	"snapshot.verified_at": "was verified at %c|has not been verified",
 	"watch.began":          "began at %c",
+	"watch.first_told":     "first reported revision %s",
 	"watch.from_rev":       "began at revision %s",
 	"watch.past":           "replayed earlier changes|did not replay earlier changes",
 	"watch.survived":       "began before the leader failed|did not begin before a leader failed",
@@ -177,6 +180,8 @@ var keyWords = map[string]string{
 	"was":        "was initially %s|did not exist initially",
 	"watches_on": "has a watch that reported a change|has no watch that reported a change",
 	"watched":    "has a watch that reported revision %s|has no watch that reported a change",
+
+	"compacted_watches": "had a watch that was rejected because of compaction|had no watch that was rejected because of compaction",
 
 	"expired_after": "had a lease that expired after %s s|was not removed by the expiry of its lease",
 	"times_written": "was written %t|has never been written",

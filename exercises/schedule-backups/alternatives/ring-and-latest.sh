@@ -1,12 +1,12 @@
-# Cycles through five names, and keeps a copy of the latest snapshot.
+# Cycles through five names with spaces, and keeps a copy of the latest snapshot.
 cat > /usr/local/bin/etcd-backup <<'END'
 #!/bin/sh -e
 pki=/etc/kubernetes/pki/etcd
 export ETCDCTL_CACERT=$pki/ca.crt ETCDCTL_CERT=$pki/healthcheck-client.crt ETCDCTL_KEY=$pki/healthcheck-client.key
 etcdctl get health
-file=/opt/backup/etcd-$(($(date +%s) / 60 % 5)).db
-etcdctl snapshot save $file
-cp $file /opt/backup/latest.db
+file="/opt/backup/etcd $(($(date +%s) / 60 % 5)).db"
+etcdctl snapshot save "$file"
+cp "$file" /opt/backup/latest.db
 etcdctl endpoint health --cluster
 etcdctl defrag --command-timeout=10m
 END

@@ -189,17 +189,19 @@ func (m *Machine) Power(reboot bool) {
 	if !m.Powered() {
 		return
 	}
-	action := "power off"
+	action, why := "power off", ""
 	if reboot {
-		action = "reboot"
+		action, why = "reboot", "reboot"
 		time.AfterFunc(rebootTime, m.Boot)
 	}
 	m.Systemd.Log("systemd-logind", 480, "", "The system will "+action+" now!")
-	m.PowerOff()
+	m.powerOff(why)
 }
 
 // PowerOff kills every process without warning. It does not wait for them.
-func (m *Machine) PowerOff() {
+func (m *Machine) PowerOff() { m.powerOff("") }
+
+func (m *Machine) powerOff(why string) {
 	m.mu.Lock()
 	wasOn, hooks, cutPower := m.powered, m.onPowerOff, m.cutPower
 	m.powered = false
@@ -209,7 +211,7 @@ func (m *Machine) PowerOff() {
 	}
 	go func() {
 		m.Host.Power(false)
-		m.Fleet.Emit(event.Event{Type: event.Machine, Member: m.Name(), State: "off", What: string(m.Role)})
+		m.Fleet.Emit(event.Event{Type: event.Machine, Member: m.Name(), State: "off", What: string(m.Role), Why: why})
 		m.Systemd.PowerOff()
 		cutPower(shell.Signalled("KILL"))
 		for _, p := range m.Processes() {
