@@ -12,6 +12,14 @@ const passes = ""
 
 func at(steps ...string) []string { return steps }
 
+// endlessLines are the loops of released solutions that never end with some seeds, as in their own release. Today's copy
+// of each solution has a corrected loop, and must pass with every seed.
+var endlessLines = map[string]string{
+	// An API server that has just started may refuse only the first deletion. Every retry then fails on the other node.
+	"e017a49/restore-three-nodes/alternatives/restore-one-and-join": "until kubectl delete node controlplane-2 " +
+		"controlplane-3; do sleep 1; done",
+}
+
 // rejectedSolutions are the exceptions to the promise that a correct solution keeps passing. Each is named after the
 // last release that had it. Add one only if its earlier pass was a wrong result, and tell users in docs/host/releases.md.
 var rejectedSolutions = map[string]rejection{

@@ -33,7 +33,7 @@ func TestSolutionsOfReleases_slow(t *testing.T) {
 			t.Fatalf("%s: the exercise no longer exists", s.name)
 		}
 		delete(unused, s.name)
-		c := attemptCase{name: s.name, forSeed: s.scriptIn(t, e), problem: s.problem}
+		c := attemptCase{name: s.name, forSeed: s.scriptIn(t, e), problem: s.problem, endlessLine: endlessLines[s.name]}
 		cases = append(cases, c)
 		if slices.Contains(rejectedSolutions[s.name].stopsAt, passes) {
 			occasional = append(occasional, c)
