@@ -159,7 +159,7 @@ paths:
       security: [{ session: [] }]
       responses:
         "200":
-          description: The exercise as it was when it was added to the workshop.
+          description: The exercise as it was when it was added to the workshop, with any corrections.
           content:
             application/json: { schema: { $ref: "#/components/schemas/Assigned" } }
         "401": { $ref: "#/components/responses/SignedOut" }
@@ -798,6 +798,15 @@ components:
         solution: { type: string, description: Missing if solutions are closed or have a cost. }
         hints: { type: boolean }
         solutions: { type: boolean }
+        variants:
+          type: array
+          description: Only for a runbook, whose script must work in all of them.
+          items:
+            type: object
+            required: [sha256, spec]
+            properties:
+              sha256: { $ref: "#/components/schemas/SHA256" }
+              spec: { type: object, additionalProperties: true }
         title: { type: string, description: Only for a task of a sealed exam. }
         attempt: { type: string, description: The ID of the attempt that a task of a sealed exam is for. }
     Work:

@@ -16,7 +16,7 @@ steps:
       The lease is replicated to all members, so it survives a failover.
 
   - id: expired
-    title: Let the lease expire and remove `session`
+    title: Wait until the lease expires, which removes `session`
     until: >
       committed("session") == None and
       (expired_after("session") > 9 or unmet("the key was removed before its 10-second lease expired. Write it again, with a new lease")) and

@@ -47,7 +47,7 @@ func (p *Policies) correct(run *Submission) {
 		case RegradeWaiting:
 			done.Waiting = true
 		case RegradeReview:
-			done.Review = true
+			done.Review = !corrections.IsSuperseded(c.ID)
 		case RegradeSame:
 			if c.MayLower || !own.Below(result) {
 				result, done.Regrade, done.Applied = own, "", nil

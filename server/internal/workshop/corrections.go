@@ -165,6 +165,13 @@ func (all Corrections) LatestBuiltOn(c *Correction) (latest *Correction) {
 	return latest
 }
 
+// IsSuperseded reports whether a later version of the same task is in effect. It has regraded the same runs.
+func (all Corrections) IsSuperseded(id string) bool {
+	return slices.ContainsFunc(all, func(later *Correction) bool {
+		return later.InEffect() && later.Kind == NewVersion && slices.Contains(later.Basis, id)
+	})
+}
+
 // ByID returns a correction, or nil.
 func (all Corrections) ByID(id string) *Correction {
 	if i := slices.IndexFunc(all, func(c *Correction) bool { return c.ID == id }); i >= 0 {

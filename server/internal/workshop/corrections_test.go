@@ -155,3 +155,37 @@ func TestARebasedRunKeepsItsLabAndHasTimeForNewChecks(t *testing.T) {
 		t.Error("the learner's own recording was changed")
 	}
 }
+
+func TestAResolutionThatANewCheckAcceptsIsNoDifference(t *testing.T) {
+	command := func(text string, at, exit int64, output string) *ExperiencedCommand {
+		return &ExperiencedCommand{Session: 1, Text: text, AtMicros: at * 1e6, ExitMicros: exit * 1e6, Output: []byte(output)}
+	}
+	for line, same := range map[string]bool{"lab resolve disk-full": true, "lab resolve x; lab kill m1": false, "sleep 2": false} {
+		before := &Experience{EndMicros: 90e6, Commands: []*ExperiencedCommand{
+			command(line, 10, 12, "not repaired\n"), command("lab escalate", 20, 21, ""),
+		}}
+		after := &Experience{EndMicros: 60e6, Commands: []*ExperiencedCommand{command(line, 10, 0, "verifying\n")}}
+		after.EndAtResolution()
+		if got := before.Difference(after); (got == "") != same {
+			t.Errorf("%s: the difference is %q", line, got)
+		}
+	}
+}
+
+func TestStatisticsUseTheReplayWhereABrowserReportsNoSteps(t *testing.T) {
+	steps := []string{"One", "Two"}
+	book := &Gradebook{Editions: []*Edition{
+		{ID: "incident", Steps: steps, Incidents: []string{"a"}}, {ID: "program", Steps: steps},
+	}}
+	row := &Row{Learner: &Learner{ID: "ana"}}
+	for range book.Editions {
+		row.Cells = append(row.Cells, &Standing{Tries: 1, Best: "run", FirstUnmet: 0})
+	}
+	book.Rows = append(book.Rows, row)
+	works := map[string]map[string]*Work{"ana": {"incident": {Passed: 1}}}
+	for i, o := range book.Outcomes(works, nil) {
+		if o.Steps[0].People != 1 {
+			t.Errorf("%s: got %+v, want one learner at the first step", book.Editions[i].ID, o.Steps)
+		}
+	}
+}

@@ -109,6 +109,21 @@ func (x *Experience) notUp() string {
 	return strings.Join(states, ", ")
 }
 
+// EndAtResolution makes a replay that ended during `lab resolve` comparable only up to the start of that command, whose
+// result is the verdict of the checks. What the learner did after a wrong refusal has no bearing on a better result.
+func (x *Experience) EndAtResolution() {
+	if len(x.Commands) == 0 {
+		return
+	}
+	last := x.Commands[len(x.Commands)-1]
+	if last.ExitMicros == 0 && resolves.MatchString(last.Text) {
+		last.Output = nil
+		x.EndMicros = last.AtMicros + endSlackMicros
+	}
+}
+
+var resolves = regexp.MustCompile(`^\s*lab\s+resolve\b[^;&|]*$`)
+
 // Difference describes the first thing that the learner would have met or seen differently in another replay of the same
 // inputs, or returns "". A replay ends with its result, so only the time that both cover is compared.
 func (x *Experience) Difference(other *Experience) string {

@@ -124,5 +124,8 @@ func (p *Policies) Score(l *Learner, run *Submission) bool {
 		Points: run.Points, Received: run.Sent, Entry: run.Learner, Attempt: run.Attempt, Decision: run.Decision,
 		Most: run.Most, Apart: run.Role == SideRun, Dropped: run.Role == DroppedRun,
 	})
+	if run.Role == DraftRun && run.Unfinished && (run.Correction == nil || run.Correction.Regrade == "" || run.Points == 0) {
+		return false
+	}
 	return run.Role != ReplacedRun && (finished || p.GradesUnfinished(run.Exercise))
 }

@@ -161,6 +161,10 @@ func (t *CorrectableTask) ProposeCheck(edit CheckEdit, lab string) (*Draft, erro
 	if i < 0 {
 		return nil, errNoStep
 	}
+	if spec.Incident != nil && edit.Step == grader.DiagnosisStep {
+		return nil, InField("step", Invalid("this step has no check: it compares the named cause with the real one. "+
+			"Give full credit for it or leave it out instead"))
+	}
 	draft := t.newVersion(lab)
 	draft.Find, draft.Replace = edit.Find, edit.Replace
 	draft.EditedStep, draft.EditsTitle = edit.Step, edit.InTitle

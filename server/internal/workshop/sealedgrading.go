@@ -21,6 +21,7 @@ const (
 	SideRun     RunRole = "side"     // any other run; it counts only if staff accept it
 	DroppedRun  RunRole = "dropped"  // a flagged run that staff declined; the main run has continued without that work
 	ReplacedRun RunRole = "replaced" // it has been continued since, and is neither counted nor listed
+	DraftRun    RunRole = "draft"    // a runbook's saved script; until the learner submits it, only its regrade can count
 )
 
 // RunToGrade is one state of a sealed task that needs a grade.

@@ -28,8 +28,8 @@ type StepStop struct {
 }
 
 // Outcomes summarizes each exercise. works has the latest runs by person and exercise. first has the time at which a
-// person first started an exercise, under both IDs joined by a space. A browser does not know the steps of a sealed
-// task, so its cells need [Standing.FirstUnmet].
+// person first started an exercise, under both IDs joined by a space. A browser does not report the steps of a sealed
+// task, an incident or a program, so their cells need [Standing.FirstUnmet].
 func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string]time.Time) (all []*Outcome) {
 	for i, e := range b.Editions {
 		o, took := &Outcome{Stat: Stat{Title: e.Title}}, []time.Duration(nil)
@@ -45,6 +45,9 @@ func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string
 				if began := first[row.ID+" "+e.ID]; !began.IsZero() && cell.Sent.After(began) {
 					took = append(took, cell.Sent.Sub(began))
 				}
+			case e.Script:
+			case cell.Best != "" && (work == nil || len(e.Incidents) > 0): // a program, or steps that have no order
+				o.countSealed(cell.FirstUnmet, true)
 			case work == nil:
 			case e.Pool != nil:
 				o.countSealed(cell.FirstUnmet, cell.Best != "")

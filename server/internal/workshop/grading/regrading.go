@@ -150,6 +150,9 @@ func (j *Judging) compareReplays(
 	if err != nil {
 		return result, err
 	}
+	if result.Points*claim.Run.Most > claim.Run.Points*result.Most {
+		after.EndAtResolution()
+	}
 	if result.Why = before.Difference(after); result.Why != "" {
 		result.State = workshop.RegradeReview
 	}

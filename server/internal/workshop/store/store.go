@@ -80,7 +80,7 @@ func withTopics(db *sqldb.DB) (*Store, error) {
 	s.SignIn = signinstore.New(db, s.Records)
 	s.Work = workstore.New(db, s.Records, s.Queue)
 	s.Grades = gradestore.New(db, s.Records, s.Work)
-	s.Corrections = correctionstore.New(db, s.Records)
+	s.Corrections = correctionstore.New(db, s.Records, s.Work)
 	s.Live = livestore.New(db, s.Records, s.Work)
 	s.Workshops = workshopstore.New(db, s.Records, s.Work)
 	s.Exams = examstore.New(db, s.Records, s.Work, s.Workshops)

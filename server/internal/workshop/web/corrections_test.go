@@ -213,7 +213,7 @@ func TestARunWithFullPointsInBothVersionsNeedsNoReview(t *testing.T) {
 	ana.Submit(ana.Start(ExerciseA).Commands(5).Enter(`{"type":"line","session":1,"text":"unstable"}`))
 	page := proposeBonus(c, ExerciseA+".0", 1)
 	c.Grade()
-	ExpectText(t, c.Page(page), "1 of 1 run graded")
+	ExpectText(t, c.Page(page), "1 of 1 run graded", "Met in every run")
 	ExpectNoText(t, c.Page(page), "Runs to review")
 }
 
@@ -239,6 +239,59 @@ func TestARunbookIsRunAgainWithTheNewVersion(t *testing.T) {
 	if expectTotals(c, 5, 5); len(seeds) != 3 || seeds[0] != seeds[1] {
 		t.Errorf("the runbooks ran from the seeds %v, want the first one twice and the second once", seeds)
 	}
+}
+
+func TestARegradeFindsScriptsThatAWrongCheckRejected(t *testing.T) {
+	c := NewCourse(t, "partial=1&task="+ExerciseA, func(config *handler.Config) {
+		config.Tasks[0].Edition = func() (*workshop.Edition, error) {
+			e, err := EditionFunc(ExerciseA, "Runbook")()
+			e.Script = true
+			return e, err
+		}
+	})
+	tries := func(_ context.Context, _ string, e *workshop.Edition, script string, _ uint64) (*grading.ScriptVerdict, error) {
+		points := handler.Bit(script == "right") * (1 + 4*strings.Count(string(e.Variants[0].Spec), "99"))
+		return &grading.ScriptVerdict{Points: points, Of: FullMarks, Holds: points, Seeds: FullMarks, Why: "no leader"}, nil
+	}
+	c.Judging = grading.NewJudging(c.Store, nil, tries, Discard)
+	ana, ben := c.NewClient().Join("Ana"), c.NewClient().Join("Ben")
+	ana.Do(200, "POST /api/v1/class/drafts/"+ExerciseA, `{"text":"right","age":86400}`)
+	ben.Do(200, "POST /api/v1/class/drafts/"+ExerciseA, `{"text":"wrong"}`)
+	page := proposeBonus(c, ExerciseA+".0", 1)
+	expectTotals(c, 0, 0)
+	ExpectText(t, c.Page(page), "1 grade will rise")
+	c.Staff(page+"/apply", "")
+	expectTotals(c, 5, 0)
+	if rows := c.Grade().Rows; rows[1].Cells[0].Graded() || c.Store.Now().Sub(rows[0].Cells[0].Sent) > time.Hour {
+		t.Errorf("a failed draft has a grade, or a draft has the time that its browser claimed: %+v", rows)
+	}
+	ExpectText(t, c.Page("/grades/"+ana.Learner+"/"+ExerciseA), "passed with 5 of 6 seeds", "no leader")
+	var assigned struct {
+		Variants []struct{ Spec json.RawMessage }
+	}
+	NoError(t, json.Unmarshal([]byte(ben.Do(200, "GET /api/v1/class/exercises/"+ExerciseA, "")), &assigned))
+	if len(assigned.Variants) == 0 || !strings.Contains(string(assigned.Variants[0].Spec), "99") {
+		t.Errorf("the browser would try a script with %s", assigned.Variants)
+	}
+	ExpectNoText(t, c.Page("/items"), "different version")
+	c.Staff(page+"/undo", "")
+	expectTotals(c, 0, 0)
+}
+
+func TestALaterVersionSupersedesAReview(t *testing.T) {
+	c := NewCourse(t, "partial=1&task="+ExerciseA)
+	c.Judge = bonusJudge
+	ana := c.NewClient().Join("Ana")
+	ana.Submit(ana.Start(ExerciseA).Commands(2).Enter(`{"type":"line","session":1,"text":"unstable"}`))
+	first := proposeBonus(c, ExerciseA+".0", 1)
+	c.Grade()
+	ExpectText(t, c.Page(first), "leave out the new results of 1 run")
+	ExpectNoText(t, c.Page(first), "What the new checks saw")
+	c.Staff(first+"/apply", "")
+	ExpectText(t, c.Page("/grades"), "for review")
+	correct(c, ExerciseA+".0", "form=check&step=one&find=and 1&replace=and 0")
+	ExpectNoText(t, c.Page("/grades")+c.Page(first)+ana.Do(200, "GET /my/reports/"+ExerciseA, ""),
+		"for review", "Use the new result", "until staff review it")
 }
 
 func TestARegradeFindsRunsThatAWrongCheckKeptUnfinished(t *testing.T) {

@@ -28,6 +28,8 @@ export interface Assigned {
   readonly solutions: boolean;
   /** Absent if it is closed or has a cost. */
   readonly solution?: string;
+  /** Of a runbook: all variants, with the workshop's current checks. */
+  readonly variants?: readonly { readonly sha256: string; readonly spec: Json }[];
 }
 
 /** A run that the server has heard of. */

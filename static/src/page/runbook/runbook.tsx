@@ -9,6 +9,7 @@ import { labModule } from "../../worker/module.ts";
 import { ScriptDraft } from "../class/drafts.ts";
 import { scoped } from "../class/member.ts";
 import { workStatus } from "../class/outbox.ts";
+import { assigned } from "../class/room.ts";
 import type { ExerciseConfig, LabConfig } from "../config.ts";
 import { variantsOf } from "../course/variants.ts";
 import { withCode } from "../panels/code.tsx";
@@ -109,7 +110,7 @@ class Runbook {
   /** Seeds go through the exercise's variants in turn, as in server/runbook. */
   private async trialsOf(script: string, seeds: number): Promise<Trial[]> {
     const { id, sha256, url, mayLose } = this.exercise;
-    const variants = await variantsOf(this.exercise);
+    const variants = (await assigned(id))?.variants ?? (await variantsOf(this.exercise));
     const specs = variants.length > 0 ? variants : [{ sha256, spec: await fetchSpec(url) }];
     return Array.from({ length: seeds }, (_, i) => {
       const { sha256, spec } = specs[i % specs.length] as { sha256: string; spec: Json };

@@ -9,16 +9,20 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store/records"
 	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/internal/workshop/store/workstore"
 )
 
 // Store changes corrections and regrades. Package records reads them for grades. It is safe for concurrent use.
 type Store struct {
 	db      *sqldb.DB
 	records *records.Store
+	work    *workstore.Store
 }
 
-// New returns a store that uses the given topic, which must have the same database.
-func New(db *sqldb.DB, shared *records.Store) *Store { return &Store{db: db, records: shared} }
+// New returns a store that uses the given topics, which must have the same database.
+func New(db *sqldb.DB, shared *records.Store, work *workstore.Store) *Store {
+	return &Store{db: db, records: shared, work: work}
+}
 
 // Propose stores a draft and returns its ID. For a new version, it queues the regrade that the preview needs.
 func (s *Store) Propose(ctx context.Context, w *workshop.Workshop, draft *workshop.Draft) (string, error) {
@@ -39,7 +43,7 @@ func (s *Store) Propose(ctx context.Context, w *workshop.Workshop, draft *worksh
 		if err := sqldb.RequireRow(tx, "workshops", w.ID); err != nil {
 			return err
 		}
-		if err := s.gradeSavedRuns(tx, w, draft); err != nil {
+		if err := s.gradeSavedRuns(ctx, tx, w, draft); err != nil {
 			return err
 		}
 		_, err := tx.Exec(`INSERT INTO corrections (id, workshop, instructor, made, applied, undone, may_lower, proposal, variants)
@@ -58,9 +62,12 @@ func (s *Store) Propose(ctx context.Context, w *workshop.Workshop, draft *worksh
 
 // gradeSavedRuns has the unfinished runs of an exercise graded now. Without partial credit they never were, and a wrong
 // check is what kept them unfinished. Exam tasks are always graded when their attempt ends.
-func (s *Store) gradeSavedRuns(tx *sql.Tx, w *workshop.Workshop, draft *workshop.Draft) error {
+func (s *Store) gradeSavedRuns(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, draft *workshop.Draft) error {
 	if !draft.MayPass() || w.Item(draft.Items[0]).Kind == workshop.ExamItem {
 		return nil
+	}
+	if err := s.work.SubmitSavedScripts(ctx, tx, w.ID, draft.Items[0], draft.Lab); err != nil {
+		return err
 	}
 	_, err := tx.Exec("UPDATE works SET grade_at = ?3 WHERE inputs > 1 AND exercise = ?2 AND learner IN "+sqldb.WorkshopEntries,
 		w.ID, draft.Items[0], s.db.Micros())

@@ -35,18 +35,24 @@ func (s *Store) Listed(ctx context.Context, c *workshop.Correction) ([]*ListedRu
 		" AND r.correction = ? AND r.state IN ('review', 'accepted', 'kept') ORDER BY person.name, s.sent, s.id", c.ID)
 }
 
-// CountSteps adds the result of each run that a new version has regraded to stats, which then count runs instead of people.
+// CountSteps adds the new result of each run to stats, which then count runs instead of people. It omits the runs that
+// need review, because their replays are not what their learners did.
 func (s *Store) CountSteps(ctx context.Context, c *workshop.Correction, stats *workshop.TaskStats) error {
 	return s.db.Each(ctx, func(scan sqldb.ScanFunc) error {
 		var text []byte
 		if err := scan(&text); err != nil {
 			return err
 		}
+		if len(text) == 0 {
+			stats.AddFullPoints()
+			return nil
+		}
 		var verdict grader.Verdict
 		err := json.Unmarshal(text, &verdict)
 		stats.Add(verdict.Passed, verdict.Steps)
 		return err
-	}, "SELECT r.verdict "+listedRuns+" AND r.correction = ? AND r.most > 0", c.ID)
+	}, "SELECT r.verdict "+listedRuns+` AND r.correction = ?
+		AND (r.state = 'regraded' OR r.state = 'same' AND s.passed = 1 AND s.points = s.most)`, c.ID)
 }
 
 // CountUndecided counts the runs that wait for review, by the ID of each correction that is in effect.
@@ -58,7 +64,9 @@ func (s *Store) CountUndecided(ctx context.Context, w *workshop.Workshop) (map[s
 	return counts, s.db.Each(ctx, func(scan sqldb.ScanFunc) error {
 		id, n := "", 0
 		err := scan(&id, &n)
-		counts[id] = n
+		if !w.Corrections.IsSuperseded(id) {
+			counts[id] = n
+		}
 		return err
 	}, "SELECT r.correction, count(*) "+listedRuns+` AND r.state = 'review' AND r.correction IN
 		(SELECT id FROM corrections WHERE workshop = ? AND applied > 0 AND undone = 0) GROUP BY r.correction`, w.ID)

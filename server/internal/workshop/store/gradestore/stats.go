@@ -31,7 +31,9 @@ func (s *Store) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*work
 	}
 	for _, row := range book.Rows {
 		for i, cell := range row.Cells {
-			if err == nil && book.Editions[i].Pool != nil && cell.Best != "" && !cell.Passed {
+			e := book.Editions[i]
+			fromReplay := e.Pool != nil || len(e.Incidents) > 0 || !e.Script && works[row.ID][e.ID] == nil
+			if err == nil && fromReplay && cell.Best != "" && !cell.Passed {
 				cell.FirstUnmet, err = s.firstUnmetStep(ctx, cell.Best)
 			}
 		}

@@ -29,8 +29,9 @@ func (s *Store) SaveDraft(ctx context.Context, learner, key, body string, edited
 		if workshop.IsLesson(key) && previous == workshop.LessonRead || !workshop.IsLesson(key) && edited.Before(saved) {
 			return nil
 		}
-		_, err = tx.Exec(`INSERT INTO drafts (learner, item, body, saved) VALUES (?1, ?2, ?3, ?4)
-			ON CONFLICT (learner, item) DO UPDATE SET body = ?3, saved = ?4`, learner, key, body, sqldb.MicrosOf(edited))
+		_, err = tx.Exec(`INSERT INTO drafts (learner, item, body, saved, received) VALUES (?1, ?2, ?3, ?4, ?5)
+			ON CONFLICT (learner, item) DO UPDATE SET body = ?3, saved = ?4, received = ?5`,
+			learner, key, body, sqldb.MicrosOf(edited), s.db.Micros())
 		if err != nil {
 			return err
 		}

@@ -4,6 +4,7 @@ import (
 	"html/template"
 	"slices"
 	"strings"
+	"time"
 
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web/handler"
@@ -52,7 +53,8 @@ func CourseChanges(c *handler.Call) (missing, edited []string, err error) {
 		same := func(a, b workshop.Variant) bool {
 			return a.SHA256 == b.SHA256 && a.Task == b.Task && a.Explain == b.Explain && a.Solution == b.Solution
 		}
-		if !slices.EqualFunc(it.edition.Variants, current.Variants, same) {
+		original := it.edition.At(time.Time{})
+		if !slices.EqualFunc(it.edition.Variants, current.Variants, same) && !slices.EqualFunc(original.Variants, current.Variants, same) {
 			edited = append(edited, it.Label())
 		}
 	}

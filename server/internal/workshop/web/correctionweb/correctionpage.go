@@ -91,6 +91,7 @@ func ShowCorrection(c *handler.Call) error {
 	}
 	data := handler.View{"Correction": one, "Progress": progress, "Listed": listed}
 	data["Later"] = c.Workshop.Corrections.LatestBuiltOn(one.Correction)
+	data["Superseded"] = c.Workshop.Corrections.IsSuperseded(one.ID)
 	stale := one.IsDraft() && one.IsStale(c.Workshop.Corrections)
 	data["Stale"] = stale
 	if !one.IsDraft() || one.Task == nil || stale {

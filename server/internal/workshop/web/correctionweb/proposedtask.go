@@ -55,6 +55,7 @@ type phraseTrace struct {
 	Changed, Variants int
 	Titles            []string
 	InSolution        bool
+	InText            bool // of a task whose check is edited
 }
 
 // tracePhrase returns nil for a draft that replaces no phrase.
@@ -76,6 +77,7 @@ func tracePhrase(one *correction, proposed *workshop.CorrectableTask) (*phraseTr
 			trace.Changed += handler.Bit(workshop.ReplaceText(v.Task, one.Find, one.Replace) != v.Task)
 		} else {
 			trace.Changed += handler.Bit(v.SHA256 != one.Task.Variants()[i].SHA256)
+			trace.InText = trace.InText || remainsIn(v.Task)
 		}
 		trace.InSolution = trace.InSolution || remainsIn(v.Solution)
 		spec, err := grader.Parse(v.Spec)

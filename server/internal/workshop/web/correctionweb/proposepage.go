@@ -5,8 +5,10 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
+	"quorumlab/grader"
 	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/web/catalog"
@@ -51,9 +53,16 @@ func ShowTask(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
-	spec, err := task.Spec()
+	variants := task.Variants()
+	number, _ := strconv.Atoi(c.QueryParam("variant")) // anything else shows the first
+	number = min(max(number, 1), len(variants))
+	shown := variants[number-1]
+	spec, err := grader.Parse(shown.Spec)
 	if err != nil {
 		return err
+	}
+	if spec.Incident != nil {
+		spec.Steps[spec.StepIndex(grader.DiagnosisStep)].Until = "" // a placeholder that is never evaluated
 	}
 	stats, err := c.Store.Grades.TaskStats(c.Ctx(), c.Workshop)
 	if err != nil {
@@ -68,8 +77,8 @@ func ShowTask(c *handler.Call) error {
 		}
 	}
 	return c.RenderInWorkshop(http.StatusOK, "correct", handler.View{
-		"Results": results,
-		"Task":    task, "Text": catalog.TaskHTML(c.Server, task.Variants()[0].Task), "Steps": spec.Steps,
+		"Results": results, "Variant": number, "Incident": spec.Incident,
+		"Task": task, "Text": catalog.TaskHTML(c.Server, shown.Task), "Steps": spec.Steps,
 		"InCourse": courseVersion(c.Server, task) != nil, "InPool": task.Proposal().PoolSize > 1,
 	})
 }

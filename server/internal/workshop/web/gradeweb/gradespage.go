@@ -2,6 +2,7 @@ package gradeweb
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"html/template"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/web/catalog"
 	"quorumlab/server/internal/workshop/web/handler"
 )
@@ -138,10 +140,32 @@ func ShowGrade(c *handler.Call) error {
 	if e.Exam { // its lesson's page does not have the task
 		data["Watch"] = replayAddress(c.Server, staffQuery(w, l), e.ID, "")
 	}
+	if data["Trials"], err = scriptVerdicts(c, e, runs); err != nil {
+		return err
+	}
 	if data["Changes"], err = c.Store.Grades.Marks(ctx, l.ID, e.ID); err != nil {
 		return err
 	}
 	return c.RenderInWorkshop(http.StatusOK, "cell", data)
+}
+
+// scriptVerdicts returns the results of a runbook's graded scripts, by submission.
+func scriptVerdicts(c *handler.Call, e *workshop.Edition, runs []*workshop.Submission) (map[string]*grading.ScriptVerdict, error) {
+	verdicts := map[string]*grading.ScriptVerdict{}
+	for _, run := range runs {
+		if !e.Script || run.State != workshop.StateJudged {
+			continue
+		}
+		text, err := c.Store.Work.CorrectedResult(c.Ctx(), run)
+		if err != nil {
+			return nil, err
+		}
+		verdicts[run.ID] = &grading.ScriptVerdict{}
+		if err := json.Unmarshal(text, verdicts[run.ID]); err != nil {
+			return nil, err
+		}
+	}
+	return verdicts, nil
 }
 
 // ExportGrades gives the gradebook as a file: for a spreadsheet, for what a learning platform

@@ -89,6 +89,13 @@ func GetExercise(c *handler.Call) error {
 		"seed": a.seed, "sha256": a.SHA256, "spec": a.Spec,
 		"task": a.Task, "explain": "", "hints": w.Hints, "solutions": a.solutions,
 	}
+	if e.Script { // the browser tries a script with every variant
+		var variants []handler.View
+		for _, v := range e.Variants {
+			variants = append(variants, handler.View{"sha256": v.SHA256, "spec": v.Spec})
+		}
+		response["variants"] = variants
+	}
 	if a.solutions && w.SolutionCost == 0 {
 		response["explain"], response["solution"] = a.Explain, a.Solution
 	} else if a.passed {

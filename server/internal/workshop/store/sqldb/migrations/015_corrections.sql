@@ -29,3 +29,6 @@ CREATE TABLE regrades (
 );
 CREATE INDEX regrades_of_correction ON regrades (correction, state);
 CREATE INDEX regrades_waiting ON regrades (ready_at) WHERE state = 'waiting';
+
+-- When the server got a draft. Unlike saved, which the browser reports, it can be held against a deadline.
+ALTER TABLE drafts ADD COLUMN received BIGINT NOT NULL DEFAULT 0;
