@@ -493,6 +493,8 @@ export interface MachineEvent extends Base<"machine"> {
   readonly member: string;
   readonly state: "on" | "off";
   readonly what: "control-plane" | "etcd" | "worker" | "load-balancer" | "server";
+  /** Set if it went off in order to reboot. */
+  readonly why?: "reboot";
   readonly addresses?: Readonly<Record<string, string>>;
 }
 
