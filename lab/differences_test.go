@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/golden"
 	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/reference"
 	"quorumlab/lab/kube/flags"
 )
@@ -22,15 +22,15 @@ func TestDifferencesPageIsUpToDate(t *testing.T) {
 	var etcd, gates, apiserver optionList
 	for _, f := range etcdconfig.Flags() {
 		note := ""
-		if f.Since > etcdversion.OldestMinor {
+		if f.Since > etcdversion.Oldest.Minor {
 			note = fmt.Sprintf("Added in v3.%d. ", f.Since)
 		}
-		if f.Until < etcdversion.NewestMinor {
+		if f.Until < etcdversion.Newest.Minor {
 			note += fmt.Sprintf("Removed in v3.%d.", f.Until+1)
 		}
 		etcd.add("--"+f.Name, f.Simulated, note)
 	}
-	for _, g := range (&etcdconfig.Config{Version: etcdversion.Version{Minor: etcdversion.NewestMinor}}).Gates() {
+	for _, g := range (&etcdconfig.Config{Version: etcdversion.Newest}).Gates() {
 		gates.add(g.Name, g.Simulated(), "")
 	}
 	for _, f := range flags.Table("kube-apiserver") {

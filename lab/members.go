@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/etcdutl"
 	"quorumlab/lab/labctl"
 )
@@ -49,6 +50,9 @@ func (w *World) Corrupt(name string) error { return w.etcd.Corrupt(name) }
 
 // FlipBit silently corrupts the value of a key in a member's database.
 func (w *World) FlipBit(name, key string) error { return w.etcd.FlipBit(name, key) }
+
+// EtcdVersion returns the release of the members and tools that no binary or image selects.
+func (w *World) EtcdVersion() etcdversion.Version { return w.etcd.Version() }
 
 // MountVolume makes a member's data directory a mount point.
 func (w *World) MountVolume(name string) error { return w.etcd.MountVolume(name) }

@@ -21,7 +21,8 @@ var importRules = []struct {
 	why          string
 }{
 	{
-		packages: "./lab/...", mustNot: []string{"quorumlab/"}, but: []string{"quorumlab/lab", "quorumlab/internal/bolt"},
+		packages: "./lab/...", mustNot: []string{"quorumlab/"},
+		but: []string{"quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion"},
 		why: "the world is a pure function of its inputs and knows none of its users",
 	},
 	{
@@ -30,12 +31,15 @@ var importRules = []struct {
 	},
 	{
 		packages: "./content", mustNot: []string{"quorumlab/"},
-		but: []string{"quorumlab/content", "quorumlab/internal/sitespec", "quorumlab/internal/yamlerror", "quorumlab/lab/recording"},
+		but: []string{
+			"quorumlab/content", "quorumlab/internal/etcdversion", "quorumlab/internal/sitespec", "quorumlab/internal/yamlerror",
+			"quorumlab/lab/recording",
+		},
 		why: "lessons are data; what a block does when it runs is for others",
 	},
 	{
 		packages: "./grader/...", mustNot: []string{"quorumlab/"},
-		but: []string{"quorumlab/grader", "quorumlab/lab", "quorumlab/internal/bolt"},
+		but: []string{"quorumlab/grader", "quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion"},
 		why: "the grader judges events, wherever they come from",
 	},
 	{
@@ -127,7 +131,7 @@ func hasPrefix(path string, prefixes []string) bool {
 // labLayers lists the packages under lab/ from the bottom up, as ARCHITECTURE.md describes them.
 // A name includes its subdirectories, and the prefix internal/ is omitted.
 var labLayers = []struct{ name, packages string }{
-	{"formats", "event recording executable etcdversion memo sorting"},
+	{"formats", "event recording executable memo sorting"},
 	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire sites"},
 	{"Unix", "shell jq pcre program changes systemd cron nettools packages mirror options"},
 	{"machine", "machine"},

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/api"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/snapfile"
 )

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"time"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/etcdversion"
 )
 
 // ServerFlags are etcd's own flags, as `lab start` was given them. Only those

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/etcdversion"
 )
 
 var startVerb = &verb{
@@ -43,7 +43,7 @@ func (c *call) start() error {
 		return nil
 	}
 	c.args = words[:split]
-	source := etcdconfig.Source{Version: etcdversion.Default, Args: words[split:], ReadFile: c.readFile}
+	source := etcdconfig.Source{Version: c.etcdVersion(), Args: words[split:], ReadFile: c.readFile}
 	var exit *etcdconfig.Exit
 	if _, err := etcdconfig.Load(source); errors.As(err, &exit) {
 		if exit.Code == 0 {
@@ -89,4 +89,12 @@ func (c *call) environFor(name string) []string {
 // startable offers members, and machines that could be put up.
 func startable(w World, n int) []string {
 	return append(members(w, n), w.Spare()...)
+}
+
+// etcdVersion returns the release whose flags `lab start` accepts.
+func (c *call) etcdVersion() etcdversion.Version {
+	if world, ok := c.world.(interface{ EtcdVersion() etcdversion.Version }); ok {
+		return world.EtcdVersion()
+	}
+	return etcdversion.Default
 }

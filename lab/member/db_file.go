@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"quorumlab/internal/bolt"
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/mvcc"
 	"quorumlab/lab/snapfile"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/api"
-	"quorumlab/lab/internal/etcdversion"
 )
 
 // versionState is the version that the whole cluster speaks, and whether it is

@@ -6,9 +6,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/api"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdversion"
 )
 
 // versionCheck is how often etcd's leader reconsiders the cluster version.

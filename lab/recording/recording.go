@@ -66,6 +66,9 @@ type World struct {
 
 	HeartbeatMillis int `json:"heartbeatMillis,omitempty"` // --heartbeat-interval of every member (100)
 	ElectionMillis  int `json:"electionMillis,omitempty"`  // --election-timeout of every member (1000)
+
+	// Etcd is the minor version of the members, etcdctl and etcdutl, such as "3.7" (3.6).
+	Etcd string `json:"etcd,omitempty"`
 }
 
 // Kubernetes is the Data of a world that holds a /registry.
@@ -221,7 +224,7 @@ func (w *World) Check() error {
 	if w.Data != "" && w.Data != Kubernetes {
 		return fmt.Errorf("world.data: must be %s or empty, not %.40q", Kubernetes, w.Data)
 	}
-	return cmp.Or(w.checkTLS(), w.checkSites(), w.checkTimeouts())
+	return cmp.Or(w.checkTLS(), w.checkSites(), w.checkTimeouts(), w.checkEtcd())
 }
 
 // EpochTime is the wall clock at boot.

@@ -60,6 +60,8 @@ func (h *header) set(name, value string) error {
 		case on:
 			h.world.TLS = &recording.TLS{}
 		}
+	case "etcd":
+		return h.world.SetEtcd(value)
 	case "site":
 		h.sites = append(h.sites, value)
 	case "rtt":
@@ -82,7 +84,7 @@ func (h *header) set(name, value string) error {
 	case "topology":
 		return errors.New("only etcd runs on both sides, without machines")
 	default:
-		return errors.New("expected members, tls, helpers, site, rtt, fsync, heartbeat-interval or election-timeout")
+		return errors.New("expected members, tls, helpers, etcd, site, rtt, fsync, heartbeat-interval or election-timeout")
 	}
 	return nil
 }
@@ -95,6 +97,9 @@ func (s *Script) Header() string {
 // layoutSettings returns the settings other than members and tls, each after a space.
 func (s *Script) layoutSettings() (text string) {
 	w := s.World
+	if w.Etcd != "" {
+		text += " etcd=" + w.Etcd
+	}
 	for _, site := range w.Sites {
 		text += fmt.Sprintf(" site=%s=%s", site.Name, strings.Join(site.Machines, ","))
 	}

@@ -5,10 +5,12 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/verified"
 )
 
@@ -26,12 +28,11 @@ func TestRecordsAreCurrent(t *testing.T) {
 	for _, file := range must(filepath.Glob("testdata/records/batch-*.json")) {
 		scripts = append(scripts, must(repository.Select(strings.TrimSuffix(filepath.Base(file), ".json")))...)
 	}
-	modules := string(must(os.ReadFile("../conformance/go.mod")))
 	for _, s := range scripts {
 		record, err := repository.Record(s)
 		if err != nil {
 			t.Error(err)
-		} else if !strings.Contains(modules, "go.etcd.io/etcd/server/v3 v"+record.Etcd+"\n") {
+		} else if record.Etcd != s.World.EtcdRelease() {
 			t.Errorf("%s was recorded on etcd %s: run `make real-etcd ONLY=%[1]s`", s.Name, record.Etcd)
 		}
 	}
@@ -40,6 +41,20 @@ func TestRecordsAreCurrent(t *testing.T) {
 	}
 	if string(must(os.ReadFile(repository.path(VerifiedFile)))) != must(repository.VerifiedLessons()) {
 		t.Errorf("%s is outdated: run `make real-etcd`", VerifiedFile)
+	}
+}
+
+// A record names the release of the table, so the programs that made it must be built from that release.
+func TestRealProgramsAreTheModelledReleases(t *testing.T) {
+	for _, release := range etcdversion.Releases() {
+		version := must(etcdversion.Parse(release))
+		file := "../conformance/releases/" + version.Series() + "/go.mod"
+		if version == etcdversion.Default {
+			file = "../conformance/go.mod"
+		}
+		if !regexp.MustCompile(`go.etcd.io/etcd/server/v3 v` + release + `\s`).Match(must(os.ReadFile(file))) {
+			t.Errorf("%s does not require etcd %s", file, release)
+		}
 	}
 }
 

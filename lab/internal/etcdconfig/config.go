@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/internal/etcdversion"
 )
 
 // Config is a parsed configuration. flags.go maps each flag to its field and default.

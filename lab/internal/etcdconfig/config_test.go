@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/internal/etcdversion"
 )
 
 func load(minor int, args, environ, file string) (*Config, error) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/internal/sorting"
 )
 
@@ -49,7 +49,7 @@ var (
 func (c *Config) table() []Flag {
 	var table []Flag
 	for _, f := range append(c.simulatedFlags(), unsimulatedFlags()...) {
-		f.Since, f.Until = etcdversion.OldestMinor, etcdversion.NewestMinor
+		f.Since, f.Until = etcdversion.Oldest.Minor, etcdversion.Newest.Minor
 		switch {
 		case slices.Contains(addedIn36, f.Name):
 			f.Since = 6

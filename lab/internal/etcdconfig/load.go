@@ -8,7 +8,7 @@ import (
 	"runtime"
 	"strings"
 
-	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/internal/etcdversion"
 )
 
 // Source is what an etcd process is started with.

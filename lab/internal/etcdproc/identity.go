@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/bootstrap"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/member"
 )
 

@@ -13,9 +13,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/member"
@@ -57,7 +57,7 @@ func (p *etcdProcess) ended(exit int) {
 
 // loadConfig parses the configuration of an etcd process.
 func (rt *Runtime) loadConfig(m *machine.Machine, s program.Start) (*etcdconfig.Config, error) {
-	version, err := etcdversion.Parse(cmp.Or(s.Version, DefaultVersion))
+	version, err := etcdversion.Parse(cmp.Or(s.Version, rt.Version().String()))
 	if s.Image != "" {
 		version, err = etcdversion.OfImage(s.Image)
 	}

@@ -11,13 +11,13 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/api"
 	"quorumlab/lab/client"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/member"
@@ -25,9 +25,6 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/lab/shell"
 )
-
-// DefaultVersion is the etcd release that topologies install.
-const DefaultVersion = member.ServerVersion
 
 // Home is the learner's home directory. Members on machines without an operating system start in it.
 const Home = "/home/learner"
@@ -111,11 +108,14 @@ func (rt *Runtime) Boot() {
 
 // initialConfig returns the configuration of a founder that has no supervisor.
 func (rt *Runtime) initialConfig(n *Node) *etcdconfig.Config {
-	if len(n.flags) == 0 {
-		return etcdconfig.Default()
-	}
-	config, _ := etcdconfig.New(etcdversion.Default, n.flags) // the world's timeouts have been checked
+	config, _ := etcdconfig.New(rt.Version(), n.flags) // the world's timeouts have been checked
 	return config
+}
+
+// Version returns the release of the members and tools that no binary or image selects.
+func (rt *Runtime) Version() etcdversion.Version {
+	version, _ := etcdversion.Choose(rt.config.Etcd) // the world has been checked
+	return version
 }
 
 // timeoutFlags returns the flags for the timeouts that the world sets.

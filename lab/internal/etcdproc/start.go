@@ -10,7 +10,6 @@ import (
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/member"
 )
@@ -42,7 +41,7 @@ func (rt *Runtime) Start(name string, flags map[string]string) error {
 	maps.Copy(merged, n.flags)
 	rt.mu.Unlock()
 	maps.Copy(merged, flags)
-	config, err := etcdconfig.New(etcdversion.Default, merged)
+	config, err := etcdconfig.New(rt.Version(), merged)
 	if err != nil {
 		return rt.failed(n, event.CauseConfig.Wrap(err))
 	}

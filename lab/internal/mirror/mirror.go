@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/etcdversion"
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/internal/executable"
 	"quorumlab/lab/packages"
 )

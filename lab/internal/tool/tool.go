@@ -14,8 +14,8 @@ import (
 	"github.com/olekukonko/tablewriter"
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/files"
-	"quorumlab/lab/internal/etcdversion"
 	"quorumlab/lab/shell"
 )
 

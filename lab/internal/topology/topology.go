@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strings"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/internal/etcdproc"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/kubeadm"
@@ -75,7 +76,7 @@ func installPrograms(m *machine.Machine) error {
 	kubernetes := strings.TrimPrefix(packages.Kubernetes, "v")
 	errs := []error{
 		m.Install("/usr/local/bin/etcdctl", etcdproc.NodeEtcdctlVersion),
-		m.Install("/usr/local/bin/etcdutl", etcdproc.DefaultVersion),
+		m.Install("/usr/local/bin/etcdutl", etcdversion.Default.String()),
 		m.Symlink("/usr/local/bin/etcdctl", "/usr/bin/etcdctl"),
 		m.Symlink("/usr/local/bin/etcdutl", "/usr/bin/etcdutl"),
 		m.Install("/usr/bin/kubectl", kubernetes),
@@ -84,7 +85,7 @@ func installPrograms(m *machine.Machine) error {
 	}
 	switch m.Role {
 	case recording.EtcdOnly:
-		errs = append(errs, m.Install("/usr/local/bin/etcd", etcdproc.DefaultVersion))
+		errs = append(errs, m.Install("/usr/local/bin/etcd", etcdversion.Default.String()))
 	case recording.Balancer:
 		errs = append(errs, m.Install("/usr/sbin/haproxy", ""))
 	default:

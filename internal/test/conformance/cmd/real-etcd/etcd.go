@@ -5,12 +5,13 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"sync"
 	"time"
 
-	"go.etcd.io/etcd/api/v3/version"
 	"golang.org/x/sync/errgroup"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/conformance/runner"
 	"quorumlab/internal/test/realetcd"
 )
@@ -25,12 +26,8 @@ type etcdSide struct {
 func newEtcdSide(flags *flag.FlagSet) *etcdSide {
 	jobs := countFlag(flags, "jobs", 6, "the `number` of real clusters at a time")
 	e := &etcdSide{
-		options: runner.Options{Programs: map[string]string{}},
-		slots:   sync.OnceValue(func() chan struct{} { return make(chan struct{}, *jobs) }),
-		launch:  time.Tick(500 * time.Millisecond),
-	}
-	for _, name := range []string{"etcd", "etcdctl", "etcdutl"} {
-		e.options.Programs[name] = besideProgram("etcd/" + name)
+		slots:  sync.OnceValue(func() chan struct{} { return make(chan struct{}, *jobs) }),
+		launch: time.Tick(500 * time.Millisecond),
 	}
 	flags.DurationVar(&e.options.Timeout, "timeout", 10*time.Minute, "the time limit of one run on real etcd")
 	return e
@@ -40,17 +37,39 @@ func (e *etcdSide) allowNoHealWait(flags *flag.FlagSet) {
 	flags.BoolVar(&e.options.NoHealWait, "no-heal-wait", false, "do not wait for TCP to retransmit after a network repair")
 }
 
+// releaseDir returns the directory with the programs of a release, such as "3.7.4".
+func releaseDir(release string) (string, error) {
+	version, err := etcdversion.Parse(release)
+	if err != nil {
+		return "", err
+	}
+	dir := besideProgram("etcd-" + version.Series())
+	if version == etcdversion.Default {
+		dir = besideProgram("etcd")
+	}
+	if _, err := os.Stat(dir); err != nil {
+		return "", fmt.Errorf("%w; run `make dist/real-etcd etcd-releases`", err)
+	}
+	return dir, nil
+}
+
 func (e *etcdSide) run(ctx context.Context, script *realetcd.Script) (*runner.Result, error) {
-	for _, path := range e.options.Programs {
-		if _, err := os.Stat(path); err != nil {
-			return nil, fmt.Errorf("%w; run `make dist/real-etcd`", err)
+	options := e.options
+	if options.Releases == nil {
+		dir, err := releaseDir(script.World.EtcdRelease())
+		if err != nil {
+			return nil, err
+		}
+		options.Programs = map[string]string{}
+		for _, name := range []string{"etcd", "etcdctl", "etcdutl"} {
+			options.Programs[name] = filepath.Join(dir, name)
 		}
 	}
 	e.slots() <- struct{}{}
 	defer func() { <-e.slots() }()
 	select {
 	case <-e.launch:
-		return runner.Run(ctx, script, e.options)
+		return runner.Run(ctx, script, options)
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
@@ -111,7 +130,7 @@ func (e *etcdSide) record(ctx context.Context, script *realetcd.Script) (*realet
 	for _, failure := range script.FailedFaults(runs[0]) {
 		fmt.Fprintln(os.Stderr, "Warning:", failure)
 	}
-	return realetcd.NewRecord(script, version.Version, runs), nil
+	return realetcd.NewRecord(script, script.World.EtcdRelease(), runs), nil
 }
 
 // concurrently returns f's results for 0 to count-1, computing at most limit at a time. The first error cancels the rest.

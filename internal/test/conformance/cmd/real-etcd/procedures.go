@@ -8,11 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"sync"
 	"time"
-
-	"go.etcd.io/etcd/api/v3/version"
 
 	"quorumlab/internal/test/realetcd/procedures"
 )
@@ -126,16 +123,12 @@ func (m matrix) runTrial(ctx context.Context, t trial) (procedures.Outcome, erro
 	side := m.etcd
 	side.options.Output = log
 	side.options.NoHealWait = true
-	side.options.Programs = nil
 	side.options.Version = t.version
 	side.options.Releases = map[string]string{}
 	for _, release := range procedures.Releases() {
-		dir := besideProgram("etcd-" + release[:strings.LastIndex(release, ".")])
-		if release == version.Version {
-			dir = besideProgram("etcd")
-		}
-		if _, err := os.Stat(dir); err != nil {
-			return "", fmt.Errorf("%w; run `make etcd-releases`", err)
+		dir, err := releaseDir(release)
+		if err != nil {
+			return "", err
 		}
 		side.options.Releases[release] = dir
 	}

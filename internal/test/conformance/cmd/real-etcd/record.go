@@ -10,8 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"go.etcd.io/etcd/api/v3/version"
-
 	"quorumlab/internal/test/realetcd"
 	"quorumlab/internal/test/realetcd/layouts"
 )
@@ -77,11 +75,11 @@ func updateRecords(ctx context.Context, etcd *etcdSide, scripts []*realetcd.Scri
 		if err != nil && !errors.Is(err, realetcd.ErrOutdated) {
 			return err
 		}
-		if again || record == nil || record.Etcd != version.Version {
+		if again || record == nil || record.Etcd != s.World.EtcdRelease() {
 			due = append(due, s)
 		}
 	}
-	fmt.Fprintf(os.Stderr, "%d of %d scripts need recording on etcd %s\n", len(due), len(scripts), version.Version)
+	fmt.Fprintf(os.Stderr, "%d of %d scripts need recording\n", len(due), len(scripts))
 	var saving sync.Mutex
 	saved, begin := 0, time.Now()
 	_, err := concurrently(ctx, len(due), cap(etcd.slots())/3+1, func(ctx context.Context, i int) (any, error) {

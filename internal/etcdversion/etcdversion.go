@@ -8,20 +8,31 @@ import (
 	"strings"
 )
 
-// The range of modelled minor versions.
-const (
-	OldestMinor = 5
-	NewestMinor = 7
-)
-
 // Version is the release 3.Minor.Patch.
 type Version struct{ Minor, Patch int }
 
-// Default is the release that runs where no binary or image selects another.
-var Default = Version{6, 16}
+// releases has one release of each modelled minor version, oldest first: the one that the model was compared with.
+// Flags, the sandbox, the lessons' text and the records of real etcd all take their versions from here.
+var releases = []Version{{5, 36}, {6, 16}, {7, 4}}
 
-// Releases lists one release of each modelled minor version: the one that the model was compared with.
-func Releases() []string { return []string{"3.5.36", Default.String(), "3.7.4"} }
+// Default is the release that runs where no setting, binary or image selects another.
+var Default = releases[1]
+
+// The first and the last modelled release.
+var (
+	Oldest = releases[0]
+	Newest = releases[len(releases)-1]
+)
+
+// Releases lists the modelled releases, oldest first.
+func Releases() []string { return names(releases, Version.String) }
+
+func names(versions []Version, name func(Version) string) (all []string) {
+	for _, v := range versions {
+		all = append(all, name(v))
+	}
+	return all
+}
 
 // Parse reads a version such as "3.6.6", "v3.6.6" or "3.6.6-0". The error names the modelled versions.
 func Parse(text string) (Version, error) {
@@ -29,12 +40,22 @@ func Parse(text string) (Version, error) {
 	if parts := strings.Split(release, "."); len(parts) == 3 && parts[0] == "3" {
 		minor, _ := strconv.Atoi(parts[1])
 		patch, err := strconv.ParseUint(parts[2], 10, 8)
-		if err == nil && minor >= OldestMinor && minor <= NewestMinor {
+		if err == nil && minor >= Oldest.Minor && minor <= Newest.Minor {
 			return Version{minor, int(patch)}, nil
 		}
 	}
-	return Version{}, fmt.Errorf("the lab does not simulate etcd %s; use 3.5.x, 3.6.x or 3.7.x, such as v%s",
-		text, strings.Join(Releases(), ", v"))
+	patterns := names(releases, func(v Version) string { return v.Series() + ".x" })
+	return Version{}, fmt.Errorf("the lab does not simulate etcd %s; use %s, such as v%s",
+		text, either(patterns), strings.Join(Releases(), ", v"))
+}
+
+// either joins alternatives, as in "a, b or c".
+func either(words []string) string {
+	last := len(words) - 1
+	if last == 0 {
+		return words[0]
+	}
+	return strings.Join(words[:last], ", ") + " or " + words[last]
 }
 
 // OfImage returns the version in the tag of a container image.
