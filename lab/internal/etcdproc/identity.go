@@ -6,11 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/bootstrap"
 	"quorumlab/lab/member"
 )
 
@@ -119,26 +117,27 @@ func (rt *Runtime) reaches(n *Node, id *disk.Identity, index uint64) bool {
 // identityJoining asks a member that runs who belongs to the cluster, as a
 // joining etcd does, and finds itself among them.
 func (rt *Runtime) identityJoining(n *Node, s *service) (disk.Identity, error) {
-	told, remote, err := rt.asked(n, s)
+	told, err := initialCluster(n, s)
 	if err != nil {
 		return disk.Identity{}, err
 	}
-	if remote == nil {
+	peers := rt.respondingPeers(n, s, told)
+	if len(peers) == 0 {
 		err = fmt.Errorf("cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs")
 		return disk.Identity{}, event.CauseNoPeers.Wrap(err)
 	}
-	its, members := remote.Identity(), remote.Members()
+	its, members := peers[0].Identity(), peers[0].KnownMembers()
 	if why := matching(told.Members, members); why != "" {
 		err = fmt.Errorf("error validating peerURLs %s: %s", clusterInfo(its.ClusterID, members), why)
 		return disk.Identity{}, event.CauseNotListed.Wrap(err)
 	}
-	if cluster, err := etcdversion.Parse(remote.ClusterVersion()); err == nil && cluster.Minor > s.Version.Minor {
+	if !isCompatible(s.Version, peers) {
 		err = errors.New("incompatible with current running cluster")
 		return disk.Identity{}, event.CauseVersion.Wrap(err)
 	}
 	id := disk.Identity{ClusterID: its.ClusterID, History: its.History, Founding: rt.addFounding(Founding{Joined: true})}
 	for _, m := range members {
-		info := disk.MemberInfo{ID: m.ID, Name: nameAmong(told.Members, m), PeerURLs: m.PeerURLs}
+		info := disk.MemberInfo{ID: m.ID, Name: withURLsOf(told.Members, m).Name, PeerURLs: m.PeerURLs}
 		id.Members = append(id.Members, info)
 		if info.Name != s.Name {
 			continue
@@ -147,75 +146,6 @@ func (rt *Runtime) identityJoining(n *Node, s *service) (disk.Identity, error) {
 		s.behind = m.Name != ""
 	}
 	return id, nil
-}
-
-// asked is what a member was told of its cluster, and a running member of it
-// that this machine reaches, if there is one: it accepts this one's
-// certificate, and this one accepts its.
-func (rt *Runtime) asked(n *Node, s *service) (told bootstrap.Cluster, remote *member.Member, err error) {
-	flags := bootstrap.Flags{
-		Name: s.Name, Cluster: s.InitialCluster, Token: s.InitialClusterToken, PeerURLs: s.AdvertisePeerURLs,
-		Existing: s.InitialClusterState == "existing", Resolve: n.Machine.Resolve,
-	}
-	if told, err = flags.Read(); errors.As(err, new(bootstrap.SyntaxError)) {
-		err = fmt.Errorf("error setting up initial cluster: %w", err)
-		return told, nil, event.CauseConfig.Wrap(err)
-	} else if err != nil {
-		return told, nil, event.CauseConfig.Wrap(err)
-	}
-	for _, m := range told.Members {
-		for _, u := range m.PeerURLs {
-			other := rt.peerAt(n, u)
-			if m.ID == told.Local || other == nil {
-				continue
-			}
-			if !isHTTPS(u) || other.proc.AdmitsPeer(s.dialTLS, n.Machine.Address(), hostOf([]string{u})) == nil {
-				return told, other.proc, nil
-			}
-		}
-	}
-	return told, nil, nil
-}
-
-// peerAt is the machine whose process answers another at a peer URL, or nil.
-func (rt *Runtime) peerAt(n *Node, url string) *Node {
-	host, port := member.BindAddress(url)
-	other := rt.Node(rt.nameFrom(n, host))
-	if other == nil || other == n || other.proc == nil || other.paused || !other.proc.Joined() {
-		return nil
-	}
-	serves := slices.ContainsFunc(other.listen.Load().Peers, func(listen string) bool {
-		_, open := member.BindAddress(listen)
-		return open == port && isHTTPS(listen) == isHTTPS(url)
-	})
-	if _, listening := n.host.Probe(host, port); !listening || !serves {
-		return nil
-	}
-	return other
-}
-
-// matching says how what a member was told differs from the cluster's own
-// membership, or nothing (etcd: ValidateClusterAndAssignIDs).
-func matching(told, members []*api.Member) string {
-	if len(told) != len(members) {
-		return "member count is unequal"
-	}
-	for _, m := range members {
-		if nameAmong(told, m) == "" {
-			return fmt.Sprintf("PeerURLs: no match found for existing member (%s, %v), last resolver error (<nil>)", member.FormatID(m.ID), m.PeerURLs)
-		}
-	}
-	return ""
-}
-
-// nameAmong is the name that was told for the member at these URLs.
-func nameAmong(told []*api.Member, at *api.Member) string {
-	for _, m := range told {
-		if slices.Equal(m.PeerURLs, at.PeerURLs) {
-			return m.Name
-		}
-	}
-	return ""
 }
 
 // clusterInfo is how etcd prints a cluster in that error.
@@ -231,7 +161,7 @@ func clusterInfo(id uint64, members []*api.Member) string {
 // identityFounding is that of a member of a cluster that is founded. A member
 // that the running cluster knows already is refused: its disk was lost.
 func (rt *Runtime) identityFounding(n *Node, s *service) (disk.Identity, error) {
-	told, remote, err := rt.asked(n, s)
+	told, err := initialCluster(n, s)
 	if err != nil {
 		return disk.Identity{}, err
 	}
@@ -239,8 +169,8 @@ func (rt *Runtime) identityFounding(n *Node, s *service) (disk.Identity, error) 
 	for _, m := range told.Members {
 		id.Members = append(id.Members, disk.MemberInfo{ID: m.ID, Name: m.Name, PeerURLs: m.PeerURLs})
 	}
-	if remote != nil {
-		for _, m := range remote.Members() {
+	if peers := rt.respondingPeers(n, s, told); len(peers) > 0 {
+		for _, m := range peers[0].KnownMembers() {
 			if m.ID == told.Local && len(m.ClientURLs) > 0 {
 				err = fmt.Errorf("member %s has already been bootstrapped", member.FormatID(m.ID))
 				return id, event.CauseBootstrapped.Wrap(err)
