@@ -32,7 +32,9 @@ func (m *machine) compact(revision int64, index uint64) error {
 	if index <= m.recovered {
 		return m.store.Compact(revision)
 	}
-	hash, _ := hashOf(m.store, revision) // Compact returns the same errors
+	hash := &api.HashKVResponse{
+		Hash: m.store.CompactionHash(revision), HashRevision: revision, CompactRevision: m.store.CompactRev(),
+	}
 	if err := m.store.Compact(revision); err != nil {
 		return err
 	}
@@ -49,6 +51,17 @@ func (m *machine) compactionHashes() []*api.HashKVResponse {
 	return m.compactions
 }
 
+// hashByRevision prefers the hash of a compaction at that revision, which covers history that is now gone (etcd's
+// hashStorage.HashByRev).
+func (m *machine) hashByRevision(revision int64) (*api.HashKVResponse, error) {
+	for _, stored := range m.compactionHashes() {
+		if stored.HashRevision == revision {
+			return new(*stored), nil
+		}
+	}
+	return hashOf(m.store, revision)
+}
+
 func (m *Member) servePeerHash(body []byte) ([]byte, error) {
 	encoded, sameCluster := bytes.CutPrefix(body, encode64(m.identity.ClusterID))
 	if !sameCluster {
@@ -57,13 +70,7 @@ func (m *Member) servePeerHash(body []byte) ([]byte, error) {
 	if applied, _ := m.machine.applied(); applied < m.machine.recovered {
 		return nil, errors.New("etcdserver: the member is still starting")
 	}
-	revision := int64(decode64(encoded))
-	hash, err := hashOf(m.machine.store, revision)
-	for _, stored := range m.machine.compactionHashes() {
-		if stored.HashRevision == revision {
-			*hash, err = *stored, nil
-		}
-	}
+	hash, err := m.machine.hashByRevision(int64(decode64(encoded)))
 	if err != nil {
 		return nil, failure(err)
 	}

@@ -241,7 +241,7 @@ func (m *Member) status() *api.StatusResponse {
 }
 
 func (m *Member) hashKV(r *api.HashKVRequest) (any, error) {
-	resp, err := hashOf(m.machine.store, r.Revision)
+	resp, err := m.machine.hashByRevision(r.Revision)
 	if err != nil {
 		return nil, err
 	}

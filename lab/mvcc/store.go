@@ -414,8 +414,8 @@ func (w *Write) add(h *history, made Revision) {
 
 func size(rev *Revision) int64 { return int64(len(rev.KV.Key)+len(rev.KV.Value)) + 40 }
 
-// Compact discards what no read at rev or later can see. Errors are
-// ErrCompacted (rev was compacted before) and ErrFuture.
+// Compact discards what no read or watch at rev or later can see, so it retains the deletions of rev itself. Errors
+// are ErrCompacted (rev was compacted before) and ErrFuture.
 func (s *Store) Compact(rev int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -430,7 +430,7 @@ func (s *Store) Compact(rev int64) error {
 	s.pages = max(s.pages, s.usedPages()+1)
 	s.bytes = 0
 	for _, r := range s.log {
-		if r.Main > rev || s.visibleAt(r, rev) {
+		if r.Main >= rev || s.visibleAt(r, rev) {
 			kept = append(kept, r)
 			s.bytes += size(r)
 		} else {
@@ -463,24 +463,37 @@ func (s *Store) HashAt(rev int64) (hash uint32, at int64, err error) {
 	if rev, err = s.check(rev); err != nil {
 		return 0, 0, err
 	}
+	return s.hashUpTo(rev, false), rev, nil
+}
+
+// CompactionHash returns the hash that etcd computes during a compaction at rev (scheduleCompaction in 3.6). Call it
+// before Compact.
+func (s *Store) CompactionHash(rev int64) uint32 {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return s.hashUpTo(rev, true)
+}
+
+// hashUpTo follows etcd's kvHasher. Of the compacted revisions, it hashes only those that are still current at rev,
+// unless nothing would remain of any key. A compaction also counts the deletions of rev as remaining.
+func (s *Store) hashUpTo(rev int64, compacting bool) uint32 {
 	if rev == s.rev && s.compact <= 0 {
-		return s.hash, rev, nil
+		return s.hash
 	}
-	// Of the compacted revisions, etcd hashes only those that are still current at rev, unless no key exists then.
-	anyKey := false
+	remains := false
 	s.keys.Ascend(func(h *history) bool {
-		anyKey = h.at(rev) != nil
-		return !anyKey
+		remains = h.at(rev) != nil || compacting && h.at(rev-1) != nil
+		return !remains
 	})
-	hash = startHash()
+	hash := startHash()
 	var encoded []byte
 	for _, r := range s.log {
-		skipped := r.Main <= s.compact && (anyKey && !s.visibleAt(r, rev) || r.Main == s.compact && r.Tombstone)
+		skipped := r.Main <= s.compact && (remains && !s.visibleAt(r, rev) || r.Main == s.compact && r.Tombstone)
 		if r.Main <= rev && !skipped {
 			hash = hashAfter(hash, r, &encoded)
 		}
 	}
-	return hash, rev, nil
+	return hash
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
