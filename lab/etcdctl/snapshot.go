@@ -68,6 +68,9 @@ func (c *ctl) runSnapshotSave(command *cobra.Command, args []string) error {
 		ctx = limited
 	}
 	cli, err := c.client(command, endpoints, "client")
+	if exit, ok := errors.AsType[*tool.Exit](err); ok && exit.Code == tool.ExitBadConnection {
+		exit.Code = tool.ExitInterrupted // the real command connects as part of the download
+	}
 	if err != nil {
 		return err
 	}
