@@ -19,7 +19,9 @@ import (
 func ForceNew(dir *disk.Dir, history string) error {
 	id := *dir.Identity()
 	m, index, term, err := replay(dir)
-	if err != nil {
+	if errors.Is(err, errNothingCommitted) {
+		m, index, term = unreplayed(dir), FoundingEntries, 1
+	} else if err != nil {
 		return err
 	}
 	if m.override != nil && m.override.Index > dir.Last() { // the log has lost entries that the database has applied
@@ -44,6 +46,19 @@ func ForceNew(dir *disk.Dir, history string) error {
 	})
 	dir.Annotate(restoredKey, restored)
 	return nil
+}
+
+var errNothingCommitted = errors.New("nothing in the data directory is known to be committed")
+
+// unreplayed is the state machine of a member that has never had a leader. etcd counts a founder's first entries as
+// committed (raft's Bootstrap), so a founder knows the others, and a forced start removes them. A joiner knows none.
+func unreplayed(dir *disk.Dir) *machine {
+	m := newMachine("", &Share{}, func(event.Event) {}, func(uint64) {})
+	if dir.Last() >= FoundingEntries {
+		m.recovered = FoundingEntries
+		m.ApplyBatch(foundingLog(dir.Identity().Members))
+	}
+	return m
 }
 
 // replay makes the state machine of a data directory that no process has open,
@@ -76,19 +91,15 @@ func replayTo(dir *disk.Dir, last uint64) (m *machine, index, term uint64, err e
 		}
 	}
 	if index == 0 {
-		return nil, 0, 0, fmt.Errorf("nothing in the data directory is known to be committed")
+		return nil, 0, 0, errNothingCommitted
 	}
 	return m, index, term, nil
 }
 
-// onlyMember is the roster with everybody but one member removed.
+// onlyMember is the roster with everybody but one member removed. If that one is not in the roster yet, it gets etcd's
+// default peer URL, as in CreateConfigChangeEnts of 3.6.
 func onlyMember(r rosterState, id *disk.Identity) rosterState {
-	self := &api.Member{ID: id.MemberID}
-	for _, info := range id.Members {
-		if info.ID == id.MemberID {
-			self.Name, self.PeerURLs = info.Name, info.PeerURLs
-		}
-	}
+	self := &api.Member{ID: id.MemberID, PeerURLs: []string{"http://localhost:2380"}}
 	removed := slices.Clone(r.Removed)
 	for _, m := range r.Members {
 		if m.ID != id.MemberID {
