@@ -17,7 +17,9 @@ func TestRuleForScenarios(t *testing.T) {
 		{Tally{"a=no leader": 5}, Tally{"a=no space": 5}, "differs in a"},
 		{Tally{"a=1": 11, "a=2": 1}, Tally{"a=1": 2, "a=2": 18}, "differs in a"},
 		{Tally{"a=1": 5}, Tally{"a=1": 10, "a=2": 10}, "differs in a"},
-		{Tally{"a=1": 5}, Tally{NoResult: 5}, "differs in a"},
+		{Tally{"a=1": 5}, Tally{NoResult: 5}, "differs in the result, a"},
+		{Tally{"a=1": 7, "a=2 b=1": 5}, Tally{"a=1": 9, "a=2 b=1": 11}, ""},
+		{Tally{"a=1": 5}, Tally{"a=1": 1, "a=1 b=1": 19}, "differs in b"},
 		{Tally{"a=1 b=1": 6, "a=2 b=2": 6}, Tally{"a=1 b=2": 10, "a=2 b=1": 10}, "has no result in common"},
 	} {
 		if c := compareResults("test", test.etcd, test.lab); c.Difference != test.difference {

@@ -88,6 +88,8 @@ func Results(runs ...Transcript) Tally {
 func compareResults(name string, etcd, lab Tally) Comparison {
 	c := Comparison{Subject: name, Etcd: etcd, Lab: lab}
 	etcdFields, labFields := Fields(etcd), Fields(lab)
+	countAbsent(etcdFields, labFields, etcd.Runs())
+	countAbsent(labFields, etcdFields, lab.Runs())
 	var different []string
 	for _, field := range slices.Sorted(maps.Keys(etcdFields)) {
 		overlap := 0 // in units of 1 / (etcd's runs × the lab's runs)
@@ -107,6 +109,20 @@ func compareResults(name string, etcd, lab Tally) Comparison {
 		c.Difference = "has no result in common"
 	}
 	return c
+}
+
+// countAbsent gives each run an empty value for the fields that it lacks, so both sides have the same fields.
+func countAbsent(fields, others map[string]Tally, runs int) {
+	for name := range others {
+		if fields[name] == nil {
+			fields[name] = Tally{}
+		}
+	}
+	for _, values := range fields {
+		if absent := runs - values.Runs(); absent > 0 {
+			values[""] = absent
+		}
+	}
 }
 
 // Fields splits results by field name. A word without "=" continues the value before it.
