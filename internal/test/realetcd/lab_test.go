@@ -13,7 +13,7 @@ import (
 const repository = realetcd.Repository("../../..")
 
 // comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
-var comparedBatches = []int{1, 2}
+var comparedBatches = []string{"batch-1", "batch-2", "operations-1"}
 
 // server/play compares the lessons, because it runs them anyway.
 func TestLabAgreesWithEtcd(t *testing.T) { compareAll(t, "scenarios,exercises") }
@@ -33,8 +33,12 @@ func compareAll(t *testing.T, names string) {
 // `make prove` compares all generated scenarios, and other runs always the same few, with the listed ones.
 func TestLabAgreesOnGeneratedScenarios_slow(t *testing.T) {
 	const oneIn = 50
-	for _, number := range comparedBatches {
-		for i, s := range realetcd.Batch(number) {
+	for _, name := range comparedBatches {
+		scripts, err := repository.Select(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, s := range scripts {
 			if rotation.Round() > 0 || i%oneIn == 0 || timingDifferences[s.Name] != nil {
 				t.Run(s.Name, func(t *testing.T) { compare(t, s) })
 			}

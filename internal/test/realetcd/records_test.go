@@ -25,7 +25,7 @@ func must[T any](value T, err error) T {
 
 func TestRecordsAreCurrent(t *testing.T) {
 	scripts := must(repository.Scripts())
-	for _, file := range must(filepath.Glob("testdata/records/batch-*.json")) {
+	for _, file := range must(filepath.Glob("testdata/records/*.json")) {
 		scripts = append(scripts, must(repository.Select(strings.TrimSuffix(filepath.Base(file), ".json")))...)
 	}
 	for _, s := range scripts {

@@ -57,7 +57,10 @@ func (repo Repository) Scripts() ([]*Script, error) {
 	return scripts, err
 }
 
-var batchName = regexp.MustCompile(`^batch-(\d{1,9})(/|$)`)
+var batchName = regexp.MustCompile(`^(batch|operations)-(\d{1,9})(/|$)`)
+
+// generators has the function for each kind of batch.
+var generators = map[string]func(number int) []*Script{"batch": Batch, "operations": Operations}
 
 // Select returns the scripts that a comma-separated list names, as in "scenarios,lessons/ports,elections,batch-1/07".
 func (repo Repository) Select(list string) (selected []*Script, err error) {
@@ -69,8 +72,8 @@ func (repo Repository) Select(list string) (selected []*Script, err error) {
 	for name := range strings.SplitSeq(list, ",") {
 		candidates := slices.Clone(all)
 		if match := batchName.FindStringSubmatch(name); match != nil {
-			number, _ := strconv.Atoi(match[1])
-			candidates = Batch(number)
+			number, _ := strconv.Atoi(match[2])
+			candidates = generators[match[1]](number)
 		}
 		candidates = slices.DeleteFunc(candidates, func(s *Script) bool {
 			return name != s.Name && name != path.Dir(s.Name) && name != path.Base(s.Name)

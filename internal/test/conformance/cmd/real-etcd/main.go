@@ -26,6 +26,7 @@ var commands = []command{
 	{"run", "SCRIPT", "type a script into real bash and etcd, and print the output", runCommand},
 	{"compare", "SCRIPT", "run a script on real etcd and in the lab, and print both sets of outcomes", compareCommand},
 	{"show", "SCRIPT", "print a script with its helpers, for editing or for `quorumlab play`", showCommand},
+	{"shrink", "SCRIPT", "leave out a script's steps for as long as the two sides still differ", shrinkCommand},
 	{"record", "", "record the scenarios, lessons, exercises and layouts that are new or have changed", recordCommand},
 	{"check", "NAMES", "record what is missing, and count the scripts on which the lab agrees", checkCommand},
 	{"procedures", "", "break the production procedures, and record how each run ends", proceduresCommand},
@@ -52,7 +53,7 @@ func main() {
 	}
 	fmt.Fprint(os.Stderr, `
 SCRIPT is a file, - for standard input, or a name such as scenarios/control, lessons/elections or batch-1/07.
-NAMES is a comma-separated list of names, or of groups such as lessons or batch-1.
+NAMES is a comma-separated list of names, or of groups such as lessons, batch-1 or operations-1.
 "real-etcd COMMAND -h" lists the flags. See docs/develop/real-etcd.md.
 `)
 	os.Exit(status)

@@ -40,13 +40,18 @@ func showCommand(*flag.FlagSet) action {
 		if err != nil {
 			return err
 		}
-		fmt.Println(script.Header())
-		for i, block := range script.Blocks {
-			if i > 0 {
-				fmt.Println("sleep", realetcd.Pause.Seconds())
-			}
-			fmt.Println(strings.Join(block.Lines(), "\n"))
-		}
+		printScript(script)
 		return nil
+	}
+}
+
+// printScript prints a script as a file that the other commands accept.
+func printScript(script *realetcd.Script) {
+	fmt.Println(script.Header())
+	for i, block := range script.Blocks {
+		if i > 0 {
+			fmt.Println("sleep", realetcd.Pause.Seconds())
+		}
+		fmt.Println(strings.Join(block.Lines(), "\n"))
 	}
 }
