@@ -24,10 +24,11 @@ const (
 // Experience is what a learner met and saw in one replay. A changed check shifts the timing of a simulation, so the
 // same inputs do not guarantee the same experience. The zero value is empty.
 type Experience struct {
-	Commands  []*ExperiencedCommand `json:"commands"`
-	Answers   map[int64][]byte      `json:"answers,omitempty"` // what a real client received, by connection
-	EndMicros int64                 `json:"endMicros"`
-	Cut       bool                  `json:"cut,omitempty"` // there was more output than can be compared
+	Commands    []*ExperiencedCommand `json:"commands"`
+	Answers     map[int64][]byte      `json:"answers,omitempty"` // what a real client received, by connection
+	EndMicros   int64                 `json:"endMicros"`
+	ReadyMicros int64                 `json:"readyMicros,omitempty"` // when the learner got the first prompt
+	Cut         bool                  `json:"cut,omitempty"`         // there was more output than can be compared
 
 	leader  string
 	members map[string]string // their states
@@ -51,6 +52,7 @@ type ExperiencedCommand struct {
 // ExperienceEvents are the types of events that an [Experience] reads.
 var ExperienceEvents = append([]event.Type{
 	event.Command, event.Echo, event.Output, event.Stdin, event.Edit, event.Exit, event.Role, event.Member, event.Answer,
+	event.Ready,
 }, disruptions...)
 
 // disruptions are the events whose consequences depend on which member is the leader, apart from a member's state.
@@ -64,6 +66,8 @@ func (x *Experience) Observe(e *event.Event) {
 		x.Answers = map[int64][]byte{}
 	}
 	switch command := x.latest[e.Session]; {
+	case e.Type == event.Ready:
+		x.ReadyMicros = e.T
 	case e.Type == event.Role:
 		if e.Role == "leader" {
 			x.leader = e.Member
@@ -107,6 +111,17 @@ func (x *Experience) notUp() string {
 		}
 	}
 	return strings.Join(states, ", ")
+}
+
+// PromptDelay returns how long after the learner's first command another replay of the same inputs showed its first
+// prompt. If that is positive, the other replay has dropped the command, which a browser would have held until then.
+func (x *Experience) PromptDelay(other *Experience) (micros int64) {
+	for _, command := range x.Commands {
+		if command.AtMicros >= x.ReadyMicros { // earlier ones belong to the setup
+			return other.ReadyMicros - command.AtMicros
+		}
+	}
+	return 0
 }
 
 // EndAtResolution makes a replay that ended during `lab resolve` comparable only up to the start of that command, whose

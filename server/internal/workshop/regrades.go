@@ -64,3 +64,19 @@ func RebaseRun(rec recording.Recording, v *Variant) (*recording.Recording, error
 	rec.Ticks = min(max(rec.Ticks, lastTick+needed), recording.MaxTicks)
 	return &rec, nil
 }
+
+// delayMarginTicks allows for a prompt that moves again, because the inputs that preceded it had an effect on timing.
+const delayMarginTicks = 5
+
+// DelayInputs returns a run whose inputs enter slightly more than a time later, apart from those that load the exercise.
+func DelayInputs(rec recording.Recording, micros int64) *recording.Recording {
+	ticks := int(micros/recording.TickMicros) + delayMarginTicks
+	rec.Ticks = min(rec.Ticks+ticks, recording.MaxTicks)
+	rec.Inputs = slices.Clone(rec.Inputs)
+	for i, in := range rec.Inputs {
+		if in.Tick > 0 {
+			rec.Inputs[i].Tick = min(in.Tick+ticks, rec.Ticks)
+		}
+	}
+	return &rec
+}

@@ -143,12 +143,20 @@ func (j *Judging) compareReplays(
 	if err != nil {
 		return result, err
 	}
-	if claim.Run.Passed && claim.Run.Points == claim.Run.Most && result.Passed && result.Points == result.Most {
-		return workshop.Regrade{State: workshop.RegradeSame}, nil // a difference would leave staff nothing to decide
+	if keepsFullPoints(claim, result) {
+		return workshop.Regrade{State: workshop.RegradeSame}, nil
 	}
 	_, before, err := j.replay(ctx, client, e, rec)
 	if err != nil {
 		return result, err
+	}
+	if delay := before.PromptDelay(after); delay > 0 {
+		if result, after, err = j.replay(ctx, client, corrected, workshop.DelayInputs(*rebased, delay)); err != nil {
+			return result, err
+		}
+		if keepsFullPoints(claim, result) {
+			return workshop.Regrade{State: workshop.RegradeSame}, nil
+		}
 	}
 	if result.Points*claim.Run.Most > claim.Run.Points*result.Most {
 		after.EndAtResolution()
@@ -157,6 +165,11 @@ func (j *Judging) compareReplays(
 		result.State = workshop.RegradeReview
 	}
 	return result, nil
+}
+
+// keepsFullPoints reports whether a run has full points in both versions, so that a difference leaves nothing to decide.
+func keepsFullPoints(claim *correctionstore.Claim, result workshop.Regrade) bool {
+	return claim.Run.Passed && claim.Run.Points == claim.Run.Most && result.Passed && result.Points == result.Most
 }
 
 // versionsFor returns a claim's correction, its exercise with all versions that learners could get, and the new version.

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"quorumlab/grader"
+	"quorumlab/lab/event"
+	"quorumlab/lab/recording"
 	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/grading"
@@ -215,6 +217,38 @@ func TestARunWithFullPointsInBothVersionsNeedsNoReview(t *testing.T) {
 	c.Grade()
 	ExpectText(t, c.Page(page), "1 of 1 run graded", "Met in every run")
 	ExpectNoText(t, c.Page(page), "Runs to review")
+}
+
+func TestALineThatWaitedForThePromptWaitsInARegradeToo(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	ana := c.NewClient().Join("Ana")
+	run := ana.Start(ExerciseA).Commands(2)
+	original, first := run.Rec.Exercise.SHA256, run.Rec.Inputs[len(run.Rec.Inputs)-2].Tick
+	// Like the lab, this grader drops the lines that precede its prompt, which is later in the new version.
+	c.Judge = func(ctx context.Context, client string, e *workshop.Edition, decode DecodeFunc) (any, error) {
+		rec, err := decode()
+		if err != nil {
+			return nil, err
+		}
+		prompt := first + 2*handler.Bit(rec.Exercise.SHA256 != original)
+		heard := *rec
+		heard.Inputs = slices.DeleteFunc(slices.Clone(rec.Inputs), func(in recording.Input) bool { return in.Tick < prompt })
+		answer, err := bonusJudge(ctx, client, e, func() (*recording.Recording, error) { return &heard, nil })
+		if err != nil {
+			return nil, err
+		}
+		experience := answer.(Object)["experience"].(workshop.Experience)
+		experience.Observe(&event.Event{Type: event.Ready, T: int64(prompt) * recording.TickMicros})
+		for i, command := range workshop.CommandsIn(&heard) {
+			experience.Commands[i].AtMicros = command.At.Microseconds()
+		}
+		answer.(Object)["experience"] = experience
+		return answer, nil
+	}
+	ana.Submit(run)
+	page := correct(c, ExerciseA+".0", "form=check&step=one&find=leader&replace="+url.QueryEscape("leader and 1 < 99"))
+	ExpectNoText(t, c.Page(page), "Runs to review")
+	expectTotals(c, 3)
 }
 
 func TestARunbookIsRunAgainWithTheNewVersion(t *testing.T) {
@@ -556,4 +590,13 @@ func TestAPhraseIsTracedToTitlesAndOtherSteps(t *testing.T) {
 	page := correct(c, pool+".0", "form=check&step=one&title=1&find=AAA-step&replace=Say yes")
 	ExpectText(t, c.Page(page), "Fixed check")
 	ExpectText(t, c.Page(propose(c, pool+".0", "form=text&find=yes&replace=sure")), "still have the phrase", "Say yes")
+}
+
+func TestAPreviewWarnsIfTheTextStillHasThePhraseOfAFixedCheck(t *testing.T) {
+	const warning = "text still has the phrase"
+	c := NewCourse(t, "task="+ExerciseA)
+	fix := "form=check&step=one&find=leader&replace=quorum_lost"
+	ExpectNoText(t, c.Page(propose(c, ExerciseA+".0", fix)), warning)
+	correct(c, ExerciseA+".0", "form=text&find=Do it&replace=Elect a leader")
+	ExpectText(t, c.Page(propose(c, ExerciseA+".0", fix)), warning)
 }
