@@ -1,6 +1,5 @@
 /** The bar under an exercise's task: the current message, and the buttons that help with it. */
 
-import { PASSING_SEEDS } from "../../core/runbook.ts";
 import type { ExerciseView } from "../../core/state.ts";
 import { workStatus } from "../class/outbox.ts";
 import { allowed } from "../class/room.ts";
@@ -48,7 +47,7 @@ function currentMessage({ lab, exercise, workshop, problem }: Checklist, run: Ex
   }
   const message = messageOf(run, lab.live.value && !lab.playing.value);
   const passedOnce = exercise.kind === "runbook" && run.verdict?.passed && !run.verdict.revealed;
-  return passedOnce ? { ...message, lines: [strings.runbookOnce(PASSING_SEEDS)] } : message;
+  return passedOnce ? { ...message, lines: [strings.runbookOnce] } : message;
 }
 
 /** The announcer reads new messages aloud, so this is not a live region. */

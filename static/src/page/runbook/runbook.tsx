@@ -2,20 +2,18 @@
 
 import { signal } from "@preact/signals";
 import { h, render } from "preact";
-import type { Json } from "../../core/json.ts";
-import type { Recording, World } from "../../core/recording.ts";
-import { type Outcome, PASSING_SEEDS, sum, type Trial } from "../../core/runbook.ts";
+import type { Recording } from "../../core/recording.ts";
+import { type Outcome, PASSING_SEEDS, sum } from "../../core/runbook.ts";
 import { labModule } from "../../worker/module.ts";
 import { ScriptDraft } from "../class/drafts.ts";
 import { scoped } from "../class/member.ts";
 import { workStatus } from "../class/outbox.ts";
-import { assigned } from "../class/room.ts";
 import type { ExerciseConfig, LabConfig } from "../config.ts";
-import { variantsOf } from "../course/variants.ts";
 import { withCode } from "../panels/code.tsx";
 import { keepAttempt, read, write } from "../storage.ts";
 import { limitText } from "../strings/limits.ts";
 import { strings } from "../strings.ts";
+import { afterPassing, trialsOf } from "./seeds.ts";
 import { Trials } from "./trials.ts";
 
 /** Offered numbers of seeds. */
@@ -92,7 +90,8 @@ class Runbook {
     this.trying.value = of;
     const script = this.script.value;
     try {
-      const whole = await this.trials.run(await this.trialsOf(script, of), (outcome) => (this.outcomes.value = [...this.outcomes.value, outcome]));
+      const trials = await trialsOf(this.exercise, this.lab.sha256, script, of);
+      const whole = await this.trials.run(trials, (outcome) => (this.outcomes.value = [...this.outcomes.value, outcome]));
       if (whole) {
         this.note(of, script);
       }
@@ -107,18 +106,6 @@ class Runbook {
     this.trying.value = 0;
   }
 
-  /** Seeds go through the exercise's variants in turn, as in server/runbook. */
-  private async trialsOf(script: string, seeds: number): Promise<Trial[]> {
-    const { id, sha256, url, mayLose } = this.exercise;
-    const variants = (await assigned(id))?.variants ?? (await variantsOf(this.exercise));
-    const specs = variants.length > 0 ? variants : [{ sha256, spec: await fetchSpec(url) }];
-    return Array.from({ length: seeds }, (_, i) => {
-      const { sha256, spec } = specs[i % specs.length] as { sha256: string; spec: Json };
-      const { world } = spec as unknown as { readonly world: World };
-      return { lab: this.lab.sha256, world, seed: i + 1, exercise: { id, sha256, spec }, script, mayLose: mayLose === true };
-    });
-  }
-
   private note(of: number, script: string): void {
     const { holds } = sum(this.outcomes.value);
     const commands = this.outcomes.value.map((outcome) => outcome.commands).sort((a, b) => a - b)[of >> 1] ?? 0;
@@ -127,14 +114,6 @@ class Runbook {
     this.draft.submit(script, passed, holds);
     this.actions.tried();
   }
-}
-
-async function fetchSpec(url: string): Promise<Json> {
-  const response = await fetch(url);
-  if (!response.ok) {
-    throw new Error(`${url}: ${response.status} ${response.statusText}`);
-  }
-  return (await response.json()) as Json;
 }
 
 /** bindRunbooks fills the places that the page has for scripts. */
@@ -210,7 +189,7 @@ function Outcomes({ runbook }: { runbook: Runbook }) {
       <p class={`runbook-holds${trying > 0 ? "" : bad.length === 0 ? " is-good" : " is-bad"}`} role="status">
         {trying > 0 ? strings.runbookProgress(outcomes.length, trying) : strings.runbookHolds(total.holds, total.of, bad[0]?.seed ?? 0)}
       </p>
-      {trying === 0 && total.holds === total.of ? <p>{total.of >= PASSING_SEEDS ? strings.runbookPassed : strings.runbookMore(PASSING_SEEDS)}</p> : null}
+      {trying === 0 && total.holds === total.of ? <p>{afterPassing(runbook.exercise.id, total.of)}</p> : null}
       {outcomes.length === 0 ? null : <p class="runbook-cost figure">{strings.runbookCost(total)}</p>}
       {bad.length === 0 ? null : (
         <ul class="runbook-bad">

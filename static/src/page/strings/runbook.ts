@@ -17,13 +17,15 @@ export const runbook = {
   runbookHolds: (holds: number, of: number, seed: number) => `Passes on ${holds} of ${of}${seed > 0 ? `: see seed ${seed}` : ""}`,
   runbookPassed: "Passed.",
   runbookMore: (n: number) => `The script must pass with at least ${n} random seeds.`,
+  runbookMoreToSubmit: (n: number) => `To submit this version of the script, run it with at least ${n} random seeds.`,
+  runbookServerGrades: "The workshop’s server grades this script with its own random seeds.",
   runbookCost: (s: Summary) =>
     `Median impact: ${seconds(s.medianMs)} without a leader and ${count(s.medianFailed, "failed request", "failed requests")}. Worst: ${seconds(s.worstMs)} and ${s.worstFailed}.${s.holds > 0 ? ` Within par on ${s.withinPar} of the ${s.holds} passing runs.` : ""}`,
   runbookSeed: (seed: number) => `Seed ${seed}`,
   runbookSee: "Replay",
   runbookMoreBad: (n: number) => `and ${n} more`,
   runbookFailed: (why: string) => `Your script could not run: ${why}`,
-  runbookOnce: (n: number) => `This run used one random seed. The script must pass with ${n}. Use the Run button under your script.`,
+  runbookOnce: "This run used one random seed, and does not count. To test your script with more, use the Run button under it.",
   runbookWhy: (why: Why): string => {
     switch (why.is) {
       case "refused":
