@@ -79,6 +79,17 @@ var whyScenarios = []whyScenario{
 		typeLine("lab firewall m1 2380 drop --inbound"),
 		askWhy("m1 has not stepped down yet"),
 	}},
+	{"leadership transfers", recording.World{Members: 5}, []whyStep{
+		typeLine(leadM1 + "; id() { etcdctl member list | grep $1:2380 | cut -d, -f1; }"),
+		explains("etcdctl move-leader $(id 13)"+atM2, "command", "only to the leader", "m2 reported", "The leader is m1"),
+		explains("etcdctl move-leader abc"+atM1, "command", "no member with the ID `abc`", "!learner"),
+		typeLine("lab wait 5s; etcdctl member add m6 --learner --peer-urls=http://10.0.0.16:2380"),
+		explains("etcdctl move-leader $(id 16)"+atM1, "command", "m6 is a learner", "!no member"),
+		typeLine("m3=$(id 13); lab kill m3; lab kill m4"),
+		explains("etcdctl move-leader $m3"+atM1, "command", "transfer leadership to m3", "`lab kill m3`", "!m4 ha"),
+		explains("lab kill m5; lab wait 5s; etcdctl move-leader $m3"+atM2, "command", "m2 reported", "!The leader is",
+			"`lab kill m5`"),
+	}},
 	{"quorum", recording.World{Members: 6}, []whyStep{
 		askWhy("found no fault", "can lose 2 more members"),
 		explains("lab partition m1,m2,m3 m4,m5,m6; lab wait 3s", "outage", "needs 4 of the 6", "more than 3"),

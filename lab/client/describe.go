@@ -25,6 +25,8 @@ func Describe(e *event.Event, request any) {
 		e.End = shown(r.RangeEnd, keyShown)
 	case *api.CompactionRequest:
 		e.Rev = r.Revision
+	case *api.MoveLeaderRequest:
+		e.Value = strconv.FormatUint(r.TargetID, 16)
 	case *api.TxnRequest:
 		for _, c := range r.Compare {
 			describe(e, event.Op{Op: "compare", Key: shown(c.Key, keyShown), Value: describeTest(c)})

@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/tool"
 	"quorumlab/lab/internal/writes"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
@@ -69,6 +70,7 @@ type Use struct {
 	name, host string
 	began      int64
 	typedTxn   bool // the learner wrote its comparisons, unlike those of a lock
+	transfers  bool // it is `etcdctl move-leader`
 
 	dialed atomic.Bool // it may have opened streams, of which only failures are followed
 
@@ -77,6 +79,7 @@ type Use struct {
 	suspects []*call // requests that failed or may be stale, at most one per member
 	latest   *call   // the latest request that has ended
 	talked   bool
+	polled   []string // if it transfers, the members that have told it their status
 	objects  writes.Objects
 	api      *apiCall // the latest that failed, or else the latest
 
@@ -87,7 +90,8 @@ type Use struct {
 func (x *Explainer) Follow(p *shell.Process) *Use {
 	return &Use{
 		x: x, by: p.Author(), name: path.Base(p.Args[0]), host: p.Host, began: x.Micros(),
-		typedTxn: p.Author().Line != "" && slices.Contains(p.Args, "txn"),
+		typedTxn:  p.Author().Line != "" && slices.Contains(p.Args, "txn"),
+		transfers: path.Base(p.Args[0]) == "etcdctl" && slices.Contains(p.Args, "move-leader"),
 	}
 }
 
@@ -143,6 +147,9 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 	if e.OK && e.Method == "Txn" && u.typedTxn {
 		u.x.latestTxn.Store(c)
 	}
+	if e.OK && e.Method == "Status" && u.transfers && e.Member != "" && !slices.Contains(u.polled, e.Member) {
+		u.polled = append(u.polled, e.Member)
+	}
 	if e.OK && e.Method == "Compact" {
 		u.x.Fleet.Record.Add(u.by, "", event.ChangedCompact, fmt.Sprint(c.request.Rev))
 	}
@@ -189,6 +196,7 @@ func (u *Use) APIAttemptEnded(at *kubeconfig.Context, r *rest.Request, err error
 func (u *Use) End(exit int) int {
 	u.mu.Lock()
 	suspects, api, talked := slices.Clone(u.suspects), u.api, u.talked
+	polled := slices.Clone(u.polled)
 	u.mu.Unlock()
 	x := u.x
 	isJob := u.by.Unit != "" && u.by.Line != ""
@@ -213,7 +221,8 @@ func (u *Use) End(exit int) int {
 		return exit
 	}
 	failed := exit != 0 && api != nil && api.err != nil
-	if len(suspects) == 0 && !failed && (api == nil || x.restored.at == 0) {
+	missedLeader := exit == tool.ExitBadArgs && len(polled) > 0 // it checks its arguments before it polls
+	if len(suspects) == 0 && !failed && !missedLeader && (api == nil || x.restored.at == 0) {
 		t.recovered = true
 		return exit
 	}
@@ -226,9 +235,12 @@ func (u *Use) End(exit int) int {
 	}
 	s := examine()
 	var c *chain
-	if len(suspects) == 0 {
+	switch {
+	case missedLeader:
+		c = s.noLeaderEndpoint(polled)
+	case len(suspects) == 0:
 		c = s.kubectlOutcome(u, api, failed)
-	} else {
+	default:
 		c = s.etcdOutcome(u, suspects)
 	}
 	if t.recovered = c == nil; c != nil {

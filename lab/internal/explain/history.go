@@ -25,6 +25,7 @@ type history struct {
 	elected              int64 // when leader won
 	term                 uint64
 	transferAsked        int64
+	transferee           string   // the ID that it named
 	listed               []string // the member list
 	listedAt             int64    // when it last changed
 	life                 string   // of the cluster at the latest survey
@@ -146,6 +147,7 @@ func (x *Explainer) learn(e *event.Event) {
 		return
 	case event.Request:
 		x.transferAsked = e.T
+		x.transferee = e.Value
 	case event.KV:
 		x.replacedAt = e.T
 		if before := int64(e.Index); x.started && e.Rev < before {

@@ -131,13 +131,13 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 	}
 	if one.cause() == event.CauseDropped {
 		c.blame(s.transfer(asked))
-		s.whyNotTransferred(c)
+		s.whyNotTransferred(c, s.transferee)
 		return
 	}
 	if r.took > 0 {
 		one.pending = s.whyLost(c, one)
 		if one.reply.Method == "MoveLeader" {
-			s.whyNotTransferred(c)
+			s.whyNotTransferred(c, one.request.Value)
 		}
 	}
 	switch n := s.node(asked); {
@@ -193,7 +193,7 @@ func (s *survey) conclude(c *chain, began int64) {
 	}
 	if len(c.causes) == 0 && s.reference != nil && s.elected < s.transferAsked && s.transferring(began) {
 		c.blame(s.transfer(s.history.leader))
-		s.whyNotTransferred(c)
+		s.whyNotTransferred(c, s.transferee)
 	}
 	if len(c.causes) == 0 {
 		s.blameRecentOutage(c, began)

@@ -55,23 +55,3 @@ func (s *survey) whyLost(c *chain, one *call) (pending bool) {
 		leader.name, clock(s.elected), one.noun(), asked.name)
 	return pending
 }
-
-// transferring reports whether a transfer of the leadership may have been in progress at a time.
-func (s *survey) transferring(at int64) bool {
-	return s.transferAsked != 0 && micros(at-s.transferAsked).Abs() < s.reference.Inspect().ElectionTimeout()
-}
-
-func (s *survey) transfer(leader string) cause {
-	return cause{
-		kind: "transfer", lesson: onTransfer, evidence: evidence{member: leader, at: s.transferAsked},
-		clause: leader + " was transferring leadership, and a leader drops writes until that succeeds or times out",
-	}
-}
-
-// whyNotTransferred names the members to which a transfer cannot succeed.
-func (s *survey) whyNotTransferred(c *chain) {
-	if leader := s.leader(); leader != nil && len(s.reach(leader)) < s.voters {
-		c.link(onTransfer, leader.name, "%s can transfer leadership only to a member that it can reach.", leader.name)
-		s.blameUnreached(c, leader)
-	}
-}

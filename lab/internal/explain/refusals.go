@@ -47,6 +47,10 @@ func (s *survey) whyRefused(c *chain, one *call) {
 			return
 		}
 		refused.clause, refused.lesson = "It requires that the members have been connected for five seconds", onUnsafeChanges
+	case one.reply.Method == "MoveLeader":
+		if transferee, ok := s.badTransferee(one); ok {
+			refused = transferee
+		}
 	case one.reply.Method == "MemberPromote" && leader != nil:
 		c.blame(refused)
 		for _, other := range s.seats {
