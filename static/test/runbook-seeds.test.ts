@@ -22,7 +22,8 @@ test("a script is tried with the workshop's checks, including a correction made 
     return Response.json(responses[String(url) as keyof typeof responses] ?? { labs: [], missing: [] });
   };
   const tried = async () => (await trialsOf(exercise, "lab", "true", 3)).map((trial) => trial.exercise.spec);
-  assert.deepEqual(await tried(), ["first", "second", "first"].map((name) => variant(name).spec));
+  const inTurn = ["first", "second", "first"].map((name) => variant(name).spec);
+  assert.deepEqual(await tried(), inTurn);
   current = [variant("corrected")];
   assert.deepEqual(await tried(), Array(3).fill(variant("corrected").spec));
 });
