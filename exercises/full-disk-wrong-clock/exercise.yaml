@@ -40,8 +40,8 @@ steps:
       - "`timedatectl` shows whether the clock is synchronized."
 
 never:
-  - when: any([wiped(m) > 0 for m in machines])
-    say: A data directory was deleted, although its data was intact.
+  - when: any([wiped(m) > 0 or lost_database(m) for m in machines])
+    say: A data directory or its database file was deleted, although the data was intact.
     fatal: true
 
 explain: >

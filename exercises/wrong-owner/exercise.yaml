@@ -29,8 +29,8 @@ steps:
       `chown -R etcd:etcd`.
 
 never:
-  - when: any([wiped(m) > 0 for m in machines])
-    say: A data directory was emptied, although the member's data was intact. Start over.
+  - when: any([wiped(m) > 0 or lost_database(m) for m in machines])
+    say: A data directory was emptied or lost its database file, although the member's data was intact. Start over.
     costs: 1
   - when: len(voters) < 3
     say: A member was removed from the cluster, so it can no longer use its existing data.

@@ -31,6 +31,7 @@ type member struct {
 	dataDir             string               // where its data lies, on a machine with files of its own
 	empty               bool                 // the disk was wiped and nothing has been written to it since
 	wipes               int                  // since ready
+	lostDatabase        bool                 // it has started without its database file since ready
 	restored            *restored            // nil unless the data directory that it uses came from a snapshot
 	restoredDirs        map[uint64]*restored // by the number of the directory, because it may return to an earlier one
 	defragmented        int                  // times its database file was made anew, since ready and since its last compaction
@@ -253,6 +254,8 @@ func (m *Model) observeDB(e *event.Event) {
 		if e.Rev > mb.compacted { // else it starts, and applies its log again
 			mb.compacted, mb.defragmented = e.Rev, 0
 		}
+	case "missing":
+		mb.lostDatabase = mb.lostDatabase || m.ready && !mb.empty
 	case "defragmenting":
 		mb.defragmenting = true
 	case "defragmented":

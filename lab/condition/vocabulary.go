@@ -419,6 +419,10 @@ var functions = sync.OnceValue(func() map[string]function {
 		"wiped": {"wiped(m)",
 			"the number of times the member's disk was wiped since the first prompt; use m.wiped to test whether it " +
 				"is empty now", []argument{aMember}, 0, func(_ *Model, a arguments) starlark.Value { return number(a.member(0).wipes) }},
+		"lost_database": {"lost_database(m)",
+			"True if the member has been started without its member/snap/db since the first prompt, even if etcd " +
+				"then rebuilt it. A wiped disk does not count", []argument{aMember}, 0,
+			func(_ *Model, a arguments) starlark.Value { return starlark.Bool(a.member(0).lostDatabase) }},
 		"called": {"called(method, m)",
 			"the number of successful calls to a method (Compact, Defragment, MoveLeader, ...) since the first " +
 				"prompt; the responding member m is optional", []argument{aString, aMember}, 1, calledOf},

@@ -50,6 +50,9 @@ func (rt *Runtime) dirFor(s *service, at string) (*disk.Dir, error) {
 // readDir reads a data directory from plain files. If there are none, it returns an empty one.
 func (rt *Runtime) readDir(s *service, snapDir, logFile string) (*disk.Dir, error) {
 	database, _ := rt.files.ReadFile(path.Join(snapDir, dbFile)) // OpenDir handles missing files
+	if n := s.node; len(database) == 0 && rt.expectsDatabase(n, snapDir) {
+		rt.Emit(event.Event{Type: event.DB, Member: n.name, What: "missing"})
+	}
 	b, err := rt.files.ReadFile(logFile)
 	switch {
 	case err != nil && len(database) == 0:
@@ -72,6 +75,13 @@ func (rt *Runtime) readDir(s *service, snapDir, logFile string) (*disk.Dir, erro
 		snapshot, _ = rt.files.ReadFile(path.Join(snapDir, c.Snapshot.ID+".snap"))
 	}
 	return member.OpenDir(s.Version, c, snapshot, database)
+}
+
+// expectsDatabase reports whether a member has run with this directory, and no event has called it empty since.
+func (rt *Runtime) expectsDatabase(n *Node, snapDir string) bool {
+	rt.mu.Lock()
+	defer rt.mu.Unlock()
+	return n.lastProc != nil && snapDir == path.Join(n.dataDir, "member/snap") && !n.emptied.Load()
 }
 
 // missingWAL explains why a database without a log does not start. etcd treats it as a new member.

@@ -178,8 +178,8 @@ export interface DbEvent extends Base<"db"> {
   readonly member: string;
   readonly bytes?: number;
   readonly used?: number;
-  /** What made it so, if it was a request: rev is up to where its history was compacted. */
-  readonly what?: "compacted" | "defragmenting" | "defragmented";
+  /** The request that changed it, or that a start did not find it. The history is compacted up to `rev`. */
+  readonly what?: "compacted" | "defragmenting" | "defragmented" | "missing";
   readonly rev?: number;
 }
 
