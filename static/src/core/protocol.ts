@@ -62,6 +62,8 @@ export interface StartRequest {
   readonly hashed?: boolean;
   /** Save no checkpoints, because nobody returns to this run. */
   readonly transient?: boolean;
+  /** Numbers the request. Its `started` reply has the same number. */
+  readonly turn?: number;
 }
 
 export type Request =
@@ -103,6 +105,7 @@ export type Reply =
       readonly world: World;
       readonly seed: number;
       readonly exercise?: ExerciseName;
+      readonly turn?: number;
     }
   /**
    * At most 60 batches a second; an empty one says that time has passed. `now`

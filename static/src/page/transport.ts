@@ -19,6 +19,10 @@ export class WorkerTransport implements Transport {
    * because a stalled download or a Worker that failed to load says nothing more.
    */
   private repeat: (() => Event) | null | "done" = null;
+  /** Counts the start requests. */
+  private turn = 0;
+  /** Whether the replies that arrive now belong to a run that a later start request has replaced. */
+  private replaced = false;
 
   constructor(url: string) {
     this.worker = new Worker(url, { name: "lab" });
@@ -32,8 +36,9 @@ export class WorkerTransport implements Transport {
   }
 
   send(request: Request): void {
-    this.worker.postMessage(request);
+    this.worker.postMessage(request.type === "start" ? { ...request, turn: ++this.turn } : request);
     if (request.type === "start") {
+      this.replaced = true;
       queueMicrotask(() => {
         const { repeat } = this;
         this.repeat = "done";
@@ -48,8 +53,16 @@ export class WorkerTransport implements Transport {
     this.repeat = this.repeat === "done" ? "done" : repeat;
   }
 
+  /** Reports whether the page would take a replaced run's reply for the arrival of the run that it is waiting for. */
+  private misleads(reply: Reply): boolean {
+    if (reply.type === "started") {
+      this.replaced = reply.turn !== undefined && reply.turn !== this.turn;
+    }
+    return this.replaced && (reply.type === "ready" || reply.type === "status" || reply.type === "crash");
+  }
+
   listen(reply: (reply: Reply) => void, failed: (text: string) => void): void {
-    this.worker.addEventListener("message", (message: MessageEvent<Reply>) => reply(message.data));
+    this.worker.addEventListener("message", ({ data }: MessageEvent<Reply>) => this.misleads(data) || reply(data));
     this.worker.addEventListener("error", (error) => failed(error.message || "the Worker could not be loaded"));
     this.worker.addEventListener("messageerror", () => failed("a message from the Worker could not be read"));
   }

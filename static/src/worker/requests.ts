@@ -19,6 +19,7 @@ export function optionsOf(request: StartRequest): Omit<SessionOptions, "module" 
     exercise: recording?.exercise ?? (exercise && { id: exercise.id, sha256: exercise.sha256 }),
     speed: recording === undefined ? (request.speed ?? 1) : 0,
     hashed: request.hashed ?? false,
+    turn: request.turn,
   };
 }
 

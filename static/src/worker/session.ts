@@ -52,6 +52,8 @@ export interface SessionOptions {
   readonly speed: number;
   /** Keep the event hash. */
   readonly hashed: boolean;
+  /** The number of the start request. */
+  readonly turn?: number | undefined;
   readonly post: (reply: Reply) => void;
   /** Real milliseconds. */
   readonly clock: () => number;
@@ -116,8 +118,8 @@ export class Session {
     this.#speed = options.speed;
     this.#last = options.clock();
     this.#host = new Host(options.module, options.world, options.seed, options.hashed, options.epoch, start);
-    const { lab, world, seed, exercise, post } = options;
-    post({ type: "started", lab, world, seed, ...(exercise && { exercise }) });
+    const { lab, world, seed, exercise, turn, post } = options;
+    post({ type: "started", lab, world, seed, ...(exercise && { exercise }), ...(turn !== undefined && { turn }) });
     for (const stamped of start?.inputs ?? []) {
       this.#inputs.push(stamped);
       this.#inputBytes += recordedBytes(stamped[1]);

@@ -120,3 +120,31 @@ test("a typed line runs after the lines that wait, unless a command asks for it"
   await visit.type("echo input $d");
   await visit.shows("input early-late");
 });
+
+test("a line that waits for the second of two starts survives the first one's replies", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/exercises/kill-the-leader/`);
+  await visit.prompt();
+  // The lab's replies are held back, like those that a busy page has not read yet.
+  const gate = await page.evaluateHandle(() => {
+    const { askSteppedLab } = window;
+    const gate = { starts: 0, open: () => {} };
+    const opened = new Promise<void>((resolve) => (gate.open = resolve));
+    window.askSteppedLab = async (worker, requests) => {
+      if (requests.includes('"type":"start"') && ++gate.starts === 1) {
+        await opened;
+      }
+      return askSteppedLab(worker, requests);
+    };
+    return gate;
+  });
+  const startOver = page.getByRole("button", { name: "Start over" });
+  await startOver.click();
+  await visit.until("the first start", () => gate.evaluate(({ starts }) => starts === 1));
+  await startOver.click();
+  await visit.type("echo line $((1 + 1))");
+  await visit.type("echo line $((1 + 2))");
+  await gate.evaluate(({ open }) => open());
+  await visit.shows("line 2");
+  await visit.shows("line 3");
+});
