@@ -106,6 +106,13 @@ async function correctTheSample(server: WorkshopServer): Promise<void> {
   await sees(gamma, "disabled the payments page");
   await sees(gamma, "Correction: Task 1");
   await inspect("learner", gamma);
+  await gamma.setViewportSize({ width: 375, height: 800 });
+  const notices = gamma.locator(".callout.corrections");
+  const height = await notices.evaluate((box) => box.getBoundingClientRect().height);
+  assert.ok(height > 0 && height < 48, `the notices take ${height} px, not one line`);
+  await notices.getByText("1 correction by staff").click();
+  await notices.getByText("The key says disabled.").waitFor();
+  await inspect("phone", gamma);
 
   await press(staff, "Undo the correction");
   await staff.locator("[data-confirmation]").getByRole("button", { name: "Undo the correction" }).click();

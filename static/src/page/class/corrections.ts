@@ -43,7 +43,7 @@ export async function refreshCorrections(revision: string): Promise<void> {
     return;
   }
   correctedTexts.value = new Map(
-    body.tasks.flatMap(({ specs, task, notices }) => specs.map((spec) => [spec, notices.map(callout).join("") + task])),
+    body.tasks.flatMap(({ specs, task, notices }) => specs.map((spec) => [spec, callout(notices) + task])),
   );
   recentCorrections.value = body.tasks.flatMap(({ title, notices }) =>
     notices
@@ -70,8 +70,15 @@ function effect({ kind, step, stepTitle, pool, mayLower }: Notice): string {
   return text.corrected[kind];
 }
 
-function callout(notice: Notice): string {
-  const box = element("div", "callout warning");
-  box.append(element("p", "callout-title", text.correction), element("p", "user-text", describe(notice)));
+/** Returns a task's notices folded into one line, because a recent one is also shown in full as a message. */
+function callout(notices: readonly Notice[]): string {
+  if (notices.length === 0) {
+    return "";
+  }
+  const box = element("details", "callout warning corrections");
+  box.append(
+    element("summary", "callout-title", text.corrections(notices.length)),
+    ...notices.map((notice) => element("p", "user-text", describe(notice))),
+  );
   return box.outerHTML;
 }

@@ -9,7 +9,7 @@ export const live = inLocale({
   notFound: "This does not exist, or you do not have access to it.",
   signedOut: "You are not signed in to this workshop.",
   dismiss: "Dismiss",
-  correction: "Correction",
+  corrections: (count: number) => (count === 1 ? "1 correction by staff" : `${count} corrections by staff`),
   correctionOf: (task: string) => `Correction: ${task}`,
   correctionReason: (reason: string) => `Reason: ${reason}`,
   corrected: {
