@@ -89,6 +89,8 @@ func (c *inspectedCluster) Accepts(from, address string, port int) bool {
 
 func (c *inspectedCluster) Tools() map[string]shell.Command { return c.w.tools }
 
+func (c *inspectedCluster) EtcdRelease() string { return c.w.config.EtcdRelease() }
+
 func (c *inspectedCluster) Decrypt(key, value []byte) []byte { return c.w.kube.Decrypt(key, value) }
 
 func (c *inspectedCluster) Generation() uint64 {

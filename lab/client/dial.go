@@ -473,7 +473,7 @@ func again(err error, p policy) bool {
 }
 
 func (c *client) warn(conn *rpc.Conn, method string, attempt int, err error) {
-	if c.config.Retry == nil {
+	if c.config.Retry == nil || method == api.RangeStreamMethod { // the warning is from the interceptor of unary calls
 		return
 	}
 	a := Attempt{Target: c.target(), Method: method, N: attempt, Err: err}
@@ -487,6 +487,9 @@ func (c *client) warn(conn *rpc.Conn, method string, attempt int, err error) {
 func (c *client) once(ctx context.Context, conn *rpc.Conn, method string, body []byte, resp any, w what) error {
 	if err := fits("trying to send", len(body), cmp.Or(c.config.SendBytesMax, sendBytesMax), false); err != nil {
 		return err
+	}
+	if method == api.RangeStreamMethod {
+		return c.receiveRange(ctx, conn, body, resp.(*api.RangeResponse), w)
 	}
 	got, err := conn.Call(ctx, method, body, network.Label{Msg: "request", Method: short(method), Key: shown(w.key, keyShown)})
 	if errors.Is(err, rpc.ErrClosed) {
@@ -528,7 +531,10 @@ func disconnected(reason error) error {
 	return &Error{Code: Unavailable, Desc: "error reading from server: " + text, cause: event.CauseDisconnected}
 }
 
-func short(method string) string { return method[strings.LastIndexByte(method, '/')+1:] }
+func short(method string) string {
+	method = ReportedMethod(method)
+	return method[strings.LastIndexByte(method, '/')+1:]
+}
 
 // What events show of a key and a value, in bytes.
 const (

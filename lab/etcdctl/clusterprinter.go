@@ -18,12 +18,8 @@ func (u unsupported) memberUpdate(uint64, *api.MemberUpdateResponse) error     {
 func (u unsupported) memberPromote(uint64, *api.MemberPromoteResponse) error   { return u.fail() }
 func (u unsupported) moveLeader(uint64, uint64, *api.MoveLeaderResponse) error { return u.fail() }
 
-func (p *jsonPrinter) memberAdd(r *api.MemberAddResponse) error                   { return p.write(r) }
-func (p *jsonPrinter) memberRemove(_ uint64, r *api.MemberRemoveResponse) error   { return p.write(r) }
-func (p *jsonPrinter) memberUpdate(_ uint64, r *api.MemberUpdateResponse) error   { return p.write(r) }
-func (p *jsonPrinter) memberPromote(_ uint64, r *api.MemberPromoteResponse) error { return p.write(r) }
-func (p *jsonPrinter) moveLeader(_, _ uint64, r *api.MoveLeaderResponse) error    { return p.write(r) }
-func (p *protobufPrinter) memberAdd(r *api.MemberAddResponse) error               { return p.write(r) }
+func (p *jsonPrinter) moveLeader(_, _ uint64, r *api.MoveLeaderResponse) error { return p.write(r) }
+func (p *protobufPrinter) memberAdd(r *api.MemberAddResponse) error            { return p.write(r) }
 func (p *protobufPrinter) memberRemove(_ uint64, r *api.MemberRemoveResponse) error {
 	return p.write(r)
 }

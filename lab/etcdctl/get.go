@@ -15,6 +15,7 @@ type getOptions struct {
 	limit, rev                                       int64
 	prefix, fromKey, keysOnly, countOnly, valuesOnly bool
 	minCreate, maxCreate, minMod, maxMod             int64
+	stream                                           bool
 }
 
 func (c *ctl) get() *cobra.Command {
@@ -44,6 +45,9 @@ func (c *ctl) getCommand() (*cobra.Command, *getOptions) {
 	f.Int64Var(&o.maxCreate, "max-create-rev", 0, "Maximum create revision")
 	f.Int64Var(&o.minMod, "min-mod-rev", 0, "Minimum modification revision")
 	f.Int64Var(&o.maxMod, "max-mod-rev", 0, "Maximum modification revision")
+	if c.Release().Minor >= 7 {
+		f.BoolVar(&o.stream, "stream", false, "Use the RangeStream RPC")
+	}
 	return command, o
 }
 
@@ -51,6 +55,9 @@ func (c *ctl) runGet(command *cobra.Command, args []string, o *getOptions) error
 	request, err := o.request(args)
 	if err != nil {
 		return err
+	}
+	if o.stream {
+		return call(c, command, request, client.RangeStream, o.show)
 	}
 	return call(c, command, request, client.Client.Range, o.show)
 }

@@ -24,16 +24,17 @@ type printer interface {
 	clusterPrinter
 }
 
-func newPrinter(format string, hex bool, stdout, stderr io.Writer) (printer, error) {
+func newPrinter(format string, hex bool, p *tool.Process) (printer, error) {
+	stdout, stderr := p.Stdout, p.Stderr
 	switch format {
 	case "simple":
 		return &simplePrinter{out: stdout, err: stderr, hex: hex}, nil
 	case "fields":
 		return &fieldsPrinter{out: stdout, hex: hex}, nil
 	case "json":
-		return &jsonPrinter{out: stdout, hex: hex}, nil
+		return &jsonPrinter{out: stdout, hex: hex, hexChanges: hex && p.Release().Minor >= 7}, nil
 	case "table":
-		return &tablePrinter{unsupported: "table", out: stdout}, nil
+		return &tablePrinter{unsupported: "table", Process: p}, nil
 	case "protobuf":
 		return &protobufPrinter{unsupported: "protobuf", out: stdout}, nil
 	}
@@ -74,10 +75,12 @@ func (p *protobufPrinter) del(r *api.DeleteRangeResponse) error       { return p
 func (p *protobufPrinter) alarm(r *api.AlarmResponse) error           { return p.write(r) }
 func (p *protobufPrinter) memberList(r *api.MemberListResponse) error { return p.write(r) }
 
-// jsonPrinter writes each answer as one line; only a member list heeds --hex.
+// jsonPrinter writes each answer as one line; only members heed --hex.
 type jsonPrinter struct {
 	out io.Writer
 	hex bool
+	// hexChanges selects the form of etcd 3.7, which also applies --hex to membership changes.
+	hexChanges bool
 }
 
 func (p *jsonPrinter) write(v any) error {
@@ -121,8 +124,8 @@ type (
 )
 
 func (p *jsonPrinter) memberList(r *api.MemberListResponse) error {
-	if !p.hex {
-		return p.write(r)
+	if !p.hex || p.hexChanges {
+		return p.writeMembers(r, r.Header, nil, r.Members)
 	}
 	list := struct {
 		Header  hexHeader   `json:"header"`

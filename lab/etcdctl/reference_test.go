@@ -4,6 +4,7 @@ import (
 	"io"
 	"testing"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/golden"
 	"quorumlab/lab/internal/reference"
 	"quorumlab/lab/internal/tool"
@@ -15,7 +16,7 @@ func TestReferenceIsUpToDate(t *testing.T) {
 	golden.Check(t, "../../content/reference/etcdctl.md", reference.Page{
 		Title:   "etcdctl",
 		Summary: "The etcdctl 3.6 commands and flags that are available in the lab.",
-		Intro: "`etcdctl` " + tool.Version + " sends requests to the endpoints of a running cluster. " +
+		Intro: "`etcdctl` " + etcdversion.Default.String() + " sends requests to the endpoints of a running cluster. " +
 			"To work with files offline, use [etcdutl](/reference/etcdutl/). " +
 			"You can shorten a command to any unambiguous prefix: `etcdctl memb list`.",
 		Body: reference.Commands(c.root()),

@@ -100,11 +100,11 @@ func (p *simplePrinter) health(list []endpointHealth) error {
 // tablePrinter is -w table; only lists have one.
 type tablePrinter struct {
 	unsupported
-	out io.Writer
+	*tool.Process
 }
 
 func (p *tablePrinter) memberList(r *api.MemberListResponse) error {
-	tool.Table(p.out, []string{"ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"}, memberRows(r))
+	p.Table([]string{"ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"}, memberRows(r))
 	return nil
 }
 
@@ -114,12 +114,12 @@ func (p *tablePrinter) status(s []endpointStatus) error {
 		"is leader", "is learner", "raft term", "raft index", "raft applied index", "errors",
 		"downgrade target version", "downgrade enabled",
 	}
-	tool.Table(p.out, header, statusRows(s))
+	p.Table(header, statusRows(s))
 	return nil
 }
 
 func (p *tablePrinter) hashKV(h []endpointHash) error {
-	tool.Table(p.out, []string{"endpoint", "hash", "hash_revision"}, hashRows(h))
+	p.Table([]string{"endpoint", "hash", "hash_revision"}, hashRows(h))
 	return nil
 }
 
@@ -128,7 +128,7 @@ func (p *tablePrinter) health(list []endpointHealth) error {
 	for _, h := range list {
 		rows = append(rows, []string{h.Endpoint, strconv.FormatBool(h.Health), h.Took, h.Error})
 	}
-	tool.Table(p.out, []string{"endpoint", "health", "took", "error"}, rows)
+	p.Table([]string{"endpoint", "health", "took", "error"}, rows)
 	return nil
 }
 

@@ -14,7 +14,7 @@ import (
 
 // usage prints a command's help in etcdctl's layout.
 func usage(p *tool.Process, c *cobra.Command) {
-	defer p.NoticeRelease()
+	defer p.NoticeHelp()
 	t := tabwriter.NewWriter(p.Stdout, 0, 8, 1, '\t', 0)
 	u := &usageWriter{t}
 	u.section("NAME:", fmt.Sprintf("%s - %s", nameBelow(c, c.Root()), c.Short))

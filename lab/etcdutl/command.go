@@ -79,18 +79,24 @@ type utl struct {
 	world Restorer
 	emit  func(event.Event)
 	cache *transfer.Cache
+
+	lockTimeout time.Duration // zero waits forever
 }
 
 func (u *utl) root() *cobra.Command {
 	root := &cobra.Command{Use: "etcdutl", Short: "An administrative command line tool for etcd3.", SuggestFor: []string{"etcdutl"}}
 	root.PersistentFlags().StringP("write-out", "w", "simple", "set the output format (fields, json, protobuf, simple, table)")
 	root.AddCommand(u.defrag(), u.snapshot(), u.hashKV(), u.version(), u.Completion("etcdutl", offers), u.migrate())
+	if u.Release().Minor >= 7 {
+		root.PersistentFlags().DurationVar(&u.lockTimeout, "timeout", 10*time.Second,
+			"time to wait to obtain a file lock on db file, 0 to block indefinitely")
+	}
 	if u.Release().Minor == 5 {
 		root.AddCommand(u.check())
 	}
 	root.SetHelpFunc(func(of *cobra.Command, _ []string) {
 		fmt.Fprint(u.Stdout, of.UsageString())
-		u.NoticeRelease()
+		u.NoticeHelp()
 	})
 	return root
 }

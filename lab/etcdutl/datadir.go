@@ -145,7 +145,7 @@ func (u *utl) runMigrate(dir, target string) error {
 	if err != nil {
 		return u.panics("failed to open database")
 	}
-	current, _ := etcdversion.Parse(cmp.Or(f.Version, tool.Version))
+	current, _ := etcdversion.Parse(cmp.Or(f.Version, etcdversion.Default.String()))
 	switch wanted, err := etcdversion.Parse(target + ".0"); {
 	case wanted.Minor == current.Minor:
 		u.log("", "etcdutl/migrate_command.go:139", "storage version up-to-date", tool.Field{Key: "storage-version", Value: target})

@@ -70,7 +70,7 @@ func (u *utl) print(format string, r report) error {
 	case "simple":
 		tool.Lines(u.Stdout, [][]string{r.row})
 	case "table":
-		tool.Table(u.Stdout, r.header, [][]string{r.row})
+		u.Table(r.header, [][]string{r.row})
 	case "fields":
 		for _, f := range r.fields {
 			fmt.Fprintf(u.Stdout, "%q : %s\n", f[0], f[1])

@@ -4,6 +4,7 @@ import (
 	"io"
 	"testing"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/golden"
 	"quorumlab/lab/internal/reference"
 	"quorumlab/lab/internal/tool"
@@ -15,7 +16,7 @@ func TestReferenceIsUpToDate(t *testing.T) {
 	golden.Check(t, "../../content/reference/etcdutl.md", reference.Page{
 		Title:   "etcdutl",
 		Summary: "The etcdutl 3.6 commands and flags that are available in the lab.",
-		Intro: "`etcdutl` " + tool.Version + " works offline, on snapshots and the data directories of stopped members. " +
+		Intro: "`etcdutl` " + etcdversion.Default.String() + " works offline, on snapshots and the data directories of stopped members. " +
 			"For running members, use [etcdctl](/reference/etcdctl/).",
 		Body: reference.Commands(u.root()),
 	}.Text())

@@ -38,6 +38,7 @@ func (u *utl) runStatus(command *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	u.lockTimeout = 0 // this command opens the file itself, and ignores --timeout
 	if err := u.awaitLock(args[0], ""); err != nil {
 		return err
 	}

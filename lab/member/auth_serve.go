@@ -67,6 +67,11 @@ func (m *Member) askAuth(ctx context.Context, question any) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if _, status := question.(*api.AuthStatusRequest); status && m.version().Minor >= 7 { // anybody may ask
+		return &api.AuthStatusResponse{
+			Header: m.header(), Enabled: m.machine.auth.Enabled(), AuthRevision: m.machine.auth.Revision(),
+		}, nil
+	}
 	resp, err := m.machine.auth.Ask(who, question)
 	if err != nil {
 		return nil, err

@@ -250,7 +250,7 @@ func callType(name string) string {
 	switch name {
 	case "Watch", "LeaseKeepAlive":
 		return "bidi_stream"
-	case "Snapshot":
+	case "Snapshot", "RangeStream":
 		return "server_stream"
 	}
 	return "unary"

@@ -100,6 +100,9 @@ func (m *Member) dispatch(ctx context.Context, method string, body []byte, send 
 	if n, limit := len(body), m.maxRequestBytes()+grpcOverhead; n > limit {
 		return nil, &rpc.Failure{Code: "ResourceExhausted", Text: fmt.Sprintf("grpc: received message larger than max (%d vs. %d)", n, limit)}
 	}
+	if method == api.RangeStreamMethod && !m.hasRangeStream() {
+		return nil, errNoRangeStream
+	}
 	if m.isLearner() && !learnerMay(method, body) {
 		return nil, errLearner
 	}
@@ -109,6 +112,8 @@ func (m *Member) dispatch(ctx context.Context, method string, body []byte, send 
 	switch method {
 	case "/etcdserverpb.KV/Range":
 		return serve(body, func(r *api.RangeRequest) (any, error) { return m.rangeKeys(ctx, r) })
+	case api.RangeStreamMethod:
+		return serve(body, func(r *api.RangeRequest) (any, error) { return nil, m.rangeStream(ctx, r, send) })
 	case "/etcdserverpb.KV/Put":
 		return serve(body, func(r *api.PutRequest) (any, error) { return m.put(ctx, r) })
 	case "/etcdserverpb.KV/DeleteRange":
@@ -179,6 +184,7 @@ func (m *Member) rangeKeys(ctx context.Context, r *api.RangeRequest) (any, error
 	if err != nil {
 		return nil, err
 	}
+	m.dropLeases(r, resp)
 	rev := resp.Header.Revision
 	resp.Header = m.header()
 	resp.Header.Revision = rev

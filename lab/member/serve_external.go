@@ -70,7 +70,7 @@ func intercepted(ctx context.Context, handle rpc.Handler) rpc.Handler {
 
 func (m *Member) serveCall(call *grpcwire.Call, remote string) {
 	ctx, method := call.Context(), call.Method()
-	if err := checkMethod(method); err != nil {
+	if err := m.checkMethod(method); err != nil {
 		call.Finish(nil, network.Label{}, err)
 		return
 	}
@@ -96,7 +96,10 @@ func (m *Member) serveCall(call *grpcwire.Call, remote string) {
 }
 
 // checkMethod returns gRPC's error for a method that etcd does not have.
-func checkMethod(method string) error {
+func (m *Member) checkMethod(method string) error {
+	if method == api.RangeStreamMethod && m.hasRangeStream() {
+		return nil
+	}
 	if api.RouteOf(method) != nil || method == "/grpc.health.v1.Health/Check" || method == "/grpc.health.v1.Health/Watch" {
 		return nil
 	}

@@ -47,7 +47,11 @@ func (m *Member) txn(ctx context.Context, r *api.TxnRequest) (any, error) {
 		return nil, err
 	}
 	if !txn.ReadOnly(r) {
-		return m.write(ctx, &Command{Txn: r})
+		resp, err := m.write(ctx, &Command{Txn: r})
+		if applied, ok := resp.(*api.TxnResponse); ok && err == nil {
+			m.dropLeasesInTxn(r, applied)
+		}
+		return resp, err
 	}
 	if err := m.readable(ctx, txn.Serializable(r)); err != nil {
 		return nil, err
@@ -67,6 +71,7 @@ func (m *Member) txn(ctx context.Context, r *api.TxnRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	m.dropLeasesInTxn(r, resp)
 	m.metrics.transaction(r, resp)
 	m.setHeader(resp)
 	return resp, nil

@@ -33,6 +33,8 @@ type Cluster interface {
 	Accepts(from, address string, port int) bool
 	// Tools returns the commands that the learner has, in addition to the shell's own.
 	Tools() map[string]shell.Command
+	// EtcdRelease returns the version of the tools, such as "3.7.4".
+	EtcdRelease() string
 	// Decrypt returns a stored value as an API server reads it, or unchanged if none can.
 	Decrypt(key, value []byte) []byte
 	// Writer returns the systemd unit that changed a file last, or "".

@@ -11,16 +11,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/olekukonko/tablewriter"
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/files"
 	"quorumlab/lab/shell"
 )
-
-// Version is the release whose output the tools reproduce.
-const Version = "3.6.16"
 
 // Exit codes, as etcd's own (pkg/cobrautl).
 const (
@@ -82,12 +78,28 @@ func (p *Process) Notice(text string) {
 	}
 }
 
-// NoticeRelease is called by commands that differ between the versions of the real tool.
+// NoticeRelease is called by commands whose output differs in older versions of the real tool.
 func (p *Process) NoticeRelease() {
-	if v := p.Release(); v.Minor != etcdversion.Default.Minor {
+	if v := p.Release(); v.Minor < etcdversion.Default.Minor {
 		p.Notice(fmt.Sprintf("these are the commands and output of %s: the lab does not simulate those of %s",
 			etcdversion.Default.Series(), v.Series()))
 	}
+}
+
+// NoticeHelp is called after a help text, which has the default version's layout in every version.
+func (p *Process) NoticeHelp() {
+	p.NoticeRelease()
+	if v := p.Release(); v.Minor > etcdversion.Default.Minor {
+		p.Notice("the lab does not simulate the layout of the help of " + v.Series())
+	}
+}
+
+// LibraryVersion returns the version in the source paths of log lines. An older tool logs like the default one.
+func (p *Process) LibraryVersion() string {
+	if v := p.Release(); v.Minor > etcdversion.Default.Minor {
+		return v.String()
+	}
+	return etcdversion.Default.String()
 }
 
 // Release returns the version that the tool reports.
@@ -193,17 +205,6 @@ func (p *Process) Code(exit *Exit) int {
 func AsExit(err error) (*Exit, bool) {
 	var exit *Exit
 	return exit, errors.As(err, &exit)
-}
-
-// Table draws rows as etcd's -w table does.
-func Table(w io.Writer, header []string, rows [][]string) {
-	t := tablewriter.NewWriter(w)
-	t.SetHeader(header)
-	for _, row := range rows {
-		t.Append(row)
-	}
-	t.SetAlignment(tablewriter.ALIGN_RIGHT)
-	t.Render()
 }
 
 // Lines prints rows as -w simple does.

@@ -22,7 +22,7 @@ func (t *Tunnel) observer(c *connection, wire *network.Conn, node *etcdproc.Node
 		return onLargeStack(func(
 			ctx context.Context, method string, body []byte, send func([]byte, network.Label) error,
 		) ([]byte, network.Label, error) {
-			route := api.RouteOf(method)
+			route := api.RouteOf(client.ReportedMethod(method))
 			if route == nil {
 				return next(ctx, method, body, send)
 			}
@@ -30,7 +30,7 @@ func (t *Tunnel) observer(c *connection, wire *network.Conn, node *etcdproc.Node
 			_ = api.Unmarshal(body, request) // the member reports a malformed request
 			asked := client.RequestEvent(request)
 			asked.ID, asked.Client, asked.Member = t.env.NextID(), t.env.Host.Name(), node.Name()
-			asked.Method = path.Base(method)
+			asked.Method = path.Base(route.Method)
 			t.env.Emit(asked)
 			wire.Announce(network.Label{Msg: "request", Method: asked.Method, Key: asked.Key})
 
@@ -42,8 +42,11 @@ func (t *Tunnel) observer(c *connection, wire *network.Conn, node *etcdproc.Node
 				}
 				ctx = context.WithoutCancel(ctx) // like a proposal that is already on its way to the leader
 			}
+			if method == api.RangeStreamMethod {
+				send = summarizing(send, response.(*api.RangeResponse))
+			}
 			last, label, err := next(ctx, method, body, send)
-			if err == nil && api.Unmarshal(last, response) == nil && t.useLoopback(response) {
+			if err == nil && last != nil && api.Unmarshal(last, response) == nil && t.useLoopback(response) {
 				last = api.Marshal(response)
 			}
 			t.env.Emit(client.ReplyEvent(&asked, response, err))
@@ -52,6 +55,16 @@ func (t *Tunnel) observer(c *connection, wire *network.Conn, node *etcdproc.Node
 			}
 			return last, label, err
 		})
+	}
+}
+
+// summarizing merges the chunks of a RangeStream as they are sent. It retains only the first key, which is all that an
+// event shows.
+func summarizing(send func([]byte, network.Label) error, summary *api.RangeResponse) func([]byte, network.Label) error {
+	return func(chunk []byte, label network.Label) error {
+		_ = summary.Merge(chunk) // the member encoded it
+		summary.Kvs = summary.Kvs[:min(len(summary.Kvs), 1)]
+		return send(chunk, label)
 	}
 }
 
