@@ -104,6 +104,26 @@ func load(t *testing.T, fsys fstest.MapFS) *Exercise {
 	return all[0]
 }
 
+func TestAnExerciseChoosesItsEtcd(t *testing.T) {
+	with := func(field string) fstest.MapFS {
+		return folder(map[string]string{"exercise.yaml": strings.Replace(good, "members: 3", field, 1)})
+	}
+	if e := load(t, with(`members: 3, etcd: "3.7"`)); !strings.Contains(string(e.JSON), `"etcd":"3.7"`) {
+		t.Errorf("the version is not in %s", e.JSON)
+	}
+	if load(t, with(`members: 3, etcd: "3.6"`)).SHA256 != load(t, folder(nil)).SHA256 {
+		t.Error("naming the default changes the hash")
+	}
+	for field, want := range map[string]string{
+		`members: 3, etcd: "3.4"`:        "etcd: expected 3.6 or",
+		`topology: kubeadm, etcd: "3.7"`: "cannot be combined with a topology",
+	} {
+		if _, err := Load(Folder{FS: with(field)}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", field, err, want)
+		}
+	}
+}
+
 func TestLoad(t *testing.T) {
 	e := load(t, folder(nil))
 	want := `{"id":"some-exercise","never":[{"costs":1,"say":"No.","when":"quorum_lost"}],"par":{"commands":3,"unavailableMs":2500},"start":"etcdctl put name John","steps":[` +

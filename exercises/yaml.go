@@ -11,6 +11,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/sitespec"
 	"quorumlab/internal/yamlerror"
 	"quorumlab/lab/condition"
@@ -284,6 +285,7 @@ func (y *yamlReader) cluster() value {
 	w := &y.reader.exercise.World
 	var snapshotCount int
 	var siteSpecs, rttSpecs []string
+	var etcd string
 	fields := []field{
 		{"members", false, "The initial number of etcd members. Required unless topology is set.", y.number(&w.Members, 1, recording.MaxMembers)},
 		{"topology", false,
@@ -291,6 +293,8 @@ func (y *yamlReader) cluster() value {
 				"etcd), external (two control plane nodes and three etcd machines) or bare (three machines with " +
 				"nothing installed). It determines the number of members.", value{oneOf(recording.Topologies), y.text(&w.Topology).read}},
 		{"workers", false, "The number of worker nodes in the topology. Defaults to 1, or 2 for stacked.", y.number(&w.Workers, 1, recording.MaxWorkers)},
+		{"etcd", false, fmt.Sprintf("The version of etcd and its tools, in quotes: %s. Defaults to %s. A topology cannot have it.",
+			etcdversion.ChoiceList(), etcdversion.Default.Series()), y.text(&etcd)},
 		{"machines", false,
 			"The total number of machines (m1, m2, …), including those for members that are added later.", y.number(&y.reader.machines, 1, recording.MaxMembers)},
 		{"sites", false,
@@ -316,6 +320,9 @@ func (y *yamlReader) cluster() value {
 			w.Members = w.Size()
 		case w.Topology == "" && n.Kind == yaml.MappingNode && !slices.ContainsFunc(n.Content, func(one *yaml.Node) bool { return one.Value == "members" || one.Value == "topology" }):
 			y.mistake(n, "a cluster must set members or topology")
+		}
+		if err := w.SetEtcd(etcd); err != nil {
+			y.mistake(n, "etcd: %v", err)
 		}
 		checked := *w
 		if err := checked.Check(); err != nil {

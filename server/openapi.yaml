@@ -655,6 +655,7 @@ components:
               micros: { type: integer, minimum: 100, maximum: 20000000 }
         heartbeatMillis: { type: integer, minimum: 0, maximum: 10000, description: Every member's --heartbeat-interval. }
         electionMillis: { type: integer, minimum: 0, maximum: 50000, description: Every member's --election-timeout. }
+        etcd: { type: string, description: "The minor version of the members and tools, such as 3.7. Absent means 3.6." }
     Verdict:
       type: object
       required: [exercise, title, passed, complete, points, of, seconds, commands, unavailableMs, revealed, steps, exerciseSha256, lab, ticks, events, eventsSha256]

@@ -60,6 +60,11 @@ func boot(n uint32) uint32 {
 	return 0
 }
 
+// choosesEtcd is never called. Earlier labs ignore a world's etcd field, so hosts look for this export first.
+//
+//go:wasmexport choosesEtcd
+func choosesEtcd() {}
+
 //go:wasmexport input
 func input(n uint32) uint32 {
 	if world == nil || world.Input(in[:n]) != nil {

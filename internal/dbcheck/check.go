@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"quorumlab/internal/bolt"
+	"quorumlab/internal/etcdversion"
 )
 
 // MaxBytes is the largest file that callers should accept. etcd recommends a quota of at most 8 GiB, and a database
@@ -216,12 +217,13 @@ func (r *Report) judge(db *bolt.Checker, buckets *buckets, records *records) {
 	}
 	if buckets.unknown > 0 {
 		r.warn(KindUnknownBucket, "Unless another version of etcd wrote it, prefer another backup.",
-			"The database has a bucket that etcd 3.6 does not use.")
+			"The database has a bucket that etcd %s does not use.", etcdversion.Newest.Series())
 	}
 	for _, version := range []string{r.StorageVersion, r.ClusterVersion} {
-		if major, minor, ok := parseVersion(version); ok && (major != 3 || minor > 6) {
+		if major, minor, ok := parseVersion(version); ok && (major != 3 || int(minor) > etcdversion.Newest.Minor) {
 			r.warn(KindVersion, "Check and restore it with the `etcdutl` of that version.",
-				"The database is from etcd %d.%d, and this check knows the formats of 3.0 to 3.6.", major, minor)
+				"The database is from etcd %d.%d, and this check knows the formats of 3.0 to %s.",
+				major, minor, etcdversion.Newest.Series())
 			break
 		}
 	}

@@ -123,7 +123,7 @@ func TestDamage(t *testing.T) {
 	}{
 		{"copy of member/snap/db", slices.Concat(copied, make([]byte, 8*page)), "", "no checksum"},
 		{"one meta page", with(copied, 40, 1), "", "One of the two meta pages"},
-		{"later version", inRoot("3.6.0", "3.7"), "", "from etcd 3.7"},
+		{"later version", inRoot("3.6.0", "3.9"), "", "from etcd 3.9"},
 		{"empty", nil, "truncated", "is empty"},
 		{"one page", good[:page], "truncated", "only 4,096 bytes"},
 		{"half", good[:140_000], "truncated", "it has 140,000 bytes, but its database has 278,528"},

@@ -15,7 +15,7 @@ import (
 	"quorumlab/internal/readable"
 )
 
-// readers has a function for each bucket of etcd 3.6 (server/storage/schema), which reports whether a pair is valid.
+// readers has a function for each bucket of etcd 3.6 and 3.7 (server/storage/schema), which reports whether a pair is valid.
 var readers = map[string]func(r *records, key, value []byte) bool{
 	"alarm": (*records).alarm, "auth": (*records).auth, "authRoles": (*records).role, "authUsers": (*records).user,
 	"cluster": (*records).cluster, "key": (*records).revision, "lease": (*records).lease, "members": (*records).member,

@@ -1,6 +1,11 @@
 package dbcheck
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+
+	"quorumlab/internal/etcdversion"
+)
 
 // Report is the result of a check, and its JSON is the output of `quorumlab snapshot check --json`. It contains no
 // values. All its text is printable, and its lists are not nil.
@@ -128,4 +133,13 @@ type Provider struct {
 	Provider string `json:"provider"`
 	Key      string `json:"key"` // the name of the key or of the KMS plugin
 	Secrets  int64  `json:"secrets"`
+}
+
+// NeedsEtcd returns the oldest version that a simulation can run and that opens the database. It is the default if
+// the pages cannot be read.
+func (r *Report) NeedsEtcd() etcdversion.Version {
+	if r.Contents == nil {
+		return etcdversion.Default
+	}
+	return etcdversion.ForStorage(cmp.Or(r.StorageVersion, r.ClusterVersion))
 }

@@ -145,6 +145,10 @@ func TestRefusals(t *testing.T) {
 	if _, err := start(t, recording.World{Members: 3, Token: "refuse"}, 1, Options{}); !errors.As(err, &refused) || !strings.HasPrefix(refused.Text, "refused: {") {
 		t.Errorf("boot: %v", err)
 	}
+	// Like the labs of earlier releases, the probe would ignore this setting.
+	if _, err := start(t, recording.World{Members: 3, Etcd: "3.7"}, 1, Options{}); !errors.As(err, &refused) {
+		t.Errorf("a version of etcd: %v", err)
+	}
 	run, err := start(t, recording.World{Members: 3}, 1, Options{})
 	if err != nil {
 		t.Fatal(err)

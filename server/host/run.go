@@ -79,6 +79,9 @@ func (m *Module) newRun(ctx context.Context, rec *recording.Recording, opts Opti
 	if rec.Lab != m.sha256 {
 		return nil, &OtherLab{Recorded: rec.Lab, Here: m.sha256}
 	}
+	if rec.World.Etcd != "" && m.compiled.ExportedFunctions()["choosesEtcd"] == nil {
+		return nil, &Refused{Text: "world.etcd: this lab is from a release that cannot choose the version of etcd"}
+	}
 	boot, epoch, err := m.prepare(rec.World, rec.Seed)
 	if err != nil {
 		return nil, err

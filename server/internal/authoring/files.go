@@ -34,7 +34,7 @@ type exerciseFile struct {
 type clusterField struct {
 	Members, Workers             int           `yaml:",omitempty"`
 	Topology, Token, Epoch, Data string        `yaml:",omitempty"`
-	Shell                        string        `yaml:",omitempty"`
+	Shell, Etcd                  string        `yaml:",omitempty"`
 	Latency, Fsync               time.Duration `yaml:",omitempty"`
 	SnapshotCount                uint64        `yaml:"snapshot_count,omitempty"`
 	Sites, RTT                   []string      `yaml:",omitempty"`
@@ -58,7 +58,7 @@ func clusterOf(w recording.World) clusterField {
 		Workers: w.Workers, Topology: w.Topology, Data: w.Data, SnapshotCount: unless(w.SnapshotCount, 10000),
 		Token: unless(w.Token, "etcd-cluster"), Epoch: unless(w.Epoch, recording.DefaultEpoch),
 		Shell: unless(w.Shell, recording.Workstation), Latency: micros(unless(w.LatencyMicros, 5000)),
-		Fsync: micros(unless(w.FsyncMicros, 1000)),
+		Fsync: micros(unless(w.FsyncMicros, 1000)), Etcd: w.Etcd,
 	}
 	if w.Topology == "" {
 		c.Members = w.Size()

@@ -5,6 +5,7 @@ import (
 	"os"
 
 	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/console"
@@ -43,3 +44,18 @@ func CheckFit(name string, imported *event.Event, members int) error {
 
 // ProblemsOf returns the result of a damaged file as `snapshot check` words it.
 func ProblemsOf(report *dbcheck.Report) []string { return report.Sections()[0].Lines }
+
+// FitVersion makes a world run the version of etcd that a snapshot needs, unless the user has chosen one. The error
+// says that the chosen version cannot open the snapshot.
+func FitVersion(world *recording.World, chosen bool, report *dbcheck.Report) error {
+	needed := report.NeedsEtcd()
+	if !chosen {
+		world.Etcd = needed.Setting()
+		return nil
+	}
+	if running, _ := etcdversion.Choose(world.Etcd); running.Minor < needed.Minor {
+		return fmt.Errorf("the snapshot is from etcd %s, so members of %s cannot start with it; leave out --etcd-version",
+			needed.Series(), running.Series())
+	}
+	return nil
+}

@@ -1,11 +1,13 @@
 package cli
 
 import (
+	"fmt"
 	"runtime"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/sitespec"
 	"quorumlab/server/internal/verifier"
 	"quorumlab/server/internal/workshop/grading"
@@ -37,4 +39,10 @@ func SiteFlags(s *sitespec.Flags, flags *pflag.FlagSet) {
 		"a site, as `NAME=COUNT` for the next members or NAME=MACHINE,...; repeat it for each site")
 	flags.StringArrayVar(&s.RoundTrips, "rtt", nil,
 		"round trip between sites, as a `DURATION` for all of them or SITE,SITE=DURATION for one pair (default 10ms)")
+}
+
+// EtcdVersionFlag adds --etcd-version.
+func EtcdVersionFlag(version *string, flags *pflag.FlagSet) {
+	flags.StringVar(version, "etcd-version", "", fmt.Sprintf("`VERSION` of etcd: %s (default %s, or that of --snapshot)",
+		etcdversion.ChoiceList(), etcdversion.Default.Series()))
 }

@@ -52,7 +52,20 @@ type Session struct {
 	Out       io.Writer
 	Errs      io.Writer
 
+	EtcdVersion string // as the user typed it; empty if the snapshot or the default decides
+
 	undelivered error // why files of `lab download` were not saved
+}
+
+// ChooseEtcd applies --etcd-version. Call it before [Session.ReadSnapshot].
+func (p *Session) ChooseEtcd() error {
+	if p.EtcdVersion != "" && p.Exercise != "" {
+		return errors.New("--etcd-version cannot be used with --exercise or --incident, which define their own cluster")
+	}
+	if err := p.World.SetEtcd(p.EtcdVersion); err != nil {
+		return fmt.Errorf("--etcd-version: %w", err)
+	}
+	return nil
 }
 
 func (p *Session) options(membersAsked bool) (play.Options, error) {

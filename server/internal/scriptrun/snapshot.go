@@ -81,6 +81,9 @@ func (p *Session) ReadSnapshot(ctx context.Context) (err error) {
 	if err != nil {
 		return ctx.Err() // otherwise the lab's own reading decides
 	}
+	if err := backupfile.FitVersion(&p.World, p.EtcdVersion != "", report); err != nil {
+		p.warnOfSnapshot(err.Error()) // the script may rehearse just that
+	}
 	for _, w := range report.Warnings {
 		if w.Kind == dbcheck.KindNoChecksum {
 			p.warnOfSnapshot(w.Message + " " + w.Advice)

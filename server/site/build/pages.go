@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/verified"
 	"quorumlab/lab/recording"
 	"quorumlab/server/licenses"
@@ -426,6 +427,8 @@ func (b *builder) funcs() template.FuncMap {
 		"outline":    b.outline,
 		"firstTrack": b.firstTrack,
 		"hasQuiz":    b.hasQuiz,
+
+		"etcdVersions": etcdversion.Choices,
 	}
 }
 

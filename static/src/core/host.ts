@@ -54,6 +54,8 @@ interface Exports {
   boot(length: number): number;
   input(length: number): number;
   tick(): void;
+  /** Only its presence matters: a lab without it would ignore `World.etcd`. */
+  readonly choosesEtcd?: unknown;
 }
 
 export class Host {
@@ -89,6 +91,9 @@ export class Host {
     this.#module = module;
     this.#boot = bootJson(world, seed, epoch);
     this.#exports = this.#instantiate();
+    if (world.etcd && this.#exports.choosesEtcd === undefined) {
+      throw new Refused("world.etcd: this lab is from a release that cannot choose the version of etcd");
+    }
     this.#wasi.attach(this.#exports.memory);
     if (checkpoint !== undefined) {
       this.#restore(checkpoint);

@@ -44,6 +44,8 @@ export interface World {
   /** Every member's --heartbeat-interval and --election-timeout. */
   readonly heartbeatMillis?: number;
   readonly electionMillis?: number;
+  /** The minor version of the members and tools, such as "3.7". The lab checks that it knows it. */
+  readonly etcd?: string;
 }
 
 /** A failure domain. Its machines may be spare, or part of a topology. */
@@ -193,12 +195,15 @@ export function checkWorld(value: unknown): World {
     "roundTrips",
     "heartbeatMillis",
     "electionMillis",
+    "etcd",
   ]);
   const members = integer(world["members"] ?? 0, "world.members", 0, MAX_MEMBERS) || 3;
   checkTopology(world);
   checkShell(world["shell"] ?? "", checkMachines(list(world["machines"], "world.machines"), members));
-  if (typeof (world["token"] ?? "") !== "string") {
-    throw new RecordingError(`world.token: expected text, not ${show(world["token"])}`);
+  for (const field of ["token", "etcd"]) {
+    if (typeof (world[field] ?? "") !== "string") {
+      throw new RecordingError(`world.${field}: expected text, not ${show(world[field])}`);
+    }
   }
   integer(world["latencyMicros"] ?? 0, "world.latencyMicros", 0, 10_000_000);
   integer(world["fsyncMicros"] ?? 0, "world.fsyncMicros", 0, 60_000_000);

@@ -330,8 +330,11 @@ test("the sandbox begins with as many members and the keys that were asked for",
   await page.getByLabel("Members").selectOption("5");
   await page.locator('#stage [data-member="m5"]').waitFor();
   await visit.shows("/registry/pods/default/web-3");
-  await page.goto(`${site}/lab/?members=3&data=shop&transport=tls`);
+  await page.goto(`${site}/lab/?members=3&data=shop&transport=tls&etcd=3.7`);
   await visit.shows("/shop/stock/plums");
+  await visit.prompt();
+  await visit.type("etcdctl version");
+  await visit.shows("API version: 3.7");
   assert.ok((await visit.lines()).some((line) => line.includes("export ETCDCTL_CACERT")));
 });
 

@@ -13,7 +13,7 @@ const button = (name: string | RegExp) => visit.page.getByRole("button", { name,
 
 test("a downloaded snapshot is restored, stays out of storage, and is shared without values", async () => {
   const page = await visit.open();
-  await page.goto(`${site}/lab/?members=1`);
+  await page.goto(`${site}/lab/?members=1&etcd=3.7`); // the snapshot must bring this version to each later run
   await visit.prompt();
   await visit.type("etcdctl put /app/token $((6000+42))secret && etcdctl snapshot save b.db");
   await visit.shows("Snapshot saved");

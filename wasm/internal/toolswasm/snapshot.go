@@ -27,6 +27,7 @@ type outcome struct {
 	Report   []dbcheck.Section `json:"report,omitempty"`
 	Entries  []entry           `json:"entries,omitempty"`
 	Readable bool              `json:"readable"`
+	Etcd     string            `json:"etcd,omitempty"` // the setting of the world that can run the snapshot
 	Failure  string            `json:"failure,omitempty"`
 }
 
@@ -89,7 +90,7 @@ func (r snapshotRequest) check(file io.ReaderAt, store snapshotStore, progress p
 		skipped := dbcheck.Section{Title: "Skipped entries", Level: "warning", Lines: []string{sentence(found.Note)}}
 		sections = slices.Insert(sections, 1, skipped)
 	}
-	return outcome{Report: sections, Readable: report.Readable()}, nil
+	return outcome{Report: sections, Readable: report.Readable(), Etcd: report.NeedsEtcd().Setting()}, nil
 }
 
 func (r snapshotRequest) refused(why *unpack.Error) (result outcome) {

@@ -84,6 +84,9 @@ With --incident, it also waits for the verification of a repair to finish.`,
 			if p.Strict {
 				p.Test = strict.New(cli.ScriptName(args))
 			}
+			if err := p.ChooseEtcd(); err != nil {
+				return err
+			}
 			if err := p.ReadSnapshot(cmd.Context()); err != nil {
 				return err
 			}
@@ -100,6 +103,7 @@ With --incident, it also waits for the verification of a repair to finish.`,
 	flags.StringVar(&p.World.Data, "data", "", "initial etcd data: kubernetes for sample /registry keys (default: no keys)")
 	flags.StringVar(&p.World.Topology, "topology", "", "machines to simulate: kubeadm, stacked, external or bare")
 	flags.IntVar(&p.World.Workers, "workers", 0, "number of worker nodes in the topology (default 1, or 2 for stacked)")
+	cli.EtcdVersionFlag(&p.EtcdVersion, flags)
 	cli.SiteFlags(&p.Sites, flags)
 	flags.BoolVar(&p.TLS, "tls", false, "enable TLS, with the certificates under certs/")
 	flags.StringVar(&p.World.Shell, "on", "workstation", "host that the shell runs on: workstation, or a member such as m1")

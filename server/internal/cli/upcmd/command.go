@@ -42,6 +42,7 @@ const (
 // upOptions are the flags and arguments of `quorumlab up`.
 type upOptions struct {
 	members int
+	etcd    string
 	sites   sitespec.Flags
 	seed    uint64
 	engine  upEngine
@@ -57,7 +58,7 @@ type upOptions struct {
 	exercise string // an ID, or the file of an assignment
 	folders  []string
 
-	placed recording.World // holds the sites, once they have been checked
+	placed recording.World // holds the sites and the version, once they have been checked
 }
 
 func Command(source *labsource.Source) *cobra.Command {
@@ -99,6 +100,7 @@ is 0 only if every step passes.`,
 	}
 	flags := cmd.Flags()
 	flags.IntVar(&o.members, "members", 3, "number of etcd members, 1 to 9")
+	cli.EtcdVersionFlag(&o.etcd, flags)
 	cli.SiteFlags(&o.sites, flags)
 	o.engine.register(flags)
 	o.snapshot.register(flags)
@@ -153,7 +155,7 @@ func (o *upOptions) check() error {
 func (o *upOptions) world() recording.World {
 	world := recording.World{
 		Members: o.members, LatencyMicros: upLatencyMicros, FsyncMicros: upFsyncMicros,
-		Sites: o.placed.Sites, RoundTrips: o.placed.RoundTrips,
+		Sites: o.placed.Sites, RoundTrips: o.placed.RoundTrips, Etcd: o.placed.Etcd,
 		Epoch: time.Now().UTC().Format(time.RFC3339), // real clients check certificates against the real clock
 	}
 	if o.tls {
@@ -165,6 +167,9 @@ func (o *upOptions) world() recording.World {
 func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 	if err := cmp.Or(o.checkSnapshot(cmd.Flags()), o.checkExercise(cmd), o.engine.check(), o.check()); err != nil {
 		return err
+	}
+	if err := o.placed.SetEtcd(o.etcd); err != nil {
+		return fmt.Errorf("--etcd-version: %w", err)
 	}
 	o.placed.Members = o.members
 	if err := o.sites.Apply(&o.placed, cmd.Flags().Changed("members")); err != nil {

@@ -30,6 +30,8 @@ func (o *upOptions) checkExercise(cmd *cobra.Command) error {
 		return nil
 	case o.sites.Given():
 		return errors.New("--site and --rtt cannot be used with an exercise, which defines its own cluster")
+	case o.etcd != "":
+		return errors.New("--etcd-version cannot be used with an exercise, which defines its own cluster")
 	case changed("members") || changed("tls") || changed("script"):
 		return errors.New("--members, --tls and --script cannot be used with --exercise, which has its own cluster and faults")
 	case o.isAssignment() && changed("seed"):

@@ -86,11 +86,17 @@ func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Option
 	if err := r.snapshot.checkDamage(report); err != nil {
 		return nil, err
 	}
+	if err := backupfile.FitVersion(&options.World, r.etcd != "", report); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
 	if r.record != "" && len(file) > backupfile.RecordableBytes {
 		return nil, fmt.Errorf("--record takes a snapshot of at most %s, and %s has %s",
 			readable.Bytes(backupfile.RecordableBytes), name, readable.Bytes(int64(len(file))))
 	}
 	fmt.Fprintf(r.errs, "%s has %s at revision %d.\n", name, console.Count(int(report.Keys), "key"), restoredRevision(report))
+	if options.World.Etcd != "" {
+		fmt.Fprintf(r.errs, "The members run etcd %s.\n", options.World.EtcdRelease())
+	}
 	progress := &stages{out: r.errs}
 	options.Restore = &up.Restore{
 		File: file, SkipHashCheck: report.Checksum != dbcheck.ChecksumValid, Record: r.record != "", Progress: progress.begin,

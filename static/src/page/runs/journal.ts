@@ -63,6 +63,11 @@ export class Journal {
     return this.inputs[0];
   }
 
+  /** The cluster of the run, even of a confidential one. */
+  get world(): World | undefined {
+    return this.begun?.world;
+  }
+
   /** recording is null before the first world, and for a confidential run, so that nothing stores or uploads it. */
   recording(): Recording | null {
     return this.begun === null || this.confidential ? null : { format: FORMAT, ...this.begun, inputs: [...this.inputs], ticks: this.ticks };

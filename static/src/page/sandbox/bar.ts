@@ -1,6 +1,7 @@
 /**
- * The bar above the sandbox: how many members, with which keys, how they talk, and in which sites. The choice is
- * kept, and a link may make it: /lab/?members=5&data=shop, /lab/?machines=kubeadm or /lab/?site=east=2&site=west=1&rtt=80ms
+ * The bar above the sandbox: how many members of which version, with which keys, how they talk, and in which sites.
+ * The choice is stored, and a link may make it: /lab/?members=5&etcd=3.7&data=shop, /lab/?machines=kubeadm or
+ * /lab/?site=east=2&site=west=1&rtt=80ms
  */
 
 import { sameWorld, type World } from "../../core/recording.ts";
@@ -23,13 +24,15 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     HTMLSelectElement,
     HTMLSelectElement,
   ];
-  const selects = { size, data: keys, transport, machines };
+  const etcd = document.getElementById("etcd-version") as HTMLSelectElement;
+  const selects = { size, data: keys, transport, machines, etcd };
   const asked = new URLSearchParams(location.search);
   const scenario = readScenario(asked);
   if (scenario === null) {
     set(machines, asked.get("machines") ?? (asked.has("site") ? null : read("sandbox.machines")));
     set(keys, asked.get("data") ?? read("sandbox.data"));
     set(transport, asked.get("transport") ?? read("sandbox.transport"));
+    set(etcd, seriesOf(asked.get("etcd") ?? read("sandbox.etcd")));
   }
   set(size, asked.get("members") ?? read("size"));
   const plain = (): World => choice(selects).world;
@@ -59,7 +62,7 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     const sizes = world.sites?.map((site) => site.machines.filter((name) => !spare.includes(name)).length);
     sitesButton.textContent = text.button(sizes ?? []);
     const alone = topologyOf(machines.value) === null;
-    for (const select of [size, keys, transport]) {
+    for (const select of [size, keys, transport, etcd]) {
       select.disabled = !alone; // the machines say what there is
     }
     document.documentElement.classList.toggle("machines-chosen", !alone);
@@ -71,6 +74,7 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     write("size", size.value);
     write("sandbox.data", keys.value);
     write("sandbox.transport", transport.value);
+    write("sandbox.etcd", etcd.value);
     write("sandbox.site", sites.site);
     write("sandbox.rtt", sites.rtt);
     open(choose());
@@ -90,6 +94,10 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     editSites(first); // shows what is wrong with the link
   }
   sandbox.show = (world) => {
+    if (world !== undefined && world.topology === undefined) {
+      etcd.selectedIndex = 0;
+      set(etcd, seriesOf(world.etcd ?? null)); // a snapshot or a shared run brings its own version
+    }
     if (world?.sites !== undefined && !sameWorld(world, choose().world)) {
       set(machines, world.topology ?? "alone");
       set(size, String(world.members));
@@ -119,7 +127,7 @@ function firstSites(asked: URLSearchParams): Declaration {
   return { site: field("site"), rtt: field("rtt") };
 }
 
-function choice(selects: Readonly<Record<"size" | "data" | "transport" | "machines", HTMLSelectElement>>): Choice {
+function choice(selects: Readonly<Record<"size" | "data" | "transport" | "machines" | "etcd", HTMLSelectElement>>): Choice {
   const machines = topologyOf(selects.machines.value);
   if (machines !== null) {
     return { world: machines, script: "" };
@@ -127,7 +135,15 @@ function choice(selects: Readonly<Record<"size" | "data" | "transport" | "machin
   const members = Number(selects.size.value) || 3;
   const transport = (selects.transport.value || "plain") as TransportName;
   const lines = [greetings[transport], data[selects.data.value as DataName] ?? ""];
-  return { world: worldOf(members, transport) ?? { members }, script: lines.filter((line) => line !== "").join("\n") };
+  // The first option is the default, which a world does not name.
+  const version = selects.etcd.selectedIndex > 0 ? { etcd: selects.etcd.value } : {};
+  const world = { ...(worldOf(members, transport) ?? { members }), ...version };
+  return { world, script: lines.filter((line) => line !== "").join("\n") };
+}
+
+/** Returns "3.7" for "v3.7.4". */
+function seriesOf(version: string | null): string | null {
+  return version?.match(/\d+\.\d+/)?.[0] ?? null;
 }
 
 function set(select: HTMLSelectElement, value: string | null): void {

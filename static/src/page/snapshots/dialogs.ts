@@ -12,7 +12,7 @@ import { fileOf, keysOnlyRun } from "./file.ts";
 /** Says what a confidential run contains, and passes on the version that the learner chooses. */
 export async function release(lab: Lab, then: (recording: Recording, whole: boolean) => void): Promise<void> {
   const whole = await lab.recording();
-  const stripped = lab.archive.value === null ? keysOnlyRun(whole.lab, lab.journal.imported) : null;
+  const stripped = lab.archive.value === null ? keysOnlyRun(whole.lab, lab.journal.imported, whole.world.etcd) : null;
   let room = MAX_BYTES - 4096;
   const fits = whole.inputs.every((input) => {
     room -= JSON.stringify(input).length + 1;

@@ -10,22 +10,22 @@ const PIECE_CHARS = (PIECE_BYTES / 3) * 4;
 const STARTUP_TICKS = 500;
 
 /** Returns a run that has only just begun. A real Kubernetes snapshot needs a cluster without an API server. */
-export function runOf(lab: string, inputs: readonly StampedInput[]): Recording {
-  return { format: FORMAT, lab, world: { members: 3 }, seed: 1, inputs, ticks: 0 };
+export function runOf(lab: string, inputs: readonly StampedInput[], etcd?: string): Recording {
+  return { format: FORMAT, lab, world: { members: 3, ...(etcd && { etcd }) }, seed: 1, inputs, ticks: 0 };
 }
 
 /**
- * Returns a new run with the copy that has no values, or null if the lab made none. It takes nothing else from the
- * original run, because typed commands can contain values and passwords.
+ * Returns a new run with the copy that has no values, or null if the lab made none. It takes only the version of
+ * etcd from the original run, because typed commands can contain values and passwords.
  */
-export function keysOnlyRun(lab: string, imported: ImportEvent | null): Recording | null {
+export function keysOnlyRun(lab: string, imported: ImportEvent | null, etcd?: string): Recording | null {
   const text = imported?.text ?? "";
   const size = atob(text).length;
   const inputs: StampedInput[] = [];
   for (let at = 0; at < text.length; at += PIECE_CHARS) {
     inputs.push([0, { type: "import", size, data: text.slice(at, at + PIECE_CHARS), keysOnly: true }]);
   }
-  return size === 0 ? null : { ...runOf(lab, inputs), ticks: STARTUP_TICKS };
+  return size === 0 ? null : { ...runOf(lab, inputs, etcd), ticks: STARTUP_TICKS };
 }
 
 export function fileOf(pieces: readonly DownloadEvent[]): Blob {

@@ -32,7 +32,7 @@ export async function openSnapshot(lab: Lab, file: Blob, entry = ""): Promise<vo
   if (file.size === 0) {
     return tell(text.refused, text.empty);
   }
-  const { entries, inputs, failure, report = [] } = await check(importer, file, entry);
+  const { entries, inputs, etcd, failure, report = [] } = await check(importer, file, entry);
   const again = (name: string): void => void openSnapshot(lab, file, name);
   if (entries !== undefined) {
     const choose = (name: string): void => {
@@ -58,7 +58,7 @@ export async function openSnapshot(lab: Lab, file: Blob, entry = ""): Promise<vo
   }
   const open = (): void => {
     opened = { piece: pieceOf(inputs[0]), report: sections };
-    importer.open(runOf(lab.labs.today.sha256, inputs));
+    importer.open(runOf(lab.labs.today.sha256, inputs, etcd));
   };
   if (lab.journal.length > 0) {
     show(text.replaceTitle, [element("p", "dialog-text", text.replace), body], [[text.replaceYes, open]]);

@@ -75,7 +75,7 @@ function Actions({ lab, importer, imported }: { lab: Lab; importer: Importer; im
   const members = lab.state.names.length;
   const restore = (): void => importer.run(restoreScript(members, imported?.state === "verified"));
   const strip = (): void => {
-    const run = keysOnlyRun(lab.labs.today.sha256, imported);
+    const run = keysOnlyRun(lab.labs.today.sha256, imported, lab.journal.world?.etcd);
     if (run !== null) {
       importer.open(run);
     }
