@@ -203,12 +203,11 @@ etcd-releases:
 
 RECORD_FLAGS = $(if $(AGAIN),-again) $(if $(CLUSTERS),-jobs '$(CLUSTERS)')
 
-real-etcd: dist/real-etcd lab  ## Record new and changed scripts on real etcd; needs Linux (ONLY=elections,layouts or ONLY=procedures; AGAIN=1)
+real-etcd: dist/real-etcd etcd-releases lab  ## Record new and changed scripts on real etcd; needs Linux (ONLY=elections,layouts or ONLY=procedures; AGAIN=1)
 ifneq ($(ONLY),procedures)
 	dist/real-etcd record -only '$(ONLY)' $(RECORD_FLAGS)
 endif
 ifeq ($(filter-out procedures,$(ONLY)),)
-	@$(MAKE) -s etcd-releases
 	dist/real-etcd procedures $(RECORD_FLAGS)
 endif
 

@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"go.yaml.in/yaml/v3"
+
+	"quorumlab/internal/etcdversion"
 )
 
 //go:embed versions.yaml
@@ -13,7 +15,13 @@ var versionsFile []byte
 
 // Versions are the versions and dates that texts name, by their names.
 var Versions = sync.OnceValue(func() map[string]string {
-	versions := map[string]string{}
+	versions := map[string]string{
+		"etcd.lab":            etcdversion.Default.String(),
+		"etcd.oldest.release": etcdversion.Oldest.String(),
+		"etcd.newest.release": etcdversion.Newest.String(),
+		"etcd.newest":         etcdversion.Newest.Series(),
+		"etcd.previous":       etcdversion.Version{Minor: etcdversion.Newest.Minor - 1}.Series(),
+	}
 	if err := yaml.Unmarshal(versionsFile, &versions); err != nil {
 		panic(err) // the file is part of the program
 	}

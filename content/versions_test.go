@@ -26,7 +26,7 @@ func TestVersionsAreFilledIn(t *testing.T) {
 
 func TestTheLabIsTheVersionThatTextsName(t *testing.T) {
 	if got := Versions()["etcd.lab"]; got != member.ServerVersion {
-		t.Errorf("versions.yaml says %s, the members %s", got, member.ServerVersion)
+		t.Errorf("the default release is %s, but member.ServerVersion is %s", got, member.ServerVersion)
 	}
 }
 

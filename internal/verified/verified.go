@@ -30,7 +30,7 @@ func Key(lesson *content.Lesson) string {
 	return fmt.Sprintf("%s %.6x", lesson.ID, hash.Sum(nil))
 }
 
-// EtcdVersion returns the version of etcd on which all blocks of a built-in lesson ran as they are now, or "".
+// EtcdVersion returns the versions of etcd on which all present blocks of a built-in lesson ran, as a phrase, or "".
 func EtcdVersion(lesson *content.Lesson) string {
 	if lesson.Own {
 		return ""

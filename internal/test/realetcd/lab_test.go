@@ -3,6 +3,7 @@ package realetcd_test
 import (
 	"testing"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/realetcd"
 	"quorumlab/internal/test/realetcd/labrun"
 	"quorumlab/internal/test/rotation"
@@ -15,10 +16,23 @@ const repository = realetcd.Repository("../../..")
 // comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
 var comparedBatches = []string{"batch-1", "batch-2", "operations-1"}
 
-// server/play compares the lessons, because it runs them anyway.
+// server/play compares the lessons on the default version, because it runs them anyway.
 func TestLabAgreesWithEtcd(t *testing.T) { compareAll(t, "scenarios,exercises") }
 
 func TestLabAgreesOnRecipes_slow(t *testing.T) { compareAll(t, "recipes") }
+
+// `make prove` compares every lesson on the newer versions, and other runs two that print tables and restore a backup.
+func TestLabAgreesOnLessonsWithNewerEtcd_slow(t *testing.T) {
+	sample := []string{"health", "backup-and-restore"}
+	if rotation.Round() > 0 {
+		sample = []string{"lessons"}
+	}
+	for _, version := range etcdversion.Choices()[1:] {
+		for _, name := range sample {
+			compareAll(t, name+"@"+version.Series())
+		}
+	}
+}
 
 func compareAll(t *testing.T, names string) {
 	scripts, err := repository.Select(names)

@@ -56,7 +56,8 @@ func (r *Record) Contradictions(s *Script) (contradictions []string) {
 			replies := run[:len(block.Lines())]
 			runs[i] = run[len(replies):]
 			ran := !slices.ContainsFunc(replies, func(r Reply) bool { return r.Unsupported != "" })
-			if ran && block.Shown != "" && !shown.Matches(withoutChatter(replies.Output()), withoutChatter(block.Shown)) {
+			output := s.asDefaultVersion(replies.Output())
+			if ran && block.Shown != "" && !shown.Matches(withoutChatter(output), withoutChatter(block.Shown)) {
 				others = append(others, replies.Output())
 			}
 		}
@@ -72,19 +73,25 @@ func (r *Record) Contradictions(s *Script) (contradictions []string) {
 // VerifiedFile is where package verified keeps [Repository.VerifiedLessons].
 const VerifiedFile = "internal/verified/lessons.txt"
 
-// VerifiedLessons lists the lessons whose blocks all ran on real etcd and printed what the lesson shows.
+// VerifiedLessons lists the lessons whose blocks all ran on real etcd and printed what the lesson shows, each with the
+// releases on which they did.
 func (repo Repository) VerifiedLessons() (string, error) {
 	lessons, err := repo.lessons()
 	list := "# Generated from the records by `make real-etcd`. Do not edit.\n"
 	for _, lesson := range lessons {
-		s := FromLesson(lesson)
-		r, err := repo.Record(s)
-		switch {
-		case errors.Is(err, ErrOutdated) || lesson.Topology != "":
-		case err != nil:
-			return "", err
-		case len(r.Unsupported())+len(r.Contradictions(s)) == 0:
-			list += verified.Key(lesson) + " " + r.Etcd + "\n"
+		var releases []string
+		for _, s := range FromLesson(lesson).OnEveryVersion() {
+			r, err := repo.Record(s)
+			switch {
+			case errors.Is(err, ErrOutdated) || lesson.Topology != "":
+			case err != nil:
+				return "", err
+			case len(r.Unsupported())+len(r.Contradictions(s)) == 0:
+				releases = append(releases, r.Etcd)
+			}
+		}
+		if len(releases) > 0 {
+			list += verified.Key(lesson) + " " + strings.Join(releases, " and ") + "\n"
 		}
 	}
 	return list, err

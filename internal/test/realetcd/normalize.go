@@ -45,7 +45,8 @@ var chatter = []rule{
 		`Error: context deadline exceeded`),
 }
 
-func withoutChatter(output string) string { return apply(chatter, "", output+"\n") }
+// withoutChatter also gives all tables the same borders. scenarios/commands-of-3.7 compares those.
+func withoutChatter(output string) string { return apply(chatter, "", asciiTables(output)+"\n") }
 
 // variable is what differs between two runs on real etcd, or depends on the Raft library or on bbolt's pages.
 var variable = []rule{

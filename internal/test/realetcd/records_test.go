@@ -84,7 +84,8 @@ func TestWhatCannotRunIsListed(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, command := range record.Unsupported() {
-			unlisted[s.Name+": "+command] = true
+			name, _, _ := strings.Cut(s.Name, "@")
+			unlisted[name+": "+command] = true
 		}
 	}
 	reason := ""
@@ -102,6 +103,17 @@ func TestWhatCannotRunIsListed(t *testing.T) {
 	}
 	for entry := range unlisted {
 		t.Errorf("%q cannot run on real etcd; add it to internal/test/realetcd/%s", entry, file)
+	}
+}
+
+func TestVerifiedLessonsNameEveryVersion(t *testing.T) {
+	for _, lesson := range must(repository.lessons()) {
+		named := verified.EtcdVersion(lesson)
+		for _, version := range etcdversion.Choices() {
+			if named != "" && !strings.Contains(named, version.String()) {
+				t.Errorf("%s is verified on %s, but not on %s", lesson.ID, named, version)
+			}
+		}
 	}
 }
 

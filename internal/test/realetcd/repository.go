@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -29,6 +28,7 @@ func (repo Repository) testdata(name string) string {
 var recordedExercises = []string{"kill-the-leader", "split-six", "snapshot-restore"}
 
 // Scripts returns all scripts that must have a record: scenarios, recipes, exercises, and lessons without machines.
+// Exercises and lessons have one script for each version of etcd.
 func (repo Repository) Scripts() ([]*Script, error) {
 	scripts, err := repo.scenarios()
 	if err != nil {
@@ -46,12 +46,12 @@ func (repo Repository) Scripts() ([]*Script, error) {
 		if err != nil {
 			return nil, err
 		}
-		scripts = append(scripts, s)
+		scripts = append(scripts, s.OnEveryVersion()...)
 	}
 	lessons, err := repo.lessons()
 	for _, lesson := range lessons {
 		if lesson.Topology == "" {
-			scripts = append(scripts, FromLesson(lesson))
+			scripts = append(scripts, FromLesson(lesson).OnEveryVersion()...)
 		}
 	}
 	return scripts, err
@@ -75,9 +75,7 @@ func (repo Repository) Select(list string) (selected []*Script, err error) {
 			number, _ := strconv.Atoi(match[2])
 			candidates = generators[match[1]](number)
 		}
-		candidates = slices.DeleteFunc(candidates, func(s *Script) bool {
-			return name != s.Name && name != path.Dir(s.Name) && name != path.Base(s.Name)
-		})
+		candidates = slices.DeleteFunc(candidates, func(s *Script) bool { return !s.isSelectedBy(name) })
 		if len(candidates) == 0 {
 			return nil, fmt.Errorf("no script is named %q; examples are scenarios, lessons/elections and batch-1/07", name)
 		}

@@ -17,6 +17,8 @@ const (
 	LabRuns     = 20
 	MostLabRuns = 100
 	LessonRuns  = 8
+	// NewerLessonRuns replaces LessonRuns on a version after the default, where only the differences are of interest.
+	NewerLessonRuns = 3
 )
 
 // Tally counts the runs that had each outcome.

@@ -117,6 +117,8 @@ func (e *etcdSide) record(ctx context.Context, script *realetcd.Script) (*realet
 	count := realetcd.LessonRuns
 	if script.Scenario {
 		count = realetcd.FirstRuns
+	} else if script.World.Etcd != "" {
+		count = realetcd.NewerLessonRuns
 	}
 	runs, err := e.sample(ctx, script, count)
 	if err == nil && script.Scenario && len(realetcd.Results(runs...)) > 1 {

@@ -1,4 +1,4 @@
-// This module only pins the programs of etcd 3.7, for the tests of the procedures.
+// This module only pins the programs of etcd 3.7, for the comparisons with the lab and the tests of the procedures.
 module quorumlab/internal/test/conformance/releases/etcd3.7
 
 go 1.26.0
