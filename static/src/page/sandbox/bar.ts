@@ -127,7 +127,9 @@ function firstSites(asked: URLSearchParams): Declaration {
   return { site: field("site"), rtt: field("rtt") };
 }
 
-function choice(selects: Readonly<Record<"size" | "data" | "transport" | "machines" | "etcd", HTMLSelectElement>>): Choice {
+function choice(
+  selects: Readonly<Record<"size" | "data" | "transport" | "machines" | "etcd", HTMLSelectElement>>,
+): Choice {
   const machines = topologyOf(selects.machines.value);
   if (machines !== null) {
     return { world: machines, script: "" };
