@@ -41,7 +41,7 @@ func moments() []moment {
 		{"Versions", bare, run35 + "get 3.6.16; timeout 1 etcd", "requires a recent patch release of 3.5"},
 		{"Skipping a minor version", bare, run35 + "get 3.7.4; timeout 1 etcd", "a real etcd does not check"},
 		{"`etcdctl` and `etcdutl`", bare, install + "get 3.5.32; etcdctl endpoint status", "^lab: .*those of 3.5$"},
-		{"`etcdctl` and `etcdutl`", bare, install + "get 3.7.4; etcdutl --help", "^lab: .*those of 3.7$"},
+		{"`etcdctl` and `etcdutl`", bare, install + "get 3.7.4; etcdctl --help", "^lab: .*help of 3.7$"},
 		{"`etcdutl migrate`", bare, run35 + "get 3.6.16; etcdutl migrate --data-dir default.etcd --target-version 3.6",
 			"^lab: the directory is unchanged"},
 		{"Processes", bare, install + "get 3.6.16; etcd grpc-proxy start", "does not simulate etcd grpc-proxy"},

@@ -96,7 +96,7 @@ func (u *utl) root() *cobra.Command {
 	}
 	root.SetHelpFunc(func(of *cobra.Command, _ []string) {
 		fmt.Fprint(u.Stdout, of.UsageString())
-		u.NoticeHelp()
+		u.NoticeRelease()
 	})
 	return root
 }

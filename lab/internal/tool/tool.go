@@ -86,7 +86,7 @@ func (p *Process) NoticeRelease() {
 	}
 }
 
-// NoticeHelp is called after a help text, which has the default version's layout in every version.
+// NoticeHelp is called after the help of etcdctl, which has the default version's layout in every version.
 func (p *Process) NoticeHelp() {
 	p.NoticeRelease()
 	if v := p.Release(); v.Minor > etcdversion.Default.Minor {
