@@ -19,7 +19,10 @@ test("search by keyboard: / opens it, words find, Enter goes there", async () =>
   const first = page.locator(".search-hit").first();
   await first.waitFor();
   assert.match((await first.textContent()) ?? "", /Reference · Glossary/);
-  assert.equal(await page.locator(".search-field").getAttribute("aria-activedescendant"), await first.getAttribute("id"));
+  assert.equal(
+    await page.locator(".search-field").getAttribute("aria-activedescendant"),
+    await first.getAttribute("id"),
+  );
   await page.keyboard.press("ArrowDown");
   assert.equal(await first.getAttribute("aria-selected"), "false");
   await page.keyboard.press("ArrowUp");
@@ -173,7 +176,10 @@ test("a prediction whose block is interrupted stays open", async () => {
   await page.goto(lesson);
   await visit.prompt();
   const question = page.locator("[data-predict]", { hasText: "succeed immediately" });
-  await question.locator("+ [data-run] code").first().evaluate((code) => code.replaceChildren("echo waiting; cat"));
+  await question
+    .locator("+ [data-run] code")
+    .first()
+    .evaluate((code) => code.replaceChildren("echo waiting; cat"));
   await question.locator("[data-right] input").check();
   await question.getByRole("button", { name: "Submit and run" }).click();
   await page.getByRole("button", { name: "Run anyway" }).click();
@@ -192,7 +198,10 @@ test("what answers a prediction is not there before it: not to read, to hear or 
   const told = answer.getByText("All three have it.");
   assert.equal(await told.isVisible(), false);
   assert.doesNotMatch(await page.locator("#text").ariaSnapshot(), /All three have it/);
-  assert.equal(await page.evaluate(() => (window as unknown as { find(text: string): boolean }).find("All three have it")), false);
+  assert.equal(
+    await page.evaluate(() => (window as unknown as { find(text: string): boolean }).find("All three have it")),
+    false,
+  );
   await question.getByRole("textbox").fill("on two");
   await question.getByRole("button", { name: "Submit and run" }).click();
   await page.getByRole("button", { name: "Restore and run" }).click();
@@ -239,7 +248,9 @@ test("a choice is judged by the page", async () => {
   await visit.prompt();
   const question = page.locator("[data-predict]:has(.choices)").first();
   const choices = question.getByRole("radio");
-  const right = await question.locator(".choices > li").evaluateAll((items) => items.findIndex((item) => "right" in (item as HTMLElement).dataset));
+  const right = await question
+    .locator(".choices > li")
+    .evaluateAll((items) => items.findIndex((item) => "right" in (item as HTMLElement).dataset));
   await choices.nth(right === 0 ? 1 : 0).check();
   await question.getByRole("button", { name: /Submit/ }).click();
   await page.getByRole("button", { name: "Restore and run" }).click();
@@ -280,7 +291,12 @@ test("a key in the terminal stops the playback and leaves what was run", async (
   await page.getByRole("button", { name: "Play it" }).click();
   // The page clicks the button itself, so that it does so before the line begins.
   const pause = await page.getByRole("button", { name: "Pause typing" }).elementHandle();
-  await page.waitForFunction((button) => document.querySelector(".playbar")?.textContent?.includes("Line 2 of 4") && button?.dispatchEvent(new MouseEvent("click")), pause);
+  await page.waitForFunction(
+    (button) =>
+      document.querySelector(".playbar")?.textContent?.includes("Line 2 of 4") &&
+      button?.dispatchEvent(new MouseEvent("click")),
+    pause,
+  );
   await visit.prompt();
   const before = await visit.lines();
   await visit.runFor(1500); // longer than the pause between lines
@@ -333,8 +349,9 @@ test("the sandbox begins with as many members and the keys that were asked for",
   await page.goto(`${site}/lab/?members=3&data=shop&transport=tls&etcd=3.7`);
   await visit.shows("/shop/stock/plums");
   await visit.prompt();
-  await visit.type("etcdctl version");
+  await visit.type("etcdctl version; etcdctl endpoint status -w table");
   await visit.shows("API version: 3.7");
+  await page.locator(".why-button.is-table").waitFor(); // the terminal recognizes that version's borders
   assert.ok((await visit.lines()).some((line) => line.includes("export ETCDCTL_CACERT")));
 });
 
@@ -342,7 +359,9 @@ test("the blocks of a lesson run in the world that it asks for: members that spe
   const { page } = visit;
   await page.goto(`${site}/lessons/certificates/`);
   await visit.prompt();
-  await visit.type("cat certs/ca.crt | head -n 1; etcdctl --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key put a 1");
+  await visit.type(
+    "cat certs/ca.crt | head -n 1; etcdctl --cacert certs/ca.crt --cert certs/client.crt --key certs/client.key put a 1",
+  );
   await visit.shows("-----BEGIN CERTIFICATE-----");
   await visit.shows("OK");
 });

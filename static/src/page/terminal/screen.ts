@@ -11,7 +11,7 @@ import { motionReduced, theme } from "../appearance.ts";
 import { LineButtons } from "./buttons.ts";
 import { terminalColours } from "./colours.ts";
 import { redirectStyles } from "./stylesheets.ts";
-import { lastTable, type Table, tableButton } from "./table.ts";
+import { lastTable, type Table, tableButton, withAsciiBorders } from "./table.ts";
 import { textWidth } from "./width.ts";
 
 const FALLBACK = 'ui-monospace, "SF Mono", "Cascadia Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace';
@@ -204,7 +204,9 @@ export class Screen {
     const wrap = total > 0 && total % cols === 0 ? " \x1b[D" : "";
     const up = Math.floor(total / cols) - Math.floor(at / cols);
     const right = at % cols;
-    this.term.write(`${above.map((line) => `${line}\n`).join("")}${prompt}${text}${wrap}${up > 0 ? `\x1b[${up}A` : ""}\r${right > 0 ? `\x1b[${right}C` : ""}`);
+    this.term.write(
+      `${above.map((line) => `${line}\n`).join("")}${prompt}${text}${wrap}${up > 0 ? `\x1b[${up}A` : ""}\r${right > 0 ? `\x1b[${right}C` : ""}`,
+    );
     this.painted = rowsAbove + Math.floor(at / cols);
     this.follow(right);
   }
@@ -266,7 +268,8 @@ export class Screen {
 
   /** widen makes room for a table, so that its rows stay rows. */
   private widen(text: string): void {
-    const rows = text.split("\n").filter((line) => {
+    const lines = withAsciiBorders(text).split("\n");
+    const rows = lines.filter((line) => {
       this.columns ||= heading.test(line);
       return this.columns || line.startsWith("| ") || line.startsWith("+-");
     });

@@ -6,10 +6,18 @@ import { strings } from "../strings.ts";
 /** The header and then the rows. */
 export type Table = readonly (readonly string[])[];
 
+/** Replaces the box-drawing characters of etcd 3.7's tables with those of earlier versions. */
+export function withAsciiBorders(text: string): string {
+  return text
+    .replace(/[┌┬┐├┼┤└┴┘]/g, "+")
+    .replace(/─/g, "-")
+    .replace(/│/g, "|");
+}
+
 /** Returns the last complete boxed table in a command's output, or null. */
 export function lastTable(output: string): Table | null {
   const boxed = /^\+[-+]+\n(\|.*\n)\+[-+]+\n((?:\|.*\n)+)\+[-+]+$/gm;
-  const [, header, body] = [...output.matchAll(boxed)].at(-1) ?? [];
+  const [, header, body] = [...withAsciiBorders(output).matchAll(boxed)].at(-1) ?? [];
   const cells = (line: string): string[] =>
     line
       .slice(1, -1)
