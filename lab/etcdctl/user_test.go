@@ -127,9 +127,12 @@ func TestCredentials(t *testing.T) {
 
 func TestLoginRefused(t *testing.T) {
 	u := &users{login: &client.Error{Code: client.InvalidArgument, Desc: "etcdserver: authentication failed, invalid user ID or password", Definite: true}}
-	for _, line := range []string{"get a", "endpoint status", "user list", "defrag", "auth status", "snapshot save x.db", "check perf"} {
+	for line, want := range map[string]int{
+		"get a": 2, "endpoint status": 2, "user list": 2, "defrag": 2, "auth status": 2, "check perf": 2,
+		"snapshot save x.db": 5,
+	} {
 		stdout, stderr, code := u.run(t, "--user=bob:pw "+line, "")
-		if stdout != "" || stderr != "Error: etcdserver: authentication failed, invalid user ID or password\n" || code != 2 {
+		if stdout != "" || stderr != "Error: etcdserver: authentication failed, invalid user ID or password\n" || code != want {
 			t.Errorf("%s: exit %d\n%s%s", line, code, stdout, stderr)
 		}
 	}
