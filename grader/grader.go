@@ -546,6 +546,11 @@ func (g *Grader) notYet(s *step, now int64) {
 
 func (g *Grader) decide(s *step, state string, now int64) {
 	s.atMicros = now
+	if state == Passed { // the commands so far may have been meant for this step
+		for _, other := range g.steps {
+			other.tried = nil
+		}
+	}
 	g.setState(s, state, now)
 }
 

@@ -117,6 +117,17 @@ func TestFeedbackShortensALongRepair(t *testing.T) {
 	}
 }
 
+func TestFeedbackLeavesOutTheRepairOfAnotherStep(t *testing.T) {
+	e, executor := exerciseNamed(builtInExercises(t), "full-disk-wrong-clock"), native(t)
+	const script = `ssh etcd-2 'rm /var/log/agent/debug.log; systemctl restart --no-block etcd'
+sleep 20
+ssh etcd-3 systemctl restart --no-block etcd`
+	got := verdictOf(t, executor, e, script).Explanation
+	if !strings.Contains(got, "not met after you ran `ssh etcd-3") || strings.Contains(got, "ssh etcd-2") {
+		t.Errorf("the explanation is %q", got)
+	}
+}
+
 // A rule must not accept a repair that the default rules reject only after all other work is done.
 func TestARecreatedKeyKeepsItsRuleBroken(t *testing.T) {
 	e, executor := exerciseNamed(builtInExercises(t), "browse-registry"), native(t)

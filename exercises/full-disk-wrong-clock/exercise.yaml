@@ -17,6 +17,8 @@ steps:
     title: Get `etcd-2` healthy, and keep its backup intact
     until: m2.healthy
     check: |
+      ssh etcd-2 test -e /opt/backup/archive.tar ||
+        fail "/opt/backup/archive.tar is gone. If you moved it, move it back. If you deleted it, start over"
       expect "The size of /opt/backup/archive.tar" 3221225472 "$(ssh etcd-2 stat -c %s /opt/backup/archive.tar)"
       [ ! -f /tmp/.archived ] || [ $(ssh etcd-2 stat -c %Y /opt/backup/archive.tar) = $(cat /tmp/.archived) ] ||
         fail "/opt/backup/archive.tar was changed or created again"
