@@ -46,11 +46,24 @@ var changeScenarios = []whyScenario{
 	}},
 	{"usage", recording.World{Members: 1}, []whyStep{
 		explains("etcdctl get a --prefx", "command", "sent no request", "names the argument `--prefx`"),
-		explains("etcdctl lease revoke $ID", "command", "2 arguments: `lease` and `revoke`", "`ID` had no value"),
+		explains("etcdctl lease revoke $ID", "command", "After `etcdctl`, the shell passed 2 words: `lease` and `revoke`",
+			"`ID` had no value"),
+		explains("etcdctl move-leader m1", "command", "names the argument `m1`", "hexadecimal ID"),
+		explains("etcdctl member remove 0xab", "command", "hexadecimal ID"),
+		explains("etcdctl lease revoke zz", "command", "sent no request", "!member"),
 		explains("etcdctl get a --cacert certs/none.crt", "command", "names the argument `certs/none.crt`"),
 		explains("lab kill m9", "command", "names the argument `m9`"),
 		explains("echo a | grep b", "command"),
 		explains("etcdctl get a --prefx || true", "command"),
+	}},
+	{"a command that has never worked", recording.World{Members: 1}, []whyStep{
+		typeLine("port=2380"),
+		explains("etcdctl --endpoints 10.0.0.11:$port get a", "command", "Before this, you changed:", "!last worked"),
+	}},
+	{"another machine", recording.World{Topology: "kubeadm"}, []whyStep{
+		typeLine("ssh node01"),
+		typeLine("cat /etc/kubernetes/admin.conf"),
+		askWhy("moved this terminal from `controlplane` to `node01`", "!HOSTNAME"),
 	}},
 	{"flags and limits", recording.World{Members: 3}, []whyStep{
 		typeLine("lab stop m2; lab start m2 --advertise-client-urls=http://127.0.0.1:2379; sleep 3"),

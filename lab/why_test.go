@@ -87,6 +87,8 @@ var whyScenarios = []whyScenario{
 		explains("etcdctl move-leader $(id 16)"+atM1, "command", "m6 is a learner", "!no member"),
 		typeLine("m3=$(id 13); lab kill m3; lab kill m4"),
 		explains("etcdctl move-leader $m3"+atM1, "command", "transfer leadership to m3", "`lab kill m3`", "!m4 ha"),
+		explains("etcdctl move-leader $m3 --endpoints=10.0.0.14:2379,10.0.0.11:2379", "command", "gives up at the first",
+			"`lab kill m4`"),
 		explains("lab kill m5; lab wait 5s; etcdctl move-leader $m3"+atM2, "command", "m2 reported", "!The leader is",
 			"`lab kill m5`"),
 	}},
@@ -101,7 +103,7 @@ var whyScenarios = []whyScenario{
 	}},
 	{"elections and reads", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1),
-		explains("lab kill m1; lab wait 4s", "election", "m2 and m3 voted", "m1 has been down", "`lab kill m1`"),
+		explains("lab kill m1; lab until leader; lab wait 2s", "election", "m2 and m3 voted", "m1 has been down", "`lab kill m1`"),
 		askWhy("lost redundancy", "if one more member fails", "m1 has been down", "!found no fault"),
 		typeLine("lab start m1; lab wait 2s; " + leadM1),
 		typeLine("etcdctl put a 1; lab wait 1s; lab cut m2 m1; lab cut m2 m3; etcdctl put a 2" + atM1),

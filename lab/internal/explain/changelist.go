@@ -89,6 +89,11 @@ func (x *Explainer) heading(cmd *command, deeds []*deed) string {
 	onTheWay := cmd.use != nil && cmd.use.failedOnTheWay() || localTools[cmd.name()] != 0
 	last := cmd.lastCall()
 	lacksCredentials := last != nil && last.config != nil && last.config.TLS != nil // the lab presets none
+	// The address that the learner typed may be what is wrong.
+	choosesServer := slices.ContainsFunc(cmd.Args, func(arg string) bool {
+		name, _, _ := strings.Cut(arg, "=")
+		return name == "--endpoints" || name == "--server" || name == "--kubeconfig"
+	})
 	explained := cmd.use != nil && cmd.use.explained != nil
 	switch {
 	case cmd.Status == 0 && !explained && !cmd.foundNothing():
@@ -96,7 +101,7 @@ func (x *Explainer) heading(cmd *command, deeds []*deed) string {
 	case deeds[0].earlier:
 		return "Before this last worked, you changed:"
 	case cmd.worked != 0:
-	case x.bare || x.brokenAtStart || cmd.Status != 0 && cmd.isUsageError() || lacksCredentials,
+	case x.bare || x.brokenAtStart || cmd.Status != 0 && cmd.isUsageError() || lacksCredentials, choosesServer,
 		slices.ContainsFunc(deeds, isNew), !onTheWay && !slices.ContainsFunc(deeds, tookAway):
 		return "Before this, you changed:"
 	}

@@ -42,6 +42,9 @@ func describeChange(e *changes.Entry, together []changes.Entry) string {
 	case changes.Flags:
 		return "changed the flags of " + e.Host + ": " + lineDifference(e.Old.Text, e.New.Text)
 	case changes.Variable:
+		if e.Name == "HOSTNAME" && e.Old.Exists && e.New.Exists && !strings.Contains(e.By.Command, "HOSTNAME") {
+			return "moved this terminal from " + code(e.Old.Text) + " to " + code(e.New.Text)
+		}
 		return describeSingleValue(e, either(e.Name == "PWD", "the working directory", code(e.Name)), "set", "unset")
 	case changes.Key:
 		return describeSingleValue(e, "the key "+code(e.Name), "created", "deleted")

@@ -117,6 +117,10 @@ func (s *survey) whyFailed(c *chain, u *Use, one *call, nameMember bool) {
 		s.whyRefused(c, one)
 		return
 	}
+	if u.transfers && one.reply.Method == "Status" {
+		c.link(onTransfer, asked, "`etcdctl move-leader` asks each endpoint in turn whether it is the leader, and gives up "+
+			"at the first that does not respond. It needs only the leader's endpoint.")
+	}
 	r := request{
 		local: one.request.Serializable || slices.Contains(localMethods, one.reply.Method),
 		grows: slices.Contains(growingMethods, one.reply.Method), took: micros(one.ended - one.began),

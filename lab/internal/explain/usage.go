@@ -84,6 +84,12 @@ func (c *command) namedArgument() string {
 	return ""
 }
 
+// rejectedMemberID reports whether etcdctl could not parse the argument that identifies a member.
+func (c *command) rejectedMemberID() bool {
+	takesMember := slices.Contains(c.Args, "move-leader") || slices.Contains(c.Args, "member")
+	return c.name() == "etcdctl" && takesMember && strings.Contains(c.complaint(), "strconv.ParseUint")
+}
+
 // hasWord reports whether a text has a word that is not part of a longer name or path.
 func hasWord(text, word string) bool {
 	continues := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("-_/", r) }
@@ -108,6 +114,10 @@ func (x *Explainer) explainUsage(cmd *command) *chain {
 	if named != "" {
 		c.say(roleFact, "", terminal, "That error names the argument %s.", code(named))
 	}
+	if cmd.rejectedMemberID() {
+		c.say(roleFact, "", terminal, "It must be a member's hexadecimal ID, without `0x`. "+
+			"`etcdctl member list` prints the IDs in its first column.")
+	}
 	for _, setting := range cmd.environ {
 		name, value, _ := strings.Cut(setting, "=")
 		if hasWord(cmd.Stderr, name) || len(value) > 1 && hasWord(cmd.complaint(), value) {
@@ -122,7 +132,8 @@ func (x *Explainer) explainUsage(cmd *command) *chain {
 		for i, arg := range args {
 			quoted[i] = shown(arg)
 		}
-		c.say(roleFact, "", terminal, "The shell passed it %s: %s.", count(len(args), "argument"), list(quoted))
+		c.say(roleFact, "", terminal, "After %s, the shell passed %s: %s.",
+			code(cmd.name()), count(len(args), "word"), list(quoted))
 	}
 	isTypo := strings.Contains(cmd.complaint(), "unknown ")
 	if !isTypo || strings.Contains(cmd.By.Command, "$") { // a typo depends on nothing
