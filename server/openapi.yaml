@@ -267,7 +267,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [exercise, title, specs, task, notices]
+                      required: [exercise, title, specs, task, notices, withdrawn]
                       properties:
                         exercise: { type: string }
                         title: { type: string }
@@ -279,17 +279,13 @@ paths:
                         notices:
                           type: array
                           description: The corrections in effect. In an exam, new checks have none unless the text changed too.
-                          items:
-                            type: object
-                            properties:
-                              id: { type: string }
-                              kind: { enum: [text, version, credit, omit] }
-                              step: { type: boolean, description: It is about one step instead of the whole task. }
-                              stepTitle: { type: string, description: Absent for a sealed task. }
-                              pool: { type: boolean, description: Not everyone drew the task. }
-                              mayLower: { type: boolean, description: "If false, leaving out a step or a task of a pool lowers no grade." }
-                              reason: { type: string }
-                              recent: { type: boolean, description: "It is less than 12 hours old and, during an attempt, about the exam." }
+                          items: { $ref: "#/components/schemas/CorrectionNotice" }
+                        withdrawn:
+                          type: array
+                          description: >-
+                            The corrections that staff have undone, under the same rules, and in an exam only since the attempt
+                            began. Each has a different ID than its original notice, and no reason.
+                          items: { $ref: "#/components/schemas/CorrectionNotice" }
         "401": { $ref: "#/components/responses/SignedOut" }
         default: { $ref: "#/components/responses/Error" }
   /api/v1/class/exam:
@@ -542,6 +538,17 @@ components:
       content:
         application/json: { schema: { $ref: "#/components/schemas/Error" } }
   schemas:
+    CorrectionNotice:
+      type: object
+      properties:
+        id: { type: string }
+        kind: { enum: [text, version, credit, omit] }
+        step: { type: boolean, description: It is about one step instead of the whole task. }
+        stepTitle: { type: string, description: Absent for a sealed task. }
+        pool: { type: boolean, description: Not everyone drew the task. }
+        mayLower: { type: boolean, description: "If false, leaving out a step or a task of a pool lowers no grade." }
+        reason: { type: string }
+        recent: { type: boolean, description: "It is less than 12 hours old and, during an attempt, about the exam." }
     Error:
       type: object
       required: [code, message, definite]

@@ -117,6 +117,9 @@ async function correctTheSample(server: WorkshopServer): Promise<void> {
   await press(staff, "Undo the correction");
   await staff.locator("[data-confirmation]").getByRole("button", { name: "Undo the correction" }).click();
   await sees(staff, "Undone");
+  await sees(gamma, "Correction withdrawn: Task 1");
+  await notices.getByText("1 correction withdrawn by staff").click();
+  await notices.getByText("Staff have withdrawn a correction of the text.").waitFor();
   await staff.goBack();
   await sees(staff, "Undone");
 }

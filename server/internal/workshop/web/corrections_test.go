@@ -416,6 +416,13 @@ func TestCorrectionsDuringASealedExamReachOnlyThoseWhoDrewTheTask(t *testing.T) 
 	ExpectNoText(t, ben.Do(200, noticesRoute, ""), "AAA", "sure", "It was wrong")
 	c.Staff(text+"/undo", "")
 	ExpectNoText(t, ana.Do(200, noticesRoute, ""), "sure", "It was wrong")
+	ExpectText(t, ana.Do(200, noticesRoute, ""), `"notices":[]`, path.Base(text)+`-withdrawn","kind":"text"`, `"recent":true`)
+	ExpectNoText(t, ben.Do(200, noticesRoute, ""), path.Base(text))
+
+	checks := proposeBonus(c, pool+".0", 2)
+	c.Staff(checks+"/apply", "")
+	c.Staff(checks+"/undo", "")
+	ExpectNoText(t, ana.Do(200, noticesRoute, ""), path.Base(checks))
 
 	c.Staff(proposeBonus(c, pool+".0", 1)+"/apply", "")
 	ExpectNoText(t, ana.Do(200, noticesRoute, ""), "It was wrong")
@@ -583,6 +590,16 @@ func TestALearnerIsToldHowALeftOutTaskCounts(t *testing.T) {
 	c.Grade()
 	ExpectText(t, ana.Do(200, "GET /my/reports/"+pool, ""), "exam earned 3 of 6 points", "12 points is 6.")
 	ExpectText(t, c.Page(propose(c, fixed+".0", "kind=omit")), "Total: 9 of 18", "Total: 12 of 12")
+}
+
+func TestALaterAttemptIsNotToldOfAWithdrawnCorrection(t *testing.T) {
+	c, drew, fixed, _ := poolExam(t)
+	page := correct(c, fixed+".0", "kind=credit")
+	c.Staff(page+"/undo", "")
+	ExpectText(t, drew[0].Do(200, noticesRoute, ""), path.Base(page))
+	later := c.NewClient().Join("Cy")
+	later.Do(200, examRoute, "{}")
+	ExpectNoText(t, later.Do(200, noticesRoute, ""), path.Base(page))
 }
 
 func TestAPhraseIsTracedToTitlesAndOtherSteps(t *testing.T) {

@@ -7,15 +7,18 @@ import { live as text } from "../strings/live.ts";
 import { request } from "./api.ts";
 import { correctedTexts } from "./corrected.ts";
 
-interface Notice {
+interface Withdrawal {
   readonly id: string;
   readonly kind: "text" | "version" | "credit" | "omit";
   readonly step: boolean;
   readonly stepTitle?: string;
   readonly pool: boolean;
   readonly mayLower: boolean;
-  readonly reason: string;
   readonly recent: boolean;
+}
+
+interface Notice extends Withdrawal {
+  readonly reason: string;
 }
 
 interface CorrectedTask {
@@ -23,6 +26,7 @@ interface CorrectedTask {
   readonly specs: readonly string[];
   readonly task: string;
   readonly notices: readonly Notice[];
+  readonly withdrawn: readonly Withdrawal[];
 }
 
 export const recentCorrections = signal<readonly Announcement[]>([]);
@@ -43,22 +47,33 @@ export async function refreshCorrections(revision: string): Promise<void> {
     return;
   }
   correctedTexts.value = new Map(
-    body.tasks.flatMap(({ specs, task, notices }) => specs.map((spec) => [spec, callout(notices) + task])),
+    body.tasks.flatMap((task) => task.specs.map((spec) => [spec, callout(task) + task.task])),
   );
-  recentCorrections.value = body.tasks.flatMap(({ title, notices }) =>
-    notices
-      .filter(({ recent }) => recent)
-      .map((notice) => ({ id: notice.id, title: text.correctionOf(title), message: describe(notice) })),
-  );
+  recentCorrections.value = body.tasks.flatMap(messagesOf).filter(({ recent }) => recent);
+}
+
+function messagesOf({ title, notices, withdrawn }: CorrectedTask): (Announcement & { recent: boolean })[] {
+  return [
+    ...notices.map((one) => ({ ...one, title: text.correctionOf(title), message: describe(one) })),
+    ...withdrawn.map((one) => ({ ...one, title: text.withdrawalOf(title), message: describeWithdrawal(one) })),
+  ];
 }
 
 function describe(notice: Notice): string {
   return `${effect(notice)} ${text.correctionReason(notice.reason)}`;
 }
 
+function describeWithdrawal({ kind, step, stepTitle }: Withdrawal): string {
+  return text.withdrawn[kind](step ? stepName(stepTitle) : text.thisTask);
+}
+
+function stepName(title: string | undefined): string {
+  return title === undefined ? text.oneStep : text.namedStep(title.replaceAll("`", ""));
+}
+
 function effect({ kind, step, stepTitle, pool, mayLower }: Notice): string {
   if (step) {
-    const name = stepTitle === undefined ? text.oneStep : text.namedStep(stepTitle.replaceAll("`", ""));
+    const name = stepName(stepTitle);
     if (kind === "credit") {
       return text.stepCredited(name);
     }
@@ -71,14 +86,15 @@ function effect({ kind, step, stepTitle, pool, mayLower }: Notice): string {
 }
 
 /** Returns a task's notices folded into one line, because a recent one is also shown in full as a message. */
-function callout(notices: readonly Notice[]): string {
-  if (notices.length === 0) {
+function callout(task: CorrectedTask): string {
+  const messages = messagesOf(task);
+  if (messages.length === 0) {
     return "";
   }
   const box = element("details", "callout warning corrections");
   box.append(
-    element("summary", "callout-title", text.corrections(notices.length)),
-    ...notices.map((notice) => element("p", "user-text", describe(notice))),
+    element("summary", "callout-title", text.corrections(task.notices.length, task.withdrawn.length)),
+    ...messages.map(({ message }) => element("p", "user-text", message)),
   );
   return box.outerHTML;
 }

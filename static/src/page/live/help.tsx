@@ -38,7 +38,7 @@ async function update(path: string, body?: unknown): Promise<string> {
   const before = changes;
   const result = await call<HelpStatus>(`/my/${path}.json`, body);
   if (result.body !== null && (body !== undefined || before === changes)) {
-    if (result.body.exam !== help.value.exam) {
+    if (result.body.exam !== help.value.exam || result.body.corrections !== help.value.corrections) {
       void refreshStatus();
     }
     if (result.body.corrections !== undefined) {

@@ -1,5 +1,6 @@
 /** The text of live teaching in a lesson. That of /live/ alone is in livepage.ts. */
 
+import { count } from "./grammar.ts";
 import { inLocale } from "./locale.ts";
 
 export const live = inLocale({
@@ -9,7 +10,10 @@ export const live = inLocale({
   notFound: "This does not exist, or you do not have access to it.",
   signedOut: "You are not signed in to this workshop.",
   dismiss: "Dismiss",
-  corrections: (count: number) => (count === 1 ? "1 correction by staff" : `${count} corrections by staff`),
+  corrections: (inEffect: number, withdrawn: number) =>
+    inEffect === 0
+      ? `${count(withdrawn, "correction")} withdrawn by staff`
+      : `${count(inEffect, "correction")} by staff${withdrawn === 0 ? "" : `, ${withdrawn} withdrawn`}`,
   correctionOf: (task: string) => `Correction: ${task}`,
   correctionReason: (reason: string) => `Reason: ${reason}`,
   corrected: {
@@ -18,6 +22,14 @@ export const live = inLocale({
     credit: "You get full credit for this task.",
     omit: "This task is left out of your total.",
   },
+  withdrawalOf: (task: string) => `Correction withdrawn: ${task}`,
+  withdrawn: {
+    text: () => "Staff have withdrawn a correction of the text. Read the task again.",
+    version: () => "Staff have withdrawn a correction of this task, and its regrade. Your points may have changed.",
+    credit: (part: string) => `Staff have withdrawn the full credit for ${part}. Your points may have changed.`,
+    omit: (part: string) => `Staff no longer leave out ${part}. Your points may have changed.`,
+  },
+  thisTask: "this task",
   oneStep: "one step",
   namedStep: (title: string) => `the step “${title}”`,
   stepCredited: (step: string) => `You get full credit for ${step}.`,

@@ -20,6 +20,8 @@ type correctedTask struct {
 	Specs    []string `json:"specs"` // the variant's SHA-256 in every version, because a run keeps the one that it began with
 	Task     string   `json:"task"`
 	Notices  []notice `json:"notices"`
+
+	Withdrawn []notice `json:"withdrawn"`
 }
 
 type notice struct {
@@ -29,7 +31,7 @@ type notice struct {
 	StepTitle string `json:"stepTitle,omitempty"`
 	Pool      bool   `json:"pool"`
 	MayLower  bool   `json:"mayLower"`
-	Reason    string `json:"reason"`
+	Reason    string `json:"reason,omitempty"`
 	Recent    bool   `json:"recent"`
 }
 
@@ -48,9 +50,9 @@ func GetCorrections(c *handler.Call) error {
 	inExam := w.TaskBlocked(now, l, attempts) == nil
 	tasks := []correctedTask{}
 	for _, it := range w.Items {
-		attempt := ""
+		var attempt workshop.ExamAttempt
 		if it.Kind == workshop.ExamItem {
-			attempt = attempts.Last().ID
+			attempt = attempts.Last()
 		}
 		if it.Kind == workshop.ExamItem && !inExam || len(w.Corrections.EverApplied(it.Key())) == 0 {
 			continue
@@ -59,22 +61,41 @@ func GetCorrections(c *handler.Call) error {
 		if err != nil {
 			return err
 		}
-		id := cmp.Or(attempt, l.EntryID())
+		id := cmp.Or(attempt.ID, l.EntryID())
 		variant, _ := e.ForEntry(l, id)
-		task := correctedTask{Exercise: e.ID, Title: e.Title, Specs: e.SpecsFor(l, id), Task: variant.Task, Notices: []notice{}}
+		task := correctedTask{
+			Exercise: e.ID, Title: e.Title, Specs: e.SpecsFor(l, id), Task: variant.Task,
+			Notices: []notice{}, Withdrawn: []notice{},
+		}
 		if it.Sealed() {
 			task.Title = w.TaskNumber(it.ID)
 		}
-		for _, one := range w.Corrections.Of(it.ID, attempt) {
+		isRecent := func(at time.Time) bool {
+			return now.Sub(at) < noticeLifetime && e.Exam == inExam // other tasks must not distract a candidate
+		}
+		for _, one := range w.Corrections.EverApplied(it.ID) {
+			if !one.Covers(it.ID, attempt.ID) {
+				continue
+			}
 			// New checks give a candidate nothing to act on, and their reason may reveal the answer.
 			if e.Exam && one.Kind == workshop.NewVersion && !one.ChangesText {
 				continue
 			}
-			task.Notices = append(task.Notices, notice{
-				ID: one.ID, Kind: string(one.Kind), Step: one.Step != "", Reason: one.Reason,
+			n := notice{
+				ID: one.ID, Kind: string(one.Kind), Step: one.Step != "",
 				Pool: one.PoolSize > 1, MayLower: one.MayLower, StepTitle: stepTitle(e, variant, one.Step),
-				Recent: now.Sub(one.Applied) < noticeLifetime && e.Exam == inExam, // other tasks must not distract a candidate
-			})
+			}
+			switch {
+			case one.InEffect():
+				n.Reason = one.Reason
+				n.Recent = isRecent(one.Applied)
+				task.Notices = append(task.Notices, n)
+			case one.Undone.After(attempt.Began): // a later attempt never had the correction
+				// The reason is omitted, because it may be why staff undid the correction.
+				n.ID += "-withdrawn" // the learner may have dismissed the original notice
+				n.Recent = isRecent(one.Undone)
+				task.Withdrawn = append(task.Withdrawn, n)
+			}
 		}
 		tasks = append(tasks, task)
 	}
