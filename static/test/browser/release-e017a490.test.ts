@@ -95,6 +95,8 @@ async function correctTheSample(server: WorkshopServer): Promise<void> {
   await staff.goto(`${server.url}${WORKSHOP}/exam`);
   await press(staff, "Resume");
   await staff.locator("[data-confirmation]").getByRole("button", { name: "Resume" }).click();
+  await staff.getByLabel("Message to everyone").fill("Welcome back");
+  await press(staff, "Send announcement");
   const gamma = await visit.openDevice(server.url);
   await gamma.goto(server.url + LEARNER_GAMMA);
   await gamma.getByRole("link", { name: "Exam: Task 1" }).click();
@@ -113,6 +115,12 @@ async function correctTheSample(server: WorkshopServer): Promise<void> {
   await notices.getByText("1 correction by staff").click();
   await notices.getByText("The key says disabled.").waitFor();
   await inspect("phone", gamma);
+  const newest = gamma.locator(".live-messages > div").first();
+  assert.match(await newest.innerText(), /^Correction: Task 1/);
+  await newest.getByRole("button", { name: "Dismiss" }).press("Enter");
+  await gamma.locator(".live-messages > :focus", { hasText: "Welcome back" }).waitFor();
+  await gamma.getByRole("button", { name: "Dismiss" }).press("Enter");
+  await gamma.locator("#text:focus").waitFor();
 
   await press(staff, "Undo the correction");
   await staff.locator("[data-confirmation]").getByRole("button", { name: "Undo the correction" }).click();

@@ -14,6 +14,7 @@ interface Withdrawal {
   readonly stepTitle?: string;
   readonly pool: boolean;
   readonly mayLower: boolean;
+  readonly sent: string;
   readonly recent: boolean;
 }
 

@@ -33,6 +33,8 @@ type notice struct {
 	MayLower  bool   `json:"mayLower"`
 	Reason    string `json:"reason,omitempty"`
 	Recent    bool   `json:"recent"`
+
+	Sent time.Time `json:"sent"`
 }
 
 // GetCorrections responds with the corrected tasks that a learner can be working on. Exam tasks are among them only during
@@ -88,12 +90,14 @@ func GetCorrections(c *handler.Call) error {
 			switch {
 			case one.InEffect():
 				n.Reason = one.Reason
-				n.Recent = isRecent(one.Applied)
+				n.Sent = one.Applied
+				n.Recent = isRecent(n.Sent)
 				task.Notices = append(task.Notices, n)
 			case one.Undone.After(attempt.Began): // a later attempt never had the correction
 				// The reason is omitted, because it may be why staff undid the correction.
 				n.ID += "-withdrawn" // the learner may have dismissed the original notice
-				n.Recent = isRecent(one.Undone)
+				n.Sent = one.Undone
+				n.Recent = isRecent(n.Sent)
 				task.Withdrawn = append(task.Withdrawn, n)
 			}
 		}
