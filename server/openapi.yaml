@@ -267,14 +267,15 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [exercise, title, specs, task, notices, withdrawn]
+                      required: [exercise, title, specs, spec, task, notices, withdrawn]
                       properties:
                         exercise: { type: string }
                         title: { type: string }
                         specs:
                           type: array
                           items: { type: string }
-                          description: The SHA-256 of the learner's variant in each version of the task.
+                          description: The SHA-256 of the learner's variant in each version of the task, the oldest first.
+                        spec: { type: string, description: The one of the current version. }
                         task: { type: string, description: HTML. }
                         notices:
                           type: array

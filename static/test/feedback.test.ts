@@ -8,6 +8,7 @@ import { project } from "../src/core/projection.ts";
 import { parseRecording, type Recording, writeRecording } from "../src/core/recording.ts";
 import { scoreOf } from "../src/core/score.ts";
 import { acceptsCheck } from "../src/core/spec.ts";
+import { regradedIn } from "../src/page/class/corrected.ts";
 import { messageOf, sentence } from "../src/page/panels/message.ts";
 import { strings } from "../src/page/strings.ts";
 
@@ -147,4 +148,14 @@ test("each line of a spoken check ends with one period", () => {
   const notice = project([start, checked("m1 is down. Start it.\nm2 is down")]).notices.at(-1);
   assert.ok(notice);
   assert.equal(strings.notice(notice), "The check found 2 problems. m1 is down. Start it. m2 is down");
+});
+
+test("a run's checks are outdated by a later version in effect, and by credit", () => {
+  const regraded = (specs: string, spec: string, kind: string) =>
+    regradedIn({ specs: [...specs], spec, notices: [{ kind }] }).join("");
+  assert.equal(regraded("ab", "b", "version"), "a");
+  assert.equal(regraded("abc", "b", "version"), "a", "c was withdrawn");
+  assert.equal(regraded("aba", "a", "version"), "b", "the original was uploaded again");
+  assert.equal(regraded("a", "a", "text"), "");
+  assert.equal(regraded("ab", "b", "credit"), "ab");
 });

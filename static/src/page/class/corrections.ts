@@ -5,7 +5,7 @@ import { element } from "../course/dialog.ts";
 import type { Announcement } from "../live/announcements.tsx";
 import { live as text } from "../strings/live.ts";
 import { request } from "./api.ts";
-import { correctedTexts } from "./corrected.ts";
+import { correctedTexts, regradedIn, regradedSpecs } from "./corrected.ts";
 
 interface Withdrawal {
   readonly id: string;
@@ -25,6 +25,7 @@ interface Notice extends Withdrawal {
 interface CorrectedTask {
   readonly title: string;
   readonly specs: readonly string[];
+  readonly spec: string;
   readonly task: string;
   readonly notices: readonly Notice[];
   readonly withdrawn: readonly Withdrawal[];
@@ -50,6 +51,7 @@ export async function refreshCorrections(revision: string): Promise<void> {
   correctedTexts.value = new Map(
     body.tasks.flatMap((task) => task.specs.map((spec) => [spec, callout(task) + task.task])),
   );
+  regradedSpecs.value = new Set(body.tasks.flatMap(regradedIn));
   recentCorrections.value = body.tasks.flatMap(messagesOf).filter(({ recent }) => recent);
 }
 

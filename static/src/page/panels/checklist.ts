@@ -4,7 +4,9 @@ import { effect, type ReadonlySignal, signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
 import { acceptsCheck, isProgramRun } from "../../core/spec.ts";
 import type { ExerciseView, StepView, Verdict } from "../../core/state.ts";
+import { regradedSpecs } from "../class/corrected.ts";
 import type { WorkshopLesson } from "../class/lesson.ts";
+import { workStatus } from "../class/outbox.ts";
 import { allowed, isAssigned } from "../class/room.ts";
 import type { ExerciseConfig, LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
@@ -73,6 +75,13 @@ export class Checklist {
   get run(): ExerciseView | null {
     const { exercise } = this.lab.watched();
     return exercise?.id === this.exercise.id ? exercise : null;
+  }
+
+  /** The result on the workshop's server, after an explanation if a correction can make it differ from the page's. */
+  get serverResult(): string {
+    const spec = this.run === null ? undefined : this.lab.journal.recording()?.exercise?.sha256;
+    const status = workStatus(this.exercise.id);
+    return regradedSpecs.value.has(spec ?? "") ? `${strings.checksPredateCorrection} ${status}` : status;
   }
 
   /** Starts a fresh attempt. Returns false if it did not, in which case `problem` may say why. */

@@ -1,7 +1,6 @@
 /** The bar under an exercise's task: the current message, and the buttons that help with it. */
 
 import type { ExerciseView } from "../../core/state.ts";
-import { workStatus } from "../class/outbox.ts";
 import { allowed } from "../class/room.ts";
 import { strings } from "../strings.ts";
 import type { Checklist } from "./checklist.ts";
@@ -63,12 +62,13 @@ function MessageView({ message: { tone, title, lines } }: { message: Message }) 
   );
 }
 
-function WorkshopNote({ list: { workshop, exercise } }: { list: Checklist }) {
+function WorkshopNote({ list }: { list: Checklist }) {
+  const { workshop } = list;
   if (workshop === null) {
     return null;
   }
   if (!workshop.work.moved.value) {
-    return <p class="work-status">{workStatus(exercise.id)}</p>;
+    return <p class="work-status">{list.serverResult}</p>;
   }
   return (
     <p class="exercise-moved" role="status">

@@ -1,7 +1,6 @@
 /** The card of a passed exercise: how well it went, and the one next step. */
 
 import type { Verdict } from "../../core/state.ts";
-import { workStatus } from "../class/outbox.ts";
 import { listUrl, nextItem, pageOf } from "../class/status.ts";
 import { trackPosition } from "../course/trackpage.ts";
 import type { ExerciseProgress } from "../progress.ts";
@@ -31,7 +30,7 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
         {verdict.points < verdict.of && <p>{strings.verdictDeducted(strings.verdictPoints(verdict))}</p>}
         {shared && <p>{strings.sharedResult}</p>}
         {isBest(verdict, list.before) && <p>{strings.newBest}</p>}
-        {list.workshop && <p role="status">{workStatus(list.exercise.id)}</p>}
+        {list.workshop && <p role="status">{list.serverResult}</p>}
       </div>
       <div class="moment-run">
         <Score list={list} verdict={verdict} />

@@ -37,6 +37,7 @@ export const workshop = {
       "The server has no record of you or your work. Your data was erased, or the server was restored from a backup " +
       "made before you joined. Tell your instructor, and join again.",
   },
+  checksPredateCorrection: "The checks above do not include the correction by staff, but your grade does.",
   workClose: "Close",
   workRetry: "Sync now",
   storageFull: "This browser cannot store your work. Keep this tab open until it has been sent.",

@@ -18,6 +18,7 @@ type correctedTask struct {
 	Exercise string   `json:"exercise"`
 	Title    string   `json:"title"`
 	Specs    []string `json:"specs"` // the variant's SHA-256 in every version, because a run keeps the one that it began with
+	Spec     string   `json:"spec"`  // the one of the current version
 	Task     string   `json:"task"`
 	Notices  []notice `json:"notices"`
 
@@ -66,7 +67,7 @@ func GetCorrections(c *handler.Call) error {
 		id := cmp.Or(attempt.ID, l.EntryID())
 		variant, _ := e.ForEntry(l, id)
 		task := correctedTask{
-			Exercise: e.ID, Title: e.Title, Specs: e.SpecsFor(l, id), Task: variant.Task,
+			Exercise: e.ID, Title: e.Title, Specs: e.SpecsFor(l, id), Spec: variant.SHA256, Task: variant.Task,
 			Notices: []notice{}, Withdrawn: []notice{},
 		}
 		if it.Sealed() {
