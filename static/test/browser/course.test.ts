@@ -340,7 +340,8 @@ test("progress goes to another browser as a file; a file that is none is refused
 
 test("the sandbox begins with as many members and the keys that were asked for", async () => {
   const { page } = visit;
-  await page.goto(`${site}/lab/?members=1&data=registry`);
+  await page.goto(`${site}/lab/?members=1&data=registry&etcd=3.99`);
+  await page.getByRole("dialog", { name: "The link’s etcd version was not used" }).getByRole("button").click();
   await visit.shows("/registry/pods/default/web-3");
   assert.equal(await page.locator("#stage .member").count(), 1);
   await page.getByLabel("Members").selectOption("5");
@@ -353,6 +354,8 @@ test("the sandbox begins with as many members and the keys that were asked for",
   await visit.shows("API version: 3.7");
   await page.locator(".why-button.is-table").waitFor(); // the terminal recognizes that version's borders
   assert.ok((await visit.lines()).some((line) => line.includes("export ETCDCTL_CACERT")));
+  await page.locator("#etcd-version").selectOption("3.6");
+  assert.equal(new URL(page.url()).searchParams.get("etcd"), "3.6");
 });
 
 test("the blocks of a lesson run in the world that it asks for: members that speak TLS", async () => {

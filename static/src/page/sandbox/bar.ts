@@ -7,9 +7,10 @@
 import { sameWorld, type World } from "../../core/recording.ts";
 import { enable, onClick } from "../controls.ts";
 import { type Choice, sandbox } from "../course/choice.ts";
+import { ask } from "../course/dialog.ts";
 import { readScenario, scriptOf } from "../puzzles/scenario.ts";
 import { read, write } from "../storage.ts";
-import { badCase, text } from "../strings/sandbox.ts";
+import { badCase, text, unusedVersion } from "../strings/sandbox.ts";
 import { data, type DataName, greetings, sitePresets, topologyOf, type TransportName, worldOf } from "./presets.ts";
 import { type Declaration, declarationOf, errorOf, machinesOf, withSites } from "./sites.ts";
 import { askSites } from "./sitesdialog.ts";
@@ -29,7 +30,8 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   const asked = new URLSearchParams(location.search);
   const scenario = readScenario(asked);
   if (scenario === null) {
-    set(machines, asked.get("machines") ?? (asked.has("site") ? null : read("sandbox.machines")));
+    const impliesEtcdOnly = asked.has("site") || asked.has("etcd");
+    set(machines, asked.get("machines") ?? (impliesEtcdOnly ? null : read("sandbox.machines")));
     set(keys, asked.get("data") ?? read("sandbox.data"));
     set(transport, asked.get("transport") ?? read("sandbox.transport"));
     set(etcd, seriesOf(asked.get("etcd") ?? read("sandbox.etcd")));
@@ -77,6 +79,7 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     write("sandbox.etcd", etcd.value);
     write("sandbox.site", sites.site);
     write("sandbox.rtt", sites.rtt);
+    updateLinkedVersion(topologyOf(machines.value) === null ? etcd.value : null);
     open(choose());
   };
   const editSites = (shown: Declaration): void =>
@@ -92,6 +95,11 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   }
   if (sites !== first && (asked.has("site") || asked.has("rtt"))) {
     editSites(first); // shows what is wrong with the link
+  }
+  const unused = whyUnused(asked.get("etcd"), etcd, scenario === null && plain().topology === undefined);
+  if (unused !== null) {
+    updateLinkedVersion(null);
+    void ask({ title: unusedVersion.title, text: unused });
   }
   sandbox.show = (world) => {
     if (world !== undefined && world.topology === undefined) {
@@ -141,6 +149,32 @@ function choice(
   const version = selects.etcd.selectedIndex > 0 ? { etcd: selects.etcd.value } : {};
   const world = { ...(worldOf(members, transport) ?? { members }), ...version };
   return { world, script: lines.filter((line) => line !== "").join("\n") };
+}
+
+/** Returns why a link's version does not apply, or null if it does or the link has none. */
+function whyUnused(linked: string | null, etcd: HTMLSelectElement, hasChoice: boolean): string | null {
+  if (linked === null || linked === "") {
+    return null;
+  }
+  if (!hasChoice) {
+    return unusedVersion.fixed;
+  }
+  const offered = [...etcd.options].map(({ value }) => value);
+  return seriesOf(linked) === etcd.value ? null : unusedVersion.unknown(linked, offered);
+}
+
+/** Replaces the version in the address, if that has one, so that a copied link is true. Null removes it. */
+function updateLinkedVersion(version: string | null): void {
+  const address = new URL(location.href);
+  if (!address.searchParams.has("etcd")) {
+    return;
+  }
+  if (version === null) {
+    address.searchParams.delete("etcd");
+  } else {
+    address.searchParams.set("etcd", version);
+  }
+  history.replaceState(history.state, "", address);
 }
 
 /** Returns "3.7" for "v3.7.4". */

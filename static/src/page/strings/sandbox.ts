@@ -6,6 +6,13 @@ export const badCase = inLocale(
   (parameter: string) => `The case in this link was not run, because its "${parameter}" parameter is not valid.`,
 );
 
+export const unusedVersion = inLocale({
+  title: "The link’s etcd version was not used",
+  unknown: (version: string, offered: readonly string[]) =>
+    `The lab does not offer etcd “${version.slice(0, 40)}”. You can choose ${offered.join(" or ")}.`,
+  fixed: "The link’s machines or case determine the version. To choose one, start a cluster with “etcd only”.",
+});
+
 export const text = inLocale({
   /** The bar's button, with the number of machines in each site. */
   button: (sizes: readonly number[]) =>
