@@ -108,6 +108,9 @@ func (rt *Runtime) Boot() {
 
 // initialConfig returns the configuration of a founder that has no supervisor.
 func (rt *Runtime) initialConfig(n *Node) *etcdconfig.Config {
+	if len(n.flags) == 0 && rt.Version() == etcdversion.Default { // parsing adds 200 kB per member to a startup image
+		return etcdconfig.Default()
+	}
 	config, _ := etcdconfig.New(rt.Version(), n.flags) // the world's timeouts have been checked
 	return config
 }
