@@ -310,7 +310,7 @@ var mistakes = []whyScenario{
 		askWhy("!HAProxy"),
 		typeLine("scp /etc/kubernetes/pki/etcd/server.* controlplane-2:/etc/kubernetes/pki/etcd/"),
 		askWhy("issued for `controlplane-1", "invalid for the address `10.0.0.12`", "when you ran `scp"),
-		typeLine(`sed -i '/--data-dir/a\    - --force-new-cluster' ` + manifestFile + "; sleep 12"),
+		typeLine(`sed -i '/--data-dir/a\    - --force-new-cluster' ` + manifestFile + "; sleep 20"),
 		askWhy("controlplane-2 and controlplane-3 have been missing", "each time it starts", "! to 1,"),
 	}},
 	{"join", recording.World{Topology: recording.Stacked}, []whyStep{
