@@ -3,6 +3,7 @@ package lab
 import (
 	"time"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/inspect"
 	"quorumlab/lab/shell"
@@ -89,7 +90,7 @@ func (c *inspectedCluster) Accepts(from, address string, port int) bool {
 
 func (c *inspectedCluster) Tools() map[string]shell.Command { return c.w.tools }
 
-func (c *inspectedCluster) EtcdRelease() string { return c.w.config.EtcdRelease() }
+func (c *inspectedCluster) EtcdVersion() etcdversion.Version { return c.w.EtcdVersion() }
 
 func (c *inspectedCluster) Decrypt(key, value []byte) []byte { return c.w.kube.Decrypt(key, value) }
 

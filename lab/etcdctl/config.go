@@ -174,7 +174,7 @@ func (c *ctl) warnRetry(logger, pointer string, a client.Attempt) {
 		peer = "Peer{Addr: '" + a.Peer + "', LocalAddr: '" + a.Local + "', AuthInfo: '" + auth + "'}"
 	}
 	c.log(tool.Entry{
-		Level: "warn", Logger: logger, Caller: "v3@v" + c.LibraryVersion() + "/retry_interceptor.go:68",
+		Level: "warn", Logger: logger, Caller: "v3@v" + c.Simulated().String() + "/retry_interceptor.go:68",
 		Text: "retrying of unary invoker failed",
 		Fields: []tool.Field{
 			{Key: "target", Value: "etcd-endpoints://" + pointer + "/" + a.Target},
@@ -257,7 +257,7 @@ func (c *ctl) checkEnvironment(used, shadowed []string) error {
 				Text: "conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))",
 				Fields: []tool.Field{
 					{Key: "environment-variable", Value: name},
-					{Key: "stacktrace", Value: "go.etcd.io/etcd/pkg/v3/flags.verifyEnv\n\tgo.etcd.io/etcd/pkg/v3@v" + c.LibraryVersion() + "/flags/flag.go:86"},
+					{Key: "stacktrace", Value: "go.etcd.io/etcd/pkg/v3/flags.verifyEnv\n\tgo.etcd.io/etcd/pkg/v3@v" + c.Simulated().String() + "/flags/flag.go:86"},
 				},
 			})
 			return &tool.Exit{Code: tool.ExitError}

@@ -45,7 +45,7 @@ func (c *ctl) getCommand() (*cobra.Command, *getOptions) {
 	f.Int64Var(&o.maxCreate, "max-create-rev", 0, "Maximum create revision")
 	f.Int64Var(&o.minMod, "min-mod-rev", 0, "Minimum modification revision")
 	f.Int64Var(&o.maxMod, "max-mod-rev", 0, "Maximum modification revision")
-	if c.Release().Minor >= 7 {
+	if c.Simulated().Minor >= 7 {
 		f.BoolVar(&o.stream, "stream", false, "Use the RangeStream RPC")
 	}
 	return command, o

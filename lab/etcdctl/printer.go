@@ -32,7 +32,7 @@ func newPrinter(format string, hex bool, p *tool.Process) (printer, error) {
 	case "fields":
 		return &fieldsPrinter{out: stdout, hex: hex}, nil
 	case "json":
-		return &jsonPrinter{out: stdout, hex: hex, hexChanges: hex && p.Release().Minor >= 7}, nil
+		return &jsonPrinter{out: stdout, hex: hex, hexChanges: hex && p.Simulated().Minor >= 7}, nil
 	case "table":
 		return &tablePrinter{unsupported: "table", Process: p}, nil
 	case "protobuf":

@@ -120,7 +120,7 @@ func (s *save) run(ctx context.Context, cli client.Client) error {
 		return s.broken(ctx, err)
 	}
 	s.begin()
-	s.info("client", "v3@v"+s.LibraryVersion()+"/maintenance.go:302", "completed snapshot read; closing")
+	s.info("client", "v3@v"+s.Simulated().String()+"/maintenance.go:302", "completed snapshot read; closing")
 	if !snapfile.HasSum(int(s.bytes)) {
 		return fmt.Errorf("sha256 checksum not found [bytes: %d]", s.bytes)
 	}
@@ -159,7 +159,7 @@ func (s *save) begin() {
 		return
 	}
 	s.opened = true
-	s.info("client", "v3@v"+s.LibraryVersion()+"/maintenance.go:236", "opened snapshot stream; downloading")
+	s.info("client", "v3@v"+s.Simulated().String()+"/maintenance.go:236", "opened snapshot stream; downloading")
 	s.info("", "snapshot/v3_snapshot.go:96", "fetching snapshot", tool.Field{Key: "endpoint", Value: s.endpoint})
 }
 
@@ -185,19 +185,19 @@ func (s *save) broken(ctx context.Context, err error) error {
 	}
 	if !s.opened && (status.Code == client.DeadlineExceeded || status.Code == client.Unavailable || status.Code == client.Canceled) {
 		s.log(tool.Entry{
-			Level: "error", Logger: "client", Caller: "v3@v" + s.LibraryVersion() + "/retry_interceptor.go:134",
+			Level: "error", Logger: "client", Caller: "v3@v" + s.Simulated().String() + "/retry_interceptor.go:134",
 			Text: "streamer failed to create ClientStream",
 			Fields: []tool.Field{
 				{Key: "error", Value: err.Error()},
-				{Key: "stacktrace", Value: "go.etcd.io/etcd/client/v3.(*Client).streamClientInterceptor.func1\n\tgo.etcd.io/etcd/client/v3@v" + s.LibraryVersion() + "/retry_interceptor.go:134"},
+				{Key: "stacktrace", Value: "go.etcd.io/etcd/client/v3.(*Client).streamClientInterceptor.func1\n\tgo.etcd.io/etcd/client/v3@v" + s.Simulated().String() + "/retry_interceptor.go:134"},
 			},
 		})
 	} else {
 		if !s.opened {
-			s.info("client", "v3@v"+s.LibraryVersion()+"/maintenance.go:236", "opened snapshot stream; downloading")
+			s.info("client", "v3@v"+s.Simulated().String()+"/maintenance.go:236", "opened snapshot stream; downloading")
 		}
 		s.log(tool.Entry{
-			Level: "warn", Logger: "client", Caller: "v3@v" + s.LibraryVersion() + "/maintenance.go:304",
+			Level: "warn", Logger: "client", Caller: "v3@v" + s.Simulated().String() + "/maintenance.go:304",
 			Text:   "failed to receive from snapshot stream; closing",
 			Fields: []tool.Field{{Key: "error", Value: err.Error()}},
 		})

@@ -80,7 +80,7 @@ func (t *txnInput) read() (*api.TxnRequest, error) {
 	r := &api.TxnRequest{}
 	err := t.list("compares:", func(line string) error {
 		one, err := parseCompare(line)
-		if err == nil && one.Target == api.CompareLease && t.Release().Minor == 7 {
+		if err == nil && one.Target == api.CompareLease && t.Simulated().Minor == 7 {
 			return fmt.Errorf("%w: bad value", errPanic) // 3.7.4 passes the ID on as a string
 		}
 		r.Compare = append(r.Compare, one)

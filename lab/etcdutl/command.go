@@ -87,7 +87,7 @@ func (u *utl) root() *cobra.Command {
 	root := &cobra.Command{Use: "etcdutl", Short: "An administrative command line tool for etcd3.", SuggestFor: []string{"etcdutl"}}
 	root.PersistentFlags().StringP("write-out", "w", "simple", "set the output format (fields, json, protobuf, simple, table)")
 	root.AddCommand(u.defrag(), u.snapshot(), u.hashKV(), u.version(), u.Completion("etcdutl", offers), u.migrate())
-	if u.Release().Minor >= 7 {
+	if u.Simulated().Minor >= 7 {
 		root.PersistentFlags().DurationVar(&u.lockTimeout, "timeout", 10*time.Second,
 			"time to wait to obtain a file lock on db file, 0 to block indefinitely")
 	}

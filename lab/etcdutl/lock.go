@@ -21,7 +21,7 @@ func (u *utl) awaitLock(file, hint string) error {
 			fmt.Fprint(u.Stderr, "panic: failed to open database\n\ngoroutine 1 [running]:\n")
 			return &tool.Exit{Code: exitLockTimeout}
 		}
-		if waited == lockPatience && hint != "" && u.Release().Minor < 7 {
+		if waited == lockPatience && hint != "" && u.Simulated().Minor < 7 {
 			fmt.Fprint(u.Stderr, hint)
 		}
 		if err := u.Sleep(lockLook); err != nil {

@@ -1,7 +1,6 @@
 package etcdproc
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"path"
@@ -28,7 +27,7 @@ const NodeEtcdctlVersion = "3.5.32"
 // Tool returns the process for etcdctl or etcdutl, whose mistakes are explained.
 func (rt *Runtime) Tool(p *shell.Process) *tool.Process {
 	t := tool.Of(p)
-	t.Installed = cmp.Or(t.Installed, rt.Version().String())
+	t.Chosen = rt.Version()
 	t.Mistaken = func(mistake *tool.Mistake) { rt.Mistaken(p.Author(), mistake) }
 	return t
 }

@@ -31,7 +31,7 @@ func (r *run) environment() map[string]string {
 func (r *run) etcdctl(p *shell.Process) int {
 	call := etcdFrom(r.cluster, p.Host)
 	t := tool.Of(p)
-	t.Installed = r.cluster.EtcdRelease()
+	t.Chosen = r.cluster.EtcdVersion()
 	t.Preset = r.environment()
 	t.Ctx = direct.With(p.Ctx, func(to direct.Target, method string, request []byte) ([]byte, error) {
 		response, err := call(to, method, request)

@@ -9,6 +9,7 @@ import (
 	"crypto/tls"
 	"time"
 
+	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/kube/kubeconfig"
@@ -33,8 +34,8 @@ type Cluster interface {
 	Accepts(from, address string, port int) bool
 	// Tools returns the commands that the learner has, in addition to the shell's own.
 	Tools() map[string]shell.Command
-	// EtcdRelease returns the version of the tools, such as "3.7.4".
-	EtcdRelease() string
+	// EtcdVersion returns the release that the whole simulation runs.
+	EtcdVersion() etcdversion.Version
 	// Decrypt returns a stored value as an API server reads it, or unchanged if none can.
 	Decrypt(key, value []byte) []byte
 	// Writer returns the systemd unit that changed a file last, or "".

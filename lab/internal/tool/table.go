@@ -7,9 +7,9 @@ import (
 	"github.com/olekukonko/tablewriter"
 )
 
-// Table prints rows as -w table does in the tool's version.
+// Table prints rows as -w table does in the simulated version.
 func (p *Process) Table(header []string, rows [][]string) {
-	if p.Release().Minor >= 7 {
+	if p.Simulated().Minor >= 7 {
 		_, _ = io.WriteString(p.Stdout, boxTable(header, rows))
 		return
 	}

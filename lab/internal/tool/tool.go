@@ -3,6 +3,7 @@
 package tool
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,13 +37,16 @@ type Process struct {
 	Args           []string          // without the tool's name
 	Environ        []string          // NAME=VALUE, sorted
 	Preset         map[string]string // what the machine put into it for everybody; may be nil
-	Installed      string            // the version of the executable or image; "" for the default
+	Installed      string            // the version of the executable or image; "" for the chosen one
 	Stdin          io.Reader
 	Stdout, Stderr io.Writer
 	Terminal       bool // they are a terminal
 	Files          *files.FS
 	Path           func(string) string // makes a name absolute
 	Now            func() time.Time
+
+	// Chosen is the release that the whole simulation runs. Zero means the default.
+	Chosen etcdversion.Version
 
 	// HideTyping, if set, says whether what is typed is not to be shown.
 	HideTyping func(hidden bool)
@@ -78,36 +82,32 @@ func (p *Process) Notice(text string) {
 	}
 }
 
-// NoticeRelease is called by commands whose output differs in older versions of the real tool.
+// NoticeRelease is called by commands that differ between the versions of the real tool.
 func (p *Process) NoticeRelease() {
-	if v := p.Release(); v.Minor < etcdversion.Default.Minor {
+	if v := p.Release(); v.Minor != p.Simulated().Minor {
 		p.Notice(fmt.Sprintf("these are the commands and output of %s: the lab does not simulate those of %s",
-			etcdversion.Default.Series(), v.Series()))
+			p.Simulated().Series(), v.Series()))
 	}
 }
 
 // NoticeHelp is called after the help of etcdctl, which has the default version's layout in every version.
 func (p *Process) NoticeHelp() {
 	p.NoticeRelease()
-	if v := p.Release(); v.Minor > etcdversion.Default.Minor {
+	if v := p.Simulated(); v != etcdversion.Default {
 		p.Notice("the lab does not simulate the layout of the help of " + v.Series())
 	}
 }
 
-// LibraryVersion returns the version in the source paths of log lines. An older tool logs like the default one.
-func (p *Process) LibraryVersion() string {
-	if v := p.Release(); v.Minor > etcdversion.Default.Minor {
-		return v.String()
-	}
-	return etcdversion.Default.String()
-}
+// Simulated returns the release whose commands and output the tool has. Installing another binary does not change it,
+// because scripts written for released labs parse the default's output there.
+func (p *Process) Simulated() etcdversion.Version { return cmp.Or(p.Chosen, etcdversion.Default) }
 
 // Release returns the version that the tool reports.
 func (p *Process) Release() etcdversion.Version {
 	if v, err := etcdversion.Parse(p.Installed); err == nil {
 		return v
 	}
-	return etcdversion.Default
+	return p.Simulated()
 }
 
 // absolute is a name as the shell's directory makes it; the empty one is
