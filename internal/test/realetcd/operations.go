@@ -4,6 +4,8 @@ import (
 	_ "embed"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
+	"slices"
 	"strings"
 
 	"quorumlab/internal/etcdversion"
@@ -13,17 +15,25 @@ import (
 //go:embed operations.sh
 var operationsPrelude string
 
+//go:embed moreoperations.sh
+var moreOperations string
+
 // Operations returns a batch of generated scripts in which an operator acts, rightly and wrongly. They depend only on
 // the batch's number. Every second one runs on the newest etcd.
 func Operations(number int) (scripts []*Script) {
+	hasAllTasks := number != 1 // the first batch was recorded with fewer
+	prelude := operationsPrelude
+	if hasAllTasks {
+		prelude += moreOperations
+	}
 	for i := range BatchSize {
-		o := &operator{random: rand.New(rand.NewPCG(uint64(number), uint64(i)))}
+		o := &operator{random: rand.New(rand.NewPCG(uint64(number), uint64(i))), hasAllTasks: hasAllTasks}
 		name := fmt.Sprintf("operations-%d/%02d", number, i)
 		s := &Script{Name: name, World: recording.World{Members: defaultMembers}, Scenario: true}
 		if i%2 == 1 {
 			s.World.Etcd = etcdversion.Newest.Setting()
 		}
-		text := fmt.Sprintf("%s\n# %s\n%sreport\n", operationsPrelude, name, o.script())
+		text := fmt.Sprintf("%s\n# %s\n%sreport\n", prelude, name, o.script())
 		s.Blocks = []Block{{File: name, Line: 1, Text: text}}
 		scripts = append(scripts, s)
 	}
@@ -32,8 +42,9 @@ func Operations(number int) (scripts []*Script) {
 
 // operator writes one script. A task is a list of calls to the functions of operations.sh.
 type operator struct {
-	random *rand.Rand
-	keys   int
+	random      *rand.Rand
+	hasAllTasks bool
+	keys        int
 }
 
 func (o *operator) choose(choices ...string) string { return choices[o.random.IntN(len(choices))] }
@@ -63,6 +74,9 @@ func (o *operator) script() string {
 		o.grow, o.grow, o.replace, o.readdress, o.loseDisk, o.rollBack, o.restore, o.restore, o.force,
 		o.compact, o.fill, o.lease, o.authorize, o.restart,
 	}
+	if o.hasAllTasks {
+		tasks = append(tasks, o.migrate, o.clone, o.expire)
+	}
 	var calls []string
 	for _, i := range o.random.Perm(len(tasks))[:2] {
 		calls = o.interleave(calls, o.botch(tasks[i]()))
@@ -70,7 +84,7 @@ func (o *operator) script() string {
 	if o.oneIn(2) {
 		calls = o.interleave(calls, o.fault())
 	}
-	calls = append(calls, o.write(o.member()))
+	calls = append(withoutRandomHashes(calls), o.write(o.member()))
 	var text strings.Builder
 	for i, call := range calls {
 		function, _, _ := strings.Cut(call, " ")
@@ -78,6 +92,16 @@ func (o *operator) script() string {
 	}
 	return text.String()
 }
+
+// withoutRandomHashes removes hashkv from a script with leases, because the hash covers their random IDs.
+func withoutRandomHashes(calls []string) []string {
+	if !slices.ContainsFunc(calls, usesLease.MatchString) {
+		return calls
+	}
+	return slices.DeleteFunc(calls, func(call string) bool { return strings.HasPrefix(call, "hashkv ") })
+}
+
+var usesLease = regexp.MustCompile(`\b(grant|lock|expire|contend) `)
 
 func (o *operator) botch(task []string) (calls []string) {
 	for _, call := range task {

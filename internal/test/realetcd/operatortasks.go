@@ -47,6 +47,18 @@ func (o *operator) rollBack() []string {
 	return []string{"copy " + m, o.write(other), "roll_back " + m, "keys " + m}
 }
 
+// migrate moves a member to a new machine with its data directory, as etcd's documentation describes.
+func (o *operator) migrate() []string {
+	moved, at, _ := o.trio()
+	return []string{"clone " + moved + " 4", "update " + at + " " + moved + " 4:2380", "start 4", o.write("4")}
+}
+
+// clone tries to repair a member with another member's data directory, which has that member's ID.
+func (o *operator) clone() []string {
+	from, to, other := o.trio()
+	return []string{"clone " + from + " " + to, "start " + to, o.write(other), "start " + from}
+}
+
 func (o *operator) restore() []string {
 	first, second, third := o.trio()
 	members := o.choose("$L $F $G", "$L $F $G", first, first+" "+second)
@@ -102,6 +114,13 @@ func (o *operator) lease() []string {
 		o.choose("renew "+o.member(), "ok "+o.member()+" lock name true"),
 		"revoke " + o.member(),
 		o.choose("attach "+o.member()+" "+o.key(), "renew "+o.member()),
+	}
+}
+
+func (o *operator) expire() []string {
+	return []string{
+		"expire " + o.member() + " " + o.key() + o.choose("", " "+o.member()),
+		"contend " + o.member() + " " + o.member(),
 	}
 }
 
