@@ -77,3 +77,31 @@ func BenchmarkRestoredHeap(b *testing.B) {
 		}
 	}
 }
+
+// On etcd, about half of the forced starts next to a running leader lose their first announcement; see operations-1/09.
+func TestAForcedStartCanWaitForTheOldLeader(t *testing.T) {
+	waits := func(isolate bool) (waited bool) {
+		tell(t, 3, func(s *story) {
+			member := s.follower()
+			if isolate {
+				s.ok("lab partition %s", member)
+			}
+			s.ok("lab stop %[1]s; lab start %[1]s --force-new-cluster; sleep 4", member)
+			waited = !s.process(s.node(member)).Joined()
+			s.ok("sleep 4; etcdctl --endpoints=%s put k v", s.endpoints(member)[0])
+		})
+		return waited
+	}
+	seen := map[bool]bool{}
+	for try := 0; try < 30 && len(seen) < 2; try++ {
+		seen[waits(false)] = true
+	}
+	if len(seen) < 2 {
+		t.Errorf("every start had the same outcome: %v", seen)
+	}
+	for range 5 {
+		if waits(true) {
+			t.Fatal("a member that cannot reach the old leader waited for it")
+		}
+	}
+}

@@ -62,6 +62,9 @@ type Config struct {
 	ClientTLS, PeerTLS   *secure.Files // of the ports; nil: plain text
 	QuickStop            bool          // Stop does not wait for streams, and Linger is short
 	PeerDialTLS          *tls.Config   // for connections to https peers if PeerTLS is nil
+	// FollowsOldLeader means that a forced member sends its first announcement to the leader of the cluster that it has
+	// left. It then serves clients only after a request timeout.
+	FollowsOldLeader bool
 	// Settings has the version and the options that have no field of their own here; nil means the defaults.
 	Settings *etcdconfig.Config
 	// Clock returns the wall clock of a machine, by the name that NameOf returns; nil means that all clocks are right.
@@ -312,6 +315,12 @@ func (m *Member) emit(e event.Event) {
 func (m *Member) join(stored *api.HashKVResponse) {
 	if stored != nil && !m.initialCheck(stored) {
 		return
+	}
+	if m.cfg.FollowsOldLeader {
+		if !m.pauseFor(m.requestTimeout()) {
+			return
+		}
+		m.logFailedPublish(context.DeadlineExceeded)
 	}
 	// A member that is about to refuse the cluster's version must not publish its own.
 	for m.leaderID() == 0 || m.node.Status().CommitTerm != m.raft.CurrentTerm() || !m.caughtUp(m.node.Status().Commit) {

@@ -127,7 +127,11 @@ func (m *Member) publish() {
 		if err == nil || !m.pauseFor(m.heartbeatInterval()) {
 			return
 		}
-		m.limited("warn", "", "", "failed to publish local member to cluster through raft",
-			field("local-member-id", m.id()), field("publish-timeout", m.requestTimeout()), field("error", err.Error()))
+		m.logFailedPublish(err)
 	}
+}
+
+func (m *Member) logFailedPublish(err error) {
+	m.limited("warn", "", "", "failed to publish local member to cluster through raft",
+		field("local-member-id", m.id()), field("publish-timeout", m.requestTimeout()), field("error", err.Error()))
 }

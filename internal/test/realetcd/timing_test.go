@@ -25,11 +25,6 @@ var timingDifferences = map[string][]string{
 	"batch-2/19": {"leader=L", "revoke2=ok,expired"},
 	// The write overtakes a slow removal. The scenario remove-leader-errors fixes their order.
 	"batch-2/67": {"txn1=1:request-timed-out,applied-0"},
-	// A forced member may hear from the old leader while it starts, and then repeats its announcement after 7 seconds.
-	"operations-1/09": {"force1=up"},
-	"operations-1/10": {"force2=up"},
-	"operations-1/14": {"force2=up"},
-	"operations-1/51": {"force2=up"},
 }
 
 // leastGap is how much larger the share of a listed value must be in the lab. The smallest measured gap is twice that.

@@ -3,6 +3,7 @@ package etcdproc
 import (
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -33,6 +34,7 @@ func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity
 	id := *dir.Identity()
 	before := id.History
 	if s.ForceNewCluster {
+		s.followsOldLeader = rt.hearsOldLeader(n, &id)
 		rt.founded++
 		if err := member.ForceNew(dir, fmt.Sprintf("%x forced %d", id.ClusterID, rt.founded)); err != nil {
 			return id, err
@@ -47,6 +49,28 @@ func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity
 	})
 	dir.SetIdentity(id)
 	return id, nil
+}
+
+// hearsOldLeader decides a race in a forced start of etcd. While the member replays its log, it connects to its former
+// peers, and their leader may reach it before it has applied their removal. On etcd 3.6 and 3.7, that happens in about
+// half of the starts.
+func (rt *Runtime) hearsOldLeader(n *Node, id *disk.Identity) bool {
+	for _, leader := range rt.leadersBeside(n, id) {
+		for _, m := range leader.KnownMembers() {
+			isLeader := m.ID == leader.Identity().MemberID
+			if isLeader && leader.Inspect().HasMember(id.MemberID) && rt.peerAt(n, m.PeerURLs[0]) != nil {
+				return rand.IntN(2) == 0
+			}
+		}
+	}
+	return false
+}
+
+// runsElsewhere reports whether a process on another node is the same member, as after a copy of its data directory.
+func (rt *Runtime) runsElsewhere(n *Node, id disk.Identity) bool {
+	return slices.ContainsFunc(rt.Nodes(), func(other *Node) bool {
+		return other != n && other.proc != nil && other.id == id.MemberID && other.proc.Identity().ClusterID == id.ClusterID
+	})
 }
 
 // lifeIn names the life of its cluster that a data directory goes on with: that of

@@ -25,6 +25,8 @@ type service struct {
 	node   *Node
 	behind bool // the cluster may remember more of this member than its data directory has
 
+	followsOldLeader bool // see member.Config
+
 	clientTLS, peerTLS *secure.Files // nil for plain text
 	dialTLS            *tls.Config   // for connections to peers
 }

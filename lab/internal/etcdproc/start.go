@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"time"
 
 	"quorumlab/lab/disk"
@@ -81,7 +82,13 @@ func (rt *Runtime) start(n *Node, config *etcdconfig.Config) error {
 	n.paused, n.id, n.dataDir = false, identity.MemberID, at
 	n.flags, n.begins = s.keptFlags(), &identity
 	n.founding = identity.Founding
+	isTwin := rt.runsElsewhere(n, identity)
 	rt.mu.Unlock()
+	if isTwin {
+		// Two processes with one ID take turns on the leader's stream, as often as it sends heartbeats. Which one gets
+		// them thus depends on when the second starts, and a real start does not take a fixed time.
+		time.Sleep(rand.N(s.HeartbeatInterval))
+	}
 	rt.tellRestored(n, dir)
 	err = rt.run(n, s, dir, identity, join, h)
 	rt.mu.Lock()
@@ -144,7 +151,8 @@ func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identit
 	_, port := member.BindAddress(s.listenURLs().Clients[0])
 	p, err := member.Start(member.Config{
 		Name: n.name, Host: n.host, Disk: n.Machine.Disk, Dir: dir, Identity: identity, Join: join,
-		Settings: s.Config, PublishedName: s.Name, AdvertiseClients: etcdconfig.Split(s.AdvertiseClientURLs),
+		FollowsOldLeader: s.followsOldLeader,
+		Settings:         s.Config, PublishedName: s.Name, AdvertiseClients: etcdconfig.Split(s.AdvertiseClientURLs),
 		Listen: s.listenURLs(), ClientPort: port, ClientTLS: s.clientTLS, PeerTLS: s.peerTLS, PeerDialTLS: s.dialTLS,
 		ElectionTimeout: s.ElectionTimeout, HeartbeatInterval: s.HeartbeatInterval,
 		QuotaBytes: s.QuotaBackendBytes, LaxReconfig: !s.StrictReconfigCheck, QuickStop: n.Machine.HasOS(),

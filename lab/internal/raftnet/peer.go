@@ -39,16 +39,25 @@ func (p *peer) retryNow() {
 	}
 }
 
-// keepReading maintains the stream on which the peer sends. It follows streamReader.run.
+// keepReading maintains the stream on which the peer sends. It follows streamReader.run, whose rate limit does not count
+// the first dial. Of two processes with one member ID, which keep taking the stream from each other, the newer one thus
+// has the last turn, and gets most messages.
 func (p *peer) keepReading() {
+	isFirst := true
 	for pause := shortestRetry; p.ctx.Err() == nil; pause = min(2*pause, longestRetry) {
 		began := time.Now()
+		retry := p.retry
 		if p.readStream(messageStream) {
 			pause = shortestRetry
+			retry = nil // there is no backoff to make up for
+			if isFirst {
+				began = began.Add(-pause)
+			}
 		}
+		isFirst = false
 		select {
 		case <-time.After(pause - time.Since(began)):
-		case <-p.retry:
+		case <-retry:
 		case <-p.ctx.Done():
 		}
 	}
