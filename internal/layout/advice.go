@@ -26,7 +26,8 @@ func (a Advice) with(l Layout) Advice {
 
 func advise(r *Report, fix *change) []Advice {
 	all := []Advice{
-		stopAdvice(r), changeAdvice(fix), untestedAdvice(r), linkAdvice(r), leaderAdvice(r), timeoutAdvice(r.Layout), diskAdvice(r.Layout),
+		stopAdvice(r), changeAdvice(r, fix), untestedAdvice(r),
+		linkAdvice(r), leaderAdvice(r), timeoutAdvice(r.Layout), diskAdvice(r.Layout),
 	}
 	return slices.DeleteFunc(all, func(a Advice) bool { return a.Text == "" })
 }
@@ -74,7 +75,7 @@ func untestedAdvice(r *Report) Advice {
 		", so the results can lack the cases with the leader there."}
 }
 
-func changeAdvice(c *change) Advice {
+func changeAdvice(r *Report, c *change) Advice {
 	if c == nil {
 		return Advice{}
 	}
@@ -93,6 +94,7 @@ func changeAdvice(c *change) Advice {
 	} else {
 		text += "With " + result + ", a quorum remains, but these timeouts are too short to elect a leader."
 	}
+	text += " " + c.price(*r.Healthy)
 	if c.kind == Maintenance {
 		text += " Otherwise, keep maintenance short."
 	}
@@ -170,6 +172,11 @@ func timeoutAdvice(l Layout) Advice {
 		return a
 	}
 	a.Text += " Set " + a.Flags + " on every member."
+	if tuned.ElectionMs > l.ElectionMs {
+		a.Text += " After a leader fails, the others then wait " + Duration(tuned.ElectionMs) + " to " +
+			Duration(2*tuned.ElectionMs) + " for an election, instead of " + Duration(l.ElectionMs) + " to " +
+			Duration(2*l.ElectionMs) + "."
+	}
 	return a.with(tuned)
 }
 

@@ -14,6 +14,7 @@ type change struct {
 	from, to Layout
 	kind     Kind
 	survived bool // the result of its check
+	healthy  Row  // the new layout without a failure
 }
 
 // stop is the simplest failures that stop writes for one reason. They are all of one kind.
@@ -84,11 +85,12 @@ func survives(sizes []int, total int, kind Kind) bool {
 	return total-lost > total/2
 }
 
-// resized returns a complete layout with other numbers of members. A new site is as far away as the farthest one.
+// resized returns a complete layout with other numbers of members. A new site is as far away as the farthest one, and
+// never closer than the members of a single site are to each other.
 func (l Layout) resized(sizes []int) Layout {
 	to := l
 	to.Sites = slices.Clone(l.Sites)
-	if len(l.Sites) > 1 {
+	if len(l.Sites) > 1 || l.longestTrip() > millis(recording.DefaultRoundTrip.Microseconds()) {
 		to.RoundTrips = append(slices.Clone(l.RoundTrips), RoundTrip{Ms: l.longestTrip()})
 	}
 	for n := len(l.Sites) + 1; len(to.Sites) < len(sizes); n++ {

@@ -42,6 +42,21 @@ func Parse(link string) (Layout, error) {
 // FromFlags returns the complete layout that flags describe. A preset must be the first flag, and the others then
 // override its values. The error is [Problems].
 func FromFlags(flags []Flag) (Layout, error) {
+	l, err := readFlags(flags)
+	if err != nil {
+		return l, err
+	}
+	return l.complete(), nil
+}
+
+// Warning names a value among valid flags that has no effect, or is empty.
+func Warning(flags []Flag) string {
+	l, _ := readFlags(flags)
+	world := l.world()
+	return sitespec.Unused(&world)
+}
+
+func readFlags(flags []Flag) (Layout, error) {
 	l := Default()
 	var ps Problems
 	var preset Layout
@@ -71,7 +86,7 @@ func FromFlags(flags []Flag) (Layout, error) {
 	if err := l.Check(); err != nil {
 		return l, err
 	}
-	return l.complete(), nil
+	return l.normalized(), nil
 }
 
 // setsTrip reports whether the layout has a round trip for a pair of sites, or one for all pairs.
@@ -87,12 +102,14 @@ func (l Layout) setsTrip(pair RoundTrip) bool {
 func (l *Layout) set(f Flag) (err error) {
 	switch f.Name {
 	case "site":
-		name, count := sitespec.SplitSite(f.Value)
-		members, err := strconv.Atoi(count)
-		if err != nil {
-			return errors.New("expected a name and a number of members, such as east=2")
+		for _, entry := range sitespec.Entries([]string{f.Value}) {
+			name, count := sitespec.SplitSite(entry)
+			members, err := strconv.Atoi(count)
+			if err != nil {
+				return errors.New("expected a name and a number of members, such as east=2")
+			}
+			l.Sites = append(l.Sites, Site{name, members})
 		}
-		l.Sites = append(l.Sites, Site{name, members})
 	case "rtt":
 		between, d, err := sitespec.ParseRoundTrip(f.Value)
 		l.RoundTrips = append(l.RoundTrips, RoundTrip{between, millis(d.Microseconds())})
@@ -100,11 +117,11 @@ func (l *Layout) set(f Flag) (err error) {
 	case "fsync":
 		l.FsyncMs, err = parseDuration(f.Value)
 	case "heartbeat-interval":
-		l.HeartbeatMs, err = parseTimeout(f.Value)
+		l.HeartbeatMs, err = parseDuration(f.Value)
 	case "election-timeout":
-		l.ElectionMs, err = parseTimeout(f.Value)
+		l.ElectionMs, err = parseDuration(f.Value)
 	case "seeds":
-		if l.Seeds, err = strconv.Atoi(f.Value); err != nil {
+		if l.Seeds, err = strconv.Atoi(strings.TrimSpace(f.Value)); err != nil {
 			return errors.New("expected a whole number")
 		}
 	default:
@@ -116,14 +133,6 @@ func (l *Layout) set(f Flag) (err error) {
 func parseDuration(text string) (ms float64, err error) {
 	d, err := sitespec.ParseDuration(text)
 	return millis(d.Microseconds()), err
-}
-
-// parseTimeout also accepts a plain number of milliseconds, as etcd's flags do.
-func parseTimeout(text string) (ms float64, err error) {
-	if n, err := strconv.Atoi(text); err == nil {
-		return float64(n), nil
-	}
-	return parseDuration(text)
 }
 
 // flags returns the flags of a complete layout. It omits defaults, and names the most common round trip only once.

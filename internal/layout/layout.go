@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/internal/sitespec"
 	"quorumlab/lab/recording"
 )
 
@@ -154,6 +155,28 @@ func (l Layout) checkTimeouts(ps *Problems) {
 		ps.add("electionMs", election, "etcd refuses an election timeout below %s ms, which is 5 times the heartbeat interval of %s ms",
 			number(5*l.HeartbeatMs), number(l.HeartbeatMs))
 	}
+}
+
+// normalized returns the layout with its names as the lab writes them. With a single site, a round trip that names no
+// sites can only be the one within it.
+func (l Layout) normalized() Layout {
+	l.Sites = slices.Clone(l.Sites)
+	for i, site := range l.Sites {
+		l.Sites[i].Name = sitespec.Name(site.Name)
+	}
+	isWithinOnlySite := len(l.Sites) == 1 && !slices.ContainsFunc(l.RoundTrips, RoundTrip.within)
+	l.RoundTrips = slices.Clone(l.RoundTrips)
+	for i, r := range l.RoundTrips {
+		var between []string
+		for _, name := range r.Between {
+			between = append(between, sitespec.Name(name))
+		}
+		if between == nil && isWithinOnlySite {
+			between = []string{l.Sites[0].Name, l.Sites[0].Name}
+		}
+		l.RoundTrips[i].Between = between
+	}
+	return l
 }
 
 // complete returns a valid layout with a round trip for each pair of sites, followed by those given within a site.

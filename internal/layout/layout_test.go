@@ -33,11 +33,11 @@ func TestErrorsNameTheValue(t *testing.T) {
 		"site=a=-1":                           "--site a=-1: a site must have",
 		"site=a=5&site=b=5":                   "--site b=5: the sites have 10 members",
 		"site=a=1&site=a=2":                   "--site a=2: there is already a site named a",
-		"site=A%20b=1":                        `"A b" is not a site name`,
+		"site=a/b=1":                          `"a/b" is not a site name`,
 		"site=off=1":                          `"off" is an action`,
 		"site=a=1&rtt=a,mars=4ms":             `--rtt a,mars=4ms: there is no site "mars"`,
 		"site=a=1&rtt=a=4ms":                  "--rtt a=4ms: expected DURATION or SITE,SITE=DURATION",
-		"site=a=1&rtt=80":                     `--rtt 80: "80" is not a duration`,
+		"site=a=1&rtt=0.08":                   `--rtt 0.08: "0.08" needs a unit`,
 		"site=a=1&rtt=-4ms":                   "--rtt -4ms: a round trip must be from",
 		"site=a=1&rtt=1ms&rtt=2ms":            "--rtt 2ms: this round trip is given twice",
 		"preset=tiebreaker&rtt=east,west=0ms": "--rtt east,west=0ms: a round trip must be from",
@@ -94,6 +94,31 @@ func TestLinksKeepTheLayout(t *testing.T) {
 	}
 }
 
+func TestTypedValuesAreKept(t *testing.T) {
+	for typed, want := range map[string]string{
+		"site=dc=3&rtt=20ms":       "site=dc=3&rtt=dc,dc=20ms",
+		"preset=one-site&rtt=20ms": "site=main=3&rtt=main,main=20ms",
+		"site=Frankfurt=2,São Paulo=1&rtt=são paulo,FRANKFURT=23.4 ms": "site=frankfurt=2&site=sao-paulo=1&rtt=23.4ms",
+		"site=germanywestcentral=1&fsync=2 ms&election-timeout=2 s": "site=germanywestcentral=1&fsync=2ms&" +
+			"heartbeat-interval=100&election-timeout=2000",
+	} {
+		if got := parse(t, typed).Link(); got != want {
+			t.Errorf("%s: got %s, want %s", typed, got, want)
+		}
+	}
+	form := `{"type":"test","layout":{"sites":[{"name":"Dublin","members":3}],` +
+		`"roundTrips":[{"between":["Dublin","Dublin"],"ms":4}]}}`
+	if got := string(Respond([]byte(form))); !strings.Contains(got, "--site dublin=3 --rtt dublin,dublin=4ms") {
+		t.Errorf("the page's form gives %.300s", got)
+	}
+}
+
+func TestANewSiteIsNoCloserThanTheMembersOfTheOnlyOne(t *testing.T) {
+	if got := smallestChange(parse(t, "site=dc=3&rtt=20ms"), SiteLoss).to.roundTrip(0, 1); got != 20 {
+		t.Errorf("the new site is %v ms away", got)
+	}
+}
+
 func TestSmallestChange(t *testing.T) {
 	for _, test := range []struct {
 		link string
@@ -142,7 +167,7 @@ func TestTimeoutAdvice(t *testing.T) {
 	for flags, want := range map[string]string{
 		"rtt=2ms":                             "Keep --heartbeat-interval=100 --election-timeout=1000",
 		"rtt=100ms":                           "Keep --heartbeat-interval=100 --election-timeout=1000",
-		"rtt=135ms":                           "Set --heartbeat-interval=140 --election-timeout=1400",
+		"rtt=135ms":                           "=1400 on every member. After a leader fails, the others then wait 1.4 s to 2.8 s",
 		"rtt=300ms&election-timeout=3000":     "Set --heartbeat-interval=300 --election-timeout=3000",
 		"rtt=2ms&election-timeout=5000":       "Set --heartbeat-interval=100 --election-timeout=1000",
 		"rtt=2ms&heartbeat-interval=200":      "Set --heartbeat-interval=100 --election-timeout=1000",

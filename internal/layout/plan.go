@@ -62,8 +62,9 @@ func Run(l Layout, run func([]Trial) ([][]Measurement, error)) (*Report, error) 
 // where a trial is pending. The error for an invalid layout is [Problems].
 //
 // There are three batches, and each depends on the results of the one before: the healthy cluster, the failures, and
-// a check of the suggested layout.
+// the check and the latency of the suggested layout.
 func Test(l Layout, results [][]Measurement) (*Progress, error) {
+	l = l.normalized()
 	if err := l.Check(); err != nil {
 		return nil, err
 	}
@@ -96,10 +97,11 @@ func Test(l Layout, results [][]Measurement) (*Progress, error) {
 
 	fix := suggest(report)
 	if fix != nil {
-		if rows, err = t.batch([]failure{fix.check()}, failure.worstTrial); len(rows) == 0 {
+		if rows, err = t.batch([]failure{fix.check(), fix.to.healthy()}, failure.changeTrials); len(rows) < 2 {
 			return &t.Progress, err
 		}
 		fix.survived = rows[0].Writable
+		fix.healthy = rows[1]
 	}
 	report.Advice, report.Complete = advise(report, fix), true
 	return &t.Progress, nil
@@ -172,6 +174,17 @@ func (f failure) trials() (trials []Trial) {
 // worstTrial is a single trial, with the leader where the failure isolates it most.
 func (f failure) worstTrial() []Trial {
 	return []Trial{f.trial(slices.MinFunc(f.leaders(), f.byReach), 0)}
+}
+
+// changeTrials are those for a suggested layout: its worst failure once, and its latency with the leader in each site.
+func (f failure) changeTrials() (trials []Trial) {
+	if f.kind != None {
+		return f.worstTrial()
+	}
+	for _, leader := range f.leaders() {
+		trials = append(trials, f.trial(leader, 0))
+	}
+	return trials
 }
 
 func (f failure) byReach(a, b int) int { return f.reach(a) - f.reach(b) }

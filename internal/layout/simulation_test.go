@@ -130,12 +130,13 @@ func TestReports_slow(t *testing.T) {
 		"site=a=2&site=b=1&rtt=40ms": {
 			"member m3": "if m3 was the leader", "site a": "that leaves 1 of 3 members, and a quorum is 2",
 			"link a,b": "Writes continue from a. They pause for", "stops": "Losing site a stops writes",
-			"change": "With one or two sites", "leader": "move-leader",
+			"change": "It needs no more members, and a write then takes 41 ms to 81 ms instead of 1.6 ms to 81 ms.", "leader": "move-leader",
 		},
 		"site=a=1&site=b=1&site=c=1": {
 			"link a,b": "from c without a pause. Whether a and b can write depends on where the leader is.",
 			"stops":    "Losing site a during maintenance of m2 in b stops writes",
-			"links":    "between a and b", "change": "With 1+1+1+1+1 members and 10 ms to a new site, the simulated cluster survived",
+			"links":    "between a and b", "change": "With 1+1+1+1+1 members and 10 ms to a new site, the simulated cluster survived " +
+				"the worst such loss. It needs 5 members instead of 3, and a write still takes 11 ms to 21 ms.",
 		},
 		"site=a=1&site=b=1&rtt=5s": {
 			"stops": "even without a failure", "timeouts": "Set --heartbeat-interval=5000 --election-timeout=50000",

@@ -29,7 +29,7 @@ func (e *Error) Unwrap() error { return e.Err }
 // The error is an *Error, and leaves the world unchanged.
 func Apply(world *recording.World, siteSpecs, rttSpecs []string) error {
 	w := *world
-	if err := place(&w, siteSpecs); err != nil {
+	if err := place(&w, Entries(siteSpecs)); err != nil {
 		return err
 	}
 	for _, spec := range rttSpecs {
@@ -110,7 +110,7 @@ func addRoundTrip(w *recording.World, spec string) error {
 	if len(w.Sites) == 0 {
 		return errors.New("a round trip needs sites, such as east=2")
 	}
-	if slices.Contains(names(w), spec) {
+	if slices.Contains(names(w), Name(spec)) {
 		return errors.New(`expected SITE,SITE=DURATION; in a YAML list, quote it, as in "east,west=4ms"`)
 	}
 	between, d, err := ParseRoundTrip(spec)
@@ -139,7 +139,7 @@ func addRoundTrip(w *recording.World, spec string) error {
 // SplitSite returns the name in a site's declaration, and its count or list of machines. It checks neither.
 func SplitSite(spec string) (name, value string) {
 	name, value, _ = strings.Cut(spec, "=")
-	return strings.TrimSpace(name), strings.TrimSpace(value)
+	return Name(name), strings.TrimSpace(value)
 }
 
 // ParseRoundTrip reads the declaration of a round trip. between has two names, or is nil for every other pair of sites.
@@ -148,18 +148,33 @@ func ParseRoundTrip(spec string) (between []string, d time.Duration, err error) 
 		if between, spec = split(pair), value; len(between) != 2 {
 			return nil, 0, errors.New("expected DURATION or SITE,SITE=DURATION, such as east,west=4ms")
 		}
+		between = []string{Name(between[0]), Name(between[1])}
 	}
 	d, err = ParseDuration(spec)
 	return between, d, err
 }
 
-// ParseDuration is [time.ParseDuration] with an error for users.
-func ParseDuration(text string) (time.Duration, error) {
-	d, err := time.ParseDuration(strings.TrimSpace(text))
-	if err != nil {
-		return 0, fmt.Errorf("%.40q is not a duration; write a number and a unit, such as 80ms", text)
+// Unused returns a warning if a world has a round trip for all other pairs of sites, but no such pair. The lab keeps
+// that round trip for sites that `lab site` adds later, so this is not an error.
+func Unused(w *recording.World) string {
+	i := slices.IndexFunc(w.RoundTrips, func(r recording.RoundTrip) bool { return r.Between == nil })
+	if i < 0 {
+		return ""
 	}
-	return d, nil
+	all := names(w)
+	for n, a := range all {
+		for _, b := range all[n+1:] {
+			if !slices.ContainsFunc(w.RoundTrips, func(r recording.RoundTrip) bool { return r.Covers(a, b) }) {
+				return ""
+			}
+		}
+	}
+	trip := strconv.FormatFloat(float64(w.RoundTrips[i].Micros)/1000, 'f', -1, 64) + "ms"
+	if len(all) == 1 {
+		return fmt.Sprintf("--rtt %s applies between sites, and there is only one. "+
+			"For the round trip within it, use --rtt %[2]s,%[2]s=%[1]s", trip, all[0])
+	}
+	return fmt.Sprintf("--rtt %s applies to no pair of sites, because each pair has its own round trip", trip)
 }
 
 func split(list string) []string {

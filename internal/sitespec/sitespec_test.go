@@ -1,7 +1,10 @@
 package sitespec
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 
@@ -19,13 +22,20 @@ func TestApply(t *testing.T) {
 			sites: "east=2 west=2 cloud=1", rtts: "80ms east,west=4ms",
 			want: "5 [{east [m1 m2]} {west [m3 m4]} {cloud [m5]}] [{[] 80000} {[east west] 4000}]",
 		},
+		{
+			sites: "Zürich=1,germanywestcentral=1 US_East.1=1", rtts: "80 ZURICH,us_east_1=4,5ms",
+			want: "3 [{zurich [m1]} {germanywestcentral [m2]} {us-east-1 [m3]}] [{[] 80000} {[zurich us-east-1] 4500}]",
+		},
 		{sites: "a=2 b=m1", want: "3 [{a [m2 m3]} {b [m1]}] []"},
 		{world: recording.World{Members: 3}, sites: "a=3 b=m4,m5", want: "3 [{a [m1 m2 m3]} {b [m4 m5]}] []"},
 		{world: stacked, sites: "a=2 b=controlplane-1,lb", want: "0 [{a [controlplane-2 controlplane-3]} {b [controlplane-1 lb]}] []"},
 
 		{sites: "east", want: `site "east": expected one site as NAME=COUNT`},
-		{sites: "a=1,b=2", want: `site "a=1,b=2": expected one site`},
-		{sites: "East=1", want: "not a site name"},
+		{sites: "a=m1,b=m2,m3", want: `site "a=m1,b=m2,m3": expected one site`},
+		{sites: "1a=1", want: "not a site name"},
+		{sites: "東京=1", want: `"東京" is not a site name`},
+		{sites: strings.Repeat("a", 33) + "=1", want: "up to 31 more"},
+		{sites: "East=1 east=1", want: "declared twice"},
 		{sites: "a=0", want: "from 1 to 9"},
 		{sites: "a=1.5", want: "from 1 to 9"},
 		{sites: "a=5 b=5", want: `site "b=5": a cluster has at most 9 members`},
@@ -37,7 +47,7 @@ func TestApply(t *testing.T) {
 		{sites: "a=1", rtts: "a,north=4ms", want: `rtt "a,north=4ms": there is no site "north"`},
 		{sites: "a=1", rtts: "a=4ms", want: "SITE,SITE=DURATION"},
 		{sites: "a=1 b=1", rtts: "a b=4ms", want: "quote it"},
-		{sites: "a=1", rtts: "80", want: "not a duration"},
+		{sites: "a=1", rtts: "fast", want: "not a duration"},
 		{sites: "a=1", rtts: "-1ms", want: "from 0.1ms to 20s"},
 		{sites: "a=1 b=1", rtts: "a,b=1ms b,a=2ms", want: "declared twice"},
 	} {
@@ -51,6 +61,38 @@ func TestApply(t *testing.T) {
 		}
 		if err := c.world.Check(); err != nil {
 			t.Errorf("%s / %s: %v", c.sites, c.rtts, err)
+		}
+	}
+}
+
+// static/test/sites.test.ts reads the same file.
+func TestTimesAsPeopleTypeThem(t *testing.T) {
+	var times map[string]*float64 // in milliseconds; null if the text must be refused
+	data, err := os.ReadFile("testdata/times.json")
+	if err = errors.Join(err, json.Unmarshal(data, &times)); err != nil {
+		t.Fatal(err)
+	}
+	times["0.08"] = nil // a flag has no label that says "ms"
+	for text, want := range times {
+		got, err := ParseDuration(text)
+		if (err != nil) != (want == nil) || err == nil && float64(got.Microseconds())/1000 != *want {
+			t.Errorf("%q: got %v, %v", text, got, err)
+		}
+	}
+}
+
+func TestFlagsWarnOfARoundTripWithoutEffect(t *testing.T) {
+	for _, c := range []struct{ sites, rtts, want string }{
+		{"dc=3", "20ms", "use --rtt dc,dc=20ms"},
+		{"a=1 b=1", "20ms b,a=4ms", "--rtt 20ms applies to no pair"},
+		{"a=1 b=1 c=1", "20ms b,a=4ms", ""},
+		{"dc=3", "dc,dc=20ms", ""},
+	} {
+		var warnings strings.Builder
+		flags := Flags{strings.Fields(c.sites), strings.Fields(c.rtts)}
+		err := flags.Apply(&recording.World{}, false, &warnings)
+		if got := warnings.String(); err != nil || !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			t.Errorf("%s / %s: got %q and %v, want %q", c.sites, c.rtts, got, err, c.want)
 		}
 	}
 }

@@ -39,8 +39,8 @@ var SiteActions = []string{"off", "on", "cut", "heal", "add", "rtt"}
 // CheckSiteName returns an error that says why a site cannot have this name, or nil.
 func CheckSiteName(name string) error {
 	switch {
-	case !isName(name, 16):
-		return fmt.Errorf("%.40q is not a site name; use a lowercase letter and up to 15 more letters, digits and hyphens", name)
+	case !isName(name, 32):
+		return fmt.Errorf("%.40q is not a site name; use a letter from a to z and up to 31 more letters, digits and hyphens", name)
 	case slices.Contains(SiteActions, name):
 		return fmt.Errorf("%q is an action of lab site, and cannot name a site", name)
 	}

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import type { Outcome } from "../src/core/layout/loop.ts";
-import type { Layout } from "../src/core/layout/types.ts";
+import type { Layout, Report } from "../src/core/layout/types.ts";
+import { contrast } from "../src/page/layout/contrast.ts";
 import { addSite, changeSite, draftOf, layoutOf, nonNumbers, removeSite } from "../src/page/layout/draft.ts";
 import { linesOf } from "../src/page/layout/lines.ts";
 
@@ -37,8 +38,9 @@ test("an empty field does not become a default", () => {
 
 test("a time is never read as another number", () => {
   assert.equal(layoutOf({ ...draft, fsyncMs: "0,5" }).fsyncMs, 0.5);
+  assert.equal(layoutOf({ ...draft, electionMs: "2 s" }).electionMs, 2000);
   assert.deepEqual(nonNumbers({ ...draft, fsyncMs: " .5 ", heartbeatMs: "" }), []);
-  const typed = changeSite({ ...draft, electionMs: "1,000" }, 1, { trips: ["2s", ""] });
+  const typed = changeSite({ ...draft, electionMs: "1,000" }, 1, { trips: ["2m", ""] });
   assert.deepEqual(nonNumbers(typed), ["roundTrips.0", "electionMs"]);
 });
 
@@ -61,4 +63,26 @@ test("a comparison pairs failures by kind, and members in maintenance by their s
       "site c during maintenance in b: pending,absent",
     ],
   );
+});
+
+test("a comparison says what only one layout survives, and at what price", () => {
+  const report = (members: number, minMs: number, writable: Record<string, boolean>, works = true) =>
+    ({
+      members: Array.from({ length: members }),
+      healthy: { writable: works, latency: [{ after: { minMs, maxMs: 49 } }] },
+      rows: Object.entries(writable).map(([kind, is]) => ({ kind, writable: is, pause: { longestMs: 1900 } })),
+    }) as unknown as Report;
+  const oneSite = report(3, 1.6, { member: true, site: false });
+  const threeSites = report(5, 25, { member: true, site: true, link: true, maintenance: false });
+  assert.deepEqual(contrast(oneSite, threeSites), [
+    "Only layout B survives the loss of any site.",
+    "Without a failure, a write takes 1.6–49 ms in A and 25–49 ms in B.",
+    "The longest pause was 1.9 s in both.",
+    "A has 3 members, and B has 5.",
+  ]);
+  assert.equal(
+    contrast(oneSite, oneSite)[0],
+    "Both layouts survive the loss of any member. In both, losing one site can stop writes.",
+  );
+  assert.deepEqual(contrast(report(3, 1, {}, false), oneSite), ["Only layout B can write without a failure."]);
 });

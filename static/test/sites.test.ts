@@ -1,6 +1,7 @@
 // Sites in the page: what their events mean, where they are drawn, and how the sandbox reads them.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import test from "node:test";
 import { Chronicle } from "../src/core/chronicle.ts";
 import type { Event } from "../src/core/event.ts";
@@ -8,9 +9,10 @@ import { project } from "../src/core/projection.ts";
 import { checkWorld, type World } from "../src/core/recording.ts";
 import { bySite, isCutOff, routesFrom } from "../src/core/sites.ts";
 import type { MachineView } from "../src/core/state.ts";
+import { parseMillis } from "../src/core/typedsites.ts";
 import { linkActions } from "../src/page/panels/actions.ts";
 import { sitePresets } from "../src/page/sandbox/presets.ts";
-import { errorOf, withSites } from "../src/page/sandbox/sites.ts";
+import { errorOf, unusedTripOf, withSites } from "../src/page/sandbox/sites.ts";
 import { undoLine } from "../src/page/stage/cuts.ts";
 import { framed, type Rect } from "../src/page/stage/frames.ts";
 import { racks } from "../src/page/stage/racks.ts";
@@ -183,10 +185,30 @@ test("the sandbox reads sites as the command line does", () => {
   }
 });
 
+test("names and times can be typed as people write them", () => {
+  const times = JSON.parse(readFileSync("internal/sitespec/testdata/times.json", "utf8"));
+  for (const [typed, want] of Object.entries(times)) {
+    assert.equal(parseMillis(typed), want ?? NaN, typed);
+  }
+  const site = "Zürich=1, germanywestcentral=2";
+  for (const rtt of ["80 ms, ZURICH,zurich=4,5 ms", "80 zürich,Zurich=4.5", "80msec,zurich,zurich=4,5"]) {
+    const world = withSites({ members: 3 }, { site, rtt });
+    checkWorld(world);
+    assert.deepEqual(world.roundTrips, [{ micros: 80_000 }, { between: ["zurich", "zurich"], micros: 4500 }], rtt);
+  }
+});
+
+test("the dialog names a round trip that has no effect", () => {
+  const unused = (site: string, rtt: string) => unusedTripOf({ members: 3 }, { site, rtt })?.message ?? "";
+  assert.match(unused("dc=3", "20ms"), /use dc,dc=20ms/);
+  assert.match(unused("a=1 b=2", "20ms a,b=4ms"), /no effect/);
+  assert.equal(unused("a=1 b=2", "20ms a,a=4ms"), "");
+});
+
 const stacked: World = { members: 3, topology: "stacked" };
 const refused: [site: string, rtt: string, error: RegExp, world?: World][] = [
   ["east", "", /^site east: Use NAME=COUNT/],
-  ["East=1", "", /^site East=1: A name must be/],
+  ["1a=1", "", /^site 1a=1: A name must be/],
   ["off=1", "", /“off” is an action/],
   ["a=1 a=2", "", /^site a=2: .* twice/],
   ["a=0", "", /from 1 to 9/],
@@ -195,7 +217,7 @@ const refused: [site: string, rtt: string, error: RegExp, world?: World][] = [
   ["a=m1", "", /no machine “m1”.* controlplane-1/, stacked],
   ["a=m1 b=m1", "", /m1 is already in a site/],
   ["", "5ms", /^rtt 5ms: .* needs sites/],
-  ["a=1", "80", /^rtt 80: Use a time with its unit/],
+  ["a=1", "0.08", /^rtt 0.08: Use a time with its unit/],
   ["a=1", "a,b=1ms", /no site “b”/],
   ["a=1", "21s", /from 0.1ms to 20s/],
   ["a=1 b=1", "a,b=1ms b,a=2ms", /^rtt b,a=2ms: .* twice/],

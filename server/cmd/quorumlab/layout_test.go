@@ -21,6 +21,8 @@ func TestLayoutErrors(t *testing.T) {
 		"--site east=2 --rtt east,mars=4ms":    `--rtt east,mars=4ms: there is no site "mars"`,
 		"--preset one-site --record run.json":  "--record needs --row",
 		"--preset one-site --row member":       `there is no row "member"`,
+		"--site a=1 --rtt 2 s":                 `"s"`,
+		"--site Dublin=1 --rtt 80 ms --row x":  "site dublin",
 		"--preset one-site --election-timeout": "needs an argument",
 	} {
 		_, _, err := quorumlab(t, "", append([]string{"layout"}, strings.Fields(args)...)...)
@@ -30,10 +32,17 @@ func TestLayoutErrors(t *testing.T) {
 	}
 }
 
+func TestLayoutWarnsOfARoundTripWithoutEffect(t *testing.T) {
+	_, stderr, _ := quorumlab(t, "", strings.Fields("layout --site a=1,b=2 --rtt 80ms --rtt a,b=4ms --row x")...)
+	if !strings.Contains(stderr, "warning: --rtt 80ms applies to no pair") {
+		t.Errorf("got %q", stderr)
+	}
+}
+
 // Trials continue from checkpoints in reused memory, but must measure what a replay from the start does.
 func TestLayoutIsReproducible_slow(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "run.json")
-	args := withLab(t, "layout", "--site", "a=2", "--site", "b=1", "--seeds", "2", "--row", "link a,b")
+	args := withLab(t, "layout", "--site", "a=2", "--site", "b=1", "--seeds", "2", "--row", "link A,b")
 	run := func(args ...string) string {
 		out, _, err := quorumlab(t, "", args...)
 		if err != nil {
@@ -60,7 +69,7 @@ func TestLayoutIsReproducible_slow(t *testing.T) {
 		t.Errorf("the recording pauses for %v ms, but the row is %+v", wait, row)
 	}
 	text := layoutcmd.Text(&report, &report.Rows[5])
-	for _, want := range []string{"\nsite a  ", " NO ", "LEADER WAS IN", "throughput or memory", "/layout/#site=a=2&site=b=1&"} {
+	for _, want := range []string{"\nsite a  ", " NO ", "LEADER WAS IN", "throughput or memory", "a,b 10 ms", "/layout/#site=a=2&site=b=1&"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the text lacks %q:\n%s", want, text)
 		}

@@ -83,7 +83,7 @@ func (p *Session) options(membersAsked bool) (play.Options, error) {
 	if p.Exercise != "" && p.Sites.Given() {
 		return play.Options{}, errors.New("--site and --rtt cannot be used with an exercise, which defines its own cluster")
 	}
-	if err := p.Sites.Apply(&p.World, membersAsked); err != nil {
+	if err := p.Sites.Apply(&p.World, membersAsked, p.Errs); err != nil {
 		return play.Options{}, err
 	}
 	options := play.Options{World: p.World, Seed: p.Seed, Patience: p.Patience}

@@ -65,7 +65,7 @@ export const MAX_SITES = 9;
 export const MIN_ROUND_TRIP = 100;
 export const MAX_ROUND_TRIP = 20_000_000;
 /** The name of a site or a machine. */
-export const NAME = /^[a-z][a-z0-9-]{0,15}$/;
+export const NAME = /^[a-z][a-z0-9-]{0,31}$/;
 
 /** How the machines of a world are laid out, and how many members of etcd it has. */
 export const TOPOLOGIES = { kubeadm: 1, stacked: 3, external: 3, bare: 3 } as const;
@@ -304,7 +304,7 @@ function checkSites(world: Record<string, unknown>): void {
   list(world["sites"], "world.sites", MAX_SITES).forEach((one, i) => {
     const field = `world.sites[${i}]`;
     const { name, machines } = object(one, field, ["name", "machines"]);
-    claim(name, `${field}.name`, names);
+    claim(name, `${field}.name`, names, 32);
     list(machines, `${field}.machines`).forEach((machine) => claim(machine, `${field}.machines`, placed));
   });
   list(world["roundTrips"], "world.roundTrips").forEach((one, i) => {
@@ -322,10 +322,10 @@ function checkSites(world: Record<string, unknown>): void {
 }
 
 /** Checks the name of a site or a machine, and adds it to those that are taken. */
-function claim(name: unknown, field: string, taken: Set<unknown>): void {
-  if (typeof name !== "string" || !NAME.test(name)) {
+function claim(name: unknown, field: string, taken: Set<unknown>, longest = 16): void {
+  if (typeof name !== "string" || !NAME.test(name) || name.length > longest) {
     throw new RecordingError(
-      `${field}: expected a lower-case letter and up to 15 more letters, digits and hyphens, not ${show(name)}`,
+      `${field}: expected a lower-case letter and up to ${longest - 1} more letters, digits and hyphens, not ${show(name)}`,
     );
   }
   if (taken.has(name)) {

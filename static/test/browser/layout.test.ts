@@ -60,9 +60,9 @@ test("a damaged link, invalid fields, and downloads that fail", async () => {
   await page.locator(".layout-field:has(:focus)", { hasText: "paris to cloud" }).getByRole("alert").waitFor();
   await inspect("invalid");
 
-  await field("paris to cloud").fill("2s");
-  await page.getByRole("alert").getByText("Enter milliseconds").waitFor();
-  await field("paris to cloud").fill("35");
+  await field("paris to cloud").fill("1,500");
+  await page.getByRole("alert").getByText("Enter a time").waitFor();
+  await field("paris to cloud").fill("35 ms");
   await button("Compare").click();
   await page.waitForURL(/=35ms.*&vs&/);
   await field("paris to cloud").first().fill("");
@@ -101,6 +101,7 @@ liveTest("a layout is tested, compared, printed and opened as a run", async () =
   await page.getByRole("region", { name: "Summary of layout B" }).locator(".verdict-result").waitFor();
   await status("finished");
   assert.match(page.url(), /#site=east=1&site=west=1&.*&vs&site=/);
+  await page.getByText("Only layout B survives the loss of any member, any site or any link.").waitFor();
   await inspect("comparison");
 
   await page.emulateMedia({ media: "print" });

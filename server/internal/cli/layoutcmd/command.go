@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/layout"
+	"quorumlab/internal/sitespec"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/labsource"
@@ -41,13 +42,14 @@ or memory. The exit status is 0 if the test ran, whatever the results.`,
 		Example: `  quorumlab layout --preset two-data-centers
   quorumlab layout --site east=2 --site west=2 --site cloud=1 --rtt 80ms --rtt east,west=4ms --json
   quorumlab layout --preset tiebreaker --row 'site east' --record run.json`,
-		Args: cli.NoArgs,
+		Args: noArgsButUnits,
 		RunE: func(cmd *cobra.Command, _ []string) error { return o.run(cmd, source) },
 	}
 	flags := cmd.Flags()
 	flags.String("preset", "", "start from the layout with this `NAME`: "+layout.PresetIDs())
 	flags.StringArray("site", nil, "a site and its number of members, as `NAME=COUNT`; repeat for each site")
-	flags.StringArray("rtt", nil, "round-trip `TIME` between sites, such as 80ms, or east,west=4ms for one pair (default 10ms)")
+	flags.StringArray("rtt", nil, "round-trip `TIME` between sites or within the only one, such as 80ms, "+
+		"or east,west=4ms for one pair (default 10ms between sites)")
 	flags.String("fsync", "1ms", "`TIME` that an fsync takes on every member")
 	flags.String("heartbeat-interval", "100", "etcd's heartbeat interval, in `MS`")
 	flags.String("election-timeout", "1000", "etcd's election timeout, in `MS`")
@@ -57,6 +59,18 @@ or memory. The exit status is 0 if the test ran, whatever the results.`,
 	flags.StringVar(&o.record, "record", "", "write the run of --row to `FILE`, as a recording")
 	flags.IntVar(&o.jobs, "jobs", 0, "number of trials to run in parallel (default: one per CPU)")
 	return cmd
+}
+
+// noArgsButUnits accepts the "ms" that a shell splits off `--rtt 80 ms`. A number alone is in milliseconds anyway.
+func noArgsButUnits(cmd *cobra.Command, args []string) error {
+	isMillis := func(arg string) bool { return strings.EqualFold(arg, "ms") }
+	return cli.NoArgs(cmd, slices.DeleteFunc(slices.Clone(args), isMillis))
+}
+
+// rowIndex finds a failure by its name, in which sites can be spelled as in --site. It returns -1 if there is none.
+func rowIndex(report *layout.Report, typed string) int {
+	isTyped := func(failure string) bool { return sitespec.Name(failure) == sitespec.Name(typed) }
+	return slices.IndexFunc(report.Failures, isTyped)
 }
 
 // flaggedLayout returns the layout that the command's flags describe.
@@ -77,7 +91,14 @@ func flaggedLayout(cmd *cobra.Command) (layout.Layout, error) {
 	if !cmd.Flags().Changed("preset") && !cmd.Flags().Changed("site") {
 		return layout.Layout{}, fmt.Errorf("specify each site, as in --site east=2, or a --preset: %s", layout.PresetIDs())
 	}
-	return layout.FromFlags(given)
+	l, err := layout.FromFlags(given)
+	if err != nil {
+		return l, err
+	}
+	if warning := layout.Warning(given); warning != "" {
+		fmt.Fprintln(cmd.ErrOrStderr(), "warning:", warning)
+	}
+	return l, nil
 }
 
 func (o layoutOptions) check(l layout.Layout) error {
@@ -89,7 +110,7 @@ func (o layoutOptions) check(l layout.Layout) error {
 		return fmt.Errorf("--jobs %d: expected a positive number", o.jobs)
 	case o.record != "" && o.row == "":
 		return errors.New("--record needs --row, such as --row 'member m1'")
-	case o.row != "" && !slices.Contains(plan.Report.Failures, o.row):
+	case o.row != "" && rowIndex(plan.Report, o.row) < 0:
 		return fmt.Errorf("--row: there is no row %q; the rows are:\n  %s", o.row, strings.Join(plan.Report.Failures, "\n  "))
 	}
 	return nil
@@ -125,7 +146,7 @@ func (o layoutOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 		return err
 	}
 	var selected *layout.Row
-	if i := slices.Index(report.Failures, o.row); i >= 0 {
+	if i := rowIndex(report, o.row); i >= 0 {
 		selected = &report.Rows[i]
 	}
 	if o.asJSON {

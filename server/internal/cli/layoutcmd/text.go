@@ -33,7 +33,9 @@ func Text(r *layout.Report, selected *layout.Row) string {
 	t.Flush()
 	b.WriteString("\n")
 	paragraph(&b, "", "PAUSE is the median and the longest when the failure causes an election. The site columns show the latency of "+
-		"a write from that site in ms, after the failure; the first row has it before. A range depends on where the leader is.")
+		"a write from that site in ms, after the failure; the first row has it before. A range depends on where the leader is. "+
+		"Each site's client uses only that site's members, so it cannot write while they are down.")
+	paragraph(&b, "", timings(r.Layout))
 	if slices.ContainsFunc(r.Rows, func(row layout.Row) bool { return len(row.DependsOnLeader) > 0 }) {
 		b.WriteString("* The site can write with only some leaders. --row FAILURE shows which.\n")
 	}
@@ -55,6 +57,19 @@ func Text(r *layout.Report, selected *layout.Row) string {
 	}
 	fmt.Fprintf(&b, "\nTo see this in a browser, run `quorumlab serve` and open:\n%s/layout/#%s\n", console.DefaultURL, r.Link)
 	return b.String()
+}
+
+// timings repeats the times that were tested, so that a misread value shows.
+func timings(l layout.Layout) string {
+	var parts []string
+	for _, trip := range l.RoundTrips {
+		parts = append(parts, fmt.Sprintf("%s %v ms", strings.Join(trip.Between, ","), trip.Ms))
+	}
+	text := fmt.Sprintf("fsync %v ms, heartbeat interval %v ms, election timeout %v ms.", l.FsyncMs, l.HeartbeatMs, l.ElectionMs)
+	if parts != nil {
+		text = "round trips " + strings.Join(parts, "; ") + "; " + text
+	}
+	return "Tested with " + text
 }
 
 func writeCases(b *strings.Builder, r *layout.Report, row *layout.Row) {

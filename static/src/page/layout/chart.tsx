@@ -2,7 +2,7 @@
 
 import type { Row } from "../../core/layout/types.ts";
 import { text } from "../strings/layout.ts";
-import type { Cell, Column, Line } from "./lines.ts";
+import { type Cell, type Column, extremes, type Line } from "./lines.ts";
 import { Icon } from "./parts.tsx";
 
 /** The values at the right edges of the plots. */
@@ -135,12 +135,6 @@ function PauseMark({ median, longest }: { median: string; longest: string }) {
   );
 }
 
-/** Returns the lowest and the highest latency over all sites and locations of the leader, or nothing without writes. */
-function extremes(row: Row, when: "before" | "after"): number[] {
-  const all = row.latency.flatMap(({ [when]: latency }) => (latency ? [latency.minMs, latency.maxMs] : []));
-  return all.length > 0 ? [Math.min(...all), Math.max(...all)] : [];
-}
-
 function Latencies({ row, scaleMs }: { row: Row; scaleMs: number }) {
   const [before, after] = [extremes(row, "before"), extremes(row, "after")];
   const shown = after.length > 0 ? after : before;
@@ -187,6 +181,7 @@ function Legend() {
           {text.latencyLegend[kind]}
         </span>
       ))}
+      <span>{text.clients}</span>
     </figcaption>
   );
 }

@@ -1,6 +1,7 @@
 /** A layout as it is typed into the form. Only tools.wasm decides whether it is valid. */
 
 import type { Layout } from "../../core/layout/types.ts";
+import { parseMillis } from "../../core/typedsites.ts";
 
 export interface DraftSite {
   readonly name: string;
@@ -43,21 +44,16 @@ export function draftOf(layout: Layout): Draft {
   };
 }
 
-/** Returns NaN unless the text is empty or a plain number. A comma is a decimal point, unless it could group thousands. */
-function parse(text: string): number {
-  return /^-?\d*(\.\d*|,(?!\d{3}$)\d+)?$/.test(text.trim()) ? Number(text.replace(",", ".")) : NaN;
-}
-
 /** An empty field becomes 0, which tools.wasm rejects. An absent one would silently get its default. */
 export function layoutOf(draft: Draft): Layout {
-  const number = (text: string): number => parse(text) || 0;
+  const millis = (text: string): number => parseMillis(text) || 0;
   return {
-    sites: draft.sites.map(({ name, members }) => ({ name: name.trim(), members: number(members) })),
-    roundTrips: givenTrips(draft).map(({ between, ms }) => ({ between, ms: number(ms) })),
-    fsyncMs: number(draft.fsyncMs),
-    heartbeatMs: number(draft.heartbeatMs),
-    electionMs: number(draft.electionMs),
-    seeds: number(draft.seeds),
+    sites: draft.sites.map(({ name, members }) => ({ name: name.trim(), members: Number(members) })),
+    roundTrips: givenTrips(draft).map(({ between, ms }) => ({ between, ms: millis(ms) })),
+    fsyncMs: millis(draft.fsyncMs),
+    heartbeatMs: millis(draft.heartbeatMs),
+    electionMs: millis(draft.electionMs),
+    seeds: Number(draft.seeds),
   };
 }
 
@@ -70,13 +66,13 @@ export function nonIntegers({ sites, seeds }: Layout): string[] {
   return counts.filter(([, count]) => !Number.isSafeInteger(count)).map(([field]) => field);
 }
 
-/** Lists the times that are not numbers, such as `2s`. */
+/** Lists the times that cannot be read, such as `1,500`. */
 export function nonNumbers(draft: Draft): string[] {
   const times = [
     ...givenTrips(draft).map(({ ms }, i) => [`roundTrips.${i}`, ms] as const),
     ...SETTINGS.filter((name) => name !== "seeds").map((name) => [name, draft[name]] as const),
   ];
-  return times.filter(([, text]) => Number.isNaN(parse(text))).map(([field]) => field);
+  return times.filter(([, text]) => text.trim() !== "" && Number.isNaN(parseMillis(text))).map(([field]) => field);
 }
 
 /** Equal for drafts of the same layout. */

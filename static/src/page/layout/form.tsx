@@ -35,20 +35,19 @@ export function LayoutForm({ comparison, side }: { comparison: Comparison; side:
   const edit = (changed: Draft): void => comparison.edit(side, changed);
   const form: Form = { draft, edit, problems: side.problems.value, id: useId() };
   const trips = tripsOf(draft);
-  const within = trips.filter(({ from, to }) => from === to);
+  // The round trip within a site is a detail, unless it is the only one.
+  const within = trips.filter(({ from, to }) => from === to && draft.sites.length > 1);
   const hasHiddenError = ["seeds", ...within.map((trip) => pathOf(draft, trip))].some((path) => problemOf(form, path));
   return (
     <div class="layout-form">
       <Presets comparison={comparison} form={form} />
       <Sites form={form} />
-      {draft.sites.length > 1 && (
-        <fieldset>
-          <legend>{text.roundTrips}</legend>
-          {trips.map(
-            (trip) => trip.from !== trip.to && <TripField key={`${trip.from}-${trip.to}`} {...{ form, trip }} />,
-          )}
-        </fieldset>
-      )}
+      <fieldset>
+        <legend>{text.roundTrips}</legend>
+        {trips.map(
+          (trip) => !within.includes(trip) && <TripField key={`${trip.from}-${trip.to}`} {...{ form, trip }} />,
+        )}
+      </fieldset>
       <fieldset>
         <legend>{text.timing}</legend>
         <SettingField form={form} name="fsyncMs" />

@@ -44,3 +44,9 @@ function keyOf({ members }: Report, failure: string): string {
     (_, member) => ` maintenance in ${members.find(({ name }) => name === member)?.site}`,
   );
 }
+
+/** Returns the lowest and the highest latency over all sites and locations of the leader, or nothing without writes. */
+export function extremes(row: Row, when: "before" | "after"): number[] {
+  const all = row.latency.flatMap(({ [when]: latency }) => (latency ? [latency.minMs, latency.maxMs] : []));
+  return all.length > 0 ? [Math.min(...all), Math.max(...all)] : [];
+}

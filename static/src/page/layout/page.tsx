@@ -1,6 +1,7 @@
 /** The page: the forms, the progress of a test, and its results. */
 
 import type { ComponentChildren } from "preact";
+import { useEffect, useRef } from "preact/hooks";
 import type { Layout } from "../../core/layout/types.ts";
 import { text } from "../strings/layout.ts";
 import { Chart } from "./chart.tsx";
@@ -9,7 +10,7 @@ import { LayoutForm } from "./form.tsx";
 import { type Column, linesOf } from "./lines.ts";
 import { CopyButton, sentence } from "./parts.tsx";
 import { Table } from "./table.tsx";
-import { Verdict } from "./verdict.tsx";
+import { Contrast, Verdict } from "./verdict.tsx";
 
 interface Props {
   readonly comparison: Comparison;
@@ -64,6 +65,10 @@ async function test(comparison: Comparison): Promise<void> {
     focusSoon("[aria-invalid=true], .layout-error");
     return;
   }
+  showResults();
+}
+
+function showResults(): void {
   requestAnimationFrame(() => {
     const title = document.getElementById("layout-results-title");
     const { top = 0 } = title?.getBoundingClientRect() ?? {};
@@ -132,6 +137,14 @@ function Results({ comparison }: Props) {
   const outdated = hasNewSide || sides.some((side) => side.outdated.value);
   const link = `${location.href.replace(/#.*/, "")}#${columns.map(({ outcome }) => outcome.report.link).join(VERSUS)}`;
   const lines = linesOf(columns);
+  // Two forms fill the screen, so a link to a comparison opens at its results.
+  const isLinkedComparison = useRef(sides.length > 1);
+  useEffect(() => {
+    if (isLinkedComparison.current && columns.length > 0) {
+      isLinkedComparison.current = false;
+      showResults();
+    }
+  });
   const compare = (side: Side, layout: Layout): void => {
     comparison.compare(side, layout);
     void test(comparison);
@@ -156,6 +169,7 @@ function Results({ comparison }: Props) {
       {columns.length === 0 && status.is !== "running" && status.is !== "failed" && <Introduction />}
       {columns.length > 0 && (
         <div class={outdated ? "layout-report is-outdated" : "layout-report"}>
+          <Contrast columns={columns} />
           <div class="layout-verdicts">
             {columns.map((column) => (
               <Verdict key={column.side} column={column} compare={(layout) => compare(column.side, layout)} />

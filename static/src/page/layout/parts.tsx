@@ -7,7 +7,6 @@ import { text } from "../strings/layout.ts";
 const ICONS = {
   check: "M3 8.5l3.2 3.2L13 4.5",
   cross: "M4 4l8 8m0-8l-8 8",
-  warning: "M8 2l6.5 11.5h-13zM8 6.5v3m0 2h.01",
   maybe: "M2.5 9.5Q5 4 8 8t5.5-1.5",
 } as const;
 

@@ -2,6 +2,7 @@
 
 import type { Advice, Layout, Report } from "../../core/layout/types.ts";
 import { text } from "../strings/layout.ts";
+import { contrast } from "./contrast.ts";
 import type { Column } from "./lines.ts";
 import { Icon } from "./parts.tsx";
 
@@ -35,11 +36,23 @@ export function Verdict({ column: { letter, outcome }, compare }: Props) {
   );
 }
 
-/** The sign tells a layout that only needs care during maintenance from one that a single failure stops. */
+/** Draws nothing until both layouts have been tested. */
+export function Contrast({ columns }: { columns: readonly Column[] }) {
+  const [a, b] = columns.map(({ outcome }) => outcome.report);
+  if (a?.complete !== true || b?.complete !== true) {
+    return null;
+  }
+  const [first, ...rest] = contrast(a, b);
+  return (
+    <p class="layout-verdict layout-contrast">
+      <b>{first}</b> {rest.join(" ")}
+    </p>
+  );
+}
+
+/** The sign is about single failures. Most good layouts stop if a site fails during maintenance, as the text says. */
 function Result({ report, advice }: { report: Report; advice: Advice }) {
-  const stopped = report.rows.filter((row) => !row.writable);
-  const onlyInMaintenance = stopped.every((row) => row.kind === "maintenance") ? "warning" : "cross";
-  const sign = stopped.length === 0 ? "check" : onlyInMaintenance;
+  const sign = report.rows.every((row) => row.writable || row.kind === "maintenance") ? "check" : "cross";
   const [first, ...rest] = advice.text.split(/(?<=\.) /);
   return (
     <p class={`verdict-result is-${sign}`} lang="en">

@@ -11,6 +11,7 @@ import {
   type Topology,
   type World,
 } from "../../core/recording.ts";
+import { parseMillis, siteName } from "../../core/typedsites.ts";
 import { text } from "../strings/sandbox.ts";
 
 /** Each field holds entries that spaces separate, such as "east=2 cloud=m5,m6" and "80ms east,cloud=4ms". */
@@ -30,7 +31,6 @@ export class DeclarationError extends Error {
 
 /** The actions of `lab site`, which cannot name a site. */
 const ACTIONS = ["off", "on", "cut", "heal", "add", "rtt"];
-const MICROS: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1e3, s: 1e6 };
 
 const numbered = (prefix: string, n: number): string[] => Array.from({ length: n }, (_, i) => prefix + (i + 1));
 
@@ -73,10 +73,10 @@ export function declarationOf({ sites = [], roundTrips = [] }: World): Declarati
 function entriesOf(field: string): string[] {
   return (
     field
-      // A comma after a count or a duration separates entries.
-      .replace(/(=\s*\d+|(?:^|[=\s])[\d.]+\s*[muµ]?s)\s*,/g, "$1 ")
+      .replace(/(\d)\s+(?=([muµμ]?s|[mu]?sec|(milli|micro)?seconds?)([\s,]|$))/gi, "$1") // a number and its unit
+      // A comma after a count or a duration separates entries, unless it is a decimal comma.
+      .replace(/((?:^|[=\s])[\d.,]*\d(?:\p{L}+|(?!,\d)))\s*,/gu, "$1 ")
       .replace(/\s*([=,])\s*/g, "$1")
-      .replace(/(\d) +(?=[muµ]?s(\s|$))/g, "$1")
       .match(/\S+/g) ?? []
   );
 }
@@ -90,7 +90,8 @@ function readSites(world: World, entries: readonly string[]): Site[] {
     const fail = (problem: string): never => {
       throw new DeclarationError("site", text.problem(entry, problem));
     };
-    const [, name = "", value = ""] = /^([^=]*)=([^=]+)$/.exec(entry) ?? fail(text.notASite);
+    const [, typed = "", value = ""] = /^([^=]*)=([^=]+)$/.exec(entry) ?? fail(text.notASite);
+    const name = siteName(typed);
     if (!NAME.test(name) || ACTIONS.includes(name)) {
       fail(NAME.test(name) ? text.reserved(name) : text.badName);
     }
@@ -125,14 +126,17 @@ function readRoundTrips(sites: readonly Site[], entries: readonly string[]): Rou
     const fail = (problem: string): never => {
       throw new DeclarationError("rtt", text.problem(entry, problem));
     };
-    const [, pair, number, unit = ""] =
-      /^(?:([^=,]+,[^=,]+)=)?(\d*\.?\d+)([muµ]?s)$/.exec(entry) ?? fail(text.notARoundTrip);
-    const between = pair?.split(",") ?? [];
+    const [, pair, time = ""] = /^(?:([^=,]+,[^=,]+)=)?([^=]+)$/.exec(entry) ?? [];
+    const micros = Math.round(1000 * parseMillis(time));
+    const couldBeSeconds = micros < 1000 && /\d$/.test(time);
+    if (Number.isNaN(micros) || couldBeSeconds) {
+      fail(text.notARoundTrip);
+    }
+    const between = pair?.split(",").map(siteName) ?? [];
     const unknown = between.find((name) => !sites.some((site) => site.name === name));
     if (sites.length === 0 || unknown !== undefined) {
       fail(unknown === undefined ? text.noSites : text.noSite(unknown));
     }
-    const micros = Math.round(Number(number) * (MICROS[unit] ?? 0));
     if (micros < MIN_ROUND_TRIP || micros > MAX_ROUND_TRIP) {
       fail(text.badRoundTrip(MIN_ROUND_TRIP, MAX_ROUND_TRIP));
     }
@@ -156,4 +160,17 @@ export function errorOf(world: World, declaration: Declaration): DeclarationErro
     }
     throw error;
   }
+}
+
+/** Returns an error if a valid declaration has a round trip for all other pairs of sites, but no such pair. */
+export function unusedTripOf(world: World, declaration: Declaration): DeclarationError | null {
+  const { sites = [], roundTrips = [] } = withSites(world, declaration);
+  const general = roundTrips.find(({ between }) => between === undefined);
+  const paired = roundTrips.filter(({ between }) => between !== undefined && between[0] !== between[1]);
+  if (general === undefined || paired.length < (sites.length * (sites.length - 1)) / 2) {
+    return null;
+  }
+  const time = `${general.micros / 1000}ms`;
+  const problem = sites.length === 1 ? text.onlyOneSite(sites[0]?.name ?? "", time) : text.noOtherPair;
+  return new DeclarationError("rtt", text.problem(time, problem));
 }

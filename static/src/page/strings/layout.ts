@@ -1,6 +1,7 @@
 /** Messages of the page that tests layouts. The advice, the summaries and the errors come from tools.wasm. */
 
 import type { Layout } from "../../core/layout/types.ts";
+import { count } from "./grammar.ts";
 import { inLocale } from "./locale.ts";
 
 const millis = (ms: number): string => String(ms < 10 ? Number(ms.toFixed(1)) : Math.round(ms));
@@ -8,6 +9,18 @@ const duration = (ms: number): string => (ms < 999.5 ? `${millis(ms)} ms` : `${M
 const range = (min: number, max: number): string => [...new Set([millis(min), millis(max)])].join("–");
 /** The letter is empty while the page has only one layout. */
 const lettered = (words: string, letter: string): string => `${words} ${letter}`.trimEnd();
+
+const LOSSES = {
+  member: "any member",
+  site: "any site",
+  link: "any link",
+  maintenance: "any site during maintenance",
+} as const;
+type Loss = keyof typeof LOSSES;
+const losses = (kinds: readonly Loss[]): string =>
+  `the loss of ${new Intl.ListFormat("en-GB", { type: "disjunction" }).format(kinds.map((kind) => LOSSES[kind]))}`;
+const inEach = (a: string, b: string): string => (a === b ? `${a} in both` : `${a} in A and ${b} in B`);
+const STOPPERS = { member: "one member", site: "one site", link: "one link", maintenance: "a site during maintenance" };
 
 export const text = inLocale({
   loading: "Loading…",
@@ -40,7 +53,7 @@ export const text = inLocale({
     seeds: "Seeds",
   },
   notWhole: "Enter a whole number.",
-  notMillis: "Enter milliseconds as a plain number, such as 0.5 or 2000.",
+  notMillis: "Enter a time such as 80, 0.5 ms or 2 s, without a separator for thousands.",
   more: "More settings",
   test: "Test this layout",
   testBoth: "Test both layouts",
@@ -78,6 +91,21 @@ export const text = inLocale({
     `Disk: fsync ${fsyncMs} ms. Heartbeat ${heartbeatMs} ms, election timeout ${electionMs} ms. Seeds: ${seeds}.`,
   testSuggestion: (letter: string) => `Test this as layout ${letter}`,
 
+  neitherWorks: "Neither layout can write, even without a failure.",
+  onlyOneWorks: (letter: string) => `Only layout ${letter} can write without a failure.`,
+  onlyOneSurvives: (letter: string, kinds: readonly Loss[]) => `Only layout ${letter} survives ${losses(kinds)}.`,
+  bothSurvive: (kinds: readonly Loss[], [stopper]: readonly Loss[]) =>
+    [
+      kinds.length > 0 ? `Both layouts survive ${losses(kinds)}.` : "",
+      stopper === undefined ? "" : `In both, losing ${STOPPERS[stopper]} can stop writes.`,
+    ]
+      .join(" ")
+      .trim(),
+  latencies: (a: string, b: string) => `Without a failure, a write takes ${inEach(a, b)}.`,
+  pauses: (a: number, b: number) => `The longest pause was ${inEach(duration(a), duration(b))}.`,
+  sizes: (a: number, b: number) =>
+    a === b ? `Each has ${count(a, "member")}.` : `A has ${count(a, "member")}, and B has ${b}.`,
+
   chartLabel:
     "Chart of each failure: which sites can write, the pause, and the latency. The table below has the figures.",
   failure: "Failure",
@@ -90,6 +118,7 @@ export const text = inLocale({
   mayStop: "Writes can stop",
   noPause: "none",
   states: { writes: "can write", depends: "depends on where the leader is", stops: "cannot write" },
+  clients: "Each site's client uses only that site's members, so it cannot write while they are down.",
   pauseLegend: "median and longest pause",
   latencyLegend: { before: "latency range before", after: "and after the failure" },
   duration,

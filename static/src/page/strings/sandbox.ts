@@ -39,7 +39,7 @@ export const text = inLocale({
 
   problem: (entry: string, problem: string) => `${entry.slice(0, 80)}: ${problem}`,
   notASite: "Use NAME=COUNT or NAME=MACHINE,MACHINE, such as east=2.",
-  badName: "A name must be a lowercase letter and up to 15 more lowercase letters, digits and hyphens.",
+  badName: "A name must be a letter from a to z and up to 31 more letters, digits and hyphens.",
   reserved: (name: string) => `“${name}” is an action of lab site. Choose another name.`,
   twice: "This is declared twice.",
   tooManySites: (max: number) => `A cluster has at most ${max} sites.`,
@@ -49,6 +49,9 @@ export const text = inLocale({
   noMachine: (name: string, machines: readonly string[]) =>
     `There is no machine “${name.slice(0, 40)}”. The machines are ${machines.join(", ")}.`,
   notARoundTrip: "Use a time with its unit, such as 80ms or east,west=4ms.",
+  onlyOneSite: (site: string, time: string) =>
+    `This applies between sites, and there is only one. For the round trip within it, use ${site},${site}=${time}.`,
+  noOtherPair: "Every pair of sites has its own round trip, so this one has no effect.",
   noSites: "A round trip needs sites.",
   noSite: (name: string) => `There is no site “${name.slice(0, 40)}”.`,
   badRoundTrip: (minMicros: number, maxMicros: number) =>
