@@ -121,6 +121,8 @@ func (n *Node) handleReply(m *raftnet.Message) {
 	}
 	p.active = true
 	switch {
+	case m.Kind == raftnet.HeartbeatReply && m.Context > n.leading.round:
+		// It responds to another process with this member's ID, which leads the same term.
 	case m.Kind == raftnet.HeartbeatReply:
 		p.heard = max(p.heard, m.Context)
 		n.repairLoss(p)
