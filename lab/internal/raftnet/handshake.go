@@ -121,6 +121,7 @@ func (t *Transport) Serve(conn Conn) {
 		return
 	}
 	t.mu.Lock()
+	t.wasCalled = true
 	p := t.ensure(from)
 	p.Machine = c.RemoteHost()
 	if use < pipeline {

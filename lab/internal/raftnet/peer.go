@@ -55,6 +55,11 @@ func (p *peer) keepReading() {
 			}
 		}
 		isFirst = false
+		p.t.mu.Lock()
+		if p.t.missesCalls() {
+			pause = shortestRetry
+		}
+		p.t.mu.Unlock()
 		select {
 		case <-time.After(pause - time.Since(began)):
 		case <-retry:

@@ -100,6 +100,8 @@ func (p *peer) openPipeline() {
 			p.attach(pipeline, c)
 		case errors.Is(err, os.ErrDeadlineExceeded):
 			taken = min(taken, pipelineWorkers)
+		case p.t.missesCalls():
+			p.refusedUntil = time.Now().Add(shortestRetry / 2)
 		default:
 			p.refusedUntil = time.Now().Add(longestRetry)
 		}

@@ -39,8 +39,9 @@ type Transport struct {
 	cfg Config
 	ctx context.Context
 
-	mu    sync.Mutex
-	peers []*peer
+	mu        sync.Mutex
+	peers     []*peer
+	wasCalled bool // a peer has dialed this member
 }
 
 // New returns a transport that dials its peers until ctx ends. Pass incoming connections to [Transport.Serve].
@@ -156,6 +157,12 @@ func (t *Transport) Age(by time.Duration) {
 			p.ActiveSince = p.ActiveSince.Add(-by)
 		}
 	}
+}
+
+// missesCalls reports whether this member reaches a peer, but none has ever dialed it, as when it is not at its peer URL.
+// It must not back off then, because it would not notice a peer's return. It requires t.mu.
+func (t *Transport) missesCalls() bool {
+	return !t.wasCalled && slices.ContainsFunc(t.peers, func(p *peer) bool { return !p.ActiveSince.IsZero() })
 }
 
 func (t *Transport) find(id uint64) *peer {
