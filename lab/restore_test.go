@@ -78,7 +78,7 @@ func BenchmarkRestoredHeap(b *testing.B) {
 	}
 }
 
-// On etcd, about half of the forced starts next to a running leader lose their first announcement; see operations-1/09.
+// On etcd, about a third of the forced starts next to a running leader lose their first announcement; see operations-1/09.
 func TestAForcedStartCanWaitForTheOldLeader(t *testing.T) {
 	waits := func(isolate bool) (waited bool) {
 		tell(t, 3, func(s *story) {
@@ -93,7 +93,7 @@ func TestAForcedStartCanWaitForTheOldLeader(t *testing.T) {
 		return waited
 	}
 	seen := map[bool]bool{}
-	for try := 0; try < 30 && len(seen) < 2; try++ {
+	for try := 0; try < 50 && len(seen) < 2; try++ {
 		seen[waits(false)] = true
 	}
 	if len(seen) < 2 {

@@ -3,6 +3,7 @@ package member
 import (
 	"bytes"
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"slices"
 
@@ -161,6 +162,24 @@ func forgetLastCommit(dir *disk.Dir, index uint64) {
 		dir.LowerApplied(max(index, dir.Last()-1))
 	}
 	dir.Annotate(killedKey, nil)
+}
+
+// DoubtLastCommit prepares the directory of a killed member for a leader that has another entry in place of its last
+// one. etcd's log does not yet say that the entry was committed, so the leader replaces it. If the database file has
+// the old entry's effect, the member skips the new one, and serves other data than its peers from then on.
+func DoubtLastCommit(dir *disk.Dir) {
+	killed := dir.Annotation(killedKey)
+	if len(killed) != 8 || dir.AppliedIndex() != dir.Last() {
+		return
+	}
+	if binary.BigEndian.Uint64(killed) == dir.Last() {
+		m, index, _, err := replay(dir)
+		if err != nil {
+			return
+		}
+		dir.Annotate(overrideKey, state{Index: index, Store: m.content().Store}.Encode())
+	}
+	dir.LowerApplied(dir.Last() - 1)
 }
 
 func overrideWith(dir *disk.Dir, database []byte) error {

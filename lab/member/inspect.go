@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/auth"
+	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/lease"
 	"quorumlab/lab/mvcc"
@@ -207,6 +208,15 @@ func (i Inspection) ExitCause() event.Cause {
 	i.m.mu.Lock()
 	defer i.m.mu.Unlock()
 	return i.m.cause
+}
+
+// CommittedTerm returns the term of a committed entry, or 0 if the log does not have one at that index.
+func (i Inspection) CommittedTerm(index uint64) uint64 {
+	if index > i.m.cfg.Dir.AppliedIndex() {
+		return 0
+	}
+	term, _ := (&disk.WAL{Handle: i.m.handle}).Term(index)
+	return term
 }
 
 // Forced reports whether the process was started with --force-new-cluster.

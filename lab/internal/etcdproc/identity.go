@@ -43,6 +43,9 @@ func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity
 		rt.histories[id.History] = &history{forced: true, parent: rt.histories[before]}
 		return id, nil
 	}
+	if rt.replacedLastEntry(n, dir) {
+		member.DoubtLastCommit(dir)
+	}
 	id.History = rt.lifeIn(n, &id)
 	s.behind = id.History != before || slices.ContainsFunc(rt.leadersBeside(n, &id), func(leader *member.Member) bool {
 		return rt.forcedApart(&id, leader)
@@ -53,13 +56,13 @@ func (rt *Runtime) identityIn(n *Node, s *service, dir *disk.Dir) (disk.Identity
 
 // hearsOldLeader decides a race in a forced start of etcd. While the member replays its log, it connects to its former
 // peers, and their leader may reach it before it has applied their removal. On etcd 3.6 and 3.7, that happens in about
-// half of the starts.
+// a third of the starts.
 func (rt *Runtime) hearsOldLeader(n *Node, id *disk.Identity) bool {
 	for _, leader := range rt.leadersBeside(n, id) {
 		for _, m := range leader.KnownMembers() {
 			isLeader := m.ID == leader.Identity().MemberID
 			if isLeader && leader.Inspect().HasMember(id.MemberID) && rt.peerAt(n, m.PeerURLs[0]) != nil {
-				return rand.IntN(2) == 0
+				return rand.IntN(3) == 0
 			}
 		}
 	}
@@ -70,6 +73,15 @@ func (rt *Runtime) hearsOldLeader(n *Node, id *disk.Identity) bool {
 func (rt *Runtime) runsElsewhere(n *Node, id disk.Identity) bool {
 	return slices.ContainsFunc(rt.Nodes(), func(other *Node) bool {
 		return other != n && other.proc != nil && other.id == id.MemberID && other.proc.Identity().ClusterID == id.ClusterID
+	})
+}
+
+// replacedLastEntry reports whether a running leader has committed another entry in place of a directory's last one.
+// That takes a lost disk.
+func (rt *Runtime) replacedLastEntry(n *Node, dir *disk.Dir) bool {
+	return slices.ContainsFunc(rt.leadersBeside(n, dir.Identity()), func(leader *member.Member) bool {
+		theirs := leader.Inspect().CommittedTerm(dir.Last())
+		return theirs != 0 && theirs != dir.LastTerm() && !rt.forcedApart(dir.Identity(), leader)
 	})
 }
 
