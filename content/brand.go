@@ -3,7 +3,6 @@ package content
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"path"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/content/internal/imagefile"
+	"quorumlab/internal/courseyaml"
 )
 
 // BrandFile sets the name, logo and lessons of a site. It is next to the lesson directories.
@@ -48,33 +48,39 @@ func ReadBrand(folders ...Folder) (Brand, error) {
 
 func (f Folder) readBrand(text []byte, course []Folder) (Brand, error) {
 	file := path.Join(f.Name, BrandFile)
-	var fields struct{ Name, Logo, Lessons yaml.Node } // nodes know their lines
-	if err := decodeYAML(text, &fields); err != nil && !errors.Is(err, io.EOF) {
-		problems := metaProblems(file, err, "name, logo, lessons")
-		for i, p := range problems { // undoes what is specific to front matter
-			problems[i] = Problem{file, max(1, p.Line-1), strings.TrimPrefix(p.Text, "front matter: ")}
-		}
-		return Brand{}, problems
+	var fields struct { // nodes know their lines
+		Name    yaml.Node `yaml:"name"`
+		Logo    yaml.Node `yaml:"logo"`
+		Lessons yaml.Node `yaml:"lessons"`
 	}
-	var problems Problems
+	if _, errs := courseyaml.Decode(text, &fields); errs != nil {
+		return Brand{}, yamlProblems(file, errs)
+	}
+	var errs []courseyaml.Error
 	brand := Brand{Name: strings.TrimSpace(fields.Name.Value)}
 	if chars := utf8.RuneCountInString(brand.Name); !fields.Name.IsZero() &&
 		(chars == 0 || chars > maxNameChars || strings.ContainsFunc(brand.Name, unicode.IsControl)) {
-		problems = append(problems, Problem{file, fields.Name.Line,
-			fmt.Sprintf("name: expected one line of 1 to %d characters", maxNameChars)})
+		errs = append(errs, courseyaml.At(&fields.Name, "name: expected one line of 1 to %d characters", maxNameChars))
 	}
 	if !fields.Logo.IsZero() {
 		if err := brand.readLogo(f.FS, fields.Logo.Value); err != nil {
-			problems = append(problems, Problem{file, fields.Logo.Line, fmt.Sprintf("logo %q: %v", fields.Logo.Value, err)})
+			errs = append(errs, courseyaml.At(&fields.Logo, "logo %q: %v", fields.Logo.Value, err))
 		}
 	}
 	if !fields.Lessons.IsZero() {
-		problems = append(problems, brand.readLessons(file, fields.Lessons, course)...)
+		errs = append(errs, brand.readLessons(file, &fields.Lessons, course)...)
 	}
-	if len(problems) > 0 {
-		return Brand{}, problems
+	if errs != nil {
+		return Brand{}, yamlProblems(file, courseyaml.WithCause(text, errs))
 	}
 	return brand, nil
+}
+
+func yamlProblems(file string, errs []courseyaml.Error) (problems Problems) {
+	for _, e := range errs {
+		problems = append(problems, Problem{file, e.Line, e.Text})
+	}
+	return problems
 }
 
 func (b *Brand) readLogo(dir fs.FS, name string) error {
@@ -90,9 +96,9 @@ func (b *Brand) readLogo(dir fs.FS, name string) error {
 	return nil
 }
 
-func (b *Brand) readLessons(file string, list yaml.Node, course []Folder) (problems Problems) {
+func (b *Brand) readLessons(file string, list *yaml.Node, course []Folder) (errs []courseyaml.Error) {
 	if list.Kind != yaml.SequenceNode {
-		return Problems{{file, list.Line, "lessons: expected a list of lesson IDs, such as [put-and-get, health], or []"}}
+		return append(errs, courseyaml.At(list, "lessons: expected a list of lesson IDs, such as [put-and-get, health], or []"))
 	}
 	var known []string
 	for _, folder := range course {
@@ -104,14 +110,14 @@ func (b *Brand) readLessons(file string, list yaml.Node, course []Folder) (probl
 	b.Lessons, b.LessonsAt = []string{}, fmt.Sprintf("%s:%d", file, list.Line)
 	for _, id := range list.Content {
 		if id.Kind != yaml.ScalarNode {
-			problems = append(problems, Problem{file, id.Line, "lessons: expected only an ID, such as put-and-get"})
+			errs = append(errs, courseyaml.At(id, "lessons: expected only an ID, such as put-and-get"))
 		} else if !slices.Contains(known, id.Value) {
-			problems = append(problems, Problem{file, id.Line, fmt.Sprintf("lessons: unknown lesson %q", id.Value)})
+			errs = append(errs, courseyaml.At(id, "lessons: unknown lesson %q", id.Value))
 		}
 		b.Lessons = append(b.Lessons, id.Value)
 	}
-	if len(problems) > 0 {
-		problems[len(problems)-1].Text += "; the lessons are " + strings.Join(known, ", ")
+	if len(errs) > 0 {
+		errs[len(errs)-1].Text += "; the lessons are " + strings.Join(known, ", ")
 	}
-	return problems
+	return errs
 }

@@ -2,35 +2,33 @@ package content
 
 import (
 	"bytes"
-	"cmp"
-	"fmt"
+	"math"
 	"regexp"
-	"strconv"
 	"strings"
 
 	"go.abhg.dev/goldmark/frontmatter"
 	"go.yaml.in/yaml/v3"
 
-	"quorumlab/internal/yamlerror"
+	"quorumlab/internal/courseyaml"
 )
 
-// strictYAML refuses fields that Meta does not have: a misspelt one would
-// otherwise be lost without a word.
-var strictYAML = frontmatter.Format{
-	Name:      "YAML",
-	Delim:     '-',
-	Unmarshal: decodeYAML,
+// rawYAML makes goldmark return the front matter as text, into a *[]byte.
+var rawYAML = frontmatter.Format{
+	Name:  "YAML",
+	Delim: '-',
+	Unmarshal: func(text []byte, into any) error {
+		*into.(*[]byte) = text
+		return nil
+	},
 }
 
-// decodeYAML refuses unknown fields. Its errors name their lines in the form that metaProblems reads.
-func decodeYAML(text []byte, into any) error {
-	if err := yaml.Unmarshal(text, new(yaml.Node)); err != nil {
-		line, message := yamlerror.Explain(text, err)
-		return fmt.Errorf("line %d: %s", line, message)
+// decodeFrontMatter reads the text between the --- lines.
+func decodeFrontMatter(file string, text []byte, into any) (problems Problems) {
+	_, errs := courseyaml.Decode(text, into)
+	for _, e := range errs {
+		problems = append(problems, Problem{file, e.Line + 1, "front matter: " + e.Text})
 	}
-	dec := yaml.NewDecoder(bytes.NewReader(text))
-	dec.KnownFields(true)
-	return dec.Decode(into)
+	return problems
 }
 
 // fenceLine is one that front matter begins or ends with, and spaces behind it that
@@ -45,71 +43,48 @@ func fenced(text []byte) []byte {
 	return fenceLine.ReplaceAll(text, []byte("---"))
 }
 
-// What yaml.v3 says: lines count from the one after the opening ---.
-var (
-	yamlLine    = regexp.MustCompile(`line (\d+): (.*)`)
-	yamlUnknown = regexp.MustCompile(`^field (\S+) not found in type .*$`)
-	yamlType    = regexp.MustCompile("^cannot unmarshal \\S+ (`.*`) into (\\S+)$")
+const (
+	defaultMembers = 3
+	unsetMembers   = math.MinInt
 )
 
 func (r *rendering) meta(data *frontmatter.Data) Meta {
-	meta := Meta{Members: 3}
+	meta := Meta{Members: defaultMembers}
 	if data == nil {
 		r.problem(1, "the file must start with front matter between two --- lines: title, order, minutes, summary")
 		return meta
 	}
-	fields := struct {
-		*Meta    `yaml:",inline"`
-		Anchors  map[string]string `yaml:"anchors"` // not in Meta, which must stay comparable
-		Controls yaml.Node         `yaml:"controls"`
+	var text []byte
+	_ = data.Decode(&text) // rawYAML cannot fail
+	var fields struct {
+		Meta
 		Sites    yaml.Node         `yaml:"sites"`
 		RTT      yaml.Node         `yaml:"rtt"`
-	}{Meta: &meta}
-	if err := data.Decode(&fields); err != nil {
-		r.problems = append(r.problems, metaProblems(r.file, err, "title, part, order, minutes, members, tls, topology, workers, sites, rtt, exercise, summary, anchors, controls")...)
+		Anchors  map[string]string `yaml:"anchors"` // not in Meta, which must stay comparable
+		Controls yaml.Node         `yaml:"controls"`
+	}
+	fields.Members = unsetMembers
+	problems := decodeFrontMatter(r.file, text, &fields)
+	meta = fields.Meta
+	sized := meta.Members != unsetMembers
+	if !sized {
+		meta.Members = defaultMembers
+	}
+	if problems != nil {
+		r.problems = append(r.problems, problems...)
 		return meta
 	}
 	if meta.Topology != "" {
 		meta.Members = Topologies[meta.Topology]
 	}
 	if !fields.Sites.IsZero() || !fields.RTT.IsZero() {
-		var given struct {
-			Members *int           `yaml:"members"`
-			Others  map[string]any `yaml:",inline"`
-		}
-		_ = data.Decode(&given) // it has just been decoded
-		r.placeSites(&meta, given.Members != nil, fields.Sites, fields.RTT)
+		r.placeSites(&meta, sized, fields.Sites, fields.RTT)
 	}
 	r.page.formerAnchors = fields.Anchors
 	meta.HiddenControls = strings.Join(r.hiddenControls(fields.Controls), " ")
 	r.checkMeta(&meta)
 	return meta
 }
-
-// metaProblems tells the mistakes of front matter that yaml.v3 found, in words
-// for who writes it; fields are those it may have.
-func metaProblems(file string, err error, fields string) Problems {
-	var problems Problems
-	for _, m := range yamlLine.FindAllStringSubmatch(err.Error(), -1) {
-		line, _ := strconv.Atoi(m[1])
-		text := m[2]
-		if unknown := yamlUnknown.FindStringSubmatch(text); unknown != nil {
-			text = "unknown field " + unknown[1] + "; valid fields are " + fields
-		} else if other := yamlType.FindStringSubmatch(text); other != nil {
-			text = "expected " + cmp.Or(yamlKinds[other[2]], "a different type") + ", not " + other[1]
-		} else if strings.HasSuffix(text, " into string") {
-			text = "expected text, not a list or a mapping; put quotes around the value"
-		}
-		problems = append(problems, Problem{file, line + 1, "front matter: " + text})
-	}
-	if len(problems) == 0 {
-		problems = Problems{{file, 1, "front matter: " + strings.TrimPrefix(err.Error(), "yaml: ")}}
-	}
-	return problems
-}
-
-// yamlKinds are Go's types as an author knows them.
-var yamlKinds = map[string]string{"int": "an integer", "bool": "true or false", "string": "a string"}
 
 func (r *rendering) checkMeta(meta *Meta) {
 	switch {

@@ -63,16 +63,17 @@ func References(lessons Folder) ([]*Reference, error) {
 
 func readReference(file string, text []byte) (*Reference, error) {
 	r := &Reference{ID: strings.TrimSuffix(path.Base(file), ".md"), File: file}
-	var anchors map[string]string
-	source, err := readFrontMatter(file, text, "title, summary, anchors", &struct {
-		Title   *string            `yaml:"title"`
-		Summary *string            `yaml:"summary"`
-		Anchors *map[string]string `yaml:"anchors"`
-	}{&r.Title, &r.Summary, &anchors})
+	var meta struct {
+		Title   string            `yaml:"title"`
+		Summary string            `yaml:"summary"`
+		Anchors map[string]string `yaml:"anchors"`
+	}
+	source, err := readFrontMatter(file, text, "title, summary, anchors", &meta)
 	if err != nil {
 		return r, err
 	}
-	page, err := renderPage(file, source, anchors)
+	r.Title, r.Summary = meta.Title, meta.Summary
+	page, err := renderPage(file, source, meta.Anchors)
 	if err != nil {
 		return r, err
 	}
@@ -101,8 +102,8 @@ func readFrontMatter(file string, text []byte, fields string, meta any) ([]byte,
 	if !found {
 		return nil, Problems{{file, 1, "the file must start with front matter between two --- lines: " + fields}}
 	}
-	if err := decodeYAML(head, meta); err != nil {
-		return nil, metaProblems(file, err, fields)
+	if problems := decodeFrontMatter(file, head, meta); problems != nil {
+		return nil, problems
 	}
 	above := bytes.Count(text[:len(text)-len(rest)], []byte("\n"))
 	return append(bytes.Repeat([]byte("\n"), above), rest...), nil

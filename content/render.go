@@ -108,7 +108,7 @@ func (r *rendering) markdown(lesson bool) goldmark.Markdown {
 		&anchor.Extender{Texter: anchor.Text("#"), Attributer: anchorAttributes{}},
 	}
 	if lesson {
-		extensions = append(extensions, &frontmatter.Extender{Formats: []frontmatter.Format{strictYAML}})
+		extensions = append(extensions, &frontmatter.Extender{Formats: []frontmatter.Format{rawYAML}})
 	}
 	return goldmark.New(
 		goldmark.WithExtensions(extensions...),

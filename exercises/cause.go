@@ -9,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/courseyaml"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -81,7 +82,7 @@ func (y *yamlReader) cause() value {
 			c.Topologies = incidentTopologies
 		}
 		if c.Symptom != "" && !slices.Contains(detectedSymptoms, c.Symptom) && (c.confirm == "" || !grader.ValidID(c.Symptom)) {
-			y.mistake(fieldValue(n, "symptom"), "symptom: expected one of %s, or a lowercase ID with a confirm script, not %q",
+			y.mistake(courseyaml.Field(n, "symptom"), "symptom: expected one of %s, or a lowercase ID with a confirm script, not %q",
 				strings.Join(detectedSymptoms, ", "), c.Symptom)
 		}
 		y.reader.exercise.Cause = c
@@ -106,39 +107,29 @@ func (y *yamlReader) webAddress(into *string) value {
 	}}
 }
 
-// fieldValue returns the value of a field, or the mapping itself if the field is absent.
-func fieldValue(mapping *yaml.Node, name string) *yaml.Node {
-	for i := 0; i+1 < len(mapping.Content); i += 2 {
-		if mapping.Content[i].Value == name {
-			return mapping.Content[i+1]
-		}
-	}
-	return mapping
-}
-
 // checkKind applies the rules that differ between causes and other exercises.
 func (y *yamlReader) checkKind(root *yaml.Node) {
 	e := y.reader.exercise
 	require := func(ok bool, in *yaml.Node, name, message string) {
 		if !ok && in.Kind == yaml.MappingNode {
-			y.mistake(fieldValue(in, name), "%s", message)
+			y.mistake(courseyaml.Field(in, name), "%s", message)
 		}
 	}
-	hasCluster := fieldValue(root, "cluster") != root
+	hasCluster := courseyaml.Field(root, "cluster") != root
 	if e.Kind != Incident {
 		require(hasCluster || e.Cause != nil, root, "cluster", "an exercise: missing required field cluster")
 		require(e.Cause == nil, root, "incident", "the field incident requires `kind: incident`")
 		return
 	}
 	require(e.Cause != nil, root, "kind", "a cause: missing required field incident")
-	require(fieldValue(root, "fault") != root, root, "kind", "a cause: missing required field fault")
+	require(courseyaml.Field(root, "fault") != root, root, "kind", "a cause: missing required field fault")
 	require(!hasCluster, root, "cluster", "a cause has no cluster; use incident.topologies")
 	require(e.Level < len(levels), root, "level", "the level of a cause is 1 or 2; hard incidents come from incident.combines")
 	oneStep := len(e.Spec.Steps) == 1 && e.Spec.Steps[0].ID == grader.RepairStep
 	if require(oneStep, root, "steps", "a cause has exactly one step, with the ID repair"); oneStep {
-		step := fieldValue(root, "steps").Content[0]
+		step := courseyaml.Field(root, "steps").Content[0]
 		for _, name := range []string{"while", "stays", "within", "points", "credit", "reboot", "lasting"} {
-			require(fieldValue(step, name) == step, step, name, fmt.Sprintf("the step of a cause cannot have %s", name))
+			require(courseyaml.Field(step, name) == step, step, name, fmt.Sprintf("the step of a cause cannot have %s", name))
 		}
 	}
 	e.World.Topology = y.reader.choice["topology"]
@@ -147,7 +138,7 @@ func (y *yamlReader) checkKind(root *yaml.Node) {
 		e.Cause.reboot = strings.Fields(strings.Join(e.Cause.reboot, " ")) // {{hosts}} is several names
 		machines := strings.Fields(y.reader.choice["hosts"] + " " + y.reader.choice["control_planes"])
 		for _, name := range e.Cause.reboot {
-			require(slices.Contains(machines, name), fieldValue(root, "incident"), "reboot",
+			require(slices.Contains(machines, name), courseyaml.Field(root, "incident"), "reboot",
 				fmt.Sprintf("reboot: %q is not an etcd machine or control plane node of this topology", name))
 		}
 	}

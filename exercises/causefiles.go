@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/courseyaml"
 	"quorumlab/lab/recording"
 )
 
@@ -22,17 +23,16 @@ var (
 )
 
 // causeVariations returns the variables that every cause has, or nil if the file does not describe a cause.
-func causeVariations(text []byte) []variation {
-	var file struct {
-		Kind     string
-		Incident struct{ Topologies []string }
-	}
+// The root of a text with a syntax error is zero.
+func causeVariations(text []byte, root *yaml.Node) []variation {
 	// A file with errors still gets its placeholders, so that the reader reports the real error.
-	if err := yaml.Unmarshal(text, &file); file.Kind != Incident && (err == nil || !declaresIncident.Match(text)) {
+	isCause := courseyaml.Field(root, "kind").Value == Incident || root.IsZero() && declaresIncident.Match(text)
+	if !isCause {
 		return nil
 	}
+	listed := courseyaml.Field(courseyaml.Field(root, "incident"), "topologies").Content
 	topologies := slices.DeleteFunc(slices.Clone(incidentTopologies), func(name string) bool {
-		return !slices.Contains(file.Incident.Topologies, name)
+		return !slices.ContainsFunc(listed, func(n *yaml.Node) bool { return n.Value == name })
 	})
 	if len(topologies) == 0 {
 		topologies = incidentTopologies

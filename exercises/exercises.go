@@ -14,6 +14,7 @@
 package exercises
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"embed"
 	"encoding/hex"
@@ -26,7 +27,10 @@ import (
 	"strings"
 	"sync"
 
+	"go.yaml.in/yaml/v3"
+
 	"quorumlab/grader"
+	"quorumlab/internal/courseyaml"
 	"quorumlab/lab/recording"
 )
 
@@ -153,8 +157,10 @@ func (f Folder) LoadOne(dir string) (*Exercise, error) {
 	text, _ := fs.ReadFile(f.FS, path.Join(dir, "exercise.yaml"))
 	// A value that starts with a placeholder is not valid YAML until it is filled in.
 	text = placeholder.ReplaceAll(text, []byte("x"))
-	builtIn := causeVariations(text)
-	variations := append(builtIn, readVariations(text)...)
+	root, _ := courseyaml.Parse(text) // the reader of each variant reports the errors
+	root = cmp.Or(root, &yaml.Node{})
+	builtIn := causeVariations(text, root)
+	variations := append(builtIn, readVariations(root)...)
 	blank := reader{folder: f, dir: dir, variations: variations, isCause: builtIn != nil, conditions: conditions{}}
 	first, err := loadVariant(blank, 0)
 	if err != nil {

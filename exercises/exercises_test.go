@@ -148,10 +148,10 @@ func TestMistakes(t *testing.T) {
 		change map[string]string
 		want   string
 	}{
-		{"unknown field", yaml("minutes:", "minuts:"), at + `3:1: an exercise has no field "minuts"; valid fields are title, lesson, section, minutes, level, version, kind, incident, may_lose, vary, cluster, files, start, fault, scenario, scenario_timeout, allow, steps, any_order, never, par, explain`},
+		{"unknown field", yaml("minutes:", "minuts:"), at + `3:1: unknown field minuts; valid fields are title, lesson, section, minutes, level, version, kind, incident, may_lose, vary, cluster, files, start, fault, scenario, scenario_timeout, allow, steps, any_order, never, par, explain`},
 		{"missing field", yaml("lesson: some-lesson\n", ""), at + "1:1: an exercise: missing required field lesson"},
-		{"unknown field of a step", yaml("    hold:", "    holds:"), at + `10:5: a step has no field "holds"; valid fields are id, title, until, check, final, reboot, lasting, while, stays, hold, within, points, hint, hints, explain`},
-		{"field twice", yaml("minutes: 5", "minutes: 5\nminutes: 6"), at + "4:1: an exercise: duplicate field minutes"},
+		{"unknown field of a step", yaml("    hold:", "    holds:"), at + `10:5: unknown field holds; valid fields are id, title, until, check, final, reboot, lasting, while, stays, hold, within, points, hint, hints, explain`},
+		{"field twice", yaml("minutes: 5", "minutes: 5\nminutes: 6"), at + "4:1: duplicate field minutes"},
 		{"empty title", yaml("title: Kill it", "title: ''"), at + "1:8: expected a string"},
 		{"number", yaml("minutes: 5", "minutes: five"), at + `3:10: expected an integer of at least 1, not "five"`},
 		{"time", yaml("hold: 5s", "hold: 5"), at + `10:11: expected a duration such as 5s or 200ms, not "5"`},
@@ -210,7 +210,7 @@ func TestKinds(t *testing.T) {
 // TestMistakesNameTheFolder as its author knows it.
 func TestMistakesNameTheFolder(t *testing.T) {
 	for _, test := range []struct{ name, text, want string }{
-		{"exercise.yaml", strings.Replace(good, "minutes:", "minuts:", 1), "../my/some-exercise/exercise.yaml:3:1: an exercise has no field"},
+		{"exercise.yaml", strings.Replace(good, "minutes:", "minuts:", 1), "../my/some-exercise/exercise.yaml:3:1: unknown field"},
 		{"exercise.yaml", strings.Replace(good, "not up(first.leader)", "not up(leder)", 1), "../my/some-exercise/exercise.yaml:9:19: unknown name leder"},
 		{"exercise.yaml", strings.Replace(good, "John", "{{who}}\nvary: {he: [a, b]}", 1), "../my/some-exercise/exercise.yaml:5: {{who}}"},
 		{"task.md", "\n", "../my/some-exercise/task.md:1: expected"},

@@ -63,7 +63,7 @@ func (y *yamlReader) broughtFile() value {
 
 func (y *yamlReader) mode(into *int) value {
 	return value{modeForm, func(n *yaml.Node) {
-		mode, err := strconv.ParseUint(n.Value, 8, 9)
+		mode, err := strconv.ParseUint(strings.TrimPrefix(n.Value, "0o"), 8, 9)
 		if err != nil {
 			y.mistake(n, "mode: expected permissions such as 600, not %q", n.Value)
 		}

@@ -2,7 +2,6 @@ package exercises
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -43,7 +42,7 @@ func (y *yamlReader) script(into *string) value {
 		_, err := syntax.NewParser().Parse(strings.NewReader(*into), "")
 		if parse, ok := errors.AsType[syntax.ParseError](err); ok {
 			line := y.position(n).Line + int(parse.Pos.Line()) - 1
-			y.reader.mistake(fmt.Sprintf("%s:%d", y.file, line), "shell syntax: %s", parse.Text)
+			y.mistakeOnLine(line, "shell syntax: %s", parse.Text)
 		} else if err != nil {
 			y.mistake(n, "shell syntax: %v", err)
 		}
@@ -62,7 +61,7 @@ func (y *yamlReader) check(into *string) value {
 			return // already reported
 		}
 		lintCheck(script, func(at syntax.Node, message string) {
-			y.reader.mistake(fmt.Sprintf("%s:%d", y.file, y.position(n).Line+int(at.Pos().Line())-1), "%s", message)
+			y.mistakeOnLine(y.position(n).Line+int(at.Pos().Line())-1, "%s", message)
 		})
 	}}
 }

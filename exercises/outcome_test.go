@@ -38,7 +38,7 @@ func TestErrorsNameTheirCause(t *testing.T) {
 		{"no-break in braces", "commands: 3", "commands:\u00a03", "this is a no-break space"},
 		{"shell syntax", "within: 1m", "check: |\n      true\n      echo 'x", ":19: shell syntax"},
 		{"no-break in a check", "within: 1m", "check: |\n      true\n      test\u00a0x", ":19:"},
-		{"no-break between arguments", "within: 1m", "check: expect a\u00a0b c", ":17: this line has a no-break space"},
+		{"no-break between arguments", "within: 1m", "check: expect a\u00a0b c", ":17:20: this is a no-break space"},
 		{"folded check", "within: 1m", "check: >\n      true\n      false", "write `check: |`"},
 		{"process substitution", "within: 1m", "check: diff <(ls) x", ":17: process substitution"},
 		{"check without a version", "within: 1m", "check: test -f x", "require `version: 2`"},

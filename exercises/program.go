@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/courseyaml"
 )
 
 // ignoreTag keeps a Go starter out of the module that contains the exercise. Learners get the file without it.
@@ -35,7 +36,7 @@ func (y *yamlReader) checkProgram(root *yaml.Node) {
 	e := y.reader.exercise
 	refuse := func(in *yaml.Node, message string, names ...string) {
 		for _, name := range names {
-			if found := fieldValue(in, name); found != in {
+			if found := courseyaml.Field(in, name); found != in {
 				y.mistake(found, "%s: %s", name, message)
 			}
 		}
@@ -45,14 +46,14 @@ func (y *yamlReader) checkProgram(root *yaml.Node) {
 		return
 	}
 	if !e.Spec.IsProgram() || e.Spec.Version < grader.OutcomeVersion {
-		y.mistake(fieldValue(root, "kind"), "a programming exercise requires a scenario and `version: 2`")
+		y.mistake(courseyaml.Field(root, "kind"), "a programming exercise requires a scenario and `version: 2`")
 	}
 	const unavailable = "not available in a programming exercise"
 	refuse(root, unavailable, "vary", "allow", "par", "may_lose")
-	if cluster := fieldValue(root, "cluster"); cluster != root {
+	if cluster := courseyaml.Field(root, "cluster"); cluster != root {
 		refuse(cluster, unavailable, "topology", "tls")
 	}
-	if steps := fieldValue(root, "steps"); steps.Kind == yaml.SequenceNode {
+	if steps := courseyaml.Field(root, "steps"); steps.Kind == yaml.SequenceNode {
 		for _, step := range steps.Content {
 			refuse(step, unavailable, "while", "stays", "hold", "within", "final", "credit", "hint", "hints")
 		}

@@ -8,9 +8,12 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"quorumlab/internal/courseyaml"
 )
 
 // maxVariants bounds how many there are of one exercise: all of them are built
@@ -30,25 +33,17 @@ var placeholder = regexp.MustCompile(`\{\{(` + variablePattern + `)\}\}`)
 
 // readVariations reads vary: and nothing else; what is wrong with it the reader
 // of the whole file says.
-func readVariations(text []byte) []variation {
-	var doc yaml.Node
-	if yaml.Unmarshal(text, &doc) != nil || len(doc.Content) == 0 || doc.Content[0].Kind != yaml.MappingNode {
+func readVariations(root *yaml.Node) (all []variation) {
+	vary := courseyaml.Field(root, "vary")
+	if vary == root || vary.Kind != yaml.MappingNode {
 		return nil
 	}
-	var all []variation
-	fields := doc.Content[0].Content
-	for i := 0; i+1 < len(fields); i += 2 {
-		if fields[i].Value != "vary" || fields[i+1].Kind != yaml.MappingNode {
-			continue
+	for pair := range slices.Chunk(vary.Content, 2) {
+		v := variation{name: pair[0].Value}
+		for _, word := range pair[1].Content {
+			v.words = append(v.words, word.Value)
 		}
-		names := fields[i+1].Content
-		for j := 0; j+1 < len(names); j += 2 {
-			v := variation{name: names[j].Value}
-			for _, word := range names[j+1].Content {
-				v.words = append(v.words, word.Value)
-			}
-			all = append(all, v)
-		}
+		all = append(all, v)
 	}
 	return all
 }

@@ -4,16 +4,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/courseyaml"
 	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/sitespec"
-	"quorumlab/internal/yamlerror"
 	"quorumlab/lab/condition"
 	"quorumlab/lab/recording"
 )
@@ -24,6 +23,7 @@ type yamlReader struct {
 	*reader
 	file  string
 	lines []string
+	errs  []courseyaml.Error
 	hints []*yaml.Node // those of all steps
 
 	version2 []*yaml.Node // values of fields that need version 2
@@ -32,30 +32,30 @@ type yamlReader struct {
 
 func (r *reader) readYAML(text []byte) {
 	y := &yamlReader{reader: r, file: r.where("exercise.yaml"), lines: strings.Split(string(text), "\n")}
-	var doc yaml.Node
-	err := yaml.Unmarshal(text, &doc)
-	defer func(before int) {
-		if len(r.mistakes) == before {
-			return
-		}
-		if cause := explainWhitespace(y.file, string(text), err != nil); cause != nil {
-			r.mistakes = slices.Insert(r.mistakes, before, cause)
-		}
-	}(len(r.mistakes))
-	if err != nil {
-		line, message := yamlerror.Explain(text, err)
-		r.mistake(fmt.Sprintf("%s:%d", y.file, line), "%s", message)
-		return
+	root, errs := courseyaml.Parse(text)
+	y.errs = errs
+	switch {
+	case errs != nil:
+	case root == nil:
+		y.mistakeOnLine(1, "expected title, lesson, minutes, cluster and steps, but the file is empty")
+	default:
+		y.exercise(root)
 	}
-	if len(doc.Content) == 0 {
-		r.mistake(y.file+":1", "expected title, lesson, minutes, cluster and steps, but the file is empty")
-		return
+	for _, e := range courseyaml.WithCause(text, y.errs) {
+		where := fmt.Sprintf("%s:%d", y.file, e.Line)
+		if e.Column > 0 {
+			where += fmt.Sprintf(":%d", e.Column)
+		}
+		r.mistake(where, "%s", e.Text)
 	}
-	y.exercise(doc.Content[0])
 }
 
 func (y *yamlReader) mistake(n *yaml.Node, format string, args ...any) {
-	y.reader.mistake(fmt.Sprintf("%s:%d:%d", y.file, n.Line, n.Column), format, args...)
+	y.errs = append(y.errs, courseyaml.At(n, format, args...))
+}
+
+func (y *yamlReader) mistakeOnLine(line int, format string, args ...any) {
+	y.mistake(&yaml.Node{Line: line}, format, args...)
 }
 
 // field says how a field is read, and what authors are told of it.
@@ -72,61 +72,60 @@ type value struct {
 	read func(*yaml.Node)
 }
 
-// fields reads a mapping: each field once, no unknown ones, all required ones.
+// fields reads a mapping: no unknown fields, and all required ones. It removes those that are null from n, so that the
+// rules for several fields treat them as omitted too.
 func (y *yamlReader) fields(n *yaml.Node, what string, fields []field) {
 	if n.Kind != yaml.MappingNode {
 		y.mistake(n, "%s: expected fields, such as %s:", what, fields[0].name)
 		return
 	}
-	seen := map[string]bool{}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		key, value := n.Content[i], n.Content[i+1]
-		at := slices.IndexFunc(fields, func(f field) bool { return f.name == key.Value })
-		switch {
-		case at < 0:
-			y.mistake(key, "%s has no field %q; valid fields are %s", what, key.Value, fieldNames(fields))
-		case seen[key.Value]:
-			y.mistake(key, "%s: duplicate field %s", what, key.Value)
-		default:
-			fields[at].read(value)
-		}
-		seen[key.Value] = true
-	}
+	var names []string
 	for _, f := range fields {
-		if f.required && !seen[f.name] {
+		names = append(names, f.name)
+	}
+	var given []*yaml.Node
+	for pair := range slices.Chunk(n.Content, 2) {
+		key, value := pair[0], pair[1]
+		switch at := slices.Index(names, key.Value); {
+		case at < 0:
+			y.mistake(key, "%v", courseyaml.UnknownField(key, names))
+		case !courseyaml.IsNull(value):
+			fields[at].read(value)
+		case fields[at].required:
+			y.mistake(value, "%s is required, but YAML reads %s as no value", key.Value, value.Value)
+		default:
+			continue
+		}
+		given = append(given, key, value)
+	}
+	n.Content = given
+	for _, f := range fields {
+		if f.required && courseyaml.Field(n, f.name) == n {
 			y.mistake(n, "%s: missing required field %s", what, f.name)
 		}
 	}
 }
 
-func fieldNames(fields []field) string {
-	var names []string
-	for _, f := range fields {
-		names = append(names, f.name)
-	}
-	return strings.Join(names, ", ")
-}
-
 func (y *yamlReader) text(into *string) value {
 	return value{textForm, func(n *yaml.Node) {
-		if n.Kind == yaml.MappingNode || n.Kind == yaml.SequenceNode {
-			y.mistake(n, "expected a string; put quotes around text that has a colon or starts with a bracket")
-			return
-		}
-		if n.Kind != yaml.ScalarNode || strings.TrimSpace(n.Value) == "" {
+		text, err := courseyaml.Text(n)
+		switch {
+		case err != nil:
+			y.mistake(n, "%v", err)
+		case strings.TrimSpace(text) == "":
 			y.mistake(n, "expected a string")
-			return
+		default:
+			*into = strings.TrimRight(text, "\n")
 		}
-		*into = strings.TrimRight(n.Value, "\n")
 	}}
 }
 
 // number reads a whole number from least to most; 0 is no upper bound.
 func (y *yamlReader) number(into *int, least, most int) value {
 	return value{numberForm(least, most), func(n *yaml.Node) {
-		v, err := strconv.Atoi(n.Value)
-		if n.Kind != yaml.ScalarNode || err != nil || v < least || most > 0 && v > most {
-			y.mistake(n, "expected an integer %s, not %q", between(least, most), n.Value)
+		v, ok := courseyaml.Int(n)
+		if !ok || v < least || most > 0 && v > most {
+			y.mistake(n, "%v", courseyaml.Expected("an integer "+between(least, most), n))
 			return
 		}
 		*into = v
@@ -147,11 +146,11 @@ func (y *yamlReader) micros(into *int64) value {
 
 func (y *yamlReader) boolean(into *bool) value {
 	return value{booleanForm, func(n *yaml.Node) {
-		if n.Tag != "!!bool" {
-			y.mistake(n, "expected true or false, not %q", n.Value)
-			return
+		on, err := courseyaml.Bool(n)
+		if err != nil {
+			y.mistake(n, "%v", err)
 		}
-		*into = n.Value == "true"
+		*into = on
 	}}
 }
 
@@ -249,8 +248,8 @@ const firstStep, incident = 1, 4
 
 func (y *yamlReader) level() value {
 	return value{numberForm(firstStep, incident), func(n *yaml.Node) {
-		level, err := strconv.Atoi(n.Value)
-		if n.Kind != yaml.ScalarNode || err != nil || level < firstStep || level > incident {
+		level, ok := courseyaml.Int(n)
+		if !ok || level < firstStep || level > incident {
 			y.mistake(n, "level: expected %d (introductory) to %d (incident), not %q", firstStep, incident, n.Value)
 			return
 		}
@@ -490,7 +489,7 @@ func (y *yamlReader) condition(into *string, named bool) value {
 		}
 		c, err := y.reader.conditions.compile(n.Value, y.position(n))
 		if err != nil {
-			y.mistakes = append(y.mistakes, err)
+			y.conditionMistake(n, err)
 			return
 		}
 		*into = c.Source()
@@ -501,6 +500,14 @@ func (y *yamlReader) condition(into *string, named bool) value {
 			}
 		}
 	}}
+}
+
+func (y *yamlReader) conditionMistake(n *yaml.Node, err error) {
+	if invalid, ok := errors.AsType[*condition.Error](err); ok {
+		n = &yaml.Node{Line: invalid.Line, Column: invalid.Col}
+		err = errors.New(invalid.Text)
+	}
+	y.mistake(n, "%v", err)
 }
 
 // position is where a scalar's text begins in the file.

@@ -32,8 +32,9 @@ var importRules = []struct {
 	{
 		packages: "./content", mustNot: []string{"quorumlab/"},
 		but: []string{
-			"quorumlab/content", "quorumlab/internal/etcdversion", "quorumlab/internal/sitespec", "quorumlab/internal/yamlerror",
-			"quorumlab/lab/recording",
+			"quorumlab/content", "quorumlab/internal/etcdversion", "quorumlab/internal/sitespec", "quorumlab/lab/recording",
+			"quorumlab/internal/coursefs", "quorumlab/internal/courseyaml", "quorumlab/internal/readable",
+			"quorumlab/internal/savedtext",
 		},
 		why: "lessons are data; what a block does when it runs is for others",
 	},

@@ -129,7 +129,7 @@ func TestMistakesAreToldBeforeItListens_slow(t *testing.T) {
 	const lesson, exercise = "lessons/our-backups/lesson.md", "exercises/save-before-you-break/exercise.yaml"
 	for _, test := range []struct{ file, old, changed, want string }{
 		{lesson, "[at hand](/lab/)", "[at hand](/lib/)", lesson + ":25: broken link to /lib/"},
-		{lesson, "order: 1", "order: first", lesson + ":4: front matter: expected an integer, not `first`"},
+		{lesson, "order: 1", "order: first", lesson + ":4: front matter: expected an integer, not \"first\""},
 		{lesson, "exercise: save", "exercise: safe", lesson + `:1: exercise: unknown exercise "safe-before-you-break"`},
 		{exercise, "lesson: our-backups", "lesson: backups", exercise + `:2: lesson: unknown lesson "backups"`},
 		{exercise, "quorum_lost", "quorum_lots", exercise + ":21:11: unknown name quorum_lots; did you mean quorum_lost?"},

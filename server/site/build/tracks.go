@@ -1,10 +1,8 @@
 package build
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"path"
 	"regexp"
@@ -14,17 +12,12 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
-	"quorumlab/internal/yamlerror"
+	"quorumlab/internal/courseyaml"
 )
 
 const tracksFile = "tracks.yaml"
 
 var trackID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
-
-// goType matches the end of an error of yaml.v3 that names a type of this package, which authors do not know.
-var goType = regexp.MustCompile(` (in type|into) \S*build\.\w+$`)
-
-var yamlType = regexp.MustCompile(`cannot unmarshal !!\w+`)
 
 // Track is an ordered selection of lessons and exercises.
 type Track struct {
@@ -47,12 +40,18 @@ type TrackStep struct {
 }
 
 type trackSource struct {
-	ID, Title, Summary string
-	Exam, Intro        bool
-	Steps              []stepSource
+	ID      string       `yaml:"id"`
+	Title   string       `yaml:"title"`
+	Summary string       `yaml:"summary"`
+	Intro   bool         `yaml:"intro"`
+	Exam    bool         `yaml:"exam"`
+	Steps   []stepSource `yaml:"steps"`
 }
 
-type stepSource struct{ Lesson, Exercise string }
+type stepSource struct {
+	Lesson   string `yaml:"lesson"`
+	Exercise string `yaml:"exercise"`
+}
 
 // loadTracks reads the tracks of the last lesson directory that defines any, so that a custom course can replace them.
 func (b *builder) loadTracks() error {
@@ -73,70 +72,55 @@ func (b *builder) loadTracks() error {
 	return nil
 }
 
-// decodeTracks also returns the node of each track, which knows its line.
-func decodeTracks(file string, text []byte) (sources []trackSource, nodes []yaml.Node, err error) {
-	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	decoder.KnownFields(true)
-	if err = decoder.Decode(&sources); err == nil || errors.Is(err, io.EOF) {
-		err = yaml.Unmarshal(text, &nodes)
-		return sources, nodes, err
-	}
-	hint := ""
-	if mismatch, ok := errors.AsType[*yaml.TypeError](err); ok {
-		err = errors.New(yamlType.ReplaceAllString(goType.ReplaceAllString(mismatch.Errors[0], ""), "unexpected value"))
-		hint = "; expected a list of tracks with id, title, summary, intro, exam and steps, " +
-			"and `lesson: ID` or `exercise: ID` as each step"
-	}
-	line, message := yamlerror.Explain(text, err)
-	return nil, nil, content.Problem{File: file, Line: line, Text: message + hint}
-}
-
-// stepLine returns the line of a track's step with index n.
-func stepLine(track yaml.Node, n int) int {
-	var fields struct{ Steps []yaml.Node }
-	if track.Decode(&fields) != nil || n >= len(fields.Steps) {
-		return track.Line
-	}
-	return fields.Steps[n].Line
-}
-
-// parseTracks skips invalid steps of a built-in track in a custom course, which may have turned an exercise into an
-// exam task, or listed it under another lesson.
 func (b *builder) parseTracks(file string, text []byte, own bool) error {
+	var sources []trackSource
+	root, errs := courseyaml.Decode(text, &sources)
+	for i := 0; errs == nil && i < len(sources); i++ {
+		errs = courseyaml.WithCause(text, b.addTrack(sources[i], root.Content[i], own))
+	}
+	var problems content.Problems
+	for _, e := range errs {
+		problems = append(problems, content.Problem{File: file, Line: e.Line, Text: e.Text})
+	}
+	if problems != nil {
+		return problems
+	}
+	return nil
+}
+
+// addTrack skips invalid steps of a built-in track in a custom course, which may have turned an exercise into an
+// exam task, or listed it under another lesson.
+func (b *builder) addTrack(source trackSource, node *yaml.Node, own bool) []courseyaml.Error {
+	fail := func(at *yaml.Node, format string, args ...any) []courseyaml.Error {
+		return []courseyaml.Error{courseyaml.At(at, format, args...)}
+	}
+	switch {
+	case !trackID.MatchString(source.ID):
+		return fail(node, "track %d: id must consist of lowercase letters, digits and hyphens", len(b.tracks)+1)
+	case slices.ContainsFunc(b.tracks, func(t Track) bool { return t.ID == source.ID }):
+		return fail(node, "track %q is defined twice", source.ID)
+	case source.Title == "" || len(source.Steps) == 0:
+		return fail(node, "track %q: title and steps are required", source.ID)
+	}
+	track := Track{ID: source.ID, Title: source.Title, Summary: source.Summary, Exam: source.Exam && b.exam != nil}
+	if _, ok := b.Kit.Templates[introTemplate]; ok && source.Intro {
+		track.Intro = true
+		track.Minutes = track.IntroMinutes()
+	}
 	strict := own || len(b.Exercises) < 2 && b.brand.Lessons == nil
-	sources, nodes, err := decodeTracks(file, text)
-	if err != nil {
-		return err
+	for n, s := range source.Steps {
+		if own {
+			delete(b.unlisted, s.Lesson) // now, so that the exercises after it stay on its page
+		}
+		step, err := b.trackStep(s)
+		if err == nil {
+			err = track.add(step)
+		}
+		if err != nil && strict {
+			return fail(courseyaml.Field(node, "steps").Content[n], "track %q, step %d: %v", source.ID, n+1, err)
+		}
 	}
-	for i, source := range sources {
-		at := fmt.Sprintf("%s:%d", file, nodes[i].Line)
-		switch {
-		case !trackID.MatchString(source.ID):
-			return fmt.Errorf("%s: track %d: id must consist of lowercase letters, digits and hyphens", at, i+1)
-		case slices.ContainsFunc(b.tracks, func(t Track) bool { return t.ID == source.ID }):
-			return fmt.Errorf("%s: track %q is defined twice", at, source.ID)
-		case source.Title == "" || len(source.Steps) == 0:
-			return fmt.Errorf("%s: track %q: title and steps are required", at, source.ID)
-		}
-		track := Track{ID: source.ID, Title: source.Title, Summary: source.Summary, Exam: source.Exam && b.exam != nil}
-		if _, ok := b.Kit.Templates[introTemplate]; ok && source.Intro {
-			track.Intro = true
-			track.Minutes = track.IntroMinutes()
-		}
-		for n, s := range source.Steps {
-			if own {
-				delete(b.unlisted, s.Lesson) // now, so that the exercises after it stay on its page
-			}
-			step, err := b.trackStep(s)
-			if err == nil {
-				err = track.add(step)
-			}
-			if err != nil && strict {
-				return fmt.Errorf("%s:%d: track %q, step %d: %w", file, stepLine(nodes[i], n), source.ID, n+1, err)
-			}
-		}
-		b.tracks = append(b.tracks, track)
-	}
+	b.tracks = append(b.tracks, track)
 	return nil
 }
 

@@ -13,7 +13,7 @@ func TestInvalidTracks(t *testing.T) {
 		head + "[lesson: one, exercise: x]":   `step 2: exercise "x" does not exist`,
 		head + "[lesson: one, lesson: one]":   "step 2: the step is listed twice",
 		head + "[{lesson: one, exercise: x}]": "set either lesson or exercise",
-		head + "[leson: one]":                 ":3: field leson not found; expected",
+		head + "[leson: one]":                 ":3: unknown field leson; valid fields are lesson, exercise",
 		head + "[]":                           "title and steps are required",
 		valid + valid:                         `:4: track "a" is defined twice`,
 		"- id: a\n  title: A: b":              ":2: YAML reads the punctuation",

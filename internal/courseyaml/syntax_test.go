@@ -1,13 +1,11 @@
-package yamlerror
+package courseyaml
 
 import (
 	"strings"
 	"testing"
-
-	"go.yaml.in/yaml/v3"
 )
 
-func TestExplain(t *testing.T) {
+func TestSyntaxErrors(t *testing.T) {
 	for _, test := range []struct {
 		text   string
 		line   int
@@ -30,10 +28,10 @@ func TestExplain(t *testing.T) {
 		{"a: 1\nb: \"open\nc: 1\n", 2, "unexpected end of stream"},
 		{"a: b: c\n" + strings.Repeat("\n", 5000), 1, "a value that contains a colon"},
 	} {
-		text := []byte(test.text)
-		line, message := Explain(text, yaml.Unmarshal(text, new(yaml.Node)))
+		_, errs := Parse([]byte(test.text))
+		line, message := errs[0].Line, errs[0].Text
 		if line != test.line || !strings.HasSuffix(message, test.ending) {
-			t.Errorf("%.80q: got %d: %s; want %d: …%s", text, line, message, test.line, test.ending)
+			t.Errorf("%.80q: got %d: %s; want %d: …%s", test.text, line, message, test.line, test.ending)
 		}
 	}
 }

@@ -1,12 +1,9 @@
-// Package yamlerror explains YAML syntax errors to the authors of a course.
-package yamlerror
+package courseyaml
 
 import (
 	"regexp"
 	"strconv"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 )
 
 // maxWork bounds a text's lines times its bytes, because brokenLine takes quadratic time and files can be uploaded.
@@ -20,17 +17,16 @@ var (
 	delimited = regexp.MustCompile(`^([\[{](.*[\]},]|[^\]}]*)|"[^"]*"?|'[^']*'?)(\s+#.*)?$`)
 )
 
-// Explain returns the line, from 1, of the syntax error that yaml.v3 returned for text, and a message that includes
-// the fix if it is known.
-func Explain(text []byte, err error) (line int, message string) {
+// explainSyntax finds the line of the syntax error that yaml.v3 returned for text, and adds the fix if it is known.
+func explainSyntax(text []byte, err error) Error {
 	match := reported.FindStringSubmatch(err.Error())
-	line, _ = strconv.Atoi(match[1]) // yaml.v3 omits line 1
-	message = match[2]
-	if lines := strings.SplitAfter(string(text), "\n"); len(lines)*len(text) <= maxWork && !parses(string(text)) {
+	line, _ := strconv.Atoi(match[1]) // yaml.v3 omits line 1
+	message := match[2]
+	if lines := strings.SplitAfter(string(text), "\n"); len(lines)*len(text) <= maxWork {
 		i := brokenLine(lines)
 		if fixed := quoteValue(lines[i]); fixed != "" && parses(strings.Join(lines[:i], "")+fixed) {
-			return i + 1, "YAML reads the punctuation in this value as syntax; put quotes around it: " +
-				strings.TrimSpace(fixed)
+			const advice = "YAML reads the punctuation in this value as syntax; put quotes around it: "
+			return Error{Line: i + 1, Text: advice + strings.TrimSpace(fixed)}
 		}
 		line = max(line, i+1) // inside brackets or quotes that span lines, yaml.v3 is more precise
 	}
@@ -44,7 +40,7 @@ func Explain(text []byte, err error) (line int, message string) {
 	case strings.Contains(message, "expected alphabetic or numeric"), strings.Contains(message, "unknown anchor"):
 		message += "; put quotes around a value that starts with * or &"
 	}
-	return max(line, 1), message
+	return Error{Line: max(line, 1), Text: message}
 }
 
 // brokenLine returns the index of the line after the longest valid beginning of an invalid text. yaml.v3 often names
@@ -70,4 +66,7 @@ func quoteValue(line string) string {
 	return head + strconv.Quote(value)
 }
 
-func parses(text string) bool { return yaml.Unmarshal([]byte(text), new(yaml.Node)) == nil }
+func parses(text string) bool {
+	_, err := documents([]byte(text))
+	return err == nil
+}
