@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/content/internal/imagefile"
+	"quorumlab/internal/coursefs"
 	"quorumlab/internal/courseyaml"
 )
 
@@ -35,9 +36,10 @@ type Brand struct {
 // of reading.
 func ReadBrand(folders ...Folder) (Brand, error) {
 	for _, folder := range slices.Backward(folders) {
-		text, err := fs.ReadFile(folder.FS, BrandFile)
+		file := coursefs.YAML(folder.FS, BrandFile)
+		text, err := fs.ReadFile(folder.FS, file)
 		if err == nil {
-			return folder.readBrand(text, folders)
+			return folder.readBrand(path.Join(folder.Name, file), text, folders)
 		}
 		if !errors.Is(err, fs.ErrNotExist) {
 			return Brand{}, err
@@ -46,8 +48,7 @@ func ReadBrand(folders ...Folder) (Brand, error) {
 	return Brand{}, nil
 }
 
-func (f Folder) readBrand(text []byte, course []Folder) (Brand, error) {
-	file := path.Join(f.Name, BrandFile)
+func (f Folder) readBrand(file string, text []byte, course []Folder) (Brand, error) {
 	var fields struct { // nodes know their lines
 		Name    yaml.Node `yaml:"name"`
 		Logo    yaml.Node `yaml:"logo"`

@@ -30,6 +30,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/coursefs"
 	"quorumlab/internal/courseyaml"
 	"quorumlab/lab/recording"
 )
@@ -78,9 +79,15 @@ type Exercise struct {
 	// Untested says what is missing from its wrong attempts, or is nil. A draft can be played without them.
 	Untested error
 
-	choice  choice
-	sources []source
+	choice     choice
+	sources    []source
+	definition string // the name of its YAML file
 }
+
+const definitionFile = "exercise.yaml"
+
+// File returns the path of its exercise.yaml or exercise.yml, for messages.
+func (e *Exercise) File() string { return path.Join(e.Dir, cmp.Or(e.definition, definitionFile)) }
 
 // The kinds of exercise.
 const (
@@ -133,14 +140,10 @@ func Replace(all, more []*Exercise) []*Exercise {
 // Load reads every folder of a folder that holds an exercise.yaml. Its error
 // joins all mistakes, each with file and, where one is known, line and column.
 func Load(folder Folder) ([]*Exercise, error) {
-	found, err := fs.Glob(folder.FS, "*/exercise.yaml")
-	if err != nil {
-		return nil, err
-	}
 	var all []*Exercise
 	var mistakes []error
-	for _, file := range found {
-		e, err := folder.LoadOne(path.Dir(file))
+	for _, dir := range coursefs.DirsWith(folder.FS, definitionFile) {
+		e, err := folder.LoadOne(dir)
 		if err != nil {
 			mistakes = append(mistakes, err)
 			continue
@@ -154,7 +157,11 @@ func Load(folder Folder) ([]*Exercise, error) {
 // LoadOne reads one exercise of a folder; "." is the folder itself, whose
 // exercise then has the id "exercise".
 func (f Folder) LoadOne(dir string) (*Exercise, error) {
-	text, _ := fs.ReadFile(f.FS, path.Join(dir, "exercise.yaml"))
+	if err := coursefs.CheckName(f.FS, f.Name, dir, definitionFile); err != nil {
+		return nil, err
+	}
+	definition := coursefs.YAML(f.FS, path.Join(dir, definitionFile))
+	text, _ := fs.ReadFile(f.FS, definition)
 	// A value that starts with a placeholder is not valid YAML until it is filled in.
 	text = placeholder.ReplaceAll(text, []byte("x"))
 	root, _ := courseyaml.Parse(text) // the reader of each variant reports the errors
@@ -162,6 +169,7 @@ func (f Folder) LoadOne(dir string) (*Exercise, error) {
 	builtIn := causeVariations(text, root)
 	variations := append(builtIn, readVariations(root)...)
 	blank := reader{folder: f, dir: dir, variations: variations, isCause: builtIn != nil, conditions: conditions{}}
+	blank.definition = path.Base(definition)
 	first, err := loadVariant(blank, 0)
 	if err != nil {
 		return nil, err
@@ -178,7 +186,7 @@ func (f Folder) LoadOne(dir string) (*Exercise, error) {
 }
 
 func loadVariant(r reader, n int) (*Exercise, error) {
-	r.exercise = &Exercise{ID: path.Base(r.dir)}
+	r.exercise = &Exercise{ID: path.Base(r.dir), definition: r.definition}
 	r.exercise.Dir = r.where(".")
 	if len(r.variations) > 0 {
 		r.choice = choose(r.variations, n)
@@ -217,7 +225,7 @@ func (e *Exercise) compile() error {
 		return err
 	}
 	if _, err := grader.Parse(text); err != nil {
-		return fmt.Errorf("%s:1: %w", path.Join(e.Dir, "exercise.yaml"), err)
+		return fmt.Errorf("%s:1: %w", e.File(), err)
 	}
 	sum := sha256.Sum256(text)
 	e.JSON, e.SHA256 = text, hex.EncodeToString(sum[:])

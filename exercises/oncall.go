@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -101,8 +100,7 @@ func group(cause *Exercise, variants []*Exercise) *Exercise {
 // combine pairs each variant of a cause with another cause on the next machine. It returns nil after an error.
 func (c *composer) combine(cause *Exercise, id string, causes []*Exercise) *Exercise {
 	fail := func(problem string) *Exercise {
-		file := path.Join(cause.Dir, "exercise.yaml")
-		c.errs = append(c.errs, fmt.Errorf("%s:%d: combines: %q %s", file, cause.Cause.combinesLine, id, problem))
+		c.errs = append(c.errs, fmt.Errorf("%s:%d: combines: %q %s", cause.File(), cause.Cause.combinesLine, id, problem))
 		return nil
 	}
 	at := slices.IndexFunc(causes, func(e *Exercise) bool { return e.ID == id })

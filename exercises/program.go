@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"quorumlab/grader"
+	"quorumlab/internal/coursefs"
 	"quorumlab/internal/courseyaml"
 )
 
@@ -28,7 +29,8 @@ func (r *reader) source(base, what string) (text, name string) {
 		r.mistake(r.where(base+".*"), "expected %s in exactly one file, such as %s.go, but found %d", what, base, len(found))
 		return "", ""
 	}
-	return strings.TrimPrefix(r.text(path.Base(found[0]), what), ignoreTag), "main" + path.Ext(found[0])
+	text = string(coursefs.TextOrBytes([]byte(r.text(path.Base(found[0]), what))))
+	return strings.TrimPrefix(text, ignoreTag), "main" + path.Ext(found[0])
 }
 
 // checkProgram refuses the fields that have no effect when the steps are judged once and nobody types.

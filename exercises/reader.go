@@ -10,17 +10,19 @@ import (
 	"strings"
 
 	"quorumlab/grader"
+	"quorumlab/internal/coursefs"
 )
 
 // reader reads one folder and collects every mistake in it.
 type reader struct {
-	folder   Folder
-	dir      string // below it
-	exercise *Exercise
-	texts    []namedText // that the task must tell
-	named    []namedText // members in conditions
-	machines int         // how many there may be in the end; members may be added
-	mistakes []error
+	folder     Folder
+	dir        string // below it
+	definition string // the name of its YAML file
+	exercise   *Exercise
+	texts      []namedText // that the task must tell
+	named      []namedText // members in conditions
+	machines   int         // how many there may be in the end; members may be added
+	mistakes   []error
 
 	isCause    bool
 	conditions conditions
@@ -53,9 +55,9 @@ func (r *reader) read() {
 	if !grader.ValidID(r.exercise.ID) {
 		r.mistake(r.where("."), "the directory name is the exercise ID and must be lowercase words joined by hyphens")
 	}
-	text, err := r.readFile(r.file("exercise.yaml"))
+	text, err := r.readFile(r.file(r.definition))
 	if err != nil {
-		r.unreadable(r.where("exercise.yaml"), err)
+		r.unreadable(r.exercise.File(), err)
 		return
 	}
 	r.readYAML(text)
@@ -79,6 +81,10 @@ func (r *reader) read() {
 }
 
 func (r *reader) text(name, what string) string {
+	if err := coursefs.CheckName(r.folder.FS, r.folder.Name, r.dir, name); err != nil {
+		r.mistakes = append(r.mistakes, err)
+		return ""
+	}
 	text, err := r.readFile(r.file(name))
 	if errors.Is(err, fs.ErrNotExist) {
 		r.mistake(r.where(name), "expected %s in this file", what)

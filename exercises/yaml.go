@@ -31,7 +31,7 @@ type yamlReader struct {
 }
 
 func (r *reader) readYAML(text []byte) {
-	y := &yamlReader{reader: r, file: r.where("exercise.yaml"), lines: strings.Split(string(text), "\n")}
+	y := &yamlReader{reader: r, file: r.exercise.File(), lines: strings.Split(string(text), "\n")}
 	root, errs := courseyaml.Parse(text)
 	y.errs = errs
 	switch {

@@ -2,12 +2,12 @@
 package linktargets
 
 import (
-	"os"
 	"path/filepath"
 	"slices"
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/coursefs"
 )
 
 const catalog = "/exercises/"
@@ -53,14 +53,10 @@ func builtInExercises() (ids []string, err error) {
 // have no page. An exercise that does not load is included: `exercise check` reports that.
 func exercisesBeside(l *content.Lesson) (ids []string) {
 	dir := filepath.Join(filepath.Dir(l.File), "..", "..", "exercises")
-	folder := exercises.Folder{FS: os.DirFS(dir), Name: dir}
-	entries, _ := os.ReadDir(dir) // a course need not have exercises
-	for _, entry := range entries {
-		if _, err := os.Stat(filepath.Join(dir, entry.Name(), "exercise.yaml")); err != nil {
-			continue
-		}
-		if e, err := folder.LoadOne(entry.Name()); err != nil || e.Kind != exercises.Exam {
-			ids = append(ids, entry.Name())
+	folder := exercises.Folder{FS: coursefs.Dir(dir), Name: dir}
+	for _, id := range coursefs.DirsWith(folder.FS, "exercise.yaml") {
+		if e, err := folder.LoadOne(id); err != nil || e.Kind != exercises.Exam {
+			ids = append(ids, id)
 		}
 	}
 	return ids

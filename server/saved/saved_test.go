@@ -1,6 +1,7 @@
 package saved
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -48,7 +49,7 @@ func TestFolderReadsTextsAndNothingElse(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	files := Folder(dir).(folder)
+	files := Folder(dir).(fs.ReadFileFS)
 	for name, want := range map[string]string{"a.md": "a\n", "a.png": "\r\n\x00\xff"} {
 		if got, err := files.ReadFile(name); err != nil || string(got) != want {
 			t.Errorf("%s: got %q, %v", name, got, err)

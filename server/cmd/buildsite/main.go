@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/coursefs"
 	"quorumlab/server/licenses"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
@@ -92,8 +93,8 @@ func (o *options) makeSite() error {
 	}
 	built, err := build.Site(build.Options{
 		Kit:       k,
-		Lessons:   []content.Folder{{FS: os.DirFS(filepath.Join(o.kit.Root, "content")), Name: "content"}},
-		Exercises: []exercises.Folder{{FS: os.DirFS(filepath.Join(o.kit.Root, "exercises")), Name: "exercises"}},
+		Lessons:   []content.Folder{{FS: coursefs.Dir(filepath.Join(o.kit.Root, "content")), Name: "content"}},
+		Exercises: []exercises.Folder{{FS: coursefs.Dir(filepath.Join(o.kit.Root, "exercises")), Name: "exercises"}},
 		Earlier:   true,
 		URL:       strings.TrimSuffix(o.url, "/"),
 		Pack:      o.packer(),

@@ -17,11 +17,11 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/coursefs"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
 	"quorumlab/server/dev"
 	"quorumlab/server/licenses"
-	"quorumlab/server/saved"
 	"quorumlab/server/site/build"
 	"quorumlab/server/site/kit"
 	"quorumlab/server/site/prelude"
@@ -95,14 +95,14 @@ func run(ctx context.Context, parts kit.Options, address, own string) error {
 func course(k *build.Kit, root, own string) build.Options {
 	o := build.Options{
 		Kit:       k,
-		Lessons:   []content.Folder{{FS: saved.Folder(filepath.Join(root, "content")), Name: "content"}},
-		Exercises: []exercises.Folder{{FS: saved.Folder(filepath.Join(root, "exercises")), Name: "exercises"}},
+		Lessons:   []content.Folder{{FS: coursefs.Dir(filepath.Join(root, "content")), Name: "content"}},
+		Exercises: []exercises.Folder{{FS: coursefs.Dir(filepath.Join(root, "exercises")), Name: "exercises"}},
 		Earlier:   true,
 	}
 	if own != "" {
 		lessons, all := filepath.Join(own, "lessons"), filepath.Join(own, "exercises")
-		o.Lessons = append(o.Lessons, content.Folder{FS: saved.Folder(lessons), Name: lessons, Own: true})
-		o.Exercises = append(o.Exercises, exercises.Folder{FS: saved.Folder(all), Name: all})
+		o.Lessons = append(o.Lessons, content.Folder{FS: coursefs.Dir(lessons), Name: lessons, Own: true})
+		o.Exercises = append(o.Exercises, exercises.Folder{FS: coursefs.Dir(all), Name: all})
 	}
 	return o
 }

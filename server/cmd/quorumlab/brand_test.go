@@ -116,14 +116,14 @@ func TestACourseCanConsistOfABrand(t *testing.T) {
 
 func TestAMisplacedBrandFileIsAWarning(t *testing.T) {
 	for name, warns := range map[string]bool{
-		"lessons/site.yml": true, "lessons/site.yaml.txt": true, "site.yaml": true, "lessons/site.yaml": false,
+		"lessons/site.yml": false, "lessons/site.yaml.txt": true, "site.yaml": true, "lessons/site.yaml": false,
 	} {
 		dir := t.TempDir()
 		if err := errors.Join(os.Mkdir(filepath.Join(dir, "lessons"), 0o777),
 			os.WriteFile(filepath.Join(dir, name), []byte("name: School"), 0o666)); err != nil {
 			t.Fatal(err)
 		}
-		if got := course.BrandWarnings(dir); len(got) == 1 != warns {
+		if got := course.IgnoredFiles(dir); len(got) == 1 != warns {
 			t.Errorf("%s: got %v", name, got)
 		}
 		if _, err := course.LoadLessons(dir); (err == nil) == warns {

@@ -8,12 +8,11 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"quorumlab/content"
 	"quorumlab/exercises"
-	"quorumlab/server/saved"
+	"quorumlab/internal/coursefs"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
 )
@@ -33,36 +32,33 @@ func Open(dir string) (*Custom, error) {
 		return own, nil
 	}
 	if at := below(dir, "lessons"); at != "" {
-		own.Lessons = []content.Folder{{FS: saved.Folder(at), Name: at, Own: true}}
+		own.Lessons = []content.Folder{{FS: coursefs.Dir(at), Name: at, Own: true}}
 	}
 	if at := below(dir, "exercises"); at != "" {
-		own.Exercises = []exercises.Folder{{FS: saved.Folder(at), Name: at}}
+		own.Exercises = []exercises.Folder{{FS: coursefs.Dir(at), Name: at}}
 	}
 	if err := own.misnamed(); err != nil {
 		return nil, err
 	}
-	if _, err := os.Stat(filepath.Join(dir, "lessons", content.BrandFile)); err == nil || own.count() > 0 {
+	files := coursefs.Dir(dir)
+	if coursefs.Exists(files, coursefs.YAML(files, OwnFolder+"/"+content.BrandFile)) || own.count() > 0 {
 		return own, nil
 	}
-	return nil, fmt.Errorf("--content: %s must contain lessons/NAME/lesson.md or exercises/NAME/exercise.yaml", dir)
+	errs := []error{fmt.Errorf("--content: %s must contain lessons/NAME/lesson.md or exercises/NAME/exercise.yaml", dir)}
+	for _, ignored := range IgnoredFiles(dir) {
+		errs = append(errs, ignored)
+	}
+	return nil, errors.Join(errs...)
 }
 
 // misnamed names the files that nobody would read.
 func (o *Custom) misnamed() error {
 	var all []error
 	for _, folder := range o.Lessons {
-		all = append(all, misnamed(folder.FS, folder.Name, "lesson.md"))
+		all = append(all, coursefs.CheckNames(folder.FS, folder.Name, "lesson.md"))
 	}
 	for _, folder := range o.Exercises {
-		all = append(all, misnamed(folder.FS, folder.Name, "exercise.yaml"))
-	}
-	return errors.Join(all...)
-}
-
-func misnamed(files fs.FS, folder, name string) error {
-	var all []error
-	for _, file := range saved.Misnamed(files, name) {
-		all = append(all, fmt.Errorf("%s: the file must be named exactly %s", filepath.Join(folder, file), name))
+		all = append(all, coursefs.CheckNames(folder.FS, folder.Name, "exercise.yaml"))
 	}
 	return errors.Join(all...)
 }
@@ -75,8 +71,7 @@ func (o *Custom) count() int {
 		found += len(files)
 	}
 	for _, folder := range o.Exercises {
-		files, _ := fs.Glob(folder.FS, "*/exercise.yaml")
-		found += len(files)
+		found += len(coursefs.DirsWith(folder.FS, "exercise.yaml"))
 	}
 	return found
 }
@@ -122,28 +117,6 @@ func (o *Custom) Known() (*Known, error) {
 	return LoadKnown([]string{o.Exercises[0].Name})
 }
 
-// BrandWarnings names the files that were probably meant to be a course's lessons/site.yaml.
-func BrandWarnings(dir string) (warnings content.Problems) {
-	lessons := below(dir, OwnFolder)
-	if dir == "" || lessons == "" && below(dir, "exercises") == "" {
-		return nil
-	}
-	right := filepath.Join(dir, OwnFolder, content.BrandFile)
-	for _, at := range []string{dir, lessons} {
-		entries, _ := os.ReadDir(at) // reading the course reports any error
-		for _, entry := range entries {
-			file, name := filepath.Join(at, entry.Name()), strings.ToLower(entry.Name())
-			if file != right && (strings.HasPrefix(name, "site.yaml") || strings.HasPrefix(name, "site.yml")) {
-				warnings = append(warnings, content.Problem{File: file, Line: 1, Text: "ignored: the name, logo and lessons belong in " + right})
-			}
-		}
-	}
-	if _, err := os.Stat(right); err == nil {
-		return nil
-	}
-	return warnings
-}
-
 // ExercisesOf are those of this binary and of an instructor's folder.
 func ExercisesOf(own *Custom) ([]*exercises.Exercise, error) {
 	all, err := exercises.All()
@@ -183,7 +156,7 @@ func Served(dir, siteURL string, log *slog.Logger) (*site.Site, *Known, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, problem := range append(BrandWarnings(dir), built.Warnings()...) {
+	for _, problem := range append(IgnoredFiles(dir), built.Warnings()...) {
 		log.Warn("custom course", "problem", problem.Error())
 	}
 	lessons, exercises := built.Count()

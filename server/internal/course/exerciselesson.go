@@ -12,8 +12,8 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/coursefs"
 	"quorumlab/server/internal/console"
-	"quorumlab/server/saved"
 )
 
 // CheckLessonsExist reports exercises whose lesson is neither built in nor part of the exercise's own course,
@@ -29,7 +29,7 @@ func CheckLessonsExist(all []*exercises.Exercise) error {
 		if !slices.Contains(known, e.Lesson) {
 			slices.Sort(known)
 			problems = append(problems, fmt.Errorf("%s:%d: lesson: unknown lesson %q; the lessons are %s",
-				filepath.Join(e.Dir, "exercise.yaml"), e.LessonLine, e.Lesson, strings.Join(slices.Compact(known), ", ")))
+				e.File(), e.LessonLine, e.Lesson, strings.Join(slices.Compact(known), ", ")))
 		}
 	}
 	return errors.Join(problems...)
@@ -40,8 +40,8 @@ func CheckLessonsExist(all []*exercises.Exercise) error {
 func lessonSources(e *exercises.Exercise) []content.Folder {
 	own, repository := filepath.Join(e.Dir, "..", "..", "lessons"), filepath.Join(e.Dir, "..", "..", "content")
 	return []content.Folder{
-		{FS: saved.Folder(own), Name: own, Own: true},
-		{FS: saved.Folder(repository), Name: repository},
+		{FS: coursefs.Dir(own), Name: own, Own: true},
+		{FS: coursefs.Dir(repository), Name: repository},
 		{FS: content.Embedded()},
 	}
 }
@@ -63,7 +63,7 @@ func checkSection(e *exercises.Exercise) error {
 			return err
 		}
 		if _, err := lesson.Section(e.Section); err != nil {
-			return fmt.Errorf("%s:%d: section: %w", filepath.Join(e.Dir, "exercise.yaml"), e.SectionLine, err)
+			return fmt.Errorf("%s:%d: section: %w", e.File(), e.SectionLine, err)
 		}
 		break
 	}
@@ -81,6 +81,9 @@ func LessonIDs(lessons fs.FS) (ids []string) {
 // WarnOfTasks reports what a site would say about the tasks. It fails nothing, because `play` needs no site.
 func WarnOfTasks(out io.Writer, all []*exercises.Exercise) {
 	for _, e := range all {
+		if !IsBuiltIn(e) {
+			console.Warn(out, ignoredInExercise(e.Dir))
+		}
 		if e.Kind == exercises.Incident { // most of its task is built in
 			continue
 		}

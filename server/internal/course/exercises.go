@@ -3,6 +3,7 @@ package course
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -10,10 +11,10 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/coursefs"
 	"quorumlab/server/judge"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
-	"quorumlab/server/saved"
 )
 
 // LoadExercises gives the embedded exercises, and then those of folders: each
@@ -41,8 +42,8 @@ func LoadFolder(folder string) ([]*exercises.Exercise, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := os.Stat(filepath.Join(absolute, "exercise.yaml")); err == nil {
-		parent := exercises.Folder{FS: saved.Folder(filepath.Dir(absolute)), Name: filepath.Join(folder, "..")}
+	if isExercise(coursefs.Dir(absolute)) {
+		parent := exercises.Folder{FS: coursefs.Dir(filepath.Dir(absolute)), Name: filepath.Join(folder, "..")}
 		one, err := parent.LoadOne(filepath.Base(absolute))
 		return []*exercises.Exercise{one}, err
 	}
@@ -56,13 +57,20 @@ func LoadFolder(folder string) ([]*exercises.Exercise, error) {
 	if at := below(folder, "exercises"); at != "" {
 		folder = at
 	}
-	files := saved.Folder(folder)
+	files := coursefs.Dir(folder)
 	many, err := exercises.Load(exercises.Folder{FS: files, Name: folder})
-	err = errors.Join(err, misnamed(files, folder, "exercise.yaml"))
+	err = errors.Join(err, coursefs.CheckNames(files, folder, "exercise.yaml"))
 	if err == nil && len(many) == 0 {
 		err = fmt.Errorf("%s: no exercise.yaml found in this directory or its direct subdirectories", folder)
 	}
 	return many, err
+}
+
+// isExercise includes a directory with an exercise.yml, or with a misnamed file, which loading then reports.
+func isExercise(files fs.FS) bool {
+	const name = "exercise.yaml"
+	hasExercises := coursefs.Exists(files, "exercises") || coursefs.DirsWith(files, name) != nil
+	return coursefs.Exists(files, name) || !hasExercises && coursefs.Lookalikes(files, ".", name) != nil
 }
 
 // Known are the exercises that recordings may be about, in all their variants.

@@ -1,13 +1,14 @@
 package course
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path/filepath"
 
 	"quorumlab/content"
-	"quorumlab/server/saved"
+	"quorumlab/internal/coursefs"
 )
 
 // LessonsToCheck gives the lessons asked for, and the course they belong to:
@@ -41,7 +42,7 @@ func LoadLessons(folder string) ([]*content.Lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	dir := saved.Folder(absolute)
+	dir := coursefs.Dir(absolute)
 	text, err := fs.ReadFile(dir, "lesson.md")
 	if !errors.Is(err, fs.ErrNotExist) {
 		if err != nil {
@@ -54,13 +55,14 @@ func LoadLessons(folder string) ([]*content.Lesson, error) {
 	if at := below(folder, OwnFolder); at != "" {
 		folder, absolute = at, filepath.Join(absolute, OwnFolder)
 	}
-	files := saved.Folder(folder)
+	files := coursefs.Dir(folder)
 	source := content.Folder{FS: files, Name: folder, Own: filepath.Base(absolute) == OwnFolder}
 	many, err := content.Course(source)
 	brand, brandErr := content.ReadBrand(content.Folder{FS: content.Embedded()}, source)
-	err = errors.Join(err, brandErr, misnamed(files, folder, "lesson.md"))
+	err = errors.Join(err, brandErr, coursefs.CheckNames(files, folder, "lesson.md"))
 	if err == nil && len(many) == 0 && brand.Name == "" && brand.Logo == nil && brand.Lessons == nil {
-		err = fmt.Errorf("%s: no lesson.md found in this directory or its direct subdirectories", folder)
+		err = cmp.Or(coursefs.CheckName(files, folder, ".", "lesson.md"),
+			fmt.Errorf("%s: no lesson.md found in this directory or its direct subdirectories", folder))
 	}
 	return many, err
 }

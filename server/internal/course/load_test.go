@@ -78,13 +78,13 @@ func TestLessonsLoadFromAnyLevelOfACourse(t *testing.T) {
 func TestDirectoryWithNothingToLoadIsAnError(t *testing.T) {
 	inCourse(t, map[string]string{
 		"empty/notes.txt":                   "",
-		"misnamed/exercises/a/exercise.yml": "",
+		"misnamed/exercises/a/Exercise.yml": "",
 		"misnamed/lessons/a/lesson.md.txt":  "",
 	})
 	for dir, want := range map[string]string{
 		"empty":           "empty: no exercise.yaml found",
 		"empty/notes.txt": "empty/notes.txt is a file",
-		"misnamed":        "misnamed/exercises/a/exercise.yml: the file must be named exactly exercise.yaml",
+		"misnamed":        "misnamed/exercises/a/Exercise.yml: the file must be named exactly exercise.yaml",
 	} {
 		_, err := LoadFolder(dir)
 		wantError(t, err, want)

@@ -6,13 +6,16 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"quorumlab/exercises"
+	"quorumlab/grader"
+	"quorumlab/internal/coursefs"
+	"quorumlab/internal/readable"
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/saved"
 )
 
 // Limits of an archive of exercises.
@@ -27,17 +30,6 @@ const (
 
 const definition = "exercise.yaml"
 
-// textFS reads text files in any encoding, as `--content` does.
-type textFS struct{ fs.FS }
-
-func (f textFS) ReadFile(name string) ([]byte, error) {
-	data, err := fs.ReadFile(f.FS, name)
-	if err != nil || !slices.Contains([]string{".md", ".yaml", ".sh"}, path.Ext(name)) { // an exercise may bring binary files
-		return data, err
-	}
-	return saved.Text(data)
-}
-
 // ReadArchive returns the exercises in a ZIP file, at any depth. Every error is one that the uploader can fix.
 func ReadArchive(name string, data []byte) ([]*workshop.Edition, error) {
 	return readArchive(name, data, exercises.Exam, exercises.Hands)
@@ -49,24 +41,17 @@ func ReadVersions(name string, data []byte) ([]*workshop.Edition, error) {
 }
 
 func readArchive(name string, data []byte, kinds ...string) (all []*workshop.Edition, err error) {
-	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
-	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // nothing is extracted
-		return nil, workshop.Invalid("the file %s is not a ZIP file. Compress the directory that contains %s, and upload that",
-			name, definition)
+	root, err := openArchive(name, data)
+	if err != nil {
+		return nil, err
 	}
-	for _, f := range archive.File { // Windows can write backslashes
-		f.Name = strings.ReplaceAll(f.Name, `\`, "/")
-	}
-	archive.File = slices.DeleteFunc(archive.File, func(f *zip.File) bool { // macOS adds a file for each
-		return strings.HasPrefix(path.Base(f.Name), "._")
-	})
-	dirs, err := exerciseDirs(name, archive)
+	dirs, err := exerciseDirs(name, root)
 	if err != nil {
 		return nil, err
 	}
 	var mistakes []string
 	for _, dir := range dirs {
-		e, err := read(archive, name, dir, kinds)
+		e, err := read(zipDir{root.archive, root.links, dir}, path.Join(name, readable.Text(dir)), kinds)
 		if all = append(all, e); err != nil {
 			mistakes = append(mistakes, strings.Split(err.Error(), "\n")...)
 		}
@@ -80,65 +65,110 @@ func readArchive(name string, data []byte, kinds ...string) (all []*workshop.Edi
 	return all, nil
 }
 
-// exerciseDirs also checks the sizes, which the ZIP reader then enforces.
-func exerciseDirs(name string, archive *zip.Reader) (dirs []string, err error) {
-	if len(archive.File) > maxFiles {
-		return nil, workshop.Invalid("the file %s has more than %d files. Include only the exercises", name, maxFiles)
+// openArchive returns the root of a ZIP file, without the metadata of operating systems and version control.
+func openArchive(name string, data []byte) (zipDir, error) {
+	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
+	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // nothing is extracted
+		return zipDir{}, workshop.Invalid("the file %s is not a ZIP file. Compress the directory that contains %s, and upload that",
+			name, definition)
 	}
-	sizes, misnamed := map[string]uint64{}, ""
+	root := zipDir{archive, map[string]*zip.File{}, "."}
+	var kept []*zip.File
+	seen := map[string]*zip.File{}
 	for _, f := range archive.File {
-		file := path.Clean("/" + f.Name)[1:]
-		switch base := path.Base(file); {
+		isDir := f.Mode().IsDir() || strings.HasSuffix(f.Name, `\`) // the paths of its files imply it
+		f.Name = cleanName(f.Name)
+		if isDir || slices.ContainsFunc(strings.Split(f.Name, "/"), coursefs.IsMetadata) {
+			continue
+		}
+		switch first := seen[f.Name]; {
 		case f.Flags&1 != 0:
-			return nil, workshop.Invalid("the file %s is protected by a password. Upload it without one", name)
-		case base == definition:
-			dirs = append(dirs, path.Dir(file))
-			fallthrough
-		case base == "task.md" || path.Ext(base) == ".sh":
-			sizes[file] = f.UncompressedSize64
-		case strings.HasPrefix(strings.ToLower(base), "exercise.y"):
-			misnamed = file
+			return root, workshop.Invalid("the file %s is protected by a password. Upload it without one", name)
+		case len(f.Name) > maxPathBytes:
+			return root, workshop.Invalid("the file %s has a path of more than %d bytes", name, maxPathBytes)
+		case first != nil && first.CRC32 != f.CRC32:
+			return root, workshop.Invalid("the file %s has two versions of %s. Compress the directory again, into a new file",
+				name, readable.Text(f.Name))
+		case first != nil:
+			continue
+		case len(kept) == maxFiles:
+			return root, workshop.Invalid("the file %s has more than %d files. Include only the exercises", name, maxFiles)
+		}
+		if f.Mode()&fs.ModeSymlink != 0 {
+			root.links[f.Name] = f
+		}
+		seen[f.Name] = f
+		kept = append(kept, f)
+	}
+	archive.File = kept
+	return root, nil
+}
+
+// exerciseDirs includes the directories whose definition is misnamed, so that reading them reports it.
+func exerciseDirs(name string, root zipDir) (dirs []string, err error) {
+	for _, f := range root.archive.File {
+		if coursefs.Resembles(path.Base(f.Name), definition) && !inStrayDir(root, f.Name) {
+			dirs = append(dirs, path.Dir(f.Name))
 		}
 	}
 	slices.Sort(dirs)
 	switch dirs = slices.Compact(dirs); {
-	case misnamed != "":
-		return nil, workshop.Invalid("in %s, %s must be named exactly %s", name, misnamed, definition)
 	case len(dirs) == 0:
 		return nil, workshop.Invalid("the file %s has no %s. Each task is a directory with that file", name, definition)
 	case len(dirs) > workshop.MaxPoolTasks:
 		return nil, workshop.Invalid("the file %s has more than %d exercises", name, workshop.MaxPoolTasks)
 	}
-	return dirs, checkSizes(name, dirs, sizes)
+	// A link next to the tasks may be a task, which must not go missing.
+	for _, link := range slices.Sorted(maps.Keys(root.links)) {
+		isSibling := func(dir string) bool { return dir != "." && path.Dir(dir) == path.Dir(link) }
+		if !slices.ContainsFunc(dirs, isSibling) || !grader.ValidID(path.Base(link)) {
+			continue
+		}
+		if _, err := root.Stat(link); err != nil {
+			return nil, workshop.Invalid("in %s, %s: %v", name, readable.Text(link), err)
+		}
+	}
+	return dirs, nil
 }
 
-func checkSizes(name string, dirs []string, sizes map[string]uint64) error {
-	for _, dir := range dirs {
-		var total uint64
-		for file, size := range sizes {
-			if dir != "." && !strings.HasPrefix(file, dir+"/") {
-				continue
+func inStrayDir(root fs.FS, file string) bool {
+	for dir := path.Dir(file); dir != "."; dir = path.Dir(dir) {
+		if coursefs.IsStrayDir(root, dir) {
+			return true
+		}
+	}
+	return false
+}
+
+// checkSizes limits the files that are read for every variant.
+func checkSizes(files fs.FS, where string) error {
+	var total int64
+	for _, pattern := range []string{coursefs.YAML(files, definition), "task.md", "*.sh", "*/*.sh"} {
+		names, _ := fs.Glob(files, pattern) // fails only for a malformed pattern
+		for _, name := range names {
+			info, err := fs.Stat(files, name)
+			if err != nil {
+				continue // reading it reports the error
 			}
-			if total += size; size > maxTextBytes || total > maxTaskBytes {
-				return workshop.Invalid("in %s, the exercise %s is too large: the limits are %d kB for a file and %d kB in all",
-					name, dir, maxTextBytes>>10, maxTaskBytes>>10)
+			if total += info.Size(); info.Size() > maxTextBytes || total > maxTaskBytes {
+				return fmt.Errorf("the exercise %s is too large: the limits are %d kB for a file and %d kB in all",
+					where, maxTextBytes>>10, maxTaskBytes>>10)
 			}
 		}
 	}
 	return nil
 }
 
-func read(archive fs.FS, name, dir string, kinds []string) (*workshop.Edition, error) {
-	files, err := fs.Sub(textFS{archive}, dir)
-	if err != nil {
+func read(dir zipDir, where string, kinds []string) (*workshop.Edition, error) {
+	files := coursefs.New(dir, where)
+	if err := checkSizes(files, where); err != nil {
 		return nil, err
 	}
-	where := path.Join(name, dir)
 	e, err := exercises.Folder{FS: files, Name: where}.LoadOne(".")
 	if err != nil {
 		return nil, err
 	} else if !slices.Contains(kinds, e.Kind) {
-		return nil, fmt.Errorf("%s/%s: an uploaded task cannot have kind: %s", where, definition, e.Kind)
+		return nil, fmt.Errorf("%s: an uploaded task cannot have kind: %s", e.File(), e.Kind)
 	}
 	return Of(e)
 }

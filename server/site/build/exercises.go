@@ -85,7 +85,7 @@ func (b *builder) addExercise(source *exercises.Exercise, own bool) error {
 		},
 		commands: commandsIn(source.Solution),
 		lesson:   source.Lesson,
-		lessonAt: fmt.Sprintf("%s:%d", path.Join(source.Dir, "exercise.yaml"), source.LessonLine),
+		lessonAt: fmt.Sprintf("%s:%d", source.File(), source.LessonLine),
 		config: ConfigExercise{
 			ID: source.ID, Lesson: source.Lesson, Points: source.Spec.Points(), Kind: source.Kind, MayLose: source.MayLose, SHA256: source.SHA256, Title: source.Title, Minutes: source.Minutes, World: source.World,
 			URL:      b.files.addHashed("exercise-"+source.ID+".json", source.JSON).Path,
@@ -102,7 +102,7 @@ func (b *builder) addExercise(source *exercises.Exercise, own bool) error {
 	}
 	e.section, e.own = source.Section, own
 	e.URL = catalogAddress + e.ID + "/"
-	e.sectionAt = fmt.Sprintf("%s:%d", path.Join(source.Dir, "exercise.yaml"), source.SectionLine)
+	e.sectionAt = fmt.Sprintf("%s:%d", source.File(), source.SectionLine)
 	if e.config.Variants, err = b.addVariants(source); err != nil {
 		return err
 	}
@@ -161,7 +161,7 @@ func (b *builder) addVariants(source *exercises.Exercise) (string, error) {
 // explanation renders what is said once an exercise is solved. Its mistakes are
 // told where it begins: YAML may have folded its lines.
 func explanation(source *exercises.Exercise) (*content.Page, error) {
-	file := path.Join(source.Dir, "exercise.yaml")
+	file := source.File()
 	page, err := content.Markdown(file, []byte(source.Explain))
 	var problems content.Problems
 	if !errors.As(err, &problems) {

@@ -3,7 +3,6 @@ package build
 import (
 	"errors"
 	"fmt"
-	"path"
 
 	"quorumlab/exercises"
 )
@@ -62,7 +61,7 @@ func (b *builder) addOnCall() error {
 
 // checkCause checks the explanation of a cause, and the lesson and section that its debrief links to.
 func (b *builder) checkCause(cause *exercises.Exercise) error {
-	file := path.Join(cause.Dir, "exercise.yaml")
+	file := cause.File()
 	e := &exercise{
 		lesson: cause.Lesson, lessonAt: fmt.Sprintf("%s:%d", file, cause.LessonLine),
 		section: cause.Section, sectionAt: fmt.Sprintf("%s:%d", file, cause.SectionLine),

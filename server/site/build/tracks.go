@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/coursefs"
 	"quorumlab/internal/courseyaml"
 )
 
@@ -56,14 +57,15 @@ type stepSource struct {
 // loadTracks reads the tracks of the last lesson directory that defines any, so that a custom course can replace them.
 func (b *builder) loadTracks() error {
 	for _, dir := range slices.Backward(b.Lessons) {
-		text, err := fs.ReadFile(dir.FS, tracksFile)
+		file := coursefs.YAML(dir.FS, tracksFile)
+		text, err := fs.ReadFile(dir.FS, file)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		if err != nil {
 			return err
 		}
-		if err := b.parseTracks(path.Join(dir.Name, tracksFile), text, dir.Own); err != nil {
+		if err := b.parseTracks(path.Join(dir.Name, file), text, dir.Own); err != nil {
 			return err
 		}
 		b.reconcileTracks(dir.Own)

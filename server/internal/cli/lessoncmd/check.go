@@ -61,7 +61,7 @@ built-in lessons.`,
 				return c.listLinks(lessons)
 			}
 			for _, dir := range args {
-				console.Warn(c.out, course.BrandWarnings(dir))
+				console.Warn(c.out, course.IgnoredFiles(dir))
 			}
 			if c.module, err = source.Module(cmd.Context()); err != nil {
 				return err

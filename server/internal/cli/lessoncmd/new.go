@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/content"
+	"quorumlab/internal/coursefs"
 	"quorumlab/server/internal/course"
-	"quorumlab/server/saved"
 )
 
 //go:embed skeleton.md
@@ -79,7 +79,7 @@ func writeLesson(dir, title string) error {
 
 // nextOrder returns a position after the built-in lessons and those in dir, because two lessons cannot share one.
 func nextOrder(dir string) int {
-	last, files := 99, saved.Folder(dir)
+	last, files := 99, coursefs.Dir(dir)
 	for _, id := range course.LessonIDs(files) {
 		// An error in another lesson is for lesson check to report.
 		text, _ := fs.ReadFile(files, id+"/lesson.md")

@@ -58,7 +58,7 @@ func WatchCourse(
 		Log:     func(format string, args ...any) { log.Info("watch", "result", fmt.Sprintf(format, args...)) },
 		Kit:     func() (*build.Kit, error) { return nil, nil }, // ownCourse.build uses the embedded one
 		Course: func(*build.Kit) (*build.Built, error) {
-			for _, problem := range course.BrandWarnings(dir) {
+			for _, problem := range course.IgnoredFiles(dir) {
 				log.Warn("custom course", "problem", problem.Error())
 			}
 			return buildPreview(ctx, setups, dir, public.String(), grade)

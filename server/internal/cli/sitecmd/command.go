@@ -66,7 +66,7 @@ func Command() *cobra.Command {
 			if err := built.Write(out); err != nil {
 				return err
 			}
-			console.Warn(cmd.ErrOrStderr(), append(course.BrandWarnings(dir), built.Warnings()...))
+			console.Warn(cmd.ErrOrStderr(), append(course.IgnoredFiles(dir), built.Warnings()...))
 			lessons, exercises := built.Count()
 			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s\n", out, console.Count(lessons, "lesson"), console.Count(exercises, "exercise"))
 			return nil

@@ -39,7 +39,7 @@ func writePackage(cmd *cobra.Command, file, track, dir string) error {
 	if problems := built.ImageWarnings(); len(problems) > 0 {
 		return fmt.Errorf("found errors in %s:\n%w", dir, problems)
 	}
-	console.Warn(cmd.ErrOrStderr(), append(course.BrandWarnings(dir), built.Warnings()...))
+	console.Warn(cmd.ErrOrStderr(), append(course.IgnoredFiles(dir), built.Warnings()...))
 	course := built.Package()
 	archive, err := scorm.Zip(built.Site(), course)
 	if err != nil {

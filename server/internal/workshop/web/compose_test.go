@@ -102,7 +102,7 @@ func TestUploadsAsPeopleMakeThem(t *testing.T) {
 		windows[strings.ReplaceAll(name, "/", `\`)] = string(wide)
 	}
 	misnamed := with("exercise.yaml", "")
-	maps.Copy(misnamed, map[string]string{"task/exercise.yml": definition})
+	maps.Copy(misnamed, map[string]string{"task/exercise.yaml.txt": definition})
 	c := NewCourse(t, "exam=1&sealed=1")
 	for _, test := range []struct {
 		file   []byte
@@ -115,7 +115,7 @@ func TestUploadsAsPeopleMakeThem(t *testing.T) {
 		{[]byte(definition), 422, "is not a ZIP file"},
 		{nil, 422, "is not a ZIP file"},
 		{Zip(map[string]string{"notes.txt": "x"}), 422, "has no exercise.yaml"},
-		{Zip(misnamed), 422, "task/exercise.yml must be named exactly"},
+		{Zip(misnamed), 422, "task/exercise.yaml.txt: the file must be named exactly"},
 		{Zip(with("task.md", "")), 422, "tasks.zip/task/task.md"},
 		{Zip(with("task.md", "<script>done yes</script>")), 422, "HTML is not allowed"},
 		{Zip(with("exercise.yaml", definition+"typo: 1\n")), 422, "tasks.zip/task/exercise.yaml:16"},

@@ -1,7 +1,7 @@
-// Package saved reads text as people's editors, spreadsheets and shells save it:
+// Package savedtext reads text as people's editors, spreadsheets and shells save it:
 // with a byte order mark, in UTF-16, with the line ends of Windows. What it
 // cannot know the meaning of it refuses, and names the line and the cause.
-package saved
+package savedtext
 
 import (
 	"bytes"
