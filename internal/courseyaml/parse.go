@@ -42,7 +42,7 @@ var versionDirective = regexp.MustCompile(`(?m)\A((?:(?:#.*)?\n)*%YAML +1\.)2\b`
 func Parse(text []byte) (root *yaml.Node, errs []Error) {
 	text = versionDirective.ReplaceAll(text, []byte("${1}1"))
 	roots, err := documents(text)
-	if err != nil {
+	if err != nil && len(roots) < 2 {
 		return nil, []Error{explainSyntax(text, err)}
 	}
 	if len(roots) == 0 {
@@ -62,7 +62,7 @@ func Parse(text []byte) (root *yaml.Node, errs []Error) {
 	return root, r.errs
 }
 
-// documents returns the roots of the documents that are not empty.
+// documents returns the roots of the documents that are not empty, up to the first syntax error.
 func documents(text []byte) (roots []*yaml.Node, err error) {
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	for {
@@ -70,7 +70,7 @@ func documents(text []byte) (roots []*yaml.Node, err error) {
 		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
 			return roots, nil
 		} else if err != nil {
-			return nil, err
+			return roots, err
 		}
 		if root := document.Content[0]; !isEmpty(root) {
 			roots = append(roots, root)

@@ -1,6 +1,7 @@
 package course
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/internal/coursefs"
+	"quorumlab/internal/savedtext"
 	"quorumlab/server/internal/console"
 )
 
@@ -78,11 +80,23 @@ func LessonIDs(lessons fs.FS) (ids []string) {
 	return ids
 }
 
+// undecodedFiles names the UTF-16 files that enter the lab as they are. That may be the fault that an exercise is about.
+func undecodedFiles(e *exercises.Exercise) (warnings content.Problems) {
+	for _, f := range e.Spec.Files {
+		hasMark := bytes.HasPrefix(f.Data, []byte("\xff\xfe")) || bytes.HasPrefix(f.Data, []byte("\xfe\xff"))
+		if _, err := savedtext.Text(f.Data); hasMark && err == nil {
+			text := fmt.Sprintf("files: %q is copied in UTF-16, which the lab's tools do not read; save it as UTF-8", f.Path)
+			warnings = append(warnings, content.Problem{File: e.File(), Line: 1, Text: text})
+		}
+	}
+	return warnings
+}
+
 // WarnOfTasks reports what a site would say about the tasks. It fails nothing, because `play` needs no site.
 func WarnOfTasks(out io.Writer, all []*exercises.Exercise) {
 	for _, e := range all {
 		if !IsBuiltIn(e) {
-			console.Warn(out, ignoredInExercise(e.Dir))
+			console.Warn(out, append(ignoredInExercise(e.Dir), undecodedFiles(e)...))
 		}
 		if e.Kind == exercises.Incident { // most of its task is built in
 			continue

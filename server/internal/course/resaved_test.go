@@ -256,3 +256,16 @@ func TestFilesThatAreNotReadAreNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileThatStaysInUTF16IsAWarning(t *testing.T) {
+	for data, want := range map[string]bool{"\xff\xfem\x001\x00": true, "\xff\xfe\x00\x00": false, "m1": false} {
+		files := maps.Clone(everySwitch)
+		files["exercises/a/a.bin"] = data
+		all, err := LoadFolder(writeCourse(t, files))
+		var out strings.Builder
+		WarnOfTasks(&out, all)
+		if err != nil || strings.Contains(out.String(), `"a.bin" is copied in UTF-16`) != want {
+			t.Errorf("%q: got %q, %v", data, &out, err)
+		}
+	}
+}

@@ -52,6 +52,7 @@ func checks(l limits) []check {
 		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
 		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
 			"-run 'TestRandomTerms|TestRandomSealedExams' ./server/internal/workshop/web"},
+		{"courses", 1, proving + "-run Resaved ./server/internal/course ./server/site/build"},
 		{"crashes", 5, "KILLS=10 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
 		{"fuzz", 4, "go test ./lab/snapfile -run '^$' -fuzz FuzzRead -fuzztime 30s"},
 		{"fuzz-archives", 4, "go test ./internal/unpack -run '^$' -fuzz FuzzExtract -fuzztime 30s -fuzzminimizetime 10x"},
