@@ -1,6 +1,7 @@
 package courseyaml
 
 import (
+	"bytes"
 	"regexp"
 	"strconv"
 	"strings"
@@ -31,6 +32,8 @@ func explainSyntax(text []byte, err error) Error {
 		line = max(line, i+1) // inside brackets or quotes that span lines, yaml.v3 is more precise
 	}
 	switch {
+	case bytes.HasPrefix(text, []byte("```")):
+		return Error{Line: 1, Text: "this is a Markdown code fence; remove it, and the one at the end"}
 	case strings.Contains(message, "mapping values"):
 		message += "; check the indentation, and put quotes around a value that contains a colon"
 	case strings.Contains(message, "expected key"), strings.Contains(message, "expected '-'"):
