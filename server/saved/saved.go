@@ -3,6 +3,7 @@
 package saved
 
 import (
+	"errors"
 	"io/fs"
 
 	"quorumlab/internal/coursefs"
@@ -10,10 +11,21 @@ import (
 )
 
 // Error is text that cannot be read, at a line.
-type Error = savedtext.Error
+type Error struct {
+	Line  int
+	Cause string
+}
+
+func (e *Error) Error() string { return (*savedtext.Error)(e).Error() }
 
 // Text returns a file's text in UTF-8, with "\n" at the end of lines.
-func Text(data []byte) ([]byte, error) { return savedtext.Text(data) }
+func Text(data []byte) ([]byte, error) {
+	text, err := savedtext.Text(data)
+	if at, ok := errors.AsType[*savedtext.Error](err); ok {
+		return nil, (*Error)(at)
+	}
+	return text, err
+}
 
 // Folder is a directory whose text files read as [Text] returns them. Its listings omit the files that editors and
 // operating systems leave behind. An error names the file.
