@@ -7,46 +7,12 @@ import (
 	"bytes"
 	"compress/flate"
 	"compress/gzip"
+	"compress/zlib"
 	"errors"
 	"io"
+
+	"github.com/klauspost/compress/zstd"
 )
-
-func (s *search) gzip(in *bufio.Reader, e Entry, depth int) error {
-	z, err := gzip.NewReader(in)
-	if err != nil {
-		return err
-	}
-	z.Multistream(false)
-	return s.stream(&members{z: z, in: in}, e, depth+1)
-}
-
-// members reads concatenated gzip members. Like gzip(1) and unlike gzip.Reader, it ignores padding or text after them.
-type members struct {
-	z  *gzip.Reader
-	in *bufio.Reader
-}
-
-func (m *members) Read(p []byte) (int, error) {
-	for {
-		n, err := m.z.Read(p)
-		if err != io.EOF {
-			return n, err
-		}
-		if n > 0 {
-			return n, nil // z repeats io.EOF
-		}
-		if next, _ := m.in.Peek(len(gzipMagic)); string(next) != gzipMagic {
-			if _, err := io.Copy(io.Discard, m.in); err != nil { // the layer around this one may have a checksum
-				return 0, err
-			}
-			return 0, io.EOF
-		}
-		if err := m.z.Reset(m.in); err != nil {
-			return 0, err
-		}
-		m.z.Multistream(false)
-	}
-}
 
 const tarBlock = 512
 
@@ -123,6 +89,13 @@ func explain(err error, e Entry) *Error {
 		return refuse(Unsupported, "%s is encrypted with a zip password; unpack it first with `unzip` or `7z x`", e.subject())
 	case err == zip.ErrAlgorithm:
 		return refuse(Unsupported, "%s has a zip compression method other than Deflate; unpack it first with `7z x`", e.subject())
+	case err == errWindow: // which the decoder also reports for a block that exceeds its window
+		return refuse(Unsupported, "%s has a zstd window that needs too much memory, or is damaged; "+
+			"unpack it first with `zstd -d --long=31`", e.subject())
+	case err == zstd.ErrUnknownDictionary:
+		return refuse(Unsupported, "%s is compressed with a zstd dictionary; unpack it first with `zstd -d -D`", e.subject())
+	case err == errNotSearched:
+		return refuse(TooLarge, "%s was not searched to its end, because the archive is too large", e.subject())
 	}
 	subject := "the archive"
 	if e.Name != "" {
@@ -133,7 +106,9 @@ func explain(err error, e Entry) *Error {
 		return refuse(Damaged, "%s is truncated: it ends in the middle of its data", subject)
 	case err == gzip.ErrChecksum || err == zip.ErrChecksum:
 		return refuse(Damaged, "%s is damaged: its data does not match its CRC", subject)
-	case errors.As(err, &corrupt):
+	case err == zlib.ErrChecksum || err == zstd.ErrCRCMismatch:
+		return refuse(Damaged, "%s is damaged: its data does not match its checksum", subject)
+	case errors.As(err, &corrupt) || err == errInvalidData:
 		return refuse(Damaged, "%s is damaged: its compressed data is invalid", subject)
 	}
 	return refuse(Damaged, "%s is damaged: it has an invalid header", subject)

@@ -11,13 +11,20 @@ type format struct{ name, advice string }
 var (
 	boltFormat = format{name: "bbolt"}
 	gzipFormat = format{name: "gzip"}
+	zlibFormat = format{name: "zlib"}
+	lzwFormat  = format{name: "lzw"}
+	zstdFormat = format{name: "zstd"}
 	tarFormat  = format{name: "tar"}
 	zipFormat  = format{name: "zip"}
 
-	zstdFormat = format{"compressed with zstd", "unpack it first with `zstd -d`"}
-	ageFormat  = format{"encrypted with age", "decrypt it first with `age -d`"}
-	gpgFormat  = format{"encrypted with GPG", "decrypt it first with `gpg -d`"}
+	ageFormat = format{"encrypted with age", "decrypt it first with `age -d`"}
+	gpgFormat = format{"encrypted with GPG", "decrypt it first with `gpg -d`"}
 )
+
+// compressedTar names a tar file within each kind of compression.
+var compressedTar = map[string]string{"gzip": "tar.gz", "zlib": "tar.zlib", "lzw": "tar.lzw", "zstd": "tar.zst"}
+
+func isCompression(name string) bool { return compressedTar[name] != "" }
 
 const (
 	gzipMagic   = "\x1f\x8b"
@@ -38,6 +45,7 @@ var signatures = []struct {
 	{"\x28\xb5\x2f\xfd", zstdFormat},
 	{"\x50\x2a\x4d\x18", zstdFormat}, // as pzstd writes it
 	{"\xfd7zXZ\x00", format{"compressed with xz", "unpack it first with `xz -d`"}},
+	{"\x1f\x9d", format{"compressed with compress(1)", "unpack it first with `gzip -d`"}},
 	{"BZh", format{"compressed with bzip2", "unpack it first with `bzip2 -d`"}},
 	{"\x04\x22\x4d\x18", format{"compressed with LZ4", "unpack it first with `lz4 -d`"}},
 	{"7z\xbc\xaf\x27\x1c", format{"a 7z archive", "unpack it first with `7z x`"}},
@@ -66,8 +74,13 @@ func identify(head []byte) format {
 			return boltFormat
 		}
 	}
-	if isOpenPGP(head) {
+	switch {
+	case isOpenPGP(head):
 		return gpgFormat
+	case isZlib(head):
+		return zlibFormat
+	case isLZW(head):
+		return lzwFormat
 	}
 	return format{}
 }

@@ -1,5 +1,5 @@
-// Package unpack finds an etcd snapshot in a gzip, tar or zip file. It recognizes formats and snapshots by their
-// content. An entry's name is only ever text, never a path. Memory and work are bounded for any input.
+// Package unpack finds an etcd snapshot in a compressed file, or in a tar or zip file. It recognizes formats and
+// snapshots by their content. An entry's name is only ever text, never a path. Memory and work are bounded for any input.
 package unpack
 
 import (
@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/klauspost/compress/zstd"
+
 	"quorumlab/internal/readable"
 )
 
@@ -20,17 +22,18 @@ type Options struct {
 	Limit    int64                   // of the snapshot's size, in bytes; required
 	Entry    string                  // selects one of several snapshots, by the name that an Error listed
 	Progress func(done, total int64) // in bytes of the archive; optional
+	Inspect  func(Other)             // receives every other entry that has content and can be opened; optional
 }
 
 // Found describes the snapshot that Extract found.
 type Found struct {
-	Format string `json:"format"`          // "gzip", "tar", "tar.gz" or "zip"; empty if the file is not an archive
+	Format string `json:"format"`          // such as "gzip", "tar", "tar.gz" or "zip"; empty if the file is not an archive
 	Entry  string `json:"entry,omitempty"` // in a tar or zip file
 	Bytes  int64  `json:"bytes"`
 	Note   string `json:"note,omitempty"` // names other entries that could be backups, but could not be read
 }
 
-// Entry is a snapshot in an archive.
+// Entry is a file in an archive.
 type Entry struct {
 	Name     string `json:"name"`               // printable and unique; "outer/inner" in a nested archive
 	Bytes    int64  `json:"bytes"`              // as the archive lists it
@@ -76,11 +79,19 @@ const (
 // Format: the caller reads src, which need not be a valid snapshot. After an error, what dst received is unusable.
 // Errors are of type *Error, or come from ctx, src or dst.
 func Extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o Options) (Found, error) {
-	return extract(ctx, dst, src, size, o, 4*o.Limit+spareBytes)
+	return extract(ctx, dst, src, size, o, bounds{work: 4*o.Limit + spareBytes, window: maxWindow})
 }
 
-func extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o Options, work int64) (Found, error) {
-	s := &search{Options: o, ctx: ctx, dst: dst, work: work, left: work + 3*size, names: map[string]int{}}
+// bounds are smaller in tests.
+type bounds struct {
+	work   int64  // bytes that all layers together may produce
+	window uint64 // of a zstd frame
+}
+
+func extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o Options, b bounds) (Found, error) {
+	s := &search{Options: o, bounds: b, ctx: ctx, dst: dst, names: map[string]int{}}
+	s.left = b.work + 3*size
+	s.spare = b.work
 	s.Entry = withoutDot(s.Entry)
 	s.src = &source{search: s, file: src, size: size}
 	err := s.stream(io.NewSectionReader(s.src, 0, size), Entry{Bytes: size}, 0)
@@ -95,13 +106,18 @@ func extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o 
 // other snapshots and gzip's checksum come later.
 type search struct {
 	Options
+	bounds
 	ctx     context.Context
 	src     *source
 	dst     io.Writer
 	buffers [maxDepth + 1]*bufio.Reader // by depth
 
-	work, left int64 // bytes that all layers together may produce
-	entries    int
+	decoders  []*zstd.Decoder
+	zstdDepth int // how many of them are in use
+
+	left    int64 // of the work
+	spare   int64 // further work, for Options.Inspect
+	entries int
 
 	snapshots []Entry
 	names     map[string]int // how many snapshots have each name
@@ -148,7 +164,7 @@ func (s *search) outcome(err error) error {
 		return s.fatal
 	case err != nil:
 		return explain(err, Entry{})
-	case s.Entry != "" && s.found.Entry == "" && (s.found.Format == "" || s.found.Format == "gzip"):
+	case s.Entry != "" && s.found.Entry == "" && (s.found.Format == "" || isCompression(s.found.Format)):
 		return refuse(NoSnapshot, "it is not a tar or zip file, so it has no entry %s", readable.Text(s.Entry))
 	case s.found.Format == "":
 		return nil
@@ -185,14 +201,11 @@ func (s *search) stream(r io.Reader, e Entry, depth int) error {
 	switch {
 	case format.advice != "":
 		return refuse(Unsupported, "%s is %s, which Quorum Lab does not open; %s", e.subject(), format.name, format.advice)
-	case format == gzipFormat:
+	case isCompression(format.name):
 		s.found.Format = cmp.Or(s.found.Format, format.name)
-		return s.gzip(in, e, depth)
+		return s.decompress(format, in, e, depth)
 	case format == tarFormat:
-		if s.found.Format == "gzip" {
-			s.found.Format = "tar.gz"
-		}
-		s.found.Format = cmp.Or(s.found.Format, format.name)
+		s.found.Format = cmp.Or(compressedTar[s.found.Format], s.found.Format, format.name)
 		return s.tar(in, e, depth)
 	case format == zipFormat && depth == 0:
 		s.found.Format = format.name
@@ -205,7 +218,9 @@ func (s *search) stream(r io.Reader, e Entry, depth int) error {
 	case format == boltFormat:
 		return s.snapshot(in, e)
 	case err == nil || err == io.EOF:
-		return e.failedBackup(len(head) == 0)
+		failed := e.failedBackup(len(head) == 0)
+		unread := s.inspect(Other{Entry: e, Reported: failed != nil, Content: in})
+		return cmp.Or(failed, unread)
 	}
 	return err
 }
@@ -271,8 +286,11 @@ func (s *search) snapshot(in io.Reader, e Entry) error {
 	}
 	s.names[e.Name]++
 	s.snapshots = append(s.snapshots, e)
-	if s.selected || s.Entry != "" && s.Entry != e.Name {
+	switch {
+	case s.selected && s.Entry == "": // the caller must choose first
 		return nil
+	case s.Entry != "" && s.Entry != e.Name:
+		return s.inspect(Other{Entry: e, Snapshot: true, Content: in})
 	}
 	s.selected, s.found.Entry = true, e.Name
 	var err error

@@ -5,6 +5,8 @@ import (
 	"archive/zip"
 	"bytes"
 	"compress/gzip"
+	"compress/lzw"
+	"compress/zlib"
 	"context"
 	"errors"
 	"fmt"
@@ -18,9 +20,11 @@ import (
 	"testing"
 	"time"
 	"unicode"
+
+	"github.com/klauspost/compress/zstd"
 )
 
-const testLimit, testWork = 256 << 10, 4 << 20
+const testLimit, testWork, testWindow = 256 << 10, 4 << 20, 8 << 20
 
 // database returns something that starts like a bbolt file, and has a hole.
 func database(fill byte) []byte {
@@ -40,6 +44,35 @@ func gz(data []byte) []byte {
 	_, _ = w.Write(data)
 	_ = w.Close()
 	return out.Bytes()
+}
+
+func written(out *bytes.Buffer, w io.WriteCloser, data []byte) []byte {
+	_, _ = w.Write(data)
+	_ = w.Close()
+	return out.Bytes()
+}
+
+func zlibOf(data []byte, level int) []byte {
+	var out bytes.Buffer
+	w, _ := zlib.NewWriterLevel(&out, level)
+	return written(&out, w, data)
+}
+
+func lzwOf(data []byte) []byte {
+	var out bytes.Buffer
+	return written(&out, lzw.NewWriter(&out, lzw.LSB, 8), data)
+}
+
+func zstdOf(data []byte) []byte {
+	var out bytes.Buffer
+	w, _ := zstd.NewWriter(&out, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedFastest))
+	return written(&out, w, data)
+}
+
+// zstdWindow stores data in a frame that asks for a window of 1<<bits bytes.
+func zstdWindow(bits byte, data []byte) []byte {
+	header := len(data)<<3 | 1 // of the last block, which is not compressed
+	return slices.Concat([]byte{0x28, 0xb5, 0x2f, 0xfd, 0, (bits - 10) << 3, byte(header), byte(header >> 8), byte(header >> 16)}, data)
 }
 
 func tarOf(files ...file) []byte {
@@ -83,6 +116,8 @@ func flipped(b []byte, at int) []byte {
 	return b
 }
 
+func cut(b []byte, n int) []byte { return b[:len(b)-n] }
+
 type example struct {
 	name  string
 	file  []byte
@@ -108,6 +143,7 @@ func examples(t testing.TB) []example {
 	dataDir := tarOf(file{"pki/ca.crt", []byte("-----BEGIN CERTIFICATE-----")}, file{"member/snap/._db", appleDouble},
 		file{"member/snap/db", a}, file{"member/wal/0.wal", make([]byte, 2*testLimit)}, file{"notes", []byte("text")},
 		file{".keep", nil})
+	skippable := []byte("\x50\x2a\x4d\x18\x04\x00\x00\x00size")
 	nested := a
 	for range maxDepth + 1 {
 		nested = gz(nested)
@@ -117,6 +153,18 @@ func examples(t testing.TB) []example {
 		{"gzip twice", gz(gz(a)), "", "gzip"},
 		{"gzip members", slices.Concat(gz(a[:10]), gz(nil), gz(a[10:])), "", "gzip"},
 		{"gzip with padding", slices.Concat(gz(a), make([]byte, 512)), "", "gzip"},
+		{"zlib", zlibOf(a, zlib.DefaultCompression), "", "zlib"},
+		{"zlib whose header is text", zlibOf(a, 3), "", "zlib"},
+		{"lzw", lzwOf(a), "", "lzw"},
+		{"zstd", zstdOf(a), "", "zstd"},
+		{"zstd(1)", fixture("b.db.zst"), "", "zstd"},
+		{"zstd frames, as from pzstd", slices.Concat(skippable, zstdOf(a[:10]), skippable, zstdOf(a[10:])), "", "zstd"},
+		{"zstd twice", zstdOf(zstdOf(a)), "", "zstd"},
+		{"tar.zst", zstdOf(tarOf(one)), "", "tar.zst b.db"},
+		{"tar.lzw", lzwOf(tarOf(one)), "", "tar.lzw b.db"},
+		{"Gardener's directory", tarOf(file{"Full.Z", lzwOf(a)}, file{"Incr.zlib", zlibOf([]byte("[]"), 6)}), "", "tar Full.Z \n"},
+		{"text that starts like zlib", tarOf(one, file{"formula", []byte("x^2 + y^2 = 1")}), "", "tar b.db \n"},
+		{"zstd after a damaged one", tarOf(file{"c", zstdOf(b)[:20]}, file{"d", zstdOf(a)}), "d", "tar d"},
 		{"tar", tarOf(one), "", "tar b.db"},
 		{"data directory", gz(dataDir), "", "tar.gz member/snap/db \n"},
 		{"gzip in tar", tarOf(file{"b.db.gz", gz(a)}), "", "tar b.db.gz"},
@@ -152,12 +200,23 @@ func examples(t testing.TB) []example {
 		{"large in gzip", gz(large.data), "", "too-large: it unpacks to more than the limit of 256 KiB"},
 		{"large in zip", zipOf(large), "", "too-large: the entry large.db unpacks to more"},
 		{"bomb after the snapshot", slices.Concat(gz(tarOf(one)), bytes.Repeat(zeros, 8)), "", "too-large: searching it"},
+		{"large in zlib", zlibOf(large.data, 6), "", "too-large: it unpacks to more"},
+		{"large in lzw", lzwOf(large.data), "", "too-large: it unpacks to more"},
+		{"large in zstd", zstdOf(large.data), "", "too-large: it unpacks to more"},
+		{"zstd bomb", zstdOf(slices.Concat(tarOf(one), make([]byte, 2*testWork))), "", "too-large: searching it"},
+		{"zstd window", zstdWindow(31, a), "", "unsupported: it has a zstd window that needs too much memory"},
 		{"nested deeply", nested, "", "unsupported: it has too many archives"},
 
 		{"truncated gzip", gz(slices.Concat(a, noise))[:90<<10], "", "damaged: the archive is truncated"},
 		{"truncated tar", tarOf(one)[:8000], "", "damaged: the archive is truncated"},
 		{"truncated after the snapshot", gz(tarOf(one, file{"wal", noise}))[:90<<10], "", "damaged: the archive is truncated"},
 		{"truncated zip", zipOf(one)[:100], "", "damaged: the zip file is truncated"},
+		{"truncated zlib", cut(zlibOf(a, 6), 2), "", "damaged: the archive is truncated"},
+		{"truncated lzw", cut(lzwOf(a), 3), "", "damaged: the archive is truncated"},
+		{"truncated zstd", cut(zstdOf(a), 2), "", "damaged: the archive is truncated"},
+		{"zlib checksum", flipped(zlibOf(a, 6), -1), "", "damaged: the archive is damaged: its data does not match its checksum"},
+		{"zstd checksum", flipped(zstdOf(a), -1), "", "damaged: the archive is damaged: its data does not match its checksum"},
+		{"gzip CRC around lzw", flipped(gz(slices.Concat(lzwOf(a), noise, noise)), -6), "", "damaged: the archive is damaged: its data"},
 		{"gzip CRC", flipped(gz(a), -6), "", "damaged: the archive is damaged: its data does not match its CRC"},
 		{"tar.gz CRC", flipped(gz(dataDir), -6), "", "damaged: the archive is damaged: its data does not match its CRC"},
 		{"inner CRC", tarOf(file{"c.gz", flipped(gz(a), -6)}), "", "damaged: the entry c.gz is damaged"},
@@ -168,8 +227,7 @@ func examples(t testing.TB) []example {
 		{"encrypted zip", fixture("encrypted.zip"), "", "unsupported: the entry b.db is encrypted with a zip password"},
 		{"Deflate64", rawZip(zip.FileHeader{Method: 9, UncompressedSize64: 1}, a), "", "unsupported: the entry b.db has a zip compression"},
 		{"zip in tar", tarOf(file{"c.zip", zipOf(one)}), "", "unsupported: the entry c.zip is a zip file within"},
-		{"zstd", fixture("b.db.zst"), "", "unsupported: it is compressed with zstd, which Quorum Lab does not open; unpack it first with `zstd -d`"},
-		{"zstd in tar", tarOf(file{"c", fixture("b.db.zst")}), "", "unsupported: the entry c is compressed with zstd"},
+		{"compress(1)", []byte("\x1f\x9d\x90"), "", "unsupported: it is compressed with compress(1), which Quorum Lab does not open; unpack"},
 		{"xz", fixture("b.db.xz"), "", "unsupported: it is compressed with xz"},
 		{"bzip2", fixture("b.db.bz2"), "", "unsupported: it is compressed with bzip2"},
 		{"GPG passphrase", fixture("passphrase.gpg"), "", "unsupported: it is encrypted with GPG"},
@@ -181,8 +239,8 @@ func examples(t testing.TB) []example {
 
 func extractBytes(file []byte, entry string) ([]byte, Found, error) {
 	var out bytes.Buffer
-	options := Options{Limit: testLimit, Entry: entry}
-	found, err := extract(context.Background(), &out, bytes.NewReader(file), int64(len(file)), options, testWork)
+	options := Options{Limit: testLimit, Entry: entry, Inspect: func(o Other) { _, _ = io.Copy(io.Discard, o.Content) }}
+	found, err := extract(context.Background(), &out, bytes.NewReader(file), int64(len(file)), options, bounds{testWork, testWindow})
 	return out.Bytes(), found, err
 }
 
@@ -251,6 +309,38 @@ func TestHugeZipDirectoryIsNotLoaded(t *testing.T) {
 	}
 }
 
+// A zstd frame asks for its memory with one byte.
+func TestZstdWindowsAreBounded(t *testing.T) {
+	a := database('a')
+	many := slices.Repeat([]file{{"text", zstdWindow(24, []byte("text"))}}, 50)
+	for name, test := range map[string]struct {
+		file    []byte
+		opens   bool
+		mostMiB uint64
+	}{
+		"zstd --long":    {zstdWindow(27, a), true, 260},
+		"zstd --long=28": {zstdWindow(28, a), false, 4},
+		"within another": {zstdWindow(16, zstdWindow(24, a)), false, 4},
+		"many entries":   {tarOf(append(many, file{"b.db", a})...), true, 40},
+	} {
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		_, err := Extract(t.Context(), io.Discard, bytes.NewReader(test.file), int64(len(test.file)), Options{Limit: testLimit})
+		runtime.ReadMemStats(&after)
+		if used := (after.TotalAlloc - before.TotalAlloc) >> 20; (err == nil) != test.opens || used > test.mostMiB {
+			t.Errorf("%s: %d MiB, %v", name, used, err)
+		}
+	}
+}
+
+func TestInspectingCannotFailTheSearch(t *testing.T) {
+	huge := file{"huge", make([]byte, 3*testWork)}
+	_, found, err := extractBytes(zipOf(huge, file{"b.db", database('a')}), "")
+	if err != nil || found.Note != "the entry huge was not searched to its end, because the archive is too large" {
+		t.Errorf("%+v, %v", found, err)
+	}
+}
+
 // FuzzExtract also fails for an input that makes the process need more memory than the limit.
 func FuzzExtract(f *testing.F) {
 	const memoryLimit = 128 << 20
@@ -260,12 +350,12 @@ func FuzzExtract(f *testing.F) {
 			f.Add(test.file, test.entry)
 		}
 	}
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before) // other tests may have grown the heap
 	f.Fuzz(func(t *testing.T, file []byte, entry string) {
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
 		out, found, err := extractBytes(file, entry)
 		runtime.ReadMemStats(&after)
-		if after.HeapSys > max(before.HeapSys, memoryLimit) {
+		if after.HeapSys > before.HeapSys+memoryLimit {
 			t.Errorf("the heap grew to %d MiB", after.HeapSys>>20)
 		}
 		text := found.Entry + found.Note
