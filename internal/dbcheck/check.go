@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 
 	"quorumlab/internal/bolt"
 	"quorumlab/internal/etcdversion"
+	"quorumlab/internal/readable"
 )
 
 // MaxBytes is the largest file that callers should accept. etcd recommends a quota of at most 8 GiB, and a database
@@ -128,7 +130,7 @@ func (r *Report) unopened(in *input, err error) {
 		r.problem(KindPages, useAnother, "The database's structure is damaged: both of its meta pages are invalid.")
 	case bytes.HasPrefix(head, []byte("SQLite format 3")):
 		r.problem(KindNotDatabase, expected, "The file is a SQLite database, which k3s uses by default instead of etcd.")
-	case len(bytes.Trim(head[:min(len(head), 512)], "\x00")) == 0:
+	case isZeros(head[:min(len(head), 512)]):
 		r.problem(KindPages, copyAgain, "The file starts with zeros where a database has its meta pages.")
 	default:
 		r.problem(KindNotDatabase, expected, "The file is not an etcd snapshot or database, or its start has been overwritten.")
@@ -144,7 +146,8 @@ const minSumBytes = 8
 func (r *Report) checkSum(in *input, db *bolt.Checker) error {
 	extra := in.size % db.PageBytes()
 	if r.Checksum = ChecksumAbsent; extra == 0 {
-		return nil
+		r.checkPaddedSum(in, db)
+		return in.err
 	}
 	if hasChecksum(in.size) && in.sumMatches(in.size-sha256.Size) {
 		r.Checksum = ChecksumValid
@@ -168,9 +171,49 @@ func (r *Report) checkSum(in *input, db *bolt.Checker) error {
 	default:
 		r.problem(KindLength, copyAgain, "The file has %s after its last page, where a snapshot has a checksum of 32 bytes. "+
 			"Its end was cut off, or something was appended.", count(extra, "byte"))
+		if next := in.afterDatabase(db); isSum(next, db) && len(next) > sha256.Size && isZeros(next[sha256.Size:]) {
+			r.paddedMismatch()
+		}
 	}
 	return in.err
 }
+
+// checkPaddedSum tells a snapshot that was padded to whole pages, as dd and tapes do, from a copy of member/snap/db.
+func (r *Report) checkPaddedSum(in *input, db *bolt.Checker) {
+	if !isSum(in.afterDatabase(db), db) {
+		return
+	}
+	in.total *= 2
+	if in.sumMatches(db.Size()) {
+		r.Checksum = ChecksumUnusable
+	} else {
+		r.paddedMismatch()
+	}
+}
+
+func (r *Report) paddedMismatch() {
+	r.Checksum = ChecksumMismatch
+	r.problem(KindChecksum, copyAgain, "The SHA-256 checksum does not match: the file has changed since etcd saved it. "+
+		"It was also padded, so `etcdutl snapshot restore` reports a missing checksum.")
+}
+
+// afterDatabase returns up to a page of what follows the last page.
+func (in *input) afterDatabase(db *bolt.Checker) []byte {
+	next := make([]byte, min(db.PageBytes(), in.size-db.Size()))
+	_, _ = in.ReadAt(next, db.Size()) // in.err has the error
+	return next
+}
+
+// isSum reports whether the bytes after the last page can only be a checksum. A member's own file continues with zeros,
+// or with a page of a later transaction, which starts with its number.
+func isSum(next []byte, db *bolt.Checker) bool {
+	if len(next) < sha256.Size || isZeros(next[:sha256.Size]) {
+		return false
+	}
+	return binary.LittleEndian.Uint64(next) != uint64(db.Size()/db.PageBytes())
+}
+
+func isZeros(b []byte) bool { return len(bytes.TrimLeft(b, "\x00")) == 0 }
 
 // sumMatches reports whether the first n bytes are followed by their checksum, or by as much of it as the file has.
 func (in *input) sumMatches(n int64) bool {
@@ -199,6 +242,10 @@ func (r *Report) judge(db *bolt.Checker, buckets *buckets, records *records) {
 	case records.invalid > 0:
 		r.problem(KindRecords, r.adviceForDamage(), "The database has %s, starting with %s. "+
 			"etcd may fail to start, or serve wrong data.", count(records.invalid, "invalid record"), records.firstInvalid)
+	case r.Checksum == ChecksumUnusable && len(r.Problems) == 0:
+		r.warn(KindNoChecksum, fmt.Sprintf("To repair the snapshot, pass it through `head -c %d`.", db.Size()+sha256.Size),
+			"The file was padded after its checksum, so `etcdutl snapshot restore` finds none and refuses it. "+
+				"The checksum matches, so the data is unchanged.")
 	case r.Checksum == ChecksumUnusable:
 		r.Problems[0].Advice += " The data is unchanged, so `--skip-hash-check` restores it correctly."
 	case len(r.Problems) > 0:
@@ -228,7 +275,28 @@ func (r *Report) judge(db *bolt.Checker, buckets *buckets, records *records) {
 		}
 	}
 	r.warnOfAlarms()
+	r.warnOfQuota()
 	r.warnOfSecrets()
+}
+
+const (
+	defaultQuota = 2 << 30
+	// quotaMargin covers what a restore adds to the database, and a write of etcd's largest default size.
+	quotaMargin = 8 << 20
+)
+
+// warnOfQuota counts free pages too, as etcd does. A database does not record the quota of its cluster.
+func (r *Report) warnOfQuota() {
+	size := r.Space.DatabaseBytes
+	if size < defaultQuota-quotaMargin {
+		return
+	}
+	advice := "Start the restored members with a larger `--quota-backend-bytes`."
+	if size-r.Space.FreeBytes-r.Space.HistoryBytes < defaultQuota-quotaMargin {
+		advice += " Or compact, run `etcdctl defrag`, and take a new snapshot."
+	}
+	r.warn(KindQuota, advice, "The database has %s, which fills etcd's default quota of 2 GiB. "+
+		"With that quota, a restored cluster raises a NOSPACE alarm and rejects writes.", readable.Bytes(size))
 }
 
 func (r *Report) warnOfAlarms() {

@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
+	"hash/fnv"
 	"io"
 	"math/rand/v2"
 	"os"
@@ -132,6 +133,10 @@ func TestDamage(t *testing.T) {
 		{"appended text", slices.Concat(good, []byte("Snapshot saved\n")), "length", "`head -c 278560`"},
 		{"appended sector", slices.Concat(good, make([]byte, 512)), "length", "512 bytes after its checksum"},
 		{"appended and changed", slices.Concat(with(good, len(good)-1, 0), []byte("\n")), "length", "As a last resort"},
+		{"padded", padded(good, 64<<10), "", "padded after its checksum"},
+		{"padded and changed", padded(with(good, len(good)-1, 0), 64<<10), "checksum", `"checksum":"mismatch"`},
+		{"padded to a sector and changed", padded(with(good, len(good)-1, 0), 512), "length checksum", `"checksum":"mismatch"`},
+		{"padded within the checksum", padded(good[:len(good)-16], page), "checksum", "does not match"},
 		{"banner", slices.Concat([]byte("Welcome\n"), good), "length", "`tail -c +9`"},
 		{"checksum", with(good, len(good)-1, 0), "checksum", "--skip-hash-check"},
 		{"text", []byte("Error: context deadline exceeded"), "not-a-database", "not an etcd snapshot"},
@@ -230,10 +235,95 @@ func TestSecrets(t *testing.T) {
 			t.Errorf("%q: %s, %v", test.writes, got, r.Warnings)
 		}
 	}
-	file := strings.NewReader(strings.Repeat(plain, 100))
-	if found, err := countPlainSecrets(file, 0, file.Size(), make([]byte, 64)); found != 100 {
-		t.Errorf("across the ends of the buffer: %d, %v", found, err)
+}
+
+func TestScanForPlainSecrets(t *testing.T) {
+	const key, revisions = "/registry/secrets/n/a", "\x10\x02\x18\x83\x01\x20\x01"
+	for text, want := range map[string]int64{
+		protobufSecret: 1,
+		jsonSecret:     1,
+		key + revisions + "\x2a\x20" + protobufSecret:       1,
+		key + revisions + "\x2a\x07hunter2":                 1,
+		key + "\x12\x07hunter2":                             1, // in the WAL
+		key + revisions + "\x2a\x20k8s:enc:aescbc:v1:key1:": 0,
+		key + "\x12\x20k8s:enc:aescbc:v1:key1:":             0,
+		key + "\x12\x15/registry/secrets/n/b\x00":           0, // the end of a range
+		key + "\x00":                             0, // a tombstone
+		"/app/secrets/n/a\x12\x07hunter2":        0,
+		`{"kind":"Secret","name":"a reference"}`: 0,
+	} {
+		var scan scanner
+		copies := int64(3 * scanBytes / len(text)) // so that some cross the end of the buffer
+		if found := scan.plainSecrets(strings.NewReader(strings.Repeat(text+"\x00", int(copies)))); found != want*copies {
+			t.Errorf("%q: found %d in %d copies", text, found, copies)
+		}
 	}
+}
+
+func TestSecretsOutsideTheRecords(t *testing.T) {
+	empty := snapshotOf(snapfile.Meta{}, "a=1")
+	laterPage := binary.LittleEndian.AppendUint64(nil, uint64(len(empty)/page))
+	for name, file := range map[string][]byte{
+		"all objects deleted": snapshotOf(snapfile.Meta{Free: []byte(jsonSecret)}, "a=1"),
+		"after the last page": padded(slices.Concat(empty[:len(empty)-sha256.Size], laterPage, []byte(protobufSecret)), page),
+	} {
+		if r := check(t, file); !r.Intact || !strings.Contains(fmt.Sprint(r.Sections()), "1 unencrypted revision") {
+			t.Errorf("%s: %s", name, output(r))
+		}
+	}
+}
+
+func TestKeyNames(t *testing.T) {
+	random := rand.NewChaCha8([32]byte{})
+	for provider, names := range map[string][]string{
+		"aescbc:v1": {"key1", "aescbckey", "aescbckey-2027-01-01T10:05:00Z", "aescbckey-2027-01-01T10:35:00Z",
+			"aescbckey-2027-01-01T10:05:00+01:00", "key:2", "a:b:c", "key T10"},
+		"secretbox:v1": {"key1", "secretboxkey-2027-01-01T10:05:00Z", "secretboxkey-2027-01-01T10:05:00-07:00", "prod:2027-01"},
+		"kms:v1":       {"vault", "arn:aws:kms:eu-west-1:123456789012:key/1234abcd"},
+	} {
+		for _, name := range names {
+			for range 3000 { // about one ciphertext in 200 starts with text and a colon
+				ciphertext := make([]byte, 64)
+				_, _ = random.Read(ciphertext)
+				if _, got := providerOf(append([]byte(provider+":"+name+":"), ciphertext...)); string(got) != name {
+					t.Fatalf("%s: got %q, want %q", provider, got, name)
+				}
+			}
+		}
+	}
+}
+
+// withPages adds free pages to a copy of member/snap/db, and returns it as a sparse file.
+func withPages(database []byte, pages int64) io.ReaderAt {
+	database = bytes.Clone(database)
+	for _, meta := range [][]byte{database, database[page:]} {
+		binary.LittleEndian.PutUint64(meta[56:], uint64(pages))
+		sum := fnv.New64a()
+		_, _ = sum.Write(meta[16:72])
+		binary.LittleEndian.PutUint64(meta[72:], sum.Sum64())
+	}
+	return sparse(database)
+}
+
+type sparse []byte
+
+func (s sparse) ReadAt(p []byte, at int64) (int, error) {
+	clear(p[copy(p, s[min(at, int64(len(s))):]):])
+	return len(p), nil
+}
+
+func TestQuota(t *testing.T) {
+	file := snapshotOf(snapfile.Meta{}, "a=1")
+	for size, want := range map[int64]string{2000 << 20: "no-checksum", 540_000 * page: "no-checksum quota"} {
+		r, err := Check(t.Context(), withPages(file[:len(file)-sha256.Size], size/page), size, nil)
+		if err != nil || !r.Intact || kinds(r.Warnings) != want {
+			t.Errorf("%d bytes: %+v, %v", size, r, err)
+		}
+	}
+}
+
+func padded(file []byte, block int) []byte {
+	return slices.Concat(file, make([]byte, block-len(file)%block))
 }
 
 func smallSnapshot() []byte {

@@ -3,7 +3,6 @@ package dbcheck
 import (
 	"bytes"
 	"cmp"
-	"io"
 	"slices"
 	"strings"
 )
@@ -54,6 +53,7 @@ func resourceName(prefix []byte) string {
 const (
 	protobufMagic  = "k8s\x00"
 	protobufSecret = protobufMagic + "\n\x0c\n\x02v1\x12\x06Secret"
+	jsonSecret     = `{"kind":"Secret","apiVersion":"v1"`
 	encryptedMagic = "k8s:enc:"
 )
 
@@ -68,7 +68,7 @@ func isSecret(key, value []byte) bool {
 	if hasPrefix(rest, "secrets/") || hasPrefix(value, protobufSecret) {
 		return len(value) > 0
 	}
-	if !hasPrefix(value, encryptedMagic) && !hasPrefix(value, `{"kind":"Secret","apiVersion":"v1"`) {
+	if !hasPrefix(value, encryptedMagic) && !hasPrefix(value, jsonSecret) {
 		return false
 	}
 	first, _, _ := bytes.Cut(rest, []byte("/"))
@@ -126,25 +126,6 @@ func (s *secrets) supersede(old storage) {
 	}
 }
 
-var providers = []struct{ header, name string }{
-	{"aescbc:v1:", "aescbc"}, {"aesgcm:v1:", "aesgcm"}, {"secretbox:v1:", "secretbox"}, {"kms:v1:", "kms v1"}, {"kms:v2:", "kms v2"},
-}
-
-// providerOf reads the header that kube-apiserver puts before the ciphertext: PROVIDER:VERSION:NAME:. It returns only
-// known providers and plausible names, so that no other part of a value can reach the report.
-func providerOf(header []byte) (provider string, name []byte) {
-	for _, p := range providers {
-		if rest, ok := bytes.CutPrefix(header, []byte(p.header)); ok {
-			name, _, ok := bytes.Cut(rest[:min(len(rest), 64)], []byte(":"))
-			if !ok || bytes.ContainsFunc(name, func(r rune) bool { return r < ' ' || r > '~' }) {
-				name = nil
-			}
-			return p.name, name
-		}
-	}
-	return "unknown", nil
-}
-
 func (s *secrets) summary() Secrets {
 	sum := Secrets{Status: "none", Unencrypted: s.unencrypted, UnencryptedInHistory: s.unencryptedInHistory, Providers: []Provider{}}
 	for _, p := range s.providers {
@@ -161,21 +142,6 @@ func (s *secrets) summary() Secrets {
 		sum.Status = "encrypted"
 	}
 	return sum
-}
-
-// countPlainSecrets searches a part of the file for the start of an unencrypted Secret. bbolt does not erase the pages
-// that it frees, and a snapshot includes them.
-func countPlainSecrets(file io.ReaderAt, at, size int64, buffer []byte) (found int64, err error) {
-	const overlap = int64(len(protobufSecret) - 1)
-	for end := at + size; at+overlap < end; {
-		part := buffer[:min(int64(len(buffer)), end-at)]
-		if _, err := file.ReadAt(part, at); err != nil {
-			return 0, err
-		}
-		found += int64(bytes.Count(part, []byte(protobufSecret)))
-		at += int64(len(part)) - overlap
-	}
-	return found, nil
 }
 
 func (r *Report) warnOfSecrets() {

@@ -76,25 +76,21 @@ func (r *records) bucket(bucket []byte) bolt.Visit {
 }
 
 // contents completes the description after the last pair.
-func (r *records) contents(db *bolt.Checker, file io.ReaderAt) (*Contents, error) {
+func (r *records) contents(db *bolt.Checker, in *input) (*Contents, error) {
 	c := r.Contents
 	c.Hash, c.Keys, c.Kubernetes = fmt.Sprintf("%x", r.hash), int64(len(r.keys.live)), r.keys.kubernetes
 	c.Space, c.Secrets = r.keys.groups.space(c.Kubernetes), r.keys.secrets.summary()
-	buffer := make([]byte, 256<<10)
+	var scan scanner
 	for at, size := range db.Free() {
 		c.Space.FreeBytes += size
-		if c.Kubernetes {
-			found, err := countPlainSecrets(file, at, size, buffer)
-			if err != nil {
-				return nil, err
-			}
-			c.Secrets.UnencryptedInFreePages += found
-		}
+		c.Secrets.UnencryptedInFreePages += scan.plainSecrets(io.NewSectionReader(in, at, size))
 	}
+	c.Secrets.UnencryptedInFreePages += scan.plainSecrets(io.NewSectionReader(in, db.Size(), in.size-db.Size()))
+	c.Kubernetes = c.Kubernetes || c.Secrets.UnencryptedInFreePages > 0
 	c.Space.DatabaseBytes = db.Size()
 	c.Space.OverheadBytes = db.Size() - c.Space.LiveBytes - c.Space.HistoryBytes - c.Space.FreeBytes
 	slices.SortStableFunc(c.Members, func(a, b Member) int { return cmp.Compare(a.Name, b.Name) })
-	return &c, nil
+	return &c, in.err
 }
 
 // parseRevision reads the main revision, '_' and the sub revision.

@@ -16,6 +16,8 @@ type Report struct {
 	Problems  []Finding `json:"problems"` // why it is not intact
 	Warnings  []Finding `json:"warnings"`
 	*Contents           // nil if the pages cannot be read
+
+	otherEntries nameList // of the archive
 }
 
 // Values of Report.Checksum.
@@ -55,7 +57,58 @@ const (
 	KindVersion       = "version"
 	KindUnknownBucket = "unknown-bucket"
 	KindSecrets       = "unencrypted-secrets"
+	KindQuota         = "quota"
+	KindWAL           = "wal"
+	KindEncryptionKey = "encryption-key"
+	KindPrivateKey    = "private-key"
 )
+
+// WarningKinds lists every kind of warning, with its meaning. KindArchive is also a kind of problem.
+var WarningKinds = []struct{ Kind, Meaning string }{
+	{KindAlarm, "a NOSPACE or CORRUPT alarm, so writes are rejected"},
+	{KindArchive, "an entry that was not checked, or is a failed backup"},
+	{KindEncryptionKey, "the archive has the key that decrypts the Secrets"},
+	{KindMetaPage, "one of bbolt's two meta pages is invalid"},
+	{KindNoChecksum, "a restore needs --skip-hash-check"},
+	{KindNoKeys, "the database is empty"},
+	{KindPrivateKey, "the archive has a private key or a kubeconfig with one"},
+	{KindQuota, "the database fills etcd's default quota of 2 GiB"},
+	{KindSecrets, "readable Secrets: live, old, or in another entry"},
+	{KindUnknownBucket, "a bucket that etcd does not use"},
+	{KindVersion, "an unknown version of etcd"},
+	{KindWAL, "the archive has WAL files, which are not replayed"},
+}
+
+// Strict is the result of `snapshot check --strict`. Its lists have kinds of findings, and are not nil.
+type Strict struct {
+	Passed  bool     `json:"passed"`
+	Failed  []string `json:"failed"`  // every problem, and every warning that is not allowed
+	Allowed []string `json:"allowed"` // the other warnings
+}
+
+// Strict passes a file that is intact, and has only warnings of the allowed kinds.
+func (r *Report) Strict(allowed []string) Strict {
+	s := Strict{Failed: []string{}, Allowed: []string{}}
+	for _, p := range r.Problems {
+		s.Failed = appendOnce(s.Failed, p.Kind)
+	}
+	for _, w := range r.Warnings {
+		if slices.Contains(allowed, w.Kind) {
+			s.Allowed = appendOnce(s.Allowed, w.Kind)
+		} else {
+			s.Failed = appendOnce(s.Failed, w.Kind)
+		}
+	}
+	s.Passed = len(s.Failed) == 0
+	return s
+}
+
+func appendOnce(list []string, item string) []string {
+	if slices.Contains(list, item) {
+		return list
+	}
+	return append(list, item)
+}
 
 // Readable reports whether all pages and records can be read. The checksum may still be wrong or absent.
 func (r *Report) Readable() bool { return r.Contents != nil && !r.has(KindRecords) }
@@ -125,7 +178,7 @@ type Secrets struct {
 	Encrypted              int64      `json:"encrypted"`
 	Providers              []Provider `json:"providers"`
 	UnencryptedInHistory   int64      `json:"unencryptedInHistory"`
-	UnencryptedInFreePages int64      `json:"unencryptedInFreePages"` // copies in Kubernetes' protobuf encoding
+	UnencryptedInFreePages int64      `json:"unencryptedInFreePages"` // also after the last page
 }
 
 // Provider counts the live Secrets that were encrypted with one key of an EncryptionConfiguration.

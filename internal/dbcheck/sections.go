@@ -3,6 +3,7 @@ package dbcheck
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -29,6 +30,11 @@ func (r *Report) Sections() []Section {
 	sections := []Section{r.result()}
 	if lines := r.warningLines(false); len(lines) > 0 {
 		sections = append(sections, Section{Title: "Warnings", Level: "warning", Lines: lines})
+	}
+	if r.otherEntries.total > 0 {
+		sections = append(sections, Section{Title: "Other entries", Lines: []string{
+			"These were not checked, but only searched for unencrypted Secrets and keys: " + r.otherEntries.String() + ".",
+		}})
 	}
 	if r.Contents == nil {
 		return sections
@@ -62,9 +68,12 @@ func (r *Report) result() Section {
 	return s
 }
 
-func (r *Report) warningLines(aboutSecrets bool) (lines []string) {
+// warningLines returns the warnings for the section on Secrets, or all others.
+func (r *Report) warningLines(forSecrets bool) (lines []string) {
+	hasSection := r.Contents != nil && r.Kubernetes
 	for _, w := range r.Warnings {
-		if (w.Kind == KindSecrets) == aboutSecrets {
+		aboutSecrets := w.Kind == KindSecrets || w.Kind == KindEncryptionKey || w.Kind == KindWAL
+		if (hasSection && aboutSecrets) == forSecrets {
 			lines = append(lines, w.Message+" "+w.Advice)
 		}
 	}
@@ -104,7 +113,11 @@ func (r *Report) secrets() Section {
 		s.Lines = append(s.Lines, "The database has no live Secrets.")
 		return s
 	case "encrypted":
-		s.Lines = append(s.Lines, "All live Secrets are encrypted. After a restore, kube-apiserver needs the same keys.")
+		all := "All live Secrets are encrypted."
+		if r.otherEntries.total > 0 || slices.ContainsFunc(r.Warnings, isAboutArchive) {
+			all = "The live Secrets in the database are encrypted, which says nothing about the rest of the archive."
+		}
+		s.Lines = append(s.Lines, all+" After a restore, kube-apiserver needs the same keys.")
 	}
 	s.Columns = []Column{{"Stored as", false}, {"Secrets", true}}
 	row := func(name string, n int64) {
@@ -120,6 +133,8 @@ func (r *Report) secrets() Section {
 	row("Unencrypted, in free pages", r.Secrets.UnencryptedInFreePages)
 	return s
 }
+
+func isAboutArchive(f Finding) bool { return f.Kind == KindArchive }
 
 func (r *Report) members() Section {
 	s := Section{Title: "Members", Columns: []Column{{Title: "Name"}, {Title: "ID"}, {Title: "Peer URLs"}}}

@@ -49,11 +49,13 @@ func TestSnapshotCheckResults(t *testing.T) {
 
 func TestSnapshotCheckRefusals(t *testing.T) {
 	for want, args := range map[string][]string{
-		"expected one FILE":            {},
-		"no such file":                 {"none.db"},
-		"its file member/snap/db":      {"."},
-		"compressed with zstd":         {"../../../internal/unpack/testdata/b.db.zst"},
-		"select one with --entry NAME": {"-"},
+		"expected one FILE":             {},
+		"no such file":                  {"none.db"},
+		"its file member/snap/db":       {"."},
+		"compressed with xz":            {"../../../internal/unpack/testdata/b.db.xz"},
+		"the names are alarm, archive,": {"-", "--strict", "--allow", "alarms"},
+		"--allow requires --strict":     {"-", "--allow", "alarm"},
+		"select one with --entry NAME":  {"-"},
 	} {
 		out, _, err := quorumlab(t, string(testsnapshot.Zipped("a", "b")), append([]string{"snapshot", "check"}, args...)...)
 		if err == nil || !strings.Contains(err.Error(), want) || out != "" {

@@ -39,7 +39,9 @@ type Opener struct {
 	entry, entryFlag string
 	limit            int64
 	Stdin            io.Reader // if not nil, what the name "-" stands for
-	inMemory         bool      // instead of temporary files
+	// Inspect, if not nil, returns unpack.Options.Inspect for a pass over the archive. A prompt causes a second pass.
+	Inspect  func() func(unpack.Other)
+	inMemory bool // instead of temporary files
 	// ask chooses one of several snapshots. If it is nil, an error lists them.
 	ask func(ctx context.Context, name string, several *unpack.Error) (string, error)
 }
@@ -61,7 +63,7 @@ func Read(ctx context.Context, name, entry, entryFlag string, limit int64) ([]by
 	backup, err := o.Open(ctx)
 	if name == "-" && errors.Is(err, os.ErrNotExist) {
 		return nil, errors.New("--snapshot does not read standard input, which belongs to the script or the command; " +
-			"pass a file, or a pipe as in --snapshot <(zstd -dc etcd.db.zst)")
+			"pass a file, or a pipe as in --snapshot <(xz -dc etcd.db.xz)")
 	} else if err != nil {
 		return nil, err
 	}
@@ -131,6 +133,9 @@ func (o Opener) unpack(ctx context.Context, backup *File) (err error) {
 	unpacked := o.scratch(backup)
 	progress, erase := console.ShowPercent("Unpacking")
 	options := unpack.Options{Limit: o.limit, Entry: o.entry, Progress: progress}
+	if o.Inspect != nil {
+		options.Inspect = o.Inspect()
+	}
 	backup.Found, err = unpack.Extract(ctx, unpacked, backup.SectionReader, backup.Size(), options)
 	erase()
 	if several, ok := err.(*unpack.Error); ok && several.Kind == unpack.Choose {

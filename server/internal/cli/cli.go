@@ -49,7 +49,7 @@ func OpenScript(cmd *cobra.Command, args []string) (io.ReadCloser, error) {
 
 // What play and up say about --snapshot.
 const (
-	SnapshotFormats    = "plain or in a gzip, tar or zip archive, up to 128 MiB"
+	SnapshotFormats    = "plain, compressed, or in a tar or zip archive, up to 128 MiB"
 	SnapshotEntryUsage = "`NAME` of the snapshot, if the archive has several"
 )
 

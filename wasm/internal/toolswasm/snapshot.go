@@ -65,8 +65,10 @@ func checkSnapshot(request []byte, file io.ReaderAt, store snapshotStore, progre
 func (r snapshotRequest) check(file io.ReaderAt, store snapshotStore, progress progressFunc) (outcome, error) {
 	file = io.NewSectionReader(file, 0, r.Size)
 	ctx := context.Background() // the page cancels by terminating the Worker
+	var others dbcheck.Others
 	found, err := unpack.Extract(ctx, store, file, r.Size, unpack.Options{
-		Limit: r.Limit, Entry: r.Entry, Progress: func(done, total int64) { progress(false, done, total) },
+		Limit: r.Limit, Entry: r.Entry, Inspect: others.Inspect,
+		Progress: func(done, total int64) { progress(false, done, total) },
 	})
 	if err == nil && found.Format == "" {
 		// The lab must get the bytes that were checked, even if the file changes.
@@ -80,16 +82,13 @@ func (r snapshotRequest) check(file io.ReaderAt, store snapshotStore, progress p
 	if err != nil {
 		return outcome{}, err
 	}
+	report.AddArchive(found, &others)
 	sections := report.Sections()
 	name := readable.Text(r.Name)
 	if found.Entry != "" {
 		name = found.Entry + " in " + name
 	}
 	sections[0].Title += ": " + name
-	if found.Note != "" {
-		skipped := dbcheck.Section{Title: "Skipped entries", Level: "warning", Lines: []string{sentence(found.Note)}}
-		sections = slices.Insert(sections, 1, skipped)
-	}
 	return outcome{Report: sections, Readable: report.Readable(), Etcd: report.NeedsEtcd().Setting()}, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -34,10 +35,13 @@ func Command() *cobra.Command {
 func snapshotCheckCommand() *cobra.Command {
 	var entry string
 	var asJSON bool
+	var gate gate
 	// unchecked returns err, after giving a reader of the JSON a result: `jq -e` can succeed on empty input.
 	unchecked := func(cmd *cobra.Command, file string, err error) error {
 		if asJSON {
-			_ = checkedBackup{File: file, Report: dbcheck.Unchecked(err)}.print(cmd.OutOrStdout(), true) // err matters more
+			checked := checkedBackup{File: file, Report: dbcheck.Unchecked(err)}
+			checked.Result = gate.apply(checked.Report)
+			_ = checked.print(cmd.OutOrStdout(), true) // err matters more
 		}
 		return err
 	}
@@ -48,20 +52,27 @@ func snapshotCheckCommand() *cobra.Command {
 Shows its revision, members and alarms, what takes the space, and whether
 Kubernetes Secrets are unencrypted. It prints key prefixes, but no values.
 
-FILE is a snapshot or a copy of member/snap/db, plain or in a gzip, tar, tar.gz
-or zip file. Use - for standard input. An archive or a pipe needs space for a
-private temporary copy in $TMPDIR.
+FILE is a snapshot or a copy of member/snap/db: plain, compressed with gzip,
+zstd, or Gardener's zlib or lzw, or in a tar or zip file. Use - for standard
+input. An archive or a pipe needs space for a private temporary copy in $TMPDIR.
 
 The exit status is 0 if the snapshot is intact, even with warnings, and 1 if it
-is damaged or could not be checked. With status 1, --json prints "intact": false.`,
+is damaged or could not be checked, in which case --json prints "intact": false.
+
+With --strict, the status is also 1 for any warning: anything that would stop a
+restore or expose a Secret. --allow accepts a warning by its name:
+
+` + warningHelp(),
 		Example: `  quorumlab snapshot check backup.db
 
   # Check one of several snapshots in an archive
   quorumlab snapshot check backups.tar.gz --entry monday.db
 
-  # Fail a backup job if the snapshot is damaged, or has no keys or unencrypted Secrets
-  quorumlab snapshot check backup.db --json |
-    jq -en 'input | .intact and .keys > 0 and .secrets.unencrypted == 0'`,
+  # Fail a backup job if etcd could not use the snapshot, or if it exposes a Secret
+  quorumlab snapshot check backup.db --strict
+
+  # The same for a cluster that has a larger quota, and does not encrypt Secrets
+  quorumlab snapshot check backup.db --strict --allow quota,unencrypted-secrets`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return unchecked(cmd, "", fmt.Errorf("expected one FILE, or - for standard input, but got %s",
@@ -70,6 +81,9 @@ is damaged or could not be checked. With status 1, --json prints "intact": false
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := gate.validate(); err != nil {
+				return unchecked(cmd, "", err)
+			}
 			opener := backupfile.NewOpener(args[0], entry, "--entry", dbcheck.MaxBytes)
 			opener.Stdin = cmd.InOrStdin()
 			checked, err := checkBackup(cmd.Context(), opener)
@@ -79,27 +93,46 @@ is damaged or could not be checked. With status 1, --json prints "intact": false
 			} else if err != nil {
 				return unchecked(cmd, checked.File, err)
 			}
-			if err := checked.print(cmd.OutOrStdout(), asJSON); err != nil || checked.Intact {
+			checked.Result = gate.apply(checked.Report)
+			if err := checked.print(cmd.OutOrStdout(), asJSON); err != nil {
 				return err
 			}
-			return &console.Failure{Text: "the snapshot is not intact"}
+			return checked.failure()
 		},
 	}
 	cmd.Flags().StringVar(&entry, "entry", "", "check the snapshot with this `NAME` in an archive that has several")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print the report as JSON, with every prefix")
+	gate.register(cmd.Flags())
 	return cmd
 }
 
 // checkedBackup is the output of `snapshot check --json`.
 type checkedBackup struct {
-	File    string `json:"file"`
-	Archive string `json:"archive,omitempty"`
-	Entry   string `json:"entry,omitempty"`
+	File    string          `json:"file"`
+	Archive string          `json:"archive,omitempty"`
+	Entry   string          `json:"entry,omitempty"`
+	Result  *dbcheck.Strict `json:"strict,omitempty"`
 	*dbcheck.Report
+}
+
+// failure returns the reason for the exit status 1, or nil.
+func (c checkedBackup) failure() error {
+	switch {
+	case !c.Intact:
+		return &console.Failure{Text: "the snapshot is not intact"}
+	case c.Result != nil && !c.Result.Passed:
+		return &console.Failure{Text: "the snapshot fails --strict because of: " + strings.Join(c.Result.Failed, ", ")}
+	}
+	return nil
 }
 
 func checkBackup(ctx context.Context, opener backupfile.Opener) (checkedBackup, error) {
 	checked := checkedBackup{File: opener.ShownName()}
+	var others *dbcheck.Others
+	opener.Inspect = func() func(unpack.Other) {
+		others = &dbcheck.Others{}
+		return others.Inspect
+	}
 	backup, err := opener.Open(ctx)
 	var refused *unpack.Error
 	if errors.As(err, &refused) && refused.Kind == unpack.Damaged {
@@ -115,12 +148,7 @@ func checkBackup(ctx context.Context, opener backupfile.Opener) (checkedBackup, 
 	if checked.Report, err = dbcheck.Check(ctx, backup, backup.Size(), progress); err != nil {
 		return checked, fmt.Errorf("%s: %w", checked.File, err)
 	}
-	if backup.Note != "" {
-		checked.Warnings = append(checked.Warnings, dbcheck.Finding{
-			Kind: dbcheck.KindArchive, Message: "Not every entry was checked: " + backup.Note + ".",
-			Advice: "If an entry should be a backup, check it separately, and check the job that wrote it.",
-		})
-	}
+	checked.AddArchive(backup.Found, others)
 	return checked, nil
 }
 
@@ -135,6 +163,9 @@ func (c checkedBackup) print(out io.Writer, asJSON bool) error {
 	sections[0].Title += ": " + c.File
 	if inside := cmp.Or(c.Entry, c.Archive); inside != "" {
 		sections[0].Title += " (" + inside + ")"
+	}
+	if c.Result != nil && c.Intact {
+		sections = slices.Insert(sections, 0, strictSection(*c.Result))
 	}
 	var texts []string
 	for _, s := range sections {

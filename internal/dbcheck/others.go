@@ -1,0 +1,195 @@
+package dbcheck
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"quorumlab/internal/bolt"
+	"quorumlab/internal/unpack"
+)
+
+// Others collects what an archive has in addition to the snapshot. An entry causes a warning unless it is known to be
+// harmless, because a failed backup or a bare key can have any name and content. Its zero value is ready to use.
+type Others struct {
+	scan scanner
+
+	all, unknown, truncated, wal         nameList
+	secrets, encryptionKeys, privateKeys nameList
+}
+
+// traits is what the search of one entry found.
+type traits struct {
+	bytes, databaseBytes               int64
+	binary                             bool
+	secrets, encryptionKey, privateKey bool
+}
+
+// Inspect is for unpack.Options.
+func (o *Others) Inspect(e unpack.Other) {
+	var t traits
+	o.scan.each(e.Content, func(window []byte, from, to int) {
+		if t.bytes == 0 && e.Snapshot {
+			if db, err := bolt.Open(window); err == nil {
+				t.databaseBytes = db.Size()
+			}
+		}
+		t.bytes += int64(to - from)
+		t.secrets = t.secrets || countPlainSecrets(window, from, to) > 0
+		t.binary = t.binary || bytes.IndexByte(window, 0) >= 0
+		if !t.binary { // in a database or a WAL, such text is a part of some value
+			t.searchText(window)
+		}
+	})
+	name := strings.ToLower(strings.ReplaceAll(e.Name, `\`, "/"))
+	if isMetadata(name) && !t.exposes() {
+		return
+	}
+	o.all.add(e.Entry)
+	o.secrets.addIf(t.secrets, e.Entry)
+	o.encryptionKeys.addIf(t.encryptionKey, e.Entry)
+	o.privateKeys.addIf(t.privateKey, e.Entry)
+	switch {
+	case e.Snapshot:
+		o.truncated.addIf(t.bytes < t.databaseBytes, e.Entry)
+	case isRaftLog(name):
+		o.wal.add(e.Entry)
+	case e.Reported || t.exposes():
+	case t.binary || !isDocument(name):
+		o.unknown.add(e.Entry)
+	}
+}
+
+func (t *traits) exposes() bool { return t.secrets || t.encryptionKey || t.privateKey }
+
+func (t *traits) searchText(text []byte) {
+	has := func(part string) bool { return bytes.Contains(text, []byte(part)) }
+	// The providers of an EncryptionConfiguration, as YAML or JSON, also within the state file of RKE.
+	hasProviderKey := has("secret") && has("keys") && (has("aescbc") || has("aesgcm") || has("secretbox"))
+	// k3s's server token decrypts the copy of its EncryptionConfiguration that the database has.
+	isServerToken := hasPrefix(text, "K10") && has("::server:")
+	t.encryptionKey = t.encryptionKey || hasProviderKey || isServerToken
+	t.privateKey = t.privateKey || has("PRIVATE KEY-----") || has("client-key-data")
+	t.secrets = t.secrets || hasSecretManifest(text)
+}
+
+// hasSecretManifest recognizes the YAML or JSON of a Secret that has data, and not a mere reference to one.
+func hasSecretManifest(text []byte) bool {
+	return hasField(text, "kind", "Secret", "SecretList") && (hasField(text, "data") || hasField(text, "stringData"))
+}
+
+// hasField reports whether YAML or JSON has a field with one of the values, or with any if none is given.
+func hasField(text []byte, field string, values ...string) bool {
+	for {
+		before, after, found := bytes.Cut(text, []byte(field))
+		if !found {
+			return false
+		}
+		text = after
+		value, isField := bytes.CutPrefix(bytes.TrimLeft(after, `"' `), []byte(":"))
+		if !isField || len(before) > 0 && isKeyNameByte(before[len(before)-1]) { // such as "metadata"
+			continue
+		}
+		value = bytes.TrimLeft(value, `"' `)
+		end := 0
+		for end < len(value) && isKeyNameByte(value[end]) && end < 16 {
+			end++
+		}
+		if len(values) == 0 || slices.Contains(values, string(value[:end])) {
+			return true
+		}
+	}
+}
+
+// isMetadata recognizes what macOS and k3s store about other files.
+func isMetadata(name string) bool {
+	base := path.Base(name)
+	return strings.HasPrefix(base, "._") || base == ".ds_store" || path.Base(path.Dir(name)) == ".metadata"
+}
+
+// isRaftLog recognizes the files of a data directory that a restore of its database does not read.
+func isRaftLog(name string) bool {
+	dir, extension := path.Base(path.Dir(name)), path.Ext(name)
+	return extension == ".wal" || dir == "wal" && extension == ".tmp" || dir == "snap" && extension == ".snap"
+}
+
+var documentExtensions = strings.Fields(`.txt .md .log .json .yaml .yml .toml .conf .service .sh .crt .pem .pub .csr
+	.md5 .sha1 .sha256 .sha512 .sha256sum .sum`)
+
+// isDocument reports whether a text file has a name that neither a backup nor a bare key would have.
+func isDocument(name string) bool {
+	base := strings.TrimSuffix(path.Base(name), ".gz")
+	for _, word := range []string{"key", "secret", "token", "pass", "encrypt"} {
+		if strings.Contains(base, word) {
+			return false
+		}
+	}
+	isNote := slices.Contains([]string{"readme", "notes", "version", "license"}, base) || strings.HasSuffix(base, "sums")
+	return isNote || slices.Contains(documentExtensions, path.Ext(base))
+}
+
+// AddArchive adds the warnings about the archive that the snapshot was in, if any.
+func (r *Report) AddArchive(found unpack.Found, o *Others) {
+	const checkJob = "If an entry should be a backup, check it separately, and check the job that wrote it."
+	r.otherEntries = o.all
+	if found.Note != "" {
+		r.warn(KindArchive, checkJob, "Not every entry was checked: %s.", found.Note)
+	}
+	for _, w := range []struct {
+		entries               nameList
+		kind, message, advice string
+	}{
+		{o.truncated, KindArchive, "The archive also has a truncated snapshot: %s.", checkJob},
+		{o.unknown, KindArchive, "Not every entry was checked. These are not etcd snapshots, and could be failed backups " +
+			"or contain Secrets or keys: %s.", checkJob},
+		{o.wal, KindWAL, "The data directory's Raft log was not checked: %s. It can have later writes than the database, " +
+			"and old values that a compaction and a defrag do not remove.", "Prefer `etcdctl snapshot save` for backups."},
+		{o.secrets, KindSecrets, "Anyone with this archive can read unencrypted Secrets in %s.",
+			"Leave such files out of the backup, or store it encrypted."},
+		{o.encryptionKeys, KindEncryptionKey, "Anyone with this archive can decrypt Secrets with the key in %s.",
+			"Store the key apart from the backup."},
+		{o.privateKeys, KindPrivateKey, "The archive has a private key, which may give access to the cluster and its " +
+			"Secrets: %s.", "Store private keys apart from the backup, or store it encrypted."},
+	} {
+		if w.entries.total > 0 {
+			r.warn(w.kind, w.advice, w.message, w.entries)
+		}
+	}
+}
+
+// nameList counts entries, and retains the newest few. Where times are equal, names usually end in a time.
+type nameList struct {
+	newest []unpack.Entry
+	total  int64
+}
+
+const maxNames = 10
+
+func (l *nameList) add(e unpack.Entry) {
+	l.total++
+	l.newest = append(l.newest, e)
+	slices.SortFunc(l.newest, func(a, b unpack.Entry) int {
+		return cmp.Or(cmp.Compare(b.Modified, a.Modified), cmp.Compare(b.Name, a.Name))
+	})
+	l.newest = l.newest[:min(len(l.newest), maxNames)]
+}
+
+func (l *nameList) addIf(condition bool, e unpack.Entry) {
+	if condition {
+		l.add(e)
+	}
+}
+
+func (l nameList) String() string {
+	var names []string
+	for _, e := range l.newest {
+		names = append(names, e.Name)
+	}
+	if more := l.total - int64(len(names)); more > 0 {
+		names = append(names, fmt.Sprintf("and %s more", number(more)))
+	}
+	return strings.Join(names, ", ")
+}
