@@ -15,7 +15,6 @@ import (
 
 	"quorumlab/internal/bolt"
 	"quorumlab/internal/etcdversion"
-	"quorumlab/internal/readable"
 )
 
 // MaxBytes is the largest file that callers should accept. etcd recommends a quota of at most 8 GiB, and a database
@@ -85,7 +84,7 @@ func (r *Report) check(in *input) error {
 	}
 	buckets := &buckets{}
 	err = db.Buckets(buckets.add) // Check reports an error again
-	if err == nil && buckets.known < 2 {
+	if err == nil && len(buckets.known) < 2 {
 		r.problem(KindNotDatabase, expected, "The file is a bbolt database of another program: it does not have etcd's buckets.")
 		return nil
 	}
@@ -237,7 +236,7 @@ func (r *Report) adviceForDamage() string {
 // judge adds the findings about a database whose pages could be read.
 func (r *Report) judge(db *bolt.Checker, buckets *buckets, records *records) {
 	switch {
-	case !buckets.hasKey || !buckets.hasMeta:
+	case !buckets.has("key") || !buckets.has("meta"):
 		r.problem(KindRecords, r.adviceForDamage(), "The database lacks the bucket `key` or `meta`.")
 	case records.invalid > 0:
 		r.problem(KindRecords, r.adviceForDamage(), "The database has %s, starting with %s. "+
@@ -274,40 +273,11 @@ func (r *Report) judge(db *bolt.Checker, buckets *buckets, records *records) {
 			break
 		}
 	}
+	r.warnOfMissingData(buckets, records)
+	r.warnOfAuth(records)
 	r.warnOfAlarms()
 	r.warnOfQuota()
 	r.warnOfSecrets()
-}
-
-const (
-	defaultQuota = 2 << 30
-	// quotaMargin covers what a restore adds to the database, and a write of etcd's largest default size.
-	quotaMargin = 8 << 20
-)
-
-// warnOfQuota counts free pages too, as etcd does. A database does not record the quota of its cluster.
-func (r *Report) warnOfQuota() {
-	size := r.Space.DatabaseBytes
-	if size < defaultQuota-quotaMargin {
-		return
-	}
-	advice := "Start the restored members with a larger `--quota-backend-bytes`."
-	if size-r.Space.FreeBytes-r.Space.HistoryBytes < defaultQuota-quotaMargin {
-		advice += " Or compact, run `etcdctl defrag`, and take a new snapshot."
-	}
-	r.warn(KindQuota, advice, "The database has %s, which fills etcd's default quota of 2 GiB. "+
-		"With that quota, a restored cluster raises a NOSPACE alarm and rejects writes.", readable.Bytes(size))
-}
-
-func (r *Report) warnOfAlarms() {
-	for _, a := range r.Alarms {
-		advice := "After a restore, compact and defragment or raise `--quota-backend-bytes`, then run `etcdctl alarm disarm`."
-		if a.Type != "NOSPACE" {
-			advice = "The members' data differed. Prefer a backup from before the alarm, or from a member that has none. " +
-				"After a restore, run `etcdctl alarm disarm`."
-		}
-		r.warn(KindAlarm, advice, "Member %s has a %s alarm. A restored cluster has it too, and rejects writes.", a.Member, a.Type)
-	}
 }
 
 // input reads the file, reports progress, and remembers an error so that it cannot be mistaken for damage.

@@ -350,7 +350,7 @@ func requireSafe(t *testing.T, r *Report) {
 
 func TestDamageRevealsNoValue(t *testing.T) {
 	good := smallSnapshot()
-	if r := check(t, good); !r.Intact || kinds(r.Warnings) != "alarm unencrypted-secrets" || !r.AuthEnabled || r.Users != 1 {
+	if r := check(t, good); !r.Intact || kinds(r.Warnings) != "auth alarm unencrypted-secrets" || !r.AuthEnabled || r.Users != 1 {
 		t.Fatal(output(r))
 	}
 	from, to := rotation.Seeds(0, 500, 20_000)

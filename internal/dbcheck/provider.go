@@ -79,9 +79,10 @@ func matchesDigits(b []byte, pattern string) bool {
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
+func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
+
 func isKeyNameByte(c byte) bool {
-	isLetter := c|0x20 >= 'a' && c|0x20 <= 'z'
-	return isLetter || isDigit(c) || strings.IndexByte(":-_.+/", c) >= 0
+	return isLetter(c) || isDigit(c) || strings.IndexByte(":-_.+/", c) >= 0
 }
 
 func isPrintable(b []byte) bool {

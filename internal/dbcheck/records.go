@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,17 +25,28 @@ var readers = map[string]func(r *records, key, value []byte) bool{
 
 // buckets tells etcd's databases from those of other programs.
 type buckets struct {
-	known, unknown  int
-	hasKey, hasMeta bool
+	known   []string
+	unknown int
 }
 
 func (b *buckets) add(name []byte) {
 	if readers[string(name)] == nil {
 		b.unknown++
-		return
+	} else {
+		b.known = append(b.known, string(name))
 	}
-	b.known++
-	b.hasKey, b.hasMeta = b.hasKey || string(name) == "key", b.hasMeta || string(name) == "meta"
+}
+
+func (b *buckets) has(name string) bool { return slices.Contains(b.known, name) }
+
+// missing returns the first bucket that every etcd creates and this database lacks, or "".
+func (b *buckets) missing() string {
+	for _, name := range slices.Sorted(maps.Keys(readers)) {
+		if !b.has(name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // A member or an alarm beyond these bounds counts as invalid, which keeps the report small for any file.
@@ -46,6 +58,8 @@ type records struct {
 	keys         *keySpace
 	hash         uint32
 	sub          int64 // of the last revision
+	lastGap      int64 // the last revision at which a record is missing
+	hasRoot      bool  // a user who can administer the cluster
 	invalid      int64
 	firstInvalid string // where it is. It quotes nothing, because a damaged key can contain a part of a value
 }
@@ -103,7 +117,7 @@ func parseRevision(b []byte) (main, sub int64, ok bool) {
 }
 
 func (r *records) revision(key, value []byte) bool {
-	const keyField, createField, modField, valueField = 1, 2, 3, 5 // of mvccpb.KeyValue
+	const keyField, createField, modField, versionField, valueField = 1, 2, 3, 4, 5 // of mvccpb.KeyValue
 	size, tombstone := len(key)+len(value), len(key) == 18 && key[17] == 't'
 	if tombstone {
 		key = key[:17]
@@ -119,9 +133,17 @@ func (r *records) revision(key, value []byte) bool {
 	case !tombstone && (kv[modField].number != uint64(main) || kv[createField].number > uint64(main)):
 		return false
 	}
+	switch {
+	case main == r.Revision && sub != r.sub+1, main != r.Revision && sub != 0, len(value) == 0:
+		r.lastGap = main
+	case main > max(r.Revision, 1)+1: // the first write has revision 2
+		r.lastGap = main - 1
+	}
 	r.Revision, r.sub = main, sub
 	r.Revisions++
-	r.keys.add(kv[keyField].body, kv[valueField].body, size, tombstone)
+	if follows := r.keys.add(kv[keyField].body, kv[valueField].body, kv[versionField].number, size, tombstone); !follows {
+		r.lastGap = main
+	}
 	return true
 }
 
@@ -237,6 +259,9 @@ func (r *records) auth(key, value []byte) bool {
 func (r *records) user(key, value []byte) bool {
 	r.Users++
 	user, ok := decode(value, "bbbb", nested(4, "v")) // authpb.User: name, password, roles, options
+	if ok && string(key) == "root" {
+		r.hasRoot = isAdministrator(value)
+	}
 	return ok && string(user[1].body) == string(key)
 }
 

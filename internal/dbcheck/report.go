@@ -57,6 +57,8 @@ const (
 	KindVersion       = "version"
 	KindUnknownBucket = "unknown-bucket"
 	KindSecrets       = "unencrypted-secrets"
+	KindAuth          = "auth"
+	KindMissingData   = "missing-data"
 	KindQuota         = "quota"
 	KindWAL           = "wal"
 	KindEncryptionKey = "encryption-key"
@@ -67,8 +69,10 @@ const (
 var WarningKinds = []struct{ Kind, Meaning string }{
 	{KindAlarm, "a NOSPACE or CORRUPT alarm, so writes are rejected"},
 	{KindArchive, "an entry that was not checked, or is a failed backup"},
+	{KindAuth, "authentication is enabled, but root cannot log in"},
 	{KindEncryptionKey, "the archive has the key that decrypts the Secrets"},
 	{KindMetaPage, "one of bbolt's two meta pages is invalid"},
+	{KindMissingData, "a bucket or a part of the history is lost"},
 	{KindNoChecksum, "a restore needs --skip-hash-check"},
 	{KindNoKeys, "the database is empty"},
 	{KindPrivateKey, "the archive has a private key or a kubeconfig with one"},
@@ -194,5 +198,16 @@ func (r *Report) NeedsEtcd() etcdversion.Version {
 	if r.Contents == nil {
 		return etcdversion.Default
 	}
-	return etcdversion.ForStorage(cmp.Or(r.StorageVersion, r.ClusterVersion))
+	return etcdversion.ForStorage(r.version())
+}
+
+// version is the newer of the two recorded versions. They differ during an upgrade or a downgrade, and etcd refuses to
+// start if either is newer than itself.
+func (c *Contents) version() string {
+	storageMajor, storageMinor, _ := parseVersion(c.StorageVersion)
+	clusterMajor, clusterMinor, _ := parseVersion(c.ClusterVersion)
+	if cmp.Or(cmp.Compare(clusterMajor, storageMajor), cmp.Compare(clusterMinor, storageMinor)) > 0 {
+		return c.ClusterVersion
+	}
+	return c.StorageVersion
 }

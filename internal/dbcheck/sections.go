@@ -97,7 +97,7 @@ func (r *Report) summary() Section {
 		{"Hash", r.Hash},
 		{"Keys", number(r.Keys)},
 		{"Leases", number(r.Leases)},
-		{"etcd version", cmp.Or(strings.TrimSuffix(cmp.Or(r.StorageVersion, r.ClusterVersion), ".0"), "not recorded")},
+		{"etcd version", cmp.Or(strings.TrimSuffix(r.version(), ".0"), "not recorded")},
 		{"Authentication", auth},
 		{"Alarms", cmp.Or(strings.Join(alarms, ", "), "none")},
 	}}

@@ -23,30 +23,36 @@ type keySpace struct {
 type liveKey struct {
 	bytes   uint32
 	storage storage
+	version uint16 // the low bits
 }
 
 func newKeySpace() *keySpace {
 	return &keySpace{live: map[uint64]liveKey{}, seed: maphash.MakeSeed(), groups: groups{}}
 }
 
-// add counts a record of the given size, and moves the key's previous one to the history.
-func (k *keySpace) add(key, value []byte, size int, tombstone bool) {
+// add counts a record of the given size, and moves the key's previous one to the history. It reports whether the
+// record follows from that one: a put counts the key's version up from 1, and only a live key can be deleted.
+func (k *keySpace) add(key, value []byte, version uint64, size int, tombstone bool) (follows bool) {
 	var change Group
 	hash := maphash.Bytes(k.seed, key)
-	if old, ok := k.live[hash]; ok {
+	old, wasLive := k.live[hash]
+	if wasLive {
 		change = Group{Keys: -1, LiveBytes: -int64(old.bytes), HistoryRevisions: 1, HistoryBytes: int64(old.bytes)}
 		k.secrets.supersede(old.storage)
 	}
 	if tombstone {
 		change.add(Group{HistoryRevisions: 1, HistoryBytes: int64(size)})
 		delete(k.live, hash)
+		follows = wasLive
 	} else {
 		change.add(Group{Keys: 1, LiveBytes: int64(size)})
 		stored := k.secrets.add(key, value)
-		k.live[hash] = liveKey{uint32(size), stored}
+		k.live[hash] = liveKey{uint32(size), stored, uint16(version)}
+		follows = uint16(version) == old.version+1 || version == 0 // which only generated files have
 		k.kubernetes = k.kubernetes || stored != notSecret || isKubernetesObject(key, value)
 	}
 	k.groups.add(key, change)
+	return follows
 }
 
 func (g *Group) add(other Group) {
