@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { gzipSync } from "node:zlib";
+import { deflateSync, gzipSync } from "node:zlib";
 import { isConfidential } from "../src/core/confidential.ts";
 import { MAX_SNAPSHOT_BYTES, type Outcome } from "../src/core/snapshot.ts";
 import { Journal } from "../src/page/runs/journal.ts";
@@ -56,6 +56,23 @@ test("the user chooses among several snapshots, and a wrong checksum does not pr
   assert.deepEqual([entries?.map(({ name }) => name), inputs], [["a.db", "b.db"], undefined]);
   const chosen = check(archive, "b.db");
   assert.deepEqual([textOf(chosen)[0], chosen.inputs], ["Damaged: b.db in backup", inputsOf(altered)]);
+});
+
+test("every kind of compression is recognized and opened", async () => {
+  const stored = (name: string) => readFileSync(`static/test/testdata/${name}`);
+  for (const file of [deflateSync(snapshot), stored("snapshot.db.zst"), stored("snapshot.db.Z")]) {
+    assert.equal(await isSnapshot(new File([new Uint8Array(file)], "Full-00000000-00000009-1790000000")), true);
+    assert.deepEqual(check(file).inputs, inputsOf(snapshot));
+  }
+  const withoutZeros = deflateSync(snapshot).map((byte) => byte || 1);
+  assert.equal(await isSnapshot(new File([new Uint8Array(withoutZeros)], "backup")), true);
+});
+
+test("the report names the entries that expose Secrets, or could be failed backups", () => {
+  const key = Buffer.from("providers: [{aescbc: {keys: [{name: key1, secret: c2VjcmV0}]}}]");
+  const text = textOf(check(tar({ "snapshot-1": snapshot, "snapshot-2": bytes, "enc.yaml": key }))).join(" ");
+  assert.match(text, /could be failed backups[^.]*: snapshot-2\./);
+  assert.match(text, /decrypt Secrets with the key in enc\.yaml/);
 });
 
 test("a file that is damaged or too large is refused with the reason", () => {

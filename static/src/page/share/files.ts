@@ -36,7 +36,7 @@ export async function readRecording(file: Blob): Promise<Recording> {
 
 /**
  * Tells a snapshot or its archive from a recording; either may be compressed with gzip. The headers of bbolt, tar and zip
- * have zero bytes, and JSON has none. The name decides only for a file whose start is damaged.
+ * have control bytes, as does compressed data, and JSON has none. The name decides only for a file whose start is damaged.
  */
 export async function isSnapshot(file: Blob): Promise<boolean> {
   const start = file.slice(0, 4096); // bounds what a decompression bomb can produce
@@ -46,7 +46,11 @@ export async function isSnapshot(file: Blob): Promise<boolean> {
     const reader = start.stream().pipeThrough(new DecompressionStream("gzip")).getReader();
     head = (await reader.read().catch(() => undefined))?.value;
   }
-  return head === undefined ? !name.includes(".json") : head.subarray(0, 512).includes(0) || /(^|\.)db$/.test(name);
+  if (head === undefined) {
+    return !name.includes(".json");
+  }
+  const tab = 9;
+  return head.subarray(0, 512).some((byte) => byte < tab) || /(^|\.)db$/.test(name);
 }
 
 /** chooseFile asks for a file; nothing happens if none is chosen. Backups can have any name, so it offers every file. */

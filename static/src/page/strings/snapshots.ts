@@ -8,7 +8,7 @@ export const text = inLocale({
   open: "Open a snapshot…",
   intro:
     "Open or drop a backup of a real cluster to check it and rehearse its restore: a snapshot of up to 128 MiB, " +
-    "also in a .gz, .tar, .tar.gz or .zip file. It stays in this tab.",
+    "also compressed with gzip, zstd, zlib or lzw, or in a tar or zip file. It stays in this tab.",
   notHere: "Open snapshots in the sandbox or in a lesson.",
   inExercise: "It would replace your attempt. Open the snapshot in a lesson or in the sandbox.",
   presenting: "A run with your snapshot cannot be presented. Open it in another tab, and share it without values.",
