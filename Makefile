@@ -48,7 +48,7 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
-        bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
+        bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-check-ratio bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         test-release verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
 
@@ -332,7 +332,14 @@ bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs 
 	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench BesideEtcd -benchtime 1x
 
 bench-check: local dist/real-etcd  ## Compare `quorumlab snapshot check` with etcdutl and sha256sum on 1 GiB; needs Linux
-	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench Check -benchtime 1x ./snapshot
+	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench 'Check$$' -benchtime 1x ./snapshot
+
+bench-check-ratio: ## Measure the time of `quorumlab snapshot check` on 1 GiB relative to a release (RELEASE=e017a490)
+	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && mkdir -p dist && \
+	  git archive '$(or $(RELEASE),e017a490)' | tar -x -C "$$source" && \
+	  $(FAST_GO) -C "$$source" build -o '$(CURDIR)/dist/check-released' ./server/cmd/quorumlab
+	@$(COMPILE) -o dist/check-current ./server/cmd/quorumlab
+	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -vet=off -run '^$$' -bench CheckRatio -benchtime 1x -timeout 30m ./snapshot
 
 bench-waiting: build  ## Measure reloads, branches, grading and play; needs Linux
 	@node static/test/run.mjs waiting
