@@ -214,10 +214,13 @@ func isSum(next []byte, db *bolt.Checker) bool {
 
 func isZeros(b []byte) bool { return len(bytes.TrimLeft(b, "\x00")) == 0 }
 
+// hashBytes is small enough to stay in the CPU's cache between the read and the hash.
+const hashBytes = 128 << 10
+
 // sumMatches reports whether the first n bytes are followed by their checksum, or by as much of it as the file has.
 func (in *input) sumMatches(n int64) bool {
 	sum, want := sha256.New(), make([]byte, min(sha256.Size, in.size-n))
-	_, _ = io.CopyBuffer(sum, io.NewSectionReader(in, 0, n), make([]byte, 1<<20)) // in.err has the error
+	_, _ = io.CopyBuffer(sum, io.NewSectionReader(in, 0, n), make([]byte, hashBytes)) // in.err has the error
 	_, _ = in.ReadAt(want, n)
 	return in.err == nil && bytes.HasPrefix(sum.Sum(nil), want)
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"quorumlab/internal/bolt"
 	"quorumlab/internal/readable"
@@ -55,13 +56,14 @@ const maxMembers, maxMemberBytes = 1000, 16 << 10
 // records reads the pairs of all buckets.
 type records struct {
 	Contents
-	keys         *keySpace
-	hash         uint32
-	sub          int64 // of the last revision
-	lastGap      int64 // the last revision at which a record is missing
-	hasRoot      bool  // a user who can administer the cluster
-	invalid      int64
-	firstInvalid string // where it is. It quotes nothing, because a damaged key can contain a part of a value
+	keys          *keySpace
+	hash          uint32
+	sub           int64 // of the last revision
+	lastGap       int64 // the last revision at which a record is missing
+	hasRoot       bool  // a user who can administer the cluster
+	hasBinaryRole bool
+	invalid       int64
+	firstInvalid  string // where it is. It quotes nothing, because a damaged key can contain a part of a value
 }
 
 func newRecords() *records {
@@ -259,10 +261,17 @@ func (r *records) auth(key, value []byte) bool {
 func (r *records) user(key, value []byte) bool {
 	r.Users++
 	user, ok := decode(value, "bbbb", nested(4, "v")) // authpb.User: name, password, roles, options
-	if ok && string(key) == "root" {
-		r.hasRoot = isAdministrator(value)
+	if !ok {
+		return false
 	}
-	return ok && string(user[1].body) == string(key)
+	roles := rolesOf(value)
+	for _, role := range roles {
+		r.hasBinaryRole = r.hasBinaryRole || !utf8.ValidString(role)
+	}
+	if string(key) == "root" {
+		r.hasRoot = isAdministrator(user, roles)
+	}
+	return string(user[1].body) == string(key)
 }
 
 func (r *records) role(key, value []byte) bool {

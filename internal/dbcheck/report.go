@@ -69,7 +69,7 @@ const (
 var WarningKinds = []struct{ Kind, Meaning string }{
 	{KindAlarm, "a NOSPACE or CORRUPT alarm, so writes are rejected"},
 	{KindArchive, "an entry that was not checked, or is a failed backup"},
-	{KindAuth, "authentication is enabled, but root cannot log in"},
+	{KindAuth, "root cannot log in, or a user's role has an invalid name"},
 	{KindEncryptionKey, "the archive has the key that decrypts the Secrets"},
 	{KindMetaPage, "one of bbolt's two meta pages is invalid"},
 	{KindMissingData, "a bucket or a part of the history is lost"},

@@ -54,6 +54,10 @@ func (r *Report) warnOfMissingData(buckets *buckets, records *records) {
 }
 
 func (r *Report) warnOfAuth(records *records) {
+	if records.hasBinaryRole {
+		r.warn(KindAuth, "Revoke that role, and take a new snapshot.",
+			"A user has a role whose name is not valid UTF-8. etcd 3.7 does not start with it.")
+	}
 	if r.AuthEnabled && !records.hasRoot {
 		r.warn(KindAuth, "Take a snapshot from another member, or use an earlier backup.",
 			"Authentication is enabled, but the user `root` is missing, lacks the role `root`, or has an unusable password "+
@@ -61,16 +65,22 @@ func (r *Report) warnOfAuth(records *records) {
 	}
 }
 
-// isAdministrator reports whether a valid authpb.User has the role root, and can log in.
-func isAdministrator(message []byte) bool {
-	const passwordField, rolesField, optionsField = 2, 3, 4
-	var roles []string
-	user, _ := decode(message, "bbbb", func(tag int, body []byte) bool {
+// Fields of authpb.User.
+const passwordField, rolesField, optionsField = 2, 3, 4
+
+// rolesOf takes a valid authpb.User.
+func rolesOf(message []byte) (roles []string) {
+	decode(message, "bbbb", func(tag int, body []byte) bool {
 		if tag == rolesField {
 			roles = append(roles, string(body))
 		}
 		return true
 	})
+	return roles
+}
+
+// isAdministrator reports whether a user has the role root, and can log in.
+func isAdministrator(user [7]field, roles []string) bool {
 	options, _ := decode(user[optionsField].body, "v", nil)
 	usesCertificate := options[1].number != 0
 	_, hasRole := slices.BinarySearch(roles, "root") // as etcd searches

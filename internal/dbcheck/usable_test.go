@@ -62,6 +62,7 @@ func TestRootMustBeAbleToLogIn(t *testing.T) {
 	}{
 		{api.AuthUser{Name: "root", Password: []byte(hash), Roles: root}, ""},
 		{api.AuthUser{Name: "root", Options: &api.UserAddOptions{NoPassword: true}, Roles: root}, ""},
+		{api.AuthUser{Name: "root", Password: []byte(hash), Roles: []string{"root", "\xff"}}, "auth"},
 		{api.AuthUser{Name: "jane", Password: []byte(hash), Roles: root}, "auth"},
 		{api.AuthUser{Name: "root", Password: []byte(hash)}, "auth"},
 		{api.AuthUser{Name: "root", Roles: root}, "auth"},

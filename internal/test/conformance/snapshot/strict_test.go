@@ -17,6 +17,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/authpb"
@@ -61,11 +62,16 @@ func served(ctx context.Context, c *clientv3.Client) (keys int64, data string, e
 
 // sources takes one member through the states that matter to a restore. Sound ones are listed several times.
 func sources(t *testing.T, r release) (all []source) {
-	ctx, dir := t.Context(), filepath.Join(t.TempDir(), "etcd")
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	dir := filepath.Join(t.TempDir(), "etcd")
 	endpoint, stop, err := r.serve(ctx, dir)
 	defer stop()
 	c := ok(connect(ctx, ok(endpoint, err)))
 	defer c.Close()
+	for ok(c.Status(ctx, endpoint)).StorageVersion == "" { // a new member records its versions after it starts to serve
+		time.Sleep(10 * time.Millisecond)
+	}
 	add := func(name string, weight int) {
 		_, data, err := served(ctx, c)
 		s := source{name: name, from: r, snapshot: save(t, c), data: ok(data, err)} // saving also commits
@@ -96,14 +102,13 @@ func sources(t *testing.T, r release) (all []source) {
 		all = append(all, source{kind.String(), r, snapshot, withoutSum(snapshot), data})
 		ok(c.AlarmDisarm(ctx, &clientv3.AlarmMember{}))
 	}
-	previous := map[string]string{"3.6": "3.5", "3.7": "3.6"}[r.series]
-	ok(c.Downgrade(ctx, clientv3.DowngradeEnable, previous))
-	add("downgrading", 2)
-	ok(c.Downgrade(ctx, clientv3.DowngradeCancel, ""))
 	ok(c.AuthEnable(ctx))
 	c = ok(connect(ctx, endpoint))
 	defer c.Close()
 	add("authentication", 6)
+	previous := map[string]string{"3.6": "3.5", "3.7": "3.6"}[r.series]
+	ok(c.Downgrade(ctx, clientv3.DowngradeEnable, previous))
+	add("downgrading", 2)
 	return all
 }
 
