@@ -34,9 +34,10 @@ test("a file survives the way through inputs and events", async () => {
 });
 
 test("a snapshot is unpacked, and its report is that of `quorumlab snapshot check`", () => {
-  const { stdout } = spawnSync(process.env.QUORUMLAB_BIN ?? "dist/quorumlab", ["snapshot", "check", SNAPSHOT]);
-  const printed = String(stdout).replaceAll(/[\s`]+/g, " ");
   for (const file of [snapshot, gzipSync(snapshot), gzipSync(tar({ "notes.txt": bytes, "etcd/a.db": snapshot }))]) {
+    const binary = process.env.QUORUMLAB_BIN ?? "dist/quorumlab";
+    const { stdout } = spawnSync(binary, ["snapshot", "check", "-"], { input: file });
+    const printed = String(stdout).replaceAll(/[\s`]+/g, " ");
     const outcome = check(file);
     assert.deepEqual(outcome.inputs, inputsOf(snapshot));
     const [title = "", ...rest] = textOf(outcome);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { gzipSync } from "node:zlib";
+import { deflateSync, gzipSync } from "node:zlib";
 import { tar } from "../tar.ts";
 import { chooseSnapshot, showPanel } from "./panels.ts";
 import { site, Visit } from "./visit.ts";
@@ -39,9 +39,10 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   await visit.type("etcdctl get /app/token");
   await visit.shows("6042secret");
 
-  await chooseSnapshot(page, gzipSync(tar({ "old.db": file.subarray(0, 10_000), "etcd/new.db": file })));
+  await chooseSnapshot(page, deflateSync(tar({ "old.db": file.subarray(0, 10_000), "etcd/new.db": file })));
   await button("etcd/new.db").click();
   await page.getByRole("dialog").getByRole("heading", { name: "Intact: etcd/new.db in backup.db" }).waitFor();
+  await page.getByRole("dialog").getByText("also has a truncated snapshot: old.db").waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
   await button("Open the snapshot").click();
   await page.getByText("has 1 key at revision 2").waitFor();

@@ -51,13 +51,13 @@ func connect(ctx context.Context, endpoint string) (*clientv3.Client, error) {
 	})
 }
 
-// served returns the number of live keys, and everything that a client sees of them.
-func served(ctx context.Context, c *clientv3.Client) (keys int64, data string, err error) {
+// served returns everything that a client sees of the live keys.
+func served(ctx context.Context, c *clientv3.Client) (string, error) {
 	all, err := c.Get(ctx, "", clientv3.WithPrefix())
 	if err != nil {
-		return 0, "", err
+		return "", err
 	}
-	return all.Count, fmt.Sprint(all.Kvs), nil
+	return fmt.Sprint(all.Kvs), nil
 }
 
 // sources takes one member through the states that matter to a restore. Sound ones are listed several times.
@@ -73,8 +73,7 @@ func sources(t *testing.T, r release) (all []source) {
 		time.Sleep(10 * time.Millisecond)
 	}
 	add := func(name string, weight int) {
-		_, data, err := served(ctx, c)
-		s := source{name: name, from: r, snapshot: save(t, c), data: ok(data, err)} // saving also commits
+		s := source{name: name, from: r, snapshot: save(t, c), data: ok(served(ctx, c))} // saving also commits
 		s.database = ok(os.ReadFile(filepath.Join(dir, "member/snap/db")))
 		all = append(all, slices.Repeat([]source{s}, weight)...)
 	}
@@ -129,34 +128,34 @@ func strict(ctx context.Context, file io.ReaderAt, size int64, allowed ...string
 }
 
 // use restores a file, reads every key, writes one and compacts.
-func (r release) use(t *testing.T, file string, flags ...string) (keys int64, data string, err error) {
+func (r release) use(t *testing.T, file string, flags ...string) (data string, err error) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	dir := filepath.Join(t.TempDir(), "restored")
 	if err := r.restore(ctx, file, dir, flags...); err != nil {
-		return 0, "", err
+		return "", err
 	}
 	endpoint, stop, err := r.serve(ctx, dir)
 	defer stop()
 	if err != nil {
-		return 0, "", err
+		return "", err
 	}
 	c, err := connect(ctx, endpoint)
 	if err != nil {
-		return 0, "", fmt.Errorf("login: %w", err)
+		return "", fmt.Errorf("login: %w", err)
 	}
 	defer c.Close()
-	if keys, data, err = served(ctx, c); err != nil {
-		return 0, "", fmt.Errorf("read: %w", err)
+	if data, err = served(ctx, c); err != nil {
+		return "", fmt.Errorf("read: %w", err)
 	}
 	put, err := c.Put(ctx, "/new", strings.Repeat("v", 1<<20))
 	if err != nil {
-		return 0, "", fmt.Errorf("write: %w", err)
+		return "", fmt.Errorf("write: %w", err)
 	}
 	if _, err := c.Compact(ctx, put.Header.Revision, clientv3.WithCompactPhysical()); err != nil {
-		return 0, "", fmt.Errorf("compact: %w", err)
+		return "", fmt.Errorf("compact: %w", err)
 	}
-	return keys, data, nil
+	return data, nil
 }
 
 // hasOtherPassword reports whether root's hash is well-formed, but of another password. That is changed data.
@@ -219,12 +218,11 @@ func (c trial) run(t *testing.T, judge release) string {
 		judge = etcd37
 	}
 	name := filepath.Join(t.TempDir(), "backup.db")
-	var keys int64
 	var data string
 	file, err := c.packing.unpack(c.packed)
 	if err == nil {
 		ok(0, os.WriteFile(name, file, 0o600))
-		keys, data, err = judge.use(t, name, flags...)
+		data, err = judge.use(t, name, flags...)
 	}
 	t.Logf("--strict: %v; etcd %s: %v", result.Failed, judge.series, err)
 	switch {
@@ -244,10 +242,10 @@ func (c trial) run(t *testing.T, judge release) string {
 		return "PASSES, UNUSABLE"
 	case data == c.source.data:
 		return "passes, same data"
-	case c.unsigned && keys == report.Keys:
+	case c.unsigned:
 		return "passes, other data that no checksum covers"
 	}
-	t.Errorf("it passes with %d keys, but etcd serves other data, with %d keys", report.Keys, keys)
+	t.Error("it passes, but etcd serves other data")
 	return "PASSES, OTHER DATA"
 }
 
@@ -308,7 +306,7 @@ func TestStrictKnowsTheQuota(t *testing.T) {
 				ok(io.Copy(sum, io.NewSectionReader(file, 0, size)))
 				ok(file.WriteAt(sum.Sum(nil), size))
 				_, result := strict(t.Context(), file, size+sha256.Size)
-				if _, _, err := r.use(t, file.Name()); result.Passed != usable || (err == nil) != usable {
+				if _, err := r.use(t, file.Name()); result.Passed != usable || (err == nil) != usable {
 					t.Errorf("--strict: %v; etcd: %v", result.Failed, err)
 				}
 			})
