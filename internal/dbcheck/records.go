@@ -94,7 +94,7 @@ func (r *records) bucket(bucket []byte) bolt.Visit {
 // contents completes the description after the last pair.
 func (r *records) contents(db *bolt.Checker, in *input) (*Contents, error) {
 	c := r.Contents
-	c.Hash, c.Keys, c.Kubernetes = fmt.Sprintf("%x", r.hash), int64(len(r.keys.live)), r.keys.kubernetes
+	c.Hash, c.Keys, c.Kubernetes = fmt.Sprintf("%x", r.hash), int64(r.keys.live.count()), r.keys.kubernetes
 	c.Space, c.Secrets = r.keys.groups.space(c.Kubernetes), r.keys.secrets.summary()
 	var scan scanner
 	for at, size := range db.Free() {

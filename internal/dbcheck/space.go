@@ -13,41 +13,36 @@ import (
 type keySpace struct {
 	// live is indexed by a hash, so that a key costs the same whatever its length. The seed is random; with ten million
 	// keys, two of them are counted as one in about three of a million checks.
-	live       map[uint64]liveKey
+	live       liveKeys
 	seed       maphash.Seed
 	groups     groups
 	secrets    secrets
 	kubernetes bool
 }
 
-type liveKey struct {
-	bytes   uint32
-	storage storage
-	version uint16 // the low bits
-}
-
 func newKeySpace() *keySpace {
-	return &keySpace{live: map[uint64]liveKey{}, seed: maphash.MakeSeed(), groups: groups{}}
+	return &keySpace{seed: maphash.MakeSeed(), groups: groups{}}
 }
 
 // add counts a record of the given size, and moves the key's previous one to the history. It reports whether the
 // record follows from that one: a put counts the key's version up from 1, and only a live key can be deleted.
 func (k *keySpace) add(key, value []byte, version uint64, size int, tombstone bool) (follows bool) {
 	var change Group
-	hash := maphash.Bytes(k.seed, key)
-	old, wasLive := k.live[hash]
+	slot := k.live.slot(maphash.Bytes(k.seed, key))
+	old := *slot
+	wasLive := old.bytes > 0
 	if wasLive {
 		change = Group{Keys: -1, LiveBytes: -int64(old.bytes), HistoryRevisions: 1, HistoryBytes: int64(old.bytes)}
 		k.secrets.supersede(old.storage)
 	}
 	if tombstone {
 		change.add(Group{HistoryRevisions: 1, HistoryBytes: int64(size)})
-		delete(k.live, hash)
+		*slot = liveKey{hash: old.hash}
 		follows = wasLive
 	} else {
 		change.add(Group{Keys: 1, LiveBytes: int64(size)})
 		stored := k.secrets.add(key, value)
-		k.live[hash] = liveKey{uint32(size), stored, uint16(version)}
+		*slot = liveKey{old.hash, uint32(size), stored, uint16(version)}
 		follows = uint16(version) == old.version+1 || version == 0 // which only generated files have
 		k.kubernetes = k.kubernetes || stored != notSecret || isKubernetesObject(key, value)
 	}
