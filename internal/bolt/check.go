@@ -16,6 +16,7 @@ type Checker struct {
 	file    io.ReaderAt
 	seen    []bool
 	current uint64 // page
+	inexact bool   // see HasExactIndex
 }
 
 // PageError is damage that was noticed at a page. Unlike a Panic, it quotes nothing from the file.
@@ -60,6 +61,10 @@ func (c *Checker) PageBytes() int64 { return int64(c.db.pageBytes) }
 func (c *Checker) HasBothMetaPages() bool {
 	return checkMeta(c.db.file) == nil && checkMeta(c.db.file[c.db.pageBytes:]) == nil
 }
+
+// HasExactIndex reports, after Check, whether each branch has the first key of each child. With a lower key, reads work
+// and Tx.Check passes, but a write to that child adds it to the branch a second time, and a later one panics.
+func (c *Checker) HasExactIndex() bool { return !c.inexact }
 
 // Buckets calls visit with the name of each bucket, and reads none of them.
 func (c *Checker) Buckets(visit func(name []byte)) error {
@@ -151,6 +156,9 @@ func (c *Checker) load(t *tree, id uint64, depth int) ([]byte, error) {
 		parent.child > 0 && bytes.Compare(separator, keyOf(parent.page, parent.child-1)) <= 0 ||
 		countOf(page) > 0 && bytes.Compare(separator, keyOf(page, 0)) > 0 {
 		return nil, c.damage("has keys that do not match the index above it")
+	}
+	if countOf(page) > 0 && !bytes.Equal(separator, keyOf(page, 0)) {
+		c.inexact = true
 	}
 	parent.child++
 	return page, nil

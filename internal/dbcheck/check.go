@@ -264,6 +264,10 @@ func (r *Report) judge(db *bolt.Checker, buckets *buckets, records *records) {
 		r.warn(KindMetaPage, "Prefer another backup.",
 			"One of the two meta pages is invalid. etcd uses the other, which may lack the last transaction.")
 	}
+	if !db.HasExactIndex() {
+		r.warn(KindIndex, "Take a snapshot from another member, or use an earlier backup.",
+			"A key in the index of the pages is wrong. etcd can read the data, but may crash at a write or a compaction.")
+	}
 	if buckets.unknown > 0 {
 		r.warn(KindUnknownBucket, "Unless another version of etcd wrote it, prefer another backup.",
 			"The database has a bucket that etcd %s does not use.", etcdversion.Newest.Series())

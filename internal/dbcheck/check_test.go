@@ -150,6 +150,7 @@ func TestDamage(t *testing.T) {
 		{"nested bucket", with(copied, leaf+16, 1), "pages", "invalid list of keys"},
 		{"index too high", with(copied, separator+16, 1), "pages", "do not match the index"},
 		{"index too low", with(copied, separator+7, good[separator+7]-1), "pages", "do not match the index"},
+		{"first key of the index too low", with(copied, branch+16+int(le.Uint32(good[branch+16:]))+7, 0), "", `"kind":"index"`},
 		{"value", with(copied, firstKey+17, 0xff), "records", "1 invalid record, starting with the one after revision"},
 		{"member", inRoot(`"peerURLs":[`, `"peerURLs":{`), "records", "in the bucket `members`"},
 		{"version", inRoot("3.6.0", "3.6,"), "records", "in the bucket `cluster`"},

@@ -59,6 +59,7 @@ const (
 	KindSecrets       = "unencrypted-secrets"
 	KindAuth          = "auth"
 	KindMissingData   = "missing-data"
+	KindIndex         = "index"
 	KindQuota         = "quota"
 	KindWAL           = "wal"
 	KindEncryptionKey = "encryption-key"
@@ -71,6 +72,7 @@ var WarningKinds = []struct{ Kind, Meaning string }{
 	{KindArchive, "an entry that was not checked, or is a failed backup"},
 	{KindAuth, "root cannot log in, or a user's role has an invalid name"},
 	{KindEncryptionKey, "the archive has the key that decrypts the Secrets"},
+	{KindIndex, "a wrong key in bbolt's index, which can crash etcd"},
 	{KindMetaPage, "one of bbolt's two meta pages is invalid"},
 	{KindMissingData, "a bucket or a part of the history is lost"},
 	{KindNoChecksum, "a restore needs --skip-hash-check"},
