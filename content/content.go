@@ -35,15 +35,15 @@ type Lesson struct {
 // Meta is what a lesson says of itself in its front matter.
 type Meta struct {
 	Title    string `yaml:"title"`
-	Part     string `yaml:"part"`     // of the course, one of Parts, or an instructor's own; lessons of a part stand together
-	Order    int    `yaml:"order"`    // place in the course, from 1; no two lessons share one, but see Sort
-	Minutes  int    `yaml:"minutes"`  // what an average learner needs
-	Exercise string `yaml:"exercise"` // id of the exercise that belongs to it; may be absent
-	Members  int    `yaml:"members"`  // size of the world its blocks run in, 1 to 9 (3)
-	TLS      bool   `yaml:"tls"`      // members of its world speak TLS, with the certificates in certs/
-	Topology string `yaml:"topology"` // its world is one of Topologies, which says how many members there are
-	Workers  int    `yaml:"workers"`  // of the topology; 0 is its default
-	Summary  string `yaml:"summary"`  // one sentence for the course map
+	Part     string `yaml:"part"`                    // of the course, one of Parts, or an instructor's own; lessons of a part stand together
+	Order    int    `yaml:"order" fraction:"drop"`   // place in the course, from 1; no two lessons share one, but see Sort
+	Minutes  int    `yaml:"minutes" fraction:"drop"` // what an average learner needs
+	Exercise string `yaml:"exercise"`                // id of the exercise that belongs to it; may be absent
+	Members  int    `yaml:"members"`                 // size of the world its blocks run in, 1 to 9 (3)
+	TLS      bool   `yaml:"tls"`                     // members of its world speak TLS, with the certificates in certs/
+	Topology string `yaml:"topology"`                // its world is one of Topologies, which says how many members there are
+	Workers  int    `yaml:"workers"`                 // of the topology; 0 is its default
+	Summary  string `yaml:"summary"`                 // one sentence for the course map
 
 	// HiddenControls names the controls that the field `controls` omits, separated by spaces.
 	HiddenControls string `yaml:"-"`

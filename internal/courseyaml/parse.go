@@ -42,7 +42,7 @@ var versionDirective = regexp.MustCompile(`(?m)\A((?:(?:#.*)?\n)*%YAML +1\.)2\b`
 func Parse(text []byte) (root *yaml.Node, errs []Error) {
 	text = versionDirective.ReplaceAll(text, []byte("${1}1"))
 	roots, err := documents(text)
-	if err != nil && len(roots) < 2 {
+	if err != nil && (len(roots) < 2 || roots[1].Kind == yaml.ScalarNode) {
 		return nil, []Error{explainSyntax(text, err)}
 	}
 	if len(roots) == 0 {
@@ -53,8 +53,11 @@ func Parse(text []byte) (root *yaml.Node, errs []Error) {
 		r.lines = append(r.lines, []rune(line))
 	}
 	root, _ = r.resolve(roots[0], "")
-	if len(roots) > 1 {
-		r.fail(roots[1], "this starts a second YAML document, which would be ignored; remove the --- above it")
+	for _, later := range roots[1:] {
+		if later.Kind != yaml.ScalarNode { // plain text after --- is a note, and sets nothing
+			r.fail(later, "this starts a second YAML document, which would be ignored; remove the --- above it")
+			break
+		}
 	}
 	if r.endless {
 		return nil, r.errs

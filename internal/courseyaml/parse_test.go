@@ -12,6 +12,7 @@ type sample struct {
 	Check string   `yaml:"check" json:",omitempty"`
 	TLS   bool     `yaml:"tls" json:",omitempty"`
 	N     int      `yaml:"n" json:",omitempty"`
+	Order int      `yaml:"order" json:",omitempty" fraction:"drop"`
 	List  []string `yaml:"list" json:",omitempty"`
 	More  []sample `yaml:"more" json:",omitempty"`
 }
@@ -26,6 +27,7 @@ func TestSpellingsHaveTheirMeaning(t *testing.T) {
 			"n: 10", "n: 010", "n: +10", "n: '10'", "n: 0xA", "n: 0o12", "n: 0b1010", "n: 1_0", "n: 10.0", "n: 1e1",
 			"---\nn: 10\n...\n", "n: 10\n---\n", "%YAML 1.2\n---\nn: 10", "n:\t10",
 		},
+		`{"Order":2}`:          {"order: 2.5", "order: 2\n---\nNotes for the next term"},
 		`{"Title":"3.10"}`:     {"title: 3.10", "title: !!binary My4xMA=="},
 		`{"Title":"null"}`:     {"title: 'null'", "title: !!str null"},
 		`{"Title":"“A” b"}`:    {"title: “A” b"},
