@@ -14,7 +14,7 @@ import (
 const repository = realetcd.Repository("../../..")
 
 // comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
-var comparedBatches = []string{"batch-1", "batch-2", "operations-1"}
+var comparedBatches = []string{"batch-1", "batch-2", "operations-1", "operations-2"}
 
 // server/play compares the lessons on the default version, because it runs them anyway.
 func TestLabAgreesWithEtcd(t *testing.T) { compareAll(t, "scenarios,exercises") }
