@@ -32,6 +32,11 @@ var mistakes = []whyScenario{
 		typeLine("date"),
 		askWhy("!do not describe"),
 	}},
+	{"a copied data directory", recording.World{Members: 3}, []whyStep{
+		typeLine("lab stop m1; sleep 3; etcdctl put a 1; lab stop m2 m3; rm -rf m3.etcd; cp -r m2.etcd m3.etcd"),
+		typeLine("lab start m1 m3; sleep 8; lab partition m2; lab start m2; sleep 3"), // the copy leads
+		askWhy("m3 has the member ID of m2", "!no working leader", "!waiting for m3"),
+	}},
 	{"restores", recording.World{Members: 3}, []whyStep{
 		typeLine(saveAndWipe),
 		askWhy("m1, m2 and m3 have been stopped", "The data directories of m1, m2 and m3 have been empty"),

@@ -23,7 +23,7 @@ func TestApply(t *testing.T) {
 			want: "5 [{east [m1 m2]} {west [m3 m4]} {cloud [m5]}] [{[] 80000} {[east west] 4000}]",
 		},
 		{
-			sites: "Zürich=1,germanywestcentral=1 US_East.1=1", rtts: "80 ZURICH,us_east_1=4,5ms",
+			sites: "Zürich=1,germanywestcentral=1 US_East.(1)=1", rtts: "80 ZURICH,us_east_1=4,5ms",
 			want: "3 [{zurich [m1]} {germanywestcentral [m2]} {us-east-1 [m3]}] [{[] 80000} {[zurich us-east-1] 4500}]",
 		},
 		{sites: "a=2 b=m1", want: "3 [{a [m2 m3]} {b [m1]}] []"},

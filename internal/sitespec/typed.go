@@ -14,7 +14,7 @@ import (
 // Name returns the name of a site as the lab writes it: "São Paulo" and "sao_paulo" are both "sao-paulo". It does not
 // check the result. A valid name stays as it is.
 func Name(typed string) string {
-	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || r == '_' || r == '.' }
+	isSeparator := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("_.()", r) }
 	plain := strings.Map(dropAccent, strings.ToLower(typed))
 	return strings.Join(strings.FieldsFunc(plain, isSeparator), "-")
 }

@@ -84,5 +84,13 @@ test("a comparison says what only one layout survives, and at what price", () =>
     contrast(oneSite, oneSite)[0],
     "Both layouts survive the loss of any member. In both, losing one site can stop writes.",
   );
+  const needing = (site: string) => {
+    const rows = ["a", "b"].map((name) => ({ kind: "site", failure: `site ${name}`, writable: name !== site }));
+    return { ...oneSite, rows } as unknown as Report;
+  };
+  assert.deepEqual(contrast(needing("a"), needing("b")).slice(1, 3), [
+    "Only layout A survives the loss of site b.",
+    "Only layout B survives the loss of site a.",
+  ]);
   assert.deepEqual(contrast(report(3, 1, {}, false), oneSite), ["Only layout B can write without a failure."]);
 });

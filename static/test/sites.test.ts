@@ -190,10 +190,11 @@ test("names and times can be typed as people write them", () => {
   for (const [typed, want] of Object.entries(times)) {
     assert.equal(parseMillis(typed), want ?? NaN, typed);
   }
-  const site = "Zürich=1, germanywestcentral=2";
+  const site = "Zürich=1, germanywestcentral=1 US East (Ohio)=1";
   for (const rtt of ["80 ms, ZURICH,zurich=4,5 ms", "80 zürich,Zurich=4.5", "80msec,zurich,zurich=4,5"]) {
     const world = withSites({ members: 3 }, { site, rtt });
     checkWorld(world);
+    assert.equal(world.sites?.[2]?.name, "us-east-ohio");
     assert.deepEqual(world.roundTrips, [{ micros: 80_000 }, { between: ["zurich", "zurich"], micros: 4500 }], rtt);
   }
 });

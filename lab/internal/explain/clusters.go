@@ -24,7 +24,7 @@ func together(a, b *Node) bool {
 
 // clustersOf groups the running members, the largest cluster first.
 func clustersOf(nodes []*Node) (groups [][]*Node) {
-	for _, n := range nodes {
+	for _, n := range workingTwinsFirst(nodes) {
 		if n.Process == nil {
 			continue
 		}
@@ -38,6 +38,35 @@ func clustersOf(nodes []*Node) (groups [][]*Node) {
 	}
 	sorting.Stable(groups, func(a, b []*Node) int { return len(b) - len(a) })
 	return groups
+}
+
+// workingTwinsFirst reorders the running nodes that have one member ID, so that the one that takes part in the cluster is
+// grouped with the other members.
+func workingTwinsFirst(nodes []*Node) []*Node {
+	nodes = slices.Clone(nodes)
+	for i := range nodes {
+		for j := i + 1; j < len(nodes); j++ {
+			a, b := nodes[i], nodes[j]
+			if a.Process == nil || b.Process == nil || !isSameMember(a, b) {
+				continue
+			}
+			joinedAlone := b.Process.Joined() && !a.Process.Joined()
+			leadsAlone := b.Process.Leads() && !a.Process.Leads()
+			if joinedAlone || leadsAlone {
+				nodes[i], nodes[j] = b, a
+			}
+		}
+	}
+	return nodes
+}
+
+// isSameMember reports whether two nodes last ran as the same member of a cluster of several.
+func isSameMember(a, b *Node) bool {
+	if a == b || a.Last == nil || b.Last == nil || a.ID != b.ID {
+		return false
+	}
+	id := a.Last.Identity()
+	return id.ClusterID == b.Last.Identity().ClusterID && len(id.Members) > 1
 }
 
 // belongsToOtherCluster reports whether a node, which may be down, is on the member list of a running cluster other than

@@ -104,6 +104,13 @@ func (s *survey) neverStarted(name string) cause {
 		}
 	}
 	c.lead = cmp.Or(s.sharedMachine(name), c.lead)
+	if n := s.node(name); n != nil {
+		if twin := find(s.nodes, func(other *Node) bool { return isSameMember(n, other) }); twin != nil {
+			c.lead = name + " has the member ID of " + twin.Name() + ", as after a copy of its data directory. A copy " +
+				"cannot replace a member: remove the member, add it again, and start it with an empty data directory."
+			c.clause = "The member that belongs on " + name + " {is} missing"
+		}
+	}
 	return c
 }
 

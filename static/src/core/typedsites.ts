@@ -6,7 +6,7 @@ export function siteName(typed: string): string {
     .toLowerCase()
     .normalize("NFD")
     .replace(/[\u0300-\u036f]/g, "");
-  return (plain.normalize("NFC").match(/[^\s_.]+/g) ?? []).join("-");
+  return (plain.normalize("NFC").match(/[^\s_.()]+/g) ?? []).join("-");
 }
 
 const UNITS: readonly (readonly [spelling: RegExp, micros: number])[] = [

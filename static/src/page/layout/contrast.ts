@@ -16,6 +16,7 @@ export function contrast(a: Report, b: Report): string[] {
   const [pauseA = 0, pauseB = 0] = [a, b].map(longestPause);
   return [
     survival(a, b),
+    ...siteDifferences(a, b),
     text.latencies(latencyA ?? "", latencyB ?? ""),
     ...(pauseA > 0 && pauseB > 0 ? [text.pauses(pauseA, pauseB)] : []),
     text.sizes(a.members.length, b.members.length),
@@ -36,6 +37,20 @@ function survival(a: Report, b: Report): string {
     shared,
     kinds.filter((kind) => !shared.includes(kind)),
   );
+}
+
+/** Names the sites that matter to only one layout, if each has some site that it cannot lose. */
+function siteDifferences(a: Report, b: Report): string[] {
+  if (survives(a, "site") || survives(b, "site")) {
+    return [];
+  }
+  const onlyIn = (winner: Report, loser: Report): string[] =>
+    rowsOf(winner, "site")
+      .filter(({ failure, writable }) => writable && loser.rows.some((row) => row.failure === failure && !row.writable))
+      .map(({ failure }) => failure);
+  return Object.entries({ A: onlyIn(a, b), B: onlyIn(b, a) })
+    .filter(([, sites]) => sites.length > 0)
+    .map(([letter, sites]) => text.onlyOneSurvivesSites(letter, sites));
 }
 
 function rowsOf({ rows }: Report, kind: Row["kind"]): Row[] {

@@ -31,6 +31,7 @@ export class DeclarationError extends Error {
 
 /** The actions of `lab site`, which cannot name a site. */
 const ACTIONS = ["off", "on", "cut", "heal", "add", "rtt"];
+const SPACE_BEFORE_UNIT = /(?<=\d)\s+(?=([muµμ]?s|[mu]?sec|(milli|micro)?seconds?)([\s,]|$))/gi;
 
 const numbered = (prefix: string, n: number): string[] => Array.from({ length: n }, (_, i) => prefix + (i + 1));
 
@@ -52,8 +53,8 @@ export function machinesOf({ topology }: World): readonly string[] {
  * the highest one in a site.
  */
 export function withSites(world: World, declaration: Declaration): World {
-  const sites = readSites(world, entriesOf(declaration.site));
-  const roundTrips = readRoundTrips(sites, entriesOf(declaration.rtt));
+  const sites = readSites(world, withWholeNames(entriesOf(declaration.site)));
+  const roundTrips = readRoundTrips(sites, entriesOf(declaration.rtt.replace(SPACE_BEFORE_UNIT, "")));
   if (sites.length === 0) {
     return world;
   }
@@ -73,12 +74,20 @@ export function declarationOf({ sites = [], roundTrips = [] }: World): Declarati
 function entriesOf(field: string): string[] {
   return (
     field
-      .replace(/(\d)\s+(?=([muµμ]?s|[mu]?sec|(milli|micro)?seconds?)([\s,]|$))/gi, "$1") // a number and its unit
       // A comma after a count or a duration separates entries, unless it is a decimal comma.
       .replace(/((?:^|[=\s])[\d.,]*\d(?:\p{L}+|(?!,\d)))\s*,/gu, "$1 ")
       .replace(/\s*([=,])\s*/g, "$1")
       .match(/\S+/g) ?? []
   );
+}
+
+/** Joins the words of a name such as "São Paulo". A lowercase word is more likely a site that lacks its count. */
+function withWholeNames(entries: readonly string[]): string[] {
+  return entries
+    .join(" ")
+    .replace(/(?<=^| )(\p{Lu}[^ =,]* )+(?=[^ ]*=)/gu, (words) => words.replaceAll(" ", "_"))
+    .split(" ")
+    .filter((entry) => entry !== "");
 }
 
 /** A count takes the first members that no site names. */

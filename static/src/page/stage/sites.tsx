@@ -74,6 +74,8 @@ export function SiteFrames({ lab, placed, openMenu }: Props) {
 /** What a site's label has room to say about the round trips to the others. */
 type Trips = "each" | "range" | "none";
 const MAX_LISTED = 2;
+/** Longer names are those of cloud zones, which differ at their end. */
+const LONG_NAME = 16;
 /** The height of a label with a line for each round trip. */
 const LISTED_HEIGHT = 52;
 
@@ -107,7 +109,8 @@ export function SiteTag({ state, name, trips, openMenu }: TagProps) {
   return (
     <button {...opener(openMenu, { is: "site", name })} class="site-tag" title={strings.siteTitle(name, routes)}>
       <span class="visually-hidden">{strings.site} </span>
-      <strong>{name}</strong> {trouble !== "" ? note(trouble, true) : trips !== "none" && notes(state, routes, trips)}
+      <strong class={name.length > LONG_NAME ? "is-long" : undefined}>{name}</strong>{" "}
+      {trouble !== "" ? note(trouble, true) : trips !== "none" && notes(state, routes, trips)}
     </button>
   );
 }

@@ -53,7 +53,7 @@ export const text = inLocale({
     seeds: "Seeds",
   },
   notWhole: "Enter a whole number.",
-  notMillis: "Enter a time such as 80, 0.5 ms or 2 s, without a separator for thousands.",
+  notMillis: "Enter a time as one number and an optional unit, such as 23.4, 1500 ms or 2 s.",
   more: "More settings",
   test: "Test this layout",
   testBoth: "Test both layouts",
@@ -101,6 +101,8 @@ export const text = inLocale({
     ]
       .join(" ")
       .trim(),
+  onlyOneSurvivesSites: (letter: string, sites: readonly string[]) =>
+    `Only layout ${letter} survives the loss of ${sites.join(" or ")}.`,
   latencies: (a: string, b: string) => `Without a failure, a write takes ${inEach(a, b)}.`,
   pauses: (a: number, b: number) => `The longest pause was ${inEach(duration(a), duration(b))}.`,
   sizes: (a: number, b: number) =>

@@ -48,7 +48,7 @@ export const text = inLocale({
   placed: (machine: string) => `${machine} is already in a site.`,
   noMachine: (name: string, machines: readonly string[]) =>
     `There is no machine “${name.slice(0, 40)}”. The machines are ${machines.join(", ")}.`,
-  notARoundTrip: "Use a time with its unit, such as 80ms or east,west=4ms.",
+  notARoundTrip: "Use a time with its unit, such as 80ms or east,west=4ms. Write a space in a name as a hyphen.",
   onlyOneSite: (site: string, time: string) =>
     `This applies between sites, and there is only one. For the round trip within it, use ${site},${site}=${time}.`,
   noOtherPair: "Every pair of sites has its own round trip, so this one has no effect.",
