@@ -3,8 +3,10 @@ package dbcheck
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,8 +19,8 @@ import (
 type Others struct {
 	scan scanner
 
-	all, unknown, truncated, wal         nameList
-	secrets, encryptionKeys, privateKeys nameList
+	all, unknown, truncated, changed, wal nameList
+	secrets, encryptionKeys, privateKeys  nameList
 }
 
 // traits is what the search of one entry found.
@@ -31,11 +33,20 @@ type traits struct {
 // Inspect is for unpack.Options.
 func (o *Others) Inspect(e unpack.Other) {
 	var t traits
+	sum := sha256.New()
+	var storedSum []byte
 	o.scan.each(e.Content, func(window []byte, from, to int) {
 		if t.bytes == 0 && e.Snapshot {
 			if db, err := bolt.Open(window); err == nil {
 				t.databaseBytes = db.Size()
 			}
+		}
+		if t.databaseBytes > 0 {
+			part := window[from:to]
+			inDatabase := min(int64(len(part)), max(0, t.databaseBytes-t.bytes))
+			sum.Write(part[:inDatabase])
+			rest := part[inDatabase:]
+			storedSum = append(storedSum, rest[:min(len(rest), sha256.Size-len(storedSum))]...)
 		}
 		t.bytes += int64(to - from)
 		t.secrets = t.secrets || countPlainSecrets(window, from, to) > 0
@@ -55,6 +66,8 @@ func (o *Others) Inspect(e unpack.Other) {
 	switch {
 	case e.Snapshot:
 		o.truncated.addIf(t.bytes < t.databaseBytes, e.Entry)
+		endsWithSum := t.bytes == t.databaseBytes+sha256.Size
+		o.changed.addIf(endsWithSum && !bytes.Equal(sum.Sum(nil), storedSum), e.Entry)
 	case isRaftLog(name):
 		o.wal.add(e.Entry)
 	case e.Reported || t.exposes():
@@ -70,10 +83,32 @@ func (t *traits) searchText(text []byte) {
 	// The providers of an EncryptionConfiguration, as YAML or JSON, also within the state file of RKE.
 	hasProviderKey := has("secret") && has("keys") && (has("aescbc") || has("aesgcm") || has("secretbox"))
 	// k3s's server token decrypts the copy of its EncryptionConfiguration that the database has.
-	isServerToken := hasPrefix(text, "K10") && has("::server:")
-	t.encryptionKey = t.encryptionKey || hasProviderKey || isServerToken
-	t.privateKey = t.privateKey || has("PRIVATE KEY-----") || has("client-key-data")
-	t.secrets = t.secrets || hasSecretManifest(text)
+	hasServerToken := has("K10") && has("::server:")
+	hasTalosKey := has("EncryptionSecret:")
+	t.encryptionKey = t.encryptionKey || hasProviderKey || hasServerToken || hasTalosKey
+	t.privateKey = t.privateKey || slices.ContainsFunc(privateKeyMarks, has)
+	t.secrets = t.secrets || hasSecretManifest(text) || hasDumpedSecret(text)
+}
+
+// privateKeyMarks ends with "PRIVATE KEY" in base64, at each of the three offsets.
+var privateKeyMarks = []string{"PRIVATE KEY-----", "client-key-data", "UFJJVkFURSBLRV", "BSSVZBVEUgS0VZ", "QUklWQVRFIEtFW"}
+
+// The key of a Secret and the start of its value, as `etcdctl get` prints them: as text, and with -w json in base64.
+var (
+	dumpedText = regexp.MustCompile(`(?m)^/registry/secrets/\S+\r?\n([^/\s].{0,7})`)
+	dumpedJSON = regexp.MustCompile(`"L3JlZ2lzdHJ5L3NlY3JldHMv[^{}]*?"value": *"([^"]{1,10})`)
+)
+
+func hasDumpedSecret(text []byte) bool {
+	const encryptedInBase64 = "azhzOmVuYz"
+	for pattern, encrypted := range map[*regexp.Regexp]string{dumpedText: encryptedMagic, dumpedJSON: encryptedInBase64} {
+		for _, match := range pattern.FindAllSubmatch(text, -1) {
+			if !strings.HasPrefix(encrypted, string(match[1])) { // the window can end within the value
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // hasSecretManifest recognizes the YAML or JSON of a Secret that has data, and not a mere reference to one.
@@ -143,6 +178,7 @@ func (r *Report) AddArchive(found unpack.Found, o *Others) {
 		kind, message, advice string
 	}{
 		{o.truncated, KindArchive, "The archive also has a truncated snapshot: %s.", checkJob},
+		{o.changed, KindArchive, "The archive also has a snapshot whose checksum does not match: %s.", checkJob},
 		{o.unknown, KindArchive, "Not every entry was checked. These are not etcd snapshots, and could be failed backups " +
 			"or contain Secrets or keys: %s.", checkJob},
 		{o.wal, KindWAL, "The data directory's Raft log was not checked: %s. It can have later writes than the database, " +

@@ -48,6 +48,8 @@ func TestOtherEntries(t *testing.T) {
 		{"pki/ca.crt", "-----BEGIN CERTIFICATE-----", ""},
 		{"issuer.yaml", "metadata: {name: a}\nref: {kind: Secret, name: b}", ""},
 		{"older.db", good, ""},
+		{"list.txt", "/registry/secrets/n/a\n\n/registry/secrets/n/b\nk8s:enc:aescbc:v1:", ""},
+		{"dump.json", `{"kvs":[{"key":"L3JlZ2lzdHJ5L3NlY3JldHMvbi9h","version":1,"value":"azhzOmVuYzphZXNjYmM6djE6"}]}`, ""},
 		{"__MACOSX/._backup.db", "\x00\x05\x16\x07", ""},
 		{".metadata/etcd-snapshot-cp1-1790000000", "{}", ""},
 
@@ -56,6 +58,7 @@ func TestOtherEntries(t *testing.T) {
 		{"Full-00000000-00000009-1790043200", "<Error>AccessDenied</Error>", "archive"},
 		{"tuesday.db", "Error", "archive"},
 		{"tuesday", good[:3*page], "archive"},
+		{"tuesday", strings.Replace(good, "key1", "key2", 1), "archive"},
 		{"key.txt", "aHVudGVyMg==", "archive"},
 		{"enc.yaml", "\xff\xfek\x00i\x00n\x00d\x00", "archive"},
 
@@ -64,12 +67,19 @@ func TestOtherEntries(t *testing.T) {
 		{"member/wal/0-0.wal", strings.Repeat("\x00", 2*scanBytes) + protobufSecret + "hunter2", "wal unencrypted-secrets"},
 		{"older.db", string(snapshotOf(snapfile.Meta{}, "/registry/secrets/n/a=hunter2")), "unencrypted-secrets"},
 		{"all.yaml", "items:\n- data:\n    a: hunter2\n  kind: Secret\n", "unencrypted-secrets"},
+		{"dump.json", `{"kvs":[{"key":"L3JlZ2lzdHJ5L3NlY3JldHMvbi9h","version":1,"value":"aHVudGVyMg=="}]}`, "unencrypted-secrets"},
+		{"dump.txt", "/registry/secrets/n/a\nhunter2\n", "unencrypted-secrets"},
 		{"all.json", `{"kind": "Secret", "stringData": {"a": "hunter2"}}`, "unencrypted-secrets"},
 
 		{"enc.yaml", encryptionConfig, "encryption-key"},
 		{"cluster.rkestate", fmt.Sprintf(`{"encryptionConfig": %q}`, encryptionConfig), "encryption-key"},
 		{"server/token", "K10abcdef::server:hunter2\n", "encryption-key"},
 		{"pki/ca.pem", "-----BEGIN RSA PRIVATE KEY-----\nhunter2", "private-key"},
+		{"k3s/config.yaml", "token: K10abcdef::server:hunter2\n", "encryption-key"},
+		{"talos.yaml", "secretboxEncryptionSecret: hunter2", "encryption-key"},
+		{"a.yaml", "key: LS0tLS1CRUdJTiBFQyBQUklWQVRFIEtFWS0tLS0tCg==", "private-key"},
+		{"b.yaml", "key: LS0tLS1CRUdJTiBSU0EgUFJJVkFURSBLRVktLS0tLQo=", "private-key"},
+		{"c.yaml", "key: LS0tLS1CRUdJTiBFRDI1NTE5IFBSSVZBVEUgS0VZLS0tLS0K", "private-key"},
 		{"admin.conf", "client-key-data: hunter2", "private-key"},
 	} {
 		r := checkTar(t, "backup.db", good, test.name, test.content)
