@@ -80,6 +80,7 @@ func (r *rendering) meta(data *frontmatter.Data) Meta {
 	if !fields.Sites.IsZero() || !fields.RTT.IsZero() {
 		r.placeSites(&meta, sized, fields.Sites, fields.RTT)
 	}
+	r.noteFrontMatter(text, meta.Part)
 	r.page.formerAnchors = fields.Anchors
 	meta.HiddenControls = strings.Join(r.hiddenControls(fields.Controls), " ")
 	r.checkMeta(&meta)

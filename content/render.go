@@ -30,11 +30,11 @@ type Page struct {
 
 	Questions []Question // the marked ones, in order
 
-	linkedImages     []Link            // those of Links that are images
-	unparsedImages   []int             // their lines
-	unparsedHeadings []int             // their lines
-	predictions      []asked           // for Check
-	formerAnchors    map[string]string // the current anchor for each former one
+	linkedImages   []Link            // those of Links that are images
+	unparsedImages []int             // their lines
+	warnings       Problems          // found while rendering; see Warnings
+	predictions    []asked           // for Check
+	formerAnchors  map[string]string // the current anchor for each former one
 }
 
 // Heading is one line of a table of contents.

@@ -4,9 +4,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/alecthomas/chroma/v2/lexers"
 	"github.com/yuin/goldmark/ast"
+
+	"quorumlab/internal/courseyaml"
 )
 
 // Warnings lists what the page probably does not show as its author intended, including its [Page.ImageWarnings].
@@ -22,8 +25,8 @@ func (p *Page) Warnings(file string) Problems {
 				"because only `sh` runs; use `sh` without prompts, `sh norun`, or `text` for output"})
 		}
 	}
-	for _, line := range p.unparsedHeadings {
-		problems = append(problems, Problem{file, line, "this heading is shown as text: put a regular space after ##"})
+	for _, w := range p.warnings {
+		problems = append(problems, Problem{file, w.Line, w.Text})
 	}
 	slices.SortStableFunc(problems, func(a, b Problem) int { return a.Line - b.Line })
 	return problems
@@ -41,11 +44,34 @@ func isShell(language string) bool {
 // unparsedHeading matches a heading whose space is missing, or is a no-break space.
 var unparsedHeading = regexp.MustCompile(`^#{2,6}[^#\s]`)
 
+// unparsedCallout matches the marker of a callout after a no-break space.
+var unparsedCallout = regexp.MustCompile(`^[\x{a0}\x{202f}]+\[![A-Z]+\]`)
+
+func (r *rendering) warn(line int, text string) {
+	r.page.warnings = append(r.page.warnings, Problem{r.file, line, text})
+}
+
+// noteFrontMatter warns of YAML that is probably misread, and of a part that differs from a built-in one only in spelling.
+func (r *rendering) noteFrontMatter(text []byte, part string) {
+	for _, w := range courseyaml.Warnings(text) {
+		r.warn(w.Line+1, "front matter: "+w.Text)
+	}
+	plain := strings.TrimFunc(part, func(r rune) bool { return !unicode.IsLetter(r) })
+	for _, builtIn := range Parts {
+		if part != builtIn && strings.EqualFold(plain, builtIn) {
+			r.warn(1, "part: this starts a new part; for the built-in one, write exactly "+builtIn)
+		}
+	}
+}
+
 func (r *rendering) noteUnparsedHeadings(paragraph ast.Node) {
 	for i := range paragraph.Lines().Len() {
 		line := paragraph.Lines().At(i)
 		if unparsedHeading.Match(line.Value(r.source)) {
-			r.page.unparsedHeadings = append(r.page.unparsedHeadings, r.lineAt(line.Start))
+			r.warn(r.lineAt(line.Start), "this heading is shown as text: put a regular space after ##")
+		}
+		if unparsedCallout.Match(line.Value(r.source)) {
+			r.warn(r.lineAt(line.Start), "this callout is shown as text: replace the no-break space after > with a regular one")
 		}
 	}
 }

@@ -73,7 +73,8 @@ func DirsWith(files fs.FS, name string) (dirs []string) {
 func Resembles(name, wanted string) bool {
 	name = strings.TrimSuffix(strings.ToLower(strings.TrimSpace(name)), ".txt")
 	name = strings.NewReplacer(".markdown", ".md", ".yml", ".yaml").Replace(name)
-	return name == wanted || name == wanted+path.Ext(wanted)
+	singular := strings.Replace(wanted, "s.", ".", 1) // track.yaml
+	return name == wanted || name == singular || name == wanted+path.Ext(wanted)
 }
 
 // Lookalikes lists the paths in dir that resemble a name, unless dir has that exact name.

@@ -72,6 +72,7 @@ func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 		"more: [&x {<<: *x}]":            "1: the alias *x must follow the end",
 		"<<: a":                          "1: <<: expected an alias of a mapping",
 		bomb:                             "5: aliases may add at most 128 KiB",
+		"list: [a,\u00a0b]":              "1: this is a no-break space (U+00A0)",
 		"list: [“a”]":                    "1: “ is a curly quote",
 		"title:\u00a0A\nn: 1":            "1: this is a no-break space (U+00A0)",
 		"title:\u00a0A":                  "1: this is a no-break space (U+00A0)",

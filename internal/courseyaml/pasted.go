@@ -41,8 +41,11 @@ func (r *resolver) checkPasted(n *yaml.Node, field string) {
 	if strings.ContainsRune(curlyQuotes, first) && !slices.Contains(proseFields, field) {
 		r.fail(n, `%c is a curly quote, which YAML reads as part of the text; replace it with a straight quote (")`, first)
 	}
-	if falseItem.MatchString(n.Value) {
+	switch {
+	case falseItem.MatchString(n.Value):
 		r.fail(n, "this is not a list item, because the space next to its - is not a regular one")
+	case strings.ContainsRune(noBreakSpaces, first) && !slices.Contains(proseFields, field):
+		r.fail(n, "this value starts with a space that YAML does not remove")
 	}
 }
 

@@ -34,6 +34,8 @@ func explainSyntax(text []byte, err error) Error {
 	switch {
 	case bytes.HasPrefix(text, []byte("```")):
 		return Error{Line: 1, Text: "this is a Markdown code fence; remove it, and the one at the end"}
+	case bytes.HasPrefix(text, []byte(`{\rtf`)):
+		return Error{Line: 1, Text: "this file is rich text (RTF); save it as plain text"}
 	case strings.Contains(message, "mapping values"):
 		message += "; check the indentation, and put quotes around a value that contains a colon"
 	case strings.Contains(message, "expected key"), strings.Contains(message, "expected '-'"):

@@ -25,6 +25,7 @@ func TestSyntaxErrors(t *testing.T) {
 		{"a: 1\nallow: {delete: [*]} # all\n", 2, "starts with * or &"},
 		{"a: 1\nb:\n  c: 1\n  d: 2\n e: 3\n", 5, "did not find expected key; check the indentation"},
 		{"steps:\n  - id: a\n   hold: 5s\n", 3, "check the indentation"},
+		{"{\\rtf1\\ansi\n{\\fonttbl\\f0 Helvetica;}\nname: A\\\n}", 1, "save it as plain text"},
 		{"```yaml\na: 1\n```\n", 1, "the one at the end"},
 		{"a: 1\nb: \"open\nc: 1\n", 2, "unexpected end of stream"},
 		{"a: b: c\n" + strings.Repeat("\n", 5000), 1, "a value that contains a colon"},

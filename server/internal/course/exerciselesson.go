@@ -14,6 +14,7 @@ import (
 	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/internal/coursefs"
+	"quorumlab/internal/courseyaml"
 	"quorumlab/internal/savedtext"
 	"quorumlab/server/internal/console"
 )
@@ -92,11 +93,19 @@ func undecodedFiles(e *exercises.Exercise) (warnings content.Problems) {
 	return warnings
 }
 
+func yamlWarnings(e *exercises.Exercise) (warnings content.Problems) {
+	text, _ := fs.ReadFile(coursefs.Dir(e.Dir), filepath.Base(e.File())) // the exercise has loaded
+	for _, w := range courseyaml.Warnings(text) {
+		warnings = append(warnings, content.Problem{File: e.File(), Line: w.Line, Text: w.Text})
+	}
+	return warnings
+}
+
 // WarnOfTasks reports what a site would say about the tasks. It fails nothing, because `play` needs no site.
 func WarnOfTasks(out io.Writer, all []*exercises.Exercise) {
 	for _, e := range all {
 		if !IsBuiltIn(e) {
-			console.Warn(out, append(ignoredInExercise(e.Dir), undecodedFiles(e)...))
+			console.Warn(out, slices.Concat(ignoredInExercise(e.Dir), undecodedFiles(e), yamlWarnings(e)))
 		}
 		if e.Kind == exercises.Incident { // most of its task is built in
 			continue
