@@ -36,6 +36,8 @@ var mistakes = []whyScenario{
 		typeLine("lab stop m1; sleep 3; etcdctl put a 1; lab stop m2 m3; rm -rf m3.etcd; cp -r m2.etcd m3.etcd"),
 		typeLine("lab start m1 m3; sleep 8; lab partition m2; lab start m2; sleep 3"), // the copy leads
 		askWhy("m3 has the member ID of m2", "!no working leader", "!waiting for m3"),
+		typeLine("lab heal; lab kill m3; sleep 5"),
+		askWhy("m3 has the member ID of m2"),
 	}},
 	{"restores", recording.World{Members: 3}, []whyStep{
 		typeLine(saveAndWipe),

@@ -104,14 +104,17 @@ func (s *survey) neverStarted(name string) cause {
 		}
 	}
 	c.lead = cmp.Or(s.sharedMachine(name), c.lead)
-	if n := s.node(name); n != nil {
-		if twin := find(s.nodes, func(other *Node) bool { return isSameMember(n, other) }); twin != nil {
-			c.lead = name + " has the member ID of " + twin.Name() + ", as after a copy of its data directory. A copy " +
-				"cannot replace a member: remove the member, add it again, and start it with an empty data directory."
-			c.clause = "The member that belongs on " + name + " {is} missing"
-		}
+	if twin := s.twinOf(s.node(name)); twin != nil {
+		c.lead = name + " has the member ID of " + twin.Name() + ", as after a copy of its data directory. A copy " +
+			"cannot replace a member: remove the member, add it again, and start it with an empty data directory."
+		c.clause = "The member that belongs on " + name + " {is} missing"
 	}
 	return c
+}
+
+// twinOf returns another node that last ran as the same member, or nil. n may be nil.
+func (s *survey) twinOf(n *Node) *Node {
+	return find(s.nodes, func(other *Node) bool { return n != nil && isSameMember(n, other) })
 }
 
 // sharedMachine explains a new member whose peer URL leads to the machine of a working one.

@@ -144,7 +144,7 @@ func (s *survey) seatOf(m *api.Member) *seat {
 	case n.ID != m.ID && (n.Process != nil || n.Exit == member.ReasonRemoved || !n.hasFailed() && n.Last != nil &&
 		!n.Last.Inspect().HasMember(m.ID) && n.Last.Identity().ClusterID == s.reference.Identity().ClusterID):
 		one.absent = []cause{s.neverStarted(one.name)}
-	case n.ID != m.ID && n.Dir != nil && n.Dir.Check() != nil: // the log of its predecessor
+	case n.ID != m.ID && (n.Dir != nil && n.Dir.Check() != nil || s.twinOf(n) != nil): // the log of another member
 		one.absent = append(s.whyDown(n), s.neverStarted(one.name))
 	default:
 		one.absent = s.whyDown(n)
