@@ -10,8 +10,8 @@ import (
 
 var (
 	scriptFields = []string{"start", "fault", "scenario", "check", "confirm"}
-	// A curly quote that begins a word in a script, before any straight quote or comment on its line.
-	curlyInScript = regexp.MustCompile(`^[^"'#]*(^|[ =])[“‘„]`)
+	// A curly quote that begins a word in a script, outside straight quotes and comments.
+	curlyInScript = regexp.MustCompile(`^(?:[^"'#]|"[^"]*"|'[^']*')*(^|[ =])[“‘„]`)
 	// A comment without a space, as in "Member #2", is more likely a part of the text.
 	attachedComment = regexp.MustCompile(`^#[^\s#]`)
 )

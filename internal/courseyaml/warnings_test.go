@@ -8,12 +8,12 @@ import (
 
 func TestWarnings(t *testing.T) {
 	for text, want := range map[string]string{
-		"never:\n- say: Member #2 is down":                "2: say: YAML drops the text from # on",
-		"start: |\n  true\n  etcdctl put city “Oslo”\n":   "3: start: the shell reads a curly quote",
-		"steps:\n- check: expect “The key” etcdctl get a": "2: check: the shell reads a curly quote",
-		"say: 'Member #2 is down'":                        "",
-		"title: A # draft\nminutes: 5 #estimate":          "",
-		"start: echo 'a “b”' # “c”":                       "",
+		"never:\n- say: Member #2 is down":              "2: say: YAML drops the text from # on",
+		"start: |\n  true\n  etcdctl put city “Oslo”\n": "3: start: the shell reads a curly quote",
+		"steps:\n- check: expect 'The key' “Jane” a":    "2: check: the shell reads a curly quote",
+		"say: 'Member #2 is down'":                      "",
+		"title: A # draft\nminutes: 5 #estimate":        "",
+		"start: echo 'a “b”' # “c”":                     "",
 	} {
 		got := ""
 		for _, w := range Warnings([]byte(text)) {
