@@ -142,3 +142,24 @@ func Field(mapping *yaml.Node, name string) *yaml.Node {
 	}
 	return mapping
 }
+
+// IsUnrelated reports whether a text is YAML for another program, such as Ansible's site.yml. It is if it parses, and is
+// not a mapping with one of the fields or, if inList is set, a list with such a mapping.
+func IsUnrelated(text []byte, inList bool, fields ...string) bool {
+	root, _ := Parse(text) // what another program allows is no error here
+	if root == nil {
+		return false
+	}
+	mappings := []*yaml.Node{root}
+	if inList && root.Kind == yaml.SequenceNode {
+		mappings = root.Content
+	}
+	for _, mapping := range mappings {
+		for _, name := range fields {
+			if Field(mapping, name) != mapping {
+				return false
+			}
+		}
+	}
+	return WithCause(text, []Error{{}})[0].Text == "" // an invisible character can hide every field
+}

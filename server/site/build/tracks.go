@@ -65,6 +65,9 @@ func (b *builder) loadTracks() error {
 		if err != nil {
 			return err
 		}
+		if file != tracksFile && courseyaml.IsUnrelated(text, true, "steps") {
+			continue
+		}
 		if err := b.parseTracks(path.Join(dir.Name, file), text, dir.Own); err != nil {
 			return err
 		}
