@@ -4,10 +4,8 @@ package sso
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"net/url"
-	"strings"
 	"sync"
 	"time"
 
@@ -40,9 +38,6 @@ type discovered struct {
 	keys oidc.KeySet
 	at   time.Time
 }
-
-// userInfoTimeout is short, because a sign-in continues without the response.
-const userInfoTimeout = 5 * time.Second
 
 // Result is who has signed in, and what that was concluded from.
 type Result struct {
@@ -143,26 +138,6 @@ func (p *Provider) Exchange(ctx context.Context, base, code string, proof idtoke
 	}
 	result.Identity = p.Policy().Identify(result.Token, result.UserInfo)
 	return result, nil
-}
-
-// readUserInfo fails only if the response is about someone else; see OpenID Connect Core, section 5.3.2. People whom the
-// server knows need no profile, and must not depend on this endpoint.
-func (r *Result) readUserInfo(ctx context.Context, d *discovered, access *oauth2.Token, subject string) error {
-	ctx, cancel := context.WithTimeout(withClient(ctx), userInfoTimeout)
-	defer cancel()
-	info, err := d.UserInfo(ctx, oauth2.StaticTokenSource(access))
-	switch {
-	case err != nil: // the provider's text can quote the token
-		text := strings.ReplaceAll(err.Error(), access.AccessToken, "…")
-		r.UserInfoProblem = fmt.Sprintf("UserInfo could not be read: %.200s", text)
-	case info.Subject == "":
-		r.UserInfoProblem = "UserInfo was ignored, because its claim sub is missing"
-	case info.Subject != subject:
-		return idtoken.Refuse(idtoken.Untrusted, "the claim sub of UserInfo differs from that of the ID token")
-	default:
-		return info.Claims(&r.UserInfo) // the library has already parsed them
-	}
-	return nil
 }
 
 // exchangeRefusal omits the provider's description, which can quote the code or the client secret.
