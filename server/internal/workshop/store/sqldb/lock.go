@@ -28,7 +28,9 @@ func LockDirectory(ctx context.Context, folder string) (release func(), err erro
 	if err := datadir.Ensure(path); err != nil {
 		return nil, fmt.Errorf("--data: %w", err)
 	}
-	db, err := sql.Open("sqlite", datadir.SQLiteURI(path, url.Values{"_pragma": {"busy_timeout(1000)"}}))
+	// Without a journal on disk, the lock needs no free space. Only its holder may release the reserve.
+	pragmas := url.Values{"_pragma": {"busy_timeout(1000)", "journal_mode(MEMORY)"}}
+	db, err := sql.Open("sqlite", datadir.SQLiteURI(path, pragmas))
 	if err != nil {
 		return nil, err
 	}

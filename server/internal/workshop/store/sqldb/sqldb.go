@@ -61,6 +61,9 @@ func Open(ctx context.Context, folder string) (*DB, error) {
 	backup, err := Migrate(ctx, write, path)
 	if isDamaged(err) {
 		err = fmt.Errorf("the database is damaged; replace it with `quorumlab class restore`: %w", err)
+	} else if err != nil && space.Free() < logSpace {
+		err = fmt.Errorf("the disk is full and the reserve is used up; free at least %s there, and start again: %w",
+			workshop.FormatSize(MinFree), err)
 	} else if err != nil && ctx.Err() != nil { // each migration is one transaction
 		err = fmt.Errorf("interrupted while opening or migrating; nothing is lost, so start again: %w", ctx.Err())
 	}
