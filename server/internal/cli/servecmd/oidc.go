@@ -3,7 +3,9 @@ package servecmd
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 
@@ -13,7 +15,11 @@ import (
 	"quorumlab/server/internal/sso"
 )
 
-const oidcSecretVariable = "QUORUMLAB_OIDC_CLIENT_SECRET"
+const (
+	oidcSecretVariable = "QUORUMLAB_OIDC_CLIENT_SECRET"
+	// oidcCredential is the name under which quorumlab.service passes /etc/quorumlab/oidc-secret.
+	oidcCredential = "oidc-secret"
+)
 
 // oidcOptions has no flag for the secret itself, which other users could read in the process list.
 type oidcOptions struct {
@@ -26,7 +32,8 @@ func (o *oidcOptions) register(flags *pflag.FlagSet) {
 	flags.StringVar(&o.issuer, "oidc-issuer", "", "let people sign in with the OpenID Connect provider at this `URL`")
 	flags.StringVar(&o.clientID, "oidc-client-id", "", "this server's client `ID` at the provider")
 	flags.StringVar(&o.secretFile, "oidc-client-secret-file", "",
-		"`FILE` that contains the client secret (default: the value of $"+oidcSecretVariable+")")
+		"`FILE` that contains the client secret (default: the value of $"+oidcSecretVariable+
+			", or else systemd's credential "+oidcCredential+")")
 	flags.StringSliceVar(&o.instructors, "oidc-instructor", nil,
 		"give this verified email `ADDRESS`, or everyone at @DOMAIN, an instructor account when they sign in")
 	flags.BoolVar(&o.trustEmail, "oidc-trust-email", false,
@@ -55,19 +62,40 @@ func (o *oidcOptions) provider(hasWorkshops bool) (*sso.Provider, error) {
 			return nil, fmt.Errorf("--oidc-instructor: expected an email address or @DOMAIN, not %q", allowed)
 		}
 	}
-	secret := os.Getenv(oidcSecretVariable)
-	if o.secretFile != "" {
-		text, err := os.ReadFile(o.secretFile)
-		if err != nil {
-			return nil, fmt.Errorf("--oidc-client-secret-file: %w", err)
-		}
-		secret = strings.TrimPrefix(string(text), "\ufeff")
-	}
-	if secret = strings.TrimSpace(secret); secret == "" || strings.ContainsAny(secret, "\n\x00") {
-		return nil, errors.New("--oidc-issuer requires the client secret, as one line of UTF-8 in --oidc-client-secret-file or in $" +
-			oidcSecretVariable)
+	secret, err := o.secret()
+	if err != nil {
+		return nil, err
 	}
 	return &sso.Provider{
 		Issuer: o.issuer, ClientID: o.clientID, ClientSecret: secret, Instructors: o.instructors, TrustEmail: o.trustEmail,
 	}, nil
+}
+
+// secret reads the client secret from the flag's file, the environment or systemd's credentials, in that order.
+func (o *oidcOptions) secret() (string, error) {
+	secret := os.Getenv(oidcSecretVariable)
+	credentials := os.Getenv("CREDENTIALS_DIRECTORY")
+	switch {
+	case o.secretFile != "":
+		text, err := os.ReadFile(o.secretFile)
+		if errors.Is(err, fs.ErrPermission) && credentials != "" {
+			err = fmt.Errorf("%w; under systemd, remove this flag and put the secret in /etc/quorumlab/oidc-secret", err)
+		}
+		if err != nil {
+			return "", fmt.Errorf("--oidc-client-secret-file: %w", err)
+		}
+		secret = string(text)
+	case secret == "" && credentials != "":
+		text, err := os.ReadFile(filepath.Join(credentials, oidcCredential))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return "", fmt.Errorf("the client secret of --oidc-issuer: %w", err)
+		}
+		secret = string(text)
+	}
+	secret = strings.TrimSpace(strings.TrimPrefix(secret, "\ufeff"))
+	if secret == "" || strings.ContainsAny(secret, "\n\x00") {
+		return "", errors.New("--oidc-issuer requires the client secret, as one line of UTF-8 in " +
+			"--oidc-client-secret-file, in $" + oidcSecretVariable + " or, under systemd, in /etc/quorumlab/oidc-secret")
+	}
+	return secret, nil
 }

@@ -30,6 +30,20 @@ func TestOIDCFlags(t *testing.T) {
 			t.Errorf("want an error with %q, got %v", want, err)
 		}
 	}
+	t.Setenv("CREDENTIALS_DIRECTORY", dir)
+	credited := oidcOptions{issuer: issuer, clientID: "id"}
+	file(oidcCredential, "\n") // the unit's default
+	if _, err := credited.provider(true); err == nil || !strings.Contains(err.Error(), "/etc/quorumlab/oidc-secret") {
+		t.Errorf("want an error that names the file, got %v", err)
+	}
+	file(oidcCredential, "from systemd\n")
+	if p, err := credited.provider(true); err != nil || p.ClientSecret != "from systemd" {
+		t.Errorf("want the credential, got %v", err)
+	}
+	unit, err := os.ReadFile("../../../cmd/release/quorumlab.service")
+	if want := "\nLoadCredential=" + oidcCredential + ":/etc/quorumlab/oidc-secret\n"; !strings.Contains(string(unit), want) {
+		t.Errorf("quorumlab.service lacks %q: %v", want, err)
+	}
 	t.Setenv(oidcSecretVariable, "from the environment")
 	for want, path := range map[string]string{"from the environment": "", "from a file": file("one", "\ufefffrom a file\r\n")} {
 		options := oidcOptions{issuer: issuer, clientID: "id", secretFile: path}
