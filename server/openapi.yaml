@@ -767,6 +767,14 @@ components:
               minutes: { type: integer }
               report: { type: string, description: "The address of an exam task's report, once the learner may see it." }
               setAside: { type: boolean, description: "While results are withheld: a run of this sealed task waits for staff." }
+              queue:
+                description: Present while a submitted run waits for its result, unless results are withheld or the run is postponed.
+                type: object
+                required: [position, text]
+                properties:
+                  position: { type: integer, description: "From 1, among the runs of all workshops that wait or are being graded." }
+                  seconds: { type: integer, description: An estimate of the remaining wait. Missing if the graders' speed is unknown. }
+                  text: { type: string, description: The same in words. }
         exam:
           description: Present if the workshop includes the exam.
           type: object

@@ -10,7 +10,7 @@ import { strings } from "../strings.ts";
 import { type Reply, randomId } from "./api.ts";
 import { keepCopy } from "./copies.ts";
 import { member, OLD_QUEUE, OUTBOX, oldQueueOwner } from "./member.ts";
-import { itemOf, refreshStatus, unknownMember } from "./status.ts";
+import { itemOf, queueStatus, refreshStatus, unknownMember } from "./status.ts";
 import { deliver, type Payload, type Upload } from "./upload.ts";
 
 const RETRY_MS = 5_000;
@@ -150,8 +150,13 @@ function problemOf({ status, body, error }: Reply<unknown>): Problem | null {
   return { text: strings.uploadOffline, retryMs: RETRY_MS };
 }
 
-/** Describes where the learner's work on an item is. It is empty if there is none. */
+/** Describes where the learner's work on an item is, with its place in the grading queue. It is empty if there is none. */
 export function workStatus(key: string): string {
+  return `${steadyStatus(key)} ${queueStatus(key)}`.trim();
+}
+
+/** Is `workStatus` without the place in the queue, for live regions. */
+export function steadyStatus(key: string): string {
   if (unknownMember.value) {
     return strings.workStateTexts.unknown;
   }

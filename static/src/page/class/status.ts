@@ -22,6 +22,8 @@ export interface Item {
   readonly report?: string;
   /** While results are withheld: some of its inputs count only if staff accept them. */
   readonly setAside?: boolean;
+  /** While a submitted run waits for its result. */
+  readonly queue?: { readonly text: string };
 }
 
 export interface ExamStatus {
@@ -97,6 +99,15 @@ export async function refreshStatus(path = "runs", body?: unknown): Promise<Repl
 
 export function itemOf(key: string): Item | undefined {
   return status.value?.items.find((item) => item.key === key);
+}
+
+/**
+ * Describes the place of an item's run in the grading queue. It is empty if the place may be out of date. It changes
+ * every few seconds, so keep it out of live regions.
+ */
+export function queueStatus(key: string): string {
+  const isCurrent = connection.value === "connected" && status.value?.received !== undefined;
+  return isCurrent ? (itemOf(key)?.queue?.text ?? "") : "";
 }
 
 export const pageOf = ({ page, url }: Item): string => page ?? url;

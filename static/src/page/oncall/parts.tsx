@@ -1,7 +1,8 @@
 /** Components that several views of the on-call page share. */
 
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { workStatus } from "../class/outbox.ts";
+import { steadyStatus } from "../class/outbox.ts";
+import { queueStatus } from "../class/status.ts";
 import { copier } from "../copying.ts";
 import { linked } from "../site.ts";
 import { text } from "../strings/oncall.ts";
@@ -32,6 +33,7 @@ export function Byline({ shift, identity }: { shift: Shift; identity: Identity }
   }, [number]);
   // With the number, a learner could preview the debrief of a graded incident.
   const secret = workshop !== null && shift.lab.concealed.value;
+  const place = workshop === null ? "" : queueStatus(shift.item);
   return (
     <div class="incident-byline">
       <p class="eyebrow" ref={name}>
@@ -41,9 +43,10 @@ export function Byline({ shift, identity }: { shift: Shift; identity: Identity }
         <span ref={tools} />
       ) : (
         <p class="work-status" role="status">
-          {workshop.work.moved.value ? strings.movedAway : workStatus(shift.item)}
+          {workshop.work.moved.value ? strings.movedAway : steadyStatus(shift.item)}
         </p>
       )}
+      {place !== "" && <p class="work-status">{place}</p>}
       {workshop?.work.moved.value && <Button label={strings.goOnHere} kind="is-small" act={() => location.reload()} />}
     </div>
   );

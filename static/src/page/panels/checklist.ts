@@ -6,7 +6,7 @@ import { acceptsCheck, isProgramRun } from "../../core/spec.ts";
 import type { ExerciseView, StepView, Verdict } from "../../core/state.ts";
 import { regradedSpecs } from "../class/corrected.ts";
 import type { WorkshopLesson } from "../class/lesson.ts";
-import { workStatus } from "../class/outbox.ts";
+import { steadyStatus } from "../class/outbox.ts";
 import { allowed, isAssigned } from "../class/room.ts";
 import type { ExerciseConfig, LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
@@ -80,7 +80,7 @@ export class Checklist {
   /** The result on the workshop's server, after an explanation if a correction can make it differ from the page's. */
   get serverResult(): string {
     const spec = this.run === null ? undefined : this.lab.journal.recording()?.exercise?.sha256;
-    const status = workStatus(this.exercise.id);
+    const status = steadyStatus(this.exercise.id);
     return regradedSpecs.value.has(spec ?? "") ? `${strings.checksPredateCorrection} ${status}` : status;
   }
 

@@ -2,6 +2,7 @@
 
 import type { ExerciseView } from "../../core/state.ts";
 import { allowed } from "../class/room.ts";
+import { queueStatus } from "../class/status.ts";
 import { strings } from "../strings.ts";
 import type { Checklist } from "./checklist.ts";
 import { withCode } from "./code.tsx";
@@ -68,7 +69,7 @@ function WorkshopNote({ list }: { list: Checklist }) {
     return null;
   }
   if (!workshop.work.moved.value) {
-    return <p class="work-status">{list.serverResult}</p>;
+    return <p class="work-status">{`${list.serverResult} ${queueStatus(list.exercise.id)}`.trim()}</p>;
   }
   return (
     <p class="exercise-moved" role="status">

@@ -1,7 +1,7 @@
 /** The card of a passed exercise: how well it went, and the one next step. */
 
 import type { Verdict } from "../../core/state.ts";
-import { listUrl, nextItem, pageOf } from "../class/status.ts";
+import { listUrl, nextItem, pageOf, queueStatus } from "../class/status.ts";
 import { trackPosition } from "../course/trackpage.ts";
 import type { ExerciseProgress } from "../progress.ts";
 import { at } from "../site.ts";
@@ -13,6 +13,7 @@ import { Reigns } from "./reigns.tsx";
 export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict }) {
   const shared = list.shared.value;
   const next = shared ? null : nextOf(list);
+  const place = queueStatus(list.exercise.id);
   return (
     <section class="moment verdict is-passed" aria-labelledby="checklist-title">
       <div class="moment-word">
@@ -31,6 +32,7 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
         {shared && <p>{strings.sharedResult}</p>}
         {isBest(verdict, list.before) && <p>{strings.newBest}</p>}
         {list.workshop && <p role="status">{list.serverResult}</p>}
+        {list.workshop && place !== "" && <p>{place}</p>}
       </div>
       <div class="moment-run">
         <Score list={list} verdict={verdict} />

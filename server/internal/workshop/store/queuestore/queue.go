@@ -23,6 +23,7 @@ const (
 // SQL expressions on submissions.
 var (
 	totalHandicap = fmt.Sprintf("(handicap + unfinished * %d)", workshop.UnfinishedHandicap.Microseconds())
+	gradingOrder  = " ORDER BY ready_at + " + totalHandicap + ", sent, id"
 	// IsStalled matches the runs that staff should know about.
 	IsStalled = fmt.Sprintf("state IN ('failed', 'waiting') AND postponed >= %d", MaxFailures)
 )
@@ -52,7 +53,7 @@ func nextRun(
 		}
 		return found
 	}, "SELECT id, learner, exercise, lab, postponed, failures, sent, "+totalHandicap+" FROM submissions"+
-		" WHERE state = 'waiting' AND "+where+" ORDER BY ready_at + "+totalHandicap+", sent, id", args...)
+		" WHERE state = 'waiting' AND "+where+gradingOrder, args...)
 	switch {
 	case errors.Is(err, found):
 		return run, nil

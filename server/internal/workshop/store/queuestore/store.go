@@ -9,6 +9,8 @@ import (
 type Store struct {
 	db   *sqldb.DB
 	jobs *jobs.Queue // nil on SQLite
+
+	observed observedQueue
 }
 
 // New returns the queue of a database. On PostgreSQL, it is shared with other processes.

@@ -25,6 +25,8 @@ type ItemProgress struct {
 	Report   string  `json:"report,omitempty"` // its address, if the learner can open it
 	SetAside bool    `json:"setAside,omitempty"`
 
+	Queue *workshop.QueuePlace `json:"queue,omitempty"` // while a submitted run waits for its result
+
 	Heading string             `json:"-"` // on the first item of a section
 	Missing bool               `json:"-"` // from the server's course
 	Dates   scoring.Window     `json:"-"`
@@ -64,6 +66,13 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, Result: st,
 			SetAside: st.SetAside, Missing: it.missing,
+		}
+		if forLearner && st.Waiting > 0 && !st.Withheld {
+			places, err := c.Store.Queue.Places(c.Ctx(), l)
+			if err != nil {
+				return nil, err
+			}
+			line.Queue = places[it.ID]
 		}
 		if it.Kind == workshop.ExamItem && w.ExamAwaitsDates() && !l.Trial {
 			line.Open, line.Dates = false, scoring.Window{}
