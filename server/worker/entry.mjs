@@ -2,6 +2,7 @@
 // negotiation. NAME.wasm.br gets a Content-Encoding header if the client accepts brotli. NAME.wasm.gz is sent unchanged.
 
 import worker from "../../dist/worker/worker.mjs";
+import { answerHealthCheck } from "./health.mjs";
 
 const lab = /^(\/assets\/lab-[0-9a-f]+\.wasm)(\.br|\.gz)?$/;
 
@@ -14,6 +15,10 @@ function form(request) {
 export default {
   ...worker,
   async fetch(request, env, ctx) {
+    const health = await answerHealthCheck(request, env.ASSETS);
+    if (health !== null) {
+      return health;
+    }
     const url = new URL(request.url);
     const [, path, suffix] = lab.exec(url.pathname) ?? [];
     if (path === undefined) {
