@@ -47,7 +47,7 @@ replace = if cmp -s $(1).new $(1); then rm $(1).new; else mv $(1).new $(1); fi
 STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
-.PHONY: help run dev build install lab site worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
+.PHONY: help run dev build install lab site netlify worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
         bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-check-ratio bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         test-release verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
@@ -104,6 +104,12 @@ dist/probe.wasm: lab-toolchain
 
 site: node-version dist/lab.wasm dist/tools.wasm site-builder $(STATIC_NPM)  ## Build the static site in dist/site (QUICK=1 uses faster compression)
 	dist/buildsite -url $(SITE_URL) $(if $(QUICK),-quick) $(if $(LIMITS),-limits)
+
+# Netlify serves no brotli file of ours, so strong compression would be wasted. It reads the headers from netlify.toml.
+netlify: node-version  ## Build dist/site for Netlify, unless that would remove a published lab (SITE_URL=…)
+	@$(MAKE) -s -j3 dist/lab.wasm dist/tools.wasm site-builder $(STATIC_NPM)
+	dist/buildsite -netlify -quick -embed '' -url '$(SITE_URL)'
+	rm dist/site/_headers
 
 packed: dist/lab.wasm  ## Measure the exact compressed size of the lab; takes minutes
 	@nice -n 19 $(GO) run ./server/cmd/buildsite -pack $<

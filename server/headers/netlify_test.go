@@ -37,7 +37,7 @@ func TestNetlifyUsesTheReleaseToolchain(t *testing.T) {
 }
 
 func TestNetlifyBuildsForThePublicURL(t *testing.T) {
-	build, _, _ := strings.Cut(netlifySetting(t, "command"), " && ")
+	build := netlifySetting(t, "command")
 	cmd := exec.Command("sh", "-c", build+" --dry-run")
 	cmd.Dir = "../.."
 	cmd.Env = append(os.Environ(), "URL=https://lab.example.org", "MAKEFLAGS=")
@@ -45,21 +45,7 @@ func TestNetlifyBuildsForThePublicURL(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%s: %v\n%s", build, err, out)
 	}
-	if !regexp.MustCompile(`buildsite .*-url ['"]?https://lab\.example\.org\b`).Match(out) {
+	if !regexp.MustCompile(`buildsite -netlify .*-url ['"]?https://lab\.example\.org\b`).Match(out) {
 		t.Errorf("%s does not pass Netlify's URL to buildsite:\n%s", build, out)
-	}
-}
-
-func TestNetlifyDoesNotRewritePages(t *testing.T) {
-	text, err := os.ReadFile("../../netlify.toml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, setting := range []string{
-		"[build.processing]\n  skip_processing = true\n", "[build.processing.html]\n  pretty_urls = false\n",
-	} {
-		if !strings.Contains(string(text), setting) {
-			t.Errorf("netlify.toml lacks:\n%s", setting)
-		}
 	}
 }

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"context"
 	"crypto/sha256"
 	"errors"
 	"flag"
@@ -15,6 +16,7 @@ import (
 	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/internal/coursefs"
+	"quorumlab/server/internal/netlify"
 	"quorumlab/server/licenses"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
@@ -26,6 +28,7 @@ type options struct {
 	kit                    kit.Options
 	out, embed, cache, url string
 	quick, local, limits   bool
+	netlify                bool
 }
 
 func main() {
@@ -42,6 +45,7 @@ func main() {
 	flag.BoolVar(&o.quick, "quick", false, "compress large files in seconds instead of minutes; they are 20% larger")
 	flag.BoolVar(&o.local, "local", false, "skip what only helps on slow networks: strong compression, recorded startups")
 	flag.BoolVar(&o.limits, "limits", false, "fail instead of warning when a size limit is exceeded")
+	flag.BoolVar(&o.netlify, "netlify", false, "fail if the site that is published at -url has a lab that this one lacks")
 	flag.StringVar(&o.url, "url", "http://127.0.0.1:8080", "address of the site, for its sitemap")
 	flag.StringVar(&file, "pack", "", "only compress this lab.wasm into the cache and check its size")
 	flag.Parse()
@@ -83,6 +87,11 @@ func packFile(name string, pack build.Packer) error {
 
 func (o *options) makeSite() error {
 	start := time.Now()
+	if o.netlify {
+		if err := o.checkPublishedLabs(); err != nil {
+			return err
+		}
+	}
 	o.kit.Notices = func(packages []string) ([]licenses.Notice, error) { return licenses.Collect(o.kit.Root, packages) }
 	if !o.local {
 		o.kit.Preludes = func(wasm []byte) ([]build.Recorded, error) { return prelude.Record(wasm, o.cache) }
@@ -115,6 +124,22 @@ func (o *options) makeSite() error {
 	}
 	log("built in %.1f s", time.Since(start).Seconds())
 	return nil
+}
+
+func (o *options) checkPublishedLabs() error {
+	wasm, err := os.ReadFile(o.kit.Lab)
+	if err != nil {
+		return err
+	}
+	labs := []string{fmt.Sprintf("%x", sha256.Sum256(wasm))}
+	for _, lab := range site.EarlierLabs() {
+		labs = append(labs, lab.SHA256)
+	}
+	note, err := netlify.CheckLabs(context.Background(), strings.TrimSuffix(o.url, "/"), labs, os.Getenv)
+	if err == nil {
+		log("%s", note)
+	}
+	return err
 }
 
 func (o *options) write(built *build.Built) error {
