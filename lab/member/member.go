@@ -65,6 +65,8 @@ type Config struct {
 	// FollowsOldLeader means that a forced member sends its first announcement to the leader of the cluster that it has
 	// left. It then serves clients only after a request timeout.
 	FollowsOldLeader bool
+	// PeerStartup is the time between opening the peer port and serving it.
+	PeerStartup time.Duration
 	// Settings has the version and the options that have no field of their own here; nil means the defaults.
 	Settings *etcdconfig.Config
 	// Clock returns the wall clock of a machine, by the name that NameOf returns; nil means that all clocks are right.

@@ -15,7 +15,7 @@ import (
 
 func (m *Member) newTransport() *raftnet.Transport {
 	return raftnet.New(m.ctx, raftnet.Config{
-		ID: m.identity.MemberID, Cluster: m.identity.ClusterID, Dial: m.dialPeer,
+		ID: m.identity.MemberID, Cluster: m.identity.ClusterID, Dial: m.dialPeer, Startup: m.cfg.PeerStartup,
 		Receive:   func(message *raftnet.Message) { m.node.Step(message) },
 		IsRemoved: m.machine.roster.isOut, Removed: m.leave,
 		Dropped: func(message *raftnet.Message, machine string) {

@@ -1,6 +1,8 @@
 package realetcd_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"quorumlab/internal/etcdversion"
@@ -58,6 +60,34 @@ func TestLabAgreesOnGeneratedScenarios_slow(t *testing.T) {
 			}
 		}
 	}
+}
+
+// In operations-2/08, a member returns while the stale original of a copied leader is campaigning. On etcd, it nearly
+// always hears the leader first. The rule of agreement is too lenient to notice if the original wins half of the time.
+func TestAStaleDuplicateRarelyWinsAnElection_slow(t *testing.T) {
+	const runs, mostWins = 16, 4
+	scripts, err := repository.Select("operations-2/08")
+	if err != nil {
+		t.Fatal(err)
+	}
+	native.Check(t, 1, func(start native.Starter, seed uint64) []string {
+		begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
+		wins := 0
+		for n := range uint64(runs) {
+			transcript, err := labrun.Run(begin, scripts[0], (seed-1)*runs+n+1)
+			if err != nil {
+				return []string{err.Error()}
+			}
+			output := transcript.Output()
+			if strings.Contains(output, "data-F=has+a+c,") && strings.Contains(output, "data-L=has+a+b+c,") {
+				wins++
+			}
+		}
+		if wins > mostWins {
+			return []string{fmt.Sprintf("the duplicate serves older keys than its peers in %d of %d runs", wins, runs)}
+		}
+		return nil
+	})
 }
 
 // compare saves the runs of the full rule if the first has etcd's usual outcome, except in `make prove`.

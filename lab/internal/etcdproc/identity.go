@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
@@ -74,6 +75,22 @@ func (rt *Runtime) runsElsewhere(n *Node, id disk.Identity) bool {
 	return slices.ContainsFunc(rt.Nodes(), func(other *Node) bool {
 		return other != n && other.proc != nil && other.id == id.MemberID && other.proc.Identity().ClusterID == id.ClusterID
 	})
+}
+
+// peerStartup returns how long a starting member leaves its peers' connections waiting. etcd opens its peer port before
+// its database, and so meets all peers at once, with the leader's heartbeat among their first messages. The lab
+// normally skips that time, because the member's own calls reach every peer. They do not reach the second of two
+// processes with one ID, so the first would get a head start.
+func (rt *Runtime) peerStartup(n *Node, id disk.Identity) time.Duration {
+	rt.mu.Lock()
+	defer rt.mu.Unlock()
+	for _, other := range rt.Nodes() {
+		isPeer := other != n && other.proc != nil && other.proc.Identity().ClusterID == id.ClusterID
+		if isPeer && rt.runsElsewhere(other, other.proc.Identity()) {
+			return 100 * time.Millisecond
+		}
+	}
+	return 0
 }
 
 // replacedLastEntry reports whether a running leader has committed another entry in place of a directory's last one.

@@ -151,8 +151,8 @@ func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identit
 	_, port := member.BindAddress(s.listenURLs().Clients[0])
 	p, err := member.Start(member.Config{
 		Name: n.name, Host: n.host, Disk: n.Machine.Disk, Dir: dir, Identity: identity, Join: join,
-		FollowsOldLeader: s.followsOldLeader,
-		Settings:         s.Config, PublishedName: s.Name, AdvertiseClients: etcdconfig.Split(s.AdvertiseClientURLs),
+		FollowsOldLeader: s.followsOldLeader, PeerStartup: rt.peerStartup(n, identity),
+		Settings: s.Config, PublishedName: s.Name, AdvertiseClients: etcdconfig.Split(s.AdvertiseClientURLs),
 		Listen: s.listenURLs(), ClientPort: port, ClientTLS: s.clientTLS, PeerTLS: s.peerTLS, PeerDialTLS: s.dialTLS,
 		ElectionTimeout: s.ElectionTimeout, HeartbeatInterval: s.HeartbeatInterval,
 		QuotaBytes: s.QuotaBackendBytes, LaxReconfig: !s.StrictReconfigCheck, QuickStop: n.Machine.HasOS(),

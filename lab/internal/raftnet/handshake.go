@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"time"
 )
 
 // Magic is the first byte that a transport writes on a connection. It is followed by what etcd puts in the path and the
@@ -48,6 +49,7 @@ func newFramedConn(c Conn) *framedConn {
 // dial opens a connection, and records the result in the peer's status. It follows streamReader.dial.
 func (p *peer) dial(use purpose) (*framedConn, error) {
 	t := p.t
+	time.Sleep(time.Until(t.started))
 	t.mu.Lock()
 	urls, picked := p.URLs, p.picked
 	t.mu.Unlock()
@@ -108,6 +110,7 @@ func (t *Transport) connect(url string, use purpose, to uint64) (*framedConn, er
 
 // Serve takes over an incoming connection whose Magic has been read. It follows streamHandler.ServeHTTP.
 func (t *Transport) Serve(conn Conn) {
+	time.Sleep(time.Until(t.started))
 	c := newFramedConn(conn)
 	var request [25]byte
 	if _, err := io.ReadFull(c.Wire, request[:]); err != nil || purpose(request[0]) > snapshotConn {

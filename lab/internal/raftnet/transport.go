@@ -20,6 +20,8 @@ const linkHeartbeatInterval = 5 * time.Second / 3
 // Config connects a Transport to its member. Log and Dropped are called with the transport locked.
 type Config struct {
 	ID, Cluster uint64
+	// Startup is how long the transport neither dials nor responds. Peers can connect meanwhile, and then wait.
+	Startup time.Duration
 	// Dial connects to a peer URL.
 	Dial func(url string) (Conn, error)
 	// Receive handles a message, which it must not retain. Calls for one connection do not overlap.
@@ -36,8 +38,9 @@ type Config struct {
 
 // Transport is one member's end of all its peer connections. It is safe for concurrent use.
 type Transport struct {
-	cfg Config
-	ctx context.Context
+	cfg     Config
+	ctx     context.Context
+	started time.Time // the end of Config.Startup
 
 	mu        sync.Mutex
 	peers     []*peer
@@ -46,7 +49,7 @@ type Transport struct {
 
 // New returns a transport that dials its peers until ctx ends. Pass incoming connections to [Transport.Serve].
 func New(ctx context.Context, cfg Config) *Transport {
-	t := &Transport{cfg: cfg, ctx: ctx}
+	t := &Transport{cfg: cfg, ctx: ctx, started: time.Now().Add(cfg.Startup)}
 	go t.sendLinkHeartbeats()
 	return t
 }
