@@ -9,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -62,6 +63,11 @@ func (m *making) find(name string) string {
 	return ""
 }
 
+// separateScripts are those of the pages without a terminal. They are bundled together, apart from the lab's scripts.
+var separateScripts = []string{
+	build.LayoutScript, "page/class.ts", "page/home.ts", "page/review.ts", "page/scorm/launch.ts",
+}
+
 // bundle makes the scripts and style sheets that the templates ask for.
 // TypeScript and CSS go through esbuild; anything else is copied.
 func (m *making) bundle() error {
@@ -79,7 +85,7 @@ func (m *making) bundle() error {
 			}
 		case m.classic[name]:
 			classic = append(classic, name)
-		case name == build.LayoutScript:
+		case slices.Contains(separateScripts, name):
 			separate = append(separate, name)
 		case path.Ext(name) == ".ts":
 			scripts = append(scripts, name)
@@ -264,12 +270,13 @@ func (m *making) addOffline() error {
 	result := api.Build(api.BuildOptions{
 		AbsWorkingDir: absolute, EntryPoints: []string{offlineEntry}, Bundle: true, Format: api.FormatIIFE, Engines: engines(),
 		MinifyWhitespace: true, MinifySyntax: true, MinifyIdentifiers: true, Charset: api.CharsetUTF8,
+		LegalComments: api.LegalCommentsNone, Metafile: true,
 	})
 	if len(result.Errors) > 0 {
 		return mistakes(result.Errors)
 	}
 	m.kit.Offline = string(result.OutputFiles[0].Contents)
-	return nil
+	return m.readMetafile(result.Metafile, nil) // for the license notices
 }
 
 // lineOf is the line of a JSON text that an error is about.
