@@ -14,6 +14,7 @@ import (
 
 	"github.com/andybalholm/brotli"
 
+	"quorumlab/server/internal/offline"
 	"quorumlab/server/site"
 )
 
@@ -103,6 +104,9 @@ func (b *builder) taken(f *file) bool {
 }
 
 func compressible(media string) bool {
+	if media == mediaTypes[offline.PackSuffix] {
+		return false
+	}
 	return !strings.HasPrefix(media, "image/") && !strings.HasPrefix(media, "font/") || strings.HasPrefix(media, "image/svg")
 }
 

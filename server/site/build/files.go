@@ -82,6 +82,7 @@ func (fs files) sorted() []*file {
 
 // mediaTypes are told by us and not by the machine, whose own list may differ.
 var mediaTypes = map[string]string{
+	".bin":         "application/octet-stream",
 	".css":         "text/css; charset=utf-8",
 	".html":        "text/html; charset=utf-8",
 	".ico":         "image/x-icon",

@@ -12,39 +12,26 @@
  * the cached lesson lacks, which loads the server's page.
  */
 
-import { deleteLab, loadLab } from "../download/store.ts";
-import { type Download, downloadWasm } from "../download/wasm.ts";
-
-interface SiteFile {
-  readonly url: string;
-  readonly integrity: string;
-  /** The file is the lab, which the page has usually downloaded already. */
-  readonly lab?: boolean;
-  readonly compressed?: boolean;
-  /** The file contains solutions. During a workshop, the server may refuse it or remove them. */
-  readonly solutions?: boolean;
-}
-
-interface Manifest {
-  readonly version: string;
-  readonly files: readonly SiteFile[];
-}
-
-const scope = self as unknown as ServiceWorkerGlobalScope & { readonly manifest: Manifest; readonly assets: string };
-/** The site may lie below any path of its host. */
-const root = scope.location.pathname.replace(/[^/]*$/, "");
-const at = (address: string): string => root + address.slice(1);
-const manifest: Manifest = { ...scope.manifest, files: scope.manifest.files.map((file) => ({ ...file, url: at(file.url) })) };
-const assets = at(scope.assets);
+import { deleteLab } from "../download/store.ts";
+import { clearFailure, describeFailure, saveFailure } from "./failure.ts";
+import { fetchAll, fetchSolutions, WITHHELD } from "./files.ts";
+import { assets, at, manifest, type SiteFile, scope } from "./manifest.ts";
 
 const PREFIX = "quorumlab-";
 const ours = PREFIX + manifest.version;
 const listed = new Map(manifest.files.map((file) => [file.url, file]));
-/** So many downloads at once: the page has some of its own. */
-const AT_ONCE = 4;
-/** A header that marks a cached response without its solutions. Each use checks whether they are open again. */
-const WITHHELD = "Quorumlab-Withheld";
 const RECHECK_TIMEOUT_MS = 3000;
+
+/** Stores this version, or else the reason why it could not, for pages to show. */
+async function install(): Promise<void> {
+  await clearFailure();
+  try {
+    await take();
+  } catch (error) {
+    await saveFailure(scope.location.pathname, describeFailure(error));
+    throw error;
+  }
+}
 
 /**
  * Downloads and verifies every file, and only then creates this version's cache. A browser retries a failed update
@@ -59,77 +46,6 @@ async function take(): Promise<void> {
     await caches.delete(ours);
     throw failed.reason;
   }
-}
-
-/** Returns the response for each URL. The first error cancels the other downloads. */
-async function fetchAll(): Promise<Map<string, Response>> {
-  const responses = new Map<string, Response>();
-  const queue = [...manifest.files];
-  const failure = new AbortController();
-  const { signal } = failure;
-  const next = async (): Promise<void> => {
-    for (let file = queue.shift(); file !== undefined && !signal.aborted; file = queue.shift()) {
-      const response = await fetchFile(file, signal);
-      // An unread body would hold on to its connection or cache entry.
-      responses.set(file.url, new Response(await response.arrayBuffer(), response));
-    }
-  };
-  await Promise.all(Array.from({ length: AT_ONCE }, () => next().catch((error) => failure.abort(error))));
-  signal.throwIfAborted();
-  return responses;
-}
-
-/** A file whose name holds its hash may be here already, from an earlier version or the page's own download. */
-async function fetchFile(file: SiteFile, signal: AbortSignal): Promise<Response> {
-  const { url, integrity } = file;
-  const hashed = url.startsWith(assets);
-  const kept = hashed ? await caches.match(url) : undefined;
-  if (kept !== undefined && !kept.headers.has(WITHHELD)) {
-    return kept;
-  }
-  if (file.lab) {
-    const local = await loadLab(url);
-    const verified = local && (await verifyLab(file, local).catch(() => undefined));
-    return verified ?? verifyLab(file, await downloadWasm(file, signal));
-  }
-  if (file.solutions) {
-    return fetchSolutions(file, signal);
-  }
-  const response = await fetch(url, { integrity, signal, cache: hashed ? "default" : "no-cache" });
-  if (!response.ok) {
-    throw new Error(`${url}: the server answered ${response.status}`);
-  }
-  return response;
-}
-
-async function verifyLab(file: SiteFile, { body }: Download): Promise<Response> {
-  const bytes = await new Response(body).arrayBuffer();
-  if (!(await hasIntegrity(file, bytes))) {
-    throw new Error(`${file.url} failed its integrity check`);
-  }
-  return new Response(bytes, { headers: { "Content-Type": "application/wasm" } });
-}
-
-/** Accepts the complete file, or the server's replacement: a 403, or a no-store copy without the solutions. */
-async function fetchSolutions(file: SiteFile, signal: AbortSignal): Promise<Response> {
-  const response = await fetch(file.url, { signal });
-  const { ok, status } = response;
-  const bytes = await response.arrayBuffer();
-  const type = response.headers.get("Content-Type") ?? "text/plain";
-  const headers = new Headers({ "Content-Type": type });
-  if (!ok || !(await hasIntegrity(file, bytes))) {
-    const redacted = ok && type.includes("json") && response.headers.get("Cache-Control")?.includes("no-store");
-    if (status !== 403 && !redacted) {
-      throw new Error(`${file.url} failed its integrity check (status ${status})`);
-    }
-    headers.set(WITHHELD, "true");
-  }
-  return new Response(bytes, { status, headers });
-}
-
-async function hasIntegrity({ integrity }: SiteFile, bytes: ArrayBuffer): Promise<boolean> {
-  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-  return integrity === `sha256-${btoa(String.fromCharCode(...digest))}`;
 }
 
 /** Older versions go, but for the last one while tabs are open that it may have opened. */
@@ -195,7 +111,7 @@ async function nowhere(): Promise<Response> {
   return page === undefined ? Response.error() : new Response(page.body, { status: 404, headers: page.headers });
 }
 
-scope.addEventListener("install", (event) => event.waitUntil(take()));
+scope.addEventListener("install", (event) => event.waitUntil(install()));
 scope.addEventListener("activate", (event) => event.waitUntil(tidy()));
 scope.addEventListener("fetch", (event) => {
   const response = answer(event.request);

@@ -5,7 +5,8 @@ import { createHash } from "node:crypto";
 import { after, before, test } from "node:test";
 import { liveTest } from "./harness/live.ts";
 import { checkSnapshot } from "./panels.ts";
-import { Host, site, Visit } from "./visit.ts";
+import { RewritingHost } from "./rewriting-host.ts";
+import { Host, inBothThemes, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const host = new Host(`${process.cwd()}/dist/site`);
@@ -14,18 +15,40 @@ after(() => host.stop());
 
 const lesson = "/lessons/leader-and-followers/";
 
-liveTest("after one visit everything works without a network: lessons, lab, search, layouts, snapshots", async () => {
-  const page = await visit.open({ serviceWorkers: "allow" });
-  await page.goto(site + lesson);
+/** Free hosting plans limit both. The bytes do not include the lab. */
+const MAX_REQUESTS = 59;
+const MAX_BYTES = 2_000_000;
+
+liveTest("after one small visit to a host that rewrites pages, everything works without a network", async (t) => {
+  const rewriting = new RewritingHost("dist/site");
+  t.after(() => rewriting.stop());
+  const site = await rewriting.start();
+  const page = await visit.open({ serviceWorkers: "allow" }, site);
+  const online = await page.goto(site + lesson);
+  assert.match((await online?.text()) ?? "", /added by the host/);
   await visit.prompt();
   await visit.offlineReady();
+  const { sent } = rewriting;
+  const bytes = sent.filter(({ path }) => !/\/lab-\w+\.wasm/.test(path)).reduce((sum, file) => sum + file.bytes, 0);
+  t.diagnostic(`a first visit makes ${sent.length} requests, for ${bytes} bytes besides the lab`);
+  assert.ok(sent.length <= MAX_REQUESTS && bytes <= MAX_BYTES, JSON.stringify(sent));
+  assert.equal(await page.locator(".offline-notice").count(), 0);
   assert.doesNotMatch(String(host.read("/sw.js")), /tools-\w+\.wasm/, "tools.wasm is downloaded only on demand");
   await page.goto(`${site}/layout/#site=a=1&seeds=1`);
   await page.locator('[data-status="finished"]').waitFor();
-  await visit.context.setOffline(true);
+  const embedded = await page.goto(`${site}/embed/lab/`);
+  assert.equal(embedded?.headers()["x-frame-options"], undefined);
+  await visit.prompt();
+
+  rewriting.stop();
+  const failed: string[] = [];
+  page.on("requestfailed", (request) => request.failure()?.errorText === "net::ERR_ABORTED" || failed.push(request.url()));
   await page.goto(`${site}/layout/?offline#site=a=1&seeds=1`);
   await page.locator('[data-status="finished"]').waitFor();
-  await page.goto(site + lesson);
+  const stored = await page.goto(site + lesson);
+  for (const name of ["content-security-policy", "x-frame-options", "x-content-type-options"]) {
+    assert.equal(stored?.headers()[name], online?.headers()[name] ?? "missing", name);
+  }
   await visit.prompt();
   await visit.type("etcdctl put name offline");
   await visit.shows("OK");
@@ -41,22 +64,37 @@ liveTest("after one visit everything works without a network: lessons, lab, sear
   await checkSnapshot(page);
   await page.goto(`${site}/nowhere`);
   await page.getByText("Page not found").waitFor();
-  visit.complaints = visit.complaints.filter((text) => !text.includes("404"));
+  assert.deepEqual(failed.filter((url) => !/\/assets\/(image|prelude)-/.test(url)), []);
+  visit.complaints = visit.complaints.filter((text) => !/404|net::ERR/.test(text));
 });
 
-/** publish puts another home page on the host, and a service worker that names it. */
-function publish(version: string, title: string): void {
-  const home = Buffer.from((host.read("/index.html") ?? Buffer.alloc(0)).toString().replace(/<h1[^>]*>.*?<\/h1>/s, `<h1>${title}</h1>`));
-  // Most files belong to exercises. They would only make each of this test's updates slower.
-  const exercises = /\{"url":"\/(assets\/(exercise|solution|variants|prelude)-|exercises\/\w)[^}]*\},/g;
-  const worker = (host.read("/sw.js") ?? Buffer.alloc(0)).toString().replaceAll(exercises, "");
-  const integrity = `sha256-${createHash("sha256").update(home).digest("base64")}`;
-  host.changed.set("/index.html", home);
-  host.changed.set("/sw.js", Buffer.from(worker.replace(/"version":"[^"]*"/, `"version":"${version}"`).replace(/("url":"\/","integrity":")[^"]*/, `$1${integrity}`)));
+/** Puts a new version on the host, with another home page. Returns the path of its pack of pages. */
+function publish(version: string, title: string): string {
+  host.changed.clear();
+  const home = String(host.read("/index.html")).replace(/<h1[^>]*>.*?<\/h1>/s, `<h1>${title}</h1>`);
+  const [first = "", ...script] = String(host.read("/sw.js")).split(";\n");
+  type Entry = { url: string; integrity: string };
+  const manifest = JSON.parse(first.replace("self.manifest=", "")) as { files: Entry[]; packs: Entry[] };
+
+  // The packed home page keeps its place in the pack, under another name.
+  Object.assign(manifest.files.find(({ url }) => url === "/") ?? {}, { url: "/replaced/" });
+  manifest.files.push({ url: "/", integrity: `sha256-${createHash("sha256").update(home).digest("base64")}` });
+  host.changed.set("/index.html", Buffer.from(home));
+
+  const pack = manifest.packs.find(({ url }) => url.startsWith("/assets/course-")) ?? assert.fail("no pack");
+  const contents = host.read(pack.url);
+  pack.url = `/assets/course-${version}.bin`;
+  host.changed.set(pack.url, contents);
+
+  const worker = [`self.manifest=${JSON.stringify({ ...manifest, version })}`, ...script].join(";\n");
+  host.changed.set("/sw.js", Buffer.from(worker));
+  return pack.url;
 }
 
+const notice = (text: string | RegExp) => visit.page.locator(".offline-notice").getByText(text).waitFor();
+const retry = () => visit.page.getByRole("button", { name: "Try again" }).press("Enter");
 const heading = () => visit.page.locator("h1").textContent();
-const caches = () => visit.page.evaluate(() => window.caches.keys());
+const caches = () => visit.page.evaluate(() => window.caches.keys()).then((names) => names.filter((name) => name.includes("-")));
 /** update asks for a new version and gives its state when it is decided. */
 const update = () =>
   visit.page.evaluate(async () => {
@@ -74,10 +112,23 @@ const update = () =>
 
 test("a version is taken whole or not at all, and only when the learner says so", async () => {
   const page = await visit.open({ serviceWorkers: "allow" }, host.url);
-  publish("one", "First");
-  await page.goto(host.url);
+  const firstPack = publish("one", "First");
+  const intact = new Map(host.changed);
+
+  // Each failure of the first installation is shown. A retry does not get the wrong pack from the HTTP cache again.
+  host.changed.set("/sw.js", null);
+  await page.goto(`${host.url}/licenses/`);
+  await notice("couldn’t be saved for offline use. It still works online. The server returned error 404 for /sw.js.");
+  host.changed.set("/sw.js", intact.get("/sw.js") ?? null);
+  host.changed.set(firstPack, Buffer.from("torn"));
+  await retry();
+  await notice(`The server sent a different version of ${firstPack}.`);
+  assert.deepEqual(await inBothThemes(page, ".offline-notice"), []);
+  host.changed.set(firstPack, intact.get(firstPack) ?? null);
+  await retry();
+  await notice("The course now works offline.");
   await visit.offlineReady();
-  await page.reload();
+  await page.goto(host.url);
   assert.equal(await heading(), "First");
 
   // A link to an exercise that the cached lesson lacks gets the server's page.
@@ -94,36 +145,37 @@ test("a version is taken whole or not at all, and only when the learner says so"
   await page.goto(`${host.url}/licenses/`);
 
   // A version has no cache until all of its files have arrived.
-  publish("stalled", "Stalled");
-  host.stalled.add("/404.html");
-  host.asked.length = 0;
+  const stalledPack = publish("stalled", "Stalled");
+  host.stalled.add(stalledPack);
   const stalled = update();
-  await visit.until("the update is downloading", async () => host.asked.includes("/404.html"));
+  await visit.until("the update is downloading", async () => host.asked.includes(stalledPack));
   assert.deepEqual(await caches(), ["quorumlab-one"]);
-  host.changed.set("/404.html", null);
-  host.stalled.clear();
   host.disconnect();
   assert.equal(await stalled, "redundant");
+  await notice("still using the previous one. The download was interrupted.");
 
-  // One file of the next version is not what its service worker was told.
+  // One file of the next version is not what its service worker was told. A page that opens later says so too.
   publish("two", "Second");
-  host.changed.set("/404.html", Buffer.from("torn"));
+  host.changed.set("/index.html", Buffer.from("torn"));
   assert.equal(await update(), "redundant");
   assert.deepEqual(await caches(), ["quorumlab-one"]);
   await page.goto(host.url);
   assert.equal(await heading(), "First");
-  assert.equal(await page.locator(".update").count(), 0);
-
   await page.goto(`${host.url}/licenses/`);
-  host.changed.delete("/404.html");
+  await notice("The server sent a different version of /.");
+  assert.equal(await page.getByRole("button", { name: "Reload" }).count(), 0);
+
   publish("three", "Third");
-  assert.equal(await update(), "installed");
-  await page.locator(".update").waitFor();
+  host.asked.length = 0;
+  await retry();
+  await page.getByText("A new version of the course is ready.").waitFor();
+  assert.equal(await page.locator(".update").count(), 1);
+  assert.deepEqual(host.asked.filter((file) => file.endsWith(".bin")), ["/assets/course-three.bin"]);
   await page.goto(`${host.url}${lesson}`);
   await page.goto(host.url);
   assert.equal(await heading(), "First");
   await page.locator(".update").getByRole("button", { name: "Reload" }).click();
   await visit.until("the new version", async () => (await heading().catch(() => "")) === "Third");
   assert.equal(await page.locator(".update").count(), 0);
-  visit.complaints = visit.complaints.filter((text) => !text.includes("integrity") && !text.includes("net::ERR"));
+  visit.complaints = visit.complaints.filter((text) => !/404|net::ERR|was not stored|Failed to fetch/.test(text));
 });

@@ -232,7 +232,7 @@ async function look(page: Page | Frame, within?: string, rules?: readonly string
   }, [within, rules === undefined ? null : [...rules]] as const);
 }
 
-const mediaTypes: Readonly<Record<string, string>> = {
+export const mediaTypes: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",

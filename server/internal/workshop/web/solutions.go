@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"quorumlab/server/internal/offline"
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/web/handler"
@@ -41,6 +42,10 @@ const (
 )
 
 func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if offline.IsSolutionsPack(r.URL.Path) {
+		c.servePack(w, r)
+		return
+	}
 	name := path.Base(r.URL.Path)
 	kind, rest := "", ""
 	for _, kind = range []string{solutionFile, variantsFile} {
@@ -52,11 +57,12 @@ func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	at := strings.LastIndex(rest, "-")
 	closed := false
 	if rest != name && at >= 0 {
-		var err error
-		if closed, err = c.isClosed(r.Context(), rest[:at]); err != nil {
+		exercises, err := c.closedExercises(r.Context())
+		if err != nil {
 			handler.RespondUnavailable(w) // rather than give a solution away
 			return
 		}
+		closed = exercises[rest[:at]]
 	}
 	if !closed {
 		c.next.ServeHTTP(w, r)
@@ -84,15 +90,30 @@ func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(variants) // who left hears nothing
 }
 
-func (c *Closing) isClosed(ctx context.Context, exercise string) (bool, error) {
+// servePack refuses a pack of solutions while any solution is closed. The service worker then requests each file.
+func (c *Closing) servePack(w http.ResponseWriter, r *http.Request) {
+	closed, err := c.closedExercises(r.Context())
+	switch {
+	case err != nil:
+		handler.RespondUnavailable(w)
+	case len(closed) > 0:
+		w.Header().Set("Cache-Control", "no-store")
+		http.Error(w, "The solutions are not available while a workshop has closed some of them.", http.StatusForbidden)
+	default:
+		c.next.ServeHTTP(w, r)
+	}
+}
+
+// closedExercises returns the IDs of the exercises whose solutions are closed. The caller must not change the map.
+func (c *Closing) closedExercises(ctx context.Context) (map[string]bool, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if now := c.store.Now(); c.closed == nil || now.Sub(c.looked).Abs() > closedCacheLife {
 		closed, err := c.store.Workshops.ClosedSolutions(ctx)
 		if err != nil {
-			return false, err
+			return nil, err
 		}
 		c.closed, c.looked = closed, now
 	}
-	return c.closed[exercise], nil
+	return c.closed, nil
 }

@@ -52,6 +52,14 @@ func TestClosedSolutions(t *testing.T) {
 	if got := ask("variants-kill-the-leader-0123456789.json"); !strings.Contains(got, "Do it.") {
 		t.Errorf("the task itself: %s", got)
 	}
+	pack := func() (int, string) {
+		w := httptest.NewRecorder()
+		closing.ServeHTTP(w, httptest.NewRequest("GET", "/solutions-0123456789.bin", nil))
+		return w.Code, w.Body.String()
+	}
+	if status, body := pack(); status != http.StatusForbidden || strings.Contains(body, "secret") {
+		t.Errorf("the pack of all solutions: %d %s", status, body)
+	}
 	own := func() string { _, body := bob.Visit("/api/v1/class/exercises/kill-the-leader"); return body }
 	if got := own(); strings.Contains(got, "etcdctl put a b") || strings.Contains(got, "Why.") || !strings.Contains(got, `"hints":false`) {
 		t.Errorf("Bob's own version: %s", got)
@@ -59,5 +67,8 @@ func TestClosedSolutions(t *testing.T) {
 	ada.SendForm("/class/w/"+id+"/settings", "title", "W", "solutions", "1", "hints", "1")
 	if got := ask("solution-kill-the-leader-0123456789.txt") + own(); !strings.Contains(got, "the secret") || !strings.Contains(got, "etcdctl put a b") {
 		t.Errorf("after it was opened: %s", got)
+	}
+	if status, body := pack(); status != http.StatusOK {
+		t.Errorf("the pack after the solutions were opened: %d %s", status, body)
 	}
 }

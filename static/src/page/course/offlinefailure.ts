@@ -1,0 +1,99 @@
+/** Tells the learner that the site could not be stored for offline use, and why. */
+
+import { clearFailure, type Failure } from "../../offline/failure.ts";
+import { strings } from "../strings.ts";
+import { element } from "./dialog.ts";
+
+/** Each page tries to store the site again. Once the notice is dismissed, it stays away until the tab is closed. */
+const DISMISSED = "quorumlab.offline-dismissed";
+
+/** `retry` must end by calling this function again, `showStored` or `removeNotice`. */
+export function showFailure(failure: Failure | undefined, isUpdate: boolean, retry: () => void): void {
+  // A lab in someone else's page is of no use offline.
+  if (window.self !== window.top || isDismissed()) {
+    return;
+  }
+  const text = `${isUpdate ? strings.updateFailed : strings.offlineFailed} ${reasonOf(failure)}`;
+  const words = element("p", "", text);
+  const again = element("button", "button is-main is-small", strings.retry);
+  again.addEventListener("click", () => {
+    // A disabled button would lose the focus.
+    if (again.getAttribute("aria-disabled") === null) {
+      again.setAttribute("aria-disabled", "true");
+      words.textContent = strings.offlineSaving;
+      void clearFailure().then(retry);
+    }
+  });
+  const dismiss = element("button", "button is-small is-quiet", strings.offlineDismiss);
+  dismiss.addEventListener("click", () => {
+    removeNotice();
+    rememberDismissal();
+    void clearFailure();
+  });
+  showNotice(words, again, dismiss).classList.add("is-failure");
+}
+
+/** Replaces the notice of a failure, if there is one. A first attempt that succeeds needs no notice. */
+export function showStored(): void {
+  if (currentNotice() !== null) {
+    const close = element("button", "button is-small is-quiet", strings.close);
+    close.addEventListener("click", removeNotice);
+    showNotice(element("p", "", strings.offlineSaved), close);
+  }
+}
+
+export function removeNotice(): void {
+  currentNotice()?.remove();
+}
+
+function currentNotice(): HTMLElement | null {
+  return document.querySelector<HTMLElement>(".offline-notice");
+}
+
+function showNotice(words: HTMLElement, ...buttons: HTMLElement[]): HTMLElement {
+  const hadFocus = currentNotice()?.contains(document.activeElement);
+  removeNotice();
+  const notice = element("div", "update offline-notice");
+  notice.setAttribute("role", "status");
+  notice.append(words, ...buttons);
+  document.body.append(notice);
+  if (hadFocus) {
+    buttons[0]?.focus();
+  }
+  return notice;
+}
+
+function reasonOf(failure: Failure | undefined): string {
+  switch (failure?.reason) {
+    case "network":
+      return strings.offlineNetwork;
+    case "storage":
+      return strings.offlineStorage;
+    case "nonce":
+      return strings.offlineNonce;
+    case "status":
+      return strings.offlineStatus(failure.url, failure.status);
+    case "altered":
+      return strings.offlineAltered(failure.url);
+    case "other":
+      return strings.offlineOther(failure.detail);
+    default:
+      return strings.offlineStopped;
+  }
+}
+
+function isDismissed(): boolean {
+  try {
+    return sessionStorage.getItem(DISMISSED) !== null;
+  } catch {
+    return false;
+  }
+}
+
+function rememberDismissal(): void {
+  try {
+    sessionStorage.setItem(DISMISSED, "true");
+  } catch {
+    // The next page shows the notice again.
+  }
+}
