@@ -47,6 +47,9 @@ func commandSection(cmd *cobra.Command) string {
 	usage := cmd.UseLine()
 	if cmd.HasSubCommands() {
 		usage = cmd.CommandPath() + " COMMAND"
+		if cmd.Use != cmd.Name() { // the command also works without a subcommand
+			usage = cmd.UseLine() + "\n" + usage
+		}
 	}
 	text := fmt.Sprintf("\n## %s\n\n%s.\n\n```text\n%s\n```\n", cmd.CommandPath(), cmd.Short, usage)
 	if cmd.Long != "" {

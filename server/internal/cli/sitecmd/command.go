@@ -33,7 +33,12 @@ func Command() *cobra.Command {
 		Example: `  quorumlab site --out public --url https://lab.example.org
   quorumlab site --out public --content ~/my-course
   quorumlab site --scorm raft.zip --track raft`,
-		Args: cli.NoArgs,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 0 { // more likely a directory without --out than a misspelled command
+				return fmt.Errorf("%s takes no arguments, but was given %q", cmd.CommandPath(), args[0])
+			}
+			return nil
+		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			switch packaged, tracked := cmd.Flags().Changed("scorm"), cmd.Flags().Changed("track"); {
 			case packaged && out != "":
@@ -77,6 +82,7 @@ func Command() *cobra.Command {
 	cmd.Flags().StringVar(&track, "track", "", "with --scorm, the `ID` of the track to complete (default: the whole course)")
 	cli.ContentFlag(cmd, &dir)
 	cmd.Flags().StringVar(&url, "url", "", "public `URL` of the site, for the sitemap and the links on the 404 page")
+	cmd.AddCommand(checkCommand())
 	return cmd
 }
 

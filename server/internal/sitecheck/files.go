@@ -1,0 +1,148 @@
+package sitecheck
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"quorumlab/server/internal/offline"
+)
+
+const fixRebuild = "Build the site with this release of quorumlab, and deploy it."
+
+var (
+	missingFiles = Finding{
+		Text: "Files are missing.",
+		Fix:  "Upload the whole directory of one build, including its .gz and .bin files.",
+	}
+	changedFiles = Finding{
+		Text: "Files differ from the build that sw.js describes.",
+		Fix: "Upload the whole directory of one build, clear the host's cache, and turn off its optimization of " +
+			"scripts, styles and images.",
+	}
+)
+
+// checkPacks verifies the packs, and keeps their pages to compare them with those that the host serves.
+func (c *checker) checkPacks(ctx context.Context) {
+	forEach(ctx, len(c.manifest.Packs), func(i int) {
+		pack := c.manifest.Packs[i]
+		r := c.request(ctx, http.MethodGet, pack.URL)
+		if r == nil || pack.Solutions && isWithheld(r) || !c.checkExists(pack.URL, r) {
+			return
+		}
+		if offline.Integrity(r.body) != pack.Integrity {
+			c.report.add(changedFiles, pack.URL)
+			return
+		}
+		files, err := c.manifest.Unpack(i, r.body)
+		if err != nil {
+			c.report.add(Finding{Text: "A pack cannot be read: " + err.Error() + ".", Fix: fixRebuild}, pack.URL)
+		}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		for path, data := range files {
+			c.count(len(data))
+			if isPage(path) {
+				c.originals[path] = data
+			}
+		}
+	})
+}
+
+// checkFiles requests each file by its own path, as a browser does before it has stored the packs.
+func (c *checker) checkFiles(ctx context.Context) {
+	forEach(ctx, len(c.manifest.Files), func(i int) {
+		file := c.manifest.Files[i]
+		if file.Lab || isLab(file.URL) {
+			c.checkLab(ctx, file)
+			return
+		}
+		r := c.request(ctx, http.MethodGet, file.URL)
+		if r == nil {
+			return
+		}
+		intact := offline.Integrity(r.body) == file.Integrity
+		if file.Solutions && !intact && isWithheld(r) || !c.checkExists(file.URL, r) {
+			return
+		}
+		c.checkHeaders(file.URL, r)
+		if isPage(file.URL) {
+			c.checkPage(file, r.body, intact)
+		} else if !intact {
+			c.report.add(changedFiles, file.URL)
+		}
+	})
+}
+
+// isWithheld recognizes how a workshop server refuses or redacts closed solutions.
+func isWithheld(r *response) bool {
+	redacted := r.status == http.StatusOK && r.mediaType() == "application/json"
+	return (redacted || r.status == http.StatusForbidden) && strings.Contains(r.header.Get("Cache-Control"), "no-store")
+}
+
+// isLab is for the manifests of the first releases, which do not mark the lab.
+func isLab(path string) bool {
+	return strings.HasPrefix(path, "/assets/lab-") && strings.HasSuffix(path, ".wasm")
+}
+
+var gzipMagic = []byte{0x1f, 0x8b}
+
+// checkLab downloads each form of the lab that a page may choose (static/src/download/wasm.ts).
+func (c *checker) checkLab(ctx context.Context, lab offline.File) {
+	paths := []string{lab.URL}
+	if lab.Compressed {
+		paths = []string{lab.URL + ".gz"}
+		// Brotli is optional: a page uses it only if the host says that the browser will decode it.
+		head, err := c.fetch(ctx, http.MethodHead, lab.URL+".br")
+		if err == nil && head.isFile() && head.encoding() == "br" {
+			paths = append(paths, lab.URL+".br")
+		}
+	}
+	for _, path := range paths {
+		r := c.get(ctx, path)
+		if r == nil {
+			continue
+		}
+		if !r.isFile() {
+			c.reportMediaType(path, r, "application/octet-stream")
+		}
+		module := r.body
+		if bytes.HasPrefix(module, gzipMagic) {
+			module, _ = c.decode(bytes.NewReader(module), "gzip") // after an error, the hash differs
+		}
+		if offline.Integrity(module) != lab.Integrity {
+			c.report.add(changedFiles, path)
+			continue
+		}
+		c.mu.Lock()
+		switch {
+		case r.encoding() == "br" && path != lab.URL+".gz":
+			c.report.LabEncoding = "brotli"
+		case r.encoding() == "gzip" || path == lab.URL+".gz":
+			c.report.LabEncoding = "gzip"
+		}
+		c.mu.Unlock()
+	}
+}
+
+// checkModules looks for the files that pages download on demand: tools.wasm, recorded startups, memory images and
+// the labs of earlier releases. The manifest has no hashes for them.
+func (c *checker) checkModules(ctx context.Context) {
+	for _, file := range c.manifest.Files {
+		delete(c.modules, file.URL)
+	}
+	paths := slices.Sorted(maps.Keys(c.modules))
+	forEach(ctx, min(len(paths), maxFiles), func(i int) {
+		path := paths[i]
+		if strings.HasSuffix(path, ".wasm") {
+			path += ".gz"
+		}
+		r := c.request(ctx, http.MethodHead, path)
+		if r != nil && !r.isFile() && c.checkExists(path, r) {
+			c.report.add(missingFiles, path)
+		}
+	})
+}
