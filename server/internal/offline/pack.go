@@ -33,17 +33,19 @@ func IsSolutionsPack(path string) bool {
 	return strings.HasPrefix(path, SolutionsPrefix) && strings.HasSuffix(path, PackSuffix)
 }
 
-// NewEncoder returns the compressor for packs. If fast is set, it takes a tenth of the time, and packs are larger.
-func NewEncoder(fast bool) (*zstd.Encoder, error) {
-	level := zstd.SpeedBestCompression
-	if fast {
-		level = zstd.SpeedFastest
-	}
-	return zstd.NewWriter(nil,
+// Compress returns the pack for the concatenated contents of its files.
+func Compress(contents []byte, level zstd.EncoderLevel) ([]byte, error) {
+	encoder, err := zstd.NewWriter(nil,
 		zstd.WithEncoderLevel(level),
 		zstd.WithWindowSize(MaxPackBytes),
 		zstd.WithEncoderConcurrency(1),
+		zstd.WithLowerEncoderMem(true),
 		zstd.WithZeroFrames(true))
+	if err != nil {
+		return nil, err
+	}
+	defer encoder.Close()
+	return encoder.EncodeAll(contents, nil), nil
 }
 
 // Unpack returns the files in the pack at an index of m.Packs, by URL. It verifies their hashes.

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/andybalholm/brotli"
+	"github.com/klauspost/compress/zstd"
 
 	"quorumlab/server/headers"
 	"quorumlab/server/internal/offline"
@@ -70,10 +71,7 @@ func newHost(t *testing.T, subpath string, packs bool) *host {
 	m := offline.Manifest{Files: []offline.File{
 		{URL: lab, Integrity: offline.Integrity(labModule), Lab: true, Compressed: true},
 	}}
-	encoder, err := offline.NewEncoder(true)
-	if err != nil {
-		t.Fatal(err)
-	}
+	var err error
 	groups := [][]string{{"/", "/404.html", "/lab/", lesson, script, worker, style}, {solution}}
 	for i, name := range []string{pack, solutions} {
 		var contents []byte
@@ -87,7 +85,9 @@ func newHost(t *testing.T, subpath string, packs bool) *host {
 			contents = append(contents, h.files[url]...)
 		}
 		if packs {
-			h.files[name] = encoder.EncodeAll(contents, nil)
+			if h.files[name], err = offline.Compress(contents, zstd.SpeedFastest); err != nil {
+				t.Fatal(err)
+			}
 			m.Packs = append(m.Packs, offline.Pack{URL: name, Integrity: offline.Integrity(h.files[name]), Solutions: i == 1})
 		}
 	}

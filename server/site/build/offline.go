@@ -47,10 +47,7 @@ func (b *builder) addOffline() error {
 	version := sha256.New()
 	fmt.Fprintln(version, b.Kit.Offline, packs)
 	for _, f := range stored {
-		entry, err := b.manifestEntry(f, positions[f])
-		if err != nil {
-			return err
-		}
+		entry := b.manifestEntry(f, positions[f])
 		manifest.Files = append(manifest.Files, entry)
 		fmt.Fprintln(version, entry.URL, f.SHA256)
 	}
@@ -64,12 +61,11 @@ func (b *builder) addOffline() error {
 }
 
 // manifestEntry describes a file to the service worker. pack is the position of its pack, or 0.
-func (b *builder) manifestEntry(f *file, pack int) (offline.File, error) {
-	sum, err := hex.DecodeString(f.SHA256)
+func (b *builder) manifestEntry(f *file, pack int) offline.File {
 	isLab := f.Path == b.Kit.Lab.Path
 	entry := offline.File{
 		URL:        strings.TrimSuffix(f.Path, "index.html"),
-		Integrity:  offline.IntegrityOfSum(sum),
+		Integrity:  integrityOf(f),
 		Lab:        isLab,
 		Compressed: isLab && f.Packed,
 		Solutions:  hasSolutions(f.Path),
@@ -79,5 +75,10 @@ func (b *builder) manifestEntry(f *file, pack int) (offline.File, error) {
 		entry.Type = f.Type
 		entry.Bytes = f.Bytes
 	}
-	return entry, err
+	return entry
+}
+
+func integrityOf(f *file) string {
+	sum, _ := hex.DecodeString(f.SHA256) // the builder has encoded it
+	return offline.IntegrityOfSum(sum)
 }

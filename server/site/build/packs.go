@@ -6,6 +6,8 @@ import (
 	"path"
 	"strings"
 
+	"github.com/klauspost/compress/zstd"
+
 	"quorumlab/server/headers"
 	"quorumlab/server/internal/offline"
 )
@@ -23,37 +25,87 @@ const terminalScript = headers.AssetPrefix + "console-"
 // largeScript is the size in bytes from which a second download of a script costs more than a request.
 const largeScript = 32 << 10
 
+// smallPack is the size in bytes below which strong compression is not worth setting up its large tables.
+const smallPack = 64 << 10
+
 // addPacks packs the files of the offline copy. It returns the packs, and for each packed file the position of its
 // pack, from 1. A pack has its files in the given order.
 func (b *builder) addPacks(stored []*file) ([]offline.Pack, map[*file]int, error) {
-	encoder, err := offline.NewEncoder(b.Pack == nil)
+	builtIn, err := b.builtInPacks()
 	if err != nil {
 		return nil, nil, err
 	}
-	defer encoder.Close()
 	var packs []offline.Pack
 	positions := map[*file]int{}
 	for _, group := range b.groupIntoPacks(stored) {
-		contents := make([]byte, 0, group.bytes)
+		var hashes strings.Builder
 		for _, f := range group.files {
-			data, err := f.plain()
-			if err != nil {
-				return nil, nil, err
-			}
-			contents = append(contents, data...)
+			hashes.WriteString(integrityOf(f))
 			positions[f] = len(packs) + 1
 		}
-		data := encoder.EncodeAll(contents, nil)
+		var data []byte
+		if name, found := builtIn[hashes.String()]; found {
+			data, err = b.Kit.from.Read(name)
+		} else {
+			data, err = b.compressPack(group)
+		}
+		if err != nil {
+			return nil, nil, err
+		}
 		sum := sha256.Sum256(data)
 		name := fmt.Sprintf("%s%x%s", group.prefix, sum[:5], offline.PackSuffix)
-		b.files.add(name, data)
 		packs = append(packs, offline.Pack{
 			URL:       name,
-			Integrity: offline.IntegrityOfSum(sum[:]),
+			Integrity: integrityOf(b.files.add(name, data)),
 			Solutions: offline.IsSolutionsPack(name),
 		})
 	}
 	return packs, positions, nil
+}
+
+// builtInPacks returns the paths of the packs that the kit's own site has, by the concatenated hashes of their files.
+func (b *builder) builtInPacks() (map[string]string, error) {
+	if b.Kit.from == nil || !b.Kit.from.Has(offline.WorkerPath) {
+		return nil, nil
+	}
+	worker, err := b.Kit.from.Read(offline.WorkerPath)
+	if err != nil {
+		return nil, err
+	}
+	manifest, err := offline.ParseWorker(worker)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", offline.WorkerPath, err)
+	}
+	packs := map[string]string{}
+	for i, pack := range manifest.Packs {
+		var hashes strings.Builder
+		for _, f := range manifest.Files {
+			if f.Pack == i+1 {
+				hashes.WriteString(f.Integrity)
+			}
+		}
+		packs[hashes.String()] = pack.URL
+	}
+	return packs, nil
+}
+
+func (b *builder) compressPack(group *packGroup) ([]byte, error) {
+	contents := make([]byte, 0, group.bytes)
+	for _, f := range group.files {
+		data, err := f.plain()
+		if err != nil {
+			return nil, err
+		}
+		contents = append(contents, data...)
+	}
+	level := zstd.SpeedBestCompression
+	switch {
+	case b.Pack == nil || group.bytes < smallPack:
+		level = zstd.SpeedFastest
+	case b.Kit.from != nil: // a server is waiting to start
+		level = zstd.SpeedBetterCompression
+	}
+	return offline.Compress(contents, level)
 }
 
 // packGroup has the files of one pack.
