@@ -72,6 +72,10 @@ function answer(request: Request): Promise<Response> | undefined {
   if (file !== undefined) {
     return fromCache(file, request).then((cached) => withLinkedExercise(cached, request));
   }
+  if (url.pathname.startsWith(`${assets}prelude-`)) {
+    // Recorded startups are not stored. Without events, a page waits for the lab instead.
+    return fetch(request).catch(() => new Response("[]", { headers: { "Cache-Control": "no-store" } }));
+  }
   if (url.pathname.startsWith(assets)) {
     return caches.match(url.pathname).then((kept) => kept ?? fetch(request));
   }

@@ -64,7 +64,7 @@ liveTest("after one small visit to a host that rewrites pages, everything works 
   await checkSnapshot(page);
   await page.goto(`${site}/nowhere`);
   await page.getByText("Page not found").waitFor();
-  assert.deepEqual(failed.filter((url) => !/\/assets\/(image|prelude)-/.test(url)), []);
+  assert.deepEqual(failed.filter((url) => !url.includes("/assets/image-")), []);
   visit.complaints = visit.complaints.filter((text) => !/404|net::ERR/.test(text));
 });
 
