@@ -23,6 +23,9 @@ type Manifest struct {
 	Version string `json:"version"` // a hash of the files, the packs and the worker's script
 	Files   []File `json:"files"`
 	Packs   []Pack `json:"packs,omitempty"` // releases up to e017a490 have none
+
+	// Embedded has the URLs of the pages for frames. Browsers do not store them, but `site check` looks for them.
+	Embedded []string `json:"embedded,omitempty"`
 }
 
 // File is a file of the offline copy.

@@ -60,6 +60,7 @@ func Check(ctx context.Context, address string, limits Limits, progress func(don
 	if err == nil && c.loadManifest(ctx) {
 		c.checkPacks(ctx)
 		c.checkFiles(ctx)
+		c.checkEmbedded(ctx)
 		c.checkModules(ctx)
 		c.checkRoutes(ctx)
 	}
@@ -122,6 +123,11 @@ func (c *checker) findRoot(ctx context.Context) error {
 func (c *checker) loadManifest(ctx context.Context) bool {
 	worker := c.get(ctx, offline.WorkerPath)
 	if worker == nil {
+		c.report.add(Finding{
+			Severity: Warning,
+			Text:     "No other file was checked, because sw.js lists them.",
+			Fix:      "Run the check again once the host serves sw.js.",
+		}, "")
 		return false
 	}
 	manifest, err := offline.ParseWorker(worker.body)
@@ -152,7 +158,8 @@ func (c *checker) request(ctx context.Context, method, path string) *response {
 	c.mu.Lock()
 	c.requested[path] = true
 	if c.progress != nil && c.manifest != nil {
-		c.progress(int64(min(len(c.requested), len(c.manifest.Files))), int64(len(c.manifest.Files)))
+		total := len(c.manifest.Files) + len(c.manifest.Embedded) + len(c.modules)
+		c.progress(int64(min(len(c.requested), total)), int64(total))
 	}
 	c.mu.Unlock()
 	r, err := c.fetch(ctx, method, path)

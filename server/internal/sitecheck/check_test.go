@@ -136,7 +136,7 @@ func TestHostLikeGitHubPages(t *testing.T) {
 	expect(t, h.start(t),
 		"warning [/ /404.html /lab/ /lessons/one/] Any site can show",
 		"warning ["+worker+" "+style+" "+solution+" "+script+"] Files that never change",
-		"warning [/ /404.html /embed/lab/ /lab/ /lessons/one/] Security headers are missing: Content-Security-Policy, ")
+		"warning [/ /404.html /embed/exercises/two/ /embed/lab/ /lab/ /lessons/one/] Security headers are missing: Content-Security-Policy, ")
 }
 
 func TestHostsWithOneFault(t *testing.T) {
@@ -153,10 +153,10 @@ func TestHostsWithOneFault(t *testing.T) {
 		{remove(lesson), Problem, lesson, "Files are missing"},
 		{remove(pack), Problem, pack, "Files are missing"},
 		{remove(solutions), Problem, solutions, "Files are missing"},
-		{remove("/sw.js"), Problem, "/sw.js", "Files are missing"},
 		{remove(lab + ".gz"), Problem, lab + ".gz", "Files are missing"},
 		{remove(tools + ".gz"), Problem, tools + ".gz", "Files are missing"},
 		{remove(embeddedPage), Problem, embeddedPage, "Files are missing"},
+		{remove(framed), Problem, framed, "Files are missing"},
 		{servePageFor(script, "/"), Problem, script, "Files are missing"},
 		{servePageFor(tools+".gz", "/"), Problem, tools + ".gz", "Files are missing"},
 		{status(pack, 403), Problem, pack, "The host returns 403 Forbidden"},
@@ -168,6 +168,8 @@ func TestHostsWithOneFault(t *testing.T) {
 		{func(h *host) { h.files[pack] = h.files[solutions] }, Problem, pack, "Files differ"},
 		{func(h *host) { h.files[lab+".gz"] = h.files[lab+".gz"][:20] }, Problem, lab + ".gz", "Files differ"},
 		{func(h *host) { h.files[lab+".br"] = withBrotli([]byte("old")) }, Problem, lab + ".br", "Files differ"},
+		{func(h *host) { h.files[tools+".gz"] = h.files[tools+".gz"][:20] }, Problem, tools + ".gz", "Files differ"},
+		{replace(framed, "ABCDEFGH", "OLDBUILD"), Problem, framed, "Pages are not those of the build"},
 		{replace(lesson, "ABCDEFGH", "OLDBUILD"), Problem, lesson, "Pages are not those of the build"},
 		{replace("/sw.js", "self.manifest=", "self.manifest = "), Problem, "/sw.js", "The service worker is not"},
 		{replace("/sw.js", `"bytes":3}`, `"bytes":4}`), Problem, pack, "A pack cannot be read"},
@@ -212,6 +214,12 @@ func TestHostsWithOneFault(t *testing.T) {
 			expect(t, h.start(t), want)
 		})
 	}
+}
+
+func TestACheckWithoutTheListOfFilesSaysThatItStopped(t *testing.T) {
+	h := newHost(t, "", true)
+	remove("/sw.js")(h)
+	expect(t, h.start(t), "problem [/sw.js] Files are missing", "warning [] No other file was checked")
 }
 
 func TestEarlierRelease(t *testing.T) {

@@ -3,6 +3,8 @@ package sitecheck
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
+	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -109,11 +111,7 @@ func (c *checker) checkLab(ctx context.Context, lab offline.File) {
 		if !r.isFile() {
 			c.reportMediaType(path, r, "application/octet-stream")
 		}
-		module := r.body
-		if bytes.HasPrefix(module, gzipMagic) {
-			module, _ = c.decode(bytes.NewReader(module), "gzip") // after an error, the hash differs
-		}
-		if offline.Integrity(module) != lab.Integrity {
+		if offline.Integrity(c.gunzip(r.body)) != lab.Integrity {
 			c.report.add(changedFiles, path)
 			continue
 		}
@@ -128,21 +126,33 @@ func (c *checker) checkLab(ctx context.Context, lab offline.File) {
 	}
 }
 
-// checkModules looks for the files that pages download on demand: tools.wasm, recorded startups, memory images and
-// the labs of earlier releases. The manifest has no hashes for them.
+// checkModules verifies the files that pages download on demand: tools.wasm, recorded startups, memory images and the
+// labs of earlier releases. Their names have the start of their hashes.
 func (c *checker) checkModules(ctx context.Context) {
 	for _, file := range c.manifest.Files {
 		delete(c.modules, file.URL)
 	}
-	paths := slices.Sorted(maps.Keys(c.modules))
-	forEach(ctx, min(len(paths), maxFiles), func(i int) {
-		path := paths[i]
+	names := slices.Sorted(maps.Keys(c.modules))
+	forEach(ctx, min(len(names), maxFiles), func(i int) {
+		path := names[i]
 		if strings.HasSuffix(path, ".wasm") {
 			path += ".gz"
 		}
-		r := c.request(ctx, http.MethodHead, path)
-		if r != nil && !r.isFile() && c.checkExists(path, r) {
-			c.report.add(missingFiles, path)
+		r := c.get(ctx, path)
+		if r == nil {
+			return
+		}
+		sum := sha256.Sum256(c.gunzip(r.body))
+		if !strings.Contains(path, fmt.Sprintf("-%x.", sum[:5])) {
+			c.report.add(changedFiles, path)
 		}
 	})
+}
+
+// gunzip returns the contents of a gzip file, nil if it is damaged, or else the data itself.
+func (c *checker) gunzip(data []byte) []byte {
+	if bytes.HasPrefix(data, gzipMagic) {
+		data, _ = c.decode(bytes.NewReader(data), "gzip") // after an error, the caller's hash differs
+	}
+	return data
 }

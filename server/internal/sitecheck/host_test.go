@@ -21,11 +21,12 @@ const (
 	worker    = "/assets/lab.worker-ABCDEFGH.js"
 	style     = "/assets/site-ABCDEFGH.css"
 	lab       = "/assets/lab-0123456789.wasm"
-	tools     = "/assets/tools-0123456789.wasm"
+	tools     = "/assets/tools-fd266d455d.wasm"
 	solution  = "/assets/solution-one-0123456789.txt"
 	pack      = "/assets/course-0123456789.bin"
 	solutions = "/solutions-0123456789.bin"
 	lesson    = "/lessons/one/"
+	framed    = "/embed/exercises/two/"
 )
 
 var labModule = []byte("\x00asm of the lab")
@@ -63,6 +64,7 @@ func newHost(t *testing.T, subpath string, packs bool) *host {
 		style:        []byte("p{}"),
 		solution:     []byte("etcdctl put a b"),
 		embeddedPage: page("../../", "Embedded"),
+		framed:       page("../../../", "Embedded exercise"),
 		lab + ".gz":  gzipped(labModule),
 		lab + ".br":  withBrotli(labModule),
 
@@ -71,6 +73,9 @@ func newHost(t *testing.T, subpath string, packs bool) *host {
 	m := offline.Manifest{Files: []offline.File{
 		{URL: lab, Integrity: offline.Integrity(labModule), Lab: true, Compressed: true},
 	}}
+	if packs {
+		m.Embedded = []string{embeddedPage, framed}
+	}
 	var err error
 	groups := [][]string{{"/", "/404.html", "/lab/", lesson, script, worker, style}, {solution}}
 	for i, name := range []string{pack, solutions} {

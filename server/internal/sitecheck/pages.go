@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 
 	"quorumlab/server/headers"
@@ -25,6 +26,11 @@ const (
 	notFoundPage = "/404.html"
 	embeddedPage = headers.EmbedPrefix + "lab/"
 )
+
+var otherBuild = Finding{
+	Text: "Pages are not those of the build that sw.js describes.",
+	Fix:  "Upload the whole directory of one build, and clear the host's cache.",
+}
 
 func isPage(path string) bool {
 	return strings.HasSuffix(path, "/") || strings.HasSuffix(path, ".html")
@@ -80,10 +86,7 @@ func (c *checker) comparePage(path string, original, served []byte) {
 	}
 	for _, asset := range assetPath.FindAll(original, -1) {
 		if !assets[string(asset)] {
-			c.report.add(Finding{
-				Text: "Pages are not those of the build that sw.js describes.",
-				Fix:  "Upload the whole directory of one build, and clear the host's cache.",
-			}, path)
+			c.report.add(otherBuild, path)
 			return
 		}
 	}
@@ -95,6 +98,33 @@ func (c *checker) comparePage(path string, original, served []byte) {
 	}, path)
 }
 
+// checkEmbedded checks the pages for frames. They are in no pack, so it compares only the scripts that they name.
+func (c *checker) checkEmbedded(ctx context.Context) {
+	isListed := len(c.manifest.Embedded) > 0
+	paths := c.manifest.Embedded
+	if !isListed {
+		paths = []string{embeddedPage}
+	}
+	ofBuild := map[string]bool{}
+	for _, file := range c.manifest.Files {
+		ofBuild[file.URL] = true
+	}
+	isForeign := func(asset string) bool { return strings.HasSuffix(asset, ".js") && !ofBuild[asset] }
+	forEach(ctx, min(len(paths), maxFiles), func(i int) {
+		r := c.request(ctx, http.MethodGet, paths[i])
+		if r == nil || !isListed && r.status == http.StatusNotFound { // the first release has no embedded pages
+			return
+		}
+		if !c.checkExists(paths[i], r) {
+			return
+		}
+		c.checkHeaders(paths[i], r)
+		if !siteMarker.Match(r.body) || slices.ContainsFunc(assetPath.FindAllString(string(r.body), -1), isForeign) {
+			c.report.add(otherBuild, paths[i])
+		}
+	})
+}
+
 // checkRoutes checks how the host responds to paths that are not in the manifest.
 func (c *checker) checkRoutes(ctx context.Context) {
 	if !c.secureContext() {
@@ -103,13 +133,6 @@ func (c *checker) checkRoutes(ctx context.Context) {
 			Text:     "The site uses plain HTTP, so browsers do not store it for offline use.",
 			Fix:      "Serve it over HTTPS.",
 		}, "")
-	}
-	// The first release has no embedded pages.
-	if r := c.request(ctx, http.MethodGet, embeddedPage); r != nil {
-		absent := r.status == http.StatusNotFound && len(c.manifest.Packs) == 0
-		if !absent && c.checkExists(embeddedPage, r) {
-			c.checkHeaders(embeddedPage, r)
-		}
 	}
 	if r, err := c.fetch(ctx, http.MethodGet, "/no-such-page/"); err == nil && r.status == http.StatusOK {
 		c.report.add(Finding{

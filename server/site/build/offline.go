@@ -34,7 +34,11 @@ func (b *builder) addOffline() error {
 		return nil
 	}
 	var stored []*file
+	var embedded []string
 	for _, f := range b.files.sorted() {
+		if strings.HasPrefix(f.Path, headers.EmbedPrefix) {
+			embedded = append(embedded, strings.TrimSuffix(f.Path, "index.html"))
+		}
 		if !neverOffline(f.Path) && f.Path != b.Kit.Tools.Path { // a Worker stores tools.wasm at its first use
 			stored = append(stored, f)
 		}
@@ -43,7 +47,7 @@ func (b *builder) addOffline() error {
 	if err != nil {
 		return err
 	}
-	manifest := offline.Manifest{Packs: packs}
+	manifest := offline.Manifest{Packs: packs, Embedded: embedded}
 	version := sha256.New()
 	fmt.Fprintln(version, b.Kit.Offline, packs)
 	for _, f := range stored {

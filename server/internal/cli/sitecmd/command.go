@@ -68,6 +68,10 @@ func Command() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if cmd.Context().Err() != nil {
+				fmt.Fprintln(cmd.ErrOrStderr(), "quorumlab: interrupted; nothing was written")
+				return console.ExitStatus(130)
+			}
 			if err := built.Write(out); err != nil {
 				return err
 			}
