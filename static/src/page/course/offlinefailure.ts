@@ -56,7 +56,9 @@ function showNotice(words: HTMLElement, ...buttons: HTMLElement[]): HTMLElement 
   const notice = element("div", "update offline-notice");
   notice.setAttribute("role", "status");
   notice.append(words, ...buttons);
-  document.body.append(notice);
+  // Keyboard users reach it right after the skip links, instead of after the whole page.
+  const lastSkipLink = [...document.querySelectorAll("body > .skip")].at(-1);
+  document.body.insertBefore(notice, lastSkipLink?.nextSibling ?? document.body.firstChild);
   if (hadFocus) {
     buttons[0]?.focus();
   }

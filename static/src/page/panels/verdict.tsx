@@ -32,12 +32,12 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
         {shared && <p>{strings.sharedResult}</p>}
         {isBest(verdict, list.before) && <p>{strings.newBest}</p>}
         {list.workshop && <p role="status">{list.serverResult}</p>}
-        {list.workshop && place !== "" && <p>{place}</p>}
       </div>
       <div class="moment-run">
         <Score list={list} verdict={verdict} />
         <Reigns reigns={list.lab.chronicle.reigns} end={verdict.at} />
       </div>
+      {list.workshop && place !== "" && <p class="moment-queue">{`${place} ${strings.queueNoWait}`}</p>}
       {next !== null && (
         <div class="next">
           <div>

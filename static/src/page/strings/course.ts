@@ -139,8 +139,10 @@ export const course = {
   offlineNetwork: "The download was interrupted.",
   offlineStorage: "Your browser is out of storage space.",
   offlineNonce: "The site’s Content Security Policy doesn’t allow saved pages.",
-  offlineStatus: (url: string, status: number) => `The server returned error ${status} for ${url}.`,
-  offlineAltered: (url: string) => `The server sent a different version of ${url}.`,
+  offlineStatus: (url: string, status: number) =>
+    `The server returned error ${status} for ${url}. If this continues, tell the site’s owner.`,
+  offlineAltered: (url: string) =>
+    `The server sent a different version of ${url}. If this continues, tell the site’s owner.`,
   offlineOther: (detail: string) => `The error was: ${detail}`,
   offlineStopped: "Your browser stopped the download.",
   offlineSaving: "Saving the course…",

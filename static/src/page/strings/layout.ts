@@ -26,7 +26,8 @@ export const text = inLocale({
   loading: "Loading…",
   unavailable: "This page could not load.",
   noWorker: "a script could not be downloaded",
-  checkConnection: "Check your connection. After one visit, the page also works offline.",
+  checkConnection:
+    "This page needs an extra download. Open it once while you’re online, and it will also work offline.",
   retry: "Try again",
   badLink: "This link is damaged or incomplete.",
   badLinkAdvice: "Ask for the link again, or start from the preset below.",
