@@ -27,9 +27,12 @@ import { Remote } from "./remote.ts";
 import { Runs } from "./runs/runs.ts";
 import { View } from "./runs/view.ts";
 import type { Transport } from "./transport.ts";
+import { when } from "./when.ts";
 
 /** Between two frames while the lab needs the processor more. */
 const SPARING_FRAME_MS = 60;
+/** Between two frames while only the progress of a run's simulation changes. */
+const PROGRESS_FRAME_MS = 250;
 
 /** How a viewer leaves a run that they are following. */
 export interface Following {
@@ -122,7 +125,7 @@ export class Lab extends Listeners {
     this.archive = this.remote.archive;
     this.relayed = this.remote.relayed;
     this.journal = this.remote.journal;
-    requestAnimationFrame((at) => this.frame(at));
+    this.requestFrame();
   }
 
   /** The State at the instant that is shown; changed in place, so read it and do not keep parts. */
@@ -177,14 +180,15 @@ export class Lab extends Listeners {
     return !this.concealed.value && !this.sealed.value;
   }
 
-  /** recording asks the Worker for the run so far. */
+  /** Returns the run so far, with the part that is still being replayed. */
   recording(): Promise<Recording> {
-    return this.remote.recording();
+    return this.runs.recording();
   }
 
-  /** Resolves when the history has every event. That takes a moment after a run has been restored from a checkpoint. */
-  historyComplete(): Promise<void> {
-    return this.view.complete();
+  /** Resolves when the history has every event, after a replay or after a run has been restored from a checkpoint. */
+  async historyComplete(): Promise<void> {
+    await when(() => !this.arriving.value || this.health.value.is === "failed");
+    await this.view.complete();
   }
 
   /** input gives something to the world; while time stands still it waits, and the page says so. While looking back it branches the run, except from evidence. */
@@ -229,8 +233,8 @@ export class Lab extends Listeners {
     }
   }
 
-  /** Extends or leaves the run that the page follows, or asks for a checkpoint. */
-  tell(request: Extract<Request, { type: "extend" | "release" | "checkpoint" }>): void {
+  /** Extends or leaves the run that the page follows, or asks for checkpoints. */
+  tell(request: Extract<Request, { type: "extend" | "release" | "checkpoint" | "prepare" }>): void {
     this.remote.tell(request);
   }
 
@@ -260,7 +264,11 @@ export class Lab extends Listeners {
 
   /** look shows an instant of the run; its end is live again. Many in one frame cost one. */
   look(micros: number): void {
-    if (this.canRewind) {
+    const preview = this.runs.preview.value;
+    if (preview !== null) {
+      this.pace.pauseToLook();
+      preview.seek(micros);
+    } else if (this.canRewind) {
       this.pace.pauseToLook();
       this.view.look(micros);
     }
@@ -282,7 +290,11 @@ export class Lab extends Listeners {
 
   /** toNow shows the head of the run again, where time stands still until somebody plays. */
   toNow(): void {
-    this.view.toHead();
+    if (this.runs.preview.value === null) {
+      this.view.toHead();
+    } else {
+      this.look(Infinity);
+    }
   }
 
   /** Returns to the present if evidence is shown. Time continues if only the look at evidence had paused it. */
@@ -308,6 +320,7 @@ export class Lab extends Listeners {
       this.look(this.view.ready()); // it has ended: from its beginning again
     }
     this.pace.play();
+    this.runs.preview.value?.play();
   }
 
   pause(): void {
@@ -329,6 +342,7 @@ export class Lab extends Listeners {
     if (!this.live.value) {
       this.view.step(by);
     }
+    this.runs.preview.value?.stay();
   }
 
   /** runUntil runs as fast as can be until something happens, and pauses there. Looking back, it looks ahead in what has happened first. */
@@ -361,8 +375,18 @@ export class Lab extends Listeners {
     }
   }
 
+  /** Even a frame that draws nothing takes processor time from the simulation, so none is requested for a still picture. */
+  private requestFrame(): void {
+    const request = (): number => requestAnimationFrame((at) => this.frame(at));
+    if (this.runs.preview.value !== null && this.runs.awaited.value && !this.playing.value) {
+      setTimeout(request, PROGRESS_FRAME_MS);
+    } else {
+      request();
+    }
+  }
+
   private frame(at: number): void {
-    requestAnimationFrame((next) => this.frame(next));
+    this.requestFrame();
     const elapsed = this.beat.next(at, this.sparing() ? SPARING_FRAME_MS : 0);
     if (elapsed === null) {
       return;

@@ -296,13 +296,14 @@ class Bench {
   /** Shows somebody else's run. A lesson passes a linked attempt on to its exercise's page, which has the task. */
   private openShared(recording: Recording, at: number | null, linked: boolean, review = false): void {
     if (!linked || !forwardTo(recording.exercise?.id, location.hash)) {
-      this.openRun(recording, at, review);
+      // An incident and an exam allow no rewinding until the page knows that the run has ended.
+      this.openRun(recording, at, review, !this.lab.concealed.value && !this.lab.oneWay.value);
       this.shared.value = true;
     }
   }
 
   /** openRun shows a run without making it the learner's. `review` shows an exam's explanations. */
-  openRun(recording: Recording, at: number | null, review = false): void {
+  openRun(recording: Recording, at: number | null, review = false, preview = false): void {
     this.shared.value = false;
     this.lab.following.value = null; // a followed run would replace it
     showAllControls();
@@ -311,7 +312,7 @@ class Bench {
     this.offered.value = null;
     this.keeper.save();
     this.keeper.look(recording.inputs.length);
-    this.lab.runs.open(recording, at, review);
+    this.lab.runs.open(recording, at, review, preview);
     showTab("lab");
   }
 
@@ -407,6 +408,10 @@ class Bench {
     return started === this.exercisesStarted;
   }
 
+  get downloading(): boolean {
+    return this.prelude.coming.value !== null;
+  }
+
   interrupt(): void {
     this.lab.play(); // a paused lab would not receive it
     void this.runner().then(({ terminal }) => terminal.cancel());
@@ -447,7 +452,9 @@ class Bench {
         void this.runner();
       }
     };
-    this.lab.state.sessions.get(1)?.pieces.forEach(({ kind, text }) => hear(kind, text)); // while the text was read
+    const catchUp = (): void => this.lab.state.sessions.get(1)?.pieces.forEach(({ kind, text }) => hear(kind, text));
+    catchUp(); // while the text was read
+    this.lab.onReset(catchUp);
     this.lab.onEvent((event) => {
       if ("session" in event && event.session === 1) {
         hear(event.type, "text" in event ? event.text : undefined);

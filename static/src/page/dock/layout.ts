@@ -58,7 +58,8 @@ export class Layout {
     effect(() => {
       const { names, machines, exercise } = lab.watched();
       // The layout stays as it is while a run is starting or rewound.
-      if (names.length + machines.size > 0 && lab.live.value && !lab.arriving.value) {
+      const settled = (lab.live.value && !lab.arriving.value) || lab.runs.preview.value !== null;
+      if (names.length + machines.size > 0 && settled) {
         this.machineRows.value = rowsOf([...machines.values()]);
         this.inExercise.value = exam || exercise !== null;
       }

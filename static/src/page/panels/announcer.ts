@@ -31,7 +31,7 @@ export function announce(lab: Lab, region: HTMLElement): void {
     told = lab.state.noticed;
   });
   lab.onEvent((event, state) => {
-    const resuming = lab.arriving.value && lab.runs.replay.running;
+    const resuming = lab.runs.awaited.value && lab.runs.replay.running;
     if (!state.ready || resuming || lab.concealed.value) {
       told = state.noticed;
     } else if (state.noticed > told && timer === 0 && event.type !== "send") {

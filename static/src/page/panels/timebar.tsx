@@ -104,7 +104,7 @@ function Pace({ lab, off }: { lab: Lab; off: boolean }) {
       {open.value ? (
         <div class="pace-card" role="group" aria-label={strings.speed}>
           <Speed lab={lab} speed={speed} text={text} />
-          <RunUntil lab={lab} off={off} />
+          <RunUntil lab={lab} off={off || lab.runs.preview.value !== null} />
         </div>
       ) : null}
     </div>

@@ -3,24 +3,34 @@
  * can. What is done meanwhile waits, since it belongs where the recording ends.
  */
 
-import type { Input } from "../../core/recording.ts";
+import type { Input, Recording } from "../../core/recording.ts";
 
 /** How it goes on where the recording ends: it plays, or an instant of it is shown. */
 export interface After {
   readonly play: boolean;
   readonly look: number | null;
+  /** A long run can be watched before it has been simulated to its end. */
+  readonly preview?: boolean;
 }
 
 export class Replay {
-  private after: After | null = null;
+  /** null unless a replay is running. */
+  after: After | null = null;
   /** The tick at which the recording ends. */
-  private ticks = 0;
+  ticks = 0;
+  /** null if blocks are typed after it, so that only the Worker knows the whole run. */
+  private whole: Recording | null = null;
   /** null when nothing has to wait. */
   private waiting: Input[] | null = null;
 
   /** running says that the recording was asked for and has not come to its end: nothing that is told now is news. */
   get running(): boolean {
     return this.after !== null;
+  }
+
+  /** The whole run, while the Worker has only a part of it. */
+  get recording(): Recording | null {
+    return this.running ? this.whole : null;
   }
 
   /** holds says that what is done now waits. */
@@ -33,10 +43,11 @@ export class Replay {
     this.waiting = inputs;
   }
 
-  begin(ticks: number, after: After): void {
+  begin(ticks: number, after: After, whole: Recording | null = null): void {
     this.waiting ??= [];
     this.after = after;
     this.ticks = ticks;
+    this.whole = whole;
   }
 
   /** hold takes an input if it has to wait. */

@@ -4,15 +4,16 @@
  * come and go meanwhile; what the Worker says of that is heard here.
  */
 
-import { batch, signal } from "@preact/signals";
+import { batch, computed, signal } from "@preact/signals";
 import type { Event } from "../../core/event.ts";
 import { disclose } from "../../core/explanations.ts";
 import type { ExerciseSource, Reply, StartRequest } from "../../core/protocol.ts";
-import { type Input, type Recording, TICK_MICROS, type World } from "../../core/recording.ts";
+import { type Input, type Recording, TICK_MICROS, TICKS_PER_SECOND, type World } from "../../core/recording.ts";
 import type { Labs } from "../labs.ts";
 import type { Pace } from "../pace.ts";
 import type { Remote } from "../remote.ts";
 import { Branches } from "./branches.ts";
+import { Preview } from "./preview.ts";
 import { type After, Replay } from "./replay.ts";
 import type { Branch } from "./store.ts";
 import type { View } from "./view.ts";
@@ -37,10 +38,17 @@ export interface Fresh {
 /** How a replay reaches a step of a lesson. */
 type Shortcut = Pick<StartRequest, "blocks" | "image">;
 
+/** If less of a run remains to be simulated, its end is shown sooner than anybody could start to watch. */
+const PREVIEW_TICKS = 30 * TICKS_PER_SECOND;
+
 export class Runs {
   readonly health = signal<Health>({ is: "loading", loaded: 0, total: 0 });
   /** A world is on its way, or a recording is being replayed: whoever types now is heard when it is there. */
   readonly arriving = signal(true);
+  /** Set while a run is shown that is still being simulated. It is `arriving` until its end. */
+  readonly preview = signal<Preview | null>(null);
+  /** What is typed now has to wait, because the instant that it is meant for is not shown yet. */
+  readonly awaited = computed(() => this.arriving.value && this.preview.value?.destination.value !== null);
   /** The date of the earlier release whose lab runs; null for today's. */
   readonly made = signal<string | null>(null);
   /** The requested run needs a lab that this page does not have. */
@@ -74,6 +82,11 @@ export class Runs {
     return this.replay.running || this.remote.archive.value !== null;
   }
 
+  /** Returns the whole run, even while it is being replayed. */
+  async recording(): Promise<Recording> {
+    return this.replay.recording ?? this.remote.recording();
+  }
+
   /** start begins a world in today's lab; earlier runs are forgotten, unless the current one is given to retain. */
   start(what: Fresh, retain: Recording | null = null): void {
     if (retain === null) {
@@ -97,8 +110,8 @@ export class Runs {
   }
 
   /** open replays a recording to its end and shows an instant of it, or its end. `review` shows an exam's explanations. */
-  open(recording: Recording, lookAt: number | null, review = false): void {
-    this.recall({ id: 1, from: 0, recording }, [], { play: false, look: lookAt }, review);
+  open(recording: Recording, lookAt: number | null, review = false, preview = false): void {
+    this.recall({ id: 1, from: 0, recording }, [], { play: false, look: lookAt, preview }, review);
   }
 
   /** resume replays a recording and goes on where it ends. */
@@ -180,6 +193,7 @@ export class Runs {
   watch(recording: Recording, events: readonly Event[]): void {
     this.pace.pause();
     this.replay.forget();
+    this.dropPreview();
     this.pace.returned.value = false;
     this.branches.forget();
     this.begin();
@@ -217,6 +231,7 @@ export class Runs {
         this.view.playhead.push(this.disclosed(reply.events), reply.now);
         if (this.replay.running) {
           this.view.leap();
+          this.updatePreview(reply.tick);
         }
         break;
       case "ready":
@@ -225,6 +240,7 @@ export class Runs {
           this.health.value = { is: "running" };
           this.arriving.value = this.replay.running;
         });
+        this.updatePreview(reply.tick);
         break;
       case "status":
         this.view.playhead.push([], reply.now); // a tick in which nothing happens has no events, but its time has passed
@@ -235,6 +251,8 @@ export class Runs {
       case "crash":
         this.replay.stop();
         this.view.leap();
+        this.preview.value?.finish();
+        this.dropPreview();
         this.arriving.value = false;
         this.health.value = { is: "crashed", text: reply.text, recording: reply.recording };
         break;
@@ -251,7 +269,24 @@ export class Runs {
   /** fail says that no world comes. */
   fail(text: string): void {
     this.replay.stop();
+    this.dropPreview();
     this.health.value = { is: "failed", text };
+  }
+
+  private updatePreview(tick: number): void {
+    const { view, replay } = this;
+    const { after, ticks } = replay;
+    const isDue = after?.preview && this.preview.value === null && ticks - tick >= PREVIEW_TICKS;
+    // The first prompt can come one tick after `ready`.
+    if (isDue && this.health.value.is === "running" && view.end > view.ready()) {
+      this.preview.value = new Preview(ticks * TICK_MICROS, after.look, view, replay, this.enter);
+    }
+    this.preview.value?.advance();
+  }
+
+  private dropPreview(): void {
+    this.view.growing = false;
+    this.preview.value = null;
   }
 
   private disclosed(events: readonly Event[]): readonly Event[] {
@@ -268,7 +303,7 @@ export class Runs {
   }
 
   private async keep(): Promise<Recording> {
-    const recording = await this.remote.recording();
+    const recording = await this.recording();
     this.branches.keep(recording);
     return recording;
   }
@@ -284,7 +319,7 @@ export class Runs {
       this.fail(`lab ${recording.lab} is missing`);
       return;
     }
-    this.replay.begin(recording.ticks, after);
+    this.replay.begin(recording.ticks, after, more.blocks === undefined ? recording : null);
     this.pace.playing.value = false;
     this.ask({ type: "start", lab, recording, untilTick: recording.ticks, ...more });
   }
@@ -293,6 +328,7 @@ export class Runs {
   private ask(request: StartRequest): void {
     batch(() => {
       this.arriving.value = true;
+      this.dropPreview();
       this.labMissing.value = false;
       this.pace.returned.value = false;
       this.health.value = this.health.value.is === "loading" ? this.health.value : { is: "booting" };
@@ -324,7 +360,10 @@ export class Runs {
     if (this.health.value.is === "booting") {
       this.health.value = { is: "running" }; // of a recording that ends before the members were ready
     }
-    if (after.look !== null) {
+    if (this.preview.value !== null) {
+      this.preview.value.finish();
+      this.dropPreview();
+    } else if (after.look !== null) {
       this.pace.pause();
       this.view.turn(after.look);
     }

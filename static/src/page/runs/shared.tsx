@@ -3,7 +3,8 @@
 import type { ReadonlySignal } from "@preact/signals";
 import type { Lab } from "../lab.ts";
 import { withCode } from "../panels/code.tsx";
-import { strings } from "../strings.ts";
+import { stopwatch, strings } from "../strings.ts";
+import type { Preview } from "./preview.ts";
 
 interface Props {
   readonly lab: Lab;
@@ -17,11 +18,13 @@ export function SharedRun({ lab, shown, displayed }: Props) {
     return null;
   }
   const { exercise } = lab.watched();
+  const preview = lab.runs.preview.value;
   return (
     <div class="lookback shared-run">
       <p class="lookback-words" role="status">
-        {strings.sharedRun(exercise?.title ?? "")}
+        {preview === null ? strings.sharedRun(exercise?.title ?? "") : statusOf(preview)}
       </p>
+      {preview !== null && <Simulated lab={lab} end={preview.end} />}
       <button type="button" class="button is-small" onClick={leave}>
         {strings.sharedLeave}
       </button>
@@ -39,6 +42,18 @@ export function SharedRun({ lab, shown, displayed }: Props) {
       )}
     </div>
   );
+}
+
+function statusOf(preview: Preview): string {
+  const destination = preview.destination.value;
+  if (destination === null) {
+    return strings.simulatingRest;
+  }
+  return strings.simulatingTo(destination === Infinity ? "" : stopwatch(destination));
+}
+
+function Simulated({ lab, end }: { lab: Lab; end: number }) {
+  return <progress aria-label={strings.simulated} value={lab.end.value} max={end} />;
 }
 
 /** Opens the page again without the run, which returns to the learner's own. */

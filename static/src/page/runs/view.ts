@@ -55,6 +55,8 @@ export class View {
   head: State = this.state;
   /** The events that are told now are not watched: only where they lead is shown. */
   leaping = false;
+  /** More of the run is on its way, so playing waits at the last instant instead of continuing live. */
+  growing = false;
   /** While looking back: the instant, and how many events were folded to show it. */
   private past = { now: 0, count: 0 };
   /** The instant to look at with the next frame. */
@@ -173,8 +175,8 @@ export class View {
   /** turn shows an instant at once; from the end on it is the head. `upTo` stops within the instant, after that many events. */
   turn(micros: number, upTo?: number): void {
     this.wanted = null;
-    const now = Math.max(this.begin, micros);
-    if (now >= this.end) {
+    const now = Math.min(Math.max(this.begin, micros), this.end);
+    if (now === this.end && !this.growing) {
       this.toHead();
       return;
     }
@@ -235,8 +237,8 @@ export class View {
       fold(this.state, event);
       this.audience.shown(event, this.state);
     }
-    this.past.now = micros;
-    if (micros < this.end) {
+    this.past.now = Math.min(micros, this.end);
+    if (micros < this.end || this.growing) {
       return false;
     }
     const playing = this.pace.playing.value;

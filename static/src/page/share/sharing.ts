@@ -65,6 +65,8 @@ export class Sharing {
     if (isConfidential(recording.inputs)) {
       const offer = (chosen: Recording, whole: boolean): void => void this.offer(chosen, whole, requestDialog());
       await showWhenLoaded(import("../snapshots/index.ts"), ({ release }) => release(this.lab, offer), isWanted);
+    } else if (this.lab.runs.replay.running) {
+      await this.offer(recording, true, isWanted); // the history is too short to tell whether the run has settled
     } else {
       await this.offer(settled(recording, this.lab.history), true, isWanted);
     }
@@ -72,7 +74,8 @@ export class Sharing {
 
   /** Unless the recording is that of the `shown` run, nothing of that run's events is offered. */
   private async offer(recording: Recording, shown: boolean, isWanted: () => boolean): Promise<void> {
-    const at = this.lab.live.value || !shown ? null : this.lab.now;
+    const at = shown ? this.instant() : null;
+    const story = shown && !this.lab.runs.replay.running ? this.preview() : "";
     const dialog = element("dialog", "dialog share");
     const title = element("h2", "dialog-title", strings.shareTitle);
     title.id = "share-title";
@@ -96,7 +99,7 @@ export class Sharing {
     row.lastElementChild?.setAttribute("title", strings.shareDrop);
     const main = long ? filePart(recording, link.length) : linkPart(link, at);
     const text = element("p", "dialog-text", shown ? strings.shareText : strings.shareKeysOnly);
-    dialog.append(title, close, text, shown ? this.preview() : "", main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
+    dialog.append(title, close, text, story, main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
     if (shown && recording.exercise === undefined) {
       const note = element("p", "share-note", strings.shareExercise);
       note.append(element("code", "", "quorumlab exercise new DIR --from FILE"));
@@ -105,6 +108,13 @@ export class Sharing {
     document.body.append(dialog);
     dialog.addEventListener("close", () => dialog.remove());
     dialog.showModal();
+  }
+
+  /** Returns the instant that the page shows or is waiting for; null is the run's end. */
+  private instant(): number | null {
+    const { lab } = this;
+    const at = lab.runs.preview.value?.destination.value ?? (lab.live.value ? Infinity : lab.now);
+    return at === Infinity ? null : at;
   }
 
   /** preview is the run in a sentence, and who led when. */
@@ -120,11 +130,17 @@ export class Sharing {
 
   /** archiver saves the run with its events; only a run that is held from its beginning has all of them. */
   private archiver(recording: Recording): HTMLButtonElement {
-    const { history } = this.lab;
+    const { history, journal, health } = this.lab;
+    const { generation } = journal;
     const save = button(strings.shareArchive, async () => {
       save.disabled = true;
       save.textContent = strings.shareArchiving;
+      const replaying = this.lab.runs.replay.running;
       await this.lab.historyComplete();
+      if (journal.generation !== generation || history.begin > 0 || (replaying && health.value.is !== "running")) {
+        save.textContent = strings.shareArchiveFailed; // the history does not have all events of this recording
+        return;
+      }
       let { count } = history;
       while (count > 0 && history.at(count - 1).t > recording.ticks * TICK_MICROS) {
         count--; // the simulation has kept running behind the dialog

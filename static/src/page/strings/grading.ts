@@ -29,6 +29,10 @@ export const grading = {
   earlierMessages: (n: number) => `Earlier messages (${n})`,
   sharedRun: (exercise: string) =>
     `You are viewing someone else’s run${exercise === "" ? "" : ` of “${exercise}”`}. Typing continues it as your own.`,
+  simulatingTo: (instant: string) =>
+    `Simulating this run to ${instant || "its end"}. Press play to watch it meanwhile.`,
+  simulatingRest: "The rest of this run is still being simulated.",
+  simulated: "Simulated so far",
   sharedLeave: "Leave this run",
   violationEarlier: "Earlier:",
   examSettling: "Letting the cluster settle…",

@@ -68,7 +68,7 @@ export class Console {
     const { editor } = this;
     this.folds = new LogFolds(screen);
     this.typist = new Typist({
-      ready: () => this.idle && !lab.arriving.value,
+      ready: () => this.idle && !lab.runs.awaited.value,
       get text() {
         return editor.text;
       },
@@ -114,7 +114,7 @@ export class Console {
         this.editor.set("");
       }
       before = arriving;
-      if (!arriving) {
+      if (!this.lab.runs.awaited.value) {
         this.typist.next();
       }
     });
@@ -254,7 +254,7 @@ export class Console {
         this.interrupt(effect.text);
         break;
       case "eof":
-        if (!this.idle && !this.lab.arriving.value) {
+        if (!this.idle && !this.lab.runs.awaited.value) {
           while (this.giveInput()) {
             // The end of the input must not overtake its lines.
           }
@@ -273,7 +273,7 @@ export class Console {
   /** What was pasted at a prompt waits for the next one, line by line; what is typed at a running command is its input. */
   private submit(text: string, wasIdle: boolean): void {
     this.keepHistory();
-    if (this.lab.arriving.value || (wasIdle && !this.idle)) {
+    if (this.lab.runs.awaited.value || (wasIdle && !this.idle)) {
       this.typist.add({ text, shown: false, entered: true });
     } else if (this.wouldOvertake) {
       this.typist.add({ text, shown: false, entered: true, input: true });
@@ -336,12 +336,12 @@ export class Console {
 
   /** At the first prompt there is nothing to interrupt but the line; else the world answers, and shows ^C itself. */
   private interrupt(line: string): void {
-    if (this.idle || this.runsBlock || this.lab.arriving.value) {
+    if (this.idle || this.runsBlock || this.lab.runs.awaited.value) {
       this.typist.drop();
     } else {
       this.typist.dropEntered(); // the learner stops their own command, to make way for the blocks that wait
     }
-    if (this.lab.arriving.value) {
+    if (this.lab.runs.awaited.value) {
       return; // the line is gone, and nothing runs yet
     }
     if (this.idle && !this.prompt.startsWith(">")) {

@@ -40,7 +40,8 @@ export function RunUntil({ lab, off }: { lab: Lab; off: boolean }) {
 /** LookBack is the bar over the time controls while an earlier instant is shown, while there are other runs, or while an earlier release's lab runs. */
 export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
   const evidence = lab.spotlight.value?.evidence !== undefined; // it has its own caption and buttons
-  const back = !lab.live.value && !evidence;
+  const unsettled = lab.runs.preview.value !== null && lab.runs.awaited.value; // the viewer has not chosen this instant
+  const back = !lab.live.value && !evidence && !unsettled;
   const branches = lab.runs.left.value;
   const spotlight = evidence ? null : lab.spotlight.value;
   const archive = lab.archive.value;

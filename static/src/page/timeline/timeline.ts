@@ -153,7 +153,7 @@ export class Timeline {
     }
     const lanes = this.open ? [...chronicle.lanes].sort(([a], [b]) => (a < b ? -1 : 1)) : [];
     const height = BASE_HEIGHT + lanes.length * LANE_HEIGHT + (lanes.length > 0 ? 4 : 0);
-    this.fit(scaleFor(begin, playhead.now, width));
+    this.fit(scaleFor(begin, this.lab.runs.preview.value?.end ?? playhead.now, width));
     const stretches = lanes.reduce((sum, [, lane]) => sum + lane.length, 0);
     const key = [width, height, this.scale.begin, this.scale.length, chronicle.marks.length, chronicle.reigns.length, stretches, Math.floor(toX(this.scale, playhead.now))].join();
     if (key !== this.drawnKey) {

@@ -25,7 +25,8 @@ export function bindWalks(around: Surroundings, explainer: { readonly withholds:
   computed(() => {
     lab.watched();
     const elected = lab.chronicle.marks.some(({ kind }) => kind === "leader" || kind === "election");
-    return elected && !explainer.withholds && !lab.relayed.value; // a walkthrough needs every message
+    const hasEveryMessage = !lab.relayed.value && lab.runs.preview.value === null;
+    return elected && !explainer.withholds && hasEveryMessage;
   }).subscribe((offered) => {
     starter.value = offered ? request : null;
   });
