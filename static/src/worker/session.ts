@@ -34,6 +34,8 @@ const TIMER_MILLIS = 0.5;
 const JUMP_MILLIS = 250;
 const SLEEP_MILLIS = 100;
 const STATUS_EVERY_MILLIS = 250;
+/** Nobody can follow a replay frame by frame, and fewer batches cost both threads less. */
+const REPLAY_FLUSH_MILLIS = 100;
 /** "Until something happens" ends here: 10 virtual seconds. */
 const STEP_TICKS = 10 * TICKS_PER_SECOND;
 /** "Run until" ends here: ten virtual minutes, and the moment in which `lab until` says that it was not within them. */
@@ -473,7 +475,8 @@ export class Session {
   /** report flushes events at most once a frame, and says how things stand. */
   #report(changed = false): void {
     const now = this.#options.clock();
-    if (changed || now - this.#flushed >= FRAME_MILLIS - TIMER_MILLIS || this.wait() === undefined) {
+    const interval = this.#end !== undefined && this.phase === "replaying" ? REPLAY_FLUSH_MILLIS : FRAME_MILLIS;
+    if (changed || now - this.#flushed >= interval - TIMER_MILLIS || this.wait() === undefined) {
       this.#flush();
     }
     const phase = this.phase;

@@ -14,6 +14,8 @@ const WORTH_MS = 250;
 export const MIN_TICKS = 2 * TICKS_PER_SECOND;
 /** A busy cluster, or the start of a large one, gets a checkpoint after this much work, however few ticks it was. */
 const OVERDUE_MS = 1_500;
+/** Somebody waits for a replay, and a checkpoint of a large cluster takes most of a second from it. */
+const REPLAY_MS = 5_000;
 
 /** A run that exceeds one of these limits gets no further checkpoints. They bound what saving adds to the tab's memory. */
 const MAX_MEMORY_BYTES = 256 << 20;
@@ -62,6 +64,9 @@ export class Saver {
   /** Counts the time that the session has computed, and reports whether a checkpoint is due. */
   worked(session: Session, ms: number): boolean {
     this.#workMs += ms;
+    if (session.phase === "replaying" && this.#workMs < REPLAY_MS) {
+      return false;
+    }
     const worthwhile = this.#workMs >= WORTH_MS && session.ticks - this.#savedTicks >= EVERY_TICKS;
     return this.#state === "idle" && session.canSave && (worthwhile || this.#workMs >= OVERDUE_MS);
   }
