@@ -16,6 +16,7 @@ import { Saver } from "../src/worker/checkpoints/saver.ts";
 import type { Store, Stored } from "../src/worker/checkpoints/store.ts";
 import { Session } from "../src/worker/session.ts";
 import { realLab } from "./labs.ts";
+import { memoryStore } from "./memory-store.ts";
 
 Object.assign(globalThis, { document: { addEventListener: () => undefined }, requestAnimationFrame: () => undefined });
 const { Lab } = await import("../src/page/lab.ts");
@@ -26,18 +27,6 @@ const line = (tick: number, text: string): StampedInput => [tick, { type: "line"
 const inputs = [line(400, "etcdctl put a 1"), line(600, "lab kill leader"), line(1200, "etcdctl get a; date")];
 const recording: Recording = { format: FORMAT, lab: sha256, world: { members: 3 }, seed: 5, inputs, ticks: 2000 };
 const options = { module, lab: sha256, world: recording.world, seed: 5, speed: 0, hashed: false, clock: () => 0 };
-
-function memoryStore(budget = Infinity) {
-  const held = new Map<Entry, Stored>();
-  const store: Store = {
-    list: async () => [...held.keys()],
-    get: async (entry) => held.get(entry),
-    put: async (entry, stored) => held.set(entry, stored).has(entry),
-    remove: async (entries) => void entries.map((entry) => held.delete(entry)),
-    budget: async () => budget,
-  };
-  return { held, store };
-}
 
 function settle(session: Session): void {
   while (session.wait() !== undefined) {

@@ -135,8 +135,9 @@ test("a route keeps the longest usable part of a run, and types the rest", () =>
     const { recording, blocks } = routeTo(lesson, step, runs, start);
     return [recording.seed, recording.inputs.length, recording.ticks, blocks.length];
   };
-  assert.deepEqual(route(3, strayed), [7, 1, 200, 2]);
-  assert.deepEqual(route(3, runOf([PUT, KILL, RETRY])), [1, 1, 200, 2]);
+  assert.deepEqual(route(3, strayed), [7, 1, 100, 2]);
+  assert.deepEqual(route(3, runOf([PUT])), [1, 1, 100, 2], "the time that has passed since makes no difference");
+  assert.deepEqual(route(3, runOf([PUT, KILL, RETRY])), [1, 1, 100, 2]);
   assert.deepEqual(route(2, strayed, further), [8, 2, 300, 0]);
   assert.deepEqual(route(3, strayed, unobservedRun(further.recording)), [8, 4, 5000, 0]);
   assert.deepEqual(route(1, strayed, further), [7, 1, 200, 0]);

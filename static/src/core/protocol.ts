@@ -15,6 +15,7 @@
 import type { Event } from "./event.ts";
 import type { ExerciseName, Input, Recording, StampedInput, World } from "./recording.ts";
 import type { Json } from "./json.ts";
+import type { Route } from "./steps/position.ts";
 import type { Until } from "./until.ts";
 
 /** The exercise of a run: its compiled JSON, or where the Worker gets it. */
@@ -88,6 +89,11 @@ export type Request =
   | { readonly type: "release" }
   /** Saves a checkpoint, because the page may return to this instant. */
   | { readonly type: "checkpoint" }
+  /**
+   * Runs a route's blocks in the background, so that a later `start` with its recording and some of those blocks is
+   * faster. The run of that `start` is the same either way. With null, the preparation stops.
+   */
+  | { readonly type: "prepare"; readonly route: Route | null }
   /** Answered by `recording`. */
   | { readonly type: "export" }
   /** document.visibilityState: time stands still while nobody looks. */

@@ -14,6 +14,7 @@ import { answerGzip, COMPRESSOR, gzipInWorker } from "./checkpoints/gzip.ts";
 import { browserStore, watchErasure } from "./checkpoints/store.ts";
 import { type Image, Images } from "./images.ts";
 import { labModule } from "./module.ts";
+import { answerPrepare, PREPARER, Preparer } from "./preparation/preparer.ts";
 import { begin, forward, optionsOf } from "./requests.ts";
 import type { Session } from "./session.ts";
 
@@ -35,6 +36,9 @@ let deferred: Request[] | undefined;
 let starts = 0;
 let hidden = false;
 const images = new Images();
+const preparer = new Preparer();
+/** The lab of the latest run. */
+let latest: { readonly sha256: string; readonly module: WebAssembly.Module } | undefined;
 /** Inputs that came while lab.wasm was on its way. */
 let waiting: Input[] = [];
 
@@ -110,6 +114,16 @@ async function start(request: StartRequest): Promise<void> {
   }
 }
 
+/** Leaves out the blocks of a lesson that have been prepared. */
+function shortened(request: StartRequest): StartRequest {
+  const { recording, blocks } = request;
+  if (recording === undefined || blocks === undefined) {
+    return request;
+  }
+  const route = preparer.shorten({ recording, blocks });
+  return { ...request, ...route, untilTick: route.recording.ticks };
+}
+
 function find({ recording, untilTick = Infinity }: StartRequest): Promise<Found | undefined> | undefined {
   if (isConfidential(recording?.inputs ?? [])) {
     return undefined;
@@ -127,6 +141,7 @@ function boot(request: StartRequest, module: WebAssembly.Module, exercise: Input
   const options = { ...optionsOf(request), module, post, clock };
   const transient = request.transient || isConfidential(request.recording?.inputs ?? []);
   const storage = transient ? undefined : { store: browserStore, gzip: gzipInWorker };
+  latest = { sha256: request.lab.sha256, module };
   running = new Checkpointed(options, { storage, image, found });
   session = running.session;
   begin(session, request, exercise, hidden);
@@ -162,6 +177,14 @@ function answer(request: Exclude<Request, StartRequest>): void {
     void running?.save();
     return;
   }
+  if (request.type === "prepare") {
+    if (latest !== undefined && request.route?.recording.lab === latest.sha256) {
+      preparer.start(latest.module, request.route);
+    } else {
+      preparer.stop();
+    }
+    return;
+  }
   if (request.type === "visibility") {
     hidden = request.hidden;
     if (hidden) {
@@ -182,7 +205,7 @@ async function receive(request: Request): Promise<void> {
   }
   try {
     if (request.type === "start") {
-      await start(request);
+      await start(shortened(request));
     } else {
       answer(request);
     }
@@ -194,6 +217,8 @@ async function receive(request: Request): Promise<void> {
 
 if (scope.name === COMPRESSOR) {
   scope.onmessage = answerGzip;
+} else if (scope.name === PREPARER) {
+  scope.onmessage = answerPrepare;
 } else {
   scope.onmessage = ({ data }) => receive(data);
   watchErasure();

@@ -5,7 +5,7 @@ import type { Input } from "../core/recording.ts";
 import type { Session, SessionOptions } from "./session.ts";
 
 /** A request about the session that is already running. */
-export type SessionRequest = Exclude<Request, { type: "start" | "load" | "checkpoint" }>;
+export type SessionRequest = Exclude<Request, { type: "start" | "load" | "checkpoint" | "prepare" }>;
 
 /** Returns the options of the session that a request starts. A recording overrides the request's own cluster. */
 export function optionsOf(request: StartRequest): Omit<SessionOptions, "module" | "post" | "clock"> {

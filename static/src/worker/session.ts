@@ -23,7 +23,7 @@ import {
   type StampedInput,
   type World,
 } from "../core/recording.ts";
-import { Typing } from "./typing.ts";
+import { type Ending, Typing } from "./typing.ts";
 
 /** A slice of work leaves room for messages between two frames. */
 const SLICE_MILLIS = 14;
@@ -143,9 +143,13 @@ export class Session {
   }
 
   /** Plays a recording to its end, types blocks of lines after it, and pauses when they have run. */
-  playAndType(inputs: readonly StampedInput[], end: number, blocks: readonly (readonly string[])[]): void {
-    this.#typing = new Typing(blocks);
+  playAndType(inputs: readonly StampedInput[], end: number, blocks: readonly (readonly string[])[], ending?: Ending): void {
+    const typing = new Typing(blocks, ending);
+    this.#typing = typing;
     this.play(inputs, end, MAX_TICKS);
+    if (this.#end === undefined) {
+      this.#type(typing); // a replay would count this tick, so a start from a checkpoint at the end must too
+    }
   }
 
   /** Follows another run up to a tick. Throws if an input belongs to a tick that has passed. */
@@ -306,6 +310,10 @@ export class Session {
 
   get memoryBytes(): number {
     return this.#host.memoryBytes;
+  }
+
+  get isPrompting(): boolean {
+    return this.#prompting;
   }
 
   /** A checkpoint before the first prompt would soon be outdated, and there is none after a crash. */

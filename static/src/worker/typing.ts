@@ -6,13 +6,18 @@ import { TICKS_PER_SECOND } from "../core/recording.ts";
 /** The shortest pause between two blocks that `quorumlab lesson check` tests. */
 const PAUSE_TICKS = TICKS_PER_SECOND;
 
+/** Typing that has ended at the prompt can be continued later, with the same result as if it had not ended. */
+export type Ending = "after a pause" | "at the prompt";
+
 export class Typing {
   /** The lines to type, with null for the pause before and after each block. */
   readonly #queue: (string | null)[];
   #waited = 0;
   #paused = 0;
+  readonly #lastPauseTicks: number;
 
-  constructor(blocks: readonly (readonly string[])[]) {
+  constructor(blocks: readonly (readonly string[])[], ending: Ending = "after a pause") {
+    this.#lastPauseTicks = ending === "after a pause" ? PAUSE_TICKS : 1;
     this.#queue = [null, ...blocks.flatMap((lines) => [...lines, null])];
   }
 
@@ -25,7 +30,8 @@ export class Typing {
   next(prompting: boolean): string | null {
     this.#waited = prompting ? 0 : this.#waited + 1;
     this.#paused = prompting && this.#queue[0] === null ? this.#paused + 1 : 0;
-    if (!prompting || (this.#queue[0] === null && this.#paused < PAUSE_TICKS)) {
+    const pauseTicks = this.#queue.length === 1 ? this.#lastPauseTicks : PAUSE_TICKS;
+    if (!prompting || (this.#queue[0] === null && this.#paused < pauseTicks)) {
       return null;
     }
     this.#paused = 0;

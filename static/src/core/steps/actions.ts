@@ -10,6 +10,8 @@ export type ShellEvent = CommandEvent | StdinEvent | ExitEvent | EffectEvent;
 export interface Command {
   /** `unknown` is for a run whose effects were not reported. */
   effect: "changed" | "none" | "unknown";
+  /** When it exited, if its terminal has reported that. */
+  exitedAt?: number;
 }
 
 /** One typed line, Ctrl+C, click or saved file. */
@@ -106,6 +108,9 @@ class Terminal {
         break;
       case "exit":
         this.exitedAt = event.t;
+        if (this.latest !== null) {
+          this.latest.exitedAt ??= event.t;
+        }
         break;
       case "effect":
         markChanged(this.commands.get(event.n));

@@ -4,7 +4,7 @@
  */
 
 import { SESSION } from "../attempt.ts";
-import { type Recording, sameWorld, type World } from "../recording.ts";
+import { type Recording, sameWorld, TICK_MICROS, type World } from "../recording.ts";
 import type { Action, Command, Run } from "./actions.ts";
 
 /** The runnable blocks of a lesson, each as its lines, and the cluster that they are written for. */
@@ -155,11 +155,20 @@ export function routeTo(lesson: Lesson, step: number, runs: readonly Run[], star
     const end = ends.at(-1) ?? 0;
     if (step - ends.length < best.blocks.length) {
       const { inputs, ticks } = run.recording;
-      const recording = { ...run.recording, inputs: inputs.slice(0, end), ticks: inputs[end]?.[0] ?? ticks };
+      const latest = inputs[end]?.[0] ?? ticks;
+      // Blocks are typed from where the last one ended, so that they can be prepared while time passes.
+      const cut = ends.length < step ? Math.min(latest, exitTick(run, end - 1)) : latest;
+      const recording = { ...run.recording, inputs: inputs.slice(0, end), ticks: cut };
       best = { recording, blocks: lesson.blocks.slice(ends.length, step) };
     }
   }
   return best;
+}
+
+/** Returns the tick at which the command of an input has exited, or Infinity if that is not known. */
+function exitTick({ actions }: Run, input: number): number {
+  const exitedAt = actions.findLast((action) => action.input === input)?.command?.exitedAt;
+  return Math.ceil((exitedAt ?? Infinity) / TICK_MICROS);
 }
 
 function canSkip(lesson: Lesson, from: number, to: number): boolean {

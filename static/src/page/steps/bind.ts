@@ -5,6 +5,7 @@ import { bindPredictions } from "../course/predict.tsx";
 import { when } from "../when.ts";
 import { bindNotice } from "./notice.tsx";
 import { bindPlace, showReached } from "./place.ts";
+import { prepareWhileReading } from "./preparation.ts";
 import { type Host, Steps } from "./steps.ts";
 
 /** `returning` is true after a reload or the Back button. */
@@ -14,6 +15,10 @@ export function bindSteps(lesson: string, config: LabConfig, host: Host, returni
     bindNotice(steps, step);
   }
   bindPredictions(lesson, steps);
+  // Without machines, restoring any step takes less time than loading the page.
+  if (config.world.topology !== undefined && steps.all.length > 1) {
+    prepareWhileReading(host.lab, () => (host.downloading ? null : steps.routeTo(steps.all.length - 1)));
+  }
   const text = document.getElementById("text") as HTMLElement;
   const placed = bindPlace(text, returning);
   const { arriving } = host.lab;

@@ -2,7 +2,7 @@
 
 import { type Signal, signal } from "@preact/signals";
 import { SESSION } from "../../core/attempt.ts";
-import { FORMAT } from "../../core/recording.ts";
+import { FORMAT, type Recording } from "../../core/recording.ts";
 import { observedRun, type Run, runUpTo, unobservedRun } from "../../core/steps/actions.ts";
 import {
   type Deviation,
@@ -11,6 +11,7 @@ import {
   type Position,
   positionAfter,
   positionOf,
+  type Route,
   routeTo,
 } from "../../core/steps/position.ts";
 import { matchesShown } from "../../core/steps/shown.ts";
@@ -44,6 +45,8 @@ export interface Step {
 /** What the steps need of the page. */
 export interface Host {
   readonly lab: Lab;
+  /** The page shows a recorded start, because the lab has not loaded yet. */
+  readonly downloading: boolean;
   /** Resolves when the lab shows the run that a block would enter, and to false if the block is no longer wanted. */
   readyForBlock(): Promise<boolean>;
   runBlock(text: string, figure: HTMLElement): Promise<Ran>;
@@ -139,6 +142,20 @@ export class Steps {
       }
     };
     this.prepared = this.prepared.then(restore).catch(() => undefined); // the lab reports that it could not be loaded
+  }
+
+  /** Returns the route by which a step would be restored now. */
+  routeTo(index: number, afresh = false): Route {
+    const start = this.start;
+    const others = this.lab.runs.left.value.map(({ recording }) => unobservedRun(recording)).reverse();
+    const runs = afresh ? [] : [this.wholeRun() ?? unobservedRun(start), ...others];
+    return routeTo(this.lesson, index, runs, start);
+  }
+
+  /** The lesson's cluster before its first tick. */
+  private get start(): Recording {
+    const seed = this.config.preludes[0]?.seed ?? 1;
+    return { format: FORMAT, lab: this.lab.labs.today.sha256, world: this.lesson.world, seed, inputs: [], ticks: 0 };
   }
 
   cancelRestore(): void {
@@ -266,21 +283,17 @@ export class Steps {
 
   /** Brings the lab to a step's starting state. Resolves to false if that fails or is canceled. */
   private async restore(step: Step, afresh: boolean): Promise<boolean> {
-    const { lab, lesson } = this;
-    const prelude = this.config.preludes[0];
-    const seed = prelude?.seed ?? 1;
-    const start = { format: FORMAT, lab: lab.labs.today.sha256, world: lesson.world, seed, inputs: [], ticks: 0 };
+    const { lab, lesson, start } = this;
     const run = this.wholeRun();
     const current = run?.recording ?? null;
-    const others = lab.runs.left.value.map(({ recording }) => unobservedRun(recording)).reverse();
-    const route = routeTo(lesson, step.index, afresh ? [] : [run ?? unobservedRun(start), ...others], start);
+    const route = this.routeTo(step.index, afresh);
     // A run that the route continues, or that is empty, has nothing that the learner could want back.
     const continued = current?.inputs.every((input, i) => input === route.recording.inputs[i]) === true;
     const own = continued ? null : lab.runs.shown.value.id;
     if (own !== null && (this.own === null || run === null || positionOf(lesson, run).left !== null)) {
       this.replaced = own;
     }
-    const image = route.recording.seed === seed ? prelude?.image : undefined;
+    const image = route.recording.seed === start.seed ? this.config.preludes[0]?.image : undefined;
 
     let canceled = false;
     const cancel = (): void => {

@@ -23,6 +23,9 @@ export interface Candidate {
   readonly inputs: number;
 }
 
+/** The `run` of the checkpoints that were saved for steps of a lesson before the learner reached them. */
+export const PREPARED_RUN = "prepared";
+
 const MAX_PER_RECORDING = 20;
 /** The latest checkpoint of so many runs is evicted last, because it makes a reload fast. An exam has one per task. */
 const PROTECTED_RUNS = 16;

@@ -3,7 +3,7 @@
 import { joined } from "../../core/globals.ts";
 import { TICKS_PER_SECOND } from "../../core/recording.ts";
 import type { Session } from "../session.ts";
-import { type Entry, prefixesOf, toEvict } from "./catalog.ts";
+import { type Entry, PREPARED_RUN, prefixesOf, toEvict } from "./catalog.ts";
 import type { Found } from "./find.ts";
 import type { Bytes, Store } from "./store.ts";
 
@@ -40,8 +40,9 @@ export class Saver {
   constructor(
     private readonly storage: Storage,
     from?: Found,
+    run = from?.entry.run === PREPARED_RUN ? undefined : from?.entry.run,
   ) {
-    this.#run = from?.entry.run ?? Math.random().toString(36).slice(2);
+    this.#run = run ?? Math.random().toString(36).slice(2);
     this.#segments = from?.stored.segments ?? [];
     this.#eventBytes = from?.stored.eventBytes ?? 0;
     this.#savedTicks = from?.entry.ticks ?? 0;
@@ -49,6 +50,10 @@ export class Saver {
 
   get isSaving(): boolean {
     return this.#state === "saving";
+  }
+
+  get hasStopped(): boolean {
+    return this.#state === "stopped";
   }
 
   /** Takes the session's new events. */

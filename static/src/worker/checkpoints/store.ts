@@ -45,6 +45,10 @@ export function watchErasure(): void {
   };
 }
 
+export function isErased(): boolean {
+  return erased;
+}
+
 export const browserStore: Store = {
   async list() {
     const keys = (await transact(CHECKPOINTS, "readonly", (store) => store.getAllKeys())) ?? [];

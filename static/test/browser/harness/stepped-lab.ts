@@ -80,7 +80,7 @@ export class SteppedLab {
       this.advance(request);
     } else if (request.type === "start") {
       this.start(request);
-    } else if (request.type !== "load" && request.type !== "checkpoint") {
+    } else if (request.type !== "load" && request.type !== "checkpoint" && request.type !== "prepare") {
       this.hidden = request.type === "visibility" ? request.hidden : this.hidden;
       if (this.session !== undefined) {
         forward(this.session, request);

@@ -58,7 +58,8 @@ function replaceWorker(): void {
     }
 
     postMessage(request: Request): void {
-      if (!window.labIsWithheld && this.batch.push(request) === 1) {
+      // Preparation starts by the wall clock, and changes no events.
+      if (!window.labIsWithheld && request.type !== "prepare" && this.batch.push(request) === 1) {
         queueMicrotask(() => this.send(this.batch.splice(0)).catch(console.error));
       }
     }
