@@ -5,6 +5,7 @@ import type { Layout, Report } from "../src/core/layout/types.ts";
 import { contrast } from "../src/page/layout/contrast.ts";
 import { addSite, changeSite, draftOf, layoutOf, nonNumbers, removeSite } from "../src/page/layout/draft.ts";
 import { linesOf } from "../src/page/layout/lines.ts";
+import { poolSize } from "../src/page/layout/workers.ts";
 
 const layout: Layout = {
   sites: ["a", "b", "site4"].map((name) => ({ name, members: 1 })),
@@ -93,4 +94,8 @@ test("a comparison says what only one layout survives, and at what price", () =>
     "Only layout B survives the loss of site a.",
   ]);
   assert.deepEqual(contrast(report(3, 1, {}, false), oneSite), ["Only layout B can write without a failure."]);
+});
+
+test("the cores and the memory both limit the Workers", () => {
+  assert.deepEqual([poolSize(2, 8), poolSize(8, 32), poolSize(8, 4), poolSize(8, 0.5)], [2, 4, 2, 1]);
 });

@@ -40,3 +40,20 @@ await withLearner(`${site}/lessons/leader-and-followers/`, async (learner) => {
   print("All rows, five members in three sites", typical("rows"), typical("prompt"), "ms", "first prompt");
   print("All rows and the advice", typical("advice"), typical("prompt"), "ms", "first prompt");
 });
+
+/** Returns the tab's peak memory in a browser that reports eight cores. */
+async function peakMB(learner, deviceMemory) {
+  const report = (device) => {
+    for (const [name, value] of Object.entries(device)) {
+      Object.defineProperty(navigator, name, { value });
+    }
+  };
+  await learner.context.addInitScript(report, { hardwareConcurrency: 8, deviceMemory });
+  await testLayout(learner.page);
+  return Math.round((await learner.peakBytes()) / 1e6);
+}
+
+for (const gib of picture === undefined ? [8, 4, 2] : []) {
+  const peak = await withLearner(site, (learner) => peakMB(learner, gib));
+  console.log(`Peak memory of the tab, with eight cores and ${gib} GiB: ${peak} MB`);
+}

@@ -4,11 +4,18 @@ import { signal } from "@preact/signals";
 import type { Leg, Run } from "../../core/layout/modules.ts";
 import type { Reply, Request } from "../../core/layout/protocol.ts";
 import type { Answer, Question } from "../../core/layout/types.ts";
+import { memoryGiB } from "../device.ts";
 import { text } from "../strings/layout.ts";
 import type { LayoutConfig } from "./config.ts";
 
-/** Each Worker needs about as much memory as a lesson. */
-const MAX_WORKERS = 6;
+/** Each Worker holds a simulation and a copy of the lab's initial memory. */
+const MAX_WORKERS = 4;
+const GIB_PER_WORKER = 2;
+
+/** Returns one Worker for each core, as far as the device's memory allows. */
+export function poolSize(cores: number, gib: number): number {
+  return Math.max(1, Math.min(cores, Math.floor(gib / GIB_PER_WORKER), MAX_WORKERS));
+}
 
 /** A Worker whose requests are promises. */
 class Remote {
@@ -55,7 +62,7 @@ class Remote {
   }
 }
 
-/** Runs legs in the order of the calls, one on each core. */
+/** Runs legs in the order of the calls, one in each Worker. */
 export class Pool {
   private readonly all: Remote[];
   private readonly idle: Remote[];
@@ -65,7 +72,7 @@ export class Pool {
     script: string,
     private readonly lab: WebAssembly.Module,
   ) {
-    const length = Math.min(navigator.hardwareConcurrency || 2, MAX_WORKERS);
+    const length = poolSize(navigator.hardwareConcurrency || 2, memoryGiB());
     this.all = Array.from({ length }, () => new Remote(script));
     this.idle = [...this.all];
   }
