@@ -48,7 +48,7 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site netlify worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
-        bench bench-ratio bench-grading bench-waiting bench-steps bench-layout bench-up bench-check bench-check-ratio bench-class shots pictures lighthouse frames \
+        bench bench-ratio bench-grading bench-waiting bench-checkpoints bench-steps bench-layout bench-up bench-check bench-check-ratio bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         test-release verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
 
@@ -137,7 +137,7 @@ export JOBS LEVEL
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
 
 # Servers that tests start must not use a real database.
-test test% verify-hosts prove bench bench-waiting bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% verify-hosts prove bench bench-waiting bench-checkpoints bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
@@ -332,6 +332,7 @@ bench: build $(STATIC_NPM)  ## Measure simulation speed, frame times and page lo
 	@$(MAKE) -s bench-ratio
 	@$(MAKE) -s bench-grading
 	@$(MAKE) -s bench-waiting
+	@$(MAKE) -s bench-checkpoints
 	@$(MAKE) -s bench-up
 
 bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs Linux
@@ -347,14 +348,17 @@ bench-check-ratio: ## Measure the time of `quorumlab snapshot check` on 1 GiB re
 	@$(COMPILE) -o dist/check-current ./server/cmd/quorumlab
 	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -vet=off -run '^$$' -bench CheckRatio -benchtime 1x -timeout 30m ./snapshot
 
-bench-waiting: build  ## Measure reloads, branches, grading and play; needs Linux
+bench-waiting: build  ## Measure the opening of a long run, relative to a first prompt
+	@node static/test/run.mjs replaying
+
+bench-checkpoints: build  ## Measure reloads, branches, grading and play; needs Linux
 	@node static/test/run.mjs waiting
 	@cd server/cmd/quorumlab && BENCH=1 $(GO) test -count=1 -timeout 30m -run '^TestWaiting$$'
 
-bench-steps: build  ## Measure the restore of a lesson's step, relative to its first prompt
+bench-steps: build  ## Measure the restore of a lesson's step, relative to its first prompt; needs Linux
 	@node static/test/run.mjs restoring
 
-bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browser and the CLI, relative to a first prompt
+bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browser and the CLI, and its memory; needs Linux
 	@node static/test/run.mjs layout
 	@$(GO) test -run '^$$' -bench Layout -benchtime 5x ./server/cmd/quorumlab
 

@@ -55,9 +55,20 @@ class Learner {
     return performance.now() - start;
   }
 
-  async firstPrompt() {
+  /** Goes to a page without a lab, and removes the saved runs and their checkpoints. */
+  async leave() {
     await this.page.goto(new URL("/licenses/", this.url).href);
-    await this.page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
+    await this.page.evaluate(async () => {
+      localStorage.clear();
+      sessionStorage.clear();
+      await new Promise((deleted) => {
+        indexedDB.deleteDatabase("quorumlab-checkpoints").onsuccess = deleted;
+      });
+    });
+  }
+
+  async firstPrompt() {
+    await this.leave();
     return this.timed(() => this.page.goto(this.url, { waitUntil: "commit" }));
   }
 

@@ -11,6 +11,7 @@
 //   node static/test/run.mjs opening     test/opening.mjs, on the served site
 //   node static/test/run.mjs paging      test/paging.mjs, on the served site
 //   node static/test/run.mjs waiting     test/waiting.mjs, on the served site
+//   node static/test/run.mjs replaying   test/replaying.mjs, on the served site
 //   node static/test/run.mjs restoring   test/restoring.mjs, on the served site
 //   node static/test/run.mjs layout      test/layout.mjs, on the served site
 //
@@ -251,6 +252,10 @@ function restoring() {
   return withSite(join(root, "static/test/restoring.mjs"), []);
 }
 
+function replaying() {
+  return withSite(join(root, "static/test/replaying.mjs"), bundle([join(root, "static/test/bare.worker.ts")], scratchDirectory()));
+}
+
 function layout(picture) {
   return withSite(join(root, "static/test/layout.mjs"), picture);
 }
@@ -271,7 +276,7 @@ function bench() {
   return 0;
 }
 
-const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting, restoring, layout };
+const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting, replaying, restoring, layout };
 
 function parseCommandLine() {
   try {
