@@ -38,10 +38,17 @@ async function open(learner, recording, watch) {
   if (!watch) {
     return untilTimeline(page, start, "aria-valuenow", MINUTES * MINUTE_MS);
   }
-  await page.locator(".is-looking-back .shared-run progress").waitFor();
-  const shown = await learner.instant();
-  await page.getByRole("button", { name: "Play", exact: true }).dispatchEvent("click");
-  return untilTimeline(page, start, "aria-valuenow", shown + 1);
+  // One call in the page, because locators poll too slowly for this wait.
+  const play = () => {
+    const button = document.querySelector(".is-looking-back:has(.shared-run progress) .is-play:enabled");
+    const shownMs = button && Number(document.querySelector("#timeline [role=slider]").getAttribute("aria-valuenow"));
+    if (shownMs) {
+      button.click();
+    }
+    return shownMs;
+  };
+  const shown = await page.waitForFunction(play, null, { polling: 20 });
+  return untilTimeline(page, start, "aria-valuenow", (await shown.jsonValue()) + 1);
 }
 
 async function simulate(learner, lab, recording) {

@@ -378,11 +378,14 @@ export class Lab extends Listeners {
   /** Even a frame that draws nothing takes processor time from the simulation, so none is requested for a still picture. */
   private requestFrame(): void {
     const request = (): number => requestAnimationFrame((at) => this.frame(at));
-    if (this.runs.preview.value !== null && this.runs.awaited.value && !this.playing.value) {
-      setTimeout(request, PROGRESS_FRAME_MS);
-    } else {
+    const isStill = (): boolean => this.runs.preview.value !== null && this.runs.awaited.value && !this.playing.value;
+    if (!isStill()) {
       request();
+      return;
     }
+    const due = signal(false);
+    setTimeout(() => (due.value = true), PROGRESS_FRAME_MS);
+    void when(() => due.value || !isStill()).then(request);
   }
 
   private frame(at: number): void {
