@@ -127,8 +127,12 @@ class ReusableProfile implements Profile {
 
 /** sessionStorage belongs to the tab, and only a page of its origin can clear it. Runs in the page. */
 function clearSessionStorageOnce(use: string): void {
-  if (location.origin !== "null" && sessionStorage.getItem("test") !== use) {
-    sessionStorage.clear();
-    sessionStorage.setItem("test", use);
+  try {
+    if (sessionStorage.getItem("test") !== use) {
+      sessionStorage.clear();
+      sessionStorage.setItem("test", use);
+    }
+  } catch {
+    // A blank page has no storage, and the full Chromium denies it to frames of another site.
   }
 }
