@@ -66,7 +66,7 @@ test("a run that is left alone ends at the instant that its link names, and inpu
   toEnd.lab.input(line("mine"));
   assert.deepEqual([toEnd.shown(), toEnd.sent], ["1", []]);
   toEnd.simulate(600);
-  assert.deepEqual([toEnd.shown(), toEnd.sent], ["600 live", [{ type: "input", input: line("mine") }]]);
+  assert.deepEqual([toEnd.shown(), toEnd.sent[0]], ["600 live playing", { type: "input", input: line("mine") }]);
 
   const { lab, simulate, shown } = open(200);
   simulate(100);

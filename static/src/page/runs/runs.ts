@@ -361,8 +361,10 @@ export class Runs {
       this.health.value = { is: "running" }; // of a recording that ends before the members were ready
     }
     if (this.preview.value !== null) {
+      const wasAwaited = this.awaited.value;
       this.preview.value.finish();
       this.dropPreview();
+      this.pace.pausedToLook ||= wasAwaited; // a command that has waited for this instant must not wait again
     } else if (after.look !== null) {
       this.pace.pause();
       this.view.turn(after.look);

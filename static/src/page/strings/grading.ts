@@ -30,7 +30,7 @@ export const grading = {
   sharedRun: (exercise: string) =>
     `You are viewing someone else’s run${exercise === "" ? "" : ` of “${exercise}”`}. Typing continues it as your own.`,
   simulatingTo: (instant: string) =>
-    `Simulating this run to ${instant || "its end"}. Press play to watch it meanwhile.`,
+    `Simulating this run to ${instant || "its end"}, where anything that you type will run. Press play to watch it meanwhile.`,
   simulatingRest: "The rest of this run is still being simulated.",
   simulated: "Simulated so far",
   sharedLeave: "Leave this run",

@@ -23,7 +23,7 @@ export const workshop = {
     signedOut: "Signed out",
     unknown: "Not in the workshop",
   },
-  queueNoWait: "You can go on, or close this tab.",
+  queueNoWait: "You can continue, or close this tab.",
   workStateTexts: {
     saved: "The server has all your workshop work from this browser.",
     confidential: "A run with your snapshot stays in this tab. The server has your earlier work.",

@@ -217,7 +217,7 @@ export class Timeline {
     const last = chronicle.markBefore(now + 1);
     set(this.track, {
       "aria-valuemin": Math.round(this.lab.begin / 1000),
-      "aria-valuemax": Math.round(playhead.now / 1000),
+      "aria-valuemax": Math.round((this.lab.runs.preview.value?.end ?? playhead.now) / 1000),
       "aria-valuenow": Math.round(now / 1000),
       "aria-valuetext": strings.timelineAt(stopwatch(now), last === null ? "" : strings.mark(last)),
     });
