@@ -64,7 +64,7 @@ func CheckLabs(ctx context.Context, siteURL string, labs []string, getenv func(s
 
 const unreadable = `cannot tell which lab is published at %s: %w
 The published site is unchanged. Retry the deployment when it responds. If it is private, set the environment
-variable %s to any in the project's settings, and run "make keep" before each update yourself.`
+variable %s to any in the project's settings, and run "make keep" before each update yourself`
 
 const stranding = `this build lacks the lab %[2]s, which is published at %[1]s.
 Learners could no longer open the runs that they saved or shared with it. The published site is unchanged.
@@ -76,8 +76,8 @@ To keep those runs, find the commit of the published deploy on Netlify's Deploys
     git commit -m "Keep the published lab"
     git push
 
-To give them up, set the environment variable %[3]s to "%[2]s" in the project's
-settings, and retry the deployment. Learners keep their progress either way.`
+To replace the lab anyway, set the environment variable %[3]s to "%[2]s" in the project's
+settings, and retry the deployment. Learners keep their progress either way`
 
 // publishedLabs returns the short hashes of the labs that a site offers. status is 0 if there was no response.
 func publishedLabs(ctx context.Context, siteURL string) (labs []string, status int, err error) {
