@@ -48,7 +48,7 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site netlify worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
-        bench bench-ratio bench-grading bench-waiting bench-checkpoints bench-steps bench-layout bench-up bench-check bench-check-ratio bench-class shots pictures lighthouse frames \
+        bench bench-ratio bench-grading bench-replay bench-waiting bench-steps bench-layout bench-up bench-check bench-check-ratio bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         test-release verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
 
@@ -137,7 +137,7 @@ export JOBS LEVEL
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
 
 # Servers that tests start must not use a real database.
-test test% verify-hosts prove bench bench-waiting bench-checkpoints bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% verify-hosts prove bench bench-replay bench-waiting bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
@@ -331,8 +331,8 @@ bench: build $(STATIC_NPM)  ## Measure simulation speed, frame times and page lo
 	node static/test/run.mjs paging > dist/bench-paging.json
 	@$(MAKE) -s bench-ratio
 	@$(MAKE) -s bench-grading
+	@$(MAKE) -s bench-replay
 	@$(MAKE) -s bench-waiting
-	@$(MAKE) -s bench-checkpoints
 	@$(MAKE) -s bench-up
 
 bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs Linux
@@ -348,10 +348,10 @@ bench-check-ratio: ## Measure the time of `quorumlab snapshot check` on 1 GiB re
 	@$(COMPILE) -o dist/check-current ./server/cmd/quorumlab
 	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -vet=off -run '^$$' -bench CheckRatio -benchtime 1x -timeout 30m ./snapshot
 
-bench-waiting: build  ## Measure the opening of a long run, relative to a first prompt
+bench-replay: build  ## Measure the opening of a long run, relative to a first prompt
 	@node static/test/run.mjs replaying
 
-bench-checkpoints: build  ## Measure reloads, branches, grading and play; needs Linux
+bench-waiting: build  ## Measure reloads, branches, grading and play; needs Linux
 	@node static/test/run.mjs waiting
 	@cd server/cmd/quorumlab && BENCH=1 $(GO) test -count=1 -timeout 30m -run '^TestWaiting$$'
 

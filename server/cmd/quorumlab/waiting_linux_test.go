@@ -16,11 +16,11 @@ import (
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
-// TestWaiting is the part of `make bench-checkpoints` that measures grading and play. It is a test because it uses the
+// TestWaiting is the part of `make bench-waiting` that measures grading and play. It is a test because it uses the
 // workshop's test server.
 func TestWaiting(t *testing.T) {
 	if os.Getenv("BENCH") == "" {
-		t.Skip("a benchmark; run `make bench-checkpoints`")
+		t.Skip("a benchmark; run `make bench-waiting`")
 	}
 	compiled := compileEngine(t, "wazero")
 	measureSubmission(t, compiled)
