@@ -121,7 +121,7 @@ func (c *gatewayClient) follow(next *int64) (compacted int64, err error) {
 	case "renews its watch instead of requiring a leader":
 		defer time.AfterFunc(3*time.Second, cancel).Stop()
 		clear(header)
-	case "does not require a leader":
+	case "does not require a leader", "watches another key, and does not require a leader":
 		clear(header)
 	}
 	request := prefix("/config/")
@@ -131,6 +131,12 @@ func (c *gatewayClient) follow(next *int64) (compacted int64, err error) {
 		return 0, err
 	}
 	defer body.Close()
+	if strings.HasPrefix(c.variant, "watches another key") {
+		elsewhere := &gatewayClient{ctx: ctx, http: c.http, member: c.member + 1}
+		if idle, err := elsewhere.post(ctx, "watch", object{"create_request": key("/flag")}, header); err == nil {
+			defer idle.Close()
+		}
+	}
 	for stream := json.NewDecoder(body); ; {
 		var message struct {
 			Result reply

@@ -52,6 +52,7 @@ var programs = []struct {
 		{name: "takes the members in turn"},
 		{name: "empties the copy"},
 		{name: "renews its watch instead of requiring a leader"},
+		{name: "watches another key"},
 		{"empties the copy, and watches from now", "copied", `/mirror/color is "blue"`},
 		{"resumes from now", "resumed", "banner was created and deleted"},
 		{"lists after every error", "resumed", "banner was created and deleted"},
@@ -63,6 +64,7 @@ var programs = []struct {
 		{"resumes after a partly applied revision", "grouped", "db-user is missing. The client was disconnected"},
 		{"does not require a leader", "moved", "still watches through m., which has no leader"},
 		{"stays while serializable reads succeed", "moved", "still watches through m., which has no leader"},
+		{"watches another key, and does not require a leader", "moved", "still watches through m., which has no leader"},
 		{"lists after no leader", "moved", "promo was created and deleted"},
 	}},
 	{"fenced-worker", (*gatewayClient).report, 3, []programVariant{

@@ -42,10 +42,13 @@ scenario: |
     done
     return 1
   }
-  # watches MEMBER tests whether the client's latest watch is on a member. One that is still open comes first.
+  # watches MEMBER tests whether a member serves the client's latest watch. A client can have several, so one that has
+  # delivered changes to /config/ comes first, and then any that is still open.
   watches() {
-    latest='([r for r in asked("Watch") if r.outcome == "pending"] or asked("Watch"))[-1]'
-    lab until "len(asked('Watch')) > 0 and $latest.member == $1" --timeout 1ms &> /dev/null
+    open='[r.member for r in asked("Watch") if r.outcome == "pending"]'
+    delivering="[w.member for w in watches_on('/config/') if w.member in $open]"
+    all='[r.member for r in asked("Watch")]'
+    lab until "($delivering or $open or $all or [None])[-1] == $1" --timeout 1ms &> /dev/null
   }
 
   until copying; do :; done

@@ -319,6 +319,7 @@ func (m *Model) watchList(matches func(*watching) bool) starlark.Value {
 			all = append(all, record{kind: "watch", subject: "the watch on " + strconv.Quote(w.key), fields: starlark.StringDict{
 				"began": seconds(w.beganMicros), "from_rev": number(w.from), "told": number(w.told), "past": starlark.Bool(w.past),
 				"survived": starlark.Bool(m.fallen != nil && w.beganMicros < m.fallenMicros), "first_told": number(w.firstTold),
+				"member": m.memberOrNone(m.byName[w.member]),
 			}})
 		}
 	}

@@ -234,6 +234,7 @@ var recordFields = map[string]string{
 	"request.at":           "when the request was sent, in simulated seconds",
 	"watch.began":          "when the watch started, in simulated seconds",
 	"watch.from_rev":       "the start revision of the watch",
+	"watch.member":         "the member that serves the watch, or that served it last",
 	"watch.told":           "the latest revision that the watch delivered",
 	"watch.survived":       "whether the watch started before the most recent leader failure",
 	"watch.past":           "whether the watch started from a past revision",

@@ -152,6 +152,7 @@ var fieldWords = map[string]string{
 	"watch.began":          "began at %c",
 	"watch.first_told":     "first reported revision %s",
 	"watch.from_rev":       "began at revision %s",
+	"watch.member":         "was served by %s|was served by no member",
 	"watch.past":           "replayed earlier changes|did not replay earlier changes",
 	"watch.survived":       "began before the leader failed|did not begin before a leader failed",
 	"watch.told":           "has reported changes up to revision %s",

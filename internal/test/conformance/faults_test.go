@@ -119,7 +119,10 @@ func TestClientsUnderFaults(t *testing.T) {
 	watched := make([][]string, len(c.endpoints))
 	for i, endpoint := range c.endpoints {
 		client := connect(t, clientv3.Config{Endpoints: []string{endpoint}})
-		watchers.Go(func() { watched[i] = watchAll(t, client) })
+		watchers.Go(func() {
+			watched[i] = watchAll(t, client)
+			client.Close() // a late progress request leaves a stream open
+		})
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()

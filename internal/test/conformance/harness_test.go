@@ -94,6 +94,7 @@ func startUp(t testing.TB, flags ...string) *cluster {
 	return c
 }
 
+// stop ends the cluster. Close all streams first: they would reconnect to the next cluster that gets the ports.
 func (c *cluster) stop() {
 	for _, cmd := range c.processes {
 		_ = cmd.Process.Signal(syscall.SIGTERM)
