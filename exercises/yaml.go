@@ -233,6 +233,9 @@ func (y *yamlReader) exerciseFields() []field {
 				"grade.", y.par()},
 		{"explain", false, "Key takeaways in Markdown, shown after the exercise is solved.", at(&e.ExplainLine, y.text(&e.Explain))},
 		{"summary", false, "One line of plain text for the catalog. Do not give away the solution.", y.text(&e.Summary)},
+		{"hide_setup", false,
+			"Starts the timeline at the first prompt. Use it if the task is to find out what the fault script did.",
+			y.boolean(&e.Spec.HideSetup)},
 	}
 }
 

@@ -133,10 +133,14 @@ func New(spec *Spec, o Options) (*Grader, error) {
 	if err := g.compile(); err != nil {
 		return nil, err
 	}
-	g.say(event.Event{
+	started := event.Event{
 		Type: event.Exercise, What: spec.ID, Title: spec.Title, Steps: spec.checklist(),
 		Text: strings.Join(spec.Rules(), "\n"),
-	})
+	}
+	if spec.HideSetup {
+		started.State = "hidden"
+	}
+	g.say(started)
 	return g, nil
 }
 

@@ -49,6 +49,8 @@ type Spec struct {
 	ScenarioMicros int64 `json:"scenarioMicros,omitempty"`
 	// Files are written before Start, in any version.
 	Files []File `json:"files,omitempty"`
+	// HideSetup keeps a page from showing what happened before the first prompt.
+	HideSetup bool `json:"hideSetup,omitempty"`
 }
 
 // File is one that an exercise brings. Without Machines, it goes to the learner's first machine.

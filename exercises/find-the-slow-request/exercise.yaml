@@ -15,6 +15,7 @@ start: |
   etcdctl put /config/mode live
   etcdctl move-leader $(etcdctl member list | grep -v ', {{member}},' | head -n 1 | cut -d, -f1)
   sleep 1
+hide_setup: true
 fault: |
   others=$(printf '%s\n' m1 m2 m3 | grep -v {{member}})
   ask() { ETCDCTL_ENDPOINTS=http://$1:2379 etcdctl "${@:2}" > /dev/null; }
@@ -59,7 +60,9 @@ steps:
   - id: diagnosed
     title: Write its cause
     until: >
-      (committed("/answer/cause") in ["disk", "peer", "read"] or unmet("/answer/cause is not disk, peer or read")) and
+      (committed("/answer/cause") != None or unmet("the key /answer/cause does not exist")) and
+      (committed("/answer/cause") in ["disk", "peer", "read"] or
+      unmet("/answer/cause is not disk, peer or read, in lowercase")) and
       committed("/answer/cause") == "{{cause}}"
     points: 3
     hints:

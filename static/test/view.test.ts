@@ -101,3 +101,18 @@ test("panels are told ten times a second, and of another State even if its versi
   readings.update();
   assert.equal(readings.version.value, before + 1);
 });
+
+test("a hidden setup has no faults on the timeline, and cannot be rewound to", () => {
+  const fault = (t: number, text: string): Event => ({ t, type: "fault", verb: "disk", text });
+  const timeline = (exercise: Event): [number, boolean[]] => {
+    const { view } = second();
+    view.clear();
+    const ready: Event = { t: 600_000, type: "ready" };
+    view.playhead.push([world, exercise, fault(300_000, "setup"), ready, fault(800_000, "own")], 1_000_000);
+    view.leap();
+    view.turn(0);
+    return [view.now, ["setup", "own"].map((word) => view.chronicle.marks.some(({ text }) => text.includes(word)))];
+  };
+  assert.deepEqual(timeline({ t: 0, type: "exercise" }), [0, [true, true]]);
+  assert.deepEqual(timeline({ t: 0, type: "exercise", state: "hidden" }), [600_000, [false, true]]);
+});

@@ -609,6 +609,8 @@ export interface ExerciseEvent extends Base<"exercise"> {
   readonly steps?: readonly Step[];
   /** The default rules, one per line. Backticks mark code. */
   readonly text?: string;
+  /** Set if the learner must not see what happened before the first prompt. */
+  readonly state?: "hidden";
 }
 
 export interface StepEvent extends Base<"step"> {

@@ -64,6 +64,8 @@ export class View {
   private backfill: Backfill | null = null;
   /** When the learner got the first prompt. */
   private setupEnd = Infinity;
+  /** The run's exercise has `hide_setup`. */
+  private setupIsHidden = false;
 
   constructor(
     private readonly pace: Pace,
@@ -83,7 +85,8 @@ export class View {
 
   /** The first instant that can be shown. */
   get begin(): number {
-    return Math.max(this.history.begin, this.hidesSetup() ? Math.min(this.setupEnd, this.end) : 0);
+    const hidden = this.setupIsHidden || this.hidesSetup();
+    return Math.max(this.history.begin, hidden ? Math.min(this.setupEnd, this.end) : 0);
   }
 
   /** end is the instant of the run's head. */
@@ -98,6 +101,7 @@ export class View {
     this.chronicle.clear();
     this.commands.clear();
     this.setupEnd = Infinity;
+    this.setupIsHidden = false;
     this.playhead.reset();
     this.wanted = null;
     this.backfill?.cancel();
@@ -207,9 +211,14 @@ export class View {
   happen(event: Event): void {
     fold(this.head, event);
     this.history.push(event, this.head);
-    this.chronicle.hear(event);
+    const isHiddenFault = event.type === "fault" && this.setupIsHidden && this.setupEnd === Infinity;
+    if (!isHiddenFault) {
+      this.chronicle.hear(event);
+    }
     if (event.type === "command") {
       this.commands.hear(event);
+    } else if (event.type === "exercise") {
+      this.setupIsHidden = event.state === "hidden";
     } else if (event.type === "ready") {
       this.setupEnd = event.t;
     }
