@@ -217,6 +217,7 @@ test("etcd's older messages and kubectl's refused connection are recognized", ()
   const lines = [
     '2027-01-04 10:00:08.123456 W | etcdserver: request "header:<ID:1>" took too long (1.2s) to execute',
     "2027-01-04 10:00:09.123456 W | wal: sync duration of 2.5s, expected less than 1s",
+    "2027-01-04 10:00:10.123456 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 23ms)",
     "The connection to the server 192.0.2.1:6443 was refused - did you specify the right host or port?",
   ];
   const found = read(lines.join("\n"))
@@ -225,6 +226,7 @@ test("etcd's older messages and kubectl's refused connection are recognized", ()
   assert.deepEqual(found, [
     [SLOW_REQUEST, 1200],
     [SLOW_SYNC, 2500],
+    ["the-leaders-heartbeats-were-late", 0],
     ["the-api-server-refused-a-connection", 0],
   ]);
 });
