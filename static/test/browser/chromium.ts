@@ -89,6 +89,9 @@ function launch(executablePath: string, args: readonly string[]): Promise<Browse
   });
 }
 
+/** A live cluster never stands still, so its page draws every frame that it gets. */
+const FRAME_MS = { stepped: 50, live: 200 };
+
 export const VIEWPORT = { width: 1280, height: 800 };
 
 /** How long a test waits for anything. It only ends a test that has failed, so it allows for a very busy machine. */
@@ -98,7 +101,11 @@ export const PATIENCE_MS = 1000 * Number(PATIENCE);
  * Opens an empty profile, without service workers and with reduced motion. A test that is about animation passes
  * `reducedMotion: "no-preference"`, which also gives it the full frame rate.
  */
-export async function newContext(browser: Browser, options: BrowserContextOptions): Promise<BrowserContext> {
+export async function newContext(
+  browser: Browser,
+  options: BrowserContextOptions,
+  lab: keyof typeof FRAME_MS = "stepped",
+): Promise<BrowserContext> {
   const context = await browser.newContext({
     viewport: VIEWPORT,
     reducedMotion: "reduce",
@@ -109,7 +116,7 @@ export async function newContext(browser: Browser, options: BrowserContextOption
   await context.addInitScript(watchControls);
   await context.addInitScript(showAllControls);
   if (options.reducedMotion !== "no-preference") {
-    await context.addInitScript(limitFrameRate);
+    await context.addInitScript(limitFrameRate, FRAME_MS[lab]);
   }
   return context;
 }
@@ -132,8 +139,7 @@ function showAllControls(): void {
  * Without a GPU, drawing an idle cluster 60 times a second takes a third of a core. With a timer instead, the browser
  * draws only after a change. `drawn` in visit.ts waits for that.
  */
-function limitFrameRate(): void {
-  const FRAME_MS = 50;
+function limitFrameRate(frameMs: number): void {
   const { requestAnimationFrame, setTimeout } = window;
   const pending = new Map<number, FrameRequestCallback>();
   let lastId = 0;
@@ -154,7 +160,7 @@ function limitFrameRate(): void {
   window.requestAnimationFrame = (callback) => {
     if (!scheduled) {
       scheduled = true;
-      setTimeout(frame, Math.ceil(FRAME_MS - (performance.now() % FRAME_MS))); // a timer drops the fraction
+      setTimeout(frame, Math.ceil(frameMs - (performance.now() % frameMs))); // a timer drops the fraction
     }
     pending.set(++lastId, callback);
     return lastId;

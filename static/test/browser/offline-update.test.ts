@@ -56,32 +56,36 @@ async function expectEveryFile(): Promise<void> {
   assert.deepEqual(missing, []);
 }
 
-liveTest("browsers that have visited e017a490 update, and then work offline", { skip: !PROVE }, async (t) => {
-  buildRelease();
-  for (const installed of [true, false]) {
-    const host = new RewritingHost(RELEASED);
-    t.after(() => host.stop());
-    const url = await host.start();
-    host.rewrites = !installed;
-    await visitRelease(host, url);
+liveTest(
+  "browsers that have visited e017a490 update, and then work offline",
+  { skip: !PROVE && "`make prove ONLY=offline-update` runs it" },
+  async (t) => {
+    buildRelease();
+    for (const installed of [true, false]) {
+      const host = new RewritingHost(RELEASED);
+      t.after(() => host.stop());
+      const url = await host.start();
+      host.rewrites = !installed;
+      await visitRelease(host, url);
 
-    host.directory = "dist/site";
-    host.rewrites = true;
-    const { page } = visit;
-    await page.reload();
-    if (installed) {
-      await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
-      await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload" }).click()]);
+      host.directory = "dist/site";
+      host.rewrites = true;
+      const { page } = visit;
+      await page.reload();
+      if (installed) {
+        await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+        await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload" }).click()]);
+      }
+      await visit.offlineReady();
+
+      host.stop();
+      const lesson = await page.goto(`${url}/lessons/leader-and-followers/`);
+      assert.equal(await lesson?.text(), readFileSync("dist/site/lessons/leader-and-followers/index.html", "utf8"));
+      await visit.prompt();
+      await visit.type("etcdctl put name offline");
+      await visit.shows("OK");
+      await expectEveryFile();
     }
-    await visit.offlineReady();
-
-    host.stop();
-    const lesson = await page.goto(`${url}/lessons/leader-and-followers/`);
-    assert.equal(await lesson?.text(), readFileSync("dist/site/lessons/leader-and-followers/index.html", "utf8"));
-    await visit.prompt();
-    await visit.type("etcdctl put name offline");
-    await visit.shows("OK");
-    await expectEveryFile();
-  }
-  visit.complaints = visit.complaints.filter((text) => !/integrity|Failed to fetch|net::ERR/.test(text));
-});
+    visit.complaints = visit.complaints.filter((text) => !/integrity|Failed to fetch|net::ERR/.test(text));
+  },
+);

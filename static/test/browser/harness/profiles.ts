@@ -24,7 +24,8 @@ export async function openProfile(options: BrowserContextOptions, args: readonly
   const { viewport, colorScheme = "light", ...fixed } = options;
   const live = liveBrowser();
   if (live !== undefined || args.length > 0 || fixed.storageState !== undefined || fixed.serviceWorkers !== undefined) {
-    const context = await newContext(await browserFor(live ?? "shell", args), options);
+    const browser = await browserFor(live ?? "shell", args);
+    const context = await newContext(browser, options, live === undefined ? "stepped" : "live");
     if (live === undefined) {
       await useSteppedLabs(context);
     }
