@@ -108,8 +108,13 @@ test("a hidden setup has no faults on the timeline, and cannot be rewound to", (
     const { view } = second();
     view.clear();
     const ready: Event = { t: 600_000, type: "ready" };
-    view.playhead.push([world, exercise, fault(300_000, "setup"), ready, fault(800_000, "own")], 1_000_000);
+    view.playhead.push([world, exercise, fault(300_000, "setup")], 500_000);
     view.leap();
+    assert.equal(view.inHiddenSetup.value, "state" in exercise);
+    view.playhead.push([ready, fault(800_000, "own")], 1_000_000);
+    view.leap();
+    view.advance(0);
+    assert.equal(view.inHiddenSetup.value, false);
     view.turn(0);
     return [view.now, ["setup", "own"].map((word) => view.chronicle.marks.some(({ text }) => text.includes(word)))];
   };

@@ -105,6 +105,7 @@ export class Lab extends Listeners {
   readonly chronicle = this.view.chronicle;
   readonly playhead = this.view.playhead;
   readonly spotlight = this.view.spotlight;
+  readonly inHiddenSetup = this.view.inHiddenSetup;
   readonly version = this.view.readings.version;
   readonly clock = this.view.readings.clock;
   readonly end = this.view.readings.end;

@@ -178,6 +178,7 @@ class Bench {
     bindTimeKeys(this.lab, [part("stage"), part("time-row")], timeline);
     effect(() => {
       part("lab").classList.toggle("is-looking-back", !this.lab.live.value);
+      part("lab").classList.toggle("is-in-hidden-setup", this.lab.inHiddenSetup.value);
     });
   }
 

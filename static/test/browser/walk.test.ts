@@ -20,6 +20,17 @@ async function begin(page: Page, topic: RegExp): Promise<void> {
   await says(page, /^Step 1 of/);
 }
 
+test("a hidden setup is not offered as a walkthrough", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/exercises/find-the-slow-request/`);
+  await visit.prompt();
+  await visit.type("etcdctl put own write; lab why");
+  await page.locator(".walk-start").getByRole("button", { name: WALK }).click();
+  await page.getByRole("dialog").waitFor();
+  const topics = await page.locator(".walk-chooser li").allTextContents();
+  assert.match(topics.join("\n"), /^Write: “own”.*$/);
+});
+
 test("a write is walked through by keyboard, and typing returns to the present of the same run", async () => {
   const page = await visit.open({ viewport: LAPTOP, reducedMotion: "reduce" });
   await page.goto(`${site}/lessons/leader-and-followers/`);

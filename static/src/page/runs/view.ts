@@ -49,6 +49,8 @@ export class View {
   readonly playhead = new Playhead();
   readonly readings = new Readings(this);
   readonly spotlight = signal<Spotlight | null>(null);
+  /** Set during the setup of an exercise with `hide_setup`, and until the next frame, so that panels can catch up. */
+  readonly inHiddenSetup = signal(false);
   /** At the instant that is shown; changed in place, so read it and do not keep parts. */
   state: State = emptyState();
   /** At the head of the run. */
@@ -102,6 +104,7 @@ export class View {
     this.commands.clear();
     this.setupEnd = Infinity;
     this.setupIsHidden = false;
+    this.inHiddenSetup.value = false;
     this.playhead.reset();
     this.wanted = null;
     this.backfill?.cancel();
@@ -150,6 +153,9 @@ export class View {
   /** advance lets so much real time pass; true if what has happened has passed by up to the head, where time is to go on. */
   advance(elapsedMs: number): boolean {
     const { live, playing, speed, rushing } = this.pace;
+    if (this.setupEnd < Infinity) {
+      this.inHiddenSetup.value = false;
+    }
     const following = playing.value && live.value ? speed.value : 0;
     this.playhead.advance(elapsedMs, rushing ? Infinity : following, (event) => this.happen(event));
     if (this.wanted !== null) {
@@ -219,8 +225,12 @@ export class View {
       this.commands.hear(event);
     } else if (event.type === "exercise") {
       this.setupIsHidden = event.state === "hidden";
+      this.inHiddenSetup.value = this.setupIsHidden;
     } else if (event.type === "ready") {
       this.setupEnd = event.t;
+      if (this.setupIsHidden) {
+        this.readings.update();
+      }
     }
     this.audience.happened(event, this.head);
     if (this.pace.live.value) {

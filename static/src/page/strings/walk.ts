@@ -239,5 +239,6 @@ export const text = inLocale({
   logsKey: "Log entries. Dashed: not committed.",
   choose: "What do you want to see, step by step?",
   earlier: "Earlier in this run",
+  noTopics: "The timeline has no election, write or catch-up to show.",
   gone: "This part of the run is too old to show.",
 });

@@ -28,7 +28,7 @@ export function chooseTopic(topics: readonly Topic[]): Promise<Topic | undefined
       <h2 class="dialog-title" id="walk-choose">
         {text.choose}
       </h2>
-      {topics.length === 0 ? <p class="dialog-text">{text.gone}</p> : list(latest)}
+      {topics.length === 0 ? <p class="dialog-text">{text.noTopics}</p> : list(latest)}
       {earlier.length > 0 && (
         <details>
           <summary>{text.earlier}</summary>

@@ -74,7 +74,7 @@ export class Walker {
     }
     this.choosing = true;
     const unchanged = await this.whenComplete();
-    const topic = unchanged() ? await chooseTopic(topicsOf(this.lab.history, this.head)) : undefined;
+    const topic = unchanged() ? await chooseTopic(this.topicsUntil(this.head)) : undefined;
     this.choosing = false;
     if (topic !== undefined && unchanged()) {
       this.start(topic);
@@ -84,7 +84,7 @@ export class Walker {
   /** Shows the last election that was won by an instant. */
   async showElection(micros: number): Promise<void> {
     if ((await this.whenComplete())()) {
-      this.start(topicsOf(this.lab.history, micros).find(({ kind }) => kind === "election"));
+      this.start(this.topicsUntil(micros).find(({ kind }) => kind === "election"));
     }
   }
 
@@ -97,6 +97,11 @@ export class Walker {
     } else if (this.walk?.presented) {
       this.done();
     }
+  }
+
+  /** Leaves out the topics of a hidden setup, which cannot be rewound to. */
+  private topicsUntil(micros: number): Topic[] {
+    return topicsOf(this.lab.history, micros).filter(({ t }) => t >= this.lab.begin);
   }
 
   /** The latest instant that can be rewound to. */
