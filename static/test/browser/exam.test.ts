@@ -5,7 +5,6 @@ import test from "node:test";
 import type { KeptRun } from "../../src/page/runs/store.ts";
 import { begin, expectConcealed, finish, points, solution, solve, type Task, tasks } from "./exam.ts";
 import { liveTest } from "./harness/live.ts";
-import { variant } from "./programs.ts";
 import { site, Visit } from "./visit.ts";
 
 const visit = new Visit();
@@ -112,8 +111,8 @@ const endings: [name: string, separator: string, endExam: () => Promise<void>][]
   ["the exam expires while the page is closed", "; ", () => returnWith("ends")],
 ];
 
-for (const [i, [name, separator, endExam]] of endings.entries()) {
-  test(`the cluster settles, and the server awards the same points, when ${name}`, i === 0 ? {} : variant(), async () => {
+for (const [name, separator, endExam] of endings) {
+  test(`the cluster settles, and the server awards the same points, when ${name}`, async () => {
     const { task, at } = await solveAtTheLastMoment(separator);
     await endExam();
     assert.equal((await points(visit))[at], `${task.points} / ${task.points}`);

@@ -5,7 +5,7 @@ import { after, type TestContext, test } from "node:test";
 import type { Frame, Page } from "playwright-core";
 import { FakeLms, type Mode, Tool } from "./lti.ts";
 import { REGISTRATION_TOKEN, startIdentityProvider, startOidcProvider } from "./oidc-provider.ts";
-import { requires, variant, waitUntil } from "./programs.ts";
+import { requires, waitUntil } from "./programs.ts";
 import { inBothThemes, Visit } from "./visit.ts";
 import { ignoreComplaints, KILL_THE_LEADER, submitted, typeLines, verified } from "./workshop.ts";
 
@@ -241,17 +241,13 @@ test("moodle: a course goes from registration to grades in the LMS, across an ou
 });
 
 /** Grading and outages look the same in a browser for both LMSs. server/internal/workshop/lms tests them on each. */
-test(
-  "canvas: under a subpath, a course goes from registration to a grade in the LMS",
-  variant("openssl"),
-  async (t) => {
-    const setting = await setUp(t, "canvas", "/labs/etcd");
-    const { instructor, learner } = await launchBothRoles(setting);
-    await learner.close();
-    await overrideGrade(instructor, "Learner Two", "2.5");
-    await expectGradebook(setting, `learner-2, ${EXERCISE}: 2.5 of 4`);
-  },
-);
+test("canvas: under a subpath, a course goes from registration to a grade in the LMS", installed, async (t) => {
+  const setting = await setUp(t, "canvas", "/labs/etcd");
+  const { instructor, learner } = await launchBothRoles(setting);
+  await learner.close();
+  await overrideGrade(instructor, "Learner Two", "2.5");
+  await expectGradebook(setting, `learner-2, ${EXERCISE}: 2.5 of 4`);
+});
 
 test("canvas: without cookies and sessionStorage, Deep Linking uses the LMS's storage", installed, async (t) => {
   const setting = await setUp(t, "canvas");

@@ -9,7 +9,7 @@ import { delimiter, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PATIENCE_MS } from "./chromium.ts";
 
-const { PATH = "", CI, PROVE } = process.env;
+const { PATH = "", CI } = process.env;
 
 /** Returns the path of the first of these programs that is installed. */
 export function findProgram(...names: string[]): string | undefined {
@@ -25,11 +25,6 @@ export function requires(...names: string[]): { skip: string | false } {
     throw new Error(skip);
   }
   return { skip };
-}
-
-/** Returns the options of a test that repeats another test's journey in a different setting. See `make prove`. */
-export function variant(...programs: string[]): { skip: string | false } {
-  return PROVE ? requires(...programs) : { skip: "a variant, which `make prove ONLY=variants` runs" };
 }
 
 /** Returns an unused loopback port, for programs that cannot listen on port 0. */

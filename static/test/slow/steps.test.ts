@@ -20,8 +20,8 @@ import { site } from "./preludes.ts";
 
 const { PROVE } = process.env;
 const SEED = Number(PROVE ?? 1);
-/** The search takes minutes, so only `make prove` runs all lessons. These include sites and machines. */
-const SAMPLE = ["leader-and-followers", "watches", "placement", "static-pods"];
+/** The search takes minutes, so only `make prove` runs all lessons. These include TLS, sites and machines. */
+const SAMPLE = ["leader-and-followers", "watches", "certificates", "placement", "static-pods"];
 /** The page takes this long to type a line, whereas `lesson check` enters it immediately. */
 const TYPING_TICKS = 30;
 const { sha256 } = realLab();

@@ -68,7 +68,6 @@ func checks(l limits) []check {
 			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
 		{"golden-scripts", 1, proving + "-run TestGoldenScriptsRun ./server/cmd/keep"},
 		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
-		{"variants", 1, browser + "exam lms"},
 		{"offline-update", 1, browser + "offline-update"},
 		{"old-exercises", 0, proving + "-run 'TestExercisesOfReleases|TestSolutionsOfReleases' ./wasm"},
 		{"programs", 0, proving + "-run TestProgrammingExercises ./wasm"},
