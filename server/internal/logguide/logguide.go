@@ -57,8 +57,9 @@ var (
 
 // worlds has the cluster for each comment that a demo can begin with. The sandbox's bar must offer all of them.
 var worlds = map[string]recording.World{
-	"# cluster: tls":     {Members: 3, TLS: &recording.TLS{}},
-	"# cluster: kubeadm": {Members: 1, Topology: "kubeadm"},
+	"# cluster: tls":      {Members: 3, TLS: &recording.TLS{}},
+	"# cluster: kubeadm":  {Members: 1, Topology: "kubeadm"},
+	"# cluster: external": {Members: 3, Topology: "external"},
 }
 
 // Read finds the entries of a page. label is the text of the links to demos.
@@ -143,7 +144,7 @@ func demoOf(blocks []content.Block) (Demo, error) {
 	comment, script, _ := strings.Cut(script, "\n")
 	world, found := worlds[comment]
 	if !found {
-		return Demo{}, fmt.Errorf("expected `# cluster: tls` or `# cluster: kubeadm`, not %q", comment)
+		return Demo{}, fmt.Errorf("expected `# cluster: tls`, `# cluster: kubeadm` or `# cluster: external`, not %q", comment)
 	}
 	return Demo{World: world, Script: script}, nil
 }
