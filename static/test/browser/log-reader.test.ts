@@ -85,7 +85,10 @@ test("a log is explained without leaving the page, and its link shows the messag
   await visit.shows('"expected-duration"');
   assert.equal(await page.locator("#transport").inputValue(), "plain");
   const notice = page.locator("#demo-notice");
-  assert.match(await notice.innerText(), /one possible cause of slow fdatasync\. The commands run automatically/);
+  assert.match(
+    await notice.innerText(),
+    /possible cause of the message slow fdatasync\. The commands run automatically/,
+  );
   const back = await notice.getByRole("link").evaluate((a: HTMLAnchorElement) => a.href);
   assert.equal(back, `${site}/reference/troubleshooting/#a-wal-fsync-was-slow`);
   await isAccessible(page, "demo notice", "#demo-notice");
