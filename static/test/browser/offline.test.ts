@@ -150,7 +150,7 @@ test("a version is taken whole or not at all, and only when the learner says so"
   const stalled = update();
   await visit.until("the update is downloading", async () => host.asked.includes(stalledPack));
   assert.deepEqual(await caches(), ["quorumlab-one"]);
-  host.disconnect();
+  host.interruptDownloads();
   assert.equal(await stalled, "redundant");
   await notice("still using the previous one. The download was interrupted.");
 

@@ -265,6 +265,7 @@ export class Host {
   readonly asked: string[] = [];
   url = "";
   private readonly server: Server;
+  private interrupted = false;
 
   constructor(private readonly folder: string) {
     this.server = createServer((request, response) => {
@@ -281,7 +282,7 @@ export class Host {
       if (body !== null && packed !== null) {
         response.end(packed);
       } else if (body !== null && this.stalled.has(file)) {
-        response.write(body.subarray(0, body.length / 2));
+        response.write(body.subarray(0, body.length / 2), () => this.interrupted && response.destroy());
       } else {
         response.end(body ?? "");
       }
@@ -312,8 +313,12 @@ export class Host {
     return () => this.changed.delete(file);
   }
 
-  /** Breaks all open connections. */
-  disconnect(): void {
+  /**
+   * Breaks all open connections, and from now on each download that would stall. A browser may have queued an update
+   * of its own, and would wait five minutes for that one.
+   */
+  interruptDownloads(): void {
+    this.interrupted = true;
     this.server.closeAllConnections();
   }
 
