@@ -20,10 +20,26 @@ async function begin(page: Page, topic: RegExp): Promise<void> {
   await says(page, /^Step 1 of/);
 }
 
-test("a hidden setup is not offered as a walkthrough", async () => {
+/** Runs in the page. Lists the visibility of the diagram after each change of a class, because a frame could be missed. */
+function watchDiagram(): void {
+  const visibilities: string[] = [];
+  Object.assign(window, { visibilities });
+  const observer = new MutationObserver(() => {
+    const diagram = document.getElementById("stage");
+    if (diagram !== null) {
+      visibilities.push(getComputedStyle(diagram).visibility);
+    }
+  });
+  observer.observe(document, { subtree: true, attributeFilter: ["class"] });
+}
+
+test("a hidden setup is neither drawn nor offered as a walkthrough", async () => {
   const page = await visit.open();
+  await page.addInitScript(watchDiagram);
   await page.goto(`${site}/exercises/find-the-slow-request/`);
   await visit.prompt();
+  await page.locator("#stage").waitFor();
+  assert.ok(await page.evaluate('visibilities.includes("hidden")'), "the diagram was hidden during the setup");
   await visit.type("etcdctl put own write; lab why");
   await page.locator(".walk-start").getByRole("button", { name: WALK }).click();
   await page.getByRole("dialog").waitFor();
