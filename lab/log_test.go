@@ -212,6 +212,28 @@ func TestLogOfALeaderAlone(t *testing.T) {
 	})
 }
 
+// etcd 3.6 and 3.7 log the warning after each request timeout, which is 7 s by default.
+func TestMemberThatStartsWithoutQuorumLogsFailedPublish(t *testing.T) {
+	tell(t, 3, func(s *story) {
+		from := len(s.events)
+		s.sh("lab kill all; lab start m1")
+		expect := func(when string, failed, published int) {
+			t.Helper()
+			lines := s.said("m1", from)
+			if len(only(lines, "^warn failed to publish")) != failed || len(only(lines, "^info published")) != published {
+				t.Errorf("%s: got %q, want %d failures and %d successes", when, only(lines, "publish"), failed, published)
+			}
+		}
+		s.ticks(6 * time.Second)
+		expect("after 6 s", 0, 0)
+		s.ticks(9 * time.Second)
+		expect("after 15 s", 2, 0)
+		s.sh("lab start m2")
+		s.ticks(15 * time.Second)
+		expect("with a quorum", 2, 1)
+	})
+}
+
 // The steps are those that etcd 3.6 logged under the same faults.
 func TestLogOfASlowRead(t *testing.T) {
 	const read = "etcdctl get a"

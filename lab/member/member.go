@@ -325,12 +325,7 @@ func (m *Member) join(stored *api.HashKVResponse) {
 		m.logFailedPublish(context.DeadlineExceeded)
 	}
 	// A member that is about to refuse the cluster's version must not publish its own.
-	for m.leaderID() == 0 || m.node.Status().CommitTerm != m.raft.CurrentTerm() || !m.caughtUp(m.node.Status().Commit) {
-		if !m.pauseFor(10 * time.Millisecond) {
-			return
-		}
-	}
-	if !m.acceptClusterVersion() {
+	if !m.awaitCurrentTerm() || !m.acceptClusterVersion() {
 		return
 	}
 	m.publish()

@@ -131,7 +131,23 @@ func (m *Member) publish() {
 	}
 }
 
+// awaitCurrentTerm waits until the member has applied what its leader has committed, and returns false if it stops
+// first. etcd spends that time on attempts to publish, so each request timeout is logged as a failed one.
+func (m *Member) awaitCurrentTerm() bool {
+	attemptBegan := time.Now()
+	for m.leaderID() == 0 || m.node.Status().CommitTerm != m.raft.CurrentTerm() || !m.caughtUp(m.node.Status().Commit) {
+		if !m.pauseFor(10 * time.Millisecond) {
+			return false
+		}
+		if time.Since(attemptBegan) >= m.requestTimeout() {
+			m.logFailedPublish(context.DeadlineExceeded)
+			attemptBegan = time.Now()
+		}
+	}
+	return true
+}
+
 func (m *Member) logFailedPublish(err error) {
-	m.limited("warn", "", "", "failed to publish local member to cluster through raft",
+	m.limited("warn", "", "etcdserver/server.go:1844", "failed to publish local member to cluster through raft",
 		field("local-member-id", m.id()), field("publish-timeout", m.requestTimeout()), field("error", err.Error()))
 }
