@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { entries } from "../log-entries.ts";
 import { isAccessible, screenshots } from "./inspect.ts";
-import { site, Visit } from "./visit.ts";
+import { hasOutput, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const MARKUP = "<img src=x onerror=alert(1)>";
@@ -92,6 +92,11 @@ test("a log is explained without leaving the page, and its link shows the messag
   const back = await notice.getByRole("link").evaluate((a: HTMLAnchorElement) => a.href);
   assert.equal(back, `${site}/reference/troubleshooting/#a-wal-fsync-was-slow`);
   await isAccessible(page, "demo notice", "#demo-notice");
+  await visit.type("clear; echo cleared");
+  await visit.shows("cleared");
+  assert.equal(await hasOutput(page, '"expected-duration"'), false);
+  await notice.getByRole("button", { name: "Run it again" }).click();
+  await visit.shows('"expected-duration"');
   await page.getByRole("button", { name: "Fresh cluster" }).click();
   await notice.waitFor({ state: "hidden" });
 });

@@ -128,7 +128,9 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   enable(machines);
   onClick(document.getElementById("fresh"), restart);
   if (demo !== null) {
-    return { ...choose(), script: demo.script };
+    const run = { ...choose(), script: demo.script };
+    onClick(document.getElementById("demo-again"), () => open(run));
+    return run;
   }
   if (scenario === null) {
     return choose();
