@@ -98,10 +98,10 @@ const caches = () => visit.page.evaluate(() => window.caches.keys()).then((names
 /** update asks for a new version and gives its state when it is decided. */
 const update = () =>
   visit.page.evaluate(async () => {
-    const registration = await navigator.serviceWorker.getRegistration();
-    await registration?.update().catch(() => undefined);
-    const coming = registration?.installing ?? registration?.waiting;
-    if (coming === null || coming === undefined) {
+    const registration = await navigator.serviceWorker.register("/sw.js"); // waits for the browser's own update
+    await registration.update().catch(() => undefined);
+    const coming = registration.installing ?? registration.waiting;
+    if (coming === null) {
       return "none";
     }
     while (coming.state === "installing") {
@@ -109,6 +109,15 @@ const update = () =>
     }
     return coming.state;
   });
+
+/** Starts an update that stops halfway through a download. `ended` gives its state after `interruptDownloads`. */
+async function stallUpdate(version: string): Promise<{ ended: Promise<string> }> {
+  const pack = publish(version, "Stalled");
+  host.stalled.add(pack);
+  const ended = update();
+  await visit.until("the update is downloading", async () => host.asked.includes(pack));
+  return { ended };
+}
 
 test("a version is taken whole or not at all, and only when the learner says so", async () => {
   const page = await visit.open({ serviceWorkers: "allow" }, host.url);
@@ -145,13 +154,10 @@ test("a version is taken whole or not at all, and only when the learner says so"
   await page.goto(`${host.url}/licenses/`);
 
   // A version has no cache until all of its files have arrived.
-  const stalledPack = publish("stalled", "Stalled");
-  host.stalled.add(stalledPack);
-  const stalled = update();
-  await visit.until("the update is downloading", async () => host.asked.includes(stalledPack));
+  const stalled = await stallUpdate("stalled");
   assert.deepEqual(await caches(), ["quorumlab-one"]);
   host.interruptDownloads();
-  assert.equal(await stalled, "redundant");
+  assert.equal(await stalled.ended, "redundant");
   await notice("still using the previous one. The download was interrupted.");
 
   // One file of the next version is not what its service worker was told. A page that opens later says so too.
@@ -165,9 +171,16 @@ test("a version is taken whole or not at all, and only when the learner says so"
   await notice("The server sent a different version of /.");
   assert.equal(await page.getByRole("button", { name: "Reload" }).count(), 0);
 
+  // "Try again" gets the repaired version, even while the browser is still downloading a broken one.
+  const overtaken = await stallUpdate("overtaken");
+  // Chromium checks for an update soon after a navigation. A check after the repair would hide a failed retry.
+  await visit.pageTimer(2500);
   publish("three", "Third");
   host.asked.length = 0;
   await retry();
+  assert.deepEqual(await caches(), ["quorumlab-one"]);
+  host.interruptDownloads();
+  await overtaken.ended;
   await page.getByText("A new version of the course is ready.").waitFor();
   assert.equal(await page.locator(".update").count(), 1);
   assert.deepEqual(host.asked.filter((file) => file.endsWith(".bin")), ["/assets/course-three.bin"]);

@@ -265,7 +265,7 @@ export class Host {
   readonly asked: string[] = [];
   url = "";
   private readonly server: Server;
-  private interrupted = false;
+  private interrupted = new Set<string>();
 
   constructor(private readonly folder: string) {
     this.server = createServer((request, response) => {
@@ -282,7 +282,7 @@ export class Host {
       if (body !== null && packed !== null) {
         response.end(packed);
       } else if (body !== null && this.stalled.has(file)) {
-        response.write(body.subarray(0, body.length / 2), () => this.interrupted && response.destroy());
+        response.write(body.subarray(0, body.length / 2), () => this.interrupted.has(file) && response.destroy());
       } else {
         response.end(body ?? "");
       }
@@ -314,11 +314,11 @@ export class Host {
   }
 
   /**
-   * Breaks all open connections, and from now on each download that would stall. A browser may have queued an update
-   * of its own, and would wait five minutes for that one.
+   * Breaks all open connections, and each later download of the files that are stalled now. A browser may have queued
+   * an update of its own, and would wait five minutes for that one.
    */
   interruptDownloads(): void {
-    this.interrupted = true;
+    this.interrupted = new Set(this.stalled);
     this.server.closeAllConnections();
   }
 

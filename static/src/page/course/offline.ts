@@ -101,6 +101,8 @@ function fail(failure: Failure | undefined, registration: ServiceWorkerRegistrat
   }
   showFailure(failure, true, async () => {
     try {
+      // update() would join a running attempt, which may predate the repair. register() waits for that one to end.
+      await navigator.serviceWorker.register(ADDRESS);
       await registration.update();
       if (registration.installing === null) {
         removeNotice(); // The server has the stored version again.
