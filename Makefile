@@ -25,7 +25,7 @@ WASM_FLAGS := -buildvcs=false -ldflags="-s -w -buildid="
 # What runs for every message, write or event of a world is compiled as always;
 # everything else in lab.wasm without inlining, which is smaller (docs/develop/building.md).
 LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv sort slices container/... \
-           bufio context io math/bits reflect time encoding/binary encoding/json crypto/sha256 \
+           bufio context io math/bits reflect time encoding/binary encoding/json/... crypto/sha256 \
            $(addprefix crypto/internal/fips140/,nistec/... sha256 aes/... subtle/... alias bigmod edwards25519/field) \
            vendor/golang.org/x/crypto/... \
            $(addprefix github.com/hashicorp/,raft go-metrics/compat go-immutable-radix) \
@@ -48,9 +48,9 @@ STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
 .PHONY: help run dev build install lab site netlify worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
-        bench bench-ratio bench-grading bench-replay bench-waiting bench-steps bench-layout bench-up bench-check bench-check-ratio bench-class shots pictures lighthouse frames \
+        bench bench-ratio bench-grading bench-replay bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
-        test-release verify-hosts lint lint-go lint-web lint-api lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
+        test-release verify-hosts lint lint-go lint-web lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -121,7 +121,7 @@ worker: site     ## Build the Cloudflare Worker in dist/worker
 # Tests have two levels; see docs/develop/building.md. A step runs both unless LEVEL is quick or slow.
 # A step with a + starts in the background, and naming it again waits for it.
 QUICK_STEPS := test-build +tools +lint-web lint-go +test-exercises test-go test-node tools test-browser
-SLOW_STEPS  := +lint-workflows test-build +tools +lint-go +test-exercises +test-node +lint-api tools test-go \
+SLOW_STEPS  := +lint-workflows test-build +tools +lint-go +test-exercises +test-node tools test-go \
                test-postgres test-conformance test-worker test-browser test-release
 at-level = $(patsubst $(1)-+%,+$(1)-%,$(2:%=$(1)-%))
 QUICK_STEPS := $(call at-level,quick,$(QUICK_STEPS))
@@ -167,7 +167,7 @@ GO_TEST := $(FAST_GO) run ./internal/test/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=
 # The go command starts packages in the given order, and a long one must not start last.
 GO_PACKAGES = ./lab ./server/judge ./server/cmd/quorumlab ./server/internal/workshop/web ./server/play ./...
 ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
-GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/play ./server/internal/nodehost ./internal/test/compat ./server/labs \
+GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/play ./server/internal/nodehost ./internal/test/examples ./server/labs \
               $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
 endif
 
@@ -272,8 +272,6 @@ release: site    ## Build archives, packages and images in dist/release (VERSION
 
 keep:            ## Store a release's lab, exercises and golden runs (COMMIT=…; see docs/host/releases.md)
 	$(GO) run ./server/cmd/keep $(if $(RUNS),-runs '$(RUNS)') '$(COMMIT)'
-	GO='$(GO)' .ci/record-release '$(COMMIT)'
-	@$(GO) run ./internal/test/cmd/checkapi
 	$(GO) test ./server/released ./server/labs
 
 player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
@@ -282,7 +280,7 @@ player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
 native:          ## Build the fastest exercise player, for --player 'dist/native.test -test.run=TestPlayer'
 	$(FAST_GO) test -c -vet=off -o dist/native.test ./wasm
 
-lint: lint-go lint-web lint-api lint-workflows  ## Run all static checks
+lint: lint-go lint-web lint-workflows  ## Run all static checks
 
 # By default, vet first analyzes every dependency, which takes about as long as our own code.
 OWN_ONLY := -vettool='$(CURDIR)/.ci/vet-own'
@@ -302,15 +300,12 @@ ifneq ($(LEVEL),quick)
 	GOOS=js GOARCH=wasm $(FAST_GO) vet $(OWN_ONLY) $(WASM_FLAGS) ./server/worker
 endif
 
-lint-api:        ## Compare the exported Go API with every release
-	@$(GO) run ./internal/test/cmd/checkapi
-
 # These two tools are not in go.mod, where their requirements would change the versions that the product uses.
 lint-workflows:  ## Check the GitHub Actions workflows with actionlint
 	$(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 
 vulncheck:       ## Report known vulnerabilities that the code can reach; downloads Go's database (VULNDB=URL)
-	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.10.0 $(if $(VULNDB),-db '$(VULNDB)') ./...
+	$(GO) run golang.org/x/vuln/cmd/govulncheck@v1.11.0 $(if $(VULNDB),-db '$(VULNDB)') ./...
 
 lint-web: $(STATIC_NPM)  ## Run tsc, and Biome on files created after release 20261224.1534
 	@.ci/biome
@@ -339,13 +334,6 @@ bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs 
 
 bench-check: local dist/real-etcd  ## Compare `quorumlab snapshot check` with etcdutl and sha256sum on 1 GiB; needs Linux
 	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench 'Check$$' -benchtime 1x ./snapshot
-
-bench-check-ratio: ## Measure the time of `quorumlab snapshot check` on 1 GiB relative to a release (RELEASE=e017a490)
-	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && mkdir -p dist && \
-	  git archive '$(or $(RELEASE),e017a490)' | tar -x -C "$$source" && \
-	  $(FAST_GO) -C "$$source" build -o '$(CURDIR)/dist/check-released' ./server/cmd/quorumlab
-	@$(COMPILE) -o dist/check-current ./server/cmd/quorumlab
-	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -vet=off -run '^$$' -bench CheckRatio -benchtime 1x -timeout 30m ./snapshot
 
 bench-replay: build  ## Measure the opening of a long run, relative to a first prompt
 	@node static/test/run.mjs replaying

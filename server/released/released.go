@@ -34,7 +34,6 @@ const (
 	LabFile       = "lab.wasm.br"
 	ExercisesFile = "exercises.jsonl.br" // one compiled exercise a line, each variant its own
 	RunsFile      = "runs.jsonl"         // golden runs, a [Run] a line; only tests read them
-	SourcesFile   = "sources.jsonl.br"   // the exercises as they were written, a [Source] a line; only tests read them
 )
 
 // Release is one release, as its release.json describes it.
@@ -72,12 +71,6 @@ type Run struct {
 	Events    int             `json:"events"`
 	SHA256    string          `json:"sha256"` // of the events
 	Recording json.RawMessage `json:"recording"`
-}
-
-// Source is a file below exercises/.
-type Source struct {
-	Path string `json:"path"`
-	Text string `json:"text"`
 }
 
 // Host is what of a host belongs to the history of a release's worlds.

@@ -1,9 +1,11 @@
 package released
 
 import (
+	"bytes"
 	"testing"
 
 	"quorumlab/grader"
+	"quorumlab/lab/recording"
 )
 
 // TestEveryReleaseIsWhole holds each folder to what its release.json says.
@@ -25,6 +27,9 @@ func TestEveryReleaseIsWhole(t *testing.T) {
 		for _, e := range r.Exercises() {
 			if _, err := grader.Parse(e.JSON); err != nil {
 				t.Errorf("%s: an exercise cannot be read any more: %v in %.80s", r.folder, err, e.JSON)
+			}
+			if canonical, err := recording.Canonical(e.JSON); err != nil || !bytes.Equal(canonical, e.JSON) {
+				t.Errorf("%s: the canonical form of an exercise has another hash now: %v in %.80s", r.folder, err, e.JSON)
 			}
 		}
 	}

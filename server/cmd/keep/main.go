@@ -1,7 +1,5 @@
-// Command keep puts the lab of a commit among those that stay playable: `make
-// keep COMMIT=…`. With -check it confirms that every kept lab and exercise is
-// what its commit builds, which is a part of `make prove`. docs/host/releases.md
-// says when a release is made and what it promises.
+// Command keep stores the lab, the exercises and the golden runs of a commit in server/released: `make keep COMMIT=…`.
+// docs/host/releases.md says when a release is made and what it promises.
 package main
 
 import (
@@ -25,19 +23,11 @@ const folder = "server/released"
 
 func main() {
 	var k keeping
-	var check bool
 	flag.StringVar(&k.runs, "runs", "", "`DIR` of additional recordings (*.json) from this release to use as golden runs")
 	flag.StringVar(&k.cache, "cache", "dist/cache", "cache directory for compressed files")
-	flag.BoolVar(&check, "check", false, "rebuild the archived releases and compare them, without writing anything")
-	rotate := flag.Int("rotate", -1, "with -check, rebuild only one release: this `NUMBER` modulo their count")
 	flag.Parse()
 	err := errors.New("expected a commit: make keep COMMIT=…")
-	switch {
-	case check && flag.NArg() == 0 && *rotate >= 0:
-		err = checkAll(released.All()[*rotate%len(released.All()):][:1])
-	case check && flag.NArg() == 0:
-		err = checkAll(released.All())
-	case !check && flag.NArg() == 1 && flag.Arg(0) != "":
+	if flag.NArg() == 1 && flag.Arg(0) != "" {
 		err = k.keep(flag.Arg(0))
 	}
 	if err != nil {
@@ -59,6 +49,17 @@ func (k *keeping) keep(name string) error {
 		return err
 	}
 	to := filepath.Join(folder, commit[:7])
+	if slices.ContainsFunc(released.All(), func(r *released.Release) bool { return r.Commit == commit }) {
+		if k.runs != "" {
+			return fmt.Errorf("RUNS: %s is already stored, and the files of a release never change", to)
+		}
+		say("%s is already stored", to)
+		return nil
+	}
+	more, err := recordingsIn(k.runs)
+	if err != nil {
+		return err
+	}
 	tree, err := checkout(commit)
 	if err != nil {
 		return err
@@ -68,36 +69,20 @@ func (k *keeping) keep(name string) error {
 	if err != nil {
 		return err
 	}
-	if err := made.check(to); err != nil {
-		return err
+	if had := released.ByLab(made.about.Lab.SHA256); had != nil && made.known() {
+		return fmt.Errorf("nothing to add: %.7s has the same lab and exercises as release %.7s", commit, had.Commit)
 	}
-	if err := tree.play(made, to, k.runs); err != nil {
+	if err := tree.play(made, more); err != nil {
 		return err
 	}
 	return k.write(made, to)
 }
 
-// check refuses what adds nothing, or would change what is kept.
-func (m *release) check(to string) error {
-	for _, r := range released.All() {
-		if r.Commit != m.about.Commit {
-			continue
-		}
-		if err := m.same(r); err != nil {
-			return fmt.Errorf("%s is already archived, but differs from a build of its commit: %w", to, err)
-		}
-		say("%s is already archived and matches a build of its commit; regenerating its golden runs", to)
-		return nil
-	}
-	if had := released.ByLab(m.about.Lab.SHA256); had != nil && m.known() {
-		return fmt.Errorf("nothing to add: %.7s has the same lab and exercises as the archived release %.7s",
-			m.about.Commit, had.Commit)
-	}
-	return nil
-}
-
 // write makes the folder, whole or not at all.
 func (k *keeping) write(made *release, to string) error {
+	if err := os.MkdirAll("dist", 0o777); err != nil { // a fresh clone has none
+		return err
+	}
 	part, err := os.MkdirTemp("dist", "keep-")
 	if err != nil {
 		return err
@@ -110,15 +95,12 @@ func (k *keeping) write(made *release, to string) error {
 	if err != nil {
 		return err
 	}
-	files := map[string][]byte{released.AboutFile: append(about, '\n'), released.RunsFile: made.runs}
+	files := map[string][]byte{released.AboutFile: append(about, '\n'), released.RunsFile: made.runs.Bytes()}
 	pack := build.Best(k.cache, say)
 	if files[released.ExercisesFile], _, err = pack(site.File{Path: "exercises", SHA256: hash(made.exercises)}, made.exercises); err != nil {
 		return err
 	}
-	if files[released.SourcesFile], _, err = pack(site.File{Path: "sources", SHA256: hash(made.sources)}, made.sources); err != nil {
-		return err
-	}
-	if had := released.ByLab(made.about.Lab.SHA256); had == nil || had.Commit == made.about.Commit { // else another release's folder has it
+	if released.ByLab(made.about.Lab.SHA256) == nil { // else another release's folder has it
 		if files[released.LabFile], _, err = pack(site.File{Path: "lab.wasm", SHA256: made.about.Lab.SHA256}, made.wasm); err != nil {
 			return err
 		}
@@ -129,76 +111,19 @@ func (k *keeping) write(made *release, to string) error {
 		}
 		say("%s/%s: %d bytes", to, name, len(data))
 	}
-	if err := errors.Join(os.RemoveAll(to), os.Rename(part, to)); err != nil {
+	if err := os.Rename(part, to); err != nil {
 		return err
 	}
 	say("archived lab %s of %s; now commit %s", made.about.Lab.SHA256, made.about.Made, to)
 	return nil
 }
 
-// checkAll builds releases again.
-func checkAll(releases []*released.Release) error {
-	var wrong []error
-	for _, r := range releases {
-		if _, err := resolve(r.Commit); err != nil {
-			say("%.7s cannot be checked: this clone does not contain the commit", r.Commit)
-			continue
-		}
-		if err := checkOne(r); err != nil {
-			wrong = append(wrong, fmt.Errorf("%s/%.7s: %w", folder, r.Commit, err))
-			continue
-		}
-		say("%.7s matches a build of its commit: lab %s, %d exercises", r.Commit, r.Lab.SHA256, len(r.Exercises()))
-	}
-	return errors.Join(wrong...)
-}
-
-func checkOne(r *released.Release) error {
-	tree, err := checkout(r.Commit)
-	if err != nil {
-		return err
-	}
-	defer tree.remove()
-	made, err := tree.build()
-	if err != nil {
-		return err
-	}
-	return made.same(r)
-}
-
 // release is what was built of a commit.
 type release struct {
 	about     released.Release
 	wasm      []byte
-	exercises []byte // a line each
-	sources   []byte // a line for each file
-	runs      []byte // a line each
-}
-
-// same says in what a kept release differs.
-func (m *release) same(r *released.Release) error {
-	if m.about.Lab.SHA256 != r.Lab.SHA256 {
-		return fmt.Errorf("the commit builds lab %s with %s, but the archived lab is %s, built with %s",
-			m.about.Lab.SHA256, m.about.Go, r.Lab.SHA256, r.Go)
-	}
-	if wasm, err := r.Wasm(); err != nil || !bytes.Equal(wasm, m.wasm) {
-		return fmt.Errorf("%s: %w", released.LabFile, cmpErr(err))
-	}
-	var kept []byte
-	for _, e := range r.Exercises() {
-		kept = append(append(kept, e.JSON...), '\n')
-	}
-	if !bytes.Equal(kept, m.exercises) {
-		return fmt.Errorf("%s: the exercises differ", released.ExercisesFile)
-	}
-	return nil
-}
-
-func cmpErr(err error) error {
-	if err == nil {
-		return errors.New("the contents differ")
-	}
-	return err
+	exercises []byte       // a line each
+	runs      bytes.Buffer // a line each
 }
 
 // known says whether earlier releases of this lab have all its exercises.

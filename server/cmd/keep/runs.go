@@ -1,10 +1,8 @@
 package main
 
 import (
-	"bytes"
 	"embed"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -13,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/plainjson"
 	"quorumlab/lab/recording"
 	"quorumlab/server/released"
 )
@@ -24,26 +23,12 @@ import (
 var scripts embed.FS
 
 // play makes the golden runs of a release with its own command line, so that
-// what they come to is what its users saw. Those that its folder has already
-// stay, and another folder may have more.
-func (t *tree) play(made *release, kept, more string) error {
+// what they come to is what its users saw. recordings has further files, by the names of their runs.
+func (t *tree) play(made *release, recordings map[string]string) error {
 	say("playing its golden runs")
 	binary := filepath.Join(t.dir, "dist/quorumlab")
 	if _, err := t.run("go", "build", "-o", binary, "./server/cmd/quorumlab"); err != nil {
 		return err
-	}
-	recordings := map[string]string{} // files by the names of runs
-	if err := t.unfold(filepath.Join(kept, released.RunsFile), recordings); err != nil {
-		return err
-	}
-	if more != "" {
-		files, err := filepath.Glob(filepath.Join(more, "*.json"))
-		if err != nil || len(files) == 0 {
-			return fmt.Errorf("%s: no recordings (*.json) found", more)
-		}
-		for _, file := range files {
-			recordings[runName(file)] = file
-		}
 	}
 	if err := t.record(binary, recordings); err != nil {
 		return err
@@ -58,26 +43,23 @@ func (t *tree) play(made *release, kept, more string) error {
 
 func runName(file string) string { return strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)) }
 
-// unfold puts the recordings of a file of golden runs into files of their own.
-func (t *tree) unfold(name string, into map[string]string) error {
-	text, err := os.ReadFile(name)
-	if errors.Is(err, os.ErrNotExist) {
-		return nil
+// recordingsIn returns the recordings in a directory by the names of their runs, or none if dir is empty.
+func recordingsIn(dir string) (map[string]string, error) {
+	recordings := map[string]string{}
+	if dir == "" {
+		return recordings, nil
 	}
-	if err != nil {
-		return err
+	files, err := filepath.Glob(filepath.Join(dir, "*.json"))
+	if err != nil || len(files) == 0 {
+		return nil, fmt.Errorf("%s: no recordings (*.json) found", dir)
 	}
-	for line := range bytes.Lines(text) {
-		var r released.Run
-		if err := json.Unmarshal(line, &r); err != nil {
-			return fmt.Errorf("%s: %w", name, err)
+	for _, file := range files {
+		if _, err := scripts.Open(path.Join("runs", runName(file)+".sh")); err == nil {
+			return nil, fmt.Errorf("%s: a built-in golden run has this name; rename the file", file)
 		}
-		into[r.Name] = filepath.Join(t.dir, "dist", r.Name+".json")
-		if err := os.WriteFile(into[r.Name], r.Recording, 0o666); err != nil {
-			return err
-		}
+		recordings[runName(file)] = file
 	}
-	return nil
+	return recordings, nil
 }
 
 // record plays the scripts.
@@ -143,14 +125,7 @@ func (t *tree) replay(binary, file string, made *release) error {
 			return err
 		}
 	}
-	var line bytes.Buffer
-	enc := json.NewEncoder(&line)
-	enc.SetEscapeHTML(false)
-	if err := enc.Encode(r); err != nil {
-		return err
-	}
-	made.runs = append(made.runs, line.Bytes()...)
-	return nil
+	return plainjson.Write(&made.runs, r)
 }
 
 // epoch is what the worlds of a release begin with that name none: the first

@@ -3,9 +3,7 @@ package main
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,7 +26,7 @@ func resolve(name string) (string, error) {
 // tree is a commit in a temporary folder.
 type tree struct {
 	dir, commit string
-	toolchain   string // of Go, such as go1.26.8; empty: the one at hand
+	toolchain   string // the Go version that the commit pins, such as go1.27.5
 }
 
 func checkout(commit string) (*tree, error) {
@@ -77,14 +75,16 @@ func (t *tree) run(name string, args ...string) (string, error) {
 }
 
 // compiled is the program that prints the exercises.
-const compiled = "server/cmd/keep/compiled/main.go"
+const compiled = "./server/cmd/keep/compiled"
 
 // build makes the commit's lab, exercises and command line.
 func (t *tree) build() (*release, error) {
 	say("building %.7s", t.commit)
-	if err := t.selectToolchain(); err != nil {
+	pinned, err := os.ReadFile(filepath.Join(t.dir, ".go-version"))
+	if err != nil {
 		return nil, err
 	}
+	t.toolchain = "go" + strings.TrimSpace(string(pinned))
 	if _, err := t.run("make", "dist/lab.wasm"); err != nil {
 		return nil, err
 	}
@@ -97,29 +97,12 @@ func (t *tree) build() (*release, error) {
 		return nil, err
 	}
 	made.about.Lab = released.Lab{SHA256: hash(wasm), Bytes: int64(len(wasm))}
-	if err := t.lend(compiled); err != nil {
-		return nil, err
-	}
-	lines, err := t.run("go", "run", "./"+filepath.Dir(compiled))
+	lines, err := t.run("go", "run", compiled)
 	if err != nil {
 		return nil, err
 	}
 	made.exercises = []byte(lines)
-	made.sources, err = t.sources()
-	return made, err
-}
-
-// lend copies a file of today's into a commit that is older than it.
-func (t *tree) lend(name string) error {
-	to := filepath.Join(t.dir, name)
-	if _, err := os.Stat(to); err == nil {
-		return nil
-	}
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return err
-	}
-	return errors.Join(os.MkdirAll(filepath.Dir(to), 0o777), os.WriteFile(to, text, 0o666))
+	return made, nil
 }
 
 // describe reads what a commit says of itself: its date, its toolchain, and the
@@ -132,11 +115,7 @@ func (t *tree) describe() (released.Release, error) {
 		return about, err
 	}
 	about.Made, about.Version, _ = strings.Cut(strings.TrimSpace(date), " ")
-	version, err := t.run("go", "env", "GOVERSION")
-	if err != nil {
-		return about, err
-	}
-	about.Go = strings.TrimSpace(version)
+	about.Go = t.toolchain
 	for _, format := range []struct {
 		file, name string
 		into       *int
@@ -147,9 +126,6 @@ func (t *tree) describe() (released.Release, error) {
 		{"static/src/page/runs/store.ts", "VERSION", &about.Formats.Run},
 	} {
 		text, err := os.ReadFile(filepath.Join(t.dir, format.file))
-		if errors.Is(err, fs.ErrNotExist) && format.into == &about.Formats.Run {
-			continue // the first release kept recordings alone
-		}
 		if err != nil {
 			return about, err
 		}

@@ -72,7 +72,7 @@ Learners could no longer open the runs that they saved or shared with it. The pu
 To keep those runs, find the commit of the published deploy on Netlify's Deploys page, and run in a clone:
 
     make keep COMMIT=THAT_COMMIT
-    git add server/released .ci/api internal/test/compat
+    git add server/released
     git commit -m "Keep the published lab"
     git push
 

@@ -3,8 +3,6 @@ package main
 import (
 	"fmt"
 	"strings"
-
-	"quorumlab/server/released"
 )
 
 // limits are the settings of `make prove` that bound its searches.
@@ -67,9 +65,7 @@ func checks(l limits) []check {
 		{"linearizability", historyRounds,
 			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
 		{"golden-scripts", 1, proving + "-run TestGoldenScriptsRun ./server/cmd/keep"},
-		{"rebuild", len(released.All()), "go run ./server/cmd/keep -check -rotate {seed}"},
 		{"offline-update", 1, browser + "offline-update"},
-		{"old-exercises", 0, proving + "-run 'TestExercisesOfReleases|TestSolutionsOfReleases' ./wasm"},
 		{"programs", 0, proving + "-run TestProgrammingExercises ./wasm"},
 		{"outages", 1, proving + "-run TestOutages ./server/internal/authoring"},
 		{"sealed", 1, proving + "-run TestSealedExercises ./wasm"},

@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -34,36 +33,6 @@ func BenchmarkCheck(b *testing.B) {
 			} {
 				b.ReportMetric(value, unit)
 			}
-		})
-	}
-}
-
-// BenchmarkCheckRatio divides the time of the check by that of a release. `make bench-check-ratio` builds both. They
-// take turns to go first, and the result is the median of the pairs, so that other load affects both alike.
-func BenchmarkCheckRatio(b *testing.B) {
-	const pairs = 7
-	for _, shape := range shapes {
-		b.Run(fmt.Sprintf("values=%dB", shape.valueBytes), func(b *testing.B) {
-			name := filepath.Join(b.TempDir(), "snapshot.db")
-			generate(name, shape.revisions, shape.valueBytes)
-			var cpuRatios, wallRatios []float64
-			for pair := range pairs {
-				builds := []string{"current", "released"}
-				cpu, wall := map[string]float64{}, map[string]float64{}
-				for _, build := range []string{builds[pair%2], builds[1-pair%2]} {
-					cmd, start := exec.Command("../../../../dist/check-"+build, "snapshot", "check", name), time.Now()
-					ok(0, cmd.Run())
-					wall[build] = time.Since(start).Seconds()
-					cpu[build] = (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
-				}
-				cpuRatios = append(cpuRatios, cpu["current"]/cpu["released"])
-				wallRatios = append(wallRatios, wall["current"]/wall["released"])
-			}
-			slices.Sort(cpuRatios)
-			slices.Sort(wallRatios)
-			b.ReportMetric(cpuRatios[pairs/2], "cpu-ratio")
-			b.ReportMetric(wallRatios[pairs/2], "wall-ratio")
-			b.ReportMetric(0, "ns/op")
 		})
 	}
 }

@@ -1,6 +1,5 @@
 // Command compiled prints every exercise of the course as it enters a world,
-// each variant on a line of its own. `make keep` runs it at the commit of a
-// release, so it uses only what every release has.
+// each variant on a line of its own. `make keep` runs it at the commit of a release.
 package main
 
 import (
@@ -10,11 +9,11 @@ import (
 	"quorumlab/exercises"
 )
 
-// load is replaced by a file that only releases with incidents have.
-var load = exercises.All
-
 func main() {
-	all, err := load()
+	all, err := exercises.All()
+	if err == nil {
+		all, err = exercises.WithIncidents(all)
+	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
