@@ -1,6 +1,6 @@
 //go:build unix
 
-package compat
+package examples
 
 import (
 	"bufio"
@@ -54,28 +54,25 @@ func (u *user) check(err error) {
 }
 
 // run returns an example's result, and whatever explains an unexpected one.
-func (u *user) run(e example) (got result, log string) {
-	got.example = e
-	switch verb, rest, _ := strings.Cut(e.Command, " "); verb {
+func (u *user) run(command string) (status int, output, log string) {
+	switch verb, rest, _ := strings.Cut(command, " "); verb {
 	case "GET", "POST":
-		got.Status, got.Type, got.Output = u.request(verb, rest)
-		return got, got.Output
+		status, output = u.request(verb, rest)
+		return status, output, output
 	case "START":
-		got.Output = u.start(rest)
+		return 0, u.start(rest), ""
 	case "STOP":
 		u.check(u.server.Process.Signal(syscall.SIGTERM))
 		_ = u.server.Wait() // the status is the result
-		got.Status = u.server.ProcessState.ExitCode()
-	default:
-		var stdout, stderr bytes.Buffer
-		cmd := u.shell(e.Command)
-		cmd.Stdout, cmd.Stderr = &stdout, &stderr
-		if err := cmd.Run(); cmd.ProcessState == nil {
-			u.t.Fatal(err)
-		}
-		got.Status, got.Output, log = cmd.ProcessState.ExitCode(), stdout.String(), stderr.String()
+		return u.server.ProcessState.ExitCode(), "", ""
 	}
-	return got, log
+	var stdout, stderr bytes.Buffer
+	cmd := u.shell(command)
+	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	if err := cmd.Run(); cmd.ProcessState == nil {
+		u.t.Fatal(err)
+	}
+	return cmd.ProcessState.ExitCode(), stdout.String(), stderr.String()
 }
 
 func (u *user) shell(command string) *exec.Cmd {
@@ -106,7 +103,7 @@ func (u *user) start(command string) (listening string) {
 	}
 	go func() { _, _ = io.Copy(io.Discard, log) }()
 	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
-		if status, _, _ := u.request("GET", "/readyz"); status == http.StatusOK {
+		if status, _ := u.request("GET", "/readyz"); status == http.StatusOK {
 			break
 		}
 	}
@@ -114,7 +111,7 @@ func (u *user) start(command string) (listening string) {
 }
 
 // request sends "PATH [BODY]". A body is a form, JSON, or @FILE with JSON.
-func (u *user) request(method, target string) (status int, mediaType, body string) {
+func (u *user) request(method, target string) (status int, body string) {
 	path, content, _ := strings.Cut(target, " ")
 	if file, ok := strings.CutPrefix(content, "@"); ok {
 		content = string(must(os.ReadFile(filepath.Join(u.dir, file))))
@@ -134,20 +131,5 @@ func (u *user) request(method, target string) (status int, mediaType, body strin
 	response, err := u.client.Do(r)
 	u.check(err)
 	defer response.Body.Close()
-	body = string(must(io.ReadAll(response.Body)))
-	if path == "/metrics" {
-		body = ownMetrics(body)
-	}
-	mediaType, _, _ = strings.Cut(response.Header.Get("Content-Type"), ";")
-	return response.StatusCode, mediaType, body
-}
-
-// ownMetrics keeps the names and types of the product's metrics.
-func ownMetrics(text string) (kept string) {
-	for line := range strings.Lines(text) {
-		if strings.HasPrefix(line, "# TYPE quorumlab_") {
-			kept += line
-		}
-	}
-	return kept
+	return response.StatusCode, string(must(io.ReadAll(response.Body)))
 }
