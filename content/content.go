@@ -142,9 +142,6 @@ var lessonID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 func readLesson(dir fs.FS, id, file string, text []byte, own bool, words terms) (*Lesson, Problems) {
 	text = fenced(text)
 	page, meta, problems := render(file, text, true, words, nil, dir)
-	if current, renamed := formerParts[meta.Part]; renamed {
-		meta.Part = current
-	}
 	lesson := &Lesson{ID: id, File: file, Text: string(text), Own: own, Meta: meta, Page: page}
 	if !lessonID.MatchString(id) {
 		problems = append(Problems{{file, 1, fmt.Sprintf("the directory name is the lesson ID: expected lowercase "+

@@ -30,7 +30,6 @@ func TestOwnLessonsStandInTheCourse(t *testing.T) {
 		{"behind the one with its order", []string{"own Foundations 1"}, "a own b c d"},
 		{"last in its part", []string{"own Foundations 99"}, "a b own c d"},
 		{"first in its part", []string{"own Consensus 1"}, "a b own c d"},
-		{"former name of a part", []string{"own Agreement 1"}, "a b own c d"},
 		{"a part without lessons", []string{"own Operations 9"}, "a b c own d"},
 		{"in the place of another", []string{"c Foundations 1"}, "a c b d"},
 		{"parts of one's own, by their smallest order", []string{"x Zoo 9", "y Zoo 2", "z Our_house 3"}, "a b c d y x z"},

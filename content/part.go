@@ -7,6 +7,3 @@ var PartSummaries = map[string]string{
 	"Operations":  "Install, monitor, resize, secure, back up, repair and upgrade an etcd cluster.",
 	"Kubernetes":  "Build, maintain and troubleshoot kubeadm clusters, and practice for the CKA exam.",
 }
-
-// formerParts maps the part names of earlier releases, which custom lessons may still use, to the current names.
-var formerParts = map[string]string{"Agreement": "Consensus"}

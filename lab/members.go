@@ -11,7 +11,7 @@ import (
 	"quorumlab/lab/labctl"
 )
 
-// This file is the part of the released API that controls members and machines.
+// These methods control members and machines, for labctl.World and etcdutl.Restorer.
 
 // Kill kills a member's process (SIGKILL).
 func (w *World) Kill(name string) error { return w.etcd.Kill(name) }

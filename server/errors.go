@@ -40,7 +40,6 @@ var statuses = map[string]int{
 	verdict.CodeBusy:            http.StatusTooManyRequests,
 	verdict.CodeTimeLimit:       http.StatusServiceUnavailable,
 	verdict.CodeNotHere:         http.StatusNotImplemented,
-	verdict.CodeTooLong:         http.StatusUnprocessableEntity,
 }
 
 // statusClientLeft is for the log: nobody is there to read it. nginx has the

@@ -68,7 +68,7 @@ paths:
         "409": { description: "`wrong-lab`: this server does not have the lab build that made the recording.", $ref: "#/components/responses/Error" }
         "413": { description: "`too-large`", $ref: "#/components/responses/Error" }
         "415": { description: "`not-json`", $ref: "#/components/responses/Error" }
-        "422": { description: "`no-exercise`, `unknown-exercise` or `crash`: the run cannot be graded. `too-long`: it exceeds a custom server's limit on virtual time.", $ref: "#/components/responses/Error" }
+        "422": { description: "`no-exercise`, `unknown-exercise` or `crash`: the run cannot be graded.", $ref: "#/components/responses/Error" }
         "429": { description: "`busy`: the grading queue is full.", $ref: "#/components/responses/Later" }
         "501": { description: "`not-here`: this server does not support grading.", $ref: "#/components/responses/Error" }
         "503": { description: "`time-limit`: the replay took too long. `stopping`: the server is shutting down.", $ref: "#/components/responses/Error" }

@@ -11,8 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"strconv"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -62,8 +60,6 @@ type attemptCase struct {
 	problem func(*judge.Verdict) string
 	// grace is how long the run continues after the script. If it is 0, the exercise decides.
 	grace time.Duration
-	// endlessLine, if set, is a line that may never finish, in which case the attempt has no result to test.
-	endlessLine string
 }
 
 // checkAttempts runs each case as a subtest, on all cores, with the rule for native runs.
@@ -95,9 +91,6 @@ func (c attemptCase) run(ctx context.Context, executor play.Executor, seed uint6
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
 		Seed:     seed, Script: script, Grace: cmp.Or(c.grace, play.Grace(&e.Spec)),
 	})
-	if err != nil && c.endlessLine != "" && strings.Contains(err.Error(), strconv.Quote(c.endlessLine)+" did not finish") {
-		return triage.Run{}
-	}
 	if err != nil {
 		return triage.Run{Problem: err.Error(), Crashed: errors.As(err, new(*play.Lost))}
 	}

@@ -1,8 +1,7 @@
 // Package triage has the one rule for simulation tests that run natively.
 //
 // A native run is not deterministic, so another run that passes refutes nothing: the failure stands. lab.wasm is
-// deterministic, and is used to find a seed with which anyone can repeat the failure. The only exceptions are the
-// cases in exceptions.txt, for which several runs in lab.wasm decide.
+// deterministic, and is used to find a seed with which anyone can repeat the failure.
 package triage
 
 import (
@@ -12,19 +11,14 @@ import (
 	"time"
 )
 
+// The search for a seed ends at the first of these limits. They affect the advice, never the result.
 const (
-	// ExceptionSeeds is the number of seeds with which a listed case must pass in lab.wasm.
-	ExceptionSeeds = 5
-
-	// The search for a seed ends at the first of these limits. They affect the advice, never the result.
 	searchSeeds = 50
 	searchTime  = 2 * time.Minute
 )
 
 // Case is a test that can also run in lab.wasm.
 type Case struct {
-	// Name identifies it in exceptions.txt.
-	Name string
 	// InWasm runs it in lab.wasm, and returns what was wrong, or "".
 	InWasm func(seed uint64) (problem string)
 	// Command returns a shell command that does the same.
@@ -35,7 +29,7 @@ type Case struct {
 type Run struct {
 	Seed    uint64
 	Problem string // empty if it passed
-	Crashed bool   // the process exited, which no exception excuses
+	Crashed bool   // the process exited
 }
 
 // Verdict is the result of a case.
@@ -48,39 +42,14 @@ type Verdict struct {
 	Command string
 }
 
-// Excuses reports whether lab.wasm decides a case instead of its native run.
-func (e Exceptions) Excuses(name string, native Run) bool { return e[name] != "" && !native.Crashed }
-
-// Judge decides a case, given its native run. If ctx ends first, the case does not pass.
-func (e Exceptions) Judge(ctx context.Context, c Case, native Run) Verdict {
-	switch {
-	case e.Excuses(c.Name, native):
-		return judgeException(ctx, c, native, e[c.Name])
-	case native.Problem == "":
+// Judge decides a case, given its native run. lab.wasm only adds advice to a failure.
+func Judge(ctx context.Context, c Case, native Run) Verdict {
+	if native.Problem == "" {
 		return Verdict{}
 	}
 	verdict := search(ctx, c, native)
 	verdict.Problem = native.Problem
 	return verdict
-}
-
-// judgeException runs lab.wasm even if the native run passed, so that the result depends only on the commit.
-func judgeException(ctx context.Context, c Case, native Run, cause string) Verdict {
-	for seed := native.Seed; seed < native.Seed+ExceptionSeeds; seed++ {
-		problem := c.InWasm(seed)
-		if err := ctx.Err(); err != nil {
-			return Verdict{Problem: err.Error()}
-		}
-		if problem != "" {
-			detail := fmt.Sprintf("this listed exception fails in lab.wasm with seed %d", seed)
-			return Verdict{Problem: problem, Detail: detail, Command: c.Command(seed)}
-		}
-	}
-	if native.Problem == "" {
-		return Verdict{}
-	}
-	const format = "%s failed natively, as listed (%s), and passed in lab.wasm with %d seeds"
-	return Verdict{Detail: fmt.Sprintf(format, c.Name, cause, ExceptionSeeds)}
 }
 
 // search tries seeds in lab.wasm until one fails. It starts with the native run's, which selects the same variant.

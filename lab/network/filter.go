@@ -51,11 +51,6 @@ func (h *Host) SetFilter(f Filter) {
 	h.filter = f
 }
 
-// JoinMesh has no effect.
-//
-// Deprecated: members dial each other as etcd's do, so a filter needs no exception for them.
-func (h *Host) JoinMesh() {}
-
 // opening returns the first packet of a connection.
 func opening(from, to *Host, ip string, port int) Packet {
 	if ip == to.name {

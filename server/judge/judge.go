@@ -56,15 +56,6 @@ type Limits struct {
 	MemoryBytes uint64        // of one world
 	Memory      *host.Budget  // of all worlds together
 	Patience    time.Duration // how long a caller waits for its first turn before CodeBusy
-
-	// Ticks is the maximum length of a recording, in ticks of 10 ms.
-	//
-	// Deprecated: Use Wall. Idle virtual time costs little.
-	Ticks int
-	// Replays is the maximum number of concurrent replays.
-	//
-	// Deprecated: Use [Judge.Queue], which also shares the CPUs fairly between clients.
-	Replays int
 }
 
 // Known gives the exercises that recordings of a lab may be about, and no
@@ -78,13 +69,11 @@ type Judge struct {
 	engine Engine
 	known  Known
 	limits Limits
-
-	replays chan struct{} // semaphore for Limits.Replays
 }
 
 // New makes a judge.
 func New(engine Engine, known Known, limits Limits) *Judge {
-	return &Judge{engine: engine, known: known, limits: limits, replays: make(chan struct{}, max(limits.Replays, 0))}
+	return &Judge{engine: engine, known: known, limits: limits}
 }
 
 // Judge replays a recording and gives its verdict. An error is a
@@ -98,11 +87,6 @@ func (j *Judge) judge(ctx context.Context, rec *recording.Recording, turn host.T
 	if err != nil {
 		return nil, err
 	}
-	release, err := j.admit(ctx, rec)
-	if err != nil {
-		return nil, err
-	}
-	defer release()
 	return j.replay(ctx, rec, known, turn)
 }
 

@@ -22,11 +22,6 @@ const (
 	CodeInternal        = "internal"
 )
 
-// CodeTooLong means that a recording has more virtual time than judge.Limits.Ticks allows.
-//
-// Deprecated: quorumlab limits CPU time instead, and reports [CodeTimeLimit].
-const CodeTooLong = "too-long"
-
 // Error says why there is no verdict.
 type Error struct {
 	Code    string

@@ -64,7 +64,7 @@ func main() {
 		start := cpuSeconds()
 		defer func() { *seconds += (cpuSeconds() - start) / float64(*rounds) }()
 		limits := judge.Limits{Early: true, Wall: time.Hour, MemoryBytes: memoryLimit}
-		return must(judge.New(engine, judge.Only(known), limits).Judge(ctx, rec))
+		return must(judge.New(engine, func(string) ([]judge.Exercise, error) { return known, nil }, limits).Judge(ctx, rec))
 	}
 	const row = "%-26s %7.2f %7.2f %7.2f\n"
 	fmt.Printf("%-26s %7s %7s %7s\n", "CPU-seconds per run", "wazero", "node", "ratio")

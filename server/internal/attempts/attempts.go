@@ -272,9 +272,6 @@ func (c *Check) follow(list []Attempt, total int, done <-chan *Trial) (err error
 		if (t.known || t.crashed) && t.Problem != "" {
 			fmt.Fprintf(c.Progress, "%s %s, seed %d: %s\n", list[t.attempt].Exercise.ID, a.name, t.Seed, t.Problem)
 		}
-		if t.Problem == "" && t.triaged.Detail != "" {
-			fmt.Fprintln(c.Progress, "NOTE", t.triaged.Detail)
-		}
 		if n < total && time.Since(told) > console.ProgressEvery {
 			told = time.Now()
 			fmt.Fprintf(c.Progress, "%d of %d runs, %.0f s\n", n, total, time.Since(start).Seconds())

@@ -15,12 +15,11 @@ import (
 
 // Reproducer is what `exercise check --reproduce` needs to apply the rule for native runs.
 type Reproducer struct {
-	InWasm     play.Executor
-	Exceptions triage.Exceptions
-	searched   sync.Map // the names of attempts; one search for each is enough
+	InWasm   play.Executor
+	searched sync.Map // the names of attempts; one search for each is enough
 }
 
-// judgeNativeRun replaces the result of a trial that the player has run with the verdict of package triage.
+// judgeNativeRun searches lab.wasm for a seed that repeats the failure of a trial that the player has run.
 func (c *Check) judgeNativeRun(ctx context.Context, a *Attempt, t *Trial) {
 	inWasm := func(seed uint64) string {
 		repeated := Trial{Seed: seed}
@@ -30,18 +29,17 @@ func (c *Check) judgeNativeRun(ctx context.Context, a *Attempt, t *Trial) {
 		}
 		return repeated.Problem
 	}
-	native := triage.Run{Seed: t.Seed, Problem: t.Problem, Crashed: t.crashed}
-	if t.Problem != "" && !c.Reproduce.Exceptions.Excuses(a.fullName(), native) {
-		if _, searched := c.Reproduce.searched.LoadOrStore(a.fullName(), true); searched {
-			return
-		}
-		fmt.Fprintf(c.Progress, "searching lab.wasm for a seed that fails %s (the player, seed %d: %s)\n",
-			a.fullName(), t.Seed, t.Problem)
+	if t.Problem == "" {
+		return
 	}
+	if _, searched := c.Reproduce.searched.LoadOrStore(a.fullName(), true); searched {
+		return
+	}
+	fmt.Fprintf(c.Progress, "searching lab.wasm for a seed that fails %s (the player, seed %d: %s)\n",
+		a.fullName(), t.Seed, t.Problem)
 	command := func(seed uint64) string { return c.command(a, seed) }
-	verdict := c.Reproduce.Exceptions.Judge(ctx, triage.Case{Name: a.fullName(), InWasm: inWasm, Command: command}, native)
-	t.Problem = verdict.Problem
-	t.triaged = verdict
+	native := triage.Run{Seed: t.Seed, Problem: t.Problem, Crashed: t.crashed}
+	t.triaged = triage.Judge(ctx, triage.Case{InWasm: inWasm, Command: command}, native)
 }
 
 // repeatFailure returns the command that is most likely to fail again, given the failed trials of an attempt.

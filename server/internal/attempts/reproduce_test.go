@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"quorumlab/exercises"
-	"quorumlab/internal/triage"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
@@ -32,31 +31,27 @@ func TestReproduceCountsEveryFailureOfThePlayer(t *testing.T) {
 		t.Fatal(err)
 	}
 	failure := errors.New("the player's problem")
-	listed := triage.Exceptions{"put-and-get:solution": "its cause"}
 	const attempt = " --attempt put-and-get:solution exercises/put-and-get"
 	for _, test := range []struct {
-		name       string
-		player     error
-		lab        failingSeed
-		exceptions triage.Exceptions
-		want       []string
+		name   string
+		player error
+		lab    failingSeed
+		want   []string
 	}{
-		{"another seed fails", failure, 8, nil, []string{
+		{"another seed fails", failure, 8, []string{
 			"seed 3: the player's problem\n    in lab.wasm, the check fails with seed 8: the lab's problem\n",
 			"--full-marks --seeds 1 --first 8" + attempt + "\n", "0 passed, 1 failed",
 		}},
-		{"no seed fails", failure, 0, nil, []string{
+		{"no seed fails", failure, 0, []string{
 			"passes with seeds 3 to 52", "1 failed",
 			"--seeds 100 --first 3" + attempt + " --player 'a player' --reproduce\n",
 		}},
-		{"it is listed", failure, 0, listed, []string{"NOTE put-and-get:solution failed natively", "1 passed, 0 failed"}},
-		{"it is listed, and a seed fails", failure, 7, listed, []string{"--seeds 1 --first 7" + attempt, "1 failed"}},
-		{"it is listed, and crashes", &play.Lost{Why: failure}, 0, listed, []string{"process exited", "1 failed"}},
+		{"the player crashes", &play.Lost{Why: failure}, 0, []string{"process exited", "1 failed"}},
 	} {
 		var out bytes.Buffer
 		c := &Check{
 			Executor: &refusing{err: test.player}, Player: "a player",
-			Reproduce: &Reproducer{InWasm: test.lab, Exceptions: test.exceptions},
+			Reproduce: &Reproducer{InWasm: test.lab},
 			Only:      []string{"solution"}, FullMarks: true, Seeds: 1, First: 3, Out: &out, Progress: &out,
 		}
 		err := c.Run(t.Context(), []*exercises.Exercise{e}, 1)

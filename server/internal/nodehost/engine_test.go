@@ -74,7 +74,7 @@ func TestResultsEqualWazeros_slow(t *testing.T) {
 		rec := player.Recording()
 		rec.Ticks += 100 // both engines must stop at the verdict
 		grade := func(engine judge.Engine) *judge.Verdict {
-			return must(judge.New(engine, judge.Only([]judge.Exercise{known}), judge.Limits{Early: true}).Judge(ctx, rec))
+			return must(judge.New(engine, func(string) ([]judge.Exercise, error) { return []judge.Exercise{known}, nil }, judge.Limits{Early: true}).Judge(ctx, rec))
 		}
 		if got, want := grade(node), grade(module); !reflect.DeepEqual(got, want) || got.Passed != solved {
 			t.Errorf("%s:\nnode:   %+v\nwazero: %+v", id, got, want)

@@ -88,15 +88,13 @@ func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(s
 	if run.Problem != "" && !isBuilt {
 		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab player` first.", run.Problem)
 	}
-	c := triage.Case{Name: t.Name(), InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
-	verdict := triage.Listed().Judge(t.Context(), c, run)
+	c := triage.Case{InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
+	verdict := triage.Judge(t.Context(), c, run)
 	switch {
 	case verdict.Command != "":
 		t.Errorf("%s\n%s\n%s%s", verdict.Problem, verdict.Detail, gotestcmd.RepeatLabel, verdict.Command)
 	case verdict.Problem != "":
 		t.Errorf("%s\n%s", verdict.Problem, verdict.Detail)
-	case verdict.Detail != "":
-		t.Log("NOTE " + verdict.Detail)
 	}
 }
 

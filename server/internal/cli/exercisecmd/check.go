@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/triage"
 	"quorumlab/server/internal/attempts"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/course"
@@ -78,7 +77,7 @@ fails or crashes only sometimes.`,
 				c.Confirm = attempts.CompiledOnDemand(cmd.Context(), source)
 			}
 			if reproduce {
-				c.Reproduce = &attempts.Reproducer{InWasm: attempts.CompiledOnDemand(cmd.Context(), source), Exceptions: triage.Listed()}
+				c.Reproduce = &attempts.Reproducer{InWasm: attempts.CompiledOnDemand(cmd.Context(), source)}
 			}
 			c.Player = with.Player
 			c.Native = with.Native
