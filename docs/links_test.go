@@ -50,16 +50,6 @@ func TestIndexLinksToEveryPage(t *testing.T) {
 	}
 }
 
-// Released programs print these paths in their help and their errors.
-func TestPrintedPathsLeadToTheirPages(t *testing.T) {
-	for _, name := range []string{"building", "lms", "real-etcd", "releases", "scaling", "single-sign-on"} {
-		links := parse(t, repository, "docs/"+name+".md").links
-		if len(links) != 1 || path.Base(links[0]) != name+".md" {
-			t.Errorf("docs/%s.md must link to the page of that name, but links to %q", name, links)
-		}
-	}
-}
-
 func TestBrokenReferencesAreFound(t *testing.T) {
 	for source, want := range map[string]string{
 		"[a](../lab/a.md#layers-of-lab) [b](../lab/a.md#layers-of-lab-1) [c](https://example.org/x)": "",

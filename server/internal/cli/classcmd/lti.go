@@ -31,7 +31,7 @@ func (l ltiCommands) command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "lti", Short: "Register learning management systems with LTI 1.3",
 		Long: `lti manages the learning management systems (LMS) whose courses can use this
-server. You can run it while the server is running. See docs/lms.md in the
+server. You can run it while the server is running. See docs/host/lms-setup.md in the
 repository.`,
 		Example: "  quorumlab class lti link --data ~/class\n  quorumlab class lti list --data ~/class",
 	}

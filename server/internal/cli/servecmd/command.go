@@ -59,10 +59,11 @@ password. Without --data or --database, it stores no user data.
 With --database, the server stores workshops in PostgreSQL instead. Any number of
 servers can share the database behind a load balancer, without sticky sessions.
 Give them the same --content and --url. To keep the password off the command
-line, set QUORUMLAB_DATABASE or PGPASSWORD. See docs/scaling.md in the repository.
+line, set QUORUMLAB_DATABASE or PGPASSWORD. See docs/host/scaling.md in the
+repository.
 
 With --oidc-issuer, people can sign in with an OpenID Connect provider; see
-docs/single-sign-on.md. To connect an LMS, see "quorumlab class lti".
+docs/host/single-sign-on.md. To connect an LMS, see "quorumlab class lti".
 
 Behind a proxy or in a container, set --url to the address that people open,
 including any port and subpath. Links, the QR code and cookies then use it.
