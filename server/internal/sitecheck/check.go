@@ -141,15 +141,15 @@ func (c *checker) loadManifest(ctx context.Context) bool {
 		}, offline.WorkerPath)
 		return false
 	}
-	c.manifest = manifest
-	c.checkHeaders(offline.WorkerPath, worker)
 	if len(manifest.Packs) == 0 {
 		c.report.add(Finding{
-			Severity: Warning,
-			Text:     "The site is from an earlier release, whose offline copy takes a request for each file.",
-			Fix:      fixRebuild,
-		}, "")
+			Text: "The site is older than release 20270106.0549, so no other file was checked.",
+			Fix:  fixRebuild,
+		}, offline.WorkerPath)
+		return false
 	}
+	c.manifest = manifest
+	c.checkHeaders(offline.WorkerPath, worker)
 	return true
 }
 

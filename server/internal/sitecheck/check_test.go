@@ -222,13 +222,8 @@ func TestACheckWithoutTheListOfFilesSaysThatItStopped(t *testing.T) {
 	expect(t, h.start(t), "problem [/sw.js] Files are missing", "warning [] No other file was checked")
 }
 
-func TestEarlierRelease(t *testing.T) {
-	const outdated = "warning [] The site is from an earlier release"
-	expect(t, newHost(t, "", false).start(t), outdated)
-
-	h := newHost(t, "", false)
-	addComment(h)
-	expect(t, h.start(t), "problem [/ /404.html /lab/ /lessons/one/] The host changes pages", outdated)
+func TestASiteWithoutPacksIsNotChecked(t *testing.T) {
+	expect(t, newHost(t, "", false).start(t), "problem [/sw.js] The site is older than release 20270106.0549")
 }
 
 func TestOnlyHTTPSAndLoopbackAreSecure(t *testing.T) {

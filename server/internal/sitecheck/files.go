@@ -58,7 +58,7 @@ func (c *checker) checkPacks(ctx context.Context) {
 func (c *checker) checkFiles(ctx context.Context) {
 	forEach(ctx, len(c.manifest.Files), func(i int) {
 		file := c.manifest.Files[i]
-		if file.Lab || isLab(file.URL) {
+		if file.Lab {
 			c.checkLab(ctx, file)
 			return
 		}
@@ -83,11 +83,6 @@ func (c *checker) checkFiles(ctx context.Context) {
 func isWithheld(r *response) bool {
 	redacted := r.status == http.StatusOK && r.mediaType() == "application/json"
 	return (redacted || r.status == http.StatusForbidden) && strings.Contains(r.header.Get("Cache-Control"), "no-store")
-}
-
-// isLab is for the manifests of the first releases, which do not mark the lab.
-func isLab(path string) bool {
-	return strings.HasPrefix(path, "/assets/lab-") && strings.HasSuffix(path, ".wasm")
 }
 
 var gzipMagic = []byte{0x1f, 0x8b}

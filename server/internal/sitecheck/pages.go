@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/headers"
 	"quorumlab/server/internal/offline"
 )
 
@@ -22,10 +21,7 @@ var (
 	commentOrSpace = regexp.MustCompile(`(?s)<!--.*?-->|\s+`)
 )
 
-const (
-	notFoundPage = "/404.html"
-	embeddedPage = headers.EmbedPrefix + "lab/"
-)
+const notFoundPage = "/404.html"
 
 var otherBuild = Finding{
 	Text: "Pages are not those of the build that sw.js describes.",
@@ -36,7 +32,7 @@ func isPage(path string) bool {
 	return strings.HasSuffix(path, "/") || strings.HasSuffix(path, ".html")
 }
 
-// rootOf returns the path from a page to its site's root. The first release could not be under a subpath.
+// rootOf returns the path from a page to its site's root. It is "/" if the page does not say.
 func rootOf(page []byte) string {
 	if match := rootAttribute.FindSubmatch(page); match != nil {
 		return string(match[1])
@@ -65,11 +61,6 @@ func (c *checker) checkPage(file offline.File, page []byte, intact bool) {
 	}
 	switch {
 	case intact:
-	case file.Pack == 0:
-		c.report.add(Finding{
-			Text: "The host changes pages, so this release of the site does not work offline.",
-			Fix:  fixRebuild + " It works on hosts that rewrite HTML.",
-		}, file.URL)
 	case packed: // otherwise the pack has a finding
 		c.comparePage(file.URL, original, page)
 	}
@@ -100,11 +91,7 @@ func (c *checker) comparePage(path string, original, served []byte) {
 
 // checkEmbedded checks the pages for frames. They are in no pack, so it compares only the scripts that they name.
 func (c *checker) checkEmbedded(ctx context.Context) {
-	isListed := len(c.manifest.Embedded) > 0
 	paths := c.manifest.Embedded
-	if !isListed {
-		paths = []string{embeddedPage}
-	}
 	ofBuild := map[string]bool{}
 	for _, file := range c.manifest.Files {
 		ofBuild[file.URL] = true
@@ -112,10 +99,7 @@ func (c *checker) checkEmbedded(ctx context.Context) {
 	isForeign := func(asset string) bool { return strings.HasSuffix(asset, ".js") && !ofBuild[asset] }
 	forEach(ctx, min(len(paths), maxFiles), func(i int) {
 		r := c.request(ctx, http.MethodGet, paths[i])
-		if r == nil || !isListed && r.status == http.StatusNotFound { // the first release has no embedded pages
-			return
-		}
-		if !c.checkExists(paths[i], r) {
+		if r == nil || !c.checkExists(paths[i], r) {
 			return
 		}
 		c.checkHeaders(paths[i], r)

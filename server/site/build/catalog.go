@@ -8,8 +8,7 @@ import (
 )
 
 const (
-	catalogAddress = "/exercises/"
-	// catalogTemplate is optional, because kits that were written for earlier releases do not have it.
+	catalogAddress  = "/exercises/"
 	catalogTemplate = "catalog.html"
 )
 
@@ -33,9 +32,6 @@ type CatalogGroup struct {
 
 // addCatalog adds the page that lists the exercises in course order, followed by the exam tasks.
 func (b *builder) addCatalog() error {
-	if b.templates[catalogTemplate] == nil {
-		return nil
-	}
 	var listed []*exercise
 	for _, l := range b.listed() {
 		for _, e := range b.ofLesson(l) {
@@ -51,7 +47,7 @@ func (b *builder) addCatalog() error {
 	for _, e := range append(listed, b.publicExamTasks()...) {
 		l := b.lessonByID(b.listedUnder(e))
 		entry := CatalogEntry{
-			CardExercise: CardExercise{e.ID, e.Title, b.exerciseAddress(e), e.Minutes, e.Level},
+			CardExercise: CardExercise{e.ID, e.Title, e.URL, e.Minutes, e.Level},
 			Summary:      e.summary, Lesson: l.Title, Part: l.Part, LessonURL: address(l),
 			Kind: cmp.Or(e.config.Kind, "practice"), Cluster: "etcd",
 		}

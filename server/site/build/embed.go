@@ -39,11 +39,8 @@ func (b *builder) addEmbedded() error {
 			continue
 		}
 		config := b.exerciseConfig(e)
-		if !b.hasExercisePages() {
-			config.Lesson = id
-		}
 		add(prefix+"exercises/"+id+"/", Page{
-			Title: e.Title, Description: t("lab.description"), Whole: b.exerciseAddress(e), Task: &e.Exercise, Config: config,
+			Title: e.Title, Description: t("lab.description"), Whole: e.URL, Task: &e.Exercise, Config: config,
 		})
 	}
 	return errors.Join(errs...)

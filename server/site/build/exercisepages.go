@@ -9,7 +9,6 @@ import (
 	"quorumlab/exercises"
 )
 
-// exerciseTemplate is optional, like catalogTemplate. Without it, exercises are played on their lessons' pages.
 const exerciseTemplate = "exercise.html"
 
 // ConfigTask is what an exercise's page needs to know besides the exercise.
@@ -20,27 +19,8 @@ type ConfigTask struct {
 	Onward []TrackStep `json:"onward,omitempty"`
 }
 
-func (b *builder) hasExercisePages() bool {
-	_, ok := b.Kit.Templates[exerciseTemplate]
-	return ok
-}
-
-// exerciseAddress returns where a learner works on an exercise.
-func (b *builder) exerciseAddress(e *exercise) string {
-	switch {
-	case b.hasExercisePages():
-		return e.URL
-	case e.config.Kind == exercises.Exam:
-		return content.ExamAddress
-	}
-	return "/lessons/" + b.listedUnder(e) + "/#" + e.Anchor
-}
-
 // addExercisePages adds a page for each exercise. That of an exam task has no lab, so opening it starts no clock.
 func (b *builder) addExercisePages() error {
-	if !b.hasExercisePages() {
-		return nil
-	}
 	var errs []error
 	for _, id := range slices.Sorted(maps.Keys(b.exercises)) {
 		e := b.exercises[id]
@@ -71,15 +51,11 @@ func (b *builder) exerciseConfig(e *exercise) *Config {
 	config.Preludes = nil
 	config.Task = &ConfigTask{}
 	config.keepOnlyLessonIDs()
-	b.addToConfig(config, e)
-	return config
-}
-
-func (b *builder) addToConfig(config *Config, e *exercise) {
 	config.Exercises = append(config.Exercises, e.config)
 	if e.config.Kind == exercises.Runbook {
 		config.Trials = b.Kit.Assets[TrialsAsset]
 	}
+	return config
 }
 
 func (b *builder) lessonsShowing(e *exercise) []string {

@@ -4,7 +4,7 @@ import "quorumlab/internal/layout"
 
 const (
 	layoutAddress = "/layout/"
-	// layoutTemplate is optional, like catalogTemplate. The name layout.html belongs to the parts that all pages share.
+	// The name layout.html belongs to the parts that all pages share.
 	layoutTemplate = "layouts.html"
 )
 
@@ -20,21 +20,18 @@ type ConfigLayout struct {
 	Module ConfigLab `json:"module"` // tools.wasm
 	Worker string    `json:"worker"`
 
-	// Presets let the page show its form before any module has loaded. The pointer keeps this released type comparable.
-	Presets *[]layout.Preset `json:"presets"`
+	// Presets let the page show its form before any module has loaded.
+	Presets []layout.Preset `json:"presets"`
 }
 
-func (b *builder) hasLayout() bool {
-	return b.templates[layoutTemplate] != nil && b.Kit.Tools.Path != ""
-}
+func (b *builder) hasLayout() bool { return b.Kit.Tools.Path != "" }
 
 func (b *builder) addLayout() error {
 	if !b.hasLayout() {
 		return nil
 	}
 	config := &ConfigLayout{Lab: b.config(nil).Lab, Module: b.toolsModule(), Worker: b.Kit.Assets[LayoutWorkerAsset]}
-	presets := layout.Presets()
-	config.Presets = &presets
+	config.Presets = layout.Presets()
 	t := b.messages.must
 	return b.addPage(layoutAddress+"index.html", Page{
 		Kind: "layouts", Address: layoutAddress, Title: t("layout.title"), Description: t("layout.description"),

@@ -1,13 +1,9 @@
 package build
 
-// liveTemplate is optional, like catalogTemplate.
 const liveTemplate = "live.html"
 
 // addLive adds the page on which a workshop follows, watches and replays runs.
 func (b *builder) addLive() error {
-	if b.templates[liveTemplate] == nil {
-		return nil
-	}
 	config := b.config(nil)
 	config.Preludes, config.Live = nil, true
 	t := b.messages.must

@@ -12,7 +12,7 @@ import (
 
 func TestBuiltInTracksFollowTheRules(t *testing.T) {
 	b := &builder{}
-	b.Kit = &Kit{Templates: map[string]string{introTemplate: ""}}
+	b.Kit = &Kit{}
 	b.Lessons = []content.Folder{{FS: content.Embedded(), Name: "content"}}
 	all, err := exercises.All()
 	if err != nil {

@@ -8,8 +8,7 @@ import (
 )
 
 const (
-	onCallAddress = "/on-call/"
-	// onCallTemplate is optional, like catalogTemplate.
+	onCallAddress  = "/on-call/"
 	onCallTemplate = "oncall.html"
 )
 
@@ -21,13 +20,8 @@ type ConfigCause struct {
 	Level   int    `json:"level"` // 1 is easy, 2 is medium
 }
 
-func (b *builder) hasOnCall() bool { return b.templates[onCallTemplate] != nil }
-
 // addOnCall adds the on-call page, and one file of incidents for each difficulty.
 func (b *builder) addOnCall() error {
-	if !b.hasOnCall() {
-		return nil
-	}
 	levels, causes, err := exercises.OnCall(b.ownCauses)
 	errs := []error{err}
 	config := b.config(nil)

@@ -12,7 +12,6 @@ import (
 // LaunchPage is the page of a packaged site that a learning management system opens. It shows the others in a frame.
 const LaunchPage = "/launch.html"
 
-// launchTemplate is optional, like catalogTemplate.
 const launchTemplate = "scorm.html"
 
 // Packaging asks for a site that runs inside a learning management system, whose file server has no directory index
@@ -94,9 +93,6 @@ func (b *builder) wholeCourse() *Track {
 func (b *builder) addLaunch() error {
 	if b.packaged == nil {
 		return nil
-	}
-	if b.templates[launchTemplate] == nil {
-		return fmt.Errorf("static/templates/%s: there is no such file", launchTemplate)
 	}
 	return b.addPage(LaunchPage, Page{Kind: "scorm", Address: LaunchPage, Title: b.packaged.Title})
 }

@@ -70,7 +70,6 @@ type Page struct {
 	Config      *Config // for <script type="application/json" id="lab-config">; nil on a page without a lab
 	Notices     []licenses.Notice
 	Catalog     []CatalogEntry
-	OnCall      bool   // the site has the on-call page
 	Package     *Track // see [Built.Package]
 
 	CatalogGroups []CatalogGroup // Catalog, by module
@@ -368,11 +367,6 @@ var pageNames = []string{
 	reviewTemplate, layoutTemplate, exerciseTemplate, introTemplate, finishTemplate,
 }
 
-var optionalPages = []string{
-	catalogTemplate, onCallTemplate, liveTemplate, launchTemplate, reviewTemplate, layoutTemplate,
-	exerciseTemplate, introTemplate, finishTemplate,
-}
-
 // loadTemplates parses the templates, each page with all the parts.
 func (b *builder) loadTemplates() error {
 	shared := []string{}
@@ -383,9 +377,6 @@ func (b *builder) loadTemplates() error {
 	}
 	b.templates = map[string]*template.Template{}
 	for _, page := range pageNames {
-		if _, ok := b.Kit.Templates[page]; !ok && slices.Contains(optionalPages, page) {
-			continue
-		}
 		t := template.New(page).Funcs(b.funcs())
 		for _, name := range append(slices.Clone(shared), page) {
 			source, ok := b.Kit.Templates[name]
@@ -524,7 +515,7 @@ func (b *builder) addReferences() error {
 
 func (b *builder) addPage(file string, page Page) error {
 	page.Lessons, page.References, page.Search = b.cards(b.listed(), page.Address), b.references, b.search
-	page.Exam, page.OnCall, page.Brand = b.examPage(), b.hasOnCall(), b.brand
+	page.Exam, page.Brand = b.examPage(), b.brand
 	page.Parts, page.Totals = courseMap(page.Lessons)
 	page.Totals.ExamTasks = len(b.publicExamTasks())
 	page.Root, page.Package, page.HasLayout = b.root(page.Address), b.packaged, b.hasLayout()
@@ -557,7 +548,7 @@ func (b *builder) cards(lessons []*content.Lesson, current string) []Card {
 func (b *builder) card(l *content.Lesson, i int) Card {
 	card := Card{ID: l.ID, Title: l.Title, URL: address(l), Minutes: l.Minutes, Part: l.Part, Summary: l.Summary, Number: i + 1}
 	for _, e := range b.ofLesson(l) {
-		card.Exercises = append(card.Exercises, CardExercise{e.ID, e.Title, b.exerciseAddress(e), e.Minutes, e.Level})
+		card.Exercises = append(card.Exercises, CardExercise{e.ID, e.Title, e.URL, e.Minutes, e.Level})
 	}
 	return card
 }
@@ -615,11 +606,6 @@ func (b *builder) config(lesson *content.Lesson) *Config {
 	config.Lesson, config.World = lesson.ID, play.WorldOf(lesson)
 	config.Preludes = b.Kit.preludesOf(config.World)
 	config.Tracks = b.tracksWith(func(s TrackStep) bool { return s.Lesson == lesson.ID })
-	if !b.hasExercisePages() {
-		for _, e := range b.ofLesson(lesson) {
-			b.addToConfig(config, e)
-		}
-	}
 	return config
 }
 

@@ -10,9 +10,8 @@ import (
 )
 
 const (
-	reviewAddress = "/review/"
-	quizAddress   = "/review/quiz/"
-	// reviewTemplate is optional, like catalogTemplate.
+	reviewAddress  = "/review/"
+	quizAddress    = "/review/quiz/"
 	reviewTemplate = "review.html"
 	// minQuizLessons is MIN_LESSONS of static/src/page/review/placement.ts. Fewer answers say too little.
 	minQuizLessons = 6
@@ -82,7 +81,7 @@ func (b *builder) outline() *outline {
 		lesson := b.listedUnder(e)
 		task := outlineTask{id, e.Title, lesson, sectionAnchor(b.lessonByID(lesson), e.section), e.Minutes, ""}
 		if e.config.Kind != exercises.Exam {
-			task.URL = b.exerciseAddress(e)
+			task.URL = e.URL
 			o.Exercises = append(o.Exercises, task)
 		} else if !e.own { // an instructor's own tasks are not advertised before the exam
 			o.ExamTasks = append(o.ExamTasks, task)
@@ -126,9 +125,6 @@ func (b *builder) hasQuiz() bool {
 
 // addReview adds the review and the placement quiz, which share a template.
 func (b *builder) addReview() error {
-	if b.templates[reviewTemplate] == nil {
-		return nil
-	}
 	add := func(address, title, description string) error {
 		page := Page{Kind: "review", Address: address, Title: title, Description: description}
 		return b.addPage(address+"index.html", page)

@@ -2,7 +2,6 @@ package build
 
 import "errors"
 
-// These templates are optional, like catalogTemplate.
 const (
 	introTemplate  = "intro.html"
 	finishTemplate = "finish.html"
@@ -24,9 +23,6 @@ func (t Track) StartURL() string {
 
 // addTrackPages adds each track's finish page, and its introduction if it has one.
 func (b *builder) addTrackPages() error {
-	if b.templates[finishTemplate] == nil {
-		return nil
-	}
 	t := b.messages.must
 	introTitle, introText := t("intro.title"), t("intro.description") // checkMessages wants every message used
 	finishText := t("finish.description")

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"slices"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"quorumlab/content"
 	"quorumlab/exercises"
@@ -141,7 +141,7 @@ func (b *builder) addTrack(source trackSource, node *yaml.Node, own bool) []cour
 	}
 	track := Track{ID: source.ID, Title: source.Title, Summary: source.Summary, Exam: source.Exam && b.exam != nil}
 	track.Goal, track.original = source.Goal, source.Original
-	if _, ok := b.Kit.Templates[introTemplate]; ok && source.Intro {
+	if source.Intro {
 		track.Intro = true
 		track.Minutes = track.IntroMinutes()
 	}
@@ -234,7 +234,7 @@ func lessonStep(l *content.Lesson) TrackStep {
 }
 
 func (b *builder) exerciseStep(e *exercise) TrackStep {
-	return TrackStep{Lesson: b.listedUnder(e), Exercise: e.ID, Title: e.Title, URL: b.exerciseAddress(e), Minutes: e.Minutes}
+	return TrackStep{Lesson: b.listedUnder(e), Exercise: e.ID, Title: e.Title, URL: e.URL, Minutes: e.Minutes}
 }
 
 func (b *builder) lessonByID(id string) *content.Lesson {

@@ -17,9 +17,9 @@ func checkCommand() *cobra.Command {
 compression and headers. Each finding says what to change. A problem breaks part
 of the course for learners; a warning does not.
 
-URL is any page of the site, which can have custom content, be under a subpath,
-or come from an earlier release. The check makes one request for each file,
-follows no redirect to another host, and stops after ten minutes.
+URL is any page of the site, which can have custom content or be under a
+subpath. The check makes one request for each file, follows no redirect to
+another host, and stops after ten minutes.
 
 The exit status is 0 if there are no problems, even with warnings, and 1 if
 there are problems or the site could not be checked.`,
