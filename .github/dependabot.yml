@@ -8,11 +8,11 @@ updates:
       go:
         update-types: [minor, patch]
     ignore:
-      # docs/develop/building.md has the reasons.
+      # go.mod has the reasons.
       - dependency-name: github.com/hashicorp/raft
         versions: ["1.8.0"]
       - dependency-name: github.com/hashicorp/go-metrics
-        versions: [">= 0.6.0"]
+        versions: [">= 0.7.0"]
       - dependency-name: github.com/armon/go-metrics
       - dependency-name: github.com/syumai/workers
       # The lab is compared with these versions. Changing one means recording again; see docs/develop/real-etcd.md.

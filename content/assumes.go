@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // readAssumes reads the field `assumes`. Only [CheckAssumes] can tell whether its lessons exist.

@@ -8,7 +8,7 @@ import (
 	"github.com/alecthomas/chroma/v2"
 	"github.com/alecthomas/chroma/v2/formatters/html"
 	"github.com/alecthomas/chroma/v2/lexers"
-	lru "github.com/hashicorp/golang-lru"
+	lru "github.com/hashicorp/golang-lru/v2"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
@@ -165,7 +165,7 @@ var formatter = html.New(html.WithClasses(true), html.WithPreWrapper(preWrapper{
 func highlight(w util.BufWriter, block Block) error {
 	key := [2]string{block.Lang, block.Text}
 	if markup, found := highlighted.Get(key); found {
-		_, err := w.WriteString(markup.(string))
+		_, err := w.WriteString(markup)
 		return err
 	}
 	lexer := lexers.Fallback
@@ -188,7 +188,7 @@ func highlight(w util.BufWriter, block Block) error {
 }
 
 // highlighted has the markup of recent blocks, which variants and every rebuild of a watched course repeat.
-var highlighted, _ = lru.New(2048) // fails only for a size below 1
+var highlighted, _ = lru.New[[2]string, string](2048) // fails only for a size below 1
 
 const maxHighlightedBytes = 8 << 10
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"go.abhg.dev/goldmark/frontmatter"
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"quorumlab/internal/courseyaml"
 )

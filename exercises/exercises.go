@@ -27,7 +27,7 @@ import (
 	"strings"
 	"sync"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"quorumlab/grader"
 	"quorumlab/internal/coursefs"

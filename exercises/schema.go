@@ -2,9 +2,10 @@ package exercises
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"strings"
+
+	"quorumlab/internal/plainjson"
 )
 
 // form is what JSON Schema (draft 2020-12) says of a value. Zero fields are
@@ -107,10 +108,7 @@ func Schema() []byte {
 	f.AnyOf = []*form{{Required: []string{"cluster"}}, {Required: []string{"incident"}}}
 	f.Title = "Quorum Lab exercise.yaml"
 	var out bytes.Buffer
-	enc := json.NewEncoder(&out)
-	enc.SetEscapeHTML(false)
-	enc.SetIndent("", "  ")
-	if err := enc.Encode(f); err != nil {
+	if err := plainjson.Write(&out, f, plainjson.Indented); err != nil {
 		panic(err) // texts and numbers can always be encoded
 	}
 	return out.Bytes()

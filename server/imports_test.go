@@ -22,7 +22,7 @@ var importRules = []struct {
 }{
 	{
 		packages: "./lab/...", mustNot: []string{"quorumlab/"},
-		but: []string{"quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion"},
+		but: []string{"quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion", "quorumlab/internal/plainjson"},
 		why: "the world is a pure function of its inputs and knows none of its users",
 	},
 	{
@@ -34,13 +34,16 @@ var importRules = []struct {
 		but: []string{
 			"quorumlab/content", "quorumlab/internal/etcdversion", "quorumlab/internal/sitespec", "quorumlab/lab/recording",
 			"quorumlab/internal/coursefs", "quorumlab/internal/courseyaml", "quorumlab/internal/readable",
-			"quorumlab/internal/savedtext",
+			"quorumlab/internal/savedtext", "quorumlab/internal/plainjson",
 		},
 		why: "lessons are data; what a block does when it runs is for others",
 	},
 	{
 		packages: "./grader/...", mustNot: []string{"quorumlab/"},
-		but: []string{"quorumlab/grader", "quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion"},
+		but: []string{
+			"quorumlab/grader", "quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion",
+			"quorumlab/internal/plainjson",
+		},
 		why: "the grader judges events, wherever they come from",
 	},
 	{

@@ -16,6 +16,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/plainjson"
 	"quorumlab/internal/test/rotation"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
@@ -29,13 +30,10 @@ func whyRun(t *testing.T, spec grader.Spec, lines ...string) []event.Event {
 
 // playLines is whyRun with a choice of the mock exam. It also returns logs and completions.
 func playLines(t *testing.T, spec grader.Spec, inExam bool, lines ...string) (events []event.Event) {
-	var text bytes.Buffer
-	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false) // the player undoes such escapes before the hash is checked
-	if err := encoder.Encode(spec); err != nil {
+	compiled, err := plainjson.Marshal(spec) // the player undoes HTML escapes before the hash is checked
+	if err != nil {
 		t.Fatal(err)
 	}
-	compiled := bytes.TrimSpace(text.Bytes())
 	input, _ := json.Marshal(exerciseInput{
 		Type: "exercise", ID: spec.ID, SHA256: fmt.Sprintf("%x", sha256.Sum256(compiled)), Spec: compiled, Exam: inExam,
 	})

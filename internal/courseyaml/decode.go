@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // Decode reads a text into a pointer to a struct or a slice, and returns its root, which is nil for an empty text.
 //
 // The struct's fields with a yaml tag are the valid ones. They may be strings, integers, booleans, slices, maps with
-// string keys, structs, pointers and nodes. A field without a value keeps its default. yaml.v3's own decoder is not
+// string keys, structs, pointers and nodes. A field without a value keeps its default. yaml.v4's own decoder is not
 // used, because it reads 7.5 as 7 and 010 as 8, and its errors name Go types. An integer with the tag
 // fraction:"drop" does read 7.5 as 7, for the fields in which released courses can rely on that.
 func Decode(text []byte, into any) (*yaml.Node, []Error) {

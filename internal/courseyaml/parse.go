@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"quorumlab/internal/readable"
 )
@@ -34,7 +34,7 @@ const (
 	nodeBytes     = 16
 )
 
-// versionDirective is valid YAML, but yaml.v3 only accepts version 1.1 in it.
+// versionDirective is valid YAML, but yaml.v4 only accepts version 1.1 in it.
 var versionDirective = regexp.MustCompile(`(?m)\A((?:(?:#.*)?\n)*%YAML +1\.)2\b`)
 
 // Parse returns the one document in a text. It has no aliases, merge keys or duplicate keys, but nodes may be shared.
@@ -173,7 +173,7 @@ func (r *resolver) merge(mapping *yaml.Node) {
 }
 
 // checkTag refuses a value that starts with !, except for a standard tag. YAML drops that word, which would turn
-// `check: ! grep x` into its opposite. yaml.v3 keeps no trace of a single !, so this looks at the text.
+// `check: ! grep x` into its opposite. yaml.v4 keeps no trace of a single !, so this looks at the text.
 func (r *resolver) checkTag(n *yaml.Node) {
 	if n.Tag == "!!binary" && n.Decode(&n.Value) == nil {
 		n.Tag = "!!str"

@@ -2,34 +2,37 @@ package courseyaml
 
 import (
 	"bytes"
+	"errors"
 	"regexp"
 	"strconv"
 	"strings"
+
+	"go.yaml.in/yaml/v4"
 )
 
 // maxWork bounds a text's lines times its bytes, because brokenLine takes quadratic time and files can be uploaded.
 const maxWork = 16 << 20
 
 var (
-	reported = regexp.MustCompile(`(?s)^(?:yaml: )?(?:line (\d+): )?(.*)`)
 	// entry splits a line into its indentation, dashes and key, and its value.
 	entry = regexp.MustCompile(`^( *(?:- +)*(?:[\w.-]+:[ \t]+)?)(.*)`)
 	// delimited matches a value that is meant as a list, a mapping or a quoted string, so more quotes would not help.
 	delimited = regexp.MustCompile(`^([\[{](.*[\]},]|[^\]}]*)|"[^"]*"?|'[^']*'?)(\s+#.*)?$`)
 )
 
-// explainSyntax finds the line of the syntax error that yaml.v3 returned for text, and adds the fix if it is known.
+// explainSyntax finds the line of the syntax error that yaml.v4 returned for text, and adds the fix if it is known.
 func explainSyntax(text []byte, err error) Error {
-	match := reported.FindStringSubmatch(err.Error())
-	line, _ := strconv.Atoi(match[1]) // yaml.v3 omits line 1
-	message := match[2]
+	line, message := 1, err.Error()
+	if located, ok := errors.AsType[*yaml.LoadError](err); ok {
+		line, message = located.Mark.Line, located.Message
+	}
 	if lines := strings.SplitAfter(string(text), "\n"); len(lines)*len(text) <= maxWork {
 		i := brokenLine(lines)
 		if fixed := quoteValue(lines[i]); fixed != "" && parses(strings.Join(lines[:i], "")+fixed) {
 			const advice = "YAML reads the punctuation in this value as syntax; put quotes around it: "
 			return Error{Line: i + 1, Text: advice + strings.TrimSpace(fixed)}
 		}
-		line = max(line, i+1) // inside brackets or quotes that span lines, yaml.v3 is more precise
+		line = max(line, i+1) // inside brackets or quotes that span lines, yaml.v4 is more precise
 	}
 	switch {
 	case bytes.HasPrefix(text, []byte("```")):
@@ -48,7 +51,7 @@ func explainSyntax(text []byte, err error) Error {
 	return Error{Line: max(line, 1), Text: message}
 }
 
-// brokenLine returns the index of the line after the longest valid beginning of an invalid text. yaml.v3 often names
+// brokenLine returns the index of the line after the longest valid beginning of an invalid text. yaml.v4 often names
 // the start of the enclosing block instead, or no line.
 func brokenLine(lines []string) int {
 	i := len(lines) - 1

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"time"
+	"uuid"
 
 	"quorumlab/lab/kube/controller/informer"
 	"quorumlab/lab/kube/object"
@@ -73,7 +74,7 @@ func (a *agent) node() object.Object {
 			"daemonEndpoints": object.Map{"kubeletEndpoint": object.Map{"Port": int64(10250)}},
 			"nodeInfo": object.Map{
 				"architecture": "amd64", "operatingSystem": "linux", "osImage": "Ubuntu 24.04.3 LTS", "kernelVersion": "6.8.0-60-generic", "containerRuntimeVersion": "containerd://2.1.4",
-				"kubeletVersion": a.version, "kubeProxyVersion": "", "machineID": machine[:32], "systemUUID": uuid(machine), "bootID": uuid(machine[32:]),
+				"kubeletVersion": a.version, "kubeProxyVersion": "", "machineID": machine[:32], "systemUUID": uuid.MustParse(machine[:32]).String(), "bootID": uuid.MustParse(machine[32:]).String(),
 			},
 		},
 	}
@@ -90,10 +91,6 @@ func (a *agent) moved(node object.Object) bool {
 	return slices.ContainsFunc(node.Items("status", "addresses"), func(o object.Object) bool {
 		return o.Text("type") == "InternalIP" && o.Text("address") != a.k.machine.Address()
 	})
-}
-
-func uuid(digits string) string {
-	return digits[:8] + "-" + digits[8:12] + "-" + digits[12:16] + "-" + digits[16:20] + "-" + digits[20:32]
 }
 
 // conditions are those of a node that is well. Their times of change are those that they had.

@@ -1,12 +1,11 @@
 package member
 
 import (
-	"bytes"
-	"encoding/json"
 	"strconv"
 	"sync"
 	"time"
 
+	"quorumlab/internal/plainjson"
 	"quorumlab/lab/event"
 )
 
@@ -68,13 +67,11 @@ func appendValue(b []byte, v any) []byte {
 	case time.Duration:
 		return append(append(append(b, '"'), v.String()...), '"')
 	}
-	var out bytes.Buffer
-	e := json.NewEncoder(&out)
-	e.SetEscapeHTML(false)
-	if e.Encode(v) != nil {
+	text, err := plainjson.Marshal(v)
+	if err != nil {
 		return append(b, `"?"`...)
 	}
-	return append(b, bytes.TrimSuffix(out.Bytes(), []byte("\n"))...)
+	return append(b, text...)
 }
 
 // plain tells whether JSON writes a string as it is.

@@ -1,8 +1,9 @@
 package recording
 
 import (
-	"bytes"
 	"encoding/json"
+
+	"quorumlab/internal/plainjson"
 )
 
 // Canonical writes a JSON value as every host writes it: no space, names in
@@ -16,11 +17,5 @@ func Canonical(text []byte) ([]byte, error) {
 	if err := json.Unmarshal(text, &value); err != nil {
 		return nil, err
 	}
-	var out bytes.Buffer
-	enc := json.NewEncoder(&out)
-	enc.SetEscapeHTML(false)
-	if err := enc.Encode(value); err != nil {
-		return nil, err
-	}
-	return bytes.TrimSuffix(out.Bytes(), []byte("\n")), nil
+	return plainjson.Marshal(value)
 }

@@ -95,6 +95,14 @@ func TestCanonical(t *testing.T) {
 		` "x" `:                               `"x"`,
 		`1e3`:                                 `1000`,
 		`0.10`:                                `0.1`,
+
+		// Stored hashes depend on these bytes, which are those of release 20270106.0549.
+		`[1e21, 1e20, 1e-7, 0.000001, -0, 9007199254740993]`: `[1e+21,100000000000000000000,1e-7,0.000001,-0,9007199254740992]`,
+		`"\u0008\u000c\u001f\u007f\/"`:                       "\"\\b\\f\\u001f\x7f/\"",
+		"\"\u2028\u2029\"":                                   `"\u2028\u2029"`,
+		"[\"\\ud800\", \"\xff\"]":                            "[\"\ufffd\",\"\ufffd\"]",
+		`{"a": 1, "a": 2}`:                                   `{"a":2}`,
+		`{"😀": 1, "\uffee": 2}`:                              "{\"\uffee\":2,\"😀\":1}", // by code point, unlike RFC 8785
 	} {
 		if got, err := Canonical([]byte(in)); err != nil || string(got) != want {
 			t.Errorf("Canonical(%s) = %s, %v; want %s", in, got, err, want)

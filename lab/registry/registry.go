@@ -11,11 +11,11 @@ package registry
 import (
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"sort"
 	"strings"
+	"uuid"
 
 	"quorumlab/lab/kube/object"
 )
@@ -121,8 +121,9 @@ func (b *builder) put(folder, namespace, name, apiVersion, kind string, more fie
 // uid has the form of a UUID.
 func uid(words ...string) string {
 	sum := sha256.Sum256([]byte(fmt.Sprint(words)))
-	s := hex.EncodeToString(sum[:16])
-	return s[:8] + "-" + s[8:12] + "-4" + s[13:16] + "-a" + s[17:20] + "-" + s[20:]
+	sum[6] = sum[6]&0x0f | 0x40 // version 4
+	sum[8] = sum[8]&0x0f | 0xa0 // the variant of RFC 9562
+	return uuid.UUID(sum[:16]).String()
 }
 
 // suffix is what Kubernetes puts behind a generated name.

@@ -1,12 +1,15 @@
 package scenario
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
+	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"strings"
+
+	"quorumlab/internal/plainjson"
 )
 
 // Field is one name of a JSON object with its value.
@@ -63,104 +66,60 @@ func (o *Object) Delete(name string) {
 func (o Object) Into(v any) error { return json.Unmarshal([]byte(Encode(o)), v) }
 
 // Decode reads one JSON value and keeps the order of its objects' fields.
-func Decode(text []byte) (any, error) {
-	dec := json.NewDecoder(bytes.NewReader(text))
-	dec.UseNumber()
-	value, err := decode(dec)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := dec.Token(); err != io.EOF {
-		return nil, fmt.Errorf("more text after the end of the value, at byte %d", dec.InputOffset())
-	}
-	return value, nil
+func Decode(text []byte) (value any, err error) {
+	err = jsonv2.Unmarshal(text, &value, ordered...)
+	return value, err
 }
 
-func decode(dec *json.Decoder) (any, error) {
-	token, err := dec.Token()
-	if err != nil {
-		return nil, err
-	}
-	switch token {
-	case json.Delim('{'):
-		return decodeObject(dec)
-	case json.Delim('['):
-		return decodeList(dec)
-	}
-	return token, nil
+// ordered accepts what real programs print, which can repeat a name or cut a character in half.
+var ordered = []jsonv2.Options{
+	jsontext.AllowDuplicateNames(true),
+	jsontext.AllowInvalidUTF8(true),
+	jsonv2.WithUnmarshalers(jsonv2.UnmarshalFromFunc(decodeValue)),
 }
 
-func decodeObject(dec *json.Decoder) (any, error) {
-	o := Object{}
-	for dec.More() {
-		name, err := dec.Token()
-		if err != nil {
-			return nil, err
+// decodeValue handles objects and numbers, whose order and digits the default for `any` would lose.
+func decodeValue(dec *jsontext.Decoder, value *any) error {
+	switch dec.PeekKind() {
+	case '0':
+		digits, err := dec.ReadValue()
+		*value = json.Number(digits)
+		return err
+	case '{':
+		o := Object{}
+		_, err := dec.ReadToken()
+		for err == nil && dec.PeekKind() != '}' {
+			var f Field
+			if err = jsonv2.UnmarshalDecode(dec, &f.Name); err == nil {
+				err = jsonv2.UnmarshalDecode(dec, &f.Value)
+			}
+			o = append(o, f)
 		}
-		value, err := decode(dec)
-		if err != nil {
-			return nil, err
+		if err == nil {
+			_, err = dec.ReadToken()
 		}
-		o = append(o, Field{name.(string), value})
+		*value = o
+		return err
 	}
-	_, err := dec.Token()
-	return o, err
+	return errors.ErrUnsupported
 }
 
-func decodeList(dec *json.Decoder) (any, error) {
-	list := []any{}
-	for dec.More() {
-		value, err := decode(dec)
-		if err != nil {
-			return nil, err
-		}
-		list = append(list, value)
+// MarshalJSONTo writes the fields in their order.
+func (o Object) MarshalJSONTo(enc *jsontext.Encoder) error {
+	err := enc.WriteToken(jsontext.BeginObject)
+	for _, f := range o {
+		err = cmp.Or(err, enc.WriteToken(jsontext.String(f.Name)), jsonv2.MarshalEncode(enc, f.Value))
 	}
-	_, err := dec.Token()
-	return list, err
+	return cmp.Or(err, enc.WriteToken(jsontext.EndObject))
 }
 
 // Encode writes a value as the recordings are written: on one line, with a
 // blank after each comma and colon, nothing escaped that need not be.
 func Encode(value any) string {
-	var b strings.Builder
-	encode(&b, value)
-	return b.String()
-}
-
-func encode(b *strings.Builder, value any) {
-	switch v := value.(type) {
-	case Object:
-		b.WriteByte('{')
-		for i, f := range v {
-			if i > 0 {
-				b.WriteString(", ")
-			}
-			encodeScalar(b, f.Name)
-			b.WriteString(": ")
-			encode(b, f.Value)
-		}
-		b.WriteByte('}')
-	case []any:
-		b.WriteByte('[')
-		for i, one := range v {
-			if i > 0 {
-				b.WriteString(", ")
-			}
-			encode(b, one)
-		}
-		b.WriteByte(']')
-	default:
-		encodeScalar(b, v)
-	}
-}
-
-func encodeScalar(b *strings.Builder, value any) {
-	var text bytes.Buffer
-	enc := json.NewEncoder(&text)
-	enc.SetEscapeHTML(false)
-	if err := enc.Encode(value); err != nil {
+	text, err := plainjson.Marshal(value, jsontext.SpaceAfterColon(true), jsontext.SpaceAfterComma(true),
+		jsonv2.FormatNilSliceAsNull(false))
+	if err != nil {
 		panic(fmt.Sprintf("scenario: a value that JSON cannot hold: %v", err))
 	}
-	b.Write(bytes.TrimSuffix(text.Bytes(), []byte("\n")))
+	return string(text)
 }

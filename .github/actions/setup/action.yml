@@ -22,7 +22,7 @@ runs:
         cache: false # it would give every job the cache of the first one
     - uses: actions/setup-node@v6
       with:
-        node-version: 20
+        node-version: 26
         cache: npm
         cache-dependency-path: "**/package-lock.json"
     - uses: actions/cache@v5

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -14,6 +15,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"quorumlab/internal/plainjson"
 )
 
 // Record is what a script did on real etcd, in several runs.
@@ -146,10 +149,7 @@ var replyBreak = regexp.MustCompile(`\n {6}|\n {5}(\})`)
 
 func writeRecords(file string, records map[string]*Record) error {
 	var text bytes.Buffer
-	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false)
-	encoder.SetIndent("", " ")
-	if err := cmp.Or(encoder.Encode(records), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
+	if err := cmp.Or(plainjson.Write(&text, records, jsontext.WithIndent(" ")), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
 		return err
 	}
 	if err := os.WriteFile(file+".new", replyBreak.ReplaceAll(text.Bytes(), []byte("$1")), 0o644); err != nil {

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // A value that starts with a placeholder is not valid YAML, so placeholders are hidden while a text is respelled.
@@ -81,7 +81,7 @@ func (s speller) scalar(n *yaml.Node) *yaml.Node {
 		n.Value = pick(s.r, "False", "FALSE", "no", "NO", "off", "Off", "n")
 	case n.Tag == "!!int":
 		n.Value = fmt.Sprintf(pick(s.r, "%d", "+%d", "0%d", "%d.0", "%de0", "0x%x", "0o%o"), number)
-	case n.Style == yaml.FoldedStyle: // yaml.v3 adds line breaks when it writes this style
+	case n.Style == yaml.FoldedStyle: // yaml.v4 adds line breaks when it writes this style
 		n.Style = yaml.LiteralStyle
 		return n
 	default:

@@ -1,12 +1,12 @@
 package tool
 
 import (
-	"bytes"
-	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
 	"time"
+
+	"quorumlab/internal/plainjson"
 )
 
 // Field is one key of a log line. Values are strings, numbers, booleans or
@@ -74,9 +74,6 @@ func spaced(v any) string {
 
 // quote is a value in JSON, without the escapes that only HTML needs.
 func quote(v any) string {
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	_ = e.Encode(v) // strings, numbers and lists of strings cannot fail
-	return strings.TrimSuffix(b.String(), "\n")
+	text, _ := plainjson.Marshal(v) // strings, numbers and lists of strings cannot fail
+	return string(text)
 }

@@ -50,13 +50,12 @@ func slim(module []byte) (out []byte, err error) {
 	if err != nil {
 		return nil, err
 	}
-	factsBase, err := factsOffset(sections)
-	if err != nil {
+	if err := checkLinker(sections); err != nil {
 		return nil, err
 	}
 	for i, s := range sections {
 		if s.ID == wasmfile.Data {
-			if sections[i].Content, err = data(s.Content, factsBase); err != nil {
+			if sections[i].Content, err = data(s.Content); err != nil {
 				return nil, err
 			}
 		}
@@ -97,7 +96,7 @@ const (
 const gap = 4096
 
 // data writes what memory holds at first anew.
-func data(section []byte, factsBase int) ([]byte, error) {
+func data(section []byte) ([]byte, error) {
 	r := reader{section}
 	var mem []byte
 	for range r.unsigned() {
@@ -112,7 +111,7 @@ func data(section []byte, factsBase int) ([]byte, error) {
 		}
 		copy(mem[at:], bytes)
 	}
-	if err := forgetSymbols(mem, factsBase); err != nil {
+	if err := forgetSymbols(mem); err != nil {
 		return nil, err
 	}
 	var segments []byte

@@ -22,7 +22,7 @@ func TestSlim(t *testing.T) {
 			t.Errorf("%s was taken for a module", name)
 		}
 	}
-	if err := forgetSymbols(make([]byte, 1000), 0); err != errTable {
+	if err := forgetSymbols(make([]byte, 1000)); err != errTable {
 		t.Errorf("memory without a table: %v", err)
 	}
 }
@@ -36,24 +36,17 @@ func TestNumbers(t *testing.T) {
 	}
 }
 
-func TestUnrecognizedModuleIsLeftUnchanged(t *testing.T) {
-	lab := built.Read(t, "lab.wasm")
-	for name, versions := range map[string]*strings.Replacer{
-		"unknown Go version": strings.NewReplacer("go1.2", "go1.9"),
-		"unexpected layout":  strings.NewReplacer("go1.26", "go1.27", "go1.27", "go1.26"),
-	} {
-		t.Run(name, func(t *testing.T) {
-			module, path := versions.Replace(string(lab)), filepath.Join(t.TempDir(), "lab.wasm")
-			if err := os.WriteFile(path, []byte(module), 0o666); err != nil {
-				t.Fatal(err)
-			}
-			var warnings strings.Builder
-			if err := file(path, &warnings); err != nil || !strings.Contains(warnings.String(), "left unchanged") {
-				t.Errorf("got error %v and warning %q", err, &warnings)
-			}
-			if after, _ := os.ReadFile(path); string(after) != module {
-				t.Error("the module was changed")
-			}
-		})
+func TestAModuleOfAnotherGoVersionIsLeftUnchanged(t *testing.T) {
+	module := strings.ReplaceAll(string(built.Read(t, "lab.wasm")), linker, "go1.99")
+	path := filepath.Join(t.TempDir(), "lab.wasm")
+	if err := os.WriteFile(path, []byte(module), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	var warnings strings.Builder
+	if err := file(path, &warnings); err != nil || !strings.Contains(warnings.String(), "left unchanged") {
+		t.Errorf("got error %v and warning %q", err, &warnings)
+	}
+	if after, _ := os.ReadFile(path); string(after) != module {
+		t.Error("the module was changed")
 	}
 }

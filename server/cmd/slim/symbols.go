@@ -8,7 +8,7 @@ import (
 )
 
 // How Go's linker lays out what the runtime knows of functions (runtime/symtab.go and runtime2.go
-// of Go 1.26, internal/abi/symtab.go): a header whose fields are 8 bytes each, tables, and for each
+// of Go 1.27, internal/abi/symtab.go): a header whose fields are 8 bytes each, tables, and for each
 // function words of 4 bytes.
 const (
 	magic = "\xf1\xff\xff\xff\x00\x00\x01\x08"
@@ -29,6 +29,8 @@ const (
 	firstLine = 36
 	factsAt   = 43 // how many facts (one byte),
 	moreAt    = 44 // and where all of these are: first what changes, then the facts
+
+	factsBase = 8 + 6*24 + 24*8 // the field gofunc of runtime.moduledata
 
 	noFact = 0xffffffff
 )
@@ -53,7 +55,7 @@ var errTable = errors.New("the function table has an unknown layout")
 
 // forgetSymbols blanks what only tracebacks tell: files, lines, arguments, inlined calls, and the
 // names of other people's functions. What is asked for it then has the runtime's own value for "none".
-func forgetSymbols(mem []byte, factsBase int) error {
+func forgetSymbols(mem []byte) error {
 	at := bytes.Index(mem, []byte(magic))
 	if at < 0 {
 		return errTable

@@ -10,7 +10,7 @@ import (
 	"testing/fstest"
 	"time"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"quorumlab/exercises"
 	"quorumlab/grader"

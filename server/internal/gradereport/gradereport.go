@@ -4,7 +4,6 @@ package gradereport
 import (
 	"cmp"
 	"encoding/csv"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"quorumlab/grader"
+	"quorumlab/internal/plainjson"
 	"quorumlab/server/internal/console"
 	"quorumlab/server/judge"
 	"quorumlab/server/verdict"
@@ -35,9 +35,7 @@ type Printer struct {
 }
 
 func (g *Printer) PrintJSON(r *Result) error {
-	enc := json.NewEncoder(g.Out)
-	enc.SetEscapeHTML(false)
-	return enc.Encode(r)
+	return plainjson.Write(g.Out, r)
 }
 
 func (g *Printer) PrintCSV(r *Result) error {

@@ -4,7 +4,6 @@ package scriptrun
 import (
 	"bufio"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +13,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/plainjson"
 	"quorumlab/internal/sitespec"
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
@@ -90,9 +90,7 @@ func (p *Session) options(membersAsked bool) (play.Options, error) {
 	options.Host.Checkpoints = labsource.Startups()
 	p.fill = func(line string) string { return line }
 	if p.AsJSON {
-		enc := json.NewEncoder(p.Out)
-		enc.SetEscapeHTML(false)
-		options.OnCommand = func(c play.Command) { _ = enc.Encode(c) }
+		options.OnCommand = func(c play.Command) { _ = plainjson.Write(p.Out, c) }
 	} else {
 		options.OnStart = p.showCommand
 		options.OnOutput = func(_, text string) { fmt.Fprint(p.Out, text) }

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"quorumlab/internal/layout"
+	"quorumlab/internal/plainjson"
 	"quorumlab/internal/test/realetcd"
 )
 
@@ -71,9 +72,8 @@ func (r *Record) Check() error {
 // Save replaces the record's file atomically, with one run per line.
 func (r *Record) Save(repo realetcd.Repository) error {
 	var text bytes.Buffer
-	encoder, file := json.NewEncoder(&text), r.Layout.file(repo)
-	encoder.SetEscapeHTML(false)
-	if err := cmp.Or(encoder.Encode(r), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
+	file := r.Layout.file(repo)
+	if err := cmp.Or(plainjson.Write(&text, r), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
 		return err
 	}
 	lines := bytes.ReplaceAll(text.Bytes(), []byte(`{"seed":`), []byte("\n"+`{"seed":`))

@@ -2,7 +2,6 @@
 package incidentcmd
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"text/tabwriter"
@@ -10,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/plainjson"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/course"
 )
@@ -67,8 +67,5 @@ func printCauses(out io.Writer, causes []*exercises.Exercise, asJSON bool) error
 	for _, e := range causes {
 		entries = append(entries, entry{e.ID, e.Title, e.Level, e.Lesson, e.Cause})
 	}
-	enc := json.NewEncoder(out)
-	enc.SetEscapeHTML(false)
-	enc.SetIndent("", "  ")
-	return enc.Encode(entries)
+	return plainjson.Write(out, entries, plainjson.Indented)
 }

@@ -2,7 +2,6 @@
 package layoutcmd
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/layout"
+	"quorumlab/internal/plainjson"
 	"quorumlab/internal/sitespec"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
@@ -150,10 +150,7 @@ func (o layoutOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 		selected = &report.Rows[i]
 	}
 	if o.asJSON {
-		enc := json.NewEncoder(out)
-		enc.SetEscapeHTML(false)
-		enc.SetIndent("", "  ")
-		err = enc.Encode(report)
+		err = plainjson.Write(out, report, plainjson.Indented)
 	} else {
 		_, err = io.WriteString(out, Text(report, selected))
 	}

@@ -4,7 +4,6 @@ package snapshotcmd
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/plainjson"
 	"quorumlab/internal/unpack"
 	"quorumlab/server/internal/backupfile"
 	"quorumlab/server/internal/cli"
@@ -154,10 +154,7 @@ func checkBackup(ctx context.Context, opener backupfile.Opener) (checkedBackup, 
 
 func (c checkedBackup) print(out io.Writer, asJSON bool) error {
 	if asJSON {
-		enc := json.NewEncoder(out)
-		enc.SetEscapeHTML(false)
-		enc.SetIndent("", "  ")
-		return enc.Encode(c)
+		return plainjson.Write(out, c, plainjson.Indented)
 	}
 	sections := c.Sections()
 	sections[0].Title += ": " + c.File

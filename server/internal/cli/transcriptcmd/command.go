@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/plainjson"
 	"quorumlab/lab/scenario"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/console"
@@ -247,9 +248,7 @@ func (t *transcribing) reportJSON(s *scenario.Scenario, one *transcribed) error 
 	for _, p := range one.result.Problems {
 		problems = append(problems, fmt.Sprintf("%d: %s", p.Line, p.Text))
 	}
-	enc := json.NewEncoder(t.out)
-	enc.SetEscapeHTML(false)
-	return enc.Encode(struct {
+	return plainjson.Write(t.out, struct {
 		Scenario    string           `json:"scenario"`
 		File        string           `json:"file"`
 		Matched     int              `json:"matched"`

@@ -3,7 +3,6 @@ package upcmd
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -20,6 +19,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/plainjson"
 	"quorumlab/internal/sitespec"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
@@ -267,13 +267,11 @@ func saveSession(out io.Writer, file string, recorded up.Recorded) error {
 		name = recorded.Exercise.ID
 	}
 	file = cmp.Or(file, fmt.Sprintf("%s-%s-%d.json", name, time.Now().Format("20060102-150405"), os.Getpid()))
-	var text strings.Builder
-	encoder := json.NewEncoder(&text)
-	encoder.SetEscapeHTML(false) // escapes could take the file beyond the size that was counted
-	if err := encoder.Encode(&recorded.Recording); err != nil {
+	text, err := plainjson.Marshal(&recorded.Recording) // escapes could take the file beyond the size that was counted
+	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(file, []byte(text.String()), 0o600); err != nil {
+	if err := os.WriteFile(file, append(text, '\n'), 0o600); err != nil {
 		return fmt.Errorf("cannot save the recording: %w", err)
 	}
 	part := "the session"

@@ -1,7 +1,7 @@
 // This module only pins the programs of etcd 3.7, for the comparisons with the lab and the tests of the procedures.
 module quorumlab/internal/test/conformance/releases/etcd3.7
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	go.etcd.io/etcd/etcdctl/v3
