@@ -68,7 +68,7 @@ var importRules = []struct {
 	},
 	{
 		packages: "./server/worker", goos: "js", goarch: "wasm",
-		mustNot: []string{"github.com/tetratelabs/wazero", "go.starlark.net", "github.com/hashicorp/raft", "quorumlab/server/judge", "modernc.org/sqlite", "quorumlab/server/class"},
+		mustNot: []string{"github.com/tetratelabs/wazero", "go.starlark.net", "github.com/hashicorp/raft", "quorumlab/server/judge", "modernc.org/sqlite", "quorumlab/server/internal/workshop"},
 		why:     "a free Worker may have 3 MiB after gzip, and cannot replay",
 	},
 	{

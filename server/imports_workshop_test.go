@@ -37,6 +37,7 @@ var workshopLayers = []struct {
 	pattern string
 	mustNot []string
 }{
+	{workshopPath + "/sheet", slices.Concat(sqlPackages, httpPackages)},
 	{workshopPath, slices.Concat(sqlPackages, httpPackages)},
 	{sqldbPath, httpPackages},
 	{storePath + "/records", httpPackages},
@@ -49,7 +50,6 @@ var workshopLayers = []struct {
 	{webPath + "/staffchange", sqlPackages},
 	{webPath + "/*web", sqlPackages},
 	{webPath, sqlPackages},
-	{"quorumlab/server/class", sqlPackages},
 }
 
 // workshopLayerOf returns an index in workshopLayers, or -1.
@@ -69,7 +69,9 @@ type workshopPackage struct {
 }
 
 func parseWorkshopPackages(t *testing.T, positions *token.FileSet) (all []workshopPackage) {
-	for _, word := range goList(t, `{{.ImportPath}},{{join .GoFiles ","}}`, workshopPath+"/...", "./class") {
+	// A package that has only tests belongs to no layer.
+	const withSource = `{{if .GoFiles}}{{.ImportPath}},{{join .GoFiles ","}}{{end}}`
+	for _, word := range goList(t, withSource, workshopPath+"/...") {
 		names := strings.Split(word, ",")
 		p := workshopPackage{path: names[0]}
 		for _, name := range names[1:] {
@@ -178,7 +180,7 @@ func TestNoWorkshopTypeHasOver100Methods(t *testing.T) {
 // without importing database/sql.
 func TestNoDatabaseHandleLeavesTheStore(t *testing.T) {
 	exports := map[string]string{}
-	for _, word := range goList(t, "{{.ImportPath}}={{.Export}}", "-export", "-deps", "./class", workshopPath+"/lms") {
+	for _, word := range goList(t, "{{.ImportPath}}={{.Export}}", "-export", "-deps", webPath, workshopPath+"/lms") {
 		importPath, file, _ := strings.Cut(word, "=")
 		exports[importPath] = file
 	}

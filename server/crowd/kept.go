@@ -7,14 +7,15 @@ import (
 	"slices"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 // Lost reads the database and counts the inputs and runs that were acknowledged to these
 // people and are not in it, or are in it twice.
 func (r *Room) Lost(ctx context.Context, people []*Learner) (lost int, err error) {
-	err = r.With(ctx, func(store *class.Store) error {
-		inside, err := store.Learners(ctx, r.Workshop.ID)
+	err = r.With(ctx, func(s *store.Store) error {
+		inside, err := s.Records.Learners(ctx, r.Workshop.ID)
 		if err != nil {
 			return err
 		}
@@ -23,11 +24,11 @@ func (r *Room) Lost(ctx context.Context, people []*Learner) (lost int, err error
 			ids[l.Name] = l.ID
 		}
 		for _, l := range people {
-			inputs, err := l.lostInputs(ctx, store, ids[l.Name])
+			inputs, err := l.lostInputs(ctx, s, ids[l.Name])
 			if err != nil {
 				return err
 			}
-			runs, err := l.lostRuns(ctx, store, r.Workshop.ID, ids[l.Name])
+			runs, err := l.lostRuns(ctx, s, r.Workshop.ID, ids[l.Name])
 			if err != nil {
 				return err
 			}
@@ -40,7 +41,7 @@ func (r *Room) Lost(ctx context.Context, people []*Learner) (lost int, err error
 
 // lostInputs looks at the newest run of each exercise: that is what another device goes on
 // with. The server may have one that is newer still, whose beginning it could not acknowledge.
-func (l *Learner) lostInputs(ctx context.Context, store *class.Store, id string) (lost int, err error) {
+func (l *Learner) lostInputs(ctx context.Context, s *store.Store, id string) (lost int, err error) {
 	newest, unheard := map[string]*Typing{}, map[string]bool{}
 	for _, t := range l.typed {
 		if t.Have > 0 {
@@ -50,8 +51,8 @@ func (l *Learner) lostInputs(ctx context.Context, store *class.Store, id string)
 		}
 	}
 	for exercise, t := range newest {
-		work, kept, err := store.Work(ctx, id, exercise)
-		if errors.Is(err, class.ErrNone) {
+		work, kept, err := s.Work.Work(ctx, id, exercise)
+		if errors.Is(err, workshop.ErrNone) {
 			kept = &recording.Recording{}
 		} else if err != nil {
 			return 0, err
@@ -73,17 +74,17 @@ func (t *Typing) missingFrom(stored []recording.Input) (missing int) {
 	return missing
 }
 
-func (l *Learner) lostRuns(ctx context.Context, store *class.Store, workshop, id string) (lost int, err error) {
+func (l *Learner) lostRuns(ctx context.Context, s *store.Store, workshopID, id string) (lost int, err error) {
 	kept := map[string][]string{} // by exercise
 	for _, run := range l.handed {
 		exercise := run.Exercise.ID
 		if kept[exercise] == nil {
-			all, err := store.Submissions(ctx, id, exercise)
+			all, err := s.Work.Submissions(ctx, id, exercise)
 			if err != nil {
 				return 0, err
 			}
 			for _, one := range all {
-				run, err := store.Recording(ctx, workshop, one.ID)
+				run, err := s.Work.Recording(ctx, workshopID, one.ID)
 				if err != nil {
 					return 0, err
 				}

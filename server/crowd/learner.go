@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
+	"quorumlab/server/internal/workshop"
 )
 
 // Learner is somebody at a workshop.
@@ -61,7 +61,7 @@ func (l *Learner) Own(ctx context.Context, run *recording.Recording) (*recording
 }
 
 // Tell sends news of a run that goes on, and returns how much of it the server has.
-func (l *Learner) Tell(ctx context.Context, exercise string, news *class.News) (have int, err error) {
+func (l *Learner) Tell(ctx context.Context, exercise string, news *workshop.News) (have int, err error) {
 	var answer struct{ Have int }
 	err = l.json(ctx, http.MethodPost, "/api/v1/class/work/"+exercise, news, &answer)
 	return answer.Have, err

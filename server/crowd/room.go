@@ -11,7 +11,8 @@ import (
 	"net/url"
 	"slices"
 
-	"quorumlab/server/class"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 )
 
 const (
@@ -22,7 +23,7 @@ const (
 // Room is a workshop in the folder of a server.
 type Room struct {
 	Folder   string
-	Workshop *class.Workshop
+	Workshop *workshop.Workshop
 
 	owner    string // the instructor's id
 	database string // a PostgreSQL URL, which replaces Folder
@@ -35,31 +36,31 @@ func Prepare(ctx context.Context, folder string) (*Room, error) {
 }
 
 func (r *Room) addInstructor(ctx context.Context) error {
-	return r.With(ctx, func(store *class.Store) error {
-		word, err := store.SetupLink(ctx, teacher)
+	return r.With(ctx, func(s *store.Store) error {
+		word, err := s.SignIn.SetupLink(ctx, teacher)
 		if err != nil {
 			return err
 		}
-		r.owner, err = store.SetPassword(ctx, word, password)
+		r.owner, err = s.SignIn.SetPassword(ctx, word, password)
 		return err
 	})
 }
 
 // With looks at the database, whether a server has it or not.
-func (r *Room) With(ctx context.Context, do func(*class.Store) error) error {
-	store, err := r.openStore(ctx)
+func (r *Room) With(ctx context.Context, do func(*store.Store) error) error {
+	s, err := r.openStore(ctx)
 	if err != nil {
 		return err
 	}
-	defer store.Close()
-	return do(store)
+	defer s.Close()
+	return do(s)
 }
 
-func (r *Room) openStore(ctx context.Context) (*class.Store, error) {
+func (r *Room) openStore(ctx context.Context) (*store.Store, error) {
 	if r.database != "" {
-		return class.OpenPostgres(ctx, r.database, slog.New(slog.DiscardHandler))
+		return store.OpenPostgres(ctx, r.database, slog.New(slog.DiscardHandler))
 	}
-	return class.Open(ctx, r.Folder)
+	return store.Open(ctx, r.Folder)
 }
 
 // Open makes the workshop, as its instructor does.
@@ -72,9 +73,9 @@ func (r *Room) Open(ctx context.Context, server *Server, tasks ...string) error 
 	if err := ada.post(ctx, "/class/new", url.Values{"title": {title}, "task": tasks, "hints": {"1"}}); err != nil {
 		return err
 	}
-	return r.With(ctx, func(store *class.Store) error {
-		all, err := store.Workshops(ctx, r.owner)
-		all = slices.DeleteFunc(all, func(w *class.Workshop) bool { return w.Title != title })
+	return r.With(ctx, func(s *store.Store) error {
+		all, err := s.Workshops.Workshops(ctx, r.owner)
+		all = slices.DeleteFunc(all, func(w *workshop.Workshop) bool { return w.Title != title })
 		if err == nil && len(all) != 1 {
 			err = fmt.Errorf("there are %d workshops, and one was made", len(all))
 		}

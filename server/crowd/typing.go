@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
+	"quorumlab/server/internal/workshop"
 )
 
 // Typing is a run that goes on: a learner gives one input after the other.
@@ -37,7 +37,7 @@ func (t *Typing) Next(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	news := &class.News{Run: t.id, From: t.Have, Inputs: []json.RawMessage{text}, Ticks: input.Tick, Passed: t.Have / 3, Steps: 4}
+	news := &workshop.News{Run: t.id, From: t.Have, Inputs: []json.RawMessage{text}, Ticks: input.Tick, Passed: t.Have / 3, Steps: 4}
 	if t.Have == 0 {
 		begun := *t.Run
 		begun.Inputs = []recording.Input{}

@@ -1,3 +1,4 @@
+// Package saved reads recordings as people have saved them. If it cannot, it names the cause.
 package saved
 
 import (
@@ -8,6 +9,7 @@ import (
 	"fmt"
 	"io"
 
+	"quorumlab/internal/savedtext"
 	"quorumlab/lab/recording"
 )
 
@@ -18,8 +20,8 @@ var ErrLarge = fmt.Errorf("a recording must not exceed %d bytes", recording.MaxB
 // that happened, too.
 var eventStart = []byte(`{"t":`)
 
-// Recording reads a recording as people have it: as text of any kind that [Text]
-// knows, after gzip, or with its events behind it, as the page saves a run.
+// Recording reads a recording as people have it: as text of any kind that
+// [savedtext.Text] knows, after gzip, or with its events behind it, as the page saves a run.
 func Recording(r io.Reader) (*recording.Recording, error) {
 	data, err := io.ReadAll(io.LimitReader(r, recording.MaxBytes+1))
 	if err != nil {
@@ -39,7 +41,7 @@ func Recording(r io.Reader) (*recording.Recording, error) {
 	if len(bytes.TrimSpace(data)) == 0 {
 		return nil, errors.New("not a recording: the file is empty")
 	}
-	text, err := Text(data)
+	text, err := savedtext.Text(data)
 	if err != nil {
 		return nil, fmt.Errorf("not a recording: %w", err)
 	}

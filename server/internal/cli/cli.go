@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/saved"
+	"quorumlab/internal/savedtext"
 )
 
 var ErrFirstSeed = errors.New("--first 0: seeds start at 1")
@@ -40,7 +40,7 @@ func OpenScript(cmd *cobra.Command, args []string) (io.ReadCloser, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := saved.Text(data)
+	text, err := savedtext.Text(data)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", args[0], err)
 	}

@@ -2,7 +2,4 @@
 //
 // It uses neither SQL nor HTTP, and reads no clock, so every rule is a function of its arguments. Package store loads
 // and saves these types, package grading verifies runs, and package web serves the pages.
-//
-// Package class publishes some of these types as aliases. server/class/testdata/aliases.txt lists their released fields
-// and methods, which cannot be removed or changed.
 package workshop

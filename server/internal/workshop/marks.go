@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/scoring"
+	"quorumlab/server/internal/workshop/sheet"
 )
 
 // Mark is a grade override.

@@ -1,4 +1,5 @@
-package class_test
+// Package processtest tests workshops on the built binary, which replays runs in the real lab and can be killed.
+package processtest
 
 import (
 	"cmp"
@@ -18,6 +19,8 @@ import (
 	"quorumlab/server/crowd"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
+
+func TestMain(m *testing.M) { RunTests(m) }
 
 // times is how often something is tried: more under `make prove`.
 func times(t *testing.T, variable, usual string) int {

@@ -1,4 +1,4 @@
-package class_test
+package processtest
 
 import (
 	"encoding/json"
@@ -14,9 +14,10 @@ import (
 	"quorumlab/internal/test/built"
 	"quorumlab/internal/test/rotation"
 	"quorumlab/lab/recording"
-	"quorumlab/server/class"
 	"quorumlab/server/crowd"
 	"quorumlab/server/crowd/tamper"
+	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -145,11 +146,11 @@ func TestTamperedRunsAreReplayed_slow(t *testing.T) {
 // waits tells whether a run is still to be judged.
 func waits(t *testing.T, room *crowd.Room) bool {
 	t.Helper()
-	err := room.With(t.Context(), func(store *class.Store) error {
-		_, _, err := store.Next(t.Context(), func(string, string) bool { return false })
+	err := room.With(t.Context(), func(s *store.Store) error {
+		_, _, err := s.Queue.Next(t.Context(), func(string, string) bool { return false })
 		return err
 	})
-	if err != nil && !errors.Is(err, class.ErrNone) {
+	if err != nil && !errors.Is(err, workshop.ErrNone) {
 		t.Fatal(err)
 	}
 	return err == nil

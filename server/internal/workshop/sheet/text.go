@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/server/saved"
+	"quorumlab/internal/savedtext"
 )
 
 // kinds are files that people take for a table, by how they begin.
@@ -27,9 +27,9 @@ func decode(data []byte) (string, *Remark, error) {
 			return "", nil, fmt.Errorf("this is %s: open it in a spreadsheet and save it as CSV", kind.what)
 		}
 	}
-	text, err := saved.Text(data)
+	text, err := savedtext.Text(data)
 	var assumed *Remark
-	var at *saved.Error
+	var at *savedtext.Error
 	if errors.As(err, &at) && bytes.IndexByte(data, 0) < 0 {
 		read, word, as := fromPage(data)
 		if as == "" {

@@ -1,4 +1,4 @@
-package class
+package upgradetest
 
 import (
 	"database/sql"
@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/compat"
+	"quorumlab/server/internal/workshop/store"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -23,7 +24,7 @@ func TestPostgresDumpOf13b49b9a(t *testing.T) {
 	checkWorkshopsOf13b49b9a(t, loadDump(t, sampleOf13b49b9a))
 }
 
-func checkWorkshopsOf13b49b9a(t *testing.T, s *Store) {
+func checkWorkshopsOf13b49b9a(t *testing.T, s *store.Store) {
 	const exam, course = "/class/w/pludhxowqhdghgj3", "/class/w/2dh54se3wwjgueur"
 	site := serveSample(t, s)
 	expectExport := func(file, got string) {

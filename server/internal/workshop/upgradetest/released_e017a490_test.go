@@ -1,4 +1,4 @@
-package class
+package upgradetest
 
 import (
 	"html"
@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/internal/test/compat"
 	"quorumlab/server/internal/edition"
+	"quorumlab/server/internal/workshop/store"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -23,7 +24,7 @@ func TestPostgresDumpOfE017a490(t *testing.T) {
 	checkWorkshopOfE017a490(t, loadDump(t, sampleOfE017a490))
 }
 
-func checkWorkshopOfE017a490(t *testing.T, s *Store) {
+func checkWorkshopOfE017a490(t *testing.T, s *store.Store) {
 	const workshop = "/class/w/76ne4g7exbu6sdrv"
 	site := serveSample(t, s)
 	expectExport := func(file, got string) {

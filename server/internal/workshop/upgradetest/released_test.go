@@ -1,4 +1,5 @@
-package class
+// Package upgradetest opens the databases that earlier releases wrote.
+package upgradetest
 
 import (
 	"compress/gzip"
@@ -18,15 +19,20 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server"
+	"quorumlab/server/internal/workshop/grading"
+	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/web"
+	"quorumlab/server/internal/workshop/web/handler"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 func TestMain(m *testing.M) { RunTests(m) }
 
 // serveSample serves a release's database until the test ends, and returns the server's URL.
-func serveSample(t *testing.T, s *Store) string {
+func serveSample(t *testing.T, s *store.Store) string {
 	const frame = `<title></title><div id="class-content"></div>`
-	workshops, err := New(Config{Store: s, Judging: NewJudging(s, nil, nil, Discard), Frame: []byte(frame), Log: Discard})
+	judging := grading.NewJudging(s, nil, nil, Discard)
+	workshops, err := web.New(handler.Config{Store: s, Judging: judging, Frame: []byte(frame), Log: Discard})
 	NoError(t, err)
 	site := httptest.NewServer(server.New(server.Config{Static: http.NotFoundHandler(), Class: workshops.Mount, Log: Discard}))
 	t.Cleanup(func() { site.Close(); _ = s.Close() })
@@ -88,7 +94,7 @@ func extends(got, released string) bool {
 }
 
 func TestWorkshopOfC7c4cfd(t *testing.T) {
-	site := serveSample(t, &Store{OpenStore(t, ReleasedData(t))})
+	site := serveSample(t, OpenStore(t, ReleasedData(t)))
 	instructor, workshop := newBrowser(t, site), "/class/w/"+ReleasedWorkshop
 	instructor.signIn("instructor", "fixture open password")
 	for _, name := range []string{"grades.csv", "grades.moodle.csv", "grades.canvas.csv", "grades.json"} {
@@ -139,14 +145,14 @@ func TestPostgresDumpOf77b16443(t *testing.T) {
 	checkWorkshopOf77b16443(t, loadDump(t, sampleOf77b16443))
 }
 
-func restoreSample(t *testing.T, sample string) *Store {
+func restoreSample(t *testing.T, sample string) *store.Store {
 	dir := t.TempDir()
-	_, err := Restore(t.Context(), dir, filepath.Join(sample, "class.sqlite"))
+	_, err := store.Restore(t.Context(), dir, filepath.Join(sample, "class.sqlite"))
 	NoError(t, err)
-	return &Store{OpenStore(t, dir)}
+	return OpenStore(t, dir)
 }
 
-func loadDump(t *testing.T, sample string) *Store {
+func loadDump(t *testing.T, sample string) *store.Store {
 	database := EmptyDatabase(t)
 	dump, err := os.Open(filepath.Join(sample, "class.postgres.sql.gz"))
 	NoError(t, err)
@@ -154,14 +160,14 @@ func loadDump(t *testing.T, sample string) *Store {
 	statements, err := gzip.NewReader(dump)
 	NoError(t, err)
 	NoError(t, PostgresServer.Load(database, statements))
-	s, err := OpenPostgres(t.Context(), database, Discard)
+	s, err := store.OpenPostgres(t.Context(), database, Discard)
 	NoError(t, err)
 	return s
 }
 
-func checkWorkshopOf77b16443(t *testing.T, s *Store) {
+func checkWorkshopOf77b16443(t *testing.T, s *store.Store) {
 	// A raised hand expires, so the clock stays on the day of the sample.
-	s.internal().SetClock(func() time.Time { return time.Date(2026, 12, 25, 19, 0, 0, 0, time.UTC) })
+	s.SetClock(func() time.Time { return time.Date(2026, 12, 25, 19, 0, 0, 0, time.UTC) })
 	const workshop, presentation = "/class/w/2m3um6ggrhre6nsc", "/live/nnwrxepaniynaqrp/recording.json"
 	site := serveSample(t, s)
 	owner := newBrowser(t, site).signIn("instructor", "fixture open password")

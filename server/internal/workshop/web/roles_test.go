@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/queuestore"
 	"quorumlab/server/internal/workshop/web"

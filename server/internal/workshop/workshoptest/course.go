@@ -271,7 +271,7 @@ func (c *Course) ExpectItems(want string) {
 
 // ImportFile imports a roster from the test data of package sheet.
 func (c *Course) ImportFile(name string) {
-	c.Staff("/people/roster", "sure=1&text="+url.QueryEscape(ReadFile(c.T, classDir, "sheet/testdata", name)))
+	c.Staff("/people/roster", "sure=1&text="+url.QueryEscape(ReadFile(c.T, workshopDir, "sheet/testdata", name)))
 }
 
 // Present starts a presentation, and returns its paths for staff and learners.

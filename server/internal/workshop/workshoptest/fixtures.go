@@ -127,17 +127,17 @@ func StoreLab(t *testing.T, s *store.Store, content string) string {
 // ReleasedWorkshop is the ID of the workshop in [ReleasedData].
 const ReleasedWorkshop = "bsavo2kuf4cprmtd"
 
-// classDir is server/class, which has the fixtures. Each test starts in the directory of its package.
-var classDir = func() string {
+// workshopDir is server/internal/workshop, which has the fixtures. Each test starts in the directory of its package.
+var workshopDir = func() string {
 	dir, _ := os.Getwd()
 	for dir != filepath.Dir(dir) && filepath.Base(dir) != "server" {
 		dir = filepath.Dir(dir)
 	}
-	return filepath.Join(dir, "class")
+	return filepath.Join(dir, "internal", "workshop")
 }()
 
 // ReleasedDir has the database and the exports of release c7c4cfd. It ends with a slash.
-var ReleasedDir = classDir + "/testdata/c7c4cfd/"
+var ReleasedDir = workshopDir + "/upgradetest/testdata/c7c4cfd/"
 
 // ReleasedData returns a data directory with the database of release c7c4cfd.
 func ReleasedData(t *testing.T) string {

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/personname"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/store/records"
 	"quorumlab/server/internal/workshop/store/sqldb"
 )

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 

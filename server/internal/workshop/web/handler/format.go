@@ -19,7 +19,7 @@ import (
 
 func (s *Server) templateFuncs() template.FuncMap {
 	return template.FuncMap{
-		"root": func() string { return s.configured().Subpath() },
+		"root": func() string { return s.Subpath() },
 		"qr":   QRCode, "bar": bar, "minutes": workshop.FormatMinutes,
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,

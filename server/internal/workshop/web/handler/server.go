@@ -85,7 +85,6 @@ type Server struct {
 	bodies  chan struct{}
 
 	Addresses func() []net.IP // of this machine
-	followed  func() Config   // nil unless Follow was called
 }
 
 // The place in the frame that is ours.
@@ -99,9 +98,7 @@ func NewServer(config Config, table []Route, templates fs.FS) (*Server, error) {
 	s := &Server{Config: config, routes: table, guard: http.NewCrossOriginProtection(),
 		guesses: &guessLimiter{failed: map[string][]time.Time{}}, bodies: make(chan struct{}, 16)}
 	s.Addresses = publicurl.Addresses
-	if config.Store != nil {
-		config.Store.Live.RelayLive()
-	}
+	config.Store.Live.RelayLive()
 	for _, path := range []string{lti.LoginPath, lti.LaunchPath} { // an LMS posts to these, and they change nothing
 		s.guard.AddInsecureBypassPattern("POST " + path)
 	}
@@ -119,21 +116,6 @@ func NewServer(config Config, table []Route, templates fs.FS) (*Server, error) {
 	var err error
 	s.pages, err = template.New("").Funcs(s.templateFuncs()).ParseFS(templates, "templates/*.html")
 	return s, err
-}
-
-// Follow makes each request use the configuration that current returns at that time. Call it before Mount. The frame
-// and the trusted origin remain those given to New.
-func (s *Server) Follow(current func() Config) { s.followed = current }
-
-// configured returns the server with its present configuration. Requests run concurrently, so it must not modify s.
-func (s *Server) configured() *Server {
-	if s.followed == nil {
-		return s
-	}
-	now := *s
-	now.Config = s.followed()
-	now.Log, now.Tool = cmp.Or(now.Log, s.Log), cmp.Or(now.Tool, s.Tool)
-	return &now
 }
 
 // Call is one request, and who it comes from.
@@ -159,7 +141,7 @@ const (
 // handle lets a handler answer whoever may ask. People read an error as a page, programs
 // as JSON.
 func (s *Server) handle(ctx echo.Context, may workshop.Role, handler func(*Call) error) error {
-	c := &Call{Context: ctx, Server: s.configured()}
+	c := &Call{Context: ctx, Server: s}
 	cause := c.serve(may, handler)
 	if c.isSignInRefusal(cause) {
 		return c.RenderSignInRefusal(cause, nil)

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"slices"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/web/handler"
 )
 

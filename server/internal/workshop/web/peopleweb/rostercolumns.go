@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/sheet"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/store/records"
 	"quorumlab/server/internal/workshop/web/handler"
 	"quorumlab/server/internal/workshop/web/staffchange"

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"net/http"
 
-	"quorumlab/server/class/sheet"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/web/handler"
 )
 
