@@ -51,7 +51,7 @@ func (l *Learner) lostInputs(ctx context.Context, s *store.Store, id string) (lo
 		}
 	}
 	for exercise, t := range newest {
-		work, kept, err := s.Work.Work(ctx, id, exercise)
+		work, kept, err := s.Work.LastWork(ctx, id, exercise, "")
 		if errors.Is(err, workshop.ErrNone) {
 			kept = &recording.Recording{}
 		} else if err != nil {

@@ -105,17 +105,6 @@ func (w *Workshop) Open(now time.Time, l *Learner) error {
 	return nil
 }
 
-// DueFor returns a learner's due date for items outside sections, or zero.
-func (w *Workshop) DueFor(l *Learner) time.Time { return w.Window("", l).Due }
-
-// Share returns the fraction of its points that a run gets if it arrived at a time.
-func (w *Workshop) Share(came, due time.Time) float64 {
-	if (scoring.Window{Due: due}).Late(came) {
-		return float64(w.Late) / 100
-	}
-	return 1
-}
-
 func checkDates(opens, due, closes time.Time) error {
 	switch {
 	case !due.IsZero() && !due.After(opens):

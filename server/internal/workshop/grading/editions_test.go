@@ -23,7 +23,7 @@ func TestAChangedExercise(t *testing.T) {
 		return PassAll(ctx, client, e, decode)
 	})
 	spec := json.RawMessage(`{"id":"kill-the-leader","title":"As it was","world":{"members":3},"steps":[{"id":"a","title":"A","until":"leader","points":6}]}`)
-	w, err := r.Store.Workshops.NewWorkshop(t.Context(), "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "kill-the-leader", Points: 6, Variants: []workshop.Variant{{SHA256: strings.Repeat("a", 64), Spec: spec}}}})
+	w, err := AddWorkshop(t.Context(), r.Store, "ada", workshop.Rules{Title: "W"}, "lab", []*workshop.Edition{{ID: "kill-the-leader", Points: 6, Variants: []workshop.Variant{{SHA256: strings.Repeat("a", 64), Spec: spec}}}})
 	if err != nil {
 		t.Fatal(err)
 	}

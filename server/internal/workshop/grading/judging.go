@@ -56,7 +56,7 @@ type Judging struct {
 // DefaultGradingTimeout is the default of [Judging.Timeout].
 const DefaultGradingTimeout = 10 * time.Minute
 
-// NewJudging makes one; Run has to be called.
+// NewJudging returns a grader that does nothing until [Judging.Collect] and [Judging.Grade] are called.
 func NewJudging(s *store.Store, judge Judge, tries JudgeScript, log *slog.Logger) *Judging {
 	workers := 8 * runtime.NumCPU()
 	return &Judging{
@@ -71,14 +71,6 @@ func (j *Judging) Wake() {
 	case j.wake <- struct{}{}:
 	default:
 	}
-}
-
-// Run calls Collect and Grade, and returns when both have.
-func (j *Judging) Run(ctx context.Context) {
-	var collecting sync.WaitGroup
-	collecting.Go(func() { j.Collect(ctx) })
-	j.Grade(ctx)
-	collecting.Wait()
 }
 
 // Grade grades and regrades submissions until ctx ends. Interrupted runs stay in the queue.

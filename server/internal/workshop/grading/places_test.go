@@ -22,7 +22,7 @@ func TestALearnerSeesTheirPlaceInTheQueue(t *testing.T) {
 		run, err := c.Store.Queue.NextReady(t.Context(), nil)
 		NoError(t, err)
 		run.State = workshop.StateJudged
-		NoError(t, c.Store.Queue.Judged(t.Context(), &run.Submission))
+		NoError(t, StoreResult(t.Context(), c.Store, &run.Submission))
 		c.Wait(7 * time.Second) // and each request takes one
 	}
 	c.Wait(time.Minute)

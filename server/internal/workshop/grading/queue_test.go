@@ -59,7 +59,7 @@ func TestARecordingInANewerFormatIsNotRejected(t *testing.T) {
 	c := NewCourse(t, "task="+QueuedTask)
 	ana := c.NewClient().Join("Ana")
 	for _, text := range []string{`{"format":2}`, `{"format":1,"world":{"zones":3}}`} {
-		_, err := c.Store.Work.Submit(t.Context(), ana.Learner, QueuedTask, []byte(text), "")
+		_, err := AddSubmission(t.Context(), c.Store, ana.Learner, QueuedTask, []byte(text))
 		NoError(t, err)
 	}
 	saved := ana.Save(ana.Start(QueuedTask).Commands(1))

@@ -16,7 +16,6 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/crowd"
 	"quorumlab/server/crowd/tamper"
-	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -144,16 +143,14 @@ func TestTamperedRunsAreReplayed_slow(t *testing.T) {
 }
 
 // waits tells whether a run is still to be judged.
-func waits(t *testing.T, room *crowd.Room) bool {
+func waits(t *testing.T, room *crowd.Room) (waiting bool) {
 	t.Helper()
 	err := room.With(t.Context(), func(s *store.Store) error {
-		_, _, err := s.Queue.Next(t.Context(), func(string, string) bool { return false })
-		return err
+		waiting = !AllGraded(t, s)
+		return nil
 	})
-	if err != nil && !errors.Is(err, workshop.ErrNone) {
-		t.Fatal(err)
-	}
-	return err == nil
+	NoError(t, err)
+	return waiting
 }
 
 // solves replays what was typed in a run in the world of another one, with its exercise.

@@ -143,7 +143,7 @@ func TestNamesComeBack(t *testing.T) {
 			continue
 		}
 		data := written(t, func(w *strings.Builder) error { return b.CSV(w) })
-		roster, err := Read([]byte(data))
+		roster, err := read([]byte(data))
 		if err != nil {
 			t.Fatalf("%q: %v", data, err)
 		}

@@ -53,7 +53,7 @@ func TestCompare(t *testing.T) {
 		{"a shared address", []Person{{ID: "a", Name: "Ada", Key: "2", Email: "x@example.org"}}, "Name,ID,Email\nBo,1,x@example.org\nAda,2,x@example.org\n", "new Bo; unchanged a: Ada/2", "unchanged 0: Bo/1; unchanged a: Ada/2"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			roster, err := Read([]byte(test.list))
+			roster, err := read([]byte(test.list))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -112,7 +112,7 @@ func TestTheSameListAgainChangesNothing(t *testing.T) {
 		for range 1 + random.IntN(4) {
 			list += one("Ada", "Bo Li", "Li, Bo", "Cy") + ";" + one("", "1", "2", "3") + ";" + one("", "x@y", "Z@y") + "\n"
 		}
-		roster, err := Read([]byte(list))
+		roster, err := read([]byte(list))
 		if err != nil {
 			t.Fatal(err)
 		}

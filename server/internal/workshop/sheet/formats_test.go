@@ -10,7 +10,7 @@ import (
 
 func describe(t *testing.T, data []byte) string {
 	t.Helper()
-	roster, err := Read(data)
+	roster, err := read(data)
 	if err != nil {
 		return err.Error()
 	}
@@ -80,7 +80,7 @@ func TestWorkbookLimit(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, err := Read(data.Bytes()); err != errUnpacked {
+			if _, err := read(data.Bytes()); err != errUnpacked {
 				t.Errorf("got %v", err)
 			}
 		})

@@ -36,7 +36,7 @@ func TestIDsAddressesAndGroupsOfFiles(t *testing.T) {
 		"canvas.csv":          "Ada Example/0012//Sec 1; Sample, Jr., Ben/0013//Sec 2",
 	} {
 		data, err := os.ReadFile("testdata/" + file)
-		if got := entries(Read(data)); err != nil || got != want {
+		if got := entries(read(data)); err != nil || got != want {
 			t.Errorf("%s: got %q (%v), want %q", file, got, err, want)
 		}
 	}
@@ -60,7 +60,7 @@ func TestIDsAddressesAndGroupsOfTexts(t *testing.T) {
 		"Name,Tutorial 1,Team (123)\nA,10,5":                 "A",
 		"Name,Tutorial\nA," + strings.Repeat("x", maxName+1): "A",
 	} {
-		if got := entries(Read([]byte(text))); got != want {
+		if got := entries(read([]byte(text))); got != want {
 			t.Errorf("%q: got %q, want %q", text, got, want)
 		}
 	}
@@ -84,7 +84,7 @@ func TestNumbersInWorkbooks(t *testing.T) {
 		if err = errors.Join(err, writeErr); err != nil {
 			t.Fatal(err)
 		}
-		if got := entries(Read(data.Bytes())); !strings.HasPrefix(got, test.want) {
+		if got := entries(read(data.Bytes())); !strings.HasPrefix(got, test.want) {
 			t.Errorf("%v as %s: got %q, want %q", test.value, test.format, got, test.want)
 		}
 	}
@@ -119,7 +119,7 @@ func TestAddressesNeverRename(t *testing.T) {
 		{ID: "not joined", Name: "c@x.org", Key: "c@x.org", Email: "c@x.org"},
 	}
 	compare := func(text string) Plan {
-		roster, err := Read([]byte(text))
+		roster, err := read([]byte(text))
 		if err != nil {
 			t.Fatal(err)
 		}

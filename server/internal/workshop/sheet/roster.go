@@ -47,20 +47,6 @@ type Remark struct {
 
 func (r Remark) String() string { return fmt.Sprintf("line %d, “%s”: %s", r.Line, r.Value, r.Text) }
 
-// Read reads a class list: .xlsx, or CSV in any encoding and with any separator, whose columns are
-// known by their header, or names or addresses alone, one on a line. Every line is an entry, a problem
-// or a note.
-func Read(data []byte) (*Roster, error) {
-	f, err := Open(data)
-	if err != nil {
-		return nil, err
-	}
-	if err := f.Doubt(); err != nil {
-		return nil, err
-	}
-	return f.Read(f.Layout())
-}
-
 // roster reads the rows of a table whose columns are known.
 func (t *table) roster() (*Roster, error) {
 	if len(t.rows) > maxRows {

@@ -81,7 +81,7 @@ func TestRead(t *testing.T) {
 		{"text that looked like a formula", "Name\n'=Ada\n't Hooft\n", "=Ada/=ada 't Hooft/'t hooft"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			roster, err := Read([]byte(test.data))
+			roster, err := read([]byte(test.data))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -112,7 +112,7 @@ func TestCodePages(t *testing.T) {
 		{charmap.CodePage850, "Jürgen Müller\nRené Elan\nJosé Muñoz", "code page 850"},
 	} {
 		t.Run(test.want, func(t *testing.T) {
-			roster, err := Read([]byte("Name\n" + in(test.page, test.names)))
+			roster, err := read([]byte("Name\n" + in(test.page, test.names)))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -131,7 +131,7 @@ func TestCodePages(t *testing.T) {
 }
 
 func TestWhatAPlatformWantsBack(t *testing.T) {
-	roster, err := Read([]byte(canvasList))
+	roster, err := read([]byte(canvasList))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,14 +145,14 @@ func TestWhatAPlatformWantsBack(t *testing.T) {
 }
 
 func TestQuotesAreNoted(t *testing.T) {
-	roster, err := Read([]byte("Name;ID\n\"Ada;1\nBo;2\nAnn \"An\" Lee;3\n"))
+	roster, err := read([]byte("Name;ID\n\"Ada;1\nBo;2\nAnn \"An\" Lee;3\n"))
 	if err != nil || len(roster.Entries) != 3 || len(roster.Notes) != 3 || roster.Notes[0].Line != 2 || roster.Notes[2].Line != 4 {
 		t.Errorf("got %+v, %v", roster, err)
 	}
 }
 
 func TestTotalsAreNoted(t *testing.T) {
-	roster, err := Read([]byte("Name,ID\nAda,1\nBo,2\nTotal,\n"))
+	roster, err := read([]byte("Name,ID\nAda,1\nBo,2\nTotal,\n"))
 	if err != nil || len(roster.Entries) != 2 || len(roster.Notes) != 1 || roster.Notes[0].Line != 4 {
 		t.Errorf("got %+v, %v", roster, err)
 	}
@@ -178,7 +178,7 @@ func TestNoRoster(t *testing.T) {
 		{"too many", "Name\n" + strings.Repeat("Ada\n", 5001), "line 5002: a roster can have at most 5000"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			roster, err := Read([]byte(test.data))
+			roster, err := read([]byte(test.data))
 			if err == nil || !strings.Contains(err.Error(), test.cause) {
 				t.Errorf("got %+v, %v; expected an error with %q", roster, err, test.cause)
 			}
@@ -194,7 +194,7 @@ func TestProblemsNameTheLine(t *testing.T) {
 		{"a shortened number", "Alan,1.23457E+11", "shortened"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			roster, err := Read([]byte("Name,ID number\nAda,1\n" + test.line + "\nGrace,3\n"))
+			roster, err := read([]byte("Name,ID number\nAda,1\n" + test.line + "\nGrace,3\n"))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -225,7 +225,7 @@ func TestMutilatedFiles(t *testing.T) {
 				data = append(data, data[at:]...)
 			}
 		}
-		roster, err := Read(bytes.Clone(data))
+		roster, err := read(bytes.Clone(data))
 		if err == nil && len(roster.Entries)+len(roster.Problems) == 0 {
 			t.Fatalf("%q: nobody, and no reason", data)
 		}
@@ -249,8 +249,20 @@ func BenchmarkRead(b *testing.B) {
 			}
 			b.SetBytes(int64(len(data)))
 			for b.Loop() {
-				_, _ = Read(data)
+				_, _ = read(data)
 			}
 		})
 	}
+}
+
+// read takes the steps of the import page when staff confirm the guessed columns.
+func read(data []byte) (*Roster, error) {
+	f, err := Open(data)
+	if err != nil {
+		return nil, err
+	}
+	if err := f.Doubt(); err != nil {
+		return nil, err
+	}
+	return f.Read(f.Layout())
 }

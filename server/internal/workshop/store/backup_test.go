@@ -126,7 +126,7 @@ func TestTheDatabase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "a"}, {ID: "b"}})
+	w, err := AddWorkshop(ctx, s, "ada", workshop.Rules{Title: "W"}, "lab", []*workshop.Edition{{ID: "a"}, {ID: "b"}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -167,7 +167,7 @@ func TestRestore(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		if _, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: title}, "lab", nil, []*workshop.Edition{{ID: "a"}}); err != nil {
+		if _, err := AddWorkshop(ctx, s, "ada", workshop.Rules{Title: title}, "lab", []*workshop.Edition{{ID: "a"}}); err != nil {
 			t.Fatal(err)
 		}
 		if title == "first" {

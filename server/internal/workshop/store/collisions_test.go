@@ -57,18 +57,18 @@ func (c *collision) expectRows(want int, from string, args ...any) {
 }
 
 func (c *collision) learner() *workshop.Learner {
-	l, _, err := c.stores[0].People.Join(c.Context(), c.w, workshop.NewID())
+	l, _, err := AddLearner(c.Context(), c.stores[0], c.w, workshop.NewID())
 	NoError(c.T, err)
 	return l
 }
 
 func (c *collision) join(s *store.Store, name string) error {
-	_, _, err := s.People.Join(c.Context(), c.w, name)
+	_, _, err := AddLearner(c.Context(), s, c.w, name)
 	return err
 }
 
 func (c *collision) hear(s *store.Store, l *workshop.Learner) error {
-	_, err := s.Work.Hear(c.Context(), l.ID, ExerciseA, "", &workshop.News{
+	_, err := s.Work.AppendInputs(c.Context(), l.ID, ExerciseA, "", "", &workshop.News{
 		Run: l.ID, Begun: []byte(RecordingText(ExerciseA, 1, 0)), Inputs: []json.RawMessage{[]byte(`[1,{"type":"hint"}]`)},
 	})
 	return err
@@ -86,7 +86,7 @@ var collisions = map[string]func(c *collision){
 	"the same run is submitted": func(c *collision) {
 		l := c.learner()
 		c.race(func(s *store.Store, _ int) error {
-			_, err := s.Work.Submit(c.Context(), l.ID, ExerciseA, []byte(RecordingText(ExerciseA, 1, 1)), "")
+			_, err := AddSubmission(c.Context(), s, l.ID, ExerciseA, []byte(RecordingText(ExerciseA, 1, 1)))
 			return err
 		})
 		c.expectRows(1, "submissions WHERE learner = ?", l.ID)
@@ -99,7 +99,7 @@ var collisions = map[string]func(c *collision){
 		l := c.learner()
 		c.race(func(s *store.Store, i int) error {
 			if i == 0 {
-				return s.Erasure.Delete(c.Context(), c.w.ID, l.ID)
+				return s.Erasure.ErasePerson(c.Context(), &workshop.Workshop{ID: c.w.ID}, l.ID, "Erased a person")
 			}
 			return c.hear(s, l)
 		})
@@ -170,7 +170,7 @@ func TestCollisions(t *testing.T) {
 			}
 			for range rounds {
 				var err error
-				c.w, err = s.Workshops.NewWorkshop(t.Context(), "owner", workshop.Rules{Title: "W"}, "", nil, []*workshop.Edition{{ID: ExerciseA}})
+				c.w, err = AddWorkshop(t.Context(), s, "owner", workshop.Rules{Title: "W"}, "", []*workshop.Edition{{ID: ExerciseA}})
 				NoError(t, err)
 				test(c)
 			}

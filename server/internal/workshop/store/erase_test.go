@@ -47,7 +47,7 @@ func TestDeletedPeopleAreErased(t *testing.T) {
 	private := []string{"Alias Name", "Bob Private", "a private command", "was in hospital", people[1].ID}
 	expectOnDisk(t, dir, true, private...)
 	bob.SendForm("/my/delete")
-	if _, err := r.Store.Work.Submit(ctx, people[1].ID, "kill-the-leader", []byte("{}"), ""); !errors.Is(err, workshop.ErrNone) {
+	if _, err := AddSubmission(ctx, r.Store, people[1].ID, "kill-the-leader", []byte("{}")); !errors.Is(err, workshop.ErrNone) {
 		t.Errorf("an upload that finished after the deletion: %v", err)
 	}
 	expectOnDisk(t, dir, false, private...)
@@ -61,7 +61,7 @@ func TestPostponedErasureOfReleasedDataSurvivesARestart(t *testing.T) {
 	NoError(t, err)
 	NoError(t, s.Erase(ctx))
 	dbOf(s).Eraser.Next = time.Now().Add(time.Hour)
-	NoError(t, s.Erasure.Delete(ctx, ReleasedWorkshop, "pjbvbumidzgc5u5h"))
+	NoError(t, s.Erasure.ErasePerson(ctx, &workshop.Workshop{ID: ReleasedWorkshop}, "pjbvbumidzgc5u5h", "Erased a person"))
 	private := []string{"Learner Two", "L. Two", "two@example.org"}
 	expectOnDisk(t, dir, true, private...)
 	NoError(t, s.Close())
@@ -77,10 +77,10 @@ func TestExtensionsDelayRetentionAndSolutions(t *testing.T) {
 	id, code := ada.NewWorkshop("W", "kill-the-leader")
 	w, err := r.Store.Workshops.ByCode(ctx, code)
 	NoError(t, err)
-	bob, _, err := r.Store.People.Join(ctx, w, "Bob Private")
+	bob, _, err := AddLearner(ctx, r.Store, w, "Bob Private")
 	NoError(t, err)
 	until := time.Now().AddDate(0, 1, 0)
-	NoError(t, r.Store.Workshops.Extend(ctx, w, bob.ID, until))
+	NoError(t, r.Store.Workshops.ExtendSection(ctx, w, bob.ID, "", until))
 	ada.SendForm("/class/w/" + id + "/closing")
 	if closed, err := r.Store.Workshops.ClosedSolutions(ctx); err != nil || !closed["kill-the-leader"] {
 		t.Errorf("solutions are open during an extension: %v, %v", closed, err)

@@ -56,11 +56,11 @@ func TestExampleRoom(t *testing.T) {
 		editions = append(editions, e)
 	}
 	at(60)
-	w, err := s.Workshops.NewWorkshop(ctx, of, workshop.Rules{Title: "etcd for operators", Hints: true, Solutions: true}, strings.Repeat("b", 64), nil, editions)
+	w, err := AddWorkshop(ctx, s, of, workshop.Rules{Title: "etcd for operators", Hints: true, Solutions: true}, strings.Repeat("b", 64), editions)
 	must(err)
 	for seat := range 24 {
 		at(58)
-		l, _, err := s.People.Join(ctx, w, fmt.Sprintf("Seat %02d", seat+1))
+		l, _, err := AddLearner(ctx, s, w, fmt.Sprintf("Seat %02d", seat+1))
 		must(err)
 		done := 2 + (seat*7)%4
 		for i, e := range editions[:done+1] {
@@ -74,25 +74,25 @@ func TestExampleRoom(t *testing.T) {
 					at(9 + seat%5)
 				}
 			}
-			_, err := s.Work.Hear(ctx, l.ID, e.ID, "", news)
+			_, err := s.Work.AppendInputs(ctx, l.ID, e.ID, "", "", news)
 			must(err)
 			if i == done {
 				if seat%11 == 8 {
 					continue // away
 				}
 				news.Passed = min(len(e.Steps)-1, seat%4)
-				_, err := s.Work.Hear(ctx, l.ID, e.ID, "", news)
+				_, err := s.Work.AppendInputs(ctx, l.ID, e.ID, "", "", news)
 				must(err)
 				at(0)
-				_, err = s.Work.Hear(ctx, l.ID, e.ID, "", news)
+				_, err = s.Work.AppendInputs(ctx, l.ID, e.ID, "", "", news)
 				must(err)
 				continue
 			}
 			at(began - 4 - seat%5)
-			one, err := s.Work.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 7, seat+1)), "")
+			one, err := AddSubmission(ctx, s, l.ID, e.ID, []byte(RecordingText(e.ID, 7, seat+1)))
 			must(err)
 			one.State, one.Passed, one.Most, one.Points, one.Verdict = "judged", true, e.Points, e.Points-2*((seat+i)%5/4), `{}`
-			must(s.Queue.Judged(ctx, one))
+			must(StoreResult(ctx, s, one))
 		}
 	}
 	at(0)

@@ -16,11 +16,11 @@ func TestOnlyUnusedLabsArePruned(t *testing.T) {
 		return []byte(strings.Replace(RecordingText("kill-the-leader", 1, 0), strings.Repeat("b", 64), lab, 1))
 	}
 	bob := c.NewClient().Join("Bob").Learner
-	_, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, StoreLab(t, s, "workshop"), nil, []*workshop.Edition{{ID: "a"}})
+	_, err := AddWorkshop(ctx, s, "ada", workshop.Rules{Title: "W"}, StoreLab(t, s, "workshop"), []*workshop.Edition{{ID: "a"}})
 	NoError(t, err)
-	_, err = s.Work.Submit(ctx, bob, "kill-the-leader", runOf(StoreLab(t, s, "submitted")), "")
+	_, err = AddSubmission(ctx, s, bob, "kill-the-leader", runOf(StoreLab(t, s, "submitted")))
 	NoError(t, err)
-	_, err = s.Work.Hear(ctx, bob, "kill-the-leader", "", &workshop.News{Run: workshop.NewID(), Begun: runOf(StoreLab(t, s, "unfinished"))})
+	_, err = s.Work.AppendInputs(ctx, bob, "kill-the-leader", "", "", &workshop.News{Run: workshop.NewID(), Begun: runOf(StoreLab(t, s, "unfinished"))})
 	NoError(t, err)
 	unused := StoreLab(t, s, "unused")
 	NoError(t, s.Labs.PruneLabs(ctx, StoreLab(t, s, "current")))

@@ -61,7 +61,7 @@ func TestAFailedMoveCanBeRepeated(t *testing.T) {
 	defer moved.Close()
 	running, stop := context.WithCancel(ctx)
 	var grader sync.WaitGroup
-	grader.Go(func() { grading.NewJudging(moved, PassAll, GradeScript, Discard).Run(running) })
+	grader.Go(func() { CollectAndGrade(running, grading.NewJudging(moved, PassAll, GradeScript, Discard)) })
 	defer grader.Wait()
 	defer stop()
 	WaitFor(t, "the waiting submissions are graded", func() bool {

@@ -14,14 +14,14 @@ func TestSessions(t *testing.T) {
 
 	var cookies []string
 	for range signinstore.MaxSessions + 1 {
-		cookie, _, err := s.SignIn.Begin(t.Context(), workshop.Person{Instructor: "ada"})
+		cookie, _, err := s.SignIn.RenewSession(t.Context(), signinstore.Session{}, workshop.Person{Instructor: "ada"})
 		if err != nil {
 			t.Fatal(err)
 		}
 		cookies = append(cookies, cookie)
 	}
 	for i, there := range map[int]bool{0: false, 1: true, signinstore.MaxSessions: true} {
-		if who, err := s.SignIn.Who(t.Context(), cookies[i]); err != nil || (who.Instructor == "ada") != there {
+		if who, err := SessionOwner(t.Context(), s, cookies[i]); err != nil || (who.Instructor == "ada") != there {
 			t.Errorf("session %d: %+v, %v", i, who, err)
 		}
 	}

@@ -49,12 +49,12 @@ func TestStats(t *testing.T) {
 	now := time.Unix(1_800_000_000, 0)
 	s.SetClock(func() time.Time { return now })
 	ctx := t.Context()
-	w, err := s.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
+	w, err := AddWorkshop(ctx, s, "ada", workshop.Rules{Title: "W"}, "lab", []*workshop.Edition{{ID: "kill-the-leader", Title: "Kill the leader", Points: 6, Steps: []string{"One", "Two", "Three"}}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i, passed := range []int{1, 1, 0, 3, 3} {
-		l, _, err := s.People.Join(ctx, w, fmt.Sprint("Seat ", i))
+		l, _, err := AddLearner(ctx, s, w, fmt.Sprint("Seat ", i))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -65,17 +65,17 @@ func TestStats(t *testing.T) {
 		if err := json.Unmarshal(text, &told); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.Work.Hear(ctx, l.ID, "kill-the-leader", "", &told); err != nil {
+		if _, err := s.Work.AppendInputs(ctx, l.ID, "kill-the-leader", "", "", &told); err != nil {
 			t.Fatal(err)
 		}
 		if passed == 3 {
 			now = now.Add(time.Duration(i) * time.Minute)
-			sent, err := s.Work.Submit(ctx, l.ID, "kill-the-leader", []byte(RecordingText("kill-the-leader", 7, 1)), "")
+			sent, err := AddSubmission(ctx, s, l.ID, "kill-the-leader", []byte(RecordingText("kill-the-leader", 7, 1)))
 			if err != nil {
 				t.Fatal(err)
 			}
 			sent.State, sent.Passed, sent.Points, sent.Most, sent.Verdict = workshop.StateJudged, true, 6, 6, "{}"
-			if err := s.Queue.Judged(ctx, sent); err != nil {
+			if err := StoreResult(ctx, s, sent); err != nil {
 				t.Fatal(err)
 			}
 			now = began
@@ -85,10 +85,10 @@ func TestStats(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stats, err := s.Grades.Stats(ctx, book)
+	stats, err := s.Grades.Outcomes(ctx, book)
 	if want := (workshop.Stat{
 		Title: "Kill the leader", Begun: 5, Solved: 2, Median: 4 * time.Minute, Stopped: 2, Step: 2, StepTitle: "Two",
-	}); err != nil || len(stats) != 1 || *stats[0] != want {
-		t.Errorf("%+v, %v; expected %+v", *stats[0], err, want)
+	}); err != nil || len(stats) != 1 || stats[0].Stat != want {
+		t.Errorf("%+v, %v; expected %+v", stats[0].Stat, err, want)
 	}
 }

@@ -46,7 +46,7 @@ func TestSubmissionWaitsOnlyForALabOfItsWorkshop(t *testing.T) {
 	judging := grading.NewJudging(s, noLab, GradeScript, slog.New(slog.NewTextHandler(&log, nil)))
 	own := c.adas["{recording}"]
 	for text, want := range map[string]string{own: workshop.StateWaiting, strings.Replace(own, "bbbb", "cccc", 1): workshop.StateRefused} {
-		sent, err := s.Work.Submit(ctx, c.adas["{learner}"], "kill-the-leader", []byte(text), "")
+		sent, err := AddSubmission(ctx, s, c.adas["{learner}"], "kill-the-leader", []byte(text))
 		NoError(t, err)
 		NoError(t, judging.Drain(ctx))
 		if got := Column(t, s, "SELECT state FROM submissions WHERE id = ?", sent.ID); got[0] != want {

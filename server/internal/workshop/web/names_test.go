@@ -14,6 +14,7 @@ import (
 	"golang.org/x/net/html"
 
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
@@ -63,7 +64,7 @@ func TestNamesAreText(t *testing.T) {
 			t.Fatalf("%.40q: %d %s", name.typed, joined.Code, joined.Body)
 		}
 		cookie := joined.Result().Cookies()[0].Value
-		who, err := s.SignIn.Who(t.Context(), cookie)
+		who, err := SessionOwner(t.Context(), s, cookie)
 		if err != nil || who.Learner == nil || who.Learner.Name != name.kept {
 			t.Fatalf("%.40q became %+v, %v", name.typed, who.Learner, err)
 		}
@@ -98,7 +99,7 @@ func TestNamesAreText(t *testing.T) {
 				t.Errorf("%s does not show %q: %s", page.route, name.kept, w.Body)
 			}
 		}
-		if c.cookies["them"], _, err = s.SignIn.Begin(t.Context(), who); err != nil {
+		if c.cookies["them"], _, err = s.SignIn.RenewSession(t.Context(), signinstore.Session{}, who); err != nil {
 			t.Fatal(err)
 		}
 		if harmless == nil {

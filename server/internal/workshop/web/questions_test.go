@@ -65,7 +65,7 @@ func TestAnswersFollowThePerson(t *testing.T) {
 
 	erased, err := c.Store.Records.Person(t.Context(), ana.Learner)
 	NoError(t, err)
-	NoError(t, c.Store.Erasure.Delete(t.Context(), c.ID, ana.Learner))
+	NoError(t, c.Store.Erasure.ErasePerson(t.Context(), c.Workshop(), ana.Learner, "Erased a person"))
 	if left, err := c.Store.Work.FirstAnswers(t.Context(), erased); err != nil || len(left) > 0 {
 		t.Errorf("an erased person still has the answers %v: %v", left, err)
 	}

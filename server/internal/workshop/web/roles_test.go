@@ -15,6 +15,7 @@ import (
 	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/internal/workshop/store/queuestore"
+	"quorumlab/server/internal/workshop/store/signinstore"
 	"quorumlab/server/internal/workshop/web"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -245,7 +246,7 @@ func newTown(t *testing.T) *town {
 	s, err := OpenStore(t, t.TempDir()), error(nil)
 	c := &town{store: s, cookies: map[string]string{}}
 	enter := func(name string, who workshop.Person) {
-		c.cookies[name], _, err = s.SignIn.Begin(ctx, who)
+		c.cookies[name], _, err = s.SignIn.RenewSession(ctx, signinstore.Session{}, who)
 		must(err)
 	}
 	newWorkshop := func(instructor string, learners ...string) map[string]string {
@@ -261,42 +262,48 @@ func newTown(t *testing.T) *town {
 		script.Script = true
 		exam, err := ExamEdition()
 		must(err)
-		w, err := s.Workshops.NewWorkshop(ctx, of, workshop.Rules{Title: instructor + "'s", Solutions: true}, strings.Repeat("b", 64),
-			[]string{"elections"}, []*workshop.Edition{e, script, exam})
+		lab := strings.Repeat("b", 64)
+		w, err := s.Workshops.CreateWorkshop(ctx, &workshop.Workshop{
+			Rules: workshop.Rules{Title: instructor + "'s", Solutions: true}, Instructor: of, Lab: lab,
+			Items: []*workshop.Item{
+				{Kind: workshop.LessonItem, ID: "elections"},
+				workshop.ItemOf(e, lab), workshop.ItemOf(script, lab), workshop.ItemOf(exam, lab),
+			},
+		})
 		must(err)
-		must(s.People.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
+		must(s.People.ImportRoster(ctx, w, &sheet.Roster{Entries: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
 		ids := map[string]string{"{id}": w.ID, "{code}": w.Code}
 		for i, name := range learners {
-			l, word, err := s.People.Join(ctx, w, name)
+			l, word, err := AddLearner(ctx, s, w, name)
 			must(err)
 			enter(name, workshop.Person{Learner: l})
 			if i > 0 {
 				ids["{other}"] = l.ID
-				one, err := s.Work.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, 1, 1)), "")
+				one, err := AddSubmission(ctx, s, l.ID, e.ID, []byte(RecordingText(e.ID, 1, 1)))
 				must(err)
 				must(s.Queue.PostponeRun(ctx, &queuestore.QueuedRun{Submission: *one, Failures: queuestore.MaxFailures}, errors.New("the lab is missing")))
 				ids["{failed}"] = one.ID
 				continue
 			}
 			_, seed := e.Own(l.ID)
-			one, err := s.Work.Submit(ctx, l.ID, e.ID, []byte(RecordingText(e.ID, seed, 1)), "")
+			one, err := AddSubmission(ctx, s, l.ID, e.ID, []byte(RecordingText(e.ID, seed, 1)))
 			must(err)
 			one.State, one.Verdict = workshop.StateJudged, "{}"
-			must(s.Queue.Judged(ctx, one))
-			examRun, err := s.Work.Submit(ctx, l.ID, exam.ID, []byte(RecordingText(exam.ID, 1, 1)), "")
+			must(StoreResult(ctx, s, one))
+			examRun, err := AddSubmission(ctx, s, l.ID, exam.ID, []byte(RecordingText(exam.ID, 1, 1)))
 			must(err)
 			examRun.State, examRun.Verdict, ids["{exam-run}"] = workshop.StateJudged, "{}", examRun.ID
-			must(s.Queue.Judged(ctx, examRun))
+			must(StoreResult(ctx, s, examRun))
 			ids["{learner}"], ids["{link}"], ids["{run}"], ids["{recording}"] = l.ID, word, one.ID, RecordingText(e.ID, seed, 2)
 		}
 		for _, name := range []string{"merged", "deleted"} {
-			l, _, err := s.People.Join(ctx, w, name)
+			l, _, err := AddLearner(ctx, s, w, name)
 			must(err)
 			ids["{"+name+"}"] = l.ID
 		}
 		must(s.People.Merge(ctx, w, ids["{merged}"], ids["{other}"]))
-		must(s.People.Import(ctx, w, &sheet.Plan{New: []sheet.Entry{{Name: "Uma", Key: "7"}}}))
-		claimed, _, err := s.People.Join(ctx, w, "Uma")
+		must(s.People.ImportRoster(ctx, w, &sheet.Roster{Entries: []sheet.Entry{{Name: "Uma", Key: "7"}}}))
+		claimed, _, err := AddLearner(ctx, s, w, "Uma")
 		must(err)
 		ids["{claimed}"], ids["{announcement}"] = claimed.ID, workshop.NewID()
 		must(s.Live.Announce(ctx, w, ids["{announcement}"], "Welcome"))
@@ -334,7 +341,7 @@ func newTown(t *testing.T) *town {
 	c.adas["{news}"] = string(text)
 	var first workshop.News
 	must(json.Unmarshal(text, &first))
-	_, err = s.Work.Hear(ctx, c.adas["{learner}"], "kill-the-leader", workshop.Hash(c.cookies["Bob"]), &first)
+	_, err = s.Work.AppendInputs(ctx, c.adas["{learner}"], "kill-the-leader", workshop.Hash(c.cookies["Bob"]), "", &first)
 	must(err)
 	text, err = json.Marshal(With(NewsOf(2, "more"), "take", true))
 	must(err)

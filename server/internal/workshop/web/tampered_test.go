@@ -88,7 +88,7 @@ func submitMutations(t *testing.T, mutations int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := server.Store.Workshops.NewWorkshop(ctx, "ada", workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{exercise})
+	w, err := AddWorkshop(ctx, server.Store, "ada", workshop.Rules{Title: "W"}, "lab", []*workshop.Edition{exercise})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +97,7 @@ func submitMutations(t *testing.T, mutations int) {
 	var mu sync.Mutex
 	answers := map[int]int{}
 	for n := range tamperers {
-		l, _, err := server.Store.People.Join(ctx, w, "Learner "+string(rune('A'+n)))
+		l, _, err := AddLearner(ctx, server.Store, w, "Learner "+string(rune('A'+n)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -124,11 +124,7 @@ func submitMutations(t *testing.T, mutations int) {
 		})
 	}
 	all.Wait()
-	WaitFor(t, "all runs are graded", func() bool {
-		_, _, err := server.Store.Queue.Next(ctx, nil)
-		NoError(t, workshop.IgnoreNone(err))
-		return err != nil
-	})
+	WaitFor(t, "all runs are graded", func() bool { return AllGraded(t, server.Store) })
 	passed, refusals := 0, 0
 	for id, mine := range own {
 		runs, err := server.Store.Work.Submissions(ctx, id, "kill-the-leader")
@@ -177,7 +173,7 @@ func tamperedRoom(t *testing.T, judge grading.Judge) *handler.Server {
 	}
 	ctx, end := context.WithCancel(t.Context())
 	ended := make(chan struct{})
-	go func() { judging.Run(ctx); close(ended) }()
+	go func() { CollectAndGrade(ctx, judging); close(ended) }()
 	t.Cleanup(func() { end(); <-ended; _ = s.Close() })
 	return server
 }

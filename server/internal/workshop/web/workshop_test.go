@@ -99,12 +99,11 @@ func TestWhatIsHandedIn(t *testing.T) {
 			t.Errorf("%s: %d %s; expected %d and %q", c.name, status, body, c.status, c.says)
 		}
 	}
-	WaitFor(t, "both are judged", func() bool {
-		_, _, err := r.Store.Queue.Next(t.Context(), func(string, string) bool { return false })
-		return err == workshop.ErrNone
-	})
+	WaitFor(t, "both are judged", func() bool { return AllGraded(t, r.Store) })
 	bob.SubmitRun("kill-the-leader", bob.OwnRun("kill-the-leader", 1)) // again
-	all, err := r.Store.Grades.Standings(t.Context(), &workshop.Workshop{ID: id}, "")
+	people, err := r.Store.Records.Learners(t.Context(), id)
+	NoError(t, err)
+	all, err := r.Store.Grades.StandingsOf(t.Context(), &workshop.Workshop{ID: id}, people...)
 	if err != nil || len(all) != 1 {
 		t.Fatal(all, err)
 	}
@@ -174,7 +173,7 @@ func TestRunbook(t *testing.T) {
 	ctx := t.Context()
 	of := r.NewInstructor("Ada")
 	ada := Column(t, r.Store, "SELECT id FROM instructors")[0]
-	w, err := r.Store.Workshops.NewWorkshop(ctx, ada, workshop.Rules{Title: "W"}, "lab", nil, []*workshop.Edition{{ID: "book", Title: "Book", Points: 6, Script: true}, {ID: "hands", Title: "Hands", Points: 6}})
+	w, err := AddWorkshop(ctx, r.Store, ada, workshop.Rules{Title: "W"}, "lab", []*workshop.Edition{{ID: "book", Title: "Book", Points: 6, Script: true}, {ID: "hands", Title: "Hands", Points: 6}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 
 	"quorumlab/lab/recording"
@@ -45,9 +46,17 @@ func NewRoomIn(t *testing.T, dir string, judge grading.Judge, prepare ...func(*s
 	h := httptest.NewServer(app)
 	ctx, end := context.WithCancel(t.Context())
 	ended := make(chan struct{})
-	go func() { judging.Run(ctx); close(ended) }()
+	go func() { CollectAndGrade(ctx, judging); close(ended) }()
 	t.Cleanup(func() { h.Close(); end(); <-ended })
 	return &Room{t, h.URL, s}
+}
+
+// CollectAndGrade does a server's background grading until ctx ends. It returns only when the store is no longer in use.
+func CollectAndGrade(ctx context.Context, judging *grading.Judging) {
+	var collecting sync.WaitGroup
+	collecting.Go(func() { judging.Collect(ctx) })
+	judging.Grade(ctx)
+	collecting.Wait()
 }
 
 // Application returns a whole server without the static site, and its grader, which is not running.

@@ -41,11 +41,6 @@ func (s *Store) SetReadmitted(ctx context.Context, w *workshop.Workshop, id stri
 	})
 }
 
-// Delete permanently erases a person and everything that they did.
-func (s *Store) Delete(ctx context.Context, workshopID, learner string) error {
-	return s.ErasePerson(ctx, &workshop.Workshop{ID: workshopID}, learner, "A person was erased permanently")
-}
-
 // ErasePerson adds why, which must not identify the person, to the history.
 func (s *Store) ErasePerson(ctx context.Context, w *workshop.Workshop, id, why string) error {
 	return s.eraseRows(ctx, w.ID, func(tx *sql.Tx) error {

@@ -9,15 +9,6 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// Board returns the whole board of a workshop's exercises.
-func (s *Store) Board(ctx context.Context, w *workshop.Workshop) (*workshop.Board, error) {
-	b, err := s.BoardOutline(ctx, w)
-	if err != nil {
-		return nil, err
-	}
-	return b, s.FillSeats(ctx, b, b.Seats)
-}
-
 // BoardOutline returns the board without cells. It reads at most one run per person, so its cost does
 // not grow during a course.
 func (s *Store) BoardOutline(ctx context.Context, w *workshop.Workshop) (_ *workshop.Board, err error) {

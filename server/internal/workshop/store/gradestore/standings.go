@@ -40,18 +40,6 @@ func (s *Store) EmptyGradebook(ctx context.Context, w *workshop.Workshop) (*work
 	return workshop.NewGradebook(w, editions, nil, nil), nil
 }
 
-// Standings returns results by learner and exercise, for one learner or, if learner is empty, for all.
-// It omits exercises without any work.
-func (s *Store) Standings(
-	ctx context.Context, w *workshop.Workshop, learner string,
-) (map[string]map[string]*workshop.Standing, error) {
-	people, err := records.LoadPeople(ctx, s.db.Read, "workshop = ?1 AND deleted = 0 AND (?2 = '' OR ?2 IN (id, merged))", w.ID, learner)
-	if err != nil {
-		return nil, err
-	}
-	return s.StandingsOf(ctx, w, people...)
-}
-
 // StandingsOf calculates results from the stored runs and the current settings. Grades are never stored.
 func (s *Store) StandingsOf(
 	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,

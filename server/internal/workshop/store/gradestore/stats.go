@@ -10,15 +10,6 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// Stats is [Store.Outcomes] without the steps.
-func (s *Store) Stats(ctx context.Context, book *workshop.Gradebook) (stats []*workshop.Stat, err error) {
-	outcomes, err := s.Outcomes(ctx, book)
-	for _, o := range outcomes {
-		stats = append(stats, &o.Stat)
-	}
-	return stats, err
-}
-
 // Outcomes looks at all exercises of a gradebook.
 func (s *Store) Outcomes(ctx context.Context, book *workshop.Gradebook) ([]*workshop.Outcome, error) {
 	works, _, err := s.work.Works(ctx, book.ID)

@@ -12,12 +12,8 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// Join adds a person to a workshop or claims their roster entry, and returns their personal link's secret.
-func (s *Store) Join(ctx context.Context, w *workshop.Workshop, name string) (l *workshop.Learner, word string, err error) {
-	return s.JoinWith(ctx, w, workshop.JoinRequest{Name: name, SomeoneElse: true})
-}
-
-// JoinWith is [Store.Join], but can ask about a similar name, and tell namesakes apart by their roster IDs.
+// JoinWith adds a person to a workshop or claims their roster entry, and returns their personal link's secret. It can
+// ask about a similar name, and tell namesakes apart by their roster IDs.
 func (s *Store) JoinWith(
 	ctx context.Context, w *workshop.Workshop, request workshop.JoinRequest,
 ) (l *workshop.Learner, word string, err error) {

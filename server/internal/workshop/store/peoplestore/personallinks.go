@@ -39,12 +39,8 @@ func (s *Store) addLink(tx *sql.Tx, entry string) (string, error) {
 	return word, err
 }
 
-// NewLink replaces all personal links of a person, and signs them out everywhere.
-func (s *Store) NewLink(ctx context.Context, workshopID, learner string) (word string, err error) {
-	return s.ReplaceLinks(ctx, &workshop.Workshop{ID: workshopID}, learner)
-}
-
-// ReplaceLinks is [Store.NewLink], and attributes the change to the staff member who loaded w.
+// ReplaceLinks replaces all personal links of a person, and signs them out everywhere. It attributes the change to the
+// staff member who loaded w.
 func (s *Store) ReplaceLinks(ctx context.Context, w *workshop.Workshop, learner string) (string, error) {
 	word, hash := workshop.NewSecret()
 	return word, s.records.ChangePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {

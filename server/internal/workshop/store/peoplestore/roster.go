@@ -14,12 +14,6 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// Plan returns what importing a roster would change.
-func (s *Store) Plan(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) (*sheet.Plan, error) {
-	plan, _, err := planImport(ctx, s.db.Read, w, roster)
-	return plan, err
-}
-
 // planImport also returns the deleted and merged people on the roster, whom an import does not add again.
 func planImport(ctx context.Context, db sqldb.Querier, w *workshop.Workshop, roster *sheet.Roster) (*sheet.Plan, []string, error) {
 	people, err := records.SortedByName(records.LoadPeople(ctx, db, "workshop = ? AND trial = 0", w.ID))
@@ -33,12 +27,8 @@ func planImport(ctx context.Context, db sqldb.Querier, w *workshop.Workshop, ros
 	return plan, append(skipped, workshop.MatchCourseMembers(plan, members)...), err
 }
 
-// Import applies a plan. It never removes a person or a stored identifier.
-func (s *Store) Import(ctx context.Context, w *workshop.Workshop, plan *sheet.Plan) error {
-	return s.records.ChangeByStaff(ctx, w.ID, func(tx *sql.Tx) error { return s.applyImport(ctx, tx, w, plan) })
-}
-
-// ImportRoster plans and imports in one transaction, so that submitting a form twice adds nobody twice.
+// ImportRoster plans and imports in one transaction, so that submitting a form twice adds nobody twice. It never
+// removes a person or a stored identifier.
 func (s *Store) ImportRoster(ctx context.Context, w *workshop.Workshop, roster *sheet.Roster) error {
 	return s.records.ChangeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
 		plan, _, err := planImport(ctx, tx, w, roster)
@@ -97,7 +87,7 @@ func (s *Store) applyImport(ctx context.Context, tx *sql.Tx, w *workshop.Worksho
 	return s.records.RecordChange(tx, w, what)
 }
 
-// PreviewImport is [Store.Plan], and also names the deleted and merged people whom the import skips.
+// PreviewImport returns what importing a roster would change, and names the deleted and merged people whom it skips.
 func (s *Store) PreviewImport(
 	ctx context.Context, w *workshop.Workshop, roster *sheet.Roster,
 ) (*sheet.Plan, []string, error) {

@@ -73,19 +73,6 @@ func (s *Store) NextReadyOf(ctx context.Context, learner string) (*QueuedRun, er
 	return s.nextRunOf(ctx, s.db.Read, learner)
 }
 
-// Next returns the first waiting run that is not skipped, with its text, or [workshop.ErrNone]. It includes postponed
-// runs.
-func (s *Store) Next(
-	ctx context.Context, skip func(id, learner string) bool,
-) (one *workshop.Submission, text []byte, err error) {
-	run, err := nextRun(ctx, s.db.Read, skip, "TRUE")
-	if err != nil {
-		return nil, nil, err
-	}
-	text, err = s.SubmissionText(ctx, run.ID)
-	return &run.Submission, text, err
-}
-
 // SubmissionText returns the recording or script of a submission. It does not check who may read it.
 func (s *Store) SubmissionText(ctx context.Context, id string) ([]byte, error) {
 	var packed []byte
@@ -93,12 +80,6 @@ func (s *Store) SubmissionText(ctx context.Context, id string) ([]byte, error) {
 		return nil, sqldb.TranslateNoRows(err)
 	}
 	return workshop.Decompress(packed)
-}
-
-// Judged stores the result of a run, unless it already has one.
-func (s *Store) Judged(ctx context.Context, one *workshop.Submission) error {
-	_, err := s.RecordResult(ctx, one)
-	return err
 }
 
 // RecordResult stores the result of a run. It reports false if the run already has one, which then stays.

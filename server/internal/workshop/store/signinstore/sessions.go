@@ -72,20 +72,6 @@ func (s *Store) Identify(ctx context.Context, of Session, wanted string) (worksh
 	return who, nil
 }
 
-// Who returns the owner of a cookie, as a learner in the workshop that they joined last.
-func (s *Store) Who(ctx context.Context, cookie string) (who workshop.Person, err error) {
-	found, err := s.loadSession(ctx, cookie)
-	if err != nil {
-		return who, err
-	}
-	return s.Identify(ctx, found, "")
-}
-
-// Begin starts a session and returns its cookie.
-func (s *Store) Begin(ctx context.Context, who workshop.Person) (cookie string, life time.Duration, err error) {
-	return s.RenewSession(ctx, Session{}, who)
-}
-
 // RenewSession adds an identity to a session under a new cookie. The old cookie gains nothing, which
 // prevents session fixation.
 func (s *Store) RenewSession(ctx context.Context, old Session, who workshop.Person) (string, time.Duration, error) {

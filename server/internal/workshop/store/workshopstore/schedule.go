@@ -43,11 +43,6 @@ func (s *Store) Archive(ctx context.Context, w *workshop.Workshop, away bool) er
 	})
 }
 
-// Extend gives a person an extension for the whole workshop. The zero time removes it.
-func (s *Store) Extend(ctx context.Context, w *workshop.Workshop, learner string, until time.Time) error {
-	return s.ExtendSection(ctx, w, learner, "", until)
-}
-
 // ExtendSection gives a person an extension for a section, or for the whole workshop if section is "". The zero time
 // removes it.
 func (s *Store) ExtendSection(ctx context.Context, w *workshop.Workshop, learner, section string, until time.Time) error {

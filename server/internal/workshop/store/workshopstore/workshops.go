@@ -9,20 +9,6 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// NewWorkshop creates a workshop with the lessons, followed by the exercises.
-func (s *Store) NewWorkshop(
-	ctx context.Context, of string, rules workshop.Rules, lab string, lessons []string, tasks []*workshop.Edition,
-) (*workshop.Workshop, error) {
-	w := &workshop.Workshop{Rules: rules, Instructor: of, Lab: lab}
-	for _, id := range lessons {
-		w.Items = append(w.Items, &workshop.Item{Kind: workshop.LessonItem, ID: id})
-	}
-	for _, e := range tasks {
-		w.Items = append(w.Items, workshop.ItemOf(e, lab))
-	}
-	return s.CreateWorkshop(ctx, w)
-}
-
 // CreateWorkshop stores a draft with its sections and items under a new ID and code.
 func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*workshop.Workshop, error) {
 	if err := w.Check(); err != nil {

@@ -26,11 +26,6 @@ func (s *Store) WorksWhere(ctx context.Context, db sqldb.Querier, where string, 
 	return sqldb.SelectAll(ctx, db, workFields, "SELECT "+workColumns+" FROM works WHERE "+where, args...)
 }
 
-// Work returns the run of an exercise that a person worked on last, outside exam attempts.
-func (s *Store) Work(ctx context.Context, learner, exercise string) (*workshop.Work, *recording.Recording, error) {
-	return s.LastWork(ctx, learner, exercise, "")
-}
-
 // LastWork returns the run of an item that a person typed in last, within an exam attempt or, for "", outside one.
 func (s *Store) LastWork(ctx context.Context, learner, key, attempt string) (*workshop.Work, *recording.Recording, error) {
 	work, err := sqldb.First(s.WorksWhere(ctx, s.db.Read, "learner IN "+sqldb.PersonEntries+

@@ -25,18 +25,6 @@ func (s *Store) RunFigures(ctx context.Context, submission string) (seconds floa
 	return of.Seconds, of.Commands, err
 }
 
-// Submit stores a run for grading. Submitting the same run again returns the same submission.
-func (s *Store) Submit(
-	ctx context.Context, learner, exercise string, text []byte, deeds string,
-) (*workshop.Submission, error) {
-	run, err := workshop.NewRawUpload(learner, exercise, text)
-	if err != nil {
-		return nil, err
-	}
-	run.Deeds = deeds
-	return s.SubmitUpload(ctx, run)
-}
-
 // SubmitUpload stores a run for grading, whatever the deadlines. Repeating it returns the same submission.
 func (s *Store) SubmitUpload(ctx context.Context, run *workshop.Upload) (one *workshop.Submission, err error) {
 	err = s.db.TransactIfReady(ctx, sqldb.LockLearner(run.Learner), func(tx *sql.Tx) error {

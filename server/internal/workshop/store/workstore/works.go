@@ -16,12 +16,6 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// Hear stores the new inputs of a run outside exam attempts, and returns how many inputs the run now has. Repeating
-// it changes nothing.
-func (s *Store) Hear(ctx context.Context, learner, exercise, device string, news *workshop.News) (have int, err error) {
-	return s.AppendInputs(ctx, learner, exercise, device, "", news)
-}
-
 // AppendInputs stores the new inputs of a run, and returns how many inputs the run now has. Repeating it changes
 // nothing. attempt is the exam attempt that a new run belongs to, or "".
 func (s *Store) AppendInputs(
