@@ -181,7 +181,7 @@ test-release: test-build  ## Test the release tool, which is a module of its own
 test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL server
 	export QUORUMLAB_TEST_DATABASE=postgres GOTEST_REPEAT='QUORUMLAB_TEST_DATABASE=postgres '; \
 	$(GO_TEST) -skip 'TestRandom(Terms|SealedExams)_slow' \
-	  ./server/internal/workshop/web ./server/class ./server/internal/workshop/...
+	  ./server/internal/workshop/web ./server/internal/workshop/...
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
 # Kubernetes' storage tests link 400 packages and run few of them, so those are not optimized. They still take minutes

@@ -29,7 +29,10 @@ import (
 var tree = map[string]string{
 	"content/one/lesson.md": "---\ntitle: One\norder: 1\nminutes: 2\nsummary: First.\n---\n\n## Part\n\n[The lab](/lab/), [here](#part)\n\n```sh\nls\n```\n",
 	"static/src/page/strings/templates.json": `{"site.title": "Quorum Lab", "home.description": "Home", "lab.title": "The lab", "lab.description": "A lab",
-		"class.title": "c", "class.description": "c", "missing.title": "None", "missing.description": "None", "licences.title": "Licenses", "licences.description": "All of them"}`,
+		"class.title": "c", "class.description": "c", "missing.title": "None", "missing.description": "None", "licences.title": "Licenses", "licences.description": "All of them",
+		"catalog.title": "Exercises", "catalog.description": "c", "finish.description": "f", "intro.title": "i", "intro.description": "i",
+		"live.title": "l", "live.description": "l", "oncall.title": "On call", "oncall.description": "o", "oncall.keywords": "o",
+		"quiz.title": "q", "quiz.description": "q", "review.title": "r", "review.description": "r"}`,
 	"static/templates/layout.html": `{{define "top"}}<!doctype html><title>{{.Title}}</title><script src="{{asset "page/first.ts"}}"></script>` +
 		`<link rel="stylesheet" href="{{asset "css/site.css"}}">{{end}}` +
 		`{{define "config"}}{{with .Config}}<script type="application/json" id="lab-config">{{.}}</script>{{end}}{{end}}`,
@@ -44,6 +47,15 @@ var tree = map[string]string{
 	"content/tracks.yaml":                 "",
 	"static/templates/class.html":         `{{template "top" .}}`,
 	"static/templates/reference.html":     `{{template "top" .}}`,
+	"static/templates/catalog.html":       `{{template "top" .}}`,
+	"static/templates/finish.html":        `{{template "top" .}}`,
+	"static/templates/intro.html":         `{{template "top" .}}`,
+	"static/templates/layouts.html":       `{{template "top" .}}`,
+	"static/templates/live.html":          `{{template "top" .}}`,
+	"static/templates/oncall.html":        `{{template "top" .}}`,
+	"static/templates/review.html":        `{{template "top" .}}`,
+	"static/templates/scorm.html":         `{{template "top" .}}`,
+	"static/templates/exercise.html":      `{{template "top" .}}{{.Task.Task}}{{template "config" .}}`,
 	"static/src/offline/worker.ts":        "self.addEventListener('install', () => {});",
 	"static/src/page/first.ts":            "document.documentElement.dataset.first = `yes`;",
 	"static/src/page/main.ts":             "import { two } from './two.ts'; console.log(two as number);",

@@ -10,7 +10,7 @@ type limits struct{ histories, exerciseSeeds, attempts, jobs int }
 
 // concurrentPackages have goroutines that share state, and run with the race detector.
 var concurrentPackages = []string{
-	"./server/internal/workshop/...", "./server", "./server/class", "./server/dev", "./server/host", "./server/judge",
+	"./server/internal/workshop/...", "./server", "./server/dev", "./server/host", "./server/judge",
 	"./server/turns", "./server/internal/checkpoint", "./server/internal/live", "./server/internal/lti/...",
 	"./server/internal/metrics", "./server/internal/nodehost", "./server/internal/replayloop",
 }
@@ -47,11 +47,11 @@ func checks(l limits) []check {
 		{"status", 0, "PROVE={seed} node static/test/run.mjs node status"},
 		{"diagram", 0, browser + "diagram"},
 		{"node", 1, "PROVE=1 node static/test/run.mjs node releases prelude"},
-		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/class ./server/internal/workshop/web"},
+		{"tampering", 0, "TAMPERED=20 " + proving + "-run Tampered ./server/internal/workshop/processtest ./server/internal/workshop/web"},
 		{"terms-postgres", 0, "QUORUMLAB_TEST_DATABASE=postgres " + proving +
 			"-run 'TestRandomTerms|TestRandomSealedExams' ./server/internal/workshop/web"},
 		{"courses", 1, proving + "-run Resaved ./server/internal/course ./server/site/build"},
-		{"crashes", 5, "KILLS=10 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/class"},
+		{"crashes", 5, "KILLS=10 " + goTest + "-run TestNothingAcknowledgedIsLost ./server/internal/workshop/processtest"},
 		{"fuzz", 4, "go test ./lab/snapfile -run '^$' -fuzz FuzzRead -fuzztime 30s"},
 		{"fuzz-archives", 4, "go test ./internal/unpack -run '^$' -fuzz FuzzExtract -fuzztime 30s -fuzzminimizetime 10x"},
 		{"fuzz-backups", 4, "PROVE={seed} go test ./internal/dbcheck -fuzz FuzzCheck -fuzztime 30s -fuzzminimizetime 10x"},

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/test/compat"
 	"quorumlab/server/internal/workshop/store"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -29,7 +28,7 @@ func checkWorkshopsOf13b49b9a(t *testing.T, s *store.Store) {
 	site := serveSample(t, s)
 	expectExport := func(file, got string) {
 		t.Helper()
-		if err := compat.Compare(file[strings.LastIndex(file, ".")+1:], ReadFile(t, sampleOf13b49b9a, file), got); err != nil {
+		if err := compareExport(file, ReadFile(t, sampleOf13b49b9a, file), got); err != nil {
 			t.Errorf("%s: %v", file, err)
 		}
 	}

@@ -3,14 +3,12 @@ package upgradetest
 import (
 	"encoding/json"
 	"net/url"
-	"path"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/internal/test/compat"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/verifier"
@@ -47,7 +45,7 @@ func onBothSamples(t *testing.T, test func(t *testing.T, s *store.Store, owner *
 
 func expectExportOf41589f08(t *testing.T, file, got string) {
 	t.Helper()
-	if err := compat.Compare(path.Ext(file)[1:], ReadFile(t, sampleOf41589f08, file), got); err != nil {
+	if err := compareExport(file, ReadFile(t, sampleOf41589f08, file), got); err != nil {
 		t.Errorf("%s: %v", file, err)
 	}
 }
@@ -91,7 +89,7 @@ func TestCorrectionsOf41589f08CanBeUndone(t *testing.T) {
 		}
 		// Delta began after the fix, and a run of an undone version keeps its result.
 		want := strings.Replace(ReadFile(t, sampleOf41589f08, "grades.uncorrected.csv"), "Delta,,,,0,", "Delta,,4,,4,", 1)
-		NoError(t, compat.Compare("csv", want, owner.expect(correctedPath+"/grades.csv")))
+		NoError(t, compareExport("grades.csv", want, owner.expect(correctedPath+"/grades.csv")))
 	})
 }
 

@@ -3,12 +3,10 @@ package upgradetest
 import (
 	"html"
 	"net/http"
-	"path"
 	"regexp"
 	"strings"
 	"testing"
 
-	"quorumlab/internal/test/compat"
 	"quorumlab/server/internal/edition"
 	"quorumlab/server/internal/workshop/store"
 	. "quorumlab/server/internal/workshop/workshoptest"
@@ -29,7 +27,7 @@ func checkWorkshopOfE017a490(t *testing.T, s *store.Store) {
 	site := serveSample(t, s)
 	expectExport := func(file, got string) {
 		t.Helper()
-		if err := compat.Compare(path.Ext(file)[1:], ReadFile(t, sampleOfE017a490, file), got); err != nil {
+		if err := compareExport(file, ReadFile(t, sampleOfE017a490, file), got); err != nil {
 			t.Errorf("%s: %v", file, err)
 		}
 	}
