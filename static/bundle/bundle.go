@@ -11,7 +11,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// Node bundles entry files for Node 20 into a directory, one .js for each;
+// Node bundles entry files for Node into a directory, one .js for each;
 // packages named external are left to be found in node_modules.
 func Node(outDir string, entries []string, external ...string) error {
 	_, err := build(api.BuildOptions{
@@ -44,7 +44,7 @@ func Browser(entry string) ([]byte, error) {
 	return files[0].Contents, nil
 }
 
-// NodeScript bundles one entry file into a minified CommonJS script for Node 20.
+// NodeScript bundles one entry file into a minified CommonJS script for Node.
 func NodeScript(entry string) (string, error) {
 	files, err := build(api.BuildOptions{
 		EntryPoints: []string{entry}, Platform: api.PlatformNode, Target: api.ES2023, Format: api.FormatCommonJS,

@@ -8,7 +8,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-const VERSION = "12.8.2";
+const VERSION = "13.9.1";
 const LEAST = 0.95;
 const RUNS = 5;
 const pages = { lesson: "/lessons/leader-and-followers/", home: "/", lab: "/lab/", reference: "/reference/etcdctl/" };

@@ -8,29 +8,28 @@ import { findChromium, findHeadlessShell } from "./find-chromium.mjs";
 
 const { PATH } = process.env;
 const json = (file: string) => JSON.parse(readFileSync(file, "utf8"));
-const minorOf = (range: string) => Number(/(?:>= ?|\^)20\.(\d+)/.exec(range)?.[1] ?? 0);
 
-test("the minimum Node version is the highest that a locked package needs", () => {
-  const ranges = ["static", "server/worker"].flatMap((directory) => {
-    const { "": _own, ...packages } = json(`${directory}/package-lock.json`).packages;
-    return Object.values<{ engines?: { node?: string } }>(packages).map(({ engines }) => engines?.node ?? "");
-  });
-  assert.deepEqual(
-    ranges.filter((range) => Number(/^>= ?(\d+)/.exec(range)?.[1]) > 20),
-    [],
-  );
-  assert.equal(json("static/package.json").engines.node, `>=20.${Math.max(...ranges.map(minorOf))}`);
+test("both packages require Node 26, and no locked package needs a later version", () => {
+  for (const directory of ["static", "server/worker"]) {
+    const { "": own, ...packages } = json(`${directory}/package-lock.json`).packages;
+    assert.deepEqual([json(`${directory}/package.json`).engines.node, own.engines.node], [">=26", ">=26"], directory);
+    for (const [name, { engines }] of Object.entries<{ engines?: { node?: string } }>(packages)) {
+      // Only the last alternative of a range, such as "^22.13 || >=24", is open-ended.
+      const least = />= ?v?(\d+(\.\d+)?)[^|]*$/.exec(engines?.node ?? "")?.[1] ?? 0;
+      assert.ok(Number(least) <= 26, `${name} needs Node ${engines?.node}`);
+    }
+  }
 });
 
 test("an old Node is refused in one sentence", (t) => {
   const directory = mkdtempSync(join(tmpdir(), "node-"));
   t.after(() => rmSync(directory, { recursive: true }));
-  const versions = { "v18.20.8": 1, "v20.9.0": 1, "v20.18.3": 1, "v20.19.0": 0, "v22.1.0": 0, "v100.0.0": 0 };
+  const versions = { "v8.17.0": 1, "v20.19.0": 1, "v25.9.0": 1, "v26.0.0": 0, "v27.1.0": 0, "v100.0.0": 0 };
   for (const [version, expected] of Object.entries(versions)) {
     writeFileSync(join(directory, "node"), `#!/bin/sh\necho ${version}\n`, { mode: 0o755 });
     const { status, stderr } = spawnSync(".ci/check-node", { env: { PATH: directory + delimiter + PATH } });
     assert.equal(status, expected, version);
-    assert.equal(String(stderr).includes(`20.19 or later with npm, but this is ${version}.`), expected === 1, version);
+    assert.equal(String(stderr).includes(`26 or later with npm, but this is ${version}.`), expected === 1, version);
   }
 });
 

@@ -43,7 +43,7 @@ function open(atSecond: number | null) {
     say({ type: "status", phase, tick, now, speed: 0, actual: 0, behind: false, ahead: 0, memoryBytes: 0 });
   };
   const wait = (seconds: number): void => {
-    for (const end = clockMs + seconds * 1000; clockMs < end; ) {
+    for (const end = clockMs + seconds * 1000; clockMs < end;) {
       clockMs += 250;
       frame(clockMs);
     }

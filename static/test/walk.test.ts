@@ -57,7 +57,7 @@ class Run {
   }
 
   private untilPrompt(): void {
-    for (let prompted = false; !prompted; ) {
+    for (let prompted = false; !prompted;) {
       this.host.tick();
       for (const line of new TextDecoder().decode(this.host.drain()).split("\n").filter(Boolean)) {
         const event = JSON.parse(line) as Event;

@@ -2,15 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { register } from "node:module";
+import { registerHooks } from "node:module";
 import { test } from "node:test";
 
-const asModule = (source) => `data:text/javascript,${encodeURIComponent(source)}`;
-const program = asModule(`export default { fetch: () => new Response("Go has started") };`);
-register(
-  asModule(`export const resolve = (name, context, next) =>
-    name.endsWith("dist/worker/worker.mjs") ? { url: ${JSON.stringify(program)}, shortCircuit: true } : next(name);`),
-);
+const source = `export default { fetch: () => new Response("Go has started") };`;
+const program = { url: `data:text/javascript,${encodeURIComponent(source)}`, shortCircuit: true };
+registerHooks({ resolve: (name, _context, next) => (name.endsWith("dist/worker/worker.mjs") ? program : next(name)) });
 const { default: worker } = await import("../entry.mjs");
 
 async function answer(method, path, siteStatus = 200) {

@@ -112,7 +112,7 @@ class Simulation {
 /** Exits when the parent closes the pipe. */
 function read(length: number) {
   const bytes = Buffer.alloc(length);
-  for (let at = 0; at < length; ) {
+  for (let at = 0; at < length;) {
     at += readSync(0, bytes, at, length - at, null) || process.exit(0);
   }
   return bytes;

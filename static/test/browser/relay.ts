@@ -66,7 +66,7 @@ async function relayInWorkers(url: string, text: string, cuts: number[], minTick
       send({ type: "start", lab, recording, untilTick, hashed: true });
     });
     send({ type: "visibility", hidden: true });
-    for (const end = Date.now() + 60_000; i < cuts.length && !(await isStored(untilTick)) && Date.now() < end; ) {
+    for (const end = Date.now() + 60_000; i < cuts.length && !(await isStored(untilTick)) && Date.now() < end;) {
       await new Promise((later) => setTimeout(later, 200));
     }
     worker.terminate();

@@ -19,7 +19,7 @@ function follow({ run }: Question, seed: number) {
   const host = new Host(realLab().module, { members: scenario.members }, seed, false);
   const exitAtPrompt = (): number => {
     let code = 0;
-    for (const limit = host.ticks + 30 * TICKS_PER_SECOND; host.ticks < limit; ) {
+    for (const limit = host.ticks + 30 * TICKS_PER_SECOND; host.ticks < limit;) {
       host.tick();
       const events = decodeEvents(host.drain());
       code = events.findLast((event) => event.type === "exit")?.code ?? code;

@@ -27,7 +27,7 @@ async function increment(endpoint, marker) {
   return result.succeeded || result.responses[0].response_range.count > 0;
 }
 
-for (let done = 0, failures = 0; done < 20; ) {
+for (let done = 0, failures = 0; done < 20;) {
   try {
     done += (await increment(endpoints[failures % endpoints.length], btoa(`/applied/${done}`))) ? 1 : 0;
   } catch {

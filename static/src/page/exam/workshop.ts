@@ -61,7 +61,7 @@ const TERMS_LIFE_MS = 60_000;
 
 /** Asks the server for an attempt, which then arrives in the status. Returns an error message, or "". */
 export async function startAttempt(): Promise<string> {
-  for (let accepted = ""; ; ) {
+  for (let accepted = ""; ;) {
     const exam = (await refreshStatus()).body?.exam;
     if (exam === undefined) {
       return strings.examUnreachable;

@@ -19,7 +19,7 @@ export function outlineOf(past: readonly Uint8Array[]): Uint8Array {
 
 function withoutTraffic(lines: Uint8Array): Uint8Array {
   const kept: Uint8Array[] = [];
-  for (let start = 0; start < lines.length; ) {
+  for (let start = 0; start < lines.length;) {
     const end = lines.indexOf(NEWLINE, start) + 1 || lines.length;
     if (!isTraffic(lines, lines.indexOf(COMMA, start))) {
       kept.push(lines.subarray(start, end));
@@ -46,7 +46,7 @@ function isTraffic(lines: Uint8Array, at: number): boolean {
 export function batchesOf(past: readonly Uint8Array[]): Uint8Array[] {
   const batches: Uint8Array[] = [];
   for (const part of past) {
-    for (let start = 0; start < part.length; ) {
+    for (let start = 0; start < part.length;) {
       const end = part.indexOf(NEWLINE, start + BATCH_BYTES) + 1 || part.length;
       batches.push(part.subarray(start, end));
       start = end;
