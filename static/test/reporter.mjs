@@ -24,7 +24,7 @@ export default async function* report(events) {
     if (type === "test:start" && data.nesting === 0) {
       described = isTestFile(data.name) ? data.name : "";
     }
-    if ((type !== "test:pass" && type !== "test:fail") || `${data.skip}`.includes("does not match pattern")) {
+    if (type !== "test:pass" && type !== "test:fail") {
       continue;
     }
     const file = described || (sources[data.name] ?? sources[data.file] ?? "");

@@ -5,7 +5,7 @@
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { after, describe, test } from "node:test";
+import { describe } from "node:test";
 import { closeBrowsers } from "../chromium.ts";
 
 /** Ends a file that waits for something without a timeout. */
@@ -14,19 +14,23 @@ const FILE_TIMEOUT_MS = 15 * 60_000;
 /** `claims` is an empty directory that the processes share. */
 export async function runFiles(files: [path: string, load: () => Promise<unknown>][], claims: string): Promise<void> {
   process.once("SIGINT", () => process.exit(130)); // unlike the signal, this makes Playwright kill its browsers
-  for (const [i, [path, load]] of files.entries()) {
-    if (mkdirSync(join(claims, String(i)), { recursive: true }) !== undefined) {
-      await runFile(path, load);
+  if (process.execArgv.some((flag) => flag.startsWith("--test-name-pattern"))) {
+    // Node waits for the tests of a suite only if that is declared before the first one runs. It would discard any
+    // later suite as having no match. run.mjs starts only one process for a pattern, so there is nothing to claim.
+    await Promise.all(files.map(([path, load]) => runFile(path, load)));
+  } else {
+    for (const [i, [path, load]] of files.entries()) {
+      if (mkdirSync(join(claims, String(i)), { recursive: true }) !== undefined) {
+        await runFile(path, load);
+      }
     }
   }
   await closeBrowsers();
 }
 
+/** Resolves when the file's tests have ended, whether they pass or not. */
 function runFile(path: string, load: () => Promise<unknown>): Promise<void> {
-  return new Promise((ended) => {
-    void describe(path, { timeout: FILE_TIMEOUT_MS }, async () => {
-      await load().catch((error: unknown) => void test("the file loads", () => Promise.reject(error)));
-      after(() => ended());
-    });
+  return describe(path, { timeout: FILE_TIMEOUT_MS }, async () => {
+    await load();
   });
 }
