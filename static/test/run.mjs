@@ -22,7 +22,7 @@
 // for the browser), QUORUMLAB_LAB (lab.wasm), QUORUMLAB_BIN and QUORUMLAB_CHROMIUM.
 
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { parseArgs } from "node:util";
@@ -32,21 +32,8 @@ const root = resolve(import.meta.dirname, "../..");
 const binary = join(root, "dist/quorumlab");
 const lab = join(root, "dist/lab.wasm");
 
-/** find lists the files below a folder whose names end so, in order. */
-function find(folder, ending, deep) {
-  if (!existsSync(folder)) {
-    return [];
-  }
-  return readdirSync(folder, { withFileTypes: true })
-    .flatMap((entry) => {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) {
-        return deep ? find(path, ending, deep) : [];
-      }
-      return entry.name.endsWith(ending) ? [path] : [];
-    })
-    .sort();
-}
+/** Returns the absolute paths of the files that match the patterns, in order. */
+const find = (...patterns) => globSync(patterns, { cwd: root }).map((path) => join(root, path)).sort();
 
 /** bundle makes one .mjs of each entry and gives their paths. */
 function bundle(entries, out) {
@@ -179,7 +166,7 @@ function browserScript(files) {
 }
 
 async function browser(names) {
-  const all = find(join(root, "static/test/browser"), ".test.ts", true);
+  const all = find("static/test/browser/**/*.test.ts");
   const files = select(all, names, (file) => basename(dirname(file)) === "quick");
   if (findChromium() === undefined) {
     console.error(`${process.env.CI ? "FAIL" : "SKIP"} browser tests: ${NO_CHROMIUM}`);
@@ -200,10 +187,7 @@ async function browser(names) {
 }
 
 function node(names) {
-  const all = [
-    ...["static/test", "static/test/slow"].flatMap((folder) => find(join(root, folder), ".test.ts", false)),
-    ...find(join(root, "static/src"), ".test.ts", true),
-  ];
+  const all = find("static/test/{,slow/}*.test.ts", "static/src/**/*.test.ts");
   const files = select(all, names, (file) => basename(dirname(file)) !== "slow");
   const directory = scratchDirectory();
   const bundles = bundle(files, directory);
