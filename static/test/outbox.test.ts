@@ -87,7 +87,7 @@ test("the first answer in an assigned lesson waits for the server, and does not 
   ]);
 });
 
-test("an answer that an older server refuses is dropped", async () => {
+test("an answer to a lesson that is no longer assigned is dropped", async () => {
   serve(() => failure(404));
   assignElections();
   reportAnswer("elections.q1", false, 2);

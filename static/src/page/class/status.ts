@@ -41,7 +41,7 @@ export interface ExamStatus {
   readonly attempt?: Attempt;
 }
 
-/** The latest attempt. Servers of earlier releases omit the optional fields. */
+/** The latest attempt. A status that an earlier release stored lacks the optional fields. */
 export interface Attempt {
   readonly id: string;
   readonly elapsedMs: number;

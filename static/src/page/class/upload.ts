@@ -65,9 +65,9 @@ export function deliver(upload: Upload): Promise<Reply<unknown>> {
       return request(kind, body, learner).then((reply) =>
         reply.error?.code === "not-found" ? { status: 200, body: {}, error: null } : reply,
       );
-    case "answers": // not graded, so one that an older server or a changed lesson refuses is dropped
+    case "answers": // not graded, so one whose lesson or question is gone is dropped
       return request(`${kind}/${key}`, body, learner).then((reply) =>
-        [404, 405, 422].includes(reply.status) ? { status: 200, body: {}, error: null } : reply,
+        [404, 422].includes(reply.status) ? { status: 200, body: {}, error: null } : reply,
       );
     default:
       return request(`${kind}/${key}`, body, learner);
