@@ -108,9 +108,34 @@ func TestUpSavesTheSessionIfNodeIsKilled_slow(t *testing.T) {
 	}
 }
 
+func TestOldNodeIsRefused(t *testing.T) {
+	needSite(t)
+	replaceNode(t, "echo v24.11.0")
+	t.Setenv("QUORUMLAB_DATABASE", "")
+	want := "--engine node: install Node.js 26 or later: " + filepath.Join(os.Getenv("PATH"), "node") + " is v24.11.0"
+	// Each command has a second error, so that it also ends if it accepts this Node.js.
+	for _, line := range []string{"serve --engine node --no-grading", "grader --engine node", "up --engine node"} {
+		if _, _, err := quorumlab(t, "", strings.Fields(line)...); err == nil || err.Error() != want {
+			t.Errorf("%s: got %v, want %s", line, err, want)
+		}
+	}
+}
+
+func TestUpDoesNotChooseAnOldNode_slow(t *testing.T) {
+	needSite(t)
+	started := filepath.Join(t.TempDir(), "started")
+	replaceNode(t, fmt.Sprintf(`[ "$1" = --version ] && echo v24.11.0 && exit; : > %q`, started))
+	if _, errs, err := quorumlab(t, "", "up", "--members", "1", "--", "/bin/sh", "-c", ":"); err != nil {
+		t.Errorf("up did not fall back to wazero: %v\n%s", err, errs)
+	}
+	if _, err := os.Stat(started); err == nil {
+		t.Error("up gave the lab to Node.js 24")
+	}
+}
+
 func TestUpWithoutAWorkingNode_slow(t *testing.T) {
 	needSite(t)
-	replaceNode(t, "echo 'bad option' >&2; exit 9")
+	replaceNode(t, `[ "$1" = --version ] && echo v26.0.0 && exit; echo 'bad option' >&2; exit 9`)
 	if _, errs, err := quorumlab(t, "", "up", "--members", "1", "--", "/bin/sh", "-c", ":"); err != nil ||
 		!strings.HasPrefix(errs, "The cluster is ready") {
 		t.Errorf("up did not fall back quietly: %v\n%s", err, errs)

@@ -5,7 +5,6 @@ package nodehost
 import (
 	"context"
 	"fmt"
-	"os/exec"
 	"slices"
 	"sync"
 
@@ -36,11 +35,11 @@ type Engine struct {
 	closed bool
 }
 
-// New finds node on PATH. It starts no process.
+// New finds node on PATH and checks its version. It leaves no process running.
 func New(config Config) (*Engine, error) {
-	node, err := exec.LookPath("node")
+	node, err := findNode()
 	if err != nil {
-		return nil, fmt.Errorf("install Node.js 20 or later: %w", err)
+		return nil, fmt.Errorf("install Node.js %d or later: %w", MinVersion, err)
 	}
 	return &Engine{config: config, node: node, tiering: optimizeHotCodeOnly}, nil
 }

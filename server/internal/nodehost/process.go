@@ -24,6 +24,17 @@ const (
 // inherited is what Node.js and its version managers need. The rest of the environment may contain passwords.
 var inherited = []string{"PATH", "HOME", "LD_LIBRARY_PATH", "SYSTEMROOT"}
 
+// environment returns the inherited variables. It is never nil, which would pass on all of them.
+func environment() []string {
+	env := []string{}
+	for _, name := range inherited {
+		if value, set := os.LookupEnv(name); set {
+			env = append(env, name+"="+value)
+		}
+	}
+	return env
+}
+
 // process is a child that has loaded one lab.
 type process struct {
 	lab     string
@@ -56,12 +67,7 @@ func (e *Engine) spawn(ctx context.Context, sha256 string) (*process, error) {
 	cmd := exec.Command(e.node, "--expose-gc", e.tiering,
 		fmt.Sprint("--wasm-max-mem-pages=", e.config.MemoryBytes/wasmPageBytes),
 		"--eval", `new Function("require", process.env.QUORUMLAB_ENGINE)(require)`)
-	cmd.Env = []string{"QUORUMLAB_ENGINE=" + e.config.Script}
-	for _, name := range inherited {
-		if value, set := os.LookupEnv(name); set {
-			cmd.Env = append(cmd.Env, name+"="+value)
-		}
-	}
+	cmd.Env = append(environment(), "QUORUMLAB_ENGINE="+e.config.Script)
 	p := &process{lab: sha256, cmd: cmd}
 	cmd.Stderr, cmd.SysProcAttr, cmd.WaitDelay = &p.stderr, childAttributes(), time.Second
 	in, err := cmd.StdinPipe()

@@ -22,7 +22,7 @@ type upEngine string
 
 func (e *upEngine) register(flags *pflag.FlagSet) {
 	flags.StringVar((*string)(e), "engine", "", "`NAME` of the simulation's engine: wazero is built in, "+
-		"and node is faster but needs Node.js 20 or later (default: node if it works, otherwise wazero)")
+		"and node is faster but needs Node.js 26 or later (default: node if it works, otherwise wazero)")
 }
 
 func (e upEngine) check() error {
