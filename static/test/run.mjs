@@ -136,6 +136,7 @@ const V8_FLAGS = [
 function test(args, { sources = {}, env = {} }) {
   const reporters = ["spec", join(root, "static/test/reporter.mjs")];
   const flags = [
+    "--no-experimental-webstorage", // page code must find only the storage that its test provides
     ...reporters.flatMap((reporter) => [`--test-reporter=${reporter}`, "--test-reporter-destination=stdout"]),
     ...(options.name === undefined ? [] : [`--test-name-pattern=${options.name}`]),
   ];
