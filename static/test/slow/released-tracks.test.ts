@@ -26,6 +26,11 @@ const released = readdirSync("static/test/released").flatMap((release) => {
   return Object.entries(lists).map(([id, steps]) => ({ release, id, steps: steps.split(" ") }));
 });
 
+/** The progress with which a new learner began, in the releases that note what was done before the tracks grew. */
+const BEGAN_WITH: Readonly<Record<string, Progress>> = {
+  "41589f08": { ...nothing, carried: { revision: 1, lessons: {}, exercises: {} } },
+};
+
 const idsOf = (steps: readonly string[], kind: string): string[] =>
   steps.filter((step) => step.startsWith(`${kind}:`)).map((step) => step.slice(kind.length + 1));
 
@@ -68,21 +73,25 @@ function launch(track: Track, steps: readonly string[], core: object) {
   };
 }
 
-test("the releases' tracks are recorded", () => assert.ok(released.length >= 10));
+test("the releases' tracks are recorded", () => assert.ok(released.length >= 14));
 
 for (const { release, id, steps } of released) {
   test(`the track ${id} of release ${release} stays finished`, () => {
     const track = outline.tracks.find((one) => one.id === id) ?? assert.fail("the track is gone");
-    const stored = withDone(nothing, steps);
+    const began = BEGAN_WITH[release] ?? nothing;
+    const stored = withDone(began, steps);
     const newLearner = parseProgress(null);
     assert.ok(isFinished(track, reloaded(stored)));
     assert.ok(isFinished(track, reloaded(withDone(reloaded(stored), ["lesson:health"]))), "after more work");
     assert.ok(isFinished(track, reloaded(merge(newLearner, withCarried(stored)))), "after loading a file");
-    assert.ok(!isFinished(track, reloaded(withDone(nothing, steps.slice(0, -1)))), "without the last step");
+    assert.ok(!isFinished(track, reloaded(withDone(began, steps.slice(0, -1)))), "without the last step");
     const passed = launch(track, steps, { lesson_status: "passed", score: { raw: "100" } });
     assert.deepEqual(passed, { status: "passed", full: true, complete: true, onHome: true });
 
-    if (track.original !== undefined) {
+    const hasAllSteps = track.steps.every(({ lesson, exercise }) =>
+      steps.includes(exercise === undefined ? `lesson:${lesson}` : `exercise:${exercise}`),
+    );
+    if (track.original !== undefined && !hasAllSteps) {
       assert.ok(!isFinished(track, reloaded(withDone(newLearner, steps))), "a new learner skips the new steps");
       const skipped = launch(track, steps, { lesson_status: "incomplete" });
       assert.deepEqual(skipped, { status: "incomplete", full: false, complete: false, onHome: false });
