@@ -1,7 +1,7 @@
 // Lighthouse on a lesson, on the home page and on the sandbox, as a phone with
 // a slow network sees them: `make lighthouse`. Each category must reach 95.
 //
-// Lighthouse is no package of ours: with all it brings it is 185 MB. npx
+// Lighthouse is no package of ours: with all it brings it is about 100 MB. npx
 // fetches this version of it when it is asked for.
 
 import { spawnSync } from "node:child_process";
