@@ -6,11 +6,13 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"quorumlab/internal/shellparse"
 )
 
 // ParseCheck parses a step's check script, and returns the errors for which an exercise with it would not load.
 func ParseCheck(text string) (*syntax.File, error) {
-	script, err := syntax.NewParser().Parse(strings.NewReader(text), "")
+	script, err := shellparse.Parse(text)
 	if err != nil {
 		return nil, fmt.Errorf("shell syntax: %w", err)
 	}

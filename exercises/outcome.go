@@ -2,12 +2,12 @@ package exercises
 
 import (
 	"errors"
-	"strings"
 
 	"go.yaml.in/yaml/v4"
 	"mvdan.cc/sh/v3/syntax"
 
 	"quorumlab/grader"
+	"quorumlab/internal/shellparse"
 )
 
 // version reads the format version. Version 1 is stored as 0, so exercises of earlier releases keep their hashes.
@@ -39,7 +39,7 @@ func (y *yamlReader) checkVersion() {
 func (y *yamlReader) script(into *string) value {
 	return value{textForm, func(n *yaml.Node) {
 		y.text(into).read(n)
-		_, err := syntax.NewParser().Parse(strings.NewReader(*into), "")
+		_, err := shellparse.Parse(*into)
 		if parse, ok := errors.AsType[syntax.ParseError](err); ok {
 			line := y.position(n).Line + int(parse.Pos.Line()) - 1
 			y.mistakeOnLine(line, "shell syntax: %s", parse.Text)
@@ -56,7 +56,7 @@ func (y *yamlReader) check(into *string) value {
 		if n.Style&yaml.FoldedStyle != 0 {
 			y.mistake(n, "write `check: |`, because `>` joins the lines of the script into one command")
 		}
-		script, err := syntax.NewParser().Parse(strings.NewReader(*into), "")
+		script, err := shellparse.Parse(*into)
 		if err != nil {
 			return // already reported
 		}

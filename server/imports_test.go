@@ -22,7 +22,10 @@ var importRules = []struct {
 }{
 	{
 		packages: "./lab/...", mustNot: []string{"quorumlab/"},
-		but: []string{"quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion", "quorumlab/internal/plainjson"},
+		but: []string{
+			"quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion", "quorumlab/internal/plainjson",
+			"quorumlab/internal/shellparse",
+		},
 		why: "the world is a pure function of its inputs and knows none of its users",
 	},
 	{
@@ -42,7 +45,7 @@ var importRules = []struct {
 		packages: "./grader/...", mustNot: []string{"quorumlab/"},
 		but: []string{
 			"quorumlab/grader", "quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion",
-			"quorumlab/internal/plainjson",
+			"quorumlab/internal/plainjson", "quorumlab/internal/shellparse",
 		},
 		why: "the grader judges events, wherever they come from",
 	},

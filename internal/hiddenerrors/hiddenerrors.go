@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
 
 	"quorumlab/content"
+	"quorumlab/internal/shellparse"
 )
 
 // Find checks a page's sh blocks, which share their functions. It skips what it cannot parse.
@@ -72,7 +72,7 @@ func (s scope) redirect(r *syntax.Redirect) scope {
 }
 
 func (f *finder) script(source string, s scope) {
-	if parsed, err := syntax.NewParser().Parse(strings.NewReader(source), ""); err == nil {
+	if parsed, err := shellparse.Parse(source); err == nil {
 		f.walk(parsed, s)
 	}
 }

@@ -564,6 +564,10 @@ func (r *runner) declare(c *syntax.DeclClause) {
 	if !r.step() {
 		return
 	}
+	if len(c.Assigns) > 0 {
+		r.fail("an assignment before %s is not supported; put ; between them", c.Variant.Value)
+		return
+	}
 	d := declaration{verb: c.Variant.Value, at: r.variables}
 	if !d.scoped(r) {
 		return

@@ -4,9 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
+	"regexp"
 	"strings"
-	"unicode/utf8"
 
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
@@ -83,48 +82,32 @@ func (r *runner) fields(words []*syntax.Word) (list []string, ok bool) {
 
 // literal expands a word into one text.
 func (r *runner) literal(word *syntax.Word) (string, bool) {
-	return r.one(unescaped(word), expand.Literal)
+	return r.one(word, expand.Literal)
 }
 
-// unescaped writes the backslashes of a word that stand outside quotes as
-// quotes: expand.Literal keeps them, a shell does not.
-func unescaped(word *syntax.Word) *syntax.Word {
-	if word == nil || !slices.ContainsFunc(word.Parts, hasBackslash) {
-		return word
-	}
-	plain := &syntax.Word{}
+// escapedCharacter is a backslash outside quotes, with the character that it quotes.
+var escapedCharacter = regexp.MustCompile(`(?s)\\.`)
+
+// expandRegexp expands the right side of =~. As in Bash, whatever is quoted or escaped matches only itself.
+func expandRegexp(config *expand.Config, word *syntax.Word) (string, error) {
+	var expr strings.Builder
 	for _, part := range word.Parts {
-		if hasBackslash(part) {
-			plain.Parts = append(plain.Parts, quotedParts(part.(*syntax.Lit).Value)...)
-		} else {
-			plain.Parts = append(plain.Parts, part)
+		if lit, ok := part.(*syntax.Lit); ok {
+			quote := func(escaped string) string { return regexp.QuoteMeta(escaped[1:]) }
+			expr.WriteString(escapedCharacter.ReplaceAllStringFunc(lit.Value, quote))
+			continue
 		}
+		text, err := expand.Literal(config, &syntax.Word{Parts: []syntax.WordPart{part}})
+		if err != nil {
+			return "", err
+		}
+		switch part.(type) {
+		case *syntax.SglQuoted, *syntax.DblQuoted:
+			text = regexp.QuoteMeta(text)
+		}
+		expr.WriteString(text)
 	}
-	return plain
-}
-
-// quotedParts makes a part in quotes of each character after a backslash; a
-// newline there is a line that goes on.
-func quotedParts(text string) (parts []syntax.WordPart) {
-	for {
-		before, after, escaped := strings.Cut(text, `\`)
-		if before != "" {
-			parts = append(parts, &syntax.Lit{Value: before})
-		}
-		if !escaped {
-			return parts
-		}
-		_, size := utf8.DecodeRuneInString(after)
-		if after[:size] != "\n" {
-			parts = append(parts, &syntax.SglQuoted{Value: after[:size]})
-		}
-		text = after[size:]
-	}
-}
-
-func hasBackslash(part syntax.WordPart) bool {
-	lit, ok := part.(*syntax.Lit)
-	return ok && strings.Contains(lit.Value, `\`)
+	return expr.String(), nil
 }
 
 // pattern expands a word into a pattern.

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"quorumlab/internal/shellparse"
 )
 
 // errIncomplete asks for another line.
@@ -22,8 +24,7 @@ func parse(text string, typed bool) (*syntax.File, error) {
 	if err := tooDeep(text); err != nil {
 		return nil, err
 	}
-	parser := syntax.NewParser(syntax.Variant(syntax.LangBash), syntax.KeepComments(true))
-	file, err := parser.Parse(strings.NewReader(text), "")
+	file, err := shellparse.Parse(text, syntax.KeepComments(true))
 	switch {
 	case err == nil && typed && continued(text, file):
 		return nil, errIncomplete
@@ -32,7 +33,7 @@ func parse(text string, typed bool) (*syntax.File, error) {
 			syntax.Walk(file, countsElements)
 		}
 		return file, nil
-	case typed && (syntax.IsIncomplete(err) || isOpenHeredoc(err)):
+	case typed && syntax.IsIncomplete(err):
 		return nil, errIncomplete
 	}
 	return nil, describe(err, strings.Count(strings.TrimRight(text, "\n"), "\n") > 0)
@@ -53,13 +54,6 @@ func countsElements(node syntax.Node) bool {
 
 // elementsOf before a name stands for how many elements it has.
 const elementsOf = "# "
-
-// isOpenHeredoc tells an unclosed here-document, which the parser does not call
-// incomplete if its end is quoted.
-func isOpenHeredoc(err error) bool {
-	var wrong syntax.ParseError
-	return errors.As(err, &wrong) && strings.HasPrefix(wrong.Text, "unclosed here-document")
-}
 
 // describe makes one line of a parser's error; the line number is told if there
 // are several lines.

@@ -9,6 +9,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"quorumlab/internal/shellparse"
 	"quorumlab/lab/event"
 )
 
@@ -96,7 +97,7 @@ func isTest(command string) bool {
 }
 
 func (t *tracedStatement) failToParse() {
-	_, err := syntax.NewParser().Parse(strings.NewReader(t.script), "")
+	_, err := shellparse.Parse(t.script)
 	if invalid, ok := err.(syntax.ParseError); ok {
 		t.line = int(invalid.Pos.Line())
 	}

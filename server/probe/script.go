@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"quorumlab/internal/shellparse"
 )
 
 // unit is a part of a script that is typed as a whole: a line, or the lines of a
@@ -32,7 +34,7 @@ type call struct {
 
 // unitsOf takes a script apart; nil if it is none.
 func unitsOf(script string) []unit {
-	file, err := syntax.NewParser(syntax.Variant(syntax.LangBash)).Parse(strings.NewReader(script), "")
+	file, err := shellparse.Parse(script)
 	if err != nil {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"quorumlab/internal/shellparse"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/shell"
 )
@@ -108,7 +109,7 @@ func (s *survey) cronMistakes(m *machine.Machine) (all []cause) {
 
 // endsInComment reports whether a line of shell is complete and has a comment, so that cutting it loses nothing.
 func endsInComment(line string) (found bool) {
-	file, err := syntax.NewParser(syntax.KeepComments(true)).Parse(strings.NewReader(line), "")
+	file, err := shellparse.Parse(line, syntax.KeepComments(true))
 	if err != nil {
 		return false
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"quorumlab/internal/shellparse"
 )
 
 var (
@@ -30,7 +32,7 @@ var (
 
 // parse returns nil after a syntax error.
 func parse(text string) *syntax.File {
-	file, err := syntax.NewParser().Parse(strings.NewReader(text), "")
+	file, err := shellparse.Parse(text)
 	if err != nil {
 		return nil
 	}

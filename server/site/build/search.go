@@ -49,7 +49,9 @@ func (b *builder) addSearch() error {
 	for _, e := range b.publicExamTasks() {
 		pages = append(pages, b.taskSearchPage(e, "exam"))
 	}
-	pages = append(pages, b.onCallSearchPage())
+	if b.hasOnCall() {
+		pages = append(pages, b.onCallSearchPage())
+	}
 	if b.hasLayout() {
 		pages = append(pages, b.layoutSearchPage())
 	}
@@ -88,7 +90,7 @@ func (b *builder) taskSearchPage(e *exercise, kind string) searchPage {
 		parts[0].Answers += " " + e.commands
 	}
 	return searchPage{
-		URL: e.URL, Kind: kind, Title: e.Title, Parts: parts,
+		URL: b.exerciseAddress(e), Kind: kind, Title: e.Title, Parts: parts,
 		Lesson:   address(b.lessonByID(b.listedUnder(e))),
 		Advanced: e.Level >= advancedLevel || e.config.Kind != exercises.Hands,
 	}
