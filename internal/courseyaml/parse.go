@@ -42,6 +42,11 @@ var versionDirective = regexp.MustCompile(`(?m)\A((?:(?:#.*)?\n)*%YAML +1\.)2\b`
 func Parse(text []byte) (root *yaml.Node, errs []Error) {
 	text = versionDirective.ReplaceAll(text, []byte("${1}1"))
 	roots, err := documents(text)
+	if located, ok := errors.AsType[*yaml.LoadError](err); ok && len(roots) == 1 {
+		// The error is in a second document. If that begins well, the --- above it is the cause.
+		lines := bytes.SplitAfter(text, []byte("\n"))
+		roots, _ = documents(bytes.Join(lines[:min(max(located.Mark.Line-1, 0), len(lines))], nil))
+	}
 	if err != nil && (len(roots) < 2 || roots[1].Kind == yaml.ScalarNode) {
 		return nil, []Error{explainSyntax(text, err)}
 	}

@@ -2,6 +2,7 @@ package courseyaml
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"regexp"
 	"strconv"
@@ -24,7 +25,10 @@ var (
 func explainSyntax(text []byte, err error) Error {
 	line, message := 1, err.Error()
 	if located, ok := errors.AsType[*yaml.LoadError](err); ok {
-		line, message = located.Mark.Line, located.Message
+		// The context is where an unclosed quote or bracket opens. The error itself can be after the last line.
+		lastLine := bytes.Count(bytes.TrimRight(text, "\n"), []byte("\n")) + 1
+		line = min(cmp.Or(located.ContextMark.Line, located.Mark.Line), lastLine)
+		message = located.Message
 	}
 	if lines := strings.SplitAfter(string(text), "\n"); len(lines)*len(text) <= maxWork {
 		i := brokenLine(lines)
