@@ -35,7 +35,8 @@ require (
 	github.com/riverqueue/river/rivertype v0.51.3
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.3
 	github.com/spf13/cobra v1.10.2
-	github.com/spf13/pflag v1.1.0
+	// etcdctl and kubectl print the help and errors of v1.0, which v1.1 has reworded.
+	github.com/spf13/pflag v1.0.10
 	// Later releases have another import path.
 	github.com/syumai/workers v0.33.0
 	github.com/tdewolff/minify/v2 v2.25.2
