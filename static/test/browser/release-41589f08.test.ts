@@ -20,9 +20,7 @@ test("a link replays in its own lab to the same events", async () => {
   const endMillis = (golden.result.ticks * 1000) / TICKS_PER_SECOND;
   await visit.until("the end of the replay", async () => (await visit.instant()) >= endMillis);
   await visit.prompt();
-  // A saved file lacks the end of the last tick, in which this run has its verdict, so the run must continue first.
-  await visit.page.getByRole("button", { name: "Play", exact: true }).click();
-  await visit.until("a later tick", async () => (await visit.instant()) > endMillis + 100);
+  // This run has its verdict in the last tick, which ends later than its number says.
   const events = (await samples.exportedEvents()).slice(0, golden.result.events);
   assert.equal(hash("sha256", `${events.join("\n")}\n`), golden.result.sha256);
 });

@@ -7,7 +7,7 @@
 import { isConfidential } from "../../core/confidential.ts";
 import type { ImportEvent } from "../../core/event.ts";
 import type { Reply } from "../../core/protocol.ts";
-import { type ExerciseName, FORMAT, type Recording, type StampedInput, type World } from "../../core/recording.ts";
+import { type ExerciseName, FORMAT, type Recording, type StampedInput, TICK_MICROS, type World } from "../../core/recording.ts";
 import { isShellEvent, type ShellEvent } from "../../core/steps/actions.ts";
 
 export class Journal {
@@ -16,6 +16,8 @@ export class Journal {
   /** What became of the inputs. Unlike the history, this is never behind them and never forgets. */
   shellEvents: ShellEvent[] = [];
   ticks = 0;
+  /** The virtual time at which tick 0 begins, because booting takes some. */
+  bootMicros = 0;
   /** The run contains the values of the learner's own snapshot. */
   confidential = false;
   imported: ImportEvent | null = null;
@@ -31,6 +33,7 @@ export class Journal {
         this.inputs = [];
         this.shellEvents = [];
         this.ticks = 0;
+        this.bootMicros = 0;
         this.confidential = false;
         this.imported = null;
         break;
@@ -43,6 +46,7 @@ export class Journal {
           this.imported ??= reply.events.find((event) => event.type === "import") ?? null;
         }
         this.ticks = Math.max(this.ticks, reply.tick);
+        this.bootMicros = reply.now - reply.tick * TICK_MICROS;
         break;
       case "status":
         this.ticks = Math.max(this.ticks, reply.tick);

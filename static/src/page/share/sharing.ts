@@ -142,7 +142,7 @@ export class Sharing {
         return;
       }
       let { count } = history;
-      while (count > 0 && history.at(count - 1).t > recording.ticks * TICK_MICROS) {
+      while (count > 0 && history.at(count - 1).t > journal.bootMicros + recording.ticks * TICK_MICROS) {
         count--; // the simulation has kept running behind the dialog
       }
       void writeArchive(recording, count, (place) => history.at(place))
