@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -188,6 +189,9 @@ func plain(results []string) string {
 	return strings.ReplaceAll(strings.Join(results, "\n"), "-0", "0")
 }
 
+// pathOfReduce has no one right result: jq 1.7 and 1.8 differ on whether `?` catches its error.
+var pathOfReduce = regexp.MustCompile(`\bpath\(\(reduce .*\)\?\)`)
+
 // TestOracle runs many programs here and in gojq.
 func TestOracle(t *testing.T) {
 	const programs = 12000
@@ -196,7 +200,7 @@ func TestOracle(t *testing.T) {
 		a := &author{Rand: rand.New(rand.NewPCG(seed, 14)), depth: 9}
 		program, input := a.program(), a.input(0)
 		got, ok := ours(program, input)
-		if !ok {
+		if !ok || pathOfReduce.MatchString(program) {
 			continue
 		}
 		want, why := theirs(program, input)

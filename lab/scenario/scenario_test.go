@@ -150,7 +150,7 @@ func TestMistakes(t *testing.T) {
 		{`{"cluster": {"members": 2}}`, "f.jsonl:1: header: cluster.members is 2, but cluster.names has 0"},
 		{`{"cluster": {"members": 1, "names": ["m1"]}}`, "f.jsonl:1: header: cluster.addresses has no entry for m1"},
 		{head + "{}", `f.jsonl:2: expected a step with "cmd", "bg", "fault"`},
-		{head + "{} {}", "f.jsonl:2: not JSON: more text after the end"},
+		{head + "{} {}", "f.jsonl:2: not JSON: jsontext: invalid character '{' after top-level value"},
 		{head + `{"cmd": "x"}`, "f.jsonl:2: stdout: expected what the command printed"},
 		{head + `{"cmd": 1, "stdout": ""}`, "f.jsonl:2: "},
 		{head + `{"bg": "x", "cmd": "x"}`, `f.jsonl:2: bg: expected "start" or "end", not "x"`},

@@ -26,6 +26,9 @@ var tree = map[string]string{
 	"static/templates/lesson.html": `{{template "page" .}}`, "static/templates/lab.html": `{{template "page" .}}`, "static/templates/404.html": `{{template "page" .}}`,
 	"static/templates/references.html": `{{template "page" .}}`, "static/templates/reference.html": `{{template "page" .}}`, "static/templates/licenses.html": `{{template "page" .}}`, "static/templates/class.html": `{{template "page" .}}`,
 	"static/templates/exam.html": `{{template "page" .}}`, "static/templates/embed.html": `{{template "page" .}}`,
+	"static/templates/catalog.html": `{{template "page" .}}`, "static/templates/exercise.html": `{{template "page" .}}`, "static/templates/finish.html": `{{template "page" .}}`,
+	"static/templates/intro.html": `{{template "page" .}}`, "static/templates/layouts.html": `{{template "page" .}}`, "static/templates/live.html": `{{template "page" .}}`,
+	"static/templates/oncall.html": `{{template "page" .}}`, "static/templates/review.html": `{{template "page" .}}`, "static/templates/scorm.html": `{{template "page" .}}`,
 }
 
 // writing is a repository that somebody writes in, with its workshop served.
@@ -67,7 +70,9 @@ func begin(t *testing.T) *writing {
 func (w *writing) kit() (*build.Kit, error) {
 	w.kits++
 	k := build.NewKit("en")
-	for _, name := range []string{"site.title", "home.description", "lab.title", "lab.description", "class.title", "class.description", "missing.title", "missing.description", "licences.title", "licences.description"} {
+	for _, name := range []string{"site.title", "home.description", "lab.title", "lab.description", "class.title", "class.description", "missing.title", "missing.description", "licences.title", "licences.description",
+		"catalog.title", "catalog.description", "finish.description", "intro.title", "intro.description", "live.title", "live.description",
+		"quiz.title", "quiz.description", "review.title", "review.description"} {
 		k.Messages[name] = name
 	}
 	for name := range tree {

@@ -48,9 +48,9 @@ never: [{when: quorum_lost, say: No quorum., fatal: true}]
 	"exercises/a/a.bin":       "\xff\xfe\x00\x00\r\n",
 }
 
-// sampleCourses returns small courses: each exercise and lesson of the released sample courses, and built-in ones.
+// sampleCourses returns small courses: each exercise and lesson of the sample course, and built-in ones.
 func sampleCourses(t *testing.T) map[string]resave.Files {
-	archive, err := txtar.ParseFile("../../cmd/quorumlab/testdata/released-courses.txtar")
+	archive, err := txtar.ParseFile("testdata/course.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,9 +64,7 @@ func sampleCourses(t *testing.T) map[string]resave.Files {
 		samples[sample][name] = string(data)
 	}
 	for _, f := range archive.Files {
-		if f.Name != "lessons/tracks.yaml" { // only a site has tracks, so package build tests them
-			add(f.Name, f.Data)
-		}
+		add(f.Name, f.Data)
 	}
 	builtIn := map[string]fs.FS{"exercises": exercises.Embedded(), "lessons": content.Embedded()}
 	for _, pattern := range []string{"exercises/exact-counter/*", "exercises/split-six/*.*", "lessons/exam.md"} {

@@ -16,6 +16,8 @@ import (
 	"quorumlab/server/internal/offline"
 )
 
+const embeddedPage = headers.EmbedPrefix + "lab/"
+
 const (
 	script    = "/assets/theme-ABCDEFGH.js"
 	worker    = "/assets/lab.worker-ABCDEFGH.js"

@@ -31,7 +31,7 @@ var tree = map[string]string{
 	"static/src/page/strings/templates.json": `{"site.title": "Quorum Lab", "home.description": "Home", "lab.title": "The lab", "lab.description": "A lab",
 		"class.title": "c", "class.description": "c", "missing.title": "None", "missing.description": "None", "licences.title": "Licenses", "licences.description": "All of them",
 		"catalog.title": "Exercises", "catalog.description": "c", "finish.description": "f", "intro.title": "i", "intro.description": "i",
-		"live.title": "l", "live.description": "l", "oncall.title": "On call", "oncall.description": "o", "oncall.keywords": "o",
+		"live.title": "l", "live.description": "l",
 		"quiz.title": "q", "quiz.description": "q", "review.title": "r", "review.description": "r"}`,
 	"static/templates/layout.html": `{{define "top"}}<!doctype html><title>{{.Title}}</title><script src="{{asset "page/first.ts"}}"></script>` +
 		`<link rel="stylesheet" href="{{asset "css/site.css"}}">{{end}}` +

@@ -21,12 +21,12 @@ func TestACourseSelectsLessons(t *testing.T) {
 		change       func(*builder)
 		want         string // the steps of the whole course and the tracks, or the start of the error
 	}{
-		{site: "name: N", want: "a/ b/ b/#x c/ ta tb grown."},
+		{site: "name: N", want: "a/ b/ /exercises/x/ c/ ta tb grown."},
 		{site: "lessons: [c, a]", want: "a/ c/ ta grown."},
 		{site: "lessons: []", change: func(b *builder) { b.lessons[2].Own = true }, want: "c/."},
-		{site: "lessons: []", change: func(b *builder) { b.exercises["x"].own = true }, want: "b/ b/#x."},
-		{site: "lessons: [c]", change: func(b *builder) { b.lessons[2].Exercise = "x" }, want: "c/ c/#x."},
-		{site: "lessons: []", tracks: "[{id: my, title: T, steps: [exercise: x]}]", want: "b/ b/#x my."},
+		{site: "lessons: []", change: func(b *builder) { b.exercises["x"].own = true }, want: "b/ /exercises/x/."},
+		{site: "lessons: [c]", change: func(b *builder) { b.lessons[2].Exercise = "x" }, want: "c/ /exercises/x/."},
+		{site: "lessons: []", tracks: "[{id: my, title: T, steps: [exercise: x]}]", want: "b/ /exercises/x/ my."},
 		{site: "\nlessons: []", want: "my/site.yaml:2: lessons: the course would be empty"},
 		{site: "lessons:\n- a\n- d", want: `my/site.yaml:3: lessons: unknown lesson "d"; the lessons are a, b, c`},
 		{site: "lessons: a, b", want: "my/site.yaml:1: lessons: expected a list"},
@@ -38,7 +38,7 @@ func TestACourseSelectsLessons(t *testing.T) {
 		b := &builder{}
 		b.Kit, b.Lessons = &Kit{}, []content.Folder{{FS: builtIn}, {FS: own, Name: "my", Own: true}}
 		b.lessons = []*content.Lesson{{ID: "a"}, {ID: "b"}, {ID: "c"}}
-		b.exercises = map[string]*exercise{"x": {Exercise: Exercise{ID: "x", Anchor: "x"}, lesson: "b"}}
+		b.exercises = map[string]*exercise{"x": {Exercise: Exercise{ID: "x", URL: "/exercises/x/"}, lesson: "b"}}
 		if test.change != nil {
 			test.change(b)
 		}

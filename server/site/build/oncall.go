@@ -3,6 +3,8 @@ package build
 import (
 	"errors"
 	"fmt"
+	"io/fs"
+	"slices"
 
 	"quorumlab/exercises"
 )
@@ -20,8 +22,19 @@ type ConfigCause struct {
 	Level   int    `json:"level"` // 1 is easy, 2 is medium
 }
 
+// hasOnCall reports whether the exercises include incidents, which link to lessons of the built-in course.
+func (b *builder) hasOnCall() bool {
+	return slices.ContainsFunc(b.Exercises, func(folder exercises.Folder) bool {
+		_, err := fs.Stat(folder.FS, "incidents")
+		return err == nil
+	})
+}
+
 // addOnCall adds the on-call page, and one file of incidents for each difficulty.
 func (b *builder) addOnCall() error {
+	if !b.hasOnCall() {
+		return nil
+	}
 	levels, causes, err := exercises.OnCall(b.ownCauses)
 	errs := []error{err}
 	config := b.config(nil)

@@ -120,7 +120,7 @@ func TestOwnTextsStandBesideTheCourse(t *testing.T) {
 		own              fstest.MapFS
 	}{
 		{name: "page", file: "/lessons/mine/index.html", want: `<h2 id="heading">`},
-		{name: "exercise on the page", file: "/lessons/mine/index.html", want: `"exercises":[{"id":"mine"`},
+		{name: "exercise on the page", file: "/exercises/mine/index.html", want: `"exercises":[{"id":"mine"`},
 		{name: "map", file: "/index.html", want: `<h3></h3><a href="./lessons/one/">One</a><h3>My part</h3><a href="./lessons/mine/">Mine</a><i>Do it</i>`},
 		{name: "other pages know it", file: "/lessons/one/index.html", want: `"url":"/lessons/mine/"`},
 		{name: "service worker", file: "/sw.js", want: `{"url":"/lessons/mine/","integrity":"sha256-`},
@@ -137,7 +137,7 @@ func TestOwnTextsStandBesideTheCourse(t *testing.T) {
 			"exercises/old/exercise.yaml": ownYAML + "kind: exam\n", "exercises/old/task.md": "Do it.\n", "exercises/old/solution.sh": "lab until leader\n",
 			"exercises/old/wrong/a.sh": "# stops at: done\n", "exercises/old/wrong/b.sh": "# stops at: done\n",
 		})},
-		{name: "variants", file: "/lessons/mine/index.html", want: `"variants":"/assets/variants-mine-`, own: own(map[string]string{
+		{name: "variants", file: "/exercises/mine/index.html", want: `"variants":"/assets/variants-mine-`, own: own(map[string]string{
 			"exercises/mine/exercise.yaml": ownYAML + "vary: {who: [Jane, Joan]}\n", "exercises/mine/task.md": "Do it for {{who}}.\n",
 		})},
 		{name: "without exercises", file: "/index.html", want: `<h3>My part</h3><a href="./lessons/plain/">Plain</a>`, own: fstest.MapFS{
@@ -176,7 +176,7 @@ func TestOwnTextsAreSearched(t *testing.T) {
 	for _, f := range files.List.Files {
 		if strings.HasPrefix(f.Path, "/assets/search-") {
 			text, err := files.Read(f.Path)
-			if err != nil || !strings.Contains(string(text), `{"u":"/lessons/mine/","k":"lesson","t":"Mine"`) || !strings.Contains(string(text), `"u":"/lessons/mine/#exercise-mine","k":"exercise"`) {
+			if err != nil || !strings.Contains(string(text), `{"u":"/lessons/mine/","k":"lesson","t":"Mine"`) || !strings.Contains(string(text), `"u":"/exercises/mine/","k":"exercise"`) {
 				t.Errorf("%v in %s", err, text)
 			}
 			return

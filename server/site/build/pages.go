@@ -70,6 +70,7 @@ type Page struct {
 	Config      *Config // for <script type="application/json" id="lab-config">; nil on a page without a lab
 	Notices     []licenses.Notice
 	Catalog     []CatalogEntry
+	OnCall      bool   // the site has the on-call page
 	Package     *Track // see [Built.Package]
 
 	CatalogGroups []CatalogGroup // Catalog, by module
@@ -515,7 +516,7 @@ func (b *builder) addReferences() error {
 
 func (b *builder) addPage(file string, page Page) error {
 	page.Lessons, page.References, page.Search = b.cards(b.listed(), page.Address), b.references, b.search
-	page.Exam, page.Brand = b.examPage(), b.brand
+	page.Exam, page.OnCall, page.Brand = b.examPage(), b.hasOnCall(), b.brand
 	page.Parts, page.Totals = courseMap(page.Lessons)
 	page.Totals.ExamTasks = len(b.publicExamTasks())
 	page.Root, page.Package, page.HasLayout = b.root(page.Address), b.packaged, b.hasLayout()

@@ -30,7 +30,7 @@ func TestCustomProgrammingExercise(t *testing.T) {
 		t.Fatal(err)
 	}
 	config := regexp.MustCompile(`"program":{"starter":"([^"]+)","starterName":"main.py","custom":true}`)
-	for _, page := range []string{"lessons/one", "embed/exercises/count"} {
+	for _, page := range []string{"exercises/count", "embed/exercises/count"} {
 		found := config.FindStringSubmatch(read(t, out, page, "index.html"))
 		if found == nil || !strings.Contains(read(t, out, found[1]), "starter") {
 			t.Errorf("%s does not lead to the starter", page)

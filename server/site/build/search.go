@@ -90,7 +90,7 @@ func (b *builder) taskSearchPage(e *exercise, kind string) searchPage {
 		parts[0].Answers += " " + e.commands
 	}
 	return searchPage{
-		URL: b.exerciseAddress(e), Kind: kind, Title: e.Title, Parts: parts,
+		URL: e.URL, Kind: kind, Title: e.Title, Parts: parts,
 		Lesson:   address(b.lessonByID(b.listedUnder(e))),
 		Advanced: e.Level >= advancedLevel || e.config.Kind != exercises.Hands,
 	}
