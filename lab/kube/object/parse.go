@@ -3,11 +3,10 @@ package object
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
-	"io"
-	"strconv"
-	"strings"
 )
 
 // Parse reads one object.
@@ -23,163 +22,72 @@ func Parse(text []byte) (Object, error) {
 	return o, nil
 }
 
-// ParseAny reads any JSON value. Programs read leases and nodes several times a second, so what
-// is written as programs write it is read in one go; everything else, mistakes above all, is
-// left to encoding/json.
+// ParseAny reads any JSON value. Integers become int64, and other numbers float64.
 func ParseAny(text []byte) (any, error) {
-	p := parser{text: string(bytes.TrimSuffix(text, []byte{'\n'}))} // the API server ends responses with a newline
-	if v, ok := p.value(0); ok && p.at == len(p.text) {
+	var v any
+	if jsonv2.Unmarshal(text, &v, lenient) == nil {
 		return v, nil
 	}
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.UseNumber()
-	var v any
-	if err := d.Decode(&v); err != nil {
+	// Kubernetes reports errors in the words of encoding/json's decoder, which stops after the first value.
+	if err := json.NewDecoder(bytes.NewReader(text)).Decode(new(json.RawMessage)); err != nil {
 		return nil, err
 	}
-	if _, err := d.Token(); err != io.EOF {
-		return nil, errors.New("invalid character after top-level value")
-	}
-	return numbers(v), nil
+	return nil, errors.New("invalid character after top-level value")
 }
 
-// parser reads JSON without spaces. The strings that it returns share the memory of text.
-type parser struct {
-	text string
-	at   int
-}
+// lenient accepts what Kubernetes accepts.
+var lenient = jsonv2.JoinOptions(
+	jsontext.AllowDuplicateNames(true),
+	jsontext.AllowInvalidUTF8(true),
+	jsonv2.WithUnmarshalers(jsonv2.UnmarshalFromFunc(func(d *jsontext.Decoder, v *any) (err error) {
+		*v, err = readValue(d)
+		return err
+	})),
+)
 
-// deepest is how far values nest in objects of Kubernetes, and more.
-const deepest = 100
-
-// next tells whether c comes next, and passes it.
-func (p *parser) next(c byte) bool {
-	if p.at < len(p.text) && p.text[p.at] == c {
-		p.at++
-		return true
+// readValue uses no reflection, because programs read leases and nodes several times a second.
+func readValue(d *jsontext.Decoder) (any, error) {
+	token, err := d.ReadToken()
+	if err != nil {
+		return nil, err
 	}
-	return false
-}
-
-func (p *parser) value(depth int) (v any, ok bool) {
-	if p.at == len(p.text) || depth > deepest {
-		return nil, false
-	}
-	switch p.text[p.at] {
+	switch token.Kind() {
 	case '{':
-		return p.object(depth)
+		m := Map{}
+		for d.PeekKind() != '}' {
+			name, err := d.ReadToken()
+			if err != nil {
+				return nil, err
+			}
+			key := name.String()
+			if m[key], err = readValue(d); err != nil {
+				return nil, err
+			}
+		}
+		_, err = d.ReadToken()
+		return m, err
 	case '[':
-		p.at++
 		list := List{}
-		for !p.next(']') {
-			one, ok := p.value(depth + 1)
-			if !ok || !p.next(',') && (p.at == len(p.text) || p.text[p.at] != ']') {
-				return nil, false
+		for d.PeekKind() != ']' {
+			one, err := readValue(d)
+			if err != nil {
+				return nil, err
 			}
 			list = append(list, one)
 		}
-		return list, p.text[p.at-2] != ','
+		_, err = d.ReadToken()
+		return list, err
 	case '"':
-		return p.string()
-	case 't':
-		return true, p.word("true")
-	case 'f':
-		return false, p.word("false")
+		return token.String(), nil
+	case '0':
+		digits := json.Number(token.String())
+		if n, err := digits.Int64(); err == nil {
+			return n, nil
+		}
+		f, _ := digits.Float64() // the decoder has checked its syntax
+		return f, nil
 	case 'n':
-		return nil, p.word("null")
+		return nil, nil
 	}
-	return p.integer()
-}
-
-func (p *parser) object(depth int) (v any, ok bool) {
-	p.at++
-	m := Map{}
-	for !p.next('}') {
-		key, ok := p.string()
-		if !ok || !p.next(':') {
-			return nil, false
-		}
-		one, ok := p.value(depth + 1)
-		if !ok || !p.next(',') && (p.at == len(p.text) || p.text[p.at] != '}') {
-			return nil, false
-		}
-		m[key] = one
-	}
-	return m, p.text[p.at-2] != ','
-}
-
-func (p *parser) string() (s string, ok bool) {
-	if !p.next('"') {
-		return "", false
-	}
-	start, plain := p.at, true
-	for ; p.at < len(p.text); p.at++ {
-		switch c := p.text[p.at]; {
-		case c == '"':
-			end := p.at
-			p.at++
-			if plain {
-				return p.text[start:end], true
-			}
-			return unquote(p.text[start-1 : p.at])
-		case c == '\\':
-			p.at++
-			plain = false
-		case c < ' ' || c > '~':
-			plain = false
-		}
-	}
-	return "", false
-}
-
-// unquote is a separate function because s escapes to the heap, which plain strings need not pay for.
-func unquote(quoted string) (s string, ok bool) {
-	err := json.Unmarshal([]byte(quoted), &s)
-	return s, err == nil
-}
-
-func (p *parser) word(w string) bool {
-	ok := strings.HasPrefix(p.text[p.at:], w)
-	p.at += len(w)
-	return ok
-}
-
-// integer reads one of up to 18 digits, which always fits.
-func (p *parser) integer() (v any, ok bool) {
-	start := p.at
-	p.next('-')
-	digits := p.at
-	for p.at < len(p.text) && p.text[p.at] >= '0' && p.text[p.at] <= '9' {
-		p.at++
-	}
-	if n := p.at - digits; n == 0 || n > 18 || n > 1 && p.text[digits] == '0' || p.at < len(p.text) && strings.IndexByte(",]}", p.text[p.at]) < 0 {
-		return nil, false
-	}
-	n, err := strconv.ParseInt(p.text[start:p.at], 10, 64)
-	return n, err == nil
-}
-
-// numbers makes int64 and float64 of json.Number, in place.
-func numbers(v any) any {
-	switch v := v.(type) {
-	case Map:
-		for key, one := range v {
-			switch one.(type) {
-			case string, bool, nil:
-			default:
-				v[key] = numbers(one)
-			}
-		}
-	case List:
-		for i := range v {
-			v[i] = numbers(v[i])
-		}
-	case json.Number:
-		if n, err := v.Int64(); err == nil {
-			return n
-		}
-		f, _ := v.Float64() // the decoder has checked it
-		return f
-	}
-	return v
+	return token.Bool(), nil
 }

@@ -67,3 +67,28 @@ func BenchmarkParse(b *testing.B) {
 		}
 	})
 }
+
+// numbers makes int64 and float64 of json.Number, in place.
+func numbers(v any) any {
+	switch v := v.(type) {
+	case Map:
+		for key, one := range v {
+			switch one.(type) {
+			case string, bool, nil:
+			default:
+				v[key] = numbers(one)
+			}
+		}
+	case List:
+		for i := range v {
+			v[i] = numbers(v[i])
+		}
+	case json.Number:
+		if n, err := v.Int64(); err == nil {
+			return n
+		}
+		f, _ := v.Float64() // the decoder has checked it
+		return f
+	}
+	return v
+}
