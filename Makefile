@@ -96,6 +96,7 @@ dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: lab-toolchain
 
 dist/tools.wasm: lab-toolchain
 	@$(COMPILE_LAB) -o $@.new ./wasm/internal/toolswasm
+	@$(GO) run ./server/cmd/slim $@.new
 	@$(call replace,$@)
 
 dist/probe.wasm: lab-toolchain
@@ -369,7 +370,7 @@ pictures: build $(STATIC_NPM)  ## Regenerate the workshop screenshots in docs/pi
 frames: build $(STATIC_NPM)  ## Measure frame times with 7 members and a busy client, at 1x and 10x speed
 	node static/test/run.mjs frames
 
-lighthouse: build $(STATIC_NPM)  ## Write mobile Lighthouse reports to dist/lighthouse; downloads Lighthouse (185 MB)
+lighthouse: build $(STATIC_NPM)  ## Write mobile Lighthouse reports to dist/lighthouse; downloads Lighthouse (about 100 MB)
 	node static/test/run.mjs lighthouse
 
 tools: $(STATIC_NPM) $(if $(filter quick,$(LEVEL)),,$(WORKER_NPM))  ## Install the test dependencies
