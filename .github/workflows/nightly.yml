@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # it rebuilds released commits
+          fetch-depth: 0 # as in ci.yml
           persist-credentials: false
       - uses: ./.github/actions/setup
         with:
