@@ -1,8 +1,8 @@
-/** Updates browsers that have visited release e017a490. Building it takes minutes, so `make prove` runs this. */
+/** Updates browsers that have the offline copy of release e017a490, whose service worker knew no packs. */
 
 import assert from "node:assert/strict";
-import { execFileSync, execSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { liveTest } from "./harness/live.ts";
@@ -10,29 +10,14 @@ import { RewritingHost } from "./rewriting-host.ts";
 import { Visit } from "./visit.ts";
 
 const { PROVE } = process.env;
-const RELEASED = "dist/cache/site-e017a490";
+/** That release's service worker and two of its pages, with their assets. Its manifest lists only these files. */
+const RELEASED = "static/test/released/e017a490/site.tar.gz";
 const visit = new Visit();
-
-/** The source stays outside this repository, where linters would find it. */
-function buildRelease(): void {
-  if (existsSync(RELEASED)) {
-    return;
-  }
-  const source = mkdtempSync(join(tmpdir(), "quorumlab-"));
-  try {
-    execFileSync("git", ["archive", "--output", join(source, "source.tar"), "e017a490"]);
-    execSync("tar -xf source.tar && make -s site QUICK=1", { cwd: source, stdio: "inherit" });
-    cpSync(join(source, "dist/site"), `${RELEASED}.part`, { recursive: true });
-    renameSync(`${RELEASED}.part`, RELEASED);
-  } finally {
-    rmSync(source, { recursive: true, force: true });
-  }
-}
 
 /** Visits the released site. Its service worker installs only if the host does not rewrite pages yet. */
 async function visitRelease(host: RewritingHost, url: string): Promise<void> {
   const page = await visit.open({ serviceWorkers: "allow" }, url);
-  await page.goto(`${url}/licenses/`);
+  await page.goto(`${url}/reference/`);
   if (host.rewrites) {
     const registered = () => page.evaluate(async () => (await navigator.serviceWorker.getRegistration()) !== undefined);
     await visit.until("the installation", async () => host.sent.some(({ path }) => path === "/404.html"));
@@ -60,9 +45,11 @@ liveTest(
   "browsers that have visited e017a490 update, and then work offline",
   { skip: !PROVE && "`make prove ONLY=offline-update` runs it" },
   async (t) => {
-    buildRelease();
+    const released = mkdtempDisposableSync(join(tmpdir(), "quorumlab-"));
+    t.after(() => released.remove());
+    execFileSync("tar", ["-xzf", RELEASED, "-C", released.path]);
     for (const installed of [true, false]) {
-      const host = new RewritingHost(RELEASED);
+      const host = new RewritingHost(released.path);
       t.after(() => host.stop());
       const url = await host.start();
       host.rewrites = !installed;
