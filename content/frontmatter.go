@@ -61,7 +61,7 @@ func (r *rendering) meta(data *frontmatter.Data) Meta {
 		Meta
 		Sites    yaml.Node         `yaml:"sites"`
 		RTT      yaml.Node         `yaml:"rtt"`
-		Anchors  map[string]string `yaml:"anchors"` // not in Meta, which must stay comparable
+		Anchors  map[string]string `yaml:"anchors"`
 		Controls yaml.Node         `yaml:"controls"`
 		Assumes  yaml.Node         `yaml:"assumes"`
 	}

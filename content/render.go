@@ -29,7 +29,7 @@ type Page struct {
 	Terms    []string  // IDs of the glossary's words that are marked in it
 
 	Questions []Question // the marked ones, in order
-	Assumes   []string   // a lesson's direct prerequisites, by ID; not in Meta, which must stay comparable
+	Assumes   []string   // a lesson's direct prerequisites, by ID
 
 	assumesLine    int               // for CheckAssumes
 	estimated      bool              // the front matter has no minutes

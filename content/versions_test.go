@@ -6,8 +6,6 @@ import (
 	"path"
 	"strings"
 	"testing"
-
-	"quorumlab/lab/member"
 )
 
 func TestVersionsAreFilledIn(t *testing.T) {
@@ -21,12 +19,6 @@ func TestVersionsAreFilledIn(t *testing.T) {
 	}
 	if got, want := page.Code[0].Text, "V="+v["etcd.lab"]+"\n"; got != want {
 		t.Errorf("the block says %q, not %q", got, want)
-	}
-}
-
-func TestTheLabIsTheVersionThatTextsName(t *testing.T) {
-	if got := Versions()["etcd.lab"]; got != member.ServerVersion {
-		t.Errorf("the default release is %s, but member.ServerVersion is %s", got, member.ServerVersion)
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"quorumlab/lab/files"
 	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/labctl"
 	"quorumlab/lab/shell"
 )
 
@@ -156,7 +155,7 @@ func (a authoredFaults) Stop(name string) error {
 	return a.World.Stop(name)
 }
 
-func (a authoredFaults) Start(name string, flags labctl.ServerFlags) error {
+func (a authoredFaults) Start(name string, flags map[string]string) error {
 	a.record(a.state(name) == "down", name, event.ChangedStart, "etcd")
 	before := a.flagsOf(name)
 	err := a.World.Start(name, flags)

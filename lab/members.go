@@ -8,7 +8,6 @@ import (
 
 	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/etcdutl"
-	"quorumlab/lab/labctl"
 )
 
 // These methods control members and machines, for labctl.World and etcdutl.Restorer.
@@ -20,8 +19,8 @@ func (w *World) Kill(name string) error { return w.etcd.Kill(name) }
 func (w *World) Stop(name string) error { return w.etcd.Stop(name) }
 
 // Start starts a member, which may be one of Spare. The error is what etcd printed before it exited.
-func (w *World) Start(name string, flags labctl.ServerFlags) error {
-	return w.etcd.Start(name, flags.Given)
+func (w *World) Start(name string, flags map[string]string) error {
+	return w.etcd.Start(name, flags)
 }
 
 // Pause freezes a member's process (SIGSTOP).

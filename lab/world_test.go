@@ -14,7 +14,6 @@ import (
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/labctl"
 	"quorumlab/lab/member"
 	"quorumlab/lab/recording"
 )
@@ -103,7 +102,7 @@ func (s *story) process(n *etcdproc.Node) *member.Member { return s.etcd.Process
 func (s *story) names() []string                         { return s.etcd.Names() }
 func (s *story) leaderName() string                      { return s.etcd.LeaderName() }
 
-func (s *story) Start(name string) error { return s.World.Start(name, labctl.ServerFlags{}) }
+func (s *story) Start(name string) error { return s.World.Start(name, nil) }
 
 func (s *story) endpoints(names ...string) []string {
 	if len(names) == 0 {

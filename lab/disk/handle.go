@@ -1,7 +1,6 @@
 package disk
 
 import (
-	"context"
 	"encoding/binary"
 	"errors"
 	"runtime"
@@ -33,7 +32,6 @@ type Handle struct {
 	on   Watcher
 	dead bool // guarded by dir.mu
 
-	syncing chan struct{} // closed when the log is synced that is being written; guarded by dir.mu
 }
 
 // Open opens the directory for a process. All functions of on must be set but Synced.
@@ -135,13 +133,10 @@ func (h *Handle) StoreLogs(logs []*raft.Log) error {
 	h.lock()
 	d := h.dir
 	written := h.append(logs)
-	done := make(chan struct{})
-	h.syncing = done
 	d.mu.Unlock()
-	defer close(done)
 	h.fsync(written)
 	h.lock()
-	d.synced, h.syncing = len(d.log), nil
+	d.synced = len(d.log)
 	d.mu.Unlock()
 	h.announce(logs)
 	return nil
@@ -166,26 +161,6 @@ func (h *Handle) append(logs []*raft.Log) int {
 		d.log = append(d.log, &copies[i])
 	}
 	return written
-}
-
-// Syncing reports whether AwaitSync would wait.
-func (h *Handle) Syncing() bool {
-	h.dir.mu.Lock()
-	defer h.dir.mu.Unlock()
-	return h.syncing != nil
-}
-
-// AwaitSync returns when what is being written to the log is synced, or ctx is over.
-func (h *Handle) AwaitSync(ctx context.Context) {
-	h.dir.mu.Lock()
-	syncing := h.syncing
-	h.dir.mu.Unlock()
-	if syncing != nil {
-		select {
-		case <-syncing:
-		case <-ctx.Done():
-		}
-	}
 }
 
 // announce reports appended entries, one run of equal term at a time.

@@ -16,20 +16,12 @@ import (
 	"quorumlab/lab/client"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/shell"
 )
 
 // Saved hears of a snapshot file that was written: a `file` event with path,
 // bytes, revision, keys and hash, the id of the member it came from, and the
 // file's content, which it must not change nor keep.
 type Saved func(e event.Event, member uint64, content []byte)
-
-// Command makes the etcdctl command of a world whose members dial reaches.
-// saved may be nil. Each invocation builds a command tree of its own, so
-// commands may run at the same time.
-func Command(dial client.Dialer, saved Saved) shell.Command {
-	return func(p *shell.Process) int { return Run(tool.Of(p), dial, saved) }
-}
 
 // Run runs etcdctl once and gives its exit code. It returns soon after p.Ctx is
 // cancelled, with 130 and without another word, as a process that Ctrl-C kills.

@@ -10,6 +10,6 @@ func (f *FS) Container(place func(name string) string) (*FS, error) {
 		}
 	}
 	view := *f
-	view.place = &place
+	view.place = place
 	return &view, nil
 }

@@ -35,12 +35,11 @@ type FS struct {
 
 	readOnly bool
 
-	// These are pointers so that FS stays comparable.
-	clock *func() time.Time         // of a machine; nil uses the volume's
-	place *func(name string) string // maps the paths of a container; nil outside one
+	clock func() time.Time         // of a machine; nil uses the volume's
+	place func(name string) string // maps the paths of a container; nil outside one
 
 	observer *Observer // may be nil
-	altering *func(path string) (done func())
+	altering func(path string) (done func())
 }
 
 // volume is what an FS and its views share.

@@ -14,7 +14,7 @@ func (f *FS) Observed(observer Observer) *FS {
 // ObservedFully is [FS.Observed], and also calls altering before a directory or a link is created, or a mode is changed.
 func (f *FS) ObservedFully(observer Observer, altering func(path string) (done func())) *FS {
 	view := f.Observed(observer)
-	view.altering = &altering
+	view.altering = altering
 	return view
 }
 
@@ -23,7 +23,7 @@ func (f *FS) alter(clean string, do func() error) error {
 	if f.altering == nil {
 		return do()
 	}
-	done := (*f.altering)(clean)
+	done := f.altering(clean)
 	err := do()
 	if err == nil && done != nil {
 		done()

@@ -117,11 +117,11 @@ func (f *FS) pad(n *node, zeros int64) {
 }
 
 // SetClock sets the clock for the modification times of a machine's files. Call it before the files are in use.
-func (f *FS) SetClock(now func() time.Time) { f.clock = &now }
+func (f *FS) SetClock(now func() time.Time) { f.clock = now }
 
 func (f *FS) now() time.Time {
 	if f.clock != nil {
-		return (*f.clock)()
+		return f.clock()
 	}
 	return f.volume.now()
 }

@@ -23,7 +23,7 @@ func (f *FS) Global(name string) string { return f.global(name) }
 
 func (f *FS) global(name string) string {
 	if f.place != nil {
-		name = (*f.place)(Clean(name))
+		name = f.place(Clean(name))
 	}
 	return f.onVolume(name)
 }

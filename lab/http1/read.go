@@ -9,8 +9,6 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/http/httputil"
-	"net/textproto"
 	"net/url"
 	"strings"
 )
@@ -94,14 +92,6 @@ func isConnectionError(err error) bool {
 	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || errors.As(err, &op)
 }
 
-// Unescape decodes %XX, and in a query + as a blank.
-func Unescape(s string, query bool) (string, error) {
-	if query {
-		return url.QueryUnescape(s)
-	}
-	return url.PathUnescape(s)
-}
-
 // Values gives every value of a name in the query, in order; a name without
 // "=" has the value "".
 func (q *Request) Values(name string) []string {
@@ -115,28 +105,4 @@ func (q *Request) Value(name string) string {
 		return v[0]
 	}
 	return ""
-}
-
-// Chunked reads a body that comes in chunks, up to io.EOF at its end; one that
-// is cut off ends in io.ErrUnexpectedEOF.
-type Chunked struct {
-	chunks  io.Reader
-	trailer *textproto.Reader // nil once it has been read
-}
-
-// NewChunked reads a chunked body from r.
-func NewChunked(r *bufio.Reader) *Chunked {
-	return &Chunked{httputil.NewChunkedReader(r), textproto.NewReader(r)}
-}
-
-// Read returns bytes as they arrive.
-func (c *Chunked) Read(p []byte) (int, error) {
-	n, err := c.chunks.Read(p)
-	if err == io.EOF && c.trailer != nil {
-		if _, err := c.trailer.ReadMIMEHeader(); err != nil {
-			return n, io.ErrUnexpectedEOF
-		}
-		c.trailer = nil
-	}
-	return n, err
 }

@@ -24,7 +24,6 @@ type fake struct {
 	members []Member
 	links   []Link
 	events  []event.Event
-	flags   ServerFlags // of the last start
 }
 
 func newFake() *fake {
@@ -77,8 +76,7 @@ func (f *fake) Wipe(string) error       { return nil }
 
 func (f *fake) Spare() []string { return []string{"m4", "m5"} }
 
-func (f *fake) Start(name string, flags ServerFlags) error {
-	f.flags = flags
+func (f *fake) Start(name string, _ map[string]string) error {
 	m := f.member(name)
 	if m.State == "up" {
 		return fmt.Errorf("%s is already running", name)

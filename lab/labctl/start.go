@@ -69,7 +69,7 @@ func (c *call) start() error {
 		if config.Given["initial-cluster-state"] == "existing" {
 			c.Notice("the lab does not simulate startup time; a real new member first waits for each peer that does not respond")
 		}
-		return c.world.Start(name, ServerFlags{}.With(ServerFlags{Given: config.Given}))
+		return c.world.Start(name, config.Given)
 	})
 }
 

@@ -25,7 +25,7 @@ type World interface {
 	// Start starts a member's process with etcd's flags on top of the world's
 	// own; the name may be one of Spare's. An error is what it printed before
 	// it exited.
-	Start(name string, flags ServerFlags) error
+	Start(name string, flags map[string]string) error
 	Pause(name string) error
 	Resume(name string) error
 	Wipe(name string) error

@@ -33,9 +33,7 @@ import (
 const (
 	ElectionTimeout = time.Second
 	RequestTimeout  = 5*time.Second + 2*ElectionTimeout // etcd: config.ReqTimeout
-	ServerVersion   = "3.6.16"
 	StorageVersion  = "3.6.0"
-	TrailingEntries = 5000 // kept for peers that were away, as etcd does
 )
 
 // Config is what a member is started with.

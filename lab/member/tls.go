@@ -67,19 +67,6 @@ func (m *Member) secured(c *network.Conn, config *tls.Config, endpoint string) (
 	return nil, false
 }
 
-// Admits tells why one who dials this member's peer port at an address with
-// these files (nil: in plain text) would not be served there.
-func (m *Member) Admits(dialing *secure.Files, ip string) error {
-	if dialing == nil {
-		return m.AdmitsPeer(nil, "", ip)
-	}
-	config, err := dialing.Client()
-	if err != nil {
-		return err
-	}
-	return m.AdmitsPeer(config, "", ip)
-}
-
 // dialPeer makes a connection to another member's peer URL.
 func (m *Member) dialPeer(url string) (raftnet.Conn, error) {
 	return m.dialPeerWithin(url, m.dialTimeout())

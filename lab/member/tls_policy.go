@@ -94,7 +94,8 @@ func (m *Member) checkSAN(state tls.ConnectionState, ip string) error {
 	return fmt.Errorf("tls: %q does not match any of DNSNames %q", ip, cert.DNSNames)
 }
 
-// AdmitsPeer is Admits for a client with the result of PeerDialConfig, or nil, that connects from an IP address.
+// AdmitsPeer tells why the peer port would not serve a client with the result of PeerDialConfig, or nil,
+// that connects from an IP address.
 func (m *Member) AdmitsPeer(client *tls.Config, from, host string) error {
 	if client == nil || m.ports.peers == nil {
 		if client != m.ports.peers {

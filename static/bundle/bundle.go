@@ -1,5 +1,5 @@
-// Package bundle turns the TypeScript of static/src into files that a browser,
-// a Worker or Node runs. It is esbuild's Go API with this project's settings;
+// Package bundle turns the TypeScript of static/src into files that
+// Node runs. It is esbuild's Go API with this project's settings;
 // nothing but Go is needed to build the site.
 package bundle
 
@@ -24,24 +24,6 @@ func Node(outDir string, entries []string, external ...string) error {
 		Sourcemap:   api.SourceMapInline,
 	})
 	return err
-}
-
-// Browser bundles one entry file into one minified module for a page or a
-// Worker and gives its text.
-func Browser(entry string) ([]byte, error) {
-	files, err := build(api.BuildOptions{
-		EntryPoints:       []string{entry},
-		Platform:          api.PlatformBrowser,
-		Target:            api.ES2022,
-		MinifyWhitespace:  true,
-		MinifyIdentifiers: true,
-		MinifySyntax:      true,
-		LegalComments:     api.LegalCommentsNone,
-	})
-	if err != nil {
-		return nil, err
-	}
-	return files[0].Contents, nil
 }
 
 // NodeScript bundles one entry file into a minified CommonJS script for Node.

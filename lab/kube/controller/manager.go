@@ -123,12 +123,6 @@ type due struct {
 	failures int
 }
 
-// Run works until ctx ends. ca is what pods are told to trust, signer makes certificates; first tells that nobody has done
-// this work before.
-func Run(ctx context.Context, c rest.Client, ca string, signer Signer, first bool, log func(level, where, text string)) {
-	Options{}.Run(ctx, c, ca, signer, first, log)
-}
-
 // Options are the settings that kube-controller-manager's flags select.
 type Options struct {
 	// ClusterCIDR, if set, is the range from which each node gets a /24 for its Pods.

@@ -104,17 +104,8 @@ func absent(name, short, instead string) maker {
 // direct are the commands that name a missing context in words of their own.
 const direct = " version cluster-info api-resources api-versions whoami can-i apply node pod "
 
-// Command is kubectl on a host.
-func Command(from *network.Host) shell.Command { return command(from, dial(from)) }
-
-// CommandObserved is Command that reports each request when it has ended, with its error or refusal.
-func CommandObserved(from *network.Host, ended func(*kubeconfig.Context, *rest.Request, error)) shell.Command {
-	return CommandAnswered(from, func(at *kubeconfig.Context, r *rest.Request, _ *rest.Answer, err error) {
-		ended(at, r, err)
-	})
-}
-
-// CommandAnswered is CommandObserved that also reports the answer, which is nil if none arrived.
+// CommandAnswered is kubectl on a host. It reports each request when it has ended, with its error or refusal,
+// and with the answer, which is nil if none arrived.
 func CommandAnswered(from *network.Host, ended func(*kubeconfig.Context, *rest.Request, *rest.Answer, error)) shell.Command {
 	return command(from, func(at *kubeconfig.Context) conn { return observed{dial(from)(at), at, ended} })
 }

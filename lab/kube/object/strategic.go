@@ -165,11 +165,6 @@ func ThreeWay(original, wanted, current Map, kind string) Map {
 	return threeWay(original, wanted, current, ShapeOf(kind))
 }
 
-// MergeThreeWay makes the same as a merge patch, for kinds whose lists are not merged.
-func MergeThreeWay(original, wanted, current Map) Map {
-	return threeWay(original, wanted, current, nil)
-}
-
 func threeWay(original, wanted, current Map, s Shape) Map {
 	patch := Map{}
 	for key := range original {

@@ -203,13 +203,5 @@ func (s *Server) Crash() error {
 	return nil
 }
 
-// Restart crashes the server and starts it again.
-func (s *Server) Restart() error {
-	if err := s.Crash(); err != nil {
-		return err
-	}
-	return s.Resume()
-}
-
 // Stop stops the server and deletes its data.
 func (s *Server) Stop() error { return errors.Join(s.Crash(), os.RemoveAll(s.dir)) }

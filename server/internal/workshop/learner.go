@@ -35,24 +35,14 @@ type Learner struct {
 	Test       bool      // an LMS's stand-in for a student
 	NotSameAs  string    // the entries that staff have told apart from this one, separated by spaces
 
-	Entry       string          // the entry by which the person was looked up
-	RosterEntry string          // the entry that has Key, Email and LMS
-	Parent      string          // the entry that this one was merged into directly
-	Revision    int64           // increases when the row on the board changes
-	Seat        int             // selects the incidents; 0 until the entry has opened one
-	more        *learnerDetails // a pointer, so that Learner stays comparable
-}
+	Entry       string // the entry by which the person was looked up
+	RosterEntry string // the entry that has Key, Email and LMS
+	Parent      string // the entry that this one was merged into directly
+	Revision    int64  // increases when the row on the board changes
+	Seat        int    // selects the incidents; 0 until the entry has opened one
 
-type learnerDetails struct {
 	aliases    []*Learner           // the entries other than the main one
 	extensions map[string]time.Time // by section
-}
-
-func (l *Learner) details() learnerDetails {
-	if l.more == nil {
-		return learnerDetails{}
-	}
-	return *l.more
 }
 
 // EntryID returns the entry that new work and credentials belong to.
@@ -68,14 +58,14 @@ func (l *Learner) EntryIDs() []string {
 }
 
 // Aliases returns the person's entries other than the main one, in the order in which they were merged.
-func (l *Learner) Aliases() []*Learner { return l.details().aliases }
+func (l *Learner) Aliases() []*Learner { return l.aliases }
 
 // Extensions returns the person's extensions by section. The caller must not change them.
-func (l *Learner) Extensions() map[string]time.Time { return l.details().extensions }
+func (l *Learner) Extensions() map[string]time.Time { return l.extensions }
 
 // AddExtension records the extension of one entry for a person from [CombineEntries]. The latest one applies.
 func (l *Learner) AddExtension(section string, until time.Time) {
-	l.more.extensions[section] = latest(l.more.extensions[section], until)
+	l.extensions[section] = latest(l.extensions[section], until)
 }
 
 // CombineEntries turns main entries into people who include the entries that were merged into them. A main entry must
@@ -84,7 +74,7 @@ func CombineEntries(entries []*Learner) (people []*Learner) {
 	mains := map[string]*Learner{}
 	for _, l := range entries {
 		if l.Merged == "" {
-			l.more, l.RosterEntry = &learnerDetails{extensions: map[string]time.Time{}}, l.ID
+			l.extensions, l.RosterEntry = map[string]time.Time{}, l.ID
 			people, mains[l.ID] = append(people, l), l
 		} else if main := mains[l.Merged]; main != nil {
 			main.absorb(l)
@@ -95,7 +85,7 @@ func CombineEntries(entries []*Learner) (people []*Learner) {
 }
 
 func (l *Learner) absorb(alias *Learner) {
-	l.more.aliases = append(l.more.aliases, alias)
+	l.aliases = append(l.aliases, alias)
 	l.Until, l.Seen = latest(l.Until, alias.Until), latest(l.Seen, alias.Seen)
 	l.ExtraMinutes, l.ExtraAttempts = max(l.ExtraMinutes, alias.ExtraMinutes), max(l.ExtraAttempts, alias.ExtraAttempts)
 	l.Group, l.ErasureRequested = cmp.Or(l.Group, alias.Group), latest(l.ErasureRequested, alias.ErasureRequested)
