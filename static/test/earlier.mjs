@@ -3,7 +3,7 @@
 // and compiled for it (`first`), and once the browser has that (`again`). A
 // part of `make bench`; a measurement, no test.
 
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 
 const { chromium } = createRequire(`${process.cwd()}/static/package.json`)("playwright-core");
@@ -12,7 +12,8 @@ const releases = "static/test/released";
 
 const browser = await chromium.launch({ executablePath: process.env.QUORUMLAB_CHROMIUM, args: ["--no-sandbox", "--disable-gpu"] });
 const results = {};
-for (const release of readdirSync(releases)) {
+// Only these releases have a link to a run of that length.
+for (const release of ["9c589c7", "c7c4cfd"]) {
   const { pathname, hash } = new URL(readFileSync(`${releases}/${release}/link.txt`, "utf8").trim(), site);
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   results[release] = { firstMs: await opened(context, pathname, hash), againMs: await opened(context, pathname, hash) };
