@@ -158,7 +158,7 @@ func (b *builder) read(folder string) (*Kustomization, error) {
 	strict := json.NewDecoder(bytes.NewReader(object.Encode(v)))
 	strict.DisallowUnknownFields()
 	if err := strict.Decode(k); err != nil {
-		return nil, errors.New("invalid Kustomization: " + strings.ReplaceAll(err.Error(), "kustomize.", "types."))
+		return nil, errors.New("invalid Kustomization: " + strings.ReplaceAll(asKubectlSays(err).Error(), "kustomize.", "types."))
 	}
 	if reflect.DeepEqual(k, &Kustomization{}) {
 		return nil, errors.New("kustomization.yaml is empty")
