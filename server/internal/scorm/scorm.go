@@ -5,8 +5,10 @@ package scorm
 import (
 	"archive/zip"
 	"bytes"
+	"compress/flate"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"time"
 
@@ -51,6 +53,12 @@ func Zip(files *site.Site, course *build.Track) ([]byte, error) {
 	}
 	var out bytes.Buffer
 	archive := zip.NewWriter(&out)
+	// With the default level, the built-in course would be close to MaxBytes.
+	deflate, _ := flate.NewWriter(nil, 8) // the level is valid
+	archive.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
+		deflate.Reset(w)
+		return deflate, nil
+	})
 	for _, e := range append([]entry{{"imsmanifest.xml", manifest(course, entries)}}, entries...) {
 		// Even the lab is deflated: streaming readers reject a stored entry whose size follows its data.
 		w, err := archive.CreateHeader(&zip.FileHeader{Name: e.name, Method: zip.Deflate, Modified: modified})

@@ -146,15 +146,19 @@ func Quick(_ site.File, data []byte) (br, gz []byte, err error) {
 	if br, err = brotliTo(quickLevel)(data); err != nil {
 		return nil, nil, err
 	}
-	gz, err = gzipTo(quickLevel)(data)
+	gz, err = gzipTo(quickGzipLevel)(data)
 	return br, gz, err
 }
 
-const quickLevel = 6
+const (
+	quickLevel = 6
+	// For the lab, this takes about as long as level 6, and is 2% smaller.
+	quickGzipLevel = 7
+)
 
 // QuickCached is Quick with its results stored under the directory cache.
 func QuickCached(cache string) Packer {
-	return cachingPacker(filepath.Join(cache, "quick"), quickLevel, quickLevel, func(string, ...any) {})
+	return cachingPacker(filepath.Join(cache, "quick"), quickLevel, quickGzipLevel, func(string, ...any) {})
 }
 
 // Hasty is Best for scripts and style sheets, which have size limits, and for what Best has packed before. It is Quick
@@ -208,7 +212,7 @@ var (
 		return brotli.NewWriterOptions(nil, brotli.WriterOptions{Quality: quickLevel, LGWin: smallWindow})
 	}}
 	idleGzip = sync.Pool{New: func() any {
-		w, _ := gzip.NewWriterLevel(nil, quickLevel) // the level is valid
+		w, _ := gzip.NewWriterLevel(nil, quickGzipLevel) // the level is valid
 		return w
 	}}
 )
@@ -228,7 +232,7 @@ func brotliTo(level int) func(data []byte) ([]byte, error) {
 
 func gzipTo(level int) func(data []byte) ([]byte, error) {
 	return func(data []byte) ([]byte, error) {
-		if level == quickLevel {
+		if level == quickGzipLevel {
 			return encodeWithIdle(&idleGzip, data)
 		}
 		w, err := gzip.NewWriterLevel(nil, level)
