@@ -132,6 +132,7 @@ func (r *rendering) markdown(lesson bool) goldmark.Markdown {
 			util.Prioritized(answerRenderer{}, 100),
 			util.Prioritized(termRenderer{}, 100),
 			util.Prioritized(tableRenderer{}, 100),
+			util.Prioritized(autoLinkRenderer{}, 100),
 		)),
 	)
 }
