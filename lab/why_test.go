@@ -60,6 +60,13 @@ type whyScenario struct {
 }
 
 var whyScenarios = []whyScenario{
+	{"a member that is both paused and cut off", recording.World{Members: 3}, []whyStep{
+		typeLine(leadM1),
+		explains("lab pause m2; etcdctl put a 1"+atM2, "command", "`lab pause m2`", "!also has"),
+		explains("lab cut m1 m2; etcdctl put a 1"+atM2, "command", "`lab pause m2`",
+			"m2 also has no working connection to the leader, m1.", "`lab cut m1 m2`"),
+		explains("etcdctl get a --consistency=s"+atM2, "command", "`lab pause m2`", "!`lab cut m1 m2`"),
+	}},
 	{"lost writes", recording.World{Members: 3}, []whyStep{
 		typeLine(leadM1),
 		explains("lab kill m1; etcdctl put a 1"+atM2, "command", "Your write timed out", "m2 forwarded the write to m1",

@@ -107,10 +107,13 @@ func forScheme(config *tls.Config, scheme string) *tls.Config {
 // whyEtcdFails explains why a client's request can fail. The client uses the endpoints that it can connect to, so the
 // others matter only if there is none. If the member that got the request is known, only that one matters.
 func (s *survey) whyEtcdFails(c *chain, client etcdClient, asked string, r request) {
-	var reached []*Node
+	var addressed, reached []*Node
 	var obstacles, slow []cause
 	for _, endpoint := range client.endpoints {
 		n, causes, delays := s.connect(client, endpoint)
+		if n != nil {
+			addressed = append(addressed, n)
+		}
 		if obstacles = append(obstacles, causes...); causes == nil {
 			reached, slow = append(reached, n), append(slow, delays...)
 		}
@@ -126,7 +129,7 @@ func (s *survey) whyEtcdFails(c *chain, client etcdClient, asked string, r reque
 		c.link(onPorts, client.machine, "%s gets no answer from %s.", capitalized(client.name), target)
 		c.blame(obstacles...)
 		c.narrow = client.name == "etcdctl" && c.namesCommands() && len(client.endpoints) < s.voters && s.leader() != nil
-		s.whatWouldRemain(c, r)
+		s.whatWouldRemain(c, r, addressed)
 	}
 	if delays := atLeast(slow, r.took/roundTrips); r.unsent && r.took > 0 && len(delays) > 0 {
 		c.blame(delays...)
@@ -143,14 +146,27 @@ func (s *survey) whyEtcdFails(c *chain, client etcdClient, asked string, r reque
 // roundTrips bounds how often one delay can hit one request, with its connection setup.
 const roundTrips = 8
 
-// whatWouldRemain adds what would stop a request even if the client could connect.
-func (s *survey) whatWouldRemain(c *chain, r request) {
+// whatWouldRemain adds what would stop a request even if the client could connect to the addressed members.
+func (s *survey) whatWouldRemain(c *chain, r request, addressed []*Node) {
 	if !r.local && s.reference != nil && s.leader() == nil {
 		rest := &chain{}
 		s.whyNoLeader(rest)
 		if c.lacksAny(rest.causes) {
 			c.link(onQuorum, "", "The cluster also has no working leader.")
 			s.whyNoLeader(c)
+		}
+	}
+	if leader := s.leader(); !r.local && leader != nil {
+		for _, n := range addressed {
+			one := s.seat(n.Name())
+			if one == nil {
+				continue
+			}
+			causes := s.between(leader, one)[len(one.absent):] // without why the member itself is absent
+			if c.lacksAny(causes) {
+				c.link(onPartitions, one.name, "%s also has no working connection to the leader, %s.", one.name, leader.name)
+				c.blame(causes...)
+			}
 		}
 	}
 	s.blameAlarms(c, r)

@@ -275,7 +275,7 @@ func (s *survey) peerHandshake(from, to *seat) []cause {
 	return causes
 }
 
-// between returns why a running member and another cannot work together.
+// between returns why a running member and another cannot work together, starting with other.absent.
 func (s *survey) between(running, other *seat) []cause {
 	switch {
 	case other.absent != nil && (other.node == nil || s.isOff(other.node)):
