@@ -98,7 +98,7 @@ func TestMistakesNameFileAndLine(t *testing.T) {
 		{"two at once", "---\ntitel: T\ntls: perhaps\n---\n", "titel; valid fields are title, part, order, minutes, exercise, members, tls, topology, workers, summary, sites, rtt, anchors, controls, assumes\nx.md:3: front matter: expected true or false, not \"perhaps\""},
 		{"a colon", "---\ntitle: A: b\n---\n", "x.md:2: front matter: YAML reads the punctuation"},
 		{"brackets", "---\ntitle: [Draft]\n---\n", "x.md:2: front matter: expected a string, not a list"},
-		{"no YAML", "---\ntitle: [\n---\n", "x.md:2: front matter: did not find expected node content"},
+		{"no YAML", "---\ntitle: [\n---\n", "x.md:2: front matter: this value has no closing ]"},
 		{"no summary", "---\ntitle: T\norder: 1\nminutes: 1\n---\n", "x.md:1: summary: expected"},
 		{"callout", head + "\n> [!HINT] Look\n", "x.md:8: [!HINT]: expected NOTE, TIP"},
 		{"HTML", head + "\nA <b>bold</b> word\n", "x.md:8: HTML is not allowed"},

@@ -161,7 +161,7 @@ func TestMistakes(t *testing.T) {
 		{"neither members nor a topology", yaml("{members: 3, latency", "{latency"), at + "4:10: a cluster must set members or topology"},
 		{"no steps", map[string]string{"exercise.yaml": good[:strings.Index(good, "steps:")] + "steps: []\n"}, at + "6:8: steps: expected a list, each item beginning with -"},
 		{"no mapping", map[string]string{"exercise.yaml": "- a\n"}, at + "1:1: an exercise: expected fields, such as title:"},
-		{"no yaml", map[string]string{"exercise.yaml": "title: [\n"}, at + "1: did not find expected node content"},
+		{"no yaml", map[string]string{"exercise.yaml": "title: [\n"}, at + "1: this value has no closing ]"},
 		{"empty yaml", map[string]string{"exercise.yaml": ""}, at + "1: expected title, lesson, minutes, cluster and steps, but the file is empty"},
 		{"condition", yaml("not up(first.leader)", "not up(first.leder)"), at + "9:25: first has no leder; did you mean leader?"},
 		{"condition in a block", yaml("== \"Jane\"", "== Jane"), at + `16:30: unknown name Jane; a string needs quotes: "Jane"`},

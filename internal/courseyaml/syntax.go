@@ -36,6 +36,9 @@ func explainSyntax(text []byte, err error) Error {
 			const advice = "YAML reads the punctuation in this value as syntax; put quotes around it: "
 			return Error{Line: i + 1, Text: advice + strings.TrimSpace(fixed)}
 		}
+		if unclosed, closer := unclosedValue(lines); closer != "" {
+			return Error{Line: unclosed + 1, Text: "this value has no closing " + closer}
+		}
 		line = max(line, i+1) // inside brackets or quotes that span lines, yaml.v4 is more precise
 	}
 	switch {
@@ -63,6 +66,26 @@ func brokenLine(lines []string) int {
 		i--
 	}
 	return i
+}
+
+// closers end the values that start with a quote or a bracket.
+var closers = map[byte]string{'"': `"`, '\'': "'", '[': "]", '{': "}"}
+
+// unclosedValue returns the index of a line, and the one character that it lacks for the whole text to be valid. The
+// parser reads on to a later quote or bracket, so it can report such an error many lines further down.
+func unclosedValue(lines []string) (index int, closer string) {
+	for i, line := range lines {
+		match := entry.FindStringSubmatch(line)
+		value, _, _ := strings.Cut(match[2], " #")
+		if value == "" || closers[value[0]] == "" || parses(value) {
+			continue
+		}
+		closed := match[1] + value + closers[value[0]] + "\n"
+		if parses(strings.Join(lines[:i], "") + closed + strings.Join(lines[i+1:], "")) {
+			return i, closers[value[0]]
+		}
+	}
+	return 0, ""
 }
 
 // quoteValue returns the line with its value in quotes, or "" if the value is not text that needs them.

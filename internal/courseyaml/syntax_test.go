@@ -27,7 +27,11 @@ func TestSyntaxErrors(t *testing.T) {
 		{"steps:\n  - id: a\n   hold: 5s\n", 3, "check the indentation"},
 		{"{\\rtf1\\ansi\n{\\fonttbl\\f0 Helvetica;}\nname: A\\\n}", 1, "save it as plain text"},
 		{"```yaml\na: 1\n```\n", 1, "the one at the end"},
-		{"a: 1\nb: \"open\nc: 1\n", 2, "unexpected end of stream"},
+		{"a: 1\nb: \"open\nc: 1\n", 2, `this value has no closing "`},
+		{"a: 1\nb: \"open\nc: 1\nd: \"x: y\"\ne: 2\n", 2, `this value has no closing "`},
+		{"a: 'open\nb: 'x'\n", 1, "this value has no closing '"},
+		{"a: [1,\n  2]\nb: {c: 3 # three\nd: |\n  text\n", 3, "this value has no closing }"},
+		{"a:\n  - [1, 2\n  - 3\n", 2, "this value has no closing ]"},
 		{"a: b: c\n" + strings.Repeat("\n", 5000), 1, "a value that contains a colon"},
 	} {
 		_, errs := Parse([]byte(test.text))
