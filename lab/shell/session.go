@@ -124,6 +124,7 @@ func (s *session) loop() {
 		case k.kind == keySave: // the editor has ended
 		case k.kind == keyInterrupt:
 			typed = ""
+			s.main.status = 130 // as after SIGINT
 			s.print("^C\n")
 			s.ready()
 		case k.kind == keyEnd && typed == "":
