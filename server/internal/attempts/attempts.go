@@ -349,7 +349,7 @@ func judgeAttempt(a *Attempt, outcome *play.Outcome) string {
 	case setup >= 0:
 		return strings.TrimPrefix(v.Debrief[setup].Text, "exercise "+v.Exercise+": ")
 	case outcome.Incomplete:
-		return "ends in the middle of a command"
+		return "ends in the middle of a command; look for an unclosed quote, block or here-document"
 	case a.fullMarks && v.Passed && v.Points < v.Of:
 		return fmt.Sprintf("passes with only %d of %d points%s", v.Points, v.Of, violated(v))
 	case a.Kind == Good && v.Passed:

@@ -202,7 +202,7 @@ func (p *Session) typeScript(player *play.Player, script io.Reader) error {
 		return err
 	}
 	if player.Incomplete() {
-		return errors.New("the script ended in the middle of a command")
+		return errors.New("the script ended in the middle of a command; look for an unclosed quote, block or here-document")
 	}
 	return nil
 }

@@ -39,7 +39,7 @@ func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 		"lab heal": "  omitted: lab kill m1\n",
 		"lab wipe": warning("all steps pass, but the exercise fails: "),
 		"hang":     warning((&play.Stuck{Line: "lab heal"}).Error()),
-		"fi":       warning("ends in the middle of a command"),
+		"fi":       warning("ends in the middle of a command; look for an unclosed quote, block or here-document"),
 	} {
 		var notes strings.Builder
 		p := probing{attempts: 40, seeds: 1, first: 1, out: io.Discard, progress: &notes}
