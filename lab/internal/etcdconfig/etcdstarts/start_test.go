@@ -24,7 +24,10 @@ var loopback = regexp.MustCompile(`^://(127\.0\.0\.1|localhost|)(:23(79|80|81))?
 
 func TestTableMatchesRealEtcd(t *testing.T) {
 	etcd := filepath.Join(t.TempDir(), "etcd")
-	if out, err := exec.Command("go", "build", "-o", etcd, "go.etcd.io/etcd/server/v3").CombinedOutput(); err != nil {
+	build := exec.Command("go", "build", "-o", etcd, "go.etcd.io/etcd/server/v3")
+	// etcd's releases are built with an earlier Go, whose encoding/json words the errors in a config file differently.
+	build.Env = append(os.Environ(), "GOEXPERIMENT=nojsonv2")
+	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	for _, port := range []string{"2379", "2380", "2381"} {
