@@ -552,7 +552,7 @@ func shBuiltin(r *runner, p *Process) int {
 	case r.session != nil && r == r.session.main && r.fds[0].terminal:
 		return r.nest(r.user, false, true)
 	default:
-		data, err := io.ReadAll(io.LimitReader(p.Stdin, MaxLineBytes+1))
+		data, err := io.ReadAll(io.LimitReader(p.Stdin, MaxScriptBytes+1))
 		if err != nil {
 			return p.Fail("%s", files.Reason(err))
 		}

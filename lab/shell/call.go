@@ -572,7 +572,6 @@ func (r *runner) declare(c *syntax.DeclClause) {
 	if !d.scoped(r) {
 		return
 	}
-	r.status = 0
 	r.subst = -1
 	for _, a := range c.Args {
 		if a.Naked && a.Name == nil {
@@ -591,6 +590,7 @@ func (r *runner) declare(c *syntax.DeclClause) {
 			return
 		}
 	}
+	r.status = oneIf(d.failed) // only now, because `local status=$?` reads the previous one
 	if d.print || len(c.Args) == 0 {
 		d.list(r)
 	}
@@ -603,6 +603,7 @@ type declaration struct {
 	export, unexport, readonly          bool
 	indexed, associative, print, global bool
 	functions                           rune // f or F: it is about functions
+	failed                              bool
 }
 
 func (d *declaration) scoped(r *runner) bool {
@@ -628,12 +629,13 @@ func (d *declaration) word(r *runner, word string) bool {
 		return d.flags(r, word)
 	}
 	if d.functions != 0 {
-		r.tellFunction(word, d.functions == 'f')
+		d.function(r, word)
 		return true
 	}
 	name, value, has := strings.Cut(word, "=")
 	if !syntax.ValidName(name) {
 		r.fail("%s: `%s': not a valid identifier", d.verb, word)
+		d.failed = true
 		return true
 	}
 	a := &syntax.Assign{Name: &syntax.Lit{Value: name}, Naked: !has}
@@ -643,14 +645,14 @@ func (d *declaration) word(r *runner, word string) bool {
 	return d.assign(r, a)
 }
 
-// tellFunction prints the name of a function, or all of it.
-func (r *runner) tellFunction(name string, whole bool) {
+// function prints the name of a function, or all of it. Exporting one prints nothing, and every script inherits it anyway.
+func (d *declaration) function(r *runner, name string) {
 	f, ok := r.functions[name]
-	if !ok {
-		r.status = 1
+	d.failed = d.failed || !ok
+	if !ok || d.export {
 		return
 	}
-	if whole {
+	if d.functions == 'f' {
 		source := r.source
 		r.source = f.source
 		name += "() " + r.textOf(f.body)
@@ -695,7 +697,7 @@ func (d *declaration) flags(r *runner, word string) bool {
 func (d *declaration) assign(r *runner, a *syntax.Assign) bool {
 	name := a.Name.Value
 	if d.functions != 0 {
-		r.tellFunction(name, d.functions == 'f')
+		d.function(r, name)
 		return true
 	}
 	at := r.variables.home(name)

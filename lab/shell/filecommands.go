@@ -98,7 +98,10 @@ func rmUtility(p *Process) int {
 
 func rmOne(p *Process, name string, recursive, force bool) error {
 	full := p.Path(name)
-	entry, err := p.FS.Stat(full)
+	entry, err := p.FS.Lstat(full)
+	if strings.HasSuffix(name, "/") {
+		entry, err = p.FS.Stat(full)
+	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && force:
 		return nil

@@ -64,7 +64,7 @@ func TestLimitsNeverTruncateSilently_slow(t *testing.T) {
 			{"read a b < big", "longer than 256 KiB", ""},
 			{"x=$(cat big)", "larger than 256 KiB", ""},
 			{"cat <<< $(zcat a.gz)", "larger than 256 KiB", ""},
-			{"sh < big", "longer than 64 KiB", ""},
+			{"sh < big", "longer than 256 KiB", ""},
 			{"vi -c wq big", tooLarge, bigIsIntact},
 			{"vi old < big", "longer than 256 KiB", oldIsIntact},
 			{"sed -i 'r big' old", tooLarge, oldIsIntact},

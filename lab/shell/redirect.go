@@ -147,8 +147,12 @@ func (r *runner) readFrom(fd int, word string) (func() error, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %s", word, files.Reason(err))
 	}
-	r.fds[fd] = stream{r: file}
-	return file.Close, nil
+	opened := &OpenFile{Path: absolute(r.dir, word), opener: r}
+	r.fds[fd] = stream{r: file, file: opened}
+	return func() error {
+		opened.Unlock()
+		return file.Close()
+	}, nil
 }
 
 func (r *runner) writeTo(fd int, word string, appending bool) (func() error, error) {
@@ -174,8 +178,10 @@ func (r *runner) writeTo(fd int, word string, appending bool) (func() error, err
 	if err != nil {
 		return nil, fmt.Errorf("%s: %s", word, files.Reason(err))
 	}
-	r.fds[fd] = stream{w: file}
+	opened := &OpenFile{Path: absolute(r.dir, word), opener: r}
+	r.fds[fd] = stream{w: file, file: opened}
 	return func() error {
+		opened.Unlock()
 		err := file.Close()
 		if err == nil && r.status == 0 {
 			err = file.Lost()

@@ -116,6 +116,7 @@ type stream struct {
 	r        io.Reader
 	w        io.Writer
 	terminal bool
+	file     *OpenFile // nil unless it was redirected to a file
 }
 
 func (s stream) write(b []byte) (int, error) {
@@ -371,6 +372,7 @@ func (r *runner) withRedirections(st *syntax.Stmt, run func()) {
 		run()
 		if keeps(st.Cmd) {
 			r.held = append(r.held, closers...)
+			r.unlockReplaced(saved[:])
 			return
 		}
 	}
@@ -447,6 +449,7 @@ func (r *runner) define(decl *syntax.FuncDecl) {
 			decl.Name.Value, MaxVariablesBytes>>20)
 		return
 	}
+	r.variables.home("").functionBytes += f.bytes - old
 	r.functions[decl.Name.Value] = f
 	r.status = 0
 }
@@ -488,17 +491,19 @@ func (r *runner) sourced(script string) {
 		return
 	}
 	script = r.unaliased(script)
-	file, err := parse(script, false)
+	sections, err := parseScript(script)
 	if err != nil {
 		r.errorf("%v", err)
 		r.status = 2
 		return
 	}
 	source := r.source
-	r.source = script
 	r.depth++
 	r.status = 0
-	r.file(file)
+	for _, one := range sections {
+		r.source = one.source
+		r.file(one.file)
+	}
 	r.depth--
 	r.source = source
 }

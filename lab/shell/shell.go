@@ -23,9 +23,10 @@ import (
 const (
 	Step              = time.Millisecond // virtual time of each simple command, loop iteration or expansion of a command
 	MaxLineBytes      = 64 << 10         // a complete command as typed
+	MaxScriptBytes    = 256 << 10        // a file of commands
 	MaxOutputBytes    = 1 << 20          // what one command prints to the terminal
 	MaxValueBytes     = 256 << 10        // one variable, one expanded word, one command substitution
-	MaxVariablesBytes = 4 << 20          // all variables and functions
+	MaxVariablesBytes = 8 << 20          // all variables and functions
 	MaxSlurpBytes     = 16 << 20         // what a utility keeps of its input
 	MaxDepth          = 64               // functions, subshells and sourced files within each other
 	MaxNesting        = 256              // compound commands within each other

@@ -29,7 +29,38 @@ func (r *runner) testClause(c *syntax.TestClause) {
 	}
 }
 
+// testExpr gives !, && and || the precedence that they have in Bash. The parser nests all three to the right.
 func (r *runner) testExpr(x syntax.TestExpr) (bool, error) {
+	holds := true // so far, in the terms since the last ||
+	for x != nil {
+		negated := false
+		for not, ok := x.(*syntax.UnaryTest); ok && not.Op == syntax.TsNot; not, ok = x.(*syntax.UnaryTest) {
+			negated = !negated
+			x = not.X
+		}
+		term, endsGroup := x, false
+		x = nil
+		if chain, ok := term.(*syntax.BinaryTest); ok && (chain.Op == syntax.AndTest || chain.Op == syntax.OrTest) {
+			term = chain.X
+			x = chain.Y
+			endsGroup = chain.Op == syntax.OrTest
+		}
+		if holds {
+			result, err := r.testTerm(term)
+			if err != nil {
+				return false, err
+			}
+			holds = result != negated
+		}
+		if endsGroup && holds {
+			break
+		}
+		holds = holds || endsGroup
+	}
+	return holds, nil
+}
+
+func (r *runner) testTerm(x syntax.TestExpr) (bool, error) {
 	switch x := x.(type) {
 	case *syntax.ParenTest:
 		return r.testExpr(x.X)
@@ -37,10 +68,6 @@ func (r *runner) testExpr(x syntax.TestExpr) (bool, error) {
 		text, _ := r.literal(x)
 		return text != "", nil
 	case *syntax.UnaryTest:
-		if x.Op == syntax.TsNot {
-			holds, err := r.testExpr(x.X)
-			return !holds, err
-		}
 		text, _ := r.literal(x.X.(*syntax.Word))
 		return r.testUnary(x.Op.String(), text)
 	case *syntax.BinaryTest:
@@ -50,14 +77,6 @@ func (r *runner) testExpr(x syntax.TestExpr) (bool, error) {
 }
 
 func (r *runner) testBinaryExpr(x *syntax.BinaryTest) (bool, error) {
-	switch x.Op {
-	case syntax.AndTest, syntax.OrTest:
-		left, err := r.testExpr(x.X)
-		if err != nil || left == (x.Op == syntax.OrTest) {
-			return left, err
-		}
-		return r.testExpr(x.Y)
-	}
 	left, _ := r.literal(x.X.(*syntax.Word))
 	switch x.Op {
 	case syntax.TsMatch, syntax.TsMatchShort, syntax.TsNoMatch:

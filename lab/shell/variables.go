@@ -19,6 +19,8 @@ type scope struct {
 	ledger *ledger
 	// version increases with each assignment and removal.
 	version uint64
+	// functionBytes is what the functions that this shell has defined count in the ledger. Only the outermost scope has any.
+	functionBytes int64
 }
 
 // held is a variable with what it counts in the ledger: a subshell's copy of a
@@ -106,6 +108,8 @@ func (s *scope) drop(name string) {
 
 // free gives the memory of a scope that ends back.
 func (s *scope) free() {
+	s.ledger.bytes.Add(-s.functionBytes)
+	s.functionBytes = 0
 	for name := range s.vars {
 		s.drop(name)
 	}
