@@ -14,6 +14,7 @@ import (
 // withoutMoment are the differences that no command or output reveals, with the reason.
 var withoutMoment = map[string]string{
 	"Slow requests":                     "it concerns lines that the log lacks, and times",
+	"`/proc`":                           "any other file is missing, which its reader reports",
 	"A readiness probe":                 "it only changes when a Pod becomes ready",
 	"Consensus":                         "the library shows only in log indexes, which vary on a real cluster too",
 	"gRPC flow control and compression": "they concern only the frames of a real client",

@@ -22,7 +22,7 @@ type config struct {
 var simulated = map[string]string{
 	"Unit": `Description Documentation Wants Requires BindsTo PartOf After Before OnFailure ConditionPathExists
 		StartLimitIntervalSec StartLimitInterval StartLimitBurst`,
-	"Service": `Type User Group WorkingDirectory Environment EnvironmentFile ExecCondition ExecStartPre ExecStart
+	"Service": `Type User Group WorkingDirectory Environment EnvironmentFile UnsetEnvironment ExecCondition ExecStartPre ExecStart
 		ExecStartPost ExecReload ExecStop ExecStopPost RemainAfterExit Restart RestartSec SuccessExitStatus TimeoutSec
 		TimeoutStartSec TimeoutStopSec StartLimitInterval StartLimitBurst StandardOutput StandardError SyslogIdentifier
 		StateDirectory`,
@@ -180,6 +180,11 @@ func (c *config) environment(disk *files.FS) (map[string]string, error) {
 			if name = strings.TrimSpace(name); ok && !strings.Contains(name, " ") { // "export NAME=…" is invalid
 				environ[name] = strings.Join(splitWords(value), " ")
 			}
+		}
+	}
+	for _, unset := range c.list("UnsetEnvironment") {
+		if name, value, exact := strings.Cut(unset, "="); !exact || environ[name] == value {
+			delete(environ, name)
 		}
 	}
 	return environ, nil

@@ -57,8 +57,20 @@ func (c *control) show(u *unit) int {
 		"NRestarts": strconv.Itoa(u.restarts), "Type": "simple", "Restart": "no", "User": "root", "NeedDaemonReload": "no",
 	}
 	for key, values := range u.values {
-		if properties[key] = u.get(key); listed("Environment After Wants Requires", key) {
+		switch {
+		case listed("Environment UnsetEnvironment After Wants Requires", key):
 			properties[key] = strings.Join(values, " ")
+		case key == "EnvironmentFile":
+			properties["EnvironmentFiles"] = showEach(values, func(file string, optional string) string {
+				return file + " (ignore_errors=" + optional + ")"
+			})
+		case strings.HasPrefix(key, "Exec"):
+			properties[key] = showEach(values, func(command string, optional string) string {
+				words := append(splitWords(strings.TrimLeft(command, "+!:")), "")
+				return "{ path=" + words[0] + " ; argv[]=" + strings.Join(words, " ") + "; ignore_errors=" + optional + " }"
+			})
+		default:
+			properties[key] = u.get(key)
 		}
 	}
 	if u.main.running() {
@@ -73,13 +85,33 @@ func (c *control) show(u *unit) int {
 		properties["Unit"], properties["Triggers"] = u.triggers(), u.triggers()
 		properties["NextElapseUSecRealtime"], properties["LastTriggerUSec"] = timestamp(u.nextElapse), timestamp(u.lastTrigger)
 	}
+	return c.printProperties(properties)
+}
+
+// showEach puts each value on a line. A value that starts with "-" may fail, for which format gets "yes".
+func showEach(values []string, format func(value, optional string) string) string {
+	var lines []string
+	for _, value := range values {
+		if rest, optional := strings.CutPrefix(value, "-"); optional {
+			lines = append(lines, format(rest, "yes"))
+		} else {
+			lines = append(lines, format(value, "no"))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// printProperties repeats the name of a property that has several lines.
+func (c *control) printProperties(properties map[string]string) int {
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
-		switch {
-		case !c.selects("property", name):
-		case c.given.Has("value"):
-			fmt.Fprintln(c.Stdout, properties[name])
-		default:
-			fmt.Fprintln(c.Stdout, name+"="+properties[name])
+		for line := range strings.SplitSeq(properties[name], "\n") {
+			switch {
+			case !c.selects("property", name):
+			case c.given.Has("value"):
+				fmt.Fprintln(c.Stdout, line)
+			default:
+				fmt.Fprintln(c.Stdout, name+"="+line)
+			}
 		}
 	}
 	return 0

@@ -248,6 +248,10 @@ func (c *control) kill(u *unit) int {
 
 func (c *control) missing(verb, name string) int {
 	switch verb {
+	case "show":
+		return c.printProperties(map[string]string{
+			"Id": name, "LoadState": "not-found", "ActiveState": "inactive", "SubState": "dead", "MainPID": "0",
+		})
 	case "status":
 		fmt.Fprintf(c.Stderr, "Unit %s could not be found.\n", name)
 		return 4

@@ -34,6 +34,7 @@ func (m *Machine) installBaseSystem() error {
 		service("/usr/lib/systemd/"+timesyncUnit, "Network Time Synchronization", (*Machine).runTimesync),
 		m.Symlink(unitDir+"cron.service", "/etc/systemd/system/multi-user.target.wants/cron.service"),
 		m.Symlink("usr/lib", "/lib"),
+		m.files.Mount("/proc", procFS{machine: m}),
 		m.WriteFile("/etc/crontab", []byte(systemCrontab), 0o644),
 		m.WriteFile("/etc/passwd", []byte("root:x:0:0:root:/root:/bin/bash\n"), 0o644),
 	)
