@@ -1,8 +1,9 @@
 package sheet
 
 import (
-	"encoding/json"
 	"io"
+
+	"quorumlab/internal/plainjson"
 )
 
 // The fields of the JSON. They keep their names and meanings; new ones can come.
@@ -72,8 +73,5 @@ func (b *Book) JSON(w io.Writer) error {
 		}
 		book.People = append(book.People, row)
 	}
-	out := json.NewEncoder(w)
-	out.SetEscapeHTML(false)
-	out.SetIndent("", "  ")
-	return out.Encode(book)
+	return plainjson.Write(w, book, plainjson.Indented)
 }
