@@ -50,7 +50,7 @@ WORKER_NPM := server/worker/node_modules/.package-lock.json
 .PHONY: help run dev build install lab site netlify worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
         bench bench-ratio bench-grading bench-replay bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
-        test-release verify-hosts lint lint-go lint-web lint-workflows vulncheck list-steps local site-builder server-packages node-version lab-toolchain FORCE
+        test-release verify-hosts lint lint-go lint-web lint-workflows vulncheck list-steps local site-builder server-packages go-version node-version lab-toolchain FORCE
 
 help:            ## List the targets
 	@sed -n 's/^\([a-z-]*\): .*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 18
@@ -58,7 +58,7 @@ help:            ## List the targets
 run: local       ## Build and serve the site (ADDR=127.0.0.1:8080)
 	dist/quorumlab serve --addr $(ADDR)
 
-local: node-version  ## Build dist/quorumlab quickly, with larger downloads than `make build`
+local: go-version node-version  ## Build dist/quorumlab quickly, with larger downloads than `make build`
 	@echo "[1/3] Compiling with $$($(GO) env GOVERSION). The first build takes a few minutes."
 	@$(MAKE) -s -j3 dist/lab.wasm dist/tools.wasm server-packages $(STATIC_NPM)
 	@echo '[2/3] Building the site'
@@ -379,7 +379,10 @@ tools: $(STATIC_NPM) $(if $(filter quick,$(LEVEL)),,$(WORKER_NPM))  ## Install t
 node-version:
 	@.ci/check-node
 
-lab-toolchain:
+go-version:
+	@.ci/check-go '$(GO)'
+
+lab-toolchain: go-version
 	@.ci/check-toolchain '$(GO)' '$(LAB_TOOLCHAIN)'
 
 $(STATIC_NPM): static/package.json static/package-lock.json | node-version

@@ -33,6 +33,18 @@ test("an old Node is refused in one sentence", (t) => {
   }
 });
 
+test("an old Go is refused in one sentence", (t) => {
+  const directory = mkdtempSync(join(tmpdir(), "go-"));
+  t.after(() => rmSync(directory, { recursive: true }));
+  const go = join(directory, "go");
+  for (const [version, expected] of Object.entries({ "go1.9": 1, "go1.26.8": 1, "go1.27.0": 0, "go1.28rc1": 0 })) {
+    writeFileSync(go, `#!/bin/sh\necho ${version}\n`, { mode: 0o755 });
+    const { status, stderr } = spawnSync(".ci/check-go", [go]);
+    assert.equal(status, expected, version);
+    assert.equal(String(stderr).includes(`Go 1.27 or later, but this is ${version}.`), expected === 1, version);
+  }
+});
+
 test("Chrome is found on Linux and macOS, and a setting overrides the search", () => {
   const env = { PATH: "/opt/bin:/usr/bin", HOME: "/Users/ada" };
   const mac = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
