@@ -24,7 +24,7 @@ var importRules = []struct {
 		packages: "./lab/...", mustNot: []string{"quorumlab/"},
 		but: []string{
 			"quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion", "quorumlab/internal/plainjson",
-			"quorumlab/internal/shellparse",
+			"quorumlab/internal/recovery", "quorumlab/internal/shellparse",
 		},
 		why: "the world is a pure function of its inputs and knows none of its users",
 	},
@@ -37,7 +37,7 @@ var importRules = []struct {
 		but: []string{
 			"quorumlab/content", "quorumlab/internal/etcdversion", "quorumlab/internal/sitespec", "quorumlab/lab/recording",
 			"quorumlab/internal/coursefs", "quorumlab/internal/courseyaml", "quorumlab/internal/readable",
-			"quorumlab/internal/savedtext", "quorumlab/internal/plainjson",
+			"quorumlab/internal/savedtext", "quorumlab/internal/plainjson", "quorumlab/internal/recovery",
 		},
 		why: "lessons are data; what a block does when it runs is for others",
 	},
@@ -45,7 +45,7 @@ var importRules = []struct {
 		packages: "./grader/...", mustNot: []string{"quorumlab/"},
 		but: []string{
 			"quorumlab/grader", "quorumlab/lab", "quorumlab/internal/bolt", "quorumlab/internal/etcdversion",
-			"quorumlab/internal/plainjson", "quorumlab/internal/shellparse",
+			"quorumlab/internal/plainjson", "quorumlab/internal/recovery", "quorumlab/internal/shellparse",
 		},
 		why: "the grader judges events, wherever they come from",
 	},

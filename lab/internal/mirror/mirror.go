@@ -16,11 +16,15 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
+	"quorumlab/internal/recovery"
 	"quorumlab/lab/internal/executable"
 	"quorumlab/lab/packages"
 )
 
-var hosts = []string{"github.com", "api.github.com", "storage.googleapis.com", "dl.k8s.io", "pkgs.k8s.io", "pkg.cfssl.org", "download.docker.com"}
+// labSite stands for the site that serves this lab, wherever that is.
+const labSite = "quorumlab.example"
+
+var hosts = []string{"github.com", "api.github.com", "storage.googleapis.com", "dl.k8s.io", "pkgs.k8s.io", "pkg.cfssl.org", "download.docker.com", labSite}
 
 // Serves reports whether the mirror stands in for a host.
 func Serves(host string) bool { return slices.Contains(hosts, host) }
@@ -53,6 +57,7 @@ var routes = []struct {
 	{"storage.googleapis.com/kubernetes-the-hard-way/cfssl/", cfsslFile},
 	{"pkgs.k8s.io/", signingKey},
 	{"download.docker.com/", signingKey},
+	{labSite + "/", siteFile},
 }
 
 var errNotMirrored = errors.New("the lab's mirror has only the linux-amd64 releases of etcd, Kubernetes and cfssl")
@@ -65,6 +70,17 @@ func Get(address string) ([]byte, error) {
 		}
 	}
 	return nil, errNotMirrored
+}
+
+// siteFile returns the recovery script, or its checksum. Unlike the releases, it is the real file.
+func siteFile(name string) ([]byte, error) {
+	switch name {
+	case recovery.FileName:
+		return []byte(recovery.Script()), nil
+	case recovery.ChecksumFileName:
+		return []byte(recovery.Checksum()), nil
+	}
+	return nil, fmt.Errorf("the lab's mirror has %s and %s", recovery.FileName, recovery.ChecksumFileName)
 }
 
 // etcdFile returns vVERSION/NAME.

@@ -25,6 +25,7 @@ import (
 	"quorumlab/server/internal/cli/lessoncmd"
 	"quorumlab/server/internal/cli/licensescmd"
 	"quorumlab/server/internal/cli/playcmd"
+	"quorumlab/server/internal/cli/procedurecmd"
 	"quorumlab/server/internal/cli/provecmd"
 	"quorumlab/server/internal/cli/replaycmd"
 	"quorumlab/server/internal/cli/runbookcmd"
@@ -102,6 +103,7 @@ build, random seed and inputs always produce the same events.`,
 		lessoncmd.Command(source),
 		licensescmd.Command(),
 		playcmd.Command(source),
+		procedurecmd.Command(),
 		provecmd.Command(source),
 		replaycmd.Command(source),
 		runbookcmd.Command(source),

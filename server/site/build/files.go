@@ -91,6 +91,8 @@ var mediaTypes = map[string]string{
 	".map":         "application/json",
 	".md":          "text/markdown; charset=utf-8",
 	".png":         "image/png",
+	".sh":          "application/x-sh",
+	".sha256":      "text/plain; charset=utf-8",
 	".svg":         "image/svg+xml",
 	".txt":         "text/plain; charset=utf-8",
 	".wasm":        "application/wasm",

@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/exercises"
+	"quorumlab/internal/recovery"
 	"quorumlab/server/headers"
 )
 
@@ -29,6 +30,8 @@ func (b *builder) addFurniture() error {
 	}
 	b.files.add("/robots.txt", []byte(robots))
 	b.files.add("/exercise.schema.json", exercises.Schema()) // for authors elsewhere: their editors read it
+	b.files.add("/"+recovery.FileName, []byte(recovery.Script()))
+	b.files.add("/"+recovery.ChecksumFileName, []byte(recovery.Checksum()))
 	return nil
 }
 
